@@ -1,7 +1,9 @@
 """On a large ledger, totals survive a restart and say their age, and long work shows its progress."""
+import concurrent.futures
 import contextlib
 import pathlib
 import re
+import socket
 import sqlite3
 import tempfile
 
@@ -128,6 +130,20 @@ def follows_a_decision(ledger, admin):
     wait_until(lambda: not waiting(), 60, "the payer's other receipt")
 
 
+def uploads_wait_in_line(server):
+    """One that would not fit beside another is read once that has ended, and other requests go on meanwhile."""
+    client = server.client()
+    with concurrent.futures.ThreadPoolExecutor() as pool, socket.create_connection(("127.0.0.1", server.port)) as first:
+        first.sendall(f"PATCH /v1/invoices/INV-1 HTTP/1.1\r\nHost: 127.0.0.1\r\nAuthorization: Bearer {client.token}\r\n"
+                      f"Content-Length: {60 << 20}\r\nExpect: 100-continue\r\n\r\n".encode())
+        expect(b" 100 " in first.recv(100), "the first upload is not admitted")
+        second = pool.submit(client.send, "PATCH", "/v1/invoices/INV-2", {"pdf": "A" * (8 << 20)})
+        client.get("/v1/openapi.json")
+        expect(not concurrent.futures.wait([second], 1).done, "the second upload did not wait")
+        first.close()
+        expect("PDF" in str(second.result(60).raw), "the second upload is not read")
+
+
 def large_ledger(build, rng):
     """Beside a server that counts everything anew, one for a large ledger is never silently behind."""
     with tempfile.TemporaryDirectory(prefix="tally-") as folder, Ledger(build, folder, CASES) as ledger:
@@ -143,3 +159,4 @@ def large_ledger(build, rng):
             shows_progress(admin, fresh)
             follows_a_payment(ledger, admin)
             follows_a_decision(ledger, admin)
+            uploads_wait_in_line(small)

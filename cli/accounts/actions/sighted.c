@@ -463,7 +463,8 @@ static void put_rows(const struct tl_act_sighted *s, struct tl_sighting row)
     }
 }
 
-/* The request names an invoice for one whole payment that went to the oldest ones. */
+/* The request names an invoice for one whole payment that went to the oldest ones, or that
+ * the books have left unapplied because its invoice is written off. */
 static void move_linked(const struct tl_act_sighted *s)
 {
     const struct tl_paid_part *first = NULL;
@@ -474,7 +475,7 @@ static void move_linked(const struct tl_act_sighted *s)
         return;
     for (size_t i = 0; i < s->count; i++)
         if (s->linked[i] != tl_paid_parts_belong(first, s->order[i]) ||
-            (s->linked[i] && s->order[i]->known.named))
+            (s->linked[i] && s->order[i]->known.named && s->a->debt[0].c.written_off_minor == 0))
             return;
     tl_move_payment(s->a->ws, &first->case_id, first->name, &s->a->debt[0].c.id, 1);
 }

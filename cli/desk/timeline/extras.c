@@ -88,6 +88,7 @@ struct extra_lister {
     const char *case_id;
     struct tl_json *events;
     struct tl_json *by_ref;
+    struct tl_json *noted; /* the messages whose references it has */
     const struct tl_journal_row *message;
 };
 
@@ -135,6 +136,31 @@ static void take_reply(const struct extra_lister *l, const struct tl_db_row *row
     add_message(l, id, tl_moment_of(tl_row_int(row, "time_s"), l->message->offset_min), &title);
 }
 
+/* One message can have the steps of thousands of debts, so they are read once. */
+static void note_references(const struct extra_lister *l)
+{
+    const struct tl_journal_row *m = l->message;
+
+    if (tl_json_get(l->noted, m->id) != NULL)
+        return;
+    tl_json_set_bool(l->noted, m->id, true);
+    /* An answer completes no step, and its record has the message's own reference. */
+    if (strncmp(m->reference, TL_ANSWER_REF, strlen(TL_ANSWER_REF)) == 0)
+        tl_json_set_str(l->by_ref, m->reference, m->id);
+    TL_FEW_ROWS (found, l->t->records->db, "SELECT leaf, given_on FROM given WHERE reference = ?",
+                 TL_VALUES(m->reference)) {
+        int32_t day[2] = {m->day, m->day};
+        char ref[TL_GIVEN_ENTRY_REF];
+
+        if (!tl_date_parse(tl_row_bytes(found, "given_on"), &day[1]))
+            day[1] = day[0];
+        for (size_t i = 0; i < 2u; i++) {
+            tl_given_entry_ref(ref, (uint64_t)tl_row_int(found, "leaf"), m->reference, day[i]);
+            tl_json_set_str(l->by_ref, ref, m->id);
+        }
+    }
+}
+
 static bool take_message(void *host, const struct tl_db_row *row)
 {
     struct extra_lister l = *(const struct extra_lister *)host;
@@ -149,22 +175,7 @@ static bool take_message(void *host, const struct tl_db_row *row)
     tl_line_word(&title, tl_ways[m.way].word);
     tl_line_add(&title, state_words(&m));
     add_message(&l, m.id, (struct tl_moment){m.time_s, m.offset_min, m.day}, &title);
-    /* An answer completes no step, and its record has the message's own reference. */
-    if (strncmp(m.reference, TL_ANSWER_REF, strlen(TL_ANSWER_REF)) == 0)
-        tl_json_set_str(l.by_ref, m.reference, m.id);
-    TL_FEW_ROWS (found, db, "SELECT leaf, given_on FROM given WHERE reference = ?",
-                 TL_VALUES(m.reference)) {
-        int32_t day[2] = {l.message->day, l.message->day};
-        char ref[TL_GIVEN_ENTRY_REF];
-
-        if (!tl_date_parse(tl_row_bytes(found, "given_on"), &day[1]))
-            day[1] = day[0];
-        for (size_t i = 0; i < 2u; i++) {
-            tl_given_entry_ref(ref, (uint64_t)tl_row_int(found, "leaf"), l.message->reference,
-                               day[i]);
-            tl_json_set_str(l.by_ref, ref, l.message->id);
-        }
-    }
+    note_references(&l);
     TL_FEW_ROWS (found, db,
                  "SELECT id, way, time_s FROM inbound WHERE message = ? AND kind IN (?, ?)",
                  TL_VALUES(m.id, TL_INBOUND_REPLY, TL_INBOUND_OPT_OUT))
@@ -178,12 +189,14 @@ void tl_story_messages(struct tl_timeline *t, const struct tl_json *cases, struc
     struct extra_lister l = {.t = t, .events = events, .by_ref = by_ref};
     char sql[512];
 
+    l.noted = tl_json_object();
     TL_FORMAT(sql, TL_JOURNAL_SELECT "%s", TL_MESSAGES_EVER_NAMING);
     TL_EACH_ITEM (item, cases) {
         l.case_id = tl_json_get_str(item, "case");
         tl_db_each(t->records->db, sql, TL_VALUES(l.case_id),
                    &(struct tl_db_visitor){take_message, &l});
     }
+    tl_json_free(l.noted);
 }
 
 void tl_story_words(struct tl_timeline *t, struct tl_json *event)

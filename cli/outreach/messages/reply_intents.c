@@ -7,6 +7,51 @@
 #include "base/today.h"
 #include "records/moves.h"
 
+#include <pthread.h>
+
+#define KNOWN_MAX 8192u
+
+/* What this process has recognized.  Words that share a place replace each other. */
+static struct known_reply {
+    struct tl_hash words;
+    struct tl_intents intents; /* `found` is 0 in a free place */
+} known[KNOWN_MAX];
+static pthread_mutex_t known_lock = PTHREAD_MUTEX_INITIALIZER;
+
+static struct tl_hash hash_of(const char *const texts[3])
+{
+    struct tl_hasher hasher;
+    struct tl_hash hash;
+
+    tl_hasher_domain(&hasher, "recognized reply");
+    for (size_t i = 0; i < 3u; i++) {
+        tl_hasher_u64(&hasher, texts[i] != NULL ? strlen(texts[i]) + 1u : 0);
+        tl_hasher_put(&hasher, tl_bytes_str(texts[i] != NULL ? texts[i] : ""));
+    }
+    tl_hasher_done(&hasher, &hash);
+    return hash;
+}
+
+static struct tl_intents intents_of(const struct tl_reply_reader *reader, const char *subject,
+                                    const char *text, const char *ours)
+{
+    const struct tl_hash words = hash_of((const char *[]){subject, text, ours});
+    struct known_reply *place = &known[(words.b[0] * 256u + words.b[1]) % KNOWN_MAX];
+    struct known_reply reply;
+
+    (void)pthread_mutex_lock(&known_lock);
+    reply = *place;
+    (void)pthread_mutex_unlock(&known_lock);
+    if (reply.intents.found != 0 && memcmp(&reply.words, &words, sizeof words) == 0)
+        return reply.intents;
+    reply = (struct known_reply){words,
+                                 tl_intents_read_answer(reader->recognizer, subject, text, ours)};
+    (void)pthread_mutex_lock(&known_lock);
+    *place = reply;
+    (void)pthread_mutex_unlock(&known_lock);
+    return reply.intents;
+}
+
 /* Our own subject may name a law firm or a hospital, which says nothing about the debtor. */
 static void blank_our_subject(char *subject, const struct tl_json *words)
 {
@@ -28,9 +73,8 @@ static void recognize(struct tl_stored_reply *reply, struct tl_reply_reader *rea
         reader->recognizer = tl_recognizer_new();
     if (subject != NULL)
         blank_our_subject(subject, ours);
-    reply->intents =
-        tl_intents_read_answer(reader->recognizer, subject, tl_json_get_chars(reply->words, "text"),
-                               tl_json_get_chars(ours, "text"));
+    reply->intents = intents_of(reader, subject, tl_json_get_chars(reply->words, "text"),
+                                tl_json_get_chars(ours, "text"));
     tl_json_free(ours);
     reply->about = tl_intent_names[reply->intents.first].title;
     tl_mem_free(subject);

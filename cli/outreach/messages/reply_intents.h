@@ -1,5 +1,5 @@
-/* reply_intents.h -- what stored replies are about, and when they are due.  Intents are found again
- * each time, so they need no erasing, and better tables also reach the replies that wait.  One
+/* reply_intents.h -- what stored replies are about, and when they are due.  Each process finds
+ * intents anew, so they need no erasing, and better tables also reach the replies that wait.  One
  * thread for each reader. */
 #ifndef TL_MESSAGES_REPLY_INTENTS_H
 #define TL_MESSAGES_REPLY_INTENTS_H

@@ -39,6 +39,15 @@ static const char *as_it_stands(const struct journal_line *line)
                : line->text;
 }
 
+/* The office asks whether a late payment is the one that the books have brought. */
+static const struct tl_json *confirm_same(const struct journal_line *line)
+{
+    const char *name = strstr(output(), "may be the payment '") + strlen("may be the payment '");
+
+    return command("%s --same-as %.*s", replace(line->text, " --again --not-in-list", ""),
+                   (int)strcspn(name, "'"), name);
+}
+
 static const struct tl_json *give(struct journal_line *line)
 {
     /* A first try may have got through, or later events may have overtaken the entry. */
@@ -46,6 +55,8 @@ static const struct tl_json *give(struct journal_line *line)
     uint64_t *marks = &world->person[line->person].marks;
     const struct tl_json *result = command("%s", as_it_stands(line));
 
+    if (is_late && strstr(output(), "may be the payment 'books") != NULL)
+        result = confirm_same(line);
     /* An envelope from before a stall has taken its turn.  The reference makes a repeat safe. */
     if (strstr(output(), "ERR_SEQUENCE") != NULL)
         result = command("%s", line->text);

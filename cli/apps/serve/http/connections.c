@@ -12,6 +12,7 @@
 /* An upload may take as long as this many requests. */
 #define UPLOAD_TURNS 20u
 #define SWEEP_MS     200u
+#define IN_LINE_MS   20u
 #define DRAIN_MS     70000u /* a write can wait for its key, and then twice for the node */
 
 struct tl_http_connection {
@@ -20,6 +21,7 @@ struct tl_http_connection {
     int fd;
     enum tl_connection_state state;
     uint64_t since_us;
+    size_t reserved; /* bytes of its upload */
     bool trusted;
     bool ended;
 };
@@ -31,6 +33,7 @@ struct tl_connections {
     struct tl_http_connection *first;
     uint32_t open; /* that are not ended */
     uint32_t working;
+    size_t reserved;
     bool draining;
     bool closing;
 };
@@ -183,6 +186,29 @@ bool tl_connection_enter(struct tl_http_connection *one, enum tl_connection_stat
     all->working += one->state == TL_CONNECTION_WORKING;
     (void)pthread_mutex_unlock(&all->lock);
     return entered;
+}
+
+/* Work on an upload takes several times its size. */
+bool tl_connection_reserve(struct tl_http_connection *one, size_t bytes)
+{
+    struct tl_connections *all = one->all;
+    bool fits;
+
+    (void)pthread_mutex_lock(&all->lock);
+    all->reserved -= one->reserved;
+    one->reserved = 0;
+    for (;;) {
+        fits = all->reserved + bytes <= TL_HTTP_UPLOAD_MAX;
+        if (fits || one->ended || all->draining)
+            break;
+        (void)pthread_mutex_unlock(&all->lock);
+        tl_clock_sleep_ms(IN_LINE_MS);
+        (void)pthread_mutex_lock(&all->lock);
+    }
+    one->reserved = fits ? bytes : 0;
+    all->reserved += one->reserved;
+    (void)pthread_mutex_unlock(&all->lock);
+    return fits;
 }
 
 void tl_connection_trust(struct tl_http_connection *one)

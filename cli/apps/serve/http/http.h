@@ -2,7 +2,8 @@
  *
  * Each connection has a thread, so a site may block, and must be thread safe.  The server bounds
  * the size of a request and the time that a client has to send it and to read the answer.  When it
- * has too many connections it closes the one that has been idle or slow for longest. */
+ * has too many connections it closes the one that has been idle or slow for longest.  Uploads wait
+ * in line, so that no more than the largest one is in memory. */
 #ifndef TL_SERVE_HTTP_H
 #define TL_SERVE_HTTP_H
 

@@ -173,6 +173,9 @@ static bool check_headers(const struct tl_httpd *server, struct exchange *x,
               : counting.bytes > TL_HTTP_HEADERS_MAX ? TL_HTTP_HEADERS_TOO_LARGE
               : stated > x->body_max                 ? TL_HTTP_BODY_TOO_LARGE
                                                      : TL_HTTP_SOUND;
+    if (x->flaw == TL_HTTP_SOUND && stated > TL_HTTP_BODY_MAX &&
+        !tl_connection_reserve(x->connection, (size_t)stated))
+        x->flaw = TL_HTTP_CROWDED;
     return ambiguous || stated > x->discard_max ||
            (x->flaw != TL_HTTP_SOUND && header_of(mhd, "Expect") != NULL);
 }
@@ -189,6 +192,13 @@ static bool gather(struct exchange *x, const char *data, size_t len)
     }
     x->received += len;
     return x->received <= x->discard_max;
+}
+
+static void drop_body(struct exchange *x)
+{
+    tl_mem_free(x->body);
+    x->body = NULL;
+    (void)tl_connection_reserve(x->connection, 0);
 }
 
 static enum MHD_Result send_answer(struct MHD_Connection *mhd, const struct tl_http_answer *answer,
@@ -225,6 +235,7 @@ static enum MHD_Result serve(const struct tl_httpd *server, struct exchange *x,
     if (ask.flaw == TL_HTTP_SOUND)
         ask.body = tl_bytes(x->body, x->received);
     server->site.serve(server->site.host, &ask, &answer);
+    drop_body(x);
     if (answer.known)
         tl_connection_trust(x->connection);
     (void)tl_connection_enter(x->connection, TL_CONNECTION_WRITING);
@@ -257,7 +268,7 @@ static enum MHD_Result on_request(void *host, struct MHD_Connection *mhd, const 
 static void clear(struct exchange *x)
 {
     tl_mem_free(x->target);
-    tl_mem_free(x->body);
+    drop_body(x);
     *x = (struct exchange){.connection = x->connection};
 }
 
@@ -302,8 +313,8 @@ static void on_connection(void *host, struct MHD_Connection *mhd, void **context
             server->connections,
             MHD_get_connection_info(mhd, MHD_CONNECTION_INFO_CONNECTION_FD)->connect_fd);
     } else if (x != NULL) {
-        tl_connection_remove(x->connection);
         clear(x);
+        tl_connection_remove(x->connection);
         tl_mem_free(x);
     }
 }

@@ -30,6 +30,9 @@ struct tl_http_connection *tl_connection_add(struct tl_connections *all, int fd)
 void tl_connection_remove(struct tl_http_connection *one);
 /* False: it was ended.  Or the state is WORKING, and there is no place for more work. */
 bool tl_connection_enter(struct tl_http_connection *one, enum tl_connection_state state);
+/* Waits until all uploads together fit TL_HTTP_UPLOAD_MAX.  Call it with 0 to give the room back.
+ * False: the connection was ended meanwhile, or the server stops. */
+bool tl_connection_reserve(struct tl_http_connection *one, size_t bytes);
 void tl_connection_trust(struct tl_http_connection *one);
 
 /* socket.c: opens the server's listening socket. */

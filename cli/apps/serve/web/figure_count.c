@@ -85,6 +85,7 @@ struct tl_figure_count tl_figure_count_now(struct tl_workspace *ws,
     int64_t reserved = 0;
 
     count.status = tl_workspace_book(ws, &book, &count.why);
+    count.height = count.status == TL_OK ? book->height : 0;
     if (count.status == TL_OK && order->stores) {
         reserved = tl_figure_reserve(book->db, figure.name, figure.day);
         figure.height = (int64_t)book->height;

@@ -19,15 +19,15 @@
 #define FAILURE_LIFE_MS 15000u /* for a page that does not wait, and so comes after the count */
 #define MINUTE_MS       UINT64_C(60000)
 #define IN_USE_MS       (15u * MINUTE_MS)
-#define DOWNLOAD_AGE_S  300 /* as old as a running server lets figures get */
-#define LIFE_MS         (4u * 24u * 60u * MINUTE_MS)
+#define FRESH_S         300 /* older figures are counted again before they are shown */
 
 struct kept {
     struct tl_figure_order order; /* without a kind, the place is free */
     struct tl_figure_count count;
     struct tl_page_progress progress; /* of a counter's count */
     uint64_t asked_ms;
-    uint32_t users; /* who are counting it or waiting for it */
+    uint64_t checked_ms; /* the ledger had not changed since the count */
+    uint32_t users;      /* who are counting it or waiting for it */
     /* A count answers only those who asked before it began. */
     uint64_t asks;
     uint64_t answered;
@@ -95,23 +95,46 @@ static void renew(struct tl_figures *all, struct kept *kept, struct tl_workspace
 
 /* ---- in the background ---- */
 
-/* Counting takes at most a tenth of the time for a figure in use, and a fiftieth for another. */
+/* Counting takes at most a tenth of the time. */
+static uint64_t rested_ms(const struct kept *kept, uint64_t since_ms)
+{
+    const uint64_t pause_ms = 10u * kept->count.took_ms;
+
+    return since_ms + (pause_ms > MINUTE_MS / 3u ? pause_ms : MINUTE_MS / 3u);
+}
+
 static uint64_t due_ms(const struct counter *counter, const struct kept *kept, uint64_t now_ms)
 {
-    const bool in_use = now_ms - kept->asked_ms < IN_USE_MS;
-    const uint64_t least_ms = in_use ? MINUTE_MS / 3u : 5u * MINUTE_MS;
-    const uint64_t pause_ms = (in_use ? 10u : 50u) * kept->count.took_ms;
-
     if (kept->order.kind == NULL || kept->progress.began_ms != 0)
         return TL_MONITOR_FOREVER;
     if (kept->answered < kept->asks)
         return 0;
     if (counter != counter->all->counter || kept->count.ended_ms == 0 || is_quick(kept) ||
-        now_ms - kept->asked_ms > LIFE_MS)
+        now_ms - kept->asked_ms > IN_USE_MS)
         return TL_MONITOR_FOREVER;
     if (kept->count.found) /* of any age */
         return 1;
-    return kept->count.ended_ms + (pause_ms > least_ms ? pause_ms : least_ms);
+    return rested_ms(kept, kept->checked_ms > kept->count.ended_ms ? kept->checked_ms
+                                                                   : kept->count.ended_ms);
+}
+
+/* Nobody has asked, and the ledger is as it was.  It leaves the monitor meanwhile. */
+static bool can_wait(struct counter *counter, struct kept *kept)
+{
+    const uint64_t height = kept->count.height;
+    struct tl_casebook *book;
+    bool same;
+
+    if (kept->answered < kept->asks || kept->count.found || !can_be_shown(&kept->count))
+        return false;
+    kept->users++;
+    tl_monitor_leave(&counter->all->monitor);
+    same = tl_workspace_book(counter->ws, &book, &(struct tl_why){0}) == TL_OK &&
+           book->height == height;
+    tl_monitor_enter(&counter->all->monitor);
+    kept->users--;
+    kept->checked_ms = tl_clock_mono_ms();
+    return same || kept->progress.began_ms != 0;
 }
 
 static void count_for(struct counter *counter, struct kept *kept)
@@ -142,7 +165,7 @@ static void *work(void *host)
                 first = &all->kept[i];
         if (due_ms(counter, first, now_ms) > now_ms)
             (void)tl_monitor_wait(&all->monitor, due_ms(counter, first, now_ms));
-        else
+        else if (!can_wait(counter, first))
             count_for(counter, first);
     }
     tl_monitor_leave(&all->monitor);
@@ -301,13 +324,19 @@ static bool is_download(const struct tl_page *page)
     return strstr(page->visit->route->path, ".csv") != NULL;
 }
 
-/* Stored figures can be hours old, which a file cannot say, and a form's job must not act on. */
+/* A count that takes minutes is as new as it can be when it ends. */
+static bool is_old(const struct tl_figure_count *count)
+{
+    return count->found ? tl_now_s() - count->began_s > FRESH_S
+                        : tl_clock_mono_ms() - count->ended_ms > FRESH_S * 1000u;
+}
+
+/* Figures can be hours old, which a file cannot say, and a form's job must not act on. */
 static bool can_serve(const struct tl_page *page, const struct tl_figure_count *count)
 {
     const bool hides_age = is_download(page) || (page->visit->job != NULL && tl_page_is_post(page));
 
-    return can_be_shown(count) &&
-           !(hides_age && count->found && tl_now_s() - count->began_s > DOWNLOAD_AGE_S);
+    return can_be_shown(count) && !(hides_age && is_old(count));
 }
 
 /* A form or a download is of no use without its figures, and a job has a page for waiting. */
@@ -339,7 +368,11 @@ static const struct tl_json *figures_in(struct tl_figures *all, struct kept *kep
     }
     if (kept->order.stores && kept->count.day != tl_today() && kept->progress.began_ms == 0)
         look_in_book(all, kept, page->ws);
-    if (!is_quick(kept) && can_serve(page, &kept->count)) {
+    if (!is_quick(kept) && can_serve(page, &kept->count) &&
+        (kept->count.found || !is_old(&kept->count))) {
+        /* The records and the hour change without the ledger, so a look renews figures too. */
+        kept->asks += kept->progress.began_ms == 0 &&
+                      tl_clock_mono_ms() >= rested_ms(kept, kept->count.ended_ms);
         tl_monitor_wake(&all->monitor);
         return lend(page, &kept->count, false);
     }

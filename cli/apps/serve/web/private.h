@@ -56,6 +56,7 @@ struct tl_figure_count {
     uint64_t took_ms;
     uint64_t ended_ms; /* 0: there is no count */
     int64_t began_s;   /* Unix time */
+    uint64_t height;   /* of the ledger that it counted */
     int32_t day;
     bool found; /* in the book */
 };

@@ -106,7 +106,7 @@ struct tl_visit {
     uint64_t figures_until_ms; /* it waits for them no longer; 0: it has not waited yet */
     unsigned code;             /* of the page that is shown; 0: 200 */
     char *location;
-    char set_cookie[2][200]; /* the session's, and one of the gate */
+    char set_cookie[2][256]; /* the session's, and one of the gate */
     char form_origin[200];
 
     FILE *stream; /* of a download */
