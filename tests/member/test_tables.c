@@ -89,8 +89,8 @@ static void each_table_has_one_rule_for_erasure(void **state)
 
     (void)state;
     assert_true(tl_json_count(tables) > 100);
-    TL_EACH_ITEM(table, tables)
-    check_rule(tl_json_get_str(table, "name"));
+    TL_EACH_ITEM (table, tables)
+        check_rule(tl_json_get_str(table, "name"));
     tl_json_free(tables);
 }
 

@@ -55,30 +55,50 @@ static bool has_name(const char *pattern, const char *name)
            strncasecmp(name + len - end, pattern + wild, end) == 0;
 }
 
-enum tl_outbound_verdict tl_outbound_judge(const char *rule, const struct tl_destination *to)
+struct outbound_rule {
+    char host[256];
+    bool numeric;
+    uint8_t network[16];
+    long bits; /* of the network; -1: all */
+    long port; /* -1: any */
+};
+
+static bool read_network(struct outbound_rule *r, bool six)
+{
+    (void)memcpy(r->network, mapped, sizeof mapped);
+    if (r->bits >= 0 && !six)
+        r->bits += 96;
+    return six ? inet_pton(AF_INET6, r->host, r->network) == 1
+               : inet_pton(AF_INET, r->host, r->network + sizeof mapped) == 1;
+}
+
+static bool read_rule(struct outbound_rule *r, const char *rule)
 {
     const bool six = rule[0] == '[';
     const size_t start = tl_begins_with(rule, "*.") ? 2 : 0;
     const size_t len = six ? strcspn(rule, "]") : start + strspn(rule + start, NAME);
     const char *rest = rule + len + (six && rule[len] == ']');
-    const long bits = number_after(&rest, '/', six ? 128 : 32);
-    const long port = number_after(&rest, ':', UINT16_MAX);
-    uint8_t network[16] = {[10] = 0xff, [11] = 0xff};
-    char host[256];
-    bool numeric;
 
-    if (len == start || len >= sizeof host || *rest != '\0' || bits == -2 || port == -2 ||
-        port == 0 || (six && rule[len] != ']'))
+    r->bits = number_after(&rest, '/', six ? 128 : 32);
+    r->port = number_after(&rest, ':', UINT16_MAX);
+    if (len == start || len >= sizeof r->host || *rest != '\0' || r->bits == -2 || r->port == -2 ||
+        r->port == 0 || (six && rule[len] != ']'))
+        return false;
+    TL_FORMAT(r->host, "%.*s", (int)len - six, rule + six);
+    r->numeric = six || r->host[strspn(r->host, DIGITS ".")] == '\0';
+    return r->numeric ? read_network(r, six) : r->bits < 0;
+}
+
+enum tl_outbound_verdict tl_outbound_judge(const char *rule, const struct tl_destination *to)
+{
+    struct outbound_rule r = {.numeric = false};
+
+    if (!read_rule(&r, rule))
         return TL_OUTBOUND_MALFORMED;
-    TL_FORMAT(host, "%.*s", (int)len - six, rule + six);
-    numeric = six || host[strspn(host, DIGITS ".")] == '\0';
-    if (numeric ? inet_pton(six ? AF_INET6 : AF_INET, host, network + (six ? 0 : 12)) != 1
-                : bits >= 0)
-        return TL_OUTBOUND_MALFORMED;
-    if (port > 0 && port != to->port)
+    if (r.port > 0 && r.port != to->port)
         return TL_OUTBOUND_OTHER;
-    return (numeric ? in_network(to->address, network, bits < 0 ? 128 : bits + (six ? 0 : 96))
-                    : has_name(host, to->name) && !is_link_local(to->address))
+    return (r.numeric ? in_network(to->address, r.network, r.bits < 0 ? 128 : r.bits)
+                      : has_name(r.host, to->name) && !is_link_local(to->address))
                ? TL_OUTBOUND_ALLOWED
                : TL_OUTBOUND_OTHER;
 }

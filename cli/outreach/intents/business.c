@@ -194,6 +194,17 @@ static bool has(const struct business_judgment *j, uint64_t marks)
     return (j->marks & marks) != 0;
 }
 
+static void take_address(struct business_judgment *j, const struct tl_reply_clause *c)
+{
+    struct tl_business_reply *out = j->out;
+
+    j->doubt |= c->addresses > 1 || c->address[0] == '\0' ||
+                (out->address[0] != '\0' && strcmp(out->address, c->address) != 0);
+    (void)memcpy(out->address, c->address, sizeof out->address);
+    out->address_replaces =
+        (c->marks & M(ALSO)) == 0 && (has(j, M(MOVED)) || !has(j, DOCUMENTS | M(CHECKING)));
+}
+
 /* An address for the time of an absence, or in a signature, is no new contact. */
 static void find_address(struct business_judgment *j)
 {
@@ -211,11 +222,7 @@ static void find_address(struct business_judgment *j)
         }
         if (c->addresses == 0 || (in_passing && (out->address[0] != '\0' || !has(j, M(MOVED)))))
             continue;
-        j->doubt |= c->addresses > 1 || c->address[0] == '\0' ||
-                    (out->address[0] != '\0' && strcmp(out->address, c->address) != 0);
-        (void)memcpy(out->address, c->address, sizeof out->address);
-        out->address_replaces =
-            (c->marks & M(ALSO)) == 0 && (has(j, M(MOVED)) || !has(j, DOCUMENTS | M(CHECKING)));
+        take_address(j, c);
     }
     if (out->address[0] != '\0' || (has(j, M(MOVED)) && !has(j, PAYING | M(CHECKING))))
         out->topics |= TL_ABOUT(CONTACT);

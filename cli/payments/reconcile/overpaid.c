@@ -290,6 +290,13 @@ static void match_known_memo(const struct group *g, struct tl_list_debt *memo)
             }
 }
 
+static void match_new_rows(struct group *g, size_t count, enum evidence by, bool relatives)
+{
+    for (size_t i = g->debts; i < count; i++)
+        if (!g->debt[i].debt->exists)
+            match_one(g, g->debt[i].debt, by, relatives ? NULL : g->debt[i].customer);
+}
+
 /* A row's own customer comes first, so that a parent's row cannot take its job's equal credit. */
 static void match_payer(struct tl_list_credit *all, size_t count)
 {
@@ -299,10 +306,7 @@ static void match_payer(struct tl_list_credit *all, size_t count)
         g.debts++;
     for (int relatives = 0; relatives <= 1; relatives++)
         for (int by = BY_NUMBER; by <= BY_AMOUNT; by++)
-            for (size_t i = g.debts; i < count; i++)
-                if (!all[i].debt->exists)
-                    match_one(&g, all[i].debt, (enum evidence)by,
-                              relatives ? NULL : all[i].customer);
+            match_new_rows(&g, count, (enum evidence)by, relatives != 0);
     for (size_t i = g.debts; i < count && g.debts > 1; i++)
         if (!all[i].debt->exists)
             match_sum(&g, all[i].debt);

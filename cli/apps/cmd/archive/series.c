@@ -144,8 +144,8 @@ void tl_series_about(struct tl_series *s, char out[TL_SERIES_ABOUT_TEXT])
     tl_random_hex(s->id, TL_SERIES_ID_TEXT / 2u);
     tl_moment_text(made, s->made_s, 0);
     (void)snprintf(out, TL_SERIES_ABOUT_TEXT,
-                   "tallystick changes v1\nseries %s\nnumber %" PRId64
-                   "\nid %s\nafter %s\nmade %s\n",
+                   "tallystick changes v1\nseries %s\n"
+                   "number %" PRId64 "\nid %s\nafter %s\nmade %s\n",
                    s->secret, s->number, s->id, after, made);
 }
 

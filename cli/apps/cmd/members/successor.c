@@ -232,7 +232,7 @@ enum tl_status tl_successor_make(struct tl_successor *s, const char *missing,
     const struct tl_tip *tip = tl_chain_tip(s->ledger.replica.chain);
     struct tl_succession succession = {s->now.number, tip->height,   tip->hash,
                                        tip->log_size, tip->log_root, .missing = {.count = 0}};
-    struct tl_buf plan;
+    struct tl_buf plan = {.len = 0};
     enum tl_status status = read_missing(s, missing, &succession.missing, why);
 
     if (status == TL_OK && succession.height == 0)
