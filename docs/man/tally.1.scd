@@ -388,6 +388,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	FILE is camt.052, .053 or .054, MT940, BAI2, OFX, QFX, a NACHA return file, or the bank's CSV or workbook. The
 	command posts each receipt whose invoice is certain, reverses returned payments, and keeps the rest in an
 	inbox, which every run tries again. Files may overlap: nothing posts twice. See docs/guides/bank-files.md.
+	A lockbox file, an X12 820, a NACHA file of credits and Stripe's payout report are advice: they post nothing
+	until the bank's entry is there. See docs/guides/remittances.md.
 	If a file cannot be read, nothing is recorded. Status 8 means that a file was held, or that the contract
 	denied or flagged an entry.
 
@@ -415,6 +417,14 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 *tally bank list* [--since DATE] [--until DATE] [options]
 	List receipts and returns, and where each went.
+
+*tally deduction list* [options]
+	List what payers have taken off their invoices.
+
+*tally deduction answer* INVOICE credit|dispute|collect [options]
+	Give a deduction up, dispute it, or ask for it.
+
+	Until then it stays owed, and the invoice gets no reminder and no fee.
 
 ## EVERYDAY ENTRIES
 

@@ -58,6 +58,7 @@ static void figures_check(const struct truth *t, const struct tl_bank_file *file
     static const char *const balances[] = {"unknown", "yes", "no"};
     static const char *const controls[] = {"none", "agree", "differ"};
     const struct tl_currency *currency = tl_currency_coded(tl_bytes_str(t->cell[CURRENCY]));
+    int64_t advised = 0;
     size_t at = 0;
 
     assert_non_null(currency);
@@ -65,9 +66,11 @@ static void figures_check(const struct truth *t, const struct tl_bank_file *file
         at++;
     assert_true(at < file->totals);
     same(t, STATEMENTS, (int64_t)file->statements);
-    same(t, BOOKED, (int64_t)file->total[at].booked);
+    for (size_t i = 0; i < file->advices; i++) /* NACHA's credits */
+        advised += file->advice[i].amount_minor;
+    same(t, BOOKED, (int64_t)(file->total[at].booked + file->advices));
     same(t, NOT_BOOKED, (int64_t)file->total[at].not_booked);
-    same(t, CREDITS, file->total[at].credits_minor);
+    same(t, CREDITS, file->total[at].credits_minor + advised);
     same(t, DEBITS, file->total[at].debits_minor);
     same(t, OPENING, file->statement[0].opening_minor);
     same(t, CLOSING, file->statement[file->statements - 1u].closing_minor);

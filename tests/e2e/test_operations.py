@@ -201,6 +201,8 @@ class Offers:
         refused |= {"list_schedules", "add_schedule", "assign_schedule", "list_days_off", "set_days_off", "waive_fee"}
         recorded |= {"fee waive-wrong"}  # tests/member/test_books_reach.c
         refused |= {"waive_wrong_fees"}
+        recorded |= {"deduction list", "deduction answer"}  # they need a receipt: member/test_remittances.c and office/advice.py
+        refused |= {"list_deductions", "answer_deduction"}
         recorded |= {"metro2 delete-unknown"}  # tests/member/test_tradeline_facts.c
         refused |= {"delete_unknown_tradelines"}
         # They need the routine and many customers: tests/member/test_experiments.c and test_better_hour.py

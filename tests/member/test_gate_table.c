@@ -10,6 +10,7 @@
 #include "sending.h"
 
 #include "base/today.h"
+#include "gate/deductions.h"
 #include "http/outside_dates.h"
 #include "records/books_reading.h"
 #include "records/channel_holds.h"
@@ -68,6 +69,8 @@ static const struct rule {
              {"wrong_fee", TL_SCOPE_DEBT, ASK | ESCALATE, false},
              {"position_question", TL_SCOPE_DEBT, ASK | ESCALATE, false},
              {"deadline_unconfirmed", TL_SCOPE_DEBT, ASK | ESCALATE, false},
+             {"deduction_open", TL_SCOPE_DEBT, ASK | TAKE | ESCALATE | CONFIRM, false},
+             {"advice_differs", TL_SCOPE_DEBT, 0, false},
              {"deadline_waits", TL_SCOPE_DEBT, 0, false},
              {"tradeline_unknown", TL_SCOPE_DEBT, 0, false},
              {"person_question", TL_SCOPE_DEBT, 0, false},
@@ -631,6 +634,24 @@ static void store(enum tl_cause cause, bool on)
         }
 }
 
+/* It lasts only while its receipt stands. */
+static void deduct(bool on)
+{
+    struct tl_id debt;
+
+    sql("INSERT INTO bank_share (entry, choice, place, case_id, amount_minor, payment, reason, "
+        "named,"
+        " other) VALUES ('e', 0, 0, '', 1, 'p', '', 1, '') ON CONFLICT DO NOTHING");
+    for (const struct act *act = acts; act < acts + LENGTH(acts); act++)
+        for (char kin = IDLE; kin <= SUBJECT; kin++) {
+            assert_true(tl_unhex(debt.b, TL_ID_BYTES, hex_of(name_of(act, kin))));
+            if (on)
+                tl_deduction_put(records(), &debt, "e", 1);
+            else
+                tl_stored_hold_end(records(), TL_CAUSE_DEDUCTION_OPEN, &debt, NULL);
+        }
+}
+
 /* The debt has no plan whose installment could move. */
 static void try_bad_terms(bool on)
 {
@@ -680,6 +701,8 @@ static const struct means {
              {TL_CAUSE_WRONG_FEE, NULL, false},
              {TL_CAUSE_POSITION_QUESTION, NULL, false},
              {TL_CAUSE_DEADLINE_UNCONFIRMED, NULL, false},
+             {TL_CAUSE_DEDUCTION_OPEN, deduct, false},
+             {TL_CAUSE_ADVICE_DIFFERS, NULL, false},
              {TL_CAUSE_DEADLINE_WAITS, NULL, false},
              {TL_CAUSE_PERSON_IN_DOUBT, NULL, false},
              {TL_CAUSE_PERSON_QUESTION, NULL, false},

@@ -65,6 +65,7 @@ BY_HAND = {
     "get_dossier_data": ("case dossier", ""),
     "get_dossier_evidence": ("case dossier", ""),
     "list_bank_inbox": ("", "/money/inbox"),
+    "list_deductions": ("", "/forms/deduction"),
     "list_bank_entries": ("", "/money/entries"),
     "assign_bank_entry": ("bank assign", "/money/entries/{entry}"),
     "set_bank_entry_aside": ("", "/money/entries/{entry}"),

@@ -62,8 +62,6 @@ static enum tl_status assign(struct tl_workspace *ws, const struct tl_arguments 
 {
     struct tl_bank_target targets[TARGETS_MAX];
     const char *fee = tl_in_text(in, "fee_minor");
-    const enum tl_pay_listed listed =
-        tl_in_flag(in, "in_list") ? TL_PAY_LISTED_YES : TL_PAY_LISTED_NO;
     const struct tl_bank_assign_request request = {
         .entry = tl_in_text(in, "entry"),
         .candidate = (uint32_t)tl_in_number(in, "candidate"),
@@ -73,7 +71,7 @@ static enum tl_status assign(struct tl_workspace *ws, const struct tl_arguments 
         .rate = tl_in_text(in, "rate"),
         .currency = tl_in_text(in, "currency"),
         .rest_aside = tl_in_flag(in, "rest_aside"),
-        .listed = tl_in(in, "in_list") != NULL ? listed : TL_PAY_LISTED_UNKNOWN,
+        .listed = tl_in_listed(in),
         .same_as = tl_in_text(in, "same_as"),
         .again = tl_in_flag(in, "again"),
         .once = tl_in_flag(in, "once"),
@@ -113,3 +111,28 @@ static const struct tl_param undo_params[] = {ENTRY_PARAM, TL_PURPOSE_PARAM(true
 const struct tl_operation tl_op_bank_undo = {
     DECISION("undo_bank_entry", tl_bank_undo, undo_params),
     .summary = "Reverse what a bank entry posted, and put it into the inbox"};
+
+const struct tl_operation tl_op_deductions = {
+    TL_LOOKUP("list_deductions", tl_deductions, tl_no_params, &tl_deductions_shape),
+    .summary = "List the deductions that wait for an answer"};
+
+static const struct tl_param deduction_params[] = {
+    TL_CASE_PARAM,
+    TL_PARAM("answer", "give it up, record it as disputed, or ask for it", WORD,
+             .words = &tl_deduction_answer_words, .required = true),
+    TL_PARAM("in_list", "a list of open items has already shown the credit; needed if one may have",
+             FLAG, .field = "listed"),
+    TL_PARAM_END};
+
+static enum tl_status answer_deduction(struct tl_workspace *ws, const struct tl_arguments *in,
+                                       struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_deduction_request request = {tl_in_text(in, "case"), tl_in_word(in, "answer"),
+                                                 tl_in_listed(in)};
+
+    return tl_deduction_answer(ws, &request, sink, why);
+}
+
+const struct tl_operation tl_op_deduction_answer = {
+    TL_CHANGE("answer_deduction", answer_deduction, deduction_params, &tl_deductions_shape, 0),
+    .summary = "Credit, dispute or collect what a payer has deducted from an invoice"};

@@ -155,3 +155,10 @@ struct tl_consumer_target tl_in_consumer(const struct tl_arguments *in)
 {
     return (struct tl_consumer_target){tl_in_target(in), (uint32_t)tl_in_number(in, "debtor")};
 }
+
+enum tl_pay_listed tl_in_listed(const struct tl_arguments *in)
+{
+    if (tl_in(in, "in_list") == NULL)
+        return TL_PAY_LISTED_UNKNOWN;
+    return tl_in_flag(in, "in_list") ? TL_PAY_LISTED_YES : TL_PAY_LISTED_NO;
+}

@@ -23,6 +23,8 @@ TL_MUST_USE enum tl_status tl_in_file(const struct tl_arguments *in, const char 
                                       struct tl_bytes *out, struct tl_why *why);
 /* The place of the word among the parameter's. */
 uint8_t tl_in_word(const struct tl_arguments *in, const char *name);
+/* Of "in_list". */
+enum tl_pay_listed tl_in_listed(const struct tl_arguments *in);
 /* Of "date" and "at". */
 struct tl_when tl_in_when(const struct tl_arguments *in);
 

@@ -16,13 +16,6 @@
     TL_PARAM("in_list", "a list of open items has already shown it; needed if one may have", FLAG, \
              .field = "listed")
 
-static enum tl_pay_listed listed(const struct tl_arguments *in)
-{
-    if (tl_in(in, "in_list") == NULL)
-        return TL_PAY_LISTED_UNKNOWN;
-    return tl_in_flag(in, "in_list") ? TL_PAY_LISTED_YES : TL_PAY_LISTED_NO;
-}
-
 /* A request that brings a reference of the server's is a new one anyway. */
 static bool again(const struct tl_arguments *in)
 {
@@ -74,7 +67,7 @@ static enum tl_status pay(struct tl_workspace *ws, const struct tl_arguments *in
     const struct tl_pay_request request = {.target = tl_in_target(in),
                                            .amount = tl_in_amount(in),
                                            .method = tl_in_word(in, "method"),
-                                           .listed = listed(in),
+                                           .listed = tl_in_listed(in),
                                            .again = tl_in_flag(in, "again"),
                                            .same_as = tl_in_text(in, "same_as"),
                                            .candidates = in->candidates};
@@ -143,7 +136,7 @@ static enum tl_status credit(struct tl_workspace *ws, const struct tl_arguments 
     const struct tl_credit_request request = {.target = tl_in_target(in),
                                               .amount = tl_in_amount(in),
                                               .reason = tl_in_word(in, "reason"),
-                                              .listed = listed(in),
+                                              .listed = tl_in_listed(in),
                                               .again = again(in)};
 
     return tl_give_credit(ws, &request, sink, why);
@@ -214,7 +207,7 @@ static enum tl_status write_off(struct tl_workspace *ws, const struct tl_argumen
 {
     const struct tl_write_off_request request = {.target = tl_in_target(in),
                                                  .amount = tl_in_amount(in),
-                                                 .listed = listed(in),
+                                                 .listed = tl_in_listed(in),
                                                  .again = tl_in_flag(in, "again")};
 
     return tl_write_off(ws, &request, sink, why);

@@ -192,6 +192,44 @@ static void references_join(struct tl_bank_reading *r, const struct tl_element *
     }
 }
 
+/* False: it does not say which one document it pays, or how much. */
+static bool stated_put(struct tl_bank_reading *r, const struct tl_element *part, uint32_t currency,
+                       bool *deducts)
+{
+    const struct tl_element *paper = tl_element_at(part, "RfrdDocInf");
+    const bool memo = strcmp(tl_element_text(paper, "Tp/CdOrPrtry/Cd"), "CREN") == 0;
+    const int64_t due = amount_at(r, part, "RfrdDocAmt/DuePyblAmt", currency);
+    struct tl_stated line = {
+        .number = tl_bytes_str(tl_element_text(part, "RfrdDocInf/Nb|CdtrRefInf/Ref")),
+        .paid_minor = amount_at(r, part, "RfrdDocAmt/RmtdAmt", currency)};
+
+    if (memo && line.paid_minor < 0)
+        line.paid_minor = amount_at(r, part, "RfrdDocAmt/CdtNoteAmt", currency);
+    line.has_amount = line.paid_minor >= 0 && line.number.len > 0 &&
+                      (paper == NULL || tl_element_next(part, paper, "RfrdDocInf") == NULL);
+    line.deducted_minor = !memo && due > line.paid_minor ? due - line.paid_minor : 0;
+    line.paid_minor *= memo ? -1 : 1;
+    *deducts = line.deducted_minor > 0 || tl_element_at(part, "RfrdDocAmt/DscntApldAmt") != NULL;
+    tl_stated_put(r, line, currency);
+    return line.has_amount;
+}
+
+/* One amount without a deduction only repeats the entry's. */
+static const char *stated_of(struct tl_bank_reading *r, const struct tl_element *remittance,
+                             uint32_t currency)
+{
+    size_t parts = 0;
+    bool whole = true;
+    bool deducts = false;
+
+    for (const struct tl_element *part = NULL;
+         whole && (part = tl_element_next(remittance, part, "Strd")) != NULL; parts++)
+        whole = stated_put(r, part, currency, &deducts);
+    if (!whole || (parts < 2 && !deducts))
+        r->stated.len = 0;
+    return tl_stated_end(r);
+}
+
 static void text_join(struct tl_bank_reading *r, const struct tl_element *detail)
 {
     const struct tl_element *remittance = tl_element_at(detail, "RmtInf");
@@ -224,6 +262,8 @@ static void detail_read(struct tl_bank_reading *r, const struct tl_element *deta
     party_read(r, tl_element_at(detail, "RltdPties"), line);
     references_join(r, tl_element_at(detail, "RmtInf"));
     line->reference = tl_bank_joined(r);
+    if (line->amount_minor > 0)
+        line->stated = stated_of(r, tl_element_at(detail, "RmtInf"), line->currency);
 }
 
 /* ---- the entry ---- */

@@ -1,5 +1,5 @@
-/* NACHA files: returns, notices of change, and files that were meant for the bank.  Positions
- * count from 1, as in Nacha's own tables. */
+/* NACHA files: returns, notices of change, incoming credits as advice, and debits that were meant
+ * for the bank.  Positions count from 1, as in Nacha's own tables. */
 #include "reading.h"
 
 #include "tl/codec.h"
@@ -30,7 +30,9 @@ struct nacha {
     int32_t effective_on;
     int32_t settled_on;
     const char *class_code;
+    const char *company;
     const char *description;
+    bool is_advice;
     const char *batch_number;
     int64_t batches;
     struct control file;
@@ -93,6 +95,18 @@ static int64_t number_at(const struct nacha *n, size_t first, size_t last, const
 
 /* ---- entries ---- */
 
+/* The entry names the receiver, and its batch the payer. */
+static void advice_end(struct nacha *n)
+{
+    struct tl_bank_line advice = n->line;
+
+    advice.payer = n->company;
+    advice.text = n->description;
+    advice.payer_account = advice.batch_ref = "";
+    tl_x12_addenda(n->r, tl_bank_from(tl_bytes_str(n->line.text), strlen(n->description)), &advice);
+    tl_bank_advice_add(n->r, advice);
+}
+
 /* A return's effective date is that of the debit, so it is the last choice. */
 static void entry_end(struct nacha *n)
 {
@@ -109,7 +123,10 @@ static void entry_end(struct nacha *n)
     if (line->kind == TL_LINE_CHANGE && line->amount_minor != 0)
         tl_bank_refuse(n->r, "the notice of change above has an amount");
     line->text = tl_bank_joined(n->r);
-    tl_bank_line_add(n->r, *line);
+    if (n->is_advice && line->kind == TL_LINE_ORDER)
+        advice_end(n);
+    else
+        tl_bank_line_add(n->r, *line);
 }
 
 static void entry_read(struct nacha *n)
@@ -134,6 +151,8 @@ static void entry_read(struct nacha *n)
     if (tl_bank_among(n->class_code, "ARC|BOC|RCK"))
         line->check = line->our_ref;
     tl_bank_join(n->r, n->description);
+    tl_bank_join(n->r, "");
+    n->is_advice = kind == 2 && amount > 0;
     n->has_entry = true;
     n->batch.records++;
     n->batch.hash = (n->batch.hash + number_at(n, 4, 11, "routing number")) % HASH_MODULUS;
@@ -165,8 +184,8 @@ static void addenda_read(struct nacha *n)
         line->doubt = "the banks dispute an earlier return";
     } else if (type == 99) {
         tl_bank_join(n->r, text_at(n, 36, 79));
-    } else if (type == 5) {
-        tl_bank_join(n->r, text_at(n, 4, 83));
+    } else if (type == 5) { /* the text breaks anywhere, also inside an amount */
+        tl_bank_glue(n->r, at(n, 4, 83));
     } else if (type == 10) {
         line->payer = text_at(n, 47, 81);
     } else if (type == 15) {
@@ -207,6 +226,7 @@ static void batch_open(struct nacha *n)
     n->in_batch = true;
     n->batch = (struct control){0};
     n->class_code = text_at(n, 51, 53);
+    n->company = text_at(n, 5, 20);
     n->description = text_at(n, 54, 63);
     n->batch_number = text_at(n, 88, 94);
     n->effective_on = tl_bank_day(at(n, 70, 75));

@@ -151,6 +151,8 @@ bool tl_bank_is_amount(const char *cell);
 /* For tl_table_wants: over 1 for a header, 1 for a row with a day and an amount. */
 size_t tl_bank_columns_named(struct tl_bank_buffer *scratch, const struct tl_csv_row *row);
 void tl_bank_columns_find(struct tl_bank_table *t);
+/* A heading, folded and without its currency. */
+const char *tl_bank_heading_words(struct tl_bank_buffer *scratch, struct tl_bytes name);
 /* The folded name of a column, without its currency.  The table has a header. */
 const char *tl_bank_column_words(const struct tl_bank_table *t, size_t column);
 
@@ -180,6 +182,11 @@ void tl_bank_signs_settle(struct tl_bank_table *t);
 /* Puts the entries of the last statement oldest first, checks their running balance, and gives
  * the statement the balances that follow from it. */
 void tl_bank_order_settle(struct tl_bank_table *t, struct tl_bank_entry *entry, size_t count);
+
+/* advice_table.c.  For tl_table_wants: over 1 for the header of a payer's advice. */
+size_t tl_advice_columns_named(struct tl_bank_reading *r, const struct tl_csv_row *row);
+/* After tl_bank_cells_load.  False: it is a statement, and nothing was read. */
+bool tl_advice_table_read(struct tl_bank_table *t);
 
 /* ---- element.c ----
  * An ISO 20022 message, one small tree at a time.  Private to this folder.

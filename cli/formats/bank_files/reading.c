@@ -262,6 +262,17 @@ void tl_bank_failed_add(struct tl_bank_reading *r, struct tl_bank_line line)
     TL_APPEND(file->failed, file->failures, r->failed_cap, line);
 }
 
+void tl_bank_advice_keep(struct tl_bank_reading *r, struct tl_bank_line advice)
+{
+    struct tl_bank_file *file = r->file;
+
+    advice.kind = TL_LINE_MONEY;
+    tl_bank_limit(r, file->advices + 1u, TL_BANK_LINES_MAX, "payments");
+    fillers_drop(r, &advice);
+    if (r->status == TL_OK)
+        TL_APPEND(file->advice, file->advices, r->advice_cap, advice);
+}
+
 void tl_bank_not_booked(struct tl_bank_reading *r, uint32_t currency)
 {
     if (r->status == TL_OK)

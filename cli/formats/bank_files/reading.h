@@ -31,11 +31,13 @@ struct tl_bank_reading {
     size_t statement_cap;
     size_t line_cap;
     size_t failed_cap;
+    size_t advice_cap;
     size_t total_cap;
     size_t entries;
     int64_t sum_minor; /* of the last statement's entries in its own currency */
     struct tl_bank_buffer joined;
     struct tl_bank_buffer folded;
+    struct tl_bank_buffer stated;
 };
 
 /* ---- reading.c: the outcome ---- */
@@ -62,6 +64,7 @@ struct tl_bank_line tl_bank_line_blank(const struct tl_bank_reading *r);
 void tl_bank_line_add(struct tl_bank_reading *r, struct tl_bank_line line);
 /* Keeps a receipt that failed, because an earlier file may have had it as money. */
 void tl_bank_failed_add(struct tl_bank_reading *r, struct tl_bank_line line);
+void tl_bank_advice_keep(struct tl_bank_reading *r, struct tl_bank_line advice);
 void tl_bank_not_booked(struct tl_bank_reading *r, uint32_t currency);
 
 /* With sums kept below TL_BANK_SUM_MAX, no arithmetic on a file's amounts overflows. */
@@ -117,6 +120,16 @@ int64_t tl_bank_amount(struct tl_bank_reading *r, struct tl_bytes text, char poi
 /* The request's currency, for a file that states none. */
 uint32_t tl_bank_currency_asked(struct tl_bank_reading *r);
 
+/* ---- stated.c ---- */
+
+/* Appends one element, and the mark that ends it. */
+void tl_stated_glue(struct tl_bank_reading *r, struct tl_bytes element, const char *mark);
+void tl_stated_put(struct tl_bank_reading *r, struct tl_stated line, uint32_t currency);
+/* Ends the text of the lines so far. */
+const char *tl_stated_end(struct tl_bank_reading *r);
+/* tl_bank_advice_keep, with those lines. */
+void tl_bank_advice_add(struct tl_bank_reading *r, struct tl_bank_line advice);
+
 /* ---- phrases.c ---- */
 
 /* Lowercase words without accents, one blank between them.  Valid until the next call. */
@@ -147,6 +160,12 @@ bool tl_ofx_is(struct tl_bytes head);
 void tl_ofx_read(struct tl_bank_reading *r, struct tl_bytes text);
 bool tl_nacha_is(struct tl_bytes head);
 void tl_nacha_read(struct tl_bank_reading *r, struct tl_bytes text);
+bool tl_x12_is(struct tl_bytes head);
+void tl_x12_read(struct tl_bank_reading *r, struct tl_bytes text);
+/* Gives an ACH credit the payer, reference and lines of the 820 in its addenda. */
+void tl_x12_addenda(struct tl_bank_reading *r, struct tl_bytes text, struct tl_bank_line *advice);
+bool tl_lockbox_is(struct tl_bytes head);
+void tl_lockbox_read(struct tl_bank_reading *r, struct tl_bytes text);
 void tl_camt_read(struct tl_bank_reading *r, struct tl_text *text);
 void tl_pain002_read(struct tl_bank_reading *r, struct tl_text *text);
 void tl_bank_table_read(struct tl_bank_reading *r, const char *path);

@@ -92,3 +92,48 @@ bool tl_stated_next(struct tl_bytes *rest, uint32_t currency, struct tl_stated *
     }
     return false;
 }
+
+/* ---- writing ---- */
+
+void tl_stated_glue(struct tl_bank_reading *r, struct tl_bytes element, const char *mark)
+{
+    const size_t from = r->stated.len;
+
+    if (!tl_bank_text_fits(r, from + element.len))
+        return;
+    tl_bank_buffer_put(&r->stated, element);
+    for (char *at = r->stated.text + from; at < r->stated.text + r->stated.len; at++)
+        if (tl_is_one_of((uint8_t)*at, "*|^\\~"))
+            *at = ' ';
+    tl_bank_buffer_put(&r->stated, tl_bytes_str(mark));
+}
+
+void tl_stated_put(struct tl_bank_reading *r, struct tl_stated line, uint32_t currency)
+{
+    const struct tl_currency *known = tl_currency_numbered(currency);
+    char paid[TL_DECIMAL_TEXT] = "";
+    char billed[TL_DECIMAL_TEXT] = "";
+
+    if (known != NULL && line.has_amount)
+        tl_decimal_print(paid, line.paid_minor, known->decimals);
+    if (known != NULL && line.deducted_minor != 0)
+        tl_decimal_print(billed, line.paid_minor + line.deducted_minor, known->decimals);
+    tl_stated_glue(r, TL_BYTES_NONE, "RMR*IV*");
+    tl_stated_glue(r, line.number, "**");
+    tl_stated_glue(r, tl_bytes_str(paid), "*");
+    tl_stated_glue(r, tl_bytes_str(billed), "\\");
+}
+
+const char *tl_stated_end(struct tl_bank_reading *r)
+{
+    const char *text = tl_bank_text(r, tl_bytes(r->stated.text, r->stated.len));
+
+    r->stated.len = 0;
+    return text;
+}
+
+void tl_bank_advice_add(struct tl_bank_reading *r, struct tl_bank_line advice)
+{
+    advice.stated = tl_stated_end(r);
+    tl_bank_advice_keep(r, advice);
+}

@@ -11,6 +11,8 @@ const char *tl_bank_format_name(enum tl_bank_format format)
         [TL_BANK_CAMT054] = "camt.054", [TL_BANK_MT940] = "MT940",
         [TL_BANK_BAI2] = "BAI2",        [TL_BANK_OFX] = "OFX",
         [TL_BANK_NACHA] = "NACHA",      [TL_BANK_PAIN002] = "pain.002",
+        [TL_BANK_X12] = "X12 820",      [TL_BANK_LOCKBOX] = "lockbox",
+        [TL_BANK_ADVICE] = "advice",    [TL_BANK_PAYOUT] = "payout report",
         [TL_BANK_TABLE] = "table"};
 
     return names[format];
@@ -31,12 +33,16 @@ static enum tl_bank_format format_of(struct tl_bytes head)
     for (size_t i = 0; is_markup && i < TL_COUNT(messages); i++)
         if (tl_bank_find(head, messages[i].element) < head.len)
             return messages[i].format;
+    if (tl_x12_is(head))
+        return TL_BANK_X12;
     if (tl_ofx_is(head))
         return TL_BANK_OFX;
     if (tl_bai2_is(head))
         return TL_BANK_BAI2;
     if (tl_nacha_is(head))
         return TL_BANK_NACHA;
+    if (tl_lockbox_is(head))
+        return TL_BANK_LOCKBOX;
     return !is_markup && tl_mt940_is(head) ? TL_BANK_MT940 : TL_BANK_TABLE;
 }
 
@@ -75,6 +81,14 @@ static void read_as_format(struct tl_bank_reading *r, struct tl_text *text, cons
     case TL_BANK_NACHA:
         read_whole(r, text, tl_nacha_read);
         break;
+    case TL_BANK_X12:
+        read_whole(r, text, tl_x12_read);
+        break;
+    case TL_BANK_LOCKBOX:
+        read_whole(r, text, tl_lockbox_read);
+        break;
+    case TL_BANK_ADVICE:
+    case TL_BANK_PAYOUT:
     case TL_BANK_TABLE:
         tl_bank_table_read(r, path);
         break;
@@ -124,11 +138,13 @@ void tl_bank_file_free(struct tl_bank_file *file)
         tl_texts_free(file->own->texts);
         tl_mem_free(file->own->joined.text);
         tl_mem_free(file->own->folded.text);
+        tl_mem_free(file->own->stated.text);
     }
     tl_mem_free(file->own);
     tl_mem_free(file->statement);
     tl_mem_free(file->line);
     tl_mem_free(file->failed);
+    tl_mem_free(file->advice);
     tl_mem_free(file->total);
     *file = (struct tl_bank_file){0};
 }

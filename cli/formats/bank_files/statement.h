@@ -23,7 +23,11 @@ enum tl_bank_format {
     TL_BANK_OFX,
     TL_BANK_NACHA,
     TL_BANK_PAIN002,
-    TL_BANK_TABLE /* CSV or a workbook */
+    TL_BANK_X12,
+    TL_BANK_LOCKBOX,
+    TL_BANK_ADVICE, /* a payer's table */
+    TL_BANK_PAYOUT, /* a processor's table of what is in each payout */
+    TL_BANK_TABLE   /* CSV or a workbook */
 };
 /* "camt.053", "MT940", "table" and so on.  The register stores these names. */
 const char *tl_bank_format_name(enum tl_bank_format format);
@@ -136,6 +140,12 @@ struct tl_bank_file {
     size_t lines;
     struct tl_bank_line *failed; /* a table's rows that brought no money; in no total */
     size_t failures;
+    /* What payments are for, and never money.  The payer's reference is `our_ref`.  A part of a
+     * deposit or payout has that one's name as `batch_ref`, and its batch as `detail`.  The day may
+     * be TL_DATE_NONE. */
+    struct tl_bank_line *advice;
+    size_t advices;
+    uint64_t heading;            /* tells apart the layouts of tables with invoice numbers; or 0 */
     bool of_processor;           /* a payment processor's export, and no bank's */
     struct tl_bank_total *total; /* by currency */
     size_t totals;
@@ -145,9 +155,14 @@ struct tl_bank_file {
     struct tl_bank_reading *own; /* the readers' memory */
 };
 
+/* What a table with invoice numbers is.  TL_AS_UNKNOWN asks, with the field "kind". */
+enum tl_bank_table_kind { TL_AS_STATEMENT, TL_AS_ADVICE, TL_AS_UNKNOWN };
+
 struct tl_bank_file_request {
-    const char *path;  /* also gzipped; can be a pipe */
-    const char *sheet; /* of a workbook; NULL: the one with the table */
+    enum tl_bank_table_kind kind;
+    const char *layout; /* of a lockbox file: lines of "KEY = FROM-TO"; NULL: the usual one */
+    const char *path;   /* also gzipped; can be a pipe */
+    const char *sheet;  /* of a workbook; NULL: the one with the table */
     /* For a file that states none.  Without it: the one that the file's layout implies, and then
      * the usual one. */
     uint32_t currency;

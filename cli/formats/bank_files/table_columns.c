@@ -173,7 +173,7 @@ static const char *name_words(struct tl_bank_buffer *scratch, struct tl_bytes na
     return words;
 }
 
-static const char *words_of(struct tl_bank_buffer *scratch, struct tl_bytes name)
+const char *tl_bank_heading_words(struct tl_bank_buffer *scratch, struct tl_bytes name)
 {
     uint8_t spaced[2u * NAME_BYTES];
 
@@ -182,7 +182,7 @@ static const char *words_of(struct tl_bank_buffer *scratch, struct tl_bytes name
 
 const char *tl_bank_column_words(const struct tl_bank_table *t, size_t column)
 {
-    return words_of(&t->r->folded, tl_bytes_str(tl_bank_cell(t->header, column)));
+    return tl_bank_heading_words(&t->r->folded, tl_bytes_str(tl_bank_cell(t->header, column)));
 }
 
 static size_t rank_in(const char *list, const char *words)
@@ -197,7 +197,7 @@ static size_t rank_in(const char *list, const char *words)
 
 static struct meaning meaning_of(struct tl_bank_buffer *scratch, struct tl_bytes name)
 {
-    const char *words = words_of(scratch, name);
+    const char *words = tl_bank_heading_words(scratch, name);
 
     for (enum tl_bank_role role = TL_BANK_BOOKED_ON; role < TL_BANK_ROLES; role++) {
         if (tl_bank_among(words, names[role]))

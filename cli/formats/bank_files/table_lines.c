@@ -241,9 +241,11 @@ void tl_bank_table_read(struct tl_bank_reading *r, const char *path)
         tl_bank_columns_find, tl_bank_extras_find, tl_bank_rows_sort,        tl_bank_values_read,
         tl_bank_signs_settle, tl_bank_fees_read,   tl_bank_standings_settle, statements_write};
     struct tl_bank_table t = {.r = r, .account = ""};
+    bool is_advice;
 
     tl_bank_cells_load(&t, path);
-    for (size_t i = 0; i < TL_COUNT(steps) && r->status == TL_OK; i++)
+    is_advice = r->status == TL_OK && tl_advice_table_read(&t);
+    for (size_t i = 0; i < TL_COUNT(steps) && r->status == TL_OK && !is_advice; i++)
         steps[i](&t);
     tl_mem_free(t.entry);
     tl_mem_free(t.row);

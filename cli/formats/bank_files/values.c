@@ -118,7 +118,7 @@ int64_t tl_bank_amount(struct tl_bank_reading *r, struct tl_bytes text, char poi
     const struct tl_decimal_style style = {
         .point = point,
         .group =
-            r->file->format == TL_BANK_TABLE || r->file->format == TL_BANK_OFX ? TL_GROUP_ANY : 0,
+            r->file->format >= TL_BANK_ADVICE || r->file->format == TL_BANK_OFX ? TL_GROUP_ANY : 0,
         .exponent = known != NULL ? known->decimals : 0,
         .credit = true};
     int64_t amount = 0;

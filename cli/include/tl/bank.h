@@ -20,9 +20,15 @@ struct tl_bank_request {
     const char *currency; /* of files that state none; NULL: that of the member's debts */
     const char *sheet;    /* of workbooks; NULL: the one with the table */
     char date_order;      /* 'm' or 'd': what comes first in a date that could be read both ways */
-    bool accept;          /* post files that would be held; the register notes the key */
-    bool dry_run;         /* record nothing; without a node, only read the files */
-    bool to_confirm;      /* of a dry run: refuse a file that cannot be posted */
+    /* What the tables are.  Unless it is said, they are statements; but with `ask_kind`, a new
+     * layout with a column of invoices is TL_ERR_USAGE with the field "kind", and the answer stays.
+     */
+    enum { TL_KIND_UNSAID, TL_KIND_STATEMENT, TL_KIND_ADVICE } kind;
+    bool ask_kind;
+    const char *layout; /* the path of the positions in lockbox files, which stay; optional */
+    bool accept;        /* post files that would be held; the register notes the key */
+    bool dry_run;       /* record nothing; without a node, only read the files */
+    bool to_confirm;    /* of a dry run: refuse a file that cannot be posted */
     /* Of the dry run that the user saw (tl/uploads.h).  Another result is refused: TL_ERR_STALE. */
     const struct tl_hash *expected;
 };
@@ -33,6 +39,12 @@ struct tl_bank_request {
 extern const struct tl_shape tl_bank_shape;
 TL_MUST_USE enum tl_status tl_bank(struct tl_workspace *ws, const struct tl_bank_request *request,
                                    struct tl_sink *sink, struct tl_why *why);
+
+/* Keeps an email's attachment if it is remittance advice, and adds its new payments to *added.  It
+ * needs no node, so call tl_bank_retry afterward. */
+TL_MUST_USE enum tl_status tl_bank_advice_mailed(struct tl_workspace *ws, const char *name,
+                                                 struct tl_bytes content, size_t *added,
+                                                 struct tl_why *why);
 
 /* ---- the register ---- */
 
@@ -134,5 +146,23 @@ struct tl_bank_rule_request {
 TL_MUST_USE enum tl_status tl_bank_rule(struct tl_workspace *ws,
                                         const struct tl_bank_rule_request *request,
                                         struct tl_sink *sink, struct tl_why *why);
+
+/* ---- deductions ---- */
+
+/* What payers have taken off invoices.  Each stays owed, and is not asked for until its answer. */
+extern const struct tl_shape tl_deductions_shape;
+TL_MUST_USE enum tl_status tl_deductions(struct tl_workspace *ws, struct tl_sink *sink,
+                                         struct tl_why *why);
+
+extern const struct tl_names tl_deduction_answer_words;
+struct tl_deduction_request {
+    const char *invoice;
+    enum { TL_DEDUCTION_CREDIT, TL_DEDUCTION_DISPUTE, TL_DEDUCTION_COLLECT } answer;
+    enum tl_pay_listed listed; /* as for tl_give_credit */
+};
+/* It gives the deduction as it was.  TL_ERR_NOT_FOUND: the invoice has none. */
+TL_MUST_USE enum tl_status tl_deduction_answer(struct tl_workspace *ws,
+                                               const struct tl_deduction_request *request,
+                                               struct tl_sink *sink, struct tl_why *why);
 
 #endif

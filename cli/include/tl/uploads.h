@@ -39,7 +39,7 @@ struct tl_upload_file {
  *   list   source, sheet, as_of, policy, debt_class, jurisdiction, currency, lag_days,
  *          allow_closing, allow_older, allow_totals, allow_duplicates, allow_protected,
  *          and "layout KEY" for each answer about the layout
- *   bank   account, currency, sheet, date_order (mdy or dmy), accept
+ *   bank   account, currency, sheet, date_order (mdy or dmy), accept, kind (advice or statement)
  *   undo   allow_later */
 #define TL_UPLOAD_LAYOUT "layout "
 /* Of a list or a bank file: the key of a dropped file (tl/dropped.h) that recording it closes. */

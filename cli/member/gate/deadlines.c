@@ -2,6 +2,7 @@
 #include "deadlines.h"
 
 #include "current.h"
+#include "deductions.h"
 #include "gate.h"
 #include "own_holds.h"
 
@@ -358,6 +359,7 @@ static enum tl_status run(struct tl_workspace *ws, struct pass *p, struct tl_why
     if (p->retracts)
         return retract(ws, p, why);
     undone_holds_end(p);
+    tl_deductions_review(records, p->book);
     p->covered = tl_positions_covered(&p->positions);
     debts_read(p);
     status = tl_casebook_status(p->book, why);

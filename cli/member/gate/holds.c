@@ -59,10 +59,12 @@ static const char *acts_words(enum tl_cause cause, uint32_t acts)
         return acts == TL_GATE_TAKE          ? "card charges and debits"
                : (acts & TL_GATE_WRITE) != 0 ? "messages and writes to the books"
                                              : "fees, placements, agreements and credit reports";
-    if (cause == TL_CAUSE_PERSON_QUESTION)
+    if (cause == TL_CAUSE_PERSON_QUESTION || cause == TL_CAUSE_ADVICE_DIFFERS)
         return "only a question";
     if (cause == TL_CAUSE_TRADELINE_UNKNOWN)
         return "the deletion of tradelines";
+    if (cause == TL_CAUSE_DEDUCTION_OPEN)
+        return "requests for payment, fees, charges, debits and credit reports";
     if (cause == TL_CAUSE_DEADLINE_WAITS)
         return "fees and other deadlines";
     if ((acts & TL_GATE_WRITE) != 0)

@@ -38,7 +38,7 @@ TL_MUST_USE enum tl_status tl_own_holds_set_of(struct tl_records *records, enum 
 /* The holds of a cause, as copies without their texts, so that the caller can write meanwhile. */
 struct tl_debt_hold {
     struct tl_id debt;
-    char subject[24];
+    char subject[48];
     int64_t age_days;
 };
 struct tl_debt_holds {

@@ -5,6 +5,7 @@
 
 const char tl_item_by_amount[] = "amount, and your list has taken it off";
 const char tl_item_debit_return[] = "it is the return of a debit";
+const char tl_item_divided[] = "its advice divides it into payments";
 const char tl_item_is_earlier[] = "this payment on the ledger; posts nothing";
 const char tl_item_known_by_amount[] = "the ledger has a payment of this amount already";
 const char tl_item_known_refund[] = "the ledger has this refund already";
@@ -28,6 +29,7 @@ const char *tl_item_reason_words(const char *reason)
     static const char *const words[][2] = {
         {tl_item_by_amount, "amount, and your list has taken it off"},
         {tl_item_debit_return, "it is the return of a debit"},
+        {tl_item_divided, "its advice divides it into payments"},
         {tl_item_is_earlier, "this payment on the ledger; posts nothing"},
         {tl_item_known_by_amount, "the ledger has a payment of this amount already"},
         {tl_item_known_refund, "the ledger has this refund already"},

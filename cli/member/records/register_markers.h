@@ -19,6 +19,7 @@ extern const char tl_item_not_listed[];
 /* Why an item waits although its lists are complete; it still pauses reminders. */
 extern const char tl_item_not_shown[];
 /* The reason of a candidate that is a payment on the ledger. */
+extern const char tl_item_divided[];
 extern const char tl_item_is_earlier[];
 /* The reason of a candidate that only pauses reminders, and cannot be chosen. */
 extern const char tl_item_no_payment[];

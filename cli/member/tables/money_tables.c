@@ -68,6 +68,31 @@ const struct tl_records_part tl_money_parts[] = {
      */
     {"bank_failed", STEPS("CREATE TABLE bank_failed (id TEXT PRIMARY KEY);"),
      TABLES(FIGURES("bank_failed"))},
+    /* What a receipt's payer took off an invoice for a credit memo, and below zero off the memo. */
+    {"bank_netted",
+     STEPS("CREATE TABLE bank_netted (case_id TEXT NOT NULL, entry TEXT NOT NULL,"
+           " amount_minor INTEGER NOT NULL, PRIMARY KEY (case_id, entry));"),
+     TABLES(FIGURES("bank_netted"))},
+    /* bank_advice: what one payment is for.  `entry` has its money, or is "".  A part of a deposit
+     * has that one's name, and once it is linked, its entry as `parent`.  `asked` is the entry that
+     * it contradicts.  bank_layout: how a person has said that files are read. */
+    {"bank_advice",
+     STEPS("CREATE TABLE bank_advice (id TEXT PRIMARY KEY, day INTEGER NOT NULL, currency INTEGER "
+           "NOT NULL,"
+           " amount_minor INTEGER NOT NULL, fee_minor INTEGER NOT NULL, method INTEGER NOT NULL,"
+           " deposit TEXT NOT NULL, batch INTEGER NOT NULL, place INTEGER NOT NULL, mailed INTEGER "
+           "NOT NULL,"
+           " entry TEXT NOT NULL, parent TEXT NOT NULL, asked TEXT NOT NULL, sealed BLOB);"
+           "CREATE INDEX bank_advice_day ON bank_advice (day);"
+           "CREATE INDEX bank_advice_entry ON bank_advice (entry);"
+           "CREATE TABLE bank_advice_case (advice TEXT NOT NULL, case_id TEXT NOT NULL,"
+           " PRIMARY KEY (advice, case_id));"
+           "CREATE INDEX bank_advice_of_case ON bank_advice_case (case_id);"
+           "CREATE TABLE bank_layout (name TEXT PRIMARY KEY, words TEXT NOT NULL);"),
+     TABLES({"bank_advice",
+             .erase = "UPDATE bank_advice SET sealed = NULL WHERE id IN (SELECT advice FROM"
+                      " bank_advice_case WHERE case_id = ?) OR entry IN (" ENTRIES_OF_CASE ")"},
+            FIGURES("bank_advice_case"), NO_DEBTOR("bank_layout"))},
     /* Finds the statement before another.  As a part of its own, it locks no older release out. */
     {"bank_period_end",
      STEPS("CREATE INDEX bank_period_end ON bank_period (account, currency, to_on, from_on);"),

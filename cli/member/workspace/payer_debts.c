@@ -169,7 +169,8 @@ static bool take_case(void *host, const struct tl_db_row *row)
 
 static void take_hold(struct tl_payer_debt *debt, const struct tl_stored_hold *hold)
 {
-    if (hold->cause != TL_CAUSE_CHANGE_WAITS && hold->cause != TL_CAUSE_RECORD_UNREADABLE)
+    if (hold->cause != TL_CAUSE_CHANGE_WAITS && hold->cause != TL_CAUSE_RECORD_UNREADABLE &&
+        hold->cause != TL_CAUSE_DEDUCTION_OPEN)
         return;
     debt->uncovered_minor[TL_OWED_DUE] = debt->uncovered_minor[TL_OWED_LATER] = 0;
     debt->uncovered_minor[TL_OWED_DOUBTED] = debt->position.owed_minor;
@@ -181,6 +182,16 @@ static void mark_changing(struct tl_payer_debts *payer, struct tl_records *recor
     for (size_t i = 0; i < payer->count; i++)
         TL_HOLDS_OF_DEBT (hold, records, &payer->item[i].case_id)
             take_hold(&payer->item[i], hold);
+}
+
+static void mark_netted(struct tl_payer_debts *payer, struct tl_records *records)
+{
+    for (size_t i = 0; i < payer->count; i++)
+        payer->item[i].netted_minor =
+            tl_db_number(records->db,
+                         "SELECT CAST(coalesce(sum(amount_minor), 0) AS BIGINT) FROM bank_netted "
+                         "WHERE case_id = ?",
+                         TL_VALUES(TL_ID_TEXT(&payer->item[i].case_id)), 0);
 }
 
 /* ---- whose they are ---- */
@@ -301,8 +312,10 @@ struct tl_payer_debts *tl_payer_debts_read(const struct tl_positions *from,
     TL_EACH_ITEM (customer, payer->customers)
         tl_db_few(r.book->db, day == TL_DATE_NONE ? OF_CUSTOMER WITH_AMOUNTS : OF_CUSTOMER,
                   TL_VALUES(tl_json_chars(customer)), &visitor);
-    if (r.has_credit && records != NULL)
+    if (r.has_credit && records != NULL) {
         identify(payer, records);
+        mark_netted(payer, records);
+    }
     if (r.has_credit && day == TL_DATE_NONE && records != NULL)
         mark_changing(payer, records);
     return payer;

@@ -22,21 +22,24 @@ static int by_age(const void *left, const void *right)
     return (a->opened_leaf > b->opened_leaf) - (a->opened_leaf < b->opened_leaf);
 }
 
-static void cover(struct tl_payer_debts *payer, const struct tl_payer_debt *credit)
+/* Gives what is left of the credit. */
+static int64_t cover(struct tl_payer_debts *payer, const struct tl_payer_debt *credit, int64_t left,
+                     bool netted)
 {
-    int64_t left = credit->position.credit_minor;
-
     for (enum tl_owed_part part = 0; part < TL_OWED_PARTS; part++)
         for (size_t i = 0; i < payer->count && left > 0; i++) {
             struct tl_payer_debt *debt = &payer->item[i];
-            const int64_t share = tl_payer_debts_share(credit, debt)
-                                      ? tl_lesser(left, debt->uncovered_minor[part])
-                                      : 0;
+            const int64_t most = netted ? debt->netted_minor - debt->position.covered_minor : left;
+            const int64_t share =
+                most > 0 && tl_payer_debts_share(credit, debt)
+                    ? tl_lesser(tl_lesser(left, most), debt->uncovered_minor[part])
+                    : 0;
 
             debt->uncovered_minor[part] -= share;
             debt->position.covered_minor += share;
             left -= share;
         }
+    return left;
 }
 
 /* The books have no invoice for a debt that is written off, so they list its payment as credit. */
@@ -78,7 +81,14 @@ static void work_out(struct tl_payer_debts *payer)
         return;
     qsort(payer->item, payer->count, sizeof *payer->item, by_age);
     for (size_t i = 0; i < payer->count; i++) {
-        cover(payer, &payer->item[i]);
+        const struct tl_payer_debt *credit = &payer->item[i];
+
+        /* A memo goes first to the invoice that the payer has taken it off. */
+        (void)cover(payer, credit,
+                    credit->netted_minor < 0
+                        ? cover(payer, credit, credit->position.credit_minor, true)
+                        : credit->position.credit_minor,
+                    false);
         if (payer->item[i].only_listed) {
             withhold_recoveries(payer, &payer->item[i]);
             withhold_recovered(payer, &payer->item[i]);

@@ -42,7 +42,8 @@ struct tl_payer_debt {
     struct tl_position position;
     int64_t uncovered_minor[TL_OWED_PARTS];
     int64_t due_minor;
-    int64_t fees_minor;        /* the late fees in a business's balance */
+    int64_t netted_minor; /* that receipts left off it for a credit memo; below zero on the memo */
+    int64_t fees_minor;   /* the late fees in a business's balance */
     int64_t written_off_minor; /* that money can still recover */
     int64_t recovered_minor;   /* that money has */
     int32_t paid_on;           /* last; or none */

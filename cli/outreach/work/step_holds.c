@@ -5,7 +5,7 @@
 
 #include "base/mem.h"
 #include "book/table.h"
-#include "gate/own_holds.h"
+#include "gate/deductions.h"
 #include "workspace/fee_twin.h"
 #include "workspace/inside.h"
 
@@ -85,8 +85,11 @@ static bool is_answered(struct tl_casebook *book, const struct tl_debt_hold *hol
 }
 
 /* An agreement has no step, and its debtor has given up on those terms after some days. */
-static bool applies(struct tl_casebook *book, enum tl_cause cause, const struct tl_debt_hold *hold)
+static bool applies(struct tl_records *records, struct tl_casebook *book, enum tl_cause cause,
+                    const struct tl_debt_hold *hold)
 {
+    if (cause == TL_CAUSE_DEDUCTION_OPEN)
+        return tl_deduction_left(records, book, hold) > 0;
     if (cause == TL_CAUSE_OFFER_NOT_HONORED)
         return is_not_honored(book, hold);
     if (cause == TL_CAUSE_POSITION_DOUBT)
@@ -111,7 +114,7 @@ static enum tl_status review(struct tl_workspace *ws, struct tl_records *records
     if (status == TL_OK && holds.count > 0)
         status = tl_workspace_book(ws, &book, why);
     for (size_t i = 0; i < holds.count && status == TL_OK; i++) {
-        const bool stays = applies(book, cause, &holds.item[i]);
+        const bool stays = applies(records, book, cause, &holds.item[i]);
 
         status = tl_db_status(book->db, why);
         if (status == TL_OK && !stays)
@@ -124,8 +127,8 @@ static enum tl_status review(struct tl_workspace *ws, struct tl_records *records
 enum tl_status tl_step_holds_review(struct tl_workspace *ws, struct tl_why *why)
 {
     static const enum tl_cause causes[] = {TL_CAUSE_OFFER_NOT_HONORED, TL_CAUSE_ENTRY_DENIED,
-                                           TL_CAUSE_BELOW_MINIMUM, TL_CAUSE_POSITION_DOUBT,
-                                           TL_CAUSE_POSITION_QUESTION};
+                                           TL_CAUSE_BELOW_MINIMUM,     TL_CAUSE_POSITION_DOUBT,
+                                           TL_CAUSE_POSITION_QUESTION, TL_CAUSE_DEDUCTION_OPEN};
     struct tl_records *records;
     enum tl_status status = tl_workspace_records(ws, &records, why);
 

@@ -3,8 +3,10 @@
 
 #include "actions/move_payment.h"
 #include "autopay/started_payments.h"
+#include "base/tell.h"
 #include "base/today.h"
 #include "gate/current.h"
+#include "gate/deductions.h"
 #include "records/register.h"
 #include "workspace/customer_holds.h"
 
@@ -117,6 +119,9 @@ enum tl_status tl_bank_session_finish(struct tl_bank_session *b, struct tl_why *
 
         if (item->dirty && item->state < TL_ITEM_OUT)
             tl_bank_session_write_item(b, item);
+        if (item->line.amount_minor > 0 && item->was == TL_ITEM_WAITING &&
+            (item->state == TL_ITEM_POSTING || item->state == TL_ITEM_RECORDED))
+            tl_deductions_find(b, item);
         reopens = reopens || item->state == TL_ITEM_UNDOING ||
                   (item->state == TL_ITEM_POSTING && item->line.amount_minor < 0);
     }
@@ -132,6 +137,12 @@ enum tl_status tl_bank_session_finish(struct tl_bank_session *b, struct tl_why *
         tl_started_payments_try(b->ws, TL_ON_WAY_RECEIPT);
     if (status == TL_OK && reopens)
         tl_customer_holds_extend(b->ws);
+    if (status == TL_OK && reopens &&
+        tl_workspace_book(b->ws, &b->book, &(struct tl_why){0}) == TL_OK)
+        tl_deductions_review(b->records, b->book);
+    if (status == TL_OK && b->deductions > 0)
+        tl_inform(tl_workspace_listener(b->ws), "deductions",
+                  "deductions that wait for an answer: %zu", b->deductions);
     return status;
 }
 
@@ -147,5 +158,7 @@ void tl_bank_session_free(struct tl_bank_session *b)
 {
     if (b->records != NULL && b->records->db != NULL)
         tl_db_rollback(b->records->db);
+    tl_json_free(b->links);
+    b->links = NULL;
     tl_items_free(&b->all);
 }

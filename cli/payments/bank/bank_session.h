@@ -23,7 +23,11 @@ struct tl_bank_session {
     struct tl_bank_items all;
     struct tl_bank_item **by_id;
     size_t ids;
-    size_t flagged; /* entries that the contract denied or flagged */
+    size_t flagged;           /* entries that the contract denied or flagged */
+    struct tl_advice *advice; /* advice.h */
+    size_t advices;
+    struct tl_json *links; /* the entry of each advice that has one, by its id; or NULL */
+    size_t deductions;     /* that it has found */
     struct tl_settled debits;
     bool knows_accounts; /* the register had some before this operation */
     bool dry_run;
@@ -34,9 +38,10 @@ struct tl_bank_session {
 struct tl_bank_input {
     const char *path;
     struct tl_bank_file file;
-    const char *held;           /* why it does not post; or NULL */
-    bool new_account;           /* is the reason */
-    bool accepted;              /* it posts all the same */
+    const char *held;                /* why it does not post; or NULL */
+    bool new_account;                /* is the reason */
+    char (*advice)[TL_ITEM_ID + 1u]; /* the ids of the file's advice */
+    bool accepted;                   /* it posts all the same */
     int64_t *known_minor;       /* of each of the file's totals: credits that the register had */
     struct tl_bank_item **item; /* of each line, and then of each failed row; or NULL */
 };
@@ -70,13 +75,17 @@ void tl_bank_session_keep_payer(struct tl_bank_session *b, const struct tl_bank_
 
 /* ---- register.c ---- */
 
-#define TL_SEALED_TEXTS 12u
 /* Encrypts texts for one row.  tl_mem_free(result.ptr). */
 struct tl_bytes tl_bank_session_seal(const struct tl_bank_session *b, const char *row,
                                      const char *const *texts, size_t count);
 /* It leaves the texts as they are if the cell is empty. */
 void tl_bank_session_unseal(struct tl_bank_session *b, const char *row, const struct tl_cell *cell,
                             const char **const *texts, size_t count);
+/* The same two for all texts of a line, which are "" if they were erased. */
+struct tl_bytes tl_bank_session_seal_line(const struct tl_bank_session *b, const char *row,
+                                          const struct tl_bank_line *line);
+void tl_bank_session_unseal_line(struct tl_bank_session *b, const char *row,
+                                 const struct tl_cell *cell, struct tl_bank_line *line);
 /* The items of those days, and with `open_too` all that are not done. */
 void tl_bank_session_load_items(struct tl_bank_session *b, int32_t from_on, int32_t to_on,
                                 bool open_too);
@@ -144,6 +153,11 @@ TL_MUST_USE enum tl_status tl_bank_session_follow_returns(struct tl_bank_session
                                                           struct tl_why *why);
 TL_MUST_USE enum tl_status tl_bank_session_settle_debits(struct tl_bank_session *b,
                                                          struct tl_why *why);
+
+/* ---- deductions.c ---- */
+
+/* Holds the invoices that a credit, which the debts count already, has left short on purpose. */
+void tl_deductions_find(struct tl_bank_session *b, const struct tl_bank_item *item);
 
 /* ---- went_out.c ---- */
 

@@ -199,6 +199,10 @@ static void undo(struct tl_bank_decision_session *d)
     if (item->state == TL_ITEM_WAITING)
         tl_deciding_fail(d, TL_ERR_CONFLICT, NULL, "entry %.*s is in the inbox already",
                          TL_ITEM_SHOWN, item->id);
+    if (strcmp(item->chosen.reason, tl_item_divided) == 0)
+        tl_deciding_fail(d, TL_ERR_CONFLICT, "entry",
+                         "entry %.*s is divided into its payments; undo those", TL_ITEM_SHOWN,
+                         item->id);
     if (item->state == TL_ITEM_POSTING)
         tl_deciding_fail(d, TL_ERR_CONFLICT, "finish", "entry %.*s is not fully posted yet",
                          TL_ITEM_SHOWN, item->id);

@@ -158,6 +158,15 @@ int64_t tl_choice_sum(const struct tl_choice *choice)
     return sum;
 }
 
+int64_t tl_choice_share(const struct tl_choice *choice, uint32_t debt)
+{
+    int64_t sum = 0;
+
+    for (size_t i = 0; i < choice->count; i++)
+        sum += choice->share[i].debt == debt ? choice->share[i].minor : 0;
+    return sum;
+}
+
 void tl_item_suggest(struct tl_bank_item *item, struct tl_choice choice)
 {
     for (size_t i = 0; i < item->candidates; i++)

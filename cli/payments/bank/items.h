@@ -57,6 +57,8 @@ struct tl_choice {
 struct tl_bank_item {
     char id[TL_ITEM_ID + 1u];
     struct tl_bank_line line;
+    const struct tl_bank_line *advised; /* the same with what its advice says; or NULL */
+    bool rival_advice;                  /* it is not certain which advice is its own */
     const char *account;
     const char *format;
     int64_t place; /* in its file */
@@ -136,6 +138,13 @@ bool tl_share_is_called(const struct tl_bank_items *all, const struct tl_share *
                         const char *name);
 bool tl_choice_same(const struct tl_choice *a, const struct tl_choice *b);
 int64_t tl_choice_sum(const struct tl_choice *choice);
+/* What it gives to one debt. */
+int64_t tl_choice_share(const struct tl_choice *choice, uint32_t debt);
+/* The line that says what the item pays. */
+static inline const struct tl_bank_line *tl_item_line(const struct tl_bank_item *item)
+{
+    return item->advised != NULL ? item->advised : &item->line;
+}
 void tl_item_suggest(struct tl_bank_item *item, struct tl_choice choice);
 void tl_item_end(struct tl_bank_item *item, enum tl_item_state state, const char *reason);
 /* tl_item_post intends a credit's payments, and counts them on the debts. */

@@ -218,6 +218,16 @@ static void take_move(struct tl_bank_debts *d, const struct tl_stored_hold *hold
         d->debt[place].disputed = d->debt[place].moving = true;
 }
 
+static void take_netted(struct tl_bank_debts *d, const struct tl_db_row *row)
+{
+    struct tl_id id;
+    const uint32_t place =
+        tl_cell_to_case(&id, &row->cell[0]) ? tl_bank_debt_find(d, &id) : TL_NO_DEBT;
+
+    if (place != TL_NO_DEBT)
+        d->debt[place].netted_minor -= row->cell[1].number;
+}
+
 void tl_bank_session_load_cases(struct tl_bank_session *b)
 {
     TL_EACH_ROW (row, b->book->db,
@@ -238,6 +248,9 @@ void tl_bank_session_load_debts(struct tl_bank_session *b)
     take_parents(b);
     TL_HOLDS_OF_CAUSE (hold, b->records, TL_CAUSE_CHANGE_WAITS)
         take_move(d, hold);
+    TL_EACH_ROW (row, b->records->db,
+                 "SELECT case_id, amount_minor FROM bank_netted WHERE amount_minor < 0", NULL, 0)
+        take_netted(d, row);
     drop_stated_falls(b);
     TL_EACH_ROW (row, b->book->db,
                  "SELECT case_id, type, date, leaf FROM leaf WHERE " TL_BOOK_INTRODUCES

@@ -27,7 +27,7 @@ static bool has_rule(const struct tl_bank_items *all, const struct tl_bank_item 
 static void clues_find(const struct tl_bank_items *all, const struct tl_bank_item *item,
                        struct tl_clues *clues)
 {
-    tl_clues_find(clues, &all->debts, &item->line);
+    tl_clues_find(clues, &all->debts, tl_item_line(item));
     clues->from_agency = tl_remittances_name(all, item, clues);
 }
 
@@ -66,6 +66,9 @@ static void match_credit(struct tl_bank_items *all, struct tl_bank_item *item,
                              : "it may be a payment that the ledger has already");
     } else if (clues->from_agency) {
         only_suggest(all, item, clues, may_be_remitted);
+    } else if (item->rival_advice) {
+        only_suggest(all, item, clues,
+                     "its advice contradicts it or other advice, or fits another entry too");
     } else if (ruled) {
         only_suggest(all, item, clues, "a standing rule fits, but it names a customer or invoice");
     } else if (item->line.kind == TL_LINE_RETURN) {

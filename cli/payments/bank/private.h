@@ -421,6 +421,7 @@ struct tl_bank_run {
     const struct tl_bank_request *request;
     struct tl_bank_input *input;
     size_t inputs;
+    char *layout; /* of lockbox files; or NULL */
     bool matched; /* false: a dry run without a node */
 };
 

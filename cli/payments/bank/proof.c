@@ -1,4 +1,5 @@
 /* Accounts for every credit of a run, and describes the run. */
+#include "advice.h"
 #include "private.h"
 
 #include "base/currency.h"
@@ -30,15 +31,16 @@ static const struct tl_column proof[] = {
     TL_COLUMN("what", "", TEXT), TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
     SUM("amount_minor", "amount"), TL_COLUMN_END};
 
-enum { FILES, ENTRIES, TOTALS, PROOF };
+enum { FILES, ENTRIES, TOTALS, PROOF, ADVICE };
 const struct tl_shape tl_bank_shape = {
     "bank",
     "Bank files",
     {[FILES] = {"files", .list = true, .in = TL_IN_TABLE | TL_IN_JSON, .columns = files},
      [ENTRIES] = {"entries", .list = true, .columns = tl_bank_entry_columns},
      [TOTALS] = {"totals", .list = true, .in = TL_IN_JSON, .columns = totals},
-     [PROOF] = {"proof", .empty = "No entries.", .list = true, .in = TL_IN_TABLE,
-                .columns = proof}}};
+     [PROOF] = {"proof", .empty = "No entries.", .list = true, .in = TL_IN_TABLE, .columns = proof},
+     [ADVICE] = {"advice", .list = true, .in = TL_IN_TABLE | TL_IN_JSON,
+                 .columns = tl_advice_columns}}};
 
 /* The first five are the parts of the credits. */
 enum { POSTED, WAITING, ASIDE, KNOWN, HELD, RETURNED, FROM_INBOX, PARTS };
@@ -107,7 +109,7 @@ static void add_item(struct sums *s, const struct tl_bank_item *item)
         return;
     if (line->amount_minor < 0)
         sum_of(s, line->currency)->part[RETURNED] += tl_choice_sum(&item->chosen);
-    else if (item->stored && !item->reposted)
+    else if ((item->stored || (!item->seen && line->detail > 1)) && !item->reposted)
         sum_of(s, line->currency)->part[FROM_INBOX] += tl_choice_sum(&item->chosen);
 }
 
@@ -247,6 +249,13 @@ enum tl_status tl_bank_run_show(const struct tl_bank_run *run, struct tl_sink *s
     }
     for (size_t i = 0; i < tl_json_count(rows) && status == TL_OK; i++)
         status = tl_emit_row(sink, PROOF, tl_json_keep(tl_json_at(rows, i)), why);
+    for (const struct tl_bank_input *in = run->input;
+         run->inputs > 0 && in < run->input + run->inputs; in++)
+        for (size_t i = 0; i < in->file.advices && status == TL_OK; i++)
+            status = tl_emit_row(sink, ADVICE,
+                                 tl_advice_row(&run->b, &in->file.advice[i],
+                                               in->advice != NULL ? in->advice[i] : NULL),
+                                 why);
     tl_json_free(rows);
     tl_mem_free(s.sum);
     return status == TL_OK ? tl_emit_end(sink, why) : status;

@@ -50,6 +50,25 @@ void tl_bank_session_unseal(struct tl_bank_session *b, const char *row, const st
             of(line).check, of(line).code, of(line).doubt, of(line).stated                         \
     }
 
+struct tl_bytes tl_bank_session_seal_line(const struct tl_bank_session *b, const char *row,
+                                          const struct tl_bank_line *line)
+{
+    const char *const texts[] = TEXTS(, *line);
+
+    return tl_bank_session_seal(b, row, texts, TL_COUNT(texts));
+}
+
+void tl_bank_session_unseal_line(struct tl_bank_session *b, const char *row,
+                                 const struct tl_cell *cell, struct tl_bank_line *line)
+{
+    const char **const texts[] = TEXTS(&, *line);
+
+    for (size_t i = 0; i < TL_COUNT(texts); i++)
+        *texts[i] = "";
+    line->corrected = "";
+    tl_bank_session_unseal(b, row, cell, texts, TL_COUNT(texts));
+}
+
 /* ---- reading ---- */
 
 struct register_reader {
@@ -77,7 +96,6 @@ static enum tl_item_state state_of(const struct register_reader *r, const struct
 static void take_item(const struct register_reader *r, const struct tl_db_row *row)
 {
     struct tl_bank_item *item = tl_item_add(&r->b->all);
-    const char **const texts[TL_SEALED_TEXTS] = TEXTS(&, item->line);
 
     TL_COPY(item->id, (const char *)row->cell[0].bytes.ptr);
     item->account = text_of(r, &row->cell[1]);
@@ -99,7 +117,7 @@ static void take_item(const struct register_reader *r, const struct tl_db_row *r
     item->decided_by = text_of(r, &row->cell[17]);
     item->line.fee_minor = row->cell[19].number;
     item->stored = true;
-    tl_bank_session_unseal(r->b, item->id, &row->cell[18], texts, TL_SEALED_TEXTS);
+    tl_bank_session_unseal_line(r->b, item->id, &row->cell[18], &item->line);
 }
 
 /* Its shares come last first, so the first row tells how many there are. */
@@ -200,9 +218,8 @@ void tl_bank_session_write_item(struct tl_bank_session *b, const struct tl_bank_
 {
     struct tl_db *db = b->records->db;
     const struct tl_bank_line *line = &item->line;
-    const char *const texts[TL_SEALED_TEXTS] = TEXTS(, item->line);
     const struct tl_bytes sealed =
-        item->stored ? TL_BYTES_NONE : tl_bank_session_seal(b, item->id, texts, TL_SEALED_TEXTS);
+        item->stored ? TL_BYTES_NONE : tl_bank_session_seal_line(b, item->id, line);
     const struct tl_cell cells[] = {tl_cell_text(item->id),
                                     tl_cell_text(item->account),
                                     tl_cell_text(item->format),
@@ -236,6 +253,13 @@ void tl_bank_session_write_item(struct tl_bank_session *b, const struct tl_bank_
     for (size_t number = 0; number <= item->candidates; number++)
         write_choice(db, item, number);
     tl_bank_session_write_sightings(b, item);
+    if (item->stored && (item->state == TL_ITEM_UNDOING || item->reversed || item->denials > 0))
+        tl_db_put(db, "DELETE FROM bank_netted WHERE entry = ?", cells, 1);
+    for (size_t i = 0; i < item->chosen.nets && item->state == TL_ITEM_POSTING && !item->reversed;
+         i++)
+        tl_db_put(db, "INSERT INTO bank_netted VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+                  TL_VALUES(TL_ID_TEXT(&item->chosen.netted[i].id), item->id,
+                            item->chosen.netted[i].minor));
 }
 
 void tl_bank_session_write_pauses(struct tl_bank_session *b)

@@ -1,4 +1,5 @@
 /* Reads a bank's files, matches their entries and those in the inbox, and posts what is certain. */
+#include "advice.h"
 #include "private.h"
 
 #include "base/currency.h"
@@ -8,12 +9,17 @@
 #include "records/register.h"
 #include "result/result_hash.h"
 
+#include "tl/file.h"
+
 #define ACCOUNT_MAX 64u
+#define LAYOUT_MAX  4096u
+#define LOCKBOX     "lockbox"
 
 static enum tl_status request_check(const struct tl_bank_request *r, struct tl_why *why)
 {
-    if (r->file_count == 0 && (r->account != NULL || r->currency != NULL || r->sheet != NULL ||
-                               r->date_order != 0 || r->accept))
+    if (r->file_count == 0 &&
+        (r->account != NULL || r->currency != NULL || r->sheet != NULL || r->date_order != 0 ||
+         r->accept || r->kind != TL_KIND_UNSAID || r->layout != NULL))
         return tl_why_field(why, TL_ERR_USAGE, "files",
                             "the options are about files, and none is named");
     if (r->account != NULL && (r->account[0] == '\0' || strlen(r->account) > ACCOUNT_MAX ||
@@ -64,13 +70,94 @@ static enum tl_status file_check(const struct tl_bank_run *run, const struct tl_
         if (tl_bank_line_gross(line) > TL_AMOUNT_MAX || line->amount_minor < -TL_AMOUNT_MAX)
             return tl_why_set(why, TL_ERR_LIMIT, "the amount on line %zu is too large", line->line);
     }
+    for (size_t i = 0; i < file->advices; i++)
+        if (llabs(file->advice[i].amount_minor) > TL_AMOUNT_MAX ||
+            llabs(tl_bank_line_gross(&file->advice[i])) > TL_AMOUNT_MAX)
+            return tl_why_set(why, TL_ERR_LIMIT, "the amount of a payment is too large");
     return TL_OK;
+}
+
+/* ---- layouts, which the register remembers ---- */
+
+/* The caller's text, or NULL. */
+static char *layout_of(const struct tl_bank_run *run, const char *name)
+{
+    char *words = NULL;
+
+    if (run->matched)
+        TL_FIRST_ROW (row, run->b.records->db, "SELECT words FROM bank_layout WHERE name = ?",
+                      TL_VALUES(name))
+            words = tl_mem_copy((const char *)row->cell[0].bytes.ptr, row->cell[0].bytes.len);
+    return words;
+}
+
+static enum tl_status lockbox_layout_read(struct tl_bank_run *run, struct tl_why *why)
+{
+    struct tl_file_bytes file = {NULL, 0};
+    enum tl_status status = TL_OK;
+
+    if (run->request->layout == NULL) {
+        run->layout = layout_of(run, LOCKBOX);
+        return TL_OK;
+    }
+    status = tl_file_read(run->request->layout, LAYOUT_MAX, &file, why);
+    if (status == TL_OK)
+        run->layout = tl_mem_copy(file.text, file.len);
+    for (size_t i = 0; i < file.len; i++) /* as of a byte order mark, or in a comment */
+        if (run->layout[i] == '\0' || (uint8_t)run->layout[i] > '~')
+            run->layout[i] = ' ';
+    tl_file_bytes_free(&file);
+    return status;
+}
+
+static const char *heading_name(char out[24], const struct tl_bank_file *file)
+{
+    (void)snprintf(out, 24, "%016" PRIx64, file->heading);
+    return out;
+}
+
+static void layout_keep(const struct tl_bank_run *run, const struct tl_bank_file *file)
+{
+    const struct tl_bank_request *r = run->request;
+    const bool lockbox = file->format == TL_BANK_LOCKBOX && r->layout != NULL;
+    char name[24];
+
+    if (lockbox || (file->heading != 0 && r->ask_kind && r->kind != TL_KIND_UNSAID))
+        tl_db_put(run->b.records->db,
+                  "INSERT INTO bank_layout VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET words = "
+                  "excluded.words",
+                  TL_VALUES(lockbox ? LOCKBOX : heading_name(name, file),
+                            lockbox ? run->layout : tl_bank_format_name(file->format)));
+}
+
+static enum tl_status file_read(const struct tl_bank_run *run, struct tl_bank_file *file,
+                                struct tl_bank_file_request request, struct tl_why *why)
+{
+    enum tl_status status = tl_bank_file_read(file, &request, why);
+    char *kind = request.kind == TL_AS_UNKNOWN && file->heading != 0
+                     ? layout_of(run, heading_name((char[24]){0}, file))
+                     : NULL;
+
+    if (kind != NULL) {
+        request.kind =
+            strcmp(kind, tl_bank_format_name(TL_BANK_ADVICE)) == 0 ? TL_AS_ADVICE : TL_AS_STATEMENT;
+        tl_bank_file_free(file);
+        *why = (struct tl_why){0};
+        status = tl_bank_file_read(file, &request, why);
+    }
+    tl_mem_free(kind);
+    if (status == TL_OK && run->request->kind == TL_KIND_ADVICE && file->lines > 0)
+        return tl_why_field(why, TL_ERR_USAGE, "kind", "it is a bank's statement, and no advice");
+    return status;
 }
 
 static enum tl_status files_read(struct tl_bank_run *run, struct tl_why *why)
 {
     const struct tl_bank_request *r = run->request;
     struct tl_bank_file_request request = {
+        .kind = r->kind == TL_KIND_ADVICE                  ? TL_AS_ADVICE
+                : r->ask_kind && r->kind == TL_KIND_UNSAID ? TL_AS_UNKNOWN
+                                                           : TL_AS_STATEMENT,
         .sheet = r->sheet,
         .currency = r->currency != NULL ? tl_currency_find(tl_bytes_str(r->currency))->number : 0,
         .usual_currency = debts_currency(run),
@@ -79,15 +166,18 @@ static enum tl_status files_read(struct tl_bank_run *run, struct tl_why *why)
             run->matched && run->b.book->closed_on != TL_DATE_NONE ? run->b.book->closed_on + 1 : 0,
         .temp_dir = run->b.ws->config.temp_dir,
         .listener = tl_workspace_listener(run->b.ws)};
-    enum tl_status status = TL_OK;
+    enum tl_status status = lockbox_layout_read(run, why);
     bool used = r->account == NULL;
+    bool laid_out = r->layout == NULL;
 
+    request.layout = run->layout;
     run->input = tl_mem_new(r->file_count + 1u, sizeof *run->input);
     while (run->inputs < r->file_count && status == TL_OK) {
         struct tl_bank_input *input = &run->input[run->inputs];
 
         request.path = input->path = r->files[run->inputs++];
-        status = tl_bank_file_read(&input->file, &request, why);
+        status = file_read(run, &input->file, request, why);
+        laid_out = laid_out || input->file.format == TL_BANK_LOCKBOX;
         if (status == TL_OK)
             status = file_check(run, &input->file, why);
         if (status == TL_OK && name_account(&input->file, r->account))
@@ -96,6 +186,9 @@ static enum tl_status files_read(struct tl_bank_run *run, struct tl_why *why)
         input->accepted = input->held != NULL && r->accept;
         status = tl_why_wrap(why, status, "cannot read '%s'", input->path);
     }
+    if (status == TL_OK && !laid_out)
+        return tl_why_field(why, TL_ERR_USAGE, "layout",
+                            "a layout is for lockbox files, and none is named");
     if (status == TL_OK && !used)
         return tl_why_field(why, TL_ERR_USAGE, "account", "each file names another account");
     return status;
@@ -112,6 +205,10 @@ static int32_t first_day(const struct tl_bank_run *run)
             first = file->line[i].booked_on < first ? file->line[i].booked_on : first;
         for (size_t i = 0; i < file->failures; i++)
             first = file->failed[i].booked_on < first ? file->failed[i].booked_on : first;
+        for (size_t i = 0; i < file->advices; i++)
+            if (file->advice[i].booked_on != TL_DATE_NONE &&
+                file->advice[i].booked_on < first - TL_RETURN_DAYS / 2)
+                first = file->advice[i].booked_on;
     }
     return first;
 }
@@ -130,6 +227,16 @@ static enum tl_status check_expected(const struct tl_bank_run *run, struct tl_wh
                                  run->request->expected, why);
 }
 
+static void admit(struct tl_bank_run *run, struct tl_bank_input *input)
+{
+    struct tl_bank_session *b = &run->b;
+
+    tl_bank_session_admit(b, input, run->request->accept);
+    layout_keep(run, &input->file);
+    input->advice = tl_pool_new(&b->all.debts.pool, input->file.advices, sizeof *input->advice);
+    (void)tl_advice_keep(b, &input->file, false, input->advice);
+}
+
 static enum tl_status match(struct tl_bank_run *run, struct tl_why *why)
 {
     struct tl_bank_session *b = &run->b;
@@ -140,7 +247,9 @@ static enum tl_status match(struct tl_bank_run *run, struct tl_why *why)
     if (status != TL_OK)
         return status;
     for (size_t i = 0; i < run->inputs; i++)
-        tl_bank_session_admit(b, &run->input[i], run->request->accept);
+        admit(run, &run->input[i]);
+    tl_advice_load(b);
+    tl_advice_link(b);
     tl_bank_session_join(b);
     tl_bank_run_standings(run);
     tl_bank_run_transfers(run);
@@ -153,6 +262,7 @@ static enum tl_status match(struct tl_bank_run *run, struct tl_why *why)
         return status;
     tl_bank_session_load_returns(b);
     tl_items_match(&b->all);
+    tl_advice_settle(b);
     tl_bank_session_recall_spending(b);
     tl_bank_session_warn_of_gaps(b);
     status = tl_bank_run_prove(run, why);
@@ -201,6 +311,24 @@ static void tell_pending(const struct tl_listener *listener, const struct tl_ban
                   pending);
 }
 
+static void tell_advice(const struct tl_bank_run *run, const struct tl_bank_input *input)
+{
+    const struct tl_listener *listener = tl_workspace_listener(run->b.ws);
+    size_t open = 0;
+
+    for (size_t i = 0; i < input->file.advices && input->advice != NULL; i++)
+        open += tl_json_get(run->b.links, input->advice[i]) == NULL;
+    if (open > 0)
+        tl_inform(listener, NULL,
+                  "advice is no money; payments of '%s' that await their bank entry: %zu",
+                  input->path, open);
+    if (input->file.heading != 0 && !input->file.of_processor &&
+        input->file.format == TL_BANK_TABLE && input->file.balances == TL_CHECK_NONE &&
+        !run->request->ask_kind)
+        tl_inform(listener, "kind", "'%s' has a column of invoices, and is taken as money",
+                  input->path);
+}
+
 static enum tl_status verdict(const struct tl_bank_run *run)
 {
     const struct tl_listener *listener = tl_workspace_listener(run->b.ws);
@@ -215,6 +343,7 @@ static enum tl_status verdict(const struct tl_bank_run *run)
             tl_warn(listener, input->accepted ? NULL : field, "'%s' is %s: %s", input->path,
                     input->accepted ? "accepted, although it would be held" : "held", input->held);
         tell_pending(listener, input);
+        tell_advice(run, input);
         held = held || (input->held != NULL && !input->accepted);
     }
     for (size_t i = 0; i < run->b.all.count; i++)
@@ -232,6 +361,7 @@ static void run_free(struct tl_bank_run *run)
     for (size_t i = 0; i < run->inputs; i++)
         tl_bank_file_free(&run->input[i].file);
     tl_mem_free(run->input);
+    tl_mem_free(run->layout);
 }
 
 enum tl_status tl_bank(struct tl_workspace *ws, const struct tl_bank_request *request,
@@ -267,7 +397,8 @@ static void retry(struct tl_workspace *ws, bool anyway)
     enum tl_status status = tl_workspace_records(ws, &records, &why);
 
     if (status == TL_OK &&
-        (records->apart || (!anyway && tl_register_waiting(records).entries == 0)))
+        (records->apart || (!anyway && tl_register_waiting(records).entries == 0 &&
+                            !tl_advice_is_late(records, tl_today()))))
         return;
     if (status == TL_OK)
         status = connect_if_needed(&run, ws, &why);

@@ -216,7 +216,7 @@ static bool is_held(struct collecting *c)
     struct tl_gate_verdict verdict;
 
     if (!tl_gate_check(&c->gate, TL_GATE_TAKE, NULL, &verdict) ||
-        (verdict.causes & ~CAUSES_OF_NEW_DEBITS) == 0)
+        (verdict.causes & ~(uint64_t)CAUSES_OF_NEW_DEBITS) == 0)
         return false;
     if (c->request->dry_run) {
         tl_warn(listener(c), "held", "debits are on hold: %s", verdict.text);

@@ -52,7 +52,7 @@ enum tl_status tl_upload_options_check(enum tl_upload_kind kind, const struct tl
             [TL_UPLOAD_LIST] = {"source", "sheet", "as_of", "policy", "debt_class", "jurisdiction",
                                 "currency", "lag_days", "allow_closing", "allow_older",
                                 "allow_totals", "allow_duplicates", "allow_protected"},
-            [TL_UPLOAD_BANK] = {"account", "currency", "sheet", "date_order", "accept"},
+            [TL_UPLOAD_BANK] = {"account", "currency", "sheet", "date_order", "accept", "kind"},
             [TL_UPLOAD_UNDO] = {"allow_later"}};
         bool found = (kind == TL_UPLOAD_LIST && is_layout(member.key)) ||
                      (kind != TL_UPLOAD_UNDO && strcmp(member.key, TL_UPLOAD_DROPPED) == 0);
@@ -181,8 +181,9 @@ static void ask_of_list(struct job_step *d, const struct tl_reconcile_question *
 /* The failures that one option mends. */
 static void ask_of_field(struct job_step *d)
 {
-    static const char *const fields[] = {"as_of",   "currency",     "sheet",    "date_order",
-                                         "account", "jurisdiction", "lag_days", "source"};
+    static const char *const fields[] = {"as_of",      "currency", "sheet",
+                                         "date_order", "account",  "jurisdiction",
+                                         "lag_days",   "source",   "kind"};
     struct tl_json *choices = NULL;
 
     for (size_t i = 0; i < TL_COUNT(fields) && d->why.field != NULL; i++)
@@ -193,6 +194,10 @@ static void ask_of_field(struct job_step *d)
     if (choices != NULL && strcmp(d->why.field, "date_order") == 0) {
         offer(choices, "mdy", "");
         offer(choices, "dmy", "");
+    }
+    if (choices != NULL && strcmp(d->why.field, "kind") == 0) {
+        offer(choices, "advice", "");
+        offer(choices, "statement", "");
     }
 }
 
@@ -287,7 +292,13 @@ static enum tl_status bank_do(struct job_step *d)
 {
     const char *const files[] = {d->job->work->file.path};
     const char *order = option(d, "date_order");
+    const char *kind = option(d, "kind");
     const struct tl_bank_request request = {.files = files,
+                                            .kind = kind == NULL ? TL_KIND_UNSAID
+                                                    : strcmp(kind, "advice") == 0
+                                                        ? TL_KIND_ADVICE
+                                                        : TL_KIND_STATEMENT,
+                                            .ask_kind = true,
                                             .file_count = 1,
                                             .account = option(d, "account"),
                                             .currency = option(d, "currency"),
@@ -303,6 +314,9 @@ static enum tl_status bank_do(struct job_step *d)
     if (order != NULL && strcmp(order, "mdy") != 0 && strcmp(order, "dmy") != 0)
         return tl_why_field(&d->why, TL_ERR_USAGE, "date_order", "'%.40s' is not an order of dates",
                             order);
+    if (request.kind == TL_KIND_STATEMENT && strcmp(kind, "statement") != 0)
+        return tl_why_field(&d->why, TL_ERR_USAGE, "kind", "'%.40s' is not advice or statement",
+                            kind);
     status = tl_bank(d->ws, &request, &d->outcome->sink, &d->why);
     outcome = tl_json_get_chars(tl_json_at(tl_json_get(d->outcome->result, "files"), 0), "outcome");
     d->outcome->stopped = outcome != NULL && strcmp(outcome, "held") == 0;

@@ -2,8 +2,6 @@
 #include "commands.h"
 #include "target_options.h"
 
-#define NOT_IN_LIST TL_SWITCH("in_list", "false", "not-in-list", "no list has shown it")
-
 const struct tl_cmd tl_pay_commands[] = {
     {.name = "pay",
      .usage = "NUMBER AMOUNT [--date DATE] [--ref REF]",

@@ -15,6 +15,7 @@
     {                                                                                              \
         "currency", "CODE", "for a customer with debts in several currencies"                      \
     }
+#define NOT_IN_LIST TL_SWITCH("in_list", "false", "not-in-list", "no list has shown it")
 
 extern const struct tl_hint tl_target_hints[];
 

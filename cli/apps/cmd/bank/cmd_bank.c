@@ -1,6 +1,7 @@
 /* tally bank, and the commands of its inbox. */
 #include "commands.h"
 
+#include "actions/target_options.h"
 #include "base/mem.h"
 #include "call/operation.h"
 
@@ -12,12 +13,15 @@ static const struct tl_hint hints[] = {
     {"aside", "when you have dealt with it, run: tally bank aside ENTRY"},
     {"currency", "give --currency a code such as USD or EUR"},
     {"date_order", "give --dates mdy or --dates dmy"},
+    {"deductions", "see: tally deduction list"},
     {"entry", "see: tally bank inbox, or tally bank list"},
     {"fee", "if a bank kept a part of the payment, add --fee with that amount, such as 25.00"},
     {"files", "name the bank's files: tally bank FILE..."},
     {"finish", "run tally bank first"},
     {"gap", "download the missing days, and run tally bank on them"},
     {"inbox", "see: tally bank inbox"},
+    {"kind", "give --advice with a payer's remittance advice, and only with that"},
+    {"layout", "see docs/guides/remittances.md"},
     {"listed", "name the invoice or customer with --in-list if it was, or else with --not-in-list"},
     {"new_account", "if customers pay into that account, add --accept this once"},
     {"no_payment", "correct the balance with your next list, then run: tally bank aside ENTRY"},
@@ -44,6 +48,8 @@ static const struct tl_hint hints[] = {
 static const struct tl_opt options[] = {
     {"dry-run", NULL, "show what would be posted, but record nothing; works without a node"},
     {"accept", NULL, "post a file that is held"},
+    {"advice", NULL, "the tables say what payments are for, and are no money"},
+    {"layout", "FILE", "your bank's positions in lockbox files; they are remembered"},
     {"account", "NAME", "the account, for files that name none"},
     {"currency", "CODE", "for files that state none (default: that of your debts)"},
     {"dates", "ORDER", "mdy or dmy, for a table whose dates can be read both ways"},
@@ -61,6 +67,9 @@ static enum tl_status bank(struct tl_call *call, struct tl_why *why)
                                             .currency = tl_opt_value(args, "currency"),
                                             .sheet = tl_opt_value(args, "sheet"),
                                             .date_order = (char)(dates != NULL ? dates[0] : 0),
+                                            .kind = tl_opt_given(args, "advice") ? TL_KIND_ADVICE
+                                                                                 : TL_KIND_UNSAID,
+                                            .layout = tl_opt_value(args, "layout"),
                                             .accept = tl_opt_given(args, "accept"),
                                             .dry_run = tl_opt_given(args, "dry-run")};
 
@@ -169,9 +178,12 @@ const struct tl_cmd tl_bank_commands[] = {
          "bank's CSV or workbook.  The command posts each receipt whose invoice is certain,\n"
          "reverses returned payments, and keeps the rest in an inbox, which every run tries\n"
          "again.  Files may overlap: nothing posts twice.  See docs/guides/bank-files.md.\n\n"
+         "A lockbox file, an X12 820, a NACHA file of credits and Stripe's payout report are "
+         "advice:\n"
+         "they post nothing until the bank's entry is there.  See docs/guides/remittances.md.\n\n"
          "If a file cannot be read, nothing is recorded.  Status 8 means that a file was held,\n"
          "or that the contract denied or flagged an entry.",
-     .example = "tally bank statement.xml",
+     .example = "tally bank statement.xml\ntally bank --advice remittance.xlsx",
      .options = options,
      .hints = hints,
      .act = bank},
@@ -229,4 +241,18 @@ const struct tl_cmd tl_bank_commands[] = {
      .hints = hints,
      .operation = &tl_op_bank_entries,
      TL_BINDINGS(TL_FIXED(TL_PURPOSE, "command"))},
+    {.name = "deduction list",
+     .usage = "[options]",
+     .summary = "list what payers have taken off their invoices",
+     .example = "tally deduction list",
+     .operation = &tl_op_deductions},
+    {.name = "deduction answer",
+     .usage = "INVOICE credit|dispute|collect [options]",
+     .summary = "give a deduction up, dispute it, or ask for it",
+     .more = "Until then it stays owed, and the invoice gets no reminder and no fee.",
+     .example = "tally deduction answer INV-1002 credit",
+     .hints = tl_target_hints,
+     .operation = &tl_op_deduction_answer,
+     .words = "case answer",
+     TL_BINDINGS(NOT_IN_LIST)},
     TL_CMD_END};

@@ -6,17 +6,29 @@
 #include "base/today.h"
 #include "call/say.h"
 
+#include "tl/bank.h"
+
 /* The provider's clock may differ, and a text may be listed late. */
 #define OVERLAP_S  86400
 #define FIRST_DAYS 7
 
 static enum tl_status take(void *host, const struct tl_inbound *inbound, struct tl_why *why)
 {
+    struct tl_office *office = host;
     struct tl_inbound event = *inbound;
+    bool ours = event.file_count > 0;
+    enum tl_status status = TL_OK;
 
     if (event.way == TL_WAY_EMAIL)
         event.blame = tl_mail_event_blame(inbound);
-    return tl_message_receive(((struct tl_office *)host)->ws, &event, why);
+    if (ours && event.only_if_ours)
+        status = tl_message_is_ours(office->ws, &event, &ours, why);
+    if (status == TL_OK)
+        status = tl_message_receive(office->ws, &event, why);
+    for (size_t i = 0; i < event.file_count && ours && status == TL_OK; i++)
+        status = tl_bank_advice_mailed(office->ws, event.files[i].name, event.files[i].bytes,
+                                       &office->advised, why);
+    return status;
 }
 
 static enum tl_status ask(void *host, const struct tl_awaited *awaited, bool *final,
@@ -119,6 +131,9 @@ enum tl_status tl_office_collect(struct tl_office *office, struct tl_why *why)
 
     if (office->settings.email.mailbox != NULL)
         mail = read_mailbox(office, &of_mail);
+    if (office->advised > 0)
+        tl_bank_retry(office->ws);
+    office->advised = 0;
     if (mail != TL_OK)
         status = tl_why_set(why, mail, "%s", of_mail.text);
     return status;

@@ -19,6 +19,7 @@ struct tl_office {
     struct tl_smtp_pool *pool; /* for messages */
     struct tl_pdf_maker *maker;
     struct tl_mailbox_folders folders; /* that tl_office_collect has read */
+    size_t advised;                    /* payments whose advice has just come by email */
     bool push_unread;                  /* the push provider has failed to give a receipt */
     /* The message that was written last. */
     struct tl_composed composed;

@@ -84,9 +84,21 @@ static const struct tl_form_field override_fields[] = {
                 "record_unreadable", "A record of the books cannot be read", "offer_not_honored",
                 "The ledger denied an offer that went out", "wrong_fee", "A late fee looks wrong",
                 "position_question", "An agreement may have been kept", "deadline_unconfirmed",
-                "A fee is newer than the lists", "position_doubt", "A late fee may be owed twice")},
+                "A fee is newer than the lists", "position_doubt", "A late fee may be owed twice",
+                "advice_differs", "Advice differs from its receipt")},
     {"until", .label = "Through"},
     {"case", "Account number or case id", .note = "Optional, for a hold of one debt."},
+    {.name = NULL}};
+
+static const struct tl_form_field deduction_fields[] = {
+    {"case", "Invoice number", .look = TL_INPUT_SHORT},
+    {"answer", "Your answer",
+     TL_CHOICES("credit", "Credit it: the customer need not pay it", "dispute",
+                "Dispute it: it waits until you resolve the dispute", "collect",
+                "Collect it: reminders and fees go on")},
+    {"in_list", "Did an uploaded list of open items already show this credit?",
+     .asked_by = " in_list ",
+     TL_CHOICES("true", "Yes, the balance already went down", "false", "No, this is new")},
     {.name = NULL}};
 
 static const struct tl_form_field dismiss_fields[] = {
@@ -200,6 +212,10 @@ const struct tl_plain_form tl_plain_forms[] = {
               "today, and what was paid becomes the customer's credit.",
      .button = "Waive them", .done = "The wrong fees are waived.", .back = "/automation",
      .operation = &tl_op_wrong_fees_waive, .without = "dry_run", .can = TL_CAN_BOOKKEEP},
+    {"deduction", "Answer a deduction",
+     .about = "A deduction stays owed. Its invoice gets no reminder and no fee until you answer.",
+     .button = "Save the answer", .done = "The deduction is answered.", .back = "/",
+     .operation = &tl_op_deduction_answer, .fields = deduction_fields, .can = TL_CAN_BOOKKEEP},
     {"unknown-tradelines", "Delete the tradelines that lack a fact",
      .about = "The Automation page counts and lists them. The next credit reporting file deletes "
               "each whose fact is still unknown then. The debts are still owed.",

@@ -4,6 +4,7 @@
 #include "pages/areas.h"
 #include "web/words.h"
 
+#include "tl/bank.h"
 #include "tl/write_off.h"
 
 /* Staff approve a list, so they must see it.  False: the page has failed. */
@@ -34,10 +35,31 @@ static bool list_wrong_fees(struct tl_page *page)
     return status == TL_OK;
 }
 
+static bool list_deductions(struct tl_page *page)
+{
+    struct tl_sink *sink = tl_page_sink(page);
+    struct tl_why why = {0};
+    struct tl_json *shown;
+
+    if (!tl_page_is_ok(page, tl_deductions(page->ws, sink, &why), &why))
+        return false;
+    shown = tl_json_array();
+    TL_EACH_ITEM (row, tl_sink_tree_value(sink)) {
+        struct tl_json *one = TL_OBJECT(TL_TREE("amount", tl_say_row_amount(row, "amount_minor")));
+
+        tl_json_share(one, row, "case number customer entry");
+        tl_json_add(shown, one);
+    }
+    TL_SET(page->data, TL_BOOL("no_deductions", tl_json_count(shown) == 0),
+           TL_TREE("deductions", shown));
+    return true;
+}
+
 static void show(struct tl_page *page, const struct tl_plain_form *form,
                  const struct tl_form_field *fields, const char *invalid)
 {
-    if (form->operation == &tl_op_wrong_fees_waive && !list_wrong_fees(page))
+    if ((form->operation == &tl_op_wrong_fees_waive && !list_wrong_fees(page)) ||
+        (form->operation == &tl_op_deduction_answer && !list_deductions(page)))
         return;
     TL_SET(page->data, TL_STR("title", form->title),
            TL_STR("about", form->about != NULL ? form->about : ""), TL_STR("button", form->button),

@@ -13,6 +13,8 @@ static const char *const classes[] = {"commercial", "Businesses",
                                       "consumer",   "People, for personal use",
                                       "public",     "Those who owe fines, fees or taxes",
                                       NULL};
+static const char *const kinds[] = {"advice", "A payer's advice: it says what a payment is for",
+                                    "statement", "Money that the bank has booked", NULL};
 static const char *const totals[] = {"yes", "Yes", "no", "No, this report never has one", NULL};
 
 static const struct option {
@@ -30,6 +32,7 @@ static const struct option {
      NULL},
     {"currency", "list bank", "Currency", "If the file states none, such as USD.", NULL, NULL},
     {"sheet", "list bank", "Sheet of the workbook", NULL, NULL, NULL},
+    {"kind", "bank", "What the table is", NULL, NULL, kinds},
     {"date_order", "bank", "Dates", NULL, NULL, orders},
     {LAYOUT "dates", "list", "Dates", NULL, NULL, orders},
     {LAYOUT "decimals", "list", "Before the cents", NULL, NULL, marks},

@@ -192,6 +192,24 @@ static void bank_sums_set(struct tl_page *page, const struct tl_json *total)
                     tl_say_count(tl_json_get_int(total, "not_booked"), "entry is", "entries are"));
 }
 
+#define ADVICE_SHOWN 50u
+
+static void advice_set(struct tl_page *page, const struct tl_json *advice)
+{
+    for (size_t i = 0; i < tl_json_count(advice) && i < ADVICE_SHOWN; i++) {
+        const struct tl_json *row = tl_json_at(advice, i);
+        struct tl_json *item = tl_money_add(page->data, "advised");
+
+        tl_json_share(item, row, "payer reference");
+        TL_SET(item, TL_TREE("amount", tl_say_row_amount(row, "amount_minor")),
+               TL_BOOL("linked", !tl_json_has_str(row, "entry", "")));
+    }
+    tl_json_set(page->data, "has_advice",
+                tl_json_count(advice) > 0
+                    ? tl_say_count((int64_t)tl_json_count(advice), "payment", "payments")
+                    : NULL);
+}
+
 static void bank_set(struct tl_page *page, const struct tl_json *view, const struct tl_json *result)
 {
     static const char *const checks[] = {
@@ -215,7 +233,8 @@ static void bank_set(struct tl_page *page, const struct tl_json *view, const str
     TL_EACH_ITEM (each, totals)
         bank_sums_set(page, each);
     tl_json_set_bool(page->data, "to_inbox", group_rows(view, "waiting") > 0);
-    if (tl_json_count(totals) != 1)
+    advice_set(page, tl_json_get(result, "advice"));
+    if (tl_json_count(totals) != 1 || tl_json_count(tl_json_get(result, "advice")) > 0)
         return;
     figure_add(
         page, "Money in", tl_say_row_amount(total, "credits_minor"),

@@ -1,0 +1,409 @@
+/* Tables that say what payments are for: a payer's advice, and Stripe's itemized payout report.
+ *
+ * Each row is first rewritten with one cell for each column below, so that a value may also come
+ * from a title above the table, or from the row before. */
+#include "private.h"
+
+#include "base/mem.h"
+#include "base/money_text.h"
+
+#include "tl/basics.h"
+
+/* Those up to TOTAL are of a whole payment. */
+enum column {
+    PAYER,
+    REFERENCE,
+    DAY,
+    CURRENCY,
+    TOTAL,
+    INVOICE,
+    PAID,
+    BILLED,
+    DEDUCTED,
+    PAYOUT,
+    FEE,
+    NET,
+    CATEGORY,
+    COLUMNS
+};
+
+#define INVOICE_NAMES                                                                              \
+    "invoice number|invoice no|invoice num|invoice nr|invoice|invoices|inv no|inv number|inv|"     \
+    "invoice id|invoice ref|invoice reference|invoice paid|vendor invoice number|vendor invoice|"  \
+    "supplier invoice number|supplier invoice|your invoice|your invoice number|bill number|bill "  \
+    "no"
+#define PAID_NAMES                                                                                 \
+    "amount paid|paid amount|amt paid|paid amt|net paid|net amount paid|net payment|amount "       \
+    "applied|"                                                                                     \
+    "applied amount|amount remitted|remitted amount|this payment|paid|payment amount|payment amt"
+
+/* Whole names, folded.  The name that stands first wins. */
+static const char *const advice_names[COLUMNS] = {
+    [PAYER] =
+        "payer|payer name|remitter|remitter name|paid by|from|customer name|customer|buyer|company",
+    [REFERENCE] = "payment reference|payment ref|payment number|payment no|payment id|check number|"
+                  "check no|check|cheque number|trace number|trace|ach reference|ach trace|"
+                  "remittance number|reference number|reference|ref",
+    [DAY] = "payment date|date paid|paid on|pay date|check date|remittance date|effective date|"
+            "value date|date",
+    [CURRENCY] = "currency|currency code|ccy",
+    [TOTAL] = "payment total|total payment|check amount|check total|total paid|payment amount",
+    [INVOICE] = INVOICE_NAMES "|document number|document no|document|doc number|doc no|"
+                              "your reference|reference|ref|number",
+    [PAID] = PAID_NAMES "|net amount|net|payment|amount",
+    [BILLED] = "invoice amount|invoice total|gross amount|gross|original amount|amount due",
+    [DEDUCTED] = "discount|discount taken|discount amount|deduction|deductions|deduction amount"};
+static const char *const payout_names[COLUMNS] = {
+    [PAYER] = "customer name",
+    [REFERENCE] = "source id|balance transaction id",
+    [DAY] = "automatic payout effective at|automatic payout effective at utc|available "
+            "on|available on utc",
+    [CURRENCY] = "currency",
+    [PAID] = "gross",
+    [PAYOUT] = "automatic payout id",
+    [FEE] = "fee",
+    [NET] = "net",
+    [CATEGORY] = "reporting category"};
+
+struct advice_reader {
+    struct tl_bank_table *t;
+    const char *const *names;
+    size_t of[COLUMNS];
+    const char *title[COLUMNS];
+    struct tl_bank_row *row;           /* of each entry */
+    const struct tl_bank_row **source; /* of each such row */
+};
+
+size_t tl_advice_columns_named(struct tl_bank_reading *r, const struct tl_csv_row *row)
+{
+    bool has[COLUMNS] = {false};
+    size_t named = 0;
+
+    for (size_t i = 0; i < row->count; i++) {
+        const char *words = tl_bank_heading_words(&r->folded, tl_bank_trim(row->field[i]));
+
+        if (tl_bank_among(words, payout_names[PAYOUT]))
+            return 2;
+        for (enum column c = 0; c <= DEDUCTED && r->request->kind != TL_AS_STATEMENT; c++)
+            has[c] = has[c] || tl_bank_among(words, advice_names[c]);
+    }
+    for (enum column c = 0; c <= DEDUCTED; c++)
+        named += has[c];
+    return has[INVOICE] && has[PAID] ? named : 0;
+}
+
+/* ---- columns and titles ---- */
+
+static size_t column_of(const struct tl_bank_table *t, const char *names)
+{
+    size_t column = TL_BANK_NO_COLUMN;
+
+    while (t->header != NULL && names != NULL && column == TL_BANK_NO_COLUMN) {
+        char name[64];
+
+        TL_FORMAT(name, "%.*s", (int)strcspn(names, "|"), names);
+        column = tl_bank_column_named(t, name);
+        names = strchr(names, '|') != NULL ? strchr(names, '|') + 1 : NULL;
+    }
+    return column;
+}
+
+/* As "Payer: Alder Cafe", in one cell or two. */
+static void title_read(struct advice_reader *a, const struct tl_bank_row *row, size_t at)
+{
+    const struct tl_bytes cell = tl_bytes_str(row->cell[at]);
+    const size_t colon = tl_bank_find(cell, ":");
+    const char *words = tl_bank_heading_words(&a->t->r->folded, tl_bank_part(cell, 0, colon));
+    const char *value =
+        colon + 1u < cell.len ? row->cell[at] + colon + 1u : tl_bank_cell(row, at + 1u);
+
+    for (enum column c = 0; c <= TOTAL; c++)
+        if (a->title[c][0] == '\0' && a->names[c] != NULL &&
+            (tl_bank_among(words, a->names[c]) ||
+             (c == TOTAL && tl_bank_among(words, "total|total amount|amount|amount paid"))))
+            a->title[c] = value + strspn(value, " ");
+}
+
+/* Under a title with the payment's, a plain "Date" or "Reference" is the invoice's. */
+static void columns_find(struct advice_reader *a)
+{
+    const struct tl_bank_table *t = a->t;
+
+    for (enum column c = 0; c < COLUMNS; c++)
+        a->title[c] = "";
+    for (size_t i = 0; i + 1u < t->first; i++)
+        for (size_t k = 0; k < t->row[i].count; k++)
+            title_read(a, &t->row[i], k);
+    for (enum column c = 0; c < COLUMNS; c++) {
+        a->of[c] = column_of(t, a->names[c]);
+        if (a->title[c][0] != '\0' && a->of[c] != TL_BANK_NO_COLUMN &&
+            tl_bank_among(tl_bank_column_words(t, a->of[c]), "date|reference|ref"))
+            a->of[c] = TL_BANK_NO_COLUMN;
+    }
+    if (a->of[TOTAL] == a->of[PAID])
+        a->of[TOTAL] = TL_BANK_NO_COLUMN;
+    if (a->of[REFERENCE] == a->of[INVOICE])
+        a->of[REFERENCE] = TL_BANK_NO_COLUMN;
+}
+
+/* ---- rows ---- */
+
+static bool is_total(const struct advice_reader *a, const struct tl_bank_row *row)
+{
+    for (size_t c = 0; c < row->count; c++)
+        if (tl_bank_among(tl_bank_cell_words(a->t, row->cell[c]),
+                          "total|totals|subtotal|grand total|total paid|total payment|payment "
+                          "total|total amount|sum"))
+            return true;
+    return false;
+}
+
+/* A line that names no payment goes on with the one before.  A total counts as internal, and
+ * `pending` lets it lack a day. */
+static void entry_add(struct advice_reader *a, const struct tl_bank_row *row)
+{
+    struct tl_bank_table *t = a->t;
+    const char **cell = tl_texts_room(&t->texts, COLUMNS * sizeof *cell);
+    bool goes_on = t->entries > 0 && a->names == advice_names;
+
+    for (enum column c = 0; c < COLUMNS; c++) {
+        cell[c] = tl_bank_cell(row, a->of[c]);
+        goes_on = goes_on && (c > REFERENCE || cell[c][0] == '\0');
+    }
+    for (enum column c = 0; c <= TOTAL; c++)
+        if (cell[c][0] == '\0')
+            cell[c] = goes_on ? a->row[t->entries - 1u].cell[c] : a->title[c];
+    a->row[t->entries] = (struct tl_bank_row){cell, COLUMNS, row->line};
+    t->entry[t->entries] =
+        (struct tl_bank_entry){.row = &a->row[t->entries],
+                               .pending = is_total(a, row) || cell[DAY][0] == '\0',
+                               .standing = is_total(a, row) ? TL_ROW_INTERNAL : TL_ROW_BOOKED};
+    a->source[t->entries++] = row;
+}
+
+static void entries_find(struct advice_reader *a)
+{
+    struct tl_bank_table *t = a->t;
+
+    t->entry = tl_mem_new(t->rows + 1u, sizeof *t->entry);
+    for (const struct tl_bank_row *row = t->row + t->first; row < t->row + t->rows; row++) {
+        const char *invoice = tl_bank_cell(row, a->of[INVOICE]);
+
+        t->r->at = row->line;
+        if (row->count > t->header->count ||
+            (t->cut && row + 1 == t->row + t->rows && row->count > 1))
+            tl_bank_refuse(t->r, "the row has more cells than the header, or may be cut off");
+        else if (tl_bank_cell(row, a->of[PAID])[0] != '\0')
+            entry_add(a, row);
+        else if (row->count > 1 && strpbrk(invoice, "0123456789") != NULL &&
+                 strchr(invoice, ' ') == NULL)
+            tl_bank_refuse(t->r, "the row names an invoice, but not what is paid on it");
+    }
+    for (size_t role = 0; role < TL_BANK_ROLES; role++)
+        t->of[role] = TL_BANK_NO_COLUMN;
+    t->of[TL_BANK_BOOKED_ON] = DAY;
+    t->of[TL_BANK_AMOUNT] = PAID;
+    t->of[TL_BANK_CURRENCY] = CURRENCY;
+    if (t->r->status == TL_OK)
+        tl_bank_values_read(t);
+}
+
+static int64_t amount_of(struct tl_bank_table *t, const struct tl_bank_entry *e, enum column c)
+{
+    t->r->at = e->row->line;
+    return tl_bank_cell_amount(t, e->row->cell[c], e->currency);
+}
+
+static struct tl_bank_line line_of(const struct tl_bank_table *t, const struct tl_bank_entry *e)
+{
+    struct tl_bank_line line = tl_bank_line_blank(t->r);
+
+    line.line = e->row->line;
+    line.currency = e->currency;
+    line.booked_on = e->booked_on;
+    line.payer = e->row->cell[PAYER];
+    return line;
+}
+
+static void total_check(struct tl_bank_table *t, const struct tl_bank_entry *e, int64_t stated,
+                        int64_t found)
+{
+    tl_bank_checked(&t->r->file->controls, stated == found);
+    if (stated != found && t->r->status == TL_OK)
+        tl_bank_refuse(t->r, "it states %s, but the amounts add up to %s; get the file again",
+                       TL_MONEY(stated, e->currency, TL_MONEY_FULL),
+                       TL_MONEY(found, e->currency, TL_MONEY_GROUPED));
+}
+
+/* ---- a payer's advice ---- */
+
+/* A total is of the rows since the last one, or of all. */
+static void totals_drop(struct tl_bank_table *t)
+{
+    int64_t all = 0;
+    int64_t since = 0;
+    size_t kept = 0;
+
+    for (const struct tl_bank_entry *e = t->entry; e < t->entry + t->entries; e++) {
+        const int64_t minor = amount_of(t, e, PAID);
+
+        if (e->standing == TL_ROW_INTERNAL ||
+            (e->row->cell[INVOICE][0] == '\0' && minor == since && since != 0)) {
+            total_check(t, e, minor, minor == all ? all : since);
+            since = 0;
+            continue;
+        }
+        tl_bank_sum(t->r, &all, minor);
+        tl_bank_sum(t->r, &since, minor);
+        t->entry[kept++] = *e;
+    }
+    t->entries = kept;
+}
+
+/* With a reference, the days may be those of the invoices. */
+static int by_payment(const struct tl_bank_entry *a, const struct tl_bank_entry *b)
+{
+    const enum column last = a->row->cell[REFERENCE][0] != '\0' ? REFERENCE : DAY;
+    int order = (a->currency > b->currency) - (a->currency < b->currency);
+
+    for (enum column c = 0; c <= last && order == 0; c++)
+        order = strcmp(a->row->cell[c], b->row->cell[c]);
+    return order;
+}
+
+static int in_order(const void *left, const void *right)
+{
+    const struct tl_bank_entry *a = left;
+    const struct tl_bank_entry *b = right;
+
+    return by_payment(a, b) != 0 ? by_payment(a, b) : (a->row > b->row) - (a->row < b->row);
+}
+
+static void payment_add(struct tl_bank_table *t, const struct tl_bank_entry *first, size_t count)
+{
+    struct tl_bank_line advice = line_of(t, first);
+
+    for (const struct tl_bank_entry *e = first; e < first + count; e++) {
+        struct tl_stated line = {.number = tl_bytes_str(e->row->cell[INVOICE]),
+                                 .has_amount = true,
+                                 .paid_minor = amount_of(t, e, PAID)};
+
+        line.deducted_minor = e->row->cell[BILLED][0] != '\0'
+                                  ? amount_of(t, e, BILLED) - line.paid_minor
+                                  : tl_bank_abs(amount_of(t, e, DEDUCTED));
+        tl_stated_put(t->r, line, e->currency);
+        tl_bank_sum(t->r, &advice.amount_minor, line.paid_minor);
+        advice.booked_on = e->booked_on == advice.booked_on ? e->booked_on : TL_DATE_NONE;
+    }
+    if (first->row->cell[TOTAL][0] != '\0')
+        total_check(t, first, amount_of(t, first, TOTAL), advice.amount_minor);
+    advice.our_ref = first->row->cell[REFERENCE];
+    tl_bank_advice_add(t->r, advice);
+}
+
+static void payments_add(struct tl_bank_table *t)
+{
+    totals_drop(t);
+    qsort(t->entry, t->entries, sizeof *t->entry, in_order);
+    for (size_t from = 0, to = 1; from < t->entries && t->r->status == TL_OK; from = to++) {
+        while (to < t->entries && by_payment(&t->entry[from], &t->entry[to]) == 0)
+            to++;
+        payment_add(t, &t->entry[from], to - from);
+    }
+}
+
+/* ---- a payout report ---- */
+
+static void part_add(struct tl_bank_table *t, const struct tl_bank_entry *e,
+                     const struct tl_bank_row *source)
+{
+    const char *const *cell = e->row->cell;
+    const int64_t gross = amount_of(t, e, PAID);
+    struct tl_bank_line part = line_of(t, e);
+
+    part.batch_ref = cell[PAYOUT];
+    part.bank_ref = cell[REFERENCE];
+    part.method = TL_PAY_CARD;
+    part.amount_minor = cell[NET][0] != '\0' ? amount_of(t, e, NET) : gross - amount_of(t, e, FEE);
+    part.fee_minor = gross - part.amount_minor;
+    if (cell[FEE][0] != '\0')
+        total_check(t, e, tl_bank_abs(amount_of(t, e, FEE)), tl_bank_abs(part.fee_minor));
+    if (e->booked_on == TL_DATE_NONE)
+        tl_bank_refuse(t->r, "the row lacks the day of its payout");
+    /* The words of a refund's or a fee's category keep it from being taken for a payment. */
+    if (!tl_bank_among(cell[CATEGORY], "charge|payment"))
+        tl_bank_join(t->r, strcmp(cell[CATEGORY], "dispute") == 0 ? "chargeback" : cell[CATEGORY]);
+    for (size_t c = 0; c < source->count; c++)
+        if (tl_bank_opens(tl_bank_column_words(t, c),
+                          "description|invoice number|payment metadata") > 0)
+            tl_bank_join(t->r, source->cell[c]);
+    part.text = tl_bank_joined(t->r);
+    tl_bank_advice_add(t->r, part);
+}
+
+static void parts_add(const struct advice_reader *a)
+{
+    struct tl_bank_table *t = a->t;
+
+    for (const struct tl_bank_entry *e = t->entry;
+         e < t->entry + t->entries && t->r->status == TL_OK; e++)
+        if (e->row->cell[PAYOUT][0] == '\0' && e->standing != TL_ROW_INTERNAL)
+            tl_bank_not_booked(t->r, e->currency);
+        else if (e->row->cell[PAYOUT][0] != '\0' && strcmp(e->row->cell[CATEGORY], "payout") != 0)
+            part_add(t, e, a->source[e - t->entry]);
+}
+
+/* ---- which it is ---- */
+
+static bool has(const struct tl_bank_table *t, const char *names)
+{
+    return column_of(t, names) != TL_BANK_NO_COLUMN;
+}
+
+/* A list of open invoices has their numbers too, but not what is paid. */
+static bool may_be_advice(struct tl_bank_table *t)
+{
+    if (!has(t, INVOICE_NAMES) || !has(t, advice_names[PAID]) ||
+        (!has(t, PAID_NAMES) && has(t, "due date|open balance|amount due|balance due|open amount")))
+        return false;
+    for (size_t c = 0; c < t->header->count; c++)
+        t->r->file->heading = t->r->file->heading * 31u + tl_digest_of(t->header->cell[c], "").high;
+    return true;
+}
+
+bool tl_advice_table_read(struct tl_bank_table *t)
+{
+    struct tl_bank_reading *r = t->r;
+    const enum tl_bank_table_kind kind = r->request->kind;
+    struct advice_reader a = {.t = t};
+    bool payout;
+
+    t->columns = t->header != NULL ? t->header->count : 0;
+    payout = has(t, payout_names[PAYOUT]) && has(t, payout_names[PAID]) &&
+             (kind == TL_AS_ADVICE || has(t, "balance transaction id"));
+    a.names = payout ? payout_names : advice_names;
+    if (!payout && may_be_advice(t) && kind == TL_AS_UNKNOWN)
+        tl_bank_ask(r, "kind",
+                    "it has a column of invoices; is it money that your bank has booked, "
+                    "or a payer's advice of what a payment is for?");
+    if (!payout && kind != TL_AS_ADVICE)
+        return false;
+    r->file->format = payout ? TL_BANK_PAYOUT : TL_BANK_ADVICE;
+    (void)tl_bank_statement_open(r);
+    columns_find(&a);
+    if (a.of[PAID] == TL_BANK_NO_COLUMN || (!payout && a.of[INVOICE] == TL_BANK_NO_COLUMN)) {
+        tl_bank_refuse(
+            r, "advice needs a row that names the columns, such as Invoice and Amount Paid");
+        return true;
+    }
+    a.row = tl_mem_new(t->rows + 1u, sizeof *a.row);
+    a.source = (const struct tl_bank_row **)tl_mem_new(t->rows + 1u, sizeof(struct tl_bank_row *));
+    entries_find(&a);
+    if (r->status == TL_OK && payout)
+        parts_add(&a);
+    else if (r->status == TL_OK)
+        payments_add(t);
+    tl_mem_free((void *)a.source);
+    tl_mem_free(a.row);
+    return true;
+}

@@ -1,0 +1,200 @@
+/* Finds what payers have deducted from invoices, lists it, and takes a person's answer. */
+#include "private.h"
+
+#include "actions/act.h"
+#include "base/currency.h"
+#include "base/mem.h"
+#include "gate/deductions.h"
+#include "result/emit.h"
+
+/* ---- finding ---- */
+
+/* A consumer's or an agreement's smaller amount is an installment. */
+static int64_t rest_of(const struct tl_bank_debts *d, uint32_t place)
+{
+    const struct tl_bank_debt *debt = place != TL_NO_DEBT ? &d->debt[place] : NULL;
+
+    return debt == NULL || debt->consumer || debt->part_minor > 0 || debt->disputed
+               ? 0
+               : debt->open_minor - debt->own_minor;
+}
+
+/* What the payer says that it has settled, in cash and by credit memos; or -1. */
+static int64_t stated_on(const struct tl_clues *clues, uint32_t debt)
+{
+    int64_t sum = -1;
+
+    for (const struct tl_mention *m = clues->mention; m < clues->mention + clues->mentions; m++)
+        for (size_t k = 0; k < m->options && m->stated && !m->partial; k++)
+            if (m->option[k] == debt)
+                sum = (sum > 0 ? sum : 0) + m->paid_minor;
+    return sum;
+}
+
+static void note(struct tl_bank_session *b, const struct tl_bank_item *item, uint32_t debt,
+                 int64_t minor)
+{
+    if (minor <= 0)
+        return;
+    tl_deduction_put(b->records, &b->all.debts.debt[debt].id, item->id, minor);
+    b->deductions++;
+}
+
+void tl_deductions_find(struct tl_bank_session *b, const struct tl_bank_item *item)
+{
+    const struct tl_bank_debts *d = &b->all.debts;
+    const struct tl_choice *chosen = &item->chosen;
+    const uint32_t first = chosen->count > 0 ? chosen->share[0].debt : TL_NO_DEBT;
+    bool may = tl_clues_has_lines(tl_item_line(item));
+    struct tl_clues *clues;
+
+    for (size_t i = 0; i < chosen->count; i++)
+        may = may || rest_of(d, chosen->share[i].debt) > 0;
+    if (!may || first == TL_NO_DEBT || item->reversed || chosen->currency != 0)
+        return;
+    clues = tl_mem_new(1, sizeof *clues);
+    tl_clues_find(clues, d, tl_item_line(item));
+    if (clues->stated == 0 && chosen->count == 1 && chosen->nets == 0 &&
+        tl_fit_is_discounted(chosen->share[0].minor + rest_of(d, first), chosen->share[0].minor))
+        note(b, item, first, rest_of(d, first));
+    for (size_t i = 0; clues->stated > 0 && i < d->party[d->debt[first].party].count; i++) {
+        const uint32_t debt = (uint32_t)(tl_bank_party_debt(d, d->debt[first].party, i) - d->debt);
+        const int64_t stated = stated_on(clues, debt);
+        const int64_t cash = tl_choice_share(chosen, debt);
+
+        if (stated == cash || (stated > cash && (cash > 0 || chosen->nets > 0)))
+            note(b, item, debt, rest_of(d, debt) - (stated - cash));
+    }
+    tl_mem_free(clues);
+}
+
+/* ---- listing ---- */
+
+static const struct tl_column columns[] = {
+    TL_COLUMN("case", "case", CASE, .in = TL_IN_DATA),
+    TL_COLUMN("number", "invoice", TEXT),
+    TL_COLUMN("customer", "customer", TEXT),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
+    TL_COLUMN("amount_minor", "deducted", MONEY),
+    TL_COLUMN("entry", "bank entry", TEXT),
+    TL_COLUMN("days", "days", NUMBER),
+    TL_COLUMN_END};
+const struct tl_shape tl_deductions_shape = {
+    "deductions",
+    "Deductions",
+    {{.list = true, .empty = "No deduction waits.", .columns = columns}}};
+
+/* NULL: nothing is left of it. */
+static struct tl_json *row_of(struct tl_workspace *ws, const struct tl_debt_hold *hold)
+{
+    const int64_t minor = tl_deduction_left(&ws->records, &ws->book, hold);
+    struct tl_json *row;
+
+    if (minor == 0)
+        return NULL;
+    row = TL_OBJECT(TL_STR("case", TL_ID_TEXT(&hold->debt)), TL_INT("amount_minor", minor),
+                    TL_BYTES("entry", tl_bytes(hold->subject, TL_ITEM_SHOWN)),
+                    TL_INT("days", hold->age_days));
+    TL_FIRST_ROW (found, ws->book.db,
+                  "SELECT c.currency, n.number, n.customer FROM case_now c LEFT JOIN name n ON"
+                  " n.case_id = c.case_id WHERE c.case_id = ?",
+                  TL_VALUES(TL_ID_TEXT(&hold->debt)))
+        TL_SET(row, TL_BYTES("number", tl_row_bytes(found, "number")),
+               TL_BYTES("customer", tl_row_bytes(found, "customer")),
+               TL_STR("currency",
+                      tl_currency_numbered((uint32_t)tl_row_int(found, "currency"))->code));
+    return row;
+}
+
+/* Those of one debt, or of all. */
+static enum tl_status rows_add(struct tl_workspace *ws, const struct tl_id *debt,
+                               struct tl_json *rows, struct tl_why *why)
+{
+    struct tl_casebook *book;
+    struct tl_records *records;
+    struct tl_debt_holds holds;
+    enum tl_status status = tl_workspace_book(ws, &book, why);
+
+    if (status == TL_OK)
+        status = tl_workspace_records(ws, &records, why);
+    if (status != TL_OK)
+        return status;
+    holds = tl_debt_holds_of(records, TL_CAUSE_DEDUCTION_OPEN);
+    for (size_t i = 0; i < holds.count; i++) {
+        struct tl_json *row = debt == NULL || tl_id_order(debt, &holds.item[i].debt) == 0
+                                  ? row_of(ws, &holds.item[i])
+                                  : NULL;
+
+        if (row != NULL)
+            tl_json_add(rows, row);
+    }
+    tl_mem_free(holds.item);
+    return tl_databases_status(book, records->db, why);
+}
+
+enum tl_status tl_deductions(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_json *rows = tl_json_array();
+
+    return tl_emit_if_ok(rows_add(ws, NULL, rows, why), sink, &tl_deductions_shape, &rows, why);
+}
+
+/* ---- answering ---- */
+
+static const char *const answer_words[] = {[TL_DEDUCTION_CREDIT] = "credit",
+                                           [TL_DEDUCTION_DISPUTE] = "dispute",
+                                           [TL_DEDUCTION_COLLECT] = "collect"};
+const struct tl_names tl_deduction_answer_words = {answer_words, TL_COUNT(answer_words)};
+
+/* Its reference makes a repeat harmless, should the hold outlive the entry. */
+static enum tl_status record(struct tl_workspace *ws, const struct tl_deduction_request *request,
+                             const struct tl_json *row, struct tl_why *why)
+{
+    const struct tl_amount amount = {.minor = tl_json_get_int(row, "amount_minor")};
+    char ref[32];
+    const struct tl_target target = {.name = tl_json_get_str(row, "case"),
+                                     .kind = TL_TARGET_INVOICE,
+                                     .ref = ref,
+                                     .not_personal = true};
+
+    TL_FORMAT(ref, "deduction-%s", tl_json_get_str(row, "entry"));
+    if (request->answer == TL_DEDUCTION_CREDIT)
+        return tl_give_credit(ws,
+                              &(struct tl_credit_request){
+                                  .target = target, .amount = amount, .listed = request->listed},
+                              TL_UNSEEN, why);
+    if (request->answer == TL_DEDUCTION_DISPUTE)
+        return tl_dispute(ws,
+                          &(struct tl_dispute_request){
+                              .target = target, .amount = amount, .reason = TL_DISPUTE_AMOUNT},
+                          TL_UNSEEN, why);
+    return TL_OK;
+}
+
+enum tl_status tl_deduction_answer(struct tl_workspace *ws,
+                                   const struct tl_deduction_request *request, struct tl_sink *sink,
+                                   struct tl_why *why)
+{
+    struct tl_json *rows = tl_json_array();
+    struct tl_id debt = {{0}};
+    struct tl_action_session a;
+    enum tl_status status;
+
+    tl_act_begin(&a, ws, &(struct tl_target){.name = request->invoice}, TL_TARGET_INVOICE, why);
+    if (request->answer != TL_DEDUCTION_CREDIT && request->listed != TL_PAY_LISTED_UNKNOWN)
+        tl_act_fail(&a, TL_ERR_USAGE, "listed", "only a credit can be in a list already");
+    if (a.status == TL_OK)
+        debt = a.debt[0].c.id;
+    status = tl_act_free(&a);
+    if (status == TL_OK)
+        status = rows_add(ws, &debt, rows, why);
+    if (status == TL_OK && tl_json_count(rows) == 0)
+        status = tl_why_field(why, TL_ERR_NOT_FOUND, "name", "no deduction waits on that invoice");
+    if (status == TL_OK)
+        status = record(ws, request, tl_json_at(rows, 0), why);
+    if (status == TL_OK) {
+        tl_stored_hold_end(&ws->records, TL_CAUSE_DEDUCTION_OPEN, &debt, NULL);
+        status = tl_db_status(ws->records.db, why);
+    }
+    return tl_emit_if_ok(status, sink, &tl_deductions_shape, &rows, why);
+}
