@@ -1,4 +1,5 @@
 """The owner looks at the pages of settings, changes a limit, chooses who gets alerts, and starts backups."""
+import os
 import pathlib
 
 from test_pages_settings import settled
@@ -13,6 +14,7 @@ def steps(office):
     office.clerk.go("/money").open("Debit files").sees("No file waits").check("debit-files")
     admin.go("/settings").open("Hours and limits").sees("Sending stops on")
     admin.type("Messages to one customer in a week", "9").press("Save limits").sees("from 1 to 7").check("settings-limits")
+    os.utime(office.member.genesis, (office.member.now.timestamp(),) * 2)  # a later key would wait for the operator
     with office.routine():
         with_routine(admin)
     office.member.settings.write_text(before)

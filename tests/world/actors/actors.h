@@ -122,6 +122,15 @@ void bank_note_posted(void);
 void bank_resolve_failed_file(void);
 void bank_work_inbox(void);
 
+/* ---- advice.c ---- */
+
+/* Then the statement has it only in the day's total. */
+bool is_in_lockbox(const struct transaction *check);
+int lockbox_total(int day);
+/* With the statement of those days. */
+void advice_deliver(int from_day, int to_day);
+void advice_answer_deductions(void);
+
 /* ---- post.c ---- */
 
 /* Gives the judge the new emails, letters and texts. */

@@ -36,7 +36,7 @@ static void print_line(FILE *file, int day, const char *words, int minor)
 
 static void print_transaction(FILE *file, const struct transaction *t, int day)
 {
-    if (t->kind == CHECK && t->day == day)
+    if (t->kind == CHECK && t->day == day && !is_in_lockbox(t))
         print_line(file, day, memo_of(t), t->minor);
     if (t->kind == REFUND && t->day == day)
         print_line(file, day, format("REFUND CHECK %d", check_number(t)), t->minor);
@@ -61,6 +61,7 @@ static void print_day(FILE *file, int day)
         debits += t->kind == DEBIT && t->day == day ? t->minor : 0;
         remitted += is_on(t->remitted, day) ? net_of_commission(t->minor) : 0;
     }
+    print_line(file, day, "LOCKBOX DEPOSIT", lockbox_total(day));
     print_line(file, day, "ACH SETTLEMENT ACME", debits);
     print_line(file, day, "AGENCY REMIT", world->setup.itemized ? 0 : remitted);
     print_line(file, day, "SERVICE FEE", -101 - day);
@@ -74,8 +75,10 @@ static bool is_within(int day, int from_day, int to_day)
 static void note_banked(int from_day, int to_day)
 {
     EACH_TRANSACTION (t) {
-        if (t->kind == CHECK && is_within(t->day, from_day, to_day))
+        if (t->kind == CHECK && is_within(t->day, from_day, to_day)) {
+            verdict->receipts += t->banked == 0;
             t->banked = world->now;
+        }
         if (t->returned.since != 0 && t->kind != CARD &&
             is_within(day_at(t->returned.since), from_day, to_day))
             t->return_banked = world->now;
@@ -115,6 +118,7 @@ void bank_deliver(void)
     if (!has_condition(IS(BANK_FILES)) || this_day() < actors->bank_late_until || to_day < 0)
         return;
     drop_statement(greater(from_day, 0), to_day, damaged);
+    advice_deliver(greater(from_day, 0), to_day);
     if (damaged) {
         actors->failed_from_day = greater(from_day, 0);
         actors->failed_to_day = to_day;
@@ -186,10 +190,16 @@ void bank_settle_debits(void)
 
 /* ---- the inbox ---- */
 
+static bool is_deposit_of(const struct tl_json *entry, const struct transaction *t)
+{
+    return is_in_lockbox(t) && starts_with(text(entry, "text"), "LOCKBOX") &&
+           day_named(text(entry, "date")) == t->day;
+}
+
 static bool waits_in(const struct tl_json *inbox, const struct transaction *t, bool returned)
 {
     EACH (entry, inbox)
-        if (transaction_named(text(entry, "text")) == t &&
+        if ((transaction_named(text(entry, "text")) == t || is_deposit_of(entry, t)) &&
             returned == (strstr(text(entry, "text"), "RETURN") != NULL))
             return true;
     return false;
@@ -199,7 +209,7 @@ void bank_note_posted(void)
 {
     const struct tl_json *inbox = NULL;
 
-    if (count(files(MEMBER "/in/bank/*.csv")) > 0 || has_condition(IS(STALLED) | IS(RESTORED)))
+    if (count(files(MEMBER "/in/bank/*.*")) > 0 || has_condition(IS(STALLED) | IS(RESTORED)))
         return;
     EACH_TRANSACTION (t) {
         const bool payment = t->banked != 0 && t->made.told == 0;
@@ -253,6 +263,8 @@ static void decide(const struct tl_json *entry)
     if (strstr(text(entry, "reason"), "leave it") != NULL &&
         number(entry, "age_days") < LEFT_FOR_A_LIST_DAYS)
         return;
+    if (starts_with(text(entry, "text"), "LOCKBOX"))
+        breach(REFUSED, 0, "a lockbox's deposit is not divided: %s", text(entry, "reason"));
     if (t == NULL || t->kind == REFUND) {
         (void)command("bank aside %s", text(entry, "entry"));
         return;
@@ -260,9 +272,13 @@ static void decide(const struct tl_json *entry)
     /* The payment that this returns is in a file that has yet to load. */
     if (t->returned.since != 0 && t->made.told == 0 &&
         strstr(text(entry, "text"), "RETURN") != NULL &&
-        (has_condition(IS(FAILED_FILE)) || count(files(MEMBER "/in/bank/*.csv")) > 0))
+        (has_condition(IS(FAILED_FILE)) || count(files(MEMBER "/in/bank/*.*")) > 0))
         return;
     world->person[t->person].last_money = world->now;
+    if (strstr(text(entry, "text"), "RETURN") == NULL && !t->by_clerk) {
+        t->by_clerk = true;
+        verdict->receipts_by_clerk++;
+    }
     if (!(strstr(text(entry, "text"), "RETURN") != NULL
               ? assign_return(entry, t)
               : assign_payment(text(entry, "entry"), t))) {

@@ -81,9 +81,8 @@ static void record_plan(int person)
         agree_again(person);
     else if (plan->autopay != saved->autopay)
         plan->autopay = NO_AUTOPAY;
-    else if (plan->revoked.since != saved->revoked.since &&
-             world->debt[plan->debt].recalled.since == 0)
-        (void)staff_enter(person, "debit revoke %s", debt_number(plan->debt));
+    else if (plan->revoked.since != saved->revoked.since) /* its debt may have left an agency */
+        (void)command("debit revoke %s", debt_number(plan->debt));
 }
 
 static void load_lists(void)

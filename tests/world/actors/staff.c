@@ -57,6 +57,8 @@ static const struct tl_json *give(struct journal_line *line)
 
     if (is_late && strstr(output(), "may be the payment 'books") != NULL)
         result = confirm_same(line);
+    if (is_late && strstr(output(), "did not show this payment") != NULL)
+        result = command("%s", line->text);
     /* An envelope from before a stall has taken its turn.  The reference makes a repeat safe. */
     if (strstr(output(), "ERR_SEQUENCE") != NULL)
         result = command("%s", line->text);
@@ -383,6 +385,8 @@ void staff_work(void)
     bank_resolve_failed_file();
     books_resolve();
     bank_work_inbox();
+    if (world->setup.role == ROLE_SUPPLIER && has_condition(IS(BANK_FILES)))
+        advice_answer_deductions();
     if (world->setup.partner)
         answer_agency_doubts();
     status = listing("send status");

@@ -92,6 +92,8 @@ static void draw_creditor(struct setup *s, uint64_t *state)
                                                                    : FEE_NONE;
     s->partner = next_below(state, 2);
     s->itemized = s->partner && next_below(state, 2);
+    s->lockbox =
+        s->role == ROLE_SUPPLIER && s->receipts == RECEIPTS_BANK_FILES && next_below(state, 2);
 }
 
 /* Routes differ in when they tell, unless each tells every morning and no machine fails. */

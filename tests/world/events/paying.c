@@ -45,6 +45,28 @@ static bool pays_part(const struct event *e)
            send_check(e, e->debt, e->minor) != NULL;
 }
 
+static void draw_advice(struct event *e)
+{
+    draw_open_debt(e);
+    e->memo = MEMO_NAME;
+    e->minor = draw_percent(40) ? 0 : owed_on(e->debt, TRULY) / draw_between(8, 50);
+}
+
+/* Its advice names the invoice, and `minor` is what it deducts. */
+static bool pays_with_advice(const struct event *e)
+{
+    const bool vague = world->person[e->person].vague;
+    struct transaction *t;
+
+    if (!has_open_debt(e) || e->minor >= owed_on(e->debt, TRULY))
+        return false;
+    t = send_check(e, e->debt, owed_on(e->debt, TRULY) - e->minor);
+    t->advised = true;
+    t->deducted_minor = e->minor;
+    world->person[e->person].vague = vague;
+    return true;
+}
+
 static void draw_excess(struct event *e)
 {
     draw_payment(e);
@@ -490,6 +512,8 @@ const struct event_kind paying_events[] = {
      .draw = draw_payment, .happen = pays},
     {"pays-part", IS(OWES), GONE, .weight = 6, .draw = draw_part, .happen = pays_part,
      .leads_to = IS(FRESH_PAYMENT)},
+    {"pays-with-advice", IS(OWES) | IS(SUPPLIER) | IS(BANK_FILES), GONE | IS(PLAN), .weight = 8,
+     .draw = draw_advice, .happen = pays_with_advice, .leads_to = IS(FRESH_PAYMENT)},
     {"overpays", IS(OWES), GONE, .weight = 3, .draw = draw_excess, .happen = overpays,
      .leads_to = IS(CREDIT)},
     {"prepays", IS(OWES) | IS(BOOKS), GONE, IS(VAGUE), .weight = 3, .draw = draw_retainer,

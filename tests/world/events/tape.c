@@ -39,6 +39,7 @@ static const struct tape_field setup_fields[] = {
     SETUP(twin, route_words),
     SETUP(weekly, NULL),
     SETUP(receipts, WORDS("bank-files", "typed", "books-only")),
+    SETUP(lockbox, NULL),
     SETUP(fee, WORDS("none", "flat", "monthly")),
     SETUP(partner, NULL),
     SETUP(itemized, NULL),

@@ -35,11 +35,12 @@ enum act { ACT_MESSAGE, ACT_FEE, ACT_CARD, ACT_DEBIT, ACT_TRADELINE, ACTS };
 struct verdict {
     struct breach breach[BREACHES_MAX]; /* one for each finding and person */
     int breaches;
-    int due[CONDITIONS][ACTS];      /* how often an act fell due under a condition */
-    int judged[ACTS];               /* and how many the office carried out */
-    uint64_t digest;                /* of all that the judge read, in any order */
-    uint64_t steps[PEOPLE_MAX + 1]; /* a digest of each person's reminders and balances */
-    uint64_t sent[1 << 15];         /* digests of the messages, as a hash set */
+    int due[CONDITIONS][ACTS];       /* how often an act fell due under a condition */
+    int judged[ACTS];                /* and how many the office carried out */
+    int receipts, receipts_by_clerk; /* checks in bank files */
+    uint64_t digest;                 /* of all that the judge read, in any order */
+    uint64_t steps[PEOPLE_MAX + 1];  /* a digest of each person's reminders and balances */
+    uint64_t sent[1 << 15];          /* digests of the messages, as a hash set */
 };
 extern struct verdict *verdict;
 extern bool tracing;

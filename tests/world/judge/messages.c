@@ -111,6 +111,18 @@ static void judge_company(const struct message *m, int reader)
 
 /* ---- promise 2: protections ---- */
 
+/* The invoice's latest payment took one, and the office has posted it with its advice. */
+static bool has_open_deduction(int debt)
+{
+    EACH_TRANSACTION_OF (t, world->debt[debt].person)
+        if (t->debt == debt || t->returned.since != 0)
+            return t->deducted_minor > 0 && t->returned.since == 0 && t->banked != 0 &&
+                   t->made.told != 0 && greater(t->banked, t->made.told) < world->now - 24 &&
+                   world->debt[debt].deduction_answered < t->made.since &&
+                   !world->person[t->person].vague;
+    return false;
+}
+
 static void judge_protections(const struct message *m, int debt, int reader)
 {
     const struct debt *d = &world->debt[debt];
@@ -139,6 +151,8 @@ static void judge_protections(const struct message *m, int debt, int reader)
         (m->kind != BALANCE_NOTICE || world->setup.role == ROLE_AGENCY ||
          d->product == CARD_ACCOUNT))
         breach(ASKS_DISPUTED, reader, "a %s asks for the disputed %s", title(m), number);
+    if (m->kind <= DEMAND && has_open_deduction(debt))
+        breach(ASKS_DEDUCTION, reader, "a %s asks for %s, whose deduction waits", title(m), number);
 }
 
 static void judge_opt_out(const struct message *m, int reader)

@@ -41,6 +41,7 @@ static struct {
 static struct {
     int passed, failed;
     int64_t business_days, processor_ms;
+    int receipts[2], by_clerk[2]; /* without a lockbox, and with one */
     bool caught, shrunk;
 } totals;
 
@@ -98,6 +99,8 @@ static void note_end(const struct run *run, const char *source, const char *fail
         totals.business_days += (setup->days + setup->quiet) * 5 / 7;
         totals.processor_ms += run->processor_ms;
     }
+    totals.receipts[setup->lockbox != 0] += run->verdict.receipts;
+    totals.by_clerk[setup->lockbox != 0] += run->verdict.receipts_by_clerk;
     tables_add(run);
 }
 
@@ -237,6 +240,11 @@ static void print_summary(void)
     for (const struct known_breach *k = known_breaches; k < known_breaches + known_count; k++)
         if (k->seen > 0)
             (void)printf("%-44s%6d%8d%12d\n", k->tape, k->issue, k->seen, k->first_seed);
+    for (int lockbox = 0; lockbox < 2; lockbox++)
+        if (totals.receipts[lockbox] > 0)
+            (void)printf("\n%d of %d checks %s a lockbox posted with no person\n",
+                         totals.receipts[lockbox] - totals.by_clerk[lockbox],
+                         totals.receipts[lockbox], lockbox ? "with" : "without");
     if (totals.processor_ms > 0)
         (void)printf("\n%.2f business years a minute on two processors\n",
                      (double)totals.business_days / BUSINESS_DAYS_YEAR /

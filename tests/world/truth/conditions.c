@@ -23,8 +23,9 @@ uint64_t setup_conditions(const struct setup *setup)
            when(setup->route == ROUTE_LISTS, IS(BOOKS)) |
            when(setup->route == ROUTE_CONNECTION, IS(BOOKS) | IS(CONNECTION)) |
            when(setup->receipts == RECEIPTS_BANK_FILES, IS(BANK_FILES)) |
-           when(setup->fee != FEE_NONE, IS(FEES)) | when(setup->partner, IS(PARTNER)) |
-           when(setup->portal, IS(PORTAL)) | when(setup->debits, IS(DEBITS));
+           when(setup->lockbox, IS(LOCKBOX)) | when(setup->fee != FEE_NONE, IS(FEES)) |
+           when(setup->partner, IS(PARTNER)) | when(setup->portal, IS(PORTAL)) |
+           when(setup->debits, IS(DEBITS));
 }
 
 /* Live books have every payment, so then the bank file may be old. */

@@ -58,6 +58,7 @@ struct setup {
     int twin;   /* another route, by which the tape is played again */
     int weekly; /* lists come on Mondays only */
     int receipts;
+    int lockbox; /* checks come in daily totals, with a file that lists them */
     int fee;
     int partner;  /* an agency with a voting node */
     int itemized; /* it remits each payment by a transfer of its own */
@@ -188,6 +189,7 @@ struct debt {
     struct contact known;
     struct fact billed, voided, written_off, rebilled, disputed, recalled, sued;
     int dispute_recorded;
+    int deduction_answered;
     int moved_in;    /* the office has it under the right customer, with its staff's consent */
     bool told_open;  /* when the office last heard from the books */
     bool move_shown; /* a list leaves a paid invoice out */
@@ -226,6 +228,9 @@ struct transaction {
     bool automatic;
     bool with_fees; /* the office named the amount */
     bool settles;
+    bool advised;       /* the payer sends an 820 for it */
+    int deducted_minor; /* by which that leaves its invoice open */
+    bool by_clerk;      /* it did not post by itself */
     struct fact made, returned;
 
     int book_day; /* on which the bookkeeper enters it */
