@@ -56,8 +56,8 @@ static const char *const advice_names[COLUMNS] = {
 static const char *const payout_names[COLUMNS] = {
     [PAYER] = "customer name",
     [REFERENCE] = "source id|balance transaction id",
-    [DAY] = "automatic payout effective at|automatic payout effective at utc|available "
-            "on|available on utc",
+    [DAY] = ("automatic payout effective at|automatic payout effective at utc|available "
+             "on|available on utc"),
     [CURRENCY] = "currency",
     [PAID] = "gross",
     [PAYOUT] = "automatic payout id",

@@ -85,6 +85,7 @@ bool tl_stated_next(struct tl_bytes *rest, uint32_t currency, struct tl_stated *
         if (!names_a_debt(element[KIND]))
             continue;
         *out = (struct tl_stated){.number = element[NUMBER],
+                                  .memo = tl_bank_begins(element[KIND], "CM"),
                                   .partial = tl_bank_begins(element[ACTION], "PP")};
         out->has_amount = amount_of(element[PAID], currency, &out->paid_minor);
         out->deducted_minor = deducted_of(element, loop, currency, out->paid_minor);
@@ -118,7 +119,7 @@ void tl_stated_put(struct tl_bank_reading *r, struct tl_stated line, uint32_t cu
         tl_decimal_print(paid, line.paid_minor, known->decimals);
     if (known != NULL && line.deducted_minor != 0)
         tl_decimal_print(billed, line.paid_minor + line.deducted_minor, known->decimals);
-    tl_stated_glue(r, TL_BYTES_NONE, "RMR*IV*");
+    tl_stated_glue(r, TL_BYTES_NONE, line.paid_minor < 0 ? "RMR*CM*" : "RMR*IV*");
     tl_stated_glue(r, line.number, "**");
     tl_stated_glue(r, tl_bytes_str(paid), "*");
     tl_stated_glue(r, tl_bytes_str(billed), "\\");

@@ -101,6 +101,7 @@ static inline int64_t tl_bank_line_gross(const struct tl_bank_line *line)
 /* One line of a remittance.  Every source's lines are kept as X12's RMR segments. */
 struct tl_stated {
     struct tl_bytes number; /* of an invoice or a credit memo */
+    bool memo;
     bool has_amount;
     bool partial; /* the payer calls it a part, and so deducts nothing */
     int64_t paid_minor;

@@ -122,7 +122,7 @@ void tl_advice_load(struct tl_bank_session *b)
     struct tl_db *db = b->records->db;
     const size_t count =
         (size_t)tl_db_number(db, "SELECT count(*) FROM bank_advice WHERE day >= ?", &from, 1, 0);
-    struct tl_clues *clues = count > 0 ? tl_mem_new(1, sizeof *clues) : NULL;
+    struct tl_clues *clues = tl_mem_new(1, sizeof *clues);
 
     b->advice = tl_pool_new(&b->all.debts.pool, count, sizeof *b->advice);
     TL_EACH_ROW (row, db,

@@ -213,6 +213,7 @@ struct scan {
     size_t list_at;  /* the token after a strong mention, where a list of them would go on */
     size_t list_len; /* the digits that mention ended with */
     bool of_line;    /* the tokens are the number in a line of a remittance */
+    bool of_memo;
 };
 
 static void options_add(struct tl_mention *mention, const struct tl_bank_index *index,
@@ -493,6 +494,12 @@ static size_t number_at(struct scan *s, size_t at)
     if (next != 0)
         return next;
     if (s->t->token[at].digits) {
+        if (s->of_memo ||
+            tl_token_is_among(s->t, word_before(s->t, at), " CM CN CREDIT MEMO NOTE ")) {
+            span = longest(s, TL_KEY_MEMO, at, &next);
+            if (span.from < span.to)
+                return mention_add(s, (struct tl_mention){.strong = s->of_memo}, span, next);
+        }
         masked_at(s, at);
         return digits_at(s, at);
     }
@@ -529,7 +536,7 @@ static void lines_read(struct tl_clues *clues, const struct tl_bank_debts *d,
     struct tl_stated stated;
 
     while (!clues->too_long && tl_stated_next(&rest, line->currency, &stated)) {
-        struct scan s = {.clues = clues, .d = d, .t = t, .of_line = true};
+        struct scan s = {.clues = clues, .d = d, .t = t, .of_line = true, .of_memo = stated.memo};
         struct tl_mention *mention = &clues->mention[clues->mentions];
         const size_t before = clues->mentions;
         char number[TL_TOKEN_KEY];
@@ -568,6 +575,17 @@ static bool drop_repeat(struct tl_clues *clues, size_t lines)
     return false;
 }
 
+/* As in "1200.00 INV-1 900.00 INV-2", where the last number has no amount behind it. */
+static void amounts_shift(struct tl_clues *clues, int64_t first)
+{
+    struct tl_mention *last = &clues->mention[clues->mentions - 1u];
+
+    last->stated = true;
+    for (struct tl_mention *m = last; m > clues->mention; m--)
+        m->paid_minor = m[-1].paid_minor;
+    clues->mention[0].paid_minor = first;
+}
+
 /* An amount behind one number may be anything.  Behind each of several, it divides the money. */
 static void text_read(struct scan *s, uint32_t currency)
 {
@@ -575,12 +593,15 @@ static void text_read(struct scan *s, uint32_t currency)
     const struct tl_currency *known = tl_currency_numbered(currency);
     const size_t lines = clues->mentions;
     size_t amounts = 0;
+    int64_t first = -1; /* the last amount before any number */
 
     for (size_t at = 0; at < s->t->count;) {
         struct tl_mention *mention = &clues->mention[clues->mentions];
         const size_t before = clues->mentions;
         size_t next;
 
+        if (before == 0 && (at == 0 || s->t->token[at].mark == ' ' || !s->t->token[at - 1u].digits))
+            (void)tl_tokens_amount(s->t, at, &first);
         at = number_at(s, at);
         if (clues->mentions == before)
             continue;
@@ -593,6 +614,9 @@ static void text_read(struct scan *s, uint32_t currency)
         amounts += !drop_repeat(clues, lines) && next > at;
         at = next;
     }
+    if (first >= 0 && amounts > 1 && amounts + 1u == clues->mentions &&
+        !clues->mention[amounts].stated)
+        amounts_shift(clues, first);
     for (struct tl_mention *m = clues->mention + lines; m < clues->mention + clues->mentions; m++) {
         clues->stated += m->stated = m->stated && amounts > 1;
         m->strong = m->strong || m->stated;

@@ -326,6 +326,8 @@ static void memo_key(struct tl_bank_debts *d, struct tl_tokens *t, uint32_t debt
         return;
     tl_tokens_read(t, tl_pool_text(&d->pool, filed.number));
     tokens_add(d, t->count > 0 && t->token[0].digits ? TL_KEY_SHORT : TL_KEY_NUMBER, t, 0, debt);
+    if (t->count > 0)
+        tokens_add(d, TL_KEY_MEMO, t, t->count - 1u, debt);
 }
 
 /* Gives the key without its kind, or "".  Banks also write a person's surname first. */

@@ -90,6 +90,7 @@ struct tl_bank_amount {
 #define TL_KEY_SHORT     "S" /* without its prefix or leading zeros */
 #define TL_KEY_MASKED    "M" /* the end that messages show of a long one */
 #define TL_KEY_PREFIX    "P" /* letters that account numbers begin with */
+#define TL_KEY_MEMO      "K" /* the last digits of a credit memo */
 #define TL_KEY_REFERENCE "R"
 #define TL_KEY_NAME      "C"
 #define TL_KEY_PAYER     "A" /* a name that a person confirmed */

@@ -342,8 +342,9 @@ static bool recovers(struct climb *c, int64_t whole, const struct ladder_reader 
     const struct tl_fit others = pool_beside(c, debt, "");
     struct tl_choice found[TL_CANDIDATES];
 
-    return (r->strong || named) && c->names == 1 && c->minor > whole &&
-           c->minor - whole <= debt->lost_minor &&
+    return (r->strong || named) && c->names == 1 &&
+           (c->clues->stated == 0 || c->clues->mention[0].paid_minor == c->minor) &&
+           c->minor > whole && c->minor - whole <= debt->lost_minor &&
            (confirmed || c->minor - whole == debt->lost_minor) && tl_fit_sets(&others, found) == 0;
 }
 
@@ -356,6 +357,26 @@ static int64_t whole_of_named(const struct climb *c)
     return whole;
 }
 
+/* A payment reference with the whole amount may be that of a letter about several invoices. */
+static bool is_stated(const struct climb *c, const struct ladder_reader *r)
+{
+    return c->clues->stated > 1 || (c->clues->stated == 1 &&
+                                    !(r->reference && c->clues->mention[0].paid_minor == c->minor));
+}
+
+static const char *as_stated(struct climb *c, struct tl_fit fit, bool named,
+                             struct ladder_reader *r)
+{
+    const char *doubt = tl_stated_choice(fit, c->clues, named || r->reference, &r->choice);
+
+    return c->clues->strangers ? stranger_in(c) : doubt;
+}
+
+static bool fits_with_rest(struct climb *c, struct tl_choice *out)
+{
+    return fits_with_others(c, tl_fit_whole, out) || fits_with_others(c, tl_fit_billed, out);
+}
+
 static void weigh(struct climb *c, struct ladder_reader *r)
 {
     const bool named = tl_clues_name(c->clues, c->named[0]);
@@ -364,20 +385,16 @@ static void weigh(struct climb *c, struct ladder_reader *r)
     const int64_t whole = whole_of_named(c);
     const char *doubt = NULL;
 
-    if (!named && c->clues->named && !c->clues->crowded)
-        r->doubt = "the name and the number point to different customers";
-    if (c->clues->stated < 2 && recovers(c, whole, r, named)) {
+    if (recovers(c, whole, r, named)) {
         r->choice = all_to(c, c->named[0], "invoice number; it was written off");
-    } else if (c->clues->stated > (r->reference && c->clues->mention[0].paid_minor == c->minor)) {
-        doubt = tl_stated_choice(fit, c->clues, named || r->reference, &r->choice);
-        doubt = c->clues->strangers ? stranger_in(c) : doubt;
+    } else if (is_stated(c, r)) {
+        doubt = as_stated(c, fit, named, r);
     } else if (r->reference && c->names == 1 && (c->minor != whole || c->named[0]->in_plan)) {
         by_reference(c, whole, r);
     } else if (tl_fit_all(&fit, &r->choice) || tl_stated_net(&fit, &r->choice)) {
         if (!r->strong && !named && !is_rare(c))
             doubt = "the number may be no invoice number, and many debts have the amount";
-    } else if (!(named || r->reference) || !(fits_with_others(c, tl_fit_whole, &r->choice) ||
-                                             fits_with_others(c, tl_fit_billed, &r->choice))) {
+    } else if (!(named || r->reference) || !fits_with_rest(c, &r->choice)) {
         fit.reason = named ? "invoice number and name" : "invoice number";
         r->choice = tl_fit_spread(&fit, c->named[0]);
         doubt = misfit_of(c, whole);
@@ -398,6 +415,9 @@ static struct ladder_reader read_as(struct climb *c, uint32_t party)
 
     for (size_t i = 0; i < 2; i++) {
         gather(c, party, i == 0 && c->clues->stated == 0, &r[i]);
+        if (c->names > 0 && c->clues->named && !c->clues->crowded &&
+            !tl_clues_name(c->clues, c->named[0]))
+            r[i].doubt = "the name and the number point to different customers";
         if (c->names > 0)
             weigh(c, &r[i]);
         if ((r[i].doubt == NULL && (i == 0 || !r[i].overpaid)) || !r[i].strong)

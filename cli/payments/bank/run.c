@@ -130,6 +130,13 @@ static void layout_keep(const struct tl_bank_run *run, const struct tl_bank_file
                             lockbox ? run->layout : tl_bank_format_name(file->format)));
 }
 
+static enum tl_bank_table_kind kind_of(const struct tl_bank_request *r)
+{
+    if (r->kind == TL_KIND_ADVICE)
+        return TL_AS_ADVICE;
+    return r->ask_kind && r->kind == TL_KIND_UNSAID ? TL_AS_UNKNOWN : TL_AS_STATEMENT;
+}
+
 static enum tl_status file_read(const struct tl_bank_run *run, struct tl_bank_file *file,
                                 struct tl_bank_file_request request, struct tl_why *why)
 {
@@ -155,9 +162,7 @@ static enum tl_status files_read(struct tl_bank_run *run, struct tl_why *why)
 {
     const struct tl_bank_request *r = run->request;
     struct tl_bank_file_request request = {
-        .kind = r->kind == TL_KIND_ADVICE                  ? TL_AS_ADVICE
-                : r->ask_kind && r->kind == TL_KIND_UNSAID ? TL_AS_UNKNOWN
-                                                           : TL_AS_STATEMENT,
+        .kind = kind_of(r),
         .sheet = r->sheet,
         .currency = r->currency != NULL ? tl_currency_find(tl_bytes_str(r->currency))->number : 0,
         .usual_currency = debts_currency(run),
