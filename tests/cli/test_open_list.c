@@ -228,6 +228,16 @@ static void refusals_name_the_cause(void **state)
               "example.com\n",
          "line 3 has another name"},
         {HEAD "Balance\n1,Oak,46085,5.00\n", "day number"},
+        {"Invoice,Customer,Invoice Date,Due Date,Balance\n1,Oak,46055.0,46085.0,5.00\n",
+         "day number"},
+        {"Invoice,Customer,Issued,Due,Balance\n1,Oak,46055,46085,5.00\n", "day number"},
+        {"Invoice,Customer,Date,Due,Balance\n1,Oak,2026-03-04,46085,5.00\n", "day number"},
+        {HEAD "Open Balance\n1,Oak,2026-03-04,#DIV/0!\n",
+         "column \"Open Balance\": the cell holds"},
+        {HEAD "Amount,Paid So Far\n1,Oak,2026-03-04,5.00,#DIV/0!\n", "spreadsheet's error"},
+        {HEAD "Foreign Open Balance,Open "
+              "Balance\n1,Oak,2026-03-04,5.00,5.00\n2,Oak,2026-03-04,#REF!,#REF!\n",
+         "line 3"},
         {HEAD "Balance\n#N/A,Oak,2026-03-04,5.00\n", "spreadsheet's error"},
         {HEAD "Balance\n1.2E+11,Oak,2026-03-04,5.00\n", "rounded"},
         {HEAD "Balance\n1,Oak,2026-03-04,1,250.00\n", "5 cells"},
@@ -554,6 +564,98 @@ static void a_parent_ends_at_its_total_with_sub_customers(void **state)
         TL_ERR_ENCODING);
 }
 
+static void terms_give_a_missing_due_date(void **state)
+{
+    static const char *const cases[][2] = {{"Net 60", "2026-03-15"},
+                                           {"NET30", "2026-02-13"},
+                                           {"n/30", "2026-02-13"},
+                                           {"2/10 Net 30", "2026-02-13"},
+                                           {"1% 10 net 45", "2026-02-28"},
+                                           {"15 days", "2026-01-29"},
+                                           {"30", "2026-02-13"},
+                                           {"Due on receipt", "2026-01-14"},
+                                           {"Due in 10 days", "2026-01-24"},
+                                           {"30 days net", "2026-02-13"},
+                                           {"Net 30 EOM", NULL},
+                                           {"Net 30/60/90", NULL},
+                                           {"Net 10th", NULL},
+                                           {"2% 10", NULL},
+                                           {"60 months", NULL},
+                                           {"Consignment", NULL},
+                                           {"Net 99999999999999999999", NULL}};
+    char text[256];
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        (void)snprintf(text, sizeof text,
+                       "Invoice,Customer,Date,Terms,Balance\n1,Oak,2026-01-14,%s,5.00\n",
+                       cases[i][0]);
+        if (cases[i][1] == NULL) {
+            assert_settled_by(text, "terms = none", "1 Oak 500;");
+            continue;
+        }
+        if (read_text(text, NULL) != TL_OK)
+            fail_msg("%s", why.text);
+        assert_day(list.items[0].due_on, cases[i][1]);
+        assert_string_equal(list.unused, "");
+    }
+    assert_int_equal(read_text(HEAD
+                               "Date,Payment Terms,Balance\n1,Oak,2026-01-20,2026-01-14,EOM,5.00\n"
+                               "2,Oak,,2026-01-14,Net 60,5.00\n",
+                               NULL),
+                     TL_OK);
+    assert_day(list.items[0].due_on, "2026-01-20");
+    assert_day(list.items[1].due_on, "2026-03-15");
+}
+
+static void two_currencies_of_one_row_are_not_mixed(void **state)
+{
+    static const char both[] =
+        HEAD "Amount,Open Balance,Currency,Foreign Amount,Foreign Open Balance\n"
+             "1,Oak,2026-03-04,640.00,640.00,USD,,\n2,Elm,2026-03-04,2190.00,1460.00,CAD,3000.00,"
+             "2000.00\nTOTAL,,,2830.00,2100.00,,,\n";
+
+    (void)state;
+    assert_int_equal(
+        read_text(HEAD "Job,Transaction Job,Currency,Balance\n1,Oak,2026-03-04,7,8,CAD,5.00\n",
+                  NULL),
+        TL_OK);
+    assert_settled_by(both, "open_amount = Foreign Open Balance", "1 Oak 64000;2 Elm 200000;");
+    assert_int_equal(list.items[1].original_minor, 300000);
+    assert_int_equal(list.items[1].currency, 124);
+    assert_int_equal(list.totals.tie, TL_TIE_NO_TOTALS);
+    assert_int_equal(read_text(both, "open_amount = Open Balance"), TL_ERR_ENCODING);
+    assert_string_equal(list.question.choice[0].example, "2000.00");
+    remembered = "open_amount = Open Balance\ncurrency = Currency\n";
+    assert_int_equal(read_text(both, NULL), TL_ERR_ENCODING);
+    remembered = NULL;
+    assert_int_equal(read_text(both, "open_amount = Open Balance\ncurrency = none"), TL_OK);
+    assert_int_equal(list.items[1].currency, 840);
+    assert_int_equal(read_text(both, "open_amount = Foreign Open Balance\ncurrency = none"),
+                     TL_ERR_ENCODING);
+    assert_settled_by(HEAD "Amount,Foreign Amount,Currency,Open "
+                           "Balance\n2,Elm,2026-03-04,2190.00,3000.00,CAD,1460.00\n",
+                      "currency = none", "2 Elm 146000;");
+    assert_int_not_equal(
+        read_text(HEAD "Amount,Currency,Foreign Amount\n2,Elm,2026-03-04,1460.00,CAD,2000.00\n",
+                  "amount = Amount"),
+        TL_OK);
+}
+
+static void codes_lose_the_decimals_of_a_spreadsheet(void **state)
+{
+    (void)state;
+    assert_int_equal(
+        read_text(HEAD "Balance,City,ZIP,Phone\n1,Oak,2026-03-04,5.00,Austin,78701.0,5125550100.0\n"
+                       "2,Elm,2026-03-04,5.00,Austin,78701-1200,512.555.0000\n",
+                  NULL),
+        TL_OK);
+    assert_string_equal(list.customers[0].postcode, "78701");
+    assert_string_equal(list.customers[0].phone, "5125550100");
+    assert_string_equal(list.customers[1].postcode, "78701-1200");
+    assert_string_equal(list.customers[1].phone, "512.555.0000");
+}
+
 int main(void)
 {
     static const struct CMUnitTest tests[] = {
@@ -570,6 +672,9 @@ int main(void)
         cmocka_unit_test(the_customer_is_who_is_billed),
         cmocka_unit_test(a_parent_ends_at_its_total_with_sub_customers),
         cmocka_unit_test(rival_amounts_are_questions),
+        cmocka_unit_test(terms_give_a_missing_due_date),
+        cmocka_unit_test(two_currencies_of_one_row_are_not_mixed),
+        cmocka_unit_test(codes_lose_the_decimals_of_a_spreadsheet),
         cmocka_unit_test(a_revised_due_date_counts_where_there_is_one),
     };
 

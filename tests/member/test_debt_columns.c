@@ -272,6 +272,32 @@ static void a_lower_balance_holds_the_debt(void **state)
     same(held(), "A1");
 }
 
+static void a_spreadsheets_faults_are_named(void **state)
+{
+    static const char head[] = "Account Number," PERSON ",Invoice Date,Due Date,Balance Due\n";
+    const struct tl_json *result;
+
+    (void)state;
+    agency_start();
+    has(tl_json_chars(as_guest(
+            alder, &tl_op_guest_place, "",
+            format("%sA1,Ann,Able,1 " IN_TEXAS ",%s,%s,#DIV/0!\n", head, ago(90), ago(60)))),
+        "\"Balance Due\" has only a spreadsheet's errors");
+    has(tl_json_chars(
+            as_guest(alder, &tl_op_guest_place, "",
+                     format("%sA1,Ann,Able,1 " IN_TEXAS ",%s,62200,5.00\n", head, ago(90)))),
+        "\"Due Date\" is a spreadsheet's day number");
+    result = upload("", format("%sA1,Ann,Able,1 " IN_TEXAS ",%s,%s,#DIV/0!\nA2,Bo,Best,2 " IN_TEXAS
+                               ".0,%s,%s,500.00\n",
+                               head, ago(90), ago(60), ago(90), ago(60)));
+    same(fields(result, "placed"), "1");
+    has(text(only(at(result, "problems")), "text"), "spreadsheet's error");
+    same(text(find(tally("vault get %s --purpose test", text(only(tally("query")), "id")), "name",
+                   "zip"),
+              "value"),
+         "78701");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -281,6 +307,7 @@ int main(void)
         MEMBER_TEST(an_upload_reads_the_balance_of_today_or_asks),
         MEMBER_TEST(a_status_stops_only_its_row),
         MEMBER_TEST(a_later_event_does_not_date_the_debt),
+        MEMBER_TEST(a_spreadsheets_faults_are_named),
         MEMBER_TEST(a_lower_balance_holds_the_debt)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);

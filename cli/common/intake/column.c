@@ -1,6 +1,7 @@
 /* Names of columns, compared as people write them. */
 #include "column.h"
 
+#include "base/ascii.h"
 #include "base/words.h"
 
 #include "tl/basics.h"
@@ -54,6 +55,32 @@ const char *tl_cell_error(struct tl_bytes cell)
         if (tl_bytes_eq(cell, tl_bytes_str(errors[i])))
             return "the cell holds a spreadsheet's error: correct its formula";
     return NULL;
+}
+
+/* How many digits it begins with, if only a point or comma and some of `decimals` follow; or 0. */
+static size_t whole_digits(struct tl_bytes text, const char *decimals)
+{
+    size_t len = 0;
+
+    while (len < text.len && tl_is_digit(text.ptr[len]))
+        len++;
+    for (size_t i = len; i < text.len; i++)
+        if (!tl_is_one_of(text.ptr[i], i == len ? ".," : decimals))
+            return 0;
+    return len;
+}
+
+bool tl_cell_is_day_number(struct tl_bytes text)
+{
+    return whole_digits(text, "0123456789") == 5;
+}
+
+struct tl_bytes tl_cell_code(struct tl_bytes text)
+{
+    const size_t len = whole_digits(text, "0");
+
+    /* "555.0000" is a phone number. */
+    return len >= 3 && text.len <= len + 3u ? tl_bytes(text.ptr, len) : text;
 }
 
 bool tl_cell_is_cut(struct tl_bytes text)

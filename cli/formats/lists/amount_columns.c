@@ -4,8 +4,6 @@
 
 #include <string.h>
 
-#define HOME_WORDS    "lcy|local|home|base|functional|accounted|company|signed|hauswahrung"
-#define FOREIGN_WORDS "foreign|fcy|entered|transaction|currency|fremdwahrung"
 #define DEDUCTION_WORDS                                                                            \
     "credit|credits|credited|deposit*|payment*|prepayment*|pmt|paid|write*|written"
 
@@ -36,7 +34,7 @@ static bool is_unexplained(const struct tl_open_reader *r, size_t c)
            column->values.decimals > 0 &&
            !tl_says(column->name, "tax|vat|gst|untaxed|net|subtotal|sub|discount|rate|price|unit|"
                                   "quantity|qty|shipping|freight|limit|netto*|*steuer|mwst|ust|"
-                                  "ht|tva|iva|" HOME_WORDS);
+                                  "ht|tva|iva|" TL_HOME_WORDS);
 }
 
 /* What one of several payers owes, such as "Insurance Balance". */
@@ -74,7 +72,7 @@ static bool is_like_balance(const struct tl_cells_column *column)
            !tl_says(column->name, TL_EARLIER_WORDS
                     "|running|customer|date|days|months|term|past|"
                     "min|minimum|monthly|payment*|pmt*|interest|int|fee|fees|cost*|"
-                    "tax|escrow|deposit|" HOME_WORDS);
+                    "tax|escrow|deposit|" TL_HOME_WORDS);
 }
 
 static size_t bands(const struct tl_open_reader *r)
@@ -234,7 +232,7 @@ static bool balance_has_rival(const struct tl_open_reader *r)
 
     for (size_t c = 0; c < cells->columns; c++)
         if (tl_columns_score(cells, TL_LIST_BALANCE, c) > 0 && cells->column[c].values.filled > 0 &&
-            !tl_says(cells->column[c].name, "running|" HOME_WORDS) &&
+            !tl_says(cells->column[c].name, "running|" TL_HOME_WORDS) &&
             !(whole && tl_says(cells->column[c].name,
                                TL_EARLIER_WORDS "|principal|interest|fee|fees|cost*")) &&
             tl_columns_differ(cells, cells->of[TL_LIST_BALANCE], c))
@@ -270,7 +268,7 @@ static enum tl_status open_check(struct tl_open_reader *r)
     for (size_t c = 0; c < cells->columns; c++) {
         const char *name = cells->column[c].name;
 
-        if (c != open && tl_says(name, FOREIGN_WORDS) && !tl_says(name, HOME_WORDS) &&
+        if (c != open && tl_says(name, TL_FOREIGN_WORDS) && !tl_says(name, TL_HOME_WORDS) &&
             tl_columns_score(cells, TL_LIST_OPEN_AMOUNT, c) > 0 &&
             tl_columns_differ(cells, open, c))
             return ask_open(r);
@@ -399,7 +397,8 @@ static enum tl_status currency_check(struct tl_open_reader *r)
     bool foreign = false;
 
     if (column == TL_NO_COLUMN || r->fixed[TL_LIST_CURRENCY] ||
-        !tl_says(name_of(r, role), HOME_WORDS) || tl_says(name_of(r, TL_LIST_CURRENCY), HOME_WORDS))
+        !tl_says(name_of(r, role), TL_HOME_WORDS) ||
+        tl_says(name_of(r, TL_LIST_CURRENCY), TL_HOME_WORDS))
         return TL_OK;
     for (size_t i = 0; i < r->cells.count && !foreign; i++) {
         const struct tl_currency *stated = tl_says_currency(tl_cell(&r->cells.rows[i], column));
@@ -448,6 +447,7 @@ enum tl_status tl_amount_columns_find(struct tl_open_reader *r)
     enum tl_status status = TL_OK;
 
     r->by_bands = tl_layout_is(r, "open_amount", "aging");
+    (void)tl_foreign_row(r);
     if (!r->fixed[TL_LIST_OPEN_AMOUNT] || !tl_open_states_open(r))
         status = source_find(r);
     if (status == TL_OK && r->request->of_consumers)
@@ -462,6 +462,8 @@ enum tl_status tl_amount_columns_find(struct tl_open_reader *r)
         status = currency_check(r);
     r->subtract_paid = !tl_open_states_open(r) || tl_layout_is(r, "subtract_paid", "yes");
     drop_idle(r);
+    if (status == TL_OK)
+        status = tl_foreign_columns_check(r);
     for (size_t c = 0; c < r->cells.columns; c++)
         r->cells.column[c].written_off = is_written_off(r, c);
     return status;

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/words.h"
+#include "intake/column.h"
 #include "intake/table.h"
 
 #define SAMPLE_ROWS 2000u
@@ -204,6 +205,24 @@ static void bands_confirm(struct tl_cells *cells)
             cells->column[c].band = false;
 }
 
+/* The texts are this file's own, so they can be shortened where they are. */
+static void codes_mend(struct tl_cells *cells)
+{
+    for (size_t c = 0; c < cells->columns; c++) {
+        const struct tl_bytes name = tl_bytes_str(cells->column[c].name);
+
+        if (tl_role_by_name(TL_LIST_POSTCODE, name).score < TL_SCORE_FAIR &&
+            tl_role_by_name(TL_LIST_PHONE, name).score < TL_SCORE_FAIR)
+            continue;
+        for (size_t i = 0; i < cells->count; i++) {
+            char *text = (char *)tl_cell(&cells->rows[i], c);
+
+            if (text[0] != '\0')
+                text[tl_cell_code(tl_bytes_str(text)).len] = '\0';
+        }
+    }
+}
+
 static void columns_begin(struct tl_cells *cells, const struct tl_cells_row *header)
 {
     cells->columns = header->width;
@@ -240,6 +259,7 @@ enum tl_status tl_cells_read(struct tl_cells *cells, const char *path, const cha
     columns_begin(cells, &cells->all[cells->titles]);
     cells->rows = cells->all + cells->titles + 1u;
     cells->count = l.count - cells->titles - 1u;
+    codes_mend(cells);
     sample(cells);
     bands_confirm(cells);
     return TL_OK;

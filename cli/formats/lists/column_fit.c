@@ -130,7 +130,7 @@ static bool fits(const struct tl_cells *cells, enum tl_list_role role, size_t c,
     const struct tl_column_values *v = &column->values;
 
     if (v->filled == 0)
-        return outright || (cells->dated == 0 && cells->sampled <= 1);
+        return outright || v->errors > 0 || (cells->dated == 0 && cells->sampled <= 1);
     if (role == TL_LIST_ISSUED_ON || role == TL_LIST_DUE_ON)
         return fits_date(column, outright);
     if (role == TL_LIST_REFERENCE || role == TL_LIST_CUSTOMER_NUMBER)

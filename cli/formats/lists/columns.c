@@ -2,6 +2,7 @@
 #include "reader.h"
 
 #include "base/mem.h"
+#include "intake/column.h"
 
 uint32_t tl_columns_score(const struct tl_cells *cells, enum tl_list_role role, size_t column)
 {
@@ -121,6 +122,26 @@ static enum tl_status due_check(struct tl_open_reader *r)
         }
     }
     return tl_columns_unrivaled(r, TL_LIST_DUE_ON, 0, "which column has the due date?");
+}
+
+/* Such a column fits no role, or passes for amounts, so its cause would never be named. */
+static enum tl_status day_numbers_check(struct tl_open_reader *r)
+{
+    for (size_t c = 0; c < r->cells.columns; c++) {
+        const struct tl_cells_column *column = &r->cells.column[c];
+        const enum tl_list_role role = tl_values_numbered_days(&column->values, column->name);
+        const bool second_amount = r->cells.of[TL_LIST_OPEN_AMOUNT] == c &&
+                                   column->values.decimals == 0 && !r->fixed[TL_LIST_OPEN_AMOUNT] &&
+                                   tl_open_has(r, TL_LIST_BALANCE);
+
+        if (role != TL_LIST_ALL_ROLES &&
+            (r->cells.of[role] == c || (!tl_open_has(r, role) && !r->fixed[role] &&
+                                        (tl_columns_unused(&r->cells, c) || second_amount))))
+            return tl_why_set(r->why, TL_ERR_ENCODING,
+                              "\"%.40s\" in column \"%s\" " TL_DAY_NUMBER_FAULT, column->example,
+                              column->name);
+    }
+    return TL_OK;
 }
 
 static enum tl_status dates_check(struct tl_open_reader *r)
@@ -276,7 +297,9 @@ enum tl_status tl_columns_find(struct tl_open_reader *r)
 
     tl_layout_fix_columns(r, r->fixed);
     tl_columns_assign(&r->cells, r->fixed);
-    status = dates_check(r);
+    status = day_numbers_check(r);
+    if (status == TL_OK)
+        status = dates_check(r);
     if (status == TL_OK)
         status = number_check(r);
     if (status == TL_OK)

@@ -2,6 +2,7 @@
 #include "reader.h"
 
 #include "base/decimal.h"
+#include "intake/column.h"
 
 #include "tl/basics.h"
 
@@ -279,6 +280,13 @@ enum tl_status tl_forms_amount(struct tl_open_reader *r, size_t row)
 
     entry->currency = row_currency(r, row);
     status = add_cell(r, row, amount_column(r), 1, sum);
+    if (status == TL_OK && !entry->has_amount && r->home_amount != TL_NO_COLUMN &&
+        r->cells.rows[row].dated)
+        status = entry->currency == NULL || entry->currency == r->currency ||
+                         tl_forms_rough(r, row, r->home_amount) == 0
+                     ? add_cell(r, row, r->home_amount, 1, sum)
+                     : refuse_cell(r, row, r->home_amount,
+                                   "is in your own currency, and the row's is another");
     spread = !entry->has_amount && tl_open_states_open(r);
     for (size_t c = 0; c < r->cells.columns && spread && status == TL_OK; c++)
         if (r->cells.column[c].band)
@@ -304,8 +312,8 @@ static enum tl_status date_take(struct tl_open_reader *r, size_t row, enum tl_li
     if (*day != TL_DATE_NONE || is_blank(text))
         return TL_OK;
     return refuse_cell(r, row, tl_role_column(&r->cells, row, role),
-                       strspn(text, "0123456789") == 5 && text[5] == '\0'
-                           ? "is a spreadsheet's day number; give the column a date format"
+                       tl_cell_is_day_number(tl_bytes_str(text))
+                           ? TL_DAY_NUMBER_FAULT
                            : "is not a date like the others in the list");
 }
 
@@ -345,6 +353,8 @@ enum tl_status tl_forms_item(struct tl_open_reader *r, size_t row)
         status = date_take(r, row, TL_LIST_ISSUED_ON, &entry->issued_on);
     if (status == TL_OK)
         status = date_take(r, row, TL_LIST_DUE_ON, &entry->due_on);
+    if (status == TL_OK)
+        status = tl_terms_apply(r, row);
     if (status == TL_OK)
         status = add_cell(r, row, original, 1, &entry->original_minor);
     for (size_t c = 0; c < r->cells.columns && status == TL_OK; c++)

@@ -125,7 +125,8 @@ static enum tl_status check(const struct tl_open_reader *r, struct tl_list_setti
     size_t role = role_of(s.key);
 
     if (role < TL_LIST_ALL_ROLES || strcmp(s.key, TL_KEY_PO_NUMBER) == 0 ||
-        strcmp(s.key, TL_KEY_DESCRIPTION) == 0 || strcmp(s.key, TL_KEY_BILLED_TO) == 0) {
+        strcmp(s.key, TL_KEY_DESCRIPTION) == 0 || strcmp(s.key, TL_KEY_BILLED_TO) == 0 ||
+        strcmp(s.key, TL_KEY_TERMS) == 0) {
         if (strcmp(s.value, "none") == 0 || tl_layout_column(r, s.value) != TL_NO_COLUMN ||
             (role == TL_LIST_OPEN_AMOUNT && strcmp(s.value, "aging") == 0))
             return TL_OK;

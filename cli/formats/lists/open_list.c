@@ -7,9 +7,9 @@
 static enum tl_status steps_run(struct tl_open_reader *r)
 {
     static enum tl_status (*const steps[])(struct tl_open_reader *) = {
-        tl_layout_read, tl_columns_find,  tl_forms_find_point, tl_amount_columns_find,
-        tl_forms_find,  tl_rows_classify, tl_groups_follow,    tl_kinds_read,
-        tl_merge_rows,  tl_addresses_read};
+        tl_layout_read, tl_columns_find, tl_forms_find_point, tl_amount_columns_find,
+        tl_forms_find,  tl_terms_find,   tl_rows_classify,    tl_groups_follow,
+        tl_kinds_read,  tl_merge_rows,   tl_addresses_read};
     enum tl_status status = TL_OK;
 
     r->entries = tl_mem_new(r->cells.count, sizeof *r->entries);
@@ -21,7 +21,7 @@ static enum tl_status steps_run(struct tl_open_reader *r)
     tl_items_write(r);
     tl_other_columns_read(r);
     tl_layout_write(r);
-    if (!tl_open_has(r, TL_LIST_DUE_ON))
+    if (!tl_open_has(r, TL_LIST_DUE_ON) && r->terms == TL_NO_COLUMN)
         tl_warn(r->request->listener, NULL, "the list has no due dates");
     return TL_OK;
 }
@@ -29,8 +29,11 @@ static enum tl_status steps_run(struct tl_open_reader *r)
 enum tl_status tl_open_list_read(struct tl_open_list *list,
                                  const struct tl_open_list_request *request, struct tl_why *why)
 {
-    struct tl_open_reader r = {
-        .request = request, .list = list, .why = why, .cells = {.texts = &list->texts}};
+    struct tl_open_reader r = {.request = request,
+                               .list = list,
+                               .why = why,
+                               .home_amount = TL_NO_COLUMN,
+                               .cells = {.texts = &list->texts}};
     enum tl_status status;
 
     *list = (struct tl_open_list){.as_of = TL_DATE_NONE,

@@ -31,7 +31,8 @@ static bool heads_reference(const char *name)
            tl_name_only_words(tl_bytes_str(name), "invoice|reference");
 }
 
-static size_t column_choose(struct tl_open_reader *r, const char *key, bool (*heads)(const char *))
+size_t tl_other_column_choose(struct tl_open_reader *r, const char *key,
+                              bool (*heads)(const char *))
 {
     const char *named = tl_layout_get(r, key);
 
@@ -53,12 +54,13 @@ static size_t description_choose(struct tl_open_reader *r)
 {
     const size_t number = r->cells.of[TL_LIST_REFERENCE];
     const bool business = !r->request->of_consumers;
-    const size_t column = column_choose(r, TL_KEY_DESCRIPTION, business ? heads_description : NULL);
+    const size_t column =
+        tl_other_column_choose(r, TL_KEY_DESCRIPTION, business ? heads_description : NULL);
 
     if (column != TL_NO_COLUMN || !business || number == TL_NO_COLUMN ||
         !tl_says(r->cells.column[number].name, "invoice"))
         return column;
-    return column_choose(r, TL_KEY_DESCRIPTION, heads_reference);
+    return tl_other_column_choose(r, TL_KEY_DESCRIPTION, heads_reference);
 }
 
 /* It cuts at a whole character. */
@@ -126,7 +128,7 @@ static void texts_take(struct tl_open_reader *r, size_t po_number, size_t descri
 void tl_other_columns_read(struct tl_open_reader *r)
 {
     const struct tl_cells *cells = &r->cells;
-    const size_t po_number = column_choose(r, TL_KEY_PO_NUMBER, heads_po_number);
+    const size_t po_number = tl_other_column_choose(r, TL_KEY_PO_NUMBER, heads_po_number);
     const size_t description = description_choose(r);
     const struct consumer_columns more = {tl_stated_columns_find(cells),
                                           tl_identities_find(cells, r->request->of_consumers),
@@ -140,8 +142,8 @@ void tl_other_columns_read(struct tl_open_reader *r)
     for (size_t c = 0; c < cells->columns; c++)
         used[c] = !tl_columns_unused(cells, c) || cells->column[c].band ||
                   cells->column[c].deducted || cells->column[c].written_off ||
-                  c == cells->other_due || c == po_number || c == description ||
-                  tl_stated_columns_have(&more.stated, c) ||
+                  c == cells->other_due || c == r->terms || c == r->home_amount || c == po_number ||
+                  c == description || tl_stated_columns_have(&more.stated, c) ||
                   c == tl_addresses_language_column(cells) ||
                   (!r->request->of_consumers && c == tl_addresses_contact_column(cells)) ||
                   tl_identity_columns_have(&more.identity, c) ||

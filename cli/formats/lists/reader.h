@@ -191,6 +191,8 @@ struct tl_open_reader {
     struct tl_text_index setting_index;
     bool by_bands;                 /* the open amount is spread over the aging bands */
     bool fixed[TL_LIST_ALL_ROLES]; /* by the layout */
+    size_t terms;                  /* the column of payment terms, or TL_NO_COLUMN */
+    size_t home_amount;            /* likewise: for rows whose foreign open amount is empty */
     bool subtract_paid;
     bool month_first;
     char point;
@@ -263,6 +265,21 @@ TL_MUST_USE enum tl_status tl_columns_unrivaled(struct tl_open_reader *r, enum t
 TL_MUST_USE enum tl_status tl_columns_find(struct tl_open_reader *r);
 TL_MUST_USE enum tl_status tl_amount_columns_find(struct tl_open_reader *r);
 
+/* ---- foreign_columns.c ---- */
+
+#define TL_HOME_WORDS    "lcy|local|home|base|functional|accounted|company|signed|hauswahrung"
+#define TL_FOREIGN_WORDS "foreign|fcy|entered|transaction|currency|fremdwahrung"
+/* A row that has one amount in two currencies, or SIZE_MAX. */
+size_t tl_foreign_row(struct tl_open_reader *r);
+/* Once the open amount has its source. */
+TL_MUST_USE enum tl_status tl_foreign_columns_check(struct tl_open_reader *r);
+
+/* ---- terms.c ---- */
+
+TL_MUST_USE enum tl_status tl_terms_find(struct tl_open_reader *r);
+/* Once the entry has its amount and dates. */
+TL_MUST_USE enum tl_status tl_terms_apply(struct tl_open_reader *r, size_t row);
+
 /* ---- forms.c ---- */
 
 TL_MUST_USE enum tl_status tl_forms_find_point(struct tl_open_reader *r);
@@ -287,6 +304,10 @@ const char *const *tl_stated_cells(struct tl_open_reader *r,
 #define TL_KEY_PO_NUMBER   "po_number"
 #define TL_KEY_DESCRIPTION "description"
 #define TL_KEY_BILLED_TO   "billed_to"
+#define TL_KEY_TERMS       "terms"
+/* The column that the layout names, or else the first free one that `heads`, which may be NULL. */
+size_t tl_other_column_choose(struct tl_open_reader *r, const char *key,
+                              bool (*heads)(const char *));
 /* After tl_items_write. */
 void tl_other_columns_read(struct tl_open_reader *r);
 

@@ -8,6 +8,7 @@
 #include "base/date_read.h"
 #include "base/fnv.h"
 #include "base/words.h"
+#include "intake/column.h"
 
 #include <string.h>
 
@@ -182,9 +183,12 @@ static void kind_add(struct tl_column_values *values, struct tl_bytes text)
 void tl_values_add(struct tl_column_values *values, struct tl_bytes text)
 {
     text = tl_trimmed(text, TL_WHITESPACE, TL_WHITESPACE);
-    if (text.len == 0)
+    /* An error says nothing of its column, and its row is refused if that is read. */
+    values->errors += tl_cell_error(text) != NULL;
+    if (text.len == 0 || tl_cell_error(text) != NULL)
         return;
     values->filled++;
+    values->day_numbers += tl_cell_is_day_number(text);
     if (!day_add(&values->day, text))
         (void)number_add(values, text);
     text_add(values, text);
@@ -200,6 +204,20 @@ bool tl_value_plain(struct tl_bytes text)
 }
 
 /* ---- what they can be ---- */
+
+enum tl_list_role tl_values_numbered_days(const struct tl_column_values *values,
+                                          const char *heading)
+{
+    const struct tl_bytes name = tl_bytes_str(heading);
+
+    if (values->day_numbers * 2u <= values->filled ||
+        tl_name_has_word(name, "amount|amt|balance|total|days|past|paid|to"))
+        return TL_LIST_ALL_ROLES;
+    if (tl_role_by_name(TL_LIST_DUE_ON, name).score >= 45)
+        return TL_LIST_DUE_ON;
+    return tl_role_by_name(TL_LIST_ISSUED_ON, name).score >= 45 ? TL_LIST_ISSUED_ON
+                                                                : TL_LIST_ALL_ROLES;
+}
 
 static bool most(size_t part, size_t whole)
 {

@@ -27,6 +27,8 @@ struct tl_day_shapes {
 struct tl_column_values {
     size_t filled;
     struct tl_day_shapes day;
+    size_t errors;      /* such as #N/A, which are not among those filled */
+    size_t day_numbers; /* that a spreadsheet may mean as days */
     size_t numbers;
     size_t decimals; /* of them, with a decimal point or comma */
     size_t by_point; /* that are numbers only with a decimal point */
@@ -58,5 +60,10 @@ bool tl_values_fit(const struct tl_column_values *values, enum tl_list_role role
 bool tl_values_may_be_name_part(const struct tl_column_values *values);
 /* tl_value_plain: a day or a number, which no column is called. */
 bool tl_value_plain(struct tl_bytes text);
+
+/* The role of a date that the heading names, where the column has a spreadsheet's day numbers; or
+ * TL_LIST_ALL_ROLES. */
+enum tl_list_role tl_values_numbered_days(const struct tl_column_values *values,
+                                          const char *heading);
 
 #endif

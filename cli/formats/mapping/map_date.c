@@ -2,25 +2,18 @@
 #include "private.h"
 
 #include "base/date_read.h"
+#include "intake/column.h"
 
 #include "tl/basics.h"
-
-/* 45694 is how a spreadsheet keeps 2025-02-06. */
-static bool is_day_number(struct tl_bytes text)
-{
-    for (size_t i = 0; i < text.len; i++)
-        if (text.ptr[i] < '0' || text.ptr[i] > '9')
-            return false;
-    return text.len == 5;
-}
 
 static const char *why_no_date(enum tl_status status, struct tl_bytes text)
 {
     if (status == TL_ERR_RANGE)
         return "there is no such date";
-    return is_day_number(text) ? "a spreadsheet's serial number for a date: give the column a date "
-                                 "format and save the file again"
-                               : "not a date of this format";
+    return tl_cell_is_day_number(text)
+               ? "a spreadsheet's serial number for a date: give the column a date "
+                 "format and save the file again"
+               : "not a date of this format";
 }
 
 /* Databases and spreadsheets write a day as its midnight. */

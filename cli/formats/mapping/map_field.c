@@ -1,10 +1,13 @@
 /* The fields and conditions of a mapping, read from one row. */
 #include "private.h"
 
+#include "column_role.h"
+
 #include "base/number_words.h"
 #include "base/personal_lint.h"
 #include "base/words.h"
 #include "base/zone_names.h"
+#include "intake/column.h"
 
 /* The column a value is read from, where it is one column as it stands. */
 static int column_of(const struct work *w, const struct tl_map_value *value)
@@ -192,6 +195,8 @@ enum tl_status tl_map_keep_text(struct work *w, const struct tl_map_value *value
         text = tl_intake_kept(field, text, &result->text);
     if (status != TL_OK || text.len == 0)
         return status;
+    if (tl_name_has_word(name, "zip|zipcode|postcode|postal|phone*"))
+        text = tl_cell_code(text);
     if (lost_its_zero(w, value, text)) {
         w->result->damaged = true;
         return tl_map_refuse(
@@ -365,7 +370,9 @@ static enum tl_status is_above(struct work *w, const struct tl_map_when *when, s
         *holds = true; /* its style is not known yet */
         return TL_OK;
     }
-    status = tl_map_refuse(w, NULL, status, "\"above\" needs a number", text);
+    status = tl_map_refuse(
+        w, NULL, status,
+        tl_cell_error(text) != NULL ? tl_cell_error(text) : "\"above\" needs a number", text);
     w->result->column = (const char *)when->words->key.ptr;
     return status;
 }

@@ -602,8 +602,8 @@ bool tl_suggest_unused(const struct tl_suggest *suggest, size_t column)
     for (size_t role = 0; role < TL_LIST_ROLES; role++)
         if (suggest->of[role] == (int)column)
             return false;
-    return suggest->column[column].values.filled > 0 && suggest->event_column != (int)column &&
-           !tl_name_columns_have(&suggest->name, column);
+    return suggest->column[column].values.filled + suggest->column[column].values.errors > 0 &&
+           suggest->event_column != (int)column && !tl_name_columns_have(&suggest->name, column);
 }
 
 static enum tl_status look(struct tl_suggest *suggest, const char *path, const char *sheet,

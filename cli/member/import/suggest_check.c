@@ -2,6 +2,7 @@
 #include "suggest_check.h"
 
 #include "base/tell.h"
+#include "intake/column.h"
 #include "lists/open_list.h"
 
 #include "tl/basics.h"
@@ -182,11 +183,40 @@ static enum tl_status amounts_check(struct tl_suggest *suggest, const char *path
     return status;
 }
 
+/* Otherwise the file would seem to lack the column, or another would stand in for it. */
+static enum tl_status cells_check(const struct tl_suggest *s, struct tl_why *why)
+{
+    static const enum tl_list_role needed[] = {
+        TL_LIST_REFERENCE, TL_LIST_CUSTOMER_NAME, TL_LIST_ISSUED_ON, TL_LIST_DUE_ON,
+        TL_LIST_AMOUNT,    TL_LIST_OPEN_AMOUNT,   TL_LIST_BALANCE};
+
+    for (size_t c = 0; c < s->columns; c++) {
+        const struct tl_list_column *column = &s->column[c];
+        const enum tl_list_role day = tl_values_numbered_days(&column->values, column->name);
+
+        if (day != TL_LIST_ALL_ROLES &&
+            (s->of[day] == (int)c || (s->of[day] < 0 && tl_suggest_unused(s, c))))
+            return tl_why_field(why, TL_ERR_USAGE, "file",
+                                "each date in column \"%s\" " TL_DAY_NUMBER_FAULT, column->name);
+        for (size_t i = 0; i < TL_COUNT(needed) && column->values.filled == 0; i++)
+            if (column->values.errors > 0 &&
+                (s->of[needed[i]] == (int)c || (s->of[needed[i]] < 0 && tl_suggest_unused(s, c))) &&
+                tl_role_by_name(needed[i], tl_bytes_str(column->name)).score >= 100)
+                return tl_why_field(
+                    why, TL_ERR_USAGE, "file",
+                    "column \"%s\" has only a spreadsheet's errors; correct its formula",
+                    column->name);
+    }
+    return TL_OK;
+}
+
 enum tl_status tl_suggest_check(struct tl_suggest *suggest, const char *path, const char *sheet,
                                 const struct tl_listener *listener, struct tl_why *why)
 {
-    const enum tl_status status = amounts_check(suggest, path, sheet, listener, why);
+    enum tl_status status = cells_check(suggest, why);
 
+    if (status == TL_OK)
+        status = amounts_check(suggest, path, sheet, listener, why);
     tl_suggest_settle(suggest);
     return status;
 }

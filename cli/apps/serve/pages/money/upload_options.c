@@ -42,6 +42,7 @@ static const struct option {
     {LAYOUT "open_amount", "list", "Column of the open amount", NULL, NULL, NULL},
     {LAYOUT "amount", "list", "Column of the original amount", NULL, NULL, NULL},
     {LAYOUT "paid_amount", "list", "Column of the amount paid", NULL, NULL, NULL},
+    {LAYOUT "terms", "list", "Column of the payment terms", NULL, NULL, NULL},
     {LAYOUT "po_number", "list", "Column of the PO number", NULL, NULL, NULL},
     {LAYOUT "description", "list", "Column of what it was for", "Customers see it.", NULL, NULL},
     {LAYOUT "billed_to", "list", "Column of the email address that was billed", NULL, NULL, NULL},
