@@ -25,7 +25,7 @@ static void a_list_gives_them_and_names_the_other_columns(void **state)
 {
     (void)state;
     sending_start(NULL);
-    same(fields(take_list("77"), "unused_columns unused_customer_columns"), "Terms Credit Limit");
+    same(fields(take_list("77"), "unused_columns unused_customer_columns"), "- Credit Limit");
     same(details("1001"), "77 Shelves | *oak* -");
     same(details("1002"), "- - -");
     has(text(tally("customer statement Birch"), "open_items"), "Shelves");
@@ -95,6 +95,27 @@ static void the_reminder_shows_them_and_has_the_newest_pdf(void **state)
     same(list(at(find(emails, "to", "ap2"), "files"), "name"), "statement.pdf");
 }
 
+static void a_folder_has_a_dash_for_a_slash(void **state)
+{
+    const struct tl_json *emails;
+    const char *rows = HEAD;
+
+    (void)state;
+    sending_start(NULL);
+    settings("invoices: pdf", "invoices");
+    EACH (row, table("1 2070/001; 2 2070/002; 3 2070-002", "n number"))
+        rows = format("%s%s,Firm %s,ap%s@example.com,%s,90.00,,,,\n", rows, text(row, "number"),
+                      text(row, "n"), text(row, "n"), ago(8));
+    tally("reconcile %s --yes --as-of %s", write_file("list.csv", rows), today());
+    write_file(MEMBER "/pdf/2070-001.pdf", "%PDF-1");
+    write_file(MEMBER "/pdf/2070-002.pdf", "%PDF-2");
+    morning(1, 10);
+    emails = pass(0, "");
+    same(list(at(find(emails, "to", "ap1"), "files"), "name"), "2070-001.pdf");
+    same(list(at(find(emails, "to", "ap2"), "files"), "name"), "statement.pdf");
+    same(list(at(find(emails, "to", "ap3"), "files"), "name"), "statement.pdf");
+}
+
 static void a_consumer_gets_no_pdf_and_a_list_no_description(void **state)
 {
     (void)state;
@@ -109,32 +130,39 @@ static void a_consumer_gets_no_pdf_and_a_list_no_description(void **state)
         lacks(text(email, ""), "Surgery", "\"1.pdf");
 }
 
-static const char *match(const char *name)
+static const struct tl_json *pdf_result(const char *name)
 {
     const struct tl_named_pdf file = {name, tl_bytes_str("%PDF-1")};
     struct tl_sink *sink = tl_sink_tree();
     struct tl_why why = {0};
-    const char *found;
+    const struct tl_json *found;
 
     assert_int_equal(tl_invoice_pdfs_put(member_workspace(), &file, 1, sink, &why), TL_OK);
-    found = list(tl_sink_tree_value(sink), "number");
+    found = kept(tl_json_keep(tl_sink_tree_value(sink)));
     tl_sink_free(sink);
     return found;
+}
+
+static const char *match(const char *name)
+{
+    return list(pdf_result(name), "number");
 }
 
 static void a_file_name_leads_to_one_invoice_or_none(void **state)
 {
     (void)state;
     sending_start(NULL);
-    EACH (row, table("1001; INV-1001; 7; 2070", "number"))
+    EACH (row, table("1001; INV-1001; 7; 2070; 2070/001; RE-70/5; 8/1; 8-1", "number"))
         tally("invoice %s 10 --due %s --customer C1", text(row, "number"), today());
     EACH (row, table("1001 1001.pdf; INV-1001 INV-1001.PDF; INV-1001 Birch INV-1001 (1).pdf;"
                      " 1001 Inv_1001_from_Acme_2070.pdf; 1001 2070-06-01 1001.pdf;"
                      " 1001 7-Eleven Invoice1001.pdf; - 1001-2.pdf; - 1001A.pdf; - 21001.pdf;"
+                     " 2070/001 2070-001.pdf; 2070/001 Invoice_2070_001.pdf; RE-70/5 RE-70-5.pdf;"
                      " - Invoice 9999 2070.pdf; - Credit memo 1001.pdf; - scan.pdf",
                      "number file"))
         same(format("%s %s", match(text(row, "file")), text(row, "file")),
              fields(row, "number file"));
+    has(text(pdf_result("8-1.pdf"), ""), "several invoices");
 }
 
 static void a_number_of_32_hex_digits_finds_its_invoice(void **state)
@@ -160,6 +188,7 @@ int main(void)
         MEMBER_TEST(xero_files_give_references_and_contacts),
         MEMBER_TEST(a_consumer_gets_no_contacts_from_xero),
         MEMBER_TEST(the_reminder_shows_them_and_has_the_newest_pdf),
+        MEMBER_TEST(a_folder_has_a_dash_for_a_slash),
         MEMBER_TEST(a_consumer_gets_no_pdf_and_a_list_no_description),
         MEMBER_TEST(a_file_name_leads_to_one_invoice_or_none),
         MEMBER_TEST(a_number_of_32_hex_digits_finds_its_invoice)};

@@ -87,16 +87,20 @@ static const char *invoice_word(const char *stem)
 
 static void look_up(struct invoice_pdf_matcher *m, const char *from, const char *to)
 {
-    TL_LABELS_NUMBERED (label, m->records, tl_bytes(from, (size_t)(to - from))) {
-        if (label->erased)
-            continue;
-        m->id = label->case_id;
-        tl_json_set(m->row, "number", tl_json_text(label->number));
-        if (m->found == 0 && label->customer.len > 0)
-            tl_json_set(m->row, "customer", tl_json_text(label->customer));
-        if (++m->found >= 2)
-            break;
-    }
+    char number[TL_FILE_NUMBER_TEXT];
+
+    for (uint32_t turn = 0; tl_number_of_file(number, tl_bytes(from, (size_t)(to - from)), turn);
+         turn++)
+        TL_LABELS_NUMBERED (label, m->records, tl_bytes_str(number)) {
+            if (label->erased)
+                continue;
+            m->id = label->case_id;
+            tl_json_set(m->row, "number", tl_json_text(label->number));
+            if (m->found == 0 && label->customer.len > 0)
+                tl_json_set(m->row, "customer", tl_json_text(label->customer));
+            if (++m->found >= 2)
+                break;
+        }
 }
 
 /* "1001-2" and "1001A" may be other invoices than 1001. */

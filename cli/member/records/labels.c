@@ -40,6 +40,18 @@ struct tl_cell tl_label_mark(struct tl_hash *mark, const struct tl_records *reco
     return tl_cell_blob(tl_bytes(mark->b, MARK_BYTES));
 }
 
+/* Each bit of the turn stands for one of the first five marks. */
+bool tl_number_of_file(char out[TL_FILE_NUMBER_TEXT], struct tl_bytes stem, uint32_t turn)
+{
+    if (turn >= 32u || stem.len >= TL_FILE_NUMBER_TEXT)
+        return false;
+    (void)snprintf(out, TL_FILE_NUMBER_TEXT, "%.*s", (int)stem.len, (const char *)stem.ptr);
+    for (char *at = out; turn != 0 && (at = strpbrk(at, "-_:")) != NULL; at++, turn >>= 1)
+        if ((turn & 1u) != 0)
+            *at = '/';
+    return turn == 0;
+}
+
 /* ---- reading ---- */
 
 struct opened_label {

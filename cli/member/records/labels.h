@@ -47,6 +47,11 @@ bool tl_label_is_erased(struct tl_records *records, const struct tl_id *id);
  * borrows `mark`. */
 struct tl_cell tl_label_mark(struct tl_hash *mark, const struct tl_records *records,
                              struct tl_bytes number);
+/* A file's name cannot have a slash, so 2027-001.pdf may be of the invoice 2027/001.  This gives
+ * the numbers that a name without its ending can stand for, from turn 0 on.  False: there are no
+ * more. */
+#define TL_FILE_NUMBER_TEXT 256u
+bool tl_number_of_file(char out[TL_FILE_NUMBER_TEXT], struct tl_bytes stem, uint32_t turn);
 int64_t tl_labels_last(struct tl_records *records);
 bool tl_label_is_there(struct tl_records *records, const struct tl_id *id);
 /* tl_label_is_claimed: an import began to open the case within the last hour, and has not ended. */

@@ -489,7 +489,7 @@ const struct tl_setting_field tl_settings_without_form[] = {
      .meaning = "the file with its password"},
     /* These name a file or folder of the machine. */
     {"invoices", TL_ENTER_TEXT,
-     .meaning = "the folder of `NUMBER.pdf` files for `email.attach: invoices`. The statement "
+     .meaning = "the folder of `NUMBER.pdf` files for `email.attach: invoices`, with a dash for each slash. The statement "
                 "replaces missing or ambiguous ones, and those past 20 files or 10 MiB"},
     {"email.ca_file", TL_ENTER_TEXT, .otherwise = "the system's",
      .meaning = "the certificate authorities to trust for SMTP"},

@@ -33,10 +33,13 @@ static bool add_invoice(struct attacher *a, struct tl_office *office, const char
     char *name = a->name[a->invoices];
     char path[TL_PATH_MAX];
 
-    if (number == NULL || strchr(number, '/') != NULL ||
-        snprintf(name, sizeof a->name[0], "%s.pdf", number) >= (int)sizeof a->name[0] ||
-        !tl_path_join(path, sizeof path, office->settings.invoices, name) ||
-        !tl_office_number_is_unique(office, number) ||
+    if (number == NULL ||
+        snprintf(name, sizeof a->name[0], "%s.pdf", number) >= (int)sizeof a->name[0])
+        return false;
+    for (char *at = name; (at = strchr(at, '/')) != NULL;)
+        *at = '-';
+    if (!tl_path_join(path, sizeof path, office->settings.invoices, name) ||
+        !tl_office_number_is_unique(office, tl_bytes(name, strlen(number))) ||
         tl_file_read(path, INVOICES_BYTES_MAX - a->bytes, invoice, NULL) != TL_OK)
         return false;
     a->invoices++;

@@ -88,15 +88,17 @@ void tl_office_close(struct tl_office *office)
     tl_send_settings_close(&office->settings);
 }
 
-bool tl_office_number_is_unique(struct tl_office *office, const char *number)
+bool tl_office_number_is_unique(struct tl_office *office, struct tl_bytes stem)
 {
+    char number[TL_FILE_NUMBER_TEXT];
     struct tl_records *records;
     size_t count = 0;
 
     if (tl_workspace_records(office->ws, &records, NULL) != TL_OK)
         return false;
-    TL_LABELS_NUMBERED (label, records, tl_bytes_str(number))
-        if (++count >= 2)
-            break;
+    for (uint32_t turn = 0; tl_number_of_file(number, stem, turn); turn++)
+        TL_LABELS_NUMBERED (label, records, tl_bytes_str(number))
+            if (++count >= 2)
+                break;
     return count < 2 && tl_db_status(records->db, NULL) == TL_OK;
 }
