@@ -127,6 +127,51 @@ def keeps_to_the_limits(member, bridge):
     expect(sum(at > bridge.now() - DAY for at in bridge.asked) == 24, f"{bridge.asked}")
 
 
+def relink(bridge, old, new, days):
+    rows = bridge.accounts.pop(old)["transactions"]
+    bridge.add_account(new, "Checking")
+    for row in rows:
+        bridge.add(new, row["amount"], row["description"], posted=row["posted"] + days * DAY)
+
+
+def counts_once_after_a_new_link(build):
+    with sender(build) as member, Bridge(member.home) as bridge:
+        bridge.now = lambda: member.now.timestamp()
+        bridge.add_account("ACT-1", "Checking")
+        member.set("run:", "  staff: owner@example.com", "  settle_seconds: 0")
+        member.load([invoice(1000 + n, n) for n in range(1, 3)])
+        connect(member, "--secret-file", bridge.secret_file(bridge.token()), "--accounts", "Checking=4417")
+        for day in (1, 2):
+            member.go(day, 10)
+            bridge.add("ACT-1", "10.00", "ZEBULON WORKS 1 INV-1001")
+            member.round()
+
+        member.go(4, 10)
+        relink(bridge, "ACT-1", "ACT-2", 0)
+        bridge.add("ACT-2", "10.00", "ZEBULON WORKS 1 INV-1001")
+        connect(member, "--accounts", "Checking=4417")
+        member.round()
+        expect(paid(member) == {1: 3000} and not member.ask("bank", "inbox"), f"new ids on the same days: {paid(member)}")
+
+        member.go(6, 10)
+        relink(bridge, "ACT-2", "ACT-3", 1)
+        bridge.add("ACT-3", "20.00", "ZEBULON WORKS 2 INV-1002")
+        connect(member, "--accounts", "Checking=0001234417")
+        for words in ((), ("--full",)):
+            member.tally("connect", "poll", *words)
+            member.round()
+            expect(paid(member) == {1: 3000, 2: 2000}, f"new ids on other days: {paid(member)}")
+        has(str(member.ask("bank", "inbox")), "has removed an equal entry of another day")
+
+        member.go(8, 10)
+        member.tally("connect", "remove", "bank")
+        relink(bridge, "ACT-3", "ACT-4", 1)
+        connect(member, "--secret-file", bridge.secret_file(bridge.token()), "--accounts", "Checking=0001234417")
+        member.round()
+        has(next(pathlib.Path(member.home).rglob("*.why.txt")).read_text(), "it lacks entry")
+        expect(paid(member) == {1: 3000, 2: 2000}, f"a new feed with other days: {paid(member)}")
+
+
 def simplefin_feed(build, _rng):
     with sender(build) as member, Bridge(member.home) as bridge:
         bridge.now = lambda: member.now.timestamp()
@@ -137,3 +182,4 @@ def simplefin_feed(build, _rng):
         member.load([invoice(1000 + n, n) for n in range(1, 5)])
         for step in (claims_once, posts_once, shows_errors_and_holds, sets_odd_ones_aside, tells_a_stall_from_a_holiday, keeps_to_the_limits):
             step(member, bridge)
+    counts_once_after_a_new_link(build)

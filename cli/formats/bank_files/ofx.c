@@ -23,6 +23,7 @@ enum value {
     MEMO,
     ACCOUNT,
     CURRENCY,
+    REPLACES, /* our own tag, from a feed */
     VALUES
 };
 
@@ -218,6 +219,9 @@ static void entry_end(struct ofx *o)
     words_read(o, &line);
     if (line.amount_minor > 0 && strcmp(o->value[TYPE], "DEBIT") == 0)
         line.doubt = "the bank calls it a debit, but its amount has no minus";
+    if (o->value[REPLACES][0] != '\0')
+        line.doubt =
+            "the bank has removed an equal entry of another day, so it may be that one again";
     if (o->value[CORRECTS][0] != '\0') {
         line.doubt = "the bank replaces or deletes an earlier entry with it";
         tl_bank_hold(r, "an entry replaces or deletes the earlier entry \"%s\"",
@@ -247,7 +251,7 @@ static void entry_tag(struct ofx *o, const char *tag, const char *text)
 {
     static const char *const tags[VALUES] = {
         "TRNTYPE", "DTPOSTED", "DTAVAIL",  "TRNAMT", "FITID",  "CORRECTFITID", "CHECKNUM",
-        "REFNUM",  "NAME",     "EXTDNAME", "MEMO",   "ACCTID", "CURSYM"};
+        "REFNUM",  "NAME",     "EXTDNAME", "MEMO",   "ACCTID", "CURSYM",       "TALLY.REPLACES"};
 
     o->converted = o->converted || strcmp(tag, "ORIGCURRENCY") == 0;
     o->has_payee = o->has_payee || strcmp(tag, "PAYEE") == 0;

@@ -17,29 +17,37 @@ static void element(FILE *to, const char *tag, const char *text)
     (void)fprintf(to, "</%s>", tag);
 }
 
+static void day_element(FILE *to, const char *tag, int32_t day)
+{
+    char dashed[11];
+
+    tl_date_text(dashed, day);
+    (void)fprintf(to, "<%s>%.4s%.2s%.2s</%s>", tag, dashed, dashed + 5, dashed + 8, tag);
+}
+
 void tl_ofx_day_write(FILE *to, const struct tl_ofx_day *day)
 {
     char amount[TL_DECIMAL_TEXT];
-    char dashed[11];
-    char date[9];
 
-    tl_date_text(dashed, day->day);
-    TL_FORMAT(date, "%.4s%.2s%.2s", dashed, dashed + 5, dashed + 8);
     (void)fprintf(to, "<STMTRS><CURDEF>%s</CURDEF><BANKACCTFROM>", day->currency->code);
     element(to, "ACCTID", day->account);
-    (void)fprintf(to, "</BANKACCTFROM><BANKTRANLIST><DTSTART>%s</DTSTART><DTEND>%s</DTEND>\n", date,
-                  date);
+    (void)fputs("</BANKACCTFROM><BANKTRANLIST>", to);
+    day_element(to, "DTSTART", day->day - day->earlier);
+    day_element(to, "DTEND", day->day);
+    (void)fputc('\n', to);
     for (size_t i = 0; i < day->count; i++) {
         const struct tl_ofx_entry *entry = &day->entry[i];
 
         tl_decimal_print(amount, entry->amount_minor, day->currency->decimals);
         (void)fputs("<STMTTRN>", to);
         element(to, "TRNTYPE", entry->amount_minor > 0 ? "CREDIT" : "DEBIT");
-        element(to, "DTPOSTED", date);
+        day_element(to, "DTPOSTED", day->day);
         element(to, "TRNAMT", amount);
         element(to, "FITID", entry->id);
         element(to, "NAME", entry->text);
         element(to, "MEMO", entry->memo);
+        if (entry->replaces)
+            element(to, "TALLY.REPLACES", "Y");
         (void)fputs("</STMTTRN>\n", to);
     }
     (void)fputs("</BANKTRANLIST></STMTRS>\n", to);

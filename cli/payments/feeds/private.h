@@ -33,16 +33,18 @@ struct tl_ofx_entry {
     const char *memo;
     int64_t amount_minor;
     int32_t day;
-    bool is_new; /* the caller's */
+    bool replaces; /* it may be an entry of another day that the bank has removed */
+    bool is_new;   /* the caller's */
 };
 
-/* One account's entries of one day. */
+/* One account's entries of one day.  Without any, it may stand for the `earlier` days too. */
 struct tl_ofx_day {
     const char *account;
     const struct tl_currency *currency;
     int32_t day;
     const struct tl_ofx_entry *entry;
     size_t count;
+    int32_t earlier;
 };
 
 #define TL_OFX_BEGIN "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<OFX>\n"

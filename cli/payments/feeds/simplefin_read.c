@@ -1,11 +1,13 @@
 /* Reads the posted transactions of a SimpleFIN feed, and delivers the days that have new ones.
  *
  * A day is delivered whole, because only then can the register tell a second, equal payment from a
- * repeat.  feed->taken has `accounts`: {number: {read_on, ids: {key of the id: {day, amount}}}},
- * and `changed`, the last receipt that the bank altered, with `changed_on`.  An account also has
- * `dated_on` and `balance`, a key of it, as last read; and `redates`: its date moves without it. */
+ * repeat.  feed->taken has `accounts`: {number: {read_on, ids: {key of the id: {day, amount,
+ * replaces}}}}, and `changed`, the last receipt that the bank altered, with `changed_on`.  An
+ * account also has `dated_on` and `balance`, a key of it, as last read; and `redates`: its date
+ * moves without it. */
 #include "private.h"
 
+#include "bank/bank_session.h"
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/today.h"
@@ -17,6 +19,7 @@
 #define WINDOW_DAYS  44 /* the Bridge caps longer ranges */
 #define WINDOWS_MAX  10
 #define NOTICE_DAYS  7
+#define MOVED_DAYS   7 /* by which a new link to the bank may date an entry otherwise */
 /* The banking days that may pass without a word from the bank.  Only US holidays are known. */
 #define SILENT_US_DAYS 1
 #define SILENT_DAYS    3
@@ -42,12 +45,22 @@ struct account {
     const struct tl_currency *currency;
     const struct tl_json *known;
     struct tl_json *ids;
+    struct tl_json *replaced; /* keys of `known` */
     struct tl_ofx_entry *entry;
     size_t count;
     size_t cap;
     bool sound;
     bool lacks_receipt;
 };
+
+/* What was last read of the account, whose number may have been given in another form since. */
+static const struct tl_json *account_before(const struct tl_bank_feed *feed, const char *number)
+{
+    TL_EACH_MEMBER (member, tl_json_get(feed->taken, "accounts"))
+        if (tl_bank_account_same(member.key, number))
+            return member.value;
+    return NULL;
+}
 
 /* ---- requests ---- */
 
@@ -59,9 +72,8 @@ static int32_t first_day(const struct tl_bank_feed *feed, int32_t today)
     int64_t first = tl_json_get_bool(feed->taken, "again") ? 0 : today;
 
     TL_EACH_ITEM (item, chosen) {
-        const int64_t read_on = tl_json_get_int(
-            tl_json_get(tl_json_get(feed->taken, "accounts"), tl_json_get_str(item, "number")),
-            "read_on");
+        const int64_t read_on =
+            tl_json_get_int(account_before(feed, tl_json_get_str(item, "number")), "read_on");
 
         first = read_on < first ? read_on : first;
     }
@@ -146,6 +158,7 @@ static void entry_add(struct account *a, struct tl_ofx_entry entry)
     }
     entry.day = (int32_t)tl_json_get_int(note, "day");
     entry.amount_minor = tl_json_get_int(note, "amount");
+    entry.replaces = tl_json_get_bool(note, "replaces");
     tl_json_set(a->ids, key, note);
     TL_APPEND(a->entry, a->count, a->cap, entry);
 }
@@ -175,23 +188,62 @@ static void transaction_read(struct account *a, const struct tl_json *one)
     }
 }
 
-/* Keeps an id that the answer lacks.  A receipt that only got a new id is no change. */
+/* The key of the earliest equal entry near that one's day that the answer lacks; or NULL. */
+static const char *replaced_by(const struct account *a, const struct tl_ofx_entry *entry)
+{
+    int64_t first = entry->day + MOVED_DAYS + 1;
+    const char *key = NULL;
+
+    TL_EACH_MEMBER (old, a->known) {
+        const int64_t day = tl_json_get_int(old.value, "day");
+
+        if (day < first && day >= entry->day - MOVED_DAYS &&
+            tl_json_get_int(old.value, "amount") == entry->amount_minor &&
+            tl_json_get(a->ids, old.key) == NULL && tl_json_get(a->replaced, old.key) == NULL) {
+            first = day;
+            key = old.key;
+        }
+    }
+    return key;
+}
+
+/* A bank that is linked again gives its entries new ids, and at times other days.  The register
+ * knows them only on the same day, so one that has moved must wait for a person.  They pair in the
+ * order of their days, because a run of equal payments moves as a whole. */
+static void replacements_find(struct account *a)
+{
+    for (struct tl_ofx_entry *entry = a->entry; entry != NULL && entry < a->entry + a->count;
+         entry++) {
+        char key[TL_FEED_KEY_TEXT];
+        const char *old;
+
+        tl_bank_feed_key(key, tl_bytes_str(entry->id));
+        old = tl_json_get(a->known, key) == NULL ? replaced_by(a, entry) : NULL;
+        if (old == NULL)
+            continue;
+        tl_json_set_bool(a->replaced, old, true);
+        entry->replaces = tl_json_get_int(tl_json_get(a->known, old), "day") != entry->day;
+        tl_json_set(a->ids, key,
+                    TL_OBJECT(TL_INT("day", entry->day), TL_INT("amount", entry->amount_minor),
+                              TL_FLAG("replaces", entry->replaces)));
+    }
+}
+
+/* Keeps an id that the answer lacks, unless another has taken its place. */
 static void missing_keep(struct account *a, const char *key, const struct tl_json *value)
 {
     const int64_t day = tl_json_get_int(value, "day");
     struct tl_json *note;
     bool gone;
 
-    if (tl_json_get(a->ids, key) != NULL || day < a->r->from_on - OVERLAP_DAYS)
+    if (tl_json_get(a->ids, key) != NULL || tl_json_get(a->replaced, key) != NULL ||
+        day < a->r->from_on - OVERLAP_DAYS)
         return;
     note = tl_json_keep(value);
     tl_json_set(a->ids, key, note);
     gone = a->sound && day > a->r->from_on && tl_json_get_int(note, "amount") > 0 &&
            !tl_json_get_bool(note, "told");
     tl_json_set_flag(note, "told", gone);
-    for (size_t i = 0; i < a->count && gone; i++)
-        gone = !a->entry[i].is_new || a->entry[i].day != day ||
-               a->entry[i].amount_minor != tl_json_get_int(note, "amount");
     if (gone)
         change_note(a, note, "removed");
 }
@@ -204,24 +256,25 @@ static int by_day(const void *left, const void *right)
     return a->day != b->day ? (a->day > b->day) - (a->day < b->day) : strcmp(a->id, b->id);
 }
 
-static void day_write(struct account *a, int32_t day, size_t from, size_t count)
+static void day_write(struct account *a, struct tl_ofx_day day)
 {
-    tl_ofx_day_write(a->r->ofx, &(struct tl_ofx_day){a->number, a->currency, day,
-                                                     count > 0 ? &a->entry[from] : NULL, count});
+    day.account = a->number;
+    day.currency = a->currency;
+    tl_ofx_day_write(a->r->ofx, &day);
     a->r->has_news = true;
 }
 
 static void days_write(struct account *a)
 {
-    if (a->count > 1)
-        qsort(a->entry, a->count, sizeof *a->entry, by_day);
     for (size_t from = 0, to = 0; from < a->count; from = to) {
         bool has_new = false;
 
         for (; to < a->count && a->entry[to].day == a->entry[from].day; to++)
             has_new = has_new || a->entry[to].is_new;
         if (has_new)
-            day_write(a, a->entry[from].day, from, to - from);
+            day_write(a, (struct tl_ofx_day){.day = a->entry[from].day,
+                                             .entry = &a->entry[from],
+                                             .count = to - from});
     }
 }
 
@@ -314,12 +367,13 @@ static void account_read(struct simplefin_reader *r, const struct tl_json *chose
 {
     const char *id = tl_json_get_str(chosen, "id");
     const char *number = tl_json_get_str(chosen, "number");
-    const struct tl_json *before = tl_json_get(tl_json_get(r->feed->taken, "accounts"), number);
+    const struct tl_json *before = account_before(r->feed, number);
     const int64_t read_on = tl_json_get_int(before, "read_on");
     struct account a = {.r = r,
                         .number = number,
                         .known = tl_json_get(before, "ids"),
                         .ids = tl_json_object(),
+                        .replaced = tl_json_object(),
                         .sound = true};
     struct tl_json *after = tl_json_object();
     int32_t bank_on;
@@ -333,15 +387,24 @@ static void account_read(struct simplefin_reader *r, const struct tl_json *chose
     r->lacks_receipt = r->lacks_receipt || a.lacks_receipt;
     a.sound = until_on != 0 && !a.lacks_receipt;
 
+    if (a.count > 1)
+        qsort(a.entry, a.count, sizeof *a.entry, by_day);
+    replacements_find(&a);
     TL_EACH_MEMBER (member, a.known)
         missing_keep(&a, member.key, member.value);
     days_write(&a);
-    /* An empty day tells the register that a quiet account is up to date. */
+    /* An empty day tells the register that a quiet account is up to date.  A first reading
+     * names all its days, so that the register holds it if it lacks what an earlier feed brought.
+     */
     if (a.sound && (until_on > read_on || read_on > r->today))
-        day_write(&a, until_on, 0, 0);
+        day_write(&a, (struct tl_ofx_day){.day = until_on,
+                                          .earlier = read_on == 0 && until_on > r->from_on
+                                                         ? until_on - r->from_on
+                                                         : 0});
     tl_json_set_int(after, "read_on", a.sound ? until_on : read_on);
     tl_json_set(after, "ids", a.ids);
     tl_json_set(r->accounts, number, after);
+    tl_json_free(a.replaced);
     tl_mem_free(a.entry);
 }
 
