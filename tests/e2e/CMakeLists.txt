@@ -93,7 +93,7 @@ tl_e2e(COST 30 LABELS long dovecot part-servers TESTS ${with_dovecot})
 # These need Chromium, which `make browser` installs.
 list(REMOVE_ITEM found browser portal_browser office_browser agency_browser guest_browser)
 tl_e2e(COST 60 LABELS long browser part-servers TESTS browser portal_browser office_browser agency_browser guest_browser)
-# These need a Tryton server, which `make connections` unpacks.
+# These need Tryton servers, which `make connections` installs.
 set(with_tryton tryton_connector tryton_connection tryton_quarter)
 list(REMOVE_ITEM found ${with_tryton})
 tl_e2e(COST 60 LABELS long connections part-servers TESTS ${with_tryton})
@@ -102,8 +102,8 @@ set(with_imitations quickbooks_connection xero_connection stripe_connection)
 list(REMOVE_ITEM found ${with_imitations})
 tl_e2e(COST 60 LABELS long connections part-walks TESTS ${with_imitations})
 # These need the vendors' specifications in TALLY_SPECS.
-list(REMOVE_ITEM found xero_spec quickbooks_schemas)
-tl_e2e(COST 10 LABELS long connections TESTS xero_spec quickbooks_schemas)
+list(REMOVE_ITEM found xero_spec quickbooks_schemas simplefin_spec)
+tl_e2e(COST 10 LABELS long connections TESTS xero_spec quickbooks_schemas simplefin_spec)
 # This needs stripe-mock, which `make connections` installs.
 list(REMOVE_ITEM found stripe_specification)
 tl_e2e(COST 10 LABELS long connections TESTS stripe_specification)

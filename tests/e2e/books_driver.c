@@ -62,6 +62,13 @@ static enum tl_status call(struct tl_books_session *session, const struct tl_jso
         return read_all(session, in, out, why);
     if (strcmp(name, "document") == 0)
         return document_get(session, id, out, why);
+    if (strcmp(name, "reminders") == 0) {
+        bool on = false;
+
+        status = connector->reminders(session, &on, why);
+        tl_json_set_bool(out, "result", on);
+        return status;
+    }
     if (strcmp(name, "companies") == 0)
         status = connector->companies(session, result = tl_json_array(), why);
     else if (strcmp(name, "company") == 0)

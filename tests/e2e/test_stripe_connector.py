@@ -122,7 +122,7 @@ def keys_and_costs(connector, books, _customer):
     books.switch_company()
     same([one["id"] for access in ({}, books.access()) for one in connector.ask("companies", **access)], ["acct_1", "acct_1-test"], "the modes")
     books.denied = {"invoice_payments"}
-    expect("rights" in connector.call("read", day=TODAY)["why"], "a key that cannot read payments passes")
+    expect("read /v1/invoice_payments; give the key" in connector.call("read", day=TODAY)["why"], "a key that cannot read payments passes")
     books.denied = set()
 
 

@@ -96,6 +96,19 @@ def odd_currency(connector, books, today):
     books.write("currency.currency", books.currencies["EUR"], code="EUR")
 
 
+def right_is_missing(connector, books, today):
+    said = connector.call("companies", address=books.url + "/nobody")
+    expect(not said["ok"] and "no such database" in said["why"], f"a wrong database: {said}")
+    if books.version > 8:
+        same(len(connector.ask("companies", address=books.url + "/books/rpc")), 1, "the companies at the whole address")
+        invoice = books.add_invoice(books.add_customer("Ilex Inks"), "A-1", 10000, today, today)
+        paid = books.pay(invoice, 10000, today)
+        books.allow_reversals(False)
+        said = connector.whole("reverse", id=paid, day=today)
+        same((said["result"], "Unreconcile Lines" in said["warning"], books.balances()[invoice]), (driver.OTHER_REFUSAL, True, 0), "no right")
+        books.allow_reversals(True)
+
+
 def closed_period(connector, books, today):
     old = today.replace(month=1, day=15)
     customer = books.add_customer("Fir Freight")
@@ -109,16 +122,23 @@ def closed_period(connector, books, today):
          driver.LOCKED_PERIOD, "a payment in that month")
 
 
-def tryton_connector(build, _rng):
+def check(build, series):
     with tempfile.TemporaryDirectory() as folder:
         environment, shift_s = tryton.clock(build, folder, datetime.datetime(2070, 6, 10, 12, tzinfo=datetime.UTC))
-        books = tryton.Books(folder, environment)
+        books = tryton.Books(folder, environment, series)
         books.now = lambda: time.time() + shift_s
         with books:
             connector = driver.Driver(build, books, os.environ | environment)
             today = datetime.date(2070, 6, 10)
             driver.check(connector, books)
-            for case in (settled_by_hand, returned_beside_a_credit, undone_by_hand, money_goes_back, other_currency, odd_currency, closed_period):
+            for case in (settled_by_hand, returned_beside_a_credit, undone_by_hand, money_goes_back, other_currency, odd_currency,
+                         right_is_missing, closed_period):
                 case(connector, books, today)
             said = connector.call("get", kind=INVOICE, id="1", company="1-1-000000")
             expect(not said["ok"] and "current company" in said["why"], f"another database's company is read: {said}")
+
+
+def tryton_connector(build, _rng):
+    for series in tryton.SERIES:
+        print(f"Tryton {series}", flush=True)
+        check(build, series)

@@ -131,12 +131,22 @@ def refusals(connector, books, today):
     expect(bytes.fromhex(said["pdf"]).startswith(b"%PDF") and said["link"].endswith(dollars), f"the document: {said}")
 
 
+def reminding(connector, books, today):
+    customer = books.add_customer("Juniper Jars")
+    sent, unsent, silent = (books.add_invoice(customer, f"S-{n}", 100, today, today, SentToContact=n == 0) for n in range(3))
+    del books.row(silent)["SentToContact"]
+    same([connector.get(INVOICE, one).get("unsent", False) for one in (sent, unsent, silent)], [False, True, True], "which are unsent")
+    for books.reminds in (True, False):
+        same(connector.ask("reminders"), books.reminds, "Xero's own reminders")
+
+
 def exercise(build, folder):
     """Gives the requests with their answers."""
     with xero.Books(folder) as books:
         connector = driver.Driver(build, books)
         driver.check(connector, books)
-        for case in (cash_counts_once, suppliers_and_drafts, contacts, pages_shift, pages_with_ties, limit_by_the_minute, odd_values, refusals):
+        for case in (cash_counts_once, suppliers_and_drafts, contacts, pages_shift, pages_with_ties, limit_by_the_minute, odd_values, reminding,
+                     refusals):
             case(connector, books, datetime.date.fromtimestamp(books.now()))
         return books.exchanges
 

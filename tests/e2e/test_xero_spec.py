@@ -1,6 +1,7 @@
 """Our requests and the imitation's answers fit Xero's OpenAPI document, and its published examples are read correctly.
 
 TALLY_SPECS names a folder that has xero/xero_accounting.yaml and xero/xero-identity.yaml."""
+import contextlib
 import datetime
 import json
 import os
@@ -10,7 +11,7 @@ import tempfile
 
 from books import base, driver, xero
 from books.driver import CREDIT, CUSTOMER, INVOICE, PAYMENT, same, shares
-from consortium import Skip, expect
+from consortium import Failure, Skip, expect
 from test_xero_connector import exercise
 
 # Each published example has these, and the schemas do not.
@@ -51,12 +52,15 @@ class Spec:
         """Gives the document, the operation, its parameters, and the values in the path."""
         if request.path == "/connections":
             return self.identity, self.identity["paths"]["/Connections"]["get"], [], {}
-        for path, item in self.accounting["paths"].items():
-            if match := re.fullmatch(re.sub(r"\{(\w+)\}", r"(?P<\1>[^/]+)", xero.ROOT + path[1:]), request.path):
-                operation = item[request.method.lower()]
+        for key, item in self.accounting["paths"].items():
+            operation = item.get(request.method.lower(), {})
+            # Two operations at one path differ in what they answer with, and one of them has a made-up key.
+            path, kinds = operation.get("x-path", key), operation.get("responses", {}).get("200", {}).get("content", ())
+            match = re.fullmatch(re.sub(r"\{(\w+)\}", r"(?P<\1>[^/]+)", xero.ROOT + path[1:]), request.path)
+            if match and request.headers["Accept"] in kinds:
                 parameters = [self.resolved(one) for one in item.get("parameters", []) + operation.get("parameters", [])]
                 return self.accounting, operation, parameters, match.groupdict()
-        raise AssertionError(f"Xero has no {request.path}")
+        raise AssertionError(f"Xero has no {request.method} {request.path} that answers with {request.headers['Accept']}")
 
     def faults(self, document, schema, value):
         validator = self.jsonschema.Draft4Validator({"allOf": [schema], "components": document["components"]}, format_checker=self.formats)
@@ -95,7 +99,7 @@ class Examples(xero.Books):
         self.spec, self.instead = spec, {}
 
     def answer(self, request):
-        if request.path.endswith("/pdf"):
+        if request.headers["Accept"] == "application/pdf":
             return base.Answer(200, b"%PDF-")
         request = request._replace(path=self.instead.get(request.path, request.path))
         example = self.spec.operation(request)[1]["responses"]["200"]["content"]["application/json"]["example"]
@@ -134,6 +138,7 @@ def listings_are_read(connector):
 def single_records_are_read(connector, books):
     invoice, batched = "a03ffcd2-5d91-4c7e-b483-318584e9e439", "99ea7f6b-c513-4066-bc27-b7c65dcd76c2"
     same(connector.ask("companies"), [{"id": "fe79f7dd-b6d4-4a92-ba7b-538af6289c58", "name": "Demo Company (NZ)"}], "the companies")
+    same(connector.ask("reminders"), False, "its own reminders")
     company = connector.ask("company")
     same((company["currency"], company["locked_until"], [one["name"] for one in company["accounts"]]),
          (554, day("2018-12-31"), ["Business Savings Account"]), "the company")
@@ -162,6 +167,10 @@ def xero_spec(build, _rng):
         put = next(request for request, _ in exchanges if request.method == "PUT")
         for wrong in ({"Amount": "five"}, {"Amount": "5.00"}, {"Sum": 5}, {"Invoice": {"InvoiceID": "7"}}):
             expect(spec.request_faults(put._replace(body=json.dumps({"Payments": [wrong]}))), f"the check accepts {wrong}")
+        pdf = next(request for request, _ in exchanges if request.headers["Accept"] == "application/pdf")
+        with contextlib.suppress(AssertionError):
+            spec.operation(pdf._replace(path=pdf.path + "/pdf"))
+            raise Failure("the check takes a key of the document for a path")
         print(f"{len(exchanges)} requests and answers fit the document")
         with Examples(folder, spec) as books:
             connector = driver.Driver(build, books)

@@ -279,6 +279,61 @@ static void other_customers_are_reminded_on_time(void **state)
     none(pass(ANY_EXIT, ""));
 }
 
+static void send_set(struct fake_record *invoice, bool sent)
+{
+    invoice->r.unsent = !sent;
+    books_touch(invoice);
+}
+
+static void an_unsent_invoice_is_not_reminded(void **state)
+{
+    (void)state;
+    sending_start(NULL);
+    books_fill();
+    send_set(one, false);
+    send_set(two, false);
+    morning(1, 11);
+    polled();
+    same(list(pass(ANY_EXIT, ""), "to"), birch->id);
+    send_set(one, true);
+    polled();
+    same(sorted(holds(TL_CAUSE_INVOICE_UNSENT), "number"), "INV-2");
+    same(list(pass(ANY_EXIT, ""), "to"), alder->id);
+    tally("connect poll books --unsent remind");
+    next_day();
+    polled();
+    none(holds(TL_CAUSE_INVOICE_UNSENT));
+    tally("connect poll books --unsent hold");
+    same(sorted(holds(TL_CAUSE_INVOICE_UNSENT), "number"), "INV-2");
+    tally("connect remove books");
+    none(holds(TL_CAUSE_INVOICE_UNSENT));
+}
+
+static void an_earlier_connection_keeps_reminding_and_is_asked_once(void **state)
+{
+    struct tl_json *reading = kept(tl_json_object());
+
+    (void)state;
+    start();
+    TL_EACH_MEMBER (member, kept(tl_connection_slot_read(records(), "books", TL_SLOT_READING)))
+        if (strstr(member.key, "unsent") == NULL)
+            tl_json_set(reading, member.key, tl_json_keep(member.value));
+    assert_int_equal(tl_connection_slot_write(records(), "books", TL_SLOT_READING, reading, NULL),
+                     TL_OK);
+    polled();
+    same(fields(tally("connect show books"), "state unsent"), "working undecided");
+    send_set(one, false);
+    polled();
+    none(holds(TL_CAUSE_INVOICE_UNSENT));
+    has(fields(tally("connect show books"), "state question"),
+        "question invoices that the books have not sent");
+    tally("connect poll books --unsent remind");
+    next_day();
+    polled();
+    none(holds(TL_CAUSE_INVOICE_UNSENT));
+    same(fields(tally("connect show books"), "state unsent"), "working remind");
+}
+
 /* ---- writing ---- */
 
 static void a_held_write_happens_once_later(void **state)
@@ -408,6 +463,8 @@ int main(void)
         MEMBER_TEST(odd_money_holds_its_invoices_or_its_customer),
         MEMBER_TEST(an_odd_invoice_of_an_earlier_file_stays_open),
         MEMBER_TEST(other_customers_are_reminded_on_time),
+        MEMBER_TEST(an_unsent_invoice_is_not_reminded),
+        MEMBER_TEST(an_earlier_connection_keeps_reminding_and_is_asked_once),
         MEMBER_TEST(a_held_write_happens_once_later),
         MEMBER_TEST(outside_dates_check_the_clock),
         cmocka_unit_test(this_machine_is_no_evidence),

@@ -114,6 +114,11 @@ const struct tl_operation tl_op_connect_finish = {
         &tl_connect_shape, TL_MAY_VAULT),
     .summary = "Finish a sign-in to an accounting system"};
 
+static const char *unsent_at(size_t index)
+{
+    return index == 0 ? "hold" : index == 1 ? "remind" : NULL;
+}
+
 static const struct tl_param poll_params[] = {
     TL_PARAM("name", "the connection; default: all", TEXT, .max = 32),
     TL_PARAM("full", "read everything, and not only the changes", FLAG),
@@ -124,6 +129,9 @@ static const struct tl_param poll_params[] = {
     TL_PARAM("jurisdiction", "for customers without a state, such as US or US-NY", TEXT),
     TL_PARAM("lag", "days by which the books may lag a payment; at first 7", NUMBER, .min = 1,
              .max = 365, .field = "lag_days"),
+    TL_PARAM("unsent", "hold or remind invoices that Xero has not sent; it is remembered", WORD,
+             .word_at = unsent_at, .max = 1),
+    TL_PARAM("reminders_checked", "stop asking about the books' own reminders", FLAG),
     TL_PARAM_END};
 
 static enum tl_status poll_books(struct tl_workspace *ws, const struct tl_arguments *in,
@@ -136,7 +144,10 @@ static enum tl_status poll_books(struct tl_workspace *ws, const struct tl_argume
                                             .policy = tl_in_text(in, "policy"),
                                             .debt_class = tl_in_text(in, "class"),
                                             .jurisdiction = tl_in_text(in, "jurisdiction"),
-                                            .lag_days = (uint32_t)tl_in_number(in, "lag")};
+                                            .lag_days = (uint32_t)tl_in_number(in, "lag"),
+                                            .unsent = tl_in_text(in, "unsent"),
+                                            .reminders_checked =
+                                                tl_in_flag(in, "reminders_checked")};
 
     return tl_connect_poll(ws, &request, sink, why);
 }

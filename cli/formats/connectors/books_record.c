@@ -94,6 +94,7 @@ struct tl_json *tl_books_record_write(const struct tl_books_record *record)
     tl_json_set_int(stored, "open_minor", record->open_minor);
     if (record->on_way_minor != 0) /* so that other records keep their digests */
         tl_json_set_int(stored, "on_way_minor", record->on_way_minor);
+    tl_json_set_flag(stored, "unsent", record->unsent);
     tl_json_set(stored, "shares", tl_json_keep(record->shares));
     return stored;
 }
@@ -110,6 +111,7 @@ struct tl_books_record tl_books_record_read(const struct tl_json *stored)
         .total_minor = tl_json_get_int(stored, "total_minor"),
         .open_minor = tl_json_get_int(stored, "open_minor"),
         .on_way_minor = tl_json_get_int(stored, "on_way_minor"),
+        .unsent = tl_json_get_bool(stored, "unsent"),
         .shares = tl_json_get(stored, "shares"),
         TL_BOOKS_TEXTS(READ)};
 }

@@ -61,6 +61,7 @@ struct tl_books_record {
     int64_t total_minor;  /* never below zero */
     int64_t open_minor;   /* owed on an invoice; not yet applied, of a credit or payment */
     int64_t on_way_minor; /* of an invoice: the vendor is processing a payment of so much */
+    bool unsent;          /* an open invoice that the books have not sent, if they tell */
     /* What a credit or payment has lowered each invoice by, from tl_books_share_add.  A payment's
      * shares are cash alone, even where the vendor applies credits in the same record. */
     const struct tl_json *shares;

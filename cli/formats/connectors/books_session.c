@@ -209,20 +209,33 @@ static void bytes_take(const struct tl_http_response *response, struct tl_books_
     answer->len = response->body.len;
 }
 
-static enum tl_status answer_take(const struct exchange *exchange, bool as_bytes,
+enum tl_status tl_books_denied(const struct tl_books_session *session, bool writes,
+                               const char *what, struct tl_why *why)
+{
+    static const char *const remedies[] = {
+        [TL_BOOKS_OAUTH] = "sign in again as a user who has that right",
+        [TL_BOOKS_KEY] = "give the key that permission",
+        [TL_BOOKS_PASSWORD] = "check that the user is in the group Account, or Accounting"};
+
+    return tl_why_set(why, TL_ERR_DENIED, "%s denies access to %s %s; %s",
+                      session->connector->title, writes ? "write" : "read", what,
+                      remedies[session->connector->sign_in]);
+}
+
+static enum tl_status answer_take(const struct exchange *exchange, const struct tl_books_call *call,
                                   struct tl_books_answer *answer, struct tl_why *why)
 {
     const struct tl_http_response *response = &exchange->response;
     const char *title = exchange->session->connector->title;
+    const char *what = call->what != NULL ? call->what : call->path;
 
     answer->code = response->code;
     if (response->code == 401)
-        return tl_why_set(why, TL_ERR_REFUSED, "%s no longer accepts the sign-in", title);
+        return tl_why_set(why, TL_ERR_REFUSED, "%s no longer accepts the sign-in (for %s)", title,
+                          what);
     if (response->code == 403)
-        return tl_why_set(why, TL_ERR_DENIED,
-                          "%s denies access; sign in again as a user with all needed rights",
-                          title);
-    if (as_bytes && response->code == 200) {
+        return tl_books_denied(exchange->session, call->writes, what, why);
+    if (call->accept != NULL && response->code == 200) {
         bytes_take(response, answer);
         return TL_OK;
     }
@@ -257,7 +270,7 @@ enum tl_status tl_books_call(struct tl_books_session *session, const struct tl_b
     else
         status = send_as(exchange, call, session->secret != NULL ? session->secret : "", why);
     if (status == TL_OK)
-        status = answer_take(exchange, call->accept != NULL, answer, why);
+        status = answer_take(exchange, call, answer, why);
     exchange_free(exchange);
     tl_mem_free_secret(body);
     tl_mem_free_secret(url);

@@ -32,6 +32,7 @@ struct tl_books_session {
 
 struct tl_books_call {
     const char *path;                  /* follows the address; its parts are already encoded */
+    const char *what;                  /* names it if it is denied; NULL: the path does */
     const struct tl_query_pair *query; /* ends with a NULL name, as does `form` */
     const struct tl_query_pair *form;  /* a body; with neither this nor `json`, the call is a GET */
     const struct tl_json *json;        /* a body */
@@ -63,6 +64,9 @@ TL_MUST_USE enum tl_status tl_books_call(struct tl_books_session *session,
 TL_MUST_USE enum tl_status tl_books_download(struct tl_books_session *session, const char *url,
                                              struct tl_books_answer *answer, struct tl_why *why);
 void tl_books_answer_free(struct tl_books_answer *answer);
+/* The failure for a right that is missing. */
+enum tl_status tl_books_denied(const struct tl_books_session *session, bool writes,
+                               const char *what, struct tl_why *why);
 /* The failure for an answer that the connector did not expect.  `code` is the vendor's own short
  * name or number for the error, and is left out unless it looks like one. */
 enum tl_status tl_books_unexpected(const struct tl_books_session *session,

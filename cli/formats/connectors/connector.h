@@ -76,6 +76,7 @@ struct tl_connector {
     unsigned full_listings;   /* how many listings make a full read, customers first */
     unsigned change_listings; /* and a read of changes */
     bool forbids_training;    /* the vendor's terms keep its data out of models */
+    bool tells_sent;          /* its records have `unsent` */
 
     /* Adds {id, name} to the array for each company that the sign-in reaches. */
     enum tl_status (*companies)(struct tl_books_session *session, struct tl_json *out,
@@ -84,6 +85,8 @@ struct tl_connector {
      * and accounts, an array of {id, name} that can take a payment. */
     enum tl_status (*company)(struct tl_books_session *session, struct tl_json *out,
                               struct tl_why *why);
+    /* Whether the vendor itself reminds the customers.  NULL: it does not say. */
+    enum tl_status (*reminders)(struct tl_books_session *session, bool *on, struct tl_why *why);
     /* These three give their records to tl_books_found.  `get` gives exactly one, which is
      * TL_BOOKS_DELETED only if the vendor says so.  `find` gives the standing payments with that
      * mark, from a source that shows a write at once, or what is unreadable and may be one. */
@@ -99,7 +102,7 @@ struct tl_connector {
                           enum tl_books_refusal *refusal, struct tl_why *why);
     enum tl_status (*reverse)(struct tl_books_session *session, const char *id, int32_t day,
                               enum tl_books_refusal *refusal, struct tl_why *why);
-    /* Free out->pdf, whatever this returns. */
+    /* Free out->pdf, whatever this returns.  A link counts even if the PDF then fails. */
     enum tl_status (*document)(struct tl_books_session *session, const char *invoice_id,
                                struct tl_books_document *out, struct tl_why *why);
 };

@@ -14,7 +14,8 @@
 #define TL_QUICKBOOKS_MOST 1000u /* objects in one answer */
 
 struct tl_quickbooks_call {
-    const char *path; /* follows the company */
+    const char *path;   /* follows the company */
+    const char *entity; /* that a query asks for */
     struct tl_query_pair query[3];
     const char *member;             /* what the answer must have */
     const struct tl_json *body;     /* makes it a write */

@@ -129,6 +129,7 @@ enum tl_status tl_quickbooks_call(struct tl_books_session *session,
 {
     const struct tl_query_pair query[] = {
         {"minorversion", "75"}, call->query[0], call->query[1], call->query[2], {NULL, NULL}};
+    const char *what = call->entity != NULL ? call->entity : call->path;
     char path[2u * TL_QUICKBOOKS_TEXT];
     struct tl_books_answer answer;
     enum tl_status status;
@@ -137,6 +138,7 @@ enum tl_status tl_quickbooks_call(struct tl_books_session *session,
     TL_FORMAT(path, "/v3/company/%s/%s", session->company_id, call->path);
     status = tl_books_call(session,
                            &(struct tl_books_call){.path = path,
+                                                   .what = what,
                                                    .query = query,
                                                    .json = call->body,
                                                    .numbers = "TotalAmt Amount ExchangeRate",
@@ -144,6 +146,9 @@ enum tl_status tl_quickbooks_call(struct tl_books_session *session,
                            &answer, why);
     if (status == TL_OK)
         status = answer_take(session, call, &answer, out, why);
+    if (status == TL_ERR_DENIED && answer.code != 403)
+        status =
+            tl_why_wrap(why, status, "cannot %s %s", call->body != NULL ? "write" : "read", what);
     tl_books_answer_free(&answer);
     return status;
 }
@@ -160,6 +165,7 @@ static enum tl_status rows_select(struct tl_books_session *session, const char *
     TL_FORMAT(text, "SELECT * FROM %s%s", entity, clauses);
     status = tl_quickbooks_call(session,
                                 &(struct tl_quickbooks_call){.path = "query",
+                                                             .entity = entity,
                                                              .query = {{"query", text}},
                                                              .member = "QueryResponse"},
                                 &response, why);

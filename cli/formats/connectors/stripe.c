@@ -381,7 +381,7 @@ static enum tl_status document(struct tl_books_session *session, const char *inv
     const char *link = tl_json_get_str(invoice, "hosted_invoice_url");
     const char *pdf = tl_json_get_str(invoice, "invoice_pdf");
 
-    if (owed_of(&job, invoice) == tl_stripe_remaining(&job, invoice) &&
+    if (owed_of(&job, invoice) == tl_stripe_remaining(&job, invoice) && job.status == TL_OK &&
         strlen(link) < sizeof out->link)
         memcpy(out->link, link, strlen(link) + 1u);
     if (job.status == TL_OK && pdf[0] != '\0')

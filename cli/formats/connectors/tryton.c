@@ -1,11 +1,13 @@
-/* The connector for Tryton 6.0. */
+/* The connector for Tryton 6.0 to 8.2. */
 #include "exact_json.h"
 #include "private.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
+#include "base/tell.h"
 
 #include "tl/base64.h"
+#include "tl/basics.h"
 
 static int64_t number_of(const char *id)
 {
@@ -450,7 +452,8 @@ static enum tl_status pay(struct tl_books_session *session, const struct tl_book
     return tl_books_refusal_of(status, refusal);
 }
 
-/* For a move in a closed period, Tryton asks whether to date the cancellation today. */
+/* Tryton asks whether to date the cancellation of a move in a closed period today, and since 7.0
+ * whether to cancel a move that comes from an invoice, as each of its payments does. */
 static enum tl_status question_answer(struct tl_books_session *session, const struct tl_json *error,
                                       int64_t move, struct tl_why *why)
 {
@@ -461,13 +464,23 @@ static enum tl_status question_answer(struct tl_books_session *session, const st
     enum tl_status status;
 
     TL_FORMAT(name, "account.move,%" PRId64 ".cancel", move);
-    if (asked == NULL || strcmp(asked, name) != 0)
+    if (asked == NULL || (strcmp(asked, name) != 0 &&
+                          !(tl_books_is_id(asked) && tl_ends_with(asked, ".cancel_invoice_move"))))
         return TL_ERR_CONFLICT;
     TL_FORMAT(arguments, "[{\"user\": %" PRId64 ", \"name\": \"%s\"}]",
-              tl_json_get_int(session->notes, "user"), name);
+              tl_json_get_int(session->notes, "user"), asked);
     status = tl_tryton_call(
         session,
         &(struct tl_tryton_call){.method = "model.res.user.warning.create", .arguments = arguments},
+        &result, why);
+    tl_json_free(result);
+    if (status != TL_ERR_CONFLICT)
+        return status;
+    /* Later versions keep that table from users, and have a method for it. */
+    TL_FORMAT(arguments, "\"%s\", false", asked);
+    status = tl_tryton_call(
+        session,
+        &(struct tl_tryton_call){.method = "model.res.user.warning.skip", .arguments = arguments},
         &result, why);
     tl_json_free(result);
     return status;
@@ -487,8 +500,9 @@ static enum tl_status move_cancel(struct tl_books_session *session, int64_t move
         wizard.data = "{\"default\": {\"description\": null, \"reversal\": true}}";
     if (status == TL_OK)
         status = wizard_run(session, &wizard, &result, why);
-    if (status == TL_ERR_CONFLICT &&
-        (status = question_answer(session, result, move, why)) == TL_OK) {
+    for (unsigned asked = 0; asked < 2 && status == TL_ERR_CONFLICT &&
+                             (status = question_answer(session, result, move, why)) == TL_OK;
+         asked++) {
         tl_json_free(result);
         status = wizard_run(session, &wizard, &result, why);
     }
@@ -534,6 +548,10 @@ static enum tl_status reverse(struct tl_books_session *session, const char *id, 
                           number_of(id), &rows, why);
     if (status == TL_OK && tl_json_count(rows) > 0)
         status = line_reverse(session, tl_json_at(rows, 0), refusal, why);
+    if (status == TL_ERR_CONFLICT)
+        tl_warn(session->listener, NULL,
+                "Tryton refuses a reversal; check that the user's group has "
+                "the actions Unreconcile Lines and Cancel Moves");
     tl_json_free(rows);
     tl_json_free(payment);
     return tl_books_refusal_of(status, refusal);

@@ -9,24 +9,47 @@
 #include "tl/basics.h"
 #include "tl/check.h"
 
+static bool is_misdirected(const struct tl_books_answer *answer)
+{
+    return answer->code == 404 || answer->code == 405;
+}
+
+/* Later versions take calls at DATABASE/rpc/.  The login finds out, and the session keeps to it. */
+static enum tl_status send_to_either(struct tl_books_session *session, struct tl_books_call *call,
+                                     struct tl_books_answer *answer, struct tl_why *why)
+{
+    const bool at_rpc = tl_json_get_bool(session->notes, "at_rpc");
+    enum tl_status status;
+
+    call->path = at_rpc ? "/rpc/" : "/";
+    call->what = tl_json_get_str(call->json, "method");
+    status = tl_books_call(session, call, answer, why);
+    if (status != TL_OK || !is_misdirected(answer) || at_rpc || call->authorization[0] != '\0')
+        return status;
+    tl_books_answer_free(answer);
+    tl_json_set_bool(tl_books_notes(session), "at_rpc", true);
+    call->path = "/rpc/";
+    return tl_books_call(session, call, answer, why);
+}
+
 /* An error's text is in the user's language, and can quote the books. */
 static enum tl_status post(struct tl_books_session *session, struct tl_books_call *call,
                            struct tl_json **out, struct tl_why *why)
 {
     struct tl_books_answer answer;
-    enum tl_status status = tl_books_call(session, call, &answer, why);
+    enum tl_status status = send_to_either(session, call, &answer, why);
     const struct tl_json *error = tl_json_get(answer.json, "error");
     const char *kind = tl_json_chars(tl_json_at(error, 0));
 
-    if (status == TL_OK && kind != NULL && strncmp(kind, "User", 4) == 0)
-        status =
-            tl_why_set(why, TL_ERR_CONFLICT,
-                       "Tryton refuses a request; check that its user is in the group Account");
-    else if (status == TL_OK && answer.code == 404)
+    if (status == TL_OK && kind != NULL && strncmp(kind, "User", 4) == 0) {
+        (void)tl_books_denied(session, call->writes, call->what, why);
+        status = TL_ERR_CONFLICT;
+    } else if (status == TL_OK && is_misdirected(&answer)) {
         status = tl_why_field(why, TL_ERR_USAGE, "address",
                               "Tryton has no such database; end the address with its name");
-    else if (status == TL_OK && (answer.code != 200 || error != NULL))
+    } else if (status == TL_OK && (answer.code != 200 || error != NULL)) {
         status = tl_books_unexpected(session, &answer, NULL, why);
+    }
     *out = tl_json_keep(error != NULL ? error : tl_json_get(answer.json, "result"));
     tl_books_answer_free(&answer);
     return status;
@@ -63,8 +86,7 @@ static enum tl_status log_in(struct tl_books_session *session, struct tl_why *wh
     tl_json_add(params, tl_json_str(session->user));
     tl_json_add(params, password);
     status =
-        post(session, &(struct tl_books_call){.path = "/", .json = request, .authorization = ""},
-             &result, why);
+        post(session, &(struct tl_books_call){.json = request, .authorization = ""}, &result, why);
     if (status == TL_OK)
         session_keep(session, result);
     tl_json_free(result);
@@ -115,8 +137,7 @@ enum tl_status tl_tryton_call(struct tl_books_session *session, const struct tl_
     request = request_of(call->method, params_of(session, call));
     status = post(
         session,
-        &(struct tl_books_call){.path = "/",
-                                .json = request,
+        &(struct tl_books_call){.json = request,
                                 .authorization = tl_json_get_str(session->notes, "authorization"),
                                 .writes = call->writes},
         out, why);

@@ -34,6 +34,7 @@ static enum tl_status ask(struct tl_books_session *session, struct tl_books_call
         return tl_why_set(why, TL_ERR_REFUSED, "the sign-in to Xero has no company");
     TL_FORMAT(path, "/api.xro/2.0/%s", call.path);
     TL_FORMAT(tenant, "xero-tenant-id: %s", session->company_id);
+    call.what = call.path;
     call.path = path;
     call.headers = (const char *const[]){tenant, header, NULL};
     return tl_books_call(session, &call, answer, why);
@@ -148,6 +149,19 @@ static enum tl_status company(struct tl_books_session *session, struct tl_json *
         if (takes_payments(member.value))
             tl_books_choice_add(accounts, member.key, tl_json_get_str(member.value, "Name"));
     tl_json_set(out, "accounts", accounts);
+    return status;
+}
+
+static enum tl_status reminders(struct tl_books_session *session, bool *on, struct tl_why *why)
+{
+    struct tl_books_answer answer;
+    enum tl_status status = ask(
+        session, (struct tl_books_call){.path = "InvoiceReminders/Settings"}, NULL, &answer, why);
+    const struct tl_json *row = tl_json_at(rows_of(&answer, "InvoiceReminders"), 0);
+
+    if (status == TL_OK && !tl_json_truth(tl_json_get(row, "Enabled"), on))
+        status = unexpected(session, &answer, why);
+    tl_books_answer_free(&answer);
     return status;
 }
 
@@ -386,12 +400,13 @@ static enum tl_status document(struct tl_books_session *session, const char *inv
 
     if (!is_guid(invoice_id))
         return tl_why_set(why, TL_ERR_ENCODING, "an id of Xero's Invoices has the wrong form");
-    TL_FORMAT(path, "Invoices/%s/pdf", invoice_id);
-    status = ask(session, (struct tl_books_call){.path = path, .accept = "application/pdf"}, NULL,
-                 &out->pdf, why);
-    if (status == TL_OK && out->pdf.code != 200)
-        return unexpected(session, &out->pdf, why);
-    return status == TL_OK ? link_read(session, invoice_id, out, why) : status;
+    /* Only the header asks for the PDF.  Invoices/ID/pdf is a key in the OpenAPI document. */
+    TL_FORMAT(path, "Invoices/%s", invoice_id);
+    status = link_read(session, invoice_id, out, why);
+    if (status == TL_OK)
+        status = ask(session, (struct tl_books_call){.path = path, .accept = "application/pdf"},
+                     NULL, &out->pdf, why);
+    return status == TL_OK && out->pdf.code != 200 ? unexpected(session, &out->pdf, why) : status;
 }
 
 /* ---- writing ---- */
@@ -565,6 +580,8 @@ const struct tl_connector tl_connector_xero = {
     .full_listings = TL_COUNT(full),
     .change_listings = TL_COUNT(changes),
     .forbids_training = true,
+    .tells_sent = true,
+    .reminders = reminders,
     .companies = companies,
     .company = company,
     .page = page,

@@ -201,7 +201,11 @@ static const char *invoice_read(struct xero_record_intake *t)
         return "DueDate";
     if (!amount_read(t, t->row, "Total", &record->total_minor))
         return "Total";
-    return amount_read(t, t->row, "AmountDue", &record->open_minor) ? NULL : "AmountDue";
+    if (!amount_read(t, t->row, "AmountDue", &record->open_minor))
+        return "AmountDue";
+    /* Xero leaves the field out until it has been set. */
+    record->unsent = record->open_minor > 0 && !tl_json_get_bool(t->row, "SentToContact");
+    return NULL;
 }
 
 static void share_add(void *shares, const char *invoice_id, const struct tl_json *sum)

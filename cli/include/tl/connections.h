@@ -52,6 +52,9 @@ struct tl_poll_request {
     const char *debt_class;
     const char *jurisdiction;
     uint32_t lag_days;
+    const char
+        *unsent; /* "hold" or "remind" invoices that the books have not sent; NULL: as before */
+    bool reminders_checked; /* a person has seen to the books' own reminders */
 };
 /* tl_connect_poll reads the books and records what has changed.  It waits for another poll of the
  * same connection.  After a failure or a crash, the next poll records the rest.  TL_ERR_REFUSED:

@@ -19,7 +19,7 @@ struct tl_clearance {
 };
 static const struct tl_clearance clearances[2 * TL_GATE_CLOSE];
 
-_Static_assert(TL_CAUSES <= 32, "a verdict has a bit for each");
+_Static_assert(TL_CAUSES <= 64, "a verdict has a bit for each");
 
 /* ---- the member's causes ---- */
 
@@ -77,7 +77,7 @@ static void hold_by(struct tl_gate_verdict *verdict, enum tl_cause cause, const 
         TL_FORMAT(verdict->text, "%.*s", (int)sizeof verdict->text - 1,
                   text[0] != '\0' ? text : tl_causes[cause].sentence);
     }
-    verdict->causes |= 1u << cause;
+    verdict->causes |= UINT64_C(1) << cause;
 }
 
 static bool is_of_source(const struct gate_query *a, const char *source)

@@ -53,7 +53,7 @@ struct tl_gate_hold *tl_gate_raise(struct tl_gate *gate, enum tl_cause cause, co
 void tl_gate_waive(struct tl_gate *gate, enum tl_cause cause);
 
 struct tl_gate_verdict {
-    uint32_t causes; /* all that apply, as bits; 0: none, and the rest is empty */
+    uint64_t causes; /* all that apply, as bits; 0: none, and the rest is empty */
     enum tl_cause first;
     char text[TL_HOLD_TEXT]; /* of the first */
 };

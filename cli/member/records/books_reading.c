@@ -21,6 +21,18 @@ const char *tl_books_reading_advice(const struct tl_json *reading)
     return "see Connections, and reconnect it if this lasts";
 }
 
+const char *tl_books_reading_question(const struct tl_json *reading)
+{
+    if (tl_json_get_bool(reading, "has_unsent") && tl_json_get(reading, "unsent") == NULL)
+        return "invoices that the books have not sent get reminders; say under Connections whether "
+               "they should wait";
+    if (tl_json_has_str(reading, "own_reminders", "on") &&
+        !tl_json_get_bool(reading, "reminders_checked"))
+        return "the books send their own reminders, so customers get both; turn those off, or say "
+               "under Connections that you want them";
+    return NULL;
+}
+
 bool tl_connection_is_feed(const struct tl_json *settings)
 {
     return tl_json_has_str(settings, "vendor", "sftp") ||

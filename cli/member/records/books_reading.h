@@ -16,8 +16,11 @@
  *   waits_next        the ledger's first record that came after the holds of waiting changes
  *   blocked           changes that wait for `allow_protected`
  *   doubts            payments that may be recorded ones, and so do not count as collected
- *   taken_back        recent payments that the books have deleted or lowered: {payment, case,
- *                     amount_minor, currency, on}
+ *   unsent            "hold" or "remind" invoices that the books have not sent; absent: an earlier
+ *                     release made the connection, and nobody has chosen.  `has_unsent`: one is
+ * open own_reminders     of the books: "on" or "off"; absent: unknown.  `reminders_checked`: a
+ * person has seen to them since they were last off taken_back        recent payments that the books
+ * have deleted or lowered: {payment, case, amount_minor, currency, on}
  *
  * Failures stay in records->db.  One thread. */
 #ifndef TL_RECORDS_BOOKS_READING_H
@@ -54,6 +57,8 @@ void tl_stale_connections(struct tl_records *records,
 
 /* What a person does about the reading's `remedy`, as the end of a sentence. */
 const char *tl_books_reading_advice(const struct tl_json *reading);
+/* What a person must decide about reminders, and how; static, or NULL. */
+const char *tl_books_reading_question(const struct tl_json *reading);
 /* How long staff are told of a payment that the books took back. */
 #define TL_TAKEN_BACK_DAYS 7
 /* Adds such a row to a reading, in place of one of its payment, and takes it over. */

@@ -88,4 +88,5 @@ void tl_connection_holds_drop(struct tl_records *records, const char *name)
     tl_unreadable_holds_set(records, name, NULL);
     tl_stored_holds_end(records, TL_CAUSE_CHANGE_WAITS, tl_connection_subject(subject, name, NULL));
     tl_stored_holds_end(records, TL_CAUSE_POSITION_DOUBT, subject);
+    tl_stored_holds_end(records, TL_CAUSE_INVOICE_UNSENT, subject);
 }

@@ -42,14 +42,16 @@ static enum tl_status document_fetch(struct tl_poll *p, struct tl_mirror_row *ro
     struct tl_books_document document = {.link = ""};
     enum tl_status status = session->connector->document(session, row->record.id, &document, why);
 
-    if (status == TL_OK) {
+    /* A connector reads the link first, and a customer can pay by it without the PDF. */
+    if (status == TL_OK || document.link[0] != '\0') {
         const bool usable = strncmp(document.link, "https://", 8) == 0 &&
                             strpbrk(document.link, " \t\r\n<>\"") == NULL;
 
         tl_json_set_str(row->notes, "link", usable ? document.link : "");
         tl_json_set_int(row->notes, "link_s", tl_now_s());
-        status = pdf_store(p, row, tl_bytes(document.pdf.bytes, document.pdf.len), why);
     }
+    if (status == TL_OK)
+        status = pdf_store(p, row, tl_bytes(document.pdf.bytes, document.pdf.len), why);
     tl_books_answer_free(&document.pdf);
     return status;
 }

@@ -79,6 +79,8 @@ static enum tl_status rows_record(struct tl_poll *p, struct tl_why *why)
     tl_poll_scope_load(p);
     status = tl_poll_cases_bind(p, why);
     if (status == TL_OK)
+        status = tl_poll_unsent_hold(p, why);
+    if (status == TL_OK)
         status = tl_poll_merges_follow(p, why);
     if (status == TL_OK)
         status = tl_written_gather(p->connection, p->whole, why);
@@ -139,7 +141,8 @@ static enum tl_status reading_advance(struct tl_poll *p, struct tl_why *why)
 static bool sets_terms(const struct tl_poll_request *request)
 {
     return request->allow_closing || request->allow_protected || request->policy != NULL ||
-           request->debt_class != NULL || request->jurisdiction != NULL || request->lag_days != 0;
+           request->debt_class != NULL || request->jurisdiction != NULL || request->lag_days != 0 ||
+           request->unsent != NULL;
 }
 
 /* A change may need to wait no longer once its debt is paid, recalled or voided here. */
@@ -278,8 +281,10 @@ static enum tl_status run(struct tl_poll *p, struct tl_why *why)
     tl_json_set_int(p->reading, "tried_s", tl_now_s());
     status = tl_poll_fetch(p, full, why);
     by_vendor = status != TL_OK;
-    if (status == TL_OK)
+    if (status == TL_OK) {
+        tl_poll_own_reminders_check(p);
         status = mirror_record(p, why);
+    }
     if (status == TL_OK)
         tl_started_payments_try(p->connection->ws, TL_ON_WAY_BOOKS);
     if (status == TL_OK)
@@ -332,6 +337,9 @@ enum tl_status tl_poll_one(struct tl_connection *connection, const struct tl_pol
                 "payments of the books that may be recorded ones: %" PRId64 "; they lower the "
                 "balance once, and count as collected only if you record them as other payments",
                 tl_json_get_int(p.reading, "doubts"));
+    if (status == TL_OK && tl_books_reading_question(p.reading) != NULL)
+        tl_warn(tl_workspace_listener(connection->ws), NULL, "%s",
+                tl_books_reading_question(p.reading));
     *row = row_of(&p);
     if (fd >= 0)
         (void)close(fd);

@@ -22,6 +22,7 @@
  *   unreadable.c sets aside the records that cannot be read, and holds their debts
  *   scope.c      loads the rows to record: all, or those of the customers with a change
  *   cases.c      gives each its case, and adopts those of earlier files
+ *   reminding.c  holds the invoices that were not sent, and looks for the books' own reminders
  *   parties.c    gives each customer its key, and follows merges
  *   twins.c      sets aside what may repeat a payment of ours
  *   cash.c       makes the ledger's payments equal the books'
@@ -139,6 +140,10 @@ bool tl_poll_has_case(const struct tl_poll *p, const struct tl_mirror_row *row);
 
 /* cases.c.  It also settles the reading's `source`. */
 TL_MUST_USE enum tl_status tl_poll_cases_bind(struct tl_poll *p, struct tl_why *why);
+
+/* reminding.c.  The first comes before any case opens.  The second only warns of a failure. */
+TL_MUST_USE enum tl_status tl_poll_unsent_hold(struct tl_poll *p, struct tl_why *why);
+void tl_poll_own_reminders_check(struct tl_poll *p);
 
 /* parties.c.  These take a place in p->parties. */
 /* The customer's key, which it gets now if it has none: `wanted`, if that is given and free. */

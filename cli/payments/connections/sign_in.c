@@ -31,7 +31,7 @@ static enum tl_status show(const struct tl_connection *connection, const char *l
 {
     const char *title = connection->session.connector->title;
     const char *company = tl_json_get_str(connection->settings, "company_name");
-    const size_t cap = strlen(link != NULL ? link : company) + 200u;
+    const size_t cap = strlen(link != NULL ? link : company) + 240u;
     char *next = tl_mem_new(cap, 1);
     struct tl_json *row = tl_json_object();
 
@@ -41,8 +41,10 @@ static enum tl_status show(const struct tl_connection *connection, const char *l
                        "ends on, even if that page does not load.\n%s",
                        title, link);
     else
-        (void)snprintf(next, cap, "'%s' is connected to %s in %s.", connection->name, company,
-                       title);
+        (void)snprintf(next, cap,
+                       "'%s' is connected to %s in %s. Turn off the reminders that it sends "
+                       "itself, or customers get both.",
+                       connection->name, company, title);
     TL_SET(row, TL_STR("next", next), TL_STR("name", connection->name),
            TL_STR("vendor", connection->session.connector->name));
     if (link != NULL) {

@@ -30,6 +30,9 @@ static const struct tl_column columns[] = {
     TL_COLUMN("advice", "what to do", TEXT, .sparse = true),
     TL_COLUMN("blocked", "blocked", NUMBER, .in = TL_IN_DATA),
     TL_COLUMN("doubts", "in doubt", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN("question", "question", TEXT, .sparse = true),
+    TL_COLUMN("unsent", "unsent invoices", WORD, .in = TL_IN_DATA),
+    TL_COLUMN("own_reminders", "reminders of the books", WORD, .in = TL_IN_DATA),
     TL_COLUMN("settings", "settings", TREE),
     TL_COLUMN("writes", "accounts", TREE),
     TL_COLUMN_END};
@@ -121,7 +124,25 @@ static const char *state_of(const struct tl_json *row)
         return "question";
     if (tl_json_get_bool(row, "holds"))
         return "stale";
+    if (tl_json_get(row, "question") != NULL)
+        return "question";
     return tl_json_get(row, "read_at") != NULL ? "working" : "new";
+}
+
+static void reminding_set(struct tl_json *row, const struct tl_connector *connector,
+                          const struct tl_json *reading)
+{
+    const char *unsent = tl_json_get_chars(reading, "unsent");
+    const char *own = tl_json_get_chars(reading, "own_reminders");
+
+    if (tl_books_reading_question(reading) != NULL)
+        tl_json_set_str(row, "question", tl_books_reading_question(reading));
+    if (connector->tells_sent)
+        tl_json_set_str(row, "unsent", unsent != NULL ? unsent : "undecided");
+    tl_json_set_str(row, "own_reminders",
+                    tl_json_get_bool(reading, "reminders_checked") ? "checked"
+                    : own != NULL                                  ? own
+                                                                   : "unknown");
 }
 
 /* A new sign-in outdates the last problem. */
@@ -169,6 +190,8 @@ static struct tl_json *row_of(const struct tl_workspace *ws, struct tl_records *
 
     tl_json_set(row, "settings", texts_of(settings, shown, TL_COUNT(shown)));
     tl_json_set(row, "writes", texts_of(writing, tl_outbox_kinds, TL_OUT_KINDS));
+    if (connector != NULL && tl_json_get_int(reading, "read_s") != 0)
+        reminding_set(row, connector, reading);
     if (connector != NULL || tl_json_get_bool(settings, "ready"))
         reading_set(row, settings, reading);
     else
@@ -295,13 +318,15 @@ enum tl_status tl_connect_ask(struct tl_workspace *ws, const struct tl_poll_requ
 {
     const char *const terms[][2] = {{"policy", request->policy},
                                     {"class", request->debt_class},
-                                    {"jurisdiction", request->jurisdiction}};
+                                    {"jurisdiction", request->jurisdiction},
+                                    {"unsent", request->unsent}};
     struct tl_records *records;
     enum tl_status status = find(ws, request->name, NULL, &records, why);
     struct tl_json *asked = TL_OBJECT(TL_INT("at_s", tl_now_s()), TL_BOOL("full", request->full));
 
     tl_json_set_bool(asked, "allow-closing", request->allow_closing);
     tl_json_set_bool(asked, "allow-protected", request->allow_protected);
+    tl_json_set_bool(asked, "reminders-checked", request->reminders_checked);
     for (size_t i = 0; i < TL_COUNT(terms); i++)
         if (terms[i][1] != NULL)
             tl_json_set_str(asked, terms[i][0], terms[i][1]);

@@ -35,7 +35,8 @@
 #define LOOKS_MAX   3u
 
 /* These leave no doubt about the debits that have settled, so those are still posted. */
-#define CAUSES_OF_NEW_DEBITS (1u << TL_CAUSE_ALL_STOPPED | 1u << TL_CAUSE_RECORDS_RESTORED)
+#define CAUSES_OF_NEW_DEBITS                                                                       \
+    (UINT64_C(1) << TL_CAUSE_ALL_STOPPED | UINT64_C(1) << TL_CAUSE_RECORDS_RESTORED)
 
 static const struct tl_column file_columns[] = {
     TL_COLUMN("file", "file", TEXT, .in = TL_IN_DATA),

@@ -18,7 +18,7 @@ CLIENT, SECRET = "client-1", "s3cret &=+"
 Request = collections.namedtuple("Request", "method path query headers body kind")
 # `body` is bytes, or a value for JSON.
 Answer = collections.namedtuple("Answer", "code body headers", defaults=({},))
-RATE_LIMIT, ERROR_IN_200, LOST_ANSWER = "rate limit", "error in 200", "lost answer"
+RATE_LIMIT, ERROR_IN_200, LOST_ANSWER, DENIED = "rate limit", "error in 200", "lost answer", "denied"
 
 
 class NotApplicable(Exception):
@@ -85,6 +85,8 @@ class Books:
                 return self.rate_limit()
             if what == ERROR_IN_200:
                 return self.error_in_200(request)
+            if what == DENIED:
+                return Answer(403, b"Forbidden")
             if callable(what):
                 what()
             answer = self.answer(request)

@@ -122,7 +122,18 @@ def check_writing(driver, books, today):
     expect(books.balances()[invoice] >= 29994, "a write whose answer was lost is repeated")
 
 
+def check_denial(driver, books, today):
+    def is_about_invoices(request):
+        return b"invoice" in (str(request[1:3]).encode() + request.body).lower()
+
+    books.fault(is_about_invoices, base.DENIED)
+    said = driver.call("read", day=today)
+    expect(not said["ok"] and "denies access to read" in said["why"] and "invoice" in said["why"].lower(), f"a missing right: {said['why']}")
+    expect(("key" in said["why"]) == (books.vendor == "stripe"), f"the remedy does not fit the sign-in: {said['why']}")
+
+
 def check(driver, books):
     today = datetime.date.fromtimestamp(books.now())
     check_reading(driver, books, today)
+    check_denial(driver, books, today)
     check_writing(driver, books, today)

@@ -1,4 +1,4 @@
-"""A real Tryton server, which `.ci/setup tryton` unpacks, behind a relay that adds the faults."""
+"""A real Tryton server, which `.ci/setup tryton` installs, behind a relay that adds the faults."""
 import base64
 import contextlib
 import datetime
@@ -21,7 +21,8 @@ from machine import HEAD
 
 from books import base
 
-UNPACKED = pathlib.Path(os.environ.get("TALLY_TRYTON") or pathlib.Path(__file__).parents[3] / "build/tryton")
+INSTALLED = pathlib.Path(__file__).parents[3] / "build/tryton"
+SERIES = os.environ.get("TALLY_TRYTON", "6.0 7.0 8.2").split()  # as in .ci/setup
 USER, PASSWORD = "tallystick", "s3cret &=+QXZ"
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
@@ -54,10 +55,11 @@ def clock(build, folder, moment):
 class Books(base.Books):
     vendor = "tryton"
 
-    def __init__(self, folder, environment=None):
+    def __init__(self, folder, environment=None, series=SERIES[-1]):
         """`environment` can give the server the clock of a test."""
-        if not (UNPACKED / "empty.sqlite").exists():
-            raise Skip("Tryton is not unpacked; run `make connections`")
+        self.installed, self.version = INSTALLED / series, float(series)
+        if not (self.installed / "empty.sqlite").exists():
+            raise Skip(f"Tryton {series} is not installed; run `make connections`")
         super().__init__(folder)
         self.environment, self.context, self.headers = environment or {}, {}, {"Content-Type": "application/json"}
         self.database, self.inside, self.process, self.currencies = "books", "", None, {}
@@ -66,16 +68,16 @@ class Books(base.Books):
         with socket.socket() as free:
             free.bind(("127.0.0.1", 0))
             port = free.getsockname()[1]
-        shutil.copy(UNPACKED / "empty.sqlite", self.folder / "books.sqlite")
+        shutil.copy(self.installed / "empty.sqlite", self.folder / "books.sqlite")
         (self.folder / "tryton.conf").write_text(
             f"[database]\nuri = sqlite://\npath = {self.folder}\n[web]\nlisten = 127.0.0.1:{port}\n"
             "[session]\nmax_age = 99999999\ntimeout = 99999999\nmax_attempt = 100\n"
             f"[password]\npasslib = {self.folder}/hashes.ini\n")
-        (self.folder / "hashes.ini").write_text("[passlib]\nschemes = bcrypt, scrypt, pbkdf2_sha512\nbcrypt__rounds = 4\n")
+        (self.folder / "hashes.ini").write_text("[passlib]\nschemes = pbkdf2_sha512, scrypt\npbkdf2_sha512__rounds = 1\n")
         with (self.folder / "tryton.log").open("w") as log:
             self.process = subprocess.Popen(
-                ["/usr/bin/python3", UNPACKED / "usr/bin/trytond", "-c", self.folder / "tryton.conf", "-d", "books"], stdout=log, stderr=log,
-                env={"PATH": os.environ["PATH"], "PYTHONPATH": str(UNPACKED / "usr/lib/python3/dist-packages"), **self.environment})
+                [self.installed / "bin/trytond", "-c", self.folder / "tryton.conf", "-d", "books"], stdout=log, stderr=log,
+                env={"PATH": os.environ["PATH"], **self.environment})
         self.inside = f"http://127.0.0.1:{port}"
         try:
             self.log_in()
@@ -115,7 +117,7 @@ class Books(base.Books):
     # The bookkeeper's own session.
     def raw(self, method, *params):
         body = json.dumps({"id": 1, "method": method, "params": params}, default=encode).encode()
-        with OPENER.open(urllib.request.Request(f"{self.inside}/books/", body, self.headers)) as answer:
+        with OPENER.open(urllib.request.Request(f"{self.inside}/books/{'rpc/' if self.version > 8 else ''}", body, self.headers)) as answer:
             said = json.load(answer, object_hook=decode)
         if "error" in said and said["error"][0] == "UserWarning":  # a question, to which the bookkeeper says yes
             self.new("res.user.warning", user=self.admin, name=said["error"][1][0], always=True)
@@ -146,7 +148,7 @@ class Books(base.Books):
     def log_in(self):
         while True:
             try:
-                self.admin, key = self.raw("common.db.login", "admin", {"password": (UNPACKED / "password").read_text().strip()})[:2]
+                self.admin, key = self.raw("common.db.login", "admin", {"password": (self.installed / "password").read_text().strip()})[:2]
                 break
             except urllib.error.URLError as error:
                 if self.process.poll() is not None or isinstance(error, urllib.error.HTTPError):
@@ -164,18 +166,26 @@ class Books(base.Books):
         self.write("res.user", self.admin, **member)
         self.context["company"] = self.company
         self.user = self.new("res.user", name="Tallystick", login=USER, password=PASSWORD, **member,
-                             groups=[["add", [self.find("res.group", [["name", "=", "Account"]])[0]["id"]]]])
+                             groups=[["add", [self.find("res.group", [["name", "in", ["Account", "Accounting"]]])[0]["id"]]]])
+        if self.version > 8:
+            self.allow_reversals(True)
         template = self.find("account.account.template", [["parent", "=", None]])[0]["id"]
         self.wizard("account.create_chart", {"account": {"company": self.company, "account_template": template}}, "create_account")
         self.accounts = {name: self.find("account.account", [clause, ["closed", "!=", True]])[0]["id"] for name, clause in (
             ("receivable", ["type.receivable", "=", True]), ("revenue", ["type.revenue", "=", True]),
-            ("expense", ["type.expense", "=", True]), ("cash", ["name", "=", "Main Cash"]))}
+            ("expense", ["type.expense", "=", True]), ("cash", ["name", "in", ["Main Cash", "Cash and Cash Equivalents"]]))}
         self.journals = {row["type"]: row["id"] for row in self.find("account.journal", [], "type")}
         self.account = str(self.new("account.invoice.payment.method", name="Clearing", company=self.company, journal=self.journals["cash"],
                                     credit_account=self.accounts["cash"], debit_account=self.accounts["cash"]))
         self.country = self.new("country.country", name="United States", code="US")
         self.texas = self.new("country.subdivision", name="Texas", code="US-TX", type="state", country=self.country)
         self.open_year(datetime.date.fromtimestamp(self.now()).year)
+
+    def allow_reversals(self, allowed):
+        """The manual's step for version 8.2, where at first only administrators have those actions."""
+        group = self.find("res.group", [["name", "=", "Accounting"]])[0]["id"]
+        for action in self.find("ir.action.wizard", [["wiz_name", "in", ["account.move.unreconcile_lines", "account.move.cancel"]]]):
+            self.write("ir.action.wizard", action["id"], groups=[["add" if allowed else "remove", [group]]])
 
     def open_year(self, year):
         def kind(name):
@@ -184,9 +194,10 @@ class Books(base.Books):
         if self.find("account.fiscalyear", [["name", "=", str(year)]]):
             return
         strict = self.new("ir.sequence.strict", name="Invoices", sequence_type=kind("Invoice"), company=self.company, prefix="T-")
+        key, model = ("move_sequence", "ir.sequence.strict") if self.version > 8 else ("post_move_sequence", "ir.sequence")
         fiscal = self.new(
             "account.fiscalyear", name=str(year), company=self.company, start_date=datetime.date(year, 1, 1), end_date=datetime.date(year, 12, 31),
-            post_move_sequence=self.new("ir.sequence", name="Moves", sequence_type=kind("Account Move"), company=self.company),
+            **{key: self.new(model, name="Moves", sequence_type=kind("Account Move"), company=self.company)},
             invoice_sequences=[["create", [{"company": self.company, **{
                 f"{way}_{paper}_sequence": strict for way in ("in", "out") for paper in ("invoice", "credit_note")}}]]])
         starts = [datetime.date(year + month // 12, month % 12 + 1, 1) for month in range(13)]
@@ -211,8 +222,9 @@ class Books(base.Books):
         if self.database != "books":
             self.database = "books"
             return
-        shutil.copy(self.folder / "books.sqlite", self.folder / "other.sqlite")
-        with contextlib.closing(sqlite3.connect(self.folder / "other.sqlite", isolation_level=None)) as other:
+        with (contextlib.closing(sqlite3.connect(self.folder / "books.sqlite")) as books,
+              contextlib.closing(sqlite3.connect(self.folder / "other.sqlite", isolation_level=None)) as other):
+            books.backup(other)
             other.execute("UPDATE company_company SET create_date = '2020-01-02 03:04:05'")
         self.database = "other"
 
@@ -225,11 +237,14 @@ class Books(base.Books):
         self.open_year(issued.year)
         shared = {"company": self.company, "currency": self.currencies[currency]}
         invoice = self.new(
-            "account.invoice", type="out", party=int(customer), number=number, reference=po, account=self.accounts["receivable"], **shared,
+            "account.invoice", type="out", party=int(customer), reference=po, account=self.accounts["receivable"], **shared,
             invoice_address=address or self.find("party.address", [["party", "=", int(customer)]])[0]["id"], journal=self.journals["revenue"],
             invoice_date=issued, payment_term_date=due, lines=[["create", [{
                 "type": "line", **shared, "account": self.accounts["revenue"], "description": "Goods", "quantity": 1 if amount > 0 else -1,
                 "unit_price": dollars(abs(amount))}]]])
+        # Since version 8, no client may choose a number.
+        with contextlib.closing(sqlite3.connect(self.folder / "books.sqlite", isolation_level=None)) as database:
+            database.execute("UPDATE account_invoice SET number = ? WHERE id = ?", (number, invoice))
         self.call("model.account.invoice.post", [invoice])
         return str(invoice)
 
@@ -239,6 +254,8 @@ class Books(base.Books):
             self.write("account.invoice", invoice, payment_lines=[["remove", canceled]])
         start = {"amount": dollars(amount), "currency": self.one("account.invoice", invoice, "currency")["currency"],
                  "payment_method": int(self.account), "date": day, "description": ref}
+        if self.version >= 7:
+            start["payee"] = self.one("account.invoice", invoice, "party")["party"]
         self.wizard("account.invoice.pay", {"start": start, "ask": {"type": "partial"}}, "pay", "account.invoice", [int(invoice)])
         return str(max(self.one("account.invoice", invoice, "payment_lines")["payment_lines"]))
 
@@ -262,8 +279,9 @@ class Books(base.Books):
 
     def write_off_method(self):
         if "write-off" not in self.journals:
-            sequence = self.find("ir.sequence", [["sequence_type.name", "=", "Account Journal"]])[0]["id"]
-            self.journals["write-off"] = self.new("account.journal", name="Losses", type="write-off", sequence=sequence)
+            sequences = self.find("ir.sequence", [["sequence_type.name", "=", "Account Journal"]])
+            self.journals["write-off"] = self.new("account.journal", name="Losses", type="write-off",
+                                                  **({"sequence": sequences[0]["id"]} if sequences else {}))
         return self.new("account.move.reconcile.write_off", name="Loss", company=self.company, journal=self.journals["write-off"],
                         credit_account=self.accounts["expense"], debit_account=self.accounts["expense"])
 
@@ -271,7 +289,8 @@ class Books(base.Books):
         line = self.one("account.move.line", payment, "move", "reconciliation")
         if line["reconciliation"]:
             self.wizard("account.move.unreconcile_lines", {}, "unreconcile", "account.move.line", [line["id"]])
-        self.wizard("account.move.cancel", {"default": {"description": None}}, "cancel", "account.move", [line["move"]])
+        self.wizard("account.move.cancel", {"default": {"description": None, **({"reversal": False} if self.version >= 7 else {})}},
+                    "cancel", "account.move", [line["move"]])
 
     def add_credit(self, customer, amount, day):
         return self.add_invoice(customer, None, -amount, day, day)
@@ -299,10 +318,9 @@ class Books(base.Books):
 
     def lock(self, until):
         """None opens all periods again."""
-        closed = [row["id"] for row in self.find("account.period", [["state", "=", "close"]])]
         if until is None:
-            self.call("model.account.period.reopen", closed)
-            self.call("model.account.journal.period.reopen", [row["id"] for row in self.find("account.journal.period", [["state", "=", "close"]])])
+            for model in ("account.period", "account.journal.period"):
+                self.call(f"model.{model}.reopen", [row["id"] for row in self.find(model, [["state", "in", ["close", "closed"]]])])
             return
         self.call("model.account.move.post", [row["id"] for row in self.find("account.move", [["state", "=", "draft"]])])
         self.call("model.account.period.close", [row["id"] for row in self.find("account.period", [["start_date", "<=", until]])])
@@ -313,8 +331,8 @@ class Books(base.Books):
 
     def payments(self):
         lines = self.find("account.move.line", [["account", "=", self.accounts["receivable"]], ["move.journal.type", "=", "cash"]],
-                          "credit", "origin", "date", "move_description", "move_origin", "amount_second_currency")
+                          "credit", "origin", "date", "move.description", "move_origin", "amount_second_currency")
         canceled = {row["origin"] for row in lines}
-        return [{"id": str(row["id"]), "invoice": (row["move_origin"] or ",").split(",")[1], "day": row["date"], "mark": row["move_description"],
+        return [{"id": str(row["id"]), "invoice": (row["move_origin"] or ",").split(",")[1], "day": row["date"], "mark": row["move."]["description"],
                  "amount": int(abs(row["amount_second_currency"] or row["credit"]) * 100)}
                 for row in lines if row["credit"] > 0 and f"account.move.line,{row['id']}" not in canceled]

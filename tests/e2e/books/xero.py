@@ -15,7 +15,7 @@ from books.base import Answer
 
 ROOT = "/api.xro/2.0/"
 SCOPES = {"Contacts": "contacts", "Invoices": "invoices", "CreditNotes": "invoices", "Overpayments": "payments", "Prepayments": "payments",
-          "Payments": "payments", "Organisation": "settings", "Accounts": "settings"}
+          "Payments": "payments", "Organisation": "settings", "Accounts": "settings", "InvoiceReminders": "settings"}
 GRANTABLE = {"offline_access", *(f"accounting.{scope}{read}" for scope in SCOPES.values() for read in ("", ".read"))}
 TABLES = ("Contacts", "Invoices", "CreditNotes", "Overpayments", "Prepayments", "Payments")
 FILTERS = {"Contacts": (), "Invoices": ("Type", "Status", "Date"), "CreditNotes": ("Type", "Status", "Date"), "Overpayments": ("Status", "Date"),
@@ -58,6 +58,7 @@ class Books(base.Books):
     account, euro_account, bad_debts, sales = (str(uuid.UUID(int=n)) for n in range(1, 5))
     calls_a_day = 1000
     counts_pages = True
+    reminds = False
     busy_calls = 0  # so many of the next requests meet the limit by the minute
 
     def __init__(self, folder):
@@ -117,7 +118,10 @@ class Books(base.Books):
         self.calls[self.now() // 86400] += 1
         if self.calls[self.now() // 86400] > self.calls_a_day:
             return self.rate_limit()
-        if request.headers.get("Accept") != ("application/pdf" if rest[1:] == ["pdf"] else "application/json"):
+        if request.headers.get("Accept") == "application/pdf" and (request.method, table, len(rest)) == ("GET", "Invoices", 1):
+            pdf = b"%PDF-1.4\n" + rest[0].encode() + b"\n%%EOF\n"
+            return Answer(200, pdf, {"Content-Type": "application/pdf"}) if rest[0] in self.rows[table] else NOT_FOUND
+        if request.headers.get("Accept") != "application/json" and rest[1:] != ["pdf"]:
             return Answer(200, b"<Response/>", {"Content-Type": "text/xml"})
         if request.method != "GET":
             return self.once(request, table, rest)
@@ -138,13 +142,13 @@ class Books(base.Books):
         if table == "Organisation":
             return self.wrapped("Organisations", [{"OrganisationID": tenant, "Name": self.name_of(tenant), "BaseCurrency": "USD",
                                                    "Timezone": "PACIFICSTANDARDTIME", **self.locks}])
+        if table == "InvoiceReminders":
+            return self.wrapped(table, [{"Enabled": self.reminds}]) if rest == ["Settings"] else NOT_FOUND
         if table == "Accounts":
             return self.wrapped(table, self.accounts.values())
         row = self.rows[table].get(rest[0])
         if row is not None and not rest[1:]:
             return self.wrapped(table, [row])
-        if row is not None and (table, rest[1:]) == ("Invoices", ["pdf"]):
-            return Answer(200, b"%PDF-1.4\n" + row["InvoiceID"].encode() + b"\n%%EOF\n", {"Content-Type": "application/pdf"})
         if row is not None and (table, rest[1:]) == ("Invoices", ["OnlineInvoice"]):
             if row["Status"] == "DRAFT":
                 raise Refused("A draft has no online invoice")
@@ -277,7 +281,7 @@ class Books(base.Books):
         self.row(customer)["IsSupplier" if more.get("Type") == "ACCPAY" else "IsCustomer"] = True
         return self.add_document("Invoices", customer, amount, issued, currency, **{
             "Type": "ACCREC", "InvoiceNumber": number, "Reference": po, "DueDate": due, "AmountDue": amount,
-            "LineItems": [{"Description": "Goods"}]} | more)
+            "LineItems": [{"Description": "Goods"}], "SentToContact": True} | more)
 
     def add_credit(self, customer, amount, day, table="CreditNotes", kind="ACCRECCREDIT"):
         return self.add_document(table, customer, amount, day, Type=kind, RemainingCredit=amount, Allocations=[])

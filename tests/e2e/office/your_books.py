@@ -72,6 +72,18 @@ def use(office, books):
     admin.visitor.get(SHOW).has("Working")
 
 
+def reminding(office, books):
+    admin = office.admin
+    books.reminds = True
+    office.member.node.run("connect", "poll", "xero", "--full")
+    admin.go(SHOW).sees("Needs an answer", "Xero sends its own reminders").check("connection-reminders")
+    admin.press("Keep both")
+    office.round()
+    admin.visitor.get(SHOW).has("Working", "Wait until they are sent").lacks("its own reminders").submit("Save and read", unsent="remind")
+    office.round()
+    expect(office.member.node.ask("connect", "show", "xero")["unsent"] == "remind", "the choice is lost")
+
+
 def reconnect(office, books):
     admin = office.admin
     books.revoke()
@@ -135,6 +147,7 @@ def steps(office):
         books.now = lambda: max(time.time(), office.member.now.timestamp())
         connect(office, books)
         use(office, books)
+        reminding(office, books)
         reconnect(office, books)
         remove(office, books)
     with stripe.Books(office.member.home) as books:

@@ -53,12 +53,15 @@ static void trouble_add(struct tl_routine_job *job, const char *name, const stru
     const char *problem = tl_json_get_str(reading, "problem");
     const bool passes = strcmp(tl_json_get_str(reading, "remedy"), "wait") == 0;
     const int64_t blocked = tl_json_get_int(reading, "blocked");
+    const char *question = tl_books_reading_question(reading);
 
-    if (problem[0] == '\0' && blocked == 0)
+    if (problem[0] == '\0' && blocked == 0 && question == NULL)
         return;
     tl_run_append(job->text, "%sconnection '%s': ", job->text[0] != '\0' ? "; " : "", name);
     if (problem[0] != '\0')
         tl_run_append(job->text, "%s; %s", problem, tl_books_reading_advice(reading));
+    else if (blocked == 0)
+        tl_run_append(job->text, "%s", question);
     else
         tl_run_append(job->text,
                       "changes to protected debts that wait for you under Connections: %" PRId64,

@@ -36,7 +36,8 @@ static const struct tl_form_field server_fields[] = {
     {"address", "Address",
      .note = "With the name of the database, such as https://tryton.example.com/books",
      .required = true},
-    {"user", "User", .note = "One in the group Account, whose current company is yours.",
+    {"user", "User",
+     .note = "One in the group Account or Accounting, whose current company is yours.",
      .required = true},
     {.name = NULL}};
 static const struct tl_form_field sftp_fields[] = {

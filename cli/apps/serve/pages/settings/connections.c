@@ -44,6 +44,11 @@ static struct tl_json *words_of(const struct tl_json *row)
            TL_BOOL("closing", strcmp(remedy, "allow_closing") == 0),
            TL_BOOL("terms", tl_json_has_str(row, "state", "question") && remedy[0] != '\0' &&
                                 strncmp(remedy, "allow_", 6) != 0));
+    TL_SET(words, TL_BOOL("unsent_held", tl_json_has_str(row, "unsent", "hold")),
+           TL_BOOL("unsent_reminded", tl_json_has_str(row, "unsent", "remind")),
+           TL_BOOL("unsent_undecided", tl_json_has_str(row, "unsent", "undecided")),
+           TL_BOOL("own_on", tl_json_has_str(row, "own_reminders", "on")),
+           TL_BOOL("own_unknown", tl_json_has_str(row, "own_reminders", "unknown")));
     if (tl_json_get_int(row, "blocked") > 0)
         tl_json_set(words, "blocked",
                     tl_say_count(tl_json_get_int(row, "blocked"), "change waits", "changes wait"));
@@ -172,7 +177,9 @@ void tl_connection_read_post(struct tl_page *page)
                                             .allow_protected = strcmp(allow, "protected") == 0,
                                             .policy = tl_page_value(page, "policy"),
                                             .debt_class = tl_page_value(page, "class"),
-                                            .jurisdiction = tl_page_value(page, "jurisdiction")};
+                                            .jurisdiction = tl_page_value(page, "jurisdiction"),
+                                            .unsent = tl_page_value(page, "unsent"),
+                                            .reminders_checked = strcmp(allow, "reminders") == 0};
     struct tl_why why = {0};
     const enum tl_status status = tl_connect_ask(page->ws, &request, &why);
 
