@@ -10,7 +10,6 @@ from typing import Any
 from consortium import Skip, expect
 from sending import sender
 from simplefin import Bridge
-from test_simplefin_feed import connect
 
 TYPES = {"array": list, "string": str, "numeric string": str, "UNIX epoch timestamp": int, "boolean": bool, "object": dict}
 
@@ -48,7 +47,7 @@ def simplefin_spec(build: str, _rng: Any) -> None:
         bridge.add_account("ACT-1", "Checking")
         bridge.add("ACT-1", "19.99", "ALDER")
         bridge.add("ACT-1", "5.00", "BIRCH", pending=True)
-        connect(member, "--secret-file", bridge.secret_file(bridge.token()), "--accounts", "Checking=4417")
+        member.tally("connect", "simplefin", "bank", "--secret-file", bridge.secret_file(bridge.token()), "--accounts", "Checking=4417")
         member.tally("connect", "poll")
         for request in bridge.requests:
             heading = f"{request.method} " + re.sub(r"(?<=/claim/).*", ":token", request.path.removeprefix("/simplefin"))

@@ -127,7 +127,7 @@ class Quarter:
 
 
 def tryton_quarter(build, rng):
-    with firm(build, lambda member: tryton.Books(member.home, member.node.environment)) as f:
+    with firm(build, lambda member: tryton.Books(member.home, member.node.environment, tryton.SERIES[0])) as f:
         f.node.run("connect", "write", NAME, account=f.books.account)
         quarter = Quarter(f, rng)
         for number in range(1, DAYS + 1):

@@ -25,7 +25,7 @@ static void a_list_gives_them_and_names_the_other_columns(void **state)
 {
     (void)state;
     sending_start(NULL);
-    same(fields(take_list("77"), "unused_columns unused_customer_columns"), "- Credit Limit");
+    same(fields(take_list("77"), "unused_columns unused_customer_columns"), "Terms Credit Limit");
     same(details("1001"), "77 Shelves | *oak* -");
     same(details("1002"), "- - -");
     has(text(tally("customer statement Birch"), "open_items"), "Shelves");

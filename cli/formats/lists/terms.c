@@ -39,14 +39,16 @@ static int32_t days_of(const char *text)
 /* A lender's "Terms" are a loan's months. */
 enum tl_status tl_terms_find(struct tl_open_reader *r)
 {
-    size_t c =
+    r->terms = TL_NO_COLUMN;
+    if (!tl_open_has(r, TL_LIST_ISSUED_ON))
+        return TL_OK;
+    r->terms =
         tl_other_column_choose(r, TL_KEY_TERMS, r->request->of_consumers ? NULL : heads_terms);
 
     for (size_t k = 0; k < r->cells.columns && tl_layout_get(r, TL_KEY_TERMS) == NULL; k++)
         if (heads_terms(r->cells.column[k].name) &&
             tl_says(r->cells.column[k].example, "net|receipt"))
-            tl_layout_found_column(r, TL_KEY_TERMS, c = k);
-    r->terms = c;
+            tl_layout_found_column(r, TL_KEY_TERMS, r->terms = k);
     return TL_OK;
 }
 
