@@ -61,6 +61,7 @@ static const struct rule {
              {"fact_waits", TL_SCOPE_CUSTOMER, ALL, false},
              {"reply_warns", TL_SCOPE_CUSTOMER, ASK | TAKE | ESCALATE | CONFIRM | AGREE, false},
              {"change_waits", TL_SCOPE_DEBT, ALL, false},
+             {"invoice_unsent", TL_SCOPE_DEBT, ASK | ESCALATE | CONFIRM, false},
              {"record_unreadable", TL_SCOPE_DEBT, ALL, false},
              {"position_doubt", TL_SCOPE_CUSTOMER, ASK | TAKE | ESCALATE | CONFIRM | AGREE, false},
              {"person_in_doubt", TL_SCOPE_DEBT, ASK | ESCALATE | CONFIRM | AGREE | NOTIFY, false},
@@ -524,6 +525,8 @@ static void restore(bool on)
 {
     if (!on) {
         tally("send start");
+        tally("automation sign money");
+        tally("automation sign reports");
         return;
     }
     assert_int_equal(tl_restores_add(records(), NULL), TL_OK);
@@ -695,6 +698,7 @@ static const struct means {
              {TL_CAUSE_OFFER_NOT_HONORED, NULL, false},
              {TL_CAUSE_CHANGE_WAITS, NULL, false},
              {TL_CAUSE_RECORD_UNREADABLE, NULL, false},
+             {TL_CAUSE_INVOICE_UNSENT, NULL, false},
              {TL_CAUSE_POSITION_DOUBT, NULL, false},
              {TL_CAUSE_MINOR, NULL, false},
              {TL_CAUSE_STATUS_UNKNOWN, NULL, false},
