@@ -6,6 +6,7 @@
 #include "base/sibling.h"
 #include "call/operation.h"
 #include "call/process_title.h"
+#include "confine/confined.h"
 #include "debits/notes.h"
 
 #include "tl/sign.h"
@@ -186,6 +187,7 @@ int tl_dispatch(int argc, char **argv, const struct tl_program_act *acts)
     (void)umask(077);
     /* A write past the file size limit then fails with a cause instead of killing the program. */
     (void)signal(SIGXFSZ, SIG_IGN);
+    tl_confined_libraries_set(getenv("LD_LIBRARY_PATH"));
     code = dispatch(argc, argv, acts);
     /* A command that failed to write its result has said so already. */
     if (tl_emit_flush(stdout, &why) != TL_OK && code != tl_status_exit(TL_ERR_IO)) {

@@ -20,7 +20,8 @@ static struct {
     pthread_mutex_t lock;
     int fd; /* -1: it does not run */
     pid_t pid;
-} server = {PTHREAD_MUTEX_INITIALIZER, -1, 0};
+    char libraries[TL_PATH_MAX]; /* its one variable, or "" */
+} server = {PTHREAD_MUTEX_INITIALIZER, -1, 0, ""};
 
 static bool find_program(char path[TL_PATH_MAX])
 {
@@ -29,14 +30,13 @@ static bool find_program(char path[TL_PATH_MAX])
 
 /* ---- the process ---- */
 
-/* The one variable that it needs: where the operator keeps libraries. */
-static char *library_path(void)
+void tl_confined_libraries_set(const char *folders)
 {
-    char **variable = environ;
-
-    while (*variable != NULL && !tl_begins_with(*variable, "LD_LIBRARY_PATH="))
-        variable++;
-    return *variable;
+    (void)pthread_mutex_lock(&server.lock);
+    server.libraries[0] = '\0';
+    if (folders != NULL)
+        TL_FORMAT(server.libraries, "LD_LIBRARY_PATH=%s", folders);
+    (void)pthread_mutex_unlock(&server.lock);
 }
 
 /* It inherits no file, other variable, working directory or blocked signal.  Gives errno. */
@@ -60,7 +60,7 @@ static int spawn(char *path, int fd)
     (void)posix_spawnattr_setsigdefault(&signals, &set);
     (void)posix_spawnattr_setflags(&signals, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
     failed = posix_spawn(&server.pid, path, &files, &signals, (char *[]){path, NULL},
-                         (char *[]){library_path(), NULL});
+                         (char *[]){server.libraries[0] != '\0' ? server.libraries : NULL, NULL});
     (void)posix_spawnattr_destroy(&signals);
     (void)posix_spawn_file_actions_destroy(&files);
     return failed;

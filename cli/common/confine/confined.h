@@ -57,4 +57,7 @@ extern const struct tl_confined_job tl_confinement_job;
 TL_MUST_USE enum tl_status tl_confinement_try(const char *file, struct tl_confinement *out,
                                               struct tl_why *why);
 
+/* Before the first job: where the operator keeps libraries, as in LD_LIBRARY_PATH; or NULL. */
+void tl_confined_libraries_set(const char *folders);
+
 #endif
