@@ -248,16 +248,17 @@ def unsent_or_reminded_by_the_books(f):
     def standing():
         return f.node.ask("connect", "show", NAME)["own_reminders"]
 
+    f.poll()
     if f.books.vendor != "xero":
         same(standing(), "unknown", "the books' own reminders")
-        f.poll("--reminders-checked")
+        f.node.run("connect", "poll", NAME, "--reminders-checked")
         same(standing(), "checked", "after the answer")
         return
     invoice = f.invoice(f.customer("Rowan"), 155015, late=8, SentToContact=False)
     f.books.reminds = True
     expect("rowan" not in set().union(*(f.morning() for _ in range(3))), "an invoice that was never sent is reminded")
     expect("their own reminders" in f.problems["books"]["text"], f"nobody is told of Xero's reminders: {f.problems}")
-    f.poll("--reminders-checked")
+    f.node.run("connect", "poll", NAME, "--reminders-checked")
     f.books.row(invoice)["SentToContact"] = True  # which need not count as a change
     expect("rowan" in set().union(*(f.morning() for _ in range(3))), "the sent invoice is not reminded")
     expect("own reminders" not in str(f.problems), "the question comes again")
@@ -282,10 +283,11 @@ def past_invoices_are_learned_from(f):
     same([(row["open"], row["paid"], row["usual_days"]) for row in f.node.ask("learn", "habits", case=number)], [(1, 3, 7)], "the habit")
 
 
-CASES = (crash_or_race_in_a_refresh, access_is_revoked, another_company_is_refused, page_two_fails, paid_while_paging,
+CASES = (crash_or_race_in_a_refresh, access_is_revoked, unsent_or_reminded_by_the_books,
+         another_company_is_refused, page_two_fails, paid_while_paging,
          too_many_changes_or_long_offline, due_date_changes_outside_the_feed, voided_or_deleted, number_changes_or_repeats,
          customers_are_merged, credit_is_applied_later, answer_lost_key_expired_backup_restored, bookkeeper_and_bank_both_have_it,
-         the_books_refuse_for_ten_days, an_overpayment_waits, returned_or_deleted_in_the_books, unsent_or_reminded_by_the_books)
+         the_books_refuse_for_ten_days, an_overpayment_waits, returned_or_deleted_in_the_books)
 
 
 def check(build, open_books, not_applicable=()):
