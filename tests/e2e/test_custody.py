@@ -128,7 +128,9 @@ def outlives_the_parser(acme):
         while run.poll() is None:
             with contextlib.suppress(OSError):
                 for job in (job for server in children(run.pid) for job in children(server)):
-                    os.kill(job, signal.SIGKILL)
+                    if "Seccomp:\t2" in pathlib.Path(f"/proc/{job}/status").read_text():  # it has the email
+                        os.kill(job, signal.SIGKILL)
+    acme.node.run("send", check=False)  # where all processes have a filter, the job may have ended before it got the email
     waiting = [reply for reply in acme.ask("send", "replies") if "Many parts" in json.dumps(reply)]
     expect(len(waiting) == 1 and waiting[0]["number"] == "INV-1", f"no person gets the email: {waiting}")
 

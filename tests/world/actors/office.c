@@ -273,6 +273,9 @@ void office_recover(void)
         (void)command("send start");
         world->marks &= ~IS(PAUSED);
     }
+    /* The same fault can come again before any round has seen its end. */
+    for (int bit = CONDITION_STALLED; bit <= CONDITION_WRONG_CLOCK; bit++)
+        world->held_since[bit] = has_condition(UINT64_C(1) << bit) ? world->held_since[bit] : 0;
 }
 
 void office_restart(void)
