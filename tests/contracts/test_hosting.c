@@ -501,12 +501,25 @@ static void step(const struct cast *cast, uint64_t *seed)
     }
     valid_spell(&entry, what < 7 ? usual[what] : valid_entry(any_type(seed))->entry, no);
     entry.head.value_date = today - (script_roll(seed, 4) == 0 ? 3 : 0);
+    /* A refund dated before its author had any money raises an alert only about a member. */
+    if (entry.head.type == TL_ENTRY_REFUND_PAID)
+        entry.head.value_date = today;
     if ((tl_type_find(entry.head.type)->roles & (who == 2 ? TL_ROLE_CREDITOR : TL_ROLE_AGENCY)) !=
         0)
         rig_put(&rig, party, &entry.head, &entry.body);
 }
 
-/* Only a host is granted personal data. */
+/* Only a host is granted personal data.  A guest's terms let it lower a debt by a late fact, for
+ * which a member without a mandate is reviewed. */
+static bool may_differ(const struct tl_decision *d, const union tl_body *body)
+{
+    if (d->type == TL_DECISION_REVIEW_DUE)
+        return body->review_due.about != TL_ENTRY_PAYMENT &&
+               body->review_due.about != TL_ENTRY_PAYMENT_REVERSAL &&
+               body->review_due.about != TL_ENTRY_REFUND_PAID;
+    return d->type == TL_DECISION_VAULT_GRANTED || d->type == TL_DECISION_VAULT_REVOKED;
+}
+
 static void write_down(void *out, const struct tl_decision *d, const union tl_body *body)
 {
     const bool finding = d->type == TL_DECISION_DENIED || d->type == TL_DECISION_ALERT ||
@@ -515,7 +528,7 @@ static void write_down(void *out, const struct tl_decision *d, const union tl_bo
     const int64_t earned =
         d->type == TL_DECISION_COMMISSION_DUE ? body->commission.commission_minor : 0;
 
-    if (d->type != TL_DECISION_VAULT_GRANTED && d->type != TL_DECISION_VAULT_REVOKED)
+    if (!may_differ(d, body))
         (void)fprintf(out, "%s %d %x %.*s %lld %u %.*s\n", tl_type_find(d->type)->name, d->date,
                       d->case_id.b[15], (int)d->rule.len, (const char *)d->rule.ptr,
                       (long long)earned, finding ? body->finding.about : 0u, (int)why.len,

@@ -123,7 +123,7 @@ def outlives_the_parser(acme):
         return [int(child) for path in pathlib.Path(f"/proc/{pid}/task").glob("*/children") for child in path.read_text().split()]
 
     parts = b"--x\nContent-Type: text/plain\n\nI paid.\n" * 50000
-    acme.replies.add(b"From: ap1@example.com\nSubject: Many parts\nContent-Type: multipart/mixed; boundary=x\n\n" + parts)
+    acme.replies.add(b"From: ap1@example.com\nSubject: x\nContent-Type: multipart/mixed; boundary=x\n\n" + parts)
     with subprocess.Popen(acme.node.command("send"), env=acme.environment, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as run:
         while run.poll() is None:
             with contextlib.suppress(OSError):
@@ -131,8 +131,9 @@ def outlives_the_parser(acme):
                     if "Seccomp:\t2" in pathlib.Path(f"/proc/{job}/status").read_text():  # it has the email
                         os.kill(job, signal.SIGKILL)
     acme.node.run("send", check=False)  # where all processes have a filter, the job may have ended before it got the email
-    waiting = [reply for reply in acme.ask("send", "replies") if "Many parts" in json.dumps(reply)]
-    expect(len(waiting) == 1 and waiting[0]["number"] == "INV-1", f"no person gets the email: {waiting}")
+    waiting = [(reply["number"], reply["begins"], reply["intents"]) for reply in acme.ask("send", "replies") if "Привет" not in reply["begins"]]
+    unread, read = ("INV-1", "[This email is damaged. Read it in the mailbox.]", "other"), ("INV-1", "I paid.", "payment_sent")
+    expect(waiting in ([unread], [read]), f"no person gets the email: {waiting}")  # a quick job ends before the signal
 
 
 def confirms_a_late_backup_key(acme, admin):

@@ -292,7 +292,7 @@ static enum tl_passage_role role_of(const struct sentence *s, size_t left, bool 
     enum tl_passage_role role;
 
     /* What our reader of mail says about attachments and damage. */
-    if (tl_text_begins(s->text, "[Attachment: |[This email is ") > 0)
+    if (tl_text_begins(s->text, "[Attachment: |[This email is |Read it in the mailbox.]") > 0)
         return TL_PASSAGE_DOUBTFUL;
     if (s->kind >= TL_SENTENCE_NOTICE) {
         at->below |= at->after_words;
