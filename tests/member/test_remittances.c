@@ -187,6 +187,21 @@ static void a_deposit_that_has_posted_is_not_posted_again(void **state)
     same_number(collected(), 454975);
 }
 
+static void a_deposit_that_was_linked_by_its_sum_is_divided_later(void **state)
+{
+    (void)state;
+    start();
+    tally("pay INV-1004 2500 --date %s", ago(10));
+    tally("pay INV-1001 1200 --date %s", ago(10));
+    tally("pay INV-1002 849.75 --date %s", ago(10));
+    tally("pay INV-1005 77 --date %s", ago(10));
+    bank(DEPOSIT);
+    same(list(tally("bank list"), "state"), "recorded");
+    lockbox(0, sample_lockbox);
+    same_number(tl_json_count(tally("bank list")), 4);
+    same_number(collected(), 462675);
+}
+
 static void a_check_is_not_taken_for_its_payers_other_money(void **state)
 {
     (void)state;
@@ -374,6 +389,7 @@ int main(void)
         MEMBER_TEST(late_advice_that_contradicts_a_posting_asks),
         MEMBER_TEST(a_deposit_splits_into_its_checks),
         MEMBER_TEST(a_deposit_that_has_posted_is_not_posted_again),
+        MEMBER_TEST(a_deposit_that_was_linked_by_its_sum_is_divided_later),
         MEMBER_TEST(a_check_is_not_taken_for_its_payers_other_money),
         MEMBER_TEST(a_payout_splits_into_its_charges),
         MEMBER_TEST(a_damaged_file_is_refused_whole),

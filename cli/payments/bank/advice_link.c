@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "gate/deductions.h"
+#include "records/sightings.h"
 
 #define REFERENCE_DAYS 45
 #define DEPOSIT_DAYS   5
@@ -327,9 +328,17 @@ static bool may_divide(const struct tl_bank_session *b, const struct tl_bank_ite
                         0) == 0;
 }
 
+/* Matching took it for payments that the ledger has, by their sum.  Its checks know better. */
+static bool is_linked_by_sum(const struct tl_bank_item *item)
+{
+    return item->state == TL_ITEM_RECORDED && item->chosen.count > 0 && !item->reversed &&
+           item->decided_by[0] == '\0' && item->chosen.other[0] == '\0';
+}
+
 static void deposit_take(struct linker *l, const struct unit *u, struct tl_bank_item *item)
 {
-    const bool waits = item->state == TL_ITEM_WAITING;
+    const bool waits =
+        item->state == TL_ITEM_WAITING || (is_linked_by_sum(item) && may_divide(l->b, item));
 
     for (size_t i = 0; i < u->count; i++)
         if (u->first[i].entry[0] != '\0')
@@ -351,6 +360,8 @@ static void deposit_take(struct linker *l, const struct unit *u, struct tl_bank_
         return;
     item->seen = item->stored && item->seen;
     item->candidates = 0;
+    item->chosen = tl_choice_new(&l->b->all, 0, "", false);
+    tl_sighting_drop(l->b->records->db, TL_ROUTE_BANK, item->id);
     tl_item_end(item, TL_ITEM_RECORDED, tl_item_divided);
 }
 
