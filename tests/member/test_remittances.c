@@ -232,6 +232,24 @@ static void a_payout_splits_into_its_charges(void **state)
     same(list(inbox(), "amount_minor"), "-10000");
 }
 
+static void a_total_row_is_no_invoice_whatever_its_label(void **state)
+{
+    const char *const labels[] = {"Check Total", "Net Total", "Check Amount", "We have paid"};
+
+    (void)state;
+    start();
+    for (size_t i = 0; i < TL_COUNT(labels); i++)
+        same(list(at(advice(format("Inv #,Inv Amt,Disc,Net Amt\nINV-1003,300,0,300\n"
+                                   "INV-1005,260,0,260\n%s,,,560\n",
+                                   labels[i])),
+                     "advice"),
+                  "amount_minor"),
+             "56000");
+    tally_exits(ANY_EXIT, "bank --advice %s",
+                write_file("advice.txt", "Invoice,Paid\nINV-1003,300\nRemittance Total,310\n"));
+    assert_non_null(strstr(output(), "it states 310.00"));
+}
+
 static void a_damaged_file_is_refused_whole(void **state)
 {
     const char *const changes[][3] = {{sample_x12, "SE*8", "SE*9"},
@@ -392,6 +410,7 @@ int main(void)
         MEMBER_TEST(a_deposit_that_was_linked_by_its_sum_is_divided_later),
         MEMBER_TEST(a_check_is_not_taken_for_its_payers_other_money),
         MEMBER_TEST(a_payout_splits_into_its_charges),
+        MEMBER_TEST(a_total_row_is_no_invoice_whatever_its_label),
         MEMBER_TEST(a_damaged_file_is_refused_whole),
         MEMBER_TEST(an_erasure_reaches_advice),
         MEMBER_TEST(the_public_samples_give_their_totals),

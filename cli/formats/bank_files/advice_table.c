@@ -50,9 +50,11 @@ static const char *const advice_names[COLUMNS] = {
     [TOTAL] = "payment total|total payment|check amount|check total|total paid|payment amount",
     [INVOICE] = INVOICE_NAMES "|document number|document no|document|doc number|doc no|"
                               "your reference|reference|ref|number",
-    [PAID] = PAID_NAMES "|net amount|net|payment|amount",
-    [BILLED] = "invoice amount|invoice total|gross amount|gross|original amount|amount due",
-    [DEDUCTED] = "discount|discount taken|discount amount|deduction|deductions|deduction amount"};
+    [PAID] = PAID_NAMES "|net amount|net amt|net|payment|pmt amt|amount|amt",
+    [BILLED] = "invoice amount|invoice amt|inv amt|inv amount|invoice total|gross amount|gross amt|"
+               "gross|original amount|amount due",
+    [DEDUCTED] = "discount|disc|disc amt|discount taken|discount "
+                 "amount|deduction|deductions|deduction amount"};
 static const char *const payout_names[COLUMNS] = {
     [PAYER] = "customer name",
     [REFERENCE] = "source id|balance transaction id",
@@ -148,12 +150,21 @@ static void columns_find(struct advice_reader *a)
 
 /* ---- rows ---- */
 
+static bool has_digit(const char *text)
+{
+    return strpbrk(text, "0123456789") != NULL;
+}
+
 static bool is_total(const struct advice_reader *a, const struct tl_bank_row *row)
 {
+    const char *invoice = tl_bank_cell(row, a->of[INVOICE]);
+
+    if (!has_digit(invoice) && strstr(tl_bank_cell_words(a->t, invoice), "total") != NULL)
+        return true;
     for (size_t c = 0; c < row->count; c++)
         if (tl_bank_among(tl_bank_cell_words(a->t, row->cell[c]),
                           "total|totals|subtotal|grand total|total paid|total payment|payment "
-                          "total|total amount|sum"))
+                          "total|total amount|check total|net total|check amount|sum"))
             return true;
     return false;
 }
@@ -195,8 +206,7 @@ static void entries_find(struct advice_reader *a)
             tl_bank_refuse(t->r, "the row has more cells than the header, or may be cut off");
         else if (tl_bank_cell(row, a->of[PAID])[0] != '\0')
             entry_add(a, row);
-        else if (row->count > 1 && strpbrk(invoice, "0123456789") != NULL &&
-                 strchr(invoice, ' ') == NULL)
+        else if (row->count > 1 && has_digit(invoice) && strchr(invoice, ' ') == NULL)
             tl_bank_refuse(t->r, "the row names an invoice, but not what is paid on it");
     }
     for (size_t role = 0; role < TL_BANK_ROLES; role++)
@@ -237,7 +247,7 @@ static void total_check(struct tl_bank_table *t, const struct tl_bank_entry *e, 
 
 /* ---- a payer's advice ---- */
 
-/* A total is of the rows since the last one, or of all. */
+/* A total is of the rows since the last one, or of all, whatever its label says. */
 static void totals_drop(struct tl_bank_table *t)
 {
     int64_t all = 0;
@@ -248,7 +258,7 @@ static void totals_drop(struct tl_bank_table *t)
         const int64_t minor = amount_of(t, e, PAID);
 
         if (e->standing == TL_ROW_INTERNAL ||
-            (e->row->cell[INVOICE][0] == '\0' && minor == since && since != 0)) {
+            (!has_digit(e->row->cell[INVOICE]) && minor != 0 && (minor == since || minor == all))) {
             total_check(t, e, minor, minor == all ? all : since);
             since = 0;
             continue;
@@ -393,7 +403,8 @@ bool tl_advice_table_read(struct tl_bank_table *t)
     columns_find(&a);
     if (a.of[PAID] == TL_BANK_NO_COLUMN || (!payout && a.of[INVOICE] == TL_BANK_NO_COLUMN)) {
         tl_bank_refuse(
-            r, "advice needs a row that names the columns, such as Invoice and Amount Paid");
+            r, "advice needs a column of invoices and one of what is paid on each; head them "
+               "Invoice and Amount Paid");
         return true;
     }
     a.row = tl_mem_new(t->rows + 1u, sizeof *a.row);

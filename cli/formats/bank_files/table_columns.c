@@ -316,7 +316,8 @@ static void by_names(struct tl_bank_table *t)
     }
     if (t->of[TL_BANK_OF_INVOICES] != TL_BANK_NO_COLUMN)
         tl_bank_refuse(t->r,
-                       "it has a column \"%s\", so it is a list of invoices and not a bank's file",
+                       "it has a column \"%s\", so it is a list of invoices or remittance advice, "
+                       "and not a bank's file",
                        name[t->of[TL_BANK_OF_INVOICES]]);
     for (enum tl_bank_role role = TL_BANK_BOOKED_ON; role <= TL_BANK_CREDIT; role++)
         if (rival[role] > 0 && role != TL_BANK_VALUE_ON && is_used(t, role) &&
