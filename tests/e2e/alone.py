@@ -87,7 +87,7 @@ def secrets_in(consortium, backup, node):
 
 def refused_meanwhile(consortium, node, target, key):
     """One backup at a time: the second would take away what the first is reading."""
-    held = os.open(node.dir, os.O_RDONLY)
+    held = os.open(f"{node.dir}/keys", os.O_RDONLY)
     fcntl.flock(held, fcntl.LOCK_EX)
     refused(consortium, ("backup", "make", node.dir, target, "--for", key + ".pub"), 6, "another backup")
     os.close(held)

@@ -72,6 +72,7 @@ def logs_who_did_it(acme, server, admin, key):
 def scopes_a_token(acme, server):
     ends(acme.node.run("token", "add", "typo", only="custmers", check=False), 2, "no operation or tag 'custmers'")
     narrow, wide = server.client("narrow", "read", only="list_automation_holds,server"), server.client("wide", "read")
+    expect(any(subject.startswith("narrow: read, only ") for _, subject, _ in events(acme)), "the log lacks the token's scope")
     for path, methods in wide.get("/v1/openapi.json")["paths"].items():
         if "get" in methods and "{" not in path and "events" not in path:
             listed = methods["get"]["operationId"] == "list_automation_holds" or "server" in methods["get"]["tags"]

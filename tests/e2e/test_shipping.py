@@ -1,4 +1,5 @@
 """A machine that is lost at any moment comes back from its shipped changes, and a faulty file stops the restore where it is."""
+import fcntl
 import json
 import os
 import pathlib
@@ -47,6 +48,8 @@ class Site(Creditor):
         done = self.tool("restore", str(self.files(".backup", folder)[-1]), self.node.dir, "--secret", self.key, "--alone",
                          "--changes", str(folder or self.away), "--json", check=False)
         expect(done.returncode == code, f"the restore ends with {done.returncode}: {done.stderr}")
+        early = self.node.run("automation", "sign", "money", check=False)
+        expect(early.returncode != 0 and "has not started" in early.stderr, f"a step is signed before the node starts: {early.stderr}")
         self.start()
         return json.loads(done.stdout)
 
@@ -96,6 +99,13 @@ def stops_at_a_fault(site):
         site.is_whole()
         expect("2 of 3 changes are not applied" in restored["stopped"] and second.name in restored["stopped"], restored)
         same(site.bills, before - 2, "the debts before the fault")
+
+
+def ships_while_messages_go_out(site):
+    sending = os.open(site.node.dir, os.O_RDONLY)
+    fcntl.flock(sending, fcntl.LOCK_EX)
+    site.ship()
+    os.close(sending)
 
 
 def expires_with_its_backup(site):
@@ -162,6 +172,7 @@ def shipping(build, rng):
     with Site(build) as site:
         follows_the_member(site)
         stops_at_a_fault(site)
+        ships_while_messages_go_out(site)
         expires_with_its_backup(site)
         notices_an_old_image(site)
         survives_kills(site, rng)

@@ -367,7 +367,8 @@ static enum tl_status store(const struct token_reader *r, const char *key_name, 
         tl_db_put(db, "INSERT INTO token_scope VALUES (?, ?)",
                   TL_VALUES(tl_cell_blob(tl_bytes(token->hash.b, TL_HASH_BYTES)), token->only));
     tl_words_print(&tl_token_right_words, (uint16_t)token->rights, room, sizeof room);
-    tl_security_note(r->ws, "token_added", "%s: %s", own_name(token), room);
+    tl_security_note(r->ws, "token_added", "%s: %s%s%s", own_name(token), room,
+                     token->only[0] != '\0' ? ", only " : "", token->only);
     return tl_records_commit(db, why);
 }
 

@@ -4,6 +4,7 @@
 #include "records/takeover.h"
 
 #define PLACE_BYTES 4096u
+#define PLACE_FILE  "place"
 
 static void text_copy(char out[TL_PATH_MAX], struct tl_bytes text)
 {
@@ -39,14 +40,36 @@ static bool look_in(struct tl_workspace *ws, const char *folder, const uint64_t 
     return ours;
 }
 
-static bool look_beside(struct tl_workspace *ws, const char *file, const char *way)
+static bool folder_beside(char folder[TL_PATH_MAX], const char *file, const char *way)
 {
     const char *slash = strrchr(file, '/');
+
+    return snprintf(folder, TL_PATH_MAX, "%.*s%s" TL_RECORDS_FOLDER,
+                    slash != NULL ? (int)(slash - file) + 1 : 0, file, way) < (int)TL_PATH_MAX;
+}
+
+static bool look_beside(struct tl_workspace *ws, const char *file, const char *way)
+{
     char folder[TL_PATH_MAX];
 
-    return snprintf(folder, sizeof folder, "%.*s%s" TL_RECORDS_FOLDER,
-                    slash != NULL ? (int)(slash - file) + 1 : 0, file, way) < (int)sizeof folder &&
-           look_in(ws, folder, NULL);
+    return folder_beside(folder, file, way) && look_in(ws, folder, NULL);
+}
+
+static bool has_file(const char *folder, const char *name)
+{
+    char path[TL_PATH_MAX];
+
+    return tl_path_join(path, sizeof path, folder, name) && tl_file_exists(path);
+}
+
+/* A restore leaves the records without the place file, which the node writes at its start. */
+static bool awaits_node(const struct tl_workspace *ws)
+{
+    char folder[TL_PATH_MAX];
+
+    return !ws->place.exists && ws->config.key != NULL &&
+           folder_beside(folder, ws->config.key, "../") && !has_file(folder, PLACE_FILE) &&
+           (has_file(folder, TL_RECORDS_FILE) || has_file(folder, TL_RECORDS_RESTORED));
 }
 
 /* ---- the node's last answer, so that another machine takes opt-outs while the node is down ----
@@ -61,7 +84,7 @@ static bool memory_path(const struct tl_workspace *ws, char folder[TL_PATH_MAX],
     return ws->config.data_dir != NULL &&
            snprintf(folder, TL_PATH_MAX, "%s/server-%s", ws->config.data_dir, key) <
                (int)TL_PATH_MAX &&
-           tl_path_join(file, TL_PATH_MAX, folder, "place");
+           tl_path_join(file, TL_PATH_MAX, folder, PLACE_FILE);
 }
 
 /* Caches the node's answer in a file; NULL deletes it.  A failure matters only without a node. */
@@ -173,6 +196,9 @@ enum tl_status tl_workspace_choose(struct tl_workspace *ws, char out[TL_PATH_MAX
     if (named == NULL && place->server[0] != '\0' && place->has_key)
         named = place->server;
     *apart = named == NULL && place->folder[0] == '\0';
+    if (*apart && awaits_node(ws))
+        return tl_why_set(why, TL_ERR_UNREACHABLE,
+                          "the node has not started since the restore; start it, and try again");
     if (*apart)
         return apart_path(ws, out, why);
     if (named != NULL ? snprintf(out, TL_PATH_MAX, "%s", named) >= (int)TL_PATH_MAX

@@ -163,7 +163,7 @@ static enum tl_status explain(const char *location, bool own, enum tl_status sta
         (void)tl_records_lost(why, "cannot be used (%s): \"%s\"", cause->text, title);
         return status;
     }
-    if (!tl_records_are_lost(cause))
+    if (!tl_records_are_lost(cause) && location[0] != '\0')
         (void)tl_why_wrap(cause, status, "cannot open the member's records \"%s\"", title);
     if (why != NULL)
         *why = *cause;

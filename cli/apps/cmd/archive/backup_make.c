@@ -622,7 +622,8 @@ static enum tl_status make(struct backup_builder *m, struct tl_why *why)
 }
 
 /* A second backup would take away what the first is reading.  The lock leaves no file behind,
- * which might be of another user than the next backup's. */
+ * which might be of another user than the next backup's.  It is on the folder of keys, because
+ * the sender locks the member's own. */
 static enum tl_status lock_out(const char *dir, struct tl_dirlock *lock, struct tl_why *why)
 {
     lock->fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -648,7 +649,7 @@ static enum tl_status prepare(struct backup_builder *m, struct tl_dirlock *alone
         status = tl_backup_member(dir, m->member, why);
     if (status == TL_OK)
         status = tl_genesis_file_read(&m->genesis, m->config.genesis.text, why);
-    return status == TL_OK ? lock_out(dir, alone, why) : status;
+    return status == TL_OK ? lock_out(m->config.keys.text, alone, why) : status;
 }
 
 /* Its lock makes this backup wait for changes that are being written.  A backup is made even if the
