@@ -81,18 +81,19 @@ static void work_out(struct tl_payer_debts *payer)
         return;
     qsort(payer->item, payer->count, sizeof *payer->item, by_age);
     for (size_t i = 0; i < payer->count; i++) {
-        const struct tl_payer_debt *credit = &payer->item[i];
+        struct tl_payer_debt *credit = &payer->item[i];
+        int64_t left = credit->position.credit_minor;
 
         /* A memo goes first to the invoice that the payer has taken it off. */
-        (void)cover(payer, credit,
-                    credit->netted_minor < 0
-                        ? cover(payer, credit, credit->position.credit_minor, true)
-                        : credit->position.credit_minor,
-                    false);
-        if (payer->item[i].only_listed) {
-            withhold_recoveries(payer, &payer->item[i]);
-            withhold_recovered(payer, &payer->item[i]);
-        }
+        if (credit->netted_minor < 0)
+            left = cover(payer, credit, left, true);
+        left = cover(payer, credit, left, false);
+        if (!credit->only_listed)
+            continue;
+        /* What the books have yet to apply may be meant for the invoices that it covers. */
+        credit->position.refundable_minor = left;
+        withhold_recoveries(payer, credit);
+        withhold_recovered(payer, credit);
     }
     for (size_t i = 0; i < payer->count; i++) {
         struct tl_position *position = &payer->item[i].position;

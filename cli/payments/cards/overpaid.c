@@ -49,7 +49,7 @@ struct overpaid_search {
     uint64_t total;
 };
 
-/* Of its credit, what may be money for a debt that was written off. */
+/* Of its credit, what may be money for another debt. */
 static int64_t withheld_of(struct tl_positions *positions, const struct tl_cell *debt)
 {
     struct tl_position position = {.credit_minor = 0};

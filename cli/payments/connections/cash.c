@@ -6,6 +6,7 @@
  * never changed from here. */
 #include "private.h"
 
+#include "actions/move_payment.h"
 #include "base/mem.h"
 #include "base/tell.h"
 #include "import/import.h"
@@ -186,6 +187,15 @@ static void recorded_take(struct payment *y, const struct tl_db_row *row)
     TL_ROW_COPY(name, row, "payment");
     right = !part->stands && row->cell[1].number == part->minor &&
             strncmp(name, y->dated, strlen(y->dated)) == 0;
+    /* It has moved to a debt that was written off, and a restore has lost that link. */
+    if (row->cell[2].number > 0 && tl_ends_with(name, TL_MOVED_SUFFIX)) {
+        sight(y, (struct tl_sighting){.case_id = part->case_id,
+                                      .payment = name,
+                                      .gross_minor = row->cell[1].number,
+                                      .linked = true});
+        y->linked = true;
+        return;
+    }
     y->recorded = true;
     part->names++;
     y->stood_minor += row->cell[2].number;

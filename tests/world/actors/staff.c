@@ -4,6 +4,7 @@
 #include "workspace/inside.h"
 
 #define LATE_DEBIT_DAYS 4
+#define RETRY_DAYS      10
 #define EXIT_NOT_FOUND  3
 #define EXIT_NO_RIGHT   5
 
@@ -62,9 +63,12 @@ static const struct tl_json *give(struct journal_line *line)
     /* An envelope from before a stall has taken its turn.  The reference makes a repeat safe. */
     if (strstr(output(), "ERR_SEQUENCE") != NULL)
         result = command("%s", line->text);
-    line->pending = last_exit_code() != 0 &&
-                    (has_condition(IS(STALLED)) || strstr(output(), "try again once") != NULL);
     line->unknown = last_exit_code() == EXIT_NOT_FOUND;
+    /* After a stall, the list with the invoice may still be in line. */
+    line->pending = last_exit_code() != 0 &&
+                    (has_condition(IS(STALLED)) || strstr(output(), "try again once") != NULL ||
+                     (line->pending && line->unknown && has_condition(IS(BOOKS)) &&
+                      this_day() < day_at(line->moment) + RETRY_DAYS));
     *marks = line->pending ? *marks | IS(ENTRY_STALLED) : *marks & ~IS(ENTRY_STALLED);
     if (line->pending || (is_late && last_exit_code() != EXIT_NO_RIGHT) ||
         refusal_in(result) == NULL)
