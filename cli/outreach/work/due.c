@@ -405,7 +405,9 @@ static bool take_due(struct due_loader *l, const struct tl_db_row *row)
     do {
         struct tl_due theirs = due;
 
-        theirs.holds |= l->facets->used ? l->facets->debtor[due.debtor].d.holds : 0u;
+        theirs.own_holds =
+            l->facets->used ? l->facets->debtor[due.debtor].d.holds & ~due.holds : 0u;
+        theirs.holds |= theirs.own_holds;
         add_due(l->list, theirs, row);
     } while (due.validation && l->debtor == 0 && ++due.debtor < tl_facets_debtors(l->facets));
     return true;

@@ -100,6 +100,7 @@ struct tl_due {
     struct tl_ties ties;
     struct tl_contact_cap cap;
     uint32_t holds;               /* of the debt, and of its debtor */
+    uint32_t own_holds;           /* of those, the ones that only this debtor of several has */
     int64_t credit_minor;         /* the customer's, on this case */
     uint32_t owner;               /* a party */
     uint32_t demand_days;         /* by its policy; 0: that sets none */

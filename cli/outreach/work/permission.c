@@ -157,6 +157,16 @@ static void take_denial(struct tl_permission *out, const struct tl_due *due, str
     }
 }
 
+/* A cease or an attorney holds a sole debtor's steps.  A joint debt's stay due, and the node lets a
+ * creditor past, because 12 CFR 1006.6 binds only debt collectors. */
+static void leave_alone(struct tl_permission *out, const struct tl_due *due)
+{
+    if ((due->own_holds >> TL_HOLD_CEASE & 1u) != 0)
+        tl_permission_deny(out, due, TL_LAW_RF_10, TL_BROKEN);
+    else if ((due->own_holds >> TL_HOLD_ATTORNEY & 1u) != 0)
+        tl_permission_deny(out, due, TL_LAW_RF_08, TL_BROKEN);
+}
+
 /* One debt's questions depend on the answers before them.  So its search runs again from the start
  * after each batch, on the answers so far, until it comes to a new question or to its end. */
 struct trail {
@@ -220,6 +230,8 @@ static void ask(struct permission_query *a, const struct tl_moment *moment)
     a->out->height = reply.height;
     if (!reply.allowed)
         take_denial(a->out, a->due, reply.rules);
+    if (a->out->allowed && a->due->leaf != 0)
+        leave_alone(a->out, a->due);
 }
 
 /* Minutes of a day by the first of the debtor's clocks. */
