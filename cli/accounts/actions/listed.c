@@ -428,6 +428,14 @@ static bool may_hold(const struct tl_action_session *a, const struct tl_act_step
     return open < amount || (5 * fallen > 4 * amount && !pays_off);
 }
 
+/* The books have no invoice for a debt that is written off, so they list its payment as credit.
+ * Recorded on that row, it would be offered back. */
+static bool is_recovery(const struct tl_action_session *a, const struct tl_act_step *step)
+{
+    return step->type == TL_ENTRY_PAYMENT && !a->whole && tl_case_net(&a->debt[0].c) == 0 &&
+           a->debt[0].c.written_off_minor >= step->amount_minor;
+}
+
 bool tl_act_is_listed(struct tl_action_session *a, const struct tl_act_step *step,
                       enum tl_pay_listed listed)
 {
@@ -441,6 +449,9 @@ bool tl_act_is_listed(struct tl_action_session *a, const struct tl_act_step *ste
     if (step->type == TL_ENTRY_PAYMENT && listed == TL_PAY_LISTED_UNKNOWN && is_shown(a, step))
         return true;
     suspect = suspect_of(a, step, recent ? a->on - TL_FAR_DAYS : TL_DATE_MIN);
+    if (listed == TL_PAY_LISTED_YES && suspect.fall.minor < step->amount_minor &&
+        is_recovery(a, step))
+        return false;
     if (!a->whole && a->customer != NULL && suspect.fall.minor < step->amount_minor &&
         look_elsewhere(a, step, listed))
         suspect = suspect_of(a, step, TL_DATE_MIN);
