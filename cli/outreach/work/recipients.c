@@ -54,6 +54,10 @@ static bool is_uncorrected(struct tl_outgoing *o, const struct tl_due *due)
 bool tl_outgoing_is_held(struct tl_outgoing *o, const struct tl_due *due,
                          struct tl_gate_verdict *verdict)
 {
+    /* Other notices pass this cause, but this one begins to collect. */
+    if (due->validation && tl_gate_check_debt(o->gate, TL_GATE_ASK, &due->case_id, verdict) &&
+        (verdict->causes >> TL_CAUSE_REPLY_WARNS & 1u) != 0)
+        return true;
     return (o->automatic ? tl_gate_check_debt : tl_gate_check)(o->gate, tl_due_act(due),
                                                                &due->case_id, verdict);
 }
