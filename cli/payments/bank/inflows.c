@@ -578,7 +578,7 @@ static void reopen_early_return(struct tl_bank_items *all, struct tl_bank_item *
     span = tl_items_credits(all, line, -tl_bank_line_gross(line), line->booked_on - TL_SOON_DAYS,
                             line->booked_on);
     for (size_t i = span.from; i < span.to; i++)
-        if (!all->credit[i]->stored) {
+        if (all->credit[i]->seen && !all->credit[i]->stored) {
             back->decided_by = "";
             tl_item_end(back, TL_ITEM_WAITING, "");
         }
