@@ -159,6 +159,13 @@ static int64_t fee_between(const struct tl_payment_report *r, const struct tl_kn
     return tl_payment_is_fee(gross, net) ? gross - net : 0;
 }
 
+/* The books have no invoice for our late fee, and may have booked that part as income. */
+static bool lacks_late_fee(const struct tl_payment_report *r, const struct tl_known_payment *k)
+{
+    return r->route == TL_ROUTE_BOOKS && !r->owed && k->tie == TL_TIED_BY_INVOICE &&
+           gap_of(r, k) <= ENTRY_DAYS && tl_payment_is_fee(k->minor, r->minor);
+}
+
 static enum grade grade_near(const struct same_payment_weights *w, const struct tl_known_payment *k)
 {
     const struct tl_payment_report *r = w->r;
@@ -178,6 +185,8 @@ static enum grade grade_near(const struct same_payment_weights *w, const struct 
     if (k->routes == 0 && r->route != TL_ROUTE_BANK && !has_same_id(r, k))
         return APART;
     if (r->converted && tl_rates_may_differ(r->minor, k->minor))
+        return DOUBTFUL;
+    if (lacks_late_fee(r, k))
         return DOUBTFUL;
     return fee > 0 || has_same_id(r, k) || is_mistyped(r->minor, k->minor) ? DOUBTFUL : APART;
 }
