@@ -105,15 +105,11 @@ static void move_payments(const struct tl_bank_session *b)
     }
 }
 
-enum tl_status tl_bank_session_finish(struct tl_bank_session *b, struct tl_why *why)
+/* True: what they post may open a paid debt again. */
+static bool write_items(struct tl_bank_session *b)
 {
-    enum tl_status status = tl_bank_session_status(b, why);
     bool reopens = false;
 
-    if (status == TL_OK)
-        status = tl_bank_session_follow_returns(b, why);
-    if (status != TL_OK)
-        return status;
     for (size_t i = 0; i < b->all.count; i++) {
         const struct tl_bank_item *item = b->all.item[i];
 
@@ -125,6 +121,19 @@ enum tl_status tl_bank_session_finish(struct tl_bank_session *b, struct tl_why *
         reopens = reopens || item->state == TL_ITEM_UNDOING ||
                   (item->state == TL_ITEM_POSTING && item->line.amount_minor < 0);
     }
+    return reopens;
+}
+
+enum tl_status tl_bank_session_finish(struct tl_bank_session *b, struct tl_why *why)
+{
+    enum tl_status status = tl_bank_session_status(b, why);
+    bool reopens;
+
+    if (status == TL_OK)
+        status = tl_bank_session_follow_returns(b, why);
+    if (status != TL_OK)
+        return status;
+    reopens = write_items(b);
     tl_bank_session_write_pauses(b);
     status = tl_why_wrap(why, tl_records_commit(b->records->db, why),
                          "cannot write the bank register, so nothing was posted");

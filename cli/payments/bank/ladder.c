@@ -377,6 +377,13 @@ static bool fits_with_rest(struct climb *c, struct tl_choice *out)
     return fits_with_others(c, tl_fit_whole, out) || fits_with_others(c, tl_fit_billed, out);
 }
 
+static const char *doubt_of_rest(const struct tl_bank_debt *debt)
+{
+    return debt->consumer && debt->customer[0] == '\0'
+               ? "the rest fits another account of that name and address, which may be a relative's"
+               : NULL;
+}
+
 static void weigh(struct climb *c, struct ladder_reader *r)
 {
     const bool named = tl_clues_name(c->clues, c->named[0]);
@@ -399,8 +406,8 @@ static void weigh(struct climb *c, struct ladder_reader *r)
         r->choice = tl_fit_spread(&fit, c->named[0]);
         doubt = misfit_of(c, whole);
         r->overpaid = c->minor > whole;
-    } else if (c->named[0]->consumer && c->named[0]->customer[0] == '\0') {
-        doubt = "the rest fits another account of that name and address, which may be a relative's";
+    } else {
+        doubt = doubt_of_rest(c->named[0]);
     }
     if (r->reference)
         r->choice.reason = "payment reference";

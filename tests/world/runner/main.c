@@ -335,6 +335,21 @@ static bool read_count(const char *text, int *count)
     return *count >= 0 && *end == '\0' && end != text;
 }
 
+static bool read_word(int option)
+{
+    if (option == 't' && access(optarg, W_OK) != 0) {
+        perror(optarg);
+        return false;
+    }
+    trace_folder = option == 't' ? optarg : trace_folder;
+    options.shrink = option == 's' ? optarg : options.shrink;
+    if (option == 'f')
+        return (options.flaw = word_index(flaw_words, optarg)) >= 0;
+    if (option == 'w')
+        return want_condition(optarg);
+    return option == 'o' ? want_event(optarg) : option != '?';
+}
+
 static bool read_options(int argc, char **argv)
 {
     int *const numbers[] = {&options.seed,  &options.seeds, &options.people, &options.days,
@@ -361,20 +376,9 @@ static bool read_options(int argc, char **argv)
     int index = 0;
 
     options.jobs = (int)sysconf(_SC_NPROCESSORS_ONLN);
-    for (int found; (found = getopt_long(argc, argv, "", table, &index)) != -1;) {
-        if (found == 'n' && !read_count(optarg, numbers[index]))
+    for (int found; (found = getopt_long(argc, argv, "", table, &index)) != -1;)
+        if (found == 'n' ? !read_count(optarg, numbers[index]) : !read_word(found))
             return false;
-        if (found == '?' || (found == 'f' && (options.flaw = word_index(flaw_words, optarg)) < 0))
-            return false;
-        if (found == 't' && access(optarg, W_OK) != 0) {
-            perror(optarg);
-            return false;
-        }
-        if ((found == 'w' && !want_condition(optarg)) || (found == 'o' && !want_event(optarg)))
-            return false;
-        trace_folder = found == 't' ? optarg : trace_folder;
-        options.shrink = found == 's' ? optarg : options.shrink;
-    }
     options.jobs = options.trace ? 1 : greater(lesser(options.jobs, JOBS_MAX), 1);
     return options.shrink == NULL || strcmp(options.shrink, "new") == 0 ||
            word_index(finding_words, options.shrink) >= 0;

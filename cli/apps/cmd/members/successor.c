@@ -319,7 +319,7 @@ enum tl_status tl_successor_read(struct tl_successor *s, const char *path, struc
     struct tl_file_bytes file = {0};
     struct tl_successor_draft draft;
     struct tl_block_parts parts;
-    struct tl_buf plan;
+    struct tl_buf plan = {0};
     enum tl_status status = tl_file_read(path, TL_SUCCESSOR_DRAFT_MAX, &file, why);
     const struct tl_bytes bytes = kept_copy(s, tl_bytes(file.text, file.len));
 
