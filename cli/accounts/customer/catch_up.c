@@ -109,9 +109,10 @@ static void find_behind(struct behind *b, bool all)
         TL_EACH_ROW (row, b->w->records->db, BEHIND " ORDER BY customer", NULL, 0)
             take_if_open(b, row);
     } else if (from < next)
-        tl_db_each(b->w->book->db,
-                   "SELECT DISTINCT case_id FROM leaf WHERE leaf >= ? AND case_id IS NOT NULL",
-                   TL_VALUES(from), &(struct tl_db_visitor){take_if_behind, b});
+        tl_db_each(
+            b->w->book->db,
+            "SELECT DISTINCT case_id || '' FROM leaf WHERE leaf >= ? AND case_id || '' <> ''",
+            TL_VALUES(from), &(struct tl_db_visitor){take_if_behind, b});
 }
 
 static void add_copy(struct tl_customer_copier *c, const struct tl_id *id)
@@ -191,8 +192,8 @@ static bool has_changes(struct tl_workspace *ws)
     return tl_workspace_connect(ws, &(struct tl_why){0}) == TL_OK && may_write(ws) &&
            tl_workspace_records(ws, &records, &(struct tl_why){0}) == TL_OK &&
            tl_db_number(records->db,
-                        "SELECT 1 FROM customer_debt WHERE behind = 1 OR (state = " SQL_COPY_UNREAD
-                        " AND seen > 0)"
+                        "SELECT 1 FROM customer_debt WHERE behind = 1 UNION ALL SELECT 1 FROM"
+                        " customer_debt WHERE state = " SQL_COPY_UNREAD " AND seen > 0"
                         " UNION ALL SELECT 1 FROM customer_record WHERE revision > 0 LIMIT 1",
                         NULL, 0, 0) != 0;
 }

@@ -13,9 +13,10 @@
 
 #define OPEN_DEBTS                                                                                 \
     "SELECT c.case_id FROM case_now c WHERE c.party <> 0 AND c.ended = 0 AND " TL_IS_CONSUMER_DEBT
+/* Without `|| ''`, SQLite reads all of the index by case to save itself a sort. */
 #define NEWS                                                                                       \
-    "SELECT DISTINCT l.case_id FROM leaf l CROSS JOIN case_now c WHERE l.leaf >= ? AND c.case_id"  \
-    " = l.case_id AND " TL_IS_CONSUMER_DEBT
+    "SELECT DISTINCT l.case_id || '' FROM leaf l CROSS JOIN case_now c WHERE l.leaf >= ? AND"      \
+    " c.case_id = l.case_id AND " TL_IS_CONSUMER_DEBT
 #define OF_VAULTS                                                                                  \
     " AND c.ended = 0 AND l.type IN ('VAULT_PUT', 'PLACEMENT_ACCEPTED', 'DEBT_SALE_ACCEPT',"       \
     " 'DEBT_BUYBACK_ACCEPT', 'AGREEMENT', 'PAYMENT_REVERSAL', 'UNDO')"

@@ -8,9 +8,9 @@
 #include "tl/law.h"
 
 #define JOINT                                                                                      \
-    "SELECT c.record FROM progress p CROSS JOIN case_now c WHERE c.case_id IN (SELECT case_id"     \
-    " FROM leaf WHERE type = 'JOINT_DEBTOR'%s) AND c.party <> 0 AND c.ended = 0 AND c.holder ="    \
-    " p.member"
+    "SELECT c.record FROM (SELECT DISTINCT case_id FROM leaf WHERE type = 'JOINT_DEBTOR'%s) j"     \
+    " CROSS JOIN case_now c CROSS JOIN progress p WHERE c.case_id = j.case_id AND c.party <> 0"    \
+    " AND c.ended = 0 AND c.holder = p.member"
 
 /* Of one debt.  The sets have a bit for each debtor. */
 struct notices {

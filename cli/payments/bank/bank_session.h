@@ -63,8 +63,9 @@ void tl_bank_session_free(struct tl_bank_session *b);
 
 /* ---- load.c, names.c ---- */
 
-/* Enough to show entries.  Matching needs tl_bank_session_load_debts in its place. */
-void tl_bank_session_load_cases(struct tl_bank_session *b);
+/* After the items, enough of the debts that they name to show them.  Matching needs
+ * tl_bank_session_load_debts in its place. */
+void tl_bank_session_load_named(struct tl_bank_session *b);
 void tl_bank_session_load_debts(struct tl_bank_session *b);
 /* Gives the debts their names, from the vault where the register lacks them. */
 TL_MUST_USE enum tl_status tl_bank_session_name_debts(struct tl_bank_session *b,

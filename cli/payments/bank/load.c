@@ -228,7 +228,7 @@ static void take_netted(struct tl_bank_debts *d, const struct tl_db_row *row)
         d->debt[place].netted_minor -= row->cell[1].number;
 }
 
-void tl_bank_session_load_cases(struct tl_bank_session *b)
+static void load_cases(struct tl_bank_session *b)
 {
     TL_EACH_ROW (row, b->book->db,
                  "SELECT c.case_id, c.record, n.number, n.customer, c.party, c.currency, CASE "
@@ -244,7 +244,7 @@ void tl_bank_session_load_debts(struct tl_bank_session *b)
 {
     struct tl_bank_debts *d = &b->all.debts;
 
-    tl_bank_session_load_cases(b);
+    load_cases(b);
     take_parents(b);
     TL_HOLDS_OF_CAUSE (hold, b->records, TL_CAUSE_CHANGE_WAITS)
         take_move(d, hold);

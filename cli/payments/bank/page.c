@@ -53,6 +53,16 @@ static void debts_add(struct tl_bank_session *b, const struct tl_choice *choice)
     }
 }
 
+void tl_bank_session_load_named(struct tl_bank_session *b)
+{
+    for (size_t i = 0; i < b->all.count; i++) {
+        debts_add(b, &b->all.item[i]->chosen);
+        for (size_t k = 0; k < b->all.item[i]->candidates; k++)
+            debts_add(b, &b->all.item[i]->candidate[k]);
+    }
+    tl_bank_debts_sort(&b->all.debts);
+}
+
 /* ---- rows ---- */
 
 static void names_set(const struct tl_bank_session *b, const struct tl_json *holder,
@@ -101,12 +111,7 @@ static struct tl_json *rows_read(struct tl_bank_session *b, const struct ids *id
 
     for (size_t i = 0; i < count; i++)
         tl_bank_session_load_where(b, " WHERE e.id = ?", TL_VALUES(ids->id[i]));
-    for (size_t i = 0; i < b->all.count; i++) {
-        debts_add(b, &b->all.item[i]->chosen);
-        for (size_t k = 0; k < b->all.item[i]->candidates; k++)
-            debts_add(b, &b->all.item[i]->candidate[k]);
-    }
-    tl_bank_debts_sort(&b->all.debts);
+    tl_bank_session_load_named(b);
     for (size_t i = 0; i < b->all.count; i++)
         tl_json_add(rows, row_of(b, b->all.item[i]));
     return rows;

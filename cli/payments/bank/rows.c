@@ -363,12 +363,12 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_bank_list_re
     enum tl_status status = tl_bank_session_connect(&b, ws, why);
 
     if (status == TL_OK) {
-        tl_bank_session_load_cases(&b);
         if (days == NULL)
             tl_bank_session_load_items(&b, TL_DATE_MAX, TL_DATE_MIN, true);
         else
             tl_bank_session_load_items(&b, days->since.given ? days->since.days : TL_DATE_MIN,
                                        days->until.given ? days->until.days : TL_DATE_MAX, false);
+        tl_bank_session_load_named(&b);
         tl_items_index(&b.all);
         status = tl_bank_session_status(&b, why);
     }
