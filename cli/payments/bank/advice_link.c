@@ -549,7 +549,8 @@ void tl_advice_settle(struct tl_bank_session *b)
             a->entry = a->item->id;
         if (a->item != NULL && a->item->state != TL_ITEM_WAITING)
             tl_advice_write(b, a);
-        if (a->entry[0] != '\0')
+        /* Advice that contradicts its entry has no link, but awaits nothing either. */
+        if (a->entry[0] != '\0' || a->asked[0] != '\0')
             tl_json_set_str(b->links, a->id, a->entry);
     }
 }

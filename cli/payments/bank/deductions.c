@@ -4,6 +4,7 @@
 #include "actions/act.h"
 #include "base/currency.h"
 #include "base/mem.h"
+#include "base/tell.h"
 #include "gate/deductions.h"
 #include "result/emit.h"
 
@@ -171,6 +172,14 @@ static enum tl_status record(struct tl_workspace *ws, const struct tl_deduction_
     return TL_OK;
 }
 
+static const char *outcome_of(const struct tl_deduction_request *request)
+{
+    if (request->answer == TL_DEDUCTION_CREDIT)
+        return "the deduction is credited";
+    return request->answer == TL_DEDUCTION_DISPUTE ? "the deduction is recorded as a dispute"
+                                                   : "reminders ask for the deduction again";
+}
+
 enum tl_status tl_deduction_answer(struct tl_workspace *ws,
                                    const struct tl_deduction_request *request, struct tl_sink *sink,
                                    struct tl_why *why)
@@ -196,5 +205,7 @@ enum tl_status tl_deduction_answer(struct tl_workspace *ws,
         tl_stored_hold_end(&ws->records, TL_CAUSE_DEDUCTION_OPEN, &debt, NULL);
         status = tl_db_status(ws->records.db, why);
     }
+    if (status == TL_OK)
+        tl_inform(tl_workspace_listener(ws), NULL, "%s", outcome_of(request));
     return tl_emit_if_ok(status, sink, &tl_deductions_shape, &rows, why);
 }
