@@ -198,7 +198,8 @@ struct tl_written_claim {
 /* In a transaction, for each payment of the books that has changed or is gone. */
 struct tl_written_claim tl_written_claim(struct tl_connection *connection,
                                          const struct tl_books_record *payment);
-/* No payment of the bookkeeper's is this one: we have written it, or a person has said so. */
+/* No payment of the bookkeeper's is this one: we have written it, even if it has gone back since,
+ * or a person has said so. */
 bool tl_written_is_apart(struct tl_connection *connection, const struct tl_id *case_id,
                          const char *name);
 /* Card payments and debits are written to the books. */

@@ -79,7 +79,8 @@ bool tl_written_is_apart(struct tl_connection *connection, const struct tl_id *c
 {
     return tl_db_number(connection->records->db,
                         "SELECT 1 FROM books_outbox WHERE case_id = ? AND name = ? AND (sure = 1 "
-                        "OR (written > 0 AND (pending = 0 OR cause IN (?, ?)))) AND"
+                        "OR (written > 0 AND (pending = 0 OR cause IN (?, ?))) OR"
+                        " (want = 0 AND turn > 0 AND pending = 0)) AND"
                         " (payment = ? OR CAST(? AS TEXT) LIKE payment || '.%') LIMIT 1",
                         TL_VALUES(TL_ID_TEXT(case_id), connection->name, TL_WRITE_COPY,
                                   TL_WRITE_TWICE, name, name),
