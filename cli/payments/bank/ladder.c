@@ -377,11 +377,9 @@ static bool fits_with_rest(struct climb *c, struct tl_choice *out)
     return fits_with_others(c, tl_fit_whole, out) || fits_with_others(c, tl_fit_billed, out);
 }
 
-static const char *doubt_of_rest(const struct tl_bank_debt *debt)
+static bool is_known_by_name(const struct tl_bank_debt *debt)
 {
-    return debt->consumer && debt->customer[0] == '\0'
-               ? "the rest fits another account of that name and address, which may be a relative's"
-               : NULL;
+    return debt->consumer && debt->customer[0] == '\0';
 }
 
 static void weigh(struct climb *c, struct ladder_reader *r)
@@ -406,8 +404,8 @@ static void weigh(struct climb *c, struct ladder_reader *r)
         r->choice = tl_fit_spread(&fit, c->named[0]);
         doubt = misfit_of(c, whole);
         r->overpaid = c->minor > whole;
-    } else {
-        doubt = doubt_of_rest(c->named[0]);
+    } else if (is_known_by_name(c->named[0])) {
+        doubt = "the rest fits another account of that name and address, which may be a relative's";
     }
     if (r->reference)
         r->choice.reason = "payment reference";

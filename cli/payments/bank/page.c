@@ -33,36 +33,6 @@ static void ids_find(struct tl_bank_session *b, const struct tl_bank_page_reques
               &(struct tl_db_visitor){take_id, ids});
 }
 
-/* ---- debts ---- */
-
-static void debts_add(struct tl_bank_session *b, const struct tl_choice *choice)
-{
-    for (size_t i = 0; i < choice->count; i++) {
-        char hex[TL_ID_TEXT_BYTES];
-        const struct tl_cell id = tl_cell_case(hex, &choice->share[i].id);
-        struct tl_bank_debt *debt = tl_bank_debt_add(&b->all.debts, &choice->share[i].id);
-
-        TL_FIRST_ROW (row, b->book->db, "SELECT number, customer FROM name WHERE case_id = ?", &id,
-                      1) {
-            debt->number = tl_pool_text(&b->all.debts.pool, tl_row_bytes(row, "number"));
-            debt->customer = tl_pool_text(&b->all.debts.pool, tl_row_bytes(row, "customer"));
-        }
-        TL_FIRST_ROW (row, b->records->db, "SELECT sealed FROM bank_name WHERE case_id = ?", &id, 1)
-            tl_bank_session_unseal(b, hex, tl_row_cell(row, "sealed"),
-                                   (const char **const[]){&debt->name}, 1);
-    }
-}
-
-void tl_bank_session_load_named(struct tl_bank_session *b)
-{
-    for (size_t i = 0; i < b->all.count; i++) {
-        debts_add(b, &b->all.item[i]->chosen);
-        for (size_t k = 0; k < b->all.item[i]->candidates; k++)
-            debts_add(b, &b->all.item[i]->candidate[k]);
-    }
-    tl_bank_debts_sort(&b->all.debts);
-}
-
 /* ---- rows ---- */
 
 static void names_set(const struct tl_bank_session *b, const struct tl_json *holder,
