@@ -78,7 +78,6 @@ enum tl_status tl_asking_account(const struct tl_guest_view *v, const char *name
     row = tl_json_object();
     tl_json_share(row, tl_json_at(rows, 0), "case number currency");
     tl_json_set_bool(row, "held", tl_json_get_int(tl_json_at(rows, 0), "placed") != 0);
-    *out = (struct tl_guest_account){.row = NULL};
     status = tl_guest_account_load(v, row, out);
     tl_json_free(row);
     tl_json_free(rows);

@@ -133,7 +133,7 @@ static void add_own(struct view_search *f, const char *id)
 enum tl_status tl_guest_account_load(const struct tl_guest_view *v, const struct tl_json *row,
                                      struct tl_guest_account *out)
 {
-    out->row = tl_json_keep(row);
+    *out = (struct tl_guest_account){.row = tl_json_keep(row)};
     out->id = tl_json_get_str(row, "case");
     out->held = tl_json_get_bool(row, "held");
     out->currency = (uint16_t)tl_json_get_int(row, "currency");
