@@ -69,10 +69,10 @@ lint: ## house rules, layout, static checks, spelling; TIDY=all runs clang-tidy 
 	BASE=$(or $(BASE),$(CI_PASSED)) tests/tools/lint.sh
 
 # The unit tests, and the quicker ones of the simulator and of real nodes.
-SANITIZED = ^(test_|replay_|story_|oracle_|format_|law_|sim_(kept|backlog)|second_dossier|cli_(remote|suggest$$)|e2e_(crash|censor|closed|collector|library)$$)
+SANITIZED = ^(test_|replay_|story_|oracle_|format_|law_|sim_(kept|backlog)|second_dossier|cli_(remote|suggest$$)|e2e_(crash|censor|closed|collector|guest_follow|library)$$)
 asan: ## build all with the second compiler, clang; unit tests under AddressSanitizer and UndefinedBehaviorSanitizer; QUICK=1 leaves out the core's and the slowest
 	$(call built,asan,fuzz)
-	cd build/asan && LSAN_OPTIONS="suppressions=$(CURDIR)/tests/tools/lsan.supp print_suppressions=0" \
+	cd build/asan && ASAN_OPTIONS=verify_asan_link_order=0 LSAN_OPTIONS="suppressions=$(CURDIR)/tests/tools/lsan.supp print_suppressions=0" \
 	  $(CTEST) --label-exclude 'slow|long$(if $(QUICK),|core|heavy)' --tests-regex '$(SANITIZED)'
 
 THREADED = $(addprefix test_,mailbox mempool net guests resolve cluster signer api_request host_files host_store store_behind host_tls host_yaml db)
