@@ -248,6 +248,9 @@ static void a_total_row_is_no_invoice_whatever_its_label(void **state)
     tally_exits(ANY_EXIT, "bank --advice %s",
                 write_file("advice.txt", "Invoice,Paid\nINV-1003,300\nRemittance Total,310\n"));
     assert_non_null(strstr(output(), "it states 310.00"));
+    tally_exits(ANY_EXIT, "bank --advice %s",
+                write_file("advice.txt", "Invoice,Paid\nINV-1003,300\nFreight,300\n"));
+    assert_non_null(strstr(output(), "line 3: the row may be a total"));
 }
 
 static void a_damaged_file_is_refused_whole(void **state)

@@ -53,8 +53,8 @@ static const char *const advice_names[COLUMNS] = {
     [PAID] = PAID_NAMES "|net amount|net amt|net|payment|pmt amt|amount|amt",
     [BILLED] = "invoice amount|invoice amt|inv amt|inv amount|invoice total|gross amount|gross amt|"
                "gross|original amount|amount due",
-    [DEDUCTED] = "discount|disc|disc amt|discount taken|discount "
-                 "amount|deduction|deductions|deduction amount"};
+    [DEDUCTED] = "discount|disc|disc amt|discount taken|discount amount|"
+                 "deduction|deductions|deduction amount"};
 static const char *const payout_names[COLUMNS] = {
     [PAYER] = "customer name",
     [REFERENCE] = "source id|balance transaction id",
@@ -247,7 +247,8 @@ static void total_check(struct tl_bank_table *t, const struct tl_bank_entry *e, 
 
 /* ---- a payer's advice ---- */
 
-/* A total is of the rows since the last one, or of all, whatever its label says. */
+/* A total is of the rows since the last one, or of all.  One with an unknown label is known by its
+ * sum, but a row such as "Freight" may equal a single line by chance. */
 static void totals_drop(struct tl_bank_table *t)
 {
     int64_t all = 0;
@@ -256,9 +257,16 @@ static void totals_drop(struct tl_bank_table *t)
 
     for (const struct tl_bank_entry *e = t->entry; e < t->entry + t->entries; e++) {
         const int64_t minor = amount_of(t, e, PAID);
+        const char *label = e->row->cell[INVOICE];
+        const bool known = e->standing == TL_ROW_INTERNAL;
 
-        if (e->standing == TL_ROW_INTERNAL ||
-            (!has_digit(e->row->cell[INVOICE]) && minor != 0 && (minor == since || minor == all))) {
+        if (known || (!has_digit(label) && minor != 0 && (minor == since || minor == all))) {
+            if (!known && label[0] != '\0' && kept > 0 &&
+                minor == amount_of(t, &t->entry[kept - 1u], PAID)) {
+                t->r->at = e->row->line;
+                tl_bank_refuse(t->r, "the row may be a total or a line of its own; label it Total, "
+                                     "or give it a number");
+            }
             total_check(t, e, minor, minor == all ? all : since);
             since = 0;
             continue;

@@ -7,7 +7,7 @@
 /* tl_workspace_locate fills in ws->place again, and leaves it as it is if nobody tells. */
 void tl_workspace_locate(struct tl_workspace *ws);
 /* tl_workspace_choose gives the file or server by what is known.  *apart: it is this user's alone.
- */
+ * TL_ERR_UNREACHABLE: the member was restored, and its node has not started yet. */
 TL_MUST_USE enum tl_status tl_workspace_choose(struct tl_workspace *ws, char out[TL_PATH_MAX],
                                                bool *apart, struct tl_why *why);
 /* tl_workspace_location finds the place first, if that is still to do. */

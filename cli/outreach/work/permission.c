@@ -157,8 +157,8 @@ static void take_denial(struct tl_permission *out, const struct tl_due *due, str
     }
 }
 
-/* A cease or an attorney holds a sole debtor's steps.  A joint debt's stay due, and the node lets a
- * creditor past, because 12 CFR 1006.6 binds only debt collectors. */
+/* A cease or an attorney puts a sole debtor's debt on hold, but not a joint debt.  The node would
+ * permit a creditor's message there, because 12 CFR 1006.6 binds only debt collectors. */
 static void leave_alone(struct tl_permission *out, const struct tl_due *due)
 {
     if ((due->own_holds >> TL_HOLD_CEASE & 1u) != 0)

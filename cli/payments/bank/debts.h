@@ -148,6 +148,11 @@ static inline struct tl_bank_debt *tl_bank_party_debt(const struct tl_bank_debts
 {
     return &d->debt[d->by_party[d->party[party].first + place]];
 }
+/* A consumer's debt without a customer number: a relative's may have the same name and address. */
+static inline bool tl_bank_debt_is_known_by_name(const struct tl_bank_debt *debt)
+{
+    return debt->consumer && debt->customer[0] == '\0';
+}
 static inline bool tl_bank_lists_cover(const struct tl_bank_debts *d, int32_t on)
 {
     return d->complete_on != TL_DATE_NONE && on <= d->complete_on;

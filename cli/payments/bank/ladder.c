@@ -377,11 +377,6 @@ static bool fits_with_rest(struct climb *c, struct tl_choice *out)
     return fits_with_others(c, tl_fit_whole, out) || fits_with_others(c, tl_fit_billed, out);
 }
 
-static bool is_known_by_name(const struct tl_bank_debt *debt)
-{
-    return debt->consumer && debt->customer[0] == '\0';
-}
-
 static void weigh(struct climb *c, struct ladder_reader *r)
 {
     const bool named = tl_clues_name(c->clues, c->named[0]);
@@ -404,7 +399,7 @@ static void weigh(struct climb *c, struct ladder_reader *r)
         r->choice = tl_fit_spread(&fit, c->named[0]);
         doubt = misfit_of(c, whole);
         r->overpaid = c->minor > whole;
-    } else if (is_known_by_name(c->named[0])) {
+    } else if (tl_bank_debt_is_known_by_name(c->named[0])) {
         doubt = "the rest fits another account of that name and address, which may be a relative's";
     }
     if (r->reference)

@@ -1,4 +1,5 @@
-/* Reads a member's debts from its reporting database, and how far its lists reach. */
+/* Reads a member's debts from its reporting database: all for matching, or those that entries name.
+ */
 #include "bank_session.h"
 
 #include "book/former.h"
