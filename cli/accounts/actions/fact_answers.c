@@ -124,9 +124,9 @@ static enum tl_status find_debt(struct fact_answer *w)
 /* ---- the debts ---- */
 
 /* The named debt; or the client's debts that lack `fact` and have all the TL_STOPS_* `stops`. */
-static struct tl_id_list debts_with(struct fact_answer *w, const char *fact, unsigned stops)
+static struct tl_case_ids debts_with(struct fact_answer *w, const char *fact, unsigned stops)
 {
-    struct tl_id_list list = {.count = 0};
+    struct tl_case_ids list = {.count = 0};
     char sql[160];
 
     TL_FORMAT(sql,
@@ -134,15 +134,16 @@ static struct tl_id_list debts_with(struct fact_answer *w, const char *fact, uns
               "(stops & %u) = %u ORDER BY 1",
               fact, stops, stops);
     if (w->one) {
-        list.id = tl_mem_new(1, sizeof *list.id);
-        list.id[list.count++] = w->debt;
+        list.at = tl_mem_new(1, sizeof *list.at);
+        list.at[list.count++] = w->debt;
     } else {
-        tl_id_list_add(&list, w->ws->records.db, sql, tl_cell_text(w->client));
+        tl_case_ids_select(&list, w->ws->records.db, sql,
+                           (struct tl_cell[]){tl_cell_text(w->client)}, strchr(sql, '?') != NULL);
     }
     for (size_t i = 0; i < list.count; i++) {
         char hex[TL_ACT_HEX];
 
-        tl_hex(hex, tl_bytes(list.id[i].b, TL_ID_BYTES));
+        tl_hex(hex, tl_bytes(list.at[i].b, TL_ID_BYTES));
         w->count += tl_json_get(w->answered, hex) == NULL;
         tl_json_set_bool(w->answered, hex, true);
     }
@@ -153,18 +154,18 @@ static void add_field(struct fact_answer *w, enum tl_blocker fact, const char *n
                       const char *value)
 {
     const enum tl_intake_field field = tl_intake_field_named(tl_bytes_str(name));
-    struct tl_id_list debts;
+    struct tl_case_ids debts;
 
     if (value == NULL)
         return;
     debts = debts_with(w, tl_blocker_code(fact), 0);
     for (size_t i = 0; i < debts.count; i++) {
         if (field <= TL_INTAKE_INCURRED)
-            tl_facts_add_answer(&w->texts, &debts.id[i], field, value);
+            tl_facts_add_answer(&w->texts, &debts.at[i], field, value);
         else
-            tl_facts_add_text(&w->texts, &debts.id[i], name, value);
+            tl_facts_add_text(&w->texts, &debts.at[i], name, value);
     }
-    tl_mem_free(debts.id);
+    tl_mem_free(debts.at);
 }
 
 static void add_day(struct fact_answer *w, enum tl_intake_field field, struct tl_day day)
@@ -177,16 +178,16 @@ static void add_day(struct fact_answer *w, enum tl_intake_field field, struct tl
 /* Records that staff checked each debt's current status.  A changed status holds it again. */
 static void add_status_checks(struct fact_answer *w)
 {
-    const struct tl_id_list debts = debts_with(w, tl_blocker_code(TL_BLOCKER_STATUS), 0);
+    const struct tl_case_ids debts = debts_with(w, tl_blocker_code(TL_BLOCKER_STATUS), 0);
 
     for (size_t i = 0; i < debts.count; i++) {
         char digest[12];
 
         TL_FORMAT(digest, "%08" PRIx32,
-                  tl_copied_facts_of(&w->ws->records, &debts.id[i]).stated.doubt);
-        tl_facts_add_text(&w->texts, &debts.id[i], TL_FIELD_STATUS_CHECKED, digest);
+                  tl_copied_facts_of(&w->ws->records, &debts.at[i]).stated.doubt);
+        tl_facts_add_text(&w->texts, &debts.at[i], TL_FIELD_STATUS_CHECKED, digest);
     }
-    tl_mem_free(debts.id);
+    tl_mem_free(debts.at);
 }
 
 static enum tl_status write_fields(struct fact_answer *w)
@@ -236,13 +237,13 @@ static enum tl_status hold_some(struct fact_answer *w, const struct tl_id *id, s
 
 static enum tl_status treat_as_barred(struct fact_answer *w)
 {
-    const struct tl_id_list debts = debts_with(w, "%", TL_STOPS_BY_TIME_BAR);
+    const struct tl_case_ids debts = debts_with(w, "%", TL_STOPS_BY_TIME_BAR);
     enum tl_status status = tl_db_status(w->ws->records.db, w->why);
 
     for (size_t at = 0; at < debts.count && status == TL_OK; at += HOLDS_AT_ONCE)
-        status = hold_some(w, debts.id + at,
+        status = hold_some(w, debts.at + at,
                            debts.count - at < HOLDS_AT_ONCE ? debts.count - at : HOLDS_AT_ONCE);
-    tl_mem_free(debts.id);
+    tl_mem_free(debts.at);
     return status;
 }
 
@@ -252,22 +253,23 @@ static enum tl_status remember(struct fact_answer *w)
 {
     struct tl_records *records = &w->ws->records;
     const enum tl_debt_kind kind = w->remembered.kind;
-    struct tl_id_list debts = {.count = 0};
+    struct tl_case_ids debts = {.count = 0};
 
     if (w->remembered.has_balance_date)
         debts = debts_with(w, tl_blocker_code(TL_BLOCKER_ITEMIZATION), 0);
     if (w->remembered.due_is_first == TL_STATED_NO ||
         ((kind == TL_DEBT_KIND_MEDICAL || kind == TL_DEBT_KIND_HOSPITAL) &&
          kind != tl_fact_answers_of(records, w->client).kind))
-        tl_id_list_add(&debts, records->db,
-                       "SELECT f.case_id FROM debt_fact f JOIN label l ON l.case_id = f.case_id "
-                       "WHERE l.source = ?",
-                       tl_cell_text(w->client));
+        tl_case_ids_select(
+            &debts, records->db,
+            "SELECT f.case_id FROM debt_fact f JOIN label l ON l.case_id = f.case_id "
+            "WHERE l.source = ?",
+            TL_VALUES(w->client));
     tl_db_begin(records->db);
     tl_fact_answers_keep(records, w->client, &w->remembered);
     for (size_t i = 0; i < debts.count; i++)
-        tl_facts_unread(records, &debts.id[i]);
-    tl_mem_free(debts.id);
+        tl_facts_unread(records, &debts.at[i]);
+    tl_mem_free(debts.at);
     return tl_records_commit(records->db, w->why);
 }
 

@@ -20,11 +20,6 @@ enum tl_status tl_customer_work_open(struct tl_customer_work *w, struct tl_works
 
 /* ---- which debts ---- */
 
-void tl_case_ids_add(struct tl_case_ids *ids, const struct tl_id *id)
-{
-    TL_APPEND(ids->at, ids->count, ids->cap, *id);
-}
-
 struct tl_debt_standing tl_debt_standing_of(const struct tl_customer_work *w,
                                             const struct tl_id *id)
 {

@@ -7,6 +7,7 @@
 #define TL_CUSTOMER_COPIES_H
 
 #include "details.h"
+#include "records/case_ids.h"
 
 #include "import/batch_people.h"
 #include "workspace/inside.h"
@@ -18,13 +19,6 @@ struct tl_customer_work {
 };
 TL_MUST_USE enum tl_status tl_customer_work_open(struct tl_customer_work *w,
                                                  struct tl_workspace *ws, struct tl_why *why);
-
-struct tl_case_ids {
-    struct tl_id *at; /* tl_mem_free */
-    size_t count;
-    size_t cap;
-};
-void tl_case_ids_add(struct tl_case_ids *ids, const struct tl_id *id);
 
 struct tl_debt_standing {
     bool exists; /* and the member owns or holds it */

@@ -4,15 +4,6 @@
 #include "base/mem.h"
 #include "records/labels.h"
 
-void tl_id_list_add(struct tl_id_list *list, struct tl_db *db, const char *sql,
-                    struct tl_cell value)
-{
-    TL_EACH_ROW (row, db, sql, &value, strchr(sql, '?') != NULL) {
-        list->id = tl_mem_grow(list->id, &list->cap, list->count + 1u, sizeof *list->id);
-        list->count += tl_cell_to_case(&list->id[list->count], &row->cell[0]);
-    }
-}
-
 struct tl_facts_debt tl_facts_debt_read(struct tl_workspace *ws, const struct tl_id *id)
 {
     struct tl_facts_debt debt = {.record = NULL};

@@ -24,18 +24,18 @@
 /* A minor comes of age, and data that was missing may have come. */
 static void queue(struct tl_person_follower *f, uint64_t from, bool new_day)
 {
-    struct tl_id_list unread = {.count = 0};
+    struct tl_case_ids unread = {.count = 0};
 
-    tl_id_list_add(&unread, f->reader.book->db, from == 0 ? OPEN_DEBTS : NEWS OF_VAULTS,
-                   tl_cell_int((int64_t)from));
+    tl_case_ids_select(&unread, f->reader.book->db, from == 0 ? OPEN_DEBTS : NEWS OF_VAULTS,
+                       (struct tl_cell[]){tl_cell_int((int64_t)from)}, from != 0);
     tl_db_begin(f->records->db);
     for (size_t i = 0; i < unread.count; i++)
-        tl_facts_unread(f->records, &unread.id[i]);
+        tl_facts_unread(f->records, &unread.at[i]);
     if (new_day)
         tl_db_put(f->records->db, "UPDATE debt_fact SET unread = 1 WHERE minor = 1 OR unread > 1",
                   NULL, 0);
     f->status = tl_records_commit(f->records->db, f->why);
-    tl_mem_free(unread.id);
+    tl_mem_free(unread.at);
 }
 
 static void note_done(struct tl_person_follower *f, const struct tl_followed *followed, int32_t day)
@@ -68,7 +68,7 @@ static bool take_news(struct tl_person_follower *f, const struct tl_followed *fo
     const bool new_day = tl_db_number(f->records->db, "SELECT judged_on FROM fact_day", NULL, 0,
                                       TL_DATE_NONE) != day;
     const struct tl_cell from = tl_cell_int((int64_t)followed->from);
-    struct tl_id_list changed = {.count = 0};
+    struct tl_case_ids changed = {.count = 0};
     const uint64_t sent = f->sent;
 
     queue(f, followed->from, new_day);
@@ -78,15 +78,16 @@ static bool take_news(struct tl_person_follower *f, const struct tl_followed *fo
         f->status = tl_workspace_book(f->ws, &f->reader.book, f->why);
     if (new_day || followed->from == 0 || has_new_law(f, followed->from)) {
         changed.count = 0;
-        tl_id_list_add(&changed, f->reader.book->db, OPEN_DEBTS, from);
+        tl_case_ids_select(&changed, f->reader.book->db, OPEN_DEBTS, NULL, 0);
     }
     if (followed->from > 0)
-        tl_id_list_add(&changed, f->reader.book->db, NEWS, from);
+        tl_case_ids_select(&changed, f->reader.book->db, NEWS, &from, 1);
     else /* a restore may have taken debts away */
-        tl_id_list_add(&changed, f->records->db, "SELECT DISTINCT case_id FROM debt_gap", from);
+        tl_case_ids_select(&changed, f->records->db, "SELECT DISTINCT case_id FROM debt_gap", NULL,
+                           0);
     tl_facts_judge(f, &changed, followed->now.log_size);
     note_done(f, followed, day);
-    tl_mem_free(changed.id);
+    tl_mem_free(changed.at);
     return f->sent > sent;
 }
 

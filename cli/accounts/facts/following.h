@@ -3,6 +3,7 @@
 #define TL_FACTS_FOLLOWING_H
 
 #include "follow.h"
+#include "records/case_ids.h"
 
 #include "import/people_texts.h"
 #include "people/following.h"
@@ -20,21 +21,12 @@ struct tl_facts_debt {
 };
 struct tl_facts_debt tl_facts_debt_read(struct tl_workspace *ws, const struct tl_id *id);
 
-struct tl_id_list {
-    struct tl_id *id; /* tl_mem_free */
-    size_t count;
-    size_t cap;
-};
-/* Adds the ids in the first column of a query with at most one value. */
-void tl_id_list_add(struct tl_id_list *list, struct tl_db *db, const char *sql,
-                    struct tl_cell value);
-
 /* Data can be on its way from another member.  Each try is a logged read, so later ones are daily.
  */
 #define TL_FACTS_UNREAD " FROM debt_fact WHERE unread > 0 AND unread <= 20"
 
 /* read.c: reads the vaults of the debts that are unread, and adds those debts to `changed`. */
-void tl_facts_read(struct tl_person_follower *f, struct tl_id_list *changed);
+void tl_facts_read(struct tl_person_follower *f, struct tl_case_ids *changed);
 /* Has that debt's vault read again. */
 void tl_facts_unread(struct tl_records *records, const struct tl_id *id);
 void tl_facts_add_text(struct tl_people *people, const struct tl_id *id, const char *name,
@@ -52,7 +44,7 @@ extern const struct tl_column tl_fact_gap_columns[];
 
 /* judge.c: stores these debts' gaps and holds, and sends their DEBT_FACTS.  The copies know the
  * vaults as they were before leaf `read_until`. */
-void tl_facts_judge(struct tl_person_follower *f, const struct tl_id_list *debts,
+void tl_facts_judge(struct tl_person_follower *f, const struct tl_case_ids *debts,
                     uint64_t read_until);
 /* record.c: plans that entry, if the case lacks a fact or has another. */
 struct tl_outlook;

@@ -188,7 +188,7 @@ static bool routine_reports(struct tl_records *records)
     return notices.period == 1 || files.period > 0;
 }
 
-void tl_facts_judge(struct tl_person_follower *f, const struct tl_id_list *debts,
+void tl_facts_judge(struct tl_person_follower *f, const struct tl_case_ids *debts,
                     uint64_t read_until)
 {
     struct fact_judgment *j;
@@ -201,7 +201,7 @@ void tl_facts_judge(struct tl_person_follower *f, const struct tl_id_list *debts
     j->outlook = tl_outlook_with_facts(f->ws);
     j->reports = routine_reports(f->records);
     for (size_t at = 0; at < debts->count && tl_following_is_ok(f); at += PAGE)
-        judge_page(j, debts->id + at, debts->count - at < PAGE ? debts->count - at : PAGE);
+        judge_page(j, debts->at + at, debts->count - at < PAGE ? debts->count - at : PAGE);
     tl_outlook_free(j->outlook);
     tl_mem_free(j);
 }

@@ -331,19 +331,19 @@ static void add_debt(struct page *page, const struct tl_id *id)
         .copy.stated = tl_stated_facts_none()};
 }
 
-void tl_facts_read(struct tl_person_follower *f, struct tl_id_list *changed)
+void tl_facts_read(struct tl_person_follower *f, struct tl_case_ids *changed)
 {
     struct page *page = tl_mem_new(1, sizeof *page);
 
     page->f = f;
     page->today =
         f->reader.book->closed_on < tl_today() ? tl_today() : f->reader.book->closed_on + 1;
-    tl_id_list_add(changed, f->records->db, "SELECT case_id" TL_FACTS_UNREAD " ORDER BY case_id",
-                   tl_cell_int(0));
+    tl_case_ids_select(changed, f->records->db,
+                       "SELECT case_id" TL_FACTS_UNREAD " ORDER BY case_id", NULL, 0);
     page->own_name = changed->count > 0 ? tl_own_name(f->ws) : NULL;
     for (size_t at = 0; at < changed->count && tl_following_is_ok(f);) {
         for (page->count = 0; page->count < PAGE && at < changed->count; at++)
-            add_debt(page, &changed->id[at]);
+            add_debt(page, &changed->at[at]);
         read_page(page);
     }
     tl_json_free(page->own_name);

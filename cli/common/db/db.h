@@ -149,6 +149,10 @@ const struct tl_db_row *tl_db_rows_open(enum tl_db_extent extent, struct tl_db *
 bool tl_db_rows_next(const struct tl_db_row *row);
 void tl_db_rows_close(const struct tl_db_row *const *row);
 
+/* A list after IN, for one round trip in place of many.  Repeat a value to fill it. */
+#define TL_DB_LIST_COUNT 32u
+#define TL_DB_LIST       "(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"
+
 /* TL_RECORDS loops in the same way over structs, which a reader makes of the rows.  A struct lives
  * as long as its row, and is then wiped.  The arguments after `host` are those of tl_db_rows_open.
  */

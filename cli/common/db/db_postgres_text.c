@@ -12,6 +12,9 @@ static const char *translated(const char *schema, const char *word, size_t len, 
         return schema;
     if (len == 7 && strncmp(word, "INTEGER", len) == 0)
         return "BIGINT";
+    if ((len == 7 && strncmp(word, "WITHOUT", len) == 0) ||
+        (len == 5 && strncmp(word, "ROWID", len) == 0))
+        return "";
     if (len == 4 && strncmp(word, "BLOB", len) == 0)
         return "BYTEA";
     if (len == 4 && strncmp(word, "TEXT", len) == 0 && !after_as)

@@ -16,11 +16,14 @@ static const struct index {
     const char *on;
 } indexes[] = {
     {"leaf_of_case", "leaf (case_id, leaf)"},
-    {"leaf_introduces", "leaf (leaf, case_id, type, date, void, ref) WHERE " TL_BOOK_INTRODUCES},
+    {"leaf_introducing", "leaf (case_id, leaf, type, date, void, ref) WHERE " TL_BOOK_INTRODUCES},
     {"leaf_joint", "leaf (case_id) WHERE type = 'JOINT_DEBTOR'"},
     {"case_pending_task", "case_pending (task, case_id)"},
     {"action_of_case", "action (case_id, kind)"},
     {"posting_loss", "posting (case_id, day) WHERE " TL_POSTING_IS_LOSS},
+    {"posting_refund", "posting (day) WHERE kind = 'refund'"},
+    {"payment_by_day", "payment (paid_day)"},
+    {"case_by_currency", "case_now (currency) WHERE party = 1"},
     {"action_open", "action (case_id) WHERE next_leaf IS NULL AND done_leaf IS NULL"},
     {"answer_of_case", "answer (case_id, kind)"},
     {"stage_of_case", "stage (case_id)"},

@@ -7,7 +7,7 @@
 #include "table.h"
 
 /* Written into the file; a book of another format is made anew, unless it can be upgraded. */
-#define TL_BOOK_FORMAT       31
+#define TL_BOOK_FORMAT       32
 #define TL_BOOK_FORMAT_0_2_0 12
 
 /* Finds a customer by one of its account numbers. */

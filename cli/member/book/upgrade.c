@@ -163,7 +163,8 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
         add_by_policy(book, &tl_table_deadline);
     if (from < 31)
         add_by_policy(book, &tl_table_books_wait);
-    tl_db_script(book->db, TL_BOOK_PLACED_INDEX "DROP INDEX IF EXISTS case_changed");
+    tl_db_script(book->db, TL_BOOK_PLACED_INDEX
+                 "DROP INDEX IF EXISTS case_changed; DROP INDEX IF EXISTS leaf_introduces");
     tl_db_script(book->db, TL_BOOK_PROTECTS_INDEX TL_BOOK_CUSTOMER_INDEX
                  "DROP INDEX IF EXISTS name_customer");
     tl_db_script(book->db, tl_table_pending.tables);

@@ -57,6 +57,13 @@ const struct tl_records_part tl_money_parts[] = {
             FIGURES("bank_share"), DELETED("bank_name"), DELETED("bank_payer"),
             NO_DEBTOR("bank_rule"), NO_DEBTOR("bank_period"), NO_DEBTOR("bank_accepted"),
             FIGURES("bank_pause"))},
+    /* bank/stored_keys.h */
+    {"bank_key",
+     STEPS("CREATE TABLE bank_key (code INTEGER NOT NULL, tag INTEGER NOT NULL, case_id TEXT NOT "
+           "NULL,"
+           " PRIMARY KEY (code, tag, case_id)) WITHOUT ROWID;"
+           "CREATE INDEX bank_key_case ON bank_key (case_id);"),
+     TABLES(DELETED("bank_key"))},
     /* Money out that is no entry of the register, in case a receipt of its amount turns up. */
     {"bank_spent",
      STEPS("CREATE TABLE bank_spent (booked_on INTEGER NOT NULL, currency INTEGER NOT NULL,"

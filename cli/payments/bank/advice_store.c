@@ -1,5 +1,6 @@
 /* Keeps advice in the register, encrypted like the bank's texts, and describes it. */
 #include "advice.h"
+#include "selection.h"
 
 #include "base/currency.h"
 #include "base/mem.h"
@@ -114,6 +115,20 @@ static void take(struct tl_bank_session *b, struct tl_advice *advice, const stru
     advice->entry = tl_pool_text(pool, tl_row_bytes(row, "entry"));
     advice->parent = tl_pool_text(pool, tl_row_bytes(row, "parent"));
     advice->asked = tl_pool_text(pool, tl_row_bytes(row, "asked"));
+}
+
+void tl_advice_select(struct tl_bank_session *b)
+{
+    TL_EACH_ROW (
+        row, b->records->db,
+        "SELECT * FROM bank_advice a WHERE day >= ? AND NOT EXISTS (SELECT 1 FROM bank_entry e"
+        " WHERE e.id = a.entry AND e.state = 'posted')",
+        TL_VALUES((int64_t)b->from_on - TL_RETURN_DAYS)) {
+        struct tl_advice advice;
+
+        take(b, &advice, row);
+        tl_selection_add(b, &advice.line);
+    }
 }
 
 void tl_advice_load(struct tl_bank_session *b)

@@ -50,6 +50,8 @@ static void target_find(struct assignment *a, const struct tl_bank_target *typed
     for (size_t i = 0; i < act.debts; i++)
         if (!act.whole || !act.debt[i].former)
             out->id[out->count++] = act.debt[i].c.id;
+    for (size_t i = 0; i < out->count; i++)
+        tl_case_ids_add(&a->d.b.wanted, &out->id[i]);
     a->debts += out->count;
     a->d.status = tl_act_free(&act);
     if (a->d.status != TL_OK && a->request->currency == NULL && a->d.why->field != NULL &&

@@ -1,8 +1,11 @@
 /* The steps that every operation on the register takes. */
 #include "bank_session.h"
 
+#include "selection.h"
+
 #include "actions/move_payment.h"
 #include "autopay/started_payments.h"
+#include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
 #include "gate/current.h"
@@ -60,9 +63,7 @@ static enum tl_status debts_read(struct tl_bank_session *b, int32_t from_on, str
     if (b->book->ahead)
         return tl_why_set(why, TL_ERR_STALE, "the node is behind; try again when it has caught up");
     b->from_on = waiting.entries > 0 && waiting.oldest_on < from_on ? waiting.oldest_on : from_on;
-    tl_bank_session_load_debts(b);
-    status = tl_bank_session_status(b, why);
-    return status == TL_OK ? tl_bank_session_name_debts(b, why) : status;
+    return tl_selection_begin(b, why);
 }
 
 enum tl_status tl_bank_session_begin(struct tl_bank_session *b, int32_t from_on, struct tl_why *why)
@@ -84,9 +85,8 @@ enum tl_status tl_bank_session_begin(struct tl_bank_session *b, int32_t from_on,
     TL_EACH_ROW (row, db, "SELECT words FROM bank_rule", NULL, 0)
         b->all.rule[b->all.rule_count++] =
             tl_pool_text(&b->all.debts.pool, tl_row_bytes(row, "words"));
-    tl_bank_session_load_payers(b);
-    tl_bank_debts_index(&b->all.debts);
     tl_bank_session_load_items(b, b->from_on - TL_RETURN_DAYS, TL_DATE_MAX, true);
+    tl_selection_finish(b);
     return tl_bank_session_status(b, why);
 }
 
@@ -168,6 +168,9 @@ void tl_bank_session_free(struct tl_bank_session *b)
     if (b->records != NULL && b->records->db != NULL)
         tl_db_rollback(b->records->db);
     tl_json_free(b->links);
-    b->links = NULL;
+    tl_json_free(b->parents);
+    tl_mem_free(b->wanted.at);
+    b->links = b->parents = NULL;
+    b->wanted = (struct tl_case_ids){.count = 0};
     tl_items_free(&b->all);
 }

@@ -10,6 +10,7 @@
 #include "items.h"
 
 #include "debits/settle.h"
+#include "records/case_ids.h"
 #include "workspace/inside.h"
 
 #include "tl/bank.h"
@@ -21,6 +22,14 @@ struct tl_bank_session {
     uint32_t self;
     int32_t from_on; /* the oldest booking day that the operation decides about */
     struct tl_bank_items all;
+    /* For tl_bank_session_begin: files, and debts that the caller will look up. */
+    const struct tl_bank_input *input;
+    size_t inputs;
+    struct tl_case_ids wanted;
+    size_t searched;         /* lines */
+    struct tl_hash code_key; /* stored_keys.h */
+    struct tl_json *parents; /* records/payers.h */
+    bool mirrored;           /* the member has connected its books */
     struct tl_bank_item **by_id;
     size_t ids;
     size_t flagged;           /* entries that the contract denied or flagged */
@@ -63,14 +72,22 @@ void tl_bank_session_free(struct tl_bank_session *b);
 
 /* ---- load.c, names.c ---- */
 
-/* After the items, enough of the debts that they name to show them.  Matching needs
- * tl_bank_session_load_debts in its place. */
+/* After the items, enough of the debts that they name to show them.  Matching needs selection.h in
+ * its place. */
 void tl_bank_session_load_named(struct tl_bank_session *b);
-void tl_bank_session_load_debts(struct tl_bank_session *b);
-/* Gives the debts their names, from the vault where the register lacks them. */
+/* Loads those that are not there yet, with their stored names, and empties `ids`. */
+void tl_bank_session_load_debts(struct tl_bank_session *b, struct tl_case_ids *ids);
+void tl_bank_session_load_names(struct tl_bank_session *b, const struct tl_case_ids *ids);
+/* After the last debt: what lists and the books say. */
+void tl_bank_session_load_lists(struct tl_bank_session *b);
+/* NULL also for a debt that has left the agency. */
+struct tl_bank_debt *tl_bank_session_debt(const struct tl_bank_session *b,
+                                          const struct tl_cell *case_id);
+/* Reads from the vault the names that the register lacks, of debts that money may concern. */
 TL_MUST_USE enum tl_status tl_bank_session_name_debts(struct tl_bank_session *b,
                                                       struct tl_why *why);
-void tl_bank_session_load_payers(struct tl_bank_session *b);
+/* Adds the payers that were confirmed for these debts to the index. */
+void tl_bank_session_load_payers(struct tl_bank_session *b, const struct tl_case_ids *ids);
 void tl_bank_session_keep_payer(struct tl_bank_session *b, const struct tl_bank_item *item,
                                 const char *words);
 

@@ -6,8 +6,6 @@
 #include "base/currency.h"
 #include "base/pay_reference.h"
 
-/* The most tokens of one number or name. */
-#define WINDOW 8u
 /* ACH has 16 characters for a company's name, and the last may be a blank. */
 #define CUT_NAME 15u
 
@@ -52,7 +50,7 @@ static void payers_add(struct tl_clues *clues, const struct tl_bank_debts *d, st
 
 /* A word that follows continues another firm's name, unless a bank's field ends just there: ACH has
  * 22 characters for a person, and a wire 35. */
-static bool may_be_cut(const struct tl_tokens *t, size_t from, size_t last)
+bool tl_clues_may_be_cut(const struct tl_tokens *t, size_t from, size_t last)
 {
     const struct tl_memo_token *token = &t->token[last];
     const size_t width = (size_t)(token->to - t->token[from].from);
@@ -71,7 +69,7 @@ static struct tl_places name_at(const struct tl_bank_debts *d, const struct tl_t
 {
     struct tl_places best = {0, 0};
 
-    for (size_t last = from; last < t->count && last < from + WINDOW; last++) {
+    for (size_t last = from; last < t->count && last < from + TL_CLUE_WINDOW; last++) {
         const struct tl_memo_token *token = &t->token[last];
         const int len = token->at + token->len - t->token[from].at;
         char key[TL_TOKEN_KEY];
@@ -83,7 +81,7 @@ static struct tl_places name_at(const struct tl_bank_debts *d, const struct tl_t
         span = tl_index_find(&d->index, key, true);
         if (span.from == span.to)
             break;
-        span = may_be_cut(t, from, last) ? span : tl_index_find(&d->index, key, false);
+        span = tl_clues_may_be_cut(t, from, last) ? span : tl_index_find(&d->index, key, false);
         if (span.from < span.to) {
             best = span;
             *next = last + 1u;
@@ -282,19 +280,22 @@ static size_t reference_at(struct scan *s, size_t at)
     return mention_add(s, (struct tl_mention){.strong = true, .reference = true}, span, next);
 }
 
+bool tl_clues_number_key(char key[TL_TOKEN_KEY], const char *kind, const struct tl_tokens *t,
+                         size_t from, size_t to)
+{
+    return to <= t->count && to <= from + TL_CLUE_WINDOW &&
+           (to == from + 1u || t->token[to - 1u].gap <= 3) && tl_tokens_key(key, kind, t, from, to);
+}
+
 /* The longest run of tokens from `at` that is a key; *next is the token after it. */
 static struct tl_places longest(const struct scan *s, const char *kind, size_t at, size_t *next)
 {
-    const struct tl_tokens *t = s->t;
     struct tl_places best = {0, 0};
     char key[TL_TOKEN_KEY];
 
-    for (size_t to = at + 1u; to <= t->count && to <= at + WINDOW; to++) {
-        struct tl_places span;
+    for (size_t to = at + 1u; tl_clues_number_key(key, kind, s->t, at, to); to++) {
+        struct tl_places span = tl_index_find(&s->d->index, key, true);
 
-        if ((to > at + 1u && t->token[to - 1u].gap > 3) || !tl_tokens_key(key, kind, t, at, to))
-            break;
-        span = tl_index_find(&s->d->index, key, true);
         if (span.from == span.to)
             break;
         span = tl_index_find(&s->d->index, key, false);
@@ -511,7 +512,7 @@ static size_t number_at(struct scan *s, size_t at)
 
 /* ---- stated amounts ---- */
 
-static struct tl_bytes lines_of(const struct tl_bank_line *line)
+struct tl_bytes tl_clues_lines(const struct tl_bank_line *line)
 {
     const char *const texts[] = {line->stated, line->text, line->reference};
 
@@ -526,13 +527,13 @@ static struct tl_bytes lines_of(const struct tl_bank_line *line)
 
 bool tl_clues_has_lines(const struct tl_bank_line *line)
 {
-    return lines_of(line).len > 0;
+    return tl_clues_lines(line).len > 0;
 }
 
 static void lines_read(struct tl_clues *clues, const struct tl_bank_debts *d,
                        const struct tl_bank_line *line, struct tl_tokens *t)
 {
-    struct tl_bytes rest = lines_of(line);
+    struct tl_bytes rest = tl_clues_lines(line);
     struct tl_stated stated;
 
     while (!clues->too_long && tl_stated_next(&rest, line->currency, &stated)) {
@@ -743,6 +744,15 @@ bool tl_clues_shared(const struct tl_clues *clues, const struct tl_bank_debts *d
     return shared;
 }
 
+void tl_clues_text(struct tl_tokens *t, const struct tl_bank_line *line)
+{
+    tl_tokens_read(t, line->reference);
+    tl_tokens_add(t, line->text);
+    if (strcmp(line->our_ref, line->check) != 0)
+        tl_tokens_add(t, line->our_ref);
+    tl_tokens_add(t, line->payer); /* some banks have no other field for the payer's words */
+}
+
 void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,
                    const struct tl_bank_line *line)
 {
@@ -755,11 +765,7 @@ void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,
     clues->strangers = clues->too_long = false;
     payers_find(clues, d, line, &t);
     lines_read(clues, d, line, &t);
-    tl_tokens_read(&t, line->reference);
-    tl_tokens_add(&t, line->text);
-    if (strcmp(line->our_ref, line->check) != 0)
-        tl_tokens_add(&t, line->our_ref);
-    tl_tokens_add(&t, line->payer); /* some banks have no other field for the payer's words */
+    tl_clues_text(&t, line);
     clues->too_long = clues->too_long || (t.cut && clues->stated == 0);
     clues->strangers = clues->strangers || clues->too_long;
     clues->nameless = line->payer_account[0] == '\0' && line->stated[0] == '\0';

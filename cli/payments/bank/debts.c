@@ -20,7 +20,9 @@ struct tl_bank_debt *tl_bank_debt_add(struct tl_bank_debts *d, const struct tl_i
                                               .name = "",
                                               .place = "",
                                               .called = "",
-                                              .known_on = TL_DATE_NONE};
+                                              .known_on = TL_DATE_NONE,
+                                              .listed_on = TL_DATE_NONE,
+                                              .fell_on = TL_DATE_NONE};
     return &d->debt[d->count++];
 }
 
@@ -301,7 +303,7 @@ static void number_keys(struct tl_bank_debts *d, struct tl_tokens *t, uint32_t d
         return;
     tokens_add(d, TL_KEY_NUMBER, t, 0, debt);
     if (t->count > 1 && !t->token[0].digits && tl_tokens_key(key, TL_KEY_PREFIX, t, 0, 1)) {
-        (void)key_add(d, key, 0);
+        (void)key_add(d, key, debt);
         tokens_add(d, TL_KEY_SHORT, t, 1, debt);
     }
     last = &t->token[t->count - 1u];
@@ -372,8 +374,8 @@ static void keys_finish(struct tl_bank_debts *d)
     for (size_t i = 0; i < d->index.count; i++) {
         struct tl_index_key *key = &d->index.key[i];
 
-        key->party = d->debt[key->debt].party;
-        if (strchr(TL_KEY_NAME TL_KEY_PAYER TL_KEY_ACCOUNT, key->text[0]) != NULL)
+        key->party = key->text[0] == TL_KEY_PREFIX[0] ? 0 : d->debt[key->debt].party;
+        if (strchr(TL_KEY_PREFIX TL_KEYS_OF_PARTY, key->text[0]) != NULL)
             key->debt = 0;
     }
     tl_index_sort(&d->index);
@@ -390,19 +392,22 @@ static void parent_keys(struct tl_bank_debts *d, struct tl_tokens *t, uint32_t d
         (void)name_keys(d, t, TL_KEY_NAME, tl_pool_text(&d->pool, tl_bytes(name, len)), debt);
 }
 
-void tl_bank_debts_index(struct tl_bank_debts *d)
+void tl_bank_debt_keys(struct tl_bank_debts *d, uint32_t debt)
 {
     struct tl_tokens t;
 
-    for (uint32_t i = 0; i < d->count; i++) {
-        struct tl_bank_debt *debt = &d->debt[i];
+    number_keys(d, &t, debt);
+    memo_key(d, &t, debt);
+    (void)name_keys(d, &t, TL_KEY_NAME, d->debt[debt].customer, debt);
+    if (d->debt[debt].parent != NULL)
+        parent_keys(d, &t, debt);
+    d->debt[debt].called = name_keys(d, &t, TL_KEY_NAME, d->debt[debt].name, debt);
+}
 
-        number_keys(d, &t, i);
-        memo_key(d, &t, i);
-        (void)name_keys(d, &t, TL_KEY_NAME, debt->customer, i);
-        if (debt->parent != NULL)
-            parent_keys(d, &t, i);
-        debt->called = name_keys(d, &t, TL_KEY_NAME, debt->name, i);
+void tl_bank_debts_index(struct tl_bank_debts *d)
+{
+    for (uint32_t i = 0; i < d->count; i++) {
+        tl_bank_debt_keys(d, i);
         note_credit(d, i);
     }
     group(d);

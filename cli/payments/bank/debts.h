@@ -1,7 +1,7 @@
 /* debts.h -- a member's debts as matching sees them, and how they are found.
  *
- * Add the debts, give them their names, and call tl_bank_debts_index.  No I/O: load.c fills it from
- * the reporting database.  One thread. */
+ * Add the debts, give them their names, and call tl_bank_debts_index.  No I/O: selection.h fills it
+ * with those that an operation needs.  One thread. */
 #ifndef TL_BANK_DEBTS_H
 #define TL_BANK_DEBTS_H
 
@@ -31,8 +31,11 @@ struct tl_bank_debt {
     uint32_t currency;
     int32_t opened_on;
     int32_t due_on;
-    int32_t known_on; /* of the list or take-over whose balance opened it; or none */
+    int32_t known_on;  /* of the list or take-over whose balance opened it; or none */
+    int32_t listed_on; /* of the last list that changed it; or none */
+    int32_t fell_on;   /* of the last decrease, however old; or none */
     int64_t vault_leaf;
+    int64_t name_leaf; /* after which the vault had `name`; or 0 */
     int64_t billed_minor;
     int64_t open_minor;     /* what pays it off; 0 if it has ended */
     int64_t past_due_minor; /* or 0 */
@@ -67,6 +70,7 @@ struct tl_bank_debt {
     bool consumer;
     bool disputed; /* or `moving`: only money that names it pays it */
     bool moving;   /* the list or the books have it under another customer */
+    bool changed;  /* since its keys were stored */
     bool former;   /* it has left this agency: only its id, number and currency are known */
 };
 
@@ -95,6 +99,7 @@ struct tl_bank_amount {
 #define TL_KEY_NAME      "C"
 #define TL_KEY_PAYER     "A" /* a name that a person confirmed */
 #define TL_KEY_ACCOUNT   "B" /* a bank account that a person confirmed */
+#define TL_KEYS_OF_PARTY TL_KEY_NAME TL_KEY_PAYER TL_KEY_ACCOUNT
 
 struct tl_bank_debts {
     struct tl_bank_debt *debt; /* by id */
@@ -122,6 +127,8 @@ void tl_bank_debts_sort(struct tl_bank_debts *d);
 uint32_t tl_bank_debt_find(const struct tl_bank_debts *d, const struct tl_id *id);
 /* Before tl_bank_debts_index.  `kind` is TL_KEY_PAYER or TL_KEY_ACCOUNT. */
 void tl_bank_debt_alias(struct tl_bank_debts *d, uint32_t debt, const char *kind, const char *text);
+/* Adds one debt's own keys to the index, unsorted, and sets `called`. */
+void tl_bank_debt_keys(struct tl_bank_debts *d, uint32_t debt);
 void tl_bank_debts_index(struct tl_bank_debts *d);
 void tl_bank_debts_free(struct tl_bank_debts *d);
 

@@ -1,5 +1,4 @@
-/* Reads a member's debts from its reporting database: all for matching, or those that entries name.
- */
+/* Reads some of a member's debts from its reporting database: for matching, or to show them. */
 #include "bank_session.h"
 
 #include "book/former.h"
@@ -11,7 +10,6 @@
 #include "records/mirror.h"
 #include "records/moves.h"
 #include "records/paid_before.h"
-#include "records/payers.h"
 #include "workspace/parties.h"
 
 #include "tl/listing.h"
@@ -40,6 +38,7 @@ static void take_falls(struct tl_bank_debt *debt, const struct tl_case *c)
 
     tl_listing_read(&listing, c);
     debt->listed = listing.rows > 0;
+    debt->listed_on = listing.rows > 0 ? listing.row[listing.rows - 1u].on : TL_DATE_NONE;
     /* A rise that took back one of our payments does not take back a decrease. */
     for (uint32_t i = 0; i < listing.rows; i++)
         if (listing.row[i].unexplained_minor > 0 && listing.row[i].complete_on != TL_DATE_NONE)
@@ -53,6 +52,7 @@ static void take_falls(struct tl_bank_debt *debt, const struct tl_case *c)
             debt->fall[falls].gone = listing.row[i].open_minor == 0;
             debt->fall[falls++].minor = -listing.row[i].unexplained_minor;
         }
+    debt->fell_on = falls > 0 ? debt->fall[0].on : TL_DATE_NONE;
     if (listing.rows > 0)
         take_used(debt, &listing);
     sums = tl_listing_sums(c);
@@ -92,19 +92,14 @@ static void drop_old_falls(struct tl_bank_debt *debt, int32_t from_on)
 }
 
 /* Where the books state each payment, no other decrease is money that a credit could be. */
-static void drop_stated_falls(struct tl_bank_session *b)
+static void drop_stated_falls(struct tl_bank_session *b, struct tl_bank_debt *debt)
 {
-    if (!tl_db_any(b->records->db, "books_mirror"))
-        return;
-    for (size_t i = 0; i < b->all.debts.count; i++) {
-        struct tl_bank_debt *debt = &b->all.debts.debt[i];
-        bool fell = false;
+    bool fell = false;
 
-        for (size_t k = 0; k < TL_FALLS; k++)
-            fell = fell || debt->fall[k].minor > 0;
-        if (fell && tl_mirror_states_all_money(b->records, &debt->id))
-            drop_old_falls(debt, TL_DATE_MAX);
-    }
+    for (size_t k = 0; k < TL_FALLS; k++)
+        fell = fell || debt->fall[k].minor > 0;
+    if (fell && b->mirrored && tl_mirror_states_all_money(b->records, &debt->id))
+        drop_old_falls(debt, TL_DATE_MAX);
 }
 
 /* Its payments can still come back, and late ones arrive.  It has no customer, so that money for it
@@ -157,6 +152,9 @@ static bool take_case(struct tl_bank_session *b, const struct tl_db_row *row)
     debt->number = tl_pool_text(&d->pool, tl_row_bytes(row, "number"));
     debt->customer = tl_pool_text(&d->pool, tl_row_bytes(row, "customer"));
     debt->owner = c.owner;
+    if (c.owner == b->self && tl_json_get(b->parents, debt->customer) != NULL)
+        debt->parent =
+            tl_pool_text(&d->pool, tl_bytes_str(tl_json_get_chars(b->parents, debt->customer)));
     take_creditor(b, debt);
     debt->currency = c.currency;
     debt->opened_on = c.opened_on;
@@ -167,19 +165,7 @@ static bool take_case(struct tl_bank_session *b, const struct tl_db_row *row)
     debt->disputed = c.disputes.count > 0;
     take_amounts(debt, &c, b->book->closed_on);
     drop_old_falls(debt, b->from_on - (b->told_listed ? TL_FAR_DAYS : TL_LAG_DAYS));
-    return true;
-}
-
-/* Its first balance is that of the day before the import. */
-static bool take_paid_before(void *host, const struct tl_db_row *row)
-{
-    struct tl_bank_debts *d = host;
-    struct tl_id id;
-    const uint32_t place =
-        tl_cell_to_case(&id, &row->cell[0]) ? tl_bank_debt_find(d, &id) : TL_NO_DEBT;
-
-    if (place != TL_NO_DEBT && d->debt[place].known_on == TL_DATE_NONE)
-        d->debt[place].known_on = (int32_t)row->cell[1].number - 1;
+    drop_stated_falls(b, debt);
     return true;
 }
 
@@ -197,18 +183,82 @@ static void take_source(struct tl_bank_debts *d, const struct tl_db_row *row)
         d->complete_on = complete_on;
 }
 
-static void take_parents(struct tl_bank_session *b)
+static void take_introduction(struct tl_bank_debt *debt, const struct tl_db_row *row)
 {
-    struct tl_bank_debts *d = &b->all.debts;
-    struct tl_json *payers = tl_payers_load(b->records, NULL);
-
-    for (size_t i = 0; i < d->count; i++) {
-        const char *parent = tl_json_get_chars(payers, d->debt[i].customer);
-
-        if (parent != NULL && d->debt[i].owner == b->self)
-            d->debt[i].parent = tl_pool_text(&d->pool, tl_bytes_str(parent));
+    if (debt == NULL)
+        return;
+    if (tl_cell_is(tl_row_cell(row, "type"), "VAULT_PUT")) {
+        debt->vault_leaf = tl_row_int(row, "leaf");
+    } else if (tl_date_parse(tl_row_bytes(row, "date"), &debt->known_on)) {
+        debt->taken_over = tl_cell_is(tl_row_cell(row, "type"), "TAKEN_OVER");
+        debt->listed = debt->listed || !debt->taken_over;
     }
-    tl_json_free(payers);
+}
+
+struct tl_bank_debt *tl_bank_session_debt(const struct tl_bank_session *b,
+                                          const struct tl_cell *case_id)
+{
+    struct tl_id id;
+    const uint32_t place =
+        tl_cell_to_case(&id, case_id) ? tl_bank_debt_find(&b->all.debts, &id) : TL_NO_DEBT;
+
+    return place != TL_NO_DEBT && !b->all.debts.debt[place].former ? &b->all.debts.debt[place]
+                                                                   : NULL;
+}
+
+static void load_cases(struct tl_bank_session *b, const struct tl_case_ids *ids)
+{
+    TL_ROWS_OF_CASES (row, b->book->db,
+                      "SELECT c.case_id, c.record, n.number, n.customer, c.party, c.currency, CASE "
+                      "WHEN " TL_BOOK_WAS_PLACED
+                      " THEN 1 ELSE 0 END FROM case_now c LEFT JOIN name n"
+                      " ON n.case_id = c.case_id WHERE c.case_id IN " TL_DB_LIST,
+                      ids)
+        if (!take_case(b, row))
+            break;
+    tl_bank_debts_sort(&b->all.debts);
+    TL_ROWS_OF_CASES (
+        row, b->book->db,
+        "SELECT case_id, type, date, leaf FROM leaf WHERE " TL_BOOK_INTRODUCES
+        " AND void = 0 AND (type <> 'AGREEMENT' OR ref LIKE 'list/%') AND case_id IN " TL_DB_LIST
+        " ORDER BY case_id, leaf",
+        ids)
+        take_introduction(tl_bank_session_debt(b, tl_row_cell(row, "case_id")), row);
+}
+
+void tl_bank_session_load_debts(struct tl_bank_session *b, struct tl_case_ids *ids)
+{
+    size_t kept = 0;
+
+    tl_case_ids_sort(ids);
+    for (size_t i = 0; i < ids->count; i++)
+        if (tl_bank_debt_find(&b->all.debts, &ids->at[i]) == TL_NO_DEBT)
+            ids->at[kept++] = ids->at[i];
+    ids->count = kept;
+    load_cases(b, ids);
+    TL_ROWS_OF_CASES (row, b->records->db,
+                      "SELECT case_id, amount_minor FROM bank_netted WHERE amount_minor < 0 AND "
+                      "case_id IN " TL_DB_LIST,
+                      ids) {
+        struct tl_bank_debt *debt = tl_bank_session_debt(b, tl_row_cell(row, "case_id"));
+
+        if (debt != NULL)
+            debt->netted_minor -= tl_row_int(row, "amount_minor");
+    }
+    tl_bank_session_load_names(b, ids);
+    ids->count = 0;
+}
+
+/* ---- what is not stored by debt ---- */
+
+/* Its first balance is that of the day before the import. */
+static bool take_paid_before(void *host, const struct tl_db_row *row)
+{
+    struct tl_bank_debt *debt = tl_bank_session_debt(host, tl_row_cell(row, "case_id"));
+
+    if (debt != NULL && debt->known_on == TL_DATE_NONE)
+        debt->known_on = (int32_t)tl_row_int(row, "day") - 1;
+    return true;
 }
 
 static void take_move(struct tl_bank_debts *d, const struct tl_stored_hold *hold)
@@ -219,60 +269,13 @@ static void take_move(struct tl_bank_debts *d, const struct tl_stored_hold *hold
         d->debt[place].disputed = d->debt[place].moving = true;
 }
 
-static void take_netted(struct tl_bank_debts *d, const struct tl_db_row *row)
-{
-    struct tl_id id;
-    const uint32_t place =
-        tl_cell_to_case(&id, &row->cell[0]) ? tl_bank_debt_find(d, &id) : TL_NO_DEBT;
-
-    if (place != TL_NO_DEBT)
-        d->debt[place].netted_minor -= row->cell[1].number;
-}
-
-static void load_cases(struct tl_bank_session *b)
-{
-    TL_EACH_ROW (row, b->book->db,
-                 "SELECT c.case_id, c.record, n.number, n.customer, c.party, c.currency, CASE "
-                 "WHEN " TL_BOOK_WAS_PLACED " THEN 1 ELSE 0 END FROM case_now c LEFT JOIN name n"
-                 " ON n.case_id = c.case_id",
-                 NULL, 0)
-        if (!take_case(b, row))
-            break;
-    tl_bank_debts_sort(&b->all.debts);
-}
-
-void tl_bank_session_load_debts(struct tl_bank_session *b)
+void tl_bank_session_load_lists(struct tl_bank_session *b)
 {
     struct tl_bank_debts *d = &b->all.debts;
 
-    load_cases(b);
-    take_parents(b);
     TL_HOLDS_OF_CAUSE (hold, b->records, TL_CAUSE_CHANGE_WAITS)
         take_move(d, hold);
-    TL_EACH_ROW (row, b->records->db,
-                 "SELECT case_id, amount_minor FROM bank_netted WHERE amount_minor < 0", NULL, 0)
-        take_netted(d, row);
-    drop_stated_falls(b);
-    TL_EACH_ROW (row, b->book->db,
-                 "SELECT case_id, type, date, leaf FROM leaf WHERE " TL_BOOK_INTRODUCES
-                 " AND void = 0 AND (type <> 'AGREEMENT' OR ref LIKE 'list/%') ORDER BY leaf",
-                 NULL, 0) {
-        struct tl_id id;
-        const uint32_t place = tl_cell_to_case(&id, tl_row_cell(row, "case_id"))
-                                   ? tl_bank_debt_find(d, &id)
-                                   : TL_NO_DEBT;
-        struct tl_bank_debt *debt = place != TL_NO_DEBT ? &d->debt[place] : NULL;
-
-        if (debt == NULL || debt->former)
-            continue;
-        if (tl_bytes_eq(tl_row_bytes(row, "type"), tl_bytes_str("VAULT_PUT"))) {
-            debt->vault_leaf = tl_row_int(row, "leaf");
-        } else if (tl_date_parse(tl_row_bytes(row, "date"), &debt->known_on)) {
-            debt->taken_over = tl_bytes_eq(tl_row_bytes(row, "type"), tl_bytes_str("TAKEN_OVER"));
-            debt->listed = debt->listed || !debt->taken_over;
-        }
-    }
-    tl_paid_before_since(b->records->db, b->from_on, &(struct tl_db_visitor){take_paid_before, d});
+    tl_paid_before_since(b->records->db, b->from_on, &(struct tl_db_visitor){take_paid_before, b});
     d->first_list_on = d->last_list_on = d->complete_on = TL_DATE_NONE;
     if (!tl_db_any(b->records->db, "list_source"))
         return;

@@ -1,36 +1,17 @@
 /* Keeps customers' names and confirmed payers in the register, so that the vault is read once. */
-#include "bank_session.h"
+#include "stored_keys.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
 #include "client/vault_read.h"
 #include "people/person.h"
 #include "records/labels.h"
-#include "records/register.h"
 #include "workspace/follow.h"
 
 #include "tl/file.h"
 
 /* Names that are written in one transaction. */
 #define PAGE 2048u
-
-struct namer {
-    struct tl_bank_session *b;
-    bool *fresh; /* of each debt: the register has its name as the vault does */
-    bool *paid;  /* lately, so that money may still go back */
-    size_t stale;
-};
-
-/* An agency keeps no name for a debt that has left it. */
-static struct tl_bank_debt *debt_of(const struct tl_bank_session *b, const struct tl_cell *cell)
-{
-    struct tl_id id;
-    const uint32_t place =
-        tl_cell_to_case(&id, cell) ? tl_bank_debt_find(&b->all.debts, &id) : TL_NO_DEBT;
-
-    return place != TL_NO_DEBT && !b->all.debts.debt[place].former ? &b->all.debts.debt[place]
-                                                                   : NULL;
-}
 
 static void take_person(struct tl_bank_session *b, struct tl_bank_debt *debt, struct tl_bytes body)
 {
@@ -66,6 +47,10 @@ static void take_answer(void *host, size_t index, const struct tl_answer *answer
     struct page *page = host;
 
     page->answered[index] = answer->status == TL_OK || answer->status == TL_ERR_DENIED;
+    if (page->answered[index]) {
+        page->debt[index]->name_leaf = page->debt[index]->vault_leaf;
+        page->debt[index]->changed = true;
+    }
     if (answer->status == TL_OK)
         take_person(page->b, page->debt[index], answer->body);
 }
@@ -104,38 +89,21 @@ static enum tl_status page_read(struct page *page, struct tl_why *why)
     return tl_records_commit(b->records->db, why);
 }
 
-static bool is_wanted(const struct namer *n, size_t place)
+static enum tl_status names_read(struct tl_bank_session *b, const struct tl_case_ids *ids,
+                                 struct tl_why *why)
 {
-    const struct tl_bank_debt *debt = &n->b->all.debts.debt[place];
-
-    return !n->fresh[place] && debt->vault_leaf != 0 &&
-           (tl_bank_debt_is_live(debt) || n->paid[place]);
-}
-
-static void take_paid(struct namer *n, const struct tl_db_row *row)
-{
-    const struct tl_bank_debt *debt = debt_of(n->b, tl_row_cell(row, "case_id"));
-
-    if (debt != NULL)
-        n->paid[debt - n->b->all.debts.debt] = true;
-}
-
-static enum tl_status names_read(struct namer *n, struct tl_why *why)
-{
-    struct tl_bank_debts *d = &n->b->all.debts;
+    struct tl_bank_debts *d = &b->all.debts;
     struct page *page = tl_mem_new(1, sizeof *page);
     struct tl_progress progress;
     enum tl_status status = TL_OK;
 
-    page->b = n->b;
-    tl_progress_start(&progress, tl_workspace_listener(n->b->ws), "reading customers' names",
-                      d->count);
-    for (size_t i = 0; i < d->count && status == TL_OK; i++) {
-        if (is_wanted(n, i)) {
-            page->debt[page->count] = &d->debt[i];
-            page->id[page->count++] = d->debt[i].id;
-        }
-        if (page->count == PAGE || (i + 1u == d->count && page->count > 0))
+    page->b = b;
+    tl_progress_start(&progress, tl_workspace_listener(b->ws), "reading customers' names",
+                      ids->count);
+    for (size_t i = 0; i < ids->count && status == TL_OK; i++) {
+        page->debt[page->count] = &d->debt[tl_bank_debt_find(d, &ids->at[i])];
+        page->id[page->count++] = ids->at[i];
+        if (page->count == PAGE || i + 1u == ids->count)
             status = page_read(page, why);
         tl_progress_step(&progress, i);
     }
@@ -144,49 +112,64 @@ static enum tl_status names_read(struct namer *n, struct tl_why *why)
     return tl_why_wrap(why, status, "cannot read customers' names from the vault");
 }
 
+static bool lacks_name(const struct tl_bank_debt *debt)
+{
+    return debt != NULL && debt->name_leaf < debt->vault_leaf;
+}
+
 enum tl_status tl_bank_session_name_debts(struct tl_bank_session *b, struct tl_why *why)
 {
-    struct namer n = {.b = b, .fresh = tl_mem_new(b->all.debts.count + 1u, sizeof *n.fresh)};
-    const struct tl_cell from = tl_cell_int((int64_t)b->from_on - TL_RETURN_DAYS);
-    enum tl_status status;
+    struct tl_case_ids ids = {.count = 0};
+    enum tl_status status = TL_OK;
 
-    n.paid = tl_pool_new(&b->all.debts.pool, b->all.debts.count, sizeof *n.paid);
+    /* Money may still go back. */
     TL_EACH_ROW (row, b->book->db,
-                 "SELECT case_id FROM payment WHERE paid_day >= ? AND amount_minor > 0", &from, 1)
-        take_paid(&n, row);
-    tl_db_begin(b->records->db);
-    TL_EACH_ROW (row, b->records->db, "SELECT case_id, leaf, sealed FROM bank_name", NULL, 0) {
-        struct tl_bank_debt *debt = debt_of(n.b, tl_row_cell(row, "case_id"));
+                 "SELECT case_id FROM payment WHERE paid_day >= ? AND amount_minor > 0",
+                 TL_VALUES((int64_t)b->from_on - TL_RETURN_DAYS)) {
+        const struct tl_bank_debt *debt = tl_bank_session_debt(b, tl_row_cell(row, "case_id"));
 
-        if (debt == NULL) { /* custody has ended */
-            tl_register_forget(n.b->records, tl_row_cell(row, "case_id"));
-            continue;
-        }
-        tl_bank_session_unseal(n.b, (const char *)tl_row_bytes(row, "case_id").ptr,
-                               tl_row_cell(row, "sealed"),
-                               (const char **const[]){&debt->name, &debt->place}, 2);
-        n.fresh[debt - n.b->all.debts.debt] = tl_row_int(row, "leaf") >= debt->vault_leaf;
+        if (lacks_name(debt))
+            tl_case_ids_add(&ids, &debt->id);
     }
-    status = tl_records_commit(b->records->db, why);
     for (size_t i = 0; i < b->all.debts.count; i++)
-        n.stale += is_wanted(&n, i);
-    if (status == TL_OK && n.stale > 0 && tl_workspace_may(b->ws, TL_RIGHT_VAULT))
-        status = names_read(&n, why);
-    else if (status == TL_OK && n.stale > 0)
+        if (lacks_name(&b->all.debts.debt[i]) && tl_bank_debt_is_live(&b->all.debts.debt[i]))
+            tl_case_ids_add(&ids, &b->all.debts.debt[i].id);
+    tl_case_ids_sort(&ids);
+    if (ids.count > 0 && tl_workspace_may(b->ws, TL_RIGHT_VAULT))
+        status = names_read(b, &ids, why);
+    else if (ids.count > 0)
         tl_warn(tl_workspace_listener(b->ws), NULL,
                 "this key lacks the vault right, so the names of %zu debts cannot help matching",
-                n.stale);
-    tl_mem_free(n.fresh);
+                ids.count);
+    tl_mem_free(ids.at);
     return status;
+}
+
+void tl_bank_session_load_names(struct tl_bank_session *b, const struct tl_case_ids *ids)
+{
+    TL_ROWS_OF_CASES (row, b->records->db,
+                      "SELECT case_id, leaf, sealed FROM bank_name WHERE case_id IN " TL_DB_LIST,
+                      ids) {
+        struct tl_bank_debt *debt = tl_bank_session_debt(b, tl_row_cell(row, "case_id"));
+
+        if (debt == NULL)
+            continue;
+        tl_bank_session_unseal(b, tl_cell_chars(tl_row_cell(row, "case_id")),
+                               tl_row_cell(row, "sealed"),
+                               (const char **const[]){&debt->name, &debt->place}, 2);
+        debt->name_leaf = tl_row_int(row, "leaf");
+    }
 }
 
 /* ---- confirmed payers ---- */
 
-void tl_bank_session_load_payers(struct tl_bank_session *b)
+void tl_bank_session_load_payers(struct tl_bank_session *b, const struct tl_case_ids *ids)
 {
-    TL_EACH_ROW (row, b->records->db, "SELECT case_id, entry, sealed FROM bank_payer", NULL, 0) {
+    TL_ROWS_OF_CASES (row, b->records->db,
+                      "SELECT case_id, entry, sealed FROM bank_payer WHERE case_id IN " TL_DB_LIST,
+                      ids) {
         struct tl_bank_debts *d = &b->all.debts;
-        const struct tl_bank_debt *debt = debt_of(b, tl_row_cell(row, "case_id"));
+        const struct tl_bank_debt *debt = tl_bank_session_debt(b, tl_row_cell(row, "case_id"));
         const char *words = "";
         const char *account = "";
 
@@ -208,5 +191,6 @@ void tl_bank_session_keep_payer(struct tl_bank_session *b, const struct tl_bank_
 
     tl_db_put(b->records->db, "INSERT INTO bank_payer VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
               TL_VALUES(TL_ID_TEXT(&item->chosen.share[0].id), item->id, tl_cell_blob(sealed)));
+    tl_stored_keys_outdate(b, &item->chosen.share[0].id);
     tl_mem_free((void *)sealed.ptr);
 }

@@ -219,6 +219,29 @@ bool tl_tokens_key(char out[TL_TOKEN_KEY], const char *prefix, const struct tl_t
 /* `part` stands in `whole`, from the start of a token to the end of one.  False if it is empty. */
 bool tl_tokens_have(const struct tl_tokens *whole, const struct tl_tokens *part);
 
+/* ---- clues.c, clue_keys.c ---- */
+
+/* The most tokens of one number or name. */
+#define TL_CLUE_WINDOW 8u
+
+/* The tokens in which numbers are sought. */
+void tl_clues_text(struct tl_tokens *t, const struct tl_bank_line *line);
+/* The text that has the lines of a remittance; or an empty one. */
+struct tl_bytes tl_clues_lines(const struct tl_bank_line *line);
+/* The bank may have cut a name that has the tokens up to `last`. */
+bool tl_clues_may_be_cut(const struct tl_tokens *t, size_t from, size_t last);
+/* tl_tokens_key.  False: the tokens are too many or too far apart for one number. */
+bool tl_clues_number_key(char key[TL_TOKEN_KEY], const char *kind, const struct tl_tokens *t,
+                         size_t from, size_t to);
+
+/* With `cut`, every key that begins with `key` counts. */
+struct tl_key_visitor {
+    void (*visit)(void *host, const char *key, bool cut);
+    void *host;
+};
+/* Shows all keys that tl_clues_find may look up.  Only a prefix has its true kind. */
+void tl_clues_keys(const struct tl_bank_line *line, const struct tl_key_visitor *visitor);
+
 /* ---- seen.c ----
  * The bank as a route: which known payments a credit is (ADR 97).  No I/O.
  *

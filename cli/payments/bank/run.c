@@ -38,10 +38,11 @@ static uint32_t debts_currency(const struct tl_bank_run *run)
 {
     if (!run->matched)
         return 0;
-    return (uint32_t)tl_db_number(run->b.book->db,
-                                  "SELECT min(currency) FROM case_now WHERE party <> 0 HAVING"
-                                  " min(currency) = max(currency)",
-                                  NULL, 0, 0);
+    return (uint32_t)tl_db_number(
+        run->b.book->db,
+        "SELECT least FROM (SELECT min(currency) AS least FROM case_now WHERE party = 1) t"
+        " WHERE least = (SELECT max(currency) FROM case_now WHERE party = 1)",
+        NULL, 0, 0);
 }
 
 /* Gives the account, which may be NULL, to what names none.  False: the file has only others. */
@@ -247,6 +248,8 @@ static enum tl_status match(struct tl_bank_run *run, struct tl_why *why)
     struct tl_bank_session *b = &run->b;
     enum tl_status status = tl_bank_session_settle_debits(b, why);
 
+    b->input = run->input;
+    b->inputs = run->inputs;
     if (status == TL_OK)
         status = tl_bank_session_begin(b, first_day(run), why);
     if (status != TL_OK)
