@@ -976,9 +976,10 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Print a case's account: every posting, with the balance.
 
 	The statement shows the parties, terms and interest. Each posting has its date, record number, author or rule,
-	its amounts by bucket, and the balance after it. Other events follow. The command audits the ledger first, and
-	fails if the postings do not add up to the balances that the members agreed on. --csv prints only the
-	postings.
+	its amounts by bucket, and the balance after it. Other events follow. The command checks the members'
+	signatures on the case's records. With --ledger or --height, or if a record does not state what it did to the
+	balances, it audits the whole ledger. It fails if the postings do not add up to the balances that the members
+	agreed on. --csv prints only the postings.
 
 *tally case dossier* CASE --out PATH | --verify PATH --genesis FILE
 	Write or check a case's file for a court or a consumer.

@@ -232,6 +232,9 @@ static enum tl_status open_feed(struct feed *f, struct tl_node *node, struct tl_
         st = tl_access_author(node, &check->request.key, &f->author);
     if (st == TL_OK && (f->author.rights & tl_method_rights(TL_METHOD_FEED)) == 0)
         st = TL_ERR_DENIED;
+    /* A sole member has no secrets from itself, and its keys share one reporting database. */
+    if (node->epoch.genesis.members.count == 1)
+        f->author.rights |= TL_RIGHT_AUDIT;
     if (check->feed_until_ms == 0) {
         check->feed_from = query->from;
         check->feed_until_ms = tl_clock_mono_ms() + query->wait_ms;

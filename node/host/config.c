@@ -34,6 +34,7 @@ static bool put_defaults(struct tl_config *config)
     put(&config->member_mib_a_day, "4096", "default");
     put(&config->signature_threads, "2", "default");
     put(&config->promise_ms, "60000", "default");
+    put(&config->read_log_days, "forever", "default");
     put(&config->snapshot_after, "never", "default");
     return put_item(config, &config->genesis, TL_MEMBERDIR_GENESIS) &&
            put_item(config, &config->keys, TL_MEMBERDIR_KEYS) &&
@@ -53,7 +54,7 @@ static bool is_path(const struct tl_config *config, const struct tl_config_value
            value != &config->log_level && value != &config->mempool_mib &&
            value != &config->member_mib_a_day && value != &config->signature_threads &&
            value != &config->promise_ms && value != &config->snapshot_after &&
-           value != &config->records;
+           value != &config->read_log_days && value != &config->records;
 }
 
 /* "ledger/" is "ledger": what lies beside it has its name and an ending. */
@@ -182,6 +183,8 @@ static enum tl_status check(struct tl_config *config, struct tl_why *why)
             st = number(&config->member_mib_a_day, "member-mib-a-day", 1 << 20,
                         &config->member_day_mib, why);
     }
+    if (st == TL_OK && strcmp(config->read_log_days.text, "forever") != 0)
+        st = number(&config->read_log_days, "read-log-days", 36500, &config->keep_reads_days, why);
     config->snapshot_after_blocks = UINT32_MAX;
     if (st == TL_OK && strcmp(config->snapshot_after.text, "never") != 0)
         st = number(&config->snapshot_after, "snapshot-after", 1000000000,

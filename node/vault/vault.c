@@ -79,6 +79,7 @@ enum tl_status tl_vaults_open(struct tl_node *node, struct tl_why *why)
         st = tl_vaults_past_open(node, why);
     if (st != TL_OK)
         return st;
+    tl_access_log_keep(tl_vault_store_log(v->store), node->config.keep_reads_days);
     thread.host = v->store;
     v->thread = tl_workers_new(&thread);
     if (v->thread == NULL)

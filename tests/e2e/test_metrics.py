@@ -8,7 +8,7 @@ import subprocess
 import work
 from begin import Ledger
 from consortium import Skip, expect, wait_until
-from following import Served, pay
+from following import Served
 from receivables import same
 from receiver import Receiver
 from serving import program
@@ -63,7 +63,7 @@ def at_work(ledger, server):
     same(server.get("/v1/cases").status, 200, "the list of cases")
     server.shows("tally_reporting_db_behind_records", 0)
     before = ledger["acme"].status()["log_size"]
-    pay(ledger, "1.00")
+    ledger.tally("pay", "RE-1001", "1.00", "--date", "2025-04-02", "--book", "apart.db")
     size = ledger["acme"].status()["log_size"]
     server.shows("tally_ledger_records", size)
     server.shows("tally_reporting_db_behind_records", size - before)

@@ -698,6 +698,35 @@ static void zeros_for_the_last_read_are_a_crash(void **state)
     tl_file_bytes_free(&file);
 }
 
+static void old_reads_go_only_when_told(void **state)
+{
+    const uint64_t day_ms = UINT64_C(86400000);
+
+    for (uint32_t days = 0; days <= 30; days += 30) {
+        const char *path = scratch_path(state, days == 0 ? "forever.log" : "month.log");
+        uint8_t room[TL_ACCESS_BYTES_MAX];
+        struct tl_access access = {.time_ms = 0};
+        struct tl_access_log *log;
+        uint64_t first_day;
+        uint64_t at = 0;
+
+        assert_int_equal(tl_access_log_open(&log, path, TL_ACCESS_LOG_BYTES, NULL), TL_OK);
+        tl_access_log_keep(log, days);
+        for (uint64_t day = 1; day <= 100; day++)
+            assert_int_equal(tl_access_log_add(log, &(struct tl_access){.time_ms = day * day_ms}),
+                             TL_OK);
+        while (access.time_ms == 0)
+            assert_int_equal(tl_access_log_next(log, &at, room, &access), TL_OK);
+        first_day = access.time_ms / day_ms;
+        assert_in_range(first_day, days == 0 ? 1 : 55, days == 0 ? 1 : 70);
+        for (uint64_t day = first_day + 1u; day <= 100; day += access.time_ms != 0) {
+            assert_int_equal(tl_access_log_next(log, &at, room, &access), TL_OK);
+            assert_true(access.time_ms == 0 || access.time_ms == day * day_ms);
+        }
+        tl_access_log_close(log);
+    }
+}
+
 /* What one way seals the other opens, so stored keys and older members are not concerned. */
 static void a_shortcut_changes_no_sealed_key(void **state)
 {
@@ -914,6 +943,7 @@ int main(void)
         ON_DISK(no_second_copy_outlives_a_redelivery_or_a_crash),
         ON_DISK(no_damage_shortens_the_read_log),
         ON_DISK(the_read_log_goes_on_in_another_file),
+        ON_DISK(old_reads_go_only_when_told),
         ON_DISK(gathered_reads_give_the_same_files),
         ON_DISK(zeros_for_the_last_read_are_a_crash),
         ON_DISK(the_read_log_chains_and_survives_a_torn_end),

@@ -40,16 +40,13 @@ static void explicit_change(struct tl_case_statement_line *line, const struct tl
     }
 }
 
-static enum tl_status on_leaf(void *host, const struct tl_past_leaf *leaf)
+struct tl_case_statement_line *tl_case_statement_add(struct tl_case_statement *statement,
+                                                     const struct tl_past_leaf *leaf)
 {
-    struct tl_case_statement *statement = host;
-    bool decided = leaf->leaf.kind == TL_LEAF_DECISION;
-    const struct tl_id *id = decided ? &leaf->decision.case_id : &leaf->entry.case_id;
-    struct tl_case_statement_line *line;
+    const bool decided = leaf->leaf.kind == TL_LEAF_DECISION;
+    struct tl_case_statement_line *line =
+        TL_APPENDED(statement->line, statement->lines, statement->cap);
 
-    if (memcmp(id->b, statement->id.b, TL_ID_BYTES) != 0)
-        return TL_OK;
-    line = TL_APPENDED(statement->line, statement->lines, statement->cap);
     *line = (struct tl_case_statement_line){
         .leaf = leaf->index,
         .decided = decided,
@@ -61,6 +58,17 @@ static enum tl_status on_leaf(void *host, const struct tl_past_leaf *leaf)
         explicit_change(line, leaf);
     if (line->row != NULL)
         tl_show_summary(line->row);
+    return line;
+}
+
+static enum tl_status on_leaf(void *host, const struct tl_past_leaf *leaf)
+{
+    struct tl_case_statement *statement = host;
+    const struct tl_id *id =
+        leaf->leaf.kind == TL_LEAF_DECISION ? &leaf->decision.case_id : &leaf->entry.case_id;
+
+    if (memcmp(id->b, statement->id.b, TL_ID_BYTES) == 0)
+        (void)tl_case_statement_add(statement, leaf);
     return TL_OK;
 }
 
@@ -200,40 +208,44 @@ static enum tl_status on_begin(void *host, const struct tl_genesis_file *genesis
     return TL_OK;
 }
 
+void tl_case_statement_finish(struct tl_case_statement *statement,
+                              const struct tl_past_point *point, const struct tl_case *c)
+{
+    statement->currency = c->currency;
+    statement->found = true;
+    statement->head = tl_json_object();
+    statement->as_of = point->closed_on;
+    statement->run_minor = tl_case_owed(c, point->closed_on) - tl_case_balance(c);
+    head_point(statement, point);
+    head_case(statement, c);
+    head_agreement(statement);
+    statement->wrong = statement->sum[TL_BUCKET_PRINCIPAL] != c->principal_minor ||
+                       statement->sum[TL_BUCKET_INTEREST] != c->interest_minor ||
+                       statement->sum[TL_BUCKET_FEE] != c->fee_minor ||
+                       statement->sum[TL_BUCKET_COST] != c->cost_minor ||
+                       statement->sum[TL_BUCKET_TAX] != c->tax_minor ||
+                       statement->sum[TL_BUCKETS] != c->unapplied_minor ||
+                       statement->sum[TL_STATEMENT_CREDIT] != c->credit_minor ||
+                       statement->settled != statement->lines;
+    for (size_t i = 0; i < statement->lines; i++) {
+        tl_show_words(statement->line[i].row, c->currency);
+        if (!statement->line[i].decided)
+            tl_json_set(statement->line[i].row, "author",
+                        tl_show_member(statement->genesis, statement->line[i].member));
+    }
+}
+
 static enum tl_status on_arrive(void *host, const struct tl_past_point *point,
                                 struct tl_overlay *state)
 {
     struct tl_case_statement *statement = host;
     struct tl_case c;
-    enum tl_status status = tl_case_load(&c, state, &statement->id);
+    const enum tl_status status = tl_case_load(&c, state, &statement->id);
 
-    if (status == TL_ERR_NOT_FOUND)
-        return TL_OK;
-    if (status != TL_OK)
-        return tl_why_wrap(statement->why, status, "cannot read the case");
-    statement->currency = c.currency;
-    statement->found = true;
-    statement->head = tl_json_object();
-    statement->as_of = point->closed_on;
-    statement->run_minor = tl_case_owed(&c, point->closed_on) - tl_case_balance(&c);
-    head_point(statement, point);
-    head_case(statement, &c);
-    head_agreement(statement);
-    statement->wrong = statement->sum[TL_BUCKET_PRINCIPAL] != c.principal_minor ||
-                       statement->sum[TL_BUCKET_INTEREST] != c.interest_minor ||
-                       statement->sum[TL_BUCKET_FEE] != c.fee_minor ||
-                       statement->sum[TL_BUCKET_COST] != c.cost_minor ||
-                       statement->sum[TL_BUCKET_TAX] != c.tax_minor ||
-                       statement->sum[TL_BUCKETS] != c.unapplied_minor ||
-                       statement->sum[TL_STATEMENT_CREDIT] != c.credit_minor ||
-                       statement->settled != statement->lines;
-    for (size_t i = 0; i < statement->lines; i++) {
-        tl_show_words(statement->line[i].row, c.currency);
-        if (!statement->line[i].decided)
-            tl_json_set(statement->line[i].row, "author",
-                        tl_show_member(statement->genesis, statement->line[i].member));
-    }
-    return TL_OK;
+    if (status == TL_OK)
+        tl_case_statement_finish(statement, point, &c);
+    return status == TL_ERR_NOT_FOUND ? TL_OK
+                                      : tl_why_wrap(statement->why, status, "cannot read the case");
 }
 
 enum tl_status tl_case_statement_make(struct tl_case_statement *statement, const struct tl_id *id,

@@ -53,6 +53,16 @@ TL_MUST_USE enum tl_status tl_case_statement_make(struct tl_case_statement *stat
                                                   const struct tl_id *id,
                                                   const struct tl_past_source *past,
                                                   struct tl_why *why);
+struct tl_workspace;
+/* proven_statement.c makes the same from the case's own signed records, and reads no others. False:
+ * they do not state all that they did to the balances, or the node does not give them. */
+bool tl_case_statement_prove(struct tl_case_statement *statement, const struct tl_id *id,
+                             struct tl_workspace *ws);
+/* The steps of both.  The line has what a decision states, and lives until the next one. */
+struct tl_case_statement_line *tl_case_statement_add(struct tl_case_statement *statement,
+                                                     const struct tl_past_leaf *leaf);
+void tl_case_statement_finish(struct tl_case_statement *statement,
+                              const struct tl_past_point *point, const struct tl_case *c);
 void tl_case_statement_free(struct tl_case_statement *statement);
 
 /* tl_case_statement_rows adds the postings from a day on (TL_DATE_MIN: all), first the

@@ -2,6 +2,7 @@
 #include "parts.h"
 
 #include "base/mem.h"
+#include "client/names.h"
 #include "workspace/outgoing_guard.h"
 
 const char *tl_health_check_name(enum tl_health_check check)
@@ -62,8 +63,9 @@ static void write_book(struct tl_workspace *ws, const struct tl_node_health *nod
     int64_t next = -1;
     enum tl_status status = tl_workspace_identity(ws, &ignored);
 
-    if (status == TL_OK && ws->config.book == NULL)
-        status = tl_workspace_book_path(ws, &ignored);
+    if (status == TL_OK && ws->config.book == NULL && ws->book_path[0] == '\0')
+        status = tl_workspace_book_path(ws, node->up ? tl_names(ws->client) : &ws->genesis.genesis,
+                                        &ignored);
     if (status == TL_OK)
         status =
             tl_db_open(&db, ws->config.book != NULL ? ws->config.book : ws->book_path, &ignored);

@@ -3,12 +3,13 @@
 
 #include "client/names.h"
 #include "policies.h"
+#include "private.h"
 #include "schema.h"
+#include "sight.h"
 
 #include "base/mem.h"
 #include "base/today.h"
 
-/* Keys of one member may see more or less than each other, so a book is one key's. */
 static void owner_of(const struct tl_casebook *book, struct tl_cell cells[3])
 {
     const struct tl_client_config *config = tl_client_config(book->client);
@@ -72,19 +73,41 @@ static enum tl_status format_ok(struct tl_casebook *book, int64_t *format, struc
     return TL_OK;
 }
 
-static enum tl_status is_ours(struct tl_casebook *book, int64_t *format, struct tl_why *why)
+static struct tl_pubkey sight_of(const struct tl_casebook *book)
+{
+    return tl_sight_of(book->names, &book->key, tl_client_config(book->client)->key->member);
+}
+
+enum tl_status tl_book_sight_check(struct tl_casebook *book, struct tl_why *why)
+{
+    book->foreign = memcmp(book->owner.b, book->key.b, sizeof book->key.b) != 0 &&
+                    memcmp(book->owner.b, sight_of(book).b, sizeof book->key.b) != 0;
+    return book->foreign
+               ? tl_why_set(why, TL_ERR_WRONG_CHAIN,
+                            "your key now sees other cases than it has; use a different database")
+               : TL_OK;
+}
+
+static bool is_owned_by(struct tl_casebook *book, struct tl_pubkey owner)
 {
     struct tl_cell cells[3];
+
+    book->owner = owner;
+    owner_of(book, cells);
+    return tl_db_number(book->db, "SELECT count(*) FROM progress WHERE ledger = ? AND key = ?",
+                        cells, 2, 0) == 1;
+}
+
+static enum tl_status is_ours(struct tl_casebook *book, int64_t *format, struct tl_why *why)
+{
     enum tl_status status = format_ok(book, format, why);
-    int64_t same;
+    bool ours;
 
     if (status != TL_OK)
         return status;
-    owner_of(book, cells);
-    same = tl_db_number(book->db, "SELECT count(*) FROM progress WHERE ledger = ? AND key = ?",
-                        cells, 2, 0);
+    ours = is_owned_by(book, sight_of(book)) || is_owned_by(book, book->key);
     status = tl_db_status(book->db, why);
-    if (status == TL_OK && same != 1)
+    if (status == TL_OK && !ours)
         status = tl_why_set(
             why, TL_ERR_WRONG_CHAIN,
             "it was created with another key or for another ledger; use a different database");
@@ -105,13 +128,14 @@ static enum tl_status upgrade(struct tl_casebook *book, struct tl_why *why)
 }
 
 enum tl_status tl_casebook_open(struct tl_casebook *book, const char *path,
-                                struct tl_client *client, const struct tl_pubkey *owner,
+                                struct tl_client *client, const struct tl_pubkey *key, bool shared,
                                 struct tl_why *why)
 {
     int64_t format = 0;
     enum tl_status status;
 
-    *book = (struct tl_casebook){.client = client, .owner = *owner, .names = tl_names(client)};
+    *book = (struct tl_casebook){.client = client, .key = *key, .names = tl_names(client)};
+    book->owner = shared ? sight_of(book) : *key;
     status = tl_db_open(&book->db, path, why);
     if (status != TL_OK)
         return status;

@@ -30,7 +30,8 @@ struct tl_book_policy;  /* policies.c */
 struct tl_book_records; /* seen_cases.c */
 
 struct tl_casebook {
-    struct tl_pubkey owner; /* the client's key, or one that sees the same */
+    struct tl_pubkey key;   /* the client's, or one that sees the same */
+    struct tl_pubkey owner; /* that key, or its sight (sight.h) */
     struct tl_db *db;
     struct tl_client *client;
     const struct tl_genesis *names;
@@ -52,20 +53,22 @@ struct tl_casebook {
     bool past_missing;               /* the node has not all of a case that came later */
     bool ahead;                      /* it has leaves that the node has not */
     bool unconfirmed;                /* the node was restored, and waits for the other members */
+    bool foreign;                    /* the key's sight is no longer the book's */
     bool rebuilt;                    /* by the last update: it followed another history */
 };
 
-/* tl_casebook_open makes the book or opens it; no path: one that is gone when it is closed.
- * TL_ERR_WRONG_CHAIN: another key or ledger has it.
+/* tl_casebook_open makes the book or opens it; no path: one that is gone when it is closed.  A new
+ * one is for `key` alone, or with `shared` for its sight.  TL_ERR_WRONG_CHAIN: the book is for
+ * another key, sight or ledger.
  */
 TL_MUST_USE enum tl_status tl_casebook_open(struct tl_casebook *book, const char *path,
-                                            struct tl_client *client, const struct tl_pubkey *owner,
-                                            struct tl_why *why);
+                                            struct tl_client *client, const struct tl_pubkey *key,
+                                            bool shared, struct tl_why *why);
 void tl_casebook_close(struct tl_casebook *book);
 /* tl_casebook_update follows at least to the ledger's present end, and stops after a whole block
  *.  A node that is behind changes nothing.  TL_ERR_PRUNED: the node lacks leaves that are
  * needed.  TL_ERR_STALE: it is behind a book that is not complete.  TL_ERR_FORK: programs write the
- * book from nodes with different histories. */
+ * book from nodes with different histories.  TL_ERR_WRONG_CHAIN: see `foreign`. */
 TL_MUST_USE enum tl_status tl_casebook_update(struct tl_casebook *book, struct tl_why *why);
 
 /* The days from the last closed day, to which the book counts, to today; at least 0. */

@@ -81,7 +81,10 @@ static bool make_anew(struct tl_casebook *book)
     return true;
 }
 
-#define OF_OTHER_DAY " FROM case_now WHERE party + unplaced <> 0 AND counted_on <> ?"
+/* A closed case with no balance does not age. */
+#define OF_OTHER_DAY                                                                               \
+    " FROM case_now WHERE party + unplaced <> 0 AND (ended = 0 OR owed_minor <> 0 OR"              \
+    " days_past_due <> 0) AND counted_on <> ?"
 
 /* When a day is over, cases that have not changed are a day older. */
 static bool date_some(struct count *count)

@@ -113,9 +113,10 @@ static enum tl_status prepare_page(struct book_follower *f, struct tl_why *why)
     }
     if (status != TL_OK || f->page.next == f->book->next || f->page.height == f->named)
         return status;
-    /* Tables store members by name, and the page may have one that just joined. */
+    /* The page may have a member that just joined.  Tables store members by name. */
     f->named = f->page.height;
-    return tl_names_renew(f->book->client, why);
+    status = tl_names_renew(f->book->client, why);
+    return status == TL_OK ? tl_book_sight_check(f->book, why) : status;
 }
 
 /* The request for the next page.  After a page that passed over no leaf, the one after the next

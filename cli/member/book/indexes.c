@@ -23,7 +23,7 @@ static const struct index {
     {"posting_loss", "posting (case_id, day) WHERE " TL_POSTING_IS_LOSS},
     {"posting_refund", "posting (day) WHERE kind = 'refund'"},
     {"payment_by_day", "payment (paid_day)"},
-    {"case_by_currency", "case_now (currency) WHERE party = 1"},
+    {"case_by_currency", "case_now ((currency + 0)) WHERE party = 1"}, /* for no filter */
     {"action_open", "action (case_id) WHERE next_leaf IS NULL AND done_leaf IS NULL"},
     {"answer_of_case", "answer (case_id, kind)"},
     {"stage_of_case", "stage (case_id)"},

@@ -7,6 +7,9 @@
 
 #include "tl/api.h"
 
+/* casebook.c: fails if the book may not take what the node shows its key under book->names. */
+TL_MUST_USE enum tl_status tl_book_sight_check(struct tl_casebook *book, struct tl_why *why);
+
 /* ---- lineage.c ----
  * Which history a book follows.
  *

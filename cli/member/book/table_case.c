@@ -34,7 +34,7 @@ static bool is_own(struct tl_casebook *book, const struct tl_case *c)
 {
     struct tl_author author;
 
-    if (tl_genesis_author(book->names, &book->owner, &author))
+    if (tl_genesis_author(book->names, &book->key, &author))
         return author.member == tl_host_of(c->owner);
     return book->client != NULL && tl_bytes_eq(tl_book_member(book, tl_host_of(c->owner)).bytes,
                                                tl_bytes_str(tl_client_member(book->client)));

@@ -55,10 +55,13 @@ static enum tl_status replace(struct tl_casebook *book, struct tl_casebook *made
 static enum tl_status rebuild(struct tl_casebook *book, struct tl_why *why)
 {
     struct tl_casebook made;
-    enum tl_status status = tl_casebook_open(&made, NULL, book->client, &book->owner, why);
+    enum tl_status status = tl_casebook_open(&made, NULL, book->client, &book->key, false, why);
 
     if (status != TL_OK)
         return status;
+    made.owner = book->owner;
+    tl_db_put(made.db, "UPDATE progress SET key = ?",
+              TL_VALUES(tl_cell_blob(tl_bytes(made.owner.b, sizeof made.owner.b))));
     made.seen = book->seen;
     made.closed_on = book->closed_on;
     if (tl_db_is_far(book->db))
@@ -98,6 +101,8 @@ enum tl_status tl_casebook_update(struct tl_casebook *book, struct tl_why *why)
 
     book->rebuilt = book->past_missing = false;
     book->names = tl_names(book->client);
+    if (tl_book_sight_check(book, why) != TL_OK)
+        return TL_ERR_WRONG_CHAIN;
     for (int tries = 0; tries < TRIES && status == TL_ERR_FORK; tries++) {
         tl_db_reset(book->db);
         status = update_once(book, why);

@@ -9,13 +9,16 @@
 #include "db/db_load.h"
 
 #include "tl/file.h"
+#include "tl/records_place.h"
 
 #include <dirent.h>
 #include <errno.h>
+#include <fnmatch.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define HOST_BYTES   256u
@@ -45,6 +48,53 @@ static void note(struct tl_records *records, const struct listed *book, int64_t 
               "INSERT INTO book VALUES (?, ?, ?) ON CONFLICT (location, host) DO UPDATE"
               " SET erased = excluded.erased",
               TL_VALUES(book->location, book->host, erased));
+}
+
+/* ---- files ---- */
+
+bool tl_books_path(char path[TL_PATH_MAX], const char *folder, const char *name)
+{
+    struct stat file;
+
+    return fnmatch("book-*.db", name, 0) == 0 && tl_path_join(path, TL_PATH_MAX, folder, name) &&
+           lstat(path, &file) == 0 && !S_ISLNK(file.st_mode);
+}
+
+enum tl_status tl_books_clone(struct tl_db *book, const char *folder, const char *name,
+                              const struct tl_pubkey *owner, struct tl_why *why)
+{
+    char draft_name[96];
+    char draft[TL_PATH_MAX];
+    char target[TL_PATH_MAX];
+    struct tl_db *clone = NULL;
+    enum tl_status status;
+
+    TL_FORMAT(draft_name, "moving-%.80s", name);
+    if (!tl_path_join(draft, sizeof draft, folder, draft_name) ||
+        !tl_path_join(target, sizeof target, folder, name))
+        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", folder);
+    status = tl_records_remove(draft, why);
+    if (status == TL_OK)
+        status = tl_records_file_make(folder, draft_name, why);
+    if (status != TL_OK)
+        return status;
+    tl_db_script(book, "PRAGMA synchronous = FULL");
+    tl_db_put(book, "VACUUM INTO ?", TL_VALUES(draft));
+    status = tl_db_status(book, why);
+    if (status == TL_OK)
+        status = tl_db_open(&clone, draft, why);
+    if (status == TL_OK) {
+        if (owner != NULL)
+            tl_db_put(clone, "UPDATE progress SET key = ?",
+                      TL_VALUES(tl_cell_blob(tl_bytes(owner->b, sizeof owner->b))));
+        tl_db_make(clone);
+        status = tl_db_status(clone, why);
+    }
+    tl_db_close(clone);
+    if (status == TL_OK)
+        return tl_file_rename(draft, target, why);
+    (void)(tl_records_remove(draft, NULL) == TL_OK);
+    return status;
 }
 
 /* ---- erasing ---- */
@@ -114,11 +164,9 @@ static enum tl_status clean_folder(struct tl_records *records, const char *folde
     if (dir == NULL)
         return errno == ENOENT ? TL_OK : tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", folder);
     while (status == TL_OK && (entry = readdir(dir)) != NULL) { /* NOLINT: its own stream */
-        const char *ending = strrchr(entry->d_name, '.');
         char path[TL_PATH_MAX];
 
-        if (strncmp(entry->d_name, "book-", 5) != 0 || ending == NULL ||
-            strcmp(ending, ".db") != 0 || !tl_path_join(path, sizeof path, folder, entry->d_name))
+        if (!tl_books_path(path, folder, entry->d_name))
             continue;
         status = clean_at(records, path, why);
         if (status == TL_ERR_CORRUPT) /* it can be rebuilt */

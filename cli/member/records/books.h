@@ -7,6 +7,8 @@
 
 #include "records.h"
 
+#include "tl/file.h"
+
 /* tl_books_copy gives a reporting database the labels that it lacks, and deletes those that were
  * erased.  `named` is its location, unless it is a default one.  It is listed before it gets any.
  * Many labels take the memory and threads of tl_db_much, which is off afterward. */
@@ -19,5 +21,12 @@ TL_MUST_USE enum tl_status tl_books_erase(struct tl_records *records, const char
                                           bool give_up, struct tl_why *why);
 /* Code that deletes a book's account numbers calls this too (book/stored_figures.h). */
 void tl_books_drop_figures(struct tl_db *book);
+
+/* Whether a folder's file is a default reporting database, and no link to one.  It writes the path.
+ */
+bool tl_books_path(char path[TL_PATH_MAX], const char *folder, const char *name);
+/* Copies an SQLite database into a folder, whole or not at all.  `owner` may be NULL. */
+TL_MUST_USE enum tl_status tl_books_clone(struct tl_db *book, const char *folder, const char *name,
+                                          const struct tl_pubkey *owner, struct tl_why *why);
 
 #endif

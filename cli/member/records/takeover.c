@@ -1,6 +1,8 @@
 /* Takes over files from a user's folder. */
 #include "takeover.h"
 
+#include "books.h"
+
 #include "copy.h"
 #include "exported.h"
 #include "labels.h"
@@ -122,36 +124,12 @@ static enum tl_status take_names(struct tl_records *records, const char *path, s
 static enum tl_status move_book(const struct tl_takeover *plan, struct tl_db *book,
                                 const char *name, struct tl_why *why)
 {
-    char draft_name[96];
-    char draft[TL_PATH_MAX];
     char target[TL_PATH_MAX];
-    struct tl_db *moved = NULL;
-    struct tl_cell cell;
-    enum tl_status status;
 
-    TL_FORMAT(draft_name, "moving-%.80s", name);
-    if (!tl_path_join(draft, sizeof draft, plan->folder, draft_name) ||
-        !tl_path_join(target, sizeof target, plan->folder, name))
-        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", plan->folder);
-    if (tl_file_exists(target))
+    if (tl_path_join(target, sizeof target, plan->folder, name) && tl_file_exists(target))
         return TL_OK;
-    status = tl_records_remove(draft, why);
-    if (status == TL_OK)
-        status = tl_records_file_make(plan->folder, draft_name, why);
-    if (status != TL_OK)
-        return status;
-    cell = tl_cell_text(draft);
-    tl_db_script(book, "DELETE FROM name; PRAGMA synchronous = FULL");
-    tl_db_put(book, "VACUUM INTO ?", &cell, 1);
-    status = tl_db_status(book, why);
-    if (status == TL_OK)
-        status = tl_db_open(&moved, draft, why);
-    if (status == TL_OK) {
-        tl_db_make(moved);
-        status = tl_db_status(moved, why);
-    }
-    tl_db_close(moved);
-    return status == TL_OK ? tl_file_rename(draft, target, why) : status;
+    tl_db_script(book, "DELETE FROM name");
+    return tl_books_clone(book, plan->folder, name, NULL, why);
 }
 
 static bool is_same_file(const char *a, const char *b)
@@ -168,10 +146,12 @@ static enum tl_status take_book(const struct tl_takeover *plan, const char *path
                                 struct tl_why *why)
 {
     struct tl_db *book = NULL;
-    enum tl_status status = tl_db_open(&book, path, why);
+    enum tl_status status = tl_books_path((char[TL_PATH_MAX]){0}, plan->home, name)
+                                ? tl_db_open(&book, path, why)
+                                : TL_OK;
     bool ours = true;
 
-    if (status == TL_OK && tl_db_has(book, "progress")) {
+    if (status == TL_OK && book != NULL && tl_db_has(book, "progress")) {
         ours = tl_db_number(book, "SELECT count(*) FROM progress WHERE member <> ?",
                             TL_VALUES(plan->owner->member), 0) == 0;
         status = ours ? move_book(plan, book, name, why) : TL_OK;

@@ -128,19 +128,26 @@ static enum tl_status epoch_follow(struct walk *walk, struct tl_overlay *state)
     return TL_OK;
 }
 
-static enum tl_status leaf_decode(struct walk *walk, struct tl_past_leaf *leaf)
+enum tl_status tl_past_leaf_decode(struct tl_past_leaf *leaf)
 {
-    enum tl_status status = tl_record_decode(&tl_leaf_record, &leaf->leaf, leaf->bytes);
+    const enum tl_status status = tl_record_decode(&tl_leaf_record, &leaf->leaf, leaf->bytes);
 
     if (status != TL_OK)
         return status;
-    if (leaf->leaf.kind == TL_LEAF_DECISION)
-        return tl_decision_decode(&leaf->decision, &leaf->body, &leaf->info, leaf->leaf.bytes);
+    return leaf->leaf.kind == TL_LEAF_DECISION
+               ? tl_decision_decode(&leaf->decision, &leaf->body, &leaf->info, leaf->leaf.bytes)
+               : tl_entry_decode(&leaf->entry, &leaf->body, &leaf->info, leaf->leaf.bytes);
+}
+
+static enum tl_status leaf_decode(struct walk *walk, struct tl_past_leaf *leaf)
+{
+    enum tl_status status = tl_past_leaf_decode(leaf);
+
+    if (status != TL_OK || leaf->leaf.kind == TL_LEAF_DECISION)
+        return status;
     if (leaf->leaf.position == 0)
         status = author_next(walk);
     leaf->author = walk->author;
-    if (status == TL_OK)
-        status = tl_entry_decode(&leaf->entry, &leaf->body, &leaf->info, leaf->leaf.bytes);
     leaf->member = status == TL_OK && leaf->entry.guest != 0 ? leaf->entry.guest : walk->member;
     return status;
 }

@@ -40,6 +40,9 @@ struct tl_past_leaf {
     uint32_t member; /* whose key it was then, or its guest; TL_MEMBERS_MAX: not known */
 };
 
+/* Decodes `bytes` into all but the author and the member. */
+TL_MUST_USE enum tl_status tl_past_leaf_decode(struct tl_past_leaf *leaf);
+
 /* Where the walk arrived: what a checkpoint of that height commits to. */
 struct tl_past_point {
     const struct tl_genesis *genesis; /* of the epoch: everybody who ever was a member */

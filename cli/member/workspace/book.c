@@ -1,56 +1,28 @@
-/* Finds a workspace's reporting database, opens it and brings it up to date. */
+/* Opens a workspace's reporting database, and brings it up to date. */
 #include "inside.h"
 
 #include "base/tell.h"
+#include "client/names.h"
 #include "follow.h"
 #include "records/books.h"
 #include "records/on_way.h"
 #include "records/register.h"
 
-/* Enough of the ledger's and the key's hash to tell files apart; the database holds all of both. */
-#define NAME_BYTES 8u
-
-/* It lies with the member's records, where an erasure finds it.  Opening those first moves one of
- * release 0.2.0 there. */
-enum tl_status tl_workspace_book_path(struct tl_workspace *ws, struct tl_why *why)
-{
-    char ledger[2 * NAME_BYTES + 1];
-    char key[2 * NAME_BYTES + 1];
-    char name[sizeof ledger + sizeof key + 16];
-    struct tl_records *records;
-    struct tl_why ignored = {0}; /* the update warns of it */
-    const bool beside =
-        (tl_workspace_records(ws, &records, &ignored) == TL_OK || ws->place.exists) &&
-        ws->place.folder[0] != '\0';
-    const char *folder = beside ? ws->place.folder : ws->config.data_dir;
-
-    if (folder == NULL)
-        return tl_why_field(why, TL_ERR_USAGE, "data_dir",
-                            "no data folder is set for the reporting database");
-    tl_hex(ledger, tl_bytes(ws->genesis.chain_id.b, NAME_BYTES));
-    tl_hex(key, tl_bytes(ws->book_key.b, NAME_BYTES));
-    TL_FORMAT(name, "book-%s-%s.db", ledger, key);
-    if (!tl_path_join(ws->book_path, sizeof ws->book_path, folder, name))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path of its folder is too long");
-    return beside ? tl_records_file_make(folder, name, why)
-                  : tl_dir_make(folder, TL_FILE_SECRET, why);
-}
-
 /* All of it follows from the ledger, so one that is damaged or of another release is replaced. */
 static enum tl_status open_default(struct tl_workspace *ws, struct tl_why *why)
 {
-    enum tl_status status = tl_workspace_book_path(ws, why);
+    enum tl_status status = tl_workspace_book_path(ws, tl_names(ws->client), why);
 
     if (status == TL_OK)
-        status = tl_casebook_open(&ws->book, ws->book_path, ws->client, &ws->book_key, why);
+        status = tl_casebook_open(&ws->book, ws->book_path, ws->client, &ws->book_key, true, why);
     if (status != TL_ERR_ENCODING && status != TL_ERR_CORRUPT)
         return status;
     *why = (struct tl_why){0};
     status = tl_records_remove(ws->book_path, why);
     if (status == TL_OK)
-        status = tl_workspace_book_path(ws, why);
+        status = tl_workspace_book_path(ws, tl_names(ws->client), why);
     return status == TL_OK
-               ? tl_casebook_open(&ws->book, ws->book_path, ws->client, &ws->book_key, why)
+               ? tl_casebook_open(&ws->book, ws->book_path, ws->client, &ws->book_key, true, why)
                : status;
 }
 
@@ -88,7 +60,7 @@ static enum tl_status open_book(struct tl_workspace *ws, struct tl_why *why)
     if (ws->config.book == NULL)
         return open_default(ws, why);
     TL_COPY(ws->book_path, ws->config.book);
-    return tl_casebook_open(&ws->book, ws->book_path, ws->client, &ws->book_key, why);
+    return tl_casebook_open(&ws->book, ws->book_path, ws->client, &ws->book_key, false, why);
 }
 
 enum tl_status tl_workspace_book_as_is(struct tl_workspace *ws, struct tl_casebook **book,
@@ -158,6 +130,13 @@ static enum tl_status update(struct tl_workspace *ws, struct tl_why *why)
 {
     enum tl_status status = tl_casebook_update(&ws->book, why);
 
+    if (ws->book.foreign && ws->config.book == NULL) { /* a member has joined, or rights changed */
+        tl_casebook_close(&ws->book);
+        *why = (struct tl_why){0};
+        status = open_default(ws, why);
+        if (status == TL_OK)
+            status = tl_casebook_update(&ws->book, why);
+    }
     if (status != TL_OK)
         return status;
     tl_workspace_book_warn(ws);

@@ -116,8 +116,11 @@ TL_MUST_USE enum tl_status tl_workspace_book_if_any(struct tl_workspace *ws,
 TL_MUST_USE enum tl_status tl_workspace_book_as_is(struct tl_workspace *ws,
                                                    struct tl_casebook **book, struct tl_why *why);
 void tl_workspace_book_warn(const struct tl_workspace *ws);
-/* tl_workspace_book_path sets ws->book_path to the default. */
-TL_MUST_USE enum tl_status tl_workspace_book_path(struct tl_workspace *ws, struct tl_why *why);
+/* tl_workspace_book_path sets ws->book_path to the default, which depends on the members and their
+ * keys' rights in `names`. */
+TL_MUST_USE enum tl_status tl_workspace_book_path(struct tl_workspace *ws,
+                                                  const struct tl_genesis *names,
+                                                  struct tl_why *why);
 void tl_workspace_book_close(struct tl_workspace *ws);
 
 /* tl_workspace_past prepares a walk (replay/past.h), and connects only if it reads from the node.

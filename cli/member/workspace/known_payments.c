@@ -283,7 +283,9 @@ void tl_paid_parts_load(struct tl_paid_parts *out, struct tl_workspace *ws,
     const struct tl_db_visitor visitor = {take_payment, &l};
 
     if (query->case_id == NULL) {
-        tl_db_each(ws->book.db, PAYMENTS(""), TL_VALUES(collections_from(query), query->from_on),
+        tl_db_each(ws->book.db, PAYMENTS(" AND p.paid_day BETWEEN ? AND ?"),
+                   TL_VALUES(collections_from(query), query->from_on, collections_from(query),
+                             TL_DATE_MAX),
                    &visitor);
     } else {
         load_payer(&l);

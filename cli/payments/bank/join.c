@@ -115,7 +115,7 @@ static void payments_load(struct join *j)
         row, j->b->book->db,
         "SELECT case_id, payment, paid_day, CAST(sum(amount_minor) AS INTEGER) AS stands,"
         " max(amount_minor) AS paid, max(method) AS how FROM payment WHERE received_by = ?"
-        " AND paid_day >= ? GROUP BY case_id, payment, paid_day, CASE WHEN coalesce(payment,"
+        " AND paid_day >= ? GROUP BY paid_day, case_id, payment, CASE WHEN coalesce(payment,"
         " '') = '' THEN entry END",
         cells, 2)
         take_paid(j, row);

@@ -188,9 +188,10 @@ void tl_bank_session_load_items(struct tl_bank_session *b, int32_t from_on, int3
 {
     tl_bank_session_load_where(
         b,
-        " WHERE (e.booked_on >= ? AND e.booked_on <= ?) OR (? <> 0 AND e.state IN"
-        " ('waiting', 'posting', 'undoing'))",
-        TL_VALUES(from_on, to_on, open_too));
+        open_too
+            ? " WHERE e.booked_on BETWEEN ? AND ? OR e.state IN ('waiting', 'posting', 'undoing')"
+            : " WHERE e.booked_on BETWEEN ? AND ?",
+        TL_VALUES(from_on, to_on));
 }
 
 /* ---- writing ---- */

@@ -34,15 +34,18 @@ static enum tl_status request_check(const struct tl_bank_request *r, struct tl_w
 
 /* ---- files ---- */
 
+#define CURRENCIES                                                                                 \
+    "SELECT currency + 0 AS currency FROM case_now WHERE party = 1 AND currency + 0 > 0 ORDER BY " \
+    "1"
+
 static uint32_t debts_currency(const struct tl_bank_run *run)
 {
     if (!run->matched)
         return 0;
-    return (uint32_t)tl_db_number(
-        run->b.book->db,
-        "SELECT least FROM (SELECT min(currency) AS least FROM case_now WHERE party = 1) t"
-        " WHERE least = (SELECT max(currency) FROM case_now WHERE party = 1)",
-        NULL, 0, 0);
+    return (uint32_t)tl_db_number(run->b.book->db,
+                                  "SELECT currency FROM (" CURRENCIES
+                                  " LIMIT 1) t WHERE currency = (" CURRENCIES " DESC LIMIT 1)",
+                                  NULL, 0, 0);
 }
 
 /* Gives the account, which may be NULL, to what names none.  False: the file has only others. */

@@ -55,13 +55,18 @@ static void add_choice(struct tl_bank_session *b, const struct tl_choice *choice
         tl_case_ids_add(&b->wanted, &choice->share[i].id);
 }
 
-/* A posted credit's text is only compared with that of an undecided entry. */
+/* A posted credit's text is only compared with those of the others. */
+static bool may_change(const struct tl_bank_item *item)
+{
+    return item->state != TL_ITEM_POSTED || item->line.amount_minor < 0;
+}
+
 static void add_item(struct tl_bank_session *b, const struct tl_bank_item *item)
 {
     add_choice(b, &item->chosen);
     for (size_t i = 0; i < item->candidates; i++)
         add_choice(b, &item->candidate[i]);
-    if (item->state != TL_ITEM_POSTED || item->line.amount_minor < 0)
+    if (may_change(item))
         tl_selection_add(b, &item->line);
 }
 
@@ -69,11 +74,15 @@ static void add_item(struct tl_bank_session *b, const struct tl_bank_item *item)
 static void add_money(struct tl_bank_session *b)
 {
     const int32_t since = b->from_on - TL_RETURN_DAYS;
-    int32_t paid_on = since - (TL_REMIT_DAYS - TL_FAR_DAYS);
+    int32_t paid_on = since;
 
     for (size_t i = 0; i < b->all.count; i++)
-        paid_on = tl_earlier(paid_on, b->all.item[i]->line.booked_on - TL_RETURN_DAYS);
+        if (may_change(b->all.item[i]))
+            paid_on = tl_earlier(paid_on, b->all.item[i]->line.booked_on - TL_RETURN_DAYS);
     add_paid(b, paid_on);
+    tl_case_ids_select(&b->wanted, b->book->db,
+                       "SELECT case_id FROM payment WHERE paid_day >= ? AND received_by <> ?",
+                       TL_VALUES(since - TL_REMIT_DAYS, b->ws->key.member));
     tl_case_ids_select(&b->wanted, b->book->db,
                        "SELECT case_id FROM posting WHERE kind = 'refund' AND day >= ?",
                        TL_VALUES(since));

@@ -73,7 +73,7 @@ void tl_bank_session_load_returns(struct tl_bank_session *b)
                " = p.leaf WHERE p.kind = 'refund' AND p.amount_minor > 0 AND p.day >= ? AND"
                " l.author = ? AND l.ref <> '' AND NOT EXISTS (SELECT 1 FROM posting u WHERE"
                " u.case_id = p.case_id AND u.day = p.day AND u.amount_minor = -p.amount_minor AND"
-               " u.kind = 'refund' AND u.leaf > p.leaf) ORDER BY p.leaf DESC",
+               " u.kind = 'refund' AND u.leaf > p.leaf) ORDER BY p.leaf + 0 DESC",
                cells, 2, &(struct tl_db_visitor){take_refund, &b->all});
     if (tl_debits_in_use(b->records->db))
         TL_EACH_ROW (row, b->records->db,

@@ -50,13 +50,8 @@ static enum tl_status ask(void *host, const struct tl_entry *entry, const struct
 static enum tl_status add_leaf(struct account_reader *r, uint64_t index, struct tl_bytes bytes)
 {
     struct tl_past_leaf leaf = {.index = index, .bytes = bytes};
-    enum tl_status status = tl_record_decode(&tl_leaf_record, &leaf.leaf, bytes);
 
-    if (status == TL_OK && leaf.leaf.kind == TL_LEAF_DECISION)
-        status = tl_decision_decode(&leaf.decision, &leaf.body, NULL, leaf.leaf.bytes);
-    else if (status == TL_OK)
-        status = tl_entry_decode(&leaf.entry, &leaf.body, NULL, leaf.leaf.bytes);
-    if (status != TL_OK)
+    if (tl_past_leaf_decode(&leaf) != TL_OK)
         return tl_undecodable(NULL, r->export->why);
     tl_metro2_leaf_add(r->export, &leaf);
     return TL_OK;

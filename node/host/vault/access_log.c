@@ -20,6 +20,9 @@ TL_DEFINE_RECORD(tl_access, TL_ACCESS_FIELDS)
 #define FILE_BITS 24u
 #define BYTE_BITS (64u - FILE_BITS)
 
+#define HOUR_MS UINT64_C(3600000)
+#define WEEK_MS (HOUR_MS * 24u * 7u)
+
 #define GATHERED_BYTES ((size_t)64 << 10)
 
 /* A file of the log as far as its chain holds. */
@@ -34,6 +37,8 @@ struct tl_access_log {
     struct part now;
     uint32_t closed; /* files before it: PATH.1 to PATH.closed, but for those taken away */
     uint64_t most;
+    uint64_t keep_ms;   /* 0: forever */
+    uint64_t looked_ms; /* for files to remove */
     bool unsynced;
     struct tl_hash before; /* the last record of the file before this one */
     int old_fd;            /* the closed file that was read last; -1: none */
@@ -315,6 +320,57 @@ void tl_access_log_close(struct tl_access_log *log)
     free(log);
 }
 
+/* ---- retention ---- */
+
+void tl_access_log_keep(struct tl_access_log *log, uint32_t days)
+{
+    log->keep_ms = days * (24u * HOUR_MS);
+}
+
+/* The time of the first read in that file or a later one; UINT64_MAX: there is none. */
+static uint64_t first_read_ms(struct tl_access_log *log, uint32_t number)
+{
+    uint64_t at = (uint64_t)number << BYTE_BITS;
+    uint8_t room[TL_ACCESS_BYTES_MAX];
+    struct tl_access access = {.time_ms = 0};
+
+    while (access.time_ms == 0)
+        if (tl_access_log_next(log, &at, room, &access) != TL_OK)
+            return UINT64_MAX;
+    return access.time_ms;
+}
+
+static bool is_older(uint64_t time_ms, uint64_t age_ms, uint64_t now_ms)
+{
+    return time_ms < now_ms && now_ms - time_ms > age_ms;
+}
+
+/* One file an hour, so that a wrong clock cannot remove years at once. */
+static void remove_oldest(struct tl_access_log *log, uint64_t now_ms)
+{
+    char path[TL_PATH_MAX];
+    uint32_t oldest = 1;
+
+    while (oldest <= log->closed && name_of(log, oldest, path) && !tl_file_exists(path))
+        oldest++;
+    if (oldest > log->closed || !is_older(first_read_ms(log, oldest + 1u), log->keep_ms, now_ms))
+        return;
+    if (tl_file_remove(path, NULL) == TL_OK)
+        tl_log(TL_LOG_INFO, "read-log-removed", tl_log_str("file", path));
+}
+
+/* True: the file at hand has a week's reads, and is closed so that they can go in their time. */
+static bool expire(struct tl_access_log *log, uint64_t now_ms)
+{
+    if (log->keep_ms == 0 || !is_older(log->looked_ms, HOUR_MS, now_ms))
+        return false;
+    log->looked_ms = now_ms;
+    remove_oldest(log, now_ms);
+    return is_older(first_read_ms(log, log->closed + 1u), WEEK_MS, now_ms);
+}
+
+/* ---- writing ---- */
+
 static bool is_full(const struct tl_access_log *log)
 {
     return log->now.end + log->gathered >= log->most;
@@ -323,12 +379,13 @@ static bool is_full(const struct tl_access_log *log)
 enum tl_status tl_access_log_gather(struct tl_access_log *log, struct tl_access *access)
 {
     struct tl_why why = {0};
+    const bool closes = expire(log, access->time_ms) || is_full(log);
     enum tl_status st = TL_OK;
 
-    if (is_full(log) || GATHERED_BYTES - log->gathered < 4 + TL_ACCESS_BYTES_MAX)
+    if (closes || GATHERED_BYTES - log->gathered < 4 + TL_ACCESS_BYTES_MAX)
         st = tl_access_log_write(log);
     /* A log that cannot be turned goes on as it is: no read may stay unlogged. */
-    if (st == TL_OK && is_full(log) && turn(log, &why) != TL_OK)
+    if (st == TL_OK && closes && turn(log, &why) != TL_OK)
         tl_log(TL_LOG_ODD, "read-log-not-turned", tl_log_str("reason", why.text));
     if (st == TL_OK && log->now.end + log->gathered == 0 && log->closed != 0)
         st = name_before(log);

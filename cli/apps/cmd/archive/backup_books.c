@@ -76,10 +76,10 @@ static enum tl_status add_if_book(struct tl_backup_writer *writer, const char *f
     char copy[TL_PATH_MAX];
     enum tl_status status;
 
-    if (!tl_path_join(entry, sizeof entry, TL_RECORDS_FOLDER, name) || !tl_backup_is_book(entry))
+    if (!tl_path_join(entry, sizeof entry, TL_RECORDS_FOLDER, name) ||
+        !tl_books_path(book, folder, name))
         return TL_OK;
-    if (!tl_path_join(book, sizeof book, folder, name) ||
-        !tl_path_join(copy, sizeof copy, folder, COPY_NAME))
+    if (!tl_path_join(copy, sizeof copy, folder, COPY_NAME))
         return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", folder);
     status = tl_records_remove(copy, why);
     if (status == TL_OK)

@@ -129,8 +129,10 @@ const struct tl_cmd tl_case_show_commands[] = {
      .more =
          "The statement shows the parties, terms and interest.  Each posting has its date, record\n"
          "number, author or rule, its amounts by bucket, and the balance after it.  Other events\n"
-         "follow.  The command audits the ledger first, and fails if the postings do not add up\n"
-         "to the balances that the members agreed on.  --csv prints only the postings.",
+         "follow.  The command checks the members' signatures on the case's records.  With\n"
+         "--ledger or --height, or if a record does not state what it did to the balances, it\n"
+         "audits the whole ledger.  It fails if the postings do not add up to the balances that\n"
+         "the members agreed on.  --csv prints only the postings.",
      .example = "tally case statement 4711 --map portfolio.yaml --since 2026-01-01 --csv",
      .options = statement_options,
      .act = statement},

@@ -51,7 +51,7 @@ static enum tl_status pool_open(const struct tl_keys *keys, const char *key_path
     pool->config.key = pool->key_path;
     if (seat)
         pool->config.book_key = keys->config->key;
-    else if (keys->own != NULL) /* a reporting database belongs to one key */
+    else if (keys->own != NULL) /* a named reporting database belongs to one key */
         pool->config.book = NULL;
     pool->config.locks = keys->locks;
     pool->config.queue = tl_queue_new(&pool->config);

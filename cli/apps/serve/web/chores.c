@@ -3,13 +3,15 @@
 
 #include "base/mem.h"
 #include "call/say.h"
+#include "client/requests.h"
 #include "threads/monitor.h"
 #include "workspace/inside.h"
 
 #include "tl/clock.h"
 
 #define PAUSE_MS 5000u
-#define FIRST_MS 45000u /* longer than a node that is down takes to fail */
+#define REST_MS  900000u /* without a visitor or an entry */
+#define FIRST_MS 45000u  /* longer than a node that is down takes to fail */
 #define AWAKE_MS (UINT64_C(4) * 24u * 60u * 60u * 1000u) /* over a long weekend */
 
 struct tl_chores {
@@ -17,11 +19,14 @@ struct tl_chores {
     const struct tl_chore *list;
     uint32_t large_from;
     pthread_t thread;
+    uint64_t log_size; /* at its last round */
+    uint64_t rests_until_ms;
     struct tl_monitor monitor; /* guards what follows */
     uint64_t awake_until_ms;
     uint64_t woken_ms; /* for the first time */
     bool followed;     /* the reporting database has been brought up to date once */
     bool large;
+    bool visited; /* since the last round */
     bool stopped;
     struct tl_errand *errand; /* oldest first */
     size_t errands;
@@ -52,6 +57,25 @@ static bool run_all(struct tl_chores *chores)
     for (const struct tl_chore *chore = chores->list; chore->run != NULL; chore++)
         more = chore->run(chores->ws) || more;
     return more;
+}
+
+/* The staff's chores follow the ledger and the records.  The records change without the ledger when
+ * somebody works, and some chores wait for a day. */
+static bool run_if_due(struct tl_chores *chores, bool visited)
+{
+    const uint64_t now_ms = tl_clock_mono_ms();
+    struct tl_node_status node = {.log_size = 0};
+
+    if (tl_workspace_connect(chores->ws, &(struct tl_why){0}) == TL_OK &&
+        tl_ask_status(chores->ws->client, &node, &(struct tl_why){0}) == TL_OK && !visited &&
+        node.log_size == chores->log_size && now_ms < chores->rests_until_ms)
+        return false;
+    chores->log_size = node.log_size;
+    chores->rests_until_ms = now_ms + REST_MS;
+    if (!run_all(chores))
+        return false;
+    chores->rests_until_ms = 0;
+    return true;
 }
 
 static void log_warning(void *host, const struct tl_message *message)
@@ -95,8 +119,11 @@ static void *work(void *host)
         } else if (now_ms < due_ms) {
             (void)tl_monitor_wait(&chores->monitor, due_ms);
         } else {
+            const bool visited = chores->visited || chores->awake_until_ms == UINT64_MAX;
+
+            chores->visited = false;
             tl_monitor_leave(&chores->monitor);
-            due_ms = run_all(chores) ? 0 : tl_clock_mono_ms() + PAUSE_MS;
+            due_ms = run_if_due(chores, visited) ? 0 : tl_clock_mono_ms() + PAUSE_MS;
             tl_monitor_enter(&chores->monitor);
         }
     }
@@ -146,6 +173,7 @@ static void wake_until(struct tl_chores *chores, uint64_t until_ms)
     tl_monitor_enter(&chores->monitor);
     if (until_ms > chores->awake_until_ms)
         chores->awake_until_ms = until_ms;
+    chores->visited = true;
     if (chores->woken_ms == 0)
         chores->woken_ms = tl_clock_mono_ms();
     tl_monitor_wake(&chores->monitor);

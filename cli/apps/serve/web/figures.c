@@ -10,15 +10,13 @@
 
 #include "tl/clock.h"
 
-#define KEPT_MAX 64u
-/* Only the first renews figures in the background, so that the other is free for a page. */
+#define KEPT_MAX        64u
 #define COUNTERS        2u
 #define QUICK_MS        150u   /* a small ledger's figures are new up to this cost */
 #define SHORT_WAIT_MS   30u    /* of a large ledger's page, for all of its figures */
 #define LONG_WAIT_MS    20000u /* of a small one's, and of a form or a download */
 #define FAILURE_LIFE_MS 15000u /* for a page that does not wait, and so comes after the count */
-#define MINUTE_MS       UINT64_C(60000)
-#define IN_USE_MS       (15u * MINUTE_MS)
+#define REST_MS         20000u
 #define FRESH_S         300 /* older figures are counted again before they are shown */
 
 struct kept {
@@ -26,8 +24,7 @@ struct kept {
     struct tl_figure_count count;
     struct tl_page_progress progress; /* of a counter's count */
     uint64_t asked_ms;
-    uint64_t checked_ms; /* the ledger had not changed since the count */
-    uint32_t users;      /* who are counting it or waiting for it */
+    uint32_t users; /* who are counting it or waiting for it */
     /* A count answers only those who asked before it began. */
     uint64_t asks;
     uint64_t answered;
@@ -96,45 +93,20 @@ static void renew(struct tl_figures *all, struct kept *kept, struct tl_workspace
 /* ---- in the background ---- */
 
 /* Counting takes at most a tenth of the time. */
-static uint64_t rested_ms(const struct kept *kept, uint64_t since_ms)
+static bool has_rested(const struct kept *kept)
 {
     const uint64_t pause_ms = 10u * kept->count.took_ms;
 
-    return since_ms + (pause_ms > MINUTE_MS / 3u ? pause_ms : MINUTE_MS / 3u);
+    return kept->count.found || /* of any age */
+           tl_clock_mono_ms() - kept->count.ended_ms >= (pause_ms > REST_MS ? pause_ms : REST_MS);
 }
 
-static uint64_t due_ms(const struct counter *counter, const struct kept *kept, uint64_t now_ms)
+static struct kept *first_asked(struct tl_figures *all)
 {
-    if (kept->order.kind == NULL || kept->progress.began_ms != 0)
-        return TL_MONITOR_FOREVER;
-    if (kept->answered < kept->asks)
-        return 0;
-    if (counter != counter->all->counter || kept->count.ended_ms == 0 || is_quick(kept) ||
-        now_ms - kept->asked_ms > IN_USE_MS)
-        return TL_MONITOR_FOREVER;
-    if (kept->count.found) /* of any age */
-        return 1;
-    return rested_ms(kept, kept->checked_ms > kept->count.ended_ms ? kept->checked_ms
-                                                                   : kept->count.ended_ms);
-}
-
-/* Nobody has asked, and the ledger is as it was.  It leaves the monitor meanwhile. */
-static bool can_wait(struct counter *counter, struct kept *kept)
-{
-    const uint64_t height = kept->count.height;
-    struct tl_casebook *book;
-    bool same;
-
-    if (kept->answered < kept->asks || kept->count.found || !can_be_shown(&kept->count))
-        return false;
-    kept->users++;
-    tl_monitor_leave(&counter->all->monitor);
-    same = tl_workspace_book(counter->ws, &book, &(struct tl_why){0}) == TL_OK &&
-           book->height == height;
-    tl_monitor_enter(&counter->all->monitor);
-    kept->users--;
-    kept->checked_ms = tl_clock_mono_ms();
-    return same || kept->progress.began_ms != 0;
+    for (struct kept *kept = all->kept; kept < all->kept + KEPT_MAX; kept++)
+        if (kept->order.kind != NULL && kept->progress.began_ms == 0 && kept->answered < kept->asks)
+            return kept;
+    return NULL;
 }
 
 static void count_for(struct counter *counter, struct kept *kept)
@@ -157,15 +129,11 @@ static void *work(void *host)
 
     tl_monitor_enter(&all->monitor);
     while (!all->stopped) {
-        const uint64_t now_ms = tl_clock_mono_ms();
-        struct kept *first = &all->kept[0];
+        struct kept *first = first_asked(all);
 
-        for (size_t i = 1; i < KEPT_MAX; i++)
-            if (due_ms(counter, &all->kept[i], now_ms) < due_ms(counter, first, now_ms))
-                first = &all->kept[i];
-        if (due_ms(counter, first, now_ms) > now_ms)
-            (void)tl_monitor_wait(&all->monitor, due_ms(counter, first, now_ms));
-        else if (!can_wait(counter, first))
+        if (first == NULL)
+            (void)tl_monitor_wait(&all->monitor, TL_MONITOR_FOREVER);
+        else
             count_for(counter, first);
     }
     tl_monitor_leave(&all->monitor);
@@ -368,11 +336,11 @@ static const struct tl_json *figures_in(struct tl_figures *all, struct kept *kep
     }
     if (kept->order.stores && kept->count.day != tl_today() && kept->progress.began_ms == 0)
         look_in_book(all, kept, page->ws);
+    /* Only a look renews figures.  A large ledger's page does not wait for that. */
     if (!is_quick(kept) && can_serve(page, &kept->count) &&
-        (kept->count.found || !is_old(&kept->count))) {
-        /* The records and the hour change without the ledger, so a look renews figures too. */
-        kept->asks += kept->progress.began_ms == 0 &&
-                      tl_clock_mono_ms() >= rested_ms(kept, kept->count.ended_ms);
+        (kept->count.found ||
+         (!is_old(&kept->count) && (kept->order.stores || !has_rested(kept))))) {
+        kept->asks += kept->progress.began_ms == 0 && has_rested(kept);
         tl_monitor_wake(&all->monitor);
         return lend(page, &kept->count, false);
     }

@@ -1,4 +1,4 @@
-/* figures.h -- keeps figures that are slow to count, and renews them on a thread of its own.
+/* figures.h -- keeps figures that are slow to count, and renews them when somebody looks.
  *
  * Handlers use tl_page_figures (page.h). */
 #ifndef TL_SERVE_FIGURES_H

@@ -44,6 +44,8 @@ struct tl_access_log;
 TL_MUST_USE enum tl_status tl_access_log_open(struct tl_access_log **out, const char *path,
                                               uint64_t most, struct tl_why *why);
 void tl_access_log_close(struct tl_access_log *log);
+/* From now on, a new read removes a closed file whose reads are all older than that; 0: never. */
+void tl_access_log_keep(struct tl_access_log *log, uint32_t days);
 /* tl_access_log_add fills in `before`.  Durable after tl_access_log_sync. */
 TL_MUST_USE enum tl_status tl_access_log_add(struct tl_access_log *log, struct tl_access *access);
 /* The same in two steps, so that many reads share a write.  Only tl_access_log_gather may come

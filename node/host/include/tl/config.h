@@ -40,6 +40,7 @@
       "most that this node accepts from one member in a day, 1 to 1,048,576 MiB")                  \
     X(signature_threads, "signature-threads", "threads that check signatures, 1 to 16")            \
     X(promise_ms, "promise-ms", "deadline of an inclusion commitment, up to 3,600,000 ms")         \
+    X(read_log_days, "read-log-days", "how long the read log keeps a read, or forever")            \
     X(snapshot_after, "snapshot-after",                                                            \
       "catch up by snapshot when more than this many blocks behind; never: always by blocks")
 
@@ -60,6 +61,7 @@ struct tl_config {
     uint32_t member_day_mib;
     uint32_t threads;
     uint32_t promise_time_ms;
+    uint32_t keep_reads_days;       /* 0: forever */
     uint32_t snapshot_after_blocks; /* UINT32_MAX: never */
 };
 
