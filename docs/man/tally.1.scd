@@ -1753,8 +1753,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally book* [VIEW]
 	Update your reporting database, or print one of its views.
 
-	The reporting database is an SQLite file with the cases that your key may see. Without --book there is one for
-	each ledger and key. The command updates it from the ledger, or rebuilds it if it is lost. With VIEW it then
+	The reporting database is an SQLite file with the cases that your key may see. Without --book, keys that see
+	the same share one. The command updates it from the ledger, or rebuilds it if it is lost. With VIEW it then
 	prints that view: aging, promises, work\_today and others. Other programs can query it too:
 	```
 	sqlite3 mine.db 'select * from work_today limit 20'

@@ -45,6 +45,15 @@ def check_statement(consortium, name, export, case, rows, exponent=100):
     return said
 
 
+def same_by_receipt(consortium, node, name, export):
+    """A node's statement comes from the case's own records where it can."""
+    replayed = tool(consortium, "case", "statement", name, "--map", bureau.MAP, "--ledger", export)
+    proven = node.ask("case", "statement", name, map=bureau.MAP)
+    moving = ("height", "block", "log_size", "log_root", "state_root")
+    other = [key for key in replayed if key not in moving and replayed[key] != proven.get(key)]
+    expect(not other, f"the statements of {name} differ in {other}")
+
+
 def check_reason(consortium, name, export, step, leaves):
     """A decision of a rule of the policy: what it found is so, and each condition has its opposite."""
     said = tool(consortium, "case", "why", name, str(step["leaf"]), "--map", bureau.MAP, "--ledger", export)
@@ -87,6 +96,7 @@ def accounts(build, rng):
             for step in rng.sample(steps, min(2, len(steps))):
                 reasons += 1
                 seen += check_reason(consortium, name, export, step, [s["leaf"] for s in history])
+            same_by_receipt(consortium, node, name, export)
         document = consortium.tool("case", "statement", name, "--map", bureau.MAP, "--ledger", export).stdout
         for word in ("ACCOUNT STATEMENT", "checkpoint", "POSTINGS", "creditor now"):
             expect(word in document, f"'{word}' is not in the statement")

@@ -5,13 +5,14 @@ import os
 import pathlib
 import re
 import signal
+import sqlite3
 import subprocess
 
 import paging
 from agencies import same
 from consortium import COMMAND_SECONDS, Consortium, Node, expect, free_ports, wait_until
 from guesting import invited
-from one_member import ends, written
+from one_member import ends, fields, written
 from serving import Server
 from test_everyday import day
 from test_rules_alone import INVOICES
@@ -194,6 +195,20 @@ def placements(acme, agencies):
     expect(sum(accepted) == 24 and min(accepted) > 0, f"the agencies got {accepted}")
 
 
+def sights(acme, north):
+    """The founder's keys shared one reporting database.  Now only the one with `audit` has other members' own records."""
+    north.run("submit", "EXPERIMENT_END", *fields(entry_leaf=1), date=day(-1), check=False)
+    server = os.path.join(acme.dir, "keys", "author-serve.key")
+    wait_until(lambda: acme.status()["log_size"] == north.ask("status")["log_size"], 30, "the nodes to agree")
+    for key in (acme.key, server, acme.key):
+        acme.run("book", "check", key=key)
+    seen = []
+    for path in pathlib.Path(acme.dir, "records").glob("book-*.db"):
+        with contextlib.closing(sqlite3.connect(path)) as db:
+            seen += db.execute("SELECT count(*) > 0 FROM leaf WHERE type = 'EXPERIMENT_END'").fetchone()
+    same(sorted(seen), [0, 1], "the founder's reporting databases that have the agency's own entry")
+
+
 def for_guests(build):
     """For a guest with a share, the rule alone is added, on a day that fits the member's own steps."""
     with Ledger(build) as ledger:
@@ -241,3 +256,4 @@ def joining(build, _):
             north, port = second_by_pages(ledger, admin)
             south = third_by_commands(ledger, north, port)
         placements(acme, (north, south))
+        sights(acme, north)

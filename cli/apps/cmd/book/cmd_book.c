@@ -34,8 +34,7 @@ const struct tl_cmd tl_book_commands[] = {
      .summary = "update your reporting database, or print one of its views",
      .more =
          "The reporting database is an SQLite file with the cases that your key may see.  Without\n"
-         "--book there is one for each ledger and key.  The command updates it from the ledger, "
-         "or\n"
+         "--book, keys that see the same share one.  The command updates it from the ledger, or\n"
          "rebuilds it if it is lost.  With VIEW it then prints that view: aging, promises,\n"
          "work_today and others.  Other programs can query it too:\n"
          "  sqlite3 mine.db 'select * from work_today limit 20'\n"
