@@ -84,7 +84,7 @@ static int64_t always_until(const struct tl_bank_debt *debt)
 {
     if (debt->credit_minor > 0)
         return INT32_MAX;
-    return later_of(later_of(INT32_MIN, debt->fell_on),
+    return later_of(debt->fell_on != TL_DATE_NONE ? debt->fell_on + TL_LAG_DAYS : INT32_MIN,
                     debt->taken.minor > 0 ? debt->taken.on : TL_DATE_NONE);
 }
 
@@ -291,7 +291,7 @@ enum tl_status tl_stored_keys_update(struct tl_bank_session *b, struct tl_case_i
         tl_case_ids_add(ids, &changed.at[i]);
     tl_case_ids_select(ids, b->records->db,
                        "SELECT case_id FROM bank_key WHERE code = " CODE_ALWAYS " AND tag >= ?",
-                       TL_VALUES(b->from_on));
+                       TL_VALUES(b->from_on - (b->told_listed ? TL_FAR_DAYS - TL_LAG_DAYS : 0)));
     if (status == TL_OK) {
         tl_bank_session_load_debts(b, ids);
         status = tl_bank_session_status(b, why);
