@@ -87,7 +87,7 @@ class Person:
         return self
 
     def record(self, form):
-        self.tab.get_by_text("Record…").click()
+        self.tab.locator("details.menu > summary").click()
         return self.open(form)
 
     def search(self, text):

@@ -1,6 +1,8 @@
 /* Checks and stores what a person changes of a customer, and passes it on to the debts. */
 #include "record.h"
 
+#include "actions/act.h"
+#include "base/currency.h"
 #include "base/email_address.h"
 #include "base/mem.h"
 #include "base/tell.h"
@@ -460,6 +462,56 @@ enum tl_status tl_customer_change(struct tl_workspace *ws, const struct tl_custo
     if (c.status == TL_OK && (change->group != NULL || change->parent != NULL))
         tl_schedules_catch_up(ws);
     return finish(&c, moved, several, sink);
+}
+
+/* ---- credit ---- */
+
+static uint16_t limit_currency(struct customer_change *c, const char *code)
+{
+    const struct tl_currency *named = code != NULL ? tl_currency_find(tl_bytes_str(code)) : NULL;
+    int64_t number = tl_json_get_int(c->draft.record.about, "credit_currency");
+
+    if (code != NULL && named == NULL)
+        refuse(c, "currency", "that is not a currency code");
+    if (named != NULL)
+        return (uint16_t)named->number;
+    if (number == 0 && c->found.has_case)
+        number = tl_db_number(c->w.book->db, "SELECT currency FROM case_now WHERE case_id = ?",
+                              TL_VALUES(TL_ID_TEXT(&c->found.case_id)), 0);
+    return number != 0 ? (uint16_t)number : TL_USD;
+}
+
+static void take_credit(struct customer_change *c, const struct tl_credit_terms *terms)
+{
+    struct tl_json *about = c->draft.record.about;
+    struct tl_action_session reader = {.currency = limit_currency(c, terms->currency),
+                                       .why = c->why};
+    const int64_t minor = c->status == TL_OK ? tl_act_amount_read(&reader, &terms->limit) : 0;
+
+    if (c->status == TL_OK)
+        c->status = reader.status;
+    if (c->status == TL_OK && minor == 0 && !terms->no_limit && !terms->sets_hold)
+        refuse(c, "amount", "give a limit, or set or end the credit hold");
+    if (minor > 0 || terms->no_limit)
+        TL_SET(about, TL_INT("credit_limit_minor", terms->no_limit ? 0 : minor),
+               TL_INT("credit_currency", reader.currency));
+    if (terms->sets_hold)
+        tl_json_set_bool(about, "credit_hold", terms->hold);
+    c->draft.dirty = true;
+}
+
+enum tl_status tl_customer_credit(struct tl_workspace *ws, const struct tl_credit_terms *terms,
+                                  struct tl_sink *sink, struct tl_why *why)
+{
+    struct customer_change c = {.why = why};
+
+    open_work(&c, ws, TL_RIGHT_VAULT);
+    find(&c, &terms->customer);
+    if (begin(&c)) {
+        take_credit(&c, terms);
+        commit(&c);
+    }
+    return finish(&c, false, false, sink);
 }
 
 /* ---- many customers ---- */

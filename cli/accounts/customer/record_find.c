@@ -202,6 +202,9 @@ static const struct tl_column head[] = {
     DETAIL("country", "country"),
     DETAIL("language", "language"),
     TL_COLUMN("group", "group", TEXT),
+    TL_COLUMN("currency", "currency of the limit", CURRENCY, .in = TL_IN_DATA),
+    TL_COLUMN("credit_limit_minor", "credit limit", MONEY),
+    TL_COLUMN("credit_hold", "credit hold", FLAG),
     TL_COLUMN("schedule", "schedule", TEXT),
     TL_COLUMN("schedule_of", "whose schedule", WORD, .in = TL_IN_DATA),
     TL_COLUMN("staff", "login in charge", TEXT, .in = TL_IN_DATA),
@@ -279,6 +282,7 @@ static struct tl_json *head_of(const struct tl_customer_draft *d, bool details)
     for (size_t i = 0; details && i < TL_COUNT(shown); i++)
         tl_json_set_filled(row, shown[i], tl_draft_text(d, shown[i]));
     set_care(row, d->records, &d->record.care);
+    tl_customer_credit_show(row, &d->record);
     set_schedule(row, d->records, &d->record.id);
     return row;
 }

@@ -80,6 +80,39 @@ const struct tl_operation tl_op_customer_change = {
     .needs = MAY_CHANGE, .summary = "Change a customer's details, group or person in charge",
     .about = "What you leave out stays, and an empty text removes it. " REACHES};
 
+static const char *switch_at(size_t index)
+{
+    return index == 0 ? "off" : "on";
+}
+
+static const struct tl_param credit_params[] = {
+    WHO_PARAMS,
+    TL_PARAM("limit_minor", "the most that the customer and its jobs should owe", AMOUNT, .min = 1,
+             .max = TL_AMOUNT_MAX, .field = "amount"),
+    TL_PARAM("currency", "of the limit; default: that of the customer's invoices", TEXT),
+    TL_PARAM("no_limit", "remove the limit", FLAG),
+    TL_PARAM("hold", "whether the customer is on credit hold", WORD, .word_at = switch_at,
+             .max = 1),
+    TL_PARAM_END};
+
+static enum tl_status credit(struct tl_workspace *ws, const struct tl_arguments *in,
+                             struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_credit_terms terms = {.customer = ref_of(in),
+                                          .limit = tl_in_amount_named(in, "limit_minor"),
+                                          .currency = tl_in_text(in, "currency"),
+                                          .no_limit = tl_in_flag(in, "no_limit"),
+                                          .sets_hold = tl_in_text(in, "hold") != NULL,
+                                          .hold = tl_json_has_str(in->args, "hold", "on")};
+
+    return tl_customer_credit(ws, &terms, sink, why);
+}
+
+const struct tl_operation tl_op_customer_credit = {
+    WRITES("set_credit_limit", credit, credit_params, &tl_customer_record_shape),
+    .needs = MAY_CHANGE, .summary = "Set a customer's credit limit or credit hold",
+    .about = "What you leave out stays. Neither stops reminders or refuses an invoice."};
+
 static const char *role_at(size_t index)
 {
     static const char *const roles[] = {"to", "copy", "escalation"};

@@ -16,6 +16,9 @@ struct entry {
     struct tl_roll_line line;
     struct tl_receivable_sums sums;
     uint16_t name[SORTED_BY];
+    int64_t limit_minor; /* or 0 */
+    uint16_t limit_currency;
+    struct tl_customer_id parent; /* of a job */
 };
 
 struct counter {
@@ -168,6 +171,14 @@ static void describe(struct entry *entry, const struct tl_customer_record *recor
 
     for (size_t i = 0; i < SORTED_BY && rest.len > 0; i++)
         entry->name[i] = (uint16_t)tl_word_lower(tl_word_next(&rest));
+    entry->parent = record->care.parent;
+    if (entry->line.currency == 0 ||
+        entry->line.currency == tl_json_get_int(record->about, "credit_currency"))
+        entry->limit_minor = tl_json_get_int(record->about, "credit_limit_minor");
+    if (entry->limit_minor > 0)
+        entry->limit_currency = (uint16_t)tl_json_get_int(record->about, "credit_currency");
+    if (tl_json_get_bool(record->about, "credit_hold"))
+        entry->line.flags |= TL_ROLL_CREDIT_HOLD;
     if (tl_json_has_str(record->details, "email", "") &&
         strchr(tl_json_get_str(record->details, TL_FIELD_CONTACTS), '@') == NULL)
         entry->line.flags |= TL_ROLL_NO_EMAIL;
@@ -217,6 +228,62 @@ static bool take_record(void *host, const struct tl_customer_record *record)
     return true;
 }
 
+/* ---- credit limits ---- */
+
+static int64_t net_of(const struct entry *entry)
+{
+    return entry->sums.owed_minor - entry->sums.credit_minor;
+}
+
+/* What jobs owe, and one of their debts, under their parent's id and a currency. */
+static struct tl_json *jobs_sum(const struct counter *c)
+{
+    struct tl_json *sums = tl_json_object();
+
+    for (const struct entry *job = c->entry; job < c->entry + c->owing; job++) {
+        char key[48];
+
+        if (job->parent.text[0] == '\0')
+            continue;
+        TL_FORMAT(key, "%s%u", job->parent.text, job->line.currency);
+        tl_json_set(
+            sums, key,
+            TL_OBJECT(TL_INT("net_minor",
+                             tl_json_get_int(tl_json_get(sums, key), "net_minor") + net_of(job)),
+                      TL_STR("case", TL_ID_TEXT(&job->line.case_id))));
+    }
+    return sums;
+}
+
+static struct tl_json *over_limit(struct counter *c)
+{
+    struct tl_json *jobs = jobs_sum(c);
+    struct tl_json *rows = tl_json_array();
+
+    for (struct entry *entry = c->entry; entry < c->entry + c->count; entry++) {
+        const struct tl_json *its;
+        int64_t net_minor;
+        char key[48];
+
+        if (entry->limit_minor == 0)
+            continue;
+        TL_FORMAT(key, "%s%u", TL_ID_TEXT(&entry->line.id), entry->limit_currency);
+        its = tl_json_get(jobs, key);
+        net_minor = net_of(entry) + tl_json_get_int(its, "net_minor");
+        if (net_minor <= entry->limit_minor)
+            continue;
+        entry->line.flags |= TL_ROLL_OVER_LIMIT;
+        tl_json_add(
+            rows,
+            TL_OBJECT(TL_STR("id", TL_ID_TEXT(&entry->line.id)),
+                      TL_STR("case", entry->line.currency != 0 ? TL_ID_TEXT(&entry->line.case_id)
+                                                               : tl_json_get_str(its, "case")),
+                      TL_INT("currency", entry->limit_currency), TL_INT("net_minor", net_minor)));
+    }
+    tl_json_free(jobs);
+    return rows;
+}
+
 /* ---- all of it ---- */
 
 static void sort(struct counter *c, int (*order)(const void *, const void *))
@@ -243,13 +310,14 @@ static struct tl_json *roll_of(struct counter *c, int64_t lag)
     struct tl_roll_totals totals = {.count = 0};
     char *text = tl_mem_new(c->count * LINE_CHARS + 1u, 1);
 
+    tl_json_set(roll, "over_limit", over_limit(c));
     sort(c, by_name);
     for (size_t i = 0; i < c->count; i++) {
         const struct tl_receivable_sums *sums = &c->entry[i].sums;
         struct tl_roll_line *line = &c->entry[i].line;
 
         line->rank = (uint32_t)i;
-        line->net_minor = sums->owed_minor - sums->credit_minor;
+        line->net_minor = net_of(&c->entry[i]);
         line->past_due_minor = tl_receivable_demand(sums);
         line->days_past_due = line->past_due_minor > 0 ? sums->days_past_due + (int32_t)lag : 0;
         line->open = (int32_t)sums->open;

@@ -31,6 +31,9 @@ static const struct tl_column columns[] = {
     TL_COLUMN("case", "its id", CASE, .in = TL_IN_JSON),
     TL_COLUMN("creditor", "creditor", MEMBER),
     TL_COLUMN("id", "id", TEXT),
+    TL_COLUMN("credit_limit_minor", "credit limit", MONEY),
+    TL_COLUMN("over_limit", "over its limit", FLAG),
+    TL_COLUMN("credit_hold", "credit hold", FLAG),
     TL_COLUMN_END};
 static const struct tl_column total_columns[] = {
     TL_COLUMN("currency", "currency", CURRENCY), TL_COLUMN("past_due_minor", "past due", MONEY),
@@ -224,7 +227,7 @@ static void add_debt(const struct roll_lister *l, struct tl_json *row,
     tl_json_set_filled(row, "number", tl_json_get_str(tl_json_at(names, 0), "number"));
     if (!l->r->anonymous)
         tl_json_set_filled(row, "customer", tl_json_get_str(tl_json_at(names, 0), "customer"));
-    TL_SET(row, TL_INT("currency", line->currency), TL_INT("past_due_minor", line->past_due_minor),
+    TL_SET(row, TL_INT("past_due_minor", line->past_due_minor),
            TL_INT("days_past_due", line->days_past_due), TL_INT("net_minor", line->net_minor));
     tl_json_free(names);
 }
@@ -237,6 +240,7 @@ static void add_record(const struct roll_lister *l, struct tl_json *row,
 
     tl_customer_record_get(l->records, id, &record);
     tl_json_set_filled(row, "group", record.care.group);
+    tl_customer_credit_show(row, &record);
     tl_json_set_filled(row, "creditor", tl_json_get_str(record.about, "creditor"));
     TL_EACH_ITEM (item, l->staff)
         if (tl_json_get_int(item, "id") == record.care.staff)
@@ -250,7 +254,8 @@ static void add_record(const struct roll_lister *l, struct tl_json *row,
 
 static struct tl_json *row_of(const struct roll_lister *l, size_t at)
 {
-    static const char *const flags[] = {"on_hold", "disputed", "promised", "no_email"};
+    static const char *const flags[] = {"on_hold", "disputed", "promised", "no_email",
+                                        "over_limit"};
     const struct tl_roll_line line = tl_roll_line_at(l->lines, at);
     const unsigned shown = line.flags & ~(l->r->anonymous ? (unsigned)TL_ROLL_NO_EMAIL : 0u);
     struct tl_json *row = tl_json_object();
@@ -259,6 +264,8 @@ static struct tl_json *row_of(const struct roll_lister *l, size_t at)
     tl_hex(id.text, tl_bytes(line.id.b, TL_ID_BYTES));
     tl_json_set_str(row, "id", id.text);
     tl_json_set_int(row, "open", line.open);
+    if (line.currency != 0)
+        tl_json_set_int(row, "currency", line.currency);
     add_record(l, row, &id);
     if (line.currency != 0)
         add_debt(l, row, &line);

@@ -5,7 +5,8 @@
 #include "db/db_json.h"
 #include "result/emit.h"
 
-static const char *const parts[] = {"main", "messages", "money", "decisions", "everything"};
+static const char *const parts[] = {"main",      "messages",   "money",
+                                    "decisions", "everything", "events"};
 const struct tl_names tl_story_part_words = {parts, TL_COUNT(parts)};
 
 const struct tl_column tl_story_columns[] = {
@@ -58,9 +59,14 @@ static void keep(struct story *s, struct tl_json *take)
     s->event[s->count++] = take;
 }
 
-static bool is_wanted(enum tl_story_part part, enum tl_topic topic, bool decision)
+static bool is_wanted(enum tl_story_part part, enum tl_topic topic, const struct tl_json *event)
 {
+    const bool decision = tl_json_has_str(event, "kind", "decision");
+
     switch (part) {
+    case TL_STORY_EVENTS:
+        return topic != TL_TOPIC_BOOKKEEPING && !tl_json_has_str(event, "type", "ACTION_DUE") &&
+               !tl_json_has_str(event, "type", "STAGE_CHANGED");
     case TL_STORY_MAIN:
         return topic != TL_TOPIC_BOOKKEEPING;
     case TL_STORY_MESSAGES:
@@ -100,9 +106,7 @@ static void take_record(struct story *s, const struct tl_db_row *row)
     const bool repeats = again && (topic == TL_TOPIC_MESSAGE || topic == TL_TOPIC_CALL) &&
                          s->request->part != TL_STORY_EVERYTHING;
 
-    if (event == NULL || repeats ||
-        !is_wanted(s->request->part, topic,
-                   strcmp(tl_json_get_str(event, "kind"), "decision") == 0)) {
+    if (event == NULL || repeats || !is_wanted(s->request->part, topic, event)) {
         tl_json_free(event);
         return;
     }

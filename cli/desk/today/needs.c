@@ -1,4 +1,4 @@
-/* Ranks what needs a person. */
+/* Ranks the customers who need a person. */
 #include "survey.h"
 
 #include "base/mem.h"
@@ -6,9 +6,6 @@
 #include "db/db_json.h"
 #include "facts/gaps.h"
 #include "messages/journal.h"
-#include "records/books_reading.h"
-#include "records/register.h"
-#include "records/routine.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 #include "workspace/position.h"
@@ -233,28 +230,6 @@ static enum tl_status add_complaints(struct tl_workspace *ws, struct need_ranker
     return status;
 }
 
-static enum tl_status add_records(struct tl_workspace *ws, struct tl_json *needs,
-                                  struct tl_why *why)
-{
-    struct tl_records *records;
-    struct tl_register_waiting waiting;
-    struct tl_routine_job pulse;
-    const enum tl_status status = tl_workspace_records(ws, &records, why);
-
-    if (status != TL_OK)
-        return status;
-    waiting = tl_register_waiting(records);
-    tl_json_set_int(needs, "receipts", waiting.entries);
-    if (waiting.entries > 0)
-        tl_json_set_str(needs, "receipts_since", TL_DATE(waiting.oldest_on));
-    tl_json_set(needs, "problems", tl_routine_problems(records));
-    tl_json_set_int(needs, "clock_jump_days", tl_clock_jump_days(records));
-    tl_routine_job_read(records, TL_ROUTINE_PULSE, &pulse);
-    if (pulse.at_s != 0 && pulse.period < tl_now_s())
-        tl_json_set_int(needs, "routine_stopped_s", pulse.at_s);
-    return tl_db_status(records->db, why);
-}
-
 /* ---- one row for each customer ---- */
 
 static void add_balance(const struct need_ranker *r, const struct need *need)
@@ -327,18 +302,6 @@ enum tl_status tl_today_needs(struct tl_workspace *ws, const struct tl_json *sur
         add_rows(&r, needs);
         status = tl_casebook_status(r.reading.book, why);
     }
-    if (status == TL_OK)
-        status = add_records(ws, needs, why);
-    if (status == TL_OK)
-        status = tl_today_unbooked(ws, needs, why);
-    if (status == TL_OK)
-        status = tl_today_bounced(ws, needs, why);
-    if (status == TL_OK)
-        status = tl_today_slower(ws, needs, why);
-    if (status == TL_OK)
-        tl_json_set(needs, "facts", tl_fact_gaps(ws, NULL, true));
-    if (status == TL_OK)
-        tl_json_set(needs, "taken_back", tl_books_taken_back(&ws->records));
     for (size_t i = 0; i < r.count; i++) {
         tl_json_free(r.need[i].row);
         tl_json_free(r.need[i].customer);

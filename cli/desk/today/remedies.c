@@ -27,19 +27,39 @@ static const char *const by_rule[TL_LAW_COUNT] = {
     [TL_LAW_US_06] = "record the dismissal, if the court orders one",
     [TL_LAW_HO_01] = "release the hold on the case, once its reason has ended"};
 
-void tl_cause_add_remedy(struct tl_json *cause, const struct tl_reason *code)
+static const char *remedy_of(const struct tl_reason *code)
 {
-    const struct tl_reason_row *row = &tl_reasons[code->is];
-    const char *remedy = row->remedy;
-    char page[64];
     uint8_t law;
 
-    if (remedy == NULL && tl_law_find(tl_bytes_str(code->about), &law))
-        remedy = by_rule[law];
-    tl_json_set_str(cause, "remedy",
-                    remedy != NULL ? remedy : "open each case to see what it needs");
-    if (row->page == NULL)
+    return tl_reasons[code->is].remedy == NULL && tl_law_find(tl_bytes_str(code->about), &law)
+               ? by_rule[law]
+               : tl_reasons[code->is].remedy;
+}
+
+void tl_cause_add_remedy(struct tl_json *cause, const struct tl_reason *code)
+{
+    const char *path = tl_reasons[code->is].page;
+    char page[64];
+
+    tl_json_set_given(cause, "remedy", remedy_of(code));
+    if (path == NULL)
         return;
-    TL_FORMAT(page, "%s%s", row->page, code->is == TL_DELAY_STATE_LACKS ? code->about : "");
+    TL_FORMAT(page, "%s%s", path, code->is == TL_DELAY_STATE_LACKS ? code->about : "");
     tl_json_set_str(cause, "page", page);
+}
+
+bool tl_reason_needs_person(const struct tl_reason *code)
+{
+    /* Others must act, or it has a row of its own. */
+    static const enum tl_law passive[] = {TL_LAW_RF_08, TL_LAW_RF_10, TL_LAW_RF_19, TL_LAW_RF_24,
+                                          TL_LAW_RF_28, TL_LAW_US_03, TL_LAW_US_06, TL_LAW_HO_01};
+    const char *remedy = remedy_of(code);
+
+    for (size_t i = 0; i < TL_COUNT(passive); i++)
+        if (tl_reason_is_of(code, passive[i]))
+            return false;
+    if (remedy != NULL)
+        return strcmp(remedy, TL_BY_TIME) != 0;
+    return code->is == TL_DELAY_OTHER || code->is == TL_DELAY_FEES_ALONE ||
+           code->is == TL_DELAY_GONE_OUT;
 }

@@ -10,7 +10,6 @@
 
 #include "tl/law.h"
 
-#define HOURS      24
 #define CAUSES_MAX 64u /* the last one takes all the rest */
 
 struct cause {
@@ -26,25 +25,10 @@ struct today_counter {
     struct tl_db *book;
     struct tl_json *survey;
     struct tl_json *sent;
-    struct tl_json *hour[HOURS];
     struct cause cause[CAUSES_MAX];
     size_t causes;
     struct tl_json *blocked; /* cases */
-    int64_t now_s;
 };
-
-static void count_at(struct today_counter *c, int64_t time_s, const char *key, int64_t count)
-{
-    const struct tl_moment moment = tl_moment_of(time_s, tl_local_offset_min(time_s));
-    const int32_t hour = moment.date < tl_today()   ? 0
-                         : moment.date > tl_today() ? HOURS - 1
-                                                    : tl_moment_minute(&moment) / 60;
-
-    if (c->hour[hour] == NULL)
-        c->hour[hour] = tl_json_object();
-    tl_json_set_int(c->hour[hour], "hour", hour);
-    tl_json_raise(c->hour[hour], key, count);
-}
 
 /* ---- causes ---- */
 
@@ -161,7 +145,6 @@ static void take_wait(struct today_counter *c, const struct tl_db_row *row)
               "no channel reached the customer at the last try");
     } else if (retry_s != 0) {
         tl_json_raise(c->survey, "planned", 1);
-        count_at(c, retry_s > c->now_s ? retry_s : c->now_s, "planned", 1);
     } else {
         block_by_parts(c, tl_row_cell(row, "case_id"), reason, codes);
     }
@@ -256,25 +239,21 @@ void tl_survey_sending(struct tl_json *survey, struct tl_casebook *book, struct 
 {
     const struct tl_cell today = tl_cell_int(tl_today());
     struct today_counter *c = tl_mem_new(1, sizeof *c);
-    struct tl_json *hours = tl_json_array();
 
     c->book = book->db;
     c->survey = survey;
     c->sent = tl_json_object();
     c->blocked = tl_json_object();
-    c->now_s = tl_now_s();
     tl_json_set_int(c->sent, "count", 0);
-    /* way, a time in the quarter of an hour, count */
     TL_EACH_ROW (row, records->db,
-                 "SELECT way, min(time_s) AS at_s, count(*) AS messages FROM message WHERE day = ?"
+                 "SELECT way, count(*) AS messages FROM message WHERE day = ?"
                  " AND" TL_WENT_OUT " AND" TL_COUNTS " AND state NOT IN ('" TL_BATCHED
-                 "', '" TL_PRINTED "') GROUP BY way, time_s / 900",
+                 "', '" TL_PRINTED "') GROUP BY way",
                  &today, 1) {
         const char *channel = tl_ways[(uint64_t)tl_row_int(row, "way") % TL_ALL_WAYS].word;
 
         tl_json_raise(c->sent, channel, tl_row_int(row, "messages"));
         tl_json_raise(c->sent, "count", tl_row_int(row, "messages"));
-        count_at(c, tl_row_int(row, "at_s"), channel, tl_row_int(row, "messages"));
     }
     TL_EACH_ROW (row, records->db,
                  "SELECT case_id, retry_s, reason, lasting, code FROM message_wait WHERE day >= ?"
@@ -287,11 +266,7 @@ void tl_survey_sending(struct tl_json *survey, struct tl_casebook *book, struct 
         "own FROM held h JOIN case_now c ON c.case_id = h.case_id WHERE h.state = 'waits'",
         NULL, 0)
         take_held(c, row);
-    for (size_t i = 0; i < HOURS; i++)
-        if (c->hour[i] != NULL)
-            tl_json_add(hours, c->hour[i]);
     tl_json_set(survey, "sent", c->sent);
-    tl_json_set(survey, "hours", hours);
     tl_json_set(survey, "blocked", blocked_of(c));
     tl_json_free(c->blocked);
     tl_mem_free(c);

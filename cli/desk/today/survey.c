@@ -13,12 +13,12 @@
 
 #include "tl/compliance.h"
 #include "tl/reports.h"
+#include "tl/roles.h"
 
 /* ---- figures ---- */
 
 struct survey_sums {
     struct tl_sink sink;
-    struct tl_json *survey;
     struct tl_json *collected;
 };
 
@@ -40,21 +40,6 @@ static enum tl_status sum_collected(struct tl_sink *sink, size_t section, const 
     tl_json_raise(sum, "collected_minor", tl_json_get_int(row, "collected_minor"));
     tl_json_raise(sum, "payments", tl_json_get_int(row, "payments"));
     tl_json_free(sum);
-    return TL_OK;
-}
-
-static enum tl_status sum_promises(struct tl_sink *sink, size_t section, const struct tl_json *row,
-                                   struct tl_why *why)
-{
-    const struct survey_sums *s = (const struct survey_sums *)sink;
-    const char *kind = tl_json_get_str(row, "kind");
-
-    (void)section;
-    (void)why;
-    if (strcmp(kind, "plan") == 0)
-        tl_json_raise(s->survey, "plans", tl_json_get_int(row, "accepted"));
-    if (strcmp(kind, "promise") == 0)
-        tl_json_raise(s->survey, "promises", tl_json_get_int(row, "made"));
     return TL_OK;
 }
 
@@ -81,30 +66,21 @@ static enum tl_status add_figures(struct tl_workspace *ws, struct tl_casebook *b
                                   struct tl_json *survey, struct tl_why *why)
 {
     const int32_t today = tl_today();
-    const struct {
-        enum tl_report_kind report;
-        struct tl_sink sink;
-    } figures[] = {{TL_REPORT_COLLECTED, {.row = sum_collected}},
-                   {TL_REPORT_PROMISES, {.row = sum_promises}}};
+    const struct tl_report_request request = {.report = TL_REPORT_COLLECTED,
+                                              .has_since = true,
+                                              .since = today - (int32_t)tl_weekday(today),
+                                              .has_until = true,
+                                              .until = today};
     const struct tl_listener listener = ws->config.listener;
-    struct survey_sums s = {.survey = survey, .collected = tl_json_array()};
+    struct survey_sums s = {.sink = {.row = sum_collected}, .collected = tl_json_array()};
     enum tl_status status;
 
-    tl_json_set_int(survey, "plans", 0);
     count_month(book->db, today, survey);
     status = tl_db_status(book->db, why);
-    /* The reports' standing caveats belong to their own pages: nobody can act on them here. */
+    /* The report's standing caveats belong to its own page: nobody can act on them here. */
     ws->config.listener.message = NULL;
-    for (size_t i = 0; i < TL_COUNT(figures) && status == TL_OK; i++) {
-        const struct tl_report_request request = {.report = figures[i].report,
-                                                  .has_since = true,
-                                                  .since = today,
-                                                  .has_until = true,
-                                                  .until = today};
-
-        s.sink = figures[i].sink;
+    if (status == TL_OK)
         status = tl_report(ws, &request, &s.sink, why);
-    }
     ws->config.listener = listener;
     tl_json_set(survey, "collected", s.collected);
     return status;
@@ -370,24 +346,34 @@ enum tl_status tl_today_survey(struct tl_workspace *ws, struct tl_json **out, st
                          out);
 }
 
-static enum tl_status has_row(struct tl_workspace *ws, const char *sql, bool *out,
-                              struct tl_why *why)
+enum tl_status tl_today_has_debts(struct tl_workspace *ws, bool *out, struct tl_why *why)
 {
     struct tl_casebook *book;
     const enum tl_status status = tl_workspace_book(ws, &book, why);
 
     if (status != TL_OK)
         return status;
-    *out = tl_db_number(book->db, sql, NULL, 0, 0) != 0;
+    *out = tl_db_number(book->db, "SELECT 1 FROM case_now LIMIT 1", NULL, 0, 0) != 0;
     return tl_db_status(book->db, why);
 }
 
-enum tl_status tl_today_has_debts(struct tl_workspace *ws, bool *out, struct tl_why *why)
+static unsigned with_use(unsigned known, unsigned use, struct tl_db *db, const char *sql)
 {
-    return has_row(ws, "SELECT 1 FROM case_now LIMIT 1", out, why);
+    if (db == NULL)
+        return known;
+    return tl_db_number(db, sql, NULL, 0, 0) != 0 ? known | use : known & ~use;
 }
 
-enum tl_status tl_today_has_consumers(struct tl_workspace *ws, bool *out, struct tl_why *why)
+unsigned tl_features_in_use(struct tl_workspace *ws, unsigned known)
 {
-    return has_row(ws, "SELECT 1 FROM case_now WHERE debt_class = 'consumer' LIMIT 1", out, why);
+    char collectors[80];
+
+    TL_FORMAT(collectors, "SELECT 1 FROM staff WHERE role = %d AND removed_s = 0 LIMIT 1",
+              TL_STAFF_COLLECTOR);
+    known = with_use(known, TL_USES_CONSUMERS, ws->book.db,
+                     "SELECT 1 FROM case_now WHERE debt_class = 'consumer' LIMIT 1");
+    known = with_use(known, TL_USES_VIOLATIONS, ws->book.db, "SELECT 1 FROM violation LIMIT 1");
+    known = with_use(known, TL_USES_COMPLAINTS, ws->records.db, "SELECT 1 FROM complaint LIMIT 1");
+    known = with_use(known, TL_USES_COLLECTORS, ws->records.db, collectors);
+    return with_use(known, TL_USES_GUESTS, ws->records.db, "SELECT 1 FROM guest LIMIT 1");
 }

@@ -40,9 +40,11 @@ const struct tl_json *tl_survey_find(const struct tl_json *rows, const char *key
 void tl_survey_sending(struct tl_json *survey, struct tl_casebook *book,
                        struct tl_records *records);
 
-/* remedies.c: sets `remedy` and perhaps `page` of a cause that blocks steps. */
+/* remedies.c: perhaps sets `remedy` and `page` of a cause that blocks steps. */
 struct tl_reason;
 void tl_cause_add_remedy(struct tl_json *cause, const struct tl_reason *code);
+/* Staff can lift it, and neither time nor another task does. */
+bool tl_reason_needs_person(const struct tl_reason *code);
 
 /* lists.c: adds to `rows` those of `count` items of a kind, from `from` on, that are still due.
  * Returns how many are not. */

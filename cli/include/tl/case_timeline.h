@@ -30,9 +30,10 @@ enum tl_story_part {
     TL_STORY_MESSAGES,
     TL_STORY_MONEY,
     TL_STORY_DECISIONS,
-    TL_STORY_EVERYTHING
+    TL_STORY_EVERYTHING,
+    TL_STORY_EVENTS /* the main part without the schedule's steps and stages */
 };
-/* main, messages, money, decisions, everything */
+/* main, messages, money, decisions, everything, events */
 extern const struct tl_names tl_story_part_words;
 
 struct tl_story_request {

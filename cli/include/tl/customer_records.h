@@ -7,6 +7,7 @@
 #ifndef TL_CUSTOMER_RECORDS_H
 #define TL_CUSTOMER_RECORDS_H
 
+#include "tl/actions.h"
 #include "tl/personal.h"
 
 /* A record's id, a customer number, or one of the customer's cases by account number or id.
@@ -39,6 +40,21 @@ struct tl_customer_change {
 };
 TL_MUST_USE enum tl_status tl_customer_change(struct tl_workspace *ws,
                                               const struct tl_customer_change *change,
+                                              struct tl_sink *sink, struct tl_why *why);
+
+/* A credit limit and a credit hold only inform: neither stops reminders or refuses an invoice.  A
+ * parent's limit covers its jobs.  What is left out stays. */
+struct tl_credit_terms {
+    struct tl_customer_ref customer;
+    struct tl_amount limit;
+    const char
+        *currency; /* default: that of the limit so far, or else of the customer's invoices */
+    bool no_limit;
+    bool sets_hold;
+    bool hold;
+};
+TL_MUST_USE enum tl_status tl_customer_credit(struct tl_workspace *ws,
+                                              const struct tl_credit_terms *terms,
                                               struct tl_sink *sink, struct tl_why *why);
 
 /* Only debts of businesses go to more than the main contact. */

@@ -9,7 +9,8 @@
 #include "tl/result.h"
 #include "tl/workspace.h"
 
-/* The caller frees *out.  Its "totals" are rows as in the section of that name below. */
+/* The caller frees *out.  Its "totals" are rows as in the section of that name below.  "over_limit"
+ * has the customers above their credit limit: id, case, currency, net_minor, with their jobs'. */
 TL_MUST_USE enum tl_status tl_roll_count(struct tl_workspace *ws, struct tl_json **out,
                                          struct tl_why *why);
 
@@ -17,7 +18,9 @@ enum tl_roll_flag {
     TL_ROLL_HELD = 1,
     TL_ROLL_DISPUTED = 2,
     TL_ROLL_PROMISED = 4,
-    TL_ROLL_NO_EMAIL = 8
+    TL_ROLL_NO_EMAIL = 8,
+    TL_ROLL_OVER_LIMIT = 16,
+    TL_ROLL_CREDIT_HOLD = 32
 };
 enum tl_roll_order { TL_ROLL_BY_OVERDUE, TL_ROLL_BY_BALANCE, TL_ROLL_BY_DAYS, TL_ROLL_BY_NAME };
 
@@ -43,6 +46,19 @@ extern const struct tl_shape tl_roll_shape;
 TL_MUST_USE enum tl_status tl_roll_list(struct tl_workspace *ws,
                                         const struct tl_roll_request *request, struct tl_sink *sink,
                                         struct tl_why *why);
+
+/* Puts a month's statements into the outbox, each once: for every business customer with a balance
+ * and an email address, unless it is on hold or its schedule has no reminders.  `refusal` is the
+ * first reason for which one could not go out.  TL_ERR_STALE: the program was asked to stop. */
+struct tl_statement_run {
+    const char *month; /* such as 2027-10 */
+    bool (*stops)(void);
+    int64_t written;
+    int64_t refused;
+    struct tl_why refusal;
+};
+TL_MUST_USE enum tl_status tl_statements_write(struct tl_workspace *ws,
+                                               struct tl_statement_run *run, struct tl_why *why);
 
 /* The caller gets, also after a failure, {groups: [{name, customers}], staff: [{id, login, name}]},
  * to choose from. */

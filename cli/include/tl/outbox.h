@@ -67,7 +67,9 @@ struct tl_own_message {
     const struct tl_json *documents; /* of the customer: texts such as INV-1001:2; optional */
     bool statement;
     bool approve;
-    const char *ref; /* a repeat with it adds nothing; optional */
+    bool patient;    /* it waits for the usual days and hours */
+    const char *ref; /* a repeat with it and the same target adds nothing; optional */
+    const char *key; /* instead: the same, whatever the target */
 };
 TL_MUST_USE enum tl_status tl_outbox_write(struct tl_workspace *ws,
                                            const struct tl_own_message *message,

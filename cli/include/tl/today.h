@@ -19,16 +19,14 @@
  *   day, closed_on     today, and the last closed business day
  *   next_close_s       only while yesterday is not over on a shared ledger: when it will be
  *   set_aside          the member's own debts that are set aside
- *   collected          today's, a row for each currency: currency, collected_minor, payments
- *   plans, promises    debts on which a plan was accepted, or a promise made, today
- *   violations, contacts   the member's own, this month
+ *   collected          since Monday, a row for each currency: currency, collected_minor, payments
+ *   violations         the member's own, this month
  *   kinds              work by kind, most urgent first: kind, count, oldest_on, near (deadlines).
  *                      A call after a broken promise or plan has the kind broken_promise
  *   letters, calls     the work that an export can take: count, oldest_on.  Letters that wait to
  *                      be mailed count neither here nor as sent
  *   approvals          count: debts that wait for an answer
  *   sent               today's messages: count, and email, text, voice and letter
- *   hours              by the member's clock: hour, the same four, and planned
  *   planned            steps that the sender will take later today; several can share a message
  *   listed             steps that would go out if sending were live
  *   blocked            debts that get no message today: count, and causes with key, text, rule,
@@ -41,9 +39,16 @@ TL_MUST_USE enum tl_status tl_today_survey(struct tl_workspace *ws, struct tl_js
 TL_MUST_USE enum tl_status tl_today_has_debts(struct tl_workspace *ws, bool *out,
                                               struct tl_why *why);
 
-/* Whether any of them is a consumer's.  It may read them all. */
-TL_MUST_USE enum tl_status tl_today_has_consumers(struct tl_workspace *ws, bool *out,
-                                                  struct tl_why *why);
+/* The features that the member has begun to use.  It reads a few rows, asks no node, and leaves a
+ * bit of `known` as it is if the workspace has not opened the database that would tell. */
+enum {
+    TL_USES_CONSUMERS = 1,
+    TL_USES_VIOLATIONS = 2,
+    TL_USES_COMPLAINTS = 4,
+    TL_USES_COLLECTORS = 8,
+    TL_USES_GUESTS = 16
+};
+unsigned tl_features_in_use(struct tl_workspace *ws, unsigned known);
 
 /* A part of a list in the survey. */
 struct tl_today_part {
@@ -77,19 +82,35 @@ TL_MUST_USE enum tl_status tl_blocked_show(struct tl_workspace *ws, struct tl_si
 TL_MUST_USE enum tl_status tl_today_complaints(struct tl_workspace *ws, struct tl_json **out,
                                                struct tl_why *why);
 
-/* What needs a person, most urgent first.
+/* The customers who need a person, most urgent first.
  *
  *   rows       at most `count`: open replies as tl_replies gives them, with the kind "reply", and
  *              rows of tl_work_shape.  `urgent`: its deadline is near.  A customer has one row;
  *              its `others` has a row for each further kind of need, and for each further reply
  *              or complaint.  `whole`, if it has several open debts: open, currency, net_minor
  *   total, shown   how many items there are in all, and how many those rows stand for
- *   replies, complaints   how many of those
- *   receipts, receipts_since   bank entries that match no debt, and the oldest one's day
- *   problems   of the daily routine: job, at_s, failed, text
- *   routine_stopped_s   when the routine last ran, if it has stopped since */
+ *   replies, complaints   how many of those */
 TL_MUST_USE enum tl_status tl_today_needs(struct tl_workspace *ws, const struct tl_json *survey,
                                           uint32_t count, struct tl_json **out, struct tl_why *why);
+
+/* The one list of Today and the summary: what a person can do, and time will not.  Without a survey
+ * or a roll (tl/customer_roll.h), it lacks what only they know, and needs no node.
+ *
+ *   what            a word for the kind of task
+ *   text, detail    without personal data.  With a `case`, the text follows the customer's name
+ *   page, button    where it is done
+ *   can             the TL_CAN_ bits that this takes
+ *   mark            it grows when there is more to do
+ *   urgent, failed
+ *   summed          it counts what tl_today_needs lists, or what the sender's state says
+ *   news            it is no task, but worth knowing */
+TL_MUST_USE enum tl_status tl_today_tasks(struct tl_workspace *ws, const struct tl_json *survey,
+                                          const struct tl_json *roll, struct tl_json **out,
+                                          struct tl_why *why);
+/* The same from a new survey and roll, if the node answers. */
+extern const struct tl_shape tl_tasks_shape;
+TL_MUST_USE enum tl_status tl_tasks_show(struct tl_workspace *ws, struct tl_sink *sink,
+                                         struct tl_why *why);
 
 /* ---- the next account ----
  *

@@ -15,8 +15,8 @@ static const struct tl_table progress = {
         " accounts_height INTEGER, block_height INTEGER, block_hash BLOB);"};
 
 static const struct tl_table figures = {
-    .tables =
-        TL_BOOK_NUMBER_INDEX TL_BOOK_CUSTOMER_INDEX TL_BOOK_PROTECTS_INDEX TL_BOOK_PLACED_INDEX,
+    .tables = TL_BOOK_NUMBER_INDEX TL_BOOK_CUSTOMER_INDEX TL_BOOK_PROTECTS_INDEX
+        TL_BOOK_PLACED_INDEX TL_BOOK_CONSUMER_INDEX,
     .views = tl_book_figures};
 
 /* clang-format off */

@@ -30,6 +30,11 @@
 #define TL_BOOK_PLACED_INDEX                                                                       \
     "CREATE INDEX IF NOT EXISTS placement_by_day ON placement (placed_day);"
 
+/* It tells a business from a collector of consumers' debts without reading every debt. */
+#define TL_BOOK_CONSUMER_INDEX                                                                     \
+    "CREATE INDEX IF NOT EXISTS case_of_consumer ON case_now (debt_class)"                         \
+    " WHERE debt_class = 'consumer';"
+
 /* figures.sql */
 extern const char tl_book_figures[];
 

@@ -80,7 +80,6 @@ static void await_answer(const struct duties *d, uint64_t leaf)
                 cells);
 }
 
-/* A creditor's disputes with other businesses have no term, and stay off the list. */
 static void put_dispute(const struct duties *d, const struct tl_open_dispute *dispute)
 {
     const int32_t substantiate_on = tl_substantiation_due(d->c, dispute);
@@ -93,10 +92,7 @@ static void put_dispute(const struct duties *d, const struct tl_open_dispute *di
                         .deadline_on =
                             tl_law_dispute_due(d->policy, d->c, &d->facets, dispute, &rule)};
 
-    if (duty.deadline_on == TL_DATE_NONE &&
-        (tl_case_ended(d->c) ||
-         (d->c->holder == d->c->owner && dispute->regime != TL_REGIME_FDCPA &&
-          d->c->debt_class != TL_DEBT_CONSUMER)))
+    if (duty.deadline_on == TL_DATE_NONE && tl_case_ended(d->c))
         return;
     if (duty.deadline_on != TL_DATE_NONE || dispute->hold == TL_HOLD_DISPUTE_VALIDATION)
         duty.rule = tl_law_rule(rule)->id;

@@ -189,6 +189,10 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
         add_campaigns(book);
     if (from < 30)
         add_ties(book);
+    if (from < 32) /* a business's dispute was no deadline */
+        tl_db_script(book->db,
+                     TL_BOOK_CONSUMER_INDEX "INSERT INTO case_pending (task, case_id) SELECT 0, "
+                                            "case_id FROM dispute WHERE open <> 0");
     tl_book_indexes_make(book->db);
     tl_book_pend_uncounted(book);
     replace_views(book->db, tl_book_figures);

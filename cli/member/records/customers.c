@@ -227,6 +227,18 @@ void tl_customer_record_of_case(struct tl_records *records, const struct tl_id *
     out->about = about;
 }
 
+void tl_customer_credit_show(struct tl_json *row, const struct tl_customer_record *record)
+{
+    const int64_t currency = tl_json_get_int(record->about, "credit_currency");
+    const int64_t minor = tl_json_get_int(record->about, "credit_limit_minor");
+
+    if (minor > 0 &&
+        (tl_json_get(row, "currency") == NULL || tl_json_get_int(row, "currency") == currency))
+        TL_SET(row, TL_INT("currency", currency), TL_INT("credit_limit_minor", minor));
+    if (tl_json_get_bool(record->about, "credit_hold"))
+        tl_json_set_bool(row, "credit_hold", true);
+}
+
 void tl_customer_record_free(struct tl_customer_record *record)
 {
     tl_json_free(record->details);

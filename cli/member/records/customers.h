@@ -71,6 +71,8 @@ void tl_customer_record_get(struct tl_records *records, const struct tl_customer
                             struct tl_customer_record *out);
 void tl_customer_record_of_case(struct tl_records *records, const struct tl_id *id,
                                 struct tl_customer_record *out);
+/* Adds `credit_limit_minor`, with its `currency` unless the row has another, and `credit_hold`. */
+void tl_customer_credit_show(struct tl_json *row, const struct tl_customer_record *record);
 void tl_customer_record_free(struct tl_customer_record *record);
 
 /* A record lives until the visitor returns.  False ends the walk. */

@@ -245,21 +245,13 @@ enum tl_status tl_experiments_news(struct tl_workspace *ws, struct tl_json **out
                                    struct tl_why *why)
 {
     struct tl_experiment_row *newest;
-    struct tl_json *idea = NULL;
-    char line[LINE_TEXT];
     enum tl_status status = tl_experiments_open(ws, why);
 
-    if (status == TL_OK)
-        status = tl_idea_next(ws, &idea, why);
     if (status != TL_OK)
         return status;
     newest = tl_experiment_before(&ws->records, INT32_MAX);
     *out = tl_json_array();
     ending_add(*out, newest);
-    TL_SET_TEXT(line, "an experiment to try next: %s", tl_json_get_str(idea, "what"));
-    if (idea != NULL)
-        tl_json_add(*out, tl_json_str(line));
-    tl_json_free(idea);
     tl_mem_free(newest);
     return TL_OK;
 }

@@ -362,7 +362,7 @@ static void name_draft(struct outbox_writer *w, const struct tl_records *records
         tl_draft_add(&key, " ");
         tl_draft_add(&key, asked->target.name != NULL ? asked->target.name : "");
     }
-    tl_outbox_new_id(&w->draft, records, key.text);
+    tl_outbox_new_id(&w->draft, records, asked->key != NULL ? asked->key : key.text);
     tl_mem_free(key.text);
 }
 
@@ -398,10 +398,11 @@ static enum tl_status write_on_request(struct outbox_writer *w, struct tl_sink *
 enum tl_status tl_outbox_write(struct tl_workspace *ws, const struct tl_own_message *message,
                                struct tl_sink *sink, struct tl_why *why)
 {
-    struct outbox_writer w = {
-        .ws = ws,
-        .asked = message,
-        .draft = {.kind = TL_DRAFT_OWN, .now_on = tl_today(), .changed_s = tl_now_s()}};
+    struct outbox_writer w = {.ws = ws,
+                              .asked = message,
+                              .draft = {.kind = TL_DRAFT_OWN,
+                                        .now_on = message->patient ? 0 : tl_today(),
+                                        .changed_s = tl_now_s()}};
     struct tl_stored_draft known;
     struct tl_records *records;
     enum tl_status status = tl_messages_open(ws, NULL, &records, why);

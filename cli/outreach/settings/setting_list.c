@@ -57,6 +57,12 @@ static const struct tl_setting_field times[] = {
      .otherwise = "the machine's", .meaning = "yours, like `America/Chicago`"},
     {.key = NULL}};
 
+static const struct tl_setting_field statements[] = {
+    {"statements.day", TL_ENTER_NUMBER, "Day of the month", RANGE(1, 28), .otherwise = "none",
+     .note = "From 1 to 28. If it is empty, no statements go out by themselves.",
+     .meaning = "the day of the month, from 1 to 28, on which business customers get a statement"},
+    {.key = NULL}};
+
 static const struct tl_setting_field ages[] = {
     {"max_age.list", TL_ENTER_NUMBER, "Days after the last list of invoices", .preset = "10",
      RANGE(0, 366), .meaning = "for invoice lists"},
@@ -198,6 +204,9 @@ static const struct tl_setting_field alerts[] = {
      .note = "Up to 16 email addresses. If it is empty, the first admin who signs in with one "
              "gets them.", .otherwise = "the first admin",
      .meaning = "who gets alerts and the daily summary: an email address, or a list of up to 16"},
+    {"run.summary", TL_ENTER_CHOICE, "How often", .preset = "daily",
+     CHOICES("needed", "On Mondays, and when something new needs a person", "daily", "Every day"),
+     .meaning = "`daily`, or `needed`: on Mondays, and when a task is new or urgent; `tally init` writes `needed`"},
     {"run.summary_hour", TL_ENTER_NUMBER, "Hour of the summary", .preset = "9", RANGE(0, 23),
      .note = HOUR, .meaning = "when the summary goes out"},
     {.key = NULL}};
@@ -593,6 +602,8 @@ const struct tl_setting_form tl_setting_forms[] = {
     {"sender", "sending", "Your business", sender, .about = "Every message shows this.",
      .button = "Save details"},
     {"times", "limits", "When messages go out", times, .button = "Save times"},
+    {"statements", "limits", "Monthly statements", statements, .button = "Save statements",
+     .about = "Each business customer with a balance gets one by email, on the next sending day."},
     {"ages", "limits", "When sending stops", ages, .button = "Save days",
      .about = "Without fresh files, customers who have paid could get a reminder. So sending "
               "stops, and you get a warning two working days before. 0 never stops it."},

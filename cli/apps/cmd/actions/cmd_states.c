@@ -62,6 +62,11 @@ const struct tl_cmd tl_license_list_commands[] = {
     TL_CMD_END};
 
 const struct tl_cmd tl_work_blocked_commands[] = {
+    {.name = "work tasks",
+     .usage = "",
+     .summary = "list what needs a person, as Today and the summary do",
+     .example = "tally work tasks",
+     .operation = &tl_op_tasks},
     {.name = "work blocked",
      .usage = "",
      .summary = "list what is blocked, with sums and remedies",

@@ -86,12 +86,14 @@ static void run_write(FILE *to, const struct tl_args *args, const char *backups,
     const bool backup = tl_opt_given(args, "backup-key");
 
     (void)fputs("\n# The daily routine (docs/guides/routine.md).\nrun:\n"
-                "  # Who gets the daily summary, and at which hour.\n",
+                "  # Who gets the summary, and at which hour.\n",
                 to);
     staff_write(to, args);
     (void)fprintf(
         to,
         "  summary_hour: 9\n"
+        "  # needed: on Mondays, and when something new needs a person.  Or: daily\n"
+        "  summary: needed\n"
         "  # A closed day cannot be reopened, so load any history first.\n"
         "  close_days: %s\n"
         "  # A backup every night.  Make the key on another machine: tally backup keygen\n"

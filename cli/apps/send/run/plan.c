@@ -117,6 +117,9 @@ void tl_run_plan_read(struct tl_run_plan *plan, struct tl_fields *fields)
                                  .limit_minutes = tl_setting_number(fields, "run.limit_minutes"),
                                  .keep_days = tl_setting_number(fields, "run.keep_days"),
                                  .summary_hour = tl_setting_number(fields, "run.summary_hour"),
+                                 .summary_daily =
+                                     strcmp(tl_setting_text(fields, "run.summary"), "daily") == 0,
+                                 .statement_day = tl_setting_number(fields, "statements.day"),
                                  .debit_hour = tl_setting_number(fields, "run.debit_hour")};
     tl_fields_path(fields, run, "out", &plan->out);
     tl_fields_path(fields, run, "person_key", &plan->person_key);

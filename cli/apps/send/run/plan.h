@@ -37,6 +37,8 @@ struct tl_run_plan {
     size_t staff_count;
     bool staff_named; /* by the settings, even as an empty list */
     uint32_t summary_hour;
+    bool summary_daily;     /* or only on Mondays, and when something new needs a person */
+    uint32_t statement_day; /* of the month; 0: none go out */
     bool debits;
     uint32_t debit_hour;
     struct tl_run_metro2 metro2;

@@ -16,20 +16,21 @@
 /* jobs: the jobs of a round.  Each does what is due, and keeps its result in the records. */
 
 /* The names of the jobs in the records. */
-#define TL_JOB_SETTINGS "settings"
-#define TL_JOB_BOOKS    "books"
-#define TL_JOB_FILES    "files"
-#define TL_JOB_CLOSE    "close"
-#define TL_JOB_MATCH    "match"
-#define TL_JOB_SEND     "send"
-#define TL_JOB_DEBITS   "debits"
-#define TL_JOB_METRO2   "metro2"
-#define TL_JOB_BACKUP   TL_ROUTINE_BACKUP
-#define TL_JOB_RETAIN   "retention"
-#define TL_JOB_REFER    "referrals"
-#define TL_JOB_BANDS    "bands"
-#define TL_JOB_TRIALS   "experiments"
-#define TL_JOB_SUMMARY  "summary"
+#define TL_JOB_SETTINGS   "settings"
+#define TL_JOB_BOOKS      "books"
+#define TL_JOB_FILES      "files"
+#define TL_JOB_CLOSE      "close"
+#define TL_JOB_MATCH      "match"
+#define TL_JOB_SEND       "send"
+#define TL_JOB_DEBITS     "debits"
+#define TL_JOB_METRO2     "metro2"
+#define TL_JOB_BACKUP     TL_ROUTINE_BACKUP
+#define TL_JOB_RETAIN     "retention"
+#define TL_JOB_REFER      "referrals"
+#define TL_JOB_BANDS      "bands"
+#define TL_JOB_TRIALS     "experiments"
+#define TL_JOB_STATEMENTS "statements"
+#define TL_JOB_SUMMARY    "summary"
 
 /* How many messages of each kind went out since the last summary: the `period` of these rows. */
 #define TL_SENT_KINDS 5u
@@ -40,6 +41,8 @@ struct tl_sent_kind {
 };
 extern const struct tl_sent_kind tl_sent_kinds[TL_SENT_KINDS];
 
+/* tl_job_statements puts the month's statements into the outbox, from their day on. */
+void tl_job_statements(const struct tl_round *round);
 /* tl_job_books polls the connections that are due. */
 void tl_job_books(const struct tl_round *round);
 
@@ -194,8 +197,11 @@ struct tl_json *tl_money_week_lines(struct tl_json *sums, struct tl_records *rec
 
 struct tl_summary {
     char subject[160];
-    char *text; /* free it with tl_mem_free */
+    char *text;                  /* free it with tl_mem_free */
+    bool has_news;               /* a task is new or urgent, or something has failed */
+    char marks[TL_ROUTINE_TEXT]; /* of its tasks; the next summary finds them in this job: */
 };
+#define TL_SUMMARY_MARKS "summary marks"
 
 /* tl_summary_write asks the commands what waits now, and changes nothing. */
 void tl_summary_write(struct tl_summary *summary, const struct tl_round *round);

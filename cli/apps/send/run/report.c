@@ -173,8 +173,14 @@ void tl_job_fault_alarm(const struct tl_round *round)
 }
 
 /* Where nobody gets the email, `tally status` goes on showing what a person must review. */
-static void told_clear(const struct tl_round *round)
+static void told_note(const struct tl_round *round, const struct tl_summary *summary, bool sent)
 {
+    struct tl_routine_job marks = {.at_s = tl_now_s()};
+
+    TL_COPY(marks.text, summary->marks);
+    tl_routine_job_write(round->records, TL_SUMMARY_MARKS, &marks);
+    if (!sent)
+        return;
     tl_routine_events_clear(round->records,
                             round->plan->staff_count > 0 ? INT64_MAX : tl_now_s() - UNREAD_S);
     for (size_t i = 0; i < TL_SENT_KINDS; i++)
@@ -188,6 +194,7 @@ void tl_job_summary(const struct tl_round *round)
     struct tl_summary summary;
     struct tl_why why = {0};
     bool left = false;
+    bool wanted;
     enum tl_status status = TL_OK;
 
     tl_routine_job_read(round->records, TL_JOB_SUMMARY, &job);
@@ -195,7 +202,8 @@ void tl_job_summary(const struct tl_round *round)
         tl_job_rests(round, &job) || tl_db_status(round->records->db, NULL) != TL_OK)
         return;
     tl_summary_write(&summary, round);
-    if (!tl_stop_asked() && round->plan->staff_count > 0)
+    wanted = round->plan->summary_daily || summary.has_news || tl_weekday(round->today) == 0;
+    if (!tl_stop_asked() && round->plan->staff_count > 0 && wanted)
         status = email_all(round, &summary, &left, &why);
     if (left)
         tl_round_done(round, TL_JOB_SUMMARY, round->today);
@@ -203,7 +211,7 @@ void tl_job_summary(const struct tl_round *round)
         const enum tl_status saved = save(round, &summary, status == TL_OK ? &why : NULL);
 
         if (status == TL_OK && (left || saved == TL_OK))
-            told_clear(round);
+            told_note(round, &summary, wanted);
         if (status != TL_OK || saved != TL_OK)
             tl_round_fail(round, TL_JOB_SUMMARY, "tally run --summary",
                           "cannot deliver the summary: %s", why.text);

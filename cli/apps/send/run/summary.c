@@ -1,31 +1,43 @@
-/* Writes the daily summary: what failed, what needs a person, what came in and what went out. */
+/* Writes the summary: what failed, what needs a person, what came in and what went out. */
 #include "private.h"
 
+#include "base/fnv.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "dry_run/stops_ahead.h"
-#include "gate/holds.h"
 #include "settings/alerts.h"
 
 #include "tl/entry.h"
 #include "tl/experiments.h"
 
-#include <dirent.h>
+#include <ctype.h>
 #include <time.h>
 
 #define LINES_MAX     40u
 #define WIDTH         76u
-#define KINDS_MAX     32u
 #define BACKUP_AGE_S  (2 * 86400)
 #define OPEN_DAYS_MAX 4
 
-enum section { SAFETY, FAILED, PERSON, CAME_IN, WENT_OUT, BLOCKED, PASSED, AHEAD, TRIED, SECTIONS };
+enum section {
+    SAFETY,
+    FAILED,
+    PERSON,
+    CAME_IN,
+    WENT_OUT,
+    BLOCKED,
+    NEWS,
+    PASSED,
+    AHEAD,
+    TRIED,
+    SECTIONS
+};
 
 struct summary_writer {
     const struct tl_round *round;
+    struct tl_summary *summary;
+    struct tl_routine_job last;      /* its text has the marks of the last summary */
     struct tl_json *lines[SECTIONS]; /* arrays of {text, page} */
     bool node_up;
-    bool messages_held;    /* by the gate, whose rows say so */
     int64_t steps_waiting; /* for their day or hour, which needs nobody */
 };
 
@@ -89,19 +101,6 @@ static void sent_add(struct summary_writer *w)
         add(w, WENT_OUT, text, "/sending");
 }
 
-/* `tally send status` says better what sending needs. */
-static void problems_add(struct summary_writer *w)
-{
-    struct tl_json *rows = tl_routine_problems(w->round->records);
-
-    TL_EACH_ITEM (row, rows)
-        if (tl_json_get_bool(row, "failed") ||
-            strcmp(tl_json_get_str(row, "job"), TL_JOB_SEND) != 0)
-            add(w, tl_json_get_bool(row, "failed") ? FAILED : PERSON, tl_json_get_str(row, "text"),
-                tl_alerts_page_of(tl_json_get_str(row, "job")));
-    tl_json_free(rows);
-}
-
 /* ---- from the commands ---- */
 
 /* Gives the rest of the result, or NULL after a failure, which it reports. */
@@ -122,25 +121,6 @@ static struct tl_json *ask(struct summary_writer *w, struct tl_run_words words,
     }
     tl_result_free(result);
     return rest;
-}
-
-static void count_row(void *count, const char *list, const struct tl_json *row)
-{
-    (void)list;
-    (void)row;
-    ++*(int64_t *)count;
-}
-
-static void count_add(struct summary_writer *w, const char *command, const char *what,
-                      const char *page)
-{
-    char text[TL_ROUTINE_TEXT] = "";
-    int64_t count = 0;
-
-    tl_json_free(ask(w, tl_run_words_of(command), (struct tl_rows_visitor){count_row, &count}));
-    tl_run_append(text, "%s: %" PRId64, what, count);
-    if (count > 0)
-        add(w, PERSON, text, page);
 }
 
 static void report_ask(struct summary_writer *w, const char *command,
@@ -166,149 +146,86 @@ static void money_add(struct summary_writer *w)
     tl_json_free(sums);
 }
 
-struct kinds {
-    char name[KINDS_MAX][40];
-    int64_t count[KINDS_MAX];
-};
-
-static void count_kind(void *host, const char *list, const struct tl_json *row)
+/* Of each task that the last summary had, a hash of its kind and page, and its mark. */
+static void mark_note(struct summary_writer *w, const struct tl_json *task)
 {
-    struct kinds *kinds = host;
-    const char *kind = tl_json_get_str(row, "kind");
-    size_t at = 0;
+    const uint64_t hash = tl_fnv(tl_fnv(TL_FNV_START, tl_bytes_str(tl_json_get_str(task, "what"))),
+                                 tl_bytes_str(tl_json_get_str(task, "page")));
+    const int64_t mark = tl_json_get_int(task, "mark");
+    const char *told;
+    char key[16];
 
-    (void)list;
-    while (at + 1u < KINDS_MAX && kinds->count[at] > 0 && strcmp(kinds->name[at], kind) != 0)
-        at++;
-    TL_COPY(kinds->name[at], kind);
-    kinds->count[at]++;
+    TL_FORMAT(key, " %08" PRIx32 "=", (uint32_t)hash);
+    told = strstr(w->last.text, key);
+    if (told == NULL || strtoll(told + strlen(key), NULL, 10) < mark ||
+        tl_json_get_bool(task, "urgent"))
+        w->summary->has_news = true;
+    tl_run_append(w->summary->marks, "%s%" PRId64, key, mark);
 }
 
-/* A live sender's status has its own kinds of work, except the calls that it leaves to staff. */
-static bool is_told_elsewhere(const struct tl_round *round, const char *kind)
+static void see_task(void *host, const char *list, const struct tl_json *row)
 {
-    static const char *const senders[] = {"reminder", "predue_reminder",  "demand",
-                                          "notice",   "settlement_offer", "reply"};
-    const bool live = round->settings->live && round->settings->test_address == NULL;
-
-    for (size_t i = 0; i < TL_COUNT(senders); i++)
-        if (strcmp(kind, senders[i]) == 0)
-            return live;
-    if (strcmp(kind, "call") == 0 || strcmp(kind, "campaign") == 0)
-        return live && round->settings->rules.voice;
-    return strcmp(kind, "debit") == 0 && round->plan->debits;
-}
-
-static void work_add(struct summary_writer *w)
-{
-    struct kinds kinds = {.count = {0}};
-    char text[TL_ROUTINE_TEXT] = "on the work list:";
-    bool any = false;
-
-    tl_json_free(ask(w, tl_run_words_of("work"), (struct tl_rows_visitor){count_kind, &kinds}));
-    for (size_t i = 0; i < KINDS_MAX && kinds.count[i] > 0; i++) {
-        if (is_told_elsewhere(w->round, kinds.name[i]))
-            continue;
-        for (char *at = kinds.name[i]; (at = strchr(at, '_')) != NULL;)
-            *at = ' ';
-        tl_run_append(text, "%s %" PRId64 " %s%s", any ? "," : "", kinds.count[i], kinds.name[i],
-                      tl_run_plural(kinds.count[i]));
-        any = true;
-    }
-    if (any)
-        add(w, PERSON, text, "/work");
-}
-
-/* The sender's status has already asked for a person where a message needs one. */
-static void see_blocked(void *host, const char *list, const struct tl_json *row)
-{
-    const int64_t debts = tl_json_get_int(row, "debts");
-    const bool person = tl_json_get_bool(row, "by_policy") && tl_json_get_bool(row, "setting");
+    const char *detail = tl_json_get_chars(row, "detail");
+    const size_t len = strlen(tl_json_get_str(row, "text"));
     char text[TL_ROUTINE_TEXT] = "";
+    enum section section = PERSON;
 
     (void)list;
-    tl_run_append(text, "%" PRId64 " debt%s for ", debts, tl_run_plural(debts));
-    tl_run_append_money(text, row, "owed_minor");
-    tl_run_append(text, " %s blocked: %s. Remedy: %s", debts == 1 ? "is" : "are",
-                  tl_json_get_str(row, "cause"), tl_json_get_str(row, "remedy"));
-    add(host, person ? PERSON : BLOCKED, text, tl_json_get_str(row, "page"));
+    tl_run_append(text, "%s", tl_json_get_str(row, "text"));
+    if (detail != NULL)
+        tl_run_append(text, "%s %c%s",
+                      len > 0 && tl_json_get_str(row, "text")[len - 1u] == '.' ? "" : ".",
+                      toupper(detail[0]), detail + 1);
+    if (tl_json_has_str(row, "what", "safety"))
+        section = SAFETY;
+    else if (tl_json_get_bool(row, "failed"))
+        section = FAILED;
+    else if (tl_json_get_bool(row, "news"))
+        section = tl_json_has_str(row, "what", "hold") ? BLOCKED : NEWS;
+    if (section <= PERSON)
+        mark_note(host, row);
+    add(host, section, text, tl_json_get_str(row, "page"));
 }
 
-static const char *page_of(const char *topic)
+/* Without the list, the routine's own failures must still be told. */
+static void tasks_add(struct summary_writer *w)
 {
-    static const char *const pages[][2] = {{"safety", "/replies"},
-                                           {"protected", "/replies"},
-                                           {"replies", "/replies"},
-                                           {"overdue", "/replies"},
-                                           {"due_today", "/replies"},
-                                           {"guesses", "/guesses"},
-                                           {"not_live", "/settings/sending"},
-                                           {"outbox", "/outbox"}};
+    struct tl_json *rest =
+        ask(w, tl_run_words_of("work tasks"), (struct tl_rows_visitor){see_task, w});
+    struct tl_json *problems = tl_json_count(w->lines[FAILED]) > 0 && rest == NULL
+                                   ? tl_routine_problems(w->round->records)
+                                   : NULL;
 
-    for (size_t i = 0; i < TL_COUNT(pages); i++)
-        if (strcmp(topic, pages[i][0]) == 0)
-            return pages[i][1];
-    return "/sending";
+    TL_EACH_ITEM (row, problems)
+        add(w, tl_json_get_bool(row, "failed") ? FAILED : PERSON, tl_json_get_str(row, "text"),
+            tl_alerts_page_of(tl_json_get_str(row, "job")));
+    tl_json_free(problems);
+    tl_json_free(rest);
 }
 
-/* A stop that has begun is in the status. */
+/* One that is near is a task. */
 static void stops_add(struct summary_writer *w)
 {
     struct tl_json *stops = tl_stops_ahead(w->round->records, w->round->today);
 
     TL_EACH_ITEM (stop, stops)
-        if (!tl_json_get_bool(stop, "begun"))
-            add(w, tl_json_get_bool(stop, "near") ? PERSON : AHEAD, tl_json_get_str(stop, "text"),
-                tl_json_get_str(stop, "page"));
+        if (!tl_json_get_bool(stop, "begun") && !tl_json_get_bool(stop, "near"))
+            add(w, AHEAD, tl_json_get_str(stop, "text"), tl_json_get_str(stop, "page"));
     tl_json_free(stops);
 }
 
+/* The summary counts messages since the last one, and not since midnight. */
 static void see_sending(void *host, const char *list, const struct tl_json *row)
 {
-    const bool person = tl_json_get_bool(row, "needs_person");
-    const char *topic = tl_json_get_str(row, "topic");
+    char topic[40];
 
     (void)list;
-    /* The summary counts these since the last one, and not since midnight. */
-    if (strcmp(topic, "emails") == 0 || strcmp(topic, "texts") == 0 ||
-        strcmp(topic, "calls") == 0 || strcmp(topic, "push") == 0 ||
-        strcmp(topic, "letters_written") == 0)
-        return;
-    if (((struct summary_writer *)host)->messages_held &&
-        (strcmp(topic, "held") == 0 || strcmp(topic, "stopped") == 0))
-        return;
-    if (strcmp(topic, "waiting") == 0) {
+    TL_FORMAT(topic, " %s ", tl_json_get_str(row, "topic"));
+    if (strcmp(topic, " waiting ") == 0)
         ((struct summary_writer *)host)->steps_waiting += tl_json_get_int(row, "count");
-        return;
-    }
-    add(host,
-        strcmp(topic, "safety") == 0  ? SAFETY
-        : strcmp(topic, "fault") == 0 ? FAILED
-        : person                      ? PERSON
-                                      : WENT_OUT,
-        tl_json_get_str(row, "text"), page_of(topic));
-}
-
-/* The sender's status tells of a channel. */
-static void holds_add(struct summary_writer *w)
-{
-    struct tl_why why = {0};
-    struct tl_json *rows;
-
-    if (tl_holds_read(w->round->ws, &rows, &why) != TL_OK)
-        add(w, FAILED, why.text, "/automation");
-    TL_EACH_ITEM (row, rows) {
-        const struct tl_cause_row *cause = tl_hold_cause(row);
-        const bool person =
-            tl_json_get_bool(row, "urgent") ||
-            (cause->scope <= TL_SCOPE_SOURCE && tl_json_get(row, "overridden_until") == NULL);
-
-        if (cause->scope != TL_SCOPE_CHANNEL && !cause->quiet)
-            add(w, person ? PERSON : BLOCKED, tl_json_get_str(row, "line"),
-                tl_json_get_str(row, "page"));
-    }
-    w->messages_held = tl_holds_stop_messages(rows);
-    tl_json_free(rows);
+    else if (!tl_json_get_bool(row, "needs_person") &&
+             strstr(" emails texts calls push letters_written mode ", topic) == NULL)
+        add(host, WENT_OUT, tl_json_get_str(row, "text"), "/sending");
 }
 
 static void sending_add(struct summary_writer *w)
@@ -354,27 +271,6 @@ static void node_add(struct summary_writer *w)
         add(w, PERSON, text, "/settings/alerts");
     }
     tl_json_free(status);
-}
-
-static void debit_files_add(struct summary_writer *w)
-{
-    char folder[TL_PATH_MAX];
-    char text[TL_ROUTINE_TEXT] = "";
-    const struct dirent *item;
-    int64_t count = 0;
-    DIR *dir;
-
-    TL_FORMAT(folder, "%s/debits", w->round->plan->out);
-    dir = opendir(folder);
-    if (dir == NULL)
-        return;
-    while ((item = readdir(dir)) != NULL)
-        count += item->d_name[0] != '.';
-    (void)closedir(dir);
-    tl_run_append(text, "debit files to send to your bank today, and then to delete: %" PRId64,
-                  count);
-    if (count > 0)
-        add(w, PERSON, text, "/money/debit-files");
 }
 
 static void customers_add(struct summary_writer *w)
@@ -450,15 +346,10 @@ static void section_print(FILE *to, const char *pages, const char *title,
 
 static void print(struct tl_summary *summary, const struct summary_writer *w)
 {
-    static const char *const titles[] = {"READ NOW",
-                                         "FAILED",
-                                         "NEEDS A PERSON",
-                                         "CAME IN",
-                                         "WENT OUT",
-                                         "BLOCKED",
-                                         "FAILED EARLIER, AND WORKS AGAIN",
-                                         "BEFORE YOU GO AWAY",
-                                         "WHAT WORKS"};
+    static const char *const titles[] = {
+        "READ NOW",           "FAILED",    "NEEDS A PERSON", "CAME IN",
+        "WENT OUT",           "BLOCKED",   "WORTH KNOWING",  "FAILED EARLIER, AND WORKS AGAIN",
+        "BEFORE YOU GO AWAY", "WHAT WORKS"};
     const size_t failed = tl_json_count(w->lines[FAILED]);
     const size_t person = tl_json_count(w->lines[PERSON]);
     char verdict[80] = "nothing needs you";
@@ -483,38 +374,27 @@ static void print(struct tl_summary *summary, const struct summary_writer *w)
 
 void tl_summary_write(struct tl_summary *summary, const struct tl_round *round)
 {
-    struct summary_writer w = {.round = round};
+    struct summary_writer w = {.round = round, .summary = summary};
 
+    *summary = (struct tl_summary){.has_news = false};
+    tl_routine_job_read(round->records, TL_SUMMARY_MARKS, &w.last);
     for (size_t i = 0; i < SECTIONS; i++)
         w.lines[i] = tl_json_array();
-    problems_add(&w);
-    debit_files_add(&w);
+    tasks_add(&w);
     events_add(&w, TL_ROUTINE_CAME_IN, CAME_IN);
     customers_add(&w);
     sent_add(&w);
     events_add(&w, TL_ROUTINE_WENT_OUT, WENT_OUT);
     events_add(&w, TL_ROUTINE_FAILURE, PASSED);
-    holds_add(&w);
     if (!fails_now(&w, TL_JOB_SETTINGS))
         sending_add(&w);
     stops_add(&w);
     node_add(&w);
     if (w.node_up) {
         money_add(&w);
-        count_add(&w, "bank inbox", "bank entries that wait in the inbox", "/money/inbox");
-        count_add(&w, "overpaid", "debts that were paid twice or too much", "/overpayments");
-        count_add(&w, "person waiting",
-                  "other owners' reports about a customer, to confirm or reject", "/work");
-        count_add(&w, "work approvals", "proposals, suits and offers that wait for approval",
-                  "/approvals");
-        count_add(&w, "review", "entries by other parties that wait for your review", "/reviews");
-        count_add(&w, "review --undone", "your entries that an owner undid in the last 14 days",
-                  "/reviews/undone");
-        work_add(&w);
         experiments_add(&w);
-        tl_json_free(
-            ask(&w, tl_run_words_of("work blocked"), (struct tl_rows_visitor){see_blocked, &w}));
     }
+    summary->has_news = summary->has_news || tl_json_count(w.lines[FAILED]) > 0;
     print(summary, &w);
     for (size_t i = 0; i < SECTIONS; i++)
         tl_json_free(w.lines[i]);

@@ -173,7 +173,6 @@ static void show_terms(struct tl_page *page)
     }
     if (!add_terms(page))
         return;
-    tl_staff_page_tab(page, "overview");
     tl_page_show(page, "guest/terms", "Terms");
 }
 

@@ -5,6 +5,7 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "base/url.h"
 #include "call/say.h"
 #include "post/waiting.h"
 
@@ -407,32 +408,24 @@ void tl_page_go(struct tl_page *page, const char *format, ...)
     tl_visit_redirect(page, path);
 }
 
-static bool is_unreserved(uint8_t c)
-{
-    return tl_is_digit(c) || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || tl_is_one_of(c, "-._~");
-}
-
 struct tl_json *tl_page_link(const char *path, const char *const *pairs)
 {
-    char *text = NULL;
-    size_t len = 0;
-    FILE *to = tl_mem_stream(&text, &len);
-    char joint = strchr(path, '?') != NULL ? '&' : '?';
+    struct tl_draft text = {0};
+    const char *joint = strchr(path, '?') != NULL ? "&" : "?";
     struct tl_json *link;
 
-    (void)fputs(path, to);
+    tl_draft_add(&text, path);
     for (; pairs[0] != NULL; pairs += 2) {
         if (pairs[1] == NULL)
             continue;
-        (void)fprintf(to, "%c%s=", joint, pairs[0]);
-        for (const uint8_t *at = (const uint8_t *)pairs[1]; *at != '\0'; at++)
-            (void)fprintf(to, is_unreserved(*at) ? "%c" : "%%%02X", *at);
-        joint = '&';
+        tl_draft_add(&text, joint);
+        tl_draft_add(&text, pairs[0]);
+        tl_draft_add(&text, "=");
+        tl_url_add_value(&text, pairs[1]);
+        joint = "&";
     }
-    if (fclose(to) != 0)
-        tl_mem_out();
-    link = tl_json_str(text);
-    free(text);
+    link = tl_json_str(text.len > 0 ? text.text : "");
+    tl_mem_free(text.text);
     return link;
 }
 
@@ -453,7 +446,8 @@ FILE *tl_page_file(struct tl_page *page, const char *type, const char *name)
 
     TL_COPY(safe, name);
     for (char *at = safe; *at != '\0'; at++)
-        if (!is_unreserved((uint8_t)*at) && *at != ' ')
+        if (!tl_is_digit((uint8_t)*at) && !tl_is_upper((uint8_t)*at) &&
+            !tl_is_lower((uint8_t)*at) && !tl_is_one_of((uint8_t)*at, "-._~ "))
             *at = '_';
     TL_FORMAT(header, "attachment; filename=\"%s\"", safe);
     add_header(page->visit->answer, "Content-Disposition", header);

@@ -11,47 +11,95 @@
 
 /* ---- the menu ---- */
 
-static const struct {
+#define ROLE(NAME)   (1u << TL_STAFF_##NAME)
+#define LEADS        (ROLE(MANAGER) | ROLE(ADMIN))
+#define EVERYONE     (~0u)
+#define CONSUMER_LAW (TL_USES_CONSUMERS | TL_USES_VIOLATIONS | TL_USES_COMPLAINTS)
+#define WITH_MEMBERS (1u << 16) /* beside the TL_USES_ bits */
+#define BAR_ITEMS    4u         /* of a phone */
+
+static const struct menu_item {
     const char *title;
     const char *link; /* NULL: the manual's part for the page that is shown */
     const char *icon;
-    unsigned needs_any;
     const char *paths; /* their first segments, between blanks */
-} menu[] = {{"Today", "/", "inbox", TL_CAN_VIEW,
-             "  next work lists replies approvals outbox sending setup "},
-            {"Customers", "/customers", "person", TL_CAN_VIEW, " customers "},
-            {"Cases", "/cases", "folder", TL_CAN_VIEW, " cases search forms "},
-            {"Money", "/money", "bank", TL_CAN_BOOKKEEP, " money "},
-            {"Portfolio", "/portfolio", "chart", TL_CAN_VIEW, " portfolio "},
-            {"Compliance", "/compliance", "shield", TL_CAN_VIEW, " compliance "},
-            {"Settings", "/settings", "sliders", TL_CAN_MANAGE | TL_CAN_ADMIN, " settings "},
-            {"Node", "/node", "server", TL_CAN_VIEW, " node "},
-            {"Help", NULL, "help", TL_CAN_VIEW, " help "}};
+    unsigned needs_any;
+    unsigned uses_any;  /* 0: a business always has it */
+    unsigned at_agency; /* the roles that have it there */
+    bool in_foot;
+} menu[] = {
+    {"Today", "/", "inbox", "  work approvals reviews overpayments requests automation setup ",
+     TL_CAN_VIEW, .at_agency = EVERYONE},
+    {"Customers", "/customers", "person", " customers cases files search forms ", TL_CAN_VIEW,
+     .at_agency = EVERYONE},
+    {"Queue", "/queue", "phone", " queue next ", TL_CAN_COLLECT, TL_USES_COLLECTORS,
+     .at_agency = LEADS | ROLE(COLLECTOR)},
+    {"Messages", "/replies", "email", " replies outbox sending guesses lists scrub ", TL_CAN_VIEW,
+     .at_agency = ~ROLE(VIEWER)},
+    {"Money", "/money", "bank", " money ", TL_CAN_BOOKKEEP, .at_agency = LEADS | ROLE(CLERK)},
+    {"Reports", "/portfolio", "chart", " portfolio ", TL_CAN_VIEW,
+     .at_agency = LEADS | ROLE(VIEWER)},
+    {"Compliance", "/compliance", "shield", " compliance ", TL_CAN_VIEW, CONSUMER_LAW,
+     .at_agency = LEADS | ROLE(COMPLIANCE)},
+    {"Partners", "/settings/guests", "swap", "", TL_CAN_MANAGE, TL_USES_GUESTS | WITH_MEMBERS,
+     .at_agency = LEADS},
+    {"Settings", "/settings", "sliders", " settings node ", TL_CAN_MANAGE | TL_CAN_ADMIN,
+     .at_agency = EVERYONE, .in_foot = true},
+    {"Help", NULL, "help", " help ", TL_CAN_VIEW, .at_agency = EVERYONE, .in_foot = true}};
 
-static const char *help_for(const struct tl_page *page)
+static unsigned uses_of(const struct tl_page *page)
 {
-    const char *link = tl_help_link(page->ask->target);
+    struct tl_web *web = page->visit->web;
+
+    if (page->ws != NULL)
+        web->uses = tl_features_in_use(page->ws, web->uses);
+    return web->uses;
+}
+
+static const char *link_of(const struct tl_page *page, const struct menu_item *item)
+{
+    const char *link = item->link != NULL ? item->link : tl_help_link(page->ask->target);
 
     return link != NULL ? link : "/help";
 }
 
-static struct tl_json *menu_of(const struct tl_page *page)
+static bool is_offered(const struct tl_page *page, const struct menu_item *item, bool agency,
+                       unsigned uses)
+{
+    if ((item->needs_any & page->can) == 0)
+        return false;
+    if (agency)
+        return (item->at_agency >> page->me.role & 1u) != 0;
+    return item->uses_any == 0 || (item->uses_any & uses) != 0;
+}
+
+/* `menu` is a phone's bar, `more` the rest of the main items, and `foot` what follows them. */
+static void set_menu(const struct tl_page *page, const struct tl_json *node, struct tl_json *me)
 {
     const char *first = tl_json_chars(tl_json_at(page->visit->target.path, 0));
-    struct tl_json *items = tl_json_array();
+    const bool agency = tl_json_get_bool(node, "agency");
+    const unsigned uses = uses_of(page) | (tl_json_get(node, "members") != NULL ? WITH_MEMBERS : 0);
+    struct tl_json *bar = tl_json_array();
+    struct tl_json *more = tl_json_array();
+    struct tl_json *foot = tl_json_array();
     char word[40];
 
     TL_FORMAT(word, " %s ", first != NULL ? first : "?");
-    for (size_t i = 0; i < TL_COUNT(menu); i++) {
-        if ((menu[i].needs_any & page->can) == 0)
+    for (const struct menu_item *item = menu; item < menu + TL_COUNT(menu); item++) {
+        const bool accounts = agency && strcmp(item->title, "Customers") == 0;
+
+        if (!is_offered(page, item, agency, uses))
             continue;
-        tl_json_add(items,
-                    TL_OBJECT(TL_STR("title", menu[i].title),
-                              TL_STR("link", menu[i].link != NULL ? menu[i].link : help_for(page)),
-                              TL_STR("icon", menu[i].icon),
-                              TL_BOOL("current", strstr(menu[i].paths, word) != NULL)));
+        tl_json_set_flag(me, "queues", item->uses_any == TL_USES_COLLECTORS);
+        tl_json_add(item->in_foot                    ? foot
+                    : tl_json_count(bar) < BAR_ITEMS ? bar
+                                                     : more,
+                    TL_OBJECT(TL_STR("title", accounts ? "Accounts" : item->title),
+                              TL_STR("link", accounts ? "/cases" : link_of(page, item)),
+                              TL_STR("icon", item->icon),
+                              TL_BOOL("current", strstr(item->paths, word) != NULL)));
     }
-    return items;
+    TL_SET(me, TL_TREE("menu", bar), TL_TREE("more", more), TL_TREE("foot", foot));
 }
 
 struct tl_json *tl_visit_abilities(unsigned can)
@@ -124,35 +172,23 @@ bool tl_page_is_alone(struct tl_page *page)
     return page->visit->web->health != NULL && tl_json_get_bool(node_state(page->visit), "alone");
 }
 
-static enum tl_status find_consumers(struct tl_workspace *ws, const struct tl_json *args,
-                                     struct tl_json **out, struct tl_why *why)
-{
-    bool any = false;
-    const enum tl_status status = tl_today_has_consumers(ws, &any, why);
-
-    (void)args;
-    *out = tl_json_bool(any);
-    return status;
-}
-
 bool tl_page_shows_consumer_law(struct tl_page *page)
 {
-    static const struct tl_figures_kind kind = {.name = "consumers", .count = find_consumers};
-    bool any = true;
-
-    if (tl_page_is_alone(page))
-        (void)tl_json_truth(tl_page_figures(page, &kind, NULL), &any);
-    return any;
+    return !tl_page_is_alone(page) || (uses_of(page) & TL_USES_CONSUMERS) != 0;
 }
 
 /* ---- all of it ---- */
 
 static struct tl_json *person_of(const struct tl_page *page)
 {
-    return TL_OBJECT(TL_STR("name", page->me.name),
-                     TL_TREE("role", tl_say_label(tl_staff_role_words.at[page->me.role])),
-                     TL_STR("member", page->visit->web->member), TL_TREE("menu", menu_of(page)),
-                     TL_TREE("node", tl_json_keep(node_state(page->visit))));
+    const struct tl_json *node = node_state(page->visit);
+    struct tl_json *me =
+        TL_OBJECT(TL_STR("name", page->me.name),
+                  TL_TREE("role", tl_say_label(tl_staff_role_words.at[page->me.role])),
+                  TL_STR("member", page->visit->web->member), TL_TREE("node", tl_json_keep(node)));
+
+    set_menu(page, node, me);
+    return me;
 }
 
 void tl_staff_layout(struct tl_page *page, struct tl_json *layout)

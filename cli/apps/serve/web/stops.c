@@ -22,7 +22,7 @@ static bool nobody_is_told(struct tl_page *page)
     return nobody;
 }
 
-static struct tl_json *banner_of(const struct tl_page *page, const struct tl_json *stop, bool all)
+static struct tl_json *banner_of(const struct tl_page *page, const struct tl_json *stop)
 {
     const bool by_file = tl_json_has_str(stop, "page", "/money");
     const bool manages = (page->can & TL_CAN_MANAGE) != 0;
@@ -33,11 +33,10 @@ static struct tl_json *banner_of(const struct tl_page *page, const struct tl_jso
         TL_STR("link", manages || (by_file && (page->can & TL_CAN_BOOKKEEP) != 0)
                            ? tl_json_get_str(stop, "page")
                            : ""),
-        TL_BOOL("longer", by_file && manages && !all),
         TL_BOOL("urgent", tl_json_get_bool(stop, "near") || tl_json_get_bool(stop, "begun")));
 }
 
-void tl_stops_set(struct tl_page *page, bool all)
+void tl_stops_set(struct tl_page *page)
 {
     struct tl_records *records;
     struct tl_why ignored = {0};
@@ -48,13 +47,8 @@ void tl_stops_set(struct tl_page *page, bool all)
         return;
     stops = tl_stops_ahead(records, tl_today());
     banners = tl_json_array();
-    TL_EACH_ITEM (stop, stops) {
-        /* The sender's own banner tells of every other stop that has begun. */
-        if (all || tl_json_get_bool(stop, "near") ||
-            (tl_json_get_bool(stop, "begun") &&
-             tl_json_has_str(stop, "page", "/settings/channels")))
-            tl_json_add(banners, banner_of(page, stop, all));
-    }
+    TL_EACH_ITEM (stop, stops)
+        tl_json_add(banners, banner_of(page, stop));
     tl_json_set(page->data, "stops", banners);
     tl_json_set_bool(page->data, "untold", tl_json_count(stops) > 0 && nobody_is_told(page));
     tl_json_free(stops);

@@ -61,6 +61,7 @@ struct tl_web {
     struct tl_figures *figures;
     struct tl_uploads *uploads;
     struct tl_probe *health;
+    _Atomic unsigned uses; /* TL_USES_ bits, for pages that have no workspace to ask */
 };
 
 struct tl_visit_file {

@@ -47,37 +47,8 @@ struct tl_json *tl_stage_tag(const char *stage);
 bool tl_case_history(const struct tl_open_case *c, const char *path, bool customer);
 struct tl_json *tl_case_event(struct tl_page *page, const struct tl_json *event);
 
-/* ---- forms.c, form_list.c ---- */
+/* ---- forms.c, form_list.c, offers.c ---- */
 
-/* How a case can stand, for the forms that need it to. */
-enum {
-    TL_IS_OPEN = 1,
-    TL_IS_PAID_ON = 2,
-    TL_IS_DISPUTED = 4,
-    TL_IS_ON_HOLD = 8,
-    TL_IS_COMPLAINED_OF = 16,
-    TL_IS_PLACEABLE = 32,
-    TL_IS_PLACED_OUT = 64,
-    TL_IS_OFFERED_IN = 128,
-    TL_IS_PLACED_IN = 256,
-    TL_IS_OWNED = 512,
-    TL_IS_CONSUMERS = 1024,
-    TL_IS_IN_CREDIT = 2048,
-    TL_IS_ONE_OF_SEVERAL = 4096,
-    TL_IS_ON_PLAN = 1 << 14,
-    TL_IS_ARRANGED = 1 << 15, /* by a plan or a settlement */
-    TL_IS_NAMED = 1 << 16,    /* its personal data is not erased */
-    TL_IS_SUABLE = 1 << 23,   /* past its demand, and without a suit */
-    TL_IS_SUIT_APPROVED = 1 << 18,
-    TL_IS_SUED = 1 << 19,
-    TL_IS_CHARGED_A_FEE = 1 << 20,
-    TL_IS_JUDGED = 1 << 21,
-    TL_IS_IN_COURT = 1 << 22,
-    TL_IS_BEFORE_JUDGMENT = 1 << 24, /* suable, or a suit is approved or filed */
-    TL_IS_CALLED_BACK = 1 << 27,
-    TL_IS_AUTOMATIC = 1 << 28, /* or it may be, under a plan or settlement */
-    TL_IS_WRITTEN_OFF = 8192
-};
 enum tl_form_group {
     TL_FORMS_COLLECT,
     TL_FORMS_MONEY,
@@ -102,7 +73,6 @@ struct tl_case_form {
     enum tl_status (*run)(const struct tl_open_case *c, struct tl_why *why);
     enum tl_form_group group;
     unsigned can; /* TL_CAN_ bits */
-    unsigned is;  /* TL_IS_ bits */
     bool whole;   /* it is for all of a customer's cases, unless the person chooses one */
 };
 extern const struct tl_case_form tl_case_forms[];
@@ -110,7 +80,12 @@ extern const struct tl_case_form tl_suit_forms[];
 /* Goes through both lists: NULL gives the first form, and the last gives NULL. */
 const struct tl_case_form *tl_case_form_after(const struct tl_case_form *form);
 
-/* The forms that the person can use now: by group, and their links by path. */
+/* Why the form does not fit the case, or its whole customer; or NULL. */
+const char *tl_case_form_obstacle(const struct tl_case_form *form, const struct tl_json *standing,
+                                  bool whole);
+bool tl_case_form_takes_scope(const struct tl_case_form *form);
+/* Gives the template the forms that the person can use now: the few that fit best as "actions",
+ * the others in "groups", and all links in "to". */
 void tl_case_offer_forms(const struct tl_open_case *c, const char *scope);
 /* Shows the form with that path, or saves it. */
 void tl_case_form(struct tl_page *page, const char *path);
@@ -136,6 +111,7 @@ struct tl_json *tl_customer_title(const struct tl_json *record);
 /* Gives the template "record", "jobs" and "remove". */
 void tl_customer_record_add(struct tl_page *page, const struct tl_json *record);
 void tl_customer_add_page(struct tl_page *page);
+void tl_customer_credit_page(struct tl_page *page);
 void tl_customer_details_page(struct tl_page *page);
 void tl_customer_contact_page(struct tl_page *page);
 void tl_customer_remove_page(struct tl_page *page);

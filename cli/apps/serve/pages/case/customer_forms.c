@@ -232,6 +232,29 @@ void tl_customer_add_page(struct tl_page *page)
     tl_json_free(u.args);
 }
 
+static const struct tl_form_field credit_fields[] = {
+    {"limit_minor", "New credit limit", .note = "Leave it empty to keep the limit."},
+    {"hold", "Credit hold", .look = TL_INPUT_SELECT,
+     TL_CHOICES("", "No change", "on", "On: sell no more on credit", "off", "Off")},
+    {"no_limit", "Remove the limit", .rare = true},
+    {"currency", "Currency of the limit", .look = TL_INPUT_SHORT, .rare = true},
+    {.name = NULL}};
+
+void tl_customer_credit_page(struct tl_page *page)
+{
+    static const struct form form = {"credit",
+                                     "Credit limit and hold",
+                                     "Both only inform you and your other software. Reminders go "
+                                     "on, and invoices are still taken.",
+                                     "Save",
+                                     "It is saved.",
+                                     &tl_op_customer_credit,
+                                     credit_fields,
+                                     "customer source"};
+
+    use_on_record(page, &form);
+}
+
 void tl_customer_details_page(struct tl_page *page)
 {
     static const struct form form = {

@@ -154,6 +154,12 @@ void tl_customer_record_add(struct tl_page *page, const struct tl_json *record)
     add_facts(view, record, personal);
     add_jobs(page->data, tl_json_get(record, "jobs"), personal);
     tl_json_share_given(view, record, "schedule");
+    tl_json_share_given(view, record, "credit_hold");
+    tl_json_set(
+        view, "limit",
+        tl_say_amount(tl_json_get(record, "credit_limit_minor"), tl_json_get(record, "currency")));
+    if (personal && (page->can & TL_CAN_BOOKKEEP) != 0)
+        tl_json_set(view, "change_limit", tl_say("%s/credit", path));
     if (tl_json_has_str(record, "schedule_of", "group") ||
         tl_json_has_str(record, "schedule_of", "parent"))
         tl_json_set(view, "schedule_of", tl_json_keep(tl_json_get(record, "schedule_of")));
@@ -161,5 +167,6 @@ void tl_customer_record_add(struct tl_page *page, const struct tl_json *record)
         tl_json_set(
             view, "change_schedule",
             TL_LINK("/settings/schedule/assign", "customer", tl_json_get_str(record, "id")));
+    tl_json_share(view, record, "id");
     tl_json_set(page->data, "record", view);
 }

@@ -5,97 +5,6 @@
 #include "tl/permit.h"
 #include "workspace/parties.h"
 
-/* ---- which forms fit ---- */
-
-static bool has_flag(const struct tl_json *s, const char *kind)
-{
-    const struct tl_json *flags = tl_json_get(s, "flags");
-
-    TL_EACH_ITEM (flag, flags)
-        if (strcmp(tl_json_get_str(flag, "kind"), kind) == 0)
-            return true;
-    return false;
-}
-
-const struct tl_case_form *tl_case_form_after(const struct tl_case_form *form)
-{
-    if (form == NULL)
-        return tl_case_forms;
-    if (form[1].path != NULL)
-        return form + 1;
-    return form->group == TL_FORMS_SUIT ? NULL : tl_suit_forms;
-}
-
-static bool is_suable(const struct tl_json *s)
-{
-    return (tl_json_has_str(s, "suit", "none") || tl_json_has_str(s, "suit", "dismissed")) &&
-           (tl_json_has_str(s, "stage", "internal") || tl_json_has_str(s, "stage", "placed") ||
-            tl_json_has_str(s, "stage", "charged_off"));
-}
-
-/* Why the form does not fit the case, or NULL. */
-static const char *obstacle_of(const struct tl_case_form *form, const struct tl_json *s)
-{
-    const bool owned = tl_json_get_bool(s, "owned");
-    const bool placed = strcmp(tl_json_get_str(s, "placement"), "placed") == 0;
-    const bool offered = strcmp(tl_json_get_str(s, "placement"), "offered") == 0;
-    const bool sued = tl_json_has_str(s, "suit", "filed");
-    const bool judged = tl_json_has_str(s, "suit", "judged");
-    const struct {
-        unsigned bit;
-        bool holds;
-        const char *otherwise;
-    } states[] = {
-        {TL_IS_OPEN, !tl_json_get_bool(s, "ended"), "This case is closed."},
-        {TL_IS_OWNED, owned, "Only the creditor can do this."},
-        {TL_IS_CONSUMERS, tl_json_get_bool(s, "consumer"), "This is only for a consumer's debt."},
-        {TL_IS_PAID_ON, tl_json_count(tl_json_get(s, "payments")) > 0, "This case has no payment."},
-        {TL_IS_IN_CREDIT, tl_json_get_int(s, "net_minor") < 0, "This case has no credit."},
-        {TL_IS_CHARGED_A_FEE, tl_json_get_int(s, "fee_minor") > 0, "No fee is owed."},
-        {TL_IS_WRITTEN_OFF, tl_json_get_int(s, "written_off_minor") > 0, "Nothing is written off."},
-        {TL_IS_ONE_OF_SEVERAL, tl_json_get_int(s, "cases") > 1, "The customer has no other case."},
-        {TL_IS_ON_PLAN, has_flag(s, "plan"), "No payment plan is running."},
-        {TL_IS_ARRANGED, has_flag(s, "plan") || has_flag(s, "settlement"),
-         "No payment plan or settlement is running."},
-        {TL_IS_NAMED, !has_flag(s, "erased"), "The personal data is erased."},
-        {TL_IS_AUTOMATIC,
-         has_flag(s, "autopay") || has_flag(s, "plan") || has_flag(s, "settlement"),
-         "Automatic payments are off."},
-        {TL_IS_CALLED_BACK, has_flag(s, "callback"), "No callback is set."},
-        {TL_IS_SUABLE, is_suable(s), "A suit comes after the demand, and only once."},
-        {TL_IS_SUIT_APPROVED, tl_json_has_str(s, "suit", "released"), "No suit waits to be filed."},
-        {TL_IS_BEFORE_JUDGMENT, is_suable(s) || sued || tl_json_has_str(s, "suit", "released"),
-         "No suit is near."},
-        {TL_IS_SUED, sued, "No suit waits for its judgment."},
-        {TL_IS_JUDGED, judged, "This case has no judgment."},
-        {TL_IS_IN_COURT, sued || judged || (placed && tl_json_has_str(s, "suit", "released")),
-         "No suit is filed."},
-        {TL_IS_DISPUTED, has_flag(s, "dispute"), "No dispute is open."},
-        {TL_IS_ON_HOLD, has_flag(s, "hold"), "Staff have set no hold on this case."},
-        {TL_IS_COMPLAINED_OF, has_flag(s, "complaint"), "No complaint waits for an answer."},
-        {TL_IS_PLACEABLE, !placed && !offered, "An agency has this case, or an offer of it."},
-        {TL_IS_PLACEABLE,
-         tl_json_count(tl_json_get(s, "agencies")) > 0 || tl_json_get_bool(s, "guest_agencies"),
-         "No agency is a member of this ledger."},
-        {TL_IS_PLACED_OUT, placed || offered, "No agency has this case."},
-        {TL_IS_OFFERED_IN, offered && !owned, "This case is not on offer to you."},
-        {TL_IS_PLACED_IN, placed && !owned, "This case is not placed with you."}};
-
-    for (size_t i = 0; i < TL_COUNT(states); i++)
-        if ((form->is & states[i].bit) != 0 && !states[i].holds)
-            return states[i].otherwise;
-    return NULL;
-}
-
-static bool takes_scope(const struct tl_case_form *form)
-{
-    const struct tl_form_field *field = form->fields;
-
-    while (field != NULL && field->name != NULL && strcmp(field->name, "scope") != 0)
-        field++;
-    return field != NULL && field->name != NULL;
-}
-
 static const struct tl_form_field *fields_of(struct tl_form_fields *room,
                                              const struct tl_case_form *form)
 {
@@ -107,52 +16,9 @@ static const struct tl_form_field *fields_of(struct tl_form_fields *room,
     return tl_form_fields(room, form->operation, form->fields, without);
 }
 
-/* For a customer, the state of the one case in the path says nothing. */
-static bool is_offered(const struct tl_open_case *c, const struct tl_case_form *form, bool whole)
+static bool places(const struct tl_case_form *form)
 {
-    if (((form->can | TL_CAN_PERSONAL) & ~c->page->can) != 0)
-        return false;
-    if (whole && tl_json_get_int(c->standing, "cases") > 1 && form->operation != &tl_op_erase &&
-        form->operation != &tl_op_address_lift)
-        return (takes_scope(form) || form->operation == &tl_op_note ||
-                form->run == tl_case_save_person || form->operation == &tl_op_call ||
-                form->operation == &tl_op_credit_apply) &&
-               (form->is & ~(unsigned)(TL_IS_OPEN | TL_IS_IN_CREDIT | TL_IS_ONE_OF_SEVERAL)) == 0;
-    return obstacle_of(form, c->standing) == NULL;
-}
-
-void tl_case_offer_forms(const struct tl_open_case *c, const char *scope)
-{
-    static const char *const titles[] = {"Collect", "Money", "Protect", "Case", "Suit"};
-    struct tl_json *groups = tl_json_array();
-    struct tl_json *links = tl_json_object();
-
-    for (unsigned g = 0; g < TL_COUNT(titles); g++) {
-        struct tl_json *group = tl_json_object();
-        struct tl_json *items = tl_json_array();
-
-        for (const struct tl_case_form *form = tl_case_forms; form != NULL;
-             form = tl_case_form_after(form)) {
-            struct tl_json *item;
-            char path[96];
-
-            if (form->group != g || !is_offered(c, form, scope != NULL))
-                continue;
-            TL_FORMAT(path, "%s/%s", c->path, form->path);
-            item =
-                TL_OBJECT(TL_STR("title", form->title),
-                          TL_TREE("link", TL_LINK(path, "from", scope != NULL ? scope : c->from)));
-            tl_json_set(links, form->path, tl_json_keep(tl_json_get(item, "link")));
-            tl_json_add(items, item);
-        }
-        tl_json_set_str(group, "heading", titles[g]);
-        if (tl_json_count(items) > 0)
-            tl_json_add(groups, tl_json_keep(group));
-        tl_json_set(group, "forms", items);
-        tl_json_free(group);
-    }
-    TL_SET(c->page->data, TL_BOOL("has_forms", tl_json_count(groups) > 0),
-           TL_TREE("groups", groups), TL_TREE("to", links));
+    return strcmp(form->path, "place") == 0;
 }
 
 /* ---- choices that depend on the case ---- */
@@ -272,7 +138,7 @@ static struct tl_json *offered_for(const struct tl_open_case *c, const struct tl
     struct tl_json *number = tl_case_number(s);
 
     offer_rows(c->page, offered, s);
-    if ((form->is & TL_IS_PLACEABLE) != 0)
+    if (places(form))
         tl_guest_agencies_each(c->page->ws, &(struct tl_guest_row_visitor){offer_guest, offered});
     if (form->operation == &tl_op_document_withdraw)
         offer_documents(c, offered);
@@ -393,7 +259,7 @@ static bool is_for_customer(const struct tl_open_case *c, const struct tl_case_f
     if ((form->operation == &tl_op_consent_record || form->operation == &tl_op_address_record) &&
         debtor != NULL && strcmp(debtor, "0") != 0)
         return false;
-    return takes_scope(form) && tl_json_get_int(c->standing, "cases") > 1 &&
+    return tl_case_form_takes_scope(form) && tl_json_get_int(c->standing, "cases") > 1 &&
            (scope != NULL ? strcmp(scope, "customer") == 0 : is_from_customer(c));
 }
 
@@ -517,8 +383,9 @@ static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_c
 static enum tl_status operate(const struct tl_open_case *c, const struct tl_case_form *form,
                               struct tl_why *why)
 {
-    const bool whole = is_for_customer(c, form) || (form->whole && !takes_scope(form) &&
-                                                    tl_json_get_int(c->standing, "cases") > 1);
+    const bool whole =
+        is_for_customer(c, form) || (form->whole && !tl_case_form_takes_scope(form) &&
+                                     tl_json_get_int(c->standing, "cases") > 1);
     struct tl_json *args = target_of(c, form, whole);
     struct tl_sink *sink = tl_sink_tree();
     struct tl_form_fields room;
@@ -549,7 +416,7 @@ static void save(const struct tl_open_case *c, const struct tl_case_form *form)
     if (form->run != NULL && form->done != NULL)
         tl_page_notice(c->page, "%s", form->done);
     /* After these, the member may no longer see the case. */
-    back = (form->is & (TL_IS_OFFERED_IN | TL_IS_PLACED_IN)) != 0 && form->step != NULL &&
+    back = form->operation == &tl_op_placement && form->step != NULL &&
                    strstr("return reject", form->step) != NULL
                ? tl_json_str("/cases")
                : way_back(c);
@@ -559,10 +426,11 @@ static void save(const struct tl_open_case *c, const struct tl_case_form *form)
 
 static bool fits(const struct tl_open_case *c, const struct tl_case_form *form)
 {
-    const char *obstacle = is_for_customer(c, form) ? NULL : obstacle_of(form, c->standing);
+    const char *obstacle =
+        is_for_customer(c, form) ? NULL : tl_case_form_obstacle(form, c->standing, false);
 
     tl_json_set_given(c->page->data, "obstacle", obstacle);
-    return obstacle == NULL && ((form->is & TL_IS_PLACEABLE) == 0 || may_place(c));
+    return obstacle == NULL && (!places(form) || may_place(c));
 }
 
 void tl_case_form(struct tl_page *page, const char *path)

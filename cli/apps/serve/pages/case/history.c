@@ -92,8 +92,9 @@ static struct tl_json *link_to(const struct tl_open_case *c, const char *path, u
     struct tl_json *place;
 
     TL_FORMAT(number, "%zu", skip);
-    link = TL_LINK(path, "from", c->from, "show", part != 0 ? tl_story_part_words.at[part] : NULL,
-                   "skip", skip != 0 ? number : NULL);
+    link = TL_LINK(path, "from", c->from, "show",
+                   part != TL_STORY_EVENTS ? tl_story_part_words.at[part] : NULL, "skip",
+                   skip != 0 ? number : NULL);
     place = tl_say("%s#history", tl_json_chars(link));
     tl_json_free(link);
     return place;
@@ -101,13 +102,20 @@ static struct tl_json *link_to(const struct tl_open_case *c, const char *path, u
 
 static struct tl_json *parts_of(const struct tl_open_case *c, const char *path, uint8_t current)
 {
-    static const char *const titles[] = {"All", "Contacts", "Money", "Decisions"};
+    static const struct {
+        const char *title;
+        uint8_t part;
+    } choices[] = {{"Events", TL_STORY_EVENTS},
+                   {"Contacts", TL_STORY_MESSAGES},
+                   {"Money", TL_STORY_MONEY},
+                   {"Full record", TL_STORY_EVERYTHING}};
     struct tl_json *parts = tl_json_array();
 
-    for (uint8_t i = 0; i < TL_COUNT(titles); i++)
+    for (size_t i = 0; i < TL_COUNT(choices); i++)
         tl_json_add(parts,
-                    TL_OBJECT(TL_STR("title", titles[i]), TL_TREE("link", link_to(c, path, i, 0)),
-                              TL_STR("current", i == current ? "true" : "false")));
+                    TL_OBJECT(TL_STR("title", choices[i].title),
+                              TL_TREE("link", link_to(c, path, choices[i].part, 0)),
+                              TL_STR("current", choices[i].part == current ? "true" : "false")));
     return parts;
 }
 
@@ -143,9 +151,9 @@ bool tl_case_history(const struct tl_open_case *c, const char *path, bool custom
     enum tl_status status;
 
     if (show == NULL || !tl_name_find(&tl_story_part_words, tl_bytes_str(show), &part))
-        part = TL_STORY_MAIN;
+        part = TL_STORY_EVENTS;
     request.part = (enum tl_story_part)part;
-    request.limit = request.offset == 0 && part == TL_STORY_MAIN ? FIRST_PAGE : TL_PAGE_ROWS;
+    request.limit = request.offset == 0 && part == TL_STORY_EVENTS ? FIRST_PAGE : TL_PAGE_ROWS;
     status = tl_case_story(c->page->ws, &request, sink, &why);
     if (status == TL_OK) {
         const struct tl_json *events = tl_json_get(tl_sink_tree_value(sink), "events");
@@ -157,8 +165,9 @@ bool tl_case_history(const struct tl_open_case *c, const char *path, bool custom
             tl_json_set(history, "older", link_to(c, path, part, request.offset + request.limit));
         if (request.offset != 0)
             tl_json_set(history, "newest", link_to(c, path, part, 0));
-        if (part != TL_STORY_EVERYTHING)
-            tl_json_set(history, "everything", link_to(c, path, TL_STORY_EVERYTHING, 0));
+        tl_json_set_bool(history, "proofs",
+                         part == TL_STORY_EVERYTHING || part == TL_STORY_MAIN ||
+                             part == TL_STORY_DECISIONS);
         tl_json_set(c->page->data, "history", history);
     }
     tl_sink_free(sink);

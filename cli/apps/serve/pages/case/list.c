@@ -204,16 +204,27 @@ void tl_cases_file(struct tl_page *page)
         tl_page_saw(page, NULL);
 }
 
+/* A person is the only match once all are indexed, and unless closed files are searched too. */
+static bool open_hit(struct tl_page *page, const struct tl_json *result, const struct tl_json *hit)
+{
+    const char *record = tl_json_get_chars(hit, "record");
+
+    if (tl_json_has_str(hit, "matched", "account"))
+        tl_page_go(page, "/cases/%s", tl_json_get_str(hit, "case"));
+    else if (tl_json_get_bool(result, "complete") && !tl_workspace_keeps_files(page->ws))
+        tl_page_go(page, "/customers/%s", record != NULL ? record : tl_json_get_str(hit, "case"));
+    else
+        return false;
+    return true;
+}
+
 static void show_hits(struct tl_page *page, const struct tl_json *result)
 {
     const struct tl_json *hits = tl_json_get(result, "hits");
     const int64_t waiting = tl_json_get_int(result, "waiting");
 
-    if (tl_json_count(hits) == 1 &&
-        strcmp(tl_json_get_str(tl_json_at(hits, 0), "matched"), "account") == 0) {
-        tl_page_go(page, "/cases/%s", tl_json_get_str(tl_json_at(hits, 0), "case"));
+    if (tl_json_count(hits) == 1 && open_hit(page, result, tl_json_at(hits, 0)))
         return;
-    }
     tl_case_list_add_written_off(page->ws, hits);
     add_items(page, hits);
     tl_json_share_given(page->data, result, "more");

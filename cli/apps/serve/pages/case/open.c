@@ -103,8 +103,6 @@ static struct tl_json *head_of(const struct tl_open_case *c)
            TL_TREE("number", is_erased(s) ? tl_json_str(alone ? "Erased invoice" : "Erased case")
                                           : tl_case_number(s)),
            TL_BOOL("cites", !alone || tl_json_get_bool(s, "consumer")), TL_STR("path", c->path));
-    if (!is_erased(s))
-        tl_json_set(head, "write", tl_say("/outbox/write/%s", c->id));
     TL_SET(head, TL_TREE("link", TL_LINK(c->path, "from", c->from)),
            TL_BOOL("serving", c->from != NULL && strcmp(c->from, "next") == 0),
            TL_TREE("tags", tags_of(s)),

@@ -61,48 +61,45 @@ static const struct tl_form_field dismissed_fields[] = {
 #define OTHERS                                                                                     \
     "step amount_minor result state day interest_minor fees_minor costs_minor rate "               \
     "with_prejudice same_as firm"
-#define STEP(WORD, FIELDS, CAN, IS)                                                                \
+#define STEP(WORD, FIELDS, CAN)                                                                    \
     .button = "Save", .done = "It is recorded.", .operation = &tl_op_suit_record,                  \
-    .without = OTHERS, .step = (WORD), .fields = (FIELDS), .group = TL_FORMS_SUIT, .can = (CAN),   \
-    .is = (IS)
-#define BEFORE  (TL_IS_OPEN | TL_IS_SUABLE)
-#define CHECKED (TL_IS_OPEN | TL_IS_BEFORE_JUDGMENT | TL_IS_CONSUMERS)
+    .without = OTHERS, .step = (WORD), .fields = (FIELDS), .group = TL_FORMS_SUIT, .can = (CAN)
 
 const struct tl_case_form tl_suit_forms[] = {
     {"suit-military", "Check military status",
      .about = "Look the debtor up in the Defense Manpower Data Center's SCRA register, and attach "
               "its certificate to the case. The court will ask for it (50 USC 3931).",
-     STEP("military", military_fields, TL_CAN_COLLECT, CHECKED)},
+     STEP("military", military_fields, TL_CAN_COLLECT)},
     {"suit-residence", "Confirm the residence",
      .about = "A consumer is sued where they live. Check the address against a recent source.",
-     STEP("residence", residence_fields, TL_CAN_COLLECT, CHECKED)},
+     STEP("residence", residence_fields, TL_CAN_COLLECT)},
     {"suit-approve", "Approve a suit",
      .about = "The customer first gets a legal notice. After its deadline, the debt goes to your "
               "attorney. An agency that has the debt loses it.",
-     STEP("approve", approve_fields, TL_CAN_MANAGE, BEFORE | TL_IS_OWNED)},
+     STEP("approve", approve_fields, TL_CAN_MANAGE)},
     {"suit-filed", "Suit filed", .about = "Keep the court's case number in a note.",
-     STEP("filed", filed_fields, TL_CAN_MANAGE, TL_IS_SUIT_APPROVED)},
+     STEP("filed", filed_fields, TL_CAN_MANAGE)},
     {"suit-served", "Suit served", .about = "The debtor has received the summons.",
-     STEP("served", dated_fields, TL_CAN_MANAGE, TL_IS_SUED)},
+     STEP("served", dated_fields, TL_CAN_MANAGE)},
     {"suit-answered", "Suit answered", .about = "The debtor has appeared or filed an answer.",
-     STEP("answered", dated_fields, TL_CAN_MANAGE, TL_IS_SUED)},
+     STEP("answered", dated_fields, TL_CAN_MANAGE)},
     {"suit-hearing", "Hearing", .about = "Today shows it two weeks ahead.",
-     STEP("hearing", hearing_fields, TL_CAN_MANAGE, TL_IS_SUED)},
+     STEP("hearing", hearing_fields, TL_CAN_MANAGE)},
     {"suit-costs", "Court costs",
      .about = "Before a judgment, costs are only noted. After one, enter only what the court has "
               "awarded, because the debtor then owes it.",
-     STEP("costs", costs_fields, TL_CAN_MANAGE, TL_IS_OPEN | TL_IS_IN_COURT)},
+     STEP("costs", costs_fields, TL_CAN_MANAGE)},
     {"suit-judgment", "Judgment", .about = "The court's figures replace the balance.",
-     STEP("judgment", judgment_fields, TL_CAN_MANAGE, TL_IS_SUED)},
+     STEP("judgment", judgment_fields, TL_CAN_MANAGE)},
     {"suit-garnishment", "Garnished money", .about = "It counts as a payment.",
-     STEP("garnishment", garnishment_fields, TL_CAN_BOOKKEEP, TL_IS_OPEN | TL_IS_JUDGED)},
+     STEP("garnishment", garnishment_fields, TL_CAN_BOOKKEEP)},
     {"suit-renewed", "Judgment's expiry", .about = "Today shows it half a year ahead.",
-     STEP("renewed", renewed_fields, TL_CAN_MANAGE, TL_IS_OPEN | TL_IS_JUDGED)},
+     STEP("renewed", renewed_fields, TL_CAN_MANAGE)},
     {"suit-satisfied", "Judgment satisfied",
      .about = "You have filed the satisfaction with the court.",
-     STEP("satisfied", dated_fields, TL_CAN_MANAGE, TL_IS_JUDGED)},
+     STEP("satisfied", dated_fields, TL_CAN_MANAGE)},
     {"suit-dismissed", "Suit dismissed", .about = "Collection goes on without the suit.",
-     STEP("dismissed", dismissed_fields, TL_CAN_MANAGE, TL_IS_IN_COURT)},
+     STEP("dismissed", dismissed_fields, TL_CAN_MANAGE)},
     {.path = NULL}};
 
 static void add_fact(struct tl_json *facts, const char *label, struct tl_json *value,

@@ -7,10 +7,10 @@
 
 static struct tl_json *tags_of(const struct tl_json *row)
 {
-    static const char *const flags[][3] = {{"on_hold", "On hold", "bad"},
-                                           {"disputed", "Disputed", "bad"},
-                                           {"promised", "Promised", "good"},
-                                           {"no_email", "No email", "warn"}};
+    static const char *const flags[][3] = {
+        {"on_hold", "On hold", "bad"},          {"disputed", "Disputed", "bad"},
+        {"promised", "Promised", "good"},       {"over_limit", "Over limit", "bad"},
+        {"credit_hold", "Credit hold", "warn"}, {"no_email", "No email", "warn"}};
     struct tl_json *tags = tl_json_array();
 
     for (size_t i = 0; i < TL_COUNT(flags); i++) {

@@ -140,7 +140,6 @@ static void show_list(struct tl_page *page)
            TL_BOOL("finds", search != NULL || offset > 0 || tl_json_count(rows) > 10),
            TL_TREE("guests", items));
     tl_json_set_bool(page->data, "clients", hosts_clients(page));
-    tl_staff_page_tab(page, "guests");
     tl_page_show(page, "guests/list", "Guests");
     tl_json_free(rows);
 }

@@ -143,10 +143,10 @@ static struct tl_json *promises(const struct tl_counts *counts)
 
 static struct tl_json *days_of_sales(const struct tl_json *dso, int64_t currency, unsigned can)
 {
-    struct tl_json *link =
-        (can & TL_CAN_PERSONAL) == 0
-            ? NULL
-            : TL_LINK("/portfolio/invoices.csv", "until", tl_json_get_chars(dso, "until"));
+    struct tl_json *link = (can & TL_CAN_PERSONAL) == 0
+                               ? NULL
+                               : TL_LINK("/portfolio/invoices.csv", "until",
+                                         tl_json_get_chars(dso, "until"), "amounts", "decimal");
     struct tl_json *item = headline(
         "Days sales outstanding",
         tl_portfolio_cell("", true, tl_say_count(tl_json_get_int(dso, "dso_days"), "day", "days"),

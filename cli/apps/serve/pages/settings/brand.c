@@ -7,7 +7,7 @@
 
 static void show(struct tl_page *page)
 {
-    struct tl_json *shown = tl_settings_frame(page, "templates");
+    struct tl_json *shown = tl_settings_frame(page);
     struct tl_why why = {0};
     struct tl_sink *sink;
     enum tl_status status;

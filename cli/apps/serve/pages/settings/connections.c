@@ -104,7 +104,7 @@ static void amounts_set(struct tl_page *page, const struct tl_json *shown, const
 
 static bool frame(struct tl_page *page)
 {
-    struct tl_json *shown = tl_settings_frame(page, "connected");
+    struct tl_json *shown = tl_settings_frame(page);
     const bool framed = shown != NULL;
 
     tl_json_free(shown);

@@ -47,7 +47,7 @@ static void days_set(struct tl_page *page, const struct tl_json *all)
 
 static void show(struct tl_page *page, const char *invalid)
 {
-    struct tl_json *shown = tl_settings_frame(page, "days_off");
+    struct tl_json *shown = tl_settings_frame(page);
     struct tl_form_fields room;
     struct tl_why why = {0};
     struct tl_sink *sink;

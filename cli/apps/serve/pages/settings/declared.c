@@ -92,7 +92,7 @@ static bool extras_set(struct tl_page *page, const char *name, const struct tl_j
     if (strcmp(name, "backups") == 0)
         return backups_set(page);
     if (strcmp(name, "limits") == 0)
-        tl_stops_set(page, true);
+        tl_stops_set(page);
     tl_json_set_bool(page->data, "at_debits", strcmp(name, "debits") == 0);
     return true;
 }
@@ -108,7 +108,7 @@ void tl_declared_show(struct tl_page *page, const char *name)
         tl_sending_page(page);
         return;
     }
-    shown = tl_settings_frame(page, "other");
+    shown = tl_settings_frame(page);
     tl_json_set_str(page->data, "heading", area->title);
     tl_json_set_str(page->data, "purpose", area->about);
     if (shown != NULL && extras_set(page, name, shown) && tl_declared_forms_set(page, name))

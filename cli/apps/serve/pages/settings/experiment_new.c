@@ -85,7 +85,7 @@ static const struct tl_form_field *fields_of(struct tl_page *page, struct tl_for
 
 static void show(struct tl_page *page, const char *invalid)
 {
-    struct tl_json *shown = tl_settings_frame(page, "experiments");
+    struct tl_json *shown = tl_settings_frame(page);
     struct tl_form_fields room;
     const struct tl_form form = {.fields = fields_of(page, &room), .invalid = invalid};
 

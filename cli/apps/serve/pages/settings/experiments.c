@@ -74,7 +74,7 @@ static void list_set(struct tl_page *page, const struct tl_json *all)
 
 void tl_experiments_page(struct tl_page *page)
 {
-    struct tl_json *shown = tl_settings_frame(page, "experiments");
+    struct tl_json *shown = tl_settings_frame(page);
     struct tl_why why = {0};
     struct tl_sink *sink;
     enum tl_status status;

@@ -35,7 +35,7 @@ static void rows_set(const struct tl_json *rows, const char *name, const char *k
 
 void tl_followers_page(struct tl_page *page)
 {
-    struct tl_json *shown = tl_settings_frame(page, "schedule");
+    struct tl_json *shown = tl_settings_frame(page);
     struct tl_json *all = shown != NULL ? schedules_read(page) : NULL;
     const struct tl_json *groups = tl_json_get(all, "groups");
     const struct tl_json *customers = tl_json_get(all, "customers");

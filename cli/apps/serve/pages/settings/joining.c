@@ -79,7 +79,7 @@ static void form_set(struct tl_page *page, const struct tl_roster *roster)
 
 void tl_joining_page(struct tl_page *page)
 {
-    struct tl_json *shown = tl_settings_frame(page, "joining");
+    struct tl_json *shown = tl_settings_frame(page);
     struct tl_roster *roster;
     struct tl_json *rows = NULL;
     struct tl_why why = {0};

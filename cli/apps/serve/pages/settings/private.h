@@ -12,9 +12,9 @@
 
 /* shared.c: what the pages under /settings have in common, and their handlers. */
 
-/* tl_settings_frame sets `tab` and `routine`, and gives the caller what tl_settings_show does.
+/* tl_settings_frame sets `routine`, and gives the caller what tl_settings_show does.
  * NULL: it failed, and the page says so. */
-struct tl_json *tl_settings_frame(struct tl_page *page, const char *tab);
+struct tl_json *tl_settings_frame(struct tl_page *page);
 /* The caller's copy of a change (tl/settings.h) for settings/parts/change.  Accepts NULL. */
 struct tl_json *tl_change_words(const struct tl_json *change);
 /* Sets `key` to the last change, if there is one.  False: it failed, and the page says so. */

@@ -5,7 +5,7 @@
 
 static void overview(struct tl_page *page)
 {
-    struct tl_json *shown = tl_settings_frame(page, "overview");
+    struct tl_json *shown = tl_settings_frame(page);
     struct tl_json *changes = NULL;
     struct tl_json *rows;
     struct tl_why why = {0};

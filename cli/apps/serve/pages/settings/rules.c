@@ -35,7 +35,7 @@ static enum tl_status offers_set(struct tl_page *page, struct tl_why *why)
 
 void tl_rules_page(struct tl_page *page)
 {
-    struct tl_json *shown = tl_settings_frame(page, "rules");
+    struct tl_json *shown = tl_settings_frame(page);
     struct tl_rules_standing standing;
     struct tl_why why = {0};
     enum tl_status status;

@@ -225,7 +225,7 @@ static void choices_set(struct tl_page *page, const struct tl_json *all, const c
 
 static void show(struct tl_page *page, bool typed)
 {
-    struct tl_json *shown = tl_settings_frame(page, "schedule");
+    struct tl_json *shown = tl_settings_frame(page);
     const char *name = tl_page_value(page, "policy");
     struct tl_json *all = NULL;
     struct tl_why why = {0};
@@ -277,7 +277,7 @@ static struct tl_json *hidden_of(struct tl_page *page, const char *const *keys)
 void tl_effect_show(struct tl_page *page, const struct tl_json *effect, const char *action,
                     const char *const *keys)
 {
-    struct tl_json *shown = tl_settings_frame(page, "schedule");
+    struct tl_json *shown = tl_settings_frame(page);
     const int64_t under = tl_json_get_int(effect, "under_minimum");
     const int64_t past_fee = tl_json_get_int(effect, "past_fee");
 

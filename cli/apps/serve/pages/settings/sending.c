@@ -55,7 +55,7 @@ static void state_set(struct tl_page *page, const struct tl_json *shown)
 
 static void show(struct tl_page *page, int sent)
 {
-    struct tl_json *shown = tl_settings_frame(page, "sending");
+    struct tl_json *shown = tl_settings_frame(page);
 
     if (shown == NULL)
         return;
@@ -123,7 +123,7 @@ static void live_offer(struct tl_page *page)
         show(page, TL_SETTING_MODE);
         return;
     }
-    shown = tl_settings_frame(page, "sending");
+    shown = tl_settings_frame(page);
     if (shown != NULL) {
         state_set(page, shown);
         tl_json_set(page->data, "count", tl_json_keep(tl_json_get(count, "outcome")));

@@ -3,22 +3,18 @@
 /* The routine answers within a second, unless it is in a long job or waits for a mail server. */
 #define ANSWER_WAIT_MS 10000u
 
-struct tl_json *tl_settings_frame(struct tl_page *page, const char *tab)
+struct tl_json *tl_settings_frame(struct tl_page *page)
 {
     struct tl_json *shown = NULL;
     struct tl_why why = {0};
     const enum tl_status status = tl_settings_show(page->ws, &shown, &why);
-    struct tl_json *tabs;
     struct tl_json *routine;
 
     if (!tl_page_is_ok(page, status, &why))
         return NULL;
-    tabs = tl_json_object();
     routine = tl_json_object();
-    tl_json_set_bool(tabs, tab, true);
     TL_SET(routine, TL_SHARED("runs", shown), TL_SHARED("known", shown),
            TL_SHARED("problem", shown));
-    tl_json_set(page->data, "tab", tabs);
     tl_json_set(page->data, "routine", routine);
     return shown;
 }

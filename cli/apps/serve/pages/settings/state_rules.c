@@ -122,14 +122,14 @@ static void show(struct tl_page *page, const struct tl_json *result)
     tl_json_set(page->data, "proposals", shown);
     set_places(page, tl_json_get(result, "places"));
     if (survey != NULL)
-        tl_desk_add_outgoing(page, survey, SIZE_MAX);
+        tl_desk_add_outgoing(page, survey);
     if (tl_last_change_set(page, "last", TL_SETTING_TASK, "state-tables"))
         tl_page_show(page, "settings/state-rules", "Where you may collect");
 }
 
 void tl_state_rules_page(struct tl_page *page)
 {
-    struct tl_json *frame = tl_settings_frame(page, "state_rules");
+    struct tl_json *frame = tl_settings_frame(page);
     struct tl_why why = {0};
     struct tl_sink *sink;
     enum tl_status status;

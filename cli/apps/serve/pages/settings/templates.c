@@ -17,7 +17,7 @@ static void hide_consumer_law(const struct tl_json *groups)
 
 void tl_templates_page(struct tl_page *page)
 {
-    struct tl_json *shown = tl_settings_frame(page, "templates");
+    struct tl_json *shown = tl_settings_frame(page);
     struct tl_json *groups = NULL;
     struct tl_why why = {0};
     enum tl_status status;
@@ -40,7 +40,7 @@ static void edit(struct tl_page *page, const char *text, bool has_error)
 {
     const struct tl_template_draft draft = {tl_page_exact(page, "language"),
                                             tl_page_exact(page, "template"), text};
-    struct tl_json *shown = tl_settings_frame(page, "templates");
+    struct tl_json *shown = tl_settings_frame(page);
     struct tl_json *item = NULL;
     struct tl_why why = {0};
     enum tl_status status;

@@ -42,7 +42,7 @@ static bool preview(struct tl_page *page, struct form *f)
 /* `source` is NULL for the one in use.  False: the page says why not. */
 static bool form_open(struct tl_page *page, struct form *f, const char *source)
 {
-    struct tl_json *shown = tl_settings_frame(page, "templates");
+    struct tl_json *shown = tl_settings_frame(page);
 
     *f = (struct form){
         .draft = {tl_page_exact(page, "language"), tl_page_exact(page, "template"), NULL}};

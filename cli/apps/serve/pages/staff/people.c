@@ -105,7 +105,6 @@ static void show_people(struct tl_page *page)
     tl_json_set(page->data, "roles", roles_of(page, tl_page_value(page, "role")));
     if (seats > 0)
         tl_json_set(page->data, "room", tl_say_count(seats, "more person", "more people"));
-    tl_staff_page_tab(page, "staff");
     if (tl_page_is_ok(page, status, &why))
         tl_page_show(page, "staff/people", "Staff");
 }

@@ -25,11 +25,3 @@ bool tl_staff_page_day(struct tl_page *page, const char *name, struct tl_day *ou
         tl_page_error(page, name, "write the date as year, month and day, like 2027-03-31");
     return text == NULL || out->given;
 }
-
-void tl_staff_page_tab(struct tl_page *page, const char *name)
-{
-    struct tl_json *tabs = tl_json_object();
-
-    tl_json_set_bool(tabs, name, true);
-    tl_json_set(page->data, "tab", tabs);
-}

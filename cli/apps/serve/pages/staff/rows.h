@@ -10,8 +10,6 @@ struct tl_json *tl_staff_row_copy(const struct tl_json *row);
 void tl_staff_row_tag(struct tl_json *row, struct tl_json *take_text, const char *tone);
 /* Reads an optional date of the form or the query.  False: it is wrong, and the page says so. */
 bool tl_staff_page_day(struct tl_page *page, const char *name, struct tl_day *out);
-/* Marks the current one of the tabs of Settings. */
-void tl_staff_page_tab(struct tl_page *page, const char *name);
 /* The address at which this person reaches the pages, as the best guess of another's.  `room` has
  * TL_STAFF_URL_TEXT bytes. */
 const char *tl_page_own_url(const struct tl_page *page, char *room);

@@ -78,7 +78,6 @@ static void show_with(struct tl_page *page, unsigned rights)
     tl_json_set_bool(page->data, "has_tokens", tl_json_count(tokens) > 0);
     tl_json_set(page->data, "tokens", tokens);
     tl_json_set(page->data, "choices", choices_of(rights, rights_offered(page)));
-    tl_staff_page_tab(page, "tokens");
     if (tl_page_is_ok(page, status, &why))
         tl_page_show(page, "staff/tokens", "API tokens");
 }

@@ -77,7 +77,7 @@ static void fill_approval(struct tl_page *page, struct tl_json *to, const struct
     tl_json_free(amount);
 }
 
-int64_t tl_desk_add_approvals(struct tl_page *page, const struct tl_today_part *part)
+static int64_t add_approvals(struct tl_page *page, const struct tl_today_part *part)
 {
     struct tl_why why = {0};
     struct tl_json *list;
@@ -96,7 +96,7 @@ void tl_desk_approvals(struct tl_page *page)
 {
     const struct tl_today_part part = {
         .survey = tl_desk_survey(page), .from = tl_desk_from(page), .count = TL_PAGE_ROWS};
-    const int64_t total = tl_desk_add_approvals(page, &part);
+    const int64_t total = add_approvals(page, &part);
     const struct tl_json *rows = tl_json_get(page->data, "approvals");
     int64_t placements = 0;
 

@@ -24,7 +24,7 @@ static void fill_hold(struct tl_page *page, struct tl_json *to, const struct tl_
     tl_desk_date(to, row, "overridden_until");
 }
 
-/* Only /automation shows those that need nobody. */
+/* Only /automation lists them. */
 static bool add_holds(struct tl_page *page, bool all)
 {
     struct tl_json *shown = tl_json_array();
@@ -37,7 +37,7 @@ static bool add_holds(struct tl_page *page, bool all)
 
         if (tl_hold_cause(row) == &tl_causes[TL_CAUSE_ALL_STOPPED])
             tl_json_set(page->data, "all_stopped", tl_say_time(tl_json_get_int(row, "since_s")));
-        if (tl_hold_cause(row)->quiet && !all)
+        if (!all)
             continue;
         hold = tl_json_object();
         fill_hold(page, hold, row);

@@ -57,9 +57,7 @@ static void describe_file(struct tl_page *page, struct tl_json *to, const struct
 void tl_desk_describe_dropped(struct tl_page *page, struct tl_json *to,
                               const struct tl_json *problem)
 {
-    if (!tl_json_has_str(problem, "job", "files") || (BOOKS & ~page->can) != 0)
+    if (!tl_json_has_str(problem, "what", "files") || (BOOKS & ~page->can) != 0)
         return;
-    tl_json_set_str(to, "mended", "/money/dropped");
-    tl_json_set_bool(to, "dropped", true);
     describe_file(page, to, problem);
 }

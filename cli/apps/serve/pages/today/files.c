@@ -16,7 +16,7 @@ static const struct way {
             {"calls", TL_WAY_CALLS, "call", "calls"}};
 #define WAYS TL_COUNT(ways)
 
-void tl_desk_add_exports(struct tl_page *page, const struct tl_json *survey)
+static void add_exports(struct tl_page *page, const struct tl_json *survey)
 {
     struct tl_json *exports = tl_json_object();
 
@@ -36,7 +36,7 @@ void tl_desk_files(struct tl_page *page)
     const struct tl_json *survey = tl_desk_survey(page);
 
     if (survey != NULL)
-        tl_desk_add_exports(page, survey);
+        add_exports(page, survey);
     tl_desk_show(page, "work", "files", "Lists and results");
 }
 

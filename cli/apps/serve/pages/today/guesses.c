@@ -3,12 +3,6 @@
 
 #include "tl/assistant.h"
 
-void tl_desk_add_guesses(struct tl_page *page)
-{
-    tl_json_set(page->data, "guesses",
-                tl_desk_count(tl_guessed_acts_count(page->ws), "reply", "replies"));
-}
-
 static void fill_guess(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     (void)page;

@@ -3,7 +3,7 @@
 
 #include "tl/guest_work.h"
 
-#define SHOWN 10u
+#define SHOWN TL_PAGE_ROWS
 
 static void fill(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
@@ -26,7 +26,7 @@ static void set_oldest(struct tl_page *page, const struct tl_json *all)
     tl_json_free(oldest);
 }
 
-bool tl_desk_add_guest_requests(struct tl_page *page)
+void tl_desk_requests(struct tl_page *page)
 {
     struct tl_json *args = tl_json_object();
     struct tl_sink *sink = tl_page_sink(page);
@@ -39,5 +39,6 @@ bool tl_desk_add_guest_requests(struct tl_page *page)
     if (tl_json_count(all) > 0)
         set_oldest(page, all);
     tl_json_free(args);
-    return tl_page_is_ok(page, status, &why);
+    if (tl_page_is_ok(page, status, &why))
+        tl_desk_show(page, "requests", "requests", "Requests and answers");
 }

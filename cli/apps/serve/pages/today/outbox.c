@@ -105,17 +105,19 @@ static int64_t count_waiting(const struct tl_json *rows, bool today)
     return count;
 }
 
-bool tl_desk_add_outbox(struct tl_page *page)
+bool tl_desk_add_outbox(struct tl_page *page, struct tl_json *tasks)
 {
     struct tl_outbox_standing now;
     struct tl_why why = {0};
 
     if (!tl_page_is_ok(page, tl_outbox_standing(page->ws, &now, &why), &why))
         return false;
-    if (now.may_wait)
-        tl_json_set(page->data, "outbox_waits",
-                    tl_desk_count(count_waiting(tl_json_get(outbox_of(page, &now), "rows"), true),
-                                  "message waits", "messages wait"));
+    if (now.may_wait && (page->can & TL_CAN_COLLECT) != 0)
+        tl_desk_task(tasks,
+                     tl_desk_count(count_waiting(tl_json_get(outbox_of(page, &now), "rows"), true),
+                                   "message waits in the outbox for approval or a second look",
+                                   "messages wait in the outbox for approval or a second look"),
+                     "/outbox?only=waiting", "Open the outbox");
     return true;
 }
 

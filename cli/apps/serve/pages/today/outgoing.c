@@ -1,11 +1,6 @@
 /* What goes out today, what is blocked, and the state of the sender. */
 #include "today.h"
 
-#include "charts/chart.h"
-
-#define HOURS       24
-#define HOURS_LEAST 8 /* in a chart, so that one bar does not fill it */
-
 static void add_faults(struct tl_json *sender, const struct tl_json *texts)
 {
     struct tl_json *faults = tl_json_array();
@@ -55,70 +50,6 @@ bool tl_desk_add_sender(struct tl_page *page)
     return tl_desk_add_holds(page);
 }
 
-/* ---- by hour ---- */
-
-enum series { EMAIL, TEXT, OTHER, PLANNED, SERIES };
-
-struct hours {
-    int64_t value[SERIES][HOURS];
-    bool used[SERIES];
-    char label[HOURS][8];
-    struct tl_chart_point point[HOURS];
-    int first;
-    int last;
-};
-
-static void read_hours(struct hours *h, const struct tl_json *rows)
-{
-    h->first = (int)tl_json_get_int(tl_json_at(rows, 0), "hour");
-    TL_EACH_ITEM (row, rows) {
-        h->last = (int)tl_json_get_int(row, "hour") % HOURS;
-        h->value[EMAIL][h->last] = tl_json_get_int(row, "email");
-        h->value[TEXT][h->last] = tl_json_get_int(row, "text") + tl_json_get_int(row, "push");
-        h->value[OTHER][h->last] = tl_json_get_int(row, "letter") + tl_json_get_int(row, "voice");
-        h->value[PLANNED][h->last] = tl_json_get_int(row, "planned");
-        for (int s = 0; s < SERIES; s++)
-            h->used[s] = h->used[s] || h->value[s][h->last] > 0;
-    }
-    while (h->last - h->first + 1 < HOURS_LEAST)
-        if (h->last + 1 < HOURS && (h->first == 0 || (h->last - h->first) % 2 == 0))
-            h->last++;
-        else
-            h->first--;
-    for (int hour = 0; hour < HOURS; hour++) {
-        TL_FORMAT(h->label[hour], "%d %s", (hour + 11) % 12 + 1, hour < 12 ? "am" : "pm");
-        h->point[hour].label = h->label[hour];
-    }
-}
-
-static void add_hours(struct tl_json *out, const struct tl_json *rows)
-{
-    static const char *const names[SERIES] = {"Email", "Text", "Letter or call", "Planned"};
-    static const char *const keys[SERIES] = {"email", "text", "other", "planned"};
-    struct tl_chart chart = {.summary =
-                                 "Today's messages by hour. The table below has the figures."};
-    struct tl_json *table = tl_json_array();
-    struct hours h = {.first = 0};
-
-    read_hours(&h, rows);
-    chart.point = &h.point[h.first];
-    chart.points = (size_t)(h.last - h.first) + 1u;
-    for (int s = 0; s < SERIES; s++)
-        chart.series[s] = (struct tl_chart_series){.name = names[s],
-                                                   .color = (enum tl_chart_color)s,
-                                                   .value = h.used[s] ? &h.value[s][h.first] : NULL,
-                                                   .count = chart.points};
-    for (int hour = h.first; hour <= h.last; hour++) {
-        struct tl_json *row = TL_OBJECT(TL_STR("hour", h.label[hour]));
-
-        for (int s = 0; s < SERIES; s++)
-            tl_json_set(row, keys[s], tl_say_number(h.value[s][hour]));
-        tl_json_add(table, row);
-    }
-    tl_json_set(out, "chart", tl_chart_bars(&chart));
-    tl_json_set(out, "hours", table);
-}
-
 static struct tl_json *owed_of(const struct tl_json *sums)
 {
     struct tl_json *amounts = tl_json_array();
@@ -134,13 +65,13 @@ static void set_remedy(const struct tl_page *page, struct tl_json *to, const str
     const char *path = tl_json_get_str(cause, "page");
     const unsigned needed = strstr(path, "/state") != NULL ? TL_CAN_DECIDE : TL_CAN_MANAGE;
 
-    tl_json_set(to, "remedy", tl_say_sentence(tl_json_get_str(cause, "remedy")));
+    if (tl_json_get(cause, "remedy") != NULL)
+        tl_json_set(to, "remedy", tl_say_sentence(tl_json_get_str(cause, "remedy")));
     if (path[0] != '\0' && (page->can & needed) != 0)
         tl_json_set_str(to, "mend", path);
 }
 
-static struct tl_json *blocked_of(struct tl_page *page, const struct tl_json *survey,
-                                  size_t causes_max)
+static struct tl_json *blocked_of(struct tl_page *page, const struct tl_json *survey)
 {
     const struct tl_json *blocked = tl_json_get(survey, "blocked");
     const bool cites = tl_json_get_int(blocked, "count") > 0 && tl_page_shows_consumer_law(page);
@@ -148,7 +79,7 @@ static struct tl_json *blocked_of(struct tl_page *page, const struct tl_json *su
     struct tl_json *shown = tl_json_object();
     struct tl_json *rows = tl_json_array();
 
-    for (size_t i = 0; i < tl_json_count(causes) && i < causes_max; i++) {
+    for (size_t i = 0; i < tl_json_count(causes); i++) {
         const struct tl_json *cause = tl_json_at(causes, i);
         struct tl_json *row = tl_json_object();
 
@@ -163,13 +94,11 @@ static struct tl_json *blocked_of(struct tl_page *page, const struct tl_json *su
     }
     TL_SET(shown,
            TL_TREE("debts", tl_desk_count(tl_json_get_int(blocked, "count"), "debt", "debts")),
-           TL_TREE("others", tl_desk_count((int64_t)(tl_json_count(causes) - tl_json_count(rows)),
-                                           "more cause", "more causes")),
            TL_TREE("causes", rows));
     return shown;
 }
 
-void tl_desk_add_outgoing(struct tl_page *page, const struct tl_json *survey, size_t causes_max)
+void tl_desk_add_outgoing(struct tl_page *page, const struct tl_json *survey)
 {
     static const char *const channels[][3] = {{"email", "email", "emails"},
                                               {"text", "text", "texts"},
@@ -188,10 +117,8 @@ void tl_desk_add_outgoing(struct tl_page *page, const struct tl_json *survey, si
            TL_TREE("channels", counts),
            TL_TREE("to_come", tl_desk_count(tl_json_get_int(survey, "planned"), "debt", "debts")),
            TL_TREE("listed", tl_desk_count(tl_json_get_int(survey, "listed"), "debt", "debts")));
-    if (tl_json_count(tl_json_get(survey, "hours")) > 0)
-        add_hours(out, tl_json_get(survey, "hours"));
     tl_json_set(page->data, "out", out);
-    tl_json_set(page->data, "blocked", blocked_of(page, survey, causes_max));
+    tl_json_set(page->data, "blocked", blocked_of(page, survey));
 }
 
 /* ---- the cases behind a cause ---- */

@@ -4,8 +4,6 @@
 #include "tl/operations.h"
 #include "tl/overpayments.h"
 
-#define SHOWN_ON_TODAY 3u
-
 static void fill(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     const struct tl_json *currency = tl_json_get(row, "currency");
@@ -38,11 +36,6 @@ static int64_t add_rows(struct tl_page *page, struct tl_overpayments_request req
         tl_json_set(page->data, "overpayments", tl_desk_rows(page, tl_sink_tree_value(sink), fill));
     tl_json_set(page->data, "overpaid", tl_desk_count(total, "overpayment", "overpayments"));
     return tl_page_is_ok(page, status, &why) ? total : -1;
-}
-
-bool tl_desk_add_overpayments(struct tl_page *page)
-{
-    return add_rows(page, (struct tl_overpayments_request){.count = SHOWN_ON_TODAY}) >= 0;
 }
 
 void tl_desk_overpayments(struct tl_page *page)

@@ -32,16 +32,17 @@ static void fill_call(struct tl_page *page, struct tl_json *to, const struct tl_
 }
 
 /* Today is of use without it, so a failure does not count. */
-void tl_desk_add_callbacks(struct tl_page *page)
+void tl_desk_add_callbacks(struct tl_page *page, struct tl_json *tasks)
 {
     struct tl_sink *sink = tl_page_sink(page);
 
     if ((page->can & TL_CAN_COLLECT) != 0 &&
         tl_call_queue(page->ws, &(struct tl_call_queue_request){.due_callbacks = true}, sink,
                       &(struct tl_why){0}) == TL_OK)
-        tl_json_set(page->data, "callbacks",
-                    tl_desk_count((int64_t)tl_json_count(tl_sink_tree_value(sink)), "callback is",
-                                  "callbacks are"));
+        tl_desk_task(tasks,
+                     tl_desk_count((int64_t)tl_json_count(tl_sink_tree_value(sink)),
+                                   "callback is due", "callbacks are due"),
+                     "/queue", "Open your queue");
 }
 
 void tl_desk_queue(struct tl_page *page)

@@ -22,7 +22,6 @@ void tl_desk_replies(struct tl_page *page)
                   &(struct tl_desk_list){.path = "/replies", .total = (int64_t)tl_json_count(all)});
     tl_json_free(rows);
     tl_json_free(all);
-    tl_desk_add_guesses(page);
     tl_desk_show(page, "replies", "replies", "Replies");
 }
 

@@ -4,8 +4,6 @@
 #include "pages/areas.h"
 #include "tl/reviews.h"
 
-#define SHOWN_ON_TODAY 3u
-
 static void fill_review(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     char day[11];
@@ -38,20 +36,6 @@ static int64_t add_rows(struct tl_page *page, const char *key,
     if (status == TL_OK && total > 0)
         tl_json_set(page->data, key, tl_desk_rows(page, tl_sink_tree_value(sink), fill_review));
     return tl_page_is_ok(page, status, &why) ? total : -1;
-}
-
-bool tl_desk_add_reviews(struct tl_page *page)
-{
-    const int64_t waiting =
-        add_rows(page, "reviews", &(struct tl_reviews_request){.count = SHOWN_ON_TODAY});
-    struct tl_why why = {0};
-    int64_t undone = 0;
-
-    if (waiting < 0 || !tl_page_is_ok(page, tl_reviews_count(page->ws, true, &undone, &why), &why))
-        return false;
-    tl_json_set(page->data, "to_review", tl_desk_count(waiting, "entry", "entries"));
-    tl_json_set(page->data, "undone", tl_desk_count(undone, "entry", "entries"));
-    return true;
 }
 
 static void show(struct tl_page *page, bool undone)

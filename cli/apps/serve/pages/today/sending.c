@@ -64,7 +64,7 @@ void tl_desk_sending(struct tl_page *page)
     if (!tl_desk_add_sender(page) || !add_log(page, unclear ? "unclear" : NULL))
         return;
     if (survey != NULL)
-        tl_desk_add_outgoing(page, survey, SIZE_MAX);
+        tl_desk_add_outgoing(page, survey);
     tl_json_set_bool(page->data, "needs_person",
                      tl_json_count(tl_json_get(page->data, "batches")) > 0 ||
                          tl_json_get(tl_json_get(page->data, "sender"), "unclear") != NULL);

@@ -69,29 +69,18 @@ bool tl_desk_add_sender(struct tl_page *page);
 /* Sets what parts/holds needs.  tl_desk_add_sender calls it. */
 bool tl_desk_add_holds(struct tl_page *page);
 /* Sets `out` and `blocked`. */
-void tl_desk_add_outgoing(struct tl_page *page, const struct tl_json *survey, size_t causes_max);
-/* Sets `approvals`, and returns how many there are in all; -1 after a refusal. */
-int64_t tl_desk_add_approvals(struct tl_page *page, const struct tl_today_part *part);
-/* Sets `guesses` for parts/guesses. */
-void tl_desk_add_guesses(struct tl_page *page);
-/* Sets `reviews`, `to_review` and `undone` for parts/reviews. */
-bool tl_desk_add_reviews(struct tl_page *page);
-/* Sets `overpayments` and `overpaid` for parts/overpayments. */
-bool tl_desk_add_overpayments(struct tl_page *page);
-/* Sets `guest_requests` for parts/guest_requests. */
-bool tl_desk_add_guest_requests(struct tl_page *page);
-/* Sets `outbox_waits` for parts/outbox. */
-bool tl_desk_add_outbox(struct tl_page *page);
+void tl_desk_add_outgoing(struct tl_page *page, const struct tl_json *survey);
+/* Adds a row to Today's tasks, unless the text is NULL.  The next two call it. */
+void tl_desk_task(struct tl_json *tasks, struct tl_json *take_text, const char *page,
+                  const char *button);
+bool tl_desk_add_outbox(struct tl_page *page, struct tl_json *tasks);
+void tl_desk_add_callbacks(struct tl_page *page, struct tl_json *tasks);
 /* Sets `documents` for parts/attach.  False: the member has no such case; it does not answer. */
 bool tl_desk_add_documents(struct tl_page *page, const char *case_id);
 /* What to tell of a message after a decision: `done`, unless something holds it. */
 const char *tl_desk_outbox_news(const struct tl_json *message, const char *done);
-/* Sets `exports`. */
-void tl_desk_add_exports(struct tl_page *page, const struct tl_json *survey);
 /* Sets `claim` if the person has an account. */
 bool tl_desk_add_claim(struct tl_page *page);
-/* Sets `callbacks` if some are due for the person. */
-void tl_desk_add_callbacks(struct tl_page *page);
 
 /* ---- handlers ---- */
 
@@ -117,6 +106,7 @@ void tl_desk_reply_undo(struct tl_page *page);
 void tl_desk_reply_stop(struct tl_page *page);
 void tl_desk_guesses(struct tl_page *page);
 void tl_desk_guesses_decide(struct tl_page *page);
+void tl_desk_requests(struct tl_page *page);
 void tl_desk_reviews(struct tl_page *page);
 void tl_desk_reviews_undone(struct tl_page *page);
 void tl_desk_review_answer(struct tl_page *page);
@@ -155,7 +145,7 @@ void tl_desk_batch_file(struct tl_page *page);
 void tl_desk_batch_pull(struct tl_page *page);
 void tl_desk_batch_end(struct tl_page *page);
 
-/* dropped_notices.c: adds "mended", "dropped" and "invoices" if the problem is about a file. */
+/* dropped_notices.c: adds "invoices" if the task is about a file. */
 void tl_desk_describe_dropped(struct tl_page *page, struct tl_json *to,
                               const struct tl_json *problem);
 

@@ -1,0 +1,192 @@
+/* Says which states of a debt each operation is for (ADR 154). */
+#include "tl/guest_work.h"
+#include "tl/operations.h"
+
+enum need {
+    NOTHING,
+    /* These say nothing about the customer's other debts. */
+    OPEN,
+    IN_CREDIT,
+    WITHOUT_DEAL,
+    FIRST_OF_CUSTOMER,
+    OWNED = FIRST_OF_CUSTOMER,
+    CONSUMERS,
+    PAID_ON,
+    CREDIT_APPLIES,
+    FEE_OWED,
+    OWED_OR_UNEXPLAINED,
+    WRITTEN_OFF,
+    VOIDABLE,
+    ON_PLAN,
+    ARRANGED,
+    AUTOMATIC,
+    NAMED,
+    CALLED_BACK,
+    DISPUTED,
+    ON_HOLD,
+    COMPLAINED_OF,
+    SUABLE,
+    SUIT_APPROVED,
+    BEFORE_JUDGMENT,
+    SUED,
+    JUDGED,
+    IN_COURT,
+    UNPLACED,
+    AGENCY_KNOWN,
+    PLACED_OUT,
+    OFFERED_IN,
+    PLACED_IN,
+    HELD,
+    NEEDS
+};
+
+/* The first row that fits counts.  One without a variant fits all. */
+static const struct {
+    const struct tl_operation *operation;
+    enum need needs[4];
+    const char *variant;
+} rows[] = {{&tl_op_credit, {OPEN, PLACED_IN}, "correct"},
+            {&tl_op_placement, {OPEN, OWNED, UNPLACED, AGENCY_KNOWN}, "offer"},
+            {&tl_op_placement, {OFFERED_IN}, "accept"},
+            {&tl_op_placement, {OFFERED_IN}, "reject"},
+            {&tl_op_placement, {OPEN, PLACED_IN}, "keep"},
+            {&tl_op_placement, {PLACED_IN}, "return"},
+            {&tl_op_suit_record, {OPEN, BEFORE_JUDGMENT, CONSUMERS}, "military"},
+            {&tl_op_suit_record, {OPEN, BEFORE_JUDGMENT, CONSUMERS}, "residence"},
+            {&tl_op_suit_record, {OPEN, SUABLE, OWNED}, "approve"},
+            {&tl_op_suit_record, {SUIT_APPROVED}, "filed"},
+            {&tl_op_suit_record, {SUED}, "served"},
+            {&tl_op_suit_record, {SUED}, "answered"},
+            {&tl_op_suit_record, {SUED}, "hearing"},
+            {&tl_op_suit_record, {OPEN, IN_COURT}, "costs"},
+            {&tl_op_suit_record, {SUED}, "judgment"},
+            {&tl_op_suit_record, {OPEN, JUDGED}, "garnishment"},
+            {&tl_op_suit_record, {OPEN, JUDGED}, "renewed"},
+            {&tl_op_suit_record, {JUDGED}, "satisfied"},
+            {&tl_op_suit_record, {IN_COURT}, "dismissed"},
+            {&tl_op_promise, {OPEN}, NULL},
+            {&tl_op_callback, {OPEN}, NULL},
+            {&tl_op_callback_cancel, {CALLED_BACK}, NULL},
+            {&tl_op_pay_link, {OPEN}, NULL},
+            {&tl_op_plan, {OPEN, WITHOUT_DEAL}, NULL},
+            {&tl_op_plan_move, {ON_PLAN}, NULL},
+            {&tl_op_plan_change, {ON_PLAN}, NULL},
+            {&tl_op_plan_end, {ON_PLAN}, NULL},
+            {&tl_op_debit_authorize, {ARRANGED}, NULL},
+            {&tl_op_debit_phone, {ARRANGED, CONSUMERS}, NULL},
+            {&tl_op_autopay_stop, {AUTOMATIC}, NULL},
+            {&tl_op_settle, {OPEN}, NULL},
+            {&tl_op_pay_reverse, {PAID_ON}, NULL},
+            {&tl_op_credit, {OPEN, OWNED}, NULL},
+            {&tl_op_credit_apply, {CREDIT_APPLIES}, NULL},
+            {&tl_op_refund, {IN_CREDIT}, NULL},
+            {&tl_op_due_date, {OPEN, OWNED}, NULL},
+            {&tl_op_fee_waive, {OWNED, FEE_OWED}, NULL},
+            {&tl_op_write_off, {OWNED, OWED_OR_UNEXPLAINED}, NULL},
+            {&tl_op_write_off_undo, {OWNED, WRITTEN_OFF}, NULL},
+            {&tl_op_void, {OWNED, VOIDABLE}, NULL},
+            {&tl_op_dispute, {OPEN}, NULL},
+            {&tl_op_dispute_resolve, {DISPUTED}, NULL},
+            {&tl_op_creditor_request, {OPEN, CONSUMERS}, NULL},
+            {&tl_op_dispute_verify, {DISPUTED, CONSUMERS}, NULL},
+            {&tl_op_itemization, {OPEN, CONSUMERS}, NULL},
+            {&tl_op_time_limit, {OPEN, CONSUMERS}, NULL},
+            {&tl_op_hold, {OPEN}, NULL},
+            {&tl_op_hold_release, {ON_HOLD}, NULL},
+            {&tl_op_consent_record, {OPEN}, NULL},
+            {&tl_op_address_record, {OPEN}, NULL},
+            {&tl_op_consumer_hours, {OPEN, CONSUMERS}, NULL},
+            {&tl_op_complaint_answer, {COMPLAINED_OF}, NULL},
+            {&tl_op_step_skip, {OPEN, HELD}, NULL},
+            {&tl_op_placement, {OWNED, PLACED_OUT}, NULL},
+            {&tl_op_client_ask, {OPEN, PLACED_IN}, NULL},
+            {&tl_op_erase, {OWNED, NAMED}, NULL}};
+
+static bool has_flag(const struct tl_json *s, const char *kind)
+{
+    const struct tl_json *flags = tl_json_get(s, "flags");
+
+    TL_EACH_ITEM (flag, flags)
+        if (tl_json_has_str(flag, "kind", kind))
+            return true;
+    return false;
+}
+
+static bool is_suable(const struct tl_json *s)
+{
+    return (tl_json_has_str(s, "suit", "none") || tl_json_has_str(s, "suit", "dismissed")) &&
+           (tl_json_has_str(s, "stage", "internal") || tl_json_has_str(s, "stage", "placed") ||
+            tl_json_has_str(s, "stage", "charged_off"));
+}
+
+static const char *unmet(enum need need, const struct tl_json *s)
+{
+    const bool open = !tl_json_get_bool(s, "ended");
+    const bool owned = tl_json_get_bool(s, "owned");
+    const bool placed = tl_json_has_str(s, "placement", "placed");
+    const bool offered = tl_json_has_str(s, "placement", "offered");
+    const bool approved = tl_json_has_str(s, "suit", "released");
+    const bool sued = tl_json_has_str(s, "suit", "filed");
+    const bool judged = tl_json_has_str(s, "suit", "judged");
+    const bool arranged = has_flag(s, "plan") || has_flag(s, "settlement");
+    const int64_t net_minor = tl_json_get_int(s, "net_minor");
+    const struct {
+        bool holds;
+        const char *otherwise;
+    } states[NEEDS] = {
+        [NOTHING] = {true, NULL},
+        [OPEN] = {open, "This case is closed."},
+        [IN_CREDIT] = {net_minor < 0, "This case has no credit."},
+        [WITHOUT_DEAL] = {!arranged, "A payment plan or settlement is running."},
+        [OWNED] = {owned, "Only the creditor can do this."},
+        [CONSUMERS] = {tl_json_get_bool(s, "consumer"), "This is only for a consumer's debt."},
+        [PAID_ON] = {tl_json_count(tl_json_get(s, "payments")) > 0, "This case has no payment."},
+        [CREDIT_APPLIES] = {tl_json_get_bool(s, "credit_applies"),
+                            "The customer has no credit, or owes nothing."},
+        [FEE_OWED] = {tl_json_get_int(s, "fee_minor") > 0, "No fee is owed."},
+        [OWED_OR_UNEXPLAINED] = {(open && net_minor > 0) ||
+                                     tl_json_get_int(s, "unexplained_minor") < 0,
+                                 "Nothing is owed."},
+        [WRITTEN_OFF] = {tl_json_get_int(s, "written_off_minor") > 0, "Nothing is written off."},
+        [VOIDABLE] = {open || tl_json_has_str(s, "stage", "paid"), "This case is closed."},
+        [ON_PLAN] = {has_flag(s, "plan"), "No payment plan is running."},
+        [ARRANGED] = {arranged, "No payment plan or settlement is running."},
+        [AUTOMATIC] = {arranged || has_flag(s, "autopay"), "Automatic payments are off."},
+        [NAMED] = {!has_flag(s, "erased"), "The personal data is erased."},
+        [CALLED_BACK] = {has_flag(s, "callback"), "No callback is set."},
+        [DISPUTED] = {has_flag(s, "dispute"), "No dispute is open."},
+        [ON_HOLD] = {has_flag(s, "hold"), "Staff have not put this case on hold."},
+        [COMPLAINED_OF] = {has_flag(s, "complaint"), "No complaint waits for an answer."},
+        [SUABLE] = {is_suable(s), "A suit comes after the demand, and only once."},
+        [SUIT_APPROVED] = {approved, "No suit waits to be filed."},
+        [BEFORE_JUDGMENT] = {is_suable(s) || sued || approved, "No suit is near."},
+        [SUED] = {sued, "No suit waits for its judgment."},
+        [JUDGED] = {judged, "This case has no judgment."},
+        [IN_COURT] = {sued || judged || (placed && approved), "No suit is filed."},
+        [UNPLACED] = {!placed && !offered, "An agency has this case, or an offer of it."},
+        [AGENCY_KNOWN] = {tl_json_count(tl_json_get(s, "agencies")) > 0 ||
+                              tl_json_get_bool(s, "guest_agencies"),
+                          "No agency is a member of this ledger."},
+        [PLACED_OUT] = {placed || offered, "No agency has this case."},
+        [OFFERED_IN] = {offered && !owned, "This case is not on offer to you."},
+        [PLACED_IN] = {placed && !owned, "This case is not placed with you."},
+        [HELD] = {tl_json_get_bool(s, "held"), "An agency has this case."}};
+
+    return states[need].holds ? NULL : states[need].otherwise;
+}
+
+const char *tl_operation_obstacle(const struct tl_operation *operation, const char *variant,
+                                  const struct tl_json *standing, bool for_customer)
+{
+    const char *obstacle = NULL;
+    size_t i = 0;
+
+    while (i < TL_COUNT(rows) &&
+           (rows[i].operation != operation ||
+            (rows[i].variant != NULL && strcmp(rows[i].variant, variant) != 0)))
+        i++;
+    for (size_t n = 0; i < TL_COUNT(rows) && n < TL_COUNT(rows[i].needs) && obstacle == NULL; n++)
+        if (!for_customer || rows[i].needs[n] >= FIRST_OF_CUSTOMER)
+            obstacle = unmet(rows[i].needs[n], standing);
+    return obstacle;
+}

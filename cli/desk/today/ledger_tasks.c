@@ -1,0 +1,365 @@
+/* Finds the money, decisions and customers that wait for a person. */
+#include "tasks.h"
+
+#include "base/ascii.h"
+#include "base/draft.h"
+#include "base/mem.h"
+#include "base/money_text.h"
+#include "base/today.h"
+#include "base/url.h"
+#include "facts/gaps.h"
+#include "records/books_reading.h"
+#include "records/customers.h"
+#include "records/register.h"
+
+#include "tl/guest_work.h"
+#include "tl/messages.h"
+#include "tl/operations.h"
+#include "tl/overpayments.h"
+#include "tl/reviews.h"
+#include "tl/states.h"
+
+#define CUSTOMERS_MAX 8u /* rows of one kind */
+#define COLLECTS      (TL_CAN_PERSONAL | TL_CAN_COLLECT)
+#define BOOKS         (TL_CAN_PERSONAL | TL_CAN_BOOKKEEP)
+#define MONEY_OF(row, key)                                                                         \
+    TL_MONEY(tl_json_get_int(row, key), (uint32_t)tl_json_get_int(row, "currency"), TL_MONEY_FULL)
+
+/* ---- the work list ---- */
+
+/* The sender takes letters and reminders. */
+static void add_work(struct tl_tasks *t)
+{
+    static const char *const kinds[][3] = {
+        {"dispute_answer", "dispute waits for an answer", "disputes wait for an answer"},
+        {"bureau_dispute", "credit bureau's dispute waits", "credit bureaus' disputes wait"},
+        {"negative_notice", "notice of a credit report is due",
+         "notices of a credit report are due"},
+        {"bureau_update", "update for the credit bureaus is due",
+         "updates for the credit bureaus are due"},
+        {"court", "suit needs attention", "suits need attention"},
+        {TL_BROKEN_PROMISE, "promise was broken", "promises were broken"},
+        {"review", "review is due", "reviews are due"},
+        {"call", "call is due", "calls are due"},
+        {"campaign", "campaign call is due", "campaign calls are due"}};
+    const struct tl_json *all = tl_json_get(t->survey, "kinds");
+    struct tl_json *complaints = NULL;
+
+    for (size_t i = 0; i < TL_COUNT(kinds); i++) {
+        const struct tl_json *kind = tl_survey_find(all, "kind", kinds[i][0]);
+        struct tl_task task = {kinds[i][0],    "/work",
+                               "Open",         COLLECTS,
+                               .summed = true, .urgent = tl_json_get_int(kind, "near") > 0};
+
+        for (uint64_t at = 0; at < tl_items_count(kind) && at < 10000u; at++)
+            if ((int64_t)tl_items_at(kind, at).leaf > task.mark)
+                task.mark = (int64_t)tl_items_at(kind, at).leaf;
+        tl_task_count(t, task, (int64_t)tl_items_count(kind), kinds[i][1], kinds[i][2]);
+    }
+    tl_task_count(
+        t, (struct tl_task){"notice", "/work", "Open", COLLECTS, .summed = true, .urgent = true},
+        tl_json_get_int(tl_survey_find(all, "kind", "notice"), "near"),
+        "notice is near its deadline", "notices are near their deadline");
+    t->status = tl_today_complaints(t->ws, &complaints, t->why);
+    tl_task_count(t, (struct tl_task){"complaint", "/work", "Open", TL_CAN_DECIDE, .summed = true},
+                  (int64_t)tl_json_count(complaints), "complaint waits for an answer",
+                  "complaints wait for an answer");
+    tl_json_free(complaints);
+}
+
+static void add_letters(struct tl_tasks *t)
+{
+    struct tl_json *sender = NULL;
+
+    t->status = tl_send_state(t->ws, &sender, t->why);
+    if (!tl_json_has_str(sender, "mode", "live"))
+        tl_task_count(
+            t,
+            (struct tl_task){"letters_due", "/lists", "Export", COLLECTS,
+                             .detail = "Nothing goes out by itself, because sending is not live."},
+            tl_json_get_int(tl_json_get(t->survey, "letters"), "count"), "letter is due",
+            "letters are due");
+    tl_json_free(sender);
+}
+
+/* What a step of the policy lacks, and a setting gives. */
+static void add_blocked(struct tl_tasks *t)
+{
+    TL_EACH_ITEM (cause, tl_json_get(tl_json_get(t->survey, "blocked"), "causes")) {
+        const char *page = tl_json_get_chars(cause, "page");
+        const int64_t count = tl_json_get_int(cause, "count");
+
+        if (page != NULL && tl_json_get_bool(cause, "by_policy"))
+            tl_task_add(
+                t,
+                &(struct tl_task){"blocked", page, "Resolve",
+                                  strstr(page, "/state") != NULL ? TL_CAN_DECIDE : TL_CAN_MANAGE,
+                                  tl_json_get_chars(cause, "remedy"), .mark = count},
+                "%" PRId64 " %s blocked: %s", count, count == 1 ? "debt is" : "debts are",
+                tl_json_get_str(cause, "text"));
+    }
+}
+
+static void add_days(struct tl_tasks *t)
+{
+    int32_t closed_on;
+
+    if (tl_date_parse(tl_bytes_str(tl_json_get_str(t->survey, "closed_on")), &closed_on) &&
+        closed_on < tl_today() - 1)
+        tl_task_add(t,
+                    &(struct tl_task){
+                        "days_open", "/node", .can = TL_CAN_VIEW, .news = true,
+                        .detail = tl_json_get(t->survey, "next_close_s") != NULL
+                                      ? "Other members share this ledger, so a day cannot be "
+                                        "closed until it is over for all."
+                                      : "It appears when the daily routine has closed those days."},
+                    "work that fell due after %s is missing", TL_DATE(closed_on));
+    tl_task_count(
+        t,
+        (struct tl_task){"set_aside", "/help/staff/today", "Read how", TL_CAN_VIEW, .urgent = true,
+                         .detail = "A rule of the policy kept falling due. Your operator can "
+                                   "correct the policy, and move the debts to it."},
+        tl_json_get_int(t->survey, "set_aside"), "debt is set aside, and not being collected",
+        "debts are set aside, and not being collected");
+    tl_task_count(
+        t, (struct tl_task){"violations", "/compliance", .can = TL_CAN_VIEW, .news = true},
+        tl_json_get_int(t->survey, "violations"), "violation this month", "violations this month");
+}
+
+/* ---- money and decisions ---- */
+
+static void add_money(struct tl_tasks *t)
+{
+    const struct tl_register_waiting waiting = tl_register_waiting(t->records);
+    struct tl_sink *sink = tl_sink_tree();
+    int64_t overpaid = 0;
+
+    if (waiting.entries > 0)
+        tl_task_add(t,
+                    &(struct tl_task){"receipts", "/money/inbox", "Match", BOOKS,
+                                      "Reminders to likely payers wait.", .mark = waiting.entries},
+                    "bank entries that wait in the inbox: %" PRId64, waiting.entries);
+    t->status = tl_overpayments(
+        t->ws, &(struct tl_overpayments_request){.count = 1, .total = &overpaid}, sink, t->why);
+    tl_task_count(t,
+                  (struct tl_task){"overpaid", "/overpayments", "Review", .can = TL_CAN_BOOKKEEP},
+                  overpaid, "debt was paid twice or too much", "debts were paid twice or too much");
+    tl_sink_free(sink);
+}
+
+static void add_approvals(struct tl_tasks *t)
+{
+    struct tl_json *list = NULL;
+
+    t->status = tl_today_approvals(
+        t->ws, &(struct tl_today_part){.survey = t->survey, .count = CUSTOMERS_MAX}, &list, t->why);
+    tl_task_count(t, (struct tl_task){"approvals", "/approvals", "Review", .can = TL_CAN_MANAGE},
+                  tl_json_get_int(list, "total"),
+                  "offer, suit, report or proposal waits for approval",
+                  "offers, suits, reports or proposals wait for approval");
+    tl_json_free(list);
+}
+
+static void add_reviews(struct tl_tasks *t)
+{
+    int64_t waiting = 0;
+    int64_t undone = 0;
+
+    t->status = tl_reviews_count(t->ws, false, &waiting, t->why);
+    if (t->status == TL_OK)
+        t->status = tl_reviews_count(t->ws, true, &undone, t->why);
+    tl_task_count(t, (struct tl_task){"reviews", "/reviews", "Review", .can = TL_CAN_MANAGE},
+                  waiting, "entry by another party waits for your review",
+                  "entries by other parties wait for your review");
+    tl_task_count(t,
+                  (struct tl_task){"undone", "/reviews/undone", .can = TL_CAN_VIEW, .news = true},
+                  undone, "entry of yours was undone by the debt's owner",
+                  "entries of yours were undone by the debts' owners");
+}
+
+static void add_requests(struct tl_tasks *t)
+{
+    struct tl_json *args = tl_json_object();
+    struct tl_sink *sink = tl_sink_tree();
+
+    t->status = tl_op_client_requests.run(
+        t->ws, &(struct tl_arguments){.operation = &tl_op_client_requests, .args = args}, sink,
+        t->why);
+    tl_task_count(t, (struct tl_task){"requests", "/requests", "Answer", .can = TL_CAN_MANAGE},
+                  (int64_t)tl_json_count(tl_json_get(tl_sink_tree_value(sink), "requests")),
+                  "request or answer from a partner waits",
+                  "requests or answers from partners wait");
+    tl_sink_free(sink);
+    tl_json_free(args);
+}
+
+/* A failure hides them: the list is more urgent. */
+static void add_licenses(struct tl_tasks *t)
+{
+    struct tl_json *licenses = NULL;
+
+    if (tl_license_warnings(t->ws, &licenses, &(struct tl_why){0}) != TL_OK)
+        return;
+    TL_EACH_ITEM (row, licenses) {
+        char page[64];
+        const struct tl_task task = {"license",
+                                     page,
+                                     "Update the license",
+                                     TL_CAN_DECIDE,
+                                     "Without it, messages to consumers there wait.",
+                                     .mark = tl_json_get_bool(row, "expired")};
+
+        TL_FORMAT(page, "/settings/states/%s", tl_json_get_str(row, "area"));
+        if (tl_json_get(row, "until_on") == NULL)
+            tl_task_add(t, &task, "%s requires your license number", tl_json_get_str(row, "name"));
+        else
+            tl_task_add(t, &task, "your license for %s %s on %s", tl_json_get_str(row, "name"),
+                        tl_json_get_bool(row, "expired") ? "expired" : "expires",
+                        tl_json_get_str(row, "until_on"));
+    }
+    tl_json_free(licenses);
+}
+
+static void add_facts(struct tl_tasks *t)
+{
+    struct tl_json *gaps = tl_fact_gaps(t->ws, NULL, true);
+
+    TL_EACH_ITEM (gap, gaps) {
+        const int64_t debts = tl_json_get_int(gap, "debts");
+        struct tl_draft page = {0};
+
+        tl_draft_add(&page, "/forms/facts?client=");
+        tl_url_add_value(&page, tl_json_get_str(gap, "client"));
+        tl_task_add(t,
+                    &(struct tl_task){"facts", page.text, "Answer", TL_CAN_DECIDE,
+                                      tl_json_get_str(gap, "text"), .mark = debts,
+                                      .urgent = tl_json_get(gap, "deadline_on") != NULL},
+                    "%s: %" PRId64 " %s for a fact (%s), and so do %s",
+                    tl_json_get_str(gap, "client_name"), debts,
+                    debts == 1 ? "debt waits" : "debts wait", MONEY_OF(gap, "owed_minor"),
+                    tl_json_get_int(gap, "messages_wait") > 0 ? "messages" : "credit reports");
+        tl_mem_free(page.text);
+    }
+    tl_json_free(gaps);
+}
+
+/* ---- single customers ---- */
+
+static void add_bounced(struct tl_tasks *t, const struct tl_json *found)
+{
+    const struct tl_json *rows = tl_json_get(found, "bounced");
+
+    TL_EACH_ITEM (row, rows) {
+        char page[96];
+
+        TL_FORMAT(page, "/customers/%s/contact?contact=%" PRId64, tl_json_get_str(row, "record"),
+                  tl_json_get_int(row, "contact"));
+        tl_task_add(t,
+                    &(struct tl_task){"bounced", page, "Enter address", COLLECTS,
+                                      "An email bounced, so that address gets no more.",
+                                      tl_json_get_str(row, "case"),
+                                      .mark = tl_json_get_int(row, "since_s")},
+                    "needs a new email address");
+    }
+    tl_task_count(t, (struct tl_task){"more_bounced", "/sending", .can = COLLECTS, .news = true},
+                  tl_json_get_int(found, "bounced_count") - (int64_t)tl_json_count(rows),
+                  "more address has bounced, and will show once these are mended",
+                  "more addresses have bounced, and will show once these are mended");
+}
+
+static struct tl_task about_case(const char *what, const struct tl_json *row, char page[64])
+{
+    (void)snprintf(page, 64, "/cases/%s", tl_json_get_str(row, "case"));
+    return (struct tl_task){what, page, .can = TL_CAN_VIEW, .case_id = tl_json_get_str(row, "case"),
+                            .news = true};
+}
+
+static void add_news(struct tl_tasks *t, const struct tl_json *found)
+{
+    struct tl_json *taken_back = tl_books_taken_back(t->records);
+    struct tl_task task;
+    char page[64];
+
+    TL_EACH_ITEM (row, tl_json_get(found, "unbooked")) {
+        task = about_case("unbooked", row, page);
+        task.news = false;
+        task.button = "Open";
+        task.can = TL_CAN_BOOKKEEP;
+        task.mark = tl_json_get_int(found, "unbooked_count");
+        task.detail = "Your lists still show what was forgiven or written off here. Book it in "
+                      "your accounting system.";
+        tl_task_add(t, &task, "has a loss of %s that is not in your books yet",
+                    MONEY_OF(row, "amount_minor"));
+    }
+    TL_EACH_ITEM (row, taken_back) {
+        task = about_case("taken_back", row, page);
+        task.detail = "If a check bounced, tell the customer: reminders do not say so.";
+        tl_task_add(t, &task, "paid %s that your books took back", MONEY_OF(row, "amount_minor"));
+    }
+    TL_EACH_ITEM (row, tl_json_get(found, "slower")) {
+        task = about_case("slower", row, page);
+        tl_task_add(t, &task,
+                    "pays later than before: about %" PRId64
+                    " days late, and it used to be %" PRId32,
+                    tl_json_get_int(row, "recent_days"),
+                    tl_later(0, (int32_t)tl_json_get_int(row, "earlier_days")));
+    }
+    tl_json_free(taken_back);
+}
+
+static void add_customers(struct tl_tasks *t)
+{
+    struct tl_json *found = tl_json_object();
+
+    t->status = tl_today_unbooked(t->ws, found, t->why);
+    if (t->status == TL_OK)
+        t->status = tl_today_bounced(t->ws, found, t->why);
+    if (t->status == TL_OK)
+        t->status = tl_today_slower(t->ws, found, t->why);
+    add_bounced(t, found);
+    add_news(t, found);
+    tl_json_free(found);
+}
+
+/* The roll may be older than a hold or a higher limit. */
+static void add_limits(struct tl_tasks *t, const struct tl_json *roll)
+{
+    int64_t count = 0;
+
+    TL_EACH_ITEM (row, tl_json_get(roll, "over_limit")) {
+        struct tl_customer_record record;
+        struct tl_customer_id id;
+        int64_t limit_minor;
+        char page[64];
+
+        TL_COPY(id.text, tl_json_get_str(row, "id"));
+        TL_FORMAT(page, "/customers/%s/credit", id.text);
+        tl_customer_record_get(t->records, &id, &record);
+        limit_minor = tl_json_get_int(record.about, "credit_limit_minor");
+        if (limit_minor > 0 && limit_minor < tl_json_get_int(row, "net_minor") &&
+            !tl_json_get_bool(record.about, "credit_hold") && count++ < (int64_t)CUSTOMERS_MAX)
+            tl_task_add(
+                t,
+                &(struct tl_task){"over_limit", page, "Hold or raise", BOOKS,
+                                  .case_id = tl_json_get_str(row, "case")},
+                "owes %s, above the credit limit of %s", MONEY_OF(row, "net_minor"),
+                TL_MONEY(limit_minor, (uint32_t)tl_json_get_int(row, "currency"), TL_MONEY_FULL));
+        tl_customer_record_free(&record);
+    }
+    tl_task_count(
+        t,
+        (struct tl_task){"more_over_limit", "/customers?status=over-limit", "Open", .can = BOOKS},
+        count - (int64_t)CUSTOMERS_MAX, "more customer is above its credit limit",
+        "more customers are above their credit limits");
+}
+
+void tl_tasks_of_ledger(struct tl_tasks *t, const struct tl_json *roll)
+{
+    static void (*const sources[])(struct tl_tasks * t) = {
+        add_work,  add_money,    add_approvals, add_reviews, add_requests, add_customers,
+        add_facts, add_licenses, add_blocked,   add_letters, add_days};
+
+    for (size_t i = 0; i < TL_COUNT(sources) && t->status == TL_OK; i++)
+        sources[i](t);
+    add_limits(t, roll);
+}

@@ -1,0 +1,122 @@
+/* Puts the tasks of all sources into one list. */
+#include "tasks.h"
+
+#include "base/tell.h"
+#include "result/emit.h"
+
+#include "tl/customer_roll.h"
+
+#include <stdarg.h>
+
+void tl_task_add(struct tl_tasks *t, const struct tl_task *task, const char *format, ...)
+{
+    struct tl_json *row = TL_OBJECT(TL_STR("what", task->what), TL_STR("page", task->page),
+                                    TL_INT("can", task->can), TL_INT("mark", task->mark));
+    char text[2048];
+    va_list values;
+
+    va_start(values, format);
+    (void)vsnprintf(text, sizeof text, format, values);
+    va_end(values);
+    tl_json_set_str(row, "text", text);
+    tl_json_set_given(row, "detail", task->detail);
+    tl_json_set_given(row, "button", task->button);
+    tl_json_set_given(row, "case", task->case_id);
+    TL_SET(row, TL_BOOL("urgent", task->urgent), TL_BOOL("failed", task->failed),
+           TL_BOOL("summed", task->summed), TL_BOOL("news", task->news));
+    tl_json_add(t->rows, row);
+}
+
+void tl_task_count(struct tl_tasks *t, struct tl_task task, int64_t count, const char *one,
+                   const char *many)
+{
+    if (task.mark == 0)
+        task.mark = count;
+    if (count > 0)
+        tl_task_add(t, &task, "%" PRId64 " %s", count, count == 1 ? one : many);
+}
+
+static struct tl_json *urgent_first(const struct tl_json *rows)
+{
+    struct tl_json *sorted = tl_json_array();
+
+    for (int urgent = 1; urgent >= 0; urgent--)
+        TL_EACH_ITEM (row, rows)
+            if ((tl_json_get_bool(row, "urgent") || tl_json_get_bool(row, "failed")) ==
+                (urgent == 1))
+                tl_json_add(sorted, tl_json_keep(row));
+    return sorted;
+}
+
+enum tl_status tl_today_tasks(struct tl_workspace *ws, const struct tl_json *survey,
+                              const struct tl_json *roll, struct tl_json **out, struct tl_why *why)
+{
+    struct tl_tasks t = {.ws = ws, .survey = survey, .rows = tl_json_array(), .why = why};
+    struct tl_json *sorted;
+
+    t.status = tl_workspace_records(ws, &t.records, why);
+    if (t.status == TL_OK)
+        tl_tasks_of_machine(&t);
+    if (t.status == TL_OK && survey != NULL)
+        tl_tasks_of_ledger(&t, roll);
+    if (t.status == TL_OK)
+        t.status = tl_db_status(t.records->db, why);
+    sorted = urgent_first(t.rows);
+    tl_json_free(t.rows);
+    return tl_give_if_ok(t.status, sorted, out);
+}
+
+static const struct tl_column columns[] = {
+    TL_COLUMN("what", "kind", WORD, .in = TL_IN_DATA),
+    TL_COLUMN("urgent", "urgent", FLAG, .rank = 3),
+    TL_COLUMN("case", "case", CASE, .in = TL_IN_DATA),
+    TL_COLUMN("text", "what", TEXT, .rank = 1),
+    TL_COLUMN("detail", "more", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("page", "page", TEXT, .rank = 2),
+    TL_COLUMN("button", "action", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("failed", "a job failed", FLAG, .in = TL_IN_DATA),
+    TL_COLUMN("news", "only worth knowing", FLAG, .in = TL_IN_DATA),
+    TL_COLUMN("mark", "grows with more to do", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN_END};
+const struct tl_shape tl_tasks_shape = {
+    "tasks",
+    "Needs a person",
+    {{.list = true, .empty = "Nothing needs a person.", .columns = columns}}};
+
+/* No name stands before a text here. */
+static struct tl_json *public_row(const struct tl_json *task)
+{
+    struct tl_json *row = tl_json_object();
+    char text[2100];
+
+    for (const struct tl_column *column = columns; column->key != NULL; column++)
+        tl_json_set(row, column->key, tl_json_keep(tl_json_get(task, column->key)));
+    TL_FORMAT(text, "%s%s", tl_json_get(task, "case") != NULL ? "a customer " : "",
+              tl_json_get_str(task, "text"));
+    tl_json_set_str(row, "text", text);
+    return row;
+}
+
+enum tl_status tl_tasks_show(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_json *rows = tl_json_array();
+    struct tl_json *survey = NULL;
+    struct tl_json *roll = NULL;
+    struct tl_json *tasks = NULL;
+    struct tl_why absent = {0};
+    enum tl_status status = TL_OK;
+
+    if (tl_workspace_reach(ws, &absent) != TL_OK)
+        tl_warn(tl_workspace_listener(ws), NULL, "the list lacks what only the node knows: %s",
+                absent.text);
+    else if ((status = tl_today_survey(ws, &survey, why)) == TL_OK)
+        status = tl_roll_count(ws, &roll, why);
+    if (status == TL_OK)
+        status = tl_today_tasks(ws, survey, roll, &tasks, why);
+    TL_EACH_ITEM (task, tasks)
+        tl_json_add(rows, public_row(task));
+    tl_json_free(tasks);
+    tl_json_free(roll);
+    tl_json_free(survey);
+    return tl_emit_if_ok(status, sink, &tl_tasks_shape, &rows, why);
+}
