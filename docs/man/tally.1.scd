@@ -1064,6 +1064,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Lists the debts that you own or hold, earliest step first. With --csv or --json, each row also says who takes
 	the step, and which rule asks for it.
 
+*tally work tasks*
+	List what needs a person, as Today and the summary do.
+
 *tally work blocked*
 	List what is blocked, with sums and remedies.
 
@@ -1519,6 +1522,11 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Each contact of a business gets an email of its own; one for escalation only from the last reminder on.
 	Messages about a consumer's debt go only to the first contact.
+
+*tally customer limit* CUSTOMER [--limit AMOUNT] [--hold on|off]
+	Set a customer's credit limit or credit hold.
+
+	Today tells you when the balance is above the limit. Neither stops reminders or refuses an invoice.
 
 *tally customer assign* CUSTOMER... [--group GROUP] [--staff LOGIN]
 	Set the group or person in charge of many customers.

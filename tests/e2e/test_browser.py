@@ -60,9 +60,17 @@ class Person:
         self.tab.goto(path)
         return self.looked()
 
+    def unfold(self, target, within="main"):
+        """Opens More, or a phone's filters, if the target does not show."""
+        opener = self.tab.locator(within).locator(".unfold:visible, details.menu:not([open]) > summary")
+        if not target.first.is_visible() and opener.count():
+            opener.first.click()
+        return target
+
     def use(self, role, name, place=0, within="main"):
+        target = self.unfold(self.tab.locator(within).get_by_role(role, name=name).nth(place), within)
         with self.tab.expect_navigation():
-            self.tab.locator(within).get_by_role(role, name=name).nth(place).click()
+            target.click()
         return self.looked()
 
     def menu(self, name):
@@ -72,10 +80,10 @@ class Person:
         return self.use("link", name, place)
 
     def press(self, name):
-        return self.use("button", name)
+        return self.use("button", re.compile("^Filter$") if name == "Filter" else name)
 
     def type(self, label, text):
-        self.tab.get_by_label(label, exact=True).fill(text)
+        self.unfold(self.tab.get_by_label(label, exact=True)).fill(text)
         return self
 
     def choose(self, label):
@@ -85,10 +93,6 @@ class Person:
     def attach(self, label, file):
         self.tab.get_by_label(label).set_input_files({"name": file[0], "mimeType": "text/csv", "buffer": file[1]})
         return self
-
-    def record(self, form):
-        self.tab.locator("details.menu > summary").click()
-        return self.open(form)
 
     def search(self, text):
         """By keyboard alone: the first stop skips the menu, and the second is the search."""
@@ -103,7 +107,7 @@ class Person:
 
     def download(self, name):
         with self.tab.expect_download() as file:
-            self.tab.locator("main").get_by_role("link", name=name).first.click()
+            self.unfold(self.tab.locator("main").get_by_role("link", name=name).first).click()
         return pathlib.Path(file.value.path()).read_bytes()
 
     def patiently(self):
@@ -136,9 +140,9 @@ def clerk(person, n):
     person.open("Record a payment").type("Amount", "lots").press("Save payment").sees("lots")
     person.type("Amount", f"{49 - n}.93").press("Save payment").sees("is already recorded")
     person.choose("I have checked it").press("Save payment").sees("The payment is recorded", "$1,000.00", f"By Clerk {n}")
-    statement = person.tab.request.get(person.tab.get_by_role("link", name="Statement").get_attribute("href")).text()
+    statement = person.tab.request.get(person.tab.get_by_role("link", name="Statement").first.get_attribute("href")).text()
     expect("Acme Supply" in statement and "1,000.00" in statement, f"the statement: {statement[-1500:]}")
-    person.menu("Today").open("Replies").open(("We dispute this invoice", "send us your W-9")[n]).press("Mark as done")
+    person.menu("Messages").open(("We dispute this invoice", "send us your W-9")[n]).press("Mark as done")
 
 
 def collector(person, n):
@@ -152,7 +156,7 @@ def collector(person, n):
 
 def manager(person, _):
     """Compares the agencies, finds why one has a case, tries another schedule, and pauses sending."""
-    person.menu("Portfolio").sees("Which agency recovers more", "North Recovery", "River Collections")
+    person.menu("Reports").sees("Which agency recovers more", "North Recovery", "River Collections")
     expect(b"_minor" in person.download("CSV"), "the figures as CSV")
     # Which debts are paid by now depends on the agency that their random ids gave them.
     placed = re.search(r"OLD-\d+", person.go("/cases?stage=placed").text)[0]
@@ -164,16 +168,16 @@ def manager(person, _):
 
 def compliance(person, n):
     """Records a complaint and a hold, answers the complaint, takes the dossier, and sees who read the case."""
-    person.search("INV-1001").record("Record a complaint").press("Save complaint")
+    person.search("INV-1001").open("Record a complaint").press("Save complaint")
     if n > 0:  # the first person recorded the same today
         person.sees("is already recorded").choose("I have checked it").press("Save complaint")
     person.sees("The complaint is recorded")
-    person.record("Set a hold").press("Set hold").record("Release a hold")
+    person.open("Set a hold").press("Set hold").open("Release a hold")
     person.tab.locator("main input[type=radio]").first.check()
     person.press("Release hold")
     expect(b"<html" in person.download("Dossier"), "the dossier")
     person.menu("Compliance").sees("INV-1001").open("All open complaints").press("Mark as answered")
-    person.menu("Compliance").open("Who read whose data").sees(f"Clerk {n}", f"Manager {n}").menu("Node").sees("3 of 3")
+    person.menu("Compliance").open("Who read whose data").sees(f"Clerk {n}", f"Manager {n}").go("/node").sees("3 of 3")
     person.use("button", "Sign out", within="header").sees("Sign in")
     person.type("Email or login", f"compliance.{n}").type("Password", "wrong").press("Sign in")
     person.type("Password", paging.PASSWORD).press("Sign in").sees("Today")
@@ -181,7 +185,7 @@ def compliance(person, n):
 
 def manual(person):
     """Asks for help on a page, searches, and reads the pages that have pictures, wide tables and long commands."""
-    person.menu("Node").menu("Help")
+    person.go("/node").menu("Help")
     expect(person.tab.locator(":target").inner_text() == "Check the node", f"Help leads to {person.tab.url}")
     person.type("Search the manual", "zzyzx").press("Search").sees("No section has")
     person.type("Search the manual", "bounced check").press("Search")
@@ -219,5 +223,5 @@ def browser(build, _):
         other_pages(Person(chromium, seen, invite(owner, "Admin", "Second Admin"), NARROW, None))
         manual(owner)
         manual(Person(chromium, seen, invite(owner, "Viewer", "Phone Reader"), SMALLEST, None))
-        agent.menu("Cases").sees("OLD-").menu("Portfolio").sees("By creditor")
+        agent.menu("Accounts").sees("OLD-").menu("Reports").sees("By creditor")
         print(f"axe checked {chromium.checked} pages")

@@ -43,24 +43,27 @@ def found(visitor, text):
         page = visitor.get("/search?" + urllib.parse.urlencode({"q": text}))
         return page if "may be incomplete" not in page.text else None
 
-    return [row.text for body in wait_until(search, 60, "the search index").main.all("tbody") for row in body.all("th")]
+    page = wait_until(search, 60, "the search index")
+    if page.path.startswith("/customers/"):  # the only match
+        return [next(page.main.all("h1")).text]
+    return [row.text for body in page.main.all("tbody") for row in body.all("th")]
 
 
 def searching(clerk, viewer, paths):
-    maya = ["Maya Ortéga-Muñoz 2 cases"]
+    maya = ["Maya Ortéga-Muñoz"]
     for text in ("maya", "ORTEGA", "mun ma", "Muñoz, M", "C-Maya", "MAYA@example.com", "+1 (512) 555-0177", "5550177"):
         same(found(clerk, text), maya, f"the hits for {text!r}")
     for text in ("obrien", "o'bri", "Brien ann"):
-        same(found(clerk, text), ["Ann O'Brien A1"], f"the hits for {text!r}")
+        same(found(clerk, text), ["Ann O'Brien"], f"the hits for {text!r}")
     for text in ("mayas", "maya obrien", "aya", "213-555-0177", "maya@example.org", "%", "Maya Z"):
         same(found(clerk, text), [], f"the hits for {text!r}")
-    same(found(clerk, SCRIPT), [f"{SCRIPT} Example S1"], "a name that is markup")
+    same(found(clerk, SCRIPT), [f"{SCRIPT} Example"], "a name that is markup")
     same(len(found(clerk, "fay")), 50, "hits for a common name")
     clerk.get("/search?q=fay").has("More customers may match")
     same(clerk.get("/search?q=m1").path, paths["M1"], "where an account number leads")
     clerk.get("/search?q=" + "x" * 201, 422).has("1 to 200 bytes")
     same(found(viewer, "maya"), [], "a viewer's hits for a name")
-    same(found(viewer, "C-Maya"), ["2 cases"], "a viewer's hits for a number")
+    same(found(viewer, "C-Maya"), ["The customer of M1"], "a viewer's hits for a number")
 
 
 def listing(ledger, clerk, viewer):
@@ -131,7 +134,7 @@ def calls_due(ledger):
 def calling(ledger, collector, paths):
     expect({"M1", "M2", "S1"} <= calls_due(ledger), f"calls are due for {calls_due(ledger)}")
     form = collector.get(paths["M2"]).has("Next: call the customer").follow("Record the call")
-    page = collector.get(paths["M2"]).has("Collection policy: ", "Steps can come later").lacks("Policy of the consortium")
+    page = collector.get(paths["M2"] + "?show=everything").has("Collection policy: ", "Steps can come later").lacks("Policy of the consortium")
     same(page.figure("Past due"), "87 days", "the days up to today")
     collector.get(paths["F41"] + "/report").submit("Save", fact="stop-calling")
     collector.get(paths["F41"] + "/call").has("You may not call").submit("Save call", result="talked").has("It was not allowed")
@@ -146,7 +149,7 @@ def calling(ledger, collector, paths):
 def protecting(collector, manager, paths):
     case = paths["E1"]
     collector.get(case + "/release", 403)
-    manager.get(case + "/release").has("no hold")
+    manager.get(case + "/release").has("not on hold by staff")
     collector.get(case + "/hold").submit("Set hold", kind="hardship").has("On hold: hardship").lacks("Release a hold")
     for form in ("release", "dispute-end", "credit", "reversal", "place", "report-end", "complaint-answer"):
         collector.post(f"{case}/{form}", 403, kind="hardship")
@@ -170,8 +173,8 @@ def papers(ledger, clerk, viewer, paths):
     same((file.raw, file.headers["Content-Disposition"]), (content, 'attachment; filename="deal.html"'), "the document")
     page.follow("Change").submit("Save details", 422, email="maya").has("Enter one email address")
     page.follow("Change").submit("Save details", phone="512 555 0199").has("512 555 0199")
-    same((found(clerk, "5125550199"), found(clerk, "512-555-0177")), (["Maya Ortéga-Muñoz 2 cases"], []), "the hits after a change")
-    ledger.run("creditor", "receipt", "verify", save(ledger, page.follow("Proof of record").raw))
+    same((found(clerk, "5125550199"), found(clerk, "512-555-0177")), (["Maya Ortéga-Muñoz"], []), "the hits after a change")
+    ledger.run("creditor", "receipt", "verify", save(ledger, page.follow("Full record").follow("Proof of record").raw))
     expect(b"<html" in viewer.get(paths["M1"]).lacks("Maya", "Calls back", "deal.html", "555").follow("Dossier").raw, "no dossier")
     for part in ("note", "statement", "documents/1"):
         viewer.get(f"{paths['M1']}/{part}", 403)

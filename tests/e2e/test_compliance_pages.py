@@ -2,6 +2,7 @@
 import contextlib
 import csv
 import io
+import re
 import sqlite3
 
 from agencies import Agencies, after, same
@@ -72,13 +73,18 @@ def breaches_and_misfits(ledger, viewer):
     def about(query=""):
         return [row["about"] for row in table(viewer, f"/compliance/violations?format=csv{query}") if row["rule"] == "engine.entry"]
 
-    before = int(viewer.get("/").figure("Violations this month"))
+    def this_month():
+        found = re.search(r"(\d+) violations? this month", viewer.get("/").text)
+        return int(found[1]) if found else 0
+
+    before = this_month()
     for words in (("FURNISHED", "--set", "account_status=93"), ("PAYMENT_REVERSAL", "--set", "payment=none")):
         ledger.run(AGENCY, "submit", *words, "--case", "C1", "--date", today(), code=8)
     same((about(), about("&rule=engine.entry")), (["furnished"], ["payment_reversal"]), "breaches, and misfits")
     viewer.get("/compliance").has("In the last 12 months: 1.").follow("before it was eligible").has("C1").lacks("did not fit", "A1")
     new = [row for row in table(viewer, "/compliance/violations?format=csv") if row["about"] == "furnished"]
-    same(int(viewer.get("/").has("1 record did not fit").figure("Violations this month")), before + len(new), "this month's count")
+    viewer.get("/").has("1 record did not fit")
+    same(this_month(), before + len(new), "this month's count")
 
 
 def verification(ledger):

@@ -77,7 +77,7 @@ def agree(chromium, m, tab):
 def record(chromium, tab, debtor, form, button, **typed):
     tab.goto("/cases")
     follow(tab, debtor)
-    tab.get_by_text("Record…").click()
+    tab.locator("details.menu > summary").click()
     follow(tab, form)
     for label, text in typed.items():
         tab.get_by_label(label.replace("_", " "), exact=True).fill(text)

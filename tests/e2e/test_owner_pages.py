@@ -24,10 +24,9 @@ STATES = {
 TYPED = {"amount_minor": "10.00", "pay_by": SOON, "installments": "3", "first_on": SOON, "due_on": "2070-06-25", "time": "15:00",
          "text": "Spoke with Lee.", "address": "other@example.com", "file": ("contract.txt", b"We agree.")}
 OTHERWISE = {"call": {"amount_minor": "", "pay_by": "", "time": ""}, "settlement": {"amount_minor": "850.00"},
-             "plan-change": {"amount_minor": "300.00"}, "dispute-end": {"amount_minor": ""}, "void": {}, "invoice": {"file": None},
-             "debits": {"account": "021000021 123456789", "amount_minor": "", "first_on": ""}}
+             "plan-change": {"amount_minor": "300.00", "first_on": "2070-06-10"}, "dispute-end": {"amount_minor": ""}, "address": {"phone": "512-555-0199"}, "invoice": {"file": None}}
 # These depend on the vault, the policy or a provider, which no page of a debt asks.  Their forms name the cause.
-ELSEWHERE = {"erase", "document-withdrawal", "report-end", "unstop", "consent-end", "pay-link", "code", "debits", "letter"}
+ELSEWHERE = {"erase", "document-withdrawal", "report-end", "unstop", "consent-end", "pay-link", "code", "autopay-stop", "debits", "letter"}
 
 
 @contextlib.contextmanager
@@ -74,7 +73,7 @@ def offered_forms_work(member, owner):
         same(len(offered), len(set(offered)), f"the forms of an invoice that is {state}")
         for n, path in enumerate(sorted(set(offered) - ELSEWHERE - {"email"}), 1):
             answer = fill(owner.get(f"/cases/{prepared(n)}/{path}"), path).send(None)
-            if answer.status != 200:
+            if answer.status != 200 and "or confirm it" not in answer.text:
                 refused.append(f"{state}, {path}: {answer.text[:260]}")
     expect(not refused, "\n".join(refused))
 
@@ -84,9 +83,9 @@ def one_row_for_a_limit(member, owner):
     member.tally("customer", "limit", "K1", "--limit", "1,100.00")
     owner.get("/").lacks("credit limit")
     member.tally("customer", "limit", "K1", "--limit", "1,000.00")
-    same([row["kind"] for row in member.ask("work", "tasks")["tasks"]].count("over_limit"), 1, "the rows")
-    form = owner.get("/").has("credit limit").follow("Decide")
-    owner.get("/customers?has=over_limit").has("Zebulon Works 1", "Over limit").lacks("Zebulon Works 2")
+    same([row["what"] for row in member.ask("work", "tasks")].count("over_limit"), 1, "the rows")
+    form = owner.get("/").has("credit limit").follow("Hold or raise")
+    owner.get("/customers?status=over-limit").has("Zebulon Works 1").lacks("Zebulon Works 2")
     expect(b"1000.00" in owner.get("/customers").follow("Download CSV").raw, "the limit in the CSV file")
     form.submit("Save", hold="on").has("Credit hold")
     owner.get("/").lacks("credit limit")
@@ -101,7 +100,7 @@ def statements(member):
     member.tally("hold", "INV-3")
     member.tally("pay", "INV-5", "100.00")
     sent = {}
-    for day in (4, 5, 7, 8, 34, 35, 36):  # June 7 is a Saturday
+    for day in (4, 5, 7, 8, 14, 20, 26, 32, 35, 36):  # June 7 is a Saturday
         for hour in (10, 11):
             before = len(member.server.messages)
             member.morning(day, hour)

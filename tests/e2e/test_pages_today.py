@@ -90,18 +90,17 @@ def table_of(page):
 def overview(m, clerk, viewer):
     today = clerk.get("/")
     sent = [row for row in m.ask("send", "log") if row["state"] not in ("unsent", "unclear", "printed")]
-    same([today.figure(label) for label in ("Collected today", "Plans started", "Messages sent", "Violations this month")],
-         ["$1,040.25", "1", str(len(sent)), "0"], "the day's figures")
+    same([today.figure(label) for label in ("Collected this week", "Going out today")], ["$1,040.25", f"{len(sent)} sent"], "the day's figures")
     portfolio = clerk.get("/portfolio").has("$14,699.75")
     same(portfolio.figure("Owed"), "$14,700", "the rounded headline")
     clerk.get(f"/search?q=INV-{DISPUTES}").has("Next: answer the dispute").lacks("Due since", "charge off", "happens by itself")
-    today.has("2 payments", "1 message may or may not have left", "2 letters to print and mail", "Messages about 1 debt are planned")
-    needs = today.rows("Needs a person")
-    same([row[0].split()[-1] for row in needs[:3]], [f"INV-{n}" for n in (AFRAID, COMPLAINS, WRITES)], "the most urgent")
+    today.has("2 payments", "1 message may or may not have left", "2 letters to print and mail", "more planned for 1 debt")
+    needs = [re.search(r"INV-\d+", row.text) for row in today.find("h2", "Needs a person").parent.parent.all("li")]
+    same([found[0] for found in needs if found][:3], [f"INV-{n}" for n in (AFRAID, COMPLAINS, WRITES)], "the most urgent")
     today.has("Safety concern").lacks("kill myself")
-    today.follow("Open this message").has("kill myself", "988")
-    today.has(f"{SCRIPT} INV-{WRITES}")
-    today.follow("No mailing address on file").has(f"INV-{NOWHERE}", "1 debt")
+    today.follow(f"Read Zebulon Works {AFRAID}").has("kill myself", "988")
+    today.has(f"{SCRIPT} Reply")
+    clerk.get("/sending").follow("No mailing address on file").has(f"INV-{NOWHERE}", "1 debt")
 
     listed = [row for row in m.ask("work") if row["kind"] != "reply"]
     work = clerk.get("/work")
@@ -127,10 +126,10 @@ def roles(m, server, viewer, collector):
     collector.get("/sending").has("Paused: nothing goes out").lacks("messages go to your customers")
     expect(any(row["topic"] == "stopped" for row in m.ask("send", "status", code=None)), "sending goes on")
     paging.sign_in(server, "compliance").get("/sending").submit("Resume sending").has("Live").lacks("Sending is paused")
-    collector.get("/").submit("Stop everything").has("Everything automatic is stopped", "On hold").lacks("Start again")
+    collector.get("/").submit("Stop everything").has("Everything automatic is stopped").lacks("Start again")
     same({row["cause"] for row in m.ask("automation")}, {"all_stopped"}, "the holds")
     collector.get("/automation").has("Staff have stopped everything automatic", "It holds everything automatic for")
-    paging.sign_in(server, "compliance").get("/").submit("Start again").lacks("is stopped", "On hold")
+    paging.sign_in(server, "compliance").get("/").submit("Start again").lacks("is stopped")
 
 
 def own_queues(m, ann, bob):
@@ -206,7 +205,7 @@ def approvals(m, manager):
 
 
 def messages(m, clerk):
-    page = clerk.get("/").follow("Review unclear").follow("Say if it left").has(f"ap{DROPPED}@example.com")
+    page = clerk.get("/").follow("may or may not have left").follow("Say if it left").has(f"ap{DROPPED}@example.com")
     page.submit("Yes, it left").has("counts as sent").lacks("may or may not")
     same(m.ask("send", "log", f"INV-{DROPPED}")[0]["state"], "sent", "the settled message")
 
@@ -217,7 +216,7 @@ def messages(m, clerk):
     batch = batch.submit("Mark as mailed", 422).has("outdated").submit("Check for outdated")
     same([row[0] for row in batch.rows("Take these out")], [f"Zebulon Works {OUTDATED} INV-{OUTDATED}"], "letters to take out")
     batch.submit("Mark as mailed").has("1 letter is marked as mailed, not counting what you took out")
-    clerk.get("/").has("No mailing address on file", "Messages about 1 debt are planned")
+    clerk.get("/").has("No mailing address on file", "more planned for 1 debt")
     clerk.get(batch.path + "/pdf", 404)
     clerk.get("/work").lacks(f"INV-{LETTER} ")
 

@@ -30,7 +30,7 @@ def people_questions(build, _rng):
         listed(agency)
         with Server(agency) as server:
             today = sign_in(server, "manager").get("/").has("may be a person who is dead")
-            page = today.follow("Compare the two records").has("Ann Able, born 1960-01-01, 1 Oak Road", "Alike in: name, address, phone")
+            page = today.follow("may be a person who is dead").has("Ann Able, born 1960-01-01, 1 Oak Road", "Alike in: name, address, phone")
             page.lacks("1111").submit("Yes for A2").has("answer is recorded").lacks("Ann Able")
             api = server.client()
             expect("Bo Burns" in str(api.get("/v1/person-questions")), "the API lacks a question")

@@ -14,8 +14,6 @@
 #include "run/private.h"
 #include "workspace/inside.h"
 
-#include "tl/today.h"
-
 #include <stdlib.h>
 
 static void start(const char *policy)
@@ -195,11 +193,7 @@ static const char *week(void)
 
 static const struct tl_json *taken_back(void)
 {
-    struct tl_why why = {0};
-    struct tl_json *needs;
-
-    assert_int_equal(tl_today_needs(member_workspace(), NULL, 1, &needs, &why), TL_OK);
-    return at(kept(needs), "taken_back");
+    return where(tally("work tasks"), "what", "taken_back");
 }
 
 /* A deposit that was linked by its amount waits again, with its candidates. */
@@ -270,7 +264,8 @@ static void what_the_books_take_back_is_told_and_is_not_less_owed(void **state)
     polled();
     has(week(), "1 payment, net 250.00 USD; besides, your books show 200.00 USD less owed",
         "took back 1,390.75 USD of 2 payments");
-    same(sorted(taken_back(), "amount_minor"), "134075; 5000");
+    same(sorted(taken_back(), "text"), "a customer paid 1,340.75 USD that your books took back; a "
+                                       "customer paid 50.00 USD that your books took back");
     days_pass(TL_TAKEN_BACK_DAYS + 1);
     none(taken_back());
 }

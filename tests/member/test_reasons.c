@@ -90,8 +90,8 @@ static void rewording_changes_no_remedy(void **state)
          "/settings/channels set up the channel; /settings/states/US-TX enter what is missing");
 
     sql("UPDATE message_wait SET reason = 'letters are not set up', code = 'other'");
-    same(list(tally("work blocked"), "setting remedy"),
-         "false open each case to see what it needs");
+    same(list(tally("work blocked"), "setting"), "false");
+    same(list(tally("work blocked"), "remedy"), "");
     sql("UPDATE message_wait SET reason = 'other words', code = 'staff_call'");
     none(tally("work blocked"));
     lacks(text(tally_exits(ANY_EXIT, "send status"), ""), "other words");

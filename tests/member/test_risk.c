@@ -209,7 +209,7 @@ static const char *calls_of_today(void)
     assert_int_equal(tl_today_survey(member_workspace(), &survey, &why), TL_OK);
     assert_int_equal(tl_today_needs(member_workspace(), kept(survey), 5, &needs, &why), TL_OK);
     return format("%s, %zu slower", list(at(kept(needs), "rows"), "customer"),
-                  count(at(needs, "slower")));
+                  count(where(tally("work tasks"), "what", "slower")));
 }
 
 static void calls_go_by_the_money_at_risk(void **state)

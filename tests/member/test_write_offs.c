@@ -2,8 +2,6 @@
  */
 #include "receivables.h"
 
-#include "tl/today.h"
-
 /* Rows of "NUMBER CUSTOMER OPEN WRITTEN_OFF STATUS", each for an invoice of 100.00. */
 static const struct tl_json *books(const char *rows, int days_ago)
 {
@@ -36,14 +34,7 @@ static void stands(int64_t loss, int64_t recovery, int64_t unexplained)
 /* How many invoices Today reminds staff to book. */
 static int64_t to_book(void)
 {
-    struct tl_json *needs;
-    struct tl_why why = {0};
-    int64_t count;
-
-    assert_int_equal(tl_today_needs(member_workspace(), NULL, 1, &needs, &why), TL_OK);
-    count = tl_json_get_int(needs, "unbooked_count");
-    tl_json_free(needs);
-    return count;
+    return (int64_t)count(where(tally("work tasks"), "what", "unbooked"));
 }
 
 static void a_list_writes_off(void **state)

@@ -15,6 +15,8 @@ BY_HAND = {
     "add_customer": ("", "/customers/new"),
     "update_customer": ("", "/customers/{id}/details"),
     "set_customer_contact": ("", "/customers/{id}/contact"),
+    "set_credit_limit": ("", "/customers/{id}/credit"),
+    "list_tasks": ("", "/"),
     "remove_customer": ("", "/customers/{id}/remove"),
     "list_schedules": ("", "/settings/schedule/customers"),
     "add_schedule": ("", "/settings/schedule"),

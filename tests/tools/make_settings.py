@@ -28,6 +28,7 @@ SECTIONS = {
         "number that you set applies at once."),
     "email": "Your [mail server and mailbox](../guides/email.md).",
     "letters": "[Printed letters](../guides/printing.md).",
+    "statements": "[Monthly statements](../staff/customers.md#send-monthly-statements).",
     "provider": "Your provider of [texts and calls](../guides/texts.md).",
     "push": "Your provider of [push notifications](../guides/push.md).",
     "run": "[The routine](../guides/routine.md). Hours are 0 to 23, in `time_zone`.",

@@ -37,6 +37,8 @@ enum need {
     OFFERED_IN,
     PLACED_IN,
     HELD,
+    UNPAUSED,
+    STEP_COMING,
     NEEDS
 };
 
@@ -65,7 +67,7 @@ static const struct {
             {&tl_op_suit_record, {JUDGED}, "satisfied"},
             {&tl_op_suit_record, {IN_COURT}, "dismissed"},
             {&tl_op_promise, {OPEN}, NULL},
-            {&tl_op_callback, {OPEN}, NULL},
+            {&tl_op_callback, {OPEN, UNPAUSED}, NULL},
             {&tl_op_callback_cancel, {CALLED_BACK}, NULL},
             {&tl_op_pay_link, {OPEN}, NULL},
             {&tl_op_plan, {OPEN, WITHOUT_DEAL}, NULL},
@@ -75,7 +77,7 @@ static const struct {
             {&tl_op_debit_authorize, {ARRANGED}, NULL},
             {&tl_op_debit_phone, {ARRANGED, CONSUMERS}, NULL},
             {&tl_op_autopay_stop, {AUTOMATIC}, NULL},
-            {&tl_op_settle, {OPEN}, NULL},
+            {&tl_op_settle, {OPEN, WITHOUT_DEAL}, NULL},
             {&tl_op_pay_reverse, {PAID_ON}, NULL},
             {&tl_op_credit, {OPEN, OWNED}, NULL},
             {&tl_op_credit_apply, {CREDIT_APPLIES}, NULL},
@@ -97,7 +99,7 @@ static const struct {
             {&tl_op_address_record, {OPEN}, NULL},
             {&tl_op_consumer_hours, {OPEN, CONSUMERS}, NULL},
             {&tl_op_complaint_answer, {COMPLAINED_OF}, NULL},
-            {&tl_op_step_skip, {OPEN, HELD}, NULL},
+            {&tl_op_step_skip, {OPEN, HELD, STEP_COMING}, NULL},
             {&tl_op_placement, {OWNED, PLACED_OUT}, NULL},
             {&tl_op_client_ask, {OPEN, PLACED_IN}, NULL},
             {&tl_op_erase, {OWNED, NAMED}, NULL}};
@@ -137,7 +139,9 @@ static const char *unmet(enum need need, const struct tl_json *s)
         [NOTHING] = {true, NULL},
         [OPEN] = {open, "This case is closed."},
         [IN_CREDIT] = {net_minor < 0, "This case has no credit."},
-        [WITHOUT_DEAL] = {!arranged, "A payment plan or settlement is running."},
+        [WITHOUT_DEAL] = {!tl_json_has_str(s, "deal", "plan") &&
+                              !tl_json_has_str(s, "deal", "settlement"),
+                          "A payment plan or settlement is running."},
         [OWNED] = {owned, "Only the creditor can do this."},
         [CONSUMERS] = {tl_json_get_bool(s, "consumer"), "This is only for a consumer's debt."},
         [PAID_ON] = {tl_json_count(tl_json_get(s, "payments")) > 0, "This case has no payment."},
@@ -155,7 +159,7 @@ static const char *unmet(enum need need, const struct tl_json *s)
         [NAMED] = {!has_flag(s, "erased"), "The personal data is erased."},
         [CALLED_BACK] = {has_flag(s, "callback"), "No callback is set."},
         [DISPUTED] = {has_flag(s, "dispute"), "No dispute is open."},
-        [ON_HOLD] = {has_flag(s, "hold"), "Staff have not put this case on hold."},
+        [ON_HOLD] = {has_flag(s, "hold"), "This case is not on hold by staff."},
         [COMPLAINED_OF] = {has_flag(s, "complaint"), "No complaint waits for an answer."},
         [SUABLE] = {is_suable(s), "A suit comes after the demand, and only once."},
         [SUIT_APPROVED] = {approved, "No suit waits to be filed."},
@@ -170,6 +174,10 @@ static const char *unmet(enum need need, const struct tl_json *s)
         [PLACED_OUT] = {placed || offered, "No agency has this case."},
         [OFFERED_IN] = {offered && !owned, "This case is not on offer to you."},
         [PLACED_IN] = {placed && !owned, "This case is not placed with you."},
+        [UNPAUSED] = {!has_flag(s, "hold"), "This case is on hold."},
+        [STEP_COMING] = {tl_json_get(s, "next_step") != NULL && !arranged && !has_flag(s, "hold") &&
+                             !tl_json_has_str(s, "next_step", "dispute_answer"),
+                         "No reminder, demand, offer or call is next."},
         [HELD] = {tl_json_get_bool(s, "held"), "An agency has this case."}};
 
     return states[need].holds ? NULL : states[need].otherwise;

@@ -187,7 +187,11 @@ void tl_standing_next(struct tl_timeline *t, struct tl_json *row)
     say_wait(t, &line, next);
     say_on_way(t, &line);
     if (now != NULL)
-        tl_line_fill(&line, "[ Due since {due_on}.][ The deadline is {deadline_on}.]", now);
+        tl_line_fill(&line,
+                     strcmp(step, "dispute_answer") == 0
+                         ? "[ The deadline is {deadline_on}.]"
+                         : "[ Due since {due_on}.][ The deadline is {deadline_on}.]",
+                     now);
     else if (step[0] != '\0' && !disputed)
         say_step(t, &line, next);
     if (step[0] != '\0' && !disputed && t->c.placement == TL_PLACEMENT_NONE &&

@@ -77,8 +77,8 @@ static void add_letters(struct tl_tasks *t)
             t,
             (struct tl_task){"letters_due", "/lists", "Export", COLLECTS,
                              .detail = "Nothing goes out by itself, because sending is not live."},
-            tl_json_get_int(tl_json_get(t->survey, "letters"), "count"), "letter is due",
-            "letters are due");
+            tl_json_get_int(tl_json_get(t->survey, "letters"), "count"),
+            "reminder or letter is due", "reminders or letters are due");
     tl_json_free(sender);
 }
 
@@ -124,6 +124,9 @@ static void add_days(struct tl_tasks *t)
     tl_task_count(
         t, (struct tl_task){"violations", "/compliance", .can = TL_CAN_VIEW, .news = true},
         tl_json_get_int(t->survey, "violations"), "violation this month", "violations this month");
+    tl_task_count(t, (struct tl_task){"misfits", "/compliance", .can = TL_CAN_VIEW, .news = true},
+                  tl_json_get_int(t->survey, "misfits"), "record did not fit its debt this month",
+                  "records did not fit their debts this month");
 }
 
 /* ---- money and decisions ---- */
@@ -270,7 +273,11 @@ static void add_bounced(struct tl_tasks *t, const struct tl_json *found)
 static struct tl_task about_case(const char *what, const struct tl_json *row, char page[64])
 {
     (void)snprintf(page, 64, "/cases/%s", tl_json_get_str(row, "case"));
-    return (struct tl_task){what, page, .can = TL_CAN_VIEW, .case_id = tl_json_get_str(row, "case"),
+    return (struct tl_task){what,
+                            page,
+                            .can = TL_CAN_VIEW,
+                            .case_id = tl_json_get_str(row, "case"),
+                            .number = tl_json_get_chars(row, "number"),
                             .news = true};
 }
 

@@ -38,8 +38,9 @@ static unsigned can_for(const char *page)
  */
 static bool needs_person(const struct tl_json *hold)
 {
-    return tl_json_get_bool(hold, "urgent") || (tl_hold_cause(hold)->scope <= TL_SCOPE_SOURCE &&
-                                                tl_json_get(hold, "overridden_until") == NULL);
+    return tl_json_get_bool(hold, "urgent") ||
+           ((tl_hold_cause(hold)->asks || tl_hold_cause(hold)->scope <= TL_SCOPE_SOURCE) &&
+            tl_json_get(hold, "overridden_until") == NULL);
 }
 
 /* The sender's status tells of a channel. */

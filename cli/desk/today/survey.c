@@ -47,9 +47,6 @@ static enum tl_status sum_collected(struct tl_sink *sink, size_t section, const 
 static void count_month(struct tl_db *db, int32_t today, struct tl_json *survey)
 {
     static const char *const counts[][2] = {
-        {"contacts", "SELECT count(*) FROM contact t CROSS JOIN progress p WHERE t.date >= ? AND"
-                     " t.author = p.member AND t.kind = 'attempt' AND"
-                     " coalesce(t.outcome, '') <> 'bounced'"},
         {"violations",
          "SELECT count(*) FROM violation t CROSS JOIN progress p WHERE t.date >= ? AND"
          " t.party = p.member AND t.kind <> '" TL_RULE_OF_MISFITS "'"},

@@ -22,6 +22,7 @@ void tl_task_add(struct tl_tasks *t, const struct tl_task *task, const char *for
     tl_json_set_given(row, "detail", task->detail);
     tl_json_set_given(row, "button", task->button);
     tl_json_set_given(row, "case", task->case_id);
+    tl_json_set_given(row, "number", task->number);
     TL_SET(row, TL_BOOL("urgent", task->urgent), TL_BOOL("failed", task->failed),
            TL_BOOL("summed", task->summed), TL_BOOL("news", task->news));
     tl_json_add(t->rows, row);

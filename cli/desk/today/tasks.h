@@ -33,6 +33,7 @@ struct tl_task {
     bool failed;
     bool summed;
     bool news;
+    const char *number; /* of that case; optional */
 };
 void tl_task_add(struct tl_tasks *t, const struct tl_task *task, const char *format, ...)
     TL_PRINTF(3, 4);

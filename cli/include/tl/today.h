@@ -20,7 +20,7 @@
  *   next_close_s       only while yesterday is not over on a shared ledger: when it will be
  *   set_aside          the member's own debts that are set aside
  *   collected          since Monday, a row for each currency: currency, collected_minor, payments
- *   violations         the member's own, this month
+ *   violations, misfits   the member's own, this month
  *   kinds              work by kind, most urgent first: kind, count, oldest_on, near (deadlines).
  *                      A call after a broken promise or plan has the kind broken_promise
  *   letters, calls     the work that an export can take: count, oldest_on.  Letters that wait to

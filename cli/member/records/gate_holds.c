@@ -20,11 +20,17 @@ enum {
     OWN = 0,
     NONE = 0
 };
-enum { FIXED = 1, QUIET = 2 };
+enum { FIXED = 1, QUIET = 2, ASKS = 4 };
 
 const struct tl_cause_row tl_causes[TL_CAUSES] = {
 #define CAUSE(NAME, code, scope, acts, flags, ...)                                                 \
-    {code, TL_SCOPE_##scope, acts, ((flags)&FIXED) != 0, ((flags)&QUIET) != 0, __VA_ARGS__},
+    {code,                                                                                         \
+     TL_SCOPE_##scope,                                                                             \
+     acts,                                                                                         \
+     ((flags)&FIXED) != 0,                                                                         \
+     ((flags)&QUIET) != 0,                                                                         \
+     ((flags)&ASKS) != 0,                                                                          \
+     __VA_ARGS__},
 
 #include "gate.def"
 #undef CAUSE

@@ -43,6 +43,7 @@ struct tl_cause_row {
     bool fixed;    /* nobody can override it */
 
     bool quiet; /* it never needs a person */
+    bool asks;  /* only a person can end it, so it is a task at once */
     int32_t patience_days;
     const char *page;
     const char *sentence;

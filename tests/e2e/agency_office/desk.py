@@ -9,36 +9,36 @@ CARD = "4111 1111 1111 1111"
 
 def callback(office, chris):
     """A conversation bars calls for a week, unless the customer asks for one."""
-    chris.go("/search?q=DK-1").record("Record a call").choose("Spoke with the customer").choose("The customer called us").press("Save call")
-    chris.record("Set a callback").type("Time", "21:30").press("Set callback").sees("from 8 am to 9 pm")
+    chris.go("/search?q=DK-1").open("Record a call").choose("Spoke with the customer").choose("The customer called us").press("Save call")
+    chris.open("Set a callback").type("Time", "21:30").press("Set callback").sees("from 8 am to 9 pm")
     chris.type("Time", "15:00").press("Set callback").sees("too recent").check("desk-callback")
     chris.choose("The customer asked").press("Set callback").sees("3:00 pm their time")
     chris.go("/queue").sees("Maya Able", "Callback").press("Next account").sees("Nobody can be called")
     office.later(0, 15)
     office.admin.visitor.get("/next").submit("Next account").has("Nobody can be called")
     chris.go("/").sees("1 callback is due").open("Open your queue").check("desk-queue").press("Next account").sees("Maya Able")
-    chris.record("Record a call").choose("Spoke with the customer").press("Save call").sees("The call is recorded")
+    chris.open("Record a call").choose("Spoke with the customer").press("Save call").sees("The call is recorded")
     expect("Callback" not in chris.text and "broke" not in chris.text, chris.text)
 
 
 def payments(office, chris):
-    chris.record("Add a note").type("Note", f"Visa {CARD}").press("Save note").sees("looks like a card number")
-    chris.open("Cancel").record("Send a pay link").press("Send link").sees("cannot go out").check("desk-link")
+    chris.open("Add a note").type("Note", f"Visa {CARD}").press("Save note").sees("looks like a card number")
+    chris.open("Cancel").open("Send a pay link").press("Send link").sees("cannot go out").check("desk-link")
     chris.choose("Text").press("Send link").sees("goes out in a moment")
-    chris.record("Agree on a payment plan").type("Number of installments", "3").type("First one is due on", after(str(office.today), 20))
-    chris.press("Save plan").record("Take a debit authorization by phone").sees("3 times: $200.00 on", "(918) 555-0100").check("desk-script")
+    chris.open("Agree on a payment plan").type("Number of installments", "3").type("First one is due on", after(str(office.today), 20))
+    chris.press("Save plan").open("Take a debit authorization by phone").sees("3 times: $200.00 on", "(918) 555-0100").check("desk-script")
     chris.type("Routing number and account number", f"123456780 {CARD}").type("Recording of this call", "R-17").choose("I checked")
     chris.press("Save authorization").sees("looks like a card number").type("Routing number and account number", "123456780 5550123")
     chris.choose("I checked").press("Save authorization").sees("The authorization is recorded")
-    chris.record("Stop automatic payments").press("Stop them").sees("are stopped").press("Next account")
+    chris.open("Stop automatic payments").press("Stop them").sees("are stopped").press("Next account")
 
 
 def letters(office, chris):
-    chris.go("/search?q=DK-2").record("Record a dispute").choose("not their debt").choose("came in writing").press("Save dispute")
-    chris.record("Add a document").attach("File", ("contract.txt", b"Signed")).press("Add document")
-    chris.record("Send a letter").choose("The balance").press("Send letter").sees("verification must go out first")
+    chris.go("/search?q=DK-2").open("Record a dispute").choose("not their debt").choose("came in writing").press("Save dispute")
+    chris.open("Add a document").attach("File", ("contract.txt", b"Signed")).press("Add document")
+    chris.open("Send a letter").choose("The balance").press("Send letter").sees("verification must go out first")
     chris.choose("Verification").choose("contract.txt").check("desk-letter").press("Send letter").sees("letters that you print")
-    chris.go("/search?q=DK-1").record("Send a letter").choose("A copy of the validation").press("Send letter").sees("joins the next batch")
+    chris.go("/search?q=DK-1").open("Send a letter").choose("A copy of the validation").press("Send letter").sees("joins the next batch")
     office.ledger.round(AGENCY)
     link, = (one for one in office.member.news() if "Here is your link" in one.text)
     same(link.channel, "text", "the pay link's channel")

@@ -52,6 +52,6 @@ def steps(office):
     expect("We received $2,250.00" in text_of(thanks), text_of(thanks))
     admin.go("/outbox").press("Stop sending thanks")
 
-    clerk.go("/").sees("Quince Motors needs a new email address").check("letters-today").open("Enter address for Quince Motors")
+    clerk.go("/").sees("Quince Motors needs a new email address").check("letters-today").open("Enter address Quince Motors")
     clerk.type("Email", "motors@example.com").press("Save contact")
     expect("Quince Motors needs" not in clerk.go("/").tab.inner_text("main"), "Today still asks for the address")

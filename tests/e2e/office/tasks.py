@@ -39,7 +39,7 @@ def about_one_customer(office):
         .press("Save dispute").sees("The dispute is recorded").check("invoice-disputed")
     top_on_a_phone(owner, "/", ".tasks > li")
     top_on_a_phone(owner, "/customers", "tbody tr")
-    Counter(owner, "end a dispute", 3).check("today").open("End dispute: Juniper Glass").choose("The customer withdrew it") \
+    Counter(owner, "end a dispute", 3).check("today").open("Answer Juniper Glass").choose("The customer withdrew it") \
         .press("End dispute").sees("The dispute is ended")
     Counter(owner, "change an email address", 3).search("Juniper").check("customer").open("Change").type("Email", "pay@example.com") \
         .press("Save").sees("pay@example.com")
@@ -51,6 +51,7 @@ def about_one_customer(office):
 
 def steps(office):
     """Monthly statements take no click: test_owner_pages.py."""
+    office.round()
     office.load("tasks", [invoice(7001 + n, 70, "400.00", Customer="Juniper Glass", **{"Due Date": str(office.today)}) for n in range(3)])
     about_one_customer(office)
     owner = office.admin

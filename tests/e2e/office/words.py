@@ -11,5 +11,5 @@ def steps(office):
     clerk.menu("Customers").type("Name or contact", "willow").press("Filter").sees("$1,234,692.99 overdue")
     clerk.choose("Choose Willow Deli").choose("Choose Willow Building").press("Continue").sees("For 2 customers").check("words-ask")
     clerk.press("Put on hold").sees("Done for 2 customers", "2 invoices").check("words-done")
-    clerk.menu("Customers").sees("On hold", "No email", "Birch Tools").check("words-list")
-    clerk.menu("Invoices").open("Willow Building").sees("Full record", "$1,234,567.89")
+    clerk.menu("Customers").sees("Paused", "No email", "Birch Tools").check("words-list")
+    clerk.menu("Customers").open("Invoices").open("Willow Building").sees("Full record", "$1,234,567.89")

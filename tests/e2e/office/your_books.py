@@ -88,7 +88,7 @@ def reconnect(office, books):
     admin = office.admin
     books.revoke()
     read(office)
-    admin.go("/").sees("A connection needs you")
+    admin.go("/").sees("the sign-in is not valid")
     office.later(1, 12)
     office.round()
     admin.go(PAGE).sees("Disconnected", "credit reports hold").check("connections-broken")

@@ -11,6 +11,7 @@
 #include "portal_visit.h"
 #include "text_provider.h"
 
+#define TODAY_NEEDS   7
 #define JOURNAL_LINES 256
 #define EXIT_CRASHED  42
 #define LICENSE       "license set %s --number 77-%s --no-expiry"
@@ -61,6 +62,7 @@ struct actors {
     int thread_debt[PEOPLE_MAX + 1];
     int thread_mailbox[PEOPLE_MAX + 1];
     char account[DEBTS_MAX + 1][32];    /* at the bureau */
+    int today_differed[TODAY_NEEDS];    /* 1: it waited off the list; -1: only its row was left */
     int late_debit_day[PEOPLE_MAX + 1]; /* staff must have been shown it by then */
     struct journal_line journal[JOURNAL_LINES];
     int journal_lines;
@@ -162,6 +164,10 @@ void staff_record_dispute(int debt);
 void staff_catch_up(void);
 /* What Today shows. */
 void staff_work(void);
+
+/* ---- today.c ---- */
+
+void today_compare(void);
 
 /* ---- plans.c ---- */
 

@@ -385,6 +385,7 @@ void staff_work(void)
         restore_finish();
     if (has_condition(OFFLINE))
         return;
+    today_compare();
     staff_give_again(world->now + 1);
     bank_resolve_failed_file();
     books_resolve();

@@ -28,6 +28,7 @@ static const struct term {
              {"releases the hold", "resumes it"},
              {"the hold is set", "collection is paused"},
              {"the hold is released", "the pause has ended"},
+             {"put on hold", "pause"},
              {"on hold", "paused"},
              {"which hold", "which pause"},
              {"another hold", "another pause"},

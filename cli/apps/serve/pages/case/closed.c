@@ -157,7 +157,7 @@ static void add_history(struct tl_page *page, const struct tl_json *file)
                                tl_json_get_int(event, "leaf")));
         tl_json_add(items, item);
     }
-    tl_json_set(page->data, "events", items);
+    TL_SET(page->data, TL_TREE("events", items), TL_BOOL("proofs", true));
 }
 
 /* NULL: it has answered. */
