@@ -101,4 +101,6 @@ def add_agencies(creditor: Creditor) -> list[Agency]:
     path = creditor.home / "old-invoices.csv"
     path.write_text(old_debts(creditor.now.date()), encoding="utf-8")
     creditor.tally("reconcile", str(path), "--source", "old", "--yes")
+    with (creditor.dir / "send.yaml").open("a", encoding="utf-8") as settings:
+        settings.write("max_age: {list: 0}\n")  # the old debts' list never comes again
     return agencies

@@ -96,7 +96,7 @@ def show_email(title: str, email: Email) -> None:
 def show_end(post: Post, debts: list[Debt], build: pathlib.Path) -> None:
     show_email("One of the reminders", next(email for email in post.emails if not email.for_staff))
     summaries = [email for email in post.emails if email.for_staff]
-    show_email("One of the staff's daily summaries", max(summaries, key=lambda email: text_of(email.message).count("\n- ")))
+    show_email("One of the staff's summaries", max(summaries, key=lambda email: text_of(email.message).count("\n- ")))
     home = os.path.relpath(post.home)
     print(f"\n== Where to look\n\nOpen this page in a browser to read every email and letter:\n\n"
           f"  {(post.home / 'index.html').as_uri()}\n")

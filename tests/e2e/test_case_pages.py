@@ -241,7 +241,7 @@ def messages(m):
         same((sum(title.startswith("Email sent") for title in titles), page.text.count("automated answer")), (2, 1),
              "the reminder and the answer, once each")
         sign_in(server, "viewer").get(paths[0]).has("Email sent").lacks("Friday", "Zebulon")
-        same(found(clerk, "zebu"), ["Zebulon Works 1 2 invoices"], "the hits before the erasure")
+        same(found(clerk, "zebu"), ["Zebulon Works 1"], "the hits before the erasure")
         clerk.get(paths[0] + "/payment").submit("Save payment", amount_minor="200", scope="customer").has("This invoice is closed")
         for number in ("INV-1", "INV-2"):
             m.tally("erasure", "request", number, "--ground", "not_needed")

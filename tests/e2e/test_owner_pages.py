@@ -2,6 +2,7 @@
 import contextlib
 import re
 
+import page_routes
 import paging
 import routine
 import serving
@@ -27,6 +28,15 @@ OTHERWISE = {"call": {"amount_minor": "", "pay_by": "", "time": ""}, "settlement
              "plan-change": {"amount_minor": "300.00", "first_on": "2070-06-10"}, "dispute-end": {"amount_minor": ""}, "address": {"phone": "512-555-0199"}, "invoice": {"file": None}}
 # These depend on the vault, the policy or a provider, which no page of a debt asks.  Their forms name the cause.
 ELSEWHERE = {"erase", "document-withdrawal", "report-end", "unstop", "consent-end", "pay-link", "code", "autopay-stop", "debits", "letter"}
+# Links to these appear with a task, a partner, a consumer or a forecast, or a form leads to them.
+ON_OCCASION = """
+/compliance/bureaus/file /compliance/complaints /compliance/deadlines /compliance/violations /files /guesses /help
+/help/search /money/double-payments.csv /money/dropped /money/remittances /money/remittances.csv /money/remittances.pdf
+/money/trust /next /people-questions /portfolio/forecast/models.json /portfolio/forecast/scores.csv
+/portfolio/forecast/weeks.csv /portfolio/funnel.csv /requests /reviews /reviews/undone /search /settings/brand/sample
+/settings/connections/accounts /settings/connections/finish /settings/connections/return /settings/connections/show
+/settings/experiments/arms.csv /settings/guests/new-client /settings/members /settings/state-rules /settings/states
+/setup/messages /sign-in /sign-in/provider /sign-in/provider/return"""
 
 
 @contextlib.contextmanager
@@ -90,6 +100,17 @@ def one_row_for_a_limit(member, owner):
     form.submit("Save", hold="on").has("Credit hold")
     owner.get("/").lacks("credit limit")
     same(recipients(member.send()), ["ap1", "ap2"], "reminders despite the hold")
+    three_clicks(owner)
+
+
+def three_clicks(owner):
+    reached = new = set(owner.get("/").links)
+    for _ in range(3):
+        kinds = {paging.kind_of(path): path for path in sorted(new) if not path.startswith("/help")}
+        new = {link for path in kinds.values() for link in owner.get(path, None).links} - reached
+        reached = reached | new
+    wanted = {path for method, path in page_routes.routes("staff") if method == "GET" and "{" not in path}
+    same(sorted(wanted - {path.split("?")[0] for path in reached}), sorted(ON_OCCASION.split()), "the pages that no three clicks reach")
 
 
 def statements(member):
@@ -118,7 +139,7 @@ def quiet_week(build):
     with routine.member(build) as member:
         member.settings.write_text(member.settings.read_text().replace("live: false", "live: true") + "max_age: {list: 0}\n")
         member.go(0, 7)
-        member.drop("list/open.csv", routine.open_items({1: 100, 2: 200}))
+        member.drop("lists/open.csv", routine.open_items({1: 100, 2: 200}))
         for day in range(14):
             if day == 7:
                 before = len(member.summaries())

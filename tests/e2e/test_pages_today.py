@@ -216,7 +216,7 @@ def messages(m, clerk):
     batch = batch.submit("Mark as mailed", 422).has("outdated").submit("Check for outdated")
     same([row[0] for row in batch.rows("Take these out")], [f"Zebulon Works {OUTDATED} INV-{OUTDATED}"], "letters to take out")
     batch.submit("Mark as mailed").has("1 letter is marked as mailed, not counting what you took out")
-    clerk.get("/").has("No mailing address on file", "more planned for 1 debt")
+    clerk.get("/").has("no mailing address on file", "more planned for 1 debt")
     clerk.get(batch.path + "/pdf", 404)
     clerk.get("/work").lacks(f"INV-{LETTER} ")
 

@@ -55,10 +55,16 @@ def steps(office):
     office.load("tasks", [invoice(7001 + n, 70, "400.00", Customer="Juniper Glass", **{"Due Date": str(office.today)}) for n in range(3)])
     about_one_customer(office)
     owner = office.admin
-    bank = ("bank.csv", f"Date,Description,Amount\n{office.today},JUNIPER GLASS INV-7002,400.00\n".encode())
-    Counter(owner, "load a bank file", 4).menu("Money").attach("File", bank).press("Check").patiently().press("Load").patiently()
-    expect(office.member.ask("case", "show", "INV-7002")["stage"] == "paid", f"the bank file pays the invoice: {owner.text}")
+    bank = ("bank.csv", f"Date,Description,Amount\n{office.today},JUNIPER GLASS INV-7002,175.00\n".encode())
+    Counter(owner, "load a bank file", 4).menu("Money").attach("Bank file", bank).press("Check the bank file").patiently() \
+        .press("Record this file").patiently()
+    expect("$225.00" in owner.search("INV-7002").text, f"the bank file lowers the balance: {owner.text}")
     with office.routine():
-        Counter(owner, "change reminder days", 4).menu("Settings").check("settings").open("Schedule").press("Preview").patiently()
+        usual = owner.go("/settings/schedule").tab.get_by_label("Reminders", exact=True).input_value()
+        Counter(owner, "change reminder days", 4).menu("Settings").check("settings").open("Schedule").type("Reminders", "3, 10") \
+            .press("Preview the effect").patiently().press("Save this schedule").patiently()
+        owner.go("/settings/schedule")
+        expect(owner.tab.get_by_label("Reminders", exact=True).input_value() == "3, 10", f"the schedule is saved: {owner.text}")
+        owner.type("Reminders", usual).press("Preview the effect").patiently().press("Save this schedule").patiently()
     for name in ("Customers", "Messages", "Money", "Reports"):
         owner.menu(name).patiently().check(f"menu-{name.lower()}")
