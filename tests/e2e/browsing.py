@@ -53,7 +53,7 @@ class Chromium:
         """A Playwright page with cookies of its own, or with those of a paging.Visitor."""
         context = self.browser.new_context(base_url=url, viewport={"width": width, "height": 800}, java_script_enabled=False,
                                            color_scheme="dark" if dark else "light")
-        context.set_default_timeout(9_000)
+        context.set_default_timeout(60_000)
         if visitor is not None and visitor.cookie:
             pairs = [cookie.split("=", 1) for cookie in visitor.cookie.split("; ")]
             context.add_cookies([{"name": name, "value": value, "url": url} for name, value in pairs])

@@ -117,7 +117,10 @@ def statements(member):
     far = {"Due Date": "2070-12-01"}
     member.set("max_age: {list: 0}", "statements: {day: 7}")
     member.load([invoice(1, 1, "600.00", **far), invoice(2, 1, "500.00", **far), invoice(3, 2, **far), invoice(4, 3, Email="", **far),
-                 invoice(5, 4, **far), invoice(6, 5, **far)])
+                 invoice(5, 4, **far), invoice(6, 5, **far), invoice(7, 6, "900.00", **far),
+                 *(invoice(n, n, Customer=name, Email="ap8@example.com", Street="8 Elm Street", **far)
+                   for n, name in enumerate(("Juniper", "Juniper:North", "Juniper:South"), 8))])
+    member.tally("plan", "INV-7", "--installments", "2", "--first", "2070-08-20")
     member.tally("hold", "INV-3")
     member.tally("pay", "INV-5", "100.00")
     sent = {}
@@ -129,7 +132,8 @@ def statements(member):
             sent.setdefault(day, []).extend(member.server.messages[before:])
         if day == 7:
             member.tally("pay", "INV-1", "600.00")
-    same({day: recipients(messages) for day, messages in sent.items() if messages}, {7: ["ap1", "ap5"], 35: ["ap1", "ap5"]}, "statements")
+    same({day: recipients(messages) for day, messages in sent.items() if messages}, dict.fromkeys((7, 35), ["ap1", "ap5", "ap8"]),
+         "statements")
     for day, balance in ((7, "$1,100.00"), (35, "$500.00")):
         text = text_of(next(message for message in sent[day] if message.recipients == ["ap1@example.com"]))
         expect(balance in text, text)

@@ -121,9 +121,12 @@ static void a_stop_is_near_two_working_days_before(void **state)
     const int32_t monday = 4;
 
     (void)state;
-    assert_true(tl_stop_is_near(monday + 3, monday + 1) && !tl_stop_is_near(monday + 3, monday));
-    assert_true(tl_stop_is_near(monday + 7, monday + 3) &&
-                !tl_stop_is_near(monday + 7, monday + 2));
+    assert_true(tl_stop_is_near(monday + 3, monday + 1, 2) &&
+                !tl_stop_is_near(monday + 3, monday, 2));
+    assert_true(tl_stop_is_near(monday + 7, monday + 3, 2) &&
+                !tl_stop_is_near(monday + 7, monday + 2, 2));
+    assert_true(tl_stop_is_near(monday + 6, monday + 4, 1) &&
+                !tl_stop_is_near(monday + 6, monday + 3, 1));
 }
 
 static void number_put(struct tl_json *values, const char *key, uint64_t number, const char *end)

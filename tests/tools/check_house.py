@@ -42,7 +42,8 @@ DOORS = {
     "rocksdb/": {"node/host/store/rocksdb_library.h"},
     "sodium": {"ledger/bytes/sign.c", "node/host/vault_box.c", "node/host/backup/backup_box.c", "cli/verify/tally-verify.c",
                "cli/verify/tally-verify-tiles.c", "cli/desk/events/signature.c", "cli/payments/cards/stripe_events.c",
-               "cli/member/staff/password.c", "cli/common/base/stash.c", "cli/common/http/ssh_key.c", "cli/payments/cards/copy.c"},
+               "cli/member/staff/password.c", "cli/common/base/stash.c", "cli/common/http/ssh_key.c", "cli/payments/cards/copy.c",
+               "cli/payments/bank/stored_keys.c"},
     "openssl/": {"ledger/bytes/hash.c", "node/host/tlscert.c", "cli/common/base/hmac_sha1.c"},
     "msgpack": {"ledger/bytes/codec_write.c"},
     # Peers, API server, API client, and the TLS pin they share.

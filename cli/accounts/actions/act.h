@@ -118,8 +118,6 @@ void tl_act_warn(const struct tl_action_session *a);
 /* tl_act_amount settles the currency, drops a customer's debts in others, and reads the amount,
  * which is 0 if there is none. */
 int64_t tl_act_amount(struct tl_action_session *a, const struct tl_amount *amount, bool required);
-/* The same in the session's currency, without any debt. */
-int64_t tl_act_amount_read(struct tl_action_session *a, const struct tl_amount *amount);
 /* The same for a debt that is not there yet; `usual` is the default currency, or 0. */
 int64_t tl_act_new_amount(struct tl_action_session *a, const struct tl_amount *amount,
                           uint16_t usual);

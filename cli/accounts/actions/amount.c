@@ -99,7 +99,7 @@ static void currency_settle(struct tl_action_session *a, const struct tl_amount 
     a->currency = currency_asked(a, amount->text);
 }
 
-int64_t tl_act_amount_read(struct tl_action_session *a, const struct tl_amount *amount)
+static int64_t amount_read(struct tl_action_session *a, const struct tl_amount *amount)
 {
     const bool given = amount->text != NULL || amount->minor != 0;
     int64_t minor = amount->minor;
@@ -121,7 +121,7 @@ int64_t tl_act_amount(struct tl_action_session *a, const struct tl_amount *amoun
         a->currency = currency_owed(a);
     if (a->status == TL_OK)
         keep_currency(a);
-    return tl_act_amount_read(a, amount);
+    return amount_read(a, amount);
 }
 
 int64_t tl_act_new_amount(struct tl_action_session *a, const struct tl_amount *amount,
@@ -132,7 +132,7 @@ int64_t tl_act_new_amount(struct tl_action_session *a, const struct tl_amount *a
         a->currency = usual;
     if (a->currency == 0)
         tl_act_fail(a, TL_ERR_USAGE, "currency", "the currency is needed");
-    return tl_act_amount_read(a, amount);
+    return amount_read(a, amount);
 }
 
 static int64_t recoverable(const struct tl_act_debt *debt)

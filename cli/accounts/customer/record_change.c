@@ -1,8 +1,8 @@
 /* Checks and stores what a person changes of a customer, and passes it on to the debts. */
 #include "record.h"
 
-#include "actions/act.h"
 #include "base/currency.h"
+#include "base/decimal.h"
 #include "base/email_address.h"
 #include "base/mem.h"
 #include "base/tell.h"
@@ -484,17 +484,20 @@ static uint16_t limit_currency(struct customer_change *c, const char *code)
 static void take_credit(struct customer_change *c, const struct tl_credit_terms *terms)
 {
     struct tl_json *about = c->draft.record.about;
-    struct tl_action_session reader = {.currency = limit_currency(c, terms->currency),
-                                       .why = c->why};
-    const int64_t minor = c->status == TL_OK ? tl_act_amount_read(&reader, &terms->limit) : 0;
+    const uint16_t currency = limit_currency(c, terms->currency);
+    int64_t minor = terms->limit.minor;
+    struct tl_why cause = {0};
 
-    if (c->status == TL_OK)
-        c->status = reader.status;
+    if (terms->limit.text != NULL &&
+        tl_amount_typed(terms->limit.text, currency, &minor, &cause) != TL_OK)
+        refuse(c, "amount", cause.text);
+    if (terms->limit.text != NULL && c->status == TL_OK && (minor <= 0 || minor > TL_AMOUNT_MAX))
+        refuse(c, "amount", "the limit is not above zero, or is too large");
     if (c->status == TL_OK && minor == 0 && !terms->no_limit && !terms->sets_hold)
         refuse(c, "amount", "give a limit, or set or end the credit hold");
     if (minor > 0 || terms->no_limit)
         TL_SET(about, TL_INT("credit_limit_minor", terms->no_limit ? 0 : minor),
-               TL_INT("credit_currency", reader.currency));
+               TL_INT("credit_currency", currency));
     if (terms->sets_hold)
         tl_json_set_bool(about, "credit_hold", terms->hold);
     c->draft.dirty = true;

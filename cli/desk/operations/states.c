@@ -76,9 +76,6 @@ const struct tl_operation tl_op_state_row_set = {
 const struct tl_operation tl_op_state_tables = {
     TL_LOOKUP("list_state_tables", tl_state_tables_show, tl_no_params, &tl_state_tables_shape),
     .summary = "List where you may collect and place"};
-const struct tl_operation tl_op_tasks = {
-    TL_LOOKUP("list_tasks", tl_tasks_show, tl_no_params, &tl_tasks_shape),
-    .summary = "List what needs a person, as Today and the summary do"};
 
 const struct tl_operation tl_op_blocked = {
     TL_LOOKUP("list_blocked", tl_blocked_show, tl_no_params, &tl_blocked_shape),

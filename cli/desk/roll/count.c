@@ -138,6 +138,9 @@ static bool take_debt(void *host, const struct tl_receivable *item)
         entry->line.flags |= TL_ROLL_DISPUTED;
     if (tl_receivable_promised(&item->c))
         entry->line.flags |= TL_ROLL_PROMISED;
+    if (!tl_case_ended(&item->c) &&
+        (item->c.deal == TL_DEAL_PLAN || item->c.deal == TL_DEAL_SETTLEMENT))
+        entry->line.flags |= TL_ROLL_AGREED;
     return true;
 }
 

@@ -3,10 +3,13 @@
 
 #include "book/policies.h"
 #include "book/table.h"
+#include "records/customers.h"
 #include "workspace/inside.h"
 
 #include "tl/outbox.h"
 #include "tl/policy.h"
+
+#include <ctype.h>
 
 static bool reminds(const struct tl_policy *policy)
 {
@@ -18,25 +21,42 @@ static bool reminds(const struct tl_policy *policy)
 
 static bool gets_one(struct tl_casebook *book, const struct tl_roll_line *line)
 {
-    if (line->net_minor <= 0 || (line->flags & (TL_ROLL_HELD | TL_ROLL_NO_EMAIL)) != 0)
+    if (line->net_minor <= 0 || (line->flags & TL_ROLL_NO_EMAIL) != 0)
         return false;
     TL_CASE_OF (c, book, TL_ID_TEXT(&line->case_id))
         return c->debt_class != TL_DEBT_CONSUMER && reminds(tl_book_policy_fetch(book, &c->policy));
     return false;
 }
 
-/* The customer's oldest debt may change within a month, so the key has the record's id. */
+#define KEY_TEXT 400
+
+/* One statement lists all jobs of a customer that have one address.  Its oldest debt may change
+ * within a month, so the key has the record's id. */
+static void key_of(char key[KEY_TEXT], struct tl_workspace *ws, const struct tl_roll_line *line,
+                   const char *month)
+{
+    struct tl_customer_record record;
+    struct tl_customer_id id;
+
+    TL_COPY(id.text, TL_ID_TEXT(&line->id));
+    tl_customer_record_get(&ws->records, &id, &record);
+    (void)snprintf(key, KEY_TEXT, "statement %s %s %s", month,
+                   record.care.parent.text[0] != '\0' ? record.care.parent.text : id.text,
+                   tl_json_get_str(record.details, "email"));
+    tl_customer_record_free(&record);
+    for (char *at = key; *at != '\0'; at++)
+        *at = (char)tolower((unsigned char)*at);
+}
+
 static enum tl_status write_one(struct tl_workspace *ws, const struct tl_roll_line *line,
-                                struct tl_statement_run *run, struct tl_why *why)
+                                const char *key, struct tl_statement_run *run, struct tl_why *why)
 {
     char case_id[TL_ID_TEXT_BYTES];
-    char key[64];
     struct tl_sink *sink = tl_sink_tree();
     struct tl_why cause = {0};
     enum tl_status status;
 
     TL_COPY(case_id, TL_ID_TEXT(&line->case_id));
-    TL_FORMAT(key, "statement %s %s", run->month, TL_ID_TEXT(&line->id));
     status = tl_outbox_write(
         ws,
         &(struct tl_own_message){
@@ -50,24 +70,45 @@ static enum tl_status write_one(struct tl_workspace *ws, const struct tl_roll_li
                                                        : tl_why_set(why, status, "%s", cause.text);
 }
 
+/* A statement asks for the whole balance, which a hold or an agreement puts off. */
+static struct tl_json *keys_to_skip(struct tl_workspace *ws, const struct tl_json *roll,
+                                    const char *month)
+{
+    struct tl_json *keys = tl_json_object();
+    char key[KEY_TEXT];
+
+    for (size_t i = 0; i < tl_roll_lines(roll); i++) {
+        const struct tl_roll_line line = tl_roll_line_at(tl_json_get_str(roll, "lines"), i);
+
+        if ((line.flags & (TL_ROLL_HELD | TL_ROLL_AGREED)) == 0 || line.net_minor <= 0)
+            continue;
+        key_of(key, ws, &line, month);
+        tl_json_set_bool(keys, key, true);
+    }
+    return keys;
+}
+
 enum tl_status tl_statements_write(struct tl_workspace *ws, struct tl_statement_run *run,
                                    struct tl_why *why)
 {
-    struct tl_json *seen = tl_json_object(); /* a customer has a line for each currency */
     struct tl_json *roll;
     enum tl_status status = tl_roll_count(ws, &roll, why);
+    struct tl_json *done = keys_to_skip(ws, roll, run->month);
+    char key[KEY_TEXT];
 
     for (size_t i = 0; i < tl_roll_lines(roll) && status == TL_OK; i++) {
         const struct tl_roll_line line = tl_roll_line_at(tl_json_get_str(roll, "lines"), i);
 
-        if (run->stops()) {
+        if (!gets_one(&ws->book, &line))
+            continue;
+        key_of(key, ws, &line, run->month);
+        if (run->stops())
             status = tl_why_set(why, TL_ERR_STALE, "the program was asked to stop");
-        } else if (tl_json_get(seen, TL_ID_TEXT(&line.id)) == NULL && gets_one(&ws->book, &line)) {
-            tl_json_set_bool(seen, TL_ID_TEXT(&line.id), true);
-            status = write_one(ws, &line, run, why);
-        }
+        else if (tl_json_get(done, key) == NULL)
+            status = write_one(ws, &line, key, run, why);
+        tl_json_set_bool(done, key, true);
     }
     tl_json_free(roll);
-    tl_json_free(seen);
+    tl_json_free(done);
     return status;
 }

@@ -20,7 +20,8 @@ enum tl_roll_flag {
     TL_ROLL_PROMISED = 4,
     TL_ROLL_NO_EMAIL = 8,
     TL_ROLL_OVER_LIMIT = 16,
-    TL_ROLL_CREDIT_HOLD = 32
+    TL_ROLL_CREDIT_HOLD = 32,
+    TL_ROLL_AGREED = 64 /* on a plan or a settlement */
 };
 enum tl_roll_order { TL_ROLL_BY_OVERDUE, TL_ROLL_BY_BALANCE, TL_ROLL_BY_DAYS, TL_ROLL_BY_NAME };
 
@@ -48,7 +49,8 @@ TL_MUST_USE enum tl_status tl_roll_list(struct tl_workspace *ws,
                                         struct tl_why *why);
 
 /* Puts a month's statements into the outbox, each once: for every business customer with a balance
- * and an email address, unless it is on hold or its schedule has no reminders.  `refusal` is the
+ * and an email address, unless its schedule has no reminders.  Jobs with one address get one, and
+ * none if any of them is on hold or has agreed on other terms.  `refusal` is the
  * first reason for which one could not go out.  TL_ERR_STALE: the program was asked to stop. */
 struct tl_statement_run {
     const char *month; /* such as 2027-10 */

@@ -15,7 +15,6 @@
 
 #include <stdarg.h>
 
-#define WORKING_DAYS 2
 #define NEAR_PERCENT 80
 #define DAY_TEXT     32u
 
@@ -62,9 +61,9 @@ static const char *day_text(char out[DAY_TEXT], int32_t day)
     return out;
 }
 
-bool tl_stop_is_near(int32_t stop_on, int32_t today)
+bool tl_stop_is_near(int32_t stop_on, int32_t today, int working_days)
 {
-    for (int left = WORKING_DAYS; left > 0; left -= weekday_of(stop_on) < 5)
+    for (int left = working_days; left > 0; left -= weekday_of(stop_on) < 5)
         stop_on--;
     return today >= stop_on;
 }
@@ -87,7 +86,7 @@ static void age_add(struct tl_json *rows, struct tl_records *records, enum tl_so
     stop_on = (int32_t)newest + (int32_t)max->days + 1;
     stop.which = stop_on;
     stop.begun = today >= stop_on;
-    stop.near = tl_stop_is_near(stop_on, today) && today - newest >= 2 &&
+    stop.near = tl_stop_is_near(stop_on, today, 1) && today - newest >= 2 &&
                 2 * (today - newest) > (int64_t)max->days;
     add(rows, stop,
         stop.begun ? "Sending stopped on %s, because the last %s is from %s, and payments may be "
@@ -106,7 +105,7 @@ static void sign_in_add(struct tl_json *rows, int64_t ends_s, int32_t today)
     if (ends_s > tl_now_s())
         add(rows,
             (struct stop){"sign-in", ends_on, "/settings/sending", "Sign in again",
-                          tl_stop_is_near(ends_on, today), false},
+                          tl_stop_is_near(ends_on, today, 2), false},
             "Email stops on %s, when the sign-in to your mailbox runs out, unless an admin signs "
             "in again before then.",
             day_text(day, ends_on));

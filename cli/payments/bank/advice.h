@@ -25,8 +25,9 @@ struct tl_advice {
 /* Stores the advice that is new, and gives how much that is.  `ids` gets all, and may be NULL. */
 size_t tl_advice_keep(struct tl_bank_session *b, const struct tl_bank_file *file, bool mailed,
                       char (*ids)[TL_ITEM_ID + 1u]);
-/* Gives tl_selection_add the advice whose entry is not decided. */
-void tl_advice_select(struct tl_bank_session *b);
+void tl_advice_each_undecided(struct tl_bank_session *b,
+                              void (*see)(struct tl_bank_session *b,
+                                          const struct tl_bank_line *line));
 /* By deposit, day and batch. */
 void tl_advice_load(struct tl_bank_session *b);
 void tl_advice_write(struct tl_bank_session *b, const struct tl_advice *advice);

@@ -1,6 +1,5 @@
 /* Keeps advice in the register, encrypted like the bank's texts, and describes it. */
 #include "advice.h"
-#include "selection.h"
 
 #include "base/currency.h"
 #include "base/mem.h"
@@ -117,7 +116,9 @@ static void take(struct tl_bank_session *b, struct tl_advice *advice, const stru
     advice->asked = tl_pool_text(pool, tl_row_bytes(row, "asked"));
 }
 
-void tl_advice_select(struct tl_bank_session *b)
+void tl_advice_each_undecided(struct tl_bank_session *b,
+                              void (*see)(struct tl_bank_session *b,
+                                          const struct tl_bank_line *line))
 {
     TL_EACH_ROW (
         row, b->records->db,
@@ -127,7 +128,7 @@ void tl_advice_select(struct tl_bank_session *b)
         struct tl_advice advice;
 
         take(b, &advice, row);
-        tl_selection_add(b, &advice.line);
+        see(b, &advice.line);
     }
 }
 

@@ -13,14 +13,6 @@
 #include "records/register.h"
 #include "workspace/customer_holds.h"
 
-enum tl_status tl_bank_session_status(const struct tl_bank_session *b, struct tl_why *why)
-{
-    const enum tl_status status = tl_db_status(b->records->db, why);
-
-    return status == TL_OK ? tl_casebook_status(b->book, why)
-                           : tl_why_wrap(why, status, "cannot use the bank register");
-}
-
 enum tl_status tl_bank_session_connect(struct tl_bank_session *b, struct tl_workspace *ws,
                                        struct tl_why *why)
 {

@@ -195,17 +195,6 @@ static void take_introduction(struct tl_bank_debt *debt, const struct tl_db_row 
     }
 }
 
-struct tl_bank_debt *tl_bank_session_debt(const struct tl_bank_session *b,
-                                          const struct tl_cell *case_id)
-{
-    struct tl_id id;
-    const uint32_t place =
-        tl_cell_to_case(&id, case_id) ? tl_bank_debt_find(&b->all.debts, &id) : TL_NO_DEBT;
-
-    return place != TL_NO_DEBT && !b->all.debts.debt[place].former ? &b->all.debts.debt[place]
-                                                                   : NULL;
-}
-
 static void load_cases(struct tl_bank_session *b, const struct tl_case_ids *ids)
 {
     TL_ROWS_OF_CASES (row, b->book->db,

@@ -1,5 +1,6 @@
 /* Keeps customers' names and confirmed payers in the register, so that the vault is read once. */
-#include "stored_keys.h"
+
+#include "private.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -181,16 +182,4 @@ void tl_bank_session_load_payers(struct tl_bank_session *b, const struct tl_case
         tl_bank_debt_alias(d, (uint32_t)(debt - d->debt), TL_KEY_PAYER, words);
         tl_bank_debt_alias(d, (uint32_t)(debt - d->debt), TL_KEY_ACCOUNT, account);
     }
-}
-
-void tl_bank_session_keep_payer(struct tl_bank_session *b, const struct tl_bank_item *item,
-                                const char *words)
-{
-    const struct tl_bytes sealed =
-        tl_bank_session_seal(b, item->id, (const char *[]){words, item->line.payer_account}, 2);
-
-    tl_db_put(b->records->db, "INSERT INTO bank_payer VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
-              TL_VALUES(TL_ID_TEXT(&item->chosen.share[0].id), item->id, tl_cell_blob(sealed)));
-    tl_stored_keys_outdate(b, &item->chosen.share[0].id);
-    tl_mem_free((void *)sealed.ptr);
 }

@@ -24,7 +24,7 @@ enum tl_status tl_selection_begin(struct tl_bank_session *b, struct tl_why *why)
     return tl_stored_keys_update(b, &b->wanted, why);
 }
 
-void tl_selection_add(struct tl_bank_session *b, const struct tl_bank_line *line)
+static void add_line(struct tl_bank_session *b, const struct tl_bank_line *line)
 {
     if (++b->searched == LINES_FOR_ALL)
         tl_case_ids_select(&b->wanted, b->book->db, "SELECT case_id FROM case_now", NULL, 0);
@@ -42,11 +42,11 @@ void tl_selection_add(struct tl_bank_session *b, const struct tl_bank_line *line
 static void add_file(struct tl_bank_session *b, const struct tl_bank_file *file)
 {
     for (size_t i = 0; i < file->lines; i++)
-        tl_selection_add(b, &file->line[i]);
+        add_line(b, &file->line[i]);
     for (size_t i = 0; i < file->failures; i++)
-        tl_selection_add(b, &file->failed[i]);
+        add_line(b, &file->failed[i]);
     for (size_t i = 0; i < file->advices; i++)
-        tl_selection_add(b, &file->advice[i]);
+        add_line(b, &file->advice[i]);
 }
 
 static void add_choice(struct tl_bank_session *b, const struct tl_choice *choice)
@@ -67,7 +67,7 @@ static void add_item(struct tl_bank_session *b, const struct tl_bank_item *item)
     for (size_t i = 0; i < item->candidates; i++)
         add_choice(b, &item->candidate[i]);
     if (may_change(item))
-        tl_selection_add(b, &item->line);
+        add_line(b, &item->line);
 }
 
 /* What join.c, seen_load.c, remittances.c and went_out.c read. */
@@ -98,7 +98,7 @@ void tl_selection_finish(struct tl_bank_session *b)
         add_file(b, &b->input[i].file);
     for (size_t i = 0; i < b->all.count; i++)
         add_item(b, b->all.item[i]);
-    tl_advice_select(b);
+    tl_advice_each_undecided(b, add_line);
     add_money(b);
     tl_bank_session_load_debts(b, &b->wanted);
     tl_stored_keys_find_parties(b, &b->wanted);

@@ -11,8 +11,6 @@
 
 /* Before the register is locked, since it may read the vault. */
 TL_MUST_USE enum tl_status tl_selection_begin(struct tl_bank_session *b, struct tl_why *why);
-/* Adds to b->wanted what the line can concern. */
-void tl_selection_add(struct tl_bank_session *b, const struct tl_bank_line *line);
 /* After the items are loaded.  It loads the rest, and indexes all debts. */
 void tl_selection_finish(struct tl_bank_session *b);
 

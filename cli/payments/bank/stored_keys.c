@@ -95,11 +95,23 @@ static int64_t party_until(const struct tl_bank_debt *debt)
     return later_of(later_of(INT32_MIN, debt->listed_on), debt->known_on);
 }
 
-void tl_stored_keys_outdate(struct tl_bank_session *b, const struct tl_id *id)
+static void outdate(struct tl_bank_session *b, const struct tl_id *id)
 {
     tl_db_put(b->records->db,
               "INSERT INTO bank_key VALUES (" CODE_OUTDATED ", 0, ?) ON CONFLICT DO NOTHING",
               TL_VALUES(TL_ID_TEXT(id)));
+}
+
+void tl_bank_session_keep_payer(struct tl_bank_session *b, const struct tl_bank_item *item,
+                                const char *words)
+{
+    const struct tl_bytes sealed =
+        tl_bank_session_seal(b, item->id, (const char *[]){words, item->line.payer_account}, 2);
+
+    tl_db_put(b->records->db, "INSERT INTO bank_payer VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+              TL_VALUES(TL_ID_TEXT(&item->chosen.share[0].id), item->id, tl_cell_blob(sealed)));
+    outdate(b, &item->chosen.share[0].id);
+    tl_mem_free((void *)sealed.ptr);
 }
 
 /* `keys` are the debt's in the index.  A name's tag is its party, so that a search can skip the
@@ -127,7 +139,7 @@ static void debt_store(struct tl_bank_session *b, const struct tl_bank_debt *deb
         tl_db_put(db, "INSERT INTO bank_key VALUES (" CODE_ALWAYS ", ?, ?) ON CONFLICT DO NOTHING",
                   TL_VALUES(always_until(debt), id));
     if (debt->open_minor > 0 && debt->name_leaf < debt->vault_leaf)
-        tl_stored_keys_outdate(b, &debt->id);
+        outdate(b, &debt->id);
 }
 
 static int by_debt(const void *left, const void *right)

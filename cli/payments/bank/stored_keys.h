@@ -11,8 +11,6 @@
  * reads the names that they lack, stores their keys, and empties `ids`.  Outside a transaction. */
 TL_MUST_USE enum tl_status tl_stored_keys_update(struct tl_bank_session *b, struct tl_case_ids *ids,
                                                  struct tl_why *why);
-/* The next update stores this debt's keys again. */
-void tl_stored_keys_outdate(struct tl_bank_session *b, const struct tl_id *id);
 
 /* Adds the debts that a line's text may name.  Of a customer that it names, one debt is enough. */
 void tl_stored_keys_find(struct tl_bank_session *b, const struct tl_bank_line *line,

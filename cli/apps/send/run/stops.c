@@ -97,7 +97,9 @@ void tl_job_stops(const struct tl_round *round)
     stops = tl_stops_ahead(round->records, round->today);
     TL_EACH_ITEM (stop, stops) {
         begun = begun || tl_json_get_bool(stop, "begun");
-        if (tl_json_get_bool(stop, "begun") || tl_json_get_bool(stop, "near"))
+        /* The summary tells of a file that grows old. */
+        if (tl_json_get_bool(stop, "begun") ||
+            (tl_json_get_bool(stop, "near") && !tl_json_has_str(stop, "page", "/money")))
             foreseen_tell(round, stop);
     }
     tl_json_free(stops);

@@ -180,3 +180,11 @@ void tl_desk_pager(struct tl_page *page, const struct tl_desk_list *list)
         tl_json_set(pager, "after", link_to(list, number + 1));
     tl_json_set(page->data, "pager", pager);
 }
+
+void tl_desk_task(struct tl_json *tasks, struct tl_json *take_text, const char *page,
+                  const char *button)
+{
+    if (take_text != NULL)
+        tl_json_add(tasks, TL_OBJECT(TL_TREE("text", take_text), TL_STR("page", page),
+                                     TL_STR("button", button)));
+}

@@ -127,14 +127,6 @@ static void fill_task(struct tl_page *page, struct tl_json *to, const struct tl_
     tl_desk_describe_dropped(page, to, row);
 }
 
-void tl_desk_task(struct tl_json *tasks, struct tl_json *take_text, const char *page,
-                  const char *button)
-{
-    if (take_text != NULL)
-        tl_json_add(tasks, TL_OBJECT(TL_TREE("text", take_text), TL_STR("page", page),
-                                     TL_STR("button", button)));
-}
-
 /* Only an admin can act on these.  The page is more urgent than they are, so a failure hides them.
  */
 static void add_admins_tasks(struct tl_page *page, struct tl_json *tasks)

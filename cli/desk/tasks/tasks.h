@@ -1,11 +1,10 @@
 /* tasks.h -- gathers the rows of tl_today_tasks (tl/today.h).
  *
  * Each source adds its rows, and stops once `status` is a failure. */
-#ifndef TL_TODAY_TASKS_H
-#define TL_TODAY_TASKS_H
+#ifndef TL_TASKS_H
+#define TL_TASKS_H
 
-#include "survey.h"
-
+#include "today/survey.h"
 #include "workspace/inside.h"
 
 #include "tl/roles.h"

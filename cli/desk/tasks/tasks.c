@@ -2,40 +2,10 @@
 #include "tasks.h"
 
 #include "base/tell.h"
+#include "operations/input.h"
 #include "result/emit.h"
 
 #include "tl/customer_roll.h"
-
-#include <stdarg.h>
-
-void tl_task_add(struct tl_tasks *t, const struct tl_task *task, const char *format, ...)
-{
-    struct tl_json *row = TL_OBJECT(TL_STR("what", task->what), TL_STR("page", task->page),
-                                    TL_INT("can", task->can), TL_INT("mark", task->mark));
-    char text[2048];
-    va_list values;
-
-    va_start(values, format);
-    (void)vsnprintf(text, sizeof text, format, values);
-    va_end(values);
-    tl_json_set_str(row, "text", text);
-    tl_json_set_given(row, "detail", task->detail);
-    tl_json_set_given(row, "button", task->button);
-    tl_json_set_given(row, "case", task->case_id);
-    tl_json_set_given(row, "number", task->number);
-    TL_SET(row, TL_BOOL("urgent", task->urgent), TL_BOOL("failed", task->failed),
-           TL_BOOL("summed", task->summed), TL_BOOL("news", task->news));
-    tl_json_add(t->rows, row);
-}
-
-void tl_task_count(struct tl_tasks *t, struct tl_task task, int64_t count, const char *one,
-                   const char *many)
-{
-    if (task.mark == 0)
-        task.mark = count;
-    if (count > 0)
-        tl_task_add(t, &task, "%" PRId64 " %s", count, count == 1 ? one : many);
-}
 
 static struct tl_json *urgent_first(const struct tl_json *rows)
 {
@@ -121,3 +91,7 @@ enum tl_status tl_tasks_show(struct tl_workspace *ws, struct tl_sink *sink, stru
     tl_json_free(survey);
     return tl_emit_if_ok(status, sink, &tl_tasks_shape, &rows, why);
 }
+
+const struct tl_operation tl_op_tasks = {
+    TL_LOOKUP("list_tasks", tl_tasks_show, tl_no_params, &tl_tasks_shape),
+    .summary = "List what needs a person, as Today and the summary do"};
