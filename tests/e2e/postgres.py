@@ -26,9 +26,9 @@ from begin import Ledger
 from consortium import MEMBERS, Consortium, Failure, Skip, expect, wait_until
 
 # What is not compared, by table: columns, or None for all of it.
-AT_ONCE = {"progress": None, "case_now": {"height"}}
+AT_ONCE = {"progress": None, "case_now": {"height", "counted_on"}}
 # Of books that followed at other times: what leaves no leaf on a case.
-BY_STEPS = {"progress": None, "case_now": {"height", "record"}, "timer": None, "timers": None}
+BY_STEPS = {"progress": None, "case_now": {"height", "record", "counted_on"}, "timer": None, "timers": None}
 DEBTS = 350
 PASSWORD = "ein Wort & 100 %"
 

@@ -89,7 +89,7 @@ def pages(ledger, paths, reported_on):
         viewer.get(paths["U1"]).has(f"Tell of the negative report by {day(after(reported_on, 30))}",
                                     f"Update the credit bureaus by {day(after(reported_on, 31))}", f"Last day to sue: {day(today(9))}")
         page = viewer.get("/").has("Bureau update", "did not fit")
-        same(page.figure("Violations this month"), "1" if reported_on[:7] == today(0)[:7] else "0",
+        same("1 violation this month" in page.text, reported_on[:7] == today(0)[:7],
              "the creditor's own violations: the early report of U1, if it was this month")
         viewer.get("/compliance/violations").has(FIRST)
 

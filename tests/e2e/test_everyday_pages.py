@@ -28,8 +28,8 @@ def search(clerk, viewer, api):
     page = clerk.get("/customers/new").submit("Add customer", name="Café O'Brien", customer="N-1", phone="512-555-0177", city="Waco",
                                               email="ap@brien.example, books@brien.example")
     for text in ("cafe", "obrien+caf", "n-1", "(512)+555-0177", "AP@brien.example", "books@brien.example"):
-        same(clerk.get(f"/search?q={text}").has("No invoice", "Waco").follow("Café O'Brien").path, page.path, f"the hit for {text}")
-        viewer.get(f"/search?q={text}").lacks("Waco", "No invoice")
+        same(clerk.get(f"/search?q={text}").has("has no invoice", "Waco").path, page.path, f"the hit for {text}")
+        viewer.get(f"/search?q={text}").lacks("Waco", "no invoice")
     for text in ("cafe+smith", "%3F", "N-"):
         clerk.get(f"/search?q={text}").lacks("Waco")
     same([hit["customer"] for hit in api.get("/v1/search", text="brien", purpose="test")["hits"]], ["N-1"], "the API's hits")

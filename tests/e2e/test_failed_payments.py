@@ -97,16 +97,16 @@ def our_fault(s):
         for hour, s.processor.refusal in ((14, Rejected(400, "testmode_charges_only")), (16, Rejected(401, "api_key_expired"))):
             m.morning(3, hour)
             s.chores()
-            today = sign_in(server, "manager").get("/")
-            today.has("Card payments need you", s.processor.refusal.args[0])
+            today = sign_in(server).get("/")
+            today.has(s.processor.refusal.args[0])
         same([text for text in told(m).values() if "decline" in text or "did not go through" in text], [], "messages about a failure")
         same([reply["number"] for reply in m.ask("send", "replies")], [f"INV-{OURS}"], "notes for staff")
         s.visit(OURS).get("/account").lacks("did not go through")
-        s.processor.refusal = None
+        refusal, s.processor.refusal = s.processor.refusal, None
         m.go(3, 18)
         s.chores()
         same(len(s.paid(10500)), 1, "charges once the account works")
-        today = sign_in(server, "manager").get("/").has("Needs a person").lacks("Card payments need you")
+        today = sign_in(server).get("/").has("Needs a person").lacks(refusal.args[0])
 
         moved = copy.deepcopy(next(event for event in s.processor.events if event["type"] == "payment_intent.succeeded"))
         moved["api_version"] = "2031-01-01.later"

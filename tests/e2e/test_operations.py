@@ -244,9 +244,10 @@ class Offers:
         elsewhere |= {"plan show", "plan change", "plan move", "plan end", "debit revoke", "debit cancel"}
         elsewhere |= {"card list", "card refund", "card close"}
         elsewhere |= {"customer link", "customer unlink", "person moved"}  # test_everyday.py and test_two_places.py
+        elsewhere |= {"customer limit"}  # it records nothing on the ledger: test_owner_pages.py
         elsewhere |= {"bank aside", "bank undo"}  # they need a receipt: test_bank_day.py and member/test_returns.c
         elsewhere |= {"bank inbox", "bank list", "customer list"}  # they only read
-        elsewhere |= {"work next", "work approvals", "totals", "send waiting", "send replies"}  # they only read
+        elsewhere |= {"work next", "work approvals", "work tasks", "totals", "send waiting", "send replies"}  # they only read
         recorded |= elsewhere
         refused |= {self.commands[command] for command in elsewhere}
         same(self.commands.keys() - recorded, set(), "commands without a step that they record")

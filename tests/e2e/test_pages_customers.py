@@ -60,11 +60,11 @@ def listing(m, admin, viewer):
 
 
 def actions(m, admin, clerk):
-    page = clerk.get("/customers").lacks("Release a hold")
+    page = clerk.get("/customers").lacks("Resume")
     page.submit("Continue").has("Check the customers")
     page.submit("Continue", 403, action="release")
     done = act(clerk, "hold", "Put on hold", "Birch Tools", SCRIPT, "Aspen Yard")
-    same(done, {"Birch Tools": "Birch Tools 3 invoices On hold", SCRIPT: f"{SCRIPT} 1 invoice On hold",
+    same(done, {"Birch Tools": "Birch Tools 3 invoices Paused", SCRIPT: f"{SCRIPT} 1 invoice Paused",
                 "Aspen Yard": "Aspen Yard This customer has no open invoice. Not done"}, "the report of a hold")
     same(sorted(row["customer"] for row in m.ask("customer", "list") if row.get("status") == "hold"), ["K1", "K2"], "customers on hold")
     done = act(admin, "release", "Release a hold", "Birch Tools", "Émile Cafe")
@@ -88,10 +88,9 @@ def today(m, server):
     m.morning(14)
     page = paging.sign_in(server).get("/")
     same(page.figure("Overdue"), "$2,200.00", "the overdue total")
-    rows = [row for row in page.rows("Needs a person") if "Birch" in row[0]]
-    same([row[:2] for row in rows], [["Birch Tools 3 open invoices", "Complaint Broken promise"]], "the customer's rows")
-    expect("$1,350.00 owed" in rows[0][2], f"the customer's balance: {rows}")
-    page.has("Émile Cafe INV-5").lacks("see the work list")
+    row, = (row.text for row in page.main.all("li") if "Birch" in row.text)
+    expect(row.startswith("Birch Tools Complaint Broken promise") and "3 open invoices · $1,350.00 owed" in row, row)
+    page.has("Émile Cafe", "INV-5").lacks("see the work list")
     same(names(page.follow("from 2 customers")), ["Birch Tools", SCRIPT], "the customers behind the total")
 
 

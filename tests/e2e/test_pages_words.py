@@ -46,7 +46,7 @@ def fill(m):
 
 
 def written_off(admin):
-    for page in (admin.get("/cases?stage=all"), admin.get("/search?q=K1").follow(NAME)):
+    for page in (admin.get("/cases?stage=all"), admin.get("/search?q=K1")):
         row = next(row for row in page.main.all("tr") if "INV-2" in row.text)
         expect("Written off" in row.text and "Paid" not in row.text, f"{page.path}: {row.text}")
     row = next(row for row in admin.get("/cases?stage=all").main.all("tr") if "INV-4" in row.text)
@@ -60,7 +60,7 @@ def sidebar(m, admin):
 
     def status():
         page = admin.get("/help")
-        page.find("a", "Invoices")
+        page.find("a", "Customers")
         expect(m.node.process.poll() is not None or "is down" not in page.root.text, "a node that runs is said to be down")
         return next(page.root.all("header")).text
 

@@ -22,9 +22,9 @@ def refunds(s, server):
         s.node.run("pay", number, "350")
     same(overpaid(s), {"A-1": (28000, "card"), "B-1": (5000, "other"), "C-1": (5000, "other")}, "overpayments")
     expect("more than was owed" in s.cards("--waiting")["payments"][0]["note"], "the card payment does not wait")
-    sign_in(server, "viewer").get("/").has("paid $280.00 too much").lacks("Refund $280.00")
+    sign_in(server, "viewer").get("/overpayments").has("paid $280.00 too much").lacks("Refund $280.00")
 
-    today = sign_in(server, "clerk").get("/")
+    today = sign_in(server, "clerk").get("/").follow("paid twice or too much")
     s.portal.stop()
     today.submit("Refund $280.00").has("on its way to the card")
     same(s.node.ask("overpaid", "refund", "A-1", book=str(s.lender.home / "b.db"))["refund"], "refunding", "a second request")

@@ -51,7 +51,7 @@ def answers(ledger, server):
     client, staff = server.client(), sign_in(server, "manager")
     same(client.rows("/v1/reviews"), waiting(ledger), "the API's list")
     client.post("/v1/reviews/undo", record=int(third), reason="duplicate")
-    page = staff.get("/").has("Recorded by other parties", "Payment of $20.00").follow("Accept or undo 3 entries")
+    page = staff.get("/").follow("3 entries by other parties wait").has("Payment of $20.00")
     page.submit("Undo", reason="not-received").has("The entry is undone").submit("Accept").has("The entry is accepted")
     ledger.run(OWNER, "review", "accept", "--payments-of", AGENCY)
     same((waiting(ledger), owed(ledger, "R-1001")), ([], 70000 - 10600), "the list and the balance after the answers")
@@ -62,7 +62,7 @@ def agency_is_told(ledger, server):
     ledger.level(OWNER, AGENCY)
     same([row["reason"] for row in ledger.ask(AGENCY, "review", "--undone")], ["it is for another debt", "duplicate", "not-received"],
          "what the agency is told")
-    sign_in(server, "manager", "second").get("/").follow("See which, and why").has("not-received")
+    sign_in(server, "manager", "second").get("/").follow("undone by the debt").has("not-received")
     for member in (OWNER, AGENCY):
         same(sum(row["collected_minor"] for row in ledger.ask(member, "report", "collected")), 10600, f"money collected, says {member}")
     expect("was reversed" in ledger.run(AGENCY, "pay", "R-1001", "10.00", "--ref", "CHK-1", code=None).stderr, "an undone payment again")

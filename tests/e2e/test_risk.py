@@ -71,7 +71,7 @@ def risk(build, _):
             owner = paging.Visitor(server)
             link = m.node.ask("staff", "add", OWNER, name="Robin", role="admin")["link"]
             owner.get(link[link.index("/welcome/"):]).submit("Save and sign in", password=paging.PASSWORD, password_again=paging.PASSWORD)
-            has(owner.get("/").text, "Zebulon Works 3 pays later than before", "Used to pay on time")
+            has(owner.get("/").text, "Zebulon Works 3 pays later than before", "used to pay on time")
             owner.get("/").lacks("Zebulon Works 2 pays later")
             owner.get("/settings/schedule").submit("Preview the effect", 422, risky_before_due="3").has("give it more days")
             effect = owner.get("/settings/schedule").submit("Preview the effect", risky_before_due="14", spare_reliable="yes")

@@ -138,6 +138,7 @@ def summary(m):
     expect(not any(word in text for word in ("Zebulon", "Quillon", "ap1@", "INV-")), f"personal data in: {text}")
     expect(text.count("bank/k0.csv") == 1, f"a file is told twice or never: {text}")
     m.configure("keep_days: 1")
+    m.edit("summary: needed", "summary: daily")
     m.go(3, 10)
     m.round()
     same(os.listdir(m.inbox / "done"), ["2070-06-04"], "the days that are kept")

@@ -149,7 +149,7 @@ def today_counts_no_bounce(build):
         server = serving.Server(m.node)
         server.environment = m.environment | {"TZ": ZONE}
         with server:
-            same(paging.sign_in(server, "manager").get("/").has("1 contact made").figure("Messages sent"), "1", "messages")
+            same(paging.sign_in(server, "manager").get("/").figure("Going out today"), "1 sent", "messages")
         m.go(0, 11)
         m.send()
         same(m.result["letters"], 1, "letters once the failure proved to be the recipient's own")

@@ -36,7 +36,7 @@ def state_rules(build, _):
         expect("1 debt for 900.00 USD is blocked: placement waits" in summary and PAGE in summary, summary)
 
         ours, theirs = (paging.sign_in(servers.enter_context(Server(node)), "admin") for node in (creditor, agency))
-        page = ours.get("/").has("$900.00").follow("Adopt the state rule tables.").has("No lawyer has reviewed", "1 debt blocked")
+        page = ours.get("/").has("900.00", "Adopt the state rule tables.").follow("is blocked").has("No lawyer has reviewed", "1 debt blocked")
         page.submit("Adopt all 52 tables", 422)
         page.submit("Adopt all 52 tables", accept="yes")
         creditor.run("run", "--once", config=settings[creditor], check=False)

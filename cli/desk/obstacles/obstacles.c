@@ -6,10 +6,10 @@ enum need {
     NOTHING,
     /* These say nothing about the customer's other debts. */
     OPEN,
-    IN_CREDIT,
     WITHOUT_DEAL,
     FIRST_OF_CUSTOMER,
     OWNED = FIRST_OF_CUSTOMER,
+    IN_CREDIT,
     CONSUMERS,
     PAID_ON,
     CREDIT_APPLIES,
@@ -121,7 +121,7 @@ static bool is_suable(const struct tl_json *s)
             tl_json_has_str(s, "stage", "charged_off"));
 }
 
-static const char *unmet(enum need need, const struct tl_json *s)
+static const char *unmet(enum need need, const struct tl_json *s, bool for_customer)
 {
     const bool open = !tl_json_get_bool(s, "ended");
     const bool owned = tl_json_get_bool(s, "owned");
@@ -138,14 +138,16 @@ static const char *unmet(enum need need, const struct tl_json *s)
     } states[NEEDS] = {
         [NOTHING] = {true, NULL},
         [OPEN] = {open, "This case is closed."},
-        [IN_CREDIT] = {net_minor < 0, "This case has no credit."},
+        [IN_CREDIT] = {for_customer ? tl_json_get_bool(s, "customer_credit") : net_minor < 0,
+                       "This case has no credit."},
         [WITHOUT_DEAL] = {!tl_json_has_str(s, "deal", "plan") &&
                               !tl_json_has_str(s, "deal", "settlement"),
                           "A payment plan or settlement is running."},
         [OWNED] = {owned, "Only the creditor can do this."},
         [CONSUMERS] = {tl_json_get_bool(s, "consumer"), "This is only for a consumer's debt."},
         [PAID_ON] = {tl_json_count(tl_json_get(s, "payments")) > 0, "This case has no payment."},
-        [CREDIT_APPLIES] = {tl_json_get_bool(s, "credit_applies"),
+        [CREDIT_APPLIES] = {tl_json_get_bool(s, "customer_credit") &&
+                                tl_json_get_bool(s, "customer_owes"),
                             "The customer has no credit, or owes nothing."},
         [FEE_OWED] = {tl_json_get_int(s, "fee_minor") > 0, "No fee is owed."},
         [OWED_OR_UNEXPLAINED] = {(open && net_minor > 0) ||
@@ -195,6 +197,6 @@ const char *tl_operation_obstacle(const struct tl_operation *operation, const ch
         i++;
     for (size_t n = 0; i < TL_COUNT(rows) && n < TL_COUNT(rows[i].needs) && obstacle == NULL; n++)
         if (!for_customer || rows[i].needs[n] >= FIRST_OF_CUSTOMER)
-            obstacle = unmet(rows[i].needs[n], standing);
+            obstacle = unmet(rows[i].needs[n], standing, for_customer);
     return obstacle;
 }

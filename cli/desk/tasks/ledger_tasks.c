@@ -83,21 +83,30 @@ static void add_letters(struct tl_tasks *t)
 }
 
 /* What a step of the policy lacks, and a setting gives. */
+static void add_cause(struct tl_tasks *t, const struct tl_json *cause, const char *page)
+{
+    TL_EACH_ITEM (sum, tl_json_get(cause, "sums")) {
+        const struct tl_currency *currency =
+            tl_currency_find(tl_bytes_str(tl_json_get_str(sum, "currency")));
+        const int64_t debts = tl_json_get_int(sum, "debts");
+
+        tl_task_add(
+            t,
+            &(struct tl_task){"blocked", page, "Resolve",
+                              strstr(page, "/state") != NULL ? TL_CAN_DECIDE : TL_CAN_MANAGE,
+                              tl_json_get_chars(cause, "remedy"), .mark = debts},
+            "%" PRId64 " %s for %s %s blocked: %s", debts, debts == 1 ? "debt" : "debts",
+            TL_MONEY(tl_json_get_int(sum, "owed_minor"), currency != NULL ? currency->number : 0,
+                     TL_MONEY_FULL),
+            debts == 1 ? "is" : "are", tl_json_get_str(cause, "text"));
+    }
+}
+
 static void add_blocked(struct tl_tasks *t)
 {
-    TL_EACH_ITEM (cause, tl_json_get(tl_json_get(t->survey, "blocked"), "causes")) {
-        const char *page = tl_json_get_chars(cause, "page");
-        const int64_t count = tl_json_get_int(cause, "count");
-
-        if (page != NULL && tl_json_get_bool(cause, "by_policy"))
-            tl_task_add(
-                t,
-                &(struct tl_task){"blocked", page, "Resolve",
-                                  strstr(page, "/state") != NULL ? TL_CAN_DECIDE : TL_CAN_MANAGE,
-                                  tl_json_get_chars(cause, "remedy"), .mark = count},
-                "%" PRId64 " %s blocked: %s", count, count == 1 ? "debt is" : "debts are",
-                tl_json_get_str(cause, "text"));
-    }
+    TL_EACH_ITEM (cause, tl_json_get(tl_json_get(t->survey, "blocked"), "causes"))
+        if (tl_json_get(cause, "page") != NULL && tl_json_get_bool(cause, "by_policy"))
+            add_cause(t, cause, tl_json_get_str(cause, "page"));
 }
 
 static void add_days(struct tl_tasks *t)
@@ -286,6 +295,7 @@ static void add_news(struct tl_tasks *t, const struct tl_json *found)
     struct tl_json *taken_back = tl_books_taken_back(t->records);
     struct tl_task task;
     char page[64];
+    char before[40];
 
     TL_EACH_ITEM (row, tl_json_get(found, "unbooked")) {
         task = about_case("unbooked", row, page);
@@ -305,11 +315,11 @@ static void add_news(struct tl_tasks *t, const struct tl_json *found)
     }
     TL_EACH_ITEM (row, tl_json_get(found, "slower")) {
         task = about_case("slower", row, page);
+        TL_FORMAT(before, "%" PRId64 " days late", tl_json_get_int(row, "earlier_days"));
         tl_task_add(t, &task,
-                    "pays later than before: about %" PRId64
-                    " days late, and it used to be %" PRId32,
+                    "pays later than before: about %" PRId64 " days late, and used to pay %s",
                     tl_json_get_int(row, "recent_days"),
-                    tl_later(0, (int32_t)tl_json_get_int(row, "earlier_days")));
+                    tl_json_get_int(row, "earlier_days") > 0 ? before : "on time");
     }
     tl_json_free(taken_back);
 }

@@ -166,7 +166,7 @@ static const struct tl_task topics[] = {
     {"unclear", "/sending?only=unclear", "Review", .can = COLLECTS},
     {"not_live", "/settings/sending", "Set up sending", .can = TL_CAN_MANAGE},
     {"flagged", "/sending", .can = TL_CAN_VIEW, .news = true},
-    {"refused", "/sending", .can = TL_CAN_VIEW, .news = true}};
+    {"refused", "/sending", "Look", .can = TL_CAN_VIEW}};
 
 static void add_topic(struct tl_tasks *t, const struct tl_json *row)
 {

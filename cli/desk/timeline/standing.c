@@ -38,7 +38,8 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("written_off_minor", "written off", MONEY),
     TL_COLUMN("fee_minor", "fees owed", MONEY),
     TL_COLUMN("unexplained_minor", "changed by lists without explanation", MONEY),
-    TL_COLUMN("credit_applies", "the customer has credit, and owes on another debt", FLAG),
+    TL_COLUMN("customer_credit", "the customer has credit", FLAG),
+    TL_COLUMN("customer_owes", "the customer has an open balance", FLAG),
     TL_COLUMN("closed_on", "last closed day", DATE),
     TL_COLUMN("due_on", "due on", DATE),
     TL_COLUMN("days_past_due", "days past due", NUMBER),
@@ -133,6 +134,20 @@ static void set_parties(const struct tl_timeline *t, struct tl_json *row)
     " AND debt.case_id = other.case_id AND debt.owner = c.owner AND debt.currency = c.currency"    \
     " AND part.case_id = other.case_id AND part.payment = p.payment AND part.paid_on = p.paid_on"
 
+static void set_customer_money(const struct tl_timeline *t, struct tl_json *row)
+{
+    if (t->customer == NULL)
+        return;
+    TL_FIRST_ROW (
+        sums, t->book->db,
+        "SELECT max(c.credit_minor) AS credit, max(c.owed_minor) AS owed FROM name n CROSS JOIN "
+        "case_now c"
+        " WHERE c.case_id = n.case_id AND c.party <> 0 AND n.customer = ? AND c.currency = ?",
+        TL_VALUES(t->customer, (int64_t)t->c.currency))
+        TL_SET(row, TL_BOOL("customer_credit", tl_row_int(sums, "credit") > 0),
+               TL_BOOL("customer_owes", tl_row_int(sums, "owed") > 0));
+}
+
 /* The name of an undone payment is free for one with another date. */
 static void set_money(const struct tl_timeline *t, struct tl_json *row)
 {
@@ -151,15 +166,7 @@ static void set_money(const struct tl_timeline *t, struct tl_json *row)
         tl_json_set_int(row, "fee_minor", t->c.fee_minor);
     if (t->c.unexplained_minor != 0)
         tl_json_set_int(row, "unexplained_minor", t->c.unexplained_minor);
-    tl_json_set_flag(
-        row, "credit_applies",
-        t->customer != NULL &&
-            tl_db_number(t->book->db,
-                         "SELECT CASE WHEN max(c.credit_minor) > 0 AND max(c.owed_minor) > 0 THEN "
-                         "1 ELSE 0 END FROM name n CROSS JOIN case_now c"
-                         " WHERE c.case_id = n.case_id AND c.party <> 0 AND n.customer = ? AND "
-                         "c.currency = ?",
-                         TL_VALUES(t->customer, (int64_t)t->c.currency), 0) != 0);
+    set_customer_money(t, row);
     tl_json_set_day(row, "closed_on", t->book->closed_on);
     tl_json_set_day(row, "due_on", t->c.due_on);
     if (!tl_case_ended(&t->c) &&

@@ -116,11 +116,16 @@ static void add_collected(struct tl_page *page, const struct tl_json *survey)
 static void fill_task(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     const bool named = tl_json_get(row, "case") != NULL;
+    const char *text = tl_json_get_str(row, "text");
+    /* Other texts can quote a file's name, which must stay as it is. */
+    const bool cause =
+        tl_json_has_str(row, "what", "blocked") || tl_json_has_str(row, "what", "not_sent");
 
     tl_json_share(to, row, "button");
     TL_SET(to, TL_BOOL("named", named), TL_STR("link", tl_json_get_str(row, "page")),
-           TL_TREE("text", named ? tl_json_keep(tl_json_get(row, "text"))
-                                 : tl_desk_cause(tl_json_get_str(row, "text"))),
+           TL_TREE("text", named   ? tl_json_str(text)
+                           : cause ? tl_desk_cause(text)
+                                   : tl_say_sentence(text)),
            TL_BOOL("urgent", tl_json_get_bool(row, "urgent") || tl_json_get_bool(row, "failed")));
     if (tl_json_get(row, "detail") != NULL)
         tl_json_set(to, "detail", tl_say_sentence(tl_json_get_str(row, "detail")));
