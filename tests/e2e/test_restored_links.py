@@ -39,7 +39,7 @@ def restore(acme, backup, key):
     missing = json.loads(done.stdout)["not_restored"]
     expect(len(missing) == 1 and "elsewhere.pem' (cards.ca_file in portal.yaml)" in missing[0] and missing[0] in done.stderr, missing)
     with Portal(acme.node) as early:  # before the node has said where the records are
-        paging.Visitor(early).get("/stop/BCDFGHJKMNPQRSTV", status=404)
+        paging.Visitor(early).get("/stop/BCDFGHJKMNPQRSTV", status=503)
     acme.start()
 
 
