@@ -132,7 +132,7 @@ def statements(member):
             sent.setdefault(day, []).extend(member.server.messages[before:])
         if day == 7:
             member.tally("pay", "INV-1", "600.00")
-    same({day: recipients(messages) for day, messages in sent.items() if messages}, dict.fromkeys((7, 35), ["ap1", "ap5", "ap8"]),
+    same({day: recipients(messages) for day, messages in sent.items() if messages}, {day: ["ap1", "ap5", "ap8"] for day in (7, 35)},
          "statements")
     for day, balance in ((7, "$1,100.00"), (35, "$500.00")):
         text = text_of(next(message for message in sent[day] if message.recipients == ["ap1@example.com"]))
