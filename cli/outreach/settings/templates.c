@@ -214,7 +214,11 @@ static void trial_free(struct trial *t)
 static enum tl_status sample_add(struct tl_json *previews, const struct tl_wording *wording,
                                  const struct tl_sample *sample, struct tl_why *why)
 {
-    static const char *const titles[] = {"As a letter", "As an email", "As a text", "As a call"};
+    static const char *const titles[] = {[TL_BY_LETTER] = "As a letter",
+                                         [TL_BY_EMAIL] = "As an email",
+                                         [TL_BY_TEXT] = "As a text",
+                                         [TL_BY_VOICE] = "As a call",
+                                         [TL_BY_PUSH] = "As a push notification"};
     struct tl_json *facts = tl_sample_facts(sample);
     struct tl_composed composed;
     const enum tl_status status = tl_compose(wording, facts, NULL, &composed, why);
