@@ -208,6 +208,7 @@ def together(node, where):
 def gone(server, node, where):
     """A server that goes away in the middle: the error says how to go on, and that is true."""
     holding = server.session("BEGIN; LOCK TABLE tallystick.progress; SELECT pg_sleep(600)")
+    wait_until(lambda: server.psql("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'"), 60, "the lock")
     run = subprocess.Popen(node.command("book", book=where), env=node.consortium.environment, text=True,
                            stdout=subprocess.DEVNULL, stderr=subprocess.PIPE)
     wait_until(lambda: server.psql("SELECT 1 FROM pg_stat_activity WHERE application_name = 'tally'"
