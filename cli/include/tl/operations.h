@@ -137,7 +137,7 @@ unsigned tl_operation_needs(const struct tl_operation *operation, const struct t
 TL_MUST_USE enum tl_status tl_operation_run(struct tl_workspace *ws, const struct tl_arguments *in,
                                             struct tl_sink *sink, FILE *file, struct tl_why *why);
 
-/* Why there is no use in offering the operation for a debt that stands so (tl_standing_shape), as a
+/* Why there is no use in offering the operation for a debt in this state (tl_standing_shape), as a
  * static sentence; or NULL.  `variant` is its step, or "correct" for an agency's credit, or any
  * other text.  With `for_customer`, it is meant for all debts of that debt's customer. */
 const char *tl_operation_obstacle(const struct tl_operation *operation, const char *variant,

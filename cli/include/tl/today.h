@@ -103,7 +103,7 @@ TL_MUST_USE enum tl_status tl_today_needs(struct tl_workspace *ws, const struct 
  *   mark            it grows when there is more to do
  *   urgent, failed
  *   summed          it counts what tl_today_needs lists, or what the sender's state says
- *   news            it is no task, but worth knowing */
+ *   news            it needs no action, but is worth knowing */
 TL_MUST_USE enum tl_status tl_today_tasks(struct tl_workspace *ws, const struct tl_json *survey,
                                           const struct tl_json *roll, struct tl_json **out,
                                           struct tl_why *why);

@@ -53,7 +53,7 @@ struct tl_casebook {
     bool past_missing;               /* the node has not all of a case that came later */
     bool ahead;                      /* it has leaves that the node has not */
     bool unconfirmed;                /* the node was restored, and waits for the other members */
-    bool foreign;                    /* the key's sight is no longer the book's */
+    bool foreign;                    /* the key now sees other debts than it holds */
     bool rebuilt;                    /* by the last update: it followed another history */
 };
 

@@ -66,7 +66,7 @@ static bool is_shared(const struct book_folder *f, struct tl_pubkey owner)
            is_same(owner, tl_sight_id(TL_SIGHT_AUDIT, f->ws->key.member));
 }
 
-/* The folder's next database that the sight can go on from.  A damaged one is none. */
+/* The folder's next database that the sight can go on from.  It skips damaged ones. */
 static bool earlier_next(struct book_folder *f, struct tl_pubkey sight, struct earlier_book *out)
 {
     const struct dirent *entry;

@@ -252,7 +252,7 @@ static enum tl_status changes_find(struct tl_bank_session *b, struct stored_exte
     return status;
 }
 
-/* Another program may have stored newer keys meanwhile.  Without a mark, the next one begins anew.
+/* Another program may have stored newer keys meanwhile.  Without a mark, the next one starts over.
  */
 static enum tl_status extent_write(struct tl_bank_session *b, const struct stored_extent *extent,
                                    bool whole, struct tl_why *why)

@@ -4,7 +4,7 @@
 
 #include "page.h"
 
-/* Sets the page's `stops` to banners for the stops that are near (with `all`, for every stop), and
+/* Sets the page's `stops` to banners for the stops that are near, and
  * `untold` if nobody would get an alert.  After a failure the page shows without banners. */
 void tl_stops_set(struct tl_page *page);
 
