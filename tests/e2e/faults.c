@@ -39,6 +39,7 @@ struct page {
     struct file file[FILES];
     volatile int64_t peer_gone;
     volatile int64_t steps_left; /* above zero: the process is killed at that step */
+    volatile int64_t sync_ms;    /* what each sync takes on top of its own time */
 };
 
 static struct page *page;
@@ -185,6 +186,15 @@ EXPORTED int fflush(FILE *file)
     return (int)unless_too_large(real(file));
 }
 
+static void linger(void)
+{
+    const int64_t ms = page == NULL ? 0 : page->sync_ms;
+    const struct timespec pause = {ms / 1000, ms % 1000 * 1000000};
+
+    if (ms > 0)
+        (void)nanosleep(&pause, NULL);
+}
+
 /* What is written while a sync is under way may not be part of it. */
 #define SYNCED(name)                                                                               \
     EXPORTED int name(int fd)                                                                      \
@@ -195,6 +205,7 @@ EXPORTED int fflush(FILE *file)
         FIND_REAL(name);                                                                           \
                                                                                                    \
         step();                                                                                    \
+        linger();                                                                                  \
         result = real(fd);                                                                         \
         if (result == 0 && watched)                                                                \
             note_synced(&before);                                                                  \

@@ -11,6 +11,7 @@ HEAD = struct.Struct("=qq")  # what the clock is wrong by, whether the disk is f
 FILE = struct.Struct("=Qq")  # an inode, and how many of its bytes are on the disk
 FILES = 4096
 PEER_GONE = HEAD.size + FILES * FILE.size  # where that flag is
+SYNC_MS = PEER_GONE + 16
 SECTOR = struct.Struct("=Qqq512s")  # an inode, a place and a length in it, and what was there before it was overwritten
 SECTORS = 512
 LOOKS = 200  # for a moment at which there is something to lose
@@ -22,7 +23,7 @@ class Machine:
         library = os.path.join(node.consortium.build, "tests", "e2e", "libtally_faults.so")
         path = os.path.join(node.dir, "faults")
         with open(path, "w+b") as f:
-            f.truncate(PEER_GONE + 8)
+            f.truncate(SYNC_MS + 8)
             self.page = mmap.mmap(f.fileno(), 0)
         with open(path + ".sectors", "w+b") as f:
             f.truncate(SECTORS * SECTOR.size)
@@ -35,6 +36,9 @@ class Machine:
         HEAD.pack_into(self.page, 0, clock_ms, disk_full)
         if disk_full:
             self.full_lately = 2
+
+    def slow_syncs(self, ms):
+        struct.pack_into("=q", self.page, SYNC_MS, ms)
 
     def break_next_send(self):
         self.page[PEER_GONE] = 1

@@ -4,8 +4,6 @@
 #include "base/tell.h"
 #include "requests.h"
 
-#include "tl/clock.h"
-
 #include <inttypes.h>
 
 #define BLOCKS_PER_PAGE 64u
@@ -60,37 +58,18 @@ static enum tl_status page_walk(struct walk *walk, struct tl_client *client, uin
     return status == TL_OK ? TL_OK : tl_undecodable(NULL, why);
 }
 
-/* A node answers that a block is final a moment before it shows it. */
-static enum tl_status wait_for(struct tl_client *client, uint64_t height, uint64_t since_ms,
-                               struct tl_why *why)
-{
-    if (tl_clock_mono_ms() - since_ms > tl_client_config(client)->timeout_ms)
-        return tl_why_set(why, TL_ERR_TIMEOUT, "the node has not yet stored block %" PRIu64,
-                          height);
-    tl_clock_sleep_ms(5);
-    return TL_OK;
-}
-
 static enum tl_status walk_until(struct walk *walk, struct tl_client *client, uint64_t next,
                                  struct tl_why *why)
 {
-    bool to_tip = walk->last == UINT64_MAX;
     struct tl_progress progress;
     uint64_t tip = walk->last;
-    uint64_t since_ms = tl_clock_mono_ms();
     enum tl_status status = TL_OK;
 
     tl_progress_start(&progress, tl_client_listener(client), "reading decisions", 0);
-    while (status == TL_OK && !walk->over && next <= (to_tip ? tip : walk->last)) {
-        uint64_t before = next;
-
+    while (status == TL_OK && !walk->over && next <= tip && next <= walk->last) {
         status = page_walk(walk, client, &next, &tip, why);
         progress.total = tip < walk->last ? tip : walk->last;
         tl_progress_step(&progress, next);
-        if (next > before)
-            since_ms = tl_clock_mono_ms();
-        else if (status == TL_OK && !to_tip)
-            status = wait_for(client, next, since_ms, why);
     }
     tl_progress_end(&progress);
     return status;

@@ -38,6 +38,7 @@ TL_MUST_USE enum tl_status tl_ask_checkpoint(struct tl_client *client, struct tl
 TL_MUST_USE enum tl_status tl_ask_growth(struct tl_client *client,
                                          const struct tl_growth_query *query, struct tl_blob *reply,
                                          struct tl_why *why);
+/* A page that ends at its tip has every block that was final when the call began. */
 TL_MUST_USE enum tl_status tl_ask_block(struct tl_client *client,
                                         const struct tl_block_query *query,
                                         struct tl_block_page *reply, struct tl_why *why);
