@@ -74,6 +74,9 @@ static void queue_questions(struct tl_person_follower *f, uint64_t from)
 
 #define NEWS                                                                                       \
     "SELECT l.case_id FROM leaf l WHERE l.leaf >= ? AND l.void = 0 AND l.case_id <> '' AND "
+/* The expression keeps SQLite from reading all leaves in the order of their cases. */
+#define EACH_ONCE(cases)                                                                           \
+    "SELECT l.case_id FROM (SELECT DISTINCT n.case_id || '' AS case_id FROM (" cases ") n) l"
 #define BY_ANOTHER   "coalesce(l.ref, '') NOT LIKE '" TL_MATCH_REF "%'"
 #define CHANGE_HANDS "'PLACEMENT_ACCEPTED', 'DEBT_SALE_ACCEPT', 'DEBT_BUYBACK_ACCEPT'"
 /* A business is one only within its client, and a key from its agreement says all of that. */
@@ -87,8 +90,10 @@ void tl_following_queue(struct tl_person_follower *f, uint64_t from)
     const struct tl_cell leaf = tl_cell_int((int64_t)from);
 
     tl_db_each(f->reader.book->db,
-               NEWS "(l.type IN ('AGREEMENT', 'VAULT_PUT', 'JOINT_DEBTOR', " CHANGE_HANDS ") OR"
-                    " (l.type = 'PERSON_MATCH' AND " BY_ANOTHER ")) AND NOT " IS_TIED_BUSINESS,
+               EACH_ONCE(NEWS "(l.type IN ('AGREEMENT', 'VAULT_PUT', 'JOINT_DEBTOR', " CHANGE_HANDS
+                              ") OR"
+                              " (l.type = 'PERSON_MATCH' AND " BY_ANOTHER
+                              "))") " WHERE NOT " IS_TIED_BUSINESS,
                &leaf, 1, &(struct tl_db_visitor){queue_unread, f->records});
     tl_db_each(f->reader.book->db,
                NEWS "(l.rule = 'engine.person' OR l.type IN (" TL_PROTECTING_ENTRIES ","

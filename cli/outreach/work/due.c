@@ -35,7 +35,6 @@ struct due_loader {
     bool credits;   /* only cases that hold some */
     bool capped;    /* only those with contacts that a state's limit counts */
     bool beside;    /* only those without an agreement, that the consumer has been told of */
-    bool itemizes;
     /* The party that has_role looked up last.  Nearly all debts of a list have one holder. */
     uint32_t party;
     struct tl_party_name named;
@@ -324,9 +323,6 @@ static bool take_case(struct due_loader *l, struct tl_due *due, const struct tl_
     take_law(l, due, &c, &row->cell[2]);
     take_cap(l, due, &c);
     take_policy(l, due, &c);
-    due->itemized_by_ledger = l->itemizes;
-    if (l->itemizes)
-        due->itemized = tl_itemize(l->book, &c, NULL);
     return true;
 }
 
@@ -445,10 +441,7 @@ void tl_due_load(struct tl_due_list *list, struct tl_casebook *book, enum tl_way
     char sql[8192];
 
     TL_CHECK(snprintf(sql, sizeof sql, STEPS, tl_book_work) < (int)sizeof sql);
-    load(&(struct due_loader){.list = list,
-                              .book = book,
-                              .kinds = tl_ways[way].kinds & wanted,
-                              .itemizes = way == TL_WAY_LETTERS},
+    load(&(struct due_loader){.list = list, .book = book, .kinds = tl_ways[way].kinds & wanted},
          sql, tl_ways[way].in_book, NULL);
 }
 

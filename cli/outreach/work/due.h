@@ -81,8 +81,7 @@ struct tl_due {
     int64_t days_past_due;
     bool late;           /* on the first open day, which is one more than days_past_due counts */
     struct tl_sums sums; /* since the debt was made */
-    struct tl_itemization itemized; /* of a letter; final once its row is filled */
-    bool itemized_by_ledger;        /* until then: it is set, but ignores a stated one */
+    struct tl_itemization itemized; /* of a letter, once its row is filled */
     uint8_t growth;                 /* bits of enum tl_growth (growth.h) */
     /* What may be asked for: past due, or about to be in a reminder before the due date, and not
      * disputed.  A notice states the whole debt. */

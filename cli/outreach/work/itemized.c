@@ -9,8 +9,6 @@ static struct tl_itemization itemization_of(struct tl_outgoing *o, size_t step)
     const struct tl_due *due = tl_outgoing_due(o, step);
     struct tl_itemization found = {.state = TL_ITEMIZATION_UNKNOWN};
 
-    if (due->itemized_by_ledger && !tl_itemization_is_stated(stated))
-        return due->itemized;
     TL_STORED_CASE_OF (c, o->book, TL_ID_TEXT(&due->case_id))
         found = tl_itemize(o->book, c, stated);
     return found;
@@ -27,7 +25,6 @@ bool tl_outgoing_itemize(struct tl_outgoing *o, const struct tl_outgoing_row *ro
         char reason[TL_PERMISSION_REASON];
 
         due->itemized = found;
-        due->itemized_by_ledger = false;
         if (found.state == TL_ITEMIZATION_KNOWN || !due->validation || !due->consumer ||
             !due->collector || strncmp(due->area, "US", 2) != 0)
             continue;
