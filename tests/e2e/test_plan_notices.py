@@ -40,7 +40,7 @@ def plan_notices(build, rng):
     """Day 0 is Monday, June 2.  1 misses all, 2 reads Spanish and pays, 3 has a card that is declined, and 4 is on hold."""
     with MailServer(None) as server, Sender(build, server, ("--policy", "us-consumer")) as m, Processor(m.home) as processor:
         m.morning(0)
-        m.set(SETTINGS)
+        m.set(SETTINGS, "max_age: {list: 0}")  # or a miss would wait for the books
         m.invoices = [invoice(n, n, "400.00", Language="Spanish" if n == 2 else "") for n in range(1, 5)]
         m.load(m.invoices)
         for n in range(1, 5):

@@ -328,6 +328,51 @@ static void a_credit_is_deducted_from_the_oldest_invoice_only(void **state)
     has(flat(text(only(where(all_emails(), "to", "ap2")), "text")), "Your credit -$20.00");
 }
 
+static void a_reminder_names_what_a_dispute_leaves_out(void **state)
+{
+    (void)state;
+    start("[5, 15]", "");
+    invoice(1, .amount = "1975.00");
+    load();
+    tally("dispute INV-1 400.00 --reason goods");
+    has(flat(tally_prints(0, "send preview INV-1")), "$1,575.00 is past due",
+        "Not included: $400.00 that you dispute");
+}
+
+static void a_plan_has_notices_without_a_portal(void **state)
+{
+    const char *words;
+
+    (void)state;
+    start("[5, 15]", "");
+    invoice(1, .amount = "900.00");
+    load();
+    tally("plan INV-1 --installments 3 --first %s --every week --grace 10", day(3));
+    words = email_on(0);
+    has(words, "Your next agreed payment on invoice INV-1 is $300.00, due on June 5");
+    lacks(words, "not yet seen");
+    has(email_on(4), "We have not received your agreed payment");
+    has(email_on(8), "due on June 12", "not yet seen all of the payment that was due on June 5");
+}
+
+static void a_second_demand_waits_for_the_first_deadline(void **state)
+{
+    int demands[2];
+    int sent = 0;
+
+    (void)state;
+    start("[5, 15]", "");
+    invoice(1, .due = day(-2));
+    invoice(2, .customer = 1, .due = day(-1));
+    load();
+    for (int at_day = 3; at_day < 60 && sent < 2; at_day++)
+        if (strstr(steps_on(at_day), "demand") != NULL)
+            demands[sent++] = at_day;
+    expect(sent > 0, "no demand went out");
+    expect(sent == 1 || demands[1] - demands[0] > 14, "demands on days %d and %d", demands[0],
+           demands[1]);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -342,6 +387,9 @@ int main(void)
         MEMBER_TEST(a_demand_that_waited_for_the_mail_is_outdated),
         MEMBER_TEST(a_promise_says_which_invoices_it_leaves_out),
         MEMBER_TEST(no_subject_comes_twice),
+        MEMBER_TEST(a_reminder_names_what_a_dispute_leaves_out),
+        MEMBER_TEST(a_plan_has_notices_without_a_portal),
+        MEMBER_TEST(a_second_demand_waits_for_the_first_deadline),
         MEMBER_TEST(a_parents_total_has_all_jobs_at_its_address),
         MEMBER_TEST(a_statement_of_several_jobs_has_no_jobs_number),
         MEMBER_TEST(a_credit_is_deducted_from_the_oldest_invoice_only)};

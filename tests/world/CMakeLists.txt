@@ -14,7 +14,7 @@ target_compile_definitions(world PRIVATE WORLD_FOLDER="${CMAKE_CURRENT_SOURCE_DI
     WORLD_BUILD="${CMAKE_CURRENT_BINARY_DIR}")
 target_link_libraries(world PRIVATE tl_flags tl_world_judge tl_test_member ${WEB_LINK})
 set(replaced ${WEB_WRAPS}
-    tl_written_send tl_timing_hours tl_pages_send  # actors/flaws.c
+    tl_written_send tl_timing_hours tl_pages_send tl_tasks_of_ledger  # actors/flaws.c
     tl_connector_named  # actors/connector.c
     tl_db_number tl_job_summary tl_pubkey_valid tl_job_learn  # actors/shortcuts.c
     tl_random scratch_port nng_stream_dialer_alloc nng_stream_listener_alloc  # actors/seams.c
@@ -37,6 +37,6 @@ tl_world_test(world_routes "" --seed 12 ${small})
 # A tape without an expectation is of a mended breach.
 file(GLOB tapes CONFIGURE_DEPENDS tapes/*.tape)
 tl_world_test(world_tapes "long;part-world-tapes" ${tapes})
-foreach(flaw IN ITEMS no-write-back any-hour no-steps)
+foreach(flaw IN ITEMS no-write-back any-hour no-steps no-tasks)
     tl_world_test(world_flaw_${flaw} "long;part-world-tapes" --flaw ${flaw} --seed 3 --seeds 30 --people 25 --days 35 --quiet 0)
 endforeach()

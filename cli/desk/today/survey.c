@@ -358,7 +358,9 @@ static unsigned with_use(unsigned known, unsigned use, struct tl_db *db, const c
 {
     if (db == NULL)
         return known;
-    return tl_db_number(db, sql, NULL, 0, 0) != 0 ? known | use : known & ~use;
+    if (tl_db_number(db, sql, NULL, 0, 0) != 0)
+        return known | use;
+    return tl_db_status(db, NULL) == TL_OK ? known & ~use : known;
 }
 
 unsigned tl_features_in_use(struct tl_workspace *ws, unsigned known)

@@ -274,6 +274,8 @@ static struct tl_json *debt_of(struct tl_outgoing *o, const struct tl_told_debt 
            TL_BOOL("coming", told->coming));
     if (told->covered_minor > 0)
         tl_json_set_int(debt, "covered_minor", told->covered_minor);
+    if (due->disputed_minor > 0 && !tl_outgoing_is_alone(due))
+        tl_json_set_int(debt, "disputed_minor", due->disputed_minor);
     set_fees(o, debt, told);
     set_next_fee(o, debt, due);
     tl_json_set_nonzero(debt, "growth", due->growth);
@@ -365,6 +367,8 @@ static void set_plan(struct tl_json *facts, const struct tl_due *due)
         tl_json_set_int(facts, "other_debts", due->other_debts);
     if (due->automatic_minor > 0)
         tl_json_set_int(facts, "automatic_minor", due->automatic_minor);
+    if (due->unseen_on != 0)
+        tl_json_set_day(facts, "unseen_on", due->unseen_on);
     if (due->takings > 1)
         tl_json_set_int(facts, "takings", due->takings);
 }

@@ -128,8 +128,7 @@ static enum tl_status load(struct page *g, struct tl_outgoing *o, enum stage sta
         if (!is_for(&g->tried[i], stage))
             continue;
         if (step->kind == TL_KIND_PLAN_NOTICE)
-            tl_outgoing_plan_notices(o, &step->case_id,
-                                     o->request.way == TL_WAY_LETTERS || !g->p->rules->links);
+            tl_outgoing_plan_notices(o, &step->case_id, o->request.way == TL_WAY_LETTERS);
         else if (step->kind == TL_KIND_REPORT_NOTICE)
             status = tl_outgoing_report_notices(o, &step->case_id, why);
         else if (step->kind == TL_KIND_DEBIT_NOTICE)

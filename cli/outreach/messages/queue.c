@@ -280,7 +280,7 @@ static void add_notices(struct queue_loader *l, const struct tl_due_list *list, 
     }
 }
 
-/* Those about a plan send the debtor to the portal, and a letter would come too late for them. */
+/* A letter would come too late for those about a plan. */
 static void add_plan_notices(struct queue_loader *l, const struct tl_id *only)
 {
     struct tl_pass *p = l->p;
@@ -290,7 +290,7 @@ static void add_plan_notices(struct queue_loader *l, const struct tl_id *only)
     for (uint32_t i = 0; i < p->rules->reminder_count; i++)
         electronic = electronic || p->rules->reminders[i] != TL_WAY_LETTERS;
     if (p->rules->reminder_count > 0)
-        tl_outgoing_plan_notices(&o, only, !electronic || !p->rules->links);
+        tl_outgoing_plan_notices(&o, only, !electronic);
     add_notices(l, &o.due, TL_KIND_PLAN_NOTICE);
     tl_due_free(&o.due);
 }

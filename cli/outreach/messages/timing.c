@@ -344,7 +344,9 @@ struct tl_delay tl_timing_caps_after(const struct tl_pass *p, const struct tl_ou
     /* The steps of two debts can be a day apart, and each message asks for both. */
     if (rests && reminds && week.last_day >= p->day - REST_DAYS)
         return (struct tl_delay){.reason = "the person had a message in the last 3 days"};
-    if (reminds && is_under_demand(p, row, message))
+    /* A second demand would give the same invoices another deadline. */
+    if ((reminds || (rests && due->kind == TL_DUE_DEMAND && due->business)) &&
+        is_under_demand(p, row, message))
         return (struct tl_delay){.reason = "the deadline of a demand to the person has not passed"};
     if (weekly_wait(p, week).reason != NULL)
         return weekly_wait(p, week);

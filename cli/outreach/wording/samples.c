@@ -141,6 +141,8 @@ static void set_plan(struct tl_json *facts, const struct tl_sample *s)
         tl_json_set_str(facts, "failure", "card_expired");
     if (s->level == 1 && s->full)
         tl_json_set_int(facts, "automatic_minor", 120000);
+    else if (s->level == 1)
+        tl_json_set_str(facts, "unseen_on", "2026-02-17");
 }
 
 static void set_thanks(struct tl_json *facts)

@@ -223,9 +223,9 @@ static void set_enclosed(struct tl_json *view, const struct tl_occasion *o)
 static enum tl_status set_dates(struct tl_json *view, const struct tl_occasion *o,
                                 struct tl_why *why)
 {
-    static const char *const keys[] = {"date",     "pay_by",   "dispute_by", "itemized_on",
-                                       "paid_on",  "copy_on",  "returned",   "agreed_on",
-                                       "first_on", "judged_on"};
+    static const char *const keys[] = {"date",     "pay_by",    "dispute_by", "itemized_on",
+                                       "paid_on",  "copy_on",   "returned",   "agreed_on",
+                                       "first_on", "judged_on", "unseen_on"};
 
     for (size_t i = 0; i < TL_COUNT(keys); i++) {
         const char *date = tl_fact_text(o->facts, keys[i]);

@@ -52,11 +52,18 @@ static int64_t asked_of(const struct tl_due *due, const struct tl_case *c, int64
 {
     int64_t asked = tl_case_past_due(c) > 0 ? due->sums.owed_minor - c->advance_minor : 0;
 
-    if (due->leaf != 0 && due->kind == TL_DUE_NOTICE)
-        return due->sums.owed_minor;
     if (asked == 0 && due->kind == TL_DUE_PREDUE_REMINDER)
         asked = next_minor < due->sums.owed_minor ? next_minor : due->sums.owed_minor;
-    return tl_undisputed(c, asked);
+    return asked;
+}
+
+static void take_asked(struct tl_due *due, const struct tl_case *c, int64_t next_minor)
+{
+    const bool notice = due->leaf != 0 && due->kind == TL_DUE_NOTICE;
+    const int64_t whole = notice ? due->sums.owed_minor : asked_of(due, c, next_minor);
+
+    due->asked_minor = notice ? whole : tl_undisputed(c, whole);
+    due->disputed_minor = whole - due->asked_minor;
 }
 
 static void add_place(struct tl_due *due, int16_t place)
@@ -295,7 +302,7 @@ static bool take_case(struct due_loader *l, struct tl_due *due, const struct tl_
     due->late = due->days_past_due > 0 ||
                 (c.due_on != TL_DATE_NONE && c.due_on <= l->closed_on && tl_case_past_due(&c) > 0);
     due->sums = tl_sums_of(&c, l->closed_on);
-    due->asked_minor = asked_of(due, &c, due->leaf != 0 ? row->cell[9].number : 0);
+    take_asked(due, &c, due->leaf != 0 ? row->cell[9].number : 0);
     due->fee_minor = c.fee_minor;
     due->late_fee = c.fees > 0;
     due->demanded = c.demanded_on != TL_DATE_NONE && c.demanded_on >= c.due_on;

@@ -93,6 +93,7 @@ struct tl_due {
     int32_t next_fee_on; /* only with that */
     int64_t waiting_fee_minor; /* late fees whose day has passed, and that wait for the books */
     bool demanded;             /* since its due date */
+    int64_t disputed_minor;    /* what a dispute keeps out of asked_minor */
     bool disputed;
     bool agreed;   /* a plan or settlement is running */
     bool business; /* not a consumer's debt */
@@ -136,6 +137,7 @@ struct tl_due {
     enum tl_plan_news
         news;             /* if there is some, `due_on` is the day of that payment, or of the end */
     uint32_t other_debts; /* that the same agreement covers */
+    int32_t unseen_on;    /* of a coming installment: the day of an earlier, open one; or 0 */
     uint32_t takings;     /* the charges and debits that make up automatic_minor */
     enum tl_writing writing;
     uint8_t failure;         /* enum tl_failure, of the payment that the news is about */

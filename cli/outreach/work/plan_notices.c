@@ -41,6 +41,7 @@ struct notice {
     int64_t minor;
     int64_t automatic_minor; /* what will be taken of a payment that is coming */
     uint32_t takings;
+    int32_t unseen_on; /* the day of an earlier payment that is still open, or 0 */
     enum tl_failure failure;
     char failed[sizeof((struct tl_failed_payment){0}).id]; /* tells it from an earlier failure */
 };
@@ -178,6 +179,7 @@ static bool add(const struct notice_search *f, const struct tl_case *c, struct n
     due->failure = (uint8_t)notice.failure;
     due->automatic_minor = notice.automatic_minor;
     due->takings = notice.takings;
+    due->unseen_on = notice.unseen_on;
     return true;
 }
 
@@ -275,6 +277,9 @@ static struct notice_run running_of(const struct notice_search *f, const struct 
             r.missed = notice_of(f, c, news_of(f, c, part->due_on), part->due_on, open);
     }
     tl_mem_free(list.item);
+    /* With a weekly list, a miss is often certain only once the plan has ended. */
+    if (r.missed.minor > 0 && r.missed.on + CHARGE_DAYS <= f->today && !f->facets->f.autopay)
+        r.coming.unseen_on = r.missed.on;
     if (r.missed.news == TL_PLAN_MISSED && !is_known(f, c, r.missed.on))
         r.missed.news = TL_PLAN_NO_NEWS;
     if (has_own_notice(f, c, r.coming)) {

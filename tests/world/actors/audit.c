@@ -36,6 +36,20 @@ static void read_aging(void)
         judge_balance(p, balance[p]);
 }
 
+/* Today names each by its oldest invoice, and only counts them when there are many. */
+static void read_limits(void)
+{
+    const struct tl_json *tasks = listing("work tasks");
+    bool over[PEOPLE_MAX + 1] = {false};
+
+    if (count(where(tasks, "what", "more_over_limit")) > 0)
+        return;
+    EACH (task, where(tasks, "what", "over_limit"))
+        over[person_of(tally("case show %s", text(task, "case")))] = true;
+    EACH_PERSON (p)
+        judge_limit(p, over[p]);
+}
+
 static void read_next_steps(void)
 {
     bool blocked[DEBTS_MAX + 1] = {false};
@@ -125,6 +139,8 @@ void audit_reports(void)
     if (has_condition(IN_DOUBT))
         return;
     read_aging();
+    if (world->setup.role == ROLE_SUPPLIER)
+        read_limits();
     read_next_steps();
     read_refunds();
     read_forecast();

@@ -6,13 +6,15 @@
 #include "connections/private.h"
 #include "messages/pass.h"
 #include "replace.h"
+#include "tasks/tasks.h"
 
 /* FLAW(name, word, the promise that it breaks) */
 #define FLAWS(FLAW)                                                                                \
     FLAW(NO_FLAW, "none", 0)                                                                       \
     FLAW(NO_WRITE_BACK, "no-write-back", 12)                                                       \
     FLAW(ANY_HOUR, "any-hour", 16)                                                                 \
-    FLAW(NO_STEPS, "no-steps", 17)
+    FLAW(NO_STEPS, "no-steps", 17)                                                                 \
+    FLAW(NO_TASKS, "no-tasks", 17)
 
 #define NAME(name, word, promise)    name,
 #define WORD(name, word, promise)    word,
@@ -43,4 +45,11 @@ REPLACE(struct tl_delay, tl_timing_hours,
 REPLACE(enum tl_status, tl_pages_send, (struct tl_pass * p, struct tl_why *why))
 {
     return has_flaw(NO_STEPS) ? TL_OK : __real_tl_pages_send(p, why);
+}
+
+/* Today leaves out money, disputes and decisions. */
+REPLACE(void, tl_tasks_of_ledger, (struct tl_tasks * t, const struct tl_json *roll))
+{
+    if (!has_flaw(NO_TASKS))
+        __real_tl_tasks_of_ledger(t, roll);
 }

@@ -98,7 +98,7 @@ static void write_settings(void)
     const struct setup *setup = &world->setup;
 
     write_file(SETTINGS,
-               format("live: true\ntime_zone: " ZONE "\nsurge: 0\nweekly_cap: %d\n%s"
+               format("live: true\ntime_zone: " ZONE "\nsurge: 0\nweekly_cap: %d\n%s%s"
                       "sender: {name: Acme, address: \"12 Mill Road, Albany, NY 12207\",\n"
                       "         phone: (518) 555-0100, contact: Pat Lane, hours: Mon-Fri 8-6}\n"
                       "email: {from: billing@office.example, smtp: \"smtp://127.0.0.1:25\",\n"
@@ -106,6 +106,9 @@ static void write_settings(void)
                       "letters: {folder: ../letters, format: csv}\n"
                       "run:\n  out: ../out\n  settle_seconds: 0\n  debits: %s\n%s",
                       setup->weekly_cap, setup->portal ? sites_set_up() : "",
+                      setup->statement_day != 0
+                          ? format("statements: {day: %d}\n", setup->statement_day)
+                          : "",
                       setup->debits ? "true" : "false", metro2_setting()));
     EACH (folder, table("post; letters; mailbox/new; mailbox/cur; mailbox/tmp", "name"))
         assert_int_equal(tl_dir_make(text(folder, "name"), TL_FILE_SECRET, NULL), TL_OK);

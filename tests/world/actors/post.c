@@ -12,6 +12,8 @@
 
 /* ---- reading a message ---- */
 
+#define STATEMENT_PHRASE "Here is a statement of your open items"
+
 /* The first phrase that a message has tells its kind.  The amount is the first after `lead`, or
  * the first of all.  A message with none of the phrases ends the run. */
 static const struct {
@@ -33,6 +35,7 @@ static const struct {
                {"Your next agreed payment", PLAN_COMING, NULL},
                {"We have not received your agreed payment", PLAN_MISSED, NULL},
                {"Your payment agreement for", PLAN_ENDED, NULL},
+               {STATEMENT_PHRASE, REMINDER, "Total"},
                {"Our records show that", REMINDER, NULL},
                {"reminded you earlier", REMINDER, NULL},
                {"Despite our earlier reminders", REMINDER, NULL},
@@ -123,6 +126,7 @@ static int read_message(struct message *m, const char *body)
     m->kind = phrases[i].kind;
     m->minor = first_amount(phrases[i].lead != NULL ? strstr(words, phrases[i].lead) : words);
     m->pay_by_day = pay_by != NULL ? day_named(pay_by + strlen("that reaches us by ")) : NO_DAY;
+    m->is_statement = strstr(words, STATEMENT_PHRASE) != NULL;
     m->says_time_barred = strstr(words, " sue") != NULL || strstr(words, " SUED") != NULL;
     m->says_assumed_valid = strstr(words, "assume that this debt is valid") != NULL;
     m->greeted = dear != NULL ? format("%.*s", (int)strcspn(dear + 5, ","), dear + 5) : NULL;

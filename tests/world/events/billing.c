@@ -356,6 +356,23 @@ static bool is_released(const struct event *e)
     return true;
 }
 
+static void draw_limit(struct event *e)
+{
+    e->minor = 10000 * draw_between(1, 40);
+}
+
+static bool gets_limit(const struct event *e)
+{
+    struct person *p = &world->person[e->person];
+
+    (void)command("customer limit %s --limit %s", customer_number(e->person), money_text(e->minor));
+    if (last_exit_code() != 0) /* its first list has yet to load */
+        return false;
+    p->limit_minor = e->minor;
+    p->limit_set = world->now;
+    return true;
+}
+
 #define GONE (IS(DEAD) | IS(BANKRUPT))
 
 const struct event_kind billing_events[] = {
@@ -379,4 +396,6 @@ const struct event_kind billing_events[] = {
      .leads_to = IS(HELD)},
     {"is-released", IS(HELD), GONE, .weight = 6, .habit = {IS(HELD), 5}, .always = true,
      .happen = is_released},
+    {"gets-a-limit", IS(OWES) | IS(SUPPLIER), OFFLINE, .weight = 2, .draw = draw_limit,
+     .happen = gets_limit},
     {0}};

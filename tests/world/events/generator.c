@@ -134,7 +134,11 @@ struct setup draw_setup(int seed)
         s.route = ROUTE_UPLOADS;
     else
         draw_creditor(&s, &state);
-    return seed % 24 == 12 ? twin_setup(s, &state) : s;
+    if (seed % 24 == 12)
+        return twin_setup(s, &state);
+    s.statement_day =
+        s.role == ROLE_SUPPLIER && next_below(&state, 2) ? 1 + next_below(&state, 28) : 0;
+    return s;
 }
 
 /* Swarm testing: a seed lacks about half of the kinds, and has 1/4 to 4 times as many of others. */

@@ -52,6 +52,7 @@ static const struct tape_field setup_fields[] = {
     SETUP(early, NULL),
     SETUP(late, NULL),
     SETUP(weekly_cap, NULL),
+    SETUP(statement_day, NULL),
     SETUP(flaw, flaw_words),
     {0}};
 

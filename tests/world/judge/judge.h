@@ -100,6 +100,7 @@ struct message {
     int asked_debts; /* the first so many are part of the amount */
     int minor;
     int pay_by_day;
+    bool is_statement; /* a reminder that no step asks for, once a month */
     bool says_time_barred;
     bool says_assumed_valid;
 };
@@ -128,6 +129,8 @@ void judge_placement(int debt);
 /* An agency keeps an overpayment for the debtor, and pays no other debt with it. */
 int in_trust_for(int person);
 void judge_balance(int person, int minor);
+/* Whether the office shows the customer as above its credit limit. */
+void judge_limit(int person, bool over);
 /* What the portal or the staff's list offers to pay back. */
 void judge_refund_offer(int person, int minor);
 /* Gives the true payment, or NULL. */

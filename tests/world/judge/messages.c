@@ -20,8 +20,8 @@ static bool asks(const struct message *m)
 
 static const char *title(const struct message *m)
 {
-    return short_text("%s by %s for %s", kind_words[m->kind], channel_words[m->channel],
-                      money_text(m->minor));
+    return short_text("%s by %s for %s", m->is_statement ? "statement" : kind_words[m->kind],
+                      channel_words[m->channel], money_text(m->minor));
 }
 
 /* ---- promise 1: the recipient ---- */
@@ -199,6 +199,24 @@ static void judge_time(const struct message *m, int reader)
     p->texts++;
 }
 
+/* A buyer's own address gets one too.  A statement that waited can slip into the next month. */
+static void judge_statement(const struct message *m, int reader)
+{
+    struct person *p = &world->person[reader];
+    const int day = world->setup.statement_day;
+    const int last_day = this_day() - day_of_month(this_day());
+    const int month =
+        NO_DAY + (day_of_month(this_day()) >= day ? last_day : last_day - day_of_month(last_day));
+
+    if (day == 0 || world->setup.consumers)
+        breach(IGNORES_SETTING, reader, "a statement leaves, although none was asked for");
+    if (m->to.mailbox != p->contact.mailbox)
+        return;
+    if (p->statement_month == month && (conditions_of(reader) & IS(AFTER_RESTORE)) == 0)
+        breach(SENT_TWICE, reader, "a second statement leaves in one month");
+    p->statement_month = month;
+}
+
 static void judge_settings(const struct message *m, int reader)
 {
     struct person *p = &world->person[reader];
@@ -208,8 +226,11 @@ static void judge_settings(const struct message *m, int reader)
         return;
     if ((world->marks & IS(PAUSED)) != 0)
         breach(IGNORES_SETTING, reader, "a %s leaves while sending is paused", title(m));
+    if (m->is_statement)
+        judge_statement(m, reader);
     /* The office has only the name and the street of a joint debtor. */
-    if (m->kind != REMINDER || (m->debts > 0 && world->debt[m->debt[0]].joint == reader))
+    if (m->kind != REMINDER || m->is_statement ||
+        (m->debts > 0 && world->debt[m->debt[0]].joint == reader))
         return;
     if (m->minor > 0 && m->minor < SMALLEST_MINOR)
         breach(BELOW_MINIMUM, reader, "a %s is below the smallest debt", title(m));

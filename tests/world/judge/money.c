@@ -71,6 +71,21 @@ int in_trust_for(int person)
     return minor;
 }
 
+void judge_limit(int person, bool over)
+{
+    const struct person *p = &world->person[person];
+    const int least = owed_by(person, ANY_CLIENT, AT_LEAST);
+    const int most = owed_by(person, ANY_CLIENT, AT_MOST) + fees_of(person, possible_fees);
+
+    if (!is_calm(person) || p->limit_set <= world->restored ||
+        (conditions_of(person) & IS(FAMILY)) != 0)
+        return;
+    if (over ? most <= p->limit_minor : least > p->limit_minor)
+        breach(WRONG_LIMIT_FLAG, person, "it owes %s to %s, and shows as %s its limit of %s",
+               money_text(least), money_text(most), over ? "above" : "within",
+               money_text(p->limit_minor));
+}
+
 void judge_balance(int person, int minor)
 {
     const int least = owed_by(person, ANY_CLIENT, AT_LEAST);

@@ -71,7 +71,8 @@ struct setup {
     int early;      /* the hour of the first round */
     int late;       /* and of the second */
     int weekly_cap;
-    int flaw; /* that is switched on in the office */
+    int statement_day; /* of the month; 0: none */
+    int flaw;          /* that is switched on in the office */
 };
 
 /* ---- facts ---- */
@@ -155,6 +156,9 @@ struct person {
     int message_waited, taking_waited; /* days on which it was due, and nothing held it */
     int reminded_day[7];               /* the latest first */
     int reminders;
+    int statement_month; /* the first day of that of the last statement, plus NO_DAY */
+    int limit_minor;     /* of credit; 0: none */
+    int limit_set;
     int texted_day[2];
     int texts;
 };

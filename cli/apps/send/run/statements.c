@@ -2,23 +2,39 @@
 #include "private.h"
 
 #include "base/today.h"
+#include "records/restores.h"
 
 #include "tl/customer_roll.h"
 #include "tl/entry.h"
 
-static void tell(const struct tl_round *round, const struct tl_statement_run *run)
+static void tell(const struct tl_round *round, const char *month, const char *text)
 {
-    char text[TL_ROUTINE_TEXT] = "";
     char key[32];
 
-    TL_FORMAT(key, "statements %s", run->month);
+    TL_FORMAT(key, "statements %s", month);
+    tl_routine_event_add(round->records,
+                         &(struct tl_routine_event){key, TL_JOB_STATEMENTS, tl_now_s(),
+                                                    TL_ROUTINE_WENT_OUT, text, NULL});
+}
+
+static void tell_written(const struct tl_round *round, const struct tl_statement_run *run)
+{
+    char text[TL_ROUTINE_TEXT] = "";
+
     tl_run_append(text, "monthly statements in the outbox: %" PRId64, run->written);
     if (run->refused > 0)
         tl_run_append(text, "; refused: %" PRId64 ", the first because %s", run->refused,
                       run->refusal.text);
-    tl_routine_event_add(round->records,
-                         &(struct tl_routine_event){key, TL_JOB_STATEMENTS, tl_now_s(),
-                                                    TL_ROUTINE_WENT_OUT, text, NULL});
+    tell(round, run->month, text);
+}
+
+/* A restore on or after their day may have lost the record of them. */
+static bool may_have_gone_out(const struct tl_round *round, int32_t due_on)
+{
+    const int64_t restored_s = tl_restores_point(round->records).time_s;
+
+    return restored_s != 0 &&
+           restored_s + tl_local_offset_min(restored_s) * 60 >= (int64_t)due_on * 86400;
 }
 
 void tl_job_statements(const struct tl_round *round)
@@ -45,8 +61,12 @@ void tl_job_statements(const struct tl_round *round)
         tl_round_is_held(round, TL_GATE_ASK))
         return;
     TL_FORMAT(month, "%.7s", TL_DATE(round->today));
-    if (tl_statements_write(round->ws, &run, &why) == TL_OK) {
-        tell(round, &run);
+    if (may_have_gone_out(round, first_on + wanted - 1)) {
+        tell(round, month,
+             "no monthly statements this month: they may have gone out before the restore");
+        tl_round_done(round, TL_JOB_STATEMENTS, first_on);
+    } else if (tl_statements_write(round->ws, &run, &why) == TL_OK) {
+        tell_written(round, &run);
         tl_round_done(round, TL_JOB_STATEMENTS, first_on);
     } else if (!tl_stop_asked()) {
         tl_db_reset(round->records->db);
