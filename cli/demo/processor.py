@@ -143,7 +143,7 @@ class Processor:
     def session(self, url: str) -> Thing:
         return self.things[url.rsplit("/", 1)[-1]]
 
-    def pay(self, url: str, by_bank: bool = False, faster: bool = False) -> Thing:
+    def pay(self, url: str, by_bank: bool = False, faster: bool = False, wallet: str | None = None) -> Thing:
         """Completes the page.  Gives the payment, or the saved card.  A bank payment is pending until `clear`.
 
         With `faster`, the payer counts as having come before a request that expired the page."""
@@ -160,6 +160,8 @@ class Processor:
         payment = self.make("pi", "payment_intent", amount=session["amount_total"], currency=session["currency"], metadata={},
                             amount_received=0, status="processing", session=session["id"])
         session["payment_intent"] = payment["id"]
+        if wallet:
+            payment["payment_method"] = self.make("pm", "payment_method", type="card", card={"wallet": {"type": wallet}})["id"]
         if not by_bank:
             session["payment_status"] = "paid"
             self.succeed(payment)
@@ -229,6 +231,7 @@ class Processor:
         else:
             session.update(amount_total=int(form["line_items[0][price_data][unit_amount]"]),
                            currency=form["line_items[0][price_data][currency]"])
+            session["excluded_payment_method_types"] = [value for key, value in form.items() if key.startswith("excluded_payment_method_types[")]
             need(session["amount_total"] >= 50, "amount_too_small")
         session["url"] = f"{self.url}/pay/{session['id']}"
         return session

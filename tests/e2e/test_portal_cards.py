@@ -55,8 +55,10 @@ def pays_once(s, build):
     back(s, maya, url).has("waiting for confirmation")
     back(s, s.portal.sign_in("C-1"), url, 404)
 
+    offered = p.session(url)["excluded_payment_method_types"]
+    expect({"affirm", "afterpay_clearpay", "klarna", "zip"} <= set(offered) and "card" not in offered, f"the page excludes {offered}")
     with held_back(p) as events:
-        p.pay(url)
+        p.pay(url, wallet="apple_pay")
     body = json.dumps(events[-1]).encode()
     for sent, header in ((body.replace(b"24800", b"94800"), signature(body, p.now())), (body, signature(body, p.now() - 3600)),
                          (body, signature(body, p.now(), "whsec_other")), (body, ""), (b"{", None)):

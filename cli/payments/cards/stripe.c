@@ -206,8 +206,23 @@ static void put_copy(struct call *c, const char *copy)
     }
 }
 
+/* The Dashboard decides on wallets and all other methods, but nobody may borrow to pay a debt. */
+static void exclude_loans(struct call *c)
+{
+    static const char *const loans[] = {"affirm", "afterpay_clearpay", "alma",   "billie",
+                                        "klarna", "scalapay",          "sunbit", "zip"};
+
+    for (size_t i = 0; i < TL_COUNT(loans); i++) {
+        char name[48];
+
+        TL_FORMAT(name, "excluded_payment_method_types[%zu]", i);
+        field(c, name, loans[i]);
+    }
+}
+
 static void ask_to_pay(const struct tl_card_order *order, struct call *c)
 {
+    exclude_loans(c);
     put_copy(c, order->copy);
     field(c, "mode", "payment");
     field(c, "submit_type", "pay");
