@@ -495,6 +495,12 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	If the new date is not past, reminders start over from it. Fees that were charged stay.
 
+*tally loan* INVOICE --rate PERCENT --installments N --first DATE
+	Make an invoice a loan that is repaid in installments.
+
+	The installments are level. Each has one period's interest on the principal that is left. Reminders ask only
+	for installments that were missed.
+
 *tally hold* NUMBER [--kind KIND]
 	Stop collection of an invoice or a customer.
 
@@ -582,6 +588,12 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	error takes back your own report. ended means that the consumer withdrew the request, the court dismissed the
 	case, the service or representation is over, or you have a new phone number. disproved means that you checked
 	the report, whoever made it.
+
+*tally person export* NUMBER --purpose WORD
+	List all that is stored about a person, for a privacy request.
+
+	It covers every debt of that customer or person. Check who asks, and read the result, before you send it. See
+	docs/guides/privacy.md.
 
 *tally person waiting*
 	List other owners' reports that wait for your answer.
@@ -1597,8 +1609,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally schedule add* LIKE [--name NAME]
 	Add a schedule for groups or customers.
 
-	LIKE is gentle, no-reminders or standard. A gentle schedule never has a demand or an agency. The daily routine
-	publishes it, and the Settings page changes its days.
+	LIKE is gentle, pledge, no-reminders or standard. A gentle schedule never has a demand or an agency. The daily
+	routine publishes it, and the Settings page changes its days.
 
 *tally schedule assign* SCHEDULE [CUSTOMER...] [--group GROUP]
 	Give a group or customers a schedule.

@@ -99,6 +99,9 @@ def story():
 
         Step(f"plan {{C}} --installments 121 --first {soon}", c | {"installments": 121, "first_on": soon},
              refused="must be a whole number from 1 to 120"),
+        Step(f"loan {{C}} --rate 0.12 --installments 3 --first {soon}", c | {"rate": "0.12", "installments": 3, "first_on": soon},
+             refused="less than one percent"),
+        Step(f"loan {{C}} --rate 12 --installments 3 --first {soon}", c | {"rate": "12", "installments": 3, "first_on": soon}),
         Step(f"settle {{C}} 800 {past}", c | {"amount_minor": 80000, "pay_by": past}, refused="not in the past"),
         Step(f"settle {{C}} 800 {soon}", c | {"amount_minor": 80000, "pay_by": soon}),
         Step(f"plan {{B}} --installments 3 --first {soon} --every week --grace 2",

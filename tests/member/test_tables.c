@@ -73,6 +73,9 @@ static void check_rule(const char *name)
     assert_int_equal((t->erase != NULL) + (t->eraser != TL_NO_ERASER) + (t->with != NULL) +
                          (t->kept != NULL),
                      1);
+    if (has_column(name, "sealed") && !is_kept_as(t, TL_KEPT_NO_DEBTOR) &&
+        (t->told != NULL) + (t->untold != NULL) != 1)
+        fail_msg("the table %s does not say whether a person's export has it", name);
     if (t->with != NULL)
         assert_true(declared(t->with) != NULL && declared(t->with)->eraser != TL_NO_ERASER);
     if (is_kept_as(t, TL_KEPT_NO_DEBTOR) && has_column(name, "case_id"))

@@ -142,7 +142,7 @@ static void a_demand_is_not_sent_once_only_the_fee_is_left(void **state)
     has(sorted(tally("work"), "number kind"), "INV-1 demand");
     tally("pay INV-1 1000.00");
     same(steps_on(31), "email reminder");
-    has(last_words(), "$515.00", "Paid, except for $15.00 in late fees", "overlooked");
+    has(last_words(), "$515.00", "Paid, except for $15.00 in late fees", "Our records show that");
     has(why_unsent(1), "late fee alone");
 }
 
@@ -172,7 +172,7 @@ static void an_old_invoice_gets_a_reminder_before_its_demand(void **state)
     invoice(1, .amount = "900.00", .issued = day(-95), .due = day(-65));
     invoice(2, .customer = 1, .amount = "40.00", .due = day(-2));
     load();
-    has(email_on(0), "$940.00 is past due for the items below", "overlooked");
+    has(email_on(0), "$940.00 is past due for the items below");
     has(why_unsent(1), "10 days after the first reminder");
     none(pass(0, ""));
     lacks(steps_on(9), "demand");
@@ -373,6 +373,43 @@ static void a_second_demand_waits_for_the_first_deadline(void **state)
            demands[1]);
 }
 
+static void a_plan_for_two_invoices_ends_once(void **state)
+{
+    const char *words = "";
+
+    (void)state;
+    start("[5, 15]", "");
+    invoice(1, .amount = "2000.00");
+    invoice(2, .customer = 1, .amount = "1200.00");
+    load();
+    tally("plan K1 --installments 4 --first %s --every two-weeks", day(1));
+    morning(1, 11);
+    tally("pay INV-1 1100.00");
+    for (int at_day = 14; at_day < 45; at_day++) {
+        morning(at_day, 11);
+        EACH (email, pass(0, ""))
+            append(words, "%s", flat(text(email, "text")));
+    }
+    words = strstr(words, "and the other invoices in your plan ended on June 17");
+    assert_non_null(words);
+    has(words, "The balance is $2,100.00");
+    lacks(words + 50, "agreed payment", "ended on");
+}
+
+static void an_old_invoice_is_not_called_overlooked(void **state)
+{
+    const struct tl_json *sent;
+
+    (void)state;
+    start("[5, 15]", "");
+    invoice(1, .issued = day(-70), .due = day(-40));
+    invoice(2);
+    load();
+    sent = pass(0, "");
+    lacks(flat(text(find(sent, "to", "ap1"), "text")), "overlooked", "when you can");
+    has(flat(text(find(sent, "to", "ap2"), "text")), "overlooked", "when you can");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -387,6 +424,8 @@ int main(void)
         MEMBER_TEST(a_demand_that_waited_for_the_mail_is_outdated),
         MEMBER_TEST(a_promise_says_which_invoices_it_leaves_out),
         MEMBER_TEST(no_subject_comes_twice),
+        MEMBER_TEST(a_plan_for_two_invoices_ends_once),
+        MEMBER_TEST(an_old_invoice_is_not_called_overlooked),
         MEMBER_TEST(a_reminder_names_what_a_dispute_leaves_out),
         MEMBER_TEST(a_plan_has_notices_without_a_portal),
         MEMBER_TEST(a_second_demand_waits_for_the_first_deadline),

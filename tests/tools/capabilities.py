@@ -48,6 +48,7 @@ BY_HAND = {
     "explain_case": ("case why", CASE),
     "record_entries": ("submit", ""),
     "check_permission": ("permit", CASE),
+    "export_person": ("", f"{CASE}/person.csv"),
     "get_person": ("vault get", CASE),
     "update_person": ("vault put", f"{CASE}/address"),
     "list_notes": ("", CASE),

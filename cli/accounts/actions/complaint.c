@@ -12,7 +12,11 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
-static const char *const sources[] = {"consumer", "cfpb", "state", "creditor", "other"};
+#include "tl/arrangement.h"
+
+#define US_PRIVACY_DAYS 45
+
+static const char *const sources[] = {"consumer", "cfpb", "state", "creditor", "other", "privacy"};
 const struct tl_names tl_complainant_names = {sources, TL_COUNT(sources)};
 
 static const struct tl_column columns[] = {
@@ -46,7 +50,7 @@ static enum tl_status check(const struct complaint *c)
 
     if (request->target.kind == TL_TARGET_CUSTOMER || request->target.currency != NULL)
         return tl_why_field(c->why, TL_ERR_USAGE, "kind", "a complaint is about one debt");
-    if ((unsigned)request->from > TL_FROM_OTHER ||
+    if ((unsigned)request->from > TL_FROM_PRIVACY ||
         (request->answer && (request->from != 0 || request->answer_by.given)))
         return tl_why_field(c->why, TL_ERR_USAGE, "from",
                             "only a new complaint has a source and a deadline");
@@ -59,6 +63,23 @@ static enum tl_status check(const struct complaint *c)
         return tl_why_field(c->why, TL_ERR_USAGE, "ref", "a reference has 1 to %u bytes",
                             TL_EXT_REF_MAX - 8u);
     return TL_OK;
+}
+
+/* California gives 45 days (11 CCR 7021), and other states' laws at least that.  GDPR Article 12(3)
+ * gives one month, which also serves where the place is another, or is no longer known. */
+static int32_t privacy_deadline(const struct complaint *c)
+{
+    struct tl_casebook *book;
+    int32_t next_month = c->on;
+
+    if (tl_workspace_book(c->ws, &book, &(struct tl_why){0}) == TL_OK &&
+        tl_db_number(book->db,
+                     "SELECT 1 FROM case_now WHERE case_id = ? AND jurisdiction LIKE 'US%'",
+                     TL_VALUES(TL_ID_TEXT(&c->one.case_id)), 0) != 0)
+        return c->on + US_PRIVACY_DAYS;
+    return tl_plan_due_on(&next_month, c->on, 12, 1) == TL_OK && next_month < c->on + 30
+               ? next_month
+               : c->on + 30;
 }
 
 static enum tl_status make_new(struct complaint *c)
@@ -74,8 +95,9 @@ static enum tl_status make_new(struct complaint *c)
     else
         TL_FORMAT(one->ref, "%s-%s", sources[request->from], TL_DATE(c->on));
     one->received_on = c->on;
-    one->deadline_on =
-        request->answer_by.given ? request->answer_by.days : c->on + TL_COMPLAINT_DAYS;
+    one->deadline_on = request->answer_by.given           ? request->answer_by.days
+                       : request->from == TL_FROM_PRIVACY ? privacy_deadline(c)
+                                                          : c->on + TL_COMPLAINT_DAYS;
     one->answered_on = TL_DATE_NONE;
     for (size_t i = 0; i < c->known.count; i++) {
         const struct tl_complaint *other = &c->known.item[i];

@@ -4,13 +4,23 @@
 #include "act.h"
 
 #include "base/tell.h"
+#include "book/policies.h"
+#include "book/table.h"
 #include "client/findings.h"
 #include "client/submit_today.h"
 #include "result/emit.h"
 
-static const struct tl_column columns[] = {TL_COLUMN("case", "case", TEXT),
-                                           TL_COLUMN("erased", "erased", FLAG),
-                                           TL_COLUMN("reason", "why not", TEXT), TL_COLUMN_END};
+#include "tl/policy.h"
+
+#define RETENTION_DAYS_MAX (30 * 366)
+#define RIGHTS                                                                                     \
+    "If the person asked for it, tell them this, and that they may complain to their privacy "     \
+    "regulator or go to court"
+
+static const struct tl_column columns[] = {
+    TL_COLUMN("case", "case", TEXT), TL_COLUMN("erased", "erased", FLAG),
+    TL_COLUMN("reason", "why not", TEXT),
+    TL_COLUMN("earliest_on", "possible from", DATE, .sparse = true), TL_COLUMN_END};
 const struct tl_shape tl_erase_shape = {
     "erasure.request", "Erasure", {{.list = true, .columns = columns}}};
 
@@ -23,6 +33,37 @@ static const char *plainly(const char *denial)
     if (tl_contract_says(denial, TL_SAYS_LEGAL_HOLD))
         return "a hold or a dispute keeps the data; end that first";
     return denial;
+}
+
+/* TL_DATE_NONE: time alone will not allow it. */
+static int32_t earliest_on(struct tl_casebook *book, const struct tl_case *c)
+{
+    const struct tl_policy *policy = tl_book_policy_fetch(book, &c->policy);
+
+    for (int32_t day = book->closed_on + 1;
+         policy != NULL && day < book->closed_on + RETENTION_DAYS_MAX; day++)
+        if (tl_policy_permit(policy, TL_ACTION_PERMIT_ERASURE, c, day) != NULL)
+            return day;
+    return TL_DATE_NONE;
+}
+
+/* GDPR Article 12(4) */
+enum tl_status tl_erasure_refuse(struct tl_workspace *ws, const struct tl_id *id,
+                                 struct tl_why *why)
+{
+    const struct tl_why cause = *why;
+    struct tl_casebook *book;
+    int32_t on = TL_DATE_NONE;
+
+    if (!tl_contract_says(cause.text, TL_SAYS_RETAINED) &&
+        !tl_contract_says(cause.text, TL_SAYS_LEGAL_HOLD))
+        return TL_ERR_REFUSED;
+    if (tl_workspace_book(ws, &book, &(struct tl_why){0}) == TL_OK)
+        TL_CASE_OF (c, book, TL_ID_TEXT(id))
+            on = earliest_on(book, c);
+    return tl_why_set(why, TL_ERR_REFUSED, "%s%s%s. " RIGHTS, cause.text,
+                      on != TL_DATE_NONE ? "; it is possible from " : "",
+                      on != TL_DATE_NONE ? TL_DATE(on) : "");
 }
 
 static void check_debts(struct tl_action_session *a)
@@ -53,7 +94,8 @@ static const char *ask(struct tl_action_session *a, const struct tl_act_debt *de
     tl_json_set_str(row, "case", TL_ID_TEXT(&debt->c.id));
     tl_json_set_bool(row, "erased", erased);
     if (!erased)
-        tl_json_set_str(row, "reason", plainly(cause.text));
+        TL_SET(row, TL_STR("reason", plainly(cause.text)),
+               TL_DAY("earliest_on", earliest_on(a->book, &debt->c)));
     tl_json_add(rows, row);
     return tl_json_get_chars(row, "reason");
 }
@@ -78,7 +120,11 @@ enum tl_status tl_erase(struct tl_workspace *ws, const struct tl_target *target,
         reason = reason != NULL ? reason : denial;
     }
     if (reason != NULL && kept == a.debts)
-        tl_act_fail(&a, TL_ERR_REFUSED, NULL, "nothing was erased: %s", reason);
+        tl_act_fail(&a, TL_ERR_REFUSED, NULL, "nothing was erased: %s%s%s. " RIGHTS, reason,
+                    tl_json_get_chars(tl_json_at(rows, 0), "earliest_on") != NULL
+                        ? "; it is possible from "
+                        : "",
+                    tl_json_get_str(tl_json_at(rows, 0), "earliest_on"));
     if (reason != NULL && a.status == TL_OK)
         tl_warn(
             tl_workspace_listener(ws), NULL,

@@ -12,7 +12,7 @@
 
 #include "tl/contract.h"
 
-#define ENTRY_BYTES  1024u /* no entry here has a list */
+#define ENTRY_BYTES  16384u /* a loan's 360 installments fit */
 #define CODE_LETTERS 7u
 
 /* ---- planning ---- */

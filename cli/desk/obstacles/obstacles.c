@@ -38,6 +38,7 @@ enum need {
     PLACED_IN,
     HELD,
     UNPAUSED,
+    LENDABLE,
     STEP_COMING,
     NEEDS
 };
@@ -83,6 +84,7 @@ static const struct {
             {&tl_op_credit_apply, {CREDIT_APPLIES}, NULL},
             {&tl_op_refund, {IN_CREDIT}, NULL},
             {&tl_op_due_date, {OPEN, OWNED}, NULL},
+            {&tl_op_loan, {OPEN, OWNED, LENDABLE, UNPLACED}, NULL},
             {&tl_op_fee_waive, {OWNED, FEE_OWED}, NULL},
             {&tl_op_write_off, {OWNED, OWED_OR_UNEXPLAINED}, NULL},
             {&tl_op_write_off_undo, {OWNED, WRITTEN_OFF}, NULL},
@@ -176,6 +178,8 @@ static const char *unmet(enum need need, const struct tl_json *s, bool for_custo
         [PLACED_OUT] = {placed || offered, "No agency has this case."},
         [OFFERED_IN] = {offered && !owned, "This case is not on offer to you."},
         [PLACED_IN] = {placed && !owned, "This case is not placed with you."},
+        [LENDABLE] = {tl_json_get_bool(s, "consumer") && !arranged && !tl_json_get_bool(s, "loan"),
+                      "This is only for a consumer's debt without installments."},
         [UNPAUSED] = {!has_flag(s, "hold"), "This case is on hold."},
         [STEP_COMING] = {tl_json_get(s, "next_step") != NULL && !arranged && !has_flag(s, "hold") &&
                              !tl_json_has_str(s, "next_step", "dispute_answer"),

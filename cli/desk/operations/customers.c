@@ -7,6 +7,7 @@
 
 #include "tl/customer_records.h"
 #include "tl/customers.h"
+#include "tl/person_export.h"
 
 #define NAMED "With a `purpose` the result has the name and address, which needs the right `vault`."
 
@@ -79,6 +80,21 @@ const struct tl_operation tl_op_person = {
     TL_LOOKUP("get_person", person, TL_PARAMS(TL_CASE_PARAM, TL_PURPOSE_PARAM(true)),
               &tl_personal_get_shape),
     .summary = "Read the personal data of a case"};
+
+static enum tl_status person_export(struct tl_workspace *ws, const struct tl_arguments *in,
+                                    struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_person_export_request request = {
+        tl_in_case(in), (uint32_t)tl_in_number(in, "debtor"), tl_in_text(in, TL_PURPOSE)};
+
+    return tl_person_export(ws, &request, sink, why);
+}
+
+const struct tl_operation tl_op_person_export = {
+    TL_LOOKUP("export_person", person_export,
+              TL_PARAMS(TL_CASE_PARAM, TL_PURPOSE_PARAM(true), TL_DEBTOR_PARAM),
+              &tl_person_export_shape),
+    .summary = "Get all that is stored about a person, for a privacy request"};
 
 static const struct tl_param value = TL_PARAM("value", "", LINES, .max = 2000);
 static const struct tl_param update_params[] = {

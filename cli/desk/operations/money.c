@@ -270,6 +270,30 @@ const struct tl_operation tl_op_due_date = {
                         TL_ENTRY_PARAMS)),
     .summary = "Give an invoice a new due date"};
 
+static const struct tl_param loan_params[] = {
+    TL_CASE_PARAM,
+    TL_PARAM("rate", "the interest in percent a year, such as 7.5", TEXT, .max = 12,
+             .required = true),
+    TL_PARAM("installments", "how many installments, up to 360", NUMBER, .min = 1,
+             .max = TL_SCHEDULE_ROWS_MAX, .required = true),
+    TL_PARAM("first_on", "when the first is due", DAY, .required = true),
+    TL_PARAM("every", "how often; default: month", WORD, .words = &tl_plan_every_words),
+    TL_ENTRY_PARAMS,
+    TL_PARAM_END};
+
+static enum tl_status loan(struct tl_workspace *ws, const struct tl_arguments *in,
+                           struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_loan_request request = {tl_in_target(in), tl_in_text(in, "rate"),
+                                            (uint32_t)tl_in_number(in, "installments"),
+                                            tl_in_day(in, "first_on"), tl_in_word(in, "every")};
+
+    return tl_loan(ws, &request, sink, why);
+}
+
+const struct tl_operation tl_op_loan = {TL_ACTION("record_loan", loan, loan_params),
+                                        .summary = "Record a loan's installments"};
+
 static const struct tl_param promise_params[] = {
     TL_TARGET_PARAMS,  TL_AMOUNT_PARAM("what was promised", true),
     TL_CURRENCY_PARAM, TL_PARAM("pay_by", "the promised day", DAY, .required = true),

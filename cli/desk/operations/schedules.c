@@ -17,7 +17,8 @@ const struct tl_operation tl_op_schedules = {
 static const struct tl_param add_params[] = {
     TL_PARAM("like", "the ready-made schedule to start from", WORD, .words = &tl_ready_made_names,
              .required = true),
-    TL_PARAM("name", "default: Gentle, or No reminders", TEXT, .max = 30, .field = "new_name"),
+    TL_PARAM("name", "default: Gentle, No reminders or Pledges", TEXT, .max = 30,
+             .field = "new_name"),
     TL_PARAM("policy", "whose debts it is for, if you have several", TEXT, .max = 64),
     TL_PARAM_END};
 

@@ -189,7 +189,9 @@ const struct tl_operation tl_op_consumer_reject = {
 
 static const struct tl_param complaint_params[] = {
     TL_CASE_PARAM,
-    TL_PARAM("from", "who complained; default: consumer", WORD, .words = &tl_complainant_names),
+    TL_PARAM("from",
+             "who complained, or privacy for a request about personal data; default: consumer",
+             WORD, .words = &tl_complainant_names),
     TL_PARAM("answer_by", "the deadline; default: in 15 days", DAY), TL_ENTRY_PARAMS, TL_PARAM_END};
 static const struct tl_param answer_params[] = {TL_CASE_PARAM,
                                                 TL_PARAM("complaint",

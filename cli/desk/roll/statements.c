@@ -4,6 +4,7 @@
 #include "book/policies.h"
 #include "book/table.h"
 #include "records/customers.h"
+#include "settings/schedule_form.h"
 #include "workspace/inside.h"
 
 #include "tl/outbox.h"
@@ -15,7 +16,7 @@ static bool reminds(const struct tl_policy *policy)
 {
     for (uint32_t i = 0; policy != NULL && i < policy->rule_count; i++)
         if (policy->rule[i].kind == TL_DUE_REMINDER)
-            return true;
+            return !tl_schedule_is_for_pledges(policy);
     return false;
 }
 

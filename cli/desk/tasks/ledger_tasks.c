@@ -62,8 +62,9 @@ static void add_work(struct tl_tasks *t)
         "notice is near its deadline", "notices are near their deadline");
     t->status = tl_today_complaints(t->ws, &complaints, t->why);
     tl_task_count(t, (struct tl_task){"complaint", "/work", "Open", TL_CAN_DECIDE, .summed = true},
-                  (int64_t)tl_json_count(complaints), "complaint waits for an answer",
-                  "complaints wait for an answer");
+                  (int64_t)tl_json_count(complaints),
+                  "complaint or privacy request waits for an answer",
+                  "complaints or privacy requests wait for an answer");
     tl_json_free(complaints);
 }
 

@@ -394,7 +394,9 @@ struct tl_json *tl_standing_flags(struct tl_timeline *t)
     for (size_t i = 0; i < complaints.count; i++) {
         if (complaints.item[i].answered_on != TL_DATE_NONE)
             continue;
-        tl_line_add(&f.line, "Complaint: answer by ");
+        tl_line_add(&f.line, strcmp(complaints.item[i].source, "privacy") == 0
+                                 ? "Privacy request: answer by "
+                                 : "Complaint: answer by ");
         tl_line_day(&f.line, complaints.item[i].deadline_on);
         flag(&f, "complaint", complaints.item[i].ref);
     }

@@ -31,6 +31,7 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("placement", "placement", WORD),
     TL_COLUMN("suit", "suit", WORD),
     TL_COLUMN("deal", "plan or settlement", WORD),
+    TL_COLUMN("loan", "it is repaid in installments", FLAG),
     TL_COLUMN("owned", "your member owns it", FLAG),
     TL_COLUMN("held", "your member holds it", FLAG),
     TL_COLUMN("currency", "currency", CURRENCY),
@@ -108,6 +109,7 @@ static void set_parties(const struct tl_timeline *t, struct tl_json *row)
     TL_SET(row, TL_TREE("owner", tl_show_member(names, t->c.owner)),
            TL_TREE("holder", tl_show_member(names, t->c.holder)),
            TL_STR("suit", tl_name_of(&tl_legal_names, t->c.legal)),
+           TL_BOOL("loan", t->c.instalments != 0),
            TL_STR("deal", tl_name_of(&tl_deal_names, t->c.deal)),
            TL_STR("placement", tl_name_of(&tl_placement_names, t->c.placement)));
     if (t->c.placement != TL_PLACEMENT_NONE)

@@ -141,12 +141,23 @@ struct tl_payment_plan_request {
     struct tl_target target;
     uint32_t installments;
     struct tl_day first_on;
-    enum { TL_PLAN_MONTHLY, TL_PLAN_WEEKLY, TL_PLAN_BIWEEKLY } every;
+    enum tl_plan_every { TL_PLAN_MONTHLY, TL_PLAN_WEEKLY, TL_PLAN_BIWEEKLY } every;
     uint8_t grace_days;
 };
 TL_MUST_USE enum tl_status tl_payment_plan(struct tl_workspace *ws,
                                            const struct tl_payment_plan_request *request,
                                            struct tl_sink *sink, struct tl_why *why);
+
+/* The debt's principal becomes level installments, with interest on what is left of it. */
+struct tl_loan_request {
+    struct tl_target target; /* an invoice */
+    const char *rate;        /* percent a year, as typed */
+    uint32_t installments;
+    struct tl_day first_on;
+    enum tl_plan_every every;
+};
+TL_MUST_USE enum tl_status tl_loan(struct tl_workspace *ws, const struct tl_loan_request *request,
+                                   struct tl_sink *sink, struct tl_why *why);
 
 /* ---- disputes and holds ---- */
 

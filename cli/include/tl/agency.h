@@ -71,7 +71,8 @@ enum tl_complainant {
     TL_FROM_CFPB,
     TL_FROM_STATE,
     TL_FROM_CREDITOR,
-    TL_FROM_OTHER
+    TL_FROM_OTHER,
+    TL_FROM_PRIVACY /* no complaint, but a request for personal data or for their erasure */
 };
 extern const struct tl_names tl_complainant_names;
 
@@ -81,7 +82,8 @@ struct tl_complaint_request {
     struct tl_target target;
     bool answer;
     enum tl_complainant from; /* of a new one */
-    struct tl_day answer_by;  /* of a new one; default: TL_COMPLAINT_DAYS after it came */
+    struct tl_day
+        answer_by; /* of a new one; default: TL_COMPLAINT_DAYS after it came, or the law's */
 };
 /* A row for each complaint about the debt. */
 extern const struct tl_shape tl_complaint_shape;

@@ -16,6 +16,11 @@ TL_MUST_USE enum tl_status tl_erase(struct tl_workspace *ws, const struct tl_tar
                                     enum tl_erasure_ground ground, struct tl_sink *sink,
                                     struct tl_why *why);
 
+/* Adds the earliest day and the person's rights to the contract's refusal in `why`.  Gives
+ * TL_ERR_REFUSED. */
+enum tl_status tl_erasure_refuse(struct tl_workspace *ws, const struct tl_id *id,
+                                 struct tl_why *why);
+
 /* These add the rows of their shapes to the caller's array.  `only` is optional. */
 
 /* The erasures that some holder has not attested, or the state of one case. */

@@ -30,6 +30,7 @@ enum tl_intent {
     TL_INTENT_CONTACT_LIMIT,
     TL_INTENT_STOP,
     TL_INTENT_HARDSHIP,
+    TL_INTENT_PRIVACY,
     TL_INTENT_COMPLAINT,
     TL_INTENT_HUMAN,
     TL_INTENT_CONSEQUENCES, /* the first routine intent; a person answers it all the same */

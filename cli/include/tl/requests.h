@@ -39,6 +39,7 @@ enum tl_request_kind {
     TL_REQUEST_ESIGN, /* likewise, to electronic notices: 15 USC 7001(c) */
     TL_REQUEST_COMPLAINT,
     TL_REQUEST_PERSON,
+    TL_REQUEST_PRIVACY, /* to see, correct or erase personal data */
     TL_REQUEST_KINDS
 };
 /* "dispute", "identity-theft", ... */
@@ -127,6 +128,10 @@ TL_MUST_USE enum tl_status tl_request_make(struct tl_workspace *ws,
 /* tl_requests_catch_up records the requests that wait, oldest first.  It needs the node only if
  * there are any. */
 TL_MUST_USE enum tl_status tl_requests_catch_up(struct tl_workspace *ws, struct tl_why *why);
+
+/* Records the privacy requests that are plain in waiting replies, each on its day of receipt.  It
+ * warns of one that fails, which the next call tries again. */
+void tl_privacy_replies_record(struct tl_workspace *ws);
 
 /* How one of the visitor's debts stands today, for whoever offers these requests. */
 struct tl_request_standing {

@@ -16,15 +16,15 @@ extern const struct tl_shape tl_schedules_shape;
 TL_MUST_USE enum tl_status tl_schedules_show(struct tl_workspace *ws, struct tl_sink *sink,
                                              struct tl_why *why);
 
-/* The numbers are those of the words standard, gentle and no-reminders. */
-enum tl_ready_made { TL_READY_STANDARD, TL_READY_GENTLE, TL_READY_SILENT };
+/* The numbers are those of the words standard, gentle, no-reminders and pledge. */
+enum tl_ready_made { TL_READY_STANDARD, TL_READY_GENTLE, TL_READY_SILENT, TL_READY_PLEDGE };
 extern const struct tl_names tl_ready_made_names;
 /* Turns the values of a standard schedule (tl_schedule_show) into those of a new one. */
 void tl_schedule_ready_made(struct tl_json *values, enum tl_ready_made like);
 
 struct tl_schedule_addition {
     enum tl_ready_made like;
-    const char *name;   /* NULL: Gentle or No reminders */
+    const char *name;   /* NULL: Gentle, No reminders or Pledges */
     const char *policy; /* the standard schedule to start from; NULL: the only one */
 };
 /* Asks the routine to publish it, and waits a moment.  Nobody follows it yet. */

@@ -84,6 +84,15 @@ static int32_t through_on(struct pass *p, const struct debt *d)
     return stated_on < d->known_on && is_in_doubt(p, d) ? stated_on : d->known_on;
 }
 
+/* Without the amount that broke it, a share would run again alone.  It may once the others do. */
+static int64_t broken_minor_of(const struct pass *p, const struct debt *d)
+{
+    const struct tl_shared_agreement all = tl_shared_agreement_of(p->book, &d->c);
+
+    tl_mem_free(all.share);
+    return all.count > 1 ? d->c.shared_minor : 0;
+}
+
 /* It is worked out for one deadline, and so only once that is near. */
 static int64_t shared_minor_of(const struct pass *p, const struct debt *d)
 {
@@ -91,6 +100,8 @@ static int64_t shared_minor_of(const struct pass *p, const struct debt *d)
     struct tl_shared_agreement all;
     int64_t minor;
 
+    if (d->c.broken_deal == TL_DEAL_PLAN && on == TL_DATE_NONE && d->c.shared_minor < 0)
+        return broken_minor_of(p, d);
     if (!d->waits || on == TL_DATE_NONE || on > p->horizon_on + 1)
         return 0;
     all = tl_shared_agreement_of(p->book, &d->c);

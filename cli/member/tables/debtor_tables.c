@@ -28,7 +28,10 @@ const struct tl_records_part tl_debtor_parts[] = {
            "INSERT INTO customer_lone SELECT id FROM customer_record r WHERE NOT EXISTS (SELECT 1 "
            "FROM"
            " customer_debt d WHERE d.customer = r.id);"),
-     TABLES({"customer_record", .eraser = TL_ERASE_CUSTOMER},
+     TABLES({"customer_record", .eraser = TL_ERASE_CUSTOMER,
+             .told = TL_TOLD("customer record", "id", "0",
+                             "customer_record WHERE # = 0 AND id IN (SELECT customer FROM "
+                             "customer_debt WHERE case_id = ?)")},
             {"customer_debt", .with = "customer_record"}, NO_DEBTOR("customer_filed"),
             FIGURES("customer_lone"))},
     /* A link has a row for each case of the customer it leads to.  Their labels have the number. */
@@ -117,7 +120,12 @@ const struct tl_records_part tl_debtor_parts[] = {
            " ended_leaf INTEGER NOT NULL, sealed BLOB, PRIMARY KEY (case_id, debtor, address, "
            "kind));",
            "CREATE INDEX address_customer ON address (customer);"),
-     TABLES(DELETED("address"), DELETED("address_consent"))},
+     TABLES({"address", DELETE_FROM("address"),
+             .told = TL_TOLD("address", "address", "added_ms / 1000",
+                             "address WHERE case_id = ? AND debtor = #")},
+            {"address_consent", DELETE_FROM("address_consent"),
+             .told = TL_TOLD("consent", "address", "0",
+                             "address_consent WHERE case_id = ? AND debtor = #")})},
     {"debtors",
      STEPS(/* `id` is the alias of a secret. */
            "CREATE TABLE debtor_link (id TEXT PRIMARY KEY, case_id TEXT NOT NULL, debtor INTEGER "
@@ -146,8 +154,12 @@ const struct tl_records_part tl_debtor_parts[] = {
            "ALTER TABLE debtor_link ADD COLUMN recipient TEXT NOT NULL DEFAULT '';"
            "ALTER TABLE debtor_link ADD COLUMN address TEXT NOT NULL DEFAULT '';"),
      TABLES({"debtor_link", .kept = "its keyed hashes let an old link still stop messages"},
-            FIGURES("debtor_try"), DELETED("debtor_known"), DELETED("debtor_session"),
-            {"debtor_deed", .erase = "UPDATE debtor_deed SET sealed = NULL WHERE case_id = ?"})},
+            FIGURES("debtor_try"), DELETED("debtor_known"),
+            {"debtor_session", DELETE_FROM("debtor_session"),
+             .untold = "a visit's state lasts half an hour"},
+            {"debtor_deed", .erase = "UPDATE debtor_deed SET sealed = NULL WHERE case_id = ?",
+             .told = TL_TOLD("act on the portal", "id", "time_s",
+                             "debtor_deed WHERE case_id = ? AND debtor = #")})},
     /* `content` is a keyed hash; `result` is an enum tl_request_result; `leaves` has 8 bytes for
      * each.
      */
@@ -160,7 +172,8 @@ const struct tl_records_part tl_debtor_parts[] = {
            " claimed_until_s INTEGER NOT NULL);"
            "CREATE INDEX request_case ON request (case_id, time_s);"
            "CREATE INDEX request_waiting ON request (time_s) WHERE result = 0;"),
-     TABLES({"request", .eraser = TL_ERASE_REQUESTS})},
+     TABLES({"request", .eraser = TL_ERASE_REQUESTS,
+             .untold = "it has words only until they become a reply and a document"})},
     {"gate",
      STEPS("CREATE TABLE gate_hold (cause TEXT NOT NULL, case_id TEXT NOT NULL, subject TEXT NOT "
            "NULL,"
@@ -200,7 +213,10 @@ const struct tl_records_part tl_debtor_parts[] = {
          " due_day INTEGER NOT NULL, erasure INTEGER NOT NULL, confirmed INTEGER NOT NULL);"
          "CREATE INDEX kept_review_due ON kept_review (erasure, due_day);"
          "DELETE FROM followed WHERE what = 'vaults';"),
-     TABLES(DELETED("kept_item"), DELETED("kept_term"), FIGURES("kept_review"))},
+     TABLES({"kept_item", DELETE_FROM("kept_item"),
+             .told = TL_TOLD("closed file", "'kept/' || case_id || '/' || kind || '/' || mark", "0",
+                             "kept_item WHERE case_id = ?")},
+            DELETED("kept_term"), FIGURES("kept_review"))},
     /* An answer is a row of its own, because a copy of the records keeps rows that are there. */
     {"complaints",
      STEPS("CREATE TABLE complaint (case_id TEXT NOT NULL, ref TEXT NOT NULL, source TEXT NOT NULL,"

@@ -23,7 +23,8 @@ const struct tl_records_part tl_member_parts[] = {
            "CREATE TABLE book (location TEXT NOT NULL, host TEXT NOT NULL, erased INTEGER NOT NULL,"
            " PRIMARY KEY (location, host));"),
      TABLES(NO_DEBTOR("about"),
-            {"label", .kept = "tl_label_erase empties it last, because other erasers read it"},
+            {"label", .kept = "tl_label_erase empties it last, because other erasers read it",
+             .untold = "each row of the export has the account number"},
             DELETED("wanted"), NO_DEBTOR("followed"), NO_DEBTOR("book"))},
     {"lineage",
      STEPS("CREATE TABLE lineage (id TEXT PRIMARY KEY, writes INTEGER NOT NULL, anchor INTEGER NOT "
@@ -68,7 +69,8 @@ const struct tl_records_part tl_member_parts[] = {
      STEPS("CREATE TABLE item (name TEXT NOT NULL, piece INTEGER NOT NULL, ends_s INTEGER NOT NULL,"
            " sealed BLOB NOT NULL, PRIMARY KEY (name, piece));"
            "CREATE INDEX item_ends ON item (ends_s);"),
-     TABLES({"item", .erase = "DELETE FROM item"})},
+     TABLES({"item", .erase = "DELETE FROM item",
+             .untold = "an upload lasts hours, and has other people's rows"})},
     {"label_salts",
      STEPS("CREATE TABLE label_salts (id INTEGER PRIMARY KEY, place"
            " INTEGER NOT NULL, sealed BLOB NOT NULL);"),
@@ -99,7 +101,8 @@ const struct tl_records_part tl_member_parts[] = {
          " NULL, place INTEGER NOT NULL, guest INTEGER NOT NULL, from_leaf INTEGER NOT NULL, busy_s"
          " INTEGER NOT NULL, for_person INTEGER NOT NULL, sealed BLOB NOT NULL);"),
      TABLES({"waiting_entry",
-             .kept = "a row lasts only until the ledger takes or refuses its entry"})},
+             .kept = "a row lasts only until the ledger takes or refuses its entry",
+             .untold = "the history has it once the ledger does"})},
     {"webhooks",
      STEPS("CREATE TABLE webhook (name TEXT PRIMARY KEY, version INTEGER NOT NULL, place TEXT NOT "
            "NULL,"
@@ -202,7 +205,8 @@ const struct tl_records_part tl_member_parts[] = {
            "CREATE INDEX token_read_name ON token_read (name, time_ms);"),
      TABLES(NO_DEBTOR("token"), /* Nobody can tell whom a stored reply names, so all of them go. */
             {"token_request",
-             .erase = "UPDATE token_request SET sealed = NULL, personal = 0 WHERE personal = 1"},
+             .erase = "UPDATE token_request SET sealed = NULL, personal = 0 WHERE personal = 1",
+             .untold = "it is a copy of an answer of the API, kept for a repeat"},
             FIGURES("token_read"))},
     /* `folded` is the name as it is compared. */
     {"guests",

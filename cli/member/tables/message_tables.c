@@ -7,6 +7,12 @@
     " IN (SELECT id FROM ask WHERE case_id = ? UNION SELECT id FROM inbound WHERE "                \
     "message" MESSAGE_OF_CASE ")"
 
+/* What was sent to one debtor of the case, and what that debtor wrote. */
+#define MESSAGE_OF_DEBTOR " IN (SELECT id FROM message WHERE debtor = # AND id" MESSAGE_OF_CASE ")"
+#define ASK_OF_DEBTOR                                                                              \
+    " IN (SELECT id FROM ask WHERE case_id = ? AND debtor = # UNION SELECT id FROM inbound WHERE"  \
+    " message" MESSAGE_OF_DEBTOR ")"
+
 const struct tl_records_part tl_message_parts[] = {
     /* `customer` is the former one's id in customer_debt, or ''. */
     {"moves",
@@ -84,14 +90,21 @@ const struct tl_records_part tl_message_parts[] = {
          "CREATE INDEX message_mark_day ON message_mark (day);"
          "CREATE INDEX message_mark_case ON message_mark (case_id);"),
      TABLES({"message",
-             .erase = "UPDATE message SET sealed = NULL, person = '' WHERE id" MESSAGE_OF_CASE},
+             .erase = "UPDATE message SET sealed = NULL, person = '' WHERE id" MESSAGE_OF_CASE,
+             .told = TL_TOLD("message to the person", "id", "time_s",
+                             "message WHERE id" MESSAGE_OF_DEBTOR)},
             FIGURES("message_case"),
-            {"inbound", .erase = "UPDATE inbound SET sealed = NULL WHERE message" MESSAGE_OF_CASE
-                                 " OR id" ASK_OF_CASE},
+            {"inbound",
+             .erase = "UPDATE inbound SET sealed = NULL WHERE message" MESSAGE_OF_CASE
+                      " OR id" ASK_OF_CASE,
+             .told = TL_TOLD("message from the person", "id", "time_s",
+                             "inbound WHERE id" ASK_OF_DEBTOR)},
             {"stopped", .kept = "an opt-out outlasts the debt, and the address is a keyed hash"},
             FIGURES("message_wait"), NO_DEBTOR("sender"), FIGURES("letter_debt"),
-            {"letter_file", .erase = "DELETE FROM letter_file WHERE batch IN (SELECT tracking FROM "
-                                     "message WHERE id" MESSAGE_OF_CASE ")"},
+            {"letter_file",
+             .erase = "DELETE FROM letter_file WHERE batch IN (SELECT tracking FROM "
+                      "message WHERE id" MESSAGE_OF_CASE ")",
+             .untold = "a batch has other people's letters, and `message` has the words"},
             DELETED("message_mark"))},
     /* ask: `id` is that of the table inbound; `case_id` is '' if the writer is not known.
      * ask_answer: `to_send` is 1 until the sender has dealt with it; `message` is then the
@@ -105,14 +118,19 @@ const struct tl_records_part tl_message_parts[] = {
            " to_send INTEGER NOT NULL, message TEXT NOT NULL, sealed BLOB);"
            "CREATE INDEX ask_answer_of ON ask_answer (ask, time_ms);"
            "CREATE INDEX ask_answer_to_send ON ask_answer (time_ms) WHERE to_send <> 0;"),
-     TABLES({"ask", .erase = "UPDATE ask SET sealed = NULL, unread = 0 WHERE id" ASK_OF_CASE},
-            {"ask_answer",
-             .erase = "UPDATE ask_answer SET sealed = NULL, to_send = 0 WHERE ask" ASK_OF_CASE})},
+     TABLES(
+         {"ask", .erase = "UPDATE ask SET sealed = NULL, unread = 0 WHERE id" ASK_OF_CASE,
+          .told = TL_TOLD("notes on a message", "'ask ' || id", "0", "ask WHERE id" ASK_OF_DEBTOR)},
+         {"ask_answer",
+          .erase = "UPDATE ask_answer SET sealed = NULL, to_send = 0 WHERE ask" ASK_OF_CASE,
+          .told = TL_TOLD("answer to the person", "id", "time_ms / 1000",
+                          "ask_answer WHERE ask" ASK_OF_DEBTOR)})},
     {"message_files",
      STEPS("CREATE TABLE message_file (owner TEXT NOT NULL, place INTEGER NOT NULL, sealed BLOB "
            "NOT NULL,"
            " PRIMARY KEY (owner, place));"),
-     TABLES({"message_file", .erase = "DELETE FROM message_file WHERE owner" ASK_OF_CASE})},
+     TABLES({"message_file", .erase = "DELETE FROM message_file WHERE owner" ASK_OF_CASE,
+             .untold = "its reply names each attachment, which staff download there"})},
     /* draft: see struct tl_stored_draft; the sender leaves it alone until `retry_s`.
      * draft_case: `step` is '' for a debt that is only named; `done` is 1 once the ledger has its
      * skip.
@@ -136,7 +154,9 @@ const struct tl_records_part tl_message_parts[] = {
          " WHEN 'it waits for approval in the outbox' THEN 'unapproved'"
          " WHEN 'your words may be out of date, so it waits in the outbox' THEN 'words_old'"
          " ELSE '' END;"),
-     TABLES({"draft", .eraser = TL_ERASE_DRAFTS}, {"draft_case", .with = "draft"})},
+     TABLES({"draft", .eraser = TL_ERASE_DRAFTS,
+             .told = TL_TOLD("draft", "id", "changed_s", "draft WHERE # = 0 AND case_id = ?")},
+            {"draft_case", .with = "draft"})},
     /* channel_hold: see struct tl_channel_hold.
      * message_failure: a message that failed for a cause that is or may be ours.  `ours`: it does
      * not count against the recipient.  `trial`: its number among the trials of a hold, or 0.

@@ -53,8 +53,14 @@ const struct tl_records_part tl_money_parts[] = {
              * of a receipt that never posted has no shares of its own. */
             {"bank_entry",
              .erase = "UPDATE bank_entry SET sealed = NULL WHERE id IN (" ENTRIES_OF_CASE
-                      " UNION SELECT other FROM bank_entry WHERE id IN (" ENTRIES_OF_CASE "))"},
-            FIGURES("bank_share"), DELETED("bank_name"), DELETED("bank_payer"),
+                      " UNION SELECT other FROM bank_entry WHERE id IN (" ENTRIES_OF_CASE "))",
+             .told = TL_TOLD("bank statement line", "id", "booked_on * 86400",
+                             "bank_entry WHERE # = 0 AND id IN (" ENTRIES_OF_CASE ")")},
+            FIGURES("bank_share"),
+            {"bank_name", DELETE_FROM("bank_name"),
+             .untold = "it is a copy of the name and address in the vault"},
+            {"bank_payer", DELETE_FROM("bank_payer"),
+             .untold = "it is a copy of a part of bank_entry"},
             NO_DEBTOR("bank_rule"), NO_DEBTOR("bank_period"), NO_DEBTOR("bank_accepted"),
             FIGURES("bank_pause"))},
     /* bank/stored_keys.h */
@@ -98,7 +104,9 @@ const struct tl_records_part tl_money_parts[] = {
            "CREATE TABLE bank_layout (name TEXT PRIMARY KEY, words TEXT NOT NULL);"),
      TABLES({"bank_advice",
              .erase = "UPDATE bank_advice SET sealed = NULL WHERE id IN (SELECT advice FROM"
-                      " bank_advice_case WHERE case_id = ?) OR entry IN (" ENTRIES_OF_CASE ")"},
+                      " bank_advice_case WHERE case_id = ?) OR entry IN (" ENTRIES_OF_CASE ")",
+             .untold =
+                 "a payer's advice can name other people's debts, and the history has the payment"},
             FIGURES("bank_advice_case"), NO_DEBTOR("bank_layout"))},
     /* Finds the statement before another.  As a part of its own, it locks no older release out. */
     {"bank_period_end",
@@ -165,7 +173,8 @@ const struct tl_records_part tl_money_parts[] = {
          {"closed_line",
           .erase = "UPDATE closed_line SET reference = '' WHERE case_id = ? AND reference <> ''"},
          FIGURES("closed_interest"), FIGURES("closed_unexplained"),
-         {"closed_terms", .erase = "UPDATE closed_terms SET sealed = NULL WHERE case_id = ?"})},
+         {"closed_terms", .erase = "UPDATE closed_terms SET sealed = NULL WHERE case_id = ?",
+          .untold = "it is a copy of the customer number, for a closed month"})},
     /* debit_file.digest: of its bytes, so that a second copy is the same or is not written.
      * debit_doubt: an entry of the bank register may be the return of that debit. */
     {"debits",
@@ -360,7 +369,8 @@ const struct tl_records_part tl_money_parts[] = {
          /* on_way.h */
          "CREATE TABLE books_on_way (name TEXT NOT NULL, kind INTEGER NOT NULL, id TEXT NOT NULL,"
          " minor INTEGER NOT NULL, PRIMARY KEY (name, kind, id));"),
-     TABLES({"books_mirror", .eraser = TL_ERASE_BOOKS}, FIGURES("books_share"),
-            FIGURES("books_difference"), FIGURES("books_outbox"), FIGURES("books_marked"),
-            FIGURES("books_on_way"))},
+     TABLES({"books_mirror", .eraser = TL_ERASE_BOOKS,
+             .untold = "it is a copy of your accounting system, whose own export has it"},
+            FIGURES("books_share"), FIGURES("books_difference"), FIGURES("books_outbox"),
+            FIGURES("books_marked"), FIGURES("books_on_way"))},
     {.name = NULL}};

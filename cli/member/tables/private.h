@@ -7,7 +7,8 @@
 /* clang-format off */
 #define STEPS(...)       (const char *const[]){__VA_ARGS__, NULL}
 #define TABLES(...)      (const struct tl_table_rule[]){__VA_ARGS__, {.name = NULL}}
-#define DELETED(table)   {table, .erase = "DELETE FROM " table " WHERE case_id = ?"}
+#define DELETE_FROM(table) .erase = "DELETE FROM " table " WHERE case_id = ?"
+#define DELETED(table)   {table, DELETE_FROM(table)}
 #define NO_DEBTOR(table) {table, .kept = TL_KEPT_NO_DEBTOR}
 #define FIGURES(table)   {table, .kept = TL_KEPT_FIGURES}
 /* clang-format on */

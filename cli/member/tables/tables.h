@@ -31,7 +31,14 @@ struct tl_table_rule {
     enum tl_eraser eraser;
     const char *with; /* the table whose eraser covers this one too */
     const char *kept; /* why nothing is erased */
+    /* A table with a column `sealed` has one of these, unless it says nothing about a debtor. */
+    const char *told;   /* for an export of the person's data: see TL_TOLD */
+    const char *untold; /* why that export leaves it out */
 };
+/* A query in which each `?` is the case's id, and `#` the debtor's number on it.  A row has what
+ * the person is told that it is, the label that `sealed` is bound to, and its time or 0. */
+#define TL_TOLD(what, label, time_s, from)                                                         \
+    "SELECT '" what "' AS what, " label " AS label, " time_s " AS time_s, sealed FROM " from
 #define TL_KEPT_NO_DEBTOR "it says nothing about a debtor"
 #define TL_KEPT_FIGURES   "it has only ids, amounts, days and codes, as the ledger does"
 

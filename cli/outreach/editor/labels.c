@@ -135,6 +135,7 @@ char *tl_label_of_condition(const struct tl_piece *section)
         {"thanked", "the customer was thanked already"},
         {"repeated", "the customer had this reminder before"},
         {"has_others", "a demand leaves out other late invoices"},
+        {"long_past_due", "an invoice is over 30 days late"},
         {"has_coming", "other invoices are due soon"},
         {"joint_debtors", "someone else owes it too"},
         {"link", "you have a portal"},

@@ -140,9 +140,10 @@ void tl_arms_count_contacts(struct tl_records *records, struct tl_casebook *book
                      "SELECT DISTINCT case_id FROM message WHERE day >= ? AND day <= ? AND step IN"
                      " ('reminder', 'predue_reminder') AND" TL_COUNTS,
                      (const struct tl_cell[]){since[0], tl_cell_int(ends_on)});
-    complaints = customers_of(
-        records, row->id, records->db,
-        "SELECT case_id FROM complaint WHERE received_day >= ? AND received_day <= ?", since);
+    complaints = customers_of(records, row->id, records->db,
+                              "SELECT case_id FROM complaint WHERE source <> 'privacy' AND "
+                              "received_day >= ? AND received_day <= ?",
+                              since);
     opt_outs = customers_of(
         records, row->id, book->db,
         "SELECT case_id FROM leaf WHERE leaf >= ? AND date <= ? AND void = 0"

@@ -17,6 +17,7 @@ const struct tl_intent_name tl_intent_names[TL_INTENT_COUNT] = {
     [TL_INTENT_CONTACT_LIMIT] = {"contact_limit", "limits on contact"},
     [TL_INTENT_STOP] = {"stop", "opt-out"},
     [TL_INTENT_HARDSHIP] = {"hardship", "hardship"},
+    [TL_INTENT_PRIVACY] = {"privacy", "privacy request"},
     [TL_INTENT_COMPLAINT] = {"complaint", "complaint"},
     [TL_INTENT_HUMAN] = {"human", "wants a person"},
     [TL_INTENT_CONSEQUENCES] = {"consequences", "legal or credit question"},

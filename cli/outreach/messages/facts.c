@@ -177,7 +177,11 @@ static void set_level(struct tl_json *facts, struct tl_outgoing *o,
 {
     const int64_t level = level_of(o, row);
     bool repeated = false;
+    bool pledge = true;
 
+    for (size_t i = 0; i < row->tolds; i++)
+        pledge = pledge && row->told[i].due.pledge;
+    tl_json_set_flag(facts, "pledge", pledge);
     for (size_t i = 0; i < row->tolds && !repeated; i++)
         repeated =
             tl_db_number(

@@ -31,6 +31,7 @@ static const struct part {
     {"limits", BIT(CEASE) | BIT(REFUSE) | BIT(STOP) | BIT(CONTACT_LIMIT), 0,
      "|stop all contact|hours for contact|channels for contact|", true},
     {"dispute", BIT(DISPUTE) | BIT(PROOF), 0, "|dispute|more evidence|original creditor|", true},
+    {"privacy", BIT(PRIVACY), 0, "|privacy request|", false},
     {"complaint", BIT(COMPLAINT), 0, "|complaint|", false},
     {"hardship", BIT(HARDSHIP), 0, "|hardship|", true},
     {"call", BIT(HUMAN), 0, "|wants a person|", false},

@@ -18,9 +18,10 @@
      OF(MILITARY) | OF(COMPLAINT))
 
 static const char *const kinds[TL_REQUEST_KINDS] = {
-    "dispute", "evidence",       "creditor", "pause", "hold",  "lawyer",    "bankruptcy",
-    "death",   "identity-theft", "military", "cease", "hours", "channels",  "language",
-    "address", "email",          "phone",    "texts", "esign", "complaint", "person"};
+    "dispute",    "evidence",  "creditor",       "pause",    "hold",  "lawyer",
+    "bankruptcy", "death",     "identity-theft", "military", "cease", "hours",
+    "channels",   "language",  "address",        "email",    "phone", "texts",
+    "esign",      "complaint", "person",         "privacy"};
 const struct tl_names tl_request_kind_names = {.at = kinds, .count = TL_REQUEST_KINDS};
 
 static bool begins(struct tl_bytes content, const char *magic)

@@ -163,6 +163,7 @@ void tl_request_plan(struct tl_request_run *r)
         tl_request_plan_contact(r);
         break;
     case TL_REQUEST_COMPLAINT: /* tl_complaint has its own entry */
+    case TL_REQUEST_PRIVACY:
     case TL_REQUEST_KINDS:
         break;
     }

@@ -54,7 +54,9 @@ static const struct {
     [TL_REQUEST_ESIGN] = {"consent to electronic notices", TL_URGENCY_NEXT_DAY, NULL},
     [TL_REQUEST_COMPLAINT] = {"complaint", TL_URGENCY_NEXT_DAY,
                               "Answer the complaint, and record the answer."},
-    [TL_REQUEST_PERSON] = {"wants a person", TL_URGENCY_NEXT_DAY, "Get in touch with the debtor."}};
+    [TL_REQUEST_PERSON] = {"wants a person", TL_URGENCY_NEXT_DAY, "Get in touch with the debtor."},
+    [TL_REQUEST_PRIVACY] = {"privacy request", TL_URGENCY_NEXT_DAY,
+                            "Answer it by its deadline, which is under Compliance."}};
 
 /* Consonants spell no word and no number, so the ledger learns nothing from the reference. */
 static void set_name(struct tl_request_run *r, const struct tl_records *records)
@@ -76,9 +78,11 @@ static void set_name(struct tl_request_run *r, const struct tl_records *records)
 static void complain(struct tl_request_run *r)
 {
     struct tl_action_session *a = &r->a;
+    const struct tl_complaint_request request = {
+        .target = r->target,
+        .from = r->request->kind == TL_REQUEST_PRIVACY ? TL_FROM_PRIVACY : TL_FROM_CONSUMER};
 
-    a->status =
-        tl_complaint(a->ws, &(struct tl_complaint_request){.target = r->target}, TL_UNSEEN, a->why);
+    a->status = tl_complaint(a->ws, &request, TL_UNSEEN, a->why);
     if (a->status == TL_OK)
         a->status = tl_workspace_book(a->ws, &a->book, a->why);
 }
@@ -200,7 +204,8 @@ static enum tl_status record(struct tl_request_run *r, struct tl_workspace *ws, 
         cover_later_debts(r);
         tl_act_send(&r->a);
     }
-    if (r->a.status == TL_OK && r->request->kind == TL_REQUEST_COMPLAINT)
+    if (r->a.status == TL_OK &&
+        (r->request->kind == TL_REQUEST_COMPLAINT || r->request->kind == TL_REQUEST_PRIVACY))
         complain(r);
     tl_request_lift_stops(r);
     if (r->a.status == TL_OK)

@@ -66,7 +66,8 @@ static const char *title_of(const struct tl_debtor_request *q)
                                                          "Consent to texts",
                                                          "Consent to electronic notices",
                                                          "Complaint",
-                                                         "Request to talk to a person"};
+                                                         "Request to talk to a person",
+                                                         "Privacy request"};
 
     return q->oral && q->kind == TL_REQUEST_DISPUTE ? "Dispute" : titles[q->kind];
 }

@@ -8,7 +8,7 @@
 
 #define ANSWER_WAIT_MS 10000u
 
-static const char *const words[] = {"standard", "gentle", "no-reminders"};
+static const char *const words[] = {"standard", "gentle", "no-reminders", "pledge"};
 const struct tl_names tl_ready_made_names = {words, TL_COUNT(words)};
 
 /* A consumer's charge-off stays: the regulator dates it, and the consumer is told nothing. */
@@ -18,7 +18,9 @@ void tl_schedule_ready_made(struct tl_json *values, enum tl_ready_made like)
         "remind_before_due", "call",           "demand",        "demand_deadline",
         "handoff",           "fee_kind",       "fee",           "fee_grace",
         "risky_before_due",  "risky_reminder", "spare_reliable"};
-    const bool gentle = like == TL_READY_GENTLE;
+    static const char *const kinds[][4] = {[TL_READY_GENTLE] = {"Gentle", "7, 21", "21", ""},
+                                           [TL_READY_SILENT] = {"No reminders", "", "", ""},
+                                           [TL_READY_PLEDGE] = {"Pledges", "14, 45", "", "yes"}};
 
     if (like == TL_READY_STANDARD)
         return;
@@ -26,9 +28,8 @@ void tl_schedule_ready_made(struct tl_json *values, enum tl_ready_made like)
         tl_json_set_str(values, dropped[i], "");
     if (!tl_json_get_bool(values, "consumer"))
         tl_json_set_str(values, "charge_off", "");
-    TL_SET(values, TL_STR("reminders", gentle ? "7, 21" : ""),
-           TL_STR("follow_up_every", gentle ? "21" : ""),
-           TL_STR("new_name", gentle ? "Gentle" : "No reminders"));
+    TL_SET(values, TL_STR("new_name", kinds[like][0]), TL_STR("reminders", kinds[like][1]),
+           TL_STR("follow_up_every", kinds[like][2]), TL_STR("pledges", kinds[like][3]));
 }
 
 static const struct tl_column columns[] = {TL_COLUMN("schedule", "schedule", TEXT),

@@ -59,6 +59,11 @@ bool tl_schedule_is_gentle(const struct tl_policy *policy)
            (is_consumer(policy) || strncmp(policy->rule[0].id, "commercial.", 11) == 0);
 }
 
+bool tl_schedule_is_for_pledges(const struct tl_policy *policy)
+{
+    return tl_schedule_rule(policy, SCHEDULE_PLEDGE_RULE) != NULL;
+}
+
 /* ---- from values to a policy ---- */
 
 struct schedule_form_reader {
@@ -248,6 +253,16 @@ static void risk_read(struct schedule_form_reader *r, struct schedule *s)
         refuse(r, key, fault);
 }
 
+static void pledges_read(struct schedule_form_reader *r, struct schedule *s)
+{
+    const char *key;
+
+    s->pledges = tl_json_has_str(r->values, "pledges", "yes");
+    key = tl_schedule_pledge_fault(s);
+    if (key != NULL)
+        refuse(r, strcmp(key, "late_fee") == 0 ? "fee_kind" : key, SCHEDULE_PLEDGE_FAULT);
+}
+
 static void schedule_read(struct schedule_form_reader *r, struct schedule *s)
 {
     s->before_due_days = days_read(r, "remind_before_due", PERIOD_DAYS_MAX, true);
@@ -270,6 +285,7 @@ static void schedule_read(struct schedule_form_reader *r, struct schedule *s)
     fee_read(r, s);
     campaign_read(r, s);
     risk_read(r, s);
+    pledges_read(r, s);
 }
 
 static void day_write(FILE *to, const char *key, int32_t day)
@@ -333,6 +349,7 @@ static enum tl_status compile(struct tl_policy *out, const struct schedule *s, s
     day_write(to, "risky_before_due", s->risky_before_due_days);
     day_write(to, "risky_reminder", s->risky_reminder);
     (void)fputs(s->spares_reliable ? "spare_reliable: true\n" : "", to);
+    (void)fputs(s->pledges ? "pledges: true\n" : "", to);
     fee_write(to, s);
     campaign_write(to, s);
     tl_decimal_print(amount, s->handoff_minor, 2);
@@ -601,6 +618,8 @@ static struct tl_json *values_of(const struct tl_policy *policy)
     hundredths_set(values, "minimum_balance", tl_schedule_smallest(policy));
     fee_set(values, policy);
     risk_set(values, policy);
+    if (tl_schedule_is_for_pledges(policy))
+        tl_json_set_str(values, "pledges", "yes");
     handoff_set(values, policy);
     if (demands)
         campaign_set(values, policy);

@@ -20,6 +20,8 @@ bool tl_policy_places(const struct tl_policy *policy);
 
 /* It is a schedule without a demand, so its reminders keep the tone of the first. */
 bool tl_schedule_is_gentle(const struct tl_policy *policy);
+/* It is gentle too, and its reminders speak of a pledge. */
+bool tl_schedule_is_for_pledges(const struct tl_policy *policy);
 
 /* tl_schedule_values gives the caller the values of TL_SETTING_SCHEDULE.  NULL: the policy differs
  * from a shipped one in more than they say, so that saving them would lose something. */

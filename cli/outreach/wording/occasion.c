@@ -29,6 +29,8 @@ const struct tl_form_kind tl_forms[] = {
     [TL_FORM_TEXT_FAILED] = {"text_payment_failed", "payment_failed", "total", .media = TEXT},
     [TL_FORM_TEXT_PREDUE] = {"text_predue_reminder", "predue_reminder", "total", .media = TEXT},
     [TL_FORM_TEXT_REMINDER] = {"text_reminder", "reminder", "total", .media = TEXT},
+    [TL_FORM_PLEDGE] = {"pledge_reminder", "pledge_reminder", "total", .media = WRITTEN},
+    [TL_FORM_TEXT_PLEDGE] = {"text_pledge_reminder", "pledge_reminder", "total", .media = TEXT},
     [TL_FORM_CALL_BUSINESS] = {"call_business", "call", .media = VOICE},
     [TL_FORM_CALL_CONSUMER] = {"call_consumer", "call", .media = VOICE, .discreet = true},
     [TL_FORM_OWN] = {"own_message", "own_message", .media = 1u << TL_BY_EMAIL},
@@ -107,6 +109,9 @@ enum tl_status tl_occasion_read(struct tl_occasion *o, struct tl_why *why)
     step = is(step, "balance") ? "notice" : step;
     if (is(channel, tl_medium_names[TL_BY_PUSH]) && is(step, "predue_reminder"))
         step = "reminder";
+    else if (!is(channel, tl_medium_names[TL_BY_PUSH]) && is(step, "reminder") &&
+             tl_json_get_bool(o->facts, "pledge"))
+        step = "pledge_reminder";
     if (!find_form(o, is(step, "own_answer") ? "own_message" : step, channel))
         return tl_why_set(why, TL_ERR_NOT_FOUND, "no template serves the step \"%.40s\" by %.20s",
                           step != NULL ? step : "", channel != NULL ? channel : "no channel");

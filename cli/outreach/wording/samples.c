@@ -41,6 +41,8 @@ static bool is_sensible(const struct tl_sample *s)
         return false;
     if (kind->alone && (!s->consumer || (s->barred && s->form == TL_FORM_PAID)))
         return false;
+    if (s->form == TL_FORM_PLEDGE || s->form == TL_FORM_TEXT_PLEDGE)
+        return !s->third_party && !s->barred;
     if (s->form == TL_FORM_NEGATIVE)
         return s->consumer;
     if (s->medium == TL_BY_PUSH)

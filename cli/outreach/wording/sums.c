@@ -5,6 +5,8 @@
 #include "base/mem.h"
 #include "base/money_text.h"
 
+#define OVERLOOKED_DAYS 30 /* nobody overlooks an invoice for longer */
+
 #define CURRENCIES_MAX 32u
 
 struct total {
@@ -241,6 +243,8 @@ static bool is_late(const struct sum_sums *s, const struct tl_json *debt)
 static void add_up(struct sum_sums *s)
 {
     size_t late = 0;
+    size_t uncovered = 0; /* late, and not paid by the credit */
+    size_t old = 0;
     size_t asked = 0;
     size_t fees = 0;
 
@@ -254,10 +258,14 @@ static void add_up(struct sum_sums *s)
         add_to_total(s, currency_of(s, debt), tl_json_get_int(debt, "asked_minor"));
         asked++;
         late += is_late(s, debt);
+        uncovered += is_late(s, debt) &&
+                     tl_json_get_int(debt, "covered_minor") < tl_json_get_int(debt, "asked_minor");
+        old += tl_json_get_int(debt, "days_past_due") > OVERLOOKED_DAYS;
         fees += tl_json_get_bool(debt, "only_fees");
     }
     TL_SET(s->view, TL_BOOL("only_fees", fees == asked), TL_BOOL("past_due", late == asked),
-           TL_BOOL("partly_past_due", late > 0 && late < asked));
+           TL_BOOL("partly_past_due", uncovered > 0 && late < asked),
+           TL_BOOL("long_past_due", old > 0));
 }
 
 static void set_totals(struct sum_sums *s, const char *key, const char *between)

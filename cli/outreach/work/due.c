@@ -281,6 +281,7 @@ static void take_policy(const struct due_loader *l, struct tl_due *due, const st
     due->growth = tl_growth_of(c, policy, l->closed_on);
     if (policy == NULL)
         return;
+    due->pledge = !due->agency && tl_schedule_is_for_pledges(policy);
     due->gentle = !due->agency && tl_schedule_is_gentle(policy);
     due->holiday = tl_holiday_on(policy->holiday, policy->holiday_count, l->closed_on + 1, true);
     take_next_fee(due, policy, c, l->closed_on + 1);

@@ -104,6 +104,7 @@ struct tl_due {
     int64_t credit_minor;         /* the customer's, on this case */
     uint32_t owner;               /* a party */
     uint32_t demand_days;         /* by its policy; 0: that sets none */
+    bool pledge;                  /* a promised gift */
     bool gentle;                  /* on a schedule without a demand; both need the outlook */
     bool holiday;                 /* the open day is one, by its policy */
     int16_t place[TL_PLACES_MAX]; /* clocks where the debtor may be (tl/zones.h) */

@@ -141,6 +141,15 @@ const struct tl_cmd tl_person_report_commands[] = {
      .hints = hints,
      .operation = &tl_op_consumer_undo,
      .words = "case fact reason"},
+    {.name = "person export",
+     .usage = "NUMBER --purpose WORD",
+     .summary = "list all that is stored about a person, for a privacy request",
+     .more =
+         "It covers every debt of that customer or person. Check who asks, and read the result, "
+         "before you send it. See docs/guides/privacy.md.",
+     .example = "tally person export INV-1001 --purpose privacy-request --csv",
+     .operation = &tl_op_person_export,
+     .words = "case"},
     {.name = "person waiting",
      .usage = "",
      .summary = "list other owners' reports that wait for your answer",

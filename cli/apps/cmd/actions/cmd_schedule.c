@@ -19,7 +19,8 @@ const struct tl_cmd tl_schedule_list_commands[] = {
     {.name = "schedule add",
      .usage = "LIKE [--name NAME]",
      .summary = "add a schedule for groups or customers",
-     .more = "LIKE is gentle, no-reminders or standard. A gentle schedule never has a demand or an "
+     .more = "LIKE is gentle, pledge, no-reminders or standard. A gentle schedule never has a "
+             "demand or an "
              "agency. The daily routine publishes it, and the Settings page changes its days.",
      .example = "tally schedule add gentle",
      .hints = hints,

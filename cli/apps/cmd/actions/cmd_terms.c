@@ -23,6 +23,16 @@ const struct tl_cmd tl_due_commands[] = {
      .hints = tl_target_hints,
      .operation = &tl_op_due_date,
      .words = "case due_on"},
+    {.name = "loan",
+     .usage = "INVOICE --rate PERCENT --installments N --first DATE",
+     .summary = "make an invoice a loan that is repaid in installments",
+     .more = "The installments are level. Each has one period's interest on the principal that is "
+             "left. Reminders ask only for installments that were missed.",
+     .example = "tally loan L-1001 --rate 7.5 --installments 24 --first 2026-05-01",
+     .hints = tl_target_hints,
+     .operation = &tl_op_loan,
+     .words = "case",
+     TL_BINDINGS(TL_RENAMED("first_on", "first"))},
     TL_CMD_END};
 
 const struct tl_cmd tl_promise_commands[] = {

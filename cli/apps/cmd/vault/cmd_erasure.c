@@ -64,6 +64,8 @@ static enum tl_status request(struct tl_call *call, struct tl_why *why)
     if (status != TL_OK)
         return status;
     status = tl_submit_today(client, TL_ENTRY_ERASURE_REQUEST, &id, &body, why);
+    if (status == TL_ERR_REFUSED)
+        status = tl_erasure_refuse(call->ws, &id, why);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot request the erasure of case '%s'",
                            call->args.word[0]);

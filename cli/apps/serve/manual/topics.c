@@ -34,6 +34,8 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/cases/*/reversal", "/help/guides/payments#record-a-bounced-check"},
     {"/cases/*/apply", "/help/guides/payments#record-other-entries"},
     {"/cases/*/refund", "/help/guides/payments#record-other-entries"},
+    {"/cases/*/person.csv", "/help/guides/privacy"},
+    {"/cases/*/loan", "/help/guides/pledges-and-loans#record-a-loan"},
     {"/cases/*/due-date", "/help/guides/payments#record-other-entries"},
     {"/cases/*/write-off", "/help/guides/payments#write-off-an-invoice"},
     {"/cases/*/write-off-undo", "/help/guides/payments#write-off-an-invoice"},

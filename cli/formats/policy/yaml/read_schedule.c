@@ -358,6 +358,35 @@ static enum tl_status after(const struct compile *c, const char *key, int32_t da
                         key, (int)day, other, (int)other_day, (int)other_day + 1);
 }
 
+const char *tl_schedule_pledge_fault(const struct schedule *s)
+{
+    if (!s->pledges)
+        return NULL;
+    return s->demand != SCHEDULE_NONE                  ? "demand"
+           : s->call != SCHEDULE_NONE                  ? "call"
+           : s->before_due_days != SCHEDULE_NONE       ? "remind_before_due"
+           : s->risky_before_due_days != SCHEDULE_NONE ? "risky_before_due"
+           : s->fee_day != SCHEDULE_NONE               ? "late_fee"
+                                                       : NULL;
+}
+
+static enum tl_status read_pledges(const struct compile *c, struct schedule *s)
+{
+    static const char *const words[] = {"false", "true"};
+    const struct tl_yaml_node *node = tl_yaml_get(c->doc->root, "pledges");
+    enum tl_status status = TL_OK;
+    uint8_t pledges = 0;
+    const char *key;
+
+    if (node != NULL)
+        status = tl_compile_word(c, node, &(struct tl_names){words, 2}, &pledges);
+    s->pledges = pledges == 1;
+    key = status == TL_OK ? tl_schedule_pledge_fault(s) : NULL;
+    return key == NULL ? status
+                       : tl_yaml_fail(c->doc, tl_yaml_get(c->doc->root, key), TL_ERR_RANGE, c->why,
+                                      "\"%s\": " SCHEDULE_PLEDGE_FAULT, key);
+}
+
 /* Some keys need a demand, and a demand needs others. */
 static enum tl_status check_demand(const struct compile *c, const struct schedule *s)
 {
@@ -424,6 +453,7 @@ enum tl_status tl_schedule_read(const struct compile *c, struct schedule *s)
                                        "risky_before_due",
                                        "risky_reminder",
                                        "spare_reliable",
+                                       "pledges",
                                        NULL};
     enum tl_status status = tl_yaml_only(c->doc, c->doc->root, keys, c->why);
 
@@ -442,5 +472,7 @@ enum tl_status tl_schedule_read(const struct compile *c, struct schedule *s)
         status = read_campaign(c, s);
     if (status == TL_OK)
         status = read_risk(c, s);
+    if (status == TL_OK)
+        status = read_pledges(c, s);
     return status == TL_OK ? check_order(c, s) : status;
 }

@@ -18,6 +18,8 @@ struct schedule {
     char title[129];
     uint32_t version;
     bool consumer;
+    bool pledges; /* the debts are promised gifts: reminders have their own words, and nothing
+                     follows */
     int32_t before_due_days;
     int32_t reminder[SCHEDULE_REMINDERS_MAX];
     uint32_t reminders;
@@ -49,6 +51,12 @@ struct schedule {
 
 /* What the schedule's steps by risk lack, in words without a key's name; NULL: nothing. */
 const char *tl_schedule_risk_fault(const struct schedule *s, const char **key);
+
+/* The key of a step that a schedule of pledges must not have; NULL: it has none. */
+const char *tl_schedule_pledge_fault(const struct schedule *s);
+#define SCHEDULE_PLEDGE_FAULT "a pledge gets only reminders after its day; leave this step out"
+/* The rule whose name marks a policy of pledges. */
+#define SCHEDULE_PLEDGE_RULE "remind-of-pledge"
 
 /* The text of us-commercial.yaml and us-consumer.yaml, zero terminated. */
 extern const unsigned char tl_schedule_base_commercial[];

@@ -288,6 +288,17 @@ static void set_risk(struct tl_policy *policy, const struct schedule *s,
         (void)guard_add(shipped(policy, "reminder-1"), TL_FEATURE_RISK, TL_OP_NE, TL_RISK_LOW);
 }
 
+static void mark_pledges(struct tl_policy *policy, const struct schedule *s)
+{
+    struct tl_rule *rule = find(policy, "remind");
+
+    if (rule == NULL)
+        return;
+    memset(rule->id, 0, sizeof rule->id);
+    (void)snprintf(rule->id, sizeof rule->id, "%s." SCHEDULE_PLEDGE_RULE,
+                   s->consumer ? "consumer" : "commercial");
+}
+
 void tl_schedule_apply(struct tl_policy *policy, const struct schedule *s)
 {
     struct tl_rule predue;
@@ -318,4 +329,6 @@ void tl_schedule_apply(struct tl_policy *policy, const struct schedule *s)
     if (s->no_campaign || s->campaign_days != SCHEDULE_NONE)
         set_campaign(policy, s);
     set_risk(policy, s, &predue, &reminder);
+    if (s->pledges)
+        mark_pledges(policy, s);
 }

@@ -51,6 +51,8 @@ static const struct tl_rights_form forms[] = {
      "*consent", TL_REQUEST_ESIGN, false, false},
     {"complaint", "/complain", {"Make a complaint", "Presentar una queja"},
      "*words", TL_REQUEST_COMPLAINT, false, true},
+    {"privacy", "/my-data", {"Ask about your personal data", "Preguntar por sus datos personales"},
+     "*words", TL_REQUEST_PRIVACY, false, false},
     {"person", "/person", {"Talk to a person", "Hablar con una persona"},
      "*way words", TL_REQUEST_PERSON, false, false}};
 /* clang-format on */

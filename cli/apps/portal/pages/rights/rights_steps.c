@@ -352,6 +352,7 @@ const struct tl_page_route tl_rights_routes[] = {
     FORM("/contact/{what}", 0),
     FORM("/complain", TL_PAGE_UPLOAD),
     FORM("/person", 0),
+    FORM("/my-data", 0),
     {.method = NULL}};
 
 const struct tl_deed_kind tl_rights_deeds[] = {
@@ -374,6 +375,7 @@ const struct tl_deed_kind tl_rights_deeds[] = {
     {"texts", {"Your choice about texts", "Su decisión sobre los mensajes de texto"}, show_deed},
     {"esign", {"Your choice about electronic notices", "Su decisión sobre los avisos electrónicos"}, show_deed},
     {"complaint", {"We have your complaint", "Recibimos su queja"}, show_deed},
+    {"privacy", {"We have your request about your data", "Recibimos su solicitud sobre sus datos"}, show_deed},
     {"person", {"You asked for a person", "Pidió hablar con una persona"}, show_deed},
     {.kind = NULL}};
 /* clang-format on */

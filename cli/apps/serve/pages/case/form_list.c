@@ -74,6 +74,15 @@ static const struct tl_form_field plan_fields[] = {
     RARE_DATE("Agreed on"),
     END};
 
+static const struct tl_form_field loan_fields[] = {
+    {"rate", .label = "Interest, in percent a year"},
+    {"installments", .label = "Number of installments"},
+    {"first_on", .label = "First one is due on"},
+    {"every", "How often", .preset = "month",
+     TL_CHOICES("month", "Every month", "two-weeks", "Every two weeks", "week", "Every week")},
+    RARE_DATE("Agreed on"),
+    END};
+
 static const struct tl_form_field plan_change_fields[] = {
     {"amount_minor", .label = "Each installment"},
     {"first_on", .label = "First one is due on"},
@@ -368,9 +377,11 @@ static const struct tl_form_field report_end_fields[] = {
 static const struct tl_form_field complaint_fields[] = {
     {"source", "Who complained?", .param = "from", .preset = "consumer",
      TL_CHOICES("consumer", "The customer", "cfpb", "The CFPB", "state", "A state regulator",
-                "creditor", "The creditor", "other", "Someone else")},
+                "creditor", "The creditor", "other", "Someone else", "privacy",
+                "Nobody: it is a privacy request")},
     {"date", "Received on", .note = "Leave it empty for today."},
-    {"answer_by", "Answer by", .note = "Leave it empty for 15 days later."},
+    {"answer_by", "Answer by",
+     .note = "Leave it empty for 15 days later, or for a privacy request's legal deadline."},
     END};
 
 static const struct tl_form_field complaint_answer_fields[] = {
@@ -543,6 +554,10 @@ const struct tl_case_form tl_case_forms[] = {
          "If the new date is not past, reminders start over from it. Fees that were charged stay.",
      .button = "Save due date", .done = "The due date is changed.", .fields = due_date_fields,
      .operation = &tl_op_due_date, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP},
+    {"loan", "Make it a loan",
+     .about = "The principal is repaid in level installments. Reminders ask only for missed ones.",
+     .button = "Save loan", .done = "The installments are recorded.", .fields = loan_fields,
+     .operation = &tl_op_loan, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP},
     {"waive-fee", "Waive the fee",
      .about =
          "The customer will no longer owe it. A monthly fee is charged again on its next date.",

@@ -7,6 +7,7 @@
 #include "tl/customer_records.h"
 #include "tl/customers.h"
 #include "tl/member_names.h"
+#include "tl/person_export.h"
 #include "tl/proofs.h"
 #include "tl/search.h"
 #include "tl/settings.h"
@@ -39,6 +40,18 @@ static struct tl_json *sender_of(struct tl_page *page)
     }
     tl_json_free(settings);
     return sender != NULL ? sender : own_name(page);
+}
+
+static void give_person(struct tl_page *page)
+{
+    const struct tl_person_export_request request = {.name.name = tl_page_exact(page, "id"),
+                                                     .purpose = "privacy-request"};
+    struct tl_why why = {0};
+    const enum tl_status status =
+        tl_person_export(page->ws, &request, tl_page_csv(page, "personal-data.csv"), &why);
+
+    if (tl_page_is_ok(page, status, &why))
+        tl_page_saw(page, request.name.name);
 }
 
 static void give_statement(struct tl_page *page)
@@ -199,6 +212,7 @@ const struct tl_page_route tl_case_routes[] = {
     {"POST", "/customers/{id}/remove", tl_customer_remove_page, TL_CAN_CHANGE_CUSTOMERS, 0},
     {"GET", "/cases/{id}", tl_case_page, TL_CAN_VIEW, 0},
     {"GET", "/cases/{id}/statement", give_statement, TL_CAN_PERSONAL, 0},
+    {"GET", "/cases/{id}/person.csv", give_person, TL_CAN_PERSONAL | TL_CAN_DECIDE, 0},
     {"GET", "/cases/{id}/dossier", give_dossier, TL_CAN_VIEW, 0},
     {"GET", "/cases/{id}/proof/{record}", give_proof, TL_CAN_VIEW, 0},
     {"GET", "/cases/{id}/documents/{number}", give_document, TL_CAN_PERSONAL, 0},

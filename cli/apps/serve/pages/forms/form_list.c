@@ -109,9 +109,11 @@ static const struct tl_form_field complaint_fields[] = {
     {"case", .label = "Account number or case id"},
     {"source", "Who complained?", .param = "from", .preset = "consumer",
      TL_CHOICES("consumer", "The customer", "cfpb", "The CFPB", "state", "A state regulator",
-                "creditor", "The creditor", "other", "Somebody else")},
+                "creditor", "The creditor", "other", "Somebody else", "privacy",
+                "Nobody: it is a privacy request")},
     {"date", "Received on", .note = "Optional. The default is today."},
-    {"answer_by", "Answer by", .note = "Optional. The default is 15 days later."},
+    {"answer_by", "Answer by",
+     .note = "Optional. The default is 15 days later, or a privacy request's legal deadline."},
     {.name = NULL}};
 
 static const struct tl_form_field complaint_answer_fields[] = {

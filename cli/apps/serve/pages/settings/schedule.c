@@ -163,6 +163,7 @@ static struct tl_json *additions_of(const struct tl_json *all, const char *famil
 {
     static const char *const kinds[][3] = {
         {"gentle", "Gentle", "Friendly reminders every few weeks. Never a demand or an agency."},
+        {"pledge", "Pledges", "Two kind reminders of a promised gift, and nothing else."},
         {"no-reminders", "No reminders", "No automatic reminders at all."},
         {"standard", "Your own", "Start from the standard schedule."}};
     struct tl_json *rows = tl_json_array();

@@ -120,6 +120,7 @@ static struct tl_json *worded(const struct tl_json *row)
                                 ? tl_say_label(tl_json_get_str(row, "about"))
                                 : NULL),
            TL_TREE("kind", say_word(tl_json_get_str(row, "kind"))),
+           TL_BOOL("privacy", tl_json_has_str(row, "from", "privacy")),
            TL_TREE("from", say_word(tl_json_get_str(row, "from"))));
     return out;
 }

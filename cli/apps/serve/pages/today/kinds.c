@@ -104,6 +104,9 @@ void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl
         tl_json_set(to, "open", tl_say("/approvals/%s", tl_json_get_str(row, "case")));
     if (strcmp(kind->kind, "bureau_dispute") == 0 && is_from_member(page, row))
         tl_json_set_str(to, "open", "/compliance/bureaus/disputes");
+    if (strcmp(rule, "complaint.privacy") == 0)
+        TL_SET(to, TL_STR("label", "Privacy request"), TL_STR("open", "/compliance/complaints"),
+               TL_STR("task", "Check who asks, then send or erase the person's data."));
     if (strcmp(rule, "work.awaited") == 0)
         tl_json_set_str(to, "task", "The furnisher has not answered yet.");
     TL_SET(to,
