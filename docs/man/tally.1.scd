@@ -1085,6 +1085,21 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally work queue* [LOGIN]
 	List one person's callbacks and due calls.
 
+*tally collectors*
+	Show the assignment rules, and each collector's load.
+
+*tally collectors rule* TEAM [options]
+	Add a rule that gives accounts to a collector or team.
+
+*tally collectors remove* RULE
+	Remove an assignment rule.
+
+*tally collectors away* LOGIN [--from DATE] [--until DATE]
+	Set or end a collector's absence.
+
+*tally collectors assign*
+	Assign the accounts that need a person now.
+
 *tally callback* CASE TIME [--on DATE]
 	Set or move a debt's callback.
 

@@ -5,7 +5,7 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 # feature of each test in these three lists, often in tests/member.  `make long` runs them all.
 # `make more`, and every run of CI:
 set(more access api_rights api_rivals auditor demo_loop everyday_pages forecast_pages guests joining operations options
-    pages_customers pages_guards pages_money pages_settings pages_setup phone_line portal_cards portal_rights portal_whole_plan
+    pages_customers pages_guards pages_money pages_settings pages_setup phone_line response portal_budget portal_cards portal_rights portal_whole_plan
     portfolio_page shipping released released_links reviews risk run_days run_files send_faults)
 # `make core`, and CI when the core has changed:
 set(core censor chaos clients damaged fines flip follow fork governance history joined liars lostledger minority newkeys

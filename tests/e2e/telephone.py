@@ -18,7 +18,8 @@ import xml.etree.ElementTree as ET
 ACCOUNT = "AC" + "0123456789abcdef" * 2
 OUR_NUMBER = "+12025550100"
 ATTRIBUTES = {"Say": {"language", "voice", "loop"}, "Pause": {"length"}, "Hangup": set(), "Redirect": {"method"},
-              "Gather": {"action", "method", "input", "numDigits", "finishOnKey", "timeout", "actionOnEmptyResult"},
+              "Gather": {"action", "method", "input", "numDigits", "finishOnKey", "timeout", "actionOnEmptyResult", "language",
+                         "speechTimeout"},
               "Dial": {"action", "method", "timeout", "callerId"}}
 SAY_MAX = 4096
 calls = itertools.count(1)
@@ -84,7 +85,7 @@ class Call:
             verb = self.verbs.pop(0)
             self.say(verb)
             if verb.tag == "Gather":
-                assert verb.get("input", "dtmf") == "dtmf"
+                assert verb.get("input", "dtmf") in ("dtmf", "dtmf speech")
                 self.gather = verb
                 return
             if verb.tag == "Redirect":
@@ -105,5 +106,14 @@ class Call:
             self.heard, self.languages = "", set()
             if digits or gather.get("actionOnEmptyResult") == "true":
                 self.fetch(gather.get("action", self.url), Digits=digits, FinishedOnKey=end if end and end in keys else "")
+            self.play()
+        return self
+
+    def speak(self, *answers):
+        """Each answer is the transcript for one <Gather>, which must listen for speech."""
+        for words in answers:
+            assert self.gather is not None and "speech" in self.gather.get("input"), f"nobody listens: {self.heard}"
+            self.heard, self.languages = "", set()
+            self.fetch(self.gather.get("action", self.url), SpeechResult=words)
             self.play()
         return self

@@ -31,7 +31,7 @@ MAY_POST = (
     (r"/outbox/(approval|thanks|.*/approve)$", "manager admin"),
     (r"/outbox|/cases/.*/skip$", "clerk collector manager admin"),
     (r"/replies/.*/accept|/customers$", STAFF),
-    (r"/settings|/forms/(request-answer|standing|override|restore|mandate)|/setup|/money/(month-end/reopen|dropped/.*/replace)|/approvals|/reviews|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
+    (r"/settings|/collectors|/forms/(collector-|request-answer|standing|override|restore|mandate)|/setup|/money/(month-end/reopen|dropped/.*/replace)|/approvals|/reviews|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
     (r"/money|/portfolio/forecast/|/forms/(invoice|link|unlink|card-|debit-cancel|remittance|wrong-fees|deduction)|.*/(invoice|credit|correct|reversal|apply|refund|due-date|loan|void|write-off|write-off-undo|waive-fee)$", "clerk manager admin"),
     (r"/sending/resume|/automation/start|/forms/dismiss|/forms/facts|/forms/unknown-tradelines|/compliance|/forms/complaint-answer|/cases/.*/(time-limit|release|dispute-end|verification|complaint-answer|report-end|unstop)$", "compliance manager admin"),
     (r"/replies/.*/undo|/guesses|/people-questions", "clerk compliance manager admin"),

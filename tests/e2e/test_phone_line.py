@@ -116,17 +116,41 @@ def opt_outs(line):
     has(line.call("Anonymous").press("9", "123", phone(2)[2:]), "no longer call or text")
 
 
+def speech(line):
+    """K8 says what K3 and K1 keyed."""
+    call = has(line.call(phone(8), repeats=True), "turned into text").speak("Hello?", "What is my balance?")
+    expect(call.gather.get("input") == "dtmf", "the second fact could be spoken")
+    has(call.press("#", ZIP).speak("I can pay next week.", "June 10th."), "100 dollars by June 10, 2070")
+    has(call.speak("No."), "press 3")
+    same(line.entries(8, "PROMISE_TO_PAY"), [], "promises without a yes")
+    has(call.speak("Three", "June 11", "Yes."), "recorded your promise", "June 11")
+    has(call.speak("Send me a link to pay.", "yes"), "link will come")
+    has(call.speak("I do not owe this.", "One."), "your dispute")
+    kinds = ("CONTACT_INBOUND", "PROMISE_TO_PAY", "CONSENT", "DISPUTE_OPENED")
+    same([len(line.entries(8, kind)) for kind in kinds], [1, 1, 1, 1], "entries")
+    expect(line.call(phone(8)).speak("Español").languages == {"en-US", "es-US"}, "no Spanish")
+    expect(has(line.call(phone(10)).speak("Stop calling me!"), "no longer call or text").ended, "the call goes on")
+
+    call = line.call(phone(9), repeats=True, answered="busy").press("1", "#", ZIP)
+    has(call.speak("I filed for bankruptcy. My card was 4242 4242 4242 4242."), "call you back")
+    expect(call.ended and "pay" not in call.heard, call.heard)
+    line.acme.send()
+    shown, = (str(row) for row in line.acme.ask("send", "replies") if row["intents"] == "bankruptcy")
+    expect("I filed for" in shown and "4242 4242 4242" not in shown, shown)
+
+
 def phone_line(build, _):
     with MailServer(None) as server, Sender(build, server, ("--policy", "us-commercial")) as acme, provider.Provider(acme.home) as twilio:
         acme.morning(0)
         twilio.now = lambda: acme.now.timestamp()
         acme.set(f"portal: {URL}", "reminders: [text, email]", twilio.settings(use="texts"))
-        acme.load([*(invoice(n, n) for n in (1, 2, 3, 4, 5, 7)), invoice(30, 3, "20.05"), invoice(6, 6, Phone=phone(5))])
+        acme.load([*(invoice(n, n) for n in (1, 2, 3, 4, 5, 7, 8, 9, 10)), invoice(30, 3, "20.05"), invoice(6, 6, Phone=phone(5))])
         for number in (1, 2):
             acme.tally("vault", "put", f"INV-{number}", "--add", "--field", "born=1985-03-27")
         acme.tally("person", "consent", "K4", phone(4), "texts", "--how", "online")
         acme.send()
-        with Portal(acme.node, f"url: {URL}\ncalls: {{secret_file: {twilio.secret_file}, staff_phone: 518-555-0100}}") as portal:
+        calls = f"url: {URL}\ncalls:\n  secret_file: {twilio.secret_file}\n  staff_phone: 518-555-0100"
+        with Portal(acme.node, calls) as portal:
             line = Line(acme, portal)
             for part in (wrong_signatures, strangers, limited_tries, acts, opt_outs):
                 part(line)
@@ -138,5 +162,7 @@ def phone_line(build, _):
                 same(len(line.entries(number, "OPT_OUT")), 2, f"opt-outs of INV-{number}")
             for customer in (2, 4):
                 expect(acme.ask("person", "addresses", f"INV-{customer}", "--purpose", "test")[0]["opted_out"], f"K{customer} is not stopped")
-        log = pathlib.Path(portal.log).read_text()
-        expect(not any(secret in log for secret in (BIRTH, "555", provider.SECRET)), log)
+        with Portal(acme.node, calls + "\n  speech: true") as spoken:
+            speech(Line(acme, spoken))
+        log = pathlib.Path(portal.log).read_text() + pathlib.Path(spoken.log).read_text()
+        expect(not any(secret in log for secret in (BIRTH, "555", "bankruptcy", provider.SECRET)), log)

@@ -12,7 +12,7 @@
 
 #define ZONE         "America/Chicago"
 #define DOMAIN       "@example.com"
-#define INVOICES_MAX 256u
+#define INVOICES_MAX 1024u
 
 static struct {
     struct invoice invoice[INVOICES_MAX];

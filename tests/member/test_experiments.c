@@ -152,6 +152,27 @@ static void the_trial_arm_gets_its_channel(void **state)
     same_number(number(pass_result(), "letters"), number(one, "trial_customers"));
 }
 
+static void the_trial_arm_follows_the_response(void **state)
+{
+    const struct tl_json *sent;
+    int tried;
+    int usual;
+
+    (void)state;
+    start();
+    load();
+    (void)begin("channel response");
+    tried = customer_in(true, 1);
+    usual = customer_in(false, 1);
+    (void)pass(0, "");
+    tally("pay INV-%d 10.00", tried);
+    tally("pay INV-%d 10.00", usual);
+    morning(11, 11);
+    sent = pass(ANY_EXIT, "");
+    has(text(find(sent, "to", format("ap%d", tried)), "text"), "Thank you for your payment");
+    has(text(find(sent, "to", format("ap%d", usual)), "text"), "We reminded you earlier");
+}
+
 static void the_trial_arm_gets_its_wording(void **state)
 {
     const struct tl_json *emails;
@@ -328,6 +349,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(the_verdict_counts_what_stayed_paid_in_time),
         MEMBER_TEST(the_trial_arm_gets_its_channel),
+        MEMBER_TEST(the_trial_arm_follows_the_response),
         MEMBER_TEST(the_trial_arm_gets_its_wording),
         MEMBER_TEST(the_trial_arm_waits_for_its_hour),
         MEMBER_TEST(a_customer_counts_once_with_its_jobs_and_currencies),

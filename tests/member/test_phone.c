@@ -10,7 +10,7 @@ static struct tl_phone_turn turn;
 /* Gives all that the caller hears next. */
 static const char *press(const char *keys)
 {
-    static const struct tl_phone_line line = {"Acme Collections", false, true};
+    static const struct tl_phone_line line = {"Acme Collections", false, true, false};
     struct tl_phone_answer answer;
     struct tl_why why = {0};
     const char *heard = "";

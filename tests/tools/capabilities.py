@@ -96,6 +96,7 @@ BY_HAND = {
     "authorize_debits_by_phone": ("debit authorize", ""),
     "get_debit_script": ("", f"{CASE}/phone-debits"),
     "list_call_queue": ("", "/queue"),
+    "list_collectors": ("", "/collectors"),
     "list_addresses": ("", CASE),
     "learn": ("", "/portfolio/forecast"),
     "forget_past_invoices": ("", "/portfolio/forecast"),

@@ -1,6 +1,7 @@
 /* call.h -- one turn of a call (phone.h).  Its parts:
  *
  *   menus.c     which key leads where
+ *   heard.c     which key the caller's words mean
  *   speech.c    sentences, amounts and days
  *   balance.c   what a confirmed caller hears of the debts
  *   promise.c   a promise to pay
@@ -35,12 +36,17 @@ struct tl_incoming_call {
     enum tl_status status;
     struct tl_records *records;
     char number[TL_PHONE_TEXT]; /* empty: withheld */
+    char keys[32];              /* that the caller pressed, or meant */
+    bool words_kept;            /* staff get what the caller said in this turn */
     struct tl_alias session;
     bool confirmed; /* so `who` is set */
     struct tl_debtor_visitor who;
     struct tl_json *debts; /* of tl_debtor_debts, once a step needs them */
     struct tl_json *lent;  /* an array of the texts that the functions below lend */
 };
+
+/* heard.c.  It sets `keys`. */
+void tl_phone_hear(struct tl_incoming_call *c);
 
 /* speech.c.  A blank that the sentence lacks may be NULL.  Texts live until the turn ends. */
 const char *tl_phone_words(struct tl_incoming_call *c, enum tl_sentence sentence, const char *one,
@@ -77,6 +83,8 @@ void tl_phone_offer_disputes(struct tl_incoming_call *c);
 void tl_phone_dispute(struct tl_incoming_call *c);
 /* Gives staff what a confirmed caller wanted.  `name` tells the wishes of one call apart. */
 void tl_phone_pass_on(struct tl_incoming_call *c, const char *name, const char *words);
+/* The caller's own words become a reply, unless nothing tells who calls. */
+void tl_phone_keep_words(struct tl_incoming_call *c, const char *words);
 void tl_phone_ask_for_person(struct tl_incoming_call *c);
 
 #endif

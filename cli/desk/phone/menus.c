@@ -20,7 +20,12 @@ static const struct {
 
 static bool pressed(const struct tl_incoming_call *c, const char *keys)
 {
-    return strcmp(c->turn->keys, keys) == 0;
+    return strcmp(c->keys, keys) == 0;
+}
+
+static bool may_speak(const struct tl_incoming_call *c, enum tl_phone_step step)
+{
+    return c->line->speech && (step == TL_PHONE_WELCOME || step >= TL_PHONE_MENU);
 }
 
 static void listen_for(struct tl_incoming_call *c, enum tl_phone_step step, uint32_t keys_max)
@@ -28,6 +33,7 @@ static void listen_for(struct tl_incoming_call *c, enum tl_phone_step step, uint
     c->out->then = TL_PHONE_LISTENS;
     c->out->next.step = step;
     c->out->keys_max = keys_max;
+    c->out->hears = may_speak(c, step);
 }
 
 static void hang_up(struct tl_incoming_call *c)
@@ -124,6 +130,8 @@ static void serve_debtor(struct tl_incoming_call *c)
 
 static void welcome(struct tl_incoming_call *c)
 {
+    if (c->line->speech)
+        tl_phone_say(c, TL_SAY_TRANSCRIBED);
     tl_phone_prompt(c, TL_SAY_CONTINUE);
     tl_phone_prompt(c, TL_SAY_OTHER_LANGUAGE);
     tl_phone_prompt(c, TL_SAY_ALWAYS);
@@ -166,10 +174,10 @@ static bool confirm(struct tl_incoming_call *c)
     char key[160];
     enum tl_status status;
 
-    TL_FORMAT(key, "%s %u %.100s", c->session.text, (unsigned)turn->place.turn, turn->keys);
+    TL_FORMAT(key, "%s %u %.100s", c->session.text, (unsigned)turn->place.turn, c->keys);
     status = tl_debtor_sign_in_by_phone(
         c->ws,
-        &(struct tl_keyed_answer){c->number, key, questions[turn->place.step].question, turn->keys},
+        &(struct tl_keyed_answer){c->number, key, questions[turn->place.step].question, c->keys},
         c->session.text, c->why);
     tl_wipe(key, sizeof key);
     c->status = status == TL_ERR_DENIED ? TL_OK : status;
@@ -203,7 +211,7 @@ static void stop(struct tl_incoming_call *c)
     const bool typed = c->turn->place.step == TL_PHONE_STOP;
     char number[TL_PHONE_TEXT];
 
-    if (tl_phone_dialable(number, typed ? c->turn->keys : c->number)) {
+    if (tl_phone_dialable(number, typed ? c->keys : c->number)) {
         tl_phone_stop(c, number);
         hang_up(c);
         return;
@@ -231,6 +239,11 @@ static void take_turn(struct tl_incoming_call *c)
     const struct tl_phone_place *place = &c->turn->place;
     const bool asks = place->step >= TL_PHONE_BIRTH_DATE && place->step <= TL_PHONE_NUMBER;
 
+    TL_FORMAT(c->keys, "%.31s", c->turn->keys);
+    if (may_speak(c, place->step) && pressed(c, "") && c->turn->speech[0] != '\0')
+        tl_phone_hear(c);
+    if (c->status != TL_OK)
+        return;
     c->out->next.silent = pressed(c, "") && !asks && place->step != TL_PHONE_START;
     if (place->step == TL_PHONE_START)
         greet(c);

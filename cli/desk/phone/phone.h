@@ -1,4 +1,4 @@
-/* phone.h -- answers a call that comes in, one entry on the keypad at a time (ADR 124).
+/* phone.h -- answers a call that comes in, one entry or utterance at a time (ADR 124).
  *
  * It knows no provider.  The caller carries each answer's `next` to the following turn, where
  * nobody else can change it, and has checked that a turn comes from the provider.  A turn that is
@@ -42,14 +42,16 @@ struct tl_phone_line {
     const char *name;
     bool transfers; /* to staff */
     bool texts;     /* the sender can text a link */
+    bool speech;    /* callers may speak */
 };
 
 struct tl_phone_turn {
-    const char *call; /* the provider's id for the whole call */
-    const char *from; /* as the provider has it; it may be no number */
-    bool forged;      /* the carrier says that the call is not from there */
-    const char *keys; /* may be empty */
-    bool answered;    /* by staff, after a transfer */
+    const char *call;   /* the provider's id for the whole call */
+    const char *from;   /* as the provider has it; it may be no number */
+    bool forged;        /* the carrier says that the call is not from there */
+    const char *keys;   /* may be empty */
+    const char *speech; /* as transcribed; may be empty */
+    bool answered;      /* by staff, after a transfer */
     struct tl_phone_place place;
 };
 
@@ -58,6 +60,7 @@ struct tl_phone_answer {
     struct tl_json *prompt; /* then these, each with `text` and `spanish` */
     enum { TL_PHONE_LISTENS, TL_PHONE_TRANSFERS, TL_PHONE_HANGS_UP } then;
     uint32_t keys_max; /* always too few for a card number */
+    bool hears;        /* speech too; never for the second fact */
     struct tl_phone_place next;
 };
 

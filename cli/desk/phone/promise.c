@@ -131,7 +131,7 @@ static void go_on(struct tl_incoming_call *c, enum tl_sentence sentence)
 
 bool tl_phone_read_back(struct tl_incoming_call *c)
 {
-    const int32_t day = day_of(c->turn->keys);
+    const int32_t day = day_of(c->keys);
     struct promisable p;
 
     if (!find(c, &p, day))

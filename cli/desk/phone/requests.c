@@ -30,14 +30,13 @@ static bool request(struct tl_incoming_call *c, struct tl_debtor_request asked)
     return c->status == TL_OK && outcome.result != TL_REQUEST_REFERRED;
 }
 
-static void receive(struct tl_incoming_call *c, enum tl_inbound_kind kind, const char *number,
-                    const char *text)
+static void receive(struct tl_incoming_call *c, enum tl_inbound_kind kind, const char *name,
+                    const char *number, const char *text)
 {
     char key[TL_PHONE_REF + TL_PHONE_TEXT + 1u];
     char ref[TL_PHONE_REF];
 
-    TL_FORMAT(key, "%s %s", tl_phone_ref(ref, c, kind == TL_INBOUND_OPT_OUT ? "stop" : "person"),
-              number);
+    TL_FORMAT(key, "%s %s", tl_phone_ref(ref, c, name), number);
     c->status = tl_message_receive(
         c->ws,
         &(struct tl_inbound){
@@ -51,8 +50,8 @@ void tl_phone_stop(struct tl_incoming_call *c, const char *number)
 {
     const bool unwritten = c->confirmed && c->who.message[0] == '\0';
 
-    receive(c, TL_INBOUND_OPT_OUT, number,
-            unwritten ? NULL : "Called, and pressed 9 to opt out of calls and texts.");
+    receive(c, TL_INBOUND_OPT_OUT, "stop", number,
+            unwritten ? NULL : "Called, and chose to opt out of calls and texts.");
     if (unwritten)
         (void)request(
             c, (struct tl_debtor_request){.kind = TL_REQUEST_CHANNELS,
@@ -68,14 +67,26 @@ void tl_phone_pass_on(struct tl_incoming_call *c, const char *name, const char *
                .kind = TL_REQUEST_PERSON, .case_id = c->who.case_id, .ref = name, .words = words});
 }
 
+void tl_phone_keep_words(struct tl_incoming_call *c, const char *words)
+{
+    char name[24];
+
+    TL_FORMAT(name, "said-%u", (unsigned)c->turn->place.turn);
+    c->words_kept = c->confirmed || c->number[0] != '\0';
+    if (c->confirmed && c->who.message[0] == '\0')
+        tl_phone_pass_on(c, name, words);
+    else if (c->words_kept)
+        receive(c, TL_INBOUND_REPLY, name, c->number, words);
+}
+
 void tl_phone_ask_for_person(struct tl_incoming_call *c)
 {
-    if (c->confirmed)
+    if (c->confirmed && !c->words_kept)
         (void)request(
             c, (struct tl_debtor_request){.kind = TL_REQUEST_PERSON, .case_id = c->who.case_id});
-    else if (c->number[0] != '\0')
-        receive(c, TL_INBOUND_REPLY, c->number,
-                "Called, and pressed 0 to ask for a person. The caller is not confirmed.");
+    else if (c->number[0] != '\0' && !c->words_kept)
+        receive(c, TL_INBOUND_REPLY, "person", c->number,
+                "Called, and asked for a person. The caller is not confirmed.");
     tl_phone_say(c, c->number[0] != '\0' ? TL_SAY_CALL_BACK : TL_SAY_CALL_AGAIN);
 }
 
@@ -149,7 +160,7 @@ void tl_phone_offer_disputes(struct tl_incoming_call *c)
 
 void tl_phone_dispute(struct tl_incoming_call *c)
 {
-    const char key = c->turn->keys[0];
+    const char key = c->keys[0];
     const bool all = key == '8' && count_named(c) <= TL_PHONE_DEBTS_MAX;
     bool chosen = false;
     bool recorded = true;

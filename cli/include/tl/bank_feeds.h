@@ -39,4 +39,18 @@ TL_MUST_USE enum tl_status tl_connect_simplefin(struct tl_workspace *ws,
                                                 const struct tl_simplefin_request *request,
                                                 struct tl_sink *sink, struct tl_why *why);
 
+/* One look at a debtor's own accounts, with a setup token that the debtor has made.  It stores and
+ * logs nothing.  Money that only moved between these accounts does not count.
+ *
+ * `hosts` has the only servers that it asks, with blanks between them, each as in its URLs.
+ * TL_ERR_USAGE: the token is not for one of them.  TL_ERR_REFUSED: it is used up.
+ * TL_ERR_NOT_FOUND: the answer is incomplete, or has nothing in that currency. */
+struct tl_monthly_flow {
+    int64_t income_minor;
+    int64_t spending_minor;
+};
+TL_MUST_USE enum tl_status tl_simplefin_monthly_flow(const char *token, const char *hosts,
+                                                     uint16_t currency, struct tl_monthly_flow *out,
+                                                     struct tl_why *why);
+
 #endif

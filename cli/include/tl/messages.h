@@ -164,10 +164,11 @@ struct tl_send_rules {
     /* A reminder takes the first of these that can reach the person. */
     enum tl_way reminders[TL_REMINDER_WAYS];
     uint32_t reminder_count;
-    bool letters;      /* demands, offers and notices go out */
-    bool voice;        /* calls are made by recording */
-    bool links;        /* emails, texts and letters lead to the portal */
-    uint32_t from_min; /* of the person's day */
+    bool letters;          /* demands, offers and notices go out */
+    bool voice;            /* calls are made by recording */
+    bool links;            /* emails, texts and letters lead to the portal */
+    bool follows_response; /* it decides a reminder's channel, hour and wording */
+    uint32_t from_min;     /* of the person's day */
     uint32_t to_min;
     /* Reminders other than letters wait for this minute, within those hours; 0: they do not. */
     uint32_t reminder_min;

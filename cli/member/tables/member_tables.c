@@ -164,6 +164,18 @@ const struct tl_records_part tl_member_parts[] = {
          "CREATE INDEX staff_read_case ON staff_read (case_id, time_ms);"),
      TABLES(NO_DEBTOR("staff"), NO_DEBTOR("staff_seat"), NO_DEBTOR("staff_session"),
             NO_DEBTOR("staff_try"), FIGURES("staff_read"))},
+    /* tl/collectors.h.  `team` is a JSON array of staff ids.  collector_account has the person in
+     * charge that was last written, and who has the customer when nobody is away. */
+    {"collectors",
+     STEPS("CREATE TABLE collector_rule (place INTEGER NOT NULL, team TEXT NOT NULL, currency"
+           " INTEGER NOT NULL, least_minor INTEGER NOT NULL, least_days INTEGER NOT NULL,"
+           " least_risk INTEGER NOT NULL, client TEXT NOT NULL, language TEXT NOT NULL);"
+           "CREATE TABLE collector_absence (staff INTEGER PRIMARY KEY, from_on INTEGER NOT NULL,"
+           " until_on INTEGER NOT NULL);"
+           "CREATE TABLE collector_account (customer TEXT PRIMARY KEY, staff INTEGER NOT NULL,"
+           " home INTEGER NOT NULL, by_hand INTEGER NOT NULL);"),
+     TABLES(NO_DEBTOR("collector_rule"), NO_DEBTOR("collector_absence"),
+            FIGURES("collector_account"))},
     {"security_log",
      STEPS("CREATE TABLE security_event (id TEXT PRIMARY KEY, time_ms INTEGER NOT NULL,"
            " actor TEXT NOT NULL, address TEXT NOT NULL, act TEXT NOT NULL, subject TEXT NOT NULL);"

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "dry_run/rules.h"
+#include "messages/response.h"
 #include "settings/checks.h"
 #include "settings/forms.h"
 #include "wording/files.h"
@@ -69,10 +70,12 @@ static void rules_read(struct tl_records *records, int64_t varies, struct tl_com
         TL_SET_TEXT(out->value, "%02u:%02u", minute / 60u, minute % 60u);
         TL_SET_TEXT(out->context, "%s", tl_json_get_str(copy, "hours"));
     }
+    if (varies == TL_VARIES_CHANNEL && rules.follows_response)
+        TL_SET_TEXT(out->value, TL_RESPONSE_WORD);
     for (uint32_t i = 0; i < rules.reminder_count && varies == TL_VARIES_CHANNEL; i++) {
         const size_t len = strlen(out->value);
 
-        (void)snprintf(out->value + len, sizeof out->value - len, "%s%s", i > 0 ? ", " : "",
+        (void)snprintf(out->value + len, sizeof out->value - len, "%s%s", len > 0 ? ", " : "",
                        tl_ways[rules.reminders[i]].word);
     }
     tl_json_free(copy);
@@ -176,7 +179,9 @@ enum tl_status tl_trial_change(struct tl_workspace *ws, const struct tl_experime
         request->subject = hour ? "times" : "limits";
         status =
             tl_setting_form_values(ws, tl_setting_form_named(request->subject), "", values, why);
-        if (status == TL_OK)
+        if (status == TL_OK && strcmp(row->asked, TL_RESPONSE_WORD) == 0)
+            tl_json_set_str(*values, "follow_response", "true");
+        else if (status == TL_OK)
             tl_json_set_str(*values, hour ? "reminder_hour" : "reminders",
                             hour ? row->asked : row->trial);
     }

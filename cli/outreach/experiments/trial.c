@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "client/names.h"
 #include "dry_run/rules.h"
+#include "messages/response.h"
 #include "settings/checks.h"
 #include "settings/forms.h"
 #include "settings/schedule.h"
@@ -64,6 +65,13 @@ static enum tl_status channel_draft(const struct trial_drafter *d, struct tl_why
 
     if (status != TL_OK)
         return status;
+    if (d->rules.follows_response)
+        return tl_why_field(why, TL_ERR_USAGE, "value",
+                            "each customer's response decides the channel; turn that off first");
+    if (strcmp(row->asked, TL_RESPONSE_WORD) == 0) {
+        TL_SET_TEXT(row->trial, TL_RESPONSE_WORD ", %.100s", row->usual);
+        return TL_OK;
+    }
     if (!tl_setting_list_has(row->usual, row->asked))
         return tl_why_field(why, TL_ERR_USAGE, "value",
                             "choose among the channels of your reminders (%s), or first add "

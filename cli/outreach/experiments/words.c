@@ -1,4 +1,5 @@
 /* Says what an experiment tries, and what it can detect. */
+#include "messages/response.h"
 #include "private.h"
 
 #define VAGUE_BP 2000 /* few changes do that much */
@@ -36,6 +37,8 @@ const char *tl_experiment_what(char out[TL_EXPERIMENT_WHAT_TEXT],
 
     if (row->varies == TL_VARIES_HOUR)
         (void)snprintf(out, cap, "Reminders from %s instead of %s", row->trial, row->usual);
+    else if (row->varies == TL_VARIES_CHANNEL && strcmp(row->asked, TL_RESPONSE_WORD) == 0)
+        (void)snprintf(out, cap, "Reminders that follow each customer’s response");
     else if (row->varies == TL_VARIES_CHANNEL)
         (void)snprintf(out, cap, "Reminders by %s first instead of %.*s", row->asked,
                        (int)strcspn(row->usual, ","), row->usual);

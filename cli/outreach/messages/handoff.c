@@ -280,7 +280,7 @@ enum tl_status tl_handing_prepare(struct handing *h, struct tl_why *why)
     h->facts = tl_message_facts(h->o, h->row);
     tl_json_set(h->facts, "statement", tl_json_keep(p->statement));
     tl_drafts_dress(&h->judged.draft, h->facts);
-    tl_trial_dress(h->p, h->due, h->facts);
+    tl_trial_dress(h->p, h->o->book, h->due, h->facts);
     write_words(h, h->facts);
     if (h->out || p->request->mode == TL_SEND_LIST)
         return TL_OK;

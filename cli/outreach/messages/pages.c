@@ -15,9 +15,10 @@
 /* What this pass did with one step. */
 struct tried {
     const struct tl_queued *step;
-    bool with_demand; /* a reminder, which the person's demand letter can carry */
-    bool in_trial;    /* a reminder, which first tries an experiment's channel */
-    bool ended;       /* no further channel tries it */
+    bool with_demand;  /* a reminder, which the person's demand letter can carry */
+    enum tl_way first; /* the channel that a reminder tries before the usual ones */
+    bool in_trial;     /* that is the present one */
+    bool ended;        /* no further channel tries it */
     bool sent;
     bool failed; /* by the present channel, for any of its debtors */
     struct tl_delay wait;
@@ -344,6 +345,17 @@ static enum tl_status send_writings(struct page *g, struct tl_why *why)
     return status;
 }
 
+static enum tl_status try_first(struct page *g, enum tl_way way, struct tl_why *why)
+{
+    bool any = false;
+
+    for (struct tried *t = g->tried; t < g->tried + g->count; t++) {
+        t->in_trial = t->first == way;
+        any = any || t->in_trial;
+    }
+    return any ? try_way(g, way, TRIAL, why) : TL_OK;
+}
+
 static enum tl_status send_page(struct page *g, struct tl_why *why)
 {
     struct tl_pass *p = g->p;
@@ -353,8 +365,8 @@ static enum tl_status send_page(struct page *g, struct tl_why *why)
     status = try_way(g, TL_WAY_LETTERS, FORMAL, why);
     if (status == TL_OK)
         status = send_writings(g, why);
-    if (status == TL_OK && tl_trial_way(p) != TL_ALL_WAYS)
-        status = try_way(g, tl_trial_way(p), TRIAL, why);
+    for (uint32_t i = 0; i < p->rules->reminder_count && status == TL_OK; i++)
+        status = try_first(g, p->rules->reminders[i], why);
     for (uint32_t i = 0; i < p->rules->reminder_count && status == TL_OK; i++)
         status = try_way(g, p->rules->reminders[i], REMINDERS, why);
     if (status == TL_OK)
@@ -376,7 +388,7 @@ static void add_step(struct page *g, const struct tl_queued *step, bool demand)
 
     t = TL_APPENDED(g->tried, g->count, g->cap);
     *t = (struct tried){.step = step,
-                        .in_trial = tl_trial_takes_way(p, step->kind, &step->case_id),
+                        .first = tl_trial_first_way(p, step->kind, &step->case_id),
                         .with_demand =
                             demand && p->rules->letters && tl_queue_is_reminder(step->kind)};
     if (step->kind == TL_DUE_DEMAND && step->turn != TL_DEMAND_GOES)

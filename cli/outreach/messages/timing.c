@@ -2,6 +2,7 @@
 
 #include "on_request.h"
 #include "private.h"
+#include "response.h"
 #include "thanks.h"
 #include "trial.h"
 
@@ -372,9 +373,12 @@ int64_t tl_timing_best(const struct tl_pass *p, const struct tl_due *due,
                        const struct tl_journal_row *message, int64_t now_s)
 {
     const int64_t replied_s =
-        tl_db_number(p->records->db,
-                     "SELECT max(time_s) FROM inbound WHERE customer = ? AND kind = ? AND way <> ?",
-                     TL_VALUES(message->customer.text, TL_INBOUND_REPLY, TL_WAY_SCRUB), 0);
+        tl_trial_follows_response(p, &due->case_id)
+            ? tl_response_of(p->records, message->customer.text).time_s
+            : tl_db_number(
+                  p->records->db,
+                  "SELECT max(time_s) FROM inbound WHERE customer = ? AND kind = ? AND way <> ?",
+                  TL_VALUES(message->customer.text, TL_INBOUND_REPLY, TL_WAY_SCRUB), 0);
     const struct tl_moment replied = tl_due_moment(due, replied_s);
     const int64_t last_min = (int64_t)p->rules->to_min - 60;
     const int64_t replied_min =

@@ -1,6 +1,8 @@
 /* Gives a reminder the hour, channel and wording of its customer's arm. */
 #include "trial.h"
 
+#include "response.h"
+
 #include "records/experiments.h"
 
 void tl_trial_load(struct tl_pass *p)
@@ -29,25 +31,44 @@ uint32_t tl_trial_minute(const struct tl_pass *p, const struct tl_due *due)
                : p->rules->reminder_min;
 }
 
-enum tl_way tl_trial_way(const struct tl_pass *p)
+static bool tries_response(const struct tl_pass *p)
 {
-    const bool varies = p->trial != NULL && p->trial->varies == TL_VARIES_CHANNEL;
-
-    for (uint32_t i = 0; varies && i < p->rules->reminder_count; i++)
-        if (p->rules->reminders[i] == tl_way_named(p->trial->asked))
-            return p->rules->reminders[i];
-    return (enum tl_way)TL_ALL_WAYS;
+    return p->trial != NULL && strcmp(p->trial->asked, TL_RESPONSE_WORD) == 0;
 }
 
-bool tl_trial_takes_way(const struct tl_pass *p, uint8_t kind, const struct tl_id *case_id)
+bool tl_trial_follows_response(const struct tl_pass *p, const struct tl_id *case_id)
 {
-    return tl_queue_is_reminder(kind) && tries(p, TL_VARIES_CHANNEL, case_id);
+    return p->rules->follows_response ||
+           (tries_response(p) && tries(p, TL_VARIES_CHANNEL, case_id));
 }
 
-void tl_trial_dress(const struct tl_pass *p, const struct tl_due *due, struct tl_json *facts)
+bool tl_trial_varies_way(const struct tl_pass *p)
 {
-    if (!is_ordinary(p, due) || !tries(p, TL_VARIES_WORDING, &due->case_id))
+    return p->rules->follows_response ||
+           (p->trial != NULL && p->trial->varies == TL_VARIES_CHANNEL);
+}
+
+enum tl_way tl_trial_first_way(const struct tl_pass *p, uint8_t kind, const struct tl_id *case_id)
+{
+    enum tl_way way = (enum tl_way)TL_ALL_WAYS;
+
+    if (!tl_queue_is_reminder(kind))
+        return way;
+    if (tl_trial_follows_response(p, case_id))
+        way = tl_response_of_debt(p->records, case_id).way;
+    else if (tries(p, TL_VARIES_CHANNEL, case_id))
+        way = tl_way_named(p->trial->asked);
+    return way;
+}
+
+void tl_trial_dress(const struct tl_pass *p, struct tl_casebook *book, const struct tl_due *due,
+                    struct tl_json *facts)
+{
+    if (!is_ordinary(p, due))
         return;
-    tl_json_set(facts, "trial",
-                TL_OBJECT(TL_STR("file", p->trial->subject), TL_STR("text", p->trial->text)));
+    if (due->kind == TL_DUE_REMINDER && tl_trial_follows_response(p, &due->case_id))
+        tl_response_dress(p, book, due, facts);
+    if (tries(p, TL_VARIES_WORDING, &due->case_id))
+        tl_json_set(facts, "trial",
+                    TL_OBJECT(TL_STR("file", p->trial->subject), TL_STR("text", p->trial->text)));
 }

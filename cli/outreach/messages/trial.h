@@ -11,10 +11,14 @@
 void tl_trial_load(struct tl_pass *p);
 /* The minute of the day that the message waits for, or 0. */
 uint32_t tl_trial_minute(const struct tl_pass *p, const struct tl_due *due);
-/* The channel that the trial arm tries first; TL_ALL_WAYS: channels do not vary. */
-enum tl_way tl_trial_way(const struct tl_pass *p);
-bool tl_trial_takes_way(const struct tl_pass *p, uint8_t kind, const struct tl_id *case_id);
-/* Adds the fact `trial`, if the message has the trial's wording. */
-void tl_trial_dress(const struct tl_pass *p, const struct tl_due *due, struct tl_json *facts);
+/* By the settings, or in a trial (response.h). */
+bool tl_trial_follows_response(const struct tl_pass *p, const struct tl_id *case_id);
+/* Some steps may try another channel first. */
+bool tl_trial_varies_way(const struct tl_pass *p);
+/* That channel, which counts only if it is among the reminders'; or TL_ALL_WAYS. */
+enum tl_way tl_trial_first_way(const struct tl_pass *p, uint8_t kind, const struct tl_id *case_id);
+/* Adds the fact `trial`, if the message has the trial's wording, and those of the response. */
+void tl_trial_dress(const struct tl_pass *p, struct tl_casebook *book, const struct tl_due *due,
+                    struct tl_json *facts);
 
 #endif

@@ -101,7 +101,7 @@ static bool take_item(struct tl_outbox_item *item, const struct tl_pass *p, stru
     for (; item->names < row->tolds; item->names++)
         item->named[item->names] = row->told[item->names].due.case_id;
     tl_row_draft_read(&item->judged, p->own, o, row, to);
-    tl_trial_dress(p, due, item->facts);
+    tl_trial_dress(p, o->book, due, item->facts);
     set_message(item, due, to);
     set_judged(item->row, &item->judged, p->day);
     tl_wipe(to, sizeof to);
@@ -349,9 +349,10 @@ static void drop_taken(struct forecast *f, const struct tl_outgoing *o)
 
 enum steps { DEMANDS, TRIAL_REMINDERS, REMINDERS };
 
-static bool is_among(const struct tl_pass *p, const struct tl_step_name *step, enum steps steps)
+static bool is_among(const struct tl_pass *p, const struct tl_step_name *step, enum tl_way way,
+                     enum steps steps)
 {
-    return steps == TRIAL_REMINDERS ? tl_trial_takes_way(p, step->kind, &step->case_id)
+    return steps == TRIAL_REMINDERS ? tl_trial_first_way(p, step->kind, &step->case_id) == way
                                     : (step->kind == TL_DUE_DEMAND) == (steps == DEMANDS);
 }
 
@@ -367,7 +368,7 @@ static enum tl_status see_way(struct tl_pass *p, struct forecast *f, enum tl_way
     tl_message_sender(&o, p->rules->name);
     o.day = s->goes_on;
     for (size_t i = 0; i < f->count; i++)
-        if (is_among(p, &f->step[i], steps))
+        if (is_among(p, &f->step[i], way, steps))
             (void)tl_planned_add(&o, &f->step[i]);
     tl_outgoing_begin(&o);
     status = tl_outgoing_make(&o, why);
@@ -397,8 +398,9 @@ static enum tl_status see_days(struct survey *s, struct tl_pass *p, struct tl_wh
         f = forecast_of(s, p->records, book, from, s->goes_on);
         if (p->rules->letters)
             status = see_way(p, &f, TL_WAY_LETTERS, DEMANDS, why);
-        if (status == TL_OK && tl_trial_way(p) != TL_ALL_WAYS)
-            status = see_way(p, &f, tl_trial_way(p), TRIAL_REMINDERS, why);
+        for (uint32_t i = 0;
+             i < p->rules->reminder_count && status == TL_OK && tl_trial_varies_way(p); i++)
+            status = see_way(p, &f, p->rules->reminders[i], TRIAL_REMINDERS, why);
         for (uint32_t i = 0; i < p->rules->reminder_count && status == TL_OK; i++)
             status = see_way(p, &f, p->rules->reminders[i], REMINDERS, why);
         tl_mem_free(f.step);

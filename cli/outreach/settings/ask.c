@@ -66,7 +66,8 @@ static bool is_compared(const struct tl_experiment_row *trial,
     if (change->setting != TL_SETTING_FORM)
         return false;
     if (trial->varies == TL_VARIES_CHANNEL)
-        return tl_json_get(change->values, "reminders") != NULL;
+        return tl_json_get(change->values, "reminders") != NULL ||
+               tl_json_get(change->values, "follow_response") != NULL;
     return strcmp(change->subject, "times") == 0 &&
            (tl_json_get(change->values, "hours") != NULL ||
             tl_json_get(change->values, "reminder_hour") != NULL);

@@ -78,6 +78,10 @@ static const struct tl_setting_field limits[] = {
      RANGE(1, 7), .meaning = "messages to one person in 7 days; 1 to 7"},
     {"daily_cap", TL_ENTER_NUMBER, "Messages in a day", .preset = "1000", RANGE(1, 10000000),
      .meaning = "messages in a day"},
+    {"follow_response", TL_ENTER_FLAG, "Follow each customer’s response", .preset = "false",
+     .note = "Use the channel and hour that last got one, and thank those who paid or wrote.",
+     .meaning = "whether [a person's response](../staff/experiments.md#follow-the-response) decides "
+                "a reminder's channel, hour and wording"},
     {"reminders", TL_ENTER_CHOICE, "How reminders go out", .list = true,
      .note = "Each takes the first way that reaches the customer.",
      CHOICES("", "Every way that is set up", "email", "Email only", "email, letter",
@@ -283,6 +287,9 @@ static const struct tl_setting_field calls[] = {
     {"portal.yaml:calls.link_by_text", TL_ENTER_FLAG, "Offer a link by text", .preset = "true",
      .note = "Turn this off if you send no texts.",
      .meaning = "whether callers can ask for a text; turn it off if you send none"},
+    {"portal.yaml:calls.speech", TL_ENTER_FLAG, "Let callers speak", .preset = "false",
+     .note = "Twilio transcribes it, and charges for that. Ask counsel about consent to this.",
+     .meaning = "whether callers can speak as well as press keys"},
     {.key = NULL}};
 
 static const struct tl_setting_field cards[] = {
@@ -547,6 +554,9 @@ const struct tl_setting_field tl_settings_without_form[] = {
     {"portal.yaml:hosts", TL_ENTER_TEXT,
      .meaning = "host names to accept besides `localhost`, the address in `listen` and the host of "
                 "`url`; up to 16 with the last"},
+    {"portal.yaml:budget_hosts", TL_ENTER_TEXT, .otherwise = "none",
+     .meaning = "SimpleFIN servers from which debtors may fill in the budget form: host names, "
+                "with spaces between them"},
     /* serve.yaml is the operator's alone, because it decides who reaches the pages. */
     {"serve.yaml:listen", TL_ENTER_TEXT, .otherwise = "`127.0.0.1:7480`",
      .meaning = "the IP address and port"},

@@ -429,6 +429,8 @@ enum tl_status tl_sums_view(struct tl_json *view, const struct tl_occasion *o, s
     tl_json_set_bool(view, "nothing_due",
                      tl_json_get_int(tl_json_at(s.debts, 0), "asked_minor") <= 0);
     tl_json_set(view, "offer", money(&s, o->facts, "offer_minor"));
+    tl_json_set(view, "installment", money(&s, o->facts, "installment_minor"));
+    tl_json_share(view, o->facts, "installments");
     tl_json_set(view, "automatic", money(&s, o->facts, "automatic_minor"));
     set_total(&s);
     set_creditors(&s);

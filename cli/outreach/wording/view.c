@@ -270,6 +270,9 @@ static enum tl_status set_debts(struct tl_json *view, const struct tl_occasion *
     tl_json_set_bool(view, "reported", tl_json_get_bool(o->facts, "reported"));
     set_enclosed(view, o);
     TL_SET(view, TL_BOOL("repeated", tl_json_get_bool(o->facts, "repeated")),
+           TL_BOOL("silent", tl_json_get_bool(o->facts, "silent")),
+           TL_BOOL("part_paid", tl_json_get_bool(o->facts, "part_paid")),
+           TL_BOOL("talked", tl_json_get_bool(o->facts, "talked")),
            TL_BOOL("campaign", tl_json_get_bool(o->facts, "campaign")),
            TL_BOOL("partly_judged", tl_json_get_bool(o->facts, "partly_judged")),
            TL_BOOL("thanked", tl_json_get_bool(o->facts, "thanked")));

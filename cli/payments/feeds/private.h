@@ -67,6 +67,16 @@ enum tl_table_end tl_table_end_of(struct tl_bytes file);
 
 /* simplefin.c: requests to a SimpleFIN server, in versions 1 and 2 of its protocol. */
 
+/* The protocol's three steps.  They store nothing. */
+#define TL_SIMPLEFIN_URL 2000u
+TL_MUST_USE enum tl_status tl_simplefin_token_read(char url[TL_SIMPLEFIN_URL], const char *token,
+                                                   struct tl_why *why);
+TL_MUST_USE enum tl_status tl_simplefin_access(char access[TL_SIMPLEFIN_URL], const char *url,
+                                               uint32_t timeout_ms, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_simplefin_get(const char *access, const char *query,
+                                            uint32_t timeout_ms, struct tl_json **set,
+                                            struct tl_why *why);
+
 /* tl_simplefin_claim stores the access URL in the feed's settings before it returns. */
 TL_MUST_USE enum tl_status tl_simplefin_claim(struct tl_bank_feed *feed, const char *token,
                                               struct tl_why *why);

@@ -11,7 +11,6 @@
 
 #define SLOT_REQUESTS "requests"
 #define REQUESTS_MAX  24u
-#define URL_MAX       2000u
 #define ANSWER_MAX    (32u << 20)
 #define TIMEOUT_MS    120000u
 
@@ -19,7 +18,7 @@
 static bool is_safe(const char *url)
 {
     const char *host = strstr(url, "://");
-    char bare[URL_MAX];
+    char bare[TL_SIMPLEFIN_URL];
     size_t skip;
 
     if (host == NULL || strpbrk(url, "\\ \t\r\n?#") != NULL)
@@ -30,24 +29,59 @@ static bool is_safe(const char *url)
     return tl_books_address_is_safe(bare);
 }
 
-static enum tl_status claim_post(struct tl_bank_feed *feed, const char *url, const char *hash,
-                                 struct tl_why *why)
+enum tl_status tl_simplefin_token_read(char url[TL_SIMPLEFIN_URL], const char *token,
+                                       struct tl_why *why)
 {
-    char access[URL_MAX] = "";
-    struct tl_http_response response = {.body = tl_buf(access, sizeof access - 1u)};
-    enum tl_status status = tl_http_send(
-        &(struct tl_http_request){.url = url, .timeout_ms = TIMEOUT_MS}, &response, why);
+    size_t len = 0;
 
+    (void)memset(url, 0, TL_SIMPLEFIN_URL);
+    token += strspn(token, " ");
+    if (!tl_base64_read((uint8_t *)url, TL_SIMPLEFIN_URL - 1u, tl_bytes(token, strcspn(token, " ")),
+                        &len) ||
+        len != strlen(url) || !is_safe(url))
+        return tl_why_field(why, TL_ERR_USAGE, "secret",
+                            "this is no setup token for an https:// server; copy all of it");
+    return TL_OK;
+}
+
+enum tl_status tl_simplefin_access(char access[TL_SIMPLEFIN_URL], const char *url,
+                                   uint32_t timeout_ms, struct tl_why *why)
+{
+    struct tl_http_response response = {.body = tl_buf(access, TL_SIMPLEFIN_URL - 1u)};
+    enum tl_status status;
+
+    (void)memset(access, 0, TL_SIMPLEFIN_URL);
+    status = tl_http_send(&(struct tl_http_request){.url = url, .timeout_ms = timeout_ms},
+                          &response, why);
     access[strcspn(access, " \r\n")] = '\0';
     if (status == TL_OK && response.code == 403)
-        status = tl_why_field(why, TL_ERR_REFUSED, "secret",
-                              "SimpleFIN refuses the setup token, which works only once; if you "
-                              "have not used it, someone else may have, so disable it at "
-                              "SimpleFIN, and make a new one");
-    else if (status == TL_OK && (response.code != 200 || !is_safe(access)))
-        status = tl_why_set(why, TL_ERR_UNREACHABLE,
-                            "SimpleFIN answers with the code %u, and no https:// access URL",
-                            response.code);
+        return tl_why_field(why, TL_ERR_REFUSED, "secret",
+                            "SimpleFIN refuses the setup token, which works only once; if you "
+                            "have not used it, someone else may have, so disable it at "
+                            "SimpleFIN, and make a new one");
+    if (status == TL_OK && (response.code != 200 || !is_safe(access)))
+        return tl_why_set(why, TL_ERR_UNREACHABLE,
+                          "SimpleFIN answers with the code %u, and no https:// access URL",
+                          response.code);
+    return status;
+}
+
+enum tl_status tl_simplefin_claim(struct tl_bank_feed *feed, const char *token, struct tl_why *why)
+{
+    char url[TL_SIMPLEFIN_URL];
+    char access[TL_SIMPLEFIN_URL];
+    char hash[TL_FEED_KEY_TEXT];
+    enum tl_status status = tl_simplefin_token_read(url, token, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_bank_feed_key(hash, tl_bytes_str(url));
+    if (tl_json_has_str(feed->settings, "token_hash", hash))
+        return TL_OK;
+    /* The token is spent only once the records have proved writable. */
+    status = tl_connection_slot_write(feed->records, feed->name, TL_SLOT_DRAFT, NULL, why);
+    if (status == TL_OK)
+        status = tl_simplefin_access(access, url, TIMEOUT_MS, why);
     if (status == TL_OK) {
         tl_json_set_str(feed->settings, "secret", access);
         tl_json_set_str(feed->settings, "token_hash", hash);
@@ -55,27 +89,6 @@ static enum tl_status claim_post(struct tl_bank_feed *feed, const char *url, con
     }
     tl_wipe(access, sizeof access);
     return status;
-}
-
-enum tl_status tl_simplefin_claim(struct tl_bank_feed *feed, const char *token, struct tl_why *why)
-{
-    char url[URL_MAX] = "";
-    char hash[TL_FEED_KEY_TEXT];
-    enum tl_status status;
-    size_t len = 0;
-
-    token += strspn(token, " ");
-    if (!tl_base64_read((uint8_t *)url, sizeof url - 1u, tl_bytes(token, strcspn(token, " ")),
-                        &len) ||
-        len != strlen(url) || !is_safe(url))
-        return tl_why_field(why, TL_ERR_USAGE, "secret",
-                            "this is no setup token for an https:// server; copy all of it");
-    tl_bank_feed_key(hash, tl_bytes_str(url));
-    if (tl_json_has_str(feed->settings, "token_hash", hash))
-        return TL_OK;
-    /* The token is spent only once the records have proved writable. */
-    status = tl_connection_slot_write(feed->records, feed->name, TL_SLOT_DRAFT, NULL, why);
-    return status == TL_OK ? claim_post(feed, url, hash, why) : status;
 }
 
 /* A request is counted before it goes out, so that a crash cannot hide one. */
@@ -127,20 +140,15 @@ void tl_simplefin_errors(char out[TL_SIMPLEFIN_ERRORS_TEXT], const struct tl_jso
             *at = '?';
 }
 
-static enum tl_status answer_check(struct tl_bank_feed *feed, uint16_t code,
-                                   const struct tl_json *set, struct tl_why *why)
+static enum tl_status answer_check(uint16_t code, const struct tl_json *set, struct tl_why *why)
 {
     char errors[TL_SIMPLEFIN_ERRORS_TEXT];
 
     tl_simplefin_errors(errors, set);
-    if (code == 401 || code == 403) {
-        feed->advice = "make a new setup token at SimpleFIN, and connect again with it";
+    if (code == 401 || code == 403)
         return tl_why_set(why, TL_ERR_REFUSED, "SimpleFIN has revoked the access");
-    }
-    if (code == 402) {
-        feed->advice = "renew your subscription at SimpleFIN";
+    if (code == 402)
         return tl_why_set(why, TL_ERR_DENIED, "SimpleFIN asks for payment");
-    }
     if (code != 200 || !tl_json_is_array(tl_json_get(set, "accounts")))
         return tl_why_set(why, TL_ERR_UNREACHABLE,
                           "SimpleFIN answers with the code %u, and no accounts%s%s", code,
@@ -148,30 +156,45 @@ static enum tl_status answer_check(struct tl_bank_feed *feed, uint16_t code,
     return TL_OK;
 }
 
-enum tl_status tl_simplefin_accounts(struct tl_bank_feed *feed, const char *query,
-                                     struct tl_json **set, struct tl_why *why)
+enum tl_status tl_simplefin_get(const char *access, const char *query, uint32_t timeout_ms,
+                                struct tl_json **set, struct tl_why *why)
 {
-    const char *access = tl_json_get_str(feed->settings, "secret");
     const size_t len = strlen(access);
     struct tl_http_response response = {.body = tl_buf(tl_mem_new(ANSWER_MAX, 1), ANSWER_MAX)};
-    char url[URL_MAX + 100u];
-    enum tl_status status = request_count(feed, why);
+    char url[TL_SIMPLEFIN_URL + 100u];
+    enum tl_status status;
 
     TL_FORMAT(url, "%s%saccounts?%s", access, len > 0 && access[len - 1u] == '/' ? "" : "/", query);
-    if (status == TL_OK)
-        status = tl_http_send(
-            &(struct tl_http_request){
-                .url = url, .get = true, .timeout_ms = TIMEOUT_MS, .tells_date = true},
-            &response, why);
+    status = tl_http_send(
+        &(struct tl_http_request){
+            .url = url, .get = true, .timeout_ms = timeout_ms, .tells_date = true},
+        &response, why);
     *set = status == TL_OK ? tl_exact_json_parse(tl_buf_bytes(&response.body)) : NULL;
     if (status == TL_OK)
-        status = answer_check(feed, response.code, *set, why);
+        status = answer_check(response.code, *set, why);
     if (status != TL_OK) {
         tl_json_free(*set);
         *set = NULL;
     }
     tl_wipe(url, sizeof url);
-    tl_mem_free(response.body.ptr);
+    tl_mem_free_wiped(response.body.ptr, response.body.len);
+    return status;
+}
+
+enum tl_status tl_simplefin_accounts(struct tl_bank_feed *feed, const char *query,
+                                     struct tl_json **set, struct tl_why *why)
+{
+    enum tl_status status = request_count(feed, why);
+
+    *set = NULL;
+    if (status != TL_OK)
+        return status;
+    status =
+        tl_simplefin_get(tl_json_get_str(feed->settings, "secret"), query, TIMEOUT_MS, set, why);
+    if (status == TL_ERR_REFUSED)
+        feed->advice = "make a new setup token at SimpleFIN, and connect again with it";
+    if (status == TL_ERR_DENIED)
+        feed->advice = "renew your subscription at SimpleFIN";
     return status;
 }
 

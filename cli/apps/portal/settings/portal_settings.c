@@ -46,6 +46,7 @@ static void read_calls(struct tl_portal_settings *settings)
     tl_fields_need(fields, map, "secret_file");
     tl_fields_path(fields, map, "secret_file", &calls->secret_file);
     calls->texts = tl_setting_flag(fields, "portal.yaml:calls.link_by_text");
+    calls->speech = tl_setting_flag(fields, "portal.yaml:calls.speech");
     tl_fields_text(fields, map, "staff_phone", &phone);
     if (phone != NULL && !tl_phone_dialable(calls->staff_phone, phone))
         tl_fields_fail(fields, tl_yaml_get(map, "staff_phone"),
@@ -71,6 +72,7 @@ enum tl_status tl_portal_settings_read(struct tl_portal_settings *settings, stru
     settings->hours[TL_PORTAL_SPANISH] = settings->hours[TL_PORTAL_ENGLISH];
     tl_fields_text(fields, root, "hours_es", &settings->hours[TL_PORTAL_SPANISH]);
     tl_fields_word(fields, root, "language", tl_portal_languages, &settings->language);
+    tl_fields_text(fields, root, "budget_hosts", &settings->budget_hosts);
     read_calls(settings);
     return fields->status == TL_OK ? TL_OK : tl_why_set(why, TL_ERR_USAGE, "%s", fields->why.text);
 }

@@ -14,6 +14,7 @@ struct tl_portal_calls {
     struct tl_file_bytes secret; /* set by tl_portal_settings_secrets */
     char staff_phone[17];        /* as +15551234567; may be empty */
     bool texts;
+    bool speech;
 };
 
 /* Each text may be NULL. */
@@ -27,6 +28,7 @@ struct tl_portal_settings {
     uint32_t language;                      /* for people whose language is not known */
     struct tl_processor *processor;         /* of cards (tl/cards.h); or NULL */
     struct tl_portal_calls calls;
+    const char *budget_hosts; /* of SimpleFIN; NULL: no debtor can use it */
     char url_text[256];
 };
 

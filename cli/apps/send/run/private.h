@@ -30,6 +30,7 @@
 #define TL_JOB_BANDS      "bands"
 #define TL_JOB_TRIALS     "experiments"
 #define TL_JOB_STATEMENTS "statements"
+#define TL_JOB_COLLECTORS "collectors"
 #define TL_JOB_SUMMARY    "summary"
 
 /* How many messages of each kind went out since the last summary: the `period` of these rows. */
@@ -43,6 +44,7 @@ extern const struct tl_sent_kind tl_sent_kinds[TL_SENT_KINDS];
 
 /* tl_job_statements puts the month's statements into the outbox, from their day on. */
 void tl_job_statements(const struct tl_round *round);
+void tl_job_collectors(const struct tl_round *round);
 /* tl_job_books polls the connections that are due. */
 void tl_job_books(const struct tl_round *round);
 

@@ -29,6 +29,7 @@ static void read_hours(struct tl_send_rules *rules, struct tl_fields *fields)
         rules->to_min > LATEST_MIN || rules->from_min + 60u > rules->to_min)
         tl_fields_fail(fields, tl_yaml_get(fields->doc.root, "hours"),
                        "write 'hours' like 09:00-19:00: an hour or more, within 08:00-21:00");
+    rules->follows_response = tl_setting_flag(fields, "follow_response");
     rules->reminder_min = tl_setting_number(fields, "reminder_hour") * 60u;
 }
 

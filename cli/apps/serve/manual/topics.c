@@ -8,6 +8,7 @@
 const struct tl_help_topic tl_help_topics[] = {
     {"/", "/help/staff/today"},
     {"/next*", "/help/staff/calls#call-the-next-account"},
+    {"/collectors", "/help/staff/collectors"},
     {"/queue", "/help/staff/calls#call-the-next-account"},
     {"/cases/*/callback*", "/help/staff/calls#during-a-call"},
     {"/cases/*/pay-link", "/help/staff/calls#during-a-call"},

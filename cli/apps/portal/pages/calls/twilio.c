@@ -129,9 +129,11 @@ static void put_answer(FILE *to, const struct tl_phone_answer *answer, const cha
         put_say(to, tl_json_chars(item), answer->next.spanish);
     if (answer->then == TL_PHONE_LISTENS) {
         (void)fprintf(
-            to,
-            "<Gather input=\"dtmf\" numDigits=\"%u\" timeout=\"8\" actionOnEmptyResult=\"true\"",
-            (unsigned)answer->keys_max);
+            to, "<Gather input=\"%s\" numDigits=\"%u\" timeout=\"8\" actionOnEmptyResult=\"true\"",
+            answer->hears ? "dtmf speech" : "dtmf", (unsigned)answer->keys_max);
+        if (answer->hears)
+            (void)fprintf(to, " language=\"%s\" speechTimeout=\"2\"",
+                          answer->next.spanish ? "es-US" : "en-US");
         put_action(to, &answer->next);
         TL_EACH_ITEM (each, answer->prompt)
             put_say(to, tl_json_get_str(each, "text"), tl_json_get_bool(each, "spanish"));
@@ -152,12 +154,13 @@ static void answer_turn(struct tl_page *page, const struct tl_json *form)
     const struct tl_portal_calls *calls = &tl_portal_settings(page)->calls;
     const char *name = tl_portal_firm_name(page);
     const struct tl_phone_line line = {name != NULL ? name : "", calls->staff_phone[0] != '\0',
-                                       calls->texts};
+                                       calls->texts, calls->speech};
     const struct tl_phone_turn turn = {
         .call = field(form, "CallSid"),
         .from = field(form, "From"),
         .forged = strncmp(field(form, "StirVerstat"), forged, strlen(forged)) == 0,
         .keys = field(form, "Digits"),
+        .speech = field(form, "SpeechResult"),
         .answered = strcmp(field(form, "DialCallStatus"), "completed") == 0,
         .place = place_of(page)};
     struct tl_phone_answer answer;

@@ -3,9 +3,14 @@
 
 #include "base/money_text.h"
 
+#include "tl/bank_feeds.h"
+
 /* A plan gets half of what is left, so that one surprise does not break it. */
 #define SHARE_OF_LEFT 2
 #define ROUND_MINOR   100
+
+/* No page repeats a field whose name has "password". */
+#define TOKEN "bank_password"
 
 /* An empty field is 0.  False sets an error. */
 static bool read_field(struct tl_page *page, const char *name, uint16_t currency, int64_t *minor)
@@ -57,8 +62,36 @@ static void suggest(struct tl_page *page, const struct tl_offers *offers, int64_
     tl_plan_page_days(page, (struct tl_days){offers->today, offers->first_until_on});
 }
 
+static const char *say_failure(struct tl_page *page, enum tl_status status)
+{
+    if (status == TL_ERR_USAGE)
+        return TL_IN(page, "We cannot use that token. Copy all of it, from a service named here.",
+                     "No podemos usar ese código. Cópielo entero, de un servicio indicado aquí.");
+    if (status == TL_ERR_REFUSED)
+        return TL_IN(page, "That token was used already. Disable it, and make a new one.",
+                     "Ese código ya se usó. Desactívelo y cree uno nuevo.");
+    return TL_IN(page, "We could not read all of your accounts. Enter your figures yourself.",
+                 "No pudimos leer todas sus cuentas. Escriba usted sus cifras.");
+}
+
+static void fill_from_bank(struct tl_page *page, const char *hosts, uint16_t currency)
+{
+    struct tl_monthly_flow flow;
+    const enum tl_status status = tl_simplefin_monthly_flow(tl_page_value(page, TOKEN), hosts,
+                                                            currency, &flow, &(struct tl_why){0});
+
+    if (status != TL_OK)
+        tl_page_error(page, TOKEN, "%s", say_failure(page, status));
+    else
+        tl_json_set(
+            page->data, "bank",
+            TL_OBJECT(TL_STR("income", TL_MONEY(flow.income_minor, currency, TL_MONEY_PLAIN)),
+                      TL_STR("spending", TL_MONEY(flow.spending_minor, currency, TL_MONEY_PLAIN))));
+}
+
 void tl_plan_page_budget(struct tl_page *page)
 {
+    const char *hosts = tl_portal_settings(page)->budget_hosts;
     struct tl_offers offers;
     int64_t left;
 
@@ -68,7 +101,10 @@ void tl_plan_page_budget(struct tl_page *page)
         tl_plan_page_restart(page);
         return;
     }
-    if (tl_page_value(page, "suggest") != NULL && read_left(page, offers.currency, &left))
+    tl_json_set(page->data, "bank_hosts", hosts != NULL ? tl_say("%s", hosts) : NULL);
+    if (hosts != NULL && tl_page_is_post(page) && tl_page_value(page, TOKEN) != NULL)
+        fill_from_bank(page, hosts, offers.currency);
+    else if (tl_page_value(page, "suggest") != NULL && read_left(page, offers.currency, &left))
         suggest(page, &offers, left);
     tl_page_show(page, "plans/budget", TL_IN(page, "What can you afford?", "¿Cuánto puede pagar?"));
 }

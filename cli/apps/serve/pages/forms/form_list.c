@@ -42,6 +42,25 @@ static const struct tl_form_field unlink_fields[] = {
     {"other", "The duplicate", .note = "Its number, or its name if you use no numbers."},
     {.name = NULL}};
 
+static const struct tl_form_field collector_rule_fields[] = {
+    {"team", "Team", .note = "One login, or several with commas between them."},
+    {"least_owed_minor", "Owes at least", .note = "Leave empty what does not matter."},
+    {"least_days", .label = "Days past due, at least"},
+    {"client", "Client", .look = TL_INPUT_SHORT, .note = "The creditor's id, or a list's source."},
+    {"language", "Language", TL_CHOICES("en", "English", "es", "Spanish")},
+    {"least_risk", .label = "Risk in percent, at least"},
+    {"currency", "Currency", .look = TL_INPUT_SHORT, .rare = true},
+    {"place", "Place among the rules", .rare = true},
+    {.name = NULL}};
+
+static const struct tl_form_field collector_away_fields[] = {
+    {"staff", "Login", .look = TL_INPUT_SHORT},
+    {"from", "First day away", .note = "Leave it empty for today."},
+    {"until", "Last day away", .note = "Leave both days empty if the collector is back."},
+    {.name = NULL}};
+
+#define COLLECTORS .back = "/collectors", .can = TL_CAN_MANAGE
+
 static const struct tl_form_field stop_fields[] = {
     {"address", .label = "Email address or phone number"}, {.name = NULL}};
 
@@ -200,6 +219,20 @@ const struct tl_plain_form tl_plain_forms[] = {
      .button = "Separate customers", .done = "The customers are separate again.",
      .back = "/customers", .operation = &tl_op_customer_unlink, .fields = unlink_fields,
      .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
+    {"collector-rule", "Add a rule", .about = "Accounts that have a collector stay there.",
+     .button = "Add the rule", .done = "The rule is added.", .operation = &tl_op_collector_rule,
+     .fields = collector_rule_fields, COLLECTORS},
+    {"collector-remove", "Remove a rule",
+     .about = "A collector who is then in no team gives up the accounts that rules assigned.",
+     .button = "Remove the rule", .done = "The rule is removed.",
+     .operation = &tl_op_collector_rule_remove, COLLECTORS},
+    {"collector-away", "Enter an absence",
+     .about = "Others get the collector's accounts for these days.", .button = "Save",
+     .done = "The absence is saved.", .operation = &tl_op_collector_away,
+     .fields = collector_away_fields, COLLECTORS},
+    {"collector-assign", "Assign accounts now", .about = "The routine does this once a day.",
+     .button = "Assign", .done = "The accounts are assigned.",
+     .operation = &tl_op_collectors_assign, COLLECTORS},
     {"restore", "Finish a restore",
      .about = "First enter the lost period's write-offs and payments again. Then load its lists "
               "and bank files, and enter its disputes and bankruptcies. Each step that you sign "

@@ -24,7 +24,8 @@ static const struct tl_form_field hour[] = {
 static const struct tl_form_field channel[] = {
     {"value", "Try this channel first",
      .note = "A customer whom it cannot reach, or who has not consented, gets the usual one.",
-     TL_CHOICES("text", "Text", "email", "Email", "push", "Push notification", "letter", "Letter"),
+     TL_CHOICES("text", "Text", "email", "Email", "push", "Push notification", "letter", "Letter",
+                "response", "The one that last got a response"),
      .look = TL_INPUT_SELECT, .required = true},
     SHARE,
     {.name = NULL}};

@@ -11,6 +11,7 @@ const struct tl_page_route tl_today_routes[] = {
     {"POST", "/next", tl_desk_next_take, COLLECTS, 0},
     {"POST", "/next/release", tl_desk_next_release, COLLECTS, 0},
     {"GET", "/queue", tl_desk_queue, COLLECTS, 0},
+    {"GET", "/collectors", tl_desk_collectors, TL_CAN_MANAGE, 0},
     {"GET", "/work", tl_desk_work, TL_CAN_VIEW, 0},
     {"GET", "/lists", tl_desk_files, COLLECTS, 0},
     {"POST", "/lists/export", tl_desk_export, COLLECTS, TL_PAGE_LONG},

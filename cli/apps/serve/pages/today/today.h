@@ -87,6 +87,7 @@ bool tl_desk_add_claim(struct tl_page *page);
 void tl_desk_today(struct tl_page *page);
 void tl_desk_next(struct tl_page *page);
 void tl_desk_queue(struct tl_page *page);
+void tl_desk_collectors(struct tl_page *page);
 void tl_desk_next_take(struct tl_page *page);
 void tl_desk_next_release(struct tl_page *page);
 void tl_desk_work(struct tl_page *page);

@@ -1,0 +1,44 @@
+"""A debtor fills in the budget form from SimpleFIN, and nothing of it is kept."""
+import base64
+import pathlib
+import tempfile
+import time
+
+import portaling
+from consortium import expect
+from receivables import same
+from simplefin import DAY, Bridge
+
+DEBTS = (("A-0418", "C1", "Maya Able", 45, "1248.00"),)
+
+
+def three_months(bridge):
+    bridge.add_account("checking", "Checking")
+    bridge.add_account("card", "Card")
+    bridge.add_account("abroad", "Abroad", "EUR")
+    for days in (5, 35, 65):
+        posted = int(time.time()) - days * DAY
+        for account, amount in (("checking", "3171.43"), ("checking", "-1900.17"), ("card", "-800.00"), ("abroad", "50.00"),
+                                ("checking", "-750.00"), ("card", "750.00")):
+            bridge.add(account, amount, "SECRET SHOP", posted=posted)
+    bridge.add("checking", "-99.00", "NOT YET", pending=True, posted=int(time.time()) - DAY)
+
+
+def portal_budget(build, _):
+    with (tempfile.TemporaryDirectory() as folder, Bridge(pathlib.Path(folder)) as bridge, Bridge(pathlib.Path(folder)) as unlisted,
+          portaling.portal(build, DEBTS, f"budget_hosts: bridge.example {bridge.url.removeprefix('http://')}") as portal):
+        three_months(bridge)
+        maya, token = portal.sign_in("A-0418"), bridge.token()
+        page = maya.get(maya.debt + "/budget")
+        page.submit("Look once", 422, bank_password=unlisted.token()).has("cannot use that token")
+        same(len(unlisted.unclaimed), 1, "tokens that the unlisted host still has")
+        filled = page.submit("Look once", bank_password=token).has("We kept nothing")
+        filled.submit("Suggest a plan").has("about $471.26 left")
+        page.submit("Look once", 422, bank_password=token).has("used already")
+        bridge.errors = [{"msg": "A connection needs attention."}]
+        page.submit("Look once", 422, bank_password=bridge.token()).has("could not read all")
+
+        secrets = (token.encode(), base64.b64decode(token)[-16:], b"s3cret", b"3171.43", b"317143", b"2700.17", b"SECRET SHOP")
+        for path in (*pathlib.Path(portal.node.consortium.home).rglob("*"), pathlib.Path(portal.log)):
+            stored = path.read_bytes() if path.is_file() else b""
+            expect(not any(secret in stored for secret in secrets), f"{path} has the token or a figure")
