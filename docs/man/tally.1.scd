@@ -1091,6 +1091,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally collectors rule* TEAM [options]
 	Add a rule that gives accounts to a collector or team.
 
+	The first rule that fits a person decides, and the team's collector with the fewest debts gets all of that
+	person's. Accounts that have a collector stay there.
+
 *tally collectors remove* RULE
 	Remove an assignment rule.
 

@@ -4,9 +4,9 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 # A test is in `make check` unless a list or a label here says otherwise.  `make check` has a shorter test of the
 # feature of each test in these three lists, often in tests/member.  `make long` runs them all.
 # `make more`, and every run of CI:
-set(more access api_rights api_rivals auditor demo_loop everyday_pages forecast_pages guests joining operations options
-    pages_customers pages_guards pages_money pages_settings pages_setup phone_line response portal_budget portal_cards portal_rights portal_whole_plan
-    portfolio_page shipping released released_links reviews risk run_days run_files send_faults)
+set(more access api_rights api_rivals auditor crm demo_loop everyday_pages forecast_pages guests joining operations options
+    pages_customers pages_guards pages_money pages_settings pages_setup phone_line portal_budget portal_cards portal_rights portal_whole_plan
+    portfolio_page shipping released released_links response reviews risk run_days run_files send_faults whatsapp)
 # `make core`, and CI when the core has changed:
 set(core censor chaos clients damaged fines flip follow fork governance history joined liars lostledger minority newkeys
     policydiff powercuts pruned publishers rejoin removed replay rules_alone rules_by_plan skeleton strangers tripwire
@@ -93,8 +93,8 @@ tl_e2e(COST 30 LABELS long dovecot part-servers TESTS ${with_dovecot})
 # These need Chromium, which `make browser` installs.
 list(REMOVE_ITEM found browser portal_browser office_browser agency_browser guest_browser)
 tl_e2e(COST 60 LABELS long browser part-servers TESTS browser portal_browser office_browser agency_browser guest_browser)
-# These need Tryton servers, which `make connections` installs.
-set(with_tryton tryton_connector tryton_connection tryton_quarter)
+# These need Tryton or BottleCRM servers, which `make connections` installs.
+set(with_tryton bottlecrm tryton_connector tryton_connection tryton_quarter)
 list(REMOVE_ITEM found ${with_tryton})
 tl_e2e(COST 60 LABELS long connections part-servers TESTS ${with_tryton})
 # The acceptance cases, against the imitations.

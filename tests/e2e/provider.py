@@ -32,7 +32,8 @@ NUMBER = "+12025550100"
 ROOT = f"/2010-04-01/Accounts/{ACCOUNT}/"
 EVENTS_AFTER_S = 15 * 60
 # The parameters that this server implements.  It rejects others, so a misspelled one shows.
-TEXT_FIELDS = {"To", "From", "Body", "ValidityPeriod"}
+TEXT_FIELDS = {"To", "From", "Body", "ValidityPeriod", "ContentSid", "ContentVariables"}
+TEMPLATE = "HX" + "0123456789abcdef" * 2
 CALL_FIELDS = {"To", "From", "Twiml", "MachineDetection"}
 PAGE_FIELDS = {"PageSize", "Page", "PageToken"}
 
@@ -139,7 +140,8 @@ class Provider:
     def text_from(self, number, body):
         """A person texts us.  As at Twilio, a lone stop word blocks later texts to that number."""
         with self.lock:
-            text = Message(self.new_sid("SM"), NUMBER, number, body, self.now(), "received", direction="inbound")
+            ours = "whatsapp:" + NUMBER if number.startswith("whatsapp:") else NUMBER
+            text = Message(self.new_sid("SM"), ours, number, body, self.now(), "received", direction="inbound")
             self.keep(self.incoming, text)
             if body.strip().upper() in ("STOP", "STOPALL", "UNSUBSCRIBE", "CANCEL", "END", "QUIT"):
                 self.stopped.add(number)
@@ -154,8 +156,20 @@ class Provider:
         messages.append(message)
         self.by_sid[message.sid] = message
 
+    def post_whatsapp(self, form):
+        need(re.fullmatch(r"whatsapp:\+[1-9]\d{7,14}", form["To"]), 21211, f"invalid To {form['To']}")
+        need(form.get("From") == "whatsapp:" + NUMBER, 63007, "From is not a WhatsApp sender of this account")
+        need(form.get("ContentSid") == TEMPLATE and "Body" not in form, 63016, "a conversation begins with a template")
+        words = json.loads(form["ContentVariables"])["1"]
+        need(words and not re.search(r"[\n\t]| {5}", words), 21656, "invalid ContentVariables")
+        text = Message(self.new_sid("MM"), form["To"], form["From"], words, self.now(), "delivered")
+        self.keep(self.texts, text)
+        return self.admit(text)
+
     def post_text(self, form):
         need(form.get("To"), 21604, "To is required")
+        if form["To"].startswith("whatsapp:"):
+            return self.post_whatsapp(form)
         need(re.fullmatch(r"\+[1-9]\d{7,14}", form["To"]), 21211, f"invalid To {form['To']}")
         need(form.get("From") == NUMBER, 21606, "From is not a number of this account")
         need(form.get("Body"), 21602, "Body is required")

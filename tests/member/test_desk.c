@@ -4,6 +4,8 @@
 #include "base/card_numbers.h"
 #include "dry_run/rules.h"
 #include "settings/changes.h"
+#include "work/consent.h"
+#include "workspace/follow.h"
 #include "workspace/inside.h"
 
 #include "tl/calls.h"
@@ -153,9 +155,24 @@ static void card_numbers_are_refused(void **state)
     refused("outbox write INV-1 'We charged 4111111111111111.'", "card number");
 }
 
+static void whatsapp_is_not_for_collectors(void **state)
+{
+    const struct tl_work_person person = {.device = "whatsapp:+15125550142"};
+    struct tl_consent_asker asker = {.member = "acme"};
+
+    (void)state;
+    start(false);
+    assert_int_equal(tl_workspace_book(member_workspace(), &asker.book, NULL), TL_OK);
+    assert_null(tl_address_bar(&asker, &(struct tl_due){.consumer = true}, &person, TL_WAY_SOCIAL));
+    has(tl_address_bar(&asker, &(struct tl_due){.collector = true}, &person, TL_WAY_SOCIAL),
+        "forbid");
+    has(tl_address_bar(&asker, &(struct tl_due){.agency = true}, &person, TL_WAY_SOCIAL), "forbid");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        MEMBER_TEST(whatsapp_is_not_for_collectors),
         MEMBER_TEST(a_callback_is_due_at_its_time_and_ends_with_a_call),
         MEMBER_TEST(a_pay_link_passes_the_members_cap_but_no_stop),
         MEMBER_TEST(a_dispute_stops_every_message_that_asks_for_money),

@@ -30,6 +30,8 @@ SECTIONS = {
     "letters": "[Printed letters](../guides/printing.md).",
     "statements": "[Monthly statements](../staff/customers.md#send-monthly-statements).",
     "provider": "Your provider of [texts and calls](../guides/texts.md).",
+    "whatsapp": "Your provider of [WhatsApp reminders](../guides/whatsapp.md).",
+    "crm": "Your [CRM](../guides/crm.md).",
     "push": "Your provider of [push notifications](../guides/push.md).",
     "run": "[The routine](../guides/routine.md). Hours are 0 to 23, in `time_zone`.",
     "run.metro2": "With this section, the routine writes monthly [Metro 2 files](metro2.md).",

@@ -21,11 +21,12 @@
 
 static const char *const statuses[] = {"good", "wrong_person", "bounced", "reassigned", "at_work"};
 static const char *const sources[] = {"customer", "creditor", "vendor", "other"};
-static const char *const uses[] = {"texts", "recorded_calls", "email", [TL_USE_PUSH] = "push"};
+static const char *const uses[] = {"texts", "recorded_calls",
+                                   "email", [TL_USE_PUSH] = "push", [TL_USE_SOCIAL] = "whatsapp"};
 static const char *const hows[] = {"by_phone", "in_writing", "online", "in_person"};
 const struct tl_names tl_address_status_names = {.at = statuses, .count = 5};
 const struct tl_names tl_address_source_names = {.at = sources, .count = 4};
-const struct tl_names tl_consent_use_names = {.at = uses, .count = TL_USE_PUSH + 1u};
+const struct tl_names tl_consent_use_names = {.at = uses, .count = TL_USE_SOCIAL + 1u};
 const struct tl_names tl_consent_how_names = {.at = hows, .count = 4};
 
 static const uint8_t scopes[TL_USES] = {TL_CONSENT_SMS, TL_CONSENT_AUTODIAL, TL_CONSENT_EMAIL};
@@ -617,7 +618,7 @@ enum tl_status tl_consent_record(struct tl_workspace *ws, const struct tl_consen
 {
     struct address_change c;
 
-    if (request->use == TL_USE_PUSH)
+    if (request->use >= TL_USE_PUSH)
         return tl_device_consent_record(ws, request, sink, why);
     begin(&c, ws, &request->who, request->address, why);
     check_consent(&c.a, request);

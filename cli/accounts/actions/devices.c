@@ -1,4 +1,4 @@
-/* Records a device for push notifications along with its consent, and ends that consent. */
+/* Records a device along with its consent, and ends that consent. */
 #include "private.h"
 
 #include "base/mem.h"
@@ -8,21 +8,23 @@
 
 #define ADDRESS_TEXT 200u /* as in tl_work_person */
 
-static enum tl_stop stop_of(struct tl_records *records, const struct tl_alias *device)
+static enum tl_stop stop_of(struct tl_records *records, const struct tl_alias *device,
+                            const struct tl_device_kind *kind)
 {
-    return tl_address_stopped(records, device, TL_STORED_PUSH);
+    return tl_address_stopped(records, device, kind->way);
 }
 
 void tl_device_describe(struct tl_json *row, struct tl_records *records,
                         const struct tl_address_key *key)
 {
-    const enum tl_stop stop = stop_of(records, &key->address);
+    const struct tl_device_kind *kind = tl_device_kind_of(tl_json_get_str(row, "address"));
+    const enum tl_stop stop = stop_of(records, &key->address, kind);
     struct tl_json *consents = tl_json_array();
     struct tl_json *words = NULL;
     char used[ADDRESS_TEXT];
 
-    (void)tl_address_pin_of(records, key, TL_USE_PUSH, &words);
-    tl_device_find(records, key, used, sizeof used);
+    (void)tl_address_pin_of(records, key, kind->use, &words);
+    tl_device_find(records, key, kind->use, used, sizeof used);
     tl_json_set_int(row, "debtor", key->debtor);
     tl_json_set_bool(row, "main", tl_json_has_str(row, "address", used));
     TL_SET(row, TL_STR("status", stop == TL_STOP_DEAD ? "bounced" : "good"),
@@ -46,7 +48,10 @@ static bool is_token(const char *address)
 
 static void check(struct tl_action_session *a, const struct tl_consent_request *request)
 {
-    if (!is_token(request->address))
+    if (request->use == TL_USE_SOCIAL && !is_token(request->address))
+        tl_act_fail(a, TL_ERR_USAGE, "address", "give a phone number with its area code");
+    else if (!is_token(request->address) ||
+             tl_device_kind_of(request->address)->use != request->use)
         tl_act_fail(a, TL_ERR_USAGE, "address",
                     "write a device as push: and its token, in at most %u characters without"
                     " spaces or @",
@@ -54,7 +59,7 @@ static void check(struct tl_action_session *a, const struct tl_consent_request *
     if (!request->ends && request->how == NULL)
         tl_act_fail(a, TL_ERR_USAGE, "how", "say how the consent was given");
     if (request->until.given)
-        tl_act_fail(a, TL_ERR_USAGE, "until", "consent to push lasts until it is withdrawn");
+        tl_act_fail(a, TL_ERR_USAGE, "until", "this consent lasts until it is withdrawn");
     if (request->who.debtor != 0 && a->whole)
         tl_act_fail(a, TL_ERR_USAGE, "debtor", "a joint debtor needs one invoice, not a customer");
 }
@@ -79,11 +84,12 @@ static bool is_meant(const struct tl_action_session *a, size_t debt)
 static void plan(struct tl_action_session *a, size_t debt, const struct tl_consent_request *request,
                  struct tl_facets *facets)
 {
+    const struct tl_device_kind *kind = tl_device_kind_of(request->address);
     const struct tl_address_key key = key_of(a, debt, request);
-    const bool holds = tl_address_pin_of(a->records, &key, TL_USE_PUSH, NULL).entry[0] != '\0';
+    const bool holds = tl_address_pin_of(a->records, &key, kind->use, NULL).entry[0] != '\0';
     const struct tl_body_record note = {
         .act = tl_bytes_str(request->ends ? "consent_withdrawn" : "consent_given"),
-        .note = tl_bytes_str("push")};
+        .note = tl_bytes_str(kind->word)};
 
     tl_facets_read(facets, a->debt[debt].c.facets);
     if (key.debtor >= tl_facets_debtors(facets) || request->who.debtor >= TL_DEBTORS_MAX) {
@@ -91,7 +97,7 @@ static void plan(struct tl_action_session *a, size_t debt, const struct tl_conse
                     (unsigned)request->who.debtor);
         return;
     }
-    if (!request->ends && stop_of(a->records, &key.address) == TL_STOP_OPTED_OUT)
+    if (!request->ends && stop_of(a->records, &key.address, kind) == TL_STOP_OPTED_OUT)
         tl_act_fail(a, TL_ERR_REFUSED, "address",
                     "that device has opted out; take it off the stop list first");
     tl_act_add(a,
@@ -100,7 +106,7 @@ static void plan(struct tl_action_session *a, size_t debt, const struct tl_conse
                                     .what = request->ends ? "consent withdrawn" : "consent"},
                holds && !request->ends ? NULL : &note);
     if (!holds && !request->ends &&
-        (facets->debtor[key.debtor].d.closed >> TL_CHANNEL_PUSH & 1u) != 0) {
+        (facets->debtor[key.debtor].d.closed >> kind->channel & 1u) != 0) {
         struct tl_act_step step = {.debt = debt, .type = TL_ENTRY_PROTECTION_ENDED};
 
         TL_FORMAT(step.ref, "push-%.56s", a->ref);
@@ -108,15 +114,16 @@ static void plan(struct tl_action_session *a, size_t debt, const struct tl_conse
                    &(struct tl_body_protection_end){.debtor = key.debtor,
                                                     .protection = TL_PROTECTION_OPT_OUT,
                                                     .reason = TL_GROUND_WITHDRAWN,
-                                                    .channel = TL_CHANNEL_PUSH});
+                                                    .channel = kind->channel});
     }
 }
 
 static void store(struct tl_action_session *a, const struct tl_act_step *step,
                   const struct tl_consent_request *request)
 {
+    const struct tl_device_kind *kind = tl_device_kind_of(request->address);
     const struct tl_address_key key = key_of(a, step->debt, request);
-    struct tl_address_pin pin = tl_address_pin_of(a->records, &key, TL_USE_PUSH, NULL);
+    struct tl_address_pin pin = tl_address_pin_of(a->records, &key, kind->use, NULL);
     struct tl_json *words;
 
     /* A late repeat must not undo a withdrawal. */
@@ -129,11 +136,11 @@ static void store(struct tl_action_session *a, const struct tl_act_step *step,
     if (pin.entry[0] != '\0')
         return;
     pin.ended_leaf = 0;
-    words = TL_OBJECT(TL_STR("use", "push"), TL_STR("how", request->how),
+    words = TL_OBJECT(TL_STR("use", kind->word), TL_STR("how", request->how),
                       TL_STR("date", TL_DATE(a->on)));
     tl_json_set_given(words, "by", request->by);
     (void)memcpy(pin.entry, step->ref, sizeof pin.entry);
-    tl_address_pin_set(a->records, &key, TL_USE_PUSH, &pin, words);
+    tl_address_pin_set(a->records, &key, kind->use, &pin, words);
     tl_json_free(words);
 }
 
@@ -158,14 +165,31 @@ static void store_all(struct tl_action_session *a, const struct tl_consent_reque
     a->status = tl_records_commit(a->records->db, a->why);
 }
 
+/* As the provider spells it in replies; or "". */
+static const char *social_address(char out[ADDRESS_TEXT], const char *typed)
+{
+    const bool prefixed = tl_device_kind_of(typed)->use == TL_USE_SOCIAL;
+    char number[TL_PHONE_TEXT];
+
+    if (!tl_phone_dialable(number, typed + (prefixed ? strlen(TL_SOCIAL_PREFIX) : 0)))
+        return "";
+    (void)snprintf(out, ADDRESS_TEXT, TL_SOCIAL_PREFIX "%s", number);
+    return out;
+}
+
 /* The rows decide, so a withdrawal reaches them before the ledger, and a consent after it. */
 enum tl_status tl_device_consent_record(struct tl_workspace *ws,
-                                        const struct tl_consent_request *request,
+                                        const struct tl_consent_request *given,
                                         struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_facets *facets = tl_mem_new(1, sizeof *facets);
+    struct tl_consent_request spelled = *given;
+    const struct tl_consent_request *request = &spelled;
+    char address[ADDRESS_TEXT];
     struct tl_action_session a;
 
+    if (given->use == TL_USE_SOCIAL)
+        spelled.address = social_address(address, given->address != NULL ? given->address : "");
     tl_act_begin(&a, ws, &request->who.target, TL_TARGET_EITHER, why);
     check(&a, request);
     if (a.status == TL_OK)

@@ -12,7 +12,7 @@
 
 /* devices.c: the part of tl/addresses.h that is about push notifications. */
 
-/* tl_consent_record for TL_USE_PUSH. */
+/* tl_consent_record for TL_USE_PUSH and TL_USE_SOCIAL. */
 TL_MUST_USE enum tl_status tl_device_consent_record(struct tl_workspace *ws,
                                                     const struct tl_consent_request *request,
                                                     struct tl_sink *sink, struct tl_why *why);

@@ -14,7 +14,7 @@ struct description_reader {
 
 /* The fields that the program fills in one kind of request.  The first `needed` must appear. */
 struct offer {
-    const char *names[6];
+    const char *names[7];
     size_t needed;
     bool posts;
     bool unused; /* the request is never made, so the user need not give its values */
@@ -27,7 +27,7 @@ static const struct tl_yaml_node *child(const struct tl_yaml_node *map, const ch
 
 const struct tl_api_channel *tl_api_channel_of(const struct tl_provider_api *api, enum tl_way way)
 {
-    return way == TL_WAY_TEXTS ? &api->texts : way == TL_WAY_PUSH ? &api->push : &api->calls;
+    return way == TL_WAY_VOICE ? &api->calls : way == TL_WAY_PUSH ? &api->push : &api->texts;
 }
 
 bool tl_api_lists(const struct tl_yaml_node *list, const char *word)
@@ -173,9 +173,12 @@ static void read_request(const struct description_reader *reading, const struct 
 
     if (map == NULL)
         return;
-    tl_fields_word(fields, map, "method", WORDS("GET", "POST"), &method);
-    *out = (struct tl_provider_request){
-        .node = map, .get = method == 0, .form = child(map, "form"), .json = child(map, "json")};
+    tl_fields_word(fields, map, "method", WORDS("GET", "POST", "PATCH"), &method);
+    *out = (struct tl_provider_request){.node = map,
+                                        .get = method == 0,
+                                        .patch = method == 2,
+                                        .form = child(map, "form"),
+                                        .json = child(map, "json")};
     need_text(fields, map, "url", &out->url);
     check_url(fields, child(map, "url"), out->url);
     check_body(fields, out);
@@ -197,7 +200,9 @@ static void read_list(const struct description_reader *reading, const struct tl_
     if (out->next_url == NULL)
         return;
     next.url = out->next_url;
-    tl_fields_need(fields, map, "next");
+    out->counts = out->next == NULL && reading->use->crm;
+    if (!out->counts)
+        tl_fields_need(fields, map, "next");
     check_url(fields, next.node, next.url);
     try_request(reading, &next, &paging);
 }
@@ -297,6 +302,26 @@ static void read_calls(const struct description_reader *reading, const struct tl
     tl_fields_flag(fields, map, "never_empty", &out->keys.never_empty);
 }
 
+static void read_crm(const struct description_reader *reading, const struct tl_yaml_node *root,
+                     struct tl_api_crm *out)
+{
+    const struct offer writing = {
+        {"id", "balance", "past_due", "currency", "promise", "link"}, 1, true, false};
+    struct tl_fields *fields = reading->fields;
+    const struct tl_yaml_node *crm =
+        tl_fields_map(fields, root, "crm", WORDS("accounts", "update"));
+    const struct tl_yaml_node *accounts =
+        need_map(fields, crm, "accounts", WORDS(LIST_KEYS, "id", "customer", "email", "phone"));
+
+    read_list(reading, accounts, &(struct offer){.names = {NULL}}, &out->accounts);
+    need_text(fields, accounts, "id", &out->id);
+    need_text(fields, accounts, "customer", &out->customer);
+    tl_fields_text(fields, accounts, "email", &out->email);
+    tl_fields_text(fields, accounts, "phone", &out->phone);
+    read_request(reading, need_map(fields, crm, "update", WORDS(REQUEST_KEYS)), &writing,
+                 &out->update);
+}
+
 void tl_api_read(struct tl_fields *fields, const struct tl_yaml_node *map,
                  const struct tl_api_use *use, struct tl_provider_api *out)
 {
@@ -307,11 +332,16 @@ void tl_api_read(struct tl_fields *fields, const struct tl_yaml_node *map,
     *out = (struct tl_provider_api){.english = "en", .spanish = "es"};
     if (fields->status == TL_OK)
         fields->status = tl_yaml_only(
-            &fields->doc, map, WORDS("login", "languages", "errors", "texts", "calls", "push"),
+            &fields->doc, map,
+            WORDS("login", "token_url", "languages", "errors", "texts", "calls", "push", "crm"),
             &fields->why);
     tl_fields_need(fields, map, "login");
-    tl_fields_word(fields, map, "login", WORDS("basic", "bearer"), &login);
-    out->bearer = login == 1;
+    tl_fields_word(fields, map, "login", WORDS("basic", "bearer", "client_credentials"), &login);
+    out->bearer = login != 0;
+    if (login == 2) {
+        need_text(fields, map, "token_url", &out->token_url);
+        check_url(fields, child(map, "token_url"), out->token_url);
+    }
     languages = tl_fields_map(fields, map, "languages", WORDS("en", "es"));
     tl_fields_text(fields, languages, "en", &out->english);
     tl_fields_text(fields, languages, "es", &out->spanish);
@@ -321,6 +351,10 @@ void tl_api_read(struct tl_fields *fields, const struct tl_yaml_node *map,
     read_texts(&reading, map, out);
     read_calls(&reading, map, out);
     read_push(&reading, map, out);
-    if (out->texts.send.node == NULL && out->calls.send.node == NULL && out->push.send.node == NULL)
+    read_crm(&reading, map, &out->crm);
+    if (use->crm)
+        tl_fields_need(fields, map, "crm");
+    else if (out->texts.send.node == NULL && out->calls.send.node == NULL &&
+             out->push.send.node == NULL)
         tl_fields_fail(fields, map, "the description needs 'texts', 'calls' or 'push'");
 }

@@ -5,17 +5,24 @@
 
 #include "tl/base64.h"
 
+#include <stdlib.h>
+
 #define ANSWER_BYTES_MAX (8u << 20)
 #define PAGES_MAX        2000u
 #define LOGIN_BYTES      8400u /* a user of 2,000 bytes and a secret of 4,096, in base64 */
 
+/* A client's credentials go to `token_url` as a basic login: RFC 6749, section 2.3.1. */
 static void put_login(const struct tl_provider *provider, const char *secret, struct tl_buf *out)
 {
-    const char *start = provider->api.bearer ? "Authorization: Bearer " : "Authorization: Basic ";
+    const bool bearer =
+        provider->api.bearer && (provider->api.token_url == NULL || provider->token != NULL);
+    const char *start = bearer ? "Authorization: Bearer " : "Authorization: Basic ";
     char pair[LOGIN_BYTES];
 
     tl_buf_put(out, start, strlen(start));
-    if (provider->api.bearer) {
+    if (bearer) {
+        secret =
+            provider->token != NULL ? tl_json_get_str(provider->token, "access_token") : secret;
         tl_buf_put(out, secret, strlen(secret));
         return;
     }
@@ -56,7 +63,7 @@ static char *joined(const char *start, const char *rest)
     return text;
 }
 
-static enum tl_status perform(struct tl_provider *provider, bool get,
+static enum tl_status perform(struct tl_provider *provider, const struct tl_provider_request *how,
                               const struct tl_filled *filled, struct tl_provider_exchange *out,
                               struct tl_why *why)
 {
@@ -66,7 +73,8 @@ static enum tl_status perform(struct tl_provider *provider, bool get,
     const char *const headers[] = {login, "Accept: application/json", filled->content_type, NULL};
     const struct tl_http_request request = {
         .url = url,
-        .get = get,
+        .get = how->get,
+        .method = how->patch ? "PATCH" : NULL,
         .body = tl_bytes_str(filled->body != NULL ? filled->body : ""),
         .headers = headers,
         .ca_file = provider->ca_file,
@@ -97,7 +105,7 @@ enum tl_status tl_exchange(struct tl_provider *provider, const struct tl_provide
 
     *out = (struct tl_provider_exchange){0};
     status = tl_template_fill(&filling, request, &filled)
-                 ? perform(provider, request->get, &filled, out, why)
+                 ? perform(provider, request, &filled, out, why)
                  : tl_why_set(why, TL_ERR_USAGE, "%s", filling.why.text);
     tl_template_free(&filled);
     return status;
@@ -143,6 +151,26 @@ enum tl_status tl_exchange_get(struct tl_provider *provider,
     return status == TL_OK ? accept_answer(provider, &exchange, out, why) : status;
 }
 
+enum tl_status tl_exchange_sign_in(struct tl_provider *provider, struct tl_why *why)
+{
+    static const char grant[] = "grant_type=client_credentials";
+    const char *url = provider->api.token_url;
+    struct tl_filled filled = {.content_type = "Content-Type: application/x-www-form-urlencoded"};
+    struct tl_provider_exchange exchange;
+    enum tl_status status;
+
+    tl_json_free(provider->token);
+    provider->token = NULL;
+    if (url == NULL)
+        return TL_OK;
+    filled.url = tl_mem_copy(url, strlen(url));
+    filled.body = tl_mem_copy(grant, strlen(grant));
+    status =
+        perform(provider, &(struct tl_provider_request){.get = false}, &filled, &exchange, why);
+    tl_template_free(&filled);
+    return status == TL_OK ? accept_answer(provider, &exchange, &provider->token, why) : status;
+}
+
 /* ---- pages ---- */
 
 /* What follows the base URL in a link, or NULL if the link leads elsewhere. */
@@ -175,16 +203,30 @@ static enum tl_status next_page(struct tl_provider *provider, const struct tl_ap
         return tl_why_set(why, TL_ERR_ENCODING, "%s links to a next page outside 'base_url'",
                           provider->host);
     filled.url = tl_mem_copy(rest, strlen(rest));
-    status = perform(provider, true, &filled, &exchange, why);
+    status = perform(provider, &by_token, &filled, &exchange, why);
     tl_template_free(&filled);
     return status == TL_OK ? accept_answer(provider, &exchange, out, why) : status;
+}
+
+static const struct tl_json *items_of(const struct tl_api_list *list, const struct tl_json *page)
+{
+    return list->items != NULL ? tl_answer_at(page, list->items) : page;
+}
+
+static void count_on(size_t items, struct tl_json *more, bool *last)
+{
+    char digits[24];
+
+    TL_FORMAT(digits, "%llu", strtoull(tl_json_get_str(more, "next"), NULL, 10) + items);
+    tl_json_set_str(more, "next", digits);
+    *last = items == 0;
 }
 
 static enum tl_status show_items(const struct tl_provider *provider, const struct tl_api_list *list,
                                  const struct tl_json *page, const struct tl_item_taker *taker,
                                  struct tl_why *why)
 {
-    const struct tl_json *items = list->items != NULL ? tl_answer_at(page, list->items) : page;
+    const struct tl_json *items = items_of(list, page);
     enum tl_status status = TL_OK;
 
     if (!tl_json_is_array(items))
@@ -234,7 +276,9 @@ enum tl_status tl_exchange_list(struct tl_provider *provider, const struct tl_ap
 
         if (status == TL_OK)
             status = show_items(provider, list, page, taker, why);
-        if (status == TL_OK)
+        if (status == TL_OK && list->counts)
+            count_on(tl_json_count(items_of(list, page)), more, &last);
+        else if (status == TL_OK)
             status = find_next(provider, tl_answer_at(page, list->next), more, &last, why);
         tl_json_free(page);
         if (status != TL_OK || last)

@@ -42,6 +42,7 @@ int64_t tl_answer_time(const struct tl_json *answer, const char *path);
 struct tl_provider_request {
     const struct tl_yaml_node *node; /* NULL: not described */
     bool get;
+    bool patch;
     const char *url; /* a template, after the base URL */
     const struct tl_yaml_node *form;
     const struct tl_yaml_node *json;
@@ -52,6 +53,7 @@ struct tl_api_list {
     const char *items;    /* path; NULL: the answer is the list */
     const char *next;     /* path of the next page's link or token */
     const char *next_url; /* a template with {next}, if that is a token */
+    bool counts;          /* {next} is the number of items so far, and an empty page is the last */
 };
 
 struct tl_api_channel {
@@ -81,8 +83,18 @@ struct tl_api_keys {
     bool never_empty;      /* an empty list is one that is not ready */
 };
 
+struct tl_api_crm {
+    struct tl_api_list accounts;
+    const char *id;
+    const char *customer;
+    const char *email;
+    const char *phone;
+    struct tl_provider_request update;
+};
+
 struct tl_provider_api {
     bool bearer;
+    const char *token_url; /* where a client's credentials get the bearer token; or NULL */
     const char *english;
     const char *spanish;
     const char *error_code;
@@ -92,14 +104,18 @@ struct tl_provider_api {
     struct tl_api_channel push; /* its `result` is optional */
     struct tl_api_replies replies;
     struct tl_api_keys keys;
+    struct tl_api_crm crm;
 };
 
 /* `values` holds the user's own fields.  A channel that is not used may name others. */
 struct tl_api_use {
+    const char *timeout_key; /* in the settings */
     const struct tl_json *values;
+    enum tl_way texts_way;
     bool texts;
     bool calls;
     bool push;
+    bool crm;
 };
 void tl_api_read(struct tl_fields *fields, const struct tl_yaml_node *map,
                  const struct tl_api_use *use, struct tl_provider_api *out);
@@ -136,7 +152,8 @@ struct tl_provider {
     const char *secret_file;
     const char *ca_file;
     uint32_t timeout_s;
-    uint8_t *room; /* for an answer; made on first use */
+    struct tl_json *token; /* the answer from `token_url`, of the last sign-in */
+    uint8_t *room;         /* for an answer; made on first use */
     enum tl_status (*http)(const struct tl_http_request *request, struct tl_http_response *response,
                            struct tl_why *why);
 };
@@ -160,6 +177,9 @@ TL_MUST_USE enum tl_status tl_exchange_get(struct tl_provider *provider,
                                            const struct tl_json *more, struct tl_json **out,
                                            struct tl_why *why);
 
+/* Gets a new token, if the login needs one. */
+TL_MUST_USE enum tl_status tl_exchange_sign_in(struct tl_provider *provider, struct tl_why *why);
+
 struct tl_item_taker {
     enum tl_status (*take)(void *host, const struct tl_json *item, struct tl_why *why);
     void *host;
@@ -172,8 +192,9 @@ TL_MUST_USE enum tl_status tl_exchange_list(struct tl_provider *provider,
 /* ---- template.c ----
  * Fills the {fields} of a request, each escaped for where it stands.
  *
- * A value of a body that begins with < is XML, and its fields are escaped for that first.  {{ is a
- * brace.  A field's own text is never searched for fields.  One thread. */
+ * A value of a body that begins with < is XML, and one that begins with {{" is JSON; its fields
+ * are escaped for that first.  {{ is a brace.  A field's own text is never searched for fields. One
+ * thread. */
 
 struct tl_request_values {
     const struct tl_json *values; /* name: text */

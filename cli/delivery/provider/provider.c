@@ -93,14 +93,19 @@ static void check_from(struct tl_fields *fields, const struct tl_yaml_node *map,
                        "'from' must be a number like +12025550100, or a short code");
 }
 
+static bool has_number(const struct tl_provider *provider)
+{
+    return provider->use.texts || provider->use.calls;
+}
+
 static void read_account(struct tl_fields *fields, const struct tl_yaml_node *map,
                          struct tl_provider *provider)
 {
     read_base_url(fields, map, provider);
-    if (!provider->use.push)
+    if (has_number(provider))
         tl_fields_need(fields, map, "from");
     read_value(fields, map, "from", provider->values);
-    if (fields->status == TL_OK && !provider->use.push)
+    if (fields->status == TL_OK && has_number(provider))
         check_from(fields, map, tl_json_get_chars(provider->values, "from"));
     read_value(fields, map, "account", provider->values);
     read_own_values(fields, tl_yaml_get(map, "values"), provider->values);
@@ -109,8 +114,7 @@ static void read_account(struct tl_fields *fields, const struct tl_yaml_node *ma
     tl_fields_need(fields, map, "secret_file");
     tl_fields_path(fields, map, "secret_file", &provider->secret_file);
     tl_fields_path(fields, map, "ca_file", &provider->ca_file);
-    provider->timeout_s = tl_setting_number(
-        fields, provider->use.push ? "push.timeout_seconds" : "provider.timeout_seconds");
+    provider->timeout_s = tl_setting_number(fields, provider->use.timeout_key);
 }
 
 static void read_description(struct tl_fields *fields, const struct tl_yaml_node *map,
@@ -140,11 +144,13 @@ static void check_together(struct tl_fields *fields, const struct tl_yaml_node *
 {
     if (provider->use.push && !tl_provider_has(provider, TL_WAY_PUSH))
         tl_fields_fail(fields, map, "the description lacks 'push'");
-    if (!provider->use.push && !tl_provider_has(provider, TL_WAY_TEXTS) &&
+    if (has_number(provider) && !tl_provider_has(provider, provider->use.texts_way) &&
         !tl_provider_has(provider, TL_WAY_VOICE))
         tl_fields_fail(fields, map, "'use' names a channel that the description lacks");
     if (provider->api.bearer && tl_yaml_get(map, "user") != NULL)
         tl_fields_fail(fields, map, "a bearer login has no 'user'; remove it");
+    if (provider->api.token_url != NULL && provider->user == NULL)
+        tl_fields_fail(fields, map, "this login needs the client's id as 'account'");
     if (!provider->api.bearer && provider->user == NULL)
         tl_fields_fail(fields, map, "a basic login needs 'account' or 'user'");
 }
@@ -176,13 +182,28 @@ struct tl_provider *tl_provider_read(struct tl_fields *fields)
     uint32_t use = 0;
 
     tl_fields_word(fields, map, "use", uses, &use);
-    return read_section(fields, map, (struct tl_api_use){.texts = use != 2, .calls = use != 1});
+    return read_section(fields, map,
+                        (struct tl_api_use){"provider.timeout_seconds", .texts_way = TL_WAY_TEXTS,
+                                            .texts = use != 2, .calls = use != 1});
 }
 
 struct tl_provider *tl_provider_read_push(struct tl_fields *fields)
 {
     return read_section(fields, tl_setting_section(fields, "push"),
-                        (struct tl_api_use){.push = true});
+                        (struct tl_api_use){"push.timeout_seconds", .push = true});
+}
+
+struct tl_provider *tl_provider_read_social(struct tl_fields *fields)
+{
+    return read_section(
+        fields, tl_setting_section(fields, "whatsapp"),
+        (struct tl_api_use){"whatsapp.timeout_seconds", .texts_way = TL_WAY_SOCIAL, .texts = true});
+}
+
+struct tl_provider *tl_provider_read_crm(struct tl_fields *fields)
+{
+    return read_section(fields, tl_setting_section(fields, "crm"),
+                        (struct tl_api_use){"crm.timeout_seconds", .crm = true});
 }
 
 void tl_provider_free(struct tl_provider *provider)
@@ -190,6 +211,7 @@ void tl_provider_free(struct tl_provider *provider)
     if (provider == NULL)
         return;
     tl_fields_close(&provider->file);
+    tl_json_free(provider->token);
     tl_json_free(provider->values);
     tl_mem_free(provider->base_url);
     tl_mem_free(provider->host);
@@ -203,7 +225,7 @@ bool tl_provider_has(const struct tl_provider *provider, enum tl_way way)
         return false;
     if (way == TL_WAY_PUSH)
         return provider->use.push && provider->api.push.send.node != NULL;
-    if (way == TL_WAY_TEXTS)
+    if (way == provider->use.texts_way)
         return provider->use.texts && provider->api.texts.send.node != NULL;
     return way == TL_WAY_VOICE && provider->use.calls && provider->api.calls.send.node != NULL;
 }

@@ -15,6 +15,9 @@ struct tl_provider;
 struct tl_provider *tl_provider_read(struct tl_fields *fields);
 /* The same of the section `push`. */
 struct tl_provider *tl_provider_read_push(struct tl_fields *fields);
+/* And of the section `whatsapp`, whose description has `texts`. */
+struct tl_provider *tl_provider_read_social(struct tl_fields *fields);
+struct tl_provider *tl_provider_read_crm(struct tl_fields *fields);
 void tl_provider_free(struct tl_provider *provider);
 /* Whether it is set up for that way.  Accepts NULL. */
 bool tl_provider_has(const struct tl_provider *provider, enum tl_way way);
@@ -59,5 +62,14 @@ TL_MUST_USE enum tl_status tl_provider_try(struct tl_provider *provider, struct 
 TL_MUST_USE enum tl_status tl_provider_replies(struct tl_provider *provider, int64_t since_s,
                                                const struct tl_inbound_taker *taker,
                                                struct tl_why *why);
+
+/* tl_provider_crm_accounts signs in, and adds to the array each account that has a customer number:
+ * {id, customer, email, phone}, all texts.  After a failure the array is incomplete. */
+TL_MUST_USE enum tl_status tl_provider_crm_accounts(struct tl_provider *provider,
+                                                    struct tl_json *accounts, struct tl_why *why);
+/* Then this writes the texts id, balance, past_due, currency, promise and link to one of them.  It
+ * never creates a record.  TL_ERR_NOT_FOUND: that one is gone. */
+TL_MUST_USE enum tl_status tl_provider_crm_update(struct tl_provider *provider,
+                                                  const struct tl_json *fields, struct tl_why *why);
 
 #endif

@@ -13,6 +13,7 @@
 
 struct reply_fetcher {
     const struct tl_api_replies *replies;
+    enum tl_way way;
     const struct tl_inbound_taker *taker;
     size_t unreadable;
 };
@@ -83,7 +84,7 @@ static enum tl_status take_text(void *host, const struct tl_json *item, struct t
     const char *text = tl_json_chars(body) != NULL ? tl_json_chars(body) : number.text;
     char key[TL_MESSAGE_TRACKING + 16u];
     const struct tl_inbound event = {.kind = kind_of(text),
-                                     .way = TL_WAY_TEXTS,
+                                     .way = fetching->way,
                                      .key = key,
                                      .address = address.text,
                                      .time_s = tl_answer_time(item, replies->time),
@@ -120,7 +121,8 @@ static struct tl_json *since_fields(int64_t since_s)
 enum tl_status tl_provider_replies(struct tl_provider *provider, int64_t since_s,
                                    const struct tl_inbound_taker *taker, struct tl_why *why)
 {
-    struct reply_fetcher fetching = {.replies = &provider->api.replies, .taker = taker};
+    struct reply_fetcher fetching = {
+        .replies = &provider->api.replies, .taker = taker, .way = provider->use.texts_way};
     const struct tl_item_taker items = {take_text, &fetching};
     struct tl_json *more;
     enum tl_status status;

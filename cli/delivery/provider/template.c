@@ -53,6 +53,15 @@ static void put_xml(struct text *out, struct tl_bytes value)
     }
 }
 
+/* Inside a JSON string.  WhatsApp takes no line break in a template's variable. */
+static void put_json(struct text *out, struct tl_bytes value)
+{
+    for (size_t i = 0; i < value.len; i++) {
+        put(out, "\\", tl_is_one_of(value.ptr[i], "\"\\") ? 1 : 0);
+        put(out, value.ptr[i] < ' ' ? (const uint8_t *)" " : &value.ptr[i], 1);
+    }
+}
+
 static const char *fail(struct tl_request_values *filling, const char *name)
 {
     if (!filling->failed && name == NULL)
@@ -108,6 +117,8 @@ static char *fill_value(struct tl_request_values *filling, const struct tl_yaml_
 {
     const char *text = node->text.len > 0 ? (const char *)node->text.ptr : "";
 
+    if (strncmp(text, "{{\"", 3) == 0)
+        return fill(filling, text, put_json);
     return fill(filling, text, text[strspn(text, TL_WHITESPACE)] == '<' ? put_xml : put_plain);
 }
 

@@ -3,6 +3,7 @@
 
 #include "base/tell.h"
 #include "records/moves.h"
+#include "work/ways.h"
 #include "workspace/inside.h"
 
 #include "tl/consumer.h"
@@ -155,8 +156,8 @@ static enum tl_status lift_stop(struct assistant_undo *u, bool on_ledger, bool *
                           "SELECT 1 FROM inbound WHERE address = ? AND kind = ? AND id <> ? AND"
                           " time_s >= ? LIMIT 1",
                           cells, 4, 0) != 0;
-    /* Only a new consent reopens push notifications. */
-    if (!*stays && on_ledger && origin.way != TL_WAY_PUSH)
+    /* Only a new consent reopens a device. */
+    if (!*stays && on_ledger && tl_ways[origin.way].address != TL_AT_DEVICE)
         status = undo_opt_out(u, &origin, why);
     if (*stays || status != TL_OK)
         return status;

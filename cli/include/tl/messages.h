@@ -167,6 +167,7 @@ struct tl_send_rules {
     bool letters;          /* demands, offers and notices go out */
     bool voice;            /* calls are made by recording */
     bool links;            /* emails, texts and letters lead to the portal */
+    bool social;           /* reminders before the due date try WhatsApp first */
     bool follows_response; /* it decides a reminder's channel, hour and wording */
     uint32_t from_min;     /* of the person's day */
     uint32_t to_min;

@@ -65,7 +65,8 @@ enum tl_way {
     TL_WAY_TEXTS,
     TL_WAY_VOICE,
     TL_WAY_PUSH,
-    TL_WAY_CALLS_IN
+    TL_WAY_CALLS_IN,
+    TL_WAY_SOCIAL
 };
 #define TL_WAYS 3u
 

@@ -67,7 +67,7 @@ static const struct {
 /* How it was said: what comes back by that way was not. */
 static struct tl_cell way_of(const struct tl_book_leaf *leaf)
 {
-    static const char *const electronic[] = {"email", "sms", "push", NULL};
+    static const char *const electronic[] = {"email", "sms", "push", "social", NULL};
     static const char *const spoken[] = {"call", "visit", "voice", NULL};
     const char *channel = tl_json_get_chars(leaf->body, "channel");
 

@@ -21,6 +21,7 @@
 #define TL_STORED_TEXTS   3u
 #define TL_STORED_VOICE   4u
 #define TL_STORED_PUSH    5u
+#define TL_STORED_SOCIAL  7u
 #define TL_STORED_OPT_OUT 2u
 
 enum tl_token_kind { TL_TOKEN_LINK, TL_TOKEN_MESSAGE_ID };

@@ -1,7 +1,10 @@
 /* Finds a person's device, and moves or ends its consent. */
 #include "devices.h"
 
+#include "address_token.h"
+
 #include "tl/clock.h"
+#include "tl/entry_words.h"
 
 #define OF_PERSON "((a.case_id = ? AND a.debtor = ?) OR (a.customer = ? AND a.customer <> ''))"
 #define CONSENTING                                                                                 \
@@ -10,15 +13,25 @@
     " AND c.kind = ? AND c.entry <> ''"
 #define NEWEST " ORDER BY a.added_ms DESC, a.address LIMIT 1"
 
-void tl_device_find(struct tl_records *records, const struct tl_address_key *key, char *out,
-                    size_t cap)
+const struct tl_device_kind *tl_device_kind_of(const char *address)
+{
+    static const struct tl_device_kind push = {"push", TL_USE_PUSH, TL_STORED_PUSH,
+                                               TL_CHANNEL_PUSH};
+    static const struct tl_device_kind social = {"whatsapp", TL_USE_SOCIAL, TL_STORED_SOCIAL,
+                                                 TL_CHANNEL_SOCIAL};
+
+    return strncmp(address, TL_SOCIAL_PREFIX, strlen(TL_SOCIAL_PREFIX)) == 0 ? &social : &push;
+}
+
+void tl_device_find(struct tl_records *records, const struct tl_address_key *key, enum tl_use use,
+                    char *out, size_t cap)
 {
     struct tl_json *words = NULL;
 
-    TL_FIRST_ROW (
-        row, records->db,
-        CONSENTING " AND NOT EXISTS (SELECT 1 FROM stopped s WHERE s.address = a.address)" NEWEST,
-        TL_VALUES(TL_ID_TEXT(&key->case_id), key->debtor, key->customer.text, TL_USE_PUSH)) {
+    TL_FIRST_ROW (row, records->db,
+                  CONSENTING
+                  " AND NOT EXISTS (SELECT 1 FROM stopped s WHERE s.address = a.address)" NEWEST,
+                  TL_VALUES(TL_ID_TEXT(&key->case_id), key->debtor, key->customer.text, use)) {
         struct tl_alias alias;
 
         tl_cell_copy(alias.text, sizeof alias.text, &row->cell[0]);
@@ -30,7 +43,7 @@ void tl_device_find(struct tl_records *records, const struct tl_address_key *key
 
 /* The index of `address` finds the rows. */
 #define END_WHERE                                                                                  \
-    "UPDATE address_consent SET entry = '', ended_leaf = 1, sealed = NULL WHERE kind = ? AND"      \
+    "UPDATE address_consent SET entry = '', ended_leaf = 1, sealed = NULL WHERE kind >= ? AND"     \
     " (case_id, debtor, address) IN (SELECT a.case_id, a.debtor, a.address FROM address a WHERE "  \
     "a.address = ?"
 

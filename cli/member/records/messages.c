@@ -69,7 +69,8 @@ struct tl_bytes tl_email_first(const char *text)
 
 bool tl_is_device(const char *address)
 {
-    return strncmp(address, TL_DEVICE_PREFIX, strlen(TL_DEVICE_PREFIX)) == 0;
+    return strncmp(address, TL_DEVICE_PREFIX, strlen(TL_DEVICE_PREFIX)) == 0 ||
+           strncmp(address, TL_SOCIAL_PREFIX, strlen(TL_SOCIAL_PREFIX)) == 0;
 }
 
 struct tl_alias tl_address_alias(const struct tl_records *records, const char *address)

@@ -17,6 +17,8 @@ struct tl_alias {
 struct tl_alias tl_alias_of(const struct tl_records *records, const char *what, const char *value);
 /* A device's address is this prefix and the token of its app, in which letter case counts. */
 #define TL_DEVICE_PREFIX "push:"
+/* Or this one and a number such as +12025550100. */
+#define TL_SOCIAL_PREFIX "whatsapp:"
 bool tl_is_device(const char *address);
 /* Of an email address in any letter case, a phone number however it is written, or a device. */
 struct tl_alias tl_address_alias(const struct tl_records *records, const char *address);

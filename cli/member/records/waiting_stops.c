@@ -63,7 +63,7 @@ int64_t tl_stop_list_lift(struct tl_records *records, const struct tl_alias *add
         records->db, "DELETE FROM stopped WHERE address IN (?, ?) AND way >= ? AND way <= ?",
         TL_VALUES(address->text,
                   tl_cell_bytes(tl_bytes(address->text, strnlen(address->text, TL_ALIAS_START))),
-                  way != NULL ? *way : 0, way != NULL ? *way : TL_STORED_PUSH));
+                  way != NULL ? *way : 0, way != NULL ? *way : TL_STORED_SOCIAL));
 }
 
 /* ---- those that wait ---- */
@@ -137,7 +137,8 @@ static enum tl_status take(struct tl_records *records, struct tl_addressed stop,
             TL_ROW_COPY(stop.address.text, row, "address");
             stop.way = (uint32_t)tl_row_int(row, "way");
         }
-    if (stop.way == TL_STORED_EMAIL || stop.way == TL_STORED_TEXTS || stop.way == TL_STORED_PUSH)
+    if (stop.way == TL_STORED_EMAIL || stop.way == TL_STORED_TEXTS || stop.way == TL_STORED_PUSH ||
+        stop.way == TL_STORED_SOCIAL)
         tl_stop_list_add(records, &stop);
     return tl_records_commit(records->db, why);
 }

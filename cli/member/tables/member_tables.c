@@ -176,6 +176,11 @@ const struct tl_records_part tl_member_parts[] = {
            " home INTEGER NOT NULL, by_hand INTEGER NOT NULL);"),
      TABLES(NO_DEBTOR("collector_rule"), NO_DEBTOR("collector_absence"),
             FIGURES("collector_account"))},
+    /* tl/crm.h.  Each value is a keyed hash of what was last read or written. */
+    {"crm",
+     STEPS("CREATE TABLE crm_account (id TEXT NOT NULL, what TEXT NOT NULL, seen TEXT NOT NULL,"
+           " PRIMARY KEY (id, what));"),
+     TABLES({"crm_account", .kept = "it has only keyed hashes, and names no debt"})},
     {"security_log",
      STEPS("CREATE TABLE security_event (id TEXT PRIMARY KEY, time_ms INTEGER NOT NULL,"
            " actor TEXT NOT NULL, address TEXT NOT NULL, act TEXT NOT NULL, subject TEXT NOT NULL);"

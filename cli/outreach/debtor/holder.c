@@ -114,7 +114,8 @@ static bool is_marked_wrong(const struct holds *h, const struct tl_id *id)
                                             (const char *)tl_row_bytes(row, "customer").ptr);
     }
     if (kind == TL_AT_DEVICE)
-        return tl_address_pin_of(h->records, &key, TL_USE_PUSH, NULL).ended_leaf != 0;
+        return tl_address_pin_of(h->records, &key, TL_USE_PUSH, NULL).ended_leaf != 0 ||
+               tl_address_pin_of(h->records, &key, TL_USE_SOCIAL, NULL).ended_leaf != 0;
     status = tl_address_status_of(h->records, &key);
     return status == TL_STATUS_WRONG_PERSON || status == TL_STATUS_REASSIGNED ||
            (kind == TL_AT_PHONE && wrong_number);

@@ -14,11 +14,11 @@ struct tl_json *tl_send_rules_copy(const struct tl_send_rules *rules)
                                     TL_INT("required", rules->max_age[i].required)));
     TL_SET(copy, TL_TREE("reminders", reminders), TL_TREE("max_age", ages),
            TL_INT("letters", rules->letters), TL_INT("voice", rules->voice),
-           TL_INT("links", rules->links), TL_INT("follows_response", rules->follows_response),
-           TL_INT("from_min", rules->from_min), TL_INT("to_min", rules->to_min),
-           TL_INT("reminder_min", rules->reminder_min), TL_INT("weekdays", rules->weekdays),
-           TL_INT("weekly_cap", rules->weekly_cap), TL_INT("daily_cap", rules->daily_cap),
-           TL_INT("surge", rules->surge));
+           TL_INT("links", rules->links), TL_INT("social", rules->social),
+           TL_INT("follows_response", rules->follows_response), TL_INT("from_min", rules->from_min),
+           TL_INT("to_min", rules->to_min), TL_INT("reminder_min", rules->reminder_min),
+           TL_INT("weekdays", rules->weekdays), TL_INT("weekly_cap", rules->weekly_cap),
+           TL_INT("daily_cap", rules->daily_cap), TL_INT("surge", rules->surge));
     return copy;
 }
 
@@ -38,6 +38,7 @@ bool tl_send_rules_take(struct tl_send_rules *out, const struct tl_json *copy)
                                   .links = number_of(tl_json_get(copy, "links")) != 0,
                                   .follows_response =
                                       number_of(tl_json_get(copy, "follows_response")) != 0,
+                                  .social = number_of(tl_json_get(copy, "social")) != 0,
                                   .from_min = number_of(tl_json_get(copy, "from_min")),
                                   .to_min = number_of(tl_json_get(copy, "to_min")),
                                   .reminder_min = number_of(tl_json_get(copy, "reminder_min")),

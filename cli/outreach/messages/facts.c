@@ -467,8 +467,10 @@ struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing
     const struct tl_due *due = &o->due.item[row->place[0].step];
     const struct tl_work_person *person = &tl_outgoing_to(o, row->place[0].step)->person;
     const char *step = step_of(&row->told[0]);
-    struct tl_json *facts =
-        TL_OBJECT(TL_FILLED("channel", tl_ways[o->request.way].word), TL_FILLED("step", step));
+    struct tl_json *facts = TL_OBJECT(
+        TL_FILLED("channel",
+                  tl_ways[o->request.way == TL_WAY_SOCIAL ? TL_WAY_TEXTS : o->request.way].word),
+        TL_FILLED("step", step));
     struct tl_json *debts;
 
     if (strcmp(step, "reminder") == 0)

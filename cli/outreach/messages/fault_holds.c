@@ -11,7 +11,8 @@
 /* So long the next channel waits while several recipients have failed alike. */
 #define DOUBT_DAYS 3
 
-static const enum tl_way ways[] = {TL_WAY_EMAIL, TL_WAY_TEXTS, TL_WAY_VOICE, TL_WAY_PUSH};
+static const enum tl_way ways[] = {TL_WAY_EMAIL, TL_WAY_TEXTS, TL_WAY_VOICE, TL_WAY_PUSH,
+                                   TL_WAY_SOCIAL};
 #define WAYS TL_COUNT(ways)
 
 static void end_hold(struct tl_records *records, enum tl_way way)

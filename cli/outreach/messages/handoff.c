@@ -182,6 +182,15 @@ static struct tl_delay wait_for_staff(struct handing *h)
     return tl_verdict_delay(h->judged.verdict);
 }
 
+/* A reminder names the customer's other debts too. */
+static bool names_late_debt(const struct handing *h)
+{
+    for (size_t i = 0; i < h->row->tolds; i++)
+        if (h->row->told[i].due.due_on < h->p->day)
+            return true;
+    return false;
+}
+
 static enum tl_status admit(struct handing *h, struct tl_why *why)
 {
     struct tl_pass *p = h->p;
@@ -203,6 +212,9 @@ static enum tl_status admit(struct handing *h, struct tl_why *why)
         wait = wait_in_doubt(h);
     if (h->put_off.given_up)
         leave(h, gave_up);
+    else if (way == TL_WAY_SOCIAL && names_late_debt(h))
+        leave(h,
+              (struct tl_delay){.reason = "this channel takes nothing past due", .lasting = true});
     else if (wait.reason != NULL)
         leave(h, wait);
     else if (!listing && tl_guards_hold(p, acts_of(h), &h->due->case_id, &verdict))

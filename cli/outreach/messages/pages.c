@@ -365,6 +365,8 @@ static enum tl_status send_page(struct page *g, struct tl_why *why)
     status = try_way(g, TL_WAY_LETTERS, FORMAL, why);
     if (status == TL_OK)
         status = send_writings(g, why);
+    if (status == TL_OK)
+        status = try_first(g, TL_WAY_SOCIAL, why);
     for (uint32_t i = 0; i < p->rules->reminder_count && status == TL_OK; i++)
         status = try_first(g, p->rules->reminders[i], why);
     for (uint32_t i = 0; i < p->rules->reminder_count && status == TL_OK; i++)

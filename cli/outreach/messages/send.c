@@ -36,6 +36,7 @@ static const struct tl_column counts[] = {TL_COLUMN("mode", "mode", WORD),
                                           TL_COLUMN("calls", "calls", NUMBER),
                                           TL_COLUMN("letters", "letters", NUMBER),
                                           TL_COLUMN("push", "push notifications", NUMBER),
+                                          TL_COLUMN("whatsapp", "WhatsApp messages", NUMBER),
                                           TL_COLUMN("unclear", "unclear", NUMBER),
                                           TL_COLUMN("flagged", "flagged by the ledger", NUMBER),
                                           TL_COLUMN("waiting", "steps not sent", NUMBER),
@@ -255,6 +256,8 @@ static enum tl_status report(struct tl_pass *p, const char *held, struct tl_why 
            TL_INT("letters", (int64_t)p->sent[TL_WAY_LETTERS]));
     if (p->sent[TL_WAY_PUSH] > 0)
         tl_json_set_int(row, "push", (int64_t)p->sent[TL_WAY_PUSH]);
+    if (p->sent[TL_WAY_SOCIAL] > 0)
+        tl_json_set_int(row, "whatsapp", (int64_t)p->sent[TL_WAY_SOCIAL]);
     tl_json_set_int(row, "unclear", (int64_t)p->unclear);
     tl_json_set_int(row, "flagged", (int64_t)p->flagged);
     if (!p->request->dry_run)

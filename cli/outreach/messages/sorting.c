@@ -93,11 +93,16 @@ static bool is_unsubscribe(const struct letter *l)
            (l->in->source == TL_MAIL_AUTOMATIC || tl_text_has(text, "automatically generated"));
 }
 
+static bool is_typed_on_phone(const struct tl_inbound *in)
+{
+    return in->way == TL_WAY_TEXTS || in->way == TL_WAY_SOCIAL;
+}
+
 static bool is_automatic(const struct letter *l)
 {
     const struct tl_inbound *in = l->in;
 
-    if (in->way == TL_WAY_TEXTS)
+    if (is_typed_on_phone(in))
         return l->parts.by_phone ||
                tl_cue_found(l->folded,
                             "^ auto reply |^ autoreply |^ automatic reply |"
@@ -221,7 +226,7 @@ void tl_sorted_mail_read(struct tl_sorted_mail *sorting, struct tl_records *reco
     sorting->dropped = in->only_if_ours && sorting->message.id[0] == '\0';
     if (written && sorting->message.id[0] == '\0')
         tl_debts_named(records, in, &sorting->debts);
-    if (in->kind == TL_INBOUND_REPLY && in->way == TL_WAY_TEXTS) {
+    if (in->kind == TL_INBOUND_REPLY && is_typed_on_phone(in)) {
         letter_init(&l, in, NULL);
         settle_kind(sorting, &l);
         letter_fini(&l);

@@ -260,7 +260,7 @@ static void add_needs(struct status_notice *t)
 
 #define TODAY(way) "SELECT count(*) FROM message WHERE day = ? AND way = " #way " AND" TL_WENT_OUT
 _Static_assert(TL_WAY_LETTERS == 0 && TL_WAY_EMAIL == 2 && TL_WAY_TEXTS == 3 && TL_WAY_VOICE == 4 &&
-                   TL_WAY_PUSH == 5 && TL_INBOUND_OPT_OUT == 2,
+                   TL_WAY_PUSH == 5 && TL_WAY_SOCIAL == 7 && TL_INBOUND_OPT_OUT == 2,
                "the records store these numbers");
 
 static void add_day(struct status_notice *t)
@@ -271,6 +271,8 @@ static void add_day(struct status_notice *t)
         {"calls", TODAY(4), "call was made today.", "calls were made today."},
         {"push", TODAY(5), "push notification went out today.",
          "push notifications went out today."},
+        {"whatsapp", TODAY(7), "WhatsApp message went out today.",
+         "WhatsApp messages went out today."},
         {"letters_written", TODAY(0), "letter was written today.", "letters were written today."},
         {"tests", "SELECT count(*) FROM message WHERE day = ? AND state = 'test'",
          "message went to the test address today.", "messages went to the test address today."},

@@ -9,7 +9,7 @@
 
 _Static_assert(TL_STORED_EMAIL == TL_WAY_EMAIL && TL_STORED_TEXTS == TL_WAY_TEXTS &&
                    TL_STORED_VOICE == TL_WAY_VOICE && TL_STORED_PUSH == TL_WAY_PUSH &&
-                   TL_STORED_OPT_OUT == TL_INBOUND_OPT_OUT,
+                   TL_STORED_SOCIAL == TL_WAY_SOCIAL && TL_STORED_OPT_OUT == TL_INBOUND_OPT_OUT,
                "the records' numbers are the library's");
 
 /* Only the member's own records take in what waits beside them. */

@@ -54,11 +54,13 @@ enum tl_way tl_trial_first_way(const struct tl_pass *p, uint8_t kind, const stru
 
     if (!tl_queue_is_reminder(kind))
         return way;
+    if (p->rules->social && kind == TL_DUE_PREDUE_REMINDER)
+        return TL_WAY_SOCIAL;
     if (tl_trial_follows_response(p, case_id))
         way = tl_response_of_debt(p->records, case_id).way;
     else if (tries(p, TL_VARIES_CHANNEL, case_id))
         way = tl_way_named(p->trial->asked);
-    return way;
+    return way != TL_WAY_SOCIAL ? way : (enum tl_way)TL_ALL_WAYS;
 }
 
 void tl_trial_dress(const struct tl_pass *p, struct tl_casebook *book, const struct tl_due *due,

@@ -398,6 +398,8 @@ static enum tl_status see_days(struct survey *s, struct tl_pass *p, struct tl_wh
         f = forecast_of(s, p->records, book, from, s->goes_on);
         if (p->rules->letters)
             status = see_way(p, &f, TL_WAY_LETTERS, DEMANDS, why);
+        if (status == TL_OK && p->rules->social)
+            status = see_way(p, &f, TL_WAY_SOCIAL, TRIAL_REMINDERS, why);
         for (uint32_t i = 0;
              i < p->rules->reminder_count && status == TL_OK && tl_trial_varies_way(p); i++)
             status = see_way(p, &f, p->rules->reminders[i], TRIAL_REMINDERS, why);

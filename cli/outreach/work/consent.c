@@ -34,6 +34,8 @@ const char *tl_address_bar(const struct tl_consent_asker *asker, const struct tl
 
     if (info->address == TL_AT_STREET || address[0] == '\0')
         return NULL;
+    if (way == TL_WAY_SOCIAL && (due->collector || due->agency))
+        return "WhatsApp's terms forbid debt collection";
     if (info->consent == TL_NEEDS_OWN_APP)
         return due->collector ? "only the creditor itself can send push notifications" : NULL;
     query.key.address = tl_address_alias(asker->records, address);

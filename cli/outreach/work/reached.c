@@ -87,7 +87,7 @@ enum tl_status tl_outgoing_complete(struct tl_outgoing *o, const struct tl_due *
                 .case_id = due->case_id,
                 .debtor = due->debtor,
                 .customer = tl_address_owner(o->records, due->owner, due->debtor, due->customer)},
-            out->device, sizeof out->device);
+            tl_ways[o->request.way].use, out->device, sizeof out->device);
     return status;
 }
 

@@ -1,6 +1,7 @@
 /* The table of channels. */
 #include "ways.h"
 
+#include "records/devices.h"
 #include "records/messages.h"
 
 #include "tl/entry.h"
@@ -40,10 +41,15 @@ const struct tl_way_info tl_ways[TL_ALL_WAYS] = {
     [TL_WAY_PUSH] = {"push", "push", "push", "-p", "push", "push", TL_WAY_EMAIL,
         .kinds = REMINDERS, .marks = TL_MARK_OPT_OUT, .channel = TL_CHANNEL_PUSH,
         .address = TL_AT_DEVICE, .stops = WAY(PUSH), .medium = TL_BY_PUSH,
-        .consent = TL_NEEDS_OWN_APP, .awaited = true},
+        .consent = TL_NEEDS_OWN_APP, .use = TL_USE_PUSH, .awaited = true},
     [TL_WAY_CALLS_IN] = {"calls_in", "phone", "call", "", "", NULL, TL_WAY_CALLS,
         .marks = TL_MARK_DISCLOSED, .channel = TL_CHANNEL_CALL,
-        .address = TL_AT_PHONE, .stops = ALL_PHONE}};
+        .address = TL_AT_PHONE, .stops = ALL_PHONE},
+    /* WhatsApp's terms forbid debt collection, so nothing that is past due goes this way. */
+    [TL_WAY_SOCIAL] = {"social", "whatsapp", "social", "-s", "social", "whatsapp", TL_WAY_EMAIL,
+        .kinds = KIND(PREDUE_REMINDER), .marks = ELECTRONIC, .channel = TL_CHANNEL_SOCIAL,
+        .address = TL_AT_DEVICE, .stops = WAY(SOCIAL), .medium = TL_BY_TEXT,
+        .consent = TL_NEEDS_OWN_APP, .use = TL_USE_SOCIAL, .awaited = true}};
 /* clang-format on */
 
 const struct tl_address_lack tl_address_lacks[TL_ADDRESS_KINDS] = {
@@ -81,7 +87,7 @@ bool tl_way_has_filler(enum tl_way way, const struct tl_work_person *person)
 enum tl_way tl_way_of_address(const char *address)
 {
     if (tl_is_device(address))
-        return TL_WAY_PUSH;
+        return (enum tl_way)tl_device_kind_of(address)->way;
     return strchr(address, '@') != NULL ? TL_WAY_EMAIL : TL_WAY_TEXTS;
 }
 

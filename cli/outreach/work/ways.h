@@ -11,7 +11,7 @@
 
 #include "tl/worklist.h"
 
-#define TL_ALL_WAYS 7u
+#define TL_ALL_WAYS 8u
 
 enum tl_address_kind { TL_AT_STREET, TL_AT_PHONE, TL_AT_EMAIL, TL_AT_DEVICE, TL_ADDRESS_KINDS };
 

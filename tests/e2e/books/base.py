@@ -44,7 +44,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         except ConnectionError:
             pass  # the test killed the client
 
-    do_GET = do_POST = do_PUT = do_DELETE = handle_any
+    do_GET = do_POST = do_PUT = do_PATCH = do_DELETE = handle_any
 
     def date_time_string(self, _timestamp=None):
         return email.utils.formatdate(self.server.books.now(), usegmt=True)

@@ -128,7 +128,7 @@ static void hand_letter(struct tl_office *office, const struct tl_outbound *mess
 static void hand_to_provider(struct tl_office *office, const struct tl_outbound *message,
                              struct tl_handoff *out)
 {
-    const size_t prefix = tl_is_device(message->to) ? strlen(TL_DEVICE_PREFIX) : 0;
+    const size_t prefix = message->way == TL_WAY_PUSH ? strlen(TL_DEVICE_PREFIX) : 0;
     struct tl_portal_ways portal;
 
     tl_portal_ways_make(&portal, office->settings.sender.portal, message->secret);

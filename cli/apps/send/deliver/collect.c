@@ -57,15 +57,19 @@ static enum tl_status ask(void *host, const struct tl_awaited *awaited, bool *fi
 
 static enum tl_status read_texts(struct tl_office *office, struct tl_why *why)
 {
+    static const enum tl_way ways[] = {TL_WAY_TEXTS, TL_WAY_SOCIAL};
     const int64_t began_s = tl_now_s();
     int64_t read_s = 0;
     enum tl_status status = tl_replies_read(office->ws, 0, &read_s, why);
 
-    if (status == TL_OK)
-        status = tl_provider_replies(office->settings.provider,
-                                     read_s != 0 ? read_s - OVERLAP_S
-                                                 : began_s - (int64_t)FIRST_DAYS * 86400,
-                                     &(struct tl_inbound_taker){take, office}, why);
+    for (size_t i = 0; i < TL_COUNT(ways) && status == TL_OK; i++) {
+        struct tl_provider *provider = tl_send_provider(&office->settings, ways[i]);
+
+        if (tl_provider_has(provider, ways[i]))
+            status = tl_provider_replies(
+                provider, read_s != 0 ? read_s - OVERLAP_S : began_s - (int64_t)FIRST_DAYS * 86400,
+                &(struct tl_inbound_taker){take, office}, why);
+    }
     return status == TL_OK ? tl_replies_read(office->ws, began_s, &read_s, why) : status;
 }
 
@@ -87,9 +91,10 @@ static enum tl_status read_provider(struct tl_office *office, struct tl_why *why
 
     office->push_unread = lacks_secret(office->settings.push, "push notifications");
     (void)lacks_secret(office->settings.provider, "calls");
-    if (tl_provider_has(office->settings.provider, TL_WAY_TEXTS))
+    if (tl_provider_has(office->settings.provider, TL_WAY_TEXTS) || office->settings.social != NULL)
         status = read_texts(office, why);
-    if (status == TL_OK && (office->settings.provider != NULL || office->settings.push != NULL))
+    if (status == TL_OK && (office->settings.provider != NULL || office->settings.push != NULL ||
+                            office->settings.social != NULL))
         status = tl_messages_awaited(office->ws, &(struct tl_awaited_asker){ask, office}, why);
     return tl_why_wrap(why, status, "cannot read replies from the provider");
 }

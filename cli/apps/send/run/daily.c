@@ -156,7 +156,8 @@ const struct tl_sent_kind tl_sent_kinds[TL_SENT_KINDS] = {
     {"sent texts", "texts", "text"},
     {"sent calls", "calls", "call"},
     {"sent letters", "letters", "letter"},
-    {"sent push", "push", "push notification"}};
+    {"sent push", "push", "push notification"},
+    {"sent whatsapp", "whatsapp", "WhatsApp message"}};
 
 static void sent_count(const struct tl_round *round, const struct tl_json *counts)
 {

@@ -31,10 +31,11 @@
 #define TL_JOB_TRIALS     "experiments"
 #define TL_JOB_STATEMENTS "statements"
 #define TL_JOB_COLLECTORS "collectors"
+#define TL_JOB_CRM        "crm"
 #define TL_JOB_SUMMARY    "summary"
 
 /* How many messages of each kind went out since the last summary: the `period` of these rows. */
-#define TL_SENT_KINDS 5u
+#define TL_SENT_KINDS 6u
 struct tl_sent_kind {
     const char *row;
     const char *key; /* in the result of `tally send` */
@@ -45,6 +46,7 @@ extern const struct tl_sent_kind tl_sent_kinds[TL_SENT_KINDS];
 /* tl_job_statements puts the month's statements into the outbox, from their day on. */
 void tl_job_statements(const struct tl_round *round);
 void tl_job_collectors(const struct tl_round *round);
+void tl_job_crm(const struct tl_round *round);
 /* tl_job_books polls the connections that are due. */
 void tl_job_books(const struct tl_round *round);
 

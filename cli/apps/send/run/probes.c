@@ -107,6 +107,8 @@ static void settings_use(struct tl_doctor *doctor, struct loaded *loaded)
     provider_check(doctor, settings->provider);
     doctor->check = "push";
     provider_check(doctor, settings->push);
+    doctor->check = "whatsapp";
+    provider_check(doctor, settings->social);
     if (settings->fields.status == TL_OK)
         bureaus_check(doctor, &loaded->plan.metro2);
 }

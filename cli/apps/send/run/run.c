@@ -306,6 +306,8 @@ static void jobs_do(const struct tl_round *round, struct tl_learner *learner)
     tl_job_bands(round);
     if (closed)
         tl_job_collectors(round);
+    if (matched)
+        tl_job_crm(round);
 }
 
 static enum tl_status problems_show(const struct routine *r, struct tl_why *why)

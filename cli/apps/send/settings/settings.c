@@ -152,7 +152,9 @@ static void read_test_address(struct tl_send_settings *settings)
 
 struct tl_provider *tl_send_provider(const struct tl_send_settings *settings, enum tl_way way)
 {
-    return way == TL_WAY_PUSH ? settings->push : settings->provider;
+    return way == TL_WAY_PUSH     ? settings->push
+           : way == TL_WAY_SOCIAL ? settings->social
+                                  : settings->provider;
 }
 
 static uint32_t ways_of(const struct tl_send_settings *settings)
@@ -181,6 +183,9 @@ enum tl_status tl_send_settings_read(struct tl_send_settings *settings, struct t
     tl_letter_settings_read(&settings->letters, fields);
     settings->provider = tl_provider_read(fields);
     settings->push = tl_provider_read_push(fields);
+    settings->social = tl_provider_read_social(fields);
+    settings->crm = tl_provider_read_crm(fields);
+    settings->crm_consumers = tl_setting_flag(fields, "crm.consumers");
     if (settings->push != NULL && settings->sender.portal == NULL)
         tl_fields_fail(fields, tl_yaml_get(root, "push"),
                        "a push notification leads to the portal, so set that up first");
@@ -189,6 +194,7 @@ enum tl_status tl_send_settings_read(struct tl_send_settings *settings, struct t
         tl_fields_fail(fields, root,
                        "'invoices' and 'attach: invoices' in 'email' need each other");
     tl_send_rules_read(&settings->rules, fields, ways_of(settings));
+    settings->rules.social = settings->social != NULL;
     settings->rules.email_limits = settings->email.limits;
     settings->letters.links = settings->rules.links = settings->sender.portal != NULL;
     read_assistant(settings);
@@ -222,7 +228,9 @@ void tl_send_settings_close(struct tl_send_settings *settings)
 {
     tl_provider_free(settings->provider);
     tl_provider_free(settings->push);
-    settings->provider = settings->push = NULL;
+    tl_provider_free(settings->social);
+    tl_provider_free(settings->crm);
+    settings->provider = settings->push = settings->social = settings->crm = NULL;
     tl_fields_close(&settings->fields);
 }
 

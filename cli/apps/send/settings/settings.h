@@ -26,7 +26,10 @@ struct tl_send_settings {
     struct tl_letter_settings letters;
     struct tl_provider *provider; /* optional */
     struct tl_provider *push;     /* optional */
-    uint64_t stamp;               /* changes with the file */
+    struct tl_provider *social;   /* likewise */
+    struct tl_provider *crm;      /* likewise */
+    bool crm_consumers;
+    uint64_t stamp; /* changes with the file */
 };
 
 /* tl_send_settings_path gives the file that a command means: --config, or the one beside the

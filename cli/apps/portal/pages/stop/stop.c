@@ -56,7 +56,8 @@ static bool describe(struct tl_page *page, const struct holder *h, struct tl_rec
         (void)tl_stop_link_read(page->ws, h->secret, is);
     TL_SET(page->data, TL_BOOL("alone", h->alone), TL_FILLED("link", h->secret),
            TL_BOOL("by_email", is->way == TL_WAY_EMAIL),
-           TL_BOOL("by_text", is->way == TL_WAY_TEXTS), TL_BOOL("by_push", is->way == TL_WAY_PUSH),
+           TL_BOOL("by_text", tl_ways[is->way].medium == TL_BY_TEXT),
+           TL_BOOL("by_push", is->way == TL_WAY_PUSH),
            TL_BOOL("by_letter", is->way == TL_WAY_LETTERS),
            TL_BOOL("by_message", h->message[0] != '\0'));
     tl_json_set_bool(page->data, "can_stop",

@@ -167,7 +167,7 @@ static const struct tl_form_field number_fields[] = {
     {                                                                                              \
         "use", "For", .look = TL_INPUT_RADIO,                                                      \
                       TL_CHOICES("texts", "Texts", "recorded_calls", "Recorded calls", "email",    \
-                                 "Email", "push", "Push notifications")                            \
+                                 "Email", "push", "Push notifications", "whatsapp", "WhatsApp")    \
     }
 static const struct tl_form_field consent_fields[] = {
     CONSENT_FIELDS,

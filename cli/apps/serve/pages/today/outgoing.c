@@ -103,6 +103,7 @@ void tl_desk_add_outgoing(struct tl_page *page, const struct tl_json *survey)
     static const char *const channels[][3] = {{"email", "email", "emails"},
                                               {"text", "text", "texts"},
                                               {"push", "push notification", "push notifications"},
+                                              {"whatsapp", "WhatsApp message", "WhatsApp messages"},
                                               {"voice", "recorded call", "recorded calls"},
                                               {"letter", "letter", "letters"}};
     const struct tl_json *sent = tl_json_get(survey, "sent");
