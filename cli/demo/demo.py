@@ -15,6 +15,7 @@ from agencies import Agency, add_agencies, write_client_file
 from creditor import NAME, Creditor
 from customers import DAY, PLACES, SPECIAL, TRADES, Town, make_customers, text_of
 from forecast import load_history, show_forecast
+from late_fee import show_late_fee
 from member import DemoError, stop
 from old_debt import Story, tell
 from outcome import (
@@ -192,7 +193,7 @@ def main() -> int:
                         choices=range(len(SPECIAL), len(PLACES) * len(TRADES) + 1), help="7 to 60 (default: 60)")
     parser.add_argument("--weeks", type=int, default=9, metavar="N", choices=range(2, 14), help="2 to 13 (default: 9)")
     parser.add_argument("--serve", action="store_true", help="add two agencies, and leave the staff's pages and the portal running")
-    parser.add_argument("--story", action="store_true", help="then follow one debt through a suit to a campaign")
+    parser.add_argument("--story", action="store_true", help="then show a late fee, and follow one debt through a suit to a campaign")
     parser.add_argument("--stop", action="store_true", help="only stop a demo that was left running")
     options = parser.parse_args()
     for ending in (signal.SIGTERM, signal.SIGHUP):  # so that the node is stopped, as after Ctrl-C
@@ -203,6 +204,7 @@ def main() -> int:
         else:
             demo(options.build.resolve(), options.dir.resolve(), options.customers, options.weeks, options.serve)
             if options.story:
+                show_late_fee(options.build.resolve(), options.dir.resolve() / "fee")
                 tell(Story(options.build.resolve(), options.dir.resolve() / "old"))
     except (DemoError, OSError, subprocess.SubprocessError) as error:
         print(f"demo: {error}", file=sys.stderr)

@@ -76,4 +76,9 @@ def demo_loop(build, _rng):
         left = subprocess.run(["grep", "-lsaF", "-f", "-", *pathlib.Path("/proc").glob("[0-9]*/cmdline")], input=str(home),
                               capture_output=True, text=True, check=False).stdout
         expect(not left, f"the demo left processes: {left}")
+        scene = subprocess.run([sys.executable, "-B", "-c", "import late_fee, pathlib, sys; late_fee.show_late_fee(*map(pathlib.Path, sys.argv[1:]))",
+                                pathlib.Path(build).resolve(), home / "fee"], cwd=SCRIPT.parent, capture_output=True, text=True, check=False)
+        told = " ".join(scene.stdout.split())
+        expect(all(words in told for words in ("has $1,000.00 for Alder", "upload a newer one", "$1,015.00 for Alder and $0.00 for Birch")),
+               told + scene.stderr)
         print(said)

@@ -36,7 +36,7 @@ const struct tl_shape tl_collectors_shape = {
     "collectors",
     "Collectors",
     {{.columns = totals},
-     {.key = "rules", .list = true, .columns = rules},
+     {.key = "team_rules", .list = true, .columns = rules},
      {.key = "collectors", .list = true, .columns = collectors}}};
 
 static struct tl_json *number_unless_zero(int64_t number)

@@ -31,9 +31,9 @@ void tl_desk_collectors(struct tl_page *page)
     if (tl_page_is_ok(page, tl_collectors_show(page->ws, sink, &why), &why)) {
         const struct tl_json *all = tl_sink_tree_value(sink);
 
-        TL_SET(page->data, TL_TREE("rules", copies_of(tl_json_get(all, "rules"))),
+        TL_SET(page->data, TL_TREE("rules", copies_of(tl_json_get(all, "team_rules"))),
                TL_TREE("collectors", copies_of(tl_json_get(all, "collectors"))),
-               TL_BOOL("in_use", tl_json_count(tl_json_get(all, "rules")) > 0),
+               TL_BOOL("in_use", tl_json_count(tl_json_get(all, "team_rules")) > 0),
                TL_TREE("waiting",
                        tl_desk_count(tl_json_get_int(all, "waiting"), "debt waits", "debts wait")));
         tl_page_show(page, "today/collectors", "Collectors");
