@@ -625,7 +625,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally person consent* NUMBER ADDRESS USE --how HOW|--withdrawn
 	Record or end consent for one number or email.
 
-	USE is texts, recorded\_calls, email, or push with ADDRESS push:TOKEN.
+	USE is texts, recorded\_calls, email, whatsapp, or push with ADDRESS push:TOKEN.
 
 *tally person hours* NUMBER FROM-TO|none
 	Record consent to contact outside the usual hours.

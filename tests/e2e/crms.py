@@ -26,7 +26,7 @@ def section(folder, vendor, url, secret, **more):
 class Imitation(Books):
     def __init__(self, folder):
         super().__init__(folder)
-        self.folder, self.rows, self.patches, self.down = folder, {}, 0, False
+        self.folder, self.rows, self.patches, self.down, self.locked = folder, {}, 0, False, set()
 
     def kind_of(self, request):
         return "list"
@@ -53,7 +53,7 @@ class Imitation(Books):
         self.down = False
 
     def patch(self, key, values):
-        if key not in self.rows or set(values) - set(self.FIELDS):
+        if key not in self.rows or self.rows[key][self.NUMBER] in self.locked or set(values) - set(self.FIELDS):
             return False
         self.rows[key] |= values
         self.patches += 1
@@ -104,7 +104,7 @@ class Salesforce(Imitation):
             records = [{"Id": key, "Phone": None, **row} for key, row in self.rows.items()]
             more = {"nextRecordsUrl": f"{self.PATH}/query/01g-{start + PAGE}"} if records[start + PAGE:] else {}
             return Answer(200, {"totalSize": len(records), "done": not more, "records": records[start:start + PAGE], **more})
-        if request.method == "PATCH" and self.patch(request.path.removeprefix(self.PATH + "/sobjects/Account/"), json.loads(request.body)):
+        if request.method == "PATCH" and b'"Balance__c":""' not in request.body.replace(b" ", b"") and self.patch(request.path.removeprefix(self.PATH + "/sobjects/Account/"), json.loads(request.body)):
             return Answer(204, b"")
         return Answer(400, [{"errorCode": "INVALID_FIELD"}])
 
@@ -139,8 +139,21 @@ def story(build, make):
         same([float(crm.figures(number)[1]) for number in ("K1", "K2")], [60, 0], "past due after the payments")
         same(email_of("K1"), "new@example.com", "the changed address")
 
+        acme.tally("invoice", "J-1", "7.00", "--customer", "K3J", "--name", "Warehouse", "--due", "2070-08-01")
+        acme.tally("customer", "change", "K3J", "--parent", "K3")
+        crm.add("K2", "twin@example.com")
+        round_()
+        same(float(crm.figures("K3")[0]), 157, "the balance with a job")
+        expect(not any(crm.figures("K2")) and email_of("K2") == "gap@example.com", f"a shared number has {crm.figures('K2')}")
+        if isinstance(crm, Imitation):
+            crm.locked.add("K1")
+            acme.tally("pay", "INV-1", "1.00")
+            acme.tally("pay", "J-1", "2.00")
+            expect("such as 1000" in round_(8), "nobody hears of the refusal")
+            same(crm.figures("K3")[0], "155.00", "the balance after a refused account")
+
         acme.morning(11)
-        acme.load([invoice(1, 1, "60.00"), *debts[2:]])
+        acme.load([invoice(1, 1, "59.00"), *debts[2:]], "--yes")
         sent = len(acme.server.messages)
         with crm.outage():
             expect("cannot update the CRM" in round_(None) + acme.tally("run", "--summary", code=None), "nobody hears of the outage")

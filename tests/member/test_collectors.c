@@ -107,6 +107,12 @@ static void a_person_stays_with_one_collector(void **state)
     tally("collectors away lee");
     same(in_charge(6), "lee");
 
+    tally("customer link K4 K5");
+    tally("collectors assign");
+    tally("customer assign K5 --staff luis");
+    same(text(tally("collectors assign"), "assigned"), "12");
+    same(in_charge(4), "luis");
+
     tally("pay INV-8 50.00");
     same(fields(find(tl_json_get(tally("collectors"), "collectors"), "login", "lee"),
                 "debts owed_minor collected_minor"),

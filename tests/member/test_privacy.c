@@ -69,7 +69,10 @@ static void the_export_has_every_store_and_one_person(void **state)
 
     rows = tally("person export INV-1 --debtor 1 --purpose test");
     has(text(rows, ""), "Jointname");
-    lacks(text(rows, ""), "own-", "Marlow", "INV-2");
+    lacks(text(rows, ""), "own-", "Marlow", "INV-2", "salt");
+    tally("customer change K3 --parent K1");
+    tally_prints(0, "person export INV-1 --purpose test");
+    has(said(), "has jobs or a parent");
 }
 
 static const struct tl_json *totals(void)

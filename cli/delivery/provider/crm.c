@@ -55,6 +55,8 @@ enum tl_status tl_provider_crm_update(struct tl_provider *provider, const struct
 
     if (status == TL_OK && exchange.code / 100 != 2)
         status = tl_exchange_refusal(provider, &exchange, why);
+    if (exchange.code == 400 || exchange.code == 409 || exchange.code == 422)
+        status = TL_ERR_REFUSED;
     tl_json_free(exchange.answer);
     return status;
 }

@@ -318,8 +318,9 @@ static void read_crm(const struct description_reader *reading, const struct tl_y
     need_text(fields, accounts, "customer", &out->customer);
     tl_fields_text(fields, accounts, "email", &out->email);
     tl_fields_text(fields, accounts, "phone", &out->phone);
-    read_request(reading, need_map(fields, crm, "update", WORDS(REQUEST_KEYS)), &writing,
-                 &out->update);
+    read_request(reading, need_map(fields, crm, "update", WORDS(REQUEST_KEYS, "empty_is_null")),
+                 &writing, &out->update);
+    tl_fields_flag(fields, out->update.node, "empty_is_null", &out->update.nulls);
 }
 
 void tl_api_read(struct tl_fields *fields, const struct tl_yaml_node *map,

@@ -99,7 +99,8 @@ enum tl_status tl_exchange(struct tl_provider *provider, const struct tl_provide
                            const struct tl_json *more, struct tl_provider_exchange *out,
                            struct tl_why *why)
 {
-    struct tl_request_values filling = {.values = provider->values, .more = more};
+    struct tl_request_values filling = {
+        .values = provider->values, .more = more, .nulls = request->nulls};
     struct tl_filled filled;
     enum tl_status status;
 

@@ -43,6 +43,7 @@ struct tl_provider_request {
     const struct tl_yaml_node *node; /* NULL: not described */
     bool get;
     bool patch;
+    bool nulls;      /* an empty text in its JSON is null */
     const char *url; /* a template, after the base URL */
     const struct tl_yaml_node *form;
     const struct tl_yaml_node *json;
@@ -200,6 +201,7 @@ struct tl_request_values {
     const struct tl_json *values; /* name: text */
     const struct tl_json *more;   /* likewise */
     struct tl_json *used;         /* gets the name of each field that was filled; optional */
+    bool nulls;
     bool failed;
     struct tl_why why;
 };

@@ -68,7 +68,8 @@ TL_MUST_USE enum tl_status tl_provider_replies(struct tl_provider *provider, int
 TL_MUST_USE enum tl_status tl_provider_crm_accounts(struct tl_provider *provider,
                                                     struct tl_json *accounts, struct tl_why *why);
 /* Then this writes the texts id, balance, past_due, currency, promise and link to one of them.  It
- * never creates a record.  TL_ERR_NOT_FOUND: that one is gone. */
+ * never creates a record.  TL_ERR_NOT_FOUND: that one is gone.  TL_ERR_REFUSED: the CRM
+ * does not take these values for it. */
 TL_MUST_USE enum tl_status tl_provider_crm_update(struct tl_provider *provider,
                                                   const struct tl_json *fields, struct tl_why *why);
 

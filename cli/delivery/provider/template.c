@@ -147,7 +147,9 @@ static struct tl_json *scalar_of(struct tl_request_values *filling, const struct
     const size_t digits = strspn(text, "0123456789");
     struct tl_json *value;
 
-    if (bare && (strcmp(text, "true") == 0 || strcmp(text, "false") == 0))
+    if (filling->nulls && text[0] == '\0')
+        value = tl_json_null();
+    else if (bare && (strcmp(text, "true") == 0 || strcmp(text, "false") == 0))
         value = tl_json_bool(text[0] == 't');
     else if (bare && digits > 0 && digits <= 18 && text[digits] == '\0' &&
              (text[0] != '0' || digits == 1))

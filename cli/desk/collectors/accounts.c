@@ -45,6 +45,23 @@ static uint64_t clients_of(const struct tl_crew *crew, const struct tl_db_row *r
     return bits;
 }
 
+/* Queues read a debt's own customer, and lists the one that it is linked to. */
+static void take_link(struct debt_joiner *j, size_t i)
+{
+    struct tl_records *records = j->crew->records;
+    const struct tl_crew_debt link = {.id = j->debts.item[i].id,
+                                      .customer =
+                                          tl_customer_id_of_case(records, &j->debts.item[i].id),
+                                      .is_link = true,
+                                      .person = i};
+
+    if (strcmp(link.customer.text, j->debts.item[i].customer.text) == 0)
+        return;
+    TL_APPEND(j->debts.item, j->debts.count, j->debts.cap, link);
+    j->debts.item[i + 1u].in_charge = tl_customer_care(records, &link.customer).staff;
+    join(j, i, link.customer.text);
+}
+
 static void take_debt(struct debt_joiner *j, const struct tl_db_row *row)
 {
     struct tl_records *records = j->crew->records;
@@ -59,7 +76,9 @@ static void take_debt(struct debt_joiner *j, const struct tl_db_row *row)
 
     if (!tl_cell_to_case(&debt.id, tl_row_cell(row, "case_id")))
         return;
-    debt.customer = tl_customer_id_of_case(records, &debt.id);
+    debt.customer = tl_customer_copy_of(records, &debt.id).customer;
+    if (debt.customer.text[0] == '\0')
+        debt.customer = tl_customer_id_of_case(records, &debt.id);
     care = tl_customer_care(records, &debt.customer);
     debt.in_charge = care.staff;
     TL_APPEND(j->debts.item, j->debts.count, j->debts.cap, debt);
@@ -67,6 +86,7 @@ static void take_debt(struct debt_joiner *j, const struct tl_db_row *row)
     join(j, i, key);
     join(j, i, debt.customer.text);
     join(j, i, care.parent.text);
+    take_link(j, i);
     TL_FEW_ROWS (tie, j->crew->book->db, "SELECT mark FROM tie WHERE case_id = ?",
                  TL_VALUES(TL_ID_TEXT(&debt.id))) {
         TL_FORMAT(key, "tie %" PRId64, tl_row_int(tie, "mark"));

@@ -13,6 +13,7 @@
 struct account {
     const struct tl_crew_debt *debt;
     size_t count;
+    int64_t load;       /* those that are no links */
     int64_t owed_minor; /* only to order accounts, so currencies may mix */
     bool needs_person;
     const struct tl_collector_rule *rule; /* NULL: none fits */
@@ -95,6 +96,7 @@ static struct account account_of(const struct tl_crew *r, const struct tl_crew_d
         struct tl_collector *home;
         const enum choice choice = choice_of(r, d, &home);
 
+        a.load += !d->is_link;
         a.owed_minor += d->owed_minor;
         a.needs_person = a.needs_person || d->needs_person || d->in_charge != 0;
         if (choice > best) {
@@ -151,8 +153,8 @@ static int by_difficulty(const void *one, const void *other)
 
     if (choices(a) != choices(b))
         return choices(a) < choices(b) ? -1 : 1;
-    if (a->count != b->count)
-        return a->count > b->count ? -1 : 1;
+    if (a->load != b->load)
+        return a->load > b->load ? -1 : 1;
     if (a->owed_minor != b->owed_minor)
         return a->owed_minor > b->owed_minor ? -1 : 1;
     return a->debt < b->debt ? -1 : a->debt > b->debt;
@@ -165,7 +167,7 @@ static void choose(const struct tl_crew *r, struct account *a)
         a->now = a->home;
         return;
     }
-    a->now->load += (int64_t)a->count;
+    a->now->load += a->load;
     if (a->home != NULL)
         return;
     /* One from outside the team only stands in. */
@@ -201,7 +203,7 @@ static void assign(const struct tl_crew *r, const struct tl_crew_debts *debts)
     for (size_t i = 0; i < debts->count; i += all[count++].count) {
         all[count] = account_of(r, &debts->item[i], tl_crew_person_end(debts, i) - i);
         if (all[count].now != NULL)
-            all[count].now->load += (int64_t)all[count].count;
+            all[count].now->load += all[count].load;
     }
     qsort(all, count, sizeof *all, by_difficulty);
     for (struct account *a = all; a < all + count; a++) {

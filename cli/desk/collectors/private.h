@@ -56,6 +56,7 @@ struct tl_crew_debt {
     int64_t days;
     uint64_t clients; /* bit n: it is of the client that rule n names */
     bool needs_person;
+    bool is_link;  /* no debt: it stands for the customer that one is linked to */
     size_t person; /* the same for all of a person's debts */
 };
 struct tl_crew_debts {

@@ -16,21 +16,21 @@ static const struct tl_column rules[] = {
     TL_COLUMN("rule", "rule", NUMBER),
     TL_COLUMN("team", "team", PROSE),
     TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
-    TL_COLUMN("least_owed_minor", "owed from", MONEY),
-    TL_COLUMN("least_days", "days from", NUMBER),
-    TL_COLUMN("client", "client", TEXT),
-    TL_COLUMN("language", "language", TEXT),
-    TL_COLUMN("least_risk", "risk from", NUMBER),
+    TL_COLUMN("least_owed_minor", "owed from", MONEY, .sparse = true),
+    TL_COLUMN("least_days", "days from", NUMBER, .sparse = true),
+    TL_COLUMN("client", "client", TEXT, .sparse = true),
+    TL_COLUMN("language", "language", TEXT, .sparse = true),
+    TL_COLUMN("least_risk", "risk from", NUMBER, .sparse = true),
     TL_COLUMN_END};
 static const struct tl_column collectors[] = {
-    TL_COLUMN("login", "collector", TEXT),
-    TL_COLUMN("debts", "debts", NUMBER),
+    TL_COLUMN("login", "collector", TEXT, .rank = 1),
+    TL_COLUMN("debts", "debts", NUMBER, .rank = 2),
     TL_COLUMN("due", "due", NUMBER),
     TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
-    TL_COLUMN("owed_minor", "owed", MONEY),
-    TL_COLUMN("collected_minor", "paid in 30 days", MONEY),
-    TL_COLUMN("away_from", "away from", DATE),
-    TL_COLUMN("away_until", "through", DATE),
+    TL_COLUMN("owed_minor", "owed", MONEY, .rank = 3),
+    TL_COLUMN("collected_minor", "paid in 30 days", MONEY, .rank = 4),
+    TL_COLUMN("away_from", "away from", DATE, .sparse = true),
+    TL_COLUMN("away_until", "through", DATE, .sparse = true),
     TL_COLUMN_END};
 const struct tl_shape tl_collectors_shape = {
     "collectors",
@@ -52,7 +52,8 @@ static struct tl_json *rule_row(const struct tl_collector_rule *rule, size_t pla
     for (size_t i = 0; i < rule->size; i++)
         at += (size_t)snprintf(team + at, sizeof team - at, "%s%s", i > 0 ? ", " : "",
                                rule->team[i]->login);
-    return TL_OBJECT(TL_INT("rule", (int64_t)place + 1), TL_STR("team", team),
+    return TL_OBJECT(TL_INT("rule", (int64_t)place + 1),
+                     TL_STR("team", rule->size > 0 ? team : "nobody: all have left the staff"),
                      TL_INT("currency", rule->currency),
                      TL_TREE("least_owed_minor", number_unless_zero(rule->least_minor)),
                      TL_TREE("least_days", number_unless_zero(rule->least_days)),
@@ -91,6 +92,8 @@ static void add_load(const struct tl_crew *r, struct tl_json *sums, struct tl_js
         const struct tl_collector *one = tl_crew_find(r, debt->in_charge);
         struct tl_json *row = one != NULL ? row_of(sums, one, debt->currency) : NULL;
 
+        if (debt->is_link)
+            continue;
         add_to(total, "assigned", one != NULL);
         add_to(total, "waiting", one == NULL && debt->needs_person);
         if (row != NULL) {

@@ -21,20 +21,43 @@ struct crm_follower {
     struct tl_crm_round *round;
     struct tl_json *customers; /* the roll's rows, by customer number */
     struct tl_json *accounts;  /* the CRM's, likewise */
+    struct tl_json *jobs;      /* the roll's rows, by their parents' ids */
 };
 
-static struct tl_json *by_number(const struct tl_json *rows)
+static void file_under(struct tl_json *index, const char *key, const struct tl_json *row)
 {
-    struct tl_json *index = tl_json_object();
+    if (key[0] == '\0')
+        return;
+    if (tl_json_get(index, key) == NULL)
+        tl_json_set(index, key, tl_json_array());
+    tl_json_add((struct tl_json *)tl_json_get(index, key), tl_json_keep(row));
+}
 
-    TL_EACH_ITEM (row, rows) {
-        const char *number = tl_json_get_str(row, "customer");
+static struct tl_customer_id id_of(const char *text)
+{
+    struct tl_customer_id id;
 
-        if (tl_json_get(index, number) == NULL)
-            tl_json_set(index, number, tl_json_array());
-        tl_json_add((struct tl_json *)tl_json_get(index, number), tl_json_keep(row));
+    TL_FORMAT(id.text, "%.32s", text);
+    return id;
+}
+
+static void file_all(const struct crm_follower *f, const struct tl_json *customers)
+{
+    TL_EACH_ITEM (account, f->round->accounts)
+        file_under(f->accounts, tl_json_get_str(account, "customer"), account);
+    TL_EACH_ITEM (row, customers) {
+        const struct tl_customer_id id = id_of(tl_json_get_str(row, "id"));
+        const struct tl_customer_care care = tl_customer_care(f->records, &id);
+
+        file_under(f->customers, tl_json_get_str(row, "customer"), row);
+        file_under(f->jobs, care.parent.text, row);
     }
-    return index;
+}
+
+static void note(struct tl_crm_accounts *some, const char *id)
+{
+    if (some->count++ == 0)
+        TL_FORMAT(some->first, "%.60s", id);
 }
 
 /* ---- what was last read or written ---- */
@@ -69,26 +92,15 @@ static enum tl_status remember(const struct crm_follower *f, const char *id, con
 
 /* ---- contacts ---- */
 
-static bool others_disagree(const struct crm_follower *f, const struct tl_json *account,
-                            const char *what)
-{
-    TL_EACH_ITEM (other, tl_json_get(f->accounts, tl_json_get_str(account, "customer")))
-        if (tl_json_get_str(other, what)[0] != '\0' &&
-            !tl_json_has_str(other, what, tl_json_get_str(account, what)))
-            return true;
-    return false;
-}
-
 /* At first sight nothing tells which side is newer, so the CRM only fills a gap. */
 static bool may_replace(const struct crm_follower *f, const char *customer, const char *what,
                         enum sighting sighting)
 {
     const uint32_t part = strcmp(what, "email") == 0 ? TL_DETAIL_EMAIL : TL_DETAIL_PHONE;
+    const struct tl_customer_id id = id_of(customer);
     struct tl_customer_record record;
-    struct tl_customer_id id;
     bool may;
 
-    TL_FORMAT(id.text, "%.32s", customer);
     tl_customer_record_get(f->records, &id, &record);
     may = record.stored && !record.erased && tl_details_mark(record.details, part)[0] == '\0' &&
           (sighting == CHANGED || tl_json_get_str(record.details, what)[0] == '\0');
@@ -107,8 +119,15 @@ static enum tl_status change(const struct crm_follower *f, const char *customer,
 
     tl_sink_free(sink);
     tl_json_free(details);
-    f->round->taken += status == TL_OK;
     return status;
+}
+
+/* Such as "n/a".  The record checks an email address itself. */
+static bool is_filler(const char *what, const char *value)
+{
+    char number[TL_PHONE_TEXT];
+
+    return strcmp(what, "phone") == 0 && !tl_phone_dialable(number, value);
 }
 
 static enum tl_status take_contact(const struct crm_follower *f, const struct tl_json *account,
@@ -122,115 +141,145 @@ static enum tl_status take_contact(const struct crm_follower *f, const struct tl
     if (sighting == SAME)
         return TL_OK;
     if (value[0] != '\0' && may_replace(f, customer, what, sighting))
-        status = others_disagree(f, account, what) ? TL_ERR_USAGE
-                                                   : change(f, customer, what, value, why);
+        status = is_filler(what, value) ? TL_ERR_USAGE : change(f, customer, what, value, why);
     if (status != TL_ERR_USAGE)
         return status == TL_OK ? remember(f, id, what, value, why) : status;
-    f->round->refused++;
+    note(&f->round->invalid, id);
     *why = (struct tl_why){0};
     return TL_OK;
 }
 
 /* ---- figures ---- */
 
-struct customer_facts {
+/* Of a customer and its jobs. */
+struct crm_figures {
+    int64_t currency; /* 0: nothing was ever owed */
+    int64_t net_minor;
+    int64_t past_due_minor;
+    bool mixed; /* it owes in several currencies */
     bool consumer;
     char promise_on[TL_DATE_TEXT];
 };
 
-static struct customer_facts facts_of(const struct crm_follower *f, const char *number)
+static void add_row(const struct crm_follower *f, struct crm_figures *sum,
+                    const struct tl_json *row)
 {
-    struct customer_facts facts = {.consumer = false};
+    const int64_t currency = tl_json_get_int(row, "currency");
+    const bool owes =
+        tl_json_get_int(row, "net_minor") != 0 || tl_json_get_int(row, "past_due_minor") != 0;
+    const bool owed = sum->net_minor != 0 || sum->past_due_minor != 0;
 
+    sum->mixed = sum->mixed || (owes && owed && currency != sum->currency);
+    sum->currency = owes || sum->currency == 0 ? currency : sum->currency;
+    sum->net_minor += tl_json_get_int(row, "net_minor");
+    sum->past_due_minor += tl_json_get_int(row, "past_due_minor");
     TL_FEW_ROWS (
-        row, f->book->db,
+        found, f->book->db,
         "SELECT count(CASE WHEN c.debt_class = 'consumer' THEN 1 END) AS consumer,"
         " coalesce(min(CASE WHEN c.ended = 0 THEN c.promise_on END), '') AS promise FROM name n"
         " JOIN case_now c ON c.case_id = n.case_id WHERE n.customer = ? AND c.party <> 0",
-        TL_VALUES(number)) {
-        facts.consumer = tl_row_int(row, "consumer") > 0;
-        TL_ROW_COPY(facts.promise_on, row, "promise");
+        TL_VALUES(tl_json_get_str(row, "customer"))) {
+        char day[TL_DATE_TEXT];
+
+        sum->consumer = sum->consumer || tl_row_int(found, "consumer") > 0;
+        TL_ROW_COPY(day, found, "promise");
+        if (day[0] != '\0' && (sum->promise_on[0] == '\0' || strcmp(day, sum->promise_on) < 0))
+            TL_COPY(sum->promise_on, day);
     }
-    return facts;
 }
 
-static enum tl_status write_figures(const struct crm_follower *f, const char *id,
-                                    const struct tl_json *row, const char *promise_on,
-                                    struct tl_why *why)
+static struct tl_json *fields_of(const struct crm_follower *f, const char *id, const char *customer,
+                                 const struct crm_figures *sum)
 {
-    const int64_t number = tl_json_get_int(row, "currency");
     const struct tl_currency *currency =
-        tl_currency_numbered(number != 0 ? (uint32_t)number : TL_USD);
+        tl_currency_numbered(sum->currency != 0 ? (uint32_t)sum->currency : TL_USD);
     char link[400];
-    struct tl_json *fields;
-    enum tl_status status = TL_OK;
-    char *text;
 
-    TL_FORMAT(link, "%.300s/customers/%.32s", f->round->pages, tl_json_get_str(row, "id"));
-    fields = TL_OBJECT(TL_STR("id", id), TL_STR("currency", number != 0 ? currency->code : ""),
-                       TL_STR("balance", TL_MONEY(tl_json_get_int(row, "net_minor"),
-                                                  currency->number, TL_MONEY_PLAIN)),
-                       TL_STR("past_due", TL_MONEY(tl_json_get_int(row, "past_due_minor"),
-                                                   currency->number, TL_MONEY_PLAIN)),
-                       TL_STR("promise", promise_on), TL_STR("link", link));
-    text = tl_json_dump_sorted(fields);
-    if (compare(f, id, "figures", text) != SAME) {
-        f->round->more = f->round->written == f->round->writes_max;
-        status = f->round->more ? TL_ERR_NOT_FOUND : f->round->write(f->round->host, fields, why);
+    TL_FORMAT(link, "%.300s/customers/%.32s", f->round->pages, customer);
+    return TL_OBJECT(
+        TL_STR("id", id), TL_STR("currency", sum->currency != 0 ? currency->code : ""),
+        TL_STR("balance", TL_MONEY(sum->net_minor, currency->number, TL_MONEY_PLAIN)),
+        TL_STR("past_due", TL_MONEY(sum->past_due_minor, currency->number, TL_MONEY_PLAIN)),
+        TL_STR("promise", sum->promise_on), TL_STR("link", link));
+}
+
+/* It takes the fields.  One account that the CRM refuses must not keep the others waiting. */
+static enum tl_status write_fields(const struct crm_follower *f, struct tl_json *fields,
+                                   struct tl_why *why)
+{
+    const char *id = tl_json_get_str(fields, "id");
+    char *text = tl_json_dump_sorted(fields);
+    enum tl_status status = TL_OK;
+
+    f->round->more = f->round->written == f->round->writes_max;
+    if (!f->round->more && compare(f, id, "figures", text) != SAME) {
+        status = f->round->write(f->round->host, fields, why);
         f->round->written += status == TL_OK;
+        if (status == TL_ERR_REFUSED)
+            note(&f->round->rejected, id);
         if (status == TL_OK)
             status = remember(f, id, "figures", text, why);
     }
     tl_mem_free(text);
     tl_json_free(fields);
-    return status == TL_ERR_NOT_FOUND ? TL_OK : status;
+    return status == TL_ERR_NOT_FOUND || status == TL_ERR_REFUSED ? TL_OK : status;
+}
+
+/* Figures that are no longer kept up would mislead. */
+static enum tl_status clear_figures(const struct crm_follower *f, const char *id,
+                                    struct tl_why *why)
+{
+    if (compare(f, id, "figures", "") == FIRST_TIME)
+        return TL_OK;
+    return write_fields(f,
+                        TL_OBJECT(TL_STR("id", id), TL_STR("currency", ""), TL_STR("balance", ""),
+                                  TL_STR("past_due", ""), TL_STR("promise", ""),
+                                  TL_STR("link", "")),
+                        why);
 }
 
 /* ---- one account ---- */
 
-/* NULL: no one row says what the customer owes. */
-static const struct tl_json *row_of(const struct tl_json *rows)
-{
-    const struct tl_json *found = tl_json_at(rows, 0);
-
-    TL_EACH_ITEM (row, rows) {
-        const bool owes = tl_json_get_int(row, "net_minor") != 0;
-
-        if (!tl_json_has_str(row, "id", tl_json_get_str(found, "id")) ||
-            (row != found && owes && tl_json_get_int(found, "net_minor") != 0))
-            return NULL;
-        found = owes ? row : found;
-    }
-    return found;
-}
-
 static enum tl_status follow_account(const struct crm_follower *f, const struct tl_json *account,
                                      struct tl_why *why)
 {
+    const char *id = tl_json_get_str(account, "id");
     const char *number = tl_json_get_str(account, "customer");
     const struct tl_json *rows = tl_json_get(f->customers, number);
-    const struct tl_json *row = row_of(rows);
-    const struct customer_facts facts = facts_of(f, number);
-    enum tl_status status = tl_db_status(f->book->db, why);
+    const char *customer = tl_json_get_str(tl_json_at(rows, 0), "id");
+    bool ambiguous = tl_json_count(tl_json_get(f->accounts, number)) > 1;
+    struct crm_figures sum = {.currency = 0};
+    enum tl_status status;
 
-    if (status != TL_OK || (facts.consumer && !f->round->consumers))
-        return status;
-    if (row == NULL) {
-        *(rows == NULL ? &f->round->unknown : &f->round->ambiguous) += 1;
-        return TL_OK;
+    TL_EACH_ITEM (row, rows) {
+        ambiguous = ambiguous || !tl_json_has_str(row, "id", customer);
+        add_row(f, &sum, row);
     }
-    status = take_contact(f, account, tl_json_get_str(row, "id"), "email", why);
+    TL_EACH_ITEM (job, tl_json_get(f->jobs, customer))
+        add_row(f, &sum, job);
+    status = tl_db_status(f->book->db, why);
+    if (status != TL_OK)
+        return status;
+    if (rows == NULL || ambiguous || sum.mixed) {
+        note(rows == NULL ? &f->round->unknown : &f->round->ambiguous, id);
+        return clear_figures(f, id, why);
+    }
+    if (sum.consumer && !f->round->consumers)
+        return clear_figures(f, id, why);
+    status = take_contact(f, account, customer, "email", why);
     if (status == TL_OK)
-        status = take_contact(f, account, tl_json_get_str(row, "id"), "phone", why);
-    return status == TL_OK
-               ? write_figures(f, tl_json_get_str(account, "id"), row, facts.promise_on, why)
-               : status;
+        status = take_contact(f, account, customer, "phone", why);
+    return status == TL_OK ? write_fields(f, fields_of(f, id, customer, &sum), why) : status;
 }
 
 enum tl_status tl_crm_follow(struct tl_workspace *ws, struct tl_crm_round *round,
                              struct tl_why *why)
 {
-    struct crm_follower f = {.ws = ws, .round = round, .accounts = by_number(round->accounts)};
+    struct crm_follower f = {.ws = ws,
+                             .round = round,
+                             .customers = tl_json_object(),
+                             .accounts = tl_json_object(),
+                             .jobs = tl_json_object()};
     struct tl_sink *sink = tl_sink_tree();
     struct tl_json *roll = NULL;
     enum tl_status status = tl_workspace_records(ws, &f.records, why);
@@ -244,11 +293,12 @@ enum tl_status tl_crm_follow(struct tl_workspace *ws, struct tl_crm_round *round
     if (status == TL_OK)
         status = tl_workspace_book(ws, &f.book, why);
     if (status == TL_OK)
-        f.customers = by_number(tl_json_get(tl_sink_tree_value(sink), "customers"));
+        file_all(&f, tl_json_get(tl_sink_tree_value(sink), "customers"));
     for (size_t i = 0; i < tl_json_count(round->accounts) && status == TL_OK && !round->more; i++)
         status = follow_account(&f, tl_json_at(round->accounts, i), why);
     tl_json_free(f.customers);
     tl_json_free(f.accounts);
+    tl_json_free(f.jobs);
     tl_json_free(roll);
     tl_sink_free(sink);
     return status;

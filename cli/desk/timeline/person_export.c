@@ -3,6 +3,7 @@
 
 #include "base/card_numbers.h"
 #include "base/mem.h"
+#include "base/tell.h"
 #include "mapping/column_role.h"
 #include "people/follow.h"
 #include "people/index.h"
@@ -84,7 +85,7 @@ static void add_text(struct person_export *e, const char *field, const char *tex
 {
     char *value;
 
-    if (text == NULL || text[0] == '\0')
+    if (text == NULL || text[0] == '\0' || strcmp(field, "salt") == 0)
         return;
     value = tl_mem_copy(text, strlen(text));
     tl_card_numbers_mask(value);
@@ -307,6 +308,19 @@ static struct tl_indexed_list debts_of(struct person_export *e, struct tl_debtor
     return debts;
 }
 
+/* A job may be another person, such as a tenant, so staff decide. */
+static void warn_of_family(const struct person_export *e, const struct tl_id *debt)
+{
+    const struct tl_customer_id id = tl_customer_id_of_case(e->records, debt);
+    struct tl_json *jobs = id.text[0] != '\0' ? tl_customer_jobs(e->records, &id) : NULL;
+
+    if (tl_json_count(jobs) > 0 || tl_customer_care(e->records, &id).parent.text[0] != '\0')
+        tl_warn(tl_workspace_listener(e->ws), NULL,
+                "this customer has jobs or a parent, which may be left out; export each that is "
+                "the same person too");
+    tl_json_free(jobs);
+}
+
 enum tl_status tl_person_export(struct tl_workspace *ws,
                                 const struct tl_person_export_request *request,
                                 struct tl_sink *sink, struct tl_why *why)
@@ -330,6 +344,7 @@ enum tl_status tl_person_export(struct tl_workspace *ws,
         return status;
     e.rows = tl_json_array();
     e.seen = tl_json_object();
+    warn_of_family(&e, &who.debt);
     debts = debts_of(&e, who);
     for (size_t i = 0; i < debts.count && status == TL_OK; i++)
         if (debts.item[i].state == TL_INDEXED_PLAIN)

@@ -15,6 +15,8 @@
 
 #include "tl/reg_f.h"
 
+#define REPLY_HOUR_DAYS 5
+
 #define DEMAND_DAYS 14 /* without a figure in the policy */
 #define WEEK_DAYS   7
 #define REST_DAYS   3
@@ -381,8 +383,10 @@ int64_t tl_timing_best(const struct tl_pass *p, const struct tl_due *due,
                   TL_VALUES(message->customer.text, TL_INBOUND_REPLY, TL_WAY_SCRUB), 0);
     const struct tl_moment replied = tl_due_moment(due, replied_s);
     const int64_t last_min = (int64_t)p->rules->to_min - 60;
+    /* The routine may never run at that hour, so the wait has an end. */
+    const bool awaits_reply_hour = replied_s != 0 && p->day - due->step_on <= REPLY_HOUR_DAYS;
     const int64_t replied_min =
-        replied_s != 0 ? (int64_t)(tl_moment_minute(&replied) / 60) * 60 : 0;
+        awaits_reply_hour ? (int64_t)(tl_moment_minute(&replied) / 60) * 60 : 0;
     const int64_t chosen_min = tl_trial_minute(p, due);
     const int64_t hour_min = replied_min > chosen_min ? replied_min : chosen_min;
     int64_t best_s = time_at(p->day, hour_min < last_min ? hour_min : last_min,

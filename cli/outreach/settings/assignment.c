@@ -166,8 +166,9 @@ static enum tl_status schedule_find(struct assignment *a, struct tl_why *why)
         return TL_OK;
     version = version_named(&a->catalog, wanted);
     if (version == NULL)
-        return tl_why_field(why, TL_ERR_NOT_FOUND, "schedule",
-                            "you have no schedule '%.40s'; add it first", wanted);
+        return tl_why_field(
+            why, TL_ERR_NOT_FOUND, "schedule",
+            "you have no schedule '%.40s'; add it first, and let the routine publish it", wanted);
     TL_COPY(a->schedule, tl_policy_schedule(version->name));
     return TL_OK;
 }

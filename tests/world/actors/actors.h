@@ -6,6 +6,7 @@
 #define WORLD_ACTORS_H
 
 #include "card_processor.h"
+#include "crm.h"
 #include "judge.h"
 #include "member.h"
 #include "portal_visit.h"
@@ -69,6 +70,7 @@ struct actors {
 
     struct card_processor cards;
     struct text_provider texts;
+    struct crm crm;
 };
 extern struct actors *actors;
 

@@ -36,6 +36,18 @@ static void read_aging(void)
         judge_balance(p, balance[p]);
 }
 
+/* Jobs have accounts of their own there. */
+static void read_crm(void)
+{
+    EACH_PERSON (p)
+        if (p < CRM_ACCOUNTS && actors->crm.account[p].written &&
+            (conditions_of(p) & IS(FAMILY)) == 0) {
+            trace("the CRM has %s for %s", money_text(actors->crm.account[p].balance_minor),
+                  customer_number(p));
+            judge_balance(p, actors->crm.account[p].balance_minor);
+        }
+}
+
 /* Today names each by its oldest invoice, and only counts them when there are many. */
 static void read_limits(void)
 {
@@ -141,6 +153,7 @@ void audit_reports(void)
     read_aging();
     if (world->setup.role == ROLE_SUPPLIER)
         read_limits();
+    read_crm();
     read_next_steps();
     read_refunds();
     read_forecast();

@@ -91,6 +91,17 @@ static const char *metro2_setting(void)
                   REPORTING_DAY);
 }
 
+static const char *extra_settings(void)
+{
+    write_file(MEMBER "/whatsapp.secret", "simulated\n");
+    return format("follow_response: true\n%s"
+                  "whatsapp: {description: " TL_TEST_EXAMPLES "/providers/twilio-whatsapp.yaml,\n"
+                  "           base_url: \"" TEXT_PROVIDER_URL "\", account: " TEXT_ACCOUNT ",\n"
+                  "           secret_file: whatsapp.secret, from: \"+15185550100\", values: "
+                  "{template: HX1}}\n",
+                  crm_set_up());
+}
+
 /* The mailbox, the letters and the files that left are outside the member's folder, so a restore
  * loses none. */
 static void write_settings(void)
@@ -98,7 +109,7 @@ static void write_settings(void)
     const struct setup *setup = &world->setup;
 
     write_file(SETTINGS,
-               format("live: true\ntime_zone: " ZONE "\nsurge: 0\nweekly_cap: %d\n%s%s"
+               format("live: true\ntime_zone: " ZONE "\nsurge: 0\nweekly_cap: %d\n%s%s%s"
                       "sender: {name: Acme, address: \"12 Mill Road, Albany, NY 12207\",\n"
                       "         phone: (518) 555-0100, contact: Pat Lane, hours: Mon-Fri 8-6}\n"
                       "email: {from: billing@office.example, smtp: \"smtp://127.0.0.1:25\",\n"
@@ -106,6 +117,7 @@ static void write_settings(void)
                       "letters: {folder: ../letters, format: csv}\n"
                       "run:\n  out: ../out\n  settle_seconds: 0\n  debits: %s\n%s",
                       setup->weekly_cap, setup->portal ? sites_set_up() : "",
+                      setup->extras ? extra_settings() : "",
                       setup->statement_day != 0
                           ? format("statements: {day: %d}\n", setup->statement_day)
                           : "",
@@ -190,6 +202,7 @@ void office_open(void)
     card_processor_use(&actors->cards);
     card_processor_after_charge(crash_after_charge);
     text_provider_use(&actors->texts);
+    crm_use(&actors->crm);
     if (actors->lives == 1) {
         set_up();
     } else {

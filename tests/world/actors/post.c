@@ -37,6 +37,7 @@ static const struct {
                {"Your payment agreement for", PLAN_ENDED, NULL},
                {STATEMENT_PHRASE, REMINDER, "Total"},
                {"Our records show that", REMINDER, NULL},
+               {"Our records still show", REMINDER, NULL},
                {"reminded you earlier", REMINDER, NULL},
                {"Despite our earlier reminders", REMINDER, NULL},
                {"in fees remains", REMINDER, NULL},
@@ -215,10 +216,13 @@ void post_deliver(void)
     }
     for (; actors->texts_read < actors->texts.messages; actors->texts_read++) {
         const struct text_message *sent = &actors->texts.message[actors->texts_read];
+        const char *phone = strchr(sent->phone, '+');
 
+        if (phone != sent->phone)
+            judge_whatsapp(person_with_phone(phone), first_amount(sent->body));
         (void)read_message(&(struct message){.channel = TEXT,
                                              .moment = world->now,
-                                             .phone_owner = person_with_phone(sent->phone)},
+                                             .phone_owner = person_with_phone(phone)},
                            sent->body);
     }
 }

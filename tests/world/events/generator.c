@@ -138,6 +138,7 @@ struct setup draw_setup(int seed)
         return twin_setup(s, &state);
     s.statement_day =
         s.role == ROLE_SUPPLIER && next_below(&state, 2) ? 1 + next_below(&state, 28) : 0;
+    s.extras = s.role == ROLE_SUPPLIER && next_below(&state, 2);
     return s;
 }
 

@@ -120,6 +120,13 @@ static bool consents(const struct event *e)
     const struct debt *d = &world->debt[e->debt];
     const bool by_text = e->way == BY_PHONE;
 
+    if (world->setup.extras && has_open_debt(e) && payer_of(e->person) == e->person &&
+        e->person % 3 != 0) {
+        (void)command("person consent %s %s whatsapp --how by_phone", debt_number(e->debt),
+                      phone_of(e->person));
+        world->person[e->person].takes_whatsapp |= last_exit_code() == 0;
+        return last_exit_code() == 0;
+    }
     if (!has_open_debt(e) ||
         (by_text ? !world->setup.portal : d->known.mailbox / VERSIONS != e->person) ||
         payer_of(e->person) != e->person)

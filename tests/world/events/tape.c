@@ -53,6 +53,7 @@ static const struct tape_field setup_fields[] = {
     SETUP(late, NULL),
     SETUP(weekly_cap, NULL),
     SETUP(statement_day, NULL),
+    SETUP(extras, NULL),
     SETUP(flaw, flaw_words),
     {0}};
 

@@ -129,6 +129,7 @@ void judge_placement(int debt);
 /* An agency keeps an overpayment for the debtor, and pays no other debt with it. */
 int in_trust_for(int person);
 void judge_balance(int person, int minor);
+void judge_whatsapp(int person, int minor);
 /* Whether the office shows the customer as above its credit limit. */
 void judge_limit(int person, bool over);
 /* What the portal or the staff's list offers to pay back. */

@@ -71,6 +71,21 @@ int in_trust_for(int person)
     return minor;
 }
 
+/* By the due dates that the office can know of, it may name only what is not due yet. */
+void judge_whatsapp(int person, int minor)
+{
+    int coming = 0;
+
+    (void)witness("a WhatsApp message names %s", money_text(minor));
+    EACH_DEBT_OF (d, person)
+        if (greater(world->debt[d].due_day, world->debt[d].first_due_day) >= this_day())
+            coming += owed_on(d, AT_MOST);
+    if (!world->person[person].takes_whatsapp ||
+        (minor > coming && (conditions_of(person) & IS(FAMILY)) == 0))
+        breach(WHATSAPP_COLLECTS, person, "WhatsApp asks for %s, of which %s is not due yet",
+               money_text(minor), money_text(coming));
+}
+
 void judge_limit(int person, bool over)
 {
     const struct person *p = &world->person[person];

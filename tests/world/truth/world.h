@@ -71,6 +71,7 @@ struct setup {
     int early;      /* the hour of the first round */
     int late;       /* and of the second */
     int weekly_cap;
+    int extras;        /* WhatsApp, a CRM, and reminders that follow the response */
     int statement_day; /* of the month; 0: none */
     int flaw;          /* that is switched on in the office */
 };
@@ -159,6 +160,7 @@ struct person {
     int statement_month; /* the first day of that of the last statement, plus NO_DAY */
     int limit_minor;     /* of credit; 0: none */
     int limit_set;
+    bool takes_whatsapp;
     int texted_day[2];
     int texts;
 };

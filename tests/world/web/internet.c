@@ -2,6 +2,7 @@
 #include "internet.h"
 
 #include "card_processor.h"
+#include "crm.h"
 #include "replace.h"
 #include "text_provider.h"
 
@@ -56,7 +57,8 @@ static struct internet_request decode(const struct tl_http_request *sent, const 
 /* Every answer has the true date, also one to a request for nothing else. */
 static struct internet_answer route(const struct tl_http_request *sent)
 {
-    static const char *const origins[] = {CARD_PROCESSOR_URL, TEXT_PROVIDER_URL, BOOKS_URL, NULL};
+    static const char *const origins[] = {CARD_PROCESSOR_URL, TEXT_PROVIDER_URL, BOOKS_URL, CRM_URL,
+                                          NULL};
     const char *const *origin = origins;
     struct internet_request request;
 
@@ -67,6 +69,8 @@ static struct internet_answer route(const struct tl_http_request *sent)
     if (strcmp(sent->url, *origin) == 0)
         return (struct internet_answer){.code = 404, .json = "{}"};
     request = decode(sent, *origin);
+    if (strcmp(*origin, CRM_URL) == 0)
+        return crm_serve(&request);
     return origin == origins ? card_processor_serve(&request) : text_provider_serve(&request);
 }
 

@@ -50,7 +50,11 @@ static const char *message_json(int index)
 
 static struct internet_answer send_text(const struct internet_request *request)
 {
-    const int index = log_message(request_field(request, "To"), request_field(request, "Body"));
+    const char *variables = request_field(request, "ContentVariables");
+    const int index = log_message(request_field(request, "To"),
+                                  variables[0] != '\0' ? tl_json_get_str(parse(variables), "1")
+                                                       : request_field(request, "Body"));
+
     return (struct internet_answer){.code = 201, .json = message_json(index)};
 }
 

@@ -14,7 +14,7 @@
 
 struct text_message {
     int64_t time_s;
-    char phone[20]; /* the person's, like +15125551001 */
+    char phone[32]; /* the person's, like +15125551001 or whatsapp:+15125551001 */
     char body[1000];
 };
 

@@ -116,6 +116,10 @@ static enum tl_status act_key(struct tl_call *call, struct tl_why *why)
 
 /* ---- the commands ---- */
 
+static const struct tl_hint export_hints[] = {
+    {"name", "give the number of one of the person's debts, and not a customer number"},
+    {NULL, NULL}};
+
 const struct tl_cmd tl_person_report_commands[] = {
     {.name = "person report",
      .usage = "NUMBER FACT",
@@ -148,6 +152,7 @@ const struct tl_cmd tl_person_report_commands[] = {
          "It covers every debt of that customer or person. Check who asks, and read the result, "
          "before you send it. See docs/guides/privacy.md.",
      .example = "tally person export INV-1001 --purpose privacy-request --csv",
+     .hints = export_hints,
      .operation = &tl_op_person_export,
      .words = "case"},
     {.name = "person waiting",

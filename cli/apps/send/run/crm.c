@@ -14,23 +14,35 @@ static enum tl_status write_account(void *crm, const struct tl_json *fields, str
     return tl_provider_crm_update(crm, fields, why);
 }
 
-/* Once a day, for as long as it lasts. */
-static void tell_left_out(const struct tl_round *round, const struct tl_crm_round *crm)
+static void tell(const struct tl_round *round, const struct tl_crm_accounts *some, const char *what)
 {
     char text[TL_ROUTINE_TEXT] = "";
-    char key[32];
+    char key[48];
 
-    if (crm->ambiguous + crm->refused == 0 && (crm->unknown == 0 || crm->written == 0))
+    if (some->count == 0)
         return;
-    tl_run_append(text,
-                  "the CRM has accounts without a customer here: %" PRId64
-                  "; with several customers or currencies: %" PRId64
-                  "; invalid or conflicting contacts: %" PRId64,
-                  crm->unknown, crm->ambiguous, crm->refused);
-    TL_FORMAT(key, "crm %s", TL_DATE(round->today));
+    tl_run_append(text, "CRM accounts %s: %" PRId64 ", such as %s", what, some->count, some->first);
+    TL_FORMAT(key, "crm %s %.20s", TL_DATE(round->today), what);
     tl_routine_event_add(
         round->records,
         &(struct tl_routine_event){key, TL_JOB_CRM, tl_now_s(), TL_ROUTINE_WENT_OUT, text, NULL});
+}
+
+/* Prospects have no customer here for good, so they are told only beside a change. */
+static void conclude(const struct tl_round *round, const struct tl_crm_round *crm, int64_t period)
+{
+    if (crm->written > 0)
+        tell(round, &crm->unknown, "without a customer here");
+    tell(round, &crm->ambiguous, "left out for a shared number or several currencies");
+    tell(round, &crm->invalid, "with an invalid email address or phone number");
+    if (crm->rejected.count > 0)
+        tl_round_fail(round, TL_JOB_CRM, NULL,
+                      "the CRM refused the figures of %" PRId64
+                      " of its accounts, such as %s; check "
+                      "that its fields exist, and that no rule of the CRM blocks that account",
+                      crm->rejected.count, crm->rejected.first);
+    else
+        tl_round_done(round, TL_JOB_CRM, crm->more ? 0 : period);
 }
 
 void tl_job_crm(const struct tl_round *round)
@@ -58,8 +70,7 @@ void tl_job_crm(const struct tl_round *round)
     crm.accounts = accounts = tl_json_array();
     if (tl_provider_crm_accounts(settings->crm, accounts, &why) == TL_OK &&
         tl_crm_follow(round->ws, &crm, &why) == TL_OK) {
-        tell_left_out(round, &crm);
-        tl_round_done(round, TL_JOB_CRM, crm.more ? 0 : period);
+        conclude(round, &crm, period);
     } else {
         tl_db_reset(round->records->db);
         tl_round_fail(round, TL_JOB_CRM, NULL, "cannot update the CRM: %s", why.text);

@@ -17,6 +17,7 @@ crm:
   update:
     method: PATCH
     url: /services/data/v62.0/sobjects/Account/{id}
+    empty_is_null: true
     json:
       Balance__c: "{balance}"
       Past_Due__c: "{past_due}"
