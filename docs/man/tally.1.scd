@@ -590,7 +590,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	the report, whoever made it.
 
 *tally person export* NUMBER --purpose WORD
-	List all that is stored about a person, for a privacy request.
+	List all that is stored about a person.
 
 	It covers every debt of that customer or person. Check who asks, and read the result, before you send it. See
 	docs/guides/privacy.md.

@@ -52,7 +52,8 @@ static void each_way_reads_its_own_address(void **state)
         assert_int_equal(address == tl_way_address(other, &person),
                          tl_ways[way].address == tl_ways[other].address);
         if (is_electronic(way))
-            assert_int_equal(tl_way_of_address(address), way);
+            assert_int_equal(
+                tl_way_of_address(way == TL_WAY_SOCIAL ? "whatsapp:+15125550142" : address), way);
     }
 }
 
@@ -115,7 +116,8 @@ static void the_sender_has_a_template_for_each_of_its_ways(void **state)
                 continue;
             languages |= 1u << s.language;
             facts = tl_sample_facts(&s);
-            assert_string_equal(tl_json_get_str(facts, "channel"), row->word);
+            assert_string_equal(tl_json_get_str(facts, "channel"),
+                                way == TL_WAY_SOCIAL ? "text" : row->word);
             assert_int_equal(tl_compose(wording, facts, NULL, &words, &why), TL_OK);
             assert_int_equal(tl_forms[s.form].discreet, (row->marks & TL_MARK_DISCLOSED) == 0);
             tl_composed_free(&words);

@@ -32,7 +32,7 @@ LAYERS = {
     "cli/accounts": ("cases", "people", "facts", "autopay", "search", "customer", "actions", "offers"),
     "cli/outreach": ("intents", "brand", "wording", "editor", "settings", "work", "debtor", "messages", "requests", "dry_run", "outbox", "experiments", "states"),
     "cli/payments": ("debits", "cards", "bank", "reconcile", "uploads", "feeds", "connections"),
-    "cli/desk": ("assistant", "phone", "today", "timeline", "scrub", "operations", "guests", "hosting", "events", "health",
+    "cli/desk": ("assistant", "phone", "today", "timeline", "scrub", "collectors", "operations", "guests", "hosting", "events", "health",
                  "roll", "tasks", "obstacles"),
     "cli/delivery": ("paper", "mail", "provider"),
     "cli/apps/cmd": ("call", "book", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",

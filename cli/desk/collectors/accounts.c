@@ -123,7 +123,7 @@ struct tl_crew_debts tl_crew_debts_read(const struct tl_crew *crew)
         char key[TL_ID_TEXT_BYTES + 8u];
 
         TL_ROW_COPY(key, row, "name");
-        if (tl_json_get(j.first, key) != NULL)
+        if (j.debts.count > 0 && tl_json_get(j.first, key) != NULL)
             j.debts.item[tl_json_get_int(j.first, key)].needs_person = true;
     }
     for (size_t i = 0; i < j.debts.count; i++)

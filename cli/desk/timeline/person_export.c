@@ -96,7 +96,8 @@ static void add_text(struct person_export *e, const char *field, const char *tex
     tl_mem_free_secret(value);
 }
 
-/* Its texts.  Numbers and flags are the program's own bookkeeping. */
+/* Its texts.  Numbers and flags are the program's own bookkeeping.  The JSON reader bounds
+ * the depth.  NOLINTNEXTLINE(misc-no-recursion) */
 static void add_tree(struct person_export *e, const char *field, const struct tl_json *tree,
                      bool prefixed)
 {

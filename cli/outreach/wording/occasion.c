@@ -93,10 +93,22 @@ static enum tl_language language_of(const struct tl_occasion *o)
     return is(code != NULL ? code : o->sender->language, "es") ? TL_SPANISH : TL_ENGLISH;
 }
 
+/* The step whose template serves the message. */
+static const char *worded_step(const struct tl_json *facts, const char *channel)
+{
+    const char *step = tl_fact_text(facts, "step");
+
+    if (is(step, "balance"))
+        return "notice";
+    if (is(channel, tl_medium_names[TL_BY_PUSH]))
+        return is(step, "predue_reminder") ? "reminder" : step;
+    return is(step, "reminder") && tl_json_get_bool(facts, "pledge") ? "pledge_reminder" : step;
+}
+
 enum tl_status tl_occasion_read(struct tl_occasion *o, struct tl_why *why)
 {
-    const char *step = tl_fact_text(o->facts, "step");
     const char *channel = tl_fact_text(o->facts, "channel");
+    const char *step = worded_step(o->facts, channel);
     int64_t level = 1;
 
     (void)tl_json_number(tl_json_get(o->facts, "level"), &level);
@@ -106,12 +118,6 @@ enum tl_status tl_occasion_read(struct tl_occasion *o, struct tl_why *why)
         (tl_json_get_bool(o->facts, "consumer") && tl_json_get_bool(o->facts, "third_party"));
     o->consumer = o->collector || tl_json_get_bool(o->facts, "consumer");
     o->third_party = o->collector || tl_json_get_bool(o->facts, "third_party");
-    step = is(step, "balance") ? "notice" : step;
-    if (is(channel, tl_medium_names[TL_BY_PUSH]) && is(step, "predue_reminder"))
-        step = "reminder";
-    else if (!is(channel, tl_medium_names[TL_BY_PUSH]) && is(step, "reminder") &&
-             tl_json_get_bool(o->facts, "pledge"))
-        step = "pledge_reminder";
     if (!find_form(o, is(step, "own_answer") ? "own_message" : step, channel))
         return tl_why_set(why, TL_ERR_NOT_FOUND, "no template serves the step \"%.40s\" by %.20s",
                           step != NULL ? step : "", channel != NULL ? channel : "no channel");

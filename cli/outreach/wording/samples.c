@@ -125,6 +125,10 @@ static void set_letter(struct tl_json *facts, const struct tl_sample *s)
         tl_json_set_str(facts, "copy", "The words of the notice follow here.");
         tl_json_set_str(facts, "copy_on", "2026-02-03");
     }
+    /* Few members follow the response, so only a rare sample does. */
+    if (s->level == 3 && s->full && s->third_party && !s->consumer && s->language == TL_SPANISH)
+        TL_SET(facts, TL_BOOL("part_paid", true), TL_INT("installment_minor", 10000),
+               TL_STR("installments", "6"));
     if (s->form == TL_FORM_OFFER)
         tl_json_set_int(facts, "offer_minor", 90000);
     if (s->form == TL_FORM_VALIDATION && s->consumer)

@@ -147,7 +147,7 @@ const struct tl_cmd tl_person_report_commands[] = {
      .words = "case fact reason"},
     {.name = "person export",
      .usage = "NUMBER --purpose WORD",
-     .summary = "list all that is stored about a person, for a privacy request",
+     .summary = "list all that is stored about a person",
      .more =
          "It covers every debt of that customer or person. Check who asks, and read the result, "
          "before you send it. See docs/guides/privacy.md.",

@@ -106,7 +106,7 @@ void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl
         tl_json_set_str(to, "open", "/compliance/bureaus/disputes");
     if (strcmp(rule, "complaint.privacy") == 0)
         TL_SET(to, TL_STR("label", "Privacy request"), TL_STR("open", "/compliance/complaints"),
-               TL_STR("task", "Check who asks, then send or erase the person's data."));
+               TL_STR("task", "Check who asks, then send or erase the personal data."));
     if (strcmp(rule, "work.awaited") == 0)
         tl_json_set_str(to, "task", "The furnisher has not answered yet.");
     TL_SET(to,
