@@ -228,6 +228,8 @@ class Offers:
         # They need staff or a sender: member/test_desk.c and agency_office/desk.py
         recorded |= {"work queue", "callback", "callback cancel", "debit script"}
         refused |= {"list_call_queue", "set_callback", "cancel_callback", "get_debit_script"}
+        recorded |= {"person export"}  # it records nothing: member/test_privacy.c
+        refused |= {"export_person"}
         # They need staff: member/test_collectors.c
         recorded |= {"collectors", *(f"collectors {word}" for word in ("rule", "remove", "away", "assign"))}
         refused |= {"list_collectors", "assign_collectors", "add_collector_rule", "remove_collector_rule", "set_collector_absence"}

@@ -5,7 +5,6 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "mapping/column_role.h"
-#include "people/follow.h"
 #include "people/index.h"
 #include "people/joint.h"
 #include "records/messages.h"
@@ -337,8 +336,6 @@ enum tl_status tl_person_export(struct tl_workspace *ws,
         status = tl_why_set(why, TL_ERR_DENIED, "this key may not read personal data");
     if (status == TL_OK)
         status = tl_workspace_records(ws, &e.records, why);
-    if (status == TL_OK)
-        status = tl_people_follow(ws, true, why);
     if (status == TL_OK)
         status = tl_workspace_book(ws, &e.book, why);
     if (status != TL_OK)
