@@ -58,6 +58,15 @@ def letters(office, chris):
     expect("Disputed since" not in chris.text and "violation" not in chris.text.lower(), chris.text)
 
 
+def collectors(office, admin):
+    login = next(row["login"] for row in office.ask("staff", "list") if row["role"] == "collector")
+    office.tally("customer", "assign", "DK-1", "--staff", login)
+    admin.go("/settings/staff").open("Assign collectors").sees("No rule assigns").open("Add a rule").type("Team", "nobody").press("Add the rule")
+    admin.sees("obody on the staff").check("desk-rule").type("Team", login).type("Owes at least", "100").press("Add the rule")
+    admin.sees("owes $100.00 or more").open("Enter an absence").type("Login", login).type("Last day away", after(str(office.today), 5))
+    admin.press("Save").sees("Away").check("desk-collectors").open("Remove").press("Remove the rule").sees("No rule assigns")
+
+
 def steps(office):
     office.place(office.debt("DK-1", "Maya"), office.debt("DK-2", "Luis"))
     office.ledger.consent(AGENCY, [("DK-1", "sms")])
@@ -68,3 +77,4 @@ def steps(office):
         callback(office, office.collector)
         payments(office, office.collector)
         letters(office, office.collector)
+        collectors(office, office.admin)
