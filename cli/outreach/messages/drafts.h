@@ -88,6 +88,7 @@ struct tl_own_row {
     struct tl_json *statement;   /* the facts of one that is attached */
     char reason[TL_REASON_TEXT]; /* why it cannot go out; "" if it can */
     struct tl_outgoing_row *row; /* NULL: the reason leaves nothing to show */
+    bool outdated;               /* a monthly statement that no later day will send */
 };
 /* Makes the email of an own or early draft, with every check of an export.  `now_s` is as in
  * tl_outgoing.  Call tl_own_row_free after a failure too. */

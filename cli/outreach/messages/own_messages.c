@@ -10,6 +10,14 @@
 #define LATER_S        900
 #define THANKS_LATER_S 3600
 
+static enum tl_status drop(struct tl_pass *p, const struct tl_stored_draft *draft,
+                           struct tl_why *why)
+{
+    tl_db_begin(p->records->db);
+    (void)tl_drafts_drop(p->records, draft);
+    return tl_records_commit(p->records->db, why);
+}
+
 /* Nobody needs to mend thanks that no hour of today allows. */
 static enum tl_status drop_thanks(struct tl_pass *p, const struct tl_stored_draft *draft,
                                   struct tl_why *why)
@@ -17,11 +25,8 @@ static enum tl_status drop_thanks(struct tl_pass *p, const struct tl_stored_draf
     struct tl_own_row own;
     enum tl_status status = tl_own_row_make(&own, p, draft, 0, why);
 
-    if (status == TL_OK && own.reason[0] != '\0') {
-        tl_db_begin(p->records->db);
-        (void)tl_drafts_drop(p->records, draft);
-        status = tl_records_commit(p->records->db, why);
-    }
+    if (status == TL_OK && own.reason[0] != '\0')
+        status = drop(p, draft, why);
     tl_own_row_free(&own);
     return status;
 }
@@ -34,7 +39,9 @@ static enum tl_status send_one(struct tl_pass *p, const struct tl_stored_draft *
     struct tl_own_row own;
     enum tl_status status = tl_own_row_make(&own, p, draft, tl_now_s(), why);
 
-    if (status == TL_OK && own.reason[0] != '\0') {
+    if (status == TL_OK && own.outdated) {
+        status = drop(p, draft, why);
+    } else if (status == TL_OK && own.reason[0] != '\0') {
         tl_own_message_waits(p, draft, (struct tl_delay){.reason = own.reason, .retry_s = later_s});
         if (thanks)
             status = drop_thanks(p, draft, why);

@@ -284,6 +284,7 @@ static enum tl_status make_standard(struct tl_own_row *own, const struct tl_stor
                                     struct tl_why *why)
 {
     const bool statement = tl_json_has_str(draft->body, "standard", "statement");
+    const bool monthly = statement && draft->now_on == 0;
     struct tl_outgoing *o = &own->o;
     struct tl_due_list open = {.outlook = o->due.outlook};
     enum tl_status status;
@@ -297,12 +298,16 @@ static enum tl_status make_standard(struct tl_own_row *own, const struct tl_stor
                         "their schedule can send this");
         if (!statement && was_reminded_today(o, due))
             refuse(own, "the customer has had a reminder today");
+        own->outdated = own->outdated || (monthly && due->agreed);
         if (statement)
             add_open_item(o, &due->case_id);
         else if (due->late)
             (void)tl_planned_add(o, &(struct tl_step_name){due->case_id, TL_DUE_REMINDER, o->day});
     }
     tl_due_free(&open);
+    if (own->outdated)
+        refuse(own, "the customer has agreed on other terms since");
+    own->outdated = own->outdated || (monthly && o->due.count == 0);
     if (o->due.count == 0)
         refuse(own, statement ? "a statement would have no open item" : "nothing is past due");
     tl_outgoing_begin(o);
