@@ -279,12 +279,21 @@ static bool was_reminded_today(struct tl_outgoing *o, const struct tl_due *due)
                TL_VALUES(TL_ID_TEXT(&due->case_id), o->day), 0) != 0;
 }
 
+/* It may have waited in the outbox for days. */
+static void check_monthly(struct tl_own_row *own, const struct tl_due_list *open)
+{
+    for (size_t i = 0; i < open->count; i++)
+        own->outdated = own->outdated || open->item[i].agreed;
+    if (own->outdated)
+        refuse(own, "the customer has agreed on other terms since");
+    own->outdated = own->outdated || own->o.due.count == 0;
+}
+
 /* A reminder or a statement, as if a step were due for each of the debts that it lists. */
 static enum tl_status make_standard(struct tl_own_row *own, const struct tl_stored_draft *draft,
                                     struct tl_why *why)
 {
     const bool statement = tl_json_has_str(draft->body, "standard", "statement");
-    const bool monthly = statement && draft->now_on == 0;
     struct tl_outgoing *o = &own->o;
     struct tl_due_list open = {.outlook = o->due.outlook};
     enum tl_status status;
@@ -298,16 +307,14 @@ static enum tl_status make_standard(struct tl_own_row *own, const struct tl_stor
                         "their schedule can send this");
         if (!statement && was_reminded_today(o, due))
             refuse(own, "the customer has had a reminder today");
-        own->outdated = own->outdated || (monthly && due->agreed);
         if (statement)
             add_open_item(o, &due->case_id);
         else if (due->late)
             (void)tl_planned_add(o, &(struct tl_step_name){due->case_id, TL_DUE_REMINDER, o->day});
     }
+    if (statement && draft->now_on == 0)
+        check_monthly(own, &open);
     tl_due_free(&open);
-    if (own->outdated)
-        refuse(own, "the customer has agreed on other terms since");
-    own->outdated = own->outdated || (monthly && o->due.count == 0);
     if (o->due.count == 0)
         refuse(own, statement ? "a statement would have no open item" : "nothing is past due");
     tl_outgoing_begin(o);

@@ -41,14 +41,13 @@ enum tl_status tl_compile_text(const struct compile *c, const struct tl_yaml_nod
     struct tl_bytes text;
     const enum tl_status status = tl_yaml_str(c->doc, node, cap - 1, &text, c->why);
 
-    out[0] = '\0';
+    memset(out, 0, cap); /* it may have had a longer default */
     if (status != TL_OK)
         return status;
     if (!tl_utf8_ok(text))
         return tl_yaml_fail(c->doc, node, TL_ERR_ENCODING, c->why,
                             "\"%s\" must be one line of plain text", (const char *)node->key.ptr);
     memcpy(out, text.ptr, text.len);
-    out[text.len] = '\0';
     return TL_OK;
 }
 
