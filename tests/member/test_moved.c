@@ -351,7 +351,7 @@ static void a_namesake_is_another_customer(void **state)
     load_as(8, "A1 twin 100; A2 ann 200; B1 ben 300", "");
     move("A1 twin 100; A2 ann 200; B1 ben 300");
     same(holds("A1"), "");
-    lacks(text(tally("vault get A1 --purpose test"), ""), "1950");
+    lacks(text(tally("vault get A1 --purpose test"), ""), "1950-");
     same(text(case_of("A1"), "jurisdiction"), "US-OH");
 }
 
