@@ -66,7 +66,7 @@ static enum tl_status check(const struct complaint *c)
 }
 
 /* California gives 45 days (11 CCR 7021), and other states' laws at least that.  GDPR Article 12(3)
- * gives one month, which also serves where the place is another, or is no longer known. */
+ * gives one month, which also serves for any other or unknown place. */
 static int32_t privacy_deadline(const struct complaint *c)
 {
     struct tl_casebook *book;

@@ -1,4 +1,4 @@
-/* provider.h -- texts, automated calls and push notifications through a described HTTP API.
+/* provider.h -- texts, calls, push notifications, WhatsApp and a CRM through a described API.
  *
  * Results and replies are fetched, so no port is opened and nothing is lost while the program is
  * down.  One thread.  Messages name the host, never a secret, a number or a message's text. */
@@ -17,6 +17,7 @@ struct tl_provider *tl_provider_read(struct tl_fields *fields);
 struct tl_provider *tl_provider_read_push(struct tl_fields *fields);
 /* And of the section `whatsapp`, whose description has `texts`. */
 struct tl_provider *tl_provider_read_social(struct tl_fields *fields);
+/* And of the section `crm`. */
 struct tl_provider *tl_provider_read_crm(struct tl_fields *fields);
 void tl_provider_free(struct tl_provider *provider);
 /* Whether it is set up for that way.  Accepts NULL. */

@@ -1,5 +1,5 @@
 /* response.h -- how a person has responded lately, which can decide a reminder's channel, hour and
- * wording.  A fetched link is no response, because mail scanners fetch links.
+ * wording.  A fetched link does not count, because mail scanners fetch links.
  *
  * It fits no model, and sets no terms: the menu is the same for all.  Failures stay in the
  * databases. */
