@@ -32,8 +32,11 @@ class Site(Creditor):
 
     def bill(self):
         self.bills += 1
-        self.node.run("invoice", f"INV-{self.bills}", "100.00", date=today(-40), due=today(-10), customer=f"C{self.bills}",
-                      name=f"Alder Cafe {self.bills}", email=f"ap{self.bills}@example.com")
+        self.record(self.bills)
+
+    def record(self, number):
+        self.node.run("invoice", f"INV-{number}", "100.00", date=today(-40), due=today(-10), customer=f"C{number}",
+                      name=f"Alder Cafe {number}", email=f"ap{number}@example.com")
 
     def numbers(self):
         return sorted(int(row["number"][4:]) for row in self.node.ask("query"))
@@ -147,6 +150,9 @@ def survives_kills(site, rng):
         os.kill(shipper.pid, signal.SIGKILL)
         shipper.wait()
         site.restore()
+        last = site.numbers()[-1]
+        if last > safe:  # the shipment may fall between the invoice's entry and its customer's
+            site.record(last)
         site.is_whole()
         expect(site.bills >= safe, f"debts {site.bills + 1} to {safe} are lost")
 
