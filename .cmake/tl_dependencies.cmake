@@ -78,6 +78,11 @@ add_library(tl_csv INTERFACE)
 target_link_libraries(tl_csv INTERFACE ${CSV_LIBRARY})
 target_include_directories(tl_csv INTERFACE ${CSV_INCLUDE_DIR})
 
+# Nor does zxcvbn, which says how easy a password is to guess.
+find_library(ZXCVBN_LIBRARY zxcvbn REQUIRED)
+add_library(tl_zxcvbn INTERFACE)
+target_link_libraries(tl_zxcvbn INTERFACE ${ZXCVBN_LIBRARY} m)
+
 # They read a member's logo.
 find_library(PNG_LIBRARY png REQUIRED)
 find_library(JPEG_LIBRARY jpeg REQUIRED)

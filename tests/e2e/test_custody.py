@@ -27,7 +27,8 @@ def events(acme):
 
 def refuses_guessable_passwords(server):
     page = Visitor(server).get(paging.invite(server.node, "viewer", "Quillon Arbuthnot"))
-    for guess in ("Password1234!", "123456789012", "qwertyuiop123", "dragondragondragon", "quillon.arbuthnot1", "aaaaaaaaaaaaa"):
+    for guess in ("Password1234!", "123456789012", "qwertyuiop123", "dragondragondragon", "quillon.arbuthnot1", "aaaaaaaaaaaaa",
+                  "1qaz2wsx3edc"):
         page.submit("Save and sign in", 422, password=guess, password_again=guess).has("easy to guess")
     page.submit("Save and sign in", password="password for my dragon", password_again="password for my dragon").has("Today")
 

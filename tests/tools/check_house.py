@@ -72,6 +72,7 @@ DOORS = {
     "cairo": {"cli/delivery/paper/canvas.c"},
     "qpdf/": {"cli/delivery/paper/binder_job.c"},
     "seccomp.h": {"cli/common/confine/walls.c"},
+    "zxcvbn.h": {"cli/member/staff/password.c"},
     "cjose/": {"cli/common/oauth/id_token.c"},
     "pango/": {"cli/delivery/paper/canvas.c"},
     "hb-": {"cli/delivery/paper/canvas.c"},

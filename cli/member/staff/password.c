@@ -1,4 +1,4 @@
-/* The adapter to libsodium's Argon2id. */
+/* The adapter to libsodium's Argon2id, and to zxcvbn. */
 #include "password.h"
 
 #include "base/ascii.h"
@@ -9,7 +9,7 @@
 #include "tl/staff.h"
 
 #include <sodium.h>
-#include <strings.h>
+#include <zxcvbn.h>
 
 /* The OWASP Password Storage Cheat Sheet's values.  Each hash names its own, so they can rise. */
 #define PASSES       2u
@@ -46,6 +46,7 @@ static bool make(char hash[TL_PASSWORD_HASH_TEXT], const struct typed *typed)
 /* ---- what is easy to guess (NIST SP 800-63B, 5.1.1.2) ---- */
 
 #define UNIT_LEAST 5u /* bytes of a word that is repeated or has digits added */
+#define BITS_LEAST 22 /* more than a common password or a single word has */
 
 /* "abcabcabc" is as weak as "abc". */
 static struct tl_bytes unit_of(struct tl_bytes text)
@@ -58,17 +59,15 @@ static struct tl_bytes unit_of(struct tl_bytes text)
 
 static bool is_known(struct tl_bytes word, const char *login)
 {
-    char needle[4u * TL_STAFF_PASSWORD_MAX + 3u];
+    char text[4u * TL_STAFF_PASSWORD_MAX + 1u];
+    char mailbox[4u * TL_STAFF_PASSWORD_MAX + 1u];
+    const char *own_words[] = {"tallystick", login, mailbox, NULL};
     bool known;
 
-    TL_FORMAT(needle, ",%.*s,", (int)word.len, (const char *)word.ptr);
-    for (char *at = needle; *at != '\0'; at++)
-        *at = (char)(*at >= 'A' && *at <= 'Z' ? *at - 'A' + 'a' : *at);
-    known = word.len < UNIT_LEAST || strcmp(needle, ",tallystick,") == 0 ||
-            strstr(tl_common_passwords, needle) != NULL ||
-            ((word.len == strlen(login) || word.len == strcspn(login, "@")) &&
-             strncasecmp(needle + 1, login, word.len) == 0);
-    tl_wipe(needle, sizeof needle);
+    TL_FORMAT(text, "%.*s", (int)word.len, (const char *)word.ptr);
+    TL_FORMAT(mailbox, "%.*s", (int)strcspn(login, "@"), login);
+    known = word.len < UNIT_LEAST || ZxcvbnMatch(text, own_words, NULL) < BITS_LEAST;
+    tl_wipe(text, sizeof text);
     return known;
 }
 

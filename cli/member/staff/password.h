@@ -16,8 +16,6 @@ struct tl_new_password {
 /* TL_ERR_USAGE: it is too short, too long, or easy to guess. */
 TL_MUST_USE enum tl_status tl_password_hash(char hash[TL_PASSWORD_HASH_TEXT],
                                             struct tl_new_password password, struct tl_why *why);
-/* The most used passwords, from zxcvbn, with a comma before and after each. */
-extern const char tl_common_passwords[];
 /* An empty hash matches nothing, and takes as long as any other. */
 bool tl_password_matches(const char *hash, const char *password);
 
