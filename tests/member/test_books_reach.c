@@ -364,7 +364,7 @@ static void a_plan_that_the_books_apply_to_the_oldest_invoice_is_kept(void **sta
     (void)state;
     start_plan();
     morning(3, 11);
-    has(flat(only(pass(0, ""))), "$500.00", "other invoices in your plan");
+    has(flat(only(pass(0, ""))), "$500.00", "the plan that includes");
     morning(8, 11);
     books_list("A2 Alder 400 -2; A3 Alder 600 -1", "");
     for (int day = 9; day <= 14; day++) {
@@ -403,6 +403,25 @@ static void start_plan_that_the_books_divide_otherwise(void)
     same(balances(), "A2 290; A3 750");
     same(list(at(tally("plan show A3"), "plan"), "amount_minor open_minor"),
          "52000 0; 52000 52000; 52000 52000");
+}
+
+static void a_late_payment_on_one_invoice_does_not_keep_its_share_alone(void **state)
+{
+    (void)state;
+    start(SCHEDULE, "30");
+    books_list("A1 Alder 2000 -3; A2 Alder 1200 -2", "");
+    tally("plan Alder --installments 4 --first %s --every two-weeks", days_after(FIRST_DAY, 8));
+    for (int day = 8; day <= 10; day++) {
+        morning(day, 11);
+        (void)pass(0, "");
+    }
+    tally("pay A1 500.00 --ref CHK-1");
+    morning(12, 11);
+    books_list("A1 Alder 1500 -3; A2 Alder 1200 -2", "--lag 1");
+    morning(14, 11);
+    (void)pass(0, "");
+    same(text(case_of("A1"), "deal"), "none");
+    same(text(case_of("A2"), "deal"), "none");
 }
 
 static void a_payment_that_the_books_divide_otherwise_counts_once(void **state)
@@ -535,6 +554,7 @@ int main(void)
         MEMBER_TEST(a_message_announces_the_fee_that_will_be_charged),
         MEMBER_TEST(a_message_mentions_a_fee_that_waits),
         MEMBER_TEST(a_plan_is_shown_as_one),
+        MEMBER_TEST(a_late_payment_on_one_invoice_does_not_keep_its_share_alone),
         MEMBER_TEST(a_payment_that_the_books_divide_otherwise_counts_once),
         MEMBER_TEST(a_payment_divided_otherwise_keeps_no_short_plan_and_is_no_question),
         MEMBER_TEST(a_plan_that_is_missed_after_another_division_is_no_question),

@@ -94,9 +94,11 @@ static int64_t broken_minor_of(const struct pass *p, const struct debt *d)
 }
 
 /* It is worked out for one deadline, and so only once that is near. */
-static int64_t shared_minor_of(const struct pass *p, const struct debt *d)
+static int64_t shared_minor_of(struct pass *p, const struct debt *d)
 {
-    const int32_t on = d->c.deal == TL_DEAL_PLAN ? d->c.deal_next_on : d->c.promise_on;
+    const int32_t plan_on =
+        d->c.deal_deadline_on != TL_DATE_NONE ? d->c.deal_deadline_on : d->c.deal_next_on;
+    const int32_t on = d->c.deal == TL_DEAL_PLAN ? plan_on : d->c.promise_on;
     struct tl_shared_agreement all;
     int64_t minor;
 
@@ -105,7 +107,7 @@ static int64_t shared_minor_of(const struct pass *p, const struct debt *d)
     if (!d->waits || on == TL_DATE_NONE || on > p->horizon_on + 1)
         return 0;
     all = tl_shared_agreement_of(p->book, &d->c);
-    minor = tl_shared_difference(&all, &d->c);
+    minor = tl_shared_difference(&all, &d->c, all.count > 1 && through_on(p, d) < on);
     tl_mem_free(all.share);
     return minor;
 }

@@ -210,10 +210,11 @@ struct tl_json *tl_shared_numbers(struct tl_casebook *book, const struct tl_shar
     return tl_json_text(tl_bytes_str(text));
 }
 
-int64_t tl_shared_difference(const struct tl_shared_agreement *all, const struct tl_case *c)
+int64_t tl_shared_difference(const struct tl_shared_agreement *all, const struct tl_case *c,
+                             bool waits)
 {
     const uint32_t number = c->deal == TL_DEAL_PLAN ? c->deal_done + 1u : 1u;
-    const bool kept = tl_shared_met(all) >= tl_shared_due(all, number);
+    const int64_t all_lack = tl_shared_due(all, number) - tl_shared_met(all);
     struct agreement_reader r = {.asked = c};
     struct tl_agreement_share own; /* as the contract sees it, which ignores a rise */
     int64_t lack;
@@ -223,10 +224,13 @@ int64_t tl_shared_difference(const struct tl_shared_agreement *all, const struct
     for (size_t i = 0; i < all->count && all->count > 1; i++) {
         if (memcmp(all->share[i].case_id.b, c->id.b, TL_ID_BYTES) != 0)
             continue;
-        if (kept)
+        if (all_lack <= 0)
             return lack > 0 ? lack : 0;
-        /* What is taken automatically must not end for another debt's share. */
-        return lack > 0 || all->automatic ? 0 : lack - 1;
+        if (all->automatic) /* that must not end for another debt's share */
+            return 0;
+        if (waits) /* the contract judges a payment at once, and would keep this share alone */
+            return lack - all_lack;
+        return lack > 0 ? 0 : lack - 1;
     }
     return 0;
 }

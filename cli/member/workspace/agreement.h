@@ -44,7 +44,10 @@ int64_t *tl_shared_spread(const struct tl_shared_agreement *all, int64_t minor);
 struct tl_json *tl_shared_number(struct tl_casebook *book, const struct tl_agreement_share *share);
 /* "A1, A2 and A3", or "A1, A2, A3, A4, A5 and 7 more", to free. */
 struct tl_json *tl_shared_numbers(struct tl_casebook *book, const struct tl_shared_agreement *all);
-/* What the debt's own share must gain or lose, so that its next deadline is judged as the whole. */
-int64_t tl_shared_difference(const struct tl_shared_agreement *all, const struct tl_case *c);
+/* What the debt's own share must gain or lose, so that its next deadline is judged as the whole.
+ * `waits`: the books have yet to reach that deadline, so this is asked again before it is missed.
+ */
+int64_t tl_shared_difference(const struct tl_shared_agreement *all, const struct tl_case *c,
+                             bool waits);
 
 #endif
