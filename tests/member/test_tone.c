@@ -323,7 +323,7 @@ static void a_credit_is_deducted_from_the_oldest_invoice_only(void **state)
     morning(7, 11);
     (void)pass(0, "");
     words = flat(text(last_of(where(all_emails(), "to", "ap1")), "text"));
-    has(words, "The amount to pay is $900.00");
+    has(words, "The amount to pay on it is $900.00");
     lacks(words, "credit");
     has(flat(text(only(where(all_emails(), "to", "ap2")), "text")), "Your credit -$20.00");
 }

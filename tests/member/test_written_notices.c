@@ -589,7 +589,7 @@ static void a_consumers_plan_is_confirmed_and_announced_as_one(void **state)
     has(words(only(sent_on_plan("agreement"))), "other accounts in your plan", "$500.00",
         "$1,500.00");
     lacks(words(only(sent_on_plan("agreement"))), "$133", "$400.00");
-    has(words(only(sent_on_plan("plan_notice"))), "other accounts in your plan", "$500.00");
+    has(words(only(sent_on_plan("plan_notice"))), "the plan that includes", "$500.00");
     run_days("06-19");
     same_number(count(sent_on_plan("plan_notice")), 2);
     has(words(only(where(sent_on_plan("plan_notice"), "day", "2070-06-17"))), "not received",
