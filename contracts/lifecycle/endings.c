@@ -200,6 +200,12 @@ static void settlement_undo(struct run *r, struct work *w, struct why *why)
 
     (void)tl_forgiveness_reverse(r, w);
     w->c.deals_broken++;
+    /* The debtor has until the agreed day, and may send another check. */
+    if (tl_run_has(r, FIX_DEADLINES) && w->c.deal_step != TL_STEP_LISTED) {
+        w->c.standing_offer_minor = w->c.deal_minor - tl_deal_paid(&w->c);
+        w->c.standing_offer_from_on = w->c.paid_up_on;
+        w->c.standing_offer_until_on = w->c.deal_due_on;
+    }
     tl_decide(r, w, TL_DECISION_SETTLEMENT_VOID, why, &body);
     if (tl_case_ended(&w->c))
         tl_case_reopen(r, w, why);
