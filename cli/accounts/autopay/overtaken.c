@@ -19,6 +19,7 @@
 
 #define RECENT_DAYS 183 /* notice of a bankruptcy can take months */
 #define SKEW_S      600 /* between this machine's clock and a block's time */
+#define MATCH_DAYS  30  /* in which staff answer whether two debtors are one person */
 #define FEW_LEAVES  2000u
 #define HOLD(name)  (1u << TL_HOLD_##name)
 
@@ -141,7 +142,8 @@ static uint32_t payer_holds(const struct overtaken_judgment *j)
                               : tl_account_holds(j->d->ws->client, j->c, &j->facets);
 }
 
-/* A report on the person's other debt leaves no entry on this one, and perhaps no day. */
+/* A report on the person's other debt leaves no entry on this one, and perhaps no day.  It may also
+ * arrive only with a later match of the two. */
 static bool befell(const struct overtaken_judgment *j, uint32_t holds, int32_t known_on,
                    const char *sql)
 {
@@ -149,9 +151,12 @@ static bool befell(const struct overtaken_judgment *j, uint32_t holds, int32_t k
 
     if (j->c == NULL)
         return first_day(j, sql) <= on;
-    return (j->d->today <= on || (known_on != TL_DATE_NONE && known_on <= on) ||
-            first_day(j, sql) <= on) &&
-           (payer_holds(j) & holds) != 0;
+    if ((payer_holds(j) & holds) == 0)
+        return false;
+    return j->d->today <= on || first_day(j, sql) <= on ||
+           (known_on != TL_DATE_NONE
+                ? known_on <= on
+                : first_day(j, FIRST_DAY("type = 'PERSON_MATCH'")) <= on + MATCH_DAYS);
 }
 
 static bool is_bankrupt(const struct overtaken_judgment *j)
