@@ -9,6 +9,7 @@
 #include "cases/growth.h"
 #include "db/db_json.h"
 #include "mapping/opening_mark.h"
+#include "records/gate_holds.h"
 #include "records/wording.h"
 #include "work/disclosures.h"
 #include "work/jobs.h"
@@ -275,6 +276,17 @@ static void set_course(const struct debt_notice *t, struct tl_json *row, const s
         set_disclosure(t, row, due);
 }
 
+/* The books may have taken its payment back, or the office cannot read what they have. */
+static bool is_being_checked(const struct debt_notice *t, const struct tl_case *c)
+{
+    bool held = false;
+
+    TL_HOLDS_OF_DEBT (hold, t->records, &c->id)
+        held = held || hold->cause == TL_CAUSE_CHANGE_WAITS ||
+               hold->cause == TL_CAUSE_RECORD_UNREADABLE;
+    return held;
+}
+
 static struct tl_json *row_of(const struct debt_notice *t, const struct tl_case *c,
                               const struct tl_due *due, bool has_left)
 {
@@ -293,6 +305,7 @@ static struct tl_json *row_of(const struct debt_notice *t, const struct tl_case 
     if (due->consumer)
         set_state_words(t, row, due);
     tl_json_set_str(row, "state", state);
+    tl_json_set_flag(row, "being_checked", strcmp(state, "paid") == 0 && is_being_checked(t, c));
     if (strcmp(state, "moved") == 0)
         return row;
     if (has_left) {

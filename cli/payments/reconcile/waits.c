@@ -23,7 +23,8 @@ static const char *change_of(const struct tl_list_debt *debt)
                : NULL;
 }
 
-/* False: no act on the debt is wrong.  One that has ended here is asked for nothing anyway. */
+/* False: no act on the debt is wrong.  One that has ended here is asked for nothing, but must not
+ * be called paid. */
 static bool wait_of(const struct tl_list_debt *debt, char text[TL_HOLD_TEXT])
 {
     const struct tl_difference *d = &debt->difference;
@@ -42,6 +43,8 @@ static bool wait_of(const struct tl_list_debt *debt, char text[TL_HOLD_TEXT])
         return snprintf(text, TL_HOLD_TEXT, TL_MOVE_WAITS) > 0;
     else if (debt->open && (blocked || denied))
         change = change_of(debt);
+    else if (blocked && d->change_minor > 0)
+        change = "show it as owed again";
     if (change != NULL)
         (void)snprintf(text, TL_HOLD_TEXT, "the list or the books %s, and %s", change, obstacle);
     else if (d->awaits_return) /* or its return would ask for what the books have credited */
