@@ -141,11 +141,26 @@ static void interest_goes_with_the_invoice(void **state)
     same_number(to_book(), 1);
 }
 
+static void a_payment_for_a_disputed_invoice_recovers_nothing(void **state)
+{
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    books("A1 Alder 100 0 open; A2 Alder 100 0 open", 60);
+    tally("write-off A1");
+    tally("dispute A2");
+    tally("pay 'Alder Supply' 60.00 --ref CHK-1");
+    stands(100, 0, 0);
+    tally("dispute resolve A2 rejected");
+    tally("pay 'Alder Supply' 130.00 --ref CHK-2");
+    stands(100, 30, 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(a_list_writes_off), MEMBER_TEST(lists_explain_reopen_and_are_undone),
-        MEMBER_TEST(a_loss_stands_until_it_is_booked), MEMBER_TEST(interest_goes_with_the_invoice)};
+        MEMBER_TEST(a_loss_stands_until_it_is_booked), MEMBER_TEST(interest_goes_with_the_invoice),
+        MEMBER_TEST(a_payment_for_a_disputed_invoice_recovers_nothing)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

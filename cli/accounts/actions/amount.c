@@ -234,6 +234,10 @@ static int64_t within_settlement(const struct tl_action_session *a, const struct
 
 int64_t tl_act_recover(struct tl_action_session *a, int64_t amount)
 {
+    /* The money is more likely meant for an open invoice that had to be skipped. */
+    for (size_t i = 0; i < a->debts; i++)
+        if (tl_act_owes(&a->debt[i]) && is_in_doubt(a, &a->debt[i]))
+            return amount;
     for (size_t i = 0; i < a->debts; i++) {
         struct tl_act_debt *debt = &a->debt[i];
         const int64_t lost = recoverable(debt);
