@@ -270,8 +270,8 @@ static int64_t overpaid_part(const struct payer *p, const struct tl_list_debt *r
 }
 
 /* The books may take a refund from the income's row.  The overpayment's row then keeps money that
- * was paid back, which must not be offered again. */
-static void spend_refunded(struct payer *p)
+ * was paid back, which must not be offered again.  It returns the income that no row has then. */
+static int64_t spend_refunded(struct payer *p)
 {
     int64_t kept = p->refunded_minor - p->overpaid_minor;
     int64_t unlisted = 0;
@@ -286,7 +286,37 @@ static void spend_refunded(struct payer *p)
 
         p->row[i].debt->income_minor += part;
         kept -= part;
+        unlisted -= part;
     }
+    return unlisted;
+}
+
+/* What a row of credit still has of the refunds that were recorded on it. */
+static int64_t refunded_part(const struct payer *p, const struct tl_list_debt *row)
+{
+    int64_t part = 0;
+
+    if (row->exists)
+        TL_FIRST_ROW (found, p->r->book->db,
+                      "SELECT c.credit_minor, (SELECT CAST(coalesce(sum(p.amount_minor), 0) AS"
+                      " BIGINT) FROM posting p WHERE p.case_id = c.case_id AND p.kind = 'refund')"
+                      " FROM case_now c WHERE c.case_id = ?",
+                      TL_VALUES(TL_ID_TEXT(&row->id)))
+            part = tl_lesser(found->cell[1].number, -row->item->open_minor - row->income_minor -
+                                                        tl_row_int(found, "credit_minor"));
+    return part > 0 ? part : 0;
+}
+
+/* The same for credit that only the lists have.  If the rows keep more than the income that they
+ * lack, the books have yet to enter the refund. */
+static void spend_refunded_credit(struct payer *p, int64_t unlisted)
+{
+    int64_t kept = 0;
+
+    for (size_t i = 0; i < p->rows && unlisted > 0; i++)
+        kept += refunded_part(p, p->row[i].debt);
+    for (size_t i = 0; i < p->rows && kept > 0 && kept <= unlisted; i++)
+        p->row[i].debt->income_minor += refunded_part(p, p->row[i].debt);
 }
 
 static void match_payer(struct tl_reconcile *r, const struct row *row, size_t rows)
@@ -298,7 +328,7 @@ static void match_payer(struct tl_reconcile *r, const struct row *row, size_t ro
     for (int equal = 1; equal >= 0; equal--)
         for (size_t i = 0; i < p.rows; i++)
             spend(&p, row[i].debt, equal != 0);
-    spend_refunded(&p);
+    spend_refunded_credit(&p, spend_refunded(&p));
     tl_json_free(p.overpaid);
     tl_json_free(p.overpaid_on);
     tl_mem_free(p.income);
