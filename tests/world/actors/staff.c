@@ -308,6 +308,20 @@ static void enter_credit(const struct transaction *t)
                       date_text(strstr(output(), "a later date") != NULL ? this_day() : t->day));
 }
 
+/* The office may have taken its decrease for the agency's money, and then denies that it is listed.
+ */
+static void enter_check(const struct transaction *t)
+{
+    const char *line =
+        format("pay %s %s --method check --ref CHK-%d --date %s", debt_number(t->debt),
+               money_text(t->minor), check_number(t), date_text(t->day));
+
+    (void)command("%s --in-list", line);
+    (void)staff_enter(t->person, "%s %s", line,
+                      strstr(output(), "did not show this payment") != NULL ? "--not-in-list"
+                                                                            : "--in-list");
+}
+
 /* They look the decrease up in the books, and enter what it was. */
 static void answer_agency_doubts(void)
 {
@@ -317,9 +331,15 @@ static void answer_agency_doubts(void)
         if (strstr(text(hold, "text"), "an agency has collected") == NULL)
             continue;
         debt = debt_named(text(tally("case show %s", text(hold, "case")), "number"));
-        EACH_TRANSACTION_OF (t, world->debt[debt].person)
-            if (t->debt == debt && t->kind == CREDIT_MEMO && t->listed != 0 && equals_collection(t))
+        EACH_TRANSACTION_OF (t, world->debt[debt].person) {
+            if (t->debt != debt || t->listed == 0)
+                continue;
+            if (t->kind == CREDIT_MEMO && equals_collection(t))
                 enter_credit(t);
+            if (t->kind == CHECK && world->setup.receipts == RECEIPTS_BOOKS_ONLY &&
+                t->returned.since == 0)
+                enter_check(t);
+        }
     }
 }
 

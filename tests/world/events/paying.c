@@ -95,12 +95,6 @@ static void draw_retainer(struct event *e)
 }
 
 /* The bookkeeper leaves it unapplied. */
-static bool prepays(const struct event *e)
-{
-    return e->minor < 5000000 && (conditions_of(e->person) & IS(FAMILY)) == 0 &&
-           send_check(e, 0, e->minor) != NULL;
-}
-
 static int debt_to_recover(int person)
 {
     EACH_DEBT_OF (d, person)
@@ -108,6 +102,17 @@ static int debt_to_recover(int person)
             this_day() > day_at(world->debt[d].written_off.since) + 3)
             return d;
     return 0;
+}
+
+/* A typed check that names nothing may lawfully go to a debt that was written off. */
+static bool prepays(const struct event *e)
+{
+    EACH_DEBT_OF (d, e->person)
+        if (world->setup.receipts == RECEIPTS_TYPED && world->debt[d].written_off.since != 0 &&
+            !world->debt[d].recovered)
+            return false;
+    return e->minor < 5000000 && (conditions_of(e->person) & IS(FAMILY)) == 0 &&
+           send_check(e, 0, e->minor) != NULL;
 }
 
 static bool can_recover(const struct event *e)
@@ -234,6 +239,16 @@ static void charge_back(const struct transaction *payment)
 }
 
 /* A check or a debit bounces, or a card is charged back. */
+/* A list could not tell a credit memo from a payment that it lacked, so the memo is news again. */
+static void hide_credit_memos(const struct transaction *returned)
+{
+    EACH_TRANSACTION_OF (memo, returned->person)
+        if (world->setup.route == ROUTE_LISTS && memo->kind == CREDIT_MEMO &&
+            memo->debt == returned->debt && memo->minor == returned->minor &&
+            memo->made.told > returned->made.since && returned->listed == 0)
+            memo->made.told = 0;
+}
+
 static bool bounces(const struct event *e)
 {
     EACH_TRANSACTION_OF (t, e->person) {
@@ -242,6 +257,7 @@ static bool bounces(const struct event *e)
         if (!can_return(t))
             continue;
         t->returned.since = world->person[e->person].last_money = world->now;
+        hide_credit_memos(t);
         EACH_DEBT_OF (d, e->person)
             world->debt[d].was_late = true;
         if (t->kind == CARD)
