@@ -77,7 +77,7 @@ def walk(build, mail):
             expect(sorted(row[:4] for row in page.rows("Messages")) == [
                 [f"{SCRIPT} Invoice 1002", "Reminder", by, "$480.00"], ["Birch Tools Invoice 1001 and 1 more", "Reminder", by, "$1,500.00"],
                 ["Cedar Cafe Invoice 1003", "Reminder", "Letter", "$90.00"]], page.text)
-            expect(page.figure("Steps left out") == "1" and "Elm Yard" in page.text, "a customer without an address is not reported")
+            expect(page.figure("Steps that wait") == "1" and "Elm Yard" in page.text, "a customer without an address is not reported")
             page.follow("the message about 1002").has(SCRIPT)
             preview = page.follow("the message about 1001").has("1,500.00", "1004", "Acme Supply")
             expect(not post.messages and not acme.node.ask("send", "log"), "something went out before the switch")

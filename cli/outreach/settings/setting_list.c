@@ -25,7 +25,7 @@ static const struct tl_setting_field sender[] = {
     {"sender.phone", TL_ENTER_TEXT, "Phone", .note = "A number at which a person answers.",
      .meaning = "the number to call"},
     {"sender.pay", TL_ENTER_LINES, "How to pay",
-     .note = "For example: Pay by ACH or check, and quote your invoice numbers.",
+     .note = "For example: Pay by check to the address below, or by ACH.",
      .meaning = "how to pay; it may have several lines"},
     {"sender.pay_url", TL_ENTER_TEXT, "Link for paying", .rare = true,
      .note = "It begins with https://. Write {reference} where the payment reference goes.",
