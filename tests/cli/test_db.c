@@ -496,6 +496,19 @@ static void texts_may_have_the_size_of_a_page(void **state)
     tl_db_close(db);
 }
 
+/* A backup copies each row so. */
+static void an_empty_blob_is_written_as_it_was_read(void **state)
+{
+    struct tl_db *db = with_table();
+    int64_t is_null = -1;
+
+    (void)state;
+    TL_FIRST_ROW (row, db, "SELECT x''", NULL, 0)
+        is_null = tl_db_number(db, "SELECT ? IS NULL", row->cell, 1, -1);
+    assert_int_equal(is_null, 0);
+    tl_db_close(db);
+}
+
 /* ---- indexes afterward ---- */
 
 static int64_t indexes(struct tl_db *db)
@@ -626,6 +639,7 @@ int main(void)
         cmocka_unit_test(a_statement_that_fails_halfway_changes_nothing),
         cmocka_unit_test(lent_pages_outlast_the_pools_users),
         cmocka_unit_test(texts_may_have_the_size_of_a_page),
+        cmocka_unit_test(an_empty_blob_is_written_as_it_was_read),
         cmocka_unit_test(a_load_leaves_the_indexes_as_they_were),
         cmocka_unit_test_setup_teardown(large_commits_reach_the_file_while_it_is_written, make_file,
                                         remove_file),

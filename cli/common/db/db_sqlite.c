@@ -236,6 +236,9 @@ static struct tl_cell cell_of(sqlite3_stmt *statement, int at)
         return (struct tl_cell){.kind = TL_CELL_NONE};
     if (type == SQLITE_INTEGER)
         return tl_cell_int(sqlite3_column_int64(statement, at));
+    /* SQLite gives an empty blob as NULL, and would store that pointer as no value. */
+    if (type == SQLITE_BLOB && sqlite3_column_bytes(statement, at) == 0)
+        return tl_cell_blob(tl_bytes("", 0));
     if (type == SQLITE_BLOB)
         return tl_cell_blob(tl_bytes(sqlite3_column_blob(statement, at),
                                      (size_t)sqlite3_column_bytes(statement, at)));
