@@ -167,6 +167,13 @@ void staff_catch_up(void);
 /* What Today shows. */
 void staff_work(void);
 
+/* ---- privacy.c, collectors.c ---- */
+
+void privacy_answer(void);
+void collectors_hire(void);
+/* On Mondays. */
+void collectors_manage(void);
+
 /* ---- today.c ---- */
 
 void today_compare(void);

@@ -275,11 +275,13 @@ static void send_invoice(int debt)
     const struct debt *d = &world->debt[debt];
 
     if (d->billed.told == 0)
-        (void)staff_enter(
-            d->person, "invoice %s %s --date %s --due %s --customer %s --name '%s' --phone %s %s",
-            debt_number(debt), money_text(d->minor), date_text(d->issued_day),
-            date_text(d->due_day), customer_number(d->person), name_of(d->person),
-            phone_of(d->person), address_options(d->person));
+        (void)staff_enter(d->person,
+                          "invoice %s %s --date %s --due %s --customer %s --name '%s' --phone %s "
+                          "%s --policy %s --class commercial --currency USD",
+                          debt_number(debt), money_text(d->minor), date_text(d->issued_day),
+                          date_text(d->due_day), customer_number(d->person), name_of(d->person),
+                          phone_of(d->person), address_options(d->person),
+                          d->product == PLEDGE ? "pledges" : "us-commercial");
     else if (d->told_due_day != d->due_day && is_open(debt))
         (void)staff_record(d->person, "due %s %s", debt_number(debt), date_text(d->due_day));
     if (d->voided.since != 0 && d->voided.told == 0)

@@ -163,7 +163,11 @@ static void set_up(void)
     member_start(plan_of_member());
     (void)snprintf(actors->folder, sizeof actors->folder, "%s", member_folder());
     tally("policy publish %s", write_file("policy.yaml", policy_text()));
+    if (world->setup.route == ROUTE_COMMANDS)
+        tally("policy publish '" TL_TEST_EXAMPLES "/schedules/pledges.yaml'");
     write_settings();
+    if (world->setup.collectors)
+        collectors_hire();
     tally("letterhead --name Acme --address '12 Mill Road, Albany, NY 12207'");
     (void)tally_prints(0, "backup keygen backup.key");
     adopt_law();

@@ -36,6 +36,7 @@ static const struct {
                {"We have not received your agreed payment", PLAN_MISSED, NULL},
                {"Your payment agreement for", PLAN_ENDED, NULL},
                {STATEMENT_PHRASE, REMINDER, "Total"},
+               {"Thank you for your pledge", REMINDER, NULL},
                {"Our records show that", REMINDER, NULL},
                {"Our records still show", REMINDER, NULL},
                {"reminded you earlier", REMINDER, NULL},

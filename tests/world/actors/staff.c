@@ -431,4 +431,6 @@ void staff_work(void)
     if (world->setup.calls && weekday_of(this_day()) == 2 && !has_condition(IN_DOUBT))
         make_calls();
     look_for_late_debits();
+    privacy_answer();
+    collectors_manage();
 }

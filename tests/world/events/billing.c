@@ -117,6 +117,8 @@ static void draw_bill(struct event *e)
     if (world->setup.role == ROLE_SUPPLIER && world->setup.twin == ROUTE_NONE &&
         has_condition(IS(BOOKS)) && draw_percent(6))
         e->email = BUYERS_EMAIL;
+    if (world->setup.route == ROUTE_COMMANDS && world->setup.twin == ROUTE_NONE && e->debt % 4 == 0)
+        e->product = PLEDGE;
     if (!world->setup.consumers)
         return;
     e->thin = e->client == 2 && world->person[e->person].age >= 18 && draw_percent(50);
@@ -271,7 +273,7 @@ static bool can_extend(const struct event *e)
 {
     const struct debt *d = &world->debt[e->debt];
 
-    return is_untouched(e) && d->due_day == d->first_due_day &&
+    return is_untouched(e) && d->due_day == d->first_due_day && d->loan_parts == 0 &&
            d->due_day >= this_day() - (world->setup.consumers ? 25 : 120);
 }
 
@@ -287,6 +289,34 @@ static bool is_extended(const struct event *e)
                           date_text(d->due_day), date_text(agreed_day));
         d->told_due_day = d->due_day;
     }
+    return true;
+}
+
+static void draw_loan(struct event *e)
+{
+    draw_untouched(e);
+    e->parts = draw_between(2, 8);
+}
+
+static bool can_lend(const struct event *e)
+{
+    const struct debt *d = &world->debt[e->debt];
+
+    return is_untouched(e) && d->loan_parts == 0 && d->due_day == d->first_due_day &&
+           d->due_day > this_day() + PREDUE_DAYS && d->minor >= 100 * SMALLEST_MINOR;
+}
+
+static bool becomes_loan(const struct event *e)
+{
+    struct debt *d = &world->debt[e->debt];
+    const char *line = format("loan %s --rate 0 --installments %d --every week --first %s",
+                              debt_number(e->debt), e->parts, date_text(d->due_day));
+
+    (void)command("%s", line);
+    if (last_exit_code() != 0) /* its list has yet to load */
+        return false;
+    staff_note(e->person, line);
+    d->loan_parts = e->parts;
     return true;
 }
 
@@ -386,6 +416,8 @@ const struct event_kind billing_events[] = {
      .draw = draw_rebilling, .can_happen = is_untouched, .happen = is_rebilled},
     {"is-extended", IS(OWES), IS(AGENCY) | GONE | IS(VAGUE), .weight = 4, .draw = draw_extension,
      .can_happen = can_extend, .happen = is_extended},
+    {"becomes-a-loan", IS(OWES) | IS(LENDER), GONE | OFFLINE | IS(VAGUE), .weight = 6,
+     .draw = draw_loan, .can_happen = can_lend, .happen = becomes_loan},
     {"is-written-off", IS(OWES), IS(AGENCY) | IS(VAGUE), .weight = 4, .draw = draw_untouched,
      .can_happen = is_untouched, .happen = is_written_off, .leads_to = IS(WRITTEN_OFF)},
     {"is-recalled", IS(OWES) | IS(AGENCY), GONE | IS(RESTORED), .weight = 2, .draw = draw_open_debt,

@@ -139,6 +139,7 @@ struct setup draw_setup(int seed)
     s.statement_day =
         s.role == ROLE_SUPPLIER && next_below(&state, 2) ? 1 + next_below(&state, 28) : 0;
     s.extras = s.role == ROLE_SUPPLIER && next_below(&state, 2);
+    s.collectors = next_below(&state, 3) == 0;
     return s;
 }
 

@@ -62,6 +62,24 @@ static bool opts_out(const struct event *e)
     return true;
 }
 
+static bool asks_for_data(const struct event *e)
+{
+    struct person *p = &world->person[e->person];
+    const int debt = e->way == BY_EMAIL ? actors->thread_debt[e->person] : e->debt;
+
+    if (p->asked_for_data != 0 || world->debt[debt].former != 0 ||
+        (e->way == BY_EMAIL ? !can_reply(e->person) : !has_open_debt(e)))
+        return false;
+    if (e->way == BY_EMAIL)
+        post_reply(e->person,
+                   "Please send me a copy of all the personal data that you hold on me.");
+    else
+        (void)staff_record(e->person, "complaint %s --from privacy", debt_number(debt));
+    p->asked_for_data = world->now;
+    p->data_debt = debt;
+    return true;
+}
+
 /* ---- disputes and promises ---- */
 
 static bool can_dispute(const struct event *e)
@@ -198,6 +216,8 @@ const struct event_kind life_events[] = {
      .draw = draw_way, .happen = asks_to_cease},
     {"opts-out", IS(EMAILED), IS(DEAD) | IS(OPTED_OUT), IS(OPTED_OUT), .weight = 3,
      .happen = opts_out},
+    {"asks-for-data", IS(OWES), IS(DEAD) | OFFLINE, .weight = 2, .draw = draw_way,
+     .happen = asks_for_data},
     {"disputes", IS(OWES), GONE | IS(DISPUTED) | IS(VAGUE), .weight = 4, .draw = draw_open_debt,
      .can_happen = can_dispute, .happen = disputes, .leads_to = IS(DISPUTED)},
     {"loses-dispute", IS(DISPUTED), GONE | OFFLINE, .weight = 6, .habit = {IS(DISPUTED), 4},

@@ -54,6 +54,7 @@ static const struct tape_field setup_fields[] = {
     SETUP(weekly_cap, NULL),
     SETUP(statement_day, NULL),
     SETUP(extras, NULL),
+    SETUP(collectors, NULL),
     SETUP(flaw, flaw_words),
     {0}};
 
@@ -74,7 +75,7 @@ static const struct tape_field event_fields[] = {
     EVENT(thin, NULL),
     EVENT(email, WORDS("own", "none", "filler", "clients", "homes", "parents", "buyers")),
     EVENT(client, NULL),
-    EVENT(product, WORDS("goods", "card", "medical", "rent")),
+    EVENT(product, WORDS("goods", "card", "medical", "rent", "pledge")),
     {0}};
 
 /* ---- writing ---- */

@@ -146,7 +146,8 @@ static bool awaits_first_message(int person)
         const struct debt *d = &world->debt[debt];
         const int late = this_day() - d->due_day;
 
-        if (is_open(debt) && d->sued.since == 0 && d->minor >= 10 * SMALLEST_MINOR &&
+        if (is_open(debt) && d->sued.since == 0 && d->product != PLEDGE &&
+            d->minor >= 10 * SMALLEST_MINOR &&
             (collector ? d->known.state != world->setup.unlicensed : late > 5 && late < 25) &&
             this_day() - d->delinquent_day < 2 * 365)
             return true;

@@ -115,6 +115,8 @@ struct page_row {
     int link_mailbox; /* to which that went */
 };
 void judge_page_row(int visitor, struct page_row row);
+/* The answer to a request for personal data, which named that debt. */
+void judge_export(int person, int named, const bool *has_debt);
 /* Call it as each day ends. */
 void judge_notices_due(void);
 

@@ -389,6 +389,25 @@ static void judge_amount(const struct message *m, int reader)
     breach(finding, debtor, "a %s, where at most %s is owed", title(m), money_text(most));
 }
 
+/* A pledge gets only reminders, and a loan's reminder asks only for what is due or near. */
+static void judge_kind_of_debt(const struct message *m, int reader)
+{
+    int later = 0;
+
+    for (int i = 0; i < m->asked_debts; i++) {
+        const int debt = m->debt[i];
+
+        if (world->debt[debt].product == PLEDGE &&
+            (m->kind == DEMAND || m->channel == CALL || m->is_statement))
+            breach(DUNS_PLEDGE, reader, "a %s names the pledge %s", title(m), debt_number(debt));
+        later +=
+            lesser(loan_after(debt, this_day() + PREDUE_DAYS), greater(owed_on(debt, AT_MOST), 0));
+    }
+    if (later > 0 && m->kind <= DEMAND && !world->person[reader].vague &&
+        m->minor > owed_on_asked(m, lawful_fees) - later)
+        breach(ASKS_TOO_EARLY, reader, "a %s includes installments that are not due", title(m));
+}
+
 static bool has_kept_plan(int person)
 {
     const struct plan *plan = &world->person[person].plan;
@@ -498,6 +517,7 @@ static void judge_request(const struct message *m, int reader)
     judge_time(m, reader);
     judge_settings(m, reader);
     judge_amount(m, reader);
+    judge_kind_of_debt(m, reader);
     if (doubt != 0 && (m->kind <= DEMAND || m->kind == SETTLEMENT_OFFER))
         breach(ASKS_IN_DOUBT, reader, "a %s leaves", title(m));
     if (m->kind == PLAN_COMING)
@@ -539,6 +559,25 @@ int judge_message(const struct message *m)
         trace("it stands through day %d", m->pay_by_day);
     }
     return m->channel == EMAIL && addressee == 0 ? 0 : reader;
+}
+
+void judge_export(int person, int named, const bool *has_debt)
+{
+    (void)witness("p%d gets a copy of the data", person);
+    EACH_DEBT (debt) {
+        const struct debt *d = &world->debt[debt];
+
+        if (has_debt[debt] && head_of(d->person) != head_of(person) &&
+            head_of(d->former) != head_of(person) && d->joint != person)
+            breach(STRANGERS_DATA, person, "the copy names %s of p%d", debt_number(debt),
+                   d->person);
+        /* An agency knows two clients' debtors as one only once they are matched. */
+        if (!has_debt[debt] && d->person == person && d->former == 0 && d->billed.told != 0 &&
+            is_open(debt) && (world->setup.role != ROLE_AGENCY || debt == named) &&
+            day_at(d->billed.told) < day_at(world->person[person].asked_for_data) &&
+            day_at(world->last_doubt) < day_at(d->billed.told))
+            breach(DATA_LEFT_OUT, person, "the copy lacks %s", debt_number(debt));
+    }
 }
 
 void judge_page_row(int visitor, struct page_row row)

@@ -141,8 +141,9 @@ void judge_next_step(const struct next_step *next)
                            !is(next->waits_for, "deadline") && !is(next->waits_for, "no_rule");
 
     judge_hold(next);
-    if (has_cause || d->with_partner || next->shown_as_blocked || !is_open(next->debt) ||
-        owed_on(next->debt, TRULY) < SMALLEST_MINOR || !is_undisturbed(d->person))
+    if (has_cause || d->product == PLEDGE || d->with_partner || next->shown_as_blocked ||
+        !is_open(next->debt) || owed_on(next->debt, TRULY) < SMALLEST_MINOR ||
+        !is_undisturbed(d->person))
         return;
     if (next->step[0] == '\0' || (by_sender && next->day < this_day() - OVERDUE_DAYS))
         breach(SILENT_WAIT, d->person, "%s waits with the step '%s', and no cause is shown",

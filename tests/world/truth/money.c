@@ -103,6 +103,14 @@ int owed_on(int debt, enum view view)
     return forgiven ? lesser(owed, 0) : owed;
 }
 
+int loan_after(int debt, int day)
+{
+    const struct debt *d = &world->debt[debt];
+    const int due = day < d->due_day ? 0 : (day - d->due_day) / 7 + 1;
+
+    return due < d->loan_parts ? (d->minor / d->loan_parts - 1) * (d->loan_parts - due) : 0;
+}
+
 /* Until the office is shown a move, either customer may have the invoice's balance or its excess.
  */
 static int share_of(int debt, int person, enum view view)
@@ -135,7 +143,7 @@ int possible_fees(int debt)
     const struct debt *d = &world->debt[debt];
     const int days = this_day() - d->first_due_day - FEE_GRACE_DAYS;
 
-    if (world->setup.fee == FEE_NONE || days < 0)
+    if (world->setup.fee == FEE_NONE || days < 0 || d->product == PLEDGE)
         return 0;
     /* A new due date can bring the flat fee again. */
     if (world->setup.fee == FEE_FLAT)

@@ -9,7 +9,7 @@
 #define FIRST_CHECK 20000
 
 const char *const state_words[] = {"TX", "OH", "CA", "NY", "MA", "MD", "CT", "WI", NULL};
-const char *const product_titles[] = {"Goods", "Credit card", "Medical", "Rent"};
+const char *const product_titles[] = {"Goods", "Credit card", "Medical", "Rent", "Pledge"};
 const char *const client_names[2][CLIENTS] = {{"Birch Supply", "Cedar Freight", "Dune Paper"},
                                               {"Lakeside Dental", "Prairie Bank", "Elm Court"}};
 

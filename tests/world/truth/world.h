@@ -37,6 +37,7 @@ enum fee { FEE_NONE, FEE_FLAT, FEE_MONTHLY };
 #define MONTHLY_FEE_BP     150
 #define FEE_GRACE_DAYS     10
 #define PLAN_GRACE_DAYS    5
+#define PREDUE_DAYS        7
 #define SMALLEST_MINOR     500
 #define PLACED_FROM_MINOR  25000
 #define COMMISSION_PERCENT 25
@@ -72,6 +73,7 @@ struct setup {
     int late;       /* and of the second */
     int weekly_cap;
     int extras;        /* WhatsApp, a CRM, and reminders that follow the response */
+    int collectors;    /* a rule assigns accounts to two of them */
     int statement_day; /* of the month; 0: none */
     int flaw;          /* that is switched on in the office */
 };
@@ -161,11 +163,13 @@ struct person {
     int limit_minor;     /* of credit; 0: none */
     int limit_set;
     bool takes_whatsapp;
+    int asked_for_data; /* and has no answer yet */
+    int data_debt;      /* that the request named */
     int texted_day[2];
     int texts;
 };
 
-enum product { TRADE, CARD_ACCOUNT, MEDICAL_BILL, RENT };
+enum product { TRADE, CARD_ACCOUNT, MEDICAL_BILL, RENT, PLEDGE };
 
 /* An invoice as the bookkeeper has entered it. */
 struct booked_invoice {
@@ -202,6 +206,7 @@ struct debt {
     int asked_about; /* a code for the last question of identity */
     int joint_told;
     int joint_home; /* as staff entered it */
+    int loan_parts; /* weekly, from the due date; 0: it is due at once */
     bool in_plan;
     bool was_late; /* past the grace of a late fee */
     int placed;    /* when the partner got it */
@@ -345,6 +350,8 @@ bool counts(const struct transaction *transaction, enum view view);
 bool belongs(int debt, int person, enum view view);
 /* Without fees, and below zero after an overpayment. */
 int owed_on(int debt, enum view view);
+/* The part of a loan whose installments are due only after that day. */
+int loan_after(int debt, int day);
 #define ANY_CLIENT (-1)
 int owed_by(int person, int client, enum view view);
 /* The most that late fees can be by now: if the debt was late, and as far as the office knows. */

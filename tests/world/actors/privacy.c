@@ -1,0 +1,41 @@
+/* Staff answer the requests for personal data. */
+#include "actors.h"
+
+#define ANSWER_DAYS 3
+
+static void send_copy(int person, int debt)
+{
+    bool has_debt[DEBTS_MAX + 1] = {false};
+    const char *copy = tally_prints(ANY_EXIT, "person export %s --purpose privacy-request --csv",
+                                    debt_number(debt));
+
+    if (last_exit_code() != 0) {
+        breach(REFUSED, person, "the data of %s cannot be exported: %s", debt_number(debt), said());
+        return;
+    }
+    for (const char *at = copy; (at = strstr(at, "INV-")) != NULL; at++)
+        has_debt[debt_named(at)] = true;
+    judge_export(person, debt, has_debt);
+    (void)command("complaint answer %s", debt_number(debt));
+}
+
+void privacy_answer(void)
+{
+    EACH_PERSON (person) {
+        struct person *p = &world->person[person];
+        const int debt = p->data_debt;
+
+        if (p->asked_for_data == 0 || has_condition(IN_DOUBT) ||
+            this_day() < day_at(greater(p->asked_for_data, world->last_doubt)) + ANSWER_DAYS)
+            continue;
+        /* A debt that has left the agency or its customer is no longer theirs to answer for. */
+        if (world->debt[debt].former == 0 &&
+            (world->setup.role != ROLE_AGENCY ||
+             (is_open(debt) && (conditions_of(person) & (IS(BANKRUPT) | IS(DEAD))) == 0))) {
+            if (count(where(listing("work --kind complaint"), "number", debt_number(debt))) == 0)
+                breach(OFF_THE_LIST, person, "the request for data about %s", debt_number(debt));
+            send_copy(person, debt);
+        }
+        p->asked_for_data = 0;
+    }
+}
