@@ -15,7 +15,8 @@ static int64_t rest_of(const struct tl_bank_debts *d, uint32_t place)
 {
     const struct tl_bank_debt *debt = place != TL_NO_DEBT ? &d->debt[place] : NULL;
 
-    return debt == NULL || debt->consumer || debt->part_minor > 0 || debt->disputed
+    return debt == NULL || debt->consumer || debt->part_minor > 0 ||
+                   (debt->disputed && !debt->moving)
                ? 0
                : debt->open_minor - debt->own_minor;
 }
