@@ -37,8 +37,8 @@ struct payer {
     struct income *income;
     size_t incomes;
     size_t cap;
-    struct tl_json *overpaid; /* amounts: of each debt, and at last of all */
-    struct tl_json *overpaid_on;
+    struct tl_json *overpaid;    /* amounts: of each debt, and at last of all */
+    struct tl_json *overpaid_on; /* the amount and the day of each that has any */
     int64_t overpaid_minor;
     int64_t refunded_minor;  /* of that */
     int64_t recovered_minor; /* of the case that is being read, and not taken yet */
@@ -165,7 +165,7 @@ static bool take_case(struct payer *p, const struct tl_db_row *row)
     p->overpaid_minor += over;
     p->refunded_minor += row->cell[2].number;
     if (over > 0)
-        tl_json_add(p->overpaid_on, tl_json_int(c.paid_on));
+        tl_json_add(p->overpaid_on, TL_OBJECT(TL_INT("minor", over), TL_INT("on", c.paid_on)));
     if ((charged_of(&c) <= 0 && c.written_back_minor == 0) ||
         !is_of_list(p->r, tl_row_cell(row, "case_id")))
         return true;
@@ -231,13 +231,16 @@ static bool may_have(const struct tl_open_item *item, const struct income *incom
            (item->original_minor == 0 || -item->original_minor >= income->minor);
 }
 
-static bool is_dated_as_overpayment(const struct payer *p, const struct tl_open_item *item)
+/* `equal`: as one that has the row's amount, unless that is the sum of all. */
+static bool is_dated_as_overpayment(const struct payer *p, const struct tl_open_item *item,
+                                    bool equal)
 {
-    int64_t on;
+    const bool any = !equal || -item->open_minor == p->overpaid_minor;
 
     TL_EACH_ITEM (each, p->overpaid_on)
-        if (tl_json_number(each, &on) && item->issued_on != TL_DATE_NONE &&
-            llabs(item->issued_on - on) <= OTHER_DAYS)
+        if (item->issued_on != TL_DATE_NONE &&
+            llabs(item->issued_on - tl_json_get_int(each, "on")) <= OTHER_DAYS &&
+            (any || tl_json_get_int(each, "minor") == -item->open_minor))
             return true;
     return false;
 }
@@ -247,7 +250,7 @@ static void spend(struct payer *p, struct tl_list_debt *row, bool equal)
 {
     const bool rivaled = is_overpayment(p, row->item);
 
-    if (rivaled && (!equal || is_dated_as_overpayment(p, row->item)))
+    if (rivaled && (!equal || is_dated_as_overpayment(p, row->item, true)))
         return;
     for (size_t i = 0; i < p->incomes; i++) {
         struct income *income = &p->income[i];
@@ -264,7 +267,7 @@ static void spend(struct payer *p, struct tl_list_debt *row, bool equal)
 /* What is left of the row, if it is one of the ledger's overpayments. */
 static int64_t overpaid_part(const struct payer *p, const struct tl_list_debt *row)
 {
-    return is_overpayment(p, row->item) || is_dated_as_overpayment(p, row->item)
+    return is_overpayment(p, row->item) || is_dated_as_overpayment(p, row->item, false)
                ? -row->item->open_minor - row->income_minor
                : 0;
 }
