@@ -155,7 +155,7 @@ const char *dated(const char *line);
 void staff_note(int person, const char *text);
 /* Gives the commands that wait, and those from that moment on. */
 void staff_give_again(int since);
-/* Only the write-offs and payments, which a newer list would explain otherwise. */
+/* Only the write-offs, credits and payments, which a newer list would explain otherwise. */
 void staff_give_money_again(int since);
 /* Their last entry named an invoice whose list has yet to load. */
 bool staff_missed_debt(void);

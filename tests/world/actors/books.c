@@ -126,7 +126,8 @@ static void tell_contact(int person)
     if (listed)
         p->known = world->person[payer_of(person)].booked;
     if (by_list && p->known.mailbox == NO_MAILBOX)
-        p->known.mailbox = mailbox;
+        p->known.mailbox =
+            mailbox != NO_MAILBOX ? mailbox : world->person[payer_of(person)].known.mailbox;
     EACH_DEBT_OF (d, person)
         if (listed && world->debt[d].person == person) {
             world->debt[d].known = p->known;
@@ -162,6 +163,15 @@ static bool is_hidden_by_return(const struct transaction *memo)
     return false;
 }
 
+/* Nor does it say which of two equal amounts it has. */
+static bool is_hidden_by_twin(const struct transaction *booked)
+{
+    EACH_TRANSACTION_OF (t, booked->person)
+        if (t->booked == 0 && t->debt == booked->debt && t->minor == booked->minor)
+            return world->setup.route == ROUTE_LISTS;
+    return false;
+}
+
 /* Nor does it show a payment that was returned before any list had it. */
 static bool hides_return(const struct transaction *t)
 {
@@ -179,7 +189,7 @@ static void tell_books(void)
         if (t->booked == 0 || (world->setup.route == ROUTE_COMMANDS && t->kind != CREDIT_MEMO))
             continue;
         t->listed = t->listed != 0 ? t->listed : world->now;
-        if (!is_hidden_by_return(t))
+        if (!is_hidden_by_return(t) && !is_hidden_by_twin(t))
             tell_money(t, &t->made);
         if (t->return_booked != 0 && !hides_return(t))
             tell_money(t, &t->returned);

@@ -60,6 +60,10 @@ static const struct tl_json *give(struct journal_line *line)
         result = confirm_same(line);
     if (is_late && strstr(output(), "did not show this payment") != NULL)
         result = command("%s", line->text);
+    /* Meanwhile a list has dropped the invoice. */
+    if (is_late && starts_with(line->text, "write-off ") &&
+        strstr(output(), "only 0.00 USD") != NULL)
+        result = command("%s", replace(line->text, " --not-in-list", " --in-list"));
     /* An envelope from before a stall has taken its turn.  The reference makes a repeat safe. */
     if (strstr(output(), "ERR_SEQUENCE") != NULL)
         result = command("%s", line->text);
@@ -125,7 +129,8 @@ void staff_give_money_again(int since)
         struct journal_line *line = &actors->journal[i % JOURNAL_LINES];
 
         if (line->moment >= since &&
-            (starts_with(line->text, "write-off ") || starts_with(line->text, "pay INV")))
+            (starts_with(line->text, "write-off ") || starts_with(line->text, "credit ") ||
+             starts_with(line->text, "pay INV")))
             (void)command("%s", as_it_stands(line));
     }
 }

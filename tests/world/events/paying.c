@@ -239,16 +239,6 @@ static void charge_back(const struct transaction *payment)
 }
 
 /* A check or a debit bounces, or a card is charged back. */
-/* A list could not tell a credit memo from a payment that it lacked, so the memo is news again. */
-static void hide_credit_memos(const struct transaction *returned)
-{
-    EACH_TRANSACTION_OF (memo, returned->person)
-        if (world->setup.route == ROUTE_LISTS && memo->kind == CREDIT_MEMO &&
-            memo->debt == returned->debt && memo->minor == returned->minor &&
-            memo->made.told > returned->made.since && returned->listed == 0)
-            memo->made.told = 0;
-}
-
 static bool bounces(const struct event *e)
 {
     EACH_TRANSACTION_OF (t, e->person) {
@@ -257,7 +247,6 @@ static bool bounces(const struct event *e)
         if (!can_return(t))
             continue;
         t->returned.since = world->person[e->person].last_money = world->now;
-        hide_credit_memos(t);
         EACH_DEBT_OF (d, e->person)
             world->debt[d].was_late = true;
         if (t->kind == CARD)

@@ -163,7 +163,8 @@ static bool awaits_notice(int person)
             this_day() - day_at(world->person[person].last_confirmed) < NOTICE_DAYS);
 }
 
-/* One installment is past its day.  An old source is no reason to leave it. */
+/* One installment is past its day.  An old source is no reason to leave it, but one that was taken
+ * for its day counts although an earlier one lapsed. */
 static bool awaits_taking(int person)
 {
     const uint64_t harmless = IS(PLAN) | IS(INSTALLMENT_DUE) | IS(AUTOPAY) | IS(CARD_SAVED) |
@@ -177,7 +178,8 @@ static bool awaits_taking(int person)
         (conditions_of(0) & ((IN_DOUBT & ~IS(OLD_SOURCE)) | IS(CHANGE_WAITS))) != 0)
         return false;
     EACH_TRANSACTION_OF (t, person)
-        if (!t->automatic && (t->debt == plan->debt || t->day > this_day() - 10))
+        if (t->automatic ? plan_due(person, t->day) == plan_due(person, this_day())
+                         : t->debt == plan->debt || t->day > this_day() - 10)
             return false;
     if (plan->autopay == BY_CARD && plan_due(person, this_day() - CHARGE_DAYS - 1) > paid)
         return false;
