@@ -27,7 +27,7 @@ endif()
 # Man pages, where their compiler is at hand.
 find_program(SCDOC scdoc)
 if(SCDOC)
-    foreach(page tally.1 tally-verify.1 tallyd.8 tally-serve.8 tally-portal.8)
+    foreach(page tally.1 tally-verify.1 tallyd.8 tally-serve.8 tally-portal.8 tally-parse.8)
         add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/${page}
             COMMAND sh -c "${SCDOC} < ${CMAKE_SOURCE_DIR}/docs/man/${page}.scd > ${page}"
             DEPENDS ${CMAKE_SOURCE_DIR}/docs/man/${page}.scd VERBATIM)
@@ -38,7 +38,8 @@ if(SCDOC)
         ${CMAKE_CURRENT_SOURCE_DIR}/tally-send.1 ${CMAKE_CURRENT_SOURCE_DIR}/tally-verify-tiles.1
         DESTINATION share/man/man1 OPTIONAL)
     install(FILES ${CMAKE_CURRENT_BINARY_DIR}/tallyd.8 ${CMAKE_CURRENT_BINARY_DIR}/tally-serve.8
-        ${CMAKE_CURRENT_BINARY_DIR}/tally-portal.8 DESTINATION share/man/man8 OPTIONAL)
+        ${CMAKE_CURRENT_BINARY_DIR}/tally-portal.8 ${CMAKE_CURRENT_BINARY_DIR}/tally-parse.8
+        DESTINATION share/man/man8 OPTIONAL)
 endif()
 
 # Completions, from the table of commands that the program itself prints.
