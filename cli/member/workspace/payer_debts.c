@@ -174,6 +174,7 @@ static void take_hold(struct tl_payer_debt *debt, const struct tl_stored_hold *h
         return;
     debt->uncovered_minor[TL_OWED_DUE] = debt->uncovered_minor[TL_OWED_LATER] = 0;
     debt->uncovered_minor[TL_OWED_DOUBTED] = debt->position.owed_minor;
+    debt->position.refundable_minor = 0; /* the books may have taken a payment back */
 }
 
 /* A debt that is about to move to another customer, or to fall, must not use up the credit. */

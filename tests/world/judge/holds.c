@@ -44,6 +44,7 @@ static bool is_surely_owed(int debt)
 
     return is_open(debt) && owed_by(d->person, ANY_CLIENT, AT_LEAST) > 0 && d->former == 0 &&
            !world->person[d->person].vague && !world->person[d->person].retired &&
+           !(d->booked.unreadable && (conditions_of(d->person) & IS(BOUNCED)) != 0) &&
            d->billed.told < world->now - 7 * 24;
 }
 
