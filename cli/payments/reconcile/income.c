@@ -245,10 +245,15 @@ static bool is_dated_as_overpayment(const struct payer *p, const struct tl_open_
     return false;
 }
 
+/* How a row fits an income, the best first. */
+enum fit { SAME_AMOUNT_AND_DAY, SAME_AMOUNT, SAME_DAY, FITS };
+
 /* Where an overpayment has the row's amount too, the days tell which of them it is. */
-static void spend(struct payer *p, struct tl_list_debt *row, bool equal)
+static void spend(struct payer *p, struct tl_list_debt *row, enum fit fit)
 {
+    const bool equal = fit != SAME_DAY;
     const bool rivaled = is_overpayment(p, row->item);
+    const bool near = rivaled || fit != SAME_AMOUNT;
 
     if (rivaled && (!equal || is_dated_as_overpayment(p, row->item, true)))
         return;
@@ -257,7 +262,7 @@ static void spend(struct payer *p, struct tl_list_debt *row, bool equal)
         const int64_t part =
             tl_lesser(income->left_minor, -row->item->open_minor - row->income_minor);
 
-        if (!may_have(row->item, income, equal) || (rivaled && !may_have(row->item, income, false)))
+        if (!may_have(row->item, income, equal) || (near && !may_have(row->item, income, false)))
             continue;
         income->left_minor -= part;
         row->income_minor += part;
@@ -328,9 +333,9 @@ static void match_payer(struct tl_reconcile *r, const struct row *row, size_t ro
 
     p.overpaid_on = tl_json_array();
     read_payer(&p);
-    for (int equal = 1; equal >= 0; equal--)
+    for (enum fit fit = 0; fit < FITS; fit++)
         for (size_t i = 0; i < p.rows; i++)
-            spend(&p, row[i].debt, equal != 0);
+            spend(&p, row[i].debt, fit);
     spend_refunded_credit(&p, spend_refunded(&p));
     tl_json_free(p.overpaid);
     tl_json_free(p.overpaid_on);
