@@ -229,8 +229,10 @@ static bool assign_payment(const char *id, const struct transaction *t)
 {
     const char *assign = format("bank assign %s %s --once", id,
                                 t->debt != 0 ? debt_number(t->debt) : customer_number(t->person));
+    /* A list that had its return too has not shown it. */
+    const bool netted = t->return_booked != 0 && t->return_booked <= t->listed;
 
-    (void)command("%s%s", assign, t->listed != 0 ? " --in-list" : "");
+    (void)command("%s%s", assign, netted ? " --not-in-list" : t->listed != 0 ? " --in-list" : "");
     if (last_exit_code() == 0)
         return true;
     /* A connection brings the payment itself, and a list only a lower balance. */

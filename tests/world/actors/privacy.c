@@ -16,7 +16,22 @@ static void send_copy(int person, int debt)
     for (const char *at = copy; (at = strstr(at, "INV-")) != NULL; at++)
         has_debt[debt_named(at)] = true;
     judge_export(person, debt, has_debt);
-    (void)command("complaint answer %s", debt_number(debt));
+}
+
+/* A reply's request can lie on any debt of the person. */
+static bool mark_answered(int person)
+{
+    bool listed = false;
+
+    EACH (row, listing("work --kind complaint")) {
+        const struct debt *d = &world->debt[debt_named(tl_json_get_str(row, "number"))];
+
+        if (d->person != person && d->former != person)
+            continue;
+        (void)command("complaint answer %s", text(row, "case"));
+        listed = true;
+    }
+    return listed;
 }
 
 void privacy_answer(void)
@@ -32,9 +47,9 @@ void privacy_answer(void)
         if (world->debt[debt].former == 0 &&
             (world->setup.role != ROLE_AGENCY ||
              (is_open(debt) && (conditions_of(person) & (IS(BANKRUPT) | IS(DEAD))) == 0))) {
-            if (count(where(listing("work --kind complaint"), "number", debt_number(debt))) == 0)
-                breach(OFF_THE_LIST, person, "the request for data about %s", debt_number(debt));
             send_copy(person, debt);
+            if (!mark_answered(person))
+                breach(OFF_THE_LIST, person, "the request for data about %s", debt_number(debt));
         }
         p->asked_for_data = 0;
     }

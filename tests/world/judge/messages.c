@@ -392,17 +392,19 @@ static void judge_amount(const struct message *m, int reader)
 /* A pledge gets only reminders, and a loan's reminder asks only for what is due or near. */
 static void judge_kind_of_debt(const struct message *m, int reader)
 {
+    int pledges = 0;
     int later = 0;
 
     for (int i = 0; i < m->asked_debts; i++) {
         const int debt = m->debt[i];
 
-        if (world->debt[debt].product == PLEDGE &&
-            (m->kind == DEMAND || m->channel == CALL || m->is_statement))
-            breach(DUNS_PLEDGE, reader, "a %s names the pledge %s", title(m), debt_number(debt));
+        pledges += world->debt[debt].product == PLEDGE;
         later +=
             lesser(loan_after(debt, this_day() + PREDUE_DAYS), greater(owed_on(debt, AT_MOST), 0));
     }
+    if (pledges > 0 &&
+        (m->kind == DEMAND || m->channel == CALL || (m->is_statement && pledges == m->asked_debts)))
+        breach(DUNS_PLEDGE, reader, "a %s asks for a pledge", title(m));
     if (later > 0 && m->kind <= DEMAND && !world->person[reader].vague &&
         m->minor > owed_on_asked(m, lawful_fees) - later)
         breach(ASKS_TOO_EARLY, reader, "a %s includes installments that are not due", title(m));
