@@ -243,7 +243,9 @@ static struct tl_agency_part part_of(const struct agency_weights *w, struct tl_a
         return (struct tl_agency_part){now.commission_minor, 0};
     now.commission_minor = within(now.commission_minor, w->row.open_minor);
     now.held_minor = within(now.held_minor, w->row.open_minor - now.commission_minor);
-    shown = taken_for_shown(w, tl_agency_part_sum(now));
+    /* Another payment of a collection's day is not with the agency. */
+    shown = within(taken_for_shown(w, tl_agency_part_sum(now)),
+                   noted(w->r, &w->c->id, TL_DATE_NONE) - now.held_minor);
     if (shown > 0 && tl_agency_part_sum(now) + shown <= w->row.open_minor)
         now.held_minor += shown;
     return now;
