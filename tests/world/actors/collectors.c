@@ -23,8 +23,11 @@ void collectors_hire(void)
     tally("collectors rule ana,lee");
 }
 
+/* A customer without an open debt keeps whoever had it last. */
 static const char *in_charge_of(int person)
 {
+    if (owed_by(person, ANY_CLIENT, AT_LEAST) <= 0 || (conditions_of(person) & IS(PLACED)) != 0)
+        return "";
     return tl_json_get_str(tally_exits(ANY_EXIT, "customer record %s", customer_number(person)),
                            "staff");
 }

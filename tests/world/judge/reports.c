@@ -17,7 +17,7 @@ static const char *ban_of(int debt)
     const struct debt *d = &world->debt[debt];
     const struct state_law *law = law_of(d->known.state);
 
-    if (world->person[d->person].age < 18)
+    if (world->person[d->person].age < 18 && (d->former == 0 || d->rebilled.told != 0))
         return "a child's debt";
     if (d->product == MEDICAL_BILL && law->bans_medical)
         return "a medical debt in a state that bans that";
