@@ -214,7 +214,7 @@ routine() {
         --sender-address '12 Mill Road, Albany, NY 12207' --sender-phone '(518) 555-0100' --from billing@example.com \
         --smtp smtp://127.0.0.1:2525 --mailbox maildir:/var/mail/shop --staff owner@example.com --time-zone "$(open_zone)" \
         --backup-key /root/backup.key.pub --live
-    holds "the routine writes a summary" soon on sh -c "find $members/shop/out -ipath '*summar*' -type f | grep ."
+    holds "the routine writes a summary" soon on test -s "$members/shop/out/summary.txt"
     holds "there is a backup" soon on sh -c 'tally backup verify /var/backups/tallystick/shop/*.backup'
     # So that this check needs neither a weekday nor minutes of waiting.
     on sed -i 's/^run:$/days: [mon, tue, wed, thu, fri, sat, sun, holidays]\nhours: 08:00-13:00\nrun:\n  every_seconds: 5/' "$members/shop/send.yaml"

@@ -53,6 +53,16 @@ bool tl_bank_debt_is_unapplied(const struct tl_bank_debt *debt)
     return debt->is_credit && strncmp(debt->number, "payment-", strlen("payment-")) == 0;
 }
 
+bool tl_bank_debt_may_be_recovery(const struct tl_bank_debts *d, uint32_t place, int64_t minor)
+{
+    const struct tl_bank_debt *row = &d->debt[place];
+
+    for (size_t i = 0; tl_bank_debt_is_unapplied(row) && i < d->party[row->party].count; i++)
+        if (tl_bank_party_debt(d, row->party, i)->lost_minor == minor)
+            return true;
+    return false;
+}
+
 bool tl_bank_debt_is_live(const struct tl_bank_debt *debt)
 {
     return debt->open_minor > 0 || debt->fall[0].minor > 0;

@@ -136,6 +136,8 @@ void tl_bank_debts_free(struct tl_bank_debts *d);
 bool tl_bank_debt_is_live(const struct tl_bank_debt *debt);
 /* A list or the books have it as a payment that is not applied. */
 bool tl_bank_debt_is_unapplied(const struct tl_bank_debt *debt);
+/* The books list the money for a written-off invoice as such a payment, and one has this amount. */
+bool tl_bank_debt_may_be_recovery(const struct tl_bank_debts *d, uint32_t place, int64_t minor);
 /* It is `old` under a new number: it has the same customer, date and amount, and `old` is void or
  * has left the list that brought this one. */
 bool tl_bank_debt_replaces(const struct tl_bank_debt *debt, const struct tl_bank_debt *old);

@@ -164,17 +164,6 @@ static bool is_displaced(const struct climb *c, const struct tl_share *share)
     return false;
 }
 
-/* The books list the money for a written-off invoice as an unapplied payment. */
-static bool may_be_recovery(const struct climb *c, const struct tl_share *share)
-{
-    const struct tl_bank_debt *row = &c->d->debt[share->debt];
-
-    for (size_t i = 0; tl_bank_debt_is_unapplied(row) && i < c->d->party[row->party].count; i++)
-        if (tl_bank_party_debt(c->d, row->party, i)->lost_minor == share->minor)
-            return true;
-    return false;
-}
-
 static const char *objection_to_entry(const struct climb *c, const struct tl_choice *choice)
 {
     if (c->item->manual)
@@ -186,7 +175,8 @@ static const char *objection_to_entry(const struct climb *c, const struct tl_cho
     if (choice->count > 0 &&
         tl_clues_refund(c->clues, &c->item->line, &c->d->debt[choice->share[0].debt]))
         return reads_as_refund;
-    if (choice->count == 1 && may_be_recovery(c, &choice->share[0]))
+    if (choice->count == 1 &&
+        tl_bank_debt_may_be_recovery(c->d, choice->share[0].debt, choice->share[0].minor))
         return "it has the amount of an invoice that was written off";
     return choice->by_chance ? "so many sums of its invoices are possible that it may fit by chance"
                              : NULL;
