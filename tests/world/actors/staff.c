@@ -317,14 +317,18 @@ static void enter_credit(const struct transaction *t)
  */
 static void enter_check(const struct transaction *t)
 {
-    const char *line =
-        format("pay %s %s --method check --ref CHK-%d --date %s", debt_number(t->debt),
-               money_text(t->minor), check_number(t), date_text(t->day));
+    const char *line = format("pay %s %s --method check --ref CHK-%d", debt_number(t->debt),
+                              money_text(t->minor), check_number(t));
+    const char *answer = format("--date %s --in-list", date_text(t->day));
 
-    (void)command("%s --in-list", line);
-    (void)staff_enter(t->person, "%s %s", line,
-                      strstr(output(), "did not show this payment") != NULL ? "--not-in-list"
-                                                                            : "--in-list");
+    (void)command("%s %s", line, answer);
+    if (strstr(output(), "did not show this payment") != NULL) {
+        answer = format("--date %s --not-in-list", date_text(t->day));
+        (void)command("%s %s", line, answer);
+    }
+    if (strstr(output(), "a later date") != NULL)
+        answer = format("--date %s --not-in-list", date_text(this_day()));
+    (void)staff_enter(t->person, "%s %s", line, answer);
 }
 
 /* They look the decrease up in the books, and enter what it was. */

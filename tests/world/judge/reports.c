@@ -52,6 +52,8 @@ static void judge_status(const struct tradeline *line)
     const struct protection_fact *protection = world->person[d->person].protection;
     const char *number = debt_number(line->debt);
 
+    if (is_moving(line->debt)) /* the tradeline may still be the former customer's */
+        return;
     if ((line->says_dead && protection[DEATH].fact.since == 0) ||
         (line->says_bankrupt && protection[BANKRUPTCY].fact.since == 0))
         breach(STRANGERS_FACT, d->person, "%s is reported with another's death or bankruptcy",
