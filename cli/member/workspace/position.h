@@ -29,9 +29,11 @@ void tl_positions_free(struct tl_positions *all);
 /* All zero for a debt that owes nothing and has no credit, or that the member does not have. */
 struct tl_position {
     int64_t owed_minor;
-    int64_t covered_minor;    /* of that, by the payer's credit */
-    int64_t credit_minor;     /* that lies on this case */
-    int64_t refundable_minor; /* of that; the rest may be money for an open or written-off debt */
+    int64_t covered_minor; /* of that, by the payer's credit */
+    int64_t credit_minor;  /* that lies on this case */
+    /* Of that.  The rest may be money for an open or written-off debt, or lies on an invoice whose
+     * change waits. */
+    int64_t refundable_minor;
     /* What lists have taken off since its plan or settlement began, and neither an entry nor the
      * plan's installments account for.  Of one that broke, it goes up to the next list. */
     int64_t listed_minor;
