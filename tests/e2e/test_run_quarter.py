@@ -24,7 +24,7 @@ from test_run_stops import SOON, STOPPED
 
 WEEKLY_CAP = 2
 ZONES = {"TX": "America/Chicago", "OK": "America/Chicago", "CO": "America/Denver", "NY": "America/New_York"}
-LEVELS = {"It may simply have been overlooked": 1, "We reminded you earlier": 2, "Despite our earlier reminders": 3}
+LEVELS = {"Please send your payment": 1, "We reminded you earlier": 2, "Despite our earlier reminders": 3}
 ROLES = ("reply", "stop", "dispute", "bounce", None, None, None, None)
 MONEY = r"\$([\d,]+\.\d\d)"
 DAY = datetime.timedelta(1)

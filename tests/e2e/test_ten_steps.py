@@ -99,7 +99,7 @@ def check_debt(story, number, missing):
     case = story.creditor.ask("case", "show", number)
     same((case["stage"], case["violations"]), ("settled", 0), f"the end of {number}")
     offer = story.offers[number]
-    expect("A court entered a judgment" in offer and "overlooked" not in offer and story.portal.removeprefix("http://") in offer, offer)
+    expect("A court entered a judgment" in offer and story.portal.removeprefix("http://") in offer, offer)
 
 
 def check_results(story):

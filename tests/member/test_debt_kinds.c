@@ -27,7 +27,7 @@ static void a_pledge_gets_two_reminders_in_400_days(void **state)
     EACH (email, all_emails()) {
         has(text(email, "subject"), "Your pledge");
         has(text(email, "text"), "Thank you for your pledge", "$5,000.00");
-        lacks(text(email, "text"), "past due", "overlooked", "demand");
+        lacks(text(email, "text"), "past due", "demand");
     }
     none(tally("work"));
     same(fields(tally("case show INV-1"), "owed_minor"), "500000");

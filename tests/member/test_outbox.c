@@ -120,7 +120,7 @@ static void an_edit_goes_out_unless_an_amount_has_changed(void **state)
     sent = only(pass(0, ""));
     same(fields(sent, "to subject"), "ap1 As agreed");
     has(text(sent, "text"), "# Hi **Pat**, {{link}} <b>", "INV-1", "$100.00", "STOP");
-    lacks(text(sent, "text"), "overlooked");
+    lacks(text(sent, "text"), "Our records show that");
     has(why_unsent(2), "out of date");
     same(text(tally("outbox show INV-2"), "state"), "changed");
     tally("outbox edit INV-2 'Thank you for the $40.00.'");
@@ -205,9 +205,9 @@ static void the_step_after_a_skipped_one_comes_in_its_time(void **state)
         sent = pass(ANY_EXIT, "");
     }
     /* They got none, so theirs is a first reminder. */
-    has(text(find(sent, "to", "ap1"), "text"), "overlooked");
-    has(text(find(sent, "to", "ap3"), "text"), "overlooked");
-    lacks(text(find(sent, "to", "ap2"), "text"), "overlooked");
+    has(text(find(sent, "to", "ap1"), "text"), "Our records show that");
+    has(text(find(sent, "to", "ap3"), "text"), "Our records show that");
+    lacks(text(find(sent, "to", "ap2"), "text"), "Our records show that");
 }
 
 static void now_waives_only_the_members_own_pauses(void **state)

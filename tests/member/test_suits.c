@@ -221,7 +221,6 @@ static void a_later_message_names_the_judgment(void **state)
     wait_days(1);
     same(list(tally("work --kind court"), "rule"), "court.expiry");
     has(text(tally("send preview INV-1 --step reminder"), ""), "A court entered a judgment on");
-    lacks(text(tally("send preview INV-1 --step reminder"), ""), "overlooked");
 }
 
 static void a_judged_loss_returns_to_its_schedule(void **state)

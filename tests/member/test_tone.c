@@ -77,7 +77,7 @@ static void a_fee_is_named_and_alone_is_never_pressed(void **state)
     words = flat(text(find(sent, "to", "ap3"), "text"));
     has(words, "Thank you for your payment. Only $12.43 in fees remains",
         "Paid, except for $12.43 in late fees");
-    lacks(words, "overlooked", "reminded you", "Despite");
+    lacks(words, "reminded you", "Despite");
 }
 
 static void a_reminder_announces_the_next_late_fee(void **state)
@@ -339,6 +339,61 @@ static void a_reminder_names_what_a_dispute_leaves_out(void **state)
         "Not included: $400.00 that you dispute");
 }
 
+static void the_first_reminder_after_a_dispute_names_its_end(void **state)
+{
+    (void)state;
+    start("[5, 15]", "");
+    invoice(1, .due = day(-5));
+    load();
+    tally("dispute INV-1 --reason goods");
+    morning(1, 11);
+    tally("dispute resolve INV-1 rejected");
+    has(email_on(2), "Your dispute was closed on June 3, 2070");
+    lacks(email_on(14), "dispute was closed");
+}
+
+static void a_total_says_that_it_leaves_out_a_paused_invoice(void **state)
+{
+    const struct tl_json *sent;
+
+    (void)state;
+    start("[5, 15]", "");
+    invoice(1);
+    invoice(2, .customer = 1);
+    invoice(3);
+    invoice(4, .customer = 3);
+    load();
+    tally("promise INV-2 100.00 %s", day(20));
+    sent = pass(0, "");
+    has(flat(text(find(sent, "to", "ap1"), "text")), "not your whole account");
+    lacks(flat(text(find(sent, "to", "ap3"), "text")), "not your whole account");
+}
+
+/* After a hold, the follow-up comes between the schedule's two reminders. */
+static void a_late_reminder_moves_the_next(void **state)
+{
+    const char *days = "";
+
+    (void)state;
+    sending_start(NULL);
+    settings(LETTERS, "nothing");
+    tally("policy publish %s",
+          write_file("schedule.yaml",
+                     "schedule: us-commercial\nversion: 7\ndebts: commercial\n"
+                     "minimum_balance: 5.00\nhandoff: none\nremind_before_due: 7\n"
+                     "reminders: [7, 28]\ncall: none\ndemand: none\ndemand_deadline: none\n"
+                     "follow_up_every: 14\ncharge_off: none\n"));
+    invoice(1, .due = day(-3));
+    load();
+    tally("hold INV-1");
+    morning(21, 11);
+    tally("hold release INV-1");
+    for (int at_day = 21; at_day < 55; at_day++)
+        if (steps_on(at_day)[0] != '\0')
+            append(days, "%d ", at_day);
+    same(days, "22 37 49 ");
+}
+
 static void a_plan_has_notices_without_a_portal(void **state)
 {
     const char *words;
@@ -352,7 +407,7 @@ static void a_plan_has_notices_without_a_portal(void **state)
     has(words, "Your next agreed payment on invoice INV-1 is $300.00, due on June 5");
     lacks(words, "not yet seen");
     has(email_on(4), "We have not received your agreed payment");
-    has(email_on(8), "due on June 12", "not yet seen all of the payment that was due on June 5");
+    has(email_on(8), "due on June 12", "not yet seen $300.00 that was due on June 5");
 }
 
 static void a_second_demand_waits_for_the_first_deadline(void **state)
@@ -396,7 +451,7 @@ static void a_plan_for_two_invoices_ends_once(void **state)
     lacks(words + 50, "agreed payment", "ended on");
 }
 
-static void an_old_invoice_is_not_called_overlooked(void **state)
+static void an_old_invoice_is_asked_for_now(void **state)
 {
     const struct tl_json *sent;
 
@@ -406,8 +461,8 @@ static void an_old_invoice_is_not_called_overlooked(void **state)
     invoice(2);
     load();
     sent = pass(0, "");
-    lacks(flat(text(find(sent, "to", "ap1"), "text")), "overlooked", "when you can");
-    has(flat(text(find(sent, "to", "ap2"), "text")), "overlooked", "when you can");
+    lacks(flat(text(find(sent, "to", "ap1"), "text")), "when you can");
+    has(flat(text(find(sent, "to", "ap2"), "text")), "when you can");
 }
 
 int main(void)
@@ -425,8 +480,11 @@ int main(void)
         MEMBER_TEST(a_promise_says_which_invoices_it_leaves_out),
         MEMBER_TEST(no_subject_comes_twice),
         MEMBER_TEST(a_plan_for_two_invoices_ends_once),
-        MEMBER_TEST(an_old_invoice_is_not_called_overlooked),
+        MEMBER_TEST(an_old_invoice_is_asked_for_now),
         MEMBER_TEST(a_reminder_names_what_a_dispute_leaves_out),
+        MEMBER_TEST(the_first_reminder_after_a_dispute_names_its_end),
+        MEMBER_TEST(a_total_says_that_it_leaves_out_a_paused_invoice),
+        MEMBER_TEST(a_late_reminder_moves_the_next),
         MEMBER_TEST(a_plan_has_notices_without_a_portal),
         MEMBER_TEST(a_second_demand_waits_for_the_first_deadline),
         MEMBER_TEST(a_parents_total_has_all_jobs_at_its_address),

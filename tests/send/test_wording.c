@@ -105,10 +105,6 @@ static void check_sample(const struct tl_sample *s)
         lacks(out.text, "collector");
         lacks(out.text, "cobrador");
     }
-    if (s->third_party) {
-        lacks(out.text, "overlooked");
-        lacks(out.text, "simple olvido");
-    }
     if (s->medium != TL_BY_VOICE)
         assert_int_equal(strstr(out.text, "will not sue") != NULL, s->barred);
 }

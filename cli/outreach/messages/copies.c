@@ -17,7 +17,7 @@
  * unless the schedule has no other. */
 static bool is_at_last_reminder(struct tl_outgoing *o, const struct tl_due *due, int64_t level)
 {
-    int64_t reminders = 0; /* that count from the due date, and do not repeat */
+    int64_t reminders = 0;
     int64_t last_day = 0;
 
     TL_STORED_CASE_OF (c, o->book, TL_ID_TEXT(&due->case_id)) {
@@ -26,8 +26,7 @@ static bool is_at_last_reminder(struct tl_outgoing *o, const struct tl_due *due,
         for (size_t i = 0; policy != NULL && i < policy->rule_count; i++) {
             const struct tl_rule *rule = &policy->rule[i];
 
-            if (rule->action != TL_ACTION_ACTION_DUE || rule->kind != TL_DUE_REMINDER ||
-                rule->anchor != TL_FEATURE_DUE_ON || rule->every_days != 0)
+            if (!tl_rule_reminds_once(rule))
                 continue;
             reminders++;
             last_day = rule->days > last_day ? rule->days : last_day;

@@ -16,8 +16,8 @@
 #include "tl/file.h"
 
 #define LEVELS 3
-/* After that, a payment that came back is old news. */
-#define RETURNED_DAYS 60
+/* After that, a payment that came back, or the end of a dispute, is old news. */
+#define NEWS_DAYS 60
 
 /* A consumer's second address may be somebody else's, so the carrier gets both and refuses them. */
 bool tl_message_address(char out[TL_ADDRESS_TEXT], const struct tl_work_person *person,
@@ -372,7 +372,8 @@ static void set_plan(struct tl_json *facts, const struct tl_due *due)
     if (due->automatic_minor > 0)
         tl_json_set_int(facts, "automatic_minor", due->automatic_minor);
     if (due->unseen_on != 0)
-        tl_json_set_day(facts, "unseen_on", due->unseen_on);
+        TL_SET(facts, TL_DAY("unseen_on", due->unseen_on),
+               TL_INT("unseen_minor", due->unseen_minor));
     if (due->takings > 1)
         tl_json_set_int(facts, "takings", due->takings);
 }
@@ -425,10 +426,66 @@ static void set_returned(struct tl_json *facts, struct tl_outgoing *o,
             " ON b.leaf = r.leaf AND b.kind = 'returned_payment' WHERE r.case_id = ? AND"
             " r.amount_minor < 0 AND b.day >= ? AND NOT EXISTS (SELECT 1 FROM payment l WHERE"
             " l.case_id = r.case_id AND l.leaf > r.leaf AND l.amount_minor > 0)",
-            TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id), o->day - RETURNED_DAYS))
+            TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id), o->day - NEWS_DAYS))
             take_returned(&newest, found);
     tl_json_set_day(facts, "returned", newest.paid_on);
     tl_json_set_flag(facts, "returned_check", newest.check);
+}
+
+/* The customer may not have heard of the decision.  A collector's answer has its own letter. */
+static void set_dispute(struct tl_json *facts, struct tl_outgoing *o,
+                        const struct tl_outgoing_row *row)
+{
+    int32_t closed_on = TL_DATE_NONE;
+
+    for (size_t i = 0; i < row->tolds && !tl_outgoing_is_alone(&row->told[0].due); i++) {
+        const struct tl_due *due = &row->told[i].due;
+        const int64_t on =
+            due->collector || due->disputed
+                ? 0
+                : tl_db_number(o->book->db,
+                               "SELECT max(opened_day + days) FROM dispute WHERE case_id = ? AND"
+                               " bureau = 0",
+                               TL_VALUES(TL_ID_TEXT(&due->case_id)), 0);
+
+        if (on > closed_on && on >= o->day - NEWS_DAYS &&
+            tl_db_number(
+                o->records->db,
+                "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
+                " m.id = c.message AND m.day > ? AND m.step IN ('reminder', 'demand') AND" TL_COUNTS
+                " LIMIT 1",
+                TL_VALUES(TL_ID_TEXT(&due->case_id), on), 0) == 0)
+            closed_on = (int32_t)on;
+    }
+    tl_json_set_day(facts, "dispute_closed_on", closed_on);
+}
+
+static bool is_named(const struct tl_outgoing_row *row, const struct tl_cell *case_id)
+{
+    for (size_t i = 0; i < row->tolds; i++)
+        if (tl_cell_is(case_id, TL_ID_TEXT(&row->told[i].due.case_id)))
+            return true;
+    return false;
+}
+
+/* An invoice that is paused, promised or on a plan is not named, so the total could pass for the
+ * balance.  A consumer must not hear of such a debt at all. */
+static void set_left_out(struct tl_json *facts, struct tl_outgoing *o,
+                         const struct tl_outgoing_row *row)
+{
+    const struct tl_due *first = &row->told[0].due;
+    bool left = false;
+
+    if (!first->business || first->collector || tl_outgoing_is_alone(first))
+        return;
+    TL_FEW_ROWS (other, o->book->db,
+                 "SELECT c.case_id FROM name n CROSS JOIN case_now f CROSS JOIN name o CROSS JOIN"
+                 " case_now c WHERE n.case_id = ? AND f.case_id = n.case_id AND o.customer ="
+                 " n.customer AND c.case_id = o.case_id AND c.owner = f.owner AND c.ended = 0 AND"
+                 " c.owed_minor > 0 AND c.due_day < ?",
+                 TL_VALUES(TL_ID_TEXT(&first->case_id), o->day))
+        left = left || !is_named(row, tl_row_cell(other, "case_id"));
+    tl_json_set_flag(facts, "leaves_out", left);
 }
 
 /* A message about several jobs is to the business, and has no job's name or number. */
@@ -500,6 +557,8 @@ struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing
     tl_json_set_flag(facts, "reported", due->reported);
     set_plan(facts, due);
     set_returned(facts, o, row);
+    set_dispute(facts, o, row);
+    set_left_out(facts, o, row);
     set_judgment(facts, row);
     set_thanked(facts, o, row);
     tl_json_set_filled(facts, "paid_on", tl_json_get_chars(row->json, "paid_on"));

@@ -347,6 +347,8 @@ struct tl_delay tl_timing_caps_after(const struct tl_pass *p, const struct tl_ou
     /* The steps of two debts can be a day apart, and each message asks for both. */
     if (rests && reminds && week.last_day >= p->day - REST_DAYS)
         return (struct tl_delay){.reason = "the person had a message in the last 3 days"};
+    if (rests && reminds && p->day < due->rests_until)
+        return (struct tl_delay){.reason = "the last reminder went out late, so this one does too"};
     /* A second demand would give the same invoices another deadline. */
     if ((reminds || (rests && due->kind == TL_DUE_DEMAND && due->business)) &&
         is_under_demand(p, row, message))

@@ -148,7 +148,7 @@ static void set_plan(struct tl_json *facts, const struct tl_sample *s)
     if (s->level == 1 && s->full)
         tl_json_set_int(facts, "automatic_minor", 120000);
     else if (s->level == 1)
-        tl_json_set_str(facts, "unseen_on", "2026-02-17");
+        TL_SET(facts, TL_STR("unseen_on", "2026-02-17"), TL_INT("unseen_minor", 40000));
 }
 
 static void set_thanks(struct tl_json *facts)
@@ -179,7 +179,7 @@ struct tl_json *tl_sample_facts(const struct tl_sample *s)
     if (s->full)
         tl_json_set_str(facts, "customer", "C-2291");
     if (s->full && s->form == TL_FORM_REMINDER_2)
-        tl_json_set_str(facts, "returned", "2026-02-17");
+        TL_SET(facts, TL_STR("returned", "2026-02-17"), TL_STR("dispute_closed_on", "2026-02-18"));
     if (s->full && s->third_party && s->form == TL_FORM_REMINDER_3)
         tl_json_set_str(facts, "judged_on", "2026-02-20");
     if (s->form == TL_FORM_THANKS)

@@ -5,7 +5,7 @@
 #include "base/mem.h"
 #include "base/money_text.h"
 
-#define OVERLOOKED_DAYS 30 /* nobody overlooks an invoice for longer */
+#define LONG_DAYS 30 /* after that, "when you can" is too soft */
 
 #define CURRENCIES_MAX 32u
 
@@ -260,7 +260,7 @@ static void add_up(struct sum_sums *s)
         late += is_late(s, debt);
         uncovered += is_late(s, debt) &&
                      tl_json_get_int(debt, "covered_minor") < tl_json_get_int(debt, "asked_minor");
-        old += tl_json_get_int(debt, "days_past_due") > OVERLOOKED_DAYS;
+        old += tl_json_get_int(debt, "days_past_due") > LONG_DAYS;
         fees += tl_json_get_bool(debt, "only_fees");
     }
     TL_SET(s->view, TL_BOOL("only_fees", fees == asked), TL_BOOL("past_due", late == asked),
@@ -432,6 +432,7 @@ enum tl_status tl_sums_view(struct tl_json *view, const struct tl_occasion *o, s
     tl_json_set(view, "installment", money(&s, o->facts, "installment_minor"));
     tl_json_share(view, o->facts, "installments");
     tl_json_set(view, "automatic", money(&s, o->facts, "automatic_minor"));
+    tl_json_set(view, "unseen", money(&s, o->facts, "unseen_minor"));
     set_total(&s);
     set_creditors(&s);
     set_barred(&s);

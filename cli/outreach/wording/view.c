@@ -225,7 +225,7 @@ static enum tl_status set_dates(struct tl_json *view, const struct tl_occasion *
 {
     static const char *const keys[] = {"date",     "pay_by",    "dispute_by", "itemized_on",
                                        "paid_on",  "copy_on",   "returned",   "agreed_on",
-                                       "first_on", "judged_on", "unseen_on"};
+                                       "first_on", "judged_on", "unseen_on",  "dispute_closed_on"};
 
     for (size_t i = 0; i < TL_COUNT(keys); i++) {
         const char *date = tl_fact_text(o->facts, keys[i]);
@@ -275,6 +275,7 @@ static enum tl_status set_debts(struct tl_json *view, const struct tl_occasion *
            TL_BOOL("talked", tl_json_get_bool(o->facts, "talked")),
            TL_BOOL("campaign", tl_json_get_bool(o->facts, "campaign")),
            TL_BOOL("partly_judged", tl_json_get_bool(o->facts, "partly_judged")),
+           TL_BOOL("leaves_out", tl_json_get_bool(o->facts, "leaves_out")),
            TL_BOOL("thanked", tl_json_get_bool(o->facts, "thanked")));
     if (lacking(view, o) != NULL)
         return tl_why_set(why, TL_ERR_USAGE, "the message's facts lack \"%s\"", lacking(view, o));

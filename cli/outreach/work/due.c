@@ -23,7 +23,11 @@
 #include "settings/schedule_form.h"
 #include "workspace/debt_state.h"
 
+#include <stdlib.h>
 #include <strings.h>
+
+#define DISTANCE_DAYS_MAX 14
+#define WEEKEND_DAYS      3
 
 struct due_loader {
     struct tl_due_list *list;
@@ -273,6 +277,28 @@ void tl_due_cover_fees(struct tl_due *due, struct tl_casebook *book, int64_t cov
         }
 }
 
+/* A reminder that went out late moves the next one, or the two would come in the same week.  A long
+ * weekend is not late.  0: the schedule has no two reminders. */
+static int32_t rests_until(const struct tl_policy *policy, const struct tl_case *c)
+{
+    int32_t distance = DISTANCE_DAYS_MAX;
+    int32_t before = 0;
+    uint32_t reminders = 0;
+
+    for (uint32_t i = 0; i < policy->rule_count; i++) {
+        const struct tl_rule *rule = &policy->rule[i];
+
+        if (!tl_rule_reminds_once(rule))
+            continue;
+        if (reminders++ > 0 && abs(rule->days - before) < distance)
+            distance = abs(rule->days - before);
+        before = rule->days;
+    }
+    return reminders > 1 && c->reminder_done_on > c->due_on
+               ? c->reminder_done_on + distance - WEEKEND_DAYS
+               : 0;
+}
+
 static void take_policy(const struct due_loader *l, struct tl_due *due, const struct tl_case *c)
 {
     const struct tl_policy *policy =
@@ -283,6 +309,7 @@ static void take_policy(const struct due_loader *l, struct tl_due *due, const st
         return;
     due->pledge = !due->agency && tl_schedule_is_for_pledges(policy);
     due->gentle = !due->agency && tl_schedule_is_gentle(policy);
+    due->rests_until = due->collector ? 0 : rests_until(policy, c);
     due->holiday = tl_holiday_on(policy->holiday, policy->holiday_count, l->closed_on + 1, true);
     take_next_fee(due, policy, c, l->closed_on + 1);
 }

@@ -12,6 +12,7 @@
 
 #include "tl/entry.h"
 #include "tl/hash.h"
+#include "tl/policy.h"
 #include "tl/worklist.h"
 
 #include "base/shelf.h"
@@ -104,6 +105,7 @@ struct tl_due {
     int64_t credit_minor;         /* the customer's, on this case */
     uint32_t owner;               /* a party */
     uint32_t demand_days;         /* by its policy; 0: that sets none */
+    int32_t rests_until;          /* the day from which a reminder keeps its distance; or 0 */
     bool pledge;                  /* a promised gift */
     bool gentle;                  /* on a schedule without a demand; both need the outlook */
     bool holiday;                 /* the open day is one, by its policy */
@@ -139,6 +141,7 @@ struct tl_due {
         news;             /* if there is some, `due_on` is the day of that payment, or of the end */
     uint32_t other_debts; /* that the same agreement covers */
     int32_t unseen_on;    /* of a coming installment: the day of an earlier, open one; or 0 */
+    int64_t unseen_minor; /* what is open of it */
     uint32_t takings;     /* the charges and debits that make up automatic_minor */
     enum tl_writing writing;
     uint8_t failure;         /* enum tl_failure, of the payment that the news is about */
@@ -157,6 +160,13 @@ static inline bool tl_due_is_off_ledger(const struct tl_due *due)
 static inline bool tl_due_answers(const struct tl_due *due)
 {
     return (due->marks & (TL_MARK_REPLY | TL_MARK_CONFIRMS)) != 0;
+}
+
+/* One of a schedule's reminders, which count from the due date and do not repeat. */
+static inline bool tl_rule_reminds_once(const struct tl_rule *rule)
+{
+    return rule->action == TL_ACTION_ACTION_DUE && rule->kind == TL_DUE_REMINDER &&
+           rule->anchor == TL_FEATURE_DUE_ON && rule->every_days == 0;
 }
 
 /* More than 30 days past due on the open day, as 940 CMR 7.03 defines a debt. */

@@ -42,6 +42,7 @@ struct notice {
     int64_t automatic_minor; /* what will be taken of a payment that is coming */
     uint32_t takings;
     int32_t unseen_on; /* the day of an earlier payment that is still open, or 0 */
+    int64_t unseen_minor;
     enum tl_failure failure;
     char failed[sizeof((struct tl_failed_payment){0}).id]; /* tells it from an earlier failure */
 };
@@ -180,6 +181,7 @@ static bool add(const struct notice_search *f, const struct tl_case *c, struct n
     due->automatic_minor = notice.automatic_minor;
     due->takings = notice.takings;
     due->unseen_on = notice.unseen_on;
+    due->unseen_minor = notice.unseen_minor;
     return true;
 }
 
@@ -278,8 +280,10 @@ static struct notice_run running_of(const struct notice_search *f, const struct 
     }
     tl_mem_free(list.item);
     /* With a weekly list, a miss is often certain only once the plan has ended. */
-    if (r.missed.minor > 0 && r.missed.on + CHARGE_DAYS <= f->today && !f->facets->f.autopay)
+    if (r.missed.minor > 0 && r.missed.on + CHARGE_DAYS <= f->today && !f->facets->f.autopay) {
         r.coming.unseen_on = r.missed.on;
+        r.coming.unseen_minor = r.missed.minor;
+    }
     if (r.missed.news == TL_PLAN_MISSED && !is_known(f, c, r.missed.on))
         r.missed.news = TL_PLAN_NO_NEWS;
     if (has_own_notice(f, c, r.coming)) {

@@ -342,8 +342,13 @@ static enum tl_status read_steps(const struct compile *c, struct schedule *s)
                  {{"charge_off", "180", DAYS_MAX, true}, &s->charge_off}};
     enum tl_status status = read_reminders(c, s);
 
-    for (size_t i = 0; status == TL_OK && i < sizeof steps / sizeof steps[0]; i++)
-        status = read_days(c, c->doc->root, &steps[i].key, steps[i].to);
+    for (size_t i = 0; status == TL_OK && i < sizeof steps / sizeof steps[0]; i++) {
+        struct days_key key = steps[i].key;
+
+        if (steps[i].to == &s->deadline_days && s->demand == SCHEDULE_NONE)
+            key.example = "none";
+        status = read_days(c, c->doc->root, &key, steps[i].to);
+    }
     return status;
 }
 
