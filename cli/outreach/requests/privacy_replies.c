@@ -20,7 +20,8 @@ static int32_t day_of(int64_t time_s)
     return day < tl_today() ? day : tl_today();
 }
 
-/* A debt has one for a day, and none while an earlier one is open. */
+/* A debt has one for a day, and none while an earlier one is open.  A reply on the day of an answer
+ * may have come after it. */
 static struct tl_json *new_ones(struct tl_records *records)
 {
     struct tl_reply_reader reader = {.records = records};
@@ -35,8 +36,10 @@ static struct tl_json *new_ones(struct tl_records *records)
             tl_db_number(records->db,
                          "SELECT 1 FROM complaint c LEFT JOIN complaint_answer a ON a.case_id ="
                          " c.case_id AND a.ref = c.ref WHERE c.case_id = ? AND c.source = 'privacy'"
-                         " AND (a.ref IS NULL OR a.answered_day >= ?)",
-                         TL_VALUES(TL_ID_TEXT(&reply.ask.case_id), day_of(reply.time_s)), 0) == 0)
+                         " AND (a.ref IS NULL OR a.answered_day > ? OR c.received_day >= ?)",
+                         TL_VALUES(TL_ID_TEXT(&reply.ask.case_id), day_of(reply.time_s),
+                                   day_of(reply.time_s)),
+                         0) == 0)
             tl_json_set_int(days, TL_ID_TEXT(&reply.ask.case_id), day_of(reply.time_s));
         tl_stored_reply_fini(&reply);
     }

@@ -7,6 +7,7 @@
 #include "gate/current.h"
 #include "records/gate_holds.h"
 #include "records/labels.h"
+#include "records/outside_clock.h"
 #include "records/restores.h"
 #include "workspace/follow.h"
 
@@ -40,12 +41,25 @@ enum tl_status tl_poll_lock(const struct tl_connection *connection, int *fd, str
 
 /* ---- recording ---- */
 
+/* Under a clock that runs ahead, rows would end the lag of recent payments, and outrank the rows of
+ * the days to come.  So they get the day that the books gave, unless the ledger has closed it. */
+static void day_correct(struct tl_poll *p)
+{
+    const int32_t sure_on = tl_outside_clock_sure_day(p->mirror.records);
+    const int32_t over_on = sure_on > p->book->closed_on ? sure_on : p->book->closed_on;
+
+    if (over_on < p->today)
+        p->today = over_on + 1;
+}
+
 static enum tl_status book_open(struct tl_poll *p, struct tl_why *why)
 {
     const enum tl_status status = tl_workspace_book(p->connection->ws, &p->book, why);
 
     if (status == TL_OK && p->book->ahead)
         return tl_why_set(why, TL_ERR_STALE, "the node is behind; try again when it has caught up");
+    if (status == TL_OK)
+        day_correct(p);
     return status;
 }
 
