@@ -60,6 +60,18 @@ static void count_guesses(struct tl_pass *p)
                 "the assistant's earlier acts were not checked: %s", tl_status_text(status));
 }
 
+/* The assistant cannot hold a debt that is paid, and a returned check can reopen it. */
+static bool warns(const struct tl_stored_reply *reply)
+{
+    const uint32_t grave =
+        TL_INTENTS_OF(DEATH) | TL_INTENTS_OF(BANKRUPTCY) | TL_INTENTS_OF(STOP_AUTOPAY);
+    const uint32_t ends_contact = TL_INTENTS_OF(CEASE) | TL_INTENTS_OF(ATTORNEY);
+
+    return (reply->intents.found & grave) != 0 ||
+           ((reply->intents.found & ends_contact) != 0 &&
+            tl_json_count(tl_json_get(reply->ask.notes, "did")) == 0);
+}
+
 /* A waiting reply pauses only messages.  The assistant holds debts, but not on a guess, and it may
  * be off. */
 static enum tl_status hold_for_warnings(struct tl_records *records, struct tl_why *why)
@@ -69,12 +81,10 @@ static enum tl_status hold_for_warnings(struct tl_records *records, struct tl_wh
     enum tl_status status;
 
     TL_EACH_ROW (row, records->db, TL_REPLY_SELECT "i.handled_s IS NULL", NULL, 0) {
-        const uint32_t grave =
-            TL_INTENTS_OF(DEATH) | TL_INTENTS_OF(BANKRUPTCY) | TL_INTENTS_OF(STOP_AUTOPAY);
         struct tl_stored_reply reply;
 
         tl_stored_reply_read(&reply, &reader, row);
-        if (reply.ask.has_case && (reply.intents.found & grave) != 0)
+        if (reply.ask.has_case && warns(&reply))
             tl_json_set_str(debts, TL_ID_TEXT(&reply.ask.case_id),
                             tl_causes[TL_CAUSE_REPLY_WARNS].sentence);
         tl_stored_reply_fini(&reply);

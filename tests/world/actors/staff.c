@@ -184,6 +184,13 @@ static int debt_to_name(int person, int debt)
     return 0;
 }
 
+static bool has_left_agency(int person)
+{
+    const struct protection_fact *protection = world->person[person].protection;
+
+    return protection[BANKRUPTCY].recorded != 0 || protection[DEATH].recorded != 0;
+}
+
 void staff_record_protection(int person, enum protection protection)
 {
     static const char *const words[] = {"bankrupt --chapter 7", "deceased", "attorney", "cease"};
@@ -192,7 +199,8 @@ void staff_record_protection(int person, enum protection protection)
     const int debt = at_agency ? debt_to_name(person, known->debt) : 0;
     const char *target = at_agency ? debt_number(debt) : customer_number(person);
 
-    if (at_agency && debt == 0)
+    /* A bankruptcy or a death has sent the debts back to their clients. */
+    if (at_agency && (debt == 0 || (protection > DEATH && has_left_agency(person))))
         return;
     if (protection == HOLD)
         (void)staff_record(person, "hold %s", target);
