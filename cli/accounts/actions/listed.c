@@ -317,6 +317,22 @@ static int64_t divide(struct tl_action_session *a, const struct tl_act_step *ste
     return left;
 }
 
+/* The contract may have taken most of a decrease for another payment, such as an agency's, which
+ * the books lack.  This one then fits the list exactly. */
+static bool displaces(const struct tl_act_debt *debt, struct tl_movement paid)
+{
+    int64_t unexplained[TL_LIST_ROWS_MAX + 1u];
+    struct tl_listing listing;
+    bool fits = false;
+
+    tl_listing_read(&listing, &debt->c);
+    tl_listing_add_movement(&listing, paid);
+    (void)tl_listing_solve(&listing, unexplained);
+    for (uint32_t i = 0; i < listing.rows; i++)
+        fits = fits || (unexplained[i] == 0 && listing.row[i].unexplained_minor != 0);
+    return fits;
+}
+
 /* A list shows only what is dated up to its own day. */
 static void divide_listed(struct tl_action_session *a, const struct tl_act_step *step,
                           const struct suspect *suspect)
@@ -331,6 +347,10 @@ static void divide_listed(struct tl_action_session *a, const struct tl_act_step 
     /* A list cannot show more than that the invoice is gone. */
     if (!a->whole && left < step->amount_minor && tl_case_net(&a->debt[0].c) <= 0 &&
         a->debt[0].c.principal_charged_minor > 0)
+        a->debt[0].share = step->amount_minor;
+    else if (!a->whole && left > 0 &&
+             displaces(&a->debt[0],
+                       (struct tl_movement){.on = a->on, .amount_minor = -step->amount_minor}))
         a->debt[0].share = step->amount_minor;
     else if (left > 0)
         tl_act_fail(a, TL_ERR_CONFLICT, NULL,

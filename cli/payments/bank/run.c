@@ -34,18 +34,23 @@ static enum tl_status request_check(const struct tl_bank_request *r, struct tl_w
 
 /* ---- files ---- */
 
-#define CURRENCIES                                                                                 \
-    "SELECT currency + 0 AS currency FROM case_now WHERE party = 1 AND currency + 0 > 0 ORDER BY " \
-    "1"
+#define CURRENCIES(WHICH)                                                                          \
+    "SELECT currency + 0 AS currency FROM case_now WHERE " WHICH " AND currency + 0 > 0 ORDER BY " \
+                                                                 "1"
+/* It is 0 if there are several, and there is no row without a debt. */
+#define ONLY_CURRENCY(WHICH)                                                                       \
+    "SELECT CASE WHEN currency = (" CURRENCIES(                                                    \
+        WHICH) " DESC LIMIT 1) THEN currency ELSE 0 END FROM (" CURRENCIES(WHICH) " LIMIT 1) t"
 
+/* An agency still gets money and returns when all of its debts have left it. */
 static uint32_t debts_currency(const struct tl_bank_run *run)
 {
-    if (!run->matched)
-        return 0;
-    return (uint32_t)tl_db_number(run->b.book->db,
-                                  "SELECT currency FROM (" CURRENCIES
-                                  " LIMIT 1) t WHERE currency = (" CURRENCIES " DESC LIMIT 1)",
-                                  NULL, 0, 0);
+    const int64_t held =
+        run->matched ? tl_db_number(run->b.book->db, ONLY_CURRENCY("party = 1"), NULL, 0, -1) : 0;
+
+    return (uint32_t)(held >= 0
+                          ? held
+                          : tl_db_number(run->b.book->db, ONLY_CURRENCY("party = 0"), NULL, 0, 0));
 }
 
 /* Gives the account, which may be NULL, to what names none.  False: the file has only others. */

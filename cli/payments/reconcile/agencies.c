@@ -242,7 +242,9 @@ static struct tl_agency_part part_of(const struct agency_weights *w, struct tl_a
     if (commission_find(w, &now.commission_minor))
         return (struct tl_agency_part){now.commission_minor, 0};
     now.commission_minor = within(now.commission_minor, w->row.open_minor);
-    now.held_minor = within(now.held_minor, w->row.open_minor - now.commission_minor);
+    /* Connected books surely lack it, so a smaller row means that the debtor has paid too much. */
+    if (w->r->live == NULL || is_booked(w))
+        now.held_minor = within(now.held_minor, w->row.open_minor - now.commission_minor);
     /* Another payment of a collection's day is not with the agency. */
     shown = within(taken_for_shown(w, tl_agency_part_sum(now)),
                    noted(w->r, &w->c->id, TL_DATE_NONE) - now.held_minor);

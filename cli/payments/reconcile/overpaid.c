@@ -11,8 +11,12 @@
 #include "records/payers.h"
 #include "records/sightings.h"
 
+#include <stdlib.h>
+
 /* The most combinations of a customer's overpayments that are tried for one row. */
 #define TRIES_MAX 4096u
+/* How far a row's date may be from its payment's. */
+#define PAYMENT_DAYS 3
 
 static bool is_new_credit(const struct tl_list_debt *debt)
 {
@@ -160,6 +164,22 @@ static bool is_paid_by_books(const struct tl_reconcile *r, const struct tl_case 
                TL_VALUES(TL_ID_TEXT(&c->id)), 0) == 0;
 }
 
+/* Beside a credit memo, the excess of a payment that closed the debt is not known here. */
+static void take_payments(struct tl_reconcile *r, struct tl_list_credit credit,
+                          const struct tl_case *c, const struct tl_listing *listing)
+{
+    const struct tl_listing_sums sums = tl_listing_sums(c);
+
+    credit.amounts = 1;
+    for (uint32_t i = 0; i < listing->movements && sums.listed_minor > 0; i++) {
+        credit.paid = listing->movement[i];
+        if (sums.ahead_on != TL_DATE_NONE && credit.paid.on >= sums.ahead_on &&
+            credit.paid.amount_minor < 0 && credit.paid.loss == 0 &&
+            credit.paid.on <= r->run.list_on)
+            keep(r, credit);
+    }
+}
+
 /* The list may have the debt's credit as it is now, or as it was before its last movements. */
 static void take_debt(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
@@ -187,10 +207,12 @@ static void take_debt(struct tl_reconcile *r, struct tl_list_debt *debt, const s
             credit.minor[credit.amounts++] = net;
         net -= i > 0 ? listing.movement[i - 1u].amount_minor : 0;
     }
-    if (credit.amounts > 0)
+    if (credit.amounts > 0) {
         keep(r, credit);
-    else
-        take_reductions(r, credit, c);
+        return;
+    }
+    take_reductions(r, credit, c);
+    take_payments(r, credit, c, &listing);
 }
 
 static int by_payer(const struct tl_list_credit *x, const struct tl_list_credit *y)
@@ -222,7 +244,8 @@ struct group {
 
 static bool may_be(const struct tl_list_credit *one, const struct tl_open_item *row)
 {
-    return !one->taken && (!one->reduction || row->kind == TL_OPEN_CREDIT_MEMO);
+    return !one->taken && one->paid.amount_minor == 0 &&
+           (!one->reduction || row->kind == TL_OPEN_CREDIT_MEMO);
 }
 
 static void take_part(struct tl_list_credit *one, int64_t minor)
@@ -278,6 +301,22 @@ static void match_sum(const struct group *g, struct tl_list_debt *row)
     }
 }
 
+/* A row that has part of a payment left names that payment by its amount and day. */
+static void match_payment(const struct group *g, struct tl_list_debt *row)
+{
+    const struct tl_open_item *item = row->item;
+
+    if (item->kind != TL_OPEN_PAYMENT || item->original_minor >= item->open_minor ||
+        item->issued_on == TL_DATE_NONE)
+        return;
+    for (struct tl_list_credit *one = g->debt; one < g->debt + g->debts && !row->kept; one++) {
+        row->kept = !one->taken && one->debt->kept_minor == 0 &&
+                    one->paid.amount_minor == item->original_minor &&
+                    abs(one->paid.on - item->issued_on) <= PAYMENT_DAYS;
+        take_part(one, row->kept ? item->open_minor : 0);
+    }
+}
+
 /* After the new rows, since the void may have had a memo of its own. */
 static void match_known_memo(const struct group *g, struct tl_list_debt *memo)
 {
@@ -313,6 +352,8 @@ static void match_payer(struct tl_list_credit *all, size_t count)
     for (size_t i = g.debts; i < count; i++)
         if (all[i].debt->exists)
             match_known_memo(&g, all[i].debt);
+        else
+            match_payment(&g, all[i].debt);
 }
 
 enum tl_status tl_list_overpaid_match(struct tl_reconcile *r, struct tl_why *why)

@@ -66,6 +66,7 @@ struct tl_difference {
     bool shows_unsent;   /* the row is taken to show money that an agency still has */
     bool rests_on_unsent; /* or an earlier row was, so staff are asked */
     bool awaits_return;   /* the books removed a payment, and their balance did not rise */
+    bool lacks_return;    /* it is paid there, days after its payment came back */
     bool falls_short;     /* its decrease is taken for a larger payment, and may be another */
     bool due_moves;
     bool charge_off;     /* what a write-off gets under rules without losses */
@@ -173,8 +174,9 @@ struct tl_list_credit {
     uint32_t currency;
     uint32_t amounts; /* that such a row could have; 0: this is a row */
     int64_t minor[TL_MOVEMENTS_MAX + 1u];
-    int64_t net_minor; /* of the debt, as it is now */
-    bool reduction;    /* staff took it off, so only a credit memo shows it */
+    int64_t net_minor;       /* of the debt, as it is now */
+    struct tl_movement paid; /* in place of amounts: a payment whose row has any excess */
+    bool reduction;          /* staff took it off, so only a credit memo shows it */
     bool is_void;
     bool taken;
 };

@@ -55,7 +55,11 @@ static bool wait_of(const struct tl_list_debt *debt, char text[TL_HOLD_TEXT])
         (void)snprintf(text, TL_HOLD_TEXT,
                        "the list or the books fell by less than a recent payment, so that may be a "
                        "credit, with the payment still to be booked");
-    return change != NULL || d->awaits_return || d->falls_short;
+    else if (d->lacks_return)
+        (void)snprintf(text, TL_HOLD_TEXT,
+                       "the list still has it as paid after its payment came back, so another "
+                       "payment may have taken that one's place");
+    return change != NULL || d->awaits_return || d->falls_short || d->lacks_return;
 }
 
 static bool says_nothing(const struct tl_reconcile *r, const struct tl_list_debt *debt)

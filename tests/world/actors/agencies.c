@@ -367,6 +367,15 @@ static void send_remittance(const char *month, int last_day)
         }
 }
 
+static void add_stated(const struct tl_json *month)
+{
+    EACH (payment, at(month, "payments")) {
+        trace("it has %s", fields(payment, "kind number date collected_minor direct_minor"));
+        world->debt[debt_named(tl_json_get_str(payment, "number"))].stated_minor +=
+            (int)number(payment, "collected_minor");
+    }
+}
+
 void agencies_remit(int last_day)
 {
     const char *month = format("%.7s", date_text(last_day));
@@ -378,11 +387,12 @@ void agencies_remit(int last_day)
     EACH (statement, at(result, "statements"))
         read_statement(statement,
                        where(at(result, "payments"), "creditor", text(statement, "creditor")));
-    EACH (payment, at(result, "payments")) {
-        trace("it has %s", fields(payment, "kind number date collected_minor direct_minor"));
-        world->debt[debt_named(tl_json_get_str(payment, "number"))].stated_minor +=
-            (int)number(payment, "collected_minor");
-    }
+    EACH_DEBT (d)
+        world->debt[d].stated_minor = 0;
+    /* A check that comes back before it has cleared leaves the statement of its own month. */
+    for (int day = last_day - day_of_month(last_day); day >= 0; day -= day_of_month(day))
+        add_stated(tally("remittance --month %.7s", date_text(day)));
+    add_stated(result);
     EACH (fee, where(at(result, "payments"), "kind", "attorney_fee"))
         judge_attorney_fee(debt_named(tl_json_get_str(fee, "number")),
                            (int)number(fee, "costs_minor"));

@@ -33,6 +33,19 @@ void book_return(struct transaction *t)
     t->return_booked = t->changed = invoice->changed = world->now;
 }
 
+/* The excess can be in a remittance that has yet to come. */
+static bool awaits_remittance(const struct transaction *refund)
+{
+    int left = -refund->minor;
+    bool unbooked = false;
+
+    EACH_TRANSACTION_OF (t, refund->person) {
+        left -= t->unapplied_minor;
+        unbooked = unbooked || (t->kind == PAID_TO_AGENCY && t->booked == 0);
+    }
+    return unbooked && left > 0;
+}
+
 static void book_refund(struct transaction *refund)
 {
     int left = -refund->minor;
@@ -60,10 +73,10 @@ static void book_transaction(struct transaction *t)
     if (t->booked == 0 && this_day() >= greater(t->book_day, t->day + extra_days)) {
         if (is_left_to_office(t))
             judge_unwritten(t);
-        if (t->kind == REFUND)
-            book_refund(t);
-        else
+        if (t->kind != REFUND)
             book_payment(t, t->minor);
+        else if (!awaits_remittance(t))
+            book_refund(t);
     }
     if (t->booked != 0 && t->returned.since != 0 && t->return_booked == 0 &&
         this_day() >= day_at(t->returned.since) + extra_days)
