@@ -29,7 +29,8 @@ static void start_with_fees(void)
 /* With single spaces, because lines break anywhere. */
 static const char *flat(const char *words)
 {
-    words = replace(words, "\n", " ");
+    while (strchr(words, '\n') != NULL)
+        words = replace(words, "\n", " ");
     while (strstr(words, "  ") != NULL)
         words = replace(words, "  ", " ");
     return words;
@@ -126,6 +127,37 @@ static void thanks_come_first_and_once(void **state)
     words = flat(tally_prints(0, "send preview INV-1"));
     has(words, "Only $12.43 in fees remains");
     lacks(words, "Thank you for your payment", "if unpaid");
+}
+
+static void thanks_count_credit_as_the_reminder_did(void **state)
+{
+    const struct tl_json *sent;
+
+    (void)state;
+    start_with_fees();
+    tally("outbox thanks on");
+    invoice(1, .amount = "1500.00");
+    invoice(2, .customer = 1, .amount = "-225.00");
+    invoice(3, .amount = "828.80");
+    load();
+    has(flat(text(find(pass(0, ""), "to", "ap1"), "text")), "$1,275.00 is past due");
+    morning(11, 11);
+    tally("pay INV-1 1275.00");
+    tally("pay INV-3 828.80");
+    (void)pass(0, "");
+    morning(11, 13);
+    sent = pass(0, "");
+    has(flat(text(find(sent, "to", "ap1"), "text")), "$19.13 $1,275.00 Your credit covers $225.00");
+    has(flat(text(find(sent, "to", "ap3"), "text")), "$12.43 $828.80 Only late fees are open");
+}
+
+static void a_fee_from_before_the_debt_came_is_not_announced(void **state)
+{
+    (void)state;
+    start_with_fees();
+    invoice(1, .amount = "3000.00", .due = day(-14));
+    load();
+    lacks(email_on(0), "may still be added");
 }
 
 static void a_demand_is_not_sent_once_only_the_fee_is_left(void **state)
@@ -471,6 +503,8 @@ int main(void)
         MEMBER_TEST(a_fee_is_named_and_alone_is_never_pressed),
         MEMBER_TEST(a_reminder_announces_the_next_late_fee),
         MEMBER_TEST(thanks_come_first_and_once),
+        MEMBER_TEST(thanks_count_credit_as_the_reminder_did),
+        MEMBER_TEST(a_fee_from_before_the_debt_came_is_not_announced),
         MEMBER_TEST(a_demand_is_not_sent_once_only_the_fee_is_left),
         MEMBER_TEST(paying_a_demand_ends_its_tone),
         MEMBER_TEST(an_old_invoice_gets_a_reminder_before_its_demand),

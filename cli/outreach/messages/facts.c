@@ -226,6 +226,8 @@ static void set_fees(struct tl_outgoing *o, struct tl_json *debt, const struct t
 {
     const struct tl_due *due = &told->due;
 
+    if (told->thanked)
+        tl_json_set_flag(debt, "only_fees", told->only_fees && due->sums.owed_minor > 0);
     if (due->fee_minor <= 0 || due->fee_minor > due->asked_minor || due->disputed || !due->late ||
         due->agreed || tl_outgoing_is_alone(due))
         return;
@@ -476,7 +478,8 @@ static void set_left_out(struct tl_json *facts, struct tl_outgoing *o,
     const struct tl_due *first = &row->told[0].due;
     bool left = false;
 
-    if (!first->business || first->collector || tl_outgoing_is_alone(first))
+    if (!first->business || first->collector ||
+        (tl_outgoing_is_alone(first) && !row->told[0].thanked))
         return;
     TL_FEW_ROWS (other, o->book->db,
                  "SELECT c.case_id FROM name n CROSS JOIN case_now f CROSS JOIN name o CROSS JOIN"

@@ -282,10 +282,18 @@ static bool was_reminded_today(struct tl_outgoing *o, const struct tl_due *due)
 /* It may have waited in the outbox for days. */
 static void check_monthly(struct tl_own_row *own, const struct tl_due_list *open)
 {
-    for (size_t i = 0; i < open->count; i++)
+    size_t pledges = 0;
+
+    for (size_t i = 0; i < open->count; i++) {
         own->outdated = own->outdated || open->item[i].agreed;
+        pledges += open->item[i].pledge;
+    }
     if (own->outdated)
         refuse(own, "the customer has agreed on other terms since");
+    if (pledges > 0 && pledges == open->count) {
+        own->outdated = true;
+        refuse(own, "only pledges are left");
+    }
     own->outdated = own->outdated || own->o.due.count == 0;
 }
 

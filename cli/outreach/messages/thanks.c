@@ -7,6 +7,7 @@
 #include "tables/stored_numbers.h"
 #include "work/contacts.h"
 #include "workspace/inside.h"
+#include "workspace/position.h"
 
 #include "tl/basics.h"
 #include "tl/stored_values.h"
@@ -360,6 +361,19 @@ static enum tl_status tell_other(struct tl_outgoing *o, struct tl_outgoing_row *
     return TL_OK;
 }
 
+/* The customer may have paid just what a reminder asked for, which was net of credit. */
+static void take_position(struct tl_told_debt *told, const struct tl_outgoing *o)
+{
+    struct tl_positions positions = {.records = o->records, .book = o->book};
+    const struct tl_position position = tl_position_of(&positions, &told->due.case_id);
+
+    told->thanked = true;
+    told->covered_minor = tl_within(position.covered_minor, told->due.sums.owed_minor);
+    told->only_fees = told->due.late_fee && position.only_fees;
+    told->due.sums.owed_minor -= told->covered_minor;
+    tl_positions_free(&positions);
+}
+
 enum tl_status tl_thanks_fill(struct tl_outgoing *o, struct tl_outgoing_row *row,
                               const struct tl_thanked *paid, bool *may, struct tl_why *why)
 {
@@ -381,6 +395,7 @@ enum tl_status tl_thanks_fill(struct tl_outgoing *o, struct tl_outgoing_row *row
     tl_due_free(&others);
     for (size_t i = 0; i < row->tolds; i++) {
         row->told[i].due.asked_minor = paid->part[i].paid_minor;
+        take_position(&row->told[i], o);
         total += paid->part[i].paid_minor;
     }
     tl_json_set_int(row->json, "together_minor", total);

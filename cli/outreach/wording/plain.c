@@ -10,16 +10,16 @@ bool tl_block_is(const struct tl_json *block, const char *type)
     return strcmp(tl_json_get_chars(block, "type"), type) == 0;
 }
 
-/* Appends the cell on one line, and gives its width in characters. */
+/* Appends the cell's first line, or all of its amounts, and gives the width in characters. */
 static size_t add_cell(struct tl_draft *to, const struct tl_json *cell, bool amounts)
 {
     struct tl_draft words = {0};
     size_t width = 0;
 
     tl_spans_plain(&words, cell);
-    for (const char *c = words.text; *c != '\0'; c++) {
+    for (const char *c = words.text; *c != '\0' && (amounts || *c != '\n'); c++) {
         if (*c == '\n')
-            tl_draft_add(to, amounts ? " + " : " / ");
+            tl_draft_add(to, " + ");
         else
             tl_draft_put(to, c, 1);
         width += *c == '\n' ? 3u : ((uint8_t)*c & 0xc0) != 0x80;
@@ -28,10 +28,24 @@ static size_t add_cell(struct tl_draft *to, const struct tl_json *cell, bool amo
     return width;
 }
 
-static size_t width_of(const struct tl_json *cell)
+/* A cell's further lines stand under its row, where they push no column aside. */
+static void add_notes(struct tl_draft *to, const struct tl_json *cell)
+{
+    struct tl_draft words = {0};
+
+    tl_spans_plain(&words, cell);
+    for (const char *c = strchr(words.text, '\n'); c != NULL; c = strchr(c + 1, '\n')) {
+        tl_draft_add(to, "  ");
+        tl_draft_put(to, c + 1, strcspn(c + 1, "\n"));
+        tl_draft_add(to, "\n");
+    }
+    tl_mem_free(words.text);
+}
+
+static size_t width_of(const struct tl_json *row, size_t at)
 {
     struct tl_draft unused = {0};
-    const size_t width = add_cell(&unused, cell, false);
+    const size_t width = add_cell(&unused, tl_json_at(row, at), at + 1u == tl_json_count(row));
 
     tl_mem_free(unused.text);
     return width;
@@ -40,7 +54,7 @@ static size_t width_of(const struct tl_json *cell)
 static void measure(size_t *widths, const struct tl_json *row)
 {
     for (size_t i = 0; i < tl_json_count(row); i++) {
-        const size_t width = width_of(tl_json_at(row, i));
+        const size_t width = width_of(row, i);
 
         if (width > widths[i] && width <= COLUMN_WIDTH_MAX)
             widths[i] = width;
@@ -62,10 +76,12 @@ static void add_row(struct tl_draft *to, const size_t *widths, const struct tl_j
     if (tl_json_count(row) > 0) {
         const size_t last = tl_json_count(row) - 1u;
 
-        pad(to, width_of(tl_json_at(row, last)), widths[last]);
+        pad(to, width_of(row, last), widths[last]);
         (void)add_cell(to, tl_json_at(row, last), true);
         tl_draft_add(to, "\n");
     }
+    for (size_t i = 0; i + 1u < tl_json_count(row); i++)
+        add_notes(to, tl_json_at(row, i));
 }
 
 static void add_table(struct tl_draft *to, const struct tl_json *table)

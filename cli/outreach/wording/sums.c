@@ -141,7 +141,8 @@ static enum list list_of(const struct sum_sums *s, const struct tl_json *debt)
 static void set_fee(struct sum_sums *s, struct tl_json *to, const struct tl_json *debt)
 {
     tl_json_set(to, "fee", money(s, debt, "fee_minor"));
-    TL_SET(to, TL_TREE("in_dispute", money(s, debt, "disputed_minor")),
+    TL_SET(to, TL_TREE("covered", money(s, debt, "covered_minor")),
+           TL_TREE("in_dispute", money(s, debt, "disputed_minor")),
            TL_TREE("waiting_fee", money(s, debt, "waiting_fee_minor")),
            TL_BOOL("late_fee", tl_json_get_bool(debt, "late_fee")),
            TL_BOOL("paid_but_fees", tl_json_get_bool(debt, "only_fees")));

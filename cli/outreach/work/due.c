@@ -249,7 +249,7 @@ static void take_next_fee(struct tl_due *due, const struct tl_policy *policy,
         if (rule->action != TL_ACTION_ASSESS_FEE || strstr(rule->id, ".late-fee-") == NULL)
             continue;
         on = tl_rule_due(policy, i, c);
-        if (on == TL_DATE_NONE || on < today)
+        if (on == TL_DATE_NONE || on < today || c->due_on + rule->days < c->came_on)
             continue;
         if (c->due_on + rule->days < today && !tl_books_reach(policy, c, c->due_on + rule->days)) {
             due->waiting_fee_minor += fee_on(policy, rule, c, c->due_on + rule->days);

@@ -49,6 +49,7 @@ struct tl_told_debt {
     struct tl_due due;
     bool coming;            /* not asked for: it is not due yet, or too young for a demand */
     bool only_fees;         /* these two are its position's */
+    bool thanked;           /* the message is the thanks for a payment on it */
     int64_t covered_minor;  /* no more than is asked for */
     struct tl_json *fields; /* its own: po_number and description; NULL: it shows none */
     /* Only the first debt has these two. */

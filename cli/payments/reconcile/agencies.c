@@ -224,6 +224,21 @@ static bool rests_on_unsent(const struct agency_weights *w, int64_t minor)
     return unsent > 0 && -plan_less(w, minor).after.ahead_minor + minor < unsent && !is_booked(w);
 }
 
+/* What the agency has not sent, of the collections that earlier rows are taken to show. */
+static int64_t shown_before(const struct agency_weights *w)
+{
+    const int32_t ahead_on = tl_listing_sums(w->c).ahead_on;
+    struct tl_listing listing;
+    int64_t sum = 0;
+
+    tl_listing_read(&listing, w->c);
+    for (uint32_t i = 0; i < listing.movements; i++)
+        if ((ahead_on == TL_DATE_NONE || listing.movement[i].on < ahead_on) &&
+            noted(w->r, &w->c->id, listing.movement[i].on) == NOT_SENT)
+            sum -= listing.movement[i].amount_minor;
+    return sum;
+}
+
 static int64_t within(int64_t minor, int64_t most)
 {
     return minor < most ? minor : most > 0 ? most : 0;
@@ -249,6 +264,10 @@ static struct tl_agency_part part_of(const struct agency_weights *w, struct tl_a
     shown = within(taken_for_shown(w, tl_agency_part_sum(now)),
                    noted(w->r, &w->c->id, TL_DATE_NONE) - now.held_minor);
     if (shown > 0 && tl_agency_part_sum(now) + shown <= w->row.open_minor)
+        now.held_minor += shown;
+    /* A rise takes back the decrease that was taken for that money, and not the money. */
+    shown = within(shown_before(w), noted(w->r, &w->c->id, TL_DATE_NONE)) - now.held_minor;
+    if (shown > 0 && plan_less(w, tl_agency_part_sum(now)).change_minor >= shown)
         now.held_minor += shown;
     return now;
 }

@@ -235,8 +235,10 @@ static bool assign_payment(const char *id, const struct transaction *t)
     (void)command("%s%s", assign, netted ? " --not-in-list" : t->listed != 0 ? " --in-list" : "");
     if (last_exit_code() == 0)
         return true;
-    /* A connection brings the payment itself, and a list only a lower balance. */
-    if (t->listed == 0 || !has_condition(IS(CONNECTION)))
+    /* A connection brings the payment itself, and a list only a lower balance.  No
+     * check is the partner's payment. */
+    if (t->listed == 0 || !has_condition(IS(CONNECTION)) ||
+        strstr(output(), "has the payment 'K") != NULL)
         (void)command("%s --again%s", assign, has_condition(IS(BOOKS)) ? " --not-in-list" : "");
     if (last_exit_code() != 0 && has_condition(IS(BOOKS)))
         (void)command("bank aside %s --as recorded", id);
