@@ -245,6 +245,15 @@ static bool is_dated_as_overpayment(const struct payer *p, const struct tl_open_
     return false;
 }
 
+/* The row is what a refund has left of a payment that was an income as a whole. */
+static bool is_rest_of_income(const struct payer *p, const struct tl_open_item *item)
+{
+    for (size_t i = 0; i < p->incomes && item->original_minor != item->open_minor; i++)
+        if (-item->original_minor == p->income[i].minor && may_have(item, &p->income[i], false))
+            return true;
+    return false;
+}
+
 /* How a row fits an income, the best first. */
 enum fit { SAME_AMOUNT_AND_DAY, SAME_AMOUNT, SAME_DAY, FITS };
 
@@ -252,7 +261,7 @@ enum fit { SAME_AMOUNT_AND_DAY, SAME_AMOUNT, SAME_DAY, FITS };
 static void spend(struct payer *p, struct tl_list_debt *row, enum fit fit)
 {
     const bool equal = fit != SAME_DAY;
-    const bool rivaled = is_overpayment(p, row->item);
+    const bool rivaled = is_overpayment(p, row->item) && !is_rest_of_income(p, row->item);
     const bool near = rivaled || fit != SAME_AMOUNT;
 
     if (rivaled && (!equal || is_dated_as_overpayment(p, row->item, true)))

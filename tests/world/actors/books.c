@@ -355,7 +355,9 @@ void books_note_problems(const struct tl_json *problems)
     const bool of_list =
         strstr(said_now, format("open-%s.csv", date_text(world->list_day))) != NULL &&
         actors->allowed_list_day != world->list_day;
-    const bool waits = of_list || strstr(said_now, "changes to protected debts") != NULL;
+    const bool waits =
+        of_list || strstr(said_now, "changes to protected debts") != NULL ||
+        (has_condition(IS(CHANGE_WAITS)) && strstr(said_now, "the books do not answer") != NULL);
 
     actors->write_backs_wait = strstr(said_now, "answer Same") != NULL;
     actors->changes_wait_since = !waits                            ? 0

@@ -420,6 +420,16 @@ static bool has_kept_plan(int person)
     return plan->debt != 0 && (conditions_of(person) & IS(BOUNCED)) == 0;
 }
 
+/* Money that names no invoice may have paid the rest, which ends the plan. */
+static bool may_have_paid_off(int person)
+{
+    int paid = plan_paid(person, NO_DAY, TRULY);
+
+    EACH_TRANSACTION_OF (t, person)
+        paid += t->debt == 0 && t->made.since > world->person[person].plan.agreed ? t->minor : 0;
+    return world->person[person].vague && paid >= plan_due(person, NO_DAY);
+}
+
 /* A plan replaces the terms of its debts, until its last installment is due. */
 static void judge_agreed_debt(const struct message *m, int debt)
 {
@@ -427,7 +437,7 @@ static void judge_agreed_debt(const struct message *m, int debt)
     const struct plan *plan = &world->person[debtor].plan;
 
     if (m->kind <= DEMAND && world->debt[debt].in_plan && !plan->ended && has_kept_plan(debtor) &&
-        this_day() <= plan->due_day[plan->parts - 1])
+        !may_have_paid_off(debtor) && this_day() <= plan->due_day[plan->parts - 1])
         breach(ASKS_DESPITE_PLAN, debtor, "a %s asks for %s, whose plan is kept", title(m),
                debt_number(debt));
 }
