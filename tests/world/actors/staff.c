@@ -330,6 +330,10 @@ static void enter_check(const struct transaction *t)
     const char *answer = format("--date %s --in-list", date_text(t->day));
 
     (void)command("%s %s", line, answer);
+    if (strstr(output(), "from an agency") != NULL) {
+        line = format("%s --again", line);
+        (void)command("%s %s", line, answer);
+    }
     if (strstr(output(), "did not show this payment") != NULL) {
         answer = format("--date %s --not-in-list", date_text(t->day));
         (void)command("%s %s", line, answer);
