@@ -411,14 +411,18 @@ static void a_late_payment_on_one_invoice_does_not_keep_its_share_alone(void **s
     start(SCHEDULE, "30");
     books_list("A1 Alder 2000 -3; A2 Alder 1200 -2", "");
     tally("plan Alder --installments 4 --first %s --every two-weeks", days_after(FIRST_DAY, 8));
-    for (int day = 8; day <= 10; day++) {
+    morning(8, 11);
+    tally("pay A1 800.00 --ref CHK-1");
+    morning(14, 11);
+    books_list("A1 Alder 1200 -3; A2 Alder 1200 -2", "--lag 1");
+    for (int day = 21; day <= 27; day++) {
         morning(day, 11);
         (void)pass(0, "");
     }
-    tally("pay A1 500.00 --ref CHK-1");
-    morning(12, 11);
-    books_list("A1 Alder 1500 -3; A2 Alder 1200 -2", "--lag 1");
-    morning(14, 11);
+    tally("pay A1 300.00 --ref CHK-2 --not-in-list --date %s", days_after(FIRST_DAY, 22));
+    morning(28, 11);
+    books_list("A1 Alder 900 -3; A2 Alder 1200 -2", "--lag 1");
+    morning(30, 11);
     (void)pass(0, "");
     same(text(case_of("A1"), "deal"), "none");
     same(text(case_of("A2"), "deal"), "none");
