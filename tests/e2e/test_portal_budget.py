@@ -21,6 +21,8 @@ def three_months(bridge):
         for account, amount in (("checking", "3171.43"), ("checking", "-1900.17"), ("card", "-800.00"), ("abroad", "50.00"),
                                 ("checking", "-750.00"), ("card", "750.00")):
             bridge.add(account, amount, "SECRET SHOP", posted=posted)
+    bridge.add("card", "-649.99", "TV", posted=int(time.time()) - 20 * DAY)
+    bridge.add("card", "649.99", "Refund TV", posted=int(time.time()) - 10 * DAY)
     bridge.add("checking", "-99.00", "NOT YET", pending=True, posted=int(time.time()) - DAY)
 
 
@@ -33,8 +35,12 @@ def portal_budget(build, _):
         page.submit("Look once", 422, bank_password=unlisted.token()).has("cannot use that token")
         same(len(unlisted.unclaimed), 1, "tokens that the unlisted host still has")
         filled = page.submit("Look once", bank_password=token).has("We kept nothing")
+        same(filled.form("Suggest a plan").values["income"], "3171.43", "the income, without a refund")
         filled.submit("Suggest a plan").has("about $471.26 left")
         page.submit("Look once", 422, bank_password=token).has("used already")
+        bridge.stalled_at = int(time.time()) - 45 * DAY
+        page.submit("Look once", 422, bank_password=bridge.token()).has("could not read all")
+        bridge.stalled_at = None
         bridge.errors = [{"msg": "A connection needs attention."}]
         page.submit("Look once", 422, bank_password=bridge.token()).has("could not read all")
 

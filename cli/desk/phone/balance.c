@@ -4,6 +4,8 @@
 #include "actions/act.h"
 #include "base/moment.h"
 #include "base/today.h"
+#include "intents/ruling.h"
+#include "messages/reply_intents.h"
 #include "wording/phrases.h"
 
 #define NAMED_MAX 5u
@@ -28,9 +30,37 @@ bool tl_phone_may_name(const struct tl_incoming_call *c, const struct tl_json *d
 const struct tl_json *tl_phone_payable(const struct tl_incoming_call *c)
 {
     TL_EACH_ITEM (debt, c->debts)
-        if (tl_json_get_bool(debt, "may_prompt"))
+        if (tl_json_get_bool(debt, "may_prompt") && !c->warned)
             return debt;
     return NULL;
+}
+
+static bool has_warning(struct tl_incoming_call *c, struct tl_reply_reader *reader,
+                        const char *case_id)
+{
+    bool warns = false;
+
+    TL_EACH_ROW (row, c->records->db,
+                 TL_REPLY_SELECT
+                 "i.handled_s IS NULL AND (i.address = ? OR m.case_id = ? OR i.id IN"
+                 " (SELECT id FROM ask WHERE case_id = ?))",
+                 TL_VALUES(tl_address_alias(c->records, c->number).text, case_id, case_id)) {
+        struct tl_stored_reply reply;
+
+        tl_stored_reply_read(&reply, reader, row);
+        warns = warns || (reply.intents.found & TL_INTENTS_HOLDING) != 0;
+        tl_stored_reply_fini(&reply);
+    }
+    return warns;
+}
+
+void tl_phone_heed_replies(struct tl_incoming_call *c)
+{
+    struct tl_reply_reader reader = {.records = c->records};
+
+    TL_EACH_ITEM (debt, c->debts)
+        c->warned = c->warned || has_warning(c, &reader, tl_json_get_str(debt, "case"));
+    tl_recognizer_free(reader.recognizer);
 }
 
 struct tl_id tl_phone_case(const struct tl_json *debt)

@@ -42,10 +42,13 @@ struct tl_incoming_call {
     bool confirmed; /* so `who` is set */
     struct tl_debtor_visitor who;
     struct tl_json *debts; /* of tl_debtor_debts, once a step needs them */
+    bool warned;           /* by tl_phone_heed_replies */
     struct tl_json *lent;  /* an array of the texts that the functions below lend */
 };
 
-/* heard.c.  It sets `keys`. */
+/* heard.c.  It sets `keys`, also to one of these, which no keypad has. */
+#define TL_PHONE_GOODBYE "."
+#define TL_PHONE_UNCLEAR "?"
 void tl_phone_hear(struct tl_incoming_call *c);
 
 /* speech.c.  A blank that the sentence lacks may be NULL.  Texts live until the turn ends. */
@@ -67,6 +70,8 @@ const struct tl_json *tl_phone_payable(const struct tl_incoming_call *c);
 struct tl_id tl_phone_case(const struct tl_json *debt);
 /* The same for each repeat of that act in this call.  It reveals nothing. */
 const char *tl_phone_ref(char out[TL_PHONE_REF], const struct tl_incoming_call *c, const char *act);
+/* Suggests no payment while staff have yet to read of a bankruptcy, death, lawyer or the like. */
+void tl_phone_heed_replies(struct tl_incoming_call *c);
 /* It records the call on those debts first. */
 void tl_phone_tell_balance(struct tl_incoming_call *c);
 

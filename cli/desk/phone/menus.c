@@ -59,6 +59,8 @@ static bool read_debts(struct tl_incoming_call *c)
         c->status = tl_debtor_session_check(c->ws, c->session.text, &c->who, c->why);
     if (c->status == TL_OK)
         c->status = tl_debtor_debts(c->ws, &c->who, &c->debts, c->why);
+    if (c->status == TL_OK)
+        tl_phone_heed_replies(c);
     return c->status == TL_OK;
 }
 
@@ -108,10 +110,16 @@ static void serve_debtor(struct tl_incoming_call *c)
         return;
     if (step == TL_PHONE_MENU) {
         choose_from_menu(c);
+    } else if (step == TL_PHONE_DAY && pressed(c, TL_PHONE_UNCLEAR)) {
+        tl_phone_say(c, TL_SAY_UNCLEAR_DAY);
+        if (tl_phone_ask_day(c))
+            listen_for(c, TL_PHONE_DAY, 4);
     } else if (step == TL_PHONE_DAY && tl_phone_read_back(c)) {
         listen_for(c, TL_PHONE_PROMISE, 1);
     } else if (step == TL_PHONE_PROMISE && pressed(c, "1")) {
         tl_phone_promise(c);
+    } else if (step == TL_PHONE_PROMISE) {
+        tl_phone_say(c, TL_SAY_NOT_PROMISED);
     } else if (step == TL_PHONE_LINK && pressed(c, "1") && may_text(c)) {
         tl_phone_send_link(c);
     } else if (step == TL_PHONE_DISPUTE) {
@@ -249,7 +257,8 @@ static void take_turn(struct tl_incoming_call *c)
         greet(c);
     else if (place->step == TL_PHONE_TRANSFER || pressed(c, "0"))
         reach_person(c);
-    else if (place->turn >= TURNS_MAX || (place->silent && c->out->next.silent))
+    else if (place->turn >= TURNS_MAX || pressed(c, TL_PHONE_GOODBYE) ||
+             (place->silent && c->out->next.silent))
         hang_up(c);
     else if (place->step == TL_PHONE_STOP || pressed(c, "9"))
         stop(c);

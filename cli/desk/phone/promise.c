@@ -64,7 +64,7 @@ static bool find(struct tl_incoming_call *c, struct promisable *p, int32_t day)
         if (tl_json_get_bool(debt, "may_prompt") && is_due(debt) == any_due)
             add_debt(c, p, debt, day);
     }
-    if (c->status == TL_OK && p->amount_minor > 0 && !p->too_many)
+    if (c->status == TL_OK && p->amount_minor > 0 && !p->too_many && !c->warned)
         return true;
     tl_phone_say(c, TL_SAY_NO_PROMISE);
     return false;

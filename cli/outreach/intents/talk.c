@@ -611,3 +611,31 @@ bool tl_talk_only_agrees(const char *text)
     tl_utterance_fini(&u);
     return agrees;
 }
+
+bool tl_talk_says_yes(const char *text)
+{
+    struct tl_utterance u;
+    bool yes;
+
+    tl_utterance_read(&u, text, 0, NULL);
+    yes = u.assent != TL_ASSENT_NONE && u.negated == 0;
+    tl_utterance_fini(&u);
+    return yes && tl_talk_only_agrees(text);
+}
+
+int32_t tl_talk_day(const char *text, int32_t today)
+{
+    const struct tl_wish_setting setting = {
+        .owed_minor = TL_AMOUNT_MAX, .today = today, .until_on = today + 366, .asked_day = true};
+    struct tl_wish wish = {.kind = TL_TERMS_PROMISE};
+    struct tl_utterance u;
+    bool plain;
+
+    tl_utterance_read(&u, text, today, NULL);
+    (void)tl_wish_update(&wish, &u, &setting);
+    plain = u.covered && (u.cues & TL_CUE(NOT)) == 0 && u.negated == 0;
+    tl_utterance_fini(&u);
+    return plain && wish.on != 0 && wish.amount_minor == 0 && wish.kind == TL_TERMS_PROMISE
+               ? wish.on
+               : TL_DATE_NONE;
+}

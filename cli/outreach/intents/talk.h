@@ -143,5 +143,9 @@ struct tl_talk_reply tl_talk_step(struct tl_talk *talk, const struct tl_talk_tur
 
 /* Whether a text only agrees or thanks, so that it cannot overtake a yes. */
 bool tl_talk_only_agrees(const char *text);
+/* Whether it is a yes of any strength, and nothing else. */
+bool tl_talk_says_yes(const char *text);
+/* The one day that an answer to "when?" names, without an amount; or TL_DATE_NONE. */
+int32_t tl_talk_day(const char *text, int32_t today);
 
 #endif

@@ -114,7 +114,11 @@ static void heed_notes(struct tl_stored_reply *reply)
         if (strcmp(urgency, tl_urgency_words[i]) == 0 &&
             (i < (unsigned)intents->urgency || (topic != NULL && !intents->is_protected)))
             intents->urgency = (enum tl_urgency)i;
-    if (topic != NULL && intents->first != TL_INTENT_SELF_HARM)
+    /* A request for a person says less than a death or a bankruptcy in its words. */
+    if (topic != NULL && intents->first != TL_INTENT_SELF_HARM &&
+        (strcmp(topic, tl_intent_names[TL_INTENT_HUMAN].title) != 0 ||
+         intents->first > TL_INTENT_CEASE ||
+         (intents->guessed & TL_INTENT_BIT(intents->first)) != 0))
         reply->about = topic;
 }
 

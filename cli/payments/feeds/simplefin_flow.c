@@ -12,7 +12,8 @@
 
 #define MONTH_S     (INT64_C(30) * TL_DAY_S)
 #define MONTHS      3
-#define TRANSFER_S  (INT64_C(4) * TL_DAY_S)
+#define TRANSFER_S  (INT64_C(6) * TL_DAY_S)
+#define STALE_S     (INT64_C(7) * TL_DAY_S)
 #define TIMEOUT_MS  20000u
 #define ENTRIES_MAX 20000u
 
@@ -20,6 +21,7 @@ struct flow_entry {
     int64_t minor; /* 0: it is half of a transfer */
     int64_t time_s;
     size_t account;
+    bool refund; /* it lowers the spending, and is no income */
 };
 struct flow_entries {
     struct flow_entry *item;
@@ -44,9 +46,20 @@ static enum tl_status check_host(const char *url, const char *hosts, struct tl_w
     return tl_why_set(why, TL_ERR_USAGE, "the token is for a server that is not listed");
 }
 
+static bool is_refund(const char *description)
+{
+    for (const char *at = description; *at != '\0'; at++)
+        if (strncasecmp(at, "refund", 6) == 0 || strncasecmp(at, "return", 6) == 0)
+            return true;
+    return false;
+}
+
 static bool read_account(struct flow_entries *all, const struct tl_json *account, size_t place,
                          uint16_t currency)
 {
+    /* A link to the bank that has stalled leaves the latest weeks out, and reports no error. */
+    if (tl_json_get_int_or(account, "balance-date", tl_now_s()) < tl_now_s() - STALE_S)
+        return false;
     TL_EACH_ITEM (one, tl_json_get(account, "transactions")) {
         struct flow_entry entry = {.time_s = tl_json_get_int(one, "posted"), .account = place};
 
@@ -56,6 +69,7 @@ static bool read_account(struct flow_entries *all, const struct tl_json *account
             !tl_exact_amount(tl_json_get(one, "amount"), currency, &entry.minor) ||
             entry.minor > TL_AMOUNT_MAX || entry.minor < -TL_AMOUNT_MAX)
             return false;
+        entry.refund = is_refund(tl_json_get_str(one, "description"));
         TL_APPEND(all->item, all->count, all->cap, entry);
     }
     return true;
@@ -95,8 +109,13 @@ static struct tl_monthly_flow average(const struct flow_entries *all)
     for (const struct flow_entry *e = all->item; e < all->item + all->count; e++) {
         while (months < MONTHS && e->time_s < tl_now_s() - months * MONTH_S)
             months++;
-        *(e->minor > 0 ? &flow.income_minor : &flow.spending_minor) += llabs(e->minor);
+        if (e->minor > 0 && !e->refund)
+            flow.income_minor += e->minor;
+        else
+            flow.spending_minor -= e->minor;
     }
+    if (flow.spending_minor < 0)
+        flow = (struct tl_monthly_flow){flow.income_minor - flow.spending_minor, 0};
     return (struct tl_monthly_flow){flow.income_minor / months, flow.spending_minor / months};
 }
 
