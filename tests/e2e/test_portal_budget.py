@@ -35,7 +35,7 @@ def portal_budget(build, _):
         page.submit("Look once", 422, bank_password=unlisted.token()).has("cannot use that token")
         same(len(unlisted.unclaimed), 1, "tokens that the unlisted host still has")
         filled = page.submit("Look once", bank_password=token).has("We kept nothing")
-        same(filled.form("Suggest a plan").values["income"], "3171.43", "the income, without a refund")
+        same(dict(filled.form("Suggest a plan").pairs)["income"], "3171.43", "the income, without a refund")
         filled.submit("Suggest a plan").has("about $471.26 left")
         page.submit("Look once", 422, bank_password=token).has("used already")
         bridge.stalled_at = int(time.time()) - 45 * DAY

@@ -12,14 +12,15 @@
 
 /* ---- keeping the books ---- */
 
-/* What exceeds the invoice is the customer's credit, or income if the office asked for fees. */
+/* What exceeds the invoice is the customer's credit, or income if it can be fees that the office
+ * asked for. */
 void book_payment(struct transaction *t, int minor)
 {
     struct booked_invoice *invoice = &world->debt[t->debt].booked;
     const int fees = t->with_fees ? possible_fees(t->debt) : 0;
 
     t->applied_minor = t->debt != 0 ? lesser(minor, invoice->open_minor) : 0;
-    t->unapplied_minor = greater(minor - t->applied_minor - fees, 0);
+    t->unapplied_minor = minor - t->applied_minor > fees ? minor - t->applied_minor : 0;
     invoice->open_minor -= t->settles ? invoice->open_minor : t->applied_minor;
     t->booked = t->changed = invoice->changed = world->now;
 }

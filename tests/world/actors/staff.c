@@ -49,6 +49,17 @@ static const struct tl_json *confirm_same(const struct journal_line *line)
                    (int)strcspn(name, "'"), name);
 }
 
+/* The office has just refused a write-off, because a list has dropped the invoice meanwhile. */
+static bool is_dropped(const struct journal_line *line)
+{
+    return starts_with(line->text, "write-off ") && strstr(output(), "only 0.00 USD") != NULL;
+}
+
+static const struct tl_json *write_off_listed(const struct journal_line *line)
+{
+    return command("%s", replace(line->text, " --not-in-list", " --in-list"));
+}
+
 static const struct tl_json *give(struct journal_line *line)
 {
     /* A first try may have got through, or later events may have overtaken the entry. */
@@ -60,10 +71,8 @@ static const struct tl_json *give(struct journal_line *line)
         result = confirm_same(line);
     if (is_late && strstr(output(), "did not show this payment") != NULL)
         result = command("%s", line->text);
-    /* Meanwhile a list has dropped the invoice. */
-    if (is_late && starts_with(line->text, "write-off ") &&
-        strstr(output(), "only 0.00 USD") != NULL)
-        result = command("%s", replace(line->text, " --not-in-list", " --in-list"));
+    if (is_late && is_dropped(line))
+        result = write_off_listed(line);
     /* An envelope from before a stall has taken its turn.  The reference makes a repeat safe. */
     if (strstr(output(), "ERR_SEQUENCE") != NULL)
         result = command("%s", line->text);
@@ -130,8 +139,11 @@ void staff_give_money_again(int since)
 
         if (line->moment >= since &&
             (starts_with(line->text, "write-off ") || starts_with(line->text, "credit ") ||
-             starts_with(line->text, "pay INV")))
+             starts_with(line->text, "pay INV"))) {
             (void)command("%s", as_it_stands(line));
+            if (is_dropped(line))
+                (void)write_off_listed(line);
+        }
     }
 }
 

@@ -118,7 +118,8 @@ static void read_first(struct tl_office *office, struct tl_send_request *request
     else if (request->hold == NULL &&
              tl_connect_recheck(office->ws, NULL, &found->unrecorded) != TL_OK)
         request->unrecorded = found->unrecorded.text;
-    else if (request->hold == NULL && !request->dry_run)
+    /* Its deadline runs whatever holds the messages, and staff may soon close the reply. */
+    if (!request->dry_run)
         tl_privacy_replies_record(office->ws);
 }
 
