@@ -186,11 +186,13 @@ static bool is_hidden_by_twin(const struct transaction *booked)
     return false;
 }
 
-/* Nor does it show a payment that was returned before any list had it. */
+/* Nor does it show a payment that was returned before any list had it.  Connected books have
+ * only a deleted record of that, without an amount. */
 static bool hides_return(const struct transaction *t)
 {
-    return world->setup.route == ROUTE_LISTS && t->listed >= t->return_booked &&
-           world->list_day <= day_at(t->returned.since) + LAG_DAYS;
+    const int day = world->setup.route == ROUTE_LISTS ? world->list_day : this_day() - 1;
+
+    return t->listed >= t->return_booked && day <= day_at(t->returned.since) + LAG_DAYS;
 }
 
 static void tell_books(void)
