@@ -247,20 +247,11 @@ static int32_t seen_until(const struct tl_poll *p, const struct item_view *s, in
     return until;
 }
 
-/* Two changes in the books can cancel out, and the contract would then wait for the lag to believe
- * the row.  It is told the later day only then, since that also covers a payment that comes late.
- */
-static int32_t complete_on(void *host, const struct tl_case *c, int32_t on,
-                           struct tl_body_listed row)
+static struct item_view view_of(const struct tl_poll *p, const struct tl_case *c)
 {
-    const struct tl_poll *p = host;
-    struct tl_body_listed sure = row;
     struct item_view s = {.seen = {false}};
-    int32_t waiting_on;
     uint32_t ours;
 
-    if (c->movements.count == 0)
-        return row.complete_on;
     tl_listing_read(&s.listing, c);
     /* The ledger may date a linked payment otherwise, and a reversal at any day.  The reversal of a
      * linked payment has taken the place of its link. */
@@ -276,6 +267,38 @@ static int32_t complete_on(void *host, const struct tl_case *c, int32_t on,
     ours = tl_written_shown(p->connection, p->book, &c->id, &s.listing);
     for (uint32_t i = 0; i < s.listing.movements; i++)
         s.seen[i] = s.seen[i] || (ours >> i & 1u) != 0;
+    return s;
+}
+
+static int64_t unbooked_minor(void *host, const struct tl_case *c, int32_t since_on)
+{
+    const struct item_view s = view_of(host, c);
+    int64_t sum = 0;
+
+    for (uint32_t i = 0; i < s.listing.movements; i++) {
+        const struct tl_movement *m = &s.listing.movement[i];
+
+        sum -= !s.seen[i] && m->loss == 0 && m->amount_minor < 0 && m->on > since_on
+                   ? m->amount_minor
+                   : 0;
+    }
+    return sum;
+}
+
+/* Two changes in the books can cancel out, and the contract would then wait for the lag to believe
+ * the row.  It is told the later day only then, since that also covers a payment that comes late.
+ */
+static int32_t complete_on(void *host, const struct tl_case *c, int32_t on,
+                           struct tl_body_listed row)
+{
+    const struct tl_poll *p = host;
+    struct tl_body_listed sure = row;
+    struct item_view s;
+    int32_t waiting_on;
+
+    if (c->movements.count == 0)
+        return row.complete_on;
+    s = view_of(p, c);
     sure.complete_on = seen_until(p, &s, row.complete_on);
     waiting_on = tl_written_waits_since(p->connection, &c->id);
     if (waiting_on != TL_DATE_NONE && waiting_on <= sure.complete_on)
@@ -362,6 +385,7 @@ enum tl_status tl_poll_items_record(struct tl_poll *p, struct tl_why *why)
         .complete_on = complete_on,
         .waits = waits,
         .lacks_payment = lacks_payment,
+        .unbooked_minor = unbooked_minor,
         .host = p};
     rows_add(&l);
     unlisted_add(&l);

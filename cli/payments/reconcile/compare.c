@@ -284,6 +284,24 @@ static bool falls_short(const struct tl_case *c, const struct tl_listing_plan *p
            last->open_minor < (listing.rows > 1 ? last[-1].open_minor : listing.base_minor);
 }
 
+/* The newest row fell by more than a payment that it is taken for, and that connected books lack.
+ */
+static bool falls_beyond(const struct tl_reconcile *r, const struct tl_case *c,
+                         const struct tl_listing_plan *plan, int32_t complete_on)
+{
+    struct tl_listing listing;
+    bool fell = plan->change_minor < 0;
+
+    if (r->live == NULL || c->movements.count == 0 || c->placements != 0 ||
+        plan->body.open_minor <= 0)
+        return false;
+    tl_listing_read(&listing, c);
+    if (plan->what != TL_LISTING_SEND)
+        fell = listing.rows > 0 && listing.row[listing.rows - 1u].unexplained_minor < 0;
+    return fell && r->live->unbooked_minor(r->live->host, c, complete_on) >
+                       tl_greater(-plan->after.ahead_minor, 0);
+}
+
 static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
     struct tl_difference *d = &debt->difference;
@@ -312,7 +330,8 @@ static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const 
     d->forgets = forgets(c, r->run.list_on + d->later_by, &plan);
     if (d->forgets)
         d->note = "refund or reversal on no list";
-    d->falls_short = falls_short(c, &plan, row_of(r, debt).complete_on);
+    d->falls_short = falls_short(c, &plan, row_of(r, debt).complete_on) ||
+                     falls_beyond(r, c, &plan, row_of(r, debt).complete_on);
     d->lacks_return = r->live == NULL && row.open_minor == 0 && d->ahead_minor > 0 &&
                       d->net_minor + d->change_minor > 0 && plan.after.ahead_on < r->run.list_on;
     d->awaits_return = r->live != NULL && c->movements.count > 0 &&

@@ -31,6 +31,8 @@ struct tl_live_list {
     bool (*waits)(void *host, const struct tl_case *c);
     /* The books have lately removed a payment that another route recorded, and that stands. */
     bool (*lacks_payment)(void *host, const struct tl_case *c, int32_t since_on);
+    /* The sum of the payments after that day which the books do not state. */
+    int64_t (*unbooked_minor)(void *host, const struct tl_case *c, int32_t since_on);
     void *host;
 };
 

@@ -67,7 +67,8 @@ struct tl_difference {
     bool rests_on_unsent; /* or an earlier row was, so staff are asked */
     bool awaits_return;   /* the books removed a payment, and their balance did not rise */
     bool lacks_return;    /* it is paid there, days after its payment came back */
-    bool falls_short;     /* its decrease is taken for a larger payment, and may be another */
+    bool falls_short; /* its decrease is taken for a payment of another amount, and may be a credit
+                       */
     bool due_moves;
     bool charge_off;     /* what a write-off gets under rules without losses */
     bool only_write_off; /* an earlier list has recorded the row */

@@ -52,9 +52,10 @@ static bool wait_of(const struct tl_list_debt *debt, char text[TL_HOLD_TEXT])
                        "the books have removed a payment without raising the balance, and its "
                        "return is not recorded yet");
     else if (d->falls_short)
-        (void)snprintf(text, TL_HOLD_TEXT,
-                       "the list or the books fell by less than a recent payment, so that may be a "
-                       "credit, with the payment still to be booked");
+        (void)snprintf(
+            text, TL_HOLD_TEXT,
+            "the list or the books fell by another amount than a recent payment, so that may be a "
+            "credit, with the payment still to be booked");
     else if (d->lacks_return)
         (void)snprintf(text, TL_HOLD_TEXT,
                        "the list still has it as paid after its payment came back, so another "

@@ -67,12 +67,21 @@ static bool is_left_to_office(const struct transaction *t)
     return world->setup.route == ROUTE_CONNECTION && (t->kind == CARD || t->kind == DEBIT);
 }
 
+/* That hold keeps a payment from the books too, and staff see it. */
+static bool has_waiting_change(int debt)
+{
+    EACH (hold, where(listing("automation --each"), "cause", "change_waits"))
+        if (debt_named(text(tally("case show %s", text(hold, "case")), "number")) == debt)
+            return true;
+    return false;
+}
+
 static void book_transaction(struct transaction *t)
 {
     const int extra_days = is_left_to_office(t) ? WRITE_BACK_DAYS : 0;
 
     if (t->booked == 0 && this_day() >= greater(t->book_day, t->day + extra_days)) {
-        if (is_left_to_office(t))
+        if (is_left_to_office(t) && !has_waiting_change(t->debt))
             judge_unwritten(t);
         if (t->kind != REFUND)
             book_payment(t, t->minor);

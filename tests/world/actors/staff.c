@@ -231,6 +231,8 @@ void staff_record_dispute(int debt)
     struct debt *d = &world->debt[debt];
 
     (void)staff_record(d->person, "dispute %s --written", debt_number(debt));
+    if (staff_missed_debt()) /* its list has yet to load */
+        return;
     tell(&d->disputed);
     d->dispute_recorded = world->now;
 }
