@@ -57,16 +57,14 @@ static void withhold_recoveries(struct tl_payer_debts *payer, struct tl_payer_de
     }
 }
 
-/* A recovery that was recorded after its row stays that row's credit until the next list.  A new
- * address can give the row a later leaf meanwhile. */
+/* A recovery that was recorded after its row stays that row's credit until the next list. */
 static void withhold_recovered(struct tl_payer_debts *payer, struct tl_payer_debt *credit)
 {
     for (size_t i = 0; i < payer->count; i++) {
         struct tl_payer_debt *debt = &payer->item[i];
         const int64_t share =
             debt->recovered_minor > 0 && tl_payer_debts_share(credit, debt) &&
-                    (debt->last_leaf > credit->last_leaf ||
-                     debt->recovered_minor == credit->position.credit_minor) &&
+                    debt->last_leaf > credit->last_leaf &&
                     abs(debt->paid_on - credit->on) <= TL_LAG_DAYS
                 ? tl_lesser(credit->position.refundable_minor, debt->recovered_minor)
                 : 0;

@@ -542,6 +542,17 @@ static void suggest_fits(struct tl_bank_items *all, struct tl_bank_item *item, b
     }
 }
 
+/* A check in a deposit may recover a write-off, which a list has as an unapplied payment. */
+static bool has_recovery(const struct tl_bank_items *all, const struct tl_choice *choice)
+{
+    for (size_t i = 0; i < choice->count; i++)
+        if (!is_linked(choice, i) &&
+            tl_bank_debt_may_be_recovery(&all->debts, choice->share[i].debt,
+                                         choice->share[i].minor))
+            return true;
+    return false;
+}
+
 bool tl_seen_check(struct tl_bank_items *all, struct tl_bank_item *item,
                    const struct tl_clues *clues, bool named_only)
 {
@@ -565,7 +576,7 @@ bool tl_seen_check(struct tl_bank_items *all, struct tl_bank_item *item,
     }
     if (verdict->kind == TL_PAYMENT_SAME && !a.unsure) {
         choice = choice_of(all, item, &verdict->fit[0], a.report.nameless);
-        if (choice.count > 0 && tl_seen_take(all, item, choice)) {
+        if (choice.count > 0 && !has_recovery(all, &choice) && tl_seen_take(all, item, choice)) {
             if (verdict->loose && item->state == TL_ITEM_RECORDED)
                 hold_loosely(all, item);
             note_invoices(&a);
