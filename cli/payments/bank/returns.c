@@ -197,7 +197,7 @@ static struct tl_choice choice_for(const struct return_judgment *j, const struct
     char money[TL_MONEY_TEXT] = "";
     char text[160u + TL_MONEY_TEXT];
 
-    if (j->fits.with_fee ||
+    if ((j->fits.with_fee && -j->item->line.amount_minor != r->minor) ||
         (j->item->line.original_minor == 0 && -tl_bank_line_gross(&j->item->line) > r->minor))
         (void)tl_money_text(money, -j->item->line.amount_minor - r->minor, r->currency,
                             TL_MONEY_GROUPED);

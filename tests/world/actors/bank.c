@@ -249,8 +249,10 @@ static bool assign_return(const struct tl_json *entry, const struct transaction 
 {
     const char *id = text(entry, "entry");
 
+    /* A larger return can pass for a smaller check with the bank's fee, but this bank takes none. */
     EACH (candidate, at(entry, "candidates"))
-        if (count(where(at(candidate, "shares"), "number", debt_number(t->debt))) > 0) {
+        if (count(where(at(candidate, "shares"), "number", debt_number(t->debt))) > 0 &&
+            strstr(text(candidate, ""), "with a fee of") == NULL) {
             (void)command("bank assign %s --candidate %zu", id, candidate_at + 1u);
             if (last_exit_code() == 0)
                 return true;
