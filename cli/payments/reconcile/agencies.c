@@ -15,7 +15,8 @@
 
 /* ---- money that an agency still holds ---- */
 
-/* r->unremitted has a stage under each case and day, and each case's sum under no day. */
+/* r->unremitted has a stage under each case and day, that day's sum under its negative, and each
+ * case's sum under no day. */
 enum { REMITTED, SENT, NOT_SENT };
 #define KEY_TEXT (2u * TL_ID_BYTES + 16u)
 
@@ -42,6 +43,8 @@ static void note_month(struct tl_reconcile *r, const struct tl_incoming_month *m
         tl_json_set_int(r->unremitted, key_of(key, &line->case_id, TL_DATE_NONE), sum);
         tl_json_set_int(r->unremitted, key_of(key, &line->case_id, line->on),
                         month->sent ? SENT : NOT_SENT);
+        (void)key_of(key, &line->case_id, -line->on);
+        tl_json_set_int(r->unremitted, key, tl_json_get_int(r->unremitted, key) + line->amount_minor);
     }
 }
 
@@ -62,6 +65,11 @@ enum tl_status tl_list_unremitted_find(struct tl_reconcile *r, struct tl_why *wh
 bool tl_list_is_unremitted(const struct tl_reconcile *r, const struct tl_case *c, int32_t on)
 {
     return noted(r, &c->id, on) != REMITTED;
+}
+
+int64_t tl_list_unremitted_minor(const struct tl_reconcile *r, const struct tl_case *c)
+{
+    return noted(r, &c->id, TL_DATE_NONE);
 }
 
 /* Of equal amounts, the contract takes the oldest for shown, though the list may have the other. */
@@ -272,6 +280,27 @@ static struct tl_agency_part part_of(const struct agency_weights *w, struct tl_a
     return now;
 }
 
+/* The lists lack a payment to the member itself, and its lag has ended. */
+static bool lacks_own_payment(const struct agency_weights *w, int64_t minor)
+{
+    const struct tl_listing_plan plan = plan_less(w, minor);
+    struct tl_listing listing;
+    int64_t own = 0;
+
+    tl_listing_read(&listing, w->c);
+    for (uint32_t i = 0; i < listing.movements && plan.after.ahead_on != TL_DATE_NONE; i++) {
+        const struct tl_movement *m = &listing.movement[i];
+
+        if (m->on < plan.after.ahead_on || m->on > w->row.complete_on || m->loss != 0)
+            continue;
+        own -= m->amount_minor;
+        if (i == 0 || m[-1].on != m->on)
+            own -= noted(w->r, &w->c->id, -m->on);
+    }
+    return own > 0 && plan.change_minor == 0 &&
+           -plan.after.ahead_minor + minor >= own + tl_list_unremitted_minor(w->r, w->c);
+}
+
 void tl_list_agency_part_find(const struct tl_reconcile *r, struct tl_list_debt *debt,
                               const struct tl_case *c, struct tl_body_listed row)
 {
@@ -284,6 +313,10 @@ void tl_list_agency_part_find(const struct tl_reconcile *r, struct tl_list_debt 
     last = tl_list_agency_part(r->records, &debt->id);
     if (row.open_minor > 0)
         d->agency = part_of(&w, last);
+    /* The lag can end for that payment only if the row has all of the agency's money. */
+    if (r->live == NULL && tl_list_unremitted_minor(r, c) > 0 && d->agency.commission_minor == 0 &&
+        tl_list_unremitted_minor(r, c) < row.open_minor && lacks_own_payment(&w, d->agency.held_minor))
+        d->agency.held_minor = tl_list_unremitted_minor(r, c);
     d->agency_is_new = d->agency.commission_minor != last.commission_minor ||
                        d->agency.held_minor != last.held_minor;
     d->shows_unsent = row.open_minor > 0 && r->live == NULL &&

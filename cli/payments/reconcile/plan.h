@@ -405,9 +405,10 @@ void tl_list_losses_warn(const struct tl_reconcile *r);
 
 /* agencies.c */
 TL_MUST_USE enum tl_status tl_list_unremitted_find(struct tl_reconcile *r, struct tl_why *why);
-/* An agency moved money for the case on that day, and the books need not have its remittance yet.
- * With TL_DATE_NONE: on any day. */
+/* An agency moved money for the case on that day, and the books may still lack its remittance. */
 bool tl_list_is_unremitted(const struct tl_reconcile *r, const struct tl_case *c, int32_t on);
+/* The sum over all such days. */
+int64_t tl_list_unremitted_minor(const struct tl_reconcile *r, const struct tl_case *c);
 /* The first such day that no list has shown; or none. */
 int32_t tl_list_unremitted_since(const struct tl_reconcile *r, const struct tl_case *c);
 /* It sets the agency's part in the debt's difference. */
