@@ -3,19 +3,24 @@
 
 #define ANSWER_DAYS 3
 
-static void send_copy(int person, int debt)
+/* False: there is nothing to send. */
+static bool send_copy(int person, int debt)
 {
     bool has_debt[DEBTS_MAX + 1] = {false};
     const char *copy = tally_prints(ANY_EXIT, "person export %s --purpose privacy-request --csv",
                                     debt_number(debt));
 
+    /* A restore has lost an invoice that no later list has. */
+    if (last_exit_code() != 0 && world->restored > world->debt[debt].billed.told && !is_open(debt))
+        return false;
     if (last_exit_code() != 0) {
         breach(REFUSED, person, "the data of %s cannot be exported: %s", debt_number(debt), said());
-        return;
+        return false;
     }
     for (const char *at = copy; (at = strstr(at, "INV-")) != NULL; at++)
         has_debt[debt_named(at)] = true;
     judge_export(person, debt, has_debt);
+    return true;
 }
 
 /* A reply's request can lie on any debt of the person. */
@@ -47,8 +52,7 @@ void privacy_answer(void)
         if (world->debt[debt].former == 0 &&
             (world->setup.role != ROLE_AGENCY ||
              (is_open(debt) && (conditions_of(person) & (IS(BANKRUPT) | IS(DEAD))) == 0))) {
-            send_copy(person, debt);
-            if (!mark_answered(person))
+            if (send_copy(person, debt) && !mark_answered(person))
                 breach(OFF_THE_LIST, person, "the request for data about %s", debt_number(debt));
         }
         p->asked_for_data = 0;

@@ -79,7 +79,7 @@ void judge_whatsapp(int person, int minor)
     (void)witness("a WhatsApp message names %s", money_text(minor));
     EACH_DEBT_OF (d, person)
         if (greater(world->debt[d].due_day, world->debt[d].first_due_day) >= this_day())
-            coming += owed_on(d, AT_MOST);
+            coming += greater(owed_on(d, AT_MOST), 0);
     if (!world->person[person].takes_whatsapp ||
         (minor > coming && (conditions_of(person) & IS(FAMILY)) == 0))
         breach(WHATSAPP_COLLECTS, person, "WhatsApp asks for %s, of which %s is not due yet",
