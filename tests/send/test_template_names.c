@@ -85,6 +85,7 @@ static void add_fees(struct tl_json *facts, const struct tl_sample *sample)
         tl_json_set_str(debt, "job", "Warehouse");
         tl_json_set_int(debt, "waiting_fee_minor", 2500);
         tl_json_set_int(debt, "disputed_minor", 4000);
+        tl_json_set_int(debt, "covered_minor", 1000);
         tl_json_set_int(debt, "next_fee_minor", 2500);
         tl_json_set_str(debt, "next_fee_on", "2070-06-05");
         if (sample->form == TL_FORM_DEMAND && tl_json_get_bool(debt, "coming"))
