@@ -211,6 +211,14 @@ enum tl_status tl_file_reader_begin(struct tl_file_reader *reader, const char *p
     return failed("open", path, reader->error, why);
 }
 
+enum tl_status tl_file_reader_rewind(struct tl_file_reader *reader, struct tl_why *why)
+{
+    if (fseek(reader->file, 0, SEEK_SET) == 0)
+        return TL_OK;
+    return tl_why_set(why, TL_ERR_IO, "cannot read '%s' twice; save it to a file first",
+                      reader->path);
+}
+
 enum tl_status tl_file_reader_get(void *reader, void *out, size_t cap, size_t *len)
 {
     struct tl_file_reader *r = reader;

@@ -2,6 +2,7 @@
 #include "scratch.h"
 
 #include "tl/address.h"
+#include "tl/file_stream.h"
 #include "tl/keyfile.h"
 #include "tl/logline.h"
 #include "tl/memberdir.h"
@@ -487,11 +488,29 @@ static void an_address_is_split_at_the_last_colon(void **state)
     assert_false(tl_address_split(&at, tl_bytes_str("host")));
 }
 
+static void a_pipe_is_not_read_twice(void **state)
+{
+    struct tl_file_reader reader;
+    struct tl_why why;
+    char path[32];
+    int ends[2];
+
+    (void)state;
+    assert_int_equal(pipe(ends), 0);
+    (void)snprintf(path, sizeof path, "/dev/fd/%d", ends[0]);
+    assert_int_equal(tl_file_reader_begin(&reader, path, &why), TL_OK);
+    assert_int_equal(tl_file_reader_rewind(&reader, &why), TL_ERR_IO);
+    assert_non_null(strstr(why.text, "save it to a file first"));
+    assert_int_equal(tl_file_reader_end(&reader, TL_OK, &why), TL_OK);
+    assert_int_equal(close(ends[0]) | close(ends[1]), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_address_is_one_a_node_can_listen_at),
         cmocka_unit_test(an_address_is_split_at_the_last_colon),
+        cmocka_unit_test(a_pipe_is_not_read_twice),
         cmocka_unit_test_setup_teardown(who_watches_a_node_stands_in_its_directory, scratch_setup,
                                         scratch_teardown),
         cmocka_unit_test_setup_teardown(a_file_is_replaced_whole, scratch_setup, scratch_teardown),

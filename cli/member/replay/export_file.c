@@ -39,9 +39,10 @@ enum tl_status tl_export_file_open(struct tl_export_file *e, const char *path, s
     status = tl_file_reader_begin(&e->file, path, why);
     if (status == TL_OK)
         status = read_genesis(e, why);
+    if (status == TL_OK)
+        status = tl_file_reader_rewind(&e->file, why);
     if (status != TL_OK)
         return tl_export_file_close(e, status, why);
-    rewind(e->file.file);
     e->frame = tl_mem_new(TL_EXPORT_FRAME_MAX, 1);
     tl_export_reader_init(&e->reader, &bytes, e->frame, TL_EXPORT_FRAME_MAX);
     return TL_OK;

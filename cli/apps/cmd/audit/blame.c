@@ -232,9 +232,10 @@ static enum tl_status read_story(struct held *h, struct story *s)
 
     if (status == TL_OK)
         status = tl_file_reader_get(&file, magic, sizeof magic, &len);
+    if (status == TL_OK)
+        status = tl_file_reader_rewind(&file, h->why);
     if (status == TL_OK) {
         s->is_export = len == sizeof magic && memcmp(magic, TL_EXPORT_MAGIC, sizeof magic) == 0;
-        rewind(file.file);
         status = s->is_export ? read_export(h, s, &file) : read_receipt(h, s);
     }
     return tl_file_reader_end(&file, status, h->why);

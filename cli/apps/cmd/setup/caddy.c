@@ -191,7 +191,8 @@ static void last_line_read(FILE *from, char out[TL_WHY_MAX])
     char line[TL_WHY_MAX];
     bool starts = true;
 
-    rewind(from);
+    if (fseek(from, 0, SEEK_SET) != 0)
+        return;
     while (fgets(line, sizeof line, from) != NULL) {
         if (starts && line[0] != '\n')
             (void)snprintf(out, TL_WHY_MAX, "%.*s", (int)strcspn(line, "\n"), line);

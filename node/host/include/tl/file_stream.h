@@ -56,6 +56,8 @@ TL_MUST_USE enum tl_status tl_file_reader_begin(struct tl_file_reader *reader, c
 /* tl_file_reader_get reads `cap` bytes, fewer only at the end of the file; its signature is that of
  * the sources in the pure code. */
 enum tl_status tl_file_reader_get(void *reader, void *out, size_t cap, size_t *len);
+/* tl_file_reader_rewind goes back to the start.  TL_ERR_IO: the file is a pipe. */
+TL_MUST_USE enum tl_status tl_file_reader_rewind(struct tl_file_reader *reader, struct tl_why *why);
 /* tl_file_reader_end closes the reader.  Returns its own failure if it had one, else `status`. */
 TL_MUST_USE enum tl_status tl_file_reader_end(struct tl_file_reader *reader, enum tl_status status,
                                               struct tl_why *why);
