@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(tallystick VERSION 0.5.0 LANGUAGES C
         DESCRIPTION "Distributed append-only ledger node for debt collection")
 
@@ -11,7 +11,12 @@ set(TL_UNOPTIMIZED "" CACHE STRING "Targets to compile with -O0")
 set(TL_OPTIMIZED "" CACHE STRING "Targets to compile with -O2")
 option(TL_QUICK_START "Link tally and tallyd so that they start quickly; for tests, not for packages" OFF)
 
-set(CMAKE_C_STANDARD 17)
+if(CMAKE_C_COMPILER_ID STREQUAL "GNU" AND CMAKE_C_COMPILER_VERSION VERSION_LESS 16)
+    message(FATAL_ERROR "Tallystick needs GCC 16 or later, and ${CMAKE_C_COMPILER} is ${CMAKE_C_COMPILER_VERSION}")
+endif()
+find_package(Python3 3.15 REQUIRED COMPONENTS Interpreter)
+
+set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)

@@ -1,6 +1,9 @@
-# The front door.  Every target does its own set-up: on a bare Debian 12 or 13
-# with only git and make, `make check` and `make demo` are all there is to type.
+# The front door.  Every target does its own set-up: on Debian 12 or 13 with the tools that
+# README.md names, `make check` and `make demo` are all there is to type.
 # CMake (CMakePresets.json) does the building; this file only remembers how.
+
+# .ci/setup puts the compiler, CMake and Python there if the machine's own are too old.
+export PATH := $(CURDIR)/build/toolchain/bin:$(PATH)
 
 JOBS  ?= $(shell nproc 2>/dev/null || echo 2)
 FUZZ_SECONDS ?= 60
@@ -28,7 +31,7 @@ help: ## list the targets
 # built PRESET [GROUPS [OPTIONS [TARGETS]]]: packages, then configure when not yet configured,
 # then build all or the targets.  Warnings are errors in CI, and in the presets that only we use.
 define built
-	@.ci/setup build $(if $(filter release,$(1)),,dev) $(2)
+	@.ci/setup build $(if $(filter-out programs,$(or $(4),all)),dev) $(2)
 	@test -f build/$(1)/build.ninja || cmake --preset $(1) $(3) $(if $(CI),-DTL_WERROR=ON)
 	cmake --build build/$(1) -j $(JOBS) $(if $(4),--target $(4))
 endef

@@ -43,7 +43,6 @@ if(SCDOC)
 endif()
 
 # Completions, from the table of commands that the program itself prints.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 set(COMPLETIONS ${CMAKE_CURRENT_BINARY_DIR}/shells)
 add_custom_command(OUTPUT ${COMPLETIONS}/tally ${COMPLETIONS}/_tally ${COMPLETIONS}/tally.fish
     COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/completions.py $<TARGET_FILE:tally> ${COMPLETIONS}

@@ -49,8 +49,8 @@ int64_t *tl_bucket_credited(struct tl_case *c, enum tl_bucket bucket)
 /* No total of a case may come near the end of int64: beyond this, money is
  * recorded as evidence and not posted. */
 #define CASE_AMOUNT_MAX INT64_C(100000000000000000)
-_Static_assert(CASE_AMOUNT_MAX <= INT64_MAX / 16 - 4 * TL_AMOUNT_MAX,
-               "sums of totals, and one entry more, are int64");
+static_assert(CASE_AMOUNT_MAX <= INT64_MAX / 16 - 4 * TL_AMOUNT_MAX,
+              "sums of totals, and one entry more, are int64");
 
 bool tl_amount_out_of_range(const struct tl_case *c)
 {

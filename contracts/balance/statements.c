@@ -13,7 +13,7 @@
 #include "tl/commission.h"
 #include "tl/statement_line.h"
 
-_Static_assert(TL_COMMISSION_STEPS_MAX <= TL_COMMISSION_ROWS_MAX, "terms are tables");
+static_assert(TL_COMMISSION_STEPS_MAX <= TL_COMMISSION_ROWS_MAX, "terms are tables");
 
 /* ---- terms ------------------------------------------------------------- */
 

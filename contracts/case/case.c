@@ -7,6 +7,7 @@
 #include "tl/hash.h"
 #include "tl/law.h"
 
+#include <stdckdint.h>
 #include <string.h>
 
 enum tl_status tl_case_decode(struct tl_case *c, struct tl_bytes bytes)
@@ -301,7 +302,7 @@ static int64_t paid_permille(const struct tl_case *c)
         return 0;
     if (c->paid_minor < 0) /* more was paid back than came in */
         return 0;
-    if (!__builtin_mul_overflow(c->paid_minor, INT64_C(1000), &thousandfold))
+    if (!ckd_mul(&thousandfold, c->paid_minor, INT64_C(1000)))
         return thousandfold / charged;
     return c->paid_minor / (charged / 1000 + (charged < 1000));
 }

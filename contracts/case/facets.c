@@ -28,8 +28,8 @@ TL_DEFINE_RECORD(tl_announced, TL_ANNOUNCED_FIELDS)
 /* NOLINTNEXTLINE(readability-function-size): a statement for each field */
 TL_DEFINE_UNROLLED_RECORD(tl_facet, TL_FACET_FIELDS)
 
-_Static_assert(TL_CHANNELS == TL_CHANNEL_POSTCARD + 1, "a bit for each channel");
-_Static_assert(TL_CONSENTS <= 8, "a bit for each consent");
+static_assert(TL_CHANNELS == TL_CHANNEL_POSTCARD + 1, "a bit for each channel");
+static_assert(TL_CONSENTS <= 8, "a bit for each consent");
 
 /* Dates nobody stated are none, everything else is zero. */
 static void no_dates(const struct tl_record *record, void *value)

@@ -7,8 +7,8 @@
 
 #include <string.h>
 
-_Static_assert(TL_STATE_DUE == TL_KEY_INDEX && TL_STATE_HISTORY == TL_KEY_BY_LEAF,
-               "the store tunes its files to these classes");
+static_assert(TL_STATE_DUE == TL_KEY_INDEX && TL_STATE_HISTORY == TL_KEY_BY_LEAF,
+              "the store tunes its files to these classes");
 
 struct tl_bytes tl_state_key_bytes(const struct tl_state_key *key)
 {

@@ -8,7 +8,7 @@
 
 /* What a restatement compares: the case's figures before and after a late fact. */
 #define VALUES 6u
-_Static_assert(VALUES <= TL_CHANGES_MAX, "a restatement has room for every value");
+static_assert(VALUES <= TL_CHANGES_MAX, "a restatement has room for every value");
 struct values {
     int64_t at[VALUES];
 };
@@ -125,7 +125,7 @@ void tl_case_keep(struct run *r, struct work *w);
 /* After a correction, a stage that a rule reaches counts as reached when the rerun reached it,
  * since fees keep their distance to it.  Letters keep their real dates.  `idle` has a bit for
  * each rule that was just reviewed and did nothing: the rerun's pace would make it due forever. */
-_Static_assert(TL_RULES_MAX <= 64, "a rule has a bit in `idle`");
+static_assert(TL_RULES_MAX <= 64, "a rule has a bit in `idle`");
 void tl_pace_take(const struct run *r, struct work *w, uint64_t idle);
 
 /* held.c */

@@ -16,8 +16,8 @@
 
 #define CITATION "as if the fact had come on its day"
 
-_Static_assert(TL_TRACES_MAX <= 32 && 2u * TL_TRACES_MAX < EFFECT_LEAVES_MAX,
-               "all are put right by one entry");
+static_assert(TL_TRACES_MAX <= 32 && 2u * TL_TRACES_MAX < EFFECT_LEAVES_MAX,
+              "all are put right by one entry");
 
 struct steps {
     struct tl_trace at[TL_TRACES_MAX];

@@ -14,10 +14,10 @@
 #define DECISIONS_MAX    1024u
 #define REVIEWS_MAX      (1u << 15)
 #define RERUN_STEP_BYTES 4096u
-_Static_assert((size_t)RERUN_STEP_BYTES *(DECISIONS_MAX + 2u * TL_POLICY_FIRES_MAX +
+static_assert((size_t)RERUN_STEP_BYTES * (DECISIONS_MAX + 2u * TL_POLICY_FIRES_MAX +
                                           2u * TL_DEAL_PARTS_MAX + TL_TIMELINE_ROWS_MAX) <=
-                   RERUN_STATE_BYTES,
-               "a rerun gives up before it runs out of memory");
+                  RERUN_STATE_BYTES,
+              "a rerun gives up before it runs out of memory");
 
 static void put(struct run *side, struct tl_state_key key, struct tl_bytes value)
 {

@@ -127,7 +127,7 @@ bool tl_timeline_row_of(struct run *r, const struct tl_entry *e, const union tl_
     bool fits = tl_entry_encode(&out, e, b) &&
                 tl_entry_decode(&again, NULL, NULL, tl_buf_bytes(&out)) == TL_OK;
 
-    _Static_assert(ROW_BYTES_MAX <= sizeof r->k->rerun.entry, "a row has its room");
+    static_assert(ROW_BYTES_MAX <= sizeof r->k->rerun.entry, "a row has its room");
     *row = (struct tl_timeline_row){.on = sooner(e->value_date, r->clock.closed_on + 1),
                                     .member = r->author.member,
                                     .leaf = r->entry_leaf,

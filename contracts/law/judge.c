@@ -22,7 +22,7 @@ static bool (*const judges[TL_LAW_COUNT])(const struct law_view *v) = {
 #undef X
 };
 
-_Static_assert(TL_LAW_COUNT <= 128, "a rule's number is a small one");
+static_assert(TL_LAW_COUNT <= 128, "a rule's number is a small one");
 
 static const char *const broken_words[] = {"broken", "missing", "unreviewed"};
 const struct tl_names tl_broken_names = {broken_words,

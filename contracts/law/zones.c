@@ -11,7 +11,7 @@ static const struct tl_zone table[] = {
 #undef X
 };
 enum { ZONES = sizeof table / sizeof table[0] };
-_Static_assert(ZONES < 0x1000, "a zone's code is positive, and far from any offset");
+static_assert(ZONES < 0x1000, "a zone's code is positive, and far from any offset");
 
 const struct tl_zone *tl_zone_at(uint32_t index)
 {

@@ -7,7 +7,7 @@
 /* Each round moves the interest of the years since then on what the one before it moved; older
  * rules stopped sooner. */
 enum { ROUNDS_MAX = 32, ROUNDS_BEFORE = 8 };
-_Static_assert(2 * ROUNDS_MAX < EFFECT_LEAVES_MAX, "an entry has room for all of them");
+static_assert(2 * ROUNDS_MAX < EFFECT_LEAVES_MAX, "an entry has room for all of them");
 
 /* A late fact changed segments that are booked.  What was paid too much pays
  * principal instead, from that day on, which earned less then, and so on. */

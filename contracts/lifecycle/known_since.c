@@ -125,7 +125,7 @@ static void number_put(void *base, const struct field *f, int64_t value)
         *at = (uint8_t)value;
 }
 
-_Static_assert(TL_BODY_ZONES_MAX * 2u == sizeof(uint64_t), "a debtor's zones are one number");
+static_assert(TL_BODY_ZONES_MAX * 2u == sizeof(uint64_t), "a debtor's zones are one number");
 
 static int64_t zones_number(struct tl_bytes zones)
 {

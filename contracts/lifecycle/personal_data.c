@@ -13,7 +13,7 @@
 
 #include <string.h>
 
-_Static_assert(TL_MEMBERS_MAX <= 32, "members are bits of u32");
+static_assert(TL_MEMBERS_MAX <= 32, "members are bits of u32");
 
 /* A vault under the engine's hands: the list borrows `room`. */
 struct held_vault {

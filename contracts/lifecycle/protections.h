@@ -12,8 +12,8 @@ enum guard {
     GUARD_WRONG_NUMBER = 63,
     GUARD_NONE = 64
 };
-_Static_assert(TL_HOLDS <= GUARD_MANUAL && GUARD_OPT_OUT + TL_CHANNELS <= GUARD_WRONG_NUMBER,
-               "the ranges do not overlap");
+static_assert(TL_HOLDS <= GUARD_MANUAL && GUARD_OPT_OUT + TL_CHANNELS <= GUARD_WRONG_NUMBER,
+              "the ranges do not overlap");
 
 static inline bool guards_have(uint64_t guards, uint32_t guard)
 {

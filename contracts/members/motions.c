@@ -10,7 +10,7 @@
 
 TL_DEFINE_RECORD(tl_motion, TL_MOTION_FIELDS)
 
-_Static_assert(TL_MEMBERS_MAX <= MOTION_LAW, "a motion's place says its kind and its member");
+static_assert(TL_MEMBERS_MAX <= MOTION_LAW, "a motion's place says its kind and its member");
 
 /* The views in *motion borrow k->motion. */
 bool tl_motion_load(struct run *r, uint32_t slot, struct tl_motion *motion)

@@ -159,8 +159,8 @@ static void coming_load(struct run *r, struct tl_coming *coming)
     tl_run_fail(r, status);
 }
 
-_Static_assert(TL_COMING_MAX *(TL_HASH_BYTES + 12u) + 8u <= sizeof((struct tl_contract *)0)->value,
-               "every policy that waits fits into one value");
+static_assert(TL_COMING_MAX * (TL_HASH_BYTES + 12u) + 8u <= sizeof((struct tl_contract *)0)->value,
+              "every policy that waits fits into one value");
 
 static uint32_t coming_take(struct run *r, struct tl_coming_policy at[TL_COMING_MAX])
 {

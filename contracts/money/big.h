@@ -7,7 +7,6 @@
 #ifndef TL_MONEY_BIG_H
 #define TL_MONEY_BIG_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define BIG_WORDS_MAX 456u

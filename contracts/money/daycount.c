@@ -4,8 +4,8 @@
 #include "tl/check.h"
 #include "tl/entry.h"
 
-_Static_assert(TL_YEAR_PARTS % 365 == 0 && TL_YEAR_PARTS % 360 == 0 && TL_YEAR_PARTS % 366 == 0,
-               "one denominator holds every convention");
+static_assert(TL_YEAR_PARTS % 365 == 0 && TL_YEAR_PARTS % 360 == 0 && TL_YEAR_PARTS % 366 == 0,
+              "one denominator holds every convention");
 
 static bool leap(int32_t year)
 {

@@ -19,7 +19,7 @@ enum tl_status tl_interest_simple(struct tl_exact *out, int64_t principal_minor,
         tl_daycount_parts(convention, from, to, &parts) != TL_OK)
         return TL_ERR_RANGE;
     /* 63 bits by 24, and a span of at most 35: 122 bits. */
-    _Static_assert(TL_RATE_BP_MAX < (1u << 24), "rates have 24 bits");
+    static_assert(TL_RATE_BP_MAX < (1u << 24), "rates have 24 bits");
     TL_CHECK(parts < INT64_C(1) << 35);
     product = wide_mul(principal_minor, (int64_t)rate_bp) * (wide)(uint64_t)parts;
     if (!wide_div(product, TL_EXACT_DEN, &out->whole))

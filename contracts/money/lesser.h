@@ -15,7 +15,7 @@ static inline uint32_t lesser_u32(uint32_t a, uint32_t b)
 }
 
 /* An unknown day is before all others; the sooner of two is the one that is known. */
-_Static_assert(TL_DATE_NONE < TL_DATE_MIN, "an unknown day is before all others");
+static_assert(TL_DATE_NONE < TL_DATE_MIN, "an unknown day is before all others");
 
 static inline int32_t later(int32_t a, int32_t b)
 {

@@ -6,10 +6,10 @@
 #include "tl/arrangement.h"
 #include "tl/entry.h"
 
-_Static_assert(10000u * TL_PLAN_PERIODS_MAX + TL_PLAN_RATE_BP_MAX < (1u << 24),
-               "a period's growth has 24 bits");
-_Static_assert((TL_PLAN_PARTS_MAX * 24u + 63u + 24u) / 32u + 2u < BIG_WORDS_MAX,
-               "the powers of the longest plan fit");
+static_assert(10000u * TL_PLAN_PERIODS_MAX + TL_PLAN_RATE_BP_MAX < (1u << 24),
+              "a period's growth has 24 bits");
+static_assert((TL_PLAN_PARTS_MAX * 24u + 63u + 24u) / 32u + 2u < BIG_WORDS_MAX,
+              "the powers of the longest plan fit");
 
 /* With i = b/d the level payment is the least L for which
  *     L * d * ((d+b)^n - d^n)  >=  P * b * (d+b)^n

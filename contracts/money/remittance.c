@@ -3,6 +3,8 @@
 
 #include "wide.h"
 
+#include <stdckdint.h>
+
 static const char *const collector_words[] = {"agency", "creditor"};
 const struct tl_names tl_collector_names = {collector_words,
                                             sizeof collector_words / sizeof collector_words[0]};
@@ -81,8 +83,8 @@ enum tl_status tl_remittance_close(struct tl_remittance_due *out,
         !sum_fits(keep, statement->direct_commission_minor, &all))
         return TL_ERR_RANGE;
     keep = kept(mode, keep, statement->direct_commission_minor);
-    if (__builtin_sub_overflow(statement->held_minor, keep, &remit) ||
-        __builtin_sub_overflow(all, keep, &invoice) || !settle_sides(out, remit, invoice))
+    if (ckd_sub(&remit, statement->held_minor, keep) || ckd_sub(&invoice, all, keep) ||
+        !settle_sides(out, remit, invoice))
         return TL_ERR_RANGE;
     out->commission_minor = all - statement->costs_minor;
     return TL_OK;

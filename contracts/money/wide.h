@@ -8,7 +8,7 @@
 #include "tl/check.h"
 #include "tl/status.h"
 
-#include <stdbool.h>
+#include <stdckdint.h>
 #include <stdint.h>
 
 __extension__ typedef unsigned __int128 wide;
@@ -45,7 +45,7 @@ static inline int64_t wide_mod(wide value, int64_t by)
 
 static inline bool sum_fits(int64_t a, int64_t b, int64_t *out)
 {
-    return !__builtin_add_overflow(a, b, out);
+    return !ckd_add(out, a, b);
 }
 
 #endif

@@ -6,6 +6,8 @@
 #include "tl/check.h"
 #include "tl/deadlines.h"
 
+#include <stdckdint.h>
+
 static const uint8_t stage_order[TL_STAGES] = {
     TL_STAGE_CURRENT,   TL_STAGE_PREDUE,        TL_STAGE_OVERDUE,     TL_STAGE_REMINDING,
     TL_STAGE_CONTACT,   TL_STAGE_DEMAND,        TL_STAGE_RESOLUTION,  TL_STAGE_INTERNAL,
@@ -257,7 +259,7 @@ static int64_t percent(int64_t value, uint32_t bp)
     int64_t product;
 
     TL_CHECK(value >= 0);
-    if (__builtin_mul_overflow(value, (int64_t)bp, &product))
+    if (ckd_mul(&product, value, (int64_t)bp))
         return 0;
     return product / 10000 + (product % 10000 >= 5000 ? 1 : 0);
 }

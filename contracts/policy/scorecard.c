@@ -38,8 +38,8 @@ TL_DEFINE_RECORD(tl_wire_scorecard, CARD_FIELDS)
 /* ---- scoring ----------------------------------------------------------- */
 
 /* 33 addends of at most a million each stay far inside 32 bits. */
-_Static_assert((TL_SCORE_FEATURES_MAX + 1) * (int64_t)TL_SCORE_POINTS_MAX < INT32_MAX,
-               "a score fits 32 bits");
+static_assert((TL_SCORE_FEATURES_MAX + 1) * (int64_t)TL_SCORE_POINTS_MAX < INT32_MAX,
+              "a score fits 32 bits");
 
 int32_t tl_scorecard_points(const struct tl_scorecard *card, uint32_t feature, int64_t value)
 {

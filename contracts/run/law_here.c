@@ -107,7 +107,7 @@ static const struct tl_law_table *table_cached(struct run *r, const struct tl_ha
 
 /* ---- for one case ---------------------------------------------------------- */
 
-_Static_assert(TL_LAW_PLACES_MAX < TABLE_SLOTS, "the tables of a place stay while it is judged");
+static_assert(TL_LAW_PLACES_MAX < TABLE_SLOTS, "the tables of a place stay while it is judged");
 
 static void here_add(struct run *r, const struct law_in_book *law)
 {

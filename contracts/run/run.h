@@ -207,17 +207,17 @@ struct tl_contract {
     (DEAL_LEAVES_MAX + TERM_LEAVES_MAX + TL_SCHEDULE_ROWS_MAX * PART_LEAVES_MAX + PERSON_LEAVES_MAX)
 #define CASE_LEAVES_MAX  (POLICY_LEAVES_MAX + CALENDAR_LEAVES_MAX)
 #define ENTRY_LEAVES_MAX (CASE_LEAVES_MAX + TL_RULES_MAX * FIRE_LEAVES_MAX + EFFECT_LEAVES_MAX)
-_Static_assert(AUTHOR_SLOTS >= 2u * TL_MEMBERS_MAX * TL_MEMBER_KEYS_MAX,
-               "a search for an author always meets an empty slot");
-_Static_assert(SLICE_LEAVES_MAX + CASE_LEAVES_MAX < ENVELOPE_LEAVES_MAX,
-               "a slice alone never makes its envelope's entries wait");
-_Static_assert(SLICE_REVIEWS_MAX + TL_CASE_ROUNDS_MAX < ENVELOPE_REVIEWS_MAX,
-               "nor does a slice that ends with a case whose policy passes the bound");
+static_assert(AUTHOR_SLOTS >= 2u * TL_MEMBERS_MAX * TL_MEMBER_KEYS_MAX,
+              "a search for an author always meets an empty slot");
+static_assert(SLICE_LEAVES_MAX + CASE_LEAVES_MAX < ENVELOPE_LEAVES_MAX,
+              "a slice alone never makes its envelope's entries wait");
+static_assert(SLICE_REVIEWS_MAX + TL_CASE_ROUNDS_MAX < ENVELOPE_REVIEWS_MAX,
+              "nor does a slice that ends with a case whose policy passes the bound");
 /* The bound is checked between rounds, and the largest round is one of reports about a person. */
-_Static_assert(ENVELOPE_LEAVES_MAX + ENTRY_LEAVES_MAX + 2u * PERSON_LEAVES_MAX +
-                       2u * TL_ENVELOPE_ENTRIES_MAX + ERASURES_MAX <=
-                   TL_BLOCK_LEAVES_MAX,
-               "an envelope, its last full entry and the deferred rest fit into a block");
+static_assert(ENVELOPE_LEAVES_MAX + ENTRY_LEAVES_MAX + 2u * PERSON_LEAVES_MAX +
+                      2u * TL_ENVELOPE_ENTRIES_MAX + ERASURES_MAX <=
+                  TL_BLOCK_LEAVES_MAX,
+              "an envelope, its last full entry and the deferred rest fit into a block");
 
 /* A member's last experiment: tl_experiment_state without views.  It has none while `arms` is 0. */
 struct experiment {

@@ -14,8 +14,8 @@
 #include "tl/loss.h"
 #include "tl/policy_choice.h"
 
-_Static_assert(TL_RULES_OLDEST <= TL_RULES_RELEASED && TL_RULES_RELEASED <= TL_RULES_NEWEST,
-               "there is a version to begin a ledger by");
+static_assert(TL_RULES_OLDEST <= TL_RULES_RELEASED && TL_RULES_RELEASED <= TL_RULES_NEWEST,
+              "there is a version to begin a ledger by");
 
 bool tl_rules_known(uint32_t version)
 {

@@ -96,7 +96,7 @@ void tl_arena_init(struct tl_arena *arena, void *memory, size_t size)
 
 void *tl_arena_room(struct tl_arena *arena, size_t len)
 {
-    size_t align = _Alignof(max_align_t);
+    size_t align = alignof(max_align_t);
     size_t at = (size_t)((uintptr_t)arena->base + arena->used);
     size_t pad = (align - at % align) % align;
     void *out;

@@ -13,9 +13,9 @@
 #include <openssl/sha.h>
 #include <string.h>
 
-_Static_assert(sizeof(SHA256_CTX) <= sizeof(((struct tl_hasher *)0)->opaque),
-               "the opaque hasher must hold libcrypto's state");
-_Static_assert(SHA256_DIGEST_LENGTH == TL_HASH_BYTES, "SHA-256 is 32 bytes");
+static_assert(sizeof(SHA256_CTX) <= sizeof(((struct tl_hasher *)0)->opaque),
+              "the opaque hasher must hold libcrypto's state");
+static_assert(SHA256_DIGEST_LENGTH == TL_HASH_BYTES, "SHA-256 is 32 bytes");
 
 static SHA256_CTX *state_of(struct tl_hasher *hasher)
 {

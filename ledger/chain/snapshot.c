@@ -77,7 +77,7 @@ static enum tl_status check_tree(const struct tl_snapshot *snapshot)
     return tl_hash_eq(&root, &snapshot->parts.header.state_root) ? TL_OK : TL_ERR_PROOF;
 }
 
-_Static_assert(TL_STATE_BITS_MIN >= 4, "a tree has at least 16 chunks");
+static_assert(TL_STATE_BITS_MIN >= 4, "a tree has at least 16 chunks");
 
 static enum tl_status check_cert(const struct tl_snapshot *snapshot, const struct tl_voters *voters)
 {

@@ -10,8 +10,8 @@
 
 #define TWIG_ENTRIES (1u << TL_TWIG_LEVEL)
 
-_Static_assert(sizeof(struct tl_hash) == TL_HASH_BYTES, "twigs are stored as they are held");
-_Static_assert(TL_TWIGS_FROM >= TWIG_ENTRIES, "whoever has twigs has one");
+static_assert(sizeof(struct tl_hash) == TL_HASH_BYTES, "twigs are stored as they are held");
+static_assert(TL_TWIGS_FROM >= TWIG_ENTRIES, "whoever has twigs has one");
 
 uint32_t tl_twigs_in(uint32_t entries)
 {

@@ -9,8 +9,8 @@
 #define TILE_BITS  8u
 #define TILE_BYTES (TL_TILE_WIDTH * TL_HASH_BYTES)
 
-_Static_assert(TL_TILE_WIDTH == 1u << TILE_BITS, "a tile is eight levels high");
-_Static_assert(TL_LOG_LEVELS *TILE_BITS >= 64, "every u64 size has its tiles");
+static_assert(TL_TILE_WIDTH == 1u << TILE_BITS, "a tile is eight levels high");
+static_assert(TL_LOG_LEVELS * TILE_BITS >= 64, "every u64 size has its tiles");
 
 void tl_log_writer_init(struct tl_log_writer *writer, struct tl_overlay *state,
                         struct tl_arena *arena, struct tl_frontier *frontier)

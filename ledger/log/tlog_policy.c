@@ -6,9 +6,9 @@
 
 #include <string.h>
 
-_Static_assert(TL_TLOG_NAMES_MAX <= 64 && TL_TLOG_LOGS_MAX <= 64, "names are bits of a word");
-_Static_assert(TL_MEMBERS_MAX < TL_TLOG_NAMES_MAX && TL_MEMBERS_MAX <= TL_TLOG_LOGS_MAX,
-               "a consortium's own policy fits");
+static_assert(TL_TLOG_NAMES_MAX <= 64 && TL_TLOG_LOGS_MAX <= 64, "names are bits of a word");
+static_assert(TL_MEMBERS_MAX < TL_TLOG_NAMES_MAX && TL_MEMBERS_MAX <= TL_TLOG_LOGS_MAX,
+              "a consortium's own policy fits");
 
 /* ---- writing ---- */
 

@@ -42,7 +42,7 @@ struct feed {
 
 static struct tl_buf part(struct tl_node *node, uint32_t number)
 {
-    _Static_assert(TL_NOTES_BYTES_MAX <= TL_API_PAGE_BYTES, "notes fit where a page does");
+    static_assert(TL_NOTES_BYTES_MAX <= TL_API_PAGE_BYTES, "notes fit where a page does");
     return tl_buf(node->scratch2 + (size_t)number * TL_API_PAGE_BYTES, TL_API_PAGE_BYTES);
 }
 

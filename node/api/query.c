@@ -86,8 +86,8 @@ static enum tl_status one_case(struct tl_node *node, struct tl_bytes body, struc
 
 /* ---- leave to act ---- */
 
-_Static_assert(sizeof TL_STRANGER_RULE <= 8 + 1, "clients read ids of so many letters");
-_Static_assert(TL_BROKEN_RULES_MAX == TL_JUDGMENT_MAX, "a reply has room for a judgment");
+static_assert(sizeof TL_STRANGER_RULE <= 8 + 1, "clients read ids of so many letters");
+static_assert(TL_BROKEN_RULES_MAX == TL_JUDGMENT_MAX, "a reply has room for a judgment");
 
 static void add_rule(struct tl_list *list, struct tl_buf *buf, enum tl_law rule, uint8_t why)
 {

@@ -15,8 +15,8 @@
 /* Blocks an inclusion promise leaves after its deadline: so many of our own turns
  * to lead, so that others who do not hear us are no breach of ours. */
 #define PROMISE_TURNS 4u
-_Static_assert(TL_CONFIG_PROMISE_MS_MAX <= TL_PROMISE_MS_MAX,
-               "what an operator may choose is what others accept");
+static_assert(TL_CONFIG_PROMISE_MS_MAX <= TL_PROMISE_MS_MAX,
+              "what an operator may choose is what others accept");
 
 static bool fits_block(const struct tl_node *node, size_t bytes)
 {

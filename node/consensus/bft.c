@@ -8,16 +8,16 @@
 #define ALIGN 16u
 
 /* What the layout and the bitmaps stand on. */
-_Static_assert((ALIGN & (ALIGN - 1u)) == 0, "alignment is a power of two");
-_Static_assert(_Alignof(struct slot) <= ALIGN && _Alignof(struct tl_bft) <= ALIGN, "slots align");
-_Static_assert(_Alignof(struct seat) <= ALIGN, "seats align");
-_Static_assert(TL_MEMBERS_MAX <= 32, "a set of members is one word");
-_Static_assert(TL_BFT_WINDOW_MIN > TL_BFT_PAST + 2u, "the window holds the past, now and next");
-_Static_assert(TL_BFT_WINDOW > TL_SKIPS_MAX, "a proposal's skips fit the window");
-_Static_assert(TL_BFT_CATCH_UP_VIEWS < TL_BFT_WINDOW, "whoever is far behind is told in time");
-_Static_assert(EFFECTS_SOFT < TL_BFT_EFFECTS_MAX, "single decisions find room after long work");
-_Static_assert(EVIDENCE_PER_STEP < EFFECTS_SOFT, "evidence leaves room for the rest");
-_Static_assert(VOTE_KINDS == TL_VOTE_FINALIZE, "a slot has a place for every kind of vote");
+static_assert((ALIGN & (ALIGN - 1u)) == 0, "alignment is a power of two");
+static_assert(alignof(struct slot) <= ALIGN && alignof(struct tl_bft) <= ALIGN, "slots align");
+static_assert(alignof(struct seat) <= ALIGN, "seats align");
+static_assert(TL_MEMBERS_MAX <= 32, "a set of members is one word");
+static_assert(TL_BFT_WINDOW_MIN > TL_BFT_PAST + 2u, "the window holds the past, now and next");
+static_assert(TL_BFT_WINDOW > TL_SKIPS_MAX, "a proposal's skips fit the window");
+static_assert(TL_BFT_CATCH_UP_VIEWS < TL_BFT_WINDOW, "whoever is far behind is told in time");
+static_assert(EFFECTS_SOFT < TL_BFT_EFFECTS_MAX, "single decisions find room after long work");
+static_assert(EVIDENCE_PER_STEP < EFFECTS_SOFT, "evidence leaves room for the rest");
+static_assert(VOTE_KINDS == TL_VOTE_FINALIZE, "a slot has a place for every kind of vote");
 
 static size_t aligned(size_t size)
 {

@@ -15,8 +15,8 @@ static const char *const method_words[] = {
     "BACKUP",       "FEED",         "RECORDS",         "VAULTS",   "STATEMENTS",
     "DOCUMENT_PUT", "DOCUMENT_GET", "DOCUMENTS",       "BATCH",    "TRIAL"};
 const struct tl_names tl_method_names = {method_words, sizeof method_words / sizeof *method_words};
-_Static_assert(sizeof method_words / sizeof *method_words == TL_METHOD_MAX + 1u,
-               "every method has a word");
+static_assert(sizeof method_words / sizeof *method_words == TL_METHOD_MAX + 1u,
+              "every method has a word");
 
 static const char *const wait_words[] = {"ADMITTED", "FINAL"};
 const struct tl_names tl_wait_names = {wait_words, sizeof wait_words / sizeof *wait_words};

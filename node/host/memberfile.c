@@ -23,10 +23,10 @@ static const char *const right_words[] = {"read",    "submit",   "calendar", "po
 const struct tl_names tl_role_words = {role_words, sizeof role_words / sizeof role_words[0]};
 const struct tl_names tl_right_words = {right_words, sizeof right_words / sizeof right_words[0]};
 
-_Static_assert((1u << sizeof role_words / sizeof role_words[0]) - 1u == TL_ROLE_ALL,
-               "every role has a word");
-_Static_assert((1u << sizeof right_words / sizeof right_words[0]) - 1u == TL_RIGHTS_SIGNED,
-               "every right has a word");
+static_assert((1u << sizeof role_words / sizeof role_words[0]) - 1u == TL_ROLE_ALL,
+              "every role has a word");
+static_assert((1u << sizeof right_words / sizeof right_words[0]) - 1u == TL_RIGHTS_SIGNED,
+              "every right has a word");
 
 /* The right `portal` restricts a key, so it is given only by name. */
 static uint16_t all_of(const struct tl_names *names)

@@ -4,7 +4,7 @@
 #include <dlfcn.h>
 #include <string.h>
 
-_Static_assert(sizeof(void *) == sizeof(void (*)(void)), "dlsym returns functions as void *");
+static_assert(sizeof(void *) == sizeof(void (*)(void)), "dlsym returns functions as void *");
 
 static enum tl_status cannot_load(const struct tl_shared_library *library, struct tl_why *why)
 {

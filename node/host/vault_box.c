@@ -12,16 +12,16 @@
 #include <sodium/utils.h>
 #include <string.h>
 
-_Static_assert(TL_VAULT_SEALED_BYTES == TL_VAULT_KEY_BYTES + crypto_box_SEALBYTES, "a sealed key");
-_Static_assert(TL_VAULT_KEY_BYTES == crypto_aead_xchacha20poly1305_ietf_KEYBYTES, "a data key");
-_Static_assert(TL_VAULT_NONCE_BYTES == crypto_aead_xchacha20poly1305_ietf_NPUBBYTES, "a nonce");
-_Static_assert(TL_VAULT_TAG_BYTES == crypto_aead_xchacha20poly1305_ietf_ABYTES, "a tag");
-_Static_assert(TL_SECKEY_BYTES == TL_SEED_BYTES + crypto_box_SECRETKEYBYTES, "seed and secret");
-_Static_assert(TL_VAULT_LOCKED_BYTES == TL_VAULT_KEY_BYTES + TL_VAULT_OVERHEAD, "a locked key");
-_Static_assert(TL_SEED_BYTES == crypto_kdf_KEYBYTES, "a seed derives keys");
-_Static_assert(TL_SEED_BYTES == crypto_box_SEEDBYTES, "a seed makes a key");
+static_assert(TL_VAULT_SEALED_BYTES == TL_VAULT_KEY_BYTES + crypto_box_SEALBYTES, "a sealed key");
+static_assert(TL_VAULT_KEY_BYTES == crypto_aead_xchacha20poly1305_ietf_KEYBYTES, "a data key");
+static_assert(TL_VAULT_NONCE_BYTES == crypto_aead_xchacha20poly1305_ietf_NPUBBYTES, "a nonce");
+static_assert(TL_VAULT_TAG_BYTES == crypto_aead_xchacha20poly1305_ietf_ABYTES, "a tag");
+static_assert(TL_SECKEY_BYTES == TL_SEED_BYTES + crypto_box_SECRETKEYBYTES, "seed and secret");
+static_assert(TL_VAULT_LOCKED_BYTES == TL_VAULT_KEY_BYTES + TL_VAULT_OVERHEAD, "a locked key");
+static_assert(TL_SEED_BYTES == crypto_kdf_KEYBYTES, "a seed derives keys");
+static_assert(TL_SEED_BYTES == crypto_box_SEEDBYTES, "a seed makes a key");
 
-_Static_assert(sizeof(struct tl_vault_shortcut) == crypto_box_BEFORENMBYTES, "a shared key");
+static_assert(sizeof(struct tl_vault_shortcut) == crypto_box_BEFORENMBYTES, "a shared key");
 
 void tl_vault_box_start(void)
 {

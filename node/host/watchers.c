@@ -20,9 +20,9 @@ static const char *const words[] = {"read",   "submit", "calendar", "policy", "o
                                     "govern", "vault",  "audit",    "keys",   "evidence",
                                     "portal", "health", "readers"};
 const struct tl_names tl_grant_words = {words, sizeof words / sizeof words[0]};
-_Static_assert((1u << sizeof words / sizeof words[0]) - 1u ==
-                   (TL_RIGHTS_SIGNED | TL_RIGHTS_WATCHING),
-               "every right has a word");
+static_assert((1u << sizeof words / sizeof words[0]) - 1u ==
+                  (TL_RIGHTS_SIGNED | TL_RIGHTS_WATCHING),
+              "every right has a word");
 
 const struct tl_watcher *tl_watchers_find(const struct tl_watchers *watchers,
                                           const struct tl_pubkey *key)

@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-static _Thread_local struct tl_why *catcher;
+static thread_local struct tl_why *catcher;
 
 void tl_why_catch(struct tl_why *why)
 {

@@ -16,7 +16,7 @@ struct chunk {
     struct chunk *next;
     size_t used;
     size_t size;
-    _Alignas(16) uint8_t bytes[];
+    alignas(16) uint8_t bytes[];
 };
 
 static void *take(struct chunk **chunks, size_t len)

@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 #include <stdarg.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -148,8 +149,8 @@ static bool parse_int(const char *at, int64_t *out)
     for (; *at != '\0'; at++) {
         if (*at == '_' && at[1] >= '0' && at[1] <= '9')
             continue;
-        if (*at < '0' || *at > '9' || __builtin_mul_overflow(value, 10, &value) ||
-            __builtin_sub_overflow(value, *at - '0', &value))
+        if (*at < '0' || *at > '9' || ckd_mul(&value, value, 10) ||
+            ckd_sub(&value, value, *at - '0'))
             return false;
     }
     if (!negative && value == INT64_MIN)

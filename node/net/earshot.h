@@ -10,7 +10,6 @@
 #define TL_NODE_EARSHOT_H
 
 #include <nng/nng.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 struct earshot {

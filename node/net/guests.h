@@ -11,7 +11,6 @@
 #define TL_NODE_GUESTS_H
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -9,7 +9,6 @@
 #define TL_NODE_HANGUP_H
 
 #include <nng/nng.h>
-#include <stdbool.h>
 
 /* tl_hangup closes the socket.  False: it did not come back in five seconds, and
  * whatever its callbacks use must stay. */

@@ -10,7 +10,6 @@
 #include "tl/bytes.h"
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #define RESOLVE_MAX  8u

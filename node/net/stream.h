@@ -22,8 +22,6 @@
 #include "tl/bytes.h"
 #include "tl/why.h"
 
-#include <stdbool.h>
-
 struct nng_tls_config; /* of nng, as is the next */
 union nng_sockaddr;
 struct stream;

@@ -181,8 +181,8 @@ static void rotate_all(const struct tl_signer *s, const struct tl_signer_plan *p
     }
 }
 
-_Static_assert((TL_SIGNER_VIEWS_MAX * 3u + 2u) * TL_SIGNER_RECORD_BYTES <= TL_SIGNER_ROTATE_BYTES,
-               "a rotated journal is never long");
+static_assert((TL_SIGNER_VIEWS_MAX * 3u + 2u) * TL_SIGNER_RECORD_BYTES <= TL_SIGNER_ROTATE_BYTES,
+              "a rotated journal is never long");
 
 /* Writes the journal anew with what still counts, and opens that. */
 static enum tl_status rotate(struct tl_signer *s, const struct tl_signer_plan *plan,

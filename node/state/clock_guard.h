@@ -4,7 +4,6 @@
 
 #include "tl/why.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -9,7 +9,6 @@
 
 #include "tl/logline.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define TL_DISKS_MAX 6u

@@ -4,7 +4,6 @@
 #include "tl/check.h"
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdlib.h>
 
 struct tl_together {

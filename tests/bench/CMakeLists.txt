@@ -33,7 +33,6 @@ add_test(NAME bench_permit_small COMMAND bench_permit 100 ${CMAKE_SOURCE_DIR}/do
 set_tests_properties(bench_permit_small PROPERTIES LABELS bench)
 
 # The commands that README names, with little to do.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME bench_run_small COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run.py --build ${CMAKE_BINARY_DIR} --seconds 1 --full 1000)
 add_test(NAME bench_book_small COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/book.py --build ${CMAKE_BINARY_DIR} --cases 1000)
 add_test(NAME bench_join_small COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/join.py --build ${CMAKE_BINARY_DIR} --leaves 5000)

@@ -11,7 +11,6 @@
 #include <arpa/inet.h>
 #include <inttypes.h>
 #include <poll.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -45,7 +44,7 @@ static uint32_t sample_us[SAMPLES_MAX];
 static uint16_t port;
 static uint64_t cases;
 
-_Noreturn static void fail(const char *what, const char *detail)
+[[noreturn]] static void fail(const char *what, const char *detail)
 {
     fprintf(stderr, "api_load: %s: %.2000s\n", what, detail);
     exit(1);

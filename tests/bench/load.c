@@ -65,7 +65,7 @@ static void check(enum tl_status status, const char *what, const struct tl_why *
 static void add(struct tl_list *list, struct tl_buf *entries, const struct tl_entry *entry,
                 const void *body)
 {
-    static _Thread_local uint8_t bytes[4096];
+    static thread_local uint8_t bytes[4096];
     struct tl_buf buf = tl_buf(bytes, sizeof bytes);
     struct tl_entry_bytes item;
 
@@ -78,7 +78,7 @@ static void add(struct tl_list *list, struct tl_buf *entries, const struct tl_en
 /* Seals, submits, waits until final. */
 static void submit(struct worker *w, const struct tl_list *list)
 {
-    static _Thread_local uint8_t bytes[BODY_MAX];
+    static thread_local uint8_t bytes[BODY_MAX];
     struct tl_buf buf = tl_buf(bytes, sizeof bytes);
     struct tl_envelope envelope = {
         .author = w->key.pub, .sequence = ++w->sequence, .entries = *list};
@@ -99,7 +99,7 @@ static void submit(struct worker *w, const struct tl_list *list)
 
 static void open_cases(struct worker *w)
 {
-    static _Thread_local uint8_t memory[TL_ENVELOPE_BYTES_MAX];
+    static thread_local uint8_t memory[TL_ENVELOPE_BYTES_MAX];
     struct tl_buf entries = tl_buf(memory, sizeof memory);
     struct tl_list list = {TL_BYTES_NONE, 0};
     struct tl_body_agreement body = {.debt_class = TL_DEBT_PUBLIC,
@@ -123,7 +123,7 @@ static void open_cases(struct worker *w)
 
 static void pay(struct worker *w)
 {
-    static _Thread_local uint8_t memory[TL_ENVELOPE_BYTES_MAX];
+    static thread_local uint8_t memory[TL_ENVELOPE_BYTES_MAX];
     struct tl_buf entries = tl_buf(memory, sizeof memory);
     struct tl_list list = {TL_BYTES_NONE, 0};
     struct tl_body_payment body = {.amount_minor = 1, .method = TL_PAY_TRANSFER};

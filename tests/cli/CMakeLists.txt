@@ -11,7 +11,6 @@ target_link_options(test_breach PRIVATE LINKER:--wrap=tl_client_config LINKER:--
     LINKER:--wrap=tl_client_call)
 
 # What needs whole nodes, or no program at all.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME portfolio_is_as_generated
     COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/tests/tools/make_portfolio.py --check
         ${CMAKE_SOURCE_DIR}/docs/examples/portfolio.csv.gz)

@@ -2,7 +2,6 @@
 set(cluster cluster.c cluster_host.c cluster_check.c)
 tl_suites(consensus_tests EXCEPT test_cluster_flaws test_stories HELPERS ${cluster} story.c LINK tl_bft)
 tl_test(test_cluster_flaws SOURCES ${cluster} LINK tl_bft) # replaces the guard of signatures
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME protocol_quotes COMMAND Python3::Interpreter
          ${CMAKE_SOURCE_DIR}/tests/tools/check_quotes.py ${CMAKE_SOURCE_DIR})
 # Stories as text: stories/NAME.story is the test story_NAME.

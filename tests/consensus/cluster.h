@@ -11,7 +11,6 @@
 #ifndef TL_TEST_CLUSTER_H
 #define TL_TEST_CLUSTER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum cluster_flaw {

@@ -800,7 +800,7 @@ static void r1_timers_grow_and_only_finality_resets_them(void **state)
 static void a1_every_quorum_that_is_allowed_and_no_other(void **state)
 {
     struct tl_bft_config config = {.window = TL_BFT_WINDOW_MIN, .delta_ms = 1};
-    static _Alignas(16) uint8_t memory[1 << 20];
+    static alignas(16) uint8_t memory[1 << 20];
 
     (void)state;
     for (config.members = 1; config.members < 32; config.members++)

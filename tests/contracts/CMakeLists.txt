@@ -46,7 +46,6 @@ tl_suites(contracts_tests LABELS contracts
     LINK tl_test_script tl_test_shipped tl_test_vector tl_metro2_rig tl_test_case_world tl_commands PkgConfig::ZLIB)
 
 # docs/reference/rules.md is what the table, the policies and the tests say.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME rules_are_documented
     COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/tests/tools/make_rules.py --check ${CMAKE_SOURCE_DIR})
 # docs/reference/lifecycle.md likewise: transitions, timers, holds and entries of the domain reference.

@@ -271,7 +271,7 @@ static enum tl_status see_tried(void *denied, struct tl_bytes bytes)
 
 enum tl_status rig_try(struct rig *rig, uint32_t member, struct tl_bytes entry, bool *denied)
 {
-    static _Alignas(64) uint8_t memory[(size_t)8 << 20];
+    static alignas(64) uint8_t memory[(size_t)8 << 20];
     const struct tl_author signer = {.member = tl_host_of(member), .rights = TL_RIGHT_READ};
     const struct tl_exec_block next = {.genesis = &rig->genesis,
                                        .chain_id = &rig->chain_id,

@@ -178,7 +178,7 @@ static const struct way {
     {"keeper", AS(KEEPER) | AS(FORMER), 0, true, PLACED, "O PLACEMENT_RECALL"},
     {"stranger", 0, TL_ROLES_ENGAGED, false, NULL, NULL},
 };
-_Static_assert(sizeof ways / sizeof ways[0] == TL_PARTIES + 1u, "each column, and a stranger");
+static_assert(sizeof ways / sizeof ways[0] == TL_PARTIES + 1u, "each column, and a stranger");
 
 static bool is_allowed(const struct way *way, uint16_t type)
 {

@@ -4,7 +4,6 @@
 #define TL_TEST_VECTOR_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #define VECTOR_COLUMNS_MAX 16

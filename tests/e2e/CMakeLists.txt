@@ -1,5 +1,4 @@
 # Process-level tests: real tallyd processes, real disks, real signals.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 # A test is in `make check` unless a list or a label here says otherwise.  `make check` has a shorter test of the
 # feature of each test in these three lists, often in tests/member.  `make long` runs them all.

@@ -12,7 +12,6 @@
 #include <fcntl.h>
 #include <pthread.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -138,9 +137,9 @@ static ssize_t unless_too_large(ssize_t written)
 #define EXPORTED __attribute__((visibility("default")))
 /* The function of this name behind ours, looked up once. */
 #define FIND_REAL(name)                                                                            \
-    static __typeof__(name) *real;                                                                 \
+    static typeof(name) *real;                                                                     \
     if (real == NULL)                                                                              \
-    real = __extension__(__typeof__(name) *) dlsym(RTLD_NEXT, #name)
+    real = __extension__(typeof(name) *) dlsym(RTLD_NEXT, #name)
 
 #define REFUSED(name, declared, passed, at, len)                                                   \
     EXPORTED ssize_t name declared;                                                                \

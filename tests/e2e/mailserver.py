@@ -18,15 +18,11 @@ import logging
 import os
 import ssl
 import subprocess
-import sys
 import threading
 import warnings
 
-try:
-    from aiosmtpd import smtp
-except ImportError:  # Debian's package is pure Python, so it serves another interpreter too.
-    sys.path.append("/usr/lib/python3/dist-packages")
-    from aiosmtpd import smtp
+import libraries  # noqa: F401
+from aiosmtpd import smtp
 
 logging.getLogger("mail.log").setLevel(logging.CRITICAL)
 warnings.filterwarnings("ignore", module="aiosmtpd")

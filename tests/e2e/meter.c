@@ -5,7 +5,6 @@
 #include <fcntl.h>
 #include <pthread.h>
 #include <sqlite3.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,7 +17,7 @@ static pthread_once_t once = PTHREAD_ONCE_INIT;
 static ssize_t (*real_recv)(int, void *, size_t, int);
 static int (*real_reset)(sqlite3_stmt *);
 static int notes = -1;
-static _Thread_local bool reads_requests;
+static thread_local bool reads_requests;
 
 static void start(void)
 {

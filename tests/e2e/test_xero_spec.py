@@ -33,11 +33,9 @@ class Spec:
         folder = pathlib.Path(os.environ.get("TALLY_SPECS", "")) / "xero"
         if "TALLY_SPECS" not in os.environ or not (folder / "xero_accounting.yaml").exists():
             raise Skip("TALLY_SPECS lacks Xero's OpenAPI document")
-        try:
-            import jsonschema
-            import yaml
-        except ImportError as error:
-            raise Skip("it needs python3-jsonschema and python3-yaml") from error
+        import libraries  # noqa: F401, I001
+        import jsonschema
+        import yaml
         self.jsonschema, self.formats = jsonschema, jsonschema.FormatChecker(["uuid"])
         self.formats.checks("date-time")(lambda text: re.fullmatch(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)", text))
         self.accounting, self.identity = (yaml.load((folder / name).read_text(), yaml.CSafeLoader)

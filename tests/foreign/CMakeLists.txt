@@ -5,7 +5,6 @@ add_test(NAME foreign_go COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run.sh $<TARGET_FIL
          ${CMAKE_CURRENT_BINARY_DIR}/data)
 set_tests_properties(foreign_go PROPERTIES LABELS "foreign;long;part-core" SKIP_RETURN_CODE 77 TIMEOUT 900 COST 50)
 
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME foreign_debit_files COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/debit_files.py
          ${CMAKE_BINARY_DIR})
 set_tests_properties(foreign_debit_files PROPERTIES LABELS "foreign;long" SKIP_RETURN_CODE 77 TIMEOUT 900 COST 50

@@ -42,8 +42,8 @@ static void write_file(const char *name, struct tl_bytes bytes)
     must(fclose(file) == 0, path);
 }
 
-static _Alignas(16) uint8_t arena_memory[MEMORY];
-static _Alignas(16) uint8_t store_memory[MEMORY];
+static alignas(16) uint8_t arena_memory[MEMORY];
+static alignas(16) uint8_t store_memory[MEMORY];
 
 static struct tl_overlay *build_log(struct tl_arena *arena, struct tl_frontier *frontier)
 {

@@ -27,7 +27,7 @@ int fuzz_file(struct tl_bytes bytes, char path[64])
 size_t fuzz_record(struct gen *gen, const struct tl_record *record, uint8_t *out, size_t cap)
 {
     static uint8_t memory[1u << 22]; /* lists of lists: facets */
-    static _Alignas(16) uint8_t value[4096];
+    static alignas(16) uint8_t value[4096];
     struct tl_arena arena;
     struct tl_buf buf = tl_buf(out, cap);
 

@@ -587,7 +587,7 @@ static void begin(struct rig *rig, uint32_t rules)
  * rules of 0.1.0. */
 static void again(struct rig *rig, bool old)
 {
-    static _Alignas(64) uint8_t memory[(size_t)64 << 20];
+    static alignas(64) uint8_t memory[(size_t)64 << 20];
     static struct rig first[2];
     struct rig *from = &first[old];
 

@@ -8,7 +8,7 @@
 #include <string.h>
 
 static uint8_t out_bytes[FUZZ_BYTES_MAX];
-static _Alignas(16) uint8_t value[4096];
+static alignas(16) uint8_t value[4096];
 
 /* What blocks of those rules write of the value. */
 static bool is_same(const struct tl_record *record, uint32_t rules, struct tl_bytes bytes)

@@ -24,7 +24,7 @@ static bool is_pair(const struct tl_state_pair *pair)
 /* The hashes of all chunks of a state that has these pairs and no others. */
 static void certify(struct tl_list pairs, struct tl_hash tree[1u << CHUNK_BITS])
 {
-    static _Alignas(16) uint8_t memory[3][2u << 20];
+    static alignas(16) uint8_t memory[3][2u << 20];
     struct tl_store *store = tl_store_mem_init(memory[0], sizeof memory[0]);
     struct tl_statemap *map = tl_statemap_init(memory[1], STATE_BITS);
     struct tl_overlay *state;
@@ -65,7 +65,7 @@ static enum tl_status count_put(void *host, struct tl_bytes key, struct tl_bytes
 
 static void try_chunk(struct tl_bytes bytes, uint32_t number)
 {
-    static _Alignas(16) uint8_t memory[2u << 20];
+    static alignas(16) uint8_t memory[2u << 20];
     static struct tl_snapshot snapshot;
     struct tl_hash tree[1u << CHUNK_BITS];
     struct tl_arena scratch;

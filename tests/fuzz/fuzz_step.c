@@ -57,7 +57,7 @@ struct input {
     const uint8_t *end;
 };
 
-static _Alignas(64) uint8_t core_memory[1u << 20];
+static alignas(64) uint8_t core_memory[1u << 20];
 static struct host the_host;
 
 static uint8_t next(struct input *in)

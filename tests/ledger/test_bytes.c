@@ -56,7 +56,7 @@ static void test_big_endian(void **state)
 
 static void test_arena_runs_out_cleanly(void **state)
 {
-    static _Alignas(16) uint8_t memory[256];
+    static alignas(16) uint8_t memory[256];
     struct tl_arena arena;
     struct tl_bytes copy;
     uint8_t *first;

@@ -24,7 +24,7 @@
 static uint8_t arena_memory[1u << 23];
 static uint8_t encoded[1u << 18];
 static uint8_t again[1u << 18];
-static _Alignas(16) uint8_t value[STRUCT_MAX];
+static alignas(16) uint8_t value[STRUCT_MAX];
 
 static struct tl_bytes encode(const struct tl_record *record, const void *in, uint8_t *out)
 {
@@ -133,7 +133,7 @@ static struct tl_record by_table(const struct tl_record *record)
 
 static void assert_both_read(const struct tl_record *record, struct tl_bytes bytes)
 {
-    static _Alignas(16) uint8_t other[STRUCT_MAX];
+    static alignas(16) uint8_t other[STRUCT_MAX];
     static uint8_t third[sizeof encoded];
     const struct tl_record table = by_table(record);
 

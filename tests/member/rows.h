@@ -70,7 +70,7 @@ const struct tl_json *csv_rows(const char *csv);
 
 /* ---- assertions ---- */
 
-_Noreturn void fail_at(const char *file, int line, const char *pattern, ...) PRINTF(3);
+[[noreturn]] void fail_at(const char *file, int line, const char *pattern, ...) PRINTF(3);
 void same_at(const char *file, int line, const char *found, const char *wanted);
 void same_number_at(const char *file, int line, int64_t found, int64_t wanted);
 void contains_at(const char *file, int line, bool wanted, const char *const *texts);

@@ -47,8 +47,8 @@ void transport_turn(struct tl_mailbox *node_mailbox)
 #define TIMEOUT_MS    600000u /* longer than any client waits */
 
 static bool stalled;
-static _Thread_local bool submitting;
-static _Thread_local uint64_t skipped_ms;
+static thread_local bool submitting;
+static thread_local uint64_t skipped_ms;
 
 void transport_stall(bool now)
 {
@@ -186,7 +186,7 @@ REPLACE(void, tl_api_answer,
 /* ---- the signatures of requests ---- */
 
 static const struct tl_sig unsigned_request = {"a request from this process"};
-static _Thread_local bool sealing_request;
+static thread_local bool sealing_request;
 
 REPLACE(enum tl_status, tl_request_seal,
         (struct tl_buf * frame, struct tl_buf *scratch, const struct tl_request *request,

@@ -2,8 +2,6 @@
 #ifndef TL_TEST_TRANSPORT_H
 #define TL_TEST_TRANSPORT_H
 
-#include <stdbool.h>
-
 struct tl_mailbox;
 
 /* Every client of this process asks that node from now on.  No request may be under way. */

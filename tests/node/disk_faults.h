@@ -10,7 +10,6 @@
 #ifndef TL_TEST_DISK_FAULTS_H
 #define TL_TEST_DISK_FAULTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 enum fault { WRITE, SHORT_WRITE, SYNC, OPEN, RENAME, FAULTS };

@@ -167,7 +167,7 @@ static const uint16_t open_to[] = {
     [TL_METHOD_BATCH] = READS | TL_RIGHT_VAULT,
     [TL_METHOD_TRIAL] = READS,
 };
-_Static_assert(sizeof open_to / sizeof *open_to == TL_METHOD_MAX + 1u, "every call has a row");
+static_assert(sizeof open_to / sizeof *open_to == TL_METHOD_MAX + 1u, "every call has a row");
 
 static enum tl_status standing_now; /* of the key that asks */
 

@@ -53,7 +53,7 @@ static void assert_loads(struct tree *t, struct tl_store *store, struct tl_hash 
 
 static void change(struct tree *t)
 {
-    static _Alignas(16) uint8_t memory[1u << 18];
+    static alignas(16) uint8_t memory[1u << 18];
     const struct tl_store_sink sink = tl_store_sink(t->store);
     struct tl_overlay *block;
     struct tl_arena arena;

@@ -1,5 +1,4 @@
 # What released versions stored and decided holds in this one.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 # tl_replay_releases(PROGRAM LABELS): one test for each release's recorded ledgers, with that release's newest rules.
 function(tl_replay_releases program labels)

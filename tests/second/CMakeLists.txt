@@ -3,7 +3,6 @@ tl_test(test_second LINK tl_test_chain_world tl_commands tl_test_case_world PkgC
 target_include_directories(test_second PRIVATE ${CMAKE_SOURCE_DIR}/cli/verify)
 target_compile_definitions(test_second PRIVATE TL_TEST_RECORDS="${CMAKE_SOURCE_DIR}/docs/reference/records.md")
 
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME second_live COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/live.py ${CMAKE_BINARY_DIR})
 set_tests_properties(second_live PROPERTIES LABELS e2e TIMEOUT 900
     ENVIRONMENT "TALLY_SOURCE=${CMAKE_SOURCE_DIR};TALLY_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")

@@ -40,7 +40,6 @@ set_tests_properties(sim_backlog_becomes_final PROPERTIES TIMEOUT 900)
 add_test(NAME sim_bound_of_safety COMMAND test_bound 3)
 set_tests_properties(sim_bound_of_safety PROPERTIES TIMEOUT 900)
 add_test(NAME sim_flaws_are_caught COMMAND test_flaws 80)
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME sim_flaws_are_listed COMMAND Python3::Interpreter
     ${CMAKE_SOURCE_DIR}/tests/tools/flaws_table.py)
 set_tests_properties(sim_flaws_are_listed PROPERTIES LABELS "lint;docs")

@@ -4,7 +4,6 @@
 #ifndef TL_SIM_FLAWS_H
 #define TL_SIM_FLAWS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* X(name, what is wrong, where it was seen) */

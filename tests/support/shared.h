@@ -3,7 +3,6 @@
 #ifndef TL_TEST_SHARED_H
 #define TL_TEST_SHARED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* A whole file in memory with a terminating zero; free() it.  NULL: absent. */

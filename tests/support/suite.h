@@ -7,7 +7,6 @@
 #define TL_TEST_SUITE_H
 
 int TL_SUITE_MAIN(int argc, char **argv);
-#define main(...)                                                                                  \
-    TL_SUITE_MAIN(__attribute__((unused)) int argc, __attribute__((unused)) char **argv)
+#define main(...) TL_SUITE_MAIN([[maybe_unused]] int argc, [[maybe_unused]] char **argv)
 
 #endif

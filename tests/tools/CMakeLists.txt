@@ -1,5 +1,4 @@
 # Rules of the house that need no running program.  The slower ones are in lint.sh.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME wire_is_complete COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/check_wire.py ${CMAKE_SOURCE_DIR})
 add_test(NAME documents_fit COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/check_docs.py ${CMAKE_SOURCE_DIR})
 add_test(NAME findings_are_known COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/check_findings.py)

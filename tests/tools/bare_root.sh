@@ -40,6 +40,8 @@ root_copy() {
     for file in /etc/resolv.conf /etc/hosts; do
         cp "$file" "$1/etc/"
     done
+    # It fetches the compiler, CMake and Python, of which Debian's are too old.
+    cp "$(command -v micromamba)" "$1/usr/bin/"
     # Nobody needs it after a power cut.
     echo force-unsafe-io >"$1/etc/dpkg/dpkg.cfg.d/unsafe-io"
 }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Proof that a bare Debian machine with only git and make is enough.
+# Proof that a bare Debian machine with only git, make and micromamba is enough.
 #
 # Usage: check_bare_root.sh SUITE [TARGET...]       (as root; default targets: check demo)
 #   SUITE      bookworm (Debian 12) or trixie (Debian 13)

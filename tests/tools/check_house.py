@@ -90,7 +90,7 @@ A_VERSION = (r"(?:(?:\w+(?:\[\w+\])?(?:->|\.))*rules\b(?!\s*(?:->|\.|\[|\())"
 NUMBER = r"(?:1[0-9]u?\b|TL_RULES_)"
 VERSION = re.compile(rf"{A_VERSION}\s*{ORDER}|{ORDER}\s*{A_VERSION}|\b(?:rules|version)\s*(?:[!=]=|{ORDER})\s*{NUMBER}")
 A_VERSION_WORD = re.compile("rules|version|TL_RULES_")  # VERSION is slow, and few lines can match it
-PURE_SYSTEM = {"stdint.h", "stddef.h", "stdbool.h", "string.h"}
+PURE_SYSTEM = {"stdint.h", "stddef.h", "stdckdint.h", "string.h"}
 
 DISCOURAGED = re.compile(r"\b(sprintf|vsprintf|strcpy|strcat|strncat|gets|scanf|sscanf|fscanf|atoi|atol|atoll|atof"
                          r"|strtok|alloca|rand|srand|system|popen|tmpnam|mktemp|gmtime|localtime|asctime|ctime)\s*\(")
@@ -98,7 +98,7 @@ FLOAT = re.compile(r"\b(float|double)\b")
 LEFTOVER = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b|(?i:not (yet )?implemented|placeholder|\bstubs?\b)")
 FILLER_TABLES = {"cli/common/base/fillers.c"}  # they list such words as data
 TYPEDEF = re.compile(r"^\s*typedef\s+(struct|union|enum)\b")
-CHECK = re.compile(r"\bTL_(CHECK|INVARIANT|UNREACHABLE)\b|_Static_assert|static_assert")
+CHECK = re.compile(r"\bTL_(CHECK|INVARIANT|UNREACHABLE)\b|static_assert")
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
 STATUS = re.compile(r'TL_STATUS\((\w+),\s*\w+,\s*\d+,\s*"([^"]*)"\)')
 # A reason is compared with English, in C or in SQL.  The fixed lines of key files and backups are no English.

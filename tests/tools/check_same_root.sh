@@ -30,10 +30,10 @@ replay() {
 
 rm -f "$work"/*.roots
 pids=''
-for compiler in gcc clang; do
+for compiler in gcc clang-22; do
     for flags in '-O0 -fsigned-char' '-O3 -funsigned-char'; do
         case "${1:-} $compiler $flags" in
-        all* | *'gcc -O3'* | *'clang -O0'*) ;;
+        all* | *'gcc -O3'* | *'clang-22 -O0'*) ;;
         *) continue ;;
         esac
         replay "$compiler" "$flags" &

@@ -58,7 +58,7 @@ PHRASES = [(re.compile(r"(?<![\w/])(?<!--)(?:" + pattern.replace(" ", r"\s+") + 
            for pattern, better in (RETIRED | BRITISH).items()]
 
 STRING = r'"(?:\\.|[^"\\\n])*"'
-NOT_TEXT = r"/\*.*?\*/|//[^\n]*|'(?:\\.|[^'\\])*'|_Static_assert\(.*?\);"
+NOT_TEXT = r"/\*.*?\*/|//[^\n]*|'(?:\\.|[^'\\])*'|static_assert\(.*?\);"
 C_TOKEN = re.compile(rf"{NOT_TEXT}|(?P<text>{STRING}(?:(?:\s|\\\n)*{STRING})*)", re.DOTALL)
 # Words that a reader looks for in other people's files, parted by bars.
 VOCABULARY = re.compile(r'[a-z ]+(\|~?[a-z0-9 ]*)+')

@@ -38,7 +38,7 @@ ARGS = {"test_properties": ["400", "7"], "test_oracle": ["60", "3"]}
 OPPOSITE = {"==": "!=", "!=": "==", "<": ">=", ">=": "<", ">": "<=", "<=": ">"}
 NEXT = {"<": "<=", "<=": "<", ">": ">=", ">=": ">"}
 OPERATOR = re.compile(r"(?<= )(==|!=|<=|>=|<|>|&&|\|\|)(?= |$)", re.M)
-SKIP = re.compile(r"^\s*(#|\*|/\*|//)|TL_CHECK|TL_INVARIANT|TL_UNREACHABLE|_Static_assert")
+SKIP = re.compile(r"^\s*(#|\*|/\*|//)|TL_CHECK|TL_INVARIANT|TL_UNREACHABLE|static_assert")
 
 # What stands around a guard in the copy that is compiled.
 GUARDS = r"""
@@ -103,7 +103,7 @@ def blank(text):
 
 def assertions(text):
     """Spans of assertion statements, however many lines they take."""
-    return [m.span() for m in re.finditer(r"(TL_CHECK|TL_INVARIANT|_Static_assert)\s*\(.*?\);", text, re.S)]
+    return [m.span() for m in re.finditer(r"(TL_CHECK|TL_INVARIANT|static_assert)\s*\(.*?\);", text, re.S)]
 
 
 def loop_bounds(text):
@@ -242,7 +242,7 @@ class Bench:
 
     def __init__(self, work, build):
         self.work, self.tree = work, build
-        self.flags = ["-std=gnu17", "-O1", "-w", "-DTL_VERIFY=1", "-D_POSIX_C_SOURCE=200809L", "-I", work,
+        self.flags = ["-std=gnu23", "-O1", "-w", "-DTL_VERIFY=1", "-D_POSIX_C_SOURCE=200809L", "-I", work,
                       "-I", CONTRACTS, "-I", os.path.join(CONTRACTS, "include"),
                       "-I", os.path.join(ROOT, "ledger", "include"), "-I", os.path.join(ROOT, "ledger")]
         self.took = {}      # test -> seconds

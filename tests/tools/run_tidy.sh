@@ -71,4 +71,4 @@ printf '%s\n' "$todo" | xargs -P "${JOBS:-$(nproc)}" -n 2 sh -c '
     case $1 in cli/verify/*) TIDY_STEPS=75000 ;; esac
     steps="--extra-arg=-Xclang --extra-arg=-analyzer-config --extra-arg=-Xclang --extra-arg=max-nodes=$TIDY_STEPS"
     # shellcheck disable=SC2086  # four words
-    out=$(clang-tidy --quiet $steps -p "$0" "$1" 2>/dev/null) && : >"$2" || { printf "%s\n" "$out"; exit 1; }' "$build"
+    out=$(clang-tidy-22 --quiet $steps -p "$0" "$1" 2>/dev/null) && : >"$2" || { printf "%s\n" "$out"; exit 1; }' "$build"

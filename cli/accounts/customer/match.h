@@ -2,8 +2,6 @@
 #ifndef TL_CUSTOMER_MATCH_H
 #define TL_CUSTOMER_MATCH_H
 
-#include <stdbool.h>
-
 /* That, or a part of the text. */
 bool tl_customer_text_has(const char *text, const char *typed);
 

@@ -3,8 +3,6 @@
 #ifndef TL_PEOPLE_WRITTEN_NAME_H
 #define TL_PEOPLE_WRITTEN_NAME_H
 
-#include <stdbool.h>
-
 struct tl_written_name {
     char text[204]; /* personal data */
 };

@@ -11,7 +11,6 @@ target_compile_definitions(tl_serve PRIVATE TL_VERSION="${PROJECT_VERSION}")
 tl_embed_folder(tl_serve templates web/templates.h tl_page_file tl_page_files)
 
 # The manual at /help.  The staff's own pages come first, so that the search prefers them.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 find_program(CMARK_GFM cmark-gfm REQUIRED)
 set(docs ${CMAKE_SOURCE_DIR}/docs)
 set(manual "")

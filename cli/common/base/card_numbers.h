@@ -2,8 +2,6 @@
 #ifndef TL_CARD_NUMBERS_H
 #define TL_CARD_NUMBERS_H
 
-#include <stdbool.h>
-
 /* Writes '*' over all but the last four digits of each card number: 13 to 19 digits that pass the
  * Luhn check (ISO/IEC 7812), also in groups.  It does so for a security code that is named as one,
  * and for a Social Security number that is written as one or named as one. */

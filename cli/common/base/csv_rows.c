@@ -8,7 +8,7 @@
 
 #define READ_BYTES 131072u
 
-_Static_assert(TL_CSV_ROW_MAX == 65536u && TL_CSV_FIELDS_MAX == 512u, "messages state these");
+static_assert(TL_CSV_ROW_MAX == 65536u && TL_CSV_FIELDS_MAX == 512u, "messages state these");
 const char tl_csv_too_long[] = "row is too long: the limit is 65536 bytes, so shorten its cells";
 const char tl_csv_too_wide[] =
     "row has too many fields: the limit is 512 columns, so remove unused ones";

@@ -2,8 +2,6 @@
 #ifndef TL_DATE_FORMATS_H
 #define TL_DATE_FORMATS_H
 
-#include <stdbool.h>
-
 enum tl_date_order { TL_DATE_ANY_ORDER, TL_DATE_DAY_FIRST, TL_DATE_MONTH_FIRST };
 
 struct tl_date_format {

@@ -2,8 +2,6 @@
 #ifndef TL_EMAIL_ADDRESS_H
 #define TL_EMAIL_ADDRESS_H
 
-#include <stdbool.h>
-
 /* tl_email_is_address: one plain address that SMTP can carry.  Accepts NULL. */
 bool tl_email_is_address(const char *text);
 /* Both have one domain, which is not a public provider's.  Either may be NULL. */

@@ -14,7 +14,7 @@ char tl_latin_letter(uint32_t character)
                                 "aaaaaaccccccccddddeeeeeeeeeegggggggghhhhiiiiiiiiiiiijjkkklllllll"
                                 "lllnnnnnnnnnoooooooorrrrrrssssssssttttttuuuuuuuuuuuuwwyyyzzzzzzs";
 
-    _Static_assert(sizeof plain == LAST - FIRST + 2u, "one letter for each character");
+    static_assert(sizeof plain == LAST - FIRST + 2u, "one letter for each character");
     return (char)(character >= FIRST && character <= LAST ? plain[character - FIRST] : 0);
 }
 

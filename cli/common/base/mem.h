@@ -24,7 +24,7 @@ void tl_mem_free_secret(char *text);
 /* open_memstream, which cannot fail. */
 FILE *tl_mem_stream(char **text, size_t *len);
 /* tl_mem_out ends the process.  A program may define its own, with its own last words. */
-TL_NORETURN void tl_mem_out(void);
+[[noreturn]] void tl_mem_out(void);
 /* tl_mem_reserve: zeroed address space of which little will be used; it may be more than the
  * machine's memory.  It goes back by tl_mem_release, which takes NULL too. */
 void *tl_mem_reserve(size_t bytes);

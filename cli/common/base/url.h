@@ -2,8 +2,6 @@
 #ifndef TL_URL_H
 #define TL_URL_H
 
-#include <stdbool.h>
-
 struct tl_draft;
 
 /* tl_url_escapes_ok: every % of the path has its two hex digits.  nng up to 1.5.2 reads past

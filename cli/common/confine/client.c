@@ -86,7 +86,7 @@ static void start(char *path)
 
 static bool hand_over(const char *name, int fd)
 {
-    _Alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof fd)] = {0};
+    alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof fd)] = {0};
     struct msghdr message = {.msg_iov = &(struct iovec){(void *)name, strlen(name)},
                              .msg_iovlen = 1,
                              .msg_control = control,

@@ -55,7 +55,7 @@ static bool work(const struct tl_confined_job *job, int fd)
 /* The next job's socket; -1: the parent is gone. */
 static int next_job(char name[TL_JOB_NAME_TEXT])
 {
-    _Alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof(int))];
+    alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof(int))];
     struct msghdr message = {.msg_iov = &(struct iovec){name, TL_JOB_NAME_TEXT - 1u},
                              .msg_iovlen = 1,
                              .msg_control = control,

@@ -133,7 +133,7 @@ static bool has_bytes(const struct tl_cell *cell)
 
 static size_t size_of(const struct tl_db_question *question)
 {
-    const size_t align = _Alignof(struct item);
+    const size_t align = alignof(struct item);
     size_t size = sizeof(struct item) + question->count * sizeof(struct tl_cell);
 
     for (size_t i = 0; i < question->count; i++)

@@ -8,7 +8,7 @@
 #include <pthread.h>
 
 static struct {
-#define PROCEDURE(name, parameters, arguments)      __typeof__(name) *(name);
+#define PROCEDURE(name, parameters, arguments)      typeof(name) *(name);
 #define FUNCTION(type, name, parameters, arguments) PROCEDURE(name, parameters, arguments)
 #include "libpq_functions.def"
 #undef PROCEDURE

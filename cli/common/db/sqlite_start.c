@@ -9,7 +9,6 @@
 #include <fcntl.h>
 #include <pthread.h>
 #include <sqlite3.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -22,8 +21,8 @@
 
 static bool is_long_job(void)
 {
-    static _Thread_local uint64_t waits;
-    static _Thread_local uint64_t last_ms;
+    static thread_local uint64_t waits;
+    static thread_local uint64_t last_ms;
     const uint64_t now_ms = tl_clock_mono_ms();
 
     waits = now_ms - last_ms > WIDE_PAUSE_MS ? 1u : waits + 1u;
@@ -55,7 +54,7 @@ static ssize_t read_widely(int fd, void *out, size_t len, off_t at)
  * its end is short.  Temporary files have no name, and need never reach the disk. */
 static ssize_t write_early(int fd, const void *bytes, size_t len, off_t at)
 {
-    static _Thread_local size_t unstarted;
+    static thread_local size_t unstarted;
     struct stat about;
 
     unstarted += len;

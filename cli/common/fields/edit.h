@@ -5,7 +5,6 @@
 
 #include "tl/why.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 
 struct tl_fields_edit {

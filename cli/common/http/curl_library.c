@@ -37,7 +37,7 @@ enum tl_status tl_curl_load(struct tl_why *why)
 
 /* ---- handles ---- */
 
-static _Thread_local struct tl_why refusal;
+static thread_local struct tl_why refusal;
 
 static void name_read(char out[256], CURL *handle)
 {

@@ -15,7 +15,7 @@
 /* clang-format on */
 
 struct tl_curl_functions {
-#define TL_CURL_POINTER(name) __typeof__(curl_##name) *(name);
+#define TL_CURL_POINTER(name) typeof(curl_##name) *(name);
     TL_CURL_FUNCTIONS(TL_CURL_POINTER)
 };
 extern struct tl_curl_functions tl_curl;

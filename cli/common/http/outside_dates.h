@@ -5,7 +5,6 @@
 #ifndef TL_HTTP_OUTSIDE_DATES_H
 #define TL_HTTP_OUTSIDE_DATES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define TL_OUTSIDE_SERVER_TEXT 128u

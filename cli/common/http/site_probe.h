@@ -5,7 +5,6 @@
 
 #include "tl/why.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum tl_probe_end {

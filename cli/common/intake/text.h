@@ -18,8 +18,6 @@
 #include "tl/status.h"
 #include "tl/why.h"
 
-#include <stdbool.h>
-
 enum tl_encoding {
     TL_ENCODING_ASCII, /* so far: nothing that would tell */
     TL_ENCODING_UTF8,

@@ -19,7 +19,7 @@
 /* clang-format on */
 
 static struct {
-#define POINTER(name) __typeof__(zip_##name) *(name);
+#define POINTER(name) typeof(zip_##name) *(name);
     FUNCTIONS(POINTER)
 } libzip;
 static enum tl_status load_status;

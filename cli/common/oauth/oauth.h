@@ -13,7 +13,6 @@
 
 #include "tl/why.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define TL_OAUTH_ADDRESS_MAX 8000u

@@ -3,7 +3,7 @@
 
 #include "wording/markup.h"
 
-_Static_assert(TL_MARKUP_COLUMNS_MAX == TL_PAGE_TABLE_COLUMNS, "a page takes every table");
+static_assert(TL_MARKUP_COLUMNS_MAX == TL_PAGE_TABLE_COLUMNS, "a page takes every table");
 
 enum form {
     STRING,

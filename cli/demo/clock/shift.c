@@ -40,11 +40,11 @@ static time_t shift_s(void)
 
 EXPORTED int clock_gettime(clockid_t which, struct timespec *now)
 {
-    static __typeof__(clock_gettime) *real;
+    static typeof(clock_gettime) *real;
     int result;
 
     if (real == NULL)
-        real = __extension__(__typeof__(clock_gettime) *) dlsym(RTLD_NEXT, "clock_gettime");
+        real = __extension__(typeof(clock_gettime) *) dlsym(RTLD_NEXT, "clock_gettime");
     result = real(which, now);
     if (result == 0 && which == CLOCK_REALTIME)
         now->tv_sec += shift_s();

@@ -11,7 +11,7 @@
 
 #include <strings.h>
 
-_Static_assert(TL_DEBTOR_DEBTS_MAX <= TL_MENTIONS_DEBTS_MAX, "the rule takes all of them");
+static_assert(TL_DEBTOR_DEBTS_MAX <= TL_MENTIONS_DEBTS_MAX, "the rule takes all of them");
 
 void tl_heard_origin(struct tl_records *records, const struct tl_stored_reply *reply,
                      struct tl_journal_row *out)

@@ -5,6 +5,8 @@
 #include "db/db_json.h"
 #include "records/labels.h"
 
+#include "tl/check.h"
+
 /* A condition repeats that of its index (book/indexes.c). */
 #define OWNER_IS  "c.owner = ? AND substr(c.owner, 1, 6) = 'guest_'"
 #define AGENCY_IS "p.agency = ? AND substr(p.agency, 1, 6) = 'guest_'"
@@ -123,6 +125,7 @@ bool tl_guest_row_keep(void *host, struct tl_json *row)
 
 static void add_own(struct view_search *f, const char *id)
 {
+    TL_CHECK(f->v->book != NULL);
     TL_FEW_ROWS (found, f->v->book->db,
                  f->v->client ? OF_CLIENT " AND c.case_id = ?" : OF_AGENCY " AND p.case_id = ?",
                  TL_VALUES(f->v->name.id, id))

@@ -74,7 +74,7 @@ uint32_t tl_in_work_kinds(const struct tl_arguments *in);
         TL_RUN_AS(run_on_text, FN)
 /* clang-format off */
 #define TL_RUN_AS(MEMBER, FN) \
-    .MEMBER = _Generic(FN, __typeof__(((struct tl_operation *)0)->MEMBER): (FN), default: NULL)
+    .MEMBER = _Generic(FN, typeof(((struct tl_operation *)0)->MEMBER): (FN), default: NULL)
 /* clang-format on */
 /* The parameters, where no other operation shares them. */
 #define TL_PARAMS(...) ((const struct tl_param[]){__VA_ARGS__, TL_PARAM_END})

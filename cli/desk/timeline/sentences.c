@@ -8,7 +8,7 @@
     "{paid_on}. ][Charged off on {charged_off_on}.]"
 #define OVERRULED "It was record {entry_leaf}, by {member}. Reason: {note}"
 
-_Static_assert(TL_ENTRY_VAULT_PUT == 16010, "a sentence names this type by its number");
+static_assert(TL_ENTRY_VAULT_PUT == 16010, "a sentence names this type by its number");
 
 /* The first that fits counts. */
 static const struct tl_sentence sentences[] = {

@@ -20,7 +20,7 @@ const struct tl_quickbooks_query tl_quickbooks_listings[TL_QUICKBOOKS_ENTITIES] 
     {"JournalEntry", ""},
     {"Deposit", ""},
     {"Purchase", ""}};
-_Static_assert(TL_BOOKS_CUSTOMER == 0 && TL_BOOKS_PAYMENT == 3, "the kinds index the listings");
+static_assert(TL_BOOKS_CUSTOMER == 0 && TL_BOOKS_PAYMENT == 3, "the kinds index the listings");
 
 static bool is(const char *text, const char *other)
 {

@@ -5,6 +5,8 @@
 
 #include "base/mem.h"
 
+#include <stdckdint.h>
+
 #define PAGE       200u
 #define ID_TEXT    32u
 #define ODD_AMOUNT "an unknown currency, or more decimals than that"
@@ -68,8 +70,7 @@ static bool line_amount(const struct tl_json *row, struct line *line)
                ? tl_tryton_amount(row, "amount_second_currency", line->currency, &debit)
                : tl_tryton_amount(row, "debit", line->currency, &debit) &&
                      tl_tryton_amount(row, "credit", line->currency, &credit);
-    return read && !__builtin_sub_overflow(credit, debit, &line->lowers_minor) &&
-           line->lowers_minor != INT64_MIN;
+    return read && !ckd_sub(&line->lowers_minor, credit, debit) && line->lowers_minor != INT64_MIN;
 }
 
 /* A payment's move also names the invoice as its origin. */

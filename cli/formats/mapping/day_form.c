@@ -10,7 +10,7 @@
 static const char *const tails[] = {"", " %*", "T%*"};
 #define TAILS TL_COUNT(tails)
 #define FORMS (TL_DATE_FORMATS * TAILS)
-_Static_assert(FORMS < 63u, "a bit each");
+static_assert(FORMS < 63u, "a bit each");
 #define LOOSE (UINT64_C(1) << 63)
 #define NONE  (LOOSE | ((UINT64_C(1) << FORMS) - 1u))
 

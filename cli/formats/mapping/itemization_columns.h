@@ -2,7 +2,6 @@
 #ifndef TL_MAPPING_ITEMIZATION_COLUMNS_H
 #define TL_MAPPING_ITEMIZATION_COLUMNS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* The itemization of a validation notice, as a creditor states it. */

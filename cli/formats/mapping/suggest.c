@@ -375,11 +375,14 @@ static void by_kind(struct tl_suggest *s)
 
 /* ---- how days and amounts are written ---- */
 
+static bool is_outside_us(const struct tl_suggest *s)
+{
+    return s->language != TL_ENGLISH || (s->currency != NULL && s->currency->number != 840);
+}
+
 static void order_find(struct tl_suggest *s)
 {
     static const enum tl_list_role roles[] = {TL_LIST_ISSUED_ON, TL_LIST_DUE_ON, TL_LIST_VALUE_ON};
-    bool by_language =
-        s->language != TL_ENGLISH || (s->currency != NULL && s->currency->number != 840);
     bool day_first = false;
     bool month_first = false;
     bool year_last = false;
@@ -402,7 +405,7 @@ static void order_find(struct tl_suggest *s)
         s->order = TL_ORDER_UNKNOWN;
     if (day_first != month_first)
         s->order = day_first ? TL_ORDER_DMY : TL_ORDER_MDY;
-    else if (!day_first && s->order == TL_ORDER_UNKNOWN && by_language)
+    else if (!day_first && s->order == TL_ORDER_UNKNOWN && is_outside_us(s))
         s->order = TL_ORDER_DMY;
 }
 

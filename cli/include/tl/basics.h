@@ -12,8 +12,8 @@
 
 /* sizeof, but the compiler refuses a pointer. */
 #define TL_ARRAY_BYTES(array)                                                                      \
-    (sizeof(array) + 0 * sizeof(char[1 - 2 * __builtin_types_compatible_p(                         \
-                                                 __typeof__(array), __typeof__(&(array)[0]))]))
+    (sizeof(array) +                                                                               \
+     0 * sizeof(char[1 - 2 * __builtin_types_compatible_p(typeof(array), typeof(&(array)[0]))]))
 #define TL_COUNT(array) (sizeof(array) / sizeof(array)[0])
 
 /* These write into an array of char, and cut what does not fit. */

@@ -6,7 +6,6 @@
 #ifndef TL_LISTENER_H
 #define TL_LISTENER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct tl_message {

@@ -79,7 +79,7 @@ static const char *const role_powers[] = {
     "record payments and debtors' statements for the members that engage it",
     "audit the ledger",
     "add holds and disputes for the members that engage it"};
-_Static_assert(TL_ROLE_ALL == (1u << TL_COUNT(role_powers)) - 1u, "each role has its power");
+static_assert(TL_ROLE_ALL == (1u << TL_COUNT(role_powers)) - 1u, "each role has its power");
 
 static void say_roles(struct tl_json *all, const struct tl_member *now,
                       const struct tl_member *next)

@@ -6,7 +6,6 @@
 
 #include <pthread.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 
 /* ---- errand.c ----
  * Does on a thread of its own what a callback of nng must not do itself.

@@ -35,7 +35,7 @@ struct flight {
     uint32_t asked;   /* times a promise was asked for; of no use once it is PROMISE_ASKS */
 };
 
-_Static_assert(WINDOW < TL_CLIENT_SLOTS, "the first slot stays free");
+static_assert(WINDOW < TL_CLIENT_SLOTS, "the first slot stays free");
 
 struct tl_submitter {
     struct tl_client *client;

@@ -19,7 +19,7 @@ struct tl_clearance {
 };
 static const struct tl_clearance clearances[2 * TL_GATE_CLOSE];
 
-_Static_assert(TL_CAUSES <= 64, "a verdict has a bit for each");
+static_assert(TL_CAUSES <= 64, "a verdict has a bit for each");
 
 /* ---- the member's causes ---- */
 

@@ -3,6 +3,8 @@
 
 #include "base/tell.h"
 
+#include <stdckdint.h>
+
 /* The first amount that an entry takes from a column. */
 static const struct tl_map_value *entry_amount(const struct tl_map_entry *entry)
 {
@@ -93,7 +95,7 @@ void tl_skips_add(struct tl_skips *skips, const struct tl_map *map, const struct
         skips->count++;
         *all = one;
     } else if (one.has_sum) {
-        all->has_sum = !__builtin_add_overflow(all->sum_minor, one.sum_minor, &all->sum_minor);
+        all->has_sum = !ckd_add(&all->sum_minor, all->sum_minor, one.sum_minor);
     }
     all->rows++;
 }

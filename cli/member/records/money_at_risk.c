@@ -4,6 +4,8 @@
 #include "base/mem.h"
 #include "predictions.h"
 
+#include <stdckdint.h>
+
 int64_t tl_money_at_risk(struct tl_records *records, const struct tl_id *id, int64_t owed_minor)
 {
     struct tl_prediction prediction;
@@ -74,7 +76,7 @@ static size_t customer_sum(struct tl_call_turn *turns, const struct weighed *all
     for (; end < count && all[from].customer.text[0] != '\0' &&
            customers_compare(&all[from], &all[end]) == 0;
          end++)
-        if (__builtin_add_overflow(sum, all[end].turn.at_risk_minor, &sum))
+        if (ckd_add(&sum, sum, all[end].turn.at_risk_minor))
             sum = INT64_MAX;
     for (size_t i = from; i < end; i++) {
         turns[i] = all[i].turn;

@@ -41,7 +41,7 @@
     " AND b.place > s.place) AS later FROM card_checkout c JOIN card_share s ON s.checkout = c.id" \
     " WHERE (c.due <> c.done OR c.again_s > 0) AND c.state = " SQL_COURSE_PAID
 /* clang-format on */
-_Static_assert(TL_ENTRY_PAYMENT == 3010, "ROOM has this number");
+static_assert(TL_ENTRY_PAYMENT == 3010, "ROOM has this number");
 
 static const struct source {
     const char *sql;

@@ -5,6 +5,8 @@
 
 #include "tl/basics.h"
 
+#include <stdckdint.h>
+
 static void add(char out[TL_PLAIN_MAX], const char *text)
 {
     size_t at = strlen(out);
@@ -93,7 +95,7 @@ static bool right_sum(const struct tl_clause *clause, const struct tl_case *c, i
         int64_t value;
 
         if (!tl_case_feature(c, (enum tl_feature)clause->right[i], on, &value) ||
-            __builtin_add_overflow(*sum, value, sum))
+            ckd_add(sum, *sum, value))
             return false;
     }
     return true;

@@ -15,7 +15,7 @@
 #define PASSES       2u
 #define MEMORY_BYTES ((size_t)19 << 20)
 
-_Static_assert(TL_PASSWORD_HASH_TEXT == crypto_pwhash_STRBYTES, "libsodium's size");
+static_assert(TL_PASSWORD_HASH_TEXT == crypto_pwhash_STRBYTES, "libsodium's size");
 
 struct typed {
     uint8_t room[4u * TL_STAFF_PASSWORD_MAX];

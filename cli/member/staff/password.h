@@ -4,8 +4,6 @@
 
 #include "tl/why.h"
 
-#include <stdbool.h>
-
 #define TL_PASSWORD_HASH_TEXT 128u
 
 struct tl_new_password {

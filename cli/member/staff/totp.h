@@ -2,7 +2,6 @@
 #ifndef TL_STAFF_TOTP_H
 #define TL_STAFF_TOTP_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define TL_TOTP_KEY_BYTES 20u

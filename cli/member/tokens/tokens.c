@@ -52,8 +52,8 @@ static void hash_of(struct tl_hash *hash, const char *secret)
 /* ---- names ---- */
 
 #define NAME_TEXT 80u /* more than a token's, so that a name that is too long matches none */
-_Static_assert(sizeof "255999871" + TL_GUEST_TOKEN_NAME_MAX <= TL_MEMBER_ID_MAX,
-               "a guest's number and a slash come before the name");
+static_assert(sizeof "255999871" + TL_GUEST_TOKEN_NAME_MAX <= TL_MEMBER_ID_MAX,
+              "a guest's number and a slash come before the name");
 
 static const char *stored_name(char out[NAME_TEXT], uint32_t guest, const char *name)
 {

@@ -20,8 +20,8 @@
  * lookup. */
 #define OF_CREDITORS (1u << 29)
 
-_Static_assert((TL_CARRIES_ANY & ((1u << TL_HOLDS) - 1u)) == 0, "a hold needs a bit of its own");
-_Static_assert(OF_CREDITORS > TL_CARRIES_ANY, "the mark needs a bit of its own");
+static_assert((TL_CARRIES_ANY & ((1u << TL_HOLDS) - 1u)) == 0, "a hold needs a bit of its own");
+static_assert(OF_CREDITORS > TL_CARRIES_ANY, "the mark needs a bit of its own");
 
 /* ---- whose holds ---- */
 

@@ -2,7 +2,6 @@
 #ifndef TL_BRAND_COLOR_H
 #define TL_BRAND_COLOR_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Colors are 0xRRGGBB.  Each ink has a contrast of at least 4.5 (WCAG AA) with its grounds. */

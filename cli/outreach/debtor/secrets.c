@@ -1,7 +1,7 @@
 #include "secrets.h"
 
 #define SECRET_LEN (TL_DEBTOR_SECRET_TEXT - 1u)
-_Static_assert(sizeof TL_SECRET_NONE == TL_DEBTOR_SECRET_TEXT, "it takes a secret's place");
+static_assert(sizeof TL_SECRET_NONE == TL_DEBTOR_SECRET_TEXT, "it takes a secret's place");
 
 static void overwrite(char *text, const char *found, const char *with)
 {

@@ -3,8 +3,6 @@
 #ifndef TL_INTENTS_NOTICES_H
 #define TL_INTENTS_NOTICES_H
 
-#include <stdbool.h>
-
 enum tl_sentence_kind {
     TL_SENTENCE_PLAIN,
     TL_SENTENCE_PERSONAL, /* the writer speaks of themselves, which no footer does */

@@ -6,8 +6,6 @@
 #ifndef TL_MESSAGES_MARKERS_H
 #define TL_MESSAGES_MARKERS_H
 
-#include <stdbool.h>
-
 /* The ledger did not take its result without fault, or lacks it on a debt that has left. */
 #define TL_FLAGGED   "the ledger: "
 #define TL_DEBT_LEFT "a debt left your member before this result came, so the ledger lacks it there"

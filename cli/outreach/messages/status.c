@@ -259,9 +259,9 @@ static void add_needs(struct status_notice *t)
 }
 
 #define TODAY(way) "SELECT count(*) FROM message WHERE day = ? AND way = " #way " AND" TL_WENT_OUT
-_Static_assert(TL_WAY_LETTERS == 0 && TL_WAY_EMAIL == 2 && TL_WAY_TEXTS == 3 && TL_WAY_VOICE == 4 &&
-                   TL_WAY_PUSH == 5 && TL_WAY_SOCIAL == 7 && TL_INBOUND_OPT_OUT == 2,
-               "the records store these numbers");
+static_assert(TL_WAY_LETTERS == 0 && TL_WAY_EMAIL == 2 && TL_WAY_TEXTS == 3 && TL_WAY_VOICE == 4 &&
+                  TL_WAY_PUSH == 5 && TL_WAY_SOCIAL == 7 && TL_INBOUND_OPT_OUT == 2,
+              "the records store these numbers");
 
 static void add_day(struct status_notice *t)
 {

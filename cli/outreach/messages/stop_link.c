@@ -7,10 +7,10 @@
 #include "records/waiting_stops.h"
 #include "workspace/witness.h"
 
-_Static_assert(TL_STORED_EMAIL == TL_WAY_EMAIL && TL_STORED_TEXTS == TL_WAY_TEXTS &&
-                   TL_STORED_VOICE == TL_WAY_VOICE && TL_STORED_PUSH == TL_WAY_PUSH &&
-                   TL_STORED_SOCIAL == TL_WAY_SOCIAL && TL_STORED_OPT_OUT == TL_INBOUND_OPT_OUT,
-               "the records' numbers are the library's");
+static_assert(TL_STORED_EMAIL == TL_WAY_EMAIL && TL_STORED_TEXTS == TL_WAY_TEXTS &&
+                  TL_STORED_VOICE == TL_WAY_VOICE && TL_STORED_PUSH == TL_WAY_PUSH &&
+                  TL_STORED_SOCIAL == TL_WAY_SOCIAL && TL_STORED_OPT_OUT == TL_INBOUND_OPT_OUT,
+              "the records' numbers are the library's");
 
 /* Only the member's own records take in what waits beside them. */
 static bool can_wait(const struct tl_workspace *ws)

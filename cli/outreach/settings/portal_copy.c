@@ -14,7 +14,7 @@ static struct tl_vault_data_key key_of(const struct tl_keyfile *portal)
     struct tl_vault_data_key key;
     struct tl_hash hash;
 
-    _Static_assert(sizeof key == sizeof hash, "a hash is a key");
+    static_assert(sizeof key == sizeof hash, "a hash is a key");
     tl_hash_domain(&hash, "tallystick/portal-settings/v1",
                    tl_bytes(portal->sec.b, sizeof portal->sec.b));
     memcpy(&key, &hash, sizeof key);

@@ -4,8 +4,6 @@
 
 #include "tl/why.h"
 
-#include <stdbool.h>
-
 #define TL_AREA_TEXT      9u
 #define TL_AREA_NAME_TEXT 48u
 

@@ -5,6 +5,8 @@
 #include "base/mem.h"
 #include "base/money_text.h"
 
+#include <stdckdint.h>
+
 #define LONG_DAYS 30 /* after that, "when you can" is too soft */
 
 #define CURRENCIES_MAX 32u
@@ -227,7 +229,7 @@ static void add_to_total(struct sum_sums *s, int64_t currency, int64_t minor)
     }
     s->totals += i == s->totals;
     s->total[i].currency = currency;
-    if (__builtin_add_overflow(s->total[i].minor, minor, &s->total[i].minor))
+    if (ckd_add(&s->total[i].minor, s->total[i].minor, minor))
         s->fault = "have a total that is too large";
 }
 
@@ -389,8 +391,7 @@ static void set_itemized(struct sum_sums *s)
     for (size_t i = 0; i < 5; i++) {
         const int64_t minor = tl_json_get_int(s->o->facts, parts[i][1]);
 
-        overflow |= i < 3 ? __builtin_add_overflow(sum, minor, &sum)
-                          : __builtin_sub_overflow(sum, minor, &sum);
+        overflow |= i < 3 ? ckd_add(&sum, sum, minor) : ckd_sub(&sum, sum, minor);
     }
     if (overflow || tl_json_get(s->view, "itemized_on") == NULL ||
         sum != tl_json_get_int(tl_json_at(s->debts, 0), "owed_minor")) {

@@ -72,7 +72,7 @@ struct work_lister {
 static const char *const own_words[] = {"bureau_dispute",  "bureau_update", "complaint",
                                         "negative_notice", "reply",         "court"};
 static const struct tl_names own_kinds = {own_words, TL_COUNT(own_words)};
-_Static_assert((int)TL_DUE_LAST < (int)TL_WORK_BUREAU_DISPUTE, "each kind has a bit of its own");
+static_assert((int)TL_DUE_LAST < (int)TL_WORK_BUREAU_DISPUTE, "each kind has a bit of its own");
 
 bool tl_work_kind_find(struct tl_bytes word, uint8_t *kind)
 {

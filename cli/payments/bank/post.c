@@ -33,11 +33,11 @@ static void add(struct post_sender *s, const struct tl_share *share, struct tl_e
 static int32_t return_day(const struct post_sender *s, const struct tl_bank_item *item,
                           const struct tl_share *share)
 {
-    return (int32_t)tl_greater(
-        item->line.booked_on,
-        tl_db_number(s->b->book->db,
-                     "SELECT max(paid_day) FROM payment WHERE case_id = ? AND payment = ? AND amount_minor > 0",
-                     TL_VALUES(TL_ID_TEXT(&share->id), share->payment), 0));
+    return (int32_t)tl_greater(item->line.booked_on,
+                               tl_db_number(s->b->book->db,
+                                            "SELECT max(paid_day) FROM payment WHERE case_id = ? "
+                                            "AND payment = ? AND amount_minor > 0",
+                                            TL_VALUES(TL_ID_TEXT(&share->id), share->payment), 0));
 }
 
 /* Earlier releases always gave the reversal the bank's day. */
@@ -47,9 +47,11 @@ static int32_t reversed_on(const struct post_sender *s, const struct tl_bank_ite
     const int32_t on = return_day(s, item, share);
 
     return tl_db_number(s->b->book->db,
-                        "SELECT 1 FROM leaf WHERE case_id = ? AND type = 'PAYMENT_REVERSAL' AND ref = ? AND date = ?",
+                        "SELECT 1 FROM leaf WHERE case_id = ? AND type = 'PAYMENT_REVERSAL' AND "
+                        "ref = ? AND date = ?",
                         TL_VALUES(TL_ID_TEXT(&share->id), share->payment, TL_DATE(on)), 0) != 0
-               ? on : item->line.booked_on;
+               ? on
+               : item->line.booked_on;
 }
 
 static void add_return(struct post_sender *s, const struct tl_bank_item *item,
@@ -57,8 +59,9 @@ static void add_return(struct post_sender *s, const struct tl_bank_item *item,
 {
     const struct tl_bytes name = tl_bytes_str(share->payment);
     const struct tl_bytes code = tl_bytes_str(item->line.code);
-    struct tl_entry entry = {
-        .type = TL_ENTRY_PAYMENT_REVERSAL, .value_date = return_day(s, item, share), .ext_ref = name};
+    struct tl_entry entry = {.type = TL_ENTRY_PAYMENT_REVERSAL,
+                             .value_date = return_day(s, item, share),
+                             .ext_ref = name};
 
     add(s, share, entry,
         &(struct tl_body_reversal){.payment = name,

@@ -35,8 +35,8 @@ static enum tl_status request_check(const struct tl_bank_request *r, struct tl_w
 /* ---- files ---- */
 
 #define CURRENCIES(WHICH)                                                                          \
-    "SELECT currency + 0 AS currency FROM case_now WHERE " WHICH " AND currency + 0 > 0 ORDER BY " \
-                                                                 "1"
+    "SELECT currency + 0 AS currency FROM case_now WHERE " WHICH " AND currency + 0 > 0 "          \
+    "ORDER BY 1"
 /* It is 0 if there are several, and there is no row without a debt. */
 #define ONLY_CURRENCY(WHICH)                                                                       \
     "SELECT CASE WHEN currency = (" CURRENCIES(                                                    \

@@ -11,7 +11,7 @@
 #define NONCE_BYTES  ((size_t)crypto_secretbox_NONCEBYTES)
 #define SEALED_EXTRA (NONCE_BYTES + crypto_secretbox_MACBYTES)
 
-_Static_assert((PLAIN_MAX + SEALED_EXTRA) / 3u * 4u + 5u <= TL_CARD_COPY, "the largest copy fits");
+static_assert((PLAIN_MAX + SEALED_EXTRA) / 3u * 4u + 5u <= TL_CARD_COPY, "the largest copy fits");
 
 /* Each checkout has its own key, so that a copy fits no other payment. */
 static struct tl_hash key_of(const struct tl_card_session *k, const char *id)

@@ -3,7 +3,7 @@
 
 #include "wording/phrases.h"
 
-_Static_assert(TL_MANDATE_LATE_DAYS == 3, "the text says three days");
+static_assert(TL_MANDATE_LATE_DAYS == 3, "the text says three days");
 
 void tl_autopay_words(struct tl_autopay *terms, const struct tl_autopay_request *request)
 {

@@ -3,6 +3,8 @@
 
 #include "workspace/inside.h"
 
+#include "tl/check.h"
+
 #define SLOT_MAX 32u
 
 static enum tl_status tokens_load(void *host, const char *suffix, struct tl_json **out,
@@ -104,6 +106,7 @@ enum tl_status tl_connection_open(struct tl_connection *connection, struct tl_wo
     status = begin(connection, name, why);
     if (status != TL_OK)
         return status;
+    TL_CHECK(connection->records != NULL);
     connection->settings = tl_connection_slot_read(connection->records, name, TL_SLOT_SETTINGS);
     status = tl_db_status(connection->records->db, why);
     return status == TL_OK ? session_prepare(connection, why) : status;
@@ -118,6 +121,7 @@ enum tl_status tl_connection_open_draft(struct tl_connection *connection, struct
         (struct tl_connection){.ws = ws, .settings = take, .tokens_slot = TL_SLOT_DRAFT_TOKENS};
     status = begin(connection, name, why);
     if (status == TL_OK && take == NULL) {
+        TL_CHECK(connection->records != NULL);
         connection->settings = tl_connection_slot_read(connection->records, name, TL_SLOT_DRAFT);
         status = tl_db_status(connection->records->db, why);
     }

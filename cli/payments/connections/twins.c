@@ -12,7 +12,7 @@
 #define CHARGE   "charge "
 #define KEY_TEXT 200u
 #define ASIDE    "turn IN (-2, -3)"
-_Static_assert(TL_TURN_ASKED == -2 && TL_TURN_COPY == -3, "ASIDE has these numbers");
+static_assert(TL_TURN_ASKED == -2 && TL_TURN_COPY == -3, "ASIDE has these numbers");
 
 static const char *key_of(const struct tl_books_record *record, char out[KEY_TEXT])
 {

@@ -44,7 +44,8 @@ static void note_month(struct tl_reconcile *r, const struct tl_incoming_month *m
         tl_json_set_int(r->unremitted, key_of(key, &line->case_id, line->on),
                         month->sent ? SENT : NOT_SENT);
         (void)key_of(key, &line->case_id, -line->on);
-        tl_json_set_int(r->unremitted, key, tl_json_get_int(r->unremitted, key) + line->amount_minor);
+        tl_json_set_int(r->unremitted, key,
+                        tl_json_get_int(r->unremitted, key) + line->amount_minor);
     }
 }
 
@@ -315,7 +316,8 @@ void tl_list_agency_part_find(const struct tl_reconcile *r, struct tl_list_debt 
         d->agency = part_of(&w, last);
     /* The lag can end for that payment only if the row has all of the agency's money. */
     if (r->live == NULL && tl_list_unremitted_minor(r, c) > 0 && d->agency.commission_minor == 0 &&
-        tl_list_unremitted_minor(r, c) < row.open_minor && lacks_own_payment(&w, d->agency.held_minor))
+        tl_list_unremitted_minor(r, c) < row.open_minor &&
+        lacks_own_payment(&w, d->agency.held_minor))
         d->agency.held_minor = tl_list_unremitted_minor(r, c);
     d->agency_is_new = d->agency.commission_minor != last.commission_minor ||
                        d->agency.held_minor != last.held_minor;

@@ -40,7 +40,8 @@ static struct tl_body_listed row_for(const struct tl_reconcile *r, const struct 
     if (unbooked.minor > 0 && unbooked.on <= row.complete_on)
         row.complete_on = unbooked.on - 1;
     if (unremitted_on != TL_DATE_NONE && unremitted_on <= row.complete_on &&
-        !tl_list_debt_moves(r, debt) && debt->difference.agency.held_minor != tl_list_unremitted_minor(r, c))
+        !tl_list_debt_moves(r, debt) &&
+        debt->difference.agency.held_minor != tl_list_unremitted_minor(r, c))
         row.complete_on = unremitted_on - 1;
     /* The excess is in that money, so the books cannot have its refund either. */
     if (row.open_minor < 0 && tl_list_unremitted_minor(r, c) != 0)

@@ -5,6 +5,8 @@
 #include "base/mem.h"
 #include "result/emit.h"
 
+#include <stdckdint.h>
+
 #define NOT_CSV (TL_IN_TABLE | TL_IN_JSON)
 
 static const struct tl_column summary_columns[] = {
@@ -307,7 +309,7 @@ struct bridge {
 static void step_add(struct bridge *b, size_t step, int64_t minor, bool counts)
 {
     b->items[step] += counts || minor != 0;
-    b->overflow = __builtin_add_overflow(b->minor[step], minor, &b->minor[step]) || b->overflow;
+    b->overflow = ckd_add(&b->minor[step], b->minor[step], minor) || b->overflow;
 }
 
 static void bridge_add(struct bridge *b, const struct tl_list_debt *debt)

@@ -12,7 +12,7 @@
 #define SETTLING_DAYS 60
 #define CURRENCIES    1000u
 
-_Static_assert(TL_FORECAST_WEEKS == (unsigned)TL_LEARN_WEEKS, "the records keep every week");
+static_assert(TL_FORECAST_WEEKS == (unsigned)TL_LEARN_WEEKS, "the records keep every week");
 
 struct refresh {
     const struct tl_listener *listener;

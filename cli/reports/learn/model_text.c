@@ -117,8 +117,8 @@ void tl_model_seal(struct tl_learn_model *model)
 {
     struct codec c = {.out = tl_mem_new(TEXT_SIZE, 1)};
 
-    _Static_assert((TL_LEARN_FEATURES + 8) * (TL_LEARN_FEATURE_BINS + 2) * 20 < TEXT_SIZE,
-                   "any model fits");
+    static_assert((TL_LEARN_FEATURES + 8) * (TL_LEARN_FEATURE_BINS + 2) * 20 < TEXT_SIZE,
+                  "any model fits");
     walk(&c, model);
     model->text = tl_mem_copy(c.out, c.length);
     tl_mem_free(c.out);

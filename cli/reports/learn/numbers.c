@@ -1,6 +1,8 @@
 /* Calendar positions, bins, medians and repeatable draws. */
 #include "numbers.h"
 
+#include <stdckdint.h>
+
 int32_t tl_month_day_of(int32_t day)
 {
     /* Years begin on March 1 here, so that the leap day comes last. */
@@ -16,7 +18,7 @@ int64_t tl_capped_sum(int64_t a, int64_t b)
 {
     int64_t sum;
 
-    if (__builtin_add_overflow(a, b, &sum))
+    if (ckd_add(&sum, a, b))
         return b > 0 ? INT64_MAX : INT64_MIN;
     return sum;
 }

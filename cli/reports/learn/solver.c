@@ -9,9 +9,9 @@
 #include <pthread.h>
 
 static struct {
-    __typeof__(train) *train;
-    __typeof__(free_and_destroy_model) *free_model;
-    __typeof__(set_print_string_function) *set_print;
+    typeof(train) *train;
+    typeof(free_and_destroy_model) *free_model;
+    typeof(set_print_string_function) *set_print;
 } liblinear;
 static enum tl_status load_status;
 static struct tl_why load_why;

@@ -7,6 +7,8 @@
 #include "result/emit.h"
 #include "workspace/parties.h"
 
+#include <stdckdint.h>
+
 enum { STATEMENTS, PAYMENTS };
 
 /* A table has the name in place of the id. */
@@ -120,7 +122,7 @@ static struct tl_json *payment_row(const struct statement_lister *l, const char 
 
 static bool take_off(int64_t *from, int64_t amount)
 {
-    return !__builtin_sub_overflow(*from, amount, from);
+    return !ckd_sub(from, *from, amount);
 }
 
 static enum tl_status send_line(void *host, const struct tl_statement_line *line)

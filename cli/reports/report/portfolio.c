@@ -12,6 +12,8 @@
 #include "tl/portfolio.h"
 #include "tl/staff.h"
 
+#include <stdckdint.h>
+
 #define SPAN_DAYS_MAX 36600 /* by week or month, every period has a row */
 
 /* ---- dates ---- */
@@ -137,7 +139,7 @@ bool tl_figure_facts_have(const struct tl_figure_facts *facts, const char *numbe
 
 void tl_figure_add(const struct tl_figure_run *run, int64_t *sum, int64_t more)
 {
-    if (__builtin_add_overflow(*sum, more, sum))
+    if (ckd_add(sum, *sum, more))
         tl_db_fail(run->book->db, TL_ERR_RANGE, "a sum is too large for 64 bits");
 }
 

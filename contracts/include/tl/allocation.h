@@ -25,7 +25,6 @@
 
 #include "tl/status.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define TL_PARTS_MAX       8u    /* kinds of money within a balance */

@@ -20,7 +20,6 @@
 
 #include "tl/status.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define TL_PLAN_PARTS_MAX   600u

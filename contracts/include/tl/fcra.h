@@ -16,7 +16,6 @@
 
 #include "tl/status.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct tl_obsolete_policy {

@@ -7,7 +7,6 @@
 
 #define TL_MUST_USE     __attribute__((warn_unused_result))
 #define TL_NONNULL(...) __attribute__((nonnull(__VA_ARGS__)))
-#define TL_NORETURN     __attribute__((noreturn))
 #define TL_PRINTF(f, a) __attribute__((format(printf, f, a)))
 
 #endif

@@ -10,7 +10,6 @@
 #include "tl/attributes.h"
 #include "tl/limits.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -15,7 +15,7 @@
 
 /* tl_panic says where the program contradicted itself and ends it.  The pure
  * rooms only declare it: whoever links them decides how to say goodbye. */
-TL_NORETURN void tl_panic(const char *file, int line, const char *what);
+[[noreturn]] void tl_panic(const char *file, int line, const char *what);
 
 #define TL_CHECK(cond)                                                                             \
     do {                                                                                           \

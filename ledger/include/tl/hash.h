@@ -18,7 +18,7 @@ void tl_hash_domain(struct tl_hash *out, const char *domain, struct tl_bytes byt
 
 /* An incremental hash.  Opaque; may live on the stack and be copied. */
 struct tl_hasher {
-    _Alignas(8) uint8_t opaque[128];
+    alignas(8) uint8_t opaque[128];
 };
 void tl_hasher_init(struct tl_hasher *hasher);
 /* tl_hasher_domain starts a hash that begins with domain ‖ 0x00. */

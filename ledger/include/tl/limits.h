@@ -71,11 +71,11 @@
 /* One field nested in another, in any record. */
 #define TL_DEPTH_MAX 6u
 
-_Static_assert(TL_ENVELOPE_BYTES_MAX <= TL_BLOCK_BYTES_MAX,
-               "a legal envelope must fit into a block, or it would wait for ever");
-_Static_assert(TL_FRAME_BYTES_MAX >= TL_BLOCK_BYTES_MAX + TL_SKIPS_MAX * TL_CERT_BYTES_MAX + 65536u,
-               "a legal proposal must fit into a frame");
-_Static_assert(TL_BLOCK_ENTRIES_MAX >= TL_ENVELOPE_ENTRIES_MAX,
-               "a legal envelope must fit into a block");
+static_assert(TL_ENVELOPE_BYTES_MAX <= TL_BLOCK_BYTES_MAX,
+              "a legal envelope must fit into a block, or it would wait for ever");
+static_assert(TL_FRAME_BYTES_MAX >= TL_BLOCK_BYTES_MAX + TL_SKIPS_MAX * TL_CERT_BYTES_MAX + 65536u,
+              "a legal proposal must fit into a frame");
+static_assert(TL_BLOCK_ENTRIES_MAX >= TL_ENVELOPE_ENTRIES_MAX,
+              "a legal envelope must fit into a block");
 
 #endif

@@ -28,7 +28,7 @@
 #define TL_NOTES_BYTES_MAX  (TL_NOTES_HEAD + TL_BLOCK_LEAVES_MAX * TL_LEAF_NOTE_BYTES)
 #define TL_STOOD_LEAVES     256u
 #define TL_STOOD_PAGE_BYTES (TL_STOOD_LEAVES * (1u + TL_STOOD_BYTES_MAX))
-_Static_assert(TL_MEMBERS_MAX <= 32, "a member has one bit in a note");
+static_assert(TL_MEMBERS_MAX <= 32, "a member has one bit in a note");
 
 struct tl_leaf_note {
     uint8_t author;

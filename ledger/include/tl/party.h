@@ -19,7 +19,7 @@
 #define TL_GUEST_FIRST      256u
 #define TL_GUEST_SERIAL_MAX 999999u
 #define TL_PARTY_LAST       (TL_GUEST_SERIAL_MAX * 256u + 127u)
-_Static_assert(TL_MEMBERS_MAX == 32, "five bits of a guest's number are its host's place");
+static_assert(TL_MEMBERS_MAX == 32, "five bits of a guest's number are its host's place");
 
 enum tl_guest_kind {
     TL_GUEST_CREDITOR = 0,

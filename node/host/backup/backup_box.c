@@ -15,16 +15,16 @@
 static const char magic_v1[BACKUP_TO_AT] = "tallystick/backup/v1";
 static const char magic_v2[BACKUP_TO_AT] = "tallystick/backup/v2";
 
-_Static_assert(sizeof(crypto_secretstream_xchacha20poly1305_state) <=
-                   sizeof((struct tl_backup_box *)0)->state,
-               "a stream's state");
-_Static_assert(STREAM_AT + crypto_secretstream_xchacha20poly1305_HEADERBYTES == BACKUP_LABEL_AT,
-               "a head");
-_Static_assert(SEQUENCE_AT + 8u == BACKUP_HEAD_BYTES, "a label");
-_Static_assert(crypto_secretstream_xchacha20poly1305_ABYTES ==
-                   BACKUP_SEALED_BYTES - BACKUP_PIECE_BYTES,
-               "what a piece has more");
-_Static_assert(crypto_secretstream_xchacha20poly1305_KEYBYTES == TL_VAULT_KEY_BYTES, "a key");
+static_assert(sizeof(crypto_secretstream_xchacha20poly1305_state) <=
+                  sizeof((struct tl_backup_box *)0)->state,
+              "a stream's state");
+static_assert(STREAM_AT + crypto_secretstream_xchacha20poly1305_HEADERBYTES == BACKUP_LABEL_AT,
+              "a head");
+static_assert(SEQUENCE_AT + 8u == BACKUP_HEAD_BYTES, "a label");
+static_assert(crypto_secretstream_xchacha20poly1305_ABYTES ==
+                  BACKUP_SEALED_BYTES - BACKUP_PIECE_BYTES,
+              "what a piece has more");
+static_assert(crypto_secretstream_xchacha20poly1305_KEYBYTES == TL_VAULT_KEY_BYTES, "a key");
 
 static crypto_secretstream_xchacha20poly1305_state *state_of(struct tl_backup_box *box)
 {

@@ -9,7 +9,7 @@
 
 /* tl_rocksdb.open is rocksdb_open, with the type that the header gives it. */
 struct tl_rocksdb {
-#define FUNCTION(name) __typeof__(rocksdb_##name) *(name);
+#define FUNCTION(name) typeof(rocksdb_##name) *(name);
 #include "rocksdb_functions.def"
 #undef FUNCTION
 };

@@ -39,7 +39,7 @@ struct item {
     bool written;
     uint8_t bytes[]; /* the key, then the value */
 };
-_Static_assert(sizeof(struct item) == GRAIN, "a head is one grain");
+static_assert(sizeof(struct item) == GRAIN, "a head is one grain");
 
 struct list {
     struct item **item; /* by key, then by age, */

@@ -15,8 +15,6 @@
 #include "tl/bytes.h"
 #include "tl/status.h"
 
-#include <stdbool.h>
-
 struct tl_gathered_write {
     uint64_t prefix; /* the eight bytes after the key's first, as a number */
     size_t at;       /* of key and value in the batch's bytes */

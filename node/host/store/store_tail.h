@@ -14,8 +14,6 @@
 #include "tl/status.h"
 #include "tl/why.h"
 
-#include <stdbool.h>
-
 /* *cut says whether something was cut off, durably; then the store may be opened again. */
 TL_MUST_USE enum tl_status tl_store_tail_mend(const char *store, bool *cut, struct tl_why *why);
 

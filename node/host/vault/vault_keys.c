@@ -37,8 +37,8 @@ enum {
     AT_SEALED = 44,
     AT_PLACE = AT_SEALED + TL_VAULT_LOCKED_BYTES
 };
-_Static_assert(AT_PLACE + sizeof(struct tl_vault_place) == SUM_AT, "a place fills the rest");
-_Static_assert(AT_SEALED + TL_VAULT_SEALED_BYTES == SUM_AT, "a slot is full");
+static_assert(AT_PLACE + sizeof(struct tl_vault_place) == SUM_AT, "a place fills the rest");
+static_assert(AT_SEALED + TL_VAULT_SEALED_BYTES == SUM_AT, "a slot is full");
 
 struct entry {
     struct tl_vault_slot slot;

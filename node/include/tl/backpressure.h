@@ -42,7 +42,6 @@
 
 #include "tl/limits.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

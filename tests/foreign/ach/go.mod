@@ -1,6 +1,6 @@
 module tallystick.example/ach
 
-go 1.26.0
+go 1.27.0
 
 require github.com/moov-io/ach v1.69.0
 

@@ -249,7 +249,8 @@ static bool assign_return(const struct tl_json *entry, const struct transaction 
 {
     const char *id = text(entry, "entry");
 
-    /* A larger return can pass for a smaller check with the bank's fee, but this bank takes none. */
+    /* A larger return can pass for a smaller check with the bank's fee, but this bank takes none.
+     */
     EACH (candidate, at(entry, "candidates"))
         if (count(where(at(candidate, "shares"), "number", debt_number(t->debt))) > 0 &&
             strstr(text(candidate, ""), "with a fee of") == NULL) {

@@ -39,7 +39,7 @@ static uint64_t mix(uint64_t z)
     return z ^ z >> 31;
 }
 
-static _Thread_local bool picking_port;
+static thread_local bool picking_port;
 
 REPLACE(void, tl_random, (void *out, size_t len))
 {

@@ -26,8 +26,8 @@ REPLACE(void, tl_job_summary, (const struct tl_round *round))
 /* Each command checks the ledger's few keys again. */
 REPLACE(bool, tl_pubkey_valid, (const struct tl_pubkey *key))
 {
-    static _Thread_local struct tl_pubkey valid[64];
-    static _Thread_local int known;
+    static thread_local struct tl_pubkey valid[64];
+    static thread_local int known;
 
     for (int i = 0; i < known; i++)
         if (memcmp(&valid[i], key, sizeof *key) == 0)

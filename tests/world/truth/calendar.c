@@ -16,8 +16,8 @@ struct world *world;
 
 const char *short_text(const char *pattern, ...)
 {
-    static _Thread_local char texts[32][96];
-    static _Thread_local unsigned next;
+    static thread_local char texts[32][96];
+    static thread_local unsigned next;
     char *text = texts[next++ % 32u];
     va_list args;
 

@@ -4,7 +4,7 @@
 #define OLD_DEBT_DAYS   (6 * 365)
 #define CHARGE_OFF_DAYS 180
 
-_Static_assert(CONDITIONS <= 64, "a set of conditions is one integer");
+static_assert(CONDITIONS <= 64, "a set of conditions is one integer");
 
 const char *const condition_words[] = {
 #define CONDITION(name, word) word,

@@ -7,7 +7,6 @@
 #ifndef WORLD_H
 #define WORLD_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

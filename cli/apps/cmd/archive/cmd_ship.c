@@ -153,7 +153,7 @@ static enum tl_status ship_once(struct shipper *s, struct tl_why *why)
 }
 
 /* Only a signal ends it.  Every step can be cut off. */
-static TL_NORETURN void ship_always(struct shipper *s, uint64_t every_ms)
+[[noreturn]] static void ship_always(struct shipper *s, uint64_t every_ms)
 {
     for (;;) {
         const uint64_t next_ms = tl_clock_mono_ms() + every_ms;

@@ -253,12 +253,4 @@ struct tl_prune_outcome {
 TL_MUST_USE enum tl_status tl_prune_run(const struct tl_prune_request *request,
                                         struct tl_prune_outcome *outcome, struct tl_why *why);
 
-/* verify source: the texts of the second readers, for archives to carry. */
-
-/* verify/tally-verify.c and verify/tally-verify-tiles.c */
-extern const unsigned char tally_verify_source[];
-extern const size_t tally_verify_source_len;
-extern const unsigned char tally_verify_tiles_source[];
-extern const size_t tally_verify_tiles_source_len;
-
 #endif

@@ -423,18 +423,24 @@ static enum tl_status write_readme(struct publication *t, struct tl_why *why)
     return write_named(t, "README.txt", tl_bytes(text, (size_t)len), why);
 }
 
+/* The source of the independent verifiers travels in every archive. */
+static const uint8_t verifier[] = {
+#embed "../../../verify/tally-verify.c"
+};
+static const uint8_t tile_verifier[] = {
+#embed "../../../verify/tally-verify-tiles.c"
+};
+
 static enum tl_status write_archive(struct publication *t, struct tl_chain *chain,
                                     struct tl_why *why)
 {
     enum tl_status status = write_export(t, chain, why);
 
     if (status == TL_OK)
-        status = write_named(t, "tally-verify.c",
-                             tl_bytes(tally_verify_source, tally_verify_source_len), why);
+        status = write_named(t, "tally-verify.c", tl_bytes(verifier, sizeof verifier), why);
     if (status == TL_OK)
-        status =
-            write_named(t, "tally-verify-tiles.c",
-                        tl_bytes(tally_verify_tiles_source, tally_verify_tiles_source_len), why);
+        status = write_named(t, "tally-verify-tiles.c",
+                             tl_bytes(tile_verifier, sizeof tile_verifier), why);
     return status == TL_OK ? write_readme(t, why) : status;
 }
 

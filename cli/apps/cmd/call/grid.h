@@ -9,7 +9,6 @@
 #ifndef TL_GRID_H
 #define TL_GRID_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define TL_GRID_COLUMNS_MAX 32u

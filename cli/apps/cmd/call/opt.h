@@ -8,7 +8,6 @@
 
 #include "tl/status.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -9,7 +9,6 @@
 
 #include "tl/why.h"
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #define TL_SYSTEM_USER     "tallystick"

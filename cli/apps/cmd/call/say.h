@@ -14,7 +14,6 @@
 #include "tl/clock.h"
 #include "tl/why.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* tl_say_json makes every later error an object on stdout. */

@@ -4,8 +4,6 @@
 
 #include "tl/why.h"
 
-#include <stdbool.h>
-
 /* It is the machine's or this user's.  *is_chosen: no other was, so it counts from now on. */
 TL_MUST_USE enum tl_status tl_member_context_make(const char *member, const char *dir,
                                                   bool of_machine, bool *is_chosen,

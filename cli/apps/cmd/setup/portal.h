@@ -4,8 +4,6 @@
 
 #include "tl/why.h"
 
-#include <stdbool.h>
-
 #define TL_PORTAL_SETTINGS "portal.yaml"
 
 struct tl_portal_setup {

@@ -2,7 +2,6 @@
 #ifndef TL_SERVE_CLIENT_ADDRESS_H
 #define TL_SERVE_CLIENT_ADDRESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct sockaddr;

@@ -3,8 +3,6 @@
 #ifndef TL_SERVE_MANUAL_H
 #define TL_SERVE_MANUAL_H
 
-#include <stdbool.h>
-
 /* A heading, and what follows it up to the next one. */
 struct tl_manual_section {
     unsigned level; /* 1 for the page's title; 0 ends a list */

@@ -3,7 +3,6 @@
 #define TL_SERVE_MONITOR_H
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 struct tl_monitor {

@@ -3,6 +3,7 @@
 
 #include "tl/entry.h"
 
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -52,8 +53,8 @@ static enum tl_status add_constant(struct parse *p, int64_t value, bool minus)
 {
     /* Standing on the left it counts against the right, and a minus turns it. */
     const bool subtract = p->right ? minus : !minus;
-    const bool over = subtract ? __builtin_sub_overflow(p->constant, value, &p->constant)
-                               : __builtin_add_overflow(p->constant, value, &p->constant);
+    const bool over = subtract ? ckd_sub(&p->constant, p->constant, value)
+                               : ckd_add(&p->constant, p->constant, value);
 
     return over ? bad(p, "the numbers are too large") : TL_OK;
 }
@@ -84,8 +85,7 @@ static enum tl_status read_number(struct parse *p, bool minus)
     }
     p->odd_date = p->odd_date || resembles_date(p->at);
     for (; is_digit(*p->at) || *p->at == '_'; p->at++) {
-        if (*p->at != '_' && (__builtin_mul_overflow(value, 10, &value) ||
-                              __builtin_add_overflow(value, *p->at - '0', &value)))
+        if (*p->at != '_' && (ckd_mul(&value, value, 10) || ckd_add(&value, value, *p->at - '0')))
             return bad(p, "the numbers are too large");
     }
     return add_constant(p, value, minus);

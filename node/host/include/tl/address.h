@@ -10,8 +10,6 @@
 #include "tl/limits.h"
 #include "tl/why.h"
 
-#include <stdbool.h>
-
 struct tl_address {
     char host[TL_ADDRESS_MAX + 1]; /* without brackets */
     char port[TL_ADDRESS_MAX + 1];

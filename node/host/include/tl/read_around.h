@@ -5,7 +5,6 @@
 #ifndef TL_READ_AROUND_H
 #define TL_READ_AROUND_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* Like pread.  If it must wait for the disk, the kernel also caches the 128 KiB around `at`. */

@@ -22,7 +22,7 @@ enum tl_watch_right {
     TL_RIGHT_READERS = 1u << 12, /* the read log: who read what */
     TL_RIGHTS_WATCHING = TL_RIGHT_HEALTH | TL_RIGHT_READERS
 };
-_Static_assert((TL_RIGHTS_WATCHING & TL_RIGHTS_SIGNED) == 0, "a right has one bit");
+static_assert((TL_RIGHTS_WATCHING & TL_RIGHTS_SIGNED) == 0, "a right has one bit");
 /* Words of TL_RIGHT_* as member.txt has them, and then these. */
 extern const struct tl_names tl_grant_words;
 

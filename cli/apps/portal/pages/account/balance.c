@@ -8,6 +8,8 @@
 
 #include "tl/cards.h"
 
+#include <stdckdint.h>
+
 static bool is_open(const struct tl_json *debt)
 {
     return strcmp(tl_json_get_chars(debt, "state"), "open") == 0;
@@ -26,7 +28,7 @@ static struct tl_json *total_of(const struct tl_json *debts)
         if (!is_open(debt) || !tl_json_number(tl_json_get(debt, "owed_minor"), &owed) ||
             !tl_json_number(tl_json_get(debt, "currency"), &its))
             continue;
-        if ((currency != 0 && its != currency) || __builtin_add_overflow(total, owed, &total))
+        if ((currency != 0 && its != currency) || ckd_add(&total, total, owed))
             return NULL;
         currency = its;
     }

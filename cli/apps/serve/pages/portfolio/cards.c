@@ -5,6 +5,8 @@
 #include "charts/chart.h"
 #include "web/words.h"
 
+#include <stdckdint.h>
+
 #define PERIODS_MAX 12u
 #define BAND_PIXELS 42u /* the chart is as tall as the list of bands beside it */
 #define RANKED_MAX  5u  /* the table has all */
@@ -117,9 +119,8 @@ struct tl_json *tl_card_collected(const struct tl_counts *counts)
 
     for (size_t i = 0; fits && i < tl_json_count(months); i++)
         if (tl_counts_currency_of(tl_json_at(months, i)) == counts->currency)
-            fits = !__builtin_add_overflow(
-                unexplained, tl_json_get_int(tl_json_at(months, i), "unexplained_decrease_minor"),
-                &unexplained);
+            fits = !ckd_add(&unexplained, unexplained,
+                            tl_json_get_int(tl_json_at(months, i), "unexplained_decrease_minor"));
     /* An agency's database also has its creditors' lists. */
     if (fits && unexplained != 0 && tl_counts_last(counts, "creditor") == NULL)
         tl_json_set(card, "unexplained", tl_say_money(unexplained, counts->currency));

@@ -1,0 +1,5 @@
+"""The Python libraries that `.ci/setup dev` installs for the tests."""
+import pathlib
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "build/python"))
