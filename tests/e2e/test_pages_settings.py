@@ -144,8 +144,8 @@ def templates(acme, manager, file):
     page = manager.get("/settings/templates").follow("Edit First reminder in English").has("Standard", "Birch Street Bakery", NAME)
     page = page.follow("Edit the markup")
     shipped = dict(page.form("Preview").pairs)["text"]
-    own = shipped.replace("It may simply", "<script>Kindly</script> note: it may simply").replace("\n", "\r\n")
-    page.submit("Preview", text=own).has("Not saved yet", "<script>Kindly</script> note: it may simply have been")
+    own = shipped.replace("Our records show", "<script>Kindly</script> note: our records show").replace("\n", "\r\n")
+    page.submit("Preview", text=own).has("Not saved yet", "<script>Kindly</script> note: our records show that")
     for wrong, cause in ((own.replace("{{> closing}}", ""), "opt_out"), (own + "{{totl}}", "totl"), ("", "reminder_1")):
         page.submit("Preview", 422, text=wrong).has(cause)
         page.submit("Save wording", 422, text=wrong).has(cause)
