@@ -147,7 +147,8 @@ static size_t fence_records(uint8_t *bytes, const struct tl_sign_fence *fence, s
     for (uint32_t i = 0; i <= fence->nullified; i++, count++) {
         const struct journal_record record = {.seq = count + 1,
                                               .prev = *own,
-                                              .kind = i == 0 ? JOURNAL_FLOOR : TL_VOTE_NULLIFY,
+                                              .kind =
+                                                  i == 0 ? (uint8_t)JOURNAL_FLOOR : TL_VOTE_NULLIFY,
                                               .epoch = fence->floor.epoch,
                                               .view = fence->floor.view + (i == 0 ? 0 : i - 1)};
 

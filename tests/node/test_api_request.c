@@ -211,7 +211,7 @@ static void test_every_call_by_every_right(void **state)
                 assert_int_equal(ask(right, method, 1000000, "acme"), st);
         }
         assert_int_equal(ask(0, method, 1000000, "acme"), TL_ERR_DENIED);
-        assert_int_equal(ask_standing((uint16_t)(EVERYBODY & ~open_to[m]), method, &why),
+        assert_int_equal(ask_standing((uint16_t)(EVERYBODY & ~(unsigned)open_to[m]), method, &why),
                          TL_ERR_DENIED);
     }
 }

@@ -153,7 +153,7 @@ static enum tl_status gather(struct story *s, struct tl_why *why)
 
     TL_FORMAT(from[0], whole ? OF_CUSTOMER : OF_CASE, "");
     TL_FORMAT(from[1], whole ? OF_CUSTOMER : OF_CASE, " CROSS JOIN leaf l");
-    if (is_wanted(s->request->part, TL_TOPIC_MESSAGE, false)) {
+    if (is_wanted(s->request->part, TL_TOPIC_MESSAGE, NULL)) {
         struct tl_json *cases;
 
         TL_FORMAT(sql,

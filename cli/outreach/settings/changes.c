@@ -47,7 +47,7 @@ enum tl_status tl_change_add(struct tl_workspace *ws, const struct tl_setting_ch
     char name[SEAL_TEXT];
     const struct tl_bytes sealed = tl_sealed_new(records, seal_name(name, change), change->values);
     const struct tl_hash hash = signed_part(name, sealed);
-    struct tl_sig sig;
+    struct tl_sig sig = {0};
     struct tl_cell cells[] = {tl_cell_text(change->reference),
                               tl_cell_int(0),
                               tl_cell_int(change->setting),

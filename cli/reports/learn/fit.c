@@ -7,17 +7,15 @@
 
 #include <math.h>
 
-enum {
-    WINDOW_DAYS = 728,
-    SHORT_WINDOW_DAYS = 364, /* if it has enough debts */
-    DEBTS_MAX = 10000,       /* more are sampled */
-    FACT_EPISODES_MAX = 4,   /* for each debt */
-    UNPAID_ROWS_MAX = 80000,
-    UNPAID_ROWS_PER_PAID = 10,
-    PAID_MIN = 30,
-    BELIEF_PAYMENTS = 150,
-    PRIOR_DAYS = 20, /* of a table's starting guess */
-};
+static constexpr int WINDOW_DAYS = 728;
+static constexpr int SHORT_WINDOW_DAYS = 364; /* if it has enough debts */
+static constexpr int DEBTS_MAX = 10000;       /* more are sampled */
+static constexpr int FACT_EPISODES_MAX = 4;   /* for each debt */
+static constexpr int UNPAID_ROWS_MAX = 80000;
+static constexpr int UNPAID_ROWS_PER_PAID = 10;
+static constexpr int PAID_MIN = 30;
+static constexpr int BELIEF_PAYMENTS = 150;
+static constexpr int PRIOR_DAYS = 20; /* of a table's starting guess */
 
 struct episode {
     size_t order; /* in which it was chosen */

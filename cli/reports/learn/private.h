@@ -97,7 +97,7 @@ void tl_spread_make(const struct tl_pay_days *days, double width, struct tl_spre
  * How all of a member's customers have paid lately.  It stands in for a new customer's
  * history, and follows changes that affect everyone. */
 
-enum { TL_CROWD_QUANTILES = 63 };
+static constexpr int TL_CROWD_QUANTILES = 63;
 #define TL_CROWD_UNPAID_MAX 0.99
 
 /* What a model stores. */
@@ -239,10 +239,8 @@ enum tl_learn_feature {
     TL_LEARN_FEATURES,
 };
 
-enum {
-    TL_LEARN_FEATURE_BINS = 64, /* at most */
-    TL_CONSTANT_VALUE = 3,      /* minus the log odds of a typical day */
-};
+static constexpr int TL_LEARN_FEATURE_BINS = 64; /* at most */
+static constexpr int TL_CONSTANT_VALUE = 3;      /* minus the log odds of a typical day */
 
 /* A feature adds `value` times the weight of its bin to the log odds.  Weights are penalized alike,
  * so a larger value lets a feature learn from fewer debts. */

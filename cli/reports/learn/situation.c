@@ -5,7 +5,7 @@
 
 #include <math.h>
 
-enum { PAY_DAYS_MAX = 30 }; /* that show a weekly or monthly payment run */
+static constexpr int PAY_DAYS_MAX = 30; /* that show a weekly or monthly payment run */
 
 int32_t tl_horizon_of(int32_t day, int32_t due)
 {

@@ -5,11 +5,9 @@
 
 #include <math.h>
 
-enum {
-    PERIOD_WEEKS = 4,      /* that share a fit, and are resampled together for cash */
-    NEW_DEBTS_MAX = 30000, /* of all weeks; more are sampled */
-    OPEN_DEBTS_MAX = 8000, /* of one week */
-};
+static constexpr int PERIOD_WEEKS = 4; /* that share a fit, and are resampled together for cash */
+static constexpr int NEW_DEBTS_MAX = 30000; /* of all weeks; more are sampled */
+static constexpr int OPEN_DEBTS_MAX = 8000; /* of one week */
 
 struct replay {
     const struct tl_learn_history *history;

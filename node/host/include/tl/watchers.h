@@ -17,11 +17,9 @@
 #include "tl/why.h"
 
 /* Beside TL_RIGHT_*, in the same 16 bits; no record holds them. */
-enum tl_watch_right {
-    TL_RIGHT_HEALTH = 1u << 11,  /* how the node is, and the members' */
-    TL_RIGHT_READERS = 1u << 12, /* the read log: who read what */
-    TL_RIGHTS_WATCHING = TL_RIGHT_HEALTH | TL_RIGHT_READERS
-};
+static constexpr unsigned TL_RIGHT_HEALTH = 1u << 11;  /* how the node is, and the members' */
+static constexpr unsigned TL_RIGHT_READERS = 1u << 12; /* the read log: who read what */
+static constexpr unsigned TL_RIGHTS_WATCHING = TL_RIGHT_HEALTH | TL_RIGHT_READERS;
 static_assert((TL_RIGHTS_WATCHING & TL_RIGHTS_SIGNED) == 0, "a right has one bit");
 /* Words of TL_RIGHT_* as member.txt has them, and then these. */
 extern const struct tl_names tl_grant_words;
