@@ -70,6 +70,23 @@ static void a_loan_asks_only_for_its_missed_installment(void **state)
     has(text(only(pass(0, "")), "text"), "$106.62 is past due");
 }
 
+static void what_is_paid_ahead_counts_toward_the_next_installment(void **state)
+{
+    (void)state;
+    start_loan();
+    tally("loan L-1 --rate 0 --installments 12 --first %s", day(30));
+    tally("pay L-1 30.00");
+    tally("invoice L-2 1200.00 --due %s --customer K2 --name Yarrow --email ap2@example.com",
+          day(30));
+    tally("loan L-2 --rate 0 --installments 12 --first %s", day(30));
+    tally("pay L-2 130.00");
+    for (int at_day = 20; at_day < 30; at_day++) {
+        morning(at_day, 11);
+        (void)pass(0, "");
+    }
+    has(text(only(all_emails()), "text"), "L-1", "$70.00");
+}
+
 static void a_loan_refuses_what_is_likely_a_slip(void **state)
 {
     static const char *const slips[][2] = {{"0.12", "less than one percent"},
@@ -100,10 +117,11 @@ static void a_loan_refuses_what_is_likely_a_slip(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {MEMBER_TEST(a_pledge_gets_two_reminders_in_400_days),
-                                       MEMBER_TEST(a_pledge_takes_no_demand),
-                                       MEMBER_TEST(a_loan_asks_only_for_its_missed_installment),
-                                       MEMBER_TEST(a_loan_refuses_what_is_likely_a_slip)};
+    const struct CMUnitTest tests[] = {
+        MEMBER_TEST(a_pledge_gets_two_reminders_in_400_days), MEMBER_TEST(a_pledge_takes_no_demand),
+        MEMBER_TEST(a_loan_asks_only_for_its_missed_installment),
+        MEMBER_TEST(what_is_paid_ahead_counts_toward_the_next_installment),
+        MEMBER_TEST(a_loan_refuses_what_is_likely_a_slip)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

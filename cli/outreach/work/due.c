@@ -51,13 +51,15 @@ static int64_t feature(const struct tl_case *c, enum tl_feature feature, int32_t
     return tl_case_feature(c, feature, today, &value) ? value : 0;
 }
 
-/* `next_minor` is the installment that a reminder before the due date is about. */
+/* `next_minor` is the installment that a reminder before the due date is about.  What was paid
+ * ahead counts toward it. */
 static int64_t asked_of(const struct tl_due *due, const struct tl_case *c, int64_t next_minor)
 {
     int64_t asked = tl_case_past_due(c) > 0 ? due->sums.owed_minor - c->advance_minor : 0;
+    const int64_t ahead = tl_greater(c->advance_minor - due->sums.owed_minor, 0);
 
     if (asked == 0 && due->kind == TL_DUE_PREDUE_REMINDER)
-        asked = next_minor < due->sums.owed_minor ? next_minor : due->sums.owed_minor;
+        asked = tl_lesser(tl_greater(next_minor - ahead, 0), due->sums.owed_minor);
     return asked;
 }
 
