@@ -260,6 +260,7 @@ void tl_submit_request(struct tl_node *node, struct tl_verify_job *check, struct
     reply->retry_ms = st == TL_ERR_FULL ? TL_API_RETRY_MS : 0;
     reply->reason = reason(text, sizeof text, node, check, st, recorded);
     tl_answer(node, check->mail->number, reply);
+    reply->reason = TL_BYTES_NONE; /* it pointed into this frame */
 }
 
 bool tl_requests_room(const struct tl_node *node)

@@ -185,7 +185,8 @@ static struct run *run_new(void)
     struct run *made =
         mmap(NULL, sizeof *made, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 
-    assert_true(made != MAP_FAILED);
+    if (made == MAP_FAILED)
+        abort();
     return made;
 }
 
