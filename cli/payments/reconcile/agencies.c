@@ -208,13 +208,16 @@ static bool commission_find(const struct agency_weights *w, int64_t *commission)
     return true;
 }
 
-/* Connected books say whether they have a collection as a payment. */
+/* Connected books say whether they have a collection as a payment.  One that staff typed is not
+ * the agency's. */
 static bool is_booked(const struct agency_weights *w)
 {
     return w->r->live != NULL &&
            tl_db_number(w->r->records->db,
-                        "SELECT 1 FROM sighting WHERE case_id = ? AND route || '' = 'books' AND"
-                        " linked = 1 AND kind = 'payment'",
+                        "SELECT 1 FROM sighting s WHERE case_id = ? AND route || '' = 'books' AND"
+                        " linked = 1 AND kind = 'payment' AND NOT EXISTS (SELECT 1 FROM sighting o"
+                        " WHERE o.case_id = s.case_id AND o.payment = s.payment AND"
+                        " o.route || '' = 'staff')",
                         TL_VALUES(TL_ID_TEXT(&w->c->id)), 0) != 0;
 }
 
@@ -315,7 +318,7 @@ void tl_list_agency_part_find(const struct tl_reconcile *r, struct tl_list_debt 
     if (row.open_minor > 0)
         d->agency = part_of(&w, last);
     /* The lag can end for that payment only if the row has all of the agency's money. */
-    if (r->live == NULL && tl_list_unremitted_minor(r, c) > 0 && d->agency.commission_minor == 0 &&
+    if (tl_list_unremitted_minor(r, c) > 0 && d->agency.commission_minor == 0 && !is_booked(&w) &&
         tl_list_unremitted_minor(r, c) < row.open_minor &&
         lacks_own_payment(&w, d->agency.held_minor))
         d->agency.held_minor = tl_list_unremitted_minor(r, c);
