@@ -41,6 +41,7 @@ struct payer {
     struct tl_json *overpaid_on; /* the amount and the day of each that has any */
     int64_t overpaid_minor;
     int64_t refunded_minor;  /* of that */
+    int32_t refunded_on;     /* the last time */
     int64_t recovered_minor; /* of the case that is being read, and not taken yet */
 };
 
@@ -150,7 +151,7 @@ static bool is_of_list(const struct tl_reconcile *r, const struct tl_cell *case_
                         TL_VALUES(*case_id, r->run.source), 0) != 0;
 }
 
-/* record, case_id, what was refunded */
+/* record, case_id, what was refunded, refunded_on */
 static bool take_case(struct payer *p, const struct tl_db_row *row)
 {
     struct tl_case c;
@@ -164,6 +165,7 @@ static bool take_case(struct payer *p, const struct tl_db_row *row)
     tl_json_add(p->overpaid, tl_json_int(over));
     p->overpaid_minor += over;
     p->refunded_minor += row->cell[2].number;
+    p->refunded_on = (int32_t)tl_greater(p->refunded_on, tl_row_int(row, "refunded_on"));
     if (over > 0)
         tl_json_add(p->overpaid_on, TL_OBJECT(TL_INT("minor", over), TL_INT("on", c.paid_on)));
     if ((charged_of(&c) <= 0 && c.written_back_minor == 0) ||
@@ -186,10 +188,11 @@ static void read_customer(struct payer *p, const char *customer)
     TL_EACH_ROW (
         row, p->r->book->db,
         "SELECT c.record, c.case_id, (SELECT CAST(coalesce(sum(p.amount_minor), 0) AS"
-        " BIGINT) FROM posting p WHERE p.case_id = c.case_id AND p.kind = 'refund') FROM"
-        " name n CROSS JOIN case_now c WHERE c.case_id = n.case_id AND n.customer = ? AND"
-        " c.currency = ? AND c.paid_minor > 0 AND c.party <> 0 AND c.undone = 0 AND c.owner ="
-        " (SELECT member FROM progress) ORDER BY c.opened_on, c.case_id",
+        " BIGINT) FROM posting p WHERE p.case_id = c.case_id AND p.kind = 'refund'), (SELECT"
+        " coalesce(max(p.day), 0) FROM posting p WHERE p.case_id = c.case_id AND p.kind ="
+        " 'refund') AS refunded_on FROM name n CROSS JOIN case_now c WHERE c.case_id = n.case_id"
+        " AND n.customer = ? AND c.currency = ? AND c.paid_minor > 0 AND c.party <> 0 AND c.undone"
+        " = 0 AND c.owner = (SELECT member FROM progress) ORDER BY c.opened_on, c.case_id",
         TL_VALUES(customer, p->row->debt->item->currency))
         if (!take_case(p, row))
             break;
@@ -278,10 +281,14 @@ static void spend(struct payer *p, struct tl_list_debt *row, enum fit fit)
     }
 }
 
-/* What is left of the row, if it is one of the ledger's overpayments. */
+/* What is left of the row, if it is one of the ledger's overpayments.  Money that came after the
+ * last refund may have the amount of one by chance. */
 static int64_t overpaid_part(const struct payer *p, const struct tl_list_debt *row)
 {
-    return is_overpayment(p, row->item) || is_dated_as_overpayment(p, row->item, false)
+    const bool later =
+        row->item->issued_on != TL_DATE_NONE && row->item->issued_on > p->refunded_on;
+
+    return (is_overpayment(p, row->item) && !later) || is_dated_as_overpayment(p, row->item, false)
                ? -row->item->open_minor - row->income_minor
                : 0;
 }
@@ -298,6 +305,7 @@ static int64_t spend_refunded(struct payer *p)
     for (size_t i = 0; i < p->rows; i++)
         kept += overpaid_part(p, p->row[i].debt);
     kept = tl_lesser(kept, tl_lesser(unlisted, p->refunded_minor));
+    /* The oldest come first, so a new row never takes the place of one that was refunded. */
     for (size_t i = 0; i < p->rows && kept > 0; i++) {
         const int64_t part = tl_lesser(kept, overpaid_part(p, p->row[i].debt));
 
@@ -365,7 +373,11 @@ static int in_order(const void *left, const void *right)
     const struct row *b = right;
     const int order = by_payer(a, b);
 
-    return order != 0 ? order : (a->debt > b->debt) - (a->debt < b->debt);
+    if (order != 0)
+        return order;
+    if (a->debt->item->issued_on != b->debt->item->issued_on)
+        return a->debt->item->issued_on < b->debt->item->issued_on ? -1 : 1;
+    return (a->debt > b->debt) - (a->debt < b->debt);
 }
 
 /* By the number that the reporting database has.  The caller frees it. */
