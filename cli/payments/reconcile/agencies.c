@@ -9,6 +9,7 @@
 #include "base/tell.h"
 #include "book/commissions.h"
 #include "gate/own_holds.h"
+#include "records/sightings.h"
 #include "remittance/incoming.h"
 
 #define NAMED_MAX 10u /* in warnings; one more counts the rest */
@@ -208,17 +209,22 @@ static bool commission_find(const struct agency_weights *w, int64_t *commission)
     return true;
 }
 
-/* Connected books say whether they have a collection as a payment.  One that staff typed is not
- * the agency's. */
+/* Connected books say whether they have a collection as a payment. */
 static bool is_booked(const struct agency_weights *w)
 {
-    return w->r->live != NULL &&
-           tl_db_number(w->r->records->db,
-                        "SELECT 1 FROM sighting s WHERE case_id = ? AND route || '' = 'books' AND"
-                        " linked = 1 AND kind = 'payment' AND NOT EXISTS (SELECT 1 FROM sighting o"
-                        " WHERE o.case_id = s.case_id AND o.payment = s.payment AND"
-                        " o.route || '' = 'staff')",
-                        TL_VALUES(TL_ID_TEXT(&w->c->id)), 0) != 0;
+    bool booked = false;
+
+    if (w->r->live != NULL)
+        TL_SIGHTINGS_WHERE (sighting, w->r->records->db,
+                            "case_id = ? AND route || '' = 'books' AND linked = 1 AND kind ="
+                            " 'payment'",
+                            TL_VALUES(TL_ID_TEXT(&w->c->id)))
+            booked =
+                booked || tl_db_number(w->r->book->db,
+                                       "SELECT 1 FROM payment WHERE case_id = ? AND payment = ? AND"
+                                       " received_by = agency LIMIT 1",
+                                       TL_VALUES(TL_ID_TEXT(&w->c->id), sighting->payment), 0) != 0;
+    return booked;
 }
 
 /* The row less `minor`, or an earlier one, is taken to show money that the agency has not sent. */
