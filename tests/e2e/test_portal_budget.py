@@ -26,6 +26,19 @@ def three_months(bridge):
     bridge.add("checking", "-99.00", "NOT YET", pending=True, posted=int(time.time()) - DAY)
 
 
+def rhythms(bridge, page):
+    """Each case has the days on which $1,200 came, and the monthly income."""
+    bridge.accounts["card"]["transactions"].clear()
+    bridge.add("card", "-800.00", "SHOP", posted=int(time.time()) - 80 * DAY)
+    for days_ago, income in ((range(1, 90, 14), "2600.00"), (range(10, 90, 14), "2600.00"), ((3, 18, 34, 49, 64, 79), "2400.00"),
+                             (range(6, 90, 7), "5200.00"), ((30, 61), "1200.00"), ((47, 61, 75, 89), "1600.00")):
+        bridge.accounts["checking"]["transactions"].clear()
+        for days in days_ago:
+            bridge.add("checking", "1200.00", f"PAYROLL {days}", posted=int(time.time()) - days * DAY)
+        filled = page.submit("Look once", bank_password=bridge.token())
+        same(dict(filled.form("Suggest a plan").pairs)["income"], income, f"the income from wages on {list(days_ago)}")
+
+
 def portal_budget(build, _):
     with (tempfile.TemporaryDirectory() as folder, Bridge(pathlib.Path(folder)) as bridge, Bridge(pathlib.Path(folder)) as unlisted,
           portaling.portal(build, DEBTS, f"budget_hosts: bridge.example {bridge.url.removeprefix('http://')}") as portal):
@@ -38,6 +51,7 @@ def portal_budget(build, _):
         same(dict(filled.form("Suggest a plan").pairs)["income"], "3171.43", "the income, without a refund")
         filled.submit("Suggest a plan").has("about $471.26 left")
         page.submit("Look once", 422, bank_password=token).has("used already")
+        rhythms(bridge, page)
         bridge.stalled_at = int(time.time()) - 45 * DAY
         page.submit("Look once", 422, bank_password=bridge.token()).has("could not read all")
         bridge.stalled_at = None

@@ -14,6 +14,8 @@
 #define MONTHS      3
 #define TRANSFER_S  (INT64_C(6) * TL_DAY_S)
 #define STALE_S     (INT64_C(7) * TL_DAY_S)
+#define YEAR_S      (INT64_C(365) * TL_DAY_S)
+#define SLIP_S      (INT64_C(4) * TL_DAY_S) /* by which a weekend and a holiday move a payday */
 #define TIMEOUT_MS  20000u
 #define ENTRIES_MAX 20000u
 
@@ -21,7 +23,8 @@ struct flow_entry {
     int64_t minor; /* 0: it is half of a transfer */
     int64_t time_s;
     size_t account;
-    bool refund; /* it lowers the spending, and is no income */
+    const char *description; /* borrowed from the answer */
+    bool refund;             /* it lowers the spending, and is no income */
 };
 struct flow_entries {
     struct flow_entry *item;
@@ -69,7 +72,8 @@ static bool read_account(struct flow_entries *all, const struct tl_json *account
             !tl_exact_amount(tl_json_get(one, "amount"), currency, &entry.minor) ||
             entry.minor > TL_AMOUNT_MAX || entry.minor < -TL_AMOUNT_MAX)
             return false;
-        entry.refund = is_refund(tl_json_get_str(one, "description"));
+        entry.description = tl_json_get_str(one, "description");
+        entry.refund = is_refund(entry.description);
         TL_APPEND(all->item, all->count, all->cap, entry);
     }
     return true;
@@ -100,23 +104,103 @@ static void drop_transfers(struct flow_entries *all)
                 a->minor = b->minor = 0;
 }
 
-/* A bank may give less than three months. */
-static struct tl_monthly_flow average(const struct flow_entries *all)
+static int sign_of(int64_t number)
 {
-    struct tl_monthly_flow flow = {0};
+    return (number > 0) - (number < 0);
+}
+
+/* A payer's description differs only in its dates and references. */
+static int by_series(const struct flow_entry *a, const struct flow_entry *b)
+{
+    const char *x = a->description;
+    const char *y = b->description;
+
+    if (a->account != b->account)
+        return a->account < b->account ? -1 : 1;
+    if (sign_of(a->minor) != sign_of(b->minor))
+        return a->minor < b->minor ? -1 : 1;
+    for (;; x++, y++) {
+        x += strspn(x, "0123456789");
+        y += strspn(y, "0123456789");
+        if (*x != *y || *x == '\0')
+            return (uint8_t)*x - (uint8_t)*y;
+    }
+}
+
+static int by_series_and_time(const void *one, const void *other)
+{
+    const struct flow_entry *a = one;
+    const struct flow_entry *b = other;
+    const int order = by_series(a, b);
+
+    return order != 0 ? order : sign_of(a->time_s - b->time_s);
+}
+
+/* The entries keep that rhythm from `since_s` until now. */
+static bool comes_every(const struct flow_entry *series, int64_t count, int64_t period_s,
+                        int64_t since_s)
+{
+    for (int64_t i = 1; i < count; i++)
+        if (llabs(series[i].time_s - series[0].time_s - i * period_s) > SLIP_S)
+            return false;
+    return count > 1 && series[0].time_s - since_s <= period_s + SLIP_S &&
+           tl_now_s() - series[count - 1].time_s <= period_s + SLIP_S;
+}
+
+/* Ninety days hold six or seven paychecks of two weeks, and two or three rents.  So what comes
+ * regularly counts by its rhythm. */
+static int64_t monthly_of(const struct flow_entry *series, int64_t count, int64_t months)
+{
+    static const int64_t times_a_year[] = {52, 26, 24, 12};
+    const int64_t span_s = series[count - 1].time_s - series[0].time_s;
+    int64_t least_miss_s = INT64_MAX;
+    int64_t times = 0;
+    int64_t sum = 0;
+
+    for (int64_t i = 0; i < count; i++)
+        sum += series[i].minor;
+    for (size_t i = 0; i < TL_COUNT(times_a_year); i++) {
+        const int64_t period_s = YEAR_S / times_a_year[i];
+        const int64_t miss_s = llabs(span_s - (count - 1) * period_s);
+
+        if (miss_s < least_miss_s &&
+            comes_every(series, count, period_s, tl_now_s() - months * MONTH_S)) {
+            least_miss_s = miss_s;
+            times = times_a_year[i];
+        }
+    }
+    return times != 0 ? sum / count * times / 12 : sum / months;
+}
+
+/* A bank may give less than three months. */
+static int64_t months_of(const struct flow_entries *all)
+{
     int64_t months = 1;
 
-    for (const struct flow_entry *e = all->item; e < all->item + all->count; e++) {
+    for (const struct flow_entry *e = all->item; e < all->item + all->count; e++)
         while (months < MONTHS && e->time_s < tl_now_s() - months * MONTH_S)
             months++;
-        if (e->minor > 0 && !e->refund)
-            flow.income_minor += e->minor;
+    return months;
+}
+
+static struct tl_monthly_flow average(struct flow_entries *all)
+{
+    const struct flow_entry *const end = all->item + all->count;
+    const int64_t months = months_of(all);
+    struct tl_monthly_flow flow = {0};
+
+    qsort(all->item, all->count, sizeof *all->item, by_series_and_time);
+    for (const struct flow_entry *from = all->item, *to = from; from < end; from = to) {
+        while (to < end && by_series(from, to) == 0)
+            to++;
+        if (from->minor > 0 && !from->refund)
+            flow.income_minor += monthly_of(from, to - from, months);
         else
-            flow.spending_minor -= e->minor;
+            flow.spending_minor -= monthly_of(from, to - from, months);
     }
-    if (flow.spending_minor < 0)
-        flow = (struct tl_monthly_flow){flow.income_minor - flow.spending_minor, 0};
-    return (struct tl_monthly_flow){flow.income_minor / months, flow.spending_minor / months};
+    return flow.spending_minor < 0
+               ? (struct tl_monthly_flow){flow.income_minor - flow.spending_minor, 0}
+               : flow;
 }
 
 static enum tl_status read_set(const struct tl_json *set, uint16_t currency,
