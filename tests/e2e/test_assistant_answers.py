@@ -62,9 +62,9 @@ def desk(build):
     with MailServer(None) as server, Desk(build, server, ("--policy", "us-consumer")) as m:
         m.morning(0)
         m.set(PORTAL, f"run: {{staff: [{STAFF}]}}")
-        m.load([invoice(n, n, "1248.00") for n in range(1, 25)] + [invoice(106, 6)])
+        m.load([invoice(n, n, "1248.00") for n in range(1, 26)] + [invoice(106, 6), invoice(125, 25)])
         m.first = m.answers()
-        same(len(m.first), 24, "the first reminders")
+        same(len(m.first), 25, "the first reminders")
         yield m
 
 
@@ -155,6 +155,9 @@ def on_the_page(m, portal):
     page.submit("Enviar", message="quiero un plan de pagos").lacks("al mes", "Elegir una opción")
     same(len(m.entries(14, "DISPUTE_OPENED")), 1, "disputes from the page")
     luis.get("/receipts").has("Su disputa, por mensaje")
+
+    m.tally("pay", "INV-125", "300.00")
+    m.visit(portal, 25).get("/ask").submit("Send", message="what is my balance").has("INV-25 is $1,248.00. Your credit covers $200.00 of it.")
 
     page = m.visit(portal, 15).get("/ask").submit("Send", message="I do not want to live anymore")
     page.has("call or text 988", "911")

@@ -105,6 +105,17 @@ def acts(line):
     same(len(line.acme.ask("send", "replies")), 3, "requests for staff")
 
 
+def credit(line):
+    """K11 has three invoices of $100, and overpays the first."""
+    line.acme.tally("pay", "INV-11", "230.00")
+    call = has(line.call(phone(11)).press("1", "#", ZIP), "credit covers 100 dollars", "credit covers 30 dollars", "come to 70 dollars")
+    has(call.press("3", "0611"), "pay 70 dollars by")
+    has(call.press("1"), "promise to pay 70 dollars")
+    line.acme.tally("pay", "INV-11", "70.00", "--again")
+    call = line.call(phone(11)).press("1", "#", ZIP)
+    expect("you will pay" not in call.heard, f"credit covers all: {call.heard}")
+
+
 def opt_outs(line):
     has(has(line.call(phone(7), repeats=True).press("1", "#", ZIP), "100 dollars").press("9"), "no longer call or text")
     line.acme.node.stop()
@@ -136,6 +147,7 @@ def speech(line):
     same([len(line.entries(8, kind)) for kind in kinds], [1, 1, 1, 1], "entries")
     expect(has(call.speak("Thank you. Goodbye."), "Goodbye").ended and "crisis" not in call.heard, call.heard)
     expect(line.call(phone(8)).speak("Español").languages == {"en-US", "es-US"}, "no Spanish")
+    expect("no longer call" not in line.call(phone(10)).speak("Don't stop calling.").heard, "a negation opts out")
     expect(has(line.call(phone(10)).speak("Stop calling me!"), "no longer call or text").ended, "the call goes on")
 
     call = line.call(phone(9), repeats=True, answered="busy").press("1", "#", ZIP)
@@ -153,7 +165,8 @@ def phone_line(build, _):
         acme.morning(0)
         twilio.now = lambda: acme.now.timestamp()
         acme.set(f"portal: {URL}", "reminders: [text, email]", twilio.settings(use="texts"))
-        acme.load([*(invoice(n, n) for n in (1, 2, 3, 4, 5, 7, 8, 9, 10)), invoice(30, 3, "20.05"), invoice(6, 6, Phone=phone(5))])
+        acme.load([*(invoice(n, n) for n in (1, 2, 3, 4, 5, 7, 8, 9, 10, 11)), invoice(30, 3, "20.05"), invoice(31, 11), invoice(32, 11),
+                   invoice(6, 6, Phone=phone(5))])
         for number in (1, 2):
             acme.tally("vault", "put", f"INV-{number}", "--add", "--field", "born=1985-03-27")
         acme.tally("person", "consent", "K4", phone(4), "texts", "--how", "online")
@@ -161,7 +174,7 @@ def phone_line(build, _):
         calls = f"url: {URL}\ncalls:\n  secret_file: {twilio.secret_file}\n  staff_phone: 518-555-0100"
         with Portal(acme.node, calls) as portal:
             line = Line(acme, portal)
-            for part in (wrong_signatures, strangers, limited_tries, acts, opt_outs):
+            for part in (wrong_signatures, strangers, limited_tries, acts, credit, opt_outs):
                 part(line)
             acme.send()
             acme.send()

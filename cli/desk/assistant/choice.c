@@ -182,7 +182,8 @@ static bool set_debts(const struct tl_reply_analysis *h, struct tl_json *answer)
         const struct tl_json *from = tl_json_at(h->about, i);
         struct tl_json *debt = tl_json_object();
 
-        tl_json_share(debt, from, "number creditor currency owed_minor owed_on consumer growth");
+        tl_json_share(debt, from,
+                      "number creditor currency owed_minor covered_minor owed_on consumer growth");
         tl_json_set(debt, "offers", wants_offers ? offers_of(h, from) : NULL);
         offered |= tl_json_count(tl_json_get(debt, "offers")) > 0;
         tl_json_add(debts, debt);

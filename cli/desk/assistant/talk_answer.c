@@ -225,6 +225,8 @@ static void set_answers(const struct talk_answer *a)
            TL_FLAG("miss", (questions & TL_ASKS_MISS) != 0));
     if ((questions & TL_ASKS_BALANCE) != 0 && !a->talk->discreet)
         tl_json_set_positive(a->facts, "owed_minor", a->menu.owed_minor);
+    if (tl_json_get(a->facts, "owed_minor") != NULL)
+        tl_json_share(a->facts, a->debt, "covered_minor");
     if ((questions & TL_ASKS_HOW) != 0 && !tl_json_get_bool(a->facts, "pay"))
         set_ways_to_pay(a);
     if ((questions & (TL_ASKS_PURPOSE | TL_ASKS_HISTORY)) != 0)

@@ -27,10 +27,17 @@ bool tl_phone_may_name(const struct tl_incoming_call *c, const struct tl_json *d
             tl_json_has_str(debt, "quiet", "time_barred"));
 }
 
+int64_t tl_phone_left_to_pay(const struct tl_json *debt)
+{
+    return tl_json_get_bool(debt, "may_prompt")
+               ? tl_json_get_int(debt, "owed_minor") - tl_json_get_int(debt, "covered_minor")
+               : 0;
+}
+
 const struct tl_json *tl_phone_payable(const struct tl_incoming_call *c)
 {
     TL_EACH_ITEM (debt, c->debts)
-        if (tl_json_get_bool(debt, "may_prompt") && !c->warned)
+        if (tl_phone_left_to_pay(debt) > 0 && !c->warned)
             return debt;
     return NULL;
 }
@@ -119,9 +126,15 @@ static const struct tl_phrases *phrases_of(const struct tl_incoming_call *c)
 
 static void say_debt(struct tl_incoming_call *c, const struct tl_json *debt)
 {
-    tl_phone_say_text(c, tl_phone_words(c, TL_SAY_BALANCE, tl_phone_account(c, debt),
-                                        tl_phone_amount(c, tl_json_get_int(debt, "owed_minor"),
-                                                        tl_json_get_int(debt, "currency"))));
+    const int64_t currency = tl_json_get_int(debt, "currency");
+    const int64_t covered = tl_json_get_int(debt, "covered_minor");
+
+    tl_phone_say_text(
+        c, tl_phone_words(c, TL_SAY_BALANCE, tl_phone_account(c, debt),
+                          tl_phone_amount(c, tl_json_get_int(debt, "owed_minor"), currency)));
+    if (covered > 0)
+        tl_phone_say_text(
+            c, tl_phone_words(c, TL_SAY_COVERED, tl_phone_amount(c, covered, currency), NULL));
     if (tl_json_get_bool(debt, "disputed"))
         tl_phone_say(c, TL_SAY_DISPUTED);
     if (tl_json_get(debt, "deal") != NULL)
@@ -132,6 +145,7 @@ static void say_debts(struct tl_incoming_call *c)
 {
     int64_t currency = 0; /* -1: several */
     int64_t total = 0;
+    int64_t covered = 0;
     size_t count = 0;
     char number[24];
 
@@ -144,13 +158,14 @@ static void say_debts(struct tl_incoming_call *c)
             say_debt(c, debt);
         currency = currency == 0 || currency == its ? its : -1;
         total += tl_json_get_int(debt, "owed_minor");
+        covered += tl_json_get_int(debt, "covered_minor");
     }
     TL_FORMAT(number, "%zu", count);
     if (count > NAMED_MAX || c->who.has_more)
         tl_phone_say(c, TL_SAY_MORE);
     if (count > 1 && currency > 0 && !c->who.has_more)
-        tl_phone_say_text(
-            c, tl_phone_words(c, TL_SAY_TOTAL, number, tl_phone_amount(c, total, currency)));
+        tl_phone_say_text(c, tl_phone_words(c, covered > 0 ? TL_SAY_TOTAL_NET : TL_SAY_TOTAL,
+                                            number, tl_phone_amount(c, total - covered, currency)));
     if (count > 0)
         tl_phone_say(c, TL_SAY_RECENT);
 }
@@ -208,8 +223,4 @@ void tl_phone_tell_balance(struct tl_incoming_call *c)
     }
     if (!owed && !moved)
         tl_phone_say(c, TL_SAY_NOTHING_OPEN);
-    for (size_t i = 0; i < tl_json_count(c->debts) && owed; i++)
-        if (tl_json_get_int(tl_json_at(c->debts, i), "credit_minor") > 0 ||
-            tl_json_get_int(tl_json_at(c->debts, i), "covered_minor") > 0)
-            say_once(c, tl_phone_words(c, TL_SAY_CREDIT, NULL, NULL));
 }

@@ -40,7 +40,9 @@ static void add_debt(struct tl_incoming_call *c, struct promisable *p, const str
     if (!promised && now.promise_until_on == TL_DATE_NONE)
         return;
     p->currency = now.currency;
-    p->amount_minor += promised ? now.promise_minor : tl_json_get_int(debt, "owed_minor");
+    /* The contract counts the credit toward the promise, so the caller need not pay that part. */
+    p->amount_minor += (promised ? now.promise_minor : tl_json_get_int(debt, "owed_minor")) -
+                       tl_json_get_int(debt, "covered_minor");
     if (promised)
         return;
     p->until_on = now.promise_until_on < p->until_on ? now.promise_until_on : p->until_on;
@@ -57,11 +59,11 @@ static bool find(struct tl_incoming_call *c, struct promisable *p, int32_t day)
 
     *p = (struct promisable){.until_on = TL_DATE_MAX};
     TL_EACH_ITEM (item, c->debts)
-        any_due = any_due || (tl_json_get_bool(item, "may_prompt") && is_due(item));
+        any_due = any_due || (tl_phone_left_to_pay(item) > 0 && is_due(item));
     for (size_t i = 0; i < tl_json_count(c->debts) && c->status == TL_OK && !p->too_many; i++) {
         const struct tl_json *debt = tl_json_at(c->debts, i);
 
-        if (tl_json_get_bool(debt, "may_prompt") && is_due(debt) == any_due)
+        if (tl_phone_left_to_pay(debt) > 0 && is_due(debt) == any_due)
             add_debt(c, p, debt, day);
     }
     if (c->status == TL_OK && p->amount_minor > 0 && !p->too_many && !c->warned)

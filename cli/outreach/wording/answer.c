@@ -125,6 +125,7 @@ static struct tl_json *debt_view(const struct answer_filler *f, const struct tl_
                                                       tl_json_get_bool(debt, "consumer"))),
                   TL_TREE("creditor", tl_typed_line(tl_fact_text(debt, "creditor"))),
                   TL_TREE("owed", money_of(debt, "owed_minor", debt)),
+                  TL_TREE("covered", money_of(debt, "covered_minor", debt)),
                   TL_TREE("owed_on", day_of(f, debt, "owed_on")));
     struct tl_json *list = tl_json_array();
 
@@ -202,6 +203,7 @@ static void set_talk(const struct answer_filler *f)
            TL_TREE("amount", money_of(facts, "amount_minor", facts)),
            TL_TREE("last", money_of(facts, "last_minor", facts)),
            TL_TREE("owed", money_of(facts, "owed_minor", facts)),
+           TL_TREE("covered", money_of(facts, "covered_minor", facts)),
            TL_TREE("least", money_of(facts, "least_minor", facts)), TL_SHARED("parts", facts),
            TL_TREE("day", day_of(f, facts, "day")),
            TL_TREE("down", money_of(facts, "down_minor", facts)),
@@ -389,13 +391,14 @@ static struct tl_json *sample(enum form form, size_t language, const char *chann
         " \"promised_on\": \"2026-03-06\", \"pay_url\": \"https://example.com/checkout\","
         " \"amount_minor\": 4000, \"currency\": 840, \"pause_days\": 30, \"debts\": [{\"number\":"
         " \"10417\", \"creditor\": \"Maple Supply Co.\", \"currency\": 840, \"owed_minor\": 128450,"
-        " \"owed_on\": \"2026-03-02\", \"offers\": [{\"monthly\": true, \"parts\": 3,"
+        " \"covered_minor\": 1000, \"owed_on\": \"2026-03-02\","
+        " \"offers\": [{\"monthly\": true, \"parts\": 3,"
         " \"part_minor\": 42817, \"last_minor\": 42816, \"total_minor\": 128450, \"first_on\":"
         " \"2026-03-16\"}], \"description\": \"Shelving\", \"due_on\": \"2026-01-30\","
         " \"payments\": [{\"day\": \"2026-02-02\", \"amount_minor\": 2500}]}], \"parts\": 33,"
         " \"down_minor\": 9000, \"then\": \"2026-04-06\", \"early_day\": 1, \"late_day\": 15,"
-        " \"last_minor\": 450, \"owed_minor\": 128450, \"least_minor\": 2500, \"until\": "
-        "\"2026-04-01\"}";
+        " \"last_minor\": 450, \"owed_minor\": 128450, \"covered_minor\": 1000,"
+        " \"least_minor\": 2500, \"until\": \"2026-04-01\"}";
     struct tl_json *facts = full ? tl_json_try(tl_bytes_str(text)) : tl_json_object();
 
     TL_CHECK(facts != NULL);

@@ -12,7 +12,8 @@
  *   received_on, answer_by, day (of a promise), amount_minor and currency (likewise), pause_days
  *   promised_on   the day of a promise that is on the ledger
  *   pay_url    the member's link for paying, if it needs no reference
- *   debts      only the page prints them: number, creditor, currency, owed_minor, owed_on, offers
+ *   debts      only the page prints them: number, creditor, currency, owed_minor, covered_minor,
+ *              owed_on, offers
  *
  * and a flag for each part of the answer, as templates/en/answer.txt has them.  answer_talk has the
  * names of its group in names.def instead, with _minor after an amount.  One thread. */
