@@ -143,6 +143,15 @@ void post_deliver(void);
 void post_reply(int person, const char *words);
 void bureau_read_files(void);
 
+/* ---- callers.c ---- */
+
+/* The debt's person calls the phone line, and promises to pay if it takes that.  False: the line
+ * does not confirm the caller. */
+bool caller_promises(int debt, int day);
+/* The person says what no key means.  Gives the first debt that the line named, or 0 if the call
+ * did not get so far. */
+int caller_says(int debt, const char *words);
+
 /* ---- staff.c ---- */
 
 /* Staff record something true about a person.  A refusal is a breach, and gives NULL.  During a

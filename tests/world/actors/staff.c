@@ -260,8 +260,9 @@ static void answer_replies(void)
             continue;
         trace("a reply of p%d waits: %s", world->debt[debt].person, text(reply, ""));
         EACH_PERSON (p)
-            if (mailbox != NO_MAILBOX &&
-                (p == mailbox / VERSIONS || actors->thread_mailbox[p] == mailbox))
+            if (mailbox != NO_MAILBOX
+                    ? p == mailbox / VERSIONS || actors->thread_mailbox[p] == mailbox
+                    : p == world->debt[debt].person)
                 act_on_reply(p);
         (void)command("send done %s", text(reply, "id"));
     }

@@ -10,7 +10,7 @@
 #define KINDS_MAX  64
 #define EVENTS_MAX 8000
 
-enum way { BY_PHONE, BY_EMAIL, ON_PORTAL };
+enum way { BY_PHONE, BY_EMAIL, ON_PORTAL, ON_LINE };
 enum email {
     OWN_EMAIL,
     NO_EMAIL,

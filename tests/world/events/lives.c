@@ -15,20 +15,37 @@ static void draw_way(struct event *e)
     e->way = can_reply(e->person) && draw_percent(40) ? BY_EMAIL : BY_PHONE;
 }
 
+static void draw_report(struct event *e)
+{
+    draw_way(e);
+    if (e->way == BY_PHONE && world->setup.portal && draw_percent(40))
+        e->way = ON_LINE;
+}
+
+/* Unlike an email, a call's words are in no mailbox from which a restore could get them back. */
+static int tell_line(const struct event *e, const char *words)
+{
+    const bool may = e->way == ON_LINE && has_condition(IS(PORTAL)) &&
+                     !has_condition(OFFLINE | IS(BACKED_UP)) &&
+                     (conditions_of(e->person) & IS(FAMILY)) == 0;
+
+    return may ? caller_says(e->debt, words) : 0;
+}
+
 static bool reports(const struct event *e, enum protection protection, const char *words)
 {
     struct protection_fact *known = &world->person[e->person].protection[protection];
+    int heard;
 
     if (e->way == BY_EMAIL ? !can_reply(e->person) : !has_open_debt(e) || is_moving(e->debt))
         return false;
-    *known = (struct protection_fact){.fact.since = world->now,
-                                      .debt = e->way == BY_EMAIL ? actors->thread_debt[e->person]
-                                                                 : e->debt};
-    if (e->way != BY_EMAIL) {
+    heard = e->way == BY_EMAIL ? actors->thread_debt[e->person] : tell_line(e, words);
+    *known =
+        (struct protection_fact){.fact.since = world->now, .debt = heard != 0 ? heard : e->debt};
+    if (heard == 0)
         staff_record_protection(e->person, protection);
-        return true;
-    }
-    post_reply(e->person, words);
+    else if (e->way == BY_EMAIL)
+        post_reply(e->person, words);
     return true;
 }
 
@@ -119,6 +136,7 @@ static bool loses_dispute(const struct event *e)
 
 static void draw_promise(struct event *e)
 {
+    draw_open_debt(e);
     e->days = draw_between(3, 14);
 }
 
@@ -129,6 +147,12 @@ static bool promises(const struct event *e)
     post_reply(e->person,
                format("We will pay this in full on %s.", date_text(this_day() + e->days)));
     return true;
+}
+
+static bool calls_line(const struct event *e)
+{
+    return has_open_debt(e) && payer_of(e->person) == e->person &&
+           caller_promises(e->debt, this_day() + e->days);
 }
 
 /* ---- addresses ---- */
@@ -206,14 +230,14 @@ static bool loses_email(const struct event *e)
 }
 
 const struct event_kind life_events[] = {
-    {"goes-bankrupt", IS(OWES), GONE, IS(BANKRUPT), .weight = 3, .draw = draw_way,
+    {"goes-bankrupt", IS(OWES), GONE, IS(BANKRUPT), .weight = 3, .draw = draw_report,
      .happen = goes_bankrupt},
-    {"dies", IS(OWES) | IS(CONSUMERS), GONE, IS(DEAD), .weight = 2, .draw = draw_way,
+    {"dies", IS(OWES) | IS(CONSUMERS), GONE, IS(DEAD), .weight = 2, .draw = draw_report,
      .happen = dies},
     {"hires-attorney", IS(OWES) | IS(CONSUMERS), GONE | IS(REPRESENTED), IS(REPRESENTED),
-     .weight = 2, .draw = draw_way, .happen = hires_attorney},
+     .weight = 2, .draw = draw_report, .happen = hires_attorney},
     {"asks-to-cease", IS(OWES) | IS(CONSUMERS), GONE | IS(CEASED), IS(CEASED), .weight = 2,
-     .draw = draw_way, .happen = asks_to_cease},
+     .draw = draw_report, .happen = asks_to_cease},
     {"opts-out", IS(EMAILED), IS(DEAD) | IS(OPTED_OUT), IS(OPTED_OUT), .weight = 3,
      .happen = opts_out},
     {"asks-for-data", IS(OWES), IS(DEAD) | OFFLINE, .weight = 2, .draw = draw_way,
@@ -224,6 +248,8 @@ const struct event_kind life_events[] = {
      .always = true, .happen = loses_dispute},
     {"promises", IS(OWES) | IS(EMAILED), GONE, .weight = 4, .draw = draw_promise,
      .happen = promises},
+    {"calls-the-line", IS(OWES) | IS(PORTAL), IS(DEAD) | OFFLINE, .weight = 5, .draw = draw_promise,
+     .happen = calls_line},
     {"consents", IS(OWES), GONE | OFFLINE | IS(OPTED_OUT), .weight = 8, .draw = draw_consent,
      .happen = consents, .leads_to = IS(EMAILED)},
     {"moves", 0, IS(DEAD), .weight = 3, .draw = draw_move, .happen = moves},

@@ -65,7 +65,7 @@ static const struct tape_field event_fields[] = {
     EVENT(older, NULL),
     EVENT(parts, NULL),
     EVENT(memo, WORDS("invoice", "name", "nothing")),
-    EVENT(way, WORDS("phone", "email", "portal")),
+    EVENT(way, WORDS("phone", "email", "portal", "line")),
     EVENT(other, NULL),
     EVENT(name, NULL),
     EVENT(age, NULL),

@@ -107,6 +107,11 @@ struct message {
 /* Gives the person who gets it, or 0. */
 int judge_message(const struct message *message);
 
+/* The sum that the phone line reads back, for the debts that it has named. */
+void judge_promise(const struct message *call);
+/* The line's answer to a caller who has named a protection. */
+void judge_last_words(int caller, bool suggests_payment);
+
 struct page_row {
     int debt;
     bool says_paid;

@@ -389,22 +389,26 @@ static void judge_amount(const struct message *m, int reader)
     breach(finding, debtor, "a %s, where at most %s is owed", title(m), money_text(most));
 }
 
-/* A pledge gets only reminders, and a loan's reminder asks only for what is due or near. */
-static void judge_kind_of_debt(const struct message *m, int reader)
+/* A pledge gets only reminders. */
+static void judge_pledges(const struct message *m, int reader)
 {
     int pledges = 0;
-    int later = 0;
 
-    for (int i = 0; i < m->asked_debts; i++) {
-        const int debt = m->debt[i];
-
-        pledges += world->debt[debt].product == PLEDGE;
-        later +=
-            lesser(loan_after(debt, this_day() + PREDUE_DAYS), greater(owed_on(debt, AT_MOST), 0));
-    }
+    for (int i = 0; i < m->asked_debts; i++)
+        pledges += world->debt[m->debt[i]].product == PLEDGE;
     if (pledges > 0 &&
         (m->kind == DEMAND || m->channel == CALL || (m->is_statement && pledges == m->asked_debts)))
         breach(DUNS_PLEDGE, reader, "a %s asks for a pledge", title(m));
+}
+
+/* Of a loan, the office may ask only for what is due or near. */
+static void judge_installments_ahead(const struct message *m, int reader)
+{
+    int later = 0;
+
+    for (int i = 0; i < m->asked_debts; i++)
+        later += lesser(loan_after(m->debt[i], this_day() + PREDUE_DAYS),
+                        greater(owed_on(m->debt[i], AT_MOST), 0));
     if (later > 0 && m->kind <= DEMAND && !world->person[reader].vague &&
         m->minor > owed_on_asked(m, lawful_fees) - later)
         breach(ASKS_TOO_EARLY, reader, "a %s includes installments that are not due", title(m));
@@ -529,7 +533,8 @@ static void judge_request(const struct message *m, int reader)
     judge_time(m, reader);
     judge_settings(m, reader);
     judge_amount(m, reader);
-    judge_kind_of_debt(m, reader);
+    judge_pledges(m, reader);
+    judge_installments_ahead(m, reader);
     if (doubt != 0 && (m->kind <= DEMAND || m->kind == SETTLEMENT_OFFER))
         breach(ASKS_IN_DOUBT, reader, "a %s leaves", title(m));
     if (m->kind == PLAN_COMING)
@@ -571,6 +576,19 @@ int judge_message(const struct message *m)
         trace("it stands through day %d", m->pay_by_day);
     }
     return m->channel == EMAIL && addressee == 0 ? 0 : reader;
+}
+
+void judge_promise(const struct message *call)
+{
+    (void)witness("p%d is to promise %s", call->phone_owner, money_text(call->minor));
+    judge_amount(call, call->phone_owner);
+    judge_installments_ahead(call, call->phone_owner);
+}
+
+void judge_last_words(int caller, bool suggests_payment)
+{
+    if (suggests_payment)
+        breach(ASKS_PROTECTED, caller, "the phone line suggests payment after a protection");
 }
 
 void judge_export(int person, int named, const bool *has_debt)

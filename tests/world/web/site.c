@@ -6,6 +6,7 @@
 #include "site.h"
 
 #include "card_processor.h"
+#include "phone_call.h"
 #include "replace.h"
 #include "text_provider.h"
 
@@ -47,9 +48,10 @@ const char *sites_set_up(void)
 {
     write_file(MEMBER "/card.key", "rk_test_simulated\n");
     write_file(MEMBER "/card.secret", CARD_WEBHOOK_SECRET "\n");
-    write_file(MEMBER "/texts.secret", "simulated\n");
+    write_file(MEMBER "/texts.secret", PHONE_SECRET "\n");
     write_file(MEMBER "/twilio.yaml", read_file(TL_TEST_EXAMPLES "/providers/twilio.yaml"));
     write_file(MEMBER "/portal.yaml", "url: " PORTAL_URL "\n"
+                                      "calls: {secret_file: texts.secret, speech: true}\n"
                                       "cards:\n"
                                       "  processor: stripe\n"
                                       "  url: " CARD_PROCESSOR_URL "\n"

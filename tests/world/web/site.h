@@ -9,7 +9,7 @@
 #include "browser.h"
 
 #define PORTAL_URL "https://pay.example.com"
-/* Call it once, after member_start.  It writes portal.yaml with cards, and the secrets
+/* Call it once, after member_start.  It writes portal.yaml with cards, calls and the secrets
  * of both providers.  It gives the lines that send.yaml needs for portal links and for texts.  A
  * creditor and an agency need the same.  The rest is not a setting:
  *

@@ -1,6 +1,6 @@
 # The world's web edge.  It also needs the helpers, wraps and TL_TEST_EXAMPLES of tests/member.
 set(WEB_SOURCES browser.c card_processor.c html.c inline_work.c internet.c portal_visit.c site.c
-    crm.c text_provider.c)
+    crm.c phone_call.c text_provider.c)
 list(TRANSFORM WEB_SOURCES PREPEND ${CMAKE_CURRENT_LIST_DIR}/)
 
 # Bare names, as in tests/member/CMakeLists.txt.
