@@ -6,9 +6,8 @@
 
 #include "base/mem.h"
 #include "records/connection_holds.h"
+#include "records/list_holds.h"
 #include "records/moves.h"
-
-#define RUN "run "
 
 /* A higher amount or an earlier due date leaves us asking for too little, which harms nobody. */
 static const char *change_of(const struct tl_list_debt *debt)
@@ -57,9 +56,7 @@ static bool wait_of(const struct tl_list_debt *debt, char text[TL_HOLD_TEXT])
             "the list or the books fell by another amount than a recent payment, so that may be a "
             "credit, with the payment still to be booked");
     else if (d->lacks_return)
-        (void)snprintf(text, TL_HOLD_TEXT,
-                       "the list still has it as paid after its payment came back, so another "
-                       "payment may have taken that one's place");
+        (void)snprintf(text, TL_HOLD_TEXT, TL_LIST_LACKS_RETURN);
     return change != NULL || d->awaits_return || d->falls_short || d->lacks_return;
 }
 
@@ -85,11 +82,12 @@ struct wait_search {
 
 static bool is_ours(const struct wait_search *f, const char *subject)
 {
-    if (strncmp(subject, RUN, strlen(RUN)) != 0)
+    if (strncmp(subject, TL_RUN_SUBJECT, strlen(TL_RUN_SUBJECT)) != 0)
         return strcmp(subject, f->subject) == 0;
-    return tl_db_number(f->r->records->db, "SELECT 1 FROM run WHERE number = ? AND source = ?",
-                        TL_VALUES(strtoll(subject + strlen(RUN), NULL, 10), f->r->run.source),
-                        0) != 0;
+    return tl_db_number(
+               f->r->records->db, "SELECT 1 FROM run WHERE number = ? AND source = ?",
+               TL_VALUES(strtoll(subject + strlen(TL_RUN_SUBJECT), NULL, 10), f->r->run.source),
+               0) != 0;
 }
 
 static void put(const struct tl_reconcile *r, const struct tl_id *debt, const char *subject,
@@ -125,7 +123,7 @@ static void holds_follow(const struct wait_search *f)
 
 static const char *run_subject(char out[TL_CONNECTION_SUBJECT], int64_t run)
 {
-    (void)snprintf(out, TL_CONNECTION_SUBJECT, RUN "%" PRId64, run);
+    (void)snprintf(out, TL_CONNECTION_SUBJECT, TL_RUN_SUBJECT "%" PRId64, run);
     return out;
 }
 
