@@ -359,9 +359,9 @@ static void enter_check(const struct transaction *t)
 }
 
 /* They look the decrease up in the books, and enter what it was. */
-static void answer_agency_doubts(void)
+static void answer_agency_doubts(const struct tl_json *holds)
 {
-    EACH (hold, where(listing("automation --each"), "cause", "position_question")) {
+    EACH (hold, where(holds, "cause", "position_question")) {
         int debt;
 
         if (strstr(text(hold, "text"), "an agency has collected") == NULL)
@@ -376,6 +376,31 @@ static void answer_agency_doubts(void)
                 t->returned.since == 0)
                 enter_check(t);
         }
+    }
+}
+
+/* The office has left a payment from a stall to them.  As the manual says, they enter what the debt
+ * lacks, and dismiss the stored entry. */
+static void answer_stored_payments(const struct tl_json *holds)
+{
+    EACH (hold, where(holds, "cause", "fact_waits")) {
+        const char *lead = "the stored PAYMENT of ";
+        const char *words = text(hold, "text");
+        int person;
+
+        if (!starts_with(words, lead))
+            continue;
+        person = world->debt[debt_named(text(tally("case show %s", text(hold, "case")), "number"))]
+                     .person;
+        for (int i = greater(actors->journal_lines - JOURNAL_LINES, 0); i < actors->journal_lines;
+             i++) {
+            struct journal_line *line = &actors->journal[i % JOURNAL_LINES];
+
+            if (line->person == person && starts_with(line->text, "pay ") &&
+                strstr(line->text, format("--date %.10s", words + strlen(lead))) != NULL)
+                (void)give(line);
+        }
+        (void)command("automation dismiss %s", text(hold, "case"));
     }
 }
 
@@ -448,8 +473,12 @@ void staff_work(void)
     bank_work_inbox();
     if (world->setup.role == ROLE_SUPPLIER && has_condition(IS(BANK_FILES)))
         advice_answer_deductions();
-    if (world->setup.partner)
-        answer_agency_doubts();
+    if (world->setup.partner) {
+        const struct tl_json *holds = listing("automation --each");
+
+        answer_agency_doubts(holds);
+        answer_stored_payments(holds);
+    }
     status = listing("send status");
     if (count(where(status, "topic", "replies")) > 0)
         answer_replies();
