@@ -22,7 +22,7 @@ RELEASES = 7a17442 bba9788 d0711702 83a236f0
 CI_PASSED = af7c3fb30
 
 .DEFAULT_GOAL := help
-.PHONY: help build check ahead more core long long-parts test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage world chaos properties mutation bench coverage postgres dovecot api connections stripe browser demo demo-stop deb clean
+.PHONY: help build install check ahead more core long long-parts test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage world chaos properties mutation bench coverage postgres dovecot api connections stripe browser demo demo-stop deb clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  make \1|\2/p' Makefile | column -t -s '|' 2>/dev/null \
@@ -41,6 +41,11 @@ released = JOBS=$(JOBS) tests/tools/build_release.sh $(1) || [ $$? -eq 77 ]
 
 build: ## build the programs (release): build/release/cli/tally, build/release/node/tallyd
 	$(call built,release,,,programs)
+
+# With the CMake that built them, which sudo's PATH may lack.
+install: ## install what `make build` made, below PREFIX=/usr/local
+	@test -f build/release/CMakeCache.txt || { echo 'nothing is built yet: run make build first' >&2; exit 2; }
+	"$$(sed -n 's/^CMAKE_COMMAND:INTERNAL=//p' build/release/CMakeCache.txt)" --install build/release $(if $(PREFIX),--prefix "$(PREFIX)")
 
 check: ## build with every check on and test every feature at a small size
 	$(call built,dev)

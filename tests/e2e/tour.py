@@ -1,6 +1,6 @@
 """What README.md, docs/start/tour.md and docs/start/one-case.md tell people to type, typed; `tally demo` on the shipped portfolio.
 
-A page's console blocks are run in one shell by the programs that `cmake --install` puts in place.  What they print
+A page's console blocks are run in one shell by the programs that `make install` puts in place.  What they print
 must be what the page says: `...` on a line of its own stands for any lines but errors, at the end of a line for the
 rest of it.  TALLY_BLESS=1 writes today's output where the page says something else, and leaves out what it left out.
 At the small size the demo has a sample of the portfolio, and counts and leaf numbers are not compared.
@@ -89,7 +89,7 @@ def type_line(line, build, where):
     """One command of an `sh` block, with this build and below `where`; make only says what it would run, as it
     would install packages and build a second time, and what it says of the demo is run here."""
     words = line.removeprefix("sudo ").split()
-    if words[:2] == ["cmake", "--install"]:
+    if words == ["make", "install"]:
         with open(os.path.join(build, "install.lock"), "w", encoding="ascii") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)  # an install writes into the build directory, so two at once can fail
             ran(["cmake", "--install", build, "--prefix", where], ROOT)
@@ -225,5 +225,5 @@ def tour(build, _rng):
 
 def life(build, _rng):
     """A-CASE runs as written and prints what it shows."""
-    count = run_page("start/one-case.md", os.path.abspath(build), ["sudo cmake --install build/release"])
+    count = run_page("start/one-case.md", os.path.abspath(build), ["sudo make install"])
     print(f"{count} commands of one debt's life, as the page says")

@@ -480,10 +480,8 @@ installed() {
     git -C "$builder/srv/tallystick" checkout -q -B main
     holds "git clone" root_run "$builder" git clone -q file:///srv/tallystick /srv/clone
     # shellcheck disable=SC2086  # several variables, or none
-    holds "it builds and installs" root_run "$builder" env $compiler sh -ec 'cd /srv/clone
-        cmake --preset release -DBUILD_TESTING=OFF
-        cmake --build build/release
-        cmake --install build/release --prefix /opt/tallystick'
+    holds "it builds" root_run "$builder" env $compiler make -C /srv/clone build
+    holds "and installs" root_run "$builder" make -C /srv/clone install PREFIX=/opt/tallystick
     rm -rf "$builder/srv/clone" "$builder/srv/tallystick"
     root_run "$builder" useradd -m somebody
     invoices >"$builder/home/somebody/invoices.csv"
