@@ -334,6 +334,18 @@ def ties_out(s):
     expect(s.node.run("card", "list", check=False).returncode == 8, "a reversal by hand goes unnoticed")
 
 
+def pays_what_a_loan_lacks(s):
+    s.node.run("invoice", "L-1", "1200.00", "--date", str(s.date(-30)), "--due", str(s.date(s.day + 1)), "--customer", "C20", "--name", "Lee Lund",
+               "--street", "1 Oak Street", "--city", "Austin", "--state", "TX", "--zip", portaling.ZIP)
+    s.node.run("loan", "L-1", "--rate", "0", "--installments", "12", "--first", str(s.date(s.day + 1)), "--every", "week")
+    s.portal.sign_in("L-1").get("/account").has("$1,200.00").lacks("past due")
+    s.go(s.day + 10)
+    s.node.run("day", "close", "--until", str(s.date(s.day - 1)))
+    lee = s.portal.sign_in("L-1")
+    lee.get("/account").has("$1,200.00", "Of that, $200.00 is past due")
+    lee.get("/pay").has("What is past due").submit("Review payment", pick="next").has("$200.00")
+
+
 def portal_cards(build, rng):
     with shop(build, DEBTS) as s:
         maya = pays_once(s, build)
@@ -349,6 +361,7 @@ def portal_cards(build, rng):
         keeps_refunds_that_a_list_lacks(s)
         refunds_credit_that_a_list_moved(s)
         ties_out(s)
+        pays_what_a_loan_lacks(s)
         s.portal.stop()
         s.portal.settings.write_text(portaling.SETTINGS)
         s.portal.start().sign_in("A-1", "es").get("/pay").has("Cómo pagar", "(518) 555-0100", "12 Mill Road")

@@ -130,6 +130,17 @@ static void an_unclear_promise_stays_with_staff(void **state)
     assert_int_equal(entries(2, "PROMISE_TO_PAY") + entries(3, "PROMISE_TO_PAY"), 0);
 }
 
+static void a_borrowers_promise_is_not_taken_for_the_whole_loan(void **state)
+{
+    (void)state;
+    start(2);
+    tally("loan INV-2 --rate 0 --installments 4 --first %s", days_after(FIRST_DAY, 3));
+    writes(2, "We will pay on June 16.", NULL);
+    (void)pass(0, "");
+    assert_int_equal(entries(2, "PROMISE_TO_PAY"), 0);
+    has(text(tally("send show %s", text(waiting(2), "id")), ""), "it is a loan");
+}
+
 static void a_day_that_nobody_promised_is_no_promise(void **state)
 {
     (void)state;
@@ -365,6 +376,7 @@ int main(void)
         MEMBER_TEST(thanks_and_orders_get_no_answer),
         MEMBER_TEST(a_broken_promise_says_why_reminders_wait),
         MEMBER_TEST(an_unclear_promise_stays_with_staff),
+        MEMBER_TEST(a_borrowers_promise_is_not_taken_for_the_whole_loan),
         MEMBER_TEST(a_day_that_nobody_promised_is_no_promise),
         MEMBER_TEST(how_to_pay_is_told_in_the_members_words_or_by_a_person),
         MEMBER_TEST(a_request_for_time_is_no_promise),

@@ -215,8 +215,7 @@ static void add_promises(struct act_planner *p)
         if (act == NULL)
             continue;
         tl_json_set_str(act, "day", day);
-        tl_json_set_int(act, "amount_minor",
-                        cents > 0 ? cents : tl_json_get_int(debt, "owed_minor"));
+        tl_json_set_int(act, "amount_minor", cents > 0 ? cents : tl_debtor_debt_promisable(debt));
     }
 }
 

@@ -87,7 +87,9 @@ static enum tl_status check_promises(struct tl_business_email *b, const struct t
             continue;
         status = tl_arranged_of(b->h->ws, &id, now, why);
         if (status == TL_OK)
-            obstacle = obstacle_to(now, b->said.promised_on[i], &known);
+            obstacle = tl_json_get(debt_at(b, i), "past_due_minor") != NULL
+                           ? "it is a loan, so the amount is unclear"
+                           : obstacle_to(now, b->said.promised_on[i], &known);
         if (obstacle != NULL)
             TL_BUSINESS_STUCK(b, "No promise was recorded, because of %s: %s.", b->debt[i].number,
                               obstacle);
@@ -132,7 +134,7 @@ static void list_promises(struct tl_business_email *b, const char *list,
         if (act == NULL)
             continue;
         tl_json_set_str(act, "day", TL_DATE(b->said.promised_on[i]));
-        tl_json_set_int(act, "amount_minor", tl_json_get_int(debt_at(b, i), "owed_minor"));
+        tl_json_set_int(act, "amount_minor", tl_debtor_debt_promisable(debt_at(b, i)));
         tl_json_set_bool(act, TL_ACT_BY_BUSINESS, true);
     }
 }
@@ -142,8 +144,9 @@ void tl_business_suggest_promises(struct tl_business_email *b)
     struct tl_invoice_set dated = those(b, &b->said.promised, true);
 
     for (size_t i = 0; i < tl_json_count(b->debts); i++)
-        dated.has[i] &=
-            b->said.promised_on[i] != TL_DATE_NONE && b->said.promised_on[i] >= b->today;
+        dated.has[i] &= b->said.promised_on[i] != TL_DATE_NONE &&
+                        b->said.promised_on[i] >= b->today &&
+                        tl_debtor_debt_promisable(debt_at(b, i)) > 0;
     if (tl_json_get(b->h->reply.ask.notes, TL_NOTE_PROMISES) == NULL)
         list_promises(b, TL_NOTE_PROMISES, &dated);
 }

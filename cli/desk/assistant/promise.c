@@ -96,6 +96,11 @@ static bool has_clear_amount(const struct tl_reply_analysis *h)
         "algo",   "poco", "abon",   "un pago", "pueda",     "lares",   NULL};
     const int64_t cents = tl_promised_cents(h);
 
+    /* Of a loan, that may be what was missed, the next installment or all. */
+    TL_EACH_ITEM (debt, h->meant)
+        if (tl_json_get(debt, "past_due_minor") != NULL &&
+            (cents == 0 || tl_json_count(h->meant) > 1))
+            return false;
     if (h->reply.intents.amount_cents == 0)
         return !has_any(h, parts);
     return cents > 0 && (tl_json_count(h->meant) == 1 || cents == owed_minor(h->meant));

@@ -27,17 +27,11 @@ bool tl_phone_may_name(const struct tl_incoming_call *c, const struct tl_json *d
             tl_json_has_str(debt, "quiet", "time_barred"));
 }
 
-int64_t tl_phone_left_to_pay(const struct tl_json *debt)
-{
-    return tl_json_get_bool(debt, "may_prompt")
-               ? tl_json_get_int(debt, "owed_minor") - tl_json_get_int(debt, "covered_minor")
-               : 0;
-}
-
 const struct tl_json *tl_phone_payable(const struct tl_incoming_call *c)
 {
     TL_EACH_ITEM (debt, c->debts)
-        if (tl_phone_left_to_pay(debt) > 0 && !c->warned)
+        if (tl_json_get_bool(debt, "may_prompt") && !c->warned &&
+            tl_json_get_int(debt, "owed_minor") > tl_json_get_int(debt, "covered_minor"))
             return debt;
     return NULL;
 }
@@ -127,11 +121,15 @@ static const struct tl_phrases *phrases_of(const struct tl_incoming_call *c)
 static void say_debt(struct tl_incoming_call *c, const struct tl_json *debt)
 {
     const int64_t currency = tl_json_get_int(debt, "currency");
+    const int64_t past_due = tl_json_get_int(debt, "past_due_minor");
     const int64_t covered = tl_json_get_int(debt, "covered_minor");
 
     tl_phone_say_text(
         c, tl_phone_words(c, TL_SAY_BALANCE, tl_phone_account(c, debt),
                           tl_phone_amount(c, tl_json_get_int(debt, "owed_minor"), currency)));
+    if (past_due > 0)
+        tl_phone_say_text(
+            c, tl_phone_words(c, TL_SAY_PAST_DUE, tl_phone_amount(c, past_due, currency), NULL));
     if (covered > 0)
         tl_phone_say_text(
             c, tl_phone_words(c, TL_SAY_COVERED, tl_phone_amount(c, covered, currency), NULL));

@@ -24,6 +24,12 @@ static bool is_due(const struct tl_json *debt)
            due_on <= tl_today();
 }
 
+static bool may_promise(const struct tl_json *debt)
+{
+    return tl_json_get_bool(debt, "may_prompt") &&
+           tl_debtor_debt_promisable(debt) > tl_json_get_int(debt, "covered_minor");
+}
+
 /* A debt that is promised for that day counts, so that a repeat finds the same amount. */
 static void add_debt(struct tl_incoming_call *c, struct promisable *p, const struct tl_json *debt,
                      int32_t day)
@@ -41,7 +47,7 @@ static void add_debt(struct tl_incoming_call *c, struct promisable *p, const str
         return;
     p->currency = now.currency;
     /* The contract counts the credit toward the promise, so the caller need not pay that part. */
-    p->amount_minor += (promised ? now.promise_minor : tl_json_get_int(debt, "owed_minor")) -
+    p->amount_minor += (promised ? now.promise_minor : tl_debtor_debt_promisable(debt)) -
                        tl_json_get_int(debt, "covered_minor");
     if (promised)
         return;
@@ -59,11 +65,11 @@ static bool find(struct tl_incoming_call *c, struct promisable *p, int32_t day)
 
     *p = (struct promisable){.until_on = TL_DATE_MAX};
     TL_EACH_ITEM (item, c->debts)
-        any_due = any_due || (tl_phone_left_to_pay(item) > 0 && is_due(item));
+        any_due = any_due || (may_promise(item) && is_due(item));
     for (size_t i = 0; i < tl_json_count(c->debts) && c->status == TL_OK && !p->too_many; i++) {
         const struct tl_json *debt = tl_json_at(c->debts, i);
 
-        if (tl_phone_left_to_pay(debt) > 0 && is_due(debt) == any_due)
+        if (may_promise(debt) && is_due(debt) == any_due)
             add_debt(c, p, debt, day);
     }
     if (c->status == TL_OK && p->amount_minor > 0 && !p->too_many && !c->warned)
@@ -117,7 +123,7 @@ static void for_each_debt(struct tl_incoming_call *c, const struct promisable *p
                        .kind = TL_TARGET_INVOICE,
                        .ref = tl_phone_ref(ref, c, "promise"),
                        .not_personal = true},
-            .amount.minor = tl_json_get_int(p->debt[i], "owed_minor"),
+            .amount.minor = tl_debtor_debt_promisable(p->debt[i]),
             .pay_by = {.given = true, .days = day}};
 
         c->status = step(c->ws, &(struct tl_agreement){.promise = &promise}, c->why);

@@ -52,6 +52,7 @@ TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_deb
  *   being_checked  it is paid here, but the books' change to it waits or cannot be read
  *   owed_minor, owed_on, due_on, accrues (interest is being added)
  *   growth         bits of enum tl_growth; with fees_grow, or interest_grows by the policy
+ *   past_due_minor only of a loan with installments to come; it can be 0
  *   covered_minor  what the payer's credit, on any of its cases, covers of `owed_minor`
  *   credit_minor   what the member owes the debtor on it
  *   refundable_minor     of that, what may be offered back
@@ -78,6 +79,8 @@ TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_deb
 TL_MUST_USE enum tl_status tl_debtor_debts(struct tl_workspace *ws,
                                            const struct tl_debtor_visitor *who,
                                            struct tl_json **out, struct tl_why *why);
+/* What a promise without an amount is for: that debt's balance, or a loan's missed installments. */
+int64_t tl_debtor_debt_promisable(const struct tl_json *debt);
 /* tl_debtor_postings gives the caller an array of {date, kind, amount_minor, balance_minor}, oldest
  * first, for one of those debts.  The last balance is owed_minor less credit_minor.  A doubted
  * first amount has the kind "opening" and no date. */

@@ -158,6 +158,9 @@ static void set_sums(const struct debt_notice *t, struct tl_json *row, const str
     TL_SET(row, TL_FLAG("fees_grow", (due->growth & TL_GROWS_BY_FEES) != 0),
            TL_FLAG("interest_grows", !accrues && (due->growth & TL_GROWS_BY_INTEREST) != 0),
            TL_FLAG("credit_only", c->principal_charged_minor == 0 && c->due_on == TL_DATE_NONE));
+    if (c->advance_minor > 0 && c->deal == TL_DEAL_NONE)
+        tl_json_set_int(row, "past_due_minor",
+                        tl_undisputed(c, tl_greater(due->sums.owed_minor - c->advance_minor, 0)));
     tl_json_set_positive(row, "covered_minor", position.covered_minor);
     tl_json_set_positive(row, "credit_minor", position.credit_minor);
     tl_json_set_positive(row, "refundable_minor", position.refundable_minor);
@@ -466,4 +469,9 @@ enum tl_status tl_debtor_postings(struct tl_workspace *ws, const struct tl_json 
                              owed - credit - s.balance),
                     "date", tl_json_keep(tl_json_get(debt, "owed_on")));
     return status == TL_OK ? tl_casebook_status(book, why) : status;
+}
+
+int64_t tl_debtor_debt_promisable(const struct tl_json *debt)
+{
+    return tl_json_get_int_or(debt, "past_due_minor", tl_json_get_int(debt, "owed_minor"));
 }

@@ -131,6 +131,10 @@ struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl
     for (size_t i = 0; i < TL_COUNT(amounts); i++)
         tl_json_set(words, amounts[i][0],
                     tl_say_amount(tl_json_get(debt, amounts[i][1]), tl_json_get(debt, "currency")));
+    if (tl_json_get_int(debt, "past_due_minor") > 0)
+        tl_json_set(
+            words, "past_due",
+            tl_say_amount(tl_json_get(debt, "past_due_minor"), tl_json_get(debt, "currency")));
     for (size_t i = 0; i < TL_COUNT(dates); i++)
         tl_json_set(words, dates[i], tl_portal_date(page, tl_json_get(debt, dates[i])));
     for (size_t i = 0; i < TL_COUNT(flagged); i++)

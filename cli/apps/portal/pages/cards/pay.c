@@ -146,8 +146,8 @@ static bool begin(struct choice *c, struct tl_page *page)
 
 /* ---- choosing ---- */
 
-/* Gives the next payment of the debt's plan, if that is not simply its balance; or else its offer,
- * which has no day. */
+/* Gives the next payment of the debt's plan, if that is not simply its balance; or else its offer
+ * or a loan's missed installments, which have no day. */
 static int64_t next_of(struct choice *c, int32_t *due_on)
 {
     const struct tl_arranged *plan = &c->plan.arranged;
@@ -158,7 +158,7 @@ static int64_t next_of(struct choice *c, int32_t *due_on)
         (tl_portal_debt(c->page) == NULL &&
          tl_whole_plan_read(&c->plan, c->page, debt, &(struct tl_why){0}) != TL_OK) ||
         (c->plan.debts < 2 && plan->next_minor >= tl_json_get_int(debt, "payable_minor")))
-        return tl_json_get_int(debt, "offer_minor");
+        return tl_json_get_int_or(debt, "offer_minor", tl_json_get_int(debt, "past_due_minor"));
     *due_on = plan->next_on;
     return plan->next_minor;
 }
