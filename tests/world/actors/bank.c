@@ -72,11 +72,24 @@ static bool is_within(int day, int from_day, int to_day)
     return day >= from_day && day <= to_day;
 }
 
+/* No office could tell that from a payment of both invoices. */
+static bool exceeds_by_another(const struct transaction *check)
+{
+    const int excess = check->minor - owed_on(check->debt, AT_MOST);
+
+    EACH_DEBT_OF (d, check->person)
+        if (d != check->debt && excess > 0 && owed_on(d, AT_MOST) == excess)
+            return true;
+    return false;
+}
+
 static void note_banked(int from_day, int to_day)
 {
     EACH_TRANSACTION (t) {
         if (t->kind == CHECK && is_within(t->day, from_day, to_day)) {
             verdict->receipts += t->banked == 0;
+            world->person[t->person].vague |=
+                t->debt != 0 && t->made.told == 0 && exceeds_by_another(t);
             t->banked = world->now;
         }
         if (t->returned.since != 0 && t->kind != CARD &&

@@ -77,10 +77,11 @@ static const struct tl_json *give(struct journal_line *line)
     if (strstr(output(), "ERR_SEQUENCE") != NULL)
         result = command("%s", line->text);
     line->unknown = last_exit_code() == EXIT_NOT_FOUND;
-    /* After a stall, the list with the invoice may still be in line. */
+    /* The list with the invoice may have failed, or still be in line after a stall. */
     line->pending = last_exit_code() != 0 &&
                     (has_condition(IS(STALLED)) || strstr(output(), "try again once") != NULL ||
-                     (line->pending && line->unknown && has_condition(IS(BOOKS)) &&
+                     (line->unknown && has_condition(IS(BOOKS)) &&
+                      (line->pending || count(files(MEMBER "/in/failed/lists/*")) > 0) &&
                       this_day() < day_at(line->moment) + RETRY_DAYS));
     *marks = line->pending ? *marks | IS(ENTRY_STALLED) : *marks & ~IS(ENTRY_STALLED);
     if (line->pending || (is_late && last_exit_code() != EXIT_NO_RIGHT) ||

@@ -264,9 +264,11 @@ static int excess_of(int person, enum view view)
 }
 
 /* Staff wait until the last check has cleared, and first answer what the office asks about the
- * person's payments. */
+ * person's payments.  An agency refunds by account, so the truth must know which has the excess. */
 static bool can_refund(const struct event *e)
 {
+    if (world->setup.role == ROLE_AGENCY && world->person[e->person].vague)
+        return false;
     EACH_TRANSACTION_OF (t, e->person)
         if (t->shown_as_waiting && actors->write_backs_wait)
             return false;
