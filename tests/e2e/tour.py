@@ -181,10 +181,11 @@ def nodes_below(where):
                 yield int(pid)
 
 
-def stop(kill, where):
+def stop(said, where):
     """Types the demo's last line; nothing may be left of its nodes, whatever happened before."""
+    kill = re.search(r"^to stop them: (kill [\d ]+)$", said, re.M)
     try:
-        expect(kill, "the demo does not say how to stop its nodes")
+        expect(kill, f"the demo does not say how to stop its nodes: {said[-600:]}")
         ran(["bash", "-c", kill.group(1)], where)
         wait_until(lambda: not list(nodes_below(where)), 30, "the demo's nodes to end")
     finally:
@@ -205,7 +206,7 @@ def run_page(name, build, shell):
         try:
             printed = run_all(commands, where, os.path.join(where, "bin", "tally"))
         finally:
-            stop(re.search(r"^to stop them: (kill [\d ]+)$", printed[0] if printed else "", re.M), where)
+            stop(printed[0] if printed else "", where)
         document, wrong = compare(document, printed, where)
     if os.environ.get("TALLY_BLESS"):
         expect(sized(False, True), "TALLY_BLESS=1 needs --large: the pages show the whole portfolio")

@@ -10,12 +10,19 @@
 
 /* ---- finding ---- */
 
+/* A promise to pay all has no installments. */
+static bool is_paid_in_parts(const struct tl_bank_debt *debt)
+{
+    return debt->part_minor > 0 &&
+           (debt->in_plan || debt->part_minor < debt->open_minor - debt->own_minor);
+}
+
 /* A consumer's or an agreement's smaller amount is an installment. */
 static int64_t rest_of(const struct tl_bank_debts *d, uint32_t place)
 {
     const struct tl_bank_debt *debt = place != TL_NO_DEBT ? &d->debt[place] : NULL;
 
-    return debt == NULL || debt->consumer || debt->part_minor > 0 ||
+    return debt == NULL || debt->consumer || is_paid_in_parts(debt) ||
                    (debt->disputed && !debt->moving)
                ? 0
                : debt->open_minor - debt->own_minor;
