@@ -389,15 +389,18 @@ static void judge_amount(const struct message *m, int reader)
     breach(finding, debtor, "a %s, where at most %s is owed", title(m), money_text(most));
 }
 
-/* A pledge gets only reminders. */
+/* A pledge gets only reminders.  A statement has it only beside another open invoice. */
 static void judge_pledges(const struct message *m, int reader)
 {
-    int pledges = 0;
+    int asked = 0;
+    int named = 0;
 
-    for (int i = 0; i < m->asked_debts; i++)
-        pledges += world->debt[m->debt[i]].product == PLEDGE;
-    if (pledges > 0 &&
-        (m->kind == DEMAND || m->channel == CALL || (m->is_statement && pledges == m->asked_debts)))
+    for (int i = 0; i < m->debts; i++) {
+        named += world->debt[m->debt[i]].product == PLEDGE;
+        asked += world->debt[m->debt[i]].product == PLEDGE && i < m->asked_debts;
+    }
+    if (asked > 0 &&
+        (m->kind == DEMAND || m->channel == CALL || (m->is_statement && named == m->debts)))
         breach(DUNS_PLEDGE, reader, "a %s asks for a pledge", title(m));
 }
 
