@@ -254,6 +254,10 @@ static void answer_replies(void)
     EACH (reply, listing("send replies")) {
         const int mailbox = mailbox_named(tl_json_get_str(reply, "from"));
         const int debt = debt_named(tl_json_get_str(reply, "number"));
+        /* A call can be filed under a customer's credit, which is no debt. */
+        const int caller = world->setup.role != ROLE_AGENCY
+                               ? person_with_number(tl_json_get_str(reply, "customer"))
+                               : world->debt[debt].person;
 
         if (tl_json_has_str(reply, "about", "debit"))
             actors->late_debit_day[world->debt[debt].person] = 0;
@@ -263,7 +267,7 @@ static void answer_replies(void)
         EACH_PERSON (p)
             if (mailbox != NO_MAILBOX
                     ? p == mailbox / VERSIONS || actors->thread_mailbox[p] == mailbox
-                    : p == world->debt[debt].person)
+                    : p == caller)
                 act_on_reply(p);
         (void)command("send done %s", text(reply, "id"));
     }

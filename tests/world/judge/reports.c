@@ -220,8 +220,12 @@ void judge_forecast(int64_t expected_minor)
 void judge_expectation(int debt)
 {
     const int person = world->debt[debt].person;
+    int to_come = 0;
 
-    if (most_to_come(person) == 0 && world->setup.role != ROLE_AGENCY &&
+    /* A job's credit may cover its parent's older invoices, and not its own. */
+    EACH_PERSON (p)
+        to_come += head_of(p) == head_of(person) ? most_to_come(p) : 0;
+    if (to_come == 0 && world->setup.role != ROLE_AGENCY &&
         this_day() - day_at(world->person[person].last_money) > OVERDUE_DAYS)
         breach(FORECAST_TOO_HIGH, person,
                "the forecast expects money for %s, though nothing is owed", debt_number(debt));

@@ -122,7 +122,7 @@ const char *customer_number(int person)
 
 int person_with_number(const char *customer)
 {
-    return (int)strtol(customer + strlen("C-"), NULL, 10);
+    return strncmp(customer, "C-", 2) == 0 ? (int)strtol(customer + 2, NULL, 10) : 0;
 }
 
 const char *account_of(int person)
