@@ -153,7 +153,7 @@ static bool is_intended(const struct tl_bank_item *item)
     return item->state == TL_ITEM_POSTING || item->state == TL_ITEM_UNDOING;
 }
 
-/* ---- returns that come after a later list ---- */
+/* ---- returns that load after a list of their day or later ---- */
 
 /* That list could not hold the debt, because it knew of no return.  Connected books have each
  * payment, and so need no hold. */
@@ -163,7 +163,7 @@ static void hold_if_listed_as_paid(struct tl_bank_session *b, const struct tl_id
         b->records->db,
         "SELECT coalesce(max(r.number), 0) FROM run r JOIN label l ON l.source = r.source WHERE"
         " l.case_id = ? AND r.kind = '" TL_RUN_RECONCILE "' AND r.state = '" TL_RUN_RECORDED "' AND"
-        " r.list_on > ? AND NOT EXISTS (SELECT 1 FROM books_mirror m WHERE m.case_id = l.case_id)",
+        " r.list_on >= ? AND NOT EXISTS (SELECT 1 FROM books_mirror m WHERE m.case_id = l.case_id)",
         TL_VALUES(TL_ID_TEXT(id), on), 0);
     char subject[32];
 

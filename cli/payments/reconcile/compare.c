@@ -334,7 +334,7 @@ static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const 
     d->falls_short = falls_short(c, &plan, row_of(r, debt).complete_on) ||
                      falls_beyond(r, c, &plan, row_of(r, debt).complete_on);
     d->lacks_return = r->live == NULL && row.open_minor == 0 && d->ahead_minor > 0 &&
-                      d->net_minor + d->change_minor > 0 && plan.after.ahead_on < r->run.list_on;
+                      d->net_minor + d->change_minor > 0 && plan.after.ahead_on <= r->run.list_on;
     d->awaits_return = r->live != NULL && c->movements.count > 0 &&
                        c->unexplained_minor + plan.change_minor <= 0 &&
                        r->live->lacks_payment(r->live->host, c, row_of(r, debt).complete_on);

@@ -66,7 +66,7 @@ struct tl_difference {
     bool shows_unsent;   /* the row is taken to show money that an agency still has */
     bool rests_on_unsent; /* or an earlier row was, so staff are asked */
     bool awaits_return;   /* the books removed a payment, and their balance did not rise */
-    bool lacks_return;    /* it is paid there, days after its payment came back */
+    bool lacks_return;    /* it is paid there, although its payment has come back */
     bool falls_short; /* its decrease is taken for a payment of another amount, and may be a credit
                        */
     bool due_moves;
