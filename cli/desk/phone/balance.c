@@ -22,15 +22,20 @@ bool tl_phone_may_name(const struct tl_incoming_call *c, const struct tl_json *d
     if (tl_json_get_bool(debt, "time_barred") &&
         (c->out->next.spanish || tl_json_get_str(debt, "disclosure")[0] == '\0'))
         return false;
-    return is_owed(debt) &&
+    return is_owed(debt) && !tl_json_get_bool(debt, "being_checked") &&
            (tl_json_get(debt, "quiet") == NULL || tl_json_has_str(debt, "quiet", "dispute") ||
             tl_json_has_str(debt, "quiet", "time_barred"));
+}
+
+bool tl_phone_may_ask(const struct tl_json *debt)
+{
+    return tl_json_get_bool(debt, "may_prompt") && !tl_json_get_bool(debt, "being_checked");
 }
 
 const struct tl_json *tl_phone_payable(const struct tl_incoming_call *c)
 {
     TL_EACH_ITEM (debt, c->debts)
-        if (tl_json_get_bool(debt, "may_prompt") && !c->warned &&
+        if (tl_phone_may_ask(debt) && !c->warned &&
             tl_json_get_int(debt, "owed_minor") > tl_json_get_int(debt, "covered_minor"))
             return debt;
     return NULL;

@@ -65,6 +65,8 @@ void tl_phone_prompt(struct tl_incoming_call *c, enum tl_sentence sentence);
 
 /* balance.c.  tl_phone_may_name: something is owed, and a machine may speak of it. */
 bool tl_phone_may_name(const struct tl_incoming_call *c, const struct tl_json *debt);
+/* Nothing forbids a prompt to pay it, and no change to it waits. */
+bool tl_phone_may_ask(const struct tl_json *debt);
 /* The first debt for which payment may be suggested; or NULL. */
 const struct tl_json *tl_phone_payable(const struct tl_incoming_call *c);
 struct tl_id tl_phone_case(const struct tl_json *debt);

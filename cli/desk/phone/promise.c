@@ -26,7 +26,7 @@ static bool is_due(const struct tl_json *debt)
 
 static bool may_promise(const struct tl_json *debt)
 {
-    return tl_json_get_bool(debt, "may_prompt") &&
+    return tl_phone_may_ask(debt) &&
            tl_debtor_debt_promisable(debt) > tl_json_get_int(debt, "covered_minor");
 }
 

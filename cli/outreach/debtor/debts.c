@@ -279,7 +279,7 @@ static void set_course(const struct debt_notice *t, struct tl_json *row, const s
         set_disclosure(t, row, due);
 }
 
-/* The books may have taken its payment back, or the office cannot read what they have. */
+/* The books may have another balance or customer for it, or the office cannot read them. */
 static bool is_being_checked(const struct debt_notice *t, const struct tl_case *c)
 {
     bool held = false;
@@ -308,7 +308,9 @@ static struct tl_json *row_of(const struct debt_notice *t, const struct tl_case 
     if (due->consumer)
         set_state_words(t, row, due);
     tl_json_set_str(row, "state", state);
-    tl_json_set_flag(row, "being_checked", strcmp(state, "paid") == 0 && is_being_checked(t, c));
+    tl_json_set_flag(row, "being_checked",
+                     (strcmp(state, "paid") == 0 || strcmp(state, "open") == 0) &&
+                         is_being_checked(t, c));
     if (strcmp(state, "moved") == 0)
         return row;
     if (has_left) {
