@@ -73,6 +73,10 @@ static const struct tl_json *give(struct journal_line *line)
         result = command("%s", line->text);
     if (is_late && is_dropped(line))
         result = write_off_listed(line);
+    /* By a clock that runs ahead, today's list is an old one. */
+    if (!is_late && has_condition(IS(WRONG_CLOCK)) && strstr(output(), "a later date") != NULL)
+        result =
+            command("%s", replace(line->text, date_text(this_day()), date_text(this_day() + 1)));
     /* An envelope from before a stall has taken its turn.  The reference makes a repeat safe. */
     if (strstr(output(), "ERR_SEQUENCE") != NULL)
         result = command("%s", line->text);

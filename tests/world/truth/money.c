@@ -91,15 +91,17 @@ int owed_on(int debt, enum view view)
     const struct debt *d = &world->debt[debt];
     bool forgiven = holds(d->written_off, view);
     int owed = holds(d->voided, view) || (view != TRULY && d->billed.told == 0) ? 0 : d->minor;
+    int offer_lacks = d->offer_minor;
 
     EACH_TRANSACTION_OF (t, d->person)
         if (t->debt == debt && counts(t, view)) {
             owed -= t->minor;
+            offer_lacks -= t->made.since >= d->offered ? t->minor : 0;
             forgiven = forgiven || t->settles;
         }
-    /* Other payments than the one that was offered may count toward it. */
+    /* Other payments than the one that was offered may count toward it, and exceed it. */
     if (view == AT_LEAST && d->offered != 0 && d->minor - owed >= d->offer_minor)
-        forgiven = true;
+        return lesser(lesser(owed, offer_lacks), 0);
     return forgiven ? lesser(owed, 0) : owed;
 }
 
