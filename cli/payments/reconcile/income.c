@@ -151,6 +151,14 @@ static bool is_of_list(const struct tl_reconcile *r, const struct tl_cell *case_
                         TL_VALUES(*case_id, r->run.source), 0) != 0;
 }
 
+static bool is_listed_as_paid(const struct tl_case *c)
+{
+    const struct tl_listing_sums sums = tl_listing_sums(c);
+
+    return sums.listed_on != TL_DATE_NONE && sums.listed_minor == 0 &&
+           sums.ahead_on == TL_DATE_NONE;
+}
+
 /* record, case_id, what was refunded, refunded_on */
 static bool take_case(struct payer *p, const struct tl_db_row *row)
 {
@@ -167,7 +175,9 @@ static bool take_case(struct payer *p, const struct tl_db_row *row)
     p->refunded_minor += row->cell[2].number;
     p->refunded_on = (int32_t)tl_greater(p->refunded_on, tl_row_int(row, "refunded_on"));
     if (over > 0)
-        tl_json_add(p->overpaid_on, TL_OBJECT(TL_INT("minor", over), TL_INT("on", c.paid_on)));
+        tl_json_add(p->overpaid_on, TL_OBJECT(TL_INT("minor", over), TL_INT("on", c.paid_on),
+                                              TL_BOOL("spent", row->cell[2].number == over &&
+                                                                   is_listed_as_paid(&c))));
     if ((charged_of(&c) <= 0 && c.written_back_minor == 0) ||
         !is_of_list(p->r, tl_row_cell(row, "case_id")))
         return true;
@@ -334,7 +344,7 @@ static int64_t refunded_part(const struct payer *p, const struct tl_list_debt *r
 
 /* The same for credit that only the lists have.  If the rows keep more than the income that they
  * lack, the books have yet to enter the refund. */
-static void spend_refunded_credit(struct payer *p, int64_t unlisted)
+static int64_t spend_refunded_credit(struct payer *p, int64_t unlisted)
 {
     int64_t kept = 0;
 
@@ -342,6 +352,36 @@ static void spend_refunded_credit(struct payer *p, int64_t unlisted)
         kept += refunded_part(p, p->row[i].debt);
     for (size_t i = 0; i < p->rows && kept > 0 && kept <= unlisted; i++)
         p->row[i].debt->income_minor += refunded_part(p, p->row[i].debt);
+    return kept <= unlisted ? unlisted - kept : unlisted;
+}
+
+/* What earlier lists were taken to have of a refund in this row. */
+static int64_t spent_before(const struct payer *p, const struct tl_list_debt *row)
+{
+    const int64_t left = -row->item->open_minor - row->income_minor;
+    int64_t spent = 0;
+
+    if (row->exists) {
+        TL_CASE_OF (c, p->r->book, TL_ID_TEXT(&row->id))
+            spent = tl_lesser(refunded_part(p, row), left + tl_listing_sums(c).listed_minor);
+        return spent;
+    }
+    TL_EACH_ITEM (each, p->overpaid_on)
+        if (tl_json_get_bool(each, "spent") && tl_json_get_int(each, "minor") == left &&
+            llabs(tl_json_get_int(each, "on") - row->item->issued_on) <= OTHER_DAYS)
+            spent = left;
+    return spent;
+}
+
+/* Later payments and refunds can hide that from the sums above, and the credit would come back. */
+static void spend_as_before(struct payer *p, int64_t unlisted)
+{
+    for (size_t i = 0; i < p->rows && unlisted > 0; i++) {
+        const int64_t part = tl_within(spent_before(p, p->row[i].debt), unlisted);
+
+        p->row[i].debt->income_minor += part;
+        unlisted -= part;
+    }
 }
 
 static void match_payer(struct tl_reconcile *r, const struct row *row, size_t rows)
@@ -353,7 +393,7 @@ static void match_payer(struct tl_reconcile *r, const struct row *row, size_t ro
     for (enum fit fit = 0; fit < FITS; fit++)
         for (size_t i = 0; i < p.rows; i++)
             spend(&p, row[i].debt, fit);
-    spend_refunded_credit(&p, spend_refunded(&p));
+    spend_as_before(&p, spend_refunded_credit(&p, spend_refunded(&p)));
     tl_json_free(p.overpaid);
     tl_json_free(p.overpaid_on);
     tl_mem_free(p.income);
