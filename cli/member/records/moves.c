@@ -112,13 +112,18 @@ bool tl_move_stand_in(struct tl_records *records, const char *item, struct tl_id
     return wanted == NULL;
 }
 
+bool tl_move_is_hold(const struct tl_stored_hold *hold)
+{
+    return hold->cause == TL_CAUSE_CHANGE_WAITS &&
+           (strcmp(hold->text, TL_MOVE_WAITS) == 0 || strcmp(hold->text, TL_MOVE_MISSED) == 0);
+}
+
 bool tl_move_is_awaited(struct tl_records *records, const struct tl_id *id)
 {
     bool awaited = false;
 
     TL_HOLDS_OF_DEBT (hold, records, id)
-        if (hold->cause == TL_CAUSE_CHANGE_WAITS && strcmp(hold->text, TL_MOVE_WAITS) == 0)
-            awaited = true;
+        awaited = awaited || tl_move_is_hold(hold);
     return awaited;
 }
 

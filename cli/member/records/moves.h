@@ -6,6 +6,7 @@
 #define TL_RECORDS_MOVES_H
 
 #include "customers.h"
+#include "gate_holds.h"
 
 /* The references of a move's entries begin so. */
 #define TL_MOVE_REF "moved/"
@@ -14,6 +15,8 @@
 /* The text of a hold: the move is known, but not yet allowed. */
 #define TL_MOVE_WAITS                                                                              \
     "the list or the books have another customer, and the change waits for consent"
+/* The same, once the row is gone. */
+#define TL_MOVE_MISSED "the list or the books closed it under another customer; write off the rest"
 
 /* In a transaction, while the debt is still filed under its former customer.  Its messages no
  * longer name it, and it loses that customer's addresses, cards, bank accounts and drafts. */
@@ -21,6 +24,8 @@ void tl_move_keep(struct tl_records *records, const struct tl_id *id);
 /* In a transaction, before the case's messages are erased, so that the former ones go too. */
 void tl_moves_erase(struct tl_records *records, const struct tl_id *id);
 
+/* The hold says that the list or the books last had the debt under another customer. */
+bool tl_move_is_hold(const struct tl_stored_hold *hold);
 /* The debt is about to leave its customer, so money that names only that customer is not for it. */
 bool tl_move_is_awaited(struct tl_records *records, const struct tl_id *id);
 /* `item` is the id of a message, reply, link, session or deed.  *former may be empty. */

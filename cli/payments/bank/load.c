@@ -254,7 +254,7 @@ static void take_move(struct tl_bank_debts *d, const struct tl_stored_hold *hold
 {
     const uint32_t place = hold->debt != NULL ? tl_bank_debt_find(d, hold->debt) : TL_NO_DEBT;
 
-    if (place != TL_NO_DEBT && strcmp(hold->text, TL_MOVE_WAITS) == 0)
+    if (place != TL_NO_DEBT && tl_move_is_hold(hold))
         d->debt[place].disputed = d->debt[place].moving = true;
 }
 

@@ -303,6 +303,16 @@ static bool falls_beyond(const struct tl_reconcile *r, const struct tl_case *c,
                        tl_greater(-plan->after.ahead_minor, 0);
 }
 
+/* A list without credits that lacks the debt would be read as an overpayment that stands, though
+ * its check has come back.  Such a row changes no amount, so it can wait for a list that says more.
+ */
+static bool keeps_returned_excess(const struct tl_case *c, const struct tl_listing_plan *plan)
+{
+    return plan->what == TL_LISTING_SEND && plan->change_minor == 0 && plan->body.open_minor == 0 &&
+           !plan->body.with_credits && tl_case_net(c) > 0 &&
+           plan->after.own_minor < tl_lesser(tl_listing_sums(c).own_minor, 0);
+}
+
 static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
     struct tl_difference *d = &debt->difference;
@@ -318,6 +328,8 @@ static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const 
     if (d->later_by == 0 && !is_other_invoice(r, debt, c))
         mark(r, debt, c);
     plan = tl_listing_plan(c, r->run.list_on + d->later_by, row);
+    if (keeps_returned_excess(c, &plan))
+        plan.what = TL_LISTING_SAME;
     *d = difference_by(r, debt, c, &plan);
     tl_list_write_off_find(r, debt, c, &plan);
     d->unbooked_minor = unbooked_after(c, &plan);

@@ -70,6 +70,7 @@ static bool says_nothing(const struct tl_reconcile *r, const struct tl_list_debt
 struct held {
     struct tl_id debt;
     char subject[TL_CONNECTION_SUBJECT];
+    bool moving;
 };
 
 struct wait_search {
@@ -99,6 +100,15 @@ static void put(const struct tl_reconcile *r, const struct tl_id *debt, const ch
                                                             .text = text});
 }
 
+/* No row is left to allow, and what remains, such as a late fee, is not the former customer's. */
+static bool missed_move(const struct held *held, const struct tl_list_debt *debt,
+                        char text[TL_HOLD_TEXT])
+{
+    return held->moving && debt->item == NULL && debt->open &&
+           debt->difference.net_minor + debt->difference.change_minor > 0 &&
+           snprintf(text, TL_HOLD_TEXT, TL_MOVE_MISSED) > 0;
+}
+
 static void holds_follow(const struct wait_search *f)
 {
     const struct tl_reconcile *r = f->r;
@@ -108,7 +118,7 @@ static void holds_follow(const struct wait_search *f)
     for (const struct held *held = f->held; held != NULL && held < f->held + f->count; held++) {
         const struct tl_list_debt *debt = tl_list_debt_find(r, &held->debt);
 
-        if (debt != NULL && wait_of(debt, text)) {
+        if (debt != NULL && (missed_move(held, debt, text) || wait_of(debt, text))) {
             put(r, &debt->id, held->subject, text);
             has[debt - r->debt] = true;
         } else if (!says_nothing(r, debt)) {
@@ -142,7 +152,7 @@ enum tl_status tl_list_waits_keep(const struct tl_reconcile *r, struct tl_why *w
         if (hold->debt == NULL || !is_ours(&f, hold->subject))
             continue;
         f.held = tl_mem_grow(f.held, &f.cap, f.count + 1u, sizeof *f.held);
-        f.held[f.count].debt = *hold->debt;
+        f.held[f.count] = (struct held){*hold->debt, .moving = tl_move_is_hold(hold)};
         (void)snprintf(f.held[f.count++].subject, TL_CONNECTION_SUBJECT, "%s", hold->subject);
     }
     for (size_t i = 0; i < r->debts && !any; i++)
