@@ -169,6 +169,33 @@ static void earlier_wrong_fees_wait_for_one_approval(void **state)
     none(tally("fee waive-wrong --dry-run"));
 }
 
+static void the_fee_of_a_missed_move_waits_until_it_is_written_off(void **state)
+{
+    const char *rest = "B1 Birch 1000 40";
+
+    (void)state;
+    start(IMPATIENT, "0");
+    books_list(format("A1 Alder 1000 0; %s", rest), "");
+    morning(12, 11);
+    books_list(format("A1 Alder 1000 0; %s", rest), "");
+    morning(13, 11);
+    reconcile(8,
+              format("%s%s", invoices_due("A1 1000", "Cedar", ago(13)),
+                     invoices_due("B1 1000", "Birch", ago(-27))),
+              0, "--yes");
+    tally("pay A1 1000.00 --ref CHK-1");
+    for (int day = 14; day <= 15; day++) {
+        morning(day, 11);
+        books_list(rest, "");
+        same(fees(), "A1 1500");
+        same(sorted(tally("automation --each"), "cause"), "change_waits");
+    }
+    tally("write-off A1 --not-in-list");
+    morning(16, 11);
+    books_list(rest, "");
+    none(tally("automation"));
+}
+
 static const char *june(void)
 {
     return format("%s %s",
@@ -550,6 +577,7 @@ int main(void)
         MEMBER_TEST(a_fee_that_rests_on_an_undone_list_waits_for_the_right_one),
         MEMBER_TEST(under_a_policy_that_does_not_wait_wrong_fees_are_waived),
         MEMBER_TEST(earlier_wrong_fees_wait_for_one_approval),
+        MEMBER_TEST(the_fee_of_a_missed_move_waits_until_it_is_written_off),
         MEMBER_TEST(after_the_upgrade_one_approval_waives_every_wrong_fee_and_no_right_one),
         MEMBER_TEST(a_fee_that_is_paid_with_a_part_of_the_invoice_is_no_credit),
         MEMBER_TEST(a_waived_fee_that_was_paid_with_a_part_counts_once),

@@ -78,8 +78,11 @@ bool client_recalls(int debt)
 
 void client_recalls_again(int debt)
 {
+    /* An account that looks paid is not recalled, though its check may yet come back. */
     if (is_with_agency(debt))
         (void)client_recalls(debt);
+    else if (strcmp(text(command("case show %s", debt_number(debt)), "stage"), "paid") == 0)
+        world->debt[debt].recalled = (struct fact){0};
 }
 
 /* The law or the policy may forbid the suit. */
