@@ -24,7 +24,7 @@ struct flow_entry {
     int64_t time_s;
     size_t account;
     const char *description; /* borrowed from the answer */
-    bool refund;             /* it lowers the spending, and is no income */
+    bool refund;             /* it lowers the spending, and is not income */
 };
 struct flow_entries {
     struct flow_entry *item;
