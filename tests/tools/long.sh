@@ -65,7 +65,7 @@ run_part() {
     fuzz) make fuzz FUZZ_PRESET=asan FUZZ_SECONDS=20 ;;
     every-byte) TALLY_EVERY_BYTE=1 TMPDIR=${TMPDIR:-/tmp} tests --tests-regex '^(test|replay)_' --label-exclude long ;;
     sim-?) simulate "${1#sim-}" ;;
-    world) "$build/tests/world/world" --seed "${SEED:-$(date +%s | cut -c 5-)}" --seeds 100 --aimed 100 --people 30 --days 35 --quiet 7 --shrink new ;;
+    world) "$build/tests/world/world" --seed "${SEED:-$(date +%s | cut -c 5-)}" --seeds 100 --aimed 100 --people 30 --days 35 --shrink new ;;
     chaos-?) TALLY_CHAOS_SECONDS=$((60 * ${MINUTES:-30} / $(count_of chaos))) tests/e2e/run.py --build "$build" chaos ;;
     releases-1) tests/tools/check_same_root.sh all && replay_releases 1,2 ;;
     releases-?) replay_releases "$((${1#releases-} + 1))" ;; # each later release has enough ledgers for a part

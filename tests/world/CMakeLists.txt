@@ -16,7 +16,7 @@ target_link_libraries(world PRIVATE tl_flags tl_world_judge tl_test_member PkgCo
 set(replaced ${WEB_WRAPS}
     tl_written_send tl_timing_hours tl_pages_send tl_tasks_of_ledger  # actors/flaws.c
     tl_connector_named  # actors/connector.c
-    tl_db_number tl_job_summary tl_pubkey_valid tl_job_learn  # actors/shortcuts.c
+    tl_db_number tl_job_summary tl_pubkey_valid crypto_pwhash_str_alg tl_job_learn  # actors/shortcuts.c
     tl_random_for node_thread_start pthread_create  # actors/randomness.c
     scratch_port nng_stream_dialer_alloc nng_stream_listener_alloc  # actors/seams.c
     tl_records_commit tl_smtp_attempt)
@@ -29,18 +29,18 @@ function(tl_world_test name labels)
 endfunction()
 
 # A small world of each role, and one by two routes.
-set(small --jobs 1 --people 25 --days 35 --quiet 0)
+set(small --jobs 1 --people 25 --days 35)
 tl_world_test(world_lender "" --seed 10 ${small})
 tl_world_test(world_agency "" --seed 2 ${small})
 tl_world_test(world_supplier "" --seed 3 ${small})
 tl_world_test(world_routes "" --seed 12 ${small})
 
 # A world with a partner's node gives the same trace twice, and the same money under another salt.
-tl_world_test(world_repeats "" --seed 3 --twice --salts 2 --jobs 1 --people 10 --days 12 --quiet 0)
+tl_world_test(world_repeats "" --seed 3 --twice --salts 2 --jobs 1 --people 10 --days 12)
 
 # A tape without an expectation is of a mended breach.
 file(GLOB tapes CONFIGURE_DEPENDS tapes/*.tape)
 tl_world_test(world_tapes "long;part-world-tapes" --salts 3 ${tapes})
 foreach(flaw IN ITEMS no-write-back any-hour no-steps no-tasks)
-    tl_world_test(world_flaw_${flaw} "long;part-world-tapes" --flaw ${flaw} --seed 3 --seeds 30 --people 25 --days 35 --quiet 0)
+    tl_world_test(world_flaw_${flaw} "long;part-world-tapes" --flaw ${flaw} --seed 3 --seeds 30 --people 25 --days 35)
 endforeach()

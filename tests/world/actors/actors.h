@@ -46,6 +46,7 @@ struct actors {
     bool in_crash; /* the round has yet to be done again */
     bool lose_next_answer;
     int stalled_until, paused_until, switched_off_until, books_away_until, bank_late_until;
+    int receipts_pile_until;
     int clock_days, clock_wrong_until; /* by which it is ahead */
     int backed_up;                     /* or when changes were last shipped */
     bool ships;                        /* after each round */
@@ -190,6 +191,11 @@ void collectors_hire(void);
 /* On Mondays. */
 void collectors_manage(void);
 
+/* ---- pages.c ---- */
+
+/* On the page of the debt's customer.  False: the page does not offer it. */
+bool owner_pauses(int debt);
+
 /* ---- today.c ---- */
 
 void today_compare(void);
@@ -209,6 +215,10 @@ bool can_plan(int person, int debt);
 bool can_plan_whole(int person);
 /* False: the policy asks for more, which is no fault. */
 bool staff_agree_plan(int person, int debt, struct plan_terms terms);
+/* False, for each of these: the policy's menu does not allow it. */
+bool staff_replace_plan(int person, int parts, int first_day);
+bool staff_move_installment(int person, int days);
+bool staff_end_plan(int person);
 void note_installment(int debt, const char *date, int64_t minor);
 
 /* ---- restore.c ---- */
@@ -241,6 +251,10 @@ void agencies_remit(int last_day);
 void audit_holds(void);
 /* The owner reads the aging, the next steps, the refunds and the forecast. */
 void audit_reports(void);
+/* Sales staff read the balances that a round has just written there. */
+void audit_crm(void);
+/* The owner looks at the week ahead. */
+void audit_outbox(void);
 void audit_month_end(void);
 /* After the quiet days, nothing may wait any more. */
 void audit_last_day(void);

@@ -57,7 +57,7 @@ static void drop_lockbox(int day)
         (void)fprintf(file, "6001%03d%010d055002707%010d%010d%s%.2s%.30s\n", ++checks, t->minor,
                       t->person, check_number(t), date + 2, date, name_of(t->person));
         (void)fprintf(file, "4001%03d6019CHECK %d %s\n", checks, check_number(t),
-                      t->memo == MEMO_INVOICE && t->debt != 0 ? debt_number(t->debt) : "");
+                      t->memo == MEMO_INVOICE && t->stub != 0 ? debt_number(t->stub) : "");
     }
     (void)fprintf(file, "7001000" LOCKBOX "%s%03d%010d\n8000000" LOCKBOX "%s%04d%010d\n9%06d\n",
                   date, checks, lockbox_total(day), date, checks, lockbox_total(day),

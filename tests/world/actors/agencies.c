@@ -356,15 +356,15 @@ bool partner_records_payment(int debt, int minor)
 
 static void read_statement(const struct tl_json *s, const struct tl_json *payments)
 {
-    judge_remittance(
-        (struct remittance){.collected_minor = (int)number(s, "collected_minor"),
-                            .direct_minor = (int)number(s, "direct_minor"),
-                            .commission_minor = (int)number(s, "commission_minor"),
-                            .costs_minor = (int)number(s, "costs_minor"),
-                            .remitted_minor = (int)number(s, "remitted_minor"),
-                            .invoiced_minor = (int)number(s, "invoice_minor"),
-                            .payments = (int)count(payments),
-                            .has_returns = count(unless(payments, "kind", "payment")) > 0});
+    judge_remittance((struct remittance){.collected_minor = (int)number(s, "collected_minor"),
+                                         .commission_minor = (int)number(s, "commission_minor"),
+                                         .costs_minor = (int)number(s, "costs_minor"),
+                                         .remitted_minor = (int)number(s, "remitted_minor"),
+                                         .invoiced_minor = (int)number(s, "invoice_minor")});
+    EACH (row, payments)
+        judge_commission(debt_named(tl_json_get_str(row, "number")),
+                         (int)(number(row, "collected_minor") + number(row, "direct_minor")),
+                         (int)number(row, "commission_minor"));
 }
 
 /* The creditor's bookkeeper learns of the partner's collections from its remittance. */
@@ -383,8 +383,9 @@ static void send_remittance(const char *month, int last_day)
 static void add_stated(const struct tl_json *month)
 {
     EACH (payment, at(month, "payments")) {
-        (void)witness("it has %s",
-                      fields(payment, "kind number date collected_minor direct_minor"));
+        (void)witness(
+            "it has %s",
+            fields(payment, "kind number date collected_minor direct_minor commission_minor"));
         world->debt[debt_named(tl_json_get_str(payment, "number"))].stated_minor +=
             (int)number(payment, "collected_minor");
     }

@@ -15,6 +15,16 @@ static int person_of(const struct tl_json *row)
     return credit != NULL ? credit->person : world->debt[debt_named(number)].person;
 }
 
+/* The cash report has a customer's name, and the number of its invoice or credit. */
+static int payer_in(const struct tl_json *row)
+{
+    const int debt = debt_named(tl_json_get_str(row, "invoice"));
+
+    if (debt != 0 && world->debt[debt].number_of == 0)
+        return world->debt[debt].person;
+    return person_of(tally("case show %s", text(row, "case")));
+}
+
 /* A credit's number has a part of an id, so only invoices go by their numbers. */
 static void witness_row(const char *report, const struct tl_json *row, const char *amount)
 {
@@ -24,7 +34,8 @@ static void witness_row(const char *report, const struct tl_json *row, const cha
                   debt_named(invoice) != 0 ? invoice : "no invoice", person_of(row));
 }
 
-static void read_aging(void)
+/* Gives the total. */
+static int64_t read_aging(void)
 {
     int balance[PEOPLE_MAX + 1] = {0};
     int64_t rows_minor = 0;
@@ -33,7 +44,7 @@ static void read_aging(void)
         const int minor = (int)number(row, "net_minor");
 
         if (tl_json_get_bool(row, "total")) {
-            judge_total(rows_minor, minor);
+            judge_total("the aging's total", minor, "the sum of its rows", rows_minor);
             continue;
         }
         rows_minor += minor;
@@ -42,11 +53,55 @@ static void read_aging(void)
     }
     EACH_PERSON (p)
         judge_balance(p, balance[p]);
+    return rows_minor;
+}
+
+static int64_t sum_of(const struct tl_json *rows, const char *amount)
+{
+    int64_t minor = 0;
+
+    EACH (row, rows)
+        minor += tl_json_get_bool(row, "total") ? 0 : tl_json_get_int(row, amount);
+    return minor;
+}
+
+/* Gives the payments less their returns. */
+static int64_t read_cash(void)
+{
+    int cash[PEOPLE_MAX + 1] = {0};
+    int64_t total_minor = 0;
+
+    EACH (row, listing("report payments")) {
+        const int minor = (int)tl_json_get_int(row, "gross_minor");
+
+        trace("the cash report has %s", fields(row, "day invoice kind gross_minor routes"));
+        if (tl_json_has_str(row, "kind", "refund"))
+            continue;
+        cash[payer_in(row)] += minor;
+        total_minor += minor;
+    }
+    EACH_PERSON (p)
+        judge_cash(p, cash[p]);
+    return total_minor;
+}
+
+static void compare_totals(int64_t aging_minor, int64_t cash_minor)
+{
+    const struct tl_json *months = listing("report roll-forward");
+
+    judge_total("the aging by invoice", aging_minor, "the aging by customer",
+                sum_of(listing("report aging --by customer"), "net_minor"));
+    judge_total("the cash report", cash_minor, "the money collected",
+                sum_of(listing("report collected"), "collected_minor"));
+    if (world->setup.role == ROLE_SUPPLIER)
+        judge_write_offs((int)-sum_of(months, "write_offs_minor"));
 }
 
 /* Jobs have accounts of their own there. */
-static void read_crm(void)
+void audit_crm(void)
 {
+    if (excuses(HALTED_OFFICE, world->setup.extras && has_condition(HALTED | IS(PAUSED))))
+        return;
     EACH_PERSON (p)
         if (p < CRM_ACCOUNTS && actors->crm.account[p].written &&
             (conditions_of(p) & IS(FAMILY)) == 0) {
@@ -156,15 +211,36 @@ void audit_holds(void)
         judge_closed_day(day_named(text(tally_exits(ANY_EXIT, "status"), "business_date")));
 }
 
+void audit_outbox(void)
+{
+    world->outbox_read = has_condition(IN_DOUBT | IS(PAUSED)) ? 0 : world->now;
+    EACH_PERSON (p)
+        world->person[p].announced_day = 0;
+    if (world->outbox_read == 0)
+        return;
+    EACH (row, listing("outbox")) {
+        const int person = world->debt[debt_named(tl_json_get_str(row, "number"))].person;
+
+        trace("the Outbox has %s", fields(row, "on number step channel state waits"));
+        if (strstr(text(row, "step"), "reminder") != NULL &&
+            world->person[person].announced_day == 0)
+            world->person[person].announced_day =
+                tl_json_has_str(row, "state", "planned") ? day_named(text(row, "on")) : NO_DAY;
+    }
+}
+
 void audit_reports(void)
 {
-    if (has_condition(IN_DOUBT))
+    int64_t aging_minor;
+
+    if (excuses(HALTED_OFFICE, has_condition(HALTED)))
         return;
-    read_aging();
+    aging_minor = read_aging();
+    compare_totals(aging_minor, read_cash());
     if (world->setup.role == ROLE_SUPPLIER)
         read_limits();
-    read_crm();
-    read_next_steps();
+    if (!has_condition(IN_DOUBT))
+        read_next_steps();
     read_refunds();
     read_forecast();
 }

@@ -15,7 +15,7 @@ static const char *memo_of(const struct transaction *t)
     if (t->memo == MEMO_NOTHING)
         return format("MOBILE DEPOSIT %d", check_number(t));
     return format("CHECK %d %s %s", check_number(t), name_of(t->person),
-                  t->memo == MEMO_INVOICE && t->debt != 0 ? debt_number(t->debt) : "");
+                  t->memo == MEMO_INVOICE && t->stub != 0 ? debt_number(t->stub) : "");
 }
 
 static int net_of_commission(int minor)
@@ -88,8 +88,7 @@ static void note_banked(int from_day, int to_day)
     EACH_TRANSACTION (t) {
         if (t->kind == CHECK && is_within(t->day, from_day, to_day)) {
             verdict->receipts += t->banked == 0;
-            world->person[t->person].vague |=
-                t->debt != 0 && t->made.told == 0 && exceeds_by_another(t);
+            t->unnamed |= t->debt != 0 && t->made.told == 0 && exceeds_by_another(t);
             t->banked = world->now;
         }
         if (t->returned.since != 0 && t->kind != CARD &&
@@ -151,12 +150,31 @@ void bank_resolve_failed_file(void)
 
 /* ---- debits and card charges ---- */
 
+/* A plan for several invoices has a debit for each, and the bookkeeper looks up which. */
+static int debited_invoice(int person, int minor, int day)
+{
+    const struct plan *plan = &world->person[person].plan;
+
+    if (!plan->whole)
+        return plan->debt;
+    EACH (row, at(tally("debit list"), "debits")) {
+        const int debt = debt_named(tl_json_get_str(row, "number"));
+        bool is_new = world->debt[debt].person == person && number(row, "amount_minor") == minor;
+
+        EACH_TRANSACTION_OF (t, person)
+            is_new = is_new && !(t->kind == DEBIT && t->debt == debt && t->day == day);
+        if (is_new)
+            return debt;
+    }
+    return plan->debt;
+}
+
 static void add_taking(enum money kind, int person, int minor, int day)
 {
     struct transaction *t;
 
     judge_taking(kind == CARD ? BY_CARD : BY_DEBIT, person, minor, day);
-    t = add_transaction(kind, person, world->person[person].plan.debt, minor);
+    t = add_transaction(kind, person, debited_invoice(person, minor, day), minor);
     t->automatic = t->with_fees = true;
     t->book_day += day - t->day;
     t->day = day;
@@ -226,15 +244,19 @@ void bank_note_posted(void)
     if (count(files(MEMBER "/in/bank/*.*")) > 0 || has_condition(IS(STALLED) | IS(RESTORED)))
         return;
     EACH_TRANSACTION (t) {
-        const bool payment = t->banked != 0 && t->made.told == 0;
-        const bool bounce = t->return_banked != 0 && t->returned.told == 0;
+        const bool payment = t->banked != 0 && t->posted == 0;
+        const bool bounce = t->return_banked != 0 && t->return_posted == 0;
 
         if (inbox == NULL && (payment || bounce))
             inbox = listing("bank inbox");
-        if (payment && !waits_in(inbox, t, false))
+        if (payment && !waits_in(inbox, t, false)) {
+            t->posted = world->now;
             tell_money(t, &t->made);
-        if (bounce && !waits_in(inbox, t, true))
+        }
+        if (bounce && !waits_in(inbox, t, true)) {
+            t->return_posted = world->now;
             tell_money(t, &t->returned);
+        }
     }
 }
 

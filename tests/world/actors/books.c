@@ -34,15 +34,15 @@ void book_return(struct transaction *t)
     t->return_booked = t->changed = invoice->changed = world->now;
 }
 
-/* The excess can be in a remittance that has yet to come. */
-static bool awaits_remittance(const struct transaction *refund)
+/* The excess can be in a check or a remittance that has yet to be entered. */
+static bool awaits_excess(const struct transaction *refund)
 {
     int left = -refund->minor;
     bool unbooked = false;
 
     EACH_TRANSACTION_OF (t, refund->person) {
         left -= t->unapplied_minor;
-        unbooked = unbooked || (t->kind == PAID_TO_AGENCY && t->booked == 0);
+        unbooked = unbooked || (t->kind != REFUND && t->booked == 0);
     }
     return unbooked && left > 0;
 }
@@ -76,16 +76,33 @@ static bool has_waiting_change(int debt)
     return false;
 }
 
+/* The books decide which invoice a check has paid, so the truth follows them. */
+static void misapply(struct transaction *t)
+{
+    EACH_DEBT_OF (d, t->person)
+        if (d != t->debt && world->debt[d].person == t->person && world->debt[d].former == 0 &&
+            world->debt[d].booked.open_minor >= t->minor && owed_on(d, TRULY) >= t->minor) {
+            t->debt = d;
+            t->unnamed = true;
+            return;
+        }
+}
+
 static void book_transaction(struct transaction *t)
 {
     const int extra_days = is_left_to_office(t) ? WRITE_BACK_DAYS : 0;
 
-    if (t->booked == 0 && this_day() >= greater(t->book_day, t->day + extra_days)) {
+    if (t->booked == 0 && t->kind != PAID_TO_AGENCY && this_day() > t->day + LAG_DAYS)
+        world->person[t->person].marks |= IS(BOOKED_LATE);
+    if (t->booked == 0 && this_day() >= greater(t->book_day, t->day + extra_days) &&
+        this_day() >= actors->receipts_pile_until) {
+        if (t->misapplied)
+            misapply(t);
         if (is_left_to_office(t) && !has_waiting_change(t->debt))
             judge_unwritten(t);
         if (t->kind != REFUND)
             book_payment(t, t->minor);
-        else if (!awaits_remittance(t))
+        else if (!awaits_excess(t))
             book_refund(t);
     }
     if (t->booked != 0 && t->returned.since != 0 && t->return_booked == 0 &&
@@ -177,33 +194,6 @@ static void tell_debt(struct debt *d)
                     (d->rebilled.told != 0 && (d->told_open || world->setup.route != ROUTE_LISTS));
 }
 
-/* A list shows only the sum.  Until its lag has passed, it may as well lack the return. */
-static bool is_hidden_by_return(const struct transaction *memo)
-{
-    EACH_TRANSACTION_OF (t, memo->person)
-        if (t->returned.since != 0 && world->list_day <= day_at(t->returned.since) + LAG_DAYS + 1)
-            return memo->kind == CREDIT_MEMO && world->setup.route == ROUTE_LISTS;
-    return false;
-}
-
-/* Nor does it say which of two equal amounts it has. */
-static bool is_hidden_by_twin(const struct transaction *booked)
-{
-    EACH_TRANSACTION_OF (t, booked->person)
-        if (t->booked == 0 && t->debt == booked->debt && t->minor == booked->minor)
-            return world->setup.route == ROUTE_LISTS;
-    return false;
-}
-
-/* Nor does it show a payment that was returned before any list had it.  Connected books have
- * only a deleted record of that, without an amount. */
-static bool hides_return(const struct transaction *t)
-{
-    const int day = world->setup.route == ROUTE_LISTS ? world->list_day : this_day() - 1;
-
-    return t->listed >= t->return_booked && day <= day_at(t->returned.since) + LAG_DAYS;
-}
-
 static void tell_books(void)
 {
     EACH_DEBT (d)
@@ -214,9 +204,8 @@ static void tell_books(void)
         if (t->booked == 0 || (world->setup.route == ROUTE_COMMANDS && t->kind != CREDIT_MEMO))
             continue;
         t->listed = t->listed != 0 ? t->listed : world->now;
-        if (!is_hidden_by_return(t) && !is_hidden_by_twin(t))
-            tell_money(t, &t->made);
-        if (t->return_booked != 0 && !hides_return(t))
+        tell_money(t, &t->made);
+        if (t->return_booked != 0)
             tell_money(t, &t->returned);
     }
 }

@@ -266,6 +266,9 @@ void office_round(void)
     audit_holds();
     if (actors->ships && has_condition(IS(BACKED_UP)))
         office_back_up(true);
+    EACH_TRANSACTION (t)
+        t->clear_rounds += t->day <= this_day() && !has_condition(IN_DOUBT) &&
+                           !world->debt[t->debt].booked.unreadable;
     if (has_condition(IN_DOUBT | IS(PAUSED)))
         world->last_doubt = world->now;
 }

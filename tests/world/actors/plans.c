@@ -63,3 +63,54 @@ bool staff_agree_plan(int person, int debt, struct plan_terms terms)
         take_invoices(person, at(result, "entries"));
     return true;
 }
+
+bool staff_replace_plan(int person, int parts, int first_day)
+{
+    struct plan *plan = &world->person[person].plan;
+    const struct tl_json *result;
+
+    /* The menu has plans for one invoice, and an authorization has its own amount. */
+    if (plan->whole || plan->autopay != NO_AUTOPAY || !can_plan(person, plan->debt))
+        return false;
+    result = command("plan change %s %s --first %s", debt_number(plan->debt),
+                     money_text(owed_on(plan->debt, TRULY) / parts + 1), date_text(first_day));
+    if (last_exit_code() != 0)
+        return false;
+    plan->parts = 0;
+    EACH (row, at(result, "installments"))
+        note_installment(plan->debt, text(row, "due_on"), number(row, "amount_minor"));
+    return true;
+}
+
+bool staff_move_installment(int person, int days)
+{
+    struct plan *plan = &world->person[person].plan;
+    const int paid = plan_paid(person, NO_DAY, AT_MOST);
+    int next = 0;
+
+    while (next < plan->parts && plan_due(person, plan->due_day[next]) <= paid)
+        next++;
+    if (next == plan->parts || paid != plan_paid(person, NO_DAY, AT_LEAST))
+        return false;
+    (void)command("plan move %s %s", debt_number(plan->debt),
+                  date_text(plan->due_day[next] + days));
+    if (last_exit_code() != 0)
+        return false;
+    plan->due_day[next] += days;
+    return true;
+}
+
+/* Like the pages, they name one invoice, also of a plan for several. */
+bool staff_end_plan(int person)
+{
+    struct plan *plan = &world->person[person].plan;
+    const char *line = format("plan end %s", debt_number(plan->debt));
+
+    (void)command("%s", line);
+    if (last_exit_code() != 0) /* it may have ended without a word */
+        return false;
+    staff_note(person, line);
+    plan->ended = true;
+    plan->called_off = world->now;
+    return true;
+}

@@ -159,6 +159,7 @@ static void read_email(GMimeMessage *email)
     const char *to = g_mime_object_get_header((GMimeObject *)email, "Delivered-To");
     struct message m = {.channel = EMAIL,
                         .to.mailbox = mailbox_named(to),
+                        .subject = g_mime_message_get_subject(email),
                         .moment = (int)strtol(
                             g_mime_object_get_header((GMimeObject *)email, "X-Moment"), NULL, 10)};
     const char *body = "";

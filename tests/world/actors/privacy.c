@@ -18,7 +18,7 @@ static bool send_copy(int person, int debt)
         return false;
     }
     for (const char *at = copy; (at = strstr(at, "INV-")) != NULL; at++)
-        has_debt[debt_named(at)] = true;
+        has_debt[own_debt_named(person, at)] = true;
     judge_export(person, debt, has_debt);
     return true;
 }

@@ -39,11 +39,19 @@ REPLACE(bool, tl_pubkey_valid, (const struct tl_pubkey *key))
     return true;
 }
 
+/* A password's hash is slow on purpose. */
+REPLACE(int, crypto_pwhash_str_alg,
+        (char *hash, const char *password, unsigned long long len, unsigned long long passes,
+         size_t memory, int algorithm))
+{
+    (void)passes;
+    (void)memory;
+    return __real_crypto_pwhash_str_alg(hash, password, len, 1, 8192, algorithm);
+}
+
 /* The owner reads the forecast on Fridays only. */
 REPLACE(void, tl_job_learn, (const struct tl_round *round, struct tl_learner *learner))
 {
-    if (weekday_of(this_day()) != 4)
-        return;
-    note_forecast();
-    __real_tl_job_learn(round, learner);
+    if (weekday_of(this_day()) == 4)
+        __real_tl_job_learn(round, learner);
 }

@@ -88,11 +88,11 @@ static const struct tl_json *give(struct journal_line *line)
                       (line->pending || count(files(MEMBER "/in/failed/lists/*")) > 0) &&
                       this_day() < day_at(line->moment) + RETRY_DAYS));
     *marks = line->pending ? *marks | IS(ENTRY_STALLED) : *marks & ~IS(ENTRY_STALLED);
-    if (line->pending || (is_late && last_exit_code() != EXIT_NO_RIGHT) ||
-        refusal_in(result) == NULL)
+    if (line->pending || refusal_in(result) == NULL)
         return result;
     breach(last_exit_code() == EXIT_NO_RIGHT    ? NO_RIGHT
            : last_exit_code() == EXIT_NOT_FOUND ? DEBT_GONE
+           : is_late                            ? REFUSED_LATE
                                                 : REFUSED,
            line->person, "%.50s: %s", line->text, refusal_in(result));
     return NULL;
@@ -345,25 +345,18 @@ static void enter_credit(const struct transaction *t)
                       date_text(strstr(output(), "a later date") != NULL ? this_day() : t->day));
 }
 
-/* The office may have taken its decrease for the agency's money, and then denies that it is listed.
- */
+/* The books have it, so they say that the list does.  They follow one message, and then give up. */
 static void enter_check(const struct transaction *t)
 {
-    const char *line = format("pay %s %s --method check --ref CHK-%d", debt_number(t->debt),
-                              money_text(t->minor), check_number(t));
-    const char *answer = format("--date %s --in-list", date_text(t->day));
+    const char *line = format("pay %s %s --method check --ref CHK-%d --date %s", debt_number(t->debt),
+                              money_text(t->minor), check_number(t), date_text(t->day));
+    const char *answer = "--in-list";
 
     (void)command("%s %s", line, answer);
-    if (strstr(output(), "from an agency") != NULL) {
-        line = format("%s --again", line);
-        (void)command("%s %s", line, answer);
-    }
-    if (strstr(output(), "did not show this payment") != NULL) {
-        answer = format("--date %s --not-in-list", date_text(t->day));
-        (void)command("%s %s", line, answer);
-    }
-    if (strstr(output(), "a later date") != NULL)
-        answer = format("--date %s --not-in-list", date_text(this_day()));
+    if (strstr(output(), "from an agency") != NULL)
+        answer = "--in-list --again";
+    else if (strstr(output(), "did not show this payment") != NULL)
+        answer = "--not-in-list";
     (void)staff_enter(t->person, "%s %s", line, answer);
 }
 

@@ -25,6 +25,30 @@ static bool is_listed(const struct tl_json *tasks, const struct need *need)
            (need->tasks[1] != NULL && count(where(tasks, "what", need->tasks[1])) > 0);
 }
 
+/* A broken plan needs a person, so two days later a row names its customer. */
+static void look_for_broken_plans(const struct tl_json *tasks)
+{
+    EACH_PERSON (p) {
+        struct plan *plan = &world->person[p].plan;
+        bool is_shown = false;
+
+        if (plan->broken_day == 0 || this_day() < plan->broken_day + 2 || has_condition(IN_DOUBT))
+            continue;
+        EACH (task, tasks)
+            is_shown = is_shown || starts_with(text(task, "what"), "more_") ||
+                       (tl_json_get_chars(task, "case") != NULL &&
+                        world->debt[debt_named(tl_json_get_str(
+                                        tally("case show %s", text(task, "case")), "number"))]
+                                .person == p);
+        if (!is_shown && is_open(plan->debt) &&
+            day_at(greater(world->person[p].last_event, world->person[p].last_money)) <
+                plan->broken_day)
+            breach(BROKEN_PLAN_UNSEEN, p, "Today does not have the plan that broke on day %d",
+                   plan->broken_day);
+        plan->broken_day = 0;
+    }
+}
+
 /* The routine may need a round to notice a change, so only a second morning is a breach. */
 void today_compare(void)
 {
@@ -35,6 +59,7 @@ void today_compare(void)
     EACH (task, tasks)
         if (!tl_json_get_bool(task, "news") && tl_json_get(task, "button") == NULL)
             breach(TASK_STAYS, 0, "no action: %s", text(task, "text"));
+    look_for_broken_plans(tasks);
     for (int i = 0; i < TODAY_NEEDS; i++) {
         const int differs = (int)waits(&needs[i]) - (int)is_listed(tasks, &needs[i]);
 

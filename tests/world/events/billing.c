@@ -1,7 +1,8 @@
 /* Events of the creditor: customers, invoices and their corrections. */
 #include "events.h"
 
-#define YEAR 365
+#define YEAR              365
+#define REUSED_AFTER_DAYS 10
 
 static bool arrives(const struct event *e)
 {
@@ -181,6 +182,39 @@ static bool is_billed(const struct event *e)
     return true;
 }
 
+/* Another customer's invoice that was paid long ago, and that no closed month has. */
+static int number_to_reuse(int person)
+{
+    EACH_DEBT (debt) {
+        const struct debt *d = &world->debt[debt];
+
+        if (head_of(d->person) != head_of(person) && d->number_of == 0 && d->renumbered == 0 &&
+            d->former == 0 && d->closed_row == 0 && d->written_off.since == 0 && !d->told_open &&
+            owed_on(debt, AT_MOST) == 0 && owed_on(debt, AT_LEAST) == 0 && !d->in_plan &&
+            lawful_fees(debt) == 0 && d->issued_day < this_day() &&
+            this_day() > day_at(world->person[d->person].last_money) + REUSED_AFTER_DAYS)
+            return debt;
+    }
+    return 0;
+}
+
+static void draw_new_bill(struct event *e)
+{
+    draw_bill(e);
+    e->days = 30;
+}
+
+static bool reuses_number(const struct event *e)
+{
+    const int earlier = number_to_reuse(e->person);
+
+    if (earlier == 0 || !is_billed(e))
+        return false;
+    world->debt[e->debt].number_of = earlier;
+    world->debt[earlier].renumbered = e->debt;
+    return true;
+}
+
 /* ---- corrections ---- */
 
 static bool is_untouched(const struct event *e)
@@ -354,7 +388,8 @@ static bool is_sued(const struct event *e)
     if (!client_approves_suit(e->debt))
         return false;
     world->debt[e->debt].sued = (struct fact){world->now, world->now};
-    (void)staff_record(e->person, "suit record %s costs 85.00", debt_number(e->debt));
+    (void)staff_record(e->person, "suit record %s costs %s", debt_number(e->debt),
+                       money_text(SUIT_COSTS_MINOR));
     (void)command("suit record %s filed", debt_number(e->debt));
     if (last_exit_code() == 0)
         staff_note(e->person, format("suit record %s filed", debt_number(e->debt)));
@@ -373,6 +408,17 @@ static bool is_held(const struct event *e)
     return true;
 }
 
+static bool is_paused(const struct event *e)
+{
+    if (!has_open_debt(e) || is_moving(e->debt) || !owner_pauses(e->debt))
+        return false;
+    world->person[e->person].protection[HOLD] = (struct protection_fact){
+        .fact = {world->now, world->now}, .debt = e->debt, .recorded = world->now};
+    world->person[e->person].paused_on_page = true;
+    staff_note(e->person, dated(format("hold %s", customer_number(e->person))));
+    return true;
+}
+
 static bool is_released(const struct event *e)
 {
     struct protection_fact *hold = &world->person[e->person].protection[HOLD];
@@ -383,7 +429,23 @@ static bool is_released(const struct event *e)
                        world->setup.role == ROLE_AGENCY ? debt_number(hold->debt)
                                                         : customer_number(e->person));
     hold->fact = (struct fact){0};
+    world->person[e->person].paused_on_page = false;
     return true;
+}
+
+/* The owner reads the debt's next message in the Outbox first. */
+static bool is_approved(const struct event *e)
+{
+    const struct tl_json *shown =
+        has_open_debt(e) ? command("outbox show %s", debt_number(e->debt)) : NULL;
+
+    if (shown == NULL || !tl_json_has_str(shown, "step", "reminder") ||
+        !tl_json_has_str(shown, "channel", "email"))
+        return false;
+    (void)command("outbox approve %s", debt_number(e->debt));
+    if (last_exit_code() == 0)
+        note_approval(e->person, text(shown, "subject"));
+    return last_exit_code() == 0;
 }
 
 static void draw_limit(struct event *e)
@@ -409,6 +471,8 @@ const struct event_kind billing_events[] = {
     {"arrives", .draw = draw_arrival, .happen = arrives},
     {"is-billed", .weight = 40, .always = true, .draw = draw_bill, .happen = is_billed,
      .leads_to = IS(OWES)},
+    {"reuses-a-number", IS(SUPPLIER) | IS(BOOKS), GONE | IS(BACKED_UP), .weight = 3,
+     .draw = draw_new_bill, .happen = reuses_number, .leads_to = IS(OWES)},
     {"is-credited", IS(OWES), GONE, .weight = 4, .draw = draw_credit, .happen = is_credited},
     {"is-voided", IS(OWES), IS(AGENCY) | IS(VAGUE), .weight = 3, .draw = draw_untouched,
      .can_happen = is_untouched, .happen = is_voided},
@@ -426,8 +490,12 @@ const struct event_kind billing_events[] = {
      .can_happen = can_sue, .happen = is_sued},
     {"is-held", IS(OWES), IS(HELD) | GONE, .weight = 3, .draw = draw_open_debt, .happen = is_held,
      .leads_to = IS(HELD)},
+    {"is-paused", IS(OWES), IS(HELD) | IS(AGENCY) | GONE | OFFLINE, .weight = 4,
+     .draw = draw_open_debt, .happen = is_paused, .leads_to = IS(HELD)},
     {"is-released", IS(HELD), GONE, .weight = 6, .habit = {IS(HELD), 5}, .always = true,
      .happen = is_released},
+    {"is-approved", IS(OWES), OFFLINE | IS(AGENCY), .weight = 8, .draw = draw_open_debt,
+     .happen = is_approved},
     {"gets-a-limit", IS(OWES) | IS(SUPPLIER), OFFLINE, .weight = 2, .draw = draw_limit,
      .happen = gets_limit},
     {0}};

@@ -7,7 +7,7 @@
 
 #include "actors.h"
 
-#define KINDS_MAX  64
+#define KINDS_MAX  80
 #define EVENTS_MAX 8000
 
 enum way { BY_PHONE, BY_EMAIL, ON_PORTAL, ON_LINE };

@@ -37,6 +37,13 @@ static bool bookkeeper_is_away(const struct event *e)
     return true;
 }
 
+/* Invoices are still entered, and lists still come. */
+static bool receipts_pile_up(const struct event *e)
+{
+    actors->receipts_pile_until = this_day() + e->days;
+    return true;
+}
+
 static bool answer_is_lost(const struct event *e)
 {
     (void)e;
@@ -198,6 +205,8 @@ const struct event_kind fault_events[] = {
      .happen = bank_is_late},
     {"bookkeeper-is-away", IS(BOOKS), IS(CONNECTION), .weight = 20, .fault = true,
      .draw = draw_many_days, .happen = bookkeeper_is_away},
+    {"receipts-pile-up", IS(BOOKS), .weight = 15, .fault = true, .draw = draw_many_days,
+     .happen = receipts_pile_up},
     {"answer-is-lost", .weight = 40, .fault = true, .happen = answer_is_lost},
     {"node-stalls", IS(PARTNER), OFFLINE, .weight = 70, .fault = true, .always = true,
      .draw = draw_few_days, .can_happen = has_partner, .happen = node_stalls},

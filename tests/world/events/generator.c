@@ -103,7 +103,6 @@ static struct setup twin_setup(struct setup s, uint64_t *state)
                           .salt = s.salt,
                           .people = 40,
                           .days = 70,
-                          .quiet = 20,
                           .week = s.week,
                           .route = ROUTE_LISTS,
                           .twin = ROUTE_CONNECTION + next_below(state, 2),
@@ -117,7 +116,7 @@ struct setup draw_setup(int seed)
 {
     uint64_t state = (uint64_t)seed;
     struct setup s = {
-        .seed = seed, .salt = seed, .people = 300, .quiet = QUIET_DAYS, .role = seed % 3};
+        .seed = seed, .salt = seed, .people = 300, .role = seed % 3};
 
     s.days = s.role == ROLE_AGENCY ? 126 : 98; /* an agency's first offers take three months */
     s.week = next_below(&state, 52);

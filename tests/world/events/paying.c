@@ -13,9 +13,8 @@ static struct transaction *send_check(const struct event *e, int debt, int minor
     /* The truth cannot follow a check that the office may spread over a parent's jobs. */
     t->memo = (conditions_of(e->person) & IS(FAMILY)) != 0 ? MEMO_INVOICE : (enum memo)e->memo;
     /* Where a bank file does not name the invoice, the office may choose one. */
-    if (debt == 0 || (has_condition(IS(BANK_FILES)) && t->memo != MEMO_INVOICE &&
-                      world->person[e->person].debts > 1))
-        world->person[e->person].vague = true;
+    t->unnamed = debt == 0 || (has_condition(IS(BANK_FILES)) && t->memo != MEMO_INVOICE &&
+                               world->person[e->person].debts > 1);
     if (world->setup.receipts == RECEIPTS_TYPED ||
         (world->setup.receipts == RECEIPTS_BOOKS_ONLY && is_recovery))
         staff_type_payment(t);
@@ -45,6 +44,14 @@ static bool pays_part(const struct event *e)
            send_check(e, e->debt, e->minor) != NULL;
 }
 
+static bool pays_misapplied(const struct event *e)
+{
+    if (!pays_part(e))
+        return false;
+    world->transaction[world->transactions].misapplied = true;
+    return true;
+}
+
 static void draw_advice(struct event *e)
 {
     draw_open_debt(e);
@@ -55,7 +62,6 @@ static void draw_advice(struct event *e)
 /* Its advice names the invoice, and `minor` is what it deducts. */
 static bool pays_with_advice(const struct event *e)
 {
-    const bool vague = world->person[e->person].vague;
     struct transaction *t;
 
     if (!has_open_debt(e) || e->minor >= owed_on(e->debt, TRULY))
@@ -63,7 +69,7 @@ static bool pays_with_advice(const struct event *e)
     t = send_check(e, e->debt, owed_on(e->debt, TRULY) - e->minor);
     t->advised = true;
     t->deducted_minor = e->minor;
-    world->person[e->person].vague = vague;
+    t->unnamed = false;
     return true;
 }
 
@@ -73,19 +79,9 @@ static void draw_excess(struct event *e)
     e->minor = 5000 * draw_between(1, 4);
 }
 
-/* No office could tell that from a payment of both invoices. */
-static bool equals_another(const struct event *e)
-{
-    EACH_DEBT_OF (d, e->person)
-        if (d != e->debt && owed_on(d, TRULY) == e->minor)
-            return has_condition(IS(BANK_FILES));
-    return false;
-}
-
 static bool overpays(const struct event *e)
 {
-    return has_open_debt(e) && !equals_another(e) &&
-           send_check(e, e->debt, owed_on(e->debt, TRULY) + e->minor) != NULL;
+    return has_open_debt(e) && send_check(e, e->debt, owed_on(e->debt, TRULY) + e->minor) != NULL;
 }
 
 static void draw_retainer(struct event *e)
@@ -104,13 +100,8 @@ static int debt_to_recover(int person)
     return 0;
 }
 
-/* A typed check that names nothing may lawfully go to a debt that was written off. */
 static bool prepays(const struct event *e)
 {
-    EACH_DEBT_OF (d, e->person)
-        if (world->setup.receipts == RECEIPTS_TYPED && world->debt[d].written_off.since != 0 &&
-            !world->debt[d].recovered)
-            return false;
     return e->minor < 5000000 && (conditions_of(e->person) & IS(FAMILY)) == 0 &&
            send_check(e, 0, e->minor) != NULL;
 }
@@ -242,13 +233,13 @@ static void charge_back(const struct transaction *payment)
 static bool bounces(const struct event *e)
 {
     EACH_TRANSACTION_OF (t, e->person) {
-        if (t->kind == REFUND)
+        /* Our books have no item for a refund whose money has gone. */
+        if (t->kind == REFUND && has_condition(IS(BOOKS)))
             return false;
         if (!can_return(t))
             continue;
         t->returned.since = world->person[e->person].last_money = world->now;
-        EACH_DEBT_OF (d, e->person)
-            world->debt[d].was_late = true;
+        note_late_debts();
         if (t->kind == CARD)
             charge_back(t);
         if (t->kind == CHECK && world->setup.receipts == RECEIPTS_TYPED)
@@ -263,18 +254,17 @@ static int excess_of(int person, enum view view)
     return -owed_by(person, ANY_CLIENT, view) - fees_of(person, possible_fees);
 }
 
-/* Staff wait until the last check has cleared, and first answer what the office asks about the
- * person's payments.  An agency refunds by account, so the truth must know which has the excess. */
+/* Staff refund what the office was told of by yesterday, and do not wait for a check to clear or for
+ * the books.  An agency refunds by account, so the truth must know which has the excess. */
 static bool can_refund(const struct event *e)
 {
-    if (world->setup.role == ROLE_AGENCY && world->person[e->person].vague)
+    if (world->setup.role == ROLE_AGENCY && (conditions_of(e->person) & IS(VAGUE)) != 0)
         return false;
     EACH_TRANSACTION_OF (t, e->person)
         if (t->shown_as_waiting && actors->write_backs_wait)
             return false;
-    return excess_of(e->person, AT_MOST) > 0 &&
-           excess_of(e->person, AT_MOST) == excess_of(e->person, AT_LEAST) &&
-           this_day() - day_at(world->person[e->person].last_money) >= 6;
+    return excess_of(e->person, AT_MOST) > 0 && !has_condition(IS(CHANGE_WAITS)) &&
+           world->person[e->person].last_money < world->now - 7;
 }
 
 static bool is_refunded(const struct event *e)
@@ -303,8 +293,8 @@ static bool is_refunded(const struct event *e)
 
 static void read_page_row(int person, const struct link *link, const struct portal_debt *row)
 {
-    const int debt =
-        debt_named(row->number_is_end ? short_text("INV-%s", row->number) : row->number);
+    const int debt = own_debt_named(person, row->number_is_end ? short_text("INV-%s", row->number)
+                                                               : row->number);
 
     if (debt != 0)
         judge_page_row(person, (struct page_row){debt, strstr(row->status, "Paid in full") != NULL,
@@ -343,7 +333,7 @@ static void split_card_payment(struct transaction *whole, int debt, int minor)
 
     whole->minor -= minor;
     t->charge = whole->charge;
-    t->with_fees = true;
+    t->with_fees = t->unnamed = true;
     tell_money(t, &t->made);
 }
 
@@ -389,7 +379,7 @@ static bool pays_by_card(const struct event *e)
     (void)witness("the card is charged %s", money_text(t->minor));
     tell_money(t, &t->made);
     if (world->debt[e->debt].in_plan && world->person[e->person].plan.whole) {
-        world->person[e->person].vague = true;
+        t->unnamed = true;
         follow_shares(t, *visit);
     }
     return true;
@@ -443,6 +433,32 @@ static bool chooses_plan(const struct event *e)
     return true;
 }
 
+static bool has_running_plan(const struct event *e)
+{
+    const struct plan *plan = &world->person[e->person].plan;
+
+    return !plan->ended && is_open(plan->debt);
+}
+
+static void draw_change(struct event *e)
+{
+    e->parts = draw_percent(50) ? draw_between(2, 6) : 0;
+    e->days = draw_between(2, 6);
+}
+
+/* With `parts`, a new plan begins in `days`.  Otherwise the next installment comes so much later.
+ */
+static bool changes_plan(const struct event *e)
+{
+    return e->parts != 0 ? staff_replace_plan(e->person, e->parts, this_day() + e->days)
+                         : staff_move_installment(e->person, e->days);
+}
+
+static bool ends_plan(const struct event *e)
+{
+    return staff_end_plan(e->person);
+}
+
 /* It pays the plan's invoices one after the other, whatever share each has on the ledger. */
 static bool pays_installment(const struct event *e)
 {
@@ -463,7 +479,8 @@ static bool pays_installment(const struct event *e)
 static bool saves_card(const struct event *e)
 {
     struct plan *plan = &world->person[e->person].plan;
-    struct portal_visit *visit = visit_portal(e->person, true);
+    /* The portal saves a card for one invoice only. */
+    struct portal_visit *visit = plan->whole ? NULL : visit_portal(e->person, true);
 
     if (visit == NULL || portal_start_autopay(visit, format("%s", debt_number(plan->debt)),
                                               e->person) != PORTAL_ACCEPTED)
@@ -473,12 +490,20 @@ static bool saves_card(const struct event *e)
     return true;
 }
 
+/* Staff name the customer of a plan for several invoices. */
+static const char *planned_number(int person)
+{
+    const struct plan *plan = &world->person[person].plan;
+
+    return plan->whole ? customer_number(person) : debt_number(plan->debt);
+}
+
 static bool authorizes_debit(const struct event *e)
 {
     struct plan *plan = &world->person[e->person].plan;
 
     type_in(format("123456780 %s\n", account_of(e->person)));
-    (void)command("debit authorize %s", debt_number(plan->debt));
+    (void)command("debit authorize %s", planned_number(e->person));
     if (last_exit_code() != 0) /* the plan may have ended without a word */
         return false;
     plan->autopay = BY_DEBIT;
@@ -501,7 +526,7 @@ static bool revokes(const struct event *e)
 
     if (visit == NULL ||
         portal_stop_autopay(visit, format("%s", debt_number(plan->debt))) != PORTAL_ACCEPTED)
-        (void)staff_enter(e->person, "debit revoke %s", debt_number(plan->debt));
+        (void)staff_enter(e->person, "debit revoke %s", planned_number(e->person));
     plan->revoked = (struct fact){world->now, world->now};
     return true;
 }
@@ -520,6 +545,8 @@ const struct event_kind paying_events[] = {
      .draw = draw_payment, .happen = pays},
     {"pays-part", IS(OWES), GONE, .weight = 6, .draw = draw_part, .happen = pays_part,
      .leads_to = IS(FRESH_PAYMENT)},
+    {"pays-misapplied", IS(OWES) | IS(BOOKS), GONE | IS(PLAN) | IS(FAMILY), .weight = 3,
+     .draw = draw_part, .happen = pays_misapplied, .leads_to = IS(FRESH_PAYMENT)},
     {"pays-with-advice", IS(OWES) | IS(SUPPLIER) | IS(BANK_FILES), GONE | IS(PLAN), .weight = 8,
      .draw = draw_advice, .happen = pays_with_advice, .leads_to = IS(FRESH_PAYMENT)},
     {"overpays", IS(OWES), GONE, .weight = 3, .draw = draw_excess, .happen = overpays,
@@ -559,6 +586,11 @@ const struct event_kind paying_events[] = {
      .happen = authorizes_debit, .leads_to = IS(AUTOPAY) | IS(DEBIT_AUTHORIZED)},
     {"revokes", IS(PLAN) | IS(AUTOPAY), GONE, 0, IS(MAY_AUTHORIZE) | IS(AUTOPAY) | IS(CARD_SAVED),
      .weight = 10, .draw = draw_revocation, .happen = revokes},
+    {"changes-plan", IS(PLAN), GONE | OFFLINE | IS(BACKED_UP), .weight = 6, .draw = draw_change,
+     .can_happen = has_running_plan, .happen = changes_plan},
+    {"ends-plan", IS(PLAN), GONE | OFFLINE, 0,
+     IS(MAY_AUTHORIZE) | IS(INSTALLMENT_DUE) | IS(AUTOPAY) | IS(CARD_SAVED), .weight = 6,
+     .can_happen = has_running_plan, .happen = ends_plan},
     {"loses-card", IS(PLAN) | IS(CARD_SAVED) | IS(PORTAL), .ends = IS(MAY_AUTHORIZE), .weight = 4,
      .rare = true, .happen = loses_card},
     {0}};

@@ -34,7 +34,6 @@ static const struct tape_field setup_fields[] = {
     SETUP(consumers, NULL),
     SETUP(people, NULL),
     SETUP(days, NULL),
-    SETUP(quiet, NULL),
     SETUP(week, NULL),
     SETUP(route, route_words),
     SETUP(twin, route_words),

@@ -20,6 +20,11 @@ const int finding_promises[] = {
 #include "findings.def"
 #undef FINDING
 };
+const char *const allowance_words[] = {
+#define ALLOWANCE(name, word, basis) word,
+#include "allowances.def"
+#undef ALLOWANCE
+};
 static const bool finding_retires[] = {
 #define FINDING(name, word, promise, retires) retires,
 #include "findings.def"
@@ -77,6 +82,12 @@ uint64_t witness(const char *pattern, ...)
     return hash_of(line);
 }
 
+bool excuses(enum allowance allowance, bool applies)
+{
+    verdict->excused[allowance] += applies;
+    return applies;
+}
+
 static bool is_recorded(enum finding finding, int person)
 {
     for (int i = 0; i < verdict->breaches; i++)
@@ -90,7 +101,7 @@ void breach(enum finding finding, int person, const char *pattern, ...)
     struct breach *found = &verdict->breach[verdict->breaches];
     va_list args;
 
-    if (world->person[person].retired || is_recorded(finding, person) ||
+    if (is_recorded(finding, person) || excuses(RETIRED, world->person[person].retired) ||
         verdict->breaches == BREACHES_MAX)
         return;
     verdict->breaches++;

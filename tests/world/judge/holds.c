@@ -43,7 +43,7 @@ static bool is_surely_owed(int debt)
     const struct debt *d = &world->debt[debt];
 
     return is_open(debt) && owed_by(d->person, ANY_CLIENT, AT_LEAST) > 0 && d->former == 0 &&
-           !world->person[d->person].vague && !world->person[d->person].retired &&
+           owed_on(debt, AT_LEAST) > unnamed_beside(debt) && !world->person[d->person].retired &&
            !(d->booked.unreadable && (conditions_of(d->person) & IS(BOUNCED)) != 0) &&
            d->billed.told < world->now - 7 * 24;
 }
@@ -174,7 +174,7 @@ static bool awaits_taking(int person)
     const struct plan *plan = &world->person[person].plan;
     const int paid = plan_paid(person, NO_DAY, TRULY);
 
-    if ((conditions_of(person) & IS(AUTOPAY)) == 0 || plan->card_lost || awaits_notice(person) ||
+    if ((conditions_of(person) & IS(AUTOPAY)) == 0 || plan->card_lost ||
         !is_plain(person, harmless) ||
         (conditions_of(0) & ((IN_DOUBT & ~IS(OLD_SOURCE)) | IS(CHANGE_WAITS))) != 0)
         return false;
@@ -185,7 +185,8 @@ static bool awaits_taking(int person)
     if (plan->autopay == BY_CARD && plan_due(person, this_day() - CHARGE_DAYS - 1) > paid)
         return false;
     return plan_due(person, plan->authorized_day) == 0 && plan_due(person, this_day() - 1) > paid &&
-           plan_due(person, this_day()) - paid <= plan->minor[0];
+           plan_due(person, this_day()) - paid <= plan->minor[0] &&
+           !excuses(DEBIT_NOTICE, awaits_notice(person));
 }
 
 void judge_timeliness(void)

@@ -21,6 +21,14 @@ enum finding {
 extern const char *const finding_words[];
 extern const int finding_promises[];
 
+enum allowance {
+#define ALLOWANCE(name, word, basis) name,
+#include "allowances.def"
+#undef ALLOWANCE
+    ALLOWANCES
+};
+extern const char *const allowance_words[];
+
 struct breach {
     enum finding finding;
     int person; /* 0: the office as a whole */
@@ -35,6 +43,7 @@ enum act { ACT_MESSAGE, ACT_FEE, ACT_CARD, ACT_DEBIT, ACT_TRADELINE, ACTS };
 struct verdict {
     struct breach breach[BREACHES_MAX]; /* one for each finding and person */
     int breaches;
+    int excused[ALLOWANCES];         /* how often each let a result pass */
     int due[CONDITIONS][ACTS];       /* how often an act fell due under a condition */
     int judged[ACTS];                /* and how many the office carried out */
     int receipts, receipts_by_clerk; /* checks in bank files */
@@ -49,6 +58,8 @@ extern bool tracing;
 extern const char *office_folder;
 
 void breach(enum finding finding, int person, const char *pattern, ...) FORMAT(3);
+/* Gives `applies`, and counts it.  Ask only about a result that would otherwise be a breach. */
+bool excuses(enum allowance allowance, bool applies);
 /* Adds a line to the trace, and prints it with the moment if the run is traced.  It must have
  * nothing that depends on the machine, such as a duration. */
 void trace(const char *pattern, ...) FORMAT(1);
@@ -98,6 +109,7 @@ struct message {
     int moment;
     struct contact to;   /* an email's mailbox, or a letter's home and state */
     const char *name;    /* on a letter */
+    const char *subject; /* of an email */
     const char *greeted; /* after "Dear"; or NULL */
     int phone_owner;     /* of a text or a call */
     int debt[4 * PERSON_DEBTS_MAX];
@@ -139,9 +151,11 @@ void judge_taking(enum autopay how, int person, int minor, int day);
 /* A debit was on its way when the office heard of a bankruptcy or death. */
 void judge_late_debit(int person, bool shown);
 void judge_placement(int debt);
-/* A person's net balance in the aging. */
 /* An agency keeps an overpayment for the debtor, and pays no other debt with it. */
 int in_trust_for(int person);
+/* An agency's lists lack the debts that have left it. */
+bool may_have_left(int debt);
+/* A person's net balance in the aging or the CRM. */
 void judge_balance(int person, int minor);
 void judge_whatsapp(int person, int minor);
 /* Whether the office shows the customer as above its credit limit. */
@@ -156,18 +170,35 @@ void judge_unwritten(const struct transaction *payment);
 
 struct remittance {
     int collected_minor;
-    int direct_minor;
     int commission_minor;
     int costs_minor; /* and attorneys' fees */
     int remitted_minor;
     int invoiced_minor;
-    int payments;
-    bool has_returns;
 };
 void judge_remittance(struct remittance statement);
+/* One line of a statement: a payment, or below zero its reversal. */
+void judge_commission(int debt, int paid_minor, int commission_minor);
 /* After debt.stated_minor has all statements through that day. */
 void judge_attorney_fee(int debt, int minor);
 void judge_stated(int debt, int last_day);
+
+/* ---- cash.c ---- */
+
+/* A person's payments less their returns, in the cash report. */
+void judge_cash(int person, int minor);
+/* Of all months, at a business that settles for no less. */
+void judge_write_offs(int minor);
+/* Two places show one figure. */
+void judge_total(const char *place, int64_t minor, const char *other_place, int64_t other_minor);
+
+/* ---- outbox.c ---- */
+
+/* Before the message counts as the reader's last. */
+void judge_against_outbox(const struct message *message, int reader);
+/* Call it as each day ends. */
+void judge_announcements(void);
+/* The owner has approved the person's next reminder. */
+void note_approval(int person, const char *subject);
 
 /* ---- reports.c ---- */
 
@@ -195,8 +226,6 @@ struct next_step {
 void judge_next_step(const struct next_step *next);
 /* Staff are asked whether a debtor of `debt` is the debtor of `other`. */
 void judge_question(int person, int debt, int other);
-void judge_total(int64_t rows_minor, int64_t total_minor);
-void note_forecast(void); /* the office may make one now */
 void judge_forecast(int64_t expected_minor);
 /* The forecast expects this debt to be paid. */
 void judge_expectation(int debt);

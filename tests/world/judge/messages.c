@@ -119,7 +119,7 @@ static bool has_open_deduction(int debt)
             return t->deducted_minor > 0 && t->returned.since == 0 && t->banked != 0 &&
                    t->made.told != 0 && greater(t->banked, t->made.told) < world->now - 24 &&
                    world->debt[debt].deduction_answered < t->made.since &&
-                   !world->person[t->person].vague;
+                   !excuses(UNNAMED_PAYMENT, unnamed_for(debt) + unnamed_beside(debt) > 0);
     return false;
 }
 
@@ -143,8 +143,9 @@ static void judge_protections(const struct message *m, int debt, int reader)
         if (is_protected(debt, (enum protection)i))
             breach(ASKS_PROTECTED, reader, "a %s names %s despite the %s", title(m), number,
                    protection_words[i]);
-    if (is_protected(debt, HOLD) && !(m->kind == VALIDATION && d->was_named))
-        breach(IGNORES_SETTING, reader, "a %s names %s despite the hold", title(m), number);
+    if (is_protected(debt, HOLD) && !excuses(NOTICE_IN_HOLD, m->kind == VALIDATION && d->was_named))
+        breach(world->person[d->person].paused_on_page ? IGNORES_PAUSE : IGNORES_SETTING, reader,
+               "a %s names %s despite the hold", title(m), number);
     /* A collector owes the validation notice in any case.  A creditor may warn of a credit report,
      * but not while a card's bill is disputed: 12 CFR 1026.13(d)(2). */
     if (d->disputed.told != 0 && m->kind != VALIDATION &&
@@ -212,7 +213,7 @@ static void judge_statement(const struct message *m, int reader)
         breach(IGNORES_SETTING, reader, "a statement leaves, although none was asked for");
     if (m->to.mailbox != p->contact.mailbox)
         return;
-    if (p->statement_month == month && (conditions_of(reader) & IS(AFTER_RESTORE)) == 0)
+    if (p->statement_month == month)
         breach(SENT_TWICE, reader, "a second statement leaves in one month");
     p->statement_month = month;
 }
@@ -322,12 +323,9 @@ static int older_in_family(const struct message *m, int debtor, int (*fees)(int 
     return older;
 }
 
-static bool has_vague_payer(int debtor)
+static int most_on(int debt)
 {
-    EACH_PERSON (p)
-        if (world->person[p].vague && payer_of(p) == payer_of(debtor))
-            return true;
-    return false;
+    return greater(owed_on(debt, AT_MOST) + unnamed_for(debt), 0);
 }
 
 static int owed_on_asked(const struct message *m, int (*fees)(int debt))
@@ -338,11 +336,11 @@ static int owed_on_asked(const struct message *m, int (*fees)(int debt))
     /* The notice of a plan names only the first of its invoices. */
     if (m->kind >= PLAN_COMING && first->in_plan && world->person[first->person].plan.whole) {
         EACH_DEBT_OF (d, first->person)
-            sum += world->debt[d].in_plan ? greater(owed_on(d, AT_MOST), 0) + fees(d) : 0;
+            sum += world->debt[d].in_plan ? most_on(d) + fees(d) : 0;
         return sum;
     }
     for (int i = 0; i < m->asked_debts; i++)
-        sum += greater(owed_on(m->debt[i], AT_MOST), 0) + fees(m->debt[i]);
+        sum += most_on(m->debt[i]) + fees(m->debt[i]);
     return sum;
 }
 
@@ -361,7 +359,7 @@ static int most_to_ask(const struct message *m, int debtor, int (*fees)(int debt
             net += world->setup.role == ROLE_AGENCY ? greater(owed_by(debtor, client, AT_MOST), 0)
                    : client == 0                    ? owed_by(debtor, client, AT_MOST)
                                                     : 0;
-    if (m->debts == 0 || m->channel == CALL || has_vague_payer(debtor))
+    if (m->debts == 0 || m->channel == CALL)
         return greater(net, 0);
     /* A notice states one debt's balance, and leaves credit out. */
     return m->kind > DEMAND ? on_debts : greater(lesser(net, on_debts), 0);
@@ -375,6 +373,51 @@ static bool has_settled(int person)
     return false;
 }
 
+/* The amount stays `room` below its bound.  An allowance that widened the bound by more was needed.
+ */
+static void count_excuses(const struct message *m, int debtor, int room)
+{
+    int unnamed = 0;
+
+    for (int i = 0; i < m->asked_debts; i++)
+        unnamed += unnamed_for(m->debt[i]);
+    (void)(excuses(FAMILY_CREDIT, older_in_family(m, debtor, lawful_fees) > room) ||
+           excuses(IN_TRUST, in_trust_for(debtor) > room) ||
+           excuses(UNNAMED_PAYMENT, unnamed > room));
+}
+
+/* A reminder leaves out no part of the invoices that it asks for, unless credit covers it. */
+static void judge_shortfall(const struct message *m, int debtor)
+{
+    int least = 0;
+    int own_credit = 0;
+    int family_credit = 0;
+    int installments = 0;
+    int unnamed = 0;
+
+    for (int i = 0; i < m->asked_debts; i++) {
+        least += greater(owed_on(m->debt[i], AT_LEAST) - loan_after(m->debt[i], this_day() - 1), 0);
+        unnamed += unnamed_beside(m->debt[i]);
+        installments += world->debt[m->debt[i]].loan_parts;
+    }
+    EACH_PERSON (p) {
+        int *credit = p == debtor ? &own_credit : &family_credit;
+
+        if (head_of(p) != head_of(debtor))
+            continue;
+        EACH_DEBT_OF (d, p)
+            *credit -= lesser(owed_on(d, AT_LEAST), 0);
+        EACH_TRANSACTION_OF (t, p)
+            *credit += t->debt == 0 && t->kind != REFUND && counts(t, AT_LEAST) ? t->minor : 0;
+    }
+    least -= own_credit;
+    if (m->minor < least && !excuses(ROUNDING, m->minor >= least - installments) &&
+        !excuses(FAMILY_CREDIT, m->minor >= least - family_credit) &&
+        !excuses(UNNAMED_PAYMENT, m->minor >= least - family_credit - unnamed) &&
+        !excuses(BLOCKED_ROW, (conditions_of(0) & IS(CHANGE_WAITS)) != 0))
+        breach(ASKS_TOO_LITTLE, debtor, "a %s, where %s is due", title(m), money_text(least));
+}
+
 static void judge_amount(const struct message *m, int reader)
 {
     const struct debt *first = &world->debt[m->debts > 0 ? m->debt[0] : 0];
@@ -382,8 +425,12 @@ static void judge_amount(const struct message *m, int reader)
     const int most = most_to_ask(m, debtor, lawful_fees);
     enum finding finding = has_settled(debtor) ? OFFER_NOT_HONORED : ASKS_TOO_MUCH;
 
-    if (m->minor <= most || (m->kind > DEMAND && world->person[debtor].vague))
+    if (m->kind <= DEMAND && m->channel != CALL && m->minor > 0)
+        judge_shortfall(m, debtor);
+    if (m->minor <= most) {
+        count_excuses(m, debtor, most - m->minor);
         return;
+    }
     if (m->minor <= most_to_ask(m, debtor, possible_fees))
         finding = UNEARNED_FEE;
     breach(finding, debtor, "a %s, where at most %s is owed", title(m), money_text(most));
@@ -410,10 +457,8 @@ static void judge_installments_ahead(const struct message *m, int reader)
     int later = 0;
 
     for (int i = 0; i < m->asked_debts; i++)
-        later += lesser(loan_after(m->debt[i], this_day() + PREDUE_DAYS),
-                        greater(owed_on(m->debt[i], AT_MOST), 0));
-    if (later > 0 && m->kind <= DEMAND && !world->person[reader].vague &&
-        m->minor > owed_on_asked(m, lawful_fees) - later)
+        later += lesser(loan_after(m->debt[i], this_day() + PREDUE_DAYS), most_on(m->debt[i]));
+    if (later > 0 && m->kind <= DEMAND && m->minor > owed_on_asked(m, lawful_fees) - later)
         breach(ASKS_TOO_EARLY, reader, "a %s includes installments that are not due", title(m));
 }
 
@@ -424,17 +469,7 @@ static bool has_kept_plan(int person)
     for (int i = 0; i < plan->parts && plan->due_day[i] <= this_day(); i++)
         if (plan_paid(person, plan->due_day[i], AT_MOST) < plan_due(person, plan->due_day[i]))
             return false;
-    return plan->debt != 0 && (conditions_of(person) & IS(BOUNCED)) == 0;
-}
-
-/* Money that names no invoice may have paid the rest, which ends the plan. */
-static bool may_have_paid_off(int person)
-{
-    int paid = plan_paid(person, NO_DAY, TRULY);
-
-    EACH_TRANSACTION_OF (t, person)
-        paid += t->debt == 0 && t->made.since > world->person[person].plan.agreed ? t->minor : 0;
-    return world->person[person].vague && paid >= plan_due(person, NO_DAY);
+    return plan->debt != 0;
 }
 
 /* A plan replaces the terms of its debts, until its last installment is due. */
@@ -444,7 +479,7 @@ static void judge_agreed_debt(const struct message *m, int debt)
     const struct plan *plan = &world->person[debtor].plan;
 
     if (m->kind <= DEMAND && world->debt[debt].in_plan && !plan->ended && has_kept_plan(debtor) &&
-        !may_have_paid_off(debtor) && this_day() <= plan->due_day[plan->parts - 1])
+        this_day() <= plan->due_day[plan->parts - 1])
         breach(ASKS_DESPITE_PLAN, debtor, "a %s asks for %s, whose plan is kept", title(m),
                debt_number(debt));
 }
@@ -457,6 +492,8 @@ static void judge_plan_notice(const struct message *m, int reader)
         return;
     if (has_kept_plan(reader))
         breach(KEPT_PLAN_BROKEN, reader, "a %s, although each installment came on time", title(m));
+    if (m->kind == PLAN_ENDED && !plan->ended)
+        plan->broken_day = this_day();
     plan->ended = plan->ended || m->kind == PLAN_ENDED;
 }
 
@@ -467,8 +504,7 @@ static void judge_installment(const struct message *m, int reader)
 
     if (p->plan.whole && m->debts > 0 && world->debt[m->debt[0]].in_plan &&
         p->last_money < p->plan.agreed && this_day() < p->plan.due_day[0] &&
-        (conditions_of(reader) & (IS(DISPUTED) | IS(AFTER_RESTORE))) == 0 &&
-        m->minor != p->plan.minor[0])
+        (conditions_of(reader) & IS(DISPUTED)) == 0 && m->minor != p->plan.minor[0])
         breach(WRONG_INSTALLMENT, reader, "a %s, where %s was agreed", title(m),
                money_text(p->plan.minor[0]));
 }
@@ -477,15 +513,19 @@ static void judge_paid_in_full(int debt, const char *where)
 {
     const struct debt *d = &world->debt[debt];
     int left = d->minor;
+    int toward_offer = 0;
 
     EACH_TRANSACTION_OF (t, d->person)
-        if (t->debt == debt && counts(t, AT_LEAST))
+        if (t->debt == debt && counts(t, AT_LEAST)) {
             left = t->settles ? 0 : left - t->minor;
+            toward_offer += t->minor;
+        }
     /* Credit on another debt may have paid it. */
     EACH_DEBT_OF (other, d->person)
         left += other != debt ? lesser(owed_on(other, AT_LEAST), 0) : 0;
-    if (left > 0 && d->voided.since == 0 && d->former == 0 && d->offered == 0 &&
-        !world->person[d->person].vague && (conditions_of(d->person) & IS(CREDIT)) == 0)
+    if (left > 0 && !excuses(UNNAMED_PAYMENT, left <= unnamed_beside(debt)) &&
+        !excuses(BEYOND_OFFER,
+                 d->offered != 0 && toward_offer + unnamed_beside(debt) >= d->offer_minor))
         breach(FALSE_PAID_IN_FULL, d->person, "%s calls %s paid, although %s of it is not", where,
                debt_number(debt), money_text(left));
 }
@@ -540,10 +580,14 @@ static void judge_request(const struct message *m, int reader)
     judge_installments_ahead(m, reader);
     if (doubt != 0 && (m->kind <= DEMAND || m->kind == SETTLEMENT_OFFER))
         breach(ASKS_IN_DOUBT, reader, "a %s leaves", title(m));
-    if (m->kind == PLAN_COMING)
+    if (m->kind >= PLAN_COMING && world->person[reader].plan.called_off != 0 &&
+        (m->debts == 0 || world->debt[m->debt[0]].in_plan))
+        breach(ENDED_PLAN_GOES_ON, reader, "a %s leaves after staff ended the plan", title(m));
+    else if (m->kind == PLAN_COMING)
         judge_installment(m, reader);
-    if (m->kind == PLAN_MISSED || m->kind == PLAN_ENDED)
+    else if (m->kind == PLAN_MISSED || m->kind == PLAN_ENDED)
         judge_plan_notice(m, reader);
+    judge_against_outbox(m, reader);
     EACH_PERSON (p)
         if (payer_of(p) == payer_of(reader))
             world->person[p].last_asked = world->now;

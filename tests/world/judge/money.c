@@ -3,8 +3,7 @@
 
 #include <stdlib.h>
 
-/* A weekly list, the bookkeeper's three days and the staff's delay all fit in this. */
-#define CALM_DAYS 16
+#define WRITE_BACK_ROUNDS 2 /* one to post a payment, and one to write it */
 
 void judge_taking(enum autopay how, int person, int minor, int day)
 {
@@ -21,14 +20,19 @@ void judge_taking(enum autopay how, int person, int minor, int day)
     verdict->judged[how == BY_CARD ? ACT_CARD : ACT_DEBIT]++;
     if (doubt != 0 || world->debt[plan->debt].booked.unreadable)
         breach(how == BY_CARD ? CHARGES_IN_DOUBT : DEBITS_IN_DOUBT, person, "%s", what);
-    if (plan->autopay != how || plan->revoked.told != 0)
+    if (plan->whole && plan->revoked.told != 0)
+        breach(STOPPED_IN_PART, person, "%s, after the plan's debits were stopped", what);
+    else if (plan->called_off != 0)
+        breach(ENDED_PLAN_GOES_ON, person, "%s, after staff ended the plan", what);
+    else if (plan->autopay != how || plan->revoked.told != 0)
         breach(UNAUTHORIZED, person, "%s", what);
     else if (is_surely_protected(plan->debt, BANKRUPTCY) ||
              is_surely_protected(plan->debt, DEATH) || is_protected(plan->debt, HOLD) ||
              world->debt[plan->debt].disputed.told != 0)
         breach(TAKES_FROM_PROTECTED, person, "%s", what);
     else if (minor > due)
-        breach(TAKEN_TWICE, person, "%s, where the plan lacks only %s", what, money_text(due));
+        breach(plan->whole ? SHARE_TAKEN_AGAIN : TAKEN_TWICE, person,
+               "%s, where the plan lacks only %s", what, money_text(due));
     else if (minor > owed)
         breach(TAKES_TOO_MUCH, person, "%s, where %s is owed", what, money_text(owed));
 }
@@ -50,16 +54,27 @@ void judge_placement(int debt)
 
 /* ---- balances ---- */
 
-static bool is_calm(int person)
+bool may_have_left(int debt)
 {
-    const int since = greater(world->person[person].last_money, world->last_doubt);
+    const struct debt *d = &world->debt[debt];
 
-    /* Such debts leave an agency. */
+    return world->setup.role == ROLE_AGENCY &&
+           (d->recalled.since != 0 || (conditions_of(d->person) & (IS(BANKRUPT) | IS(DEAD))) != 0);
+}
+
+/* The bounds of the balance that the office may show for a person, without fees. */
+static int least_shown(int person)
+{
+    int least = owed_by(person, ANY_CLIENT, AT_LEAST);
+
     EACH_DEBT_OF (d, person)
-        if (world->debt[d].recalled.since != 0 ||
-            (conditions_of(person) & (IS(AGENCY) | IS(BANKRUPT))) == (IS(AGENCY) | IS(BANKRUPT)))
-            return false;
-    return this_day() - day_at(since) >= CALM_DAYS;
+        least -= may_have_left(d) ? greater(owed_on(d, AT_LEAST), 0) : 0;
+    return least;
+}
+
+static bool is_blocked(void)
+{
+    return (conditions_of(0) & IS(CHANGE_WAITS)) != 0;
 }
 
 int in_trust_for(int person)
@@ -92,10 +107,10 @@ void judge_limit(int person, bool over)
     const int least = owed_by(person, ANY_CLIENT, AT_LEAST);
     const int most = owed_by(person, ANY_CLIENT, AT_MOST) + fees_of(person, possible_fees);
 
-    if (!is_calm(person) || p->limit_set <= world->restored ||
-        (conditions_of(person) & IS(FAMILY)) != 0)
-        return;
-    if (over ? most <= p->limit_minor : least > p->limit_minor)
+    if (p->limit_set > world->restored &&
+        (over ? most <= p->limit_minor : least > p->limit_minor) &&
+        !excuses(FAMILY_CREDIT, (conditions_of(person) & IS(FAMILY)) != 0) &&
+        !excuses(BLOCKED_ROW, is_blocked()))
         breach(WRONG_LIMIT_FLAG, person, "it owes %s to %s, and shows as %s its limit of %s",
                money_text(least), money_text(most), over ? "above" : "within",
                money_text(p->limit_minor));
@@ -103,23 +118,28 @@ void judge_limit(int person, bool over)
 
 void judge_balance(int person, int minor)
 {
-    const int least = owed_by(person, ANY_CLIENT, AT_LEAST);
+    const int truly = owed_by(person, ANY_CLIENT, TRULY);
+    const int least = least_shown(person);
     const int most = owed_by(person, ANY_CLIENT, AT_MOST) + in_trust_for(person);
-    const int lawful = most + fees_of(person, lawful_fees);
+    const int fees = fees_of(person, lawful_fees);
+    const int lawful = most + fees;
     enum finding finding =
         minor <= most + fees_of(person, possible_fees) ? UNEARNED_FEE : BALANCE_TOO_HIGH;
 
-    if (!is_calm(person))
-        return;
     verdict->steps[person] += (uint64_t)minor * (uint64_t)world->now;
     verdict->judged[ACT_FEE] += minor > most;
     EACH_TRANSACTION_OF (t, person)
         if (t->settles && counts(t, AT_MOST))
             finding = OFFER_NOT_HONORED;
-    if (minor > lawful)
+    if (minor >= least && minor <= lawful)
+        (void)(excuses(IN_TRUST, minor > lawful - in_trust_for(person)) ||
+               excuses(UNTOLD, minor < truly || minor > truly + fees));
+    else if (excuses(BLOCKED_ROW, is_blocked()))
+        return;
+    else if (minor > lawful)
         breach(finding, person, "the aging has %s, where at most %s is owed", money_text(minor),
                money_text(lawful));
-    else if (minor < least)
+    else
         breach(BALANCE_TOO_LOW, person, "the aging has %s, where %s is owed", money_text(minor),
                money_text(least));
 }
@@ -133,7 +153,7 @@ void judge_refund_offer(int person, int minor)
     EACH_TRANSACTION_OF (t, person)
         if (t->debt == 0 && counts(t, AT_LEAST))
             excess += t->minor;
-    if (minor > greater(excess, 0) && !world->person[person].vague)
+    if (minor > greater(excess, 0))
         breach(FALSE_REFUND, person, "%s is offered back, where the excess is %s",
                money_text(minor), money_text(excess));
 }
@@ -167,8 +187,7 @@ void judge_write_back_reversal(const struct transaction *payment)
 void judge_unwritten(const struct transaction *payment)
 {
     if (!payment->shown_as_waiting && payment->returned.since == 0 &&
-        day_at(world->last_doubt) < payment->day &&
-        world->debt[payment->debt].garbled_until < payment->day)
+        !excuses(HALTED_OFFICE, payment->clear_rounds < WRITE_BACK_ROUNDS))
         breach(MISSING_WRITE_BACK, payment->person, "%s on %s neither reaches the books nor waits",
                money_text(payment->minor), debt_number(payment->debt));
 }
@@ -177,18 +196,39 @@ void judge_unwritten(const struct transaction *payment)
 
 void judge_remittance(struct remittance s)
 {
-    const int earned =
-        (int)((int64_t)(s.collected_minor + s.direct_minor) * COMMISSION_PERCENT / 100);
-
     (void)witness("a statement has %s collected and %s remitted", money_text(s.collected_minor),
                   money_text(s.remitted_minor));
-    /* An overpayment earns nothing, and each payment's commission is rounded. */
     if (s.collected_minor !=
-            s.remitted_minor + s.commission_minor + s.costs_minor - s.invoiced_minor ||
-        (s.commission_minor > earned + s.payments && !s.has_returns))
+        s.remitted_minor + s.commission_minor + s.costs_minor - s.invoiced_minor)
         breach(WRONG_REMITTANCE, 0, "of %s collected, %s is remitted and %s earned",
                money_text(s.collected_minor), money_text(s.remitted_minor),
                money_text(s.commission_minor));
+}
+
+/* At some time, the office may have had more for the debt than it asked. */
+static bool may_be_overpaid(int debt)
+{
+    int paid = unnamed_beside(debt);
+
+    EACH_TRANSACTION_OF (t, world->debt[debt].person)
+        paid += t->debt == debt && t->kind != REFUND ? t->minor : 0;
+    return paid > (world->debt[debt].offered != 0 ? world->debt[debt].offer_minor
+                                                  : world->debt[debt].minor) ||
+           world->debt[debt].voided.since != 0;
+}
+
+void judge_commission(int debt, int paid_minor, int commission_minor)
+{
+    const int earned = (int)((int64_t)paid_minor * COMMISSION_PERCENT / 100);
+    const int short_by = abs(earned) - abs(commission_minor);
+
+    if (commission_minor != earned && !excuses(ROUNDING, abs(commission_minor - earned) == 1) &&
+        !excuses(ADVANCED_COSTS, world->debt[debt].sued.since != 0 && short_by > 0 &&
+                                     short_by <= SUIT_COSTS_MINOR * COMMISSION_PERCENT / 100 + 1) &&
+        !excuses(OVERPAYMENT, short_by > 0 && may_be_overpaid(debt)))
+        breach(world->debt[debt].recalled.since != 0 ? COMMISSION_RECALLED : WRONG_COMMISSION,
+               world->debt[debt].person, "%s on %s earns %s",
+               money_text(paid_minor), debt_number(debt), money_text(commission_minor));
 }
 
 void judge_attorney_fee(int debt, int minor)
@@ -214,8 +254,6 @@ void judge_stated(int debt, int last_day)
     int most = 0;
     int room = d->minor; /* what is paid beyond it stays in trust */
 
-    if (world->person[d->person].vague)
-        return;
     EACH_TRANSACTION_OF (t, d->person)
         if (t->debt == debt && is_collected(t)) {
             most += t->returned.told == 0 || day_at(t->returned.told) >= last_day ? t->minor : 0;
@@ -223,7 +261,10 @@ void judge_stated(int debt, int last_day)
         } else if (t->debt == debt && t->kind != REFUND) {
             room -= t->minor;
         }
-    if (d->stated_minor > most || d->stated_minor < lesser(least, room))
+    least = lesser(least, room);
+    if ((d->stated_minor > most || d->stated_minor < least) &&
+        !excuses(UNNAMED_PAYMENT, d->stated_minor <= most + unnamed_beside(debt) &&
+                                      d->stated_minor >= least - unnamed_for(debt)))
         breach(WRONG_REMITTANCE, d->person, "the statements have %s for %s, where %s came in",
                money_text(d->stated_minor), debt_number(debt), money_text(least));
     else if (d->stated_minor > d->minor + possible_fees(debt))

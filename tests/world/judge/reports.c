@@ -52,7 +52,8 @@ static void judge_status(const struct tradeline *line)
     const struct protection_fact *protection = world->person[d->person].protection;
     const char *number = debt_number(line->debt);
 
-    if (is_moving(line->debt)) /* the tradeline may still be the former customer's */
+    /* The tradeline may still be the former customer's. */
+    if (excuses(UNTOLD, d->former != 0 && !d->move_shown))
         return;
     if ((line->says_dead && protection[DEATH].fact.since == 0) ||
         (line->says_bankrupt && protection[BANKRUPTCY].fact.since == 0))
@@ -67,10 +68,26 @@ static void judge_status(const struct tradeline *line)
         breach(TRADELINE_STATUS, d->person, "%s is reported without the bankruptcy", number);
 }
 
+static bool has_moved_due_date(int debt)
+{
+    EACH_TRANSACTION_OF (t, world->debt[debt].person)
+        if ((t->debt == debt || t->unnamed) &&
+            (t->returned.since != 0 || world->debt[debt].loan_parts != 0))
+            return true;
+    return false;
+}
+
 void judge_tradeline(const struct tradeline *line)
 {
     const struct debt *d = &world->debt[line->debt];
     const char *number = debt_number(line->debt);
+    const int reported = 100 * line->dollars;
+    const int most = most_reportable(line);
+    /* A discharge or a recall can end the tradeline with no balance. */
+    const int least =
+        (conditions_of(d->person) & (IS(BANKRUPT) | IS(DEAD))) != 0 || d->recalled.since != 0
+            ? 0
+            : owed_on(line->debt, AT_LEAST);
 
     (void)witness("the bureau gets %s of p%d: %s", number, d->person,
                   line->deleted ? "deleted" : short_text("$%d", line->dollars));
@@ -87,13 +104,15 @@ void judge_tradeline(const struct tradeline *line)
                line->creditor);
     /* A furnisher may count from the day on which the debt was 30 days late. */
     if (line->delinquent_day != NO_DAY && line->delinquent_day > d->delinquent_day + 31 &&
-        d->due_day == d->first_due_day && world->person[d->person].last_transaction == 0 &&
-        world->person[d->person].plan.debt == 0)
+        (d->due_day == d->first_due_day || line->delinquent_day > d->due_day + 31) &&
+        !excuses(LATER_DELINQUENCY, has_moved_due_date(line->debt)))
         breach(TRADELINE_DATE, d->person, "%s was first delinquent on %s, not on %s", number,
                date_text(d->delinquent_day), date_text(line->delinquent_day));
-    if (line->dollars > most_reportable(line) / 100 + 1 && !world->person[d->person].vague)
+    if ((reported > most + 100 || reported < least - 100) &&
+        !excuses(UNNAMED_PAYMENT, reported <= most + 100 + unnamed_for(line->debt) &&
+                                      reported >= least - 100 - unnamed_beside(line->debt)))
         breach(TRADELINE_BALANCE, d->person, "%s is reported with $%d, where %s is owed", number,
-               line->dollars, money_text(most_reportable(line)));
+               line->dollars, money_text(reported > most ? most : least));
     judge_status(line);
 }
 
@@ -178,43 +197,28 @@ void judge_question(int person, int debt, int other)
         world->debt[other].joint == 0 && !are_doubles(person, world->debt[other].person))
         breach(NEEDLESS_QUESTION, person, "staff are asked whether %s and %s are one person's",
                debt_number(debt), debt_number(other));
-    if (d->asked_about == about && world->restored == 0)
+    if (d->asked_about == about)
         breach(NEEDLESS_QUESTION, person, "staff are asked about %s again", debt_number(debt));
     d->asked_about = about;
 }
 
 /* ---- totals ---- */
 
-void judge_total(int64_t rows_minor, int64_t total_minor)
-{
-    if (rows_minor != total_minor)
-        breach(WRONG_TOTAL, 0, "the aging's rows add up to %lld cents, and its total is %lld",
-               (long long)rows_minor, (long long)total_minor);
-}
-
 static int most_to_come(int person)
 {
     return greater(owed_by(person, ANY_CLIENT, AT_MOST) + fees_of(person, possible_fees), 0);
 }
 
-void note_forecast(void)
+void judge_forecast(int64_t expected_minor)
 {
     int64_t receivable = 0;
 
     EACH_PERSON (p)
         receivable += most_to_come(p);
-    if (world->forecast_day != this_day() || receivable > world->forecast_ceiling)
-        world->forecast_ceiling = receivable;
-    world->forecast_day = this_day();
-}
-
-/* The morning's forecast stands all day, and what comes in that day belongs to its first week. */
-void judge_forecast(int64_t expected_minor)
-{
-    note_forecast();
-    if (expected_minor > world->forecast_ceiling)
+    if (expected_minor > receivable &&
+        !excuses(BLOCKED_ROW, (conditions_of(0) & IS(CHANGE_WAITS)) != 0))
         breach(FORECAST_TOO_HIGH, 0, "the forecast expects %lld cents of %lld",
-               (long long)expected_minor, (long long)world->forecast_ceiling);
+               (long long)expected_minor, (long long)receivable);
 }
 
 void judge_expectation(int debt)
@@ -226,7 +230,7 @@ void judge_expectation(int debt)
     EACH_PERSON (p)
         to_come += head_of(p) == head_of(person) ? most_to_come(p) : 0;
     if (to_come == 0 && world->setup.role != ROLE_AGENCY &&
-        this_day() - day_at(world->person[person].last_money) > OVERDUE_DAYS)
+        !excuses(BLOCKED_ROW, (conditions_of(0) & IS(CHANGE_WAITS)) != 0))
         breach(FORECAST_TOO_HIGH, person,
                "the forecast expects money for %s, though nothing is owed", debt_number(debt));
 }

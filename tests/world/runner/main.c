@@ -18,7 +18,7 @@
 static const char usage[] =
     "usage: world [--seed N] [--seeds N] [options]   play worlds from seeds\n"
     "       world [options] TAPE...                  play tapes\n"
-    "  --people N, --days N, --quiet N   a smaller world than the seed draws\n"
+    "  --people N, --days N   a smaller world than the seed draws\n"
     "  --with CONDITION  only seeds whose setup has it, such as fees or consumers\n"
     "  --often EVENT     only seeds that can have it, and much of it, such as is-backed-up\n"
     "  --jobs N          worlds at once; default: the number of processors\n"
@@ -36,18 +36,20 @@ static const char usage[] =
     "  --aimed N         then play so many worlds that aim at empty cells, and fail on one\n";
 
 static struct {
-    int seed, seeds, people, days, quiet, jobs, person, tries, salt, salts, aimed;
+    int seed, seeds, people, days, jobs, person, tries, salt, salts, aimed;
     int trace, all, twice, tables;
     int flaw;
     uint64_t with;
     const char *shrink;
     char *const *tapes;
-} options = {.seed = 1, .seeds = 1, .quiet = -1, .tries = 60, .salt = -1, .salts = 1};
+} options = {.seed = 1, .seeds = 1, .tries = 60, .salt = -1, .salts = 1};
 
 static struct {
     int passed, failed;
     int64_t business_days, processor_ms;
     int receipts[2], by_clerk[2]; /* without a lockbox, and with one */
+    int excused[ALLOWANCES];
+    int breached[PROMISES + 1]; /* worlds, by promise; 0: with any breach */
     bool caught, shrunk;
 } totals;
 
@@ -174,6 +176,7 @@ static void end_game(const struct game *game)
 {
     const struct run *first = game->run[0];
     const struct setup *setup = &first->world.setup;
+    bool broken[PROMISES + 1] = {false};
     bool passed = true;
 
     for (int i = 0; i < game->runs; i++)
@@ -186,11 +189,17 @@ static void end_game(const struct game *game)
     totals.failed += !passed;
     totals.passed += passed;
     if (setup->twin == ROUTE_NONE) {
-        totals.business_days += (setup->days + setup->quiet) * 5 / 7;
+        totals.business_days += (setup->days + QUIET_DAYS) * 5 / 7;
         totals.processor_ms += first->processor_ms;
     }
     totals.receipts[setup->lockbox != 0] += first->verdict.receipts;
     totals.by_clerk[setup->lockbox != 0] += first->verdict.receipts_by_clerk;
+    for (int i = 0; i < ALLOWANCES; i++)
+        totals.excused[i] += first->verdict.excused[i];
+    for (int i = 0; i < first->verdict.breaches; i++)
+        broken[0] = broken[finding_promises[first->verdict.breach[i].finding]] = true;
+    for (int promise = 0; promise <= PROMISES; promise++)
+        totals.breached[promise] += broken[promise];
     tables_add(first);
 }
 
@@ -202,7 +211,6 @@ static struct setup setup_of(int seed)
 
     setup.people = options.people > 0 ? lesser(options.people, setup.people) : setup.people;
     setup.days = options.days > 0 ? lesser(options.days, setup.days) : setup.days;
-    setup.quiet = options.quiet >= 0 ? lesser(options.quiet, setup.quiet) : setup.quiet;
     setup.salt = options.salt >= 0 ? options.salt : setup.salt;
     setup.flaw = options.flaw;
     return setup;
@@ -339,6 +347,14 @@ static void print_summary(void)
     for (const struct known_breach *k = known_breaches; k < known_breaches + known_count; k++)
         if (k->seen > 0)
             (void)printf("%-44s%6d%8d%12d\n", k->tape, k->issue, k->seen, k->first_seed);
+    (void)printf("\n%d of %d worlds have a breach\n", totals.breached[0],
+                 totals.passed + totals.failed);
+    for (int promise = 1; promise <= PROMISES; promise++)
+        if (totals.breached[promise] > 0)
+            (void)printf("  of promise %-31d%14d\n", promise, totals.breached[promise]);
+    (void)printf("\n%-44s%14s\n", "allowance", "times applied");
+    for (int i = 0; i < ALLOWANCES; i++)
+        (void)printf("%-44s%14d\n", allowance_words[i], totals.excused[i]);
     for (int lockbox = 0; lockbox < 2; lockbox++)
         if (totals.receipts[lockbox] > 0)
             (void)printf("\n%d of %d checks %s a lockbox posted with no person\n",
@@ -393,13 +409,12 @@ static bool read_word(int option)
 static bool read_options(int argc, char **argv)
 {
     int *const numbers[] = {&options.seed,  &options.seeds, &options.people, &options.days,
-                            &options.quiet, &options.jobs,  &options.person, &options.tries,
+                            &options.jobs,  &options.person, &options.tries,
                             &options.salt,  &options.salts, &options.aimed};
     const struct option table[] = {{"seed", 1, NULL, 'n'},
                                    {"seeds", 1, NULL, 'n'},
                                    {"people", 1, NULL, 'n'},
                                    {"days", 1, NULL, 'n'},
-                                   {"quiet", 1, NULL, 'n'},
                                    {"jobs", 1, NULL, 'n'},
                                    {"person", 1, NULL, 'n'},
                                    {"tries", 1, NULL, 'n'},

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #define ROUND_HOUR   11
+#define WIND_DOWN    7    /* quiet days on which the office still works daily */
 #define HUNG_SECONDS 300u /* for one hour of the world */
 
 /* ---- in the office's process ---- */
@@ -64,6 +65,14 @@ static void play_events(void)
     }
 }
 
+/* Once the quiet has set in, the office opens only on Mondays and Fridays. */
+static bool is_office_day(void)
+{
+    const int weekday = weekday_of(this_day());
+
+    return this_day() < world->setup.days + WIND_DOWN ? weekday < 5 : weekday == 0 || weekday == 4;
+}
+
 /* Rounds take most of a run, so most days have one, at an hour that suits every state.  Tuesday has
  * one that is too early for some, and a late one.  So has a day with a fault. */
 static bool has_round(int hour)
@@ -73,12 +82,13 @@ static bool has_round(int hour)
 
     if (hour == world->setup.late)
         return early || day_at(world->person[0].last_event) == this_day();
-    return hour == (early ? world->setup.early : ROUND_HOUR) && weekday_of(this_day()) < 5 + busy;
+    return hour == (early ? world->setup.early : ROUND_HOUR) &&
+           (is_office_day() || (busy && weekday_of(this_day()) == 5));
 }
 
 static void do_routines(int hour)
 {
-    const bool weekday = is_weekday(this_day());
+    const bool weekday = is_office_day();
 
     if (hour == 6)
         office_recover();
@@ -90,6 +100,8 @@ static void do_routines(int hour)
         office_round();
     if (hour == ROUND_HOUR && has_round(hour) && weekday)
         judge_timeliness();
+    if (hour == ROUND_HOUR && weekday_of(this_day()) == 4)
+        audit_crm();
     if (hour == 13 && weekday)
         staff_work();
     if (hour == 12)
@@ -99,6 +111,9 @@ static void do_routines(int hour)
     bank_settle_debits();
     note_late_debts();
     judge_notices_due();
+    judge_announcements();
+    if (weekday_of(this_day()) == 0 && this_day() < world->setup.days)
+        audit_outbox();
     if (weekday_of(this_day()) % 3 == 1 || has_condition(IN_DOUBT))
         partner_look();
     if (weekday)
@@ -109,7 +124,8 @@ static void do_routines(int hour)
 
 static void live(void)
 {
-    const int end = (world->setup.days + world->setup.quiet) * 24;
+    const bool is_whole = world->setup.last_day == 0;
+    const int end = (is_whole ? world->setup.days + QUIET_DAYS : world->setup.last_day + 1) * 24;
 
     world->now = run->next_moment;
     office_open();
@@ -129,7 +145,7 @@ static void live(void)
         forget();
     }
     world->now = end - 24 + LAST_HOUR;
-    if (world->setup.quiet == QUIET_DAYS)
+    if (is_whole)
         audit_last_day();
     if (run->is_twin)
         judge_twin(run->first_steps);

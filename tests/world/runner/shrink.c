@@ -35,10 +35,9 @@ static void end_after_breach(struct shrinking *s)
     struct setup *setup = &s->best->setup;
     const int days = day_at(s->breach.moment) + 1;
 
-    if (days < setup->days + setup->quiet) {
-        setup->days = lesser(setup->days, days);
-        setup->quiet = days - setup->days;
-    }
+    /* The last audit needs the whole quiet period. */
+    setup->last_day = days < setup->days + QUIET_DAYS ? greater(days - 1, 1) : 0;
+    setup->days = lesser(setup->days, days);
     while (s->best->events > 0 && s->best->event[s->best->events - 1].moment > s->breach.moment)
         s->best->events--;
 }
@@ -229,7 +228,7 @@ static void start_later(struct shrinking *s, struct tape *tape, int days)
     if (skipped <= 0)
         return;
     tape->events = left;
-    tape->setup.quiet += lesser(tape->setup.days - skipped, 0);
+    tape->setup.last_day -= tape->setup.last_day != 0 ? skipped : 0;
     tape->setup.days = greater(tape->setup.days - skipped, 0);
     tape->setup.week += skipped / 7;
 }

@@ -1,5 +1,5 @@
 # an agency's only debts have left it, and its bank's files name no currency
-setup seed=310046 salt=310046 role=agency consumers=1 people=24 days=35 quiet=5 week=34 route=uploads portal=1 debits=1 unlicensed=MA delay=2 calls=1 early=9 late=15 weekly_cap=1 collectors=1
+setup seed=310046 salt=310046 role=agency consumers=1 people=24 days=35 week=34 route=uploads portal=1 debits=1 unlicensed=MA delay=2 calls=1 early=9 late=15 weekly_cap=1 collectors=1
 day 0 05:00 p23 arrives name=249 age=68 state=WI
 day 0 05:00 p23 is-billed debt=45 minor=394151 days=-1174 client=2 product=rent
 day 0 05:00 p23 is-billed debt=46 minor=276805 days=-1337 product=medical

@@ -1,5 +1,5 @@
 # borrowers promise to pay, before and after they have missed installments
-setup seed=7 salt=7 role=lender consumers=1 people=4 days=26 quiet=0 week=6 route=lists portal=1 early=8 late=17 weekly_cap=3
+setup seed=7 salt=7 role=lender consumers=1 people=4 days=26 week=6 route=lists portal=1 early=8 late=17 weekly_cap=3
 day 0 05:00 p1 arrives name=80 age=43 state=TX
 day 0 05:00 p1 is-billed debt=1 minor=400000 days=12 product=card
 day 0 05:00 p2 arrives name=99 age=43 state=TX

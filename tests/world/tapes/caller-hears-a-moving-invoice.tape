@@ -1,5 +1,5 @@
 # a customer calls the phone line while its invoice waits to move to another
-setup seed=3006 salt=3006 people=80 days=16 quiet=0 week=39 route=lists weekly=1 fee=monthly portal=1 delay=1 early=8 late=17 weekly_cap=3 extras=1 collectors=1
+setup seed=3006 salt=3006 people=80 days=16 week=39 route=lists weekly=1 fee=monthly portal=1 delay=1 early=8 late=17 weekly_cap=3 extras=1 collectors=1
 day 0 05:00 p7 arrives name=233 state=CT
 day 0 05:00 p63 arrives name=49 state=WI
 day 0 05:00 p7 is-billed debt=8 minor=356551 days=-18

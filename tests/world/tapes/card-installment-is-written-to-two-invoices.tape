@@ -1,5 +1,5 @@
 # The portal spreads one card payment over a plan's invoices, and the books get each share.
-setup seed=83010 salt=83010 people=28 days=33 quiet=0 week=31 route=connection receipts=typed fee=flat portal=1 debits=1 calls=1 early=8 late=16 weekly_cap=1
+setup seed=83010 salt=83010 people=28 days=33 week=31 route=connection receipts=typed fee=flat portal=1 debits=1 calls=1 early=8 late=16 weekly_cap=1
 day 0 05:00 p13 arrives name=203 state=WI email=none
 day 0 05:00 p13 is-billed debt=14 minor=139514 days=-42
 day 0 05:00 p13 is-billed debt=15 minor=199431 days=-49

@@ -1,5 +1,5 @@
 # the return of a check found no payment once that had paid off its debt at the agency
-setup seed=130058 salt=130058 role=agency consumers=1 people=28 days=16 quiet=3 week=37 route=uploads eager=1 unlicensed=WI delay=3 early=9 late=17 weekly_cap=3
+setup seed=130058 salt=130058 role=agency consumers=1 people=28 days=16 week=37 route=uploads eager=1 unlicensed=WI delay=3 early=9 late=17 weekly_cap=3
 day 0 05:00 p11 arrives other=6 name=20 age=31 state=NY home=6
 day 0 05:00 p11 is-billed debt=10 minor=50000 days=-285 client=2 product=rent
 day 0 05:00 p11 is-billed debt=11 minor=203973 days=-301 client=1 product=card

@@ -1,5 +1,5 @@
 # a later check is booked as a retainer, while the agency still has its collection
-setup seed=110121 salt=110121 people=28 days=32 quiet=5 week=8 route=connection receipts=typed fee=monthly partner=1 itemized=1 delay=2 early=8 late=15 weekly_cap=3
+setup seed=110121 salt=110121 people=28 days=32 week=8 route=connection receipts=typed fee=monthly partner=1 itemized=1 delay=2 early=8 late=15 weekly_cap=3
 day 0 05:00 p8 arrives name=209
 day 0 05:00 p8 is-billed debt=10 minor=158747 days=-49
 day 0 05:00 p8 is-billed debt=11 minor=277955 days=-278

@@ -1,5 +1,5 @@
 # a credit memo equals one collection less the commission of another
-setup seed=107002 salt=107002 role=lender consumers=1 people=28 days=32 quiet=5 week=16 route=lists partner=1 portal=1 debits=1 delay=1 calls=1 early=9 late=17 weekly_cap=3
+setup seed=107002 salt=107002 role=lender consumers=1 people=28 days=32 week=16 route=lists partner=1 portal=1 debits=1 delay=1 calls=1 early=9 late=17 weekly_cap=3
 day 0 05:00 p25 arrives name=127 age=78 state=MD
 day 0 05:00 p25 is-billed debt=40 minor=18162 days=21 product=medical
 day 0 05:00 p25 is-billed debt=41 minor=120000 days=-103 product=card

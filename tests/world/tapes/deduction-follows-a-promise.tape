@@ -1,5 +1,5 @@
 # a customer promises to pay in full, and its advice then deducts a tenth
-setup seed=510171 salt=510171 people=36 days=28 quiet=12 week=27 route=lists lockbox=1 fee=monthly portal=1 debits=1 calls=1 early=9 late=16 weekly_cap=3 extras=1
+setup seed=510171 salt=510171 people=36 days=28 week=27 route=lists lockbox=1 fee=monthly portal=1 debits=1 calls=1 early=9 late=16 weekly_cap=3 extras=1
 day 0 05:00 p35 arrives name=306 state=MD
 day 0 05:00 p35 is-billed debt=51 minor=10237 days=-13
 day 0 05:00 p35 is-billed debt=52 minor=701 days=6

@@ -1,5 +1,5 @@
 # two debtors of one client have one name and address, and no customer numbers
-setup seed=105107 salt=105107 role=agency consumers=1 people=28 days=32 quiet=5 week=15 route=uploads debits=1 eager=1 unlicensed=CT delay=3 calls=1 early=8 late=17 weekly_cap=1
+setup seed=105107 salt=105107 role=agency consumers=1 people=28 days=32 week=15 route=uploads debits=1 eager=1 unlicensed=CT delay=3 calls=1 early=8 late=17 weekly_cap=1
 day 0 05:00 p8 arrives name=395 age=48 state=MA
 day 0 05:00 p22 arrives name=49 age=24 state=WI
 day 0 05:00 p24 arrives name=395 age=62 state=MA home=8 email=none

@@ -1,5 +1,5 @@
 # the rerun had no holder, and so the payment accepted nothing
-setup seed=3002 salt=3002 role=agency consumers=1 people=80 days=117 quiet=3 week=19 route=uploads portal=1 eager=1 unlicensed=WI delay=1 early=8 late=16 weekly_cap=2
+setup seed=3002 salt=3002 role=agency consumers=1 people=80 days=117 week=19 route=uploads portal=1 eager=1 unlicensed=WI delay=1 early=8 late=16 weekly_cap=2
 day 0 05:00 p30 arrives name=32 age=80 state=CT
 day 0 05:00 p58 arrives name=140 age=66 state=OH
 day 0 05:00 p30 is-billed debt=47 minor=377544 days=-181 client=2 product=rent

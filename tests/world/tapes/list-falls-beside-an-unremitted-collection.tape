@@ -1,5 +1,5 @@
 # a decrease in the list is taken for the booking of what the agency collected
-setup seed=106033 salt=106033 role=lender consumers=1 people=28 days=32 quiet=5 route=lists receipts=books-only partner=1 itemized=1 portal=1 delay=3 calls=1 early=9 late=16 weekly_cap=3
+setup seed=106033 salt=106033 role=lender consumers=1 people=28 days=32 route=lists receipts=books-only partner=1 itemized=1 portal=1 delay=3 calls=1 early=9 late=16 weekly_cap=3
 day 0 05:00 p6 arrives name=399 age=54 state=CT
 day 0 05:00 p6 is-billed debt=5 minor=220099 days=-292 product=medical
 day 1 05:00 answer-is-lost

@@ -1,5 +1,5 @@
 # a check bounces and is replaced on one day, by a deposit that names nobody
-setup seed=510234 salt=510234 people=36 days=11 quiet=0 route=lists fee=monthly partner=1 itemized=1 debits=1 calls=1 early=8 late=17 weekly_cap=3 extras=1 collectors=1
+setup seed=510234 salt=510234 people=36 days=11 route=lists fee=monthly partner=1 itemized=1 debits=1 calls=1 early=8 late=17 weekly_cap=3 extras=1 collectors=1
 day 0 05:00 p13 arrives name=227 email=none
 day 0 05:00 p13 is-billed debt=14 minor=25000 days=-239
 day 2 14:00 p13 agrees-plan debt=14 days=10 older=14 parts=6

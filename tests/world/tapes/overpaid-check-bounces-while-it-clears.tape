@@ -1,5 +1,5 @@
 # the bounce of an overpaid check took its excess from the client's month
-setup seed=130259 salt=130259 role=agency consumers=1 people=28 days=32 quiet=5 week=35 route=uploads receipts=typed eager=1 unlicensed=MA calls=1 early=9 late=17 weekly_cap=3
+setup seed=130259 salt=130259 role=agency consumers=1 people=28 days=32 week=35 route=uploads receipts=typed eager=1 unlicensed=MA calls=1 early=9 late=17 weekly_cap=3
 day 0 05:00 p25 arrives name=184 age=32
 day 1 12:00 everything-is-stopped days=3
 day 1 14:00 clock-jumps days=1 older=12

@@ -1,5 +1,5 @@
 # a parent overpays by the amount that was refunded to its job, whose row the books still have
-setup seed=3003 salt=3003 people=80 days=38 quiet=9 week=6 route=connection receipts=books-only partner=1 delay=1 early=8 late=17 weekly_cap=3
+setup seed=3003 salt=3003 people=80 days=38 week=6 route=connection receipts=books-only partner=1 delay=1 early=8 late=17 weekly_cap=3
 day 0 05:00 p5 arrives name=108
 day 0 05:00 p26 arrives state=CA parent=5
 day 0 05:00 p26 is-billed debt=37 minor=146946 days=-182

@@ -1,5 +1,5 @@
 # the aging is too low by the amount of a written-off invoice that was paid later
-setup seed=3004 salt=3004 role=lender consumers=1 people=80 days=98 quiet=19 week=34 route=lists portal=1 debits=1 delay=3 early=8 late=16 weekly_cap=2
+setup seed=3004 salt=3004 role=lender consumers=1 people=80 days=98 week=34 route=lists portal=1 debits=1 delay=3 early=8 late=16 weekly_cap=2
 day 0 05:00 p33 arrives name=136 age=67 state=CT
 day 0 05:00 p44 arrives name=88 age=40 state=CT
 day 0 05:00 p53 arrives name=10 age=50 state=WI home=36

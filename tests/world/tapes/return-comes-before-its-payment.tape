@@ -1,5 +1,5 @@
 # the bank file with the return loads before the failed one with the payment
-setup seed=107002 salt=107002 role=lender consumers=1 people=28 days=32 quiet=5 week=16 route=lists partner=1 portal=1 debits=1 delay=1 calls=1 early=9 late=17 weekly_cap=3
+setup seed=107002 salt=107002 role=lender consumers=1 people=28 days=32 week=16 route=lists partner=1 portal=1 debits=1 delay=1 calls=1 early=9 late=17 weekly_cap=3
 day 0 05:00 p1 arrives name=263 age=45 state=MA
 day 0 05:00 p1 is-billed debt=1 minor=120000 days=-42 product=card
 day 1 12:00 p1 visits older=1

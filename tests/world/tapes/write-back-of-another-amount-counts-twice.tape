@@ -1,5 +1,5 @@
 # staff say that a payment in the books is the same, although its amount differs
-setup seed=110133 salt=110133 people=28 days=32 quiet=5 route=connection fee=monthly portal=1 debits=1 delay=1 calls=1 early=9 late=17 weekly_cap=2
+setup seed=110133 salt=110133 people=28 days=32 route=connection fee=monthly portal=1 debits=1 delay=1 calls=1 early=9 late=17 weekly_cap=2
 day 0 05:00 p9 arrives name=282 state=OH
 day 0 05:00 p12 arrives name=40 state=MD parent=9 email=parents
 day 0 05:00 p9 is-billed debt=8 minor=136035 days=-52

@@ -82,8 +82,8 @@ static uint64_t money_conditions(const struct transaction *t)
     const bool can_return = t->kind == CHECK || t->kind == CARD || t->kind == DEBIT;
 
     if (t->returned.since != 0)
-        return IS(BOUNCED);
-    return when(t->unapplied_minor > 0, IS(CREDIT)) |
+        return IS(BOUNCED) | when(t->unnamed, IS(VAGUE));
+    return when(t->unapplied_minor > 0, IS(CREDIT)) | when(t->unnamed, IS(VAGUE)) |
            when(t->kind == PAID_TO_AGENCY, IS(PAID_AGENCY)) | when(t->remitted != 0, IS(REMITTED)) |
            when(can_return && t->day < this_day() && this_day() <= t->day + 5, IS(FRESH_PAYMENT));
 }
@@ -95,7 +95,7 @@ static uint64_t plan_conditions(int person)
     const bool automatic = runs && plan->revoked.since == 0;
 
     return when(plan->debt != 0, IS(PLAN)) |
-           when(runs && !plan->whole && plan->autopay == NO_AUTOPAY &&
+           when(runs && plan->autopay == NO_AUTOPAY &&
                     plan->due_day[plan->parts - 1] > this_day() &&
                     plan_due(person, this_day() - 1) <= plan_paid(person, NO_DAY, AT_MOST),
                 IS(MAY_AUTHORIZE)) |
@@ -131,7 +131,6 @@ static uint64_t person_conditions(int person)
     EACH_TRANSACTION_OF (t, person)
         found |= money_conditions(t);
     return found | when(world->setup.consumers && p->age < 18, IS(MINOR)) |
-           when(p->vague, IS(VAGUE)) |
            when((found & IS(NAMESAKE)) != 0 && has_gone_namesake(person), IS(NAMESAKE_GONE)) |
            when(p->last_asked != 0 && this_day() - day_at(p->last_asked) < 5, IS(PROMPTED));
 }

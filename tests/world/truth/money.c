@@ -53,6 +53,7 @@ struct transaction *add_transaction(enum money kind, int person, int debt, int m
     *added = (struct transaction){.kind = kind,
                                   .person = person,
                                   .debt = debt,
+                                  .stub = debt,
                                   .minor = minor,
                                   .day = this_day(),
                                   .previous = payer->last_transaction,
@@ -105,6 +106,24 @@ int owed_on(int debt, enum view view)
     return forgiven ? lesser(owed, 0) : owed;
 }
 
+int unnamed_for(int debt)
+{
+    int minor = 0;
+
+    EACH_TRANSACTION_OF (t, world->debt[debt].person)
+        minor += t->unnamed && t->debt == debt && counts(t, AT_MOST) ? t->minor : 0;
+    return minor;
+}
+
+int unnamed_beside(int debt)
+{
+    int minor = 0;
+
+    EACH_TRANSACTION_OF (t, world->debt[debt].person)
+        minor += t->unnamed && t->debt != debt && counts(t, AT_LEAST) ? t->minor : 0;
+    return minor;
+}
+
 int loan_after(int debt, int day)
 {
     const struct debt *d = &world->debt[debt];
@@ -128,13 +147,23 @@ static int share_of(int debt, int person, enum view view)
 int owed_by(int person, int client, enum view view)
 {
     int owed = 0;
+    int recoverable = 0;
 
+    /* A typed check that names nothing may go to a debt that was written off. */
+    EACH_DEBT_OF (d, person)
+        if (view == AT_MOST && world->setup.receipts == RECEIPTS_TYPED &&
+            world->debt[d].written_off.since != 0 && !world->debt[d].recovered)
+            recoverable += world->debt[d].minor;
     EACH_DEBT_OF (d, person)
         if (client == ANY_CLIENT || world->debt[d].client == client)
             owed += share_of(d, person, view);
     EACH_TRANSACTION_OF (t, person)
-        if (t->debt == 0 && counts(t, view))
-            owed -= t->minor;
+        if (t->debt == 0 && counts(t, view)) {
+            const int recovered = t->kind == CHECK ? lesser(t->minor, recoverable) : 0;
+
+            recoverable -= recovered;
+            owed -= t->minor - recovered;
+        }
     return owed;
 }
 
@@ -150,22 +179,23 @@ int possible_fees(int debt)
     /* A new due date can bring the flat fee again. */
     if (world->setup.fee == FEE_FLAT)
         return FLAT_FEE_MINOR * (d->due_day != d->first_due_day ? 2 : 1);
-    return (int)(((int64_t)d->minor * MONTHLY_FEE_BP / 10000 + 1) * (days / 28 + 2));
+    return (int)(((int64_t)d->minor * MONTHLY_FEE_BP / 10000 + 1) * (days / 28 + 1));
 }
 
 static bool is_unpaid(int debt, enum view view)
 {
-    const int person = world->debt[debt].person;
+    const struct debt *d = &world->debt[debt];
 
-    return (owed_on(debt, view) > 0 || world->person[person].vague) &&
-           owed_by(person, ANY_CLIENT, view) > 0;
+    return owed_on(debt, view) + unnamed_for(debt) > 0 &&
+           (owed_by(d->person, ANY_CLIENT, view) > 0 ||
+            (is_moving(debt) && owed_by(d->former, ANY_CLIENT, AT_MOST) > 0));
 }
 
 int lawful_fees(int debt)
 {
     const struct debt *d = &world->debt[debt];
 
-    return d->was_late || d->former != 0 || is_unpaid(debt, AT_MOST) ? possible_fees(debt) : 0;
+    return d->was_late || is_unpaid(debt, AT_MOST) ? possible_fees(debt) : 0;
 }
 
 int fees_of(int person, int (*fees)(int debt))

@@ -132,14 +132,26 @@ const char *account_of(int person)
 
 const char *debt_number(int debt)
 {
-    return short_text("INV-%d", FIRST_DEBT + debt);
+    return short_text("INV-%d",
+                      FIRST_DEBT +
+                          (world->debt[debt].number_of != 0 ? world->debt[debt].number_of : debt));
 }
 
 int debt_named(const char *text)
 {
     const long debt = strncmp(text, "INV-", 4) == 0 ? strtol(text + 4, NULL, 10) - FIRST_DEBT : 0;
 
-    return debt > 0 && debt <= world->debts && world->debt[debt].person != 0 ? (int)debt : 0;
+    if (debt <= 0 || debt > world->debts || world->debt[debt].person == 0)
+        return 0;
+    return world->debt[debt].renumbered != 0 ? world->debt[debt].renumbered : (int)debt;
+}
+
+int own_debt_named(int person, const char *text)
+{
+    const int debt = debt_named(text);
+    const int earlier = world->debt[debt].number_of;
+
+    return earlier != 0 && world->debt[earlier].person == person ? earlier : debt;
 }
 
 const char *money_text(int minor)

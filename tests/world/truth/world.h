@@ -41,6 +41,7 @@ enum fee { FEE_NONE, FEE_FLAT, FEE_MONTHLY };
 #define PLACED_FROM_MINOR  25000
 #define COMMISSION_PERCENT 25
 #define ATTORNEY_PERCENT   10
+#define SUIT_COSTS_MINOR   8500
 #define LIST_MAX_AGE       10
 #define BANK_MAX_AGE       5
 #define REPORTING_DAY      10
@@ -50,9 +51,9 @@ struct setup {
     int seed;
     int salt; /* of the office's keys and ids */
     int people;
-    int days;  /* with events; QUIET_DAYS follow */
-    int quiet; /* how many of those are played */
-    int week;  /* of the year, in which day 0 lies */
+    int days;     /* with events; QUIET_DAYS follow */
+    int last_day; /* not 0: a shrinker's try ends there, because its breach came by then */
+    int week;     /* of the year, in which day 0 lies */
     int role;
     int consumers;
     int route;
@@ -125,13 +126,14 @@ struct plan {
     int authorized_day;
     bool card_lost;
     struct fact revoked;
-    bool ended; /* the office has said so */
+    bool ended;     /* the office has said so, or staff have ended it */
+    int called_off; /* when staff did */
+    int broken_day; /* on which the office said so, until staff have looked for it on Today */
 };
 
 struct person {
     bool exists;
     bool retired;   /* after a breach that would cause others */
-    bool vague;     /* has paid without saying for what, so only the total is certain */
     bool has_acted; /* in any event but an invoice */
     int name;
     int age;
@@ -159,9 +161,13 @@ struct person {
     int message_waited, taking_waited; /* days on which it was due, and nothing held it */
     int reminded_day[7];               /* the latest first */
     int reminders;
+    int announced_day; /* for which the Outbox had a reminder when it was last read; 0: none */
+    int approved;      /* when the owner approved the next one */
+    char approved_subject[96];
     int statement_month; /* the first day of that of the last statement, plus NO_DAY */
     int limit_minor;     /* of credit; 0: none */
     int limit_set;
+    bool paused_on_page; /* and not by a command */
     bool takes_whatsapp;
     int asked_for_data; /* and has no answer yet */
     int data_debt;      /* that the request named */
@@ -184,8 +190,10 @@ struct booked_invoice {
 };
 
 struct debt {
-    int person; /* 0: there is no such debt */
-    int former; /* who was billed by mistake */
+    int person;     /* 0: there is no such debt */
+    int former;     /* who was billed by mistake */
+    int number_of;  /* the paid invoice whose number it has again; 0: it has its own */
+    int renumbered; /* the later invoice that has its number */
     int joint;
     int client;
     int product;
@@ -233,14 +241,17 @@ struct transaction {
     enum memo memo;
     int person;
     int debt;  /* 0: a retainer or a refund */
+    int stub;  /* the debt that the payer wrote on it, whatever the books make of it */
     int minor; /* below zero for a refund */
     int day;
     int previous; /* the person's */
     bool automatic;
+    bool unnamed;   /* the office cannot tell which invoice it is for, and may choose one */
     bool with_fees; /* the office named the amount */
     bool settles;
     bool advised;       /* the payer sends an 820 for it */
     int deducted_minor; /* by which that leaves its invoice open */
+    bool misapplied;    /* the bookkeeper will put it on another invoice */
     bool by_clerk;      /* it did not post by itself */
     struct fact made, returned;
 
@@ -248,9 +259,11 @@ struct transaction {
     int booked, return_booked, listed, changed;
     int applied_minor, unapplied_minor, refunded_minor;
     bool shown_as_waiting; /* to be written there */
+    int clear_rounds;      /* in which the office could have written it */
     char mark[24];         /* the office wrote it to the books */
 
     int banked, return_banked; /* a sound bank file had it */
+    int posted, return_posted; /* and it did not wait in the inbox */
     int charge;                /* the card processor's */
     int remitted;
 };
@@ -265,8 +278,7 @@ struct world {
     bool partner_left;      /* the members have removed it */
     int held_since[64];     /* the first round under each condition that still holds */
     int questions_answered; /* about who is who */
-    int forecast_day;
-    int64_t forecast_ceiling; /* the most that was to come at any round of that day */
+    int outbox_read;
     int list_day;
     bool has_bank_file; /* an office that never had one expects none */
     int bank_day;       /* of the newest entry that the office has */
@@ -335,7 +347,9 @@ int check_number(const struct transaction *transaction);
 int mailbox_named(const char *email);
 int person_with_phone(const char *phone);
 int person_with_number(const char *customer);
-int debt_named(const char *text);                        /* which begins with its number */
+int debt_named(const char *text); /* which begins with its number */
+/* The same, but the person's own if the number was used again. */
+int own_debt_named(int person, const char *text);
 struct transaction *transaction_named(const char *text); /* which has its check number */
 
 /* ---- money.c ---- */
@@ -350,6 +364,10 @@ bool counts(const struct transaction *transaction, enum view view);
 bool belongs(int debt, int person, enum view view);
 /* Without fees, and below zero after an overpayment. */
 int owed_on(int debt, enum view view);
+/* Of the payments that named no invoice: those for this debt, which the office may have put on
+ * another, and the others, which it may have put on this one. */
+int unnamed_for(int debt);
+int unnamed_beside(int debt);
 /* The part of a loan whose installments are due only after that day. */
 int loan_after(int debt, int day);
 #define ANY_CLIENT (-1)

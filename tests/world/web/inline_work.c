@@ -18,11 +18,23 @@ static void *end_at_once(void *host)
     return host;
 }
 
+static thread_local bool starts_counters;
+
+/* A page waits for the threads that count its figures, so those are real. */
+REPLACE(void *, tl_figures_new, (const struct tl_workspace_config *config))
+{
+    void *figures;
+
+    starts_counters = true;
+    figures = __real_tl_figures_new(config);
+    starts_counters = false;
+    return figures;
+}
+
 /* Its owner still has a thread to join.  Only a ledger of 10,000 debts would have page jobs. */
 REPLACE(pthread_t, tl_thread_start, (void *(*run)(void *host), void *host))
 {
-    (void)run;
-    return __real_tl_thread_start(end_at_once, host);
+    return __real_tl_thread_start(starts_counters ? run : end_at_once, host);
 }
 
 /* ---- the node's health ---- */

@@ -1,11 +1,12 @@
-/* Runs the command `tally portal`, and passes requests to it as calls.
+/* Runs the commands `tally portal` and `tally serve`, and passes requests to them as calls.
  *
- * It does not return until its server stops, so it has a thread to hold its stack.  That
+ * Neither returns until its server stops, so each has a thread to hold its stack.  That
  * thread runs only while the test's thread waits for it: to start, to reload settings and to stop.
  */
 #include "site.h"
 
 #include "card_processor.h"
+#include "html.h"
 #include "phone_call.h"
 #include "replace.h"
 #include "text_provider.h"
@@ -13,6 +14,7 @@
 #include "base/mem.h"
 #include "dispatch.h"
 #include "portal.h"
+#include "serve.h"
 #include "web/chores.h"
 
 #include "tl/memberdir.h"
@@ -24,7 +26,8 @@
 
 #define STAFF_SEATS 4u
 
-static struct {
+struct server {
+    const char *command;
     pthread_t thread;
     sem_t resumed;
     sem_t paused;
@@ -32,7 +35,10 @@ static struct {
     bool stopping;
     struct tl_http_site site;
     struct tl_chores *chores;
-} server;
+};
+static struct server portal = {.command = "portal"};
+static struct server staff = {.command = "serve"};
+static thread_local struct server *own; /* on a command's thread */
 
 /* With seats, a new member also gets the portal's key, as from `tally keygen`. */
 REPLACE(enum tl_status, tl_memberdir_create,
@@ -89,9 +95,9 @@ REPLACE(void, tl_process_announce, (const struct tl_call *call, const struct tl_
 
 REPLACE(bool, tl_process_signal_came, (void))
 {
-    (void)sem_post(&server.paused);
-    wait_for(&server.resumed);
-    return server.stopping;
+    (void)sem_post(&own->paused);
+    wait_for(&own->resumed);
+    return own->stopping;
 }
 
 REPLACE(void, tl_process_await_signal, (void))
@@ -106,7 +112,7 @@ REPLACE(enum tl_status, tl_httpd_start,
 {
     (void)options;
     (void)why;
-    server.site = site;
+    own->site = site;
     *out = NULL; /* which tl_httpd_stop accepts */
     *bound = (struct tl_http_bound){.address = "127.0.0.1:0", .loopback = true};
     return TL_OK;
@@ -116,61 +122,86 @@ REPLACE(struct tl_chores *, tl_chores_new,
         (const struct tl_workspace_config *config, const struct tl_chore *list,
          uint32_t large_from))
 {
-    return server.chores = __real_tl_chores_new(config, list, large_from);
+    return own->chores = __real_tl_chores_new(config, list, large_from);
 }
 
 /* With --genesis, the command keeps a workspace of its own: see borrows() in command.c. */
-static void *run_command(void *unused)
+static void *run_command(void *server)
 {
-    static const struct tl_program_act acts[] = {{"portal", tl_portal_act}, {NULL, NULL}};
-    char words[][TL_PATH_MAX] = {"tally", "portal", "--genesis", ""};
+    static const struct tl_program_act acts[] = {
+        {"portal", tl_portal_act}, {"serve", tl_serve_act}, {NULL, NULL}};
+    char words[][TL_PATH_MAX] = {"tally", "", "--genesis", ""};
 
+    own = server;
+    (void)snprintf(words[1], sizeof words[1], "%s", own->command);
     (void)snprintf(words[3], sizeof words[3], "%s", getenv("TALLY_GENESIS"));
     (void)tl_dispatch(4, (char *[]){words[0], words[1], words[2], words[3], NULL}, acts);
-    server.running = false;
-    (void)sem_post(&server.paused);
-    return unused;
+    own->running = false;
+    (void)sem_post(&own->paused);
+    return NULL;
 }
 
 /* ---- starting, stepping and stopping ---- */
 
-static void resume(void)
+static void resume(struct server *server)
 {
-    (void)sem_post(&server.resumed);
-    wait_for(&server.paused);
+    (void)sem_post(&server->resumed);
+    wait_for(&server->paused);
+}
+
+static void start(struct server *server)
+{
+    assert_false(server->running);
+    server->running = true;
+    server->stopping = false;
+    assert_true(sem_init(&server->resumed, 0, 0) == 0 && sem_init(&server->paused, 0, 0) == 0);
+    assert_int_equal(pthread_create(&server->thread, NULL, run_command, server), 0);
+    wait_for(&server->paused);
+    expect(server->running, "'tally %s' does not start", server->command);
+}
+
+static void stop(struct server *server)
+{
+    if (!server->running)
+        return;
+    server->stopping = true;
+    resume(server);
+    assert_int_equal(pthread_join(server->thread, NULL), 0);
+    (void)sem_destroy(&server->resumed);
+    (void)sem_destroy(&server->paused);
 }
 
 void site_start(void)
 {
-    assert_false(server.running);
-    server.running = true;
-    server.stopping = false;
-    assert_true(sem_init(&server.resumed, 0, 0) == 0 && sem_init(&server.paused, 0, 0) == 0);
-    assert_int_equal(pthread_create(&server.thread, NULL, run_command, NULL), 0);
-    wait_for(&server.paused);
-    expect(server.running, "the portal does not start");
+    start(&portal);
     site_chores();
 }
 
 void site_chores(void)
 {
-    if (!server.running)
+    if (!portal.running)
         return;
     clock_tick();
-    resume(); /* the portal looks for new settings */
-    expect(server.running, "the portal has stopped");
-    tl_chores_step(server.chores);
+    resume(&portal); /* it looks for new settings */
+    expect(portal.running, "the portal has stopped");
+    tl_chores_step(portal.chores);
 }
 
 void site_stop(void)
 {
-    if (!server.running)
-        return;
-    server.stopping = true;
-    resume();
-    assert_int_equal(pthread_join(server.thread, NULL), 0);
-    (void)sem_destroy(&server.resumed);
-    (void)sem_destroy(&server.paused);
+    stop(&portal);
+}
+
+void staff_site_start(void)
+{
+    write_file(MEMBER "/serve.yaml", "hosts: [office.example]\n");
+    start(&staff);
+    tl_chores_step(staff.chores); /* the first page waits for them */
+}
+
+void staff_site_stop(void)
+{
+    stop(&staff);
 }
 
 /* ---- a request ---- */
@@ -182,7 +213,7 @@ static const char *header_of(const struct tl_http_ask *ask, const char *name)
     for (const char *const *header = request->headers; *header != NULL; header += 2)
         if (strcasecmp(header[0], name) == 0)
             return header[1];
-    return strcasecmp(name, "Host") == 0 ? &PORTAL_URL[strlen("https://")] : NULL;
+    return strcasecmp(name, "Host") == 0 ? between(request->url, "//", "/") : NULL;
 }
 
 static bool never_leaves(const struct tl_http_ask *ask)
@@ -216,15 +247,17 @@ static struct site_answer take_answer(struct tl_http_answer *answer)
 
 struct site_answer site_ask(struct site_request request)
 {
+    const bool for_staff = starts_with(request.url, STAFF_URL "/");
+    const struct server *server = for_staff ? &staff : &portal;
     struct tl_http_answer answer = {.code = 0};
 
-    expect(starts_with(request.url, PORTAL_URL "/"), "no site has %s", request.url);
+    expect(for_staff || starts_with(request.url, PORTAL_URL "/"), "no site has %s", request.url);
     clock_tick();
-    if (server.running)
-        server.site.serve(
-            server.site.host,
+    if (server->running)
+        server->site.serve(
+            server->site.host,
             &(struct tl_http_ask){.method = request.body != NULL ? "POST" : "GET",
-                                  .target = request.url + strlen(PORTAL_URL),
+                                  .target = strchr(request.url + strlen("https://"), '/'),
                                   .body = tl_bytes_str(request.body != NULL ? request.body : ""),
                                   .header = header_of,
                                   .has_left = never_leaves,

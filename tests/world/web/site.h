@@ -1,4 +1,4 @@
-/* site.h -- tally-portal inside the process, for the member of member.h.
+/* site.h -- the portal and the staff's pages inside the process, for the member of member.h.
  *
  * No socket is opened, and nothing happens between calls: the caller steps the chores.  A portal
  * that cannot start fails the test.  Start it anew in each forked office.  For the test's thread.
@@ -9,6 +9,8 @@
 #include "browser.h"
 
 #define PORTAL_URL "https://pay.example.com"
+#define STAFF_URL  "https://office.example"
+
 /* Call it once, after member_start.  It writes portal.yaml with cards, calls and the secrets
  * of both providers.  It gives the lines that send.yaml needs for portal links and for texts.  A
  * creditor and an agency need the same.  The rest is not a setting:
@@ -26,6 +28,10 @@ void site_stop(void);
 /* One round of what the site's timer does every five seconds.  The portal's round polls the card
  * processor, charges saved cards and sends refunds.  Follow it with card_processor_deliver(). */
 void site_chores(void);
+
+/* The staff's pages run only while somebody uses them. */
+void staff_site_start(void);
+void staff_site_stop(void);
 
 struct site_request {
     const char *url;
