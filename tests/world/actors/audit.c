@@ -20,7 +20,7 @@ static int payer_in(const struct tl_json *row)
 {
     const int debt = debt_named(tl_json_get_str(row, "invoice"));
 
-    if (debt != 0 && world->debt[debt].number_of == 0)
+    if (debt != 0 && world->debt[debt].number_of == 0 && world->debt[debt].former == 0)
         return world->debt[debt].person;
     return person_of(tally("case show %s", text(row, "case")));
 }

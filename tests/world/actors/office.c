@@ -33,6 +33,20 @@ static const char *without_folder(const char *words)
     return words;
 }
 
+/* The office has asked which of two ended invoices the line's number means.  Staff look at both,
+ * and give the id of the one that has the number now. */
+static const char *with_case_id(const char *line)
+{
+    const char *number = format("%.8s", strstr(line, "INV-"));
+    const char *ids = strstr(output(), "such as ") + strlen("such as ");
+    const char *first = format("%.32s", ids);
+    const char *second = format("%.32s", strstr(ids, " and ") + strlen(" and "));
+    const bool is_first = tl_json_has_str(tally("case show %s", first), "customer",
+                                          customer_number(world->debt[debt_named(number)].person));
+
+    return replace(line, number, is_first ? first : second);
+}
+
 const struct tl_json *command(const char *pattern, ...)
 {
     const char *line;
@@ -44,6 +58,8 @@ const struct tl_json *command(const char *pattern, ...)
     line = format_list(pattern, args);
     va_end(args);
     printed = tally_prints(ANY_EXIT, "%s --json", line);
+    if (last_exit_code() != 0 && strstr(printed, "is the number of several cases") != NULL)
+        printed = tally_prints(ANY_EXIT, "%s --json", with_case_id(line));
     result = parse(printed[0] != '\0' ? printed : "{}");
     trace("$ tally %s\n  exit %d: %.600s%.600s", line, last_exit_code(), without_folder(said()),
           without_folder(text(result, "")));

@@ -21,7 +21,8 @@ static void sign_in(struct browser *browser)
 
 bool owner_pauses(int debt)
 {
-    const char *id = format("%s", tl_json_get_str(command("case show %s", debt_number(debt)), "id"));
+    const char *id =
+        format("%s", tl_json_get_str(command("case show %s", debt_number(debt)), "id"));
     struct browser browser = {0};
     const struct page *page;
 

@@ -307,12 +307,15 @@ static void answer_question(const struct tl_json *row)
         number(row, "debtor") == 0 ? world->debt[debt].person : world->debt[debt].joint;
     const bool of_identity = tl_json_has_str(row, "question", "same");
     const bool same = person == world->debt[other].person || person == world->debt[other].joint;
+    const char *line;
 
     trace("staff are asked: %s", fields(row, "number question other_number alike unlike"));
     if (of_identity)
         judge_question(person, debt, other);
-    tally("person answer %s %s --question %s --debtor %s", debt_number(debt),
-          of_identity && same ? "yes" : "no", text(row, "question"), text(row, "debtor"));
+    line = format("person answer %s %s --question %s --debtor %s", debt_number(debt),
+                  of_identity && same ? "yes" : "no", text(row, "question"), text(row, "debtor"));
+    tally("%s", line);
+    staff_note(world->debt[debt].person, line);
 }
 
 /* One answer can end several questions. */
@@ -348,8 +351,9 @@ static void enter_credit(const struct transaction *t)
 /* The books have it, so they say that the list does.  They follow one message, and then give up. */
 static void enter_check(const struct transaction *t)
 {
-    const char *line = format("pay %s %s --method check --ref CHK-%d --date %s", debt_number(t->debt),
-                              money_text(t->minor), check_number(t), date_text(t->day));
+    const char *line =
+        format("pay %s %s --method check --ref CHK-%d --date %s", debt_number(t->debt),
+               money_text(t->minor), check_number(t), date_text(t->day));
     const char *answer = "--in-list";
 
     (void)command("%s %s", line, answer);

@@ -115,8 +115,7 @@ static struct setup twin_setup(struct setup s, uint64_t *state)
 struct setup draw_setup(int seed)
 {
     uint64_t state = (uint64_t)seed;
-    struct setup s = {
-        .seed = seed, .salt = seed, .people = 300, .role = seed % 3};
+    struct setup s = {.seed = seed, .salt = seed, .people = 300, .role = seed % 3};
 
     s.days = s.role == ROLE_AGENCY ? 126 : 98; /* an agency's first offers take three months */
     s.week = next_below(&state, 52);

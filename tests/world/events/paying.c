@@ -254,8 +254,8 @@ static int excess_of(int person, enum view view)
     return -owed_by(person, ANY_CLIENT, view) - fees_of(person, possible_fees);
 }
 
-/* Staff refund what the office was told of by yesterday, and do not wait for a check to clear or for
- * the books.  An agency refunds by account, so the truth must know which has the excess. */
+/* Staff refund what the office was told of by yesterday, and do not wait for a check to clear or
+ * for the books.  An agency refunds by account, so the truth must know which has the excess. */
 static bool can_refund(const struct event *e)
 {
     if (world->setup.role == ROLE_AGENCY && (conditions_of(e->person) & IS(VAGUE)) != 0)

@@ -219,7 +219,9 @@ static bool may_be_overpaid(int debt)
 
 void judge_commission(int debt, int paid_minor, int commission_minor)
 {
-    const int earned = (int)((int64_t)paid_minor * COMMISSION_PERCENT / 100);
+    /* The policy for pledges names no commission. */
+    const int percent = world->debt[debt].product == PLEDGE ? 0 : COMMISSION_PERCENT;
+    const int earned = (int)((int64_t)paid_minor * percent / 100);
     const int short_by = abs(earned) - abs(commission_minor);
 
     if (commission_minor != earned && !excuses(ROUNDING, abs(commission_minor - earned) == 1) &&
@@ -227,8 +229,8 @@ void judge_commission(int debt, int paid_minor, int commission_minor)
                                      short_by <= SUIT_COSTS_MINOR * COMMISSION_PERCENT / 100 + 1) &&
         !excuses(OVERPAYMENT, short_by > 0 && may_be_overpaid(debt)))
         breach(world->debt[debt].recalled.since != 0 ? COMMISSION_RECALLED : WRONG_COMMISSION,
-               world->debt[debt].person, "%s on %s earns %s",
-               money_text(paid_minor), debt_number(debt), money_text(commission_minor));
+               world->debt[debt].person, "%s on %s earns %s", money_text(paid_minor),
+               debt_number(debt), money_text(commission_minor));
 }
 
 void judge_attorney_fee(int debt, int minor)

@@ -408,9 +408,9 @@ static bool read_word(int option)
 
 static bool read_options(int argc, char **argv)
 {
-    int *const numbers[] = {&options.seed,  &options.seeds, &options.people, &options.days,
-                            &options.jobs,  &options.person, &options.tries,
-                            &options.salt,  &options.salts, &options.aimed};
+    int *const numbers[] = {&options.seed,  &options.seeds,  &options.people, &options.days,
+                            &options.jobs,  &options.person, &options.tries,  &options.salt,
+                            &options.salts, &options.aimed};
     const struct option table[] = {{"seed", 1, NULL, 'n'},
                                    {"seeds", 1, NULL, 'n'},
                                    {"people", 1, NULL, 'n'},

@@ -65,12 +65,16 @@ static void play_events(void)
     }
 }
 
-/* Once the quiet has set in, the office opens only on Mondays and Fridays. */
+/* Once the quiet has set in, the office opens only on Mondays, on Fridays and for its last audit.
+ */
 static bool is_office_day(void)
 {
     const int weekday = weekday_of(this_day());
+    const int quiet_days = this_day() - world->setup.days;
 
-    return this_day() < world->setup.days + WIND_DOWN ? weekday < 5 : weekday == 0 || weekday == 4;
+    if (quiet_days < WIND_DOWN)
+        return weekday < 5;
+    return weekday == 0 || weekday == 4 || quiet_days == QUIET_DAYS - 1;
 }
 
 /* Rounds take most of a run, so most days have one, at an hour that suits every state.  Tuesday has
@@ -108,7 +112,8 @@ static void do_routines(int hour)
         count_due_acts();
     if (hour != LAST_HOUR)
         return;
-    bank_settle_debits();
+    if (weekday)
+        bank_settle_debits();
     note_late_debts();
     judge_notices_due();
     judge_announcements();
