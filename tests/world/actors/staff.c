@@ -60,6 +60,17 @@ static const struct tl_json *write_off_listed(const struct journal_line *line)
     return command("%s", replace(line->text, " --not-in-list", " --in-list"));
 }
 
+/* The refusal only says that the office is already where the entry would take it. */
+static bool has_it_already(const char *refusal)
+{
+    static const char *const phrases[] = {"is already recorded", "no plan is running"};
+
+    for (int i = 0; i < COUNT_OF(phrases); i++)
+        if (strstr(refusal, phrases[i]) != NULL)
+            return true;
+    return false;
+}
+
 static const struct tl_json *give(struct journal_line *line)
 {
     /* A first try may have got through, or later events may have overtaken the entry. */
@@ -88,7 +99,8 @@ static const struct tl_json *give(struct journal_line *line)
                       (line->pending || count(files(MEMBER "/in/failed/lists/*")) > 0) &&
                       this_day() < day_at(line->moment) + RETRY_DAYS));
     *marks = line->pending ? *marks | IS(ENTRY_STALLED) : *marks & ~IS(ENTRY_STALLED);
-    if (line->pending || refusal_in(result) == NULL)
+    if (line->pending || refusal_in(result) == NULL ||
+        excuses(GIVEN_TWICE, is_late && has_it_already(refusal_in(result))))
         return result;
     breach(last_exit_code() == EXIT_NO_RIGHT    ? NO_RIGHT
            : last_exit_code() == EXIT_NOT_FOUND ? DEBT_GONE
