@@ -287,6 +287,26 @@ static void a_maybe_waits_only_for_a_protection_and_is_asked_once(void **state)
     none(tally("automation"));
 }
 
+static void a_reply_about_a_bankruptcy_holds_whoever_may_be_its_writer(void **)
+{
+    const char *held;
+
+    sending_start(shipped_policy_named("us-consumer"));
+    invoice(1, .name = "Jo North", .street = "9 Elm Street");
+    invoice(2, .name = "Jo North", .street = "9 Elm Street");
+    invoice(3, .name = "Maria Garcia", .street = "4 Oak Road");
+    load();
+    reply(find(pass(0, ""), "to", "ap1"), "We have filed for bankruptcy.", NULL);
+    (void)pass(ANY_EXIT, "");
+    held = list(where(tally("automation --each"), "cause", "reply_warns"), "case");
+    has(held, text(tally("case show INV-1"), "id"), text(tally("case show INV-2"), "id"));
+    lacks(held, text(tally("case show INV-3"), "id"));
+
+    tally("send done %s", text(only(tally("send replies")), "id"));
+    (void)pass(ANY_EXIT, "");
+    none(where(tally("automation"), "cause", "reply_warns"));
+}
+
 static void a_thin_record_raises_no_question_about_people_who_are_told_apart(void **state)
 {
     (void)state;
@@ -600,6 +620,7 @@ int main(void)
         MEMBER_TEST(joint_debtors_and_corrections_are_looked_up),
         MEMBER_TEST(an_erased_person_is_forgotten),
         MEMBER_TEST(a_maybe_waits_only_for_a_protection_and_is_asked_once),
+        MEMBER_TEST(a_reply_about_a_bankruptcy_holds_whoever_may_be_its_writer),
         MEMBER_TEST(a_thin_record_raises_no_question_about_people_who_are_told_apart),
         MEMBER_TEST(a_question_ends_with_its_protection_or_its_debt),
         MEMBER_TEST(staff_say_whether_an_attorney_covers_the_other_debts),

@@ -1,9 +1,11 @@
 /* Gives the assistant the replies that a pass finds. */
 #include "private.h"
 
+#include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
 #include "gate/own_holds.h"
+#include "people/index.h"
 #include "workspace/inside.h"
 
 #define ON_PAGE_S 60 /* the portal may still be reading a newer question itself */
@@ -79,6 +81,29 @@ static bool may_be_genuine_warning(const struct tl_stored_reply *reply)
            (reply->intents.found & TL_INTENTS_ACTING & ~TL_INTENTS_OF(STOP)) != 0;
 }
 
+/* Adds the debts of whoever is or may be a debtor of this one, because the death or bankruptcy will
+ * reach those too once it is recorded. */
+static void add_persons_debts(struct tl_json *debts, struct tl_records *records,
+                              const struct tl_id *debt)
+{
+    struct tl_indexed_list debtors = {};
+    struct tl_json *persons = tl_json_object();
+
+    tl_people_of_debt(records, debt, &debtors);
+    for (size_t i = 0; i < debtors.count; i++) {
+        tl_json_set_flag(persons, debtors.item[i].person.hex, true);
+        tl_people_alike(records, debtors.item[i].person.hex, false, persons);
+    }
+    debtors.count = 0;
+    TL_EACH_MEMBER (person, persons)
+        tl_people_of_person(records, person.key, &debtors);
+    for (size_t i = 0; i < debtors.count; i++)
+        tl_json_set_str(debts, TL_ID_TEXT(&debtors.item[i].who.debt),
+                        tl_causes[TL_CAUSE_REPLY_WARNS].sentence);
+    tl_json_free(persons);
+    tl_mem_free(debtors.item);
+}
+
 /* A waiting reply pauses only messages.  The assistant holds debts, but not on a guess, and it may
  * be off. */
 static enum tl_status hold_for_warnings(struct tl_records *records, struct tl_why *why)
@@ -91,6 +116,9 @@ static enum tl_status hold_for_warnings(struct tl_records *records, struct tl_wh
         struct tl_stored_reply reply;
 
         tl_stored_reply_read(&reply, &reader, row);
+        if (reply.ask.has_case &&
+            (reply.intents.found & (TL_INTENTS_OF(DEATH) | TL_INTENTS_OF(BANKRUPTCY))) != 0)
+            add_persons_debts(debts, records, &reply.ask.case_id);
         if (reply.ask.has_case && warns(&reply))
             tl_json_set_str(debts, TL_ID_TEXT(&reply.ask.case_id),
                             tl_causes[TL_CAUSE_REPLY_WARNS].sentence);
