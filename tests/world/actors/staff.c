@@ -63,7 +63,8 @@ static const struct tl_json *write_off_listed(const struct journal_line *line)
 /* The refusal only says that the office is already where the entry would take it. */
 static bool has_it_already(const char *refusal)
 {
-    static const char *const phrases[] = {"is already recorded", "no plan is running"};
+    static const char *const phrases[] = {"is already recorded", "with this reference is recorded",
+                                          "no plan is running"};
 
     for (int i = 0; i < COUNT_OF(phrases); i++)
         if (strstr(refusal, phrases[i]) != NULL)
@@ -137,13 +138,22 @@ bool staff_missed_debt(void)
     return actors->journal[(actors->journal_lines - 1) % JOURNAL_LINES].unknown;
 }
 
+/* After a restore, its client could not approve the suit again. */
+static bool is_of_dropped_suit(const struct journal_line *line)
+{
+    const char *lead = "suit record ";
+
+    return starts_with(line->text, lead) &&
+           world->debt[debt_named(line->text + strlen(lead))].sued.since == 0;
+}
+
 void staff_give_again(int since)
 {
     for (int i = greater(actors->journal_lines - JOURNAL_LINES, 0); i < actors->journal_lines;
          i++) {
         struct journal_line *line = &actors->journal[i % JOURNAL_LINES];
 
-        if (line->pending || line->moment >= since)
+        if ((line->pending || line->moment >= since) && !is_of_dropped_suit(line))
             (void)give(line);
     }
 }

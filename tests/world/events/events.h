@@ -65,7 +65,7 @@ bool event_applies(const struct event_kind *kind, uint64_t conditions);
 
 struct tape {
     struct setup setup;
-    int expects; /* 1 + the finding that a kept tape must give, or 0 */
+    bool expects[FINDINGS]; /* the known breaches that a kept tape must have, and may have */
     int events;
     struct event event[EVENTS_MAX];
 };

@@ -110,8 +110,9 @@ void tape_print(const struct tape *tape, FILE *to)
 
     print_fields(line, setup_fields, &tape->setup);
     (void)fprintf(to, "%s\n", line);
-    if (tape->expects != 0)
-        (void)fprintf(to, "expect %s\n", finding_words[tape->expects - 1]);
+    for (int finding = 0; finding < FINDINGS; finding++)
+        if (tape->expects[finding])
+            (void)fprintf(to, "expect %s\n", finding_words[finding]);
     for (const struct event *e = tape->event; e < tape->event + tape->events; e++)
         (void)fprintf(to, "day %d %02d:00 %s\n", day_at(e->moment), e->moment % 24, event_text(e));
 }
@@ -203,8 +204,11 @@ static bool read_line(char *line, struct tape *tape)
         return true;
     if (strcmp(word, "setup") == 0)
         return read_fields(&rest, setup_fields, &tape->setup);
-    if (strcmp(word, "expect") == 0)
-        return (tape->expects = 1 + word_index(finding_words, next_word(&rest))) != 0;
+    if (strcmp(word, "expect") == 0) {
+        const int finding = word_index(finding_words, next_word(&rest));
+
+        return finding >= 0 && (tape->expects[finding] = true);
+    }
     return strcmp(word, "day") == 0 && read_event(&rest, tape);
 }
 
@@ -216,7 +220,8 @@ bool tape_read(struct tape *tape, const char *path)
     int number = 0;
 
     tape->setup = (struct setup){0};
-    tape->expects = tape->events = 0;
+    tape->events = 0;
+    memset(tape->expects, 0, sizeof tape->expects);
     for (; sound && fgets(line, sizeof line, file) != NULL; number++)
         sound = read_line(line, tape);
     if (file == NULL)

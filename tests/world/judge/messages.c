@@ -398,7 +398,7 @@ static void judge_shortfall(const struct message *m, int debtor)
     for (int i = 0; i < m->asked_debts; i++) {
         least += greater(owed_on(m->debt[i], AT_LEAST) - loan_after(m->debt[i], this_day() - 1), 0);
         unnamed += unnamed_beside(m->debt[i]);
-        installments += world->debt[m->debt[i]].loan_parts;
+        installments += 2 * world->debt[m->debt[i]].loan_parts; /* loan_after rounds too */
     }
     EACH_PERSON (p) {
         int *credit = p == debtor ? &own_credit : &family_credit;

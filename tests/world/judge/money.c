@@ -260,8 +260,10 @@ void judge_stated(int debt, int last_day)
         if (t->debt == debt && is_collected(t)) {
             most += t->returned.told == 0 || day_at(t->returned.told) >= last_day ? t->minor : 0;
             least += counts(t, AT_MOST) && day_at(t->made.told) < last_day ? t->minor : 0;
-        } else if (t->debt == debt && t->kind != REFUND) {
-            room -= t->minor;
+        } else if (t->debt == debt) {
+            /* A refund takes from the money that came in, and the rest from what may be paid. */
+            least += t->kind == REFUND ? t->minor : 0;
+            room -= t->kind != REFUND ? t->minor : 0;
         }
     least = lesser(least, room);
     if ((d->stated_minor > most || d->stated_minor < least) &&

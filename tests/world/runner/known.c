@@ -2,6 +2,7 @@
 #include "runner.h"
 
 #include <stdlib.h>
+#include <unistd.h>
 
 struct known_breach known_breaches[KNOWN_MAX];
 int known_count;
@@ -39,7 +40,8 @@ static bool read_line(char *line)
     *known = (struct known_breach){.issue = (int)strtol(issue, NULL, 10)};
     (void)snprintf(known->tape, sizeof known->tape, "%s", tape);
     known_count++;
-    return known->issue > 0 && read_set(findings, finding_words, known->finds) &&
+    return known->issue > 0 && access(format(WORLD_FOLDER "/tapes/%s.tape", tape), R_OK) == 0 &&
+           read_set(findings, finding_words, known->finds) &&
            read_set(conditions, condition_words, known->needs);
 }
 
@@ -55,8 +57,8 @@ bool known_read(const char *path)
     if (file == NULL)
         perror(path);
     else if (fclose(file) != 0 || !sound)
-        (void)fprintf(stderr, "%s:%d: expected an issue, findings, conditions and a tape\n", path,
-                      number);
+        (void)fprintf(stderr, "%s:%d: expected an issue, findings, conditions and a kept tape\n",
+                      path, number);
     return sound;
 }
 
@@ -73,6 +75,14 @@ struct known_breach *known_as(const struct breach *breach)
     for (struct known_breach *known = known_breaches; known < known_breaches + known_count; known++)
         if (fits(known, breach))
             return known;
+    return NULL;
+}
+
+const struct known_breach *known_shown_by(const char *file)
+{
+    for (const struct known_breach *k = known_breaches; k < known_breaches + known_count; k++)
+        if (strcmp(file, short_text("%s.tape", k->tape)) == 0)
+            return k;
     return NULL;
 }
 

@@ -81,8 +81,9 @@ static bool is_to_shrink(const struct breach *b)
                : strcmp(options.shrink, finding_words[b->finding]) == 0;
 }
 
-/* Prints the first breach of each kind, and gives how many are new. */
-static int report_breaches(const struct run *run, const char *source)
+/* Prints the first breach of each kind, and gives how many are new.  On a tape, a known breach is
+ * new too unless the tape expects it, or the list would hide the return of a mended fault. */
+static int report_breaches(const struct run *run, const char *source, bool is_tape)
 {
     bool counted[KNOWN_MAX] = {false};
     bool printed[FINDINGS] = {false};
@@ -90,7 +91,7 @@ static int report_breaches(const struct run *run, const char *source)
 
     for (const struct breach *b = run->verdict.breach;
          b < run->verdict.breach + run->verdict.breaches; b++) {
-        struct known_breach *known = known_as(b);
+        struct known_breach *known = is_tape && !run->tape.expects[b->finding] ? NULL : known_as(b);
         bool *seen = known != NULL ? &counted[known - known_breaches] : &printed[b->finding];
 
         news += known == NULL;
@@ -105,19 +106,23 @@ static int report_breaches(const struct run *run, const char *source)
     return news;
 }
 
-/* A tape with a flaw must break its promise anew.  One of a known breach must still have it, so
- * that the list has no line that is mended. */
-static bool meets_expectation(const struct run *run, const char *path)
+/* A tape must have each breach that it expects, and that of the list's line which names it.  So
+ * the list keeps no line that is mended. */
+static bool meets_expectations(const struct run *run, const char *title)
 {
+    const struct known_breach *own = known_shown_by(title);
+    bool found[FINDINGS] = {false};
+    bool shows_own = own == NULL;
+
     for (const struct breach *b = run->verdict.breach;
          b < run->verdict.breach + run->verdict.breaches; b++) {
-        const struct known_breach *known = known_as(b);
-
-        if ((int)b->finding + 1 == run->tape.expects &&
-            (known == NULL ? run->tape.setup.flaw != 0 : strstr(path, known->tape) != NULL))
-            return true;
+        found[b->finding] = true;
+        shows_own = shows_own || known_as(b) == own;
     }
-    return run->tape.expects == 0;
+    for (int finding = 0; finding < FINDINGS; finding++)
+        if (run->tape.expects[finding] && !found[finding])
+            return false;
+    return shows_own;
 }
 
 static bool are_alike(const struct run *a, const struct run *b)
@@ -131,17 +136,16 @@ static bool end_run(const struct game *game, const struct run *run)
 {
     const struct run *first = game->run[0];
     const bool same_salt = run->tape.setup.salt == first->tape.setup.salt;
-    const bool shows_flaw = run->tape.setup.flaw != 0 && run->tape.expects != 0;
     const char *source = run == first ? game->title
                          : same_salt  ? format("%s again", game->title)
                                      : format("%s with salt %d", game->title, run->tape.setup.salt);
-    const int news = shows_flaw ? 0 : report_breaches(run, source);
+    const int news = report_breaches(run, source, game->path != NULL);
     const char *failure = NULL;
 
     if (run->broken)
         failure = format("it broke off on day %d", day_at(run->world.now));
-    else if (!meets_expectation(run, game->path))
-        failure = "the expected breach is gone, or has another line in known_breaches.txt";
+    else if (!meets_expectations(run, game->title))
+        failure = "an expected breach is gone, or has another line in known_breaches.txt";
     else if (same_salt && !are_alike(run, first))
         failure = "its trace differs from the first run's";
     else if (news > 0)

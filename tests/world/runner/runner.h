@@ -59,6 +59,8 @@ extern int known_count;
 bool known_read(const char *path);
 /* The first line that fits, or NULL. */
 struct known_breach *known_as(const struct breach *breach);
+/* The line that names the tape in this file, or NULL. */
+const struct known_breach *known_shown_by(const char *file);
 void breach_print(const struct breach *breach, const char *source);
 
 /* ---- shrink.c ---- */

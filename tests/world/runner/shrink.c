@@ -276,6 +276,7 @@ int shrink(struct tape *tape, struct breach breach, int tries)
         remove_chunks(&s, size);
     remove_chunks(&s, 1);
     remove_features(&s);
-    tape->expects = 1 + (int)breach.finding;
+    memset(tape->expects, 0, sizeof tape->expects);
+    tape->expects[breach.finding] = true;
     return s.tries;
 }
