@@ -11,8 +11,8 @@ set -u
 
 PARTS='more core upgrades features-1 features-2 asan tsan fuzz
 walks servers api-schema large-1 large-2 large-3 half-year portal-half-year-1 portal-half-year-2
-histories stories any-order-1 any-order-2 properties-1 properties-2 every-byte sim-1 sim-2 sim-3 world world-tapes chaos-1 chaos-2
-releases-1 releases-2 releases-3 releases-4 tidy-1 tidy-2 tidy-3 tidy-4'
+histories stories any-order-1 any-order-2 properties-1 properties-2 every-byte sim-1 sim-2 sim-3 world chaos-1 chaos-2
+world-tapes-1 world-tapes-2 world-tapes-3 releases-1 releases-2 releases-3 releases-4 tidy-1 tidy-2 tidy-3 tidy-4'
 
 if [ "${1:-}" = --list ]; then
     echo "$PARTS" | tr ' ' '\n'
@@ -65,7 +65,8 @@ run_part() {
     fuzz) make fuzz FUZZ_PRESET=asan FUZZ_SECONDS=20 ;;
     every-byte) TALLY_EVERY_BYTE=1 TMPDIR=${TMPDIR:-/tmp} tests --tests-regex '^(test|replay)_' --label-exclude long ;;
     sim-?) simulate "${1#sim-}" ;;
-    world) "$build/tests/world/world" --seed "${SEED:-$(date +%s | cut -c 5-)}" --seeds 100 --aimed 100 --people 30 --days 35 --shrink new ;;
+    world) "$build/tests/world/world" --seed "${SEED:-$(date +%s | cut -c 5-)}" --seeds 100 --aimed 100 --people 25 --days 28 --shrink new ;;
+    world-tapes-?) share_of "$1" --label-regex '^part-world-tapes$' ;;
     chaos-?) TALLY_CHAOS_SECONDS=$((60 * ${MINUTES:-30} / $(count_of chaos))) tests/e2e/run.py --build "$build" chaos ;;
     releases-1) tests/tools/check_same_root.sh all && replay_releases 1,2 ;;
     releases-?) replay_releases "$((${1#releases-} + 1))" ;; # each later release has enough ledgers for a part

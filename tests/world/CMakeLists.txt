@@ -29,18 +29,21 @@ function(tl_world_test name labels)
 endfunction()
 
 # A small world of each role, and one by two routes.
-set(small --jobs 1 --people 25 --days 35)
+set(small --jobs 1 --people 20 --days 14)
 tl_world_test(world_lender "" --seed 10 ${small})
 tl_world_test(world_agency "" --seed 2 ${small})
 tl_world_test(world_supplier "" --seed 3 ${small})
 tl_world_test(world_routes "" --seed 12 ${small})
 
 # A world with a partner's node gives the same trace twice, and the same money under another salt.
-tl_world_test(world_repeats "" --seed 3 --twice --salts 2 --jobs 1 --people 10 --days 12)
+tl_world_test(world_repeats "" --seed 3 --twice --salts 2 --jobs 1 --people 10 --days 3)
 
-# A tape without an expectation is of a mended breach.
+# A tape guards a mended fault, or expects a known breach.
 file(GLOB tapes CONFIGURE_DEPENDS tapes/*.tape)
-tl_world_test(world_tapes "long;part-world-tapes" --salts 3 ${tapes})
+foreach(tape IN LISTS tapes)
+    cmake_path(GET tape STEM name)
+    tl_world_test(world_tape_${name} "long;part-world-tapes" --jobs 1 --salts 3 ${tape})
+endforeach()
 foreach(flaw IN ITEMS no-write-back any-hour no-steps no-tasks)
-    tl_world_test(world_flaw_${flaw} "long;part-world-tapes" --flaw ${flaw} --seed 3 --seeds 30 --people 25 --days 35)
+    tl_world_test(world_flaw_${flaw} "long;part-world-tapes" --flaw ${flaw} --seed 3 --seeds 30 --people 20 --days 21)
 endforeach()

@@ -233,7 +233,7 @@ void audit_reports(void)
 {
     int64_t aging_minor;
 
-    if (excuses(HALTED_OFFICE, has_condition(HALTED)))
+    if (excuses(HALTED_OFFICE, has_condition(OFFLINE)))
         return;
     aging_minor = read_aging();
     compare_totals(aging_minor, read_cash());

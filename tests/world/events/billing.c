@@ -494,8 +494,8 @@ const struct event_kind billing_events[] = {
      .draw = draw_open_debt, .happen = is_paused, .leads_to = IS(HELD)},
     {"is-released", IS(HELD), GONE, .weight = 6, .habit = {IS(HELD), 5}, .always = true,
      .happen = is_released},
-    {"is-approved", IS(OWES), OFFLINE | IS(AGENCY), .weight = 8, .draw = draw_open_debt,
-     .happen = is_approved},
+    {"is-approved", IS(OWES), OFFLINE | IS(AGENCY), .in_vain = GONE, .weight = 8,
+     .draw = draw_open_debt, .happen = is_approved},
     {"gets-a-limit", IS(OWES) | IS(SUPPLIER), OFFLINE, .weight = 2, .draw = draw_limit,
      .happen = gets_limit},
     {0}};

@@ -37,6 +37,7 @@ struct event_kind {
     uint64_t unless; /* and none of these */
     /* For the table of pairs: conditions that it leaves true, and false. */
     uint64_t starts, ends;
+    uint64_t in_vain;  /* and those under which people try it, but it always comes to nothing */
     uint64_t leads_to; /* conditions that it often brings about, so it can prepare a pair */
     int weight; /* among the events; for a fault, its chance on a day, in tenths of a percent */
     /* Besides, each person of whom this holds does it with this chance on a day. */

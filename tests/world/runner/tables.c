@@ -94,10 +94,13 @@ static int print_acts(void)
 
 static char reason_against(const struct event_kind *first, const struct event_kind *second)
 {
+    /* The condition stays true of a plan that has ended, but nothing more happens to it. */
+    const bool ends_plan = (first->ends & IS(INSTALLMENT_DUE)) != 0;
+
     if (!has_setup(first->needs | second->needs, first->unless | second->unless))
         return '-';
-    if (((first->starts | (first->needs & IS(PLAN))) & second->unless) != 0 ||
-        (first->ends & second->needs) != 0)
+    if (((first->starts | (first->needs & IS(PLAN))) & (second->unless | second->in_vain)) != 0 ||
+        ((first->ends | (ends_plan ? IS(PLAN) : 0)) & second->needs) != 0)
         return 'x';
     return '\0';
 }
