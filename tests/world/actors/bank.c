@@ -171,10 +171,11 @@ static int debited_invoice(int person, int minor, int day)
 
 static void add_taking(enum money kind, int person, int minor, int day)
 {
+    const int debt = debited_invoice(person, minor, day);
     struct transaction *t;
 
-    judge_taking(kind == CARD ? BY_CARD : BY_DEBIT, person, minor, day);
-    t = add_transaction(kind, person, debited_invoice(person, minor, day), minor);
+    judge_taking(kind == CARD ? BY_CARD : BY_DEBIT, person, debt, minor, day);
+    t = add_transaction(kind, person, debt, minor);
     t->automatic = t->with_fees = true;
     t->book_day += day - t->day;
     t->day = day;

@@ -38,7 +38,10 @@ static void look_at_families(void)
         const char *own = world->person[job].parent != 0 ? in_charge_of(job) : "";
         const char *parents = own[0] != '\0' ? in_charge_of(head_of(job)) : "";
 
-        if (parents[0] != '\0' && strcmp(own, parents) != 0)
+        if (parents[0] == '\0' || strcmp(own, parents) == 0)
+            continue;
+        partner_look(); /* either may have gone to the agency this morning */
+        if (((conditions_of(job) | conditions_of(head_of(job))) & IS(PLACED)) == 0)
             breach(WRONG_COLLECTOR, job, "%s has the job, and %s its parent", own, parents);
     }
 }

@@ -147,7 +147,7 @@ void judge_notices_due(void);
 /* ---- money.c ---- */
 
 /* Before the transaction is added.  `day` is when the money moves. */
-void judge_taking(enum autopay how, int person, int minor, int day);
+void judge_taking(enum autopay how, int person, int debt, int minor, int day);
 /* A debit was on its way when the office heard of a bankruptcy or death. */
 void judge_late_debit(int person, bool shown);
 void judge_placement(int debt);

@@ -5,12 +5,12 @@
 
 #define WRITE_BACK_ROUNDS 2 /* one to post a payment, and one to write it */
 
-void judge_taking(enum autopay how, int person, int minor, int day)
+void judge_taking(enum autopay how, int person, int debt, int minor, int day)
 {
     const struct plan *plan = &world->person[person].plan;
     const char *what =
         short_text("a %s of %s", how == BY_CARD ? "charge" : "debit", money_text(minor));
-    const int client = world->debt[plan->debt].client;
+    const int client = world->debt[debt].client;
     const int owed = owed_by(person, client, AT_MOST) + fees_of(person, lawful_fees);
     const int due = plan_due(person, day) - plan_paid(person, NO_DAY, AT_MOST);
     /* A debit that is late through no fault of the debtor need not wait for a newer list. */
@@ -18,7 +18,7 @@ void judge_taking(enum autopay how, int person, int minor, int day)
 
     (void)witness("p%d gets %s", person, what);
     verdict->judged[how == BY_CARD ? ACT_CARD : ACT_DEBIT]++;
-    if (doubt != 0 || world->debt[plan->debt].booked.unreadable)
+    if (doubt != 0 || world->debt[debt].booked.unreadable)
         breach(how == BY_CARD ? CHARGES_IN_DOUBT : DEBITS_IN_DOUBT, person, "%s", what);
     if (plan->whole && plan->revoked.told != 0)
         breach(STOPPED_IN_PART, person, "%s, after the plan's debits were stopped", what);
@@ -26,9 +26,8 @@ void judge_taking(enum autopay how, int person, int minor, int day)
         breach(ENDED_PLAN_GOES_ON, person, "%s, after staff ended the plan", what);
     else if (plan->autopay != how || plan->revoked.told != 0)
         breach(UNAUTHORIZED, person, "%s", what);
-    else if (is_surely_protected(plan->debt, BANKRUPTCY) ||
-             is_surely_protected(plan->debt, DEATH) || is_protected(plan->debt, HOLD) ||
-             world->debt[plan->debt].disputed.told != 0)
+    else if (is_surely_protected(debt, BANKRUPTCY) || is_surely_protected(debt, DEATH) ||
+             is_protected(debt, HOLD) || world->debt[debt].disputed.told != 0)
         breach(TAKES_FROM_PROTECTED, person, "%s", what);
     else if (minor > due)
         breach(plan->whole ? SHARE_TAKEN_AGAIN : TAKEN_TWICE, person,
