@@ -64,7 +64,7 @@ static const struct tl_json *write_off_listed(const struct journal_line *line)
 static bool has_it_already(const char *refusal)
 {
     static const char *const phrases[] = {"is already recorded", "with this reference is recorded",
-                                          "no plan is running"};
+                                          "no plan is running", "has authorized no debits"};
 
     for (int i = 0; i < COUNT_OF(phrases); i++)
         if (strstr(refusal, phrases[i]) != NULL)
