@@ -263,7 +263,8 @@ static bool can_refund(const struct event *e)
     EACH_TRANSACTION_OF (t, e->person)
         if (t->shown_as_waiting && actors->write_backs_wait)
             return false;
-    return excess_of(e->person, AT_MOST) > 0 && !has_condition(IS(CHANGE_WAITS)) &&
+    return excess_of(e->person, AT_MOST) > 0 &&
+           (conditions_of(e->person) & (IS(CHANGE_WAITS) | IS(ENTRY_STALLED))) == 0 &&
            world->person[e->person].last_money < world->now - 7;
 }
 

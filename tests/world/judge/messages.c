@@ -565,6 +565,7 @@ static void note_message(const struct message *m, int reader)
 
 static void judge_request(const struct message *m, int reader)
 {
+    const struct plan *plan = &world->person[reader].plan;
     uint64_t doubt = conditions_of(0) & IN_DOUBT;
 
     for (int i = 0; i < m->asked_debts; i++) {
@@ -580,9 +581,11 @@ static void judge_request(const struct message *m, int reader)
     judge_installments_ahead(m, reader);
     if (doubt != 0 && (m->kind <= DEMAND || m->kind == SETTLEMENT_OFFER))
         breach(ASKS_IN_DOUBT, reader, "a %s leaves", title(m));
-    if (m->kind >= PLAN_COMING && world->person[reader].plan.called_off != 0 &&
-        (m->debts == 0 || world->debt[m->debt[0]].in_plan))
-        breach(ENDED_PLAN_GOES_ON, reader, "a %s leaves after staff ended the plan", title(m));
+    /* A text that says only "a payment is due" can be about any invoice. */
+    if (m->kind >= PLAN_COMING && plan->called_off != 0 &&
+        (m->debts > 0 ? world->debt[m->debt[0]].in_plan : m->kind != PLAN_COMING))
+        breach(plan->whole ? ENDED_PLAN_GOES_ON : WRONG_INSTALLMENT, reader,
+               "a %s leaves after staff ended the plan", title(m));
     else if (m->kind == PLAN_COMING)
         judge_installment(m, reader);
     else if (m->kind == PLAN_MISSED || m->kind == PLAN_ENDED)

@@ -23,7 +23,8 @@ void judge_taking(enum autopay how, int person, int debt, int minor, int day)
     if (plan->whole && plan->revoked.told != 0)
         breach(STOPPED_IN_PART, person, "%s, after the plan's debits were stopped", what);
     else if (plan->called_off != 0)
-        breach(ENDED_PLAN_GOES_ON, person, "%s, after staff ended the plan", what);
+        breach(plan->whole ? ENDED_PLAN_GOES_ON : UNAUTHORIZED, person,
+               "%s, after staff ended the plan", what);
     else if (plan->autopay != how || plan->revoked.told != 0)
         breach(UNAUTHORIZED, person, "%s", what);
     else if (is_surely_protected(debt, BANKRUPTCY) || is_surely_protected(debt, DEATH) ||
