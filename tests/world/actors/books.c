@@ -353,9 +353,11 @@ void books_deliver(void)
 void books_note_problems(const struct tl_json *problems)
 {
     const char *said_now = problems != NULL ? text(problems, "") : "";
-    const bool of_list =
-        strstr(said_now, format("open-%s.csv", date_text(world->list_day))) != NULL &&
-        actors->allowed_list_day != world->list_day;
+    const char *list = format("open-%s.csv", date_text(world->list_day));
+    /* Of several failed files, the routine names only the first. */
+    const bool of_list = (strstr(said_now, list) != NULL ||
+                          access(format(MEMBER "/in/failed/lists/%s", list), F_OK) == 0) &&
+                         actors->allowed_list_day != world->list_day;
     const bool waits =
         of_list || strstr(said_now, "changes to protected debts") != NULL ||
         (has_condition(IS(CHANGE_WAITS)) && strstr(said_now, "the books do not answer") != NULL);

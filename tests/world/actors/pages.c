@@ -31,8 +31,10 @@ bool owner_pauses(int debt)
     staff_site_start();
     sign_in(&browser);
     page = browser_get(&browser, format(STAFF_URL "/customers/%s", id));
-    page = page_follow(page, "Pause");
-    page = page_submit(page, "Pause", NULL);
+    /* A member that shares its ledger gets the words of a consortium. */
+    page =
+        page_follow(page, strstr(page_text(page), "Set a hold") != NULL ? "Set a hold" : "Pause");
+    page = page_submit(page, "", NULL);
     staff_site_stop();
     trace("the owner presses Pause: %s", page_ok(page) ? "it is done" : page_text(page));
     return page_ok(page);

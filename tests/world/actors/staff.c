@@ -189,6 +189,10 @@ void staff_catch_up(void)
          i++) {
         struct journal_line *line = &actors->journal[i % JOURNAL_LINES];
 
+        /* They have held the customer again since. */
+        if (starts_with(line->text, "hold release") &&
+            world->person[line->person].protection[HOLD].fact.since > line->moment)
+            line->pending = false;
         if (line->pending && (line->unknown || !protects(line->text)))
             (void)give(line);
     }
