@@ -92,7 +92,8 @@ static void book_transaction(struct transaction *t)
 {
     const int extra_days = is_left_to_office(t) ? WRITE_BACK_DAYS : 0;
 
-    if (t->booked == 0 && t->kind != PAID_TO_AGENCY && this_day() >= t->day + LAG_DAYS)
+    if (t->booked == 0 && t->book_day != NO_DAY &&
+        this_day() >= (t->kind == PAID_TO_AGENCY ? day_at(t->remitted) : t->day) + LAG_DAYS)
         world->person[t->person].marks |= IS(BOOKED_LATE);
     if (t->booked == 0 && this_day() >= greater(t->book_day, t->day + extra_days) &&
         this_day() >= actors->receipts_pile_until) {

@@ -94,11 +94,12 @@ static const struct tl_json *give(struct journal_line *line)
         result = command("%s", line->text);
     line->unknown = last_exit_code() == EXIT_NOT_FOUND;
     /* The list with the invoice may have failed, or still be in line after a stall. */
-    line->pending = last_exit_code() != 0 &&
-                    (has_condition(IS(STALLED)) || strstr(output(), "try again once") != NULL ||
-                     (line->unknown && has_condition(IS(BOOKS)) &&
-                      (line->pending || count(files(MEMBER "/in/failed/lists/*")) > 0) &&
-                      this_day() < day_at(line->moment) + RETRY_DAYS));
+    line->pending =
+        last_exit_code() != 0 &&
+        (has_condition(IS(STALLED) | IS(RESTORED)) || strstr(output(), "try again once") != NULL ||
+         (line->unknown && has_condition(IS(BOOKS)) &&
+          (line->pending || count(files(MEMBER "/in/failed/lists/*")) > 0) &&
+          this_day() < day_at(line->moment) + RETRY_DAYS));
     *marks = line->pending ? *marks | IS(ENTRY_STALLED) : *marks & ~IS(ENTRY_STALLED);
     if (line->pending || refusal_in(result) == NULL ||
         excuses(GIVEN_TWICE, is_late && has_it_already(refusal_in(result))))
