@@ -33,6 +33,14 @@ static struct tl_list_debt *debt_add(struct tl_reconcile *r, const struct tl_lab
     return debt;
 }
 
+int tl_list_debt_order(const struct tl_list_debt *a, const struct tl_list_debt *b)
+{
+    const int order = strcmp(a->item != NULL ? a->item->number : a->number,
+                             b->item != NULL ? b->item->number : b->number);
+
+    return order != 0 ? order : (a > b) - (a < b);
+}
+
 static int by_id(const void *a, const void *b)
 {
     const struct tl_list_debt *x = a;

@@ -47,7 +47,7 @@ static int in_order(const void *a, const void *b)
         return x->side < y->side ? -1 : 1;
     if (x->on != y->on)
         return x->on < y->on ? -1 : 1;
-    return (x->debt > y->debt) - (x->debt < y->debt);
+    return tl_list_debt_order(x->debt, y->debt);
 }
 
 /* One customer's marks in one currency. */

@@ -417,7 +417,7 @@ static int in_order(const void *left, const void *right)
         return order;
     if (a->debt->item->issued_on != b->debt->item->issued_on)
         return a->debt->item->issued_on < b->debt->item->issued_on ? -1 : 1;
-    return (a->debt > b->debt) - (a->debt < b->debt);
+    return tl_list_debt_order(a->debt, b->debt);
 }
 
 /* By the number that the reporting database has.  The caller frees it. */

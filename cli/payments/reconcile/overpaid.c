@@ -233,7 +233,7 @@ static int in_order(const void *a, const void *b)
     if ((x->amounts == 0) != (y->amounts == 0))
         return x->amounts == 0 ? 1 : -1;
     if (x->debt != y->debt)
-        return x->debt < y->debt ? -1 : 1;
+        return tl_list_debt_order(x->debt, y->debt);
     return (x->minor[0] > y->minor[0]) - (x->minor[0] < y->minor[0]);
 }
 

@@ -476,6 +476,9 @@ TL_MUST_USE enum tl_status tl_list_reassigned_finish(struct tl_reconcile *r, str
 /* scope.c */
 void tl_list_currencies_find(struct tl_reconcile *r);
 bool tl_list_debt_in_scope(const struct tl_reconcile *r, const struct tl_list_debt *debt);
+/* Breaks a tie between two of a run's debts by their numbers.  They are kept in the order of their
+ * random ids, and no amount may depend on that. */
+int tl_list_debt_order(const struct tl_list_debt *a, const struct tl_list_debt *b);
 bool tl_list_debt_is_blocked(const struct tl_list_debt *debt);
 /* Its row is surely about this debt, and is not refused. */
 bool tl_list_debt_is_named(const struct tl_list_debt *debt);
