@@ -5,6 +5,7 @@
 #include "base/mem.h"
 
 #include <stdlib.h>
+#include <unistd.h>
 
 /* ---- memory ---- */
 
@@ -329,7 +330,8 @@ void fail_at(const char *file, int line, const char *pattern, ...)
 
     print_last_commands();
     va_start(args, pattern);
-    (void)fprintf(stderr, "%s\n", format_list(pattern, args));
+    /* Inside a command, the stream is captured, and would be lost. */
+    (void)dprintf(STDERR_FILENO, "%s\n", format_list(pattern, args));
     va_end(args);
     _fail(file, line);
     abort();

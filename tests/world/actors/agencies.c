@@ -354,6 +354,17 @@ bool partner_records_payment(int debt, int minor)
 
 /* ---- the month ---- */
 
+/* A number that was used again meant the earlier invoice until then. */
+static int debt_paid_in(const struct tl_json *line)
+{
+    const int debt = debt_named(tl_json_get_str(line, "number"));
+    const struct debt *d = &world->debt[debt];
+
+    return d->number_of != 0 && day_named(text(line, "date")) < day_at(d->billed.since)
+               ? d->number_of
+               : debt;
+}
+
 static void read_statement(const struct tl_json *s, const struct tl_json *payments)
 {
     judge_remittance((struct remittance){.collected_minor = (int)number(s, "collected_minor"),
@@ -362,7 +373,7 @@ static void read_statement(const struct tl_json *s, const struct tl_json *paymen
                                          .remitted_minor = (int)number(s, "remitted_minor"),
                                          .invoiced_minor = (int)number(s, "invoice_minor")});
     EACH (row, payments)
-        judge_commission(debt_named(tl_json_get_str(row, "number")),
+        judge_commission(debt_paid_in(row),
                          (int)(number(row, "collected_minor") + number(row, "direct_minor")),
                          (int)number(row, "commission_minor"));
 }
@@ -386,8 +397,7 @@ static void add_stated(const struct tl_json *month)
         (void)witness(
             "it has %s",
             fields(payment, "kind number date collected_minor direct_minor commission_minor"));
-        world->debt[debt_named(tl_json_get_str(payment, "number"))].stated_minor +=
-            (int)number(payment, "collected_minor");
+        world->debt[debt_paid_in(payment)].stated_minor += (int)number(payment, "collected_minor");
     }
 }
 

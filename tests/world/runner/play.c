@@ -266,6 +266,9 @@ static void end_life(struct run *ended, int status)
     const int code = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
 
     ended->office = 0;
+    if (WIFSIGNALED(status))
+        (void)fprintf(stderr, "%s: the office died: %s\n", ended->name,
+                      strsignal(WTERMSIG(status)));
     if (code == EXIT_CRASHED)
         start_life(ended);
     else if (code == 0 && ended->tape.setup.twin != ROUTE_NONE && !ended->is_twin)

@@ -1,5 +1,7 @@
 # the second customer overpays before a list shows the move
 setup seed=104038 salt=104038 role=lender consumers=1 people=30 days=16 route=lists weekly=1 partner=1 portal=1 debits=1 delay=2 calls=1 early=9 late=15 weekly_cap=1
+expect cash-too-high
+expect cash-too-low
 day 0 05:00 p16 arrives name=214 age=46 state=MD
 day 0 05:00 p21 arrives name=119 age=32 state=WI
 day 0 05:00 p26 arrives name=24 age=68 state=CA

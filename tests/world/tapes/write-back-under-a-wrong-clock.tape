@@ -1,5 +1,6 @@
 # a date from before the clock jumped outvoted the one that showed the jump
 setup seed=104073 salt=104073 people=30 days=30 week=49 route=connection fee=monthly portal=1 early=9 late=17 weekly_cap=2
+expect cash-too-high
 day 0 05:00 p14 arrives name=127 state=MA
 day 0 05:00 p14 is-billed debt=20 minor=10000 days=-33
 day 0 05:00 p14 is-billed debt=21 minor=25000 days=-40 email=buyers

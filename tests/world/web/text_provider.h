@@ -14,8 +14,8 @@
 
 struct text_message {
     int64_t time_s;
-    char phone[32]; /* the person's, like +15125551001 or whatsapp:+15125551001 */
-    char body[1000];
+    char phone[32];  /* the person's, like +15125551001 or whatsapp:+15125551001 */
+    char body[1601]; /* the most that the provider takes */
 };
 
 struct text_provider {
