@@ -72,6 +72,22 @@ static bool has_it_already(const char *refusal)
     return false;
 }
 
+/* A refusal of the last command is a breach, also if staff give the entry late. */
+static bool is_accepted(const struct journal_line *line, const struct tl_json *result)
+{
+    const bool is_late = line->moment != world->now;
+    const char *refusal = refusal_in(result);
+
+    if (refusal == NULL || excuses(GIVEN_TWICE, is_late && has_it_already(refusal)))
+        return true;
+    breach(last_exit_code() == EXIT_NO_RIGHT    ? NO_RIGHT
+           : last_exit_code() == EXIT_NOT_FOUND ? DEBT_GONE
+           : is_late                            ? REFUSED_LATE
+                                                : REFUSED,
+           line->person, "%.50s: %s", line->text, refusal);
+    return false;
+}
+
 static const struct tl_json *give(struct journal_line *line)
 {
     /* A first try may have got through, or later events may have overtaken the entry. */
@@ -101,15 +117,7 @@ static const struct tl_json *give(struct journal_line *line)
           (line->pending || count(files(MEMBER "/in/failed/lists/*")) > 0) &&
           this_day() < day_at(line->moment) + RETRY_DAYS));
     *marks = line->pending ? *marks | IS(ENTRY_STALLED) : *marks & ~IS(ENTRY_STALLED);
-    if (line->pending || refusal_in(result) == NULL ||
-        excuses(GIVEN_TWICE, is_late && has_it_already(refusal_in(result))))
-        return result;
-    breach(last_exit_code() == EXIT_NO_RIGHT    ? NO_RIGHT
-           : last_exit_code() == EXIT_NOT_FOUND ? DEBT_GONE
-           : is_late                            ? REFUSED_LATE
-                                                : REFUSED,
-           line->person, "%.50s: %s", line->text, refusal_in(result));
-    return NULL;
+    return line->pending || is_accepted(line, result) ? result : NULL;
 }
 
 const struct tl_json *staff_enter(int person, const char *pattern, ...)
