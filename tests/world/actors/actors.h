@@ -93,6 +93,10 @@ void office_recover(void);
 const struct tl_json *command(const char *pattern, ...) PRINTF(1);
 /* The same, for a list.  A failure gives an empty one. */
 const struct tl_json *listing(const char *line);
+/* The last command named the number of two ended invoices.  Staff then look at both, and give the
+ * line again with the id of the one that has the number now. */
+bool is_number_ambiguous(void);
+const char *with_case_id(const char *line);
 bool has_condition(uint64_t any_of);
 
 /* ---- randomness.c ---- */

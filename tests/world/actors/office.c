@@ -33,9 +33,12 @@ static const char *without_folder(const char *words)
     return words;
 }
 
-/* The office has asked which of two ended invoices the line's number means.  Staff look at both,
- * and give the id of the one that has the number now. */
-static const char *with_case_id(const char *line)
+bool is_number_ambiguous(void)
+{
+    return last_exit_code() != 0 && strstr(output(), "is the number of several cases") != NULL;
+}
+
+const char *with_case_id(const char *line)
 {
     const char *number = format("%.8s", strstr(line, "INV-"));
     const char *ids = strstr(output(), "such as ") + strlen("such as ");
@@ -58,7 +61,7 @@ const struct tl_json *command(const char *pattern, ...)
     line = format_list(pattern, args);
     va_end(args);
     printed = tally_prints(ANY_EXIT, "%s --json", line);
-    if (last_exit_code() != 0 && strstr(printed, "is the number of several cases") != NULL)
+    if (is_number_ambiguous())
         printed = tally_prints(ANY_EXIT, "%s --json", with_case_id(line));
     result = parse(printed[0] != '\0' ? printed : "{}");
     trace("$ tally %s\n  exit %d: %.600s%.600s", line, last_exit_code(), without_folder(said()),

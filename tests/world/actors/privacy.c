@@ -7,9 +7,12 @@
 static bool send_copy(int person, int debt)
 {
     bool has_debt[DEBTS_MAX + 1] = {false};
-    const char *copy = tally_prints(ANY_EXIT, "person export %s --purpose privacy-request --csv",
-                                    debt_number(debt));
+    const char *line =
+        format("person export %s --purpose privacy-request --csv", debt_number(debt));
+    const char *copy = tally_prints(ANY_EXIT, "%s", line);
 
+    if (is_number_ambiguous())
+        copy = tally_prints(ANY_EXIT, "%s", with_case_id(line));
     /* A restore has lost an invoice that no later list has. */
     if (last_exit_code() != 0 && world->restored > world->debt[debt].billed.told && !is_open(debt))
         return false;

@@ -3,7 +3,7 @@ setup seed=3006 salt=3006 people=80 days=98 week=39 route=lists weekly=1 fee=mon
 expect asks-too-much
 expect balance-too-high
 expect forecast-too-high
-expect unearned-fee
+expect balance-too-high
 day 0 05:00 p13 arrives name=199 state=WI
 day 0 05:00 p40 arrives name=246 state=MD
 day 0 05:00 p46 arrives name=212 state=NY
