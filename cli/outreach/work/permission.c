@@ -157,13 +157,19 @@ static void take_denial(struct tl_permission *out, const struct tl_due *due, str
     }
 }
 
-/* A cease or an attorney puts a sole debtor's debt on hold, but not a joint debt.  The node would
- * permit a creditor's message there, because 12 CFR 1006.6 binds only debt collectors. */
+/* Denies a step for a debtor who has asked to cease or has an attorney.  The node would permit a
+ * creditor's message, because 12 CFR 1006.6 binds only debt collectors.  The hold on a sole
+ * debtor's debt keeps new steps from falling due, but not a reminder or demand that was due
+ * already. */
 static void leave_alone(struct tl_permission *out, const struct tl_due *due)
 {
-    if ((due->own_holds >> TL_HOLD_CEASE & 1u) != 0)
+    const bool duns = due->kind == TL_DUE_PREDUE_REMINDER || due->kind == TL_DUE_REMINDER ||
+                      due->kind == TL_DUE_DEMAND;
+    const uint32_t holds = duns && !due->collector ? due->holds : due->own_holds;
+
+    if ((holds >> TL_HOLD_CEASE & 1u) != 0)
         tl_permission_deny(out, due, TL_LAW_RF_10, TL_BROKEN);
-    else if ((due->own_holds >> TL_HOLD_ATTORNEY & 1u) != 0)
+    else if ((holds >> TL_HOLD_ATTORNEY & 1u) != 0)
         tl_permission_deny(out, due, TL_LAW_RF_08, TL_BROKEN);
 }
 
