@@ -81,8 +81,8 @@ static bool may_be_genuine_warning(const struct tl_stored_reply *reply)
            (reply->intents.found & TL_INTENTS_ACTING & ~TL_INTENTS_OF(STOP)) != 0;
 }
 
-/* Adds the debts of whoever is or may be a debtor of this one, because the death or bankruptcy will
- * reach those too once it is recorded. */
+/* Adds the debts of each person who is or may be a debtor of this debt.  A death or bankruptcy will
+ * reach those too, once it is recorded. */
 static void add_persons_debts(struct tl_json *debts, struct tl_records *records,
                               const struct tl_id *debt)
 {
