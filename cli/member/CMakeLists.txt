@@ -4,8 +4,8 @@ tl_module(member USES formats
     PRIVATE_LINK PkgConfig::SODIUM tl_zxcvbn nng::nng Threads::Threads)
 tl_embed_folder(tl_member law show/shipped_law.h tl_law_file tl_shipped_law)
 add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/figures.embedded.c
-    COMMAND ${CMAKE_COMMAND} -DIN=${CMAKE_CURRENT_SOURCE_DIR}/book/figures.sql -DHEADER=book/schema.h -DNAME=tl_book_figures
+    COMMAND ${CMAKE_COMMAND} -DIN=${CMAKE_CURRENT_SOURCE_DIR}/reporting/figures.sql -DHEADER=reporting/schema.h -DNAME=tl_book_figures
             -DOUT=${CMAKE_CURRENT_BINARY_DIR}/figures.embedded.c -P ${CMAKE_SOURCE_DIR}/.cmake/tl_text.cmake
-    DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/book/figures.sql ${CMAKE_SOURCE_DIR}/.cmake/tl_text.cmake VERBATIM)
+    DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/reporting/figures.sql ${CMAKE_SOURCE_DIR}/.cmake/tl_text.cmake VERBATIM)
 target_sources(tl_member PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/figures.embedded.c)
 set_property(SOURCE replay/verified.c PROPERTY COMPILE_DEFINITIONS TL_VERSION="${PROJECT_VERSION}")

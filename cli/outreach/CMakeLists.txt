@@ -9,5 +9,5 @@ tl_embed_folder(tl_outreach intents/business_tables intents/business_clauses.h t
 tl_embed_folder(tl_outreach intents/dictionary intents/real_words.h tl_grammar_table tl_real_word_files)
 tl_embed_folder(tl_outreach intents/weights intents/classifier.h tl_grammar_table tl_classifier_weights)
 tl_embed_folder(tl_outreach wording/templates wording/files.h tl_shipped_file tl_shipped_templates)
-tl_embed_folder(tl_outreach ../member/law/wording work/state_table.h tl_shipped_file
+tl_embed_folder(tl_outreach ../member/law/wording pipeline/state_table.h tl_shipped_file
     tl_shipped_state_wording)

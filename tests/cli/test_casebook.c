@@ -1,11 +1,11 @@
 /* Records of cases in a book that several programs follow, each by a node of its own; records
  * that do not decode; one handle for many reports. */
 #include "base/mem.h"
-#include "book/policies.h"
-#include "book/private.h"
-#include "book/rows.h"
-#include "book/schema.h"
 #include "report/report.h"
+#include "reporting/policies.h"
+#include "reporting/private.h"
+#include "reporting/rows.h"
+#include "reporting/schema.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

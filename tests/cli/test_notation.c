@@ -1,8 +1,8 @@
 /* The judge of date order and decimal mark, and the readers that must agree with it. */
 #include "mapping/notation.h"
 #include "mapping/suggest.h"
-#include "work/private.h"
-#include "work/result_when.h"
+#include "pipeline/private.h"
+#include "pipeline/result_when.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,8 +1,8 @@
 /* What letter houses and dialers send back: noted once it is on the ledger, and nothing of it lost.
  */
+#include "pipeline/results.h"
 #include "records/records.h"
 #include "tables/tables.h"
-#include "work/results.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

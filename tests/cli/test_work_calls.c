@@ -1,6 +1,6 @@
 /* When a person may be called about several debts, and the number as a dialer takes it. */
-#include "work/permission.h"
-#include "work/work_words.h"
+#include "pipeline/permission.h"
+#include "pipeline/work_words.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -3,7 +3,7 @@
 #include "sending.h"
 
 #include "dry_run/rules.h"
-#include "settings/changes.h"
+#include "office_settings/changes.h"
 #include "today/survey.h"
 #include "workspace/inside.h"
 

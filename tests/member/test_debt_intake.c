@@ -3,8 +3,8 @@
 #include "hosting.h"
 #include "sending.h"
 
-#include "book/casebook.h"
 #include "records/labels.h"
+#include "reporting/casebook.h"
 #include "show/outlook.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"

@@ -3,8 +3,8 @@
 
 #include "base/card_numbers.h"
 #include "dry_run/rules.h"
-#include "settings/changes.h"
-#include "work/consent.h"
+#include "office_settings/changes.h"
+#include "pipeline/consent.h"
 #include "workspace/follow.h"
 #include "workspace/inside.h"
 

@@ -4,8 +4,8 @@
 
 #include "base/mem.h"
 #include "dry_run/rules.h"
+#include "office_settings/checks.h"
 #include "records/experiments.h"
-#include "settings/checks.h"
 #include "settings/settings.h"
 #include "workspace/inside.h"
 

@@ -2,7 +2,7 @@
 #include "sending.h"
 
 #include "dry_run/rules.h"
-#include "settings/changes.h"
+#include "office_settings/changes.h"
 #include "workspace/inside.h"
 
 #include "tl/debtor.h"

@@ -3,7 +3,7 @@
 
 #include "base/mem.h"
 #include "dry_run/rules.h"
-#include "settings/changes.h"
+#include "office_settings/changes.h"
 #include "workspace/inside.h"
 
 #include "tl/outbox.h"

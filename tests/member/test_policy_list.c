@@ -2,9 +2,9 @@
 #include "member.h"
 
 #include "base/mem.h"
-#include "book/reliance.h"
 #include "client/catalog.h"
 #include "client/submit.h"
+#include "reporting/reliance.h"
 #include "workspace/inside.h"
 
 #include <stdio.h>

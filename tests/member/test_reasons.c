@@ -1,9 +1,9 @@
 /* Why a step waits is known by its code, whatever its sentence says. */
 #include "sending.h"
 
+#include "pipeline/reasons.h"
 #include "records/gate_holds.h"
 #include "tables/tables.h"
-#include "work/reasons.h"
 #include "workspace/inside.h"
 
 #include "tl/today.h"

@@ -3,7 +3,7 @@
 
 #include "base/tree.h"
 #include "dry_run/rules.h"
-#include "settings/changes.h"
+#include "office_settings/changes.h"
 #include "workspace/inside.h"
 
 static const struct member_plan plan = {.roles = "creditor,servicer", .zone = "America/Chicago"};

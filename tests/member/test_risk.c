@@ -1,8 +1,8 @@
 /* What stored predictions do: bands on the ledger, reminders by them, and the order of calls. */
 #include "sending.h"
 
+#include "office_settings/schedule_form.h"
 #include "records/predictions.h"
-#include "settings/schedule_form.h"
 #include "workspace/inside.h"
 #include "workspace/risk_bands.h"
 

@@ -1,8 +1,8 @@
 /* Licenses, and the member's own rows of state wording. */
 #include "sending.h"
 
-#include "work/disclosures.h"
-#include "work/state_table.h"
+#include "pipeline/disclosures.h"
+#include "pipeline/state_table.h"
 
 #include <string.h>
 

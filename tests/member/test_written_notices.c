@@ -3,8 +3,8 @@
 #include "carding.h"
 #include "debiting.h"
 
+#include "pipeline/state_debt.h"
 #include "records/restores.h"
-#include "work/state_debt.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 

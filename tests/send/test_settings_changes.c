@@ -1,16 +1,16 @@
 /* Edits of a settings file, and a policy as the values of the schedule's form. */
 #include "fields/edit.h"
-#include "settings/schedule_form.h"
+#include "office_settings/schedule_form.h"
 
 #include "base/mem.h"
 #include "dry_run/rules.h"
 #include "dry_run/stops_ahead.h"
 #include "gen.h"
+#include "office_settings/changes.h"
+#include "office_settings/course.h"
+#include "office_settings/forms.h"
 #include "policy/yaml/schedule.h"
 #include "run/rewriting.h"
-#include "settings/changes.h"
-#include "settings/course.h"
-#include "settings/forms.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -3,10 +3,10 @@
 #include "base/draft.h"
 #include "paper/page.h"
 #include "paper/private.h"
+#include "pipeline/state_table.h"
 #include "wording/private.h"
 #include "wording/samples.h"
 #include "wording/state_choice.h"
-#include "work/state_table.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"

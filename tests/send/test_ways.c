@@ -1,5 +1,5 @@
 /* What must hold for every row of the table of channels, also for one that is added later. */
-#include "work/ways.h"
+#include "pipeline/ways.h"
 
 #include "records/channel_holds.h"
 #include "wording/samples.h"

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes docs/reference/settings.md from the rows of cli/outreach/settings/setting_list.c.
+"""Writes docs/reference/settings.md from the rows of cli/outreach/office_settings/setting_list.c.
 
 Usage: make_settings.py [--check] ROOT
 """
@@ -47,7 +47,7 @@ SECTIONS = {
     "portal.yaml:cards": "Your processor of [card payments](../guides/cards.md). Its key and secrets are read at each use.",
     "portal.yaml:calls": "[Calls that come in](../guides/phone-line.md). They need `url`.",
 }
-LIST = "cli/outreach/settings/setting_list.c"
+LIST = "cli/outreach/office_settings/setting_list.c"
 # These rows are not settings of the three files, or repeat those of run.metro2.sftp.
 ELSEWHERE = re.compile(r"(menu|ach|sepa):|run\.metro2\.sftp\d")
 SHARED_PRESETS = {"LANGUAGES": "en", "TLS": "auto"}

@@ -3,7 +3,7 @@
 #include "collectible.h"
 
 #include "base/mem.h"
-#include "book/campaign_rows.h"
+#include "reporting/campaign_rows.h"
 #include "result/emit.h"
 #include "show/outlook.h"
 

@@ -1,6 +1,6 @@
 /* Counts what each reactivation campaign brought. */
-#include "book/campaign_rows.h"
 #include "db/db_json.h"
+#include "reporting/campaign_rows.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 

@@ -3,7 +3,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "book/waiting_reports.h"
+#include "reporting/waiting_reports.h"
 #include "result/emit.h"
 
 #include "tl/consumer.h"

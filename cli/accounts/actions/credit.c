@@ -3,8 +3,8 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "book/table.h"
 #include "records/labels.h"
+#include "reporting/table.h"
 #include "workspace/find_case.h"
 #include "workspace/taken_credit.h"
 

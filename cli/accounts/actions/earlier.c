@@ -3,7 +3,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
-#include "book/table.h"
+#include "reporting/table.h"
 
 struct earlier_entry_reader {
     struct tl_action_session *a;

@@ -3,9 +3,9 @@
 
 #include "base/date_read.h"
 #include "base/today.h"
-#include "book/table.h"
 #include "client/names.h"
 #include "post/checked.h"
+#include "reporting/table.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 

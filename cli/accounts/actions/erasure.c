@@ -4,10 +4,10 @@
 #include "act.h"
 
 #include "base/tell.h"
-#include "book/policies.h"
-#include "book/table.h"
 #include "client/findings.h"
 #include "client/submit_today.h"
+#include "reporting/policies.h"
+#include "reporting/table.h"
 #include "result/emit.h"
 
 #include "tl/policy.h"

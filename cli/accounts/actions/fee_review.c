@@ -7,7 +7,6 @@
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/tell.h"
-#include "book/table.h"
 #include "cases/wrong_fee.h"
 #include "client/names.h"
 #include "customer/late_fee.h"
@@ -15,6 +14,7 @@
 #include "gate/gate.h"
 #include "gate/own_holds.h"
 #include "gate/raised.h"
+#include "reporting/table.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 

@@ -2,7 +2,7 @@
 #include "overrule.h"
 
 #include "base/mem.h"
-#include "book/table.h"
+#include "reporting/table.h"
 
 /* In letters, since a long number looks like personal data. */
 static void name_answer(struct tl_act_step *step, const char *prefix, int64_t leaf)

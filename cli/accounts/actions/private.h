@@ -4,8 +4,8 @@
 
 #include "act.h"
 
-#include "book/court_dates.h"
 #include "records/devices.h"
+#include "reporting/court_dates.h"
 #include "workspace/known_payments.h"
 
 #include "tl/addresses.h"

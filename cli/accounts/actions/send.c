@@ -2,7 +2,6 @@
 #include "act.h"
 
 #include "base/mem.h"
-#include "book/table.h"
 #include "client/findings.h"
 #include "client/names.h"
 #include "client/outcome.h"
@@ -10,6 +9,7 @@
 #include "post/checked.h"
 #include "post/waiting_rows.h"
 #include "post/write.h"
+#include "reporting/table.h"
 
 #include "tl/contract.h"
 

@@ -2,10 +2,10 @@
 #include "booked.h"
 
 #include "base/tell.h"
-#include "book/substantiation.h"
-#include "book/table.h"
 #include "people/consumer_facts.h"
 #include "records/links.h"
+#include "reporting/substantiation.h"
+#include "reporting/table.h"
 #include "workspace/customer_holds.h"
 
 /* ---- disputes ---- */

@@ -3,11 +3,11 @@
 
 #include "base/mem.h"
 #include "base/today.h"
-#include "book/former.h"
 #include "client/names.h"
 #include "records/labels.h"
 #include "records/links.h"
 #include "records/payers.h"
+#include "reporting/former.h"
 #include "workspace/find_case.h"
 #include "workspace/parties.h"
 

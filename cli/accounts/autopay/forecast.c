@@ -6,9 +6,9 @@
 #include "installments.h"
 
 #include "base/mem.h"
-#include "book/policies.h"
 #include "records/labels.h"
 #include "records/on_way.h"
+#include "reporting/policies.h"
 #include "workspace/position.h"
 
 #include "tl/law.h"

@@ -2,7 +2,7 @@
 #include "installments.h"
 
 #include "base/mem.h"
-#include "book/table.h"
+#include "reporting/table.h"
 
 #include "tl/allocation.h"
 #include "tl/arrangement.h"

@@ -5,7 +5,7 @@
 #ifndef TL_AUTOPAY_INSTALLMENTS_H
 #define TL_AUTOPAY_INSTALLMENTS_H
 
-#include "book/casebook.h"
+#include "reporting/casebook.h"
 #include "workspace/agreement.h"
 
 #include "tl/case.h"

@@ -3,9 +3,9 @@
 
 #include "base/mem.h"
 #include "base/today.h"
-#include "book/table.h"
 #include "client/names.h"
 #include "records/labels.h"
+#include "reporting/table.h"
 
 #include "tl/file.h"
 

@@ -4,9 +4,9 @@
 #include "base/currency.h"
 #include "base/decimal.h"
 #include "base/mem.h"
-#include "book/known_balance.h"
 #include "mapping/intake_facts.h"
 #include "records/labels.h"
+#include "reporting/known_balance.h"
 
 #include "tl/json.h"
 #include "tl/loss.h"

@@ -5,7 +5,7 @@
 #ifndef TL_CASES_ITEMIZATION_H
 #define TL_CASES_ITEMIZATION_H
 
-#include "book/casebook.h"
+#include "reporting/casebook.h"
 #include "vault/itemization_fields.h"
 
 #include "tl/case.h"

@@ -1,12 +1,12 @@
 /* Finds the part of each late fee that credit, a decrease or a corrected invoice disproves. */
 #include "wrong_fee.h"
 
-#include "book/policies.h"
-#include "book/posting.h"
-#include "book/table.h"
 #include "gate/deadlines.h"
 #include "import/runs.h"
 #include "records/books_reading.h"
+#include "reporting/policies.h"
+#include "reporting/posting.h"
+#include "reporting/table.h"
 #include "workspace/memo_credit.h"
 
 #include "tl/listing.h"

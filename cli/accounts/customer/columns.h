@@ -2,7 +2,7 @@
 #ifndef TL_CUSTOMER_COLUMNS_H
 #define TL_CUSTOMER_COLUMNS_H
 
-#include "book/receivables.h"
+#include "reporting/receivables.h"
 
 #include "tl/result.h"
 

@@ -5,8 +5,8 @@
 
 #include "base/mem.h"
 #include "base/words.h"
-#include "book/rows.h"
 #include "people/person.h"
+#include "reporting/rows.h"
 #include "workspace/parties.h"
 
 #include "tl/file.h"

@@ -5,14 +5,14 @@
 #include "late_fee.h"
 
 #include "base/mem.h"
-#include "book/policies.h"
-#include "book/table.h"
 #include "cases/growth.h"
 #include "client/vault_read.h"
 #include "gate/deadlines.h"
 #include "gate/own_holds.h"
 #include "people/joint.h"
 #include "records/messages.h"
+#include "reporting/policies.h"
+#include "reporting/table.h"
 #include "workspace/inside.h"
 
 #include <string.h>

@@ -2,8 +2,8 @@
 #ifndef TL_ACCOUNTS_CUSTOMER_PRIVATE_H
 #define TL_ACCOUNTS_CUSTOMER_PRIVATE_H
 
-#include "book/known_balance.h"
-#include "book/receivables.h"
+#include "reporting/known_balance.h"
+#include "reporting/receivables.h"
 
 #include "tl/customers.h"
 #include "tl/workspace.h"

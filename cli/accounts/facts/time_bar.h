@@ -2,7 +2,7 @@
 #ifndef TL_FACTS_TIME_BAR_H
 #define TL_FACTS_TIME_BAR_H
 
-#include "book/casebook.h"
+#include "reporting/casebook.h"
 #include "show/outlook.h"
 
 /* The last day to sue that a person has entered, or TL_DATE_NONE.  Failures stay in book->db. */

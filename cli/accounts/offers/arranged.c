@@ -4,7 +4,7 @@
 #include "autopay/forecast.h"
 #include "autopay/installments.h"
 #include "base/mem.h"
-#include "book/table.h"
+#include "reporting/table.h"
 
 #include "tl/deadlines.h"
 

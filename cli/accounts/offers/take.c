@@ -2,7 +2,7 @@
 #include "offers.h"
 
 #include "actions/collectible.h"
-#include "book/table.h"
+#include "reporting/table.h"
 
 static enum tl_status finish(struct tl_offer_session *o, struct tl_sink *sink)
 {

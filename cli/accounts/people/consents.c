@@ -4,7 +4,7 @@
 #include "base/date_read.h"
 #include "base/mem.h"
 #include "base/moment.h"
-#include "book/table.h"
+#include "reporting/table.h"
 
 #include "tl/addresses.h"
 

@@ -6,8 +6,8 @@
 #ifndef TL_PEOPLE_CONSENTS_H
 #define TL_PEOPLE_CONSENTS_H
 
-#include "book/casebook.h"
 #include "records/addresses.h"
+#include "reporting/casebook.h"
 
 /* The reference of a consent for another address than the main one begins so. */
 #define TL_CONSENT_ELSEWHERE "only-"

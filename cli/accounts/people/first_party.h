@@ -2,8 +2,8 @@
 #ifndef TL_PEOPLE_FIRST_PARTY_H
 #define TL_PEOPLE_FIRST_PARTY_H
 
-#include "book/casebook.h"
 #include "records/records.h"
+#include "reporting/casebook.h"
 
 #include "tl/entry.h"
 

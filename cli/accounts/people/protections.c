@@ -1,7 +1,7 @@
 /* Reads a debtor's keys and protections from the reporting database. */
 #include "protections.h"
 
-#include "book/table.h"
+#include "reporting/table.h"
 
 #include "tl/json.h"
 

@@ -8,7 +8,7 @@
 #include "consumer_facts.h"
 #include "index.h"
 
-#include "book/casebook.h"
+#include "reporting/casebook.h"
 
 /* Sets of enum tl_consumer_fact. */
 #define TL_FACT_BIT(FACT) (1u << TL_FACT_##FACT)

@@ -3,7 +3,7 @@
 #include "login.h"
 #include "server.h"
 
-#include "settings/values.h"
+#include "office_settings/values.h"
 
 #define ALPHANUMERIC "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 #define CONNECTIONS  8u

@@ -6,7 +6,7 @@
 #include "private.h"
 
 #include "base/mem.h"
-#include "settings/values.h"
+#include "office_settings/values.h"
 
 #include <unistd.h>
 

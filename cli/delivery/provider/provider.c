@@ -2,7 +2,7 @@
 #include "private.h"
 
 #include "base/mem.h"
-#include "settings/values.h"
+#include "office_settings/values.h"
 
 static bool among(const char *word, const char *const words[])
 {

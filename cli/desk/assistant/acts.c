@@ -6,8 +6,8 @@
 #include "private.h"
 
 #include "base/date_read.h"
-#include "book/says_paid.h"
-#include "work/due.h"
+#include "pipeline/due.h"
+#include "reporting/says_paid.h"
 #include "workspace/inside.h"
 
 #include "tl/cards.h"

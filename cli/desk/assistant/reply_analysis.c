@@ -3,8 +3,8 @@
 
 #include "base/tell.h"
 #include "base/today.h"
+#include "office_settings/changes.h"
 #include "records/wording.h"
-#include "settings/changes.h"
 #include "wording/answer.h"
 #include "workspace/inside.h"
 

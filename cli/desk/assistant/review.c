@@ -5,8 +5,8 @@
 #include "private.h"
 
 #include "base/date_read.h"
+#include "pipeline/due.h"
 #include "result/emit.h"
-#include "work/due.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 

@@ -2,8 +2,8 @@
 #include "private.h"
 
 #include "base/tell.h"
+#include "pipeline/ways.h"
 #include "records/moves.h"
-#include "work/ways.h"
 #include "workspace/inside.h"
 
 #include "tl/consumer.h"

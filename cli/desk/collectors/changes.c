@@ -5,7 +5,7 @@
 #include "base/decimal.h"
 #include "base/mem.h"
 #include "base/today.h"
-#include "work/callback.h"
+#include "pipeline/callback.h"
 
 #include "tl/staff.h"
 

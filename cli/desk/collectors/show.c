@@ -3,8 +3,8 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "pipeline/callback.h"
 #include "result/emit.h"
-#include "work/callback.h"
 #include "workspace/follow.h"
 
 #define RESULT_DAYS 30

@@ -4,8 +4,8 @@
 
 #include "base/mem.h"
 #include "db/db_json.h"
+#include "office_settings/changes.h"
 #include "receipt/guest_file.h"
-#include "settings/changes.h"
 
 /* Of a guest's earlier checkpoints, a file proves so many without being asked. */
 #define CHECKPOINTS_PROVEN 120u

@@ -8,7 +8,7 @@
 #include "base/words.h"
 #include "intake/table.h"
 #include "mapping/column_role.h"
-#include "work/result_when.h"
+#include "pipeline/result_when.h"
 
 /* Each waits for its own block, while a person waits for all. */
 #define ROWS_MAX 2000u

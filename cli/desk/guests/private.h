@@ -2,10 +2,10 @@
 #ifndef TL_DESK_GUESTS_PRIVATE_H
 #define TL_DESK_GUESTS_PRIVATE_H
 
-#include "book/court_dates.h"
 #include "mapping/suggest.h"
 #include "operations/input.h"
 #include "records/guest_requests.h"
+#include "reporting/court_dates.h"
 #include "workspace/inside.h"
 
 #include "tl/case.h"

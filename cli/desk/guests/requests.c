@@ -3,8 +3,8 @@
 
 #include "base/date_read.h"
 #include "base/today.h"
-#include "book/policies.h"
 #include "db/db_json.h"
+#include "reporting/policies.h"
 #include "timeline/line.h"
 
 #include "tl/agency.h"

@@ -2,9 +2,9 @@
 #include "private.h"
 
 #include "base/mem.h"
-#include "book/table.h"
 #include "client/vault_read.h"
 #include "people/follow.h"
+#include "reporting/table.h"
 #include "timeline/line.h"
 
 #include "tl/case_timeline.h"

@@ -7,7 +7,7 @@
 
 #include "tl/check.h"
 
-/* A condition repeats that of its index (book/indexes.c). */
+/* A condition repeats that of its index (reporting/indexes.c). */
 #define OWNER_IS  "c.owner = ? AND substr(c.owner, 1, 6) = 'guest_'"
 #define AGENCY_IS "p.agency = ? AND substr(p.agency, 1, 6) = 'guest_'"
 

@@ -2,8 +2,8 @@
 #include "private.h"
 
 #include "actions/act.h"
-#include "work/call.h"
-#include "work/exported.h"
+#include "pipeline/call.h"
+#include "pipeline/exported.h"
 
 #include "tl/calls.h"
 #include "tl/consumer.h"

@@ -5,8 +5,8 @@
 
 #include "base/today.h"
 #include "client/names.h"
+#include "office_settings/placements.h"
 #include "result/emit.h"
-#include "settings/placements.h"
 #include "tokens/tables.h"
 
 #include "tl/genesis.h"

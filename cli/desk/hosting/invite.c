@@ -4,8 +4,8 @@
 #include "base/today.h"
 #include "client/catalog.h"
 #include "client/names.h"
+#include "office_settings/placements.h"
 #include "result/emit.h"
-#include "settings/placements.h"
 #include "staff/account.h"
 
 #include "tl/contract.h"

@@ -2,8 +2,8 @@
 #include "private.h"
 
 #include "base/today.h"
-#include "book/table.h"
 #include "records/states.h"
+#include "reporting/table.h"
 #include "result/emit.h"
 #include "wording/state_areas.h"
 

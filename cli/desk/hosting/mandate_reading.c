@@ -2,8 +2,8 @@
 #include "private.h"
 
 #include "base/mem.h"
-#include "book/table.h"
 #include "client/names.h"
+#include "reporting/table.h"
 #include "workspace/parties.h"
 
 struct mandate *tl_mandate_with(struct mandates *all, const char *other, bool collects)

@@ -2,8 +2,8 @@
 #include "private.h"
 
 #include "base/today.h"
-#include "book/table.h"
 #include "post/checked.h"
+#include "reporting/table.h"
 #include "workspace/locks.h"
 
 static struct tl_hosted_entry entry_of(const struct tl_json *body)

@@ -6,8 +6,8 @@
 #include "private.h"
 
 #include "base/mem.h"
-#include "book/table.h"
 #include "client/names.h"
+#include "reporting/table.h"
 
 /* From a record or a block on, a value holds until the next step. */
 struct step {

@@ -5,11 +5,11 @@
 #include "private.h"
 
 #include "base/mem.h"
-#include "book/block_hashes.h"
 #include "client/block_heads.h"
 #include "client/member_words.h"
 #include "client/names.h"
 #include "receipt/receipt_check.h"
+#include "reporting/block_hashes.h"
 #include "result/emit.h"
 #include "show/show.h"
 

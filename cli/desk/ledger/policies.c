@@ -2,9 +2,9 @@
 #include "private.h"
 
 #include "base/mem.h"
-#include "book/table.h"
 #include "client/catalog.h"
 #include "client/names.h"
+#include "reporting/table.h"
 #include "result/emit.h"
 #include "show/policy_rows.h"
 

@@ -1,10 +1,10 @@
 /* Lists the ledger's records from the reporting database, and shows one with its proof. */
 #include "private.h"
 
-#include "book/table.h"
 #include "client/findings.h"
 #include "client/names.h"
 #include "db/db_json.h"
+#include "reporting/table.h"
 #include "result/emit.h"
 #include "show/entry_text.h"
 #include "show/show.h"

@@ -1,7 +1,7 @@
 /* Describes the lookups of cases, and the check of permission. */
 #include "input.h"
 
-#include "work/address_limits.h"
+#include "pipeline/address_limits.h"
 
 #include "tl/cases.h"
 #include "tl/entry.h"

@@ -1,7 +1,7 @@
 /* Describes the work lists and the reports. */
 #include "input.h"
 
-#include "work/list.h"
+#include "pipeline/list.h"
 
 #include "tl/reports.h"
 #include "tl/worklist.h"

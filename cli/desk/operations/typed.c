@@ -2,7 +2,7 @@
 #include "input.h"
 
 #include "base/mem.h"
-#include "work/result_when.h"
+#include "pipeline/result_when.h"
 
 static enum tl_status read_day(const char *text, struct tl_json **out, struct tl_why *why)
 {

@@ -2,7 +2,7 @@
 #include "call.h"
 
 #include "messages/renewal.h"
-#include "work/outgoing.h"
+#include "pipeline/outgoing.h"
 #include "workspace/inside.h"
 
 #include "tl/requests.h"

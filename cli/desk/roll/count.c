@@ -3,10 +3,10 @@
 
 #include "base/mem.h"
 #include "base/words.h"
-#include "book/receivables.h"
 #include "people/contacts.h"
 #include "records/customers.h"
 #include "records/links.h"
+#include "reporting/receivables.h"
 #include "workspace/inside.h"
 
 #define LINE_CHARS (2u * sizeof(struct tl_roll_line))

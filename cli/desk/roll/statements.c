@@ -1,10 +1,10 @@
 /* Chooses the customers who get a monthly statement, and writes it. */
 #include "roll.h"
 
-#include "book/policies.h"
-#include "book/table.h"
+#include "office_settings/schedule_form.h"
 #include "records/customers.h"
-#include "settings/schedule_form.h"
+#include "reporting/policies.h"
+#include "reporting/table.h"
 #include "workspace/inside.h"
 
 #include "tl/outbox.h"

@@ -4,9 +4,9 @@
 #include "base/today.h"
 #include "dry_run/stops_ahead.h"
 #include "gate/holds.h"
+#include "office_settings/alerts.h"
+#include "pipeline/reasons.h"
 #include "records/routine.h"
-#include "settings/alerts.h"
-#include "work/reasons.h"
 
 #include "tl/automation.h"
 #include "tl/messages.h"

@@ -4,7 +4,7 @@
 #include "base/moment.h"
 #include "base/today.h"
 #include "debtor/activity.h"
-#include "work/ways.h"
+#include "pipeline/ways.h"
 
 #define DEEDS_MAX "500" /* of a case, the newest */
 

@@ -5,12 +5,12 @@
 
 #include "base/today.h"
 #include "client/requests.h"
+#include "pipeline/address_limits.h"
+#include "pipeline/consent.h"
+#include "pipeline/doubts.h"
+#include "pipeline/permission.h"
+#include "pipeline/ways.h"
 #include "show/case_law.h"
-#include "work/address_limits.h"
-#include "work/consent.h"
-#include "work/doubts.h"
-#include "work/permission.h"
-#include "work/ways.h"
 #include "workspace/customer_holds.h"
 
 #include "tl/reg_f.h"

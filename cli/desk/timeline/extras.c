@@ -4,11 +4,11 @@
 #include "actions/act.h"
 #include "base/mem.h"
 #include "base/moment.h"
-#include "book/answer_ref.h"
 #include "client/vault_read.h"
 #include "messages/journal.h"
+#include "pipeline/ways.h"
 #include "records/moves.h"
-#include "work/ways.h"
+#include "reporting/answer_ref.h"
 
 static struct tl_json *event_new(const char *case_id, const char *topic)
 {

@@ -3,16 +3,16 @@
 
 #include "base/mem.h"
 #include "base/moment.h"
-#include "book/money_waits.h"
-#include "book/receivables.h"
-#include "book/waiting_reports.h"
 #include "db/db_json.h"
 #include "records/callbacks.h"
 #include "records/complaints.h"
 #include "records/on_way.h"
+#include "reporting/money_waits.h"
+#include "reporting/receivables.h"
+#include "reporting/waiting_reports.h"
 #include "workspace/agreement.h"
 
-#include "book/table.h"
+#include "reporting/table.h"
 
 #include "tl/facets.h"
 #include "tl/law.h"

@@ -5,10 +5,10 @@
 #include "line.h"
 
 #include "people/person.h"
+#include "pipeline/due.h"
 #include "records/kept_files.h"
 #include "records/records.h"
 #include "show/outlook.h"
-#include "work/due.h"
 #include "workspace/inside.h"
 #include "workspace/retention.h"
 

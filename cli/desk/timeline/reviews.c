@@ -2,8 +2,8 @@
 #include "line.h"
 
 #include "base/today.h"
-#include "book/table.h"
 #include "db/db_json.h"
+#include "reporting/table.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 

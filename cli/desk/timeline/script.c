@@ -2,15 +2,15 @@
 
 #include "base/mem.h"
 #include "cases/growth.h"
+#include "office_settings/changes.h"
+#include "office_settings/sender_copy.h"
+#include "pipeline/disclosures.h"
+#include "pipeline/own_state.h"
+#include "pipeline/state_debt.h"
+#include "pipeline/state_table.h"
+#include "pipeline/state_words.h"
 #include "records/wording.h"
-#include "settings/changes.h"
-#include "settings/sender_copy.h"
 #include "wording/phrases.h"
-#include "work/disclosures.h"
-#include "work/own_state.h"
-#include "work/state_debt.h"
-#include "work/state_table.h"
-#include "work/state_words.h"
 
 static const char *or_else(const char *text, const char *blank)
 {

@@ -2,8 +2,8 @@
 #include "told.h"
 #include "private.h"
 
-#include "book/table.h"
 #include "client/requests.h"
+#include "reporting/table.h"
 
 #include "tl/member_names.h"
 

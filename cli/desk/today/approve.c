@@ -2,8 +2,8 @@
 #include "survey.h"
 
 #include "base/today.h"
+#include "pipeline/list.h"
 #include "result/emit.h"
-#include "work/list.h"
 #include "workspace/inside.h"
 
 #include "tl/agency.h"

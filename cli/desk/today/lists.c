@@ -2,9 +2,9 @@
 #include "survey.h"
 
 #include "base/mem.h"
+#include "pipeline/list.h"
 #include "records/complaints.h"
 #include "result/emit.h"
-#include "work/list.h"
 #include "workspace/inside.h"
 
 uint64_t tl_survey_still_due(const struct tl_survey_reading *reading, const struct tl_json *kind,

@@ -6,8 +6,8 @@
 #include "base/today.h"
 #include "facts/follow.h"
 #include "messages/journal.h"
-#include "work/call_claims.h"
-#include "work/callback.h"
+#include "pipeline/call_claims.h"
+#include "pipeline/callback.h"
 #include "workspace/inside.h"
 
 #define CHECKS_MAX  200u /* in one request */

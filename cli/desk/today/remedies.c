@@ -1,7 +1,7 @@
 /* Says how to lift what blocks a step, and on which page. */
 #include "survey.h"
 
-#include "work/reasons.h"
+#include "pipeline/reasons.h"
 
 #define OTHER_WAY "add another address or the consumer's consent to the case, or send a letter"
 

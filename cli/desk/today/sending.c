@@ -6,7 +6,7 @@
 #include "base/today.h"
 #include "client/findings.h"
 #include "messages/pass.h"
-#include "work/work_words.h"
+#include "pipeline/work_words.h"
 
 #include "tl/law.h"
 

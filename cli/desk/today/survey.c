@@ -6,9 +6,9 @@
 #include "base/today.h"
 #include "client/business_date.h"
 #include "messages/journal.h"
+#include "pipeline/work_words.h"
 #include "records/money_at_risk.h"
 #include "result/emit.h"
-#include "work/work_words.h"
 #include "workspace/inside.h"
 
 #include "tl/compliance.h"

@@ -5,8 +5,8 @@
 #ifndef TL_TODAY_SURVEY_H
 #define TL_TODAY_SURVEY_H
 
-#include "book/casebook.h"
 #include "records/records.h"
+#include "reporting/casebook.h"
 #include "show/outlook.h"
 
 #include "tl/today.h"

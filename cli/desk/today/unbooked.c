@@ -1,8 +1,8 @@
 /* Finds what was forgiven or written off here, and is still open in the creditor's lists. */
 #include "survey.h"
 
-#include "book/posting.h"
 #include "import/runs.h"
+#include "reporting/posting.h"
 #include "workspace/inside.h"
 
 #include "tl/listing.h"

@@ -17,7 +17,7 @@
 /* The numbers are stored.  Each has these values, as texts that a person typed.  An absent one
  * counts as empty. */
 enum tl_setting {
-    TL_SETTING_FORM, /* a declared one (settings/forms.h), which the subject names */
+    TL_SETTING_FORM, /* a declared one (office_settings/forms.h), which the subject names */
     /* from, smtp, user, password, mailbox, mailbox_user, mailbox_password.  A server is HOST,
      * HOST:PORT or a URL.  An empty password stays as it is, unless its server or user changes. */
     TL_SETTING_MAIL,
@@ -33,7 +33,7 @@ enum tl_setting {
     /* A member alone backs up and adopts the newest rules.  shipped_policy: none, new or all;
      * replace_edits: not empty for yes. */
     TL_SETTING_RULES,
-    TL_SETTING_TASK, /* value.  The subject names the task (settings/forms.h) */
+    TL_SETTING_TASK, /* value.  The subject names the task (office_settings/forms.h) */
     /* step: invite, approve or withdraw, and member.  An approval has the fingerprint; an
      * invitation roles, commission, share, address, port and secret (ADR 126). */
     TL_SETTING_JOINING

@@ -2,7 +2,7 @@
 #include "deductions.h"
 
 #include "base/mem.h"
-#include "book/table.h"
+#include "reporting/table.h"
 
 #include "tl/listing.h"
 

@@ -7,7 +7,7 @@
 
 #include "own_holds.h"
 
-#include "book/casebook.h"
+#include "reporting/casebook.h"
 
 /* It replaces the debt's earlier one. */
 void tl_deduction_put(struct tl_records *records, const struct tl_id *debt, const char *entry,

@@ -7,7 +7,7 @@
 #ifndef TL_POST_STATE_LIMITS_H
 #define TL_POST_STATE_LIMITS_H
 
-#include "book/casebook.h"
+#include "reporting/casebook.h"
 #include "show/outlook.h"
 
 /* Contacts that are done, oldest first.  The caller frees `item`. */

@@ -19,7 +19,7 @@
 #define TL_GUEST_FILE_DOMAIN "tallystick/guest-file/v1"
 void tl_guest_file_hash(struct tl_hasher *stated, const struct tl_json *line);
 
-/* The name of the routine's copy (settings/changes.h) of each witness's last checkpoint. */
+/* The name of the routine's copy (office_settings/changes.h) of each witness's last checkpoint. */
 #define TL_WITNESSED_COPY "witnessed"
 
 /* A log, as a block's header or a checkpoint has it. */

@@ -19,7 +19,7 @@ TL_MUST_USE enum tl_status tl_books_copy(struct tl_records *records, struct tl_d
  * with `give_up` it takes those off the list instead. */
 TL_MUST_USE enum tl_status tl_books_erase(struct tl_records *records, const char *folder,
                                           bool give_up, struct tl_why *why);
-/* Code that deletes a book's account numbers calls this too (book/stored_figures.h). */
+/* Code that deletes a book's account numbers calls this too (reporting/stored_figures.h). */
 void tl_books_drop_figures(struct tl_db *book);
 
 /* Whether a folder's file is a default reporting database, and no link to one.  It writes the path.

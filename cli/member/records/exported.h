@@ -1,6 +1,6 @@
 /* exported.h -- the part of the records that says which letters, emails and calls were exported.
  *
- * work/exported.h uses the tables.  Here is what a takeover and an erasure need of them. */
+ * pipeline/exported.h uses the tables.  Here is what a takeover and an erasure need of them. */
 #ifndef TL_RECORDS_EXPORTED_H
 #define TL_RECORDS_EXPORTED_H
 

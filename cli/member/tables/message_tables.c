@@ -24,7 +24,7 @@ const struct tl_records_part tl_message_parts[] = {
      * that of the person's clock; `recorded` is the state that the ledger has. inbound: `handled_s`
      * is NULL while it waits for a person; `recorded` is 0 until the ledger has it. stopped:
      * `cause` is an enum tl_stop. message_wait: why the last pass did not send a due step; `code`
-     * has those of work/reasons.def, one for each part of `reason`. */
+     * has those of pipeline/reasons.def, one for each part of `reason`. */
     {"messages",
      STEPS(
          "CREATE TABLE message (id TEXT PRIMARY KEY, reference TEXT NOT NULL, way INTEGER NOT NULL,"
@@ -147,7 +147,8 @@ const struct tl_records_part tl_message_parts[] = {
          " kind INTEGER NOT NULL, step_on INTEGER NOT NULL, done INTEGER NOT NULL,"
          " PRIMARY KEY (case_id, step, draft));"
          "CREATE INDEX draft_case_of ON draft_case (draft);",
-         /* The code of `waits` (work/reasons.def), which earlier releases knew by these words. */
+         /* The code of `waits` (pipeline/reasons.def), which earlier releases knew by these words.
+          */
          "ALTER TABLE draft ADD COLUMN code TEXT NOT NULL DEFAULT '';"
          "UPDATE draft SET code = CASE waits"
          " WHEN 'it waits an hour, in case the payment is corrected' THEN 'thanks_paused'"

@@ -2,8 +2,8 @@
 #include "agreement.h"
 
 #include "base/mem.h"
-#include "book/table.h"
 #include "records/labels.h"
+#include "reporting/table.h"
 
 #include "tl/deadlines.h"
 #include "tl/facets.h"

@@ -5,7 +5,7 @@
 #ifndef TL_WORKSPACE_AGREEMENT_H
 #define TL_WORKSPACE_AGREEMENT_H
 
-#include "book/casebook.h"
+#include "reporting/casebook.h"
 
 #include "tl/case.h"
 #include "tl/json.h"

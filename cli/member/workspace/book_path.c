@@ -5,9 +5,9 @@
 #define _DEFAULT_SOURCE /* flock */
 #include "inside.h"
 
-#include "book/sight.h"
 #include "client/names.h"
 #include "records/books.h"
+#include "reporting/sight.h"
 
 #include "tl/check.h"
 

@@ -1,8 +1,8 @@
 /* Compares a debt's unlisted late fees with what its customer was billed since it fell due. */
 #include "fee_twin.h"
 
-#include "book/posting.h"
-#include "book/table.h"
+#include "reporting/posting.h"
+#include "reporting/table.h"
 
 #include "tl/listing.h"
 

@@ -5,7 +5,7 @@
 #ifndef TL_WORKSPACE_FEE_TWIN_H
 #define TL_WORKSPACE_FEE_TWIN_H
 
-#include "book/casebook.h"
+#include "reporting/casebook.h"
 
 /* The subject of its hold, position_doubt. */
 #define TL_DOUBT_FEE "fee"

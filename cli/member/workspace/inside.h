@@ -4,11 +4,11 @@
 #ifndef TL_WORKSPACE_INSIDE_H
 #define TL_WORKSPACE_INSIDE_H
 
-#include "book/casebook.h"
 #include "client/client.h"
 #include "records/records.h"
 #include "records/security_log.h"
 #include "replay/past.h"
+#include "reporting/casebook.h"
 
 #include "tl/records_place.h"
 #include "tl/workspace.h"
@@ -31,7 +31,7 @@ struct tl_workspace_salts {
     size_t len[TL_WORKSPACE_SALTS];
 };
 
-/* What the queue of calls keeps between operations (work/unmatched.c). */
+/* What the queue of calls keeps between operations (pipeline/unmatched.c). */
 struct tl_workspace_kept {
     void *what;
     void (*free)(void *what);

@@ -3,9 +3,9 @@
 
 #include "base/mem.h"
 #include "base/today.h"
-#include "book/commissions.h"
 #include "records/labels.h"
 #include "records/payers.h"
+#include "reporting/commissions.h"
 #include "tables/stored_numbers.h"
 
 #include "tl/check.h"

@@ -2,12 +2,12 @@
 #include "private.h"
 
 #include "base/mem.h"
-#include "book/posting.h"
-#include "book/table.h"
 #include "records/customers.h"
 #include "records/gate_holds.h"
 #include "records/payers.h"
 #include "records/sightings.h"
+#include "reporting/posting.h"
+#include "reporting/table.h"
 
 #include "tl/basics.h"
 #include "tl/listing.h"

@@ -11,8 +11,8 @@
 
 #include "debt_state.h"
 
-#include "book/casebook.h"
 #include "records/records.h"
+#include "reporting/casebook.h"
 
 #include "tl/json.h"
 

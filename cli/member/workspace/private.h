@@ -4,7 +4,7 @@
 
 #include "position.h"
 
-#include "book/casebook.h"
+#include "reporting/casebook.h"
 
 #include "tl/entry.h"
 

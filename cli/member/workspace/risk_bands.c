@@ -3,11 +3,11 @@
 
 #include "base/mem.h"
 #include "base/today.h"
-#include "book/policies.h"
-#include "book/table.h"
 #include "client/catalog.h"
 #include "client/submit.h"
 #include "inside.h"
+#include "reporting/policies.h"
+#include "reporting/table.h"
 
 #define BATCH 256u
 /* Chances in thousandths.  A band is harder to get than to keep, so that it does not flap. */

@@ -4,13 +4,13 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
-#include "book/table.h"
 #include "client/names.h"
 #include "client/outcome.h"
 #include "follow.h"
 #include "records/experiments.h"
 #include "records/messages.h"
 #include "records/schedules.h"
+#include "reporting/table.h"
 
 #include "tl/case.h"
 

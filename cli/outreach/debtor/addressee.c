@@ -2,7 +2,7 @@
 #include "addressee.h"
 
 #include "people/recipient.h"
-#include "work/ways.h"
+#include "pipeline/ways.h"
 
 /* A case keeps its owner, and a customer is one creditor's, so the owner adds nothing here. */
 struct tl_alias tl_link_recipient(struct tl_records *records, const struct tl_id *id,

@@ -6,10 +6,10 @@
 
 #include "base/ascii.h"
 #include "base/today.h"
+#include "pipeline/due.h"
 #include "records/labels.h"
 #include "records/moves.h"
 #include "search/terms.h"
-#include "work/due.h"
 #include "workspace/inside.h"
 
 #include "tl/search.h"

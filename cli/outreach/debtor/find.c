@@ -7,12 +7,12 @@
 #include "people/recipient.h"
 #include "people/same_person.h"
 #include "people/written_name.h"
+#include "pipeline/due.h"
+#include "pipeline/jobs.h"
+#include "pipeline/ways.h"
 #include "records/customers.h"
 #include "records/labels.h"
 #include "wording/state_areas.h"
-#include "work/due.h"
-#include "work/jobs.h"
-#include "work/ways.h"
 #include "workspace/inside.h"
 
 struct candidate {

@@ -3,8 +3,8 @@
 
 #include "base/ascii.h"
 #include "db/db_json.h"
+#include "pipeline/customer_debts.h"
 #include "records/labels.h"
-#include "work/customer_debts.h"
 #include "workspace/inside.h"
 
 #define FACT_TEXT           128u

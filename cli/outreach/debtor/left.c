@@ -2,7 +2,7 @@
  * reversals did to a debt, even when it can no longer read the balance. */
 #include "left.h"
 
-#include "book/table.h"
+#include "reporting/table.h"
 
 struct departure_follower {
     struct tl_casebook *book;

@@ -5,9 +5,9 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "pipeline/ways.h"
 #include "records/labels.h"
 #include "records/moves.h"
-#include "work/ways.h"
 #include "workspace/inside.h"
 
 #define SEEN_EVERY_S  60 /* noting every request would cost each page a write */

@@ -7,10 +7,10 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "messages/sample.h"
+#include "office_settings/checks.h"
+#include "pipeline/ways.h"
 #include "records/books_reading.h"
 #include "records/messages.h"
-#include "settings/checks.h"
-#include "work/ways.h"
 #include "workspace/inside.h"
 
 #define EVERY_DAY 0x7fu

@@ -4,8 +4,8 @@
 #include "rules.h"
 
 #include "base/mem.h"
-#include "settings/checks.h"
-#include "settings/sender_copy.h"
+#include "office_settings/checks.h"
+#include "office_settings/sender_copy.h"
 
 enum tl_status tl_rehearsal_open(struct tl_rehearsal *r, struct tl_workspace *ws,
                                  struct tl_why *why)

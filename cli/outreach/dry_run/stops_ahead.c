@@ -8,8 +8,8 @@
 #include "gate/sources.h"
 #include "messages/allowance.h"
 #include "messages/pass.h"
+#include "office_settings/changes.h"
 #include "records/books_reading.h"
-#include "settings/changes.h"
 
 #include "tl/entry.h"
 

@@ -5,8 +5,8 @@
 #include "base/today.h"
 #include "gate/sources.h"
 #include "messages/pass.h"
+#include "office_settings/changes.h"
 #include "post/checked.h"
-#include "settings/changes.h"
 #include "workspace/schedule_moves.h"
 
 #define START_S       600 /* after which a start counts as interrupted */

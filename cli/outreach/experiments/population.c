@@ -4,8 +4,8 @@
 #include "base/fnv.h"
 #include "base/mem.h"
 #include "base/today.h"
-#include "book/table.h"
 #include "people/consumer_facts.h"
+#include "reporting/table.h"
 
 #define OPEN_AMONG(cases)                                                                          \
     " FROM " cases " c CROSS JOIN progress p LEFT JOIN name n ON n.case_id = c.case_id WHERE"      \

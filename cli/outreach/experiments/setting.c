@@ -4,10 +4,10 @@
 #include "base/mem.h"
 #include "dry_run/rules.h"
 #include "messages/response.h"
-#include "settings/checks.h"
-#include "settings/forms.h"
+#include "office_settings/checks.h"
+#include "office_settings/forms.h"
+#include "pipeline/ways.h"
 #include "wording/files.h"
-#include "work/ways.h"
 
 enum tl_status tl_experiments_open(struct tl_workspace *ws, struct tl_why *why)
 {

@@ -6,11 +6,11 @@
 #include "client/names.h"
 #include "dry_run/rules.h"
 #include "messages/response.h"
-#include "settings/checks.h"
-#include "settings/forms.h"
-#include "settings/schedule.h"
-#include "settings/schedule_form.h"
-#include "work/ways.h"
+#include "office_settings/checks.h"
+#include "office_settings/forms.h"
+#include "office_settings/schedule.h"
+#include "office_settings/schedule_form.h"
+#include "pipeline/ways.h"
 
 #define NUMBER_MAX_DIGITS 3u
 

@@ -4,8 +4,8 @@
 #ifndef TL_MESSAGES_ALLOWANCE_H
 #define TL_MESSAGES_ALLOWANCE_H
 
+#include "pipeline/reasons.h"
 #include "records/records.h"
-#include "work/reasons.h"
 
 #include "tl/messages.h"
 

@@ -6,7 +6,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
-#include "work/outgoing.h"
+#include "pipeline/outgoing.h"
 #include "workspace/inside.h"
 
 #include "tl/clock.h"

@@ -2,9 +2,9 @@
 #include "private.h"
 
 #include "base/tell.h"
-#include "book/table.h"
 #include "people/written_name.h"
-#include "work/contacts.h"
+#include "pipeline/contacts.h"
+#include "reporting/table.h"
 #include "workspace/inside.h"
 
 #include "tl/file.h"

@@ -1,7 +1,7 @@
 /* Keeps a demand from being the first word, or from asking for a late fee alone. */
 #include "private.h"
 
-#include "book/policies.h"
+#include "reporting/policies.h"
 
 #include "tl/policy.h"
 

@@ -7,7 +7,7 @@
 
 #include "base/draft.h"
 #include "base/mem.h"
-#include "work/jobs.h"
+#include "pipeline/jobs.h"
 
 #include "tl/outbox.h"
 

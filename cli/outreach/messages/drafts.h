@@ -12,8 +12,8 @@
 
 #include "pass.h"
 
+#include "pipeline/customer_debts.h"
 #include "records/drafts.h"
-#include "work/customer_debts.h"
 
 /* In the sender's table: an enum tl_outbox_approval. */
 #define TL_SENDER_APPROVAL "approval"

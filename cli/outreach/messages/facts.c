@@ -8,10 +8,10 @@
 #include "base/mem.h"
 #include "client/names.h"
 #include "people/written_name.h"
+#include "pipeline/jobs.h"
+#include "pipeline/state_words.h"
 #include "records/mirror.h"
 #include "vault/invoice_fields.h"
-#include "work/jobs.h"
-#include "work/state_words.h"
 
 #include "tl/file.h"
 

@@ -5,8 +5,8 @@
 
 #include "base/today.h"
 #include "journal.h"
+#include "pipeline/ways.h"
 #include "result/emit.h"
-#include "work/ways.h"
 
 static const struct tl_column columns[] = {TL_COLUMN("channel", "by", WORD, .rank = 1),
                                            TL_COLUMN("step", "what", WORD, .rank = 2),

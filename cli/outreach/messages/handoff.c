@@ -7,9 +7,9 @@
 
 #include "base/mem.h"
 #include "base/today.h"
-#include "book/answer_ref.h"
+#include "pipeline/state_words.h"
+#include "reporting/answer_ref.h"
 #include "result/emit.h"
-#include "work/state_words.h"
 #include "workspace/inside.h"
 
 #define LATER_S      900

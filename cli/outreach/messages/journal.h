@@ -5,7 +5,7 @@
  *      ├──► unclear ──► sent, unsent
  *      └──► unsent, bounced
  *
- * A message is `sending` or `batched`, and its steps are claimed (work/exported.h), in one
+ * A message is `sending` or `batched`, and its steps are claimed (pipeline/exported.h), in one
  * transaction that is on disk before it leaves.  Only `unsent` gives the steps back.  Failures stay
  * in records->db, where no status is returned. */
 #ifndef TL_MESSAGES_JOURNAL_H
@@ -13,9 +13,9 @@
 
 #include "markers.h"
 
+#include "pipeline/exported.h"
 #include "records/labels.h"
 #include "records/messages.h"
-#include "work/exported.h"
 
 #include "tl/messages.h"
 

@@ -5,10 +5,10 @@
 
 #include "base/mem.h"
 #include "base/today.h"
-#include "book/answer_ref.h"
 #include "import/import.h"
+#include "pipeline/results.h"
 #include "records/moves.h"
-#include "work/results.h"
+#include "reporting/answer_ref.h"
 #include "workspace/inside.h"
 
 #include "tl/check.h"

@@ -2,8 +2,8 @@
 #include "on_request.h"
 
 #include "actions/act.h"
-#include "book/substantiation.h"
-#include "book/table.h"
+#include "reporting/substantiation.h"
+#include "reporting/table.h"
 
 #include "tl/agency.h"
 

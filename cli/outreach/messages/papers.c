@@ -5,9 +5,9 @@
 #include "journal.h"
 #include "pass.h"
 #include "people/written_name.h"
+#include "pipeline/ways.h"
 #include "records/moves.h"
 #include "result/emit.h"
-#include "work/ways.h"
 #include "workspace/inside.h"
 
 #include "tl/attachments.h"

@@ -19,7 +19,7 @@
 #include "allowance.h"
 #include "journal.h"
 
-#include "work/outgoing.h"
+#include "pipeline/outgoing.h"
 
 #define TL_KIND_DEBIT_NOTICE  31u /* beside enum tl_action_kind, in the table message_wait */
 #define TL_KIND_PLAN_NOTICE   30u

@@ -5,11 +5,11 @@
 #include "thanks.h"
 
 #include "base/mem.h"
-#include "book/table.h"
-#include "work/contacts.h"
-#include "work/jobs.h"
-#include "work/own_state.h"
-#include "work/state_words.h"
+#include "pipeline/contacts.h"
+#include "pipeline/jobs.h"
+#include "pipeline/own_state.h"
+#include "pipeline/state_words.h"
+#include "reporting/table.h"
 
 /* ---- steps that are not due ---- */
 

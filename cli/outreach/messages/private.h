@@ -9,9 +9,9 @@
 
 #include "debtor/links.h"
 #include "people/contacts.h"
+#include "pipeline/due.h"
+#include "pipeline/outgoing.h"
 #include "records/records.h"
-#include "work/due.h"
-#include "work/outgoing.h"
 #include "workspace/position.h"
 
 #include "tl/workspace.h"

@@ -8,10 +8,10 @@
 #include "base/fnv.h"
 #include "base/mem.h"
 #include "base/today.h"
-#include "book/policies.h"
-#include "book/table.h"
-#include "work/charge_notices.h"
-#include "work/jobs.h"
+#include "pipeline/charge_notices.h"
+#include "pipeline/jobs.h"
+#include "reporting/policies.h"
+#include "reporting/table.h"
 #include "workspace/inside.h"
 
 /* Something that two steps of one person share.  A collision only puts two people on one page. */

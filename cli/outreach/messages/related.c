@@ -2,8 +2,8 @@
 #include "related.h"
 
 #include "base/mem.h"
+#include "pipeline/jobs.h"
 #include "records/labels.h"
-#include "work/jobs.h"
 
 #include "tl/check.h"
 

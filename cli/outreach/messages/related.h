@@ -3,8 +3,8 @@
 #ifndef TL_MESSAGES_RELATED_H
 #define TL_MESSAGES_RELATED_H
 
-#include "book/table.h"
 #include "records/records.h"
+#include "reporting/table.h"
 
 /* "Acme:Warehouse" may share a message with "Acme".  The result is a part of `customer`. */
 struct tl_bytes tl_customer_without_job(struct tl_bytes customer);

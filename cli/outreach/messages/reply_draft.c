@@ -6,7 +6,7 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "intents/business.h"
-#include "settings/changes.h"
+#include "office_settings/changes.h"
 #include "wording/reply_text.h"
 
 #define BIT(name) TL_INTENTS_OF(name)

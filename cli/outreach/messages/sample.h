@@ -3,8 +3,8 @@
 #ifndef TL_MESSAGES_SAMPLE_H
 #define TL_MESSAGES_SAMPLE_H
 
-#include "book/table.h"
 #include "records/records.h"
+#include "reporting/table.h"
 
 /* Shows every step of each customer, as a row of kind, customer, case_id and record. */
 void tl_sample_steps(struct tl_records *records, struct tl_casebook *book, uint32_t customers,

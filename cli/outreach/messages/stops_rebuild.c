@@ -5,9 +5,9 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "book/table.h"
 #include "people/joint.h"
-#include "work/ways.h"
+#include "pipeline/ways.h"
+#include "reporting/table.h"
 #include "workspace/inside.h"
 
 struct stops_rebuild {

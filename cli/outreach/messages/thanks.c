@@ -3,9 +3,9 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "pipeline/contacts.h"
 #include "records/customers.h"
 #include "tables/stored_numbers.h"
-#include "work/contacts.h"
 #include "workspace/inside.h"
 #include "workspace/position.h"
 

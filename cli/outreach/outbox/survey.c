@@ -3,11 +3,11 @@
 
 #include "base/email_address.h"
 #include "base/mem.h"
-#include "book/policies.h"
 #include "messages/on_request.h"
 #include "messages/related.h"
 #include "messages/thanks.h"
 #include "messages/trial.h"
+#include "reporting/policies.h"
 #include "tables/stored_numbers.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"

@@ -9,9 +9,9 @@
 #include "messages/enclosures.h"
 #include "messages/on_request.h"
 #include "messages/reply_intents.h"
+#include "pipeline/jobs.h"
 #include "records/message_files.h"
 #include "result/emit.h"
-#include "work/jobs.h"
 #include "workspace/find_case.h"
 
 #include "tl/attachments.h"

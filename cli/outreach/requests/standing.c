@@ -2,7 +2,7 @@
 #include "request.h"
 
 #include "base/mem.h"
-#include "book/policies.h"
+#include "reporting/policies.h"
 #include "workspace/inside.h"
 
 #include "tl/menu.h"

@@ -1,7 +1,7 @@
 #include "private.h"
 
 #include "base/ascii.h"
-#include "work/reasons.h"
+#include "pipeline/reasons.h"
 #include "workspace/inside.h"
 
 #define LINE_MAX_BYTES 500u

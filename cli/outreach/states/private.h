@@ -4,9 +4,9 @@
 
 #include "shelf.h"
 
+#include "pipeline/state_table.h"
 #include "records/states.h"
 #include "wording/state_choice.h"
-#include "work/state_table.h"
 
 #include "tl/json.h"
 #include "tl/states.h"

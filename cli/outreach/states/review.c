@@ -3,15 +3,15 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "office_settings/changes.h"
+#include "office_settings/checks.h"
+#include "office_settings/sender_copy.h"
+#include "pipeline/disclosures.h"
+#include "pipeline/state_words.h"
 #include "records/wording.h"
 #include "result/emit.h"
-#include "settings/changes.h"
-#include "settings/checks.h"
-#include "settings/sender_copy.h"
 #include "wording/samples.h"
 #include "wording/state_blanks.h"
-#include "work/disclosures.h"
-#include "work/state_words.h"
 
 enum variant { PLAIN, MEDICAL, BARRED, OBSOLETE, VARIANTS };
 static const char *const variant_names[VARIANTS] = {"", "hospital debt", "time-barred debt",

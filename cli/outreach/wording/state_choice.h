@@ -1,5 +1,5 @@
-/* state_choice.h -- chooses and fills the rows (work/state_table.h) that one message to a consumer
- * must have. */
+/* state_choice.h -- chooses and fills the rows (pipeline/state_table.h) that one message to a
+ * consumer must have. */
 #ifndef TL_STATES_CHOICE_H
 #define TL_STATES_CHOICE_H
 
@@ -28,7 +28,7 @@ struct tl_state_occasion {
     bool never_waits;   /* rows that lack something are left out */
     const char *name;   /* of the sender; optional, as is `creditor` */
     const char *creditor;
-    const struct tl_json *debt; /* its facts (work/state_debt.h); optional */
+    const struct tl_json *debt; /* its facts (pipeline/state_debt.h); optional */
 };
 
 /* tl_state_words gives the caller an array of {id, area, text, text_es, points, and the flags bold,

@@ -1,15 +1,15 @@
 /* Reads some of a member's debts from its reporting database: for matching, or to show them. */
 #include "bank_session.h"
 
-#include "book/former.h"
-#include "book/introduces.h"
-#include "book/table.h"
 #include "import/runs.h"
 #include "records/gate_holds.h"
 #include "records/labels.h"
 #include "records/mirror.h"
 #include "records/moves.h"
 #include "records/paid_before.h"
+#include "reporting/former.h"
+#include "reporting/introduces.h"
+#include "reporting/table.h"
 #include "workspace/parties.h"
 
 #include "tl/listing.h"

@@ -6,11 +6,11 @@
 
 #include "base/tell.h"
 #include "base/today.h"
-#include "book/table.h"
 #include "client/names.h"
 #include "import/import.h"
 #include "records/gate_holds.h"
 #include "records/list_holds.h"
+#include "reporting/table.h"
 
 #include "tl/contract.h"
 #include "tl/listing.h"

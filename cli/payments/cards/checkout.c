@@ -1,8 +1,8 @@
 /* Opens the hosted page for a payment, and tells the debtor what became of it. */
 #include "private.h"
 
+#include "pipeline/due.h"
 #include "records/on_way.h"
-#include "work/due.h"
 #include "workspace/debt_state.h"
 
 /* ---- opening ---- */

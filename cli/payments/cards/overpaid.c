@@ -2,8 +2,8 @@
 #include "private.h"
 
 #include "base/today.h"
-#include "book/former.h"
 #include "records/labels.h"
+#include "reporting/former.h"
 #include "result/emit.h"
 #include "workspace/position.h"
 

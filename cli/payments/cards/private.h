@@ -5,7 +5,7 @@
 #include "processor.h"
 
 #include "actions/act.h"
-#include "work/charge_notices.h"
+#include "pipeline/charge_notices.h"
 
 #include "tl/asks.h"
 #include "tl/offers.h"

@@ -5,7 +5,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "fields/fields.h"
-#include "settings/values.h"
+#include "office_settings/values.h"
 
 #define HOST_MAX 200u
 #define LOCAL    "http://127.0.0.1:"

@@ -5,7 +5,7 @@
 #include "private.h"
 
 #include "debtor/left.h"
-#include "work/due.h"
+#include "pipeline/due.h"
 #include "workspace/recorded_first.h"
 
 #include "tl/debtor.h"

@@ -10,11 +10,11 @@
 #include "base/draft.h"
 #include "base/mem.h"
 #include "dry_run/rehearsal.h"
+#include "pipeline/disclosures.h"
+#include "pipeline/state_table.h"
 #include "records/wording.h"
 #include "result/emit.h"
 #include "wording/phrases.h"
-#include "work/disclosures.h"
-#include "work/state_table.h"
 #include "workspace/creditor.h"
 
 #include "tl/debits.h"

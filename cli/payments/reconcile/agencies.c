@@ -7,10 +7,10 @@
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/tell.h"
-#include "book/commissions.h"
 #include "gate/own_holds.h"
 #include "records/sightings.h"
 #include "remittance/incoming.h"
+#include "reporting/commissions.h"
 
 #define NAMED_MAX 10u /* in warnings; one more counts the rest */
 

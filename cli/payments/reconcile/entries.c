@@ -2,10 +2,10 @@
 #include "plan.h"
 
 #include "base/mem.h"
-#include "book/known_balance.h"
 #include "client/names.h"
 #include "import/rows_trial.h"
 #include "records/debt_facts.h"
+#include "reporting/known_balance.h"
 
 #include "tl/loss.h"
 #include "tl/write_off.h"

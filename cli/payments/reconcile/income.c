@@ -8,10 +8,10 @@
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/tell.h"
-#include "book/posting.h"
-#include "book/table.h"
 #include "records/links.h"
 #include "records/payers.h"
+#include "reporting/posting.h"
+#include "reporting/table.h"
 
 /* How far a row's date may be from the payment's, if the amounts are equal and if they are not. */
 #define EQUAL_DAYS 45

@@ -4,9 +4,9 @@
 #include "base/address.h"
 #include "base/mem.h"
 #include "base/tell.h"
-#include "book/table.h"
 #include "client/names.h"
 #include "import/import.h"
+#include "reporting/table.h"
 #include "show/outlook.h"
 
 #define MOVES_NAMED 50u

@@ -7,9 +7,9 @@
 #include "plan.h"
 
 #include "base/mem.h"
-#include "book/commissions.h"
 #include "records/payers.h"
 #include "records/sightings.h"
+#include "reporting/commissions.h"
 
 #include <stdlib.h>
 

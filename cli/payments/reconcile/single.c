@@ -7,8 +7,8 @@
 
 #include "base/money_text.h"
 #include "base/words.h"
-#include "book/table.h"
 #include "records/labels.h"
+#include "reporting/table.h"
 #include "workspace/customer_holds.h"
 
 #include <stdarg.h>

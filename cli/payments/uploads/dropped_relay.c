@@ -4,8 +4,8 @@
 #include "private.h"
 
 #include "base/mem.h"
+#include "office_settings/forms.h"
 #include "records/items.h"
-#include "settings/forms.h"
 #include "workspace/inside.h"
 
 #define LIST             ((struct tl_item_name){"dropped files", ""})

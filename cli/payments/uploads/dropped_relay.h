@@ -5,7 +5,7 @@
 #ifndef TL_UPLOADS_DROPPED_RELAY_H
 #define TL_UPLOADS_DROPPED_RELAY_H
 
-#include "settings/changes.h"
+#include "office_settings/changes.h"
 
 #include "tl/dropped.h"
 

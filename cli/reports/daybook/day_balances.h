@@ -4,7 +4,7 @@
 
 #include "daybook.h"
 
-#include "book/receivables.h"
+#include "reporting/receivables.h"
 
 /* tl_daybook_receivables is tl_receivables_each for a query with a day, and for all cases.  It
  * leaves out what belongs to a closed month and is counted after that day.  On a closed

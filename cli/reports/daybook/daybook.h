@@ -9,8 +9,8 @@
 #ifndef TL_DAYBOOK_H
 #define TL_DAYBOOK_H
 
-#include "book/casebook.h"
 #include "records/records.h"
+#include "reporting/casebook.h"
 
 #include "tl/workspace.h"
 

@@ -2,8 +2,8 @@
 #include "closed.h"
 
 #include "base/mem.h"
-#include "book/receivables.h"
-#include "book/table.h"
+#include "reporting/receivables.h"
+#include "reporting/table.h"
 
 /* As in the aging, a case counts on a day if it has a balance now, or changed after that day. */
 static const char cases[] =

@@ -3,7 +3,7 @@
 
 #include "private.h"
 
-#include "book/posting.h"
+#include "reporting/posting.h"
 
 #include "tl/stored_values.h"
 

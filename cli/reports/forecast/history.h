@@ -6,9 +6,9 @@
 #ifndef TL_FORECAST_HISTORY_H
 #define TL_FORECAST_HISTORY_H
 
-#include "book/casebook.h"
 #include "records/customers.h"
 #include "records/forecasts.h"
+#include "reporting/casebook.h"
 
 #include "tl/learn.h"
 

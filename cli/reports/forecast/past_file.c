@@ -6,9 +6,9 @@
 #include "base/mem.h"
 #include "base/spool.h"
 #include "base/today.h"
-#include "book/receivables.h"
 #include "learn/invoice_file.h"
 #include "records/predictions.h"
+#include "reporting/receivables.h"
 #include "workspace/inside.h"
 
 #define NAMELESS_TEXT 40u

@@ -7,11 +7,11 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "book/casebook.h"
 #include "client/names.h"
 #include "facts/facts.h"
 #include "gate/gate.h"
 #include "mapping/case_name.h"
+#include "reporting/casebook.h"
 #include "result/emit.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"

@@ -4,9 +4,9 @@
 #include "tl/law.h"
 
 #include "base/mem.h"
-#include "book/policies.h"
-#include "book/table.h"
 #include "client/names.h"
+#include "reporting/policies.h"
+#include "reporting/table.h"
 #include "result/emit.h"
 #include "show/show.h"
 #include "workspace/inside.h"

@@ -5,10 +5,10 @@
 #include "tl/tradeline.h"
 
 #include "base/tell.h"
-#include "book/casebook.h"
-#include "book/table.h"
 #include "client/names.h"
 #include "client/requests.h"
+#include "reporting/casebook.h"
+#include "reporting/table.h"
 
 struct account_reader {
     struct tl_metro2_export *export;

@@ -4,7 +4,7 @@
 #include "private.h"
 
 #include "base/mem.h"
-#include "book/table.h"
+#include "reporting/table.h"
 
 struct remittance_reader {
     struct tl_casebook *book;

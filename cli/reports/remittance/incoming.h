@@ -5,7 +5,7 @@
 #ifndef TL_REMITTANCE_INCOMING_H
 #define TL_REMITTANCE_INCOMING_H
 
-#include "book/casebook.h"
+#include "reporting/casebook.h"
 #include "workspace/inside.h"
 
 /* Money that the agency received; or, below zero, that went back. */

@@ -2,7 +2,7 @@
 #ifndef TL_REPORT_AGED_H
 #define TL_REPORT_AGED_H
 
-#include "book/receivables.h"
+#include "reporting/receivables.h"
 
 #include "tl/reports.h"
 

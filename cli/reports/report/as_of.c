@@ -1,9 +1,9 @@
 /* Fills the table `stood`, from a replayed ledger or from a reporting database. */
 #include "private.h"
 
-#include "book/former.h"
-#include "book/made.h"
-#include "book/table.h"
+#include "reporting/former.h"
+#include "reporting/made.h"
+#include "reporting/table.h"
 
 #include "tl/check.h"
 

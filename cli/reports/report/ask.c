@@ -2,8 +2,8 @@
 #include "report.h"
 
 #include "base/mem.h"
-#include "book/schema.h"
 #include "db/db_json.h"
+#include "reporting/schema.h"
 #include "result/emit.h"
 
 #define WITHIN_DAYS 30u

@@ -3,9 +3,9 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "book/signers.h"
-#include "book/table.h"
 #include "db/db_json.h"
+#include "reporting/signers.h"
+#include "reporting/table.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 

@@ -2,8 +2,8 @@
  * for SQLite and PostgreSQL.  Each query reads one table in order and finds the rest by index. */
 #include "private.h"
 
-#include "book/signers.h"
-#include "book/table.h"
+#include "reporting/signers.h"
+#include "reporting/table.h"
 
 #include "tl/portfolio.h"
 

@@ -4,8 +4,8 @@
 
 #include "report.h"
 
-#include "book/casebook.h"
 #include "replay/shadow.h"
+#include "reporting/casebook.h"
 
 /* ---- as_of.c ----
  * Cases as they were at the end of past days, in a temporary database.
@@ -14,7 +14,7 @@
  * charged_off, owed_minor, principal_minor, days_past_due and opened_leaf.  Cases that are undone
  * or only hold credit are left out. */
 
-/* The table is in a transaction, which tl_book_scratch_commit ends (book/made.h). */
+/* The table is in a transaction, which tl_book_scratch_commit ends (reporting/made.h). */
 TL_MUST_USE enum tl_status tl_stood_open(struct tl_casebook *stood, const char *temp_dir,
                                          struct tl_why *why);
 

@@ -1,12 +1,12 @@
 /* report.h -- the parts of the reports (tl/reports.h).
  *
- * Most reports are a view of the reporting database (book/figures.sql).  What no such database has
- * comes from an audited ledger: the accounts (balances.h), and the cases as of past days.
+ * Most reports are a view of the reporting database (reporting/figures.sql).  What no such database
+ * has comes from an audited ledger: the accounts (balances.h), and the cases as of past days.
  */
 #ifndef TL_REPORT_H
 #define TL_REPORT_H
 
-#include "book/casebook.h"
+#include "reporting/casebook.h"
 
 #include "tl/reports.h"
 

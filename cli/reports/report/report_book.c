@@ -1,4 +1,5 @@
-/* The reports that are views of the reporting database; book/figures.sql defines their figures. */
+/* The reports that are views of the reporting database; reporting/figures.sql defines their
+ * figures. */
 #include "report.h"
 
 #define DAYS (TL_REPORT_TAKES_SINCE | TL_REPORT_TAKES_UNTIL | TL_REPORT_TAKES_BOOK)

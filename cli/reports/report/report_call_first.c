@@ -4,10 +4,10 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "book/receivables.h"
 #include "records/experiments.h"
 #include "records/money_at_risk.h"
 #include "records/predictions.h"
+#include "reporting/receivables.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 

@@ -2,7 +2,7 @@
 #include "private.h"
 
 #include "base/tell.h"
-#include "book/made.h"
+#include "reporting/made.h"
 #include "workspace/inside.h"
 
 static enum tl_status gather(const struct tl_report_job *job, struct tl_shadow_history *history)

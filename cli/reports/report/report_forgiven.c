@@ -2,7 +2,7 @@
 #include "report.h"
 
 #include "base/tell.h"
-#include "book/posting.h"
+#include "reporting/posting.h"
 #include "workspace/inside.h"
 
 static const struct tl_column columns[] = {

@@ -1,13 +1,13 @@
-/* Month-end reports on the member's receivables (book/receivables.h): aging by customer or invoice,
- * and days sales outstanding. */
+/* Month-end reports on the member's receivables (reporting/receivables.h): aging by customer or
+ * invoice, and days sales outstanding. */
 #include "aged.h"
 #include "report.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "book/known_balance.h"
-#include "book/table.h"
 #include "daybook/day_balances.h"
+#include "reporting/known_balance.h"
+#include "reporting/table.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 

@@ -3,8 +3,8 @@
 #include "private.h"
 
 #include "base/tell.h"
-#include "book/made.h"
 #include "db/db_json.h"
+#include "reporting/made.h"
 #include "workspace/inside.h"
 
 bool tl_report_is_of_past(const struct tl_report_job *job)

@@ -17,7 +17,7 @@
 #ifndef TL_ARCHIVE_BACKUP_MAKE_H
 #define TL_ARCHIVE_BACKUP_MAKE_H
 
-#include "backup_old.h"
+#include "backup_retention.h"
 #include "backup_vault.h"
 #include "series.h"
 
@@ -54,7 +54,7 @@ TL_MUST_USE enum tl_status tl_full_backup_make(const struct tl_backup_request *p
 /* The id of the member in that directory. */
 TL_MUST_USE enum tl_status tl_backup_member(const char *dir, char id[TL_MEMBER_ID_MAX + 1],
                                             struct tl_why *why);
-/* cmd_whole.c: the value of --for, which may be NULL. */
+/* cmd_backup_make.c: the value of --for, which may be NULL. */
 TL_MUST_USE enum tl_status tl_backup_key_load(const char *path, struct tl_pubkey *to,
                                               struct tl_why *why);
 /* Writes the next changes of plan->series to its file `waiting`.  The node must run. */

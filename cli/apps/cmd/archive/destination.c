@@ -1,7 +1,7 @@
 /* Lists, reads, writes and expires the files in the folder that a member ships to. */
 #include "destination.h"
 
-#include "backup_old.h"
+#include "backup_retention.h"
 #include "private.h"
 
 #include "base/mem.h"

@@ -9,7 +9,7 @@
 #ifndef TL_ARCHIVE_KEY_CUSTODY_H
 #define TL_ARCHIVE_KEY_CUSTODY_H
 
-#include "settings/backups.h"
+#include "office_settings/backups.h"
 
 #define TL_BACKUP_KEY_FILE    "backup.key.pub"
 #define TL_BACKUP_KEY_OFFERED "backup.key.offered"

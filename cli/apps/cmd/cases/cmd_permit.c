@@ -2,7 +2,7 @@
 #include "call/entry_options.h"
 #include "commands.h"
 
-#include "work/address_limits.h"
+#include "pipeline/address_limits.h"
 
 static const struct tl_opt options[] = {
     {"act", "ACT", "contact, placement, suit, sale, furnish, charge, debit, notice, reage, erase"},

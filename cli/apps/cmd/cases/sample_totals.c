@@ -6,9 +6,9 @@
 
 #include "base/decimal.h"
 #include "base/mem.h"
-#include "book/table.h"
 #include "replay/verified.h"
 #include "report/balances.h"
+#include "reporting/table.h"
 #include "show/show.h"
 #include "workspace/inside.h"
 

@@ -2,8 +2,8 @@
 #include "doctor.h"
 
 #include "base/today.h"
+#include "pipeline/mail_vendor.h"
 #include "records/messages.h"
-#include "work/mail_vendor.h"
 #include "workspace/inside.h"
 
 #define VENDOR_DAYS 90

@@ -2,9 +2,9 @@
 #include "doctor.h"
 
 #include "base/today.h"
+#include "office_settings/changes.h"
+#include "office_settings/checks.h"
 #include "operations/input.h"
-#include "settings/changes.h"
-#include "settings/checks.h"
 #include "workspace/inside.h"
 
 #define KEPT_S 86400

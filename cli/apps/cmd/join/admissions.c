@@ -3,8 +3,8 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "members/rules_notes.h"
+#include "office_settings/checks.h"
 #include "result/emit.h"
-#include "settings/checks.h"
 #include "workspace/inside.h"
 
 #include "tl/clock.h"

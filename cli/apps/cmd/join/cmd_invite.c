@@ -4,7 +4,7 @@
 #include "private.h"
 
 #include "commands.h"
-#include "settings/checks.h"
+#include "office_settings/checks.h"
 #include "workspace/inside.h"
 
 #define ROUTINE_TRIES   30

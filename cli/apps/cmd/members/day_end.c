@@ -4,7 +4,7 @@
 #include "tl/days.h"
 
 #include "call/say.h"
-#include "settings/own_clock.h"
+#include "office_settings/own_clock.h"
 #include "workspace/inside.h"
 
 #include <stdio.h>

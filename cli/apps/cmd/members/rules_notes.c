@@ -2,9 +2,9 @@
 #include "rules_notes.h"
 
 #include "base/tree.h"
-#include "book/reliance.h"
 #include "call/say.h"
-#include "settings/rules.h"
+#include "office_settings/rules.h"
+#include "reporting/reliance.h"
 #include "workspace/inside.h"
 
 #include "tl/contract.h"

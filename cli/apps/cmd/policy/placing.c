@@ -5,8 +5,8 @@
 #include "base/mem.h"
 #include "call/examples.h"
 #include "client/names.h"
-#include "settings/schedule.h"
-#include "settings/schedule_form.h"
+#include "office_settings/schedule.h"
+#include "office_settings/schedule_form.h"
 #include "workspace/inside.h"
 
 #include "tl/actions.h"

@@ -2,8 +2,8 @@
 #include "portal_settings.h"
 
 #include "base/mem.h"
+#include "office_settings/values.h"
 #include "records/messages.h"
-#include "settings/values.h"
 
 #include "tl/cards.h"
 

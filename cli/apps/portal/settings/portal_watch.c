@@ -2,7 +2,7 @@
 #include "portal_watch.h"
 
 #include "base/mem.h"
-#include "settings/portal_copy.h"
+#include "office_settings/portal_copy.h"
 #include "workspace/inside.h"
 
 static bool are_same(const struct tl_json *one, const struct tl_json *other)

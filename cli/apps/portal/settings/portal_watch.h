@@ -1,4 +1,5 @@
-/* portal_watch.h -- notices when the routine passes on new settings (settings/portal_copy.h).
+/* portal_watch.h -- notices when the routine passes on new settings
+ * (office_settings/portal_copy.h).
  *
  * One thread. */
 #ifndef TL_PORTAL_WATCH_H

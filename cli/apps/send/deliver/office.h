@@ -5,9 +5,9 @@
 #include "brand/brand.h"
 #include "mail/mailbox.h"
 #include "mail/smtp_pool.h"
+#include "pipeline/ways.h"
 #include "settings/settings.h"
 #include "wording/compose.h"
-#include "work/ways.h"
 
 struct tl_office {
     struct tl_workspace *ws;

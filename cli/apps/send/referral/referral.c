@@ -3,10 +3,10 @@
 
 #include "private.h"
 
-#include "book/casebook.h"
 #include "facts/follow.h"
 #include "gate/gate.h"
 #include "records/guests.h"
+#include "reporting/casebook.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 

@@ -6,7 +6,7 @@
 
 #include "round.h"
 
-#include "settings/changes.h"
+#include "office_settings/changes.h"
 
 struct tl_changes_host {
     const struct tl_round *round;

@@ -1,7 +1,7 @@
 /* Emails the staff before the deadline of a dispute passes. */
 #include "private.h"
 
-#include "book/casebook.h"
+#include "reporting/casebook.h"
 #include "workspace/inside.h"
 
 #include "tl/today.h"

@@ -3,9 +3,9 @@
 
 #include "base/mem.h"
 #include "intake/text.h"
+#include "office_settings/forms.h"
+#include "office_settings/portal_copy.h"
 #include "records/wording.h"
-#include "settings/forms.h"
-#include "settings/portal_copy.h"
 #include "setup/portal.h"
 #include "workspace/inside.h"
 

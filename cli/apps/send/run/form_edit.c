@@ -5,8 +5,8 @@
 #include "base/mem.h"
 #include "fields/edit.h"
 #include "intake/text.h"
+#include "office_settings/forms.h"
 #include "records/messages.h"
-#include "settings/forms.h"
 #include "setup/portal.h"
 #include "workspace/inside.h"
 

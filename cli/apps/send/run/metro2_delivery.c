@@ -6,7 +6,7 @@
 #include "client/names.h"
 #include "gate/shipping.h"
 #include "http/sftp_client.h"
-#include "settings/changes.h"
+#include "office_settings/changes.h"
 #include "workspace/inside.h"
 
 #define NAME_TEXT 120u

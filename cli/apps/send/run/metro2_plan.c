@@ -3,7 +3,7 @@
 
 #include "fields/edit.h"
 #include "metro2/metro2_words.h"
-#include "settings/values.h"
+#include "office_settings/values.h"
 
 #include "tl/file.h"
 

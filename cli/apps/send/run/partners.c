@@ -3,8 +3,8 @@
 
 #include "actions/parting.h"
 #include "client/names.h"
+#include "office_settings/changes.h"
 #include "receipt/guest_file.h"
-#include "settings/changes.h"
 #include "workspace/inside.h"
 
 #define JOB_REMOVED "removed members"

@@ -3,7 +3,7 @@
 
 #include "drop_folder/drop_folder.h"
 #include "mail/email.h"
-#include "settings/values.h"
+#include "office_settings/values.h"
 
 #include "tl/note.h"
 

@@ -124,7 +124,7 @@ void tl_staff_email(const struct tl_round *round, struct tl_smtp *smtp,
 /* tl_job_rests: a costly job failed less than an hour ago, and the loop leaves it alone. */
 bool tl_job_rests(const struct tl_round *round, const struct tl_routine_job *job);
 
-/* tasks.c: changes that edit no file of settings (settings/forms.h).  One thread. */
+/* tasks.c: changes that edit no file of settings (office_settings/forms.h).  One thread. */
 
 struct tl_routine_task {
     const struct tl_changes_host *host; /* with sound settings */

@@ -6,7 +6,7 @@
 
 #include "changes.h"
 
-#include "settings/backups.h"
+#include "office_settings/backups.h"
 
 #define TL_REWRITE_FILES 6u
 
@@ -27,7 +27,7 @@ struct tl_settings_rewrite {
     struct tl_why *why;
 };
 
-/* form_edit.c.  tl_form_edit makes the edits of a declared form (settings/forms.h). */
+/* form_edit.c.  tl_form_edit makes the edits of a declared form (office_settings/forms.h). */
 void tl_form_edit(struct tl_settings_rewrite *w);
 /* After the sender has refused `doc`: rewords the failure so that it names the form's field. */
 void tl_form_blame(struct tl_settings_rewrite *w, const struct tl_yaml *doc);

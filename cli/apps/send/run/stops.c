@@ -3,8 +3,8 @@
 
 #include "base/today.h"
 #include "dry_run/stops_ahead.h"
+#include "office_settings/alerts.h"
 #include "records/messages.h"
-#include "settings/alerts.h"
 
 #define RETRY_S   3600
 #define LASTING_S (2 * 3600)  /* most holds end by themselves within a round or two */

@@ -5,7 +5,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "dry_run/stops_ahead.h"
-#include "settings/alerts.h"
+#include "office_settings/alerts.h"
 
 #include "tl/entry.h"
 #include "tl/experiments.h"

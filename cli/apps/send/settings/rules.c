@@ -3,8 +3,8 @@
 
 #include "base/date_read.h"
 #include "base/words.h"
-#include "settings/values.h"
-#include "work/ways.h"
+#include "office_settings/values.h"
+#include "pipeline/ways.h"
 
 /* No setting widens the hours of 12 CFR 1006.6(b)(1)(i). */
 #define EARLIEST_MIN (8u * 60u)

@@ -5,9 +5,9 @@
 
 #include "base/ascii.h"
 #include "base/fnv.h"
+#include "office_settings/values.h"
+#include "pipeline/ways.h"
 #include "records/wording.h"
-#include "settings/values.h"
-#include "work/ways.h"
 #include "workspace/inside.h"
 
 #define FILE_BYTES_MAX (1u << 20)

@@ -47,7 +47,7 @@ static void item_read(struct item *item, const struct tl_api_request *r,
     job->listener = (struct tl_listener){.message = hear, .host = item->warnings};
     job->status = tl_post_request_read(&job->request, entry, &job->why);
     if (job->status == TL_OK)
-        job->status = tl_veil_entry(r, job->request.type, &job->why);
+        job->status = tl_redact_entry(r, job->request.type, &job->why);
     if (job->status == TL_OK)
         job->status = tl_entry_schema_check(&job->request, &job->why);
     if (ref == NULL || (job->request.ref != NULL && job->request.ref[0] != '\0'))

@@ -33,7 +33,7 @@ static enum tl_status run(struct tl_api_request *r, struct tl_sink *sink, FILE *
     tl_workspace_act_for(lease->ws, guest);
     TL_FORMAT(lease->ws->actor.name, "token %s", r->token.name);
     tl_client_address_text(lease->ws->actor.address, r->ask->client(r->ask));
-    status = tl_veil_run(r, lease, sink, file, why);
+    status = tl_redact_run(r, lease, sink, file, why);
     if (status == TL_OK && file != NULL)
         status = tl_security_record(lease->ws, "downloaded", r->route->path, why);
     if (guest != 0 ? status == TL_OK : tl_status_fault(status) != TL_FAULT_ENV)

@@ -70,7 +70,7 @@ struct tl_json *tl_stand_in_for(const struct tl_stand_ins *all, const char *key,
 TL_MUST_USE enum tl_status tl_stand_in_read(const struct tl_stand_ins *all, const char *text,
                                             char **out, struct tl_why *why);
 
-/* ---- veil.c ----
+/* ---- redaction.c ----
  * Keeps personal data from a token without the right `vault`, on every route (ADR 96).
  *
  * Its key may well have that right, and the reporting database has names.  So the server checks
@@ -78,15 +78,15 @@ TL_MUST_USE enum tl_status tl_stand_in_read(const struct tl_stand_ins *all, cons
 
 /* tl_operation_run for the request.  Without the right, `customer` can be a stand-in, but no name.
  */
-TL_MUST_USE enum tl_status tl_veil_run(struct tl_api_request *r, struct tl_lease *lease,
-                                       struct tl_sink *sink, FILE *file, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_redact_run(struct tl_api_request *r, struct tl_lease *lease,
+                                         struct tl_sink *sink, FILE *file, struct tl_why *why);
 
 /* Without the right, the finished answer loses its personal columns, and a customer key that is a
  * name gets its stand-in.  That covers later pages and replayed answers.  No lease may be held. */
-void tl_veil_answer(struct tl_api_request *r);
+void tl_redact_answer(struct tl_api_request *r);
 
 /* TL_ERR_DENIED: a raw entry of this type changes personal data, and the token lacks the right. */
-TL_MUST_USE enum tl_status tl_veil_entry(const struct tl_api_request *r, const char *type,
-                                         struct tl_why *why);
+TL_MUST_USE enum tl_status tl_redact_entry(const struct tl_api_request *r, const char *type,
+                                           struct tl_why *why);
 
 #endif

@@ -133,7 +133,7 @@ static void answer_request(struct tl_api_request *r)
         return;
     if (has_rights(r))
         tl_api_once(r, tl_api_perform);
-    tl_veil_answer(r);
+    tl_redact_answer(r);
     log_read(r);
 }
 

@@ -3,7 +3,7 @@
 
 #include "tl/staff.h"
 
-#include "settings/values.h"
+#include "office_settings/values.h"
 
 #include <strings.h>
 

@@ -1,7 +1,7 @@
 /* Reads the webhooks of serve.yaml.  No message repeats a URL, whose path can be a secret. */
 #include "webhooks.h"
 
-#include "settings/values.h"
+#include "office_settings/values.h"
 
 static void name_read(struct tl_fields *fields, const struct tl_yaml_node *map,
                       const struct tl_webhook_list *list, const char **name)

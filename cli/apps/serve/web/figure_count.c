@@ -5,8 +5,8 @@
 
 #include "base/mem.h"
 #include "base/today.h"
-#include "book/stored_figures.h"
 #include "call/say.h"
+#include "reporting/stored_figures.h"
 #include "workspace/inside.h"
 
 #include "tl/clock.h"

@@ -3,8 +3,8 @@
 
 #include "base/today.h"
 #include "dry_run/stops_ahead.h"
-#include "settings/alerts.h"
-#include "settings/forms.h"
+#include "office_settings/alerts.h"
+#include "office_settings/forms.h"
 #include "workspace/inside.h"
 
 static bool nobody_is_told(struct tl_page *page)

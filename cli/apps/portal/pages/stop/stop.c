@@ -2,7 +2,7 @@
  */
 #include "messages/stop_link.h"
 #include "pages/portal_areas.h"
-#include "work/ways.h"
+#include "pipeline/ways.h"
 
 #include "tl/recipient.h"
 

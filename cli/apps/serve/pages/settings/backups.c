@@ -1,7 +1,7 @@
 /* The key of backups, a backup now, and its download. */
 #include "private.h"
 
-#include "settings/backups.h"
+#include "office_settings/backups.h"
 
 #include "tl/security.h"
 

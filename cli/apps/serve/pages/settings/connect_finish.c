@@ -3,7 +3,7 @@
 
 #include "base/mem.h"
 #include "oauth/query.h"
-#include "settings/changes.h"
+#include "office_settings/changes.h"
 
 void tl_connect_done(struct tl_page *page, const char *name, const char *system)
 {

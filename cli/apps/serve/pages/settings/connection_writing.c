@@ -1,7 +1,7 @@
 /* The accounts that take our payments in the books, and the answers for payments that wait. */
 #include "private.h"
 
-#include "settings/changes.h"
+#include "office_settings/changes.h"
 #include "web/fields.h"
 
 static const struct tl_form_field fields[] = {

@@ -1,7 +1,7 @@
 /* The connections to the books and the bank, how each stands, and its differences. */
 #include "private.h"
 
-#include "settings/changes.h"
+#include "office_settings/changes.h"
 
 /* ---- words ---- */
 

@@ -1,8 +1,8 @@
-/* The pages of the declared forms (settings/forms.h), and what their buttons ask for. */
+/* The pages of the declared forms (office_settings/forms.h), and what their buttons ask for. */
 #include "private.h"
 
-#include "settings/alerts.h"
-#include "settings/backups.h"
+#include "office_settings/alerts.h"
+#include "office_settings/backups.h"
 
 #define TOP "/settings/"
 

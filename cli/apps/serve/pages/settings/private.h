@@ -2,7 +2,7 @@
 #ifndef TL_SERVE_PAGES_SETTINGS_PRIVATE_H
 #define TL_SERVE_PAGES_SETTINGS_PRIVATE_H
 
-#include "settings/forms.h"
+#include "office_settings/forms.h"
 #include "web/page.h"
 #include "web/stops.h"
 #include "web/words.h"

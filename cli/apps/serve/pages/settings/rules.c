@@ -2,7 +2,7 @@
 #include "private.h"
 
 #include "adopt/offers.h"
-#include "settings/rules.h"
+#include "office_settings/rules.h"
 
 #include "tl/entry.h"
 

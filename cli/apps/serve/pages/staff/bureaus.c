@@ -5,9 +5,9 @@
 
 #include "base/currency.h"
 #include "base/today.h"
-#include "book/casebook.h"
-#include "settings/changes.h"
-#include "settings/checks.h"
+#include "office_settings/changes.h"
+#include "office_settings/checks.h"
+#include "reporting/casebook.h"
 #include "workspace/inside.h"
 
 #include "tl/bureaus.h"

@@ -2,7 +2,7 @@
 #include "today.h"
 
 #include "base/today.h"
-#include "book/court_dates.h"
+#include "reporting/court_dates.h"
 #include "workspace/inside.h"
 
 #include "tl/entry.h"

@@ -3,8 +3,8 @@
 
 #include "base/today.h"
 #include "doctor/doctor.h"
+#include "office_settings/rules.h"
 #include "pages/areas.h"
-#include "settings/rules.h"
 
 #define NEEDS_SHOWN 8u
 

@@ -6,9 +6,9 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "book/schema.h"
 #include "people/index.h"
 #include "records/labels.h"
+#include "reporting/schema.h"
 #include "workspace/inside.h"
 
 #include "tl/case.h"

@@ -16,13 +16,13 @@
 
 #include "base/filed_number.h"
 #include "base/mem.h"
-#include "book/campaign_rows.h"
-#include "book/money_waits.h"
-#include "book/policies.h"
-#include "book/table.h"
 #include "customer/late_fee.h"
+#include "office_settings/schedule_form.h"
 #include "post/state_limits.h"
-#include "settings/schedule_form.h"
+#include "reporting/campaign_rows.h"
+#include "reporting/money_waits.h"
+#include "reporting/policies.h"
+#include "reporting/table.h"
 #include "workspace/debt_state.h"
 
 #include <stdlib.h>

@@ -4,8 +4,8 @@
 #include "private.h"
 
 #include "base/mem.h"
-#include "book/table.h"
 #include "gate/deductions.h"
+#include "reporting/table.h"
 #include "workspace/fee_twin.h"
 #include "workspace/inside.h"
 

@@ -7,8 +7,8 @@
 #include "base/ascii.h"
 #include "base/currency.h"
 #include "base/decimal.h"
-#include "book/says_paid.h"
 #include "mapping/notation.h"
+#include "reporting/says_paid.h"
 
 #define SHOWN(text) (int)((text).len < 40 ? (text).len : 40), (const char *)(text).ptr
 

@@ -10,8 +10,8 @@
 #include "autopay/installments.h"
 #include "autopay/late_notices.h"
 #include "base/mem.h"
-#include "book/table.h"
 #include "records/on_way.h"
+#include "reporting/table.h"
 #include "workspace/position.h"
 
 #include "tl/facets.h"

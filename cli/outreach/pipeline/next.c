@@ -2,9 +2,9 @@
 #include "list.h"
 
 #include "base/tell.h"
-#include "book/money_waits.h"
-#include "book/says_paid.h"
 #include "records/labels.h"
+#include "reporting/money_waits.h"
+#include "reporting/says_paid.h"
 #include "result/emit.h"
 #include "workspace/customer_holds.h"
 #include "workspace/inside.h"

@@ -10,14 +10,14 @@
 /* A message quotes at least so much of a name. */
 #define QUOTED_BYTES 40u
 
-static bool is_veiled(const struct tl_api_request *r)
+static bool must_redact(const struct tl_api_request *r)
 {
     return (r->route->flags & TL_ROUTE_OPEN) == 0 && (r->token.rights & TL_MAY_VAULT) == 0;
 }
 
 /* ---- raw entries ---- */
 
-enum tl_status tl_veil_entry(const struct tl_api_request *r, const char *type, struct tl_why *why)
+enum tl_status tl_redact_entry(const struct tl_api_request *r, const char *type, struct tl_why *why)
 {
     static const char *const personal[] = {"VAULT_PUT",          "ERASURE_REQUEST",
                                            "ERASURE_ATTESTED",   "DOCUMENT_ATTACHED",
@@ -25,7 +25,7 @@ enum tl_status tl_veil_entry(const struct tl_api_request *r, const char *type, s
     const struct tl_type_info *info = type != NULL ? tl_type_named(tl_bytes_str(type)) : NULL;
 
     for (size_t i = 0; info != NULL && i < TL_COUNT(personal); i++)
-        if (is_veiled(r) && strcmp(info->name, personal[i]) == 0)
+        if (must_redact(r) && strcmp(info->name, personal[i]) == 0)
             return tl_why_field(why, TL_ERR_DENIED, "type",
                                 "%s changes personal data, and the token lacks the right: vault",
                                 info->name);
@@ -93,15 +93,15 @@ static enum tl_status run_for(struct tl_api_request *r, struct tl_lease *lease, 
     return status;
 }
 
-enum tl_status tl_veil_run(struct tl_api_request *r, struct tl_lease *lease, struct tl_sink *sink,
-                           FILE *file, struct tl_why *why)
+enum tl_status tl_redact_run(struct tl_api_request *r, struct tl_lease *lease, struct tl_sink *sink,
+                             FILE *file, struct tl_why *why)
 {
     const char *sent = tl_json_get_chars(r->args, CUSTOMER);
     struct tl_stand_ins stand_ins;
     char *key = NULL;
     enum tl_status status;
 
-    if (sent == NULL || !is_veiled(r))
+    if (sent == NULL || !must_redact(r))
         return tl_serve_run(lease->ws, &r->in, sink, file, why);
     lease->warnings = NULL; /* the operation gives them again */
     status = tl_stand_ins_open(&stand_ins, lease->ws, true, why);
@@ -161,10 +161,10 @@ static const struct tl_json *customer_shown(struct redaction *v, const char *key
     return tl_json_get(v->shown, key);
 }
 
-static struct tl_json *veiled(struct redaction *v, const struct tl_json *value);
+static struct tl_json *redacted(struct redaction *v, const struct tl_json *value);
 
 /* NOLINTNEXTLINE(misc-no-recursion): the parser bounds the depth */
-static struct tl_json *veiled(struct redaction *v, const struct tl_json *value)
+static struct tl_json *redacted(struct redaction *v, const struct tl_json *value)
 {
     const struct tl_json *from = value;
     struct tl_json *to = NULL;
@@ -182,7 +182,7 @@ static struct tl_json *veiled(struct redaction *v, const struct tl_json *value)
                     tl_json_set(to, member.key, tl_json_keep(member.value));
             } else if (customer || tl_json_is_null(member.value) ||
                        tl_json_get(v->personal, member.key) == NULL) {
-                tl_json_set(to, member.key, veiled(v, member.value));
+                tl_json_set(to, member.key, redacted(v, member.value));
             }
         }
         return to;
@@ -191,7 +191,7 @@ static struct tl_json *veiled(struct redaction *v, const struct tl_json *value)
         return tl_json_is_null(value) ? tl_json_null() : tl_json_keep(value);
     to = tl_json_array();
     TL_EACH_ITEM (item, value)
-        tl_json_add(to, veiled(v, item));
+        tl_json_add(to, redacted(v, item));
     return to;
 }
 
@@ -205,13 +205,13 @@ static void replace_body(struct tl_http_answer *answer, struct tl_json *take)
     tl_json_free(take);
 }
 
-void tl_veil_answer(struct tl_api_request *r)
+void tl_redact_answer(struct tl_api_request *r)
 {
     struct redaction v = {.r = r};
     struct tl_json *body;
 
     /* Files, such as receipts, hold only what the ledger has. */
-    if (!is_veiled(r) || r->answer->len == 0 || r->route->operation->media != NULL)
+    if (!must_redact(r) || r->answer->len == 0 || r->route->operation->media != NULL)
         return;
     body = tl_json_try(tl_bytes(r->answer->body, r->answer->len));
     if (body == NULL) {
@@ -220,7 +220,7 @@ void tl_veil_answer(struct tl_api_request *r)
     }
     v.personal = personal_columns(r->route->operation);
     v.shown = tl_json_object();
-    replace_body(r->answer, veiled(&v, body));
+    replace_body(r->answer, redacted(&v, body));
     if (v.lease != NULL)
         tl_pool_give_back(v.lease);
     tl_json_free(v.shown);

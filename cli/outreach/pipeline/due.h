@@ -16,7 +16,7 @@
 #include "tl/worklist.h"
 
 #include "base/shelf.h"
-#include "book/casebook.h"
+#include "reporting/casebook.h"
 #include "show/outlook.h"
 
 /* A state's limit on contacts by all channels (ST-01), and what the debt's record counts for it. */

@@ -1,5 +1,5 @@
-/* Names, labels and retention of backups.  See backup_old.h. */
-#include "backup_old.h"
+/* Names, labels and retention of backups.  See backup_retention.h. */
+#include "backup_retention.h"
 
 #include "base/mem.h"
 #include "base/moment.h"

@@ -7,9 +7,9 @@
 #include "autopay/forecast.h"
 #include "autopay/installments.h"
 #include "base/mem.h"
-#include "book/table.h"
 #include "records/labels.h"
 #include "records/restores.h"
+#include "reporting/table.h"
 #include "tables/stored_numbers.h"
 #include "workspace/position.h"
 

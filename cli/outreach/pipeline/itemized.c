@@ -1,7 +1,7 @@
 /* Gives each debt of a letter its itemization. */
 #include "outgoing.h"
 
-#include "book/table.h"
+#include "reporting/table.h"
 
 static struct tl_itemization itemization_of(struct tl_outgoing *o, size_t step)
 {

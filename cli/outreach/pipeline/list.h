@@ -2,7 +2,7 @@
 #ifndef TL_WORK_LIST_H
 #define TL_WORK_LIST_H
 
-#include "book/casebook.h"
+#include "reporting/casebook.h"
 #include "show/outlook.h"
 
 #include "tl/json.h"

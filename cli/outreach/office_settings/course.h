@@ -2,7 +2,7 @@
 #ifndef TL_SETTINGS_COURSE_H
 #define TL_SETTINGS_COURSE_H
 
-#include "book/casebook.h"
+#include "reporting/casebook.h"
 
 #include "tl/json.h"
 #include "tl/policy.h"

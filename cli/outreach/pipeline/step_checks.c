@@ -2,9 +2,9 @@
 #include "outgoing.h"
 #include "step_holds.h"
 
-#include "book/table.h"
 #include "client/entry_trial.h"
 #include "gate/own_holds.h"
+#include "reporting/table.h"
 
 /* A step of tl_due_as_if is an example, or a person's own choice. */
 static bool is_scheduled(const struct tl_due *due)

@@ -1,4 +1,4 @@
-/* private.h -- what only the files of member/book share. */
+/* private.h -- what only the files of member/reporting share. */
 #ifndef TL_MEMBER_BOOK_PRIVATE_H
 #define TL_MEMBER_BOOK_PRIVATE_H
 

@@ -3,10 +3,10 @@
 
 #include "base/tell.h"
 #include "base/today.h"
-#include "book/says_paid.h"
 #include "client/names.h"
 #include "import/changes.h"
 #include "import/import.h"
+#include "reporting/says_paid.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 

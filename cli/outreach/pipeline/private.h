@@ -1,4 +1,4 @@
-/* private.h -- what only the files of outreach/work share. */
+/* private.h -- what only the files of outreach/pipeline share. */
 #ifndef TL_OUTREACH_WORK_PRIVATE_H
 #define TL_OUTREACH_WORK_PRIVATE_H
 

@@ -1,9 +1,9 @@
 #include "state_table.h"
 
-#include "book/casebook.h"
+#include "office_settings/changes.h"
 #include "records/states.h"
 #include "records/wording.h"
-#include "settings/changes.h"
+#include "reporting/casebook.h"
 
 #include "tl/check.h"
 #include "tl/yaml.h"

@@ -7,7 +7,7 @@
 #include "autopay/installments.h"
 #include "autopay/started_payments.h"
 #include "base/mem.h"
-#include "book/policies.h"
+#include "reporting/policies.h"
 #include "tables/stored_numbers.h"
 
 #include "tl/basics.h"

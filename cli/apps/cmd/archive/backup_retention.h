@@ -1,4 +1,4 @@
-/* backup_old.h -- where a new backup goes, and which old ones it makes unnecessary.
+/* backup_retention.h -- where a new backup goes, and which old ones it makes unnecessary.
  *
  *   DIR/MEMBER-2026-09-01T0230Z.backup, then ...0230Z_2.backup in the same minute
  *
@@ -11,8 +11,8 @@
  * incomplete ones, which are named ...0230Z-incomplete.backup.
  *
  * One thread; the caller keeps other backups of the member out.  Errors as in tl/file.h. */
-#ifndef TL_ARCHIVE_BACKUP_OLD_H
-#define TL_ARCHIVE_BACKUP_OLD_H
+#ifndef TL_ARCHIVE_BACKUP_RETENTION_H
+#define TL_ARCHIVE_BACKUP_RETENTION_H
 
 #include "tl/backup_file.h"
 

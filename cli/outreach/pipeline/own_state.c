@@ -3,7 +3,7 @@
 #include "state_words.h"
 
 #include "base/mem.h"
-#include "book/table.h"
+#include "reporting/table.h"
 
 #include "tl/law.h"
 

@@ -5,11 +5,11 @@
 #include "work_words.h"
 
 #include "base/mem.h"
-#include "book/table.h"
-#include "book/waiting_reports.h"
 #include "client/member_words.h"
 #include "client/names.h"
 #include "client/requests.h"
+#include "reporting/table.h"
+#include "reporting/waiting_reports.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 

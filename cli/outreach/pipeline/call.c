@@ -3,12 +3,12 @@
 
 #include "base/mem.h"
 #include "base/today.h"
-#include "book/says_paid.h"
 #include "call.h"
 #include "callback.h"
 #include "client/names.h"
 #include "permission.h"
 #include "private.h"
+#include "reporting/says_paid.h"
 #include "result_when.h"
 
 #include "tl/calls.h"
