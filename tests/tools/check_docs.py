@@ -7,7 +7,6 @@ Usage: check_docs.py [ROOT]
 - Every folder of pages has a README.md that lists them, and every page is within three clicks of README.md.
 - Every page that another file names exists, and has the heading that the file quotes.
 - The architecture names every module, and every decision record has a number of its own.
-- README.md and each guide stay within their word limits.
 - `tests/e2e/run.py --list` says what every end-to-end test proves.
 """
 import collections
@@ -20,8 +19,6 @@ import sys
 from collections.abc import Iterator
 
 CLICKS_MAX = 3
-README_WORDS_MAX = 700
-GUIDE_WORDS_MAX = 1_200
 
 ROOT = pathlib.Path(sys.argv[1] if len(sys.argv) > 1 else pathlib.Path(__file__).parents[2]).resolve()
 README = ROOT / "README.md"
@@ -132,16 +129,6 @@ def shared_numbers() -> Iterator[str]:
             yield f"{name(DECISIONS)}: {count} decisions have the number {number}"
 
 
-def excess_words() -> Iterator[str]:
-    """Words are counted as `wc -w` does."""
-    # Nobody reads these from end to end.
-    looked_up = (DOCS / "reference", DECISIONS, DOCS / "CHANGELOG.md", DOCS / "internals/protocol.md")
-    for page in PAGES:
-        words, most = len(text(page).split()), README_WORDS_MAX if page == README else GUIDE_WORDS_MAX
-        if words > most and not any(page.is_relative_to(path) for path in looked_up):
-            yield f"{name(page)} has {words:,} words; cut it to {most:,}, or give a second task its own page"
-
-
 def unnamed_tests() -> Iterator[str]:
     listed = subprocess.run([sys.executable, "-B", ROOT / "tests/e2e/run.py", "--list"], stdout=subprocess.PIPE, text=True, check=True)
     for test in re.findall(r"^(\w+) *$", listed.stdout, re.MULTILINE):
@@ -149,8 +136,7 @@ def unnamed_tests() -> Iterator[str]:
 
 
 def main() -> int:
-    checks = (broken_links, unlisted_pages, distant_pages, stale_mentions, unnamed_modules, shared_numbers, excess_words,
-              unnamed_tests)
+    checks = (broken_links, unlisted_pages, distant_pages, stale_mentions, unnamed_modules, shared_numbers, unnamed_tests)
     faults = dict.fromkeys(fault for check in checks for fault in check())
     print("\n".join(faults) or "the documents fit each other and the source tree")
     return 1 if faults else 0

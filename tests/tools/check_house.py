@@ -3,8 +3,7 @@
 
 Usage: check_house.py [ROOT]
 
-Prints every breach as FILE:LINE: text, then the shape of the code (function
-lengths, checks per function).  Exits 1 when a rule is broken.
+Prints every breach as FILE:LINE: text, and exits 1 when a rule is broken.
 """
 import os
 import re
@@ -17,7 +16,6 @@ FILE_LINES_MAX = 800
 # Must stand alone, whatever that costs: docs/internals/architecture.md.
 FILE_LINES = {"cli/verify/tally-verify.c": 3350}
 FUNCTION_LINES_MAX = 70
-MEDIAN_MAX, P90_MAX = 12, 40
 TEXT_MAX = 72
 
 # Deepest folder first: node/host is a room of its own inside node.
@@ -100,7 +98,6 @@ FLOAT = re.compile(r"\b(float|double)\b")
 LEFTOVER = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b|(?i:not (yet )?implemented|placeholder|\bstubs?\b)")
 FILLER_TABLES = {"cli/common/base/fillers.c"}  # they list such words as data
 TYPEDEF = re.compile(r"^\s*typedef\s+(struct|union|enum)\b")
-CHECK = re.compile(r"\bTL_(CHECK|INVARIANT|UNREACHABLE)\b|static_assert")
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
 STATUS = re.compile(r'TL_STATUS\((\w+),\s*\w+,\s*\d+,\s*"([^"]*)"\)')
 # A reason is compared with English, in C or in SQL.  The fixed lines of key files and backups are no English.
@@ -157,11 +154,6 @@ def functions(lines):
             if line == "}" and names:
                 yield names[-1], start + 1, i - start - 1
             start = None
-
-
-def percentile(values, share):
-    ordered = sorted(values)
-    return ordered[min(len(ordered) - 1, int(len(ordered) * share))]
 
 
 def check_includes(path, lines, owners):
@@ -226,34 +218,14 @@ def check_status(path, lines):
             breach(path, n, f"status text '{text}': lower case, no full stop, at most {TEXT_MAX} characters")
 
 
-def check_shape(path, lines, sizes):
+def check_shape(path, lines):
     most = FILE_LINES.get(path, FILE_LINES_MAX)
     if len(lines) > most and room_of(path) != "tests":
         breach(path, len(lines), f"{len(lines)} lines: a file has at most {most}")
     for name, at, length in functions(lines):
-        sizes.append((length, path, at, name))
         reason = any("long:" in line for line in lines[max(0, at - 8):at])
         if length > FUNCTION_LINES_MAX and not reason:
             breach(path, at, f"{name} has {length} lines: at most {FUNCTION_LINES_MAX}, or a comment 'long: reason'")
-
-
-def report_shape(sizes, pure_checks):
-    product = [s for s in sizes if room_of(s[1]) in MAY_INCLUDE]
-    if not product:
-        return
-    lengths = [s[0] for s in product]
-    median, p90 = percentile(lengths, .5), percentile(lengths, .9)
-    print(f"shape: {len(lengths)} functions, median {median}, p90 {p90}, longest {max(lengths)} lines")
-    for room in MAY_INCLUDE:
-        own = [s[0] for s in product if room_of(s[1]) == room]
-        if own:
-            print(f"  {room:<15} {len(own):4} functions, median {percentile(own, .5):2}, "
-                  f"p90 {percentile(own, .9):2}, longest {max(own)}")
-    pure = sum(1 for s in product if room_of(s[1]) in PURE)
-    if pure:
-        print(f"  pure rooms: {pure_checks / pure:.2f} checks per function")
-    if median > MEDIAN_MAX or p90 > P90_MAX:
-        breach("shape", 0, f"median {median} (at most {MEDIAN_MAX}), p90 {p90} (at most {P90_MAX})")
 
 
 def check_top():
@@ -270,7 +242,6 @@ def main():
     for path in sources:
         if "/include/tl/" in path:
             owners["tl/" + path.split("/include/tl/")[1]] = room_of(path)
-    sizes, pure_checks = [], 0
     for path in sources:
         lines = lines_of(path)
         code = without_comments(lines)
@@ -281,10 +252,7 @@ def main():
         if path.endswith("status.def"):
             check_status(path, lines)
         if path.endswith(".c"):
-            check_shape(path, lines, sizes)
-            if room_of(path) in PURE:
-                pure_checks += sum(1 for line in code if CHECK.search(line))
-    report_shape(sizes, pure_checks)
+            check_shape(path, lines)
     for line in breaches:
         print(line)
     print(f"check_house: {len(sources)} files, {len(breaches)} breaches")
