@@ -64,7 +64,7 @@ static void take_main(struct debtor *d, struct tl_list fields)
         if (is_filler(value, email))
             value.len = 0;
 
-        (void)snprintf(d->main[email], ADDRESS_TEXT, "%.*s", (int)value.len,
+        TL_FORMAT_INTO(d->main[email], ADDRESS_TEXT, "%.*s", (int)value.len,
                        (const char *)value.ptr);
         tl_address_field_name(name, d->number, email);
         d->from_portal[email] = tl_own_data_has(fields, tl_bytes_str(name));
@@ -208,7 +208,7 @@ static void add_consents(struct tl_json *row, const struct debtor *d,
         if (one == NULL)
             continue;
         tl_json_add(consents, one);
-        (void)snprintf(names + len, sizeof names - len, "%s%s", len > 0 ? ", " : "", uses[use]);
+        TL_FORMAT_INTO(names + len, sizeof names - len, "%s%s", len > 0 ? ", " : "", uses[use]);
     }
     tl_json_set_str(row, "consent", names);
     tl_json_set(row, "consents", consents);

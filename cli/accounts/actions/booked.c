@@ -98,7 +98,7 @@ struct tl_act_debt *tl_act_memo_find(const struct tl_action_session *a, const st
 
 void tl_act_memo_text(char text[TL_ACT_DOUBTS], const struct tl_act_debt *memo)
 {
-    (void)snprintf(text, TL_ACT_DOUBTS, "the customer has '%.60s', a credit memo of %s",
+    TL_FORMAT_INTO(text, TL_ACT_DOUBTS, "the customer has '%.60s', a credit memo of %s",
                    memo->number, TL_MONEY(-tl_case_net(&memo->c), memo->c.currency, TL_MONEY_FULL));
 }
 

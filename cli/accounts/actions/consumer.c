@@ -461,7 +461,7 @@ static bool place_of(const char *state, char place[9], const char **code)
 
     *code = tl_state_code(whole ? tl_bytes(state + 3, 2) : typed);
     if (*code != NULL)
-        (void)snprintf(place, 9, "US-%s", city ? "NY-NY" : whole ? state + 3 : *code);
+        TL_FORMAT_INTO(place, 9, "US-%s", city ? "NY-NY" : whole ? state + 3 : *code);
     return *code != NULL;
 }
 

@@ -48,7 +48,7 @@ static void add_part(char out[TEXT_MAX], const char *between, const char *part)
     const size_t len = strlen(out);
 
     if (part[0] != '\0')
-        (void)snprintf(out + len, TEXT_MAX - len, "%s%s", len > 0 ? between : "", part);
+        TL_FORMAT_INTO(out + len, TEXT_MAX - len, "%s%s", len > 0 ? between : "", part);
 }
 
 static const char *facts_text(char out[TEXT_MAX], uint32_t facts)

@@ -30,7 +30,7 @@ static int64_t state(struct tl_action_session *a, const struct tl_itemization_re
         "balance_minor", "interest_minor", "fees_minor", "payments_minor", "credits_minor"};
     int64_t total = 0;
 
-    (void)snprintf(out->part[TL_STATED_TYPE], TL_STATED_TEXT, "%s",
+    TL_FORMAT_INTO(out->part[TL_STATED_TYPE], TL_STATED_TEXT, "%s",
                    tl_name_of(&tl_itemised_names, request->type));
     tl_date_text(out->part[TL_STATED_DATE], request->on.days);
     for (size_t i = 0; i < TL_ITEMIZATION_AMOUNTS; i++) {
@@ -42,7 +42,7 @@ static int64_t state(struct tl_action_session *a, const struct tl_itemization_re
             tl_act_fail(a, TL_ERR_USAGE, fields[i], "give an amount like 1250.00, or 0");
             return 0;
         }
-        (void)snprintf(out->part[TL_STATED_BALANCE + i], TL_STATED_TEXT, "%.27s",
+        TL_FORMAT_INTO(out->part[TL_STATED_BALANCE + i], TL_STATED_TEXT, "%.27s",
                        TL_MONEY(minor, a->currency, TL_MONEY_PLAIN));
         total += TL_STATED_BALANCE + i < TL_STATED_PAYMENTS ? minor : -minor;
     }

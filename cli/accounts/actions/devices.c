@@ -173,7 +173,7 @@ static const char *social_address(char out[ADDRESS_TEXT], const char *typed)
 
     if (!tl_phone_dialable(number, typed + (prefixed ? strlen(TL_SOCIAL_PREFIX) : 0)))
         return "";
-    (void)snprintf(out, ADDRESS_TEXT, TL_SOCIAL_PREFIX "%s", number);
+    TL_FORMAT_INTO(out, ADDRESS_TEXT, TL_SOCIAL_PREFIX "%s", number);
     return out;
 }
 

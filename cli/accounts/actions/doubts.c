@@ -14,7 +14,7 @@ void tl_act_doubt(struct tl_action_session *a, const char *format, ...)
     va_start(args, format);
     (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
-    (void)snprintf(a->doubts + len, sizeof a->doubts - len, "%s%s", len > 0 ? "; " : "", text);
+    TL_FORMAT_INTO(a->doubts + len, sizeof a->doubts - len, "%s%s", len > 0 ? "; " : "", text);
 }
 
 void tl_act_doubt_closed(struct tl_action_session *a)

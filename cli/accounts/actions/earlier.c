@@ -16,7 +16,7 @@ struct earlier_entry_reader {
 
 static void text_of(char out[TL_ACT_REF], const struct tl_cell *cell)
 {
-    (void)snprintf(out, TL_ACT_REF, "%.*s", (int)cell->bytes.len,
+    TL_FORMAT_INTO(out, TL_ACT_REF, "%.*s", (int)cell->bytes.len,
                    cell->kind == TL_CELL_TEXT ? (const char *)cell->bytes.ptr : "");
 }
 

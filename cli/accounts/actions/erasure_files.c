@@ -261,7 +261,7 @@ struct folders {
 
 static void path_set(char out[LONG_PATH], const struct tl_fields *fields, const char *path)
 {
-    (void)snprintf(out, LONG_PATH, "%s%s%s", path[0] == '/' ? "" : fields->folder,
+    TL_FORMAT_INTO(out, LONG_PATH, "%s%s%s", path[0] == '/' ? "" : fields->folder,
                    path[0] == '/' ? "" : "/", path);
 }
 
@@ -331,7 +331,7 @@ static void name_job(char out[JOB_TEXT], const struct tl_workspace *ws, const ch
 
     if (tl_machines_node_is_elsewhere(ws))
         (void)gethostname(host, sizeof host - 1u);
-    (void)snprintf(out, JOB_TEXT, JOB "%.255s%s%s", slash != NULL ? slash + 1 : settings,
+    TL_FORMAT_INTO(out, JOB_TEXT, JOB "%.255s%s%s", slash != NULL ? slash + 1 : settings,
                    host[0] != '\0' ? " on " : "", host);
 }
 

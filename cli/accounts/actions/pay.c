@@ -198,7 +198,7 @@ static const struct tl_act_entry *choose(struct tl_action_session *a,
         found = one;
         if (is_listed(entries, i))
             continue;
-        (void)snprintf(choices + len, sizeof choices - len, "%s%s (%s on %s%s)",
+        TL_FORMAT_INTO(choices + len, sizeof choices - len, "%s%s (%s on %s%s)",
                        len > 0 ? ", " : "", one->name,
                        tl_act_money(money, a, whole_of(entries, one)), TL_DATE(one->on),
                        state_of(entries, one));

@@ -184,7 +184,7 @@ static struct tl_json *candidate_of(const struct tl_act_sighted *s, const struct
     for (size_t i = 0; i < q->count; i++) {
         if (!tl_payment_fit_has(fit, i) || q->known[i].kind == TL_KNOWN_OPEN)
             continue;
-        (void)snprintf(names + strlen(names), sizeof names - strlen(names), "%s%s",
+        TL_FORMAT_INTO(names + strlen(names), sizeof names - strlen(names), "%s%s",
                        names[0] != '\0' ? "," : "", s->order[q->span[i].from]->name);
         all = (struct tl_known_payment){.kind = q->known[i].kind,
                                         .minor = all.minor + q->known[i].minor,
@@ -210,7 +210,7 @@ static void refuse(const struct tl_act_sighted *s, const struct sighting_query *
     for (size_t i = 0; i < q->verdict.fits; i++) {
         struct tl_json *one = candidate_of(s, q, &q->verdict.fit[i]);
 
-        (void)snprintf(text + strlen(text), sizeof text - strlen(text), "%s'%s' (%s)",
+        TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text), "%s'%s' (%s)",
                        i > 0 ? ", or " : "", tl_json_get_str(one, "same_as"),
                        tl_json_get_str(one, "description"));
         if (s->request->candidates != NULL)

@@ -70,7 +70,7 @@ static void state_of(struct suit_recorder *r, char out[TL_VENUE_MAX + 1u], const
 
     if (strlen(code) != 2 || !isalpha((unsigned char)code[0]) || !isalpha((unsigned char)code[1]))
         tl_act_fail(&r->a, TL_ERR_USAGE, "state", "give the state's two letters, such as TX");
-    (void)snprintf(out, TL_VENUE_MAX + 1u, "%.2s-%.2s", code == typed ? "US" : typed, code);
+    TL_FORMAT_INTO(out, TL_VENUE_MAX + 1u, "%.2s-%.2s", code == typed ? "US" : typed, code);
     for (char *at = out; *at != '\0'; at++)
         *at = (char)toupper((unsigned char)*at);
 }

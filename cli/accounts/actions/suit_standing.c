@@ -85,7 +85,7 @@ static const char *missing_of(const struct tl_suit_standing *s, struct tl_outloo
 
 static void copy_place(char out[TL_VENUE_MAX + 1u], struct tl_bytes place)
 {
-    (void)snprintf(out, TL_VENUE_MAX + 1u, "%.*s", (int)place.len,
+    TL_FORMAT_INTO(out, TL_VENUE_MAX + 1u, "%.*s", (int)place.len,
                    place.len > 0 ? (const char *)place.ptr : "");
 }
 

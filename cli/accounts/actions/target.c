@@ -64,7 +64,7 @@ static uint32_t last_owner(const struct tl_action_session *a, const struct tl_id
     else if (a->records != NULL)
         TL_LABEL_OF (label, a->records, id) {
             if (label->learned)
-                (void)snprintf(name, TL_MEMBER_ID_MAX + 1u, "%.*s", (int)label->source.len,
+                TL_FORMAT_INTO(name, TL_MEMBER_ID_MAX + 1u, "%.*s", (int)label->source.len,
                                (const char *)label->source.ptr);
         }
     return tl_party_find(a->book->names, tl_bytes_str(name), &party) ? party : a->self;
@@ -128,11 +128,11 @@ static void was_placed(char *sql, size_t cap, uint32_t self)
     struct tl_party_name guest;
 
     if (!tl_is_guest(self)) {
-        (void)snprintf(sql, cap, "%s", TL_BOOK_WAS_PLACED);
+        TL_FORMAT_INTO(sql, cap, "%s", TL_BOOK_WAS_PLACED);
         return;
     }
     tl_guest_name(self, &guest);
-    (void)snprintf(sql, cap,
+    TL_FORMAT_INTO(sql, cap,
                    "EXISTS (SELECT 1 FROM placement was WHERE was.case_id = c.case_id AND"
                    " was.agency = '%s')",
                    guest.id);

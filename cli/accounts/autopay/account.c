@@ -38,9 +38,9 @@ static void take(struct tl_debit_account *account, size_t i, struct tl_bytes val
     if (fields[i].form == TEXT)
         tl_scheme_text(out, fields[i].cap, value);
     else if (fields[i].form == AS_IS && value.len > 0)
-        (void)snprintf(out, fields[i].cap, "%.*s", (int)value.len, (const char *)value.ptr);
+        TL_FORMAT_INTO(out, fields[i].cap, "%.*s", (int)value.len, (const char *)value.ptr);
     else if (!tl_scheme_number(out, fields[i].cap, value))
-        (void)snprintf(out, fields[i].cap, "?");
+        TL_FORMAT_INTO(out, fields[i].cap, "?");
 }
 
 static void fill_defaults(struct tl_debit_account *out, const struct tl_case *c)

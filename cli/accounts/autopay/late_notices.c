@@ -13,7 +13,7 @@ void tl_late_payments_add(struct tl_late_payments *all, struct tl_late_payment o
 
 void tl_late_name(char out[TL_LATE_NAME], enum tl_late_kind kind, int32_t due_on)
 {
-    (void)snprintf(out, TL_LATE_NAME, "%s-%s", kind == TL_LATE_DEBIT ? "debit" : "charge",
+    TL_FORMAT_INTO(out, TL_LATE_NAME, "%s-%s", kind == TL_LATE_DEBIT ? "debit" : "charge",
                    TL_DATE(due_on));
 }
 

@@ -88,7 +88,7 @@ void tl_originator_parse(struct tl_originator *out, enum tl_scheme scheme, struc
         const char *value = tl_json_get_chars(object, s->name);
 
         if (applies(s, scheme) && (value != NULL || s->unless != NULL))
-            (void)snprintf((char *)out + s->at, TL_ORIGINATOR_TEXT, "%s",
+            TL_FORMAT_INTO((char *)out + s->at, TL_ORIGINATOR_TEXT, "%s",
                            value != NULL ? value : s->unless);
     }
     tl_json_free(object);
@@ -131,7 +131,7 @@ static enum tl_status set(struct tl_originator *o, const struct tl_named_value *
         if (!applies(s, o->scheme) || strcmp(s->name, given->name) != 0)
             continue;
         if (typed[0] == '\0' && s->unless != NULL)
-            (void)snprintf((char *)o + s->at, TL_ORIGINATOR_TEXT, "%s", s->unless);
+            TL_FORMAT_INTO((char *)o + s->at, TL_ORIGINATOR_TEXT, "%s", s->unless);
         else if (!read_value((char *)o + s->at, s, typed))
             return tl_why_field(why, TL_ERR_USAGE, s->name, "'%s' needs %s", s->name, s->needs);
         return TL_OK;
@@ -146,7 +146,7 @@ static enum tl_status check_complete(const struct tl_originator *o, struct tl_wh
 
     for (const struct setting *s = settings; s < settings + SETTINGS; s++)
         if (applies(s, o->scheme) && s->unless == NULL && value_of(o, s)[0] == '\0')
-            (void)snprintf(missing + strlen(missing), sizeof missing - strlen(missing), "%s'%s'",
+            TL_FORMAT_INTO(missing + strlen(missing), sizeof missing - strlen(missing), "%s'%s'",
                            missing[0] != '\0' ? ", " : "", s->name);
     if (missing[0] == '\0')
         return TL_OK;

@@ -48,7 +48,7 @@ static struct change *change_of(struct payment_notice *t, const struct tl_id *ca
         return &t->change[tl_json_get_int(t->place, key) - 1];
     t->change = tl_mem_grow(t->change, &t->cap, t->count + 1u, sizeof *t->change);
     t->change[t->count] = (struct change){.case_id = *case_id, .on = t->d.today};
-    (void)snprintf(t->change[t->count].name, sizeof t->change->name, "%s", name);
+    TL_FORMAT_INTO(t->change[t->count].name, sizeof t->change->name, "%s", name);
     tl_json_set_int(t->place, key, (int64_t)++t->count);
     return &t->change[t->count - 1u];
 }

@@ -145,7 +145,7 @@ bool tl_debit_on_ledger(const struct tl_debit_session *d, const struct tl_case *
 static void take_text(char *out, size_t cap, const struct tl_cell *cell)
 {
     if (cell->bytes.len > 0)
-        (void)snprintf(out, cap, "%.*s", (int)cell->bytes.len, (const char *)cell->bytes.ptr);
+        TL_FORMAT_INTO(out, cap, "%.*s", (int)cell->bytes.len, (const char *)cell->bytes.ptr);
 }
 
 struct tl_debits tl_debits_where(struct tl_debit_session *d, const char *condition,

@@ -60,7 +60,7 @@ static void say(struct case_lister *l, const char *sql)
 {
     const size_t len = strlen(l->sql);
 
-    (void)snprintf(l->sql + len, sizeof l->sql - len, "%s", sql);
+    TL_FORMAT_INTO(l->sql + len, sizeof l->sql - len, "%s", sql);
 }
 
 /* A cell without a value adds nothing. */

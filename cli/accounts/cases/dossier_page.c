@@ -689,7 +689,7 @@ void tl_dossier_seal(char out[TL_DOSSIER_SEAL_BYTES + 1u], const struct tl_hash 
     char hex[2u * TL_HASH_BYTES + 1u];
 
     tl_hex(hex, tl_bytes(hash->b, sizeof hash->b));
-    (void)snprintf(out, TL_DOSSIER_SEAL_BYTES + 1u, "<!-- sha256 %s -->\n", hex);
+    TL_FORMAT_INTO(out, TL_DOSSIER_SEAL_BYTES + 1u, "<!-- sha256 %s -->\n", hex);
 }
 
 static void seal(struct tl_dossier_text *page)

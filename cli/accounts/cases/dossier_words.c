@@ -211,7 +211,7 @@ void tl_dossier_label(char *out, size_t room, const char *field)
 
     if (len > 6 && strcmp(field + len - 6, "_minor") == 0)
         len -= 6;
-    (void)snprintf(out, room, "%.*s", (int)len, field);
+    TL_FORMAT_INTO(out, room, "%.*s", (int)len, field);
     for (char *at = out; *at != '\0'; at++)
         if (*at == '_')
             *at = ' ';
@@ -250,5 +250,5 @@ void tl_dossier_amount(char *out, size_t room, int64_t minor, uint32_t decimals)
         text[len++] = digits[i];
     }
     text[len] = '\0';
-    (void)snprintf(out, room, "%s", text);
+    TL_FORMAT_INTO(out, room, "%s", text);
 }

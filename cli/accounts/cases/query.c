@@ -205,7 +205,7 @@ static void say(struct query_lister *l, const char *sql)
 {
     const size_t len = strlen(l->where);
 
-    (void)snprintf(l->where + len, sizeof l->where - len, "%s", sql);
+    TL_FORMAT_INTO(l->where + len, sizeof l->where - len, "%s", sql);
 }
 
 static void require(struct query_lister *l, const char *column, const char *relation,
@@ -213,7 +213,7 @@ static void require(struct query_lister *l, const char *column, const char *rela
 {
     size_t len = strlen(l->where);
 
-    (void)snprintf(l->where + len, sizeof l->where - len, " AND %s %s ?", column, relation);
+    TL_FORMAT_INTO(l->where + len, sizeof l->where - len, " AND %s %s ?", column, relation);
     l->cell[l->cells++] = value;
 }
 

@@ -44,7 +44,7 @@ static void set_person(struct tl_json *row, const struct tl_work_person *p)
 }
 
 #define TAKE(MEMBER, FIELD)                                                                        \
-    (void)snprintf(person->MEMBER, sizeof person->MEMBER, "%s", tl_draft_text(&d, FIELD))
+    TL_FORMAT_INTO(person->MEMBER, sizeof person->MEMBER, "%s", tl_draft_text(&d, FIELD))
 
 /* A paid invoice keeps the details that it had last. */
 static void catch_up(struct tl_records *records, const struct tl_id *id,

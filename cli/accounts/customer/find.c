@@ -112,7 +112,7 @@ static void note(struct search *search, const struct tl_db_row *row)
                         !tl_bytes_eq(row->cell[CREDITOR].bytes, row->cell[MEMBER].bytes);
     const size_t len = strlen(search->names);
 
-    (void)snprintf(search->names + len, sizeof search->names - len, "%s%s%s%s",
+    TL_FORMAT_INTO(search->names + len, sizeof search->names - len, "%s%s%s%s",
                    len == 0 ? "" : ", ", placed ? text_of(&row->cell[CREDITOR]) : "",
                    placed ? ":" : "", text_of(&row->cell[NAME]));
 }

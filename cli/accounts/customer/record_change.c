@@ -49,7 +49,7 @@ static void clean(struct customer_change *c, char *out, size_t cap, const char *
         c->status = tl_why_field(c->why, TL_ERR_USAGE, field,
                                  "this must be one line of text, of at most %zu bytes", cap - 1u);
     else
-        (void)snprintf(out, cap, "%.*s", (int)cleaned.len,
+        TL_FORMAT_INTO(out, cap, "%.*s", (int)cleaned.len,
                        cleaned.len > 0 ? (const char *)cleaned.ptr : "");
     tl_wipe(memory, buf.len);
 }
@@ -302,7 +302,7 @@ static void spell_group(struct tl_records *records, char group[TL_CUSTOMER_GROUP
         const char *name = tl_json_get_str(item, "name");
 
         if (tl_word_same(tl_bytes_str(name), tl_bytes_str(group)))
-            (void)snprintf(group, TL_CUSTOMER_GROUP_MAX + 1u, "%s", name);
+            TL_FORMAT_INTO(group, TL_CUSTOMER_GROUP_MAX + 1u, "%s", name);
     }
     tl_json_free(groups);
 }

@@ -94,14 +94,14 @@ enum tl_status tl_facts_client(struct tl_workspace *ws, const char *typed,
 
     out[0] = '\0';
     if (ws->guest != 0)
-        (void)snprintf(out, TL_FACTS_CLIENT, "%s", ws->guest_name.id);
+        TL_FORMAT_INTO(out, TL_FACTS_CLIENT, "%s", ws->guest_name.id);
     else if (typed == NULL || strcmp(typed, ws->key.member) == 0)
         return TL_OK;
     else if (tl_party_named(ws, tl_bytes_str(typed), &party))
-        (void)snprintf(out, TL_FACTS_CLIENT, "%s", party.id);
+        TL_FORMAT_INTO(out, TL_FACTS_CLIENT, "%s", party.id);
     else if (tl_db_number(ws->records.db, "SELECT 1 FROM label WHERE source = ? LIMIT 1",
                           TL_VALUES(typed), 0) != 0)
-        (void)snprintf(out, TL_FACTS_CLIENT, "%s", typed);
+        TL_FORMAT_INTO(out, TL_FACTS_CLIENT, "%s", typed);
     else
         return tl_why_field(why, TL_ERR_NOT_FOUND, "client", "no creditor or source has that name");
     return TL_OK;

@@ -213,10 +213,10 @@ static void itemize(struct page *page, const struct read_debt *debt,
         (c->taken_over && c->paid_on != TL_DATE_NONE && c->paid_on < c->came_on) ||
         debt->itemization.part[TL_STATED_BALANCE][0] != '\0')
         return;
-    (void)snprintf(stated.part[TL_STATED_TYPE], TL_STATED_TEXT, "%s",
+    TL_FORMAT_INTO(stated.part[TL_STATED_TYPE], TL_STATED_TEXT, "%s",
                    tl_name_of(&tl_itemised_names, by));
     tl_date_text(stated.part[TL_STATED_DATE], on);
-    (void)snprintf(stated.part[TL_STATED_BALANCE], TL_STATED_TEXT, "%.27s",
+    TL_FORMAT_INTO(stated.part[TL_STATED_BALANCE], TL_STATED_TEXT, "%.27s",
                    TL_MONEY(c->principal_charged_minor, c->currency, TL_MONEY_PLAIN));
     if (tl_itemize(page->f->reader.book, c, &stated).state != TL_ITEMIZATION_KNOWN)
         return;

@@ -31,7 +31,7 @@ static void name_entry(char out[TL_EXT_REF_MAX + 1u], struct tl_entry_name name)
     tl_hash_domain(&hash, name.what, name.salt);
     for (size_t i = 0; i < CODE_LETTERS; i++)
         code[i] = letters[hash.b[i] % (sizeof letters - 1u)];
-    (void)snprintf(out, TL_EXT_REF_MAX + 1u, TL_MATCH_REF "%s-%s", name.what, code);
+    TL_FORMAT_INTO(out, TL_EXT_REF_MAX + 1u, TL_MATCH_REF "%s-%s", name.what, code);
 }
 
 /* An entry that a full block deferred has had no effect yet. */

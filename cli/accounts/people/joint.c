@@ -120,7 +120,7 @@ static void take_joint(struct tl_work_person *out, const struct tl_personal *dat
         const size_t len = strlen(out->joint);
 
         if (i != debtor && all[i].name[0] != '\0')
-            (void)snprintf(out->joint + len, sizeof out->joint - len, "%s%.199s",
+            TL_FORMAT_INTO(out->joint + len, sizeof out->joint - len, "%s%.199s",
                            len > 0 ? "; " : "", all[i].name);
     }
     tl_wipe(all, sizeof all);

@@ -262,7 +262,7 @@ static void find_people(struct search *s)
     for (size_t i = 0; i < count; i++) {
         cells[2u * i] = tl_cell_text(range[i].from);
         cells[2u * i + 1u] = tl_cell_text(range[i].to);
-        (void)snprintf(sql + strlen(sql), sizeof sql - strlen(sql), "%s",
+        TL_FORMAT_INTO(sql + strlen(sql), sizeof sql - strlen(sql), "%s",
                        i + 1u < count ? also : " ORDER BY t.term, t.case_id LIMIT " CANDIDATES);
     }
     s->matched = term_kinds[s->query.term[0].kind];

@@ -1,6 +1,8 @@
 /* Reads amounts digit by digit into whole minor units, and prints them. */
 #include "decimal.h"
 
+#include "tl/basics.h"
+
 #include "ascii.h"
 #include "currency.h"
 #include "words.h"
@@ -289,9 +291,9 @@ void tl_decimal_print(char out[TL_DECIMAL_TEXT], int64_t minor, uint32_t exponen
     for (uint32_t i = 0; i < exponent && i < 18; i++)
         unit *= 10u;
     if (exponent == 0)
-        (void)snprintf(out, TL_DECIMAL_TEXT, "%s%" PRIu64, sign, value);
+        TL_FORMAT_INTO(out, TL_DECIMAL_TEXT, "%s%" PRIu64, sign, value);
     else
-        (void)snprintf(out, TL_DECIMAL_TEXT, "%s%" PRIu64 ".%0*" PRIu64, sign, value / unit,
+        TL_FORMAT_INTO(out, TL_DECIMAL_TEXT, "%s%" PRIu64 ".%0*" PRIu64, sign, value / unit,
                        (int)exponent, value % unit);
 }
 

@@ -270,7 +270,7 @@ struct tl_json *tl_json_parse(struct tl_bytes text, char *why, size_t why_len)
     json_t *value = json_loadb((const char *)text.ptr, text.len, JSON_REJECT_DUPLICATES, &error);
 
     if (value == NULL && json_error_code(&error) == json_error_stack_overflow) {
-        (void)snprintf(why, why_len,
+        TL_FORMAT_INTO(why, why_len,
                        "line %d, column %d: nested too deeply: the limit is %u; check the brackets",
                        error.line, error.column, TL_JSON_DEPTH_MAX);
         return NULL;
@@ -279,7 +279,7 @@ struct tl_json *tl_json_parse(struct tl_bytes text, char *why, size_t why_len)
         const bool nul = json_error_code(&error) == json_error_null_character ||
                          json_error_code(&error) == json_error_null_byte_in_key;
 
-        (void)snprintf(why, why_len, "line %d, column %d: %s", error.line, error.column,
+        TL_FORMAT_INTO(why, why_len, "line %d, column %d: %s", error.line, error.column,
                        nul ? TL_JSON_HAS_NUL : error.text);
         return NULL;
     }

@@ -63,7 +63,7 @@ void tl_moment_text(char out[TL_MOMENT_TEXT], int64_t time_s, int32_t offset_min
     out[0] = '\0';
     if (time_s < 0 || minutes < 0 || minutes / DAY_MIN > TL_DATE_MAX)
         return;
-    (void)snprintf(out, TL_MOMENT_TEXT, "%sT%02u:%02u%c%02u:%02u",
+    TL_FORMAT_INTO(out, TL_MOMENT_TEXT, "%sT%02u:%02u%c%02u:%02u",
                    TL_DATE((int32_t)(minutes / DAY_MIN)), (unsigned)(minutes % DAY_MIN / 60),
                    (unsigned)(minutes % 60), offset_min < 0 ? '-' : '+', off / 60 % 100, off % 60);
 }

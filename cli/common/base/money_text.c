@@ -15,7 +15,7 @@ void tl_money_digits(char out[TL_MONEY_TEXT], const char *minor, const struct tl
 
     TL_CHECK(given <= DIGITS_MAX);
     if (currency == NULL) {
-        (void)snprintf(out, TL_MONEY_TEXT, "%.49s minor units", minor);
+        TL_FORMAT_INTO(out, TL_MONEY_TEXT, "%.49s minor units", minor);
         return;
     }
     if (digits != minor)
@@ -31,7 +31,7 @@ void tl_money_digits(char out[TL_MONEY_TEXT], const char *minor, const struct tl
     }
     out[at] = '\0';
     if (style == TL_MONEY_FULL)
-        (void)snprintf(out + at, TL_MONEY_TEXT - at, " %s", currency->code);
+        TL_FORMAT_INTO(out + at, TL_MONEY_TEXT - at, " %s", currency->code);
 }
 
 const char *tl_money_text(char out[TL_MONEY_TEXT], int64_t minor, int64_t currency,

@@ -1,6 +1,7 @@
 /* Makes a payment reference of a case's id. */
 #include "pay_reference.h"
 
+#include "tl/basics.h"
 #include "tl/hash.h"
 
 #include <inttypes.h>
@@ -17,7 +18,7 @@ void tl_pay_reference_digits(char out[TL_PAY_REFERENCE_DIGITS + 1u], const struc
 
     tl_hash_domain(&hash, "tallystick/payment-reference/v1", tl_bytes(id->b, TL_ID_BYTES));
     body = tl_get_u64be(hash.b) % BODIES;
-    (void)snprintf(out, TL_PAY_REFERENCE_DIGITS + 1u, "%02u%012" PRIu64,
+    TL_FORMAT_INTO(out, TL_PAY_REFERENCE_DIGITS + 1u, "%02u%012" PRIu64,
                    (unsigned)(98u - (body * 1000000u + RF00) % 97u), body);
 }
 
@@ -26,7 +27,7 @@ const char *tl_pay_reference(char out[TL_PAY_REFERENCE_TEXT], const struct tl_id
     char digits[TL_PAY_REFERENCE_DIGITS + 1u];
 
     tl_pay_reference_digits(digits, id);
-    (void)snprintf(out, TL_PAY_REFERENCE_TEXT, "RF%.2s %.4s %.4s %.4s", digits, digits + 2,
+    TL_FORMAT_INTO(out, TL_PAY_REFERENCE_TEXT, "RF%.2s %.4s %.4s %.4s", digits, digits + 2,
                    digits + 6, digits + 10);
     return out;
 }

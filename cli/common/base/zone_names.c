@@ -116,11 +116,11 @@ void tl_zone_text(char out[TL_ZONE_TEXT], int16_t code)
     unsigned minutes = (unsigned)(code < 0 ? -code : code);
 
     if (zone != NULL)
-        (void)snprintf(out, TL_ZONE_TEXT, "%s", zone->name);
+        TL_FORMAT_INTO(out, TL_ZONE_TEXT, "%s", zone->name);
     else if (code >= TL_ZONE_CODE)
-        (void)snprintf(out, TL_ZONE_TEXT, "an unknown time zone");
+        TL_FORMAT_INTO(out, TL_ZONE_TEXT, "an unknown time zone");
     else
-        (void)snprintf(out, TL_ZONE_TEXT, "%c%02u:%02u", code < 0 ? '-' : '+', minutes / 60,
+        TL_FORMAT_INTO(out, TL_ZONE_TEXT, "%c%02u:%02u", code < 0 ? '-' : '+', minutes / 60,
                        minutes % 60);
 }
 

@@ -30,5 +30,5 @@ void tl_db_open_postgres(struct tl_db **out, const char *connection)
 void tl_db_postgres_title(char *out, size_t cap, const char *connection)
 {
     (void)connection;
-    (void)snprintf(out, cap, "postgresql:");
+    TL_FORMAT_INTO(out, cap, "postgresql:");
 }

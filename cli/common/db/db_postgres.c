@@ -61,7 +61,7 @@ static void one_line(char *out, size_t cap, const char *text)
 
     while (len != 0 && text[len - 1] == ' ')
         len--;
-    (void)snprintf(out, cap, "%.*s", (int)len, text);
+    TL_FORMAT_INTO(out, cap, "%.*s", (int)len, text);
 }
 
 /* The server's own words; once the connection is gone, also how to go on. */

@@ -137,7 +137,7 @@ static int prepare(const struct sqlite *lite, const char *sql, sqlite3_stmt **ou
 
     if (strncmp(sql, "INSERT INTO ", 12) == 0 || strncmp(sql, "UPDATE ", 7) == 0) {
         told = tl_mem_new(cap, 1);
-        (void)snprintf(told, cap, "%.6s OR ROLLBACK%s", sql, sql + 6);
+        TL_FORMAT_INTO(told, cap, "%.6s OR ROLLBACK%s", sql, sql + 6);
     }
     code = sqlite3_prepare_v3(lite->handle, told != NULL ? told : sql, -1,
                               SQLITE_PREPARE_PERSISTENT, out, NULL);

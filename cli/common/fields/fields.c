@@ -204,7 +204,7 @@ void tl_fields_word(struct tl_fields *fields, const struct tl_yaml_node *map, co
             *out = i;
             return;
         }
-        (void)snprintf(all + len, sizeof all - len, "%s%s", i > 0 ? ", " : "", words[i]);
+        TL_FORMAT_INTO(all + len, sizeof all - len, "%s%s", i > 0 ? ", " : "", words[i]);
     }
     tl_fields_fail(fields, tl_yaml_get(map, key), "'%s' must be one of: %s", key, all);
 }

@@ -49,7 +49,7 @@ static void name_read(char out[256], CURL *handle)
     for (const char *at = host; *at != '\0' && strchr("/?#", *at) == NULL; at++)
         if (*at == '@')
             host = at + 1;
-    (void)snprintf(out, 256, "%.*s",
+    TL_FORMAT_INTO(out, 256, "%.*s",
                    (int)(host[0] == '[' ? strcspn(host, "]") + 1u : strcspn(host, ":/?#")), host);
 }
 

@@ -58,7 +58,7 @@ static char *encoded(const char *before, const char *text, const char *after)
 
     for (const uint8_t *at = (const uint8_t *)text; *at != 0; at++)
         len += (size_t)snprintf(out + len, cap - len, "%%%02X", *at);
-    (void)snprintf(out + len, cap - len, "%s", after);
+    TL_FORMAT_INTO(out + len, cap - len, "%s", after);
     return out;
 }
 

@@ -51,7 +51,7 @@ static void on_answer(struct tl_smtp_attempt *attempt, struct tl_bytes line)
     if (attempt->code != 0 || line.len < 4 || !tl_is_digit(at[0]) || !tl_is_digit(at[1]) ||
         !tl_is_digit(at[2]))
         return;
-    (void)snprintf(attempt->answer + used, sizeof attempt->answer - used, "%.*s", (int)line.len,
+    TL_FORMAT_INTO(attempt->answer + used, sizeof attempt->answer - used, "%.*s", (int)line.len,
                    (const char *)at);
     if (tl_is_one_of(at[3], " \r\n"))
         attempt->code = (unsigned)((at[0] - '0') * 100 + (at[1] - '0') * 10 + (at[2] - '0'));

@@ -323,7 +323,7 @@ static void on_text(void *context, struct tl_bytes text)
     if (r->in_value)
         put(r, text);
     else if (r->in_formula && text.len > 0)
-        (void)snprintf(r->formula_text + len, sizeof r->formula_text - len, "%.*s", (int)text.len,
+        TL_FORMAT_INTO(r->formula_text + len, sizeof r->formula_text - len, "%.*s", (int)text.len,
                        (const char *)text.ptr);
 }
 

@@ -20,9 +20,9 @@ static void number_write(char out[TL_BOOK_NUMBER_MAX], double value, char point)
     /* A difference loses leading digits and keeps the error: 1234.56 - 1200 is 34.5599999999999. */
     if (snprintf(out, TL_BOOK_NUMBER_MAX, "%.15g", value) >= 13 && fabs(value) < 1e9 &&
         fabs(value - round(value * 1e4) / 1e4) < 2e-7)
-        (void)snprintf(out, TL_BOOK_NUMBER_MAX, "%.15g", round(value * 1e4) / 1e4 + 0.0);
+        TL_FORMAT_INTO(out, TL_BOOK_NUMBER_MAX, "%.15g", round(value * 1e4) / 1e4 + 0.0);
     if (strchr(out, 'e') != NULL && fabs(value) < 1.0) {
-        (void)snprintf(out, TL_BOOK_NUMBER_MAX, "%.20f", value);
+        TL_FORMAT_INTO(out, TL_BOOK_NUMBER_MAX, "%.20f", value);
         for (at = out + strlen(out); at[-1] == '0'; at--)
             at[-1] = '\0';
     }
@@ -114,7 +114,7 @@ void tl_workbook_number(char out[TL_BOOK_NUMBER_MAX], const char *value, bool da
     double number = strtod(value, &end);
 
     if (*value == '\0' || *end != '\0' || !isfinite(number))
-        (void)snprintf(out, TL_BOOK_NUMBER_MAX, "%s", value);
+        TL_FORMAT_INTO(out, TL_BOOK_NUMBER_MAX, "%s", value);
     else if (date && number >= 0 && number < SERIAL_MAX)
         serial_write(out, number, since_1904, style);
     else

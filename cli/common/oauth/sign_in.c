@@ -78,7 +78,7 @@ char *tl_oauth_link_of(const struct tl_oauth_app *app, const struct tl_json *pen
     char *start = tl_mem_new(cap, 1);
     char *link;
 
-    (void)snprintf(start, cap, "%s%c%s", app->authorize_url,
+    TL_FORMAT_INTO(start, cap, "%s%c%s", app->authorize_url,
                    strchr(app->authorize_url, '?') != NULL ? '&' : '?', more);
     link = tl_query_write(start, pairs, TL_COUNT(pairs));
     tl_mem_free(start);

@@ -16,7 +16,7 @@ const char *tl_cell_raw(char room[TL_CELL_WORDS], const struct tl_json *value)
         return truth ? "yes" : "no";
     if (!tl_json_number(value, &number))
         return "";
-    (void)snprintf(room, TL_CELL_WORDS, "%" PRId64, number);
+    TL_FORMAT_INTO(room, TL_CELL_WORDS, "%" PRId64, number);
     return room;
 }
 
@@ -86,6 +86,6 @@ const char *tl_cell_words(char room[TL_CELL_WORDS], const struct tl_section *sec
     if (column->kind != TL_COLUMN_RATE || !tl_json_number(value, &number))
         return tl_cell_raw(room, value);
     tl_decimal_print(percent, number, 2);
-    (void)snprintf(room, TL_CELL_WORDS, "%s%%", percent);
+    TL_FORMAT_INTO(room, TL_CELL_WORDS, "%s%%", percent);
     return room;
 }

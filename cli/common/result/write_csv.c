@@ -39,7 +39,7 @@ static const char *text_of(char room[TL_CELL_WORDS], const struct csv *csv,
                             : tl_cell_raw(room, tl_json_get(row, column->key));
     if (!csv->decimal || column->kind != TL_COLUMN_MONEY || unit == NULL)
         return column->key;
-    (void)snprintf(room, TL_CELL_WORDS, "%.*s", (int)(unit - column->key), column->key);
+    TL_FORMAT_INTO(room, TL_CELL_WORDS, "%.*s", (int)(unit - column->key), column->key);
     return room;
 }
 

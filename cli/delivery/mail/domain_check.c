@@ -236,7 +236,7 @@ static void check_dkim(struct domain_check *c, const char *domain, const char *p
         if (has_key(c, selector, domain) || (policy_domain != NULL && policy_domain != domain &&
                                              has_key(c, selector, policy_domain)))
             return;
-        (void)snprintf(tried + strlen(tried), sizeof tried - strlen(tried), "%s%s",
+        TL_FORMAT_INTO(tried + strlen(tried), sizeof tried - strlen(tried), "%s%s",
                        i > 0 ? ", " : "", selector);
     }
     report(c,

@@ -37,7 +37,7 @@ static void write_day_before(char out[DATE_TEXT], int64_t time_s)
     struct tm day = {0};
 
     (void)gmtime_r(&early, &day);
-    (void)snprintf(out, DATE_TEXT, "%d-%.3s-%d", day.tm_mday, months + 3 * (size_t)day.tm_mon,
+    TL_FORMAT_INTO(out, DATE_TEXT, "%d-%.3s-%d", day.tm_mday, months + 3 * (size_t)day.tm_mon,
                    day.tm_year + 1900);
 }
 
@@ -58,7 +58,7 @@ static enum tl_status search(struct scan *scan, uint64_t last, bool latest,
                                      since, since)
                           : snprintf(keys, sizeof keys, "UNDRAFT SINCE %s", since));
     if (scan->imap->has_keyword)
-        (void)snprintf(keys + len, sizeof keys - len, " OR UNKEYWORD " TL_IMAP_KEYWORD " SINCE %s",
+        TL_FORMAT_INTO(keys + len, sizeof keys - len, " OR UNKEYWORD " TL_IMAP_KEYWORD " SINCE %s",
                        connected);
     return tl_imap_search(scan->imap, (uint32_t)scan->position.number[LAST_UID] + 1u,
                           (uint32_t)last, keys, found, why);

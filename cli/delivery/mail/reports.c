@@ -30,7 +30,7 @@ static bool find_address(struct tl_bytes text, const struct tl_email_settings *s
             word.len++;
         text = tl_mail_after(text, word.len + 1u);
         word = tl_trimmed(word, "'", ".'");
-        (void)snprintf(out, 256, "%.*s", word.len < 256 ? (int)word.len : 0,
+        TL_FORMAT_INTO(out, 256, "%.*s", word.len < 256 ? (int)word.len : 0,
                        (const char *)word.ptr);
         if (tl_email_is_address(out) && !tl_prose_is_system(out) && !is_same(out, settings->from) &&
             !is_same(out, settings->reply_to) && !is_same(out, settings->return_path))

@@ -66,7 +66,7 @@ static size_t read_report(const struct tl_json *report, struct tl_mail_finding *
         out[count] =
             (struct tl_mail_finding){.kind = TL_INBOUND_OPT_OUT, .detail = "reported as spam"};
         if (tl_email_is_address(address))
-            (void)snprintf(out[count].address, sizeof out->address, "%s", address);
+            TL_FORMAT_INTO(out[count].address, sizeof out->address, "%s", address);
         if (complaint == NULL)
             note_failure(recipient, &out[count]);
         note_subject(report, &out[count]);

@@ -220,7 +220,7 @@ void tl_visit_note_folder(struct tl_mailbox_visit *visit, const struct tl_mail_f
 
     if (folder->inner || len + 2u + strlen(folder->label) >= sizeof visit->folders->text)
         return;
-    (void)snprintf(text + len, sizeof visit->folders->text - len, "%s%s", len > 0 ? ", " : "",
+    TL_FORMAT_INTO(text + len, sizeof visit->folders->text - len, "%s%s", len > 0 ? ", " : "",
                    folder->label);
 }
 

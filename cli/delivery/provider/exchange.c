@@ -59,7 +59,7 @@ static char *joined(const char *start, const char *rest)
     const size_t size = strlen(start) + strlen(rest) + 1u;
     char *text = tl_mem_new(size, 1);
 
-    (void)snprintf(text, size, "%s%s", start, rest);
+    TL_FORMAT_INTO(text, size, "%s%s", start, rest);
     return text;
 }
 

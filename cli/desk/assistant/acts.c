@@ -37,7 +37,7 @@ static void note(const struct tl_json *act, const char *key, struct tl_json *tak
 
 const char *tl_acts_opt_out_key(char out[TL_OPT_OUT_KEY], const char *reply)
 {
-    (void)snprintf(out, TL_OPT_OUT_KEY, "assistant %.32s", reply);
+    TL_FORMAT_INTO(out, TL_OPT_OUT_KEY, "assistant %.32s", reply);
     return out;
 }
 
@@ -67,7 +67,7 @@ struct act_planner {
 
 static const char *name_of(char out[REF_TEXT], const char *act, const char *case_hex)
 {
-    (void)snprintf(out, REF_TEXT, "%.20s %.32s", act, case_hex != NULL ? case_hex : "");
+    TL_FORMAT_INTO(out, REF_TEXT, "%.20s %.32s", act, case_hex != NULL ? case_hex : "");
     return out;
 }
 

@@ -358,7 +358,7 @@ static void note_result(struct delivery *d, const struct tl_handoff *result)
         p->unclear++;
     } else if (result->kind == TL_HANDOFF_DOWN || tl_fault_excuses(p, d->message.way, result)) {
         if (result->blame.level == TL_BLAME_NONE)
-            (void)snprintf(p->closed[d->message.way], TL_REASON_TEXT, "%s", result->detail);
+            TL_FORMAT_INTO(p->closed[d->message.way], TL_REASON_TEXT, "%s", result->detail);
         tl_json_set_str(d->facts, "delivery", "It waits for the server.");
         put_off(d, result->detail);
     } else {

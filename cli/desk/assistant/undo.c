@@ -27,7 +27,7 @@ struct assistant_undo {
 /* `of` is a case, or for a stop the address. */
 static const char *need_of(char out[NEED_TEXT], const char *act, const char *of)
 {
-    (void)snprintf(out, NEED_TEXT, "%.20s %.70s",
+    TL_FORMAT_INTO(out, NEED_TEXT, "%.20s %.70s",
                    strcmp(act, TL_DID_CLOSE) == 0 ? TL_DID_OPT_OUT : act, of);
     return out;
 }

@@ -31,7 +31,7 @@ static bool speaks(struct tl_records *records, const struct tl_crew_debt *debt, 
     const char *found;
 
     tl_customer_record_get(records, &debt->customer, &record);
-    (void)snprintf(person.language, sizeof person.language, "%s",
+    TL_FORMAT_INTO(person.language, sizeof person.language, "%s",
                    tl_json_get_str(record.details, "language"));
     tl_customer_record_free(&record);
     found = tl_work_person_language(&person);

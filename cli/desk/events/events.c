@@ -31,7 +31,7 @@ static const struct tl_shape tl_events_shape = {
 
 static void type_write(char out[TYPE_TEXT], const char *name)
 {
-    (void)snprintf(out, TYPE_TEXT, TL_EVENT_TYPE_PREFIX "%s", name != NULL ? name : "unknown");
+    TL_FORMAT_INTO(out, TYPE_TEXT, TL_EVENT_TYPE_PREFIX "%s", name != NULL ? name : "unknown");
     for (char *at = out; *at != '\0'; at++)
         *at = (char)tolower((unsigned char)*at);
 }
@@ -60,7 +60,7 @@ static void time_set(struct tl_json *event, const struct tl_json *leaf)
     (void)tl_json_number(tl_json_get(leaf, "recorded_ms"), &time_ms);
     (void)gmtime_r(&(time_t){(time_t)(time_ms / 1000)}, &utc);
     len = strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%S", &utc);
-    (void)snprintf(text + len, sizeof text - len, ".%03dZ", (int)(time_ms % 1000));
+    TL_FORMAT_INTO(text + len, sizeof text - len, ".%03dZ", (int)(time_ms % 1000));
     tl_json_set_str(event, "time", text);
 }
 

@@ -21,12 +21,12 @@ void tl_guest_offer_problem(char text[TL_WHY_MAX], const char *verb, const char 
                             const char *reason, struct tl_bytes place)
 {
     if (strcmp(rule, LICENSE_RULE) == 0 || strstr(reason, LICENSE_RULE) != NULL)
-        (void)snprintf(text, TL_WHY_MAX,
+        TL_FORMAT_INTO(text, TL_WHY_MAX,
                        "the account %s recorded, but your agency has not entered its license or "
                        "the rules for %.*s; tell it, and then send the file again",
                        verb, (int)place.len, place.len > 0 ? (const char *)place.ptr : "");
     else
-        (void)snprintf(text, TL_WHY_MAX, "the account %s recorded, but cannot be placed now: %s",
+        TL_FORMAT_INTO(text, TL_WHY_MAX, "the account %s recorded, but cannot be placed now: %s",
                        verb, reason);
 }
 

@@ -41,7 +41,7 @@ struct placement {
 
 static const char *key_of(char out[24], size_t line)
 {
-    (void)snprintf(out, 24, "%zu", line);
+    TL_FORMAT_INTO(out, 24, "%zu", line);
     return out;
 }
 

@@ -143,7 +143,7 @@ static void require(struct record_lister *l, const char *condition, struct tl_ce
 
     if (mark != NULL && value.kind == TL_CELL_NONE)
         return;
-    (void)snprintf(l->where + len, sizeof l->where - len, " AND %s", condition);
+    TL_FORMAT_INTO(l->where + len, sizeof l->where - len, " AND %s", condition);
     for (; mark != NULL; mark = strchr(mark + 1, '?'))
         l->cell[l->cells++] = value;
 }

@@ -77,7 +77,7 @@ static enum tl_status check_word(const struct operation_check *c, const struct t
         return TL_OK;
     for (size_t i = 0; i < tl_param_words(param); i++)
         if (tl_param_word(param, i) != NULL)
-            (void)snprintf(what + strlen(what), sizeof what - strlen(what), " %s",
+            TL_FORMAT_INTO(what + strlen(what), sizeof what - strlen(what), " %s",
                            tl_param_word(param, i));
     return must_be(c, param, what);
 }
@@ -107,7 +107,7 @@ static void check_known(struct operation_check *c, const char *key)
     if (c->status != TL_OK || tl_param_named(c->param, key) != NULL)
         return;
     for (const struct tl_param *p = c->param; p->name != NULL; p++)
-        (void)snprintf(known + strlen(known), sizeof known - strlen(known), " %s", p->name);
+        TL_FORMAT_INTO(known + strlen(known), sizeof known - strlen(known), " %s", p->name);
     c->status = tl_why_field(c->why, TL_ERR_USAGE, c->top, "\"%.40s\" is not known here; %s%s", key,
                              known[0] != '\0' ? "use:" : "there are no parameters", known);
 }

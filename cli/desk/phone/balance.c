@@ -78,7 +78,7 @@ struct tl_id tl_phone_case(const struct tl_json *debt)
 
 const char *tl_phone_ref(char out[TL_PHONE_REF], const struct tl_incoming_call *c, const char *act)
 {
-    (void)snprintf(out, TL_PHONE_REF, "phone-%.16s-%.20s",
+    TL_FORMAT_INTO(out, TL_PHONE_REF, "phone-%.16s-%.20s",
                    tl_alias_of(c->records, "call reference", c->turn->call).text, act);
     return out;
 }

@@ -44,7 +44,7 @@ const char *tl_phone_amount(struct tl_incoming_call *c, int64_t minor, int64_t c
                    : spanish        ? "es"
                                     : "s");
     if (minor % 100 != 0)
-        (void)snprintf(text + len, sizeof text - (size_t)len, " %s %d %s%s", words[spanish][1],
+        TL_FORMAT_INTO(text + len, sizeof text - (size_t)len, " %s %d %s%s", words[spanish][1],
                        (int)(minor % 100), words[spanish][2], minor % 100 == 1 ? "" : "s");
     return tl_phone_lend(c, tl_json_str(text));
 }

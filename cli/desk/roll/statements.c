@@ -41,7 +41,7 @@ static void key_of(char key[KEY_TEXT], struct tl_workspace *ws, const struct tl_
 
     TL_COPY(id.text, TL_ID_TEXT(&line->id));
     tl_customer_record_get(&ws->records, &id, &record);
-    (void)snprintf(key, KEY_TEXT, "statement %s %s %s", month,
+    TL_FORMAT_INTO(key, KEY_TEXT, "statement %s %s %s", month,
                    record.care.parent.text[0] != '\0' ? record.care.parent.text : id.text,
                    tl_json_get_str(record.details, "email"));
     tl_customer_record_free(&record);

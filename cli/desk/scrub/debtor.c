@@ -13,7 +13,7 @@
 const char *tl_scrub_reference(char out[TL_SCRUB_REFERENCE], const struct tl_act_debt *debt,
                                uint8_t debtor)
 {
-    (void)snprintf(out, TL_SCRUB_REFERENCE, "S%.*s-%u", TL_SCRUB_ID_DIGITS, TL_ID_TEXT(&debt->c.id),
+    TL_FORMAT_INTO(out, TL_SCRUB_REFERENCE, "S%.*s-%u", TL_SCRUB_ID_DIGITS, TL_ID_TEXT(&debt->c.id),
                    (unsigned)debtor);
     return out;
 }
@@ -76,7 +76,7 @@ static void copy_field(char *out, size_t cap, const struct tl_personal *data, ui
             tl_scrub_is_among(tl_scrub_word(word, tl_bytes(field.name.ptr + prefix.len,
                                                            field.name.len - prefix.len)),
                               names))
-            (void)snprintf(out, cap, "%.*s", (int)field.value.len, (const char *)field.value.ptr);
+            TL_FORMAT_INTO(out, cap, "%.*s", (int)field.value.len, (const char *)field.value.ptr);
 }
 
 enum tl_status tl_scrub_debtor_read(struct tl_scrub_debtor *out, struct tl_workspace *ws,

@@ -69,7 +69,7 @@ static struct tl_ask ask_of(const struct tl_scrub_match *m, const struct tl_scru
 {
     const bool grave = f->kind == TL_FOUND_DEATH || f->kind == TL_FOUND_BANKRUPTCY;
 
-    (void)snprintf(key, cap, "scrub %u %d %s", (unsigned)m->debtor, f->acts, f->says);
+    TL_FORMAT_INTO(key, cap, "scrub %u %d %s", (unsigned)m->debtor, f->acts, f->says);
     return (struct tl_ask){.case_id = m->debt->c.id,
                            .debtor = m->debtor,
                            .key = key,
@@ -96,7 +96,7 @@ static void store(const struct tl_scrub_match *m, const struct tl_scrub_finding 
     char note[sizeof f->says + TL_WHY_MAX + 160u];
     struct tl_ask ask = ask_of(m, f, key, sizeof key - 20u);
 
-    (void)snprintf(key + strlen(key), 20, "%s", part);
+    TL_FORMAT_INTO(key + strlen(key), 20, "%s", part);
     TL_FORMAT(note, "%s%s. %s", m->debtor != 0 ? "Joint debtor: " : "", f->says,
               question != NULL ? question : "Recorded.");
     ask.note = note;

@@ -169,7 +169,7 @@ static enum tl_status take_headings(struct file_reader *r, const struct tl_csv_r
         if (c < COLUMNS)
             r->at[c] = (int)i;
         else if (heading.len > 0 && heading.len + len + 8u < sizeof unused)
-            (void)snprintf(unused + len, sizeof unused - len, "%s%.*s", len > 0 ? ", " : "",
+            TL_FORMAT_INTO(unused + len, sizeof unused - len, "%s%.*s", len > 0 ? ", " : "",
                            (int)heading.len, (const char *)heading.ptr);
     }
     if (check_columns(r) != TL_OK)

@@ -55,9 +55,9 @@ const char *tl_scrub_zip(char out[16], const char *text)
     if (strspn(word, DIGITS) != len)
         return out;
     if (len >= 3 && len <= 5)
-        (void)snprintf(out, 16, "%.*s%.5s", (int)(5u - len), "00", word);
+        TL_FORMAT_INTO(out, 16, "%.*s%.5s", (int)(5u - len), "00", word);
     else if (len >= 7 && len <= 9)
-        (void)snprintf(out, 16, "%.*s%.*s-%.4s", (int)(9u - len), "00", (int)(len - 4u), word,
+        TL_FORMAT_INTO(out, 16, "%.*s%.*s-%.4s", (int)(9u - len), "00", (int)(len - 4u), word,
                        word + len - 4u);
     return out;
 }
@@ -104,7 +104,7 @@ static void say(struct tl_scrub_finding *f, const char *before, const char *text
     const size_t len = strlen(f->says);
 
     if (text[0] != '\0' && len + strlen(before) + strlen(text) < sizeof f->says)
-        (void)snprintf(f->says + len, sizeof f->says - len, "%s%s", before, text);
+        TL_FORMAT_INTO(f->says + len, sizeof f->says - len, "%s%s", before, text);
 }
 
 static void say_day(struct tl_scrub_finding *f, const char *before, const struct tl_json *row,

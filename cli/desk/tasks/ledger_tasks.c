@@ -282,7 +282,7 @@ static void add_bounced(struct tl_tasks *t, const struct tl_json *found)
 
 static struct tl_task about_case(const char *what, const struct tl_json *row, char page[64])
 {
-    (void)snprintf(page, 64, "/cases/%s", tl_json_get_str(row, "case"));
+    TL_FORMAT_INTO(page, 64, "/cases/%s", tl_json_get_str(row, "case"));
     return (struct tl_task){what,
                             page,
                             .can = TL_CAN_VIEW,

@@ -17,7 +17,7 @@ void tl_items_add(struct tl_today_items *items, const struct tl_today_item *item
         tl_mem_grow(items->text, &items->cap, (items->count + 1u) * TL_ITEM_CHARS + 1u, 1);
     at = items->text + items->count++ * TL_ITEM_CHARS;
     tl_hex(at, tl_bytes(item->case_id.b, TL_ID_BYTES));
-    (void)snprintf(at + ID_CHARS, TL_ITEM_CHARS - ID_CHARS + 1u, "%012" PRIx64 "%04x",
+    TL_FORMAT_INTO(at + ID_CHARS, TL_ITEM_CHARS - ID_CHARS + 1u, "%012" PRIx64 "%04x",
                    item->leaf & UINT64_C(0xffffffffffff),
                    item->has_place ? (unsigned)(uint16_t)item->place : NO_PLACE);
 }

@@ -62,9 +62,9 @@ void tl_bank_hold(struct tl_bank_reading *r, const char *format, ...)
     (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
     if (strlen(text) + 32u + sizeof more > room)
-        (void)snprintf(held + len, room, "%s", more);
+        TL_FORMAT_INTO(held + len, room, "%s", more);
     else
-        (void)snprintf(held + len, room, "%sline %zu: %s", len > 0 ? "; " : "", r->at, text);
+        TL_FORMAT_INTO(held + len, room, "%sline %zu: %s", len > 0 ? "; " : "", r->at, text);
 }
 
 void tl_bank_sum(struct tl_bank_reading *r, int64_t *sum, int64_t amount)

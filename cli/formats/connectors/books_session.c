@@ -59,7 +59,7 @@ static void on_header(void *host, struct tl_bytes name, struct tl_bytes value)
     if (is_named(name, "date") && exchange->session->first_answer_s == 0)
         exchange->session->first_answer_s = http_time_s(value);
     if (is_named(name, "location") && value.len < URL_MAX)
-        (void)snprintf(exchange->location, URL_MAX, "%.*s", (int)value.len,
+        TL_FORMAT_INTO(exchange->location, URL_MAX, "%.*s", (int)value.len,
                        (const char *)value.ptr);
 }
 
@@ -125,7 +125,7 @@ static char *joined(const char *first, const char *second, const char *third)
     const size_t cap = strlen(first) + strlen(second) + strlen(third) + 1u;
     char *text = tl_mem_new(cap, 1);
 
-    (void)snprintf(text, cap, "%s%s%s", first, second, third);
+    TL_FORMAT_INTO(text, cap, "%s%s%s", first, second, third);
     return text;
 }
 
@@ -318,7 +318,7 @@ enum tl_status tl_books_download(struct tl_books_session *session, const char *u
     enum tl_status status = TL_OK;
 
     *answer = (struct tl_books_answer){.code = 0};
-    (void)snprintf(exchange->location, URL_MAX, "%s", url);
+    TL_FORMAT_INTO(exchange->location, URL_MAX, "%s", url);
     for (unsigned hops = 0; status == TL_OK && hops <= REDIRECTS_MAX; hops++) {
         memcpy(now, exchange->location, URL_MAX);
         exchange->location[0] = '\0';

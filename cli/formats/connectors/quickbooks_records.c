@@ -664,7 +664,7 @@ static const char *field_cut(char out[TEXT], const char *text)
 {
     const size_t len = strcspn(text, "-");
 
-    (void)snprintf(out, TEXT, "%.*s", (int)len, text);
+    TL_FORMAT_INTO(out, TEXT, "%.*s", (int)len, text);
     return text + len + (text[len] == '-');
 }
 

@@ -19,7 +19,7 @@ enum listing { CUSTOMERS, INVOICES, CREDIT_NOTES, REFUNDS, DISPUTES, DEBITS, LIS
 
 static const char *number_text(char out[NUMBER_TEXT], int64_t number)
 {
-    (void)snprintf(out, NUMBER_TEXT, "%" PRId64, number);
+    TL_FORMAT_INTO(out, NUMBER_TEXT, "%" PRId64, number);
     return out;
 }
 

@@ -91,7 +91,7 @@ struct tl_json *tl_stripe_page(struct tl_stripe_job *job, const char *collection
     if (!tl_json_is_array(rows) || !tl_json_truth(tl_json_get(list, "has_more"), &more) ||
         (more && (last[0] == '\0' || strcmp(last, position) == 0)))
         lack(job, "data");
-    (void)snprintf(position, TL_BOOKS_POSITION_MAX, "%s", more && job->status == TL_OK ? last : "");
+    TL_FORMAT_INTO(position, TL_BOOKS_POSITION_MAX, "%s", more && job->status == TL_OK ? last : "");
     tl_json_free(list);
     return rows;
 }

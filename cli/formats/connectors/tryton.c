@@ -50,7 +50,7 @@ static const char *company_id(char out[TL_TRYTON_VALUE], const struct tl_json *r
 {
     const struct tl_json *made = tl_json_get(row, "create_date");
 
-    (void)snprintf(out, TL_TRYTON_VALUE, "%" PRId64 "-%d-%02" PRId64 "%02" PRId64 "%02" PRId64,
+    TL_FORMAT_INTO(out, TL_TRYTON_VALUE, "%" PRId64 "-%d-%02" PRId64 "%02" PRId64 "%02" PRId64,
                    tl_tryton_number(row, "id"), tl_tryton_day(row, "create_date"),
                    tl_json_get_int(made, "hour"), tl_json_get_int(made, "minute"),
                    tl_json_get_int(made, "second"));
@@ -156,7 +156,7 @@ static void changed_write(char *out, size_t cap, enum tl_tryton_table table, int
     for (size_t i = 0; stamps[table][i] != NULL; i++)
         len += (size_t)snprintf(out + len, cap - len, ", [\"%s\", \">=\", %s]", stamps[table][i],
                                 time);
-    (void)snprintf(out + len, cap - len, "]");
+    TL_FORMAT_INTO(out + len, cap - len, "]");
 }
 
 static void open_write(char *out, size_t cap, enum tl_tryton_table table, int32_t money_from)
@@ -165,13 +165,13 @@ static void open_write(char *out, size_t cap, enum tl_tryton_table table, int32_
 
     (void)tl_tryton_day_text(day, money_from);
     if (table == TL_TRYTON_PARTIES)
-        (void)snprintf(out, cap, "[]");
+        TL_FORMAT_INTO(out, cap, "[]");
     else if (table == TL_TRYTON_INVOICES)
-        (void)snprintf(out, cap,
+        TL_FORMAT_INTO(out, cap,
                        "[\"OR\", [\"state\", \"=\", \"posted\"], [\"invoice_date\", \">=\", %s]]",
                        day);
     else
-        (void)snprintf(out, cap,
+        TL_FORMAT_INTO(out, cap,
                        "[\"OR\", [\"reconciliation\", \"=\", null], [\"move.date\", \">=\", %s]]",
                        day);
 }

@@ -23,7 +23,7 @@ struct batch {
 
 static const char *id_text(char out[ID_TEXT], const char *prefix, int64_t id)
 {
-    (void)snprintf(out, ID_TEXT, "%s%" PRId64, prefix, id);
+    TL_FORMAT_INTO(out, ID_TEXT, "%s%" PRId64, prefix, id);
     return id > 0 ? out : "";
 }
 
@@ -206,7 +206,7 @@ static enum tl_status groups_fill(struct batch *batch, const struct tl_json *ids
     struct tl_json *lines = NULL;
     enum tl_status status;
 
-    (void)snprintf(domain, cap, "[[\"reconciliation\", \"in\", %s]]", list);
+    TL_FORMAT_INTO(domain, cap, "[[\"reconciliation\", \"in\", %s]]", list);
     status = tl_tryton_search(
         batch->session, &(struct tl_tryton_search){"account.move.line", LINE_FIELDS, domain, 0},
         &lines, batch->why);

@@ -105,7 +105,7 @@ static struct tl_json *params_of(const struct tl_books_session *session,
     struct tl_json *context = tl_json_object();
     struct tl_json *params;
 
-    (void)snprintf(text, cap, "[%s]", call->arguments);
+    TL_FORMAT_INTO(text, cap, "[%s]", call->arguments);
     params = tl_exact_json_parse(tl_bytes_str(text));
     TL_CHECK(params != NULL);
     tl_json_set_bool(context, "active_test", false);
@@ -175,7 +175,7 @@ enum tl_status tl_tryton_search(struct tl_books_session *session,
     if (search->limit > 0)
         TL_FORMAT(limit, "%u", search->limit);
     TL_FORMAT(method, "model.%s.search_read", search->model);
-    (void)snprintf(arguments, cap, "%s, 0, %s, [[\"id\", \"ASC\"]], %s", search->domain, limit,
+    TL_FORMAT_INTO(arguments, cap, "%s, 0, %s, [[\"id\", \"ASC\"]], %s", search->domain, limit,
                    fields);
     status = tl_tryton_call(
         session, &(struct tl_tryton_call){.method = method, .arguments = arguments}, out, why);
@@ -239,7 +239,7 @@ const char *tl_tryton_day_text(char out[TL_TRYTON_VALUE], int32_t day)
 {
     const struct tl_civil civil = tl_date_to_civil(day);
 
-    (void)snprintf(out, TL_TRYTON_VALUE,
+    TL_FORMAT_INTO(out, TL_TRYTON_VALUE,
                    "{\"__class__\": \"date\", \"year\": %d, \"month\": %d, \"day\": %d}",
                    civil.year, civil.month, civil.day);
     return out;
@@ -250,7 +250,7 @@ const char *tl_tryton_time_text(char out[TL_TRYTON_VALUE], int64_t time_s)
     const struct tl_civil civil = tl_date_to_civil((int32_t)(time_s / TL_DAY_S));
     const int minutes = (int)(time_s % TL_DAY_S / 60);
 
-    (void)snprintf(out, TL_TRYTON_VALUE,
+    TL_FORMAT_INTO(out, TL_TRYTON_VALUE,
                    "{\"__class__\": \"datetime\", \"year\": %d, \"month\": %d, \"day\": %d, "
                    "\"hour\": %d, \"minute\": %d, \"second\": 0, \"microsecond\": 0}",
                    civil.year, civil.month, civil.day, minutes / 60, minutes % 60);

@@ -223,7 +223,7 @@ static const char *where_text(char out[TEXT], const struct xero_lister *listing,
     if (listing->recent != DATED)
         return listing->where[0] != '\0' ? listing->where : NULL;
     tl_date_text(day, money_from);
-    (void)snprintf(out, TEXT, "%s%sDate>=DateTime(%.4s,%.2s,%.2s)", listing->where,
+    TL_FORMAT_INTO(out, TEXT, "%s%sDate>=DateTime(%.4s,%.2s,%.2s)", listing->where,
                    listing->where[0] != '\0' ? " AND " : "", day, day + 5, day + 8);
     return out;
 }
@@ -232,7 +232,7 @@ static const char *since_header(char out[TEXT], int64_t since_s)
 {
     if (since_s <= 0)
         return NULL;
-    (void)snprintf(out, TEXT, "If-Modified-Since: %sT%02d:%02d:%02dZ",
+    TL_FORMAT_INTO(out, TEXT, "If-Modified-Since: %sT%02d:%02d:%02dZ",
                    TL_DATE((int32_t)(since_s / TL_DAY_S)), (int)(since_s % TL_DAY_S / 3600),
                    (int)(since_s % 3600 / 60), (int)(since_s % 60));
     return out;

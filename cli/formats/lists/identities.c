@@ -1,6 +1,8 @@
 /* The cells by which a credit bureau knows a list's consumers, and the facts of their debts. */
 #include "reader.h"
 
+#include "tl/basics.h"
+
 #include "intake/column.h"
 
 #include <stdio.h>
@@ -69,7 +71,7 @@ static const char *cells_of(struct tl_open_reader *r, const struct tl_intake_col
             const size_t size = strlen(all) + strlen(text) + 2u;
             char *both = tl_texts_room(r->cells.texts, size);
 
-            (void)snprintf(both, size, "%s%c%s", all, TL_INTAKE_BETWEEN, text);
+            TL_FORMAT_INTO(both, size, "%s%c%s", all, TL_INTAKE_BETWEEN, text);
             text = both;
         }
         all = text;

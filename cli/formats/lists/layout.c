@@ -189,7 +189,7 @@ static void fingerprint(struct tl_open_reader *r)
     for (size_t c = 0; c < r->cells.all[r->cells.titles].count; c++) {
         const char *name = r->cells.column[c].name;
 
-        (void)snprintf(out, TL_OPEN_LIST_FINGERPRINT, "%016" PRIx64,
+        TL_FORMAT_INTO(out, TL_OPEN_LIST_FINGERPRINT, "%016" PRIx64,
                        tl_digest_of(out, tl_says_band(name) ? "band" : name).high);
     }
 }

@@ -463,7 +463,7 @@ static bool whose_read(struct tl_name_heading *out, const struct words *w, size_
         if (is_among(w->word[i], "*name|nom|nombre*|prenom*|apellido*|first|last"))
             return false;
         out->of_customer = out->of_customer && is_among(w->word[i], customer);
-        (void)snprintf(out->whose + len, sizeof out->whose - len, "%s%s", len > 0 ? " " : "",
+        TL_FORMAT_INTO(out->whose + len, sizeof out->whose - len, "%s%s", len > 0 ? " " : "",
                        w->word[i]);
     }
     return true;

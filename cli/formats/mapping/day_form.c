@@ -93,7 +93,7 @@ enum tl_status tl_day_form_settle(const struct tl_day_form *form, struct tl_byte
     if (form->line == 0 || form->stated)
         return TL_OK;
     if ((form->against & LOOSE) == 0) {
-        (void)snprintf(out, TL_DAY_FORM_MAX, "%s", form->loose);
+        TL_FORMAT_INTO(out, TL_DAY_FORM_MAX, "%s", form->loose);
         return TL_OK;
     }
     while (at < FORMS && (form->against >> at & 1u) != 0)

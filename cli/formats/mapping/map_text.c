@@ -1,6 +1,8 @@
 /* Reading a value's text from a row. */
 #include "private.h"
 
+#include "tl/basics.h"
+
 #include "base/words.h"
 #include "intake/column.h"
 
@@ -15,7 +17,7 @@ enum tl_status tl_map_refuse(struct work *w, const struct tl_map_value *value,
     w->result->column = column;
     for (uint32_t i = 0; value != NULL && i < value->parts && column[0] == '\0'; i++)
         if (value->part[i].name.ptr != NULL)
-            (void)snprintf(column, sizeof w->result->column_name, "%.*s",
+            TL_FORMAT_INTO(column, sizeof w->result->column_name, "%.*s",
                            (int)value->part[i].name.len, (const char *)value->part[i].name.ptr);
     return tl_why_set(&w->result->why, status, "%s: \"%.*s\"", reason,
                       (int)(text.len < 64 ? text.len : 64),

@@ -469,13 +469,13 @@ void tl_suggest_format(const struct tl_suggest *suggest, const struct tl_list_co
 
     for (size_t i = 0; i < TL_DATE_FORMATS; i++)
         if (day->named[i] * 2u > day->count) {
-            (void)snprintf(out, 32, "%s", tl_date_formats[i].format);
+            TL_FORMAT_INTO(out, 32, "%s", tl_date_formats[i].format);
             return;
         }
     if (day->year_first)
-        (void)snprintf(out, 32, "%%Y%s%%%sm%s%%%sd%s", mark, loose, mark, loose, tail);
+        TL_FORMAT_INTO(out, 32, "%%Y%s%%%sm%s%%%sd%s", mark, loose, mark, loose, tail);
     else
-        (void)snprintf(out, 32, "%%%s%c%s%%%s%c%s%%%c%s", loose, month_first ? 'm' : 'd', mark,
+        TL_FORMAT_INTO(out, 32, "%%%s%c%s%%%s%c%s%%%c%s", loose, month_first ? 'm' : 'd', mark,
                        loose, month_first ? 'd' : 'm', mark, day->short_year ? 'y' : 'Y', tail);
 }
 

@@ -3,9 +3,11 @@
 #ifndef TL_BASICS_H
 #define TL_BASICS_H
 
+#include "tl/attributes.h"
 #include "tl/bytes.h"
 
 #include <inttypes.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,9 +18,20 @@
      0 * sizeof(char[1 - 2 * __builtin_types_compatible_p(typeof(array), typeof(&(array)[0]))]))
 #define TL_COUNT(array) (sizeof(array) / sizeof(array)[0])
 
-/* These write into an array of char, and cut what does not fit. */
-#define TL_FORMAT(array, ...) ((void)snprintf(array, TL_ARRAY_BYTES(array), __VA_ARGS__))
-#define TL_COPY(array, text)  TL_FORMAT(array, "%s", text)
+/* These write a text that must fit: into an array of char, or into `cap` bytes at `out`.  One that
+ * does not fit is our bug, and stops a build with TL_VERIFY.  So check the length of outside text
+ * first, or use a text that grows. */
+#define TL_FORMAT(array, ...)         TL_FORMAT_INTO(array, TL_ARRAY_BYTES(array), __VA_ARGS__)
+#define TL_COPY(array, text)          TL_FORMAT(array, "%s", text)
+#define TL_FORMAT_INTO(out, cap, ...) tl_format_at(__FILE__, __LINE__, out, cap, __VA_ARGS__)
+TL_PRINTF(5, 6)
+void tl_format_at(const char *file, int line, char *out, size_t cap, const char *format, ...);
+
+/* These write a text that people only read, such as a message that quotes their input.  If it does
+ * not fit, it ends with "..." after a whole character. */
+#define TL_SHORTEN(array, ...) tl_shorten(array, TL_ARRAY_BYTES(array), __VA_ARGS__)
+TL_PRINTF(3, 4) void tl_shorten(char *out, size_t cap, const char *format, ...);
+TL_PRINTF(3, 0) void tl_shorten_list(char *out, size_t cap, const char *format, va_list arguments);
 
 #define TL_DAY_S 86400
 

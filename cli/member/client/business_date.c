@@ -70,7 +70,7 @@ const char *tl_day_limit_text(char out[TL_DAY_LIMIT_TEXT], const struct tl_day_l
     char end[TL_MOMENT_TEXT];
 
     tl_moment_text(end, end_s, tl_local_offset_min(end_s));
-    (void)snprintf(out, TL_DAY_LIMIT_TEXT,
+    TL_FORMAT_INTO(out, TL_DAY_LIMIT_TEXT,
                    "%s is not over on this shared ledger: it can be closed from %s", TL_DATE(day),
                    end);
     return out;

@@ -39,7 +39,7 @@ static enum tl_status find_denial(struct tl_list decisions, char denial[TL_FAULT
             return tl_undecodable("TRIAL", why);
         reason = voiding_reason(&decision);
         if (reason.len > 0)
-            (void)snprintf(denial, TL_FAULT_WHY_BYTES, "%.*s", (int)reason.len,
+            TL_FORMAT_INTO(denial, TL_FAULT_WHY_BYTES, "%.*s", (int)reason.len,
                            (const char *)reason.ptr);
     }
     return TL_OK;
@@ -71,7 +71,7 @@ enum tl_status tl_entry_try(struct tl_client *client, struct tl_entry entry,
         return find_denial(reply.decisions, denial, why);
     if (status == TL_ERR_DENIED || status == TL_ERR_REFUSED || status == TL_ERR_NOT_FOUND ||
         status == TL_ERR_RANGE)
-        (void)snprintf(denial, TL_FAULT_WHY_BYTES, "the node does not admit the entry: %s",
+        TL_FORMAT_INTO(denial, TL_FAULT_WHY_BYTES, "the node does not admit the entry: %s",
                        tl_status_text(status));
     else if (status != TL_ERR_ENCODING)
         return tl_why_set(why, status, "cannot try the entry: %s", cause.text);

@@ -48,15 +48,15 @@ static void add_change(char what[TL_REPEAT_TEXT], const char *name, const char *
                   : snprintf(text, sizeof text, "%s was %s and is now %s", name, was, now);
 
     if (at + (size_t)len + sizeof "; ; ..." <= TL_REPEAT_TEXT)
-        (void)snprintf(what + at, TL_REPEAT_TEXT - at, "%s%s", at > 0 ? "; " : "", text);
+        TL_FORMAT_INTO(what + at, TL_REPEAT_TEXT - at, "%s%s", at > 0 ? "; " : "", text);
     else if (strstr(what, "; ...") == NULL)
-        (void)snprintf(what + at, TL_REPEAT_TEXT - at, "; ...");
+        TL_FORMAT_INTO(what + at, TL_REPEAT_TEXT - at, "; ...");
 }
 
 static void date_words(char text[VALUE_TEXT], int32_t date)
 {
     if (date == TL_DATE_NONE)
-        (void)snprintf(text, VALUE_TEXT, "none");
+        TL_FORMAT_INTO(text, VALUE_TEXT, "none");
     else
         tl_date_text(text, date);
 }
@@ -111,14 +111,14 @@ static void value_words(char text[VALUE_TEXT], const struct tl_field *field, str
         field->kind == TL_FIELD_ENUM ? tl_name_of(field->aux, (uint64_t)value.number) : NULL;
 
     if (word != NULL)
-        (void)snprintf(text, VALUE_TEXT, "%s", word);
+        TL_FORMAT_INTO(text, VALUE_TEXT, "%s", word);
     else if (field->kind == TL_FIELD_STR)
-        (void)snprintf(text, VALUE_TEXT, "\"%.*s\"", (int)value.bytes.len,
+        TL_FORMAT_INTO(text, VALUE_TEXT, "\"%.*s\"", (int)value.bytes.len,
                        value.bytes.len > 0 ? (const char *)value.bytes.ptr : "");
     else if (field->kind == TL_FIELD_I32 && len > 3 && strcmp(field->name + len - 3, "_on") == 0)
         date_words(text, (int32_t)value.number);
     else
-        (void)snprintf(text, VALUE_TEXT, "%" PRId64, value.number);
+        TL_FORMAT_INTO(text, VALUE_TEXT, "%" PRId64, value.number);
 }
 
 static void compare_field(char what[TL_REPEAT_TEXT], const struct tl_field *field,
@@ -190,7 +190,7 @@ bool tl_repeat_differs(struct tl_bytes earlier, struct tl_bytes later, enum tl_r
     struct decoded b;
 
     if (!decode(&a, earlier) || !decode(&b, later)) {
-        (void)snprintf(what, TL_REPEAT_TEXT, "the entries cannot be compared");
+        TL_FORMAT_INTO(what, TL_REPEAT_TEXT, "the entries cannot be compared");
         return !tl_bytes_eq(earlier, later);
     }
     (void)payment_named(&a);

@@ -59,7 +59,7 @@ static struct tl_bytes ref_of(char out[TL_EXT_REF_MAX + 1u], const struct tl_vau
     if (mark->text[0] == '\0' || kept->version != mark->after + 1u)
         return TL_BYTES_NONE;
     tl_hex(code, tl_bytes(kept->commitment.b, (sizeof code - 1u) / 2u));
-    (void)snprintf(out, TL_EXT_REF_MAX + 1u, "%s-%s", mark->text, code);
+    TL_FORMAT_INTO(out, TL_EXT_REF_MAX + 1u, "%s-%s", mark->text, code);
     return tl_bytes_str(out);
 }
 

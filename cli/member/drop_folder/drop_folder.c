@@ -44,7 +44,7 @@ void tl_inbox_path(char out[TL_PATH_MAX], const char *top, const char *tree,
 void tl_inbox_event(char out[TL_INBOX_EVENT_TEXT], const struct tl_inbox_file *file,
                     enum tl_inbox_told told)
 {
-    (void)snprintf(out, TL_INBOX_EVENT_TEXT, "file %" PRIu64 " %" PRId64 " %d", file->inode,
+    TL_FORMAT_INTO(out, TL_INBOX_EVENT_TEXT, "file %" PRIu64 " %" PRId64 " %d", file->inode,
                    file->saved_ns, (int)told);
 }
 
@@ -280,9 +280,9 @@ static void name_choose(char out[TL_INBOX_NAME], int folder, const char *name)
     const char *kept = strlen(name) > NAME_KEPT ? name + strlen(name) - NAME_KEPT : name;
     struct stat about;
 
-    (void)snprintf(out, TL_INBOX_NAME, "%.200s", kept);
+    TL_FORMAT_INTO(out, TL_INBOX_NAME, "%.200s", kept);
     for (unsigned n = 2; fstatat(folder, out, &about, AT_SYMLINK_NOFOLLOW) == 0; n++)
-        (void)snprintf(out, TL_INBOX_NAME, "%u_%.200s", n, kept);
+        TL_FORMAT_INTO(out, TL_INBOX_NAME, "%u_%.200s", n, kept);
 }
 
 void tl_inbox_path_after(char out[TL_PATH_MAX], const char *top, const char *tree,

@@ -235,7 +235,7 @@ static bool take_confirmed(struct pass *p, const struct tl_db_row *row)
     TL_FORMAT(subject, "%d", (int)c.confirmed_on);
     if (!was_judged_after(&c, known_on))
         return true;
-    (void)snprintf(p->item[p->count - 1u].ref, sizeof p->item->ref, TL_RETRACTED_REF "%u",
+    TL_FORMAT_INTO(p->item[p->count - 1u].ref, sizeof p->item->ref, TL_RETRACTED_REF "%u",
                    (unsigned)c.entries);
     tl_own_hold_keep(p->gate.records, &(struct tl_stored_hold){TL_CAUSE_DEADLINE_UNCONFIRMED, &c.id,
                                                                subject, "", 0});

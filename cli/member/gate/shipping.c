@@ -218,7 +218,7 @@ bool tl_shipping_now(struct tl_workspace *ws)
 
 static const char *job_of(char out[NAME_TEXT], const char *name)
 {
-    (void)snprintf(out, NAME_TEXT, DEPARTURE "%s", name);
+    TL_FORMAT_INTO(out, NAME_TEXT, DEPARTURE "%s", name);
     return out;
 }
 

@@ -93,7 +93,7 @@ static bool what_of(const struct tl_decision *decision, const union tl_body *bod
         word = "report to a bureau";
     if (word == NULL || (decision->rule.len > 7 && memcmp(decision->rule.ptr, "engine.", 7) == 0))
         return false;
-    (void)snprintf(out, 48, "%s", word);
+    TL_FORMAT_INTO(out, 48, "%s", word);
     return true;
 }
 

@@ -137,7 +137,7 @@ static bool word_copy(char *out, size_t cap, struct tl_bytes text)
         if (text.ptr[i] < ' ' || text.ptr[i] >= 0x7f)
             return false;
     if (text.len > 0)
-        (void)snprintf(out, cap, "%.*s", (int)text.len, (const char *)text.ptr);
+        TL_FORMAT_INTO(out, cap, "%.*s", (int)text.len, (const char *)text.ptr);
     return text.len < cap;
 }
 

@@ -104,7 +104,7 @@ static enum tl_status day_write(char out[TL_INTERCHANGE_TEXT_MAX], struct tl_byt
               (const char *)text.ptr + 6);
     if (!tl_date_parse(tl_bytes_str(iso), &date))
         return TL_ERR_ENCODING;
-    (void)snprintf(out, TL_INTERCHANGE_TEXT_MAX, "%s", strcmp(iso, "1900-01-01") == 0 ? "" : iso);
+    TL_FORMAT_INTO(out, TL_INTERCHANGE_TEXT_MAX, "%s", strcmp(iso, "1900-01-01") == 0 ? "" : iso);
     return TL_OK;
 }
 
@@ -123,6 +123,6 @@ enum tl_status tl_interchange_value(char out[TL_INTERCHANGE_TEXT_MAX],
         return TL_ERR_ENCODING;
     if (field->type == TL_INTERCHANGE_MONEY && !is_money(text))
         return TL_ERR_ENCODING;
-    (void)snprintf(out, TL_INTERCHANGE_TEXT_MAX, "%.*s", (int)text.len, (const char *)text.ptr);
+    TL_FORMAT_INTO(out, TL_INTERCHANGE_TEXT_MAX, "%.*s", (int)text.len, (const char *)text.ptr);
     return TL_OK;
 }

@@ -134,7 +134,7 @@ static bool read_row(const struct tl_row_sighted *s, const struct tl_map_made *m
                                            .settles = true};
     r->report.check = tl_check_number_of(name, r->report.method);
     cell = tl_cell_case(hex, &made->case_id);
-    (void)snprintf(name + strlen(name), sizeof name - strlen(name), "@%s", hex);
+    TL_FORMAT_INTO(name + strlen(name), sizeof name - strlen(name), "@%s", hex);
     tl_records_derive(&hash, tl_bytes(s->ws->records.key.b, sizeof s->ws->records.key.b),
                       "sighting", tl_bytes_str(name));
     tl_hex(r->id, tl_bytes(hash.b, TL_ID_BYTES));

@@ -38,7 +38,7 @@ static enum tl_status list_read(struct tl_open_list *list, struct tl_open_list_r
         if (status == TL_OK || tries == TRIES || !is_harmless(q->key))
             return status;
         /* The last choice is "none", which claims the least. */
-        (void)snprintf(answers + len, sizeof answers - len, "%s = %s\n", q->key,
+        TL_FORMAT_INTO(answers + len, sizeof answers - len, "%s = %s\n", q->key,
                        q->choice[strcmp(q->key, "decimals") == 0 ? 0 : q->count - 1u].value);
         tl_open_list_free(list);
     }
@@ -101,7 +101,7 @@ static enum tl_status refuse(const struct tl_open_list *list, struct tl_why *why
         size_t len = strlen(kinds);
 
         if (skipped->sum_minor != 0)
-            (void)snprintf(kinds + len, sizeof kinds - len, "%s%s: %zu", len > 0 ? ", " : "",
+            TL_FORMAT_INTO(kinds + len, sizeof kinds - len, "%s%s: %zu", len > 0 ? ", " : "",
                            tl_open_skip_word(skipped->reason), skipped->rows);
     }
     return tl_why_field(why, TL_ERR_USAGE, "open_items",
@@ -149,7 +149,7 @@ static void balances_name(struct tl_suggest *s, const struct tl_open_question *q
         const size_t len = strlen(s->balances);
 
         if (len + strlen(question->choice[i].value) + sizeof ", \"\"" <= sizeof s->balances)
-            (void)snprintf(s->balances + len, sizeof s->balances - len, "%s\"%s\"",
+            TL_FORMAT_INTO(s->balances + len, sizeof s->balances - len, "%s\"%s\"",
                            len > 0 ? ", " : "", question->choice[i].value);
     }
 }

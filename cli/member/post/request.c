@@ -54,7 +54,7 @@ static enum tl_status set_field(struct tl_entry_text *text, const char *name, co
          i++) {
         size_t len = strlen(why->text);
 
-        (void)snprintf(why->text + len, sizeof why->text - len, "%s%s",
+        TL_FORMAT_INTO(why->text + len, sizeof why->text - len, "%s%s",
                        i == 0 ? "; its fields: " : ", ", record->fields[i].name);
     }
     return status;
@@ -101,7 +101,7 @@ static const char *scalar_text(char room[NUMBER_TEXT], const struct tl_json *val
         return truth ? "true" : "false";
     if (!tl_json_number(value, &whole))
         return tl_json_chars(value);
-    (void)snprintf(room, NUMBER_TEXT, "%" PRId64, whole);
+    TL_FORMAT_INTO(room, NUMBER_TEXT, "%" PRId64, whole);
     return room;
 }
 

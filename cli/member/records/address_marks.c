@@ -20,7 +20,7 @@ static const char *const names[2][TL_ADDRESS_FIELDS] = {
 
 void tl_address_field_name(char out[TL_VAULT_NAME_MAX + 1u], uint8_t debtor, bool email)
 {
-    (void)snprintf(out, TL_VAULT_NAME_MAX + 1u, "%s%s", prefixes[debtor],
+    TL_FORMAT_INTO(out, TL_VAULT_NAME_MAX + 1u, "%s%s", prefixes[debtor],
                    email ? "email" : "phone");
 }
 
@@ -119,7 +119,7 @@ bool tl_file_consent_text(char out[8], struct tl_bytes entry)
         use_of(&decoded, &body) == TL_USES)
         return false;
     debtor = decoded.type == TL_ENTRY_CONSENT ? body.consent.debtor : body.address.debtor;
-    (void)snprintf(out, 8, CONSENT_TEXT "%c%c", '0' + debtor, '0' + use_of(&decoded, &body));
+    TL_FORMAT_INTO(out, 8, CONSENT_TEXT "%c%c", '0' + debtor, '0' + use_of(&decoded, &body));
     return true;
 }
 

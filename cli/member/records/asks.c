@@ -11,7 +11,7 @@
 #define NOTES_ID 40u
 static const char *notes_id(char out[NOTES_ID], const char *id)
 {
-    (void)snprintf(out, NOTES_ID, "ask %.32s", id);
+    TL_FORMAT_INTO(out, NOTES_ID, "ask %.32s", id);
     return out;
 }
 

@@ -32,7 +32,7 @@ struct listed {
 static void this_host(char out[HOST_BYTES])
 {
     if (gethostname(out, HOST_BYTES - 1u) != 0)
-        (void)snprintf(out, HOST_BYTES, "localhost");
+        TL_FORMAT_INTO(out, HOST_BYTES, "localhost");
     out[HOST_BYTES - 1u] = '\0';
 }
 

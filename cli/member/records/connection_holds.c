@@ -15,7 +15,7 @@ struct setting {
 const char *tl_connection_subject(char out[TL_CONNECTION_SUBJECT], const char *name,
                                   const char *record)
 {
-    (void)snprintf(out, TL_CONNECTION_SUBJECT, "connection %s%s%s", name,
+    TL_FORMAT_INTO(out, TL_CONNECTION_SUBJECT, "connection %s%s%s", name,
                    record != NULL ? ": " : "", record != NULL ? record : "");
     return out;
 }

@@ -49,7 +49,7 @@ struct tl_json *tl_connection_unseal(struct tl_records *records, const char *bou
 
 static void bound_of(char out[BOUND_MAX], const char *name, const char *slot)
 {
-    (void)snprintf(out, BOUND_MAX, "connection\n%s\n%s", name, slot);
+    TL_FORMAT_INTO(out, BOUND_MAX, "connection\n%s\n%s", name, slot);
 }
 
 static struct tl_json *read_locked(struct tl_records *records, const char *name, const char *slot)

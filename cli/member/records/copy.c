@@ -24,7 +24,7 @@ static void insert_write(struct rows *r, const struct tl_db_row *row)
     for (size_t i = 0; i < row->count; i++)
         at += (size_t)snprintf(r->insert + at, sizeof r->insert - at, "%s",
                                i == 0 ? ") VALUES (?" : ",?");
-    (void)snprintf(r->insert + at, sizeof r->insert - at, ") ON CONFLICT DO NOTHING");
+    TL_FORMAT_INTO(r->insert + at, sizeof r->insert - at, ") ON CONFLICT DO NOTHING");
 }
 
 void tl_records_copy_rows(struct tl_db *to, const char *table, struct tl_db *from,

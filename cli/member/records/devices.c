@@ -37,7 +37,7 @@ void tl_device_find(struct tl_records *records, const struct tl_address_key *key
         tl_cell_copy(alias.text, sizeof alias.text, &row->cell[0]);
         words = tl_sealed_open(records, alias.text, &row->cell[1]);
     }
-    (void)snprintf(out, cap, "%s", tl_json_get_str(words, "address"));
+    TL_FORMAT_INTO(out, cap, "%s", tl_json_get_str(words, "address"));
     tl_json_free(words);
 }
 

@@ -11,7 +11,7 @@ const char *tl_step_key(char out[TL_STEP_KEY], const struct tl_step_name *step)
 {
     const struct tl_civil date = tl_date_to_civil(step->on);
 
-    (void)snprintf(out, TL_STEP_KEY, "%s-%04d%02d%02d",
+    TL_FORMAT_INTO(out, TL_STEP_KEY, "%s-%04d%02d%02d",
                    tl_name_of(&tl_action_kind_names, step->kind), (int)date.year, (int)date.month,
                    (int)date.day);
     return out;

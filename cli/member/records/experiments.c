@@ -98,7 +98,7 @@ static void take_row(struct experiment_reader *r, const struct tl_db_row *row)
         const int64_t number = tl_json_get_int(body, f->key);
 
         if (f->text > 0)
-            (void)snprintf(at, f->text, "%s", tl_json_get_str(body, f->key));
+            TL_FORMAT_INTO(at, f->text, "%s", tl_json_get_str(body, f->key));
         else
             memcpy(at, &number, sizeof number);
     }

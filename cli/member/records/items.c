@@ -29,7 +29,7 @@ static struct cursor cursor_of(struct tl_records *records, struct tl_item_name n
 /* It ties a piece to its place, and to its version of the item. */
 static struct tl_bytes label_of(char out[LABEL_TEXT], const struct cursor *c)
 {
-    (void)snprintf(out, LABEL_TEXT, "%s %lld %lld", c->name.text, (long long)c->piece,
+    TL_FORMAT_INTO(out, LABEL_TEXT, "%s %lld %lld", c->name.text, (long long)c->piece,
                    (long long)c->ends_s);
     return tl_bytes_str(out);
 }

@@ -102,7 +102,7 @@ struct tl_json *tl_kept_find(struct tl_records *records, const char *text)
 
 static const char *label_of(char out[LABEL_TEXT], const char *hex, const char *mark, int kind)
 {
-    (void)snprintf(out, LABEL_TEXT, "kept/%s/%d/%s", hex, kind, mark);
+    TL_FORMAT_INTO(out, LABEL_TEXT, "kept/%s/%d/%s", hex, kind, mark);
     return out;
 }
 

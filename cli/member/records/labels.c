@@ -45,7 +45,7 @@ bool tl_number_of_file(char out[TL_FILE_NUMBER_TEXT], struct tl_bytes stem, uint
 {
     if (turn >= 32u || stem.len >= TL_FILE_NUMBER_TEXT)
         return false;
-    (void)snprintf(out, TL_FILE_NUMBER_TEXT, "%.*s", (int)stem.len, (const char *)stem.ptr);
+    TL_FORMAT_INTO(out, TL_FILE_NUMBER_TEXT, "%.*s", (int)stem.len, (const char *)stem.ptr);
     for (char *at = out; turn != 0 && (at = strpbrk(at, "-_:")) != NULL; at++, turn >>= 1)
         if ((turn & 1u) != 0)
             *at = '/';

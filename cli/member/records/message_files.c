@@ -7,7 +7,7 @@
 
 static struct tl_bytes label_of(char out[LABEL_TEXT], const char *owner, size_t place)
 {
-    (void)snprintf(out, LABEL_TEXT, "%s/%zu", owner, place);
+    TL_FORMAT_INTO(out, LABEL_TEXT, "%s/%zu", owner, place);
     return tl_bytes_str(out);
 }
 

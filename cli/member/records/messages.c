@@ -41,11 +41,11 @@ bool tl_phone_dialable(char out[TL_PHONE_TEXT], const char *phone)
     }
     digits[len] = '\0';
     if (international && digits[0] != '1') {
-        (void)snprintf(out, TL_PHONE_TEXT, "+%s", digits);
+        TL_FORMAT_INTO(out, TL_PHONE_TEXT, "+%s", digits);
         return len >= 8 && digits[0] != '0';
     }
     national += digits[0] == '1';
-    (void)snprintf(out, TL_PHONE_TEXT, "+1%.10s", national);
+    TL_FORMAT_INTO(out, TL_PHONE_TEXT, "+1%.10s", national);
     return strlen(national) == 10 && national[0] >= '2';
 }
 

@@ -37,7 +37,7 @@ int64_t tl_mirror_key_mark(const struct tl_records *records, const char *key)
 
 static void bound_of(char out[BOUND_MAX], const char *name, int64_t kind, const char *id)
 {
-    (void)snprintf(out, BOUND_MAX, "mirror\n%s\n%d\n%s", name, (int)kind, id);
+    TL_FORMAT_INTO(out, BOUND_MAX, "mirror\n%s\n%d\n%s", name, (int)kind, id);
 }
 
 /* ---- reading ---- */

@@ -132,7 +132,7 @@ bool tl_outside_clock_doubts(struct tl_records *records, char text[TL_WHY_MAX])
     tl_json_free(v.due);
     if (v.agreed || v.against_s == 0)
         return false;
-    (void)snprintf(text, TL_WHY_MAX,
+    TL_FORMAT_INTO(text, TL_WHY_MAX,
                    "this machine's clock is over a day from that of a connection or provider, "
                    "whose last date was %s",
                    TL_DATE((int32_t)(v.against_s / TL_DAY_S)));

@@ -112,10 +112,10 @@ const char *tl_restores_period(char out[TL_RESTORE_PERIOD_TEXT], struct tl_resto
     tl_moment_text(from, point.reached_s, 0);
     tl_moment_text(to, point.time_s, 0);
     if (point.reached_s != 0)
-        (void)snprintf(out, TL_RESTORE_PERIOD_TEXT, "between %.10s %.5s and %.10s %.5s UTC", from,
+        TL_FORMAT_INTO(out, TL_RESTORE_PERIOD_TEXT, "between %.10s %.5s and %.10s %.5s UTC", from,
                        from + 11, to, to + 11);
     else
-        (void)snprintf(out, TL_RESTORE_PERIOD_TEXT, "between the backup and %.10s %.5s UTC", to,
+        TL_FORMAT_INTO(out, TL_RESTORE_PERIOD_TEXT, "between the backup and %.10s %.5s UTC", to,
                        to + 11);
     return out;
 }

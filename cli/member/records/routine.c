@@ -8,7 +8,7 @@
 
 static void text_copy(char out[TL_ROUTINE_TEXT], struct tl_bytes text)
 {
-    (void)snprintf(out, TL_ROUTINE_TEXT, "%.*s", (int)text.len,
+    TL_FORMAT_INTO(out, TL_ROUTINE_TEXT, "%.*s", (int)text.len,
                    text.len > 0 ? (const char *)text.ptr : "");
 }
 

@@ -16,9 +16,9 @@ static const char *user_name(char out[64], uid_t id)
     char room[1024];
 
     if (getpwuid_r(id, &entry, room, sizeof room, &user) == 0 && user != NULL)
-        (void)snprintf(out, 64, "%s", user->pw_name);
+        TL_FORMAT_INTO(out, 64, "%s", user->pw_name);
     else
-        (void)snprintf(out, 64, "%u", (unsigned)id);
+        TL_FORMAT_INTO(out, 64, "%u", (unsigned)id);
     return out;
 }
 

@@ -70,7 +70,7 @@ int64_t tl_stop_list_lift(struct tl_records *records, const struct tl_alias *add
 
 static void name_of(char out[NAME_TEXT], const struct tl_addressed *stop)
 {
-    (void)snprintf(out, NAME_TEXT, PREFIX "%" PRIu32 "-%s", stop->way, stop->address.text);
+    TL_FORMAT_INTO(out, NAME_TEXT, PREFIX "%" PRIu32 "-%s", stop->way, stop->address.text);
 }
 
 static bool stop_of(struct tl_addressed *out, const char *name)

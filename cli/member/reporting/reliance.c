@@ -55,7 +55,7 @@ static bool publication_take(struct reliance_search *f, const struct tl_db_row *
 
         tl_json_set(f->versions, key, version);
     }
-    (void)snprintf(key + HEX_BYTES - 1u, sizeof author, "%s", author);
+    TL_FORMAT_INTO(key + HEX_BYTES - 1u, sizeof author, "%s", author);
     tl_json_set_bool(f->own, key, true);
     return true;
 }
@@ -82,7 +82,7 @@ static bool debt_take(struct reliance_search *f, const struct tl_db_row *from)
     }
     tl_hex(key, tl_bytes(c.policy.b, sizeof c.policy.b));
     version = tl_json_get(f->versions, key);
-    (void)snprintf(key + HEX_BYTES - 1u, TL_MEMBER_ID_MAX + 1, "%.*s", (int)owner.len,
+    TL_FORMAT_INTO(key + HEX_BYTES - 1u, TL_MEMBER_ID_MAX + 1, "%.*s", (int)owner.len,
                    (const char *)owner.ptr);
     if (version == NULL || tl_json_get(f->own, key) != NULL)
         return true;

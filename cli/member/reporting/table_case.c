@@ -63,7 +63,7 @@ static struct strategy strategy_of(struct tl_casebook *book, const struct tl_cas
                  (const char *)c->policy_name.ptr, policy != NULL ? policy->version : 0);
 
     if (publisher.len > 0)
-        (void)snprintf(out.name + len, sizeof out.name - (size_t)len, " (%.*s)", (int)publisher.len,
+        TL_FORMAT_INTO(out.name + len, sizeof out.name - (size_t)len, " (%.*s)", (int)publisher.len,
                        (const char *)publisher.ptr);
     if (c->scored_on == TL_DATE_NONE)
         TL_FORMAT(out.segment, "not scored");

@@ -19,9 +19,9 @@ static void replace_views(struct tl_db *db, const char *views)
         char *sql = tl_mem_new(cap, 1);
 
         if (tl_db_is_far(db))
-            (void)snprintf(sql, cap, "CREATE OR REPLACE VIEW %.*s", len, name);
+            TL_FORMAT_INTO(sql, cap, "CREATE OR REPLACE VIEW %.*s", len, name);
         else
-            (void)snprintf(sql, cap, "DROP VIEW IF EXISTS %.*s; CREATE VIEW %.*s",
+            TL_FORMAT_INTO(sql, cap, "DROP VIEW IF EXISTS %.*s; CREATE VIEW %.*s",
                            (int)strcspn(name, " "), name, len, name);
         tl_db_script(db, sql);
         tl_mem_free(sql);

@@ -81,7 +81,7 @@ static void add_day(char out[TL_WAITING_TEXT], const char *before, int32_t day)
 
     if (day == TL_DATE_NONE)
         return;
-    (void)snprintf(out + len, TL_WAITING_TEXT - len, "%s%s", before, TL_DATE(day));
+    TL_FORMAT_INTO(out + len, TL_WAITING_TEXT - len, "%s%s", before, TL_DATE(day));
 }
 
 const char *tl_waiting_text(char out[TL_WAITING_TEXT], const struct tl_waiting *report)
@@ -95,12 +95,12 @@ const char *tl_waiting_text(char out[TL_WAITING_TEXT], const struct tl_waiting *
     const char *channel = tl_name_of(&tl_channel_names, report->value);
 
     if (report->kind == TL_REPORT_BANKRUPTCY)
-        (void)snprintf(out, TL_WAITING_TEXT, "Chapter %u bankruptcy",
+        TL_FORMAT_INTO(out, TL_WAITING_TEXT, "Chapter %u bankruptcy",
                        report->value == 0 ? 7u : report->value);
     else if (report->kind >= TL_REPORT_OPT_OUT && channel != NULL)
-        (void)snprintf(out, TL_WAITING_TEXT, "%s (%s)", names[report->kind], channel);
+        TL_FORMAT_INTO(out, TL_WAITING_TEXT, "%s (%s)", names[report->kind], channel);
     else
-        (void)snprintf(out, TL_WAITING_TEXT, "%s", names[report->kind]);
+        TL_FORMAT_INTO(out, TL_WAITING_TEXT, "%s", names[report->kind]);
     if (report->kind == TL_REPORT_BANKRUPTCY)
         add_day(out, ", filed ", report->on);
     else if (report->kind == TL_REPORT_DISCHARGE)

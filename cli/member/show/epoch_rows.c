@@ -22,7 +22,7 @@ const char *tl_utc_offset_text(char out[TL_UTC_OFFSET_TEXT], int32_t offset_min)
 {
     const unsigned size = (unsigned)abs(offset_min);
 
-    (void)snprintf(out, TL_UTC_OFFSET_TEXT, "%c%02u:%02u", offset_min < 0 ? '-' : '+',
+    TL_FORMAT_INTO(out, TL_UTC_OFFSET_TEXT, "%c%02u:%02u", offset_min < 0 ? '-' : '+',
                    size / 60u % 100u, size % 60u);
     return out;
 }

@@ -1,6 +1,8 @@
 /* Puts the figures of a judged contact into words. */
 #include "finding_words.h"
 
+#include "tl/basics.h"
+
 #include <stdio.h>
 
 enum { DAY_TEXT = 32 };
@@ -17,11 +19,11 @@ static void day(char out[DAY_TEXT], int32_t on, int32_t next)
     if (next != TL_DATE_NONE)
         other = tl_date_to_civil(next);
     if (other.year == date.year && other.month == date.month)
-        (void)snprintf(out, DAY_TEXT, "%d", (int)date.day);
+        TL_FORMAT_INTO(out, DAY_TEXT, "%d", (int)date.day);
     else if (other.year == date.year)
-        (void)snprintf(out, DAY_TEXT, "%d %s", (int)date.day, months[date.month - 1]);
+        TL_FORMAT_INTO(out, DAY_TEXT, "%d %s", (int)date.day, months[date.month - 1]);
     else
-        (void)snprintf(out, DAY_TEXT, "%d %s %d", (int)date.day, months[date.month - 1],
+        TL_FORMAT_INTO(out, DAY_TEXT, "%d %s %d", (int)date.day, months[date.month - 1],
                        (int)date.year);
 }
 
@@ -35,10 +37,10 @@ static void calls(char out[TL_FINDING_WORDS], const struct tl_law_figures *f)
     day(until, f->until_on, TL_DATE_NONE);
     day(next, f->free_on, TL_DATE_NONE);
     if (f->from_on == f->until_on)
-        (void)snprintf(out, TL_FINDING_WORDS, "%u call%s on %s, one more is allowed on %s",
+        TL_FORMAT_INTO(out, TL_FINDING_WORDS, "%u call%s on %s, one more is allowed on %s",
                        (unsigned)f->calls, f->calls == 1 ? "" : "s", until, next);
     else
-        (void)snprintf(out, TL_FINDING_WORDS,
+        TL_FORMAT_INTO(out, TL_FINDING_WORDS,
                        "%u calls between %s and %s, one more is allowed on %s", (unsigned)f->calls,
                        from, until, next);
 }
@@ -50,7 +52,7 @@ static void spoke(char out[TL_FINDING_WORDS], const struct tl_law_figures *f)
 
     day(on, f->from_on, TL_DATE_NONE);
     day(next, f->free_on, TL_DATE_NONE);
-    (void)snprintf(out, TL_FINDING_WORDS, "you spoke on %s, a call is allowed on %s", on, next);
+    TL_FORMAT_INTO(out, TL_FINDING_WORDS, "you spoke on %s, a call is allowed on %s", on, next);
 }
 
 /* What the clocks show wherever the person may be. */
@@ -59,11 +61,11 @@ static void clocks(char out[TL_FINDING_WORDS], const struct tl_clocks *where, in
     size_t at;
 
     if (time_s == 0) {
-        (void)snprintf(out, TL_FINDING_WORDS, "the time of the contact is missing");
+        TL_FORMAT_INTO(out, TL_FINDING_WORDS, "the time of the contact is missing");
         return;
     }
     if (where->count == 0 || where->unknown) {
-        (void)snprintf(out, TL_FINDING_WORDS,
+        TL_FORMAT_INTO(out, TL_FINDING_WORDS,
                        "the consumer's time zone is unknown: record it with PREFERENCES, "
                        "zones=America/Chicago");
         return;
@@ -89,7 +91,7 @@ void tl_finding_words(char out[TL_FINDING_WORDS], enum tl_law rule,
         (rule == TL_LAW_PM_02 && figures->clocks.count != 0))
         clocks(out, &figures->clocks, act->time_s);
     else if (rule == TL_LAW_RF_13 || rule == TL_LAW_RF_15)
-        (void)snprintf(out, TL_FINDING_WORDS, "%s with marks=%s",
+        TL_FORMAT_INTO(out, TL_FINDING_WORDS, "%s with marks=%s",
                        act->planned ? "if it will, ask" : "if it did, record it",
                        rule == TL_LAW_RF_13 ? "opt_out" : "disclosed");
     else if (figures->from_on == TL_DATE_NONE || figures->free_on == TL_DATE_NONE)

@@ -11,7 +11,7 @@ static void add(char out[TL_PLAIN_MAX], const char *text)
 {
     size_t at = strlen(out);
 
-    (void)snprintf(out + at, TL_PLAIN_MAX - at, "%s", text);
+    TL_FORMAT_INTO(out + at, TL_PLAIN_MAX - at, "%s", text);
 }
 
 /* principal_charged: principal charged. */
@@ -32,18 +32,18 @@ static void value_text(char out[64], enum tl_feature_kind kind, int64_t value, u
     switch (kind) {
     case TL_FEATURE_IS_MONEY:
         tl_decimal_print(money, value, exponent);
-        (void)snprintf(out, 64, "%.60s", money);
+        TL_FORMAT_INTO(out, 64, "%.60s", money);
         return;
     case TL_FEATURE_IS_DATE:
         if (value >= TL_DATE_MIN && value <= TL_DATE_MAX)
             tl_date_text(out, (int32_t)value);
         else
-            (void)snprintf(out, 64, "%" PRId64, value);
+            TL_FORMAT_INTO(out, 64, "%" PRId64, value);
         return;
     case TL_FEATURE_IS_COUNT:
     case TL_FEATURE_IS_FLAG:
     case TL_FEATURE_IS_DAYS:
-        (void)snprintf(out, 64, "%" PRId64, value);
+        TL_FORMAT_INTO(out, 64, "%" PRId64, value);
         return;
     }
     out[0] = '\0';
@@ -56,7 +56,7 @@ static void tl_plain_feature(char out[64], enum tl_feature feature, const struct
     int64_t value;
 
     if (!tl_case_feature(c, feature, on, &value))
-        (void)snprintf(out, 64, "not known");
+        TL_FORMAT_INTO(out, 64, "not known");
     else
         value_text(out, tl_feature_kind(feature), value, exponent);
 }

@@ -142,7 +142,7 @@ const char *tl_show_books(char out[TL_BOOKS_NAME], const struct tl_genesis *gene
 
     if (!tl_party_name(genesis, books % TL_BOOKS_OF_GUESTS, &member))
         return "?";
-    (void)snprintf(out, TL_BOOKS_NAME, "%s%s", books >= TL_BOOKS_OF_GUESTS ? "guests of " : "",
+    TL_FORMAT_INTO(out, TL_BOOKS_NAME, "%s%s", books >= TL_BOOKS_OF_GUESTS ? "guests of " : "",
                    member.id);
     return out;
 }
@@ -266,9 +266,9 @@ static bool number_text(char out[TL_MARKS_TEXT], const char *key, int64_t number
         tl_marks_text(out, number);
     } else if (strcmp(key, "about") == 0) { /* the type of entry that a finding is about, if any */
         info = number > 0 && number <= UINT16_MAX ? tl_type_find((uint16_t)number) : NULL;
-        (void)snprintf(out, TL_MARKS_TEXT, "%s", info != NULL ? info->name : "");
+        TL_FORMAT_INTO(out, TL_MARKS_TEXT, "%s", info != NULL ? info->name : "");
     } else {
-        (void)snprintf(out, TL_MARKS_TEXT, "%lld", (long long)number);
+        TL_FORMAT_INTO(out, TL_MARKS_TEXT, "%lld", (long long)number);
     }
     return out[0] != '\0';
 }

@@ -117,7 +117,7 @@ static bool load_server_key(const char *own, const char *keys, struct tl_staff_a
     if (!tl_path_join(account->is.key_path, TL_PATH_MAX, keys,
                       "author-" TL_MEMBERDIR_API_KEY ".key") ||
         !tl_file_exists(account->is.key_path))
-        (void)snprintf(account->is.key_path, TL_PATH_MAX, "%s", own);
+        TL_FORMAT_INTO(account->is.key_path, TL_PATH_MAX, "%s", own);
     account->has_key =
         tl_keyfile_load(&account->key, account->is.key_path, TL_KEY_AUTHOR, NULL) == TL_OK;
     if (account->has_key)
@@ -219,9 +219,9 @@ static const char *query_of(char sql[QUERY_TEXT], const struct tl_staff_director
                             const char *columns, const char *where)
 {
     if (roster->guest == 0)
-        (void)snprintf(sql, QUERY_TEXT, "SELECT %s FROM staff %s", columns, where);
+        TL_FORMAT_INTO(sql, QUERY_TEXT, "SELECT %s FROM staff %s", columns, where);
     else
-        (void)snprintf(sql, QUERY_TEXT,
+        TL_FORMAT_INTO(sql, QUERY_TEXT,
                        "SELECT %s FROM (SELECT * FROM guest_staff WHERE seat = ?) AS staff %s",
                        columns, where);
     return sql;

@@ -119,14 +119,14 @@ static void url_of(char url[TL_STAFF_URL_TEXT], const struct tl_yaml_node *root)
     port = strrchr(listen, ':') != NULL ? strrchr(listen, ':') : "";
     /* A server on loopback that has a name stands behind a proxy. */
     if (host != NULL && (strncmp(listen, "127.", 4) == 0 || strncmp(listen, "[::1]", 5) == 0))
-        (void)snprintf(url, TL_STAFF_URL_TEXT, "https://%s", host);
+        TL_FORMAT_INTO(url, TL_STAFF_URL_TEXT, "https://%s", host);
     else if (host != NULL)
-        (void)snprintf(url, TL_STAFF_URL_TEXT, "http://%s%s", host,
+        TL_FORMAT_INTO(url, TL_STAFF_URL_TEXT, "http://%s%s", host,
                        strchr(host, ':') != NULL ? "" : port);
     else if (strncmp(listen, "0.0.0.0", 7) == 0 || strncmp(listen, "[::]", 4) == 0)
-        (void)snprintf(url, TL_STAFF_URL_TEXT, "http://localhost%s", port);
+        TL_FORMAT_INTO(url, TL_STAFF_URL_TEXT, "http://localhost%s", port);
     else
-        (void)snprintf(url, TL_STAFF_URL_TEXT, "http://%s", listen);
+        TL_FORMAT_INTO(url, TL_STAFF_URL_TEXT, "http://%s", listen);
 }
 
 enum tl_status tl_staff_url(struct tl_workspace *ws, char url[TL_STAFF_URL_TEXT],
@@ -162,7 +162,7 @@ static enum tl_status base_of(struct tl_workspace *ws, const char *given,
         (given[len] != '\0' && strcmp(given + len, "/") != 0))
         return tl_why_field(why, TL_ERR_USAGE, "url",
                             "write the address of the pages like https://ledger.example");
-    (void)snprintf(url, TL_STAFF_URL_TEXT, "%.*s", (int)len, given);
+    TL_FORMAT_INTO(url, TL_STAFF_URL_TEXT, "%.*s", (int)len, given);
     return TL_OK;
 }
 

@@ -59,7 +59,7 @@ static const char *stored_name(char out[NAME_TEXT], uint32_t guest, const char *
 {
     if (guest == 0)
         return name;
-    (void)snprintf(out, NAME_TEXT, "%" PRIu32 "/%s", guest, name);
+    TL_FORMAT_INTO(out, NAME_TEXT, "%" PRIu32 "/%s", guest, name);
     return out;
 }
 

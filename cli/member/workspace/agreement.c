@@ -200,12 +200,12 @@ struct tl_json *tl_shared_numbers(struct tl_casebook *book, const struct tl_shar
         const char *joint = named + 1u < all->count ? ", " : " and ";
         const size_t len = strlen(text);
 
-        (void)snprintf(text + len, sizeof text - len, "%s%.100s", named > 0 ? joint : "",
+        TL_FORMAT_INTO(text + len, sizeof text - len, "%s%.100s", named > 0 ? joint : "",
                        tl_json_chars(number));
         tl_json_free(number);
     }
     if (named < all->count)
-        (void)snprintf(text + strlen(text), sizeof text - strlen(text), " and %zu more",
+        TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text), " and %zu more",
                        all->count - named);
     return tl_json_text(tl_bytes_str(text));
 }

@@ -32,9 +32,9 @@ static char *key_of(struct tl_held_customer who)
     char *key = tl_mem_new(size, 1);
 
     if (who.creditor.len == 0)
-        (void)snprintf(key, size, "%s", who.number);
+        TL_FORMAT_INTO(key, size, "%s", who.number);
     else
-        (void)snprintf(key, size, "%.*s\n%s", (int)who.creditor.len, (const char *)who.creditor.ptr,
+        TL_FORMAT_INTO(key, size, "%.*s\n%s", (int)who.creditor.len, (const char *)who.creditor.ptr,
                        who.number);
     return key;
 }

@@ -109,7 +109,7 @@ bool tl_client_of_case(struct tl_workspace *ws, const char *case_id, struct tl_g
         tl_guest_rows_any(&ws->records))
         TL_LABEL_OF (label, &ws->records, &id) {
             if (label->learned)
-                (void)snprintf(owner, TL_MEMBER_ID_MAX + 1u, "%.*s", (int)label->source.len,
+                TL_FORMAT_INTO(owner, TL_MEMBER_ID_MAX + 1u, "%.*s", (int)label->source.len,
                                (const char *)label->source.ptr);
         }
     return tl_guest_with_id(ws, owner, out);

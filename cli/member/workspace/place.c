@@ -8,7 +8,7 @@
 
 static void text_copy(char out[TL_PATH_MAX], struct tl_bytes text)
 {
-    (void)snprintf(out, TL_PATH_MAX, "%.*s", (int)text.len,
+    TL_FORMAT_INTO(out, TL_PATH_MAX, "%.*s", (int)text.len,
                    text.len > 0 ? (const char *)text.ptr : "");
 }
 
@@ -230,7 +230,7 @@ bool tl_workspace_routine_path(const struct tl_workspace *ws, char out[TL_PATH_M
     const char *genesis = ws->config.genesis;
     const char *slash = genesis != NULL ? strrchr(genesis, '/') : NULL;
 
-    (void)snprintf(out, TL_PATH_MAX, "%.*ssend.yaml",
+    TL_FORMAT_INTO(out, TL_PATH_MAX, "%.*ssend.yaml",
                    slash != NULL ? (int)(slash - genesis) + 1 : 0, slash != NULL ? genesis : "");
     return genesis != NULL && tl_file_exists(out);
 }

@@ -105,7 +105,7 @@ char *tl_brand_embed(const struct tl_brand *brand, const char *html)
     url = tl_brand_logo_url(brand);
     cap = strlen(html) + strlen(url);
     whole = tl_mem_new(cap, 1);
-    (void)snprintf(whole, cap, "%.*s\"%s%s", (int)(at - html), html, url,
+    TL_FORMAT_INTO(whole, cap, "%.*s\"%s%s", (int)(at - html), html, url,
                    at + 1 + strlen(TL_BRAND_LOGO_URL));
     tl_mem_free(url);
     return whole;

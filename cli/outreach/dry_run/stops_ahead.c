@@ -56,7 +56,7 @@ static const char *day_text(char out[DAY_TEXT], int32_t day)
                                        "Friday", "Saturday", "Sunday"};
     const struct tl_civil civil = tl_date_to_civil(day);
 
-    (void)snprintf(out, DAY_TEXT, "%s, %.3s %d", days[weekday_of(day)],
+    TL_FORMAT_INTO(out, DAY_TEXT, "%s, %.3s %d", days[weekday_of(day)],
                    &"JanFebMarAprMayJunJulAugSepOctNovDec"[3 * (civil.month - 1)], (int)civil.day);
     return out;
 }

@@ -87,7 +87,7 @@ static const char *points(char out[16], int64_t bp)
 {
     const int decimals = bp == 0 || llabs(bp) >= 95 ? 0 : llabs(bp) >= 10 ? 1 : 2;
 
-    (void)snprintf(out, 16, "%.*f", decimals, (double)bp / 100);
+    TL_FORMAT_INTO(out, 16, "%.*f", decimals, (double)bp / 100);
     return out;
 }
 
@@ -97,7 +97,7 @@ void tl_gain_sentence(char *out, size_t cap, const struct tl_gain *gain)
     char text[3][16];
 
     (void)points(text[0], llabs(gain->gain_bp));
-    (void)snprintf(out, cap, "%s: %s point%s %s was paid (95%% interval %s to %s)",
+    TL_FORMAT_INTO(out, cap, "%s: %s point%s %s was paid (95%% interval %s to %s)",
                    verdicts[tl_gain_verdict(gain)], text[0],
                    text[0][0] == '1' && text[0][1] == '\0' ? "" : "s",
                    gain->gain_bp < 0 ? "less" : "more", points(text[1], gain->low_bp),

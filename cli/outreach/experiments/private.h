@@ -59,7 +59,7 @@ int64_t tl_detectable_bp(int64_t usual, int64_t trial);
 #define TL_ARM_SIZE_MIN      10 /* that the share must give each arm */
 #define TL_ROUTINE_WAIT_MS   10000u
 
-#define TL_SET_TEXT(TO, ...) (void)snprintf((TO), sizeof(TO), __VA_ARGS__)
+#define TL_SET_TEXT(TO, ...) TL_FORMAT_INTO((TO), sizeof(TO), __VA_ARGS__)
 
 static inline bool tl_experiment_is_of_schedule(const struct tl_experiment_row *row)
 {

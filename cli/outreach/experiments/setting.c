@@ -75,7 +75,7 @@ static void rules_read(struct tl_records *records, int64_t varies, struct tl_com
     for (uint32_t i = 0; i < rules.reminder_count && varies == TL_VARIES_CHANNEL; i++) {
         const size_t len = strlen(out->value);
 
-        (void)snprintf(out->value + len, sizeof out->value - len, "%s%s", len > 0 ? ", " : "",
+        TL_FORMAT_INTO(out->value + len, sizeof out->value - len, "%s%s", len > 0 ? ", " : "",
                        tl_ways[rules.reminders[i]].word);
     }
     tl_json_free(copy);

@@ -151,9 +151,9 @@ static struct tl_bytes label_of(char out[LABEL_TEXT], const struct tl_experiment
     const char *value = trial ? row->trial : row->usual;
 
     if (row->varies == TL_VARIES_WORDING)
-        (void)snprintf(out, LABEL_TEXT, "%s %.40s", trial ? "trial" : "usual", row->subject);
+        TL_FORMAT_INTO(out, LABEL_TEXT, "%s %.40s", trial ? "trial" : "usual", row->subject);
     else
-        (void)snprintf(out, LABEL_TEXT, "%.64s", value[0] != '\0' ? value : "none");
+        TL_FORMAT_INTO(out, LABEL_TEXT, "%.64s", value[0] != '\0' ? value : "none");
     return tl_bytes_str(out);
 }
 
@@ -213,7 +213,7 @@ static enum tl_status plan_find(struct tl_workspace *ws, struct tl_experiment_ro
 
 static void keep_reason(void *reason, const struct tl_message *message)
 {
-    (void)snprintf(reason, TL_WHY_MAX, "%s", message->text);
+    TL_FORMAT_INTO(reason, TL_WHY_MAX, "%s", message->text);
 }
 
 /* The contract defers a plan in a block that its author leads, and while a day's timers run.  That

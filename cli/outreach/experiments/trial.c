@@ -82,7 +82,7 @@ static enum tl_status channel_draft(const struct trial_drafter *d, struct tl_why
         const size_t len = strlen(row->trial);
 
         if (d->rules.reminders[i] != first)
-            (void)snprintf(row->trial + len, sizeof row->trial - len, ", %s",
+            TL_FORMAT_INTO(row->trial + len, sizeof row->trial - len, ", %s",
                            tl_ways[d->rules.reminders[i]].word);
     }
     return TL_OK;

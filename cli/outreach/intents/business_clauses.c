@@ -258,7 +258,7 @@ static bool begins_clause(const struct clause_cutter *c, size_t at)
 static void copy_text(char *out, size_t cap, struct tl_bytes text)
 {
     if (text.len < cap)
-        (void)snprintf(out, cap, "%.*s", (int)text.len, (const char *)text.ptr);
+        TL_FORMAT_INTO(out, cap, "%.*s", (int)text.len, (const char *)text.ptr);
 }
 
 /* The place of the word that says what a number is. */

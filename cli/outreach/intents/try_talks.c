@@ -66,11 +66,11 @@ static struct tl_json *terms_text(const char *before, const struct tl_terms *ter
               plan ? tl_name_of(&tl_step_names, terms->step) : "", dated ? " " : "",
               dated ? TL_DATE(terms->on) : "");
     if (terms->extras.down_minor != 0)
-        (void)snprintf(text + strlen(text), sizeof text - strlen(text),
+        TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text),
                        " down %" PRId64 ".%02" PRId64 " then %s", terms->extras.down_minor / 100,
                        terms->extras.down_minor % 100, TL_DATE(terms->extras.then_on));
     if (terms->extras.second_day != 0)
-        (void)snprintf(text + strlen(text), sizeof text - strlen(text), " and day %u",
+        TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text), " and day %u",
                        terms->extras.second_day);
     return terms->kind != TL_TERMS_NONE ? tl_json_str(text) : NULL;
 }

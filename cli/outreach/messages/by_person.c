@@ -25,7 +25,7 @@ static struct marks marks_of(const struct tl_told_debt *about)
 static void evidence_write(char out[EVIDENCE_TEXT], const struct tl_identity_evidence *evidence)
 {
     for (size_t i = 0; i < TL_TRAITS; i++)
-        (void)snprintf(out + 16u * i, 17, "%016" PRIx64, evidence->of[i]);
+        TL_FORMAT_INTO(out + 16u * i, 17, "%016" PRIx64, evidence->of[i]);
 }
 
 static bool is_like(const struct tl_told_debt *about, const char *text)

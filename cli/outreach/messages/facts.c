@@ -31,7 +31,7 @@ bool tl_message_address(char out[TL_ADDRESS_TEXT], const struct tl_work_person *
     if (tl_ways[way].address == TL_AT_EMAIL &&
         (due->business || strchr(person->email, '@') == strrchr(person->email, '@')))
         to = tl_email_first(person->email);
-    (void)snprintf(out, TL_ADDRESS_TEXT, "%.*s", (int)to.len,
+    TL_FORMAT_INTO(out, TL_ADDRESS_TEXT, "%.*s", (int)to.len,
                    to.len > 0 ? (const char *)to.ptr : "");
     return true;
 }

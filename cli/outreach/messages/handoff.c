@@ -36,7 +36,7 @@ static void close_channel(struct handing *h, const char *cause)
 {
     char *closed = h->p->closed[h->message.way];
 
-    (void)snprintf(closed, TL_REASON_TEXT, "%.300s", cause);
+    TL_FORMAT_INTO(closed, TL_REASON_TEXT, "%.300s", cause);
 }
 
 static void describe(struct handing *h)

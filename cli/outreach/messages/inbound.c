@@ -141,7 +141,7 @@ static char *masked_copy(const char *text, size_t most)
     size_t len = text != NULL ? strlen(text) : 0;
     char *copy = tl_mem_new(len + sizeof CUT_NOTE, 1);
 
-    (void)snprintf(copy, len + 1u, "%s", len > 0 ? text : "");
+    TL_FORMAT_INTO(copy, len + 1u, "%s", len > 0 ? text : "");
     tl_card_numbers_mask(copy);
     tl_links_mask(copy);
     if (len <= most)

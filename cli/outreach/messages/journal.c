@@ -155,7 +155,7 @@ char *tl_words_document(const struct tl_json *words, struct tl_hash *commitment)
     char *document = tl_mem_new(cap, 1);
     struct tl_hash salt;
 
-    (void)snprintf(document, cap, "%s: %s\nSubject: %s\n\n%s", tl_json_get_str(words, "party"),
+    TL_FORMAT_INTO(document, cap, "%s: %s\nSubject: %s\n\n%s", tl_json_get_str(words, "party"),
                    tl_json_get_str(words, "address"), tl_json_get_str(words, "subject"),
                    tl_json_get_str(words, "text"));
     if (!tl_unhex(salt.b, sizeof salt.b, tl_json_get_str(words, "salt")))

@@ -60,7 +60,7 @@ static struct tl_known_result result_of(struct tl_records *records, const struct
 static void flag(struct tl_journal_rows *rows, int64_t line, const char *verdict, const char *cause)
 {
     if (line >= 1 && (size_t)line <= rows->count)
-        (void)snprintf(rows->item[line - 1].detail, TL_MESSAGE_DETAIL, TL_FLAGGED "%.30s: %.150s",
+        TL_FORMAT_INTO(rows->item[line - 1].detail, TL_MESSAGE_DETAIL, TL_FLAGGED "%.30s: %.150s",
                        verdict, cause);
 }
 
@@ -117,7 +117,7 @@ static enum tl_status record_results(struct tl_workspace *ws, struct tl_journal_
         status = tl_results_add(&results, book->db, known, rows->count, why);
     for (size_t i = 0; i < rows->count; i++)
         if (known[i].left)
-            (void)snprintf(rows->item[i].detail, TL_MESSAGE_DETAIL, TL_DEBT_LEFT);
+            TL_FORMAT_INTO(rows->item[i].detail, TL_MESSAGE_DETAIL, TL_DEBT_LEFT);
     if (status == TL_OK)
         status = post(results.client, &results.batch, &done, why);
     if (status == TL_OK)

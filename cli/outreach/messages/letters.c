@@ -312,7 +312,7 @@ static enum tl_status name_batch(char out[TL_MESSAGE_TRACKING], const char *path
     if (dot != NULL && strcmp(dot, ".part") == 0)
         return tl_why_field(why, TL_ERR_REFUSED, "batch",
                             "that file is unfinished: do not print it, and leave it to the sender");
-    (void)snprintf(out, TL_MESSAGE_TRACKING, "%.*s", (int)strcspn(name, "."), name);
+    TL_FORMAT_INTO(out, TL_MESSAGE_TRACKING, "%.*s", (int)strcspn(name, "."), name);
     return TL_OK;
 }
 

@@ -213,7 +213,7 @@ static void log_query(char *sql, size_t cap, const struct tl_message_filter *fil
     const bool unclear = filter->state != NULL && strcmp(filter->state, TL_UNCLEAR) == 0;
 
     /* An unclear message is never on the ledger, and an index has those that are not. */
-    (void)snprintf(sql, cap, TL_JOURNAL_SELECT FILTERED " AND %s%s ORDER BY %s",
+    TL_FORMAT_INTO(sql, cap, TL_JOURNAL_SELECT FILTERED " AND %s%s ORDER BY %s",
                    filter->case_name.name != NULL ? TL_MESSAGES_EVER_NAMING : "1 = 1",
                    unclear   ? " AND state <> recorded AND state = '" TL_UNCLEAR "'"
                    : crossed ? " AND " TL_IS_CROSSED

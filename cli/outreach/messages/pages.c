@@ -50,9 +50,9 @@ static void add_reason(struct tried *t, const char *channel, const char *reason,
     t->wait.reason = t->reason;
     if (strstr(t->reason, reason) != NULL)
         return;
-    (void)snprintf(t->reason + len, sizeof t->reason - len, "%s%s%s%s", len > 0 ? "; " : "",
+    TL_FORMAT_INTO(t->reason + len, sizeof t->reason - len, "%s%s%s%s", len > 0 ? "; " : "",
                    channel != NULL ? channel : "", channel != NULL ? ": " : "", reason);
-    (void)snprintf(t->codes + coded, sizeof t->codes - coded, "%s%s", coded > 0 ? " " : "",
+    TL_FORMAT_INTO(t->codes + coded, sizeof t->codes - coded, "%s%s", coded > 0 ? " " : "",
                    tl_reason_write(text, code));
 }
 

@@ -18,7 +18,7 @@ struct holder {
 /* The name of the first report, which is there also if it had to go to a person. */
 static void wrong_key(char out[64], const char *message)
 {
-    (void)snprintf(out, 64, "wrong person %s", message);
+    TL_FORMAT_INTO(out, 64, "wrong person %s", message);
 }
 
 static enum tl_status find(struct tl_workspace *ws, const char *id, struct holder *h,

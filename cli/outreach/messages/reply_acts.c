@@ -138,7 +138,7 @@ static const char *numbers_of(char out[NUMBERS_TEXT], const struct tl_json *note
         len +=
             (size_t)snprintf(out + len, NUMBERS_TEXT - len, "%s%s", len > 0 ? ", " : " (", number);
     }
-    (void)snprintf(out + len, NUMBERS_TEXT - len, "%s", len > 0 ? ")" : "");
+    TL_FORMAT_INTO(out + len, NUMBERS_TEXT - len, "%s", len > 0 ? ")" : "");
     return out;
 }
 

@@ -35,7 +35,7 @@ static void letter_init(struct letter *l, const struct tl_inbound *in, const cha
     tl_reply_split(&l->parts, tl_bytes_str(in->text != NULL ? in->text : ""), ours);
     cap = bare.len + strlen(l->parts.typed) + strlen(l->parts.doubtful) + 3u;
     all = tl_mem_new(cap, 1);
-    (void)snprintf(all, cap, "%s\n%s\n%s", l->subject, l->parts.typed, l->parts.doubtful);
+    TL_FORMAT_INTO(all, cap, "%s\n%s\n%s", l->subject, l->parts.typed, l->parts.doubtful);
     l->folded = tl_cues_fold(tl_bytes_str(all));
     tl_mem_free(all);
 }

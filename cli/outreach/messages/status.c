@@ -171,7 +171,7 @@ static void add_urgent(struct status_notice *t, const int64_t count[TL_INTENT_CO
         const size_t len = strlen(kinds);
 
         if (count[i] > 0)
-            (void)snprintf(kinds + len, sizeof kinds - len, "%s%s (%" PRId64 ")",
+            TL_FORMAT_INTO(kinds + len, sizeof kinds - len, "%s%s (%" PRId64 ")",
                            len > 0 ? ", " : "", tl_intent_names[i].title, count[i]);
         urgent += count[i];
     }

@@ -327,7 +327,7 @@ void tl_debts_named(struct tl_records *records, const struct tl_inbound *in,
     struct writer_namer n = {
         .numbering = {.records = records, .take = take_named}, .in = in, .debts = debts};
 
-    (void)snprintf(both, cap, "%s\n%s", subject, text);
+    TL_FORMAT_INTO(both, cap, "%s\n%s", subject, text);
     n.folded = tl_cues_fold(tl_bytes_str(both));
     n.about_debt = is_about_debt(n.folded, in);
     each_numbered(&n.numbering, both);

@@ -20,7 +20,7 @@ bool tl_alerts_default(struct tl_workspace *ws, char address[TL_ALERT_ADDRESS])
             !tl_email_is_address(login) || tl_json_get_int(row, "id") >= first)
             continue;
         first = tl_json_get_int(row, "id");
-        (void)snprintf(address, TL_ALERT_ADDRESS, "%s", login);
+        TL_FORMAT_INTO(address, TL_ALERT_ADDRESS, "%s", login);
     }
     tl_sink_free(sink);
     return first != INT64_MAX;

@@ -26,7 +26,7 @@ enum tl_status tl_backup_key_new(char text[TL_BACKUP_KEY_TEXT], char hex[TL_BACK
 
     tl_hex(hex, tl_bytes(key.pub.b, sizeof key.pub.b));
     tl_hex(seed, tl_bytes(key.sec.b, TL_SEED_BYTES));
-    (void)snprintf(text, TL_BACKUP_KEY_TEXT, HEAD("secret") "seed %s\n", hex, seed);
+    TL_FORMAT_INTO(text, TL_BACKUP_KEY_TEXT, HEAD("secret") "seed %s\n", hex, seed);
     tl_wipe(seed, sizeof seed);
     tl_keyfile_wipe(&key);
     return status;
@@ -87,7 +87,7 @@ bool tl_backup_key_text(char text[TL_BACKUP_KEY_TEXT], const char *hex)
 
     if (strlen(hex) != TL_BACKUP_KEY_HEX - 1u || !tl_unhex(key.b, sizeof key.b, hex))
         return false;
-    (void)snprintf(text, TL_BACKUP_KEY_TEXT, HEAD("public"), hex);
+    TL_FORMAT_INTO(text, TL_BACKUP_KEY_TEXT, HEAD("public"), hex);
     return true;
 }
 

@@ -23,7 +23,7 @@ const struct tl_setting_form *tl_change_form(const struct tl_setting_change *cha
 #define SEAL_TEXT (2u * TL_CHANGE_TEXT + 64u)
 static const char *seal_name(char out[SEAL_TEXT], const struct tl_setting_change *change)
 {
-    (void)snprintf(out, SEAL_TEXT, "setting %d %" PRId64 " %s %s", (int)change->setting,
+    TL_FORMAT_INTO(out, SEAL_TEXT, "setting %d %" PRId64 " %s %s", (int)change->setting,
                    change->at_s, change->reference, change->subject);
     return out;
 }

@@ -80,9 +80,9 @@ static const char *anchor_words(const struct tl_rule *rule)
 static const char *when_words(char out[WHEN_TEXT], int32_t days, const char *anchor)
 {
     if (days == 0)
-        (void)snprintf(out, WHEN_TEXT, "Right after %s", anchor);
+        TL_FORMAT_INTO(out, WHEN_TEXT, "Right after %s", anchor);
     else
-        (void)snprintf(out, WHEN_TEXT, "%d day%s %s %s", abs(days), abs(days) == 1 ? "" : "s",
+        TL_FORMAT_INTO(out, WHEN_TEXT, "%d day%s %s %s", abs(days), abs(days) == 1 ? "" : "s",
                        days < 0 ? "before" : "after", anchor);
     return out;
 }
@@ -134,7 +134,7 @@ static const char *fee_words(char out[WHEN_TEXT], const struct tl_rule *rule)
     char size[TL_DECIMAL_TEXT];
 
     tl_decimal_print(size, rule->fee == TL_FEE_FLAT ? rule->amount_minor : rule->rate_bp, 2);
-    (void)snprintf(out, WHEN_TEXT, "Late fee of %s%s", size,
+    TL_FORMAT_INTO(out, WHEN_TEXT, "Late fee of %s%s", size,
                    rule->fee == TL_FEE_FLAT ? ", once" : "%, every 30 days for up to a year");
     return out;
 }

@@ -33,11 +33,11 @@ static void values_set(struct tl_json *values, const struct tl_menu *menu)
     char amount[TL_DECIMAL_TEXT];
 
     for (size_t i = 0; i < menu->installment_count; i++)
-        (void)snprintf(counts + strlen(counts), LIST_TEXT - strlen(counts), "%s%u",
+        TL_FORMAT_INTO(counts + strlen(counts), LIST_TEXT - strlen(counts), "%s%u",
                        i > 0 ? ", " : "", (unsigned)menu->installments[i]);
     for (unsigned i = 0; i <= TL_STEP_MONTH; i++)
         if (((unsigned)menu->steps >> i & 1u) != 0)
-            (void)snprintf(every + strlen(every), LIST_TEXT - strlen(every), "%s%s",
+            TL_FORMAT_INTO(every + strlen(every), LIST_TEXT - strlen(every), "%s%s",
                            every[0] != '\0' ? ", " : "", steps[i]);
     tl_decimal_print(amount, menu->smallest_minor, 2);
     TL_SET(values, TL_STR("installments", counts), TL_STR("every", every),

@@ -107,9 +107,9 @@ enum tl_status tl_rules_check(const struct tl_settings_check *c, struct tl_why *
     for (const char *const *key = tl_setting_keys(TL_SETTING_RULES); *key != NULL; key++)
         tl_json_set_str(c->change->values, *key, tl_json_get_str(c->typed, *key));
     if (standing.older)
-        (void)snprintf(what, TL_CHANGE_TEXT, "Adopted rules %u", TL_RULES_RELEASED);
+        TL_FORMAT_INTO(what, TL_CHANGE_TEXT, "Adopted rules %u", TL_RULES_RELEASED);
     if (uptake != TL_UPTAKE_NONE)
-        (void)snprintf(what + strlen(what), TL_CHANGE_TEXT - strlen(what),
+        TL_FORMAT_INTO(what + strlen(what), TL_CHANGE_TEXT - strlen(what),
                        "%s the shipped policy for %s", standing.older ? ", and" : "Adopted",
                        takes[uptake]);
     return TL_OK;

@@ -412,11 +412,11 @@ enum tl_status tl_schedule_check(const struct tl_settings_check *c, struct tl_wh
 
     if (status == TL_OK && !d->same && !d->published) {
         tl_json_merge(c->change->values, c->typed);
-        (void)snprintf(c->change->subject, TL_CHANGE_TEXT, "%s", d->next.name);
+        TL_FORMAT_INTO(c->change->subject, TL_CHANGE_TEXT, "%s", d->next.name);
         if (d->next.version == 1)
-            (void)snprintf(c->change->what, TL_CHANGE_TEXT, "Added the schedule %s", d->next.title);
+            TL_FORMAT_INTO(c->change->what, TL_CHANGE_TEXT, "Added the schedule %s", d->next.title);
         else
-            (void)snprintf(
+            TL_FORMAT_INTO(
                 c->change->what, TL_CHANGE_TEXT, "Changed the schedule %s, to version %" PRIu32,
                 strchr(d->next.name, ':') != NULL ? d->next.title : d->next.name, d->next.version);
     }

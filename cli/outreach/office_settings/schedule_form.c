@@ -534,7 +534,7 @@ static void handoff_set(struct tl_json *values, const struct tl_policy *policy)
     uint8_t terms = policy->agency_count > 0 ? policy->agency[0].commission : 0;
 
     for (uint32_t i = 0; i < policy->agency_count; i++) {
-        (void)snprintf(ids + strlen(ids), sizeof ids - strlen(ids), "%s%s", i > 0 ? "," : "",
+        TL_FORMAT_INTO(ids + strlen(ids), sizeof ids - strlen(ids), "%s%s", i > 0 ? "," : "",
                        policy->agency[i].id);
         terms = policy->agency[i].commission == terms ? terms : 0;
     }
@@ -602,7 +602,7 @@ static struct tl_json *values_of(const struct tl_policy *policy)
     for (unsigned i = 1; i <= SCHEDULE_REMINDERS_MAX; i++) {
         TL_FORMAT(name, "reminder-%u", i);
         if (day_of(policy, name) != SCHEDULE_NONE)
-            (void)snprintf(days + strlen(days), sizeof days - strlen(days), "%s%d",
+            TL_FORMAT_INTO(days + strlen(days), sizeof days - strlen(days), "%s%d",
                            i > 1 ? ", " : "", (int)day_of(policy, name));
     }
     tl_json_set_str(values, "policy", policy->name);

@@ -40,7 +40,7 @@ static const char *url_of(char out[URL_TEXT], const char *scheme, const char *ty
 
     if (typed[0] == '\0' || strstr(typed, "://") != NULL || strncmp(typed, "maildir:", 8) == 0)
         return typed;
-    (void)snprintf(out, URL_TEXT, "%s%s://%s", scheme, at_once ? "s" : "", typed);
+    TL_FORMAT_INTO(out, URL_TEXT, "%s%s://%s", scheme, at_once ? "s" : "", typed);
     return out;
 }
 
@@ -188,7 +188,7 @@ static void differences_take(const struct tl_settings_check *c, const struct tl_
         if (strcmp(now, was) == 0)
             continue;
         tl_json_set_str(c->change->values, *key, now);
-        (void)snprintf(what + strlen(what), TL_CHANGE_TEXT - strlen(what), "%s%s",
+        TL_FORMAT_INTO(what + strlen(what), TL_CHANGE_TEXT - strlen(what), "%s%s",
                        what[0] != '\0' ? ", " : "Changed: ", noun_of(*key));
     }
 }
@@ -266,7 +266,7 @@ static enum tl_status login_check(const struct tl_settings_check *c, const struc
                             "enter the client secret, which Google needs");
     for (const char *const *key = tl_setting_keys(TL_SETTING_LOGIN); *key != NULL; key++)
         tl_json_set_str(c->change->values, *key, tl_json_get_str(typed, *key));
-    (void)snprintf(c->change->what, TL_CHANGE_TEXT, "Began to sign in to %s as %.150s",
+    TL_FORMAT_INTO(c->change->what, TL_CHANGE_TEXT, "Began to sign in to %s as %.150s",
                    google ? "Google" : "Microsoft 365", tl_json_get_str(typed, "account"));
     return TL_OK;
 }
@@ -279,7 +279,7 @@ static enum tl_status sign_in_check(const struct tl_settings_check *c, struct tl
         return tl_why_field(why, TL_ERR_USAGE, "ended_on",
                             "paste the whole address from the browser's address bar");
     tl_json_set_str(c->change->values, "ended_on", address);
-    (void)snprintf(c->change->what, TL_CHANGE_TEXT, "Sign-in to the mailbox");
+    TL_FORMAT_INTO(c->change->what, TL_CHANGE_TEXT, "Sign-in to the mailbox");
     return TL_OK;
 }
 
@@ -318,7 +318,7 @@ static enum tl_status mode_check(const struct tl_settings_check *c, const struct
     /* Always asked for: the copy may be older than an operator's edit, and `off` must work. */
     tl_json_set_str(c->change->values, "mode", mode);
     tl_json_set_str(c->change->values, "test_address", test ? to : "");
-    (void)snprintf(c->change->what, TL_CHANGE_TEXT, "%s%.150s",
+    TL_FORMAT_INTO(c->change->what, TL_CHANGE_TEXT, "%s%.150s",
                    test   ? "Set sending to test, to "
                    : live ? "Set sending to live"
                           : "Turned sending off",
@@ -334,7 +334,7 @@ static enum tl_status test_check(const struct tl_settings_check *c, const struct
     if (is_empty(asked, "from"))
         return tl_why_set(why, TL_ERR_USAGE, "a test email needs a mail server; set it up first");
     tl_json_set_str(c->change->values, "to", to);
-    (void)snprintf(c->change->what, TL_CHANGE_TEXT, "Test email to %.150s", to);
+    TL_FORMAT_INTO(c->change->what, TL_CHANGE_TEXT, "Test email to %.150s", to);
     return need_address(c, "to", why);
 }
 
@@ -352,7 +352,7 @@ static enum tl_status check_against(const struct tl_settings_check *c, const str
     if (setting == TL_SETTING_TEST_EMAIL)
         return test_check(c, asked, why);
     if (setting == TL_SETTING_COUNT) {
-        (void)snprintf(c->change->what, TL_CHANGE_TEXT, "Counted today's messages");
+        TL_FORMAT_INTO(c->change->what, TL_CHANGE_TEXT, "Counted today's messages");
         return sender_need(asked, why);
     }
     if (setting == TL_SETTING_MAIL) {

@@ -65,7 +65,7 @@ static const struct listed {
 #define FILE_TEXT 80u
 static const char *file_of(char out[FILE_TEXT], const char *language, const struct listed *item)
 {
-    (void)snprintf(out, FILE_TEXT, "%s/%s.txt", language, item->name);
+    TL_FORMAT_INTO(out, FILE_TEXT, "%s/%s.txt", language, item->name);
     return out;
 }
 
@@ -371,10 +371,10 @@ enum tl_status tl_template_check(const struct tl_settings_check *c, struct tl_wh
     t.texts = own_texts(c->records, NULL);
     in_use = tl_json_get_chars(t.texts, t.file);
     if (reset ? in_use != NULL : in_use == NULL || strcmp(in_use, text) != 0)
-        (void)snprintf(c->change->what, TL_CHANGE_TEXT, "%s: %s, in %s",
+        TL_FORMAT_INTO(c->change->what, TL_CHANGE_TEXT, "%s: %s, in %s",
                        reset ? "Restored the standard wording" : "Edited the wording",
                        t.item->title, t.language == TL_SPANISH ? "Spanish" : "English");
-    (void)snprintf(c->change->subject, TL_CHANGE_TEXT, "%s", t.file);
+    TL_FORMAT_INTO(c->change->subject, TL_CHANGE_TEXT, "%s", t.file);
     tl_json_free(t.texts);
     t.texts = own_texts(c->records, t.file);
     trial_sender(&t, c->records);

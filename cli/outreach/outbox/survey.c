@@ -69,7 +69,7 @@ static void set_message(struct tl_outbox_item *item, const struct tl_due *first,
     item->row = tl_json_object();
     tl_hex(id, tl_bytes(first->case_id.b, TL_ID_BYTES));
     tl_json_set_str(item->row, "case", id);
-    (void)snprintf(id + HEX_LEN, sizeof id - HEX_LEN, "-%s",
+    TL_FORMAT_INTO(id + HEX_LEN, sizeof id - HEX_LEN, "-%s",
                    tl_name_of(&tl_action_kind_names, first->kind));
     TL_SET(item->row, TL_STR("id", id), TL_STR("number", first->number),
            TL_INT("debts", (int64_t)item->names));

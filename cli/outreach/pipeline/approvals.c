@@ -63,7 +63,7 @@ static bool is_policy(const struct tl_motion *motion, struct tl_policy *policy, 
     if (tl_record_decode(&tl_body_policy_propose_record, &body, motion->plan) != TL_OK ||
         tl_policy_decode(policy, body.policy) != TL_OK)
         return false;
-    (void)snprintf(about, 100, "%s, version %u", policy->name, (unsigned)policy->version);
+    TL_FORMAT_INTO(about, 100, "%s, version %u", policy->name, (unsigned)policy->version);
     return true;
 }
 
@@ -73,7 +73,7 @@ static bool is_law(const struct tl_motion *motion, char about[100])
 
     if (tl_record_decode(&tl_body_law_propose_record, &body, motion->plan) != TL_OK)
         return false;
-    (void)snprintf(about, 100, "%zu tables", body.tables.len / TL_HASH_BYTES);
+    TL_FORMAT_INTO(about, 100, "%zu tables", body.tables.len / TL_HASH_BYTES);
     return true;
 }
 

@@ -45,7 +45,7 @@ static void make_reference(struct tl_outgoing *o, const struct tl_outgoing_row *
     if (times == 0 && before_restore(o, o->day, 2))
         times = 100u + (uint32_t)(o->restored_s % 9000);
     if (times > 0)
-        (void)snprintf(out + len, TL_GIVEN_REFERENCE - (size_t)len, "%s%u",
+        TL_FORMAT_INTO(out + len, TL_GIVEN_REFERENCE - (size_t)len, "%s%u",
                        tag[0] != '\0' ? "" : "-", (unsigned)times + 1u);
 }
 

@@ -62,14 +62,14 @@ static void name_debt(struct named *named, const struct tl_due *due, int64_t min
     if (len + strlen(number) + strlen(money) + 40u > sizeof named->text)
         named->more++;
     else
-        (void)snprintf(named->text + len, sizeof named->text - len, "%s%s %s %s",
+        TL_FORMAT_INTO(named->text + len, sizeof named->text - len, "%s%s %s %s",
                        len > 0 ? "; " : "", number, money, code);
 }
 
 static void set_named(struct tl_json *row, const char *key, struct named *named)
 {
     if (named->more > 0)
-        (void)snprintf(named->text + strlen(named->text), 32, "; and %zu more", named->more);
+        TL_FORMAT_INTO(named->text + strlen(named->text), 32, "; and %zu more", named->more);
     tl_json_set_str(row, key, named->text);
 }
 

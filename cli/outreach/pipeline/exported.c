@@ -61,7 +61,7 @@ static struct tl_cell step_of(const struct tl_due *due)
 
 static void copy_text(char out[TL_GIVEN_REFERENCE], struct tl_bytes text)
 {
-    (void)snprintf(out, TL_GIVEN_REFERENCE, "%.*s", (int)text.len, (const char *)text.ptr);
+    TL_FORMAT_INTO(out, TL_GIVEN_REFERENCE, "%.*s", (int)text.len, (const char *)text.ptr);
 }
 
 /* ---- references ---- */
@@ -84,7 +84,7 @@ void tl_given_entry_ref(char out[TL_GIVEN_ENTRY_REF], uint64_t leaf, const char 
 {
     const struct tl_civil date = tl_date_to_civil(day);
 
-    (void)snprintf(out, TL_GIVEN_ENTRY_REF, "work-%llu-%04d%02d%02d%.12s", (unsigned long long)leaf,
+    TL_FORMAT_INTO(out, TL_GIVEN_ENTRY_REF, "work-%llu-%04d%02d%02d%.12s", (unsigned long long)leaf,
                    (int)date.year, (int)date.month, (int)date.day, suffix_of(reference));
 }
 

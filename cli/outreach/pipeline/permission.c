@@ -73,13 +73,13 @@ static void name_holds(char *out, size_t cap, uint32_t holds)
 {
     const char *before = ": ";
 
-    (void)snprintf(out, cap, "HO-01: the debt or the debtor is on hold");
+    TL_FORMAT_INTO(out, cap, "HO-01: the debt or the debtor is on hold");
     for (uint8_t hold = 0; hold <= TL_HOLDS; hold++) {
         const size_t len = strlen(out);
 
         if ((holds >> hold & 1u) == 0)
             continue;
-        (void)snprintf(out + len, cap - len, "%s%s", before, tl_hold_word(hold));
+        TL_FORMAT_INTO(out + len, cap - len, "%s%s", before, tl_hold_word(hold));
         before = ", ";
     }
 }
@@ -92,18 +92,18 @@ static void name_cause(char out[TL_PERMISSION_REASON], const struct tl_due *due,
     uint8_t law;
 
     if (!tl_law_find(rule->rule, &law))
-        (void)snprintf(out, TL_PERMISSION_REASON, "%.*s: %.*s", len, id, (int)rule->says.len,
+        TL_FORMAT_INTO(out, TL_PERMISSION_REASON, "%.*s: %.*s", len, id, (int)rule->says.len,
                        (const char *)rule->says.ptr);
     else if (rule->why != TL_BROKEN || law == TL_LAW_JU_01)
-        (void)snprintf(out, TL_PERMISSION_REASON, "%.*s: the rule's row for %s is %s", len, id,
+        TL_FORMAT_INTO(out, TL_PERMISSION_REASON, "%.*s: the rule's row for %s is %s", len, id,
                        due->area[0] != '\0' ? due->area : "the debt's place",
                        rule->why == TL_BROKEN_UNREVIEWED ? "not reviewed" : "missing");
     else if (law == TL_LAW_HO_01)
         name_holds(out, TL_PERMISSION_REASON, due->holds);
     else if (causes[law] != NULL)
-        (void)snprintf(out, TL_PERMISSION_REASON, "%.*s: %s", len, id, causes[law]);
+        TL_FORMAT_INTO(out, TL_PERMISSION_REASON, "%.*s: %s", len, id, causes[law]);
     else
-        (void)snprintf(out, TL_PERMISSION_REASON, "%.*s: it would break the rule \"%.*s\"", len, id,
+        TL_FORMAT_INTO(out, TL_PERMISSION_REASON, "%.*s: it would break the rule \"%.*s\"", len, id,
                        (int)rule->says.len, (const char *)rule->says.ptr);
 }
 

@@ -62,7 +62,7 @@ const char *tl_reason_write(char out[TL_REASON_CODE], const struct tl_reason *re
 {
     const bool held = reason->is == TL_DELAY_HELD;
 
-    (void)snprintf(out, TL_REASON_CODE, "%s%s%s", held ? "" : tl_reasons[reason->is].code,
+    TL_FORMAT_INTO(out, TL_REASON_CODE, "%s%s%s", held ? "" : tl_reasons[reason->is].code,
                    held || reason->about[0] == '\0' ? "" : ":", reason->about);
     return out;
 }

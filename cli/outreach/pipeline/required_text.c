@@ -83,7 +83,7 @@ static void long_date(char out[32], int32_t day)
                                          "September", "October",  "November", "December"};
     const struct tl_civil date = tl_date_to_civil(day);
 
-    (void)snprintf(out, 32, "%s %d, %d", months[date.month - 1], (int)date.day, (int)date.year);
+    TL_FORMAT_INTO(out, 32, "%s %d, %d", months[date.month - 1], (int)date.day, (int)date.year);
 }
 
 struct tl_json *tl_outgoing_creditor(const struct tl_outgoing *o, const struct tl_due *due)

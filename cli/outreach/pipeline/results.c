@@ -240,18 +240,18 @@ static void name_attempt(struct reading *r, char ref[MORE_MAX], const char day_r
     int64_t before = 0;
 
     if (r->said.moment.time_s != 0) {
-        (void)snprintf(ref + len, MORE_MAX - len, "-%05d", (int)(r->said.moment.time_s % 86400));
+        TL_FORMAT_INTO(ref + len, MORE_MAX - len, "-%05d", (int)(r->said.moment.time_s % 86400));
         return;
     }
     if (r->said.when.timed) {
-        (void)snprintf(ref + len, MORE_MAX - len, "-%02d%02d%02d", (int)time->hour,
+        TL_FORMAT_INTO(ref + len, MORE_MAX - len, "-%02d%02d%02d", (int)time->hour,
                        (int)time->minute, (int)time->second);
         return;
     }
     (void)tl_json_number(tl_json_get(r->attempts, ref), &before);
     tl_json_set_int(r->attempts, ref, before + 1);
     if (before > 0)
-        (void)snprintf(ref + len, MORE_MAX - len, "-n%u", (unsigned)before + 1u);
+        TL_FORMAT_INTO(ref + len, MORE_MAX - len, "-n%u", (unsigned)before + 1u);
 }
 
 static enum tl_status ask_case(struct reading *r, const struct step *s, struct tl_case *c)

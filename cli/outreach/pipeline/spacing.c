@@ -25,7 +25,7 @@ static bool key_of(char out[KEY_TEXT], const struct tl_due *due, uint32_t at)
     if (at < due->ties.count)
         tl_hex(out, tl_bytes(due->ties.key[at].b, TL_HASH_BYTES));
     else if (at == 0)
-        (void)snprintf(out, KEY_TEXT, "%u.%u.%s", (unsigned)due->owner, (unsigned)due->debtor,
+        TL_FORMAT_INTO(out, KEY_TEXT, "%u.%u.%s", (unsigned)due->owner, (unsigned)due->debtor,
                        due->customer != NULL ? due->customer : due->number);
     return at == 0 || at < due->ties.count;
 }

@@ -34,7 +34,7 @@ void tl_work_count_text(char out[64], int64_t count, const char *kind)
     for (size_t i = 0; i < TL_COUNT(words); i++)
         if (strcmp(words[i].kind, kind) == 0)
             word = count == 1 ? words[i].one : words[i].several;
-    (void)snprintf(out, 64, "%" PRId64 " %s", count, word);
+    TL_FORMAT_INTO(out, 64, "%" PRId64 " %s", count, word);
 }
 
 void tl_work_currency(char out[12], int64_t currency)
@@ -42,9 +42,9 @@ void tl_work_currency(char out[12], int64_t currency)
     const struct tl_currency *known = tl_currency_numbered(currency);
 
     if (known != NULL)
-        (void)snprintf(out, 12, "%s", known->code);
+        TL_FORMAT_INTO(out, 12, "%s", known->code);
     else
-        (void)snprintf(out, 12, "%03d", (int)(currency % 1000));
+        TL_FORMAT_INTO(out, 12, "%03d", (int)(currency % 1000));
 }
 
 void tl_work_phone(char out[80], const char *phone)

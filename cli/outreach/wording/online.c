@@ -11,7 +11,7 @@
 void tl_debtor_code(char out[TL_DEBTOR_CODE_TEXT], const char *secret)
 {
     TL_CHECK(strlen(secret) == TL_DEBTOR_SECRET_TEXT - 1u);
-    (void)snprintf(out, TL_DEBTOR_CODE_TEXT, "%.4s-%.4s-%.4s-%.4s", secret, secret + 4, secret + 8,
+    TL_FORMAT_INTO(out, TL_DEBTOR_CODE_TEXT, "%.4s-%.4s-%.4s-%.4s", secret, secret + 4, secret + 8,
                    secret + 12);
 }
 

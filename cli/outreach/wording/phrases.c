@@ -145,10 +145,10 @@ bool tl_date_words(char out[TL_DATE_WORDS], const char *date, enum tl_language l
     civil = tl_date_to_civil(day);
     month = tl_phrases[language].months[civil.month - 1];
     if (language == TL_SPANISH)
-        (void)snprintf(out, TL_DATE_WORDS, "%d%s%.*s%s%d", (int)civil.day, of, letters, month, of,
+        TL_FORMAT_INTO(out, TL_DATE_WORDS, "%d%s%.*s%s%d", (int)civil.day, of, letters, month, of,
                        (int)civil.year);
     else
-        (void)snprintf(out, TL_DATE_WORDS, "%.*s %d, %d", letters, month, (int)civil.day,
+        TL_FORMAT_INTO(out, TL_DATE_WORDS, "%.*s %d, %d", letters, month, (int)civil.day,
                        (int)civil.year);
     return true;
 }

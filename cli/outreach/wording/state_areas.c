@@ -16,7 +16,7 @@ enum tl_status tl_area_typed(char out[TL_AREA_TEXT], const char *typed, struct t
     for (size_t i = 0; i < TL_COUNT(city); i++)
         if (tl_word_same(tl_bytes_str(text), tl_bytes_str(city[i])))
             code = &CITY[3];
-    (void)snprintf(out, TL_AREA_TEXT, "US-%s", code != NULL ? code : "");
+    TL_FORMAT_INTO(out, TL_AREA_TEXT, "US-%s", code != NULL ? code : "");
     return code != NULL ? TL_OK
                         : tl_why_field(why, TL_ERR_USAGE, "state",
                                        "enter a US state, such as CA or California, or NYC");
@@ -31,10 +31,10 @@ const char *tl_area_name(char out[TL_AREA_NAME_TEXT], const char *area)
                                                     : NULL;
 
     if (name != NULL || region == NULL) {
-        (void)snprintf(out, TL_AREA_NAME_TEXT, "%s", name != NULL ? name : area);
+        TL_FORMAT_INTO(out, TL_AREA_NAME_TEXT, "%s", name != NULL ? name : area);
         return out;
     }
-    (void)snprintf(out, TL_AREA_NAME_TEXT, "%s", region->names[0]);
+    TL_FORMAT_INTO(out, TL_AREA_NAME_TEXT, "%s", region->names[0]);
     for (char *at = out + 1; *at != '\0'; at++)
         if (at[-1] != ' ' && *at >= 'A' && *at <= 'Z')
             *at = (char)(*at - 'A' + 'a');
@@ -43,7 +43,7 @@ const char *tl_area_name(char out[TL_AREA_NAME_TEXT], const char *area)
 
 bool tl_area_state(char out[TL_AREA_TEXT], const char *area)
 {
-    (void)snprintf(out, TL_AREA_TEXT, "%.5s", area);
+    TL_FORMAT_INTO(out, TL_AREA_TEXT, "%.5s", area);
     return strlen(area) > 5;
 }
 
@@ -59,10 +59,10 @@ void tl_area_of_address(char out[TL_AREA_TEXT], const struct tl_postal_place *pl
     if (country != NULL && strcmp(country, "US") != 0)
         out[0] = '\0';
     else if (code == NULL)
-        (void)snprintf(out, TL_AREA_TEXT, "%s", place->otherwise);
+        TL_FORMAT_INTO(out, TL_AREA_TEXT, "%s", place->otherwise);
     else if (strcmp(code, "NY") == 0 &&
              (zip.by_code != NULL ? zip.new_york_city : strcmp(place->otherwise, CITY) == 0))
-        (void)snprintf(out, TL_AREA_TEXT, CITY);
+        TL_FORMAT_INTO(out, TL_AREA_TEXT, CITY);
     else
-        (void)snprintf(out, TL_AREA_TEXT, "US-%s", code);
+        TL_FORMAT_INTO(out, TL_AREA_TEXT, "US-%s", code);
 }

@@ -225,7 +225,7 @@ static void advise(struct linker *l, const struct tl_advice *advice, struct tl_b
     tl_clues_find(&l->ours, &l->b->all.debts, &advice->line);
     if (!covers(l, &item->line) && l->ours.strong)
         item->rival_advice = true;
-    (void)snprintf(text, size, "%s; %s; %s", item->line.text,
+    TL_FORMAT_INTO(text, size, "%s; %s; %s", item->line.text,
                    l->theirs.payers > 0 ? "" : advice->line.payer, advice->line.text);
     *line = item->line;
     line->text = text;

@@ -18,9 +18,9 @@ const char *tl_bank_account_words(char out[TL_ACCOUNT_WORDS], struct tl_bytes ac
     for (size_t i = 0; i < account.len; i++)
         digits += text[i] >= '0' && text[i] <= '9';
     if (digits >= 4)
-        (void)snprintf(out, TL_ACCOUNT_WORDS, "ending in %.4s", text + account.len - 4);
+        TL_FORMAT_INTO(out, TL_ACCOUNT_WORDS, "ending in %.4s", text + account.len - 4);
     else
-        (void)snprintf(out, TL_ACCOUNT_WORDS, "'%.*s'",
+        TL_FORMAT_INTO(out, TL_ACCOUNT_WORDS, "'%.*s'",
                        (int)(account.len < ACCOUNT_MAX ? account.len : ACCOUNT_MAX), text);
     return out;
 }

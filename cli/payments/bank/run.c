@@ -121,7 +121,7 @@ static enum tl_status lockbox_layout_read(struct tl_bank_run *run, struct tl_why
 
 static const char *heading_name(char out[24], const struct tl_bank_file *file)
 {
-    (void)snprintf(out, 24, "%016" PRIx64, file->heading);
+    TL_FORMAT_INTO(out, 24, "%016" PRIx64, file->heading);
     return out;
 }
 

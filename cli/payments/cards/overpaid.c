@@ -104,7 +104,7 @@ static int64_t left_on(struct tl_card_session *k, const char *name, const char *
 
     if (strncmp(name, TL_CARD_PREFIX, strlen(TL_CARD_PREFIX)) != 0)
         return left;
-    (void)snprintf(id, TL_CARD_ID, "%.20s", name + strlen(TL_CARD_PREFIX));
+    TL_FORMAT_INTO(id, TL_CARD_ID, "%.20s", name + strlen(TL_CARD_PREFIX));
     if (tl_checkout_load(k, id, &checkout)) {
         for (size_t i = 0; i < checkout.course.shares; i++) {
             left = strcmp(TL_ID_TEXT(&checkout.course.share[i].case_id), debt) == 0

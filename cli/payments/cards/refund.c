@@ -25,7 +25,7 @@ static void find(struct tl_card_session *k, const char *begin, char id[TL_CARD_I
     ids = tl_card_session_texts(k, "SELECT id FROM card_checkout WHERE id LIKE ? LIMIT 2",
                                 TL_VALUES(pattern));
     if (tl_json_count(ids) == 1)
-        (void)snprintf(id, TL_CARD_ID, "%s", tl_json_chars(tl_json_at(ids, 0)));
+        TL_FORMAT_INTO(id, TL_CARD_ID, "%s", tl_json_chars(tl_json_at(ids, 0)));
     else if (tl_json_count(ids) == 0)
         tl_card_session_fail(k, TL_ERR_NOT_FOUND, "id", "no card payment has that id");
     else

@@ -140,9 +140,9 @@ static void tl_checkout_ref(char out[TL_ACT_REF], const struct tl_checkout *chec
     for (size_t i = 0; i < entry; i++)
         nth += all[i].share == all[entry].share;
     if (nth == 0)
-        (void)snprintf(out, TL_ACT_REF, TL_CARD_PREFIX "%s", checkout->id);
+        TL_FORMAT_INTO(out, TL_ACT_REF, TL_CARD_PREFIX "%s", checkout->id);
     else
-        (void)snprintf(out, TL_ACT_REF, TL_CARD_PREFIX "%s.%zu", checkout->id, entry);
+        TL_FORMAT_INTO(out, TL_ACT_REF, TL_CARD_PREFIX "%s.%zu", checkout->id, entry);
 }
 
 static void intend(struct tl_card_session *k, const struct tl_checkout *checkout, size_t from)
@@ -256,7 +256,7 @@ static void say(char note[TL_CARD_NOTE], const char *amount, const char *words, 
 {
     const size_t len = strlen(note);
 
-    (void)snprintf(note + len, TL_CARD_NOTE - len, "%s%s%s%s", len > 0 ? "; " : "", amount, words,
+    TL_FORMAT_INTO(note + len, TL_CARD_NOTE - len, "%s%s%s%s", len > 0 ? "; " : "", amount, words,
                    cause);
 }
 

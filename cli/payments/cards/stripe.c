@@ -374,7 +374,7 @@ static enum tl_status take_page(const struct tl_json *list, const struct tl_fact
         else
             ++*unread;
     }
-    (void)snprintf(after, TL_CARD_NAME, "%s", more && last != NULL ? last : "");
+    TL_FORMAT_INTO(after, TL_CARD_NAME, "%s", more && last != NULL ? last : "");
     return status;
 }
 

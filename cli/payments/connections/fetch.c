@@ -24,7 +24,7 @@ struct fetcher {
 
 static const char *key_of(char out[KEY_TEXT], enum tl_books_kind kind, const char *id)
 {
-    (void)snprintf(out, KEY_TEXT, "%d/%s", (int)kind, id);
+    TL_FORMAT_INTO(out, KEY_TEXT, "%d/%s", (int)kind, id);
     return out;
 }
 

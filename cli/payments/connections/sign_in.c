@@ -36,12 +36,12 @@ static enum tl_status show(const struct tl_connection *connection, const char *l
     struct tl_json *row = tl_json_object();
 
     if (link != NULL)
-        (void)snprintf(next, cap,
+        TL_FORMAT_INTO(next, cap,
                        "Open this link, and sign in to %s. Then copy the address that your browser "
                        "ends on, even if that page does not load.\n%s",
                        title, link);
     else
-        (void)snprintf(next, cap,
+        TL_FORMAT_INTO(next, cap,
                        "'%s' is connected to %s in %s. Turn off the reminders that it sends "
                        "itself, or customers get both.",
                        connection->name, company, title);

@@ -16,7 +16,7 @@ static_assert(TL_TURN_ASKED == -2 && TL_TURN_COPY == -3, "ASIDE has these number
 
 static const char *key_of(const struct tl_books_record *record, char out[KEY_TEXT])
 {
-    (void)snprintf(out, KEY_TEXT, "%s%s", record->kind == TL_BOOKS_INVOICE ? CHARGE : "",
+    TL_FORMAT_INTO(out, KEY_TEXT, "%s%s", record->kind == TL_BOOKS_INVOICE ? CHARGE : "",
                    record->id);
     return out;
 }

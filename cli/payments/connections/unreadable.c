@@ -18,7 +18,7 @@
 
 static const char *key_of(char out[KEY_TEXT], const struct tl_books_record *record)
 {
-    (void)snprintf(out, KEY_TEXT, "%s %s", tl_books_kind_word(record->kind), record->id);
+    TL_FORMAT_INTO(out, KEY_TEXT, "%s %s", tl_books_kind_word(record->kind), record->id);
     return out;
 }
 

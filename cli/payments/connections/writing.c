@@ -156,7 +156,7 @@ static void accounts_show(const struct tl_json *accounts, const struct tl_json *
 
         for (size_t kind = 0; kind < TL_OUT_KINDS; kind++)
             if (tl_json_has_str(writing, tl_outbox_kinds[kind], id))
-                (void)snprintf(takes + strlen(takes), sizeof takes - strlen(takes), "%s%s",
+                TL_FORMAT_INTO(takes + strlen(takes), sizeof takes - strlen(takes), "%s%s",
                                takes[0] != '\0' ? ", " : "", kinds[kind]);
         TL_SET(row, TL_STR("id", id), TL_STR("account", tl_json_get_str(account, "name")),
                TL_STR("takes", takes));

@@ -63,11 +63,11 @@ static bool id_in(char out[TL_DEBIT_ID], const char *text, const char *prefix)
     at = id_at(&folded, prefix);
     if (at == NULL)
         return false;
-    (void)snprintf(out, TL_DEBIT_ID, "%.13s", at);
+    TL_FORMAT_INTO(out, TL_DEBIT_ID, "%.13s", at);
     whole = strstr(text, out);
     if (prefix[1] == 'F' && whole != NULL && whole[TL_DEBIT_ID_LENGTH] == '-' &&
         tl_is_digit((uint8_t)whole[TL_DEBIT_ID_LENGTH + 1u]))
-        (void)snprintf(out, TL_DEBIT_ID, "%.15s", whole); /* a file has under ten batches */
+        TL_FORMAT_INTO(out, TL_DEBIT_ID, "%.15s", whole); /* a file has under ten batches */
     return true;
 }
 

@@ -46,7 +46,7 @@ static void code_of(char out[8], const struct tl_bank_line *line)
         if ((at == text || tl_is_one_of((uint8_t)at[-1], " :(")) &&
             strspn(at + 1, "0123456789") == 2 &&
             (at[3] == '\0' || tl_is_one_of((uint8_t)at[3], " :)-,")))
-            (void)snprintf(out, 8, "%.3s", at);
+            TL_FORMAT_INTO(out, 8, "%.3s", at);
 }
 
 static void warn_of(const struct tl_debit_answers *a, const struct tl_debit *debit,

@@ -68,7 +68,7 @@ static int32_t warn_sent(struct tl_action_session *a, const struct tl_act_debt *
 static void take_number(char *out, size_t cap, const char *text, size_t len)
 {
     if (!tl_scheme_number(out, cap, tl_bytes(text, len)) || out[0] == '\0')
-        (void)snprintf(out, cap, "?");
+        TL_FORMAT_INTO(out, cap, "?");
 }
 
 static void take_typed(struct tl_debit_account *account, const struct authorization *z)

@@ -23,7 +23,7 @@ enum { REMITTED, SENT, NOT_SENT };
 
 static const char *key_of(char out[KEY_TEXT], const struct tl_id *case_id, int32_t on)
 {
-    (void)snprintf(out, KEY_TEXT, "%s %d", TL_ID_TEXT(case_id), (int)on);
+    TL_FORMAT_INTO(out, KEY_TEXT, "%s %d", TL_ID_TEXT(case_id), (int)on);
     return out;
 }
 

@@ -234,7 +234,7 @@ static void set_note(struct tl_json *row, const struct tl_list_debt *debt)
     else if (debt->kept_minor != 0)
         TL_COPY(text, debt->item != NULL ? "less its credit memo" : "overpaid; listed as credit");
     if (d->due_moves)
-        (void)snprintf(text + strlen(text), sizeof text - strlen(text), "%sdue %s",
+        TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text), "%sdue %s",
                        text[0] != '\0' ? ", " : "", day);
     tl_json_set_str(row, "note", text);
 }

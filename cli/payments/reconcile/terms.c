@@ -12,7 +12,7 @@
 
 static void text_take(char *out, size_t cap, const struct tl_cell *cell)
 {
-    (void)snprintf(out, cap, "%.*s", (int)cell->bytes.len,
+    TL_FORMAT_INTO(out, cap, "%.*s", (int)cell->bytes.len,
                    cell->bytes.len > 0 ? (const char *)cell->bytes.ptr : "");
 }
 
@@ -227,7 +227,7 @@ void tl_list_jurisdiction(char out[TL_JURISDICTION_TEXT], const struct tl_reconc
 
     if (state != NULL && !as_before &&
         (tl_list_is_american(r, customer->country) || is_plainly_american(r, customer)))
-        (void)snprintf(out, TL_JURISDICTION_TEXT, "US-%.2s%s", state,
+        TL_FORMAT_INTO(out, TL_JURISDICTION_TEXT, "US-%.2s%s", state,
                        in_city && strcmp(state, "NY") == 0 ? "-NY" : "");
     else
         (void)memcpy(out, as_before ? customer->addressed->jurisdiction : r->terms.jurisdiction,

@@ -55,18 +55,18 @@ static bool wait_of(const struct tl_list_debt *debt, char text[TL_HOLD_TEXT])
     else if (blocked && d->change_minor > 0)
         change = "show it as owed again";
     if (change != NULL)
-        (void)snprintf(text, TL_HOLD_TEXT, "the list or the books %s, and %s", change, obstacle);
+        TL_FORMAT_INTO(text, TL_HOLD_TEXT, "the list or the books %s, and %s", change, obstacle);
     else if (d->awaits_return) /* or its return would ask for what the books have credited */
-        (void)snprintf(text, TL_HOLD_TEXT,
+        TL_FORMAT_INTO(text, TL_HOLD_TEXT,
                        "the books have removed a payment without raising the balance, and its "
                        "return is not recorded yet");
     else if (d->falls_short)
-        (void)snprintf(
+        TL_FORMAT_INTO(
             text, TL_HOLD_TEXT,
             "the list or the books fell by another amount than a recent payment, so that may be a "
             "credit, with the payment still to be booked");
     else if (d->lacks_return)
-        (void)snprintf(text, TL_HOLD_TEXT, TL_LIST_LACKS_RETURN);
+        TL_FORMAT_INTO(text, TL_HOLD_TEXT, TL_LIST_LACKS_RETURN);
     return change != NULL || d->awaits_return || d->falls_short || d->lacks_return;
 }
 
@@ -143,7 +143,7 @@ static void holds_follow(const struct wait_search *f)
 
 static const char *run_subject(char out[TL_CONNECTION_SUBJECT], int64_t run)
 {
-    (void)snprintf(out, TL_CONNECTION_SUBJECT, TL_RUN_SUBJECT "%" PRId64, run);
+    TL_FORMAT_INTO(out, TL_CONNECTION_SUBJECT, TL_RUN_SUBJECT "%" PRId64, run);
     return out;
 }
 
@@ -163,7 +163,7 @@ enum tl_status tl_list_waits_keep(const struct tl_reconcile *r, struct tl_why *w
             continue;
         f.held = tl_mem_grow(f.held, &f.cap, f.count + 1u, sizeof *f.held);
         f.held[f.count] = (struct held){*hold->debt, .moving = tl_move_is_hold(hold)};
-        (void)snprintf(f.held[f.count++].subject, TL_CONNECTION_SUBJECT, "%s", hold->subject);
+        TL_FORMAT_INTO(f.held[f.count++].subject, TL_CONNECTION_SUBJECT, "%s", hold->subject);
     }
     for (size_t i = 0; i < r->debts && !any; i++)
         any = wait_of(&r->debt[i], text);

@@ -32,7 +32,7 @@ static uint8_t group_count(struct tl_upload_outcome *o, const struct tl_json *ro
     if (i == TL_OUTCOME_GROUPS || word[0] == '\0')
         return TL_OUTCOME_GROUPS;
     if (i == o->groups)
-        (void)snprintf(o->group[o->groups++].word, sizeof o->group[0].word, "%s", word);
+        TL_FORMAT_INTO(o->group[o->groups++].word, sizeof o->group[0].word, "%s", word);
     o->group[i].rows++;
     return (uint8_t)i;
 }
@@ -246,7 +246,7 @@ struct tl_upload_outcome *tl_upload_outcome_load(const struct tl_json *saved, FI
     for (; o->groups < tl_json_count(groups) && o->groups < TL_OUTCOME_GROUPS; o->groups++) {
         const struct tl_json *group = tl_json_at(groups, o->groups);
 
-        (void)snprintf(o->group[o->groups].word, sizeof o->group[0].word, "%s",
+        TL_FORMAT_INTO(o->group[o->groups].word, sizeof o->group[0].word, "%s",
                        tl_json_get_str(group, "group"));
         o->group[o->groups].rows = (uint64_t)tl_json_get_int(group, "rows");
     }

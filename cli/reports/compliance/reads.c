@@ -46,7 +46,7 @@ static void add(struct query *q, const char *sql)
 {
     const size_t len = strlen(q->sql);
 
-    (void)snprintf(q->sql + len, sizeof q->sql - len, "%s", sql);
+    TL_FORMAT_INTO(q->sql + len, sizeof q->sql - len, "%s", sql);
 }
 
 static void add_with(struct query *q, const char *sql, struct tl_cell cell)

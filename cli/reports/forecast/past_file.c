@@ -156,7 +156,7 @@ static void rows_make(struct rows *rows, const struct tl_invoice_file *file, uin
         if (row->amount_minor < 0 || row->paid < row->issued)
             continue;
         if (key[0] == '\0') {
-            (void)snprintf(rows->nameless[--nameless], NAMELESS_TEXT, "\t%d %" PRId64,
+            TL_FORMAT_INTO(rows->nameless[--nameless], NAMELESS_TEXT, "\t%d %" PRId64,
                            (int)row->issued, row->amount_minor);
             key = rows->nameless[nameless];
         }

@@ -134,11 +134,11 @@ void tl_habits_text(char out[TL_LEARN_TEXT_SIZE], int32_t usual_days, uint32_t p
     const char *verb = payments == 1 ? "paid once," : "usually pays";
 
     if (payments == 0)
-        (void)snprintf(out, TL_LEARN_TEXT_SIZE, "has no payment history yet");
+        TL_FORMAT_INTO(out, TL_LEARN_TEXT_SIZE, "has no payment history yet");
     else if (usual_days == 0)
-        (void)snprintf(out, TL_LEARN_TEXT_SIZE, "%s on the due date", verb);
+        TL_FORMAT_INTO(out, TL_LEARN_TEXT_SIZE, "%s on the due date", verb);
     else
-        (void)snprintf(out, TL_LEARN_TEXT_SIZE, "%s %d day%s %s", verb, abs(usual_days),
+        TL_FORMAT_INTO(out, TL_LEARN_TEXT_SIZE, "%s %d day%s %s", verb, abs(usual_days),
                        abs(usual_days) == 1 ? "" : "s", usual_days > 0 ? "late" : "early");
 }
 

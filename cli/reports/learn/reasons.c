@@ -6,7 +6,7 @@
 
 #include <math.h>
 
-#define SAY(out, ...) ((void)snprintf(out, TL_LEARN_TEXT_SIZE, __VA_ARGS__))
+#define SAY(out, ...) (TL_FORMAT_INTO(out, TL_LEARN_TEXT_SIZE, __VA_ARGS__))
 #define BIT(feature)  (UINT32_C(1) << TL_LEARN_FEATURE_##feature)
 
 static const char *plural(int32_t count)

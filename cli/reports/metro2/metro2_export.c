@@ -208,7 +208,7 @@ static void tell_field(struct tl_metro2_line *line, enum tl_metro2_field field)
     size_t len = strlen(line->changed);
 
     if (strstr(line->changed, name) == NULL && len + strlen(name) + 3u < sizeof line->changed)
-        (void)snprintf(line->changed + len, sizeof line->changed - len, "%s%s", len > 0 ? ", " : "",
+        TL_FORMAT_INTO(line->changed + len, sizeof line->changed - len, "%s%s", len > 0 ? ", " : "",
                        name);
 }
 

@@ -47,7 +47,7 @@ static bool account_number(const struct tl_metro2_export *export, const struct t
         const struct tl_metro2_pair *pair = &export->side->pair[row->first + i];
 
         if (row->kind == TL_METRO2_BASE && pair->field == TL_METRO2_BASE_CONSUMER_ACCOUNT_NUMBER) {
-            (void)snprintf(out, 31, "%.30s", (const char *)pair->text.ptr);
+            TL_FORMAT_INTO(out, 31, "%.30s", (const char *)pair->text.ptr);
             given = true;
         }
     }

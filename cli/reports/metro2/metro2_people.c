@@ -39,7 +39,7 @@ static void miss(struct person *p, struct tl_bytes name)
 {
     size_t len = strlen(p->missing);
 
-    (void)snprintf(p->missing + len, sizeof p->missing - len, "%s\"%.*s\"", len > 0 ? ", " : "",
+    TL_FORMAT_INTO(p->missing + len, sizeof p->missing - len, "%s\"%.*s\"", len > 0 ? ", " : "",
                    (int)name.len, (const char *)name.ptr);
 }
 
@@ -233,7 +233,7 @@ void tl_metro2_purpose(char out[TL_ACCESS_PURPOSE_MAX], int32_t closed_on)
 {
     const struct tl_civil month = tl_date_to_civil(closed_on);
 
-    (void)snprintf(out, TL_ACCESS_PURPOSE_MAX, TL_VAULT_PURPOSE_REPORTING "-%04d%02d",
+    TL_FORMAT_INTO(out, TL_ACCESS_PURPOSE_MAX, TL_VAULT_PURPOSE_REPORTING "-%04d%02d",
                    (int)month.year, (int)month.month);
 }
 

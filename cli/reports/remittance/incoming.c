@@ -16,7 +16,7 @@ struct remittance_reader {
 
 static const char *key_of(char out[KEY_TEXT], const char *agency, int64_t period)
 {
-    (void)snprintf(out, KEY_TEXT, "%u %s", (unsigned)period, agency);
+    TL_FORMAT_INTO(out, KEY_TEXT, "%u %s", (unsigned)period, agency);
     return out;
 }
 

@@ -181,7 +181,7 @@ static enum tl_status take_line(void *host, const struct tl_statement_line *line
 static void statement_key(char out[STATEMENT_KEY], const char *client, int64_t period,
                           int64_t currency, const char *mode)
 {
-    (void)snprintf(out, STATEMENT_KEY, "%.*s %lld %lld %.16s", (int)TL_MEMBER_ID_MAX, client,
+    TL_FORMAT_INTO(out, STATEMENT_KEY, "%.*s %lld %lld %.16s", (int)TL_MEMBER_ID_MAX, client,
                    (long long)period, (long long)currency, mode);
 }
 

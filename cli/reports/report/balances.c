@@ -13,9 +13,9 @@ void tl_balances_member(const struct tl_balances *balances, uint32_t member,
     struct tl_party_name found;
 
     if (tl_party_name(&balances->names, member, &found))
-        (void)snprintf(out, TL_MEMBER_ID_MAX + 1, "%s", found.id);
+        TL_FORMAT_INTO(out, TL_MEMBER_ID_MAX + 1, "%s", found.id);
     else
-        (void)snprintf(out, TL_MEMBER_ID_MAX + 1, "%u", member);
+        TL_FORMAT_INTO(out, TL_MEMBER_ID_MAX + 1, "%u", member);
 }
 
 static bool take_account(void *context, struct tl_bytes key, struct tl_bytes value)

@@ -91,8 +91,8 @@ static void describe(struct book_view_lister *l, const struct tl_db_row *row, si
                   : kind == TL_COLUMN_RATE ? strlen("_bp")
                                            : 0;
 
-    (void)snprintf(l->key[i], NAME_BYTES, "%s", name);
-    (void)snprintf(l->title[i], NAME_BYTES, "%.*s%s", (int)(strlen(name) - unit), name,
+    TL_FORMAT_INTO(l->key[i], NAME_BYTES, "%s", name);
+    TL_FORMAT_INTO(l->title[i], NAME_BYTES, "%.*s%s", (int)(strlen(name) - unit), name,
                    kind == TL_COLUMN_RATE ? " rate" : "");
     for (char *at = strchr(l->title[i], '_'); at != NULL; at = strchr(at, '_'))
         *at = ' ';
@@ -176,7 +176,7 @@ static bool add_view(void *host, const struct tl_db_row *row)
     size_t len = strlen(views->names);
 
     views->found = views->found || tl_bytes_eq(name, tl_bytes_str(views->asked));
-    (void)snprintf(views->names + len, sizeof views->names - len, "%s%.*s", len == 0 ? "" : ", ",
+    TL_FORMAT_INTO(views->names + len, sizeof views->names - len, "%s%.*s", len == 0 ? "" : ", ",
                    (int)name.len, (const char *)name.ptr);
     return true;
 }

@@ -76,7 +76,7 @@ enum tl_status tl_report_named(const char *name, enum tl_report_kind *report, st
             *report = (enum tl_report_kind)i;
             return TL_OK;
         }
-        (void)snprintf(all + len, sizeof all - len, "%s%s", i == 0 ? "" : ", ",
+        TL_FORMAT_INTO(all + len, sizeof all - len, "%s%s", i == 0 ? "" : ", ",
                        reports[i]->info.name);
     }
     return tl_why_field(why, TL_ERR_USAGE, "report", "there is no report '%s': use %s", name, all);

@@ -56,7 +56,7 @@ uint8_t tl_arg_choice(struct tl_target_reader *r, const char *text, const struct
         return value;
     for (size_t i = 0; i < names->count; i++)
         if (names->at[i] != NULL)
-            (void)snprintf(hint + strlen(hint), sizeof hint - strlen(hint), " %s", names->at[i]);
+            TL_FORMAT_INTO(hint + strlen(hint), sizeof hint - strlen(hint), " %s", names->at[i]);
     r->status = TL_ERR_USAGE;
     (void)tl_fail(r->status, hint, "'%s' is not a valid choice", text);
     return 0;

@@ -76,7 +76,7 @@ static void say(struct rules_adoption *a, const char *format, ...)
     va_list args;
 
     if (had > 0)
-        (void)snprintf(text, had + 2u, "%s\n", a->text);
+        TL_FORMAT_INTO(text, had + 2u, "%s\n", a->text);
     va_start(args, format);
     (void)vsnprintf(text + strlen(text), SENTENCE_MAX, format, args);
     va_end(args);

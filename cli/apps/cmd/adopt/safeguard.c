@@ -49,9 +49,9 @@ static enum tl_status settings_read(const char *dir, char key[TL_PATH_MAX],
     tl_fields_path(&fields, backup, "key", &named[0]);
     tl_fields_path(&fields, backup, "folder", &named[1]);
     if (key[0] == '\0' && named[0] != NULL)
-        (void)snprintf(key, TL_PATH_MAX, "%s", named[0]);
+        TL_FORMAT_INTO(key, TL_PATH_MAX, "%s", named[0]);
     if (folder[0] == '\0' && named[1] != NULL)
-        (void)snprintf(folder, TL_PATH_MAX, "%s", named[1]);
+        TL_FORMAT_INTO(folder, TL_PATH_MAX, "%s", named[1]);
     if (fields.status != TL_OK)
         status = tl_why_set(why, fields.status, "%s", fields.why.text);
     tl_fields_close(&fields);

@@ -32,7 +32,7 @@ static void folder_of(char out[TL_PATH_MAX], const char *genesis)
 {
     const char *slash = strrchr(genesis, '/');
 
-    (void)snprintf(out, TL_PATH_MAX, "%.*s.", slash != NULL ? (int)(slash - genesis) + 1 : 0,
+    TL_FORMAT_INTO(out, TL_PATH_MAX, "%.*s.", slash != NULL ? (int)(slash - genesis) + 1 : 0,
                    genesis);
 }
 
@@ -165,7 +165,7 @@ static bool real_folder(char out[TL_PATH_MAX], const char *genesis)
     real = realpath(out, NULL);
     if (real == NULL)
         return false;
-    (void)snprintf(out, TL_PATH_MAX, "%s", real);
+    TL_FORMAT_INTO(out, TL_PATH_MAX, "%s", real);
     free(real);
     return true;
 }

@@ -69,7 +69,7 @@ static char *with_setting(const char *text, const char *url)
         if (strncmp(text, "records:", strlen("records:")) != 0)
             len += (size_t)snprintf(out + len, cap - len, "%.*s\n", (int)line, text);
     }
-    (void)snprintf(out + len, cap - len, "records: \"%s\"\n", url);
+    TL_FORMAT_INTO(out + len, cap - len, "records: \"%s\"\n", url);
     return out;
 }
 

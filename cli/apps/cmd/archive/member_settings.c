@@ -87,7 +87,7 @@ static void take_node(struct walk *w, const struct place *above, const struct tl
     const size_t len = strlen(at.key);
 
     if (node->key.len > 0)
-        (void)snprintf(at.key + len, sizeof at.key - len, "%s%.*s", len > 0 ? "." : "",
+        TL_FORMAT_INTO(at.key + len, sizeof at.key - len, "%s%.*s", len > 0 ? "." : "",
                        (int)node->key.len, (const char *)node->key.ptr);
     if (node->kind == TL_YAML_SCALAR && node->text.len > 0)
         take_value(w, &at, (const char *)node->text.ptr);

@@ -150,13 +150,13 @@ void tl_series_about(struct tl_series *s, char out[TL_SERIES_ABOUT_TEXT])
     char made[TL_MOMENT_TEXT];
 
     if (s->number == 0) {
-        (void)snprintf(out, TL_SERIES_ABOUT_TEXT, "series %s\n", s->secret);
+        TL_FORMAT_INTO(out, TL_SERIES_ABOUT_TEXT, "series %s\n", s->secret);
         return;
     }
     TL_COPY(after, s->id);
     tl_random_hex(s->id, TL_SERIES_ID_TEXT / 2u);
     tl_moment_text(made, s->made_s, 0);
-    (void)snprintf(out, TL_SERIES_ABOUT_TEXT,
+    TL_FORMAT_INTO(out, TL_SERIES_ABOUT_TEXT,
                    "tallystick changes v1\nseries %s\n"
                    "number %" PRId64 "\nid %s\nafter %s\nmade %s\n",
                    s->secret, s->number, s->id, after, made);
@@ -368,7 +368,7 @@ enum tl_status tl_series_add_removals(struct tl_series *s, struct tl_backup_writ
 void tl_series_name(char out[TL_SERIES_NAME_TEXT], const char *member, int64_t sequence,
                     int64_t number)
 {
-    (void)snprintf(out, TL_SERIES_NAME_TEXT, "%s-%" PRId64 "-%06" PRId64 TL_SERIES_ENDING, member,
+    TL_FORMAT_INTO(out, TL_SERIES_NAME_TEXT, "%s-%" PRId64 "-%06" PRId64 TL_SERIES_ENDING, member,
                    sequence, number);
 }
 
@@ -392,5 +392,5 @@ void tl_about_line(char *out, size_t cap, const char *about, const char *word)
 
     TL_FORMAT(start, "\n%s ", word);
     at = strstr(about, start) != NULL ? strstr(about, start) + strlen(start) : "";
-    (void)snprintf(out, cap, "%.*s", (int)strcspn(at, "\n"), at);
+    TL_FORMAT_INTO(out, cap, "%.*s", (int)strcspn(at, "\n"), at);
 }

@@ -377,7 +377,7 @@ static enum tl_status name(struct tl_blame_verdict *out, const struct tl_epoch *
                        (int)member.id.len, (const char *)member.id.ptr);
             continue;
         }
-        (void)snprintf(out->member[out->count], sizeof out->member[0], "%.*s", (int)member.id.len,
+        TL_FORMAT_INTO(out->member[out->count], sizeof out->member[0], "%.*s", (int)member.id.len,
                        (const char *)member.id.ptr);
         out->count++;
     }

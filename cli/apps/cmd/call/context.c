@@ -26,10 +26,10 @@ void tl_context_places(struct tl_context_places *places)
 
     own[0] = '\0';
     if (config != NULL && config[0] == '/') /* the standard: a relative one is none */
-        (void)snprintf(own, TL_PATH_MAX, "%s/tallystick", config);
+        TL_FORMAT_INTO(own, TL_PATH_MAX, "%s/tallystick", config);
     else if (home != NULL && home[0] == '/')
-        (void)snprintf(own, TL_PATH_MAX, "%s/.config/tallystick", home);
-    (void)snprintf(places->folder[TL_CONTEXT_MACHINE], TL_PATH_MAX, "%s", MACHINE);
+        TL_FORMAT_INTO(own, TL_PATH_MAX, "%s/.config/tallystick", home);
+    TL_FORMAT_INTO(places->folder[TL_CONTEXT_MACHINE], TL_PATH_MAX, "%s", MACHINE);
 }
 
 bool tl_context_name_ok(const char *name)
@@ -126,7 +126,7 @@ enum tl_status tl_context_of_dir(struct tl_context *context, const char *name, c
     if (status == TL_OK) {
         node = snprintf(context->value[TL_CONTEXT_NODE], TL_PATH_MAX, "ipc://%s",
                         config->api_socket.text);
-        (void)snprintf(context->value[TL_CONTEXT_GENESIS], TL_PATH_MAX, "%s", config->genesis.text);
+        TL_FORMAT_INTO(context->value[TL_CONTEXT_GENESIS], TL_PATH_MAX, "%s", config->genesis.text);
     }
     tl_mem_free(config);
     if (status == TL_OK &&
@@ -204,7 +204,7 @@ enum tl_status tl_context_chosen(char name[TL_CONTEXT_NAME_MAX + 1],
         return status;
     file.text[strcspn(file.text, "\r\n")] = '\0';
     if (tl_context_name_ok(file.text))
-        (void)snprintf(name, TL_CONTEXT_NAME_MAX + 1u, "%s", file.text);
+        TL_FORMAT_INTO(name, TL_CONTEXT_NAME_MAX + 1u, "%s", file.text);
     else
         status = tl_why_set(why, TL_ERR_ENCODING, "%s: not a context's name", path);
     tl_file_bytes_free(&file);

@@ -82,7 +82,7 @@ static const char *id_short(char out[ID_BYTES], const char *text)
         return text;
     if (strspn(text, "0") == ID_DIGITS)
         return "";
-    (void)snprintf(out, ID_BYTES, "%.*s" TL_SHORT_ID_MARK, (int)TL_SHORT_ID_DIGITS, text);
+    TL_FORMAT_INTO(out, ID_BYTES, "%.*s" TL_SHORT_ID_MARK, (int)TL_SHORT_ID_DIGITS, text);
     return out;
 }
 

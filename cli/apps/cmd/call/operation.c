@@ -39,7 +39,7 @@ static void name_value(char out[32], const struct tl_param *param, const char *n
         name = "file";
     else if (strcmp(name, "case") == 0)
         name = "number";
-    (void)snprintf(out, 32, "%s", name);
+    TL_FORMAT_INTO(out, 32, "%s", name);
     for (; *out != '\0'; out++)
         *out = (char)toupper((unsigned char)*out);
 }
@@ -57,17 +57,17 @@ static void describe(char *out, size_t cap, const struct tl_param *param)
 {
     const char *before = " (";
 
-    (void)snprintf(out, cap, "%s", param->about);
+    TL_FORMAT_INTO(out, cap, "%s", param->about);
     if (param->kind != TL_PARAM_WORD)
         return;
     for (size_t i = 0; i < tl_param_words(param); i++) {
         if (tl_param_word(param, i) == NULL)
             continue;
-        (void)snprintf(out + strlen(out), cap - strlen(out), "%s%s", before,
+        TL_FORMAT_INTO(out + strlen(out), cap - strlen(out), "%s%s", before,
                        tl_param_word(param, i));
         before = ", ";
     }
-    (void)snprintf(out + strlen(out), cap - strlen(out), ")");
+    TL_FORMAT_INTO(out + strlen(out), cap - strlen(out), ")");
 }
 
 static void add_param(struct tl_derived_options *all, const struct tl_param *param,

@@ -73,6 +73,6 @@ enum tl_status tl_demo_contexts_save(const struct tl_demo *demo, const char *run
     for (uint32_t i = 0; i < TL_DEMO_MEMBERS && status == TL_OK; i++)
         status = save(&places, tried, &demo->node[i], why);
     if (status == TL_OK)
-        (void)snprintf(prefix, TL_DEMO_PREFIX_TEXT, "%s", tried);
+        TL_FORMAT_INTO(prefix, TL_DEMO_PREFIX_TEXT, "%s", tried);
     return status;
 }

@@ -61,7 +61,7 @@ static void quarantine_name(char *out, size_t cap, const char *file)
     base = base != NULL ? base + 1 : file;
     len = without(base, strlen(base), ".gz");
     len = without(base, len, ".csv");
-    (void)snprintf(out, cap, "%.*s.quarantine.csv", (int)len, base);
+    TL_FORMAT_INTO(out, cap, "%.*s.quarantine.csv", (int)len, base);
 }
 
 /* Without --json the output is the mapping itself, byte for byte, to redirect into a file. */

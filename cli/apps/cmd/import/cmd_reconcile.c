@@ -70,7 +70,7 @@ static void answer_add(struct reconcile_query *a, const char *key, const char *v
 
     a->answers = tl_mem_grow(a->answers, &a->cap,
                              len + strlen(key) + (value != NULL ? strlen(value) : 0) + 5u, 1);
-    (void)snprintf(a->answers + len, a->cap - len, "%s%s%s\n", key, value != NULL ? " = " : "",
+    TL_FORMAT_INTO(a->answers + len, a->cap - len, "%s%s%s\n", key, value != NULL ? " = " : "",
                    value != NULL ? value : "");
     a->request.answers = a->answers;
 }
@@ -125,7 +125,7 @@ static enum tl_status unanswered(const struct tl_reconcile_question *question, s
     else
         TL_FORMAT(hint, "add --%s with one of", question->key);
     for (size_t i = 0; i < question->count; i++)
-        (void)snprintf(hint + strlen(hint), sizeof hint - strlen(hint), "%s %s", i == 0 ? ":" : ",",
+        TL_FORMAT_INTO(hint + strlen(hint), sizeof hint - strlen(hint), "%s %s", i == 0 ? ":" : ",",
                        question->choice[i].value);
     return tl_failed(why, TL_ERR_USAGE, hint, "%s", question->text);
 }

@@ -48,7 +48,7 @@ static const char *marker_text(char out[MARKER_TEXT], const struct tl_arrival *a
     char pin[2u * TL_JOIN_PIN_BYTES + 1u];
 
     tl_hex(pin, tl_bytes(a->code.pin, sizeof a->code.pin));
-    (void)snprintf(out, MARKER_TEXT, "%s %s\n", pin, a->code.member);
+    TL_FORMAT_INTO(out, MARKER_TEXT, "%s %s\n", pin, a->code.member);
     return out;
 }
 

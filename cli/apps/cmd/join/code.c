@@ -38,7 +38,7 @@ void tl_join_code_text(char out[TL_JOIN_CODE_TEXT], const struct tl_join_code *c
 
     tl_hex(secret, tl_bytes(code->secret, sizeof code->secret));
     tl_hex(pin, tl_bytes(code->pin, sizeof code->pin));
-    (void)snprintf(out, TL_JOIN_CODE_TEXT, SCHEME "%s/%s/%s%s", code->contact, code->member, secret,
+    TL_FORMAT_INTO(out, TL_JOIN_CODE_TEXT, SCHEME "%s/%s/%s%s", code->contact, code->member, secret,
                    pin);
 }
 

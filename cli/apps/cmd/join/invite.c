@@ -103,7 +103,7 @@ static enum tl_status address_read(struct invite_drafter *d, char address[TL_ADD
     const char *given = typed(d, "address");
     const bool alone = tl_roster_is_alone(d->roster);
 
-    (void)snprintf(address, TL_ADDRESS_MAX + 1u, "%.*s", (int)d->self.address.len,
+    TL_FORMAT_INTO(address, TL_ADDRESS_MAX + 1u, "%.*s", (int)d->self.address.len,
                    (const char *)d->self.address.ptr);
     if (given[0] == '\0' && alone && tl_reach_is_loopback(address))
         return tl_why_field(d->why, TL_ERR_USAGE, "address",
@@ -118,7 +118,7 @@ static enum tl_status address_read(struct invite_drafter *d, char address[TL_ADD
     if (!tl_join_address_ok(given))
         return tl_why_field(d->why, TL_ERR_USAGE, "address",
                             "enter a host and a port, such as ledger.example.com:7001");
-    (void)snprintf(address, TL_ADDRESS_MAX + 1u, "%s", given);
+    TL_FORMAT_INTO(address, TL_ADDRESS_MAX + 1u, "%s", given);
     tl_json_set_str(d->admission, "own_address", address);
     return TL_OK;
 }

@@ -31,11 +31,11 @@ static void terms_set(struct tl_json *row, const struct tl_json *admission)
                   tl_json_get_int(admission, "share"), commission,
                   strchr(commission, '%') != NULL ? "" : "%");
     if (tl_json_get(admission, "own_address") != NULL)
-        (void)snprintf(text + strlen(text), sizeof text - strlen(text),
+        TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text),
                        " Your node's address becomes %.128s.",
                        tl_json_get_str(admission, "own_address"));
     if (tl_json_get(admission, "utc_offset_min") != NULL)
-        (void)snprintf(
+        TL_FORMAT_INTO(
             text + strlen(text), sizeof text - strlen(text),
             " The ledger's days will end at midnight UTC%s.",
             tl_utc_offset_text(offset, (int32_t)tl_json_get_int(admission, "utc_offset_min")));
@@ -52,14 +52,14 @@ static void progress_text(char text[TEXT], const struct tl_roster *roster,
     const bool has_place = tl_roster_place(roster, name, NULL) != TL_NO_PLACE;
 
     if (tl_json_has_str(admission, "state", TL_ADMISSION_INVITED))
-        (void)snprintf(text, TEXT, "The invitation is not used yet. It expires on %s (UTC).",
+        TL_FORMAT_INTO(text, TEXT, "The invitation is not used yet. It expires on %s (UTC).",
                        TL_DATE((int32_t)(tl_json_get_int(admission, "expires_s") / TL_DAY_S)));
     else if (candidate != NULL)
-        (void)snprintf(text, TEXT, "%s has %u of the %u approvals that it needs.",
+        TL_FORMAT_INTO(text, TEXT, "%s has %u of the %u approvals that it needs.",
                        has_place ? "Its vote" : "It", (unsigned)tl_popcount32(candidate->approvals),
                        (unsigned)roster->now.genesis.quorum);
     else
-        (void)snprintf(text, TEXT, "%s",
+        TL_FORMAT_INTO(text, TEXT, "%s",
                        has_place ? "It is admitted, and gets its vote once its machine has caught "
                                    "up. The ledger runs without it until then."
                                  : "You have approved it.");
@@ -73,7 +73,7 @@ static void end_text(char text[TEXT], const struct tl_roster *roster,
     const bool reads = place != TL_NO_PLACE && !tl_roster_has_voted(roster, place) &&
                        (roster->now.removed >> place & 1u) == 0;
 
-    (void)snprintf(text, TEXT, "%s%s", outcome[0] != '\0' ? outcome : "It has expired.",
+    TL_FORMAT_INTO(text, TEXT, "%s%s", outcome[0] != '\0' ? outcome : "It has expired.",
                    reads ? " It has no vote, but can read the ledger until it is removed." : "");
 }
 
@@ -116,7 +116,7 @@ static struct tl_json *candidate_row(const struct tl_roster *roster,
     text[0] = '\0';
     for (uint32_t i = 0; tl_genesis_member(&roster->now.genesis, i, &member); i++)
         if ((candidate->approvals >> i & 1u) != 0)
-            (void)snprintf(text + strlen(text), sizeof text - strlen(text), "%s%.*s",
+            TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text), "%s%.*s",
                            text[0] != '\0' ? ", " : "", (int)member.id.len,
                            (const char *)member.id.ptr);
     tl_json_set_str(row, "approved_by", text);

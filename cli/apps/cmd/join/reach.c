@@ -103,7 +103,7 @@ static void first_key_add(char **text, const char *key)
     const size_t size = strlen(*text) + strlen(key) + 8u;
     char *longer = tl_mem_new(size, 1);
 
-    (void)snprintf(longer, size, "%s%s%s: \"\"\n", *text, **text != '\0' ? "\n" : "", key);
+    TL_FORMAT_INTO(longer, size, "%s%s%s: \"\"\n", *text, **text != '\0' ? "\n" : "", key);
     tl_mem_free(*text);
     *text = longer;
 }

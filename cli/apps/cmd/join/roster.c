@@ -188,7 +188,7 @@ void tl_roster_quorum_text(char out[TL_ROSTER_QUORUM_TEXT], const struct tl_rost
     char failures[TL_GENESIS_FAILURES_TEXT];
 
     tl_genesis_failures(voters + 1u, quorum, failures, sizeof failures);
-    (void)snprintf(out, TL_ROSTER_QUORUM_TEXT,
+    TL_FORMAT_INTO(out, TL_ROSTER_QUORUM_TEXT,
                    "Every record will need %u of %u members, instead of %u of %u. From then on %s. "
                    "It gets its vote only once its machine runs and has caught up.",
                    (unsigned)quorum, (unsigned)voters + 1u, (unsigned)roster->now.genesis.quorum,

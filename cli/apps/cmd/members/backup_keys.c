@@ -53,7 +53,7 @@ void tl_backup_keys_line(char out[TL_BACKUP_KEYS_LINE], const char *dir)
             digest_of(&member, tl_bytes(genesis.bytes.text, genesis.bytes.len));
 
         tl_hex(hex, tl_bytes(digest.b, sizeof digest.b));
-        (void)snprintf(out, TL_BACKUP_KEYS_LINE, "keys %s\n", hex);
+        TL_FORMAT_INTO(out, TL_BACKUP_KEYS_LINE, "keys %s\n", hex);
     }
     tl_genesis_file_free(&genesis);
     tl_mem_free(arena.base);

@@ -289,14 +289,14 @@ void tl_genesis_withstands(uint32_t n, uint32_t q, char *out, size_t cap)
     uint32_t both = away < cheat ? away : cheat;
 
     if (n <= 1)
-        (void)snprintf(out, cap, "nothing: no other member has a copy, so back it up");
+        TL_FORMAT_INTO(out, cap, "nothing: no other member has a copy, so back it up");
     else if (away == 0)
-        (void)snprintf(out, cap, "the loss of a copy; for it to go on nobody may fail or cheat");
+        TL_FORMAT_INTO(out, cap, "the loss of a copy; for it to go on nobody may fail or cheat");
     else if (both == 0)
-        (void)snprintf(out, cap, "%u of %u members that fail%s, but nobody who cheats", away, n,
+        TL_FORMAT_INTO(out, cap, "%u of %u members that fail%s, but nobody who cheats", away, n,
                        away == 1 ? "s" : "");
     else
-        (void)snprintf(out, cap, "%u of %u members that fail%s or cheat%s", both, n,
+        TL_FORMAT_INTO(out, cap, "%u of %u members that fail%s or cheat%s", both, n,
                        both == 1 ? "s" : "", both == 1 ? "s" : "");
 }
 
@@ -315,18 +315,18 @@ void tl_genesis_failures(uint32_t n, uint32_t q, char *out, size_t cap)
         TL_FORMAT(dishonest, "%u dishonest member%s cannot change the history", cheat,
                   plural(cheat));
     if (n <= 1)
-        (void)snprintf(out, cap,
+        TL_FORMAT_INTO(out, cap,
                        "the ledger stops while its one voting member is stopped, a lost machine "
                        "loses everything since the last backup, and no other member can stop a "
                        "dishonest one");
     else if (away == 0)
-        (void)snprintf(out, cap,
+        TL_FORMAT_INTO(out, cap,
                        "the ledger waits while any of its %u voting members is stopped, a lost "
                        "machine must be restored from its backup or the ledger ends, and a "
                        "dishonest member can halt the ledger but not change its history",
                        n);
     else
-        (void)snprintf(out, cap,
+        TL_FORMAT_INTO(out, cap,
                        "the ledger goes on while %u of its %u voting members %s stopped, a lost "
                        "machine catches up after its backup is restored, and %s",
                        away, n, away == 1 ? "is" : "are", dishonest);

@@ -12,7 +12,7 @@
 
 static void copy(char *out, size_t cap, struct tl_bytes text)
 {
-    (void)snprintf(out, cap, "%.*s", (int)text.len, text.len > 0 ? (const char *)text.ptr : "");
+    TL_FORMAT_INTO(out, cap, "%.*s", (int)text.len, text.len > 0 ? (const char *)text.ptr : "");
 }
 
 static void take_programs(struct tl_programs *programs, struct tl_list list)

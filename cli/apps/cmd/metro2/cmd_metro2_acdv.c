@@ -19,7 +19,7 @@
 /* With a terminator, cut to fit. */
 static void copy_text(char *out, size_t cap, struct tl_bytes text)
 {
-    (void)snprintf(out, cap, "%.*s", (int)text.len, (const char *)text.ptr);
+    TL_FORMAT_INTO(out, cap, "%.*s", (int)text.len, (const char *)text.ptr);
 }
 
 /* ---- open requests ----------------------------------------------------- */

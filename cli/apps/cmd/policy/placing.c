@@ -144,7 +144,7 @@ static void say(struct policy_placement *p, const char *format, ...)
     (void)vsnprintf(sentence, sizeof sentence, format, args);
     va_end(args);
     if (had + strlen(sentence) + 2u <= TL_PLACING_TEXT)
-        (void)snprintf(p->said + had, TL_PLACING_TEXT - had, "%s%s", had > 0 ? " " : "", sentence);
+        TL_FORMAT_INTO(p->said + had, TL_PLACING_TEXT - had, "%s%s", had > 0 ? " " : "", sentence);
 }
 
 static bool agree(void *host, const struct tl_json *versions)

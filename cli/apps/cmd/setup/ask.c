@@ -25,7 +25,7 @@ static int policies_list(const char *folder, char name[POLICIES_MAX][NAME_MAX_SH
         const char *end = strstr(item->d_name, ".yaml");
 
         if (end != NULL && end[5] == '\0' && end - item->d_name < NAME_MAX_SHOWN)
-            (void)snprintf(name[count++], NAME_MAX_SHOWN, "%.*s", (int)(end - item->d_name),
+            TL_FORMAT_INTO(name[count++], NAME_MAX_SHOWN, "%.*s", (int)(end - item->d_name),
                            item->d_name);
     }
     if (open_dir != NULL)
@@ -66,7 +66,7 @@ bool tl_ask_policy(char *answer, size_t cap)
     while (tl_ask_line("Enter a number, or the path of your own policy:", answer, cap)) {
         number = strtol(answer, &end, 10);
         if (*answer != '\0' && *end == '\0' && number >= 1 && number <= count)
-            (void)snprintf(answer, cap, "%s", name[number - 1]);
+            TL_FORMAT_INTO(answer, cap, "%s", name[number - 1]);
         if (*answer != '\0' && (tl_examples_policy(folder, answer) || tl_file_exists(answer)))
             return true;
     }

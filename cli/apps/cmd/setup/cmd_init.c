@@ -279,11 +279,11 @@ static void start_text(const struct init_builder *m, char *out, size_t cap)
     const char *given = tl_opt_value(&m->call->args, "dir");
 
     if (m->runs)
-        (void)snprintf(out, cap, "systemctl start tallyd@%s", m->member);
+        TL_FORMAT_INTO(out, cap, "systemctl start tallyd@%s", m->member);
     else if (m->owner.other)
-        (void)snprintf(out, cap, "runuser -u %s -- tallyd %s", TL_SYSTEM_USER, m->dir);
+        TL_FORMAT_INTO(out, cap, "runuser -u %s -- tallyd %s", TL_SYSTEM_USER, m->dir);
     else
-        (void)snprintf(out, cap, "%s %s", program_typed(m->first.tallyd),
+        TL_FORMAT_INTO(out, cap, "%s %s", program_typed(m->first.tallyd),
                        given != NULL ? given : m->member);
 }
 

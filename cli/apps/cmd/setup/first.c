@@ -125,7 +125,7 @@ enum tl_status tl_free_address(uint32_t first, char *out, size_t cap, struct tl_
         if (held >= 0)
             (void)close(held);
         if (is_free) {
-            (void)snprintf(out, cap, "127.0.0.1:%u", port);
+            TL_FORMAT_INTO(out, cap, "127.0.0.1:%u", port);
             return TL_OK;
         }
     }

@@ -89,12 +89,12 @@ static void last_words(const char *dir, char out[512])
     char line[512];
     FILE *log = tl_path_join(path, sizeof path, dir, "tallyd.log") ? fopen(path, "r") : NULL;
 
-    (void)snprintf(out, 512, "its log is empty");
+    TL_FORMAT_INTO(out, 512, "its log is empty");
     while (log != NULL && fgets(line, sizeof line, log) != NULL) {
         const char *words = strstr(line, "Z ");
 
         line[strcspn(line, "\n")] = '\0';
-        (void)snprintf(out, 512, "%s", words != NULL ? words + 2 : line);
+        TL_FORMAT_INTO(out, 512, "%s", words != NULL ? words + 2 : line);
     }
     if (log != NULL)
         (void)fclose(log);

@@ -215,7 +215,7 @@ enum tl_status tl_site_name_read(char out[TL_SITE_NAME_TEXT], const char *typed,
     char *colon;
     bool sound = len < TL_SITE_NAME_TEXT;
 
-    (void)snprintf(out, TL_SITE_NAME_TEXT, "%.*s", (int)(len - (len > 0 && name[len - 1u] == '/')),
+    TL_FORMAT_INTO(out, TL_SITE_NAME_TEXT, "%.*s", (int)(len - (len > 0 && name[len - 1u] == '/')),
                    name);
     for (char *at = out; *at != '\0'; at++)
         *at = (char)(*at >= 'A' && *at <= 'Z' ? *at - 'A' + 'a' : *at);

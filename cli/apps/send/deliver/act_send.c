@@ -236,7 +236,7 @@ static void describe(const struct tl_send_settings *settings)
     char ways[80] = "";
 
     for (uint32_t i = 0; i < rules->reminder_count; i++)
-        (void)snprintf(ways + strlen(ways), sizeof ways - strlen(ways), "%s%s",
+        TL_FORMAT_INTO(ways + strlen(ways), sizeof ways - strlen(ways), "%s%s",
                        i > 0 ? ", else by " : "by ", tl_ways[rules->reminders[i]].word);
     tl_note("The settings and templates are valid.");
     tl_note("Reminders go out %s.", ways[0] != '\0' ? ways : "by no channel");

@@ -51,7 +51,7 @@ static bool add_invoice(struct attacher *a, struct tl_office *office, const char
 
 static void name_pdf(char out[80], const char *number)
 {
-    (void)snprintf(out, 80, "%.70s.pdf",
+    TL_FORMAT_INTO(out, 80, "%.70s.pdf",
                    number[0] != '\0' && strlen(number) <= 70 ? number : "invoice");
     for (char *at = out; (at = strpbrk(at, "/\\:*?\"<>|")) != NULL;)
         *at = '-';

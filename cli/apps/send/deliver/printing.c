@@ -40,7 +40,7 @@ void tl_office_note(struct tl_office *office, const char *note)
     const size_t len = strlen(office->note);
 
     if (strstr(office->note, note) == NULL)
-        (void)snprintf(office->note + len, sizeof office->note - len, "%s%s", len > 0 ? "; " : "",
+        TL_FORMAT_INTO(office->note + len, sizeof office->note - len, "%s%s", len > 0 ? "; " : "",
                        note);
 }
 

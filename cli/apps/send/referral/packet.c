@@ -239,7 +239,7 @@ static struct tl_json *printable(const char *text)
             copy[len++] = *text;
     while (*text != '\0' && len > 0 && (unsigned char)copy[len - 1u] >= 0x80u)
         len--;
-    (void)snprintf(copy + len, sizeof copy - len, "%s", *text != '\0' ? "…" : "");
+    TL_FORMAT_INTO(copy + len, sizeof copy - len, "%s", *text != '\0' ? "…" : "");
     return tl_json_str(copy);
 }
 

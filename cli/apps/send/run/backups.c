@@ -27,9 +27,9 @@ void tl_backup_defaults_fill(struct tl_run_plan *plan, const char *dir)
     if (!plan->backup.on)
         return;
     if (tl_begins_with(dir, machine))
-        (void)snprintf(folder, TL_PATH_MAX, TL_MACHINE_BACKUPS "/%s", dir + strlen(machine));
+        TL_FORMAT_INTO(folder, TL_PATH_MAX, TL_MACHINE_BACKUPS "/%s", dir + strlen(machine));
     if (folder[0] == '\0' || !tl_file_exists(folder))
-        (void)snprintf(folder, TL_PATH_MAX, "%s/backups", dir);
+        TL_FORMAT_INTO(folder, TL_PATH_MAX, "%s/backups", dir);
     TL_FORMAT(plan->backup.usual_key, "%s/" TL_BACKUP_KEY_FILE, dir);
     if (plan->backup.folder == nullptr)
         plan->backup.folder = folder;
@@ -187,7 +187,7 @@ void tl_backup_make(const struct tl_round *round, bool prune, char file[TL_PATH_
     if (prune)
         tl_run_word(&words, "--keep=%u", plan->backup.keep);
     result = tl_round_call(round, &words, TL_RUN_NO_ROWS);
-    (void)snprintf(file, TL_PATH_MAX, "%s", tl_json_get_str(result->child.result, "file"));
+    TL_FORMAT_INTO(file, TL_PATH_MAX, "%s", tl_json_get_str(result->child.result, "file"));
     if (!tl_result_is_whole(result))
         tl_round_failed(round, TL_JOB_BACKUP, "cannot make the backup", result);
     else if (result->child.code != 0)

@@ -112,7 +112,7 @@ static void read_pipe(struct watch *w, size_t which)
     else if (len > 0 && which == 0)
         tl_rows_feed(&w->rows, tl_bytes(piece, (size_t)len));
     else if (len > 0)
-        (void)snprintf(w->child->warnings + had, TL_CHILD_WARNINGS - had, "%.*s", (int)len, piece);
+        TL_FORMAT_INTO(w->child->warnings + had, TL_CHILD_WARNINGS - had, "%.*s", (int)len, piece);
 }
 
 /* False: nothing came in that time. */

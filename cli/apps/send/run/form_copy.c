@@ -34,7 +34,7 @@ static struct tl_json *list_text(const struct tl_yaml_node *list)
         len += at->text.len + 2u;
     text = tl_mem_new(len, 1);
     for (const struct tl_yaml_node *at = list->first; at != NULL; at = at->next)
-        (void)snprintf(text + strlen(text), len - strlen(text), "%s%s",
+        TL_FORMAT_INTO(text + strlen(text), len - strlen(text), "%s%s",
                        at != list->first ? ", " : "",
                        at->text.len > 0 ? (const char *)at->text.ptr : "");
     kept = tl_json_str(text);

@@ -14,7 +14,7 @@
 const char *tl_metro2_path(char out[TL_PATH_MAX], const struct tl_round *round, const char *below,
                            int64_t month, const char *ending)
 {
-    (void)snprintf(out, TL_PATH_MAX, "%s/metro2%s/%04d-%02d.txt%s", round->plan->out, below,
+    TL_FORMAT_INTO(out, TL_PATH_MAX, "%s/metro2%s/%04d-%02d.txt%s", round->plan->out, below,
                    (int)(month / 12), (int)(month % 12) + 1, ending);
     return out;
 }
@@ -23,7 +23,7 @@ const char *tl_metro2_path(char out[TL_PATH_MAX], const struct tl_round *round, 
 
 static const char *summary_name(char out[NAME_TEXT], int64_t month)
 {
-    (void)snprintf(out, NAME_TEXT, TL_COPY_METRO2 " %04d%02d", (int)(month / 12),
+    TL_FORMAT_INTO(out, NAME_TEXT, TL_COPY_METRO2 " %04d%02d", (int)(month / 12),
                    (int)(month % 12) + 1);
     return out;
 }

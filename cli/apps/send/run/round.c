@@ -248,19 +248,19 @@ void tl_result_cause(char *out, size_t cap, const struct tl_run_result *result)
 
     switch (child->end) {
     case TL_CHILD_EXITED:
-        (void)snprintf(out, cap, "%s (exit status %d)", meaning_of(child->code), child->code);
+        TL_FORMAT_INTO(out, cap, "%s (exit status %d)", meaning_of(child->code), child->code);
         break;
     case TL_CHILD_CRASHED:
-        (void)snprintf(out, cap, "the command crashed with signal %d", child->code);
+        TL_FORMAT_INTO(out, cap, "the command crashed with signal %d", child->code);
         break;
     case TL_CHILD_TOO_SLOW:
-        (void)snprintf(out, cap, "the command took longer than 'limit_minutes' allows");
+        TL_FORMAT_INTO(out, cap, "the command took longer than 'limit_minutes' allows");
         break;
     case TL_CHILD_INTERRUPTED:
-        (void)snprintf(out, cap, "the command was interrupted");
+        TL_FORMAT_INTO(out, cap, "the command was interrupted");
         break;
     case TL_CHILD_NOT_STARTED:
-        (void)snprintf(out, cap, "cannot start the program 'tally': %s", strerror(child->code));
+        TL_FORMAT_INTO(out, cap, "cannot start the program 'tally': %s", strerror(child->code));
         break;
     }
 }

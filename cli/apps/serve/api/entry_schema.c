@@ -113,7 +113,7 @@ static const char *schema_name(char out[NAME_TEXT], const char *name, const char
     for (const char *at = name; *at != '\0' && len < NAME_TEXT / 2u; at++)
         if (*at != '_')
             out[len++] = (char)(at == name || at[-1] == '_' ? toupper(*at) : tolower(*at));
-    (void)snprintf(out + len, NAME_TEXT - len, "%s", ending);
+    TL_FORMAT_INTO(out + len, NAME_TEXT - len, "%s", ending);
     return out;
 }
 

@@ -124,7 +124,7 @@ static struct tl_json *link_to(const char *target, const char *cursor)
             len += (size_t)snprintf(link + len, cap - len, "%.*s&", (int)pair, at);
         at += pair;
     }
-    (void)snprintf(link + len, cap - len, "cursor=%s", cursor);
+    TL_FORMAT_INTO(link + len, cap - len, "cursor=%s", cursor);
     value = tl_json_str(link);
     tl_mem_free(link);
     return value;

@@ -71,7 +71,7 @@ static const char *type_name(char out[NAME_TEXT], const char *name, const char *
     for (const char *at = name; *at != '\0' && len < NAME_TEXT / 2u; at++)
         if (isalnum((unsigned char)*at))
             out[len++] = (char)(at == name || !isalnum((unsigned char)at[-1]) ? toupper(*at) : *at);
-    (void)snprintf(out + len, NAME_TEXT - len, "%s", ending);
+    TL_FORMAT_INTO(out + len, NAME_TEXT - len, "%s", ending);
     return out;
 }
 

@@ -22,7 +22,7 @@ static bool read_key(const char *header, char key[KEY_BYTES_MAX + 1u])
     for (size_t i = 0; i < len; i++)
         if (header[i] < ' ' || header[i] > '~')
             return false;
-    (void)snprintf(key, KEY_BYTES_MAX + 1u, "%.*s", (int)len, header);
+    TL_FORMAT_INTO(key, KEY_BYTES_MAX + 1u, "%.*s", (int)len, header);
     return len >= 1 && len <= KEY_BYTES_MAX;
 }
 

@@ -92,7 +92,7 @@ bool tl_api_route(struct tl_api_request *r)
             r->route = &routes[i];
             return fits(r->route, r->target.path, r->args);
         }
-        (void)snprintf(allowed + len, sizeof allowed - len, "%s%s", len > 0 ? ", " : "",
+        TL_FORMAT_INTO(allowed + len, sizeof allowed - len, "%s%s", len > 0 ? ", " : "",
                        routes[i].method);
     }
     if (allowed[0] == '\0')

@@ -129,7 +129,7 @@ static char *creditors_customer_of(const struct tl_stand_ins *all, const char *t
         return NULL;
     cap = strlen(text) + strlen(key) + 1u;
     both = tl_mem_new(cap, 1);
-    (void)snprintf(both, cap, "%.*s%s", (int)(rest - text), text, key);
+    TL_FORMAT_INTO(both, cap, "%.*s%s", (int)(rest - text), text, key);
     tl_mem_free(key);
     return both;
 }

@@ -56,7 +56,7 @@ const char *tl_axis_label(char out[TL_AXIS_LABEL], const struct tl_axis *axis, i
         tenths /= 1000;
     if (fmod(tenths, 10) != 0)
         TL_FORMAT(fraction, ".%c", '0' + (int)fmod(tenths, 10));
-    (void)snprintf(out, TL_AXIS_LABEL, "%s%.8s%.0f%s%s%.8s", n < 0 ? "-" : "",
+    TL_FORMAT_INTO(out, TL_AXIS_LABEL, "%s%.8s%.0f%s%s%.8s", n < 0 ? "-" : "",
                    unit->before != NULL ? unit->before : "", floor(tenths / 10), fraction,
                    scales[scale], unit->after != NULL ? unit->after : "");
     return out;

@@ -30,7 +30,7 @@ static const char *number(char out[NUMBER_TEXT], double value)
 {
     const unsigned hundredths = (unsigned)lround(fmax(value, 0) * 100);
 
-    (void)snprintf(out, NUMBER_TEXT, "%u.%02u", hundredths / 100u, hundredths % 100u);
+    TL_FORMAT_INTO(out, NUMBER_TEXT, "%u.%02u", hundredths / 100u, hundredths % 100u);
     return out;
 }
 

@@ -224,7 +224,7 @@ static void answer(const struct event_query *a)
     char types[sizeof "&type=" + TYPES_MAX * (TYPE_MAX + 1u)] = "";
 
     TL_EACH_ITEM (type, a->types)
-        (void)snprintf(types + strlen(types), sizeof types - strlen(types), "%s%s",
+        TL_FORMAT_INTO(types + strlen(types), sizeof types - strlen(types), "%s%s",
                        types[0] == '\0' ? "&type=" : ",", tl_json_chars(type));
     text[len] = '\n'; /* for a terminal */
     tl_api_send(a->r, 200, tl_op_events.media, text, len + 1u);

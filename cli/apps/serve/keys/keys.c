@@ -122,7 +122,7 @@ static const char *key_path_of(const struct tl_keys *keys, const struct tl_token
 
     if (folder_end == NULL || name == NULL || tl_file_exists(token->key_path))
         return token->key_path;
-    (void)snprintf(beside, TL_PATH_MAX, "%.*s%s", (int)(folder_end - own), own, name);
+    TL_FORMAT_INTO(beside, TL_PATH_MAX, "%.*s%s", (int)(folder_end - own), own, name);
     return tl_file_exists(beside) ? beside : token->key_path;
 }
 

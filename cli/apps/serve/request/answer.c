@@ -149,7 +149,7 @@ static const char *reason_in(char room[TL_WHY_MAX], const struct tl_json *result
     const char *says = first_text(rules, NULL, "says");
 
     if (says != NULL) {
-        (void)snprintf(room, TL_WHY_MAX, "this breaks a rule, which says: %s", says);
+        TL_FORMAT_INTO(room, TL_WHY_MAX, "this breaks a rule, which says: %s", says);
         return room;
     }
     if (reason == NULL)

@@ -366,7 +366,7 @@ static void go_to_review(struct choice *c)
     char visit[2u * VISIT_BYTES + 1u];
 
     for (size_t i = 0, len = 0; i < c->shares.count; i++, len = strlen(shares))
-        (void)snprintf(shares + len, sizeof shares - len, "%s%.*s-%" PRId64, i > 0 ? "." : "",
+        TL_FORMAT_INTO(shares + len, sizeof shares - len, "%s%.*s-%" PRId64, i > 0 ? "." : "",
                        (int)SHORT_HEX, hex_of(c->chosen[i]), c->shares.item[i].amount_minor);
     tl_random_hex(visit, VISIT_BYTES);
     tl_page_go(c->page, "/pay/review?%s%s%s%sshares=%s&visit=%s", named != NULL ? "debt=" : "",
@@ -431,7 +431,7 @@ static const char *key_of(char key[KEY_TEXT], struct tl_page *page, const char *
 
     if (visit == NULL)
         return NULL;
-    (void)snprintf(key, KEY_TEXT, "visit %.32s %u %s", visit,
+    TL_FORMAT_INTO(key, KEY_TEXT, "visit %.32s %u %s", visit,
                    (unsigned)tl_portal_visitor(page)->debtor, language);
     return key;
 }

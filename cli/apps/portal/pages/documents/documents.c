@@ -186,7 +186,7 @@ static void name_file(char out[64], const struct tl_json *row)
 {
     const char *ending = strrchr(tl_json_get_str(row, "name"), '.');
 
-    (void)snprintf(out, 64, "%.20s-%" PRId64 "%s", kind_of(row), number_of(row),
+    TL_FORMAT_INTO(out, 64, "%.20s-%" PRId64 "%s", kind_of(row), number_of(row),
                    ending != NULL && strlen(ending) <= 5 ? ending : "");
 }
 

@@ -107,7 +107,7 @@ static const char *birth_date(struct tl_page *page, char out[11])
 
     if (year < 1900 || year > 2199 || month < 1 || month > 12 || day < 1 || day > 31)
         return NULL;
-    (void)snprintf(out, 11, "%04d-%02d-%02d", (int)year, (int)month, (int)day);
+    TL_FORMAT_INTO(out, 11, "%04d-%02d-%02d", (int)year, (int)month, (int)day);
     return tl_date_parse(tl_bytes_str(out), &date) ? out : NULL;
 }
 

@@ -84,7 +84,7 @@ static bool next_field(const char **list, char name[TL_RIGHTS_FIELD], bool *requ
     *required = **list == '*';
     *list += *required;
     len = strcspn(*list, " ");
-    (void)snprintf(name, TL_RIGHTS_FIELD, "%.*s", (int)len, *list);
+    TL_FORMAT_INTO(name, TL_RIGHTS_FIELD, "%.*s", (int)len, *list);
     *list += len + ((*list)[len] == ' ');
     return len > 0;
 }
@@ -230,7 +230,7 @@ static void read_words(struct reader *r, struct tl_rights_reading *out)
             strlen(text) > (labels[i][1][0] == '\0' ? TL_TYPED_WORDS_MAX : LINE_BYTES))
             fail(r, "long");
         else if (text != NULL)
-            (void)snprintf(out->words + len, sizeof out->words - len, "%s%s%s", len > 0 ? "\n" : "",
+            TL_FORMAT_INTO(out->words + len, sizeof out->words - len, "%s%s%s", len > 0 ? "\n" : "",
                            labels[i][1], text);
     }
     out->request.words = out->words[0] != '\0' ? out->words : NULL;

@@ -106,7 +106,7 @@ static void set_wording(struct step *s, bool withdraws)
     for (size_t i = 0; i < tl_json_count(wording); i++) {
         const size_t len = strlen(s->wording);
 
-        (void)snprintf(s->wording + len, sizeof s->wording - len, "%s%s", i > 0 ? "\n" : "",
+        TL_FORMAT_INTO(s->wording + len, sizeof s->wording - len, "%s%s", i > 0 ? "\n" : "",
                        tl_json_chars(tl_json_at(wording, i)));
     }
     s->reading.request.wording = wording != NULL ? s->wording : NULL;

@@ -86,7 +86,7 @@ static void choose_fields(struct many *m)
     char without[400] = "";
 
     for (const struct tl_param *p = m->action->operation->params; p->name != NULL; p++)
-        (void)snprintf(without + strlen(without), sizeof without - strlen(without), "%s ", p->name);
+        TL_FORMAT_INTO(without + strlen(without), sizeof without - strlen(without), "%s ", p->name);
     (void)tl_form_fields(&m->fields, m->action->operation, m->action->fields, without);
 }
 

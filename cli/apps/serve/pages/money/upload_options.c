@@ -86,7 +86,7 @@ void tl_money_layout_find(char out[128], const char *layout, const char *key)
 
         if (strncmp(line, key, strlen(key)) == 0 && strncmp(line + strlen(key), " = ", 3) == 0 &&
             len < 128u)
-            (void)snprintf(out, 128, "%.*s", (int)(len - strlen(key) - 3u),
+            TL_FORMAT_INTO(out, 128, "%.*s", (int)(len - strlen(key) - 3u),
                            line + strlen(key) + 3u);
         line += len;
     }

@@ -22,7 +22,7 @@ struct tl_json *tl_declared_typed(struct tl_page *page, const struct tl_setting_
     if (field->kind != TL_ENTER_CHOICES)
         return tl_json_str(tl_page_exact(page, name));
     for (size_t i = 0; i < tl_json_count(ticked); i++)
-        (void)snprintf(list + strlen(list), sizeof list - strlen(list), "%s%s", i > 0 ? ", " : "",
+        TL_FORMAT_INTO(list + strlen(list), sizeof list - strlen(list), "%s%s", i > 0 ? ", " : "",
                        tl_json_chars(tl_json_at(ticked, i)));
     return tl_json_str(list);
 }

@@ -105,7 +105,7 @@ static struct tl_json *values_of(struct tl_page *page)
     char ids[AGENCIES_TEXT] = "";
 
     for (size_t i = 0; i < tl_json_count(ticked); i++)
-        (void)snprintf(ids + strlen(ids), sizeof ids - strlen(ids), "%s%s", i > 0 ? "," : "",
+        TL_FORMAT_INTO(ids + strlen(ids), sizeof ids - strlen(ids), "%s%s", i > 0 ? "," : "",
                        tl_json_chars(tl_json_at(ticked, i)));
     tl_json_set_str(values, "agencies", ids);
     return values;

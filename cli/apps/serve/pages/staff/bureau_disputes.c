@@ -72,7 +72,7 @@ static enum tl_status reduction_read(char out[24], const char *typed, struct tl_
 
     if (typed != NULL && tl_amount_typed(typed, TL_USD, &minor, NULL) != TL_OK)
         return tl_why_field(why, TL_ERR_USAGE, "reduction", "enter an amount, such as 25.00");
-    (void)snprintf(out, 24, "%" PRId64, minor);
+    TL_FORMAT_INTO(out, 24, "%" PRId64, minor);
     return TL_OK;
 }
 

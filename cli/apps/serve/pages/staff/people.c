@@ -135,7 +135,7 @@ const char *tl_page_own_url(const struct tl_page *page, char *room)
 {
     const char *origin = page->ask->header(page->ask, "Origin");
 
-    (void)snprintf(room, TL_STAFF_URL_TEXT, "%s://%s",
+    TL_FORMAT_INTO(room, TL_STAFF_URL_TEXT, "%s://%s",
                    origin != NULL && strncmp(origin, "https://", 8) == 0 ? "https" : "http",
                    page->ask->header(page->ask, "Host"));
     return room;

@@ -69,7 +69,7 @@ static void leave(struct tl_page *page)
              page, tl_staff_link_find(page->ws, secret, &(struct tl_staff_member){0}, &why), &why)))
         return;
     tl_random_hex(a.cookie, SEED_BYTES);
-    (void)snprintf(a.cookie + SEED_LEN, TL_SESSION_TEXT, "%s", secret != NULL ? secret : "");
+    TL_FORMAT_INTO(a.cookie + SEED_LEN, TL_SESSION_TEXT, "%s", secret != NULL ? secret : "");
     status = tl_openid_link(&a.sign_in, &link, &why);
     if (status == TL_OK) {
         set_cookie(page, &a, LIFE_S);

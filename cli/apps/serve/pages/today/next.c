@@ -7,7 +7,7 @@
 
 static const char *collector_of(char out[COLLECTOR_TEXT], const struct tl_page *page)
 {
-    (void)snprintf(out, COLLECTOR_TEXT, "staff %" PRId64, page->me.id);
+    TL_FORMAT_INTO(out, COLLECTOR_TEXT, "staff %" PRId64, page->me.id);
     return out;
 }
 
