@@ -296,7 +296,8 @@ static void a_reply_about_a_bankruptcy_holds_whoever_may_be_its_writer(void **)
     invoice(2, .name = "Jo North", .street = "9 Elm Street");
     invoice(3, .name = "Maria Garcia", .street = "4 Oak Road");
     load();
-    reply(find(pass(0, ""), "to", "ap1"), "We have filed for bankruptcy.", NULL);
+    /* The two may be one person, so only one of them gets today's message. */
+    reply(only(unless(pass(0, ""), "to", "ap3")), "We have filed for bankruptcy.", NULL);
     (void)pass(ANY_EXIT, "");
     held = list(where(tally("automation --each"), "cause", "reply_warns"), "case");
     has(held, text(tally("case show INV-1"), "id"), text(tally("case show INV-2"), "id"));
