@@ -75,11 +75,7 @@ const char *tl_line_after(const char *at)
 
 void tl_bytes_copy(char *out, size_t cap, struct tl_bytes text)
 {
-    size_t len = text.len < cap ? text.len : cap - 1u;
-
-    if (len > 0)
-        memcpy(out, text.ptr, len);
-    out[len] = '\0';
+    TL_FORMAT_INTO(out, cap, "%.*s", (int)text.len, text.len > 0 ? (const char *)text.ptr : "");
 }
 
 int64_t tl_within(int64_t amount, int64_t most)

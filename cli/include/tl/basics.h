@@ -18,20 +18,44 @@
      0 * sizeof(char[1 - 2 * __builtin_types_compatible_p(typeof(array), typeof(&(array)[0]))]))
 #define TL_COUNT(array) (sizeof(array) / sizeof(array)[0])
 
+/* ---- writing text, which is never cut unnoticed ---- */
+
+/* These declare `char *name`, a text of any length that is freed at the end of its block.
+ * tl_text_set replaces it and tl_text_add extends it, and their arguments may include the text. */
+#define TL_TEXT(name, ...)  TL_SCOPED char *name = tl_text_print(__VA_ARGS__)
+#define TL_EMPTY_TEXT(name) TL_SCOPED char *name = tl_text_copy("")
+#define TL_SCOPED           [[gnu::cleanup(tl_text_end)]]
+TL_PRINTF(2, 3) void tl_text_set(char **text, const char *format, ...);
+TL_PRINTF(2, 3) void tl_text_add(char **text, const char *format, ...);
+void tl_text_end(char **text);
+/* The caller frees the result with tl_mem_free, or keeps it in a TL_SCOPED variable. */
+TL_PRINTF(1, 2) char *tl_text_print(const char *format, ...);
+TL_PRINTF(1, 0) char *tl_text_print_list(const char *format, va_list arguments);
+
 /* These write a text that must fit: into an array of char, or into `cap` bytes at `out`.  One that
  * does not fit is our bug, and stops a build with TL_VERIFY.  So check the length of outside text
- * first, or use a text that grows. */
+ * first, or use a text that grows.  TL_FORMAT_MORE writes after what `out` already holds. */
 #define TL_FORMAT(array, ...)         TL_FORMAT_INTO(array, TL_ARRAY_BYTES(array), __VA_ARGS__)
 #define TL_COPY(array, text)          TL_FORMAT(array, "%s", text)
 #define TL_FORMAT_INTO(out, cap, ...) tl_format_at(__FILE__, __LINE__, out, cap, __VA_ARGS__)
+#define TL_FORMAT_MORE(out, cap, ...)                                                              \
+    TL_FORMAT_INTO((out) + strlen(out), (cap)-strlen(out), __VA_ARGS__)
 TL_PRINTF(5, 6)
 void tl_format_at(const char *file, int line, char *out, size_t cap, const char *format, ...);
 
+/* These write an outside text if it fits.  If not, they leave the buffer empty and give false. */
+#define TL_FITS(array, ...) tl_fits(array, TL_ARRAY_BYTES(array), __VA_ARGS__)
+TL_PRINTF(3, 4) bool tl_fits(char *out, size_t cap, const char *format, ...);
+
 /* These write a text that people only read, such as a message that quotes their input.  If it does
- * not fit, it ends with "..." after a whole character. */
+ * not fit, it ends with "..." after a whole character.  TL_BRIEF gives such a text of at most
+ * `most` bytes, which lives until the end of its block. */
 #define TL_SHORTEN(array, ...) tl_shorten(array, TL_ARRAY_BYTES(array), __VA_ARGS__)
+#define TL_BRIEF(most, text)   tl_brief((char[(most) + 1]){0}, (most) + 1, text)
 TL_PRINTF(3, 4) void tl_shorten(char *out, size_t cap, const char *format, ...);
+TL_PRINTF(3, 4) void tl_shorten_more(char *out, size_t cap, const char *format, ...);
 TL_PRINTF(3, 0) void tl_shorten_list(char *out, size_t cap, const char *format, va_list arguments);
+const char *tl_brief(char *out, size_t cap, const char *text);
 
 #define TL_DAY_S 86400
 
@@ -100,7 +124,7 @@ char *tl_text_copy(const char *text);
 const char *tl_after_prefix(const char *text, const char *start);
 /* The next line, or the terminator. */
 const char *tl_line_after(const char *at);
-/* Writes a text with its terminator, cut to `cap`. */
+/* Writes a text with its terminator.  It must fit, as with TL_FORMAT_INTO. */
 void tl_bytes_copy(char *out, size_t cap, struct tl_bytes text);
 /* The nearest amount from 0 to `most`. */
 int64_t tl_within(int64_t amount, int64_t most);
