@@ -113,6 +113,11 @@ static int run(const struct tl_cmd *cmd, int argc, char *const *argv)
     if (tl_opt_given(&call.args, "json"))
         call.out.format = TL_OUT_JSON;
     tl_say_hints(cmd->hints);
+    /* An operation checks its own arguments. */
+    if (cmd->act != NULL &&
+        (tl_cmd_words(&call, cmd->takes.least, cmd->takes.most, cmd->takes.what) != TL_OK ||
+         tl_opt_check_dates(&call.args) != TL_OK))
+        return tl_status_exit(TL_ERR_USAGE);
     return call_command(cmd, &call);
 }
 

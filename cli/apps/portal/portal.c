@@ -190,12 +190,11 @@ static enum tl_status renew(struct portal *p, struct tl_why *why)
 enum tl_status tl_portal_act(struct tl_call *call, struct tl_why *why)
 {
     struct portal p = {.settings = tl_mem_new(1, sizeof *p.settings)};
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status;
 
     p.watch.config = &p.config;
     tl_process_prepare();
-    if (status == TL_OK)
-        status = start(&p, call, why);
+    status = start(&p, call, why);
     while (status == TL_OK && !tl_process_signal_came())
         if (p.follows && tl_portal_watch_look(&p.watch))
             status = renew(&p, why);
@@ -210,10 +209,8 @@ enum tl_status tl_portal_link_act(struct tl_call *call, struct tl_why *why)
     struct tl_debtor_invite_request request = {.case_name.name = call->args.word[0],
                                                .revoke = tl_opt_given(&call->args, "revoke")};
     int64_t debtor = 0;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "an invoice or account number");
+    enum tl_status status = tl_opt_number(&call->args, "debtor", 0, &debtor);
 
-    if (status == TL_OK)
-        status = tl_opt_number(&call->args, "debtor", 0, &debtor);
     if (status == TL_OK)
         status = tl_workspace_identity(call->ws, why);
     if (status == TL_OK)

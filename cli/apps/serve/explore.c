@@ -84,10 +84,8 @@ enum tl_status tl_explore_act(struct tl_call *call, struct tl_why *why)
     struct tl_why fault = {0};
     struct tl_casebook *book;
     enum tl_status verdict;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "an export of a ledger");
+    enum tl_status status = read_settings(&settings, call, why);
 
-    if (status == TL_OK)
-        status = read_settings(&settings, call, why);
     if (status != TL_OK)
         return status;
     verdict = tl_call_read_ledger(call, call->args.word[0], &fault);

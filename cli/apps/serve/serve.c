@@ -152,15 +152,14 @@ static enum tl_status print_document(const struct tl_call *call, struct tl_json 
 enum tl_status tl_serve_act(struct tl_call *call, struct tl_why *why)
 {
     struct server s = {.http = NULL};
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status;
 
-    if (status == TL_OK && tl_opt_given(&call->args, "openapi"))
+    if (tl_opt_given(&call->args, "openapi"))
         return print_document(call, tl_openapi_new(false));
-    if (status == TL_OK && tl_opt_given(&call->args, "pages"))
+    if (tl_opt_given(&call->args, "pages"))
         return print_document(call, tl_pages_describe());
     tl_process_prepare();
-    if (status == TL_OK)
-        status = start(&s, call, why);
+    status = start(&s, call, why);
     if (status == TL_OK)
         tl_process_await_signal();
     stop(&s);

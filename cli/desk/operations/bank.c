@@ -61,13 +61,12 @@ static enum tl_status assign(struct tl_workspace *ws, const struct tl_arguments 
                              struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_bank_target targets[TARGETS_MAX];
-    const char *fee = tl_in_text(in, "fee_minor");
     const struct tl_bank_assign_request request = {
         .entry = tl_in_text(in, "entry"),
         .candidate = (uint32_t)tl_in_number(in, "candidate"),
         .targets = targets,
         .target_count = tl_json_count(tl_in(in, "targets")),
-        .fee = {fee, fee == NULL ? tl_in_number(in, "fee_minor") : 0},
+        .fee = tl_in_amount_named(in, "fee_minor"),
         .rate = tl_in_text(in, "rate"),
         .currency = tl_in_text(in, "currency"),
         .rest_aside = tl_in_flag(in, "rest_aside"),
@@ -79,9 +78,11 @@ static enum tl_status assign(struct tl_workspace *ws, const struct tl_arguments 
 
     for (size_t i = 0; i < request.target_count; i++) {
         const struct tl_arguments one = {.args = tl_json_at(tl_in(in, "targets"), i)};
+        const struct tl_amount amount = tl_in_amount(&one);
 
         targets[i] = (struct tl_bank_target){.name = tl_in_text(&one, "number"),
-                                             .amount_minor = tl_in_amount(&one).minor};
+                                             .amount = amount.text,
+                                             .amount_minor = amount.minor};
     }
     return tl_bank_assign(ws, &request, sink, why);
 }

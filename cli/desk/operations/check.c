@@ -16,7 +16,7 @@ struct operation_check {
     const char *top;              /* the parameter that they are part of, or NULL */
     struct tl_why *why;
     enum tl_status status;
-    bool typed; /* as in struct tl_arguments; never inside an object */
+    bool typed; /* as in struct tl_arguments */
 };
 
 static enum tl_status must_be(const struct operation_check *c, const struct tl_param *param,
@@ -142,7 +142,9 @@ static enum tl_status check_object(const struct operation_check *c, const struct
         return must_be(c, param, "an object");
     if (param->kind == TL_PARAM_OBJECT)
         return check_members(
-            (struct operation_check){.param = param->members, .top = c->top, .why = c->why}, value);
+            (struct operation_check){
+                .param = param->members, .top = c->top, .why = c->why, .typed = c->typed},
+            value);
     TL_EACH_MEMBER (member, value)
         if (inner.status == TL_OK)
             inner.status = check_value(&inner, inner.param, member.value);

@@ -141,7 +141,7 @@ struct tl_amount tl_in_amount(const struct tl_arguments *in)
 
 struct tl_case_name tl_in_case(const struct tl_arguments *in)
 {
-    return (struct tl_case_name){.name = tl_in_text(in, "case")};
+    return (struct tl_case_name){tl_in_text(in, "case"), in->map};
 }
 
 struct tl_amount tl_in_amount_named(const struct tl_arguments *in, const char *name)

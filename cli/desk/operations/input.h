@@ -96,6 +96,12 @@ extern const struct tl_shape tl_done_shape;
 TL_MUST_USE enum tl_status tl_op_done(enum tl_status status, struct tl_sink *sink,
                                       struct tl_why *why);
 
+/* The same for a decision about messages, which it first puts on the ledger.  The decision is safe
+ * in the member's records, so a node that is down only gives a warning.  Verdict: TL_ERR_PARTIAL,
+ * the ledger denied or flagged a message's result. */
+TL_MUST_USE enum tl_status tl_op_recorded(struct tl_workspace *ws, enum tl_status status,
+                                          struct tl_sink *sink, struct tl_why *why);
+
 /* Of "case" or "customer", "currency", "date", "ref" and "not_personal". */
 struct tl_target tl_in_target(const struct tl_arguments *in);
 struct tl_amount tl_in_amount(const struct tl_arguments *in);

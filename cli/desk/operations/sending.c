@@ -1,8 +1,10 @@
 /* Describes the switch of sending, its log, its stop list, and what staff settle in it. */
 #include "input.h"
 
+#include "base/tell.h"
 #include "result/emit.h"
 #include "workspace/find_case.h"
+#include "workspace/inside.h"
 
 #include "tl/consumer.h"
 #include "tl/messages.h"
@@ -18,6 +20,24 @@ enum tl_status tl_op_done(enum tl_status status, struct tl_sink *sink, struct tl
         return status;
     row = TL_OBJECT(TL_BOOL("done", true));
     return tl_emit(sink, &tl_done_shape, &row, why);
+}
+
+enum tl_status tl_op_recorded(struct tl_workspace *ws, enum tl_status status, struct tl_sink *sink,
+                              struct tl_why *why)
+{
+    struct tl_why cause = {0};
+    enum tl_status recorded;
+
+    if (status != TL_OK)
+        return status;
+    recorded = tl_messages_record(ws, &cause);
+    if (recorded == TL_ERR_PARTIAL)
+        tl_warn(tl_workspace_listener(ws), cause.field, "%s", cause.text);
+    else if (recorded != TL_OK)
+        tl_warn(tl_workspace_listener(ws), NULL,
+                "the ledger gets this with the sender's next pass: %s", cause.text);
+    status = tl_op_done(TL_OK, sink, why);
+    return status == TL_OK && recorded == TL_ERR_PARTIAL ? recorded : status;
 }
 
 static const struct tl_param switch_params[] = {
@@ -46,14 +66,16 @@ const struct tl_operation tl_op_send_waiting = {
 
 static const struct tl_param log_params[] = {
     TL_PARAM("case", TL_CASE_ABOUT, TEXT, .max = TL_NAME_MAX, .field = "name"),
-    TL_PARAM("since", "the first day; default: today, unless a case is given", DAY),
+    TL_PARAM("since", "the first day; default: today, unless a case or state is given", DAY),
+    TL_PARAM("state", "only messages in this state, such as unclear or bounced", TEXT, .max = 20),
     TL_PURPOSE_PARAM(true), TL_PARAM_END};
 
 static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_message_filter filter = {.case_name = tl_in_case(in),
-                                             .since = tl_in_day(in, "since")};
+                                             .since = tl_in_day(in, "since"),
+                                             .state = tl_in_text(in, "state")};
 
     return tl_message_log(ws, &filter, sink, why);
 }
@@ -85,8 +107,10 @@ static const struct tl_param resolve_params[] = {
 static enum tl_status resolve(struct tl_workspace *ws, const struct tl_arguments *in,
                               struct tl_sink *sink, struct tl_why *why)
 {
-    return tl_op_done(
-        tl_message_resolve(ws, tl_in_text(in, "message"), tl_in_flag(in, "sent"), why), sink, why);
+    const bool sent = tl_in_flag(in, "sent");
+    const enum tl_status status = tl_message_resolve(ws, tl_in_text(in, "message"), sent, why);
+
+    return sent ? tl_op_recorded(ws, status, sink, why) : tl_op_done(status, sink, why);
 }
 
 const struct tl_operation tl_op_message_resolve = {
@@ -112,7 +136,7 @@ const struct tl_operation tl_op_reply_done = {
 static enum tl_status stop(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
-    return tl_op_done(tl_address_stop(ws, tl_in_text(in, "address"), true, why), sink, why);
+    return tl_op_recorded(ws, tl_address_stop(ws, tl_in_text(in, "address"), true, why), sink, why);
 }
 
 const struct tl_operation tl_op_address_stop = {

@@ -65,8 +65,9 @@ struct tl_arguments {
      * optional. */
     struct tl_day today;
     const char *ref;
-    bool typed;  /* by a person, so an amount may be text, to be read in the debt's currency */
-    bool either; /* "case" may also be a customer's number */
+    bool typed;      /* by a person, so an amount may be text, to be read in the debt's currency */
+    bool either;     /* "case" may also be a customer's number */
+    const char *map; /* optional: the path of a mapping that turns "case" into an id */
     enum tl_doubts doubts;
     bool by_program;            /* it came through the API */
     struct tl_json *candidates; /* optional: an array for the choices that a refusal offers */

@@ -5,7 +5,6 @@
 
 #include "tl/operations.h"
 
-static const struct tl_opt no_options[] = {TL_OPT_END};
 static const struct tl_opt node_only[] = {TL_OPT_TO, TL_OPT_END};
 
 const struct tl_cmd tl_automation_commands[] = {
@@ -22,14 +21,14 @@ const struct tl_cmd tl_automation_commands[] = {
              "follows, and the routine closes no day.  Payments, opt-outs and disputes are still "
              "recorded.  The command works while the node is down.",
      .example = "tally automation stop",
-     .options = no_options,
+     .options = TL_OPTIONS_NONE,
      .operation = &tl_op_automation_switch,
      TL_BINDINGS(TL_FIXED("on", "false"))},
     {.name = "automation start",
      .usage = "",
      .summary = "let automatic acts go on after a stop",
      .example = "tally automation start",
-     .options = no_options,
+     .options = TL_OPTIONS_NONE,
      .operation = &tl_op_automation_switch,
      TL_BINDINGS(TL_FIXED("on", "true"))},
     {.name = "automation allow",
@@ -46,7 +45,7 @@ const struct tl_cmd tl_automation_commands[] = {
      .more = "`tally automation` shows what each step asks for, and the period that was lost.  The "
              "security log keeps who signed.  See docs/operate/restore.md.",
      .example = "tally automation sign reports",
-     .options = no_options,
+     .options = TL_OPTIONS_NONE,
      .operation = &tl_op_restore_step_sign,
      .words = "step"},
     {.name = "automation dismiss",

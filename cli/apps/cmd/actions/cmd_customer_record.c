@@ -11,10 +11,7 @@ static const struct tl_hint hints[] = {
 
 static enum tl_status act_customer_similar(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_target_reader r = {call, TL_OK};
-
-    r.status = tl_cmd_words(call, 0, 0, "");
-    return tl_arg_done(&r) ? tl_customer_similar(call->ws, call->sink, why) : r.status;
+    return tl_customer_similar(call->ws, call->sink, why);
 }
 
 const struct tl_cmd tl_customer_record_commands[] = {

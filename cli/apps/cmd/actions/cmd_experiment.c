@@ -9,8 +9,6 @@ static const struct tl_hint hints[] = {{"experiment", "see: tally experiment lis
                                        {"policy", "add --policy; see: tally schedule list"},
                                        {NULL, NULL}};
 
-static const struct tl_opt without_book[] = {TL_OPT_END};
-
 #define VALUES                                                                                     \
     "VARIES is hour, channel, wording, timing or calls. VALUE is what the trial arm gets: an "     \
     "hour, the channel to try first, an email's subject, the days of reminders, or the day of "    \
@@ -28,7 +26,7 @@ const struct tl_cmd tl_experiment_list_commands[] = {
      .more = VALUES,
      .example = "tally experiment plan hour 17",
      .hints = hints,
-     .options = without_book,
+     .options = TL_OPTIONS_NONE,
      .operation = &tl_op_experiment_plan,
      .words = "varies value"},
     {.name = "experiment start",
@@ -39,7 +37,7 @@ const struct tl_cmd tl_experiment_list_commands[] = {
                 "tally experiment start timing \"3, 10\" --share 30\n"
                 "tally experiment start calls none",
      .hints = hints,
-     .options = without_book,
+     .options = TL_OPTIONS_NONE,
      .operation = &tl_op_experiment_start,
      .words = "varies value"},
     {.name = "experiment stop",
@@ -47,7 +45,7 @@ const struct tl_cmd tl_experiment_list_commands[] = {
      .summary = "stop an experiment, without a verdict",
      .example = "tally experiment stop 1",
      .hints = hints,
-     .options = without_book,
+     .options = TL_OPTIONS_NONE,
      .operation = &tl_op_experiment_stop,
      .words = "experiment"},
     {.name = "experiment adopt",
@@ -56,7 +54,7 @@ const struct tl_cmd tl_experiment_list_commands[] = {
      .more = "The daily routine changes the setting, template or schedule.",
      .example = "tally experiment adopt 1",
      .hints = hints,
-     .options = without_book,
+     .options = TL_OPTIONS_NONE,
      .operation = &tl_op_experiment_adopt,
      .words = "experiment"},
     {.name = "experiment arms",
@@ -65,7 +63,7 @@ const struct tl_cmd tl_experiment_list_commands[] = {
      .more = "Arm 1 is the trial. tally-verify checks the CSV against an export of the ledger.",
      .example = "tally experiment arms 1 --csv",
      .hints = hints,
-     .options = without_book,
+     .options = TL_OPTIONS_NONE,
      .operation = &tl_op_experiment_arms,
      .words = "experiment"},
     TL_CMD_END};

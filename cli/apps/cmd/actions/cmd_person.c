@@ -26,34 +26,16 @@ static const struct tl_hint hints[] = {
     {"when", "add --at, like --at 2026-09-01T10:00-05:00"},
     {NULL, NULL}};
 
-static uint32_t small_number(struct tl_target_reader *r, const char *option)
+static enum tl_status who_read(const struct tl_args *args, struct tl_consumer_target *who)
 {
-    const char *text = tl_arg_value(r, option);
-    uint32_t number = 0;
+    int64_t debtor = 0;
+    const enum tl_status status =
+        tl_opt_given(args, "debtor")
+            ? tl_opt_between(args, "debtor", (struct tl_bounds){1, 99}, 0, &debtor)
+            : TL_OK;
 
-    for (size_t i = 0; text != NULL && i < 2 && text[i] >= '0' && text[i] <= '9'; i++)
-        number = number * 10u + (uint32_t)(text[i] - '0');
-    if (r->status == TL_OK && text != NULL &&
-        (number == 0 || strlen(text) > 2 || strspn(text, "0123456789") != strlen(text))) {
-        r->status = TL_ERR_USAGE;
-        (void)tl_fail(r->status, NULL, "--%s takes a number from 1, not '%s'", option, text);
-    }
-    return number;
-}
-
-static struct tl_consumer_target who_read(struct tl_target_reader *r, int64_t words,
-                                          const char *what)
-{
-    struct tl_consumer_target who = {.target =
-                                         tl_arg_target(r, (struct tl_bounds){words, words}, what)};
-
-    who.debtor = small_number(r, "debtor");
-    return who;
-}
-
-static const char *word(const struct tl_target_reader *r, size_t at)
-{
-    return r->status == TL_OK ? r->call->args.word[at] : NULL;
+    *who = (struct tl_consumer_target){tl_arg_target(args), (uint32_t)debtor};
+    return status;
 }
 
 /* ---- hours, moves and third parties ---- */
@@ -69,17 +51,20 @@ static const struct tl_opt locate_options[] = {
 
 static enum tl_status act_locate(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_target_reader r = {call, TL_OK};
-    struct tl_consumer_locate_request request = {
-        .who =
-            who_read(&r, 3, "an account number, a label like neighbor-1, and the call's result")};
+    const struct tl_args *args = &call->args;
+    struct tl_consumer_locate_request request = {.party = args->word[1],
+                                                 .asked_back = tl_opt_given(args, "asked-back")};
+    uint8_t outcome = 0;
+    enum tl_status status = who_read(args, &request.who);
 
-    request.party = word(&r, 1);
-    request.outcome = tl_arg_choice(&r, word(&r, 2), &tl_contact_outcome_names);
-    request.asked_back = tl_arg_switch(&r, "asked-back");
-    if (r.status == TL_OK)
-        r.status = tl_opt_when(&call->args, &request.when);
-    return tl_arg_done(&r) ? tl_consumer_locate(call->ws, &request, call->sink, why) : r.status;
+    if (status == TL_OK)
+        status = tl_arg_choice(args->word[2], &tl_contact_outcome_names, &outcome);
+    if (status == TL_OK)
+        status = tl_opt_when(args, &request.when);
+    if (status == TL_OK)
+        status = tl_opt_all_read(args);
+    request.outcome = outcome;
+    return status == TL_OK ? tl_consumer_locate(call->ws, &request, call->sink, why) : status;
 }
 
 /* ---- which debts are one person's ---- */
@@ -91,27 +76,22 @@ static const struct tl_opt match_options[] = {
 
 static enum tl_status act_match(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_target_reader r = {call, tl_cmd_words(call, 0, 0, "no arguments")};
-    const char *key_file = tl_arg_value(&r, "person-key");
-
-    return tl_arg_done(&r) ? tl_consumer_match(call->ws, key_file, call->sink, why) : r.status;
+    return tl_consumer_match(call->ws, tl_opt_value(&call->args, "person-key"), call->sink, why);
 }
 
 static enum tl_status act_separate(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_target_reader r = {call, TL_OK};
-    const struct tl_consumer_target who = who_read(&r, 1, "an account number");
+    struct tl_consumer_target who;
+    enum tl_status status = who_read(&call->args, &who);
 
-    return tl_arg_done(&r) ? tl_consumer_separate(call->ws, &who, call->sink, why) : r.status;
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    return status == TL_OK ? tl_consumer_separate(call->ws, &who, call->sink, why) : status;
 }
-
-static const struct tl_opt key_options[] = {TL_OPT_END};
 
 static enum tl_status act_key(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_target_reader r = {call, tl_cmd_words(call, 1, 1, "a file name")};
-
-    return tl_arg_done(&r) ? tl_consumer_key_create(call->args.word[0], why) : r.status;
+    return tl_consumer_key_create(call->args.word[0], why);
 }
 
 /* ---- the commands ---- */
@@ -214,6 +194,7 @@ const struct tl_cmd tl_person_hours_commands[] = {
                 "  --at 2026-09-01T10:00-05:00",
      .options = locate_options,
      .hints = hints,
+     TL_TAKES(3, 3, "an account number, a label like neighbor-1, and the call's result"),
      .act = act_locate},
     TL_CMD_END};
 
@@ -253,6 +234,7 @@ const struct tl_cmd tl_person_questions_commands[] = {
      .example = "tally person separate INV-1001",
      .options = TL_OPTIONS(DEBTOR_OPTION, TL_ENTRY_DAY_OPTIONS),
      .hints = hints,
+     TL_TAKES(1, 1, "an account number"),
      .act = act_separate},
     {.name = "person key",
      .usage = "FILE",
@@ -261,6 +243,7 @@ const struct tl_cmd tl_person_questions_commands[] = {
          "One member creates it, and hands it to the creditors and agencies over a secure "
          "channel. Whoever has it and the ledger can test whether a known person has debts there.",
      .example = "tally person key person.key",
-     .options = key_options,
+     .options = TL_OPTIONS_NONE,
+     TL_TAKES(1, 1, "a file name"),
      .act = act_key},
     TL_CMD_END};

@@ -12,37 +12,34 @@ static const struct tl_hint hints[] = {
     {"on", "check --date"},
     {NULL, NULL}};
 
-static void read_extras(struct tl_target_reader *r, struct tl_offer_request *request)
-{
-    int64_t second_day = 0;
-
-    request->down.text = tl_arg_value(r, "down");
-    request->then_on = tl_arg_day(r, tl_arg_value(r, "then"));
-    if (r->status == TL_OK && tl_arg_value(r, "second-day") != NULL)
-        r->status =
-            tl_opt_between(&r->call->args, "second-day", (struct tl_bounds){1, 31}, 0, &second_day);
-    request->second_day = (uint8_t)second_day;
-}
-
 static enum tl_status act_choose(struct tl_call *call, struct tl_why *why)
 {
     static const enum tl_step steps[] = {[TL_PLAN_MONTHLY] = TL_STEP_MONTH,
                                          [TL_PLAN_WEEKLY] = TL_STEP_WEEK,
                                          [TL_PLAN_BIWEEKLY] = TL_STEP_FORTNIGHT};
-    struct tl_target_reader r = {call, TL_OK};
-    struct tl_offer_request request = {.settle = tl_arg_switch(&r, "settle")};
+    const struct tl_args *args = &call->args;
+    struct tl_offer_request request = {.target = tl_arg_target(args),
+                                       .settle = tl_opt_given(args, "settle"),
+                                       .amount.text = args->word[1],
+                                       .first_on = tl_opt_day(args, "first")};
+    const size_t words = request.settle ? 1 : 2;
+    int64_t second_day = 0;
+    uint8_t every = TL_PLAN_MONTHLY;
+    enum tl_status status =
+        tl_cmd_words(call, words, words, "an invoice number and the installment");
 
-    request.target =
-        request.settle
-            ? tl_arg_target(&r, (struct tl_bounds){1, 1}, "an invoice number")
-            : tl_arg_target(&r, (struct tl_bounds){2, 2}, "an invoice number and the installment");
-    request.amount = tl_arg_amount(&r, 1);
-    request.first_on = tl_arg_day(&r, tl_arg_value(&r, "first"));
-    if (!request.settle) {
-        request.step = steps[tl_arg_choice(&r, tl_arg_value(&r, "every"), &tl_plan_every_words)];
-        read_extras(&r, &request);
+    if (status == TL_OK && !request.settle) {
+        status = tl_arg_choice(tl_opt_value(args, "every"), &tl_plan_every_words, &every);
+        if (status == TL_OK && tl_opt_given(args, "second-day"))
+            status = tl_opt_between(args, "second-day", (struct tl_bounds){1, 31}, 0, &second_day);
+        request.step = steps[every];
+        request.down.text = tl_opt_value(args, "down");
+        request.then_on = tl_opt_day(args, "then");
+        request.second_day = (uint8_t)second_day;
     }
-    return tl_arg_done(&r) ? tl_offer_take(call->ws, &request, call->sink, why) : r.status;
+    if (status == TL_OK)
+        status = tl_opt_all_read(args);
+    return status == TL_OK ? tl_offer_take(call->ws, &request, call->sink, why) : status;
 }
 
 static const struct tl_opt choose_options[] = {
@@ -74,6 +71,7 @@ const struct tl_cmd tl_plan_show_commands[] = {
      .example = "tally plan choose INV-1001 104.00 --first 2026-04-01",
      .options = choose_options,
      .hints = hints,
+     TL_TAKES(1, 2, "an invoice number"),
      .act = act_choose},
     {.name = "plan change",
      .usage = "INVOICE AMOUNT --first DATE [--every PERIOD]",

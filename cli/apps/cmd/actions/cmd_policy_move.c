@@ -38,12 +38,10 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
     const bool dry_run = tl_opt_given(&call->args, "dry-run");
     bool yes = !dry_run && tl_opt_given(&call->args, "yes");
-    const struct tl_policy_move_request request = {call->args.words > 0 ? call->args.word[0] : NULL,
-                                                   dry_run ? NULL : confirm, &yes};
-    enum tl_status status = tl_cmd_words(call, 0, 1, "a policy's name");
+    const struct tl_policy_move_request request = {call->args.word[0], dry_run ? NULL : confirm,
+                                                   &yes};
+    const enum tl_status status = tl_opt_all_read(&call->args);
 
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
     return status == TL_OK ? tl_policy_move(call->ws, &request, call->sink, why) : status;
 }
 
@@ -57,5 +55,6 @@ const struct tl_cmd tl_policy_move_commands[] = {
      .example = "tally policy move us-commercial",
      .options = options,
      .hints = hints,
+     TL_TAKES(0, 1, ""),
      .act = act},
     TL_CMD_END};

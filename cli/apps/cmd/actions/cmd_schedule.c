@@ -8,8 +8,6 @@ static const struct tl_hint hints[] = {{"schedule", "see: tally schedule list"},
                                        {"policy", "add --policy; see: tally policy show"},
                                        {NULL, NULL}};
 
-static const struct tl_opt without_book[] = {TL_OPT_END};
-
 const struct tl_cmd tl_schedule_list_commands[] = {
     {.name = "schedule list",
      .usage = "",
@@ -24,7 +22,7 @@ const struct tl_cmd tl_schedule_list_commands[] = {
              "agency. The daily routine publishes it, and the Settings page changes its days.",
      .example = "tally schedule add gentle",
      .hints = hints,
-     .options = without_book,
+     .options = TL_OPTIONS_NONE,
      .operation = &tl_op_schedule_add,
      .words = "like"},
     {.name = "schedule assign",
@@ -57,7 +55,7 @@ const struct tl_cmd tl_schedule_list_commands[] = {
      .usage = "",
      .summary = "list the coming days off and holidays",
      .example = "tally days-off",
-     .options = without_book,
+     .options = TL_OPTIONS_NONE,
      .operation = &tl_op_days_off},
     {.name = "days-off set",
      .usage = "FROM [UNTIL] [--remove]",
@@ -65,7 +63,7 @@ const struct tl_cmd tl_schedule_list_commands[] = {
      .more = "What falls due goes out on the next business day. Notices that the law dates, and "
              "answers to replies, do not wait.",
      .example = "tally days-off set 2027-12-24 2027-12-31",
-     .options = without_book,
+     .options = TL_OPTIONS_NONE,
      .operation = &tl_op_days_off_set,
      .words = "from until"},
     TL_CMD_END};

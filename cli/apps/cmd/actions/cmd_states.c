@@ -9,12 +9,10 @@ static const struct tl_opt adopt_options[] = {
 
 static enum tl_status adopt(struct tl_call *call, struct tl_why *why)
 {
-    const struct tl_state_adoption request = {call->args.words > 0 ? call->args.word[0] : NULL,
+    const struct tl_state_adoption request = {call->args.word[0],
                                               tl_opt_given(&call->args, "accept-unreviewed")};
-    enum tl_status status = tl_cmd_words(call, 0, 1, "a state");
+    const enum tl_status status = tl_opt_all_read(&call->args);
 
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
     return status == TL_OK ? tl_state_tables_adopt(call->ws, &request, call->sink, why) : status;
 }
 
@@ -30,6 +28,7 @@ const struct tl_cmd tl_law_states_commands[] = {
      .more = "Without STATE, it takes every table that drops or changes no row in force.",
      .example = "tally law adopt TX --accept-unreviewed",
      .options = adopt_options,
+     TL_TAKES(0, 1, ""),
      .act = adopt},
     TL_CMD_END};
 

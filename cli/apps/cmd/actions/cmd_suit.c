@@ -32,6 +32,7 @@ const struct tl_cmd tl_suit_packet_commands[] = {
          "It has the statement of account, a draft affidavit, the notices, the documents and the "
          "dossier.",
      .example = "tally suit packet A-1001 packet.pdf",
+     TL_TAKES(2, 2, "an account number and a file"),
      .program = TL_SEND_PROGRAM},
     {.name = "suit refer",
      .usage = "",

@@ -26,67 +26,30 @@ const struct tl_hint tl_target_hints[] = {
     {"verify", "end any other dispute with: tally dispute resolve"},
     {NULL, NULL}};
 
-const char *tl_arg_value(const struct tl_target_reader *r, const char *option)
-{
-    return tl_opt_value(&r->call->args, option);
-}
-
-bool tl_arg_switch(const struct tl_target_reader *r, const char *option)
-{
-    return tl_opt_given(&r->call->args, option);
-}
-
-struct tl_day tl_arg_day(struct tl_target_reader *r, const char *text)
-{
-    struct tl_day day = {.given = text != NULL};
-
-    if (r->status == TL_OK && text != NULL && !tl_date_parse(tl_bytes_str(text), &day.days)) {
-        r->status = TL_ERR_USAGE;
-        (void)tl_fail(r->status, NULL, "'%s' is not a date like 2026-03-31", text);
-    }
-    return day;
-}
-
-uint8_t tl_arg_choice(struct tl_target_reader *r, const char *text, const struct tl_names *names)
+enum tl_status tl_arg_choice(const char *text, const struct tl_names *names, uint8_t *value)
 {
     char hint[400] = "use one of:";
-    uint8_t value = 0;
 
-    if (r->status != TL_OK || text == NULL || tl_name_find(names, tl_bytes_str(text), &value))
-        return value;
+    if (text == NULL || tl_name_find(names, tl_bytes_str(text), value))
+        return TL_OK;
     for (size_t i = 0; i < names->count; i++)
         if (names->at[i] != NULL)
             TL_FORMAT_INTO(hint + strlen(hint), sizeof hint - strlen(hint), " %s", names->at[i]);
-    r->status = TL_ERR_USAGE;
-    (void)tl_fail(r->status, hint, "'%s' is not a valid choice", text);
-    return 0;
+    (void)tl_fail(TL_ERR_USAGE, hint, "'%s' is not a valid choice", text);
+    return TL_ERR_USAGE;
 }
 
-struct tl_target tl_arg_target(struct tl_target_reader *r, struct tl_bounds words, const char *what)
+struct tl_target tl_arg_target(const struct tl_args *args)
 {
-    struct tl_target target = {.ref = tl_arg_value(r, "ref"),
-                               .currency = tl_arg_value(r, "currency")};
+    struct tl_target target = {.name = args->word[0],
+                               .on = tl_opt_day(args, "date"),
+                               .ref = tl_opt_value(args, "ref"),
+                               .currency = tl_opt_value(args, "currency")};
 
-    r->status = tl_cmd_words(r->call, (size_t)words.least, (size_t)words.most, what);
-    if (r->status == TL_OK && r->call->args.words > 0)
-        target.name = r->call->args.word[0];
-    if (tl_arg_switch(r, "customer"))
+    if (tl_opt_given(args, "customer"))
         target.kind = TL_TARGET_CUSTOMER;
-    else if (tl_arg_switch(r, "invoice"))
+    else if (tl_opt_given(args, "invoice"))
         target.kind = TL_TARGET_INVOICE;
-    target.not_personal = target.ref != NULL && tl_arg_switch(r, "not-personal");
-    target.on = tl_arg_day(r, tl_arg_value(r, "date"));
+    target.not_personal = target.ref != NULL && tl_opt_given(args, "not-personal");
     return target;
-}
-
-struct tl_amount tl_arg_amount(const struct tl_target_reader *r, size_t word)
-{
-    return (struct tl_amount){.text = word < r->call->args.words ? r->call->args.word[word] : NULL};
-}
-
-bool tl_arg_done(struct tl_target_reader *r)
-{
-    if (r->status == TL_OK)
-        r->status = tl_opt_all_read(&r->call->args);
-    return r->status == TL_OK;
 }

@@ -19,22 +19,10 @@
 
 extern const struct tl_hint tl_target_hints[];
 
-/* Reads a command's arguments.  After the first error, which it reports, it does nothing. */
-struct tl_target_reader {
-    const struct tl_call *call;
-    enum tl_status status;
-};
-/* `words` bounds how many there are; the first is the target. */
-struct tl_target tl_arg_target(struct tl_target_reader *r, struct tl_bounds words,
-                               const char *what);
-struct tl_amount tl_arg_amount(const struct tl_target_reader *r, size_t word);
-/* `text` is YYYY-MM-DD, or NULL for none. */
-struct tl_day tl_arg_day(struct tl_target_reader *r, const char *text);
-/* NULL gives 0. */
-uint8_t tl_arg_choice(struct tl_target_reader *r, const char *text, const struct tl_names *names);
-const char *tl_arg_value(const struct tl_target_reader *r, const char *option);
-bool tl_arg_switch(const struct tl_target_reader *r, const char *option);
-/* Refuses options that nothing has read; true if all is well. */
-bool tl_arg_done(struct tl_target_reader *r);
+/* Reads the first word, and the options that say what it names and when. */
+struct tl_target tl_arg_target(const struct tl_args *args);
+/* Finds a word among `names`, or says which there are.  NULL leaves *value as it is. */
+TL_MUST_USE enum tl_status tl_arg_choice(const char *text, const struct tl_names *names,
+                                         uint8_t *value);
 
 #endif

@@ -497,12 +497,11 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     struct rules_adoption *a = tl_mem_new(1, sizeof *a);
     const enum tl_consent consent = tl_call_consent(call);
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status;
 
     a->ws = call->ws;
     a->policies = tl_json_array();
-    if (status == TL_OK)
-        status = options_read(a, &call->args, why);
+    status = options_read(a, &call->args, why);
     if (status == TL_OK)
         status = survey(a, &call->args, why);
     if (status == TL_OK)

@@ -353,11 +353,9 @@ static enum tl_status rejoin(struct tl_call *call, struct tl_why *why)
     struct tl_dirlock lock = {-1};
     char fresh[TL_PATH_MAX];
     struct tl_config config;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the member's directory");
+    enum tl_status status;
     const char *dir = call->args.word[0];
 
-    if (status != TL_OK)
-        return status;
     if (!path(fresh, dir, TL_MEMBERDIR_NEVER_VOTED))
         return tl_path_too_long(dir, why);
     status = tl_owner_follow(dir, why);
@@ -383,5 +381,6 @@ const struct tl_cmd tl_rejoin_commands[] = {
          "only voting member, give --alone. Use this command only if no other copy of this "
          "member is running.",
      .options = rejoin_options,
+     TL_TAKES(1, 1, "the member's directory"),
      .act = rejoin},
     TL_CMD_END};

@@ -20,12 +20,9 @@
 static enum tl_status keygen(struct tl_call *call, struct tl_why *why)
 {
     struct tl_keyfile key = {0};
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the key's file");
     const char *path = call->args.word[0];
+    enum tl_status status = tl_keyfile_generate(&key, TL_KEY_BACKUP, "any", "backup", why);
 
-    if (status != TL_OK)
-        return status;
-    status = tl_keyfile_generate(&key, TL_KEY_BACKUP, "any", "backup", why);
     if (status == TL_OK)
         status = tl_keyfile_save(&key, path, why);
     tl_keyfile_wipe(&key);
@@ -53,11 +50,9 @@ static enum tl_status print_key(struct tl_call *call, struct tl_why *why)
     struct tl_file_bytes secret = {nullptr, 0};
     char hex[TL_BACKUP_KEY_HEX];
     char path[TL_PATH_MAX];
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the member's directory");
+    enum tl_status status;
     const char *dir = call->args.word[0];
 
-    if (status != TL_OK)
-        return status;
     if (tl_opt_given(&call->args, "make"))
         return tl_custody_begin(dir, why);
     if (call->out.format != TL_OUT_TABLE)
@@ -146,6 +141,8 @@ static enum tl_status hand_over(struct tl_call *call, const char *dir, const cha
     return TL_OK;
 }
 
+#define CONFIRM_WORDS "the member's directory, and the fingerprint or --copy FILE"
+
 static enum tl_status confirm(struct tl_call *call, struct tl_why *why)
 {
     const char *copy = tl_opt_value(&call->args, "copy");
@@ -153,8 +150,7 @@ static enum tl_status confirm(struct tl_call *call, struct tl_why *why)
     char hex[TL_BACKUP_KEY_HEX];
     char path[TL_PATH_MAX];
     enum tl_status status =
-        tl_cmd_words(call, copy != nullptr ? 1 : 2, copy != nullptr ? 1 : 2,
-                     "the member's directory, and the fingerprint or --copy FILE");
+        tl_cmd_words(call, copy != nullptr ? 1 : 2, copy != nullptr ? 1 : 2, CONFIRM_WORDS);
     const char *dir = call->args.word[0];
     const char *given = copy != nullptr ? proved : call->args.word[1];
 
@@ -195,6 +191,7 @@ const struct tl_cmd tl_backup_key_commands[] = {
              "Store it off the machine, and prove that with `tally backup confirm`.",
      .example = "tally backup key bank > /media/stick/backup.key",
      .options = TL_OPTIONS({"make", NULL, "print nothing, but make the key if there is none"}),
+     TL_TAKES(1, 1, "the member's directory"),
      .act = print_key},
     {.name = "backup confirm",
      .usage = "DIR --copy FILE | DIR FINGERPRINT",
@@ -206,11 +203,13 @@ const struct tl_cmd tl_backup_key_commands[] = {
      .example = "tally backup confirm bank --copy /media/stick/backup.key\n"
                 "tally backup confirm bank 3f9a07c2d41be655",
      .options = TL_OPTIONS({"copy", "FILE", "the secret key, on another disk; -: standard input"}),
+     TL_TAKES(1, 2, CONFIRM_WORDS),
      .act = confirm},
     {.name = "backup keygen",
      .usage = "FILE",
      .summary = "make a key of your own for backups",
      .more = "FILE is the secret key: keep it elsewhere.  Backups are encrypted with FILE.pub.",
      .example = "tally backup keygen backup.key",
+     TL_TAKES(1, 1, "the key's file"),
      .act = keygen},
     TL_CMD_END};

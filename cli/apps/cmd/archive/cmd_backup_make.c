@@ -87,10 +87,9 @@ static enum tl_status make(struct tl_call *call, struct tl_why *why)
     struct tl_backup_made made;
     struct tl_json *row;
     int64_t keep = 0;
-    enum tl_status status = tl_cmd_words(call, 2, 2, "the member's directory and the backup");
+    enum tl_status status =
+        tl_opt_between(&call->args, "keep", (struct tl_bounds){0, 100000}, 0, &keep);
 
-    if (status == TL_OK)
-        status = tl_opt_between(&call->args, "keep", (struct tl_bounds){0, 100000}, 0, &keep);
     if (status == TL_OK)
         status = tl_backup_key_load(tl_opt_value(&call->args, "for"), &plan.to, why);
     if (status != TL_OK)
@@ -131,5 +130,6 @@ const struct tl_cmd tl_backup_make_commands[] = {
          "operate).",
      .example = "tally backup make bank /mnt/backups --for backup.key.pub --keep 14",
      .options = make_options,
+     TL_TAKES(2, 2, "the member's directory and the backup"),
      .act = make},
     TL_CMD_END};

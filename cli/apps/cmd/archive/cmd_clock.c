@@ -7,8 +7,6 @@
 #include "tl/clock_mark.h"
 #include "tl/config.h"
 
-static const struct tl_opt options[] = {TL_OPT_END};
-
 static enum tl_status accept_clock(const char *dir, uint64_t now_ms, struct tl_why *why)
 {
     struct tl_config config;
@@ -28,11 +26,8 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     const uint64_t now_ms = tl_clock_wall_ms();
     char text[TL_MOMENT_TEXT];
     struct tl_json *row;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the member's directory");
+    const enum tl_status status = accept_clock(call->args.word[0], now_ms, why);
 
-    if (status != TL_OK)
-        return status;
-    status = accept_clock(call->args.word[0], now_ms, why);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot accept the clock for '%s'", call->args.word[0]);
     tl_moment_text(text, (int64_t)(now_ms / 1000u), 0);
@@ -50,6 +45,7 @@ const struct tl_cmd tl_clock_accept_commands[] = {
              "first: ledger time never goes back, so accepting a wrong date is permanent. Run this "
              "command on the node's machine. A running node continues within seconds.",
      .example = "tally clock accept /var/lib/tallystick/acme",
-     .options = options,
+     .options = TL_OPTIONS_NONE,
+     TL_TAKES(1, 1, "the member's directory"),
      .act = run},
     TL_CMD_END};

@@ -136,5 +136,6 @@ const struct tl_cmd tl_export_commands[] = {
      .example = "tally export ledger.export\n"
                 "tally export --archive archive-2026",
      .options = options,
+     TL_TAKES(0, 1, ""),
      .act = run},
     TL_CMD_END};

@@ -29,11 +29,8 @@ static enum tl_status read_request(struct tl_call *call, struct tl_prune_request
 {
     bool without = tl_opt_given(&call->args, "without-archive");
     int64_t keep = KEEP_BLOCKS;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the member's directory");
-
-    if (status == TL_OK)
-        status = tl_opt_between(&call->args, "keep", (struct tl_bounds){1, INT64_MAX}, KEEP_BLOCKS,
-                                &keep);
+    enum tl_status status =
+        tl_opt_between(&call->args, "keep", (struct tl_bounds){1, INT64_MAX}, KEEP_BLOCKS, &keep);
     if (status != TL_OK)
         return status;
     *request = (struct tl_prune_request){.dir = call->args.word[0],
@@ -101,5 +98,6 @@ const struct tl_cmd tl_prune_commands[] = {
          "An interruption leaves the ledger intact: run the command again to finish.",
      .example = "tally prune bank --archive archive --keep 5000",
      .options = options,
+     TL_TAKES(1, 1, "the member's directory"),
      .act = run},
     TL_CMD_END};

@@ -181,10 +181,8 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
                                                TL_COLUMN_END};
     struct record_move m = {.ws = call->ws, .url = call->args.word[0], .sender_lock = -1};
     struct tl_json *row;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "a database, as postgresql://USER@HOST/NAME");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     if (!tl_db_is_server(m.url))
         return tl_why_set(why, TL_ERR_USAGE, "name the database as postgresql://USER@HOST/NAME");
     status = move(&m, why);
@@ -209,5 +207,6 @@ const struct tl_cmd tl_records_move_commands[] = {
          "it on the node's machine, and again if it was interrupted. The URL takes no password: "
          "each user needs it in ~/.pgpass.",
      .example = "tally records move 'postgresql://tally@db.example/ledger?sslmode=verify-full'",
+     TL_TAKES(1, 1, "a database, as postgresql://USER@HOST/NAME"),
      .act = run},
     TL_CMD_END};

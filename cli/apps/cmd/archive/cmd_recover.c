@@ -99,10 +99,8 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     const bool from = tl_opt_given(&call->args, "from");
     const bool yes = tl_opt_given(&call->args, "yes");
     struct recovery r = {.copy = ""};
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     if (from != tl_opt_given(&call->args, "secret"))
         return tl_why_set(why, TL_ERR_USAGE, "--from and --secret go together");
     status = tl_recovery_init(&r.recovery, call->ws, why);

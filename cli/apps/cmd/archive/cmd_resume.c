@@ -66,12 +66,9 @@ static enum tl_status resume(const char *dir, bool rebuild, struct tl_why *why)
 
 static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the member's directory");
     const char *dir = call->args.word[0];
+    enum tl_status status = tl_owner_follow(dir, why);
 
-    if (status != TL_OK)
-        return status;
-    status = tl_owner_follow(dir, why);
     if (status == TL_OK)
         status = resume(dir, tl_opt_given(&call->args, "rebuild"), why);
     return tl_why_wrap(why, status, "cannot resume '%s'", dir);
@@ -87,5 +84,6 @@ const struct tl_cmd tl_resume_commands[] = {
              "it is the disk, replace the disk and resume with --rebuild, which sets the ledger "
              "aside, keeps the journals, and fetches the ledger from the other members.",
      .options = options,
+     TL_TAKES(1, 1, "the member's directory"),
      .act = run},
     TL_CMD_END};

@@ -554,5 +554,6 @@ const struct tl_cmd tl_backup_ship_commands[] = {
              "run.backup.ship.  See docs/operate/shipping.md.",
      .example = "tally backup ship bank /var/backups/bank /mnt/offsite --for backup.key.pub",
      .options = options,
+     TL_TAKES(0, 3, ""),
      .act = ship},
     TL_CMD_END};

@@ -52,10 +52,7 @@ enum tl_status tl_publish_command(const struct tl_call *call, const char *out,
 
 static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the directory to write");
-
-    return status == TL_OK ? tl_publish_command(call, call->args.word[0], TL_PUBLISH_TILES, why)
-                           : status;
+    return tl_publish_command(call, call->args.word[0], TL_PUBLISH_TILES, why);
 }
 
 const struct tl_cmd tl_tiles_commands[] = {
@@ -67,5 +64,6 @@ const struct tl_cmd tl_tiles_commands[] = {
              "update DIR; full tiles never change.",
      .example = "tally tiles /var/www/log",
      .options = options,
+     TL_TAKES(1, 1, "the directory to write"),
      .act = run},
     TL_CMD_END};

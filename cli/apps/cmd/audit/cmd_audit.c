@@ -150,13 +150,12 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     struct tl_audit_plan plan = {.genesis = tl_opt_value(&call->args, "genesis")};
     struct tl_audit_outcome outcome;
     int64_t memory_mib = 1024;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "an export or a stopped node's directory");
+    enum tl_status status;
 
-    if (status == TL_OK && tl_opt_given(&call->args, "follow"))
+    if (tl_opt_given(&call->args, "follow"))
         return follow(call, why);
-    if (status == TL_OK)
-        status = tl_opt_between(&call->args, "memory", (struct tl_bounds){1, 1 << 20}, 1024,
-                                &memory_mib);
+    status =
+        tl_opt_between(&call->args, "memory", (struct tl_bounds){1, 1 << 20}, 1024, &memory_mib);
     if (status == TL_OK)
         status = tl_opt_all_read(&call->args);
     if (status != TL_OK)
@@ -194,5 +193,6 @@ const struct tl_cmd tl_audit_commands[] = {
      .example = "tally audit ledger.export --genesis genesis.tally\n"
                 "tally audit replica --follow",
      .options = options,
+     TL_TAKES(1, 1, "an export or a stopped node's directory"),
      .act = run},
     TL_CMD_END};

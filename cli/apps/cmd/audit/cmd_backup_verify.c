@@ -80,12 +80,9 @@ static enum tl_status verify(struct tl_call *call, struct tl_why *why)
     const char *secret = tl_opt_value(&call->args, "secret");
     struct tl_pubkey to;
     struct tl_json *row;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the backup");
     const char *file = call->args.word[0];
+    enum tl_status status = tl_backup_check(file, &to, why);
 
-    if (status != TL_OK)
-        return status;
-    status = tl_backup_check(file, &to, why);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot verify '%s'", file);
     row = TL_OBJECT(TL_TREE("key", tl_json_hex(tl_bytes(to.b, sizeof to.b))));
@@ -107,5 +104,6 @@ const struct tl_cmd tl_backup_verify_commands[] = {
              "folder.  It starts no node, so it is safe beside a member that runs.",
      .example = "tally backup verify bank-2026-09-01T0230Z.backup --secret backup.key",
      .options = options,
+     TL_TAKES(1, 1, "the backup"),
      .act = verify},
     TL_CMD_END};

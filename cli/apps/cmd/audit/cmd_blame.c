@@ -41,10 +41,8 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     struct tl_blame_verdict verdict;
     const struct tl_genesis_file *genesis;
-    enum tl_status status = tl_cmd_words(call, 2, 2, "two exports, or two receipts");
+    enum tl_status status = tl_workspace_genesis(call->ws, &genesis, why);
 
-    if (status == TL_OK)
-        status = tl_workspace_genesis(call->ws, &genesis, why);
     if (status != TL_OK)
         return status;
     status = tl_blame_files(&verdict, genesis, call->args.word[0], call->args.word[1], why);
@@ -63,5 +61,6 @@ const struct tl_cmd tl_audit_blame_commands[] = {
              "signatures. Two receipts are enough if their certificates are from the same view.",
      .example = "tally audit blame ledger-a.export ledger-b.export --genesis genesis.tally",
      .options = TL_OPTIONS_NONE,
+     TL_TAKES(2, 2, "two exports, or two receipts"),
      .act = run},
     TL_CMD_END};

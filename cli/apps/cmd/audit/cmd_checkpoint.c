@@ -7,10 +7,8 @@
 static enum tl_status run_checkpoint(struct tl_call *call, struct tl_why *why)
 {
     struct tl_sink *tree;
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     if (call->out.format != TL_OUT_TABLE)
         return tl_op_checkpoint.run_alone(call->ws, call->sink, why);
     tree = tl_sink_tree();

@@ -58,10 +58,8 @@ static enum tl_status run_list(struct tl_call *call, struct tl_why *why)
     const struct tl_genesis *names;
     struct tl_pair_list list;
     struct tl_pair pair;
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
-    if (status == TL_OK)
-        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
         return status;
     names = tl_names(call->ws->client);
@@ -130,11 +128,9 @@ static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
     struct tl_leaf_query query = {0};
     const struct tl_genesis *names;
     struct tl_leaf_item item;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the record number of the evidence");
+    enum tl_status status;
     char *end;
 
-    if (status != TL_OK)
-        return status;
     query.index = strtoull(call->args.word[0], &end, 10);
     if (*end != '\0' || end == call->args.word[0])
         return tl_failed(why, TL_ERR_USAGE, "see: tally evidence list",
@@ -172,5 +168,6 @@ const struct tl_cmd tl_evidence_list_commands[] = {
      .summary = "show the two conflicting messages in an evidence record",
      .options = options,
      .reads = true,
+     TL_TAKES(1, 1, "the record number of the evidence"),
      .act = run_show},
     TL_CMD_END};

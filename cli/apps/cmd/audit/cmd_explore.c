@@ -16,5 +16,6 @@ const struct tl_cmd tl_explore_commands[] = {
              "See docs/guides/explorer.md.",
      .example = "tally explore ledger.export --genesis genesis.tally",
      .options = options,
+     TL_TAKES(1, 1, "an export of a ledger"),
      .program = "tally-serve"},
     TL_CMD_END};

@@ -85,11 +85,9 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     struct tl_audit_plan plan = {.genesis = tl_opt_value(&call->args, "genesis"),
                                  .from = tl_opt_value(&call->args, "from")};
     int64_t memory_mib = 1024;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "an export or a stopped node's directory");
+    enum tl_status status =
+        tl_opt_between(&call->args, "memory", (struct tl_bounds){1, 1 << 20}, 1024, &memory_mib);
 
-    if (status == TL_OK)
-        status = tl_opt_between(&call->args, "memory", (struct tl_bounds){1, 1 << 20}, 1024,
-                                &memory_mib);
     if (status != TL_OK)
         return status;
     plan.path = call->args.word[0];
@@ -115,5 +113,6 @@ const struct tl_cmd tl_audit_replay_commands[] = {
          "against the certificate of DIR's last block, and replays only the later blocks.",
      .example = "tally audit replay ledger.export --from replica",
      .options = options,
+     TL_TAKES(1, 1, "an export or a stopped node's directory"),
      .act = run},
     TL_CMD_END};

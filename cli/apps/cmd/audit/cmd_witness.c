@@ -98,19 +98,15 @@ static enum tl_status serve(const struct tl_call *call, struct tl_witness_dir *d
 static enum tl_status run_serve(struct tl_call *call, struct tl_why *why)
 {
     struct tl_witness_dir *dir = tl_mem_new(1, sizeof *dir);
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the witness's directory");
+    enum tl_status status =
+        tl_witness_dir_open(dir, call->args.word[0], tl_opt_value(&call->args, "name"), why);
 
     if (status == TL_OK) {
-        status =
-            tl_witness_dir_open(dir, call->args.word[0], tl_opt_value(&call->args, "name"), why);
-        if (status == TL_OK) {
-            status = serve(call, dir, why);
-            tl_witness_dir_close(dir);
-        }
-        status = tl_why_wrap(why, status, "cannot run witness '%s'", call->args.word[0]);
+        status = serve(call, dir, why);
+        tl_witness_dir_close(dir);
     }
     tl_mem_free(dir);
-    return status;
+    return tl_why_wrap(why, status, "cannot run witness '%s'", call->args.word[0]);
 }
 
 /* ---- asking ---- */
@@ -324,12 +320,11 @@ static enum tl_status run_ask(struct tl_call *call, struct tl_why *why)
 {
     struct witness_query a = {.body = tl_mem_new(TL_WITNESS_BYTES_MAX, 1)};
     uint8_t *memory = tl_mem_new(TL_NOTE_BYTES_MAX + ANSWER_MAX, 1);
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the witness's URL");
+    enum tl_status status;
 
     a.cosigned = tl_buf(memory, TL_NOTE_BYTES_MAX);
     a.answer.body = tl_buf(memory + TL_NOTE_BYTES_MAX, ANSWER_MAX);
-    if (status == TL_OK)
-        status = prepare(&a, &call->args, why);
+    status = prepare(&a, &call->args, why);
     if (status == TL_OK && (status = tl_workspace_connect(call->ws, why)) == TL_OK) {
         a.client = call->ws->client;
         status = ask(&a, why);
@@ -355,6 +350,7 @@ const struct tl_cmd tl_witness_serve_commands[] = {
              "verifier key, and runs until it gets SIGTERM.",
      .example = "tally witness serve witness --log tiles/policy --name witness.example/w1",
      .options = serve_options,
+     TL_TAKES(1, 1, "the witness's directory"),
      .act = run_serve},
     {.name = "witness ask",
      .usage = "URL --witness VKEY [--out FILE]",
@@ -364,5 +360,6 @@ const struct tl_cmd tl_witness_serve_commands[] = {
          "one that the witness cosigned. Exits with status 20 if the node's log is shorter than "
          "that, and 21 if it is a different log. Redirects and proxy settings are not followed.",
      .options = ask_options,
+     TL_TAKES(1, 1, "the witness's URL"),
      .act = run_ask},
     TL_CMD_END};

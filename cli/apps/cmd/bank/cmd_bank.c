@@ -81,77 +81,6 @@ static enum tl_status bank(struct tl_call *call, struct tl_why *why)
 
 /* ---- decisions ---- */
 
-static const struct tl_opt assign_options[] = {
-    {"candidate", "N", "take this candidate of the inbox"},
-    {"rest-aside", NULL, "set aside what the invoices do not take"},
-    {"fee", "AMOUNT", "a bank kept this much, so the debts fall by it too"},
-    {"rate", "RATE", "what one unit of the entry is worth in the debts' currency"},
-    {"same-as", "REF,...", "recorded payments that it returns, or holds besides the targets"},
-    {"again", NULL, "the targets get new money, although a recorded payment fits"},
-    {"in-list", NULL, "a list of open items has already shown it"},
-    {"not-in-list", NULL, "no list has shown it"},
-    {"payer", "WORDS", "remember these words of the entry as the customer's payer"},
-    {"once", NULL, "do not remember the payer, for example a payment service"},
-    TL_BOOK_OPTIONS,
-    TL_OPT_END};
-
-static enum tl_status assign_targets(struct tl_call *call, struct tl_bank_assign_request request,
-                                     struct tl_why *why)
-{
-    struct tl_bank_target target[TL_ARGS_MAX] = {{.name = NULL}};
-    enum tl_status status;
-
-    for (size_t i = 0; i < request.target_count; i++) {
-        const char *word = call->args.word[i + 1u];
-        const char *sign = strrchr(word, '=');
-
-        target[i].name = tl_mem_copy(word, sign != NULL ? (size_t)(sign - word) : strlen(word));
-        target[i].amount = sign != NULL ? sign + 1 : NULL;
-    }
-    request.targets = target;
-    status = tl_bank_assign(call->ws, &request, call->sink, why);
-    for (size_t i = 0; i < request.target_count; i++)
-        tl_mem_free((void *)target[i].name);
-    return status;
-}
-
-static enum tl_pay_listed listed_of(const struct tl_args *args)
-{
-    if (tl_opt_given(args, "in-list"))
-        return TL_PAY_LISTED_YES;
-    return tl_opt_given(args, "not-in-list") ? TL_PAY_LISTED_NO : TL_PAY_LISTED_UNKNOWN;
-}
-
-static enum tl_status assign(struct tl_call *call, struct tl_why *why)
-{
-    const struct tl_args *args = &call->args;
-    int64_t candidate = 0;
-    enum tl_status status =
-        tl_cmd_words(call, 1, TL_ARGS_MAX, "the entry, from 'tally bank inbox'");
-
-    if (status == TL_OK && tl_opt_given(args, "candidate"))
-        status = tl_opt_between(args, "candidate", (struct tl_bounds){1, 3}, 1, &candidate);
-    if (status == TL_OK && tl_opt_given(args, "in-list") && tl_opt_given(args, "not-in-list"))
-        return tl_failed(why, TL_ERR_USAGE, "give one of them",
-                         "--in-list and --not-in-list contradict each other");
-    if (status != TL_OK)
-        return status;
-    return assign_targets(
-        call,
-        (struct tl_bank_assign_request){.entry = args->word[0],
-                                        .candidate = (uint32_t)candidate,
-                                        .target_count = args->words - 1u,
-                                        .fee = {.text = tl_opt_value(args, "fee")},
-                                        .rate = tl_opt_value(args, "rate"),
-                                        .rest_aside = tl_opt_given(args, "rest-aside"),
-                                        .once = tl_opt_given(args, "once"),
-                                        .listed = listed_of(args),
-                                        .same_as = tl_opt_value(args, "same-as"),
-                                        .again = tl_opt_given(args, "again"),
-                                        .payer = tl_opt_value(args, "payer")},
-        why);
-}
-
 static const struct tl_opt ignore_options[] = {
     {"remove", NULL, "remove the rule; what it has set aside stays so"},
     TL_BOOK_OPTIONS,
@@ -159,12 +88,10 @@ static const struct tl_opt ignore_options[] = {
 
 static enum tl_status ignore(struct tl_call *call, struct tl_why *why)
 {
-    const struct tl_bank_rule_request request = {.words = call->args.words > 0 ? call->args.word[0]
-                                                                               : NULL,
+    const struct tl_bank_rule_request request = {.words = call->args.word[0],
                                                  .remove = tl_opt_given(&call->args, "remove")};
-    const enum tl_status status = tl_cmd_words(call, 0, 1, "");
 
-    return status == TL_OK ? tl_bank_rule(call->ws, &request, call->sink, why) : status;
+    return tl_bank_rule(call->ws, &request, call->sink, why);
 }
 
 /* ---- the commands ---- */
@@ -186,6 +113,7 @@ const struct tl_cmd tl_bank_commands[] = {
      .example = "tally bank statement.xml\ntally bank --advice remittance.xlsx",
      .options = options,
      .hints = hints,
+     TL_TAKES(0, TL_ARGS_MAX, ""),
      .act = bank},
     {.name = "bank inbox",
      .usage = "[options]",
@@ -205,9 +133,11 @@ const struct tl_cmd tl_bank_commands[] = {
      .example = "tally bank assign 3f9a12c4 --candidate 1\n"
                 "tally bank assign 3f9a12c4 INV-1001 INV-1002=250.00\n"
                 "tally bank assign 3f9a12c4 INV-1001 --fee 25.00 --rate 1.0842",
-     .options = assign_options,
      .hints = hints,
-     .act = assign},
+     .operation = &tl_op_bank_assign,
+     .words = "entry targets",
+     .without = "currency",
+     TL_BINDINGS(TL_RENAMED("fee_minor", "fee"), NOT_IN_LIST, TL_FIXED(TL_PURPOSE, "command"))},
     {.name = "bank aside",
      .usage = "ENTRY [--as REASON] [options]",
      .summary = "take an entry out of the inbox without posting it",
@@ -225,6 +155,7 @@ const struct tl_cmd tl_bank_commands[] = {
      .example = "tally bank ignore 'TRANSFER FROM SAVINGS'",
      .options = ignore_options,
      .hints = hints,
+     TL_TAKES(0, 1, ""),
      .act = ignore},
     {.name = "bank undo",
      .usage = "ENTRY [options]",

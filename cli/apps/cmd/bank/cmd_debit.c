@@ -49,7 +49,6 @@ static enum tl_status act_setup(struct tl_call *call, struct tl_why *why)
     struct tl_named_value values[SETTINGS];
     char names[SETTINGS][24];
     struct tl_debit_setup_request request = {.settings = values};
-    const enum tl_status status = tl_cmd_words(call, 0, 1, "ach or sepa");
 
     for (size_t i = 0; i < SETTINGS; i++) {
         const char *value = tl_opt_value(&call->args, setup_options[i].name);
@@ -63,8 +62,8 @@ static enum tl_status act_setup(struct tl_call *call, struct tl_why *why)
             values[request.setting_count++] =
                 (struct tl_named_value){.name = names[i], .value = value};
     }
-    request.scheme = call->args.words > 0 ? call->args.word[0] : NULL;
-    return status == TL_OK ? tl_debit_setup(call->ws, &request, call->sink, why) : status;
+    request.scheme = call->args.word[0];
+    return tl_debit_setup(call->ws, &request, call->sink, why);
 }
 
 /* ---- authorizations ---- */
@@ -104,28 +103,28 @@ static enum tl_status read_account(char out[ACCOUNT_BYTES], struct tl_why *why)
 
 static enum tl_status act_authorize(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_target_reader r = {call, TL_OK};
-    struct tl_debit_authorize_request request = {
-        .target = tl_arg_target(&r, (struct tl_bounds){1, 2}, "an invoice or customer number"),
-        .varies = tl_arg_switch(&r, "varies"),
-        .savings = tl_arg_switch(&r, "savings"),
-        .holder = tl_arg_value(&r, "holder"),
-        .type = tl_arg_value(&r, "type"),
-        .recording = tl_arg_value(&r, "recording"),
-        .mandate = tl_arg_value(&r, "mandate")};
-    const bool keep = tl_arg_switch(&r, "keep-account");
+    const struct tl_args *args = &call->args;
+    struct tl_debit_authorize_request request = {.target = tl_arg_target(args),
+                                                 .amount.text = args->word[1],
+                                                 .first_on = tl_opt_day(args, "first"),
+                                                 .varies = tl_opt_given(args, "varies"),
+                                                 .savings = tl_opt_given(args, "savings"),
+                                                 .holder = tl_opt_value(args, "holder"),
+                                                 .type = tl_opt_value(args, "type"),
+                                                 .recording = tl_opt_value(args, "recording"),
+                                                 .mandate = tl_opt_value(args, "mandate")};
+    const bool keep = tl_opt_given(args, "keep-account");
     char account[ACCOUNT_BYTES] = "";
+    enum tl_status status = tl_opt_all_read(args);
 
-    request.amount = tl_arg_amount(&r, 1);
-    request.first_on = tl_arg_day(&r, tl_arg_value(&r, "first"));
-    if (tl_arg_done(&r) && !keep) {
-        r.status = read_account(account, why);
+    if (status == TL_OK && !keep) {
+        status = read_account(account, why);
         request.account = account + (strncmp(account, "\xef\xbb\xbf", 3) == 0 ? 3 : 0);
     }
-    if (r.status == TL_OK)
-        r.status = tl_debit_authorize(call->ws, &request, call->sink, why);
+    if (status == TL_OK)
+        status = tl_debit_authorize(call->ws, &request, call->sink, why);
     tl_wipe(account, sizeof account);
-    return r.status;
+    return status;
 }
 
 /* ---- files ---- */
@@ -145,9 +144,8 @@ static enum tl_status act_debit(struct tl_call *call, struct tl_why *why)
         .file = tl_opt_value(&call->args, "file"),
         .dry_run = tl_opt_given(&call->args, "dry-run"),
         .after_restore = tl_opt_given(&call->args, "after-restore")};
-    const enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
-    return status == TL_OK ? tl_debit_collect(call->ws, &request, call->sink, why) : status;
+    return tl_debit_collect(call->ws, &request, call->sink, why);
 }
 
 static const struct tl_opt list_options[] = {
@@ -157,12 +155,10 @@ static const struct tl_opt list_options[] = {
 
 static enum tl_status act_list(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_target_reader r = {call, tl_cmd_words(call, 0, 1, "an invoice or customer number")};
-    const struct tl_debit_list_request request = {
-        .name = call->args.words > 0 ? call->args.word[0] : NULL,
-        .since = tl_arg_day(&r, tl_arg_value(&r, "since"))};
+    const struct tl_debit_list_request request = {.name = call->args.word[0],
+                                                  .since = tl_opt_day(&call->args, "since")};
 
-    return tl_arg_done(&r) ? tl_debit_list(call->ws, &request, call->sink, why) : r.status;
+    return tl_debit_list(call->ws, &request, call->sink, why);
 }
 
 /* ---- the commands ---- */
@@ -177,6 +173,7 @@ const struct tl_cmd tl_debit_setup_commands[] = {
                 "    --routing 123456780 --bank 'First Bank'",
      .options = setup_options,
      .hints = hints,
+     TL_TAKES(0, 1, ""),
      .act = act_setup},
     {.name = "debit authorize",
      .usage = "NUMBER [AMOUNT] [--type TYPE] [--mandate REF]",
@@ -189,6 +186,7 @@ const struct tl_cmd tl_debit_setup_commands[] = {
                 "tally debit authorize INV-2001 --mandate M-2001 < iban.txt",
      .options = authorize_options,
      .hints = hints,
+     TL_TAKES(1, 2, "an invoice or customer number"),
      .act = act_authorize},
     TL_CMD_END};
 
@@ -219,6 +217,7 @@ const struct tl_cmd tl_debit_revoke_commands[] = {
      .example = "tally debit list",
      .options = list_options,
      .hints = hints,
+     TL_TAKES(0, 1, ""),
      .act = act_list},
     {.name = "debit cancel",
      .usage = "ID",

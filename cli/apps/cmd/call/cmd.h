@@ -5,11 +5,12 @@
  *
  * A command that names an operation gets its options and its run from that (operation.h).
  *
- * main parses the arguments, makes the workspace and the sink, calls the command, reports its
- * failure and closes everything.  A command turns arguments into a request and calls the library.
- * It returns a status; main prints the sentence in `why`, if there is one, with the hint for its
- * field.  The readers of arguments (opt.h, tl_cmd_words) report their own errors and leave `why`
- * empty. */
+ * main parses the arguments, counts the plain words, checks the dates, makes the workspace and the
+ * sink, calls the command, reports its failure and closes everything.  A command turns arguments
+ * into a request and calls the library.  It returns a status; main prints the sentence in `why`, if
+ * there is one, with the hint for its field.  The readers of arguments (opt.h, tl_cmd_words) report
+ * their own errors and leave `why` empty.
+ */
 #ifndef TL_CMD_H
 #define TL_CMD_H
 
@@ -43,15 +44,24 @@ struct tl_cmd {
     const struct tl_opt *options;
     const struct tl_hint *hints; /* for fields that the library's messages name; or NULL */
     enum tl_status (*act)(struct tl_call *call, struct tl_why *why);
+    /* How many plain words `act` gets, and what to call them if some are missing.  The default is
+     * none.  Set it with TL_TAKES. */
+    struct tl_cmd_takes {
+        size_t least;
+        size_t most;
+        const char *what;
+    } takes;
     bool reads; /* it takes --ledger: the ledger alone answers it, for no particular member */
     const char *program; /* instead of `act`: the program beside tally that has the command */
     const struct tl_operation *operation; /* instead of either; the rest goes with it */
     const char *words;   /* the parameters that the plain words give, in order; blanks between */
     const char *without; /* those that the command does not offer */
     const struct tl_binding *bindings;
+    const char *done; /* optional: what people read in place of the result */
 };
 /* clang-format off */
 #define TL_CMD_END {.name = NULL}
+#define TL_TAKES(LEAST, MOST, WHAT) .takes = {(LEAST), (MOST), (WHAT)}
 /* clang-format on */
 
 /* What leaves room for the longest name on a line of 80 columns. */
@@ -111,8 +121,7 @@ struct tl_past_source;
 TL_MUST_USE enum tl_status tl_call_past(const struct tl_call *call, struct tl_past_source *past,
                                         struct tl_why *why);
 
-/* tl_cmd_words checks how many plain words were given and says what is missing
- * otherwise. */
+/* tl_cmd_words checks the number of plain words, for a command in which it depends on an option. */
 TL_MUST_USE enum tl_status tl_cmd_words(const struct tl_call *call, size_t least, size_t most,
                                         const char *what);
 
@@ -120,7 +129,7 @@ TL_MUST_USE enum tl_status tl_cmd_words(const struct tl_call *call, size_t least
 void tl_cmd_listen_for_stop(void);
 bool tl_cmd_is_stopped(void);
 
-#define TL_OPTIONS_NONE ((const struct tl_opt *)NULL)
+#define TL_OPTIONS_NONE ((const struct tl_opt[]){TL_OPT_END})
 #define TL_OPTIONS(...) ((const struct tl_opt[]){__VA_ARGS__, TL_OPT_END})
 /* Sets `why`, and returns TL_ERR_LIMIT. */
 enum tl_status tl_path_too_long(const char *path, struct tl_why *why);

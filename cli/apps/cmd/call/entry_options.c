@@ -10,10 +10,9 @@
 enum tl_status tl_opt_when(const struct tl_args *args, struct tl_when *when)
 {
     struct tl_moment moment;
-    enum tl_status status = tl_opt_date(args, "date", &when->date.given, &when->date.days);
+    const enum tl_status status = tl_opt_moment(args, &moment);
 
-    if (status == TL_OK)
-        status = tl_opt_moment(args, &moment);
+    when->date = tl_opt_day(args, "date");
     if (status == TL_OK)
         tl_when_set_moment(when, &moment);
     return status;

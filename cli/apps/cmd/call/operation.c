@@ -2,6 +2,9 @@
 #include "operation.h"
 
 #include "base/json_raw.h"
+#include "base/mem.h"
+#include "operations/input.h"
+#include "result/emit.h"
 
 #include "tl/check.h"
 
@@ -157,6 +160,19 @@ static struct tl_json *value_of(const struct tl_param *param, const char *text)
     return tl_param_from_text(param, text);
 }
 
+/* Splits FIRST=SECOND at its last equals sign, for the object's first two members. */
+static struct tl_json *object_of(const struct tl_param *members, const char *text)
+{
+    const char *sign = strrchr(text, '=');
+    char *first = tl_mem_copy(text, sign != NULL ? (size_t)(sign - text) : strlen(text));
+    struct tl_json *object = TL_OBJECT(TL_TREE(members[0].name, value_of(&members[0], first)));
+
+    if (sign != NULL)
+        tl_json_set(object, members[1].name, value_of(&members[1], sign + 1));
+    tl_mem_free(first);
+    return object;
+}
+
 static void read_word(struct operation_reader *r, const struct tl_param *param, size_t *at)
 {
     struct tl_json *list;
@@ -168,8 +184,10 @@ static void read_word(struct operation_reader *r, const struct tl_param *param, 
         return;
     }
     list = tl_json_array();
-    while (*at < r->given->words)
-        tl_json_add(list, value_of(param->element, r->given->word[(*at)++]));
+    for (; *at < r->given->words; ++*at)
+        tl_json_add(list, param->element->kind == TL_PARAM_OBJECT
+                              ? object_of(param->element->members, r->given->word[*at])
+                              : value_of(param->element, r->given->word[*at]));
     tl_json_set(r->args, param->name, list);
 }
 
@@ -294,10 +312,14 @@ static enum tl_status check(const struct operation_reader *r)
  * workspace ends with the command. */
 enum tl_status tl_cmd_operate(const struct tl_cmd *cmd, struct tl_call *call, struct tl_why *why)
 {
+    const bool tells = cmd->done != NULL && call->out.format == TL_OUT_TABLE;
     struct operation_reader r = {.cmd = cmd, .given = &call->args, .args = tl_json_object()};
     enum tl_status status;
 
-    r.in = (struct tl_arguments){.operation = cmd->operation, .args = r.args, .typed = true};
+    r.in = (struct tl_arguments){.operation = cmd->operation,
+                                 .args = r.args,
+                                 .typed = true,
+                                 .map = tl_opt_value(&call->args, "map")};
     (void)tl_cmd_options(cmd, &r.options);
     status = tl_cmd_words(call, 0, read_words(&r), "");
     if (status == TL_OK) {
@@ -309,7 +331,29 @@ enum tl_status tl_cmd_operate(const struct tl_cmd *cmd, struct tl_call *call, st
     if (status == TL_OK)
         status = read_files(&r, why);
     if (status == TL_OK)
-        status = tl_operation_call(call->ws, &r.in, call->sink, why);
+        status = tl_operation_call(call->ws, &r.in, tells ? TL_UNSEEN : call->sink, why);
     tl_json_free(r.args);
+    return tells ? tl_call_done(call, status, cmd->done, why) : status;
+}
+
+enum tl_status tl_call_operate(struct tl_call *call, const struct tl_operation *operation,
+                               struct tl_json *take_args, struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_arguments in = {.operation = operation, .args = take_args, .typed = true};
+    const enum tl_status status = tl_operation_call(call->ws, &in, sink, why);
+
+    tl_json_free(take_args);
     return status;
+}
+
+enum tl_status tl_call_done(struct tl_call *call, enum tl_status status, const char *sentence,
+                            struct tl_why *why)
+{
+    static const struct tl_column columns[] = {TL_COLUMN("done", "done", PROSE), TL_COLUMN_END};
+    static const struct tl_shape shape = {"done", "Done", {{.columns = columns}}};
+
+    if (status != TL_OK || call->out.format != TL_OUT_TABLE)
+        return tl_op_done(status, call->sink, why);
+    return tl_emit(call->sink, &shape,
+                   (struct tl_json *const[]){TL_OBJECT(TL_STR("done", sentence))}, why);
 }

@@ -2,8 +2,10 @@
  *
  * Each parameter becomes an option of its own name, with dashes, unless the command lists it under
  * `words` or `without`, or has a binding for it.  The word for "case" may also be a customer's
- * number if the operation takes either.  The command's own `options` come last; without any, it has
- * TL_BOOK_OPTIONS.  A declaration that does not fit its operation is a bug, and stops the program.
+ * number if the operation takes either.  A word for a list takes all words that are left; for a
+ * list of objects, each is written FIRST=SECOND or FIRST.  The command's own `options` come last;
+ * without any, it has TL_BOOK_OPTIONS.  A declaration that does not fit its operation is a bug, and
+ * stops the program.
  */
 #ifndef TL_CMD_OPERATION_H
 #define TL_CMD_OPERATION_H
@@ -54,5 +56,16 @@ const struct tl_opt *tl_cmd_options(const struct tl_cmd *cmd, struct tl_derived_
  * readers of arguments, it reports a wrong one itself. */
 TL_MUST_USE enum tl_status tl_cmd_operate(const struct tl_cmd *cmd, struct tl_call *call,
                                           struct tl_why *why);
+
+/* tl_call_operate runs an operation with arguments that the command has made itself, and takes
+ * them.  The result goes to `sink`. */
+TL_MUST_USE enum tl_status tl_call_operate(struct tl_call *call,
+                                           const struct tl_operation *operation,
+                                           struct tl_json *take_args, struct tl_sink *sink,
+                                           struct tl_why *why);
+/* tl_call_done ends a change that has no result.  People read the sentence, and programs get
+ * tl_done_shape.  It passes a failure on. */
+TL_MUST_USE enum tl_status tl_call_done(struct tl_call *call, enum tl_status status,
+                                        const char *sentence, struct tl_why *why);
 
 #endif

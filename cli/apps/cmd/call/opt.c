@@ -1,11 +1,11 @@
 /* Parses a command line by its table of options, and reads numbers and dates out of it. */
 #include "opt.h"
 
-#include "base/date_read.h"
 #include "base/moment.h"
 #include "say.h"
 
 #include "tl/basics.h"
+#include "tl/check.h"
 
 #include <errno.h>
 
@@ -220,17 +220,31 @@ enum tl_status tl_opt_between(const struct tl_args *args, const char *name, stru
     return TL_ERR_USAGE;
 }
 
-enum tl_status tl_opt_date(const struct tl_args *args, const char *name, bool *given, int32_t *days)
+static bool is_date(const struct tl_opt *opt)
+{
+    return opt != NULL && opt->value != NULL && strcmp(opt->value, "DATE") == 0;
+}
+
+enum tl_status tl_opt_check_dates(const struct tl_args *args)
+{
+    for (size_t i = 0; i < args->count; i++) {
+        if (is_date(args->opt[i]) && !tl_date_parse(tl_bytes_str(args->value[i]), &(int32_t){0})) {
+            (void)tl_fail(TL_ERR_USAGE, NULL, "cannot read --%s '%s': not a date like 2012-05-30",
+                          args->opt[i]->name, args->value[i]);
+            return TL_ERR_USAGE;
+        }
+    }
+    return TL_OK;
+}
+
+struct tl_day tl_opt_day(const struct tl_args *args, const char *name)
 {
     const char *text = tl_opt_value(args, name);
+    struct tl_day day = {.given = false};
 
-    *days = 0;
-    *given = text != NULL;
-    if (text == NULL || tl_date_read(tl_bytes_str(text), "%Y-%m-%d", days) == TL_OK)
-        return TL_OK;
-    (void)tl_fail(TL_ERR_USAGE, NULL, "cannot read --%s '%s': not a date like 2012-05-30", name,
-                  text);
-    return TL_ERR_USAGE;
+    TL_CHECK(text == NULL || is_date(find(args, name, strlen(name))));
+    day.given = text != NULL && tl_date_parse(tl_bytes_str(text), &day.days);
+    return day;
 }
 
 enum tl_status tl_opt_moment(const struct tl_args *args, struct tl_moment *out)

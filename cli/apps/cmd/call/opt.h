@@ -7,6 +7,7 @@
 #define TL_OPT_H
 
 #include "tl/status.h"
+#include "tl/workspace.h"
 
 #include <stddef.h>
 #include <stdint.h>
@@ -30,7 +31,7 @@ struct tl_args {
     const char *value[TL_ARGS_MAX];
     bool read[TL_ARGS_MAX]; /* the readers below set it, also through a const pointer */
     size_t words;
-    const char *word[TL_ARGS_MAX];
+    const char *word[TL_ARGS_MAX]; /* NULL after the last */
 };
 
 /* Options every command takes. */
@@ -57,9 +58,10 @@ struct tl_bounds {
 };
 TL_MUST_USE enum tl_status tl_opt_between(const struct tl_args *args, const char *name,
                                           struct tl_bounds bounds, int64_t unless, int64_t *out);
-/* tl_opt_date reads YYYY-MM-DD.  Absent: *given false. */
-TL_MUST_USE enum tl_status tl_opt_date(const struct tl_args *args, const char *name, bool *given,
-                                       int32_t *days);
+/* tl_opt_check_dates refuses an option whose value is called DATE and is not like 2026-03-31.  main
+ * calls it before a command acts, so tl_opt_day, which reads such an option, cannot fail. */
+TL_MUST_USE enum tl_status tl_opt_check_dates(const struct tl_args *args);
+struct tl_day tl_opt_day(const struct tl_args *args, const char *name);
 /* tl_opt_moment reads --at or --time. */
 struct tl_moment;
 TL_MUST_USE enum tl_status tl_opt_moment(const struct tl_args *args, struct tl_moment *out);

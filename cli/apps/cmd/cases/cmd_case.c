@@ -1,4 +1,5 @@
 /* The commands that look at one case. */
+#include "call/operation.h"
 #include "commands.h"
 
 #include "tl/case_timeline.h"
@@ -15,39 +16,11 @@ static const struct tl_opt statement_options[] = {
 static const struct tl_hint hints[] = {
     {"leaf", "the first column of `tally case history` has the record numbers"}, {NULL, NULL}};
 
-static enum tl_status on_case(struct tl_call *call,
-                              enum tl_status (*operation)(struct tl_workspace *,
-                                                          const struct tl_case_name *,
-                                                          struct tl_sink *, struct tl_why *),
-                              struct tl_why *why)
-{
-    const struct tl_case_name name = tl_call_case(call, call->args.word[0]);
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the case");
-
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
-    return status == TL_OK ? operation(call->ws, &name, call->sink, why) : status;
-}
-
-static enum tl_status show(struct tl_call *call, struct tl_why *why)
-{
-    return on_case(call, tl_cases_show, why);
-}
-
-static enum tl_status history(struct tl_call *call, struct tl_why *why)
-{
-    return on_case(call, tl_cases_history, why);
-}
-
-static enum tl_status story_of(struct tl_workspace *ws, const struct tl_case_name *name,
-                               struct tl_sink *sink, struct tl_why *why)
-{
-    return tl_case_story(ws, &(struct tl_story_request){.name = *name}, sink, why);
-}
-
 static enum tl_status timeline(struct tl_call *call, struct tl_why *why)
 {
-    return on_case(call, story_of, why);
+    const struct tl_story_request request = {.name = tl_call_case(call, call->args.word[0])};
+
+    return tl_case_story(call->ws, &request, call->sink, why);
 }
 
 static enum tl_status leaf_read(const char *word, uint64_t *leaf, struct tl_why *why)
@@ -66,8 +39,10 @@ static enum tl_status explain(struct tl_call *call, struct tl_why *why)
     struct tl_explain_request request = {.name = tl_call_case(call, call->args.word[0])};
     enum tl_status status;
 
-    if (call->args.words != 2)
-        return on_case(call, tl_cases_why, why);
+    if (call->args.words == 1) {
+        status = tl_opt_all_read(&call->args);
+        return status == TL_OK ? tl_cases_why(call->ws, &request.name, call->sink, why) : status;
+    }
     status = leaf_read(call->args.word[1], &request.leaf, why);
     if (status == TL_OK)
         status = tl_call_ledger_source(call, &request.source);
@@ -76,13 +51,10 @@ static enum tl_status explain(struct tl_call *call, struct tl_why *why)
 
 static enum tl_status statement(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_statement_request request = {.name = tl_call_case(call, call->args.word[0])};
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the case");
+    struct tl_statement_request request = {.name = tl_call_case(call, call->args.word[0]),
+                                           .since = tl_opt_day(&call->args, "since")};
+    enum tl_status status = tl_call_ledger_source(call, &request.source);
 
-    if (status == TL_OK)
-        status = tl_opt_date(&call->args, "since", &request.since.given, &request.since.days);
-    if (status == TL_OK)
-        status = tl_call_ledger_source(call, &request.source);
     if (status == TL_OK)
         status = tl_cases_statement(call->ws, &request, call->sink, why);
     if (status == TL_OK && call->out.format == TL_OUT_TABLE)
@@ -98,13 +70,15 @@ const struct tl_cmd tl_case_show_commands[] = {
      .example = "tally case show 4711 --map portfolio.yaml",
      .options = options,
      .reads = true,
-     .act = show},
+     .operation = &tl_op_case,
+     .words = "case"},
     {.name = "case history",
      .usage = "CASE [--map FILE]",
      .summary = "list every entry and decision of a case, oldest first",
      .options = options,
      .reads = true,
-     .act = history},
+     .operation = &tl_op_case_history,
+     .words = "case"},
     {.name = "case timeline",
      .usage = "CASE [--map FILE]",
      .summary = "tell what happened to a case in sentences, newest first",
@@ -112,6 +86,7 @@ const struct tl_cmd tl_case_show_commands[] = {
          "It leaves out bookkeeping, notes and the words of messages.  With --json or --csv, a\n"
          "decision also has the conditions of its rule.",
      .options = options,
+     TL_TAKES(1, 1, "the case"),
      .act = timeline},
     {.name = "case why",
      .usage = "CASE [RECORD] [--map FILE]",
@@ -125,6 +100,7 @@ const struct tl_cmd tl_case_show_commands[] = {
      .options = TL_OPTIONS(TL_OPT_MAP, TL_PAST_OPTIONS),
      .hints = hints,
      .reads = true,
+     TL_TAKES(1, 2, "the case"),
      .act = explain},
     {.name = "case statement",
      .usage = "CASE [--since DATE] [--ledger PATH] [--height N]",
@@ -139,5 +115,6 @@ const struct tl_cmd tl_case_show_commands[] = {
      .example = "tally case statement 4711 --map portfolio.yaml --since 2026-01-01 --csv",
      .options = statement_options,
      .reads = true,
+     TL_TAKES(1, 1, "the case"),
      .act = statement},
     TL_CMD_END};

@@ -22,17 +22,14 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     const struct tl_args *args = &call->args;
     struct tl_decisions_request request = {.type = tl_opt_value(args, "type"),
                                            .rule = tl_opt_value(args, "rule"),
+                                           .from = tl_opt_day(args, "from"),
+                                           .until = tl_opt_day(args, "until"),
                                            .limited = tl_opt_given(args, "limit"),
                                            .count = tl_opt_given(args, "count")};
     int64_t limit = 0;
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    const enum tl_status status =
+        tl_opt_between(args, "limit", (struct tl_bounds){0, INT64_MAX}, 0, &limit);
 
-    if (status == TL_OK)
-        status = tl_opt_date(args, "from", &request.from.given, &request.from.days);
-    if (status == TL_OK)
-        status = tl_opt_date(args, "until", &request.until.given, &request.until.days);
-    if (status == TL_OK)
-        status = tl_opt_between(args, "limit", (struct tl_bounds){0, INT64_MAX}, 0, &limit);
     request.limit = (uint64_t)limit;
     return status == TL_OK ? tl_cases_decisions(call->ws, &request, call->sink, why) : status;
 }

@@ -284,5 +284,6 @@ const struct tl_cmd tl_case_dossier_commands[] = {
                 "tally case dossier --verify 4711.html --genesis genesis.tally",
      .options = options,
      .reads = true,
+     TL_TAKES(0, 1, ""),
      .act = act},
     TL_CMD_END};

@@ -64,10 +64,8 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
     struct tl_feed_request request = {0};
     struct tl_feed_position position = {0};
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status = options_read(&call->args, &request, &position, why);
 
-    if (status == TL_OK)
-        status = options_read(&call->args, &request, &position, why);
     while (status == TL_OK && request.wait_ms == TL_FEED_WAIT_FOREVER)
         status = call->out.format == TL_OUT_JSON
                      ? page_as_line(call, &request, &position, why)

@@ -39,9 +39,9 @@ static enum tl_status export_file(struct tl_call *call, struct tl_why *why)
     const char *path = tl_opt_value(&call->args, "out");
     struct tl_json *row;
     int64_t number = 0;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the case");
+    enum tl_status status = TL_OK;
 
-    if (status == TL_OK && tl_opt_given(&call->args, "document"))
+    if (tl_opt_given(&call->args, "document"))
         status =
             tl_opt_between(&call->args, "document", (struct tl_bounds){1, UINT16_MAX}, 1, &number);
     if (status == TL_OK)
@@ -77,5 +77,6 @@ const struct tl_cmd tl_file_list_commands[] = {
      .summary = "write a closed file as text, or one of its documents",
      .example = "tally file export 4711 --out 4711.txt --purpose complaint",
      .options = export_options,
+     TL_TAKES(1, 1, "the case"),
      .act = export_file},
     TL_CMD_END};

@@ -120,10 +120,8 @@ static enum tl_status act_show(struct tl_call *call, struct tl_why *why)
                                                NUMBER_COLUMNS,
                                                TL_COLUMN_END};
     struct between between = {.rows = tl_json_array()};
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    const enum tl_status status = placed_read(&between, call, why);
 
-    if (status == TL_OK)
-        status = placed_read(&between, call, why);
     if (status == TL_OK)
         tl_out_rows(&call->out, columns, tl_json_keep(numbered(call->ws, between.rows)));
     tl_json_free(between.rows);
@@ -331,9 +329,9 @@ static enum tl_status act_state(struct tl_call *call, struct tl_why *why)
 {
     struct between between = {.rows = tl_json_array()};
     struct tl_inventory_list own = {0};
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the file with your list");
+    enum tl_status status = TL_OK;
 
-    if (status == TL_OK && tl_opt_value(&call->args, "with") == NULL)
+    if (tl_opt_value(&call->args, "with") == NULL)
         status = tl_why_field(why, TL_ERR_USAGE, "with", "missing: --with");
     if (status == TL_OK)
         status = placed_read(&between, call, why);
@@ -387,5 +385,6 @@ const struct tl_cmd tl_inventory_show_commands[] = {
      .example = "tally inventory state placed.csv --with agency --map portfolio.yaml",
      .options = state_options,
      .hints = hints,
+     TL_TAKES(1, 1, "the file with your list"),
      .act = act_state},
     TL_CMD_END};

@@ -27,10 +27,8 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     struct tl_permit_request request = {.case_name = tl_call_case(call, call->args.word[0]),
                                         .act = tl_opt_value(&call->args, "act"),
                                         .fields = pairs.item};
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the case");
+    enum tl_status status = tl_opt_when(&call->args, &request.when);
 
-    if (status == TL_OK)
-        status = tl_opt_when(&call->args, &request.when);
     if (status == TL_OK)
         status = tl_opt_pairs(&call->args, "set", &pairs, why);
     request.field_count = pairs.count;
@@ -56,5 +54,6 @@ const struct tl_cmd tl_permit_commands[] = {
                 "  --set channel=call --at 2026-09-01T10:00-05:00",
      .options = options,
      .hints = hints,
+     TL_TAKES(1, 1, "the case"),
      .act = act},
     TL_CMD_END};

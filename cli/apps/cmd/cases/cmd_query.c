@@ -26,17 +26,12 @@ static enum tl_status range_read(const struct tl_args *args, const char *min, co
     return status == TL_OK ? tl_opt_number(args, max, 0, &range->max) : status;
 }
 
-static enum tl_status days_read(const struct tl_args *args, const char *min, const char *max,
-                                struct tl_query_range *range)
+static struct tl_query_range days_of(const struct tl_args *args, const char *min, const char *max)
 {
-    int32_t days[2] = {0, 0};
-    enum tl_status status = tl_opt_date(args, min, &range->has_min, &days[0]);
+    const struct tl_day first = tl_opt_day(args, min);
+    const struct tl_day last = tl_opt_day(args, max);
 
-    if (status == TL_OK)
-        status = tl_opt_date(args, max, &range->has_max, &days[1]);
-    range->min = days[0];
-    range->max = days[1];
-    return status;
+    return (struct tl_query_range){first.given, first.days, last.given, last.days};
 }
 
 enum tl_status tl_query_filter_read(const struct tl_args *args, struct tl_query_request *request,
@@ -50,13 +45,11 @@ enum tl_status tl_query_filter_read(const struct tl_args *args, struct tl_query_
     request->agency = tl_opt_value(args, "agency");
     request->type = tl_opt_value(args, "type");
     request->rule = tl_opt_value(args, "rule");
+    request->opened = days_of(args, "opened-from", "opened-to");
+    request->placed = days_of(args, "placed-from", "placed-to");
     for (size_t i = 0; status == TL_OK && (stage = tl_opt_nth(args, "stage", i)) != NULL; i++)
         status = tl_query_add_stage(request, stage, why);
-    if (status == TL_OK)
-        status = range_read(args, "owed-min", "owed-max", &request->owed);
-    if (status == TL_OK)
-        status = days_read(args, "opened-from", "opened-to", &request->opened);
-    return status == TL_OK ? days_read(args, "placed-from", "placed-to", &request->placed) : status;
+    return status == TL_OK ? range_read(args, "owed-min", "owed-max", &request->owed) : status;
 }
 
 static enum tl_status order_read(const struct tl_args *args, struct tl_query_request *request,
@@ -76,10 +69,8 @@ static enum tl_status order_read(const struct tl_args *args, struct tl_query_req
 static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
     struct tl_query_request request = {.all_fields = call->out.format == TL_OUT_JSON};
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status = tl_query_filter_read(&call->args, &request, why);
 
-    if (status == TL_OK)
-        status = tl_query_filter_read(&call->args, &request, why);
     if (status == TL_OK)
         status = order_read(&call->args, &request, why);
     if (status == TL_OK)

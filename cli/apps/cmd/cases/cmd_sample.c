@@ -91,10 +91,8 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     struct tl_sample_request request = {.word = tl_opt_value(args, "word")};
     struct tl_json *filters;
     int64_t size = 0;
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     if (call->ledger == NULL)
         return tl_failed(why, TL_ERR_USAGE, "a member writes one with: tally export FILE",
                          "missing: --ledger, an export; a node's root changes with each block, so "

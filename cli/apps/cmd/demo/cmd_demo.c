@@ -370,10 +370,8 @@ static enum tl_status options_check(const struct tl_args *args, struct tl_why *w
 static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     struct plan *plan;
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status = options_check(&call->args, why);
 
-    if (status == TL_OK)
-        status = options_check(&call->args, why);
     if (status != TL_OK)
         return status;
     plan = tl_mem_new(1, sizeof *plan);

@@ -399,10 +399,8 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     struct follower f = {.call = call, .lock = {-1}, .why = why};
     struct tl_follow_news news = {.facts = NULL};
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the directory for the evidence");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     f.dir = call->args.word[0];
     f.file.ptr = tl_mem_reserve(FILE_BYTES_MAX);
     status = follower_open(&f);
@@ -434,5 +432,6 @@ const struct tl_cmd tl_guest_follow_commands[] = {
      .example = "tally guest follow evidence --url https://host.example --token-file token\n"
                 "tally guest follow evidence",
      .options = options,
+     TL_TAKES(1, 1, "the directory for the evidence"),
      .act = run},
     TL_CMD_END};

@@ -20,13 +20,10 @@ static const struct tl_hint hints[] = {
 
 static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_day_close_request request = {.catch_up = tl_opt_given(&call->args, "catch-up")};
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    const struct tl_day_close_request request = {.until = tl_opt_day(&call->args, "until"),
+                                                 .catch_up = tl_opt_given(&call->args, "catch-up")};
+    enum tl_status status = tl_opt_all_read(&call->args);
 
-    if (status == TL_OK)
-        status = tl_opt_date(&call->args, "until", &request.until.given, &request.until.days);
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
     if (status == TL_OK)
         status = tl_unannounced_fees_hold(call->ws, why);
     if (status == TL_OK)

@@ -92,17 +92,18 @@ static enum tl_status suggest(struct tl_call *call, struct tl_why *why)
                : status;
 }
 
-static enum tl_status read_row_options(const struct tl_args *args,
-                                       struct tl_import_request *request)
+static void read_row_options(const struct tl_args *args, struct tl_import_request *request)
 {
-    enum tl_status status = tl_opt_date(args, "until", &request->has_until, &request->until);
+    const struct tl_day until = tl_opt_day(args, "until");
+    const struct tl_day take_over = tl_opt_day(args, "take-over");
 
     request->file = args->word[0];
     request->sheet = tl_opt_value(args, "sheet");
     request->quarantine = tl_opt_value(args, "quarantine");
-    return status == TL_OK
-               ? tl_opt_date(args, "take-over", &request->has_take_over, &request->take_over)
-               : status;
+    request->has_until = until.given;
+    request->until = until.days;
+    request->has_take_over = take_over.given;
+    request->take_over = take_over.days;
 }
 
 static enum tl_status read_send_options(const struct tl_args *args,
@@ -122,9 +123,11 @@ static enum tl_status import(struct tl_call *call, bool check, struct tl_why *wh
     struct tl_import_request request = {.map = tl_opt_value(&call->args, "map")};
     bool dry = !check && tl_opt_given(&call->args, "dry-run");
     char quarantine[512];
-    enum tl_status status = call->args.words > 0 ? read_row_options(&call->args, &request) : TL_OK;
+    enum tl_status status = TL_OK;
 
-    if (status == TL_OK && !check && !dry)
+    if (call->args.words > 0)
+        read_row_options(&call->args, &request);
+    if (!check && !dry)
         status = read_send_options(&call->args, &request);
     if (status == TL_OK)
         status = tl_opt_all_read(&call->args);
@@ -172,5 +175,6 @@ const struct tl_cmd tl_import_commands[] = {
      .example = "tally import portfolio.csv --map portfolio.yaml",
      .options = options,
      .hints = hints,
+     TL_TAKES(0, 1, ""),
      .act = act},
     TL_CMD_END};

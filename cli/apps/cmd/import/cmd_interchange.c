@@ -138,10 +138,8 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     struct interchange_reader r = {.kind = tl_opt_value(&call->args, "record")};
     char *data = NULL;
     size_t len = 0;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the file");
+    enum tl_status status = tl_opt_all_read(&call->args);
 
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
     if (status == TL_OK)
         status = tl_text_file(call->args.word[0], TL_INTERCHANGE_BYTES_MAX, &data, &len, why);
     if (status != TL_OK)
@@ -167,5 +165,6 @@ const struct tl_cmd tl_interchange_commands[] = {
          "or has an invalid field, and names that line.",
      .example = "tally interchange payments.txt --record CPAY --csv >payments.csv",
      .options = options,
+     TL_TAKES(1, 1, "the file"),
      .act = act},
     TL_CMD_END};

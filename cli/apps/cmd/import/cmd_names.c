@@ -17,10 +17,8 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
         .map = tl_opt_value(&call->args, "map"),
         .sheet = tl_opt_value(&call->args, "sheet"),
         .quarantine = quarantine != NULL ? quarantine : "names.quarantine.csv"};
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the file that was imported");
+    const enum tl_status status = tl_opt_all_read(&call->args);
 
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
     return status == TL_OK ? tl_import_numbers(call->ws, &request, call->sink, why) : status;
 }
 
@@ -33,5 +31,6 @@ const struct tl_cmd tl_book_names_commands[] = {
              "that match none of your cases are counted, and have no effect until one does.",
      .example = "tally book names invoices.csv --map invoices.yaml",
      .options = options,
+     TL_TAKES(1, 1, "the file that was imported"),
      .act = act},
     TL_CMD_END};

@@ -66,20 +66,18 @@ static enum tl_status arguments_read(const struct tl_call *call, struct argument
     const struct tl_args *args = &call->args;
     struct tl_split_request *request = &a->request;
     const char *text;
-    enum tl_status status = tl_cmd_words(call, 1, TL_ARGS_MAX, "the cases the payment is for");
+    enum tl_status status;
 
     *request = (struct tl_split_request){.cases = a->cases,
                                          .case_count = args->words,
                                          .directions = a->directions,
+                                         .date = tl_opt_day(args, "date"),
                                          .ref = tl_opt_value(args, "ref"),
                                          .dry_run = tl_opt_given(args, "dry-run")};
     for (size_t i = 0; i < args->words; i++)
         a->cases[i] = tl_call_case(call, args->word[i]);
-    if (status == TL_OK)
-        status = tl_opt_between(args, "amount", (struct tl_bounds){1, TL_AMOUNT_MAX}, 0,
-                                &request->amount_minor);
-    if (status == TL_OK)
-        status = tl_opt_date(args, "date", &request->date.given, &request->date.days);
+    status = tl_opt_between(args, "amount", (struct tl_bounds){1, TL_AMOUNT_MAX}, 0,
+                            &request->amount_minor);
     if (status == TL_OK)
         status = method_read(tl_opt_value(args, "method"), &request->method, why);
     for (size_t i = 0; status == TL_OK && (text = tl_opt_nth(args, "direct", i)) != NULL; i++)
@@ -114,5 +112,6 @@ const struct tl_cmd tl_payment_split_commands[] = {
                 "  --date 2026-03-31 --ref bank/18",
      .options = options,
      .hints = hints,
+     TL_TAKES(1, TL_ARGS_MAX, "the cases the payment is for"),
      .act = act},
     TL_CMD_END};

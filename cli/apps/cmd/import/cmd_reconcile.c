@@ -99,12 +99,11 @@ static enum tl_status request_read(const struct tl_args *args, struct reconcile_
                                                .debt_class = tl_opt_value(args, "class"),
                                                .jurisdiction = tl_opt_value(args, "jurisdiction"),
                                                .currency = tl_opt_value(args, "currency"),
+                                               .as_of = tl_opt_day(args, "as-of"),
                                                .lag_days = (uint32_t)lag_days,
                                                .allow = allowed(args)};
     for (size_t i = 0; tl_opt_nth(args, "answer", i) != NULL; i++)
         answer_add(a, tl_opt_nth(args, "answer", i), NULL);
-    if (status == TL_OK)
-        status = tl_opt_date(args, "as-of", &a->request.as_of.given, &a->request.as_of.days);
     return status == TL_OK ? tl_opt_all_read(args) : status;
 }
 
@@ -234,11 +233,10 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
     struct reconcile_query asking = {.answers = NULL};
     struct tl_reconcile *plan = NULL;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the list of open items");
+    enum tl_status status;
 
     (void)tl_call_consent(call);
-    if (status == TL_OK)
-        status = request_read(&call->args, &asking);
+    status = request_read(&call->args, &asking);
     if (status == TL_OK)
         status = plan_make(call, &asking, &plan, why);
     if (status == TL_OK)
@@ -269,5 +267,6 @@ const struct tl_cmd tl_reconcile_commands[] = {
      .example = "tally reconcile open-invoices.csv --customers customers.csv",
      .options = options,
      .hints = hints,
+     TL_TAKES(1, 1, "the list of open items"),
      .act = act},
     TL_CMD_END};

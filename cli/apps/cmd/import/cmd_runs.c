@@ -5,7 +5,6 @@
 
 #include "tl/runs.h"
 
-static const struct tl_opt list_options[] = {TL_OPT_END};
 static const struct tl_opt undo_options[] = {
     {"yes", NULL, "record without asking"},
     {"dry-run", NULL, "show what would be reversed, but record nothing"},
@@ -21,9 +20,7 @@ static const struct tl_hint hints[] = {
 
 static enum tl_status list(struct tl_call *call, struct tl_why *why)
 {
-    const enum tl_status status = tl_cmd_words(call, 0, 0, "");
-
-    return status == TL_OK ? tl_runs(call->ws, call->sink, why) : status;
+    return tl_runs(call->ws, call->sink, why);
 }
 
 static enum tl_status decide(struct tl_call *call, enum tl_consent consent, struct tl_undo *plan,
@@ -60,10 +57,8 @@ static enum tl_status undo(struct tl_call *call, struct tl_why *why)
     struct tl_undo_request request = {.allow_later = tl_opt_given(&call->args, "allow-later")};
     const enum tl_consent consent = tl_call_consent(call);
     struct tl_undo *plan = NULL;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the run's number, from 'tally import list'");
+    enum tl_status status = run_read(call->args.word[0], &request.run, why);
 
-    if (status == TL_OK)
-        status = run_read(call->args.word[0], &request.run, why);
     if (status == TL_OK)
         status = tl_opt_all_read(&call->args);
     if (status == TL_OK)
@@ -74,21 +69,23 @@ static enum tl_status undo(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_reconcile_undo_commands[] = {{.name = "reconcile undo",
-                                                     .usage = "RUN [--yes | --dry-run] [options]",
-                                                     .summary = "the same as import undo",
-                                                     .example = "tally reconcile undo 7",
-                                                     .options = undo_options,
-                                                     .hints = hints,
-                                                     .act = undo},
-                                                    TL_CMD_END};
+const struct tl_cmd tl_reconcile_undo_commands[] = {
+    {.name = "reconcile undo",
+     .usage = "RUN [--yes | --dry-run] [options]",
+     .summary = "the same as import undo",
+     .example = "tally reconcile undo 7",
+     .options = undo_options,
+     .hints = hints,
+     TL_TAKES(1, 1, "the run's number, from 'tally import list'"),
+     .act = undo},
+    TL_CMD_END};
 
 const struct tl_cmd tl_import_list_commands[] = {
     {.name = "import list",
      .usage = "[options]",
      .summary = "list the imports and reconciled lists",
      .example = "tally import list",
-     .options = list_options,
+     .options = TL_OPTIONS_NONE,
      .act = list},
     {.name = "import undo",
      .usage = "RUN [--yes | --dry-run] [options]",
@@ -100,5 +97,6 @@ const struct tl_cmd tl_import_list_commands[] = {
      .example = "tally import undo 7",
      .options = undo_options,
      .hints = hints,
+     TL_TAKES(1, 1, "the run's number, from 'tally import list'"),
      .act = undo},
     TL_CMD_END};

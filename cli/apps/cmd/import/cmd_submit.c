@@ -97,5 +97,6 @@ const struct tl_cmd tl_submit_commands[] = {
                 "  --ref bank/17 --set payment=17 --set amount_minor=2500 --set method=card",
      .options = options,
      .hints = hints,
+     TL_TAKES(0, 1, ""),
      .act = act},
     TL_CMD_END};

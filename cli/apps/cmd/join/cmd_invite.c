@@ -130,10 +130,8 @@ static enum tl_status run_invite(struct tl_call *call, struct tl_why *why)
     struct tl_admissions all;
     struct tl_json *admission = NULL;
     struct tl_json *values;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the new member's name");
+    enum tl_status status = begin(call, &all, why);
 
-    if (status == TL_OK)
-        status = begin(call, &all, why);
     if (status != TL_OK)
         return status;
     values = values_of(&call->args);
@@ -196,10 +194,8 @@ static enum tl_status run_joining(struct tl_call *call, struct tl_why *why)
     struct tl_admissions all;
     struct tl_json *admissions = NULL;
     struct tl_roster *roster = NULL;
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status = begin(call, &all, why);
 
-    if (status == TL_OK)
-        status = begin(call, &all, why);
     if (status == TL_OK && tl_opt_given(&call->args, "wait"))
         status = follow(call->ws, why);
     if (status == TL_OK)
@@ -222,10 +218,8 @@ static enum tl_status run_joining(struct tl_call *call, struct tl_why *why)
 static enum tl_status run_admit(struct tl_call *call, struct tl_why *why)
 {
     struct tl_admissions all;
-    enum tl_status status = tl_cmd_words(call, 2, 2, "the new member's name and fingerprint");
+    enum tl_status status = begin(call, &all, why);
 
-    if (status == TL_OK)
-        status = begin(call, &all, why);
     if (status == TL_OK)
         status = tl_newcomer_approve(call->ws, call->args.word[0], call->args.word[1], why);
     if (status != TL_OK)
@@ -237,10 +231,8 @@ static enum tl_status run_admit(struct tl_call *call, struct tl_why *why)
 static enum tl_status run_withdraw(struct tl_call *call, struct tl_why *why)
 {
     struct tl_admissions all;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the new member's name");
+    enum tl_status status = begin(call, &all, why);
 
-    if (status == TL_OK)
-        status = begin(call, &all, why);
     if (status == TL_OK)
         status = tl_newcomer_withdraw(call->ws, call->args.word[0], why);
     if (status == TL_OK)
@@ -261,6 +253,7 @@ const struct tl_cmd tl_members_invite_commands[] = {
      .example = "tally members invite north --commission 25 --address acme.example:7001",
      .options = invite_options,
      .hints = hints,
+     TL_TAKES(1, 1, "the new member's name"),
      .act = run_invite},
     TL_CMD_END};
 
@@ -277,9 +270,11 @@ const struct tl_cmd tl_members_joining_commands[] = {
              "ledger. The second gives it a vote, once its node has caught up.",
      .options = TL_OPTIONS(NO_WAIT),
      .hints = hints,
+     TL_TAKES(2, 2, "the new member's name and fingerprint"),
      .act = run_admit},
     {.name = "members withdraw",
      .usage = "NAME",
      .summary = "withdraw an invitation or an approval",
+     TL_TAKES(1, 1, "the new member's name"),
      .act = run_withdraw},
     TL_CMD_END};

@@ -72,10 +72,8 @@ static enum tl_status arguments_read(struct join *j, const struct tl_call *call,
     const struct tl_args *args = &call->args;
     struct tl_arrival *a = &j->arrival;
     int64_t wait_s = 0;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the invitation");
+    enum tl_status status = tl_join_code_read(&a->code, args->word[0], why);
 
-    if (status == TL_OK)
-        status = tl_join_code_read(&a->code, args->word[0], why);
     if (status == TL_OK)
         status = addresses_read(a, args, why);
     if (status == TL_OK)
@@ -236,5 +234,6 @@ const struct tl_cmd tl_join_commands[] = {
      .example = "tally join INVITATION --address north.example:7001",
      .options = options,
      .hints = hints,
+     TL_TAKES(1, 1, "the invitation"),
      .act = run},
     TL_CMD_END};

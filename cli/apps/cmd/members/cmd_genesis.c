@@ -25,8 +25,7 @@ static enum tl_status plan_read(struct tl_genesis_plan *plan, const struct tl_ar
     const char *config = tl_opt_value(args, "config");
     const char *offset = tl_opt_value(args, "utc-offset");
     int64_t quorum = 0;
-    int32_t date = 0;
-    bool dated = false;
+    const struct tl_day first = tl_opt_day(args, "first-date");
     enum tl_status status = TL_OK;
 
     tl_genesis_plan_init(plan);
@@ -38,10 +37,8 @@ static enum tl_status plan_read(struct tl_genesis_plan *plan, const struct tl_ar
         plan->name = tl_opt_value(args, "name");
     status = tl_opt_number(args, "quorum", plan->quorum, &quorum);
     plan->quorum = quorum >= 0 && quorum <= (int64_t)TL_MEMBERS_MAX ? (uint32_t)quorum : UINT8_MAX;
-    if (status == TL_OK)
-        status = tl_opt_date(args, "first-date", &dated, &date);
-    if (dated)
-        plan->first_date = date;
+    if (first.given)
+        plan->first_date = first.days;
     if (status == TL_OK && offset != NULL) {
         plan->has_utc_offset = true;
         status = tl_utc_offset_read(tl_bytes_str(offset), &plan->utc_offset_min, why);
@@ -140,10 +137,8 @@ static enum tl_status run_create(struct tl_call *call, struct tl_why *why)
 {
     const char *out = tl_opt_value(&call->args, "out");
     struct tl_genesis_plan plan;
-    enum tl_status status = tl_cmd_words(call, 1, TL_MEMBERS_MAX, "the members' directories");
+    enum tl_status status = plan_read(&plan, &call->args, why);
 
-    if (status == TL_OK)
-        status = plan_read(&plan, &call->args, why);
     if (status != TL_OK)
         return status;
     if (out == NULL)
@@ -166,10 +161,8 @@ static enum tl_status run_create(struct tl_call *call, struct tl_why *why)
 static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
 {
     const struct tl_genesis_file *genesis;
-    enum tl_status status = tl_cmd_words(call, 0, 1, "the genesis file");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     if (call->args.words > 0)
         return show_file(call, call->args.word[0], why);
     status = tl_workspace_genesis(call->ws, &genesis, why);
@@ -188,9 +181,11 @@ const struct tl_cmd tl_genesis_create_commands[] = {
          "rules (the rules version to start with; default: the newest released one).",
      .example = "tally genesis create --out genesis.tally --name debts bank agency bureau",
      .options = create_options,
+     TL_TAKES(1, TL_MEMBERS_MAX, "the members' directories"),
      .act = run_create},
     {.name = "genesis show",
      .usage = "[FILE]",
      .summary = "show a genesis file: members, quorum and fault tolerance",
+     TL_TAKES(0, 1, ""),
      .act = run_show},
     TL_CMD_END};

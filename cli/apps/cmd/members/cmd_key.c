@@ -59,12 +59,9 @@ static enum tl_status read_grant(const struct tl_call *call, struct tl_body_key_
 {
     const char *rights = tl_opt_value(&call->args, "rights");
     const char *expires = tl_opt_value(&call->args, "expires");
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the key's name");
+    enum tl_status status = TL_ERR_USAGE;
 
-    if (status != TL_OK)
-        return status;
     body->name = tl_bytes_str(call->args.word[0]);
-    status = TL_ERR_USAGE;
     if (!tl_words_parse(&tl_grant_words, rights != NULL ? rights : "read", &body->rights))
         (void)tl_fail(status, "see: tally key grant --help", "cannot read --rights '%s'", rights);
     else if ((body->rights & TL_RIGHT_PORTAL) != 0)
@@ -258,14 +255,13 @@ static enum tl_status run_revoke(struct tl_call *call, struct tl_why *why)
 {
     struct tl_body_key_revoke body = {{{0}}};
     bool done = false;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the key: a .key.pub file or 64 hex digits");
+    enum tl_status status;
     const char *dir = tl_opt_value(&call->args, "dir");
 
     /* Not an error: a typo must not keep a stolen key valid on the ledger. */
-    if (status == TL_OK && dir != NULL && !tl_file_exists(dir))
+    if (dir != NULL && !tl_file_exists(dir))
         tl_warning("--dir '%s' does not exist: the key keeps any health or readers right", dir);
-    if (status == TL_OK)
-        status = read_key(call->args.word[0], &body.key, why);
+    status = read_key(call->args.word[0], &body.key, why);
     if (status == TL_OK)
         status = stop_watching(call, &body.key, &done, why);
     if (status == TL_OK && done) {
@@ -304,6 +300,7 @@ const struct tl_cmd tl_key_grant_commands[] = {
              {"audit_alone",
               "give --rights read,audit, and grant the other rights to a second key"},
              {NULL, NULL}},
+     TL_TAKES(1, 1, "the key's name"),
      .act = run_grant},
     {.name = "key revoke",
      .usage = "KEY",
@@ -311,5 +308,6 @@ const struct tl_cmd tl_key_grant_commands[] = {
      .more = "Every node refuses the key from the block in which the revocation is final. Entries "
              "signed with it after that are recorded, but have no effect.",
      .options = revoke_options,
+     TL_TAKES(1, 1, "the key: a .key.pub file or 64 hex digits"),
      .act = run_revoke},
     TL_CMD_END};

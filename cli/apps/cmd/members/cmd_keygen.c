@@ -117,13 +117,13 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     struct tl_memberdir_plan plan = {0};
     uint16_t rotate = 0;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the directory to create");
+    enum tl_status status;
 
-    if (status == TL_OK && tl_opt_given(&call->args, "rotate")) {
+    if (tl_opt_given(&call->args, "rotate")) {
         plan.dir = call->args.word[0];
         plan.author = "main";
         status = words_of(&tl_rotate_words, "rotate", tl_opt_value(&call->args, "rotate"), &rotate);
-    } else if (status == TL_OK) {
+    } else {
         status = plan_read(&plan, &call->args);
     }
     if (status == TL_OK)
@@ -168,5 +168,6 @@ const struct tl_cmd tl_keygen_commands[] = {
          "member.txt. The node switches to them once the members approve (tally members propose).",
      .example = "tally keygen bank --member bank --address bank.example:7001 --roles creditor",
      .options = options,
+     TL_TAKES(1, 1, "the directory to create"),
      .act = run},
     TL_CMD_END};

@@ -252,10 +252,8 @@ static enum tl_status run_propose(struct tl_call *call, struct tl_why *why)
     struct tl_buf chain = tl_buf(memory, CHAIN_BYTES_MAX);
     struct tl_buf plan = tl_buf(memory + CHAIN_BYTES_MAX, TL_EPOCH_PLAN_MAX);
     struct tl_epoch now = {.number = 0};
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
-    if (status == TL_OK)
-        status = tl_workspace_connect(call->ws, why);
     if (status == TL_OK) {
         const int32_t own_offset_min = tl_own_standard_offset(call->ws);
 
@@ -349,10 +347,8 @@ static enum tl_status rules_known(struct tl_call *call, struct tl_workspace *ws,
 static enum tl_status run_approve(struct tl_call *call, struct tl_why *why)
 {
     struct tl_body_approve body;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the plan's hash");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     if (!tl_unhex(body.plan.b, sizeof body.plan.b, call->args.word[0]))
         return tl_failed(why, TL_ERR_USAGE, "see: tally members changes",
                          "'%s' is not a valid plan hash: expected 64 hex digits",
@@ -420,10 +416,8 @@ static enum tl_status run_changes(struct tl_call *call, struct tl_why *why)
         TL_COLUMN_END};
     struct tl_pair_list list;
     struct tl_pair pair;
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
-    if (status == TL_OK)
-        status = tl_workspace_connect(call->ws, why);
     if (status == TL_OK)
         status = tl_names_renew(call->ws->client, why);
     if (status != TL_OK)
@@ -451,10 +445,8 @@ static enum tl_status run_history(struct tl_call *call, struct tl_why *why)
     struct tl_buf chain = tl_buf(memory, CHAIN_BYTES_MAX);
     struct tl_json *rows = tl_json_array();
     struct tl_epoch epoch;
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
-    if (status == TL_OK)
-        status = tl_workspace_connect(call->ws, why);
     if (status == TL_OK) {
         status = present_epoch(call->ws, &epoch, &chain, rows, why);
         if (status == TL_OK && path != NULL &&
@@ -542,10 +534,8 @@ static enum tl_status run_verify(struct tl_call *call, struct tl_why *why)
     struct tl_file_bytes file = {0};
     struct tl_json *rows = tl_json_array();
     struct tl_epoch epoch = {.number = 0};
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the epoch file");
+    enum tl_status status = tl_workspace_genesis(call->ws, &genesis, why);
 
-    if (status == TL_OK)
-        status = tl_workspace_genesis(call->ws, &genesis, why);
     if (status == TL_OK) {
         status = tl_file_read(call->args.word[0], CHAIN_BYTES_MAX, &file, why);
         if (status == TL_OK)
@@ -581,6 +571,7 @@ const struct tl_cmd tl_members_propose_commands[] = {
      .usage = "PLAN",
      .summary = "approve a proposed change",
      .options = approve_options,
+     TL_TAKES(1, 1, "the plan's hash"),
      .act = run_approve},
     TL_CMD_END};
 
@@ -602,5 +593,6 @@ const struct tl_cmd tl_members_changes_commands[] = {
      .summary = "verify an epoch file and a checkpoint offline",
      .example = "tally members verify epochs.tally --genesis genesis.tally",
      .options = verify_options,
+     TL_TAKES(1, 1, "the epoch file"),
      .act = run_verify},
     TL_CMD_END};

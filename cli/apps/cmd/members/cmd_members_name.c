@@ -15,10 +15,8 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
     const struct tl_member_name_request request = {.member = tl_opt_value(&call->args, "member"),
                                                    .name = tl_opt_value(&call->args, "name")};
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    const enum tl_status status = tl_opt_all_read(&call->args);
 
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
     return status == TL_OK ? tl_member_name(call->ws, &request, call->sink, why) : status;
 }
 

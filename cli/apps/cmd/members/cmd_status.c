@@ -274,10 +274,8 @@ static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
     char room[256];
     const bool check = tl_opt_given(&call->args, "check");
     enum tl_status failure = TL_OK;
-    enum tl_status result = tl_cmd_words(call, 0, 0, "");
+    enum tl_status result = tl_workspace_connect(call->ws, why);
 
-    if (result == TL_OK)
-        result = tl_workspace_connect(call->ws, why);
     if (result != TL_OK)
         return result;
     result =
@@ -327,10 +325,8 @@ static enum tl_status run_members(struct tl_call *call, struct tl_why *why)
 {
     struct tl_programs programs;
     struct tl_member_list list;
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
-    if (status == TL_OK)
-        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
         return status;
     status = ask_programs(call->ws->client, &programs, why);

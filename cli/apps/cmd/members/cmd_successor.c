@@ -109,10 +109,8 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     const bool signs = tl_opt_given(&call->args, "sign");
     struct tl_successor *s;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the member's directory");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     if (signs == tl_opt_given(&call->args, "missing") ||
         (signs && tl_opt_given(&call->args, "author")))
         return tl_why_set(why, TL_ERR_USAGE, "give either --missing IDS, or --sign FILE alone");
@@ -141,5 +139,6 @@ const struct tl_cmd tl_successor_commands[] = {
                 "tally successor scores --sign successor.draft --yes",
      .options = options,
      .hints = hints,
+     TL_TAKES(1, 1, "the member's directory"),
      .act = run},
     TL_CMD_END};

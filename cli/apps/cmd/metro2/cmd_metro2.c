@@ -141,10 +141,8 @@ static enum tl_status run_check(struct tl_call *call, struct tl_why *why)
     const char *previous = tl_opt_value(&call->args, "previous");
     const char *furnisher = tl_opt_value(&call->args, "furnisher");
     struct metro2_check *checking;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "a Metro 2 file");
+    enum tl_status status = TL_OK;
 
-    if (status != TL_OK)
-        return status;
     checking = tl_mem_new(1, sizeof *checking);
     checking->rows = tl_json_array();
     tl_metro2_check_init(&checking->check, report, checking);
@@ -255,11 +253,9 @@ static enum tl_status show_file(struct metro2_view *showing, const char *path, s
 static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
 {
     struct metro2_view showing = {.all = tl_opt_given(&call->args, "all")};
-    enum tl_status status = tl_cmd_words(call, 1, 1, "a Metro 2 file");
+    enum tl_status status =
+        tl_opt_between(&call->args, "line", (struct tl_bounds){0, INT64_MAX}, 0, &showing.line);
 
-    if (status == TL_OK)
-        status =
-            tl_opt_between(&call->args, "line", (struct tl_bounds){0, INT64_MAX}, 0, &showing.line);
     if (status == TL_OK && showing.line == 0)
         status = tl_opt_between(&call->args, "limit", (struct tl_bounds){0, INT64_MAX}, RECORDS_MAX,
                                 &showing.limit);
@@ -296,10 +292,12 @@ const struct tl_cmd tl_metro2_check_commands[] = {
          "the rules. Exits "
          "with status 8 if there are findings, and 4 if the file cannot be parsed.",
      .options = check_options,
+     TL_TAKES(1, 1, "a Metro 2 file"),
      .act = run_check},
     {.name = "metro2 show",
      .usage = "FILE",
      .summary = "show the fields of a Metro 2 file by name",
      .options = show_options,
+     TL_TAKES(1, 1, "a Metro 2 file"),
      .act = run_show},
     TL_CMD_END};

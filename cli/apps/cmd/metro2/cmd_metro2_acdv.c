@@ -61,7 +61,7 @@ static enum tl_status entry_make(struct tl_entry_text *text, const struct tl_cal
     const char *control = tl_opt_value(args, "control");
     const char *outcome = ask ? NULL : tl_opt_value(args, "outcome");
     const struct tl_case_name name = tl_call_case(call, args->word[1]);
-    bool given = false;
+    const struct tl_day date = tl_opt_day(args, "date");
     enum tl_status status = tl_entry_text_init(text, ask ? "ACDV_REQUEST" : "ACDV_RESPONSE", why);
 
     if (control == NULL)
@@ -69,10 +69,9 @@ static enum tl_status entry_make(struct tl_entry_text *text, const struct tl_cal
     if (!ask && outcome == NULL)
         return tl_why_set(why, TL_ERR_USAGE,
                           "give the result of the investigation: --outcome WORD");
-    if (status == TL_OK)
-        status = tl_opt_date(args, "date", &given, &text->entry.value_date);
-    if (status == TL_OK && !given)
+    if (!date.given)
         return tl_why_set(why, TL_ERR_USAGE, "give the date: --date DATE");
+    text->entry.value_date = date.days;
     if (status == TL_OK)
         status = tl_workspace_case(call->ws, &name, &text->entry.case_id, why);
     if (status == TL_OK)
@@ -152,10 +151,7 @@ static enum tl_status run_write(const struct tl_call *call, bool ask, struct tl_
 static enum tl_status run_acdv(struct tl_call *call, struct tl_why *why)
 {
     const char *word = call->args.words > 0 ? call->args.word[0] : "list";
-    enum tl_status status = tl_cmd_words(call, 0, 2, "list, ask CASE or answer CASE");
 
-    if (status != TL_OK)
-        return status;
     if (strcmp(word, "list") == 0 && call->args.words < 2)
         return run_list(call, why);
     if (call->args.words == 2 && (strcmp(word, "ask") == 0 || strcmp(word, "answer") == 0))
@@ -320,16 +316,12 @@ static enum tl_status run_answers(struct tl_call *call, struct tl_why *why)
     static const struct tl_column columns[] = {TL_COLUMN("accepted", "acknowledged", NUMBER),
                                                TL_COLUMN("rejected", "rejected", NUMBER),
                                                TL_COLUMN_END};
-    struct answers a = {.why = why};
-    bool given = false;
+    const struct tl_day date = tl_opt_day(&call->args, "date");
+    struct answers a = {.date = date.days, .why = why};
     struct tl_json *row;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the file of responses");
+    enum tl_status status;
 
-    if (status == TL_OK)
-        status = tl_opt_date(&call->args, "date", &given, &a.date);
-    if (status != TL_OK)
-        return status;
-    if (!given)
+    if (!date.given)
         return tl_why_set(why, TL_ERR_USAGE, "give the date: --date DATE");
     status = answers_run(call, &a, why);
     if (status != TL_OK && status != TL_ERR_PARTIAL)
@@ -359,6 +351,7 @@ const struct tl_cmd tl_metro2_acdv_commands[] = {
                 "acdv answer 4711 --control 990017 --outcome verified \\\n    --date 2026-03-20",
      .options = acdv_options,
      .reads = true,
+     TL_TAKES(0, 2, ""),
      .act = run_acdv},
     {.name = "metro2 answers",
      .usage = "FILE --date DATE [--map FILE]",
@@ -367,5 +360,6 @@ const struct tl_cmd tl_metro2_acdv_commands[] = {
              "acknowledges the tradeline, and any other code rejects it. Run this command with a "
              "bureau's key.",
      .options = answers_options,
+     TL_TAKES(1, 1, "the file of responses"),
      .act = run_answers},
     TL_CMD_END};

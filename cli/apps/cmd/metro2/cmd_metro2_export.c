@@ -54,18 +54,15 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
                                                .vault = tl_opt_given(args, "vault"),
                                                .side = tl_opt_value(args, "side"),
                                                .previous = tl_opt_value(args, "previous"),
+                                               .created = tl_opt_day(args, "created"),
                                                .packed = tl_opt_given(args, "packed"),
                                                .record = tl_opt_given(args, "record"),
                                                .correction = tl_opt_given(args, "aud")};
     const char **only = NULL;
     const char *word;
     size_t cap = 0;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the file to write");
+    enum tl_status status = tl_call_ledger_source(call, &request.source);
 
-    if (status == TL_OK)
-        status = tl_opt_date(args, "created", &request.created.given, &request.created.days);
-    if (status == TL_OK)
-        status = tl_call_ledger_source(call, &request.source);
     if (status != TL_OK)
         return status;
     if (request.profile == NULL || (request.side == NULL && !request.vault))
@@ -105,6 +102,7 @@ const struct tl_cmd tl_metro2_export_commands[] = {
      .options = options,
      .hints = hints,
      .reads = true,
+     TL_TAKES(1, 1, "the file to write"),
      .act = run},
     {.name = "metro2 delete-unknown",
      .usage = "[--dry-run]",

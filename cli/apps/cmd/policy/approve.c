@@ -8,10 +8,8 @@ enum tl_status tl_approve(struct tl_call *call, const struct tl_approval *approv
                           struct tl_why *why)
 {
     struct tl_body_approve body;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the change's hash");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     if (!tl_unhex(body.plan.b, sizeof body.plan.b, call->args.word[0]))
         return tl_failed(why, TL_ERR_USAGE, approval->see,
                          "'%s' is not a valid change hash: expected 64 hex digits",

@@ -142,10 +142,8 @@ static enum tl_status tables_take(struct tables *tables, const struct tl_call *c
 static enum tl_status run_check(struct tl_call *call, struct tl_why *why)
 {
     struct tables tables = {NULL, {{{0}}}, NULL};
-    enum tl_status status = tl_cmd_words(call, 1, TL_ARGS_MAX, "the table files");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     tables.rows = tl_json_array();
     status = tables_take(&tables, call, why);
     if (status == TL_OK)
@@ -189,10 +187,8 @@ static enum tl_status propose(struct tl_call *call, struct tl_client *client, st
 
 static enum tl_status run_propose(struct tl_call *call, struct tl_why *why)
 {
-    enum tl_status status = tl_cmd_words(call, 1, TL_ARGS_MAX, "the table files");
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
-    if (status == TL_OK)
-        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
         return status;
     status = propose(call, call->ws->client, why);
@@ -295,10 +291,8 @@ static enum tl_status changes_note(struct tl_client *client, struct tl_why *why)
 
 static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
 {
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
-    if (status == TL_OK)
-        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
         return status;
     status = tables_show(call, call->ws->client, why);
@@ -313,6 +307,7 @@ const struct tl_cmd tl_law_check_commands[] = {
     {.name = "law check",
      .usage = "FILE...",
      .summary = "check state rule tables and print their hashes",
+     TL_TAKES(1, TL_ARGS_MAX, "the table files"),
      .act = run_check},
     {.name = "law show",
      .usage = "",
@@ -330,10 +325,12 @@ const struct tl_cmd tl_law_check_commands[] = {
          "policy.",
      .example = "tally law propose us-tx.yaml us-ca.yaml --accept-unreviewed",
      .options = propose_options,
+     TL_TAKES(1, TL_ARGS_MAX, "the table files"),
      .act = run_propose},
     {.name = "law approve",
      .usage = "CHANGE",
      .summary = "approve proposed state rule tables",
      .options = options,
+     TL_TAKES(1, 1, "the change's hash"),
      .act = run_approve},
     TL_CMD_END};

@@ -51,10 +51,8 @@ static enum tl_status run_check(struct tl_call *call, struct tl_why *why)
     struct tl_policy *policy;
     uint8_t *memory;
     struct tl_buf bytes;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the policy's file");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     policy = tl_mem_new(1, sizeof *policy);
     memory = tl_mem_new(TL_POLICY_BYTES_MAX, 1);
     bytes = tl_buf(memory, TL_POLICY_BYTES_MAX);
@@ -71,10 +69,6 @@ static enum tl_status run_check(struct tl_call *call, struct tl_why *why)
 
 static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
 {
-    enum tl_status status = tl_cmd_words(call, 0, 1, "");
-
-    if (status != TL_OK)
-        return status;
     return call->args.words == 0
                ? tl_op_policies.run_alone(call->ws, call->sink, why)
                : tl_op_policy.run_on_text(call->ws, call->args.word[0], call->sink, why);
@@ -124,10 +118,8 @@ static enum tl_status run_publish(struct tl_call *call, struct tl_why *why)
         TL_COLUMN("height", "final at height", NUMBER), TL_COLUMN_END};
     struct tl_submitted_counts done = {0};
     struct tl_json *row;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the policy's file");
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
-    if (status == TL_OK)
-        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
         return status;
     status = publish(call, &done, why);
@@ -143,6 +135,7 @@ const struct tl_cmd tl_policy_check_commands[] = {
     {.name = "policy check",
      .usage = "FILE",
      .summary = "check a policy file and print its hash and rules",
+     TL_TAKES(1, 1, "the policy's file"),
      .act = run_check},
     {.name = "policy show",
      .usage = "[NAME | NAME@VERSION | HASH]",
@@ -151,6 +144,7 @@ const struct tl_cmd tl_policy_check_commands[] = {
      .example = "tally policy show us-commercial@1",
      .options = TL_OPTIONS(TL_BOOK_OPTIONS),
      .reads = true,
+     TL_TAKES(0, 1, ""),
      .act = run_show},
     {.name = "policy publish",
      .usage = "FILE",
@@ -159,5 +153,6 @@ const struct tl_cmd tl_policy_check_commands[] = {
              "version they were opened under. Before rules 16, every member's new cases use it.",
      .example = "tally policy publish strict.yaml",
      .options = options,
+     TL_TAKES(1, 1, "the policy's file"),
      .act = run_publish},
     TL_CMD_END};

@@ -84,11 +84,9 @@ static enum tl_status run_propose(struct tl_call *call, struct tl_why *why)
     struct tl_buf bytes = tl_buf(memory, TL_POLICY_BYTES_MAX);
     struct tl_body_policy_propose body = {TL_BYTES_NONE, 0};
     int64_t from = 0;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the policy's file");
+    enum tl_status status =
+        tl_opt_between(&call->args, "from-height", (struct tl_bounds){0, INT64_MAX}, 0, &from);
 
-    if (status == TL_OK)
-        status =
-            tl_opt_between(&call->args, "from-height", (struct tl_bounds){0, INT64_MAX}, 0, &from);
     if (status == TL_OK) {
         status = tl_policy_file_encode(call->args.word[0], policy, &bytes, why);
         if (status != TL_OK)
@@ -117,10 +115,8 @@ static enum tl_status run_changes(struct tl_call *call, struct tl_why *why)
     struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
     struct tl_json *rows = tl_json_array();
     struct tl_pair pair;
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
-    if (status == TL_OK)
-        status = tl_workspace_connect(call->ws, why);
     if (status == TL_OK) {
         status = tl_why_wrap(why, tl_ask_motions(call->ws->client, &list, why),
                              "cannot get the proposed changes");
@@ -144,11 +140,13 @@ const struct tl_cmd tl_policy_propose_commands[] = {
              "the change's hash, from height H on. Proposing counts as your approval. After a "
              "policy name has been adopted this way, no single member can publish under it.",
      .options = propose_options,
+     TL_TAKES(1, 1, "the policy's file"),
      .act = run_propose},
     {.name = "policy approve",
      .usage = "CHANGE",
      .summary = "approve a proposed policy",
      .options = options,
+     TL_TAKES(1, 1, "the change's hash"),
      .act = run_approve},
     {.name = "policy changes",
      .usage = "",

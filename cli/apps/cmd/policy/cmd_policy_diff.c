@@ -239,10 +239,8 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     struct side side[2] = {{0}};
     enum tl_diff_aspect aspect = TL_DIFF_PLACEMENT;
-    enum tl_status status = tl_cmd_words(call, 2, 2, "two policies");
+    enum tl_status status = aspect_read(&call->args, &aspect);
 
-    if (status == TL_OK)
-        status = aspect_read(&call->args, &aspect);
     if (status != TL_OK)
         return status;
     for (int i = 0; i < 2; i++) {
@@ -277,5 +275,6 @@ const struct tl_cmd tl_policy_diff_commands[] = {
      .example = "tally policy diff conservative strict --ledger ledger.export",
      .options = options,
      .reads = true,
+     TL_TAKES(2, 2, "two policies"),
      .act = run},
     TL_CMD_END};

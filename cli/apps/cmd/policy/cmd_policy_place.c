@@ -39,10 +39,8 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     struct tl_policy_placement placing = {.agency = NULL};
     char said[TL_PLACING_TEXT] = "";
     struct tl_json *row;
-    enum tl_status status = tl_cmd_words(call, 0, 1, "");
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
-    if (status == TL_OK)
-        status = tl_workspace_connect(call->ws, why);
     if (status == TL_OK && call->args.words == 1)
         status = agency_read(&placing, call, why);
     if (status == TL_OK)
@@ -68,5 +66,6 @@ const struct tl_cmd tl_policy_place_commands[] = {
              "that have a share. An invitation does this for you.",
      .example = "tally policy place north --commission 25",
      .options = options,
+     TL_TAKES(0, 1, ""),
      .act = run},
     TL_CMD_END};

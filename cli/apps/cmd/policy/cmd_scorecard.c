@@ -83,10 +83,8 @@ static enum tl_status run(struct tl_call *call, bool publishing, struct tl_why *
     struct tl_buf bytes = tl_buf(memory, sizeof memory);
     struct tl_submitted_counts done = {0};
     struct tl_json *row;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the scorecard's file");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     if (publishing && tl_opt_value(&call->args, "policy") == NULL)
         return tl_why_set(why, TL_ERR_USAGE, "missing: --policy");
     card = tl_mem_new(1, sizeof *card);
@@ -128,6 +126,7 @@ const struct tl_cmd tl_scorecard_check_commands[] = {
     {.name = "scorecard check",
      .usage = "FILE",
      .summary = "check a scorecard and print its hash and points",
+     TL_TAKES(1, 1, "the scorecard's file"),
      .act = run_check},
     {.name = "scorecard publish",
      .usage = "FILE --policy NAME [--shadow]",
@@ -135,5 +134,6 @@ const struct tl_cmd tl_scorecard_check_commands[] = {
      .more = "From then on, the policy's `do: score` rules use this scorecard. With --shadow it "
              "runs alongside the current scorecard, and its scores are only recorded.",
      .options = options,
+     TL_TAKES(1, 1, "the scorecard's file"),
      .act = run_publish},
     TL_CMD_END};

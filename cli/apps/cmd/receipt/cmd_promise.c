@@ -116,11 +116,8 @@ static enum tl_status run_verify(struct tl_call *call, struct tl_why *why)
     const struct tl_genesis_file *genesis;
     struct tl_epochs epochs = {0};
     struct tl_file_bytes bytes = {0};
-    enum tl_status status =
-        tl_cmd_words(call, 1, 1, "the commitment file, or the proof of its breach");
+    enum tl_status status = tl_workspace_genesis(call->ws, &genesis, why);
 
-    if (status == TL_OK)
-        status = tl_workspace_genesis(call->ws, &genesis, why);
     if (status != TL_OK)
         return status;
     status = read_epochs(call, genesis, &epochs, why);
@@ -200,10 +197,8 @@ static enum tl_status breach(const struct tl_call *call, struct tl_workspace *ws
 
 static enum tl_status run_breach(struct tl_call *call, struct tl_why *why)
 {
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the commitment file");
+    enum tl_status status = tl_workspace_connect(call->ws, why);
 
-    if (status == TL_OK)
-        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
         return status;
     status = breach(call, call->ws, call->args.word[0], why);
@@ -221,6 +216,7 @@ const struct tl_cmd tl_promise_verify_commands[] = {
          "a deadline, plus a number of blocks of grace. `tally submit --promises DIR` and "
          "`tally import --promises DIR` save them. A commitment made in a later epoch needs the "
          "epoch file; the proof of a breach already includes it.",
+     TL_TAKES(1, 1, "the commitment file, or the proof of its breach"),
      .act = run_verify},
     {.name = "promise breach",
      .usage = "FILE [--out PROOF] [--to MEMBER]",
@@ -230,5 +226,6 @@ const struct tl_cmd tl_promise_verify_commands[] = {
              "status 3 if the commitment was kept, and 12 if it is not due yet.",
      .example = "tally promise breach promises/5f0c-17.promise --to auditor",
      .options = breach_options,
+     TL_TAKES(1, 1, "the commitment file"),
      .act = run_breach},
     TL_CMD_END};

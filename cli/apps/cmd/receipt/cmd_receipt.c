@@ -278,11 +278,8 @@ static enum tl_status get_case(const struct tl_call *call, struct tl_why *why)
         status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
         return status;
-    if (wanted.height == 0)
-        status = get_case_now(call, call->ws, &wanted, why);
-    else
-        status = get_case_then(call, call->ws, &wanted, why);
-    return status;
+    return wanted.height == 0 ? get_case_now(call, call->ws, &wanted, why)
+                              : get_case_then(call, call->ws, &wanted, why);
 }
 
 static enum tl_status run_get(struct tl_call *call, struct tl_why *why)
@@ -298,10 +295,7 @@ static enum tl_status run_get(struct tl_call *call, struct tl_why *why)
         status = leaf_number(call->args.word[0], &leaf);
     if (status == TL_OK)
         status = tl_workspace_connect(call->ws, why);
-    if (status != TL_OK)
-        return status;
-    status = get_leaf(call, call->ws, leaf, why);
-    return status;
+    return status == TL_OK ? get_leaf(call, call->ws, leaf, why) : status;
 }
 
 /* ---- verifying ---- */
@@ -390,11 +384,11 @@ static enum tl_status verify_guest_file(const struct tl_call *call, struct tl_wh
 static enum tl_status run_verify(struct tl_call *call, struct tl_why *why)
 {
     struct tl_file_bytes bytes;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the receipt's file");
+    enum tl_status status = TL_OK;
 
-    if (status == TL_OK && tl_is_guest_file(call->args.word[0]))
+    if (tl_is_guest_file(call->args.word[0]))
         return verify_guest_file(call, why);
-    if (status == TL_OK && !tl_opt_given(&call->args, "policy"))
+    if (!tl_opt_given(&call->args, "policy"))
         status = tl_opt_all_read(&call->args);
     if (status != TL_OK)
         return status;
@@ -424,6 +418,7 @@ const struct tl_cmd tl_receipt_get_commands[] = {
      .options = get_options,
      .hints = get_hints,
      .reads = true,
+     TL_TAKES(0, 1, ""),
      .act = run_get},
     {.name = "receipt verify",
      .usage = "FILE [--genesis FILE | --policy FILE] [--earlier FILE]",
@@ -435,5 +430,6 @@ const struct tl_cmd tl_receipt_get_commands[] = {
                 "tally receipt verify april.jsonl --earlier march.jsonl",
      .options = verify_options,
      .hints = verify_hints,
+     TL_TAKES(1, 1, "the receipt's file"),
      .act = run_verify},
     TL_CMD_END};

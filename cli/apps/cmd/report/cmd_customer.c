@@ -24,23 +24,12 @@ static const struct tl_hint hints[] = {
     TL_HINT_BANDS,
     {NULL, NULL}};
 
-static enum tl_status customer_read(const struct tl_call *call, struct tl_customer_name *name)
-{
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the customer number");
-
-    if (status == TL_OK)
-        *name = (struct tl_customer_name){call->args.word[0], tl_opt_given(&call->args, "name")};
-    return status;
-}
-
 static enum tl_status show(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_customer_show_request request = {.customer = {.text = NULL}};
-    enum tl_status status = customer_read(call, &request.customer);
+    const struct tl_customer_show_request request = {
+        .customer = {call->args.word[0], tl_opt_given(&call->args, "name")}};
 
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
-    return status == TL_OK ? tl_customer_show(call->ws, &request, call->sink, why) : status;
+    return tl_customer_show(call->ws, &request, call->sink, why);
 }
 
 /* The file appears whole or not at all. */
@@ -92,17 +81,13 @@ static enum tl_status statement(struct tl_call *call, struct tl_why *why)
     const struct tl_args *args = &call->args;
     char *sender = sender_read(args);
     const char *out = tl_opt_value(args, "out");
-    struct tl_customer_statement_request request = {.sender = sender};
-    enum tl_status status = customer_read(call, &request.customer);
+    struct tl_customer_statement_request request = {
+        .customer = {args->word[0], tl_opt_given(args, "name")},
+        .since = tl_opt_day(args, "since"),
+        .until = tl_opt_day(args, "until"),
+        .sender = sender};
+    enum tl_status status = tl_opt_bands(args, &request.bands, why);
 
-    if (status == TL_OK)
-        status = tl_opt_date(args, "since", &request.since.given, &request.since.days);
-    if (status == TL_OK)
-        status = tl_opt_date(args, "until", &request.until.given, &request.until.days);
-    if (status == TL_OK)
-        status = tl_opt_bands(args, &request.bands, why);
-    if (status == TL_OK)
-        status = tl_opt_all_read(args);
     if (status == TL_OK)
         status = out != NULL ? write_page(call, &request, out, why)
                              : tl_customer_statement(call->ws, &request, call->sink, why);
@@ -137,6 +122,7 @@ const struct tl_cmd tl_customer_list_commands[] = {
      .example = "tally customer show C-1042\ntally customer show --name \"Alder Cafe\"",
      .options = TL_OPTIONS(OPT_NAME, TL_BOOK_OPTIONS),
      .hints = hints,
+     TL_TAKES(1, 1, "the customer number"),
      .act = show},
     {.name = "customer statement",
      .usage = "NUMBER [--since DATE] [--until DATE] [--out FILE.html]",
@@ -149,5 +135,6 @@ const struct tl_cmd tl_customer_list_commands[] = {
                 "tally customer statement C-1042 --out c-1042.html --from \"Acme Supply\"",
      .options = statement_options,
      .hints = hints,
+     TL_TAKES(1, 1, "the customer number"),
      .act = statement},
     TL_CMD_END};

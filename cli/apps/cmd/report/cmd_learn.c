@@ -4,7 +4,6 @@
 #include "tl/operations.h"
 
 /* These read only the records. */
-static const struct tl_opt no_options[] = {TL_OPT_END};
 
 static const struct tl_hint hints[] = {{"untrained", "train with: tally learn"},
                                        {"currency", "choose one with --currency"},
@@ -26,7 +25,7 @@ const struct tl_cmd tl_learn_commands[] = {
      .usage = "",
      .summary = "show the methods in use, and how past forecasts did",
      .example = "tally learn show",
-     .options = no_options,
+     .options = TL_OPTIONS_NONE,
      .operation = &tl_op_learn_show},
     {.name = "learn scores",
      .usage = "[--case NUMBER | --customer NUMBER]",
@@ -46,13 +45,13 @@ const struct tl_cmd tl_learn_commands[] = {
      .usage = "",
      .summary = "list the models that are kept, with their backtests",
      .example = "tally learn models --json",
-     .options = no_options,
+     .options = TL_OPTIONS_NONE,
      .operation = &tl_op_learn_models},
     {.name = "learn forget",
      .usage = "[--customer NUMBER]",
      .summary = "delete the past invoices that you loaded",
      .example = "tally learn forget --customer C-17",
      .hints = hints,
-     .options = no_options,
+     .options = TL_OPTIONS_NONE,
      .operation = &tl_op_learn_forget},
     TL_CMD_END};

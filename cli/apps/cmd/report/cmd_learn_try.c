@@ -7,7 +7,7 @@
 #include "workspace/inside.h"
 
 static const struct tl_opt options[] = {
-    {"from", "DAY", "predict the invoices issued on or after this day"}, TL_OPT_END};
+    {"from", "DATE", "predict the invoices issued on or after this day"}, TL_OPT_END};
 
 static const struct tl_column columns[] = {
     TL_COLUMN("customer", "customer", TEXT, .personal = true),
@@ -73,24 +73,18 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     const struct tl_listener *listener = tl_workspace_listener(call->ws);
     struct tl_invoice_file file;
     struct tl_sink *sink;
-    int32_t from = 0;
-    bool given = false;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the file of invoices");
+    const struct tl_day from = tl_opt_day(&call->args, "from");
+    enum tl_status status =
+        from.given ? tl_learn_can_fit(why) : tl_why_set(why, TL_ERR_USAGE, "missing: --from");
 
-    if (status == TL_OK)
-        status = tl_opt_date(&call->args, "from", &given, &from);
-    if (status == TL_OK && !given)
-        status = tl_why_set(why, TL_ERR_USAGE, "missing: --from");
-    if (status == TL_OK)
-        status = tl_learn_can_fit(why);
     if (status != TL_OK)
         return status;
     status = tl_invoice_file_read(call->args.word[0], 2, listener, &file, why);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot read '%s'", call->args.word[0]);
-    warn_if_none(&file, from, listener);
+    warn_if_none(&file, from.days, listener);
     sink = tl_out_sink(&out);
-    status = predict(&file, from, sink, why);
+    status = predict(&file, from.days, sink, why);
     tl_sink_free(sink);
     tl_invoice_file_fini(&file);
     return status;
@@ -98,7 +92,7 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
 
 const struct tl_cmd tl_learn_try_commands[] = {
     {.name = "learn try",
-     .usage = "FILE --from DAY",
+     .usage = "FILE --from DATE",
      .summary = "try the payment model on a file of past invoices",
      .more =
          "Needs no node. FILE has the columns customer, issued, due, paid and amount; paid is "
@@ -108,5 +102,6 @@ const struct tl_cmd tl_learn_try_commands[] = {
          "where 'tally run' would keep to a simple rule; only the first 30 payments are too few.",
      .example = "tally learn try invoices.csv --from 2026-01-01",
      .options = options,
+     TL_TAKES(1, 1, "the file of invoices"),
      .act = run},
     TL_CMD_END};

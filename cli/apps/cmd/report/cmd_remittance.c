@@ -36,10 +36,8 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
         .invoice_paid = tl_opt_value(&call->args, "invoice-paid"),
         .bank_ref = tl_opt_value(&call->args, "bank-ref"),
         .not_personal = tl_opt_given(&call->args, "not-personal")};
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    const enum tl_status status = tl_opt_all_read(&call->args);
 
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
     return status == TL_OK ? tl_remittance(call->ws, &request, call->sink, why) : status;
 }
 

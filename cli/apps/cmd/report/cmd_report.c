@@ -39,24 +39,28 @@ static const struct tl_hint hints[] = {
 
 static enum tl_status days_read(const struct tl_args *args, struct tl_report_request *request)
 {
+    const struct tl_day since = tl_opt_day(args, "since");
+    /* With both names, the second stays unread and is refused. */
+    const struct tl_day until = tl_opt_day(args, tl_opt_given(args, "until") ? "until" : "as-of");
     int64_t within = 0;
-    enum tl_status status =
+    const enum tl_status status =
         tl_opt_between(args, "within", (struct tl_bounds){0, TL_REPORT_WITHIN_MAX}, 0, &within);
 
     request->has_within = tl_opt_given(args, "within");
     request->within = (uint32_t)within;
-    if (status == TL_OK)
-        status = tl_opt_date(args, "since", &request->has_since, &request->since);
-    /* With both names, the second stays unread and is refused. */
-    return status == TL_OK ? tl_opt_date(args, tl_opt_given(args, "until") ? "until" : "as-of",
-                                         &request->has_until, &request->until)
-                           : status;
+    request->has_since = since.given;
+    request->since = since.days;
+    request->has_until = until.given;
+    request->until = until.days;
+    return status;
 }
 
 static enum tl_status write_file(struct tl_call *call, enum tl_report_kind report,
                                  struct tl_why *why)
 {
-    struct tl_payments_file_request request = {.currency = tl_opt_value(&call->args, "currency"),
+    struct tl_payments_file_request request = {.since = tl_opt_day(&call->args, "since"),
+                                               .until = tl_opt_day(&call->args, "until"),
+                                               .currency = tl_opt_value(&call->args, "currency"),
                                                .day_first = tl_opt_given(&call->args, "day-first")};
     uint8_t accounting;
     int64_t part = 0;
@@ -73,10 +77,6 @@ static enum tl_status write_file(struct tl_call *call, enum tl_report_kind repor
         status = tl_opt_between(&call->args, "part", (struct tl_bounds){1, TL_PAYMENTS_PARTS_MAX},
                                 0, &part);
     if (status == TL_OK)
-        status = tl_opt_date(&call->args, "since", &request.since.given, &request.since.days);
-    if (status == TL_OK)
-        status = tl_opt_date(&call->args, "until", &request.until.given, &request.until.days);
-    if (status == TL_OK)
         status = tl_opt_all_read(&call->args);
     request.accounting = accounting;
     request.add_names = tl_case_names_add;
@@ -88,10 +88,8 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
     struct tl_report_request request = {.book = tl_opt_given(&call->args, "book")};
     const char *by = tl_opt_value(&call->args, "by");
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the report's name");
+    enum tl_status status = tl_report_named(call->args.word[0], &request.report, why);
 
-    if (status == TL_OK)
-        status = tl_report_named(call->args.word[0], &request.report, why);
     if (status == TL_OK && by == NULL && tl_opt_given(&call->args, "for"))
         return write_file(call, request.report, why);
     if (status == TL_OK && by != NULL)
@@ -153,5 +151,6 @@ const struct tl_cmd tl_report_commands[] = {
      .options = options,
      .hints = hints,
      .reads = true,
+     TL_TAKES(1, 1, "the report's name"),
      .act = act},
     TL_CMD_END};

@@ -7,10 +7,8 @@ static const struct tl_opt options[] = {TL_BOOK_OPTIONS, TL_OPT_END};
 
 static enum tl_status act_book(struct tl_call *call, struct tl_why *why)
 {
-    enum tl_status status = tl_cmd_words(call, 0, 1, "VIEW");
+    const enum tl_status status = tl_opt_all_read(&call->args);
 
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
     if (status != TL_OK)
         return status;
     if (call->args.words == 0)
@@ -21,10 +19,8 @@ static enum tl_status act_book(struct tl_call *call, struct tl_why *why)
 
 static enum tl_status act_check(struct tl_call *call, struct tl_why *why)
 {
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    const enum tl_status status = tl_opt_all_read(&call->args);
 
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
     return status == TL_OK ? tl_book_check(call->ws, call->sink, why) : status;
 }
 
@@ -44,6 +40,7 @@ const struct tl_cmd tl_book_commands[] = {
                 "tally book --book postgresql://tally@db.example/ledger",
      .options = options,
      .reads = true,
+     TL_TAKES(0, 1, ""),
      .act = act_book},
     {.name = "book check",
      .usage = "",

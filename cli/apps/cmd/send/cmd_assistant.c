@@ -9,24 +9,17 @@ static enum tl_status act_try(struct tl_call *call, struct tl_why *why)
 {
     const struct tl_out out = {.format =
                                    call->out.format == TL_OUT_JSON ? TL_OUT_JSON : TL_OUT_CSV};
-    struct tl_intents_file file = {.sheet = tl_opt_value(&call->args, "sheet"),
-                                   .listener = &tl_say_listener,
-                                   .business = tl_opt_given(&call->args, "business"),
-                                   .balance = tl_opt_value(&call->args, "balance"),
-                                   .invoices = tl_opt_value(&call->args, "invoices")};
-    enum tl_status status = tl_cmd_words(call, 1, 1, "a file of messages");
-    struct tl_sink *sink;
-    bool dated = false;
+    const struct tl_day today = tl_opt_day(&call->args, "today");
+    const struct tl_intents_file file = {.path = call->args.word[0],
+                                         .today = today.given ? today.days : tl_today(),
+                                         .sheet = tl_opt_value(&call->args, "sheet"),
+                                         .listener = &tl_say_listener,
+                                         .business = tl_opt_given(&call->args, "business"),
+                                         .balance = tl_opt_value(&call->args, "balance"),
+                                         .invoices = tl_opt_value(&call->args, "invoices")};
+    struct tl_sink *sink = tl_out_sink(&out);
+    const enum tl_status status = tl_intents_try(&file, sink, why);
 
-    if (status == TL_OK)
-        status = tl_opt_date(&call->args, "today", &dated, &file.today);
-    if (status != TL_OK)
-        return status;
-    if (!dated)
-        file.today = tl_today();
-    file.path = call->args.word[0];
-    sink = tl_out_sink(&out);
-    status = tl_intents_try(&file, sink, why);
     tl_sink_free(sink);
     return status;
 }
@@ -56,5 +49,6 @@ const struct tl_cmd tl_assistant_try_commands[] = {
          "needs no node, and sends and records nothing.",
      .example = "tally assistant try replies.csv",
      .options = try_options,
+     TL_TAKES(1, 1, "a file of messages"),
      .act = act_try},
     TL_CMD_END};

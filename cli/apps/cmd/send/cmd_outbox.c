@@ -3,10 +3,9 @@
 
 #include "call/operation.h"
 
-/* Like the sender, they use the member's own reporting database. */
-static const struct tl_opt no_options[] = {TL_OPT_END};
+/* Like the sender, these commands use the member's own reporting database. */
 
-#define READS .options = no_options, TL_BINDINGS(TL_FIXED(TL_PURPOSE, "outbox"))
+#define READS .options = TL_OPTIONS_NONE, TL_BINDINGS(TL_FIXED(TL_PURPOSE, "outbox"))
 #define DECISION(OPERATION)                                                                        \
     .operation = &(OPERATION), .words = "message", .without = "version", READS
 
@@ -87,14 +86,14 @@ const struct tl_cmd tl_outbox_answer_commands[] = {
      .example = "tally outbox approval demands",
      .operation = &tl_op_outbox_approval,
      .words = "approval",
-     .options = no_options},
+     .options = TL_OPTIONS_NONE},
     {.name = "outbox thanks",
      .usage = "on|off",
      .summary = "choose whether payments get an email of thanks",
      .example = "tally outbox thanks on",
      .operation = &tl_op_outbox_thanks,
      .words = "thanks",
-     .options = no_options},
+     .options = TL_OPTIONS_NONE},
     {.name = "skip",
      .usage = "CASE",
      .summary = "skip a debt's reminder, demand, offer or call",
@@ -103,5 +102,5 @@ const struct tl_cmd tl_outbox_answer_commands[] = {
      .example = "tally skip INV-1001",
      .operation = &tl_op_step_skip,
      .words = "case",
-     .options = no_options},
+     .options = TL_OPTIONS_NONE},
     TL_CMD_END};

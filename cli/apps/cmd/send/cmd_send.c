@@ -53,6 +53,7 @@ const struct tl_cmd tl_send_commands[] = {
                 "tally send preview INV-1001 --step demand --out demand.pdf",
      .options = preview_options,
      .hints = hints,
+     TL_TAKES(1, 1, "a case"),
      .program = TL_SEND_PROGRAM},
     {.name = "send check",
      .usage = "",
@@ -79,5 +80,6 @@ const struct tl_cmd tl_send_commands[] = {
      .summary = "write the shipped templates into a folder, for editing",
      .example = "tally send templates templates",
      .options = TL_OPTIONS_NONE,
+     TL_TAKES(1, 1, "a folder"),
      .program = TL_SEND_PROGRAM},
     TL_CMD_END};

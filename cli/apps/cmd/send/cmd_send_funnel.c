@@ -5,14 +5,10 @@
 
 static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_funnel_request request = {.since.given = false};
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    const struct tl_funnel_request request = {.since = tl_opt_day(&call->args, "since"),
+                                              .until = tl_opt_day(&call->args, "until")};
 
-    if (status == TL_OK)
-        status = tl_opt_date(&call->args, "since", &request.since.given, &request.since.days);
-    if (status == TL_OK)
-        status = tl_opt_date(&call->args, "until", &request.until.given, &request.until.days);
-    return status == TL_OK ? tl_funnel(call->ws, &request, call->sink, why) : status;
+    return tl_funnel(call->ws, &request, call->sink, why);
 }
 
 static const struct tl_opt options[] = {

@@ -62,10 +62,8 @@ static struct tl_json *with_command(const struct tl_json *found)
 static enum tl_status act_status(struct tl_call *call, struct tl_why *why)
 {
     struct tl_sink *tree = tl_sink_tree();
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status = tl_send_status(call->ws, tree, why);
 
-    if (status == TL_OK)
-        status = tl_send_status(call->ws, tree, why);
     if (status == TL_OK) {
         struct tl_json *rows = tl_json_array();
 
@@ -79,21 +77,6 @@ static enum tl_status act_status(struct tl_call *call, struct tl_why *why)
 
 /* ---- lists ---- */
 
-static enum tl_status act_log(struct tl_call *call, struct tl_why *why)
-{
-    struct tl_message_filter filter = {.state = tl_opt_value(&call->args, "state")};
-    enum tl_status status = tl_cmd_words(call, 0, 1, "");
-
-    if (status == TL_OK)
-        status = tl_opt_date(&call->args, "since", &filter.since.given, &filter.since.days);
-    filter.case_name.name = call->args.words > 0 ? call->args.word[0] : NULL;
-    return status == TL_OK ? tl_message_log(call->ws, &filter, call->sink, why) : status;
-}
-
-static const struct tl_opt log_options[] = {
-    {"since", "DATE", "from this day on (default: today; all days for a case or state)"},
-    {"state", "STATE", "only messages in this state"},
-    TL_OPT_END};
 static const struct tl_hint log_hints[] = {
     {"state", "the states are sent, bounced, undelivered, unclear, unsent, printed, batched, "
               "calling, sending, test and crossed"},
@@ -102,13 +85,10 @@ static const struct tl_hint log_hints[] = {
 static enum tl_status act_show(struct tl_call *call, struct tl_why *why)
 {
     const char *out = tl_opt_value(&call->args, "out");
-    const enum tl_status status = tl_cmd_words(call, 1, 1, "the id of a message or reply");
 
-    return status == TL_OK ? tl_message_show(call->ws, call->args.word[0], out, call->sink, why)
-                           : status;
+    return tl_message_show(call->ws, call->args.word[0], out, call->sink, why);
 }
 
-static const struct tl_opt no_options[] = {TL_OPT_END};
 static const struct tl_opt show_options[] = {
     {"out", "FILE", "also save the words that the ledger commits to, for: tally vault verify"},
     TL_OPT_END};
@@ -126,16 +106,18 @@ const struct tl_cmd tl_send_status_commands[] = {
      .usage = "",
      .summary = "list the due steps that were not sent, with the reasons",
      .example = "tally send waiting",
-     .options = no_options,
+     .options = TL_OPTIONS_NONE,
      .operation = &tl_op_send_waiting,
      TL_BINDINGS(TL_FIXED(TL_PURPOSE, "command"))},
     {.name = "send log",
      .usage = "[CASE] [--since DATE] [--state STATE]",
      .summary = "list messages, and what became of each",
      .example = "tally send log INV-1001",
-     .options = log_options,
+     .options = TL_OPTIONS_NONE,
      .hints = log_hints,
-     .act = act_log},
+     .operation = &tl_op_messages,
+     .words = "case",
+     TL_BINDINGS(TL_FIXED(TL_PURPOSE, "command"))},
     TL_CMD_END};
 
 const struct tl_cmd tl_send_show_commands[] = {{.name = "send show",
@@ -143,6 +125,7 @@ const struct tl_cmd tl_send_show_commands[] = {{.name = "send show",
                                                 .summary = "show the words of a message or a reply",
                                                 .example = "tally send show 7k2m9x4q",
                                                 .options = show_options,
+                                                TL_TAKES(1, 1, "the id of a message or reply"),
                                                 .act = act_show},
                                                TL_CMD_END};
 
@@ -155,7 +138,7 @@ const struct tl_cmd tl_send_replies_commands[] = {
          "Each pauses that customer's reminders.  Read it with 'tally send show ID', record what "
          "it says, and end the pause with 'tally send done ID'.",
      .example = "tally send replies",
-     .options = no_options,
+     .options = TL_OPTIONS_NONE,
      .operation = &tl_op_replies,
      TL_BINDINGS(TL_FIXED(TL_PURPOSE, "command"))},
     TL_CMD_END};

@@ -15,17 +15,15 @@ static struct tl_json *words_from(const struct tl_call *call, size_t first)
 
 static enum tl_status act_accept(struct tl_call *call, struct tl_why *why)
 {
-    enum tl_status status = tl_cmd_words(call, 1, TL_ARGS_MAX, "the id of a reply");
     struct tl_json *invoices = words_from(call, 1);
+    const enum tl_status status =
+        tl_assistant_accept(call->ws,
+                            &(struct tl_acceptance){.id = call->args.word[0],
+                                                    .intent = tl_opt_value(&call->args, "intent"),
+                                                    .invoices = invoices,
+                                                    .may_agree = true},
+                            call->sink, why);
 
-    if (status == TL_OK)
-        status = tl_assistant_accept(
-            call->ws,
-            &(struct tl_acceptance){.id = call->args.word[0],
-                                    .intent = tl_opt_value(&call->args, "intent"),
-                                    .invoices = invoices,
-                                    .may_agree = true},
-            call->sink, why);
     tl_json_free(invoices);
     return status;
 }
@@ -76,6 +74,7 @@ const struct tl_cmd tl_send_accept_commands[] = {
      .example = "tally send accept 4f0c21ab\ntally send accept 4f0c21ab INV-1002 --intent dispute",
      .options = accept_options,
      .hints = accept_hints,
+     TL_TAKES(1, TL_ARGS_MAX, "the id of a reply"),
      .act = act_accept},
     TL_CMD_END};
 
@@ -89,5 +88,6 @@ const struct tl_cmd tl_send_guesses_commands[] = {
          "tally send guesses\ntally send guesses --keep 4f0c21ab\ntally send guesses --undo --all",
      .options = guesses_options,
      .hints = guesses_hints,
+     TL_TAKES(0, TL_ARGS_MAX, ""),
      .act = act_guesses},
     TL_CMD_END};

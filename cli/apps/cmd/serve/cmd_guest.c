@@ -5,7 +5,6 @@
 
 static const struct tl_hint hints[] = {{"guest", "see: tally guest list"}, {NULL, NULL}};
 /* Guests are in the member's records, so no other node or reporting database can be meant. */
-static const struct tl_opt no_options[] = {TL_OPT_END};
 
 const struct tl_cmd tl_guest_invite_commands[] = {
     {.name = "guest invite",
@@ -17,14 +16,14 @@ const struct tl_cmd tl_guest_invite_commands[] = {
          "sees all debts, including guests' debts.",
      .example = "tally guest invite 'Lakeside Dental' creditor --commission 25",
      .operation = &tl_op_host_invite,
-     .options = no_options,
+     .options = TL_OPTIONS_NONE,
      .words = "name kind"},
     {.name = "guest list",
      .usage = "[SEARCH]",
      .summary = "list your guests and their terms",
      .example = "tally guest list",
      .operation = &tl_op_host_list,
-     .options = no_options,
+     .options = TL_OPTIONS_NONE,
      .words = "search",
      .without = "offset limit"},
     {.name = "guest terms",
@@ -34,7 +33,7 @@ const struct tl_cmd tl_guest_invite_commands[] = {
      .example = "tally guest terms 'Lakeside Dental' --commission 22.5",
      .hints = hints,
      .operation = &tl_op_host_change,
-     .options = no_options,
+     .options = TL_OPTIONS_NONE,
      .words = "guest"},
     {.name = "guest link",
      .usage = "GUEST [LOGIN]",
@@ -45,7 +44,7 @@ const struct tl_cmd tl_guest_invite_commands[] = {
      .example = "tally guest link 'Lakeside Dental'",
      .hints = hints,
      .operation = &tl_op_host_link,
-     .options = no_options,
+     .options = TL_OPTIONS_NONE,
      .words = "guest login"},
     {.name = "guest end",
      .usage = "GUEST [--days N]",

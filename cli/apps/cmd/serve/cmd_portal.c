@@ -38,5 +38,6 @@ const struct tl_cmd tl_portal_link_commands[] = {
              "portal still asks for a second fact. It also ends a pause after wrong answers.",
      .example = "tally portal link INV-1001",
      .options = link_options,
+     TL_TAKES(1, 1, "an invoice or account number"),
      .program = PROGRAM},
     TL_CMD_END};

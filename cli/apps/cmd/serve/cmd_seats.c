@@ -182,12 +182,12 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     struct tl_json *row;
     int64_t more = 0;
     uint32_t count = 0;
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status;
 
-    if (status == TL_OK && tl_opt_given(&call->args, "add"))
+    if (tl_opt_given(&call->args, "add"))
         status =
             tl_opt_between(&call->args, "add", (struct tl_bounds){1, TL_MEMBER_KEYS_MAX}, 1, &more);
-    else if (status == TL_OK)
+    else
         status = tl_opt_all_read(&call->args);
     if (status == TL_OK)
         status = tl_staff_free_seats(call->ws, &count, why);

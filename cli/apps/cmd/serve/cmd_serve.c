@@ -75,14 +75,11 @@ static enum tl_status add(struct tl_call *call, struct tl_why *why)
 {
     const char *words = tl_opt_value(&call->args, "rights");
     struct tl_token_request request = {.name = call->args.word[0],
+                                       .ends = tl_opt_day(&call->args, "expires"),
                                        .only = tl_opt_value(&call->args, "only")};
     uint16_t rights = 0;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "a name for the token");
+    const enum tl_status status = scope_check(request.only, why);
 
-    if (status == TL_OK)
-        status = tl_opt_date(&call->args, "expires", &request.ends.given, &request.ends.days);
-    if (status == TL_OK)
-        status = scope_check(request.only, why);
     if (status != TL_OK)
         return status;
     if (words != NULL && (!tl_words_parse(&tl_token_right_words, words, &rights) || rights == 0))
@@ -95,17 +92,12 @@ static enum tl_status add(struct tl_call *call, struct tl_why *why)
 
 static enum tl_status list(struct tl_call *call, struct tl_why *why)
 {
-    const enum tl_status status = tl_cmd_words(call, 0, 0, "");
-
-    return status == TL_OK ? tl_token_list(call->ws, call->sink, why) : status;
+    return tl_token_list(call->ws, call->sink, why);
 }
 
 static enum tl_status revoke(struct tl_call *call, struct tl_why *why)
 {
-    const enum tl_status status = tl_cmd_words(call, 1, 1, "the token's name");
-
-    return status == TL_OK ? tl_token_revoke(call->ws, call->args.word[0], call->sink, why)
-                           : status;
+    return tl_token_revoke(call->ws, call->args.word[0], call->sink, why);
 }
 
 static const struct tl_opt log_options[] = {{"since", "DATE", "only from this day on (UTC)"},
@@ -113,13 +105,10 @@ static const struct tl_opt log_options[] = {{"since", "DATE", "only from this da
 
 static enum tl_status show_log(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_token_log_request request = {.name =
-                                               call->args.words > 0 ? call->args.word[0] : NULL};
-    enum tl_status status = tl_cmd_words(call, 0, 1, "");
+    const struct tl_token_log_request request = {.name = call->args.word[0],
+                                                 .since = tl_opt_day(&call->args, "since")};
 
-    if (status == TL_OK)
-        status = tl_opt_date(&call->args, "since", &request.since.given, &request.since.days);
-    return status == TL_OK ? tl_token_log(call->ws, &request, call->sink, why) : status;
+    return tl_token_log(call->ws, &request, call->sink, why);
 }
 
 const struct tl_cmd tl_serve_commands[] = {
@@ -146,6 +135,7 @@ const struct tl_cmd tl_serve_commands[] = {
      .example = "TOKEN=$(tally token add billing --rights read,submit)",
      .options = add_options,
      .hints = hints,
+     TL_TAKES(1, 1, "a name for the token"),
      .act = add},
     {.name = "token list",
      .usage = "",
@@ -161,6 +151,7 @@ const struct tl_cmd tl_serve_commands[] = {
      .example = "tally token revoke billing",
      .options = TL_OPTIONS_NONE,
      .hints = hints,
+     TL_TAKES(1, 1, "the token's name"),
      .act = revoke},
     {.name = "token log",
      .usage = "[NAME] [--since DATE]",
@@ -170,5 +161,6 @@ const struct tl_cmd tl_serve_commands[] = {
      .example = "tally token log billing",
      .options = log_options,
      .hints = hints,
+     TL_TAKES(0, 1, ""),
      .act = show_log},
     TL_CMD_END};

@@ -60,14 +60,12 @@ static const struct tl_opt add_options[] = {
 
 static enum tl_status add(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_staff_request request = {.login = call->args.words > 0 ? call->args.word[0] : NULL,
+    struct tl_staff_request request = {.login = call->args.word[0],
                                        .name = tl_opt_value(&call->args, "name"),
                                        .url = tl_opt_value(&call->args, "url")};
     struct tl_sink *sink;
-    enum tl_status status = tl_cmd_words(call, 0, 1, "");
+    const enum tl_status status = role_read(tl_opt_value(&call->args, "role"), &request.role, why);
 
-    if (status == TL_OK)
-        status = role_read(tl_opt_value(&call->args, "role"), &request.role, why);
     if (status != TL_OK)
         return status;
     sink = link_sink(call);
@@ -77,39 +75,29 @@ static enum tl_status add(struct tl_call *call, struct tl_why *why)
 static enum tl_status new_link(struct tl_call *call, struct tl_why *why)
 {
     const char *url = tl_opt_value(&call->args, "url");
-    const enum tl_status status = tl_cmd_words(call, 1, 1, THE_WHO);
     struct tl_sink *sink;
 
-    if (status != TL_OK)
-        return status;
     sink = link_sink(call);
     return print_link(call, sink, tl_staff_link(call->ws, call->args.word[0], url, sink, why));
 }
 
 static enum tl_status list(struct tl_call *call, struct tl_why *why)
 {
-    const enum tl_status status = tl_cmd_words(call, 0, 0, "");
-
-    return status == TL_OK ? tl_staff_list(call->ws, call->sink, why) : status;
+    return tl_staff_list(call->ws, call->sink, why);
 }
 
 static enum tl_status set_role(struct tl_call *call, struct tl_why *why)
 {
     enum tl_staff_role role = TL_STAFF_VIEWER;
-    enum tl_status status = tl_cmd_words(call, 2, 2, THE_WHO ", and the role");
+    const enum tl_status status = role_read(call->args.word[1], &role, why);
 
-    if (status == TL_OK)
-        status = role_read(call->args.word[1], &role, why);
     return status == TL_OK ? tl_staff_set_role(call->ws, call->args.word[0], role, call->sink, why)
                            : status;
 }
 
 static enum tl_status remove_account(struct tl_call *call, struct tl_why *why)
 {
-    const enum tl_status status = tl_cmd_words(call, 1, 1, THE_WHO);
-
-    return status == TL_OK ? tl_staff_remove(call->ws, call->args.word[0], call->sink, why)
-                           : status;
+    return tl_staff_remove(call->ws, call->args.word[0], call->sink, why);
 }
 
 static const struct tl_opt log_options[] = {
@@ -121,22 +109,18 @@ static const struct tl_opt log_options[] = {
 
 static enum tl_status show_log(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_reads_request request = {.case_name = tl_opt_value(&call->args, "case"),
-                                       .each_case = true};
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    const struct tl_reads_request request = {.case_name = tl_opt_value(&call->args, "case"),
+                                             .since = tl_opt_day(&call->args, "since"),
+                                             .until = tl_opt_day(&call->args, "until"),
+                                             .each_case = true};
 
-    if (status == TL_OK)
-        status = tl_opt_date(&call->args, "since", &request.since.given, &request.since.days);
-    if (status == TL_OK)
-        status = tl_opt_date(&call->args, "until", &request.until.given, &request.until.days);
-    if (status == TL_OK && request.case_name == NULL && tl_opt_given(&call->args, "security"))
-        return tl_security_log(
-            call->ws,
-            &(struct tl_security_log_request){.since = request.since, .until = request.until},
-            call->sink, why);
-    if (status == TL_OK && tl_opt_given(&call->args, "security"))
+    if (!tl_opt_given(&call->args, "security"))
+        return tl_reads(call->ws, &request, call->sink, why);
+    if (request.case_name != NULL)
         return tl_why_set(why, TL_ERR_USAGE, "the security log names no case; leave out --case");
-    return status == TL_OK ? tl_reads(call->ws, &request, call->sink, why) : status;
+    return tl_security_log(
+        call->ws, &(struct tl_security_log_request){.since = request.since, .until = request.until},
+        call->sink, why);
 }
 
 const struct tl_cmd tl_staff_add_commands[] = {
@@ -149,6 +133,7 @@ const struct tl_cmd tl_staff_add_commands[] = {
      .example = "tally staff add dana@acme.example --name \"Dana Ortiz\" --role collector",
      .options = add_options,
      .hints = hints,
+     TL_TAKES(0, 1, ""),
      .act = add},
     {.name = "staff list",
      .usage = "",
@@ -167,6 +152,7 @@ const struct tl_cmd tl_staff_add_commands[] = {
      .example = "tally staff link staff-1",
      .options = TL_OPTIONS(OPT_URL),
      .hints = hints,
+     TL_TAKES(1, 1, THE_WHO),
      .act = new_link},
     {.name = "staff role",
      .usage = "LOGIN|SEAT ROLE",
@@ -175,6 +161,7 @@ const struct tl_cmd tl_staff_add_commands[] = {
      .example = "tally staff role dana@acme.example manager",
      .options = TL_OPTIONS_NONE,
      .hints = hints,
+     TL_TAKES(2, 2, THE_WHO ", and the role"),
      .act = set_role},
     {.name = "staff remove",
      .usage = "LOGIN|SEAT",
@@ -185,6 +172,7 @@ const struct tl_cmd tl_staff_add_commands[] = {
      .example = "tally staff remove dana@acme.example",
      .options = TL_OPTIONS_NONE,
      .hints = hints,
+     TL_TAKES(1, 1, THE_WHO),
      .act = remove_account},
     TL_CMD_END};
 

@@ -10,21 +10,15 @@ static const struct tl_hint hints[] = {
     {"stopped", "to go on, run: tally webhook replay NAME"},
     {NULL, NULL}};
 
-static const struct tl_opt list_options[] = {TL_OPT_END};
-
 static enum tl_status list(struct tl_call *call, struct tl_why *why)
 {
-    const enum tl_status status = tl_cmd_words(call, 0, 0, "");
-
-    return status == TL_OK ? tl_webhooks_list(call->ws, call->sink, why) : status;
+    return tl_webhooks_list(call->ws, call->sink, why);
 }
 
 static enum tl_status secret(struct tl_call *call, struct tl_why *why)
 {
-    enum tl_status status = tl_cmd_words(call, 1, 1, "FILE");
+    const enum tl_status status = tl_webhook_secret_make(call->args.word[0], why);
 
-    if (status == TL_OK)
-        status = tl_webhook_secret_make(call->args.word[0], why);
     if (status == TL_OK)
         tl_note("wrote a new secret to %s; name the file in serve.yaml, and give its line to the "
                 "receiver",
@@ -37,10 +31,6 @@ static const struct tl_opt replay_options[] = {
 
 static enum tl_status replay(struct tl_call *call, struct tl_why *why)
 {
-    const enum tl_status status = tl_cmd_words(call, 1, 1, "NAME");
-
-    if (status != TL_OK)
-        return status;
     return tl_webhook_replay(call->ws,
                              &(struct tl_replay_request){.name = call->args.word[0],
                                                          .from = tl_opt_value(&call->args, "from")},
@@ -55,7 +45,7 @@ const struct tl_cmd tl_webhook_list_commands[] = {
          "You set up webhooks in serve.yaml, and tally serve sends them.  One that no server has\n"
          "run for five minutes is inactive.  See docs/integrate/events.md.",
      .example = "tally webhook list",
-     .options = list_options,
+     .options = TL_OPTIONS_NONE,
      .hints = hints,
      .act = list},
     {.name = "webhook secret",
@@ -63,7 +53,8 @@ const struct tl_cmd tl_webhook_list_commands[] = {
      .summary = "write a new secret that signs a webhook",
      .more = "Only its owner can read the file.  The command never replaces a file.",
      .example = "tally webhook secret billing.secret",
-     .options = list_options,
+     .options = TL_OPTIONS_NONE,
+     TL_TAKES(1, 1, "FILE"),
      .act = secret},
     {.name = "webhook replay",
      .usage = "NAME [--from EVENT]",
@@ -74,5 +65,6 @@ const struct tl_cmd tl_webhook_list_commands[] = {
                 "tally webhook replay billing --from 412-9f2c41d07be3a658",
      .options = replay_options,
      .hints = hints,
+     TL_TAKES(1, 1, "NAME"),
      .act = replay},
     TL_CMD_END};

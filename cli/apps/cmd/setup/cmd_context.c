@@ -163,10 +163,8 @@ static enum tl_status run_add(struct tl_call *call, struct tl_why *why)
 {
     struct tl_context *context;
     bool chosen = false;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the context's name");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     context = tl_mem_new(1, sizeof *context);
     status = add(call, context, &chosen, why);
     if (status == TL_OK) {
@@ -189,10 +187,8 @@ static enum tl_status run_use(struct tl_call *call, struct tl_why *why)
     struct tl_context_places places;
     struct tl_context *context;
     enum tl_context_whose whose = TL_CONTEXT_OWN;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the context's name");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     context = tl_mem_new(1, sizeof *context);
     tl_context_places(&places);
     if (whose_of(call) == TL_CONTEXT_MACHINE) /* everybody finds only the machine's own */
@@ -218,10 +214,8 @@ static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
     enum tl_context_whose whose = TL_CONTEXT_OWN;
     char now[TL_CONTEXT_NAME_MAX + 1] = "";
     const char *name = now;
-    enum tl_status status = tl_cmd_words(call, 0, 1, "");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     context = tl_mem_new(1, sizeof *context);
     tl_context_places(&places);
     status = in_use(now, &places, why);
@@ -248,11 +242,9 @@ static enum tl_status run_remove(struct tl_call *call, struct tl_why *why)
     enum tl_context_whose whose = whose_of(call);
     char path[TL_PATH_MAX];
     char now[TL_CONTEXT_NAME_MAX + 1] = "";
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the context's name");
-    const char *name = status == TL_OK ? call->args.word[0] : "";
+    const char *name = call->args.word[0];
+    enum tl_status status = TL_OK;
 
-    if (status != TL_OK)
-        return status;
     tl_context_places(&places);
     if (!tl_context_name_ok(name) || !tl_context_path(path, &places, whose, name) ||
         !tl_file_exists(path))
@@ -323,10 +315,8 @@ static enum tl_status run_list(struct tl_call *call, struct tl_why *why)
     struct tl_context_places places;
     char now[TL_CONTEXT_NAME_MAX + 1];
     struct tl_json *rows;
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     tl_context_places(&places);
     status = in_use(now, &places, why);
     if (status != TL_OK)
@@ -357,11 +347,13 @@ const struct tl_cmd tl_context_add_commands[] = {
                 "tally context add bureau --node tls+tcp://bureau.example:7101 \\\n"
                 "    --genesis genesis.tally --key me.key",
      .options = add_options,
+     TL_TAKES(1, 1, "the context's name"),
      .act = run_add},
     {.name = "context use",
      .usage = "NAME",
      .summary = "switch to another context",
      .options = use_options,
+     TL_TAKES(1, 1, "the context's name"),
      .act = run_use},
     {.name = "context list",
      .usage = "",
@@ -370,10 +362,12 @@ const struct tl_cmd tl_context_add_commands[] = {
     {.name = "context show",
      .usage = "[NAME]",
      .summary = "show a context (default: the one in use)",
+     TL_TAKES(0, 1, ""),
      .act = run_show},
     {.name = "context remove",
      .usage = "NAME",
      .summary = "remove a context, but not its node, ledger or key",
      .options = remove_options,
+     TL_TAKES(1, 1, "the context's name"),
      .act = run_remove},
     TL_CMD_END};

@@ -56,7 +56,7 @@ static enum tl_status options_read(struct https *h, struct tl_why *why)
 {
     struct tl_args *args = &h->call->args;
     const char *caddyfile = tl_opt_value(args, "caddyfile");
-    enum tl_status status = tl_cmd_words(h->call, 0, 0, "");
+    enum tl_status status;
 
     h->local = tl_opt_given(args, "local");
     h->dry_run = tl_opt_given(args, "dry-run");
@@ -64,8 +64,7 @@ static enum tl_status options_read(struct https *h, struct tl_why *why)
     h->caddy.caddyfile = caddyfile != NULL ? caddyfile : TL_CADDYFILE;
     h->loads =
         strcmp(h->caddy.caddyfile, TL_CADDYFILE) == 0 && geteuid() == 0 && tl_machine_starts();
-    if (status == TL_OK)
-        status = name_read(h, TL_SITE_PAGES, why);
+    status = name_read(h, TL_SITE_PAGES, why);
     if (status == TL_OK)
         status = name_read(h, TL_SITE_PORTAL, why);
     if (status != TL_OK)

@@ -89,10 +89,7 @@ static bool member_ask(struct init_builder *m)
 static enum tl_status member_read(struct init_builder *m)
 {
     const struct tl_args *args = &m->call->args;
-    enum tl_status status = tl_cmd_words(m->call, 0, 1, "");
 
-    if (status != TL_OK)
-        return status;
     if (args->words == 0)
         return member_ask(m) ? TL_OK
                              : missing("the member's name",
@@ -163,7 +160,7 @@ static enum tl_status address_read(struct init_builder *m, struct tl_why *why)
 static enum tl_status answers_read(struct init_builder *m, struct tl_why *why)
 {
     const struct tl_args *args = &m->call->args;
-    bool dated = false;
+    const struct tl_day first = tl_opt_day(args, "first-day");
     enum tl_status status = member_read(m);
 
     /* "Today" is the member's.  The name is checked with the other settings. */
@@ -171,13 +168,10 @@ static enum tl_status answers_read(struct init_builder *m, struct tl_why *why)
     if (status == TL_OK)
         status = roles_read(m);
     if (status == TL_OK)
-        status = tl_opt_date(args, "first-day", &dated, &m->first.first_day);
-    if (status == TL_OK)
         status = policies_read(m, why);
     if (status == TL_OK)
         status = address_read(m, why);
-    if (!dated)
-        m->first.first_day = tl_today();
+    m->first.first_day = first.given ? first.days : tl_today();
     TL_FORMAT(m->ledger, "%s/ledger", m->member);
     m->first.member = m->member;
     m->first.listen = tl_opt_value(args, "listen");
@@ -442,5 +436,6 @@ const struct tl_cmd tl_init_commands[] = {
          "tally members invite.",
      .example = "tally init acme --policy us-commercial",
      .options = options,
+     TL_TAKES(0, 1, ""),
      .act = run},
     TL_CMD_END};

@@ -27,10 +27,8 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
     char path[TL_PATH_MAX];
     struct tl_portal_setup setup = {.url = call->args.word[0]};
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the portal's address");
+    enum tl_status status = tl_portal_setup_check(&setup, why);
 
-    if (status == TL_OK)
-        status = tl_portal_setup_check(&setup, why);
     if (status == TL_OK)
         status = tl_portal_key_find(call->ws, path, why);
     if (status == TL_OK)
@@ -56,5 +54,6 @@ const struct tl_cmd tl_portal_setup_commands[] = {
              "user tallystick-portal, and systemd starts tally-portal@NAME. Run it again to "
              "change the address. For a new member, give tally init --portal URL.",
      .example = "tally portal setup https://pay.example.com",
+     TL_TAKES(1, 1, "the portal's address"),
      .act = act},
     TL_CMD_END};

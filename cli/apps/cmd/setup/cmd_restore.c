@@ -163,11 +163,8 @@ static enum tl_status install(struct tl_call *call, const struct tl_restore_sour
 static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
     struct tl_restore_source source;
-    enum tl_status status = tl_cmd_words(call, 1, 2, "the backup, or the folder of backups");
+    const enum tl_status status = tl_restore_source_find(&source, call->args.word[0], why);
 
-    if (status != TL_OK)
-        return status;
-    status = tl_restore_source_find(&source, call->args.word[0], why);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot restore '%s'", call->args.word[0]);
     if (tl_opt_given(&call->args, "changes"))
@@ -192,5 +189,6 @@ const struct tl_cmd tl_restore_commands[] = {
      .example = "tally restore /mnt/offsite/acme --secret backup.key --alone",
      .options = options,
      .hints = hints,
+     TL_TAKES(1, 2, "the backup, or the folder of backups"),
      .act = act},
     TL_CMD_END};

@@ -45,10 +45,8 @@ static enum tl_status set_up(struct tl_call *call, const char *dir, struct tl_wh
 static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
     char path[TL_PATH_MAX];
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status = tl_workspace_identity(call->ws, why);
 
-    if (status == TL_OK)
-        status = tl_workspace_identity(call->ws, why);
     if (status == TL_OK)
         status = tl_path_whole(path, call->ws->config.genesis, why);
     return status == TL_OK ? set_up(call, dirname(path), why) : status;

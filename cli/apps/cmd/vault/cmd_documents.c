@@ -1,4 +1,5 @@
 /* Attaches documents to a case; lists, withdraws and verifies them.  `vault get` reads one. */
+#include "call/operation.h"
 #include "commands.h"
 
 #include "tl/attachments.h"
@@ -6,11 +7,6 @@
 
 static const struct tl_opt attach_options[] = {
     {"kind", "KIND", "contract, statement, judgment, bill_of_sale, letter or other"},
-    TL_OPT_MAP,
-    TL_OPT_TO,
-    TL_OPT_END};
-static const struct tl_opt withdraw_options[] = {
-    {"document", "N", "the document's number; see: tally vault list"},
     TL_OPT_MAP,
     TL_OPT_TO,
     TL_OPT_END};
@@ -31,41 +27,11 @@ static enum tl_status act_attach(struct tl_call *call, struct tl_why *why)
     struct tl_attach_request request = {.case_name = tl_call_case(call, call->args.word[0]),
                                         .kind = tl_opt_value(&call->args, "kind"),
                                         .files = call->args.word + 1};
-    enum tl_status status = tl_cmd_words(call, 2, TL_ARGS_MAX, "the case and a file");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     request.file_count = call->args.words - 1u;
     status = tl_opt_all_read(&call->args);
     return status == TL_OK ? tl_attach(call->ws, &request, call->sink, why) : status;
-}
-
-static enum tl_status act_list(struct tl_call *call, struct tl_why *why)
-{
-    const struct tl_attachment_request request = {.case_name =
-                                                      tl_call_case(call, call->args.word[0])};
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the case");
-
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
-    return status == TL_OK ? tl_attachments(call->ws, &request, call->sink, why) : status;
-}
-
-static enum tl_status act_withdraw(struct tl_call *call, struct tl_why *why)
-{
-    struct tl_attachment_request request = {.case_name = tl_call_case(call, call->args.word[0])};
-    int64_t number = 0;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the case");
-
-    if (status == TL_OK && !tl_opt_given(&call->args, "document"))
-        return tl_why_field(why, TL_ERR_USAGE, "number", "no document is named");
-    if (status == TL_OK)
-        status = tl_opt_between(&call->args, "document", (struct tl_bounds){1, TL_DOCUMENTS_MAX}, 1,
-                                &number);
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
-    request.number = (uint32_t)number;
-    return status == TL_OK ? tl_attachment_withdraw(call->ws, &request, call->sink, why) : status;
 }
 
 static enum tl_status act_verify(struct tl_call *call, struct tl_why *why)
@@ -75,9 +41,8 @@ static enum tl_status act_verify(struct tl_call *call, struct tl_why *why)
         .salt = tl_opt_value(&call->args, "salt"),
         .commitment = tl_opt_value(&call->args, "commitment"),
         .receipt = tl_opt_value(&call->args, "receipt")};
-    const enum tl_status status = tl_cmd_words(call, 1, 1, "the file");
 
-    return status == TL_OK ? tl_attachment_verify(call->ws, &request, call->sink, why) : status;
+    return tl_attachment_verify(call->ws, &request, call->sink, why);
 }
 
 const struct tl_cmd tl_vault_attach_commands[] = {
@@ -92,21 +57,25 @@ const struct tl_cmd tl_vault_attach_commands[] = {
      .example = "tally vault attach 4711 agreement.pdf --kind contract",
      .options = attach_options,
      .hints = hints,
+     TL_TAKES(2, TL_ARGS_MAX, "the case and a file"),
      .act = act_attach},
     {.name = "vault list",
      .usage = "CASE",
      .summary = "list a case's documents; the read is logged",
      .more = "To read one, use: tally vault get CASE --document N --out FILE --purpose WORD",
      .options = TL_OPTIONS(TL_OPT_MAP, TL_OPT_TO),
-     .act = act_list},
+     .operation = &tl_op_documents,
+     .words = "case",
+     TL_BINDINGS(TL_FIXED(TL_PURPOSE, "command"))},
     {.name = "vault withdraw",
      .usage = "CASE --document N",
      .summary = "withdraw a document that was attached in error",
      .more = "Every member's node destroys the file.  Its commitment stays on the ledger.",
      .example = "tally vault withdraw 4711 --document 2",
-     .options = withdraw_options,
+     .options = TL_OPTIONS(TL_OPT_MAP, TL_OPT_TO),
      .hints = hints,
-     .act = act_withdraw},
+     .operation = &tl_op_document_withdraw,
+     .words = "case"},
     {.name = "vault verify",
      .usage = "FILE --salt HEX --receipt FILE | --commitment HEX",
      .summary = "check that a file is the document on the ledger",
@@ -115,5 +84,6 @@ const struct tl_cmd tl_vault_attach_commands[] = {
          "committed one, the command exits with status 4.",
      .options = verify_options,
      .hints = hints,
+     TL_TAKES(1, 1, "the file"),
      .act = act_verify},
     TL_CMD_END};

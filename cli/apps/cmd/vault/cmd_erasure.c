@@ -8,6 +8,7 @@
 
 #include "tl/erasure.h"
 #include "tl/file.h"
+#include "tl/proofs.h"
 
 static const struct tl_opt request_options[] = {
     {"ground", "WORD", "not_needed, consent, objection, unlawful, obligation or expired"},
@@ -32,13 +33,10 @@ static const struct tl_opt receipt_options[] = {
 static enum tl_status begin(struct tl_call *call, struct tl_id *id, struct tl_client **client,
                             struct tl_why *why)
 {
-    struct tl_case_name name = {0};
-    enum tl_status status = tl_cmd_words(call, id != NULL, id != NULL, "the case");
+    const struct tl_case_name name =
+        id != NULL ? tl_call_case(call, call->args.word[0]) : (struct tl_case_name){0};
+    enum tl_status status = tl_opt_all_read(&call->args);
 
-    if (status == TL_OK && id != NULL)
-        name = tl_call_case(call, call->args.word[0]);
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
     if (status == TL_OK && id != NULL)
         status = tl_workspace_case(call->ws, &name, id, why);
     return status == TL_OK ? tl_workspace_client(call->ws, client, why) : status;
@@ -85,8 +83,10 @@ static enum tl_status attest(struct tl_call *call, struct tl_why *why)
     struct tl_id id;
     const bool due = tl_opt_given(&call->args, "due");
     struct tl_id *only = due || tl_opt_given(&call->args, "all") ? NULL : &id;
-    enum tl_status status = begin(call, only, &client, why);
+    enum tl_status status = tl_cmd_words(call, only != NULL, only != NULL, "the case");
 
+    if (status == TL_OK)
+        status = begin(call, only, &client, why);
     if (status == TL_OK)
         status = due ? tl_erasures_complete(call->ws, skip, rows, why)
                      : tl_erasures_attest(call->ws, only, skip, rows, why);
@@ -124,49 +124,38 @@ static enum tl_status list(struct tl_call *call, struct tl_why *why)
 
 /* ---- receipt ----------------------------------------------------------- */
 
-static enum tl_status save_receipt(const struct tl_call *call, struct tl_client *client,
-                                   uint64_t leaf, const char *path, struct tl_why *why)
-{
-    struct tl_leaf_query query = {leaf};
-    struct tl_blob blob;
-    struct tl_json *row = NULL;
-    enum tl_status status = tl_ask_receipt(client, &query, &blob, why);
-
-    if (status != TL_OK)
-        return tl_why_wrap(why, status, "cannot get the erasure receipt");
-    status = tl_receipt_check_genesis(&row, blob.bytes, tl_client_config(client)->genesis, why);
-    if (status == TL_OK)
-        status = tl_file_write(path, blob.bytes, TL_FILE_SECRET, why);
-    if (status == TL_OK) {
-        tl_json_set_str(row, "file", path);
-        tl_out_one(&call->out, tl_receipt_columns, tl_json_keep(row));
-    }
-    tl_json_free(row);
-    return tl_why_wrap(why, status, "cannot save the receipt '%s'", path);
-}
-
 static enum tl_status receipt(struct tl_call *call, struct tl_why *why)
 {
     const char *path = tl_opt_value(&call->args, "out");
+    struct tl_proven_receipt proven = {.facts = NULL};
     struct tl_client *client = NULL;
     struct tl_json *rows = tl_json_array();
-    uint64_t leaf = TL_LEAF_NONE;
     char name[TL_PATH_MAX];
+    int64_t leaf = 0;
     struct tl_id id;
     enum tl_status status = begin(call, &id, &client, why);
 
     if (status == TL_OK)
         status = tl_erasures(call->ws, &id, rows, why);
-    if (tl_json_get(tl_json_at(rows, 0), "erased_leaf") != NULL)
-        leaf = (uint64_t)tl_json_get_int(tl_json_at(rows, 0), "erased_leaf");
+    if (status == TL_OK && !tl_json_number(tl_json_get(tl_json_at(rows, 0), "erased_leaf"), &leaf))
+        status = tl_why_field(why, TL_ERR_NOT_FOUND, "holders",
+                              "case '%s' is not erased by every holder yet", call->args.word[0]);
+    if (status == TL_OK)
+        status = tl_prove_record(call->ws, (uint64_t)leaf, &proven, why);
+    if (status == TL_OK && path == NULL) {
+        TL_FORMAT(name, "%s.erased.receipt", call->args.word[0]);
+        path = name;
+    }
+    if (status == TL_OK)
+        status = tl_why_wrap(why, tl_file_write(path, proven.bytes, TL_FILE_SECRET, why),
+                             "cannot save the receipt '%s'", path);
+    if (status == TL_OK) {
+        tl_json_set_str(proven.facts, "file", path);
+        tl_out_one(&call->out, tl_receipt_columns, tl_json_keep(proven.facts));
+    }
+    tl_proven_receipt_free(&proven);
     tl_json_free(rows);
-    if (status != TL_OK)
-        return status;
-    if (leaf == TL_LEAF_NONE)
-        return tl_why_field(why, TL_ERR_NOT_FOUND, "holders",
-                            "case '%s' is not erased by every holder yet", call->args.word[0]);
-    TL_FORMAT(name, "%s.erased.receipt", call->args.word[0]);
-    return save_receipt(call, client, leaf, path != NULL ? path : name, why);
+    return status;
 }
 
 static const struct tl_hint hints[] = {
@@ -189,6 +178,7 @@ const struct tl_cmd tl_erasure_request_commands[] = {
      .example = "tally erasure request 4711 --map portfolio.yaml --ground not_needed",
      .options = request_options,
      .hints = hints,
+     TL_TAKES(1, 1, "the case"),
      .act = request},
     {.name = "erasure attest",
      .usage = "CASE | --all | --due",
@@ -197,6 +187,7 @@ const struct tl_cmd tl_erasure_request_commands[] = {
              "person from the member's records and from every reporting database.",
      .options = attest_options,
      .hints = hints,
+     TL_TAKES(0, 1, ""),
      .act = attest},
     {.name = "erasure list",
      .usage = "[CASE]",
@@ -204,6 +195,7 @@ const struct tl_cmd tl_erasure_request_commands[] = {
      .options = receipt_options + 1,
      .hints = hints,
      .reads = true,
+     TL_TAKES(0, 1, ""),
      .act = list},
     {.name = "erasure receipt",
      .usage = "CASE [--out FILE]",
@@ -212,5 +204,6 @@ const struct tl_cmd tl_erasure_request_commands[] = {
      .options = receipt_options,
      .hints = hints,
      .reads = true,
+     TL_TAKES(1, 1, "the case"),
      .act = receipt},
     TL_CMD_END};

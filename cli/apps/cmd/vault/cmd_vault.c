@@ -37,10 +37,8 @@ static enum tl_status act_put(struct tl_call *call, struct tl_why *why)
     struct tl_personal_put_request request = {.case_name = tl_call_case(call, call->args.word[0]),
                                               .fields = pairs.item,
                                               .add = tl_opt_given(&call->args, "add")};
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the case");
+    enum tl_status status = tl_opt_pairs(&call->args, "field", &pairs, why);
 
-    if (status == TL_OK)
-        status = tl_opt_pairs(&call->args, "field", &pairs, why);
     if (status == TL_OK)
         status = tl_opt_all_read(&call->args);
     if (status == TL_OK && file != NULL)
@@ -73,24 +71,22 @@ static enum tl_status act_get(struct tl_call *call, struct tl_why *why)
 {
     const struct tl_personal_get_request request = {tl_call_case(call, call->args.word[0]),
                                                     tl_opt_value(&call->args, "purpose")};
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the case");
+    enum tl_status status;
 
-    if (status == TL_OK && tl_opt_given(&call->args, "document"))
+    if (tl_opt_given(&call->args, "document"))
         return get_document(call, why);
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
+    status = tl_opt_all_read(&call->args);
     return status == TL_OK ? tl_personal_get(call->ws, &request, call->sink, why) : status;
 }
 
 static enum tl_status act_log(struct tl_call *call, struct tl_why *why)
 {
     struct tl_personal_log_request request = {{NULL, NULL}};
-    enum tl_status status = tl_cmd_words(call, 0, 1, "");
+    enum tl_status status;
 
     if (call->args.words > 0)
         request.case_name = tl_call_case(call, call->args.word[0]);
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
+    status = tl_opt_all_read(&call->args);
     return status == TL_OK ? tl_personal_log(call->ws, &request, call->sink, why) : status;
 }
 
@@ -105,6 +101,7 @@ const struct tl_cmd tl_vault_put_commands[] = {
      .example = "tally vault put 4711 --map portfolio.yaml --field 'name=Jane Doe'",
      .options = put_options,
      .hints = hints,
+     TL_TAKES(1, 1, "the case"),
      .act = act_put},
     {.name = "vault get",
      .usage = "CASE --purpose WORD [--document N --out FILE]",
@@ -113,6 +110,7 @@ const struct tl_cmd tl_vault_put_commands[] = {
                 "tally vault get 4711 --document 1 --out contract.pdf --purpose dispute",
      .options = get_options,
      .hints = hints,
+     TL_TAKES(1, 1, "the case"),
      .act = act_get},
     TL_CMD_END};
 
@@ -121,5 +119,6 @@ const struct tl_cmd tl_vault_log_commands[] = {
      .usage = "[CASE]",
      .summary = "list who read what from this node, and who was refused",
      .options = TL_OPTIONS(TL_OPT_MAP, TL_OPT_TO),
+     TL_TAKES(0, 1, ""),
      .act = act_log},
     TL_CMD_END};

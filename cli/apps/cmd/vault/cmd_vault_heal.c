@@ -7,11 +7,9 @@
 static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
     const struct tl_vault_heal_request request = {call->args.word[0]};
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the member's directory");
+    const enum tl_status status = tl_why_wrap(why, tl_owner_follow(request.dir, why),
+                                              "cannot repair the vault of '%s'", request.dir);
 
-    if (status == TL_OK)
-        status = tl_why_wrap(why, tl_owner_follow(request.dir, why),
-                             "cannot repair the vault of '%s'", request.dir);
     return status == TL_OK ? tl_vault_heal(call->ws, &request, call->sink, why) : status;
 }
 
@@ -25,5 +23,6 @@ const struct tl_cmd tl_vault_heal_commands[] = {
          "next start, the node fills a copy of the keys from the other copy, and requests the\n"
          "rest from the other members.  By running it you confirm that nobody can read the lost\n"
          "disk, so the node attests erasures again.",
+     TL_TAKES(1, 1, "the member's directory"),
      .act = act},
     TL_CMD_END};

@@ -3,11 +3,10 @@
 
 #include "call/operation.h"
 
-/* Like the sender, they use the member's own reporting database. */
-static const struct tl_opt no_options[] = {TL_OPT_END};
+/* Like the sender, these commands use the member's own reporting database. */
 
 #define SENDS                                                                                      \
-    .without = "approve", .options = no_options, TL_BINDINGS(TL_FIXED(TL_PURPOSE, "outbox"))
+    .without = "approve", .options = TL_OPTIONS_NONE, TL_BINDINGS(TL_FIXED(TL_PURPOSE, "outbox"))
 
 const struct tl_cmd tl_debit_script_commands[] = {
     {.name = "debit script",
@@ -16,7 +15,7 @@ const struct tl_cmd tl_debit_script_commands[] = {
      .more = "Record the answer with `tally debit authorize --type tel --recording ID`.",
      .example = "tally debit script INV-1001",
      .operation = &tl_op_debit_script,
-     .options = no_options,
+     .options = TL_OPTIONS_NONE,
      .words = "case"},
     TL_CMD_END};
 
@@ -27,13 +26,13 @@ const struct tl_cmd tl_work_queue_commands[] = {
      .example = "tally work queue chris",
      .operation = &tl_op_call_queue,
      .words = "staff",
-     .options = no_options},
+     .options = TL_OPTIONS_NONE},
     {.name = "collectors",
      .usage = "",
      .summary = "show the assignment rules, and each collector's load",
      .example = "tally collectors",
      .operation = &tl_op_collectors,
-     .options = no_options},
+     .options = TL_OPTIONS_NONE},
     {.name = "collectors rule",
      .usage = "TEAM [options]",
      .summary = "add a rule that gives accounts to a collector or team",
@@ -43,7 +42,7 @@ const struct tl_cmd tl_work_queue_commands[] = {
                 "tally collectors rule chris,dana,lee",
      .operation = &tl_op_collector_rule,
      .words = "team",
-     .options = no_options,
+     .options = TL_OPTIONS_NONE,
      TL_BINDINGS(TL_RENAMED("least_owed_minor", "least-owed"))},
     {.name = "collectors remove",
      .usage = "RULE",
@@ -51,34 +50,34 @@ const struct tl_cmd tl_work_queue_commands[] = {
      .example = "tally collectors remove 2",
      .operation = &tl_op_collector_rule_remove,
      .words = "rule",
-     .options = no_options},
+     .options = TL_OPTIONS_NONE},
     {.name = "collectors away",
      .usage = "LOGIN [--from DATE] [--until DATE]",
      .summary = "set or end a collector's absence",
      .example = "tally collectors away chris --until 2027-08-20",
      .operation = &tl_op_collector_away,
      .words = "staff",
-     .options = no_options},
+     .options = TL_OPTIONS_NONE},
     {.name = "collectors assign",
      .usage = "",
      .summary = "assign the accounts that need a person now",
      .example = "tally collectors assign",
      .operation = &tl_op_collectors_assign,
-     .options = no_options},
+     .options = TL_OPTIONS_NONE},
     {.name = "callback",
      .usage = "CASE TIME [--on DATE]",
      .summary = "set or move a debt's callback",
      .example = "tally callback INV-1001 14:30 --asked",
      .operation = &tl_op_callback,
      .words = "case time",
-     .options = no_options},
+     .options = TL_OPTIONS_NONE},
     {.name = "callback cancel",
      .usage = "CASE",
      .summary = "cancel a debt's callback",
      .example = "tally callback cancel INV-1001",
      .operation = &tl_op_callback_cancel,
      .words = "case",
-     .options = no_options},
+     .options = TL_OPTIONS_NONE},
     TL_CMD_END};
 
 const struct tl_cmd tl_outbox_link_commands[] = {

@@ -21,10 +21,8 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
                                                   .area = tl_opt_value(&call->args, "state"),
                                                   .disclosure =
                                                       tl_opt_value(&call->args, "disclosure")};
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    const enum tl_status status = tl_opt_all_read(&call->args);
 
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
     return status == TL_OK ? tl_letterhead(call->ws, &request, call->sink, why) : status;
 }
 

@@ -101,10 +101,8 @@ static enum tl_status export_list(struct tl_call *call, const struct tl_work_fil
 static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
     struct tl_work_filter filter = {0};
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status = filter_read(&call->args, &filter, why);
 
-    if (status == TL_OK)
-        status = filter_read(&call->args, &filter, why);
     if (status == TL_OK && tl_opt_given(&call->args, "for"))
         return export_list(call, &filter, why);
     if (status == TL_OK)

@@ -42,18 +42,15 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     const struct tl_args *args = &call->args;
     struct tl_results_request request = {.path = args->word[0],
                                          .sheet = tl_opt_value(args, "sheet"),
+                                         .date = tl_opt_day(args, "date"),
                                          .result = tl_opt_value(args, "result"),
                                          .reference_column = tl_opt_value(args, "reference-column"),
                                          .result_column = tl_opt_value(args, "result-column"),
                                          .date_column = tl_opt_value(args, "date-column"),
                                          .time_column = tl_opt_value(args, "time-column")};
     int64_t days = 0;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "the file with the results");
+    enum tl_status status = order_read(tl_opt_value(args, "date-order"), &request.date_order, why);
 
-    if (status == TL_OK)
-        status = tl_opt_date(args, "date", &request.date.given, &request.date.days);
-    if (status == TL_OK)
-        status = order_read(tl_opt_value(args, "date-order"), &request.date_order, why);
     if (status == TL_OK && tl_opt_given(args, "says-paid-days"))
         status = tl_opt_between(args, "says-paid-days", (struct tl_bounds){1, 90}, 1, &days);
     request.says_paid_days = (uint32_t)days;
@@ -77,5 +74,6 @@ const struct tl_cmd tl_work_done_commands[] = {
      .example = "tally work done letters.csv\ntally work done calls-back.csv",
      .options = options,
      .hints = hints,
+     TL_TAKES(1, 1, "the file with the results"),
      .act = act},
     TL_CMD_END};

@@ -42,10 +42,8 @@ enum tl_status tl_send_login_act(struct tl_call *call, struct tl_why *why)
 {
     struct tl_send_settings settings;
     char path[TL_PATH_MAX];
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status = tl_send_settings_path(path, call, why);
 
-    if (status == TL_OK)
-        status = tl_send_settings_path(path, call, why);
     if (status == TL_OK)
         status = tl_send_settings_open(&settings, path, why);
     if (status != TL_OK)

@@ -121,9 +121,9 @@ enum tl_status tl_send_preview_act(struct tl_call *call, struct tl_why *why)
                                          .language = tl_opt_value(&call->args, "language")};
     struct tl_office office;
     int64_t level = 0;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "a case");
+    enum tl_status status = TL_OK;
 
-    if (status == TL_OK && tl_opt_given(&call->args, "level"))
+    if (tl_opt_given(&call->args, "level"))
         status = tl_opt_between(&call->args, "level", (struct tl_bounds){1, 3}, 0, &level);
     if (status == TL_OK)
         status = read_way(call, &request, why);

@@ -200,10 +200,8 @@ static enum tl_status show_sample(struct tl_call *call, struct tl_office *office
 
 static enum tl_status check_arguments(const struct tl_call *call)
 {
-    const enum tl_status status = tl_cmd_words(call, 0, 0, "");
-
     (void)tl_opt_value(&call->args, "config");
-    return status == TL_OK ? tl_opt_all_read(&call->args) : status;
+    return tl_opt_all_read(&call->args);
 }
 
 enum tl_status tl_send_act(struct tl_call *call, struct tl_why *why)
@@ -287,10 +285,8 @@ enum tl_status tl_send_templates_act(struct tl_call *call, struct tl_why *why)
 {
     size_t written = 0;
     size_t kept = 0;
-    enum tl_status status = tl_cmd_words(call, 1, 1, "a folder");
+    const enum tl_status status = tl_wording_export(call->args.word[0], &written, &kept, why);
 
-    if (status == TL_OK)
-        status = tl_wording_export(call->args.word[0], &written, &kept, why);
     if (status == TL_OK)
         tl_note("%zu files written, and %zu left as they were. To use them, name the folder as "
                 "'templates' in send.yaml.",

@@ -92,12 +92,11 @@ static const struct tl_shape packet_shape = {
 enum tl_status tl_suit_packet_act(struct tl_call *call, struct tl_why *why)
 {
     struct tl_sink *sink = tl_sink_tree();
-    enum tl_status status = tl_cmd_words(call, 2, 2, "an account number and a file");
     struct referral_packer p = {.ws = call->ws};
     struct tl_json *row;
+    enum tl_status status =
+        tl_suit_show(call->ws, &(struct tl_target){.name = call->args.word[0]}, sink, why);
 
-    if (status == TL_OK)
-        status = tl_suit_show(call->ws, &(struct tl_target){.name = call->args.word[0]}, sink, why);
     if (status == TL_OK) {
         p.id = tl_json_get_str(tl_sink_tree_value(sink), "case");
         p.number = call->args.word[0];
@@ -254,10 +253,8 @@ enum tl_status tl_suit_refer_act(struct tl_call *call, struct tl_why *why)
     struct tl_casebook *book = NULL;
     struct tl_gate gate;
     bool failed = false;
-    enum tl_status status = tl_cmd_words(call, 0, 0, "no arguments");
+    enum tl_status status = tl_debts_follow(call->ws, why);
 
-    if (status == TL_OK)
-        status = tl_debts_follow(call->ws, why);
     if (status == TL_OK)
         status = tl_gate_open(&gate, call->ws, NULL, why);
     if (status == TL_OK && tl_referrals_wait(call->ws))

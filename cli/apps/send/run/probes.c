@@ -277,10 +277,8 @@ enum tl_status tl_doctor_act(struct tl_call *call, struct tl_why *why)
 {
     struct tl_workspace_config *config = &call->ws->config;
     struct tl_doctor doctor;
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status;
 
-    if (status != TL_OK)
-        return status;
     if (config->timeout_ms > TL_DOCTOR_WAIT_MS)
         config->timeout_ms = TL_DOCTOR_WAIT_MS;
     status = tl_doctor_init(&doctor, call->ws, why);

@@ -609,10 +609,8 @@ static enum tl_status check(struct tl_call *call, struct tl_why *why)
     static const struct tl_shape shape = {"run.check", "Settings", {{.columns = columns}}};
     struct routine r = {.call = call};
     struct tl_json *row;
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status = tl_send_settings_path(r.config, call, why);
 
-    if (status == TL_OK)
-        status = tl_send_settings_path(r.config, call, why);
     if (status == TL_OK)
         status = tl_opt_all_read(&call->args);
     if (status == TL_OK)
@@ -628,7 +626,7 @@ static enum tl_status work(struct tl_call *call, struct tl_why *why)
 {
     struct routine r = {.call = call, .own_zone = getenv("TZ")};
     const bool summary = tl_opt_given(&call->args, "summary");
-    enum tl_status status = tl_cmd_words(call, 0, 0, "");
+    enum tl_status status;
 
     r.round = (struct tl_round){.config = r.config,
                                 .dir = r.dir,
@@ -637,8 +635,7 @@ static enum tl_status work(struct tl_call *call, struct tl_why *why)
                                 .member = call->ws->key.member,
                                 .lock_fd = -1,
                                 .once = !summary && tl_opt_given(&call->args, "once")};
-    if (status == TL_OK)
-        status = places_find(&r, why);
+    status = places_find(&r, why);
     if (status == TL_OK)
         status = tl_opt_all_read(&call->args);
     if (status == TL_OK && summary && call->out.format != TL_OUT_TABLE)
