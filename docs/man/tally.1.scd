@@ -2268,7 +2268,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 # ENVIRONMENT
 
-*TALLY_NODE*, *TALLY_GENESIS*, *TALLY_EPOCHS*, *TALLY_KEY*, *TALLY_CONTEXT*, *TALLY_TIMEOUT*, *TALLY_BOOK*, *TALLY_RECORDS*, *TALLY_EXAMPLES*
+*TALLY_NODE*, *TALLY_GENESIS*, *TALLY_EPOCHS*, *TALLY_KEY*, *TALLY_CONTEXT*, *TALLY_TIMEOUT*, *TALLY_ENCODING*, *TALLY_BOOK*, *TALLY_RECORDS*, *TALLY_EXAMPLES*
 	Stand for the options of those names. No other option has a variable.
 
 *HOME*, *XDG_CONFIG_HOME*, *XDG_DATA_HOME*

@@ -213,7 +213,7 @@ static int measure_file(char **argv)
     if (tl_date_read(tl_bytes_str(argv[2]), "%Y-%m-%d", &from) != TL_OK ||
         tl_date_read(tl_bytes_str(argv[3]), "%Y-%m-%d", &until) != TL_OK || until <= from ||
         tl_learn_can_fit(&why) != TL_OK ||
-        tl_invoice_file_read(argv[1], 2, NULL, &file, &why) != TL_OK) {
+        tl_invoice_file_read(argv[1], NULL, 2, NULL, &file, &why) != TL_OK) {
         fprintf(stderr, "%s\n",
                 why.text[0] != '\0' ? why.text : "give two rising days, such as 2026-03-02");
         return 2;

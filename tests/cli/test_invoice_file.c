@@ -19,7 +19,7 @@ static enum tl_status read_text(void **state, const char *text, struct tl_invoic
     FILE *out = fopen(path, "w");
 
     assert_true(out != NULL && fputs(text, out) >= 0 && fclose(out) == 0);
-    return tl_invoice_file_read(path, 2, NULL, file, why);
+    return tl_invoice_file_read(path, NULL, 2, NULL, file, why);
 }
 
 static void each_form_gives_the_same_rows(void **state)

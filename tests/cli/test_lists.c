@@ -62,11 +62,9 @@ static const char *delimiter_word(char delimiter)
 
 static const char *encoding_word(const struct tl_table_found *found)
 {
-    if (found->encoding == TL_ENCODING_WINDOWS)
-        return "windows-1252";
-    if (found->encoding == TL_ENCODING_UTF16_LE || found->encoding == TL_ENCODING_UTF16_BE)
+    if (strcmp(found->encoding, "UTF-16LE") == 0)
         return "utf-16";
-    return found->marked ? "utf-8-bom" : "utf-8";
+    return strcmp(found->encoding, "UTF-8") == 0 ? "utf-8" : found->encoding;
 }
 
 static enum tl_status count_row(void *context, const struct tl_csv_row *row)
@@ -98,6 +96,7 @@ static int compare(const char *name)
     (void)snprintf(path, sizeof path, TL_TEST_LISTS "/%s.expect", name);
     expected_read(&e, path);
     wants.context = e.names;
+    wants.encoding = "windows-1252"; /* it counts only where the file is not UTF-8 */
     (void)snprintf(path, sizeof path, TL_TEST_LISTS "/%s.csv", name);
     status = tl_table_read(path, &wants, &sink, &found, &why);
     if (status == TL_OK && rows == e.rows + 1u && found.header_line == e.header_line &&

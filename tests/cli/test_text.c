@@ -15,6 +15,7 @@
 
 static struct tl_why why;
 static char path[64];
+static const char *named; /* the encoding that the reader is given */
 
 static void save(struct tl_bytes bytes)
 {
@@ -34,7 +35,7 @@ static char *read_back(void)
     char *out = tl_mem_new(1u << 20, 1);
     size_t len = 0;
     size_t got = 1;
-    enum tl_status status = tl_text_open(&text, path, &why);
+    enum tl_status status = tl_text_open(&text, path, named, &why);
 
     for (; status == TL_OK && got > 0; len += got) {
         got = 1000;
@@ -57,23 +58,76 @@ static void expect(struct tl_bytes bytes, const char *want)
     tl_mem_free(got);
 }
 
-static void encodings(void **state)
+#define WAY_OUT "; save the file as UTF-8, or name its encoding"
+#define UNMARKED                                                                                   \
+    "it has NUL bytes, like UTF-16 without a byte order mark; save it as UTF-8, or name its "      \
+    "encoding"
+
+static void text_is_utf8_unless_it_declares_otherwise(void **state)
 {
     (void)state;
     expect(BYTES("F\xc3\xa4llig;2 \xe2\x82\xac\n"), "Fällig;2 €\n");
     expect(BYTES("\xef\xbb\xbf"
                  "a,b\n"),
            "a,b\n");
-    expect(BYTES("F\xe4llig;2 \x80\n"), "Fällig;2 €\n");
+    expect(BYTES("<?xml encoding='ISO-8859-15'?>\xa4"), "<?xml encoding='ISO-8859-15'?>€");
+    expect(BYTES("<?xml encoding=\"iso-8859-1\"?>\x80"), "<?xml encoding=\"iso-8859-1\"?>€");
+    expect(BYTES("OFXHEADER:100\nCHARSET:1252\n\xe4"), "OFXHEADER:100\nCHARSET:1252\nä");
+    expect(BYTES("OFXHEADER:100\nCHARSET:1252\nä"), "OFXHEADER:100\nCHARSET:1252\nä");
+    expect(BYTES("<\0?\0x\0"), "<?x");
     expect(BYTES("\xff\xfe"
                  "F\0\xe4\0;\0\x3c\xd8\x40\xdf\n\0"),
            "Fä;🍀\n");
     expect(BYTES("\xfe\xff\0F\0\xe4\0\n"), "Fä\n");
-    expect(BYTES("a\0,\0b\0\n\0"), "a,b\n");
-    expect(BYTES("\0a\0,\0b\0\n"), "a,b\n");
 }
 
-/* One letter far behind the first ones: the file was settled by then. */
+static void any_other_text_is_refused_with_its_cause(void **state)
+{
+    (void)state;
+    expect(BYTES("a\nF\xe4llig\n"), "line 2 is not UTF-8" WAY_OUT);
+    assert_true(tl_encoding_is_asked(&why));
+    expect(BYTES("a\n\xc3"), "line 2 is not UTF-8" WAY_OUT);
+    expect(BYTES("<?xml encoding='UTF-8'?>\xe4"), "line 1 is not UTF-8" WAY_OUT);
+    expect(BYTES("a\0,\0b\0\n\0"), UNMARKED);
+    expect(BYTES("\0a\0,\0b\0\n"), UNMARKED);
+    expect(BYTES("\xff\xfe"
+                 "a\0\0\xd8"
+                 "b\0"),
+           "line 1 is not UTF-16LE" WAY_OUT);
+}
+
+static void a_named_encoding_counts_only_for_what_is_not_utf8(void **state)
+{
+    (void)state;
+    named = "Windows-1252";
+    expect(BYTES("F\xe4llig;2 \x80\n"), "Fällig;2 €\n");
+    expect(BYTES("Fällig\n"), "Fällig\n");
+    expect(BYTES("a\n\x81"), "line 2 is not Windows-1252" WAY_OUT);
+    expect(BYTES("a\0,\0b\0\n\0"), UNMARKED);
+    expect(BYTES("ä\n\xe4\n"), "line 2 is not UTF-8, although the text before it is; correct that "
+                               "line, or export the file again");
+    named = "UTF-16BE";
+    expect(BYTES("\0a\0,\0\xe4\0\n"), "a,ä\n");
+    named = "ASCII//IGNORE";
+    expect(BYTES("a\n"), "'ASCII//IGNORE' is not a known encoding");
+    named = NULL;
+}
+
+static void a_letter_may_lie_between_two_pieces(void **state)
+{
+    static char bytes[65540];
+    char *got;
+
+    (void)state;
+    (void)memset(bytes, 'x', 65535);
+    (void)memcpy(bytes + 65535, "€\n", sizeof "€\n");
+    save(tl_bytes_str(bytes));
+    got = read_back();
+    assert_string_equal(got, bytes);
+    tl_mem_free(got);
+}
+
+/* The first letter that is not ASCII may come long after the beginning. */
 static void an_encoding_holds_to_the_end(void **state)
 {
     size_t len = 300000;
@@ -82,13 +136,15 @@ static void an_encoding_holds_to_the_end(void **state)
 
     (void)state;
     (void)memset(bytes, 'x', len);
-    bytes[0] = (char)0xe4;
+    bytes[100000] = (char)0xe4;
+    named = "Windows-1252";
     bytes[len - 1u] = (char)0xfc;
     bytes[len] = '\0';
     save(tl_bytes(bytes, len));
     got = read_back();
     assert_int_equal(strlen(got), len + 2u);
-    assert_memory_equal(got, "äx", 3);
+    named = NULL;
+    assert_memory_equal(got + 100000, "äx", 3);
     assert_string_equal(got + len - 1u, "xü");
     tl_mem_free(got);
     free(bytes);
@@ -154,7 +210,10 @@ static void a_whole_file_has_one_kind_of_line_end(void **state)
 int main(void)
 {
     static const struct CMUnitTest tests[] = {
-        cmocka_unit_test(encodings),
+        cmocka_unit_test(text_is_utf8_unless_it_declares_otherwise),
+        cmocka_unit_test(any_other_text_is_refused_with_its_cause),
+        cmocka_unit_test(a_named_encoding_counts_only_for_what_is_not_utf8),
+        cmocka_unit_test(a_letter_may_lie_between_two_pieces),
         cmocka_unit_test(an_encoding_holds_to_the_end),
         cmocka_unit_test(ends_of_lines_and_of_files),
         cmocka_unit_test(a_whole_file_has_one_kind_of_line_end),

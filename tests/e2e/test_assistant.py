@@ -25,7 +25,8 @@ def tables(m):
     for encoding, delimiter in (("utf-8", ","), ("utf-8-sig", ";"), ("utf-16", "\t"), ("cp1252", ",")):
         text = io.StringIO()
         csv.writer(text, delimiter=delimiter).writerows([["id", " Text "], *([i, row[0]] for i, row in enumerate(rows))])
-        same(tried(m, text.getvalue().encode(encoding)), [HEADER, *rows], f"the rows of a file in {encoding}")
+        named = ["--encoding", encoding] if encoding == "cp1252" else []
+        same(tried(m, text.getvalue().encode(encoding), *named), [HEADER, *rows], f"the rows of a file in {encoding}")
     same(tried(m, 'text\n👍\nfriday, but I "dispute" it\nhi, how much\n=1+1'.encode())[1:],
          [["👍", "other", "no"], ['friday, but I "dispute" it', "dispute;promise", "yes"], ["hi, how much", "balance", "no"],
           ["'=1+1", "other", "yes"]], "the rows of a typed file")

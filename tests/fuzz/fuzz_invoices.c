@@ -35,7 +35,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (size == 0 || size > 4096 || data[0] == 0x1f) /* compressed files are zlib's to read */
         return 0;
     fd = fuzz_file(tl_bytes(data, size), path);
-    if (tl_invoice_file_read(path, 2, NULL, &file, &why) == TL_OK) {
+    if (tl_invoice_file_read(path, NULL, 2, NULL, &file, &why) == TL_OK) {
         use(&file);
         tl_invoice_file_fini(&file);
     } else {

@@ -8,6 +8,7 @@
 #include "call/process_title.h"
 #include "confine/confined.h"
 #include "debits/notes.h"
+#include "intake/encoding.h"
 
 #include "tl/sign.h"
 #include "tl/vault_box.h"
@@ -86,6 +87,7 @@ static int run(const struct tl_cmd *cmd, int argc, char *const *argv)
 {
     struct tl_call call = {.out = {.format = TL_OUT_TABLE}};
     struct tl_derived_options room;
+    struct tl_why why = {0};
 
     if (tl_opt_parse(&call.args, tl_cmd_options(cmd, &room), argc, argv) != TL_OK)
         return tl_status_exit(TL_ERR_USAGE);
@@ -105,6 +107,9 @@ static int run(const struct tl_cmd *cmd, int argc, char *const *argv)
     if (!tl_sign_selftest())
         return tl_fail(TL_ERR_SIGNATURE, "install libsodium 1.0.18 or later from the distribution",
                        "the signature library fails its self test");
+    tl_encoding_default_set(tl_opt_value(&call.args, "encoding"));
+    if (tl_encoding_check(tl_encoding_named(NULL), &why) != TL_OK)
+        return tl_fail(TL_ERR_USAGE, "see: iconv --list", "%s", why.text);
     tl_say_quiet(tl_opt_given(&call.args, "quiet"));
     if (tl_opt_given(&call.args, "csv") && tl_opt_given(&call.args, "json"))
         return tl_fail(TL_ERR_USAGE, NULL, "give either --csv or --json, not both");

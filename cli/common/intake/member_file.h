@@ -5,7 +5,7 @@
 #include "tl/memberdir.h"
 
 /* tl_member_text is tl_memberfile_read for such a file: what mail programs and editors do to
- * marks, encodings and ends of lines is undone (text.h). */
+ * byte order marks and ends of lines is undone (text.h). */
 TL_MUST_USE enum tl_status tl_member_text(struct tl_member *member, const char *path,
                                           struct tl_arena *arena, struct tl_why *why);
 

@@ -96,8 +96,8 @@ enum tl_status tl_table_rows_bad(void *rows, const struct tl_csv_row *row, const
 
 /* ---- reading a text file or a workbook ---- */
 
-/* tl_table_measure reads a text file through and returns TL_ERR_LIMIT or TL_OK; other faults are
- * left to the reading proper. */
+/* tl_table_measure reads a text file through and returns TL_ERR_LIMIT, TL_ERR_ENCODING or TL_OK;
+ * other faults are left to the reading proper. */
 TL_MUST_USE enum tl_status tl_table_measure(const char *path, const struct tl_table_wants *wants,
                                             struct tl_why *why);
 TL_MUST_USE enum tl_status tl_table_text(struct tl_text *text, struct tl_table_rows *rows,

@@ -16,8 +16,6 @@ static void say(const char *path, const struct tl_table_wants *wants,
     const struct tl_listener *listener = wants->listener;
     char likely = wants->delimiter != '\0' ? wants->delimiter : ',';
 
-    if (found->encoding == TL_ENCODING_WINDOWS)
-        tl_warn(listener, NULL, "'%s' is not UTF-8: read as Windows-1252", path);
     if (found->sheet[0] != '\0' && wants->sheet == NULL)
         tl_warn(listener, NULL, "'%s': the table is on sheet \"%s\"", path, found->sheet);
     else if (found->sheet[0] == '\0' && found->delimiter != likely)
@@ -50,7 +48,7 @@ enum tl_status tl_table_read(const char *path, const struct tl_table_wants *want
     struct tl_table_rows rows = {
         .wants = wants, .sink = sink, .why = why, .found = found != NULL ? found : &own};
     struct tl_text *text;
-    enum tl_status status = tl_text_open(&text, path, why);
+    enum tl_status status = tl_text_open(&text, path, wants->encoding, why);
 
     *rows.found = (struct tl_table_found){0};
     if (status == TL_OK && !tl_text_is_archive(text))

@@ -12,8 +12,9 @@
  *   between: "Total", "Summe", "Saldo" with cells left empty, a single cell in a wide table.
  * The listener gets a warning for each of these choices; `found` has it for programs.
  *
- * A file past a limit (tl/input_limits.h) ends with TL_ERR_LIMIT.  A text file is measured first,
- * so the sink gets no row of it; a pipe or a workbook is measured as it is read.
+ * A file past a limit (tl/input_limits.h) ends with TL_ERR_LIMIT.  A text file is measured and
+ * decoded first, so the sink gets no row of one that is too long or in another encoding; a pipe or
+ * a workbook is checked as it is read.
  *
  * Memory does not grow with the file.  One thread per call. */
 #ifndef TL_TABLE_H
@@ -27,6 +28,7 @@
 
 struct tl_table_wants {
     const char *sheet;          /* of a workbook; NULL: the one that has the table */
+    const char *encoding;       /* of text that is not UTF-8; may be NULL (encoding.h) */
     struct tl_book_style style; /* how its dates and numbers are to come */
     char delimiter;             /* the likely one, tried first; 0: a comma */
     size_t lines_max;           /* 0: TL_TABLE_LINES_MAX */
@@ -43,8 +45,7 @@ struct tl_table_wants {
 
 struct tl_table_found {
     char sheet[64]; /* of a workbook, maybe cut; "": text */
-    enum tl_encoding encoding;
-    bool marked; /* a byte order mark */
+    char encoding[TL_ENCODING_TEXT];
     char delimiter;
     size_t header_line; /* 0: no row names a wanted column, the first one is given */
     size_t passed;      /* totals and notes behind the header */

@@ -107,9 +107,6 @@ enum tl_status tl_table_rows_row(void *rows, const struct tl_csv_row *row)
         return status;
     if (row->line < r->found->header_line)
         return r->wants->whole ? r->sink->row(r->sink->context, row) : TL_OK;
-    if (r->text != NULL && tl_text_broken(r->text) && !tl_utf8_ok(row->raw))
-        return r->sink->bad(r->sink->context, row,
-                            "invalid bytes in a file that is otherwise UTF-8");
     if (r->table.columns == 0) {
         header_take(r, row);
     } else if (is_none(r, row)) {

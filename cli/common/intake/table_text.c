@@ -1,6 +1,8 @@
 /* A table in text: what parts its cells, and where it begins. */
 #include "private.h"
 
+#include "tl/basics.h"
+
 #include <string.h>
 #include <sys/stat.h>
 
@@ -79,7 +81,7 @@ enum tl_status tl_table_measure(const char *path, const struct tl_table_wants *w
 
     if (stat(path, &about) != 0 || !S_ISREG(about.st_mode))
         return TL_OK;
-    status = tl_text_open(&text, path, &own);
+    status = tl_text_open(&text, path, wants->encoding, &own);
     while (status == TL_OK && got > 0) {
         got = sizeof piece;
         status = tl_text_read(text, piece, &got);
@@ -88,7 +90,9 @@ enum tl_status tl_table_measure(const char *path, const struct tl_table_wants *w
             status = tl_table_lines_check(wants, lines + (piece[got - 1u] != '\n'), &own);
     }
     tl_text_close(text);
-    return status == TL_ERR_LIMIT ? tl_why_set(why, status, "%s", own.text) : TL_OK;
+    return status == TL_ERR_LIMIT || status == TL_ERR_ENCODING
+               ? tl_why_field(why, status, own.field, "%s", own.text)
+               : TL_OK;
 }
 
 /* ---- the rows ---- */
@@ -113,7 +117,6 @@ enum tl_status tl_table_text(struct tl_text *text, struct tl_table_rows *rows, s
     rows->text = text;
     find_beginning(beginning, rows->wants, rows->found);
     status = tl_csv_stream(&source, rows->found->delimiter, &sink);
-    rows->found->encoding = tl_text_encoding(text);
-    rows->found->marked = tl_text_marked(text);
+    TL_COPY(rows->found->encoding, tl_text_encoding(text));
     return status;
 }

@@ -4,26 +4,29 @@
 #include "base/gz.h"
 #include "base/mem.h"
 #include "private.h"
-#include "utf8.h"
 
+#include "tl/basics.h"
 #include "tl/check.h"
 
 #include <errno.h>
+#include <glib.h>
+#include <iconv.h>
+#include <strings.h>
 
 #define RAW_BYTES  65536u
 #define PEEK_BYTES 65536u
 /* Kept back until more came, so that a Ctrl-Z at the end is seen as that. */
 #define HELD_BYTES 64u
-/* A byte of Windows-1252 is at most three of UTF-8. */
+/* A byte of the usual encodings is at most three of UTF-8.  What does not fit waits. */
 #define OUT_BYTES (PEEK_BYTES + HELD_BYTES + 3u * RAW_BYTES)
 
 struct tl_text {
     struct tl_gz *gz;
     struct tl_why *why;
-    enum tl_encoding encoding;
+    char other[TL_ENCODING_TEXT]; /* what the text is in if it is not UTF-8; "": nobody said */
+    iconv_t converter;            /* from `other`; NULL while the text is read as UTF-8 */
+    bool surely_utf8;             /* it had the mark of UTF-8, or one of its longer letters */
     bool archive;
-    bool marked;
-    bool broken;
     bool returns; /* carriage returns end lines */
     bool ended;
     size_t lines; /* ends of lines before `out` */
@@ -58,96 +61,177 @@ static void raw_drop(struct tl_text *t, size_t len)
 
 /* ---- which encoding ---- */
 
-static bool mark_take(struct tl_text *t, const char *mark, size_t len, enum tl_encoding encoding)
+static const char *default_encoding;
+
+void tl_encoding_default_set(const char *name)
 {
-    if (t->raw_len < len || memcmp(t->raw, mark, len) != 0)
-        return false;
-    raw_drop(t, len);
-    t->encoding = encoding;
-    t->marked = true;
-    return true;
+    default_encoding = name != NULL && name[0] != '\0' ? name : NULL;
 }
 
-/* Text in Latin letters has every second byte zero; which one, tells the order. */
-static void find_wide(struct tl_text *t)
+const char *tl_encoding_named(const char *name)
 {
-    size_t len = t->raw_len < 1024 ? t->raw_len & ~(size_t)1 : 1024;
-    size_t zeros[2] = {0, 0};
+    return name != NULL && name[0] != '\0' ? name : default_encoding;
+}
 
-    for (size_t i = 0; i < len; i++)
-        zeros[i & 1u] += t->raw[i] == 0;
-    if (len < 4 || (zeros[0] == 0) == (zeros[1] == 0))
+bool tl_encoding_is_asked(const struct tl_why *why)
+{
+    return why->field != NULL && strcmp(why->field, "encoding") == 0;
+}
+
+#define NAME_LETTERS G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS "-_."
+
+/* Opens a converter to UTF-8, or gives NULL.  A name has no slash, because "//IGNORE" would drop
+ * letters.  Latin-1 is read as Windows-1252, since files with that label have its quotes and €. */
+static iconv_t converter_open(const char *name)
+{
+    const size_t len = strspn(name, NAME_LETTERS);
+    const bool latin1 = strcasecmp(name, "ISO-8859-1") == 0 || strcasecmp(name, "latin1") == 0;
+    iconv_t converter;
+
+    if (len == 0 || len >= TL_ENCODING_TEXT || name[len] != '\0')
+        return NULL;
+    converter = iconv_open("UTF-8", latin1 ? "Windows-1252" : name);
+    return (intptr_t)converter != -1 ? converter : NULL;
+}
+
+enum tl_status tl_encoding_check(const char *name, struct tl_why *why)
+{
+    iconv_t converter = name != NULL ? converter_open(name) : NULL;
+
+    if (converter != NULL)
+        (void)iconv_close(converter);
+    else if (name != NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "encoding", "'%.40s' is not a known encoding", name);
+    return TL_OK;
+}
+
+/* Obeys a byte order mark, and takes it off.  XML in UTF-16 needs none, since it begins "<?". */
+static void mark_obey(struct tl_text *t)
+{
+    static const struct {
+        const char *bytes;
+        size_t len;
+        size_t drop;
+        const char *encoding;
+    } marks[] = {{"\xef\xbb\xbf", 3, 3, NULL},       {"\xff\xfe\0\0", 4, 4, "UTF-32LE"},
+                 {"\0\0\xfe\xff", 4, 4, "UTF-32BE"}, {"\xff\xfe", 2, 2, "UTF-16LE"},
+                 {"\xfe\xff", 2, 2, "UTF-16BE"},     {"<\0?\0", 4, 0, "UTF-16LE"},
+                 {"\0<\0?", 4, 0, "UTF-16BE"}};
+
+    for (size_t i = 0; i < TL_COUNT(marks); i++) {
+        if (t->raw_len < marks[i].len || memcmp(t->raw, marks[i].bytes, marks[i].len) != 0)
+            continue;
+        raw_drop(t, marks[i].drop);
+        t->surely_utf8 = marks[i].encoding == NULL;
+        if (!t->surely_utf8) {
+            TL_COPY(t->other, marks[i].encoding);
+            t->converter = converter_open(t->other);
+        }
         return;
-    if (zeros[1] * 4 > len)
-        t->encoding = TL_ENCODING_UTF16_LE;
-    if (zeros[0] * 4 > len)
-        t->encoding = TL_ENCODING_UTF16_BE;
+    }
 }
 
-static void encoding_find(struct tl_text *t)
+/* Takes the encoding that an XML or OFX header declares.  One that says UTF-8 or ASCII leaves the
+ * caller's name in place, since that is needed only where such a header is wrong. */
+static void header_obey(struct tl_text *t)
 {
-    if (!mark_take(t, "\xef\xbb\xbf", 3, TL_ENCODING_UTF8) &&
-        !mark_take(t, "\xff\xfe", 2, TL_ENCODING_UTF16_LE) &&
-        !mark_take(t, "\xfe\xff", 2, TL_ENCODING_UTF16_BE))
-        find_wide(t);
+    g_autofree char *head = g_strchug(g_strndup((const char *)t->raw, MIN(t->raw_len, 512u)));
+    const char *key = g_str_has_prefix(head, "<?xml")       ? "encoding="
+                      : g_str_has_prefix(head, "OFXHEADER") ? "CHARSET:"
+                                                            : NULL;
+    const char *at = key != NULL ? strstr(head, key) : NULL;
+    g_autofree char *name = NULL;
+
+    if (at == NULL)
+        return;
+    at += strlen(key);
+    at += strspn(at, "\"' ");
+    name = g_strdup_printf("%s%.*s", g_ascii_isdigit(*at) ? "Windows-" : "",
+                           (int)strspn(at, NAME_LETTERS), at);
+    if (strncasecmp(name, "UTF", 3) != 0 && strcasecmp(name, "US-ASCII") != 0 &&
+        tl_encoding_check(name, NULL) == TL_OK)
+        TL_COPY(t->other, name);
 }
 
 /* ---- as UTF-8 ---- */
 
-static void decode_wide(struct tl_text *t)
+static size_t line_at(const struct tl_text *t, size_t place)
 {
-    size_t high = t->encoding == TL_ENCODING_UTF16_LE ? 1 : 0;
-    size_t at = 0;
+    size_t line = t->lines + 1u;
 
-    while (at + 2 <= t->raw_len) {
-        uint32_t code = (uint32_t)t->raw[at + high] << 8 | t->raw[at + 1 - high];
-        size_t len = 2;
-
-        if (code >= 0xd800 && code < 0xdc00 && at + 4 > t->raw_len && !t->ended)
-            break;
-        if (code >= 0xd800 && code < 0xdc00 && at + 4 <= t->raw_len) {
-            uint32_t low = (uint32_t)t->raw[at + 2 + high] << 8 | t->raw[at + 3 - high];
-
-            code = 0x10000u + ((code - 0xd800u) << 10) + (low - 0xdc00u);
-            len = low >= 0xdc00 && low < 0xe000 ? 4 : 2;
-        }
-        if (len == 2 && code >= 0xd800 && (code < 0xe000 || code > 0xffff)) {
-            code = 0xfffd;
-            t->broken = true;
-        }
-        t->len += tl_utf8_put(t->out + t->len, code);
-        at += len;
-    }
-    raw_drop(t, t->ended ? t->raw_len : at);
+    for (size_t i = 0; i < place; i++)
+        line += t->out[i] == '\n';
+    return line;
 }
 
-static void decode_windows(struct tl_text *t)
+/* Moves the bytes to `out` as far as they are UTF-8.  False: it stopped at one that is not. */
+static bool utf8_take(struct tl_text *t)
 {
-    for (size_t i = 0; i < t->raw_len; i++)
-        t->len += tl_utf8_put(t->out + t->len, tl_utf8_windows(t->raw[i]));
-    t->raw_len = 0;
+    const char *raw = (const char *)t->raw;
+    const char *end = raw;
+    const bool whole = g_utf8_validate_len(raw, t->raw_len, &end);
+    const size_t len = (size_t)(end - raw);
+    /* The piece may end within a letter. */
+    const bool fits = whole || (!t->ended && t->raw_len - len < 4u);
+
+    t->surely_utf8 = t->surely_utf8 || (size_t)g_utf8_strlen(raw, (gssize)len) < len;
+    if (!fits && !t->surely_utf8 && t->other[0] != '\0')
+        return false; /* all of the piece is converted, as UTF-16 needs it */
+    (void)memcpy(t->out + t->len, raw, len);
+    t->len += len;
+    raw_drop(t, len);
+    return fits;
 }
 
-/* The first letters that are not ASCII settle it for the whole file. */
-static void decode_bytes(struct tl_text *t)
+/* Converts the bytes from the other encoding.  False: it stopped at one that is not in it. */
+static bool other_take(struct tl_text *t)
 {
-    struct tl_utf8_count count = {0, 0};
-    size_t rest = tl_utf8_count(tl_bytes(t->raw, t->raw_len), &count);
+    char *from = (char *)t->raw;
+    char *to = (char *)t->out + t->len;
+    size_t left = t->raw_len;
+    size_t room = sizeof t->out - t->len;
+    const bool fits = iconv(t->converter, &from, &left, &to, &room) != SIZE_MAX || errno == E2BIG ||
+                      (errno == EINVAL && !t->ended);
 
-    if (t->ended && rest > 0) {
-        count.strays++;
-        rest = 0;
-    }
-    if (t->encoding == TL_ENCODING_ASCII && count.letters + count.strays > 0)
-        t->encoding = count.letters > count.strays ? TL_ENCODING_UTF8 : TL_ENCODING_WINDOWS;
-    if (t->encoding == TL_ENCODING_WINDOWS) {
-        decode_windows(t);
-        return;
-    }
-    t->broken = t->broken || count.strays > 0;
-    (void)memcpy(t->out + t->len, t->raw, t->raw_len - rest);
-    t->len += t->raw_len - rest;
-    raw_drop(t, t->raw_len - rest);
+    t->len = sizeof t->out - room;
+    raw_drop(t, t->raw_len - left);
+    return fits;
+}
+
+/* Appends the bytes that were read to `out`, or names the line that is not text. */
+static enum tl_status decode(struct tl_text *t)
+{
+    const size_t from = t->len;
+    bool fits = t->converter == NULL && utf8_take(t);
+    const uint8_t *zero;
+    size_t stop;
+
+    if (!fits && t->converter == NULL && !t->surely_utf8)
+        t->converter = converter_open(t->other);
+    if (t->converter != NULL)
+        fits = other_take(t);
+    zero = memchr(t->out + from, '\0', t->len - from);
+    if (fits && zero == NULL)
+        return TL_OK;
+    stop = zero != NULL ? (size_t)(zero - t->out) : t->len;
+    if (zero != NULL || (t->converter == NULL && t->raw[0] == '\0'))
+        return t->lines == 0 && stop < 4u
+                   ? tl_why_field(
+                         t->why, TL_ERR_ENCODING, "encoding",
+                         "it has NUL bytes, like UTF-16 without a byte order mark; save it "
+                         "as UTF-8, or name its encoding")
+                   : tl_why_set(t->why, TL_ERR_ENCODING,
+                                "line %zu holds a NUL byte, so the file is not text or was damaged "
+                                "in transit",
+                                line_at(t, stop));
+    if (t->surely_utf8)
+        return tl_why_set(t->why, TL_ERR_ENCODING,
+                          "line %zu is not UTF-8, although the text before it is; correct that "
+                          "line, or export the file again",
+                          line_at(t, stop));
+    return tl_why_field(t->why, TL_ERR_ENCODING, "encoding",
+                        "line %zu is not %s; save the file as UTF-8, or name its encoding",
+                        line_at(t, stop), tl_text_encoding(t));
 }
 
 /* ---- lines and the end ---- */
@@ -176,20 +260,6 @@ static void end_settle(struct tl_text *t)
     }
 }
 
-static enum tl_status zeros_refuse(const struct tl_text *t, size_t from)
-{
-    const uint8_t *zero = memchr(t->out + from, '\0', t->len - from);
-    size_t line = t->lines + 1;
-
-    if (zero == NULL)
-        return TL_OK;
-    for (const uint8_t *at = t->out; at < zero; at++)
-        line += *at == '\n';
-    return tl_why_set(
-        t->why, TL_ERR_ENCODING,
-        "line %zu holds a NUL byte, so the file is not text or was damaged in transit", line);
-}
-
 static enum tl_status refill(struct tl_text *t, bool first)
 {
     size_t from;
@@ -202,18 +272,14 @@ static enum tl_status refill(struct tl_text *t, bool first)
     t->at = 0;
     from = t->len;
     status = raw_fill(t);
+    if (status == TL_OK)
+        status = decode(t);
     if (status != TL_OK)
         return status;
-    if (t->encoding == TL_ENCODING_UTF16_LE || t->encoding == TL_ENCODING_UTF16_BE)
-        decode_wide(t);
-    else if (t->encoding == TL_ENCODING_WINDOWS)
-        decode_windows(t);
-    else
-        decode_bytes(t);
     lines_settle(t, from, first);
-    if (t->ended)
+    if (t->ended && t->raw_len == 0)
         end_settle(t);
-    return zeros_refuse(t, from < t->len ? from : t->len);
+    return TL_OK;
 }
 
 /* ---- the public part ---- */
@@ -231,22 +297,30 @@ static enum tl_status start(struct tl_text *t)
     t->archive = tl_format_zip(tl_bytes(t->raw, t->raw_len));
     if (t->archive)
         return TL_OK;
-    encoding_find(t);
+    mark_obey(t);
+    if (t->converter == NULL)
+        header_obey(t);
     return refill(t, true);
 }
 
-enum tl_status tl_text_open(struct tl_text **out, const char *path, struct tl_why *why)
+enum tl_status tl_text_open(struct tl_text **out, const char *path, const char *encoding,
+                            struct tl_why *why)
 {
+    const char *named = tl_encoding_named(encoding);
+    enum tl_status status = tl_encoding_check(named, why);
     struct tl_gz *gz;
-    enum tl_status status = tl_gz_open(&gz, path);
     struct tl_text *t;
 
     *out = NULL;
+    if (status != TL_OK)
+        return status;
+    status = tl_gz_open(&gz, path);
     if (status != TL_OK)
         return tl_why_set(why, status, "%s", strerror(errno));
     t = tl_mem_new(1, sizeof *t);
     t->gz = gz;
     t->why = why;
+    TL_COPY(t->other, named != NULL ? named : "");
     status = start(t);
     if (status != TL_OK)
         tl_text_close(t);
@@ -316,25 +390,17 @@ enum tl_status tl_text_archive(struct tl_text *text, size_t max, uint8_t **data,
     return status;
 }
 
-enum tl_encoding tl_text_encoding(const struct tl_text *text)
+const char *tl_text_encoding(const struct tl_text *text)
 {
-    return text->encoding;
-}
-
-bool tl_text_marked(const struct tl_text *text)
-{
-    return text->marked;
-}
-
-bool tl_text_broken(const struct tl_text *text)
-{
-    return text->broken;
+    return text->converter != NULL ? text->other : "UTF-8";
 }
 
 void tl_text_close(struct tl_text *text)
 {
     if (text == NULL)
         return;
+    if (text->converter != NULL)
+        (void)iconv_close(text->converter);
     (void)tl_gz_close(text->gz);
     tl_mem_free(text);
 }
@@ -381,7 +447,7 @@ enum tl_status tl_text_file(const char *path, size_t max, char **data, size_t *l
 {
     struct tl_text *text;
     struct tl_why own = {0};
-    enum tl_status status = tl_text_open(&text, path, &own);
+    enum tl_status status = tl_text_open(&text, path, NULL, &own);
 
     *data = NULL;
     *len = 0;
@@ -397,5 +463,5 @@ enum tl_status tl_text_file(const char *path, size_t max, char **data, size_t *l
     tl_mem_free(*data);
     *data = NULL;
     *len = 0;
-    return tl_why_set(why, status, "cannot read \"%s\": %s", path, own.text);
+    return tl_why_field(why, status, own.field, "cannot read \"%s\": %s", path, own.text);
 }

@@ -4,31 +4,30 @@
  * that undoes what those do to the bytes, for every reader of such files:
  * - gzip is unpacked;
  * - what is no text at all is named by its first bytes, with what to do;
- * - a byte order mark is taken off; UTF-16 is read with or without one;
- * - what is not UTF-8 is Windows-1252, and stays so to the end of the file;
+ * - text is UTF-8, unless a byte order mark or an XML or OFX header declares otherwise;
+ * - any other text is refused with the field "encoding", unless the caller names its encoding;
  * - carriage returns end lines where a file has nothing else to end them (CRLF stays);
  * - a Ctrl-Z at the end, and what follows it, is gone; a NUL byte refuses the file.
+ *
+ * A named encoding, or one in a header, counts only for text that is not UTF-8.  So a remembered
+ * name does no harm once the export is switched to UTF-8.
  *
  * It is a stream: memory does not grow with the file.  One thread per text; errors are in
  * *why, without the file's name.  Ownership: tl_text_close. */
 #ifndef TL_TEXT_H
 #define TL_TEXT_H
 
+#include "encoding.h"
+
 #include "tl/bytes.h"
 #include "tl/status.h"
 #include "tl/why.h"
 
-enum tl_encoding {
-    TL_ENCODING_ASCII, /* so far: nothing that would tell */
-    TL_ENCODING_UTF8,
-    TL_ENCODING_UTF16_LE,
-    TL_ENCODING_UTF16_BE,
-    TL_ENCODING_WINDOWS /* 1252 */
-};
-
 struct tl_text;
 
-TL_MUST_USE enum tl_status tl_text_open(struct tl_text **out, const char *path, struct tl_why *why);
+/* `encoding` may be NULL (encoding.h). */
+TL_MUST_USE enum tl_status tl_text_open(struct tl_text **out, const char *path,
+                                        const char *encoding, struct tl_why *why);
 /* tl_text_peek gives the beginning without reading it: 64 KiB, or all there is. */
 struct tl_bytes tl_text_peek(const struct tl_text *text);
 /* tl_text_read fills *len (its value on entry is the room); 0 is the end. */
@@ -41,11 +40,8 @@ TL_MUST_USE enum tl_status tl_text_rest(struct tl_text *text, size_t max, char *
 bool tl_text_is_archive(const struct tl_text *text);
 TL_MUST_USE enum tl_status tl_text_archive(struct tl_text *text, size_t max, uint8_t **data,
                                            size_t *len);
-/* What was found so far.  Broken: some bytes are no letters of the file's encoding; they
- * were left as they stand. */
-enum tl_encoding tl_text_encoding(const struct tl_text *text);
-bool tl_text_marked(const struct tl_text *text);
-bool tl_text_broken(const struct tl_text *text);
+/* The encoding in which the text was read so far.  It lasts as long as the text. */
+const char *tl_text_encoding(const struct tl_text *text);
 void tl_text_close(struct tl_text *text);
 
 /* tl_text_file is a whole file of at most `max` bytes at once, every line ending with \n alone

@@ -3,8 +3,8 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
-#include "intake/utf8.h"
 
+#include <glib.h>
 #include <stdarg.h>
 
 #define NAME_BYTES 100u
@@ -238,10 +238,7 @@ static enum tl_status add_tag(struct template_loader *l, const struct tl_tag *ta
 
 static bool is_text(struct tl_bytes words)
 {
-    struct tl_utf8_count count = {0};
-
-    return memchr(words.ptr, 0, words.len) == NULL && tl_utf8_count(words, &count) == 0 &&
-           count.strays == 0;
+    return g_utf8_validate_len((const char *)words.ptr, words.len, NULL);
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): at most TL_TEMPLATE_DEPTH_MAX deep */

@@ -295,14 +295,19 @@ static void keep_file(struct tl_mime *out, GMimeObject *part, const char *name)
     else if (enclosed != NULL)
         (void)g_mime_object_write_to_stream((GMimeObject *)enclosed, NULL, stream);
     if (bytes->len > 0 && out->file_count < TL_MIME_FILES_MAX) {
+        const char *charset = g_mime_object_get_content_type_parameter(part, "charset");
+        struct tl_message_file *file = &out->file[out->file_count++];
         struct tl_mail_text clean = {0};
 
         tl_mail_add(&clean, "");
         put_unfolded(&clean, name != NULL && name[0] != '\0' ? name
                              : enclosed != NULL              ? "message.eml"
                                                              : "attachment");
-        out->file[out->file_count++] = (struct tl_message_file){
-            clean.chars, tl_bytes(tl_mem_copy((const char *)bytes->data, bytes->len), bytes->len)};
+        *file = (struct tl_message_file){
+            .name = clean.chars,
+            .bytes = tl_bytes(tl_mem_copy((const char *)bytes->data, bytes->len), bytes->len)};
+        if (charset != NULL && strlen(charset) < sizeof file->charset)
+            TL_COPY(file->charset, charset);
     }
     g_object_unref(stream);
 }

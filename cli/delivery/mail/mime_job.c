@@ -7,7 +7,7 @@
 
 #define TEXTS 7u
 /* The kinds of records: one for each text, and then these. */
-enum { FLAGS = TEXTS + 1u, FILE_NAME, FILE_BYTES };
+enum { FLAGS = TEXTS + 1u, FILE_NAME, FILE_BYTES, FILE_CHARSET };
 
 /* ---- in the parser ---- */
 
@@ -30,6 +30,8 @@ static enum tl_status parse(struct tl_confined_input input, const struct tl_conf
         status = to->take(to->host, FILE_NAME, tl_bytes_str(mime.file[i].name));
         if (status == TL_OK)
             status = to->take(to->host, FILE_BYTES, mime.file[i].bytes);
+        if (status == TL_OK)
+            status = to->take(to->host, FILE_CHARSET, tl_bytes_str(mime.file[i].charset));
     }
     tl_mime_fini(&mime);
     return status;
@@ -78,9 +80,12 @@ static enum tl_status take_part(void *host, uint8_t kind, struct tl_bytes bytes)
         mime->report_kind = (enum tl_mime_report)bytes.ptr[3];
     } else if (kind == FILE_NAME && mime->file_count < TL_MIME_FILES_MAX) {
         put_checked(&name, tl_mail_line(&bytes));
-        mime->file[mime->file_count++] = (struct tl_message_file){name.chars, TL_BYTES_NONE};
+        mime->file[mime->file_count++] = (struct tl_message_file){.name = name.chars};
     } else if (kind == FILE_BYTES && last != NULL && last->bytes.ptr == NULL) {
         last->bytes = tl_bytes(tl_mem_copy((const char *)bytes.ptr, bytes.len), bytes.len);
+    } else if (kind == FILE_CHARSET && last != NULL && bytes.len < sizeof last->charset) {
+        if (bytes.len > 0)
+            (void)memcpy(last->charset, bytes.ptr, bytes.len);
     } else {
         return TL_ERR_CORRUPT;
     }

@@ -1,14 +1,7 @@
 /* Hands one message to the provider, and judges whether it left. */
 #include "private.h"
 
-#include "intake/utf8.h"
-
-static bool is_utf8(const char *text)
-{
-    struct tl_utf8_count count = {0};
-
-    return tl_utf8_count(tl_bytes_str(text), &count) == 0 && count.strays == 0;
-}
+#include <glib.h>
 
 /* The verdict on a failed response.  A 4xx says that the server did nothing, but 409
  * may mean that it has the message already.  302 and 303 can follow a request that was performed.
@@ -104,7 +97,7 @@ void tl_provider_send(struct tl_provider *provider, const struct tl_provider_mes
     *out = (struct tl_handoff){.kind = TL_HANDOFF_DOWN};
     if (!tl_provider_has(provider, message->way)) {
         (void)tl_why_set(&why, TL_ERR_USAGE, "the settings have no provider for this channel");
-    } else if (message->text[0] == '\0' || !is_utf8(message->text)) {
+    } else if (message->text[0] == '\0' || !g_utf8_validate(message->text, -1, NULL)) {
         out->kind = TL_HANDOFF_LATER;
         (void)tl_why_set(&why, TL_ERR_ENCODING, "the message is empty or not UTF-8");
     } else {

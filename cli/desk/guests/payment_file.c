@@ -138,7 +138,7 @@ static enum tl_status take_bad(void *host, const struct tl_csv_row *row, const c
 static enum tl_status file_read(struct payment_file_reader *r)
 {
     const struct tl_table_wants wants = {
-        .sheet = r->u.sheet, .listener = &r->u.listener, .names = names};
+        .sheet = r->u.sheet, .encoding = r->u.encoding, .listener = &r->u.listener, .names = names};
     struct tl_notation dates = {0};
     enum tl_status status = tl_table_read(
         r->u.path, &wants, &(struct tl_csv_sink){take_row, take_bad, r}, NULL, r->u.v.why);

@@ -179,6 +179,7 @@ static enum tl_status numbers_read(struct placement *p)
 {
     const char *heading[] = {tl_suggest_column(&p->suggest, TL_LIST_REFERENCE)->name, NULL};
     const struct tl_table_wants wants = {.sheet = p->u.sheet,
+                                         .encoding = p->u.encoding,
                                          .delimiter = p->suggest.found.delimiter,
                                          .quiet = true,
                                          .names = tl_table_names_any,

@@ -150,7 +150,8 @@ static enum tl_status columns_find(struct tl_guest_upload *u, struct tl_suggest 
                                    const char *policy)
 {
     struct tl_why *why = u->v.why;
-    enum tl_status status = tl_suggest_read(s, u->path, u->sheet, u->v.ws->config.temp_dir, why);
+    enum tl_status status =
+        tl_suggest_read(s, u->path, u->sheet, u->encoding, u->v.ws->config.temp_dir, why);
 
     s->of_businesses = commercial;
     s->of_consumers = !commercial;
@@ -214,6 +215,7 @@ static bool is_renumbered(const struct tl_guest_upload *u, const struct tl_sugge
 {
     const char *heading[] = {tl_suggest_column(s, TL_LIST_REFERENCE)->name, NULL};
     const struct tl_table_wants wants = {.sheet = u->sheet,
+                                         .encoding = u->encoding,
                                          .delimiter = s->found.delimiter,
                                          .quiet = true,
                                          .names = tl_table_names_any,

@@ -2,6 +2,7 @@
 #ifndef TL_DESK_GUESTS_PRIVATE_H
 #define TL_DESK_GUESTS_PRIVATE_H
 
+#include "intake/encoding.h"
 #include "mapping/suggest.h"
 #include "operations/input.h"
 #include "records/guest_requests.h"
@@ -273,6 +274,7 @@ extern const struct tl_names tl_guest_order_words;
 #define TL_GUEST_UPLOAD_PARAMS                                                                     \
     TL_GUEST_FILE_PARAMS,                                                                          \
         TL_PARAM("sheet", "of a workbook; default: the one with the columns", TEXT),               \
+        TL_ENCODING_PARAM,                                                                         \
         TL_PARAM("date_order", "needed if 03/04/2026 could be either: month or day first", WORD,   \
                  .words = &tl_guest_order_words),                                                  \
         TL_PARAM("preview", "only check the file, and record nothing", FLAG)
@@ -305,6 +307,7 @@ struct tl_guest_upload {
     struct tl_guest_view v;
     const char *name;
     const char *sheet;
+    const char *encoding;
     enum tl_results_order order;
     bool preview;
     FILE *file; /* it has no name, so it ends with the program at the latest */

@@ -62,6 +62,7 @@ enum tl_status tl_guest_upload_begin(struct tl_guest_upload *u, struct tl_worksp
 
     *u = (struct tl_guest_upload){.name = tl_in_text(in, "name"),
                                   .sheet = tl_in_text(in, "sheet"),
+                                  .encoding = tl_in_text(in, "encoding"),
                                   .preview = tl_in_flag(in, "preview"),
                                   .listener = {.message = hear, .host = u},
                                   .head = tl_json_object(),
@@ -87,7 +88,8 @@ enum tl_status tl_guest_upload_unreadable(const struct tl_guest_upload *u, enum 
     if (status == TL_OK || status == TL_ERR_IO)
         return status;
     name_file(text, u, u->v.why->text[0] != '\0' ? u->v.why->text : tl_status_text(status));
-    return tl_why_field(u->v.why, TL_ERR_USAGE, "file", "%s", text);
+    return tl_why_field(u->v.why, TL_ERR_USAGE,
+                        tl_encoding_is_asked(u->v.why) ? "encoding" : "file", "%s", text);
 }
 
 void tl_guest_upload_column(struct tl_guest_upload *u, struct tl_bytes column, const char *read_as)

@@ -2,6 +2,7 @@
 #include "input.h"
 
 #include "base/mem.h"
+#include "intake/encoding.h"
 
 #include "tl/customer_records.h"
 #include "tl/operations.h"
@@ -16,6 +17,7 @@ static const struct tl_param learn_params[] = {
              "first load past invoices, with the columns customer, issued, due, paid and amount",
              TEXT, .max = TL_PAST_FILE_MAX / 3 * 4, .is_file = true),
     TL_PARAM("currency", "of that file; default: that of your debts, or USD", TEXT, .max = 3),
+    TL_ENCODING_PARAM,
     SOURCE_PARAM,
     TL_PARAM("connection", "first load two years of invoices from this connection", TEXT,
              .max = 32),
@@ -43,7 +45,8 @@ static enum tl_status check_learn(const struct tl_arguments *in, struct tl_why *
 static enum tl_status load(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_past_change *change, struct tl_why *why)
 {
-    struct tl_past_file file = {.currency = tl_in_text(in, "currency"),
+    struct tl_past_file file = {.encoding = tl_in_text(in, "encoding"),
+                                .currency = tl_in_text(in, "currency"),
                                 .source = tl_in_text(in, "source")};
     enum tl_status status;
 

@@ -193,7 +193,7 @@ static bool decode(struct tl_message_file *out, const struct tl_json *file)
     const struct tl_bytes text = tl_bytes_str(tl_json_get_str(file, "base64"));
     uint8_t *bytes = tl_mem_new(text.len + 1u, 1);
 
-    *out = (struct tl_message_file){tl_json_get_str(file, "name"), {bytes, 0}};
+    *out = (struct tl_message_file){.name = tl_json_get_str(file, "name"), .bytes = {bytes, 0}};
     return tl_base64_read(bytes, text.len, text, &out->bytes.len);
 }
 

@@ -2,6 +2,7 @@
 #include "input.h"
 
 #include "base/mem.h"
+#include "intake/encoding.h"
 
 #include "tl/scrub.h"
 
@@ -36,6 +37,7 @@ static const struct tl_param answer_params[] = {
     TL_PARAM("columns", "headings that are not known, such as date_of_death=DOD1,match=none", TEXT,
              .max = 1000),
     TL_PARAM("sheet", "of a workbook; default: the one with the table", TEXT),
+    TL_ENCODING_PARAM,
     TL_PURPOSE_PARAM(true),
     TL_PARAM_END};
 
@@ -43,6 +45,7 @@ static enum tl_status answer(struct tl_workspace *ws, const struct tl_arguments 
                              struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_scrub_request request = {.sheet = tl_in_text(in, "sheet"),
+                                       .encoding = tl_in_text(in, "encoding"),
                                        .columns = tl_in_text(in, "columns"),
                                        .purpose = tl_in_text(in, TL_PURPOSE),
                                        .record = tl_in_flag(in, "record")};

@@ -236,8 +236,11 @@ enum tl_status tl_scrub_file_read(struct tl_workspace *ws, const struct tl_scrub
 {
     struct file_reader r = {
         .listener = tl_workspace_listener(ws), .why = why, .rows = tl_json_array()};
-    const struct tl_table_wants wants = {
-        .sheet = request->sheet, .listener = r.listener, .names = count_names, .context = &r};
+    const struct tl_table_wants wants = {.sheet = request->sheet,
+                                         .encoding = request->encoding,
+                                         .listener = r.listener,
+                                         .names = count_names,
+                                         .context = &r};
     FILE *file = tl_spool_file(ws->config.temp_dir);
     char path[32];
     enum tl_status status = read_named(&r, request->columns);

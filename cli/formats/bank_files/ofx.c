@@ -2,9 +2,9 @@
  * tags that it knows and not by a grammar. */
 #include "reading.h"
 
-#include "intake/utf8.h"
-
 #include "tl/basics.h"
+
+#include <glib.h>
 
 #define STATEMENTS "STMTRS|CCSTMTRS|INVSTMTRS"
 #define TAG_MAX    32u
@@ -102,11 +102,11 @@ static size_t entity_glue(struct tl_bank_reading *r, struct tl_bytes text)
     if (tl_bank_begins(text, "&#") && end < head.len) {
         const bool hex = text.ptr[2] == 'x';
         const unsigned long code = strtoul((const char *)text.ptr + 2 + hex, NULL, hex ? 16 : 10);
-        uint8_t bytes[4];
+        char bytes[6];
+        const int len =
+            g_unichar_to_utf8(code > 0 && code < 0xd800 ? (uint32_t)code : 0xfffd, bytes);
 
-        tl_bank_glue(
-            r, tl_bytes(bytes,
-                        tl_utf8_put(bytes, code > 0 && code < 0xd800 ? (uint32_t)code : 0xfffd)));
+        tl_bank_glue(r, tl_bytes(bytes, (size_t)len));
         return end + 1u;
     }
     tl_bank_glue(r, tl_bytes("&", 1));

@@ -150,6 +150,7 @@ struct tl_bank_file {
      * be TL_DATE_NONE. */
     struct tl_bank_line *advice;
     size_t advices;
+    uint64_t layout;             /* of its format, and a table's headings */
     uint64_t heading;            /* tells apart the layouts of tables with invoice numbers; or 0 */
     bool reads_as_advice;        /* its headings are those of advice, and it has no balance */
     bool of_processor;           /* a payment processor's export, and no bank's */
@@ -166,9 +167,10 @@ enum tl_bank_table_kind { TL_AS_STATEMENT, TL_AS_ADVICE, TL_AS_UNKNOWN };
 
 struct tl_bank_file_request {
     enum tl_bank_table_kind kind;
-    const char *layout; /* of a lockbox file: lines of "KEY = FROM-TO"; NULL: the usual one */
-    const char *path;   /* also gzipped; can be a pipe */
-    const char *sheet;  /* of a workbook; NULL: the one with the table */
+    const char *layout;   /* of a lockbox file: lines of "KEY = FROM-TO"; NULL: the usual one */
+    const char *path;     /* also gzipped; can be a pipe */
+    const char *sheet;    /* of a workbook; NULL: the one with the table */
+    const char *encoding; /* of a file that is not UTF-8; may be NULL (intake/encoding.h) */
     /* For a file that states none.  Without it: the one that the file's layout implies, and then
      * the usual one. */
     uint32_t currency;
@@ -182,8 +184,8 @@ struct tl_bank_file_request {
 
 /* tl_bank_file_read recognizes the format and reads the whole file.  Free it also after a failure,
  * which means that the file is refused: `why` names the line and the cause.  TL_ERR_USAGE with the
- * field "currency", "date_order" or "sheet": the request must say.  TL_ERR_LIMIT:
- * docs/reference/limits.md.
+ * field "currency", "date_order" or "sheet", and any failure with the field "encoding": the request
+ * must say.  TL_ERR_LIMIT: docs/reference/limits.md.
  */
 TL_MUST_USE enum tl_status tl_bank_file_read(struct tl_bank_file *file,
                                              const struct tl_bank_file_request *request,

@@ -93,6 +93,7 @@ static void load(struct cell_loader *l, const char *path, bool headless)
 {
     struct tl_bank_reading *r = l->t->r;
     const struct tl_table_wants wants = {.sheet = r->request->sheet,
+                                         .encoding = r->request->encoding,
                                          .lines_max = TL_BANK_LINES_MAX,
                                          .headless = headless,
                                          .whole = true,
@@ -107,7 +108,7 @@ static void load(struct cell_loader *l, const char *path, bool headless)
     l->t->cut = l->found.cut;
     if (r->status == TL_ERR_NOT_FOUND && r->request->sheet != NULL)
         r->why->field = "sheet";
-    if (r->status == TL_OK || r->why->field == NULL)
+    if (r->status == TL_OK || r->why->field == NULL || tl_encoding_is_asked(r->why))
         return;
     if (strcmp(r->why->field, "sheet") == 0) {
         r->status = TL_ERR_USAGE;
@@ -134,4 +135,6 @@ void tl_bank_cells_load(struct tl_bank_table *t, const char *path)
     if (t->r->status == TL_OK && !l.has_header && is_text && l.found.header_line > 1)
         load(&l, path, true);
     t->header = l.has_header ? &t->row[t->first - 1u] : NULL;
+    for (size_t c = 0; t->header != NULL && c < t->header->count; c++)
+        t->r->file->layout = t->r->file->layout * 31u + tl_digest_of(t->header->cell[c], "").high;
 }

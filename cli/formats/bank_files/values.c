@@ -3,7 +3,8 @@
 
 #include "base/decimal.h"
 #include "base/words.h"
-#include "intake/utf8.h"
+
+#include <glib.h>
 
 /* ---- texts ---- */
 
@@ -40,13 +41,13 @@ static size_t clean(char *out, struct tl_bytes text, bool blanks)
 
     while (text.len > 0) {
         const uint32_t c = tl_word_next(&text);
-        uint8_t bytes[5] = {' '};
+        char bytes[7] = {' '};
         size_t count = gap && blanks && len > 0;
 
         gap = is_blank(c);
         if (gap)
             continue;
-        count += tl_utf8_put(bytes + count, c);
+        count += (size_t)g_unichar_to_utf8(c, bytes + count);
         if (out != NULL)
             (void)memcpy(out + len, bytes, count);
         len += count;

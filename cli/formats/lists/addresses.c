@@ -374,7 +374,7 @@ enum tl_status tl_addresses_read(struct tl_open_reader *r)
 
     if (r->request->customers_path == NULL)
         return TL_OK;
-    status = tl_cells_read(&cells, r->request->customers_path, NULL, r->why);
+    status = tl_cells_read(&cells, r->request->customers_path, NULL, r->request->encoding, r->why);
     if (status == TL_OK) {
         tl_columns_assign(&cells, fixed);
         status = cells.name.unclear == TL_NAME_NO_COLUMN

@@ -238,9 +238,10 @@ static void columns_begin(struct tl_cells *cells, const struct tl_cells_row *hea
 }
 
 enum tl_status tl_cells_read(struct tl_cells *cells, const char *path, const char *sheet,
-                             struct tl_why *why)
+                             const char *encoding, struct tl_why *why)
 {
     const struct tl_table_wants wants = {.sheet = sheet,
+                                         .encoding = encoding,
                                          .lines_max = TL_OPEN_LIST_ROWS_MAX,
                                          .whole = true,
                                          .quiet = true,

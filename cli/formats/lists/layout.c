@@ -133,6 +133,8 @@ static enum tl_status check(const struct tl_open_reader *r, struct tl_list_setti
         return tl_why_field(why, TL_ERR_ENCODING, "answers", "it has no column \"%s\" for \"%s\"",
                             s.value, s.key);
     }
+    if (strcmp(s.key, TL_KEY_ENCODING) == 0 && !s.answered)
+        return TL_OK;
     for (size_t i = 0; i < TL_COUNT(choices); i++) {
         size_t len = strlen(choices[i].key);
 
@@ -205,6 +207,9 @@ enum tl_status tl_layout_read(struct tl_open_reader *r)
         remembered = request->recall(request->context, r->list->fingerprint);
     r->list->remembered = remembered != NULL;
     status = lines_read(r, remembered, false);
+    if (request->encoding != NULL)
+        tl_layout_found(r, TL_KEY_ENCODING,
+                        tl_texts_print(&r->list->texts, "%s", request->encoding));
     return status == TL_OK ? lines_read(r, request->answers, true) : status;
 }
 

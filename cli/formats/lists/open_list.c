@@ -41,7 +41,7 @@ enum tl_status tl_open_list_read(struct tl_open_list *list,
                                   .unused = "",
                                   .unused_of_customers = "",
                                   .question = {.key = "", .text = ""}};
-    status = tl_cells_read(&r.cells, request->path, request->sheet, why);
+    status = tl_cells_read(&r.cells, request->path, request->sheet, request->encoding, why);
     if (status == TL_OK)
         status = steps_run(&r);
     tl_cells_free(&r.cells);

@@ -28,13 +28,15 @@
 #include "tl/why.h"
 
 #define TL_OPEN_LIST_CHOICES_MAX 12u
-#define TL_OPEN_LIST_FINGERPRINT 17u /* 16 hex digits */
-#define TL_PO_NUMBER_MAX         64u /* bytes */
+#define TL_OPEN_LIST_FINGERPRINT 17u        /* 16 hex digits */
+#define TL_KEY_ENCODING          "encoding" /* in a layout; it is no answer, since it comes first */
+#define TL_PO_NUMBER_MAX         64u        /* bytes */
 #define TL_DESCRIPTION_MAX       200u
 
 struct tl_open_list_request {
     const char *path;
-    const char *sheet;          /* of a workbook; NULL: the one that has the table */
+    const char *sheet;    /* of a workbook; NULL: the one that has the table */
+    const char *encoding; /* of files that are not UTF-8; may be NULL.  The layout keeps it. */
     const char *customers_path; /* addresses, by customer number or name; may be NULL */
     uint32_t currency;          /* ISO 4217 number, where the file states none; or 0 */
     bool of_consumers;          /* a description may be private, so only an answer makes it count */

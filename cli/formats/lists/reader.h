@@ -58,7 +58,8 @@ struct tl_cells {
 };
 
 TL_MUST_USE enum tl_status tl_cells_read(struct tl_cells *cells, const char *path,
-                                         const char *sheet, struct tl_why *why);
+                                         const char *sheet, const char *encoding,
+                                         struct tl_why *why);
 void tl_cells_free(struct tl_cells *cells);
 bool tl_columns_unused(const struct tl_cells *cells, size_t column);
 /* As tl_open_list's `unused`; `used` has a flag for each column. */

@@ -6,6 +6,7 @@
 #include "base/personal_lint.h"
 #include "base/zone_names.h"
 #include "entry_needs.h"
+#include "intake/encoding.h"
 #include "intake/yaml_file.h"
 #include "private.h"
 
@@ -576,7 +577,7 @@ static enum tl_status case_read(struct tl_map *map, struct tl_why *why)
 
 static enum tl_status csv_read(struct tl_map *map, struct tl_why *why)
 {
-    static const char *const keys[] = {"delimiter", "header", "columns", "sheet", NULL};
+    static const char *const keys[] = {"delimiter", "header", "columns", "sheet", "encoding", NULL};
     const struct tl_yaml_node *csv = tl_yaml_get(map->doc.root, "csv");
     const struct tl_yaml_node *more;
 
@@ -596,6 +597,12 @@ static enum tl_status csv_read(struct tl_map *map, struct tl_why *why)
     more = tl_yaml_get(csv, "sheet");
     if (more != NULL)
         map->sheet = (const char *)more->text.ptr;
+    more = tl_yaml_get(csv, "encoding");
+    if (more != NULL)
+        map->encoding = (const char *)more->text.ptr;
+    if (tl_encoding_check(map->encoding, NULL) != TL_OK)
+        return tl_yaml_fail(&map->doc, more, TL_ERR_ENCODING, why,
+                            "the encoding is a name such as Windows-1252");
     more = tl_yaml_get(csv, "header");
     if (more != NULL && tl_yaml_bool(&map->doc, more, &map->header, why) != TL_OK)
         return TL_ERR_ENCODING;

@@ -610,9 +610,10 @@ bool tl_suggest_unused(const struct tl_suggest *suggest, size_t column)
 }
 
 static enum tl_status look(struct tl_suggest *suggest, const char *path, const char *sheet,
-                           struct tl_why *why)
+                           const char *encoding, struct tl_why *why)
 {
-    const struct tl_table_wants wants = {.sheet = sheet, .names = header_names, .quiet = true};
+    const struct tl_table_wants wants = {
+        .sheet = sheet, .encoding = encoding, .names = header_names, .quiet = true};
     const struct tl_csv_sink sink = {on_row, tl_csv_pass_over, suggest};
     enum tl_status status = tl_table_read(path, &wants, &sink, &suggest->found, why);
 
@@ -637,17 +638,17 @@ static enum tl_status look(struct tl_suggest *suggest, const char *path, const c
 }
 
 enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path, const char *sheet,
-                               const char *temp_dir, struct tl_why *why)
+                               const char *encoding, const char *temp_dir, struct tl_why *why)
 {
     struct tl_spool spool;
     enum tl_status status = tl_spool_open(&spool, path, temp_dir, why);
 
-    *suggest = (struct tl_suggest){0};
+    *suggest = (struct tl_suggest){.encoding = tl_encoding_named(encoding)};
     for (size_t role = 0; role < TL_LIST_ROLES; role++)
         suggest->of[role] = -1;
     if (status != TL_OK)
         return status;
-    status = look(suggest, spool.path, sheet, why);
+    status = look(suggest, spool.path, sheet, encoding, why);
     tl_spool_close(&spool);
     if (status != TL_OK)
         tl_suggest_free(suggest);

@@ -31,6 +31,7 @@ enum tl_day_order { TL_ORDER_UNKNOWN, TL_ORDER_DMY, TL_ORDER_MDY, TL_ORDER_YMD }
 
 struct tl_suggest {
     struct tl_table_found found;
+    const char *encoding; /* that was named, or NULL; borrowed */
     struct tl_list_column *column;
     size_t columns;
     size_t rows;
@@ -56,8 +57,8 @@ struct tl_suggest {
 
 /* tl_suggest_read: errors are those of the file itself. */
 TL_MUST_USE enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path,
-                                           const char *sheet, const char *temp_dir,
-                                           struct tl_why *why);
+                                           const char *sheet, const char *encoding,
+                                           const char *temp_dir, struct tl_why *why);
 /* tl_suggest_events looks for the words of such a list; it is a part of tl_suggest_read. */
 TL_MUST_USE enum tl_status tl_suggest_events(struct tl_suggest *suggest, const char *path,
                                              const struct tl_table_wants *wants,

@@ -175,6 +175,10 @@ static void table(const struct mapping_writer *w)
         (void)fputs(", sheet: ", w->to);
         quoted(w, w->told->sheet);
     }
+    if (w->s->encoding != NULL) {
+        (void)fputs(", encoding: ", w->to);
+        quoted(w, w->s->encoding);
+    }
     if (w->s->headless) {
         (void)fputs(", header: false, columns: [", w->to);
         for (size_t i = 0; i < w->s->columns; i++)

@@ -19,6 +19,7 @@ struct tl_bank_request {
     const char *account;  /* of files that name none */
     const char *currency; /* of files that state none; NULL: that of the member's debts */
     const char *sheet;    /* of workbooks; NULL: the one with the table */
+    const char *encoding; /* of files that are not UTF-8; NULL: as remembered with their layout */
     char date_order;      /* 'm' or 'd': what comes first in a date that could be read both ways */
     /* What the tables are.  Unless it is said, they are statements; but with `ask_kind`, a new
      * layout with a column of invoices is TL_ERR_USAGE with the field "kind", and the answer stays.
@@ -40,11 +41,12 @@ extern const struct tl_shape tl_bank_shape;
 TL_MUST_USE enum tl_status tl_bank(struct tl_workspace *ws, const struct tl_bank_request *request,
                                    struct tl_sink *sink, struct tl_why *why);
 
+struct tl_message_file;
 /* Keeps an email's attachment if it is remittance advice, and adds its new payments to *added.  It
  * needs no node, so call tl_bank_retry afterward. */
-TL_MUST_USE enum tl_status tl_bank_advice_mailed(struct tl_workspace *ws, const char *name,
-                                                 struct tl_bytes content, size_t *added,
-                                                 struct tl_why *why);
+TL_MUST_USE enum tl_status tl_bank_advice_mailed(struct tl_workspace *ws,
+                                                 const struct tl_message_file *attached,
+                                                 size_t *added, struct tl_why *why);
 
 /* ---- the register ---- */
 

@@ -26,6 +26,7 @@ struct tl_past_change {
 
 struct tl_past_file {
     struct tl_bytes content; /* a table with the columns customer, issued, due, paid and amount */
+    const char *encoding;    /* optional: if it is not UTF-8 */
     const char *currency;    /* default: that of the member's debts, and without any USD */
     const char *source;      /* whose customers these are; default: any source that has them */
 };

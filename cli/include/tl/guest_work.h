@@ -73,9 +73,10 @@ extern const struct tl_operation tl_op_guest_archive;
 
 /* ---- a client ---- */
 
-/* name, file, sheet, debts, currency, date_order, preview.  A record (preview, rows, placed, known,
- * rejected, amount_minor, currency), `columns` (column, read_as), `problems` (line, number, text)
- * and `warnings`.  The verdict TL_ERR_PARTIAL: there are problems, and the other rows count. */
+/* name, file, sheet, encoding, debts, currency, date_order, preview.  A record (preview, rows,
+ * placed, known, rejected, amount_minor, currency), `columns` (column, read_as), `problems` (line,
+ * number, text) and `warnings`.  The verdict TL_ERR_PARTIAL: there are problems, and the other rows
+ * count. */
 extern const struct tl_operation tl_op_guest_place;
 /* request, answer (approve or decline).  To approve a request for verification, attach the
  * documents first. */
@@ -101,8 +102,8 @@ extern const struct tl_operation tl_op_guest_protection;
 extern const struct tl_operation tl_op_guest_settle;
 /* case, kind (suit or verification), until, venue. */
 extern const struct tl_operation tl_op_guest_ask;
-/* name, file, sheet, date_order, preview.  Payments and reversals; the result is as that of
- * tl_op_guest_place, with `recorded` for `placed`. */
+/* name, file, sheet, encoding, date_order, preview.  Payments and reversals; the result is as that
+ * of tl_op_guest_place, with `recorded` for `placed`. */
 extern const struct tl_operation tl_op_guest_payments;
 /* case, reason, date. */
 extern const struct tl_operation tl_op_guest_return;

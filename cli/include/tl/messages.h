@@ -297,6 +297,7 @@ enum tl_mail_source {
 struct tl_message_file {
     const char *name; /* users' text, so never a path */
     struct tl_bytes bytes;
+    char charset[40]; /* that an email declares for it; or empty */
 };
 #define TL_INBOUND_TEXT_MAX 16384u
 struct tl_inbound {

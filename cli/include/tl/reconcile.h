@@ -30,6 +30,7 @@ enum tl_reconcile_check {
 struct tl_reconcile_request {
     const char *file;      /* CSV, also gzipped, or .xlsx; can be a pipe */
     const char *sheet;     /* of a workbook; NULL: the one with the table */
+    const char *encoding;  /* of files that are not UTF-8; NULL: as remembered with the layout */
     const char *customers; /* a file of addresses; optional */
     const char *source;    /* the accounting system or entity, where a member has several */
     /* Without it: the day that the list states, or else the day the file was saved. */

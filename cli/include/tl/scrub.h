@@ -31,6 +31,7 @@ TL_MUST_USE enum tl_status tl_scrub_list(struct tl_workspace *ws, enum tl_scrub_
 struct tl_scrub_request {
     struct tl_bytes file; /* CSV or a workbook */
     const char *sheet;    /* optional */
+    const char *encoding; /* optional: of a file that is not UTF-8 */
     const char *columns;  /* optional: "date_of_death=DOD1, match=none" */
     const char *purpose;
     bool record; /* false: a preview, which changes nothing */

@@ -36,10 +36,11 @@ struct tl_upload_file {
 };
 
 /* Options are an object of texts; "" takes one back.  They are the fields of the kind's request:
- *   list   source, sheet, as_of, policy, debt_class, jurisdiction, currency, lag_days,
+ *   list   source, sheet, encoding, as_of, policy, debt_class, jurisdiction, currency, lag_days,
  *          allow_closing, allow_older, allow_totals, allow_duplicates, allow_protected,
  *          and "layout KEY" for each answer about the layout
- *   bank   account, currency, sheet, date_order (mdy or dmy), accept, kind (advice or statement)
+ *   bank   account, currency, sheet, encoding, date_order (mdy or dmy), accept,
+ *          kind (advice or statement)
  *   undo   allow_later */
 #define TL_UPLOAD_LAYOUT "layout "
 /* Of a list or a bank file: the key of a dropped file (tl/dropped.h) that recording it closes. */

@@ -236,15 +236,13 @@ static void add_changed(struct tl_json *answer, const struct tl_batch *batch,
 /* How the file was read: people get this as warnings. */
 static void add_found(struct tl_json *answer, const struct tl_table_found *found)
 {
-    static const char *const encodings[] = {"UTF-8", "UTF-8", "UTF-16LE", "UTF-16BE",
-                                            "Windows-1252"};
     struct tl_json *read_as = tl_json_object();
     const char delimiter[] = {found->delimiter, '\0'};
 
     if (found->sheet[0] != '\0') {
         tl_json_set_str(read_as, "sheet", found->sheet);
     } else {
-        tl_json_set_str(read_as, "encoding", encodings[found->encoding]);
+        tl_json_set_str(read_as, "encoding", found->encoding);
         tl_json_set_str(read_as, "delimiter", delimiter);
     }
     tl_json_set_int(read_as, "header_line", (int64_t)found->header_line);

@@ -160,6 +160,7 @@ static enum tl_status amounts_check(struct tl_suggest *suggest, const char *path
     const struct tl_open_list_request request = {
         .path = path,
         .sheet = sheet,
+        .encoding = suggest->encoding,
         .of_consumers = suggest->of_consumers,
         .holds_statuses = suggest->holds_statuses,
         .currency = suggest->currency != NULL ? suggest->currency->number : USD};

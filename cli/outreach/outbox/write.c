@@ -197,11 +197,11 @@ static enum tl_status read_document(struct outbox_writer *w, const struct tl_id 
     if (fclose(to) != 0)
         tl_mem_out();
     if (status == TL_OK)
-        status =
-            add_file(w,
-                     &(struct tl_message_file){tl_json_get_str(tl_sink_tree_value(about), "name"),
-                                               tl_bytes(*bytes, len)},
-                     id, why);
+        status = add_file(
+            w,
+            &(struct tl_message_file){.name = tl_json_get_str(tl_sink_tree_value(about), "name"),
+                                      .bytes = tl_bytes(*bytes, len)},
+            id, why);
     if (status == TL_OK)
         note_document(w, hex, number, tl_json_get_str(tl_sink_tree_value(about), "name"));
     tl_sink_free(about);

@@ -1,11 +1,15 @@
 /* Keeps advice in the register, encrypted like the bank's texts, and describes it. */
 #include "advice.h"
+#include "private.h"
 
 #include "base/currency.h"
 #include "base/mem.h"
 #include "base/spool.h"
 #include "base/today.h"
+#include "intake/encoding.h"
 #include "result/emit.h"
+
+#include "tl/messages.h"
 
 #include <strings.h>
 
@@ -177,37 +181,45 @@ static bool may_be_advice(const char *name)
 }
 
 /* Only a bank says what is in a deposit. */
-static bool is_read(struct tl_bank_file *file, const struct tl_workspace *ws, FILE *kept)
+static bool is_read(struct tl_bank_file *file, const struct tl_bank_session *b, FILE *kept,
+                    const char *charset)
 {
+    /* Mail programs put these two labels on any attachment. */
+    const bool declared = strcasecmp(charset, "utf-8") != 0 &&
+                          strcasecmp(charset, "us-ascii") != 0 &&
+                          tl_encoding_check(charset, NULL) == TL_OK;
     char path[32];
     const struct tl_bank_file_request request = {.path = path,
+                                                 .encoding = declared ? charset : NULL,
                                                  .kind = TL_AS_ADVICE,
                                                  .usual_currency = TL_USD,
                                                  .near_on = tl_today(),
-                                                 .temp_dir = ws->config.temp_dir};
+                                                 .temp_dir = b->ws->config.temp_dir};
 
     TL_FORMAT(path, "/dev/fd/%d", fileno(kept));
-    return tl_bank_file_read(file, &request, NULL) == TL_OK &&
+    return tl_bank_encoded_read(b->records->db, file, request, &(struct tl_why){0}) == TL_OK &&
            (file->format == TL_BANK_X12 || (file->format == TL_BANK_ADVICE && file->heading != 0));
 }
 
-enum tl_status tl_bank_advice_mailed(struct tl_workspace *ws, const char *name,
-                                     struct tl_bytes content, size_t *added, struct tl_why *why)
+enum tl_status tl_bank_advice_mailed(struct tl_workspace *ws,
+                                     const struct tl_message_file *attached, size_t *added,
+                                     struct tl_why *why)
 {
+    const struct tl_bytes content = attached->bytes;
     struct tl_bank_session b = {.ws = ws};
     struct tl_bank_file file = {.lines = 0};
     enum tl_status status = TL_OK;
     FILE *kept;
 
-    if (!may_be_advice(name))
+    if (!may_be_advice(attached->name))
         return TL_OK;
     kept = tl_spool_file(ws->config.temp_dir);
     if (kept == NULL || fwrite(content.ptr, 1, content.len, kept) != content.len ||
         fflush(kept) != 0)
         status = tl_why_errno(why, TL_ERR_IO, "cannot keep an attachment in a temporary file");
-    if (status == TL_OK && is_read(&file, ws, kept))
+    if (status == TL_OK)
         status = tl_workspace_records(ws, &b.records, why);
-    if (status == TL_OK && b.records != NULL) {
+    if (status == TL_OK && is_read(&file, &b, kept, attached->charset)) {
         tl_db_begin(b.records->db);
         *added += tl_advice_keep(&b, &file, true, NULL);
         status = tl_records_commit(b.records->db, why);

@@ -443,6 +443,18 @@ void tl_repeat_doubt(struct tl_bank_items *all, struct tl_bank_item *item,
 void tl_repeats_find(struct tl_bank_items *all, size_t first_new,
                      const struct tl_bank_item *const *lacking, size_t lacks);
 
+/* encodings.c: the encodings of files that are not UTF-8, by their layouts. */
+
+#define TL_BANK_LAYOUT_PUT                                                                         \
+    "INSERT INTO bank_layout VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET words = "              \
+    "excluded.words"
+/* It keeps nothing if `encoding` is NULL. */
+void tl_bank_encoding_keep(struct tl_db *db, const struct tl_bank_file *file, const char *encoding);
+/* tl_bank_file_read, with the remembered encoding if the request names none.  `db` may be NULL. */
+TL_MUST_USE enum tl_status tl_bank_encoded_read(struct tl_db *db, struct tl_bank_file *file,
+                                                struct tl_bank_file_request request,
+                                                struct tl_why *why);
+
 /* run.c: one run over a bank's files (tl/bank.h). */
 
 struct tl_bank_run {

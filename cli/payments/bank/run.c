@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
+#include "intake/encoding.h"
 #include "records/register.h"
 #include "result/result_hash.h"
 
@@ -131,11 +132,10 @@ static void layout_keep(const struct tl_bank_run *run, const struct tl_bank_file
     const bool lockbox = file->format == TL_BANK_LOCKBOX && r->layout != NULL;
     char name[24];
 
+    tl_bank_encoding_keep(run->b.records->db, file, tl_encoding_named(r->encoding));
     if (lockbox || (file->heading != 0 && ((r->ask_kind && r->kind != TL_KIND_UNSAID) ||
                                            (file->reads_as_advice && r->accept))))
-        tl_db_put(run->b.records->db,
-                  "INSERT INTO bank_layout VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET words = "
-                  "excluded.words",
+        tl_db_put(run->b.records->db, TL_BANK_LAYOUT_PUT,
                   TL_VALUES(lockbox ? LOCKBOX : heading_name(name, file),
                             lockbox ? run->layout : tl_bank_format_name(file->format)));
 }
@@ -150,7 +150,8 @@ static enum tl_bank_table_kind kind_of(const struct tl_bank_request *r)
 static enum tl_status file_read(const struct tl_bank_run *run, struct tl_bank_file *file,
                                 struct tl_bank_file_request request, struct tl_why *why)
 {
-    enum tl_status status = tl_bank_file_read(file, &request, why);
+    struct tl_db *db = run->matched ? run->b.records->db : NULL;
+    enum tl_status status = tl_bank_encoded_read(db, file, request, why);
     char *kind = run->request->kind == TL_KIND_UNSAID && file->heading != 0
                      ? layout_of(run, heading_name((char[24]){0}, file))
                      : NULL;
@@ -160,7 +161,7 @@ static enum tl_status file_read(const struct tl_bank_run *run, struct tl_bank_fi
             strcmp(kind, tl_bank_format_name(TL_BANK_ADVICE)) == 0 ? TL_AS_ADVICE : TL_AS_STATEMENT;
         tl_bank_file_free(file);
         *why = (struct tl_why){0};
-        status = tl_bank_file_read(file, &request, why);
+        status = tl_bank_encoded_read(db, file, request, why);
     }
     if (status == TL_OK && kind == NULL && run->request->kind == TL_KIND_UNSAID &&
         file->reads_as_advice && file->held[0] == '\0')
@@ -178,6 +179,7 @@ static enum tl_status files_read(struct tl_bank_run *run, struct tl_why *why)
     struct tl_bank_file_request request = {
         .kind = kind_of(r),
         .sheet = r->sheet,
+        .encoding = tl_encoding_named(r->encoding),
         .currency = r->currency != NULL ? tl_currency_find(tl_bytes_str(r->currency))->number : 0,
         .usual_currency = debts_currency(run),
         .date_order = r->date_order,

@@ -6,6 +6,7 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "client/names.h"
+#include "intake/encoding.h"
 #include "lists/texts.h"
 #include "records/outside_clock.h"
 #include "workspace/map.h"
@@ -75,12 +76,11 @@ static enum tl_status pass_question(struct tl_reconcile *r, struct tl_why *why)
 static enum tl_status list_read(struct tl_reconcile *r, struct tl_why *why)
 {
     struct tl_open_list_request request = {.sheet = r->request->sheet,
+                                           .encoding = tl_encoding_named(r->request->encoding),
                                            .customers_path = r->request->customers,
                                            .currency = r->terms.currency,
                                            .of_consumers = r->debt_class == TL_DEBT_CONSUMER,
                                            .answers = r->request->answers,
-                                           .recall = tl_list_layout_recall,
-                                           .context = r,
                                            .listener = tl_workspace_listener(r->ws)};
     struct tl_spool spool;
     enum tl_status status = tl_spool_open(&spool, r->request->file, r->ws->config.temp_dir, why);
@@ -88,7 +88,7 @@ static enum tl_status list_read(struct tl_reconcile *r, struct tl_why *why)
     if (status != TL_OK)
         return status;
     request.path = spool.path;
-    status = tl_open_list_read(&r->list, &request, why);
+    status = tl_list_read_as_remembered(r, request, why);
     if (status == TL_OK && !tl_run_hash_file(&r->run.file_hash, spool.path))
         status = tl_why_errno(why, TL_ERR_IO, "it cannot be read a second time");
     tl_spool_close(&spool);

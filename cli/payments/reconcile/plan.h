@@ -326,8 +326,10 @@ int64_t tl_list_last_run(const struct tl_reconcile *r);
 /* terms.c */
 /* tl_list_terms_recall reads what is remembered, with the request over it. */
 TL_MUST_USE enum tl_status tl_list_terms_recall(struct tl_reconcile *r, struct tl_why *why);
-/* For tl_open_list_request. */
-const char *tl_list_layout_recall(void *plan, const char *fingerprint);
+/* tl_open_list_read into the plan's list, with the layout and the encoding that are remembered. */
+TL_MUST_USE enum tl_status tl_list_read_as_remembered(struct tl_reconcile *r,
+                                                      struct tl_open_list_request request,
+                                                      struct tl_why *why);
 /* In a transaction. */
 void tl_list_terms_keep(const struct tl_reconcile *r);
 bool tl_list_is_american(const struct tl_reconcile *r, const char *country);

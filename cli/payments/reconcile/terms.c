@@ -5,7 +5,10 @@
 #include "base/currency.h"
 #include "base/mem.h"
 #include "client/catalog.h"
+#include "intake/encoding.h"
 #include "records/schedules.h"
+
+#include <glib.h>
 
 #define LAG_DAYS     7u
 #define LAG_DAYS_MAX 365u
@@ -236,7 +239,7 @@ void tl_list_jurisdiction(char out[TL_JURISDICTION_TEXT], const struct tl_reconc
 
 /* ---- the layout ---- */
 
-const char *tl_list_layout_recall(void *plan, const char *fingerprint)
+static const char *layout_recall(void *plan, const char *fingerprint)
 {
     struct tl_reconcile *r = plan;
     const struct tl_cell cells[] = {tl_cell_text(r->run.source), tl_cell_text(fingerprint)};
@@ -250,6 +253,42 @@ const char *tl_list_layout_recall(void *plan, const char *fingerprint)
                                   tl_row_bytes(row, "layout").len);
     }
     return r->recalled;
+}
+
+/* A file's layout shows only once it is decoded.  So each remembered encoding is tried, and it
+ * counts only if the file then has the layout for which it was remembered. */
+enum tl_status tl_list_read_as_remembered(struct tl_reconcile *r,
+                                          struct tl_open_list_request request, struct tl_why *why)
+{
+    static const char key[] = "\n" TL_KEY_ENCODING " = ";
+    enum tl_status status;
+
+    request.recall = layout_recall;
+    request.context = r;
+    status = tl_open_list_read(&r->list, &request, why);
+    if (status == TL_OK || !tl_encoding_is_asked(why) || request.encoding != NULL)
+        return status;
+    TL_FEW_ROWS (row, r->records->db,
+                 "SELECT fingerprint, layout FROM list_layout WHERE source = ?",
+                 TL_VALUES(r->run.source)) {
+        const char *line = strstr(tl_cell_chars(tl_row_cell(row, "layout")), key);
+        g_autofree char *encoding = NULL;
+        struct tl_why cause = {0};
+        enum tl_status tried;
+
+        if (line == NULL)
+            continue;
+        line += strlen(key);
+        request.encoding = encoding = g_strndup(line, strcspn(line, "\n"));
+        tl_open_list_free(&r->list);
+        tried = tl_open_list_read(&r->list, &request, &cause);
+        if (strcmp(r->list.fingerprint, tl_cell_chars(tl_row_cell(row, "fingerprint"))) == 0) {
+            *why = cause;
+            return tried;
+        }
+    }
+    tl_open_list_free(&r->list);
+    return status;
 }
 
 void tl_list_terms_keep(const struct tl_reconcile *r)

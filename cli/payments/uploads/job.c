@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "intake/encoding.h"
 #include "intake/workbook.h"
 #include "records/loading.h"
 #include "workspace/inside.h"
@@ -48,16 +49,18 @@ enum tl_status tl_upload_options_check(enum tl_upload_kind kind, const struct tl
     bool valid = true;
 
     TL_EACH_MEMBER (member, options) {
-        static const char *const known[][13] = {
-            [TL_UPLOAD_LIST] = {"source", "sheet", "as_of", "policy", "debt_class", "jurisdiction",
-                                "currency", "lag_days", "allow_closing", "allow_older",
-                                "allow_totals", "allow_duplicates", "allow_protected"},
-            [TL_UPLOAD_BANK] = {"account", "currency", "sheet", "date_order", "accept", "kind"},
+        static const char *const known[][14] = {
+            [TL_UPLOAD_LIST] = {"source", "sheet", "encoding", "as_of", "policy", "debt_class",
+                                "jurisdiction", "currency", "lag_days", "allow_closing",
+                                "allow_older", "allow_totals", "allow_duplicates",
+                                "allow_protected"},
+            [TL_UPLOAD_BANK] = {"account", "currency", "sheet", "date_order", "accept", "kind",
+                                "encoding"},
             [TL_UPLOAD_UNDO] = {"allow_later"}};
         bool found = (kind == TL_UPLOAD_LIST && is_layout(member.key)) ||
                      (kind != TL_UPLOAD_UNDO && strcmp(member.key, TL_UPLOAD_DROPPED) == 0);
 
-        for (size_t i = 0; i < 13 && known[kind][i] != NULL; i++)
+        for (size_t i = 0; i < TL_COUNT(known[kind]) && known[kind][i] != NULL; i++)
             found = found || strcmp(member.key, known[kind][i]) == 0;
         valid = valid && found && is_line(member.key) && tl_json_chars(member.value) != NULL &&
                 is_line(tl_json_chars(member.value));
@@ -181,9 +184,10 @@ static void ask_of_list(struct job_step *d, const struct tl_reconcile_question *
 /* The failures that one option mends. */
 static void ask_of_field(struct job_step *d)
 {
-    static const char *const fields[] = {"as_of",      "currency", "sheet",
-                                         "date_order", "account",  "jurisdiction",
-                                         "lag_days",   "source",   "kind"};
+    static const char *const fields[] = {"as_of",   "currency",     "sheet",    "date_order",
+                                         "account", "jurisdiction", "lag_days", "source",
+                                         "kind",    "encoding"};
+    static const char *const encodings[] = {TL_ENCODING_CHOICES};
     struct tl_json *choices = NULL;
 
     for (size_t i = 0; i < TL_COUNT(fields) && d->why.field != NULL; i++)
@@ -199,6 +203,8 @@ static void ask_of_field(struct job_step *d)
         offer(choices, "advice", "");
         offer(choices, "statement", "");
     }
+    for (size_t i = 0; tl_encoding_is_asked(&d->why) && i < TL_COUNT(encodings); i += 2)
+        offer(choices, encodings[i], "");
 }
 
 /* ---- lists ---- */
@@ -229,6 +235,7 @@ static enum tl_status list_request(struct job_step *d, struct tl_reconcile_reque
         .uploaded_as = work->file.name,
         .customers = work->customers.file != NULL ? work->customers.path : NULL,
         .sheet = option(d, "sheet"),
+        .encoding = option(d, "encoding"),
         .source = option(d, "source"),
         .as_of = {.given = day != NULL},
         .policy = option(d, "policy"),
@@ -303,6 +310,7 @@ static enum tl_status bank_do(struct job_step *d)
                                             .account = option(d, "account"),
                                             .currency = option(d, "currency"),
                                             .sheet = option(d, "sheet"),
+                                            .encoding = option(d, "encoding"),
                                             .date_order = (char)(order != NULL ? order[0] : 0),
                                             .accept = option(d, "accept") != NULL,
                                             .dry_run = d->confirmed == NULL,

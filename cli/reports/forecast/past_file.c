@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/spool.h"
 #include "base/today.h"
+#include "intake/encoding.h"
 #include "learn/invoice_file.h"
 #include "records/predictions.h"
 #include "reporting/receivables.h"
@@ -76,9 +77,10 @@ static void pass_on(void *host, const struct tl_message *message)
         r->listener->message(r->listener->host, &plain);
 }
 
-static enum tl_status file_read(struct tl_workspace *ws, struct tl_bytes content, uint32_t decimals,
-                                struct tl_invoice_file *out, struct tl_why *why)
+static enum tl_status file_read(struct tl_workspace *ws, const struct tl_past_file *file,
+                                uint32_t decimals, struct tl_invoice_file *out, struct tl_why *why)
 {
+    const struct tl_bytes content = file->content;
     FILE *kept = tl_spool_file(ws->config.temp_dir);
     struct tl_why fault = {0};
     struct past_file_rename renaming = {.listener = tl_workspace_listener(ws)};
@@ -92,11 +94,13 @@ static enum tl_status file_read(struct tl_workspace *ws, struct tl_bytes content
         fflush(kept) != 0)
         status = tl_why_errno(&fault, TL_ERR_IO, "cannot keep the file while it is read");
     else
-        status = tl_invoice_file_read(renaming.path, decimals, &listener, out, &fault);
+        status =
+            tl_invoice_file_read(renaming.path, file->encoding, decimals, &listener, out, &fault);
     (void)fclose(kept);
     return status == TL_OK
                ? TL_OK
-               : tl_why_field(why, status, "history", "%s", renamed(&renaming, fault.text));
+               : tl_why_field(why, status, tl_encoding_is_asked(&fault) ? "encoding" : "history",
+                              "%s", renamed(&renaming, fault.text));
 }
 
 static enum tl_status currency_check(const struct tl_invoice_file *file,
@@ -188,7 +192,7 @@ enum tl_status tl_past_file_load(struct tl_workspace *ws, const struct tl_past_f
     if (status == TL_OK)
         status = currency_find(book, file->currency, &currency, why);
     if (status == TL_OK && currency != NULL)
-        status = file_read(ws, file->content, currency->decimals, &invoices, why);
+        status = file_read(ws, file, currency->decimals, &invoices, why);
     if (status != TL_OK || currency == NULL)
         return status;
     status = currency_check(&invoices, currency, why);

@@ -362,12 +362,13 @@ static void warn_of(const struct tl_invoice_file *file, const struct tl_listener
         tl_warn(listener, NULL, "%s: %zu, first in line %zu", what, count, line);
 }
 
-enum tl_status tl_invoice_file_read(const char *path, uint32_t exponent,
+enum tl_status tl_invoice_file_read(const char *path, const char *encoding, uint32_t exponent,
                                     const struct tl_listener *listener, struct tl_invoice_file *out,
                                     struct tl_why *why)
 {
     struct invoice_file_reader r = {.dates.ways = BOTH_WAYS, .amounts.ways = BOTH_WAYS, .why = why};
-    const struct tl_table_wants wants = {.listener = listener, .names = count_names};
+    const struct tl_table_wants wants = {
+        .encoding = encoding, .listener = listener, .names = count_names};
     const struct tl_csv_sink sink = {on_row, on_bad, &r};
     enum tl_status status = tl_table_read(path, &wants, &sink, NULL, why);
 

@@ -26,9 +26,11 @@ struct tl_invoice_file {
     char *texts;
 };
 
-/* `exponent` is the currency's number of decimals, at most 6.  One bad row refuses the file, and
- * `why` has its line.  After TL_OK, free `out` with tl_invoice_file_fini. */
-TL_MUST_USE enum tl_status tl_invoice_file_read(const char *path, uint32_t exponent,
+/* `exponent` is the currency's number of decimals, at most 6, and `encoding` may be NULL.  One bad
+ * row refuses the file, and `why` has its line.  After TL_OK, free `out` with tl_invoice_file_fini.
+ */
+TL_MUST_USE enum tl_status tl_invoice_file_read(const char *path, const char *encoding,
+                                                uint32_t exponent,
                                                 const struct tl_listener *listener,
                                                 struct tl_invoice_file *out, struct tl_why *why);
 void tl_invoice_file_fini(struct tl_invoice_file *file);

@@ -14,6 +14,8 @@ static const struct tl_hint shared[] = {
     {"context_closed", "have the node's administrator open it to you: docs/operate/databases.md"},
     {"context_owner", "only root can use this machine's member: put sudo before the command"},
     {"data_dir", "set HOME or XDG_DATA_HOME"},
+    {"encoding",
+     "Excel on Windows usually needs --encoding Windows-1252; iconv --list has all names"},
     {"genesis", "give --genesis FILE or set TALLY_GENESIS, or save it with: tally context add"},
     {"import_run", "see: tally import list"},
     {"key", "give --key FILE or set TALLY_KEY, or save it with: tally context add"},

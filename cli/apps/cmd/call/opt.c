@@ -21,6 +21,7 @@ const struct tl_opt tl_opt_common[] = {
     {"key", "FILE", "key file that signs requests and entries (TALLY_KEY)"},
     {"context", "NAME", "a saved node, ledger and key: tally context (TALLY_CONTEXT)"},
     {"records", "FILE", "the member's records, if not where its node says (TALLY_RECORDS)"},
+    {"encoding", "NAME", "of files that are not UTF-8, such as Windows-1252 (TALLY_ENCODING)"},
     {"timeout", "SECONDS", "how long to wait for an answer (TALLY_TIMEOUT, default 30)"},
     TL_OPT_END};
 
@@ -148,10 +149,11 @@ static const char *from_environment(const char *option)
     static const struct {
         const char *option;
         const char *variable;
-    } known[] = {
-        {"node", "TALLY_NODE"}, {"genesis", "TALLY_GENESIS"}, {"epochs", "TALLY_EPOCHS"},
-        {"key", "TALLY_KEY"},   {"context", "TALLY_CONTEXT"}, {"timeout", "TALLY_TIMEOUT"},
-        {"book", "TALLY_BOOK"}, {"records", "TALLY_RECORDS"}, {"examples", "TALLY_EXAMPLES"}};
+    } known[] = {{"node", "TALLY_NODE"},         {"genesis", "TALLY_GENESIS"},
+                 {"epochs", "TALLY_EPOCHS"},     {"key", "TALLY_KEY"},
+                 {"context", "TALLY_CONTEXT"},   {"timeout", "TALLY_TIMEOUT"},
+                 {"book", "TALLY_BOOK"},         {"records", "TALLY_RECORDS"},
+                 {"examples", "TALLY_EXAMPLES"}, {"encoding", "TALLY_ENCODING"}};
 
     for (size_t i = 0; i < TL_COUNT(known); i++)
         if (strcmp(known[i].option, option) == 0)

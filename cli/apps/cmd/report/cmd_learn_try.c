@@ -79,7 +79,7 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
 
     if (status != TL_OK)
         return status;
-    status = tl_invoice_file_read(call->args.word[0], 2, listener, &file, why);
+    status = tl_invoice_file_read(call->args.word[0], NULL, 2, listener, &file, why);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot read '%s'", call->args.word[0]);
     warn_if_none(&file, from.days, listener);

@@ -26,8 +26,7 @@ static enum tl_status take(void *host, const struct tl_inbound *inbound, struct 
     if (status == TL_OK)
         status = tl_message_receive(office->ws, &event, why);
     for (size_t i = 0; i < event.file_count && ours && status == TL_OK; i++)
-        status = tl_bank_advice_mailed(office->ws, event.files[i].name, event.files[i].bytes,
-                                       &office->advised, why);
+        status = tl_bank_advice_mailed(office->ws, &event.files[i], &office->advised, why);
     return status;
 }
 

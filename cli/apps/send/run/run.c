@@ -15,6 +15,7 @@
 #include "cards/refunded_credit.h"
 #include "drop_folder/drop_folder.h"
 #include "gate/sources.h"
+#include "intake/encoding.h"
 #include "members/routine_status.h"
 #include "messages/allowance.h"
 #include "office_settings/alerts.h"
@@ -146,7 +147,8 @@ static enum tl_status context_hand_on(const struct tl_workspace_config *config, 
                                      {"TALLY_KEY", config->key},
                                      {"TALLY_EPOCHS", config->epochs},
                                      {"TALLY_BOOK", config->book},
-                                     {"TALLY_RECORDS", config->records}};
+                                     {"TALLY_RECORDS", config->records},
+                                     {"TALLY_ENCODING", tl_encoding_named(NULL)}};
     char seconds[16];
 
     for (size_t i = 0; i < TL_COUNT(values); i++)

@@ -1,6 +1,7 @@
 /* A guest's forms: their wording and order. */
 #include "guest.h"
 
+#include "intake/encoding.h"
 #include "pages/forms/fact_fields.h"
 
 #include "tl/guest_work.h"
@@ -190,6 +191,8 @@ const struct tl_guest_form tl_guest_facts_form = {"facts",
     {"file", "CSV file or workbook", .look = TL_INPUT_FILE},                                       \
         {"date_order", "Dates such as 03/04/2026 begin with", .rare = true,                        \
          TL_CHOICES("mdy", "The month", "dmy", "The day")},                                        \
+        {"encoding", "If the file is not UTF-8, it comes from", .rare = true,                      \
+         TL_CHOICES(TL_ENCODING_CHOICES)},                                                         \
     {                                                                                              \
         "sheet", "The workbook’s sheet", .rare = true, .look = TL_INPUT_SHORT                      \
     }

@@ -1,6 +1,8 @@
 /* The questions about an upload, and the form that corrects how it is read. */
 #include "money.h"
 
+#include "intake/encoding.h"
+
 #include "tl/uploads.h"
 
 #define LAYOUT TL_UPLOAD_LAYOUT
@@ -15,6 +17,7 @@ static const char *const classes[] = {"commercial", "Businesses",
                                       NULL};
 static const char *const kinds[] = {"advice", "A payer's advice: it says what a payment is for",
                                     "statement", "Money that the bank has booked", NULL};
+static const char *const encodings[] = {TL_ENCODING_CHOICES, NULL};
 static const char *const totals[] = {"yes", "Yes", "no", "No, this report never has one", NULL};
 
 static const struct option {
@@ -32,6 +35,8 @@ static const struct option {
      NULL},
     {"currency", "list bank", "Currency", "If the file states none, such as USD.", NULL, NULL},
     {"sheet", "list bank", "Sheet of the workbook", NULL, NULL, NULL},
+    {"encoding", "list bank", "Where the file comes from",
+     "Only if it is not UTF-8. It is remembered.", NULL, encodings},
     {"kind", "bank", "What the table is", NULL, NULL, kinds},
     {"date_order", "bank", "Dates", NULL, NULL, orders},
     {LAYOUT "dates", "list", "Dates", NULL, NULL, orders},

@@ -317,7 +317,7 @@ static void tell_change(struct tl_page *page, const struct tl_operation *operati
 static void perform(struct tl_page *page, const struct tl_operation *operation,
                     struct tl_json *args)
 {
-    static const char *const texts[] = {"currency", "source", "connection", "customer"};
+    static const char *const texts[] = {"encoding", "currency", "source", "connection", "customer"};
     const struct tl_arguments in = {.operation = operation, .args = args, .typed = true};
     struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};

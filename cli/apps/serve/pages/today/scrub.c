@@ -102,6 +102,7 @@ static void fill(struct tl_page *page, const struct tl_json *result, const char 
 
 void tl_desk_scrub_answer(struct tl_page *page)
 {
+    static const char *const texts[] = {"columns", "sheet", "encoding"};
     struct tl_json *args = tl_json_object();
     const struct tl_arguments in = {.operation = &tl_op_scrub_answer, .args = args, .typed = true};
     struct tl_sink *sink = tl_page_sink(page);
@@ -115,10 +116,9 @@ void tl_desk_scrub_answer(struct tl_page *page)
         tl_json_set_str(args, "file", tl_page_value(page, "carried"));
     else
         status = tl_why_field(&why, TL_ERR_USAGE, "file", "choose the vendor's file");
-    if (tl_page_value(page, "columns") != NULL)
-        tl_json_set_str(args, "columns", tl_page_value(page, "columns"));
-    if (tl_page_value(page, "sheet") != NULL)
-        tl_json_set_str(args, "sheet", tl_page_value(page, "sheet"));
+    for (size_t i = 0; i < TL_COUNT(texts); i++)
+        if (tl_page_value(page, texts[i]) != NULL)
+            tl_json_set_str(args, texts[i], tl_page_value(page, texts[i]));
     tl_json_set_bool(args, "record", tl_page_value(page, "record") != NULL);
     tl_json_set_str(args, TL_PURPOSE, "scrub");
     if (status == TL_OK)

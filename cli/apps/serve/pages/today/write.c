@@ -19,7 +19,8 @@ static bool write_email(struct tl_page *page, struct tl_own_message message)
 
     for (size_t i = 0; i < FILE_FIELDS; i++)
         if (tl_page_upload(page, file_fields[i], &upload))
-            file[message.file_count++] = (struct tl_message_file){upload.name, upload.bytes};
+            file[message.file_count++] =
+                (struct tl_message_file){.name = upload.name, .bytes = upload.bytes};
     message.files = file;
     message.subject = tl_page_value(page, "subject");
     message.text = tl_page_value(page, "text");
