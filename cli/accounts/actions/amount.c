@@ -37,9 +37,10 @@ static uint16_t currency_asked(struct tl_action_session *a, const char *text)
 
     if (text != NULL && !tl_amount_typed_currency(text, &marked))
         tl_act_fail(a, TL_ERR_USAGE, "amount",
-                    "'%.40s' is not an amount like 1,500.00, without a plus or minus sign", text);
+                    "'%s' is not an amount like 1,500.00, without a plus or minus sign",
+                    TL_BRIEF(40, text));
     if (code != NULL && named == NULL)
-        tl_act_fail(a, TL_ERR_USAGE, "currency", "'%.40s' is not a currency code", code);
+        tl_act_fail(a, TL_ERR_USAGE, "currency", "'%s' is not a currency code", TL_BRIEF(40, code));
     if (marked != 0 && named != NULL && marked != named->number)
         tl_act_fail(a, TL_ERR_USAGE, "currency", "two currencies are named");
     return named != NULL ? (uint16_t)named->number : marked;

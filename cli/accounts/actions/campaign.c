@@ -261,7 +261,8 @@ enum tl_status tl_campaign_stop(struct tl_workspace *ws, const char *name, struc
     if (a.status == TL_OK &&
         tl_db_number(a.book->db, "SELECT 1 FROM campaign WHERE name = ? LIMIT 1", TL_VALUES(name),
                      0) == 0)
-        tl_act_fail(&a, TL_ERR_NOT_FOUND, "campaign", "there is no campaign '%.64s'", name);
+        tl_act_fail(&a, TL_ERR_NOT_FOUND, "campaign", "there is no campaign '%s'",
+                    TL_BRIEF(64, name));
     tl_act_name(&a, "campaign", 0);
     for (size_t i = 0; i < a.debts; i++)
         tl_act_add(&a, (struct tl_act_step){.debt = i, .type = TL_ENTRY_RECORD}, &body);

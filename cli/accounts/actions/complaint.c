@@ -145,9 +145,8 @@ static enum tl_status post(const struct complaint *c)
 {
     const bool answer = c->request->answer;
     char ref[TL_EXT_REF_MAX + 1];
-    char note[48];
+    TL_TEXT(note, "%s-by-%s", c->one.source, TL_DATE(c->one.deadline_on));
 
-    TL_FORMAT(note, "%s-by-%s", c->one.source, TL_DATE(c->one.deadline_on));
     TL_FORMAT(ref, "%.56s%s", c->one.ref, answer ? "-answer" : "");
     return tl_post_typed(
         c->ws,

@@ -479,8 +479,8 @@ enum tl_status tl_consumer_move(struct tl_workspace *ws,
     struct consumer_recorder r;
 
     if (!place_of(state, place, &code))
-        return tl_why_field(why, TL_ERR_USAGE, "state", "'%.40s' is not a US state, like NY",
-                            state);
+        return tl_why_field(why, TL_ERR_USAGE, "state", "'%s' is not a US state, like NY",
+                            TL_BRIEF(40, state));
     begin(&r, ws, &request->who, TL_TARGET_EITHER, why);
     zones_of(code, &zones);
     add_found_zones(&r, &zones);

@@ -84,14 +84,13 @@ static enum tl_status remove_unless_new(const struct sweep *s, const char *path,
 static enum tl_status clean_batch(const struct sweep *s, const char *path, const char *name)
 {
     struct tl_json *erased = tl_json_object();
-    char batch[TL_INBOX_NAME];
     bool known = false;
     bool has_person = false;
     bool has_others = false;
     bool unmailed = false;
     enum tl_status status;
+    TL_TEXT(batch, "%.*s", (int)strcspn(name, "."), name);
 
-    TL_FORMAT(batch, "%.*s", (int)strcspn(name, "."), name);
     TL_EACH_ROW (row, s->records->db,
                  "SELECT id, CASE WHEN state IN ('batched', 'printed', 'unclear') THEN 1 ELSE 0 END"
                  " AS unmailed, CASE WHEN " IS_ERASED " THEN 1 ELSE 0 END AS erased FROM message m"
@@ -128,10 +127,9 @@ static enum tl_status clean_batch(const struct sweep *s, const char *path, const
 static enum tl_status clean_debits(const struct sweep *s, const char *path, const char *name)
 {
     const char *rest = name + strlen("debits-2026-03-02-");
-    char id[TL_INBOX_NAME];
     int64_t has_person; /* -1: the records do not know the file */
 
-    TL_FORMAT(id, "%.*s", (int)strcspn(rest, "."), rest);
+    TL_TEXT(id, "%.*s", (int)strcspn(rest, "."), rest);
     has_person =
         tl_db_number(s->records->db,
                      "SELECT count(l.case_id) FROM debit d LEFT JOIN label l ON l.case_id ="
@@ -290,22 +288,22 @@ static void folders_read(struct folders *f, struct sweep *s, struct tl_fields *f
 static enum tl_status clean_folders(const struct sweep *s, const struct folders *f)
 {
     static const char *const boxes[] = {"tmp", "new", "cur"};
-    char path[LONG_PATH + 16u];
+    TL_EMPTY_TEXT(path);
     enum tl_status status = each_file(s, f->letters, "letters-" DAY "-*", clean_batch);
 
-    TL_FORMAT(path, "%s/debits", f->out);
+    tl_text_set(&path, "%s/debits", f->out);
     if (status == TL_OK)
         status = each_file(s, path, "debits-" DAY "-*", clean_debits);
     if (status == TL_OK && f->records[0] != '\0')
         status = each_file(s, f->records, "lost-[0-9]*.db*", clean_replaced);
-    TL_FORMAT(path, "%s/metro2", f->out);
+    tl_text_set(&path, "%s/metro2", f->out);
     if (status == TL_OK)
         status = tl_erasure_metro2(s->records, path, s->why);
     for (size_t i = 0; i < TL_COUNT(boxes) && f->maildir[0] != '\0' && status == TL_OK; i++) {
-        TL_FORMAT(path, "%s/%s", f->maildir, boxes[i]);
+        tl_text_set(&path, "%s/%s", f->maildir, boxes[i]);
         status = each_file(s, path, "*.tally*", clean_email);
     }
-    TL_FORMAT(path, "%s/done", f->in);
+    tl_text_set(&path, "%s/done", f->in);
     if (status == TL_OK)
         status = check_dropped(s, f->in);
     if (status == TL_OK)

@@ -113,14 +113,12 @@ static enum tl_status rewrite(const char *path, const struct tl_json *numbers, s
 static enum tl_status clean_file(const struct sweep *s, const char *path, int64_t month,
                                  struct tl_why *why)
 {
-    char sources[LONG_PATH];
-    char notes[LONG_PATH];
     struct tl_json *numbers;
     bool found = false;
     enum tl_status status;
+    TL_TEXT(sources, "%s.sources.csv", path);
+    TL_TEXT(notes, "%s.notes.txt", path);
 
-    TL_FORMAT(sources, "%s.sources.csv", path);
-    TL_FORMAT(notes, "%s.notes.txt", path);
     if (!tl_file_exists(sources))
         return month < s->last && month <= s->delivered
                    ? tl_file_remove(path, why)

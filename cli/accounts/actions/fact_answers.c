@@ -127,12 +127,11 @@ static enum tl_status find_debt(struct fact_answer *w)
 static struct tl_case_ids debts_with(struct fact_answer *w, const char *fact, unsigned stops)
 {
     struct tl_case_ids list = {.count = 0};
-    char sql[160];
+    TL_TEXT(sql,
+            "SELECT DISTINCT case_id FROM debt_gap WHERE client = ? AND fact LIKE '%s' AND "
+            "(stops & %u) = %u ORDER BY 1",
+            fact, stops, stops);
 
-    TL_FORMAT(sql,
-              "SELECT DISTINCT case_id FROM debt_gap WHERE client = ? AND fact LIKE '%s' AND "
-              "(stops & %u) = %u ORDER BY 1",
-              fact, stops, stops);
     if (w->one) {
         list.at = tl_mem_new(1, sizeof *list.at);
         list.at[list.count++] = w->debt;

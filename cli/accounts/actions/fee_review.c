@@ -165,13 +165,11 @@ static enum tl_status keep(struct review *r, struct tl_why *why)
     enum tl_status status;
 
     for (const struct fee_review_search *f = r->item; f != NULL && f < r->item + r->count; f++) {
-        char text[TL_HOLD_TEXT];
-
         if (f->fee.reason == NULL)
             continue;
-        TL_FORMAT(text, "late fees of %s were not owed: %s",
-                  TL_MONEY(f->fee.owed_minor + f->fee.paid_minor, f->currency, TL_MONEY_FULL),
-                  f->fee.reason);
+        TL_TEXT(text, "late fees of %s were not owed: %s",
+                TL_MONEY(f->fee.owed_minor + f->fee.paid_minor, f->currency, TL_MONEY_FULL),
+                f->fee.reason);
         tl_json_set_str(texts, f->hex, text);
     }
     status = tl_own_holds_set(r->gate.records, TL_CAUSE_WRONG_FEE, texts, why);

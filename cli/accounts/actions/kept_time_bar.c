@@ -50,9 +50,9 @@ void tl_time_bars_keep(struct tl_action_session *move, const char *place)
         if (tl_outlook_extinguishes(outlook, c, a.on) &&
             !tl_outlook_extinguishes(outlook, &there, a.on))
             tl_act_fail(&a, TL_ERR_REFUSED, "state",
-                        "'%.100s' ended with the time to sue in %.*s, and would be collected again "
+                        "'%s' ended with the time to sue in %.*s, and would be collected again "
                         "after this move; write that debt off first",
-                        a.debt[step.debt].number, (int)c->jurisdiction.len,
+                        TL_BRIEF(100, a.debt[step.debt].number), (int)c->jurisdiction.len,
                         (const char *)c->jurisdiction.ptr);
         else if ((c->holds >> TL_HOLD_TIMEBARRED & 1u) == 0)
             tl_act_add(&a, step, &(struct tl_body_hold){.hold = TL_HOLD_TIMEBARRED});
@@ -63,10 +63,9 @@ void tl_time_bars_keep(struct tl_action_session *move, const char *place)
         tl_act_send(&a);
     for (size_t i = 0; a.status == TL_OK && i < a.steps; i++)
         if (a.step[i].outcome == TL_STEP_DENIED)
-            tl_act_fail(
-                &a, TL_ERR_REFUSED, "state",
-                "'%.100s' is time-barred, and the contract denied the hold that keeps it so",
-                a.debt[a.step[i].debt].number);
+            tl_act_fail(&a, TL_ERR_REFUSED, "state",
+                        "'%s' is time-barred, and the contract denied the hold that keeps it so",
+                        TL_BRIEF(100, a.debt[a.step[i].debt].number));
     if (a.status == TL_OK && a.steps > 0)
         tl_inform(tl_workspace_listener(a.ws), NULL,
                   "debts that stay time-barred, and now have that hold: %zu", a.steps);

@@ -149,8 +149,8 @@ enum tl_status tl_customer_unlink(struct tl_workspace *ws, const char *other, st
     if (a.status == TL_OK)
         a.status = tl_db_status(a.records->db, why);
     if (a.customer == NULL)
-        tl_act_fail(&a, TL_ERR_NOT_FOUND, NULL, "'%.100s' is not linked to another customer",
-                    other != NULL ? other : "");
+        tl_act_fail(&a, TL_ERR_NOT_FOUND, NULL, "'%s' is not linked to another customer",
+                    TL_BRIEF(100, other != NULL ? other : ""));
     if (a.status != TL_OK)
         return tl_act_free(&a);
     tl_act_load(&a, "n.customer = ?", a.customer);

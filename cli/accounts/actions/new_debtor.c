@@ -151,7 +151,7 @@ static void warn_if(const struct new_debtor_move *m, bool holds, const char *wha
 
 static void warn_of_rest(const struct new_debtor_move *m)
 {
-    char text[TL_WHY_MAX];
+    TL_EMPTY_TEXT(text);
 
     warn_if(m, m->c->disputes.count > 0, "the former one's dispute is open; resolve it");
     warn_if(m, m->c->reporting == TL_REPORTING_FURNISHED,
@@ -165,8 +165,8 @@ static void warn_of_rest(const struct new_debtor_move *m)
 
         if (step->outcome != TL_STEP_DENIED)
             continue;
-        TL_FORMAT(text, "the contract denied its %s: %s", tl_type_find(step->type)->name,
-                  step->reason);
+        tl_text_set(&text, "the contract denied its %s: %s", tl_type_find(step->type)->name,
+                    step->reason);
         warn_if(m, true, text);
     }
 }

@@ -41,7 +41,6 @@ static enum tl_status take_turn(struct tl_workspace *ws, struct walk *w, struct 
     const struct tl_target target = {.name = NULL};
     struct tl_action_session a;
     struct tl_party_name name = {.id = ""};
-    char condition[300];
     char hex[TL_ACT_HEX];
 
     tl_act_open(&a, ws, &target, why);
@@ -50,10 +49,10 @@ static enum tl_status take_turn(struct tl_workspace *ws, struct walk *w, struct 
         w->more = false;
         return tl_act_free(&a);
     }
-    TL_FORMAT(condition,
-              "c.case_id > ? AND (c.placement = 'offered' OR (c.placement = 'placed' AND '%s'"
-              " IN (c.owner, c.holder))) ORDER BY c.case_id LIMIT %u",
-              name.id, PER_TURN);
+    TL_TEXT(condition,
+            "c.case_id > ? AND (c.placement = 'offered' OR (c.placement = 'placed' AND '%s'"
+            " IN (c.owner, c.holder))) ORDER BY c.case_id LIMIT %u",
+            name.id, PER_TURN);
     a.offers = true;
     tl_act_load(&a, condition, w->after);
     tl_act_name(&a, "placement", w->party);

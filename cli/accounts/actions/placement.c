@@ -96,7 +96,8 @@ static void find_agency(struct tl_action_session *a, const struct tl_placement_r
     if (a->status != TL_OK)
         return;
     if (!tl_party_named(a->ws, tl_bytes_str(request->agency), agency))
-        tl_act_fail(a, TL_ERR_USAGE, "agency", "no member is called '%.40s'%s", request->agency,
+        tl_act_fail(a, TL_ERR_USAGE, "agency", "no member is called '%s'%s",
+                    TL_BRIEF(40, request->agency),
                     a->ws->guest == 0 && tl_guest_rows_any(a->records) ? ", and no guest" : "");
     else if (a->ws->guest == 0 && tl_guest_with_id(a->ws, agency->id, &guest) &&
              guest.state != TL_GUEST_ACTIVE)
@@ -136,12 +137,12 @@ static void check_terms(struct tl_action_session *a, const struct tl_placement_r
     tl_outlook_free(outlook);
     if (lacking != NULL && request->terms != NULL)
         tl_act_fail(a, TL_ERR_USAGE, "terms",
-                    "the policy of '%.100s' has no commission terms called '%.40s'", lacking,
-                    request->terms);
+                    "the policy of '%s' has no commission terms called '%s'",
+                    TL_BRIEF(100, lacking), TL_BRIEF(40, request->terms));
     else if (lacking != NULL)
         tl_warn(tl_workspace_listener(a->ws), "terms",
-                "the policy of '%.100s' gives %s no commission, so its statements will show none",
-                lacking, request->agency);
+                "the policy of '%s' gives %s no commission, so its statements will show none",
+                TL_BRIEF(100, lacking), request->agency);
 }
 
 /* Some rules deny permission although the contract takes the offer. */
@@ -155,7 +156,7 @@ static void doubt_offer(struct tl_action_session *a, const struct tl_act_debt *d
     if (tl_permit_check(a->ws, &request, sink, &why) != TL_OK) {
         const char *rules = tl_json_get_chars(tl_sink_tree_value(sink), "rules");
 
-        tl_act_doubt(a, "'%.100s' may not be placed now: %s%s", debt->number,
+        tl_act_doubt(a, "'%s' may not be placed now: %s%s", TL_BRIEF(100, debt->number),
                      rules != NULL ? "it breaks " : "", rules != NULL ? rules : why.text);
     }
     tl_sink_free(sink);
@@ -216,7 +217,7 @@ enum tl_status tl_placement(struct tl_workspace *ws, const struct tl_placement_r
     if (a.steps == 0 && request->all)
         tl_act_fail(&a, TL_ERR_REFUSED, NULL, "no debt is offered to you");
     if (a.steps == 0 && !request->all)
-        tl_act_fail(&a, TL_ERR_REFUSED, NULL, "'%.100s' %s", tl_act_target_name(&a),
+        tl_act_fail(&a, TL_ERR_REFUSED, NULL, "'%s' %s", TL_BRIEF(100, tl_act_target_name(&a)),
                     steps[request->step].unfit);
     status = tl_act_end(&a, sink);
     if (request->step == TL_PLACE_ACCEPT && ws->guest == 0 &&

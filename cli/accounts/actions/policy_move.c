@@ -89,7 +89,8 @@ static void plan(struct policy_move *m, const char *name)
     for (size_t i = 0; i < m->count && !known; i++)
         known = strcmp(m->version[i].listed->name, name) == 0;
     if (!known)
-        tl_act_fail(&m->a, TL_ERR_NOT_FOUND, "policy", "the ledger has no policy '%.64s'", name);
+        tl_act_fail(&m->a, TL_ERR_NOT_FOUND, "policy", "the ledger has no policy '%s'",
+                    TL_BRIEF(64, name));
     warn_of_copies(m, name);
     tl_act_name(&m->a, "move", 0);
     for (size_t i = 0; i < m->a.debts && m->a.status == TL_OK; i++) {

@@ -14,12 +14,10 @@ static bool is_denied(const struct tl_action_session *a)
 /* The contract's reason has no date. */
 static void name_first_day(struct tl_act_step *step, const struct tl_case *c)
 {
-    char text[TL_WHY_MAX];
-
     if (!tl_contract_says(step->reason, TL_SAYS_OFFER_TOO_SHORT))
         return;
-    TL_FORMAT(text, "%s; choose %s or later, and the customer may pay sooner", step->reason,
-              TL_DATE(c->validation_until_on));
+    TL_TEXT(text, "%s; choose %s or later, and the customer may pay sooner", step->reason,
+            TL_DATE(c->validation_until_on));
     tl_mem_free(step->reason);
     step->reason = tl_mem_copy(text, strlen(text));
 }

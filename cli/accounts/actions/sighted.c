@@ -177,7 +177,6 @@ static struct tl_json *candidate_of(const struct tl_act_sighted *s, const struct
     struct tl_json *routes = tl_json_array();
     struct tl_known_payment all = {.minor = 0};
     char names[TL_WHY_MAX] = "";
-    char text[TL_WHY_MAX];
     char money[TL_MONEY_TEXT];
     char day[11];
 
@@ -195,8 +194,7 @@ static struct tl_json *candidate_of(const struct tl_act_sighted *s, const struct
         if ((all.routes >> route & 1u) != 0)
             tl_json_add(routes, tl_json_str(tl_route_names[route]));
     tl_date_text(day, all.on);
-    TL_FORMAT(text, "%s on %s%s", tl_act_money(money, s->a, all.minor), day,
-              source_of(names, &all));
+    TL_TEXT(text, "%s on %s%s", tl_act_money(money, s->a, all.minor), day, source_of(names, &all));
     TL_SET(one, TL_STR("same_as", names[0] != '\0' ? names : TL_UNNAMED), TL_STR("date", day),
            TL_INT("amount_minor", all.minor), TL_TREE("routes", routes),
            TL_STR("description", text));
@@ -306,11 +304,10 @@ static void link_all_named(struct tl_act_sighted *s, const char *names)
 static void id_of(char out[TL_ACT_HEX], const struct tl_act_sighted *s, const char *ref)
 {
     const struct tl_action_session *a = s->a;
-    char text[TL_WHY_MAX];
     struct tl_hash hash;
+    TL_TEXT(text, "%s\n%u\n%s", ref, (unsigned)a->debt[0].c.owner,
+            a->whole ? a->customer : TL_ID_TEXT(&a->debt[0].c.id));
 
-    TL_FORMAT(text, "%s\n%u\n%s", ref, (unsigned)a->debt[0].c.owner,
-              a->whole ? a->customer : TL_ID_TEXT(&a->debt[0].c.id));
     tl_records_derive(&hash, tl_bytes(a->records->key.b, sizeof a->records->key.b), "sighting",
                       tl_bytes_str(text));
     tl_hex(out, tl_bytes(hash.b, TL_ID_BYTES));

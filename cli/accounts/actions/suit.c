@@ -212,12 +212,11 @@ static void costs(struct suit_recorder *r)
 
 static uint32_t rate_of(struct suit_recorder *r)
 {
-    char text[24];
     int64_t bp = 0;
 
     if (r->request->rate == NULL)
         return 0;
-    TL_FORMAT(text, "%.*s", (int)strcspn(r->request->rate, "%"), r->request->rate);
+    TL_TEXT(text, "%.*s", (int)strcspn(r->request->rate, "%"), r->request->rate);
     if (tl_stated_amount(text, USD, &bp) && bp >= 0 && bp <= RATE_BP_MAX)
         return (uint32_t)bp;
     tl_act_fail(&r->a, TL_ERR_USAGE, "rate", "give the percent a year, such as 5.25");
@@ -363,8 +362,8 @@ static void check_state(struct suit_recorder *r, const struct step *step)
                                          [TL_LEGAL_DISMISSED] = "the suit was dismissed"};
 
     if ((step->from >> r->c->legal & 1u) == 0)
-        tl_act_fail(&r->a, TL_ERR_REFUSED, NULL, "this step does not fit '%.100s': %s",
-                    r->a.debt[0].number, stands[r->c->legal]);
+        tl_act_fail(&r->a, TL_ERR_REFUSED, NULL, "this step does not fit '%s': %s",
+                    TL_BRIEF(100, r->a.debt[0].number), stands[r->c->legal]);
     if (r->request->step > TL_SUIT_APPROVE && r->standing.at_agency && r->a.self != r->c->owner &&
         !r->c->forwarded)
         tl_act_fail(&r->a, TL_ERR_REFUSED, NULL,

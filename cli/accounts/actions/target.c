@@ -143,17 +143,16 @@ void tl_act_load(struct tl_action_session *a, const char *condition, const char 
     const struct tl_cell cell = tl_cell_text(value);
     const char *readable = a->hosted || tl_is_guest(a->self) ? "c.party + c.unplaced" : "c.party";
     char former[160] = "1 = 0";
-    char sql[1000];
 
     if (a->status != TL_OK)
         return;
     if (a->former)
         was_placed(former, sizeof former, a->self);
-    TL_FORMAT(sql,
-              "SELECT c.record, coalesce(n.number, c.case_id), n.customer, %s,"
-              " c.case_id, c.currency, CASE WHEN %s THEN 1 ELSE 0 END, c.owner FROM case_now c LEFT"
-              " JOIN name n ON n.case_id = c.case_id WHERE (%s <> 0 OR %s) AND %s",
-              readable, former, readable, former, condition);
+    TL_TEXT(sql,
+            "SELECT c.record, coalesce(n.number, c.case_id), n.customer, %s,"
+            " c.case_id, c.currency, CASE WHEN %s THEN 1 ELSE 0 END, c.owner FROM case_now c LEFT"
+            " JOIN name n ON n.case_id = c.case_id WHERE (%s <> 0 OR %s) AND %s",
+            readable, former, readable, former, condition);
     TL_EACH_ROW (row, a->book->db, sql, &cell, value != NULL)
         if (!take_debt(a, row))
             break;
@@ -252,10 +251,11 @@ static void load_customer(struct tl_action_session *a)
     a->shared = a->status == TL_OK && a->whole && is_shared(a);
     if (a->shared && readings == 0 && tl_party_name(a->book->names, likely_owner(a), &one))
         tl_act_fail(a, TL_ERR_USAGE, NULL,
-                    "several creditors have a customer '%.60s'; name an invoice, or add the "
-                    "creditor, as in '%s:%.60s'",
-                    a->customer, tl_guest_with_id(a->ws, one.id, &guest) ? guest.name : one.id,
-                    a->customer);
+                    "several creditors have a customer '%s'; name an invoice, or add the "
+                    "creditor, as in '%s:%s'",
+                    TL_BRIEF(60, a->customer),
+                    tl_guest_with_id(a->ws, one.id, &guest) ? guest.name : one.id,
+                    TL_BRIEF(60, a->customer));
 }
 
 static void load_invoice(struct tl_action_session *a)
@@ -267,8 +267,9 @@ static void load_invoice(struct tl_action_session *a)
         tl_workspace_case(a->ws, &(struct tl_case_name){.name = name}, &id, &cause);
 
     if (status == TL_ERR_USAGE && cause.field != NULL)
-        tl_act_fail(a, TL_ERR_NOT_FOUND, "name", "no %s has the number '%.100s'",
-                    a->target->kind == TL_TARGET_INVOICE ? "invoice" : "invoice or customer", name);
+        tl_act_fail(a, TL_ERR_NOT_FOUND, "name", "no %s has the number '%s'",
+                    a->target->kind == TL_TARGET_INVOICE ? "invoice" : "invoice or customer",
+                    TL_BRIEF(100, name));
     if (status != TL_OK) {
         tl_act_fail(a, status, NULL, "%s", cause.text);
         return;
@@ -352,13 +353,13 @@ void tl_act_look(struct tl_action_session *a, enum tl_target_kind need)
         tl_act_fail(a, TL_ERR_USAGE, "kind", "'%s' is the number of both an invoice and a customer",
                     target->name);
     if (a->status == TL_OK && !a->whole && kind == TL_TARGET_CUSTOMER)
-        tl_act_fail(a, TL_ERR_NOT_FOUND, "name", "no customer has the number '%.100s'",
-                    target->name);
+        tl_act_fail(a, TL_ERR_NOT_FOUND, "name", "no customer has the number '%s'",
+                    TL_BRIEF(100, target->name));
     if (a->status == TL_OK && !a->whole)
         load_invoice(a);
     if (a->status == TL_ERR_NOT_FOUND && need == TL_TARGET_INVOICE && why->field != NULL)
-        (void)tl_why_field(why, a->status, "name", "your member has no invoice '%.100s'",
-                           target->name);
+        (void)tl_why_field(why, a->status, "name", "your member has no invoice '%s'",
+                           TL_BRIEF(100, target->name));
 }
 
 static void forget_debts(struct tl_action_session *a)

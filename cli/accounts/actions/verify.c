@@ -94,7 +94,7 @@ enum tl_status tl_dispute_verify(struct tl_workspace *ws, const struct tl_target
     }
     tl_act_check_once(&a, TL_ENTRY_VERIFICATION_SENT);
     if (a.status == TL_OK && a.steps == 0)
-        tl_act_fail(&a, TL_ERR_NOT_FOUND, "verify", "'%.100s' has no such open FDCPA dispute",
-                    tl_act_target_name(&a));
+        tl_act_fail(&a, TL_ERR_NOT_FOUND, "verify", "'%s' has no such open FDCPA dispute",
+                    TL_BRIEF(100, tl_act_target_name(&a)));
     return tl_act_end(&a, sink);
 }

@@ -150,7 +150,6 @@ static bool is_first(struct tl_action_session *a, struct tl_act_step step, bool 
 {
     const struct tl_case *c = &a->debt[0].c;
     const struct written earlier = written_find(a, NULL, step.amount_minor);
-    char text[TL_ACT_DOUBTS];
     char money[TL_MONEY_TEXT];
     char day[11];
 
@@ -166,8 +165,8 @@ static bool is_first(struct tl_action_session *a, struct tl_act_step step, bool 
     if (step.amount_minor == 0 || c->written_off_minor == 0 ||
         strncmp(earlier.ref, "list/", 5) != 0)
         return true;
-    TL_FORMAT(text, "the list of %s has already written off %s of '%s'", day,
-              tl_act_money(money, a, earlier.minor), a->debt[0].number);
+    TL_TEXT(text, "the list of %s has already written off %s of '%s'", day,
+            tl_act_money(money, a, earlier.minor), a->debt[0].number);
     if (a->target->doubts == TL_DOUBTS_ASK || (a->target->ref != NULL && !a->target->automatic_ref))
         tl_act_doubt(a, "%s, and this adds to it", text);
     else

@@ -136,8 +136,8 @@ static enum tl_status set(struct tl_originator *o, const struct tl_named_value *
             return tl_why_field(why, TL_ERR_USAGE, s->name, "'%s' needs %s", s->name, s->needs);
         return TL_OK;
     }
-    return tl_why_set(why, TL_ERR_USAGE, "%s has no setting '%.40s'", tl_scheme_names[o->scheme],
-                      given->name);
+    return tl_why_set(why, TL_ERR_USAGE, "%s has no setting '%s'", tl_scheme_names[o->scheme],
+                      TL_BRIEF(40, given->name));
 }
 
 static enum tl_status check_complete(const struct tl_originator *o, struct tl_why *why)

@@ -41,9 +41,8 @@ struct payment_notice {
 static struct change *change_of(struct payment_notice *t, const struct tl_id *case_id,
                                 const char *name)
 {
-    char key[TL_ID_TEXT_BYTES + TL_EXT_REF_MAX];
+    TL_TEXT(key, "%s%s", TL_ID_TEXT(case_id), name);
 
-    TL_FORMAT(key, "%s%s", TL_ID_TEXT(case_id), name);
     if (tl_json_get(t->place, key) != NULL)
         return &t->change[tl_json_get_int(t->place, key) - 1];
     t->change = tl_mem_grow(t->change, &t->cap, t->count + 1u, sizeof *t->change);

@@ -153,12 +153,11 @@ struct tl_debits tl_debits_where(struct tl_debit_session *d, const char *conditi
 {
     static const char columns[] = "case_id" TEXTS(NAME) NUMBERS(NAME);
     struct tl_debits list = {0};
-    char sql[1024];
+    TL_TEXT(sql,
+            "SELECT %s, written FROM debit JOIN debit_file ON name = file WHERE %s"
+            " ORDER BY serial",
+            columns, condition);
 
-    TL_FORMAT(sql,
-              "SELECT %s, written FROM debit JOIN debit_file ON name = file WHERE %s"
-              " ORDER BY serial",
-              columns, condition);
     if (d->status == TL_OK)
         TL_FEW_ROWS (row, d->db, sql, cells, count) {
             const struct tl_cell *cell = row->cell + 1;

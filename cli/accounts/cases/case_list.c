@@ -75,7 +75,8 @@ static void filter(struct case_lister *l, const char *sql, struct tl_cell cell)
 static void refuse(struct case_lister *l, const char *field, const char *text, const char *what)
 {
     if (l->status == TL_OK)
-        l->status = tl_why_field(l->why, TL_ERR_USAGE, field, "'%.60s' is not %s", text, what);
+        l->status =
+            tl_why_field(l->why, TL_ERR_USAGE, field, "'%s' is not %s", TL_BRIEF(60, text), what);
 }
 
 /* NULL: there is no such filter. */

@@ -143,7 +143,8 @@ static enum tl_status current_read(struct current *now, struct tl_workspace *ws,
         status = tl_workspace_client(ws, &now->client, why);
     if (status != TL_OK)
         return status;
-    return tl_why_wrap(why, current_ask(now, why), "cannot read case '%.100s'", name->name);
+    return tl_why_wrap(why, current_ask(now, why), "cannot read case '%s'",
+                       TL_BRIEF(100, name->name));
 }
 
 static void set_day(struct tl_json *row, const char *key, int32_t day)
@@ -287,7 +288,8 @@ enum tl_status tl_cases_history(struct tl_workspace *ws, const struct tl_case_na
         return status;
     status = history_read(client, &id, false, &rows, why);
     if (status != TL_OK)
-        return tl_why_wrap(why, status, "cannot read the history of case '%.100s'", name->name);
+        return tl_why_wrap(why, status, "cannot read the history of case '%s'",
+                           TL_BRIEF(100, name->name));
     return tl_emit(sink, &tl_case_history_shape, &rows, why);
 }
 
@@ -324,7 +326,7 @@ enum tl_status tl_cases_why(struct tl_workspace *ws, const struct tl_case_name *
         status = tl_case_policy(now.client, &now.c.policy, policy, why);
     if (status == TL_OK)
         status = tl_why_wrap(why, history_read(now.client, &now.id, true, &sections[0], why),
-                             "cannot read the history of case '%.100s'", name->name);
+                             "cannot read the history of case '%s'", TL_BRIEF(100, name->name));
     if (status == TL_OK) {
         sections[1] = waiting_rows(policy, &now);
         status = tl_emit(sink, &tl_case_why_shape, sections, why);

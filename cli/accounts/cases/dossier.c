@@ -47,12 +47,11 @@ static void add_guest(struct tl_json *row, struct tl_bytes leaf)
 {
     const uint32_t guest = tl_leaf_author(leaf, 0);
     struct tl_party_name name;
-    char text[2u * TL_PUBKEY_BYTES + sizeof name.id + 16u];
 
     if (guest == 0)
         return;
     tl_guest_name(guest, &name);
-    TL_FORMAT(text, "%s for %s", tl_json_get_str(row, "author"), name.id);
+    TL_TEXT(text, "%s for %s", tl_json_get_str(row, "author"), name.id);
     tl_json_set_str(row, "author", text);
 }
 

@@ -441,10 +441,9 @@ static void put_number(const struct page *p, const char *key, int64_t number)
 
 static void put_key(const struct page *p, const char *key)
 {
-    char text[128];
     size_t unit = ends(key, "_bp") ? 3 : ends(key, "_min") ? 4 : 0;
+    TL_TEXT(text, "%.*s", (int)(strlen(key) - (since_third(p) ? unit : 0)), key);
 
-    TL_FORMAT(text, "%.*s", (int)(strlen(key) - (since_third(p) ? unit : 0)), key);
     put_word(p, text);
 }
 

@@ -96,10 +96,9 @@ static void load(struct account *a, const struct tl_stated_itemization *stated)
     TL_FEW_ROWS (row, a->book->db,
                  "SELECT kind, day, amount_minor FROM posting WHERE case_id = ? ORDER BY day, leaf",
                  TL_VALUES(tl_cell_case(a->hex, &c->id))) {
-        char kind[40];
+        TL_TEXT(kind, " %.*s ", (int)tl_row_bytes(row, "kind").len,
+                (const char *)tl_row_bytes(row, "kind").ptr);
 
-        TL_FORMAT(kind, " %.*s ", (int)tl_row_bytes(row, "kind").len,
-                  (const char *)tl_row_bytes(row, "kind").ptr);
         TL_APPEND(a->posting, a->count, a->cap,
                   (struct posting){tl_row_int(row, "amount_minor"), (int32_t)tl_row_int(row, "day"),
                                    line_of(kind)});

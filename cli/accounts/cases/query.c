@@ -334,13 +334,13 @@ static void send_cases(struct query_lister *l)
 {
     const struct tl_query_request *request = l->request;
     const char *way = request->reverse ? " DESC" : "";
-    char sql[sizeof l->where + 512];
+    TL_EMPTY_TEXT(sql);
 
     if (request->offset == 0 && !request->has_limit && request->sort == TL_QUERY_BY_CASE) {
-        TL_FORMAT(sql, "SELECT record, case_id %s ORDER BY case_id%s", l->where, way);
+        tl_text_set(&sql, "SELECT record, case_id %s ORDER BY case_id%s", l->where, way);
     } else {
-        TL_FORMAT(
-            sql,
+        tl_text_set(
+            &sql,
             "SELECT c.record, c.case_id FROM (SELECT case_id, %s AS place %s ORDER BY place%s,"
             " case_id%s LIMIT ? OFFSET ?) s JOIN case_now c ON c.case_id = s.case_id"
             " ORDER BY s.place%s, s.case_id%s",

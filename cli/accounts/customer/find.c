@@ -240,8 +240,9 @@ static enum tl_status verdict(const struct search *search, bool by_name)
         return status;
     if (search->matches > 1)
         return tl_why_field(search->why, TL_ERR_USAGE, "customer",
-                            "'%.100s' matches %zu customers: %s%s", search->text, search->matches,
-                            search->names, search->matches > 5 ? " and others" : "");
+                            "'%s' matches %zu customers: %s%s", TL_BRIEF(100, search->text),
+                            search->matches, search->names,
+                            search->matches > 5 ? " and others" : "");
     return tl_why_field(search->why, TL_ERR_NOT_FOUND, "customer",
                         by_name ? "no customer name that this key may read contains '%.100s'"
                                 : "no customer or invoice has the number '%.100s'",

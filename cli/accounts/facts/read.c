@@ -51,9 +51,8 @@ void tl_facts_add_text(struct tl_people *people, const struct tl_id *id, const c
 void tl_facts_add_answer(struct tl_people *people, const struct tl_id *id,
                          enum tl_intake_field field, const char *value)
 {
-    char name[64];
+    TL_TEXT(name, ANSWERED, tl_intake_field_name(field));
 
-    TL_FORMAT(name, ANSWERED, tl_intake_field_name(field));
     tl_facts_add_text(people, id, tl_intake_field_name(field), value);
     tl_facts_add_text(people, id, name, value);
 }
@@ -74,12 +73,12 @@ static struct tl_bytes value_of(struct tl_list fields, const char *name)
 static uint32_t answered_in(struct tl_list fields)
 {
     uint32_t answered = 0;
-    char name[64];
+    TL_EMPTY_TEXT(name);
 
     for (enum tl_intake_field field = TL_INTAKE_KIND; field <= TL_INTAKE_INCURRED; field++) {
         const struct tl_bytes value = value_of(fields, tl_intake_field_name(field));
 
-        TL_FORMAT(name, ANSWERED, tl_intake_field_name(field));
+        tl_text_set(&name, ANSWERED, tl_intake_field_name(field));
         if (value.len > 0 && tl_bytes_eq(value, value_of(fields, name)))
             answered |= 1u << field;
     }

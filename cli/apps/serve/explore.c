@@ -27,8 +27,8 @@ static enum tl_status read_settings(struct tl_serve_settings *settings, const st
     if (strncmp(listen, "127.", 4) != 0 && strncmp(listen, "localhost:", 10) != 0 &&
         strncmp(listen, "[::1]:", 6) != 0)
         return tl_failed(why, TL_ERR_USAGE, "write an address like --listen 127.0.0.1:7470",
-                         "cannot listen on '%.100s': the explorer serves only this machine",
-                         listen);
+                         "cannot listen on '%s': the explorer serves only this machine",
+                         TL_BRIEF(100, listen));
     return tl_serve_settings_read_as(settings, "serve.yaml:", listen, why);
 }
 

@@ -56,17 +56,17 @@ enum tl_status tl_amount_typed(const char *text, uint16_t currency, int64_t *min
                             "the decimals of currency %03u are not known", (unsigned)currency);
     style.exponent = unit->decimals;
     if (!tl_amount_typed_currency(text, &marked) || (marked != 0 && marked != currency))
-        return tl_why_field(why, TL_ERR_USAGE, "amount", "'%.40s' is not an amount in %s", text,
-                            unit->code);
+        return tl_why_field(why, TL_ERR_USAGE, "amount", "'%s' is not an amount in %s",
+                            TL_BRIEF(40, text), unit->code);
     if (typed.dollar && strstr("USD CAD AUD NZD MXN SGD HKD TWD ARS CLP COP", unit->code) == NULL)
         return tl_why_field(why, TL_ERR_USAGE, "amount", "the debt is in %s, not in dollars",
                             unit->code);
     if (point != NULL &&
         (size_t)(typed.digits.ptr + typed.digits.len - point) > style.exponent + 1u)
-        return tl_why_field(why, TL_ERR_USAGE, "amount", "'%.40s' has too many decimals: %s has %u",
-                            text, unit->code, (unsigned)style.exponent);
+        return tl_why_field(why, TL_ERR_USAGE, "amount", "'%s' has too many decimals: %s has %u",
+                            TL_BRIEF(40, text), unit->code, (unsigned)style.exponent);
     if (tl_decimal_parse(typed.digits, &style, minor) != TL_OK)
-        return tl_why_field(why, TL_ERR_USAGE, "amount", "'%.40s' is not an amount like 1,500.00",
-                            text);
+        return tl_why_field(why, TL_ERR_USAGE, "amount", "'%s' is not an amount like 1,500.00",
+                            TL_BRIEF(40, text));
     return TL_OK;
 }

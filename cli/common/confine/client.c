@@ -136,15 +136,13 @@ static enum tl_status died(struct tl_why *why)
 /* Its sentence reaches logs and pages, and its status must blame the file. */
 static enum tl_status ending_of(struct tl_bytes end, struct tl_why *why)
 {
-    char text[TL_WHY_MAX];
-
     if (end.len == 1 && end.ptr[0] == TL_OK)
         return TL_OK;
     if (end.len == 0 || (end.ptr[0] != TL_ERR_LIMIT && end.ptr[0] != TL_ERR_ENCODING &&
                          end.ptr[0] != TL_ERR_CORRUPT && end.ptr[0] != TL_ERR_IO))
         return died(why);
-    TL_FORMAT(text, "%.*s", (int)tl_lesser((int64_t)end.len - 1, TL_WHY_MAX - 1),
-              (const char *)end.ptr + 1);
+    TL_TEXT(text, "%.*s", (int)tl_lesser((int64_t)end.len - 1, TL_WHY_MAX - 1),
+            (const char *)end.ptr + 1);
     for (char *at = text; *at != '\0'; at++)
         *at = (char)(*at < ' ' || *at > '~' ? '?' : *at);
     return tl_why_set(why, (enum tl_status)end.ptr[0], "%s", text);

@@ -257,9 +257,8 @@ bool tl_db_has(struct tl_db *db, const char *name)
 
 bool tl_db_any(struct tl_db *db, const char *table)
 {
-    char sql[96];
+    TL_TEXT(sql, "SELECT 1 FROM %s LIMIT 1", table);
 
-    TL_FORMAT(sql, "SELECT 1 FROM %s LIMIT 1", table);
     return tl_db_number(db, sql, NULL, 0, 0) != 0;
 }
 
@@ -289,11 +288,10 @@ static bool refuse_cascade(void *host, const struct tl_db_row *row)
 void tl_db_clear(struct tl_db *db, const char *table)
 {
     const struct tl_cell name = tl_cell_text(table);
-    char sql[128];
 
     if (db->library->cascades != NULL)
         tl_db_few(db, db->library->cascades, &name, 1, &(struct tl_db_visitor){refuse_cascade, db});
-    TL_FORMAT(sql, "DELETE FROM \"%s\"", table);
+    TL_TEXT(sql, "DELETE FROM \"%s\"", table);
     tl_db_script(db, sql);
 }
 
@@ -312,11 +310,9 @@ void tl_db_make(struct tl_db *db)
 
 void tl_db_keyless(struct tl_db *db, const char *table)
 {
-    char sql[128];
-
     if (db->library->keyless == NULL)
         return;
-    TL_FORMAT(sql, "ALTER TABLE \"%s\" %s", table, db->library->keyless);
+    TL_TEXT(sql, "ALTER TABLE \"%s\" %s", table, db->library->keyless);
     tl_db_script(db, sql);
 }
 

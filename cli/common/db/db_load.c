@@ -10,11 +10,9 @@ struct tl_db_load_index {
 
 static bool pays(struct tl_db *db, const char *table, uint64_t rows)
 {
-    char sql[128];
-
     if (rows < TL_DB_LOAD_ROWS_MIN || tl_db_is_far(db))
         return false;
-    TL_FORMAT(sql, "SELECT max(rowid) FROM \"%s\"", table);
+    TL_TEXT(sql, "SELECT max(rowid) FROM \"%s\"", table);
     return rows > (uint64_t)tl_db_number(db, sql, NULL, 0, 0);
 }
 

@@ -525,13 +525,13 @@ static void end_copy(struct postgres *pg, bool whole)
 static void copy(struct postgres *pg, struct tl_db *from, const char *table)
 {
     struct tl_pg_line line = {0};
-    char text[128];
+    TL_EMPTY_TEXT(text);
     PGresult *result;
 
-    TL_FORMAT(text, "COPY \"%s\" FROM STDIN", table);
+    tl_text_set(&text, "COPY \"%s\" FROM STDIN", table);
     result = PQexec(pg->server, text);
     if (PQresultStatus(result) == PGRES_COPY_IN) {
-        TL_FORMAT(text, "SELECT * FROM \"%s\"", table);
+        tl_text_set(&text, "SELECT * FROM \"%s\"", table);
         TL_EACH_ROW (row, from, text, NULL, 0) {
             tl_pg_line_set(&line, row);
             if (PQputCopyData(pg->server, line.text, (int)line.len) != 1)
@@ -561,7 +561,6 @@ static void fill(struct tl_db *db, struct tl_db *from, const char *table)
 {
     struct postgres *pg = (struct postgres *)db;
     const struct tl_db_visitor each_run = {run_row, db};
-    char text[128];
 
     TL_CHECK(pg->in_transaction);
     tl_db_each(from, "SELECT 'DROP INDEX IF EXISTS ' || name" INDEXES, TL_VALUES(table), &each_run);
@@ -576,7 +575,7 @@ static void fill(struct tl_db *db, struct tl_db *from, const char *table)
     if (PQenterPipelineMode(pg->server) != 1)
         fail(pg, NULL);
     tl_db_each(from, "SELECT sql" INDEXES, TL_VALUES(table), &each_run);
-    TL_FORMAT(text, "ANALYZE \"%s\"", table); /* for good plans */
+    TL_TEXT(text, "ANALYZE \"%s\"", table); /* for good plans */
     tl_db_script(db, text);
 }
 

@@ -18,12 +18,10 @@ static int copy_all(sqlite3 *to, sqlite3 *from)
 
 static int empty(sqlite3 *db, const char *table)
 {
-    char sql[128];
-
     if (sqlite3_table_column_metadata(db, "main", table, NULL, NULL, NULL, NULL, NULL, NULL) !=
         SQLITE_OK)
         return SQLITE_OK;
-    TL_FORMAT(sql, "PRAGMA secure_delete = ON; DELETE FROM %s", table);
+    TL_TEXT(sql, "PRAGMA secure_delete = ON; DELETE FROM %s", table);
     return sqlite3_exec(db, sql, NULL, NULL, NULL);
 }
 

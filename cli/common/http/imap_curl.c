@@ -64,9 +64,8 @@ static char *encoded(const char *before, const char *text, const char *after)
 
 static char *url_of(const struct tl_mail_client *client, const char *folder, const char *part)
 {
-    char server[600];
+    TL_TEXT(server, "%s%s", client->url, folder != NULL ? "/" : "");
 
-    TL_FORMAT(server, "%s%s", client->url, folder != NULL ? "/" : "");
     return encoded(server, folder != NULL ? folder : "", part);
 }
 

@@ -108,10 +108,8 @@ enum tl_outbound_verdict tl_outbound_judge(const char *rule, const struct tl_des
 void tl_outbound_use(const char *genesis)
 {
     const char *slash = strrchr(genesis, '/');
-    char path[TL_PATH_MAX];
+    TL_TEXT(path, "%.*s" TL_OUTBOUND_FILE, slash != NULL ? (int)(slash - genesis) + 1 : 0, genesis);
 
-    TL_FORMAT(path, "%.*s" TL_OUTBOUND_FILE, slash != NULL ? (int)(slash - genesis) + 1 : 0,
-              genesis);
     if (strcmp(path, list_path) != 0)
         TL_COPY(list_path, path);
 }
@@ -160,9 +158,9 @@ enum tl_status tl_outbound_check(const struct tl_destination *to, struct tl_why 
     if (fields.status != TL_OK)
         status = tl_why_set(why, fields.status, "%s", fields.why.text);
     else if (!listed)
-        status = tl_why_set(why, TL_ERR_DENIED,
-                            "the operator has not listed %.100s:%u in " TL_OUTBOUND_FILE, to->name,
-                            (unsigned)to->port);
+        status =
+            tl_why_set(why, TL_ERR_DENIED, "the operator has not listed %s:%u in " TL_OUTBOUND_FILE,
+                       TL_BRIEF(100, to->name), (unsigned)to->port);
     tl_fields_close(&fields);
     return status;
 }

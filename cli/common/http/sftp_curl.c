@@ -273,11 +273,10 @@ enum tl_status tl_sftp_put_new(struct tl_sftp *sftp, const char *name, FILE *fro
     CURL *handle = sftp->handle;
     struct tl_draft command = {0};
     struct curl_slist *after;
-    char part[300];
 
     if (status != TL_OK)
         return status;
-    TL_FORMAT(part, "%s.part", name);
+    TL_TEXT(part, "%s.part", name);
     tl_draft_add(&command, "rename");
     add_path(&command, sftp, part);
     add_path(&command, sftp, name);

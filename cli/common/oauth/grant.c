@@ -84,13 +84,13 @@ static enum tl_status refusal(uint16_t code, const struct tl_json *answer, struc
 {
     const char *error = tl_oauth_error_name(tl_json_get_str(answer, "error"));
     int64_t number = 0;
-    char cause[80];
+    TL_EMPTY_TEXT(cause);
 
     /* Microsoft's number is what its help pages are found by. */
     if (tl_json_number(tl_json_at(tl_json_get(answer, "error_codes"), 0), &number))
-        TL_FORMAT(cause, "%s, AADSTS%" PRId64, error, number);
+        tl_text_set(&cause, "%s, AADSTS%" PRId64, error, number);
     else
-        TL_COPY(cause, error);
+        tl_text_set(&cause, "%s", error);
     if (tl_json_get(answer, "error") == NULL)
         return tl_why_set(why, TL_ERR_UNREACHABLE,
                           "the sign-in server answered %u without a usable token", code);

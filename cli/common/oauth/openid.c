@@ -41,16 +41,15 @@ static enum tl_status discover(const struct tl_openid_provider *provider, struct
                                struct tl_why *why)
 {
     static const char *const endpoints[] = {"authorization_endpoint", "token_endpoint", "jwks_uri"};
-    char url[TL_OAUTH_ADDRESS_MAX];
     enum tl_status status;
+    TL_TEXT(url, "%s%s.well-known/openid-configuration", provider->issuer,
+            tl_ends_with(provider->issuer, "/") ? "" : "/");
 
-    TL_FORMAT(url, "%s%s.well-known/openid-configuration", provider->issuer,
-              tl_ends_with(provider->issuer, "/") ? "" : "/");
     status = fetch(provider, url, out, why);
     if (status == TL_OK && !tl_json_has_str(*out, "issuer", provider->issuer))
         return tl_why_set(why, TL_ERR_USAGE,
-                          "the provider states another issuer; copy 'issuer' exactly from %.200s",
-                          url);
+                          "the provider states another issuer; copy 'issuer' exactly from %s",
+                          TL_BRIEF(200, url));
     for (size_t i = 0; status == TL_OK && i < TL_COUNT(endpoints); i++)
         if (!tl_openid_address_is_safe(tl_json_get_str(*out, endpoints[i])))
             status =
@@ -102,9 +101,8 @@ enum tl_status tl_openid_link(const struct tl_openid_sign_in *sign_in, char **li
     const enum tl_status status = discover(sign_in->provider, &found, why);
     struct tl_oauth_app app = app_of(sign_in->provider, found);
     char nonce[TL_OAUTH_WORD_TEXT];
-    char more[TL_OAUTH_WORD_TEXT + 8u];
+    TL_TEXT(more, "nonce=%s", derive(nonce, sign_in, "nonce"));
 
-    TL_FORMAT(more, "nonce=%s", derive(nonce, sign_in, "nonce"));
     app.more = more;
     *link = status == TL_OK ? tl_oauth_link_of(&app, pending) : NULL;
     tl_json_free(pending);

@@ -43,9 +43,8 @@ static struct tl_json *look_up(struct domain_check *c, const char *prefix, const
 {
     struct tl_json *found = tl_json_array();
     struct tl_json *all;
-    char name[NAME_TEXT];
+    TL_TEXT(name, "%s%s", prefix, domain);
 
-    TL_FORMAT(name, "%s%s", prefix, domain);
     all = c->unanswered ? NULL : tl_dns_texts(c->settings->resolver, name);
     if (all == NULL) {
         report(c,
@@ -211,11 +210,10 @@ static bool is_key(const char *record)
 
 static bool has_key(struct domain_check *c, const char *selector, const char *domain)
 {
-    char prefix[SELECTOR_MAX + sizeof "._domainkey."];
     struct tl_json *found;
     bool has;
+    TL_TEXT(prefix, "%s._domainkey.", selector);
 
-    TL_FORMAT(prefix, "%s._domainkey.", selector);
     found = look_up(c, prefix, domain, is_key);
     has = tl_json_count(found) > 0;
     tl_json_free(found);

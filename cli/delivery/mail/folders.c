@@ -202,12 +202,11 @@ static void relabel(struct tl_mail_folder *folder, const char *label)
 static void take_if_inside(struct tl_mail_folder *folder, const struct tl_mail_folder *outer)
 {
     const size_t len = strlen(outer->name);
-    char label[LABEL_MAX + sizeof "a folder in "];
 
     if (folder->aside || outer->separator == '\0' || strncmp(folder->name, outer->name, len) != 0 ||
         folder->name[len] != outer->separator)
         return;
-    TL_FORMAT(label, "a folder in %s", outer->label);
+    TL_TEXT(label, "a folder in %s", outer->label);
     relabel(folder, label);
 }
 

@@ -14,10 +14,9 @@ enum tl_status tl_imap_init(struct tl_imap *imap, const struct tl_email_settings
 {
     const struct tl_bytes server = tl_server_of(settings->mailbox);
     const int len = (int)((const char *)server.ptr - settings->mailbox) + (int)server.len;
-    char url[512];
 
     *imap = (struct tl_imap){.answer = tl_buf(tl_mem_reserve(ANSWER_MAX), ANSWER_MAX)};
-    TL_FORMAT(url, "%.*s", len, settings->mailbox);
+    TL_TEXT(url, "%.*s", len, settings->mailbox);
     return tl_server_client(&imap->client, url, &settings->mailbox_access, settings->timeout_s,
                             why);
 }
@@ -121,11 +120,10 @@ enum tl_status tl_imap_open(struct tl_imap *imap, const char *folder, struct tl_
 enum tl_status tl_imap_search(struct tl_imap *imap, uint32_t first, uint32_t last, const char *keys,
                               struct tl_imap_uids *out, struct tl_why *why)
 {
-    char command[300];
     struct tl_bytes lines;
     enum tl_status status;
+    TL_TEXT(command, "UID SEARCH UID %u:%u %s", first, last, keys);
 
-    TL_FORMAT(command, "UID SEARCH UID %u:%u %s", first, last, keys);
     status = ask(imap, command, why);
     lines = tl_buf_bytes(&imap->answer);
     out->count = 0;

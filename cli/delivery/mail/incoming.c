@@ -46,9 +46,8 @@ static bool take_id(struct tl_bytes text, char out[TL_MESSAGE_ID_TEXT])
 /* The last <ID@our domain>, which in References is the latest. */
 static bool find_message_id(struct mail_reader *reading, struct tl_bytes text)
 {
-    char domain[260];
+    TL_TEXT(domain, "%s>", strchr(reading->settings->from, '@'));
 
-    TL_FORMAT(domain, "%s>", strchr(reading->settings->from, '@'));
     for (size_t i = text.len; i-- > 0;)
         if (text.ptr[i] == '<' && tl_mail_begins(tl_mail_after(text, i + 1u + ID_LEN), domain) &&
             take_id(tl_mail_after(text, i + 1u), reading->id))

@@ -48,10 +48,9 @@ static const struct tl_email_provider providers[] = {
 
 static const char *joined(struct tl_fields *fields, const char *a, const char *b, const char *c)
 {
-    char text[2u * TL_PATH_MAX];
     struct tl_json *kept;
+    TL_TEXT(text, "%s%s%s", a, b, c);
 
-    TL_FORMAT(text, "%s%s%s", a, b, c);
     kept = tl_json_str(text);
     tl_json_add(fields->kept, kept);
     return tl_json_chars(kept);
@@ -171,11 +170,9 @@ void tl_email_login_read(struct tl_email_settings *settings, struct tl_fields *f
 enum tl_status tl_email_login_begin(const struct tl_email_settings *settings, uint16_t port,
                                     struct tl_why *why)
 {
-    char uri[64];
-
     if (settings->provider == NULL)
         return tl_why_set(why, TL_ERR_USAGE,
                           "the settings need 'login: microsoft' or 'login: google' under 'email'");
-    TL_FORMAT(uri, "http://%s:%u/", settings->provider->redirect_host, port);
+    TL_TEXT(uri, "http://%s:%u/", settings->provider->redirect_host, port);
     return tl_oauth_begin(&settings->smtp_access.oauth, uri, why);
 }

@@ -45,14 +45,12 @@ void tl_maildir_deliver(const char *folder, const char *to, struct tl_bytes mess
                         struct tl_handoff *out)
 {
     const long long now = (long long)time(NULL);
-    char draft[TL_PATH_MAX + 80u];
-    char path[TL_PATH_MAX + 80u];
     char unique[2u * 12 + 1u];
     struct tl_why why;
 
     tl_random_hex(unique, 12);
-    TL_FORMAT(draft, "%s/tmp/%lld.R%s.tally", folder, now, unique);
-    TL_FORMAT(path, "%s/new/%lld.R%s.tally", folder, now, unique);
+    TL_TEXT(draft, "%s/tmp/%lld.R%s.tally", folder, now, unique);
+    TL_TEXT(path, "%s/new/%lld.R%s.tally", folder, now, unique);
     *out = (struct tl_handoff){.kind = TL_HANDOFF_TAKEN};
     if (tl_maildir_make(folder, &why) != TL_OK || write_draft(draft, to, message, &why) != TL_OK)
         out->kind = TL_HANDOFF_DOWN;

@@ -55,13 +55,12 @@ static struct tl_mail_failure failure_of_block(struct tl_bytes block)
 {
     const struct tl_bytes status = tl_mail_field(block, "Status");
     const struct tl_bytes diagnostic = tl_mail_field(block, "Diagnostic-Code");
-    char answer[ANSWER_MAX];
+    TL_TEXT(answer, "%.*s %.*s",
+            (int)(diagnostic.len < ANSWER_MAX / 2u ? diagnostic.len : ANSWER_MAX / 2u),
+            (const char *)diagnostic.ptr,
+            (int)(tl_mail_has_code(diagnostic) ? tl_mail_find(status, " ") : status.len),
+            (const char *)status.ptr);
 
-    TL_FORMAT(answer, "%.*s %.*s",
-              (int)(diagnostic.len < ANSWER_MAX / 2u ? diagnostic.len : ANSWER_MAX / 2u),
-              (const char *)diagnostic.ptr,
-              (int)(tl_mail_has_code(diagnostic) ? tl_mail_find(status, " ") : status.len),
-              (const char *)status.ptr);
     return tl_mail_bounce_failure_of(tl_bytes_str(answer));
 }
 

@@ -57,17 +57,16 @@ enum tl_status tl_mailbox_check(const struct tl_email_settings *settings, struct
     struct tl_mail_client *client = NULL;
     uint8_t answer[8192];
     struct tl_buf ignored = tl_buf(answer, sizeof answer);
-    char url[1024];
     enum tl_status status;
 
     if (folder != NULL)
         return tl_file_exists(folder)
                    ? TL_OK
                    : tl_why_set(why, TL_ERR_NOT_FOUND, "there is no folder '%s'", folder);
-    TL_FORMAT(url, "%s%s", settings->mailbox,
-              path[0] == '\0'   ? "/INBOX"
-              : path[1] == '\0' ? "INBOX"
-                                : "");
+    TL_TEXT(url, "%s%s", settings->mailbox,
+            path[0] == '\0'   ? "/INBOX"
+            : path[1] == '\0' ? "INBOX"
+                              : "");
     status = tl_server_client(&client, url, &settings->mailbox_access, settings->timeout_s, why);
     if (status == TL_OK)
         status = tl_imap_command(client, NULL, "CAPABILITY", &ignored, why);

@@ -116,7 +116,8 @@ static void check_value(struct checker *c, const char *key, enum form form,
 static void demand(struct checker *c, bool holds, const char *key, const char *fault)
 {
     if (!holds && c->status == TL_OK)
-        c->status = tl_why_set(c->why, TL_ERR_ENCODING, "'%.40s' of the page %s", key, fault);
+        c->status =
+            tl_why_set(c->why, TL_ERR_ENCODING, "'%s' of the page %s", TL_BRIEF(40, key), fault);
 }
 
 static void check_string(struct checker *c, const char *key, const struct tl_json *value)

@@ -77,10 +77,9 @@ static size_t whole_words(const char *text)
 static struct tl_json *by_number(const struct tl_json *facts)
 {
     const char *number = tl_json_get_str(facts, "customer");
-    char name[120];
+    TL_TEXT(name, "%s %s", tl_json_has_str(facts, "language", "es") ? "Cliente" : "Customer",
+            strlen(number) <= 40 ? number : "");
 
-    TL_FORMAT(name, "%s %s", tl_json_has_str(facts, "language", "es") ? "Cliente" : "Customer",
-              strlen(number) <= 40 ? number : "");
     return tl_json_str(name);
 }
 

@@ -36,10 +36,9 @@ const struct tl_shape *tl_vendor_shape(bool links)
 static void take(struct tl_json *row, const char *key, const struct tl_json *facts,
                  int64_t currency)
 {
-    char minor_key[48];
     int64_t minor;
+    TL_TEXT(minor_key, "%s_minor", key);
 
-    TL_FORMAT(minor_key, "%s_minor", key);
     if (tl_json_number(tl_json_get(facts, minor_key), &minor))
         tl_json_set_str(row, key, TL_MONEY(minor, currency, TL_MONEY_PLAIN));
     else if (tl_json_get(facts, key) != NULL)

@@ -20,9 +20,8 @@ struct result_query {
 static enum tl_status show(const struct result_query *asking, const char *what,
                            struct tl_inbound event, struct tl_why *why)
 {
-    char key[TL_MESSAGE_TRACKING + 16u];
+    TL_TEXT(key, "%s:%s", what, asking->sent->tracking);
 
-    TL_FORMAT(key, "%s:%s", what, asking->sent->tracking);
     event.key = key;
     event.way = asking->sent->way;
     event.tracking = asking->sent->tracking;

@@ -31,8 +31,8 @@ static enum tl_status choose_debts(struct tl_reply_analysis *h, const struct tl_
 
         if (debt == NULL)
             return tl_why_field(why, TL_ERR_NOT_FOUND, "invoices",
-                                "'%.80s' is not an open invoice of this customer",
-                                name != NULL ? name : "");
+                                "'%s' is not an open invoice of this customer",
+                                TL_BRIEF(80, name != NULL ? name : ""));
         tl_json_add(h->disputed, tl_json_keep(debt));
     }
     return TL_OK;
@@ -44,7 +44,8 @@ static enum tl_status choose_intents(const struct tl_reply_analysis *h, const ch
     *out = word != NULL ? tl_intents_of_words(word) : tl_suggested_intents(h->reply.ask.notes);
     if (word != NULL &&
         (*out & (TL_INTENTS_ACTING | tl_suggested_intents(h->reply.ask.notes))) == 0)
-        return tl_why_field(why, TL_ERR_USAGE, "intent", "no act follows from '%.40s'", word);
+        return tl_why_field(why, TL_ERR_USAGE, "intent", "no act follows from '%s'",
+                            TL_BRIEF(40, word));
     if (*out == 0)
         return tl_why_field(why, TL_ERR_NOT_FOUND, "intent",
                             "the assistant suggests nothing for this reply");

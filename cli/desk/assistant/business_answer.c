@@ -92,8 +92,8 @@ static enum tl_status put_in_outbox(struct tl_business_email *b, struct tl_store
     if (status == TL_OK && !tl_json_has_str(item.row, "state", "blocked"))
         status = store(b, &item, why);
     else if (status == TL_OK && is_awaited(b))
-        TL_BUSINESS_STUCK(b, "The answer cannot go out: %.300s.",
-                          tl_json_get_str(item.row, "waits"));
+        TL_BUSINESS_STUCK(b, "The answer cannot go out: %s.",
+                          TL_BRIEF(300, tl_json_get_str(item.row, "waits")));
     else if (status == TL_OK)
         b->h->closes = true;
     tl_outbox_item_free(&item);

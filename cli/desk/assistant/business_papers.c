@@ -12,7 +12,6 @@
 static void attach(struct tl_business_email *b, const char *name, struct tl_bytes take)
 {
     size_t bytes = take.len;
-    char file[100];
 
     for (size_t i = 0; i < tl_json_count(b->file_names); i++)
         bytes += b->file[i].len;
@@ -21,7 +20,7 @@ static void attach(struct tl_business_email *b, const char *name, struct tl_byte
         tl_mem_free((void *)take.ptr);
         return;
     }
-    TL_FORMAT(file, "%s.pdf", name[0] != '\0' && strlen(name) < 80 ? name : "invoice");
+    TL_TEXT(file, "%s.pdf", name[0] != '\0' && strlen(name) < 80 ? name : "invoice");
     for (char *at = file; (at = strpbrk(at, "/\\:*?\"<>|")) != NULL;)
         *at = '-';
     b->file[tl_json_count(b->file_names)] = take;
@@ -121,8 +120,8 @@ enum tl_status tl_business_papers(struct tl_business_email *b, struct tl_why *wh
     if (b->said.address[0] != '\0')
         b->to = b->said.address;
     if (!tl_business_is_contact(b, b->to)) {
-        TL_BUSINESS_STUCK(b, "Documents go only to the customer's contacts, and %.200s is not one.",
-                          b->to);
+        TL_BUSINESS_STUCK(b, "Documents go only to the customer's contacts, and %s is not one.",
+                          TL_BRIEF(200, b->to));
         return TL_OK;
     }
     for (size_t i = 0; i < tl_json_count(b->debts) && status == TL_OK; i++) {

@@ -49,10 +49,9 @@ struct delivery {
 
 static void drop(struct delivery *d, const char *cause)
 {
-    char text[TL_REASON_TEXT];
+    TL_TEXT(text, "%s: %s.", d->by_staff ? "No email told the customer of it" : "It was not sent",
+            cause);
 
-    TL_FORMAT(text, "%s: %.300s.",
-              d->by_staff ? "No email told the customer of it" : "It was not sent", cause);
     tl_json_set_str(d->facts, "delivery", text);
     d->course = DROPPED;
 }

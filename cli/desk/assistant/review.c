@@ -242,8 +242,9 @@ static enum tl_status choose(const struct review *r, const struct tl_json *names
 
         status = tl_journal_name(r->reader.records, name, full, &is_reply, why);
         if (status == TL_OK && tl_json_get(listed, full) == NULL)
-            status = tl_why_field(why, TL_ERR_NOT_FOUND, "replies",
-                                  "the reply '%.32s' has no act on a guess to review", name);
+            status =
+                tl_why_field(why, TL_ERR_NOT_FOUND, "replies",
+                             "the reply '%s' has no act on a guess to review", TL_BRIEF(32, name));
         if (status == TL_OK)
             tl_json_set_int(chosen, full, 1);
     }

@@ -70,11 +70,10 @@ struct tl_webhook_headers tl_webhook_sign(const struct tl_webhook_secret secret[
     static const char name[] = "webhook-signature:";
     struct tl_webhook_headers headers = {.id = ""};
     struct tl_buf list = tl_buf((uint8_t *)headers.signature, sizeof headers.signature - 1u);
-    char head[sizeof headers.id + sizeof headers.timestamp];
 
     TL_FORMAT(headers.id, "webhook-id: %s", id);
     TL_FORMAT(headers.timestamp, "webhook-timestamp: %" PRId64, time_s);
-    TL_FORMAT(head, "%s.%" PRId64 ".", id, time_s);
+    TL_TEXT(head, "%s.%" PRId64 ".", id, time_s);
     tl_buf_put(&list, name, strlen(name));
     for (size_t i = 0; i < 2 && secret[i].len > 0; i++)
         signature_add(&list, &secret[i], head, body);

@@ -160,11 +160,10 @@ static enum tl_status add_changes(const struct tl_guest_view *v, struct tl_guest
 static enum tl_status add_remittances(const struct tl_guest_view *v, struct tl_guest_file *file,
                                       const char *month)
 {
-    char party[TL_MEMBER_ID_MAX + 8u];
     struct tl_json *rows;
     enum tl_status status;
+    TL_TEXT(party, "%%\"%s\"%%", v->name.id);
 
-    TL_FORMAT(party, "%%\"%s\"%%", v->name.id);
     rows = tl_db_json_rows(v->book->db,
                            "SELECT leaf, body FROM leaf WHERE case_id IS NULL AND void = 0 AND type"
                            " IN ('REMITTANCE', 'REMITTANCE_RECEIVED', 'INVOICE_PAID') AND (author"
@@ -205,9 +204,8 @@ static enum tl_status add_month(const struct tl_guest_view *v, struct tl_guest_f
     for (size_t i = 0; status == TL_OK && i < tl_json_count(lines); i++) {
         const struct tl_json *line = tl_json_at(lines, i);
         const int64_t entry = tl_json_get_int(line, "leaf");
-        char key[64];
+        TL_TEXT(key, "%s %lld", tl_json_get_str(line, "case"), (long long)entry);
 
-        TL_FORMAT(key, "%s %lld", tl_json_get_str(line, "case"), (long long)entry);
         tl_guest_file_row(file, "line", line);
         if (proves && tl_json_get(proven, key) == NULL)
             status = add_records(v, file, tl_json_get_str(line, "case"), (uint64_t)entry);
@@ -247,11 +245,10 @@ static enum tl_status add_everything(const struct tl_guest_view *v, struct tl_gu
 static enum tl_status add_grant(const struct tl_guest_view *v, struct tl_guest_file *file)
 {
     char key[2u * sizeof v->ws->key.pub.b + 1u];
-    char pattern[sizeof key + 2u];
     int64_t leaf;
 
     tl_hex(key, tl_bytes(v->ws->key.pub.b, sizeof v->ws->key.pub.b));
-    TL_FORMAT(pattern, "%%%s%%", key);
+    TL_TEXT(pattern, "%%%s%%", key);
     leaf = tl_db_number(
         v->book->db, "SELECT leaf FROM leaf WHERE type = 'KEY_GRANT' AND body LIKE ? ORDER BY leaf",
         TL_VALUES(pattern), -1);

@@ -47,18 +47,17 @@ static void add_problem(const struct offer *o, const struct tl_act_debt *debt,
 /* A failure can have left accounts that are offered already, so both steps select by the state. */
 static void load(struct tl_action_session *a, struct offer *o, bool accepts)
 {
-    char condition[400];
     char hex[TL_ACT_HEX];
+    TL_TEXT(condition,
+            "c.case_id IN (SELECT d.case_id FROM case_now d WHERE d.owner = '%s' AND"
+            " substr(d.owner, 1, 6) = 'guest_' AND d.placement = '%s' AND d.ended = 0 AND"
+            " d.undone = 0 AND %s ORDER BY d.case_id LIMIT " ACCOUNTS_AT_ONCE ")",
+            o->v->name.id, accepts ? "offered" : "none",
+            o->account != NULL ? "d.case_id = ?"
+            : accepts          ? "d.case_id > ?"
+                               : "d.case_id > ? AND NOT EXISTS (SELECT 1 FROM placement p "
+                                 "WHERE p.case_id = d.case_id)");
 
-    TL_FORMAT(condition,
-              "c.case_id IN (SELECT d.case_id FROM case_now d WHERE d.owner = '%s' AND"
-              " substr(d.owner, 1, 6) = 'guest_' AND d.placement = '%s' AND d.ended = 0 AND"
-              " d.undone = 0 AND %s ORDER BY d.case_id LIMIT " ACCOUNTS_AT_ONCE ")",
-              o->v->name.id, accepts ? "offered" : "none",
-              o->account != NULL ? "d.case_id = ?"
-              : accepts          ? "d.case_id > ?"
-                                 : "d.case_id > ? AND NOT EXISTS (SELECT 1 FROM placement p "
-                                   "WHERE p.case_id = d.case_id)");
     tl_act_load(a, condition, o->account != NULL ? o->account : o->after);
     o->more = o->account == NULL && a->debts > 0;
     for (size_t i = 0; i < a->debts; i++)

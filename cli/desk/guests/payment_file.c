@@ -179,8 +179,8 @@ static enum tl_status kind_read(struct money *m, const char *text, struct tl_why
                                "void|correction"))
         m->reversal = true;
     else if (text[0] != '\0' && !tl_name_only_words(word, "payment|pmt|paid|pay"))
-        return tl_why_set(why, TL_ERR_USAGE, "the type '%.40s' is neither payment nor reversal",
-                          text);
+        return tl_why_set(why, TL_ERR_USAGE, "the type '%s' is neither payment nor reversal",
+                          TL_BRIEF(40, text));
     return TL_OK;
 }
 
@@ -211,8 +211,8 @@ static enum tl_status amount_read(struct money *m, const struct row *row, uint16
     style.exponent = currency->decimals;
     if (tl_decimal_parse(text, &style, &m->minor) != TL_OK || m->minor == 0 ||
         m->minor > TL_AMOUNT_MAX || m->minor < -TL_AMOUNT_MAX)
-        return tl_why_set(why, TL_ERR_USAGE, "'%.40s' is not an amount like 1,500.00",
-                          row->cell[AMOUNT]);
+        return tl_why_set(why, TL_ERR_USAGE, "'%s' is not an amount like 1,500.00",
+                          TL_BRIEF(40, row->cell[AMOUNT]));
     m->reversal = m->reversal || m->minor < 0;
     m->minor = m->minor < 0 ? -m->minor : m->minor;
     return TL_OK;
@@ -223,7 +223,6 @@ static enum tl_status money_read(struct payment_file_reader *r, const struct row
 {
     struct tl_result_when when = {.date = TL_DATE_NONE};
     struct tl_why *why = r->u.v.why;
-    char key[TL_WHY_MAX];
     enum tl_status status = kind_read(m, row->cell[KIND], why);
 
     if (status == TL_OK)
@@ -238,8 +237,8 @@ static enum tl_status money_read(struct payment_file_reader *r, const struct row
     m->on = when.date;
     m->method = method_of(row->cell[METHOD]);
     m->ref = row->cell[REFERENCE][0] != '\0' ? row->cell[REFERENCE] : NULL;
-    TL_FORMAT(key, "%s %" PRId64 " %d %d %.100s", account->id, m->minor, (int)m->on, m->reversal,
-              row->cell[REFERENCE]);
+    TL_TEXT(key, "%s %" PRId64 " %d %d %.100s", account->id, m->minor, (int)m->on, m->reversal,
+            row->cell[REFERENCE]);
     m->nth = tl_json_get_int(r->seen, key) + 1;
     tl_json_set_int(r->seen, key, m->nth);
     return TL_OK;
@@ -336,10 +335,9 @@ static void add_to_total(struct payment_file_reader *r, uint16_t currency, const
 static bool reverses_own_row(struct payment_file_reader *r, const struct tl_guest_account *account,
                              const struct money *m, bool known)
 {
-    char key[80];
     int64_t waiting;
+    TL_TEXT(key, "%s %" PRId64, account->id, m->minor);
 
-    TL_FORMAT(key, "%s %" PRId64, account->id, m->minor);
     waiting = tl_json_get_int(r->seen, key);
     if (!r->u.preview || known || (m->reversal && waiting == 0))
         return false;
@@ -351,11 +349,10 @@ static void warn_of_excess(struct payment_file_reader *r, const struct row *row,
                            const struct tl_guest_account *account, const struct money *m)
 {
     char excess[TL_WHY_MAX];
-    char text[TL_WHY_MAX + 32u];
 
     if (m->reversal || !tl_guest_payment_exceeds(&r->u.v, account, m->minor, excess))
         return;
-    TL_FORMAT(text, "line %zu: %s", row->line, excess);
+    TL_TEXT(text, "line %zu: %s", row->line, excess);
     tl_guest_warn(r->u.warnings, text);
 }
 

@@ -127,12 +127,11 @@ static void hold(const struct placement *p, struct tl_people *held, const struct
     const int64_t owed = tl_json_get_int(p->owed, number);
     const char *said = tl_json_get_str(p->said, number);
     char figure[64] = "nothing owed";
-    char text[160];
 
     if (owed > 0)
         TL_FORMAT(figure, "lower balance %lld.%02lld", (long long)(owed / 10000),
                   (long long)(owed / 100 % 100));
-    TL_FORMAT(text, "%s%s%s", figure, said[0] != '\0' ? "; " : "", said);
+    TL_TEXT(text, "%s%s%s", figure, said[0] != '\0' ? "; " : "", said);
     tl_people_add(held, id,
                   &(struct tl_vault_text){tl_bytes_str(tl_intake_field_name(TL_INTAKE_STATUS)),
                                           tl_bytes_str(text)});
@@ -305,10 +304,9 @@ static void set_totals(struct placement *p, const struct tl_json *result)
         tl_json_share(p->u.head, sum, "currency");
     }
     TL_EACH_ITEM (kind, skipped) {
-        char text[TL_WHY_MAX];
+        TL_TEXT(text, "%s; rows like this one: %lld", tl_json_get_str(kind, "reason"),
+                (long long)tl_json_get_int(kind, "count"));
 
-        TL_FORMAT(text, "%s; rows like this one: %lld", tl_json_get_str(kind, "reason"),
-                  (long long)tl_json_get_int(kind, "count"));
         add_problem(p, (size_t)tl_json_get_int(kind, "first_line"), "", text);
     }
 }

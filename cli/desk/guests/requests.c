@@ -320,9 +320,8 @@ static enum tl_status record(const struct tl_guest_view *v, const struct tl_json
     const struct tl_named_value attorney = {
         tl_forwarding_to(v->ws, firm).counsel.len != 0 ? "counsel" : "firm", firm};
     const char *account = tl_json_get_str(row, "case");
-    char ref[32];
+    TL_TEXT(ref, "request-%s", tl_json_get_str(row, "request"));
 
-    TL_FORMAT(ref, "request-%s", tl_json_get_str(row, "request"));
     if (tl_json_has_str(row, "kind", "suit"))
         return tl_post(v->ws,
                        &(struct tl_post_request){.type = forwards ? "FORWARDED" : "LEGAL_RELEASE",

@@ -30,11 +30,8 @@ static enum tl_status post(const struct tl_guest_view *v, const char *case_id,
 enum tl_status tl_peer_request_post(const struct tl_guest_view *v,
                                     const struct tl_guest_request *request)
 {
-    char act[32];
-    char note[128];
-
-    TL_FORMAT(act, ASKS "%s", request->kind);
-    TL_FORMAT(note, "%s|%s|%s|%s", request->id, request->until_on, request->venue, request->firm);
+    TL_TEXT(act, ASKS "%s", request->kind);
+    TL_TEXT(note, "%s|%s|%s|%s", request->id, request->until_on, request->venue, request->firm);
     return post(
         v, request->case_id,
         &(struct tl_body_record){tl_bytes_str(act), request->amount_minor, tl_bytes_str(note)});
@@ -79,9 +76,8 @@ static void take(const struct tl_guest_view *v, struct tl_json *rows, struct tl_
     struct tl_json *body = tl_json_parse(tl_bytes_str(tl_json_get_str(entry, "body")), NULL, 0);
     const char *act = tl_json_get_str(body, "act");
     const char *author = tl_json_get_str(entry, "asker");
-    char key[200];
+    TL_TEXT(key, "%s %.10s", tl_json_get_str(entry, "case"), tl_json_get_str(body, "note"));
 
-    TL_FORMAT(key, "%s %.10s", tl_json_get_str(entry, "case"), tl_json_get_str(body, "note"));
     if (strncmp(act, ANSWERS, strlen(ANSWERS)) == 0 && tl_json_has_str(entry, "owner", author)) {
         struct tl_json *answer = TL_OBJECT(TL_INT("approved", strcmp(act, ANSWERS "approved") == 0),
                                            TL_STR("answered_on", tl_json_get_str(entry, "date")));

@@ -169,9 +169,8 @@ static void take_person(void *host, size_t index, const struct tl_answer *answer
         tl_record_decode(&tl_personal_record, &person, answer->body) != TL_OK)
         return;
     while (tl_list_next(&person.fields, &tl_personal_field_record, &field)) {
-        char key[TL_VAULT_NAME_MAX + 16u];
+        TL_TEXT(key, "%s%.*s", d->prefix, (int)field.name.len, (const char *)field.name.ptr);
 
-        TL_FORMAT(key, "%s%.*s", d->prefix, (int)field.name.len, (const char *)field.name.ptr);
         if (field.value.len > 0 && !tl_bytes_eq(field.value, tl_bytes_str(d->owner)) &&
             tl_guest_is_among(key + strlen(d->prefix), d->fields))
             tl_json_set(d->row[index], key, tl_json_text(field.value));

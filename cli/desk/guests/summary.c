@@ -177,13 +177,12 @@ static enum tl_status add_gaps(const struct tl_guest_view *v, struct tl_json *ne
 
     TL_EACH_ITEM (gap, gaps) {
         const long long debts = tl_json_get_int(gap, "debts");
-        char text[TL_WHY_MAX];
+        TL_TEXT(text, "%lld %s for an answer (%s): %s.", debts,
+                debts == 1 ? "account waits" : "accounts wait",
+                TL_MONEY(tl_json_get_int(gap, "owed_minor"), tl_json_get_int(gap, "currency"),
+                         TL_MONEY_FULL),
+                tl_json_get_str(gap, "text"));
 
-        TL_FORMAT(text, "%lld %s for an answer (%s): %s.", debts,
-                  debts == 1 ? "account waits" : "accounts wait",
-                  TL_MONEY(tl_json_get_int(gap, "owed_minor"), tl_json_get_int(gap, "currency"),
-                           TL_MONEY_FULL),
-                  tl_json_get_str(gap, "text"));
         add_need(needs, "facts", text, gap);
     }
     tl_json_free(gaps);
@@ -199,12 +198,11 @@ static enum tl_status add_restore(const struct tl_guest_view *v, struct tl_json 
     const struct tl_restore_point point =
         status == TL_OK ? tl_restores_after(records, since_s) : (struct tl_restore_point){0};
     char period[TL_RESTORE_PERIOD_TEXT];
-    char text[TL_WHY_MAX];
+    TL_TEXT(text,
+            "Your host restored a backup. Accounts, payments and answers that you sent %s may "
+            "be lost: check them, and send what is missing again.",
+            tl_restores_period(period, point));
 
-    TL_FORMAT(text,
-              "Your host restored a backup. Accounts, payments and answers that you sent %s may "
-              "be lost: check them, and send what is missing again.",
-              tl_restores_period(period, point));
     if (point.time_s > since_s)
         add_need(needs, "restored", text, NULL);
     return status;

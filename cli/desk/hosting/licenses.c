@@ -30,9 +30,8 @@ struct license_lister {
 static void add_row(const struct license_lister *l, const char *area, const struct tl_json *body)
 {
     struct tl_json *row = tl_json_object();
-    char item[ITEM_TEXT];
+    TL_TEXT(item, "%s/%s", l->guest.id, area);
 
-    TL_FORMAT(item, "%s/%s", l->guest.id, area);
     tl_json_set_str(row, "state", area);
     if (tl_json_get(tl_json_get(l->numbers, item), "number") != NULL)
         tl_json_set_str(row, "number", tl_json_get_str(tl_json_get(l->numbers, item), "number"));
@@ -103,7 +102,6 @@ static enum tl_status set(struct tl_workspace *ws, const struct tl_arguments *in
                                    .until_on = until.given ? until.days : TL_DATE_NONE};
     struct tl_party_name guest;
     char area[TL_AREA_TEXT];
-    char item[ITEM_TEXT];
     enum tl_status status = tl_area_typed(area, tl_in_text(in, "state"), why);
 
     if (status != TL_OK)
@@ -118,7 +116,7 @@ static enum tl_status set(struct tl_workspace *ws, const struct tl_arguments *in
     tl_guest_name(tl_workspace_guest(ws), &guest);
     body.member = tl_bytes_str(guest.id);
     body.area = tl_bytes_str(area);
-    TL_FORMAT(item, "%s/%s", guest.id, area);
+    TL_TEXT(item, "%s/%s", guest.id, area);
     status = tl_hosted_post(ws, TL_ENTRY_LICENCE, &body, why);
     if (status == TL_OK && tl_in(in, "number") != NULL)
         status = keep_number(ws, item, tl_in_text(in, "number"), why);

@@ -213,8 +213,8 @@ static enum tl_status show(struct tl_workspace *ws, const char *name, struct tl_
     enum tl_status status = catalog_read(&catalog, ws, why);
 
     if (status == TL_OK && (v = version_named(&catalog, name)) == NULL)
-        status =
-            tl_why_field(why, TL_ERR_NOT_FOUND, "policy", "the ledger has no policy '%.80s'", name);
+        status = tl_why_field(why, TL_ERR_NOT_FOUND, "policy", "the ledger has no policy '%s'",
+                              TL_BRIEF(80, name));
     if (v != NULL && (status = tl_workspace_book(ws, &book, why)) == TL_OK) {
         struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
 

@@ -211,10 +211,10 @@ static const char *const selections[SELECTIONS] = {
 struct tl_json *tl_ledger_record_counts(struct tl_casebook *book)
 {
     struct tl_json *counts = tl_json_object();
-    char sql[1024];
+    TL_EMPTY_TEXT(sql);
 
     for (size_t i = 0; i < SELECTIONS; i++) {
-        TL_FORMAT(sql, "SELECT count(*)" FROM_LEAVES " AND %s", selections[i]);
+        tl_text_set(&sql, "SELECT count(*)" FROM_LEAVES " AND %s", selections[i]);
         if (i != BACKDATED)
             tl_json_set_int(counts, selection_words[i], tl_db_number(book->db, sql, NULL, 0, 0));
     }
@@ -256,7 +256,8 @@ static enum tl_status filters_read(struct record_lister *l, const struct tl_argu
     }
     if (member != NULL) {
         if (!tl_party_named(l->ws, tl_bytes_str(member), &l->member))
-            return tl_why_field(why, TL_ERR_USAGE, "member", "unknown member '%.64s'", member);
+            return tl_why_field(why, TL_ERR_USAGE, "member", "unknown member '%s'",
+                                TL_BRIEF(64, member));
         require(l, MEMBER " = ?", tl_cell_text(l->member.id));
     }
     if (tl_type_typed(tl_in_text(in, "type"), &type, why) != TL_OK)

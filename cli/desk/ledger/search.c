@@ -106,10 +106,10 @@ static enum tl_status find_block(struct ledger_search *s, struct tl_why *why)
 static void find_members(struct ledger_search *s)
 {
     struct tl_member member;
-    char id[TL_MEMBER_ID_MAX + 1u];
+    TL_EMPTY_TEXT(id);
 
     for (uint32_t i = 0; tl_genesis_member(tl_names(s->ws->client), i, &member); i++) {
-        TL_FORMAT(id, "%.*s", (int)member.id.len, (const char *)member.id.ptr);
+        tl_text_set(&id, "%.*s", (int)member.id.len, (const char *)member.id.ptr);
         if (strcmp(id, s->lower) == 0)
             add(s, "member", id, "Member %s", id);
     }

@@ -108,7 +108,8 @@ static void check_known(struct operation_check *c, const char *key)
         return;
     for (const struct tl_param *p = c->param; p->name != NULL; p++)
         TL_FORMAT_INTO(known + strlen(known), sizeof known - strlen(known), " %s", p->name);
-    c->status = tl_why_field(c->why, TL_ERR_USAGE, c->top, "\"%.40s\" is not known here; %s%s", key,
+    c->status = tl_why_field(c->why, TL_ERR_USAGE, c->top, "\"%s\" is not known here; %s%s",
+                             TL_BRIEF(40, key),
                              known[0] != '\0' ? "use:" : "there are no parameters", known);
 }
 
@@ -228,10 +229,9 @@ enum tl_status tl_operation_check(const struct tl_arguments *in, struct tl_why *
 void tl_operation_relabel(struct tl_why *why, const char *label)
 {
     const struct tl_why old = *why;
-    char quoted[80];
     const char *at;
+    TL_TEXT(quoted, "\"%s\"", old.field != NULL ? old.field : "");
 
-    TL_FORMAT(quoted, "\"%s\"", old.field != NULL ? old.field : "");
     at = strstr(old.text, quoted);
     if (at != NULL)
         (void)tl_why_field(why, TL_ERR_USAGE, old.field, "%.*s%s%s", (int)(at - old.text), old.text,

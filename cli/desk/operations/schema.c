@@ -154,9 +154,8 @@ static struct tl_json *described(const struct tl_column *column)
                        : column->kind == TL_COLUMN_RATE     ? ", in basis points"
                        : column->kind == TL_COLUMN_CURRENCY ? ", as its ISO 4217 code or number"
                                                             : "";
-    char text[160];
 
-    TL_FORMAT(text, "%s%s", title + strspn(title, " "), unit);
+    TL_TEXT(text, "%s%s", title + strspn(title, " "), unit);
     return with(column_schema(column), "description", tl_json_str(text));
 }
 

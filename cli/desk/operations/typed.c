@@ -11,7 +11,8 @@ static enum tl_status read_day(const char *text, struct tl_json **out, struct tl
 
     if (tl_result_when_add(&when, tl_bytes_str(text), TL_RESULTS_ORDER_UNKNOWN, &cause) != TL_OK ||
         when.timed || when.date == TL_DATE_NONE)
-        return tl_why_set(why, TL_ERR_USAGE, "'%.40s' %s; write it like 2026-03-31", text,
+        return tl_why_set(why, TL_ERR_USAGE, "'%s' %s; write it like 2026-03-31",
+                          TL_BRIEF(40, text),
                           tl_result_has_two_dates(&cause) ? "can be read as two different dates"
                                                           : "is not a date");
     *out = tl_json_str(TL_DATE(when.date));

@@ -33,10 +33,9 @@ static bool request(struct tl_incoming_call *c, struct tl_debtor_request asked)
 static void receive(struct tl_incoming_call *c, enum tl_inbound_kind kind, const char *name,
                     const char *number, const char *text)
 {
-    char key[TL_PHONE_REF + TL_PHONE_TEXT + 1u];
     char ref[TL_PHONE_REF];
+    TL_TEXT(key, "%s %s", tl_phone_ref(ref, c, name), number);
 
-    TL_FORMAT(key, "%s %s", tl_phone_ref(ref, c, name), number);
     c->status = tl_message_receive(
         c->ws,
         &(struct tl_inbound){

@@ -244,11 +244,9 @@ static struct tl_json *jobs_sum(const struct counter *c)
     struct tl_json *sums = tl_json_object();
 
     for (const struct entry *job = c->entry; job < c->entry + c->owing; job++) {
-        char key[48];
-
         if (job->parent.text[0] == '\0')
             continue;
-        TL_FORMAT(key, "%s%u", job->parent.text, job->line.currency);
+        TL_TEXT(key, "%s%u", job->parent.text, job->line.currency);
         tl_json_set(
             sums, key,
             TL_OBJECT(TL_INT("net_minor",

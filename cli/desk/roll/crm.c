@@ -193,9 +193,8 @@ static struct tl_json *fields_of(const struct crm_follower *f, const char *id, c
 {
     const struct tl_currency *currency =
         tl_currency_numbered(sum->currency != 0 ? (uint32_t)sum->currency : TL_USD);
-    char link[400];
 
-    TL_FORMAT(link, "%.300s/customers/%.32s", f->round->pages, customer);
+    TL_TEXT(link, "%s/customers/%.32s", f->round->pages, customer);
     return TL_OBJECT(
         TL_STR("id", id), TL_STR("currency", sum->currency != 0 ? currency->code : ""),
         TL_STR("balance", TL_MONEY(sum->net_minor, currency->number, TL_MONEY_PLAIN)),

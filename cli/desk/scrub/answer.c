@@ -51,7 +51,6 @@ static void tell(struct answer_scrub *s, const struct tl_act_debt *debt,
                  const struct tl_scrub_finding *f, const char *outcome, const char *more)
 {
     struct tl_json *line = TL_OBJECT(TL_INT("line", tl_json_get_int(s->row, "line")));
-    char detail[sizeof f->says + TL_WHY_MAX + 8u];
 
     if (debt != NULL) {
         tl_json_set_str(line, "number", debt->number);
@@ -60,8 +59,8 @@ static void tell(struct answer_scrub *s, const struct tl_act_debt *debt,
     if (f != NULL)
         tl_json_set_str(line, "finding", tl_scrub_kind_words[f->kind]);
     tl_json_set_str(line, "outcome", outcome);
-    TL_FORMAT(detail, "%s%s%s%s", f != NULL ? f->says : "", f != NULL ? "." : "",
-              f != NULL && more != NULL ? " " : "", more != NULL ? more : "");
+    TL_TEXT(detail, "%s%s%s%s", f != NULL ? f->says : "", f != NULL ? "." : "",
+            f != NULL && more != NULL ? " " : "", more != NULL ? more : "");
     tl_json_set_str(line, "detail", detail);
     tl_json_add(s->lines, line);
 }
@@ -114,7 +113,7 @@ static void take_debtor(struct answer_scrub *s, struct tl_action_session *a, uin
     struct tl_scrub_debtor ours;
     const struct tl_scrub_match m = {a, s->row, &a->debt[0], debtor, &ours};
     const char *mismatch = NULL;
-    char reason[100];
+    TL_EMPTY_TEXT(reason);
 
     a->status = tl_scrub_debtor_read(&ours, s->ws, m.debt, debtor, s->request->purpose, s->why);
     if (a->status == TL_OK && debtor >= ours.debtors) {
@@ -122,7 +121,7 @@ static void take_debtor(struct answer_scrub *s, struct tl_action_session *a, uin
     } else if (a->status == TL_OK) {
         mismatch = tl_scrub_mismatch(&ours, s->row);
         if (mismatch != NULL) {
-            TL_FORMAT(reason, "The row has another %s than the account.", mismatch);
+            tl_text_set(&reason, "The row has another %s than the account.", mismatch);
             count(s, "faults");
             tell(s, m.debt, NULL, "mismatch", reason);
         }
@@ -138,17 +137,16 @@ static enum tl_status take_account(struct answer_scrub *s, const char *reference
 {
     const struct tl_target none = {.name = NULL};
     struct tl_action_session a;
-    char reason[160];
     uint8_t debtor;
 
     tl_act_open(&a, s->ws, &none, s->why);
     tl_scrub_find(&a, reference, account, &debtor);
     if (a.status != TL_OK)
         return tl_act_free(&a);
-    TL_FORMAT(reason,
-              a.debts == 0 ? "You have no account '%.64s'."
-                           : "Several accounts are called '%.64s'. Use the list's reference.",
-              reference[0] != '\0' ? reference : account);
+    TL_TEXT(reason,
+            a.debts == 0 ? "You have no account '%.64s'."
+                         : "Several accounts are called '%.64s'. Use the list's reference.",
+            reference[0] != '\0' ? reference : account);
     if (a.debts != 1)
         pass_over(s, NULL, "unknown", reason);
     else if (!tl_scrub_is_held(&a, &a.debt[0]))

@@ -36,7 +36,7 @@ void tl_scrub_find(struct tl_action_session *a, const char *reference, const cha
                    uint8_t *debtor)
 {
     char word[TL_SCRUB_WORD];
-    char condition[160];
+    TL_EMPTY_TEXT(condition);
     const size_t len =
         strlen(tl_scrub_word(word, tl_bytes_str(reference[0] != '\0' ? reference : account)));
 
@@ -48,7 +48,7 @@ void tl_scrub_find(struct tl_action_session *a, const char *reference, const cha
         (unsigned)(word[len - 1u] - '0') < TL_DEBTORS_MAX) {
         *debtor = (uint8_t)(word[len - 1u] - '0');
         word[len - 1u] = '\0';
-        TL_FORMAT(condition, "c.case_id >= ? AND c.case_id < '%sg'", word + 1);
+        tl_text_set(&condition, "c.case_id >= ? AND c.case_id < '%sg'", word + 1);
         tl_act_load(a, condition, word + 1);
     } else {
         load_numbered(a, account[0] != '\0' ? account : reference);

@@ -93,12 +93,11 @@ static void store(const struct tl_scrub_match *m, const struct tl_scrub_finding 
                   const char *part, const char *question)
 {
     char key[sizeof f->says + 40u];
-    char note[sizeof f->says + TL_WHY_MAX + 160u];
     struct tl_ask ask = ask_of(m, f, key, sizeof key - 20u);
 
     TL_FORMAT_INTO(key + strlen(key), 20, "%s", part);
-    TL_FORMAT(note, "%s%s. %s", m->debtor != 0 ? "Joint debtor: " : "", f->says,
-              question != NULL ? question : "Recorded.");
+    TL_TEXT(note, "%s%s. %s", m->debtor != 0 ? "Joint debtor: " : "", f->says,
+            question != NULL ? question : "Recorded.");
     ask.note = note;
     if (m->a->status == TL_OK)
         m->a->status = tl_ask_store_finding(m->a->ws, &ask, question != NULL, m->a->why);
@@ -165,7 +164,7 @@ static bool is_refusal(enum tl_status status)
 bool tl_scrub_record(const struct tl_scrub_match *m, const struct tl_scrub_finding *f,
                      struct tl_why *refusal)
 {
-    char question[TL_WHY_MAX + 80u];
+    TL_EMPTY_TEXT(question);
     struct tl_sink *sink;
     enum tl_status status;
 
@@ -179,7 +178,7 @@ bool tl_scrub_record(const struct tl_scrub_match *m, const struct tl_scrub_findi
     if (status == TL_OK) {
         store(m, f, "", NULL);
     } else if (is_refusal(status)) {
-        TL_FORMAT(question, "Record it on the case. It was refused: %s.", refusal->text);
+        tl_text_set(&question, "Record it on the case. It was refused: %s.", refusal->text);
         store(m, f, " refused", question);
     } else {
         tl_act_fail(m->a, status, NULL, "%s", refusal->text);

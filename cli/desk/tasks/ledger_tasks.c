@@ -263,10 +263,9 @@ static void add_bounced(struct tl_tasks *t, const struct tl_json *found)
     const struct tl_json *rows = tl_json_get(found, "bounced");
 
     TL_EACH_ITEM (row, rows) {
-        char page[96];
+        TL_TEXT(page, "/customers/%s/contact?contact=%" PRId64, tl_json_get_str(row, "record"),
+                tl_json_get_int(row, "contact"));
 
-        TL_FORMAT(page, "/customers/%s/contact?contact=%" PRId64, tl_json_get_str(row, "record"),
-                  tl_json_get_int(row, "contact"));
         tl_task_add(t,
                     &(struct tl_task){"bounced", page, "Enter address", COLLECTS,
                                       "An email bounced, so that address gets no more.",
@@ -348,10 +347,9 @@ static void add_limits(struct tl_tasks *t, const struct tl_json *roll)
         struct tl_customer_record record;
         struct tl_customer_id id;
         int64_t limit_minor;
-        char page[64];
 
         TL_COPY(id.text, tl_json_get_str(row, "id"));
-        TL_FORMAT(page, "/customers/%s/credit", id.text);
+        TL_TEXT(page, "/customers/%s/credit", id.text);
         tl_customer_record_get(t->records, &id, &record);
         limit_minor = tl_json_get_int(record.about, "credit_limit_minor");
         if (limit_minor > 0 && limit_minor < tl_json_get_int(row, "net_minor") &&

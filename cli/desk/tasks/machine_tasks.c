@@ -172,13 +172,13 @@ static void add_topic(struct tl_tasks *t, const struct tl_json *row)
 {
     const char *topic = tl_json_get_str(row, "topic");
     struct tl_task task = {topic, "/sending", "Open", .can = COLLECTS};
-    char batch[128];
+    TL_EMPTY_TEXT(batch);
 
     for (size_t i = 0; i < TL_COUNT(topics); i++)
         if (strcmp(topics[i].what, topic) == 0)
             task = topics[i];
     if (tl_json_get(row, "batch") != NULL) {
-        TL_FORMAT(batch, "/sending/letters/%s", tl_json_get_str(row, "batch"));
+        tl_text_set(&batch, "/sending/letters/%s", tl_json_get_str(row, "batch"));
         task.page = batch;
     }
     task.mark = tl_json_get_int(row, "count");

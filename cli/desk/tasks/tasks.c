@@ -60,12 +60,11 @@ const struct tl_shape tl_tasks_shape = {
 static struct tl_json *public_row(const struct tl_json *task)
 {
     struct tl_json *row = tl_json_object();
-    char text[2100];
 
     for (const struct tl_column *column = columns; column->key != NULL; column++)
         tl_json_set(row, column->key, tl_json_keep(tl_json_get(task, column->key)));
-    TL_FORMAT(text, "%s%s", tl_json_get(task, "case") != NULL ? "a customer " : "",
-              tl_json_get_str(task, "text"));
+    TL_TEXT(text, "%s%s", tl_json_get(task, "case") != NULL ? "a customer " : "",
+            tl_json_get_str(task, "text"));
     tl_json_set_str(row, "text", text);
     return row;
 }

@@ -41,10 +41,9 @@ static void write_row(FILE *to, const struct tl_section *section, const struct t
 static void write_person(FILE *to, const struct tl_json *rows)
 {
     TL_EACH_ITEM (row, rows) {
-        char title[120];
+        TL_TEXT(title, "%s%s", tl_json_get_str(row, "field"),
+                tl_json_get_bool(row, "earlier") ? " (replaced)" : "");
 
-        TL_FORMAT(title, "%s%s", tl_json_get_str(row, "field"),
-                  tl_json_get_bool(row, "earlier") ? " (replaced)" : "");
         write_value(to, title, tl_json_get_str(row, "value"));
     }
     (void)fputc('\n', to);

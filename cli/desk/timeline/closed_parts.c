@@ -28,12 +28,11 @@ struct tl_json *tl_closed_records(const struct tl_timeline *t, const char *type,
 {
     struct tl_json *all = tl_json_array();
     struct tl_json *rows;
-    char sql[900];
+    TL_TEXT(sql,
+            "SELECT l.leaf, l.date, l.body FROM leaf l WHERE l.case_id = ? AND l.type = ?"
+            " AND l.void = 0 AND %s ORDER BY l.leaf",
+            which);
 
-    TL_FORMAT(sql,
-              "SELECT l.leaf, l.date, l.body FROM leaf l WHERE l.case_id = ? AND l.type = ?"
-              " AND l.void = 0 AND %s ORDER BY l.leaf",
-              which);
     rows = tl_db_json_rows(t->book->db, sql, TL_VALUES(t->hex, type));
     TL_EACH_ITEM (item, rows) {
         struct tl_json *row = tl_json_keep(item);

@@ -185,7 +185,7 @@ void tl_line_fill(struct tl_line *line, const char *pattern, const struct tl_jso
     bool whole = true;
 
     for (const char *at = pattern; at != NULL && *at != '\0'; at++) {
-        char key[40];
+        TL_EMPTY_TEXT(key);
 
         if (*at == '[') {
             part = strlen(line->text);
@@ -193,7 +193,7 @@ void tl_line_fill(struct tl_line *line, const char *pattern, const struct tl_jso
         } else if (*at == ']' && !whole) {
             line->text[part] = '\0';
         } else if (*at == '{') {
-            TL_FORMAT(key, "%.*s", (int)strcspn(at + 1, "}"), at + 1);
+            tl_text_set(&key, "%.*s", (int)strcspn(at + 1, "}"), at + 1);
             whole = add_value(line, key, tl_json_get(values, key)) && whole;
             at += strlen(key) + 1u;
         } else if (*at != ']') {

@@ -87,11 +87,10 @@ static const char *message_of(const struct story *s, const struct tl_json *event
     const char *ref = tl_json_get_str(event, "ref");
     const char *result = strstr(ref, "-r");
     const char *whole = tl_json_get_chars(s->by_ref, ref);
-    char start[TL_EXT_REF_MAX + 1u];
 
     if (whole != NULL)
         return whole;
-    TL_FORMAT(start, "%.*s", (int)(result != NULL ? (size_t)(result - ref) : strlen(ref)), ref);
+    TL_TEXT(start, "%.*s", (int)(result != NULL ? (size_t)(result - ref) : strlen(ref)), ref);
     return tl_json_get_chars(s->by_ref, start);
 }
 

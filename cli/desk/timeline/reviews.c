@@ -83,7 +83,7 @@ enum tl_status tl_reviews(struct tl_workspace *ws, const struct tl_reviews_reque
     struct tl_casebook *book = NULL;
     enum tl_status status = TL_OK;
     struct selection s;
-    char sql[800];
+    TL_EMPTY_TEXT(sql);
 
     status = tl_workspace_book(ws, &book, why);
     if (status == TL_OK)
@@ -97,8 +97,8 @@ enum tl_status tl_reviews(struct tl_workspace *ws, const struct tl_reviews_reque
         s.cell[s.cells++] = tl_cell_text(request->debt);
     s.cell[s.cells++] = tl_cell_int(request->count != 0 ? (int64_t)request->count : INT32_MAX);
     s.cell[s.cells++] = tl_cell_int((int64_t)request->from);
-    TL_FORMAT(
-        sql,
+    tl_text_set(
+        &sql,
         "SELECT v.leaf AS record, v.case_id AS \"case\", n.number, v.member, v.type, l.date,"
         " l.recorded, v.owner, v.answered_on AS undone_on, v.reason, v.undoable, l.body, c.currency"
         " FROM review v LEFT JOIN leaf l ON l.leaf = v.leaf LEFT JOIN name n ON n.case_id ="
@@ -128,13 +128,12 @@ enum tl_status tl_reviews_count(struct tl_workspace *ws, bool undone, int64_t *o
 {
     struct tl_casebook *book;
     struct selection s;
-    char sql[160];
     const enum tl_status status = tl_workspace_book(ws, &book, why);
 
     if (status != TL_OK)
         return status;
     select_by(&s, ws, undone);
-    TL_FORMAT(sql, "SELECT count(*) FROM review v WHERE %s", s.condition);
+    TL_TEXT(sql, "SELECT count(*) FROM review v WHERE %s", s.condition);
     *out = tl_db_number(book->db, sql, s.cell, s.cells, 0);
     return tl_casebook_status(book, why);
 }

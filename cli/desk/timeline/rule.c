@@ -57,10 +57,9 @@ static void add_side(struct tl_line *line, const uint8_t *term, const uint16_t *
                      uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
-        char share[24];
+        TL_TEXT(share, share_bp[i] % 100u != 0 ? "%u.%02u" : "%u", share_bp[i] / 100u,
+                share_bp[i] % 100u);
 
-        TL_FORMAT(share, share_bp[i] % 100u != 0 ? "%u.%02u" : "%u", share_bp[i] / 100u,
-                  share_bp[i] % 100u);
         tl_line_add(line, i > 0 ? " plus " : "");
         if (share_bp[i] != 0) {
             tl_line_add(line, share);

@@ -340,11 +340,10 @@ static bool fits(const char *when, const struct tl_json *body)
         const size_t name = strcspn(when, "=");
         const size_t len = strcspn(when, " ");
         const char *value;
-        char key[24];
         int64_t number = 0;
         bool truth;
+        TL_TEXT(key, "%.*s", (int)name, when);
 
-        TL_FORMAT(key, "%.*s", (int)name, when);
         value = tl_json_get_chars(body, key);
         if (tl_json_truth(tl_json_get(body, key), &truth))
             value = truth ? "true" : "false";

@@ -25,9 +25,8 @@ static void add_rows(struct tl_json *rows, const struct tl_json *cause)
 {
     const struct tl_json *sums = tl_json_get(cause, "sums");
     const char *setting = tl_json_get_chars(cause, "page");
-    char list[48];
+    TL_TEXT(list, "/sending/blocked/%s", tl_json_get_str(cause, "key"));
 
-    TL_FORMAT(list, "/sending/blocked/%s", tl_json_get_str(cause, "key"));
     TL_EACH_ITEM (sum, sums)
         tl_json_add(rows, TL_OBJECT(TL_INT("debts", tl_json_get_int(sum, "debts")),
                                     TL_STR("currency", tl_json_get_str(sum, "currency")),

@@ -51,7 +51,6 @@ static void see_stop(struct search *s, const struct tl_json *stop)
 {
     const char *case_id = tl_json_get_str(stop, "case");
     struct tl_customer_record record;
-    char key[sizeof record.id.text + 24u];
     size_t contact;
     struct tl_id id;
 
@@ -60,7 +59,7 @@ static void see_stop(struct search *s, const struct tl_json *stop)
         return;
     tl_customer_record_of_case(s->records, &id, &record);
     contact = contact_with(s, &record, tl_json_get_str(stop, "address"));
-    TL_FORMAT(key, "%s %zu", record.id.text, contact);
+    TL_TEXT(key, "%s %zu", record.id.text, contact);
     if (contact != 0 && tl_json_get(s->seen, key) == NULL && s->count++ < SHOWN_MAX)
         tl_json_add(s->rows, TL_OBJECT(TL_STR("case", case_id), TL_STR("record", record.id.text),
                                        TL_INT("contact", (int64_t)contact),

@@ -39,12 +39,11 @@ static const char *remedy_of(const struct tl_reason *code)
 void tl_cause_add_remedy(struct tl_json *cause, const struct tl_reason *code)
 {
     const char *path = tl_reasons[code->is].page;
-    char page[64];
 
     tl_json_set_given(cause, "remedy", remedy_of(code));
     if (path == NULL)
         return;
-    TL_FORMAT(page, "%s%s", path, code->is == TL_DELAY_STATE_LACKS ? code->about : "");
+    TL_TEXT(page, "%s%s", path, code->is == TL_DELAY_STATE_LACKS ? code->about : "");
     tl_json_set_str(cause, "page", page);
 }
 

@@ -83,8 +83,8 @@ static void accept_payments(struct tl_action_session *a, const char *member)
     for (size_t i = 0; i < a->debts; i++)
         accept_on(a, i, member);
     if (a->steps == 0)
-        tl_act_fail(a, TL_ERR_NOT_FOUND, "payments_of", "no payment by '%.64s' waits for review",
-                    member);
+        tl_act_fail(a, TL_ERR_NOT_FOUND, "payments_of", "no payment by '%s' waits for review",
+                    TL_BRIEF(64, member));
     if (a->steps == TL_REVIEW_ACCEPT_MAX)
         tl_warn(tl_workspace_listener(a->ws), NULL,
                 "this accepts %u payments; do it again if more are waiting", TL_REVIEW_ACCEPT_MAX);

@@ -167,7 +167,6 @@ static struct tl_reason code_of_held(struct tl_bytes rule, const char *says)
 static void take_held(struct today_counter *host, const struct tl_db_row *row)
 {
     char reason[TL_REASON_TEXT];
-    char text[TL_REASON_TEXT];
     struct tl_reason code;
     const char *plain;
     struct cause *cause;
@@ -183,8 +182,8 @@ static void take_held(struct today_counter *host, const struct tl_db_row *row)
     if ((code.is == TL_DELAY_LAW || code.is == TL_DELAY_NO_LICENSE) &&
         tl_law_find(tl_row_bytes(row, "law"), &law))
         plain = tl_permission_cause(law);
-    TL_FORMAT(text, "%s%.300s", placement ? "placement waits, because " : "",
-              plain != NULL ? plain : reason);
+    TL_TEXT(text, "%s%s", placement ? "placement waits, because " : "",
+            plain != NULL ? plain : reason);
     cause = cause_of(host, &code, text);
     cause->by_policy = true;
     add_debt(host, cause, tl_row_cell(row, "case_id"));

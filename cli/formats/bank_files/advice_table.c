@@ -101,9 +101,8 @@ static size_t column_of(const struct tl_bank_table *t, const char *names)
     size_t column = TL_BANK_NO_COLUMN;
 
     while (t->header != NULL && names != NULL && column == TL_BANK_NO_COLUMN) {
-        char name[64];
+        TL_TEXT(name, "%.*s", (int)strcspn(names, "|"), names);
 
-        TL_FORMAT(name, "%.*s", (int)strcspn(names, "|"), names);
         column = tl_bank_column_named(t, name);
         names = strchr(names, '|') != NULL ? strchr(names, '|') + 1 : NULL;
     }

@@ -83,9 +83,8 @@ struct tl_json *tl_exact_json_parse(struct tl_bytes text)
  * can look like the key. */
 static void key_unquote(char *text, const char *key, size_t len)
 {
-    char quoted[64];
+    TL_TEXT(quoted, "\"%.*s\":", (int)len, key);
 
-    TL_FORMAT(quoted, "\"%.*s\":", (int)len, key);
     for (char *at = text; (at = strstr(at, quoted)) != NULL;) {
         size_t digits;
         bool is_integer;

@@ -15,13 +15,12 @@
 static enum tl_status name_read(struct tl_books_session *session, struct tl_json *out,
                                 struct tl_why *why)
 {
-    char path[TEXT];
     struct tl_json *info;
     enum tl_status status;
 
     if (!tl_quickbooks_is_id(session->company_id))
         return tl_why_set(why, TL_ERR_REFUSED, "the sign-in names no company; sign in again");
-    TL_FORMAT(path, "companyinfo/%s", session->company_id);
+    TL_TEXT(path, "companyinfo/%s", session->company_id);
     status = tl_quickbooks_call(
         session, &(struct tl_quickbooks_call){.path = path, .member = "CompanyInfo"}, &info, why);
     tl_json_set_str(out, "name", tl_json_get_str(info, "CompanyName"));
@@ -196,12 +195,11 @@ static enum tl_status find(struct tl_books_session *session, const struct tl_boo
                            struct tl_why *why)
 {
     const struct tl_quickbooks_reader reader = {.session = session, .why = why};
-    char where[TEXT];
     struct tl_json *rows;
     enum tl_status status;
 
     tl_quickbooks_forget(session);
-    TL_FORMAT(where, "PaymentRefNum = '%s'", payment->mark);
+    TL_TEXT(where, "PaymentRefNum = '%s'", payment->mark);
     status = tl_quickbooks_all(session, (struct tl_quickbooks_query){"Payment", where}, &rows, why);
     for (size_t i = 0; status == TL_OK && i < tl_json_count(rows); i++)
         if (has_cash(tl_json_at(rows, i)))
@@ -213,14 +211,14 @@ static enum tl_status find(struct tl_books_session *session, const struct tl_boo
 static enum tl_status document(struct tl_books_session *session, const char *invoice_id,
                                struct tl_books_document *out, struct tl_why *why)
 {
-    char path[TEXT];
+    TL_EMPTY_TEXT(path);
     struct tl_json *invoice;
     const char *link;
     enum tl_status status;
 
     if (!tl_quickbooks_is_id(invoice_id))
         return TL_OK; /* an entry has neither */
-    TL_FORMAT(path, "invoice/%s", invoice_id);
+    tl_text_set(&path, "invoice/%s", invoice_id);
     status = tl_quickbooks_call(session,
                                 &(struct tl_quickbooks_call){.path = path,
                                                              .query = {{"include", "invoiceLink"}},
@@ -230,7 +228,7 @@ static enum tl_status document(struct tl_books_session *session, const char *inv
     if (strncmp(link, "https://", 8) == 0 && strlen(link) < sizeof out->link)
         memcpy(out->link, link, strlen(link) + 1u);
     tl_json_free(invoice);
-    TL_FORMAT(path, "/v3/company/%s/invoice/%s/pdf", session->company_id, invoice_id);
+    tl_text_set(&path, "/v3/company/%s/invoice/%s/pdf", session->company_id, invoice_id);
     if (status == TL_OK)
         status = tl_books_call(session,
                                &(struct tl_books_call){.path = path, .accept = "application/pdf"},
@@ -360,10 +358,10 @@ static enum tl_status payment_send(struct tl_books_session *session, const struc
                                       .refusal = refusal};
     struct tl_json *written;
     enum tl_status status = tl_quickbooks_call(session, &call, &written, why);
-    char key[TEXT];
+    TL_EMPTY_TEXT(key);
 
     if (status == TL_OK && *refusal != TL_BOOKS_ACCEPTED) {
-        TL_FORMAT(key, "%s-%lld", mark, (long long)(tl_now_s() / HOUR_S));
+        tl_text_set(&key, "%s-%lld", mark, (long long)(tl_now_s() / HOUR_S));
         call.query[0].value = key;
         *refusal = TL_BOOKS_ACCEPTED;
         status = tl_quickbooks_call(session, &call, &written, why);

@@ -130,12 +130,11 @@ enum tl_status tl_quickbooks_call(struct tl_books_session *session,
     const struct tl_query_pair query[] = {
         {"minorversion", "75"}, call->query[0], call->query[1], call->query[2], {NULL, NULL}};
     const char *what = call->entity != NULL ? call->entity : call->path;
-    char path[2u * TL_QUICKBOOKS_TEXT];
     struct tl_books_answer answer;
     enum tl_status status;
 
     *out = NULL;
-    TL_FORMAT(path, "/v3/company/%s/%s", session->company_id, call->path);
+    TL_TEXT(path, "/v3/company/%s/%s", session->company_id, call->path);
     status = tl_books_call(session,
                            &(struct tl_books_call){.path = path,
                                                    .what = what,
@@ -158,11 +157,10 @@ enum tl_status tl_quickbooks_call(struct tl_books_session *session,
 static enum tl_status rows_select(struct tl_books_session *session, const char *entity,
                                   const char *clauses, struct tl_json **rows, struct tl_why *why)
 {
-    char text[3u * TL_QUICKBOOKS_TEXT];
     struct tl_json *response;
     enum tl_status status;
+    TL_TEXT(text, "SELECT * FROM %s%s", entity, clauses);
 
-    TL_FORMAT(text, "SELECT * FROM %s%s", entity, clauses);
     status = tl_quickbooks_call(session,
                                 &(struct tl_quickbooks_call){.path = "query",
                                                              .entity = entity,
@@ -190,10 +188,9 @@ static bool ties_repeat(struct tl_books_session *session, struct tl_quickbooks_q
 {
     struct tl_json *ties = tl_quickbooks_branch(tl_books_notes(session), "ties");
     const size_t count = tl_json_count(rows);
-    char key[TL_QUICKBOOKS_TEXT];
     bool repeats = false;
+    TL_TEXT(key, "%s %s", query.entity, query.where);
 
-    TL_FORMAT(key, "%s %s", query.entity, query.where);
     if (skip == 0 && tl_json_get(ties, key) != NULL)
         tl_json_set(ties, key, tl_json_object());
     for (size_t i = 0; skip + count >= TL_QUICKBOOKS_MOST && i < count; i++) {
@@ -217,16 +214,15 @@ enum tl_status tl_quickbooks_page(struct tl_books_session *session,
     const size_t skip = strtoul(page->position, &rest, 10);
     const char *from = rest + (rest[0] == ' ');
     const bool filters = query.where[0] != '\0';
-    char after[TL_QUICKBOOKS_TEXT] = "";
-    char clauses[2u * TL_QUICKBOOKS_TEXT];
+    TL_EMPTY_TEXT(after);
     enum tl_status status;
     const char *last;
     size_t count;
 
     if (from[0] != '\0')
-        TL_FORMAT(after, " %s MetaData.CreateTime >= '%s'", filters ? "AND" : "WHERE", from);
-    TL_FORMAT(clauses, "%s%s%s ORDERBY MetaData.CreateTime STARTPOSITION %zu MAXRESULTS %u",
-              filters ? " WHERE " : "", query.where, after, skip + 1u, TL_QUICKBOOKS_MOST);
+        tl_text_set(&after, " %s MetaData.CreateTime >= '%s'", filters ? "AND" : "WHERE", from);
+    TL_TEXT(clauses, "%s%s%s ORDERBY MetaData.CreateTime STARTPOSITION %zu MAXRESULTS %u",
+            filters ? " WHERE " : "", query.where, after, skip + 1u, TL_QUICKBOOKS_MOST);
     status = rows_select(session, query.entity, clauses, rows, why);
     count = tl_json_count(*rows);
     page->next[0] = '\0';
@@ -283,7 +279,6 @@ enum tl_status tl_quickbooks_one(struct tl_books_session *session, const char *e
                                  const char *id, struct tl_json **row, struct tl_why *why)
 {
     const bool is_name = strcmp(entity, "Customer") == 0 || strcmp(entity, "Account") == 0;
-    char clauses[TL_QUICKBOOKS_TEXT];
     struct tl_json *rows;
     enum tl_status status;
 
@@ -291,8 +286,7 @@ enum tl_status tl_quickbooks_one(struct tl_books_session *session, const char *e
     if (!tl_quickbooks_is_id(id))
         return tl_why_set(why, TL_ERR_ENCODING, "an id in %s must be a number",
                           session->connector->title);
-    TL_FORMAT(clauses, " WHERE Id = '%s'%s", id,
-              is_name ? " AND " TL_QUICKBOOKS_ALSO_INACTIVE : "");
+    TL_TEXT(clauses, " WHERE Id = '%s'%s", id, is_name ? " AND " TL_QUICKBOOKS_ALSO_INACTIVE : "");
     status = rows_select(session, entity, clauses, &rows, why);
     *row = tl_json_keep(tl_json_at(rows, 0));
     if (status == TL_OK && *row != NULL && !tl_json_has_str(*row, "Id", id))

@@ -151,9 +151,8 @@ static void part_add(struct tl_json *parts, const char *billed, struct posting p
     struct tl_json *all = tl_quickbooks_branch(parts, "all");
     const bool credits = posting.credits != (minor < 0);
     struct tl_json *part;
-    char key[TEXT];
+    TL_TEXT(key, "%d %s", credits, billed);
 
-    TL_FORMAT(key, "%d %s", credits, billed);
     part = tl_quickbooks_branch(tl_quickbooks_branch(parts, "by key"), key);
     if (tl_json_get(part, "customer") == NULL) {
         TL_SET(part, TL_STR("customer", posting.customer), TL_STR("billed", billed),
@@ -509,11 +508,10 @@ static enum tl_status kept_list(const struct tl_quickbooks_reader *r, const stru
 {
     const struct tl_json *lines = tl_json_get(row, "Line");
     bool may_keep = false;
-    char id[TEXT];
 
     TL_EACH_ITEM (line, lines)
         may_keep = may_keep || !link_of(line).is_charge;
-    TL_FORMAT(id, "Payment-%s", tl_json_get_str(row, "Id"));
+    TL_TEXT(id, "Payment-%s", tl_json_get_str(row, "Id"));
     return may_keep ? kept_give(r, row, id, !r->full) : TL_OK;
 }
 
@@ -559,11 +557,10 @@ static enum tl_status payments_recall(const struct tl_quickbooks_reader *r, cons
 
     while (!r->full && status == TL_OK && tl_quickbooks_is_id(customer) &&
            tl_json_get(tl_quickbooks_memory(r->session, "recalled"), customer) == NULL) {
-        char where[TEXT];
         struct tl_json *rows;
 
         tl_json_set_int(tl_quickbooks_memory(r->session, "recalled"), customer, 1);
-        TL_FORMAT(where, "CustomerRef = '%s'", customer);
+        TL_TEXT(where, "CustomerRef = '%s'", customer);
         status = tl_quickbooks_all(r->session, (struct tl_quickbooks_query){"Payment", where},
                                    &rows, r->why);
         TL_EACH_ITEM (row, rows)

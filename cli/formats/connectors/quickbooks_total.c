@@ -19,13 +19,12 @@ void tl_quickbooks_total_note(struct tl_books_session *session)
 {
     TL_EACH_ITEM (item, session->found) {
         const struct tl_books_record record = tl_books_record_read(item);
-        char key[TL_QUICKBOOKS_TEXT];
 
         if (record.state == TL_BOOKS_UNREADABLE)
             tl_json_set_int(tl_quickbooks_memory(session, "total"), "lacks", 1);
         if (record.open_minor == 0)
             continue;
-        TL_FORMAT(key, "%d %s", (int)record.kind, record.id);
+        TL_TEXT(key, "%d %s", (int)record.kind, record.id);
         tl_json_set_int(amounts_in(session, record.currency), key,
                         record.kind == TL_BOOKS_INVOICE ? record.open_minor : -record.open_minor);
     }

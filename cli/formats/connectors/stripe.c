@@ -43,14 +43,14 @@ static enum tl_status company(struct tl_books_session *session, struct tl_json *
         tl_json_get_str(tl_json_get(tl_json_get(account, "settings"), "dashboard"), "display_name");
     /* An account has the same id in both modes, and other customers and invoices in each. */
     const bool test = session->secret != NULL && strstr(session->secret, "k_test_") != NULL;
-    char text[2u * TL_STRIPE_TEXT];
+    TL_EMPTY_TEXT(text);
 
     if (name[0] == '\0')
         name = tl_json_get_str(tl_json_get(account, "business_profile"), "name");
-    TL_FORMAT(text, "%s%s", tl_json_get_str(account, "id"), test ? "-test" : "");
+    tl_text_set(&text, "%s%s", tl_json_get_str(account, "id"), test ? "-test" : "");
     tl_json_set_str(out, "id", text);
-    TL_FORMAT(text, "%s%s", name[0] != '\0' ? name : tl_json_get_str(account, "id"),
-              test ? " (test mode)" : "");
+    tl_text_set(&text, "%s%s", name[0] != '\0' ? name : tl_json_get_str(account, "id"),
+                test ? " (test mode)" : "");
     tl_json_set_str(out, "name", text);
     tl_json_set_int(out, "currency",
                     tl_exact_currency(tl_json_get_str(account, "default_currency")));
@@ -459,8 +459,6 @@ static void part_write(struct tl_stripe_job *job, struct part part)
 {
     const struct tl_books_payment *payment = part.payment;
     struct tl_json *record;
-    char path[TL_STRIPE_TEXT];
-    char link[TL_STRIPE_TEXT];
     char key[TL_STRIPE_TEXT + 8u];
 
     if (part.units == 0)
@@ -470,9 +468,8 @@ static void part_write(struct tl_stripe_job *job, struct part part)
     record = record_find(job, &part);
     if (record == NULL)
         record = record_report(job, &part);
-    TL_FORMAT(path, "/v1/invoices/%s%s", payment->invoice_id,
-              part.attaches ? "/attach_payment" : "");
-    TL_FORMAT(link, "metadata[" TL_STRIPE_LINK "%s]", payment->mark);
+    TL_TEXT(path, "/v1/invoices/%s%s", payment->invoice_id, part.attaches ? "/attach_payment" : "");
+    TL_TEXT(link, "metadata[" TL_STRIPE_LINK "%s]", payment->mark);
     TL_FORMAT(key, "%s-apply", part.key);
     tl_json_free(tl_stripe_post(
         job, path,
@@ -517,7 +514,7 @@ static enum tl_status pay(struct tl_books_session *session, const struct tl_book
 static void record_refund(struct tl_stripe_job *job, const char *id, const char *invoice_id,
                           int32_t day)
 {
-    char path[TL_STRIPE_TEXT];
+    TL_EMPTY_TEXT(path);
     char key[TL_STRIPE_TEXT];
     char time[NUMBER_TEXT];
     const struct tl_query_pair marking[] = {{("metadata[" TL_STRIPE_REVERSED "]"), id},
@@ -529,10 +526,10 @@ static void record_refund(struct tl_stripe_job *job, const char *id, const char 
         {"processor_details[custom][refund_reference]", key},
         {NULL, NULL}};
 
-    TL_FORMAT(path, "/v1/invoices/%s", invoice_id);
+    tl_text_set(&path, "/v1/invoices/%s", invoice_id);
     TL_FORMAT(key, "%s-mark", id);
     tl_json_free(tl_stripe_post(job, path, marking, key));
-    TL_FORMAT(path, "/v1/payment_records/%s/report_refund", id);
+    tl_text_set(&path, "/v1/payment_records/%s/report_refund", id);
     TL_FORMAT(key, "%s-%" PRId32 "-refund", id, day);
     tl_json_free(tl_stripe_post(job, path, form, key));
 }

@@ -53,12 +53,11 @@ struct tl_json *tl_stripe_object(struct tl_stripe_job *job, const char *collecti
 {
     static const char allowed[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
                                   "0123456789_-";
-    char path[TL_STRIPE_TEXT];
     struct tl_json *object;
 
     if (id[strspn(id, allowed)] != '\0' || strlen(id) > TL_STRIPE_TEXT / 2u)
         lack(job, "id");
-    TL_FORMAT(path, "/v1/%s%s%s", collection, id[0] != '\0' ? "/" : "", id);
+    TL_TEXT(path, "/v1/%s%s%s", collection, id[0] != '\0' ? "/" : "", id);
     object = ask(job, &(struct tl_books_call){.path = path, .headers = reading_headers});
     if (object != NULL && tl_json_get_chars(object, "id") == NULL)
         lack(job, "id");
@@ -70,7 +69,6 @@ struct tl_json *tl_stripe_page(struct tl_stripe_job *job, const char *collection
                                char position[TL_BOOKS_POSITION_MAX])
 {
     struct tl_query_pair query[FILTER_MAX + 3u] = {{"limit", "100"}};
-    char path[TL_STRIPE_TEXT];
     size_t count = 1;
     struct tl_json *list;
     struct tl_json *rows;
@@ -83,7 +81,7 @@ struct tl_json *tl_stripe_page(struct tl_stripe_job *job, const char *collection
     }
     if (position[0] != '\0')
         query[count] = (struct tl_query_pair){"starting_after", position};
-    TL_FORMAT(path, "/v1/%s", collection);
+    TL_TEXT(path, "/v1/%s", collection);
     list =
         ask(job, &(struct tl_books_call){.path = path, .query = query, .headers = reading_headers});
     rows = tl_json_keep(tl_json_get(list, "data"));
@@ -232,12 +230,11 @@ void tl_stripe_customer(struct tl_stripe_job *job, const struct tl_json *custome
 void tl_stripe_balance(struct tl_stripe_job *job, const struct tl_json *customer)
 {
     struct tl_books_record record = record_of(TL_BOOKS_CREDIT, customer);
-    char id[TL_STRIPE_TEXT];
 
     if (customer == NULL)
         return;
     job->fault = NULL;
-    TL_FORMAT(id, TL_STRIPE_BALANCE_ID "%s", record.id);
+    TL_TEXT(id, TL_STRIPE_BALANCE_ID "%s", record.id);
     record.customer_id = record.id;
     record.id = id;
     record.number = "Credit balance";
@@ -485,7 +482,7 @@ static int64_t owed_read(struct record_payment *p, bool may_be_paying)
     /* A copy of an invoice has its metadata too, so the record must name this one. */
     TL_EACH_MEMBER (member, tl_json_get(p->invoice, "metadata")) {
         struct tl_json *source;
-        char id[TL_STRIPE_TEXT];
+        TL_EMPTY_TEXT(id);
 
         if (strncmp(member.key, TL_STRIPE_LINK, strlen(TL_STRIPE_LINK)) != 0 ||
             tl_json_chars(member.value) == NULL)
@@ -497,7 +494,7 @@ static int64_t owed_read(struct record_payment *p, bool may_be_paying)
                 excess(tl_stripe_amount(p->job, tl_json_get(source, "amount_requested"), "value"),
                        refunded_of(p->job, source));
 
-            TL_FORMAT(id, TL_STRIPE_RECORD_ID "%s", tl_json_chars(member.value));
+            tl_text_set(&id, TL_STRIPE_RECORD_ID "%s", tl_json_chars(member.value));
             p->linked += kept;
             payment_found(p, payment_of(p, id, source), kept, kept);
         }

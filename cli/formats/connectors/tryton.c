@@ -29,10 +29,9 @@ static enum tl_status row_read(struct tl_books_session *session, struct tl_tryto
 static enum tl_status rows_read(struct tl_books_session *session, struct tl_tryton_search search,
                                 const char *clauses, struct tl_json **out, struct tl_why *why)
 {
-    char domain[TL_TRYTON_TEXT];
+    TL_TEXT(domain, "[[\"company\", \"=\", %" PRId64 "]%s]", number_of(session->company_id),
+            clauses);
 
-    TL_FORMAT(domain, "[[\"company\", \"=\", %" PRId64 "]%s]", number_of(session->company_id),
-              clauses);
     search.domain = domain;
     return tl_tryton_search(session, &search, out, why);
 }
@@ -228,10 +227,9 @@ static enum tl_status find(struct tl_books_session *session, const struct tl_boo
 {
     struct tl_json *all;
     enum tl_status status = company_check(session, why);
-    char clause[100];
     int64_t last;
+    TL_TEXT(clause, "[\"move.description\", \"=\", \"%s\"]", payment->mark);
 
-    TL_FORMAT(clause, "[\"move.description\", \"=\", \"%s\"]", payment->mark);
     if (status == TL_OK)
         status = tl_tryton_records(session, TL_TRYTON_LINES, clause, &last, why);
     all = session->found;
@@ -314,10 +312,9 @@ static enum tl_status form_has(struct tl_books_session *session, const char *for
                                const char *field, bool *has, struct tl_why *why)
 {
     struct tl_json *fields = NULL;
-    char method[100];
     enum tl_status status;
+    TL_TEXT(method, "model.%s.fields_get", form);
 
-    TL_FORMAT(method, "model.%s.fields_get", form);
     status = tl_tryton_call(session, &(struct tl_tryton_call){.method = method, .arguments = ""},
                             &fields, why);
     *has = tl_json_get(fields, field) != NULL;
@@ -333,15 +330,14 @@ static enum tl_status payment_judge(struct tl_books_session *session,
 {
     struct tl_json *periods = NULL;
     struct tl_json *methods = NULL;
-    char clauses[TL_TRYTON_TEXT / 2];
     char day[TL_TRYTON_VALUE];
     int64_t open_minor = 0;
     enum tl_status status;
+    TL_TEXT(clauses,
+            ", [\"state\", \"=\", \"open\"], [\"start_date\", \"<=\", %s], "
+            "[\"end_date\", \">=\", %s]",
+            tl_tryton_day_text(day, payment->paid_on), day);
 
-    TL_FORMAT(clauses,
-              ", [\"state\", \"=\", \"open\"], [\"start_date\", \"<=\", %s], "
-              "[\"end_date\", \">=\", %s]",
-              tl_tryton_day_text(day, payment->paid_on), day);
     status = rows_read(session, ROWS_OF("account.period", "state"), clauses, &periods, why);
     if (status == TL_OK)
         status = row_read(session, ROWS_OF("account.invoice.payment.method", "active"),
@@ -404,7 +400,6 @@ static enum tl_status payment_post(struct tl_books_session *session,
 {
     struct tl_json *result = NULL;
     char day[TL_TRYTON_VALUE];
-    char data[TL_TRYTON_TEXT / 2];
     char payee[40] = "";
     bool has_payee;
     enum tl_status status =
@@ -414,13 +409,13 @@ static enum tl_status payment_post(struct tl_books_session *session,
         return status;
     if (has_payee)
         TL_FORMAT(payee, "\"payee\": %" PRId64 ", ", tl_tryton_number(invoice, "party"));
-    TL_FORMAT(data,
-              "{\"start\": {%s\"amount\": {\"__class__\": \"Decimal\", \"decimal\": \"%s\"}, "
-              "\"currency\": %" PRId64 ", \"payment_method\": %" PRId64
-              ", \"date\": %s, \"description\": \"%s\"}, \"ask\": {\"type\": \"partial\"}}",
-              payee, TL_MONEY(payment->amount_minor, payment->currency, TL_MONEY_PLAIN),
-              tl_tryton_number(invoice, "currency.id"), number_of(payment->account_id),
-              tl_tryton_day_text(day, payment->paid_on), payment->mark);
+    TL_TEXT(data,
+            "{\"start\": {%s\"amount\": {\"__class__\": \"Decimal\", \"decimal\": \"%s\"}, "
+            "\"currency\": %" PRId64 ", \"payment_method\": %" PRId64
+            ", \"date\": %s, \"description\": \"%s\"}, \"ask\": {\"type\": \"partial\"}}",
+            payee, TL_MONEY(payment->amount_minor, payment->currency, TL_MONEY_PLAIN),
+            tl_tryton_number(invoice, "currency.id"), number_of(payment->account_id),
+            tl_tryton_day_text(day, payment->paid_on), payment->mark);
     status = wizard_run(session,
                         &(struct wizard){"account.invoice.pay", "account.invoice",
                                          number_of(payment->invoice_id), data, "pay"},
@@ -460,15 +455,15 @@ static enum tl_status question_answer(struct tl_books_session *session, const st
     const char *asked = tl_json_chars(tl_json_at(tl_json_at(error, 1), 0));
     struct tl_json *result = NULL;
     char name[60];
-    char arguments[200];
+    TL_EMPTY_TEXT(arguments);
     enum tl_status status;
 
     TL_FORMAT(name, "account.move,%" PRId64 ".cancel", move);
     if (asked == NULL || (strcmp(asked, name) != 0 &&
                           !(tl_books_is_id(asked) && tl_ends_with(asked, ".cancel_invoice_move"))))
         return TL_ERR_CONFLICT;
-    TL_FORMAT(arguments, "[{\"user\": %" PRId64 ", \"name\": \"%s\"}]",
-              tl_json_get_int(session->notes, "user"), asked);
+    tl_text_set(&arguments, "[{\"user\": %" PRId64 ", \"name\": \"%s\"}]",
+                tl_json_get_int(session->notes, "user"), asked);
     status = tl_tryton_call(
         session,
         &(struct tl_tryton_call){.method = "model.res.user.warning.create", .arguments = arguments},
@@ -477,7 +472,7 @@ static enum tl_status question_answer(struct tl_books_session *session, const st
     if (status != TL_ERR_CONFLICT)
         return status;
     /* Later versions keep that table from users, and have a method for it. */
-    TL_FORMAT(arguments, "\"%s\", false", asked);
+    tl_text_set(&arguments, "\"%s\", false", asked);
     status = tl_tryton_call(
         session,
         &(struct tl_tryton_call){.method = "model.res.user.warning.skip", .arguments = arguments},

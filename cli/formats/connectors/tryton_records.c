@@ -540,14 +540,13 @@ enum tl_status tl_tryton_records(struct tl_books_session *session, enum tl_tryto
 {
     struct batch batch = {session, tl_json_object(), why};
     struct tl_json *rows = NULL;
-    char company[80] = "";
-    char domain[TL_TRYTON_TEXT + 300u];
+    TL_EMPTY_TEXT(company);
     enum tl_status status;
 
     if (tables[table].company != NULL)
-        TL_FORMAT(company, "[\"%s\", \"=\", %lld], ", tables[table].company,
-                  strtoll(session->company_id, NULL, 10));
-    TL_FORMAT(domain, "[%s%s%s]", company, tables[table].clauses, clauses);
+        tl_text_set(&company, "[\"%s\", \"=\", %lld], ", tables[table].company,
+                    strtoll(session->company_id, NULL, 10));
+    TL_TEXT(domain, "[%s%s%s]", company, tables[table].clauses, clauses);
     status = tl_tryton_search(
         session,
         &(struct tl_tryton_search){tables[table].model, tables[table].fields, domain, PAGE}, &rows,

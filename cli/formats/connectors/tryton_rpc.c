@@ -63,13 +63,12 @@ static struct tl_json *request_of(const char *method, struct tl_json *take)
 static void session_keep(struct tl_books_session *session, const struct tl_json *result)
 {
     const char *key = tl_json_chars(tl_json_at(result, 1));
-    char plain[400];
     char header[600] = "Session ";
     struct tl_buf text = tl_buf(header + 8, sizeof header - 9u);
     int64_t user = 0;
 
     (void)tl_json_number(tl_json_at(result, 0), &user);
-    TL_FORMAT(plain, "%s:%" PRId64 ":%s", session->user, user, key != NULL ? key : "");
+    TL_TEXT(plain, "%s:%" PRId64 ":%s", session->user, user, key != NULL ? key : "");
     tl_base64_write(&text, tl_bytes_str(plain));
     tl_json_set_str(tl_books_notes(session), "authorization", header);
     tl_json_set_int(tl_books_notes(session), "user", user);
@@ -168,13 +167,12 @@ enum tl_status tl_tryton_search(struct tl_books_session *session,
     char *fields = fields_text(search->fields);
     const size_t cap = strlen(search->domain) + strlen(fields) + 100u;
     char *arguments = tl_mem_new(cap, 1);
-    char method[100];
     char limit[16] = "null";
     enum tl_status status;
 
     if (search->limit > 0)
         TL_FORMAT(limit, "%u", search->limit);
-    TL_FORMAT(method, "model.%s.search_read", search->model);
+    TL_TEXT(method, "model.%s.search_read", search->model);
     TL_FORMAT_INTO(arguments, cap, "%s, 0, %s, [[\"id\", \"ASC\"]], %s", search->domain, limit,
                    fields);
     status = tl_tryton_call(
@@ -190,9 +188,8 @@ enum tl_status tl_tryton_search(struct tl_books_session *session,
 const struct tl_json *tl_tryton_at(const struct tl_json *row, const char *path)
 {
     for (const char *point; (point = strchr(path, '.')) != NULL; path = point + 1) {
-        char key[64];
+        TL_TEXT(key, "%.*s", (int)(point + 1 - path), path);
 
-        TL_FORMAT(key, "%.*s", (int)(point + 1 - path), path);
         row = tl_json_get(row, key);
     }
     return tl_json_get(row, path);

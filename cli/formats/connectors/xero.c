@@ -26,14 +26,11 @@ static enum tl_status unexpected(const struct tl_books_session *session,
 static enum tl_status ask(struct tl_books_session *session, struct tl_books_call call,
                           const char *header, struct tl_books_answer *answer, struct tl_why *why)
 {
-    char path[2u * TEXT];
-    char tenant[TEXT];
-
     *answer = (struct tl_books_answer){.code = 0};
     if (!is_guid(session->company_id))
         return tl_why_set(why, TL_ERR_REFUSED, "the sign-in to Xero has no company");
-    TL_FORMAT(path, "/api.xro/2.0/%s", call.path);
-    TL_FORMAT(tenant, "xero-tenant-id: %s", session->company_id);
+    TL_TEXT(path, "/api.xro/2.0/%s", call.path);
+    TL_TEXT(tenant, "xero-tenant-id: %s", session->company_id);
     call.what = call.path;
     call.path = path;
     call.headers = (const char *const[]){tenant, header, NULL};
@@ -307,13 +304,12 @@ static enum tl_status row_read(struct tl_books_session *session, enum tl_xero_ta
 {
     const char *name = tl_xero_table_name(table);
     struct tl_books_answer answer;
-    char path[TEXT];
     enum tl_status status;
 
     *row = NULL;
     if (!is_guid(guid))
         return tl_why_set(why, TL_ERR_ENCODING, "an id of Xero's %s has the wrong form", name);
-    TL_FORMAT(path, "%s/%s", name, guid);
+    TL_TEXT(path, "%s/%s", name, guid);
     status = ask(session, (struct tl_books_call){.path = path}, NULL, &answer, why);
     if (status == TL_OK && answer.code == 404)
         status = company_need(session, why);
@@ -376,11 +372,10 @@ static enum tl_status link_read(struct tl_books_session *session, const char *in
                                 struct tl_books_document *out, struct tl_why *why)
 {
     struct tl_books_answer answer;
-    char path[TEXT];
     const char *link;
     enum tl_status status;
+    TL_TEXT(path, "Invoices/%s/OnlineInvoice", invoice_id);
 
-    TL_FORMAT(path, "Invoices/%s/OnlineInvoice", invoice_id);
     status = ask(session, (struct tl_books_call){.path = path}, NULL, &answer, why);
     link = tl_json_get_str(tl_json_at(rows_of(&answer, "OnlineInvoices"), 0), "OnlineInvoiceUrl");
     if (status == TL_OK && answer.code != 400 &&
@@ -395,13 +390,12 @@ static enum tl_status link_read(struct tl_books_session *session, const char *in
 static enum tl_status document(struct tl_books_session *session, const char *invoice_id,
                                struct tl_books_document *out, struct tl_why *why)
 {
-    char path[TEXT];
     enum tl_status status;
 
     if (!is_guid(invoice_id))
         return tl_why_set(why, TL_ERR_ENCODING, "an id of Xero's Invoices has the wrong form");
     /* Only the header asks for the PDF.  Invoices/ID/pdf is a key in the OpenAPI document. */
-    TL_FORMAT(path, "Invoices/%s", invoice_id);
+    TL_TEXT(path, "Invoices/%s", invoice_id);
     status = link_read(session, invoice_id, out, why);
     if (status == TL_OK)
         status = ask(session, (struct tl_books_call){.path = path, .accept = "application/pdf"},
@@ -435,11 +429,10 @@ static enum tl_status payment_write(struct tl_books_session *session, struct tl_
                                     enum tl_books_refusal *refusal, struct tl_why *why)
 {
     struct tl_books_answer answer;
-    char header[TEXT];
     const struct tl_json *row;
     enum tl_status status;
+    TL_TEXT(header, "Idempotency-Key: %s", key);
 
-    TL_FORMAT(header, "Idempotency-Key: %s", key);
     call.writes = true;
     status = ask(session, call, header, &answer, why);
     row = tl_json_at(rows_of(&answer, "Payments"), 0);
@@ -533,7 +526,7 @@ static enum tl_status reverse(struct tl_books_session *session, const char *id, 
                               enum tl_books_refusal *refusal, struct tl_why *why)
 {
     struct tl_json *row = NULL;
-    char path[TEXT];
+    TL_EMPTY_TEXT(path);
     enum tl_status status;
 
     (void)day;
@@ -555,7 +548,7 @@ static enum tl_status reverse(struct tl_books_session *session, const char *id, 
     } else {
         struct tl_json *body = object_with("Status", tl_json_str("DELETED"));
 
-        TL_FORMAT(path, "Payments/%s", id);
+        tl_text_set(&path, "Payments/%s", id);
         status = payment_write(session, (struct tl_books_call){.path = path, .json = body}, id,
                                "DELETED", refusal, why);
         tl_json_free(body);

@@ -122,10 +122,10 @@ enum { PERSON_EMAIL, PERSON_INCLUDED, PERSON_FIRST, PERSON_LAST, PERSON_COLUMNS 
 static bool person_columns(size_t out[PERSON_COLUMNS], const struct tl_cells *cells, size_t person)
 {
     static const char *const parts[] = {"email", "includeinemail", "firstname", "lastname"};
-    char heading[48];
+    TL_EMPTY_TEXT(heading);
 
     for (size_t i = 0; i < PERSON_COLUMNS; i++) {
-        TL_FORMAT(heading, "person%zu%s", person, parts[i]);
+        tl_text_set(&heading, "person%zu%s", person, parts[i]);
         out[i] = column_headed(cells, (const char *const[]){heading, NULL});
         if (i <= PERSON_INCLUDED && out[i] == TL_NO_COLUMN)
             return false;

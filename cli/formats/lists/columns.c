@@ -138,8 +138,8 @@ static enum tl_status day_numbers_check(struct tl_open_reader *r)
             (r->cells.of[role] == c || (!tl_open_has(r, role) && !r->fixed[role] &&
                                         (tl_columns_unused(&r->cells, c) || second_amount))))
             return tl_why_set(r->why, TL_ERR_ENCODING,
-                              "\"%.40s\" in column \"%s\" " TL_DAY_NUMBER_FAULT, column->example,
-                              column->name);
+                              "\"%s\" in column \"%s\" " TL_DAY_NUMBER_FAULT,
+                              TL_BRIEF(40, column->example), column->name);
     }
     return TL_OK;
 }

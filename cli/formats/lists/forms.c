@@ -182,8 +182,8 @@ enum tl_status tl_forms_find(struct tl_open_reader *r)
 static enum tl_status refuse_cell(struct tl_open_reader *r, size_t row, size_t column,
                                   const char *fault)
 {
-    return tl_why_set(r->why, TL_ERR_ENCODING, "line %u: \"%.40s\" in column \"%s\" %s",
-                      r->cells.rows[row].line, tl_cell(&r->cells.rows[row], column),
+    return tl_why_set(r->why, TL_ERR_ENCODING, "line %u: \"%s\" in column \"%s\" %s",
+                      r->cells.rows[row].line, TL_BRIEF(40, tl_cell(&r->cells.rows[row], column)),
                       r->cells.column[column].name, fault);
 }
 

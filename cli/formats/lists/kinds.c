@@ -66,8 +66,8 @@ static enum tl_status ask_status(struct tl_open_reader *r, size_t row, const cha
     tl_layout_offer(r, "void", "it never was owed");
     return tl_layout_ask(r, key_of(r, "status", text),
                          tl_texts_print(&r->list->texts,
-                                        "what does the status \"%.60s\" on line %u mean?", text,
-                                        r->cells.rows[row].line));
+                                        "what does the status \"%s\" on line %u mean?",
+                                        TL_BRIEF(60, text), r->cells.rows[row].line));
 }
 
 static enum tl_status status_read(struct meanings *m, size_t row, enum tl_list_role role)
@@ -133,8 +133,8 @@ static enum tl_status ask_type(struct tl_open_reader *r, size_t row, const char 
     tl_layout_offer(r, "skip", "it is not a receivable");
     return tl_layout_ask(r, key_of(r, "type", text),
                          tl_texts_print(&r->list->texts,
-                                        "what is a row of type \"%.60s\", as on line %u?", text,
-                                        r->cells.rows[row].line));
+                                        "what is a row of type \"%s\", as on line %u?",
+                                        TL_BRIEF(60, text), r->cells.rows[row].line));
 }
 
 /* Without a column of types, the letters that a number begins with may hint at a credit. */

@@ -68,7 +68,7 @@ enum tl_status tl_terms_apply(struct tl_open_reader *r, size_t row)
     return tl_layout_ask(
         r, TL_KEY_TERMS,
         tl_texts_print(&r->list->texts,
-                       "line %u has no due date, and its terms \"%.40s\" are not like \"Net 30\"; "
+                       "line %u has no due date, and its terms \"%s\" are not like \"Net 30\"; "
                        "export the due dates, or should the terms be left out?",
-                       r->cells.rows[row].line, text));
+                       r->cells.rows[row].line, TL_BRIEF(40, text)));
 }

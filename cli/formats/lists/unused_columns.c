@@ -22,11 +22,11 @@ static enum tl_status ask(struct tl_open_reader *r, size_t column, size_t row,
     asked->example = tl_cell(&r->cells.rows[row], column);
     tl_layout_offer_column(r, column);
     tl_layout_offer(r, "none", "it is about something else");
-    return tl_layout_ask(
-        r, tl_layout_key(role),
-        tl_texts_print(&r->list->texts,
-                       "line %u has \"%.40s\" under \"%.60s\"; which column has %s?",
-                       r->cells.rows[row].line, asked->example, asked->name, what));
+    return tl_layout_ask(r, tl_layout_key(role),
+                         tl_texts_print(&r->list->texts,
+                                        "line %u has \"%s\" under \"%s\"; which column has %s?",
+                                        r->cells.rows[row].line, TL_BRIEF(40, asked->example),
+                                        TL_BRIEF(60, asked->name), what));
 }
 
 /* The first open row to which a column of currency codes gives another currency; or SIZE_MAX. */

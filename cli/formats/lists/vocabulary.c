@@ -135,13 +135,13 @@ static bool take_subs(struct tl_bytes *text)
     static const char *const joints[] = {"-", " ", ""};
     static const char *const nouns[] = {"customers", "clients",  "tenants", "donors",
                                         "members",   "patients", "guests",  "accounts"};
-    char words[32];
+    TL_EMPTY_TEXT(words);
 
     if (text->len == 0 || (text->ptr[text->len - 1u] | 0x20) != 's')
         return false;
     for (size_t i = 0; i < TL_COUNT(nouns); i++)
         for (size_t k = 0; k < TL_COUNT(joints); k++) {
-            TL_FORMAT(words, "with sub%s%s", joints[k], nouns[i]);
+            tl_text_set(&words, "with sub%s%s", joints[k], nouns[i]);
             if (take_back(text, words))
                 return true;
         }

@@ -190,11 +190,10 @@ enum tl_intake_field tl_intake_field_named(struct tl_bytes name)
 static bool heads(struct tl_bytes heading, enum tl_intake_field field)
 {
     const char *also = fields[field].also != NULL ? fields[field].also : fields[field].needs;
-    char all[400];
 
     if (!tl_name_has_word(heading, fields[field].needs) || !tl_name_has_word(heading, also))
         return false;
-    TL_FORMAT(all, "%s|%s|%s", fields[field].needs, also, fields[field].may);
+    TL_TEXT(all, "%s|%s|%s", fields[field].needs, also, fields[field].may);
     return tl_name_only_words(heading, all);
 }
 
@@ -414,10 +413,9 @@ static void take_status(struct tl_stated_facts *facts, struct tl_bytes value)
 static void take_flag(struct tl_stated_facts *facts, enum tl_intake_field field,
                       struct tl_bytes value, int32_t today)
 {
-    char yes[96];
     int32_t day;
+    TL_TEXT(yes, "y|yes|t|true|x|ch|filed|%s", status_words[field - TL_INTAKE_DECEASED]);
 
-    TL_FORMAT(yes, "y|yes|t|true|x|ch|filed|%s", status_words[field - TL_INTAKE_DECEASED]);
     if (says_no(value) || (tl_stated_day(value, today, &day) && day <= 0))
         return;
     if (tl_stated_day(value, today, &day)) {

@@ -155,13 +155,12 @@ static bool names_nobody(const struct tl_map *map, const struct tl_map_value *va
 enum tl_status tl_map_lint(struct work *w, const struct tl_map_value *value, struct tl_bytes text)
 {
     const char *what = w->constant ? NULL : tl_lint_value(text);
-    char reason[96];
 
     if (what != NULL && names_nobody(w->map, value))
         what = tl_lint_typed(NULL, text, true);
     if (what == NULL)
         return TL_OK;
-    TL_FORMAT(reason, "looks like %s; the ledger takes no personal data", what);
+    TL_TEXT(reason, "looks like %s; the ledger takes no personal data", what);
     return tl_map_refuse(w, value, TL_ERR_REFUSED, reason, TL_BYTES_NONE);
 }
 

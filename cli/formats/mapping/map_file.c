@@ -139,8 +139,8 @@ static enum tl_status join_read(const struct tl_map *map, const struct tl_yaml_n
             return tl_yaml_kind_is(&map->doc, at, TL_YAML_SCALAR, why);
         if (value->parts == TL_MAP_PARTS_MAX)
             return tl_yaml_fail(&map->doc, node, TL_ERR_LIMIT, why,
-                                "a value has at most %u columns, and \"%.60s\" is one more",
-                                TL_MAP_PARTS_MAX, (const char *)at->text.ptr);
+                                "a value has at most %u columns, and \"%s\" is one more",
+                                TL_MAP_PARTS_MAX, TL_BRIEF(60, (const char *)at->text.ptr));
         value->part[value->parts++] = (struct tl_map_part){.name = at->text, .column = -1};
         value->joined++;
     }

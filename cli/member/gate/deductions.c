@@ -22,9 +22,8 @@ static bool receipt_stands(struct tl_records *records, struct tl_casebook *book,
                            const struct tl_debt_hold *hold)
 {
     bool stands = false;
-    char entry[sizeof hold->subject];
+    TL_TEXT(entry, "%.*s", (int)strcspn(hold->subject, " "), hold->subject);
 
-    TL_FORMAT(entry, "%.*s", (int)strcspn(hold->subject, " "), hold->subject);
     TL_FIRST_ROW (row, records->db,
                   "SELECT case_id, payment FROM bank_share WHERE entry = ? AND choice = 0 ORDER BY"
                   " CASE WHEN case_id = ? THEN 0 ELSE 1 END LIMIT 1",

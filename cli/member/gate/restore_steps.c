@@ -70,13 +70,12 @@ void tl_gate_raise_restore(struct tl_gate *gate)
 {
     for (const struct restore_step *step = steps; step < steps + TL_COUNT(steps); step++) {
         char period[TL_RESTORE_PERIOD_TEXT];
-        char text[TL_HOLD_TEXT];
         struct tl_gate_hold *hold;
 
         if (!is_open(gate->records, step->code))
             continue;
-        TL_FORMAT(text, "the member's records were restored, and may lack the %s %s", step->lacks,
-                  tl_restores_period(period, open_period(gate->records, step->code)));
+        TL_TEXT(text, "the member's records were restored, and may lack the %s %s", step->lacks,
+                tl_restores_period(period, open_period(gate->records, step->code)));
         hold = tl_gate_raise(gate, TL_CAUSE_RECORDS_RESTORED, step->code, text);
         hold->acts = step->acts;
         hold->remedy = step->remedy;

@@ -163,7 +163,6 @@ void tl_gate_raise_shipping(struct tl_gate *gate)
 {
     struct tl_routine_job tried;
     struct start start;
-    char text[TL_HOLD_TEXT];
     int64_t since_s;
 
     if (!tl_shipping_is_on(gate->records))
@@ -171,7 +170,7 @@ void tl_gate_raise_shipping(struct tl_gate *gate)
     start = start_of(gate->ws);
     since_s = awaited_since(gate->records, start);
     tl_routine_job_read(gate->records, TRIED, &tried);
-    TL_FORMAT(text, "%s: %.280s", tl_causes[TL_CAUSE_NOT_SHIPPED].sentence, tried.text);
+    TL_TEXT(text, "%s: %s", tl_causes[TL_CAUSE_NOT_SHIPPED].sentence, tried.text);
     if (tried.period == start.number && tried.text[0] != '\0' &&
         (since_s != 0 || period_of(gate->records, ANSWERED) != start.number ||
          tl_shipping_is_behind(gate->records)))

@@ -72,10 +72,9 @@ static bool has_other_source(struct tl_records *records, const char *source)
 static void raise_connection(void *host, const struct tl_stale_connection *stale)
 {
     struct tl_gate *gate = host;
-    char subject[TL_GATE_SUBJECT];
     struct tl_gate_hold *hold;
+    TL_TEXT(subject, "connection %s", stale->name);
 
-    TL_FORMAT(subject, "connection %s", stale->name);
     hold = tl_gate_raise(gate, TL_CAUSE_PAYMENTS_MISSING, subject, stale->text);
     hold->page = "/settings/connections";
     if (strcmp(hold->subject, subject) != 0 || stale->source == NULL ||
@@ -92,22 +91,23 @@ static bool raise_age(struct tl_gate *gate, enum tl_source source, struct tl_max
 {
     static const char *const names[TL_SOURCES] = {"list of open items", "bank file", "import"};
     const int64_t day = max.days > 0 ? tl_source_newest(gate->records->db, source) : tl_today();
-    char text[TL_HOLD_TEXT];
+    TL_EMPTY_TEXT(text);
     char date[TL_DATE_TEXT];
 
     if (day == TL_DATE_NONE ? !max.required : tl_today() - day <= (int64_t)max.days)
         return false;
     tl_date_text(date, day == TL_DATE_NONE ? 0 : (int32_t)day);
     if (day == TL_DATE_NONE)
-        TL_FORMAT(text, "no %s has been loaded yet", names[source]);
+        tl_text_set(&text, "no %s has been loaded yet", names[source]);
     else if (source == TL_SOURCE_BANK) /* a quiet account's download looks like an old one */
-        TL_FORMAT(text,
-                  "the bank files end on %s, more than %u days ago, so payments may be"
-                  " missing; upload a newer bank file, or raise the limit for a quiet account",
-                  date, (unsigned)max.days);
+        tl_text_set(&text,
+                    "the bank files end on %s, more than %u days ago, so payments may be"
+                    " missing; upload a newer bank file, or raise the limit for a quiet account",
+                    date, (unsigned)max.days);
     else
-        TL_FORMAT(text, "the last %s is from %s, more than %u days ago, so payments may be missing",
-                  names[source], date, (unsigned)max.days);
+        tl_text_set(&text,
+                    "the last %s is from %s, more than %u days ago, so payments may be missing",
+                    names[source], date, (unsigned)max.days);
     (void)tl_gate_raise(gate, TL_CAUSE_SOURCE_OLD, names[source], text);
     return true;
 }
@@ -130,17 +130,15 @@ static bool has_open_debt(struct tl_gate *gate, const struct tl_cell *source)
 static void raise_old_list(struct tl_gate *gate, const char *source, int32_t day, uint32_t days)
 {
     const struct tl_cell cell = tl_cell_text(source);
-    char subject[TL_GATE_SUBJECT];
-    char text[TL_HOLD_TEXT];
     struct tl_gate_hold *hold;
 
     if (!has_open_debt(gate, &cell))
         return;
-    TL_FORMAT(subject, "list %s", source);
-    TL_FORMAT(text,
-              "the last list %s%s is from %s, more than %u days ago, so payments may be missing",
-              source[0] != '\0' ? "of the source " : "without a source", source, TL_DATE(day),
-              (unsigned)days);
+    TL_TEXT(subject, "list %s", source);
+    TL_TEXT(text,
+            "the last list %s%s is from %s, more than %u days ago, so payments may be missing",
+            source[0] != '\0' ? "of the source " : "without a source", source, TL_DATE(day),
+            (unsigned)days);
     hold = tl_gate_raise(gate, TL_CAUSE_SOURCE_OLD, subject, text);
     if (strcmp(hold->subject, subject) != 0 || strlen(source) >= sizeof hold->source)
         return;

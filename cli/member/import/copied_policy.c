@@ -26,11 +26,9 @@ void tl_copied_policies_warn(struct tl_client *client, const char *member,
     struct tl_why ignored = {0};
 
     for (size_t i = 0; i < batch->count; i++) {
-        char name[TL_POLICY_NAME_MAX + 1];
-
         if (!opens_under(batch, i, &policy) || tl_bytes_eq(policy, last))
             continue;
-        TL_FORMAT(name, "%.*s", (int)policy.len, (const char *)policy.ptr);
+        TL_TEXT(name, "%.*s", (int)policy.len, (const char *)policy.ptr);
         tl_json_set_bool(named, name, true);
         last = policy;
     }

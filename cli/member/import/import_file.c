@@ -355,10 +355,9 @@ static enum tl_status run_mapped(struct job *job, struct tl_sink *sink, struct t
     map_adjust(&job->map, job->request);
     status = map_prepare(job, why);
     if (status == TL_OK && (job->mode == SEND || job->connected)) {
-        char source[TL_FACTS_CLIENT];
+        TL_TEXT(source, "%.*s", (int)job->map.source.len,
+                job->map.source.len > 0 ? (const char *)job->map.source.ptr : "");
 
-        TL_FORMAT(source, "%.*s", (int)job->map.source.len,
-                  job->map.source.len > 0 ? (const char *)job->map.source.ptr : "");
         job->map.usual_kind =
             tl_fact_answers_of(&job->ws->records,
                                job->ws->guest != 0 ? job->ws->guest_name.id : source)

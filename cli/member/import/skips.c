@@ -103,15 +103,14 @@ void tl_skips_add(struct tl_skips *skips, const struct tl_map *map, const struct
 static void tell(const struct tl_skip *skip, const struct tl_listener *listener)
 {
     char sum[TL_DECIMAL_TEXT];
-    char text[TL_WHY_MAX];
-    char total[TL_DECIMAL_TEXT + 16u] = "";
+    TL_EMPTY_TEXT(total);
 
     tl_decimal_print(sum, skip->sum_minor, skip->decimals);
     if (skip->has_sum)
-        TL_FORMAT(total, " for %s%s%s", sum, skip->currency != NULL ? " " : "",
-                  skip->currency != NULL ? skip->currency->code : "");
-    TL_FORMAT(text, "skipped %" PRIu64 " row%s%s, from line %zu: %s", skip->rows,
-              skip->rows > 1 ? "s" : "", total, skip->first_line, skip->reason);
+        tl_text_set(&total, " for %s%s%s", sum, skip->currency != NULL ? " " : "",
+                    skip->currency != NULL ? skip->currency->code : "");
+    TL_TEXT(text, "skipped %" PRIu64 " row%s%s, from line %zu: %s", skip->rows,
+            skip->rows > 1 ? "s" : "", total, skip->first_line, skip->reason);
     if (skip->credit)
         tl_warn(listener, "open_items", "%s", text);
     else

@@ -66,8 +66,8 @@ static enum tl_status read_key(struct tl_post_request *request, const char *key,
     if (!is_known(key))
         return tl_why_set(
             why, TL_ERR_USAGE,
-            "unknown key \"%.60s\": an entry has type, case, date, at, ref, body and not_personal",
-            key);
+            "unknown key \"%s\": an entry has type, case, date, at, ref, body and not_personal",
+            TL_BRIEF(60, key));
     if (tl_json_is_null(value))
         return TL_OK;
     if (strcmp(key, "not_personal") == 0)

@@ -197,7 +197,6 @@ static void add_state_rule(struct tl_json *row, const struct tl_listener *listen
     const struct tl_law_rule *rule = tl_law_rule(limit->rule);
     const char *before = tl_json_get_str(row, "rules");
     struct tl_json *findings;
-    char ids[TL_JUDGMENT_MAX * 9u + 16u];
 
     if (strstr(before, rule->id) != NULL)
         return;
@@ -206,7 +205,7 @@ static void add_state_rule(struct tl_json *row, const struct tl_listener *listen
     findings = tl_json_keep(tl_json_get(row, "findings"));
     tl_json_add(findings, TL_OBJECT(TL_STR("rule", rule->id), TL_STR("citation", rule->citation),
                                     TL_STR("says", rule->says), TL_STR("found", limit->found)));
-    TL_FORMAT(ids, "%s%s%s", before, before[0] != '\0' ? " " : "", rule->id);
+    TL_TEXT(ids, "%s%s%s", before, before[0] != '\0' ? " " : "", rule->id);
     TL_SET(row, TL_STR("rules", ids), TL_TREE("findings", findings));
 }
 

@@ -197,7 +197,8 @@ static enum tl_status debt_ask(struct split *s, uint32_t at, struct tl_why *why)
     if (status == TL_OK)
         status = tl_case_decode(&c, reply.value);
     if (status != TL_OK)
-        return tl_why_wrap(why, status, "cannot read case '%.100s'", s->request->cases[at].name);
+        return tl_why_wrap(why, status, "cannot read case '%s'",
+                           TL_BRIEF(100, s->request->cases[at].name));
     if (at > 0 && c.currency != s->currency)
         return tl_why_set(why, TL_ERR_USAGE, "the debts are in %s and %s", code_of(s->currency),
                           code_of(c.currency));

@@ -67,8 +67,8 @@ enum tl_status tl_prove_question(struct tl_workspace *ws,
     if (word != NULL && (info == NULL || info->derived || !info->about_case))
         return tl_why_field(why, TL_ERR_USAGE, "absence",
                             "an absence needs an entry type that applies to a case, such as "
-                            "PAYMENT, not '%.64s'",
-                            word);
+                            "PAYMENT, not '%s'",
+                            TL_BRIEF(64, word));
     if (info != NULL) {
         question->claim = TL_CLAIM_ABSENCE;
         question->absent = info->code;

@@ -117,7 +117,7 @@ static void set_sentence(struct tl_json *row, const struct tl_case_facts *facts,
                          const struct tl_genesis *genesis)
 {
     const struct tl_type_info *type = tl_type_find(facts->absent);
-    char text[320] = "";
+    TL_EMPTY_TEXT(text);
     char id[TL_ID_TEXT_BYTES];
     uint64_t height = facts->state.header.height;
     struct tl_party_name holder;
@@ -127,20 +127,20 @@ static void set_sentence(struct tl_json *row, const struct tl_case_facts *facts,
         holder.id[0] = '?';
     switch (facts->claim) {
     case TL_CLAIM_STATE:
-        TL_FORMAT(text,
-                  facts->found ? "case %s stood so at height %" PRIu64
-                               : "there was no case %s at height %" PRIu64,
-                  id, height);
+        tl_text_set(&text,
+                    facts->found ? "case %s stood so at height %" PRIu64
+                                 : "there was no case %s at height %" PRIu64,
+                    id, height);
         break;
     case TL_CLAIM_CUSTODY:
-        TL_FORMAT(text, "exactly %s held case %s at height %" PRIu64, holder.id, id, height);
+        tl_text_set(&text, "exactly %s held case %s at height %" PRIu64, holder.id, id, height);
         break;
     case TL_CLAIM_ABSENCE:
-        TL_FORMAT(text, "no %s of case %s was recorded up to height %" PRIu64,
-                  type != NULL ? type->name : "?", id, height);
+        tl_text_set(&text, "no %s of case %s was recorded up to height %" PRIu64,
+                    type != NULL ? type->name : "?", id, height);
         break;
     case TL_CLAIM_DOSSIER:
-        TL_FORMAT(text, "these are all leaves of case %s up to height %" PRIu64, id, height);
+        tl_text_set(&text, "these are all leaves of case %s up to height %" PRIu64, id, height);
         break;
     }
     tl_json_set_str(row, "says", text);

@@ -31,11 +31,9 @@ void tl_addresses_leave(struct tl_records *records, const struct tl_id *id)
 struct tl_alias tl_address_owner(const struct tl_records *records, uint32_t owner, uint8_t debtor,
                                  const char *customer)
 {
-    char key[TL_VAULT_VALUE_MAX + 16u];
-
     if (customer == NULL || debtor != 0)
         return (struct tl_alias){""};
-    TL_FORMAT(key, "%u.%s", (unsigned)owner, customer);
+    TL_TEXT(key, "%u.%s", (unsigned)owner, customer);
     return tl_alias_of(records, "address owner", key);
 }
 

@@ -221,8 +221,8 @@ enum tl_status tl_books_erase(struct tl_records *records, const char *folder, bo
             status = TL_OK;
         } else {
             return tl_why_field(why, status, "unreachable",
-                                "cannot erase from the reporting database \"%.200s\": %s",
-                                book.location, cause.text);
+                                "cannot erase from the reporting database \"%s\": %s",
+                                TL_BRIEF(200, book.location), cause.text);
         }
     }
     return status;

@@ -54,11 +54,10 @@ void tl_books_outbox_load(const struct tl_mirror *mirror, const char *condition,
                           const struct tl_cell *cells, size_t count, struct tl_outbox_rows *rows)
 {
     struct tl_cell all[VALUES_MAX + 1u] = {tl_cell_text(mirror->name)};
-    char sql[1000];
 
     for (size_t i = 0; i < count && i < VALUES_MAX; i++)
         all[i + 1u] = cells[i];
-    TL_FORMAT(sql, "SELECT " COLUMNS " FROM books_outbox o WHERE name = ? AND %s", condition);
+    TL_TEXT(sql, "SELECT " COLUMNS " FROM books_outbox o WHERE name = ? AND %s", condition);
     TL_FEW_ROWS (from, mirror->records->db, sql, all, count + 1u) {
         struct tl_outbox_row row = {.stem = ""};
         size_t at = 4;

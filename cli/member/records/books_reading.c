@@ -96,14 +96,14 @@ void tl_stale_connections(struct tl_records *records,
         const char *title = title_of(settings);
         const bool has_debts =
             !tl_connection_is_feed(settings) && tl_json_get_int(reading, "read_s") != 0;
-        char text[TL_WHY_MAX];
+        TL_EMPTY_TEXT(text);
 
         if (title != NULL && tl_books_reading_is_stale(settings, reading)) {
-            TL_FORMAT(text,
-                      "the connection '%s' has not read %s %s, so payments may be missing; %s",
-                      name, title,
-                      tl_json_get_bool(reading, "lacks") ? "up to today" : "for a day or more",
-                      tl_books_reading_advice(reading));
+            tl_text_set(&text,
+                        "the connection '%s' has not read %s %s, so payments may be missing; %s",
+                        name, title,
+                        tl_json_get_bool(reading, "lacks") ? "up to today" : "for a day or more",
+                        tl_books_reading_advice(reading));
             visitor->visit(
                 visitor->host,
                 &(struct tl_stale_connection){

@@ -64,11 +64,10 @@ static void add_hold(struct tl_json *holds, const struct tl_db_row *row)
     const int64_t way = tl_row_int(row, "way");
     struct tl_json *item = tl_json_object();
     struct tl_channel_hold hold;
-    char text[500];
 
     (void)take_hold(&hold, row);
-    TL_FORMAT(text, "%s are held for a fault on our side: %s; %s", tl_channel_name((uint64_t)way),
-              hold.cause, hold.remedy);
+    TL_TEXT(text, "%s are held for a fault on our side: %s; %s", tl_channel_name((uint64_t)way),
+            hold.cause, hold.remedy);
     TL_SET(item, TL_INT("way", way), TL_INT("since_s", hold.since_s), TL_STR("text", text));
     tl_json_add(holds, item);
 }

@@ -65,9 +65,8 @@ static bool take_row(const struct tl_guest_row_visitor *visitor, const struct tl
 static void each(struct tl_records *records, const char *rest, const struct tl_cell *cell,
                  struct tl_guest_row_visitor visitor)
 {
-    char sql[512];
+    TL_TEXT(sql, SELECT, POLICY_OF, rest);
 
-    TL_FORMAT(sql, SELECT, POLICY_OF, rest);
     TL_EACH_ROW (from, records->db, sql, cell, cell != NULL)
         if (!take_row(&visitor, from))
             break;

@@ -91,14 +91,13 @@ void tl_mirror_load(const struct tl_mirror *mirror, const char *condition,
                     const struct tl_cell *cells, size_t count, struct tl_mirror_rows *rows)
 {
     struct tl_cell all[4] = {tl_cell_text(mirror->name)};
-    char sql[SQL_MAX];
 
     for (size_t i = 0; i < count && i < 3u; i++)
         all[i + 1u] = cells[i];
-    TL_FORMAT(sql,
-              "SELECT kind, id, case_id, digest, dirty, erased, sealed FROM books_mirror WHERE"
-              " name = ? AND %s",
-              condition);
+    TL_TEXT(sql,
+            "SELECT kind, id, case_id, digest, dirty, erased, sealed FROM books_mirror WHERE"
+            " name = ? AND %s",
+            condition);
     (count > 0 ? tl_db_few : tl_db_each)(
         mirror->records->db, sql, all, count + 1u,
         &(struct tl_db_visitor){row_take, &(struct mirror_loader){mirror, rows}});

@@ -38,16 +38,16 @@ enum tl_status tl_records_commit(struct tl_db *db, struct tl_why *why)
 
 enum tl_status tl_records_connect(struct tl_db **db, const char *location, struct tl_why *why)
 {
-    char named[TL_PATH_MAX + 64u];
+    TL_EMPTY_TEXT(named);
     enum tl_status status;
 
     /* The default schema is the reporting database's. */
     if (tl_db_is_server(location) && strstr(location, "search_path") == NULL) {
         if (strstr(location, "://") == NULL)
-            TL_FORMAT(named, "%s options=-csearch_path=tallystick_records", location);
+            tl_text_set(&named, "%s options=-csearch_path=tallystick_records", location);
         else
-            TL_FORMAT(named, "%s%coptions=-csearch_path%%3Dtallystick_records", location,
-                      strchr(location, '?') != NULL ? '&' : '?');
+            tl_text_set(&named, "%s%coptions=-csearch_path%%3Dtallystick_records", location,
+                        strchr(location, '?') != NULL ? '&' : '?');
         location = named;
     }
     status = tl_db_open(db, location, why);
@@ -167,11 +167,11 @@ enum tl_status tl_records_scrub(struct tl_db *db, struct tl_why *why)
 enum tl_status tl_records_remove(const char *path, struct tl_why *why)
 {
     static const char *const ends[] = {"-wal", "-shm", "-journal", ""};
-    char name[TL_PATH_MAX + 16u];
+    TL_EMPTY_TEXT(name);
     enum tl_status status = TL_OK;
 
     for (size_t i = 0; i < TL_COUNT(ends) && status == TL_OK; i++) {
-        TL_FORMAT(name, "%s%s", path, ends[i]);
+        tl_text_set(&name, "%s%s", path, ends[i]);
         status = tl_file_remove(name, why);
     }
     return status;

@@ -6,9 +6,8 @@
 struct tl_json *tl_state_items(struct tl_records *records, const char *kind, const char *prefix)
 {
     struct tl_json *items = tl_json_object();
-    char pattern[100];
+    TL_TEXT(pattern, "%s%%", prefix);
 
-    TL_FORMAT(pattern, "%s%%", prefix);
     TL_EACH_ROW (row, records->db,
                  "SELECT name, body FROM state_item WHERE kind = ? AND name LIKE ? ORDER BY name",
                  TL_VALUES(kind, pattern)) {

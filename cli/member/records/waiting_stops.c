@@ -17,10 +17,8 @@
 bool tl_last_message_to(struct tl_records *records, const struct tl_addressed *to, char *id,
                         size_t cap)
 {
-    char end[sizeof to->address.text + 1u];
-
     id[0] = '\0';
-    TL_FORMAT(end, "%sg", to->address.text);
+    TL_TEXT(end, "%sg", to->address.text);
     TL_FIRST_ROW (
         row, records->db,
         "SELECT id FROM message WHERE address >= ? AND address < ? AND way = ? AND state NOT"

@@ -55,11 +55,10 @@ struct record_notes {
 static void note_change(struct record_notes *n, const char *name, const struct tl_json *text)
 {
     const char *stored = tl_json_get_chars(n->stored, name);
-    char key[32];
 
     if (strcmp(stored != NULL ? stored : "", tl_json_chars(text)) == 0)
         return;
-    TL_FORMAT(key, SENDER "%s", name);
+    TL_TEXT(key, SENDER "%s", name);
     n->changes = n->changes != NULL ? n->changes : tl_json_object();
     tl_json_set(n->changes, key, tl_json_keep(text));
 }

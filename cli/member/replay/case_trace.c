@@ -293,10 +293,9 @@ enum tl_status tl_verified_walk_case(struct tl_verified *v, const struct tl_id *
 {
     struct retelling *r = tl_mem_new(1, sizeof *r);
     struct tl_genesis_file names = v->genesis;
-    char path[TL_PATH_MAX + 8u];
     enum tl_status status;
+    TL_TEXT(path, "%s/trace", v->folder);
 
-    TL_FORMAT(path, "%s/trace", v->folder);
     r->chain = v->readable.chain;
     r->visitor = visitor;
     r->fd = open(path, O_RDONLY | O_CLOEXEC);

@@ -42,9 +42,8 @@ static const struct index {
 
 static void make(struct tl_db *db, const struct index *index)
 {
-    char sql[256];
+    TL_TEXT(sql, "CREATE INDEX IF NOT EXISTS %s ON %s", index->name, index->on);
 
-    TL_FORMAT(sql, "CREATE INDEX IF NOT EXISTS %s ON %s", index->name, index->on);
     tl_db_script(db, sql);
 }
 
@@ -57,10 +56,10 @@ void tl_book_indexes_make(struct tl_db *db)
 /* A server's first rows come from a file (update.c), so it keeps its indexes. */
 void tl_book_indexes_drop(struct tl_db *db)
 {
-    char sql[64];
+    TL_EMPTY_TEXT(sql);
 
     for (size_t i = 0; i < INDEXES && !tl_db_is_far(db); i++) {
-        TL_FORMAT(sql, "DROP INDEX IF EXISTS %s", indexes[i].name);
+        tl_text_set(&sql, "DROP INDEX IF EXISTS %s", indexes[i].name);
         tl_db_script(db, sql);
     }
 }

@@ -122,25 +122,22 @@ void tl_receivables_each(struct tl_casebook *book, const struct tl_receivables_q
     char date[11];
     const struct tl_cell cells[] = {tl_book_date_cell(date, day), tl_cell_int(day),
                                     tl_cell_text(only)};
-    char counts[512];
-    char where[640];
-    char sql[5120];
+    TL_EMPTY_TEXT(where);
 
-    TL_FORMAT(counts, "c.party <> 0 AND c.undone = 0%s", nonzero_of(query));
+    TL_TEXT(counts, "c.party <> 0 AND c.undone = 0%s", nonzero_of(query));
     if (query->also == NULL)
-        TL_FORMAT(where, "%s %s", cases_of(query), counts);
+        tl_text_set(&where, "%s %s", cases_of(query), counts);
     else
-        TL_FORMAT(where, ALL_CASES "c.record IS NOT NULL");
-    TL_FORMAT(sql,
-              "SELECT " CUSTOMER ", CASE WHEN n.customer IS NULL THEN 1 ELSE 0 END, c.case_id,"
-              " n.number, c.record, %s, %s, CASE WHEN %s%s THEN 1 ELSE 0 END FROM (SELECT"
-              " CAST(? AS TEXT) AS date, CAST(? AS BIGINT) AS day) a CROSS JOIN %s ORDER BY %s,"
-              " c.opened_on, n.number, c.case_id",
-              query->contacts ? LAST_CONTACT : "NULL",
-              query->has_day ? ON_A_DAY : "0, 0, c.due_day",
-              query->also != NULL ? TL_RECEIVABLE_OURS " AND " : "",
-              query->also != NULL ? counts : "1 = 1", where,
-              query->by_currency ? "c.currency, 1, 2" : "1, 2, c.currency");
+        tl_text_set(&where, ALL_CASES "c.record IS NOT NULL");
+    TL_TEXT(sql,
+            "SELECT " CUSTOMER ", CASE WHEN n.customer IS NULL THEN 1 ELSE 0 END, c.case_id,"
+            " n.number, c.record, %s, %s, CASE WHEN %s%s THEN 1 ELSE 0 END FROM (SELECT"
+            " CAST(? AS TEXT) AS date, CAST(? AS BIGINT) AS day) a CROSS JOIN %s ORDER BY %s,"
+            " c.opened_on, n.number, c.case_id",
+            query->contacts ? LAST_CONTACT : "NULL", query->has_day ? ON_A_DAY : "0, 0, c.due_day",
+            query->also != NULL ? TL_RECEIVABLE_OURS " AND " : "",
+            query->also != NULL ? counts : "1 = 1", where,
+            query->by_currency ? "c.currency, 1, 2" : "1, 2, c.currency");
     TL_EACH_ROW (row, book->db, sql, cells, only != NULL ? 3 : 2)
         if (!see(&walk, row))
             break;

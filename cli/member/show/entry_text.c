@@ -29,7 +29,8 @@ enum tl_status tl_type_typed(const char *text, const struct tl_type_info **out, 
             *out = tl_type_at(i);
     if (text != NULL && *out == NULL)
         return tl_why_field(why, TL_ERR_USAGE, "type",
-                            "'%.64s' is not a type of record, such as PAYMENT or VIOLATION", text);
+                            "'%s' is not a type of record, such as PAYMENT or VIOLATION",
+                            TL_BRIEF(64, text));
     return TL_OK;
 }
 

@@ -186,11 +186,10 @@ static void add_shipped_tables(struct tl_outlook *o, struct tl_bytes place)
     for (size_t len = 1; len <= place.len && o->here.count < TL_LAW_PLACES_MAX; len++) {
         const struct tl_law_table *table;
         bool adopted = false;
-        char area[9];
 
         if (len < place.len && place.ptr[len] != '-')
             continue;
-        TL_FORMAT(area, "%.*s", (int)len, (const char *)place.ptr);
+        TL_TEXT(area, "%.*s", (int)len, (const char *)place.ptr);
         for (uint32_t i = 0; i < o->recorded; i++)
             adopted = adopted || strcmp(o->here.at[i].table->area, area) == 0;
         if (!adopted && (table = shipped_for(o, area)) != NULL)

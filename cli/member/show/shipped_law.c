@@ -15,10 +15,9 @@ struct tl_law_table *tl_shipped_prohibitions(const char *area)
     const struct tl_law_file *file = tl_shipped_law;
     struct tl_law_table *table;
     enum tl_status status;
-    char name[16];
     uint32_t kept = 0;
+    TL_TEXT(name, "%s.yaml", area);
 
-    TL_FORMAT(name, "%s.yaml", area);
     while (file->name != NULL && strcasecmp(file->name, name) != 0)
         file++;
     if (file->name == NULL)

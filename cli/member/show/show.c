@@ -309,11 +309,10 @@ static bool amount_add(struct summary *summary, const char *key, int64_t minor)
 {
     static const char unit[] = "_minor";
     size_t len = strlen(key);
-    char name[64];
 
     if (summary->currency == 0 || len < sizeof unit || strcmp(key + len - strlen(unit), unit) != 0)
         return false;
-    TL_FORMAT(name, "%.*s", (int)(len - strlen(unit)), key);
+    TL_TEXT(name, "%.*s", (int)(len - strlen(unit)), key);
     summary_add(summary->text, name,
                 minor == 0 && strcmp(name, "disputed") == 0
                     ? "in full"
@@ -327,7 +326,6 @@ static void summary_set(struct tl_json *row, const char *key, int64_t currency)
     const struct tl_json *body = tl_json_get(row, "body");
     const char *rule = tl_json_get_chars(row, "rule");
     const char *at = tl_json_get_chars(row, "at");
-    char full[400];
 
     if (body != NULL)
         TL_EACH_MEMBER (member, body) {
@@ -351,8 +349,8 @@ static void summary_set(struct tl_json *row, const char *key, int64_t currency)
                 summary_add(text, member.key, words);
             }
         }
-    TL_FORMAT(full, "%s%s%s%s%s%s", summary.text, at != NULL ? ", at " : "", at != NULL ? at : "",
-              rule != NULL ? " (" : "", rule != NULL ? rule : "", rule != NULL ? ")" : "");
+    TL_TEXT(full, "%s%s%s%s%s%s", summary.text, at != NULL ? ", at " : "", at != NULL ? at : "",
+            rule != NULL ? " (" : "", rule != NULL ? rule : "", rule != NULL ? ")" : "");
     tl_json_set_str(row, key, full);
 }
 

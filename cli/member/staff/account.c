@@ -132,9 +132,8 @@ bool tl_staff_account_load_key(const struct tl_staff_directory *roster,
     const struct tl_workspace_config *config = &roster->ws->config;
     const char *own = config->book_key != NULL ? config->book_key : config->key;
     const char *slash = strrchr(own, '/');
-    char keys[TL_PATH_MAX];
+    TL_TEXT(keys, "%.*s", slash != NULL ? (int)(slash - own) : 1, slash != NULL ? own : ".");
 
-    TL_FORMAT(keys, "%.*s", slash != NULL ? (int)(slash - own) : 1, slash != NULL ? own : ".");
     if (roster->guest != 0)
         return load_server_key(own, keys, account);
     account->has_key =

@@ -135,11 +135,10 @@ enum tl_status tl_staff_url(struct tl_workspace *ws, char url[TL_STAFF_URL_TEXT]
     const char *genesis = ws->config.genesis != NULL ? ws->config.genesis : "";
     const char *slash = strrchr(genesis, '/');
     struct tl_fields fields = {.status = TL_OK};
-    char path[TL_PATH_MAX];
     enum tl_status status = TL_OK;
+    TL_TEXT(path, "%.*s" TL_STAFF_SETTINGS, slash != NULL ? (int)(slash - genesis) + 1 : 0,
+            genesis);
 
-    TL_FORMAT(path, "%.*s" TL_STAFF_SETTINGS, slash != NULL ? (int)(slash - genesis) + 1 : 0,
-              genesis);
     if (tl_file_exists(path))
         status = tl_fields_open(&fields, path, why);
     if (status == TL_OK)
@@ -171,7 +170,6 @@ static enum tl_status invite(const struct tl_staff_directory *roster,
                              struct tl_staff_account *account, const char *url,
                              struct tl_sink *sink, struct tl_why *why)
 {
-    char link[TL_STAFF_URL_TEXT + TL_SESSION_TEXT + 24u];
     char secret[TL_SESSION_TEXT];
     const struct tl_pubkey before = account->is.key;
     const bool is_new = !account->proven;
@@ -199,7 +197,7 @@ static enum tl_status invite(const struct tl_staff_directory *roster,
     status = tl_roster_end(roster, TL_OK, why);
     if (status != TL_OK)
         return status;
-    TL_FORMAT(link, "%s%s/welcome/%s", url, roster->guest != 0 ? TL_GUEST_PAGES : "", secret);
+    TL_TEXT(link, "%s%s/welcome/%s", url, roster->guest != 0 ? TL_GUEST_PAGES : "", secret);
     row = row_of(roster, account);
     tl_json_set_str(row, "link", link);
     tl_token_set_time(row, "link_expires_at", account->link_ends_s);
@@ -263,8 +261,8 @@ static enum tl_status find(struct tl_staff_directory *roster, struct tl_workspac
                                   : "WHERE ? IN (login, seat)" PRESENT_FIRST,
                               tl_cell_text(login), out))
         return TL_OK;
-    (void)tl_why_field(why, TL_ERR_NOT_FOUND, "who", "no account has the login or seat '%.60s'",
-                       who != NULL ? who : "");
+    (void)tl_why_field(why, TL_ERR_NOT_FOUND, "who", "no account has the login or seat '%s'",
+                       TL_BRIEF(60, who != NULL ? who : ""));
     return tl_roster_end(roster, TL_ERR_NOT_FOUND, why);
 }
 

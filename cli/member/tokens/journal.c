@@ -179,8 +179,8 @@ enum tl_status tl_token_log(struct tl_workspace *ws, const struct tl_token_log_r
     if (status == TL_OK && request->name != NULL &&
         tl_db_number(records->db, "SELECT count(*) FROM token WHERE name = ?", &cells[1], 1, 1) ==
             0)
-        return tl_why_field(why, TL_ERR_NOT_FOUND, "name", "no token is named '%.40s'",
-                            request->name);
+        return tl_why_field(why, TL_ERR_NOT_FOUND, "name", "no token is named '%s'",
+                            TL_BRIEF(40, request->name));
     if (status == TL_OK)
         status = tl_emit_begin(sink, &tl_token_log_shape, why);
     if (status != TL_OK)

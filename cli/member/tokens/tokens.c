@@ -244,7 +244,8 @@ static enum tl_status list(struct token_reader *r, const char *name, struct tl_s
         take_token(r, row);
     status = tl_db_status(r->records->db, why);
     if (status == TL_OK && name != NULL && r->state == UNKNOWN)
-        status = tl_why_field(why, TL_ERR_NOT_FOUND, "name", "no token is named '%.40s'", name);
+        status = tl_why_field(why, TL_ERR_NOT_FOUND, "name", "no token is named '%s'",
+                              TL_BRIEF(40, name));
     return tl_emit_if_ok(status, sink, &tl_token_list_shape, &r->rows, why);
 }
 

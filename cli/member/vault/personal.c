@@ -202,10 +202,10 @@ static void copy_fields(const struct personal_writer *p)
 {
     struct tl_list fields = p->fields;
     struct tl_vault_text text;
-    char name[TL_VAULT_NAME_MAX + 1u];
+    TL_EMPTY_TEXT(name);
 
     while (p->copy != NULL && tl_list_next(&fields, &tl_vault_text_record, &text)) {
-        TL_FORMAT(name, "%.*s", (int)text.name.len, (const char *)text.name.ptr);
+        tl_text_set(&name, "%.*s", (int)text.name.len, (const char *)text.name.ptr);
         tl_json_set(p->copy, name, tl_json_text(text.value));
     }
 }

@@ -140,9 +140,9 @@ static enum tl_status search_readings(struct found *found, struct tl_workspace *
         return status;
     if (found->count == 0)
         return tl_why_set(why, TL_ERR_USAGE,
-                          "\"%.100s\" names a creditor that has no such number, and is the whole "
+                          "\"%s\" names a creditor that has no such number, and is the whole "
                           "number of another's case; " TL_NAME_ITS_CREDITOR,
-                          word);
+                          TL_BRIEF(100, word));
     if (i == 1)
         tl_number_warn_of_whole(ws, word);
     return TL_OK;

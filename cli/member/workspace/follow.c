@@ -331,10 +331,10 @@ static void copy_person(struct tl_records *records, const struct tl_id *id,
 {
     struct tl_json *fields = tl_json_object();
     struct tl_personal_field field;
-    char name[TL_VAULT_NAME_MAX + 1u];
+    TL_EMPTY_TEXT(name);
 
     while (tl_list_next(&person.fields, &tl_personal_field_record, &field)) {
-        TL_FORMAT(name, "%.*s", (int)field.name.len, (const char *)field.name.ptr);
+        tl_text_set(&name, "%.*s", (int)field.name.len, (const char *)field.name.ptr);
         tl_json_set(fields, name, tl_json_text(field.value));
     }
     tl_kept_person_put(records, id, person.version, fields);

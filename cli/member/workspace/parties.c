@@ -79,9 +79,9 @@ size_t tl_number_readings(struct tl_workspace *ws, const char *text,
 void tl_number_warn_of_whole(struct tl_workspace *ws, const char *text)
 {
     tl_warn(tl_workspace_listener(ws), NULL,
-            "'%.100s' was read as a creditor and its number, but is also a whole "
+            "'%s' was read as a creditor and its number, but is also a whole "
             "number; " TL_NAME_ITS_CREDITOR,
-            text);
+            TL_BRIEF(100, text));
 }
 
 bool tl_label_is_of(const struct tl_workspace *ws, const struct tl_label *label,

@@ -99,10 +99,9 @@ static bool was_backed_up(const struct tl_workspace *ws)
 {
     const char *folder = ws->place.folder;
     const char *slash = strrchr(folder, '/');
-    char path[TL_PATH_MAX + 32u];
+    TL_TEXT(path, "%.*s" TL_RECORDS_BACKED_UP, slash != NULL ? (int)(slash - folder) + 1 : 0,
+            folder);
 
-    TL_FORMAT(path, "%.*s" TL_RECORDS_BACKED_UP, slash != NULL ? (int)(slash - folder) + 1 : 0,
-              folder);
     return folder[0] != '\0' && tl_file_exists(path);
 }
 

@@ -120,13 +120,13 @@ static enum tl_status set_aside(struct tl_recovery *r, const char *file, struct 
 {
     static const char *const ends[] = {"-wal", "-shm", "-journal", ""};
     const int64_t now_s = tl_now_s();
-    char from[TL_PATH_MAX + NAME_ROOM];
-    char to[TL_PATH_MAX + NAME_ROOM];
+    TL_EMPTY_TEXT(from);
+    TL_EMPTY_TEXT(to);
     enum tl_status status = TL_OK;
 
     for (size_t i = 0; i < TL_COUNT(ends) && status == TL_OK; i++) {
-        TL_FORMAT(from, "%s%s", file, ends[i]);
-        TL_FORMAT(to, "%s/lost-%" PRId64 ".db%s", r->ws->place.folder, now_s, ends[i]);
+        tl_text_set(&from, "%s%s", file, ends[i]);
+        tl_text_set(&to, "%s/lost-%" PRId64 ".db%s", r->ws->place.folder, now_s, ends[i]);
         if (!tl_file_exists(from))
             continue;
         status = tl_file_rename(from, to, why);
@@ -172,15 +172,14 @@ enum tl_status tl_recovery_finish(struct tl_recovery *r, struct tl_why *why)
 {
     struct tl_workspace *ws = r->ws;
     const char *slash = strrchr(ws->place.folder, '/');
-    char path[TL_PATH_MAX + NAME_ROOM];
     struct tl_lineage lineage;
     enum tl_status status = tl_lineage_begin(&ws->records, true, why);
 
     if (status != TL_OK)
         return status;
     lineage = tl_lineage_read(ws->records.db, "");
-    TL_FORMAT(path, "%.*s" TL_RECORDS_BACKED_UP,
-              slash != NULL ? (int)(slash - ws->place.folder) + 1 : 0, ws->place.folder);
+    TL_TEXT(path, "%.*s" TL_RECORDS_BACKED_UP,
+            slash != NULL ? (int)(slash - ws->place.folder) + 1 : 0, ws->place.folder);
     status = tl_db_status(ws->records.db, why);
     if (status == TL_OK && tl_file_exists(path))
         status = tl_file_remove(path, why);

@@ -44,7 +44,6 @@ static void plan_case(const struct move_planner *p, const struct tl_case *c, con
 {
     struct tl_schedule_moves *moves = p->moves;
     char wanted[TL_POLICY_NAME_MAX + 1];
-    char present[TL_POLICY_NAME_MAX + 1];
     const bool fits =
         tl_schedule_policy(wanted, sizeof wanted, tl_policy_family(c->policy_name), schedule);
     const struct tl_catalog_version *from;
@@ -52,7 +51,7 @@ static void plan_case(const struct move_planner *p, const struct tl_case *c, con
 
     if (fits && tl_bytes_eq(c->policy_name, tl_bytes_str(wanted)))
         return;
-    TL_FORMAT(present, "%.*s", (int)c->policy_name.len, (const char *)c->policy_name.ptr);
+    TL_TEXT(present, "%.*s", (int)c->policy_name.len, (const char *)c->policy_name.ptr);
     from = tl_catalog_current(p->catalog, present);
     to = fits ? tl_catalog_current(p->catalog, wanted) : NULL;
     if (to == NULL || to->source == TL_POLICY_TO_COPY || from == NULL || from->together) {

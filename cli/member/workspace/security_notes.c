@@ -10,16 +10,16 @@
 void tl_security_note(struct tl_workspace *ws, const char *act, const char *subject, ...)
 {
     char text[400];
-    char whole[sizeof text + 40u];
+    TL_EMPTY_TEXT(whole);
     va_list values;
 
     va_start(values, subject);
     (void)vsnprintf(text, sizeof text, subject, values);
     va_end(values);
     if (ws->guest != 0 && ws->guest != TL_PARTY_LAST)
-        TL_FORMAT(whole, "%s, of %s", text, tl_workspace_self(ws));
+        tl_text_set(&whole, "%s, of %s", text, tl_workspace_self(ws));
     else
-        TL_COPY(whole, text);
+        tl_text_set(&whole, "%s", text);
     tl_security_event_add(ws->records.db, &ws->actor, (struct tl_security_event){act, whole});
 }
 

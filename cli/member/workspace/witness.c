@@ -26,8 +26,8 @@ enum tl_status tl_records_lost(struct tl_why *why, const char *format, ...)
     va_start(values, format);
     (void)vsnprintf(what, sizeof what, format, values);
     va_end(values);
-    return tl_why_field(why, TL_ERR_CORRUPT, TL_LOST_RECORDS, "the member's records %.240s%s", what,
-                        remedy);
+    return tl_why_field(why, TL_ERR_CORRUPT, TL_LOST_RECORDS, "the member's records %s%s",
+                        TL_BRIEF(240, what), remedy);
 }
 
 bool tl_records_are_lost(const struct tl_why *why)

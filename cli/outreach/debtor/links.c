@@ -276,10 +276,9 @@ static struct tl_json *invitation(const char *url, const struct tl_debtor_link *
     static const char *const questions[] = {"", "birth_date", "postal_code", "account_number"};
     struct tl_json *row = tl_json_object();
     char code[TL_DEBTOR_CODE_TEXT];
-    char text[TL_PATH_MAX];
 
     tl_debtor_code(code, secret);
-    TL_FORMAT(text, "%s/l/%s", url != NULL ? url : "", secret);
+    TL_TEXT(text, "%s/l/%s", url != NULL ? url : "", secret);
     TL_SET(row, TL_STR("link", text), TL_STR("code", code),
            TL_STR("question", questions[link->question]),
            TL_DAY("until_on", tl_today() + TL_DEBTOR_LINK_DAYS - 1));

@@ -25,13 +25,13 @@ static const char *learn(struct tl_json *known, struct tl_bytes source, struct t
 {
     char *words = tl_label_of_tags(source, dot);
     const struct tl_json *found = NULL;
-    char label[160];
+    TL_EMPTY_TEXT(label);
 
     for (unsigned number = 1; number <= MERGE_FIELDS_MAX; number++) {
         if (number == 1)
-            TL_COPY(label, words);
+            tl_text_set(&label, "%s", words);
         else
-            TL_FORMAT(label, "%s %u", words, number);
+            tl_text_set(&label, "%s %u", words, number);
         found = labeled(known, label);
         if (found == NULL || tl_bytes_eq(source, tl_bytes_str(tl_json_get_str(found, "source"))))
             break;

@@ -51,14 +51,14 @@ struct tl_json *tl_standard_merge_fields(bool discreet)
 
     for (size_t i = 0; i < NAMES; i++) {
         const char *name = names[i].name;
-        char source[80];
+        TL_EMPTY_TEXT(source);
 
         if (names[i].use == OWN_PLACE || (discreet && strncmp(name, "sender.", 7) != 0))
             continue;
         if (names[i].use == OPTIONAL)
-            TL_FORMAT(source, "{{#%s}}{{.}}{{/%s}}", name, name);
+            tl_text_set(&source, "{{#%s}}{{.}}{{/%s}}", name, name);
         else
-            TL_FORMAT(source, "{{%s}}", name);
+            tl_text_set(&source, "{{%s}}", name);
         tl_json_add(all, TL_OBJECT(TL_STR("label", names[i].label), TL_STR("source", source)));
     }
     return all;

@@ -79,12 +79,10 @@ static void add_phrases(struct passage_search *f, enum tl_passage_kind kind, str
 static bool mentions(struct tl_bytes line, const char *names)
 {
     for (struct tl_piece piece; tl_tag_take(&line, &piece);) {
-        char name[40];
-
         if (piece.kind != TL_PIECE_VALUE && piece.kind != TL_PIECE_PART &&
             piece.kind != TL_PIECE_OPEN)
             continue;
-        TL_FORMAT(name, " %.*s ", (int)piece.name.len, piece.name.ptr);
+        TL_TEXT(name, " %.*s ", (int)piece.name.len, piece.name.ptr);
         if (strstr(names, name) != NULL)
             return true;
     }

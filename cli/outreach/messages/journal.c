@@ -89,12 +89,11 @@ enum tl_status tl_journal_name(struct tl_records *records, const char *start, ch
 {
     size_t found = 0;
     const size_t len = start != NULL ? strspn(start, "0123456789abcdefghijklmnopqrstuvwxyz") : 0;
-    char end[80];
 
     if (len < NAME_LEAST || len > 32 || start[len] != '\0')
         return tl_why_field(why, TL_ERR_USAGE, "id", "an id has %u to 32 small letters and digits",
                             NAME_LEAST);
-    TL_FORMAT(end, "%s%s", start, "zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz");
+    TL_TEXT(end, "%s%s", start, "zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz");
     *reply = false;
     TL_FEW_ROWS (row, records->db,
                  "SELECT id, 0 AS reply FROM message WHERE id >= ? AND id <= ? UNION ALL"

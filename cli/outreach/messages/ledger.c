@@ -231,10 +231,9 @@ struct ledger_answer {
 static void add_entry(struct ledger_answer *a, struct tl_entry entry, const union tl_body *body,
                       const char *suffix)
 {
-    char ref[TL_EXT_REF_MAX + 1u];
+    TL_TEXT(ref, "in-%.24s%s", tl_json_chars(tl_json_at(a->ids, tl_json_count(a->ids) - 1u)),
+            suffix);
 
-    TL_FORMAT(ref, "in-%.24s%s", tl_json_chars(tl_json_at(a->ids, tl_json_count(a->ids) - 1u)),
-              suffix);
     entry.ext_ref = tl_bytes_str(ref);
     TL_CHECK(tl_batch_add_entry(&a->batch, &entry, body, tl_json_count(a->ids)));
 }

@@ -269,10 +269,10 @@ static const char *news_of(struct tl_records *records, struct tl_casebook *book,
 
 static void mark(struct tl_records *records, const struct tl_journal_row *letter, const char *news)
 {
-    char detail[TL_MESSAGE_DETAIL] = "";
+    TL_EMPTY_TEXT(detail);
 
     if (news != NULL)
-        TL_FORMAT(detail, TL_OUTDATED "%s", news);
+        tl_text_set(&detail, TL_OUTDATED "%s", news);
     if (strcmp(detail, letter->detail) != 0 &&
         (detail[0] != '\0' || !tl_begins_with(letter->detail, TL_ALTERED)))
         tl_db_put(records->db, "UPDATE message SET detail = ? WHERE id = ? AND " WAITING,

@@ -238,7 +238,7 @@ enum tl_status tl_message_log(struct tl_workspace *ws, const struct tl_message_f
     struct tl_id id = {{0}};
 
     if (filter->state != NULL && !crossed && !is_state(state))
-        return tl_why_field(why, TL_ERR_USAGE, "state", "unknown state '%.40s'", state);
+        return tl_why_field(why, TL_ERR_USAGE, "state", "unknown state '%s'", TL_BRIEF(40, state));
     if (filter->skip != 0 && filter->newest == 0)
         return tl_why_field(why, TL_ERR_USAGE, "skip", "only a list of the newest can skip some");
     l.status = of_case ? tl_workspace_case(ws, &filter->case_name, &id, why) : TL_OK;

@@ -87,7 +87,6 @@ const char *tl_on_request_add(struct tl_outgoing *o, const struct tl_send_rules 
 enum tl_status tl_verification_record(struct tl_workspace *ws, const struct tl_journal_row *letter,
                                       struct tl_why *why)
 {
-    char ref[TL_ACT_REF];
     struct tl_casebook *book;
     struct open_disputes open;
     enum tl_status status = tl_workspace_book(ws, &book, why);
@@ -97,7 +96,7 @@ enum tl_status tl_verification_record(struct tl_workspace *ws, const struct tl_j
     open = disputes_of(book, &letter->case_id);
     if (open.answered == 0 || open.creditor_asked)
         return tl_db_status(book->db, why);
-    TL_FORMAT(ref, "verify-%s", letter->id);
+    TL_TEXT(ref, "verify-%s", letter->id);
     status = tl_dispute_verify(ws,
                                &(struct tl_target){.name = TL_ID_TEXT(&letter->case_id),
                                                    .kind = TL_TARGET_INVOICE,

@@ -45,7 +45,7 @@ static enum tl_status find_step(const struct tl_preview_request *request, const 
             return tl_why_field(why, TL_ERR_USAGE, "level", "only a reminder has a level, 1 to 3");
         return TL_OK;
     }
-    return tl_why_field(why, TL_ERR_USAGE, "step", "unknown step '%.40s'", name);
+    return tl_why_field(why, TL_ERR_USAGE, "step", "unknown step '%s'", TL_BRIEF(40, name));
 }
 
 static enum tl_status pretend(struct tl_outgoing *o, const struct step *step, struct tl_why *why)

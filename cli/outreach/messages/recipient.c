@@ -63,7 +63,6 @@ enum tl_status tl_recipient_find(struct tl_workspace *ws, const char *message,
 enum tl_status tl_recipient_stop(struct tl_workspace *ws, const char *message, struct tl_why *why)
 {
     struct holder h;
-    char key[64];
     const enum tl_status status = find(ws, message, &h, why);
 
     if (status != TL_OK || h.is.stopped)
@@ -71,7 +70,7 @@ enum tl_status tl_recipient_stop(struct tl_workspace *ws, const char *message, s
     if (h.is.way == TL_WAY_LETTERS)
         return tl_why_set(why, TL_ERR_REFUSED, "a letter's link cannot stop letters");
     /* With the count, the link works again after staff have lifted a stop. */
-    TL_FORMAT(key, "stop link %s %" PRId64, h.message.id, h.events);
+    TL_TEXT(key, "stop link %s %" PRId64, h.message.id, h.events);
     return tl_message_receive(
         ws,
         &(struct tl_inbound){.kind = TL_INBOUND_OPT_OUT,
@@ -132,10 +131,9 @@ void tl_renewal_add(struct tl_records *records, const struct tl_journal_row *aft
     const struct tl_journal_row *m = after;
     struct tl_json *facts = tl_json_object();
     struct tl_alias id;
-    char key[80];
+    TL_TEXT(key, "%s %u %d%s", m->customer.text, (unsigned)m->debtor, (int)tl_today(),
+            m->id[0] == '\0' ? " by phone" : "");
 
-    TL_FORMAT(key, "%s %u %d%s", m->customer.text, (unsigned)m->debtor, (int)tl_today(),
-              m->id[0] == '\0' ? " by phone" : "");
     id = tl_alias_of(records, TL_STEP_NEW_LINK, key);
     tl_db_put(records->db,
               "INSERT INTO inbound VALUES (?, ?, ?, ?, ?, ?, ?, ?, 1, NULL) ON CONFLICT DO NOTHING",

@@ -161,15 +161,13 @@ static void add_sentences(struct tl_json *list, const struct tl_json *notes,
     for (size_t i = 0; i < TL_COUNT(states); i++) {
         const size_t count = count_of(notes, kind, states[i].state);
         char numbers[NUMBERS_TEXT];
-        char what[60u + NUMBERS_TEXT];
-        char text[200u + NUMBERS_TEXT];
+        TL_TEXT(what, "%zu debt%s%s%s%.10s", count, count == 1 ? "" : "s",
+                numbers_of(numbers, notes, kind, states[i].state), day[0] != '\0' ? " by " : "",
+                day);
+        TL_TEXT(text, "The assistant %s%s %s%s.", states[i].before,
+                states[i].past ? kind->did : kind->to_do, address ? "the address" : what,
+                states[i].after);
 
-        TL_FORMAT(what, "%zu debt%s%s%s%.10s", count, count == 1 ? "" : "s",
-                  numbers_of(numbers, notes, kind, states[i].state), day[0] != '\0' ? " by " : "",
-                  day);
-        TL_FORMAT(text, "The assistant %s%s %s%s.", states[i].before,
-                  states[i].past ? kind->did : kind->to_do, address ? "the address" : what,
-                  states[i].after);
         if (count > 0)
             tl_json_add(list, tl_json_str(text));
     }
@@ -179,12 +177,12 @@ static void add_cause(struct tl_json *list, const struct tl_json *notes, const c
                       const char *cause)
 {
     const uint32_t intents = tl_noted_intents(notes, key);
-    char text[120];
+    TL_EMPTY_TEXT(text);
 
     for (unsigned intent = 0; intent < TL_INTENT_COUNT; intent++) {
         if ((intents & TL_INTENT_BIT(intent)) == 0)
             continue;
-        TL_FORMAT(text, "%s: %s.", cause, tl_intent_names[intent].title);
+        tl_text_set(&text, "%s: %s.", cause, tl_intent_names[intent].title);
         tl_json_add(list, tl_json_str(text));
     }
 }

@@ -61,10 +61,9 @@ static struct tl_json *view_of(const struct tl_stored_reply *reply)
     const uint32_t topics =
         tl_business_topics_of(tl_json_get_str(reply->ask.notes, TL_NOTE_TOPICS));
     struct tl_json *view = tl_json_object();
-    char form[TL_ASK_TOPIC_MAX + 3u];
     size_t count = 0;
+    TL_TEXT(form, "|%s|", tl_json_get_str(reply->ask.notes, "topic"));
 
-    TL_FORMAT(form, "|%.60s|", tl_json_get_str(reply->ask.notes, "topic"));
     for (const struct part *p = parts; p < parts + sizeof parts / sizeof *p && count < PARTS_MAX;
          p++) {
         if ((intents & p->intents) == 0 && (topics & p->topics) == 0 &&

@@ -32,10 +32,9 @@ enum tl_status tl_skip_post(struct tl_workspace *ws, const struct tl_step_name *
         .act = tl_bytes_str(tl_name_of(&tl_action_kind_names, step->kind)),
         .note = tl_bytes_str(sent_early ? "sent_early" : "skipped")};
     char key[TL_STEP_KEY];
-    char ref[TL_STEP_KEY + sizeof TL_EARLY_REF];
     enum tl_status status;
+    TL_TEXT(ref, "%s%s", sent_early ? TL_EARLY_REF : TL_SKIP_REF, tl_step_key(key, step));
 
-    TL_FORMAT(ref, "%s%s", sent_early ? TL_EARLY_REF : TL_SKIP_REF, tl_step_key(key, step));
     status =
         tl_post_typed(ws,
                       &(struct tl_typed_entry){

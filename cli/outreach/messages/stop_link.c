@@ -49,9 +49,8 @@ static bool stop_of(struct tl_workspace *ws, const char *secret, struct tl_addre
 /* The records have only the start of the alias, or the whole of one that they wrote to. */
 static bool is_listed(struct tl_records *records, const struct tl_addressed *stop)
 {
-    char end[sizeof stop->address.text + 1u];
+    TL_TEXT(end, "%sg", stop->address.text);
 
-    TL_FORMAT(end, "%sg", stop->address.text);
     return tl_db_number(records->db,
                         "SELECT 1 FROM stopped WHERE address >= ? AND address < ? AND way = ? AND"
                         " cause = ? LIMIT 1",

@@ -60,12 +60,11 @@ static const char *act_of(unsigned intent)
 
 static struct tl_json *contact_act_of(const struct tl_json *asked)
 {
-    char text[260];
+    TL_TEXT(text,
+            tl_json_get_bool(asked, "replaces") ? "Make %.200s the main contact"
+                                                : "Add %.200s to the contacts",
+            tl_json_get_str(asked, "address"));
 
-    TL_FORMAT(text,
-              tl_json_get_bool(asked, "replaces") ? "Make %.200s the main contact"
-                                                  : "Add %.200s to the contacts",
-              tl_json_get_str(asked, "address"));
     return tl_json_str(text);
 }
 

@@ -65,10 +65,9 @@ static struct tl_alias payer_of(struct tl_records *records, const struct tl_id *
 {
     const struct tl_customer_id own = tl_customer_id_of_case(records, id);
     const struct tl_customer_care care = tl_customer_care(records, &own);
-    char key[sizeof own.text + 24u];
+    TL_TEXT(key, "%s %lld", care.parent.text[0] != '\0' ? care.parent.text : own.text,
+            (long long)currency);
 
-    TL_FORMAT(key, "%s %lld", care.parent.text[0] != '\0' ? care.parent.text : own.text,
-              (long long)currency);
     return own.text[0] != '\0' ? tl_alias_of(records, "payer", key) : (struct tl_alias){""};
 }
 

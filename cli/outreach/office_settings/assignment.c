@@ -168,7 +168,8 @@ static enum tl_status schedule_find(struct assignment *a, struct tl_why *why)
     if (version == NULL)
         return tl_why_field(
             why, TL_ERR_NOT_FOUND, "schedule",
-            "you have no schedule '%.40s'; add it first, and let the routine publish it", wanted);
+            "you have no schedule '%s'; add it first, and let the routine publish it",
+            TL_BRIEF(40, wanted));
     TL_COPY(a->schedule, tl_policy_schedule(version->name));
     return TL_OK;
 }

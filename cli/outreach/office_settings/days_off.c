@@ -83,12 +83,11 @@ static void holidays_mark(const struct tl_policy *policy, struct tl_json *by_day
     for (int32_t day = 0; day < YEAR_DAYS; day++) {
         for (uint32_t i = 0; i < policy->holiday_count && by_day[day] == NULL; i++) {
             const struct tl_holiday *holiday = &policy->holiday[i];
-            char name[64];
 
             if (!tl_holiday_on(holiday, 1, today + day, true))
                 continue;
-            TL_FORMAT(name, "%s%s", name_of(holiday) != NULL ? name_of(holiday) : "Holiday",
-                      tl_holiday_on(holiday, 1, today + day, false) ? "" : ", observed");
+            TL_TEXT(name, "%s%s", name_of(holiday) != NULL ? name_of(holiday) : "Holiday",
+                    tl_holiday_on(holiday, 1, today + day, false) ? "" : ", observed");
             by_day[day] = tl_json_object();
             date_set(by_day[day], "date", today + day);
             tl_json_set_str(by_day[day], "name", name);

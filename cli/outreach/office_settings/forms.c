@@ -109,9 +109,8 @@ static bool is_reordered(const struct tl_setting_field *field, const char *list)
 
     for (list += strspn(list, BETWEEN); fits && *list != '\0'; list += strspn(list, BETWEEN)) {
         const size_t len = strcspn(list, BETWEEN);
-        char part[32];
+        TL_TEXT(part, "%.*s", (int)len, list);
 
-        TL_FORMAT(part, "%.*s", (int)len, list);
         fits = false;
         for (const char *const *at = field->choices; *at != NULL; at += 2)
             fits = fits || tl_setting_list_has(*at, part);

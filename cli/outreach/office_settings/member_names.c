@@ -17,9 +17,8 @@ static const struct tl_shape tl_member_names_shape = {
 
 static void set_by_id(struct tl_json *object, struct tl_bytes id, struct tl_json *take)
 {
-    char key[TL_MEMBER_ID_MAX + 1u];
+    TL_TEXT(key, "%.*s", (int)id.len, (const char *)id.ptr);
 
-    TL_FORMAT(key, "%.*s", (int)id.len, (const char *)id.ptr);
     tl_json_set(object, key, take);
 }
 
@@ -157,8 +156,8 @@ static enum tl_status check(const struct tl_json *rows, const struct tl_member_n
                                 "that name already stands for the member '%s'; choose another", id);
     }
     return known ? TL_OK
-                 : tl_why_field(why, TL_ERR_USAGE, "member", "'%.64s' is not a member's id",
-                                r->member);
+                 : tl_why_field(why, TL_ERR_USAGE, "member", "'%s' is not a member's id",
+                                TL_BRIEF(64, r->member));
 }
 
 static enum tl_status keep(struct tl_workspace *ws, const struct tl_member_name_request *r,

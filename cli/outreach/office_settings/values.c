@@ -48,9 +48,8 @@ static const struct tl_yaml_node *map_of(const struct tl_fields *fields, const c
     const char *path = without_file(key);
     const char *dot = strrchr(path, '.');
     const struct tl_yaml_node *map;
-    char section[KEY_TEXT];
+    TL_TEXT(section, "%.*s", dot != NULL ? (int)(dot - path) : 0, path);
 
-    TL_FORMAT(section, "%.*s", dot != NULL ? (int)(dot - path) : 0, path);
     *name = dot != NULL ? dot + 1 : path;
     map = tl_fields_at(fields->doc.root, section);
     return map != NULL && map->kind == TL_YAML_MAP ? map : NULL;

@@ -51,10 +51,9 @@ static const char *state_of(const struct tl_row_draft *judged, int32_t today)
 static void set_judged(struct tl_json *row, const struct tl_row_draft *judged, int32_t today)
 {
     const struct tl_stored_draft *draft = &judged->draft;
-    char version[TL_ABOUT_TEXT + 48u];
+    TL_TEXT(version, "%s.%lld.%lld", judged->about, (long long)judged->total_minor,
+            (long long)draft->version);
 
-    TL_FORMAT(version, "%s.%lld.%lld", judged->about, (long long)judged->total_minor,
-              (long long)draft->version);
     TL_SET(row, TL_STR("version", version), TL_STR("state", state_of(judged, today)),
            TL_BOOL("approved", judged->approved),
            TL_BOOL("edited",

@@ -48,12 +48,11 @@ enum tl_status tl_address_limit_find(struct tl_workspace *ws,
     struct tl_limit_question asked = *question;
     struct tl_case there = *question->c;
     struct tl_records *records = &ws->records;
-    char own[TL_AREA_TEXT];
     char area[TL_AREA_TEXT];
     char name[TL_AREA_NAME_TEXT];
     enum tl_status status = TL_OK;
+    TL_TEXT(own, "%.*s", (int)there.jurisdiction.len, (const char *)there.jurisdiction.ptr);
 
-    TL_FORMAT(own, "%.*s", (int)there.jurisdiction.len, (const char *)there.jurisdiction.ptr);
     tl_area_of_address(
         area, &(struct tl_postal_place){person->state, person->postcode, person->country, own});
     if (area[0] == '\0' || strcmp(area, own) == 0)

@@ -47,9 +47,8 @@ struct approval_waits {
 static void add_row(struct approval_waits *w, struct tl_json *row, const char *what,
                     const char *about, const char *command)
 {
-    char answer[160];
+    TL_TEXT(answer, "tally %s", command);
 
-    TL_FORMAT(answer, "tally %s", command);
     TL_SET(row, TL_STR("what", what), TL_STR("about", about), TL_STR("answer", answer));
     tl_json_add(w->rows, row);
 }
@@ -84,7 +83,6 @@ static void add_motion(struct approval_waits *w, const struct tl_motion *motion,
     const char *command = "members approve";
     char about[100] = "see: tally members changes";
     char hex[2u * TL_HASH_BYTES + 1u];
-    char text[128];
     uint32_t quorum = tl_names(w->client)->quorum;
     struct tl_epoch next;
     const char *rule;
@@ -110,7 +108,7 @@ static void add_motion(struct approval_waits *w, const struct tl_motion *motion,
     tl_json_set_int(row, "approvals", tl_popcount32(motion->approvals));
     tl_json_set_int(row, "quorum", quorum);
     tl_hex(hex, tl_bytes(motion->hash.b, TL_HASH_BYTES));
-    TL_FORMAT(text, "%s %s", command, hex);
+    TL_TEXT(text, "%s %s", command, hex);
     add_row(w, row, what, about, text);
 }
 
@@ -157,7 +155,6 @@ static struct tl_json *add_case(struct approval_waits *w, const struct about_cas
     struct tl_json *row =
         TL_OBJECT(TL_STR("since", since != NULL ? since : ""), TL_STR("case", id));
     char text[12];
-    char answer[128];
 
     tl_json_set_given(row, "customer", customer);
     if (w->more && number != NULL)
@@ -167,7 +164,7 @@ static struct tl_json *add_case(struct approval_waits *w, const struct about_cas
     tl_json_set_int(row, "owed_minor", about->minor);
     tl_work_currency(text, about->currency);
     tl_json_set_str(row, "currency", text);
-    TL_FORMAT(answer, "%s %s", about->command, id);
+    TL_TEXT(answer, "%s %s", about->command, id);
     add_row(w, row, about->what, number != NULL ? number : id, answer);
     tl_mem_free(since);
     tl_mem_free(number);

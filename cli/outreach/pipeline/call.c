@@ -75,8 +75,8 @@ void tl_act_set_time(struct tl_action_session *a, const char *time)
         if (tl_result_when_add(&when, tl_bytes_str(time), TL_RESULTS_ORDER_UNKNOWN, &ignored) !=
                 TL_OK ||
             !when.timed || when.date != TL_DATE_NONE)
-            tl_act_fail(a, TL_ERR_USAGE, "time", "'%.20s' is not a time like 2:30 pm or 14:30",
-                        time);
+            tl_act_fail(a, TL_ERR_USAGE, "time", "'%s' is not a time like 2:30 pm or 14:30",
+                        TL_BRIEF(20, time));
         local_s = (int64_t)day * 86400 + (int64_t)when.time.hour * 3600 +
                   (int64_t)when.time.minute * 60 + when.time.second;
         /* The second round has the offset of that day, which may not be today's. */

@@ -39,11 +39,10 @@ struct sharers {
 static void take_consumer(struct sharers *s, const struct tl_db_row *row)
 {
     struct sharer one = {.case_id = s->found};
-    char key[TL_MEMBER_ID_MAX + TL_VAULT_VALUE_MAX + 2u];
+    TL_TEXT(key, "%.*s %.*s", (int)tl_row_bytes(row, "owner").len,
+            (const char *)tl_row_bytes(row, "owner").ptr, (int)row->cell[1].bytes.len,
+            (const char *)row->cell[1].bytes.ptr);
 
-    TL_FORMAT(key, "%.*s %.*s", (int)tl_row_bytes(row, "owner").len,
-              (const char *)tl_row_bytes(row, "owner").ptr, (int)row->cell[1].bytes.len,
-              (const char *)row->cell[1].bytes.ptr);
     one.customer = tl_alias_of(s->doubter->records, "sharer", key);
     for (size_t i = 0; i < s->count; i++)
         if (strcmp(s->at[i].customer.text, one.customer.text) == 0)

@@ -22,14 +22,12 @@ bool tl_outgoing_itemize(struct tl_outgoing *o, const struct tl_outgoing_row *ro
         const size_t step = row->place[i].step;
         const struct tl_itemization found = itemization_of(o, step);
         struct tl_due *due = tl_due_edit(&o->due, step);
-        char reason[TL_PERMISSION_REASON];
 
         due->itemized = found;
         if (found.state == TL_ITEMIZATION_KNOWN || !due->validation || !due->consumer ||
             !due->collector || strncmp(due->area, "US", 2) != 0)
             continue;
-        TL_FORMAT(reason, "%s: give it with Enter the itemization",
-                  tl_itemization_lack(found.state));
+        TL_TEXT(reason, "%s: give it with Enter the itemization", tl_itemization_lack(found.state));
         tl_outgoing_defer(o, step, reason, 0);
         deferred = true;
     }

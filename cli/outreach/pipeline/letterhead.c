@@ -42,8 +42,8 @@ static enum tl_status read_request(struct tl_json *texts,
                             "a disclosure and its state must be given together");
     if (request->area != NULL && !is_area(request->area))
         return tl_why_field(why, TL_ERR_USAGE, "area",
-                            "'%.20s' is not a state like US-NM, or US for all others",
-                            request->area);
+                            "'%s' is not a state like US-NM, or US for all others",
+                            TL_BRIEF(20, request->area));
     if (status == TL_OK)
         status = add(texts, "address", request->address, "address", why);
     return status == TL_OK ? add(texts, request->area, request->disclosure, "disclosure", why)

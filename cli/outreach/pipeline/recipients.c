@@ -157,8 +157,6 @@ static void deny(struct tl_outgoing *o, const struct page *page, const struct pl
 
 static void skip_unasked(struct tl_outgoing *o, const struct planned *plan)
 {
-    char reason[TL_PERMISSION_REASON];
-
     if (!tl_outgoing_take(o, plan->step, &plan->before))
         return;
     if (plan->held) {
@@ -175,8 +173,8 @@ static void skip_unasked(struct tl_outgoing *o, const struct planned *plan)
         tl_outgoing_skip(o, plan->step, plan->needless);
         return;
     }
-    TL_FORMAT(reason, "time-barred, and %s requires a disclosure",
-              tl_outgoing_due(o, plan->step)->area);
+    TL_TEXT(reason, "time-barred, and %s requires a disclosure",
+            tl_outgoing_due(o, plan->step)->area);
     o->wordless++;
     tl_outgoing_skip(o, plan->step, reason);
 }
@@ -221,7 +219,7 @@ static enum tl_status read_one(struct tl_outgoing *o, const struct page *page,
     struct tl_addressee *one;
     const char *lacks;
     struct tl_state_lack of_state;
-    char reason[TL_WHY_MAX + 16u];
+    TL_EMPTY_TEXT(reason);
     enum tl_status status;
 
     if (!plan->asked) {
@@ -236,7 +234,7 @@ static enum tl_status read_one(struct tl_outgoing *o, const struct page *page,
     }
     status = tl_reached_person(&page->reached, o, plan->place, &one->person, why);
     if (status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED) {
-        TL_FORMAT(reason, "the vault: %s", why->text);
+        tl_text_set(&reason, "the vault: %s", why->text);
         *why = (struct tl_why){0};
         o->unreachable += status == TL_ERR_NOT_FOUND;
         tl_outgoing_skip(o, i, reason);

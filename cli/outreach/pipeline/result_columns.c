@@ -154,7 +154,7 @@ static enum tl_status by_option(int *at, const struct tl_csv_row *row, const cha
         at[which] = tl_column_find(row, tl_bytes_str(named[which]));
         if (at[which] < 0)
             return tl_why_field(why, TL_ERR_ENCODING, roles[which].field,
-                                "no column is called \"%.40s\"", named[which]);
+                                "no column is called \"%s\"", TL_BRIEF(40, named[which]));
     }
     if (named[TL_AT_REFERENCE] == NULL) /* whatever other references there are */
         at[TL_AT_REFERENCE] = tl_column_find(row, tl_bytes_str("reference"));
@@ -186,9 +186,8 @@ static bool is_list(const struct tl_csv_row *row, const int *at, enum tl_way way
 static enum tl_status promise_column(int *at, const struct tl_csv_row *row, const char *hints,
                                      struct tl_why *why)
 {
-    char known[64];
+    TL_TEXT(known, PROMISE " to pay payment %s", hints);
 
-    TL_FORMAT(known, PROMISE " to pay payment %s", hints);
     *at = -1;
     for (size_t c = 0; c < row->count; c++) {
         if (!has_any(row->field[c], PROMISE) || !has_any(row->field[c], hints) ||

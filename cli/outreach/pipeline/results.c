@@ -409,7 +409,6 @@ static void add_reply(struct reading *r, const struct step *s, const struct tl_c
     union tl_body body;
     char id[TL_ID_TEXT_BYTES];
     char day_ref[REF_MAX];
-    char ref[MORE_MAX];
 
     tl_hex(id, tl_bytes(entry.case_id.b, TL_ID_BYTES));
     if (tl_json_get(r->replied, id) != NULL)
@@ -417,7 +416,7 @@ static void add_reply(struct reading *r, const struct step *s, const struct tl_c
     tl_json_set_int(r->replied, id, 1);
     r->replies++;
     tl_given_entry_ref(day_ref, s->leaf, r->said.reference, entry.value_date);
-    TL_FORMAT(ref, "%.47s-%s", day_ref, tl_work_reply_name(&r->said.reply));
+    TL_TEXT(ref, "%.47s-%s", day_ref, tl_work_reply_name(&r->said.reply));
     entry.ext_ref = tl_bytes_str(ref);
     r->said.reply.debtor = s->entry.type == TL_ENTRY_CONTACT_ATTEMPT     ? s->body.contact.debtor
                            : s->entry.type == TL_ENTRY_VALIDATION_NOTICE ? s->body.validation.debtor
@@ -559,8 +558,8 @@ enum tl_status tl_results_take(struct reading *r)
         return r->status;
     r->unexported = r->found == 0;
     if (r->unexported)
-        (void)tl_why_set(&r->reason, TL_ERR_NOT_FOUND, "no export has the reference \"%.40s\"",
-                         r->said.reference);
+        (void)tl_why_set(&r->reason, TL_ERR_NOT_FOUND, "no export has the reference \"%s\"",
+                         TL_BRIEF(40, r->said.reference));
     if (r->reason.text[0] != '\0') {
         tl_results_reject(r->results, r->said.line, &r->reason);
     } else {

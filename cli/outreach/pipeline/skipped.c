@@ -54,12 +54,10 @@ bool tl_outgoing_is_free(const struct tl_outgoing *o, const struct tl_given_stat
 
 bool tl_outgoing_take(struct tl_outgoing *o, size_t step, const struct tl_given_status *status)
 {
-    char reason[96];
-
     if (tl_outgoing_is_free(o, status))
         return true;
     o->found[status->state]++;
-    TL_FORMAT(reason, "already exported for %s, no result yet", tl_ways[status->way].stored);
+    TL_TEXT(reason, "already exported for %s, no result yet", tl_ways[status->way].stored);
     o->step[step].taken = true;
     tl_outgoing_skip(o, step,
                      status->state == TL_GIVEN_RACED     ? "another export took it just now"

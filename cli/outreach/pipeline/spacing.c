@@ -73,11 +73,10 @@ static void note_messages(struct tl_outgoing *o, const struct tl_due *due,
         TL_VALUES(tl_cell_blob(tl_bytes(due->case_id.b, TL_ID_BYTES)),
                   o->request.way == TL_WAY_LETTERS ? o->given.today : "")) {
         const enum tl_way way = way_stored(tl_row_bytes(row, "way"));
-        char reference[TL_GIVEN_REFERENCE];
         int32_t day;
+        TL_TEXT(reference, "%.*s", (int)tl_row_bytes(row, "reference").len,
+                (const char *)tl_row_bytes(row, "reference").ptr);
 
-        TL_FORMAT(reference, "%.*s", (int)tl_row_bytes(row, "reference").len,
-                  (const char *)tl_row_bytes(row, "reference").ptr);
         if (way == TL_ALL_WAYS || tl_way_is_spoken(way) ||
             !tl_date_parse(tl_row_bytes(row, "given_on"), &day) ||
             (uint32_t)(o->day - day) >= TL_CAP_DAYS_MAX ||

@@ -20,10 +20,10 @@ struct tl_json *tl_state_rows_shipped(void)
     for (const struct tl_yaml_node *n = tl_yaml_get(doc.root, "rows")->first; n != NULL;
          n = n->next) {
         struct tl_json *row = tl_json_object();
-        char key[24];
+        TL_EMPTY_TEXT(key);
 
         for (const struct tl_yaml_node *field = n->first; field != NULL; field = field->next) {
-            TL_FORMAT(key, "%.*s", (int)field->key.len, (const char *)field->key.ptr);
+            tl_text_set(&key, "%.*s", (int)field->key.len, (const char *)field->key.ptr);
             tl_json_set(row, key, tl_json_text(field->text));
         }
         tl_json_set(rows, tl_json_get_str(row, "id"), row);

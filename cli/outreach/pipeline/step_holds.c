@@ -17,7 +17,6 @@ static void note_denied(const struct tl_results *results, const struct tl_result
 {
     int64_t amount_minor = 0;
     char subject[24];
-    char text[TL_HOLD_TEXT];
 
     TL_FEW_ROWS (found, results->given.db, "SELECT entry FROM given WHERE reference = ?",
                  TL_VALUES(row->reference)) {
@@ -29,7 +28,7 @@ static void note_denied(const struct tl_results *results, const struct tl_result
             amount_minor = body.settlement.amount_minor;
     }
     TL_FORMAT(subject, "%" PRId64, amount_minor);
-    TL_FORMAT(text, "%s: %s", tl_causes[TL_CAUSE_OFFER_NOT_HONORED].sentence, fault->why);
+    TL_TEXT(text, "%s: %s", tl_causes[TL_CAUSE_OFFER_NOT_HONORED].sentence, fault->why);
     tl_own_hold_keep(
         &results->ws->records,
         &(struct tl_stored_hold){TL_CAUSE_OFFER_NOT_HONORED, &fault->case_id, subject, text, 0});

@@ -11,10 +11,9 @@
 
 struct tl_alias tl_customer_alias(const struct tl_records *records, const struct tl_due *due)
 {
-    char key[TL_VAULT_VALUE_MAX + 16u];
+    TL_TEXT(key, "%u.%u.%s", (unsigned)due->owner, (unsigned)due->debtor,
+            due->customer != NULL ? due->customer : TL_ID_TEXT(&due->case_id));
 
-    TL_FORMAT(key, "%u.%u.%s", (unsigned)due->owner, (unsigned)due->debtor,
-              due->customer != NULL ? due->customer : TL_ID_TEXT(&due->case_id));
     return tl_alias_of(records, "customer", key);
 }
 

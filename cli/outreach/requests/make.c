@@ -284,7 +284,7 @@ static enum tl_status carry_out(struct tl_request_run *r, struct tl_workspace *w
                                 struct tl_why *why)
 {
     struct tl_records *records;
-    char cause[sizeof why->text + 64u];
+    TL_EMPTY_TEXT(cause);
     enum tl_status status = tl_workspace_reach(ws, why);
 
     if (status != TL_OK)
@@ -293,7 +293,7 @@ static enum tl_status carry_out(struct tl_request_run *r, struct tl_workspace *w
     if (status != TL_OK && passes(status))
         return status;
     if (status != TL_OK) {
-        TL_FORMAT(cause, "It is not recorded, so do that yourself: %s.", why->text);
+        tl_text_set(&cause, "It is not recorded, so do that yourself: %s.", why->text);
         *why = (struct tl_why){0};
         r->referred = true;
         r->note = cause;

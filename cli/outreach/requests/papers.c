@@ -189,14 +189,14 @@ void tl_request_attach(struct tl_request_run *r)
     const char *kind = tl_name_of(&tl_request_kind_names, q->kind);
     const bool room = tl_request_documents(r->a.records, r->hex) < DOCUMENTS_MAX;
     const size_t files_left = room ? tl_request_stands(r).files_left : 0;
-    char name[80];
+    TL_EMPTY_TEXT(name);
     char day[11];
 
     tl_date_text(day, r->a.on);
     if (has_statement(q)) {
         char *statement = statement_of(r);
 
-        TL_FORMAT(name, "debtor-%s-%s.txt", kind, day);
+        tl_text_set(&name, "debtor-%s-%s.txt", kind, day);
         if (!room || !attach(r, name, tl_bytes_str(statement), true)) {
             r->for_person = true;
             r->note = "This text could not be attached to the case. Keep a copy.";
@@ -204,8 +204,8 @@ void tl_request_attach(struct tl_request_run *r)
         tl_mem_free_secret(statement);
     }
     for (size_t i = 0; i < q->file_count && i < files_left && r->a.status == TL_OK; i++) {
-        TL_FORMAT(name, "debtor-%s-%s-%zu.%s", kind, day, i + 1u,
-                  tl_request_file_type(q->files[i]));
+        tl_text_set(&name, "debtor-%s-%s-%zu.%s", kind, day, i + 1u,
+                    tl_request_file_type(q->files[i]));
         r->out->files += attach(r, name, q->files[i], false);
     }
 }

@@ -222,10 +222,9 @@ struct history {
 static struct history history_of(const struct review *r, const char *area)
 {
     struct history h = {NULL, 0};
-    char prefix[TL_AREA_TEXT + 1u];
     struct tl_json *all;
+    TL_TEXT(prefix, "%s/", area);
 
-    TL_FORMAT(prefix, "%s/", area);
     all = tl_state_items(r->states.records, TL_STATE_APPROVALS, prefix);
     TL_EACH_MEMBER (member, all) {
         tl_json_free(h.last);
@@ -377,9 +376,8 @@ struct places {
 static void see_place(struct places *p, const char *key)
 {
     struct tl_why ignored = {0};
-    char typed[TL_AREA_TEXT];
+    TL_TEXT(typed, "%.*s", (int)strcspn(key, "/"), key);
 
-    TL_FORMAT(typed, "%.*s", (int)strcspn(key, "/"), key);
     if (tl_area_typed(p->area[p->count], typed, &ignored) != TL_OK)
         return;
     for (size_t i = 0; i < p->count; i++)

@@ -72,9 +72,8 @@ static enum tl_status check_words(const struct tl_json *row, size_t i, struct tl
 
     while (*text != '\0') {
         const size_t len = vocabulary[i].several ? strcspn(text, " ") : strlen(text);
-        char word[24];
+        TL_TEXT(word, "%.*s", (int)len, text);
 
-        TL_FORMAT(word, "%.*s", (int)len, text);
         if (strchr(word, ' ') != NULL || !tl_has_word(vocabulary[i].words, word))
             return tl_why_field(why, TL_ERR_USAGE, vocabulary[i].key, "%s takes %s of: %s",
                                 vocabulary[i].key, vocabulary[i].several ? "any" : "one",

@@ -446,9 +446,8 @@ struct shelf {
 static bool find(void *host, const char *name, struct tl_template_source *out)
 {
     const struct shelf *shelf = host;
-    char file[160];
+    TL_TEXT(file, "%s/%s.txt", shelf->language, name);
 
-    TL_FORMAT(file, "%s/%s.txt", shelf->language, name);
     return tl_wording_files_find(shelf->files, file, out);
 }
 

@@ -21,7 +21,7 @@ struct tl_wording_file {
 
 static enum tl_status too_long(const char *folder, struct tl_why *why)
 {
-    return tl_why_set(why, TL_ERR_LIMIT, "a path in \"%.200s\" is too long", folder);
+    return tl_why_set(why, TL_ERR_LIMIT, "a path in \"%s\" is too long", TL_BRIEF(200, folder));
 }
 
 static const struct tl_shipped_file *shipped(const char *name)

@@ -119,8 +119,9 @@ enum tl_status tl_occasion_read(struct tl_occasion *o, struct tl_why *why)
     o->consumer = o->collector || tl_json_get_bool(o->facts, "consumer");
     o->third_party = o->collector || tl_json_get_bool(o->facts, "third_party");
     if (!find_form(o, is(step, "own_answer") ? "own_message" : step, channel))
-        return tl_why_set(why, TL_ERR_NOT_FOUND, "no template serves the step \"%.40s\" by %.20s",
-                          step != NULL ? step : "", channel != NULL ? channel : "no channel");
+        return tl_why_set(why, TL_ERR_NOT_FOUND, "no template serves the step \"%s\" by %s",
+                          TL_BRIEF(40, step != NULL ? step : ""),
+                          TL_BRIEF(20, channel != NULL ? channel : "no channel"));
     if (o->form == TL_FORM_CALL_BUSINESS && o->consumer)
         o->form = TL_FORM_CALL_CONSUMER;
     /* The rights that a validation notice promises are a consumer's against a collector. */

@@ -43,12 +43,11 @@ enum tl_status tl_reply_text(struct tl_wording_files *files, enum tl_reply_form 
     const char *automated = form == TL_REPLY_TO_BUSINESS ? tl_answer_automated(language) : "";
     struct tl_json *whole = tl_json_object();
     struct tl_template_source source;
-    char file[40];
     char *text = NULL;
     enum tl_status status;
     bool shipped;
+    TL_TEXT(file, "%s/%s.txt", tl_language_codes[language], forms[form].name);
 
-    TL_FORMAT(file, "%s/%s.txt", tl_language_codes[language], forms[form].name);
     shipped = tl_wording_files_find(files, file, &source);
     TL_CHECK(shipped);
     tl_json_merge(whole, view);

@@ -147,10 +147,10 @@ static void add_row(struct state_choice *c, const struct tl_json *row,
         {c->names, c->o->debt, license, tl_json_get(c->states, "sender")},
         .keeps_senders = c->o->keeps_senders};
     struct tl_json *word;
-    char what[100];
+    TL_EMPTY_TEXT(what);
 
     if (tl_json_get_str(row, "text")[0] == '\0') {
-        TL_FORMAT(what, "the wording of the row %s", tl_json_get_str(row, "id"));
+        tl_text_set(&what, "the wording of the row %s", tl_json_get_str(row, "id"));
         if (!is_for_time_bar(row, c->o) || time_bar_in(c->states, area, c->o) == NULL)
             tl_state_lacks(c->lacks, area, what);
         return;

@@ -11,9 +11,8 @@ struct shelf {
 static bool find(void *host, const char *name, struct tl_template_source *out)
 {
     struct shelf *shelf = host;
-    char file[FILE_TEXT];
+    TL_TEXT(file, "%s/%s.txt", shelf->language, name);
 
-    TL_FORMAT(file, "%s/%s.txt", shelf->language, name);
     return tl_wording_files_find(&shelf->files, file, out);
 }
 
@@ -22,12 +21,11 @@ enum tl_status tl_variant_open(struct tl_template **out, const struct tl_wording
 {
     const struct tl_json *trial = tl_json_get(o->facts, "trial");
     struct shelf shelf = {w->files, tl_language_codes[o->language]};
-    char file[FILE_TEXT];
     struct tl_json *shape;
     enum tl_status status;
 
     *out = NULL;
-    TL_FORMAT(file, "%s/%s.txt", shelf.language, tl_forms[o->form].file);
+    TL_TEXT(file, "%s/%s.txt", shelf.language, tl_forms[o->form].file);
     if (!tl_json_has_str(trial, "file", file))
         return TL_OK;
     shape = tl_view_shape(tl_forms[o->form].discreet);

@@ -16,12 +16,12 @@ struct shelf {
 static bool find(void *host, const char *name, struct tl_template_source *out)
 {
     const struct shelf *shelf = host;
-    char file[160];
+    TL_EMPTY_TEXT(file);
 
     if (shelf->language != NULL)
-        TL_FORMAT(file, "%s/%s.txt", shelf->language, name);
+        tl_text_set(&file, "%s/%s.txt", shelf->language, name);
     else
-        TL_FORMAT(file, "%s.html", name);
+        tl_text_set(&file, "%s.html", name);
     return tl_wording_files_find(shelf->files, file, out);
 }
 

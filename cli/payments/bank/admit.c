@@ -500,14 +500,14 @@ static const char *why_held(const struct admission *a)
 {
     const struct tl_bank_file *file = &a->input->file;
     const char *account = tl_bank_session_new_account(a->b, file);
-    char text[TL_WHY_MAX] = "";
+    TL_EMPTY_TEXT(text);
 
     if (file->held[0] != '\0')
         return file->held;
     a->input->new_account = account != NULL;
     if (account != NULL)
-        TL_FORMAT(text, "the account %s is new to the register",
-                  tl_bank_account_words((char[TL_ACCOUNT_WORDS]){0}, tl_bytes_str(account)));
+        tl_text_set(&text, "the account %s is new to the register",
+                    tl_bank_account_words((char[TL_ACCOUNT_WORDS]){0}, tl_bytes_str(account)));
     for (size_t i = 0; i < a->count && text[0] == '\0'; i++) {
         const struct tl_bank_item *item = a->entry[i].item;
 
@@ -515,12 +515,12 @@ static const char *why_held(const struct admission *a)
             item->state == TL_ITEM_ASIDE || item->state == TL_ITEM_RECORDED ||
             !is_inside(file, item, false))
             continue;
-        TL_FORMAT(text,
-                  "it lacks entry %.*s (%s on %s), which an earlier file had; it may be of "
-                  "another account, or the bank has removed that entry",
-                  TL_ITEM_SHOWN, item->id,
-                  TL_MONEY(item->line.entry_minor, item->line.currency, TL_MONEY_FULL),
-                  TL_DATE(item->line.booked_on));
+        tl_text_set(&text,
+                    "it lacks entry %.*s (%s on %s), which an earlier file had; it may be of "
+                    "another account, or the bank has removed that entry",
+                    TL_ITEM_SHOWN, item->id,
+                    TL_MONEY(item->line.entry_minor, item->line.currency, TL_MONEY_FULL),
+                    TL_DATE(item->line.booked_on));
     }
     return text[0] != '\0' ? tl_pool_text(&a->b->all.debts.pool, tl_bytes_str(text)) : NULL;
 }

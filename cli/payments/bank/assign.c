@@ -272,12 +272,12 @@ static void check_words(struct assignment *a)
     tl_tokens_add(&text, a->d.item->line.text);
     tl_tokens_read(&words, a->request->payer);
     if (!tl_tokens_have(&text, &words))
-        tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL, "the entry does not have the words '%.100s'",
-                         a->request->payer);
+        tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL, "the entry does not have the words '%s'",
+                         TL_BRIEF(100, a->request->payer));
     tl_tokens_of_name(&words);
     if (words.len < TL_NAME_MIN || (words.count == 1 && words.token[0].digits))
-        tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL, "'%.100s' is too little to know a payer by",
-                         a->request->payer);
+        tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL, "'%s' is too little to know a payer by",
+                         TL_BRIEF(100, a->request->payer));
 }
 
 static void remember(struct assignment *a)

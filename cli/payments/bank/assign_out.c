@@ -159,8 +159,8 @@ static void take_named(void *host, const struct tl_inflow *r)
             continue;
         if (n->party != TL_NO_DEBT && n->party != d->b.all.debts.debt[share->debt].party)
             tl_deciding_fail(d, TL_ERR_USAGE, "return",
-                             "several customers have a payment '%.64s'; name the customer too",
-                             n->name);
+                             "several customers have a payment '%s'; name the customer too",
+                             TL_BRIEF(64, n->name));
         n->party = d->b.all.debts.debt[share->debt].party;
         if (tl_choices_overlap(&n->all.paid, &one.paid))
             continue;
@@ -188,7 +188,8 @@ static bool payments_named(const struct return_assignment *m, const struct tl_ba
                                                                 take_named, &n});
         if (n.party == TL_NO_DEBT)
             tl_deciding_fail(m->d, TL_ERR_NOT_FOUND, "return",
-                             "there is no payment '%.64s' that this return could take back", name);
+                             "there is no payment '%s' that this return could take back",
+                             TL_BRIEF(64, name));
         tl_mem_free(name);
         at = at[len] != '\0' ? at + len + 1u + strspn(at + len + 1u, " ") : NULL;
     }

@@ -29,9 +29,8 @@ const struct tl_share *tl_bundle_of(const struct tl_bank_items *all,
 static struct tl_share part_of(struct tl_bank_items *all, struct tl_share share, char letter,
                                int64_t minor)
 {
-    char name[TL_EXT_REF_MAX + 1u];
+    TL_TEXT(name, "%s-%c", share.payment, letter);
 
-    TL_FORMAT(name, "%s-%c", share.payment, letter);
     share.payment = tl_pool_text(&all->debts.pool, tl_bytes_str(name));
     share.minor = minor;
     return share;

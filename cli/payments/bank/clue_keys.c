@@ -75,9 +75,8 @@ void tl_clues_keys(const struct tl_bank_line *line, const struct tl_key_visitor 
     tl_tokens_read(&t, line->payer_account);
     show(visitor, TL_KEY_ACCOUNT, t.folded, t.len, false);
     while (tl_stated_next(&rest, line->currency, &stated)) {
-        char number[TL_TOKEN_KEY];
+        TL_TEXT(number, "%.*s", (int)stated.number.len, (const char *)stated.number.ptr);
 
-        TL_FORMAT(number, "%.*s", (int)stated.number.len, (const char *)stated.number.ptr);
         tl_tokens_read(&t, number);
         numbers_show(visitor, &t);
     }

@@ -443,11 +443,10 @@ static struct tl_places without_zeros(const struct scan *s, size_t at)
     const struct tl_memo_token *token = &s->t->token[at];
     const char *digits = s->t->folded + token->at;
     size_t len = token->len < TL_TOKEN_KEY - 2u ? token->len : TL_TOKEN_KEY - 2u;
-    char key[TL_TOKEN_KEY];
 
     for (; len > 0 && *digits == '0'; len--)
         digits++;
-    TL_FORMAT(key, TL_KEY_SHORT "%.*s", (int)len, digits);
+    TL_TEXT(key, TL_KEY_SHORT "%.*s", (int)len, digits);
     return tl_index_find(&s->d->index, key, false);
 }
 
@@ -542,9 +541,8 @@ static void lines_read(struct tl_clues *clues, const struct tl_bank_debts *d,
         struct scan s = {.clues = clues, .d = d, .t = t, .of_line = true, .of_memo = stated.memo};
         struct tl_mention *mention = &clues->mention[clues->mentions];
         const size_t before = clues->mentions;
-        char number[TL_TOKEN_KEY];
+        TL_TEXT(number, "%.*s", (int)stated.number.len, (const char *)stated.number.ptr);
 
-        TL_FORMAT(number, "%.*s", (int)stated.number.len, (const char *)stated.number.ptr);
         tl_tokens_read(t, number);
         /* The digits of an unknown debit memo may be those of an invoice. */
         if (t->count > 0 && number_at(&s, 0) == 1 && clues->mentions == before && t->count > 1 &&
@@ -647,9 +645,8 @@ static bool says_refund(const struct tl_tokens *t, size_t at)
     static const char *const stems[] = {"REFUND", "REFND",      "RFND",
                                         "REBATE", "ERSTATTUNG", "REEMBOLSO"};
     const struct tl_memo_token *token = &t->token[at];
-    char word[TL_TOKEN_KEY];
+    TL_TEXT(word, "%.*s", (int)token->len, t->folded + token->at);
 
-    TL_FORMAT(word, "%.*s", (int)token->len, t->folded + token->at);
     for (size_t i = 0; i < TL_COUNT(stems); i++)
         if (strstr(word, stems[i]) != NULL)
             return true;

@@ -371,9 +371,8 @@ void tl_bank_debt_alias(struct tl_bank_debts *d, uint32_t debt, const char *kind
     }
     tl_tokens_read(&t, text);
     if (t.len > 0 && t.len < TL_TOKEN_KEY - 1u) {
-        char key[TL_TOKEN_KEY];
+        TL_TEXT(key, "%s%.*s", kind, (int)t.len, t.folded);
 
-        TL_FORMAT(key, "%s%.*s", kind, (int)t.len, t.folded);
         (void)key_add(d, key, debt);
     }
 }

@@ -73,8 +73,8 @@ void tl_deciding_open(struct tl_bank_decision_session *d, struct tl_workspace *w
     found = tl_deciding_find(d, entry, &d->key);
     d->status = tl_bank_session_status(&d->b, why);
     if (found == 0)
-        tl_deciding_fail(d, TL_ERR_NOT_FOUND, "entry", "the register has no entry '%.40s'",
-                         entry != NULL ? entry : "");
+        tl_deciding_fail(d, TL_ERR_NOT_FOUND, "entry", "the register has no entry '%s'",
+                         TL_BRIEF(40, entry != NULL ? entry : ""));
     if (found > 1)
         tl_deciding_fail(d, TL_ERR_USAGE, NULL, "several entries begin with '%s'; one is %s", entry,
                          d->key.id);

@@ -169,9 +169,8 @@ void tl_bank_session_load_where(struct tl_bank_session *b, const char *where,
                                 const struct tl_cell *cells, size_t count)
 {
     struct register_reader r = {.b = b};
-    char sql[1024];
+    TL_TEXT(sql, "SELECT " ENTRY_COLUMNS " FROM bank_entry e%s", where);
 
-    TL_FORMAT(sql, "SELECT " ENTRY_COLUMNS " FROM bank_entry e%s", where);
     TL_EACH_ROW (row, b->records->db, sql, cells, count)
         take_item(&r, row);
     tl_bank_session_order_ids(b);

@@ -195,15 +195,14 @@ static struct tl_choice choice_for(const struct return_judgment *j, const struct
     const bool reversed = tl_inflow_state(j->all, r, j->item, NULL) == TL_INFLOW_REPORTED;
     struct tl_choice choice = r->paid;
     char money[TL_MONEY_TEXT] = "";
-    char text[160u + TL_MONEY_TEXT];
 
     if ((j->fits.with_fee && -j->item->line.amount_minor != r->minor) ||
         (j->item->line.original_minor == 0 && -tl_bank_line_gross(&j->item->line) > r->minor))
         (void)tl_money_text(money, -j->item->line.amount_minor - r->minor, r->currency,
                             TL_MONEY_GROUPED);
-    TL_FORMAT(text, "%s%s of %s%s%s%s", reversed ? "" : "takes back ", what[r->extent],
-              TL_DATE(r->on), money[0] != '\0' ? ", with a fee of " : "", money,
-              reversed ? ", which is reversed already" : more);
+    TL_TEXT(text, "%s%s of %s%s%s%s", reversed ? "" : "takes back ", what[r->extent],
+            TL_DATE(r->on), money[0] != '\0' ? ", with a fee of " : "", money,
+            reversed ? ", which is reversed already" : more);
     choice.reason = tl_pool_text(&j->all->debts.pool, tl_bytes_str(text));
     choice.named = j->fits.sign > TL_SIGN_AMOUNT;
     choice.other = r->credit != NULL ? r->credit->id : "";

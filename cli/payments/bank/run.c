@@ -28,8 +28,8 @@ static enum tl_status request_check(const struct tl_bank_request *r, struct tl_w
         return tl_why_field(why, TL_ERR_USAGE, "account", "an account has 1 to %u characters",
                             ACCOUNT_MAX);
     if (r->currency != NULL && tl_currency_find(tl_bytes_str(r->currency)) == NULL)
-        return tl_why_field(why, TL_ERR_USAGE, "currency", "'%.40s' is not a currency code",
-                            r->currency);
+        return tl_why_field(why, TL_ERR_USAGE, "currency", "'%s' is not a currency code",
+                            TL_BRIEF(40, r->currency));
     return TL_OK;
 }
 

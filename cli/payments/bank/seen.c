@@ -269,19 +269,19 @@ static const char *reason_of(struct tl_bank_items *all, const struct tl_bank_ite
                              size_t recorded, const struct tl_choice *choice)
 {
     const char *what = recorded > 1 ? "these payments" : "this payment";
-    char text[160];
+    TL_EMPTY_TEXT(text);
 
     if (recorded == 0)
         return choice->fee_minor > item->line.fee_minor
                    ? "what your list has taken off, less the processor's fee"
                    : "their sum, and your list has taken it off";
     if (choice->share[choice->count - 1u].payment[0] == '\0' && choice->share[0].payment[0] != '\0')
-        TL_FORMAT(text, "%s on the ledger; only the rest posts", what);
+        tl_text_set(&text, "%s on the ledger; only the rest posts", what);
     else if (choice->fee_minor > 0)
-        TL_FORMAT(text, "%s on the ledger, less a fee of %s; posts nothing", what,
-                  TL_MONEY(choice->fee_minor, item->line.currency, TL_MONEY_FULL));
+        tl_text_set(&text, "%s on the ledger, less a fee of %s; posts nothing", what,
+                    TL_MONEY(choice->fee_minor, item->line.currency, TL_MONEY_FULL));
     else
-        TL_FORMAT(text, "%s on the ledger; posts nothing", what);
+        tl_text_set(&text, "%s on the ledger; posts nothing", what);
     return tl_pool_text(&all->debts.pool, tl_bytes_str(text));
 }
 

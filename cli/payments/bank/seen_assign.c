@@ -54,9 +54,9 @@ static void add_named(struct tl_bank_decision_session *d, const char *name, stru
             continue;
         if (first != NULL && first->party != p->party)
             tl_deciding_fail(d, TL_ERR_USAGE, "same_as",
-                             "several customers have a payment '%.64s'; put its invoice or "
+                             "several customers have a payment '%s'; put its invoice or "
                              "customer and a colon before it",
-                             name);
+                             TL_BRIEF(64, name));
         if (known->count > 0 && known->currency != p->currency)
             tl_deciding_fail(d, TL_ERR_USAGE, "same_as",
                              "the payments are in different currencies");
@@ -66,7 +66,8 @@ static void add_named(struct tl_bank_decision_session *d, const char *name, stru
     }
     if (first == NULL)
         tl_deciding_fail(d, TL_ERR_NOT_FOUND, "same_as",
-                         "no recent payment '%.64s' is still without its bank entry", name);
+                         "no recent payment '%s' is still without its bank entry",
+                         TL_BRIEF(64, name));
 }
 
 struct tl_choice tl_seen_named(struct tl_bank_decision_session *d, const char *names)

@@ -60,14 +60,14 @@ static int64_t code_of(const struct tl_bank_session *b, const char *key)
 /* What makes a party in debts.c.  It needs `called`. */
 static int64_t party_code(const struct tl_bank_session *b, const struct tl_bank_debt *debt)
 {
-    char text[TL_TOKEN_KEY + 64u];
+    TL_EMPTY_TEXT(text);
 
     if (debt->customer[0] != '\0')
-        TL_FORMAT(text, "%" PRIu32 " %.*s", debt->owner, (int)TL_TOKEN_KEY,
-                  debt->parent != NULL ? debt->parent : debt->customer);
+        tl_text_set(&text, "%" PRIu32 " %.*s", debt->owner, (int)TL_TOKEN_KEY,
+                    debt->parent != NULL ? debt->parent : debt->customer);
     else
-        TL_FORMAT(text, "%" PRIu32 "/%s/%s", debt->owner, debt->place,
-                  debt->called[0] != '\0' ? debt->called : TL_ID_TEXT(&debt->id));
+        tl_text_set(&text, "%" PRIu32 "/%s/%s", debt->owner, debt->place,
+                    debt->called[0] != '\0' ? debt->called : TL_ID_TEXT(&debt->id));
     return (int64_t)hash_of(b, text, strlen(text));
 }
 

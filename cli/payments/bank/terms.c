@@ -41,9 +41,8 @@ int64_t tl_terms_fee(struct tl_bank_decision_session *d, const struct tl_amount 
         return line->fee_minor;
     if (fee->text != NULL &&
         tl_amount_typed(fee->text, (uint16_t)line->currency, &minor, NULL) != TL_OK)
-        tl_deciding_fail(d, TL_ERR_USAGE, "fee",
-                         "the fee '%.40s' is not an amount of %s like 25.00", fee->text,
-                         currency->code);
+        tl_deciding_fail(d, TL_ERR_USAGE, "fee", "the fee '%s' is not an amount of %s like 25.00",
+                         TL_BRIEF(40, fee->text), currency->code);
     else if (minor < 0 ||
              (minor > llabs(line->amount_minor) && (line->amount_minor < 0 || minor > FLAT_MOST)) ||
              minor > TL_AMOUNT_MAX - line->amount_minor)
@@ -125,10 +124,9 @@ static int64_t converted(struct tl_bank_decision_session *d, const char *text, i
 
     if (text[strspn(text, "0123456789.")] != '\0' ||
         tl_decimal_parse(tl_bytes_str(text), &style, &rate) != TL_OK || rate <= 0) {
-        tl_deciding_fail(
-            d, TL_ERR_USAGE, "rate",
-            "'%.40s' is not a rate like 1.0842, above zero and with at most %u decimals", text,
-            TL_RATE_DECIMALS);
+        tl_deciding_fail(d, TL_ERR_USAGE, "rate",
+                         "'%s' is not a rate like 1.0842, above zero and with at most %u decimals",
+                         TL_BRIEF(40, text), TL_RATE_DECIMALS);
         return 0;
     }
     result = tl_fee_convert(minor, from, to, rate);

@@ -246,9 +246,8 @@ static const char in_doubt[] =
 static void tell_uncharged(struct tl_card_session *k, const struct tl_mandate *m, const char *id,
                            int32_t due_on, const char *cause)
 {
-    char text[TL_CARD_NOTE + TL_HOLD_TEXT];
+    TL_TEXT(text, "The installment of %s %s.", TL_DATE(due_on), cause);
 
-    TL_FORMAT(text, "The installment of %s %s.", TL_DATE(due_on), cause);
     if (tl_card_session_ok(k))
         tl_card_ask(k, (struct tl_card_payer){m->case_id, m->debtor, m->message}, id, text,
                     TL_URGENCY_TODAY);
@@ -258,10 +257,9 @@ static void tell_uncharged(struct tl_card_session *k, const struct tl_mandate *m
 static void tell_once(struct tl_card_session *k, const struct tl_mandate *m, const char *kind,
                       int32_t due_on, const char *cause)
 {
-    char key[40];
     char id[TL_CARD_ID];
+    TL_TEXT(key, "%s %d", kind, (int)due_on);
 
-    TL_FORMAT(key, "%s %d", kind, (int)due_on);
     tl_card_session_id(k, id, key, tl_bytes(m->case_id.b, TL_ID_BYTES));
     tell_uncharged(k, m, id, due_on, cause);
 }
@@ -277,12 +275,11 @@ static bool may_be_received(const struct charge *ch, int64_t amount)
 static void tell_held(struct tl_card_session *k, const struct tl_mandate *m, int32_t due_on,
                       const char *hold)
 {
-    char cause[TL_HOLD_TEXT + 200u];
+    TL_TEXT(cause,
+            "is not charged yet: %s. The charge follows if that ends within three days. Unless "
+            "it ends today, move the installment, so that our wait does not make it late",
+            hold);
 
-    TL_FORMAT(cause,
-              "is not charged yet: %s. The charge follows if that ends within three days. Unless "
-              "it ends today, move the installment, so that our wait does not make it late",
-              hold);
     if (day_begun(k->now_s - BRIEF_S, m->currency) >= due_on)
         tell_once(k, m, "held", due_on, cause);
 }

@@ -9,7 +9,6 @@ static void stop(struct tl_card_session *k, const struct tl_checkout *checkout,
                  const struct tl_id *case_id)
 {
     char hex[TL_ACT_HEX];
-    char key[TL_CARD_ID + 16u];
     char id[TL_CARD_ID];
 
     if (tl_db_number(
@@ -19,7 +18,7 @@ static void stop(struct tl_card_session *k, const struct tl_checkout *checkout,
             " > ?",
             TL_VALUES(tl_cell_case(hex, case_id), checkout->course.failed_s), 0) > 0)
         return;
-    TL_FORMAT(key, "disowned %s", checkout->id);
+    TL_TEXT(key, "disowned %s", checkout->id);
     tl_card_session_id(k, id, key, tl_bytes(case_id->b, TL_ID_BYTES));
     tl_stop_keep(k, case_id, id);
 }

@@ -373,10 +373,9 @@ static void ask_person(struct tl_card_session *k, const struct tl_checkout *chec
                        const char *note)
 {
     char key[TL_CARD_ID];
-    char text[TL_CARD_NOTE + 48u];
 
     tl_card_session_id(k, key, checkout->id, tl_bytes_str(note));
-    TL_FORMAT(text, "Card payment %.8s: %s.", checkout->id, note);
+    TL_TEXT(text, "Card payment %.8s: %s.", checkout->id, note);
     tl_card_ask(k,
                 (struct tl_card_payer){checkout->course.share[0].case_id, checkout->debtor,
                                        checkout->message},

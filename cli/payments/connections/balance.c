@@ -294,13 +294,12 @@ static void difference_take(const struct balance_view *s, const struct tl_db_row
     struct tl_mirror_row mirrored;
     struct tl_id id;
     char stored[200];
-    char reason[300];
     bool lacks;
 
     tl_json_set(row, "case", tl_json_text(tl_row_bytes(from, "case_id")));
     TL_ROW_COPY(stored, from, "reason");
     lacks = strncmp(stored, LACK, strlen(LACK)) == 0;
-    TL_FORMAT(reason, "%s%s", lacks ? LACK_WORDS : "", stored + (lacks ? strlen(LACK) : 0));
+    TL_TEXT(reason, "%s%s", lacks ? LACK_WORDS : "", stored + (lacks ? strlen(LACK) : 0));
     tl_json_set_str(row, "reason", reason);
     if (tl_cell_to_case(&id, tl_row_cell(from, "case_id"))) {
         /* A page can compare a case before a poll has put its payment in the outbox. */

@@ -250,9 +250,8 @@ static void gone_note(const struct payment *y)
 
 static void wrong_parts_reverse(struct payment *y)
 {
-    char pattern[TL_POLL_STEM_TEXT + 1u];
+    TL_TEXT(pattern, "%s%%", y->stem);
 
-    TL_FORMAT(pattern, "%s%%", y->stem);
     for (size_t i = 0; i < y->parts; i++) {
         y->current = &y->part[i];
         TL_FEW_ROWS (
@@ -308,12 +307,11 @@ static void missing_parts_record(struct payment *y)
 
     for (size_t i = 0; i < y->parts; i++) {
         const struct part *part = &y->part[i];
-        char name[NAME_TEXT];
 
         if (part->minor == 0 || !part->open || part->stands ||
             (early && part->names == 0 && !explains(y, part)))
             continue;
-        TL_FORMAT(name, part->names > 0 ? "%s-%zu" : "%s", y->dated, part->names);
+        TL_TEXT(name, part->names > 0 ? "%s-%zu" : "%s", y->dated, part->names);
         sight(y, (struct tl_sighting){
                      .case_id = part->case_id, .payment = name, .gross_minor = part->minor});
         entry_add(

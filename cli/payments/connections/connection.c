@@ -11,9 +11,8 @@ static enum tl_status tokens_load(void *host, const char *suffix, struct tl_json
                                   struct tl_why *why)
 {
     struct tl_connection *connection = host;
-    char slot[SLOT_MAX];
+    TL_TEXT(slot, "%s%s", connection->tokens_slot, suffix);
 
-    TL_FORMAT(slot, "%s%s", connection->tokens_slot, suffix);
     *out = tl_connection_slot_read(connection->records, connection->name, slot);
     return tl_db_status(connection->records->db, why);
 }
@@ -22,9 +21,8 @@ static enum tl_status tokens_save(void *host, const char *suffix, const struct t
                                   struct tl_why *why)
 {
     struct tl_connection *connection = host;
-    char slot[SLOT_MAX];
+    TL_TEXT(slot, "%s%s", connection->tokens_slot, suffix);
 
-    TL_FORMAT(slot, "%s%s", connection->tokens_slot, suffix);
     return tl_connection_slot_write(connection->records, connection->name, slot, content, why);
 }
 

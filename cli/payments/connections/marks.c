@@ -117,9 +117,8 @@ int64_t tl_marked_sum(const struct tl_mirror *mirror, const struct tl_outbox_row
 bool tl_outbox_is_linked(const struct tl_mirror *mirror, const struct tl_outbox_row *row)
 {
     const bool card = tl_route_of_name(row->payment) == TL_ROUTE_CARD;
-    char later[sizeof row->payment + 2u];
+    TL_TEXT(later, "%s%s", card ? row->payment : "", card ? ".%" : "");
 
-    TL_FORMAT(later, "%s%s", card ? row->payment : "", card ? ".%" : "");
     return row->sure == 0 &&
            tl_db_number(
                mirror->records->db,

@@ -150,10 +150,9 @@ void tl_poll_digest(const struct tl_poll *p, const struct tl_books_record *recor
 {
     const struct tl_books_session *session = &p->connection->session;
     const struct tl_records *records = p->mirror.records;
-    char text[TL_WHY_MAX];
+    TL_TEXT(text, "%s\n%d\n%s\n%s", session->connector->name, (int)record->kind, record->id,
+            session->company_id);
 
-    TL_FORMAT(text, "%s\n%d\n%s\n%s", session->connector->name, (int)record->kind, record->id,
-              session->company_id);
     tl_records_derive(out, tl_bytes(records->key.b, sizeof records->key.b), purpose,
                       tl_bytes_str(text));
 }

@@ -282,10 +282,9 @@ static bool answer_fits(const struct tl_outbox_row *row, bool same)
 static enum tl_status answer_take(const struct tl_mirror *mirror,
                                   const struct tl_write_answer *answer, struct tl_why *why)
 {
-    char stem[TL_OUTBOX_STEM_TEXT];
     struct tl_outbox_row row;
+    TL_TEXT(stem, "%s", answer->mark);
 
-    TL_COPY(stem, answer->mark);
     if (!tl_books_outbox_get(mirror, stem, &row) || row.pending == 0)
         return tl_db_status(mirror->records->db, why) != TL_OK
                    ? TL_ERR_IO

@@ -94,10 +94,9 @@ static void stem_of(const struct charge_collector *g, const char *hex, const str
                     char out[TL_OUTBOX_STEM_TEXT])
 {
     const bool well = is_named_well(paid->route);
-    char identity[TL_OUTBOX_HEX + 2u * NAME_TEXT + 50u];
+    TL_TEXT(identity, "%s\n%" PRId64 "\n%" PRId64 "\n%s\n%s", hex, well ? 0 : paid->day,
+            well ? 0 : paid->first, paid->receiver, paid->name);
 
-    TL_FORMAT(identity, "%s\n%" PRId64 "\n%" PRId64 "\n%s\n%s", hex, well ? 0 : paid->day,
-              well ? 0 : paid->first, paid->receiver, paid->name);
     tl_mark_stem(g->mirror.records, identity, out);
 }
 

@@ -100,13 +100,13 @@ static bool has(const struct tl_bank_line *line, const char *part, enum fit fit)
 
 static bool has_any(const struct tl_bank_line *line, const char *words, enum fit fit)
 {
-    char word[TEXT_BYTES];
+    TL_EMPTY_TEXT(word);
     struct folded folded;
 
     while (*words != '\0') {
         const size_t len = strcspn(words, "|");
 
-        TL_FORMAT(word, "%.*s", (int)len, words);
+        tl_text_set(&word, "%.*s", (int)len, words);
         fold(&folded, word);
         if (folded.text[0] != '\0' && has(line, folded.text, fit))
             return true;

@@ -329,16 +329,17 @@ static bool may_leave(struct collecting *c, const char *file)
 {
     const enum tl_departure departure = tl_departure_await(c->d.ws, file);
     const bool waits = departure == TL_DEPARTURE_WAITS;
-    char text[TL_HOLD_TEXT];
+    TL_EMPTY_TEXT(text);
 
     if (departure == TL_DEPARTURE_GOES)
         return true;
     if (waits)
-        TL_FORMAT(text, "file %s waits until its record is shipped", file);
+        tl_text_set(&text, "file %s waits until its record is shipped", file);
     else
-        TL_FORMAT(text,
-                  "this machine stopped as file %s was about to leave; ask whether the bank has it",
-                  file);
+        tl_text_set(
+            &text,
+            "this machine stopped as file %s was about to leave; ask whether the bank has it",
+            file);
     wait_in_file(c, file, waits ? TL_CAUSE_NOT_SHIPPED : TL_CAUSES, text);
     tl_warn(listener(c), waits ? NULL : "unwritten", "%s", text);
     return false;
@@ -567,8 +568,8 @@ static void write_again(struct collecting *c)
     struct tl_why held = {0};
 
     if (d->status == TL_OK && list.count == 0)
-        d->status = tl_why_field(d->why, TL_ERR_NOT_FOUND, "id", "no file has the id '%.40s'",
-                                 c->request->file);
+        d->status = tl_why_field(d->why, TL_ERR_NOT_FOUND, "id", "no file has the id '%s'",
+                                 TL_BRIEF(40, c->request->file));
     if (list.count > 0 && !file->written && file->order.made_on != d->today)
         d->status = tl_why_field(d->why, TL_ERR_CONFLICT, "unwritten",
                                  "file %s was not finished on its day", file->order.id);

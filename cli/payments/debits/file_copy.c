@@ -26,11 +26,11 @@ static struct tl_debit_files find(struct tl_debit_session *d, struct tl_workspac
                                   const char *name, struct tl_why *why)
 {
     struct tl_debit_files list;
-    char id[NAME_BYTES] = "";
+    TL_EMPTY_TEXT(id);
 
     if (tl_debit_file_is_named(name))
-        TL_FORMAT(id, "%.*s", (int)strcspn(name + strlen(BEFORE_ID), "."),
-                  name + strlen(BEFORE_ID));
+        tl_text_set(&id, "%.*s", (int)strcspn(name + strlen(BEFORE_ID), "."),
+                    name + strlen(BEFORE_ID));
     tl_debiting_open(d, ws, why);
     tl_debiting_shared(d);
     list = tl_debit_files_where(d, "written = 1 AND name = ?", tl_cell_text(id));

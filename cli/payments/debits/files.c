@@ -84,12 +84,11 @@ struct tl_debit_files tl_debit_files_where(struct tl_debit_session *d, const cha
                                            struct tl_cell value)
 {
     struct tl_debit_files list = {.item = NULL};
-    char sql[400];
+    TL_TEXT(sql,
+            "SELECT name, kind, made_on, minute, nth, settings, path, digest, written FROM"
+            " debit_file WHERE %s ORDER BY made_on, kind, nth",
+            condition);
 
-    TL_FORMAT(sql,
-              "SELECT name, kind, made_on, minute, nth, settings, path, digest, written FROM"
-              " debit_file WHERE %s ORDER BY made_on, kind, nth",
-              condition);
     if (d->status == TL_OK)
         TL_FEW_ROWS (row, d->db, sql, &value, 1)
             take_file(&list, row);

@@ -34,11 +34,9 @@ static enum tl_status note(struct tl_workspace *ws, struct tl_ask ask, struct tl
 static void note_overtaken(void *host, const struct tl_overtaken *one)
 {
     struct tl_debit_session *d = host;
-    char key[64];
-    char text[TL_WHY_MAX + 1u];
+    TL_TEXT(key, "overtaken %s %s", one->id, one->cause);
+    TL_TEXT(text, "%c%s.", toupper((unsigned char)one->text[0]), one->text + 1);
 
-    TL_FORMAT(key, "overtaken %s %s", one->id, one->cause);
-    TL_FORMAT(text, "%c%s.", toupper((unsigned char)one->text[0]), one->text + 1);
     if (tl_debiting_ok(d))
         d->status = note(d->ws,
                          (struct tl_ask){.case_id = one->case_id,
@@ -118,16 +116,15 @@ void tl_overtaken_tell(struct tl_workspace *ws, const struct tl_post_request *re
 static void note_held(struct tl_workspace *ws, const struct tl_debit *debit, const char *cause)
 {
     struct tl_why why = {0};
-    char text[TL_HOLD_TEXT + 200u];
     char key[40];
     char day[11];
 
     tl_date_text(day, (int32_t)debit->due_on);
     TL_FORMAT(key, "held debit %s %d", day, (int)debit->retry);
-    TL_FORMAT(text,
-              "The debit of the installment of %s waits: %s. It follows when that ends. Unless "
-              "that is today, move the installment, so that our wait does not make it late.",
-              day, cause);
+    TL_TEXT(text,
+            "The debit of the installment of %s waits: %s. It follows when that ends. Unless "
+            "that is today, move the installment, so that our wait does not make it late.",
+            day, cause);
     if (note(ws,
              (struct tl_ask){.case_id = debit->case_id, .key = key, .topic = "debit", .note = text},
              &why) != TL_OK)

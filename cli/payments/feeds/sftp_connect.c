@@ -102,21 +102,21 @@ static enum tl_status show(const struct tl_bank_feed *feed, const struct tl_sftp
 {
     const char *public_key = tl_json_get_str(feed->settings, "public_key");
     struct tl_json *row = tl_json_object();
-    char next[TL_WHY_MAX];
+    TL_EMPTY_TEXT(next);
 
     if (ready)
-        TL_FORMAT(next, "'%s' is connected. The routine fetches its files.", feed->name);
+        tl_text_set(&next, "'%s' is connected. The routine fetches its files.", feed->name);
     else if (sftp->fingerprints[0] == '\0')
-        TL_FORMAT(next,
-                  "Ask the bank whether this is its host key. If so, connect again with "
-                  "that fingerprint.\n%s\n%s%s",
-                  sftp->seen, sftp->password == NULL ? "Give the bank your public key.\n" : "",
-                  sftp->password == NULL ? public_key : "");
+        tl_text_set(&next,
+                    "Ask the bank whether this is its host key. If so, connect again with "
+                    "that fingerprint.\n%s\n%s%s",
+                    sftp->seen, sftp->password == NULL ? "Give the bank your public key.\n" : "",
+                    sftp->password == NULL ? public_key : "");
     else
-        TL_FORMAT(next,
-                  "The bank does not accept this user with your public key yet. Give it the "
-                  "key, and connect again.\n%s",
-                  public_key);
+        tl_text_set(&next,
+                    "The bank does not accept this user with your public key yet. Give it the "
+                    "key, and connect again.\n%s",
+                    public_key);
     TL_SET(row, TL_STR("next", next), TL_STR("name", feed->name), TL_BOOL("ready", ready),
            TL_STR("fingerprint", sftp->seen));
     if (sftp->password == NULL)

@@ -17,14 +17,13 @@
 static bool is_safe(const char *url)
 {
     const char *host = strstr(url, "://");
-    char bare[TL_SIMPLEFIN_URL];
     size_t skip;
 
     if (host == NULL || strpbrk(url, "\\ \t\r\n?#") != NULL)
         return false;
     host += 3;
     skip = strcspn(host, "@/");
-    TL_FORMAT(bare, "%.*s%s", (int)(host - url), url, host[skip] == '@' ? host + skip + 1u : host);
+    TL_TEXT(bare, "%.*s%s", (int)(host - url), url, host[skip] == '@' ? host + skip + 1u : host);
     return tl_books_address_is_safe(bare);
 }
 

@@ -46,10 +46,11 @@ static enum tl_status one_choose(struct tl_json *chosen, const struct tl_json *s
     account = tl_simplefin_account(set, pair + strspn(pair, " "));
     if (account == NULL || tl_simplefin_account(set, tl_json_get_str(account, "id")) == NULL)
         return tl_why_field(why, TL_ERR_USAGE, "accounts",
-                            "'%.80s' is not the id or name of exactly one account", pair);
+                            "'%s' is not the id or name of exactly one account",
+                            TL_BRIEF(80, pair));
     if (tl_exact_currency(tl_json_get_str(account, "currency")) == 0)
-        return tl_why_field(why, TL_ERR_USAGE, "accounts", "'%.80s' is in an unknown currency",
-                            pair);
+        return tl_why_field(why, TL_ERR_USAGE, "accounts", "'%s' is in an unknown currency",
+                            TL_BRIEF(80, pair));
     TL_EACH_ITEM (item, chosen)
         if (tl_json_has_str(item, "id", tl_json_get_str(account, "id")) ||
             tl_bank_account_same(tl_json_get_str(item, "number"), number))

@@ -118,12 +118,11 @@ static void change_note(struct account *a, const struct tl_json *known, const ch
                                      .day = (int32_t)tl_json_get_int(known, "day"),
                                      .removed = true,
                                      .is_new = true};
-    char text[TL_WHY_MAX];
 
     if (old.amount_minor > 0)
         TL_APPEND(a->entry, a->count, a->cap, old);
-    TL_FORMAT(text, "the bank has %s the entry of %s on %s", verb,
-              TL_MONEY(old.amount_minor, a->currency->number, TL_MONEY_FULL), TL_DATE(old.day));
+    TL_TEXT(text, "the bank has %s the entry of %s on %s", verb,
+            TL_MONEY(old.amount_minor, a->currency->number, TL_MONEY_FULL), TL_DATE(old.day));
     tl_json_set_str(a->r->feed->taken, "changed", text);
     tl_json_set_int(a->r->feed->taken, "changed_on", a->r->today);
 }

@@ -115,13 +115,11 @@ static bool take_case(void *host, const struct tl_db_row *row)
 static void rows_each(struct tl_reconcile *r, struct tl_db *db, const char *sql,
                       const struct tl_db_visitor *visitor)
 {
-    char of_one[200];
-
     if (!tl_list_is_partial(r)) {
         tl_db_each(db, sql, NULL, 0, visitor);
         return;
     }
-    TL_FORMAT(of_one, "%s AND case_id = ?", sql);
+    TL_TEXT(of_one, "%s AND case_id = ?", sql);
     for (size_t i = 0; i < r->debts; i++)
         tl_db_few(db, of_one, TL_VALUES(TL_ID_TEXT(&r->debt[i].id)), visitor);
 }

@@ -129,12 +129,12 @@ static void set_currency(struct tl_json *row, uint32_t number)
 static void set_terms(struct tl_json *row, const struct tl_reconcile *r)
 {
     const struct tl_list_terms *terms = &r->terms;
-    char text[TL_WHY_MAX];
+    TL_EMPTY_TEXT(text);
 
-    TL_FORMAT(text, "%s (%s)", TL_DATE(r->as_of), r->as_of_from);
+    tl_text_set(&text, "%s (%s)", TL_DATE(r->as_of), r->as_of_from);
     tl_json_set_str(row, "day", text);
-    TL_FORMAT(text, "policy %s, %s debts, %s%s", terms->policy, terms->debt_class,
-              terms->jurisdiction[0] != '\0' ? "" : "no jurisdiction", terms->jurisdiction);
+    tl_text_set(&text, "policy %s, %s debts, %s%s", terms->policy, terms->debt_class,
+                terms->jurisdiction[0] != '\0' ? "" : "no jurisdiction", terms->jurisdiction);
     TL_SET(row, TL_STR("terms", text), TL_STR("policy", terms->policy),
            TL_STR("debt_class", terms->debt_class), TL_STR("jurisdiction", terms->jurisdiction));
 }

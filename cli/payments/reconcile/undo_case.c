@@ -350,14 +350,14 @@ static void step_encode(struct tl_undo_step *step, const struct past *past,
 {
     uint8_t memory[1024];
     struct tl_buf buf = tl_buf(memory, sizeof memory);
-    char ref[TL_EXT_REF_MAX + 16u];
+    TL_EMPTY_TEXT(ref);
     struct tl_entry entry = {
         .type = reversal->type, .case_id = step->case_id, .value_date = tl_today()};
 
     if (reversal->type == TL_ENTRY_UNDO)
-        TL_FORMAT(ref, TL_UNDO_REF "%" PRIu64 "/%" PRIu32, past->leaf, past->tries);
+        tl_text_set(&ref, TL_UNDO_REF "%" PRIu64 "/%" PRIu32, past->leaf, past->tries);
     else
-        TL_FORMAT(ref, "%s%" PRIu32, tl_counterpart_refs(&past->entry).undo, past->tries);
+        tl_text_set(&ref, "%s%" PRIu32, tl_counterpart_refs(&past->entry).undo, past->tries);
     entry.ext_ref = tl_bytes_str(ref);
     TL_CHECK(tl_entry_encode(&buf, &entry, &reversal->body));
     step->entry = (uint8_t *)tl_mem_copy((const char *)memory, buf.len);

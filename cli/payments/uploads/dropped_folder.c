@@ -207,10 +207,9 @@ static void note_add(struct tl_json *about, const struct folder *f, const struct
     struct tl_json *reasons = tl_json_array();
     struct tl_file_bytes note = {NULL, 0};
     char file[TL_PATH_MAX];
-    char path[TL_PATH_MAX + sizeof TL_INBOX_NOTE];
 
     tl_inbox_path(file, f->top, d->tree, &d->file);
-    TL_FORMAT(path, "%s" TL_INBOX_NOTE, file);
+    TL_TEXT(path, "%s" TL_INBOX_NOTE, file);
     if (plain_read(path, NOTE_BYTES_MAX, &note, &(struct tl_why){0}) != TL_OK)
         note = (struct tl_file_bytes){NULL, 0};
     for (size_t at = 0; at < note.len;) {

@@ -91,11 +91,10 @@ static enum tl_status ask(struct tl_workspace *ws, const char *task, const char 
     struct tl_json *values = tl_json_object();
     struct tl_json *change = NULL;
     char reference[2u * 16 + 1u];
-    char value[TL_CHANGE_TEXT];
     enum tl_status status;
 
     tl_random_hex(reference, 16);
-    TL_FORMAT(value, "%s %.*s", key, (int)strcspn(line, "\n"), line);
+    TL_TEXT(value, "%s %.*s", key, (int)strcspn(line, "\n"), line);
     tl_json_set_str(values, "value", value);
     status = tl_setting_ask(ws,
                             &(struct tl_setting_request){.setting = TL_SETTING_TASK,
@@ -255,18 +254,16 @@ enum tl_status tl_dropped_relay_task(struct tl_workspace *ws, const char *top,
     const char *value = tl_json_get_str(task->values, "value");
     const size_t len = strcspn(value, " ");
     const char *rest = value + len + (value[len] != '\0');
-    char key[TL_DROPPED_KEY_TEXT];
-    char note[TL_CHANGE_TEXT];
     enum tl_status status = items_open(ws, why);
 
     if (status != TL_OK)
         return status;
-    TL_FORMAT(key, "%.*s", (int)len, value);
+    TL_TEXT(key, "%.*s", (int)len, value);
     if (strcmp(task->subject, TL_DROPPED_COPY_TASK) == 0)
         return copy(&folder, key, why);
     if (strcmp(task->subject, TL_DROPPED_REPLACE_TASK) == 0)
         return replace(&folder, key, rest, why);
-    TL_FORMAT(note, "%s\n", rest);
+    TL_TEXT(note, "%s\n", rest);
     status = tl_dropped_folder_close(&folder, key, note, why);
     return status == TL_OK ? tl_dropped_relay_publish(ws, top, why) : status;
 }

@@ -171,11 +171,9 @@ static void offer_sheets(const struct job_step *d, struct tl_json *choices)
 static void ask_of_list(struct job_step *d, const struct tl_reconcile_question *question)
 {
     const bool layout = strcmp(question->field, "answers") == 0;
-    char key[TL_WHY_MAX];
     struct tl_json *choices;
+    TL_TEXT(key, "%s%s", layout ? TL_UPLOAD_LAYOUT : "", layout ? question->key : question->field);
 
-    TL_FORMAT(key, "%s%s", layout ? TL_UPLOAD_LAYOUT : "",
-              layout ? question->key : question->field);
     choices = ask(d, key, question->text);
     for (size_t i = 0; i < question->count; i++)
         offer(choices, question->choice[i].value, question->choice[i].example);
@@ -245,13 +243,13 @@ static enum tl_status list_request(struct job_step *d, struct tl_reconcile_reque
         .allow = allowed(d),
         .expected = d->confirmed};
     if (day != NULL && !tl_date_parse(tl_bytes_str(day), &request->as_of.days))
-        return tl_why_field(&d->why, TL_ERR_USAGE, "as_of", "'%.40s' is not a day like 2026-03-31",
-                            day);
+        return tl_why_field(&d->why, TL_ERR_USAGE, "as_of", "'%s' is not a day like 2026-03-31",
+                            TL_BRIEF(40, day));
     if (lag != NULL && strlen(lag) < 6 && lag[strspn(lag, "0123456789")] == '\0')
         request->lag_days = (uint32_t)strtoul(lag, NULL, 10);
     if (lag != NULL && request->lag_days == 0)
         return tl_why_field(&d->why, TL_ERR_USAGE, "lag_days",
-                            "'%.40s' is not a number of days from 1 to 365", lag);
+                            "'%s' is not a number of days from 1 to 365", TL_BRIEF(40, lag));
     return TL_OK;
 }
 
@@ -320,11 +318,11 @@ static enum tl_status bank_do(struct job_step *d)
     const char *outcome;
 
     if (order != NULL && strcmp(order, "mdy") != 0 && strcmp(order, "dmy") != 0)
-        return tl_why_field(&d->why, TL_ERR_USAGE, "date_order", "'%.40s' is not an order of dates",
-                            order);
+        return tl_why_field(&d->why, TL_ERR_USAGE, "date_order", "'%s' is not an order of dates",
+                            TL_BRIEF(40, order));
     if (request.kind == TL_KIND_STATEMENT && strcmp(kind, "statement") != 0)
-        return tl_why_field(&d->why, TL_ERR_USAGE, "kind", "'%.40s' is not advice or statement",
-                            kind);
+        return tl_why_field(&d->why, TL_ERR_USAGE, "kind", "'%s' is not advice or statement",
+                            TL_BRIEF(40, kind));
     status = tl_bank(d->ws, &request, &d->outcome->sink, &d->why);
     outcome = tl_json_get_chars(tl_json_at(tl_json_get(d->outcome->result, "files"), 0), "outcome");
     d->outcome->stopped = outcome != NULL && strcmp(outcome, "held") == 0;

@@ -133,12 +133,11 @@ static struct tl_json *method_of(const struct tl_learn_backtest *backtest,
 static void add_reason(struct tl_json *reasons, const struct tl_json *method)
 {
     struct tl_json *row = tl_json_object();
-    char text[256];
+    TL_TEXT(text, "%s: %s, because %s", tl_json_get_str(method, "title"),
+            tl_json_has_str(method, "method", "model") ? "the model"
+                                                       : tl_json_get_str(method, "baseline"),
+            tl_json_get_str(method, "reason"));
 
-    TL_FORMAT(text, "%s: %s, because %s", tl_json_get_str(method, "title"),
-              tl_json_has_str(method, "method", "model") ? "the model"
-                                                         : tl_json_get_str(method, "baseline"),
-              tl_json_get_str(method, "reason"));
     tl_json_set_str(row, "text", text);
     tl_json_add(reasons, row);
 }

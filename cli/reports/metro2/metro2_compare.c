@@ -47,10 +47,10 @@ static const char *key_of(char out[NUMBER_DIGITS + 1], struct tl_bytes number)
 
 static enum tl_status source_take(void *context, const struct tl_csv_row *row)
 {
-    char record[24];
+    TL_EMPTY_TEXT(record);
 
     if (row->count >= 2) {
-        TL_FORMAT(record, "%.*s", (int)row->field[0].len, (const char *)row->field[0].ptr);
+        tl_text_set(&record, "%.*s", (int)row->field[0].len, (const char *)row->field[0].ptr);
         tl_json_set(context, record, tl_json_text(row->field[1]));
     }
     return TL_OK;
@@ -70,9 +70,8 @@ static enum tl_status sources_read(struct comparison *c, const char *file, struc
     static const char *const names[] = {"record", "case", NULL};
     const struct tl_table_wants wants = {
         .quiet = true, .names = tl_table_names_any, .context = (void *)names};
-    char path[TL_PATH_MAX];
 
-    TL_FORMAT(path, "%s.sources.csv", file);
+    TL_TEXT(path, "%s.sources.csv", file);
     return tl_file_exists(path)
                ? tl_table_read(path, &wants,
                                &(struct tl_csv_sink){source_take, source_pass, c->cases}, NULL, why)
@@ -108,15 +107,16 @@ static enum tl_status recorded_read(struct comparison *c, struct tl_why *why)
 static void violations_find(struct comparison *c, const struct tl_json *line)
 {
     const char *id = tl_json_get_str(line, "case");
-    char text[160];
+    TL_EMPTY_TEXT(text);
 
     TL_EACH_ROW (row, c->ws->book.db,
                  "SELECT kind, type, rule FROM leaf WHERE case_id = ? AND leaf > ? ORDER BY leaf",
                  TL_VALUES(id, tl_json_get_int(line, "leaf"))) {
         if (tl_cell_is(tl_row_cell(row, "kind"), "entry"))
             break;
-        TL_FORMAT(text, "the ledger judged this report a violation of %.*s",
-                  (int)tl_row_bytes(row, "rule").len, (const char *)tl_row_bytes(row, "rule").ptr);
+        tl_text_set(&text, "the ledger judged this report a violation of %.*s",
+                    (int)tl_row_bytes(row, "rule").len,
+                    (const char *)tl_row_bytes(row, "rule").ptr);
         if (tl_cell_is(tl_row_cell(row, "type"), "VIOLATION"))
             find(c, TL_METRO2_BASE_CONSUMER_ACCOUNT_NUMBER, "ledger-violation", text);
     }

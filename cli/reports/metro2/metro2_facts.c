@@ -114,11 +114,10 @@ static void judge_at_address(struct tl_metro2_known *known, const struct tl_metr
                              const char *state)
 {
     struct tl_case moved = known->c;
-    char area[8];
 
     if (state == NULL || !tl_law_lies_in(moved.jurisdiction, "US"))
         return;
-    TL_FORMAT(area, "US-%s", state);
+    TL_TEXT(area, "US-%s", state);
     moved.jurisdiction = tl_bytes_str(area);
     if (!tl_law_lies_in(known->c.jurisdiction, area))
         judge(known, export, &moved);

@@ -298,14 +298,13 @@ static enum tl_status answer_add(struct tl_submitter *submitter, const struct li
                              .case_id = line->case_id,
                              .value_date = tl_today()};
     char ref[64];
-    char note[64];
     struct tl_body_record told = {.act = tl_bytes_str(code != NULL ? REJECTED_ACT : ACCEPTED_ACT)};
 
     /* A changed answer is no repeat of the one before. */
     TL_FORMAT(ref, "metro2 %06" PRIu32 " r%" PRIu64, line->cycle, l->book->next);
     entry.ext_ref = tl_bytes_str(ref);
-    TL_FORMAT(note, "%06" PRIu32 "%s%s", line->cycle, code != NULL ? " " : "",
-              code != NULL ? code : "");
+    TL_TEXT(note, "%06" PRIu32 "%s%s", line->cycle, code != NULL ? " " : "",
+            code != NULL ? code : "");
     told.note = tl_bytes_str(note);
     if (l->bureau < 0)
         entry.type = TL_ENTRY_RECORD;

@@ -74,10 +74,9 @@ static enum tl_status sources_write(const struct tl_metro2_export *export, const
 
 enum tl_status tl_metro2_save(struct tl_metro2_export *export, const char *path, struct tl_why *why)
 {
-    char sources[TL_PATH_MAX];
     enum tl_status status = file_write(export, path, why);
+    TL_TEXT(sources, "%s.sources.csv", path);
 
-    TL_FORMAT(sources, "%s.sources.csv", path);
     if (status == TL_OK && (status = sources_write(export, sources, why)) != TL_OK)
         (void)remove(path);
     return tl_why_wrap(why, status, "cannot export to '%s'", path);

@@ -326,11 +326,10 @@ static void row_is_wrong(struct tl_metro2_side *side, size_t line, const char *c
                          const char *misfit)
 {
     struct tl_metro2_side_row *row = &side->row[side->rows - 1u];
-    char said[256];
 
     if (row->wrong != NULL)
         return;
-    TL_FORMAT(said, "line %zu of the side file: its %.60s %s", line, column, misfit);
+    TL_TEXT(said, "line %zu of the side file: its %s %s", line, column, misfit);
     row->wrong = keep_text(side, tl_bytes_str(said));
 }
 
@@ -347,8 +346,8 @@ static enum tl_status cell_add(struct metro2_side_reader *r, const struct tl_csv
     }
     if (field == TL_METRO2_FIELD_COUNT || derived(field))
         return tl_why_set(r->why, TL_ERR_ENCODING,
-                          "line %zu: segment %s has no field \"%.60s\" that can be set", row->line,
-                          tl_name_of(&tl_metro2_kind_names, kind), r->column[index]);
+                          "line %zu: segment %s has no field \"%s\" that can be set", row->line,
+                          tl_name_of(&tl_metro2_kind_names, kind), TL_BRIEF(60, r->column[index]));
     misfit = tl_metro2_side_put(r->side, field, row->field[index]);
     if (misfit != NULL)
         row_is_wrong(r->side, row->line, r->column[index], misfit);

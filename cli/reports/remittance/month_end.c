@@ -20,8 +20,8 @@ enum tl_status tl_month_read(const char *text, uint32_t *period, struct tl_why *
 
     if (strlen(text) != 7 || snprintf(first, sizeof first, "%s-01", text) != 10 ||
         !tl_date_parse(tl_bytes_str(first), &day))
-        return tl_why_field(why, TL_ERR_USAGE, "month", "'%.20s' is not a month like 2026-03",
-                            text);
+        return tl_why_field(why, TL_ERR_USAGE, "month", "'%s' is not a month like 2026-03",
+                            TL_BRIEF(20, text));
     *period = tl_month_of(day);
     return TL_OK;
 }
@@ -35,8 +35,8 @@ static enum tl_status member_read(struct tl_month_end *m, uint32_t *with)
     m->with_all = !found && strcmp(m->request->with, "all") == 0;
     if (m->with_all || (found && party.number != m->self))
         return TL_OK;
-    return tl_why_field(m->why, TL_ERR_USAGE, "with", "'%.40s' is not another member of the ledger",
-                        m->request->with);
+    return tl_why_field(m->why, TL_ERR_USAGE, "with", "'%s' is not another member of the ledger",
+                        TL_BRIEF(40, m->request->with));
 }
 
 static enum tl_status request_read(struct tl_month_end *m, struct filter *filter)
@@ -52,8 +52,8 @@ static enum tl_status request_read(struct tl_month_end *m, struct filter *filter
     if (request->currency != NULL)
         currency = tl_currency_find(tl_bytes_str(request->currency));
     if (request->currency != NULL && currency == NULL)
-        return tl_why_field(m->why, TL_ERR_USAGE, "currency", "'%.20s' is not a currency like USD",
-                            request->currency);
+        return tl_why_field(m->why, TL_ERR_USAGE, "currency", "'%s' is not a currency like USD",
+                            TL_BRIEF(20, request->currency));
     *filter = (struct filter){ANY, currency != NULL ? currency->number : ANY};
     if (request->month != NULL)
         status = tl_month_read(request->month, &m->period, m->why);

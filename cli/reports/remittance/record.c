@@ -83,8 +83,8 @@ enum tl_status tl_month_amount(const char *text, uint16_t currency, const char *
                           (unsigned)currency);
     if (tl_amount_typed(text, currency, minor, NULL) != TL_OK)
         return tl_why_field(why, TL_ERR_USAGE, field,
-                            "'%.40s' is not an amount in %s, with at most %u decimals", text,
-                            known->code, (unsigned)known->decimals);
+                            "'%s' is not an amount in %s, with at most %u decimals",
+                            TL_BRIEF(40, text), known->code, (unsigned)known->decimals);
     return TL_OK;
 }
 

@@ -70,8 +70,8 @@ static enum tl_status choose_currency(struct tl_trust *t)
     uint16_t seen = 0;
 
     if (named == NULL)
-        return tl_why_field(t->why, TL_ERR_USAGE, "currency", "'%.20s' is not a currency like USD",
-                            code);
+        return tl_why_field(t->why, TL_ERR_USAGE, "currency", "'%s' is not a currency like USD",
+                            TL_BRIEF(20, code));
     for (size_t i = 0; code == NULL && i < t->balances.statements; i++) {
         const struct tl_month *at = &t->balances.statement[i];
 

@@ -135,10 +135,9 @@ static void add_currency(struct tl_casebook *book, struct tl_json *row)
 
 static enum tl_status list(struct book_view_lister *l)
 {
-    char sql[NAME_BYTES + 128];
     enum tl_status status;
+    TL_TEXT(sql, "SELECT * FROM \"%s\"", l->view);
 
-    TL_FORMAT(sql, "SELECT * FROM \"%s\"", l->view);
     TL_EACH_ROW (found, l->book->db, sql, NULL, 0) {
         struct tl_json *row;
 

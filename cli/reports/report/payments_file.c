@@ -272,8 +272,8 @@ enum tl_status tl_payments_file(struct tl_workspace *ws,
     if ((unsigned)request->accounting > TL_ACCOUNTING_XERO)
         return tl_why_field(why, TL_ERR_USAGE, "for", "unknown accounting system");
     if (request->currency != NULL && currency == NULL)
-        return tl_why_field(why, TL_ERR_USAGE, "currency", "'%.20s' is not a currency, such as USD",
-                            request->currency);
+        return tl_why_field(why, TL_ERR_USAGE, "currency", "'%s' is not a currency, such as USD",
+                            TL_BRIEF(20, request->currency));
     f.currency = currency != NULL ? currency->number % CURRENCIES : 0;
     f.kept = tl_json_array();
     status = tl_report(ws, &report, &f.sink, why);

@@ -41,9 +41,8 @@ static const char *const change_words[] = {
 
 void tl_report_set_amount(struct tl_json *row, const char *key, int64_t minor, uint16_t currency)
 {
-    char name[48];
+    TL_TEXT(name, "%s_minor", key);
 
-    TL_FORMAT(name, "%s_minor", key);
     tl_json_set_int(row, name, minor);
     tl_json_set_str(row, key, TL_MONEY(minor, currency, TL_MONEY_PLAIN));
 }

@@ -171,11 +171,11 @@ static bool file_holds(const char *path, struct tl_bytes text)
 /* The file may have edits that were never published. */
 static enum tl_status file_keep(const char *path, struct tl_why *why)
 {
-    char kept[TL_PATH_MAX + 32];
+    TL_EMPTY_TEXT(kept);
     unsigned number = 1;
 
     do
-        TL_FORMAT(kept, "%s.old-%u", path, number++);
+        tl_text_set(&kept, "%s.old-%u", path, number++);
     while (tl_file_exists(kept));
     return tl_file_rename(path, kept, why);
 }

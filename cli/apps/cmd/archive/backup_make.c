@@ -541,12 +541,11 @@ static enum tl_status quiet_copy(struct backup_builder *m, struct tl_dirlock *le
 static enum tl_status note_made(const struct backup_builder *m, struct tl_why *why)
 {
     char mark[TL_PATH_MAX];
-    char line[TL_PATH_MAX + TL_BACKUP_KEYS_LINE];
     enum tl_status status;
 
     if (!tl_memberdir_path(mark, sizeof mark, m->config.dir, TL_MEMBERDIR_BACKED_UP))
         return tl_path_too_long(m->config.dir, why);
-    TL_FORMAT(line, "%s\n%s", m->made->path, m->keys);
+    TL_TEXT(line, "%s\n%s", m->made->path, m->keys);
     status = tl_owner_begin(&m->owner, why);
     if (status == TL_OK)
         status = tl_file_write(mark, tl_bytes_str(line), TL_FILE_SECRET, why);

@@ -39,10 +39,9 @@ static bool continues(const char *now, const char *before)
 bool tl_backup_records_lost(const struct tl_backup_records *now, const char *dir)
 {
     struct tl_file_bytes before = {0};
-    char path[MARK_PATH];
     bool lost;
+    TL_TEXT(path, "%s/" TL_RECORDS_BACKED_UP, dir);
 
-    TL_FORMAT(path, "%s/" TL_RECORDS_BACKED_UP, dir);
     if (now->known.id[0] != '\0' && !now->current)
         return true;
     if (!tl_file_exists(path))
@@ -56,10 +55,8 @@ bool tl_backup_records_lost(const struct tl_backup_records *now, const char *dir
 enum tl_status tl_backup_records_note(const struct tl_backup_records *now, const char *dir,
                                       struct tl_why *why)
 {
-    char path[MARK_PATH];
-
     if (now->line[0] == '\0')
         return TL_OK;
-    TL_FORMAT(path, "%s/" TL_RECORDS_BACKED_UP, dir);
+    TL_TEXT(path, "%s/" TL_RECORDS_BACKED_UP, dir);
     return tl_file_write(path, tl_bytes_str(now->line), TL_FILE_SECRET, why);
 }

@@ -113,11 +113,10 @@ static const char *folder_place(const struct restore *r, const char *name, char 
 static enum tl_status make_above(const char *path, struct tl_why *why)
 {
     const char *end = strrchr(path, '/');
-    char dir[TL_PATH_MAX];
 
     if (end == NULL || end == path)
         return TL_OK;
-    TL_FORMAT(dir, "%.*s", (int)(end - path), path);
+    TL_TEXT(dir, "%.*s", (int)(end - path), path);
     return tl_file_exists(dir) ? TL_OK : tl_dir_make(dir, TL_FILE_SECRET, why);
 }
 
@@ -388,7 +387,6 @@ static enum tl_status note_point(struct restore *r, struct tl_why *why)
 static enum tl_status note_backup(const struct restore *r, struct tl_why *why)
 {
     char keys[TL_BACKUP_KEYS_LINE];
-    char text[TL_PATH_MAX + sizeof keys];
     char mark[TL_PATH_MAX];
     struct tl_moment made;
     enum tl_status status;
@@ -398,7 +396,7 @@ static enum tl_status note_backup(const struct restore *r, struct tl_why *why)
     if (!tl_memberdir_path(mark, sizeof mark, r->plan->dir, TL_MEMBERDIR_BACKED_UP))
         return tl_path_too_long(r->plan->dir, why);
     tl_backup_keys_line(keys, r->plan->dir);
-    TL_FORMAT(text, "%s\n%s", r->plan->file, keys);
+    TL_TEXT(text, "%s\n%s", r->plan->file, keys);
     status = tl_file_write(mark, tl_bytes_str(text), TL_FILE_SECRET, why);
     if (status == TL_OK &&
         utime(mark, &(struct utimbuf){.actime = made.time_s, .modtime = made.time_s}) != 0)

@@ -186,12 +186,11 @@ static enum tl_status publish_file(struct tl_backup_target *t, struct tl_backup_
 static enum tl_status init_dir(struct tl_backup_target *t, uint64_t now_ms, struct tl_why *why)
 {
     char when[TL_MOMENT_TEXT];
-    char name[TL_PATH_MAX];
     struct old_backup_lister l;
     enum tl_status status;
 
     tl_moment_text(when, (int64_t)(now_ms / 1000u), 0);
-    TL_FORMAT(name, "%s-%.13s%.2sZ" ENDING, t->member, when, when + 14);
+    TL_TEXT(name, "%s-%.13s%.2sZ" ENDING, t->member, when, when + 14);
     if (!tl_path_join(t->path, sizeof t->path, t->given, name))
         return fits(0, t->given, why);
     TL_COPY(t->dir, t->given);
@@ -206,12 +205,12 @@ static enum tl_status init_dir(struct tl_backup_target *t, uint64_t now_ms, stru
  * numbers, and people take the highest for the newest. */
 static unsigned last_number(const char *path, size_t stem)
 {
-    char other[TL_PATH_MAX + 32];
+    TL_EMPTY_TEXT(other);
     struct stat info;
     unsigned n = 1000; /* more than fit into a minute */
 
     for (; n > 1; n--) {
-        TL_FORMAT(other, "%.*s_%u" ENDING, (int)stem, path, n);
+        tl_text_set(&other, "%.*s_%u" ENDING, (int)stem, path, n);
         if (lstat(other, &info) == 0)
             break;
     }

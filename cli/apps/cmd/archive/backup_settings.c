@@ -224,14 +224,15 @@ static bool name_missing(void *host, const struct tl_backup_setting *setting)
 {
     const struct missing *m = host;
     const char *remedy = remedy_of(m, setting);
-    char text[2u * TL_PATH_MAX];
+    TL_EMPTY_TEXT(text);
 
     if (remedy == NULL || !is_new(&m->at, setting->path))
         return true;
     if (setting->key != NULL)
-        TL_FORMAT(text, "'%s' (%s in %s): %s", setting->path, setting->key, setting->file, remedy);
+        tl_text_set(&text, "'%s' (%s in %s): %s", setting->path, setting->key, setting->file,
+                    remedy);
     else
-        TL_FORMAT(text, "'%s': %s", setting->path, remedy);
+        tl_text_set(&text, "'%s': %s", setting->path, remedy);
     tl_json_add(m->list, tl_json_str(text));
     return true;
 }

@@ -91,11 +91,10 @@ enum tl_status tl_backup_trial_run(struct tl_backup_trial *trial, struct tl_json
     struct tl_backup_restore plan = {
         .file = trial->file, .dir = trial->dir, .key = trial->key, .trial = true};
     struct tl_backup_restored done = {0};
-    char beside[TL_PATH_MAX];
     int64_t last = 0;
     enum tl_status status;
+    TL_TEXT(beside, "%s", trial->file);
 
-    TL_COPY(beside, trial->file);
     plan.changes = trial->changes != nullptr ? trial->changes : dirname(beside);
     status = last_change_find(trial->file, plan.changes, &last, why);
     if (status != TL_OK)

@@ -149,11 +149,10 @@ void tl_backup_vault_open(struct tl_backup_vault *vault, const struct tl_config 
     const struct tl_vault_store_plan plan = {
         .dir = dir, .keys_a = config->vault_keys_a.text, .key = &key};
     struct tl_why why = {0};
-    char path[TL_PATH_MAX + 16];
 
     if (config->vault.text[0] == '\0')
         return;
-    TL_FORMAT(path, "%s/vault.key", config->keys.text);
+    TL_TEXT(path, "%s/vault.key", config->keys.text);
     if (tl_keyfile_load(&key, path, TL_KEY_VAULT, &why) != TL_OK ||
         tl_vault_inspect_open(&vault->store, &plan, &why) != TL_OK)
         vault->lost.unchecked = why;

@@ -56,7 +56,6 @@ static void tell_what_lacks(const struct tl_backup_made *made, struct tl_json *r
 {
     const struct tl_backup_losses *lost = &made->lost;
     char vault[TL_WHY_MAX + 64] = "";
-    char text[sizeof vault + 128];
 
     TL_SET(row, TL_INT("lost_cases", (int64_t)lost->cases),
            TL_INT("lost_documents", (int64_t)lost->documents),
@@ -70,9 +69,9 @@ static void tell_what_lacks(const struct tl_backup_made *made, struct tl_json *r
                   "the vault has lost personal data (cases: %" PRIu64 ", documents: %" PRIu64
                   "), for example of case %s; ",
                   lost->cases, lost->documents, TL_ID_TEXT(&lost->example));
-    TL_FORMAT(text, "%s%sall earlier backups stay, see docs/operate/backup.md", vault,
-              made->lost_records ? "the member's earlier records are missing, in whole or in part; "
-                                 : "");
+    TL_TEXT(text, "%s%sall earlier backups stay, see docs/operate/backup.md", vault,
+            made->lost_records ? "the member's earlier records are missing, in whole or in part; "
+                               : "");
     tl_json_set_str(row, "incomplete", text);
     tl_warning("the backup is incomplete: %s", text);
 }

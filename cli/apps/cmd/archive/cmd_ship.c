@@ -58,11 +58,8 @@ struct shipper {
 /* They are opened anew for each shipment, because they can be restored or moved meanwhile. */
 static void records_open(struct shipper *s)
 {
-    char node[TL_PATH_MAX + 8];
-    char key[TL_PATH_MAX + 24];
-
-    TL_FORMAT(node, "ipc://%s", s->config.api_socket.text);
-    TL_FORMAT(key, "%s/author-main.key", s->config.keys.text);
+    TL_TEXT(node, "ipc://%s", s->config.api_socket.text);
+    TL_TEXT(key, "%s/author-main.key", s->config.keys.text);
     tl_workspace_free(s->ws);
     s->ws = tl_workspace_new(
         &(struct tl_workspace_config){.node = node,
@@ -137,13 +134,11 @@ static enum tl_status count_as_restored(struct shipper *s, struct tl_why *why)
 
 static void tell_damage(const struct shipper *s)
 {
-    char text[TL_WHY_MAX + 160u];
-
     if (s->shipped.damage[0] == '\0')
         return;
-    TL_FORMAT(text, "%s, so %s; check the disk or server that you ship to", s->shipped.damage,
-              s->shipped.broken ? "shipping begins again with a new backup"
-                                : "an older backup cannot be restored in full");
+    TL_TEXT(text, "%s, so %s; check the disk or server that you ship to", s->shipped.damage,
+            s->shipped.broken ? "shipping begins again with a new backup"
+                              : "an older backup cannot be restored in full");
     tl_warning("%s", text);
     if (s->has_records)
         tl_routine_event_add(&s->ws->records,

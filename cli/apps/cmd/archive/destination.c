@@ -175,13 +175,12 @@ static enum tl_status put_in_folder(const struct tl_destination_folder *to,
                                     struct tl_shipment shipment, int64_t *stamp, struct tl_why *why)
 {
     char path[TL_PATH_MAX];
-    char part[TL_PATH_MAX + 8u];
     struct stat info;
     enum tl_status status = path_of(path, to, shipment.name, why);
 
     if (status != TL_OK)
         return status;
-    TL_FORMAT(part, "%s.part", path);
+    TL_TEXT(part, "%s.part", path);
     status = tl_file_remove(part, why);
     if (status == TL_OK)
         status = tl_copy_file(shipment.file, part, why);

@@ -188,10 +188,9 @@ struct block_scan {
 
 static enum tl_status entry_put(struct block_scan *scan, struct tl_why *why)
 {
-    char name[TL_BACKUP_NAME_MAX + 2u];
     const size_t len = scan->entry.len;
+    TL_TEXT(name, "+%s", scan->name);
 
-    TL_FORMAT(name, "+%s", scan->name);
     scan->entry.len = 8;
     return scan->writer != NULL
                ? tl_backup_put(scan->writer, name, tl_bytes(scan->entry.text, len), why)
@@ -387,10 +386,9 @@ bool tl_series_name_read(const char *name, const char *member, int64_t *sequence
 
 void tl_about_line(char *out, size_t cap, const char *about, const char *word)
 {
-    char start[32];
     const char *at;
+    TL_TEXT(start, "\n%s ", word);
 
-    TL_FORMAT(start, "\n%s ", word);
     at = strstr(about, start) != NULL ? strstr(about, start) + strlen(start) : "";
     TL_FORMAT_INTO(out, cap, "%.*s", (int)strcspn(at, "\n"), at);
 }

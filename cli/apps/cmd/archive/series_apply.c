@@ -172,10 +172,9 @@ enum tl_status tl_series_apply(const struct tl_series_restore *plan, struct tl_s
     *done = (struct tl_series_applied){.files = 0};
     while (status == TL_OK && done->files < last && plan->secret[0] != '\0') {
         char name[TL_SERIES_NAME_TEXT];
-        char path[TL_PATH_MAX + sizeof name];
 
         tl_series_name(name, plan->member, plan->sequence, done->files + 1);
-        TL_FORMAT(path, "%s/%s", plan->folder, name);
+        TL_TEXT(path, "%s/%s", plan->folder, name);
         if (check(&a, path, done->files + 1, &done->stopped) != TL_OK) {
             (void)tl_why_wrap(&done->stopped, TL_ERR_PARTIAL,
                               "%" PRId64 " of %" PRId64 " changes are not applied",

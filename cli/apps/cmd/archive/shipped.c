@@ -67,10 +67,9 @@ static struct position place_open(struct tl_shipped *s, bool *used)
 static struct tl_json *names_where(const struct tl_shipped *s, const char *condition, int64_t value)
 {
     struct tl_json *names = tl_json_array();
-    char sql[400];
+    TL_TEXT(sql, "SELECT name FROM there WHERE address = ?1 AND %s ORDER BY sequence, number",
+            condition);
 
-    TL_FORMAT(sql, "SELECT name FROM there WHERE address = ?1 AND %s ORDER BY sequence, number",
-              condition);
     TL_EACH_ROW (row, s->series->db, sql, TL_VALUES(address_of(s), value))
         tl_json_add(names, tl_json_text(tl_row_bytes(row, "name")));
     return names;
@@ -79,18 +78,16 @@ static struct tl_json *names_where(const struct tl_shipped *s, const char *condi
 /* -1: the file has no row. */
 static int64_t field_of(const struct tl_shipped *s, const char *name, const char *field)
 {
-    char sql[100];
+    TL_TEXT(sql, "SELECT %s FROM there WHERE address = ? AND name = ?", field);
 
-    TL_FORMAT(sql, "SELECT %s FROM there WHERE address = ? AND name = ?", field);
     return tl_db_number(s->series->db, sql, TL_VALUES(address_of(s), name), -1);
 }
 
 static void field_set(const struct tl_shipped *s, const char *name, const char *field,
                       int64_t value)
 {
-    char sql[100];
+    TL_TEXT(sql, "UPDATE there SET %s = ? WHERE address = ? AND name = ?", field);
 
-    TL_FORMAT(sql, "UPDATE there SET %s = ? WHERE address = ? AND name = ?", field);
     tl_db_put(s->series->db, sql, TL_VALUES(value, address_of(s), name));
 }
 
@@ -245,12 +242,11 @@ static void note_damage(struct tl_shipped *s, const char *name, const char *how)
 
 static enum tl_status read_back(struct tl_shipped *s, const char *name, struct tl_why *why)
 {
-    char scratch[TL_PATH_MAX + 8u];
     struct tl_file_head head;
     struct tl_why cause = {0};
     enum tl_status status;
+    TL_TEXT(scratch, "%s.check", s->series->waiting);
 
-    TL_FORMAT(scratch, "%s.check", s->series->waiting);
     status = tl_destination_check(s->to, (struct tl_shipment){scratch, name}, &head, &cause);
     if (status == TL_ERR_CORRUPT || (status == TL_OK && !has_head(s, name, &head)))
         note_damage(s, name, "damaged");

@@ -34,7 +34,7 @@ static enum tl_status log_path(const struct tl_witness_dir *dir, struct tl_bytes
 static enum tl_status load_name(struct tl_witness_dir *dir, const char *name, struct tl_why *why)
 {
     char path[TL_PATH_MAX];
-    char line[TL_NOTE_NAME_MAX + 2];
+    TL_EMPTY_TEXT(line);
     struct tl_file_bytes kept;
     enum tl_status status = path_of(dir, "name", path, why);
 
@@ -45,7 +45,7 @@ static enum tl_status load_name(struct tl_witness_dir *dir, const char *name, st
             return tl_why_set(why, TL_ERR_USAGE,
                               "a new witness needs --name, such as witness.example/w1");
         TL_COPY(dir->name, name);
-        TL_FORMAT(line, "%s\n", name);
+        tl_text_set(&line, "%s\n", name);
         return tl_file_create(path, tl_bytes_str(line), TL_FILE_PUBLIC, why);
     }
     status = tl_file_read(path, TL_NOTE_NAME_MAX + 1, &kept, why);

@@ -215,7 +215,6 @@ enum tl_status tl_context_choose(const struct tl_context_places *places,
                                  enum tl_context_whose whose, const char *name, struct tl_why *why)
 {
     char path[TL_PATH_MAX];
-    char line[TL_CONTEXT_NAME_MAX + 2u];
     enum tl_status status;
 
     if (!choice_path(path, places, whose))
@@ -223,7 +222,7 @@ enum tl_status tl_context_choose(const struct tl_context_places *places,
                           "cannot find the configuration folder: HOME is not set");
     if (name == NULL)
         return tl_file_remove(path, why);
-    TL_FORMAT(line, "%s\n", name);
+    TL_TEXT(line, "%s\n", name);
     status = tl_dir_make(places->folder[whose], privacy_of(whose), why);
     return status == TL_OK ? tl_file_write(path, tl_bytes_str(line), privacy_of(whose), why)
                            : status;

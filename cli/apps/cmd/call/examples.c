@@ -45,13 +45,13 @@ bool tl_examples_path(char *out, const char *dir, const char *name)
 
 bool tl_examples_policy(char *out, const char *name)
 {
-    char file[80];
+    TL_EMPTY_TEXT(file);
 
     if (strchr(name, '/') != NULL)
         return false;
-    TL_FORMAT(file, "policies/%.40s.yaml", name);
+    tl_text_set(&file, "policies/%s.yaml", name);
     if (tl_examples_path(out, NULL, file) && tl_file_exists(out))
         return true;
-    TL_FORMAT(file, "policies/fines-%.40s.yaml", name);
+    tl_text_set(&file, "policies/fines-%s.yaml", name);
     return tl_examples_path(out, NULL, file) && tl_file_exists(out);
 }

@@ -202,9 +202,8 @@ static size_t read_words(struct operation_reader *r)
         r->in.either = !r->whole && !tl_opt_given(r->given, "invoice");
     }
     while (*names != '\0' && at < r->given->words) {
-        char name[32];
+        TL_TEXT(name, "%.*s", (int)strcspn(names, " "), names);
 
-        TL_FORMAT(name, "%.*s", (int)strcspn(names, " "), names);
         read_word(r, param_of(r->cmd, name), &at);
         names += strlen(name);
         names += strspn(names, " ");

@@ -96,14 +96,13 @@ static enum tl_status take_case(struct tl_sink *sink, size_t, const struct tl_js
     struct urn *urn = (struct urn *)sink;
     const char *id = tl_json_get_str(row, "case");
     struct tl_sample_unit *unit = TL_APPENDED(urn->unit, urn->units, urn->cap);
-    char text[2u * TL_HASH_BYTES + TL_SAMPLE_WORD_MAX + TL_ID_TEXT_BYTES + 2u];
     struct tl_hash hash;
     size_t at = urn->kept;
 
     *unit = (struct tl_sample_unit){.placed = tl_json_get(row, "placement_leaf") != NULL,
                                     .placed_minor = tl_json_get_int(row, "placement_minor")};
     TL_CHECK(tl_unhex(unit->id.b, TL_ID_BYTES, id));
-    TL_FORMAT(text, "%s:%s:%s", urn->root, urn->request->word, id);
+    TL_TEXT(text, "%s:%s:%s", urn->root, urn->request->word, id);
     tl_hash_plain(&hash, tl_bytes_str(text));
     for (; at > 0 && memcmp(hash.b, urn->lowest[at - 1u].hash.b, TL_HASH_BYTES) < 0; at--)
         urn->lowest[at] = urn->lowest[at - 1u];

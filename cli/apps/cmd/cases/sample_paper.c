@@ -147,9 +147,8 @@ enum tl_status tl_sample_file(const struct tl_sample *sample, struct tl_workspac
                                : tl_why_errno(why, TL_ERR_IO, "cannot create the folder");
     status = tl_dir_make(receipts, TL_FILE_SECRET, why);
     for (size_t i = 0; status == TL_OK && i < sample->receipts; i++) {
-        char name[TL_ID_TEXT_BYTES + sizeof ".receipt"];
+        TL_TEXT(name, "%s.receipt", tl_json_get_str(sample->receipt[i].facts, "case"));
 
-        TL_FORMAT(name, "%s.receipt", tl_json_get_str(sample->receipt[i].facts, "case"));
         status = write_file(receipts, name, sample->receipt[i].bytes, why);
     }
     if (status == TL_OK)

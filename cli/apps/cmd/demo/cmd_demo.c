@@ -315,11 +315,9 @@ static enum tl_status fines(const struct tl_call *call, struct plan *plan)
     else if (!examples_path(plan->map, &call->args, "maps/road-traffic-fines.yaml"))
         return TL_ERR_LIMIT;
     for (size_t i = 0; i < 2 && status == TL_OK; i++) {
-        char file[64];
-
         if (policy != NULL && strcmp(policy, names[i]) != 0)
             continue;
-        TL_FORMAT(file, "policies/fines-%s.yaml", names[i]);
+        TL_TEXT(file, "policies/fines-%s.yaml", names[i]);
         if (!examples_path(plan->policy[i], &call->args, file))
             return TL_ERR_LIMIT;
         status = one(call, plan, names[i], plan->policy[i], NULL);

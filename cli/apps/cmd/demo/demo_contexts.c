@@ -14,15 +14,13 @@ static bool is_free(const struct tl_context_places *places, const char *prefix, 
 {
     struct tl_context *old = tl_mem_new(1, sizeof *old);
     const char *key = old->value[TL_CONTEXT_KEY];
-    char name[TL_CONTEXT_NAME_MAX + 1];
-    char tail[128];
     enum tl_context_whose whose;
     struct tl_why unused = {0};
     enum tl_status status;
     bool of_demo;
+    TL_TEXT(name, "%s-%s", prefix, member);
+    TL_TEXT(tail, "/%s/%s/keys/author-main.key", run, member);
 
-    TL_FORMAT(name, "%s-%s", prefix, member);
-    TL_FORMAT(tail, "/%s/%s/keys/author-main.key", run, member);
     status = tl_context_find(old, places, name, &whose, &unused);
     of_demo = status == TL_OK && whose == TL_CONTEXT_OWN && strlen(key) >= strlen(tail) &&
               strcmp(key + strlen(key) - strlen(tail), tail) == 0;
@@ -34,11 +32,10 @@ static enum tl_status save(const struct tl_context_places *places, const char *p
                            const struct tl_demo_node *node, struct tl_why *why)
 {
     struct tl_context *context = tl_mem_new(1, sizeof *context);
-    char name[TL_CONTEXT_NAME_MAX + 1];
     char path[TL_PATH_MAX];
     enum tl_status status = tl_path_whole(path, node->dir, why);
+    TL_TEXT(name, "%s-%s", prefix, node->member);
 
-    TL_FORMAT(name, "%s-%s", prefix, node->member);
     if (status == TL_OK)
         status = tl_context_of_dir(context, name, path, why);
     if (status == TL_OK && tl_context_path(path, places, TL_CONTEXT_OWN, name) &&
@@ -55,15 +52,15 @@ enum tl_status tl_demo_contexts_save(const struct tl_demo *demo, const char *run
 {
     const bool sample = strcmp(run, TL_DEMO_SAMPLE) == 0;
     struct tl_context_places places;
-    char tried[TL_DEMO_PREFIX_TEXT];
+    TL_EMPTY_TEXT(tried);
     bool all_free = false;
     enum tl_status status = TL_OK;
 
     tl_context_places(&places);
     for (uint32_t attempt = 1; attempt <= PREFIXES_MAX && !all_free; attempt++) {
         /* demo, demo2 and so on.  With --data, each policy has its own: demo-strict. */
-        TL_FORMAT(tried, "demo%.0" PRIu32 "%s%s", attempt > 1 ? attempt : 0, sample ? "" : "-",
-                  sample ? "" : run);
+        tl_text_set(&tried, "demo%.0" PRIu32 "%s%s", attempt > 1 ? attempt : 0, sample ? "" : "-",
+                    sample ? "" : run);
         all_free = true;
         for (uint32_t i = 0; i < TL_DEMO_MEMBERS; i++)
             all_free = all_free && is_free(&places, tried, run, demo->node[i].member);

@@ -47,10 +47,9 @@ static void tell(const struct tl_demo_play *play, const struct tl_json *record, 
         tl_demo_say(play, "%s  ", tl_json_get_str(record, "date"));
         for (const char *brace; (brace = strchr(rest, '{')) != NULL;
              rest = strchr(brace, '}') + 1) {
-            char key[32];
             int64_t minor;
+            TL_TEXT(key, "%.*s", (int)strcspn(brace + 1, "}"), brace + 1);
 
-            TL_FORMAT(key, "%.*s", (int)strcspn(brace + 1, "}"), brace + 1);
             TL_CHECK(tl_json_get(body, key) != NULL);
             tl_demo_say(play, "%.*s%s", (int)(brace - rest), rest,
                         tl_json_number(tl_json_get(body, key), &minor)

@@ -35,10 +35,9 @@ static const char after_node[] = "mend the node first";
 static void node_check(struct tl_doctor *doctor, const struct tl_json *node)
 {
     const char *cause = tl_json_get_str(node, "cause");
-    char command[TL_PATH_MAX + 8u];
 
     doctor->check = "node";
-    TL_FORMAT(command, "tallyd %s", doctor->dir);
+    TL_TEXT(command, "tallyd %s", doctor->dir);
     if (tl_json_has_str(node, "state", "up"))
         tl_doctor_add(doctor, TL_DOCTOR_OK, NULL, "it runs version %s, and records entries",
                       tl_json_get_str(node, "version"));
@@ -232,9 +231,8 @@ static void problems_add(struct tl_doctor *doctor, const struct tl_json *problem
 {
     TL_EACH_ITEM (problem, problems) {
         const char *command = tl_json_get_str(problem, "command");
-        char remedy[TL_PROBLEM_TEXT];
+        TL_TEXT(remedy, "run: %s", command[0] != '\0' ? command : "tally run --summary");
 
-        TL_FORMAT(remedy, "run: %s", command[0] != '\0' ? command : "tally run --summary");
         tl_doctor_add(doctor,
                       tl_json_get_bool(problem, "failed") ? TL_DOCTOR_FAILED : TL_DOCTOR_WARNING,
                       remedy, "%s", tl_json_get_str(problem, "text"));
@@ -280,10 +278,9 @@ static void connection_check(struct tl_doctor *doctor, const struct tl_json *row
     const char *advice = tl_json_get_str(row, "advice");
     const bool broken =
         tl_json_has_str(row, "state", "failing") || tl_json_has_str(row, "state", "disconnected");
-    char remedy[TL_PROBLEM_TEXT];
 
-    TL_FORMAT(remedy, "%s%s Settings, Connections, or run: tally connect show %s", advice,
-              advice[0] != '\0' ? "; see" : "see", name);
+    TL_TEXT(remedy, "%s%s Settings, Connections, or run: tally connect show %s", advice,
+            advice[0] != '\0' ? "; see" : "see", name);
     if (tl_json_has_str(row, "state", "working"))
         tl_doctor_add(doctor, TL_DOCTOR_OK, NULL, "'%s' was last read at %s", name,
                       tl_json_get_str(row, "read_at"));

@@ -46,13 +46,12 @@ struct tl_json *tl_doctor_tasks(struct tl_workspace *ws)
         const char *check = tl_json_get_str(finding, "check");
         const enum tl_doctor_state state = tl_doctor_state_of(finding);
         const struct place *place = place_of(check, state == TL_DOCTOR_WARNING);
-        char text[2100];
 
         if (tl_json_get_bool(finding, "on_today") ||
             (state != TL_DOCTOR_FAILED && !(place->warns && (doctor.live || place->early))))
             continue;
-        TL_FORMAT(text, "%s: %s", place->title != NULL ? place->title : check,
-                  tl_json_get_str(finding, "text"));
+        TL_TEXT(text, "%s: %s", place->title != NULL ? place->title : check,
+                tl_json_get_str(finding, "text"));
         tl_json_add(rows, TL_OBJECT(TL_STR("what", check), TL_STR("text", text),
                                     TL_STR("detail", tl_json_get_str(finding, "remedy")),
                                     TL_STR("page", place->page), TL_STR("button", "Resolve"),

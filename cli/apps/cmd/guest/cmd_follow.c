@@ -66,9 +66,8 @@ static const char *path_of(struct follower *f, const char *name)
 
 static const char *numbered(struct follower *f, const char *folder, int64_t number)
 {
-    char name[NAME_SPACE];
+    TL_TEXT(name, "%s/%06" PRId64 ".jsonl", folder, number);
 
-    TL_FORMAT(name, "%s/%06" PRId64 ".jsonl", folder, number);
     return path_of(f, name);
 }
 
@@ -228,15 +227,14 @@ static enum tl_status download(struct follower *f, int64_t from, int64_t since)
 {
     const char *base = tl_json_get_str(f->position, "url");
     struct tl_http_response answer = {.body = tl_buf(f->file.ptr, FILE_BYTES_MAX)};
-    char url[1024];
     char bearer[1024];
     char more[40] = "";
     enum tl_status status;
 
     if (since != 0)
         TL_FORMAT(more, "&since=%" PRId64, since);
-    TL_FORMAT(url, "%.*s/v1/guest/archive?from=%" PRId64 "%s",
-              (int)strlen(base) - (base[strlen(base) - 1u] == '/'), base, from, more);
+    TL_TEXT(url, "%.*s/v1/guest/archive?from=%" PRId64 "%s",
+            (int)strlen(base) - (base[strlen(base) - 1u] == '/'), base, from, more);
     TL_FORMAT(bearer, "Authorization: Bearer %s", f->token.text);
     status = tl_http_send(&(struct tl_http_request){.url = url,
                                                     .get = true,

@@ -189,7 +189,6 @@ static enum tl_status joined_note(struct join_follower *f, const struct tl_json 
         .agency = tl_json_get_str(admission, "member"),
         .commission = tl_json_get_str(admission, "commission"),
         .share = (uint32_t)tl_json_get_int(admission, "share")};
-    char outcome[TL_PLACING_TEXT + TL_WHY_MAX + 128u];
     char policies[TL_PLACING_TEXT] = "";
     struct tl_why fault = {0};
     enum tl_status status = tl_names_renew(f->ws->client, &fault);
@@ -198,10 +197,9 @@ static enum tl_status joined_note(struct join_follower *f, const struct tl_json 
         status = tl_policies_place(f->ws, &placing, policies, &fault);
     if (may_pass(status))
         return tl_why_set(why, status, "%s", fault.text);
-    TL_FORMAT(outcome, "It has joined. Make a new backup.%s%s%s%s%s",
-              policies[0] != '\0' ? " " : "", policies,
-              status != TL_OK ? " Check its placements: " : "", status != TL_OK ? fault.text : "",
-              status != TL_OK ? "." : "");
+    TL_TEXT(outcome, "It has joined. Make a new backup.%s%s%s%s%s", policies[0] != '\0' ? " " : "",
+            policies, status != TL_OK ? " Check its placements: " : "",
+            status != TL_OK ? fault.text : "", status != TL_OK ? "." : "");
     return tl_admission_update(&f->all, admission, tl_admission_end(TL_ADMISSION_JOINED, outcome),
                                why);
 }

@@ -81,11 +81,10 @@ static enum tl_status read_grant(const struct tl_call *call, struct tl_body_key_
 static void key_remove(const char *dir, const char *name)
 {
     char path[TL_PATH_MAX];
-    char open[TL_PATH_MAX + 8u];
 
     if (!tl_memberdir_author_path(path, sizeof path, dir, name))
         return;
-    TL_FORMAT(open, "%s.pub", path);
+    TL_TEXT(open, "%s.pub", path);
     (void)unlink(path);
     (void)unlink(open);
 }
@@ -108,11 +107,10 @@ static enum tl_status key_make(const char *dir, const char *member, const char *
 static enum tl_status member_of(const char *dir, struct tl_keyfile *key, struct tl_why *why)
 {
     char path[TL_PATH_MAX];
-    char open[TL_PATH_MAX + 4u];
 
     if (!tl_memberdir_author_path(path, sizeof path, dir, TL_MEMBERDIR_NODE_KEY))
         return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
-    TL_FORMAT(open, "%s.pub", path);
+    TL_TEXT(open, "%s.pub", path);
     return tl_keyfile_load_public(key, open, why);
 }
 

@@ -67,9 +67,8 @@ static struct tl_json *counters(struct tl_list list)
     struct tl_counter counter;
 
     while (tl_list_next(&list, &tl_counter_record, &counter)) {
-        char name[64];
+        TL_TEXT(name, "%.*s", (int)counter.name.len, (const char *)counter.name.ptr);
 
-        TL_FORMAT(name, "%.*s", (int)counter.name.len, (const char *)counter.name.ptr);
         tl_json_set_int(object, name, (int64_t)counter.value);
     }
     return object;
@@ -224,10 +223,9 @@ static struct tl_json *problems(const struct tl_json *status)
     TL_EACH_ITEM (hold, tl_json_get(status, "holds"))
         tl_json_add(rows, TL_OBJECT(TL_STR("text", tl_json_get_str(hold, "line"))));
     if (tl_json_get(status, "backup_risk") != NULL) {
-        char text[TL_PROBLEM_TEXT];
+        TL_TEXT(text, "to do: %s; see docs/operate/backup.md",
+                tl_json_get_str(status, "backup_risk"));
 
-        TL_FORMAT(text, "to do: %s; see docs/operate/backup.md",
-                  tl_json_get_str(status, "backup_risk"));
         tl_json_add(rows, TL_OBJECT(TL_STR("text", text)));
     }
     if (tl_json_count(rows) > 0)

@@ -22,19 +22,17 @@ static bool may_have_routine(const struct tl_workspace *ws)
 {
     const struct tl_workspace_place *place = &ws->place;
     const char *slash = strrchr(place->folder, '/');
-    char path[TL_PATH_MAX + 8u];
 
     if (place->folder[0] == '\0')
         return place->server[0] != '\0' && place->has_key;
-    TL_FORMAT(path, "%.*srun", slash != NULL ? (int)(slash - place->folder) + 1 : 0, place->folder);
+    TL_TEXT(path, "%.*srun", slash != NULL ? (int)(slash - place->folder) + 1 : 0, place->folder);
     return tl_file_exists(path) || has_settings(ws);
 }
 
 static void say(struct tl_json *row, const char *state, const char *words, const char *more)
 {
-    char text[TL_WHY_MAX + 64u];
+    TL_TEXT(text, "%s%s", words, more);
 
-    TL_FORMAT(text, "%s%s", words, more);
     tl_json_set_str(row, "routine", text);
     tl_json_set_str(row, "routine_state", state);
 }

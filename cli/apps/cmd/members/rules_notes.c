@@ -36,14 +36,13 @@ static void leftover_tell(struct tl_json *row, const struct tl_workspace *ws)
 {
     char dir[TL_PATH_MAX];
     char folder[TL_PATH_MAX];
-    char text[TL_PATH_MAX + 200];
 
     if (!tl_member_dir_of(dir, ws) || !tl_safeguard_folder(folder, dir) || !tl_file_exists(folder))
         return;
-    TL_FORMAT(text,
-              "Erasures do not reach the backup from before these rules. Once all is well, "
-              "delete %s",
-              folder);
+    TL_TEXT(text,
+            "Erasures do not reach the backup from before these rules. Once all is well, "
+            "delete %s",
+            folder);
     tl_json_set_str(row, "rules_advice", text);
 }
 
@@ -77,9 +76,8 @@ void tl_rules_status(struct tl_json *row, struct tl_workspace *ws)
 static void line_add(struct tl_json *rows, const char *mark, const char *text)
 {
     struct tl_json *row = tl_json_object();
-    char line[TL_PATH_MAX + 256];
+    TL_TEXT(line, "%s%s", mark, text);
 
-    TL_FORMAT(line, "%s%s", mark, text);
     tl_json_set_str(row, "text", line);
     tl_json_add(rows, row);
 }

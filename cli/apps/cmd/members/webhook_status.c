@@ -21,12 +21,12 @@ static bool has_records(const struct tl_workspace *ws)
 static struct tl_json *problem_of(const struct tl_webhook_row *hook)
 {
     struct tl_json *problem = TL_OBJECT(TL_STR("webhook", hook->name), TL_BOOL("failed", true));
-    char text[TL_WHY_MAX + 128u];
+    TL_EMPTY_TEXT(text);
 
-    TL_FORMAT(text, "webhook '%s'%s: %s", hook->name, hook->stopped ? " is stopped" : "",
-              hook->problem);
+    tl_text_set(&text, "webhook '%s'%s: %s", hook->name, hook->stopped ? " is stopped" : "",
+                hook->problem);
     tl_json_set_str(problem, "text", text);
-    TL_FORMAT(text, "tally webhook replay %s", hook->name);
+    tl_text_set(&text, "tally webhook replay %s", hook->name);
     tl_json_set_str(problem, "command", hook->stopped ? text : "tally webhook list");
     return problem;
 }

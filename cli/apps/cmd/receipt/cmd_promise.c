@@ -159,12 +159,11 @@ static enum tl_status save(const struct tl_call *call, const struct tl_genesis_f
                            struct tl_bytes proof, const char *file, struct tl_why *why)
 {
     const char *out = tl_opt_value(&call->args, "out");
-    char path[TL_PATH_MAX];
     struct tl_breach_facts facts;
     const char *reason = "";
     enum tl_status status;
+    TL_TEXT(path, "%s.breach", file);
 
-    TL_FORMAT(path, "%s.breach", file);
     out = out != NULL ? out : path;
     status = tl_breach_verify(&facts, proof, &genesis->genesis, &genesis->chain_id, &reason);
     status = status == TL_OK ? tl_file_write(out, proof, TL_FILE_SECRET, why)

@@ -12,7 +12,8 @@ enum tl_status tl_opt_bands(const struct tl_args *args, struct tl_bands *bands, 
         digits = strspn(at, "0123456789");
         if (digits == 0 || digits > 6 || (at[digits] != ',' && at[digits] != '\0'))
             return tl_why_field(why, TL_ERR_USAGE, "bands",
-                                "'%.60s' is not a list of days with commas between them", text);
+                                "'%s' is not a list of days with commas between them",
+                                TL_BRIEF(60, text));
         if (bands->count == TL_BANDS_MAX)
             return tl_why_field(why, TL_ERR_USAGE, "bands", "there can be at most %u bands",
                                 TL_BANDS_MAX);

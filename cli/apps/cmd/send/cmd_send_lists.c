@@ -45,16 +45,15 @@ static struct tl_json *with_command(const struct tl_json *found)
     struct tl_json *row = tl_json_keep(found);
     const char *topic = tl_json_get_chars(row, "topic");
     const char *batch = tl_json_get_chars(row, "batch");
-    char command[160] = "";
-    char lines[1024];
+    TL_EMPTY_TEXT(command);
 
     for (const struct tl_hint *at = commands; at->field != NULL; at++)
         if (strcmp(at->field, topic) == 0)
-            TL_FORMAT(command, "%s%s%s", at->text, batch != NULL ? " " : "",
-                      batch != NULL ? batch : "");
+            tl_text_set(&command, "%s%s%s", at->text, batch != NULL ? " " : "",
+                        batch != NULL ? batch : "");
     tl_json_set_filled(row, "command", command);
-    TL_FORMAT(lines, "%s%s%s", tl_json_get_chars(row, "text"), command[0] != '\0' ? "\n    " : "",
-              command);
+    TL_TEXT(lines, "%s%s%s", tl_json_get_chars(row, "text"), command[0] != '\0' ? "\n    " : "",
+            command);
     tl_json_set_str(row, "lines", lines);
     return row;
 }

@@ -50,9 +50,8 @@ static bool lists(struct tl_list keys, const struct tl_member_key *wanted)
 
 static bool is_for_pages(const struct tl_member_key *key)
 {
-    char name[TL_MEMBER_ID_MAX + 1];
+    TL_TEXT(name, "%.*s", (int)key->name.len, (const char *)key->name.ptr);
 
-    TL_FORMAT(name, "%.*s", (int)key->name.len, (const char *)key->name.ptr);
     return tl_memberdir_seat_number(name) != 0 || strcmp(name, TL_MEMBERDIR_API_KEY) == 0 ||
            (key->rights & TL_RIGHT_PORTAL) != 0;
 }

@@ -49,11 +49,10 @@ static bool may_be_given(const char *path)
 /* Opens a folder without following a link anywhere in its path.  Null comes with errno. */
 static DIR *open_plainly(const char *path)
 {
-    char parts[TL_PATH_MAX];
     char *rest = nullptr;
     int fd = open("/", O_PATH | O_CLOEXEC);
+    TL_TEXT(parts, "%s", path);
 
-    TL_COPY(parts, path);
     for (const char *part = strtok_r(parts, "/", &rest); part != nullptr && fd >= 0;
          part = strtok_r(nullptr, "/", &rest)) {
         const int above = fd;
@@ -171,14 +170,12 @@ void tl_backup_folders_admit(const char *member, const struct tl_owner *owner)
     struct tl_draft unit = {0};
     struct tl_fields fields;
     struct tl_why why = {0};
-    char home[TL_PATH_MAX];
-    char usual[TL_PATH_MAX];
     char path[TL_PATH_MAX];
-    char file[TL_PATH_MAX + 16];
+    TL_EMPTY_TEXT(file);
 
-    TL_FORMAT(home, TL_MACHINE_MEMBERS "/%s", member);
-    TL_FORMAT(usual, TL_MACHINE_BACKUPS "/%s", member);
-    TL_FORMAT(file, "%s/" TL_ROUTINE_SETTINGS, home);
+    TL_TEXT(home, TL_MACHINE_MEMBERS "/%s", member);
+    TL_TEXT(usual, TL_MACHINE_BACKUPS "/%s", member);
+    tl_text_set(&file, "%s/" TL_ROUTINE_SETTINGS, home);
     if (tl_fields_open(&fields, file, &why) != TL_OK)
         return; /* the routine reports settings that it cannot read */
     for (size_t i = 0; i < TL_COUNT(sections); i++) {
@@ -198,7 +195,7 @@ void tl_backup_folders_admit(const char *member, const struct tl_owner *owner)
     }
     tl_fields_close(&fields);
     TL_FORMAT(path, "/etc/systemd/system/" TL_UNIT_ROUTINE "@%s.service.d", member);
-    TL_FORMAT(file, "%s/backups.conf", path);
+    tl_text_set(&file, "%s/backups.conf", path);
     if (unit.len > 0 &&
         (tl_dir_make(path, TL_FILE_PUBLIC, &why) != TL_OK ||
          tl_file_write(file, tl_bytes_str(unit.text), TL_FILE_PUBLIC, &why) != TL_OK))

@@ -274,13 +274,12 @@ static void list_folder(struct tl_json *rows, const struct tl_context_places *pl
         tl_path_join(folder, sizeof folder, places->folder[whose], "contexts"))
         count = scandir(folder, &found, NULL, alphasort);
     for (int i = 0; i < count; i++) {
-        char name[256];
         char *end;
         enum tl_context_whose first;
         struct tl_why why = {0};
         enum tl_status status;
+        TL_TEXT(name, "%s", found[i]->d_name);
 
-        TL_COPY(name, found[i]->d_name);
         free(found[i]);
         end = strstr(name, ".yaml");
         if (end == NULL || end[5] != '\0')

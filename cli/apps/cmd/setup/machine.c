@@ -78,9 +78,8 @@ static enum tl_status unit_command(const char *verb, const char *now, const char
 static enum tl_status systemctl(const char *verb, const char *now, const char *name,
                                 const char *member, struct tl_why *why)
 {
-    char unit[320];
+    TL_TEXT(unit, "%s@%s.service", name, member);
 
-    TL_FORMAT(unit, "%s@%s.service", name, member);
     return unit_command(verb, now, unit, why);
 }
 

@@ -151,7 +151,6 @@ enum tl_status tl_node_connect(struct tl_workspace **ws, const char *dir, struct
     char key[TL_PATH_MAX];
     char genesis[TL_PATH_MAX];
     char socket_path[TL_PATH_MAX];
-    char node[TL_PATH_MAX + 8u];
     struct tl_why reason = {0};
     enum tl_status status;
 
@@ -160,7 +159,7 @@ enum tl_status tl_node_connect(struct tl_workspace **ws, const char *dir, struct
         !tl_memberdir_path(genesis, sizeof genesis, dir, TL_MEMBERDIR_GENESIS) ||
         !tl_memberdir_path(socket_path, sizeof socket_path, dir, TL_MEMBERDIR_SOCKET))
         return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
-    TL_FORMAT(node, "ipc://%s", socket_path);
+    TL_TEXT(node, "ipc://%s", socket_path);
     *ws = tl_workspace_new(&(struct tl_workspace_config){
         .node = node, .genesis = genesis, .key = key, .timeout_ms = ANSWER_MS});
     status = tl_workspace_connect(*ws, &reason);

@@ -228,9 +228,9 @@ enum tl_status tl_site_name_read(char out[TL_SITE_NAME_TEXT], const char *typed,
         *colon = ':';
     return sound ? TL_OK
                  : tl_why_set(why, TL_ERR_USAGE,
-                              "'%.80s' is not a host name like ledger.example.com; leave out any "
+                              "'%s' is not a host name like ledger.example.com; leave out any "
                               "path, and write other alphabets in their xn-- form",
-                              typed);
+                              TL_BRIEF(80, typed));
 }
 
 bool tl_site_name_is_public(const char *name)

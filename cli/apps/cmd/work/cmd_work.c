@@ -83,13 +83,13 @@ static enum tl_status export_list(struct tl_call *call, const struct tl_work_fil
     struct tl_export_request request = {.filter = *filter};
     struct tl_export *export;
     struct utsname machine;
-    char user[sizeof machine.nodename + 24u];
+    TL_EMPTY_TEXT(user);
     enum tl_status status = export_read(&call->args, &request, why);
 
     if (status != TL_OK)
         return status;
     if (uname(&machine) >= 0) {
-        TL_FORMAT(user, "%lu@%s", (unsigned long)getuid(), machine.nodename);
+        tl_text_set(&user, "%lu@%s", (unsigned long)getuid(), machine.nodename);
         request.requester = user;
     }
     if (call->out.format == TL_OUT_TABLE)

@@ -36,7 +36,8 @@ static enum tl_status read_way(const struct tl_call *call, struct tl_preview_req
     if (request->way < TL_ALL_WAYS && tl_ways[request->way].section != NULL)
         return TL_OK;
     return tl_why_set(why, TL_ERR_USAGE,
-                      "unknown channel '%.40s': use email, text, voice, push or letter", word);
+                      "unknown channel '%s': use email, text, voice, push or letter",
+                      TL_BRIEF(40, word));
 }
 
 static enum tl_status write_file(struct tl_office *office, const struct tl_outbound *message,

@@ -14,11 +14,11 @@ static enum tl_status compose(const struct tl_office *office, const struct tl_ou
     struct tl_opt_out_ways ways = {.address =
                                        email->reply_to != NULL ? email->reply_to : email->from,
                                    .secret = message->secret};
-    char url[URL_TEXT];
+    TL_EMPTY_TEXT(url);
 
     if (blank != NULL) {
-        TL_FORMAT(url, "%.*s%s%s", (int)(blank - email->unsubscribe_url), email->unsubscribe_url,
-                  message->id, blank + strlen("{id}"));
+        tl_text_set(&url, "%.*s%s%s", (int)(blank - email->unsubscribe_url), email->unsubscribe_url,
+                    message->id, blank + strlen("{id}"));
         ways.url = url;
     }
     return tl_compose(office->wording, message->facts, &ways, out, why);

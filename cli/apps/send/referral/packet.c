@@ -284,11 +284,10 @@ static void add_history(struct packet_writer *w)
         const char *result = tl_json_has_str(leaf, "type", "SCRA_CHECK")
                                  ? tl_json_get_str(tl_json_get(leaf, "body"), "result")
                                  : "";
-        char title[160];
         char number[24];
+        TL_TEXT(title, "%s%s%s", tl_json_get_str(leaf, "title"), result[0] != '\0' ? ": " : "",
+                result);
 
-        TL_FORMAT(title, "%s%s%s", tl_json_get_str(leaf, "title"), result[0] != '\0' ? ": " : "",
-                  result);
         TL_FORMAT(number, "%" PRId64, tl_json_get_int(leaf, "leaf"));
         tl_json_add(rows, CELLS(tl_json_get_str(leaf, "date"), title, number));
     }
@@ -337,10 +336,9 @@ static enum tl_status add_exhibits(struct tl_binder *binder, const struct tl_cas
     for (size_t i = 0; i < file->exhibits && status == TL_OK; i++) {
         const struct tl_exhibit *exhibit = &file->exhibit[i];
         const struct tl_bytes bytes = tl_bytes(exhibit->bytes, exhibit->len);
-        char name[320];
+        TL_TEXT(name, "document-%03" PRId64 "-%s", tl_json_get_int(exhibit->row, "document"),
+                tl_json_get_str(exhibit->row, "name"));
 
-        TL_FORMAT(name, "document-%03" PRId64 "-%s", tl_json_get_int(exhibit->row, "document"),
-                  tl_json_get_str(exhibit->row, "name"));
         if (exhibit->pages > 0)
             status = tl_binder_add(binder, bytes, why);
         else

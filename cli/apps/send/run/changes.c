@@ -433,11 +433,10 @@ static bool is_in_files(const struct tl_setting_change *change)
 
 static enum tl_status settings_begin(struct run_change *c, struct tl_why *why)
 {
-    char dir[TL_PATH_MAX];
     enum tl_status status;
+    TL_TEXT(dir, "%.*s", (int)(strrchr(c->round->config, '/') - c->round->config),
+            c->round->config);
 
-    TL_FORMAT(dir, "%.*s", (int)(strrchr(c->round->config, '/') - c->round->config),
-              c->round->config);
     status = tl_routine_setup_plain(dir, why);
     reload(c);
     return status;

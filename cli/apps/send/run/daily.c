@@ -293,13 +293,12 @@ void tl_job_debits(const struct tl_round *round)
     struct daily_debit d = {.round = round};
     struct tl_run_words words;
     struct tl_why why = {0};
-    char folder[TL_PATH_MAX];
 
     if (!round->plan->debits)
         tl_round_drop(round, TL_JOB_DEBITS);
     if (!debits_are_due(round) || tl_round_is_held(round, TL_GATE_TAKE))
         return;
-    TL_FORMAT(folder, "%s/debits", round->plan->out);
+    TL_TEXT(folder, "%s/debits", round->plan->out);
     if (tl_dir_make(folder, TL_FILE_SECRET, &why) != TL_OK) {
         tl_round_fail(round, TL_JOB_DEBITS, NULL, "cannot write the debit file: %s", why.text);
         return;

@@ -124,10 +124,9 @@ static enum tl_status replaced_clear(struct file_intake *t, const struct tl_inbo
 static void note_remove_if_alone(const struct file_intake *t, const struct tl_inbox_file *note)
 {
     char path[TL_PATH_MAX];
-    char file[TL_PATH_MAX];
 
     tl_inbox_path(path, t->top, TL_INBOX_FAILED, note);
-    TL_FORMAT(file, "%.*s", (int)(strlen(path) - strlen(TL_INBOX_NOTE)), path);
+    TL_TEXT(file, "%.*s", (int)(strlen(path) - strlen(TL_INBOX_NOTE)), path);
     if (!tl_file_exists(file))
         (void)unlink(path);
 }

@@ -149,10 +149,9 @@ static void portal_keep(const struct tl_changes_host *host, const char *text,
     struct tl_json *secrets = tl_json_object();
     struct tl_why ignored = {0}; /* without that key, no portal runs here */
     struct tl_keyfile key;
-    char path[TL_PATH_MAX];
+    TL_TEXT(path, "%.*sauthor-" TL_MEMBERDIR_PORTAL_KEY ".key",
+            slash != NULL ? (int)(slash - own) + 1 : 0, own);
 
-    TL_FORMAT(path, "%.*sauthor-" TL_MEMBERDIR_PORTAL_KEY ".key",
-              slash != NULL ? (int)(slash - own) + 1 : 0, own);
     for (const struct tl_setting_form *form = tl_setting_forms; form->name != NULL; form++)
         secrets_add(secrets, host->round, form, portal);
     tl_json_set_str(copy, "text", text);
@@ -190,11 +189,10 @@ void tl_files_copy_keep(const struct tl_round *round)
 {
     struct tl_json *copy = tl_json_object();
     struct tl_json *debits = tl_json_array();
-    char folder[TL_PATH_MAX];
     const struct dirent *item;
     DIR *dir;
 
-    TL_FORMAT(folder, "%s/debits", round->plan->out);
+    TL_TEXT(folder, "%s/debits", round->plan->out);
     dir = opendir(folder);
     while (dir != NULL && tl_json_count(debits) < DEBIT_FILES_MAX && (item = readdir(dir)) != NULL)
         if (tl_debit_file_is_named(item->d_name))

@@ -82,10 +82,9 @@ static bool has(struct tl_settings_rewrite *w, const char *key)
 static void put(struct tl_settings_rewrite *w, const char *key, const char *value, bool bare)
 {
     char **text = text_of(w, key);
-    char section[KEY_TEXT];
     char *dot;
+    TL_TEXT(section, "%s", tl_portal_key_of(key) != NULL ? tl_portal_key_of(key) : key);
 
-    TL_COPY(section, tl_portal_key_of(key) != NULL ? tl_portal_key_of(key) : key);
     dot = strrchr(section, '.');
     if (dot != NULL)
         *dot = '\0';
@@ -232,12 +231,12 @@ static const char *quote_of(const struct tl_setting_field *field, const char *se
 static void reword(struct tl_settings_rewrite *w, const struct tl_setting_field *field,
                    const char *cause, const char *quote)
 {
-    char plain[TL_WHY_MAX];
+    TL_EMPTY_TEXT(plain);
 
     if (quote != NULL)
-        TL_FORMAT(plain, "%.*sit%s", (int)(quote - cause), cause, strchr(quote + 1, *quote) + 1);
+        tl_text_set(&plain, "%.*sit%s", (int)(quote - cause), cause, strchr(quote + 1, *quote) + 1);
     else
-        TL_COPY(plain, cause);
+        tl_text_set(&plain, "%s", cause);
     w->status = tl_setting_field_refuse(field, plain, w->why);
 }
 

@@ -176,13 +176,12 @@ static void tell(const struct tl_round *round, int64_t month, const struct count
 /* Empties the work folder.  If a run got as far as its file, the folder joins those cut off. */
 static enum tl_status work_clear(const struct tl_round *round, int64_t month, struct tl_why *why)
 {
-    char work[TL_PATH_MAX];
     char path[TL_PATH_MAX];
     enum tl_status status = TL_OK;
     bool written = false;
     unsigned number = 0;
 
-    TL_FORMAT(work, "%s/metro2" WORK, round->plan->out);
+    TL_TEXT(work, "%s/metro2" WORK, round->plan->out);
     for (int64_t at = month; at >= month - TL_METRO2_MONTHS_BACK && !written; at--)
         written = tl_file_exists(tl_metro2_path(path, round, WORK, at, ""));
     if (written) {
@@ -203,12 +202,11 @@ static enum tl_status month_finish(const struct tl_round *round, int64_t month,
                                    const struct counts *counts, const struct tl_child *child,
                                    struct tl_why *why)
 {
-    char cut_off[TL_PATH_MAX];
     char path[TL_PATH_MAX];
     enum tl_status status = TL_OK;
     bool empty;
+    TL_TEXT(cut_off, "%s/metro2" CUT_OFF, round->plan->out);
 
-    TL_FORMAT(cut_off, "%s/metro2" CUT_OFF, round->plan->out);
     if (counts->finished > 0 && tl_file_exists(cut_off))
         status = tl_file_rename(cut_off,
                                 tl_metro2_path(path, round, WORK, month, TL_METRO2_EARLIER), why);

@@ -34,13 +34,13 @@ static void clock_check(struct tl_doctor *doctor)
 
 static bool is_enabled(struct tl_doctor *doctor, const char *service)
 {
-    char text[TL_PATH_MAX];
+    TL_EMPTY_TEXT(text);
 
-    TL_FORMAT(text, "/etc/systemd/system/multi-user.target.wants/%s@%.64s.service", service,
-              doctor->unit);
+    tl_text_set(&text, "/etc/systemd/system/multi-user.target.wants/%s@%s.service", service,
+                doctor->unit);
     if (tl_file_exists(text))
         return true;
-    TL_FORMAT(text, "run: sudo systemctl enable --now %s@%.64s", service, doctor->unit);
+    tl_text_set(&text, "run: sudo systemctl enable --now %s@%s", service, doctor->unit);
     tl_doctor_add(doctor, TL_DOCTOR_WARNING, text, "%s@%s does not start with the machine", service,
                   doctor->unit);
     return false;

@@ -147,12 +147,11 @@ static void settings_check(struct tl_doctor *doctor, const char *config)
 
 static void parser_check(struct tl_doctor *doctor)
 {
-    char genesis[TL_PATH_MAX + 16u];
     struct tl_confinement found;
     struct tl_why why = {0};
 
     doctor->check = "parser";
-    TL_FORMAT(genesis, "%s/genesis.tally", doctor->dir);
+    TL_TEXT(genesis, "%s/genesis.tally", doctor->dir);
     if (tl_confinement_try(genesis, &found, &why) != TL_OK)
         tl_doctor_add(doctor, TL_DOCTOR_FAILED, "install the package again",
                       "email and workbooks cannot be read: %s", why.text);

@@ -17,10 +17,9 @@
 static enum tl_status save(const struct tl_round *round, const struct tl_summary *summary,
                            struct tl_why *why)
 {
-    char path[TL_PATH_MAX];
     const enum tl_status status = tl_dir_make(round->plan->out, TL_FILE_SECRET, why);
+    TL_TEXT(path, "%s/summary.txt", round->plan->out);
 
-    TL_FORMAT(path, "%s/summary.txt", round->plan->out);
     return status == TL_OK ? tl_file_write(path, tl_bytes_str(summary->text), TL_FILE_SECRET, why)
                            : status;
 }

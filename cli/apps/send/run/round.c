@@ -278,7 +278,6 @@ void tl_round_tell(const struct tl_round *round, struct tl_routine_event event)
 void tl_round_keep(const struct tl_round *round, const char *name, struct tl_routine_job *job)
 {
     struct tl_routine_job before;
-    char key[80];
 
     tl_routine_job_read(round->records, name, &before);
     job->at_s = tl_now_s();
@@ -287,7 +286,7 @@ void tl_round_keep(const struct tl_round *round, const char *name, struct tl_rou
         tl_warning("%s: %s", name, job->text);
     if (job->state == TL_ROUTINE_OK && before.state != TL_ROUTINE_OK)
         tl_note("%s: in order again", name);
-    TL_FORMAT(key, "failure %s %d", name, round->today);
+    TL_TEXT(key, "failure %s %d", name, round->today);
     if (job->state == TL_ROUTINE_FAILED && before.state != TL_ROUTINE_FAILED)
         tl_round_tell(round,
                       (struct tl_routine_event){

@@ -9,9 +9,8 @@
 
 static void tell(const struct tl_round *round, const char *month, const char *text)
 {
-    char key[32];
+    TL_TEXT(key, "statements %s", month);
 
-    TL_FORMAT(key, "statements %s", month);
     tl_routine_event_add(round->records,
                          &(struct tl_routine_event){key, TL_JOB_STATEMENTS, tl_now_s(),
                                                     TL_ROUTINE_WENT_OUT, text, NULL});

@@ -28,9 +28,8 @@ static void foreseen_tell(const struct tl_round *round, const struct tl_json *st
 {
     const bool begun = tl_json_get_bool(stop, "begun");
     char text[TL_ROUTINE_TEXT] = "";
-    char name[120];
+    TL_TEXT(name, TOLD "%s %s", begun ? "begun" : "near", tl_json_get_str(stop, "key"));
 
-    TL_FORMAT(name, TOLD "%s %s", begun ? "begun" : "near", tl_json_get_str(stop, "key"));
     tl_run_append_lines(text, "%s\n\n%s:\n%s%s\n", tl_json_get_str(stop, "text"),
                         tl_json_get_str(stop, "action"), round->pages,
                         tl_json_get_str(stop, "page"));
@@ -79,9 +78,8 @@ static void hold_tell(const struct tl_round *round, bool foreseen)
     tl_sender_text(round->records, HOLD, told, sizeof told);
     if (page == NULL || since_s == 0 || tl_now_s() - since_s < LASTING_S || told[0] != '\0')
         return;
-    tl_run_append_lines(text,
-                        "No messages go out to customers: %.1000s.\n\nSee what to do:\n%s%s\n",
-                        cause, round->pages, page);
+    tl_run_append_lines(text, "No messages go out to customers: %s.\n\nSee what to do:\n%s%s\n",
+                        TL_BRIEF(1000, cause), round->pages, page);
     if (email(round, "Sending to customers has stopped", text))
         tl_sender_set(round->records, HOLD, since_s, "told");
 }

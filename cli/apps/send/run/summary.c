@@ -216,10 +216,8 @@ static void stops_add(struct summary_writer *w)
 /* The summary counts messages since the last one, and not since midnight. */
 static void see_sending(void *host, const char *list, const struct tl_json *row)
 {
-    char topic[40];
-
     (void)list;
-    TL_FORMAT(topic, " %s ", tl_json_get_str(row, "topic"));
+    TL_TEXT(topic, " %s ", tl_json_get_str(row, "topic"));
     if (strcmp(topic, " waiting ") == 0)
         ((struct summary_writer *)host)->steps_waiting += tl_json_get_int(row, "count");
     else if (!tl_json_get_bool(row, "needs_person") &&

@@ -232,10 +232,8 @@ static void note_end(FILE *note, const struct seen *seen, const struct tl_taken 
 static void quarantine_add(struct tl_run_words *words, const struct tl_round *round,
                            const struct tl_inbox_file *file)
 {
-    char folder[TL_PATH_MAX];
+    TL_TEXT(folder, "%s/done/%s/import/%.64s", round->plan->in, TL_DATE(round->today), file->group);
 
-    TL_FORMAT(folder, "%s/done/%s/import/%.64s", round->plan->in, TL_DATE(round->today),
-              file->group);
     if (tl_dir_make(folder, TL_FILE_SECRET, NULL) == TL_OK)
         tl_run_word(words, "--quarantine=%s/%.150s.%" PRIu64 ".quarantine.csv", folder, file->name,
                     file->inode);

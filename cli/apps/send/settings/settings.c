@@ -96,9 +96,8 @@ static bool is_portal_url(const char *url)
 bool tl_send_portal_fits(const char *url)
 {
     const struct tl_bytes bare = tl_trimmed(tl_bytes_str(url), "", "/");
-    char text[PORTAL_MAX + 1u];
+    TL_TEXT(text, "%.*s", (int)bare.len, url);
 
-    TL_FORMAT(text, "%.*s", (int)bare.len, url);
     return strlen(url) <= PORTAL_MAX && strlen(url) <= bare.len + 1u && is_portal_url(text);
 }
 

@@ -45,7 +45,8 @@ static void take_from_query(struct argument_collector *g, const char *name,
 
     if (g->sound && strcmp(r->route->method, "GET") != 0)
         g->sound = tl_api_refuse(r, TL_PROBLEM_INVALID,
-                                 "this route takes no query; put \"%.40s\" into the body", name);
+                                 "this route takes no query; put \"%s\" into the body",
+                                 TL_BRIEF(40, name));
     if (g->sound && param != NULL && param->kind != TL_PARAM_LIST && tl_json_count(texts) > 1)
         g->sound = tl_api_refuse(r, TL_PROBLEM_MALFORMED, "\"%s\" is in the query twice", name);
     if (is_free(g, name))

@@ -126,10 +126,8 @@ static void add_request(struct tl_json *object, const struct tl_route *route,
 
 static void add_member(struct tl_json *schema, const char *name, const char *literal)
 {
-    char path[NAME_TEXT];
-
     TL_CHECK(tl_json_get(tl_json_get(schema, "properties"), name) == NULL);
-    TL_FORMAT(path, "properties %s", name);
+    TL_TEXT(path, "properties %s", name);
     tl_doc_put(schema, path, tl_doc_literal(literal));
 }
 
@@ -229,11 +227,10 @@ static struct tl_json *description_of(const struct tl_operation *operation)
     const unsigned needs =
         operation->needs | (purpose != NULL && purpose->required ? TL_MAY_VAULT : 0u);
     char rights[64];
-    char text[1200];
 
     tl_words_print(&tl_token_right_words, (uint16_t)needs, rights, sizeof rights);
-    TL_FORMAT(text, "%s%sRights: %s.", operation->about != NULL ? operation->about : "",
-              operation->about != NULL ? "\n\n" : "", needs != 0 ? rights : "none");
+    TL_TEXT(text, "%s%sRights: %s.", operation->about != NULL ? operation->about : "",
+            operation->about != NULL ? "\n\n" : "", needs != 0 ? rights : "none");
     return tl_json_str(text);
 }
 

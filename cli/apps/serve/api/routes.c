@@ -47,9 +47,8 @@ const struct tl_route *tl_route_at(size_t index)
 
 bool tl_route_has(const struct tl_route *route, const char *name)
 {
-    char slot[64];
+    TL_TEXT(slot, "{%s}", name);
 
-    TL_FORMAT(slot, "{%s}", name);
     return strstr(route->path, slot) != NULL;
 }
 
@@ -62,13 +61,13 @@ static bool fits(const struct tl_route *route, const struct tl_json *path, struc
     for (; *at == '/' && i < tl_json_count(path); i++) {
         const char *segment = tl_json_chars(tl_json_at(path, i));
         const size_t len = strcspn(++at, "/");
-        char name[64];
+        TL_EMPTY_TEXT(name);
 
         if (at[0] == '{' ? segment[0] == '\0'
                          : !tl_bytes_eq(tl_bytes(at, len), tl_bytes_str(segment)))
             return false;
         if (at[0] == '{' && args != NULL) {
-            TL_FORMAT(name, "%.*s", (int)len - 2, at + 1);
+            tl_text_set(&name, "%.*s", (int)len - 2, at + 1);
             tl_json_set(
                 args, name,
                 tl_param_from_text(tl_param_named(route->operation->params, name), segment));

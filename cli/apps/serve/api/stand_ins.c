@@ -147,7 +147,7 @@ enum tl_status tl_stand_in_read(const struct tl_stand_ins *all, const char *text
     status = tl_databases_status(all->book, all->records->db, why);
     return status != TL_OK ? status
                            : tl_why_field(why, TL_ERR_NOT_FOUND, "customer",
-                                          "no customer has the number '%.100s'; to find one by "
+                                          "no customer has the number '%s'; to find one by "
                                           "name, a token needs the right vault",
-                                          text);
+                                          TL_BRIEF(100, text));
 }

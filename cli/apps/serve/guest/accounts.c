@@ -179,13 +179,12 @@ static void use_path(struct tl_page *page, const char *path)
 {
     const struct tl_json *account = tl_guest_look_up(page, &tl_op_guest_account, "case");
     const struct tl_guest_form *form = tl_guest_account_forms;
-    char back[64];
 
     if (account == NULL)
         return;
     while (form->path != NULL && strcmp(form->path, path) != 0)
         form++;
-    TL_FORMAT(back, "/accounts/%s", tl_json_get_str(account, "case"));
+    TL_TEXT(back, "/accounts/%s", tl_json_get_str(account, "case"));
     if (form->path == NULL)
         (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
     else

@@ -165,10 +165,9 @@ void tl_guest_remember(struct tl_page *page)
 static void offer_code(struct tl_page *page, struct tl_json *layout)
 {
     struct tl_json *typed = tl_json_object();
-    char name[sizeof page->visit->web->cookie + 8u];
     char code[12] = "";
+    TL_TEXT(name, CODE_COOKIE, page->visit->web->cookie);
 
-    TL_FORMAT(name, CODE_COOKIE, page->visit->web->cookie);
     tl_visit_cookie(page, name, code, sizeof code);
     if (code[0] != '\0' && code[strspn(code, "0123456789")] == '\0')
         tl_json_set_str(typed, "organization", code);

@@ -100,11 +100,9 @@ static void show_statement(struct tl_page *page)
 
 static void use_month_form(struct tl_page *page, const struct tl_guest_form *form)
 {
-    char back[32];
-
     if (tl_guest_look_up(page, &tl_op_guest_statement, "month") == NULL)
         return;
-    TL_FORMAT(back, "/statements/%s", tl_page_exact(page, "month"));
+    TL_TEXT(back, "/statements/%s", tl_page_exact(page, "month"));
     tl_guest_use_form(page, form, tl_page_exact(page, "month"), back);
 }
 
@@ -120,9 +118,8 @@ static void record_invoice(struct tl_page *page)
 
 static void give(struct tl_page *page, const struct tl_operation *operation, const char *ending)
 {
-    char name[48];
+    TL_TEXT(name, "statement-%.7s.%s", tl_page_exact(page, "month"), ending);
 
-    TL_FORMAT(name, "statement-%.7s.%s", tl_page_exact(page, "month"), ending);
     tl_guest_download(page, operation, "month", name);
 }
 

@@ -59,11 +59,10 @@ static struct tl_client_address of_header(const char *header)
     const char *comma = strrchr(header, ',');
     const char *last = comma != NULL ? comma + 1 : header;
     struct tl_client_address address = {.known = false};
-    char text[INET6_ADDRSTRLEN + 1];
     uint8_t four[4];
 
     last += strspn(last, " \t[");
-    TL_FORMAT(text, "%.*s", (int)strcspn(last, " \t]%"), last);
+    TL_TEXT(text, "%.*s", (int)strcspn(last, " \t]%"), last);
     address.known = inet_pton(AF_INET6, text, address.bytes) == 1;
     text[strcspn(text, ":")] = '\0'; /* some add the port */
     return !address.known && inet_pton(AF_INET, text, four) == 1 ? of_four(four) : address;

@@ -167,10 +167,9 @@ enum tl_status tl_desk_note(struct tl_desk *desk, struct tl_request_note *note, 
 enum tl_status tl_desk_turn(struct tl_desk *desk, const struct tl_request_note *claim,
                             struct tl_customer_turn *out, struct tl_why *why)
 {
-    char kind[sizeof "request " + sizeof((struct tl_token *)NULL)->name];
     enum tl_status status;
+    TL_TEXT(kind, "request %s", claim->token);
 
-    TL_FORMAT(kind, "request %s", claim->token);
     (void)pthread_mutex_lock(&desk->reader_lock);
     status = tl_turn_take(out, desk->turns, desk->reader, (struct tl_turn_name){kind, claim->key},
                           0, why);

@@ -95,9 +95,8 @@ static struct tl_json *readable(const char *text)
 struct tl_json *tl_problem_new(enum tl_problem problem, const char *detail)
 {
     struct tl_json *body = tl_json_object();
-    char type[64];
+    TL_TEXT(type, "urn:tallystick:problem:%s", problems[problem].name);
 
-    TL_FORMAT(type, "urn:tallystick:problem:%s", problems[problem].name);
     TL_SET(body, TL_STR("type", type), TL_STR("title", problems[problem].title),
            TL_INT("status", problems[problem].code), TL_TREE("detail", readable(detail)));
     return body;

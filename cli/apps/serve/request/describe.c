@@ -40,11 +40,11 @@ void tl_doc_put(struct tl_json *object, const char *path, struct tl_json *take)
 struct tl_json *tl_doc_schema(struct tl_json *document, const char *name, struct tl_json *take)
 {
     struct tl_json *reference = tl_json_object();
-    char text[160];
+    TL_EMPTY_TEXT(text);
 
-    TL_FORMAT(text, "components schemas %s", name);
+    tl_text_set(&text, "components schemas %s", name);
     tl_doc_put(document, text, take);
-    TL_FORMAT(text, "#/components/schemas/%s", name);
+    tl_text_set(&text, "#/components/schemas/%s", name);
     tl_json_set_str(reference, "$ref", text);
     return reference;
 }
@@ -52,10 +52,9 @@ struct tl_json *tl_doc_schema(struct tl_json *document, const char *name, struct
 struct tl_json *tl_doc_content(const char *description, const char *media, struct tl_json *take)
 {
     struct tl_json *object = tl_json_object();
-    char path[160];
 
     /* Without the type's parameters, such as its charset. */
-    TL_FORMAT(path, "content %.*s schema", (int)strcspn(media, "; "), media);
+    TL_TEXT(path, "content %.*s schema", (int)strcspn(media, "; "), media);
     tl_json_set_str(object, "description", description);
     tl_doc_put(object, path, take);
     return object;

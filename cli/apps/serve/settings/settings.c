@@ -117,9 +117,8 @@ enum tl_status tl_serve_settings_open(struct tl_serve_settings *settings, const 
                                       const char *genesis, const char *usual, struct tl_why *why)
 {
     const char *slash = strrchr(genesis, '/');
-    char beside[TL_PATH_MAX];
+    TL_TEXT(beside, "%.*s%s", slash != NULL ? (int)(slash - genesis) + 1 : 0, genesis, usual);
 
-    TL_FORMAT(beside, "%.*s%s", slash != NULL ? (int)(slash - genesis) + 1 : 0, genesis, usual);
     return named != NULL || tl_file_exists(beside)
                ? tl_fields_open(&settings->fields, named != NULL ? named : beside, why)
                : TL_OK;

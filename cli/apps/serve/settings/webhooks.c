@@ -67,9 +67,9 @@ static void types_read(struct tl_fields *fields, const struct tl_yaml_node *list
             tl_json_add(types, tl_json_str(type));
         else
             tl_fields_fail(fields, node,
-                           "'%.60s' is not an event type; write " TL_EVENT_TYPE_PREFIX
+                           "'%s' is not an event type; write " TL_EVENT_TYPE_PREFIX
                            " and a record's type in lowercase, as in tallystick.payment",
-                           type);
+                           TL_BRIEF(60, type));
     }
     *out = types;
     tl_json_add(fields->kept, types);

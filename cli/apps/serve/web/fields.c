@@ -72,13 +72,11 @@ static struct tl_json *candidates_of(const struct tl_page *page, const char *cho
 static bool is_shown(struct tl_page *page, const struct tl_form *form,
                      const struct tl_form_field *field)
 {
-    char word[48];
-
     if (field->consumer_law && !tl_page_shows_consumer_law(page))
         return false;
     if (field->look == TL_INPUT_OFFERED)
         return tl_json_count(tl_json_get(form->offered, field->name)) > 0;
-    TL_FORMAT(word, " %s ", form->invalid != NULL ? form->invalid : "?");
+    TL_TEXT(word, " %s ", form->invalid != NULL ? form->invalid : "?");
     return field->asked_by == NULL || strstr(field->asked_by, word) != NULL ||
            tl_page_value(page, field->name) != NULL;
 }

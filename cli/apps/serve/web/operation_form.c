@@ -123,10 +123,10 @@ static enum tl_status check(const struct tl_form_field *fields, const struct tl_
 {
     const enum tl_status status = tl_operation_check(in, why);
     const struct tl_form_field *field = status != TL_OK ? field_of(fields, why->field) : NULL;
-    char label[120];
+    TL_EMPTY_TEXT(label);
 
     if (field != NULL) {
-        TL_FORMAT(label, "“%s”", field->label);
+        tl_text_set(&label, "“%s”", field->label);
         tl_operation_relabel(why, label);
     }
     return status;

@@ -22,11 +22,10 @@ static void cookie_mark(char mark[9], const char *key_path, const struct tl_keyf
 {
     const char *slash = strrchr(key_path, '/');
     struct tl_keyfile shared;
-    char path[TL_PATH_MAX];
 
     tl_hex(mark, tl_bytes(own->pub.b, 4));
-    TL_FORMAT(path, "%.*sauthor-" TL_MEMBERDIR_API_KEY ".key",
-              slash != NULL ? (int)(slash - key_path) + 1 : 0, key_path);
+    TL_TEXT(path, "%.*sauthor-" TL_MEMBERDIR_API_KEY ".key",
+            slash != NULL ? (int)(slash - key_path) + 1 : 0, key_path);
     if (strcmp(own->name, TL_MEMBERDIR_PORTAL_KEY) == 0 ||
         tl_keyfile_load(&shared, path, TL_KEY_AUTHOR, NULL) != TL_OK)
         return;

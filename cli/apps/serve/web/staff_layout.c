@@ -84,9 +84,8 @@ static void set_menu(const struct tl_page *page, const struct tl_json *node, str
     struct tl_json *bar = tl_json_array();
     struct tl_json *more = tl_json_array();
     struct tl_json *foot = tl_json_array();
-    char word[40];
+    TL_TEXT(word, " %s ", first != NULL ? first : "?");
 
-    TL_FORMAT(word, " %s ", first != NULL ? first : "?");
     for (const struct menu_item *item = menu; item < menu + TL_COUNT(menu); item++) {
         const bool accounts = agency && strcmp(item->title, "Customers") == 0;
 

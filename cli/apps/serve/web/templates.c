@@ -129,8 +129,9 @@ static char *in_language(struct template_reader *r, const struct tl_page_file *f
 
         if (close == NULL || bar == NULL || bar > close || (next != NULL && next < close) ||
             memchr(bar + 1, '|', (size_t)(close - bar - 1)) != NULL) {
-            r->status = tl_why_set(r->why, TL_ERR_ENCODING,
-                                   "%s: write [[English|Spanish]] at \"%.40s\"", file->name, open);
+            r->status =
+                tl_why_set(r->why, TL_ERR_ENCODING, "%s: write [[English|Spanish]] at \"%s\"",
+                           file->name, TL_BRIEF(40, open));
             break;
         }
         put_part(&text, at, open, true);

@@ -78,12 +78,11 @@ static struct tl_json *path_of(const struct next *next, const struct tl_json *li
     char amount[TL_MONEY_TEXT];
     int64_t currency = 0;
     int64_t minor = 0;
-    char path[120];
     char turn[12];
 
     if (next->after == NULL || case_id[0] == '\0')
         return tl_json_str(next->after == NULL ? next->before : "/account");
-    TL_FORMAT(path, "%s%.32s%s", next->before, case_id, next->after);
+    TL_TEXT(path, "%s%.32s%s", next->before, case_id, next->after);
     if (strcmp(next->to, "settlement") == 0)
         return TL_LINK(path, "plan", "settle", "date", day);
     if (strcmp(next->to, "promise") != 0 && strcmp(next->to, "own_plan") != 0)

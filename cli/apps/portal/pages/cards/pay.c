@@ -211,9 +211,8 @@ static void show_one(struct choice *c)
 
 static const char *typed_for(const struct choice *c, const struct tl_json *debt)
 {
-    char name[HEX + 8u];
+    TL_TEXT(name, "amount-%s", hex_of(debt));
 
-    TL_FORMAT(name, "amount-%s", hex_of(debt));
     return tl_page_value(c->page, name);
 }
 

@@ -88,10 +88,9 @@ static void give_message(struct tl_page *page)
     if (find_messages(page, tl_page_exact(page, "id"), &all)) {
         const struct tl_json *message = tl_json_at(all, 0);
         const char *subject = tl_json_get_str(message, "subject");
-        char name[48];
+        TL_TEXT(name, "%s-%s.txt", tl_json_get_str(message, "channel"),
+                tl_json_get_str(message, "date"));
 
-        TL_FORMAT(name, "%s-%s.txt", tl_json_get_str(message, "channel"),
-                  tl_json_get_str(message, "date"));
         (void)fprintf(tl_page_file(page, "text/plain; charset=utf-8", name), "%s%s%s\n", subject,
                       subject[0] != '\0' ? "\n\n" : "", tl_json_get_str(message, "text"));
     }

@@ -137,7 +137,6 @@ static void show_with_cases(struct tl_page *page, const char *id, const struct t
     struct tl_open_case c;
     struct tl_why why = {0};
     enum tl_status status;
-    char path[48];
 
     if (!tl_case_open_customer_of(&c, page, id, record != NULL ? TL_CASE_ANONYMOUS : TL_CASE_BRIEF))
         return;
@@ -146,7 +145,7 @@ static void show_with_cases(struct tl_page *page, const char *id, const struct t
         page->ws,
         &(struct tl_customer_show_request){.customer.text = c.id, .reader.anonymous = true}, sink,
         &why);
-    TL_FORMAT(path, "/customers/%s", c.id);
+    TL_TEXT(path, "/customers/%s", c.id);
     if (status == TL_OK)
         status = add_plans(page, tl_json_get(tl_sink_tree_value(sink), "arrangements"), &why);
     if (status == TL_OK) {

@@ -104,10 +104,8 @@ static void show(struct use *u, const char *invalid)
     struct tl_json *data = u->page->data;
     struct tl_json *offered = tl_json_object();
     const char *id = tl_json_get_chars(u->record, "id");
-    char path[64];
+    TL_TEXT(path, "/customers/%s%s%s", id != NULL ? id : "", id != NULL ? "/" : "", u->form->path);
 
-    TL_FORMAT(path, "/customers/%s%s%s", id != NULL ? id : "", id != NULL ? "/" : "",
-              u->form->path);
     tl_json_set(offered, "staff", staff_choices(u->page));
     tl_json_set(offered, "language", language_choices(tl_json_get_str(u->record, "language")));
     TL_SET(data, TL_STR("title", u->form->title), TL_STR("about", u->form->about),

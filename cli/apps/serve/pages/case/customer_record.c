@@ -137,9 +137,8 @@ void tl_customer_record_add(struct tl_page *page, const struct tl_json *record)
     const bool changes = (TL_CAN_CHANGE_CUSTOMERS & ~page->can) == 0;
     struct tl_json *contacts = tl_json_array();
     struct tl_json *view = tl_json_object();
-    char path[48];
+    TL_TEXT(path, "/customers/%s", tl_json_get_str(record, "id"));
 
-    TL_FORMAT(path, "/customers/%s", tl_json_get_str(record, "id"));
     TL_EACH_ITEM (row, rows)
         tl_json_add(contacts, contact_of(row, changes ? path : NULL));
     tl_json_set_bool(view, "has_contacts", tl_json_count(contacts) > 0);

@@ -8,11 +8,9 @@
 static const struct tl_form_field *fields_of(struct tl_form_fields *room,
                                              const struct tl_case_form *form)
 {
-    char without[160];
-
     if (form->operation == NULL)
         return form->fields;
-    TL_FORMAT(without, "case customer currency %s", form->without != NULL ? form->without : "");
+    TL_TEXT(without, "case customer currency %s", form->without != NULL ? form->without : "");
     return tl_form_fields(room, form->operation, form->fields, without);
 }
 
@@ -218,7 +216,6 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
     struct tl_json *offered = offered_for(c, form);
     struct tl_json *presets = tl_json_object();
     struct tl_form_fields room;
-    char path[96];
 
     for (const struct tl_form_field *f = form->fields;
          (form->run != NULL || form->operation == &tl_op_invoice_change ||
@@ -227,7 +224,7 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
          f++)
         tl_json_share_given(presets, tl_json_get(c->standing, "person"), f->name);
     tl_json_set_str(presets, "scope", form->whole || is_from_customer(c) ? "customer" : "case");
-    TL_FORMAT(path, "%s/%s", c->path, form->path);
+    TL_TEXT(path, "%s/%s", c->path, form->path);
     tl_json_set_str(data, "title", form->title);
     tl_json_set_str(data, "about", form->about != NULL ? form->about : "");
     if (form->shared != NULL && !tl_page_is_alone(c->page))

@@ -132,13 +132,13 @@ void tl_case_offer_forms(const struct tl_open_case *c, const char *scope)
     const bool whole = scope != NULL && tl_json_get_int(c->standing, "cases") > 1;
     struct tl_json *offers = tl_json_object();
     struct tl_json *links = tl_json_object();
-    char path[96];
+    TL_EMPTY_TEXT(path);
 
     for (const struct tl_case_form *form = tl_case_forms; form != NULL;
          form = tl_case_form_after(form)) {
         if (!is_offered(c, form, whole))
             continue;
-        TL_FORMAT(path, "%s/%s", c->path, form->path);
+        tl_text_set(&path, "%s/%s", c->path, form->path);
         tl_json_set(links, form->path, TL_LINK(path, "from", scope != NULL ? scope : c->from));
         tl_json_set(offers, form->path,
                     TL_OBJECT(TL_STR("title", form->title),

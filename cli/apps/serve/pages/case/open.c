@@ -95,7 +95,6 @@ static struct tl_json *head_of(const struct tl_open_case *c)
     const char *name = tl_json_get_str(tl_json_get(s, "person"), "name");
     const bool alone = tl_page_is_alone(c->page);
     struct tl_json *head = tl_json_object();
-    char customer[48];
 
     if (name[0] == '\0')
         name = tl_json_get_str(s, "customer");
@@ -114,7 +113,7 @@ static struct tl_json *head_of(const struct tl_open_case *c)
                         tl_json_get(s, "creditor") != NULL
                             ? tl_page_member(c->page, tl_json_get_str(s, "creditor"))
                             : tl_page_member(c->page, tl_json_get_str(s, "owner")));
-    TL_FORMAT(customer, "/customers/%s", c->id);
+    TL_TEXT(customer, "/customers/%s", c->id);
     tl_json_set_str(head, "customer_link", customer);
     if (tl_json_get_int(s, "cases") > 1)
         tl_json_set(head, "cases", tl_say_count(tl_json_get_int(s, "cases"), "case", "cases"));

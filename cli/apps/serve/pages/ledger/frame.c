@@ -184,9 +184,8 @@ static struct tl_json *choice_of(struct tl_page *page, const char *value,
     struct tl_json *choice = TL_OBJECT(TL_STR("value", value), TL_TREE("label", take_label));
 
     for (size_t i = 0; i < TL_COUNT(filters); i++) {
-        char key[16];
+        TL_TEXT(key, "is_%s", filters[i]);
 
-        TL_FORMAT(key, "is_%s", filters[i]);
         tl_json_set_flag(choice, key, strcmp(tl_page_exact(page, filters[i]), value) == 0);
     }
     return choice;

@@ -18,9 +18,8 @@ static void add_field(struct tl_json *facts, const char *key, const struct tl_js
     const bool money = tl_ends_with(key, "_minor") && tl_json_get_int(priced, "currency") != 0;
     const char *text = tl_json_chars(value);
     struct tl_json *label;
-    char name[64];
+    TL_TEXT(name, "%.*s", (int)(strlen(key) - (money ? strlen("_minor") : 0)), key);
 
-    TL_FORMAT(name, "%.*s", (int)(strlen(key) - (money ? strlen("_minor") : 0)), key);
     label = tl_say_label(name);
     if (money) {
         tl_fact(facts, tl_json_chars(label), tl_say_amount(value, tl_json_get(priced, "currency")),

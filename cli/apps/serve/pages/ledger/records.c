@@ -94,7 +94,6 @@ void tl_explore_records(struct tl_page *page)
     const struct tl_json *result;
     struct tl_json *args;
     struct tl_json *csv;
-    char path[32];
 
     /* A filter can pass over most of the ledger before it has filled a page. */
     if ((list->only != NULL || is_filtered(page, filters)) && tl_page_defer(page))
@@ -109,7 +108,7 @@ void tl_explore_records(struct tl_page *page)
     tl_json_set(page->data, "records", tl_explorer_records(page, tl_json_get(result, "data")));
     if (tl_json_get(page->data, "records") == NULL)
         return;
-    TL_FORMAT(path, "/ledger/%s", list->only != NULL ? list->only : "records");
+    TL_TEXT(path, "/ledger/%s", list->only != NULL ? list->only : "records");
     tl_explorer_pager(page, tl_explorer_link(page, path, filters),
                       tl_json_get_chars(result, "next_cursor"));
     csv = TL_LINK("/ledger/records.csv", "only", list->only, "amounts", "decimal");

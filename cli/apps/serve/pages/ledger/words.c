@@ -47,9 +47,8 @@ struct tl_json *tl_explorer_number(const struct tl_json *row, const char *key)
 
 struct tl_json *tl_explorer_type(const char *type)
 {
-    char word[64];
+    TL_TEXT(word, "%s", type);
 
-    TL_COPY(word, type);
     for (char *at = word; *at != '\0'; at++)
         *at = (char)tolower((unsigned char)*at);
     return tl_say_label(word);

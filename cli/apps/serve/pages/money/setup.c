@@ -119,9 +119,8 @@ static enum tl_status rehearse(struct tl_workspace *ws, const struct tl_json *ar
 static void message_add(struct tl_page *page, const struct tl_json *row)
 {
     struct tl_json *item = tl_money_add(page->data, "messages");
-    char path[64];
+    TL_TEXT(path, "/setup/messages/%s", tl_json_get_str(row, "case"));
 
-    TL_FORMAT(path, "/setup/messages/%s", tl_json_get_str(row, "case"));
     tl_json_share(item, row, "case number");
     TL_SET(item,
            TL_TREE("link", TL_LINK(path, "by", tl_json_get_str(row, "channel"), "step",

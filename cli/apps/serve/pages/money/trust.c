@@ -16,11 +16,10 @@ static void add_rows(struct tl_page *page, const struct tl_json *result, const c
         const char *about = tl_json_get_str(row, "about");
         const char *comma = strrchr(about, ',');
         struct tl_json *item = tl_money_add(page->data, key);
-        char id[TL_PARTY_TEXT_MAX + 1u];
 
         tl_json_share(item, row, "what");
         tl_json_set(item, "amount", tl_say_row_amount(row, "amount_minor"));
-        TL_FORMAT(id, "%.*s", comma != NULL ? (int)(comma - about) : 0, about);
+        TL_TEXT(id, "%.*s", comma != NULL ? (int)(comma - about) : 0, about);
         tl_json_set(item, "about",
                     comma != NULL ? tl_say("%s%s", tl_page_member(page, id), comma)
                                   : tl_say_date(tl_json_get(row, "about")));

@@ -139,13 +139,12 @@ static const char *state_set(struct tl_page *page, const struct tl_json *view, s
 
 static void view_show(struct tl_page *page, const struct tl_json *view)
 {
-    char flag[16];
     size_t kind = 0;
 
     while (kind + 1u < TL_COUNT(kinds) && !tl_json_has_str(view, "kind", kinds[kind].kind))
         kind++;
     tl_json_share(page->data, view, "id file customers_file plan stopped changed");
-    TL_FORMAT(flag, "is_%s", kinds[kind].kind);
+    TL_TEXT(flag, "is_%s", kinds[kind].kind);
     tl_json_set_bool(page->data, flag, true);
     tl_json_set_str(page->data, "confirm", kinds[kind].confirm);
     tl_page_saw(page, NULL);

@@ -295,9 +295,8 @@ void tl_money_result(struct tl_page *page, const struct tl_json *view)
     const struct tl_json *groups = tl_json_get(view, "groups");
     const int64_t problems = group_rows(view, TL_UPLOAD_PROBLEMS);
     const bool undo = tl_json_has_str(view, "kind", "undo");
-    char path[64];
+    TL_TEXT(path, "/money/uploads/%s", tl_json_get_str(view, "id"));
 
-    TL_FORMAT(path, "/money/uploads/%s", tl_json_get_str(view, "id"));
     (undo                                    ? undo_set
      : tl_json_has_str(view, "kind", "list") ? list_set
                                              : bank_set)(page, view, result);

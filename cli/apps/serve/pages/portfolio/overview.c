@@ -146,7 +146,6 @@ static void send_figures(struct tl_page *page)
     struct tl_counts counts;
     struct tl_why why = {0};
     struct tl_json *rows;
-    char file[64];
     enum tl_status status;
 
     if (!tl_counts_get(page, &counts)) {
@@ -159,7 +158,7 @@ static void send_figures(struct tl_page *page)
         (void)tl_page_refuse(page, 404, "This link does not name a figure of the portfolio.");
         return;
     }
-    TL_FORMAT(file, "portfolio-by-%s.csv", name);
+    TL_TEXT(file, "portfolio-by-%s.csv", name);
     status = tl_emit(tl_page_csv(page, file), tl_report_shape(TL_REPORT_PORTFOLIO, view->by), &rows,
                      &why);
     if (status != TL_OK)

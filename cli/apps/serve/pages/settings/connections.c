@@ -60,9 +60,8 @@ static struct tl_json *words_of(const struct tl_json *row)
 
 static void answers_set(struct tl_json *to, const struct tl_json *row)
 {
-    char word[32];
+    TL_TEXT(word, " %s ", tl_json_get_str(row, "waits_for"));
 
-    TL_FORMAT(word, " %s ", tl_json_get_str(row, "waits_for"));
     tl_json_share_given(to, row, "mark");
     TL_SET(to, TL_TREE("paid", tl_say_date(tl_json_get(row, "paid_on"))),
            TL_TREE("reason", tl_say_sentence(tl_json_get_str(row, "cause"))),

@@ -121,10 +121,9 @@ void tl_declared_show(struct tl_page *page, const char *name)
 void tl_declared_page(struct tl_page *page)
 {
     const char *path = strstr(page->ask->target, TOP);
-    char name[24];
 
     path = path != NULL ? path + strlen(TOP) : "";
-    TL_FORMAT(name, "%.*s", (int)strcspn(path, "?"), path);
+    TL_TEXT(name, "%.*s", (int)strcspn(path, "?"), path);
     tl_declared_show(page, name);
 }
 
@@ -132,10 +131,9 @@ void tl_declared_page(struct tl_page *page)
 
 static void go_back(struct tl_page *page, const char *name)
 {
-    char path[48];
     struct tl_json *link;
+    TL_TEXT(path, TOP "%s", name);
 
-    TL_FORMAT(path, TOP "%s", name);
     link = TL_LINK(path, "policy", tl_page_value(page, "policy"));
     tl_page_go(page, "%s", tl_json_chars(link));
     tl_json_free(link);

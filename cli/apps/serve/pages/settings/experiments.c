@@ -16,13 +16,13 @@ static struct tl_json *arm_words(const struct tl_json *row, const char *arm, con
     static const char *const counts[] = {"customers", "reminded",   "called",
                                          "demands",   "complaints", "opt_outs"};
     struct tl_json *words = TL_OBJECT(TL_STR("arm", title));
-    char key[40];
+    TL_EMPTY_TEXT(key);
 
     for (size_t i = 0; i < TL_COUNT(counts); i++) {
-        TL_FORMAT(key, "%s_%s", arm, counts[i]);
+        tl_text_set(&key, "%s_%s", arm, counts[i]);
         tl_json_set(words, counts[i], tl_say_number(tl_json_get_int(row, key)));
     }
-    TL_FORMAT(key, "%s_paid_bp", arm);
+    tl_text_set(&key, "%s_paid_bp", arm);
     if (tl_json_get(row, key) != NULL)
         tl_json_set(words, "paid", tl_say_rate(tl_json_get_int(row, key)));
     return words;

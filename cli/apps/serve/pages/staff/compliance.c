@@ -199,9 +199,8 @@ static struct tl_json *filtered(struct tl_page *page, const char *list, uint32_t
 static struct tl_json *link_of(struct tl_page *page, const char *list, const char *name,
                                const char *value)
 {
-    char path[64];
+    TL_TEXT(path, "/compliance/%s", list);
 
-    TL_FORMAT(path, "/compliance/%s", list);
     return TL_LINK(path, "rule", tl_page_value(page, "rule"), "since", tl_page_value(page, "since"),
                    "until", tl_page_value(page, "until"), name, value);
 }
@@ -226,10 +225,9 @@ static void add_links(struct tl_page *page, const char *list, const struct tl_js
 static void give_csv(struct tl_page *page, const char *list, struct tl_json *take_args)
 {
     struct tl_why why = {0};
-    char name[32];
     enum tl_status status;
+    TL_TEXT(name, "%s.csv", list);
 
-    TL_FORMAT(name, "%s.csv", list);
     status = ask(page->ws, take_args, tl_page_csv(page, name), &why);
     if (status != TL_OK)
         (void)tl_page_fail(page, status, &why);

@@ -25,7 +25,6 @@ static struct tl_json *say_page(const char *path)
                                            {"/outbox", "Outbox"},
                                            {"/settings", "Preview of a message"}};
     const char *last = strrchr(path, '/');
-    char word[40];
 
     for (size_t i = 0; i < TL_COUNT(pages); i++) {
         if (strncmp(path, pages[i][0], strlen(pages[i][0])) != 0)
@@ -34,7 +33,7 @@ static struct tl_json *say_page(const char *path)
                                               : tl_json_str(pages[i][1]);
     }
     path += strspn(path, "/");
-    TL_FORMAT(word, "%.*s", (int)strcspn(path, "/"), path);
+    TL_TEXT(word, "%.*s", (int)strcspn(path, "/"), path);
     return tl_say_label(word[0] != '\0' ? word : "the page Today");
 }
 

@@ -21,8 +21,8 @@ static struct tl_json *invoices_of(const struct tl_json *file)
                                    ? tl_page_account(tl_json_get_str(row, "number"))
                                    : tl_say("line %lld", (long long)tl_json_get_int(row, "line"));
 
-        len += (size_t)snprintf(text + len, sizeof text - len, "%s%.40s", named > 0 ? ", " : "",
-                                tl_json_chars(name));
+        len += (size_t)snprintf(text + len, sizeof text - len, "%s%s", named > 0 ? ", " : "",
+                                TL_BRIEF(40, tl_json_chars(name)));
         tl_json_free(name);
     }
     if (named < tl_json_count(rows))

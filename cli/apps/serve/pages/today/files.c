@@ -95,7 +95,6 @@ void tl_desk_export(struct tl_page *page)
                                         .requester = tl_page_ref(page)};
     const struct way *way = ways;
     struct tl_why why = {0};
-    char name[48];
     enum tl_status status;
 
     while (way < ways + WAYS && strcmp(way->word, tl_page_exact(page, "list")) != 0)
@@ -106,7 +105,7 @@ void tl_desk_export(struct tl_page *page)
         return;
     }
     request.way = way->way;
-    TL_FORMAT(name, "%s-%s.csv", way->word, TL_DATE(tl_today()));
+    TL_TEXT(name, "%s-%s.csv", way->word, TL_DATE(tl_today()));
     l.csv = tl_page_csv(page, name);
     l.left_out = tl_json_array();
     status = tl_export_take(page->ws, &request, &l.sink, &why);
@@ -162,9 +161,8 @@ static struct tl_json *outcome_of(const struct tl_json *result)
 static void drop_path(struct tl_why *why, const char *path)
 {
     for (char *at = strstr(why->text, path); at != NULL; at = strstr(why->text, path)) {
-        char rest[TL_WHY_MAX];
+        TL_TEXT(rest, "file%s", at + strlen(path));
 
-        TL_FORMAT(rest, "file%s", at + strlen(path));
         (void)memcpy(at, rest, strlen(rest) + 1u);
     }
 }

@@ -60,10 +60,9 @@ void tl_desk_batch_file(struct tl_page *page)
     const char *batch = tl_page_exact(page, "batch");
     struct tl_json *cases = tl_json_array();
     struct tl_why why = {0};
-    char name[TL_MESSAGE_TRACKING + 8u];
     enum tl_status status;
+    TL_TEXT(name, "%.*s.pdf", (int)strspn(batch, "abcdefghijklmnopqrstuvwxyz0123456789-"), batch);
 
-    TL_FORMAT(name, "%.*s.pdf", (int)strspn(batch, "abcdefghijklmnopqrstuvwxyz0123456789-"), batch);
     status =
         tl_letters_file(page->ws, batch, tl_page_file(page, "application/pdf", name), cases, &why);
     if (tl_page_is_ok(page, status, &why))

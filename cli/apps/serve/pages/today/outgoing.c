@@ -139,7 +139,7 @@ void tl_desk_blocked(struct tl_page *page)
                                        .count = TL_PAGE_ROWS};
     struct tl_why why = {0};
     struct tl_json *list;
-    char path[64];
+    TL_EMPTY_TEXT(path);
     const enum tl_status status = tl_today_blocked(page->ws, &part, &list, &why);
 
     if (status != TL_ERR_NOT_FOUND && !tl_page_is_ok(page, status, &why))
@@ -147,7 +147,7 @@ void tl_desk_blocked(struct tl_page *page)
     if (status == TL_OK) {
         const struct tl_json *cause = tl_json_get(list, "cause");
 
-        TL_FORMAT(path, "/sending/blocked/%s", tl_json_get_str(cause, "key"));
+        tl_text_set(&path, "/sending/blocked/%s", tl_json_get_str(cause, "key"));
         tl_json_set(page->data, "cause", tl_desk_cause(tl_json_get_str(cause, "text")));
         if (tl_page_shows_consumer_law(page))
             tl_json_share(page->data, cause, "citation");

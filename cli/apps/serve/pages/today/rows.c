@@ -71,15 +71,15 @@ void tl_desk_show(struct tl_page *page, const char *tab, const char *name, const
     struct tl_json *tabs = tl_json_object();
     static const char *const lists[] = {"rows",     "needs",    "approvals",
                                         "problems", "left_out", "batches"};
-    char path[64];
+    TL_EMPTY_TEXT(path);
 
     for (size_t i = 0; i < TL_COUNT(lists); i++) {
-        TL_FORMAT(path, "has_%s", lists[i]);
+        tl_text_set(&path, "has_%s", lists[i]);
         tl_json_set_bool(page->data, path, tl_json_count(tl_json_get(page->data, lists[i])) > 0);
     }
     tl_json_set_bool(tabs, tab, true);
     tl_json_set(page->data, "tab", tabs);
-    TL_FORMAT(path, "today/%s", name);
+    tl_text_set(&path, "today/%s", name);
     tl_page_show(page, path, title);
 }
 

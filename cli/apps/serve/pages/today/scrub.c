@@ -19,7 +19,6 @@ void tl_desk_scrub_list(struct tl_page *page)
 {
     const char *word = tl_page_exact(page, "list");
     struct tl_why why = {0};
-    char name[64];
     size_t list = 0;
     enum tl_status status;
 
@@ -30,7 +29,7 @@ void tl_desk_scrub_list(struct tl_page *page)
         tl_desk_scrub(page);
         return;
     }
-    TL_FORMAT(name, "scrub-%s-%s.csv", tl_scrub_list_names.at[list], TL_DATE(tl_today()));
+    TL_TEXT(name, "scrub-%s-%s.csv", tl_scrub_list_names.at[list], TL_DATE(tl_today()));
     tl_page_saw(page, NULL);
     status =
         tl_scrub_list(page->ws, (enum tl_scrub_list)list, "scrub", tl_page_csv(page, name), &why);
