@@ -98,8 +98,8 @@ struct tl_act_debt *tl_act_memo_find(const struct tl_action_session *a, const st
 
 void tl_act_memo_text(char text[TL_ACT_DOUBTS], const struct tl_act_debt *memo)
 {
-    TL_FORMAT_INTO(text, TL_ACT_DOUBTS, "the customer has '%.60s', a credit memo of %s",
-                   memo->number, TL_MONEY(-tl_case_net(&memo->c), memo->c.currency, TL_MONEY_FULL));
+    tl_shorten(text, TL_ACT_DOUBTS, "the customer has '%s', a credit memo of %s", memo->number,
+               TL_MONEY(-tl_case_net(&memo->c), memo->c.currency, TL_MONEY_FULL));
 }
 
 bool tl_act_has_memo(struct tl_action_session *a, const struct tl_case *c, int64_t amount,
@@ -138,8 +138,8 @@ bool tl_act_is_upheld_in_books(struct tl_action_session *a, size_t debt, int64_t
     char text[TL_ACT_DOUBTS];
 
     if (on != TL_DATE_NONE) {
-        TL_FORMAT(text, "the list of %s has already lowered '%.60s' by %s", TL_DATE(on),
-                  a->debt[debt].number, TL_MONEY(amount, c->currency, TL_MONEY_FULL));
+        TL_SHORTEN(text, "the list of %s has already lowered '%s' by %s", TL_DATE(on),
+                   a->debt[debt].number, TL_MONEY(amount, c->currency, TL_MONEY_FULL));
     } else if (!tl_act_has_memo(a, c, amount > 0 ? amount : listed, text)) {
         return false;
     }

@@ -48,7 +48,7 @@ static void add_part(char out[TEXT_MAX], const char *between, const char *part)
     const size_t len = strlen(out);
 
     if (part[0] != '\0')
-        TL_FORMAT_INTO(out + len, TEXT_MAX - len, "%s%s", len > 0 ? between : "", part);
+        tl_shorten_more(out, TEXT_MAX, "%s%s", len > 0 ? between : "", part);
 }
 
 static const char *facts_text(char out[TEXT_MAX], uint32_t facts)

@@ -12,9 +12,9 @@ void tl_act_doubt(struct tl_action_session *a, const char *format, ...)
     va_list args;
 
     va_start(args, format);
-    (void)vsnprintf(text, sizeof text, format, args);
+    tl_shorten_list(text, sizeof text, format, args);
     va_end(args);
-    TL_FORMAT_INTO(a->doubts + len, sizeof a->doubts - len, "%s%s", len > 0 ? "; " : "", text);
+    tl_shorten_more(a->doubts, sizeof a->doubts, "%s%s", len > 0 ? "; " : "", text);
 }
 
 void tl_act_doubt_closed(struct tl_action_session *a)

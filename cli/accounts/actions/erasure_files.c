@@ -357,7 +357,7 @@ static enum tl_status sweep(struct tl_workspace *ws, const char *settings, struc
                                   .period = status == TL_OK ? erased : job.period,
                                   .state = status == TL_OK ? TL_ROUTINE_OK : TL_ROUTINE_PERSON};
     if (status != TL_OK)
-        TL_FORMAT(job.text, "an erasure waits: %s", why->text);
+        TL_SHORTEN(job.text, "an erasure waits: %s", why->text);
     tl_routine_job_write(s.records, name, &job);
     return status;
 }

@@ -77,8 +77,7 @@ static struct tl_json *vault_json(const struct tl_genesis *genesis, const struct
     tl_json_set_str(row, "missing_words", words);
     tl_json_set(row, "removed", members_json(genesis, vault->removed, words, sizeof words));
     if (words[0] != '\0')
-        TL_FORMAT_INTO(words + strlen(words), sizeof words - strlen(words),
-                       ", removed from the consortium");
+        tl_shorten_more(words, sizeof words, ", removed from the consortium");
     tl_json_set_str(row, "removed_words", words);
     if (vault->ordered_leaf != TL_LEAF_NONE)
         tl_json_set_int(row, "ordered_leaf", (int64_t)vault->ordered_leaf);

@@ -198,10 +198,9 @@ static const struct tl_act_entry *choose(struct tl_action_session *a,
         found = one;
         if (is_listed(entries, i))
             continue;
-        TL_FORMAT_INTO(choices + len, sizeof choices - len, "%s%s (%s on %s%s)",
-                       len > 0 ? ", " : "", one->name,
-                       tl_act_money(money, a, whole_of(entries, one)), TL_DATE(one->on),
-                       state_of(entries, one));
+        tl_shorten_more(choices, sizeof choices, "%s%s (%s on %s%s)", len > 0 ? ", " : "",
+                        one->name, tl_act_money(money, a, whole_of(entries, one)), TL_DATE(one->on),
+                        state_of(entries, one));
     }
     if (found == NULL)
         refuse_unknown_payment(a, request->target.ref);

@@ -208,9 +208,8 @@ static void refuse(const struct tl_act_sighted *s, const struct sighting_query *
     for (size_t i = 0; i < q->verdict.fits; i++) {
         struct tl_json *one = candidate_of(s, q, &q->verdict.fit[i]);
 
-        TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text), "%s'%s' (%s)",
-                       i > 0 ? ", or " : "", tl_json_get_str(one, "same_as"),
-                       tl_json_get_str(one, "description"));
+        tl_shorten_more(text, sizeof text, "%s'%s' (%s)", i > 0 ? ", or " : "",
+                        tl_json_get_str(one, "same_as"), tl_json_get_str(one, "description"));
         if (s->request->candidates != NULL)
             tl_json_add(s->request->candidates, one);
         else

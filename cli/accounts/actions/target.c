@@ -23,7 +23,7 @@ void tl_act_fail(struct tl_action_session *a, enum tl_status status, const char 
     if (a->status != TL_OK)
         return;
     va_start(args, format);
-    (void)vsnprintf(a->why->text, sizeof a->why->text, format, args);
+    tl_shorten_list(a->why->text, sizeof a->why->text, format, args);
     va_end(args);
     a->why->field = field;
     a->status = status;

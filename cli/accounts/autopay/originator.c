@@ -146,8 +146,8 @@ static enum tl_status check_complete(const struct tl_originator *o, struct tl_wh
 
     for (const struct setting *s = settings; s < settings + SETTINGS; s++)
         if (applies(s, o->scheme) && s->unless == NULL && value_of(o, s)[0] == '\0')
-            TL_FORMAT_INTO(missing + strlen(missing), sizeof missing - strlen(missing), "%s'%s'",
-                           missing[0] != '\0' ? ", " : "", s->name);
+            tl_shorten_more(missing, sizeof missing, "%s'%s'", missing[0] != '\0' ? ", " : "",
+                            s->name);
     if (missing[0] == '\0')
         return TL_OK;
     return tl_why_field(why, TL_ERR_USAGE, "settings", "%s also needs %s",

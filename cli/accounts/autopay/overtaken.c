@@ -257,25 +257,23 @@ static void describe(char out[TL_WHY_MAX], const struct overtaken_judgment *j, c
     (void)tl_money_text(money, t->minor, t->currency, TL_MONEY_FULL);
     tl_date_text(day, t->on);
     if (t->by_card)
-        TL_FORMAT_INTO(out, TL_WHY_MAX,
-                       "automatic card charge %.8s of '%.64s' took %s on %s, but %s. It cannot be "
-                       "stopped. Unless you may keep it, refund it at the processor, or under Card "
-                       "payments if it left a credit",
-                       t->id, number, money, day, cause);
+        tl_shorten(out, TL_WHY_MAX,
+                   "automatic card charge %.8s of '%s' took %s on %s, but %s. It cannot be "
+                   "stopped. Unless you may keep it, refund it at the processor, or under Card "
+                   "payments if it left a credit",
+                   t->id, number, money, day, cause);
     else if (t->on >= j->d->today)
-        TL_FORMAT_INTO(
-            out, TL_WHY_MAX,
-            "debit %s of '%.64s' is already in a file, and takes %s on %s unless your bank "
-            "deletes it first, but %s. Ask the bank to stop it, and then cancel it (tally "
-            "debit cancel %s). If that is too late, pay the money back",
-            t->id, number, money, day, cause, t->id);
+        tl_shorten(out, TL_WHY_MAX,
+                   "debit %s of '%s' is already in a file, and takes %s on %s unless your bank "
+                   "deletes it first, but %s. Ask the bank to stop it, and then cancel it (tally "
+                   "debit cancel %s). If that is too late, pay the money back",
+                   t->id, number, money, day, cause, t->id);
     else
-        TL_FORMAT_INTO(
-            out, TL_WHY_MAX,
-            "debit %s of '%.64s' took %s on %s, but %s. Unless you may keep it, pay it back "
-            "through your bank, and reverse its payment (tally pay reverse). If the bank "
-            "stopped it, cancel it (tally debit cancel %s)",
-            t->id, number, money, day, cause, t->id);
+        tl_shorten(out, TL_WHY_MAX,
+                   "debit %s of '%s' took %s on %s, but %s. Unless you may keep it, pay it back "
+                   "through your bank, and reverse its payment (tally pay reverse). If the bank "
+                   "stopped it, cancel it (tally debit cancel %s)",
+                   t->id, number, money, day, cause, t->id);
 }
 
 static void judge(const struct overtaken_judgment *j, const char *number,

@@ -112,9 +112,9 @@ static void note(struct search *search, const struct tl_db_row *row)
                         !tl_bytes_eq(row->cell[CREDITOR].bytes, row->cell[MEMBER].bytes);
     const size_t len = strlen(search->names);
 
-    TL_FORMAT_INTO(search->names + len, sizeof search->names - len, "%s%s%s%s",
-                   len == 0 ? "" : ", ", placed ? text_of(&row->cell[CREDITOR]) : "",
-                   placed ? ":" : "", text_of(&row->cell[NAME]));
+    tl_shorten_more(search->names, sizeof search->names, "%s%s%s%s", len == 0 ? "" : ", ",
+                    placed ? text_of(&row->cell[CREDITOR]) : "", placed ? ":" : "",
+                    text_of(&row->cell[NAME]));
 }
 
 /* A row has the customer number, or else the case's id, and what to call it.  Cases that the key
@@ -244,9 +244,9 @@ static enum tl_status verdict(const struct search *search, bool by_name)
                             search->matches, search->names,
                             search->matches > 5 ? " and others" : "");
     return tl_why_field(search->why, TL_ERR_NOT_FOUND, "customer",
-                        by_name ? "no customer name that this key may read contains '%.100s'"
-                                : "no customer or invoice has the number '%.100s'",
-                        search->text);
+                        by_name ? "no customer name that this key may read contains '%s'"
+                                : "no customer or invoice has the number '%s'",
+                        TL_BRIEF(100, search->text));
 }
 
 enum tl_status tl_customer_find(struct tl_workspace *ws, struct tl_casebook *book,

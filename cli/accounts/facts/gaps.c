@@ -101,7 +101,7 @@ enum tl_status tl_facts_client(struct tl_workspace *ws, const char *typed,
         TL_FORMAT_INTO(out, TL_FACTS_CLIENT, "%s", party.id);
     else if (tl_db_number(ws->records.db, "SELECT 1 FROM label WHERE source = ? LIMIT 1",
                           TL_VALUES(typed), 0) != 0)
-        TL_FORMAT_INTO(out, TL_FACTS_CLIENT, "%s", typed);
+        tl_shorten(out, TL_FACTS_CLIENT, "%s", typed);
     else
         return tl_why_field(why, TL_ERR_NOT_FOUND, "client", "no creditor or source has that name");
     return TL_OK;

@@ -1,8 +1,7 @@
 /* Formats messages for a listener, and limits how often it hears of progress. */
 #include "tell.h"
 
-#include "mem.h"
-
+#include "tl/basics.h"
 #include "tl/clock.h"
 
 #define SILENT_MS 1000u
@@ -11,22 +10,11 @@
 void tl_tell(const struct tl_listener *listener, struct tl_message message, const char *format,
              va_list args)
 {
-    va_list again;
-    size_t size;
-    char *text;
-    int len;
-
     if (listener == NULL || listener->message == NULL)
         return;
-    va_copy(again, args);
-    len = vsnprintf(NULL, 0, format, again);
-    va_end(again);
-    size = (size_t)(len < 0 ? 0 : len) + 1u;
-    text = tl_mem_new(size, 1);
-    (void)vsnprintf(text, size, format, args);
+    TL_SCOPED char *text = tl_text_print_list(format, args);
     message.text = text;
     listener->message(listener->host, &message);
-    tl_mem_free(text);
 }
 
 void tl_warn(const struct tl_listener *listener, const char *field, const char *format, ...)

@@ -92,7 +92,7 @@ void tl_db_fail(struct tl_db *db, enum tl_status status, const char *format, ...
         return;
     db->status = status;
     va_start(values, format);
-    (void)vsnprintf(db->why.text, sizeof db->why.text, format, values);
+    tl_shorten_list(db->why.text, sizeof db->why.text, format, values);
     va_end(values);
 }
 

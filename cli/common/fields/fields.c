@@ -66,7 +66,7 @@ void tl_fields_fail(struct tl_fields *fields, const struct tl_yaml_node *node, c
     if (fields->status != TL_OK)
         return;
     va_start(args, format);
-    (void)vsnprintf(text, sizeof text, format, args);
+    tl_shorten_list(text, sizeof text, format, args);
     va_end(args);
     fields->status = tl_yaml_fail(&fields->doc, node, TL_ERR_ENCODING, &fields->why, "%s", text);
 }
@@ -198,13 +198,11 @@ void tl_fields_word(struct tl_fields *fields, const struct tl_yaml_node *map, co
     if (word == NULL)
         return;
     for (uint32_t i = 0; words[i] != NULL; i++) {
-        const size_t len = strlen(all);
-
         if (strcmp(word, words[i]) == 0) {
             *out = i;
             return;
         }
-        TL_FORMAT_INTO(all + len, sizeof all - len, "%s%s", i > 0 ? ", " : "", words[i]);
+        tl_shorten_more(all, sizeof all, "%s%s", i > 0 ? ", " : "", words[i]);
     }
     tl_fields_fail(fields, tl_yaml_get(map, key), "'%s' must be one of: %s", key, all);
 }

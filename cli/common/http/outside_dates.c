@@ -25,7 +25,7 @@ void tl_outside_date_heard(const char *server, int64_t their_s)
     struct tl_outside_date date = {.their_s = their_s, .our_s = tl_now_s()};
     size_t at = 0;
 
-    TL_COPY(date.server, server);
+    TL_SHORTEN(date.server, "%s", server);
     (void)pthread_mutex_lock(&lock);
     while (at < count && at < SERVERS_MAX - 1u && strcmp(heard[at].server, date.server) != 0)
         at++;

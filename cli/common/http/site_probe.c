@@ -92,7 +92,7 @@ void tl_site_probe(const struct tl_site_question *question, struct tl_site_answe
 
     *answer = (struct tl_site_answer){.end = TL_PROBE_NOT_TRIED};
     if (tl_curl_load(&why) != TL_OK) {
-        TL_COPY(answer->cause, why.text);
+        TL_SHORTEN(answer->cause, "%s", why.text);
         return;
     }
     handle = tl_curl_handle_new();
@@ -107,7 +107,7 @@ void tl_site_probe(const struct tl_site_question *question, struct tl_site_answe
     answer->end = end_of(result);
     answer->has_mark = strstr((const char *)page.ptr, question->mark) != NULL;
     if (result != CURLE_OK)
-        TL_COPY(answer->cause, tl_curl_cause(result));
+        TL_SHORTEN(answer->cause, "%s", tl_curl_cause(result));
     tl_curl.easy_cleanup(handle);
     tl_mem_free(page.ptr);
 }

@@ -45,14 +45,13 @@ static void on_command(struct dialogue *dialogue, struct tl_bytes line)
 
 static void on_answer(struct tl_smtp_attempt *attempt, struct tl_bytes line)
 {
-    const size_t used = strlen(attempt->answer);
     const uint8_t *at = line.ptr;
 
     if (attempt->code != 0 || line.len < 4 || !tl_is_digit(at[0]) || !tl_is_digit(at[1]) ||
         !tl_is_digit(at[2]))
         return;
-    TL_FORMAT_INTO(attempt->answer + used, sizeof attempt->answer - used, "%.*s", (int)line.len,
-                   (const char *)at);
+    tl_shorten_more(attempt->answer, sizeof attempt->answer, "%.*s", (int)line.len,
+                    (const char *)at);
     if (tl_is_one_of(at[3], " \r\n"))
         attempt->code = (unsigned)((at[0] - '0') * 100 + (at[1] - '0') * 10 + (at[2] - '0'));
 }

@@ -40,7 +40,7 @@ static enum tl_status fail(const struct template_loader *l, enum tl_status statu
     va_list values;
 
     va_start(values, format);
-    (void)vsnprintf(text, sizeof text, format, values);
+    tl_shorten_list(text, sizeof text, format, values);
     va_end(values);
     return tl_why_set(l->why, status, "\"%s\", line %zu: %s", l->t->pool + l->file, l->line, text);
 }

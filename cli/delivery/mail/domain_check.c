@@ -27,7 +27,7 @@ static void report(const struct domain_check *c, const char *format, ...)
     if (c->unanswered)
         return;
     va_start(args, format);
-    (void)vsnprintf(text, sizeof text, format, args);
+    tl_shorten_list(text, sizeof text, format, args);
     va_end(args);
     c->taker->take(c->taker->host, text);
 }
@@ -234,8 +234,7 @@ static void check_dkim(struct domain_check *c, const char *domain, const char *p
         if (has_key(c, selector, domain) || (policy_domain != NULL && policy_domain != domain &&
                                              has_key(c, selector, policy_domain)))
             return;
-        TL_FORMAT_INTO(tried + strlen(tried), sizeof tried - strlen(tried), "%s%s",
-                       i > 0 ? ", " : "", selector);
+        tl_shorten_more(tried, sizeof tried, "%s%s", i > 0 ? ", " : "", selector);
     }
     report(c,
            "a DKIM key of %s was not found under these selectors: %s; turn on DKIM at your mail "

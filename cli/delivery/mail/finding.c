@@ -8,6 +8,6 @@ void tl_mail_finding_fail(struct tl_mail_finding *out, const struct tl_mail_fail
         out->kind = TL_INBOUND_BOUNCE;
     else if (failure->cause == TL_CAUSE_SENDER)
         out->kind = TL_INBOUND_REFUSED;
-    TL_FORMAT(out->detail, "%s%s%s", failure->status, failure->status[0] != '\0' ? " " : "",
-              failure->words);
+    TL_SHORTEN(out->detail, "%s%s%s", failure->status, failure->status[0] != '\0' ? " " : "",
+               failure->words);
 }

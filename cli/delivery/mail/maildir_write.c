@@ -57,5 +57,5 @@ void tl_maildir_deliver(const char *folder, const char *to, struct tl_bytes mess
     else if (tl_file_rename(draft, path, &why) != TL_OK)
         out->kind = tl_file_exists(draft) ? TL_HANDOFF_DOWN : TL_HANDOFF_UNCLEAR;
     if (out->kind != TL_HANDOFF_TAKEN)
-        TL_FORMAT(out->detail, "%.*s", (int)sizeof out->detail - 1, why.text);
+        TL_SHORTEN(out->detail, "%.*s", (int)sizeof out->detail - 1, why.text);
 }

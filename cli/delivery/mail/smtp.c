@@ -80,13 +80,13 @@ static void describe(const struct tl_smtp *smtp, const struct tl_smtp_attempt *a
     const char *error = attempt->error != NULL ? attempt->error : "no answer";
 
     if (attempt->code < 400)
-        TL_FORMAT_INTO(out, TL_MESSAGE_DETAIL, "the mail server %.*s failed %s: %s", len,
-                       (const char *)server.ptr, stages[attempt->stage], error);
+        tl_shorten(out, TL_MESSAGE_DETAIL, "the mail server %.*s failed %s: %s", len,
+                   (const char *)server.ptr, stages[attempt->stage], error);
     else
-        TL_FORMAT_INTO(out, TL_MESSAGE_DETAIL, "the mail server %.*s answered %u%s%s %s: %s", len,
-                       (const char *)server.ptr, attempt->code,
-                       failure.status[0] != '\0' ? " " : "", failure.status, stages[attempt->stage],
-                       attempt->stage == TL_SMTP_OPENING ? error : failure.words);
+        tl_shorten(out, TL_MESSAGE_DETAIL, "the mail server %.*s answered %u%s%s %s: %s", len,
+                   (const char *)server.ptr, attempt->code, failure.status[0] != '\0' ? " " : "",
+                   failure.status, stages[attempt->stage],
+                   attempt->stage == TL_SMTP_OPENING ? error : failure.words);
 }
 
 /* The name under which the server's log has the message. */

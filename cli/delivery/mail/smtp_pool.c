@@ -248,7 +248,7 @@ void tl_smtp_pool_start(struct tl_smtp_pool *pool, struct tl_parcel *parcel)
     } else {
         struct tl_handoff down = {.kind = TL_HANDOFF_DOWN};
 
-        TL_FORMAT(down.detail, "%.190s", why.text);
+        TL_SHORTEN(down.detail, "%s", why.text);
         finish(pool, parcel, &down);
     }
     unlock(pool);

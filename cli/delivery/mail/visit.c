@@ -220,8 +220,7 @@ void tl_visit_note_folder(struct tl_mailbox_visit *visit, const struct tl_mail_f
 
     if (folder->inner || len + 2u + strlen(folder->label) >= sizeof visit->folders->text)
         return;
-    TL_FORMAT_INTO(text + len, sizeof visit->folders->text - len, "%s%s", len > 0 ? ", " : "",
-                   folder->label);
+    tl_shorten_more(text, sizeof visit->folders->text, "%s%s", len > 0 ? ", " : "", folder->label);
 }
 
 void tl_visit_note_trouble(struct tl_mailbox_visit *visit, enum tl_status status,
@@ -233,6 +232,6 @@ void tl_visit_note_trouble(struct tl_mailbox_visit *visit, enum tl_status status
         return;
     visit->trouble = status;
     va_start(args, format);
-    (void)vsnprintf(visit->trouble_why.text, sizeof visit->trouble_why.text, format, args);
+    tl_shorten_list(visit->trouble_why.text, sizeof visit->trouble_why.text, format, args);
     va_end(args);
 }

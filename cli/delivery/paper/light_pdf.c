@@ -44,11 +44,10 @@ static void put(struct text *out, const char *chars)
 static void print(struct text *out, const char *format, ...) TL_PRINTF(2, 3);
 static void print(struct text *out, const char *format, ...)
 {
-    char chars[256];
     va_list args;
 
     va_start(args, format);
-    (void)vsnprintf(chars, sizeof chars, format, args);
+    TL_SCOPED char *chars = tl_text_print_list(format, args);
     va_end(args);
     put(out, chars);
 }

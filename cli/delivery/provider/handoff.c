@@ -103,5 +103,5 @@ void tl_provider_send(struct tl_provider *provider, const struct tl_provider_mes
     } else {
         hand_over(provider, message, out, &why);
     }
-    TL_FORMAT(out->detail, "%.*s", (int)sizeof out->detail - 1, why.text);
+    TL_SHORTEN(out->detail, "%.*s", (int)sizeof out->detail - 1, why.text);
 }

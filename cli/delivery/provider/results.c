@@ -135,10 +135,10 @@ static enum tl_status fetch(struct result_query *asking, const struct tl_api_cha
     asking->code = tl_answer_word(answer, channel->code);
     asking->time_s = tl_answer_time(answer, channel->time);
     asking->fault = tl_api_fault_of(&asking->provider->api, asking->code.text);
-    TL_FORMAT(asking->detail, "%.80s%sstatus %.30s, error code %.30s",
-              asking->fault.words != NULL ? asking->fault.words : "",
-              asking->fault.words != NULL ? ": " : "", tl_answer_shown(&asking->status),
-              tl_answer_shown(&asking->code));
+    TL_SHORTEN(asking->detail, "%s%sstatus %.30s, error code %.30s",
+               asking->fault.words != NULL ? asking->fault.words : "",
+               asking->fault.words != NULL ? ": " : "", tl_answer_shown(&asking->status),
+               tl_answer_shown(&asking->code));
     tl_json_free(answer);
     return status;
 }

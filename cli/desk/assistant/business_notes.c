@@ -14,7 +14,7 @@ void tl_business_tell(struct tl_reply_analysis *h, const char *format, ...)
     va_list values;
 
     va_start(values, format);
-    (void)vsnprintf(text, sizeof text, format, values);
+    tl_shorten_list(text, sizeof text, format, values);
     va_end(values);
     told = told != NULL ? told : tl_json_array();
     TL_EACH_ITEM (item, told)

@@ -357,7 +357,7 @@ static void note_result(struct delivery *d, const struct tl_handoff *result)
         p->unclear++;
     } else if (result->kind == TL_HANDOFF_DOWN || tl_fault_excuses(p, d->message.way, result)) {
         if (result->blame.level == TL_BLAME_NONE)
-            TL_FORMAT_INTO(p->closed[d->message.way], TL_REASON_TEXT, "%s", result->detail);
+            tl_shorten(p->closed[d->message.way], TL_REASON_TEXT, "%s", result->detail);
         tl_json_set_str(d->facts, "delivery", "It waits for the server.");
         put_off(d, result->detail);
     } else {
@@ -376,7 +376,7 @@ static enum tl_status hand_over(struct delivery *d, struct tl_why *why)
     carrier->hand(carrier->host, &d->outbound, &result);
     taken = result.kind == TL_HANDOFF_TAKEN;
     note_result(d, &result);
-    TL_COPY(m->detail, result.detail);
+    TL_SHORTEN(m->detail, "%s", result.detail);
     TL_COPY(m->tracking, result.tracking);
     tl_given_begin(&d->p->given);
     tl_journal_move(&d->p->given, m,

@@ -55,7 +55,7 @@ static void note_problem(struct step *s, const char *text)
     if (strcmp(s->row.problem, text) != 0)
         tl_warn(tl_workspace_listener(s->ws), NULL, "webhook '%s' %s: %s", s->hook->name,
                 s->row.stopped ? "is stopped" : "fails, and will try again", text);
-    TL_COPY(s->row.problem, text);
+    TL_SHORTEN(s->row.problem, "%s", text);
     if (s->row.failing_s == 0)
         s->row.failing_s = now_ms() / 1000;
 }

@@ -21,13 +21,13 @@ void tl_guest_offer_problem(char text[TL_WHY_MAX], const char *verb, const char 
                             const char *reason, struct tl_bytes place)
 {
     if (strcmp(rule, LICENSE_RULE) == 0 || strstr(reason, LICENSE_RULE) != NULL)
-        TL_FORMAT_INTO(text, TL_WHY_MAX,
-                       "the account %s recorded, but your agency has not entered its license or "
-                       "the rules for %.*s; tell it, and then send the file again",
-                       verb, (int)place.len, place.len > 0 ? (const char *)place.ptr : "");
+        tl_shorten(text, TL_WHY_MAX,
+                   "the account %s recorded, but your agency has not entered its license or "
+                   "the rules for %.*s; tell it, and then send the file again",
+                   verb, (int)place.len, place.len > 0 ? (const char *)place.ptr : "");
     else
-        TL_FORMAT_INTO(text, TL_WHY_MAX, "the account %s recorded, but cannot be placed now: %s",
-                       verb, reason);
+        tl_shorten(text, TL_WHY_MAX, "the account %s recorded, but cannot be placed now: %s", verb,
+                   reason);
 }
 
 static void add_problem(const struct offer *o, const struct tl_act_debt *debt,

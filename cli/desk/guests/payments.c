@@ -159,10 +159,10 @@ bool tl_guest_payment_exceeds(const struct tl_guest_view *v, const struct tl_gue
     if (!account->has_case)
         tl_guest_records_each(v, account->id,
                               &(struct tl_guest_record_visitor){take_last_balance, &owed});
-    TL_FORMAT_INTO(text, TL_WHY_MAX, "%s is more than the %s that %s",
-                   tl_money_text(money[0], minor, account->currency, TL_MONEY_FULL),
-                   tl_money_text(money[1], owed, account->currency, TL_MONEY_FULL),
-                   account->has_case ? "is owed" : "was owed when the account left you");
+    tl_shorten(text, TL_WHY_MAX, "%s is more than the %s that %s",
+               tl_money_text(money[0], minor, account->currency, TL_MONEY_FULL),
+               tl_money_text(money[1], owed, account->currency, TL_MONEY_FULL),
+               account->has_case ? "is owed" : "was owed when the account left you");
     return minor > owed;
 }
 

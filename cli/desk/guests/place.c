@@ -256,7 +256,7 @@ static void add_fault(struct placement *p, const struct tl_json *fault, size_t l
     if (!tl_json_has_str(fault, "verdict", "denied")) {
         add_problem(p, line, "", why);
     } else if (!tl_json_has_str(fault, "about", "PLACEMENT_OFFER")) {
-        TL_FORMAT(text, "the row is left out: %s", why);
+        TL_SHORTEN(text, "the row is left out: %s", why);
         p->left_out += add_problem(p, line, "", text);
     } else if (state[0] == '\0' || strcmp(state, "waiting") == 0) {
         tl_guest_offer_problem(text, "will be", tl_json_get_str(fault, "rule"), why,

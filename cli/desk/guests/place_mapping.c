@@ -139,8 +139,8 @@ static void describe(struct tl_guest_upload *u, const struct tl_suggest *s,
 
         for (size_t role = 0; role < TL_LIST_ROLES; role++)
             if (s->of[role] == (int)i && words[role] != NULL)
-                TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text), "%s%s",
-                               text[0] != '\0' ? " and " : "", words[role]);
+                tl_shorten_more(text, sizeof text, "%s%s", text[0] != '\0' ? " and " : "",
+                                words[role]);
         tl_guest_upload_column(u, tl_bytes_str(s->column[i].name),
                                text[0] != '\0' ? text : other_words(s, told, i));
     }

@@ -105,7 +105,7 @@ void tl_guest_upload_problem(struct tl_guest_upload *u, size_t line, const char 
     va_list args;
 
     va_start(args, format);
-    (void)vsnprintf(text, sizeof text, format, args);
+    tl_shorten_list(text, sizeof text, format, args);
     va_end(args);
     TL_SET(row, TL_INT("line", (int64_t)line), TL_FILLED("number", number), TL_STR("text", text));
     tl_json_add(u->problems, row);

@@ -32,7 +32,7 @@ static void add(struct ledger_search *s, const char *kind, const char *id, const
     va_list args;
 
     va_start(args, format);
-    (void)vsnprintf(title, sizeof title, format, args);
+    tl_shorten_list(title, sizeof title, format, args);
     va_end(args);
     tl_json_add(s->rows, TL_OBJECT(TL_STR("kind", kind), TL_STR("id", id), TL_STR("title", title)));
 }

@@ -77,8 +77,7 @@ static enum tl_status check_word(const struct operation_check *c, const struct t
         return TL_OK;
     for (size_t i = 0; i < tl_param_words(param); i++)
         if (tl_param_word(param, i) != NULL)
-            TL_FORMAT_INTO(what + strlen(what), sizeof what - strlen(what), " %s",
-                           tl_param_word(param, i));
+            tl_shorten_more(what, sizeof what, " %s", tl_param_word(param, i));
     return must_be(c, param, what);
 }
 
@@ -107,7 +106,7 @@ static void check_known(struct operation_check *c, const char *key)
     if (c->status != TL_OK || tl_param_named(c->param, key) != NULL)
         return;
     for (const struct tl_param *p = c->param; p->name != NULL; p++)
-        TL_FORMAT_INTO(known + strlen(known), sizeof known - strlen(known), " %s", p->name);
+        tl_shorten_more(known, sizeof known, " %s", p->name);
     c->status = tl_why_field(c->why, TL_ERR_USAGE, c->top, "\"%s\" is not known here; %s%s",
                              TL_BRIEF(40, key),
                              known[0] != '\0' ? "use:" : "there are no parameters", known);

@@ -169,8 +169,8 @@ static enum tl_status take_headings(struct file_reader *r, const struct tl_csv_r
         if (c < COLUMNS)
             r->at[c] = (int)i;
         else if (heading.len > 0 && heading.len + len + 8u < sizeof unused)
-            TL_FORMAT_INTO(unused + len, sizeof unused - len, "%s%.*s", len > 0 ? ", " : "",
-                           (int)heading.len, (const char *)heading.ptr);
+            tl_shorten_more(unused, sizeof unused, "%s%.*s", len > 0 ? ", " : "", (int)heading.len,
+                            (const char *)heading.ptr);
     }
     if (check_columns(r) != TL_OK)
         return TL_ERR_ENCODING;
@@ -228,7 +228,8 @@ static void drop_path(struct tl_why *why, const char *path)
     const char *at = strstr(before.text, path);
 
     if (at != NULL)
-        TL_FORMAT(why->text, "%.*sfile%s", (int)(at - before.text), before.text, at + strlen(path));
+        TL_SHORTEN(why->text, "%.*sfile%s", (int)(at - before.text), before.text,
+                   at + strlen(path));
 }
 
 enum tl_status tl_scrub_file_read(struct tl_workspace *ws, const struct tl_scrub_request *request,

@@ -104,7 +104,7 @@ static void say(struct tl_scrub_finding *f, const char *before, const char *text
     const size_t len = strlen(f->says);
 
     if (text[0] != '\0' && len + strlen(before) + strlen(text) < sizeof f->says)
-        TL_FORMAT_INTO(f->says + len, sizeof f->says - len, "%s%s", before, text);
+        tl_shorten_more(f->says, sizeof f->says, "%s%s", before, text);
 }
 
 static void say_day(struct tl_scrub_finding *f, const char *before, const struct tl_json *row,

@@ -11,7 +11,7 @@ void tl_task_add(struct tl_tasks *t, const struct tl_task *task, const char *for
     va_list values;
 
     va_start(values, format);
-    (void)vsnprintf(text, sizeof text, format, values);
+    tl_shorten_list(text, sizeof text, format, values);
     va_end(values);
     tl_json_set_str(row, "text", text);
     tl_json_set_given(row, "detail", task->detail);

@@ -70,7 +70,7 @@ static void add_rule(const struct channel_query *a, struct tl_json *reasons,
     else if (tl_law_find(rule->rule, &law))
         add_cause(a, &line, law);
     else
-        TL_FORMAT(line.text, "%.*s", (int)rule->says.len, (const char *)rule->says.ptr);
+        TL_SHORTEN(line.text, "%.*s", (int)rule->says.len, (const char *)rule->says.ptr);
     if (a->law != NULL && rule->why == TL_BROKEN)
         tl_case_law_words(found, a->law, rule->rule, TL_BROKEN, entry, body);
     if (found[0] != '\0' && strchr(found, '=') == NULL) { /* else it is a hint for a command */

@@ -309,8 +309,8 @@ static void set_billed(struct tl_json *row, const struct tl_work_person *p)
     char text[sizeof p->email + sizeof p->street + sizeof p->city + 8u] = "";
 
     if (p->billed_postal)
-        TL_FORMAT(text, "%s%s%s, %s", p->billed_email ? p->email : "", p->billed_email ? "; " : "",
-                  p->street, p->city);
+        TL_SHORTEN(text, "%s%s%s, %s", p->billed_email ? p->email : "", p->billed_email ? "; " : "",
+                   p->street, p->city);
     tl_json_set_filled(row, "billed_to", p->billed_email && !p->billed_postal ? p->email : text);
     tl_wipe(text, sizeof text);
 }

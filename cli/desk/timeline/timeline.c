@@ -288,10 +288,10 @@ static void set_citation(struct tl_json *event, const char *citation)
     struct tl_line line = {.currency = 0};
 
     if (source != NULL && strncmp(citation, caveat, strlen(caveat)) == 0)
-        TL_FORMAT(line.text, "%s (nobody has reviewed the state's limits for %.*s)", source + 2,
-                  (int)(source - citation - (ptrdiff_t)strlen(caveat)), citation + strlen(caveat));
+        TL_SHORTEN(line.text, "%s (nobody has reviewed the state's limits for %.*s)", source + 2,
+                   (int)(source - citation - (ptrdiff_t)strlen(caveat)), citation + strlen(caveat));
     else if (strncmp(citation, own, strlen(own)) == 0)
-        TL_FORMAT(line.text, "Collection policy: %s", citation + strlen(own));
+        TL_SHORTEN(line.text, "Collection policy: %s", citation + strlen(own));
     else
         tl_line_add(&line, citation);
     tl_line_set(&line, event, "citation");

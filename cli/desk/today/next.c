@@ -162,7 +162,7 @@ static enum verdict denied(struct search *s)
         return OUTSIDE_HOURS;
     }
     if (s->out->reason[0] == '\0' && step->reason != NULL)
-        TL_COPY(s->out->reason, step->reason);
+        TL_SHORTEN(s->out->reason, "%s", step->reason);
     return BLOCKED;
 }
 

@@ -48,7 +48,7 @@ static struct cause *cause_of(struct today_counter *c, const struct tl_reason *c
         cause->code = last ? (struct tl_reason){.is = TL_DELAY_OTHER} : *code;
         cause->cases = tl_json_object();
         cause->sums = tl_json_array();
-        TL_COPY(cause->text, last ? "other causes" : text);
+        TL_SHORTEN(cause->text, "%s", last ? "other causes" : text);
     }
     return cause;
 }

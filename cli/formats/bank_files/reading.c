@@ -14,7 +14,7 @@ void tl_bank_refuse(struct tl_bank_reading *r, const char *format, ...)
     if (r->status != TL_OK)
         return;
     va_start(args, format);
-    (void)vsnprintf(text, sizeof text, format, args);
+    tl_shorten_list(text, sizeof text, format, args);
     va_end(args);
     r->status = r->at > 0 ? tl_why_set(r->why, TL_ERR_ENCODING, "line %zu: %s", r->at, text)
                           : tl_why_set(r->why, TL_ERR_ENCODING, "%s", text);
@@ -59,7 +59,7 @@ void tl_bank_hold(struct tl_bank_reading *r, const char *format, ...)
     if (strstr(held, more) != NULL)
         return;
     va_start(args, format);
-    (void)vsnprintf(text, sizeof text, format, args);
+    tl_shorten_list(text, sizeof text, format, args);
     va_end(args);
     if (strlen(text) + 32u + sizeof more > room)
         TL_FORMAT_INTO(held + len, room, "%s", more);

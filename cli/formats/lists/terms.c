@@ -1,8 +1,7 @@
 /* An invoice's payment terms, such as "Net 30", give it the due date that its row lacks. */
 #include "reader.h"
 
-#include <stdlib.h>
-#include <string.h>
+#include "tl/basics.h"
 
 #define DIGITS   "0123456789"
 #define DAYS_MAX 366

@@ -99,10 +99,10 @@ static void verify(struct check *c, size_t row, const struct mark *mark)
         return;
     number = entry->currency != NULL ? entry->currency->number : 0;
     totals->tie = TL_TIE_DIFFERS;
-    TL_FORMAT(totals->text, "the %s on line %u is %s, but its rows add up to %s",
-              tl_open_skip_word(entry->reason), c->r->cells.rows[row].line,
-              TL_MONEY(entry->written_minor, number, TL_MONEY_FULL),
-              TL_MONEY(sum.net, number, TL_MONEY_FULL));
+    TL_SHORTEN(totals->text, "the %s on line %u is %s, but its rows add up to %s",
+               tl_open_skip_word(entry->reason), c->r->cells.rows[row].line,
+               TL_MONEY(entry->written_minor, number, TL_MONEY_FULL),
+               TL_MONEY(sum.net, number, TL_MONEY_FULL));
 }
 
 static void total_take(struct check *c, size_t row)
@@ -200,7 +200,7 @@ static void conclude(struct check *c)
 
     if (totals->tie != TL_TIE_DIFFERS && cut != NULL) {
         totals->tie = TL_TIE_CUT_OFF;
-        TL_FORMAT(totals->text, "the file may be cut off: %s", cut);
+        TL_SHORTEN(totals->text, "the file may be cut off: %s", cut);
     } else if (totals->tie != TL_TIE_DIFFERS && totals->checked > 0) {
         totals->tie = TL_TIE_AGREES;
     }

@@ -71,7 +71,7 @@ void tl_day_form_add(struct tl_day_form *form, const char *stated, struct tl_byt
         return; /* no day at all: the row is refused by itself */
     if (form->line == 0) {
         form->line = line;
-        TL_FORMAT(form->first, "%.*s", (int)text.len, (const char *)text.ptr);
+        TL_SHORTEN(form->first, "%.*s", (int)text.len, (const char *)text.ptr);
     }
     form->against |= bits;
 }

@@ -17,8 +17,8 @@ enum tl_status tl_map_refuse(struct work *w, const struct tl_map_value *value,
     w->result->column = column;
     for (uint32_t i = 0; value != NULL && i < value->parts && column[0] == '\0'; i++)
         if (value->part[i].name.ptr != NULL)
-            TL_FORMAT_INTO(column, sizeof w->result->column_name, "%.*s",
-                           (int)value->part[i].name.len, (const char *)value->part[i].name.ptr);
+            tl_shorten(column, sizeof w->result->column_name, "%.*s", (int)value->part[i].name.len,
+                       (const char *)value->part[i].name.ptr);
     return tl_why_set(&w->result->why, status, "%s: \"%.*s\"", reason,
                       (int)(text.len < 64 ? text.len : 64),
                       text.len > 0 ? (const char *)text.ptr : "");

@@ -64,7 +64,7 @@ void tl_notation_add(struct tl_notation *notation, enum tl_clue clue, struct tl_
     if (clue == TL_CLUE_UNREADABLE || clue == TL_CLUE_NEUTRAL || seen->count++ > 0)
         return;
     seen->line = line;
-    TL_FORMAT(seen->text, "%.*s", (int)text.len, (const char *)text.ptr);
+    TL_SHORTEN(seen->text, "%.*s", (int)text.len, (const char *)text.ptr);
 }
 
 enum tl_clue tl_notation_verdict(const struct tl_notation *notation)

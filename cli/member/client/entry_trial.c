@@ -39,8 +39,8 @@ static enum tl_status find_denial(struct tl_list decisions, char denial[TL_FAULT
             return tl_undecodable("TRIAL", why);
         reason = voiding_reason(&decision);
         if (reason.len > 0)
-            TL_FORMAT_INTO(denial, TL_FAULT_WHY_BYTES, "%.*s", (int)reason.len,
-                           (const char *)reason.ptr);
+            tl_shorten(denial, TL_FAULT_WHY_BYTES, "%.*s", (int)reason.len,
+                       (const char *)reason.ptr);
     }
     return TL_OK;
 }

@@ -62,7 +62,7 @@ static void say(struct tl_json *all, const char *format, ...)
     va_list args;
 
     va_start(args, format);
-    (void)vsnprintf(text, sizeof text, format, args);
+    tl_shorten_list(text, sizeof text, format, args);
     va_end(args);
     tl_json_add(all, tl_json_str(text));
 }

@@ -111,10 +111,10 @@ static void value_words(char text[VALUE_TEXT], const struct tl_field *field, str
         field->kind == TL_FIELD_ENUM ? tl_name_of(field->aux, (uint64_t)value.number) : NULL;
 
     if (word != NULL)
-        TL_FORMAT_INTO(text, VALUE_TEXT, "%s", word);
+        tl_shorten(text, VALUE_TEXT, "%s", word);
     else if (field->kind == TL_FIELD_STR)
-        TL_FORMAT_INTO(text, VALUE_TEXT, "\"%.*s\"", (int)value.bytes.len,
-                       value.bytes.len > 0 ? (const char *)value.bytes.ptr : "");
+        tl_shorten(text, VALUE_TEXT, "\"%.*s\"", (int)value.bytes.len,
+                   value.bytes.len > 0 ? (const char *)value.bytes.ptr : "");
     else if (field->kind == TL_FIELD_I32 && len > 3 && strcmp(field->name + len - 3, "_on") == 0)
         date_words(text, (int32_t)value.number);
     else

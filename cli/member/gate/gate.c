@@ -77,8 +77,8 @@ static void hold_by(struct tl_gate_verdict *verdict, enum tl_cause cause, const 
 {
     if (verdict->causes == 0 || cause < verdict->first) {
         verdict->first = cause;
-        TL_FORMAT(verdict->text, "%.*s", (int)sizeof verdict->text - 1,
-                  text[0] != '\0' ? text : tl_causes[cause].sentence);
+        TL_SHORTEN(verdict->text, "%.*s", (int)sizeof verdict->text - 1,
+                   text[0] != '\0' ? text : tl_causes[cause].sentence);
     }
     verdict->causes |= UINT64_C(1) << cause;
 }

@@ -103,9 +103,9 @@ static const char *line_of(char out[LINE_TEXT], const struct tl_json *row, struc
         TL_FORMAT(sum, " (%s, %s)", which,
                   TL_MONEY(tl_json_get_int(row, "owed_minor"), tl_json_get_int(row, "currency"),
                            TL_MONEY_FULL));
-    TL_FORMAT_INTO(out, LINE_TEXT, "On hold %s: %s%s. Cause: %s. Remedy: %s", age,
-                   tl_json_get_str(row, "holds"), sum, tl_json_get_str(row, "text"),
-                   tl_json_get_str(row, "remedy"));
+    tl_shorten(out, LINE_TEXT, "On hold %s: %s%s. Cause: %s. Remedy: %s", age,
+               tl_json_get_str(row, "holds"), sum, tl_json_get_str(row, "text"),
+               tl_json_get_str(row, "remedy"));
     return out;
 }
 

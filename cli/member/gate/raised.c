@@ -37,7 +37,7 @@ struct tl_gate_hold *tl_gate_raise(struct tl_gate *gate, enum tl_cause cause, co
                                  .remedy = tl_causes[cause].remedy,
                                  .overridden = tl_gate_is_overridden(gate, cause, NULL)};
     TL_COPY(end->subject, subject);
-    TL_COPY(end->text, text != NULL ? text : tl_causes[cause].sentence);
+    TL_SHORTEN(end->text, "%s", text != NULL ? text : tl_causes[cause].sentence);
     gate->count++;
     return end;
 }

@@ -367,7 +367,7 @@ struct tl_batch_change *tl_batch_changed(struct tl_batch *batch, uint32_t line, 
 
     change = TL_APPENDED(batch->change, batch->changes, batch->change_cap);
     *change = (struct tl_batch_change){.line = line, .type = type, .known = (uint8_t)known};
-    TL_COPY(change->what, what);
+    TL_SHORTEN(change->what, "%s", what);
     return change;
 }
 

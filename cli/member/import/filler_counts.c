@@ -72,7 +72,7 @@ void tl_filler_counts_add(struct tl_filler_counts *counts, struct tl_bytes field
 {
     for (size_t i = 0; i < TL_FILLER_KINDS && value.len > 0; i++)
         if (ends_in(field, kinds[i].endings) && kinds[i].holds(value) && counts->count[i]++ == 0)
-            TL_COPY(counts->first[i], where);
+            TL_SHORTEN(counts->first[i], "%s", where);
 }
 
 void tl_filler_counts_warn(const struct tl_filler_counts *counts,

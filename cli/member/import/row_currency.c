@@ -71,7 +71,7 @@ static enum tl_status refuse(struct tl_map_result *result, size_t number, const 
     char advice[200] = "if only a spreadsheet has added the sign, save the amounts without it";
 
     if (column != NULL)
-        TL_FORMAT(advice, "see column \"%s\"; " TL_IGNORE_ADVICE, column);
+        TL_SHORTEN(advice, "see column \"%s\"; " TL_IGNORE_ADVICE, column);
     return tl_why_set(&result->why, TL_ERR_REFUSED, "the row is in %s, but its debt is in %s; %s",
                       result->currency->code, debt != NULL ? debt->code : "another currency",
                       advice);

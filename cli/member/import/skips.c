@@ -59,15 +59,16 @@ static void reason_write(struct tl_skip *skip, const struct tl_map *map,
     const struct tl_map_when *when = result->unmet;
 
     if (when == NULL)
-        TL_FORMAT(skip->reason, "the mapping skips the event \"%.*s\"", (int)result->event.len,
-                  (const char *)result->event.ptr);
+        TL_SHORTEN(skip->reason, "the mapping skips the event \"%.*s\"", (int)result->event.len,
+                   (const char *)result->event.ptr);
     else if (when->test == TL_MAP_ABOVE && when->above == 0)
-        TL_COPY(skip->reason, skip->credit ? "the amount is below zero, a credit or payment"
-                              : skip->sum_minor < 0 ? "the amount is below zero"
-                                                    : "the amount is zero or empty");
+        TL_SHORTEN(skip->reason, "%s",
+                   skip->credit          ? "the amount is below zero, a credit or payment"
+                   : skip->sum_minor < 0 ? "the amount is below zero"
+                                         : "the amount is zero or empty");
     else
-        TL_FORMAT(skip->reason, "the condition at %s:%u does not hold", map->doc.name,
-                  when->words->line);
+        TL_SHORTEN(skip->reason, "the condition at %s:%u does not hold", map->doc.name,
+                   when->words->line);
 }
 
 void tl_skips_add(struct tl_skips *skips, const struct tl_map *map, const struct tl_csv_row *row,
@@ -81,7 +82,7 @@ void tl_skips_add(struct tl_skips *skips, const struct tl_map *map, const struct
         amount_read(&one, map, entry_amount(entry), row);
     one.credit = one.sum_minor < 0 && entry != NULL && entry->type->code == TL_ENTRY_AGREEMENT;
     if (reason != NULL)
-        TL_COPY(one.reason, reason);
+        TL_SHORTEN(one.reason, "%s", reason);
     else
         reason_write(&one, map, result);
     while (all < skips->skip + skips->count &&

@@ -101,8 +101,8 @@ static enum tl_status refuse(const struct tl_open_list *list, struct tl_why *why
         size_t len = strlen(kinds);
 
         if (skipped->sum_minor != 0)
-            TL_FORMAT_INTO(kinds + len, sizeof kinds - len, "%s%s: %zu", len > 0 ? ", " : "",
-                           tl_open_skip_word(skipped->reason), skipped->rows);
+            tl_shorten_more(kinds, sizeof kinds, "%s%s: %zu", len > 0 ? ", " : "",
+                            tl_open_skip_word(skipped->reason), skipped->rows);
     }
     return tl_why_field(why, TL_ERR_USAGE, "open_items",
                         "one debt for each row would not add up to what is open (%s)",
@@ -149,8 +149,8 @@ static void balances_name(struct tl_suggest *s, const struct tl_open_question *q
         const size_t len = strlen(s->balances);
 
         if (len + strlen(question->choice[i].value) + sizeof ", \"\"" <= sizeof s->balances)
-            TL_FORMAT_INTO(s->balances + len, sizeof s->balances - len, "%s\"%s\"",
-                           len > 0 ? ", " : "", question->choice[i].value);
+            tl_shorten_more(s->balances, sizeof s->balances, "%s\"%s\"", len > 0 ? ", " : "",
+                            question->choice[i].value);
     }
 }
 
@@ -177,7 +177,7 @@ static enum tl_status amounts_check(struct tl_suggest *suggest, const char *path
     } else {
         suggest->amount_in_doubt = list.question.key[0] != '\0';
         if (strcmp(list.question.key, "repeated_rows") == 0)
-            TL_COPY(suggest->repeats, list.question.text);
+            TL_SHORTEN(suggest->repeats, "%s", list.question.text);
         balances_name(suggest, &list.question);
         tl_warn(listener, suggest->amount_in_doubt ? "open_items" : NULL,
                 "check the mapping's amounts against the file: %s", cause.text);

@@ -52,10 +52,8 @@ static enum tl_status set_field(struct tl_entry_text *text, const char *name, co
     why->field = "fields";
     for (size_t i = 0; tl_record_field(record, tl_bytes_str(name)) == NULL && i < record->count;
          i++) {
-        size_t len = strlen(why->text);
-
-        TL_FORMAT_INTO(why->text + len, sizeof why->text - len, "%s%s",
-                       i == 0 ? "; its fields: " : ", ", record->fields[i].name);
+        tl_shorten_more(why->text, sizeof why->text, "%s%s", i == 0 ? "; its fields: " : ", ",
+                        record->fields[i].name);
     }
     return status;
 }

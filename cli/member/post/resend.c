@@ -55,8 +55,8 @@ static int64_t paid_minor(const struct fact *fact)
 static void refer(struct resend *r, const struct fact *fact, const char *reason)
 {
     if (r->reason[0] == '\0')
-        TL_FORMAT(r->reason, "the stored %s of %s is not recorded: %.300s", fact->type->name,
-                  TL_DATE(fact->head.value_date), reason);
+        TL_SHORTEN(r->reason, "the stored %s of %s is not recorded: %s", fact->type->name,
+                   TL_DATE(fact->head.value_date), reason);
 }
 
 /* ---- what the ledger has ---- */

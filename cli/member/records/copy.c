@@ -58,10 +58,9 @@ static bool is_merged(const char *table)
 static bool take_table(void *host, const struct tl_db_row *row)
 {
     const struct record_copier *c = host;
-    char query[NAME_MAX_BYTES + 32u];
     TL_TEXT(table, "%.*s", (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr);
 
-    TL_FORMAT(query, "SELECT * FROM \"%s\"", table);
+    TL_TEXT(query, "SELECT * FROM \"%s\"", table);
     if (strcmp(table, TL_ITEMS_TABLE) != 0 && tl_db_has(c->to, table) &&
         (!c->merging || is_merged(table)))
         tl_records_copy_rows(c->to, table, c->from, query);

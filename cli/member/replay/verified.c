@@ -273,7 +273,7 @@ enum tl_status tl_verified_open(struct tl_verified **out, const struct tl_verifi
         tl_status_fault(status) != TL_FAULT_ENV) {
         *report =
             (struct tl_audit_report){.status = status, .leaf = UINT64_MAX, .what = report->text};
-        TL_FORMAT(report->text, "%.*s", (int)sizeof report->text - 1, why->text);
+        TL_SHORTEN(report->text, "%.*s", (int)sizeof report->text - 1, why->text);
     }
     if (status == TL_OK)
         status = take_genesis(v, plan->genesis, source.genesis, why);

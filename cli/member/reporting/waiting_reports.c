@@ -77,11 +77,9 @@ const char *tl_waiting_fact(const struct tl_waiting *report)
 
 static void add_day(char out[TL_WAITING_TEXT], const char *before, int32_t day)
 {
-    const size_t len = strlen(out);
-
     if (day == TL_DATE_NONE)
         return;
-    TL_FORMAT_INTO(out + len, TL_WAITING_TEXT - len, "%s%s", before, TL_DATE(day));
+    tl_shorten_more(out, TL_WAITING_TEXT, "%s%s", before, TL_DATE(day));
 }
 
 const char *tl_waiting_text(char out[TL_WAITING_TEXT], const struct tl_waiting *report)
@@ -98,7 +96,7 @@ const char *tl_waiting_text(char out[TL_WAITING_TEXT], const struct tl_waiting *
         TL_FORMAT_INTO(out, TL_WAITING_TEXT, "Chapter %u bankruptcy",
                        report->value == 0 ? 7u : report->value);
     else if (report->kind >= TL_REPORT_OPT_OUT && channel != NULL)
-        TL_FORMAT_INTO(out, TL_WAITING_TEXT, "%s (%s)", names[report->kind], channel);
+        tl_shorten(out, TL_WAITING_TEXT, "%s (%s)", names[report->kind], channel);
     else
         TL_FORMAT_INTO(out, TL_WAITING_TEXT, "%s", names[report->kind]);
     if (report->kind == TL_REPORT_BANKRUPTCY)

@@ -116,10 +116,10 @@ void tl_case_law_words(char out[TL_FINDING_WORDS], const struct tl_case_law *law
     if (!tl_law_find(rule, &number))
         return;
     if (why != TL_BROKEN) {
-        TL_FORMAT_INTO(out, TL_FINDING_WORDS, "%s row of %s for %.*s",
-                       why == TL_BROKEN_MISSING ? "there is no" : "nobody reviewed the",
-                       tl_law_rule((enum tl_law)number)->id, (int)law->c.jurisdiction.len,
-                       (const char *)law->c.jurisdiction.ptr);
+        tl_shorten(out, TL_FINDING_WORDS, "%s row of %s for %.*s",
+                   why == TL_BROKEN_MISSING ? "there is no" : "nobody reviewed the",
+                   tl_law_rule((enum tl_law)number)->id, (int)law->c.jurisdiction.len,
+                   (const char *)law->c.jurisdiction.ptr);
         return;
     }
     if (act.kind != TL_ACT_CONTACT)

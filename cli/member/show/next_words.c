@@ -14,10 +14,10 @@ static void aside_detail(struct tl_next_words *out, const struct tl_policy *poli
                          const struct tl_case *c)
 {
     if (c->aside == TL_ASIDE_POLICY && c->aside_rule != 0 && c->aside_rule <= policy->rule_count)
-        TL_FORMAT(out->detail,
-                  "its policy's rules kept falling due, last '%s'; correct the policy, then "
-                  "run 'tally policy move'",
-                  policy->rule[c->aside_rule - 1u].id);
+        TL_SHORTEN(out->detail,
+                   "its policy's rules kept falling due, last '%s'; correct the policy, then "
+                   "run 'tally policy move'",
+                   policy->rule[c->aside_rule - 1u].id);
     else
         TL_FORMAT(
             out->detail,

@@ -198,15 +198,12 @@ struct tl_json *tl_shared_numbers(struct tl_casebook *book, const struct tl_shar
     for (; named < all->count && named < NAMED_MAX; named++) {
         struct tl_json *number = tl_shared_number(book, &all->share[named]);
         const char *joint = named + 1u < all->count ? ", " : " and ";
-        const size_t len = strlen(text);
 
-        TL_FORMAT_INTO(text + len, sizeof text - len, "%s%.100s", named > 0 ? joint : "",
-                       tl_json_chars(number));
+        tl_shorten_more(text, sizeof text, "%s%s", named > 0 ? joint : "", tl_json_chars(number));
         tl_json_free(number);
     }
     if (named < all->count)
-        TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text), " and %zu more",
-                       all->count - named);
+        tl_shorten_more(text, sizeof text, " and %zu more", all->count - named);
     return tl_json_text(tl_bytes_str(text));
 }
 

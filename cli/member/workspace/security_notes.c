@@ -14,7 +14,7 @@ void tl_security_note(struct tl_workspace *ws, const char *act, const char *subj
     va_list values;
 
     va_start(values, subject);
-    (void)vsnprintf(text, sizeof text, subject, values);
+    tl_shorten_list(text, sizeof text, subject, values);
     va_end(values);
     if (ws->guest != 0 && ws->guest != TL_PARTY_LAST)
         tl_text_set(&whole, "%s, of %s", text, tl_workspace_self(ws));

@@ -24,7 +24,7 @@ enum tl_status tl_records_lost(struct tl_why *why, const char *format, ...)
     va_list values;
 
     va_start(values, format);
-    (void)vsnprintf(what, sizeof what, format, values);
+    tl_shorten_list(what, sizeof what, format, values);
     va_end(values);
     return tl_why_field(why, TL_ERR_CORRUPT, TL_LOST_RECORDS, "the member's records %s%s",
                         TL_BRIEF(240, what), remedy);

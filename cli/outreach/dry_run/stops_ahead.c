@@ -35,7 +35,7 @@ static void add(struct tl_json *rows, struct stop stop, const char *format, ...)
     va_list args;
 
     va_start(args, format);
-    (void)vsnprintf(text, sizeof text, format, args);
+    tl_shorten_list(text, sizeof text, format, args);
     va_end(args);
     tl_json_set_str(row, "text", text);
     TL_FORMAT(text, "%s %" PRId64, stop.kind, stop.which);

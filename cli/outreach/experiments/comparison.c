@@ -97,11 +97,11 @@ void tl_gain_sentence(char *out, size_t cap, const struct tl_gain *gain)
     char text[3][16];
 
     (void)points(text[0], llabs(gain->gain_bp));
-    TL_FORMAT_INTO(out, cap, "%s: %s point%s %s was paid (95%% interval %s to %s)",
-                   verdicts[tl_gain_verdict(gain)], text[0],
-                   text[0][0] == '1' && text[0][1] == '\0' ? "" : "s",
-                   gain->gain_bp < 0 ? "less" : "more", points(text[1], gain->low_bp),
-                   points(text[2], gain->high_bp));
+    tl_shorten(out, cap, "%s: %s point%s %s was paid (95%% interval %s to %s)",
+               verdicts[tl_gain_verdict(gain)], text[0],
+               text[0][0] == '1' && text[0][1] == '\0' ? "" : "s",
+               gain->gain_bp < 0 ? "less" : "more", points(text[1], gain->low_bp),
+               points(text[2], gain->high_bp));
 }
 
 /* A figure from 0 to 1 has a standard deviation of at most one half. */

@@ -189,9 +189,8 @@ static void decide(struct tl_records *records, struct tl_casebook *book,
     row->high_bp = gain.high_bp;
     tl_gain_sentence(row->outcome, sizeof row->outcome, &gain);
     if (tl_experiment_is_of_schedule(row))
-        TL_FORMAT_INTO(row->outcome + strlen(row->outcome),
-                       sizeof row->outcome - strlen(row->outcome),
-                       ", counting only debts that had yet to reach the changed step");
+        tl_shorten_more(row->outcome, sizeof row->outcome,
+                        ", counting only debts that had yet to reach the changed step");
     row->state = TL_EXPERIMENT_DECIDED;
 }
 

@@ -127,11 +127,11 @@ static void harm_write(char *out, size_t cap, const struct tl_experiment_row *ro
     const struct tl_arm_figures *trial = &row->arm[TL_ARM_TRIAL];
     const struct tl_arm_figures *usual = &row->arm[TL_ARM_USUAL];
 
-    TL_FORMAT_INTO(out, cap,
-                   "In the trial, %" PRId64 " of %" PRId64 " customers complained and %" PRId64
-                   " opted out;%sas usual, %" PRId64 " of %" PRId64 " and %" PRId64 ".",
-                   trial->complaints, trial->customers, trial->opt_outs, between, usual->complaints,
-                   usual->customers, usual->opt_outs);
+    tl_shorten(out, cap,
+               "In the trial, %" PRId64 " of %" PRId64 " customers complained and %" PRId64
+               " opted out;%sas usual, %" PRId64 " of %" PRId64 " and %" PRId64 ".",
+               trial->complaints, trial->customers, trial->opt_outs, between, usual->complaints,
+               usual->customers, usual->opt_outs);
 }
 
 static void prose_add(struct tl_draft *prose, const struct tl_experiment_row *row,

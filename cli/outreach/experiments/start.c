@@ -213,7 +213,7 @@ static enum tl_status plan_find(struct tl_workspace *ws, struct tl_experiment_ro
 
 static void keep_reason(void *reason, const struct tl_message *message)
 {
-    TL_FORMAT_INTO(reason, TL_WHY_MAX, "%s", message->text);
+    tl_shorten(reason, TL_WHY_MAX, "%s", message->text);
 }
 
 /* The contract defers a plan in a block that its author leads, and while a day's timers run.  That

@@ -36,24 +36,23 @@ const char *tl_experiment_what(char out[TL_EXPERIMENT_WHAT_TEXT],
     const bool has_subject = row->asked[0] != '\0';
 
     if (row->varies == TL_VARIES_HOUR)
-        TL_FORMAT_INTO(out, cap, "Reminders from %s instead of %s", row->trial, row->usual);
+        tl_shorten(out, cap, "Reminders from %s instead of %s", row->trial, row->usual);
     else if (row->varies == TL_VARIES_CHANNEL && strcmp(row->asked, TL_RESPONSE_WORD) == 0)
         TL_FORMAT_INTO(out, cap, "Reminders that follow each customer’s response");
     else if (row->varies == TL_VARIES_CHANNEL)
-        TL_FORMAT_INTO(out, cap, "Reminders by %s first instead of %.*s", row->asked,
-                       (int)strcspn(row->usual, ","), row->usual);
+        tl_shorten(out, cap, "Reminders by %s first instead of %.*s", row->asked,
+                   (int)strcspn(row->usual, ","), row->usual);
     else if (row->varies == TL_VARIES_WORDING)
-        TL_FORMAT_INTO(out, cap, "Other wording of %s%s%s%s%s", template_title(row->subject),
-                       strncmp(row->subject, "es/", 3) == 0 ? " in Spanish" : "",
-                       has_subject ? ", with the subject “" : "", row->asked,
-                       has_subject ? "”" : "");
+        tl_shorten(out, cap, "Other wording of %s%s%s%s%s", template_title(row->subject),
+                   strncmp(row->subject, "es/", 3) == 0 ? " in Spanish" : "",
+                   has_subject ? ", with the subject “" : "", row->asked, has_subject ? "”" : "");
     else if (row->varies == TL_VARIES_TIMING)
-        TL_FORMAT_INTO(out, cap, "Days of reminders: %s instead of %s", or_none(row->trial),
-                       or_none(row->usual));
+        tl_shorten(out, cap, "Days of reminders: %s instead of %s", or_none(row->trial),
+                   or_none(row->usual));
     else if (row->trial[0] == '\0')
-        TL_FORMAT_INTO(out, cap, "No call on day %s", row->usual);
+        tl_shorten(out, cap, "No call on day %s", row->usual);
     else
-        TL_FORMAT_INTO(out, cap, "A call on day %s instead of none", row->trial);
+        tl_shorten(out, cap, "A call on day %s instead of none", row->trial);
     return out;
 }
 

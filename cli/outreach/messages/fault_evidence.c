@@ -40,7 +40,7 @@ static void excuse(struct tl_given *given, const struct tl_journal_row *m, const
 {
     char detail[TL_MESSAGE_DETAIL];
 
-    TL_FORMAT(detail, TL_OUR_FAULT "%.175s", cause);
+    TL_SHORTEN(detail, TL_OUR_FAULT "%s", cause);
     tl_db_put(given->db, "UPDATE message SET detail = ? WHERE id = ?", TL_VALUES(detail, m->id));
     if (tl_journal_is(m, TL_UNDELIVERED))
         tl_given_excuse(given, m->reference);

@@ -19,7 +19,7 @@ static void hold(struct tl_pass *p, enum tl_cause cause, const char *format, ...
     va_list args;
 
     va_start(args, format);
-    (void)vsnprintf(text, sizeof text, format, args);
+    tl_shorten_list(text, sizeof text, format, args);
     va_end(args);
     (void)tl_gate_raise(&p->gate, cause, TL_SUBJECT_FOUND, text);
 }

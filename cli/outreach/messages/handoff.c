@@ -36,7 +36,7 @@ static void close_channel(struct handing *h, const char *cause)
 {
     char *closed = h->p->closed[h->message.way];
 
-    TL_FORMAT_INTO(closed, TL_REASON_TEXT, "%.300s", cause);
+    tl_shorten(closed, TL_REASON_TEXT, "%s", cause);
 }
 
 static void describe(struct handing *h)
@@ -274,7 +274,7 @@ static void keep_words(struct handing *h)
         tl_words_sent(h->to[0] != '\0' ? h->to : h->person->name, &h->written, h->outbound.secret);
     TL_COPY(h->message.tracking, h->written.batch != NULL ? h->written.batch : "");
     if (h->written.note != NULL)
-        TL_FORMAT(h->message.detail, TL_ALTERED "%.180s", h->written.note);
+        TL_SHORTEN(h->message.detail, TL_ALTERED "%s", h->written.note);
     if (carrier->courier != NULL && h->p->request->mode == TL_SEND_LIVE &&
         h->message.way == TL_WAY_EMAIL && h->p->own == NULL)
         h->parcel = carrier->courier->pack(carrier->host, &h->outbound);
@@ -506,8 +506,8 @@ void tl_handing_settle(struct handing *h)
     const struct tl_cell id = tl_cell_text(m->id);
 
     if (result->kind == TL_HANDOFF_LATER)
-        TL_FORMAT(m->detail, "%s: %.150s", gives_up(h, result) ? TL_GIVEN_UP : TL_PUT_OFF,
-                  result->detail);
+        TL_SHORTEN(m->detail, "%s: %s", gives_up(h, result) ? TL_GIVEN_UP : TL_PUT_OFF,
+                   result->detail);
     else if (result->kind != TL_HANDOFF_TAKEN || result->detail[0] != '\0')
         TL_COPY(m->detail, result->detail);
     TL_COPY(m->tracking, result->tracking);

@@ -60,8 +60,8 @@ static struct tl_known_result result_of(struct tl_records *records, const struct
 static void flag(struct tl_journal_rows *rows, int64_t line, const char *verdict, const char *cause)
 {
     if (line >= 1 && (size_t)line <= rows->count)
-        TL_FORMAT_INTO(rows->item[line - 1].detail, TL_MESSAGE_DETAIL, TL_FLAGGED "%.30s: %.150s",
-                       verdict, cause);
+        tl_shorten(rows->item[line - 1].detail, TL_MESSAGE_DETAIL, TL_FLAGGED "%.30s: %s", verdict,
+                   cause);
 }
 
 static void flag_all(struct tl_journal_rows *rows, const struct tl_json *rejects,

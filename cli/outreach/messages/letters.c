@@ -464,7 +464,7 @@ enum tl_status tl_letters_withdraw(struct tl_workspace *ws, const char *batch,
 
         if (!is_outdated(&letter))
             continue;
-        TL_FORMAT(letter.detail, TL_PULLED "%.150s", rows.item[i].detail + strlen(TL_OUTDATED));
+        TL_SHORTEN(letter.detail, TL_PULLED "%s", rows.item[i].detail + strlen(TL_OUTDATED));
         tl_journal_move(&given, &letter, TL_UNSENT);
     }
     tl_letter_files_drop(records);

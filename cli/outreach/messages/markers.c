@@ -24,11 +24,11 @@ struct tl_json *tl_detail_words(const char *detail)
 
     for (size_t i = 0; i < TL_COUNT(words);) {
         if (tl_begins_with(detail, words[i++][0])) {
-            TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text), "%s", words[i - 1u][1]);
+            tl_shorten_more(text, sizeof text, "%s", words[i - 1u][1]);
             detail += strlen(words[i - 1u][0]);
             i = 0;
         }
     }
-    TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text), "%s", detail);
+    tl_shorten_more(text, sizeof text, "%s", detail);
     return tl_json_str(text);
 }

@@ -50,8 +50,8 @@ static void add_reason(struct tried *t, const char *channel, const char *reason,
     t->wait.reason = t->reason;
     if (strstr(t->reason, reason) != NULL)
         return;
-    TL_FORMAT_INTO(t->reason + len, sizeof t->reason - len, "%s%s%s%s", len > 0 ? "; " : "",
-                   channel != NULL ? channel : "", channel != NULL ? ": " : "", reason);
+    tl_shorten_more(t->reason, sizeof t->reason, "%s%s%s%s", len > 0 ? "; " : "",
+                    channel != NULL ? channel : "", channel != NULL ? ": " : "", reason);
     TL_FORMAT_INTO(t->codes + coded, sizeof t->codes - coded, "%s%s", coded > 0 ? " " : "",
                    tl_reason_write(text, code));
 }

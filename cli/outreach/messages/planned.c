@@ -62,7 +62,7 @@ static void add_open_item(struct tl_outgoing *o, const struct tl_id *case_id)
 static void refuse(struct tl_own_row *own, const char *reason)
 {
     if (own->reason[0] == '\0')
-        TL_COPY(own->reason, reason);
+        TL_SHORTEN(own->reason, "%s", reason);
 }
 
 static enum tl_status open_way(struct tl_outgoing *o, const struct tl_pass *p, enum tl_way way,

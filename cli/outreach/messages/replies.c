@@ -91,7 +91,7 @@ static struct tl_json *answers_of(struct tl_records *records, const char *id)
         char stuck[TL_DRAFT_WAITS + 32u] = "It is in the outbox.";
 
         if (d->waits[0] != '\0')
-            TL_FORMAT(stuck, "It has not gone out: %s.", d->waits);
+            TL_SHORTEN(stuck, "It has not gone out: %s.", d->waits);
         set_time(answer, "at", d->changed_s);
         tl_json_set_str(answer, "by",
                         tl_json_get_bool(d->body, "automated") ? "assistant" : "staff");

@@ -187,7 +187,7 @@ static void add_cause(char held[HELD_TEXT], const char *lead, const char *cause)
 {
     const size_t len = strlen(held);
 
-    TL_FORMAT_INTO(held + len, HELD_TEXT - len, "%s%s%s", len > 0 ? "; " : "", lead, cause);
+    tl_shorten_more(held, HELD_TEXT, "%s%s%s", len > 0 ? "; " : "", lead, cause);
 }
 
 /* The records have these apart from the other causes, because they outlast the pass. */

@@ -43,7 +43,7 @@ static void add(struct status_notice *t, const char *topic, int64_t count, const
     va_list args;
 
     va_start(args, format);
-    (void)vsnprintf(text, sizeof text, format, args);
+    tl_shorten_list(text, sizeof text, format, args);
     va_end(args);
     t->last = TL_OBJECT(TL_STR("topic", topic));
     if (count >= 0)
@@ -171,8 +171,8 @@ static void add_urgent(struct status_notice *t, const int64_t count[TL_INTENT_CO
         const size_t len = strlen(kinds);
 
         if (count[i] > 0)
-            TL_FORMAT_INTO(kinds + len, sizeof kinds - len, "%s%s (%" PRId64 ")",
-                           len > 0 ? ", " : "", tl_intent_names[i].title, count[i]);
+            tl_shorten_more(kinds, sizeof kinds, "%s%s (%" PRId64 ")", len > 0 ? ", " : "",
+                            tl_intent_names[i].title, count[i]);
         urgent += count[i];
     }
     if (urgent > 0)

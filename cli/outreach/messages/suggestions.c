@@ -110,9 +110,9 @@ static struct tl_json *proposal_of(const struct tl_json *notes)
     (void)tl_money_text(money, amount, 840, TL_MONEY_GROUPED);
     tl_date_text(day, (int32_t)tl_json_get_int(terms, "on"));
     if (intent == TL_INTENTS_OF(PLAN))
-        TL_FORMAT(text, "Accept %" PRId64 " payments of up to $%s %s from %s",
-                  (tl_json_get_int(terms, "owed_minor") - 1) / amount + 1, money,
-                  tl_plan_period_text((enum tl_step)step, (struct tl_plan_extras){0}), day);
+        TL_SHORTEN(text, "Accept %" PRId64 " payments of up to $%s %s from %s",
+                   (tl_json_get_int(terms, "owed_minor") - 1) / amount + 1, money,
+                   tl_plan_period_text((enum tl_step)step, (struct tl_plan_extras){0}), day);
     else
         TL_FORMAT(text, "Accept a %s of $%s by %s",
                   intent == TL_INTENTS_OF(SETTLE) ? "settlement" : "promise", money, day);

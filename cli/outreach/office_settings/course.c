@@ -158,7 +158,7 @@ static struct tl_json *step_row(const struct tl_rule *rule, int32_t days, int32_
     struct tl_json *row = tl_json_object();
     char when[WHEN_TEXT];
 
-    TL_FORMAT(when, "%s%s", step_words(rule), whom_words(rule));
+    TL_SHORTEN(when, "%s%s", step_words(rule), whom_words(rule));
     tl_json_set_str(row, "what",
                     strstr(rule->id, ".late-fee-") != NULL ? fee_words(when, rule) : when);
     TL_SET(row, TL_STR("when", when_words(when, days, anchor_words(rule))),

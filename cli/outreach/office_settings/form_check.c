@@ -149,11 +149,11 @@ static void what_add(struct form_query *a, const struct tl_setting_field *field)
     const size_t len = strlen(what);
 
     if (len == 0)
-        TL_FORMAT_INTO(what, TL_CHANGE_TEXT, "%s: changed “%s”", a->form->title, field->label);
+        tl_shorten(what, TL_CHANGE_TEXT, "%s: changed “%s”", a->form->title, field->label);
     else if (len + strlen(field->label) + 32u < TL_CHANGE_TEXT)
-        TL_FORMAT_INTO(what + len, TL_CHANGE_TEXT - len, ", “%s”", field->label);
+        tl_shorten_more(what, TL_CHANGE_TEXT, ", “%s”", field->label);
     else if (strstr(what, " and more") == NULL)
-        TL_FORMAT_INTO(what + len, TL_CHANGE_TEXT - len, " and more");
+        tl_shorten_more(what, TL_CHANGE_TEXT, " and more");
 }
 
 /* Only what differs is asked for, so that an operator's recent edit of another key stays. */
@@ -238,7 +238,7 @@ enum tl_status tl_task_check(const struct tl_settings_check *c, struct tl_why *w
     if (task == NULL)
         return tl_why_set(why, TL_ERR_NOT_FOUND, "there is no such task");
     tl_json_merge(c->change->values, c->typed);
-    TL_FORMAT_INTO(c->change->what, TL_CHANGE_TEXT, "%s", task->what);
+    tl_shorten(c->change->what, TL_CHANGE_TEXT, "%s", task->what);
     return TL_OK;
 }
 
@@ -254,8 +254,7 @@ enum tl_status tl_joining_check(const struct tl_settings_check *c, struct tl_why
     tl_json_merge(c->change->values, c->typed);
     for (size_t i = 0; i < TL_COUNT(steps); i++)
         if (tl_json_has_str(c->typed, "step", steps[i][0]))
-            TL_FORMAT_INTO(c->change->what, TL_CHANGE_TEXT, "%s the member %s", steps[i][1],
-                           member);
+            tl_shorten(c->change->what, TL_CHANGE_TEXT, "%s the member %s", steps[i][1], member);
     return c->change->what[0] != '\0' ? TL_OK
                                       : tl_why_set(why, TL_ERR_USAGE, "there is no such step");
 }

@@ -109,8 +109,7 @@ enum tl_status tl_rules_check(const struct tl_settings_check *c, struct tl_why *
     if (standing.older)
         TL_FORMAT_INTO(what, TL_CHANGE_TEXT, "Adopted rules %u", TL_RULES_RELEASED);
     if (uptake != TL_UPTAKE_NONE)
-        TL_FORMAT_INTO(what + strlen(what), TL_CHANGE_TEXT - strlen(what),
-                       "%s the shipped policy for %s", standing.older ? ", and" : "Adopted",
-                       takes[uptake]);
+        tl_shorten_more(what, TL_CHANGE_TEXT, "%s the shipped policy for %s",
+                        standing.older ? ", and" : "Adopted", takes[uptake]);
     return TL_OK;
 }

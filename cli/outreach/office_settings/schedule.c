@@ -414,9 +414,9 @@ enum tl_status tl_schedule_check(const struct tl_settings_check *c, struct tl_wh
         tl_json_merge(c->change->values, c->typed);
         TL_FORMAT_INTO(c->change->subject, TL_CHANGE_TEXT, "%s", d->next.name);
         if (d->next.version == 1)
-            TL_FORMAT_INTO(c->change->what, TL_CHANGE_TEXT, "Added the schedule %s", d->next.title);
+            tl_shorten(c->change->what, TL_CHANGE_TEXT, "Added the schedule %s", d->next.title);
         else
-            TL_FORMAT_INTO(
+            tl_shorten(
                 c->change->what, TL_CHANGE_TEXT, "Changed the schedule %s, to version %" PRIu32,
                 strchr(d->next.name, ':') != NULL ? d->next.title : d->next.name, d->next.version);
     }

@@ -188,8 +188,8 @@ static void differences_take(const struct tl_settings_check *c, const struct tl_
         if (strcmp(now, was) == 0)
             continue;
         tl_json_set_str(c->change->values, *key, now);
-        TL_FORMAT_INTO(what + strlen(what), TL_CHANGE_TEXT - strlen(what), "%s%s",
-                       what[0] != '\0' ? ", " : "Changed: ", noun_of(*key));
+        tl_shorten_more(what, TL_CHANGE_TEXT, "%s%s",
+                        what[0] != '\0' ? ", " : "Changed: ", noun_of(*key));
     }
 }
 
@@ -266,8 +266,8 @@ static enum tl_status login_check(const struct tl_settings_check *c, const struc
                             "enter the client secret, which Google needs");
     for (const char *const *key = tl_setting_keys(TL_SETTING_LOGIN); *key != NULL; key++)
         tl_json_set_str(c->change->values, *key, tl_json_get_str(typed, *key));
-    TL_FORMAT_INTO(c->change->what, TL_CHANGE_TEXT, "Began to sign in to %s as %.150s",
-                   google ? "Google" : "Microsoft 365", tl_json_get_str(typed, "account"));
+    tl_shorten(c->change->what, TL_CHANGE_TEXT, "Began to sign in to %s as %s",
+               google ? "Google" : "Microsoft 365", tl_json_get_str(typed, "account"));
     return TL_OK;
 }
 
@@ -318,11 +318,11 @@ static enum tl_status mode_check(const struct tl_settings_check *c, const struct
     /* Always asked for: the copy may be older than an operator's edit, and `off` must work. */
     tl_json_set_str(c->change->values, "mode", mode);
     tl_json_set_str(c->change->values, "test_address", test ? to : "");
-    TL_FORMAT_INTO(c->change->what, TL_CHANGE_TEXT, "%s%.150s",
-                   test   ? "Set sending to test, to "
-                   : live ? "Set sending to live"
-                          : "Turned sending off",
-                   test ? to : "");
+    tl_shorten(c->change->what, TL_CHANGE_TEXT, "%s%s",
+               test   ? "Set sending to test, to "
+               : live ? "Set sending to live"
+                      : "Turned sending off",
+               test ? to : "");
     return TL_OK;
 }
 
@@ -334,7 +334,7 @@ static enum tl_status test_check(const struct tl_settings_check *c, const struct
     if (is_empty(asked, "from"))
         return tl_why_set(why, TL_ERR_USAGE, "a test email needs a mail server; set it up first");
     tl_json_set_str(c->change->values, "to", to);
-    TL_FORMAT_INTO(c->change->what, TL_CHANGE_TEXT, "Test email to %.150s", to);
+    tl_shorten(c->change->what, TL_CHANGE_TEXT, "Test email to %s", to);
     return need_address(c, "to", why);
 }
 

@@ -371,9 +371,9 @@ enum tl_status tl_template_check(const struct tl_settings_check *c, struct tl_wh
     t.texts = own_texts(c->records, NULL);
     in_use = tl_json_get_chars(t.texts, t.file);
     if (reset ? in_use != NULL : in_use == NULL || strcmp(in_use, text) != 0)
-        TL_FORMAT_INTO(c->change->what, TL_CHANGE_TEXT, "%s: %s, in %s",
-                       reset ? "Restored the standard wording" : "Edited the wording",
-                       t.item->title, t.language == TL_SPANISH ? "Spanish" : "English");
+        tl_shorten(c->change->what, TL_CHANGE_TEXT, "%s: %s, in %s",
+                   reset ? "Restored the standard wording" : "Edited the wording", t.item->title,
+                   t.language == TL_SPANISH ? "Spanish" : "English");
     TL_FORMAT_INTO(c->change->subject, TL_CHANGE_TEXT, "%s", t.file);
     tl_json_free(t.texts);
     t.texts = own_texts(c->records, t.file);

@@ -79,7 +79,7 @@ void tl_outbox_set_thread(struct tl_json *body, const struct tl_json *words)
     const char *theirs = tl_json_get_str(words, "subject");
     char subject[TL_INBOUND_TEXT_MAX / 16u];
 
-    TL_FORMAT(subject, "%s%s", strncasecmp(theirs, "re:", 3) != 0 ? "Re: " : "", theirs);
+    TL_SHORTEN(subject, "%s%s", strncasecmp(theirs, "re:", 3) != 0 ? "Re: " : "", theirs);
     if (theirs[0] != '\0')
         tl_json_set_str(body, "subject", subject);
     TL_SET(body, TL_STR("to", tl_json_get_str(words, "address")),

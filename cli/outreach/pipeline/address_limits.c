@@ -72,8 +72,8 @@ enum tl_status tl_address_limit_find(struct tl_workspace *ws,
         status = tl_databases_status(asked.book, records->db, why);
     }
     if (out->rule != TL_LAW_COUNT)
-        TL_FORMAT(out->found, "the address is in %s, whose rules forbid this",
-                  tl_area_name(name, area));
+        TL_SHORTEN(out->found, "the address is in %s, whose rules forbid this",
+                   tl_area_name(name, area));
     return status;
 }
 

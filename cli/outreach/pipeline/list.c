@@ -135,7 +135,7 @@ static void name_kind(struct work_lister *l, size_t count, const char *kind)
 
     tl_work_count_text(words, (int64_t)count, kind);
     if (count > 0)
-        TL_FORMAT_INTO(l->kinds + len, sizeof l->kinds - len, "%s%s", len > 0 ? ", " : "", words);
+        tl_shorten_more(l->kinds, sizeof l->kinds, "%s%s", len > 0 ? ", " : "", words);
 }
 
 static void count_records(struct work_lister *l)

@@ -36,7 +36,7 @@ static bool deny(struct tl_permission *permission, enum tl_reason_code is)
 {
     permission->allowed = false;
     permission->code = (struct tl_reason){.is = is};
-    TL_COPY(permission->reason, tl_reasons[is].sentence);
+    TL_SHORTEN(permission->reason, "%s", tl_reasons[is].sentence);
     return false;
 }
 
@@ -74,7 +74,7 @@ static bool keeps_limits_of(const struct tl_state_question *q, const char *area,
     }
     if (answer.rule == TL_LAW_RF_01) {
         (void)deny(permission, TL_DELAY_PHONE_LIMIT);
-        TL_COPY(permission->reason, answer.found);
+        TL_SHORTEN(permission->reason, "%s", answer.found);
     } else if (answer.rule == TL_LAW_ST_01 || answer.rule == TL_LAW_ST_02 ||
                (answer.rule == TL_LAW_US_11 && strcmp(area, q->due->area) == 0)) {
         tl_permission_deny(permission, q->due, answer.rule, TL_BROKEN);

@@ -75,11 +75,9 @@ static void name_holds(char *out, size_t cap, uint32_t holds)
 
     TL_FORMAT_INTO(out, cap, "HO-01: the debt or the debtor is on hold");
     for (uint8_t hold = 0; hold <= TL_HOLDS; hold++) {
-        const size_t len = strlen(out);
-
         if ((holds >> hold & 1u) == 0)
             continue;
-        TL_FORMAT_INTO(out + len, cap - len, "%s%s", before, tl_hold_word(hold));
+        tl_shorten_more(out, cap, "%s%s", before, tl_hold_word(hold));
         before = ", ";
     }
 }
@@ -92,19 +90,19 @@ static void name_cause(char out[TL_PERMISSION_REASON], const struct tl_due *due,
     uint8_t law;
 
     if (!tl_law_find(rule->rule, &law))
-        TL_FORMAT_INTO(out, TL_PERMISSION_REASON, "%.*s: %.*s", len, id, (int)rule->says.len,
-                       (const char *)rule->says.ptr);
+        tl_shorten(out, TL_PERMISSION_REASON, "%.*s: %.*s", len, id, (int)rule->says.len,
+                   (const char *)rule->says.ptr);
     else if (rule->why != TL_BROKEN || law == TL_LAW_JU_01)
-        TL_FORMAT_INTO(out, TL_PERMISSION_REASON, "%.*s: the rule's row for %s is %s", len, id,
-                       due->area[0] != '\0' ? due->area : "the debt's place",
-                       rule->why == TL_BROKEN_UNREVIEWED ? "not reviewed" : "missing");
+        tl_shorten(out, TL_PERMISSION_REASON, "%.*s: the rule's row for %s is %s", len, id,
+                   due->area[0] != '\0' ? due->area : "the debt's place",
+                   rule->why == TL_BROKEN_UNREVIEWED ? "not reviewed" : "missing");
     else if (law == TL_LAW_HO_01)
         name_holds(out, TL_PERMISSION_REASON, due->holds);
     else if (causes[law] != NULL)
-        TL_FORMAT_INTO(out, TL_PERMISSION_REASON, "%.*s: %s", len, id, causes[law]);
+        tl_shorten(out, TL_PERMISSION_REASON, "%.*s: %s", len, id, causes[law]);
     else
-        TL_FORMAT_INTO(out, TL_PERMISSION_REASON, "%.*s: it would break the rule \"%.*s\"", len, id,
-                       (int)rule->says.len, (const char *)rule->says.ptr);
+        tl_shorten(out, TL_PERMISSION_REASON, "%.*s: it would break the rule \"%.*s\"", len, id,
+                   (int)rule->says.len, (const char *)rule->says.ptr);
 }
 
 /* JU-01 itself asks for a row. */

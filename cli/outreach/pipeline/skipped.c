@@ -89,7 +89,7 @@ static void tell_skipped(const struct tl_outgoing *o, const struct tl_json *row)
 
         if (len + strlen(number) + 2u >= sizeof named)
             break;
-        TL_FORMAT_INTO(named + len, sizeof named - len, "%s%s", len > 0 ? ", " : "", number);
+        tl_shorten_more(named, sizeof named, "%s%s", len > 0 ? ", " : "", number);
     }
     tl_inform(o->listener, NULL, "left out: %zu, %s", count, tl_json_get_chars(row, "reason"));
     if (shown > 0)

@@ -157,7 +157,7 @@ static void add_debt(struct tl_outgoing *o, struct wording *w, const struct tl_d
     if (tl_outgoing_read_if_any(o, &due->case_id, &person, &why) == TL_OK)
         words = words_of(o, occasion, &(struct tl_state_message){due, &person, NULL}, &lacks);
     else
-        TL_FORMAT(lacks.text, "the vault: %.180s", why.text);
+        TL_SHORTEN(lacks.text, "the vault: %s", why.text);
     TL_EACH_ITEM (word, words)
         if (tl_json_get_bool(word, "of_debt"))
             tl_json_add(w->words, tl_json_keep(word));

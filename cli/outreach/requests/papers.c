@@ -18,12 +18,13 @@ struct text {
 static void put(struct text *t, const char *format, ...) TL_PRINTF(2, 3);
 static void put(struct text *t, const char *format, ...)
 {
-    const size_t len = strlen(t->at);
     va_list args;
 
     va_start(args, format);
-    (void)vsnprintf(t->at + len, t->cap - len, format, args);
+    TL_SCOPED char *more = tl_text_print_list(format, args);
     va_end(args);
+    TL_FORMAT_MORE(t->at, t->cap, "%s", more);
+    tl_wipe(more, strlen(more));
 }
 
 static void put_text(struct text *t, const char *label, const char *value)

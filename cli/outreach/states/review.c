@@ -273,10 +273,10 @@ static void blame_routine(struct tl_state_lack *lacks, struct tl_records *record
     char name[TL_AREA_NAME_TEXT];
 
     if (copy == NULL && lacks->blank != NULL && lacks->blank->of_sender)
-        TL_FORMAT(lacks->text,
-                  "%s (%s) requires %s, which the routine reads from your sending "
-                  "settings when it first runs",
-                  tl_area_name(name, area), area, lacks->blank->what);
+        TL_SHORTEN(lacks->text,
+                   "%s (%s) requires %s, which the routine reads from your sending "
+                   "settings when it first runs",
+                   tl_area_name(name, area), area, lacks->blank->what);
     tl_json_free(copy);
 }
 

@@ -120,8 +120,8 @@ void tl_state_lacks(struct tl_state_lack *out, const char *area, const char *wha
 
     if (out->text[0] != '\0')
         return;
-    TL_FORMAT(out->text, "%s (%s) requires %s: enter it under Settings, States",
-              tl_area_name(name, area), area, what);
+    TL_SHORTEN(out->text, "%s (%s) requires %s: enter it under Settings, States",
+               tl_area_name(name, area), area, what);
     TL_COPY(out->area, area);
 }
 
@@ -135,6 +135,6 @@ void tl_state_lacks_blank(struct tl_state_lack *out, const char *area, const str
     if (blank->remedy == NULL)
         tl_state_lacks(out, area, blank->what);
     else
-        TL_FORMAT(out->text, "%s requires %s: %s", tl_area_name(name, area), blank->what,
-                  blank->remedy);
+        TL_SHORTEN(out->text, "%s requires %s: %s", tl_area_name(name, area), blank->what,
+                   blank->remedy);
 }

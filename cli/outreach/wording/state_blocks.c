@@ -147,7 +147,7 @@ enum tl_status tl_state_blocks_add(struct tl_markup *markup, const struct tl_occ
     const struct tl_json *words = tl_json_get(o->facts, "state_words");
     struct state_block_placement p = {.o = o, .blocks = markup->blocks};
 
-    TL_COPY(p.lacks.text, tl_json_get_str(o->facts, "state_lacks"));
+    TL_SHORTEN(p.lacks.text, "%s", tl_json_get_str(o->facts, "state_lacks"));
     TL_COPY(p.lacks.area, tl_json_get_str(o->facts, "state_lacks_in"));
     if (words != NULL) {
         while (p.form < tl_json_count(p.blocks) &&

@@ -182,10 +182,10 @@ static void lack_kind(struct tl_state_lack *lacks, const char *area)
 {
     char name[TL_AREA_NAME_TEXT];
 
-    TL_FORMAT(lacks->text,
-              "%s requires words for medical debts, and the kind of debt is not known: "
-              "enter that with Answer for missing facts",
-              tl_area_name(name, area));
+    TL_SHORTEN(lacks->text,
+               "%s requires words for medical debts, and the kind of debt is not known: "
+               "enter that with Answer for missing facts",
+               tl_area_name(name, area));
     lacks->of_kind = true;
 }
 

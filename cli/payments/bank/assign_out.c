@@ -83,8 +83,8 @@ static void ask_which(const struct return_assignment *m, const char *target,
     for (size_t i = 0; i < fits->count; i++) {
         const struct tl_inflow *r = &fits->best[i];
 
-        TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text), "%s'%s' (%s)",
-                       i > 0 ? ", " : "", r->paid.share->payment, TL_DATE(r->on));
+        tl_shorten_more(text, sizeof text, "%s'%s' (%s)", i > 0 ? ", " : "", r->paid.share->payment,
+                        TL_DATE(r->on));
     }
     tl_deciding_fail(m->d, TL_ERR_USAGE, "return",
                      "'%s' has several payments that this return could take back, such as %s",

@@ -21,7 +21,7 @@ void tl_deciding_fail(struct tl_bank_decision_session *d, enum tl_status status,
     if (d->status != TL_OK)
         return;
     va_start(args, format);
-    (void)vsnprintf(d->why->text, sizeof d->why->text, format, args);
+    tl_shorten_list(d->why->text, sizeof d->why->text, format, args);
     va_end(args);
     d->why->field = field;
     d->status = status;

@@ -20,8 +20,8 @@ const char *tl_bank_account_words(char out[TL_ACCOUNT_WORDS], struct tl_bytes ac
     if (digits >= 4)
         TL_FORMAT_INTO(out, TL_ACCOUNT_WORDS, "ending in %.4s", text + account.len - 4);
     else
-        TL_FORMAT_INTO(out, TL_ACCOUNT_WORDS, "'%.*s'",
-                       (int)(account.len < ACCOUNT_MAX ? account.len : ACCOUNT_MAX), text);
+        tl_shorten(out, TL_ACCOUNT_WORDS, "'%.*s'",
+                   (int)(account.len < ACCOUNT_MAX ? account.len : ACCOUNT_MAX), text);
     return out;
 }
 

@@ -174,8 +174,8 @@ void tl_bank_session_load_where(struct tl_bank_session *b, const char *where,
     TL_EACH_ROW (row, b->records->db, sql, cells, count)
         take_item(&r, row);
     tl_bank_session_order_ids(b);
-    TL_FORMAT(
-        sql,
+    tl_text_set(
+        &sql,
         "SELECT s.entry, s.choice, s.place, s.case_id, s.amount_minor, s.payment, s.reason,"
         " s.named, s.other, s.listed_on, s.fee_minor, s.share_currency FROM bank_entry e JOIN "
         "bank_share s ON s.entry = e.id%s"

@@ -34,8 +34,8 @@ void tl_card_fault_tell(const struct tl_card_session *k, enum tl_card_fault faul
         return;
     if (cause != NULL) {
         job.state = TL_ROUTINE_PERSON;
-        TL_FORMAT(job.text, "%s: %s. %s%s", faults[fault].what, cause, faults[fault].remedy,
-                  fault == TL_FAULT_EVENTS ? k->processor->kind->version : "");
+        TL_SHORTEN(job.text, "%s: %s. %s%s", faults[fault].what, cause, faults[fault].remedy,
+                   fault == TL_FAULT_EVENTS ? k->processor->kind->version : "");
     }
     /* An outage comes here every few seconds. */
     if ((strcmp(job.text, before.text) == 0 && k->now_s < before.at_s + AGAIN_S))

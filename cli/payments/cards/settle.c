@@ -256,8 +256,7 @@ static void say(char note[TL_CARD_NOTE], const char *amount, const char *words, 
 {
     const size_t len = strlen(note);
 
-    TL_FORMAT_INTO(note + len, TL_CARD_NOTE - len, "%s%s%s%s", len > 0 ? "; " : "", amount, words,
-                   cause);
+    tl_shorten_more(note, TL_CARD_NOTE, "%s%s%s%s", len > 0 ? "; " : "", amount, words, cause);
 }
 
 static const char *why_held(const struct tl_course *c)

@@ -80,7 +80,7 @@ static struct tl_json *waiting_row(const struct tl_mirror *mirror, const struct 
                    currency != NULL ? tl_json_str(currency->code) : tl_json_int(from->currency)),
            TL_STR("waits_for", words->word), TL_STR("cause", words->cause),
            TL_STR("remedy", words->remedy));
-    TL_FORMAT(text, "%s; %s", words->cause, words->remedy);
+    TL_SHORTEN(text, "%s; %s", words->cause, words->remedy);
     tl_json_set_str(row, "advice", text);
     return row;
 }
@@ -156,8 +156,8 @@ static void accounts_show(const struct tl_json *accounts, const struct tl_json *
 
         for (size_t kind = 0; kind < TL_OUT_KINDS; kind++)
             if (tl_json_has_str(writing, tl_outbox_kinds[kind], id))
-                TL_FORMAT_INTO(takes + strlen(takes), sizeof takes - strlen(takes), "%s%s",
-                               takes[0] != '\0' ? ", " : "", kinds[kind]);
+                tl_shorten_more(takes, sizeof takes, "%s%s", takes[0] != '\0' ? ", " : "",
+                                kinds[kind]);
         TL_SET(row, TL_STR("id", id), TL_STR("account", tl_json_get_str(account, "name")),
                TL_STR("takes", takes));
         tl_json_add(rows, row);

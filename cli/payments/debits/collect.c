@@ -136,8 +136,8 @@ static bool is_permitted(struct collecting *c, const struct tl_debit *debit)
     if (c->d.status != TL_OK || reply.allowed)
         return c->d.status == TL_OK;
     if (tl_list_next(&reply.rules, &tl_broken_rule_record, &rule))
-        TL_FORMAT(reason, "denied by %.*s: %.*s", (int)rule.rule.len, (const char *)rule.rule.ptr,
-                  (int)rule.says.len, (const char *)rule.says.ptr);
+        TL_SHORTEN(reason, "denied by %.*s: %.*s", (int)rule.rule.len, (const char *)rule.rule.ptr,
+                   (int)rule.says.len, (const char *)rule.says.ptr);
     wait(c, debit, reason);
     return false;
 }

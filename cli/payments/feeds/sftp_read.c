@@ -108,7 +108,7 @@ static enum tl_status file_failed(struct fetch *f, enum tl_status status, const 
 
     if (status != TL_ERR_NOT_FOUND && status != TL_ERR_DENIED && status != TL_ERR_LIMIT)
         return status;
-    TL_COPY(shown, name);
+    TL_SHORTEN(shown, "%s", name);
     for (char *at = shown; *at != '\0'; at++)
         if ((unsigned char)*at < ' ' || (unsigned char)*at > '~')
             *at = '?';

@@ -456,9 +456,9 @@ static enum tl_status verdict(const struct simplefin_reader *r, struct tl_why *w
     }
     if (tl_json_get_int(feed->taken, "changed_on") > r->today - NOTICE_DAYS) {
         feed->advice = "compare it with your statement, and answer its question in the inbox";
-        TL_COPY(feed->notice, tl_json_get_str(feed->taken, "changed"));
+        TL_SHORTEN(feed->notice, "%s", tl_json_get_str(feed->taken, "changed"));
     } else if (errors[0] != '\0') {
-        TL_FORMAT(feed->notice, "SimpleFIN says: %s", errors);
+        TL_SHORTEN(feed->notice, "SimpleFIN says: %s", errors);
     }
     return TL_OK;
 }

@@ -279,7 +279,7 @@ static void count_identity(struct tl_filler_counts *counts, const char *const *i
 
     if (identity == NULL)
         return;
-    TL_FORMAT(where, "for '%.80s'", key);
+    TL_SHORTEN(where, "for '%s'", key);
     for (size_t i = TL_IDENTITY_BORN; i <= TL_IDENTITY_SSN; i++)
         tl_filler_counts_add(counts, tl_bytes_str(tl_identity_fields[i]), tl_bytes_str(identity[i]),
                              where);
@@ -295,7 +295,7 @@ static void warn_of_fillers(const struct tl_reconcile *r)
             {"street", row->street}, {"email", row->email}, {"phone", row->phone}};
         char where[sizeof counts.first[0]];
 
-        TL_FORMAT(where, "for '%.80s'", r->customer[i].key);
+        TL_SHORTEN(where, "for '%s'", r->customer[i].key);
         for (size_t k = 0; k < TL_COUNT(texts); k++)
             tl_filler_counts_add(&counts, tl_bytes_str(texts[k][0]), tl_bytes_str(texts[k][1]),
                                  where);

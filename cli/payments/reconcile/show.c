@@ -218,13 +218,13 @@ static void set_note(struct tl_json *row, const struct tl_list_debt *debt)
 
     tl_date_text(day, d->body.due_on);
     if (debt->fault != NULL)
-        TL_FORMAT(text, "denied or flagged: %s", debt->fault);
+        TL_SHORTEN(text, "denied or flagged: %s", debt->fault);
     else if (d->protection != NULL)
-        TL_FORMAT(text, "%s%s", debt->released ? "" : "blocked: ", d->protection);
+        TL_SHORTEN(text, "%s%s", debt->released ? "" : "blocked: ", d->protection);
     else if (d->booked_on != NULL)
-        TL_FORMAT(text, "booked on %s", number_of(d->booked_on));
+        TL_SHORTEN(text, "booked on %s", number_of(d->booked_on));
     else if (d->note != NULL)
-        TL_COPY(text, d->note);
+        TL_SHORTEN(text, "%s", d->note);
     else if (debt->income_minor != 0)
         TL_FORMAT(text, "less what is income");
     else if (tl_agency_part_sum(d->agency) != 0)
@@ -234,8 +234,7 @@ static void set_note(struct tl_json *row, const struct tl_list_debt *debt)
     else if (debt->kept_minor != 0)
         TL_COPY(text, debt->item != NULL ? "less its credit memo" : "overpaid; listed as credit");
     if (d->due_moves)
-        TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text), "%sdue %s",
-                       text[0] != '\0' ? ", " : "", day);
+        tl_shorten_more(text, sizeof text, "%sdue %s", text[0] != '\0' ? ", " : "", day);
     tl_json_set_str(row, "note", text);
 }
 

@@ -111,7 +111,7 @@ static void differs(struct invoice_comparison *k, const char *field, const char 
     else if (len + 3u < sizeof k->text)
         len += (size_t)snprintf(k->text + len, sizeof k->text - len, ", ");
     va_start(args, format);
-    (void)vsnprintf(k->text + len, sizeof k->text - len, format, args);
+    tl_shorten_list(k->text + len, sizeof k->text - len, format, args);
     va_end(args);
 }
 

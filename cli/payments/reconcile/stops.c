@@ -19,7 +19,7 @@ static void stop(struct tl_reconcile *r, enum tl_reconcile_check check, const ch
     va_list args;
 
     va_start(args, format);
-    (void)vsnprintf(text, TL_WHY_MAX, format, args);
+    tl_shorten_list(text, TL_WHY_MAX, format, args);
     va_end(args);
     r->stop[r->stops].check = check;
     r->stop[r->stops++].field = field;

@@ -55,7 +55,7 @@ static bool wait_of(const struct tl_list_debt *debt, char text[TL_HOLD_TEXT])
     else if (blocked && d->change_minor > 0)
         change = "show it as owed again";
     if (change != NULL)
-        TL_FORMAT_INTO(text, TL_HOLD_TEXT, "the list or the books %s, and %s", change, obstacle);
+        tl_shorten(text, TL_HOLD_TEXT, "the list or the books %s, and %s", change, obstacle);
     else if (d->awaits_return) /* or its return would ask for what the books have credited */
         TL_FORMAT_INTO(text, TL_HOLD_TEXT,
                        "the books have removed a payment without raising the balance, and its "

@@ -63,7 +63,7 @@ static const char *renamed(struct past_file_rename *r, const char *text)
         from--;
         to++;
     }
-    TL_FORMAT(r->text, "%.*sthe file%s", (int)(from - text), text, to);
+    TL_SHORTEN(r->text, "%.*sthe file%s", (int)(from - text), text, to);
     return r->text;
 }
 

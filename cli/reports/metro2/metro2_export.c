@@ -195,7 +195,7 @@ void tl_metro2_leave_out(struct tl_metro2_line *line, const char *format, ...)
     va_list args;
 
     va_start(args, format);
-    (void)vsnprintf(said, sizeof said, format, args);
+    tl_shorten_list(said, sizeof said, format, args);
     va_end(args);
     tl_mem_free(line->said);
     line->said = tl_mem_copy(said, strlen(said));
@@ -208,8 +208,7 @@ static void tell_field(struct tl_metro2_line *line, enum tl_metro2_field field)
     size_t len = strlen(line->changed);
 
     if (strstr(line->changed, name) == NULL && len + strlen(name) + 3u < sizeof line->changed)
-        TL_FORMAT_INTO(line->changed + len, sizeof line->changed - len, "%s%s", len > 0 ? ", " : "",
-                       name);
+        tl_shorten_more(line->changed, sizeof line->changed, "%s%s", len > 0 ? ", " : "", name);
 }
 
 void tl_metro2_tell_row(struct tl_metro2_line *line, const struct tl_metro2_side *side,

@@ -39,8 +39,8 @@ static void miss(struct person *p, struct tl_bytes name)
 {
     size_t len = strlen(p->missing);
 
-    TL_FORMAT_INTO(p->missing + len, sizeof p->missing - len, "%s\"%.*s\"", len > 0 ? ", " : "",
-                   (int)name.len, (const char *)name.ptr);
+    tl_shorten_more(p->missing, sizeof p->missing, "%s\"%.*s\"", len > 0 ? ", " : "", (int)name.len,
+                    (const char *)name.ptr);
 }
 
 /* The caller's; NULL: the owner is a buyer, or has no known name. */

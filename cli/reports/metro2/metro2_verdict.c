@@ -24,8 +24,8 @@ void tl_metro2_verdict_add(struct tl_metro2_verdict *verdict, struct tl_bytes ru
     verdict->firm |= why != TL_BROKEN_MISSING && number != TL_LAW_PR_02;
     /* HO-01 comes first and says least, so the next rule replaces it. */
     if (!verdict->denied || verdict->vague)
-        TL_FORMAT(verdict->reason, "blocked by %.*s%s: %.*s", SHOWN(rule), row_fault[why],
-                  SHOWN(says));
+        TL_SHORTEN(verdict->reason, "blocked by %.*s%s: %.*s", SHOWN(rule), row_fault[why],
+                   SHOWN(says));
     verdict->vague = !verdict->denied && verdict->broken[TL_LAW_HO_01];
     if (verdict->vague)
         TL_FORMAT(verdict->reason, "blocked by HO-01: a hold on the case forbids it");

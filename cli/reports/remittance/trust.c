@@ -251,9 +251,9 @@ static enum tl_status add_statement(struct sums *s, const struct tl_month *at,
                                   .after = tl_date_month_end(first_day(at->period)),
                                   .settled_on =
                                       at->sums.settled ? settled_on(at, days, client) : INT32_MAX};
-    TL_FORMAT(p->about, "%s, %04u-%02u",
-              tl_guest_with_id(t->ws, client, &guest) ? guest.name : client,
-              (unsigned)(at->period / 100u % 10000u), (unsigned)(at->period % 100u));
+    TL_SHORTEN(p->about, "%s, %04u-%02u",
+               tl_guest_with_id(t->ws, client, &guest) ? guest.name : client,
+               (unsigned)(at->period / 100u % 10000u), (unsigned)(at->period % 100u));
     s->month = at;
     s->listed = s->overpaid = s->uncleared = 0;
     s->in_trust += at->sums.trust_minor;

@@ -115,7 +115,7 @@ static bool begin(void *host, const struct tl_db_row *row)
     if (l->lacks_currency)
         l->column[row->count] =
             (struct tl_column)TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_TABLE);
-    TL_FORMAT(l->empty, "%s has no rows", l->view);
+    TL_SHORTEN(l->empty, "%s has no rows", l->view);
     l->shape = (struct tl_shape){
         "book.view", l->view, {{.list = true, .empty = l->empty, .columns = l->column}}};
     l->begun = true;
@@ -151,8 +151,9 @@ static enum tl_status list(struct book_view_lister *l)
             break;
     }
     if (!l->begun) { /* one row of nulls gives the names of the columns */
-        TL_FORMAT(
-            sql, "SELECT v.* FROM (SELECT 1) o LEFT JOIN (SELECT * FROM \"%s\" LIMIT 0) v ON 1 = 1",
+        tl_text_set(
+            &sql,
+            "SELECT v.* FROM (SELECT 1) o LEFT JOIN (SELECT * FROM \"%s\" LIMIT 0) v ON 1 = 1",
             l->view);
         tl_db_few(l->book->db, sql, NULL, 0, &(struct tl_db_visitor){begin, l});
     }
@@ -175,8 +176,8 @@ static bool add_view(void *host, const struct tl_db_row *row)
     size_t len = strlen(views->names);
 
     views->found = views->found || tl_bytes_eq(name, tl_bytes_str(views->asked));
-    TL_FORMAT_INTO(views->names + len, sizeof views->names - len, "%s%.*s", len == 0 ? "" : ", ",
-                   (int)name.len, (const char *)name.ptr);
+    tl_shorten_more(views->names, sizeof views->names, "%s%.*s", len == 0 ? "" : ", ",
+                    (int)name.len, (const char *)name.ptr);
     return true;
 }
 

@@ -70,14 +70,11 @@ enum tl_status tl_report_named(const char *name, enum tl_report_kind *report, st
     char all[384] = "";
 
     for (unsigned i = 0; i < TL_REPORT_KINDS; i++) {
-        size_t len = strlen(all);
-
         if (strcmp(reports[i]->info.name, wanted) == 0) {
             *report = (enum tl_report_kind)i;
             return TL_OK;
         }
-        TL_FORMAT_INTO(all + len, sizeof all - len, "%s%s", i == 0 ? "" : ", ",
-                       reports[i]->info.name);
+        tl_shorten_more(all, sizeof all, "%s%s", i == 0 ? "" : ", ", reports[i]->info.name);
     }
     return tl_why_field(why, TL_ERR_USAGE, "report", "there is no report '%s': use %s", name, all);
 }

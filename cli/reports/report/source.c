@@ -188,7 +188,6 @@ enum tl_status tl_report_instead(const struct tl_report_job *job, enum tl_status
     char *text = job->why != NULL ? job->why->text : NULL;
 
     if (status == TL_ERR_DENIED && text != NULL)
-        TL_FORMAT_INTO(text + strlen(text), TL_WHY_MAX - strlen(text),
-                       "; for your own cases, the closest are %s", closest);
+        tl_shorten_more(text, TL_WHY_MAX, "; for your own cases, the closest are %s", closest);
     return status;
 }

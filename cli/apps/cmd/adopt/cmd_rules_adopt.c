@@ -25,9 +25,8 @@
 
 #include <stdarg.h>
 
-#define POLL_MS      50u
-#define IN_FORCE_MS  60000u
-#define SENTENCE_MAX (2u * TL_PATH_MAX + 256u)
+#define POLL_MS     50u
+#define IN_FORCE_MS 60000u
 
 static const struct tl_opt options[] = {
     {"yes", NULL, "adopt without asking"},
@@ -71,17 +70,13 @@ struct rules_adoption {
 static void say(struct rules_adoption *a, const char *format, ...) TL_PRINTF(2, 3);
 static void say(struct rules_adoption *a, const char *format, ...)
 {
-    const size_t had = a->text != NULL ? strlen(a->text) : 0;
-    char *text = tl_mem_new(had + SENTENCE_MAX + 1u, 1);
     va_list args;
 
-    if (had > 0)
-        TL_FORMAT_INTO(text, had + 2u, "%s\n", a->text);
     va_start(args, format);
-    (void)vsnprintf(text + strlen(text), SENTENCE_MAX, format, args);
+    TL_SCOPED char *text = tl_text_print_list(format, args);
     va_end(args);
-    tl_mem_free(a->text);
-    a->text = text;
+    tl_text_set(&a->text, "%s%s%s", a->text != NULL ? a->text : "", a->text != NULL ? "\n" : "",
+                text);
 }
 
 static void unsay(struct rules_adoption *a)

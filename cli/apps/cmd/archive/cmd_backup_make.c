@@ -63,12 +63,12 @@ static void tell_what_lacks(const struct tl_backup_made *made, struct tl_json *r
     if (!made->incomplete)
         return;
     if (lost->unchecked.text[0] != '\0')
-        TL_FORMAT(vault, "the vault cannot be checked (%s); ", lost->unchecked.text);
+        TL_SHORTEN(vault, "the vault cannot be checked (%s); ", lost->unchecked.text);
     else if (lost->cases > 0 || lost->documents > 0)
-        TL_FORMAT(vault,
-                  "the vault has lost personal data (cases: %" PRIu64 ", documents: %" PRIu64
-                  "), for example of case %s; ",
-                  lost->cases, lost->documents, TL_ID_TEXT(&lost->example));
+        TL_SHORTEN(vault,
+                   "the vault has lost personal data (cases: %" PRIu64 ", documents: %" PRIu64
+                   "), for example of case %s; ",
+                   lost->cases, lost->documents, TL_ID_TEXT(&lost->example));
     TL_TEXT(text, "%s%sall earlier backups stay, see docs/operate/backup.md", vault,
             made->lost_records ? "the member's earlier records are missing, in whole or in part; "
                                : "");

@@ -162,7 +162,7 @@ static void note(const struct shipper *s, enum tl_status status, const struct tl
     tl_routine_job_read(&s->ws->records, TL_ROUTINE_SHIPPED, &job);
     job.at_s = tl_now_s();
     job.period = status == TL_OK ? s->series.made_s : job.period;
-    TL_COPY(job.text, status == TL_OK ? "" : why->text);
+    TL_SHORTEN(job.text, "%s", status == TL_OK ? "" : why->text);
     tl_routine_job_write(&s->ws->records, TL_ROUTINE_SHIPPED, &job);
 }
 
@@ -290,7 +290,7 @@ static bool check_sums(struct shipper *s)
     tell_damage(s);
     if (status != TL_OK) {
         job.state = TL_ROUTINE_FAILED;
-        TL_FORMAT(job.text, "cannot check the sums of the shipped files: %s", why.text);
+        TL_SHORTEN(job.text, "cannot check the sums of the shipped files: %s", why.text);
         tl_warning("%s", job.text);
     }
     job.period = s->shipped.checked_s;

@@ -235,7 +235,7 @@ static void note_damage(struct tl_shipped *s, const char *name, const char *how)
     const bool present = field_of(s, name, "sequence") == s->series->sequence;
 
     if (!s->broken)
-        TL_FORMAT(s->damage, "the shipped file \"%s\" is %s", name, how);
+        TL_SHORTEN(s->damage, "the shipped file \"%s\" is %s", name, how);
     s->broken = s->broken || present;
     field_set(s, name, "kind", OTHER);
 }

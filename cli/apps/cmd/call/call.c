@@ -61,8 +61,8 @@ static int node_down(const char *address, const struct tl_why *why)
     char hint[160] = "is the node running?  start it with: tallyd DIR";
 
     if (strncmp(address, services, strlen(services)) == 0 && tl_file_exists("/run/systemd/system"))
-        TL_FORMAT(hint, "is the node running?  see: systemctl status tallyd@%.*s",
-                  (int)strcspn(address + strlen(services), "/"), address + strlen(services));
+        TL_SHORTEN(hint, "is the node running?  see: systemctl status tallyd@%.*s",
+                   (int)strcspn(address + strlen(services), "/"), address + strlen(services));
     return tl_fail(TL_ERR_UNREACHABLE, hint, "%s", why->text);
 }
 

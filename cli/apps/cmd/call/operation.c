@@ -60,17 +60,16 @@ static void describe(char *out, size_t cap, const struct tl_param *param)
 {
     const char *before = " (";
 
-    TL_FORMAT_INTO(out, cap, "%s", param->about);
+    tl_shorten(out, cap, "%s", param->about);
     if (param->kind != TL_PARAM_WORD)
         return;
     for (size_t i = 0; i < tl_param_words(param); i++) {
         if (tl_param_word(param, i) == NULL)
             continue;
-        TL_FORMAT_INTO(out + strlen(out), cap - strlen(out), "%s%s", before,
-                       tl_param_word(param, i));
+        tl_shorten_more(out, cap, "%s%s", before, tl_param_word(param, i));
         before = ", ";
     }
-    TL_FORMAT_INTO(out + strlen(out), cap - strlen(out), ")");
+    tl_shorten_more(out, cap, ")");
 }
 
 static void add_param(struct tl_derived_options *all, const struct tl_param *param,

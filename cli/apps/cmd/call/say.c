@@ -43,7 +43,7 @@ int tl_fail(enum tl_status status, const char *hint, const char *format, ...)
     char *shown;
 
     va_start(args, format);
-    (void)vsnprintf(text, sizeof text, format, args);
+    tl_shorten_list(text, sizeof text, format, args);
     va_end(args);
     if (say.json)
         fail_as_json(status, text, hint);
@@ -65,7 +65,7 @@ enum tl_status tl_failed(struct tl_why *why, enum tl_status status, const char *
     va_list args;
 
     va_start(args, format);
-    (void)vsnprintf(text, sizeof text, format, args);
+    tl_shorten_list(text, sizeof text, format, args);
     va_end(args);
     (void)tl_fail(status, hint, "%s", text);
     *why = (struct tl_why){0};

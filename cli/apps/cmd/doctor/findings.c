@@ -69,7 +69,7 @@ void tl_doctor_add(struct tl_doctor *doctor, enum tl_doctor_state state, const c
     va_list args;
 
     va_start(args, format);
-    (void)vsnprintf(text, sizeof text, format, args);
+    tl_shorten_list(text, sizeof text, format, args);
     va_end(args);
     TL_SET(row, TL_STR("check", doctor->check), TL_STR("state", state_words[state]),
            TL_STR("text", text));
@@ -89,12 +89,12 @@ const char *tl_doctor_start_remedy(struct tl_doctor *doctor, const char *service
                                    const char *command)
 {
     if (doctor->unit != NULL)
-        TL_FORMAT(doctor->remedy,
-                  "find the cause with 'journalctl -u %s@%.64s', and run: sudo systemctl "
-                  "restart %s@%.64s",
-                  service, doctor->unit, service, doctor->unit);
+        TL_SHORTEN(doctor->remedy,
+                   "find the cause with 'journalctl -u %s@%s', and run: sudo systemctl "
+                   "restart %s@%s",
+                   service, doctor->unit, service, doctor->unit);
     else
-        TL_FORMAT(doctor->remedy, "start or restart it: %s", command);
+        TL_SHORTEN(doctor->remedy, "start or restart it: %s", command);
     return doctor->remedy;
 }
 

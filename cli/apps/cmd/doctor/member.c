@@ -167,7 +167,7 @@ static void backup_check(struct tl_doctor *doctor, struct tl_workspace *ws,
         tl_routine_job_read(&ws->records, TL_ROUTINE_BACKUP_CHECKED, &checked);
     }
     if (risk.loss != NULL)
-        TL_FORMAT(doctor->remedy, "%s, under Settings, Backups", risk.remedy);
+        TL_SHORTEN(doctor->remedy, "%s, under Settings, Backups", risk.remedy);
     made_s = made_s < 0 ? made_s : tl_greater(made_s, checked.at_s);
     age_s = tl_now_s() - made_s;
     doctor->check = "backup";

@@ -120,12 +120,11 @@ static enum tl_status unanswered(const struct tl_reconcile_question *question, s
     char hint[TL_WHY_MAX];
 
     if (is_about_layout(question))
-        TL_FORMAT(hint, "add --answer '%s=VALUE' with one of", question->key);
+        TL_SHORTEN(hint, "add --answer '%s=VALUE' with one of", question->key);
     else
-        TL_FORMAT(hint, "add --%s with one of", question->key);
+        TL_SHORTEN(hint, "add --%s with one of", question->key);
     for (size_t i = 0; i < question->count; i++)
-        TL_FORMAT_INTO(hint + strlen(hint), sizeof hint - strlen(hint), "%s %s", i == 0 ? ":" : ",",
-                       question->choice[i].value);
+        tl_shorten_more(hint, sizeof hint, "%s %s", i == 0 ? ":" : ",", question->choice[i].value);
     return tl_failed(why, TL_ERR_USAGE, hint, "%s", question->text);
 }
 

@@ -31,13 +31,11 @@ static void terms_set(struct tl_json *row, const struct tl_json *admission)
                   tl_json_get_int(admission, "share"), commission,
                   strchr(commission, '%') != NULL ? "" : "%");
     if (tl_json_get(admission, "own_address") != NULL)
-        TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text),
-                       " Your node's address becomes %.128s.",
-                       tl_json_get_str(admission, "own_address"));
+        tl_shorten_more(text, sizeof text, " Your node's address becomes %s.",
+                        tl_json_get_str(admission, "own_address"));
     if (tl_json_get(admission, "utc_offset_min") != NULL)
-        TL_FORMAT_INTO(
-            text + strlen(text), sizeof text - strlen(text),
-            " The ledger's days will end at midnight UTC%s.",
+        tl_shorten_more(
+            text, sizeof text, " The ledger's days will end at midnight UTC%s.",
             tl_utc_offset_text(offset, (int32_t)tl_json_get_int(admission, "utc_offset_min")));
     if (text[0] != '\0')
         tl_json_set_str(row, "terms", text + 1);
@@ -73,8 +71,8 @@ static void end_text(char text[TEXT], const struct tl_roster *roster,
     const bool reads = place != TL_NO_PLACE && !tl_roster_has_voted(roster, place) &&
                        (roster->now.removed >> place & 1u) == 0;
 
-    TL_FORMAT_INTO(text, TEXT, "%s%s", outcome[0] != '\0' ? outcome : "It has expired.",
-                   reads ? " It has no vote, but can read the ledger until it is removed." : "");
+    tl_shorten(text, TEXT, "%s%s", outcome[0] != '\0' ? outcome : "It has expired.",
+               reads ? " It has no vote, but can read the ledger until it is removed." : "");
 }
 
 static struct tl_json *admission_row(const struct tl_roster *roster,
@@ -90,7 +88,7 @@ static struct tl_json *admission_row(const struct tl_roster *roster,
         if (!tl_json_has_str(admission, "state", TL_ADMISSION_JOINED))
             tl_json_set_str(row, "state", TL_ADMISSION_ENDED);
     } else if (trouble[0] != '\0') {
-        TL_FORMAT(text, "It waits: %s.", trouble);
+        TL_SHORTEN(text, "It waits: %s.", trouble);
     } else {
         progress_text(text, roster, admission);
     }
@@ -116,9 +114,8 @@ static struct tl_json *candidate_row(const struct tl_roster *roster,
     text[0] = '\0';
     for (uint32_t i = 0; tl_genesis_member(&roster->now.genesis, i, &member); i++)
         if ((candidate->approvals >> i & 1u) != 0)
-            TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text), "%s%.*s",
-                           text[0] != '\0' ? ", " : "", (int)member.id.len,
-                           (const char *)member.id.ptr);
+            tl_shorten_more(text, sizeof text, "%s%.*s", text[0] != '\0' ? ", " : "",
+                            (int)member.id.len, (const char *)member.id.ptr);
     tl_json_set_str(row, "approved_by", text);
     approval_ask(row, roster);
     return row;

@@ -155,8 +155,8 @@ const char *tl_routine_problem_text(char out[TL_PROBLEM_TEXT], const struct tl_j
     bool failed = false;
 
     (void)tl_json_truth(tl_json_get(problem, "failed"), &failed);
-    TL_FORMAT_INTO(out, TL_PROBLEM_TEXT, "%s: %s%s%s", failed ? "failed" : "to do",
-                   tl_json_get_chars(problem, "text"), command != NULL ? "\n  " : "",
-                   command != NULL ? command : "");
+    tl_shorten(out, TL_PROBLEM_TEXT, "%s: %s%s%s", failed ? "failed" : "to do",
+               tl_json_get_chars(problem, "text"), command != NULL ? "\n  " : "",
+               command != NULL ? command : "");
     return out;
 }

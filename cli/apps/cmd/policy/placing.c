@@ -141,10 +141,9 @@ static void say(struct policy_placement *p, const char *format, ...)
     va_list args;
 
     va_start(args, format);
-    (void)vsnprintf(sentence, sizeof sentence, format, args);
+    tl_shorten_list(sentence, sizeof sentence, format, args);
     va_end(args);
-    if (had + strlen(sentence) + 2u <= TL_PLACING_TEXT)
-        TL_FORMAT_INTO(p->said + had, TL_PLACING_TEXT - had, "%s%s", had > 0 ? " " : "", sentence);
+    tl_shorten_more(p->said, TL_PLACING_TEXT, "%s%s", had > 0 ? " " : "", sentence);
 }
 
 static bool agree(void *host, const struct tl_json *versions)

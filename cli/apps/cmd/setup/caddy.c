@@ -195,7 +195,7 @@ static void last_line_read(FILE *from, char out[TL_WHY_MAX])
         return;
     while (fgets(line, sizeof line, from) != NULL) {
         if (starts && line[0] != '\n')
-            TL_FORMAT_INTO(out, TL_WHY_MAX, "%.*s", (int)strcspn(line, "\n"), line);
+            tl_shorten(out, TL_WHY_MAX, "%.*s", (int)strcspn(line, "\n"), line);
         starts = strchr(line, '\n') != NULL;
     }
 }

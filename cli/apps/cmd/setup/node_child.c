@@ -94,7 +94,7 @@ static void last_words(const char *dir, char out[512])
         const char *words = strstr(line, "Z ");
 
         line[strcspn(line, "\n")] = '\0';
-        TL_FORMAT_INTO(out, 512, "%s", words != NULL ? words + 2 : line);
+        tl_shorten(out, 512, "%s", words != NULL ? words + 2 : line);
     }
     if (log != NULL)
         (void)fclose(log);

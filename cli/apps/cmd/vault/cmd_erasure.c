@@ -130,7 +130,7 @@ static enum tl_status receipt(struct tl_call *call, struct tl_why *why)
     struct tl_proven_receipt proven = {.facts = NULL};
     struct tl_client *client = NULL;
     struct tl_json *rows = tl_json_array();
-    char name[TL_PATH_MAX];
+    TL_EMPTY_TEXT(name);
     int64_t leaf = 0;
     struct tl_id id;
     enum tl_status status = begin(call, &id, &client, why);
@@ -143,7 +143,7 @@ static enum tl_status receipt(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK)
         status = tl_prove_record(call->ws, (uint64_t)leaf, &proven, why);
     if (status == TL_OK && path == NULL) {
-        TL_FORMAT(name, "%s.erased.receipt", call->args.word[0]);
+        tl_text_set(&name, "%s.erased.receipt", call->args.word[0]);
         path = name;
     }
     if (status == TL_OK)

@@ -236,9 +236,9 @@ enum tl_status tl_office_write_email(struct tl_office *office, const struct tl_o
     enum tl_status status =
         tl_ways[message->way].awaited ? TL_OK : attach(office, message, &a, why);
 
-    TL_FORMAT(subject, "[test: %s to %s] %s", fact(message, "channel"),
-              message->to != NULL ? message->to : fact(message, "name"),
-              words->subject != NULL ? words->subject : fact(message, "step"));
+    TL_SHORTEN(subject, "[test: %s to %s] %s", fact(message, "channel"),
+               message->to != NULL ? message->to : fact(message, "name"),
+               words->subject != NULL ? words->subject : fact(message, "step"));
     email.file_count = a.count;
     tl_mem_free(office->email);
     office->email = NULL;

@@ -92,7 +92,7 @@ static enum tl_status write_message(void *host, const struct tl_outbound *messag
 static void fail(struct tl_handoff *out, const struct tl_why *why)
 {
     out->kind = TL_HANDOFF_DOWN;
-    TL_FORMAT(out->detail, "%.190s", why->text);
+    TL_SHORTEN(out->detail, "%s", why->text);
 }
 
 static struct tl_parcel *pack_for(struct tl_office *office, const char *to)

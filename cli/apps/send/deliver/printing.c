@@ -40,8 +40,7 @@ void tl_office_note(struct tl_office *office, const char *note)
     const size_t len = strlen(office->note);
 
     if (strstr(office->note, note) == NULL)
-        TL_FORMAT_INTO(office->note + len, sizeof office->note - len, "%s%s", len > 0 ? "; " : "",
-                       note);
+        tl_shorten_more(office->note, sizeof office->note, "%s%s", len > 0 ? "; " : "", note);
 }
 
 enum tl_status tl_office_make_printable(struct tl_office *office, const struct tl_outbound *message,

@@ -25,11 +25,10 @@ struct packet_writer {
 static struct tl_json *text_of(const char *format, ...) TL_PRINTF(1, 2);
 static struct tl_json *text_of(const char *format, ...)
 {
-    char text[2048];
     va_list rest;
 
     va_start(rest, format);
-    (void)vsnprintf(text, sizeof text, format, rest);
+    TL_SCOPED char *text = tl_text_print_list(format, rest);
     va_end(rest);
     return tl_json_str(text);
 }

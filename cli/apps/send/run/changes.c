@@ -290,7 +290,7 @@ static void move_see(void *host, const char *list, const struct tl_json *row)
         m->moved += tl_json_get_int(row, "moved");
     if (strcmp(list, "denials") == 0) {
         m->denied += tl_json_get_int(row, "cases");
-        TL_COPY(m->reason, tl_json_get_str(row, "reason"));
+        TL_SHORTEN(m->reason, "%s", tl_json_get_str(row, "reason"));
     }
 }
 

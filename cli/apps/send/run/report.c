@@ -69,7 +69,7 @@ void tl_staff_email(const struct tl_round *round, struct tl_smtp *smtp,
         room_wait(round, &why) == TL_OK)
         tl_smtp_send(smtp, email.to, tl_bytes(message, len), handoff);
     else
-        TL_FORMAT(handoff->detail, "%.*s", (int)sizeof handoff->detail - 1, why.text);
+        TL_SHORTEN(handoff->detail, "%.*s", (int)sizeof handoff->detail - 1, why.text);
     if (has_limits(round) &&
         (handoff->kind == TL_HANDOFF_TAKEN || handoff->kind == TL_HANDOFF_UNCLEAR))
         tl_allowance_note(round->records);
@@ -111,7 +111,7 @@ bool tl_staff_alert(const struct tl_round *round, const char *subject, const cha
     struct tl_why why = {0};
     bool left = false;
 
-    TL_COPY(alert.subject, subject);
+    TL_SHORTEN(alert.subject, "%s", subject);
     tl_run_command_drop(alert.text);
     if (email_all(round, &alert, &left, &why) != TL_OK)
         tl_warning("cannot send all staff the alert \"%s\": %s", subject, why.text);

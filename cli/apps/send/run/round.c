@@ -61,7 +61,7 @@ static void append_list(char out[TL_ROUTINE_TEXT], bool lines, const char *forma
     size_t len = strlen(out);
     char *shown;
 
-    (void)vsnprintf(raw, sizeof raw, format, args);
+    tl_shorten_list(raw, sizeof raw, format, args);
     shown = tl_shown(raw, lines);
     for (struct tl_bytes rest = tl_bytes_str(shown); rest.len > 0;) {
         const uint8_t *at = rest.ptr;
@@ -142,14 +142,12 @@ const char *tl_run_plural(int64_t count)
 
 void tl_run_word(struct tl_run_words *words, const char *format, ...)
 {
-    char word[4096];
     va_list args;
 
     TL_CHECK(words->count < TL_WORDS_MAX);
     va_start(args, format);
-    (void)vsnprintf(word, sizeof word, format, args);
+    words->word[words->count++] = tl_text_print_list(format, args);
     va_end(args);
-    words->word[words->count++] = tl_mem_copy(word, strlen(word));
 }
 
 void tl_run_option(struct tl_run_words *words, const char *name, const char *value)

@@ -56,7 +56,7 @@ static const char *hold_of(const struct tl_round *round, char cause[TL_ROUTINE_T
         return NULL;
     for (size_t i = 0; i < TL_COUNT(jobs); i++) {
         tl_routine_job_read(round->records, jobs[i], &job);
-        TL_FORMAT_INTO(cause, TL_ROUTINE_TEXT, "%s", job.text);
+        tl_shorten(cause, TL_ROUTINE_TEXT, "%s", job.text);
         if (job.state == TL_ROUTINE_FAILED)
             return tl_alerts_page_of(jobs[i]);
     }

@@ -352,8 +352,8 @@ static void print(struct tl_summary *summary, const struct summary_writer *w)
         TL_FORMAT(verdict, "%zu failed, %zu to do", failed, person);
     else if (person > 0)
         TL_FORMAT(verdict, "%zu to do", person);
-    TL_FORMAT(summary->subject, "Collections at %s, %s: %s", w->round->member,
-              TL_DATE(w->round->today), verdict);
+    TL_SHORTEN(summary->subject, "Collections at %s, %s: %s", w->round->member,
+               TL_DATE(w->round->today), verdict);
     (void)fprintf(to, "%s\n", summary->subject);
     for (size_t i = 0; i < SECTIONS; i++)
         if (tl_json_count(w->lines[i]) > 0 || (i > FAILED && i < BLOCKED))

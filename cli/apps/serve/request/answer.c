@@ -68,8 +68,9 @@ void tl_api_header(struct tl_api_request *r, const char *name, const char *forma
     TL_CHECK(at < TL_HTTP_ANSWER_HEADERS);
     r->answer->header[at].name = name;
     va_start(args, format);
-    (void)vsnprintf(r->answer->header[at].value, sizeof r->answer->header[at].value, format, args);
+    TL_SCOPED char *value = tl_text_print_list(format, args);
     va_end(args);
+    TL_COPY(r->answer->header[at].value, value);
 }
 
 /* ---- problems ---- */
@@ -148,7 +149,7 @@ static const char *reason_in(char room[TL_WHY_MAX], const struct tl_json *result
     const char *says = first_text(rules, NULL, "says");
 
     if (says != NULL) {
-        TL_FORMAT_INTO(room, TL_WHY_MAX, "this breaks a rule, which says: %s", says);
+        tl_shorten(room, TL_WHY_MAX, "this breaks a rule, which says: %s", says);
         return room;
     }
     if (reason == NULL)
@@ -195,7 +196,7 @@ bool tl_api_refuse(struct tl_api_request *r, enum tl_problem problem, const char
     va_list args;
 
     va_start(args, format);
-    (void)vsnprintf(detail, sizeof detail, format, args);
+    tl_shorten_list(detail, sizeof detail, format, args);
     va_end(args);
     tl_api_send_problem(r, tl_problem_new(problem, detail));
     return false;

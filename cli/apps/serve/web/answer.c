@@ -99,7 +99,7 @@ static struct tl_json *sentence_of(const char *format, va_list values)
 {
     char text[2u * TL_WHY_MAX];
 
-    (void)vsnprintf(text, sizeof text, format, values);
+    tl_shorten_list(text, sizeof text, format, values);
     return tl_say_sentence(text);
 }
 
@@ -394,12 +394,15 @@ void tl_page_allow_form(struct tl_page *page, const char *origin)
 void tl_page_go(struct tl_page *page, const char *format, ...)
 {
     char path[sizeof page->visit->answer->header[0].value];
-    const size_t root = (size_t)snprintf(path, sizeof path, "%s", root_of(page));
     va_list values;
 
     va_start(values, format);
-    (void)vsnprintf(path + root, sizeof path - root, format, values);
+    TL_SCOPED char *below = tl_text_print_list(format, values);
     va_end(values);
+    if (!TL_FITS(path, "%s%s", root_of(page), below)) {
+        (void)tl_visit_refuse(page, 414, "the address of the next page is too long");
+        return;
+    }
     /* A value of the request's own path may have come here decoded. */
     for (char *at = path; *at != '\0'; at++)
         if (*at <= ' ' || *at >= 0x7f || *at == '\\' || (at == path + 1 && *at == '/'))
@@ -444,7 +447,7 @@ FILE *tl_page_file(struct tl_page *page, const char *type, const char *name)
     char safe[120];
     char header[sizeof safe + 32u];
 
-    TL_COPY(safe, name);
+    TL_SHORTEN(safe, "%s", name);
     for (char *at = safe; *at != '\0'; at++)
         if (!tl_is_digit((uint8_t)*at) && !tl_is_upper((uint8_t)*at) &&
             !tl_is_lower((uint8_t)*at) && !tl_is_one_of((uint8_t)*at, "-._~ "))

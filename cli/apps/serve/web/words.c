@@ -21,21 +21,11 @@ static const char *const months[] = {"January",   "February", "March",    "April
 struct tl_json *tl_say(const char *format, ...)
 {
     va_list values;
-    va_list again;
-    struct tl_json *value;
-    size_t size;
-    char *text;
 
     va_start(values, format);
-    va_copy(again, values);
-    size = (size_t)vsnprintf(NULL, 0, format, values) + 1u;
-    text = tl_mem_new(size, 1);
-    (void)vsnprintf(text, size, format, again);
-    va_end(again);
+    TL_SCOPED char *text = tl_text_print_list(format, values);
     va_end(values);
-    value = tl_json_str(text);
-    tl_mem_free(text);
-    return value;
+    return tl_json_str(text);
 }
 
 static int capital(char letter)

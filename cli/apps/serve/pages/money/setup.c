@@ -52,8 +52,7 @@ static struct tl_json *days_say(int64_t weekdays)
         return tl_json_str(weekdays == 0x1f ? "Monday to Friday" : "every day");
     for (size_t i = 0; i < 7; i++)
         if (((uint64_t)weekdays >> i & 1u) != 0)
-            TL_FORMAT_INTO(text + strlen(text), sizeof text - strlen(text), "%s%s",
-                           text[0] != '\0' ? ", " : "on ", names[i]);
+            tl_shorten_more(text, sizeof text, "%s%s", text[0] != '\0' ? ", " : "on ", names[i]);
     return tl_json_str(text);
 }
 

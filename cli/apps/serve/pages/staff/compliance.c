@@ -87,7 +87,7 @@ static struct tl_json *say_rule(const char *text)
         len += (size_t)snprintf(plain + len, sizeof plain - len, "%.*sthe set number of ",
                                 (int)(at - text), text);
     if (len < sizeof plain)
-        TL_FORMAT_INTO(plain + len, sizeof plain - len, "%s", text);
+        tl_shorten_more(plain, sizeof plain, "%s", text);
     return plain[0] != '\0' ? tl_say_sentence(plain) : tl_json_str("");
 }
 
