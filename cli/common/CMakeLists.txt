@@ -5,7 +5,7 @@ else()
     set(unused db/db_postgres.c db/libpq.c)
 endif()
 tl_module(common
-    HEADERS basics json listener result stored_values template
+    HEADERS basics json listener order result stored_values template
     WITHOUT ${unused}
     LINK tl_ledger tl_contracts tl_host PkgConfig::GLIB
     PRIVATE_LINK tl_csv tl_curl PkgConfig::JANSSON PkgConfig::UTF8PROC PkgConfig::ZLIB PkgConfig::EXPAT PkgConfig::SODIUM

@@ -93,7 +93,7 @@ static void load(struct tl_act_sighted *s)
     for (size_t i = 0; i < s->parts.count; i++)
         if (s->parts.part[i].currency == a->currency)
             s->order[s->count++] = &s->parts.part[i];
-    qsort((void *)s->order, s->count, sizeof(struct tl_paid_part *), tl_paid_part_order);
+    TL_SORT(s->order, s->count, tl_paid_part_order);
 }
 
 static void add_known(const struct tl_act_sighted *s, struct sighting_query *q, struct span span,

@@ -128,14 +128,8 @@ static bool take(struct search *s, const struct tl_db_row *row)
     return true;
 }
 
-static int by_trait(const void *left, const void *right)
-{
-    const struct someone *a = left;
-    const struct someone *b = right;
-    const int order = memcmp(a->trait[a->trait_at].b, b->trait[b->trait_at].b, TL_HASH_BYTES);
-
-    return order != 0 ? order : strcmp(a->customer, b->customer);
-}
+TL_ORDER(by_trait, struct someone, TL_COMPARE(a->trait[a->trait_at], b->trait[b->trait_at]),
+         TL_ASC(customer));
 
 static bool alike(const struct someone *a, const struct someone *b, size_t trait)
 {
@@ -192,15 +186,7 @@ struct variant {
     size_t one;
 };
 
-static int by_variant(const void *left, const void *right)
-{
-    const struct variant *a = left;
-    const struct variant *b = right;
-
-    if (a->hash != b->hash)
-        return a->hash < b->hash ? -1 : 1;
-    return a->one < b->one ? -1 : a->one > b->one;
-}
+TL_ORDER(by_variant, struct variant, TL_ASC(hash), TL_ASC(one));
 
 /* Of the first of each name, in a list that is sorted by name. */
 static struct variant *variants_of(const struct search *s, size_t *count)
@@ -230,8 +216,7 @@ static void sort_by(const struct search *s, size_t trait)
 {
     for (size_t i = 0; i < s->count; i++)
         s->one[i].trait_at = trait;
-    if (s->count > 1)
-        qsort(s->one, s->count, sizeof *s->one, by_trait);
+    TL_SORT(s->one, s->count, by_trait);
 }
 
 static void suggest_near(struct tl_json *rows, const struct search *s)
@@ -243,8 +228,7 @@ static void suggest_near(struct tl_json *rows, const struct search *s)
 
     sort_by(s, NAME);
     all = variants_of(s, &count);
-    if (count > 1)
-        qsort(all, count, sizeof *all, by_variant);
+    TL_SORT(all, count, by_variant);
     for (size_t i = 0; i < count; i++)
         for (size_t k = i + 1u; k < count && all[k].hash == all[i].hash; k++) {
             struct someone *a = &s->one[all[i].one];

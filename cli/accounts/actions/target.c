@@ -108,20 +108,13 @@ static bool take_debt(struct tl_action_session *a, const struct tl_db_row *row)
     return true;
 }
 
-static int oldest_first(const void *left, const void *right)
+static int32_t owed_since(const struct tl_case *c)
 {
-    const struct tl_case *a = &((const struct tl_act_debt *)left)->c;
-    const struct tl_case *b = &((const struct tl_act_debt *)right)->c;
-    const int32_t a_on = a->due_on != TL_DATE_NONE ? a->due_on : a->opened_on;
-    const int32_t b_on = b->due_on != TL_DATE_NONE ? b->due_on : b->opened_on;
-
-    if (a_on != b_on)
-        return a_on < b_on ? -1 : 1;
-    if (a->opened_on != b->opened_on)
-        return a->opened_on < b->opened_on ? -1 : 1;
-    return strcmp(((const struct tl_act_debt *)left)->number,
-                  ((const struct tl_act_debt *)right)->number);
+    return c->due_on != TL_DATE_NONE ? c->due_on : c->opened_on;
 }
+
+TL_ORDER(oldest_first, struct tl_act_debt, TL_COMPARE(owed_since(&a->c), owed_since(&b->c)),
+         TL_ASC(c.opened_on), TL_ASC(number));
 
 static void was_placed(char *sql, size_t cap, uint32_t self)
 {
@@ -158,8 +151,7 @@ void tl_act_load(struct tl_action_session *a, const char *condition, const char 
             break;
     if (a->status == TL_OK)
         a->status = tl_casebook_status(a->book, a->why);
-    if (a->debts > 1)
-        qsort(a->debt, a->debts, sizeof *a->debt, oldest_first);
+    TL_SORT(a->debt, a->debts, oldest_first);
 }
 
 void tl_act_open(struct tl_action_session *a, struct tl_workspace *ws,

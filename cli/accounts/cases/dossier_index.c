@@ -10,38 +10,21 @@ void tl_dossier_index_add(struct tl_dossier_index *index, int64_t leaf, const st
     index->count++;
 }
 
-static int by_leaf(const void *left, const void *right)
-{
-    const struct tl_dossier_key *a = left;
-    const struct tl_dossier_key *b = right;
-
-    if (a->leaf != b->leaf)
-        return a->leaf < b->leaf ? -1 : 1;
-    return (a->order > b->order) - (a->order < b->order);
-}
+TL_ORDER(by_leaf, struct tl_dossier_key, TL_ASC(leaf), TL_ASC(order));
 
 void tl_dossier_index_sort(struct tl_dossier_index *index)
 {
-    if (index->count > 1)
-        qsort(index->key, index->count, sizeof *index->key, by_leaf);
+    TL_SORT(index->key, index->count, by_leaf);
 }
 
 const struct tl_json *tl_dossier_index_at(const struct tl_dossier_index *index, int64_t leaf,
                                           size_t nth)
 {
-    size_t low = 0;
-    size_t high = index->count;
+    const size_t first =
+        TL_FIRST_FROM(index->key, index->count, by_leaf, &(struct tl_dossier_key){.leaf = leaf});
 
-    while (low < high) {
-        size_t middle = low + (high - low) / 2u;
-
-        if (index->key[middle].leaf < leaf)
-            low = middle + 1u;
-        else
-            high = middle;
-    }
-    return nth < index->count - low && index->key[low + nth].leaf == leaf
-               ? index->key[low + nth].row
+    return nth < index->count - first && index->key[first + nth].leaf == leaf
+               ? index->key[first + nth].row
                : NULL;
 }
 

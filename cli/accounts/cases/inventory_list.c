@@ -35,13 +35,7 @@ void tl_inventory_list_free(struct tl_inventory_list *list)
     *list = (struct tl_inventory_list){0};
 }
 
-static int by_case(const void *a, const void *b)
-{
-    const struct tl_inventory_item *x = a;
-    const struct tl_inventory_item *y = b;
-
-    return memcmp(x->row.case_id.b, y->row.case_id.b, TL_ID_BYTES);
-}
+TL_ORDER(by_case, struct tl_inventory_item, TL_ASC(row.case_id));
 
 bool tl_inventory_pair_next(struct tl_inventory_pair *pair)
 {
@@ -219,8 +213,7 @@ static enum tl_status rows_read(struct inventory_reader *r, const char *path)
 
 static enum tl_status put_in_order(struct tl_inventory_list *list, struct tl_why *why)
 {
-    if (list->count > 1)
-        qsort(list->item, list->count, sizeof *list->item, by_case);
+    TL_SORT(list->item, list->count, by_case);
     for (size_t i = 1; i < list->count; i++)
         if (by_case(&list->item[i - 1u], &list->item[i]) == 0)
             return tl_why_set(why, TL_ERR_ENCODING, "lines %zu and %zu name the same case",

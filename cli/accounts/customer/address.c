@@ -14,15 +14,8 @@
 #define TRIES 8u
 
 /* Open cases first, as an ended one may have lost its data; then the newest. */
-static int by_preference(const void *left, const void *right)
-{
-    const struct tl_case *a = *(const struct tl_case *const *)left;
-    const struct tl_case *b = *(const struct tl_case *const *)right;
-
-    if (tl_case_ended(a) != tl_case_ended(b))
-        return tl_case_ended(a) ? 1 : -1;
-    return a->opened_leaf > b->opened_leaf ? -1 : a->opened_leaf < b->opened_leaf;
-}
+TL_POINTER_ORDER(by_preference, struct tl_case, TL_COMPARE(tl_case_ended(a), tl_case_ended(b)),
+                 TL_DESC(opened_leaf));
 
 static const char *between(const char *before, const char *mark, const char *after)
 {
@@ -85,9 +78,8 @@ static enum tl_status put_in_order(struct tl_workspace *ws, const struct tl_cust
 
         order[tl_is_linked(records, &c->id, customer->number) ? --linked : own++] = c;
     }
-    qsort((void *)order, own, sizeof(const struct tl_case *), by_preference);
-    qsort((void *)(order + own), customer->count - own, sizeof(const struct tl_case *),
-          by_preference);
+    TL_SORT(order, own, by_preference);
+    TL_SORT(order + own, customer->count - own, by_preference);
     return tl_db_status(records->db, why);
 }
 

@@ -36,15 +36,7 @@ static bool has_days(const struct tl_gap *gap)
     return gap->known.from_on > gap->item->c.opened_on;
 }
 
-static int by_end(const void *left, const void *right)
-{
-    const struct tl_gap *a = left;
-    const struct tl_gap *b = right;
-
-    if (a->known.from_on != b->known.from_on)
-        return a->known.from_on < b->known.from_on ? -1 : 1;
-    return (a->item > b->item) - (a->item < b->item);
-}
+TL_ORDER(by_end, struct tl_gap, TL_ASC(known.from_on), TL_COMPARE_PLACES(a->item, b->item));
 
 enum tl_status tl_gaps_read(struct tl_gaps *out, struct tl_casebook *book,
                             const struct tl_customer *customer, const char *purpose,
@@ -75,7 +67,7 @@ enum tl_status tl_gaps_read(struct tl_gaps *out, struct tl_casebook *book,
     for (size_t i = 0; i < customer->count; i++)
         if (has_days(&out->gap[i]))
             out->gap[out->count++] = out->gap[i];
-    qsort(out->gap, out->count, sizeof *out->gap, by_end);
+    TL_SORT(out->gap, out->count, by_end);
     tl_mem_free(a.id);
     tl_mem_free(a.place);
     return status;

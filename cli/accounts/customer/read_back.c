@@ -95,18 +95,8 @@ static void take_debt(struct returned_file_reader *r, const struct tl_id *id)
 }
 
 /* The debt that counts most comes last: an open one, and of those the last that was written. */
-static int by_customer(const void *a, const void *b)
-{
-    const struct debt *x = a;
-    const struct debt *y = b;
-    const int order = strcmp(x->copy.customer.text, y->copy.customer.text);
-
-    if (order != 0)
-        return order;
-    if (x->standing.open != y->standing.open)
-        return x->standing.open ? 1 : -1;
-    return (x->put_leaf > y->put_leaf) - (x->put_leaf < y->put_leaf);
-}
+TL_ORDER(by_customer, struct debt, TL_ASC(copy.customer.text), TL_ASC(standing.open),
+         TL_ASC(put_leaf));
 
 static size_t customer_end(const struct returned_file_reader *r, size_t from)
 {
@@ -438,8 +428,7 @@ enum tl_status tl_customer_read_back(const struct tl_customer_work *w,
         return TL_OK;
     for (size_t i = 0; i < debts->count; i++)
         take_debt(&r, &debts->at[i]);
-    if (r.count > 1)
-        qsort(r.debt, r.count, sizeof *r.debt, by_customer);
+    TL_SORT(r.debt, r.count, by_customer);
     for (size_t to = 0; r.first < r.count && status == TL_OK; r.first = to) {
         while (to < r.count && to - r.first < PAGE)
             to = customer_end(&r, to);

@@ -162,19 +162,9 @@ static bool part(struct tl_person_follower *f, const struct tl_protected *debt)
 }
 
 /* The key stays with a debt that cannot give it up, or else with one that has reported under it. */
-static int by_claim(const void *left, const void *right)
-{
-    const struct tl_protected *a = left;
-    const struct tl_protected *b = right;
-    const int rank_a = a->writable * 4 + (a->entered == 0) * 2 + !a->open;
-    const int rank_b = b->writable * 4 + (b->entered == 0) * 2 + !b->open;
-
-    if (rank_a != rank_b)
-        return rank_a - rank_b;
-    if (a->arose_on != b->arose_on)
-        return a->arose_on < b->arose_on ? -1 : 1;
-    return memcmp(a->is.who.debt.b, b->is.who.debt.b, TL_ID_BYTES);
-}
+TL_ORDER(by_claim, struct tl_protected, TL_ASC(writable),
+         TL_COMPARE(a->entered == 0, b->entered == 0), TL_DESC(open), TL_ASC(arose_on),
+         TL_ASC(is.who.debt));
 
 static void divide(struct tl_person_follower *f, struct tl_protected_list all)
 {
@@ -183,7 +173,7 @@ static void divide(struct tl_person_follower *f, struct tl_protected_list all)
     struct tl_identity_evidence known = {{0}};
     bool *stays = tl_mem_new(all.count, sizeof *stays);
 
-    qsort(all.item, all.count, sizeof *all.item, by_claim);
+    TL_SORT(all.item, all.count, by_claim);
     for (size_t i = 0; i < all.count; i++) {
         const struct tl_protected *debt = &all.item[i];
 

@@ -122,10 +122,7 @@ static size_t plain_of(char out[PLAIN_MAX], const char *text)
 
 #define NAME_WORDS 16u
 
-static int by_hash(const void *a, const void *b)
-{
-    return memcmp(a, b, sizeof(struct tl_hash));
-}
+TL_ORDER(by_hash, struct tl_hash, TL_COMPARE(*a, *b));
 
 /* "Able, Ann" is Ann Able: the words count in any order.  */
 static void hash_name(struct tl_work_person *person)
@@ -146,7 +143,7 @@ static void hash_name(struct tl_work_person *person)
         at += span + (at[span] != '\0');
     }
     if (count > 0) {
-        qsort(words, count, sizeof words[0], by_hash);
+        TL_SORT(words, count, by_hash);
         tl_hash_domain(&person->called, "names", tl_bytes(words, count * sizeof words[0]));
     }
     tl_wipe(word, sizeof word);

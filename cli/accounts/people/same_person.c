@@ -150,15 +150,7 @@ struct forest {
     enum tl_likeness least;
 };
 
-static int by_mark(const void *a, const void *b)
-{
-    const struct marked *x = a;
-    const struct marked *y = b;
-
-    if (x->mark != y->mark)
-        return x->mark < y->mark ? -1 : 1;
-    return x->record < y->record ? -1 : x->record > y->record;
-}
+TL_ORDER(by_mark, struct marked, TL_ASC(mark), TL_ASC(record));
 
 static size_t root_of(size_t *first, size_t i)
 {
@@ -240,7 +232,7 @@ void tl_people_group(size_t *first, const struct tl_identity_evidence *evidence,
         for (size_t k = tl_evidence_marks(mark, &evidence[i]); k-- > 0;)
             marked[marks++] = (struct marked){mark[k], i};
     }
-    qsort(marked, marks, sizeof *marked, by_mark);
+    TL_SORT(marked, marks, by_mark);
     for (size_t from = 0, to = 0; from < marks; from = to) {
         while (to < marks && marked[to].mark == marked[from].mark)
             to++;

@@ -21,35 +21,9 @@ const char *tl_day_text(char out[11], int32_t day)
     return out;
 }
 
-int tl_id_order(const void *a, const void *b)
-{
-    return memcmp(a, b, TL_ID_BYTES);
-}
-
 char *tl_text_copy(const char *text)
 {
     return text != NULL ? tl_mem_copy(text, strlen(text)) : NULL;
-}
-
-int tl_u32_order(const void *a, const void *b)
-{
-    const uint32_t x = *(const uint32_t *)a;
-    const uint32_t y = *(const uint32_t *)b;
-
-    return (x > y) - (x < y);
-}
-
-int tl_u64_order(const void *a, const void *b)
-{
-    const uint64_t x = *(const uint64_t *)a;
-    const uint64_t y = *(const uint64_t *)b;
-
-    return (x > y) - (x < y);
-}
-
-int tl_text_order(const void *a, const void *b)
-{
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
 void tl_random_hex(char *out, size_t bytes)

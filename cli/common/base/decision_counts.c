@@ -38,16 +38,8 @@ void tl_decision_counts_add(struct tl_decision_counts *counts, const struct tl_d
     TL_APPEND(counts->kind, counts->count, counts->cap, kind);
 }
 
-static int by_count(const void *a, const void *b)
-{
-    const struct tl_decision_count *x = a;
-    const struct tl_decision_count *y = b;
-    int order = x->type != y->type ? (x->type < y->type ? -1 : 1) : strcmp(x->rule, y->rule);
-
-    if (x->count != y->count)
-        return x->count > y->count ? -1 : 1;
-    return order != 0 ? order : strcmp(x->why, y->why);
-}
+TL_ORDER(by_count, struct tl_decision_count, TL_DESC(count), TL_ASC(type), TL_ASC(rule),
+         TL_ASC(why));
 
 static const char *type_name(uint16_t code)
 {
@@ -58,8 +50,7 @@ static const char *type_name(uint16_t code)
 
 void tl_decision_counts_rows(const struct tl_decision_counts *counts, struct tl_json *rows)
 {
-    if (counts->count > 1)
-        qsort(counts->kind, counts->count, sizeof *counts->kind, by_count);
+    TL_SORT(counts->kind, counts->count, by_count);
     for (size_t i = 0; i < counts->count; i++) {
         const struct tl_decision_count *kind = &counts->kind[i];
         struct tl_json *row =

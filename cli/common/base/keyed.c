@@ -3,24 +3,12 @@
 
 #include "mem.h"
 
-static size_t place_of(const struct tl_keyed *all, uint32_t key)
-{
-    size_t low = 0;
-
-    for (size_t high = all->count; low < high;) {
-        const size_t middle = low + (high - low) / 2u;
-
-        if (all->item[middle].key < key)
-            low = middle + 1u;
-        else
-            high = middle;
-    }
-    return low;
-}
+TL_ORDER(by_key, struct tl_keyed_item, TL_ASC(key));
 
 void *tl_keyed_at(struct tl_keyed *all, uint32_t key, size_t size)
 {
-    const size_t at = place_of(all, key);
+    const size_t at =
+        TL_FIRST_FROM(all->item, all->count, by_key, &(struct tl_keyed_item){.key = key});
 
     if (at == all->count || all->item[at].key != key) {
         all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof *all->item);

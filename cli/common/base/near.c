@@ -32,11 +32,6 @@ static const struct spelling {
 #include "street_words.def"
 };
 
-static int by_word(const void *word, const void *row)
-{
-    return strcmp(word, ((const struct spelling *)row)->word);
-}
-
 /* Takes the next run of letters and digits off the line, without case and accents. */
 static void take_word(char out[WORD_MAX], struct tl_bytes *line)
 {
@@ -69,7 +64,7 @@ void tl_street_key(struct tl_buf *out, struct tl_bytes line)
         const char *text;
 
         take_word(word, &line);
-        known = bsearch(word, spellings, TL_COUNT(spellings), sizeof spellings[0], by_word);
+        known = TL_FIND(spellings, TL_COUNT(spellings), tl_chars_order, word);
         text = known != NULL ? known->standard : word;
         if (out->len > 0 && tl_is_digit(out->ptr[out->len - 1u]) && tl_is_digit((uint8_t)text[0]))
             tl_buf_byte(out, ' ');

@@ -134,14 +134,6 @@ static uint32_t number_of(const char *text)
     return text != NULL ? (uint32_t)strtoul(text, NULL, 10) : 0;
 }
 
-static int by_number(const void *left, const void *right)
-{
-    uint32_t a = *(const uint32_t *)left;
-    uint32_t b = *(const uint32_t *)right;
-
-    return (a > b) - (a < b);
-}
-
 /* Formats that come later belong to conditional formatting, not to cells. */
 static void cells_begin(struct parts *p)
 {
@@ -150,15 +142,13 @@ static void cells_begin(struct parts *p)
         return;
     p->sorted = true;
     p->formats = p->book->date_formats;
-    if (p->formats > 1)
-        qsort(p->book->date_format, p->formats, sizeof *p->book->date_format, by_number);
+    TL_SORT(p->book->date_format, p->formats, tl_u32_order);
 }
 
 static bool shows_date(const struct parts *p, uint32_t format)
 {
     return built_in_date(format) ||
-           (p->formats > 0 &&
-            bsearch(&format, p->book->date_format, p->formats, sizeof format, by_number) != NULL);
+           TL_FIND(p->book->date_format, p->formats, tl_u32_order, &format) != NULL;
 }
 
 static void on_style(void *context, const char *name, const char *const *attributes)

@@ -133,7 +133,7 @@ enum tl_status tl_imap_search(struct tl_imap *imap, uint32_t first, uint32_t las
         while (out->count < TL_IMAP_WINDOW && take_number(&rest, &out->uid[out->count]))
             out->count++;
     }
-    qsort(out->uid, out->count, sizeof out->uid[0], tl_u32_order);
+    TL_SORT(out->uid, out->count, tl_u32_order);
     return status;
 }
 

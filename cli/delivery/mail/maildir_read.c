@@ -46,8 +46,8 @@ static uint64_t number_of(const struct dirent *entry)
 static bool is_known(const struct tl_mail_position *position, uint64_t number)
 {
     return position->count > FIRST_FILE &&
-           bsearch(&number, position->number + FIRST_FILE, position->count - FIRST_FILE,
-                   sizeof number, tl_u64_order) != NULL;
+           TL_FIND(position->number + FIRST_FILE, position->count - FIRST_FILE, tl_u64_order,
+                   &number) != NULL;
 }
 
 static bool is_draft(const char *name)
@@ -155,7 +155,7 @@ static enum tl_status read_entries(struct scan *scan, uint64_t stamp, struct tl_
         free(entries[i]);
     }
     free((void *)entries);
-    qsort(after->number + FIRST_FILE, after->count - FIRST_FILE, sizeof stamp, tl_u64_order);
+    TL_SORT(after->number + FIRST_FILE, after->count - FIRST_FILE, tl_u64_order);
     after->number[SETTLED] =
         scan->complete && scan->before.count > 0 && scan->before.number[STAMP] == stamp;
     stored = tl_visit_store(scan->visit, scan->directory, after, status == TL_OK ? why : NULL);

@@ -25,14 +25,7 @@ void tl_business_tell(struct tl_reply_analysis *h, const char *format, ...)
 }
 
 /* INV-9 comes before INV-10. */
-static int by_number(const void *a, const void *b)
-{
-    const char *one = *(const char *const *)a;
-    const char *other = *(const char *const *)b;
-
-    return strlen(one) != strlen(other) ? (strlen(one) > strlen(other) ? 1 : -1)
-                                        : strcmp(one, other);
-}
+TL_POINTER_ORDER(by_number, char, TL_COMPARE(strlen(a), strlen(b)), strcmp(a, b));
 
 struct tl_json *tl_business_numbers(const struct tl_business_email *b,
                                     const struct tl_invoice_set *set)
@@ -45,7 +38,7 @@ struct tl_json *tl_business_numbers(const struct tl_business_email *b,
     for (size_t i = 0; i < tl_json_count(b->debts); i++)
         if (set->has[i])
             sorted[count++] = b->debt[i].number;
-    qsort(sorted, count, sizeof sorted[0], by_number);
+    TL_SORT(sorted, count, by_number);
     for (size_t i = 0; i < count; i++) {
         tl_draft_add(&text, i > 0 ? ", " : "");
         tl_draft_add(&text, sorted[i]);

@@ -151,14 +151,7 @@ static void take_request(struct page_collector *g, const struct tl_db_row *row)
     tl_json_free(words);
 }
 
-static int by_time(const void *a, const void *b)
-{
-    const struct request *one = a;
-    const struct request *other = b;
-
-    return one->time_ms != other->time_ms ? (one->time_ms > other->time_ms ? 1 : -1)
-                                          : strcmp(one->id, other->id);
-}
+TL_ORDER(by_time, struct request, TL_ASC(time_ms), TL_ASC(id));
 
 static void add_turns(struct tl_json *turns, struct tl_records *records, const struct request *r)
 {
@@ -207,8 +200,7 @@ enum tl_status tl_conversation(struct tl_workspace *ws, const struct tl_debtor_v
             TL_VALUES(TL_ID_TEXT(&who->debt[i]), who->debtor, TL_WAY_PORTAL,
                       (int64_t)most + TL_QUESTIONS_A_DAY))
             take_request(&g, row);
-    if (g.count > 0)
-        qsort(g.item, g.count, sizeof *g.item, by_time);
+    TL_SORT(g.item, g.count, by_time);
     turns = tl_json_array();
     for (size_t i = 0; i < g.count; i++) {
         if (g.count - i <= most)

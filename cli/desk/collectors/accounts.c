@@ -94,15 +94,7 @@ static void take_debt(struct debt_joiner *j, const struct tl_db_row *row)
     }
 }
 
-static int by_person(const void *a, const void *b)
-{
-    const struct tl_crew_debt *x = a;
-    const struct tl_crew_debt *y = b;
-
-    if (x->person != y->person)
-        return x->person < y->person ? -1 : 1;
-    return strcmp(x->customer.text, y->customer.text);
-}
+TL_ORDER(by_person, struct tl_crew_debt, TL_ASC(person), TL_ASC(customer.text));
 
 struct tl_crew_debts tl_crew_debts_read(const struct tl_crew *crew)
 {
@@ -128,8 +120,7 @@ struct tl_crew_debts tl_crew_debts_read(const struct tl_crew *crew)
     }
     for (size_t i = 0; i < j.debts.count; i++)
         j.debts.item[i].person = root_of(j.debts.item, i);
-    if (j.debts.count > 0)
-        qsort(j.debts.item, j.debts.count, sizeof *j.debts.item, by_person);
+    TL_SORT(j.debts.item, j.debts.count, by_person);
     tl_json_free(j.first);
     return j.debts;
 }

@@ -146,19 +146,8 @@ static size_t choices(const struct account *a)
 }
 
 /* Those with the fewest choices and the most debts go first, so that the rest can even it out. */
-static int by_difficulty(const void *one, const void *other)
-{
-    const struct account *a = one;
-    const struct account *b = other;
-
-    if (choices(a) != choices(b))
-        return choices(a) < choices(b) ? -1 : 1;
-    if (a->load != b->load)
-        return a->load > b->load ? -1 : 1;
-    if (a->owed_minor != b->owed_minor)
-        return a->owed_minor > b->owed_minor ? -1 : 1;
-    return a->debt < b->debt ? -1 : a->debt > b->debt;
-}
+TL_ORDER(by_difficulty, struct account, TL_COMPARE(choices(a), choices(b)), TL_DESC(load),
+         TL_DESC(owed_minor), TL_COMPARE_PLACES(a->debt, b->debt));
 
 static void choose(const struct tl_crew *r, struct account *a)
 {
@@ -205,7 +194,7 @@ static void assign(const struct tl_crew *r, const struct tl_crew_debts *debts)
         if (all[count].now != NULL)
             all[count].now->load += all[count].load;
     }
-    qsort(all, count, sizeof *all, by_difficulty);
+    TL_SORT(all, count, by_difficulty);
     for (struct account *a = all; a < all + count; a++) {
         if (a->now == NULL && (a->rule != NULL || a->debt->in_charge != 0 || a->home != NULL))
             choose(r, a);

@@ -77,15 +77,7 @@ static struct tl_json *statement_row(const struct tl_guest_view *v, const struct
 
 /* ---- every month ---- */
 
-static int newest_first(const void *left, const void *right)
-{
-    const struct tl_month *a = left;
-    const struct tl_month *b = right;
-
-    if (a->period != b->period)
-        return a->period > b->period ? -1 : 1;
-    return a->currency != b->currency ? a->currency - b->currency : (int)a->mode - (int)b->mode;
-}
+TL_ORDER(newest_first, struct tl_month, TL_DESC(period), TL_ASC(currency), TL_ASC(mode));
 
 enum tl_status tl_guest_statements_of(const struct tl_guest_view *v, struct tl_json **out)
 {
@@ -93,8 +85,7 @@ enum tl_status tl_guest_statements_of(const struct tl_guest_view *v, struct tl_j
     enum tl_status status = tl_balances_ask_months(&b, v->ws->client, v->why);
 
     *out = tl_json_array();
-    if (b.statements > 1)
-        qsort(b.statement, b.statements, sizeof *b.statement, newest_first);
+    TL_SORT(b.statement, b.statements, newest_first);
     for (size_t i = 0; status == TL_OK && i < b.statements; i++) {
         const unsigned period = b.statement[i].period;
         struct tl_json *row = NULL;

@@ -111,13 +111,8 @@ void tl_guest_upload_problem(struct tl_guest_upload *u, size_t line, const char 
     tl_json_add(u->problems, row);
 }
 
-static int by_line(const void *left, const void *right)
-{
-    const int64_t a = tl_json_get_int(*(const struct tl_json *const *)left, "line");
-    const int64_t b = tl_json_get_int(*(const struct tl_json *const *)right, "line");
-
-    return a < b ? -1 : a > b;
-}
+TL_POINTER_ORDER(by_line, struct tl_json,
+                 TL_COMPARE(tl_json_get_int(a, "line"), tl_json_get_int(b, "line")));
 
 static struct tl_json *in_order(const struct tl_json *rows)
 {
@@ -127,7 +122,7 @@ static struct tl_json *in_order(const struct tl_json *rows)
 
     for (size_t i = 0; i < count; i++)
         row[i] = tl_json_at(rows, i);
-    qsort((void *)row, count, sizeof(struct tl_json *), by_line);
+    TL_SORT(row, count, by_line);
     for (size_t i = 0; i < count; i++)
         tl_json_add(sorted, tl_json_keep(row[i]));
     tl_mem_free((void *)row);

@@ -146,23 +146,16 @@ static bool take_debt(void *host, const struct tl_receivable *item)
 
 /* ---- records ---- */
 
-static int by_id(const void *a, const void *b)
-{
-    const struct tl_roll_line *x = &((const struct entry *)a)->line;
-    const struct tl_roll_line *y = &((const struct entry *)b)->line;
-    const int order = memcmp(x->id.b, y->id.b, TL_ID_BYTES);
+TL_ORDER(by_id, struct entry, TL_ASC(line.id), TL_ASC(line.currency));
 
-    return order != 0 ? order : x->currency - y->currency;
-}
-
-static int by_name(const void *a, const void *b)
+static int by_name(const void *left, const void *right)
 {
-    const struct entry *x = a;
-    const struct entry *y = b;
+    const struct entry *a = left;
+    const struct entry *b = right;
 
     for (size_t i = 0; i < SORTED_BY; i++)
-        if (x->name[i] != y->name[i])
-            return x->name[i] - y->name[i];
+        if (a->name[i] != b->name[i])
+            return TL_ASC(name[i]);
     return by_id(a, b);
 }
 
@@ -187,22 +180,6 @@ static void describe(struct entry *entry, const struct tl_customer_record *recor
         entry->line.flags |= TL_ROLL_NO_EMAIL;
 }
 
-/* The first entry with debts whose id is not below this one. */
-static size_t place_of(const struct counter *c, const struct tl_id *id)
-{
-    size_t low = 0;
-
-    for (size_t high = c->owing; low < high;) {
-        const size_t middle = low + (high - low) / 2u;
-
-        if (memcmp(c->entry[middle].line.id.b, id->b, TL_ID_BYTES) < 0)
-            low = middle + 1u;
-        else
-            high = middle;
-    }
-    return low;
-}
-
 static bool take_record(void *host, const struct tl_customer_record *record)
 {
     struct counter *c = host;
@@ -215,7 +192,7 @@ static bool take_record(void *host, const struct tl_customer_record *record)
 
     if (!tl_unhex(id.b, TL_ID_BYTES, record->id.text))
         return true;
-    at = first = place_of(c, &id);
+    at = first = TL_FIRST_FROM(c->entry, c->owing, by_id, &(struct entry){.line.id = id});
     for (; at < c->owing && memcmp(c->entry[at].line.id.b, id.b, TL_ID_BYTES) == 0; at++)
         describe(&c->entry[at], record);
     if (at > first || number == NULL)
@@ -289,21 +266,11 @@ static struct tl_json *over_limit(struct counter *c)
 
 static void sort(struct counter *c, int (*order)(const void *, const void *))
 {
-    if (c->count > 0)
-        qsort(c->entry, c->count, sizeof *c->entry, order);
+    TL_SORT(c->entry, c->count, order);
 }
 
-static int by_overdue(const void *a, const void *b)
-{
-    const struct tl_roll_line *x = &((const struct entry *)a)->line;
-    const struct tl_roll_line *y = &((const struct entry *)b)->line;
-
-    if (x->past_due_minor != y->past_due_minor)
-        return x->past_due_minor > y->past_due_minor ? -1 : 1;
-    if (x->net_minor != y->net_minor)
-        return x->net_minor > y->net_minor ? -1 : 1;
-    return x->rank < y->rank ? -1 : x->rank > y->rank;
-}
+TL_ORDER(by_overdue, struct entry, TL_DESC(line.past_due_minor), TL_DESC(line.net_minor),
+         TL_ASC(line.rank));
 
 static struct tl_json *roll_of(struct counter *c, int64_t lag)
 {

@@ -147,15 +147,7 @@ static int64_t key_of(enum tl_roll_order order, const struct tl_roll_line *line)
                                          : -(int64_t)line->rank;
 }
 
-static int in_order(const void *a, const void *b)
-{
-    const struct match *x = a;
-    const struct match *y = b;
-
-    if (x->key != y->key)
-        return x->key > y->key ? -1 : 1;
-    return x->at < y->at ? -1 : x->at > y->at;
-}
+TL_ORDER(in_order, struct match, TL_DESC(key), TL_ASC(at));
 
 /* A page needs only the first `wanted`, so it does not sort the others.  After a cut, the last of
  * those is a bar for the lines to come. */
@@ -166,7 +158,7 @@ static void keep_match(struct roll_lister *l, struct match match, size_t wanted)
     l->match[l->kept++] = match;
     if (l->kept < 2u * wanted)
         return;
-    qsort(l->match, l->kept, sizeof *l->match, in_order);
+    TL_SORT(l->match, l->kept, in_order);
     l->kept = wanted;
 }
 
@@ -195,7 +187,7 @@ static void choose(struct roll_lister *l, const struct tl_roll_request *r)
         tl_roll_total(&totals, &line);
         keep_match(l, (struct match){key_of(r->order, &line), at}, wanted);
     }
-    qsort(l->match, l->kept, sizeof *l->match, in_order);
+    TL_SORT(l->match, l->kept, in_order);
     l->totals = tl_roll_totals_end(&totals);
 }
 

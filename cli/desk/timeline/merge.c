@@ -177,24 +177,16 @@ static enum tl_status gather(struct story *s, struct tl_why *why)
     return status;
 }
 
-/* Within a day, what the ledger lacks is the newest. */
-static int newest_first(const void *left, const void *right)
+static int later_text(const struct tl_json *a, const struct tl_json *b, const char *key)
 {
-    const struct tl_json *pair[2] = {*(const struct tl_json *const *)left,
-                                     *(const struct tl_json *const *)right};
-    static const char *const ties[] = {"at", "message", "words"};
-    int order = strcmp(tl_json_get_str(pair[1], "date"), tl_json_get_str(pair[0], "date"));
-    int64_t leaf[2];
-
-    for (size_t i = 0; i < 2u; i++)
-        if (!tl_json_number(tl_json_get(pair[i], "leaf"), &leaf[i]))
-            leaf[i] = INT64_MAX;
-    if (order == 0)
-        order = (leaf[1] > leaf[0]) - (leaf[1] < leaf[0]);
-    for (size_t i = 0; order == 0 && i < TL_COUNT(ties); i++)
-        order = strcmp(tl_json_get_str(pair[1], ties[i]), tl_json_get_str(pair[0], ties[i]));
-    return order;
+    return strcmp(tl_json_get_str(b, key), tl_json_get_str(a, key));
 }
+
+/* Within a day, what the ledger lacks is the newest. */
+TL_POINTER_ORDER(newest_first, struct tl_json, later_text(a, b, "date"),
+                 TL_COMPARE(tl_json_get_int_or(b, "leaf", INT64_MAX),
+                            tl_json_get_int_or(a, "leaf", INT64_MAX)),
+                 later_text(a, b, "at"), later_text(a, b, "message"), later_text(a, b, "words"));
 
 /* A column of its own would be lost on a narrow screen. */
 static void set_headline(struct tl_json *event)
@@ -230,8 +222,7 @@ enum tl_status tl_story_events(struct tl_timeline *t, const struct tl_story_requ
     const enum tl_status status = gather(&s, why);
     size_t at = request->offset;
 
-    if (s.count > 1)
-        qsort((void *)s.event, s.count, sizeof(struct tl_json *), newest_first);
+    TL_SORT(s.event, s.count, newest_first);
     for (; status == TL_OK && at < s.count &&
            (request->limit == 0 || at - request->offset < request->limit);
          at++) {

@@ -122,19 +122,9 @@ static void add(struct need_ranker *r, const struct tl_json *row, enum rank rank
     TL_APPEND(r->need, r->count, r->cap, need);
 }
 
-static int by_rank(const void *a, const void *b)
-{
-    const struct need *x = a;
-    const struct need *y = b;
-    const int order =
-        strcmp(tl_json_get_str(x->row, "deadline_on"), tl_json_get_str(y->row, "deadline_on"));
-
-    if (x->rank != y->rank)
-        return x->rank < y->rank ? -1 : 1;
-    if (order != 0)
-        return order;
-    return x->place < y->place ? -1 : x->place > y->place;
-}
+TL_ORDER(by_rank, struct need, TL_ASC(rank),
+         strcmp(tl_json_get_str(a->row, "deadline_on"), tl_json_get_str(b->row, "deadline_on")),
+         TL_ASC(place));
 
 static void add_kind(struct need_ranker *r, const struct tl_json *kind, enum rank rank)
 {
@@ -266,8 +256,7 @@ static void add_rows(struct need_ranker *r, struct tl_json *needs)
     struct tl_json *rows = tl_json_array();
     int64_t shown = 0;
 
-    if (r->count > 0)
-        qsort(r->need, r->count, sizeof *r->need, by_rank);
+    TL_SORT(r->need, r->count, by_rank);
     for (size_t i = 0; i < r->count; i++) {
         struct need *need = &r->need[i];
         struct need *first = need_of(r, 0, i, need->customer);

@@ -189,15 +189,7 @@ static void take_held(struct today_counter *host, const struct tl_db_row *row)
     add_debt(host, cause, tl_row_cell(row, "case_id"));
 }
 
-static int by_count(const void *a, const void *b)
-{
-    const struct cause *x = a;
-    const struct cause *y = b;
-
-    if (x->items.count != y->items.count)
-        return x->items.count > y->items.count ? -1 : 1;
-    return strcmp(x->text, y->text);
-}
+TL_ORDER(by_count, struct cause, TL_DESC(items.count), TL_ASC(text));
 
 static struct tl_json *blocked_of(struct today_counter *c)
 {
@@ -205,7 +197,7 @@ static struct tl_json *blocked_of(struct today_counter *c)
     struct tl_json *causes = tl_json_array();
     int64_t count = 0;
 
-    qsort(c->cause, c->causes, sizeof c->cause[0], by_count);
+    TL_SORT(c->cause, c->causes, by_count);
     for (struct cause *cause = c->cause; cause < c->cause + c->causes; cause++) {
         const struct tl_law_rule *law = tl_reason_rule(&cause->code);
         const char *rule = law != NULL ? law->id : "";

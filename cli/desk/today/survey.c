@@ -109,19 +109,11 @@ struct survey_sorter {
     int32_t near_on;
 };
 
-static int by_leaf(const void *a, const void *b)
-{
-    const struct tl_due *x = a;
-    const struct tl_due *y = b;
-
-    return x->leaf < y->leaf ? -1 : x->leaf > y->leaf;
-}
+TL_ORDER(by_leaf, struct tl_due, TL_ASC(leaf));
 
 static const struct tl_due *call_of(const struct survey_sorter *s, uint64_t leaf)
 {
-    return s->calls.count == 0 ? NULL
-                               : bsearch(&(struct tl_due){.leaf = leaf}, s->calls.item,
-                                         s->calls.count, sizeof *s->calls.item, by_leaf);
+    return TL_FIND(s->calls.item, s->calls.count, by_leaf, &(struct tl_due){.leaf = leaf});
 }
 
 static void take_work(struct survey_sorter *s, const struct tl_db_row *row)
@@ -228,8 +220,7 @@ static void add_work(struct tl_json *survey, struct tl_casebook *book, struct tl
                  NULL, 0)
         tl_json_set_bool(s->written, tl_cell_chars(tl_row_cell(row, "case_id")), true);
     tl_due_load(&s->calls, book, TL_WAY_CALLS, UINT32_MAX);
-    if (s->calls.count > 0)
-        qsort(s->calls.item, s->calls.count, sizeof *s->calls.item, by_leaf);
+    TL_SORT(s->calls.item, s->calls.count, by_leaf);
     TL_EACH_ROW (row, book->db,
                  "SELECT CASE WHEN w.kind = 'call' AND EXISTS (SELECT 1 FROM promise p WHERE"
                  " p.case_id = w.case_id AND p.latest <> 0 AND p.outcome = 'broken' AND NOT EXISTS"

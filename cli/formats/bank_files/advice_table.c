@@ -312,13 +312,7 @@ static int by_payment(const struct tl_bank_entry *a, const struct tl_bank_entry 
     return order;
 }
 
-static int in_order(const void *left, const void *right)
-{
-    const struct tl_bank_entry *a = left;
-    const struct tl_bank_entry *b = right;
-
-    return by_payment(a, b) != 0 ? by_payment(a, b) : (a->row > b->row) - (a->row < b->row);
-}
+TL_ORDER(in_order, struct tl_bank_entry, by_payment(a, b), TL_COMPARE_PLACES(a->row, b->row));
 
 /* Under one reference, a name with more behind it, such as a second line, is the same payer's.  The
  * entries are in order, so the shortest name comes first. */
@@ -380,9 +374,9 @@ static void payment_add(struct tl_bank_table *t, const struct tl_bank_entry *fir
 static void payments_add(struct tl_bank_table *t)
 {
     totals_drop(t);
-    qsort(t->entry, t->entries, sizeof *t->entry, in_order);
+    TL_SORT(t->entry, t->entries, in_order);
     payers_join(t);
-    qsort(t->entry, t->entries, sizeof *t->entry, in_order);
+    TL_SORT(t->entry, t->entries, in_order);
     for (size_t from = 0, to = 1; from < t->entries && t->r->status == TL_OK; from = to++) {
         while (to < t->entries && by_payment(&t->entry[from], &t->entry[to]) == 0)
             to++;

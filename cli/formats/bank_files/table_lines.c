@@ -119,17 +119,8 @@ static const char *account_of(const struct tl_bank_table *t, const struct tl_ban
 }
 
 /* Within a group the booked entries come first, in the order of the file. */
-static int by_group(const void *a, const void *b)
-{
-    const struct tl_bank_entry *x = a;
-    const struct tl_bank_entry *y = b;
-
-    if (x->group != y->group)
-        return x->group < y->group ? -1 : 1;
-    if (x->pending != y->pending)
-        return x->pending ? 1 : -1;
-    return (x->row > y->row) - (x->row < y->row);
-}
+TL_ORDER(by_group, struct tl_bank_entry, TL_ASC(group), TL_ASC(pending),
+         TL_COMPARE_PLACES(a->row, b->row));
 
 static size_t groups_form(struct tl_bank_table *t)
 {
@@ -146,7 +137,7 @@ static size_t groups_form(struct tl_bank_table *t)
         entry->group = *group;
     }
     tl_index_free(&index);
-    qsort(t->entry, t->entries, sizeof *t->entry, by_group);
+    TL_SORT(t->entry, t->entries, by_group);
     return groups;
 }
 

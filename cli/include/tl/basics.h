@@ -5,6 +5,7 @@
 
 #include "tl/attributes.h"
 #include "tl/bytes.h"
+#include "tl/order.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -107,13 +108,6 @@ static inline bool tl_begins_with(const char *text, const char *start)
 {
     return strncmp(text, start, strlen(start)) == 0;
 }
-
-/* For qsort and bsearch, over anything that begins with a struct tl_id. */
-int tl_id_order(const void *a, const void *b);
-/* The same over uint32_t, uint64_t, and pointers to texts. */
-int tl_u32_order(const void *a, const void *b);
-int tl_u64_order(const void *a, const void *b);
-int tl_text_order(const void *a, const void *b);
 
 /* Writes so many random bytes, at most 64, as hex digits with a terminator. */
 void tl_random_hex(char *out, size_t bytes);

@@ -17,20 +17,12 @@ struct catalog_lister {
     bool has_names; /* it says which versions are in force, as from rules 16 on */
 };
 
-static int by_key(const void *wanted, const void *pair)
-{
-    const struct tl_bytes a = *(const struct tl_bytes *)wanted;
-    const struct tl_bytes b = ((const struct tl_pair *)pair)->key;
-    const size_t both = a.len < b.len ? a.len : b.len;
-    const int order = both > 0 ? memcmp(a.ptr, b.ptr, both) : 0;
-
-    return order != 0 ? order : (a.len > b.len) - (a.len < b.len);
-}
+TL_ORDER(by_key, struct tl_pair, tl_bytes_cmp(a->key, b->key));
 
 static enum tl_status listing_get(void *host, struct tl_bytes key, struct tl_bytes *value)
 {
     const struct catalog_lister *l = host;
-    const struct tl_pair *found = bsearch(&key, l->pair, l->count, sizeof *l->pair, by_key);
+    const struct tl_pair *found = TL_FIND(l->pair, l->count, by_key, &(struct tl_pair){.key = key});
 
     if (found == NULL)
         return TL_ERR_NOT_FOUND;
@@ -81,18 +73,7 @@ static enum tl_status version_read(struct tl_catalog_version *v, struct catalog_
     return status;
 }
 
-static int by_name(const void *one, const void *other)
-{
-    const struct tl_catalog_version *a = one;
-    const struct tl_catalog_version *b = other;
-    const int order = strcmp(a->name, b->name);
-
-    if (order != 0)
-        return order;
-    if (a->version != b->version)
-        return a->version < b->version ? -1 : 1;
-    return memcmp(a->hash.b, b->hash.b, sizeof a->hash.b);
-}
+TL_ORDER(by_name, struct tl_catalog_version, TL_ASC(name), TL_ASC(version), TL_ASC(hash));
 
 static enum tl_status versions_read(struct tl_catalog *catalog, struct catalog_lister *l)
 {
@@ -112,7 +93,7 @@ static enum tl_status versions_read(struct tl_catalog *catalog, struct catalog_l
         catalog->count += status == TL_OK;
     }
     tl_mem_free(policy);
-    qsort(catalog->at, catalog->count, sizeof *catalog->at, by_name);
+    TL_SORT(catalog->at, catalog->count, by_name);
     for (size_t i = 0; i < catalog->count; i++) {
         struct tl_catalog_version *v = &catalog->at[i];
 

@@ -16,13 +16,7 @@ struct search {
     bool undecodable; /* a record that may have been a denial */
 };
 
-static int by_leaf(const void *a, const void *b)
-{
-    const struct tl_entry_fault *x = a;
-    const struct tl_entry_fault *y = b;
-
-    return x->leaf < y->leaf ? -1 : x->leaf > y->leaf;
-}
+TL_ORDER(by_leaf, struct tl_entry_fault, TL_ASC(leaf));
 
 /* Envelopes of one key are final in order, so their leaves ascend. */
 static bool is_ours(const struct search *search, uint64_t leaf)
@@ -202,8 +196,7 @@ static void keep_one_each(struct tl_faults *faults)
 {
     size_t kept = 0;
 
-    if (faults->count > 1)
-        qsort(faults->item, faults->count, sizeof *faults->item, by_leaf);
+    TL_SORT(faults->item, faults->count, by_leaf);
     for (size_t i = 0; i < faults->count; i++)
         if (kept == 0 || faults->item[kept - 1u].leaf != faults->item[i].leaf)
             faults->item[kept++] = faults->item[i];

@@ -118,13 +118,7 @@ static enum tl_status check_one(struct tl_promise_file *file, const struct tl_ge
                                           : tl_why_set(why, status, "'%s': %s", file->name, reason);
 }
 
-static int by_name(const void *a, const void *b)
-{
-    const struct tl_promise_file *x = a;
-    const struct tl_promise_file *y = b;
-
-    return strcmp(x->name, y->name);
-}
+TL_ORDER(by_name, struct tl_promise_file, TL_ASC(name));
 
 static bool is_promise(const char *name)
 {
@@ -155,8 +149,8 @@ enum tl_status tl_promise_dir_load(struct tl_promise_dir *all, const char *dir,
     (void)closedir(open);
     if (status != TL_OK)
         tl_promise_dir_free(all);
-    else if (all->count != 0)
-        qsort(all->file, all->count, sizeof *all->file, by_name);
+    else
+        TL_SORT(all->file, all->count, by_name);
     return status;
 }
 

@@ -158,24 +158,12 @@ enum tl_status tl_inbox_list(struct tl_inbox_files *out, const char *top, const 
     return status;
 }
 
-static int compare(const void *left, const void *right)
-{
-    const struct tl_inbox_file *a = left;
-    const struct tl_inbox_file *b = right;
-
-    if (a->kind != b->kind)
-        return a->kind < b->kind ? -1 : 1;
-    if (a->rank != b->rank)
-        return a->rank < b->rank ? -1 : 1;
-    if (a->saved_ns != b->saved_ns)
-        return a->saved_ns < b->saved_ns ? -1 : 1;
-    return strverscmp(a->name, b->name);
-}
+TL_ORDER(compare, struct tl_inbox_file, TL_ASC(kind), TL_ASC(rank), TL_ASC(saved_ns),
+         strverscmp(a->name, b->name));
 
 void tl_inbox_sort(struct tl_inbox_files *files)
 {
-    if (files->count > 1)
-        qsort(files->file, files->count, sizeof *files->file, compare);
+    TL_SORT(files->file, files->count, compare);
 }
 
 /* ---- whether anything may go out ---- */

@@ -120,26 +120,17 @@ static struct tl_id *ids_of(const struct tl_batch *batch, size_t *count)
     for (size_t i = 0; i < batch->count; i++)
         if (batch->item[i].type == TL_ENTRY_TAKEN_OVER)
             ids[(*count)++] = batch->item[i].case_id;
-    qsort(ids, *count, sizeof *ids, tl_id_order);
+    TL_SORT(ids, *count, tl_id_order);
     return ids;
 }
 
-static int by_date(const void *a, const void *b)
-{
-    const struct count *x = a;
-    const struct count *y = b;
-
-    if (x->date != y->date)
-        return x->date < y->date ? -1 : 1;
-    return strcmp(x->rule, y->rule);
-}
+TL_ORDER(by_date, struct count, TL_ASC(date), TL_ASC(rule));
 
 static struct tl_json *rows_of(struct counts *counts)
 {
     struct tl_json *rows = tl_json_array();
 
-    if (counts->count > 1)
-        qsort(counts->item, counts->count, sizeof *counts->item, by_date);
+    TL_SORT(counts->item, counts->count, by_date);
     for (size_t i = 0; i < counts->count; i++)
         tl_json_add(rows, TL_OBJECT(TL_STR("date", TL_DATE(counts->item[i].date)),
                                     TL_STR("what", counts->item[i].what),
@@ -161,8 +152,7 @@ static struct tl_json *counted(const struct tl_shadow_run *run, const struct tl_
         union tl_body body;
         struct count one = {.cases = 1};
 
-        if (cases == 0 ||
-            bsearch(&run->decision[i].case_id, ids, cases, sizeof *ids, tl_id_order) == NULL ||
+        if (TL_FIND(ids, cases, tl_id_order, &run->decision[i].case_id) == NULL ||
             tl_decision_decode(&decision, &body, NULL,
                                tl_bytes(run->bytes + run->decision[i].at, run->decision[i].len)) !=
                 TL_OK ||

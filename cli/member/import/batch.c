@@ -102,25 +102,19 @@ void tl_batch_ref(struct tl_hash *out, uint16_t type, const struct tl_id *case_i
     tl_hasher_done(&hasher, out);
 }
 
-static int by_wanted_ref(const void *a, const void *b)
-{
-    const struct tl_batch_wanted *x = a;
-    const struct tl_batch_wanted *y = b;
-
-    return memcmp(x->ref.b, y->ref.b, TL_BATCH_REF_BYTES);
-}
+TL_ORDER(by_wanted_ref, struct tl_batch_wanted, memcmp(a->ref.b, b->ref.b, TL_BATCH_REF_BYTES));
 
 void tl_batch_lines(const struct tl_batch *batch, struct tl_batch_wanted *wanted, size_t count)
 {
     if (count == 0)
         return;
-    qsort(wanted, count, sizeof *wanted, by_wanted_ref);
+    TL_SORT(wanted, count, by_wanted_ref);
     for (size_t i = 0; i < batch->count; i++) {
         struct tl_batch_wanted key = {.line = 0};
         struct tl_batch_wanted *found;
 
         (void)memcpy(key.ref.b, batch->item[i].ref, TL_BATCH_REF_BYTES);
-        found = bsearch(&key, wanted, count, sizeof *wanted, by_wanted_ref);
+        found = TL_FIND(wanted, count, by_wanted_ref, &key);
         if (found != NULL && batch->item[i].known == 0)
             found->line = batch->item[i].line;
     }
@@ -371,28 +365,9 @@ struct tl_batch_change *tl_batch_changed(struct tl_batch *batch, uint32_t line, 
     return change;
 }
 
-static int by_ref(const void *a, const void *b)
-{
-    const struct tl_batch_item *x = a;
-    const struct tl_batch_item *y = b;
-    int order = memcmp(x->ref, y->ref, sizeof x->ref);
-
-    if (order != 0)
-        return order;
-    if (x->date != y->date)
-        return x->date < y->date ? -1 : 1;
-    return x->order < y->order ? -1 : 1;
-}
-
-static int by_date(const void *a, const void *b)
-{
-    const struct tl_batch_item *x = a;
-    const struct tl_batch_item *y = b;
-
-    if (x->date != y->date)
-        return x->date < y->date ? -1 : 1;
-    return x->order < y->order ? -1 : x->order > y->order ? 1 : 0;
-}
+TL_ORDER(by_ref, struct tl_batch_item, memcmp(a->ref, b->ref, sizeof a->ref), TL_ASC(date),
+         TL_ASC(order));
+TL_ORDER(by_date, struct tl_batch_item, TL_ASC(date), TL_ASC(order));
 
 static void compare_in_file(struct tl_batch *batch, size_t first, size_t later)
 {
@@ -416,7 +391,7 @@ void tl_batch_order(struct tl_batch *batch)
 
     if (batch->count < 2)
         return;
-    qsort(batch->item, batch->count, sizeof *batch->item, by_ref);
+    TL_SORT(batch->item, batch->count, by_ref);
     for (size_t i = 1; i < batch->count; i++)
         if (memcmp(batch->item[i].ref, batch->item[i - 1u].ref, TL_BATCH_REF_BYTES) == 0) {
             batch->item[i].known = TL_BATCH_IN_FILE;
@@ -425,7 +400,7 @@ void tl_batch_order(struct tl_batch *batch)
         } else {
             first = i;
         }
-    qsort(batch->item, batch->count, sizeof *batch->item, by_date);
+    TL_SORT(batch->item, batch->count, by_date);
 }
 
 /* What is sorted: small, so that the items themselves need not be looked at. */
@@ -434,14 +409,7 @@ struct sorted {
     uint32_t item;
 };
 
-static int by_case_and_item(const void *left, const void *right)
-{
-    const struct sorted *a = left;
-    const struct sorted *b = right;
-    int order = memcmp(a->case_id.b, b->case_id.b, TL_ID_BYTES);
-
-    return order != 0 ? order : (a->item > b->item) - (a->item < b->item);
-}
+TL_ORDER(by_case_and_item, struct sorted, TL_ASC(case_id), TL_ASC(item));
 
 uint32_t *tl_batch_by_case(const struct tl_batch *batch)
 {
@@ -451,7 +419,7 @@ uint32_t *tl_batch_by_case(const struct tl_batch *batch)
 
     for (size_t i = 0; i < count; i++)
         sorted[i] = (struct sorted){batch->item[i].case_id, (uint32_t)i};
-    qsort(sorted, count, sizeof *sorted, by_case_and_item);
+    TL_SORT(sorted, count, by_case_and_item);
     index = tl_mem_new(count, sizeof *index);
     for (size_t i = 0; i < count; i++)
         index[i] = sorted[i].item;

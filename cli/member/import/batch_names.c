@@ -67,16 +67,7 @@ void tl_batch_names_free(struct tl_batch_names *names)
 
 /* ---- each case once ---- */
 
-static int by_case(const void *a, const void *b)
-{
-    const struct tl_batch_name *x = a;
-    const struct tl_batch_name *y = b;
-    int order = memcmp(x->case_id.b, y->case_id.b, TL_ID_BYTES);
-
-    if (order != 0)
-        return order;
-    return x->line < y->line ? -1 : 1;
-}
+TL_ORDER(by_case, struct tl_batch_name, TL_ASC(case_id), TL_ASC(line));
 
 struct one {
     struct tl_label label;
@@ -92,7 +83,7 @@ static bool next(struct tl_batch_names *names, size_t *at, struct one *one)
     if (*at == names->count)
         return false;
     if (!names->sorted)
-        qsort(names->item, names->count, sizeof *names->item, by_case);
+        TL_SORT(names->item, names->count, by_case);
     names->sorted = true;
     *one = (struct one){.label.case_id = names->item[*at].case_id};
     for (; *at < names->count &&

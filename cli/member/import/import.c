@@ -307,10 +307,10 @@ static void mark_seen(struct tl_batch *batch, const struct tl_import_result *res
         line[i] = faults->item[i].line;
         sure = sure && line[i] != 0;
     }
-    qsort(line, faults->count, sizeof *line, tl_u32_order);
+    TL_SORT(line, faults->count, tl_u32_order);
     for (size_t i = 0; sure && i < batch->count; i++)
         if (batch->item[i].known == TL_BATCH_NEW &&
-            bsearch(&batch->item[i].line, line, faults->count, sizeof *line, tl_u32_order) == NULL)
+            TL_FIND(line, faults->count, tl_u32_order, &batch->item[i].line) == NULL)
             batch->item[i].effect = TL_BATCH_SEEN;
     tl_mem_free(line);
 }

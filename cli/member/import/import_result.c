@@ -92,20 +92,11 @@ static void warn_of(const struct tl_json *row, const char *verdict,
             count > LINES_SAID ? " and more, listed in the JSON result" : "");
 }
 
-static int by_line(const void *a, const void *b)
-{
-    const uint32_t *x = a;
-    const uint32_t *y = b;
-
-    return *x < *y ? -1 : *x > *y;
-}
-
 static struct tl_json *in_order(uint32_t *line, size_t count)
 {
     struct tl_json *lines = tl_json_array();
 
-    if (count > 1)
-        qsort(line, count, sizeof *line, by_line);
+    TL_SORT(line, count, tl_u32_order);
     for (size_t i = 0; i < count; i++)
         tl_json_add(lines, tl_json_int(line[i]));
     return lines;

@@ -25,27 +25,11 @@ void tl_opened_look(struct tl_opened *opened, const struct tl_map_result *row)
     opened->any_sign = opened->any_sign || debt.sign != 0;
 }
 
-static int by_case(const void *a, const void *b)
-{
-    const struct tl_opened_debt *x = a;
-    const struct tl_opened_debt *y = b;
-
-    return memcmp(x->case_id.b, y->case_id.b, TL_ID_BYTES);
-}
+TL_ORDER(by_case, struct tl_opened_debt, TL_ASC(case_id));
 
 /* An agreement with a currency comes before one without. */
-static int by_case_and_order(const void *a, const void *b)
-{
-    const struct tl_opened_debt *x = a;
-    const struct tl_opened_debt *y = b;
-    const int order = by_case(a, b);
-
-    if (order != 0)
-        return order;
-    if ((x->currency == 0) != (y->currency == 0))
-        return x->currency == 0 ? 1 : -1;
-    return x->order < y->order ? -1 : 1;
-}
+TL_ORDER(by_case_and_order, struct tl_opened_debt, TL_ASC(case_id),
+         TL_COMPARE(a->currency == 0, b->currency == 0), TL_ASC(order));
 
 const struct tl_opened_debt *tl_opened_find(struct tl_opened *opened, const struct tl_id *id)
 {
@@ -55,11 +39,9 @@ const struct tl_opened_debt *tl_opened_find(struct tl_opened *opened, const stru
     if (opened->count == 0)
         return NULL;
     if (!opened->ordered)
-        qsort(opened->debt, opened->count, sizeof key, by_case_and_order);
+        TL_SORT(opened->debt, opened->count, by_case_and_order);
     opened->ordered = true;
-    found = bsearch(&key, opened->debt, opened->count, sizeof key, by_case);
-    while (found != NULL && found > opened->debt && by_case(found - 1, &key) == 0)
-        found--;
+    found = TL_FIND(opened->debt, opened->count, by_case, &key);
     return found;
 }
 

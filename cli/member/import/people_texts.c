@@ -103,22 +103,12 @@ void tl_people_free(struct tl_people *people)
 
 /* ---- by case ---- */
 
-static int by_case(const void *a, const void *b)
-{
-    const struct tl_people_run *x = a;
-    const struct tl_people_run *y = b;
-    const int order = memcmp(x->case_id.b, y->case_id.b, TL_ID_BYTES);
-
-    if (order != 0)
-        return order;
-    return x->place < y->place ? 1 : -1;
-}
+TL_ORDER(by_case, struct tl_people_run, TL_ASC(case_id), TL_DESC(place));
 
 void tl_people_order(struct tl_people *people)
 {
     close_run(people);
-    if (people->count > 1)
-        qsort(people->run, people->count, sizeof *people->run, by_case);
+    TL_SORT(people->run, people->count, by_case);
 }
 
 size_t tl_people_case_end(const struct tl_people *people, size_t from)

@@ -66,10 +66,7 @@ void tl_row_paid_note(struct tl_row_paid *p, const struct tl_map *map, const str
               (struct tl_row_paid_debt){{result->case_id, 0, whole - open}, (uint32_t)row->line});
 }
 
-static int paid_by_line(const void *line, const void *row)
-{
-    return tl_u32_order(line, &((const struct tl_row_paid_debt *)row)->line);
-}
+TL_ORDER(paid_by_line, struct tl_row_paid_debt, TL_ASC(line));
 
 enum tl_status tl_row_paid_keep(struct tl_row_paid *p, const struct tl_batch *batch,
                                 struct tl_records *records, struct tl_why *why)
@@ -85,7 +82,8 @@ enum tl_status tl_row_paid_keep(struct tl_row_paid *p, const struct tl_batch *ba
          item < batch->item + batch->count && kept < p->count; item++) {
         const struct tl_row_paid_debt *row =
             item->type == TL_ENTRY_AGREEMENT && item->known == TL_BATCH_NEW
-                ? bsearch(&item->line, p->row, p->count, sizeof *p->row, paid_by_line)
+                ? TL_FIND(p->row, p->count, paid_by_line,
+                          &(struct tl_row_paid_debt){.line = item->line})
                 : NULL;
 
         if (row != NULL)

@@ -24,13 +24,8 @@ static bool has_other_routes(struct tl_db *db)
            tl_db_any(db, "sighting");
 }
 
-static int by_customer(const void *left, const void *right)
-{
-    const int order = strcmp((*(struct tl_paid_part *const *)left)->customer,
-                             (*(struct tl_paid_part *const *)right)->customer);
-
-    return order != 0 ? order : tl_paid_part_order(left, right);
-}
+TL_POINTER_ORDER(by_customer, struct tl_paid_part, TL_ASC(customer), tl_paid_part_order(&a, &b));
+TL_POINTER_ORDER(by_customer_and_day, struct tl_paid_part, TL_ASC(customer), TL_ASC(known.on));
 
 enum tl_status tl_row_sighted_open(struct tl_row_sighted *s, struct tl_workspace *ws,
                                    const struct tl_map *map, bool sends, struct tl_why *why)
@@ -62,7 +57,7 @@ enum tl_status tl_row_sighted_open(struct tl_row_sighted *s, struct tl_workspace
     for (size_t i = 0; i < s->parts.count; i++)
         if (s->parts.part[i].known.routes != 0)
             s->order[s->count++] = &s->parts.part[i];
-    qsort((void *)s->order, s->count, sizeof(struct tl_paid_part *), by_customer);
+    TL_SORT(s->order, s->count, by_customer);
     return tl_databases_status(book, ws->records.db, why);
 }
 
@@ -89,18 +84,10 @@ static void take_payer(const struct tl_row_sighted *s, struct row *r, const stru
 
 static size_t first_of(const struct tl_row_sighted *s, const struct row *r)
 {
-    size_t from = 0;
+    const struct tl_paid_part *key = &(struct tl_paid_part){
+        .customer = (char *)r->customer, .known.on = r->report.on - TL_REMIT_DAYS};
 
-    for (size_t to = s->count; from < to;) {
-        const size_t middle = from + (to - from) / 2u;
-        const int order = strcmp(s->order[middle]->customer, r->customer);
-
-        if (order < 0 || (order == 0 && s->order[middle]->known.on < r->report.on - TL_REMIT_DAYS))
-            from = middle + 1u;
-        else
-            to = middle;
-    }
-    return from;
+    return TL_FIRST_FROM(s->order, s->count, by_customer_and_day, &key);
 }
 
 /* False: the row is no payment, or the ledger has it under its own name. */

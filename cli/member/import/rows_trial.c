@@ -74,14 +74,7 @@ struct case_span {
     uint32_t to;
 };
 
-static int by_debtor(const void *left, const void *right)
-{
-    const struct case_span *a = left;
-    const struct case_span *b = right;
-
-    return a->debtor != b->debtor ? tl_u64_order(&a->debtor, &b->debtor)
-                                  : tl_u32_order(&a->from, &b->from);
-}
+TL_ORDER(by_debtor, struct case_span, TL_ASC(debtor), TL_ASC(from));
 
 /* A fact such as a bankruptcy reaches the debtor's other cases, so these stand side by side. */
 static void order_make(struct rows_judge *j)
@@ -103,7 +96,7 @@ static void order_make(struct rows_judge *j)
             body.agreement.subject.len >= sizeof(uint64_t))
             span[cases - 1u].debtor = tl_get_u64be(body.agreement.subject.ptr);
     }
-    qsort(span, cases, sizeof *span, by_debtor);
+    TL_SORT(span, cases, by_debtor);
     for (size_t i = 0; i < cases; i++) {
         const uint32_t first = placed;
 
@@ -136,7 +129,7 @@ static size_t part_take(struct rows_judge *j, size_t entries)
         last = j->case_at[item];
         count++;
     }
-    qsort(j->part, j->to - j->from, sizeof *j->part, tl_u32_order);
+    TL_SORT(j->part, j->to - j->from, tl_u32_order);
     return cases;
 }
 

@@ -86,7 +86,7 @@ void tl_run_begin(struct tl_import_run *run)
 static void note_entry(const struct tl_import_run *run, const struct tl_batch_item *item,
                        struct tl_bytes entry)
 {
-    struct tl_hash hash;
+    struct tl_hash hash = {0};
     const struct tl_cell cells[] = {
         tl_cell_blob(tl_bytes(hash.b, TL_HASH_BYTES)), tl_cell_int(run->number),
         tl_cell_text(TL_ID_TEXT(&item->case_id)), tl_cell_int(item->type)};
@@ -112,7 +112,7 @@ static uint64_t *new_by_hash(const struct tl_batch *batch, size_t *count)
         tl_hash_plain(&hash, tl_batch_entry(batch, i));
         turn[(*count)++] = (uint64_t)tl_get_u32be(hash.b) << 32 | i;
     }
-    qsort(turn, *count, sizeof *turn, tl_u64_order);
+    TL_SORT(turn, *count, tl_u64_order);
     return turn;
 }
 

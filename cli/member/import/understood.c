@@ -33,13 +33,7 @@ struct sums {
     size_t cap;
 };
 
-static int by_case(const void *a, const void *b)
-{
-    const struct money_of *x = a;
-    const struct money_of *y = b;
-
-    return memcmp(x->case_id.b, y->case_id.b, TL_ID_BYTES);
-}
+TL_ORDER(by_case, struct money_of, TL_ASC(case_id));
 
 static void find_currencies(struct sums *sums, const struct tl_batch *batch)
 {
@@ -52,16 +46,13 @@ static void find_currencies(struct sums *sums, const struct tl_batch *batch)
             tl_entry_decode(&entry, &body, NULL, tl_batch_entry(batch, i)) == TL_OK)
             sums->cases[sums->case_count++] =
                 (struct money_of){entry.case_id, body.agreement.currency};
-    qsort(sums->cases, sums->case_count, sizeof *sums->cases, by_case);
+    TL_SORT(sums->cases, sums->case_count, by_case);
 }
 
 static uint16_t currency_of(const struct sums *sums, const struct tl_id *case_id)
 {
     const struct money_of key = {.case_id = *case_id};
-    const struct money_of *found =
-        sums->case_count == 0
-            ? NULL
-            : bsearch(&key, sums->cases, sums->case_count, sizeof *sums->cases, by_case);
+    const struct money_of *found = TL_FIND(sums->cases, sums->case_count, by_case, &key);
 
     return found != NULL ? found->currency : 0;
 }

@@ -293,14 +293,13 @@ static void strangers_refuse(struct row_screen *s)
             row_refuse(s, item, "the account has another debtor");
             TL_APPEND(s->doubted, s->doubts, s->doubt_cap, item->case_id);
         }
-    if (s->doubts > 1)
-        qsort(s->doubted, s->doubts, sizeof *s->doubted, tl_id_order);
+    TL_SORT(s->doubted, s->doubts, tl_id_order);
     for (const struct tl_batch_item *item = batch->item; item < end && s->doubts > 0; item++)
         if (item->known == TL_BATCH_NEW && item->type == TL_ENTRY_AGREEMENT)
             s->line[item->line] |= LINE_NAMED;
     for (const struct tl_batch_item *item = batch->item; item < end && s->doubts > 0; item++)
         if (item->known == TL_BATCH_NEW && (s->line[item->line] & LINE_NAMED) == 0 &&
-            bsearch(&item->case_id, s->doubted, s->doubts, sizeof *s->doubted, tl_id_order) != NULL)
+            TL_FIND(s->doubted, s->doubts, tl_id_order, &item->case_id) != NULL)
             row_refuse(s, item,
                        "the file has two debtors for the account, and this row names none");
 }

@@ -25,8 +25,7 @@ void tl_case_ids_sort(struct tl_case_ids *ids)
 {
     size_t kept = 0;
 
-    if (ids->count > 1)
-        qsort(ids->at, ids->count, sizeof *ids->at, tl_id_order);
+    TL_SORT(ids->at, ids->count, tl_id_order);
     for (size_t i = 0; i < ids->count; i++)
         if (kept == 0 || tl_id_order(&ids->at[kept - 1u], &ids->at[i]) != 0)
             ids->at[kept++] = ids->at[i];

@@ -35,21 +35,14 @@ static bool take_pair(const struct label_index_loader *l, const struct tl_db_row
     return true;
 }
 
-static int by_mark(const void *left, const void *right)
-{
-    const struct tl_label_pair *a = left;
-    const struct tl_label_pair *b = right;
-
-    return (a->mark > b->mark) - (a->mark < b->mark);
-}
+TL_ORDER(by_mark, struct tl_label_pair, TL_ASC(mark));
 
 static void load(struct tl_label_index *index, struct tl_db *db)
 {
     TL_EACH_ROW (row, db, "SELECT mark, case_id FROM label WHERE mark IS NOT NULL", NULL, 0)
         if (!take_pair(&(struct label_index_loader){index, db}, row))
             break;
-    if (index->count > 1)
-        qsort(index->pair, index->count, sizeof *index->pair, by_mark);
+    TL_SORT(index->pair, index->count, by_mark);
     index->loaded = tl_db_status(db, NULL) == TL_OK;
 }
 
@@ -64,17 +57,7 @@ static bool is_load_due(struct tl_label_lookups *lookups, struct tl_db *db)
 /* The first pair whose mark is not below this one. */
 static size_t first_from(const struct tl_label_index *index, uint64_t mark)
 {
-    size_t low = 0;
-
-    for (size_t high = index->count; low < high;) {
-        const size_t middle = low + (high - low) / 2u;
-
-        if (index->pair[middle].mark < mark)
-            low = middle + 1u;
-        else
-            high = middle;
-    }
-    return low;
+    return TL_FIRST_FROM(index->pair, index->count, by_mark, &(struct tl_label_pair){.mark = mark});
 }
 
 bool tl_label_index_alone(struct tl_label_index *index, struct tl_records *records,
@@ -121,8 +104,7 @@ bool tl_labeled_has(struct tl_labeled *labeled, struct tl_records *records, cons
 {
     if (is_load_due(&labeled->lookups, records->db))
         load_ids(labeled, records->db);
-    return (labeled->count > 0 &&
-            bsearch(id, labeled->id, labeled->count, sizeof *id, tl_id_order) != NULL) ||
+    return TL_FIND(labeled->id, labeled->count, tl_id_order, id) != NULL ||
            tl_label_is_there(records, id);
 }
 

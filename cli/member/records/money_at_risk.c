@@ -21,36 +21,9 @@ struct weighed {
     struct tl_call_turn turn;
 };
 
-static int compare(size_t a, size_t b)
-{
-    return a < b ? -1 : a > b;
-}
-
-static int customers_compare(const struct weighed *a, const struct weighed *b)
-{
-    const int order = strcmp(a->customer.text, b->customer.text);
-
-    return order != 0 ? order : compare(a->currency, b->currency);
-}
-
-static int by_customer(const void *left, const void *right)
-{
-    const struct weighed *a = left;
-    const struct weighed *b = right;
-    const int order = customers_compare(a, b);
-
-    return order != 0 ? order : compare(a->turn.item, b->turn.item);
-}
-
-static int by_risk(const void *left, const void *right)
-{
-    const struct tl_call_turn *a = left;
-    const struct tl_call_turn *b = right;
-
-    if (a->at_risk_minor != b->at_risk_minor)
-        return a->at_risk_minor > b->at_risk_minor ? -1 : 1;
-    return a->first != b->first ? compare(a->first, b->first) : compare(a->item, b->item);
-}
+TL_ORDER(customers_compare, struct weighed, TL_ASC(customer.text), TL_ASC(currency));
+TL_ORDER(by_customer, struct weighed, customers_compare(a, b), TL_ASC(turn.item));
+TL_ORDER(by_risk, struct tl_call_turn, TL_DESC(at_risk_minor), TL_ASC(first), TL_ASC(item));
 
 static struct weighed weigh(struct tl_records *records, const struct tl_call_turn *turn)
 {
@@ -95,10 +68,10 @@ bool tl_calls_order(struct tl_records *records, struct tl_call_turn *turns, size
     all = tl_mem_new(count, sizeof *all);
     for (size_t i = 0; i < count; i++)
         all[i] = weigh(records, &turns[i]);
-    qsort(all, count, sizeof *all, by_customer);
+    TL_SORT(all, count, by_customer);
     for (size_t from = 0; from < count;)
         from = customer_sum(turns, all, from, count);
-    qsort(turns, count, sizeof *turns, by_risk);
+    TL_SORT(turns, count, by_risk);
     tl_mem_free(all);
     return true;
 }

@@ -675,24 +675,14 @@ static bool keep_outcome(void *host, const struct tl_case *c)
     return true;
 }
 
-static int by_case(const void *a, const void *b)
-{
-    const struct tl_shadow_decision *x = a;
-    const struct tl_shadow_decision *y = b;
-    int order = memcmp(x->case_id.b, y->case_id.b, TL_ID_BYTES);
-
-    if (order != 0)
-        return order;
-    return x->order < y->order ? -1 : x->order > y->order ? 1 : 0;
-}
+TL_ORDER(by_case, struct tl_shadow_decision, TL_ASC(case_id), TL_ASC(order));
 
 static enum tl_status outcomes(struct player *player)
 {
     struct tl_shadow_run *run = player->run;
     struct tl_overlay *state;
 
-    if (run->decisions > 1)
-        qsort(run->decision, run->decisions, sizeof *run->decision, by_case);
+    TL_SORT(run->decision, run->decisions, by_case);
     state = state_of(player);
     return state == NULL ? TL_ERR_NO_MEMORY : tl_past_cases(state, keep_outcome, player, NULL);
 }

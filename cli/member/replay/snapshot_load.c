@@ -153,15 +153,7 @@ static bool take_pair(void *context, struct tl_bytes key, struct tl_bytes value)
     return true;
 }
 
-static int by_chunk(const void *a, const void *b)
-{
-    const struct row *x = a;
-    const struct row *y = b;
-
-    if (x->chunk != y->chunk)
-        return x->chunk < y->chunk ? -1 : 1;
-    return x->number < y->number ? -1 : x->number > y->number;
-}
+TL_ORDER(by_chunk, struct row, TL_ASC(chunk), TL_ASC(number));
 
 static enum tl_status load_chunk(struct snapshot_loader *l, uint32_t number, const struct row *row,
                                  size_t count)
@@ -201,8 +193,7 @@ static enum tl_status load_state(struct snapshot_loader *l, struct tl_store *sto
     enum tl_status status = tl_store_scan(store, TL_BYTES_NONE, tl_bytes(&end, 1), take_pair, l);
     size_t at = 0;
 
-    if (l->count != 0)
-        qsort(l->row, l->count, sizeof *l->row, by_chunk);
+    TL_SORT(l->row, l->count, by_chunk);
     for (uint32_t chunk = 0; status == TL_OK && chunk < 1u << l->snapshot->chunk_bits; chunk++) {
         size_t first = at;
 

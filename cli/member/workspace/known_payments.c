@@ -110,30 +110,15 @@ static int compare(const struct tl_paid_part *part, const struct tl_id *case_id,
     return order != 0 ? order : strcmp(part->name, name);
 }
 
-static int by_case(const void *left, const void *right)
-{
-    const struct tl_paid_part *a = left;
-    const struct tl_paid_part *b = right;
-    const int order = compare(a, &b->case_id, b->name);
-
-    return order != 0 ? order
-                      : (a->known.order > b->known.order) - (a->known.order < b->known.order);
-}
+TL_ORDER(by_name, struct tl_paid_part, compare(a, &b->case_id, b->name));
+TL_ORDER(by_case, struct tl_paid_part, by_name(a, b), TL_ASC(known.order));
 
 size_t tl_paid_parts_find(const struct tl_paid_parts *parts, const struct tl_id *case_id,
                           const char *name)
 {
-    size_t from = 0;
+    const struct tl_paid_part key = {.case_id = *case_id, .name = (char *)name};
 
-    for (size_t to = parts->count; from < to;) {
-        const size_t middle = from + (to - from) / 2u;
-
-        if (compare(&parts->part[middle], case_id, name) < 0)
-            from = middle + 1u;
-        else
-            to = middle;
-    }
-    return from;
+    return TL_FIRST_FROM(parts->part, parts->count, by_name, &key);
 }
 
 /* ---- payments that are under way ---- */
@@ -312,13 +297,12 @@ void tl_paid_parts_load(struct tl_paid_parts *out, struct tl_workspace *ws,
                      " UNION SELECT s.case_id" BANK_INTENDS " UNION SELECT s.case_id" CARD_INTENDS,
                      TL_VALUES(tl_today()))
             tl_json_add(l.cases, tl_json_text(tl_row_bytes(row, "case_id")));
-    if (out->count > 1)
-        qsort(out->part, out->count, sizeof *out->part, by_case);
+    TL_SORT(out->part, out->count, by_case);
     l.on_ledger = out->count;
     TL_EACH_ITEM (id, l.cases)
         load_started(&l, tl_json_chars(id));
     if (out->count > l.on_ledger)
-        qsort(out->part, out->count, sizeof *out->part, by_case);
+        TL_SORT(out->part, out->count, by_case);
     load_sightings(&l, query);
     tl_json_free(l.cases);
     tl_json_free(l.payers);
@@ -337,27 +321,15 @@ void tl_paid_parts_free(struct tl_paid_parts *parts)
 
 /* ---- whole payments ---- */
 
-static int by_payment(const struct tl_paid_part *a, const struct tl_paid_part *b)
-{
-    const int64_t keys[][2] = {{a->known.on, b->known.on},
-                               {a->currency, b->currency},
-                               {a->known.kind, b->known.kind},
-                               {a->known.returned_on, b->known.returned_on}};
-
-    for (size_t i = 0; i < TL_COUNT(keys); i++)
-        if (keys[i][0] != keys[i][1])
-            return keys[i][0] < keys[i][1] ? -1 : 1;
-    return strcmp(a->name, b->name);
-}
+TL_ORDER(by_payment, struct tl_paid_part, TL_ASC(known.on), TL_ASC(currency), TL_ASC(known.kind),
+         TL_ASC(known.returned_on), TL_ASC(name));
 
 int tl_paid_part_order(const void *left, const void *right)
 {
     const struct tl_paid_part *a = *(struct tl_paid_part *const *)left;
     const struct tl_paid_part *b = *(struct tl_paid_part *const *)right;
-    const int order = by_payment(a, b);
 
-    return order != 0 ? order
-                      : (a->known.order > b->known.order) - (a->known.order < b->known.order);
+    return TL_BY_KEYS(by_payment(a, b), TL_ASC(known.order));
 }
 
 bool tl_paid_parts_belong(const struct tl_paid_part *a, const struct tl_paid_part *b)

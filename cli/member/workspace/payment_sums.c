@@ -80,19 +80,8 @@ static bool is_piece(const struct tl_payment_report *r, const struct tl_known_pa
            (is_paper(r->method) && is_paper(k->method));
 }
 
-static int in_order(const void *left, const void *right)
-{
-    const struct piece *a = left;
-    const struct piece *b = right;
-
-    if (a->known->kind != b->known->kind)
-        return a->known->kind < b->known->kind ? -1 : 1;
-    if (a->known->on != b->known->on)
-        return a->known->on < b->known->on ? -1 : 1;
-    if (a->known->order != b->known->order)
-        return a->known->order < b->known->order ? -1 : 1;
-    return (a->place > b->place) - (a->place < b->place);
-}
+TL_ORDER(in_order, struct piece, TL_ASC(known->kind), TL_ASC(known->on), TL_ASC(known->order),
+         TL_ASC(place));
 
 static int64_t common_unit(int64_t a, int64_t b)
 {
@@ -113,7 +102,7 @@ static void gather(struct search *s, int32_t days, int64_t most, bool cards)
     for (size_t i = 0; i < s->count; i++)
         if (s->known[i].minor <= most && is_piece(s->report, &s->known[i], days, cards))
             s->piece[s->pieces++] = (struct piece){&s->known[i], i};
-    qsort(s->piece, s->pieces, sizeof *s->piece, in_order);
+    TL_SORT(s->piece, s->pieces, in_order);
     s->sum[0] = 0;
     for (size_t i = 0; i < s->pieces; i++) {
         s->sum[i + 1u] = s->sum[i] + s->piece[i].known->minor;

@@ -49,19 +49,8 @@ static bool is_piece(const struct tl_payment_report *r, const struct tl_known_pa
            k->minor <= r->minor + r->minor / 20 + 100;
 }
 
-static int by_day(const void *left, const void *right)
-{
-    const struct tl_known_payment *a = *(const struct tl_known_payment *const *)left;
-    const struct tl_known_payment *b = *(const struct tl_known_payment *const *)right;
-
-    if (a->kind != b->kind)
-        return a->kind < b->kind ? -1 : 1;
-    if (a->on != b->on)
-        return a->on < b->on ? -1 : 1;
-    if (a->payer != b->payer)
-        return a->payer < b->payer ? -1 : 1;
-    return (a > b) - (a < b);
-}
+TL_POINTER_ORDER(by_day, struct tl_known_payment, TL_ASC(kind), TL_ASC(on), TL_ASC(payer),
+                 TL_COMPARE_PLACES(a, b));
 
 static bool begins_day(const struct search *s, size_t at)
 {
@@ -191,7 +180,7 @@ void tl_payment_tariffs(struct tl_payment_verdict *out, const struct tl_payment_
     for (size_t i = 0; i < count; i++)
         if (is_piece(report, &known[i]))
             s.piece[s.pieces++] = &known[i];
-    qsort((void *)s.piece, s.pieces, sizeof(const struct tl_known_payment *), by_day);
+    TL_SORT(s.piece, s.pieces, by_day);
     for (int joined = 0; joined <= 1; joined++) {
         find_charges(&s, joined != 0);
         for (size_t trial = 0; trial < TRIALS; trial++)

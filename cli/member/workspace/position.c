@@ -10,17 +10,7 @@
 /* ---- credit ---- */
 
 /* An agency does not know of the credit, and asks for its debt in full.  So that comes last. */
-static int by_age(const void *left, const void *right)
-{
-    const struct tl_payer_debt *a = left;
-    const struct tl_payer_debt *b = right;
-
-    if (a->elsewhere != b->elsewhere)
-        return a->elsewhere ? 1 : -1;
-    if (a->on != b->on)
-        return a->on < b->on ? -1 : 1;
-    return (a->opened_leaf > b->opened_leaf) - (a->opened_leaf < b->opened_leaf);
-}
+TL_ORDER(by_age, struct tl_payer_debt, TL_ASC(elsewhere), TL_ASC(on), TL_ASC(opened_leaf));
 
 /* Gives what is left of the credit. */
 static int64_t cover(struct tl_payer_debts *payer, const struct tl_payer_debt *credit, int64_t left,
@@ -79,7 +69,7 @@ static void work_out(struct tl_payer_debts *payer)
 {
     if (payer->count == 0)
         return;
-    qsort(payer->item, payer->count, sizeof *payer->item, by_age);
+    TL_SORT(payer->item, payer->count, by_age);
     for (size_t i = 0; i < payer->count; i++) {
         struct tl_payer_debt *credit = &payer->item[i];
         int64_t left = credit->position.credit_minor;
@@ -101,16 +91,14 @@ static void work_out(struct tl_payer_debts *payer)
 
         position->only_fees = left > 0 && left <= payer->item[i].fees_minor;
     }
-    qsort(payer->item, payer->count, sizeof *payer->item, tl_id_order);
+    TL_SORT(payer->item, payer->count, tl_id_order);
 }
 
 /* ---- answers ---- */
 
 static const struct tl_payer_debt *find(const struct tl_payer_debts *payer, const struct tl_id *id)
 {
-    return payer != NULL && payer->count > 0
-               ? bsearch(id, payer->item, payer->count, sizeof *payer->item, tl_id_order)
-               : NULL;
+    return payer != NULL ? TL_FIND(payer->item, payer->count, tl_id_order, id) : NULL;
 }
 
 /* It makes all->payer the case's.  NULL: the case has no amounts. */

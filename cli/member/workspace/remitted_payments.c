@@ -26,13 +26,7 @@ static bool is_piece(const struct tl_payment_report *r, const struct tl_known_pa
            k->returned_on == 0 && k->on <= r->on && r->on - k->on <= TL_REMIT_DAYS;
 }
 
-static int in_order(const void *left, const void *right)
-{
-    const struct tl_known_payment *a = ((const struct piece *)left)->known;
-    const struct tl_known_payment *b = ((const struct piece *)right)->known;
-
-    return (a->order > b->order) - (a->order < b->order);
-}
+TL_ORDER(in_order, struct piece, TL_ASC(known->order));
 
 static void gather(struct search *s, size_t count, enum tl_known_tie least)
 {
@@ -40,7 +34,7 @@ static void gather(struct search *s, size_t count, enum tl_known_tie least)
     for (size_t i = 0; i < count; i++)
         if (is_piece(s->report, &s->known[i]) && s->known[i].tie >= least)
             s->piece[s->pieces++] = (struct piece){&s->known[i], i};
-    qsort(s->piece, s->pieces, sizeof *s->piece, in_order);
+    TL_SORT(s->piece, s->pieces, in_order);
 }
 
 /* The books are not asked, and a wrong link there heals when the remittance is booked. */

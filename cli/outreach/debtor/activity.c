@@ -111,15 +111,8 @@ static void take_deed(struct activity_lister *l, const struct tl_db_row *row)
     TL_APPEND(l->at, l->count, l->cap, (struct found){deed, tl_row_int(row, "time_s")});
 }
 
-static int newest_first(const void *a, const void *b)
-{
-    const struct found *x = a;
-    const struct found *y = b;
-
-    return x->time_s != y->time_s
-               ? (x->time_s < y->time_s ? 1 : -1)
-               : strcmp(tl_json_get_chars(x->deed, "id"), tl_json_get_chars(y->deed, "id"));
-}
+TL_ORDER(newest_first, struct found, TL_DESC(time_s),
+         strcmp(tl_json_get_chars(a->deed, "id"), tl_json_get_chars(b->deed, "id")));
 
 static void add_once(struct tl_json *numbers, int64_t number)
 {
@@ -177,8 +170,7 @@ enum tl_status tl_debtor_deeds(struct tl_workspace *ws, const struct tl_debtor_v
         status = tl_db_status(l.records->db, why);
     if (status == TL_OK && id != NULL && l.count > 0)
         status = add_records(ws, l.entries, l.at[0].deed, why);
-    if (l.count > 1)
-        qsort(l.at, l.count, sizeof *l.at, newest_first);
+    TL_SORT(l.at, l.count, newest_first);
     for (size_t i = 0; i < l.count; i++)
         tl_json_add(*out, l.at[i].deed);
     tl_json_free(l.entries);

@@ -86,19 +86,8 @@ static void debt_add(struct population_reader *r, const struct tl_case *c, int64
 
 /* ---- customers ---- */
 
-static int by_hash(const void *a, const void *b)
-{
-    const struct key *x = a;
-    const struct key *y = b;
-
-    return x->hash < y->hash ? -1 : x->hash > y->hash;
-}
-
-static int by_subject(const void *a, const void *b)
-{
-    return memcmp(((const struct tl_enrolled_debt *)a)->subject.b,
-                  ((const struct tl_enrolled_debt *)b)->subject.b, TL_HASH_BYTES);
-}
+TL_ORDER(by_hash, struct key, TL_ASC(hash));
+TL_ORDER(by_subject, struct tl_enrolled_debt, TL_ASC(subject));
 
 static size_t root_of(struct tl_enrolled_debt *debt, size_t at)
 {
@@ -123,7 +112,7 @@ static void customers_find(struct population_reader *r)
     struct tl_population *out = r->out;
     struct tl_hash *subjects = tl_mem_new(out->debts, sizeof *subjects);
 
-    qsort(r->key, r->keys, sizeof *r->key, by_hash);
+    TL_SORT(r->key, r->keys, by_hash);
     for (size_t i = 1; i < r->keys; i++)
         if (r->key[i - 1u].hash == r->key[i].hash)
             join(out->debt, r->key[i - 1u].debt, r->key[i].debt);
@@ -131,7 +120,7 @@ static void customers_find(struct population_reader *r)
         subjects[i] = out->debt[root_of(out->debt, i)].subject;
     for (size_t i = 0; i < out->debts; i++)
         out->debt[i].subject = subjects[i];
-    qsort(out->debt, out->debts, sizeof *out->debt, by_subject);
+    TL_SORT(out->debt, out->debts, by_subject);
     for (size_t i = 0; i < out->debts; i++)
         if (i == 0 || by_subject(&out->debt[i - 1u], &out->debt[i]) != 0)
             subjects[out->customers++] = out->debt[i].subject;

@@ -112,33 +112,9 @@ static struct words words_of(const struct tl_reply_lines *lines)
     return words;
 }
 
-static int by_hash(const void *left, const void *right)
-{
-    const struct place *a = left;
-    const struct place *b = right;
-
-    if (a->hash != b->hash)
-        return a->hash < b->hash ? -1 : 1;
-    return a->at < b->at ? -1 : a->at > b->at;
-}
+TL_ORDER(by_hash, struct place, TL_ASC(hash), TL_ASC(at));
 
 /* ---- runs ---- */
-
-static size_t first_place(const struct comparison *c, uint64_t hash)
-{
-    size_t low = 0;
-    size_t high = c->ours.count;
-
-    while (low < high) {
-        const size_t middle = low + (high - low) / 2u;
-
-        if (c->places[middle].hash < hash)
-            low = middle + 1u;
-        else
-            high = middle;
-    }
-    return low;
-}
 
 /* A run begins and ends with a line of theirs or a sentence of ours.  So a typed sentence that
  * borrows some of our words stays whole. */
@@ -176,7 +152,8 @@ static size_t run_len(const struct comparison *c, size_t from, size_t at)
 static struct run longest_run(const struct comparison *c, size_t from)
 {
     const uint64_t hash = c->theirs.item[from].hash;
-    const size_t first = first_place(c, hash);
+    const size_t first =
+        TL_FIRST_FROM(c->places, c->ours.count, by_hash, &(struct place){.hash = hash});
     struct run best = {.from = from};
 
     for (size_t i = first; i < c->ours.count && i < first + PLACES_MAX && c->places[i].hash == hash;
@@ -277,7 +254,7 @@ size_t tl_echoes_blank(char *text, struct tl_reply_lines *lines, struct tl_bytes
     c.places = tl_mem_new(c.ours.count + 1u, sizeof *c.places);
     for (size_t i = 0; i < c.ours.count; i++)
         c.places[i] = (struct place){c.ours.item[i].hash, i};
-    qsort(c.places, c.ours.count, sizeof *c.places, by_hash);
+    TL_SORT(c.places, c.ours.count, by_hash);
     blanked = has_echo(&c) ? blank_all(text, &c) : 0;
     tl_mem_free(c.places);
     tl_mem_free(c.ours.item);

@@ -81,13 +81,7 @@ static struct tl_json *message_of(struct paper_choice *c, const struct tl_journa
     return row;
 }
 
-static int newest_first(const void *left, const void *right)
-{
-    const struct tl_journal_row *a = left;
-    const struct tl_journal_row *b = right;
-
-    return a->time_s != b->time_s ? (a->time_s < b->time_s ? 1 : -1) : strcmp(a->id, b->id);
-}
+TL_ORDER(newest_first, struct tl_journal_row, TL_DESC(time_s), TL_ASC(id));
 
 #define SENT " AND state = '" TL_SENT "'"
 
@@ -112,8 +106,7 @@ static struct tl_journal_rows sent_to(struct tl_records *records,
                 all.item[all.count++] = some.item[k];
         tl_mem_free(some.item);
     }
-    if (all.count > 1)
-        qsort(all.item, all.count, sizeof *all.item, newest_first);
+    TL_SORT(all.item, all.count, newest_first);
     return all;
 }
 

@@ -145,13 +145,7 @@ static bool take_step(void *host, const struct tl_db_row *row)
 
 /* ---- people ---- */
 
-static int by_hash(const void *a, const void *b)
-{
-    const struct key *x = a;
-    const struct key *y = b;
-
-    return x->hash < y->hash ? -1 : x->hash > y->hash;
-}
+TL_ORDER(by_hash, struct key, TL_ASC(hash));
 
 static uint32_t root_of(struct tl_queued *queue, uint32_t at)
 {
@@ -165,7 +159,7 @@ static void join_people(struct queue_loader *l)
 {
     struct tl_queued *queue = l->p->queue;
 
-    qsort(l->key, l->keys, sizeof *l->key, by_hash);
+    TL_SORT(l->key, l->keys, by_hash);
     for (size_t i = 1; i < l->keys; i++) {
         const uint32_t a = root_of(queue, l->key[i - 1u].step);
         const uint32_t b = root_of(queue, l->key[i].step);
@@ -177,24 +171,8 @@ static void join_people(struct queue_loader *l)
         queue[i].person = root_of(queue, i);
 }
 
-static int by_step(const void *a, const void *b)
-{
-    const struct tl_queued *x = a;
-    const struct tl_queued *y = b;
-    const int order = memcmp(x->case_id.b, y->case_id.b, TL_ID_BYTES);
-
-    return order != 0 ? order : (int)x->kind - (int)y->kind;
-}
-
-static int by_person(const void *a, const void *b)
-{
-    const struct tl_queued *x = a;
-    const struct tl_queued *y = b;
-
-    if (x->person != y->person)
-        return x->person < y->person ? -1 : 1;
-    return x->rank < y->rank ? -1 : x->rank > y->rank;
-}
+TL_ORDER(by_step, struct tl_queued, TL_ASC(case_id), TL_ASC(kind));
+TL_ORDER(by_person, struct tl_queued, TL_ASC(person), TL_ASC(rank));
 
 /* The view can have one kind twice for a case, and a page loads both at once. */
 static void drop_repeats(struct tl_pass *p)
@@ -219,8 +197,7 @@ static bool take_wait(void *host, const struct tl_db_row *row)
 
     if (!tl_cell_to_case(&key.case_id, &row->cell[0]))
         return true;
-    if (l->p->queued > 0)
-        step = bsearch(&key, l->p->queue, l->p->queued, sizeof key, by_step);
+    step = TL_FIND(l->p->queue, l->p->queued, by_step, &key);
     if (step == NULL) {
         tl_json_add(l->gone, tl_json_text(row->cell[0].bytes));
         tl_json_add(l->gone, tl_json_int(key.kind));
@@ -350,16 +327,14 @@ static void arrange(struct queue_loader *l)
 
     if (l->keys > 0)
         join_people(l);
-    if (p->queued > 0)
-        qsort(p->queue, p->queued, sizeof *p->queue, by_step);
+    TL_SORT(p->queue, p->queued, by_step);
     drop_repeats(p);
     if (p->request->unattended)
         tl_journal_wake_now(p->records);
     if (p->request->sample == 0)
         read_waits(l);
     forget_gone(l);
-    if (p->queued > 0)
-        qsort(p->queue, p->queued, sizeof *p->queue, by_person);
+    TL_SORT(p->queue, p->queued, by_person);
 }
 
 static void add_everyones_steps(struct queue_loader *l)

@@ -138,16 +138,8 @@ static void take_step(struct steps *all, const struct tl_db_row *row)
     all->step[all->count++] = step;
 }
 
-static int by_urgency(const void *left, const void *right)
-{
-    const struct step *a = left;
-    const struct step *b = right;
-
-    for (size_t i = 0; i < TL_COUNT(a->order); i++)
-        if (a->order[i] != b->order[i])
-            return a->order[i] < b->order[i] ? -1 : 1;
-    return 0;
-}
+TL_ORDER(by_urgency, struct step, TL_ASC(order[0]), TL_ASC(order[1]), TL_ASC(order[2]),
+         TL_ASC(order[3]));
 
 void tl_steps_of_cases(struct tl_casebook *book, const struct tl_json *cases,
                        const struct tl_db_visitor *visitor)
@@ -166,8 +158,7 @@ void tl_steps_of_cases(struct tl_casebook *book, const struct tl_json *cases,
         TL_FEW_ROWS (row, book->db, sql, TL_VALUES(id, id, id, id))
             take_step(&all, row);
     }
-    if (all.count > 1)
-        qsort(all.step, all.count, sizeof *all.step, by_urgency);
+    TL_SORT(all.step, all.count, by_urgency);
     for (size_t i = 0; i < all.count; i++) {
         struct tl_cell *cell = all.step[i].cell;
 

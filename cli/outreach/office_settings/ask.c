@@ -208,7 +208,7 @@ enum tl_status tl_debit_files_waiting(struct tl_workspace *ws, struct tl_json **
     TL_EACH_ITEM (item, kept)
         if (tl_json_chars(item) != NULL)
             names[count++] = tl_json_chars(item);
-    qsort((void *)names, count, sizeof *names, tl_text_order);
+    TL_SORT(names, count, tl_text_order);
     sorted = tl_json_array();
     for (size_t i = 0; i < count; i++)
         tl_json_add(sorted, tl_json_str(names[i]));

@@ -298,14 +298,7 @@ static bool take_step(void *host, const struct tl_db_row *row)
     " c.party <> 0 AND c.holder = p.member" WHICH " ORDER BY n.customer, x.due_on, x.case_id"      \
     " LIMIT 1000"
 
-static int by_day(const void *left, const void *right)
-{
-    const struct tl_step_name *a = left;
-    const struct tl_step_name *b = right;
-
-    return a->on != b->on ? (a->on < b->on ? -1 : 1)
-                          : memcmp(a->case_id.b, b->case_id.b, TL_ID_BYTES);
-}
+TL_ORDER(by_day, struct tl_step_name, TL_ASC(on), TL_ASC(case_id));
 
 /* A step reaches the sender when its day is closed. */
 static struct forecast forecast_of(const struct survey *s, struct tl_records *records,
@@ -324,8 +317,8 @@ static struct forecast forecast_of(const struct survey *s, struct tl_records *re
         cells[2] = tl_cell_text(tl_json_chars(item));
         tl_db_few(book->db, COMING(" AND x.case_id = ?"), cells, 3, &visitor);
     }
-    if (f.count > 1) /* so that a message has the same first debt in the list and alone */
-        qsort(f.step, f.count, sizeof *f.step, by_day);
+    TL_SORT(f.step, f.count,
+            by_day); /* so that a message has the same first debt in the list and alone */
     tl_json_free(related);
     return f;
 }

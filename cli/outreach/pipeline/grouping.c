@@ -94,17 +94,7 @@ static uint32_t rank(const struct tl_due *due)
     return due->kind == TL_DUE_DEMAND ? 0 : due->kind == TL_DUE_PREDUE_REMINDER ? 2 : 1;
 }
 
-static int by_group(const void *a, const void *b)
-{
-    const struct tl_outgoing_place *x = a;
-    const struct tl_outgoing_place *y = b;
-
-    if (x->group != y->group)
-        return x->group < y->group ? -1 : 1;
-    if (x->rank != y->rank)
-        return x->rank < y->rank ? -1 : 1;
-    return x->step < y->step ? -1 : x->step > y->step;
-}
+TL_ORDER(by_group, struct tl_outgoing_place, TL_ASC(group), TL_ASC(rank), TL_ASC(step));
 
 static bool join_step(struct tl_outgoing *o, size_t first, size_t step)
 {
@@ -161,8 +151,7 @@ void tl_outgoing_group(struct tl_outgoing *o)
                 (struct tl_outgoing_place){o->first[i], rank(tl_outgoing_due(o, i)), i};
         tl_outgoing_tidy(o);
     }
-    if (count > 1)
-        qsort(place, count, sizeof *place, by_group);
+    TL_SORT(place, count, by_group);
 
     count = join_hours(o, place, count);
     /* The limit applies again: one customer number may have turned out to be several people. */

@@ -59,15 +59,7 @@ static void tell_rejects(const struct tl_results *results)
                   ambiguous);
 }
 
-static int by_line(const void *left, const void *right)
-{
-    const struct tl_entry_fault *a = left;
-    const struct tl_entry_fault *b = right;
-
-    if (a->line != b->line)
-        return a->line < b->line ? -1 : 1;
-    return (a->leaf > b->leaf) - (a->leaf < b->leaf);
-}
+TL_ORDER(by_line, struct tl_entry_fault, TL_ASC(line), TL_ASC(leaf));
 
 static struct tl_json *faults_of(const struct tl_faults *faults, const struct tl_listener *listener)
 {
@@ -201,8 +193,7 @@ static enum tl_status post(struct tl_workspace *ws, const struct tl_results_requ
 
     if (status == TL_OK)
         status = record(ws, &results, &done, request->path, one, why);
-    if (done.faults.count > 1) /* the ledger has them by case */
-        qsort(done.faults.item, done.faults.count, sizeof *done.faults.item, by_line);
+    TL_SORT(done.faults.item, done.faults.count, by_line); /* the ledger has them by case */
     if (status == TL_OK)
         status =
             tl_emit(sink, &tl_results_shape, (struct tl_json *[]){counts_of(&results, &done)}, why);

@@ -144,13 +144,7 @@ static enum tl_status read_people(struct tl_client *client, struct protected_deb
     return status;
 }
 
-static int by_mark(const void *a, const void *b)
-{
-    const struct marked *x = a;
-    const struct marked *y = b;
-
-    return x->mark < y->mark ? -1 : x->mark > y->mark;
-}
+TL_ORDER(by_mark, struct marked, TL_ASC(mark));
 
 static void mark_all(struct tl_outgoing_guard *g)
 {
@@ -163,7 +157,7 @@ static void mark_all(struct tl_outgoing_guard *g)
         for (size_t k = tl_evidence_marks(mark, &g->debt[i].evidence); k > 0; k--)
             g->marked[g->marks++] = (struct marked){mark[k - 1u], i};
     }
-    qsort(g->marked, g->marks, sizeof *g->marked, by_mark);
+    TL_SORT(g->marked, g->marks, by_mark);
 }
 
 /* Reads all protected debts, or those that have changed since it last did. */
@@ -235,17 +229,7 @@ static enum verdict weigh(const struct tl_outgoing *o, const struct tl_due *due,
 
 static size_t first_with(const struct tl_outgoing_guard *g, uint64_t mark)
 {
-    size_t from = 0;
-
-    for (size_t to = g->marks; from < to;) {
-        const size_t middle = from + (to - from) / 2u;
-
-        if (g->marked[middle].mark < mark)
-            from = middle + 1u;
-        else
-            to = middle;
-    }
-    return from;
+    return TL_FIRST_FROM(g->marked, g->marks, by_mark, &(struct marked){.mark = mark});
 }
 
 /* Of the step's debt, or of another that its message would name. */

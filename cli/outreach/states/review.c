@@ -411,7 +411,7 @@ enum tl_status tl_states_overview(struct tl_workspace *ws, struct tl_json **out,
             see_place(&p, member.key);
         tl_json_free(approvals);
     }
-    qsort(p.area, p.count, sizeof p.area[0], by_name);
+    TL_SORT(p.area, p.count, by_name);
     for (size_t i = 0; i < p.count && status == TL_OK; i++) {
         struct tl_json *place = tl_json_object();
 

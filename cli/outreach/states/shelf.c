@@ -110,11 +110,7 @@ static enum tl_status add_in_force(struct tl_state_tables *shelf, struct tl_why 
     return TL_OK;
 }
 
-static int by_area(const void *a, const void *b)
-{
-    return strcmp(((const struct tl_shelf_place *)a)->area,
-                  ((const struct tl_shelf_place *)b)->area);
-}
+TL_ORDER(by_area, struct tl_shelf_place, TL_ASC(area));
 
 /* The proposals come first, so that every table which they name is among the published ones. */
 enum tl_status tl_shelf_open(struct tl_state_tables *out, struct tl_workspace *ws,
@@ -136,8 +132,7 @@ enum tl_status tl_shelf_open(struct tl_state_tables *out, struct tl_workspace *w
     }
     if (status == TL_OK)
         status = add_in_force(out, why);
-    if (out->count > 0)
-        qsort(out->place, out->count, sizeof *out->place, by_area);
+    TL_SORT(out->place, out->count, by_area);
     return tl_why_wrap(why, status, "cannot get the state rule tables");
 }
 

@@ -106,14 +106,7 @@ struct dated {
     size_t place;
 };
 
-static int by_due_date(const void *a, const void *b)
-{
-    const struct dated *x = a;
-    const struct dated *y = b;
-    const int order = strcmp(x->due_on, y->due_on);
-
-    return order != 0 ? order : (x->place > y->place) - (x->place < y->place);
-}
+TL_ORDER(by_due_date, struct dated, TL_ASC(due_on), TL_ASC(place));
 
 /* The facts begin with the debt that the message is about.  A reader expects the oldest first. */
 static struct dated *sorted(const struct tl_json *debts)
@@ -125,7 +118,7 @@ static struct dated *sorted(const struct tl_json *debts)
 
         all[i] = (struct dated){due_on != NULL ? due_on : "9999", i};
     }
-    qsort(all, tl_json_count(debts), sizeof *all, by_due_date);
+    TL_SORT(all, tl_json_count(debts), by_due_date);
     return all;
 }
 

@@ -41,14 +41,7 @@ struct admission {
 
 /* ---- identity ---- */
 
-static int by_hash(const void *left, const void *right)
-{
-    const struct entry *a = left;
-    const struct entry *b = right;
-    const int order = memcmp(a->hash.b, b->hash.b, TL_HASH_BYTES);
-
-    return order != 0 ? order : TL_ORDER(a->line, b->line);
-}
+TL_ORDER(by_hash, struct entry, TL_ASC(hash), TL_COMPARE_PLACES(a->line, b->line));
 
 /* An interim report is a kind of its own, because the statement may renumber its entries. */
 static const char *format_of(const struct tl_bank_file *file, const struct tl_bank_line *line)
@@ -81,7 +74,7 @@ static void entries_list(struct admission *a)
         a->count++;
     }
     a->own = a->count;
-    tl_sort(a->entry, a->own, sizeof *a->entry, by_hash);
+    TL_SORT(a->entry, a->own, by_hash);
     for (size_t i = 1; i < a->own; i++)
         if (tl_hash_eq(&a->entry[i].hash, &a->entry[i - 1u].hash))
             a->entry[i].alike = a->entry[i - 1u].alike + 1u;
@@ -183,14 +176,8 @@ static void known_list(struct admission *a)
 
 /* ---- twins ---- */
 
-static int by_money(const struct entry *a, const struct entry *b)
-{
-    if (a->line->booked_on != b->line->booked_on)
-        return TL_ORDER(a->line->booked_on, b->line->booked_on);
-    if (a->line->currency != b->line->currency)
-        return TL_ORDER(a->line->currency, b->line->currency);
-    return TL_ORDER(a->line->entry_minor, b->line->entry_minor);
-}
+TL_ORDER(by_money, struct entry, TL_ASC(line->booked_on), TL_ASC(line->currency),
+         TL_ASC(line->entry_minor));
 
 /* Within a day and amount: the file's new entries, the register's, the file's known ones. */
 static int rank_of(const struct entry *e)
@@ -198,17 +185,8 @@ static int rank_of(const struct entry *e)
     return e->item != NULL ? 1 : e->known == NULL ? 0 : 2;
 }
 
-static int in_groups(const void *left, const void *right)
-{
-    const struct entry *a = left;
-    const struct entry *b = right;
-
-    if (by_money(a, b) != 0)
-        return by_money(a, b);
-    if (rank_of(a) != rank_of(b))
-        return TL_ORDER(rank_of(a), rank_of(b));
-    return a->item != NULL ? strcmp(a->item->id, b->item->id) : TL_ORDER(a->line, b->line);
-}
+TL_ORDER(in_groups, struct entry, by_money(a, b), TL_COMPARE(rank_of(a), rank_of(b)),
+         a->item != NULL ? TL_ASC(item->id) : TL_COMPARE_PLACES(a->line, b->line));
 
 struct group {
     struct entry *fresh;
@@ -413,7 +391,7 @@ static void twins_find(struct admission *a)
     size_t common = 0;
     struct group g;
 
-    tl_sort(a->entry, a->count, sizeof *a->entry, in_groups);
+    TL_SORT(a->entry, a->count, in_groups);
     for (size_t at = 0; at < a->count; at += g.count) {
         g = group_at(a, at);
         for (enum tl_by_balance wanted = TL_BALANCE_EQUAL; wanted < TL_BALANCE_OTHER; wanted++)
@@ -444,11 +422,6 @@ static bool has_in_order(const char *whole, const char *part)
     return found == some.len;
 }
 
-static int by_money_alone(const void *left, const void *right)
-{
-    return by_money(left, right);
-}
-
 /* A status among a row's words changes its identity when it fails, and a feed knows only the day
  * and amount of what the bank has removed.  So a failed row has a twin too. */
 static void failed_twins_find(const struct admission *a)
@@ -459,7 +432,7 @@ static void failed_twins_find(const struct admission *a)
         const struct tl_bank_line *line = &file->failed[i];
         const struct entry e = {.line = line, .account = file->statement[line->statement].account};
         struct tl_bank_item **found = &a->input->item[file->lines + i];
-        size_t at = tl_first_from(&e, a->entry, a->count, sizeof e, by_money_alone);
+        size_t at = TL_FIRST_FROM(a->entry, a->count, by_money, &e);
 
         for (; *found == NULL && at < a->count && by_money(&e, &a->entry[at]) == 0; at++) {
             struct entry *old = &a->entry[at];

@@ -28,12 +28,12 @@ struct tl_bank_debt *tl_bank_debt_add(struct tl_bank_debts *d, const struct tl_i
 
 void tl_bank_debts_sort(struct tl_bank_debts *d)
 {
-    tl_sort(d->debt, d->count, sizeof *d->debt, tl_id_order);
+    TL_SORT(d->debt, d->count, tl_id_order);
 }
 
 uint32_t tl_bank_debt_find(const struct tl_bank_debts *d, const struct tl_id *id)
 {
-    const size_t at = tl_first_from(id, d->debt, d->count, sizeof *d->debt, tl_id_order);
+    const size_t at = TL_FIRST_FROM(d->debt, d->count, tl_id_order, id);
 
     return at < d->count && tl_id_order(&d->debt[at], id) == 0 ? (uint32_t)at : TL_NO_DEBT;
 }
@@ -170,15 +170,7 @@ void tl_bank_debt_pay(struct tl_bank_debts *d, uint32_t place, int64_t minor, in
     note_credit(d, place);
 }
 
-static int by_amount(const void *left, const void *right)
-{
-    const struct tl_bank_amount *a = left;
-    const struct tl_bank_amount *b = right;
-
-    if (a->currency != b->currency)
-        return TL_ORDER(a->currency, b->currency);
-    return a->minor != b->minor ? TL_ORDER(a->minor, b->minor) : TL_ORDER(a->debt, b->debt);
-}
+TL_ORDER(by_amount, struct tl_bank_amount, TL_ASC(currency), TL_ASC(minor), TL_ASC(debt));
 
 static void index_amounts(struct tl_bank_debts *d)
 {
@@ -197,7 +189,7 @@ static void index_amounts(struct tl_bank_debts *d)
                 d->amount[d->amounts++] = (struct tl_bank_amount){minor, debt->currency, i};
         }
     }
-    tl_sort(d->amount, d->amounts, sizeof *d->amount, by_amount);
+    TL_SORT(d->amount, d->amounts, by_amount);
 }
 
 struct tl_places tl_bank_debts_of_amount(const struct tl_bank_debts *d, uint32_t currency,
@@ -205,9 +197,8 @@ struct tl_places tl_bank_debts_of_amount(const struct tl_bank_debts *d, uint32_t
 {
     const struct tl_bank_amount ends[] = {{minor, currency, 0}, {minor, currency, TL_NO_DEBT}};
 
-    return (struct tl_places){
-        tl_first_from(&ends[0], d->amount, d->amounts, sizeof ends[0], by_amount),
-        tl_first_from(&ends[1], d->amount, d->amounts, sizeof ends[0], by_amount)};
+    return (struct tl_places){TL_FIRST_FROM(d->amount, d->amounts, by_amount, &ends[0]),
+                              TL_FIRST_FROM(d->amount, d->amounts, by_amount, &ends[1])};
 }
 
 /* ---- parties ---- */
@@ -225,7 +216,7 @@ static const char *payer_of(const struct tl_bank_debt *debt)
 static int by_payer(const struct tl_bank_debt *a, const struct tl_bank_debt *b)
 {
     int order =
-        a->owner != b->owner ? TL_ORDER(a->owner, b->owner) : strcmp(payer_of(a), payer_of(b));
+        a->owner != b->owner ? TL_COMPARE(a->owner, b->owner) : strcmp(payer_of(a), payer_of(b));
 
     if (order != 0 || a->customer[0] != '\0')
         return order;
@@ -235,20 +226,9 @@ static int by_payer(const struct tl_bank_debt *a, const struct tl_bank_debt *b)
     return is_anonymous(a) ? tl_id_order(a, b) : strcmp(a->place, b->place);
 }
 
-static int in_party_order(const void *left, const void *right)
-{
-    const struct tl_bank_debt *a = *(struct tl_bank_debt *const *)left;
-    const struct tl_bank_debt *b = *(struct tl_bank_debt *const *)right;
-    const int order = by_payer(a, b);
-
-    if (order != 0)
-        return order;
-    if (tl_bank_debt_is_live(a) != tl_bank_debt_is_live(b))
-        return tl_bank_debt_is_live(a) ? -1 : 1;
-    if (a->due_on != b->due_on)
-        return TL_ORDER(a->due_on, b->due_on);
-    return strcmp(a->number, b->number) != 0 ? strcmp(a->number, b->number) : tl_id_order(a, b);
-}
+TL_POINTER_ORDER(in_party_order, struct tl_bank_debt, by_payer(a, b),
+                 TL_COMPARE(tl_bank_debt_is_live(b), tl_bank_debt_is_live(a)), TL_ASC(due_on),
+                 TL_ASC(number), tl_id_order(a, b));
 
 static void group(struct tl_bank_debts *d)
 {
@@ -259,7 +239,7 @@ static void group(struct tl_bank_debts *d)
     d->party = tl_pool_new(&d->pool, d->count, sizeof *d->party);
     for (size_t i = 0; i < d->count; i++)
         sorted[i] = &d->debt[i];
-    tl_sort((void *)sorted, d->count, sizeof(struct tl_bank_debt *), in_party_order);
+    TL_SORT(sorted, d->count, in_party_order);
     for (uint32_t i = 0; i < d->count; i++) {
         if (i > 0 && by_payer(sorted[i - 1u], sorted[i]) != 0)
             d->party[++party].first = i;

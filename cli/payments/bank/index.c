@@ -47,50 +47,19 @@ void tl_pool_free(struct tl_text_pool *pool)
     }
 }
 
-void tl_sort(void *array, size_t count, size_t size, int (*order)(const void *, const void *))
-{
-    if (count > 1)
-        qsort(array, count, size, order);
-}
-
-size_t tl_first_from(const void *key, const void *array, size_t count, size_t size,
-                     int (*order)(const void *, const void *))
-{
-    size_t from = 0;
-
-    while (from < count) {
-        const size_t middle = from + (count - from) / 2u;
-
-        if (order((const char *)array + middle * size, key) < 0)
-            from = middle + 1u;
-        else
-            count = middle;
-    }
-    return from;
-}
-
 void tl_index_add(struct tl_bank_index *index, struct tl_index_key key)
 {
     index->key = tl_mem_grow(index->key, &index->cap, index->count + 1u, sizeof key);
     index->key[index->count++] = key;
 }
 
-static int by_key(const void *left, const void *right)
-{
-    const struct tl_index_key *a = left;
-    const struct tl_index_key *b = right;
-    const int order = strcmp(a->text, b->text);
-
-    if (order != 0)
-        return order;
-    return a->party != b->party ? TL_ORDER(a->party, b->party) : TL_ORDER(a->debt, b->debt);
-}
+TL_ORDER(by_key, struct tl_index_key, TL_ASC(text), TL_ASC(party), TL_ASC(debt));
 
 void tl_index_sort(struct tl_bank_index *index)
 {
     size_t kept = 0;
 
-    tl_sort(index->key, index->count, sizeof *index->key, by_key);
+    TL_SORT(index->key, index->count, by_key);
     for (size_t i = 0; i < index->count; i++)
         if (kept == 0 || by_key(&index->key[kept - 1u], &index->key[i]) != 0)
             index->key[kept++] = index->key[i];
@@ -99,7 +68,7 @@ void tl_index_sort(struct tl_bank_index *index)
 
 static size_t place_of(const struct tl_bank_index *index, struct tl_index_key key)
 {
-    return tl_first_from(&key, index->key, index->count, sizeof key, by_key);
+    return TL_FIRST_FROM(index->key, index->count, by_key, &key);
 }
 
 /* Puts all keys that begin with the text before it. */
@@ -115,8 +84,7 @@ struct tl_places tl_index_find(const struct tl_bank_index *index, const char *te
     if (from == index->count || strncmp(index->key[from].text, text, strlen(text)) != 0)
         return (struct tl_places){from, from};
     if (prefix)
-        return (struct tl_places){
-            from, tl_first_from(text, index->key, index->count, sizeof *index->key, past_prefix)};
+        return (struct tl_places){from, TL_FIRST_FROM(index->key, index->count, past_prefix, text)};
     return (struct tl_places){from,
                               place_of(index, (struct tl_index_key){text, UINT32_MAX, UINT32_MAX})};
 }

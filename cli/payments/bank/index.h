@@ -37,11 +37,4 @@ struct tl_places tl_index_find(const struct tl_bank_index *index, const char *te
 struct tl_places tl_index_of_party(const struct tl_bank_index *index, struct tl_places span,
                                    uint32_t party);
 
-/* qsort, also for an empty array. */
-void tl_sort(void *array, size_t count, size_t size, int (*order)(const void *, const void *));
-/* The place of the first element that `order` does not put before `key`. */
-size_t tl_first_from(const void *key, const void *array, size_t count, size_t size,
-                     int (*order)(const void *, const void *));
-#define TL_ORDER(a, b) (((a) > (b)) - ((a) < (b)))
-
 #endif

@@ -161,14 +161,7 @@ struct placed {
     struct tl_share share;
 };
 
-static int by_payment(const void *left, const void *right)
-{
-    const struct placed *a = left;
-    const struct placed *b = right;
-
-    return a->party != b->party ? TL_ORDER(a->party, b->party)
-                                : strcmp(a->share.payment, b->share.payment);
-}
+TL_ORDER(by_payment, struct placed, TL_ASC(party), TL_ASC(share.payment));
 
 static uint32_t party_of(const struct tl_bank_items *all, const struct tl_share *share)
 {
@@ -185,7 +178,7 @@ static void divide(struct tl_bank_items *all, const struct tl_inflow *whole)
 
     for (size_t i = 0; i < count; i++)
         placed[i] = (struct placed){party_of(all, &whole->paid.share[i]), whole->paid.share[i]};
-    tl_sort(placed, count, sizeof *placed, by_payment);
+    TL_SORT(placed, count, by_payment);
     for (size_t i = 0; i < count; i++)
         share[i] = placed[i].share;
     for (size_t from = 0, to = 1; from < count; from = to++) {
@@ -361,21 +354,14 @@ void tl_inflows_debit(struct tl_bank_items *all, const struct tl_share *share, i
                            .on = on};
 }
 
-static int by_day(const void *left, const void *right)
-{
-    const struct tl_inflow *a = left;
-    const struct tl_inflow *b = right;
-
-    return a->on != b->on ? TL_ORDER(a->on, b->on)
-                          : strcmp(a->paid.share->payment, b->paid.share->payment);
-}
+TL_ORDER(by_day, struct tl_inflow, TL_ASC(on), TL_ASC(paid.share->payment));
 
 const struct tl_inflow *tl_inflows_debits(struct tl_bank_items *all, size_t *count)
 {
     struct tl_inflows *store = store_of(all);
 
     if (!store->sorted)
-        tl_sort(store->debit, store->debits, sizeof *store->debit, by_day);
+        TL_SORT(store->debit, store->debits, by_day);
     store->sorted = true;
     *count = store->debits;
     return store->debit;

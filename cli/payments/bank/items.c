@@ -31,31 +31,12 @@ void tl_items_free(struct tl_bank_items *all)
 
 /* ---- order ---- */
 
-#define ITEM(pointer) (*(struct tl_bank_item *const *)(pointer))
-
-static int by_day(const void *left, const void *right)
-{
-    const struct tl_bank_item *a = ITEM(left);
-    const struct tl_bank_item *b = ITEM(right);
-
-    if (a->line.booked_on != b->line.booked_on)
-        return TL_ORDER(a->line.booked_on, b->line.booked_on);
-    if ((a->line.amount_minor > 0) != (b->line.amount_minor > 0))
-        return a->line.amount_minor > 0 ? -1 : 1;
-    return a->place != b->place ? TL_ORDER(a->place, b->place) : strcmp(a->id, b->id);
-}
-
-static int by_amount(const void *left, const void *right)
-{
-    const struct tl_bank_line *a = &ITEM(left)->line;
-    const struct tl_bank_line *b = &ITEM(right)->line;
-
-    if (a->currency != b->currency)
-        return TL_ORDER(a->currency, b->currency);
-    if (tl_bank_line_gross(a) != tl_bank_line_gross(b))
-        return TL_ORDER(tl_bank_line_gross(a), tl_bank_line_gross(b));
-    return TL_ORDER(a->booked_on, b->booked_on);
-}
+TL_POINTER_ORDER(by_day, struct tl_bank_item, TL_ASC(line.booked_on),
+                 TL_COMPARE(b->line.amount_minor > 0, a->line.amount_minor > 0), TL_ASC(place),
+                 TL_ASC(id));
+TL_POINTER_ORDER(by_amount, struct tl_bank_item, TL_ASC(line.currency),
+                 TL_COMPARE(tl_bank_line_gross(&a->line), tl_bank_line_gross(&b->line)),
+                 TL_ASC(line.booked_on));
 
 static void shares_find(const struct tl_bank_items *all, const struct tl_choice *choice)
 {
@@ -67,7 +48,7 @@ void tl_items_index(struct tl_bank_items *all)
 {
     const size_t size = sizeof(struct tl_bank_item *);
 
-    tl_sort((void *)all->item, all->count, size, by_day);
+    TL_SORT(all->item, all->count, by_day);
     all->credit = (struct tl_bank_item **)tl_pool_new(&all->debts.pool, all->count, size);
     all->credits = 0;
     for (size_t i = 0; i < all->count; i++) {
@@ -79,7 +60,7 @@ void tl_items_index(struct tl_bank_items *all)
         if (item->line.amount_minor > 0)
             all->credit[all->credits++] = item;
     }
-    tl_sort((void *)all->credit, all->credits, size, by_amount);
+    TL_SORT(all->credit, all->credits, by_amount);
 }
 
 struct tl_places tl_items_credits(const struct tl_bank_items *all, const struct tl_bank_line *line,
@@ -88,13 +69,11 @@ struct tl_places tl_items_credits(const struct tl_bank_items *all, const struct 
     struct tl_bank_item edge = {
         .line = {.currency = line->currency, .amount_minor = minor, .booked_on = from}};
     const struct tl_bank_item *key = &edge;
-    const size_t size = sizeof(struct tl_bank_item *);
-    const void *credits = (const void *)all->credit;
     struct tl_places span;
 
-    span.from = tl_first_from((const void *)&key, credits, all->credits, size, by_amount);
+    span.from = TL_FIRST_FROM(all->credit, all->credits, by_amount, &key);
     edge.line.booked_on = to + 1;
-    span.to = tl_first_from((const void *)&key, credits, all->credits, size, by_amount);
+    span.to = TL_FIRST_FROM(all->credit, all->credits, by_amount, &key);
     return span;
 }
 

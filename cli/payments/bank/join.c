@@ -28,10 +28,7 @@ struct join {
     size_t lost;
 };
 
-static int by_id(const void *a, const void *b)
-{
-    return strcmp((*(struct tl_bank_item *const *)a)->id, (*(struct tl_bank_item *const *)b)->id);
-}
+TL_POINTER_ORDER(by_id, struct tl_bank_item, TL_ASC(id));
 
 void tl_bank_session_order_ids(struct tl_bank_session *b)
 {
@@ -41,7 +38,7 @@ void tl_bank_session_order_ids(struct tl_bank_session *b)
     b->by_id = (struct tl_bank_item **)tl_pool_new(&b->all.debts.pool, b->ids, size);
     for (size_t i = 0; i < b->ids; i++)
         b->by_id[i] = b->all.item[i];
-    tl_sort((void *)b->by_id, b->ids, size, by_id);
+    TL_SORT(b->by_id, b->ids, by_id);
 }
 
 static int before_id(const void *element, const void *id)
@@ -51,8 +48,7 @@ static int before_id(const void *element, const void *id)
 
 struct tl_bank_item *tl_bank_session_item(const struct tl_bank_session *b, const char *id)
 {
-    const size_t at =
-        tl_first_from(id, (const void *)b->by_id, b->ids, sizeof(struct tl_bank_item *), before_id);
+    const size_t at = TL_FIRST_FROM(b->by_id, b->ids, before_id, id);
 
     return at < b->ids && before_id((const void *)&b->by_id[at], id) == 0 ? b->by_id[at] : NULL;
 }
@@ -81,26 +77,10 @@ static void take_paid(struct join *j, const struct tl_db_row *row)
     TL_APPEND(j->paid, j->count, j->cap, paid);
 }
 
-static int by_name(const void *left, const void *right)
-{
-    const struct paid *a = left;
-    const struct paid *b = right;
-    const int order = strcmp(a->share.payment, b->share.payment);
-
-    return order != 0 ? order : memcmp(a->share.id.b, b->share.id.b, TL_ID_BYTES);
-}
+TL_ORDER(by_name, struct paid, TL_ASC(share.payment), TL_ASC(share.id));
 
 /* The parts of one payment come together. */
-static int by_payment(const void *left, const void *right)
-{
-    const struct paid *a = left;
-    const struct paid *b = right;
-    const int order = strcmp(a->share.payment, b->share.payment);
-
-    if (order != 0)
-        return order;
-    return a->party != b->party ? TL_ORDER(a->party, b->party) : TL_ORDER(a->on, b->on);
-}
+TL_ORDER(by_payment, struct paid, TL_ASC(share.payment), TL_ASC(party), TL_ASC(on));
 
 static void payments_load(struct join *j)
 {
@@ -119,14 +99,14 @@ static void payments_load(struct join *j)
         " '') = '' THEN entry END",
         cells, 2)
         take_paid(j, row);
-    tl_sort(j->paid, j->count, sizeof *j->paid, by_name);
+    TL_SORT(j->paid, j->count, by_name);
 }
 
 static struct paid *paid_of(const struct join *j, const struct tl_share *share)
 {
     const struct paid key = {.share = *share};
 
-    for (size_t at = tl_first_from(&key, j->paid, j->count, sizeof key, by_name);
+    for (size_t at = TL_FIRST_FROM(j->paid, j->count, by_name, &key);
          at < j->count && by_name(&j->paid[at], &key) == 0; at++)
         if (share->payment[0] != '\0' ||
             (!j->paid[at].claimed && j->paid[at].share.minor == share->minor))
@@ -268,7 +248,7 @@ static void take_unclaimed(struct join *j)
     for (size_t i = 0; i < j->count; i++)
         if (!j->paid[i].claimed && !is_mistake(j, &j->paid[i]))
             j->paid[kept++] = j->paid[i];
-    tl_sort(j->paid, kept, sizeof *j->paid, by_payment);
+    TL_SORT(j->paid, kept, by_payment);
     for (size_t from = 0, to = 1; from < kept; from = to++) {
         const char *name = j->paid[from].share.payment;
         struct tl_bank_item *owner = owner_of(j, name);

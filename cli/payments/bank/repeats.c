@@ -28,29 +28,10 @@ static const char *payer_of(const struct tl_bank_line *line)
     return line->payer[0] != '\0' ? line->payer : line->text;
 }
 
-static int by_kind(const struct receipt *a, const struct receipt *b)
-{
-    const struct tl_bank_line *one = &a->item->line;
-    const struct tl_bank_line *other = &b->item->line;
-    const int order = strcmp(a->reference, b->reference);
-
-    if (order != 0)
-        return order;
-    if (one->amount_minor != other->amount_minor)
-        return TL_ORDER(one->amount_minor, other->amount_minor);
-    if (one->currency != other->currency && a->reference[0] != '\0')
-        return TL_ORDER(one->currency, other->currency);
-    return strcmp(payer_of(one), payer_of(other));
-}
-
-static int by_kind_and_day(const void *left, const void *right)
-{
-    const struct receipt *a = left;
-    const struct receipt *b = right;
-    const int order = by_kind(a, b);
-
-    return order != 0 ? order : TL_ORDER(a->item->line.booked_on, b->item->line.booked_on);
-}
+TL_ORDER(by_kind, struct receipt, TL_ASC(reference), TL_ASC(item->line.amount_minor),
+         a->reference[0] != '\0' ? TL_ASC(item->line.currency) : 0,
+         strcmp(payer_of(&a->item->line), payer_of(&b->item->line)));
+TL_ORDER(by_kind_and_day, struct receipt, by_kind(a, b), TL_ASC(item->line.booked_on));
 
 /* A payer may use one reference for all payments, which the bank's own then tell apart. */
 static bool are_told_apart(const struct tl_bank_item *a, const struct tl_bank_item *b)
@@ -109,7 +90,7 @@ void tl_repeats_find(struct tl_bank_items *all, size_t first_new,
     }
     for (size_t i = 0; i < lacks; i++)
         list[count++] = (struct receipt){lacking[i], "", NULL};
-    tl_sort(list, count, sizeof *list, by_kind_and_day);
+    TL_SORT(list, count, by_kind_and_day);
     for (size_t i = 0; i < count; i++)
         if (list[i].fresh != NULL)
             judge(all, list, count, i);

@@ -25,13 +25,10 @@ static bool has_share(const struct tl_share *shares, size_t count, const struct 
 /* ---- filling ---- */
 
 /* A part's `host` is its debt. */
-static int by_party(const void *left, const void *right)
-{
-    const struct tl_bank_debt *a = (*(struct tl_paid_part *const *)left)->known.host;
-    const struct tl_bank_debt *b = (*(struct tl_paid_part *const *)right)->known.host;
-
-    return a->party != b->party ? TL_ORDER(a->party, b->party) : tl_paid_part_order(left, right);
-}
+TL_POINTER_ORDER(by_party, struct tl_paid_part,
+                 TL_COMPARE(((const struct tl_bank_debt *)a->known.host)->party,
+                            ((const struct tl_bank_debt *)b->known.host)->party),
+                 tl_paid_part_order(&a, &b));
 
 static uint32_t party_of(const struct tl_paid_part *part)
 {
@@ -68,7 +65,7 @@ static void add_payments(struct tl_bank_items *all, struct tl_paid_parts *parts)
         parts->part[i].known.host = &all->debts.debt[debt];
         part[count++] = &parts->part[i];
     }
-    tl_sort((void *)part, count, sizeof(struct tl_paid_part *), by_party);
+    TL_SORT(part, count, by_party);
     for (size_t from = 0, to = 1; from < count; from = to++) {
         while (to < count && party_of(part[to]) == party_of(part[from]) &&
                tl_paid_parts_belong(part[from], part[to]))
@@ -189,24 +186,9 @@ void tl_seen_fill(struct tl_bank_items *all, struct tl_paid_parts *parts, size_t
 
 /* ---- the index ---- */
 
-static int by_key(const void *left, const void *right)
-{
-    const struct tl_seen_key *a = left;
-    const struct tl_seen_key *b = right;
-
-    if (a->party != b->party)
-        return TL_ORDER(a->party, b->party);
-    return a->minor != b->minor ? TL_ORDER(a->minor, b->minor) : TL_ORDER(a->on, b->on);
-}
-
-static int by_key_and_place(const void *left, const void *right)
-{
-    const int order = by_key(left, right);
-
-    return order != 0 ? order
-                      : TL_ORDER(((const struct tl_seen_key *)left)->payment,
-                                 ((const struct tl_seen_key *)right)->payment);
-}
+TL_ORDER(by_key, struct tl_seen_key, TL_ASC(party), TL_ASC(minor), TL_ASC(on));
+TL_ORDER(by_key_and_place, struct tl_seen_key, by_key(a, b),
+         TL_COMPARE_PLACES(a->payment, b->payment));
 
 /* The keys like `key`, within some days of its own. */
 static struct tl_places around(const struct tl_seen_payments *seen, struct tl_seen_key key,
@@ -215,9 +197,9 @@ static struct tl_places around(const struct tl_seen_payments *seen, struct tl_se
     struct tl_places span;
 
     key.on -= days;
-    span.from = tl_first_from(&key, seen->key, seen->keys, sizeof key, by_key);
+    span.from = TL_FIRST_FROM(seen->key, seen->keys, by_key, &key);
     key.on += 2 * days + 1;
-    span.to = tl_first_from(&key, seen->key, seen->keys, sizeof key, by_key);
+    span.to = TL_FIRST_FROM(seen->key, seen->keys, by_key, &key);
     return span;
 }
 
@@ -304,7 +286,7 @@ void tl_seen_index(struct tl_bank_items *all)
     seen->key = tl_pool_new(&all->debts.pool, 4u * seen->count, sizeof *seen->key);
     for (struct tl_seen_payment *p = seen->payment; p < seen->payment + seen->count; p++)
         add_keys(seen, p, p->known.kind == TL_KNOWN_PAYOUT ? PAYOUTS : p->party);
-    tl_sort(seen->key, seen->keys, sizeof *seen->key, by_key_and_place);
+    TL_SORT(seen->key, seen->keys, by_key_and_place);
     for (size_t i = 0; i < all->count; i++)
         note_item(all, all->item[i]);
     seen->keys = 0;
@@ -321,7 +303,7 @@ void tl_seen_index(struct tl_bank_items *all)
         else if (is_open(p) && tl_known_is_collection(&p->known))
             add_keys(seen, p, COLLECTIONS);
     }
-    tl_sort(seen->key, seen->keys, sizeof *seen->key, by_key_and_place);
+    TL_SORT(seen->key, seen->keys, by_key_and_place);
 }
 
 /* ---- for one credit ---- */

@@ -23,13 +23,7 @@ static bool is_slip(int64_t typed, int64_t meant, bool *swapped)
     return cents || *swapped || typed / 10 == meant / 10;
 }
 
-static int by_day(const void *left, const void *right)
-{
-    const struct tl_known_payment *a = left;
-    const struct tl_known_payment *b = right;
-
-    return a->on != b->on ? TL_ORDER(a->on, b->on) : TL_ORDER(a->order, b->order);
-}
+TL_ORDER(by_day, struct tl_known_payment, TL_ASC(on), TL_ASC(order));
 
 /* Leaves them in `known`, oldest first. */
 static size_t gather_checks(struct tl_bank_items *all, const struct tl_bank_line *line)
@@ -48,7 +42,7 @@ static size_t gather_checks(struct tl_bank_items *all, const struct tl_bank_line
             seen->known[count++] = k;
     }
     seen->knowns = 0;
-    tl_sort(seen->known, count, sizeof *seen->known, by_day);
+    TL_SORT(seen->known, count, by_day);
     return count;
 }
 

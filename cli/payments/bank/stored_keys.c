@@ -142,11 +142,7 @@ static void debt_store(struct tl_bank_session *b, const struct tl_bank_debt *deb
         outdate(b, &debt->id);
 }
 
-static int by_debt(const void *left, const void *right)
-{
-    return TL_ORDER(((const struct tl_index_key *)left)->debt,
-                    ((const struct tl_index_key *)right)->debt);
-}
+TL_ORDER(by_debt, struct tl_index_key, TL_ASC(debt));
 
 /* An agency keeps no name for a debt that has left it, and an erasure may have come since the debt
  * was loaded. */
@@ -187,7 +183,7 @@ static void page_store(struct tl_bank_session *b, const struct tl_case_ids *ids)
     for (size_t i = 0; i < ids->count; i++)
         if (tl_bank_debt_find(d, &ids->at[i]) != TL_NO_DEBT)
             tl_bank_debt_keys(d, tl_bank_debt_find(d, &ids->at[i]));
-    tl_sort(d->index.key, d->index.count, sizeof *d->index.key, by_debt);
+    TL_SORT(d->index.key, d->index.count, by_debt);
     for (struct tl_places keys = {0, 0}; keys.from < d->index.count; keys.from = keys.to) {
         while (keys.to < d->index.count &&
                d->index.key[keys.to].debt == d->index.key[keys.from].debt)
@@ -383,10 +379,7 @@ void tl_stored_keys_find(struct tl_bank_session *b, const struct tl_bank_line *l
     search_flush(&search);
 }
 
-static int by_code(const void *left, const void *right)
-{
-    return TL_ORDER(*(const int64_t *)left, *(const int64_t *)right);
-}
+TL_ORDER(by_code, int64_t, TL_COMPARE(*a, *b));
 
 void tl_stored_keys_find_parties(struct tl_bank_session *b, struct tl_case_ids *ids)
 {
@@ -403,7 +396,7 @@ void tl_stored_keys_find_parties(struct tl_bank_session *b, struct tl_case_ids *
         d->index.count = 0;
         code[i] = party_code(b, &d->debt[i]);
     }
-    tl_sort(code, d->count, sizeof *code, by_code);
+    TL_SORT(code, d->count, by_code);
     for (size_t i = 0; i < d->count; i++)
         if (i == 0 || code[i] != code[i - 1u])
             search_add(&search, code[i]);

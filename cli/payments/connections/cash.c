@@ -397,7 +397,7 @@ static void parts_load(const struct payment *y, const struct part *first, struct
     for (size_t i = 0; i < q->parts.count; i++)
         if (q->parts.part[i].currency == currency && may_be(y, &q->parts.part[i]))
             q->order[q->ordered++] = &q->parts.part[i];
-    qsort((void *)q->order, q->ordered, sizeof(struct tl_paid_part *), tl_paid_part_order);
+    TL_SORT(q->order, q->ordered, tl_paid_part_order);
 }
 
 static bool pays(const struct payment *y, const struct tl_paid_part *paid)

@@ -125,20 +125,9 @@ void tl_debit_files_find(struct tl_debit_session *d)
 
 /* ---- storing ---- */
 
-static int by_batch(const struct tl_debit *a, const struct tl_debit *b)
-{
-    if (a->settle_on != b->settle_on)
-        return a->settle_on < b->settle_on ? -1 : 1;
-    return (a->retry > 0) != (b->retry > 0) ? (a->retry > 0 ? 1 : -1) : strcmp(a->type, b->type);
-}
-
-static int in_order(const void *left, const void *right)
-{
-    const struct tl_debit *a = &((const struct tl_order_item *)left)->debit;
-    const struct tl_debit *b = &((const struct tl_order_item *)right)->debit;
-
-    return by_batch(a, b) != 0 ? by_batch(a, b) : memcmp(a->case_id.b, b->case_id.b, TL_ID_BYTES);
-}
+TL_ORDER(by_batch, struct tl_debit, TL_ASC(settle_on), TL_COMPARE(a->retry > 0, b->retry > 0),
+         TL_ASC(type));
+TL_ORDER(in_order, struct tl_order_item, by_batch(&a->debit, &b->debit), TL_ASC(debit.case_id));
 
 /* Trace numbers must rise within a batch, so a file does not span the point where they wrap. */
 static void number_items(struct tl_debit_session *d, struct tl_order *order)
@@ -148,7 +137,7 @@ static void number_items(struct tl_debit_session *d, struct tl_order *order)
 
     if (serial % TL_TRACE_SERIALS + 2 * (int64_t)order->count + 2 >= TL_TRACE_SERIALS)
         serial += TL_TRACE_SERIALS - serial % TL_TRACE_SERIALS;
-    qsort(order->item, order->count, sizeof *order->item, in_order);
+    TL_SORT(order->item, order->count, in_order);
     for (size_t i = 0; i < order->count; i++) {
         struct tl_debit *debit = &order->item[i].debit;
         const bool first = i == 0 || by_batch(debit, &order->item[i - 1u].debit) != 0;

@@ -207,15 +207,9 @@ struct due {
     struct tl_json *file;
 };
 
-static int by_age(const void *left, const void *right)
-{
-    const struct due *a = left;
-    const struct due *b = right;
-    const int64_t a_s = tl_json_get_int(a->file, "changed_s");
-    const int64_t b_s = tl_json_get_int(b->file, "changed_s");
-
-    return a_s != b_s ? (a_s > b_s) - (a_s < b_s) : strcmp(a->name, b->name);
-}
+TL_ORDER(by_age, struct due,
+         TL_COMPARE(tl_json_get_int(a->file, "changed_s"), tl_json_get_int(b->file, "changed_s")),
+         TL_ASC(name));
 
 static enum tl_status all_take(struct fetch *f, struct tl_why *why)
 {
@@ -239,7 +233,7 @@ static enum tl_status all_take(struct fetch *f, struct tl_why *why)
         else
             f->feed->waiting++;
     }
-    qsort(due, count, sizeof *due, by_age);
+    TL_SORT(due, count, by_age);
     if (count > 0)
         (void)nanosleep(&(struct timespec){.tv_sec = PAUSE_S}, NULL);
     for (size_t i = 0; i < count; i++) {

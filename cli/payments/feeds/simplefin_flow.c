@@ -79,22 +79,14 @@ static bool read_account(struct flow_entries *all, const struct tl_json *account
     return true;
 }
 
-static int by_size(const void *one, const void *other)
-{
-    const struct flow_entry *a = one;
-    const struct flow_entry *b = other;
-
-    if (llabs(a->minor) != llabs(b->minor))
-        return llabs(a->minor) < llabs(b->minor) ? -1 : 1;
-    return a->time_s < b->time_s ? -1 : a->time_s > b->time_s;
-}
+TL_ORDER(by_size, struct flow_entry, TL_COMPARE(llabs(a->minor), llabs(b->minor)), TL_ASC(time_s));
 
 /* Paying off a card, or saving, is neither income nor spending. */
 static void drop_transfers(struct flow_entries *all)
 {
     struct flow_entry *const end = all->item + all->count;
 
-    qsort(all->item, all->count, sizeof *all->item, by_size);
+    TL_SORT(all->item, all->count, by_size);
     for (struct flow_entry *a = all->item; a < end; a++)
         for (struct flow_entry *b = a + 1;
              b < end && a->minor != 0 && llabs(b->minor) <= llabs(a->minor) &&
@@ -127,14 +119,7 @@ static int by_series(const struct flow_entry *a, const struct flow_entry *b)
     }
 }
 
-static int by_series_and_time(const void *one, const void *other)
-{
-    const struct flow_entry *a = one;
-    const struct flow_entry *b = other;
-    const int order = by_series(a, b);
-
-    return order != 0 ? order : sign_of(a->time_s - b->time_s);
-}
+TL_ORDER(by_series_and_time, struct flow_entry, by_series(a, b), TL_ASC(time_s));
 
 /* The entries keep that rhythm from `since_s` until now. */
 static bool comes_every(const struct flow_entry *series, int64_t count, int64_t period_s,
@@ -189,7 +174,7 @@ static struct tl_monthly_flow average(struct flow_entries *all)
     const int64_t months = months_of(all);
     struct tl_monthly_flow flow = {0};
 
-    qsort(all->item, all->count, sizeof *all->item, by_series_and_time);
+    TL_SORT(all->item, all->count, by_series_and_time);
     for (const struct flow_entry *from = all->item, *to = from; from < end; from = to) {
         while (to < end && by_series(from, to) == 0)
             to++;

@@ -244,13 +244,7 @@ static void missing_keep(struct account *a, const char *key, const struct tl_jso
         change_note(a, note, "removed");
 }
 
-static int by_day(const void *left, const void *right)
-{
-    const struct tl_ofx_entry *a = left;
-    const struct tl_ofx_entry *b = right;
-
-    return a->day != b->day ? (a->day > b->day) - (a->day < b->day) : strcmp(a->id, b->id);
-}
+TL_ORDER(by_day, struct tl_ofx_entry, TL_ASC(day), TL_ASC(id));
 
 static void day_write(struct account *a, struct tl_ofx_day day)
 {
@@ -383,13 +377,11 @@ static void account_read(struct simplefin_reader *r, const struct tl_json *chose
     r->lacks_receipt = r->lacks_receipt || a.lacks_receipt;
     a.sound = until_on != 0 && !a.lacks_receipt;
 
-    if (a.count > 1)
-        qsort(a.entry, a.count, sizeof *a.entry, by_day);
+    TL_SORT(a.entry, a.count, by_day);
     replacements_find(&a);
     TL_EACH_MEMBER (member, a.known)
         missing_keep(&a, member.key, member.value);
-    if (a.count > 1) /* what the bank has removed goes with its day */
-        qsort(a.entry, a.count, sizeof *a.entry, by_day);
+    TL_SORT(a.entry, a.count, by_day); /* what the bank has removed goes with its day */
     days_write(&a);
     /* An empty day tells the register that a quiet account is up to date.  A first reading
      * names all its days, so that the register holds it if it lacks what an earlier feed brought.

@@ -36,13 +36,7 @@ struct tl_hash tl_list_subject(const struct tl_reconcile *r,
     return subject;
 }
 
-static int by_key(const void *a, const void *b)
-{
-    const struct tl_list_customer *x = a;
-    const struct tl_list_customer *y = b;
-
-    return strcmp(x->key, y->key);
-}
+TL_ORDER(by_key, struct tl_list_customer, TL_ASC(key));
 
 static struct tl_list_customer *find(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
@@ -52,7 +46,7 @@ static struct tl_list_customer *find(const struct tl_reconcile *r, const struct 
 
     if (debt->item == NULL && (debt->source != NULL || key.key[0] == '\0'))
         return NULL;
-    return bsearch(&key, r->customer, r->list.customer_count, sizeof key, by_key);
+    return TL_FIND(r->customer, r->list.customer_count, by_key, &key);
 }
 
 /* A customer that got a new number has left the old one, and did not have the new one before. */
@@ -62,7 +56,7 @@ bool tl_list_has_both_customers(const struct tl_reconcile *r, const struct tl_li
     const struct tl_list_customer *customer = find(r, debt);
 
     if (debt->source == NULL &&
-        bsearch(&former, r->customer, r->list.customer_count, sizeof former, by_key) != NULL)
+        TL_FIND(r->customer, r->list.customer_count, by_key, &former) != NULL)
         return true;
     return customer->named && debt->stored.address != 0 && customer->address_hash != 0;
 }
@@ -81,8 +75,7 @@ struct tl_list_customer *tl_list_any_customer_of(const struct tl_reconcile *r,
 
     if (listed != NULL || debt->source != NULL)
         return listed;
-    return bsearch(&key, r->customer + r->list.customer_count, r->list.unlisted_count, sizeof key,
-                   by_key);
+    return TL_FIND(r->customer + r->list.customer_count, r->list.unlisted_count, by_key, &key);
 }
 
 void tl_list_customers_recall(struct tl_reconcile *r)
@@ -121,8 +114,8 @@ void tl_list_customers_find(struct tl_reconcile *r)
         unlisted[i] = customer_from(r, &list->unlisted[i]);
         unlisted[i].unlisted = true;
     }
-    qsort(r->customer, list->customer_count, sizeof *r->customer, by_key);
-    qsort(unlisted, list->unlisted_count, sizeof *unlisted, by_key);
+    TL_SORT(r->customer, list->customer_count, by_key);
+    TL_SORT(unlisted, list->unlisted_count, by_key);
     tl_list_customers_recall(r);
 }
 

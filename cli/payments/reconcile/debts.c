@@ -38,21 +38,14 @@ int tl_list_debt_order(const struct tl_list_debt *a, const struct tl_list_debt *
     const int order = strcmp(a->item != NULL ? a->item->number : a->number,
                              b->item != NULL ? b->item->number : b->number);
 
-    return order != 0 ? order : (a > b) - (a < b);
+    return order != 0 ? order : TL_COMPARE_PLACES(a, b);
 }
 
-static int by_id(const void *a, const void *b)
-{
-    const struct tl_list_debt *x = a;
-    const struct tl_list_debt *y = b;
-
-    return memcmp(x->id.b, y->id.b, TL_ID_BYTES);
-}
+TL_ORDER(by_id, struct tl_list_debt, TL_ASC(id));
 
 static void debts_sort(struct tl_reconcile *r)
 {
-    if (r->debts > 0)
-        qsort(r->debt, r->debts, sizeof *r->debt, by_id);
+    TL_SORT(r->debt, r->debts, by_id);
 }
 
 /* Among the first `count`, which are in order. */
@@ -61,7 +54,7 @@ static struct tl_list_debt *debt_find(const struct tl_reconcile *r, size_t count
 {
     const struct tl_list_debt key = {.id = *id};
 
-    return count > 0 ? bsearch(&key, r->debt, count, sizeof *r->debt, by_id) : NULL;
+    return TL_FIND(r->debt, count, by_id, &key);
 }
 
 const struct tl_list_debt *tl_list_debt_find(const struct tl_reconcile *r, const struct tl_id *id)
@@ -271,14 +264,7 @@ struct debt_matcher {
     struct tl_list_debt *erased;
 };
 
-static int by_number(const void *a, const void *b)
-{
-    const struct numbered *x = a;
-    const struct numbered *y = b;
-    const int order = strcmp(x->number, y->number);
-
-    return order != 0 ? order : (x->debt > y->debt) - (x->debt < y->debt);
-}
+TL_ORDER(by_number, struct numbered, TL_ASC(number), TL_ASC(debt));
 
 static void index_make(struct debt_matcher *m)
 {
@@ -288,7 +274,7 @@ static void index_make(struct debt_matcher *m)
         if (m->r->debt[i].exists)
             m->index[m->count++] = (struct numbered){m->r->debt[i].number, i};
     }
-    qsort(m->index, m->count, sizeof *m->index, by_number);
+    TL_SORT(m->index, m->count, by_number);
 }
 
 /* The existing debts with one number, as places in the index. */
@@ -300,16 +286,10 @@ struct range {
 static struct range range_of(const struct debt_matcher *m, const char *number)
 {
     char *clean = text_new(tl_bytes_str(number));
-    struct range range = {0, m->count};
+    const size_t first =
+        TL_FIRST_FROM(m->index, m->count, by_number, &(struct numbered){.number = clean});
+    struct range range = {first, first};
 
-    while (range.from < range.to) {
-        const size_t middle = range.from + (range.to - range.from) / 2u;
-
-        if (strcmp(m->index[middle].number, clean) < 0)
-            range.from = middle + 1u;
-        else
-            range.to = middle;
-    }
     while (range.to < m->count && strcmp(m->index[range.to].number, clean) == 0)
         range.to++;
     tl_mem_free(clean);

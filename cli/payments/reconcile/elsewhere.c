@@ -29,26 +29,9 @@ void tl_list_mark_add(struct tl_reconcile *r, struct tl_list_mark mark)
     TL_APPEND(r->mark, r->marks, r->mark_cap, mark);
 }
 
-static int by_customer(const struct tl_list_mark *x, const struct tl_list_mark *y)
-{
-    if (x->currency != y->currency)
-        return x->currency < y->currency ? -1 : 1;
-    return strcmp(x->customer, y->customer);
-}
-
-static int in_order(const void *a, const void *b)
-{
-    const struct tl_list_mark *x = a;
-    const struct tl_list_mark *y = b;
-
-    if (by_customer(x, y) != 0)
-        return by_customer(x, y);
-    if (x->side != y->side)
-        return x->side < y->side ? -1 : 1;
-    if (x->on != y->on)
-        return x->on < y->on ? -1 : 1;
-    return tl_list_debt_order(x->debt, y->debt);
-}
+TL_ORDER(by_customer, struct tl_list_mark, TL_ASC(currency), TL_ASC(customer));
+TL_ORDER(in_order, struct tl_list_mark, by_customer(a, b), TL_ASC(side), TL_ASC(on),
+         tl_list_debt_order(a->debt, b->debt));
 
 /* One customer's marks in one currency. */
 struct group {
@@ -258,23 +241,15 @@ static void match_refunds(const struct group *g, const struct tl_list_mark *firs
     }
 }
 
-static int customer_order(const void *a, const void *b)
-{
-    return by_customer(a, b);
-}
-
 const struct tl_list_mark *tl_list_marks_of(const struct tl_reconcile *r, struct tl_list_debt *debt,
                                             size_t *count)
 {
     const struct tl_list_mark key = with_customer(r, (struct tl_list_mark){.debt = debt});
-    const struct tl_list_mark *first =
-        r->marks > 0 ? bsearch(&key, r->mark, r->marks, sizeof key, customer_order) : NULL;
+    const struct tl_list_mark *first = TL_FIND(r->mark, r->marks, by_customer, &key);
 
     *count = 0;
     if (first == NULL)
         return NULL;
-    while (first > r->mark && by_customer(first - 1, &key) == 0)
-        first--;
     while (first + *count < r->mark + r->marks && by_customer(first + *count, &key) == 0)
         ++*count;
     return first;
@@ -282,8 +257,7 @@ const struct tl_list_mark *tl_list_marks_of(const struct tl_reconcile *r, struct
 
 void tl_list_marks_match(struct tl_reconcile *r)
 {
-    if (r->marks > 0)
-        qsort(r->mark, r->marks, sizeof *r->mark, in_order);
+    TL_SORT(r->mark, r->marks, in_order);
     for (size_t from = 0; from < r->marks;) {
         struct group g = {.mark = &r->mark[from]};
         size_t shown = 0;

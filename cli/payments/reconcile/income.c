@@ -399,26 +399,9 @@ static void match_payer(struct tl_reconcile *r, const struct row *row, size_t ro
     tl_mem_free(p.income);
 }
 
-static int by_payer(const struct row *a, const struct row *b)
-{
-    const uint32_t currency[] = {a->debt->item->currency, b->debt->item->currency};
-
-    return currency[0] != currency[1] ? (currency[0] < currency[1] ? -1 : 1)
-                                      : strcmp(a->payer, b->payer);
-}
-
-static int in_order(const void *left, const void *right)
-{
-    const struct row *a = left;
-    const struct row *b = right;
-    const int order = by_payer(a, b);
-
-    if (order != 0)
-        return order;
-    if (a->debt->item->issued_on != b->debt->item->issued_on)
-        return a->debt->item->issued_on < b->debt->item->issued_on ? -1 : 1;
-    return tl_list_debt_order(a->debt, b->debt);
-}
+TL_ORDER(by_payer, struct row, TL_ASC(debt->item->currency), TL_ASC(payer));
+TL_ORDER(in_order, struct row, by_payer(a, b), TL_ASC(debt->item->issued_on),
+         tl_list_debt_order(a->debt, b->debt));
 
 /* By the number that the reporting database has.  The caller frees it. */
 static char *payer_of(const struct tl_reconcile *r, const struct tl_open_item *item)
@@ -468,8 +451,7 @@ void tl_list_income_find(struct tl_reconcile *r)
             continue;
         TL_APPEND(row, rows, cap, (struct row){debt, payer_of(r, debt->item)});
     }
-    if (rows > 0)
-        qsort(row, rows, sizeof *row, in_order);
+    TL_SORT(row, rows, in_order);
     for (size_t from = 0, to = 0; from < rows; from = to) {
         while (to < rows && by_payer(&row[from], &row[to]) == 0)
             to++;

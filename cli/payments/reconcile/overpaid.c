@@ -215,27 +215,12 @@ static void take_debt(struct tl_reconcile *r, struct tl_list_debt *debt, const s
     take_payments(r, credit, c, &listing);
 }
 
-static int by_payer(const struct tl_list_credit *x, const struct tl_list_credit *y)
-{
-    if (x->currency != y->currency)
-        return x->currency < y->currency ? -1 : 1;
-    return strcmp(x->payer, y->payer);
-}
+TL_ORDER(by_payer, struct tl_list_credit, TL_ASC(currency), TL_ASC(payer));
 
 /* A payer's debts come before the rows. */
-static int in_order(const void *a, const void *b)
-{
-    const struct tl_list_credit *x = a;
-    const struct tl_list_credit *y = b;
-
-    if (by_payer(x, y) != 0)
-        return by_payer(x, y);
-    if ((x->amounts == 0) != (y->amounts == 0))
-        return x->amounts == 0 ? 1 : -1;
-    if (x->debt != y->debt)
-        return tl_list_debt_order(x->debt, y->debt);
-    return (x->minor[0] > y->minor[0]) - (x->minor[0] < y->minor[0]);
-}
+TL_ORDER(in_order, struct tl_list_credit, by_payer(a, b),
+         TL_COMPARE(a->amounts == 0, b->amounts == 0),
+         a->debt != b->debt ? tl_list_debt_order(a->debt, b->debt) : TL_ASC(minor[0]));
 
 struct group {
     struct tl_list_credit *debt;
@@ -376,7 +361,7 @@ enum tl_status tl_list_overpaid_match(struct tl_reconcile *r, struct tl_why *why
     if (r->credits == 0)
         return TL_OK;
     status = tl_list_cases_each(r, take_debt, why);
-    qsort(r->credit, r->credits, sizeof *r->credit, in_order);
+    TL_SORT(r->credit, r->credits, in_order);
     for (size_t from = 0, to = 0; from < r->credits; from = to) {
         while (to < r->credits && by_payer(&r->credit[from], &r->credit[to]) == 0)
             to++;

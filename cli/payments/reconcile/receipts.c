@@ -13,10 +13,7 @@ struct receipt_counter {
     size_t count;
 };
 
-static int by_id(const void *id, const void *debt)
-{
-    return memcmp(id, ((const struct tl_list_debt *)debt)->id.b, TL_ID_BYTES);
-}
+TL_ORDER(by_id, struct tl_list_debt, TL_ASC(id));
 
 static bool may_show(const struct tl_reconcile *r, struct tl_list_debt *debt, int64_t share_minor,
                      int64_t entry_minor)
@@ -41,7 +38,7 @@ static void take_share(struct receipt_counter *c, const struct tl_db_row *row)
     struct tl_id id;
 
     if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
-        debt = bsearch(id.b, r->debt, r->debts, sizeof *r->debt, by_id);
+        debt = TL_FIND(r->debt, r->debts, by_id, &(struct tl_list_debt){.id = id});
     if (debt == NULL || tl_bytes_eq(tl_row_bytes(row, "id"), tl_bytes_str(c->last)) ||
         !may_show(r, debt, tl_row_int(row, "amount_minor"), row->cell[3].number))
         return;

@@ -413,13 +413,7 @@ struct turn {
     struct tl_list_debt *debt;
 };
 
-static int by_customer(const void *a, const void *b)
-{
-    const struct turn *x = a;
-    const struct turn *y = b;
-
-    return (x->customer > y->customer) - (x->customer < y->customer);
-}
+TL_ORDER(by_customer, struct turn, TL_COMPARE_PLACES(a->customer, b->customer));
 
 static uint32_t parts_stated(const struct tl_open_customer *row)
 {
@@ -503,7 +497,7 @@ enum tl_status tl_list_records_send(struct tl_reconcile *r, struct tl_why *why)
         turn[count] = (struct turn){tl_list_any_customer_of(r, &r->debt[i]), &r->debt[i]};
         count += is_due(r, &turn[count]);
     }
-    qsort(turn, count, sizeof *turn, by_customer);
+    TL_SORT(turn, count, by_customer);
     status = send_turns(r, turn, count, why);
     tl_mem_free(turn);
     return status == TL_OK ? tl_list_people_note(r, why) : status;

@@ -269,16 +269,8 @@ struct shown {
     const struct tl_list_debt *debt;
 };
 
-static int by_kind(const void *a, const void *b)
-{
-    const struct tl_list_debt *x = ((const struct shown *)a)->debt;
-    const struct tl_list_debt *y = ((const struct shown *)b)->debt;
-    const int order = strcmp(number_of(x), number_of(y));
-
-    if (x->difference.kind != y->difference.kind)
-        return x->difference.kind < y->difference.kind ? -1 : 1;
-    return order != 0 ? order : memcmp(x->id.b, y->id.b, TL_ID_BYTES);
-}
+TL_ORDER(by_kind, struct shown, TL_ASC(debt->difference.kind),
+         strcmp(number_of(a->debt), number_of(b->debt)), TL_ASC(debt->id));
 
 static enum tl_status changes_emit(const struct tl_reconcile *r, struct tl_sink *sink,
                                    struct tl_why *why)
@@ -290,7 +282,7 @@ static enum tl_status changes_emit(const struct tl_reconcile *r, struct tl_sink 
     for (size_t i = 0; i < r->debts; i++)
         if (r->debt[i].difference.kind < TL_CHANGE_NONE)
             shown[count++].debt = &r->debt[i];
-    qsort(shown, count, sizeof *shown, by_kind);
+    TL_SORT(shown, count, by_kind);
     for (size_t i = 0; i < count && status == TL_OK; i++)
         status = tl_emit_row(sink, CHANGES, change_of(r, shown[i].debt), why);
     tl_mem_free(shown);

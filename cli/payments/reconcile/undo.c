@@ -205,13 +205,7 @@ static bool take_entry(struct reconcile_reader *r, const struct tl_db_row *row)
     return r->status == TL_OK;
 }
 
-static int newest_first(const void *a, const void *b)
-{
-    const struct tl_undo_step *x = a;
-    const struct tl_undo_step *y = b;
-
-    return (x->leaf < y->leaf) - (x->leaf > y->leaf);
-}
+TL_ORDER(newest_first, struct tl_undo_step, TL_DESC(leaf));
 
 /* The newest list of the source that came after the run; or 0. */
 static int64_t later_list(const struct tl_undo *undo)
@@ -254,8 +248,7 @@ static enum tl_status steps_find(struct tl_undo *undo, struct tl_why *why)
     tl_mem_free(r.hash);
     if (r.status != TL_OK)
         return r.status;
-    if (undo->steps > 0)
-        qsort(undo->step, undo->steps, sizeof *undo->step, newest_first);
+    TL_SORT(undo->step, undo->steps, newest_first);
     warn_of_plan(undo);
     return tl_db_status(undo->records->db, why);
 }

@@ -107,30 +107,17 @@ static void moved_free(struct day_balance_shift *s)
     tl_mem_free(s->moved);
 }
 
-/* That of tl_receivables_each. */
+/* The order of tl_receivables_each. */
 static int order_of(const struct tl_receivable *a, const struct tl_receivable *b, bool by_currency)
 {
-    const int keys[] = {
-        by_currency ? a->c.currency - b->c.currency : 0,
-        strcmp(a->customer, b->customer),
-        a->alone - b->alone,
-        a->c.currency - b->c.currency,
-        (a->c.opened_on > b->c.opened_on) - (a->c.opened_on < b->c.opened_on),
-        strcmp(a->number != NULL ? a->number : "", b->number != NULL ? b->number : "")};
-
-    for (size_t i = 0; i < TL_COUNT(keys); i++)
-        if (keys[i] != 0)
-            return keys[i];
-    return strcmp(a->case_id, b->case_id);
+    return TL_BY_KEYS(
+        by_currency ? TL_ASC(c.currency) : 0, TL_ASC(customer), TL_ASC(alone), TL_ASC(c.currency),
+        TL_ASC(c.opened_on),
+        strcmp(a->number != NULL ? a->number : "", b->number != NULL ? b->number : ""),
+        TL_ASC(case_id));
 }
 
-static int in_order(const void *left, const void *right)
-{
-    const struct moved *a = left;
-    const struct moved *b = right;
-
-    return order_of(&a->item, &b->item, a->by_currency);
-}
+TL_ORDER(in_order, struct moved, order_of(&a->item, &b->item, a->by_currency));
 
 /* ---- the walk ---- */
 
@@ -161,8 +148,7 @@ static void walk(struct day_balance_shift *s, struct tl_casebook *book)
     all.also = s->any ? s->by_case : NULL;
     if (s->terms != NULL)
         tl_receivables_each(book, &all, keep_moved, s);
-    if (s->moves > 0)
-        qsort(s->moved, s->moves, sizeof *s->moved, in_order);
+    TL_SORT(s->moved, s->moves, in_order);
     tl_receivables_each(book, &all, shift, s);
     while (s->shown < s->moves)
         show(s, &s->moved[s->shown++].item);

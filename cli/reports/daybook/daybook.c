@@ -88,15 +88,7 @@ static struct stored stored_of(const struct tl_daybook_line *line, int64_t place
                            .match = and_text(and_text(TL_FNV_START, line->deposit), line->routes)};
 }
 
-static int by_posting(const void *one, const void *other)
-{
-    const struct stored *a = one;
-    const struct stored *b = other;
-
-    if (a->leaf != b->leaf)
-        return a->leaf < b->leaf ? -1 : 1;
-    return (a->posting > b->posting) - (a->posting < b->posting);
-}
+TL_ORDER(by_posting, struct stored, TL_ASC(leaf), TL_ASC(posting));
 
 static void show(const struct walk *w, const struct tl_daybook_line *line)
 {
@@ -121,7 +113,7 @@ static void sum_stored(struct walk *w)
 
     if (w->count == 0)
         return;
-    qsort(w->stored, w->count, sizeof *w->stored, by_posting);
+    TL_SORT(w->stored, w->count, by_posting);
     for (size_t i = 1; i < w->count; i++) {
         struct stored *sum = &w->stored[last];
         const struct stored *next = &w->stored[i];
@@ -181,7 +173,7 @@ static void take_posting(void *host, const struct tl_daybook_line *line, int32_t
         return;
     }
     now = stored_of(line, 0);
-    was = w->count != 0 ? bsearch(&now, w->stored, w->count, sizeof now, by_posting) : NULL;
+    was = TL_FIND(w->stored, w->count, by_posting, &now);
     if (was != NULL) {
         was->found = true;
         show_difference(w, late, was, seen_on);

@@ -36,19 +36,8 @@ static char *copy_of(const char *text)
 }
 
 /* The order within a key decides whose reference and deposit are shown. */
-static int in_order(const void *one, const void *other)
-{
-    const struct row *a = one;
-    const struct row *b = other;
-
-    if (a->key != b->key)
-        return a->key < b->key ? -1 : 1;
-    if (a->route != b->route)
-        return a->route < b->route ? -1 : 1;
-    if (a->day != b->day)
-        return a->day < b->day ? -1 : 1;
-    return strcmp(a->deposit != NULL ? a->deposit : "", b->deposit != NULL ? b->deposit : "");
-}
+TL_ORDER(in_order, struct row, TL_ASC(key), TL_ASC(route), TL_ASC(day),
+         strcmp(a->deposit != NULL ? a->deposit : "", b->deposit != NULL ? b->deposit : ""));
 
 struct tl_daybook_routes *tl_daybook_routes_load(struct tl_records *records)
 {
@@ -62,8 +51,7 @@ struct tl_daybook_routes *tl_daybook_routes_load(struct tl_records *records)
                                .fee_minor = s->fee_minor,
                                .reference = copy_of(s->reference),
                                .deposit = copy_of(s->deposit)});
-    if (seen->count != 0)
-        qsort(seen->row, seen->count, sizeof *seen->row, in_order);
+    TL_SORT(seen->row, seen->count, in_order);
     return seen;
 }
 
@@ -77,19 +65,11 @@ void tl_daybook_routes_free(struct tl_daybook_routes *seen)
     tl_mem_free(seen);
 }
 
+TL_ORDER(by_key, struct row, TL_ASC(key));
+
 static size_t first_with(const struct tl_daybook_routes *seen, uint64_t key)
 {
-    size_t low = 0;
-
-    for (size_t high = seen->count; low < high;) {
-        const size_t middle = low + (high - low) / 2u;
-
-        if (seen->row[middle].key < key)
-            low = middle + 1u;
-        else
-            high = middle;
-    }
-    return low;
+    return TL_FIRST_FROM(seen->row, seen->count, by_key, &(struct row){.key = key});
 }
 
 static bool has_key(const struct tl_daybook_routes *seen, uint64_t key)

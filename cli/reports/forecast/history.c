@@ -69,13 +69,13 @@ void tl_member_history_index(struct tl_member_history *history)
     history->by_id = tl_mem_new(history->count + 1u, sizeof *history->by_id);
     for (uint32_t i = 0; i < history->count; i++)
         history->by_id[i] = (struct tl_case_place){history->origin[i].case_id, i};
-    qsort(history->by_id, history->count, sizeof *history->by_id, tl_id_order);
+    TL_SORT(history->by_id, history->count, tl_id_order);
 }
 
 uint32_t tl_member_history_find(const struct tl_member_history *history, const struct tl_id *id)
 {
     const struct tl_case_place *found =
-        bsearch(id, history->by_id, history->ledger_count, sizeof *found, tl_id_order);
+        TL_FIND(history->by_id, history->ledger_count, tl_id_order, id);
 
     return found != NULL ? found->debt : TL_NO_DEBT;
 }
@@ -90,14 +90,8 @@ uint32_t tl_member_history_find_cell(const struct tl_member_history *history,
 
 /* ---- by customer ---- */
 
-static int by_customer(const void *left, const void *right)
-{
-    const struct tl_debt_origin *a = *(const struct tl_debt_origin *const *)left;
-    const struct tl_debt_origin *b = *(const struct tl_debt_origin *const *)right;
-    const int order = strcmp(a->customer.text, b->customer.text);
-
-    return order != 0 ? order : (a > b) - (a < b);
-}
+TL_POINTER_ORDER(by_customer, struct tl_debt_origin, TL_ASC(customer.text),
+                 TL_COMPARE_PLACES(a, b));
 
 uint32_t *tl_member_history_by_customer(const struct tl_member_history *history)
 {
@@ -107,7 +101,7 @@ uint32_t *tl_member_history_by_customer(const struct tl_member_history *history)
 
     for (size_t i = 0; i < history->count; i++)
         sorted[i] = &history->origin[i];
-    qsort((void *)sorted, history->count, size, by_customer);
+    TL_SORT(sorted, history->count, by_customer);
     for (size_t i = 0; i < history->count; i++)
         order[i] = (uint32_t)(sorted[i] - history->origin);
     tl_mem_free((void *)sorted);

@@ -81,19 +81,8 @@ static void take_debt(struct history_case_search *f, const struct tl_db_row *row
     f->at[f->count++] = one;
 }
 
-static int by_facts(const void *left, const void *right)
-{
-    const struct found *a = left;
-    const struct found *b = right;
-
-    if (a->debt.issued != b->debt.issued)
-        return a->debt.issued < b->debt.issued ? -1 : 1;
-    if (a->debt.due != b->debt.due)
-        return a->debt.due < b->debt.due ? -1 : 1;
-    if (a->debt.amount_minor != b->debt.amount_minor)
-        return a->debt.amount_minor < b->debt.amount_minor ? -1 : 1;
-    return (a->first_leaf > b->first_leaf) - (a->first_leaf < b->first_leaf);
-}
+TL_ORDER(by_facts, struct found, TL_ASC(debt.issued), TL_ASC(debt.due), TL_ASC(debt.amount_minor),
+         TL_ASC(first_leaf));
 
 static void read_debts(struct tl_member_history *history)
 {
@@ -101,8 +90,7 @@ static void read_debts(struct tl_member_history *history)
 
     TL_EACH_ROW (row, history->book->db, debts_sql, NULL, 0)
         take_debt(&f, row);
-    if (f.count > 0)
-        qsort(f.at, f.count, sizeof *f.at, by_facts);
+    TL_SORT(f.at, f.count, by_facts);
     for (size_t i = 0; i < f.count; i++)
         tl_member_history_add(history, &f.at[i].debt, &f.at[i].origin);
     tl_mem_free(f.at);

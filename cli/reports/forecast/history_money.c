@@ -40,21 +40,14 @@ struct history_money_reader {
 
 /* ---- payments that only lists show ---- */
 
+TL_ORDER(by_day, struct list_day, TL_ASC(day));
+
 /* Without an earlier list, it is the day of the list that shows the payment. */
 static int32_t middle_day(const struct history_money_reader *r, int32_t day)
 {
     const uint32_t source = r->history->origin[r->debt].source;
-    size_t low = 0;
-    size_t high = r->lists;
+    size_t low = TL_FIRST_FROM(r->list, r->lists, by_day, &(struct list_day){.day = day});
 
-    while (low < high) {
-        const size_t middle = low + (high - low) / 2u;
-
-        if (r->list[middle].day < day)
-            low = middle + 1u;
-        else
-            high = middle;
-    }
     while (low > 0 && r->list[low - 1u].source != source)
         low--;
     if (low == 0)

@@ -7,20 +7,14 @@
 /* A list can be this much older than the day on which it is loaded. */
 #define LIST_AGE_DAYS 14
 
-static int by_from(const void *left, const void *right)
-{
-    return strcmp(((const struct tl_customer_link *)left)->from.text,
-                  ((const struct tl_customer_link *)right)->from.text);
-}
+TL_ORDER(by_from, struct tl_customer_link, TL_ASC(from.text));
 
 /* One that was open is observed until its file's last day: only the ledger's debts are open now. */
 static void take_invoice(void *host, const struct tl_past_invoice *invoice)
 {
     struct tl_member_history *history = host;
     const struct tl_customer_link key = {.from = invoice->customer};
-    const struct tl_customer_link *link =
-        history->links > 0 ? bsearch(&key, history->link, history->links, sizeof key, by_from)
-                           : NULL;
+    const struct tl_customer_link *link = TL_FIND(history->link, history->links, by_from, &key);
     const int32_t closed =
         invoice->closed_on < history->today ? invoice->closed_on : history->today - 1;
 
@@ -52,27 +46,12 @@ struct candidate {
     bool past;
 };
 
-static int by_key(const struct candidate *a, const struct candidate *b)
-{
-    for (size_t i = 0; i < 3u; i++)
-        if (a->key[i] != b->key[i])
-            return a->key[i] < b->key[i] ? -1 : 1;
-    return strcmp(a->customer, b->customer);
-}
+TL_ORDER(by_key, struct candidate, TL_ASC(key[0]), TL_ASC(key[1]), TL_ASC(key[2]),
+         TL_ASC(customer));
 
 /* Within a key the ledger's come first, and on each side those that stayed open longest. */
-static int by_key_and_side(const void *left, const void *right)
-{
-    const struct candidate *a = left;
-    const struct candidate *b = right;
-    const int order = by_key(a, b);
-
-    if (order != 0 || a->past != b->past)
-        return order != 0 ? order : a->past - b->past;
-    if (a->closed != b->closed)
-        return a->closed > b->closed ? -1 : 1;
-    return a->debt < b->debt ? -1 : 1;
-}
+TL_ORDER(by_key_and_side, struct candidate, by_key(a, b), TL_ASC(past), TL_DESC(closed),
+         TL_ASC(debt));
 
 struct past_invoice_matcher {
     struct tl_member_history *history;
@@ -99,7 +78,7 @@ static void list_candidates(struct past_invoice_matcher *m, enum way way)
                 i,
                 past};
     }
-    qsort(m->at, m->count, sizeof *m->at, by_key_and_side);
+    TL_SORT(m->at, m->count, by_key_and_side);
 }
 
 /* The ledger's debt stays.  The past invoice adds the days before it came, and an exact pay date.
@@ -173,8 +152,7 @@ static void drop_matched(struct tl_member_history *history)
 
 void tl_member_history_add_past(struct tl_member_history *history)
 {
-    if (history->links > 0)
-        qsort(history->link, history->links, sizeof *history->link, by_from);
+    TL_SORT(history->link, history->links, by_from);
     tl_past_invoices_each(history->records,
                           &(struct tl_past_invoice_visitor){take_invoice, history});
     if (history->ledger_count > 0 && history->count > history->ledger_count)

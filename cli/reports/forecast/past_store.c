@@ -9,37 +9,14 @@
 /* Rows in one transaction, so that other writers get their turn. */
 #define BATCH 2000u
 
-static int by_key(const void *left, const void *right)
-{
-    const struct tl_past_row *a = left;
-    const struct tl_past_row *b = right;
-
-    return strcmp(a->key, b->key);
-}
-
-static int by_identity(const struct tl_past_invoice *a, const struct tl_past_invoice *b)
-{
-    const int order = strcmp(a->customer.text, b->customer.text);
-
-    if (order != 0 || a->issued_on != b->issued_on)
-        return order != 0 ? order : a->issued_on < b->issued_on ? -1 : 1;
-    return (a->amount_minor > b->amount_minor) - (a->amount_minor < b->amount_minor);
-}
+TL_ORDER(by_key, struct tl_past_row, TL_ASC(key));
+TL_ORDER(by_identity, struct tl_past_invoice, TL_ASC(customer.text), TL_ASC(issued_on),
+         TL_ASC(amount_minor));
 
 /* Invoices of equal customer, date and amount sort by closing day, so `nth` is stable. */
-static int by_identity_and_end(const void *left, const void *right)
-{
-    const struct tl_past_row *a = left;
-    const struct tl_past_row *b = right;
-    const int order = by_identity(&a->invoice, &b->invoice);
-    const bool open = a->invoice.end == TL_PAST_OPEN;
-
-    if (order != 0 || open != (b->invoice.end == TL_PAST_OPEN))
-        return order != 0 ? order : open ? 1 : -1;
-    if (a->invoice.closed_on != b->invoice.closed_on)
-        return a->invoice.closed_on < b->invoice.closed_on ? -1 : 1;
-    return (a->place > b->place) - (a->place < b->place);
-}
+TL_ORDER(by_identity_and_end, struct tl_past_row, by_identity(&a->invoice, &b->invoice),
+         TL_COMPARE(a->invoice.end == TL_PAST_OPEN, b->invoice.end == TL_PAST_OPEN),
+         TL_ASC(invoice.closed_on), TL_ASC(place));
 
 static void next_batch(struct tl_db *db, size_t done)
 {
@@ -57,7 +34,7 @@ static void find_customers(struct tl_records *records, const char *source, struc
     struct tl_customer_id id = {""};
     struct tl_json *others = source == NULL ? tl_past_sources(records) : NULL;
 
-    qsort(rows, count, sizeof *rows, by_key);
+    TL_SORT(rows, count, by_key);
     for (size_t i = 0; i < count; i++) {
         if (i == 0 || strcmp(rows[i].key, rows[i - 1u].key) != 0) {
             match = tl_past_customer_find(records,
@@ -102,7 +79,7 @@ static enum tl_status store(struct tl_records *records, const char *source,
     status = tl_records_commit(records->db, why);
     if (status != TL_OK)
         return status;
-    qsort(rows, count, sizeof *rows, by_identity_and_end);
+    TL_SORT(rows, count, by_identity_and_end);
     tl_db_begin(records->db);
     put_rows(records, rows, count, first_place);
     status = tl_records_commit(records->db, why);

@@ -1,6 +1,8 @@
 /* The arithmetic of the cash forecast. */
 #include "private.h"
 
+#include "tl/order.h"
+
 #include <math.h>
 #include <stdlib.h>
 
@@ -63,13 +65,7 @@ static struct miss miss_of(const struct tl_cash_trial *trial, enum tl_learn_meth
                          sum->variance[week]};
 }
 
-static int by_size(const void *left, const void *right)
-{
-    double a = ((const struct miss *)left)->size;
-    double b = ((const struct miss *)right)->size;
-
-    return (a > b) - (a < b);
-}
+TL_ORDER(by_size, struct miss, TL_ASC(size));
 
 static struct tl_cash_scale scale_from(struct miss *miss, size_t count)
 {
@@ -86,7 +82,7 @@ static struct tl_cash_scale scale_from(struct miss *miss, size_t count)
     scale.shared = fmin(sqrt(fmax(excess, 0) / squares), 1);
     for (size_t i = 0; i < count; i++)
         miss[i].size /= deviation(scale.shared, miss[i].expected, miss[i].variance);
-    qsort(miss, count, sizeof *miss, by_size);
+    TL_SORT(miss, count, by_size);
     /* Overlapping forecasts can all be lucky together, so the range never shrinks far. */
     scale.factor = fmin(fmax(miss[(count + 1) * 4 / 5].size, 1), 100);
     return scale;

@@ -113,15 +113,7 @@ static size_t count_window(const struct fit *f, size_t end, int32_t since)
     return count;
 }
 
-static int by_day(const void *left, const void *right)
-{
-    const struct episode *a = left;
-    const struct episode *b = right;
-
-    if (a->day != b->day)
-        return a->day < b->day ? -1 : 1;
-    return (a->order > b->order) - (a->order < b->order);
-}
+TL_ORDER(by_day, struct episode, TL_ASC(day), TL_ASC(order));
 
 static void choose_episodes(struct fit *f)
 {
@@ -136,8 +128,7 @@ static void choose_episodes(struct fit *f)
     for (size_t i = 0; i < end; i++)
         if (in_window(f, i, f->since) && tl_draw(i, 0) * (double)count < DEBTS_MAX)
             add_episodes(f, f->history->training.item[i].debt);
-    if (f->episodes > 0)
-        qsort(f->episode, f->episodes, sizeof *f->episode, by_day);
+    TL_SORT(f->episode, f->episodes, by_day);
 }
 
 static double share_to_keep(const struct fit *f)

@@ -40,17 +40,7 @@ enum tl_learn_method tl_gate_method(const struct tl_learn_score *score)
     return score->against == TL_LEARN_AGING ? TL_BY_AGING : TL_BY_MEDIAN;
 }
 
-static int by_rank(const void *left, const void *right)
-{
-    const struct ranked *a = left;
-    const struct ranked *b = right;
-
-    if (a->major != b->major)
-        return a->major < b->major ? -1 : 1;
-    if (a->value != b->value)
-        return a->value < b->value ? -1 : 1;
-    return (a->index > b->index) - (a->index < b->index);
-}
+TL_ORDER(by_rank, struct ranked, TL_ASC(major), TL_ASC(value), TL_ASC(index));
 
 static void number_groups(struct sample *s)
 {
@@ -60,7 +50,7 @@ static void number_groups(struct sample *s)
 
     for (uint32_t i = 0; i < count; i++)
         order[i] = (struct ranked){s->gate->item[i].group, i, 0};
-    qsort(order, count, sizeof *order, by_rank);
+    TL_SORT(order, count, by_rank);
     for (uint32_t i = 0; i < count; i++) {
         if (i == 0 || order[i].major != order[i - 1].major)
             first = order[i].index;
@@ -84,7 +74,7 @@ static void sample_init(struct sample *s, const struct tl_hazard_gate *gate, boo
         for (uint32_t i = 0; i < gate->count; i++)
             s->order[method][i] =
                 (struct ranked){gate->item[i].period, i, gate->item[i].value[method]};
-        qsort(s->order[method], gate->count, sizeof *s->order[method], by_rank);
+        TL_SORT(s->order[method], gate->count, by_rank);
     }
 }
 
@@ -170,7 +160,7 @@ static void set_interval(struct sample *s, enum tl_learn_method baseline,
         value = gain_of(s, TL_BY_MODEL, baseline);
         again[round] = (struct ranked){0, round, isnan(value) ? 0 : value};
     }
-    qsort(again, RESAMPLES, sizeof *again, by_rank);
+    TL_SORT(again, RESAMPLES, by_rank);
     score->gain_low = gain - stretch * fmax(gain - again[RESAMPLES / 40].value, 0);
     score->gain_high = gain + stretch * fmax(again[RESAMPLES - 1 - RESAMPLES / 40].value - gain, 0);
 }

@@ -12,17 +12,7 @@ struct sort_key {
     uint32_t index;
 };
 
-static int by_key(const void *left, const void *right)
-{
-    const struct sort_key *a = left;
-    const struct sort_key *b = right;
-
-    if (a->major != b->major)
-        return a->major < b->major ? -1 : 1;
-    if (a->draw != b->draw)
-        return a->draw < b->draw ? -1 : 1;
-    return (a->index > b->index) - (a->index < b->index);
-}
+TL_ORDER(by_key, struct sort_key, TL_ASC(major), TL_ASC(draw), TL_ASC(index));
 
 static uint64_t pair(uint32_t high, int32_t low)
 {
@@ -61,7 +51,7 @@ static void copy_facts(struct tl_learn_history *history, const struct tl_learn_f
         key[i] = (struct sort_key){.major = pair(facts[i].debt, tl_valid_day(facts[i].recorded)),
                                    .index = i};
     }
-    qsort(key, count, sizeof *key, by_key);
+    TL_SORT(key, count, by_key);
     history->fact = tl_mem_new(count, sizeof *history->fact);
     for (uint32_t i = 0; i < count; i++) {
         struct tl_learn_fact *fact = &history->fact[i];
@@ -115,7 +105,7 @@ static struct tl_debt_list list_of(const struct tl_learn_history *history,
                 pair(by_customer ? debt->customer : 0, day),
                 tl_draw(pair((uint32_t)debt->due, debt->issued), (uint64_t)debt->amount_minor), i};
     }
-    qsort(key, list.count, sizeof *key, by_key);
+    TL_SORT(key, list.count, by_key);
     list.item = tl_mem_new(list.count, sizeof *list.item);
     for (size_t i = 0; i < list.count; i++)
         list.item[i] = (struct tl_debt_item){(uint32_t)(key[i].major >> 32),
@@ -166,21 +156,12 @@ bool tl_learn_is_open(const struct tl_learn_history *history, size_t debt, int32
     return history->debt[debt].start <= day && day <= history->debt[debt].known;
 }
 
+TL_ORDER(by_customer_and_day, struct tl_debt_item, TL_ASC(customer), TL_ASC(day));
+
 size_t tl_debt_list_before(const struct tl_debt_list *list, uint32_t customer, int32_t day)
 {
-    size_t low = 0;
-    size_t high = list->count;
-
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        const struct tl_debt_item *item = &list->item[middle];
-
-        if (item->customer < customer || (item->customer == customer && item->day < day))
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return TL_FIRST_FROM(list->item, list->count, by_customer_and_day,
+                         &(struct tl_debt_item){.customer = customer, .day = day});
 }
 
 static void apply(struct tl_debt_state *state, const struct tl_learn_fact *fact)

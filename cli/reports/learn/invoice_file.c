@@ -276,11 +276,7 @@ static enum tl_status settle(const struct invoice_file_reader *r)
     return TL_OK;
 }
 
-static int by_customer(const void *left, const void *right)
-{
-    return strcmp((*(struct tl_invoice_row *const *)left)->customer,
-                  (*(struct tl_invoice_row *const *)right)->customer);
-}
+TL_POINTER_ORDER(by_customer, struct tl_invoice_row, TL_ASC(customer));
 
 static void number_customers(struct tl_invoice_file *file)
 {
@@ -289,7 +285,7 @@ static void number_customers(struct tl_invoice_file *file)
 
     for (size_t i = 0; i < file->rows; i++)
         order[i] = &file->row[i];
-    qsort(order, file->rows, sizeof(struct tl_invoice_row *), by_customer);
+    TL_SORT(order, file->rows, by_customer);
     for (size_t i = 0; i < file->rows; i++) {
         number +=
             i == 0 || order[i]->customer[0] == '\0' || by_customer(&order[i], &order[i - 1]) != 0;

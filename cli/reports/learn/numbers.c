@@ -32,17 +32,11 @@ uint32_t tl_bin_of(int32_t value, const int32_t *edges, size_t count)
     return bin;
 }
 
-static int by_value(const void *left, const void *right)
-{
-    int32_t a = *(const int32_t *)left;
-    int32_t b = *(const int32_t *)right;
-
-    return (a > b) - (a < b);
-}
+TL_ORDER(by_value, int32_t, TL_COMPARE(*a, *b));
 
 void tl_sort_days(int32_t *days, size_t count)
 {
-    qsort(days, count, sizeof *days, by_value);
+    TL_SORT(days, count, by_value);
 }
 
 int32_t tl_median_of(const int32_t *sorted, size_t count)

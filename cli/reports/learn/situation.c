@@ -43,15 +43,7 @@ struct hint {
     double weight;
 };
 
-static int by_day(const void *left, const void *right)
-{
-    const struct hint *a = left;
-    const struct hint *b = right;
-
-    if (a->day != b->day)
-        return a->day < b->day ? -1 : 1;
-    return (a->weight > b->weight) - (a->weight < b->weight);
-}
+TL_ORDER(by_day, struct hint, TL_ASC(day), TL_ASC(weight));
 
 static double log_amount(const struct tl_past_debt *debt)
 {
@@ -94,7 +86,7 @@ static int32_t center_of(struct hint *hint, uint32_t count, double total, double
 {
     uint32_t middle = 0;
 
-    qsort(hint, count, sizeof *hint, by_day);
+    TL_SORT(hint, count, by_day);
     for (double below = hint[0].weight; below < total / 2 && middle + 1 < count;)
         below += hint[++middle].weight;
     *distance = 0;

@@ -104,21 +104,12 @@ void tl_metro2_leaf_add(struct tl_metro2_export *export, const struct tl_past_le
     }
 }
 
-static int by_case(const void *a, const void *b)
-{
-    const struct tl_metro2_leaf *x = a;
-    const struct tl_metro2_leaf *y = b;
-    int order = memcmp(x->case_id.b, y->case_id.b, TL_ID_BYTES);
-
-    if (order != 0)
-        return order;
-    return x->index < y->index ? -1 : x->index > y->index ? 1 : 0;
-}
+TL_ORDER(by_case, struct tl_metro2_leaf, TL_ASC(case_id), TL_ASC(index));
 
 void tl_metro2_leaves_sort(struct tl_metro2_export *export, size_t first)
 {
     if (export->leaves > first + 1u)
-        qsort(export->leaf + first, export->leaves - first, sizeof *export->leaf, by_case);
+        TL_SORT(export->leaf + first, export->leaves - first, by_case);
 }
 
 /* ---- a tradeline ------------------------------------------------------- */

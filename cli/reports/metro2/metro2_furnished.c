@@ -111,30 +111,9 @@ static void take(struct lines *l, const struct tl_db_row *row)
     TL_APPEND(l->at, l->count, l->cap, line);
 }
 
-static int by_case(const void *a, const void *b)
-{
-    const struct line *x = a;
-    const struct line *y = b;
-    const int order = memcmp(x->case_id.b, y->case_id.b, TL_ID_BYTES);
-
-    if (x->cycle != y->cycle)
-        return x->cycle < y->cycle ? -1 : 1;
-    return order != 0 ? order : (x->leaf > y->leaf) - (x->leaf < y->leaf);
-}
-
-static int by_file(const void *a, const void *b)
-{
-    const struct line *x = a;
-    const struct line *y = b;
-
-    if (x->cycle != y->cycle)
-        return x->cycle > y->cycle ? -1 : 1;
-    if (x->author != y->author)
-        return x->author - y->author;
-    if ((x->code[0] == '\0') != (y->code[0] == '\0'))
-        return x->code[0] != '\0' ? -1 : 1;
-    return (x->leaf > y->leaf) - (x->leaf < y->leaf);
-}
+TL_ORDER(by_case, struct line, TL_ASC(cycle), TL_ASC(case_id), TL_ASC(leaf));
+TL_ORDER(by_file, struct line, TL_DESC(cycle), TL_ASC(author),
+         TL_COMPARE(a->code[0] == '\0', b->code[0] == '\0'), TL_ASC(leaf));
 
 /* One bureau's acceptance does not end another's rejection. */
 static void take_answer(struct line *line, const struct line *answer)
@@ -187,9 +166,9 @@ static enum tl_status lines_read(struct lines *l, struct tl_workspace *ws, struc
         TL_VALUES(TL_DATE(l->book->closed_on - DAYS_BACK)))
         take(l, row);
     if (l->count > 0) {
-        qsort(l->at, l->count, sizeof *l->at, by_case);
+        TL_SORT(l->at, l->count, by_case);
         fold(l);
-        qsort(l->at, l->count, sizeof *l->at, by_file);
+        TL_SORT(l->at, l->count, by_file);
     }
     return tl_casebook_status(l->book, why);
 }

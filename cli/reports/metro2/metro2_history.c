@@ -1,21 +1,15 @@
 /* Reads payments, answers and reports out of a case's leaves. */
 #include "metro2_history.h"
 
+TL_ORDER(by_case, struct tl_metro2_leaf, TL_ASC(case_id));
+
 const struct tl_metro2_leaf *tl_metro2_export_leaves(const struct tl_metro2_export *export,
                                                      const struct tl_id *id, size_t *count)
 {
-    size_t low = 0;
-    size_t high = export->leaves;
+    const size_t low = TL_FIRST_FROM(export->leaf, export->leaves, by_case,
+                                     &(struct tl_metro2_leaf){.case_id = *id});
 
     *count = 0;
-    while (low < high) {
-        size_t mid = low + (high - low) / 2u;
-
-        if (memcmp(export->leaf[mid].case_id.b, id->b, TL_ID_BYTES) < 0)
-            low = mid + 1u;
-        else
-            high = mid;
-    }
     while (low + *count < export->leaves &&
            memcmp(export->leaf[low + *count].case_id.b, id->b, TL_ID_BYTES) == 0)
         ++*count;

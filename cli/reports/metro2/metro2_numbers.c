@@ -62,11 +62,8 @@ struct claim {
     struct tl_metro2_line *line;
 };
 
-static int by_number(const void *a, const void *b)
-{
-    return memcmp(((const struct claim *)a)->line->account.key,
-                  ((const struct claim *)b)->line->account.key, TL_METRO2_KEY_BYTES);
-}
+TL_ORDER(by_number, struct claim,
+         memcmp(a->line->account.key, b->line->account.key, TL_METRO2_KEY_BYTES));
 
 /* The number stays with the case that the ledger shows as reported, if there is only one. */
 static void skip_rivals(const struct claim *claim, size_t count)
@@ -94,7 +91,7 @@ static void skip_shared(struct tl_metro2_export *export)
         if (line->account.from_side && (line->left_out == NULL || line->account.recorded))
             claim[count++].line = line;
     }
-    qsort(claim, count, sizeof *claim, by_number);
+    TL_SORT(claim, count, by_number);
     for (size_t first = 0, end = 0; first < count; first = end) {
         while (end < count && by_number(&claim[first], &claim[end]) == 0)
             end++;

@@ -389,18 +389,8 @@ static enum tl_status on_bad(void *context, const struct tl_csv_row *row, const 
                       row->line, reason);
 }
 
-static int by_case(const void *a, const void *b)
-{
-    const struct tl_metro2_side_row *x = a;
-    const struct tl_metro2_side_row *y = b;
-    int order = memcmp(x->case_id.b, y->case_id.b, TL_ID_BYTES);
-
-    if (order != 0)
-        return order;
-    if (x->kind != y->kind)
-        return x->kind < y->kind ? -1 : 1;
-    return x->order < y->order ? -1 : x->order > y->order ? 1 : 0;
-}
+TL_ORDER(by_case, struct tl_metro2_side_row, TL_ASC(case_id));
+TL_ORDER(in_order, struct tl_metro2_side_row, TL_ASC(case_id), TL_ASC(kind), TL_ASC(order));
 
 static enum tl_status file_read(struct metro2_side_reader *r, const char *path)
 {
@@ -431,8 +421,8 @@ enum tl_status tl_metro2_side_load(struct tl_metro2_side *side, struct tl_worksp
     status = file_read(&r, path);
     if (map != NULL)
         tl_map_free(&mapping);
-    if (status == TL_OK && side->rows > 1)
-        qsort(side->row, side->rows, sizeof *side->row, by_case);
+    if (status == TL_OK)
+        TL_SORT(side->row, side->rows, in_order);
     if (status != TL_OK)
         tl_metro2_side_free(side);
     return status;
@@ -452,18 +442,10 @@ void tl_metro2_side_free(struct tl_metro2_side *side)
 const struct tl_metro2_side_row *tl_metro2_side_find(const struct tl_metro2_side *side,
                                                      const struct tl_id *id, size_t *count)
 {
-    size_t low = 0;
-    size_t high = side->rows;
+    const size_t low =
+        TL_FIRST_FROM(side->row, side->rows, by_case, &(struct tl_metro2_side_row){.case_id = *id});
 
     *count = 0;
-    while (low < high) {
-        size_t mid = low + (high - low) / 2u;
-
-        if (memcmp(side->row[mid].case_id.b, id->b, TL_ID_BYTES) < 0)
-            low = mid + 1u;
-        else
-            high = mid;
-    }
     while (low + *count < side->rows &&
            memcmp(side->row[low + *count].case_id.b, id->b, TL_ID_BYTES) == 0)
         ++*count;

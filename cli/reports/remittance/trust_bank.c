@@ -117,8 +117,7 @@ static void explain_receipts(struct tl_trust *t)
     }
     TL_EACH_ITEM (each, net)
         kept += tl_json_get_int(each, "amount_minor");
-    if (t->items > 1)
-        qsort(t->item, t->items, sizeof *t->item, tl_id_order);
+    TL_SORT(t->item, t->items, tl_id_order);
     for (size_t i = 0; i < t->items;) {
         const struct tl_id id = t->item[i].id;
         struct tl_json *row;

@@ -30,25 +30,19 @@ struct collector {
     size_t cap;
 };
 
+TL_ORDER(by_key, struct month_row, TL_ASC(key));
+
 /* Gives the row with the same month, member and currency, which is `row` if there was none. */
 static struct tl_json *row_like(struct collector *c, const struct tl_json *row)
 {
     struct month_row one;
-    size_t from = 0;
+    size_t from;
 
     TL_FORMAT(one.key, "%s %s %s", tl_json_get_str(row, "month"),
               tl_json_get_str(row, "received_by"), tl_json_get_str(row, "currency"));
-    for (size_t to = c->count; from < to;) {
-        const size_t middle = from + (to - from) / 2u;
-        const int order = strcmp(c->item[middle].key, one.key);
-
-        if (order == 0)
-            return c->item[middle].row;
-        if (order < 0)
-            from = middle + 1u;
-        else
-            to = middle;
-    }
+    from = TL_FIRST_FROM(c->item, c->count, by_key, &one);
+    if (from < c->count && by_key(&c->item[from], &one) == 0)
+        return c->item[from].row;
     one.row = tl_json_keep(row);
     c->item = tl_mem_grow(c->item, &c->cap, c->count + 1u, sizeof one);
     (void)memmove(c->item + from + 1, c->item + from, (c->count++ - from) * sizeof one);

@@ -154,19 +154,8 @@ static void weigh(struct tl_casebook *book, struct call *call)
     call->at_risk_minor = tl_lesser(call->at_risk_minor, tl_receivable_demand(&call->sums));
 }
 
-static int by_rank(const void *left, const void *right)
-{
-    const struct call *a = left;
-    const struct call *b = right;
-
-    if (a->sums.currency != b->sums.currency)
-        return a->sums.currency < b->sums.currency ? -1 : 1;
-    if (a->at_risk_minor != b->at_risk_minor)
-        return a->at_risk_minor > b->at_risk_minor ? -1 : 1;
-    if (a->score != b->score)
-        return a->score > b->score ? -1 : 1;
-    return strcmp(a->customer, b->customer);
-}
+TL_ORDER(by_rank, struct call, TL_ASC(sums.currency), TL_DESC(at_risk_minor), TL_DESC(score),
+         TL_ASC(customer));
 
 static void set_reason(struct tl_json *row, const struct call *call)
 {
@@ -249,8 +238,7 @@ static enum tl_status run(const struct tl_report_job *job)
     end_customer(&calls);
     for (size_t i = 0; i < calls.count; i++)
         weigh(book, &calls.call[i]);
-    if (calls.count > 0)
-        qsort(calls.call, calls.count, sizeof *calls.call, by_rank);
+    TL_SORT(calls.call, calls.count, by_rank);
     status = tl_casebook_status(book, job->why);
     if (status == TL_OK && calls.records != NULL)
         status = tl_db_status(calls.records->db, job->why);

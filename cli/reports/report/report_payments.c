@@ -95,40 +95,13 @@ static void keep(void *host, const struct tl_daybook_line *line)
     TL_APPEND(p->item, p->count, p->cap, item);
 }
 
-static int compare(int64_t a, int64_t b)
-{
-    return (a > b) - (a < b);
-}
-
-static int by_day(const void *one, const void *other)
-{
-    const struct tl_daybook_line *a = &((const struct item *)one)->line;
-    const struct tl_daybook_line *b = &((const struct item *)other)->line;
-    int order = compare(a->day, b->day);
-
-    order = order != 0 ? order : compare(a->leaf, b->leaf);
-    order = order != 0 ? order : strcmp(a->posting, b->posting);
-    return order != 0 ? order : compare(a->dated, b->dated);
-}
+TL_ORDER(by_day, struct item, TL_ASC(line.day), TL_ASC(line.leaf), TL_ASC(line.posting),
+         TL_ASC(line.dated));
 
 /* 0: the two are of one day, invoice, kind and size. */
-static int likeness(const struct tl_daybook_line *a, const struct tl_daybook_line *b)
-{
-    int order = compare(a->day, b->day);
-
-    order = order != 0 ? order : strcmp(a->case_id, b->case_id);
-    order = order != 0 ? order : compare(a->kind, b->kind);
-    order = order != 0 ? order : compare(a->dated, b->dated);
-    return order != 0 ? order : compare(llabs(a->amount_minor), llabs(b->amount_minor));
-}
-
-static int by_likeness(const void *one, const void *other)
-{
-    const int order =
-        likeness(&((const struct item *)one)->line, &((const struct item *)other)->line);
-
-    return order != 0 ? order : by_day(one, other);
-}
+TL_ORDER(likeness, struct tl_daybook_line, TL_ASC(day), TL_ASC(case_id), TL_ASC(kind),
+         TL_ASC(dated), TL_COMPARE(llabs(a->amount_minor), llabs(b->amount_minor)));
+TL_ORDER(by_likeness, struct item, likeness(&a->line, &b->line), by_day(a, b));
 
 /* An undo has a reference of its own, unless it names a payment. */
 static bool cancels(const struct tl_daybook_line *correction, const struct tl_daybook_line *line)
@@ -141,7 +114,7 @@ static bool cancels(const struct tl_daybook_line *correction, const struct tl_da
 /* A mistake and its correction are no news to the books if both fall on the same day. */
 static void cancel_mistakes(struct period *p)
 {
-    qsort(p->item, p->count, sizeof *p->item, by_likeness);
+    TL_SORT(p->item, p->count, by_likeness);
     for (size_t i = 0; i < p->count; i++) {
         struct item *correction = &p->item[i];
 
@@ -226,7 +199,7 @@ static enum tl_status send(const struct tl_report_job *job, const struct tl_dayb
 
     if (p->count != 0) {
         cancel_mistakes(p);
-        qsort(p->item, p->count, sizeof *p->item, by_day);
+        TL_SORT(p->item, p->count, by_day);
     }
     for (size_t i = 0; i < p->count; i++)
         join_rest(p, i);

@@ -69,15 +69,7 @@ struct old_backup_lister {
     uint32_t unknown;
 };
 
-static int newest_first(const void *a, const void *b)
-{
-    const struct found *x = a;
-    const struct found *y = b;
-
-    if (x->sequence != y->sequence)
-        return x->sequence > y->sequence ? -1 : 1;
-    return strcmp(x->name, y->name);
-}
+TL_ORDER(newest_first, struct found, TL_DESC(sequence), TL_ASC(name));
 
 static void list_one(struct old_backup_lister *l, const struct tl_backup_target *t,
                      const char *name)
@@ -110,8 +102,7 @@ static enum tl_status list(struct old_backup_lister *l, const struct tl_backup_t
     while ((entry = readdir(dir)) != NULL) /* NOLINT: its own stream */
         list_one(l, t, entry->d_name);
     (void)closedir(dir);
-    if (l->count > 0)
-        qsort(l->item, l->count, sizeof *l->item, newest_first);
+    TL_SORT(l->item, l->count, newest_first);
     return TL_OK;
 }
 

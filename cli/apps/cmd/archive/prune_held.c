@@ -117,22 +117,12 @@ static enum tl_status add_cases(struct tl_prune_held *held, struct held_block_se
     return status;
 }
 
-static int ascending(const void *a, const void *b)
-{
-    uint64_t left;
-    uint64_t right;
-
-    memcpy(&left, a, sizeof left);
-    memcpy(&right, b, sizeof right);
-    return left < right ? -1 : left > right;
-}
-
 /* In order, each once, and with them the blocks that brought them. */
 static enum tl_status add_heights(struct tl_prune_held *held, struct tl_chain *chain)
 {
     size_t count = held->leaves;
 
-    qsort(held->leaf, count, sizeof *held->leaf, ascending);
+    TL_SORT(held->leaf, count, tl_u64_order);
     held->height = tl_mem_new(count, sizeof *held->height);
     held->leaves = 0;
     for (size_t i = 0; i < count; i++) {

@@ -35,15 +35,7 @@ static bool has_ending(const char *name, const char *ending)
 
 /* Neither names nor the files' times are sure to be in order, after a wrong clock or a download.
  * Files without a readable label come last, by their names. */
-static int newest_first(const void *a, const void *b)
-{
-    const struct shelved_backup *x = a;
-    const struct shelved_backup *y = b;
-
-    if (x->label.sequence != y->label.sequence)
-        return x->label.sequence > y->label.sequence ? -1 : 1;
-    return strcmp(y->name, x->name);
-}
+TL_ORDER(newest_first, struct shelved_backup, TL_DESC(label.sequence), TL_DESC(name));
 
 static enum tl_status list_folder(struct backup_shelf *shelf, const char *folder,
                                   struct tl_why *why)
@@ -69,8 +61,7 @@ static enum tl_status list_folder(struct backup_shelf *shelf, const char *folder
         TL_APPEND(shelf->item, shelf->count, shelf->cap, found);
     }
     (void)closedir(dir);
-    if (shelf->count > 0)
-        qsort(shelf->item, shelf->count, sizeof *shelf->item, newest_first);
+    TL_SORT(shelf->item, shelf->count, newest_first);
     return TL_OK;
 }
 

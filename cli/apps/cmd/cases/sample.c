@@ -173,7 +173,7 @@ enum tl_status tl_sample_draw(struct tl_sample *sample, struct tl_workspace *ws,
     for (size_t i = TL_SAMPLE_CASES; i < TL_SAMPLE_PARTS; i++)
         sample->part[i] = tl_json_array();
     if (status == TL_OK) {
-        qsort(urn.unit, urn.units, sizeof *urn.unit, tl_id_order);
+        TL_SORT(urn.unit, urn.units, tl_id_order);
         status = tl_sample_totals(sample, ws, urn.unit, urn.units, why);
     }
     sample->receipt = tl_mem_new(request->size, sizeof *sample->receipt);

@@ -144,8 +144,7 @@ enum tl_status tl_sample_totals(struct tl_sample *sample, struct tl_workspace *w
             tl_book_damaged(book, "case", row->cell[1].bytes);
             break;
         }
-        add_case(&sums[c.currency], &c,
-                 bsearch(&c.id, population, count, sizeof *population, tl_id_order),
+        add_case(&sums[c.currency], &c, TL_FIND(population, count, tl_id_order, &c.id),
                  book->closed_on);
     }
     status = tl_casebook_status(book, why);

@@ -17,11 +17,6 @@ struct demo_report_lookup {
     size_t count;
 };
 
-static int compare(const void *a, const void *b)
-{
-    return strcmp(a, b);
-}
-
 static bool is_handoff(const struct tl_batch *batch, size_t index)
 {
     struct tl_entry entry;
@@ -43,8 +38,7 @@ static void recorded_gather(struct demo_report_lookup *looking, const struct tl_
         tl_hex(looking->recorded[looking->count++],
                tl_bytes(batch->item[i].case_id.b, TL_ID_BYTES));
     }
-    if (looking->count > 0)
-        qsort(looking->recorded, looking->count, sizeof *looking->recorded, compare);
+    TL_SORT(looking->recorded, looking->count, tl_chars_order);
 }
 
 /* Adds a case to the line of its stage or holder. */
@@ -93,8 +87,7 @@ static void see_matrix(struct demo_report_lookup *looking, const struct tl_json 
     bool recorded;
 
     TL_COPY(id, tl_json_get_str(row, "case"));
-    recorded = looking->count > 0 &&
-               bsearch(id, looking->recorded, looking->count, sizeof id, compare) != NULL;
+    recorded = TL_FIND(looking->recorded, looking->count, tl_chars_order, id) != NULL;
     /* Dates written year first compare like texts. */
     placed = placed && penalty[0] != '\0' && strcmp(penalty, LAST_PENALTY) <= 0;
     m->tp += placed && recorded ? 1 : 0;

@@ -41,20 +41,12 @@ static bool see(void *context, uint64_t height, const struct tl_decision *decisi
     return true;
 }
 
-static int by_case_and_stage(const void *a, const void *b)
-{
-    const struct tl_demo_been *x = a;
-    const struct tl_demo_been *y = b;
-    int order = memcmp(x->case_id.b, y->case_id.b, TL_ID_BYTES);
-
-    return order != 0 ? order : (int)x->stage - (int)y->stage;
-}
+TL_ORDER(by_case_and_stage, struct tl_demo_been, TL_ASC(case_id), TL_ASC(stage));
 
 /* A case that was somewhere twice counts once. */
 static void count_cases(struct tl_demo_walk *walk)
 {
-    if (walk->count > 1)
-        qsort(walk->been, walk->count, sizeof *walk->been, by_case_and_stage);
+    TL_SORT(walk->been, walk->count, by_case_and_stage);
     for (size_t i = 0; i < walk->count; i++)
         if (i == 0 || by_case_and_stage(&walk->been[i - 1u], &walk->been[i]) != 0)
             walk->cases[walk->been[i].stage]++;

@@ -10,11 +10,6 @@
 #define NAME_MAX_SHOWN 64
 #define POLICIES_MAX   32
 
-static int by_name(const void *a, const void *b)
-{
-    return strcmp(a, b);
-}
-
 static int policies_list(const char *folder, char name[POLICIES_MAX][NAME_MAX_SHOWN])
 {
     DIR *open_dir = opendir(folder);
@@ -30,7 +25,7 @@ static int policies_list(const char *folder, char name[POLICIES_MAX][NAME_MAX_SH
     }
     if (open_dir != NULL)
         (void)closedir(open_dir);
-    qsort(name, (size_t)count, NAME_MAX_SHOWN, by_name);
+    TL_SORT(name, (size_t)count, tl_chars_order);
     return count;
 }
 

@@ -45,7 +45,7 @@ static bool is_signed_for(const struct tl_page *page, struct tl_bytes site,
     if (header == NULL || odd || !tl_base64_read(given, sizeof given, tl_bytes_str(header), &len) ||
         len != sizeof given)
         return false;
-    qsort((void *)name, count, sizeof name[0], tl_text_order);
+    TL_SORT(name, count, tl_text_order);
     tl_draft_put(&text, (const char *)site.ptr, site.len);
     tl_draft_add(&text, page->ask->target);
     for (size_t i = 0; i < count; i++) {

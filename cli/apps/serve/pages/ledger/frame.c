@@ -191,11 +191,6 @@ static struct tl_json *choice_of(struct tl_page *page, const char *value,
     return choice;
 }
 
-static int by_name(const void *one, const void *other)
-{
-    return strcmp(*(const char *const *)one, *(const char *const *)other);
-}
-
 bool tl_explorer_choices(struct tl_page *page)
 {
     const struct tl_json *rows = tl_explorer_ask(page, &tl_op_members, NULL);
@@ -214,8 +209,7 @@ bool tl_explorer_choices(struct tl_page *page)
         names = (const char **)tl_mem_grow((void *)names, &cap, count + 1u, sizeof *names);
         names[count] = tl_type_at(count)->name;
     }
-    if (count > 1)
-        qsort((void *)names, count, sizeof *names, by_name);
+    TL_SORT(names, count, tl_text_order);
     for (size_t i = 0; i < count; i++)
         tl_json_add(types, choice_of(page, names[i], tl_explorer_type(names[i])));
     tl_mem_free((void *)names);
