@@ -1003,10 +1003,11 @@ enum { STATE = 1, CUSTODY, ABSENCE, DOSSIER };
     X(id, 0) X(owner, 2) X(holder, 3) X(currency, 8) X(stage, 11) X(principal_minor, 37)           \
     X(interest_minor, 38) X(fee_minor, 39) X(cost_minor, 40) X(tax_minor, 41)                      \
     X(principal_charged_minor, 42) X(principal_paid_minor, 47) X(unapplied_minor, 53)              \
-    X(accrued_on, 124) X(leaves, 169) X(history, 170) X(credit_minor, 187)
+    X(accrued_on, 124) X(leaves, 169) X(history, 170) X(credit_minor, 187)                       \
+    X(written_off_minor, 235) X(rest_forgiven, 239)
 /* clang-format on */
 #define PLACE(name, place) CASE_##name = (place),
-enum { CASE_FIELDS(PLACE) CASE_PLACES = CASE_credit_minor + 1 };
+enum { CASE_FIELDS(PLACE) CASE_PLACES = CASE_rest_forgiven + 1 };
 
 /* A claim about a case, and what its record in the state says of it. */
 struct claim {
@@ -1036,8 +1037,7 @@ static struct {
     struct view left;
     char currency[4];
     unsigned decimals;
-    bool now;   /* of the newest edition */
-    bool first; /* of the first edition, which said less and showed more */
+    int edition; /* 1, which said less and showed more (2 looks the same), 3, 4 or 5 */
     struct event event[EVENTS_MAX];
     size_t events;
 } page;
@@ -1841,7 +1841,7 @@ static const struct type {
     X(UNDO, 15020) X(OVERRULE, 15031)
 /* clang-format on */
 #define TYPE(name, code) TYPE_##name = (code),
-enum { TYPES(TYPE) NO_DATE = INT32_MIN };
+enum { TYPES(TYPE) NO_DATE = INT32_MIN, PRINCIPAL = 0, WAIVER = 4 };
 
 /* A page may be anybody's: what is quoted of it cannot act on a terminal. */
 static const char *quoted(char out[49], struct view text)
@@ -2109,7 +2109,7 @@ static bool is_for_programs(struct view name)
     static const char *const hidden[] = {
         "about",          "currency", "removed", /* in the first edition, too */
         "account_status", "cycle",    "marks",   "part", "template", "tier", "version", "zones"};
-    for (size_t i = 0; i < (page.first ? 3 : sizeof hidden / sizeof hidden[0]); i++)
+    for (size_t i = 0; i < (page.edition == 1 ? 3 : sizeof hidden / sizeof hidden[0]); i++)
         if (named(name, hidden[i]))
             return true;
     return false;
@@ -2128,7 +2128,7 @@ static bool says_something(const struct field *f, struct view *text)
     *text = (struct view){(const uint8_t *)"", 0};
     if (is_for_programs(f->name))
         return false;
-    if (page.now && (named(f->name, "allowed") || named(f->name, "delivered")))
+    if (page.edition >= 4 && (named(f->name, "allowed") || named(f->name, "delivered")))
         return true; /* a no, too */
     if (kind == 'd')
         return (int64_t)amount_of(&f->item) != NO_DATE;
@@ -2148,7 +2148,7 @@ static bool says_something(const struct field *f, struct view *text)
 static void is_field(const struct field *f, struct view text)
 {
     char hex[2 * 255 + 1];
-    size_t unit = page.first ? 0 : ends(f->name, "_bp") ? 3 : ends(f->name, "_min") ? 4 : 0;
+    size_t unit = page.edition == 1 ? 0 : ends(f->name, "_bp") ? 3 : ends(f->name, "_min") ? 4 : 0;
     int64_t number = amount_of(&f->item);
     says(named(f->kind, "b") && number == 0 ? "not " : "");
     is_word((struct view){f->name.at, f->name.len - unit});
@@ -2202,7 +2202,7 @@ static const struct {
 static bool voids(const struct event *e)
 {
     for (size_t i = 0; i < sizeof findings / sizeof findings[0]; i++)
-        if (findings[i].type == e->type->code && !(page.first && findings[i].later) &&
+        if (findings[i].type == e->type->code && !(page.edition == 1 && findings[i].later) &&
             (findings[i].why == NULL || named(value_of(e, "why").bytes, findings[i].why)))
             return true;
     return false;
@@ -2275,6 +2275,10 @@ static void post_adjusted(const struct event *e)
 {
     if (named(e->source, "engine.credit_note"))
         post(e, "Kept as the customer's credit", number_of(e, "credit_minor"));
+    else if (page.edition >= 5 && named(e->source, "engine.recovered"))
+        post(e, "Recovery of a loss", number_of(e, "owed_minor"));
+    else if (page.edition >= 5 && named(e->source, "engine.written_off"))
+        post(e, "Write-off corrected", number_of(e, "owed_minor"));
     else
         post(e, "Changed without a payment", number_of(e, "owed_minor"));
 }
@@ -2328,6 +2332,13 @@ static void post_stage(const struct event *e)
         post(e, ends[to - SOLD], -account.balance);
 }
 
+static bool writes_off(const struct event *e)
+{
+    return e->type->code == TYPE_ADJUSTMENT && number_of(e, "reason") == WAIVER &&
+           number_of(e, "bucket") == PRINCIPAL && number_of(e, "amount_minor") < 0 &&
+           named(value_of(e, "note").bytes, "write-off");
+}
+
 static void post_entry(const struct event *e)
 {
     enum { CORRECTED = 1 }; /* upheld in part, or modified */
@@ -2337,6 +2348,8 @@ static void post_entry(const struct event *e)
         return;
     if (type == TYPE_AGREEMENT)
         post(e, "Principal", number_of(e, "principal_minor"));
+    else if (page.edition >= 5 && writes_off(e))
+        post(e, "Written off", amount);
     else if (type == TYPE_CHARGE || type == TYPE_ADJUSTMENT)
         post(e, type == TYPE_CHARGE ? "Charge" : "Adjustment", amount);
     else if ((type == TYPE_DISPUTE_RESOLVED || type == TYPE_ACDV_RESPONSE) &&
@@ -2375,7 +2388,7 @@ static void follow_unstated(const struct event *e)
 static void post_event(const struct event *e)
 {
     uint64_t type = e->type->code;
-    if (page.now)
+    if (page.edition >= 4)
         follow_unstated(e);
     if (type == TYPE_ALLOCATION) {
         post_allocation(e);
@@ -2450,10 +2463,11 @@ static void is_statement(const struct claim *c)
     says("<section id=\"statement\"><h2>Statement</h2><p class=\"soft\">Amounts in %s, as the "
          "ledger has posted them.</p><table%s><thead><tr><th>Date</th><th>What</th><th class=\"n\">"
          "%s</th><th class=\"n\">Amount</th><th class=\"n\">Balance</th></tr></thead><tbody>",
-         page.currency, page.first ? "" : " class=\"postings\"", page.first ? "Leaf" : "Record");
+         page.currency, page.edition == 1 ? "" : " class=\"postings\"",
+         page.edition == 1 ? "Leaf" : "Record");
     memset(&account, 0, sizeof account);
     for (size_t i = 0; i < page.events; i++)
-        (page.first ? post_event_first : post_event)(&page.event[i]);
+        (page.edition == 1 ? post_event_first : post_event)(&page.event[i]);
     if (c->owed_minor != account.balance)
         says("<tr class=\"warn\"><td></td><td>Not itemised by the records above</td><td></td>"
              "<td class=\"n\">%a</td><td class=\"n\">%a</td></tr>",
@@ -2462,7 +2476,7 @@ static void is_statement(const struct claim *c)
          "<td class=\"n\">%a</td></tr></tfoot></table><table%s><thead><tr><th>Of which</th>"
          "<th class=\"n\">Charged</th><th class=\"n\">Adjusted</th><th class=\"n\">Paid</th>"
          "<th class=\"n\">Owed</th></tr></thead><tbody>",
-         c->owed_minor, page.first ? "" : " class=\"sums\"");
+         c->owed_minor, page.edition == 1 ? "" : " class=\"sums\"");
     for (size_t i = 0; i < 5; i++)
         is_bucket(buckets[i], amount_of(&c->field[CASE_principal_charged_minor + i]),
                   amount_of(&c->field[CASE_principal_paid_minor + i]),
@@ -2508,7 +2522,7 @@ static void is_source(const struct event *e)
         says("Recorded and signed by ");
         is_author(e);
         says(e->source.len == 0 ? "" : ", reference %t", e->source);
-    } else if (!page.first && e->citation.len != 0) {
+    } else if (page.edition > 1 && e->citation.len != 0) {
         says("Follows from: %t", e->citation);
     } else {
         says("Follows from rule %t", e->source);
@@ -2519,13 +2533,14 @@ static void is_source(const struct event *e)
 /* Members' reminders to themselves, and in one edition repeats. */
 static bool is_chore(const struct event *e)
 {
-    return !page.first &&
-           (e->type->code == TYPE_ACTION_DUE || (!page.now && e->type->code == TYPE_DUPLICATE));
+    return page.edition > 1 && (e->type->code == TYPE_ACTION_DUE ||
+                                (page.edition < 4 && e->type->code == TYPE_DUPLICATE));
 }
 
 static const char *title_of(const struct event *e)
 {
-    if (page.now && e->type->code == TYPE_BANKRUPTCY_DISCHARGED && number_of(e, "in_scope") == 0)
+    if (page.edition >= 4 && e->type->code == TYPE_BANKRUPTCY_DISCHARGED &&
+        number_of(e, "in_scope") == 0)
         return "A discharge in bankruptcy does not cover this debt";
     return e->type->title;
 }
@@ -2539,15 +2554,15 @@ static void is_timeline(void)
          "recorded and signed. Hollow: what followed from the rules.");
     if (chores != 0)
         says(" %n %s in the evidence only: members' reminders to themselves%s.", chores,
-             chores == 1 ? "record is" : "records are", page.now ? "" : ", and repeats");
+             chores == 1 ? "record is" : "records are", page.edition >= 4 ? "" : ", and repeats");
     says("</p><ol class=\"line\">");
     for (size_t i = 0; i < page.events; i++) {
         const struct event *e = &page.event[i];
         if (is_chore(e))
             continue;
         says("<li class=\"%s\"><time>%d</time><div><span class=\"tag\">%s %n</span><b>%s</b><p>",
-             e->entry ? "entry" : "decision", e->date, page.first ? "\xe2\x9c\x93 leaf" : "record",
-             (int64_t)e->index, title_of(e));
+             e->entry ? "entry" : "decision", e->date,
+             page.edition == 1 ? "\xe2\x9c\x93 leaf" : "record", (int64_t)e->index, title_of(e));
         says(is_body(e) ? "<br>" : "");
         is_source(e);
         says("</p></div></li>");
@@ -2571,7 +2586,7 @@ static void is_head(const struct genesis *g, const struct header *h, const struc
          "creditor, its collection agencies and credit bureaus keep together.</p>%s</header>"
          "<section class=\"verdict\"><strong>Proven: all %n records of this case, and that there "
          "are no others</strong><p>As of block %n of the ledger, %d. Signed by ",
-         g->name, hex, page.first ? "" : no_people, (int64_t)page.events, (int64_t)h->height,
+         g->name, hex, page.edition == 1 ? "" : no_people, (int64_t)page.events, (int64_t)h->height,
          (int64_t)(h->time_ms / 86400000));
     for (uint32_t i = 0; i < g->count; i++)
         if ((h->signers >> i & 1) != 0) {
@@ -2591,13 +2606,17 @@ static void is_head(const struct genesis *g, const struct header *h, const struc
          c->owed_minor, page.currency,
          word_of((struct view){(const uint8_t *)stage, 5}, c->field[CASE_stage].n),
          party_id(g, c->field[CASE_owner].n), party_id(g, c->holder));
-    if (page.now && amount_of(&c->field[CASE_accrued_on]) != NO_DATE && c->owed_minor > 0)
+    if (page.edition >= 4 && amount_of(&c->field[CASE_accrued_on]) != NO_DATE && c->owed_minor > 0)
         says("<p>The amount owed includes interest until %d. Any interest since then is not on "
              "this page.</p>",
              amount_of(&c->field[CASE_accrued_on]));
-    if (page.now && c->field[CASE_credit_minor].n != 0)
+    if (page.edition >= 4 && c->field[CASE_credit_minor].n != 0)
         says("<p>Credit in the customer's favor: %a %s.</p>",
              amount_of(&c->field[CASE_credit_minor]), page.currency);
+    if (page.edition >= 5 && amount_of(&c->field[CASE_written_off_minor]) > 0 &&
+        c->field[CASE_rest_forgiven].n == 0)
+        says("<p>The amount owed leaves out %a %s that was written off and has not been paid.</p>",
+             amount_of(&c->field[CASE_written_off_minor]), page.currency);
 }
 
 static void is_proof_first(const struct genesis *g, const struct header *h, const struct claim *c)
@@ -2656,7 +2675,7 @@ static void is_proof(const struct genesis *g, const struct header *h, const stru
                      struct view base64)
 {
     says("<section id=\"proof\"><h2>Proof</h2><p>");
-    if (page.first)
+    if (page.edition == 1)
         is_proof_first(g, h, c);
     else
         is_proof_now(g, h);
@@ -2670,7 +2689,7 @@ static void is_proof(const struct genesis *g, const struct header *h, const stru
     says("\">The evidence, %n bytes</a></p>",
          (int64_t)(base64.len / 4 * 3 - (base64.at[base64.len - 1] == '=') -
                    (base64.at[base64.len - 2] == '=')));
-    if (page.first)
+    if (page.edition == 1)
         is_hashes_first();
     else
         says(
@@ -2705,7 +2724,7 @@ static void set_currency(uint64_t number)
         "981GEL 984BOV 990CLF4 997USN 998USS ";
     char key[24];
     (void)snprintf(key, sizeof key, "%03" PRIu64, number);
-    const char *at = strstr(page.now && strstr(known, key) == NULL ? more : known, key);
+    const char *at = strstr(page.edition >= 4 && strstr(known, key) == NULL ? more : known, key);
     (void)snprintf(page.currency, sizeof page.currency, "%.3s", at == NULL ? "" : at + 3);
     page.decimals = at == NULL || at[6] == ' ' ? 2u : (unsigned)(at[6] - '0');
 }
@@ -2714,10 +2733,11 @@ static void set_currency(uint64_t number)
 /* Every style a page was ever given: nothing hides in one, and it tells the edition. */
 static const struct {
     const char *sum;
-    bool first;
-} styles[] = {{"62b0e1c770e85bb55bbcd3d2d7abb06d658f18a7ec3843a16f8b5cf3df018630", true},
-              {"726d9ae0325adf6e94f1f82538525ddb0ebd5f2938a3d26c1009d6de601cef4c", false},
-              {"94bcf7216d897cd13b2d5904181530c051789fa6fbdf5701271c852676212931", false}};
+    int edition;
+} styles[] = {{"62b0e1c770e85bb55bbcd3d2d7abb06d658f18a7ec3843a16f8b5cf3df018630", 1},
+              {"726d9ae0325adf6e94f1f82538525ddb0ebd5f2938a3d26c1009d6de601cef4c", 3},
+              {"94bcf7216d897cd13b2d5904181530c051789fa6fbdf5701271c852676212931", 4},
+              {"6d77b252be46b50f748e76d32377db4069d4d0607b530725f5f229de7f7e445e", 5}};
 
 static void is_style(void)
 {
@@ -2730,8 +2750,7 @@ static void is_style(void)
     while (i < count && strcmp(hex, styles[i].sum) != 0)
         i++;
     hold(i < count, "the page's style sheet does not match any dossier edition");
-    page.first = styles[i].first;
-    page.now = i + 1 == count;
+    page.edition = styles[i].edition;
 }
 
 static void read_events(void)

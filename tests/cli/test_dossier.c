@@ -1,9 +1,8 @@
 /* Dossiers: no byte of a page is free, nothing on it is not in its evidence, and
  * nothing in it is about another case. */
+#include "base/money_text.h"
 #include "case_world.h"
 #include "cases/dossier.h"
-
-#include "tl/hash.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -13,16 +12,17 @@
 
 #include <cmocka.h>
 
-#define MEMORY ((size_t)4 << 20)
-#define CASES  30u
-#define OURS   7u
-#define TURNED "paid \xe2\x80\xae 0005"
-#define DECOY  "data:application/octet-stream;base64,AAAA"
+#define MEMORY        ((size_t)4 << 20)
+#define CASES         30u
+#define OURS          7u
+#define TEXT(dossier) ((char *)(uintptr_t)(dossier).page.ptr)
+#define TURNED        "paid \xe2\x80\xae 0005"
+#define DECOY         "data:application/octet-stream;base64,AAAA"
 
 static struct case_world world;
 static struct tl_genesis_file genesis;
 static struct tl_buf evidence;
-static struct tl_dossier dossier;
+static struct tl_proven_dossier dossier;
 
 static int open_world(void **state)
 {
@@ -42,8 +42,7 @@ static int open_world(void **state)
                                        .chain_id = world.consortium.chain_id};
     evidence = tl_buf(malloc(MEMORY), MEMORY);
     assert_int_equal(tl_case_receipt_make(world.chain, &question, &scratch, &evidence), TL_OK);
-    assert_int_equal(
-        tl_dossier_make(&dossier, tl_buf_bytes(&evidence), &genesis, TL_EDITION_NOW, &why), TL_OK);
+    assert_int_equal(tl_dossier_make(&dossier, tl_buf_bytes(&evidence), &genesis, &why), TL_OK);
     free(scratch.ptr);
     return 0;
 }
@@ -51,19 +50,22 @@ static int open_world(void **state)
 static int close_world(void **state)
 {
     (void)state;
-    tl_dossier_free(&dossier);
+    tl_proven_dossier_free(&dossier);
     free(evidence.ptr);
     case_world_fini(&world);
     return 0;
 }
 
+/* A page that claims another edition is not this program's to accept. */
 static enum tl_status check(const char *page, size_t len, const char **why)
 {
-    struct tl_dossier again;
-    enum tl_status status = tl_dossier_check(&again, tl_bytes(page, len), &genesis, why);
+    struct tl_proven_dossier again;
+    bool other_edition = false;
+    const enum tl_status status =
+        tl_dossier_check(&again, tl_bytes(page, len), &genesis, &other_edition, why);
 
-    tl_dossier_free(&again);
-    return status;
+    tl_proven_dossier_free(&again);
+    return status == TL_OK && other_edition ? TL_ERR_PROOF : status;
 }
 
 static int64_t number(const char *key)
@@ -85,12 +87,12 @@ static void the_statement_is_the_ledgers(void **state)
     assert_int_equal(number("received_minor"), 10000);
     assert_int_equal(number("not_itemised_minor"), 0);
     assert_int_equal(tl_json_count(postings), 3);
-    assert_int_equal(check(dossier.page.text, dossier.page.len, &why), TL_OK);
-    assert_non_null(strstr(dossier.page.text, "273.00"));
-    assert_non_null(strstr(dossier.page.text, DECOY)); /* a reference, not the evidence */
-    assert_null(strstr(dossier.page.text, "<script"));
-    assert_null(strstr(dossier.page.text, "http://"));
-    assert_null(strstr(dossier.page.text, "https://"));
+    assert_int_equal(check(TEXT(dossier), dossier.page.len, &why), TL_OK);
+    assert_non_null(strstr(TEXT(dossier), "273.00"));
+    assert_non_null(strstr(TEXT(dossier), DECOY)); /* a reference, not the evidence */
+    assert_null(strstr(TEXT(dossier), "<script"));
+    assert_null(strstr(TEXT(dossier), "http://"));
+    assert_null(strstr(TEXT(dossier), "https://"));
 }
 
 /* What a statement of these leaves does not itemise, of a case with this record.  They are
@@ -99,7 +101,7 @@ static int64_t rest_of(const char *leaves, const struct tl_case *c)
 {
     char text[2048];
     int len = snprintf(text, sizeof text, "[%s]", leaves);
-    struct tl_json *model = tl_json_object();
+    struct tl_json *statement;
     struct tl_json *rows;
     int64_t rest = INT64_MIN;
 
@@ -108,9 +110,9 @@ static int64_t rest_of(const char *leaves, const struct tl_case *c)
         *at = *at == '\'' ? '"' : *at;
     rows = tl_json_parse(tl_bytes_str(text), NULL, 0);
     assert_non_null(rows);
-    tl_dossier_postings(model, c, rows, TL_EDITION_NOW);
-    (void)tl_json_number(tl_json_get(tl_json_get(model, "statement"), "not_itemised_minor"), &rest);
-    tl_json_free(model);
+    statement = tl_dossier_statement(c, rows);
+    (void)tl_json_number(tl_json_get(statement, "not_itemised_minor"), &rest);
+    tl_json_free(statement);
     tl_json_free(rows);
     return rest;
 }
@@ -194,7 +196,7 @@ static void no_byte_of_a_page_is_free(void **state)
     const char *why = "";
 
     (void)state;
-    memcpy(page, dossier.page.text, dossier.page.len);
+    memcpy(page, TEXT(dossier), dossier.page.len);
     for (size_t i = 0; i < dossier.page.len; i++) {
         page[i] ^= (char)(1u << i % 7);
         if (check(page, dossier.page.len, &why) == TL_OK)
@@ -216,12 +218,9 @@ static void a_forged_page_is_found(void **state)
 
     (void)state;
     for (size_t i = 0; i < body; i += 211) {
-        struct tl_hash hash;
-
-        memcpy(page, dossier.page.text, dossier.page.len);
+        memcpy(page, TEXT(dossier), dossier.page.len);
         page[i] = page[i] == '7' ? '8' : '7';
-        tl_hash_plain(&hash, tl_bytes(page, body));
-        tl_dossier_seal(page + body, &hash);
+        tl_dossier_seal(page + body, tl_bytes(page, body));
         assert_int_not_equal(check(page, dossier.page.len, &why), TL_OK);
         forged += strcmp(why, "the page does not match its evidence") == 0;
     }
@@ -239,8 +238,8 @@ static bool has(struct tl_bytes where, const void *what, size_t len)
 
 static void no_other_case_is_in_it(void **state)
 {
-    struct tl_bytes page = tl_bytes(dossier.page.text, dossier.page.len);
-    struct tl_bytes json = tl_bytes(dossier.json.text, dossier.json.len);
+    struct tl_bytes page = tl_bytes(TEXT(dossier), dossier.page.len);
+    struct tl_bytes json = tl_bytes(dossier.json.ptr, dossier.json.len);
 
     (void)state;
     for (uint32_t i = 1; i <= CASES; i++) {
@@ -254,25 +253,45 @@ static void no_other_case_is_in_it(void **state)
     }
 }
 
-/* A reference that would read "paid 5000" stands on the page as it was written; the pages
- * of earlier editions, the first of which let it turn, verify all the same. */
+/* A reference that would read "paid 5000" stands on the page as it was written. */
 static void text_of_the_ledger_turns_no_line(void **state)
 {
+    (void)state;
+    assert_non_null(strstr(TEXT(dossier), "paid \\u202e 0005"));
+    assert_null(strstr(TEXT(dossier), TURNED));
+}
+
+static bool is_unset(const struct tl_field *field, const struct tl_case *c)
+{
+    const void *at = (const uint8_t *)c + field->offset;
+
+    if (field->kind == TL_FIELD_ID)
+        return tl_id_is_zero(at);
+    return field->kind == TL_FIELD_I32 &&
+           (*(const int32_t *)at == TL_DATE_NONE || *(const int32_t *)at == 0);
+}
+
+/* The fields come from the record's own table, so a new one cannot be forgotten. */
+static void the_json_has_every_field_of_the_case(void **state)
+{
+    static struct tl_case_facts facts;
+    struct tl_json *json = tl_json_try(dossier.json);
+    const struct tl_json *record = tl_json_get(json, "record");
     const char *why = "";
 
     (void)state;
-    for (uint32_t edition = 0; edition < TL_EDITIONS; edition++) {
-        struct tl_dossier made;
-        bool turned = edition == TL_EDITION_FIRST;
+    assert_int_equal(tl_case_receipt_verify(&facts, tl_buf_bytes(&evidence), &genesis.genesis,
+                                            &genesis.chain_id, &why),
+                     TL_OK);
+    for (size_t i = 0; i < tl_case_record.count; i++) {
+        const struct tl_field *field = &tl_case_record.fields[i];
 
-        assert_int_equal(tl_dossier_make(&made, tl_buf_bytes(&evidence), &genesis,
-                                         (enum tl_edition)edition, &why),
-                         TL_OK);
-        assert_int_equal(strstr(made.page.text, "paid \\u202e 0005") != NULL, !turned);
-        assert_int_equal(strstr(made.page.text, TURNED) != NULL, turned);
-        assert_int_equal(check(made.page.text, made.page.len, &why), TL_OK);
-        tl_dossier_free(&made);
+        if (tl_json_get(record, field->name) == NULL && !is_unset(field, &facts.c))
+            fail_msg("dossier.json lacks the case's %s", field->name);
     }
+    assert_non_null(tl_json_get(record, "written_off_minor"));
+    assert_null(strstr((const char *)dossier.json.ptr, "1970-01-01"));
+    tl_json_free(json);
 }
 
 /* Who has never seen a ledger reads it: why no name is there, and nothing that only
@@ -282,23 +301,23 @@ static void the_page_is_for_people(void **state)
     static const char *const without[] = {"Follows from rule ", "State root", "Log root",
                                           "SHA-256 in the log"};
     (void)state;
-    assert_non_null(strstr(dossier.page.text, "Nothing about people is on this page"));
+    assert_non_null(strstr(TEXT(dossier), "Nothing about people is on this page"));
     for (size_t i = 0; i < sizeof without / sizeof without[0]; i++)
-        if (strstr(dossier.page.text, without[i]) != NULL)
+        if (strstr(TEXT(dossier), without[i]) != NULL)
             fail_msg("the page says '%s'", without[i]);
 }
 
 static void text_of_the_ledger_is_no_markup(void **state)
 {
     struct tl_json *model = tl_json_object();
-    struct tl_dossier_text page;
+    char *page;
 
     (void)state;
     tl_json_set_str(model, "ledger", "<b onload=\"x\">&amp;");
-    page = tl_dossier_page(model, tl_bytes("e", 1), TL_EDITION_NOW);
-    assert_null(strstr(page.text, "<b onload"));
-    assert_non_null(strstr(page.text, "&lt;b onload=&quot;x&quot;&gt;&amp;amp;"));
-    free(page.text);
+    page = (char *)(uintptr_t)tl_dossier_page(model, tl_bytes("e", 1)).ptr;
+    assert_null(strstr(page, "<b onload"));
+    assert_non_null(strstr(page, "&lt;b onload=&quot;x&quot;&gt;&amp;amp;"));
+    free(page);
     tl_json_free(model);
 }
 
@@ -319,10 +338,9 @@ static void amounts_read_well(void **state)
 
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        char text[40];
-
-        tl_dossier_amount(text, sizeof text, rows[i].minor, rows[i].decimals);
-        assert_string_equal(text, rows[i].text);
+        assert_string_equal(
+            TL_MONEY(rows[i].minor, rows[i].decimals == 0 ? 392 : 840, TL_MONEY_GROUPED),
+            rows[i].text);
     }
 }
 
@@ -349,6 +367,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_statement_is_the_ledgers),
         cmocka_unit_test(every_movement_is_itemised),
+        cmocka_unit_test(the_json_has_every_field_of_the_case),
         cmocka_unit_test(the_page_is_for_people),
         cmocka_unit_test(no_byte_of_a_page_is_free),
         cmocka_unit_test(a_forged_page_is_found),

@@ -281,7 +281,6 @@ static void currencies_have_one_table(void **state)
     assert_int_equal(tl_currency_find(tl_bytes_str("XOF"))->decimals, 0);
     assert_int_equal(tl_currency_find(tl_bytes_str("ITL"))->number, 380); /* withdrawn */
     assert_string_equal(tl_currency_numbered(532)->code, "XCG");          /* not ANG */
-    assert_false(tl_currency_numbered(400)->on_pages);
     assert_null(tl_currency_numbered(999)); /* XXX has no minor unit */
     assert_null(tl_currency_numbered(0));
     assert_null(tl_currency_find(tl_bytes_str("$")));

@@ -7,6 +7,7 @@ Usage: dossier.py BUILD_DIR [SCREENSHOT.png]
 The browser is headless Chromium; without one that part is skipped, with a message.
 """
 import base64
+import hashlib
 import os
 import random
 import re
@@ -82,6 +83,19 @@ def changed_is_found(consortium, page, rng):
         expect(done.returncode == 4, f"a page with byte {at} changed ends with {done.returncode}: {done.stdout}")
 
 
+def earlier_edition(consortium, folder):
+    """Without a write-off, only a mark in its style tells today's page from one of the fourth edition."""
+    page = os.path.join(folder, "dossier.html")
+    with open(page, encoding="utf-8") as f:
+        body = f.read().rpartition("<!-- sha256")[0].replace("/* edition 5 */", "")
+    for text, code, told in ((body, 0, "dossier.json' is of an earlier edition and was not checked"),
+                             (body.replace("Principal", "Principle"), 4, "where the evidence says")):
+        with open(page, "w", encoding="utf-8") as f:
+            f.write(f"{text}<!-- sha256 {hashlib.sha256(text.encode()).hexdigest()} -->\n")
+        done = consortium.tool("case", "dossier", "--verify", folder, "--genesis", consortium.genesis, check=False)
+        expect(done.returncode == code and told in done.stderr, f"an earlier edition: {done.returncode}, {done.stderr}")
+
+
 def richest(rows):
     """A case with much to tell that still fits on a picture."""
     return max(rows, key=lambda r: (r["paid_minor"] > 0 and r["owed_minor"] > 0, r["leaves"] < 18 and r["leaves"]))
@@ -106,6 +120,7 @@ def main(build, screenshot=None):
         expect(second.returncode == 0 and own in second.stdout, f"the second opinion: {second.stderr}")
         silent_about_others([r["case"] for r in rows], own, files)
         changed_is_found(consortium, page, random.Random(6))
+        earlier_edition(consortium, folder)
         opened(page, screenshot or os.path.join(base, "dossier.png"))
         print(f"{made['leaves']} leaves, {os.path.getsize(page)} bytes, silent about {len(rows) - 1} other cases")
 

@@ -5,6 +5,7 @@ int tally_verify_main(int argc, char **argv);
 #include "tally-verify.c" /* NOLINT(bugprone-suspicious-include): its functions are all static */
 #undef main
 
+#include "base/currency.h"
 #include "case_world.h"
 #include "cases/dossier.h"
 #include "chain_world.h"
@@ -17,6 +18,7 @@ int tally_verify_main(int argc, char **argv);
 #include "tl/hash.h"
 #include "tl/inclusion.h"
 #include "tl/keys.h"
+#include "tl/loss.h"
 #include "tl/note.h"
 #include "tl/receipt.h"
 
@@ -25,9 +27,10 @@ int tally_verify_main(int argc, char **argv);
 
 #include <cmocka.h>
 
-#define EXPORT_CAP ((size_t)128 << 10)
-#define TURNED     "paid \xe2\x80\xae 0005"
-#define DECOY      "data:application/octet-stream;base64,AAAA"
+#define EXPORT_CAP    ((size_t)128 << 10)
+#define TEXT(dossier) ((char *)(uintptr_t)(dossier).page.ptr)
+#define TURNED        "paid \xe2\x80\xae 0005"
+#define DECOY         "data:application/octet-stream;base64,AAAA"
 
 static struct world world;
 static struct node node;
@@ -411,23 +414,15 @@ static void no_text_of_the_ledger_is_taken_for_evidence(void **state)
     struct tl_genesis_file file = {.genesis = cases.consortium.genesis,
                                    .chain_id = cases.consortium.chain_id};
     struct tl_buf made = claim_made(TL_CLAIM_DOSSIER, 0, 20);
-    struct tl_dossier dossier;
-    struct tl_dossier first;
+    struct tl_proven_dossier dossier;
     const char *why;
 
     (void)state;
-    assert_int_equal(tl_dossier_make(&dossier, tl_buf_bytes(&made), &file, TL_EDITION_NOW, &why),
-                     TL_OK);
-    assert_non_null(strstr(dossier.page.text, DECOY));
-    assert_valid(A_DOSSIER, dossier.page.text, dossier.page.len);
-    /* Nor does text turn a line, but on pages of the first release, which verify, too. */
-    assert_int_equal(tl_dossier_make(&first, tl_buf_bytes(&made), &file, TL_EDITION_FIRST, &why),
-                     TL_OK);
-    assert_non_null(strstr(first.page.text, TURNED));
-    assert_null(strstr(dossier.page.text, TURNED));
-    assert_valid(A_DOSSIER, first.page.text, first.page.len);
-    tl_dossier_free(&first);
-    tl_dossier_free(&dossier);
+    assert_int_equal(tl_dossier_make(&dossier, tl_buf_bytes(&made), &file, &why), TL_OK);
+    assert_non_null(strstr(TEXT(dossier), DECOY));
+    assert_valid(A_DOSSIER, TEXT(dossier), dossier.page.len);
+    assert_null(strstr(TEXT(dossier), TURNED)); /* nor does text turn a line */
+    tl_proven_dossier_free(&dossier);
 }
 
 /* ---- the page of a dossier ---- */
@@ -586,30 +581,56 @@ static void a_shorter_body_is_read(void **state)
 
 static void reseal(char *text, size_t len)
 {
-    struct tl_hash sum;
     char line[TL_DOSSIER_SEAL_BYTES + 1u];
 
-    tl_hash_plain(&sum, tl_bytes(text, len - TL_DOSSIER_SEAL_BYTES));
-    tl_dossier_seal(line, &sum);
+    tl_dossier_seal(line, tl_bytes(text, len - TL_DOSSIER_SEAL_BYTES));
     memcpy(text + len - TL_DOSSIER_SEAL_BYTES, line, TL_DOSSIER_SEAL_BYTES);
 }
 
-/* Figures and words that a reader sees are changed, one at a time, and the page sealed
- * anew as a forger would: both programs refuse it, and leave the evidence alone. */
-static void hold_page(struct tl_bytes made, const struct tl_genesis_file *file,
-                      enum tl_edition edition)
+/* tally-verify's exit code for a page of any ledger. */
+static int opinion_of_page(const char *text, size_t len, struct tl_bytes genesis)
 {
-    struct tl_dossier dossier;
-    struct tl_dossier again;
-    const struct turns turns = tl_turns(31);
+    static struct genesis read;
+    static struct view files[2]; /* static, so that longjmp leaves them alone */
+
+    files[0] = (struct view){genesis.ptr, genesis.len};
+    files[1] = (struct view){(const uint8_t *)text, len};
+    run.where[0] = '\0';
+    if (setjmp(run.back) != 0)
+        return run.code;
+    read_genesis(&read, files[0], 0);
+    verify_dossier(files[1], &read);
+    return 0;
+}
+
+enum verdict { REFUSES, ACCEPTS, HANDS_OVER };
+
+static enum verdict verdict_of_office(const char *text, size_t len, struct tl_bytes genesis)
+{
+    struct tl_genesis_file file = {0};
+    struct tl_proven_dossier dossier;
+    bool other_edition = false;
     const char *why = "";
+
+    assert_int_equal(tl_genesis_decode(&file.genesis, genesis, &why), TL_OK);
+    tl_genesis_chain_id(&file.chain_id, genesis);
+    if (tl_dossier_check(&dossier, tl_bytes(text, len), &file, &other_edition, &why) != TL_OK)
+        return REFUSES;
+    tl_proven_dossier_free(&dossier);
+    return other_edition ? HANDS_OVER : ACCEPTS;
+}
+
+/* Figures and words that a reader sees are changed, one at a time, and the page is sealed again as
+ * a forger would.  Neither program accepts it. */
+static void hold_page(char *text, size_t len, struct tl_bytes genesis)
+{
+    const struct turns turns = tl_turns(31);
     size_t words = 0;
     bool in_word = false;
     bool in_tag = false;
 
-    assert_int_equal(tl_dossier_make(&dossier, made, file, edition, &why), TL_OK);
-    for (size_t i = 0; i < dossier.page.len - TL_DOSSIER_SEAL_BYTES; i++) {
-        char *at = dossier.page.text + i;
+    for (size_t i = 0; i < len - TL_DOSSIER_SEAL_BYTES; i++) {
+        char *at = text + i;
         char was = *at;
         bool letter = (was >= '0' && was <= '9') || ((was | 0x20) >= 'a' && (was | 0x20) <= 'z');
 
@@ -622,18 +643,17 @@ static void hold_page(struct tl_bytes made, const struct tl_genesis_file *file,
         if (words++ % turns.step != turns.first)
             continue;
         *at = was == '7' ? '1' : '7';
-        reseal(dossier.page.text, dossier.page.len);
-        if (opinion(A_DOSSIER, dossier.page.text, dossier.page.len) != EXIT_DOES_NOT_HOLD)
+        reseal(text, len);
+        if (opinion_of_page(text, len, genesis) != EXIT_DOES_NOT_HOLD)
             fail_msg("tally-verify takes a page with '%.20s'", at);
-        if (tl_dossier_check(&again, tl_bytes(dossier.page.text, dossier.page.len), file, &why) ==
-            TL_OK)
+        if (verdict_of_office(text, len, genesis) == ACCEPTS)
             fail_msg("tally takes a page with '%.20s'", at);
         *at = was;
     }
-    reseal(dossier.page.text, dossier.page.len);
-    assert_valid(A_DOSSIER, dossier.page.text, dossier.page.len);
+    reseal(text, len);
+    if (opinion_of_page(text, len, genesis) != 0)
+        fail_msg("refused: %s", run.text);
     assert_true(words > 400);
-    tl_dossier_free(&dossier);
 }
 
 static void no_word_of_a_page_can_be_forged(void **state)
@@ -641,10 +661,15 @@ static void no_word_of_a_page_can_be_forged(void **state)
     struct tl_buf made = claim_made(TL_CLAIM_DOSSIER, 0, 7);
     const struct tl_genesis_file file = {.genesis = cases.consortium.genesis,
                                          .chain_id = cases.consortium.chain_id};
+    struct tl_proven_dossier dossier;
+    const char *why = "";
 
     (void)state;
-    for (uint32_t edition = 0; edition < TL_EDITIONS; edition++)
-        hold_page(tl_buf_bytes(&made), &file, (enum tl_edition)edition);
+    assert_int_equal(tl_dossier_make(&dossier, tl_buf_bytes(&made), &file, &why), TL_OK);
+    hold_page(TEXT(dossier), dossier.page.len, cases.consortium.file);
+    assert_int_equal(verdict_of_office(TEXT(dossier), dossier.page.len, cases.consortium.file),
+                     ACCEPTS);
+    tl_proven_dossier_free(&dossier);
 }
 
 static char *read_released(const char *release, const char *name, size_t *len)
@@ -655,54 +680,30 @@ static char *read_released(const char *release, const char *name, size_t *len)
     return test_read_shared(path, len);
 }
 
-static void assert_json_sum(struct tl_bytes text, struct tl_bytes genesis, const char *wanted)
-{
-    struct tl_genesis_file file = {0};
-    struct tl_dossier dossier;
-    struct tl_hash sum;
-    const char *why = "";
-    char hex[2u * TL_HASH_BYTES + 1u];
-
-    assert_int_equal(tl_genesis_decode(&file.genesis, genesis, &why), TL_OK);
-    tl_genesis_chain_id(&file.chain_id, genesis);
-    assert_int_equal(tl_dossier_check(&dossier, text, &file, &why), TL_OK);
-    tl_hash_plain(&sum, tl_bytes(dossier.json.text, dossier.json.len));
-    tl_dossier_free(&dossier);
-    tl_hex(hex, tl_bytes(sum.b, sizeof sum.b));
-    assert_string_equal(hex, wanted);
-}
-
-/* `json_sum`: SHA-256 of the dossier.json that the release's own code makes of this evidence. */
-static void hold_released(const char *release, const char *json_sum)
-{
-    static struct genesis released;
-    size_t genesis_len;
-    size_t page_len;
-    char *genesis = read_released(release, "genesis.tally", &genesis_len);
-    char *text = read_released(release, "dossier.html", &page_len);
-
-    if (genesis == NULL || text == NULL) {
-        free(genesis);
-        free(text);
-        skip();
-        return;
-    }
-    run.where[0] = '\0';
-    if (setjmp(run.back) != 0)
-        fail_msg("refused: %s", run.text);
-    read_genesis(&released, (struct view){(const uint8_t *)genesis, genesis_len}, 0);
-    verify_dossier((struct view){(const uint8_t *)text, page_len}, &released);
-    assert_json_sum(tl_bytes(text, page_len), tl_bytes(genesis, genesis_len), json_sum);
-    free(genesis);
-    free(text);
-}
-
-/* What the releases wrote goes on being read, by both. */
+/* The office hands the pages of earlier editions to tally-verify, which checks every word. */
 static void a_released_dossier_verifies(void **state)
 {
+    static const char *const releases[] = {"v1-7a17442", "v2-bba9788", "v3-d071170", "v4-83a236f",
+                                           "v5-000bd73"};
+
     (void)state;
-    hold_released("v1-7a17442", "39402a525d863f2b33e41e000ad2bb02ae5d7e309c5b085643c89d5eeee5ffb3");
-    hold_released("v2-bba9788", "16a462b355c316fe8c5fb5c466af9be375ab1cf1ad6a569e430b29d762c6c433");
+    for (size_t i = 0; i < TL_COUNT(releases); i++) {
+        size_t genesis_len = 0;
+        size_t len = 0;
+        char *genesis = read_released(releases[i], "genesis.tally", &genesis_len);
+        char *text = read_released(releases[i], "dossier.html", &len);
+        const bool there = genesis != NULL && text != NULL;
+
+        if (there) {
+            assert_int_equal(verdict_of_office(text, len, tl_bytes(genesis, genesis_len)),
+                             HANDS_OVER);
+            hold_page(text, len, tl_bytes(genesis, genesis_len));
+        }
+        free(genesis);
+        free(text);
+        if (!there)
+            skip();
+    }
 }
 
 /* From -32 on, the tag is the number. */
@@ -751,29 +752,59 @@ static void charge_fee(int32_t date)
                                     tl_bytes_str("section 1")});
 }
 
-/* Only today's edition has the words, and the second reader accepts every edition. */
-static void assert_page_says(const char *words)
+/* Both programs write the words.  Gives tally-verify's exit code for the same page under the style
+ * of the fourth edition, which differs only in what it says of losses. */
+static int page_says(const char *words)
 {
     const struct tl_genesis_file file = {.genesis = cases.consortium.genesis,
                                          .chain_id = cases.consortium.chain_id};
+    const size_t mark_len = strcspn(TL_DOSSIER_EDITION_MARK, "<");
+    struct tl_proven_dossier dossier;
     struct tl_buf made;
+    const char *why = "";
 
     if (cases.list.count != 0)
         case_world_block(&cases, CW_CREDITOR);
     made = claim_made(TL_CLAIM_DOSSIER, 0, debt);
-    for (enum tl_edition edition = 0; edition < TL_EDITIONS; edition++) {
-        struct tl_dossier dossier;
-        const char *why = "";
+    assert_int_equal(tl_dossier_make(&dossier, tl_buf_bytes(&made), &file, &why), TL_OK);
+    if (strstr(TEXT(dossier), words) == NULL)
+        fail_msg("the page lacks '%s'", words);
+    assert_null(strstr(TEXT(dossier), "Not itemised by the records above"));
+    assert_valid(A_DOSSIER, TEXT(dossier), dossier.page.len);
 
-        assert_int_equal(tl_dossier_make(&dossier, tl_buf_bytes(&made), &file, edition, &why),
-                         TL_OK);
-        if ((strstr(dossier.page.text, words) != NULL) != (edition == TL_EDITION_NOW))
-            fail_msg("edition %d is wrong about '%s'", (int)edition, words);
-        if (edition == TL_EDITION_NOW)
-            assert_null(strstr(dossier.page.text, "Not itemised by the records above"));
-        assert_valid(A_DOSSIER, dossier.page.text, dossier.page.len);
-        tl_dossier_free(&dossier);
-    }
+    char *mark = strstr(TEXT(dossier), TL_DOSSIER_EDITION_MARK);
+
+    memmove(mark, mark + mark_len, strlen(mark + mark_len));
+    reseal(TEXT(dossier), dossier.page.len - mark_len);
+
+    const int fourth = opinion(A_DOSSIER, TEXT(dossier), dossier.page.len - mark_len);
+
+    tl_proven_dossier_free(&dossier);
+    return fourth;
+}
+
+static void assert_page_says(const char *words)
+{
+    assert_int_equal(page_says(words), 0);
+}
+
+static void a_page_says_what_was_written_off(void **state)
+{
+    const struct tl_body_adjustment all = tl_write_off_body(100000);
+
+    (void)state;
+    open_debt(840);
+    happen(TL_ENTRY_ADJUSTMENT, DAY, &all);
+    assert_int_equal(page_says("<td>Written off</td>"), EXIT_DOES_NOT_HOLD);
+    (void)page_says("leaves out 1,000.00 USD that was written off and has not been paid.");
+    pay(DAY, "a", 30000);
+    (void)page_says("<td>Recovery of a loss</td>");
+    (void)page_says("leaves out 700.00 USD that was written off");
+
+    open_debt(840);
+    pay(DAY, "a", 30000);
+    happen(TL_ENTRY_ADJUSTMENT, DAY, &all);
+    (void)page_says("<td>Write-off corrected</td>");
 }
 
 static void a_page_has_the_currency_of_its_debt(void **state)
@@ -788,16 +819,21 @@ static void a_page_has_the_currency_of_its_debt(void **state)
 
 static void both_know_the_same_currencies(void **state)
 {
-    (void)state;
-    for (uint32_t number = 0; number < 1000; number++)
-        for (enum tl_edition edition = TL_EDITION_NOW; edition <= TL_EDITION_THIRD; edition++) {
-            uint32_t decimals;
+    size_t in_third_edition = 0;
 
-            page.now = edition == TL_EDITION_NOW;
-            set_currency(number);
-            assert_string_equal(page.currency, tl_dossier_currency(number, edition, &decimals));
-            assert_int_equal(page.decimals, decimals);
-        }
+    (void)state;
+    for (uint32_t number = 0; number < 1000; number++) {
+        const struct tl_currency *currency = tl_currency_numbered(number);
+
+        page.edition = 5;
+        set_currency(number);
+        assert_string_equal(page.currency, currency != NULL ? currency->code : "");
+        assert_int_equal(page.decimals, currency != NULL ? currency->decimals : 2);
+        page.edition = 3;
+        set_currency(number);
+        in_third_edition += page.currency[0] != '\0';
+    }
+    assert_int_equal(in_third_edition, 19);
 }
 
 static void a_page_says_how_far_interest_is_booked(void **state)
@@ -866,15 +902,14 @@ static void no_byte_of_a_dossier_is_free(void **state)
     struct tl_buf made = claim_made(TL_CLAIM_DOSSIER, 0, 7);
     struct tl_genesis_file file = {.genesis = cases.consortium.genesis,
                                    .chain_id = cases.consortium.chain_id};
-    struct tl_dossier dossier;
+    struct tl_proven_dossier dossier;
     const char *why;
 
     (void)state;
-    assert_int_equal(tl_dossier_make(&dossier, tl_buf_bytes(&made), &file, TL_EDITION_NOW, &why),
-                     TL_OK);
-    assert_valid(A_DOSSIER, dossier.page.text, dossier.page.len);
-    assert_no_byte_is_free(A_DOSSIER, (uint8_t *)dossier.page.text, dossier.page.len);
-    tl_dossier_free(&dossier);
+    assert_int_equal(tl_dossier_make(&dossier, tl_buf_bytes(&made), &file, &why), TL_OK);
+    assert_valid(A_DOSSIER, TEXT(dossier), dossier.page.len);
+    assert_no_byte_is_free(A_DOSSIER, (uint8_t *)TEXT(dossier), dossier.page.len);
+    tl_proven_dossier_free(&dossier);
     made = claim_made(TL_CLAIM_STATE, 0, 7);
     assert_refused(
         A_DOSSIER, made.ptr, made.len,
@@ -1183,6 +1218,7 @@ int main(void)
         cmocka_unit_test(both_know_the_same_currencies),
         cmocka_unit_test(a_page_says_how_far_interest_is_booked),
         cmocka_unit_test(a_page_states_credit),
+        cmocka_unit_test(a_page_says_what_was_written_off),
         cmocka_unit_test(a_page_says_what_did_not_happen),
         cmocka_unit_test(a_paid_charge_is_undone),
         cmocka_unit_test(a_void_settlement_gives_back_what_it_forgave),

@@ -7,39 +7,7 @@
 #include "show/show.h"
 #include "workspace/case_past.h"
 
-static const char *const sum_keys[TL_STATEMENT_SUMS] = {
-    "principal_minor", "interest_minor",  "fee_minor",   "cost_minor",
-    "tax_minor",       "unapplied_minor", "credit_minor"};
-
 /* ---- postings ---------------------------------------------------------- */
-
-/* What a decision says it did; entries say nothing about buckets. */
-static void explicit_change(struct tl_case_statement_line *line, const struct tl_past_leaf *leaf)
-{
-    const union tl_body *b = &leaf->body;
-
-    if (leaf->decision.type == TL_DECISION_FEE_ASSESSED && b->fee.bucket < TL_BUCKETS) {
-        line->change[b->fee.bucket] = b->fee.amount_minor;
-    } else if (leaf->decision.type == TL_DECISION_INTEREST_ACCRUED) {
-        line->change[TL_BUCKET_INTEREST] = b->accrual.amount_minor;
-    } else if (leaf->decision.type == TL_DECISION_ALLOCATION) {
-        const struct tl_body_allocation *a = &b->allocation;
-        const int64_t to[TL_BUCKETS] = {a->principal_minor, a->interest_minor, a->fee_minor,
-                                        a->cost_minor, a->tax_minor};
-        int64_t credit = a->unapplied_minor;
-
-        for (uint32_t i = 0; i < TL_BUCKETS; i++) {
-            line->change[i] = a->reversed ? to[i] : -to[i];
-            /* money that was over pays now: it is unapplied no longer */
-            if (tl_bytes_eq(leaf->decision.rule, tl_bytes_str("engine.credit")))
-                credit -= to[i];
-        }
-        line->change[TL_BUCKETS] = a->reversed ? -credit : credit;
-    } else if (leaf->decision.type == TL_DECISION_BALANCE_ADJUSTED) {
-        line->change[TL_BUCKET_PRINCIPAL] = b->adjusted.owed_minor;
-        line->change[TL_STATEMENT_CREDIT] = b->adjusted.credit_minor;
-    }
-}
 
 struct tl_case_statement_line *tl_case_statement_add(struct tl_case_statement *statement,
                                                      const struct tl_past_leaf *leaf)
@@ -55,8 +23,13 @@ struct tl_case_statement_line *tl_case_statement_add(struct tl_case_statement *s
         .type = decided ? leaf->decision.type : leaf->entry.type,
         .member = leaf->member,
         .row = tl_show_leaf(statement->genesis, leaf->index, leaf->bytes)};
-    if (decided)
-        explicit_change(line, leaf);
+    /* An entry may do less than it states, so its line gets what the balances show. */
+    if (decided) {
+        const struct tl_stated stated = tl_stated_by_row(line->row);
+
+        line->lump = stated.lump;
+        memcpy(line->change, stated.change, sizeof line->change);
+    }
     if (line->row != NULL)
         tl_show_summary(line->row);
     return line;
@@ -92,7 +65,7 @@ static int64_t unstated(const struct tl_case_statement *statement, const int64_t
     return rest;
 }
 
-/* BALANCE_ADJUSTED states one amount for all buckets.  What other buckets moved its way without a
+/* The line states one amount for all buckets.  What other buckets moved its way without a
  * decision is part of that amount, and the rest is principal. */
 static void spread(struct tl_case_statement *statement, struct tl_case_statement_line *line,
                    const int64_t *now)
@@ -116,9 +89,9 @@ static void spread(struct tl_case_statement *statement, struct tl_case_statement
 static void on_stored(void *host, const struct tl_case *c)
 {
     struct tl_case_statement *statement = host;
-    const int64_t now[TL_STATEMENT_SUMS] = {
-        c->principal_minor, c->interest_minor,  c->fee_minor,   c->cost_minor,
-        c->tax_minor,       c->unapplied_minor, c->credit_minor};
+    const int64_t now[TL_SUMS] = {c->principal_minor, c->interest_minor, c->fee_minor,
+                                  c->cost_minor,      c->tax_minor,      c->unapplied_minor,
+                                  c->credit_minor};
     struct tl_case_statement_line *line;
 
     /* No leaf, no change; and nothing above the height is told. */
@@ -126,10 +99,10 @@ static void on_stored(void *host, const struct tl_case *c)
         statement->settled == statement->lines)
         return;
     for (size_t i = statement->lines; i-- > statement->settled;)
-        if (statement->line[i].type == TL_DECISION_BALANCE_ADJUSTED)
+        if (statement->line[i].lump)
             spread(statement, &statement->line[i], now);
     line = residual_line(statement);
-    for (uint32_t s = 0; s < TL_STATEMENT_SUMS; s++) {
+    for (uint32_t s = 0; s < TL_SUMS; s++) {
         line->change[s] += unstated(statement, now, s);
         statement->sum[s] = now[s];
     }
@@ -225,8 +198,8 @@ void tl_case_statement_finish(struct tl_case_statement *statement,
                        statement->sum[TL_BUCKET_FEE] != c->fee_minor ||
                        statement->sum[TL_BUCKET_COST] != c->cost_minor ||
                        statement->sum[TL_BUCKET_TAX] != c->tax_minor ||
-                       statement->sum[TL_BUCKETS] != c->unapplied_minor ||
-                       statement->sum[TL_STATEMENT_CREDIT] != c->credit_minor ||
+                       statement->sum[TL_SUM_UNAPPLIED] != c->unapplied_minor ||
+                       statement->sum[TL_SUM_CREDIT] != c->credit_minor ||
                        statement->settled != statement->lines;
     for (size_t i = 0; i < statement->lines; i++) {
         tl_show_words(statement->line[i].row, c->currency);
@@ -284,19 +257,10 @@ void tl_case_statement_free(struct tl_case_statement *statement)
 
 static bool moves(const struct tl_case_statement_line *line)
 {
-    for (uint32_t s = 0; s < TL_STATEMENT_SUMS; s++)
+    for (uint32_t s = 0; s < TL_SUMS; s++)
         if (line->change[s] != 0)
             return true;
     return false;
-}
-
-static int64_t owed(const int64_t sum[TL_STATEMENT_SUMS])
-{
-    int64_t total = 0;
-
-    for (uint32_t s = 0; s < TL_BUCKETS; s++)
-        total += sum[s];
-    return total;
 }
 
 static void copy(struct tl_json *row, const char *key, const struct tl_json *from,
@@ -322,34 +286,34 @@ static struct tl_json *row_of(const struct tl_case_statement_line *line)
     return row;
 }
 
-static void forward(const int64_t sum[TL_STATEMENT_SUMS], int32_t since, struct tl_json *rows)
+static void forward(const int64_t sum[TL_SUMS], int32_t since, struct tl_json *rows)
 {
     struct tl_json *row =
         TL_OBJECT(TL_STR("date", TL_DATE(since)), TL_STR("type", "BALANCE BROUGHT FORWARD"));
 
-    for (uint32_t s = 0; s < TL_STATEMENT_SUMS; s++)
-        tl_json_set_int(row, sum_keys[s], sum[s]);
-    tl_json_set_int(row, "balance_minor", owed(sum));
+    for (uint32_t s = 0; s < TL_SUMS; s++)
+        tl_json_set_int(row, tl_sum_keys[s], sum[s]);
+    tl_json_set_int(row, "balance_minor", tl_sums_owed(sum));
     tl_json_add(rows, row);
 }
 
 /* Of all rows this alone is no leaf: it becomes one with the next that looks at the balance. */
-static void interest_run(const struct tl_case_statement *statement,
-                         const int64_t sum[TL_STATEMENT_SUMS], struct tl_json *rows)
+static void interest_run(const struct tl_case_statement *statement, const int64_t sum[TL_SUMS],
+                         struct tl_json *rows)
 {
     struct tl_json *row = TL_OBJECT(TL_STR("date", TL_DATE(statement->as_of)),
                                     TL_STR("type", "INTEREST NOT BOOKED YET"));
 
-    for (uint32_t s = 0; s < TL_STATEMENT_SUMS; s++)
-        tl_json_set_int(row, sum_keys[s], s == TL_BUCKET_INTEREST ? statement->run_minor : 0);
-    tl_json_set_int(row, "balance_minor", owed(sum) + statement->run_minor);
+    for (uint32_t s = 0; s < TL_SUMS; s++)
+        tl_json_set_int(row, tl_sum_keys[s], s == TL_BUCKET_INTEREST ? statement->run_minor : 0);
+    tl_json_set_int(row, "balance_minor", tl_sums_owed(sum) + statement->run_minor);
     tl_json_add(rows, row);
 }
 
 void tl_case_statement_rows(const struct tl_case_statement *statement, int32_t since,
                             struct tl_json *rows)
 {
-    int64_t sum[TL_STATEMENT_SUMS] = {0};
+    int64_t sum[TL_SUMS] = {0};
     bool begun = false;
 
     for (size_t i = 0; i < statement->lines; i++) {
@@ -360,14 +324,14 @@ void tl_case_statement_rows(const struct tl_case_statement *statement, int32_t s
         if (!begun && since != TL_DATE_MIN && line->date >= since)
             forward(sum, since, rows);
         begun = begun || line->date >= since;
-        for (uint32_t s = 0; s < TL_STATEMENT_SUMS; s++)
+        for (uint32_t s = 0; s < TL_SUMS; s++)
             sum[s] += line->change[s];
         if (!begun || !moves(line))
             continue;
         row = row_of(line);
-        for (uint32_t s = 0; s < TL_STATEMENT_SUMS; s++)
-            tl_json_set_int(row, sum_keys[s], line->change[s]);
-        tl_json_set_int(row, "balance_minor", owed(sum));
+        for (uint32_t s = 0; s < TL_SUMS; s++)
+            tl_json_set_int(row, tl_sum_keys[s], line->change[s]);
+        tl_json_set_int(row, "balance_minor", tl_sums_owed(sum));
         tl_json_add(rows, row);
     }
     if (!begun)

@@ -1,4 +1,5 @@
-/* The model of a dossier: everything the page and the JSON say. */
+/* Makes a dossier of evidence: from the node, or from a page that somebody hands over. */
+#define _GNU_SOURCE /* memmem */
 #include "dossier.h"
 
 #include "tl/base64.h"
@@ -7,8 +8,12 @@
 #include "base/mem.h"
 #include "client/for_guest.h"
 #include "client/names.h"
+#include "client/requests.h"
+#include "receipt/prove.h"
 #include "receipt/receipt_check.h"
 #include "show/show.h"
+#include "workspace/find_case.h"
+#include "workspace/inside.h"
 
 /* Who signed an entry: the member whose key it is at genesis or in the epoch of the
  * evidence or, of another, the key. */
@@ -33,12 +38,12 @@ static void add_author(struct tl_json *row, struct tl_list list, const struct tl
 }
 
 /* The type's title would say the opposite of a discharge that leaves the debt standing. */
-static const char *title_of(const struct tl_json *row, enum tl_edition edition)
+static const char *title_of(const struct tl_json *row)
 {
     bool in_scope = true;
 
     (void)tl_json_truth(tl_json_get(tl_json_get(row, "body"), "in_scope"), &in_scope);
-    if (edition == TL_EDITION_NOW && !in_scope)
+    if (!in_scope)
         return "A discharge in bankruptcy does not cover this debt";
     return tl_dossier_title(tl_json_get_chars(row, "type"));
 }
@@ -56,8 +61,7 @@ static void add_guest(struct tl_json *row, struct tl_bytes leaf)
 }
 
 static void add_leaves(struct tl_json *rows, const struct tl_case_facts *facts,
-                       const struct tl_genesis *genesis, const struct tl_genesis *names,
-                       enum tl_edition edition)
+                       const struct tl_genesis *genesis, const struct tl_genesis *names)
 {
     struct tl_list list = facts->leaves;
     struct tl_leaf_proof proof;
@@ -72,7 +76,7 @@ static void add_leaves(struct tl_json *rows, const struct tl_case_facts *facts,
         tl_json_set(row, "hash", tl_json_hex(tl_bytes(hash.b, TL_HASH_BYTES)));
         add_author(row, proof.authorship, genesis, names);
         add_guest(row, proof.leaf);
-        tl_json_set_str(row, "title", title_of(row, edition));
+        tl_json_set_str(row, "title", title_of(row));
         tl_json_add(rows, row);
     }
 }
@@ -110,134 +114,152 @@ static struct tl_json *proof_of(const struct tl_case_facts *facts, const struct 
     return proof;
 }
 
-/* tl_dossier_model makes the model of verified evidence (TL_CLAIM_DOSSIER); `names`
- * are those of its epoch (names.h). */
-static struct tl_json *tl_dossier_model(const struct tl_case_facts *facts,
-                                        const struct tl_genesis *names,
-                                        const struct tl_genesis_file *genesis,
-                                        enum tl_edition edition)
+static bool is_unset_at_zero(const char *name)
 {
-    struct tl_json *model = tl_json_object();
-    struct tl_json *leaves = tl_json_array();
-
-    add_leaves(leaves, facts, &genesis->genesis, names, edition);
-    TL_SET(model, TL_INT("dossier", 1), TL_BYTES("ledger", genesis->genesis.name),
-           TL_TREE("case", tl_json_hex(tl_bytes(facts->case_id.b, TL_ID_BYTES))),
-           TL_TREE("proof", proof_of(facts, names, genesis)));
-    if (facts->found)
-        tl_json_set(model, "record", tl_show_case_proven(names, &facts->c));
-    tl_dossier_postings(model, &facts->c, leaves, edition);
-    tl_json_set(model, "leaves", leaves);
-    return model;
+    for (size_t i = 0; i < tl_case_record.count; i++)
+        if (strcmp(tl_case_record.fields[i].name, name) == 0)
+            return tl_case_record.fields[i].since != 0 && tl_case_record.fields[i].absent == 0;
+    return false;
 }
 
-/* ---- a whole dossier ---- */
+/* Every field of the case's record.  Some dates that later rules added hold 0 for "never", which a
+ * reader would take for January 1, 1970, so they are left out like other dates that are not set. */
+static struct tl_json *record_of(const struct tl_case *c, const struct tl_genesis *names)
+{
+    struct tl_json *shown = tl_show_case_proven(names, c);
+    struct tl_json *record = tl_json_object();
 
-enum tl_status tl_dossier_make(struct tl_dossier *dossier, struct tl_bytes evidence,
-                               const struct tl_genesis_file *genesis, enum tl_edition edition,
-                               const char **why)
+    TL_EACH_MEMBER (field, shown)
+        if (!tl_json_has_str(shown, field.key, "1970-01-01") || !is_unset_at_zero(field.key))
+            tl_json_set(record, field.key, tl_json_keep(field.value));
+    tl_json_free(shown);
+    return record;
+}
+
+enum tl_status tl_dossier_make(struct tl_proven_dossier *dossier, struct tl_bytes evidence,
+                               const struct tl_genesis_file *genesis, const char **why)
 {
     struct tl_case_facts *facts = tl_mem_new(1, sizeof *facts);
     enum tl_status status =
         tl_case_receipt_verify(facts, evidence, &genesis->genesis, &genesis->chain_id, why);
 
-    *dossier = (struct tl_dossier){0};
+    *dossier = (struct tl_proven_dossier){};
     if (status == TL_OK && facts->claim != TL_CLAIM_DOSSIER) {
         *why = "the evidence is not a dossier: it does not show every record";
         status = TL_ERR_PROOF;
     }
     if (status == TL_OK) {
         const struct tl_genesis names = tl_names_of_case(evidence, genesis);
+        struct tl_json *leaves = tl_json_array();
+        char *json = NULL;
+        size_t len = 0;
+        FILE *to = tl_mem_stream(&json, &len);
 
-        dossier->model = tl_dossier_model(facts, &names, genesis, edition);
-        dossier->page = tl_dossier_page(dossier->model, evidence, edition);
-        dossier->json = tl_dossier_json(dossier->model, edition);
+        add_leaves(leaves, facts, &genesis->genesis, &names);
+        dossier->model =
+            TL_OBJECT(TL_INT("dossier", 1), TL_BYTES("ledger", genesis->genesis.name),
+                      TL_TREE("case", tl_json_hex(tl_bytes(facts->case_id.b, TL_ID_BYTES))),
+                      TL_TREE("proof", proof_of(facts, &names, genesis)),
+                      TL_TREE("record", record_of(&facts->c, &names)),
+                      TL_TREE("statement", tl_dossier_statement(&facts->c, leaves)),
+                      TL_TREE("leaves", leaves));
+        tl_json_print(dossier->model, to);
+        if (fclose(to) != 0)
+            tl_mem_out();
+        dossier->json = tl_bytes(json, len);
+        dossier->page = tl_dossier_page(dossier->model, evidence);
+        dossier->evidence = tl_proven_copy(evidence);
+        dossier->genesis = tl_proven_copy(tl_bytes(genesis->bytes.text, genesis->bytes.len));
     }
     tl_mem_free(facts);
     return status;
 }
 
-void tl_dossier_free(struct tl_dossier *dossier)
+void tl_proven_dossier_free(struct tl_proven_dossier *dossier)
 {
-    free(dossier->page.text);
-    free(dossier->json.text);
+    tl_proven_release(dossier->page);
+    tl_proven_release(dossier->json);
+    tl_proven_release(dossier->evidence);
+    tl_proven_release(dossier->genesis);
     tl_json_free(dossier->model);
-    *dossier = (struct tl_dossier){0};
+    *dossier = (struct tl_proven_dossier){};
+}
+
+enum tl_status tl_prove_dossier(struct tl_workspace *ws, const struct tl_case_name *name,
+                                struct tl_proven_dossier *out, struct tl_why *why)
+{
+    struct tl_case_claim_query query = {.claim = TL_CLAIM_DOSSIER};
+    struct tl_blob blob;
+    const char *fault = "";
+    enum tl_status status = tl_workspace_case(ws, name, &query.case_id, why);
+
+    *out = (struct tl_proven_dossier){};
+    if (status == TL_OK)
+        status = tl_workspace_connect(ws, why);
+    if (status != TL_OK)
+        return status;
+    status = tl_ask_case_receipt(ws->client, &query, &blob, why);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot get the dossier");
+    status = tl_dossier_make(out, blob.bytes, &ws->genesis, &fault);
+    if (status != TL_OK)
+        return tl_why_set(why, status, "the node's evidence is not valid: %s", fault);
+    return TL_OK;
 }
 
 /* ---- a page that somebody hands over ---- */
 
-/* The last line holds the hash of what stands before it. */
 static bool is_sealed(struct tl_bytes page)
 {
-    struct tl_hash hash;
     char line[TL_DOSSIER_SEAL_BYTES + 1u];
 
     if (page.len < TL_DOSSIER_SEAL_BYTES)
         return false;
     page.len -= TL_DOSSIER_SEAL_BYTES;
-    tl_hash_plain(&hash, page);
-    tl_dossier_seal(line, &hash);
+    tl_dossier_seal(line, page);
     return memcmp(line, page.ptr + page.len, TL_DOSSIER_SEAL_BYTES) == 0;
 }
 
-static bool find(struct tl_bytes text, const char *what, size_t *at)
+/* What follows the first such mark.  Its `ptr` is NULL if the page has none. */
+static struct tl_bytes after(struct tl_bytes page, const char *mark)
 {
-    size_t len = strlen(what);
+    const uint8_t *at = memmem(page.ptr, page.len, mark, strlen(mark));
 
-    for (*at = 0; *at + len <= text.len; ++*at)
-        if (memcmp(text.ptr + *at, what, len) == 0)
-            return true;
-    return false;
+    if (at == NULL)
+        return (struct tl_bytes){};
+    at += strlen(mark);
+    return tl_bytes(at, page.len - (size_t)(at - page.ptr));
 }
 
-/* *out is new. */
-static bool evidence_of(struct tl_bytes page, uint8_t **out, size_t *len)
+enum tl_status tl_dossier_check(struct tl_proven_dossier *dossier, struct tl_bytes page,
+                                const struct tl_genesis_file *genesis, bool *other_edition,
+                                const char **why)
 {
-    struct tl_bytes text = page;
-    size_t at;
+    enum tl_status status = TL_ERR_ENCODING;
+    size_t len = 0;
 
-    if (!find(text, TL_DOSSIER_EVIDENCE_MARK, &at))
-        return false;
-    at += strlen(TL_DOSSIER_EVIDENCE_MARK);
-    text = tl_bytes(text.ptr + at, text.len - at);
-    if (!find(text, "\"", &text.len))
-        return false;
-    *out = tl_mem_new(text.len + 1u, 1);
-    return tl_base64_read(*out, text.len, text, len);
-}
+    *dossier = (struct tl_proven_dossier){};
+    *why = "the page was changed since it was written: its last line does not match it";
+    if (!is_sealed(page))
+        return status;
 
-/* The dossier of this evidence whose page it is. */
-static enum tl_status find_edition(struct tl_dossier *dossier, struct tl_bytes page,
-                                   struct tl_bytes evidence, const struct tl_genesis_file *genesis,
-                                   const char **why)
-{
-    for (uint32_t edition = 0; edition < TL_EDITIONS; edition++) {
-        enum tl_status status =
-            tl_dossier_make(dossier, evidence, genesis, (enum tl_edition)edition, why);
+    struct tl_bytes base64 = after(page, TL_DOSSIER_EVIDENCE_MARK);
+    const uint8_t *end = base64.ptr != NULL ? memchr(base64.ptr, '"', base64.len) : NULL;
 
-        if (status != TL_OK || tl_bytes_eq(tl_bytes(dossier->page.text, dossier->page.len), page))
-            return status;
-        tl_dossier_free(dossier);
-    }
+    *why = "the page carries no evidence";
+    if (end == NULL)
+        return status;
+    base64.len = (size_t)(end - base64.ptr);
+
+    uint8_t *evidence = tl_mem_new(base64.len + 1u, 1);
+
+    if (tl_base64_read(evidence, base64.len, base64, &len))
+        status = tl_dossier_make(dossier, tl_bytes(evidence, len), genesis, why);
+    tl_mem_free(evidence);
+    *other_edition = after(page, TL_DOSSIER_EDITION_MARK).ptr == NULL;
+    if (status != TL_OK || *other_edition || tl_bytes_eq(dossier->page, page))
+        return status;
+    tl_proven_dossier_free(dossier);
     *why = "the page does not match its evidence";
     return TL_ERR_PROOF;
-}
-
-enum tl_status tl_dossier_check(struct tl_dossier *dossier, struct tl_bytes page,
-                                const struct tl_genesis_file *genesis, const char **why)
-{
-    uint8_t *evidence = NULL;
-    size_t len = 0;
-    enum tl_status status = TL_ERR_ENCODING;
-
-    *dossier = (struct tl_dossier){0};
-    *why = "the page was changed since it was written: its last line does not match it";
-    if (is_sealed(page)) {
-        *why = "the page carries no evidence";
-        if (evidence_of(page, &evidence, &len))
-            status = find_edition(dossier, page, tl_bytes(evidence, len), genesis, why);
-    }
-    tl_mem_free(evidence);
-    return status;
 }

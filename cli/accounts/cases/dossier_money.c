@@ -1,387 +1,273 @@
-/* What moved the balance, leaf by leaf, held to the totals that are proven.
+/* The dossier's statement: what moved the balance, leaf by leaf.
  *
- * The totals come from the case's record, which the state root commits to.  What
- * each leaf did is read from the leaves; what they do not itemise (an entry that took
- * off more than was owed) is shown as one line of its own, never folded into another. */
+ * The totals come from the case's record, which the state root proves.  The postings come from the
+ * leaves alone, because a dossier's reader has nothing else.  Most state their amount
+ * (show/stated.h), and this file infers the others.  What is still left, as when an entry took off
+ * more than was owed, is shown as a line of its own.  tally-verify.c must find the same postings.
+ */
 #include "dossier.h"
 
-#include "private.h"
+#include "base/currency.h"
+#include "base/mem.h"
+#include "client/findings.h"
+#include "show/stated.h"
+
+#include "tl/loss.h"
+
+#include <glib.h>
+
+struct leaf {
+    const struct tl_json *row;
+    int64_t number;
+    struct leaf *cause;         /* a decision's first input, if that is of this case */
+    struct leaf *interest;      /* the first INTEREST_ACCRUED that this leaf caused */
+    struct leaf *next_interest; /* of such a leaf: the next one with its cause */
+    bool moved_nothing;         /* a finding says so */
+};
 
 struct statement {
-    struct tl_dossier_index leaves;   /* by their own number */
-    struct tl_dossier_index voided;   /* findings, by the entry that they void */
-    struct tl_dossier_index interest; /* accruals, by the entry that caused them */
     struct tl_json *postings;
     int64_t balance_minor;
     int64_t over_minor;     /* received and not applied, as far as the leaves say */
     int64_t refunded_minor; /* out of what was over */
     int64_t forgiven_minor; /* by the last settlement, while it stands */
     int64_t undone_minor;   /* of a charge that the entry at hand undoes, and not posted yet */
-    enum tl_edition edition;
 };
 
-static int64_t of_body(const struct tl_json *row, const char *key)
+static int64_t of_body(const struct leaf *leaf, const char *key)
 {
-    return tl_json_get_int(tl_json_get(row, "body"), key);
+    return tl_json_get_int(tl_json_get(leaf->row, "body"), key);
 }
 
-static bool is(const struct tl_json *row, const char *type)
+static bool says(const struct leaf *leaf, const char *key, const char *word)
 {
-    return tl_json_has_str(row, "type", type);
+    return tl_json_has_str(tl_json_get(leaf->row, "body"), key, word);
 }
 
-static int64_t buckets_sum(const struct tl_json *row)
+static bool is(const struct leaf *leaf, const char *type)
 {
-    return of_body(row, "principal_minor") + of_body(row, "interest_minor") +
-           of_body(row, "fee_minor") + of_body(row, "cost_minor") + of_body(row, "tax_minor");
+    return tl_json_has_str(leaf->row, "type", type);
 }
 
-static int64_t first_input(const struct tl_json *row)
+static bool is_by(const struct leaf *leaf, const char *rule)
 {
-    int64_t leaf = -1;
-
-    return tl_json_number(tl_json_at(tl_json_get(row, "inputs"), 0), &leaf) ? leaf : -1;
+    return tl_json_has_str(leaf->row, "rule", rule);
 }
 
-static const struct tl_json *leaf_numbered(const struct statement *s, int64_t number)
+static bool is_judgment(const struct leaf *leaf)
 {
-    return tl_dossier_index_at(&s->leaves, number, 0);
+    return leaf != NULL && !leaf->moved_nothing && (is(leaf, "JUDGMENT") || is(leaf, "VACATED"));
 }
 
-/* ---- entries without effect ---- */
-
-/* Findings that say of their entry that it moved nothing. */
-static const struct finding {
-    const char *type;
-    const char *why; /* NULL: whatever it says */
-} findings[] = {{"DENIED", NULL},
-                {"DUPLICATE", NULL},
-                {"DEFERRED", NULL},
-                {"VIOLATION", "the case is not this member's to act on"},
-                {"VIOLATION", "the case's amounts are out of range"},
-                {"ALERT", "no dispute of that name is open"},
-                /* not known to pages of the first edition: */
-                {"ALERT", "the bureau asked no such thing"},
-                {"ALERT", "the dispute rests until the debt is verified"},
-                {"ALERT", "money came in since the judgment: adjust what is owed to what it found"},
-                {"ALERT", "a debt taken on in service is not capped"},
-                {"VIOLATION", "a judgment without a suit before it"},
-                {"VIOLATION", "there is no judgment to vacate"},
-                {"VIOLATION", "this member never had the debtor's money"}};
-#define FINDINGS       TL_COUNT(findings)
-#define FINDINGS_FIRST 6u
-
-static bool voids(const struct tl_json *row, size_t known)
+/* The change in the amount owed that the leaf states. */
+static int64_t stated(const struct leaf *leaf)
 {
-    for (size_t i = 0; i < known; i++)
-        if (is(row, findings[i].type) &&
-            (findings[i].why == NULL ||
-             tl_json_has_str(tl_json_get(row, "body"), "why", findings[i].why)))
-            return true;
-    return false;
+    return tl_sums_owed(tl_stated_by_row(leaf->row).change);
 }
 
-/* The engine said so of this very entry. */
-static bool is_void(const struct statement *s, int64_t entry)
+/* The rows as an array that the caller frees, with each decision linked to its cause. */
+static struct leaf *leaves_read(const struct tl_json *rows)
 {
-    return tl_dossier_index_at(&s->voided, entry, 0) != NULL;
-}
+    const size_t count = tl_json_count(rows);
+    struct leaf *leaves = tl_mem_new(count + 1u, sizeof *leaves);
+    g_autoptr(GHashTable) by_number = g_hash_table_new(g_int64_hash, g_int64_equal);
 
-static void index_leaves(struct statement *s, const struct tl_json *leaves, size_t known)
-{
-    TL_EACH_ITEM (row, leaves) {
-        tl_dossier_index_add(&s->leaves, tl_json_get_int(row, "leaf"), row);
-        if (voids(row, known))
-            tl_dossier_index_add(&s->voided, first_input(row), row);
-        if (is(row, "INTEREST_ACCRUED"))
-            tl_dossier_index_add(&s->interest, first_input(row), row);
+    for (size_t i = 0; i < count; i++) {
+        leaves[i].row = tl_json_at(rows, i);
+        leaves[i].number = tl_json_get_int(leaves[i].row, "leaf");
+        g_hash_table_insert(by_number, &leaves[i].number, &leaves[i]);
     }
-    tl_dossier_index_sort(&s->leaves);
-    tl_dossier_index_sort(&s->voided);
-    tl_dossier_index_sort(&s->interest);
+    /* Going backward leaves each list of interest oldest first. */
+    for (size_t i = count; i-- > 0;) {
+        struct leaf *leaf = &leaves[i];
+        const char *why = tl_json_get_str(tl_json_get(leaf->row, "body"), "why");
+        int64_t cause = 0;
+
+        if (tl_json_number(tl_json_at(tl_json_get(leaf->row, "inputs"), 0), &cause))
+            leaf->cause = g_hash_table_lookup(by_number, &cause);
+        if (leaf->cause == NULL)
+            continue;
+        if (is(leaf, "DENIED") || is(leaf, "DUPLICATE") || is(leaf, "DEFERRED") ||
+            tl_finding_moves_no_money(tl_bytes_str(why)))
+            leaf->cause->moved_nothing = true;
+        if (is(leaf, "INTEREST_ACCRUED")) {
+            leaf->next_interest = leaf->cause->interest;
+            leaf->cause->interest = leaf;
+        }
+    }
+    return leaves;
 }
 
 /* ---- postings ---- */
 
-static void post(struct statement *s, const struct tl_json *row, const char *what, int64_t amount)
+static void post(struct statement *s, const struct leaf *leaf, const char *what, int64_t amount)
 {
     if (amount == 0)
         return;
     s->balance_minor += amount;
-    tl_json_add(s->postings, TL_OBJECT(TL_SHARED("leaf", row), TL_SHARED("date", row),
+    tl_json_add(s->postings, TL_OBJECT(TL_INT("leaf", leaf->number), TL_SHARED("date", leaf->row),
                                        TL_STR("what", what), TL_INT("amount_minor", amount),
                                        TL_INT("balance_minor", s->balance_minor)));
 }
 
-/* A correction of what had been paid frees that money; the leaves say so only by how much
- * is over now. */
-static void free_paid(struct statement *s, const struct tl_json *row, int64_t over_minor)
+/* A correction of what had been paid frees that money.  The leaves show this only by how much is
+ * over now. */
+static void free_paid(struct statement *s, const struct leaf *leaf, int64_t over_minor)
 {
     const int64_t freed = over_minor - s->over_minor;
-    const int64_t undone = freed < s->undone_minor ? freed : s->undone_minor;
+    const int64_t undone = MIN(freed, s->undone_minor);
 
     if (freed <= 0)
         return;
     if (undone > 0) {
-        post(s, row, "Charge undone", -undone);
+        post(s, leaf, "Charge undone", -undone);
         s->undone_minor -= undone;
     }
-    post(s, row, "Had been paid on what was corrected", freed);
+    post(s, leaf, "Had been paid on what was corrected", freed);
     s->over_minor = over_minor;
 }
 
-/* A reversal takes the payment back and may charge for it. */
-static void post_allocation(struct statement *s, const struct tl_json *row)
+static void post_allocation(struct statement *s, const struct leaf *leaf)
 {
-    const struct tl_json *cause = leaf_numbered(s, first_input(row));
-    int64_t unapplied = of_body(row, "unapplied_minor");
-    int64_t amount = buckets_sum(row);
-    bool reversed = false;
+    const struct tl_stated paid = tl_stated_by_row(leaf->row);
+    const int64_t over = paid.change[TL_SUM_UNAPPLIED];
+    const bool reversed = tl_json_get_bool(tl_json_get(leaf->row, "body"), "reversed");
 
-    (void)tl_json_truth(tl_json_get(tl_json_get(row, "body"), "reversed"), &reversed);
-    if (reversed) {
-        free_paid(s, row, unapplied);
-        s->over_minor -= unapplied;
-        post(s, row, "Payment taken back", amount);
-        if (cause != NULL)
-            post(s, cause, "Charge for the returned payment", of_body(cause, "fee_minor"));
-    } else if (tl_json_has_str(row, "rule", "engine.credit")) {
-        free_paid(s, row, amount);
-        s->over_minor -= amount;
-        post(s, row, "Money that was over applied", -amount);
-    } else {
-        s->over_minor += unapplied;
-        post(s, row, "Payment applied", -amount);
-    }
+    if (reversed || is_by(leaf, "engine.credit"))
+        free_paid(s, leaf, -over);
+    s->over_minor += over;
+    post(s, leaf,
+         reversed                       ? "Payment taken back"
+         : is_by(leaf, "engine.credit") ? "Money that was over applied"
+                                        : "Payment applied",
+         tl_sums_owed(paid.change));
+    if (reversed && leaf->cause != NULL)
+        post(s, leaf->cause, "Charge for the returned payment", of_body(leaf->cause, "fee_minor"));
 }
 
-/* Interest that runs up to a judgment's day is booked before it, by a leaf that comes after;
- * of any other entry, interest that it took back. */
-static bool is_interest_of(const struct statement *s, const struct tl_json *row,
-                           const struct tl_json *entry, bool back)
+/* The court's figures take the place of all before them.  That includes the interest up to the
+ * judgment's day, although the leaves that book it come after the judgment. */
+static void post_judgment(struct statement *s, const struct leaf *leaf)
 {
-    return entry != NULL && is(row, "INTEREST_ACCRUED") &&
-           first_input(row) == tl_json_get_int(entry, "leaf") &&
-           (of_body(row, "amount_minor") < 0) == back &&
-           !is_void(s, tl_json_get_int(entry, "leaf"));
+    int64_t found = 0;
+
+    for (const struct leaf *booked = leaf->interest; booked != NULL; booked = booked->next_interest)
+        post(s, booked, "Interest", MAX(stated(booked), 0));
+    for (uint32_t i = 0; i < TL_BUCKETS; i++)
+        found += of_body(leaf, tl_sum_keys[i]);
+    post(s, leaf, is(leaf, "JUDGMENT") ? "Judgment: as the court found" : "Judgment vacated",
+         found - s->balance_minor);
 }
 
-static const struct tl_json *interest_after(const struct statement *s, const struct tl_json *entry,
-                                            size_t nth)
+/* The excess that the entry names includes interest that its decisions take off by themselves. */
+static void post_service(struct statement *s, const struct leaf *leaf)
 {
-    return tl_dossier_index_at(&s->interest, tl_json_get_int(entry, "leaf"), nth);
-}
+    int64_t less = of_body(leaf, "excess_minor");
 
-static bool is_judgment(const struct tl_json *row)
-{
-    return row != NULL && (is(row, "JUDGMENT") || is(row, "VACATED"));
-}
-
-/* The court's figures take the place of all before them. */
-static void post_judgment(struct statement *s, const struct tl_json *row)
-{
-    const struct tl_json *interest;
-
-    for (size_t i = 0; (interest = interest_after(s, row, i)) != NULL; i++)
-        if (is_interest_of(s, interest, row, false))
-            post(s, interest, "Interest", of_body(interest, "amount_minor"));
-    post(s, row, is(row, "JUDGMENT") ? "Judgment: as the court found" : "Judgment vacated",
-         buckets_sum(row) - s->balance_minor);
-}
-
-static void post_interest(struct statement *s, const struct tl_json *row)
-{
-    const struct tl_json *cause = leaf_numbered(s, first_input(row));
-
-    if (!is_judgment(cause) || !is_interest_of(s, row, cause, false))
-        post(s, row, "Interest", of_body(row, "amount_minor"));
-}
-
-/* What was in excess includes the interest that is worked out anew. */
-static void post_service(struct statement *s, const struct tl_json *row)
-{
-    int64_t less = of_body(row, "excess_minor");
-    const struct tl_json *interest;
-
-    for (size_t i = 0; (interest = interest_after(s, row, i)) != NULL; i++)
-        if (is_interest_of(s, interest, row, true))
-            less += of_body(interest, "amount_minor");
+    for (const struct leaf *booked = leaf->interest; booked != NULL; booked = booked->next_interest)
+        less += MIN(stated(booked), 0);
     if (less > 0)
-        post(s, row, "Interest above what may be asked in service", -less);
+        post(s, leaf, "Interest above what may be asked in service", -less);
 }
 
-static void post_refund(struct statement *s, const struct tl_json *row)
+static void post_entry(struct statement *s, const struct leaf *leaf)
 {
-    int64_t amount = of_body(row, "amount_minor");
+    const bool write_off = is(leaf, "ADJUSTMENT") && says(leaf, "reason", "waiver") &&
+                           says(leaf, "bucket", "principal") &&
+                           says(leaf, "note", TL_WRITE_OFF_NOTE) && stated(leaf) < 0;
+    int64_t refund = 0;
 
-    amount = amount < s->over_minor ? amount : s->over_minor;
-    s->over_minor -= amount;
-    s->refunded_minor += amount;
-}
-
-static void undo_refund(struct statement *s, const struct tl_json *row)
-{
-    int64_t amount = of_body(row, "amount_minor");
-
-    amount = amount < s->refunded_minor ? amount : s->refunded_minor;
-    s->over_minor += amount;
-    s->refunded_minor -= amount;
-}
-
-static void post_entry(struct statement *s, const struct tl_json *row)
-{
-    const struct tl_json *body = tl_json_get(row, "body");
-
-    if (is_void(s, tl_json_get_int(row, "leaf")))
-        return;
-    if (is(row, "AGREEMENT"))
-        post(s, row, "Principal", of_body(row, "principal_minor"));
-    else if (is(row, "CHARGE"))
-        post(s, row, "Charge", of_body(row, "amount_minor"));
-    else if (is(row, "ADJUSTMENT"))
-        post(s, row, "Adjustment", of_body(row, "amount_minor"));
-    else if ((is(row, "DISPUTE_RESOLVED") && tl_json_has_str(body, "outcome", "upheld_part")) ||
-             (is(row, "ACDV_RESPONSE") && tl_json_has_str(body, "outcome", "modified")))
-        post(s, row, "Correction after a dispute", -of_body(row, "corrected_minor"));
-    else if (is_judgment(row))
-        post_judgment(s, row);
-    else if (is(row, "SCRA_ACTIVE"))
-        post_service(s, row);
-    else if (is(row, "REFUND_PAID"))
-        post_refund(s, row);
-    else if (is(row, "OVERRULE") && of_body(row, "about") == TL_ENTRY_REFUND_PAID)
-        undo_refund(s, row);
-    else if (is(row, "SETTLEMENT_ACCEPT") || is(row, "SETTLEMENT_CHOSEN"))
+    if (is(leaf, "AGREEMENT"))
+        post(s, leaf, "Principal", stated(leaf));
+    else if (is(leaf, "CHARGE"))
+        post(s, leaf, "Charge", stated(leaf));
+    else if (is(leaf, "ADJUSTMENT"))
+        post(s, leaf, write_off ? "Written off" : "Adjustment", stated(leaf));
+    else if (is(leaf, "DISPUTE_RESOLVED") || is(leaf, "ACDV_RESPONSE"))
+        post(s, leaf, "Correction after a dispute", stated(leaf));
+    else if (is_judgment(leaf))
+        post_judgment(s, leaf);
+    else if (is(leaf, "SCRA_ACTIVE"))
+        post_service(s, leaf);
+    else if (is(leaf, "REFUND_PAID"))
+        refund = MIN(of_body(leaf, "amount_minor"), s->over_minor);
+    else if (is(leaf, "OVERRULE") && of_body(leaf, "about") == TL_ENTRY_REFUND_PAID)
+        refund = -MIN(of_body(leaf, "amount_minor"), s->refunded_minor);
+    else if (is(leaf, "SETTLEMENT_ACCEPT") || is(leaf, "SETTLEMENT_CHOSEN"))
         s->forgiven_minor = 0;
+    s->over_minor -= refund;
+    s->refunded_minor += refund;
 }
 
 /* Nothing is owed at the stages that end a debt without its being paid. */
-static void post_stage(struct statement *s, const struct tl_json *row)
+static void post_stage(struct statement *s, const struct leaf *leaf)
 {
     static const char *const ends[][2] = {
         {"cancelled", "Cancelled"}, {"discharged", "Discharged in bankruptcy"}, {"sold", "Sold"}};
 
     for (size_t i = 0; i < TL_COUNT(ends); i++)
-        if (tl_json_has_str(tl_json_get(row, "body"), "to", ends[i][0]))
-            post(s, row, ends[i][1], -s->balance_minor);
-}
-
-static void post_settlement(struct statement *s, const struct tl_json *row)
-{
-    if (is(row, "SETTLEMENT_COMPLETED")) {
-        s->forgiven_minor = of_body(row, "forgiven_minor");
-        post(s, row, "Forgiven by settlement", -s->forgiven_minor);
-    } else {
-        post(s, row, "Settlement void: owed again", s->forgiven_minor);
-        s->forgiven_minor = 0;
-    }
+        if (says(leaf, "to", ends[i][0]))
+            post(s, leaf, ends[i][1], -s->balance_minor);
 }
 
 /* An ADJUSTMENT was posted whole, so what it left as credit is posted back. */
-static void post_adjusted(struct statement *s, const struct tl_json *row)
+static void post_adjusted(struct statement *s, const struct leaf *leaf)
 {
-    if (tl_json_has_str(row, "rule", "engine.credit_note"))
-        post(s, row, "Kept as the customer's credit", of_body(row, "credit_minor"));
+    if (is_by(leaf, "engine.credit_note"))
+        post(s, leaf, "Kept as the customer's credit", of_body(leaf, "credit_minor"));
+    else if (is_by(leaf, TL_RULE_RECOVERED))
+        post(s, leaf, "Recovery of a loss", stated(leaf));
+    else if (is_by(leaf, TL_RULE_WRITTEN_OFF))
+        post(s, leaf, "Write-off corrected", stated(leaf));
     else
-        post(s, row, "Changed without a payment", of_body(row, "owed_minor"));
+        post(s, leaf, "Changed without a payment", stated(leaf));
 }
 
-/* Two amounts that no record states.  Of an undone charge, the contract records only the part that
- * was still owed.  And a backdated entry changes what a settlement forgave. */
-static void follow_unstated(struct statement *s, const struct tl_json *row)
+/* Follows two amounts that no record states.  Of an undone charge, the contract records only the
+ * part that was still owed.  And a backdated entry changes what a settlement forgave. */
+static void follow_unstated(struct statement *s, const struct leaf *leaf)
 {
-    const int64_t about = is(row, "UNDO") || is(row, "OVERRULE") ? of_body(row, "about") : 0;
-    const int64_t net = of_body(row, "owed_minor") - of_body(row, "credit_minor");
+    const int64_t about = is(leaf, "UNDO") || is(leaf, "OVERRULE") ? of_body(leaf, "about") : 0;
+    const int64_t net =
+        is(leaf, "BALANCE_ADJUSTED") ? tl_sums_net(tl_stated_by_row(leaf->row).change) : 0;
 
     if (about == TL_ENTRY_CHARGE || about == TL_ENTRY_PAYMENT_REVERSAL)
-        s->undone_minor = of_body(row, "amount_minor");
-    else if (tl_json_has_str(row, "kind", "entry"))
+        s->undone_minor = of_body(leaf, "amount_minor");
+    else if (tl_json_has_str(leaf->row, "kind", "entry"))
         s->undone_minor = 0;
-    else if (tl_json_has_str(row, "rule", "engine.undo") && s->undone_minor > 0)
+    else if (is_by(leaf, "engine.undo") && s->undone_minor > 0)
         s->undone_minor += net;
-    else if (tl_json_has_str(row, "rule", "engine.recalculated") && s->forgiven_minor != 0)
+    else if (is_by(leaf, "engine.recalculated") && s->forgiven_minor != 0)
         s->forgiven_minor -= net;
 }
 
-static void post_leaf(struct statement *s, const struct tl_json *row)
+static void post_leaf(struct statement *s, const struct leaf *leaf)
 {
-    if (s->edition == TL_EDITION_NOW)
-        follow_unstated(s, row);
-    if (is(row, "ALLOCATION"))
-        post_allocation(s, row);
-    else if (is(row, "BALANCE_ADJUSTED"))
-        post_adjusted(s, row);
-    else if (is(row, "FEE_ASSESSED"))
-        post(s, row,
-             tl_json_has_str(tl_json_get(row, "body"), "bucket", "interest") ? "Interest" : "Fee",
-             of_body(row, "amount_minor"));
-    else if (is(row, "INSTALMENT_DUE"))
-        post(s, row, "Interest and fee of an instalment",
-             of_body(row, "interest_minor") + of_body(row, "fee_minor"));
-    else if (is(row, "INTEREST_ACCRUED"))
-        post_interest(s, row);
-    else if (is(row, "SETTLEMENT_COMPLETED") || is(row, "SETTLEMENT_VOID"))
-        post_settlement(s, row);
-    else if (is(row, "STAGE_CHANGED"))
-        post_stage(s, row);
-    else if (is(row, "REFUND_DUE"))
-        free_paid(s, row, of_body(row, "amount_minor"));
-    else
-        post_entry(s, row);
-}
-
-/* ---- postings of the first edition ---- */
-
-static void post_allocation_first(struct statement *s, const struct tl_json *row)
-{
-    const struct tl_json *cause = leaf_numbered(s, first_input(row));
-    bool reversed = false;
-
-    (void)tl_json_truth(tl_json_get(tl_json_get(row, "body"), "reversed"), &reversed);
-    if (!reversed) {
-        post(s, row, "Payment applied", -buckets_sum(row));
-        return;
+    follow_unstated(s, leaf);
+    if (is(leaf, "ALLOCATION")) {
+        post_allocation(s, leaf);
+    } else if (is(leaf, "BALANCE_ADJUSTED")) {
+        post_adjusted(s, leaf);
+    } else if (is(leaf, "FEE_ASSESSED")) {
+        post(s, leaf, says(leaf, "bucket", "interest") ? "Interest" : "Fee", stated(leaf));
+    } else if (is(leaf, "INSTALMENT_DUE")) {
+        post(s, leaf, "Interest and fee of an instalment", stated(leaf));
+    } else if (is(leaf, "INTEREST_ACCRUED")) {
+        if (!is_judgment(leaf->cause) || stated(leaf) < 0) /* else the judgment posted it */
+            post(s, leaf, "Interest", stated(leaf));
+    } else if (is(leaf, "SETTLEMENT_COMPLETED")) {
+        s->forgiven_minor = -stated(leaf);
+        post(s, leaf, "Forgiven by settlement", stated(leaf));
+    } else if (is(leaf, "SETTLEMENT_VOID")) {
+        post(s, leaf, "Settlement void: owed again", s->forgiven_minor);
+        s->forgiven_minor = 0;
+    } else if (is(leaf, "STAGE_CHANGED")) {
+        post_stage(s, leaf);
+    } else if (is(leaf, "REFUND_DUE")) {
+        free_paid(s, leaf, of_body(leaf, "amount_minor"));
+    } else if (!leaf->moved_nothing) {
+        post_entry(s, leaf);
     }
-    post(s, row, "Payment taken back", buckets_sum(row));
-    if (cause != NULL)
-        post(s, cause, "Charge for the returned payment", of_body(cause, "fee_minor"));
-}
-
-static void post_entry_first(struct statement *s, const struct tl_json *row)
-{
-    if (is_void(s, tl_json_get_int(row, "leaf")))
-        return;
-    if (is(row, "AGREEMENT"))
-        post(s, row, "Principal", of_body(row, "principal_minor"));
-    else if (is(row, "CHARGE"))
-        post(s, row, "Charge", of_body(row, "amount_minor"));
-    else if (is(row, "ADJUSTMENT"))
-        post(s, row, "Adjustment", of_body(row, "amount_minor"));
-    else if (is(row, "DISPUTE_RESOLVED"))
-        post(s, row, "Correction after a dispute", -of_body(row, "corrected_minor"));
-    else if (is(row, "CANCEL_DEBT"))
-        post(s, row, "Cancelled", -s->balance_minor);
-    else if (is(row, "DEBT_SALE_ACCEPT"))
-        post(s, row, "Sold", -s->balance_minor);
-}
-
-static void post_leaf_first(struct statement *s, const struct tl_json *row)
-{
-    if (is(row, "ALLOCATION"))
-        post_allocation_first(s, row);
-    else if (is(row, "FEE_ASSESSED"))
-        post(s, row, "Fee", of_body(row, "amount_minor"));
-    else if (is(row, "INSTALMENT_DUE"))
-        post(s, row, "Interest and fee of an instalment",
-             of_body(row, "interest_minor") + of_body(row, "fee_minor"));
-    else if (is(row, "INTEREST_ACCRUED"))
-        post(s, row, "Interest", of_body(row, "amount_minor"));
-    else if (is(row, "SETTLEMENT_COMPLETED"))
-        post(s, row, "Forgiven by settlement", -of_body(row, "forgiven_minor"));
-    else if (is(row, "SETTLEMENT_VOID"))
-        post(s, row, "Settlement void: owed again", of_body(row, "forgiven_minor"));
-    else
-        post_entry_first(s, row);
 }
 
 /* ---- the statement ---- */
@@ -411,26 +297,21 @@ static struct tl_json *buckets_of(const struct tl_case *c)
     return buckets;
 }
 
-void tl_dossier_postings(struct tl_json *model, const struct tl_case *c,
-                         const struct tl_json *leaves, enum tl_edition edition)
+struct tl_json *tl_dossier_statement(const struct tl_case *c, const struct tl_json *leaves)
 {
-    struct statement s = {.postings = tl_json_array(), .edition = edition};
-    struct tl_json *statement = tl_json_object();
-    int64_t owed = tl_case_balance(c);
-    uint32_t decimals;
+    const struct tl_currency *currency = tl_currency_numbered(c->currency);
+    const int64_t owed = tl_case_balance(c);
+    struct statement s = {.postings = tl_json_array()};
+    struct leaf *leaf = leaves_read(leaves);
 
-    index_leaves(&s, leaves, tl_edition_is_early(edition) ? FINDINGS_FIRST : FINDINGS);
-    TL_EACH_ITEM (leave, leaves)
-        (tl_edition_is_early(edition) ? post_leaf_first : post_leaf)(&s, leave);
-    tl_dossier_index_free(&s.leaves);
-    tl_dossier_index_free(&s.voided);
-    tl_dossier_index_free(&s.interest);
-    tl_json_set_int(statement, "currency", c->currency);
-    tl_json_set_str(statement, "currency_code",
-                    tl_dossier_currency(c->currency, edition, &decimals));
-    TL_SET(statement, TL_INT("decimals", decimals), TL_TREE("buckets", buckets_of(c)),
-           TL_TREE("postings", s.postings), TL_INT("not_itemised_minor", owed - s.balance_minor),
-           TL_INT("received_minor", c->paid_minor), TL_INT("unapplied_minor", c->unapplied_minor),
-           TL_INT("owed_minor", owed));
-    tl_json_set(model, "statement", statement);
+    for (size_t i = 0; i < tl_json_count(leaves); i++)
+        post_leaf(&s, &leaf[i]);
+    tl_mem_free(leaf);
+    return TL_OBJECT(TL_INT("currency", c->currency),
+                     TL_STR("currency_code", currency != NULL ? currency->code : ""),
+                     TL_INT("decimals", currency != NULL ? currency->decimals : 2),
+                     TL_TREE("buckets", buckets_of(c)), TL_TREE("postings", s.postings),
+                     TL_INT("not_itemised_minor", owed - s.balance_minor),
+                     TL_INT("received_minor", c->paid_minor),
+                     TL_INT("unapplied_minor", c->unapplied_minor), TL_INT("owed_minor", owed));
 }

@@ -6,69 +6,14 @@
 #include "tl/hash.h"
 
 #include "base/mem.h"
+#include "base/money_text.h"
 #include "base/shown.h"
 
 struct page {
     FILE *to;
-    enum tl_edition edition;
     const struct tl_json *model;
-    const char *currency;
-    uint32_t decimals;
+    struct tl_currency currency;
 };
-
-static const char style_first[] =
-    ":root{--ink:#1c2321;--soft:#5d6965;--line:#d9ddd7;--paper:#fff;--ground:#eef0ea;"
-    "--good:#1d5b4c;--tint:#eaf2ee;--warn:#8a4b08}"
-    "*{box-sizing:border-box}"
-    "body{margin:0;background:var(--ground);color:var(--ink);"
-    "font:15px/1.5 'Source Sans 3','Noto Sans','Liberation Sans',Arial,sans-serif}"
-    "main{max-width:54rem;margin:2rem auto;background:var(--paper);padding:3rem 3.5rem;"
-    "box-shadow:0 1px 3px #0002}"
-    "h1,h2{font-family:'Source Serif 4','Noto Serif','Liberation Serif',Georgia,serif;"
-    "font-weight:600;line-height:1.2}"
-    "h1{font-size:2rem;margin:.2rem 0 .3rem}"
-    "h2{font-size:1.25rem;margin:2.4rem 0 .8rem;padding-top:.9rem;border-top:2px solid var(--ink)}"
-    "p{margin:.4rem 0}.soft{color:var(--soft)}"
-    "code,.hash{font:.82em 'Noto Sans Mono','Liberation Mono',monospace;overflow-wrap:anywhere}"
-    ".kicker{text-transform:uppercase;letter-spacing:.09em;font-size:.75rem;color:var(--soft)}"
-    ".verdict{background:var(--tint);border-left:5px solid var(--good);padding:1rem 1.3rem;"
-    "margin:1.6rem 0}"
-    ".verdict strong{color:var(--good);font-size:1.1rem;display:block}"
-    ".facts{display:grid;grid-template-columns:repeat(4,1fr);gap:1px;background:var(--line);"
-    "border:1px solid var(--line);margin:1.4rem 0}"
-    ".facts div{background:var(--paper);padding:.7rem .9rem}"
-    ".facts b{display:block;font-size:1.1rem;font-weight:600}"
-    "table{border-collapse:collapse;width:100%;margin:.6rem 0 1.2rem}"
-    "th{font-weight:600;text-align:left;font-size:.8rem;color:var(--soft);"
-    "border-bottom:1px solid var(--ink)}"
-    "th,td{padding:.34rem .6rem .34rem 0;vertical-align:top}"
-    "td{border-bottom:1px solid var(--line)}"
-    ".n{text-align:right;font-variant-numeric:tabular-nums;white-space:nowrap;padding-right:0;"
-    "padding-left:1rem}"
-    "tfoot td{border-bottom:3px double var(--ink);border-top:1px solid var(--ink);"
-    "font-weight:600}"
-    ".warn{color:var(--warn)}"
-    "ol{list-style:none;margin:0;padding:0}"
-    ".line>li{display:grid;grid-template-columns:6.2rem 1fr;position:relative}"
-    ".line time{color:var(--soft);font-variant-numeric:tabular-nums;padding-top:.05rem}"
-    ".line>li>div{border-left:2px solid var(--line);padding:0 0 1.05rem 1.4rem;position:relative}"
-    ".line>li>div::before{content:'';position:absolute;left:-7px;top:.42rem;width:12px;height:12px;"
-    "border-radius:50%;background:var(--good);border:2px solid var(--paper)}"
-    ".line .decision>div::before{background:var(--paper);border:2px solid var(--soft);width:10px;"
-    "height:10px;left:-6px}"
-    ".line b{font-weight:600}.line .decision b{font-weight:400}"
-    ".line p{margin:0;font-size:.88rem;color:var(--soft)}"
-    ".tag{float:right;font-size:.78rem;color:var(--good);margin-left:1rem;white-space:nowrap}"
-    ".evidence{display:inline-block;border:1px solid var(--good);color:var(--good);"
-    "padding:.4rem .9rem;text-decoration:none;margin:.4rem 0}"
-    "pre{background:var(--ground);padding:.8rem 1rem;margin:.6rem 0;white-space:pre-wrap;"
-    "font:.84rem/1.5 'Noto Sans Mono','Liberation Mono',monospace}"
-    "@media(max-width:46rem){main{margin:0;padding:1.4rem}.facts{grid-template-columns:1fr 1fr}"
-    ".line>li{grid-template-columns:1fr}}"
-    "@page{margin:18mm 16mm}"
-    "@media print{body{background:none;font-size:10pt}main{box-shadow:none;margin:0;padding:0;"
-    "max-width:none}h2{break-after:avoid}tr,.line>li,.verdict{break-inside:avoid}"
-    ".evidence{display:none}}";
 
 /* On a narrow screen each row of a table is a small block of its own, so that no column is
  * cut, however large the amounts. */
@@ -156,19 +101,9 @@ static const char style_narrow_and_paper[] =
     "max-width:none}h2{break-after:avoid;margin-top:1.8rem}"
     "tr,.line>li,.verdict,.facts,.sums{break-inside:avoid}p{orphans:3;widows:3}"
     ".verdict,.facts,.line>li>div::before{print-color-adjust:exact}"
-    ".evidence{display:none}.paper{display:block}}";
-/* A browser would print the total below each page's part of the statement. */
-static const char style_one_total[] = "@media print{tfoot{display:table-row-group}}";
-
-static bool since_third(const struct page *p)
-{
-    return !tl_edition_is_early(p->edition);
-}
-
-static bool is_now(const struct page *p)
-{
-    return p->edition == TL_EDITION_NOW;
-}
+    ".evidence{display:none}.paper{display:block}}"
+    /* A browser would print the total below each page's part of the statement. */
+    "@media print{tfoot{display:table-row-group}}";
 
 /* ---- text ---- */
 
@@ -183,12 +118,12 @@ static void put_text(const struct page *p, const char *text)
     size_t wide = 1;
 
     for (const char *at = text == NULL ? "" : text; *at != '\0'; at++) {
-        uint32_t unseen = p->edition == TL_EDITION_FIRST ? 0 : tl_unseen(at, &wide);
+        uint32_t unseen = tl_unseen(at, &wide);
 
         if (unseen != 0 && (wide > 1u || unseen < 0x80)) { /* a word may be cut in a character */
             (void)fprintf(p->to, "\\u%04x", (unsigned)unseen);
             at += wide - 1u;
-        } else if (p->edition != TL_EDITION_FIRST && wide > 1u) {
+        } else if (wide > 1u) {
             (void)fwrite(at, 1, wide, p->to);
             at += wide - 1u;
         } else if (*at == '<')
@@ -214,11 +149,21 @@ static void put_in(const struct page *p, const char *before, const char *text, c
 
 static void put_amount(const struct page *p, int64_t minor)
 {
-    char text[40];
+    char digits[24];
+    char text[TL_MONEY_TEXT];
 
-    tl_dossier_amount(text, sizeof text, minor, p->decimals);
+    TL_FORMAT(digits, "%" PRId64, minor);
+    tl_money_digits(text, digits, &p->currency, TL_MONEY_GROUPED);
     put(p, minor < 0 ? "\xe2\x88\x92" : "");
     put_text(p, text + (minor < 0));
+}
+
+/* An amount with its currency, between two pieces of markup. */
+static void put_money(const struct page *p, const char *before, int64_t minor, const char *after)
+{
+    put(p, before);
+    put_amount(p, minor);
+    put_in(p, " ", p->currency.code, after);
 }
 
 static void put_cell(const struct page *p, int64_t minor)
@@ -276,13 +221,6 @@ static void put_fact(const struct page *p, const char *name, const char *value)
     put(p, "</b></div>");
 }
 
-#define NO_PEOPLE                                                                                  \
-    "<p class=\"soft\">Nothing about people is on this page: no name, no address, no day of "      \
-    "birth. "                                                                                      \
-    "What stands on the ledger stands there for good, so its members keep personal data apart "    \
-    "from "                                                                                        \
-    "it, where it can be erased. The creditor can tell whose debt this is.</p>"
-
 /* What the amount owed leaves out.  Interest is booked only when an entry needs the balance. */
 static void put_beside_owed(const struct page *p, const struct tl_json *record)
 {
@@ -290,11 +228,13 @@ static void put_beside_owed(const struct page *p, const struct tl_json *record)
         put_in(p, "<p>The amount owed includes interest until ",
                tl_json_get_str(record, "accrued_on"),
                ". Any interest since then is not on this page.</p>");
-    if (tl_json_get_int(record, "credit_minor") != 0) {
-        put(p, "<p>Credit in the customer's favor: ");
-        put_amount(p, tl_json_get_int(record, "credit_minor"));
-        put_in(p, " ", p->currency, ".</p>");
-    }
+    if (tl_json_get_int(record, "credit_minor") != 0)
+        put_money(p, "<p>Credit in the customer's favor: ", tl_json_get_int(record, "credit_minor"),
+                  ".</p>");
+    if (tl_json_get_int(record, "written_off_minor") > 0 &&
+        !tl_json_get_bool(record, "rest_forgiven"))
+        put_money(p, "<p>The amount owed leaves out ", tl_json_get_int(record, "written_off_minor"),
+                  " that was written off and has not been paid.</p>");
 }
 
 static void put_head(const struct page *p)
@@ -308,18 +248,18 @@ static void put_head(const struct page *p)
     put(p,
         "</code></h1><p class=\"soft\">Statement, history and proof of one debt, from the ledger "
         "that its creditor, its collection agencies and credit bureaus keep together.</p>");
-    put(p, since_third(p) ? NO_PEOPLE : "");
-    put(p, "</header>");
+    put(p, "<p class=\"soft\">Nothing about people is on this page: no name, no address, no day of "
+           "birth. What stands on the ledger stands there for good, so its members keep personal "
+           "data apart from it, where it can be erased. The creditor can tell whose debt this is."
+           "</p></header>");
     put_verdict(p);
-    put(p, "<div class=\"facts\"><div><span class=\"kicker\">Owed</span><b>");
-    put_amount(p, tl_json_get_int(tl_json_get(p->model, "statement"), "owed_minor"));
-    put_in(p, " ", p->currency, "</b></div>");
+    put_money(p, "<div class=\"facts\"><div><span class=\"kicker\">Owed</span><b>",
+              tl_json_get_int(record, "owed_minor"), "</b></div>");
     put_fact(p, "Stage", tl_json_get_str(record, "stage"));
     put_fact(p, "Creditor", tl_json_get_str(record, "owner"));
     put_fact(p, "Held by", tl_json_get_str(record, "holder"));
     put(p, "</div>");
-    if (is_now(p))
-        put_beside_owed(p, record);
+    put_beside_owed(p, record);
 }
 
 /* ---- the statement ---- */
@@ -328,8 +268,8 @@ static void put_buckets(const struct page *p, const struct tl_json *statement)
 {
     const struct tl_json *buckets = tl_json_get(statement, "buckets");
 
-    put(p, since_third(p) ? "<table class=\"sums\">" : "<table>");
     put(p,
+        "<table class=\"sums\">"
         "<thead><tr><th>Of which</th><th class=\"n\">Charged</th><th "
         "class=\"n\">Adjusted</th><th class=\"n\">Paid</th><th class=\"n\">Owed</th></tr></thead>"
         "<tbody>");
@@ -362,12 +302,10 @@ static void put_statement(const struct page *p)
     int64_t rest = tl_json_get_int(statement, "not_itemised_minor");
 
     put_in(p, "<section id=\"statement\"><h2>Statement</h2><p class=\"soft\">Amounts in ",
-           p->currency, ", as the ledger has posted them.</p>");
-    put(p, since_third(p) ? "<table class=\"postings\">" : "<table>");
-    put(p, "<thead><tr><th>Date</th><th>What</th><th class=\"n\">");
-    put(p, since_third(p) ? "Record" : "Leaf");
-    put(p, "</th><th class=\"n\">Amount</th><th class=\"n\">Balance</th></tr>"
-           "</thead><tbody>");
+           p->currency.code, ", as the ledger has posted them.</p>");
+    put(p, "<table class=\"postings\"><thead><tr><th>Date</th><th>What</th>"
+           "<th class=\"n\">Record</th><th class=\"n\">Amount</th><th class=\"n\">Balance</th>"
+           "</tr></thead><tbody>");
     TL_EACH_ITEM (posting, postings)
         put_posting(p, posting);
     if (rest != 0) {
@@ -381,11 +319,9 @@ static void put_statement(const struct page *p)
     put_cell(p, tl_json_get_int(statement, "owed_minor"));
     put(p, "</tr></tfoot></table>");
     put_buckets(p, statement);
-    if (tl_json_get_int(statement, "unapplied_minor") != 0) {
-        put(p, "<p>Received and not yet applied: ");
-        put_amount(p, tl_json_get_int(statement, "unapplied_minor"));
-        put_in(p, " ", p->currency, ".</p>");
-    }
+    if (tl_json_get_int(statement, "unapplied_minor") != 0)
+        put_money(p, "<p>Received and not yet applied: ",
+                  tl_json_get_int(statement, "unapplied_minor"), ".</p>");
     put(p, "</section>");
 }
 
@@ -413,14 +349,13 @@ static bool is_hex(const char *text)
 }
 
 /* Codes, places in lists and templates: a person could only wonder. */
-static bool is_for_programs(const struct page *p, const char *key)
+static bool is_for_programs(const char *key)
 {
-    static const char *const hidden[] = {
-        "about",          "currency", "removed", /* in every edition */
-        "account_status", "cycle",    "marks",   "part", "template", "tier", "version", "zones"};
-    size_t count = since_third(p) ? TL_COUNT(hidden) : 3u;
+    static const char *const hidden[] = {"about", "currency", "removed", "account_status",
+                                         "cycle", "marks",    "part",    "template",
+                                         "tier",  "version",  "zones"};
 
-    for (size_t i = 0; i < count; i++)
+    for (size_t i = 0; i < TL_COUNT(hidden); i++)
         if (strcmp(key, hidden[i]) == 0)
             return true;
     return false;
@@ -431,9 +366,9 @@ static void put_number(const struct page *p, const char *key, int64_t number)
 {
     if (ends(key, "_minor"))
         put_amount(p, number);
-    else if (since_third(p) && ends(key, "_bp"))
+    else if (ends(key, "_bp"))
         (void)fprintf(p->to, "%" PRId64 ".%02" PRId64 " %%", number / 100, number % 100);
-    else if (since_third(p) && ends(key, "_min"))
+    else if (ends(key, "_min"))
         (void)fprintf(p->to, "%02" PRId64 ":%02" PRId64, number / 60, number % 60);
     else
         (void)fprintf(p->to, "%" PRId64, number);
@@ -442,15 +377,9 @@ static void put_number(const struct page *p, const char *key, int64_t number)
 static void put_key(const struct page *p, const char *key)
 {
     size_t unit = ends(key, "_bp") ? 3 : ends(key, "_min") ? 4 : 0;
-    TL_TEXT(text, "%.*s", (int)(strlen(key) - (since_third(p) ? unit : 0)), key);
+    TL_TEXT(text, "%.*s", (int)(strlen(key) - unit), key);
 
     put_word(p, text);
-}
-
-/* The title leaves these open, so a no must be said too. */
-static bool is_answer(const struct page *p, const char *key)
-{
-    return is_now(p) && (strcmp(key, "allowed") == 0 || strcmp(key, "delivered") == 0);
 }
 
 /* One field of a body, where it says something. */
@@ -464,13 +393,14 @@ static void put_detail(struct details *d, const char *key, const struct tl_json 
     bool document = text != NULL && strcmp(key, "document") == 0;
 
     (void)tl_json_truth(value, &truth);
-    if (!truth && is_answer(d->page, key)) {
+    /* The title leaves these open, so a no must be said too. */
+    if (!truth && (strcmp(key, "allowed") == 0 || strcmp(key, "delivered") == 0)) {
         put_in(d->page, d->count++ == 0 ? "not " : " \xc2\xb7 not ", key, "");
         return;
     }
     if ((text == NULL || *text == '\0') && !(is_number && number != 0) && !truth)
         return;
-    if (is_for_programs(d->page, key) || (text != NULL && is_hex(text) && !document))
+    if (is_for_programs(key) || (text != NULL && is_hex(text) && !document))
         return;
     put(d->page, d->count++ == 0 ? "" : " \xc2\xb7 ");
     put_key(d->page, key);
@@ -492,11 +422,10 @@ static void put_source(const struct page *p, const struct tl_json *row, bool ent
         put_in(p, "Recorded and signed by ", tl_json_get_str(row, "author"), "");
         put_in(p, *tl_json_get_str(row, "ref") == '\0' ? "" : ", reference ",
                tl_json_get_str(row, "ref"), "");
-    } else if (since_third(p) && *citation != '\0') {
+    } else if (*citation != '\0') {
         put_in(p, "Follows from: ", citation, "");
     } else {
         put_in(p, "Follows from rule ", tl_json_get_str(row, "rule"), "");
-        put_in(p, *citation == '\0' ? "" : ": ", citation, "");
     }
 }
 
@@ -508,8 +437,8 @@ static void put_leaf(const struct page *p, const struct tl_json *row)
 
     put_in(p, entry ? "<li class=\"entry\"><time>" : "<li class=\"decision\"><time>",
            tl_json_get_str(row, "date"), "</time><div>");
-    (void)fprintf(p->to, "<span class=\"tag\">%s %" PRId64 "</span><b>",
-                  since_third(p) ? "record" : "\xe2\x9c\x93 leaf", tl_json_get_int(row, "leaf"));
+    (void)fprintf(p->to, "<span class=\"tag\">record %" PRId64 "</span><b>",
+                  tl_json_get_int(row, "leaf"));
     put_text(p, tl_json_get_str(row, "title"));
     put(p, "</b><p>");
     if (body != NULL)
@@ -520,14 +449,10 @@ static void put_leaf(const struct page *p, const struct tl_json *row)
     put(p, "</p></div></li>");
 }
 
-/* What only reminds members of their work.  The third edition also left out that an entry was a
- * repeat. */
-static bool is_chore(const struct page *p, const struct tl_json *row)
+/* Such a leaf only reminds members of their work. */
+static bool is_chore(const struct tl_json *row)
 {
-    const char *type = tl_json_get_str(row, "type");
-
-    return (since_third(p) && strcmp(type, "ACTION_DUE") == 0) ||
-           (p->edition == TL_EDITION_THIRD && strcmp(type, "DUPLICATE") == 0);
+    return tl_json_has_str(row, "type", "ACTION_DUE");
 }
 
 static void put_timeline(const struct page *p)
@@ -536,17 +461,16 @@ static void put_timeline(const struct page *p)
     size_t chores = 0;
 
     TL_EACH_ITEM (leave, leaves)
-        chores += is_chore(p, leave);
+        chores += is_chore(leave);
     put(p, "<section id=\"timeline\"><h2>Timeline</h2><p class=\"soft\">Filled: what a member "
            "recorded "
            "and signed. Hollow: what followed from the rules.");
     if (chores != 0)
-        (void)fprintf(p->to, " %zu %s in the evidence only: members' reminders to themselves%s.",
-                      chores, chores == 1 ? "record is" : "records are",
-                      is_now(p) ? "" : ", and repeats");
+        (void)fprintf(p->to, " %zu %s in the evidence only: members' reminders to themselves.",
+                      chores, chores == 1 ? "record is" : "records are");
     put(p, "</p><ol class=\"line\">");
     TL_EACH_ITEM (item, leaves)
-        if (!is_chore(p, item))
+        if (!is_chore(item))
             put_leaf(p, item);
     put(p, "</ol></section>");
 }
@@ -565,7 +489,7 @@ static void put_roots(const struct page *p)
     const struct tl_json *proof = tl_json_get(p->model, "proof");
     char text[64];
 
-    put(p, since_third(p) ? "<table class=\"proof\"><tbody>" : "<table><tbody>");
+    put(p, "<table class=\"proof\"><tbody>");
     put_row(p, "Ledger (chain id)", tl_json_get_str(proof, "chain_id"));
     TL_EACH_ITEM (height, tl_json_get(proof, "breaks")) {
         int64_t number = 0;
@@ -577,33 +501,6 @@ static void put_roots(const struct page *p)
     TL_FORMAT(text, "%" PRId64, tl_json_get_int(proof, "height"));
     put_row(p, "Block height", text);
     put_row(p, "Block", tl_json_get_str(proof, "block"));
-    if (since_third(p)) {
-        put(p, "</tbody></table>");
-        return;
-    }
-    put_row(p, "Log root", tl_json_get_str(proof, "log_root"));
-    TL_FORMAT(text, "%" PRId64, tl_json_get_int(proof, "log_size"));
-    put_row(p, "Log size", text);
-    put_row(p, "State root", tl_json_get_str(proof, "state_root"));
-    put_row(p, "History of this case", tl_json_get_str(proof, "history"));
-    put_row(p, "Contract", tl_json_get_str(proof, "contract"));
-    put(p, "</tbody></table>");
-}
-
-static void put_hashes(const struct page *p)
-{
-    const struct tl_json *leaves = tl_json_get(p->model, "leaves");
-
-    put(p,
-        "<table><thead><tr><th>Leaf</th><th>Signed by</th><th>SHA-256 in the log</th></tr></thead>"
-        "<tbody>");
-    TL_EACH_ITEM (row, leaves) {
-        const char *author = tl_json_get_str(row, "author");
-
-        (void)fprintf(p->to, "<tr><td>%" PRId64 "</td><td>", tl_json_get_int(row, "leaf"));
-        put_text(p, *author == '\0' ? "the quorum" : author);
-        put_in(p, "</td><td class=\"hash\">", tl_json_get_str(row, "hash"), "</td></tr>");
-    }
     put(p, "</tbody></table>");
 }
 
@@ -617,108 +514,68 @@ static void put_base64(const struct page *p, struct tl_bytes bytes)
     tl_mem_free(out.ptr);
 }
 
-#define PROOF_FIRST                                                                                \
-    "The records above are leaves of an append-only log. Each one's path leads to the log root "   \
-    "of "                                                                                          \
-    "the block below; the case's record, with its balance and a hash over all its leaves, leads "  \
-    "to "                                                                                          \
-    "the state root. A quorum of members signed that block, so no one of them can change, add or " \
-    "leave out a record. Entries without effect, made before the debt was on the ledger or put "   \
-    "off "                                                                                         \
-    "by it, are not part of the case."
-#define PROOF                                                                                      \
-    "The ledger only grows. Its members signed the block below, which stands for every record "    \
-    "above, for their number and for what is owed, so no one of them can change, add or leave "    \
-    "out "                                                                                         \
-    "a record. Entries without effect, made before the debt was on the ledger or put off by it, "  \
-    "are not part of the case."
-
-static void put_evidence(const struct page *p, struct tl_bytes evidence)
+static void put_proof(const struct page *p, struct tl_bytes evidence)
 {
+    put(p, "<section id=\"proof\"><h2>Proof</h2><p>The ledger only grows. Its members signed the "
+           "block below, which stands for every record above, for their number and for what is "
+           "owed, so no one of them can change, add or leave out a record. Entries without effect, "
+           "made before the debt was on the ledger or put off by it, are not part of the case."
+           "</p>");
+    put_roots(p);
+    put(p, "<p>This page is made of the evidence it carries, to the byte. Whoever has the ledger's "
+           "genesis file can check both, with no network and no one's help:</p><pre>"
+           "tally case dossier --verify dossier.html --genesis genesis.tally\n"
+           "tally-verify dossier dossier.html --genesis genesis.tally</pre>"
+           "<p>Take the genesis file from somebody you trust, not from who gave you this page, and "
+           "compare its chain id.</p>");
     put(p, "<p><a class=\"evidence\" download=\"dossier.receipt\" " TL_DOSSIER_EVIDENCE_MARK);
     put_base64(p, evidence);
     (void)fprintf(p->to, "\">The evidence, %zu bytes</a></p>", evidence.len);
-    if (since_third(p))
-        put(p, "<p class=\"paper\">Paper proves nothing: ask for the file of this page, which "
-               "carries the evidence.</p>");
-    else
-        put_hashes(p);
-}
-
-static void put_proof(const struct page *p, struct tl_bytes evidence)
-{
-    put(p, "<section id=\"proof\"><h2>Proof</h2><p>");
-    put(p, since_third(p) ? PROOF : PROOF_FIRST);
-    put(p, "</p>");
-    put_roots(p);
-    put(p, "<p>This page is made of the evidence it carries, to the byte. Whoever has the ledger's "
-           "genesis file can check both, with no network and no one's help:</p><pre>tally case "
-           "dossier "
-           "--verify dossier.html --genesis genesis.tally\ntally-verify dossier dossier.html "
-           "--genesis "
-           "genesis.tally</pre><p>Take the genesis file from somebody you trust, not from who gave "
-           "you "
-           "this page, and compare its chain id.</p>");
-    put_evidence(p, evidence);
-    put(p, "</section>");
+    put(p, "<p class=\"paper\">Paper proves nothing: ask for the file of this page, which carries "
+           "the evidence.</p></section>");
 }
 
 /* ---- the whole ---- */
 
-static void put_page(const struct page *p, struct tl_bytes evidence)
+void tl_dossier_seal(char out[TL_DOSSIER_SEAL_BYTES + 1u], struct tl_bytes before)
 {
-    put(p, "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><meta "
-           "name=\"viewport\" content=\"width=device-width,initial-scale=1\"><meta "
-           "http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src "
-           "'unsafe-inline'\"><title>");
-    put_in(p, "Dossier of case ", tl_json_get_str(p->model, "case"), "</title><style>");
-    put(p, since_third(p) ? style : style_first);
-    put(p, since_third(p) ? style_narrow_and_paper : "");
-    put(p, is_now(p) ? style_one_total : "");
-    put(p, "</style></head><body><main>");
-    put_head(p);
-    put_statement(p);
-    put_timeline(p);
-    put_proof(p, evidence);
-    put(p, "</main></body></html>\n");
-}
-
-void tl_dossier_seal(char out[TL_DOSSIER_SEAL_BYTES + 1u], const struct tl_hash *hash)
-{
+    struct tl_hash hash;
     char hex[2u * TL_HASH_BYTES + 1u];
 
-    tl_hex(hex, tl_bytes(hash->b, sizeof hash->b));
+    tl_hash_plain(&hash, before);
+    tl_hex(hex, tl_bytes(hash.b, sizeof hash.b));
     TL_FORMAT_INTO(out, TL_DOSSIER_SEAL_BYTES + 1u, "<!-- sha256 %s -->\n", hex);
 }
 
-static void seal(struct tl_dossier_text *page)
-{
-    struct tl_hash hash;
-    char *text;
-
-    tl_hash_plain(&hash, tl_bytes(page->text, page->len));
-    text = realloc(page->text, page->len + TL_DOSSIER_SEAL_BYTES + 1u);
-    if (text == NULL)
-        tl_mem_out();
-    tl_dossier_seal(text + page->len, &hash);
-    page->text = text;
-    page->len += TL_DOSSIER_SEAL_BYTES;
-}
-
-struct tl_dossier_text tl_dossier_page(const struct tl_json *model, struct tl_bytes evidence,
-                                       enum tl_edition edition)
+struct tl_bytes tl_dossier_page(const struct tl_json *model, struct tl_bytes evidence)
 {
     const struct tl_json *statement = tl_json_get(model, "statement");
-    struct tl_dossier_text page = {NULL, 0};
-    struct page p = {.edition = edition,
+    char seal[TL_DOSSIER_SEAL_BYTES + 1u];
+    char *text = NULL;
+    size_t len = 0;
+    struct page p = {.to = tl_mem_stream(&text, &len),
                      .model = model,
-                     .currency = tl_json_get_str(statement, "currency_code"),
-                     .decimals = (uint32_t)tl_json_get_int(statement, "decimals")};
+                     .currency.decimals = (uint32_t)tl_json_get_int(statement, "decimals")};
 
-    p.to = tl_mem_stream(&page.text, &page.len);
-    put_page(&p, evidence);
+    TL_COPY(p.currency.code, tl_json_get_str(statement, "currency_code"));
+    put(&p, "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><meta "
+            "name=\"viewport\" content=\"width=device-width,initial-scale=1\"><meta "
+            "http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src "
+            "'unsafe-inline'\"><title>");
+    put_in(&p, "Dossier of case ", tl_json_get_str(model, "case"), "</title><style>");
+    put(&p, style);
+    put(&p, style_narrow_and_paper);
+    put(&p, TL_DOSSIER_EDITION_MARK "</head><body><main>");
+    put_head(&p);
+    put_statement(&p);
+    put_timeline(&p);
+    put_proof(&p, evidence);
+    put(&p, "</main></body></html>\n");
+    if (fflush(p.to) != 0)
+        tl_mem_out();
+    tl_dossier_seal(seal, tl_bytes(text, len));
+    put(&p, seal);
     if (fclose(p.to) != 0)
         tl_mem_out();
-    seal(&page);
-    return page;
+    return tl_bytes(text, len);
 }

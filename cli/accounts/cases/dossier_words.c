@@ -1,7 +1,7 @@
 /* Words for people who have never seen a ledger. */
 #include "dossier.h"
 
-#include "base/currency.h"
+#include "tl/basics.h"
 
 static const struct {
     const char *type;
@@ -211,44 +211,9 @@ void tl_dossier_label(char *out, size_t room, const char *field)
 
     if (len > 6 && strcmp(field + len - 6, "_minor") == 0)
         len -= 6;
-    TL_FORMAT_INTO(out, room, "%.*s", (int)len, field);
+    /* Pages cut a long text of the ledger at this byte, and tally-verify expects that. */
+    TL_FORMAT_INTO(out, room, "%.*s", (int)(len < room ? len : room - 1u), field);
     for (char *at = out; *at != '\0'; at++)
         if (*at == '_')
             *at = ' ';
-}
-
-const char *tl_dossier_currency(int64_t number, enum tl_edition edition, uint32_t *decimals)
-{
-    const struct tl_currency *currency = tl_currency_numbered(number);
-    bool named = currency != NULL && (edition == TL_EDITION_NOW || currency->on_pages);
-
-    *decimals = named ? currency->decimals : 2;
-    return named ? currency->code : "";
-}
-
-/* 123456789 with two decimals reads 1,234,567.89. */
-void tl_dossier_amount(char *out, size_t room, int64_t minor, uint32_t decimals)
-{
-    uint64_t size = minor < 0 ? 0 - (uint64_t)minor : (uint64_t)minor;
-    char digits[24];
-    char text[40];
-    size_t len = 0;
-    size_t n;
-
-    TL_FORMAT(digits, "%0*" PRIu64, decimals < 4 ? (int)decimals + 1 : 5,
-              size); /* no currency has more than four */
-    n = strlen(digits);
-    if (minor < 0)
-        text[len++] = '-';
-    for (size_t i = 0; i < n; i++) {
-        size_t left = n - i;
-
-        if (left == decimals && decimals != 0)
-            text[len++] = '.';
-        else if (i != 0 && left > decimals && (left - decimals) % 3 == 0)
-            text[len++] = ',';
-        text[len++] = digits[i];
-    }
-    text[len] = '\0';
-    TL_FORMAT_INTO(out, room, "%s", text);
 }

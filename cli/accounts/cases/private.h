@@ -3,6 +3,7 @@
 #define TL_ACCOUNTS_CASES_PRIVATE_H
 
 #include "replay/past.h"
+#include "show/stated.h"
 
 #include "tl/json.h"
 #include "tl/result.h"
@@ -13,13 +14,10 @@
  * The ledger is walked and audited (past.h) and each change of the case's balances
  * written down where it happened: what was charged, accrued, paid, taken back,
  * forgiven, by bucket, with the leaf that proves it.  Where a decision says its
- * figures (a fee, interest, an allocation) they are taken from it; whatever else an
+ * figures (show/stated.h) they are taken from it; whatever else an
  * entry did to the balances is the difference between the case before and after it.
  * So the postings add up to the balances the members agreed on, to the cent, or
  * there is no statement.  Ownership: tl_case_statement_free. */
-
-#define TL_STATEMENT_SUMS   7u /* the five buckets, what is unapplied, and other credit */
-#define TL_STATEMENT_CREDIT 6u
 
 struct tl_case_statement_line {
     uint64_t leaf;
@@ -27,7 +25,8 @@ struct tl_case_statement_line {
     bool decided;
     uint16_t type;
     uint32_t member; /* of an entry's author */
-    int64_t change[TL_STATEMENT_SUMS];
+    bool lump;       /* as in struct tl_stated */
+    int64_t change[TL_SUMS];
     struct tl_json *row; /* the leaf, shown */
 };
 
@@ -37,7 +36,7 @@ struct tl_case_statement {
     size_t lines;
     size_t cap;
     size_t settled; /* lines whose balances have been compared */
-    int64_t sum[TL_STATEMENT_SUMS];
+    int64_t sum[TL_SUMS];
     int32_t as_of;
     int64_t run_minor; /* interest up to the end of that day that no leaf has booked yet */
     bool wrong;        /* postings and balances differ */
@@ -90,30 +89,5 @@ void tl_case_statement_events(const struct tl_case_statement *statement, int32_t
 #define TL_WHAT_COLUMNS(RANK)                                                                      \
     TL_COLUMN("what", "what", TEXT, .in = TL_IN_DATA),                                             \
         TL_COLUMN("words", "details", TEXT, .in = TL_IN_TABLE, .rank = (RANK))
-
-/* ---- dossier_index.c ----
- * Finds rows of a dossier by a leaf number, without a pass over the case.
- *
- * Add all rows, sort once, then look up.  An index starts as all zero and borrows its rows.
- * One thread per index.  Ownership: tl_dossier_index_free. */
-
-struct tl_dossier_key {
-    int64_t leaf;
-    size_t order;
-    const struct tl_json *row;
-};
-
-struct tl_dossier_index {
-    struct tl_dossier_key *key;
-    size_t count;
-    size_t cap;
-};
-
-void tl_dossier_index_add(struct tl_dossier_index *index, int64_t leaf, const struct tl_json *row);
-void tl_dossier_index_sort(struct tl_dossier_index *index);
-/* tl_dossier_index_at returns the `nth` row (from 0) that was added under `leaf`, or NULL. */
-const struct tl_json *tl_dossier_index_at(const struct tl_dossier_index *index, int64_t leaf,
-                                          size_t nth);
-void tl_dossier_index_free(struct tl_dossier_index *index);
 
 #endif

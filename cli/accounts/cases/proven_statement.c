@@ -80,13 +80,13 @@ static bool leaf_add(struct tl_case_statement *statement, const struct tl_leaf_p
         return false;
     line = tl_case_statement_add(statement, &leaf);
     if (line->type == TL_ENTRY_AGREEMENT && statement->lines == 1)
-        line->change[TL_BUCKET_PRINCIPAL] = leaf.body.agreement.principal_minor;
-    /* It states one amount for all buckets. */
-    if (line->type == TL_DECISION_BALANCE_ADJUSTED &&
+        line->change[TL_BUCKET_PRINCIPAL] = tl_sums_owed(tl_stated_by_row(line->row).change);
+    /* Only a replay can divide one amount among several buckets. */
+    if (line->lump &&
         (statement->sum[TL_BUCKET_INTEREST] != 0 || statement->sum[TL_BUCKET_FEE] != 0 ||
          statement->sum[TL_BUCKET_COST] != 0 || statement->sum[TL_BUCKET_TAX] != 0))
         return false;
-    for (uint32_t s = 0; s < TL_STATEMENT_SUMS; s++)
+    for (uint32_t s = 0; s < TL_SUMS; s++)
         statement->sum[s] += line->change[s];
     statement->settled = statement->lines;
     return true;

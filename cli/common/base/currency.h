@@ -10,7 +10,6 @@ struct tl_currency {
     char code[4];
     uint32_t number;
     uint32_t decimals;
-    bool on_pages; /* the dossiers of 0.1.0 and 0.2.0 name it */
 };
 
 /* tl_currency_find takes "EUR", "978" or "€"; NULL: none of those known here.  A sign that

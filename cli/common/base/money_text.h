@@ -1,6 +1,4 @@
-/* money_text.h -- the one way to write an amount: with the decimals of its currency.  Pure.
- *
- * Dossiers have their own, because their bytes are frozen. */
+/* money_text.h -- the one way to write an amount: with the decimals of its currency.  Pure. */
 #ifndef TL_MONEY_TEXT_H
 #define TL_MONEY_TEXT_H
 

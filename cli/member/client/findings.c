@@ -1,7 +1,6 @@
 /* Sorts the contract's findings by their words, which may never change: they are in the leaves,
  * and ledgers replay bit for bit.  No other file knows them.  tests/tools/check_findings.py holds
- * these lists to the contract.  A dossier has a list of its own, which is fixed for each edition.
- */
+ * these lists to the contract. */
 #include "findings.h"
 
 #include "tl/basics.h"
@@ -48,6 +47,18 @@ bool tl_finding_voids(struct tl_bytes why)
         if (tl_bytes_eq(why, tl_bytes_str(voiding[i])))
             return true;
     return false;
+}
+
+bool tl_finding_moves_no_money(struct tl_bytes why)
+{
+    static const char *const recorded[] = {
+        "money came in since the judgment: adjust what is owed to what it found",
+        "a debt taken on in service is not capped"};
+
+    for (size_t i = 0; i < TL_COUNT(recorded); i++)
+        if (tl_bytes_eq(why, tl_bytes_str(recorded[i])))
+            return true;
+    return tl_finding_voids(why);
 }
 
 const char *tl_finding_breach(struct tl_bytes why)

@@ -9,6 +9,8 @@
 
 /* Most findings flag a fact that takes effect all the same.  True: this one leaves it none. */
 bool tl_finding_voids(struct tl_bytes why);
+/* True if the finding voids its entry, or records the fact without the amounts that it states. */
+bool tl_finding_moves_no_money(struct tl_bytes why);
 /* A static id, if the finding says that a member did what it may not.  Otherwise NULL. */
 const char *tl_finding_breach(struct tl_bytes why);
 

@@ -5,10 +5,9 @@
 #include "posting.h"
 
 #include "base/mem.h"
+#include "show/stated.h"
 
 #include "tl/stored_values.h"
-
-#define PARTS 5u
 
 /* What a payment's reversal and its restoration have in common with it.  The texts are owned. */
 struct origin {
@@ -104,22 +103,10 @@ static void place(struct tl_casebook *book, const struct tl_book_leaf *leaf)
               &leaf->leaf, 1);
 }
 
-/* What was paid earlier and was over pays what falls due now. */
-static bool is_credit(const struct tl_book_leaf *leaf)
-{
-    return tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.credit"));
-}
-
-static const char *const parts[PARTS] = {"principal_minor", "interest_minor", "fee_minor",
-                                         "cost_minor", "tax_minor"};
-
+/* The money that came in, or below zero went back.  None does when an overpayment pays a charge. */
 static int64_t money_of(const struct tl_book_leaf *leaf)
 {
-    int64_t sum = tl_json_get_int(leaf->body, "unapplied_minor");
-
-    for (size_t i = 0; i < PARTS; i++)
-        sum += tl_json_get_int(leaf->body, parts[i]);
-    return is_credit(leaf) ? 0 : tl_json_get_bool(leaf->body, "reversed") ? -sum : sum;
+    return -tl_sums_net(tl_stated_by(leaf->type, leaf->rule.bytes, leaf->body).change);
 }
 
 /* An upgrade finds the row there. */
@@ -127,26 +114,27 @@ static void insert(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                    const struct origin *origin)
 {
     bool reversed = tl_json_get_bool(leaf->body, "reversed");
+    const struct tl_stated paid = tl_stated_by(leaf->type, leaf->rule.bytes, leaf->body);
     char text[11];
     const struct tl_cell paid_on = tl_book_date_cell(text, origin->paid_on);
-    struct tl_cell cells[15 + PARTS] = {leaf->leaf,
-                                        leaf->case_id,
-                                        leaf->date,
-                                        tl_book_day(&leaf->date),
-                                        reversed ? leaf->also : leaf->cause,
-                                        leaf->author,
-                                        tl_cell_text(origin->payment),
-                                        tl_cell_text(origin->method),
-                                        paid_on,
-                                        tl_book_day(&paid_on),
-                                        origin->placement,
-                                        tl_cell_text(origin->agency),
-                                        tl_cell_text(origin->received_by),
-                                        tl_cell_int(origin->earlier ? 0 : money_of(leaf)),
-                                        tl_cell_int(origin->earlier ? money_of(leaf) : 0)};
+    struct tl_cell cells[15 + TL_BUCKETS] = {leaf->leaf,
+                                             leaf->case_id,
+                                             leaf->date,
+                                             tl_book_day(&leaf->date),
+                                             reversed ? leaf->also : leaf->cause,
+                                             leaf->author,
+                                             tl_cell_text(origin->payment),
+                                             tl_cell_text(origin->method),
+                                             paid_on,
+                                             tl_book_day(&paid_on),
+                                             origin->placement,
+                                             tl_cell_text(origin->agency),
+                                             tl_cell_text(origin->received_by),
+                                             tl_cell_int(origin->earlier ? 0 : money_of(leaf)),
+                                             tl_cell_int(origin->earlier ? money_of(leaf) : 0)};
 
-    for (size_t i = 0; i < PARTS; i++)
-        cells[15 + i] = tl_cell_int((reversed ? -1 : 1) * tl_json_get_int(leaf->body, parts[i]));
+    for (size_t i = 0; i < TL_BUCKETS; i++)
+        cells[15 + i] = tl_cell_int(-paid.change[i]);
     TL_BOOK_RUN(book,
                 "INSERT INTO payment (leaf, case_id, date, day, entry, author, payment, method,"
                 " paid_on, paid_day, placement, agency, received_by, amount_minor, earlier_minor,"

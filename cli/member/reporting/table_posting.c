@@ -1,11 +1,13 @@
 /* Table posting: each change in a case's net balance, on the day that it counts from.
  *
  * A case's rows add up to its net balance (tl_case_net), so the rows up to a day give that day's
- * balance with every backdated entry in it.  Most leaves state their amount.  A void, a settlement
- * and the like do not: their rows are loose, and posting_settle.c works out the amounts.  It can
- * do so for only one row in a business day, so a loose row still states what it can.  Payments come
- * from table_payment.c. */
+ * balance with every backdated entry in it.  Most leaves state their amount (show/stated.h).  A
+ * void, a judgment and the like do not: their rows are loose, and posting_settle.c works out the
+ * amounts.  It can do so for only one row in a business day, so a loose row still states what it
+ * can.  Payments come from table_payment.c. */
 #include "posting.h"
+
+#include "show/stated.h"
 
 #include "tl/loss.h"
 
@@ -110,9 +112,8 @@ static void by_dispute(struct tl_casebook *book, const struct tl_book_leaf *leaf
                        struct tl_posting *posting)
 {
     (void)book;
-    posting->loose = says(leaf, "outcome", "upheld_part") || says(leaf, "outcome", "upheld_full");
-    if (says(leaf, "outcome", "upheld_part"))
-        posting->amount_minor = -tl_json_get_int(leaf->body, "corrected_minor");
+    posting->loose = says(leaf, "outcome", "upheld_part") || says(leaf, "outcome", "upheld_full") ||
+                     says(leaf, "outcome", "modified");
 }
 
 static void by_stage(struct tl_casebook *book, const struct tl_book_leaf *leaf,
@@ -236,9 +237,7 @@ static void by_adjusted(struct tl_casebook *book, const struct tl_book_leaf *lea
     else if (!undo && !moved && !sold && !again &&
              !tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.listed")) &&
              !tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.explained")))
-        return;
-    posting->amount_minor =
-        tl_json_get_int(leaf->body, "owed_minor") - tl_json_get_int(leaf->body, "credit_minor");
+        posting->amount_minor = 0;
     posting->on = tl_book_date(tl_book_word(leaf->body, "from_on"), TL_DATE_NONE);
     if (sold || again)
         posting->kind = sold ? "sale" : "recalculation";
@@ -260,30 +259,30 @@ static void by_adjusted(struct tl_casebook *book, const struct tl_book_leaf *lea
 static const struct source {
     const char *type;
     const char *kind;
-    const char *amount; /* the body's field; NULL: none */
     bool loose;
     void (*amend)(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                   struct tl_posting *posting);
 } sources[] = {
-    {"AGREEMENT", "invoice", "principal_minor", false, by_agreement},
-    {"CHARGE", "invoice", "amount_minor", false, by_bucket},
-    {"FEE_ASSESSED", "fee", "amount_minor", false, by_bucket},
-    {"INTEREST_ACCRUED", "accrual", "amount_minor", false, NULL},
-    {"ADJUSTMENT", "adjustment", "amount_minor", false, by_adjustment},
-    {"PAYMENT_REVERSAL", "fee", "fee_minor", false, NULL},
-    {"REFUND_PAID", "refund", "amount_minor", false, NULL},
-    {"UNDO", "fee", NULL, false, by_undo},
-    {"OVERRULE", "fee", NULL, false, by_undo},
-    {"BALANCE_ADJUSTED", "unexplained", NULL, false, by_adjusted},
-    {"CANCEL_DEBT", "cancellation", NULL, true, by_cancel},
-    {"DISPUTE_RESOLVED", "dispute", NULL, true, by_dispute},
-    {"STAGE_CHANGED", "discharge", NULL, true, by_stage},
-    {"SETTLEMENT_COMPLETED", "settlement", NULL, true, NULL},
-    {"SETTLEMENT_VOID", "settlement", NULL, true, NULL},
-    {"JUDGMENT", "judgment", NULL, true, NULL},
-    {"VACATED", "judgment", NULL, true, NULL},
-    {"INSTALMENT_DUE", "installment", NULL, true, NULL},
-    {"INTEREST_WAIVED", "adjustment", NULL, true, NULL},
+    {"AGREEMENT", "invoice", false, by_agreement},
+    {"CHARGE", "invoice", false, by_bucket},
+    {"FEE_ASSESSED", "fee", false, by_bucket},
+    {"INTEREST_ACCRUED", "accrual", false, NULL},
+    {"ADJUSTMENT", "adjustment", false, by_adjustment},
+    {"PAYMENT_REVERSAL", "fee", false, NULL},
+    {"REFUND_PAID", "refund", false, NULL},
+    {"UNDO", "fee", false, by_undo},
+    {"OVERRULE", "fee", false, by_undo},
+    {"BALANCE_ADJUSTED", "unexplained", false, by_adjusted},
+    {"CANCEL_DEBT", "cancellation", true, by_cancel},
+    {"DISPUTE_RESOLVED", "dispute", true, by_dispute},
+    {"ACDV_RESPONSE", "dispute", true, by_dispute},
+    {"STAGE_CHANGED", "discharge", true, by_stage},
+    {"SETTLEMENT_COMPLETED", "settlement", true, NULL},
+    {"SETTLEMENT_VOID", "settlement", true, NULL},
+    {"JUDGMENT", "judgment", true, NULL},
+    {"VACATED", "judgment", true, NULL},
+    {"INSTALMENT_DUE", "installment", true, NULL},
+    {"INTEREST_WAIVED", "adjustment", true, NULL},
 };
 
 static void put_source(struct tl_casebook *book, const struct tl_book_leaf *leaf,
@@ -292,7 +291,7 @@ static void put_source(struct tl_casebook *book, const struct tl_book_leaf *leaf
     struct tl_posting posting = {
         .kind = source->kind,
         .on = TL_DATE_NONE,
-        .amount_minor = source->amount == NULL ? 0 : tl_json_get_int(leaf->body, source->amount),
+        .amount_minor = tl_sums_net(tl_stated_by(leaf->type, leaf->rule.bytes, leaf->body).change),
         .loose = source->loose};
 
     if (source->amend != NULL)

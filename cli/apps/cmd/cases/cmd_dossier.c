@@ -1,13 +1,15 @@
 /* A case's dossier: fetched, written, verified. */
+#include "base/sibling.h"
 #include "cases/dossier.h"
 #include "commands.h"
-#include "receipt/prove.h"
 #include "workspace/inside.h"
 
 #include "tl/file_stream.h"
 #include "tl/input_limits.h"
 
+#include <glib.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 
 static const struct tl_opt options[] = {
     {"out", "PATH", "a .html file, or a directory for page, JSON, evidence and genesis"},
@@ -126,130 +128,77 @@ static enum tl_status act_get(struct tl_call *call, struct tl_why *why)
 
 /* ---- verifying ---- */
 
-static enum tl_status invalid(enum tl_status status, const char *path, const char *why)
+static enum tl_status invalid(struct tl_why *why, enum tl_status status, const char *path,
+                              const char *fault)
 {
-    (void)tl_fail(status, NULL, "dossier '%s' is not valid: %s", path, why);
-    return status;
+    return tl_why_set(why, status, "dossier '%s' is not valid: %s", path, fault);
 }
 
-static enum tl_status read_part(const char *path, struct tl_file_bytes *out)
+/* Has tally-verify check a page of another edition, which this program cannot write. */
+static enum tl_status hand_over(const char *page, const char *genesis, struct tl_why *why)
 {
-    struct tl_why why = {0};
-    enum tl_status status = tl_file_read(path, TL_DOSSIER_BYTES_MAX, out, &why);
+    enum { DOES_NOT_HOLD = 4 }; /* its exit status */
+    char program[TL_PATH_MAX];
+    /* It would take a name that begins with a dash for an option. */
+    g_autofree char *file = g_strconcat(page[0] == '-' ? "./" : "", page, NULL);
+    g_autofree char *said = NULL;
+    const char *words[] = {program, "dossier", file, "--genesis", genesis, NULL};
+    int end = 0;
 
-    if (status != TL_OK)
-        (void)tl_fail(status, NULL, "cannot read '%s': %s", path, why.text);
-    return status;
+    if (genesis == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "genesis",
+                            "a dossier of an earlier edition needs the genesis file");
+    if (!tl_sibling_path(program, "tally-verify") ||
+        !g_spawn_sync(NULL, (char **)(uintptr_t)words, NULL, G_SPAWN_STDOUT_TO_DEV_NULL, NULL, NULL,
+                      NULL, &said, &end, NULL))
+        return tl_why_set(why, TL_ERR_IO,
+                          "cannot start tally-verify, which checks dossiers of earlier editions; "
+                          "install it in the same folder as tally");
+    if (WIFEXITED(end) && WEXITSTATUS(end) == 0)
+        return TL_OK;
+    return tl_why_set(
+        why, WIFEXITED(end) && WEXITSTATUS(end) == DOES_NOT_HOLD ? TL_ERR_PROOF : TL_ERR_IO, "%s",
+        said[0] != '\0' ? g_strchomp(said) : "tally-verify gave no verdict");
 }
 
-static enum tl_status verify_page(const struct tl_call *call, const char *path,
-                                  const struct tl_genesis_file *genesis)
-{
-    struct tl_file_bytes file;
-    struct tl_dossier d;
-    const char *why = "";
-    enum tl_status status = read_part(path, &file);
-
-    if (status != TL_OK)
-        return status;
-    status = tl_dossier_check(&d, tl_bytes(file.text, file.len), genesis, &why);
-    if (status == TL_OK)
-        say(call, d.model, path);
-    else
-        (void)invalid(status, path, why);
-    tl_dossier_free(&d);
-    tl_file_bytes_free(&file);
-    return status;
-}
-
-static enum tl_status verify_part(const char *dir, const struct part *part, bool *same)
-{
-    char path[TL_PATH_MAX];
-    struct tl_file_bytes file;
-    enum tl_status status;
-
-    if (!tl_path_join(path, sizeof path, dir, part->name))
-        return invalid(TL_ERR_LIMIT, dir, "its path is too long");
-    status = read_part(path, &file);
-    if (status != TL_OK)
-        return status;
-    *same = tl_bytes_eq(part->bytes, tl_bytes(file.text, file.len));
-    tl_file_bytes_free(&file);
-    return TL_OK;
-}
-
-/* *odd is the first part that this edition would have written otherwise, or NULL. */
-static enum tl_status verify_parts(const char *dir, const struct part parts[PARTS],
-                                   const char **odd)
-{
-    enum tl_status status = TL_OK;
-
-    *odd = NULL;
-    for (size_t i = 0; i < PARTS && status == TL_OK && *odd == NULL; i++) {
-        bool same = false;
-
-        status = verify_part(dir, &parts[i], &same);
-        *odd = same ? NULL : parts[i].name;
-    }
-    return status;
-}
-
-/* True: nothing is left to try. */
-static bool verify_as(const struct tl_call *call, const char *dir, struct tl_bytes evidence,
-                      const struct tl_genesis_file *genesis, enum tl_edition edition,
-                      enum tl_status *status)
+/* Compares a directory's other files with those that its page's evidence gives.  The JSON of
+ * another edition cannot be written again, so nothing vouches for it. */
+static enum tl_status verify_beside(const char *dir, const struct tl_proven_dossier *d,
+                                    bool other_edition, struct tl_why *why)
 {
     struct part parts[PARTS];
-    struct tl_proven_dossier files;
-    struct tl_dossier d;
-    const char *why = "";
-    const char *odd = NULL;
-    char path[TL_PATH_MAX] = "";
 
-    *status = tl_dossier_make(&d, evidence, genesis, edition, &why);
-    if (*status != TL_OK) {
-        (void)invalid(*status, dir, why);
-        return true;
+    parts_of(parts, d);
+    for (size_t i = 1; i < PARTS; i++) {
+        g_autofree char *path = g_build_filename(dir, parts[i].name, NULL);
+        struct tl_file_bytes file;
+        enum tl_status status = tl_file_read(path, TL_DOSSIER_BYTES_MAX, &file, why);
+
+        if (status != TL_OK)
+            return tl_why_wrap(why, status, "cannot read '%s'", path);
+        if (other_edition && parts[i].bytes.ptr == d->json.ptr)
+            tl_warning("'%s' is of an earlier edition and was not checked; rely only on the page",
+                       path);
+        else if (!tl_bytes_eq(parts[i].bytes, tl_bytes(file.text, file.len)))
+            status = invalid(why, TL_ERR_PROOF, path,
+                             "it was changed since it was written: it does not match the evidence");
+        tl_file_bytes_free(&file);
+        if (status != TL_OK)
+            return status;
     }
-    files = tl_dossier_files(&d, evidence, genesis);
-    parts_of(parts, &files);
-    *status = verify_parts(dir, parts, &odd);
-    tl_proven_dossier_free(&files);
-    if (*status == TL_OK && odd == NULL)
-        say(call, d.model, dir);
-    tl_dossier_free(&d);
-    /* A page that matches tells the edition, so the fault is in the other file. */
-    if (odd != NULL && (odd != parts[0].name || edition + 1 == TL_EDITIONS) &&
-        tl_path_join(path, sizeof path, dir, odd))
-        *status = invalid(TL_ERR_PROOF, path,
-                          "it was changed since it was written: it does not match the evidence");
-    return *status != TL_OK || odd == NULL;
-}
-
-static enum tl_status verify_dir(const struct tl_call *call, const char *dir,
-                                 const struct tl_genesis_file *genesis)
-{
-    char path[TL_PATH_MAX];
-    struct tl_file_bytes file;
-    enum tl_status status;
-
-    if (!tl_path_join(path, sizeof path, dir, "dossier.receipt"))
-        return invalid(TL_ERR_LIMIT, dir, "its path is too long");
-    status = read_part(path, &file);
-    if (status != TL_OK)
-        return status;
-    for (uint32_t edition = 0; edition < TL_EDITIONS; edition++)
-        if (verify_as(call, dir, tl_bytes(file.text, file.len), genesis, (enum tl_edition)edition,
-                      &status))
-            break;
-    tl_file_bytes_free(&file);
-    return status;
+    return TL_OK;
 }
 
 static enum tl_status act_verify(struct tl_call *call, const char *path, struct tl_why *why)
 {
-    const struct tl_genesis_file *genesis;
     struct stat about;
+    const bool is_dir = stat(path, &about) == 0 && S_ISDIR(about.st_mode);
+    g_autofree char *page = is_dir ? g_build_filename(path, "dossier.html", NULL) : g_strdup(path);
+    const struct tl_genesis_file *genesis;
+    struct tl_file_bytes file;
+    struct tl_proven_dossier d;
+    bool other_edition = false;
+    const char *fault = "";
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
@@ -258,9 +207,21 @@ static enum tl_status act_verify(struct tl_call *call, const char *path, struct 
         status = tl_workspace_genesis(call->ws, &genesis, why);
     if (status != TL_OK)
         return status;
-    if (stat(path, &about) == 0 && S_ISDIR(about.st_mode))
-        return verify_dir(call, path, genesis);
-    return verify_page(call, path, genesis);
+    status = tl_file_read(page, TL_DOSSIER_BYTES_MAX, &file, why);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot read '%s'", page);
+    status = tl_dossier_check(&d, tl_bytes(file.text, file.len), genesis, &other_edition, &fault);
+    tl_file_bytes_free(&file);
+    if (status != TL_OK)
+        return invalid(why, status, page, fault);
+    if (other_edition)
+        status = hand_over(page, call->ws->config.genesis, why);
+    if (status == TL_OK && is_dir)
+        status = verify_beside(path, &d, other_edition, why);
+    if (status == TL_OK)
+        say(call, d.model, other_edition ? page : path);
+    tl_proven_dossier_free(&d);
+    return status;
 }
 
 static enum tl_status act(struct tl_call *call, struct tl_why *why)
