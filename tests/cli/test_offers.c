@@ -101,7 +101,6 @@ static const struct tl_offers *draw(uint32_t no)
     tl_facets_read(&t.facets, c.facets);
     t.facets.fixes = tl_law_fixes(TL_RULES_NEWEST);
     tl_offers_draw(&t.offers, &(struct tl_outlook_case){&t.policy, &t.facets}, &c, t.today);
-    t.offers.custom = !t.offers.change;
     return &t.offers;
 }
 

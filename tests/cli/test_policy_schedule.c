@@ -1,4 +1,5 @@
 /* Schedules, percentages and waiting, as the policy reader takes them. */
+#include "tl/contract.h"
 #include "tl/policy_yaml.h"
 
 #include <setjmp.h>
@@ -218,7 +219,7 @@ static void new_fields_are_written_only_when_used(void **state)
 
     (void)state;
     assert_int_equal(condition("paid > 0"), TL_OK);
-    assert_int_equal(tl_policy_fits_rules(&policy, 13, &why), TL_OK);
+    assert_int_equal(tl_rules_for_policy(&policy), TL_RULES_OLDEST);
     tl_buf_put(&out, "\xdc\x00", 2);
     assert_true(tl_policy_encode(&policy, &out));
     assert_int_equal(bytes[2], 0x9e);
@@ -226,9 +227,7 @@ static void new_fields_are_written_only_when_used(void **state)
     tl_buf_put(&out, unused, sizeof unused);
     assert_int_equal(tl_policy_decode(&other, tl_buf_bytes(&out)), TL_ERR_RANGE);
     assert_int_equal(condition("paid > 1% of balance"), TL_OK);
-    assert_int_equal(tl_policy_fits_rules(&policy, 15, &why), TL_OK);
-    assert_int_equal(tl_policy_fits_rules(&policy, 14, &why), TL_ERR_REFUSED);
-    assert_non_null(strstr(why.text, "needs rules 15, and the ledger is under rules 14"));
+    assert_int_equal(tl_rules_for_policy(&policy), 15);
 }
 
 int main(void)

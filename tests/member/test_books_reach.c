@@ -3,7 +3,10 @@
 #include "receivables.h"
 #include "sending.h"
 
+#include "policy/policy_send.h"
 #include "workspace/inside.h"
+
+#include "tl/policy_yaml.h"
 
 #define SCHEDULE                                                                                   \
     "schedule: us-commercial\nversion: 7\ndebts: commercial\nminimum_balance: 5.00\n"              \
@@ -272,6 +275,21 @@ static const char *june(void)
                   tally_prints(0, "report aging --by invoice --as-of 2070-06-30"));
 }
 
+/* Publishes SCHEDULE as the release of those rules did, without what later rules brought. */
+static void publish_schedule_for_rules_16(void)
+{
+    static struct tl_policy policy;
+    struct tl_submitted_counts counts;
+    struct tl_why why = {0};
+
+    assert_int_equal(tl_policy_yaml_parse(&policy, "policy.yaml", tl_bytes_str(SCHEDULE), &why),
+                     TL_OK);
+    policy.confirm_days = 0;
+    (void)tl_policy_drop_facts_rule(&policy);
+    assert_int_equal(tl_workspace_connect(member_workspace(), &why), TL_OK);
+    assert_int_equal(tl_policy_send(member_workspace()->client, &policy, &counts, &why), TL_OK);
+}
+
 /* Right: B never paid, and G paid after a list had shown it open.  Wrong: A paid between two lists,
  * C had credit, D was corrected, E credited in full, F rightly disputed, and H had some credit. */
 static void plant_fees_under_rules_16(void)
@@ -283,7 +301,7 @@ static void plant_fees_under_rules_16(void)
 
     member_start(
         (struct member_plan){.roles = "creditor,servicer", .zone = "America/Chicago", .rules = 16});
-    tally("policy publish %s", write_file("policy.yaml", SCHEDULE));
+    publish_schedule_for_rules_16();
     sending_setup();
     settings("max_age: {list: 30, bank: 0}", "nothing");
     (void)pass(ANY_EXIT, "");

@@ -56,6 +56,7 @@ static const struct rule {
     bool own; /* each act finds it anew, so its row lists none */
 } rules[] = {
     {"ledger_not_current", TL_SCOPE_MEMBER, ALL, false},
+    {"old_rules", TL_SCOPE_MEMBER, ALL, false},
     {"records_restored", TL_SCOPE_MEMBER, ALL, false},
     {"not_shipped", TL_SCOPE_MEMBER, TAKE | ESCALATE, false},
     {"payments_missing", TL_SCOPE_SOURCE, ASK | TAKE | ESCALATE | CONFIRM | AGREE, false},
@@ -817,7 +818,8 @@ static void the_table_is_as_designed_and_each_cause_can_be_raised(void **state)
     for (enum tl_cause cause = 0; cause < TL_CAUSES; cause++) {
         const struct tl_cause_row *row = &tl_causes[cause];
         const struct rule *rule = rule_of(row->code);
-        bool can = false;
+        /* Rules cannot be lowered, so test_old_rules.c starts a ledger with that cause. */
+        bool can = cause == TL_CAUSE_OLD_RULES;
 
         expect(row->scope == rule->scope, "%s has another scope", row->code);
         expect(row->acts == (rule->own ? 0 : rule->acts), "%s holds other acts", row->code);

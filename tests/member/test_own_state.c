@@ -104,10 +104,11 @@ static void massachusetts_calls_wait_for_the_notice_and_count_texts(void **state
     same(calls(), "Mass; Ohio");
 }
 
-static void ask_for_no_extinguished_debt(uint32_t rules)
+static void nobody_asks_for_an_extinguished_debt(void **state)
 {
+    (void)state;
     lend("Ended WI 53703 2300; South MS 39201 1200; Fresh WI 53703 700; Barred TX 78701 2300",
-         (struct member_plan){.rules = rules});
+         (struct member_plan){0});
     tally("law propose " TL_TEST_EXAMPLES "/law/us-ms.yaml --accept-unreviewed");
     tally("law adopt --accept-unreviewed");
     morning(1, 10);
@@ -122,18 +123,6 @@ static void ask_for_no_extinguished_debt(uint32_t rules)
     tally("settle Fresh 800.00 %s", days_after(today(), 9));
     same(mail_to("Ended"), "");
     tally("pay Ended 10.00");
-}
-
-static void nobody_asks_for_an_extinguished_debt(void **state)
-{
-    (void)state;
-    ask_for_no_extinguished_debt(0);
-}
-
-static void nor_under_rules_16(void **state)
-{
-    (void)state;
-    ask_for_no_extinguished_debt(16);
 }
 
 static void a_charged_off_debt_is_placed(void **state)
@@ -220,7 +209,6 @@ int main(void)
         MEMBER_TEST(a_massachusetts_creditor_validates_after_30_days),
         MEMBER_TEST(massachusetts_calls_wait_for_the_notice_and_count_texts),
         MEMBER_TEST(nobody_asks_for_an_extinguished_debt),
-        MEMBER_TEST(nor_under_rules_16),
         MEMBER_TEST(a_charged_off_debt_is_placed),
         MEMBER_TEST(a_joint_debtors_notice_waits_for_a_license_in_his_state)};
 

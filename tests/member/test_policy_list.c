@@ -4,7 +4,6 @@
 #include "base/mem.h"
 #include "client/catalog.h"
 #include "client/submit.h"
-#include "reporting/reliance.h"
 #include "workspace/inside.h"
 
 #include <stdio.h>
@@ -55,32 +54,10 @@ static void a_long_list_comes_in_pages(void **state)
     tl_catalog_free(&catalog);
 }
 
-static void debts_under_anothers_policy_are_counted(void **state)
-{
-    struct tl_casebook *book;
-    struct tl_why why = {0};
-
-    (void)state;
-    member_start((struct member_plan){.policy = PLAIN_POLICY});
-    for (int i = 1; i <= 2; i++)
-        tally("invoice INV-%d 10.00 --customer C1 --name Alder --due %s --policy "
-              "us-commercial-plain --class commercial --currency USD --country US",
-              i, today());
-    tally("query");
-    assert_int_equal(tl_workspace_book(member_workspace(), &book, &why), TL_OK);
-    none(kept(tl_book_reliance(book)));
-    /* The only member that can write here stands in for another. */
-    tl_db_script(book->db, "UPDATE leaf SET author = 'bank' WHERE type = 'POLICY_PUBLISH'");
-    same(list(kept(tl_book_reliance(book)), "owner policy version publisher debts"),
-         "creditor us-commercial-plain 1 bank 2");
-    assert_int_equal(tl_casebook_status(book, &why), TL_OK);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(a_long_list_comes_in_pages),
-        MEMBER_TEST(debts_under_anothers_policy_are_counted),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -11,18 +11,16 @@
 #define YOUNG "2070-03-01"
 #define OLD   "2063-09-01"
 
-static void start_under(uint32_t rules, const char *roles)
+static void start_as(const char *roles)
 {
-    member_start((struct member_plan){.policy = shipped_policy_named("us-consumer"),
-                                      .roles = roles,
-                                      .zone = "America/Chicago",
-                                      .rules = rules});
+    member_start((struct member_plan){
+        .policy = shipped_policy_named("us-consumer"), .roles = roles, .zone = "America/Chicago"});
     sending_setup();
 }
 
 static void start(void)
 {
-    start_under(0, "creditor,servicer");
+    start_as("creditor,servicer");
 }
 
 /* The debt D-n of the consumer Cn, or of C1 if `n` is above 10. */
@@ -116,9 +114,9 @@ static void the_ban_binds_a_ledger_under_the_first_rules(void **state)
     }
 }
 
-static void texts_count_in(uint32_t rules, bool adopted)
+static void texts_count(bool adopted)
 {
-    start_under(rules, "creditor,servicer");
+    start();
     if (adopted)
         tally("law adopt MA --accept-unreviewed");
     list_of(format("%s%s", debt(1, WORCESTER, YOUNG, "loan"), debt(2, AUSTIN, YOUNG, "loan")));
@@ -138,19 +136,13 @@ static void texts_count_in(uint32_t rules, bool adopted)
 static void massachusetts_counts_texts_without_a_table(void **state)
 {
     (void)state;
-    texts_count_in(0, false);
+    texts_count(false);
 }
 
 static void massachusetts_counts_texts_with_its_table(void **state)
 {
     (void)state;
-    texts_count_in(0, true);
-}
-
-static void massachusetts_counts_texts_under_older_rules(void **state)
-{
-    (void)state;
-    texts_count_in(15, false);
+    texts_count(true);
 }
 
 static void an_adopted_limit_replaces_the_shipped_one(void **state)
@@ -250,7 +242,7 @@ static void a_move_revives_no_extinguished_debt(void **state)
 static void washington_counts_a_persons_debts_together(void **state)
 {
     (void)state;
-    start_under(0, "creditor,debt_buyer,admin");
+    start_as("creditor,debt_buyer,admin");
     tally("law adopt WA --accept-unreviewed");
     tally("license set WA --number 7 --until 2079-12-31");
     list_of(format("%s%s", debt(1, SPOKANE, YOUNG, "loan"), debt(11, SPOKANE, YOUNG, "loan")));
@@ -323,7 +315,6 @@ int main(void)
         MEMBER_TEST(the_ban_binds_a_ledger_under_the_first_rules),
         MEMBER_TEST(massachusetts_counts_texts_without_a_table),
         MEMBER_TEST(massachusetts_counts_texts_with_its_table),
-        MEMBER_TEST(massachusetts_counts_texts_under_older_rules),
         MEMBER_TEST(an_adopted_limit_replaces_the_shipped_one),
         MEMBER_TEST(the_citys_limit_stops_the_sender),
         MEMBER_TEST(the_limit_of_the_address_binds_beside_that_of_the_debt),

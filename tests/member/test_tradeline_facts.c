@@ -34,14 +34,25 @@
 static unsigned exports;
 static const char *profile;
 
-static void start(uint32_t rules, const char *roles)
+static void start(const char *roles)
 {
     const char *law = strstr(shipped_policy_named("us-consumer"), "\nlaw:\n");
 
     exports = 0;
     profile = CREDITOR;
-    member_start(
-        (struct member_plan){.policy = format(POLICY "%s", law), .roles = roles, .rules = rules});
+    member_start((struct member_plan){.policy = format(POLICY "%s", law), .roles = roles});
+}
+
+/* With a policy from before DF-01, so that only the office holds a report against the facts. */
+static void start_without_facts_rule(struct member_plan plan)
+{
+    const char *law = strstr(shipped_policy_named("us-consumer"), "\nlaw:\n");
+    const char *row = strstr(law, "  - {rule: DF-01");
+
+    exports = 0;
+    profile = CREDITOR;
+    plan.policy = format(POLICY "%.*s%s", (int)(row - law), law, strchr(row, '\n'));
+    member_start(plan);
 }
 
 /* As an earlier release loaded it: the ledger has no kind, and only the file's due date. */
@@ -117,7 +128,7 @@ static void no_new_tradeline_goes_against_the_facts(void **state)
     const struct tl_json *rows;
 
     (void)state;
-    start(16, NULL);
+    start_without_facts_rule((struct member_plan){0});
     adopt("CT");
     for (size_t i = 0; i < sizeof debts / sizeof debts[0]; i++)
         debt(debts[i][0], debts[i][1], debts[i][2]);
@@ -138,7 +149,7 @@ static void a_side_file_does_not_hide_the_facts(void **state)
     const struct tl_json *rows;
 
     (void)state;
-    start(16, NULL);
+    start_without_facts_rule((struct member_plan){0});
     debt("A", "TX", "debt_kind=medical first_delinquency=2070-01-10");
     debt("B", "TX", HARMLESS);
     debt("C", "TX", HARMLESS);
@@ -164,7 +175,7 @@ static const char *on_today(void)
 }
 
 /* The first file is made as if every debt were harmless.  Then the clients' files come again. */
-static void report_under_rules_16(void)
+static void report_as_harmless(void)
 {
     static const char *const truth[][3] = {
         {"BANNED", "CT", "debt_kind=medical first_delinquency=2069-03-03"},
@@ -176,7 +187,7 @@ static void report_under_rules_16(void)
         {"SLOW", "TX", ""},
         {"SLOWER", "TX", ""}};
 
-    start(16, NULL);
+    start_without_facts_rule((struct member_plan){0});
     adopt("CT");
     for (size_t i = 0; i < sizeof truth / sizeof truth[0]; i++)
         debt(truth[i][0], truth[i][1], HARMLESS);
@@ -188,13 +199,12 @@ static void report_under_rules_16(void)
     }
 }
 
-static void mend_what_was_reported(bool upgrade)
+static void the_next_file_mends_what_was_reported(void **state)
 {
     const struct tl_json *rows;
 
-    report_under_rules_16();
-    if (upgrade)
-        tally("rules adopt --yes");
+    (void)state;
+    report_as_harmless();
     tally("pay SILENT 100.00");
     rows = furnish(10);
     same(sorted(rows, "number status balance first_delinquency unknown for_counsel"),
@@ -226,24 +236,12 @@ static void mend_what_was_reported(bool upgrade)
     same(text(tally("case show SILENT"), "violations"), "0");
 }
 
-static void the_next_file_mends_what_was_reported(void **state)
-{
-    (void)state;
-    mend_what_was_reported(false);
-}
-
-static void it_does_so_after_rules_17_are_adopted_too(void **state)
-{
-    (void)state;
-    mend_what_was_reported(true);
-}
-
 static void an_extinguished_debt_is_deleted(void **state)
 {
     const struct tl_json *row;
 
     (void)state;
-    start(0, NULL);
+    start(NULL);
     debt("A", "WI", HARMLESS);
     tally("submit DEBT_FACTS --case A --date %s --set kind=other --set kind_by=answer --set"
           " delinquent_on=2069-03-03 --set delinquent_by=row",
@@ -272,7 +270,7 @@ static const struct tl_json *entries_of(const char *number)
 static void a_report_waits_for_its_facts_and_no_longer(void **state)
 {
     (void)state;
-    start(0, NULL);
+    start(NULL);
     report_notices_on();
     debt("A", "TX", "");
     morning(3, 10);
@@ -294,7 +292,7 @@ static void a_report_waits_for_its_facts_and_no_longer(void **state)
 static void no_report_is_raised_before_the_vault_is_stored(void **state)
 {
     (void)state;
-    start(0, NULL);
+    start(NULL);
     tally("import %s --map %s",
           write_file("debts.csv", format("number,event,day,state,opened,due,amount\n"
                                          "A,open,%s,US-TX,2069-01-01,2069-02-01,900.00\n",
@@ -311,7 +309,7 @@ static void no_report_is_raised_before_the_vault_is_stored(void **state)
 static void a_presumption_ends_with_its_grounds(void **state)
 {
     (void)state;
-    start(0, NULL);
+    start(NULL);
     debt("A", "TX", "debt_kind=rent");
     debt("B", "TX", "");
     tally("submit DEBT_FACTS --case B --date %s --set kind=loan --set kind_by=answer --set"
@@ -329,7 +327,7 @@ static void a_presumption_ends_with_its_grounds(void **state)
 static void older_debts_get_the_entry_with_rules_17(void **state)
 {
     (void)state;
-    start(16, NULL);
+    start_without_facts_rule((struct member_plan){.rules = 16});
     debt("A", "TX", "debt_kind=card first_delinquency=2066-07-15");
     none(entries_of("A"));
     tally("rules adopt --yes");
@@ -339,7 +337,7 @@ static void older_debts_get_the_entry_with_rules_17(void **state)
 static void a_denied_entry_is_not_repeated(void **state)
 {
     (void)state;
-    start(0, NULL);
+    start(NULL);
     debt("A", "TX", "debt_kind=card first_delinquency=1970-01-15");
     debt("B", "TX", HARMLESS);
     same(list(entries_of("B"), SAID), "other row 2069-03-03 answer");
@@ -353,7 +351,7 @@ static void a_denied_entry_is_not_repeated(void **state)
 static void an_earlier_payment_without_a_date_gets_none(void **state)
 {
     (void)state;
-    start(16, NULL);
+    start_without_facts_rule((struct member_plan){0});
     open_debt(
         "A", "TX",
         "    - {entry: TAKEN_OVER, body: {paid_minor: 100, owed_minor: 800, stage: overdue}}\n");
@@ -371,7 +369,7 @@ static void an_earlier_payment_without_a_date_gets_none(void **state)
 static void the_stated_delinquency_stays_from_file_to_file(void **state)
 {
     (void)state;
-    start(16, NULL);
+    start_without_facts_rule((struct member_plan){0});
     debt("A", "TX", "debt_kind=card first_delinquency=2069-09-01 born=5/19/30");
     same(text(only(furnish(3)), "first_delinquency"), "2069-09-01");
     same(columns(307, 8), "05192030");
@@ -389,7 +387,7 @@ static void a_collector_names_and_classifies_the_creditor(void **state)
     uint32_t client;
 
     (void)state;
-    start(16, "agency,admin");
+    start_without_facts_rule((struct member_plan){.roles = "agency,admin"});
     client = guest_add(
         (struct guest_plan){1, TL_GUEST_CREDITOR, "Prairie Fiber", .commission_bp = 2500});
     tally("placement standing --end");
@@ -420,7 +418,7 @@ static void a_late_payoff_replaces_the_reports_since(void **state)
     const struct tl_json *rows;
 
     (void)state;
-    start(0, "creditor,servicer");
+    start("creditor,servicer");
     debt("LATE", "TX", "debt_kind=other first_delinquency=2069-03-03");
     tally("submit NOTICE --case LATE --date %s --set kind=negative --set channel=post", today());
     for (int month = 0; month < 4; month++)
@@ -445,7 +443,6 @@ int main(void)
                                        MEMBER_TEST(a_late_payoff_replaces_the_reports_since),
                                        MEMBER_TEST(a_side_file_does_not_hide_the_facts),
                                        MEMBER_TEST(the_next_file_mends_what_was_reported),
-                                       MEMBER_TEST(it_does_so_after_rules_17_are_adopted_too),
                                        MEMBER_TEST(an_extinguished_debt_is_deleted),
                                        MEMBER_TEST(a_report_waits_for_its_facts_and_no_longer),
                                        MEMBER_TEST(no_report_is_raised_before_the_vault_is_stored),

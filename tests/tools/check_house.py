@@ -83,7 +83,17 @@ VERSIONS = {"contracts/run/versions.c",
             "ledger/block/epoch.c",  # a plan never goes back
             "ledger/block/genesis.c",  # since which rules a key can have a right
             "cli/apps/cmd/members/programs.c",  # what other members' programs say they know
+            "cli/member/client/rules_needed.c",  # the office's one check
             "cli/verify/tally-verify.c"}  # as epoch.c, alone
+# The office has no paths for old rules (ADR 171).  Only these may ask what the ledger's rules have.
+ASKS_RULES = re.compile(r"\btl_rules_have_(?!email\b)")
+MAY_ASK_RULES = {"cli/member/client/rules_needed.c",  # the one check
+                 # They read history.
+                 "cli/member/receipt/guest_file_check.c", "cli/member/replay/shadow.c",
+                 # They record imports, payments and protections, which works under any rules.
+                 "cli/accounts/actions/pay.c", "cli/accounts/autopay/started_payments.c", "cli/accounts/facts/record.c",
+                 "cli/accounts/people/consumer_facts.c", "cli/accounts/people/follow.c", "cli/member/client/vault_send.c",
+                 "cli/member/post/verdict.c", "cli/payments/bank/post.c"}
 ORDER = r"(?<![-<>])[<>]=?(?![<>])"
 A_VERSION = (r"(?:(?:\w+(?:\[\w+\])?(?:->|\.))*rules\b(?!\s*(?:->|\.|\[|\())"
              r"|TL_RULES_(?:OLDEST|RELEASED|NEWEST)\b)")
@@ -194,6 +204,8 @@ def check_words(path, lines, code):
             breach(path, n, "no floating point in a pure room")
         if not test and A_VERSION_WORD.search(bare) and VERSION.search(bare) and path not in VERSIONS:
             breach(path, n, "a version of the rules is compared: ask rules_have for the correction by name")
+        if room == "cli" and ASKS_RULES.search(bare) and path not in MAY_ASK_RULES:
+            breach(path, n, "a path for old rules: leave the refusal to cli/member/client/rules_needed.h")
         if room == "cli" and BY_WORDS.search(line):
             breach(path, n, "a reason is known by its words: give it a code (docs/internals/contributing.md)")
         if LEFTOVER.search(line) and not test and not (path in FILLER_TABLES and not bare.strip(' ";')):

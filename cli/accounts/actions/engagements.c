@@ -9,7 +9,6 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
-#include "tl/contract.h"
 #include "tl/engagement.h"
 
 /* TL_MEMBERS_MAX: no member has that id. */
@@ -42,10 +41,6 @@ enum tl_status tl_engagement_change(struct tl_workspace *ws,
         return status;
     if (place_of(tl_names(client), request->member) == TL_MEMBERS_MAX)
         return tl_why_field(why, TL_ERR_NOT_FOUND, "member", "no member has that id");
-    if (!tl_rules_have_type(tl_names(client)->rules, TL_ENTRY_ENGAGEMENT))
-        return tl_why_set(why, TL_ERR_REFUSED,
-                          "engagements begin with rules 16; until the ledger adopts them, a "
-                          "processor or gateway can record on any debt");
     body.member = tl_bytes_str(request->member);
     return tl_post_typed(ws, &typed, sink, why);
 }

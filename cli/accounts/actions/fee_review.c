@@ -8,7 +8,6 @@
 #include "base/money_text.h"
 #include "base/tell.h"
 #include "cases/wrong_fee.h"
-#include "client/names.h"
 #include "customer/late_fee.h"
 #include "gate/deadlines.h"
 #include "gate/gate.h"
@@ -19,7 +18,6 @@
 #include "workspace/inside.h"
 
 #include "tl/basics.h"
-#include "tl/loss.h"
 
 struct fee_review_search {
     char hex[TL_ID_TEXT_BYTES];
@@ -203,8 +201,7 @@ static void waive_if_plain(struct review *r, struct fee_review_search *f)
     struct tl_why why = {0}; /* it then waits for approval, which names the cause */
 
     if (r->since_leaf == 0 || f->listed || f->fee.paid_minor > 0 || f->fee.paid_since ||
-        !f->fee.unlisted || !tl_rules_have_losses(tl_names(r->ws->client)->rules) ||
-        tl_gate_check(&r->gate, TL_GATE_WRITE, NULL, &verdict) ||
+        !f->fee.unlisted || tl_gate_check(&r->gate, TL_GATE_WRITE, NULL, &verdict) ||
         take_back(r->ws, f, &why) != TL_OK)
         return;
     tl_inform(tl_workspace_listener(r->ws), NULL, "late fees of %s on %s are waived: %s",

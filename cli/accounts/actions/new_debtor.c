@@ -8,7 +8,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "client/names.h"
+#include "client/rules_needed.h"
 #include "records/links.h"
 #include "records/moves.h"
 #include "vault/invoice_fields.h"
@@ -31,8 +31,7 @@ static void add(struct new_debtor_move *m, uint16_t type, union tl_body body)
     struct tl_act_step step = {.type = type};
 
     TL_FORMAT(step.ref, TL_MOVE_REF "%u/%zu", (unsigned)m->c->entries, m->a.steps);
-    if (tl_rules_have_type(tl_names(m->a.ws->client)->rules, type))
-        tl_act_add(&m->a, step, &body);
+    tl_act_add(&m->a, step, &body);
 }
 
 static void end_if(struct new_debtor_move *m, bool stands, enum tl_protection protection,
@@ -125,18 +124,18 @@ static void end_deal(struct new_debtor_move *m, uint16_t type, const char *reaso
 static void end_agreements(struct new_debtor_move *m)
 {
     const struct tl_case *c = m->c;
-    const bool can_end_all =
-        tl_rules_have_type(tl_names(m->a.ws->client)->rules, TL_ENTRY_PAYMENT_STARTED);
 
+    if (m->a.status == TL_OK && (c->deal != TL_DEAL_NONE || c->promise_on != TL_DATE_NONE))
+        m->a.status = tl_rules_need(m->a.ws->client, TL_RULES_OFFICE, m->a.why);
     if (m->facets->f.autopay)
         end_deal(m, TL_ENTRY_AUTOPAY_REVOKE, "another customer");
     if (c->deal == TL_DEAL_PLAN)
         end_deal(m, TL_ENTRY_PLAN_END, "another customer");
-    else if (c->deal == TL_DEAL_SETTLEMENT && can_end_all)
+    else if (c->deal == TL_DEAL_SETTLEMENT)
         end_deal(m, TL_ENTRY_PLAN_END, "settlement_withdrawn");
     else if (c->deal != TL_DEAL_NONE)
         end_deal(m, TL_ENTRY_SETTLEMENT_WITHDRAW, "another customer");
-    if (c->promise_on != TL_DATE_NONE && can_end_all)
+    if (c->promise_on != TL_DATE_NONE)
         end_deal(m, TL_ENTRY_PLAN_END, "promise_withdrawn");
     if (c->placement != TL_PLACEMENT_NONE)
         end_deal(m, TL_ENTRY_PLACEMENT_RECALL, "another customer");

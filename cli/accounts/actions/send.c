@@ -3,9 +3,9 @@
 
 #include "base/mem.h"
 #include "client/findings.h"
-#include "client/names.h"
 #include "client/outcome.h"
 #include "client/repeats.h"
+#include "client/rules_needed.h"
 #include "post/checked.h"
 #include "post/waiting_rows.h"
 #include "post/write.h"
@@ -85,7 +85,6 @@ static bool is_repeat(struct tl_action_session *a, const struct tl_act_step *ste
 
 static void encode(struct tl_action_session *a, struct tl_act_step *step, const void *body)
 {
-    const uint32_t rules = tl_names(a->ws->client)->rules;
     const uint16_t type = step->type;
     const struct tl_bytes document =
         a->has_doc_hash ? tl_bytes(a->doc_hash.b, TL_HASH_BYTES) : TL_BYTES_NONE;
@@ -103,9 +102,8 @@ static void encode(struct tl_action_session *a, struct tl_act_step *step, const 
     struct tl_buf bytes = tl_buf(memory, sizeof memory);
 
     /* A case for credit came with the rules that can move credit. */
-    if (!tl_rules_have_type(rules, type == TL_ENTRY_AGREEMENT ? TL_ENTRY_CREDIT_MOVED : type))
-        tl_act_fail(a, TL_ERR_REFUSED, NULL,
-                    "this needs newer rules than the ledger's, which are %u", (unsigned)rules);
+    if (a->status == TL_OK && type == TL_ENTRY_AGREEMENT)
+        a->status = tl_rules_need_type(a->ws->client, TL_ENTRY_CREDIT_MOVED, a->why);
     if (a->status == TL_OK)
         a->status = tl_post_encode(a->ws->client, &typed, &bytes, a->why);
     if (a->status != TL_OK || is_repeat(a, step, tl_buf_bytes(&bytes)))

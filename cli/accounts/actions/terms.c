@@ -5,10 +5,8 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
-#include "client/names.h"
 
 #include "tl/arrangement.h"
-#include "tl/contract.h"
 #include "tl/deadlines.h"
 #include "tl/write_off.h"
 
@@ -237,7 +235,7 @@ static int64_t principal_of(struct tl_action_session *a, size_t debt)
     return tl_case_balance(c) + (is_repeat(a, debt) ? tl_deal_met(c) : 0);
 }
 
-/* A share that is rounded down has its rest in the last installment, which needs rules 17.  A
+/* A share that is rounded down has its rest in the last installment.  A
  * repeat rounds as the first request did, although some of its debts may be paid by now. */
 static bool rounds_down(struct tl_action_session *a, size_t debt, struct term_planner *p)
 {
@@ -247,8 +245,7 @@ static bool rounds_down(struct tl_action_session *a, size_t debt, struct term_pl
         return false;
     if (is_repeat(a, debt))
         return tl_act_has_ref(a, debt, TL_ENTRY_PLAN_OFFER, a->ref);
-    return --p->round_ups < 0 && minor > p->body.parts &&
-           tl_rules_have_deadlines(tl_names(a->ws->client)->rules);
+    return --p->round_ups < 0 && minor > p->body.parts;
 }
 
 static void add_rounded_down(struct tl_action_session *a, struct tl_act_step step,

@@ -1,7 +1,7 @@
 /* Forgives an invoice's fees. */
 #include "act.h"
 
-#include "client/names.h"
+#include "client/rules_needed.h"
 
 #include "tl/listing.h"
 #include "tl/loss.h"
@@ -12,8 +12,8 @@ static void check(struct tl_action_session *a, int64_t amount)
     const struct tl_case *c = &a->debt[0].c;
     char money[TL_MONEY_TEXT];
 
-    if (!tl_rules_have_losses(tl_names(a->ws->client)->rules))
-        tl_act_fail(a, TL_ERR_REFUSED, NULL, "this needs rules 16");
+    if (a->status == TL_OK)
+        a->status = tl_rules_need(a->ws->client, TL_RULES_OFFICE, a->why);
     if (c->owner != a->self)
         tl_act_fail(a, TL_ERR_REFUSED, NULL, "only the creditor can waive a fee");
     if (c->fee_minor == 0 || tl_case_ended(c))

@@ -2,7 +2,6 @@
 #include "booked.h"
 
 #include "base/tell.h"
-#include "client/names.h"
 #include "import/runs.h"
 
 #include "tl/listing.h"
@@ -52,9 +51,6 @@ static void check_invoice(struct tl_action_session *a)
     if (a->status != TL_OK)
         return;
     c = &a->debt[0].c;
-    if (!tl_rules_have_losses(tl_names(a->ws->client)->rules))
-        tl_act_fail(a, TL_ERR_REFUSED, NULL,
-                    "write-offs begin with rules 16; until the ledger adopts them, give a credit");
     if (c->owner != a->self)
         tl_act_fail(a, TL_ERR_REFUSED, NULL, "only the creditor can write off an invoice");
     if (!tl_listing_follows(c))
@@ -181,11 +177,10 @@ void tl_act_remind_to_book(struct tl_action_session *a, size_t debt)
     if (a->status != TL_OK || a->steps == 0 || a->step[a->steps - 1u].outcome != TL_STEP_RECORDED ||
         !tl_runs_have_listed(a->records, &id))
         return;
-    tl_warn(tl_workspace_listener(a->ws), NULL, "book the %s in your accounting system too; %s",
-            a->step[a->steps - 1u].what,
-            tl_rules_have_losses(tl_names(a->ws->client)->rules)
-                ? "it stands here while your lists still show the amount"
-                : "under the ledger's older rules, a list that lacks it makes it owed again");
+    tl_warn(tl_workspace_listener(a->ws), NULL,
+            "book the %s in your accounting system too; it stands here while your lists still show "
+            "the amount",
+            a->step[a->steps - 1u].what);
 }
 
 enum tl_status tl_write_off(struct tl_workspace *ws, const struct tl_write_off_request *request,

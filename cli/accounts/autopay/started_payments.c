@@ -165,8 +165,6 @@ static void encode(struct payment_notice *t, const struct change *change)
 
 static void plan(struct payment_notice *t)
 {
-    if (!tl_rules_have_type(tl_names(t->d.ws->client)->rules, TL_ENTRY_PAYMENT_STARTED))
-        return;
     t->write = tl_mem_new(t->count, sizeof *t->write);
     for (size_t i = 0; i < t->count && tl_debiting_ok(&t->d); i++) {
         struct tl_debit_case debt;
@@ -224,6 +222,10 @@ static void tell(struct payment_notice *t)
     /* a node that is down must not make the caller wait */
     t->d.status = tl_workspace_reach(t->d.ws, t->d.why);
     tl_debiting_book(&t->d);
+    /* A debtor can pay under any rules.  The change stays news until the ledger can record it. */
+    if (t->d.status == TL_OK &&
+        !tl_rules_have_type(tl_names(t->d.ws->client)->rules, TL_ENTRY_PAYMENT_STARTED))
+        return;
     if (t->d.status == TL_OK)
         plan(t);
     if (t->writes > 0)

@@ -10,7 +10,7 @@
 
 /* Records a PAYMENT_STARTED for each new payment of one kind (pending, debit or receipt), and
  * withdraws those that are no longer on their way and did not arrive under their name.  It needs
- * the node only if something has changed, and writes no entry under rules before 16.  The next call
+ * the node only if something has changed.  The next call
  * does what a failure left.  Not in a transaction. */
 TL_MUST_USE enum tl_status tl_started_payments_tell(struct tl_workspace *ws,
                                                     enum tl_on_way_kind kind, struct tl_why *why);

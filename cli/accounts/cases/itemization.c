@@ -9,7 +9,6 @@
 #include "reporting/known_balance.h"
 
 #include "tl/json.h"
-#include "tl/loss.h"
 
 /* In so many days a policy catches up with a debt that came late. */
 #define CATCH_UP_DAYS 7
@@ -314,9 +313,7 @@ static bool contradicts_ledger(const struct account *a, const struct tl_itemizat
     if (stated->by == TL_ITEMISED_JUDGMENT)
         return c->judged_on != TL_DATE_NONE && c->judged_on != stated->on;
     return stated->by == TL_ITEMISED_CHARGE_OFF && c->charged_off_on != TL_DATE_NONE &&
-           c->charged_off_on != stated->on &&
-           (stated->on >= c->came_on || !tl_rules_have_losses(a->book->names->rules) ||
-            has_charge_off_entry(a));
+           c->charged_off_on != stated->on && (stated->on >= c->came_on || has_charge_off_entry(a));
 }
 
 static struct tl_itemization as_stated(const struct account *a,

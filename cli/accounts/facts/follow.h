@@ -3,7 +3,7 @@
  *
  * It reads a debt's vault only after that has changed.  It then records the statuses that the vault
  * states, and fills its blanks from the client's answers.  It judges a debt when that has news, and
- * every open one once a day.  Under rules 17 it also records DEBT_FACTS then.  It looks up the
+ * every open one once a day.  It also records DEBT_FACTS then.  It looks up the
  * debtors first, and people/follow.h has the rules for calling it. */
 #ifndef TL_FACTS_FOLLOW_H
 #define TL_FACTS_FOLLOW_H

@@ -35,8 +35,6 @@ enum tl_status tl_offers_of(struct tl_workspace *ws, const struct tl_id *case_id
     if (!tl_offer_session_by_id(&o, ws, case_id, why))
         return tl_offer_session_free(&o);
     tl_offers_draw(offers, &o.law, o.c, o.today);
-    offers->custom =
-        !offers->change && tl_rules_have_type(o.a.book->names->rules, TL_ENTRY_PLAN_CUSTOM);
     if (offers->count > 0 && offers->offer[offers->count - 1u].settles &&
         is_denied(&o, tl_offer_entry(&offers->offer[offers->count - 1u], false, &body), &body,
                   denial))

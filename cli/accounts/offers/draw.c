@@ -164,7 +164,7 @@ bool tl_offers_custom(const struct tl_offers *offers, struct tl_plan_terms wish,
                                           .plans = offers->least_minor[wish.step] != 0};
     const int64_t least = tl_menu_least(&limits, wish.step, wish.extras);
 
-    if (least == 0 || (tl_plan_is_custom(wish.extras) && !offers->custom))
+    if (least == 0 || (tl_plan_is_custom(wish.extras) && offers->change))
         return false;
     wish.total_minor = offers->owed_minor;
     wish.extras = tl_plan_usual_days(wish);

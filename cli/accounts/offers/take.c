@@ -151,9 +151,6 @@ static void check_extras(struct tl_action_session *a, const struct tl_offer_requ
     if (request->settle || request->change)
         tl_act_fail(a, TL_ERR_USAGE, "down",
                     "only a new plan can have a down payment, or two payments a month");
-    if (!tl_rules_have_type(a->book->names->rules, TL_ENTRY_PLAN_CUSTOM))
-        tl_act_fail(a, TL_ERR_REFUSED, NULL,
-                    "a down payment, or two payments a month, need rules 17 on the ledger");
 }
 
 static struct tl_act_step step_of(const struct tl_offer_request *request)

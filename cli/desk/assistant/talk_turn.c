@@ -2,11 +2,9 @@
 #include "private.h"
 
 #include "base/mem.h"
-#include "client/names.h"
 #include "workspace/inside.h"
 
 #include "tl/basics.h"
-#include "tl/contract.h"
 
 #define TURNS_A_DAY  15u /* by email or text, so that two programs cannot talk forever */
 #define PROMISE_DAYS 30
@@ -100,13 +98,10 @@ static void plan_act(const struct turn *t, const char *name, const struct tl_ter
     tl_json_free(did);
 }
 
-/* The change of a plan stands, and older rules end nothing but a plan. */
+/* The change of a plan stands. */
 static bool can_end(const struct turn *t, const struct tl_terms *terms)
 {
-    if (terms->kind == TL_TERMS_PLAN)
-        return !t->now->had_plan;
-    return t->h->ws->client != NULL &&
-           tl_rules_have_type(tl_names(t->h->ws->client)->rules, TL_ENTRY_PAYMENT_STARTED);
+    return terms->kind != TL_TERMS_PLAN || !t->now->had_plan;
 }
 
 static bool is_replacement(const struct turn *t, const struct tl_terms *before)
@@ -123,7 +118,7 @@ static void plan_acts(const struct turn *t, const struct tl_terms *before)
     if (reply->move == TL_MOVE_AGREE)
         plan_act(t, TL_DID_AGREE, terms, is_replacement(t, before));
     if (reply->move == TL_MOVE_AGREE && before->kind != TL_TERMS_NONE &&
-        terms->kind != before->kind && (before->kind == TL_TERMS_PLAN || can_end(t, before))) {
+        terms->kind != before->kind) {
         plan_act(t, TL_DID_PLAN_END, before, false);
         reply->needs_person |=
             t->h->page; /* the sender ends it, and reads only replies that wait */

@@ -4,11 +4,11 @@
 #include "base/today.h"
 #include "client/catalog.h"
 #include "client/names.h"
+#include "client/rules_needed.h"
 #include "office_settings/placements.h"
 #include "result/emit.h"
 #include "staff/account.h"
 
-#include "tl/contract.h"
 #include "tl/genesis.h"
 
 #include <strings.h>
@@ -200,11 +200,10 @@ static enum tl_status find_host(struct tl_workspace *ws, enum tl_guest_kind kind
 
     if (status == TL_OK)
         status = tl_names_renew(ws->client, why);
+    if (status == TL_OK)
+        status = tl_rules_need(ws->client, TL_RULES_OFFICE, why);
     if (status != TL_OK)
         return status;
-    if (!tl_rules_have_type(tl_names(ws->client)->rules, TL_ENTRY_GUEST))
-        return tl_why_set(why, TL_ERR_REFUSED,
-                          "guests begin with rules 16, which this ledger has not adopted yet");
     if (!tl_party_find(tl_names(ws->client), tl_bytes_str(ws->key.member), place) ||
         !tl_party_name(tl_names(ws->client), *place, &host) ||
         (host.roles & (client ? AGENTS : OWNERS)) == 0)

@@ -9,8 +9,6 @@
 #include "result/emit.h"
 #include "timeline/line.h"
 
-#include "tl/contract.h"
-
 #define OWNERS (TL_ROLE_CREDITOR | TL_ROLE_SERVICER | TL_ROLE_DEBT_BUYER)
 #define AGENTS (TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM)
 
@@ -198,12 +196,7 @@ static enum tl_status state(struct mandates *all, const struct mandate *one,
     enum tl_status status;
 
     TL_MANDATE_TERM_FIELDS(COPY, 0)
-    if (tl_rules_have_type(tl_names(all->ws->client)->rules, TL_ENTRY_MANDATE))
-        status = tl_hosted_post(all->ws, TL_ENTRY_MANDATE, &body, why);
-    else
-        status =
-            tl_why_set(why, TL_ERR_REFUSED,
-                       "mandates need rules 17; the members must raise the ledger's rules first");
+    status = tl_hosted_post(all->ws, TL_ENTRY_MANDATE, &body, why);
     if (status == TL_OK)
         status = show(all->ws, one->other, sink, why);
     tl_mem_free(all->item);
@@ -308,7 +301,7 @@ static enum tl_status prices_offer(struct tl_workspace *ws, const struct mandate
     return status;
 }
 
-/* New prices alone begin no mandate, and so need no rules 17. */
+/* New prices alone begin no mandate. */
 static enum tl_status propose(struct tl_workspace *ws, const struct tl_arguments *in,
                               struct tl_sink *sink, struct tl_why *why)
 {

@@ -157,7 +157,7 @@ struct version {
     int64_t proposal; /* 0: it is agreed */
 };
 
-/* Without a mandate, a guest has the powers of rules 16. */
+/* Without a mandate, a guest has the default powers. */
 struct version tl_version_agreed(const struct mandate *one,
                                  const struct tl_guest_row_terms *prices);
 struct version tl_version_proposed(const struct mandate *one);

@@ -1,7 +1,7 @@
 /* tl/attachments.h -- documents of a case, such as contracts, statements and judgments.
  *
  * The member's node stores each file encrypted, and logs every read.  The ledger gets a salted
- * commitment, and members with custody get the file.  The ledger needs rules version 15.
+ * commitment, and members with custody get the file.
  * tl/workspace.h has the rules for errors, ownership and threads. */
 #ifndef TL_ATTACHMENTS_H
 #define TL_ATTACHMENTS_H

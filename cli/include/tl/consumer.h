@@ -45,8 +45,7 @@ TL_MUST_USE enum tl_status tl_consumer_report(struct tl_workspace *ws,
                                               struct tl_sink *sink, struct tl_why *why);
 
 /* ENDED: the consumer withdrew it, the court dismissed it, or it is over.  DISPROVED: the member
- * checked it and found it untrue, whoever reported it.  It ends nothing on other owners' debts
- * (rules 16). */
+ * checked it and found it untrue, whoever reported it.  It ends nothing on other owners' debts. */
 enum tl_consumer_undo_reason { TL_UNDO_ERROR, TL_UNDO_ENDED, TL_UNDO_DISPROVED };
 extern const struct tl_names tl_consumer_undo_words;
 struct tl_consumer_undo_request {
@@ -59,7 +58,7 @@ TL_MUST_USE enum tl_status tl_consumer_undo(struct tl_workspace *ws,
                                             const struct tl_consumer_undo_request *request,
                                             struct tl_sink *sink, struct tl_why *why);
 
-/* Another owner's report stops contact until the debt's owner or holder answers it (rules 16). */
+/* Another owner's report stops contact until the debt's owner or holder answers it. */
 extern const struct tl_shape tl_consumer_waiting_shape;
 TL_MUST_USE enum tl_status tl_consumer_waiting(struct tl_workspace *ws, struct tl_sink *sink,
                                                struct tl_why *why);

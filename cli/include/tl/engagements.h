@@ -1,6 +1,6 @@
 /* tl/engagements.h -- which processors, gateways and administrators may record on your debts.
  *
- * From rules 16 on, such a member needs an engagement from the debt's owner or holder.
+ * Such a member needs an engagement from the debt's owner or holder.
  * tl/workspace.h has the rules for errors, ownership and threads. */
 #ifndef TL_ENGAGEMENTS_H
 #define TL_ENGAGEMENTS_H
@@ -21,7 +21,7 @@ TL_MUST_USE enum tl_status tl_engagement_change(struct tl_workspace *ws,
 
 /* A row for each other member with such a role, and for each member that has engaged yours.  It
  * works under any rules: `needed` is true where a member has recorded on your debts and is not
- * engaged, so that rules 16 deny its next entries. */
+ * engaged, so that the contract denies its next entries. */
 extern const struct tl_shape tl_engagements_shape;
 TL_MUST_USE enum tl_status tl_engagements(struct tl_workspace *ws, struct tl_sink *sink,
                                           struct tl_why *why);

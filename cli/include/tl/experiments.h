@@ -1,7 +1,7 @@
 /* tl/experiments.h -- tries one change on a share of customers (docs/staff/experiments.md).
  *
  * The ledger fixes the plan and the arms (tl/experiment.h), and the member's records keep the rest.
- * Experiments need rules 16 and the daily routine.  A guest has none.
+ * Experiments need the daily routine.  A guest has none.
  * tl/workspace.h has the rules for errors, ownership and threads. */
 #ifndef TL_EXPERIMENTS_H
 #define TL_EXPERIMENTS_H

@@ -29,7 +29,6 @@ struct tl_offer {
 struct tl_offers {
     enum tl_menu_closed closed; /* unless it is TL_MENU_OPEN, there are no offers */
     bool change;                /* a plan runs, and these would replace it */
-    bool custom;                /* a plan may have extras: it is a new one, under rules 17 */
     uint16_t currency;
     int32_t today; /* the earliest first payment */
     int32_t first_until_on;

@@ -1,6 +1,6 @@
 /* tl/reviews.h -- what other parties recorded on the member's debts, and the member's answers.
  *
- * From rules 16 on, the contract asks a debt's owner to review what a party other than the holder
+ * The contract asks a debt's owner to review what a party other than the holder
  * records, and the holder's entries that end the debt or lift a protection.  An entry is in effect
  * while it waits.  No function here reads more than the rows that it gives.
  *

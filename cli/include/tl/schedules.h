@@ -1,7 +1,7 @@
 /* tl/schedules.h -- schedules for groups and customers, and days without messages (ADR 105).
  *
  * tl/workspace.h has the rules for errors, ownership and threads.  Trees are the caller's to free.
- * tl/settings.h changes a schedule's days.  Schedules other than the standard one need rules 16. */
+ * tl/settings.h changes a schedule's days.    */
 #ifndef TL_SCHEDULES_H
 #define TL_SCHEDULES_H
 

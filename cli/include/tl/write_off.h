@@ -1,7 +1,7 @@
 /* tl/write_off.h -- an invoice that will not be paid becomes a loss (ADR 100).
  *
  * Errors, ownership, threads and the result's rows are as in tl/actions.h.  The operations are
- * the creditor's, and need rules 16 (TL_ERR_REFUSED). */
+ * the creditor's. */
 #ifndef TL_WRITE_OFF_H
 #define TL_WRITE_OFF_H
 

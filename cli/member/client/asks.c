@@ -58,7 +58,8 @@ static void keep_next(struct tl_asks *asks, enum tl_status status, struct tl_byt
 static enum tl_status keep_refusal(struct tl_asks *asks, size_t count, enum tl_status status,
                                    const struct tl_why *cause, struct tl_why *why)
 {
-    if (status == TL_ERR_UNREACHABLE || status == TL_ERR_TIMEOUT || status == TL_ERR_FULL)
+    if (status == TL_ERR_UNREACHABLE || status == TL_ERR_TIMEOUT || status == TL_ERR_FULL ||
+        (status == TL_ERR_ENCODING && count > 1))
         return tl_why_set(why, status, "%s", cause->text);
     for (size_t i = 0; i < count; i++)
         keep_next(asks, status, tl_bytes_str(cause->text));
@@ -115,9 +116,7 @@ void tl_asks_start(struct tl_asks *asks, struct tl_client *client)
     tl_mem_free(memory);
 }
 
-/* Sets *too_old, and answers nothing, if the node does not know batches. */
-static enum tl_status send_batch(struct tl_asks *asks, struct tl_client *client, bool *too_old,
-                                 struct tl_why *why)
+static enum tl_status send_batch(struct tl_asks *asks, struct tl_client *client, struct tl_why *why)
 {
     const size_t count = asks->started > 0 ? asks->started : next_count(asks);
     struct tl_questions batch;
@@ -133,9 +132,8 @@ static enum tl_status send_batch(struct tl_asks *asks, struct tl_client *client,
 
     asks->started = 0;
     tl_mem_free(memory);
-    *too_old = status == TL_ERR_ENCODING;
     if (status != TL_OK)
-        return *too_old ? TL_OK : keep_refusal(asks, count, status, &cause, why);
+        return keep_refusal(asks, count, status, &cause, why);
     if (reply.answers.count == 0 || reply.answers.count > count)
         return tl_undecodable("BATCH", why);
     while (tl_list_next(&reply.answers, &tl_one_answer_record, &one))
@@ -146,12 +144,10 @@ static enum tl_status send_batch(struct tl_asks *asks, struct tl_client *client,
 enum tl_status tl_asks_send(struct tl_asks *asks, struct tl_client *client, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
-    bool too_old = false;
 
     while (status == TL_OK && asks->answered < asks->count)
-        status = too_old || asks->count - asks->answered == 1
-                     ? send_one(asks, client, why)
-                     : send_batch(asks, client, &too_old, why);
+        status = asks->count - asks->answered == 1 ? send_one(asks, client, why)
+                                                   : send_batch(asks, client, why);
     return status;
 }
 

@@ -689,7 +689,9 @@ static enum tl_status too_old(const struct tl_exchange *exchange, enum tl_status
 {
     if (status != TL_ERR_ENCODING || exchange->method <= TL_METHOD_PROOF)
         return status;
-    return tl_why_set(why, status, "the node's program is too old for this request; upgrade it");
+    return tl_why_set(why, status,
+                      "the node is too old for this request; a client needs a node of its own "
+                      "release, so upgrade and restart the node");
 }
 
 static struct tl_bytes question_bytes(struct tl_client *client, const struct tl_exchange *exchange)

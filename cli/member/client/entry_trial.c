@@ -73,7 +73,7 @@ enum tl_status tl_entry_try(struct tl_client *client, struct tl_entry entry,
         status == TL_ERR_RANGE)
         TL_FORMAT_INTO(denial, TL_FAULT_WHY_BYTES, "the node does not admit the entry: %s",
                        tl_status_text(status));
-    else if (status != TL_ERR_ENCODING)
+    else
         return tl_why_set(why, status, "cannot try the entry: %s", cause.text);
     return TL_OK;
 }

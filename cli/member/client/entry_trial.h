@@ -8,7 +8,7 @@
 #include "tl/entry.h"
 
 /* Tries the entry as the client's key, or its guest.  `denial` gets the contract's reason.  It is
- * "" if the entry would take effect, or if the node is too old to say.  The answer of the last
+ * "" if the entry would take effect.  The answer of the last
  * tl_client_call stays valid. */
 TL_MUST_USE enum tl_status tl_entry_try(struct tl_client *client, struct tl_entry entry,
                                         const union tl_body *body, char denial[TL_FAULT_WHY_BYTES],

@@ -102,7 +102,7 @@ static enum tl_status by_blocks(struct search *search, struct tl_client *client,
     return status;
 }
 
-/* A node of 0.1.0 has no feed, and one that took a snapshot may not have it of just these. */
+/* Asks for each record by itself.  A node that took a snapshot may lack the feed of just these. */
 static enum tl_status leaf_by_leaf(struct search *search, struct tl_client *client,
                                    struct tl_why *why)
 {
@@ -221,7 +221,7 @@ enum tl_status tl_faults_find(struct tl_faults *faults, const struct tl_submitte
         why->text[0] = '\0';
         status = by_feed(&search, client, why);
     }
-    if (status == TL_ERR_ENCODING || status == TL_ERR_PRUNED) {
+    if (status == TL_ERR_PRUNED) {
         why->text[0] = '\0';
         status = leaf_by_leaf(&search, client, why);
     }

@@ -11,6 +11,7 @@
 #include "key_turn.h"
 #include "outcome.h"
 #include "promises.h"
+#include "rules_needed.h"
 #include "tl/clock.h"
 
 #define WINDOW     12u /* envelopes under way; slot 0 stays free for questions */
@@ -44,6 +45,7 @@ struct tl_submitter {
     struct tl_key_turn turn;
     bool has_turn;
     bool counts_deferred;
+    enum tl_entry_origin origin;
     struct flight flight[WINDOW];
     uint32_t first; /* oldest under way */
     uint32_t count;
@@ -134,6 +136,11 @@ enum tl_status tl_submitter_promises(struct tl_submitter *s, const char *dir, st
     s->promises = dir;
     tl_epochs_free(&s->epochs);
     return dir == NULL ? TL_OK : tl_epochs_node(&s->epochs, s->client, why);
+}
+
+void tl_submitter_for_import(struct tl_submitter *s)
+{
+    s->origin = TL_ENTRY_OF_IMPORT;
 }
 
 const struct tl_submitted_counts *tl_submitter_counts(const struct tl_submitter *s)
@@ -399,6 +406,8 @@ static enum tl_status gather(struct tl_submitter *s, struct tl_bytes entry, stru
     struct tl_entry_bytes item = {entry};
     enum tl_status status = tl_entry_guard(entry, why);
 
+    if (status == TL_OK)
+        status = tl_rules_admit(s->client, entry, s->origin, why);
     if (status == TL_OK && s->list.count > 0 &&
         s->list_buf.len + entry.len + TL_SUBMIT_ENTRY_OVERHEAD > TL_SUBMIT_BYTES)
         status = envelope_send(s, why);

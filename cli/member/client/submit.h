@@ -51,8 +51,10 @@ TL_MUST_USE enum tl_status tl_submitter_open(struct tl_submitter **out, struct t
 /* tl_submitter_bare saves two requests for a caller that writes at once and reads the results
  * itself: it asks nothing yet, and counts no deferred entries. */
 struct tl_submitter *tl_submitter_bare(struct tl_client *client);
+/* tl_submitter_for_import says that the entries tell what was done elsewhere (rules_needed.h). */
+void tl_submitter_for_import(struct tl_submitter *submitter);
 /* tl_submitter_add takes a copy of an encoded entry; it may wait for answers.  Every entry
- * passes through here, and so through entry_guard.h and for_guest.h. */
+ * passes through here, and so through entry_guard.h, rules_needed.h and for_guest.h. */
 TL_MUST_USE enum tl_status tl_submitter_add(struct tl_submitter *submitter, struct tl_bytes entry,
                                             struct tl_why *why);
 /* tl_submitter_flush sends what is gathered and waits until all is final. */

@@ -7,6 +7,7 @@
 #include "shipping.h"
 #include "sources.h"
 
+#include "client/rules_needed.h"
 #include "records/messages.h"
 #include "records/outside_clock.h"
 #include "workspace/inside.h"
@@ -53,6 +54,10 @@ enum tl_status tl_gate_open(struct tl_gate *gate, struct tl_workspace *ws,
     raise_switches(gate);
     if (tl_node_claims_current(ws, &cause) != TL_OK)
         (void)tl_gate_raise(gate, TL_CAUSE_LEDGER_NOT_CURRENT, "", cause.text);
+    else if ((status = tl_rules_need(ws->client, TL_RULES_OFFICE, &cause)) != TL_OK)
+        (void)tl_gate_raise(
+            gate, status == TL_ERR_REFUSED ? TL_CAUSE_OLD_RULES : TL_CAUSE_LEDGER_NOT_CURRENT, "",
+            cause.text);
     tl_gate_raise_restore(gate);
     tl_gate_raise_shipping(gate);
     tl_gate_raise_sources(gate, max_age);

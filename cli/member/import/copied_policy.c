@@ -2,7 +2,6 @@
 #include "private.h"
 
 #include "client/catalog.h"
-#include "client/names.h"
 
 static bool opens_under(const struct tl_batch *batch, size_t at, struct tl_bytes *policy)
 {
@@ -32,8 +31,7 @@ void tl_copied_policies_warn(struct tl_client *client, const char *member,
         tl_json_set_bool(named, name, true);
         last = policy;
     }
-    if (last.len > 0 && tl_rules_have_publishers(tl_names(client)->rules) &&
-        tl_catalog_read(&catalog, client, member, &ignored) == TL_OK)
+    if (last.len > 0 && tl_catalog_read(&catalog, client, member, &ignored) == TL_OK)
         for (size_t i = 0; i < catalog.count; i++)
             if (tl_json_get(named, catalog.at[i].name) != NULL)
                 tl_catalog_warn_of_copy(&catalog.at[i], client);

@@ -6,6 +6,7 @@
 #include "client/business_date.h"
 #include "client/outcome.h"
 #include "client/requests.h"
+#include "client/rules_needed.h"
 #include "private.h"
 
 #include "tl/basics.h"
@@ -368,6 +369,11 @@ enum tl_status tl_import_run(struct tl_import_result *result, struct tl_batch *b
     *result = (struct tl_import_result){0};
     /* First the sequence: it waits for what an interrupted run left behind. */
     status = tl_submitter_open(&s.submitter, plan->client, plan->batch, why);
+    if (status == TL_OK)
+        tl_submitter_for_import(s.submitter);
+    /* The submitter checks each entry too, but would then leave the file half done. */
+    for (size_t i = 0; i < batch->count && status == TL_OK; i++)
+        status = tl_rules_admit(plan->client, tl_batch_entry(batch, i), TL_ENTRY_OF_IMPORT, why);
     if (status == TL_OK)
         status = tl_submitter_promises(s.submitter, plan->promises, why);
     if (status == TL_OK && plan->run != NULL && strcmp(plan->run->kind, TL_RUN_IMPORT) == 0)

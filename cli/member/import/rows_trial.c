@@ -419,11 +419,6 @@ enum tl_status tl_rows_try(struct tl_rows_trial *trial, struct tl_batch *batch, 
                              .why = why};
     order_make(j);
     status = parts_try(j);
-    if (status == TL_ERR_ENCODING && j->from == 0) {
-        trial->untried = "the node is too old to try entries";
-        *why = (struct tl_why){0};
-        status = TL_OK;
-    }
     tl_mem_free(j->order);
     tl_mem_free(j->case_at);
     tl_mem_free(j->mark);

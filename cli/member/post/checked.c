@@ -3,10 +3,8 @@
 
 #include "base/personal_lint.h"
 #include "client/entry_guard.h"
-#include "client/names.h"
+#include "client/rules_needed.h"
 #include "mapping/entry_needs.h"
-
-#include "tl/law.h"
 
 static struct tl_bytes text_at(const struct tl_field *field, const void *body)
 {
@@ -70,25 +68,6 @@ static enum tl_status check_personal(const struct tl_typed_entry *typed,
     return status;
 }
 
-/* Older rules would read a zone's name as an impossible offset, and permit no hour there. */
-enum tl_status tl_post_check_zones(struct tl_client *client, struct tl_bytes entry,
-                                   struct tl_why *why)
-{
-    struct tl_entry head;
-    union tl_body body;
-
-    if (tl_entry_decode(&head, &body, NULL, entry) != TL_OK || head.type != TL_ENTRY_PREFERENCES)
-        return TL_OK;
-    for (uint32_t i = 0; i < body.preferences.zones.len / 2; i++)
-        if (tl_zone_code(body.preferences.zones, i) >= TL_ZONE_CODE &&
-            (tl_law_fixes(tl_names(client)->rules) & TL_LAW_FIX_TIME) == 0)
-            return tl_why_set(why, TL_ERR_USAGE,
-                              "this ledger runs rules %u, which have no names of time zones: use "
-                              "an offset from UTC, like -05:00",
-                              (unsigned)tl_names(client)->rules);
-    return TL_OK;
-}
-
 enum tl_status tl_post_encode_offline(const struct tl_typed_entry *typed, struct tl_buf *out,
                                       struct tl_why *why)
 {
@@ -118,5 +97,6 @@ enum tl_status tl_post_encode(struct tl_client *client, const struct tl_typed_en
 {
     enum tl_status status = tl_post_encode_offline(typed, out, why);
 
-    return status == TL_OK ? tl_post_check_zones(client, tl_buf_bytes(out), why) : status;
+    return status == TL_OK ? tl_rules_admit(client, tl_buf_bytes(out), TL_ENTRY_OF_OFFICE, why)
+                           : status;
 }

@@ -22,11 +22,9 @@ struct tl_typed_entry {
 TL_MUST_USE enum tl_status tl_post_encode(struct tl_client *client,
                                           const struct tl_typed_entry *typed, struct tl_buf *out,
                                           struct tl_why *why);
-/* Its two halves: the checks that need no node, and those of an encoded entry that do. */
+/* The same without the check of the ledger's rules, which needs a node. */
 TL_MUST_USE enum tl_status tl_post_encode_offline(const struct tl_typed_entry *typed,
                                                   struct tl_buf *out, struct tl_why *why);
-TL_MUST_USE enum tl_status tl_post_check_zones(struct tl_client *client, struct tl_bytes entry,
-                                               struct tl_why *why);
 /* tl_post_typed checks and posts it, with the result and verdicts of tl_post. */
 TL_MUST_USE enum tl_status tl_post_typed(struct tl_workspace *ws,
                                          const struct tl_typed_entry *typed, struct tl_sink *sink,

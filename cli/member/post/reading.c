@@ -100,7 +100,7 @@ static enum tl_status read_page(struct post_reader *r, struct tl_why *why)
     return status;
 }
 
-/* For a node without a feed. */
+/* Asks for one record, where a node that took a snapshot lacks the feed. */
 static enum tl_status read_leaf(struct post_reader *r, struct tl_why *why)
 {
     const struct tl_leaf_query query = {r->next};
@@ -183,7 +183,7 @@ enum tl_status tl_writes_read(struct tl_client *client, const struct tl_submitte
         status = read_all(&r, read_page, why);
         fed = status == TL_OK;
     }
-    if (r.next == done->first_leaf && (status == TL_ERR_ENCODING || status == TL_ERR_PRUNED)) {
+    if (r.next == done->first_leaf && status == TL_ERR_PRUNED) {
         *why = (struct tl_why){0};
         status = read_all(&r, read_leaf, why);
     }

@@ -5,6 +5,7 @@
 #include "write.h"
 
 #include "base/mem.h"
+#include "client/rules_needed.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
@@ -259,12 +260,12 @@ static void check_online(struct tl_workspace *ws, struct tl_write *const *writes
             status = tl_workspace_connect(ws, &why);
         connected = true;
         write->why = why;
-        write->status =
-            status != TL_OK
-                ? status
-                : tl_why_wrap(&write->why,
-                              tl_post_check_zones(ws->client, write->entry, &write->why),
-                              "cannot submit the entry");
+        write->status = status != TL_OK
+                            ? status
+                            : tl_why_wrap(&write->why,
+                                          tl_rules_admit(ws->client, write->entry,
+                                                         TL_ENTRY_OF_OFFICE, &write->why),
+                                          "cannot submit the entry");
     }
 }
 

@@ -9,8 +9,6 @@
 #include "records/debt_facts.h"
 #include "workspace/inside.h"
 
-#include "tl/contract.h"
-
 /* No place has a shorter time to sue, so most cases need no answer from the node. */
 #define SHORTEST_DAYS 365
 #define LONGEST_DAYS  (30 * 365)
@@ -212,8 +210,7 @@ struct tl_outlook_case tl_outlook_of(struct tl_outlook *o, const struct tl_case 
             (o->facets.fixes & TL_LAW_FIX_VERDICT) != 0;
         find_tables(o, c->jurisdiction);
         add_shipped_tables(o, c->jurisdiction);
-        policy->here =
-            tl_rules_have_type(rules, TL_ENTRY_LAW_PUBLISH) || o->here.count > 0 ? &o->here : NULL;
+        policy->here = &o->here;
     }
     return (struct tl_outlook_case){o->status == TL_OK ? policy : NULL, &o->facets};
 }
@@ -386,15 +383,6 @@ bool tl_outlook_extinguishes(struct tl_outlook *o, const struct tl_case *c, int3
         return true;
     law = tl_outlook_of(o, c);
     return law.policy != NULL && tl_law_extinguished(law.policy, c, law.facets, on) != TL_BARRED_NO;
-}
-
-void tl_outlook_fit_table(struct tl_law_table *table, uint32_t rules)
-{
-    if (tl_rules_have_debt_facts(rules) || !is_known_to_extinguish(tl_bytes_str(table->area)))
-        return;
-    for (uint32_t i = 0; i < table->rows; i++)
-        if (table->row[i].law.rule == TL_LAW_RF_19)
-            table->row[i].law.number[TL_EXTINGUISHES] = 0;
 }
 
 const char *tl_outlook_word(struct tl_outlook *o, const struct tl_case *c, int32_t on)

@@ -47,10 +47,8 @@ struct tl_time_bar tl_outlook_time_bar(struct tl_outlook *outlook, const struct 
  * node then. */
 enum tl_barred tl_outlook_barred(struct tl_outlook *outlook, const struct tl_case *c, int32_t on);
 /* For a debt that is time-barred: whether that has ended it.  Wisconsin and Mississippi are known
- * without a table, because one under rules before 17 cannot say so. */
+ * without a table, because one that was adopted before rules 17 does not say so. */
 bool tl_outlook_extinguishes(struct tl_outlook *outlook, const struct tl_case *c, int32_t on);
-/* tl_outlook_fit_table takes `extinguishes` out of those states' tables, if the rules lack it. */
-void tl_outlook_fit_table(struct tl_law_table *table, uint32_t rules);
 #define TL_EXTINGUISHES 3 /* among the figures of RF-19 */
 /* tl_outlook_mark sets a row's `time_barred` to "yes", or to "unknown" for a debt that is more than
  * a year late in a place without a row.  Otherwise the row gets no such key.  It also

@@ -421,8 +421,7 @@ static bool can_have_clients(const struct workspace_follower *f)
 {
     struct tl_party_name self;
 
-    return tl_rules_have_type(f->names->rules, TL_ENTRY_GUEST) &&
-           tl_party_name(f->names, f->self, &self) &&
+    return tl_party_name(f->names, f->self, &self) &&
            (self.roles & (TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM)) != 0;
 }
 
@@ -443,8 +442,7 @@ enum tl_status tl_workspace_learn(struct tl_workspace *ws, struct tl_why *why)
     f.hosts = can_have_clients(&f);
     if (status == TL_OK)
         status = follow_vaults(&f, &cause);
-    /* A key that only writes, and a node of 0.2.0. */
-    if (status == TL_ERR_DENIED || status == TL_ERR_ENCODING)
+    if (status == TL_ERR_DENIED) /* a key that only writes */
         return tl_db_status(records->db, why);
     if (status == TL_OK && f.erased)
         status = tl_records_scrub(records->db, &cause);

@@ -182,7 +182,7 @@ static enum tl_status give_salt(struct tl_workspace *ws, struct tl_map *map, str
     if (!ws->place.has_key)
         return tl_why_set(why, TL_ERR_USAGE,
                           "the mapping uses the member's salt, which only the member's own node "
-                          "gives, from release 0.3.0 on, to a key with the submit or vault right");
+                          "gives, and only to a key with the submit or vault right");
     member_salt(&salt, ws, map->source);
     tl_mem_free(map->salt);
     map->salt = (uint8_t *)tl_mem_copy((const char *)salt.b, sizeof salt.b);

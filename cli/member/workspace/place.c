@@ -124,7 +124,7 @@ static bool recall(struct tl_workspace *ws)
 
 /* ---- finding ---- */
 
-/* Asks the node where the records are.  A node of release 0.2.0, or another member's, cannot. */
+/* Asks the node where the records are.  Another member's node refuses. */
 static enum tl_status ask_node(struct tl_workspace *ws, struct tl_why *why)
 {
     struct tl_records_place told;

@@ -4,7 +4,6 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
-#include "client/names.h"
 #include "client/outcome.h"
 #include "follow.h"
 #include "records/experiments.h"
@@ -203,8 +202,8 @@ enum tl_status tl_schedules_follow(struct tl_workspace *ws, struct tl_schedule_m
     struct tl_schedule_moves moves = {.count = 0};
     enum tl_status status = tl_workspace_connect(ws, why);
 
-    if (status == TL_OK && tl_rules_have_publishers(tl_names(ws->client)->rules) &&
-        tl_workspace_may(ws, TL_RIGHT_READ | TL_RIGHT_SUBMIT) && has_used_schedules(ws))
+    if (status == TL_OK && tl_workspace_may(ws, TL_RIGHT_READ | TL_RIGHT_SUBMIT) &&
+        has_used_schedules(ws))
         status = tl_why_wrap(why, follow(ws, &moves, why),
                              "cannot move debts to their customers' schedules");
     tl_mem_free(moves.at);

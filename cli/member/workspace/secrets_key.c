@@ -19,8 +19,7 @@ enum tl_status tl_workspace_records_unlocked(struct tl_workspace *ws, struct tl_
         status = tl_client_call(ws->client, &exchange, why);
     if (status == TL_OK &&
         (answer.bytes.len != sizeof ws->records.secrets_key.b + 1u || answer.bytes.ptr[0] != 0))
-        status =
-            tl_why_set(why, TL_ERR_REFUSED, "restart the node, which is of an earlier release");
+        status = tl_undecodable("RECORDS", why);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot get the key of the connections' secrets");
     (void)memcpy(ws->records.secrets_key.b, answer.bytes.ptr + 1, answer.bytes.len - 1u);

@@ -37,8 +37,8 @@ bool tl_records_are_lost(const struct tl_why *why)
 
 /* ---- the witness ---- */
 
-/* A node of an earlier release answers with its place.  While a node is down nothing goes out, but
- * opt-outs must still come in. */
+/* Tells the node how far the records are, and gets its witness.  While a node is down nothing goes
+ * out, but opt-outs must still come in. */
 static enum tl_status ask_node(struct tl_workspace *ws, const struct tl_records_mark *told,
                                struct tl_records_mark *out, struct tl_why *why)
 {
@@ -62,7 +62,7 @@ static enum tl_status ask_node(struct tl_workspace *ws, const struct tl_records_
         return tl_why_set(why, TL_ERR_FULL,
                           "the records have yet to move to their server; the next command on the "
                           "node's machine moves them");
-    if (status == TL_OK || status == TL_ERR_ENCODING || tl_client_is_cut_off(ws->client))
+    if (status == TL_OK || tl_client_is_cut_off(ws->client))
         return TL_OK;
     return tl_why_set(why, status, "cannot ask the node about the member's records: %s",
                       cause.text);

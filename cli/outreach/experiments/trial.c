@@ -4,6 +4,7 @@
 #include "base/draft.h"
 #include "base/mem.h"
 #include "client/names.h"
+#include "client/rules_needed.h"
 #include "dry_run/rules.h"
 #include "messages/response.h"
 #include "office_settings/checks.h"
@@ -399,16 +400,15 @@ static enum tl_status value_take(const struct trial_drafter *d, struct tl_why *w
 /* Staff make calls without the sender. */
 static enum tl_status member_check(struct trial_drafter *d, struct tl_why *why)
 {
-    const enum tl_status status = tl_workspace_connect(d->ws, why);
+    enum tl_status status = tl_workspace_connect(d->ws, why);
     struct tl_json *copy;
     bool known;
     bool live;
 
+    if (status == TL_OK)
+        status = tl_rules_need(d->ws->client, TL_RULES_OFFICE, why);
     if (status != TL_OK)
         return status;
-    if (!tl_rules_have_type(tl_names(d->ws->client)->rules, TL_ENTRY_EXPERIMENT))
-        return tl_why_set(why, TL_ERR_REFUSED,
-                          "experiments need rules 16; an admin can adopt them");
     copy = tl_settings_copy(&d->ws->records, TL_COPY_SENDING);
     known = tl_send_rules_take(&d->rules, tl_json_get(copy, "rules"));
     live = tl_json_has_str(copy, "mode", "live") && d->rules.reminder_count > 0;

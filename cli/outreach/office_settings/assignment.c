@@ -7,7 +7,7 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "base/words.h"
-#include "client/names.h"
+#include "client/rules_needed.h"
 #include "customer/record.h"
 #include "records/schedules.h"
 #include "result/emit.h"
@@ -214,13 +214,12 @@ static enum tl_status prepare(struct assignment *a, struct tl_workspace *ws, str
     enum tl_status status;
 
     status = begin(a, ws, why);
+    if (status == TL_OK)
+        status = tl_rules_need(ws->client, TL_RULES_OFFICE, why);
     if (status != TL_OK)
         return status;
     if ((a->request->group != NULL) == (a->request->count > 0))
         return tl_why_field(why, TL_ERR_USAGE, "group", "name either a group or customers");
-    if (!tl_rules_have_publishers(tl_names(ws->client)->rules))
-        return tl_why_set(why, TL_ERR_REFUSED,
-                          "a schedule for some customers needs rules 16; an admin can adopt them");
     if (a->w.records->apart || !tl_workspace_may(ws, TL_RIGHT_READ | TL_RIGHT_SUBMIT))
         return tl_why_set(why, TL_ERR_DENIED,
                           "this needs the member's records, and the rights read and submit");

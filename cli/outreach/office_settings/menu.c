@@ -7,7 +7,7 @@
 #include "base/currency.h"
 #include "base/decimal.h"
 #include "base/mem.h"
-#include "client/names.h"
+#include "client/rules_needed.h"
 #include "workspace/inside.h"
 
 #include "tl/menu.h"
@@ -193,7 +193,7 @@ enum tl_status tl_menu_next(struct tl_workspace *ws, const struct tl_json *chang
 
     if (status == TL_OK)
         status = next_make(policy, changes, published, why);
-    if (status == TL_OK && tl_policy_fits_rules(policy, tl_names(ws->client)->rules, why) != TL_OK)
+    if (status == TL_OK && tl_rules_need(ws->client, TL_RULES_OFFICE, why) != TL_OK)
         status = TL_ERR_USAGE;
     if (out != NULL)
         *out = *policy;

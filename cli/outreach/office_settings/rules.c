@@ -1,4 +1,4 @@
-/* Says what older rules are open to, and checks a request to adopt newer ones. */
+/* Finds out the ledger's rules, and checks a request to adopt newer ones. */
 #include "rules.h"
 
 #include "checks.h"
@@ -8,7 +8,6 @@
 #include "workspace/inside.h"
 
 #include "tl/contract.h"
-#include "tl/policy_choice.h"
 
 struct tl_rules_standing tl_rules_standing_of(const struct tl_epoch *epoch)
 {
@@ -33,44 +32,6 @@ enum tl_status tl_rules_standing(struct tl_workspace *ws, struct tl_rules_standi
     if (status == TL_OK)
         *out = tl_rules_standing_of(&epoch);
     return tl_why_wrap(why, status, "cannot find out the ledger's rules");
-}
-
-enum { SHARED = 1, ALONE = 2 };
-static const struct {
-    bool (*mended)(uint32_t version);
-    unsigned where;
-    const char *text;
-} gaps[] = {
-    {tl_rules_have_publishers, SHARED,
-     "Any member can change a debt that is not its own, and the owner is not told. It can record a "
-     "payment or a false discharge, or lift a bankruptcy stay."},
-    {tl_rules_have_publishers, SHARED,
-     "Another member's backdated entry can make a lawful contact a violation."},
-    {tl_rules_have_publishers, SHARED,
-     "Any member can publish the next version of another's policy, and so set the commissions on "
-     "new debts."},
-    {tl_rules_have_publishers, SHARED, "Any member can close a day for all before it is over."},
-    {tl_rules_have_publishers, ALONE,
-     "A member that joins could change your debts and your policy. While you are alone, nobody "
-     "else can."},
-    {tl_rules_have_publishers, SHARED | ALONE,
-     "A faulty policy whose steps keep falling due can stop the ledger."},
-    {tl_rules_have_deadlines, SHARED | ALONE,
-     "A late fee, a placement or a broken plan does not wait for the list or bank file that may "
-     "show the payment."},
-    {tl_rules_have_packs, SHARED | ALONE,
-     "The corrections of rules 15 are missing, which the changelog lists. So are the portal, "
-     "documents, and the current shipped policies."}};
-
-struct tl_json *tl_rules_open_to(const struct tl_rules_standing *standing)
-{
-    struct tl_json *texts = tl_json_array();
-
-    for (size_t i = 0; standing->older && i < TL_COUNT(gaps); i++)
-        if ((gaps[i].where & (standing->alone ? ALONE : SHARED)) != 0 &&
-            !gaps[i].mended(standing->rules))
-            tl_json_add(texts, tl_json_str(gaps[i].text));
-    return texts;
 }
 
 bool tl_policy_uptake_read(const char *word, enum tl_policy_uptake *out)

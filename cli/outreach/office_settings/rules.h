@@ -1,4 +1,4 @@
-/* rules.h -- the ledger's rules version, and what it lacks compared with this release's.
+/* rules.h -- the ledger's rules version, and whether this release has a newer one.
  *
  * tl/workspace.h has the rules for errors and threads. */
 #ifndef TL_SETTINGS_RULES_H
@@ -18,9 +18,6 @@ struct tl_rules_standing tl_rules_standing_of(const struct tl_epoch *epoch);
 /* The same of the newest epoch that the node proves. */
 TL_MUST_USE enum tl_status tl_rules_standing(struct tl_workspace *ws, struct tl_rules_standing *out,
                                              struct tl_why *why);
-/* The caller's array of whole sentences that say what the ledger is open to.  It is empty unless
- * the rules are older. */
-struct tl_json *tl_rules_open_to(const struct tl_rules_standing *standing);
 
 /* What becomes of a policy of which this release ships a newer version. */
 enum tl_policy_uptake { TL_UPTAKE_NONE, TL_UPTAKE_NEW_DEBTS, TL_UPTAKE_ALL_DEBTS };

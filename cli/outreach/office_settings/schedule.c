@@ -10,11 +10,11 @@
 #include "base/words.h"
 #include "client/catalog.h"
 #include "client/names.h"
+#include "client/rules_needed.h"
 #include "records/guests.h"
 #include "records/schedules.h"
 #include "workspace/inside.h"
 
-#include "tl/contract.h"
 #include "tl/policy_yaml.h"
 
 #define OWNERS (TL_ROLE_CREDITOR | TL_ROLE_DEBT_BUYER)
@@ -91,8 +91,7 @@ static bool is_self(const struct tl_workspace *ws, const struct tl_member *membe
     return tl_bytes_eq(member->id, tl_bytes_str(ws->key.member));
 }
 
-/* Before rules 16 a policy's name is the ledger's, so a new version binds every member's new debts.
- * NULL: nothing but this member's debts would follow it. */
+/* Why this member cannot change the schedule by itself.  NULL: it can. */
 static const char *others_concerned(struct tl_workspace *ws, const struct versions *v)
 {
     struct tl_member member;
@@ -105,11 +104,7 @@ static const char *others_concerned(struct tl_workspace *ws, const struct versio
     }
     if (v->together)
         return "the members adopted this schedule, so they change it together";
-    if (!shared || (owns && tl_rules_have_publishers(tl_names(ws->client)->rules)))
-        return NULL;
-    return owns ? "other creditors on this ledger can follow this schedule too, so the members "
-                  "change it together"
-                : "this schedule belongs to the creditors whose debts follow it";
+    return shared && !owns ? "this schedule belongs to the creditors whose debts follow it" : NULL;
 }
 
 enum tl_status tl_schedule_newest(struct tl_workspace *ws, const char *name, struct tl_policy *out,
@@ -274,12 +269,8 @@ static bool says_same(const struct tl_policy *next, const struct tl_json *old_va
     return same;
 }
 
-static enum tl_status name_check(struct tl_workspace *ws, const char *family, const char *name,
-                                 struct tl_why *why)
+static enum tl_status name_check(const char *family, const char *name, struct tl_why *why)
 {
-    if (!tl_rules_have_publishers(tl_names(ws->client)->rules))
-        return tl_why_set(why, TL_ERR_USAGE,
-                          "a further schedule needs rules 16; an admin can adopt them");
     if (strchr(family, ':') != NULL)
         return tl_why_field(why, TL_ERR_USAGE, "policy", "start from a standard schedule");
     if (strlen(name) > TL_SCHEDULE_NAME_MAX || strpbrk(name, ":@") != NULL ||
@@ -295,7 +286,7 @@ static enum tl_status draft_new(struct tl_workspace *ws, const char *name,
                                 struct schedule_drafter *d, struct tl_why *why)
 {
     struct tl_catalog catalog = {.count = 0};
-    enum tl_status status = name_check(ws, d->v.name, name, why);
+    enum tl_status status = name_check(d->v.name, name, why);
 
     if (status != TL_OK)
         return status;
@@ -338,6 +329,8 @@ static enum tl_status draft(struct tl_workspace *ws, const struct tl_json *value
     status = versions_read(ws, &d->v, why);
     if (status != TL_OK)
         return status;
+    if (tl_rules_need(ws->client, TL_RULES_OFFICE, why) != TL_OK)
+        return TL_ERR_USAGE;
     if (others_concerned(ws, &d->v) != NULL)
         return tl_why_set(why, TL_ERR_USAGE, "%s", others_concerned(ws, &d->v));
     if (d->v.base.version == 0)
@@ -346,15 +339,12 @@ static enum tl_status draft(struct tl_workspace *ws, const struct tl_json *value
     if (old_values == NULL)
         return tl_why_set(why, TL_ERR_USAGE, by_hand);
     status = tl_schedule_build(&d->next, &d->v.base, values, why);
-    if (d->next.confirm_days == 0 && tl_rules_have_deadlines(tl_names(ws->client)->rules))
+    if (d->next.confirm_days == 0)
         d->next.confirm_days = TL_SCHEDULE_CONFIRM_DAYS;
     if (status == TL_OK)
         status = agencies_check(ws, &d->next, old_values, why);
     if (status == TL_OK)
         status = offer_check(ws, &d->next, &d->v.base, why);
-    if (status == TL_OK &&
-        tl_policy_fits_rules(&d->next, tl_names(ws->client)->rules, why) != TL_OK)
-        status = TL_ERR_USAGE;
     d->same = status == TL_OK && says_same(&d->next, old_values);
     d->published = status == TL_OK && tl_policies_are_equal(&d->next, &d->v.newest);
     tl_json_free(old_values);

@@ -15,7 +15,7 @@ int64_t tl_schedule_minimum(const struct tl_rule *rule);
 int64_t tl_schedule_smallest(const struct tl_policy *policy);
 /* Some rule of it offers debts to agencies. */
 bool tl_policy_places(const struct tl_policy *policy);
-/* The confirm_days of the shipped policies, and so of a schedule under rules that know them. */
+/* The confirm_days of the shipped policies, and so of a schedule. */
 #define TL_SCHEDULE_CONFIRM_DAYS 45u
 
 /* It is a schedule without a demand, so its reminders keep the tone of the first. */

@@ -365,7 +365,7 @@ static void search(struct permission_query *a)
         TL_COPY(a->out->reason, a->out->allowed ? "" : "a collector confirms a payoff by letter");
         return;
     }
-    /* The node knows this only under rules 17, and with a table that says so. */
+    /* The node knows this only with a table that says so. */
     if (a->due->extinguished && !tl_due_answers(a->due)) {
         tl_permission_deny(a->out, a->due, TL_LAW_DF_02, TL_BROKEN);
         return;

@@ -2,7 +2,6 @@
 #include "shelf.h"
 
 #include "base/mem.h"
-#include "client/names.h"
 #include "client/requests.h"
 #include "show/outlook.h"
 #include "show/shipped_law.h"
@@ -36,7 +35,7 @@ static struct tl_shelf_place *place_for(struct tl_state_tables *shelf,
     return place;
 }
 
-static enum tl_status add_shipped(struct tl_state_tables *shelf, uint32_t rules, struct tl_why *why)
+static enum tl_status add_shipped(struct tl_state_tables *shelf, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
@@ -47,12 +46,10 @@ static enum tl_status add_shipped(struct tl_state_tables *shelf, uint32_t rules,
             continue;
         table = tl_mem_new(1, sizeof *table);
         status = tl_law_yaml_parse(table, f->name, tl_bytes_str(f->text), why);
-        if (status == TL_OK) {
-            tl_outlook_fit_table(table, rules);
+        if (status == TL_OK)
             place_for(shelf, table)->shipped = table;
-        } else {
+        else
             tl_mem_free(table);
-        }
     }
     return status;
 }
@@ -128,7 +125,7 @@ enum tl_status tl_shelf_open(struct tl_state_tables *out, struct tl_workspace *w
     }
     if (status == TL_OK) {
         out->published = copy_of(list.pairs);
-        status = add_shipped(out, tl_names(ws->client)->rules, why);
+        status = add_shipped(out, why);
     }
     if (status == TL_OK)
         status = add_in_force(out, why);

@@ -3,9 +3,8 @@
 
 #include "base/today.h"
 #include "client/names.h"
+#include "client/rules_needed.h"
 #include "result/emit.h"
-
-#include "tl/contract.h"
 
 #include <stdarg.h>
 
@@ -177,9 +176,8 @@ static void undo_return(struct tl_bank_decision_session *d)
     struct tl_bank_item *credit =
         item->chosen.other[0] != '\0' ? tl_bank_session_item(&d->b, item->chosen.other) : NULL;
 
-    if (item->chosen.count > 0 && item->state != TL_ITEM_RECORDED &&
-        !tl_rules_have_type(tl_names(d->b.ws->client)->rules, TL_ENTRY_UNDO))
-        tl_deciding_fail(d, TL_ERR_REFUSED, "rules", "to undo a reversal needs rules 15");
+    if (item->chosen.count > 0 && item->state != TL_ITEM_RECORDED && d->status == TL_OK)
+        d->status = tl_rules_need_type(d->b.ws->client, TL_ENTRY_UNDO, d->why);
     if (credit == NULL || strcmp(credit->chosen.other, item->id) != 0)
         return;
     credit->chosen.other = return_of(&d->b.all, credit, item);

@@ -9,7 +9,6 @@
 #include "autopay/overtaken.h"
 #include "base/mem.h"
 #include "base/tell.h"
-#include "client/names.h"
 #include "client/requests.h"
 #include "facts/follow.h"
 #include "gate/gate.h"
@@ -21,7 +20,6 @@
 #include "tables/stored_numbers.h"
 #include "workspace/outgoing_guard.h"
 
-#include "tl/contract.h"
 #include "tl/debits.h"
 #include "tl/file.h"
 
@@ -610,11 +608,6 @@ static void begin(struct collecting *c)
     if (tl_debiting_ok(d) && !c->of[0].order.originator.set && !c->of[1].order.originator.set)
         d->status = tl_why_field(d->why, TL_ERR_USAGE, "setup", "debits are not set up");
     tl_debiting_book(d);
-    if (d->status == TL_OK &&
-        !tl_rules_have_type(tl_names(d->ws->client)->rules, TL_ENTRY_DEBIT_NOTICE))
-        d->status = tl_why_set(d->why, TL_ERR_REFUSED,
-                               "debits need newer rules than the ledger's, which are %u",
-                               (unsigned)tl_names(d->ws->client)->rules);
     if (d->status != TL_OK || c->request->dry_run)
         return;
     d->status = tl_dir_make(folder, TL_FILE_SECRET, d->why);

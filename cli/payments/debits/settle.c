@@ -7,7 +7,6 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "client/names.h"
 #include "client/outcome.h"
 #include "post/checked.h"
 #include "records/labels.h"
@@ -15,7 +14,6 @@
 #include "workspace/locks.h"
 #include "workspace/recorded_first.h"
 
-#include "tl/contract.h"
 #include "tl/return_codes.h"
 
 /* These are looked at again each time: a restore may have taken their entries off the ledger, or a
@@ -46,8 +44,7 @@ static bool send(struct debit_settler *s, uint16_t type, int64_t on, const void 
     uint8_t memory[512];
     struct tl_buf bytes = tl_buf(memory, sizeof memory);
 
-    if (d->status != TL_OK || !tl_rules_have_type(tl_names(d->ws->client)->rules, type) ||
-        (s->c != NULL && tl_debit_on_ledger(d, s->c, type, s->debit)))
+    if (d->status != TL_OK || (s->c != NULL && tl_debit_on_ledger(d, s->c, type, s->debit)))
         return false;
     if (s->submitter == NULL)
         d->status =

@@ -2,7 +2,6 @@
 #include "plan.h"
 
 #include "base/mem.h"
-#include "client/names.h"
 #include "import/rows_trial.h"
 #include "records/debt_facts.h"
 #include "reporting/known_balance.h"
@@ -65,8 +64,7 @@ static void add_earlier_write_off(struct entry_builder *m, const struct tl_open_
     const int64_t amount = item->written_off_minor < lacks ? item->written_off_minor : lacks;
     const struct tl_body_adjustment body = tl_write_off_body(amount);
 
-    if (amount > 0 && item->open_minor > 0 &&
-        tl_rules_have_losses(tl_names(m->r->ws->client)->rules))
+    if (amount > 0 && item->open_minor > 0)
         add(m, TL_ENTRY_ADJUSTMENT, &body);
 }
 
@@ -128,8 +126,6 @@ static void add_debt(struct entry_builder *m, const struct tl_list_debt *debt)
     m->entries = d->entries;
     if (d->write_off_minor > 0)
         add_on(m, d->write_off_on, TL_ENTRY_ADJUSTMENT, &write_off);
-    if (d->charge_off)
-        add(m, TL_ENTRY_CHARGE_OFF, &(struct tl_body_charge_off){TL_CHARGE_OFF_OTHER});
     if (d->kind == TL_CHANGE_NEW)
         add_new(m, debt);
     else if (d->kind == TL_CHANGE_VOID)

@@ -3,9 +3,6 @@
 
 #include "base/money_text.h"
 #include "base/tell.h"
-#include "client/names.h"
-
-#include "tl/loss.h"
 
 #define NAMED_MAX 10u /* in warnings; one more counts the rest */
 
@@ -69,11 +66,6 @@ void tl_list_write_off_find(const struct tl_reconcile *r, struct tl_list_debt *d
               : earlier_fall(c);
     int64_t amount = stated_of(debt, c, fall.amount_minor);
 
-    if (!tl_rules_have_losses(tl_names(r->ws->client)->rules)) {
-        d->charge_off =
-            d->kind == TL_CHANGE_WRITTEN_OFF && !c->charged_off && tl_case_balance(c) > 0;
-        return;
-    }
     if (amount <= 0 || (!sends && (plan->what != TL_LISTING_SAME || is_vague(debt))))
         return;
     if (sends && is_wholly_written_off(debt))

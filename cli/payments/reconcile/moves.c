@@ -4,7 +4,6 @@
 #include "base/address.h"
 #include "base/mem.h"
 #include "base/tell.h"
-#include "client/names.h"
 #include "import/import.h"
 #include "reporting/table.h"
 #include "show/outlook.h"
@@ -68,7 +67,6 @@ static struct list_move *moves_find(const struct tl_reconcile *r)
 {
     struct list_move *moves = tl_mem_new(r->list.customer_count + 1u, sizeof *moves);
     struct tl_outlook *outlook = tl_outlook_with_facts(r->ws);
-    const bool possible = tl_rules_have_type(tl_names(r->ws->client)->rules, TL_ENTRY_MOVED);
     char place[TL_JURISDICTION_TEXT];
 
     for (size_t i = 0; i < r->debts; i++) {
@@ -78,7 +76,7 @@ static struct list_move *moves_find(const struct tl_reconcile *r)
         if (move == NULL)
             continue;
         move->debts++;
-        move->stays = move->stays || !possible || !follows_lists(&r->debt[i]) ||
+        move->stays = move->stays || !follows_lists(&r->debt[i]) ||
                       moves_time_barred(r, outlook, &r->debt[i], place);
     }
     tl_outlook_free(outlook);

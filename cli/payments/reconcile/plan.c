@@ -5,13 +5,11 @@
 #include "base/spool.h"
 #include "base/tell.h"
 #include "base/today.h"
-#include "client/names.h"
+#include "client/rules_needed.h"
 #include "intake/encoding.h"
 #include "lists/texts.h"
 #include "records/outside_clock.h"
 #include "workspace/map.h"
-
-#include "tl/contract.h"
 
 #include <sys/stat.h>
 #include <time.h>
@@ -33,11 +31,7 @@ enum tl_status tl_reconcile_rules_check(struct tl_workspace *ws, struct tl_why *
     struct tl_client *client;
     const enum tl_status status = tl_workspace_client(ws, &client, why);
 
-    if (status != TL_OK || tl_rules_have_type(tl_names(client)->rules, TL_ENTRY_LISTED))
-        return status;
-    return tl_why_field(why, TL_ERR_REFUSED, "rules",
-                        "this needs rules 15, and the ledger runs rules %u",
-                        (unsigned)tl_names(client)->rules);
+    return status == TL_OK ? tl_rules_need_type(client, TL_ENTRY_LISTED, why) : status;
 }
 
 static enum tl_status open_all(struct tl_reconcile *r, struct tl_why *why)

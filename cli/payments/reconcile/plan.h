@@ -71,7 +71,6 @@ struct tl_difference {
     bool falls_short; /* its decrease is taken for a payment of another amount, and may be a credit
                        */
     bool due_moves;
-    bool charge_off;     /* what a write-off gets under rules without losses */
     bool only_write_off; /* an earlier list has recorded the row */
     bool reopens;        /* a payment that no list has shown is owed again */
     bool leaves_money;   /* likewise, because the debt moves to another customer */

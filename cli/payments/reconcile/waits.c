@@ -14,8 +14,7 @@ static const char *change_of(const struct tl_list_debt *debt)
 {
     const struct tl_difference *d = &debt->difference;
 
-    if (d->change_minor < 0 || d->write_off_minor > 0 || d->charge_off ||
-        d->kind == TL_CHANGE_WRITTEN_OFF)
+    if (d->change_minor < 0 || d->write_off_minor > 0 || d->kind == TL_CHANGE_WRITTEN_OFF)
         return "show less as owed";
     return d->due_moves && debt->item != NULL && debt->item->due_on > debt->due_on
                ? "have a later due date"

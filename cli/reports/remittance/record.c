@@ -56,9 +56,6 @@ static enum tl_status remit(const struct tl_month_end *m, const struct tl_month 
                                     .bank_ref = bank_ref(m)};
     if (agency)
         return post(m, TL_ENTRY_REMITTANCE, &b);
-    if (!tl_rules_have_type(m->balances.names.rules, TL_ENTRY_REMITTANCE_RECEIVED))
-        return tl_why_set(m->why, TL_ERR_REFUSED,
-                          "before rules version 15, only '%s' can record its remittance", other);
     return post(m, TL_ENTRY_REMITTANCE_RECEIVED,
                 &(struct tl_body_remitted){.agency = b.creditor,
                                            .currency = b.currency,

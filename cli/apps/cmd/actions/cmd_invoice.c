@@ -12,7 +12,6 @@ static const struct tl_hint hints[] = {
     {"moved", "if the customer has moved, run: tally person moved CUSTOMER STATE"},
     {"no_policy", "publish one with: tally policy publish FILE"},
     {"policy", "give --policy NAME; for the names, run: tally policy list"},
-    {"rules", "upgrade every voter, then run: tally members propose --rules 15"},
     {"source", "check --source"},
     {"state", "check --state, or add --country"},
     {"street", "to correct the customer's details, use: tally customer change"},

@@ -45,8 +45,7 @@ const struct tl_cmd tl_mandate_commands[] = {
     {.name = "engagements",
      .usage = "",
      .summary = "list who is engaged by you, or needs to be",
-     .more = "A member needs one if it has recorded on your debts and is not engaged. Check this "
-             "before the ledger adopts rules 16.",
+     .more = "A member needs one if it has recorded on your debts and is not engaged.",
      .example = "tally engagements",
      .operation = &tl_op_engagements},
     TL_CMD_END};

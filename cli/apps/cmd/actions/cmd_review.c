@@ -13,7 +13,7 @@ const struct tl_cmd tl_review_commands[] = {
      .more =
          "It lists entries by former agencies, bureaus and processors, and the holder's entries "
          "that end a debt or lift a protection. Each is in effect, and stays listed until you "
-         "accept or undo it. It needs rules 16.",
+         "accept or undo it.",
      .example = "tally review",
      .operation = &tl_op_reviews,
      .words = ""},

@@ -40,9 +40,9 @@ static const struct tl_opt options[] = {
     TL_OPT_END};
 static const struct tl_hint hints[] = {
     {"data_dir", "run it on the node's machine, as root or as the node's user"},
-    {"members", "propose it to them: tally members propose --rules 16"},
+    {"members", "propose it to them: tally members propose --rules N"},
     {"incomplete", "see docs/operate/backup.md; to go on without a complete backup: tally members "
-                   "propose --rules 16"},
+                   "propose --rules N"},
     {NULL, NULL}};
 
 static const struct tl_column columns[] = {

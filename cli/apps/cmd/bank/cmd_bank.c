@@ -33,7 +33,6 @@ static const struct tl_hint hints[] = {
     {"rest_aside", "name another invoice, or add --rest-aside"},
     {"return", "name its payments with --same-as REF,REF, or their entry from: tally bank list"},
     {"rule", "see: tally bank ignore"},
-    {"rules", "see docs/operate/upgrade.md for how a ledger adopts newer rules"},
     {"same_as", "name the recorded payments in it with --same-as REF,REF and no invoice for them; "
                 "for other money, add --again"},
     {"sheet", "name one with --sheet"},

@@ -50,7 +50,6 @@ static const struct tl_hint hints[] = {
     {"moved", "if the customer has moved, run: tally person moved CUSTOMER STATE"},
     {"no_policy", "publish one with: tally policy publish FILE"},
     {"policy", "give --policy the name of a published policy"},
-    {"rules", "see docs/operate/upgrade.md for how a ledger adopts newer rules"},
     {NULL, NULL}};
 
 #define ANSWER_MAX 256u

@@ -12,11 +12,9 @@ static const struct tl_opt undo_options[] = {
     TL_OPT_TO,
     TL_OPT_END};
 
-static const struct tl_hint hints[] = {
-    {"run", "see: tally import list"},
-    {"allow_later", "to withdraw them too, add --allow-later"},
-    {"rules", "see docs/operate/upgrade.md for how a ledger adopts newer rules"},
-    {NULL, NULL}};
+static const struct tl_hint hints[] = {{"run", "see: tally import list"},
+                                       {"allow_later", "to withdraw them too, add --allow-later"},
+                                       {NULL, NULL}};
 
 static enum tl_status list(struct tl_call *call, struct tl_why *why)
 {

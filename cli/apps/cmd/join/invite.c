@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "client/rules_needed.h"
 #include "members/day_end.h"
 #include "policy/placing.h"
 #include "workspace/inside.h"
@@ -13,7 +14,6 @@
 #include "tl/basics.h"
 #include "tl/check.h"
 #include "tl/config.h"
-#include "tl/policy_choice.h"
 
 #define DAYS          7
 #define DAYS_MAX      30
@@ -148,10 +148,6 @@ static enum tl_status ledger_check(struct invite_drafter *d)
 {
     const struct tl_epoch *now = &d->roster->now;
 
-    if (!tl_rules_have_publishers(now->genesis.rules))
-        return tl_why_set(d->why, TL_ERR_REFUSED,
-                          "under the ledger's older rules a new member could change your debts; "
-                          "adopt the newest rules first");
     if (now->genesis.members.count == TL_MEMBERS_MAX)
         return tl_why_set(d->why, TL_ERR_LIMIT,
                           "a ledger can have at most %u members, including removed ones",
@@ -196,6 +192,8 @@ enum tl_status tl_invitation_draft(struct tl_workspace *ws, const struct tl_json
     enum tl_status status = tl_roster_read(&roster, ws, why);
 
     d.roster = roster;
+    if (status == TL_OK)
+        status = tl_rules_need(ws->client, TL_RULES_OFFICE, why);
     if (status == TL_OK)
         status = draft(&d, tl_own_standard_offset(ws));
     if (status == TL_OK)

@@ -7,6 +7,7 @@
 #include "client/member_words.h"
 #include "client/names.h"
 #include "client/requests.h"
+#include "client/rules_needed.h"
 #include "client/submit_today.h"
 #include "commands.h"
 #include "genesis_make.h"
@@ -26,7 +27,7 @@
 static const struct tl_opt propose_options[] = {
     TL_PLAN_OPTIONS,
     {"out", "FILE", "also save the plan; a new member's node uses it to find the others"},
-    {"withdraw", NULL, "propose no change, in the place of an agreed plan that waits (rules 17)"},
+    {"withdraw", NULL, "propose no change, in the place of an agreed plan that waits"},
     {"dry-run", NULL, "show the plan without proposing it"},
     {"force", NULL,
      "raise the rules version even if some members do not support it or do not answer"},
@@ -76,15 +77,20 @@ static enum tl_status send(struct tl_workspace *ws, enum tl_type type, const voi
     return TL_OK;
 }
 
-/* Who does not know the rules of an epoch cannot execute its blocks: its node stops there. */
-static enum tl_status all_know_rules(struct tl_call *call, struct tl_client *client,
-                                     const struct tl_epoch *now, const struct tl_epoch *next,
-                                     struct tl_why *why)
+/* Checks the rules of the next epoch.  A member that does not know them cannot execute its blocks,
+ * so its node would stop there. */
+static enum tl_status rules_check(struct tl_call *call, struct tl_client *client,
+                                  const struct tl_epoch *now, const struct tl_epoch *next,
+                                  struct tl_why *why)
 {
     struct tl_programs programs;
     char lack[1024];
     enum tl_status status;
 
+    /* Under rules that are too old, a new member could change any debt and any policy. */
+    if (next->genesis.members.count > now->genesis.members.count &&
+        tl_rules_raised(next->genesis.rules, TL_RULES_OFFICE))
+        return tl_rules_need(client, TL_RULES_OFFICE, why);
     if (tl_opt_given(&call->args, "force") ||
         !tl_rules_raised(now->genesis.rules, next->genesis.rules))
         return TL_OK;
@@ -178,7 +184,10 @@ static void review(struct tl_workspace *ws, const struct tl_epoch *now, const st
         !tl_member_has_same_keys(&before, &after))
         tl_warning(TL_NEW_KEYS_NEED_BACKUP);
     tell_what_members_see(now, next);
-    tl_rules_prepare(ws, now, next);
+    if (tl_rules_raised(now->genesis.rules, next->genesis.rules))
+        tl_warning("rules cannot be lowered again, and releases without rules %u can no longer run "
+                   "this ledger; make a backup, and read docs/operate/upgrade.md first",
+                   (unsigned)next->genesis.rules);
 }
 
 /* The contract refuses this only since rules 17, and before them such a plan cannot be undone. */
@@ -214,7 +223,7 @@ static enum tl_status propose(struct tl_call *call, struct tl_workspace *ws,
     if (status == TL_OK && dry)
         status = tl_opt_all_read(&call->args);
     if (status == TL_OK && !dry)
-        status = all_know_rules(call, ws->client, now, &next, why);
+        status = rules_check(call, ws->client, now, &next, why);
     if (status == TL_OK && path != NULL &&
         (status = tl_file_write(path, body.plan, TL_FILE_PUBLIC, why)) != TL_OK)
         (void)tl_why_wrap(why, status, "cannot write plan '%s'", path);
@@ -334,7 +343,7 @@ static enum tl_status rules_known(struct tl_call *call, struct tl_workspace *ws,
     if (status == TL_OK)
         status = present_epoch(ws, &now, &chain, NULL, why);
     if (status == TL_OK)
-        status = all_know_rules(call, ws->client, &now, &next, why);
+        status = rules_check(call, ws->client, &now, &next, why);
     if (status == TL_OK)
         status = height_check(ws, &next, why);
     if (status == TL_OK)

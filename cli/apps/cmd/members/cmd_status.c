@@ -183,7 +183,6 @@ static const struct tl_column status_columns[] = {
     TL_COLUMN("webhook_problems", "webhooks' problems", TREE, .in = TL_IN_JSON),
     TL_COLUMN("contract_problems", "contract's problems", TREE, .in = TL_IN_JSON),
     TL_COLUMN("records_problems", "records' problems", TREE, .in = TL_IN_JSON),
-    TL_COLUMN("rules_open_to", "what older rules are open to", TREE, .in = TL_IN_JSON),
     TL_COLUMN("rules_advice", "advice on the rules", TEXT, .in = TL_IN_JSON),
     TL_COLUMN("room_left", "free disk space", TEXT),
     TL_COLUMN("blocks_from", "keeps blocks from", NUMBER),
@@ -266,6 +265,16 @@ static void holds_set(struct tl_json *row, struct tl_workspace *ws)
         tl_json_free(holds);
 }
 
+static struct tl_json *rules_advice(const struct tl_json *row)
+{
+    const char *advice = tl_json_get_chars(row, "rules_advice");
+    struct tl_json *rows = advice != NULL ? tl_json_array() : NULL;
+
+    if (rows != NULL)
+        tl_json_add(rows, TL_OBJECT(TL_STR("text", advice)));
+    return rows;
+}
+
 static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
 {
     struct tl_node_status status;
@@ -296,7 +305,7 @@ static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
         failure = failure_of(row);
         result = tl_emit(call->sink, &status_shape,
                          (struct tl_json *const[]){row, tl_json_keep(tl_json_get(row, "members")),
-                                                   problems(row), tl_rules_status_rows(row)},
+                                                   problems(row), rules_advice(row)},
                          why);
     }
     /* Released scripts wait for exit code 0 to learn that the node answers, so this is optional. */
@@ -307,18 +316,6 @@ static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
     return result;
 }
 
-static enum tl_status ask_programs(struct tl_client *client, struct tl_programs *programs,
-                                   struct tl_why *why)
-{
-    enum tl_status status = tl_programs_ask(client, programs, why);
-
-    if (status != TL_OK)
-        (void)tl_why_wrap(why, status, "cannot get the members' versions");
-    else if (!programs->told)
-        tl_warning("this node is too old to report the members' versions");
-    return status;
-}
-
 static enum tl_status run_members(struct tl_call *call, struct tl_why *why)
 {
     struct tl_programs programs;
@@ -327,7 +324,8 @@ static enum tl_status run_members(struct tl_call *call, struct tl_why *why)
 
     if (status != TL_OK)
         return status;
-    status = ask_programs(call->ws->client, &programs, why);
+    status = tl_why_wrap(why, tl_programs_ask(call->ws->client, &programs, why),
+                         "cannot get the members' versions");
     if (status == TL_OK)
         status = tl_why_wrap(why, tl_ask_members(call->ws->client, &list, why),
                              "cannot get the members");

@@ -21,9 +21,9 @@
         {"block-bytes", "N", "the maximum block size"},                                            \
         {"delta-ms", "N", "the network delay that timers assume"},                                 \
         {"heartbeat-ms", "N", "propose an empty block after this much idle time; 0: never"},       \
-        {"member-day-mib", "N", "how much each member may add per day; 0: no limit (rules 14)"},   \
+        {"member-day-mib", "N", "how much each member may add per day; 0: no limit"},              \
         {"drift-ms", "N", "how far a block's time may be ahead of a node's clock"},                \
-        {"utc-offset", "OFFSET", TL_UTC_OFFSET_HELP " (rules 16)"},                                \
+        {"utc-offset", "OFFSET", TL_UTC_OFFSET_HELP},                                              \
         {"rules", "VERSION", "the rules version from then on"},                                    \
         {"accept-weak-quorum", NULL, "allow a quorum that one dishonest member can split"},        \
     {                                                                                              \

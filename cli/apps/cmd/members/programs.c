@@ -5,21 +5,21 @@
 
 #include "tl/contract.h"
 
-/* The first release does not say what it is and knows. */
-#define FIRST_PROGRAM      "0.1.0"
-#define FIRST_RULES_OLDEST 12u
-#define FIRST_RULES_NEWEST 13u
-
 static void copy(char *out, size_t cap, struct tl_bytes text)
 {
     TL_FORMAT_INTO(out, cap, "%.*s", (int)text.len, text.len > 0 ? (const char *)text.ptr : "");
 }
 
-static void take_programs(struct tl_programs *programs, struct tl_list list)
+enum tl_status tl_programs_ask(struct tl_client *client, struct tl_programs *programs,
+                               struct tl_why *why)
 {
+    struct tl_program_list list;
     struct tl_program item;
+    const enum tl_status status = tl_ask_programs(client, &list, why);
 
-    while (programs->count < TL_MEMBERS_MAX && tl_list_next(&list, &tl_program_record, &item)) {
+    *programs = (struct tl_programs){.count = 0};
+    while (status == TL_OK && programs->count < TL_MEMBERS_MAX &&
+           tl_list_next(&list.programs, &tl_program_record, &item)) {
         struct tl_program_of *p = &programs->at[programs->count++];
 
         *p = (struct tl_program_of){.up = item.up,
@@ -31,47 +31,6 @@ static void take_programs(struct tl_programs *programs, struct tl_list list)
         copy(p->id, sizeof p->id, item.id);
         copy(p->program, sizeof p->program, item.program);
     }
-}
-
-static enum tl_status ask_members(struct tl_client *client, struct tl_programs *programs,
-                                  struct tl_why *why)
-{
-    struct tl_member_list list;
-    enum tl_status status = tl_ask_members(client, &list, why);
-    struct tl_peer peer;
-
-    while (status == TL_OK && programs->count < TL_MEMBERS_MAX &&
-           tl_list_next(&list.members, &tl_peer_record, &peer)) {
-        struct tl_program_of *p = &programs->at[programs->count++];
-
-        *p = (struct tl_program_of){.up = peer.up, .heard_age_ms = -1};
-        copy(p->id, sizeof p->id, peer.id);
-    }
-    return status;
-}
-
-static void assume_first_release(struct tl_programs *programs)
-{
-    for (uint32_t i = 0; i < programs->count; i++) {
-        if (!programs->at[i].known) {
-            programs->at[i].rules_oldest = FIRST_RULES_OLDEST;
-            programs->at[i].rules_newest = FIRST_RULES_NEWEST;
-        }
-    }
-}
-
-enum tl_status tl_programs_ask(struct tl_client *client, struct tl_programs *programs,
-                               struct tl_why *why)
-{
-    struct tl_program_list list;
-    enum tl_status status = tl_ask_programs(client, &list, why);
-
-    *programs = (struct tl_programs){.told = status == TL_OK};
-    if (status == TL_OK)
-        take_programs(programs, list.programs);
-    else if (status == TL_ERR_ENCODING) /* how a node refuses a method it does not know */
-        status = ask_members(client, programs, why);
-    assume_first_release(programs);
     return status;
 }
 
@@ -91,9 +50,8 @@ static void show_known(const struct tl_program_of *p, struct tl_json *row)
     char rules[32];
 
     TL_FORMAT(rules, "%u to %u", (unsigned)p->rules_oldest, (unsigned)p->rules_newest);
-    TL_SET(row, TL_STR("program", p->known ? p->program : FIRST_PROGRAM), TL_INT("wire", p->wire),
-           TL_STR("rules", rules), TL_INT("rules_oldest", p->rules_oldest),
-           TL_INT("rules_newest", p->rules_newest));
+    TL_SET(row, TL_STR("program", p->program), TL_INT("wire", p->wire), TL_STR("rules", rules),
+           TL_INT("rules_oldest", p->rules_oldest), TL_INT("rules_newest", p->rules_newest));
 }
 
 void tl_programs_show(const struct tl_programs *programs, struct tl_json *row)
@@ -101,9 +59,9 @@ void tl_programs_show(const struct tl_programs *programs, struct tl_json *row)
     const char *id = tl_json_get_chars(row, "id");
     const struct tl_program_of *p = id == NULL ? NULL : find(programs, tl_bytes_str(id));
 
-    if (p == NULL || !programs->told)
+    if (p == NULL)
         return;
-    if (p->known || p->up)
+    if (p->known)
         show_known(p, row);
     if (p->heard_age_ms >= 0)
         tl_json_set_int(row, "heard_age_ms", p->heard_age_ms);
@@ -115,7 +73,7 @@ static size_t name_lack(const struct tl_program_of *p, char *text, size_t cap, c
 {
     int len;
 
-    if (!p->up)
+    if (!p->up || !p->known)
         len = snprintf(text, cap, "%s%s does not answer", before, p->id);
     else
         len = snprintf(text, cap, "%s%s supports rules %u to %u", before, p->id,

@@ -1,8 +1,6 @@
 /* programs.h -- what the members' programs are and know, as one node hears it.
  *
- * Members upgrade one by one, so rules are raised only when all who vote know them.  A member that
- * has not said anything runs the first release, or the node that is asked does and cannot tell:
- * either way the member knows what the first release knows. */
+ * Members upgrade one by one, so rules are raised only when all who vote know them. */
 #ifndef TL_PROGRAMS_H
 #define TL_PROGRAMS_H
 
@@ -12,13 +10,12 @@
 #include "tl/epoch.h"
 
 struct tl_programs {
-    bool told; /* false: the node that was asked does not say what programs know */
     uint32_t count;
     struct tl_program_of {
         char id[TL_MEMBER_ID_MAX + 1u];
         char program[65];
         bool up;
-        bool known;
+        bool known; /* it has said what it is; until then, its rules are 0 to 0 */
         uint32_t wire;
         uint32_t rules_oldest;
         uint32_t rules_newest;

@@ -1,9 +1,8 @@
-/* rules_notes.h -- what commands tell an operator about older rules, about the change to newer
- * ones, and about what members can read. */
+/* rules_notes.h -- what commands tell an operator about newer rules, and about what members can
+ * read. */
 #ifndef TL_RULES_NOTES_H
 #define TL_RULES_NOTES_H
 
-#include "tl/epoch.h"
 #include "tl/file.h"
 #include "tl/json.h"
 #include "tl/workspace.h"
@@ -12,16 +11,8 @@
     "every member with a node can read the amounts, dates, rates and stages of all debts on the "  \
     "ledger, also those of its rivals; only personal data is restricted"
 
-/* tl_rules_status sets `rules` in a row of `tally status`, and `rules_open_to` and `rules_advice`
- * where there is something to say. */
+/* tl_rules_status sets `rules` in a row of `tally status`, and `rules_advice` if there is any. */
 void tl_rules_status(struct tl_json *row, struct tl_workspace *ws);
-/* The caller's rows with `text` that say the same to people, or NULL. */
-struct tl_json *tl_rules_status_rows(const struct tl_json *row);
-
-/* tl_rules_prepare warns of what this member must do because of the change from `now` to `next`.
- * It asks the node, so it ends what borrows from the client. */
-void tl_rules_prepare(struct tl_workspace *ws, const struct tl_epoch *now,
-                      const struct tl_epoch *next);
 
 /* The member's directory, after tl_workspace_place.  False: it is out of this user's reach. */
 TL_MUST_USE bool tl_member_dir_of(char out[TL_PATH_MAX], const struct tl_workspace *ws);

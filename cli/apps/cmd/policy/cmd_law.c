@@ -1,6 +1,5 @@
 /* Tables of law: checked, put on the ledger, adopted by the members together, shown. */
 #include "base/mem.h"
-#include "client/names.h"
 #include "client/requests.h"
 #include "client/submit_today.h"
 #include "intake/text.h"
@@ -73,9 +72,8 @@ static struct tl_json *table_json(const struct tl_law_table *table, const struct
     return out;
 }
 
-/* A document's canonical bytes, and their hash.  `client` is optional. */
-static enum tl_status table_read(const char *path, struct tl_client *client,
-                                 struct tl_law_table *table, struct tl_buf *out,
+/* A document's canonical bytes, and their hash. */
+static enum tl_status table_read(const char *path, struct tl_law_table *table, struct tl_buf *out,
                                  struct tl_hash *hash, struct tl_why *why)
 {
     char *text;
@@ -86,8 +84,6 @@ static enum tl_status table_read(const char *path, struct tl_client *client,
         return status;
     status = tl_law_yaml_parse(table, path, tl_bytes(text, len), why);
     tl_mem_free(text);
-    if (status == TL_OK && client != NULL)
-        tl_outlook_fit_table(table, tl_names(client)->rules);
     if (status == TL_OK && !tl_law_table_encode(table, out))
         status = tl_why_set(why, TL_ERR_LIMIT, "a state rule table can have at most %u bytes",
                             TL_POLICY_BYTES_MAX);
@@ -109,7 +105,7 @@ static enum tl_status table_take(struct tables *tables, const char *path, size_t
     struct tl_law_table *table = tl_mem_new(1, sizeof *table);
     uint8_t *memory = tl_mem_new(TL_POLICY_BYTES_MAX, 1);
     struct tl_buf bytes = tl_buf(memory, TL_POLICY_BYTES_MAX);
-    enum tl_status status = table_read(path, tables->client, table, &bytes, &tables->hash[at], why);
+    enum tl_status status = table_read(path, table, &bytes, &tables->hash[at], why);
 
     if (status == TL_OK && tables->client != NULL) {
         const struct tl_body_law_table body = {tl_buf_bytes(&bytes)};

@@ -150,7 +150,7 @@ const struct tl_cmd tl_policy_check_commands[] = {
      .usage = "FILE",
      .summary = "publish a policy on the ledger",
      .more = "Your new cases under this policy name use this version. Existing cases keep the "
-             "version they were opened under. Before rules 16, every member's new cases use it.",
+             "version they were opened under.",
      .example = "tally policy publish strict.yaml",
      .options = options,
      TL_TAKES(1, 1, "the policy's file"),

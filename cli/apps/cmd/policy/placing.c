@@ -4,7 +4,7 @@
 
 #include "base/mem.h"
 #include "call/examples.h"
-#include "client/names.h"
+#include "client/rules_needed.h"
 #include "office_settings/schedule.h"
 #include "office_settings/schedule_form.h"
 #include "workspace/inside.h"
@@ -185,8 +185,7 @@ static enum tl_status next_make(struct policy_placement *p, const char *name, st
     if (status == TL_OK && tl_policy_places(&p->next) && asked->agency != NULL)
         status =
             tl_schedule_agency_put(&p->next, asked->agency, asked->commission, asked->share, why);
-    if (status == TL_OK &&
-        tl_policy_fits_rules(&p->next, tl_names(p->ws->client)->rules, why) != TL_OK)
+    if (status == TL_OK && tl_rules_need(p->ws->client, TL_RULES_OFFICE, why) != TL_OK)
         status = TL_ERR_USAGE;
     return status;
 }

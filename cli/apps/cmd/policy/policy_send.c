@@ -6,10 +6,9 @@
 #include "tl/yaml.h"
 
 #include "base/mem.h"
-#include "base/tell.h"
 #include "client/business_date.h"
-#include "client/names.h"
 #include "client/outcome.h"
+#include "client/rules_needed.h"
 #include "intake/text.h"
 
 static enum tl_status compile(const char *path, struct tl_policy *policy, struct tl_why *why)
@@ -40,25 +39,11 @@ enum tl_status tl_policy_file_encode(const char *path, struct tl_policy *policy,
     return status == TL_OK ? encode(policy, out, why) : status;
 }
 
-/* Every schedule has confirm_days, and a schedule's file must keep working under older rules.  So
- * must a shipped policy with DF-01, which the office obeys there by itself. */
-enum tl_status tl_policy_encode_for(struct tl_client *client, struct tl_policy *policy,
+enum tl_status tl_policy_encode_for(struct tl_client *client, const struct tl_policy *policy,
                                     struct tl_buf *out, struct tl_why *why)
 {
-    const uint32_t rules = tl_names(client)->rules;
-    const bool dropped = policy->confirm_days != 0 && !tl_rules_have_deadlines(rules);
-    enum tl_status status;
+    const enum tl_status status = tl_rules_need(client, tl_rules_for_policy(policy), why);
 
-    if (dropped)
-        policy->confirm_days = 0;
-    if (!tl_rules_have_debt_facts(rules))
-        (void)tl_policy_drop_facts_rule(policy);
-    status = tl_policy_fits_rules(policy, rules, why);
-    if (status == TL_OK && dropped)
-        tl_inform(tl_client_listener(client), NULL,
-                  "under rules %u, no deadline waits for your lists and bank files, so the policy "
-                  "goes without confirm_days",
-                  (unsigned)rules);
     return status == TL_OK ? encode(policy, out, why) : status;
 }
 
@@ -79,7 +64,7 @@ static enum tl_status publish(struct tl_client *client, struct tl_bytes policy, 
     return status;
 }
 
-enum tl_status tl_policy_send(struct tl_client *client, struct tl_policy *policy,
+enum tl_status tl_policy_send(struct tl_client *client, const struct tl_policy *policy,
                               struct tl_submitted_counts *counts, struct tl_why *why)
 {
     uint8_t *memory = tl_mem_new(TL_POLICY_BYTES_MAX, 1);

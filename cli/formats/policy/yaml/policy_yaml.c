@@ -1,7 +1,7 @@
 /* A whole policy document. */
 #include "schedule.h"
 
-#include "tl/contract.h"
+#include "tl/law.h"
 
 #include <string.h>
 
@@ -398,19 +398,6 @@ enum tl_status tl_policy_yaml_load(struct tl_policy *policy, const char *path, s
     const enum tl_status status = tl_yaml_load(&doc, path, why);
 
     return status == TL_OK ? finish(policy, &doc, why) : status;
-}
-
-enum tl_status tl_policy_fits_rules(const struct tl_policy *policy, uint32_t rules,
-                                    struct tl_why *why)
-{
-    const uint32_t needed = tl_rules_for_policy(policy);
-
-    if (!tl_rules_raised(rules, needed))
-        return TL_OK;
-    return tl_why_set(why, TL_ERR_REFUSED,
-                      "policy '%s' needs rules %u, and the ledger is under rules %u: the members "
-                      "must raise the ledger's rules first",
-                      policy->name, (unsigned)needed, (unsigned)rules);
 }
 
 bool tl_policy_drop_facts_rule(struct tl_policy *policy)

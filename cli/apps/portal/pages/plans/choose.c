@@ -143,7 +143,7 @@ void tl_plan_page_menu(struct tl_page *page)
 static void show_own(struct tl_page *page, const struct tl_offers *offers)
 {
     set_common(page, offers);
-    tl_json_set_bool(page->data, "custom", offers->custom);
+    tl_json_set_bool(page->data, "custom", !offers->change);
     tl_json_set(page->data, "periods", period_words(page, offers));
     tl_page_show(page, "plans/own", TL_IN(page, "Your own plan", "Su propio plan"));
 }

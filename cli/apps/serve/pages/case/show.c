@@ -113,7 +113,6 @@ static struct tl_json *placed_of(struct tl_page *page, const struct tl_json *s)
     return placed;
 }
 
-/* A ledger under older rules has no documents. */
 static void add_documents(const struct tl_open_case *c)
 {
     struct tl_sink *sink = tl_sink_tree();

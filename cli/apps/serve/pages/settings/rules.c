@@ -1,9 +1,12 @@
-/* The ledger's rules: what older ones are open to, and the request to adopt the newest. */
+/* The ledger's rules, and the request to adopt the newest. */
 #include "private.h"
 
 #include "adopt/offers.h"
 #include "office_settings/rules.h"
 
+#include "client/rules_needed.h"
+
+#include "tl/contract.h"
 #include "tl/entry.h"
 
 #define HERE "/settings/rules"
@@ -52,7 +55,7 @@ void tl_rules_page(struct tl_page *page)
            TL_BOOL("older", standing.older), TL_BOOL("alone", standing.alone));
     tl_json_set_bool(page->data, "asks",
                      standing.alone && (standing.older || tl_json_get_bool(page->data, "offered")));
-    tl_json_set(page->data, "gaps", tl_rules_open_to(&standing));
+    tl_json_set_bool(page->data, "too_old", tl_rules_raised(standing.rules, TL_RULES_OFFICE));
     if (tl_last_change_set(page, "last", TL_SETTING_RULES, NULL))
         tl_page_show(page, "settings/rules", "Rules of the ledger");
 }

@@ -145,12 +145,8 @@ static void add_admins_tasks(struct tl_page *page, struct tl_json *tasks)
             "/settings/joining", "Review the request");
     if ((page->can & TL_CAN_ADMIN) != 0 &&
         tl_rules_standing(page->ws, &standing, &(struct tl_why){0}) == TL_OK && standing.older)
-        tl_desk_task(
-            tasks,
-            tl_json_str(standing.alone
-                            ? "Newer rules are available for your ledger"
-                            : "Under this ledger’s older rules, any member can change your debts"),
-            "/settings/rules", "Review them");
+        tl_desk_task(tasks, tl_json_str("Newer rules are available for your ledger"),
+                     "/settings/rules", "Review them");
 }
 
 /* Returns how many there are; -1 after a refusal. */

@@ -28,12 +28,8 @@ TL_MUST_USE enum tl_status tl_policy_yaml_parse(struct tl_policy *policy, const 
 /* tl_policy_yaml_load reads a file. */
 TL_MUST_USE enum tl_status tl_policy_yaml_load(struct tl_policy *policy, const char *path,
                                                struct tl_why *why);
-/* tl_policy_fits_rules: TL_ERR_REFUSED, with the reason, if a ledger under those rules would deny
- * the policy because it uses something newer.  Ask before you publish or propose. */
-TL_MUST_USE enum tl_status tl_policy_fits_rules(const struct tl_policy *policy, uint32_t rules,
-                                                struct tl_why *why);
-/* tl_policy_drop_facts_rule takes out the rows of DF-01, which rules before 17 lack.  False: it has
- * none. */
+/* tl_policy_drop_facts_rule takes out the rows of DF-01, so that a policy can be compared with one
+ * that was published without them.  False: it has none. */
 bool tl_policy_drop_facts_rule(struct tl_policy *policy);
 
 #endif

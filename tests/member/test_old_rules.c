@@ -1,0 +1,186 @@
+/* Under rules before 17, the office records what has happened and begins nothing. */
+#include "receivables.h"
+#include "sending.h"
+
+#include "tl/basics.h"
+
+#define REMINDING                                                                                  \
+    "policy: us-commercial\nversion: 1\ntitle: reminds\nrules:\n"                                  \
+    "  - {id: first, citation: test, when: {since: due_on, days: 5}, do: {action_due: "            \
+    "reminder}}\n"                                                                                 \
+    "  - {id: erase, citation: test, stages: [paid], when: asked, do: permit_erasure}\n"
+#define ADOPT "too old for this; adopt newer ones with: tally rules adopt"
+#define MAP                                                                                        \
+    "format: 1\nname: debts\ncase: {column: number}\ndate: {column: day, format: \"%Y-%m-%d\"}\n"  \
+    "ref: {column: number}\nevent: open\ncalendar: none\nevents:\n  open:\n"                       \
+    "    - entry: AGREEMENT\n"                                                                     \
+    "      body: {debt_class: commercial, jurisdiction: US-TX, currency: USD,\n"                   \
+    "             policy: us-commercial, principal_minor: {column: amount},\n"                     \
+    "             opened_on: {column: day}, due_on: {column: day}}\n"
+
+static void start(uint32_t rules, bool with_agency)
+{
+    member_start((struct member_plan){.policy = REMINDING,
+                                      .roles = "creditor,servicer",
+                                      .zone = "America/Chicago",
+                                      .rules = rules,
+                                      .with_agency = with_agency});
+    sending_setup();
+}
+
+/* Imports D1 to D9, of 100.00 each.  `more` has further entries for the mapping's event. */
+static const struct tl_json *import_debts(int code, const char *more)
+{
+    const char *rows = "number,day,amount\n";
+
+    for (int n = 1; n <= 9; n++)
+        append(rows, "D%d,%s,100.00\n", n, today());
+    return tally_exits(code, "import %s --map %s", write_file("debts.csv", rows),
+                       write_file("debts.yaml", format("%s%s", MAP, more)));
+}
+
+static void stops(const char *line, const char *message)
+{
+    const int64_t before = leaves();
+
+    has(text(tally_exits(6, "%s", line), ""), message);
+    same_number(leaves(), before);
+}
+
+static void what_has_happened_is_recorded(void **state)
+{
+    static const char *const facts[] = {"cease",    "attorney",   "bankrupt",
+                                        "deceased", "stop-email", "wrong-number"};
+
+    (void)state;
+    for (uint32_t rules = 13; rules <= 16; rules++) {
+        start(rules, false);
+        import_debts(0, "");
+        for (size_t i = 0; i < TL_COUNT(facts); i++) {
+            const int64_t before = leaves();
+
+            tally("person report D%zu %s", i + 1u, facts[i]);
+            assert_true(leaves() > before);
+        }
+        has(text(tally("case history D1"), ""), "CEASE_COMMUNICATION");
+        has(text(tally("case show D3"), "holds"), "bankruptcy");
+        tally("dispute D7");
+        has(text(tally("case history D7"), ""), "DISPUTE_OPENED");
+        tally("send opt-out ap1@example.com");
+        tally("pay D8 100.00 --ref CHECK-1");
+        bank("0 40 ACH invoice D9");
+        tally("pay D7 10.00");
+        same_number(net("D8"), 0);
+        same_number(net("D7"), 9000);
+        tally("erasure request D8 --ground consent");
+        same_number(count(tally("erasure list")), 1);
+        tally("report aging");
+        tally("backup keygen backup.key");
+        tally("backup make " MEMBER " night.backup --for backup.key.pub");
+        tally("backup verify night.backup --secret backup.key");
+        assert_int_equal(member_teardown(NULL), 0);
+    }
+}
+
+static void an_import_may_have_what_the_office_cannot_begin_and_it_can_be_ended(void **state)
+{
+    (void)state;
+    start(15, false);
+    import_debts(0, "    - entry: AUTOPAY_AUTHORISE\n"
+                    "      body: {amount_minor: 1000, first_on: 2070-07-01}\n");
+    has(text(tally("case history D1"), ""), "AUTOPAY_AUTHORISE");
+    tally("debit revoke D1");
+    has(text(tally("case history D1"), ""), "AUTOPAY_REVOKE");
+}
+
+static void an_import_that_the_rules_would_misread_records_nothing(void **state)
+{
+    int64_t before;
+
+    (void)state;
+    start(15, false);
+    before = leaves();
+    has(text(import_debts(6, "    - entry: ADJUSTMENT\n"
+                             "      body: {reason: waiver, bucket: principal, amount_minor: 10,\n"
+                             "             note: write-off}\n"),
+             ""),
+        ADOPT);
+    same_number(leaves(), before);
+}
+
+static void the_rest_stops_with_one_message_until_the_rules_are_adopted(void **state)
+{
+    const char *lines[] = {"plan INV-1 --installments 2 --first 2070-07-01",
+                           "promise INV-2 50.00 2070-06-20",
+                           "settle INV-3 80.00 2070-06-20",
+                           "write-off INV-4",
+                           "law adopt MA --accept-unreviewed",
+                           NULL};
+
+    (void)state;
+    start(15, false);
+    lines[TL_COUNT(lines) - 1u] = format(
+        "policy publish %s", write_file("shipped.yaml", shipped_policy_named("us-consumer")));
+    for (int n = 1; n <= 5; n++)
+        invoice(n);
+    load();
+    for (size_t i = 0; i < TL_COUNT(lines); i++)
+        stops(lines[i], "the ledger's rules 15 are " ADOPT);
+    none(pass(ANY_EXIT, ""));
+    has(text(find(tally("automation"), "cause", "old_rules"), "text"), ADOPT);
+
+    tally("rules adopt --yes");
+    none(where(tally("automation"), "cause", "old_rules"));
+    for (size_t i = 0; i < TL_COUNT(lines); i++)
+        tally("%s", lines[i]);
+    has(list(pass(ANY_EXIT, ""), "to"), "ap5");
+}
+
+static void a_reply_still_stops_contact(void **state)
+{
+    (void)state;
+    start(16, false);
+    invoice(1);
+    load();
+    receive("From: ap1@example.com\nTo: ar@example.com\nSubject: INV-1\nMessage-ID: <1@x>\n\n"
+            "Stop emailing me.\n");
+    none(pass(ANY_EXIT, ""));
+    has(text(tally("case history INV-1"), ""), "OPT_OUT");
+}
+
+static void several_members_are_told_to_propose(void **state)
+{
+    (void)state;
+    start(16, true);
+    import_debts(0, "");
+    stops("placement offer D1 agency",
+          "the members adopt newer ones with: tally members propose --rules 18");
+    tally("members propose --rules 18");
+}
+
+static void the_rules_of_the_last_release_are_enough(void **state)
+{
+    (void)state;
+    start(17, false);
+    invoice(1);
+    invoice(2);
+    load();
+    tally("plan INV-1 --installments 2 --first 2070-07-01");
+    has(list(pass(0, ""), "to"), "ap2");
+    has(text(tally("status"), "rules_advice"), "tally rules adopt");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        MEMBER_TEST(what_has_happened_is_recorded),
+        MEMBER_TEST(an_import_may_have_what_the_office_cannot_begin_and_it_can_be_ended),
+        MEMBER_TEST(an_import_that_the_rules_would_misread_records_nothing),
+        MEMBER_TEST(the_rest_stops_with_one_message_until_the_rules_are_adopted),
+        MEMBER_TEST(a_reply_still_stops_contact),
+        MEMBER_TEST(several_members_are_told_to_propose),
+        MEMBER_TEST(the_rules_of_the_last_release_are_enough),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
