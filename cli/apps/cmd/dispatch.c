@@ -107,9 +107,9 @@ static int run(const struct tl_cmd *cmd, int argc, char *const *argv)
     if (!tl_sign_selftest())
         return tl_fail(TL_ERR_SIGNATURE, "install libsodium 1.0.18 or later from the distribution",
                        "the signature library fails its self test");
-    tl_encoding_default_set(tl_opt_value(&call.args, "encoding"));
-    if (tl_encoding_check(tl_encoding_named(NULL), &why) != TL_OK)
+    if (tl_encoding_check(tl_opt_value(&call.args, "encoding"), &why) != TL_OK)
         return tl_fail(TL_ERR_USAGE, "see: iconv --list", "%s", why.text);
+    tl_encoding_default_set(tl_opt_value(&call.args, "encoding"));
     tl_say_quiet(tl_opt_given(&call.args, "quiet"));
     if (tl_opt_given(&call.args, "csv") && tl_opt_given(&call.args, "json"))
         return tl_fail(TL_ERR_USAGE, NULL, "give either --csv or --json, not both");

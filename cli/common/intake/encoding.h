@@ -20,10 +20,10 @@
     TL_PARAM("encoding", "of a file that is not UTF-8, such as Windows-1252", TEXT,                \
              .max = TL_ENCODING_TEXT - 1u)
 
-/* tl_encoding_check gives TL_ERR_USAGE for a name that is not known.  NULL passes. */
+/* tl_encoding_check gives TL_ERR_USAGE for a name that is not known.  NULL and "" name none. */
 TL_MUST_USE enum tl_status tl_encoding_check(const char *name, struct tl_why *why);
 /* tl_encoding_default_set names the encoding for every reader that is given none.  Call it before
- * any thread starts.  The name is borrowed, and may be NULL. */
+ * any thread starts.  The name has passed tl_encoding_check. */
 void tl_encoding_default_set(const char *name);
 /* tl_encoding_named gives `name`, or else that default, or else NULL. */
 const char *tl_encoding_named(const char *name);

@@ -61,16 +61,18 @@ static void raw_drop(struct tl_text *t, size_t len)
 
 /* ---- which encoding ---- */
 
-static const char *default_encoding;
+static char default_encoding[TL_ENCODING_TEXT];
 
 void tl_encoding_default_set(const char *name)
 {
-    default_encoding = name != NULL && name[0] != '\0' ? name : NULL;
+    TL_COPY(default_encoding, name != NULL ? name : "");
 }
 
 const char *tl_encoding_named(const char *name)
 {
-    return name != NULL && name[0] != '\0' ? name : default_encoding;
+    if (name != NULL && name[0] != '\0')
+        return name;
+    return default_encoding[0] != '\0' ? default_encoding : NULL;
 }
 
 bool tl_encoding_is_asked(const struct tl_why *why)
@@ -100,7 +102,7 @@ enum tl_status tl_encoding_check(const char *name, struct tl_why *why)
 
     if (converter != NULL)
         (void)iconv_close(converter);
-    else if (name != NULL)
+    else if (name != NULL && name[0] != '\0')
         return tl_why_field(why, TL_ERR_USAGE, "encoding", "'%.40s' is not a known encoding", name);
     return TL_OK;
 }
@@ -148,7 +150,7 @@ static void header_obey(struct tl_text *t)
     at += strspn(at, "\"' ");
     name = g_strdup_printf("%s%.*s", g_ascii_isdigit(*at) ? "Windows-" : "",
                            (int)strspn(at, NAME_LETTERS), at);
-    if (strncasecmp(name, "UTF", 3) != 0 && strcasecmp(name, "US-ASCII") != 0 &&
+    if (name[0] != '\0' && strncasecmp(name, "UTF", 3) != 0 && strcasecmp(name, "US-ASCII") != 0 &&
         tl_encoding_check(name, NULL) == TL_OK)
         TL_COPY(t->other, name);
 }

@@ -185,7 +185,7 @@ static bool is_read(struct tl_bank_file *file, const struct tl_bank_session *b, 
                     const char *charset)
 {
     /* Mail programs put these two labels on any attachment. */
-    const bool declared = strcasecmp(charset, "utf-8") != 0 &&
+    const bool declared = charset[0] != '\0' && strcasecmp(charset, "utf-8") != 0 &&
                           strcasecmp(charset, "us-ascii") != 0 &&
                           tl_encoding_check(charset, NULL) == TL_OK;
     char path[32];
