@@ -38,14 +38,16 @@ static void check_examples(enum tl_clue (*clue_of)(struct tl_bytes), const struc
 static void a_date_proves_an_order_only_if_the_other_is_impossible(void **state)
 {
     static const struct example dates[] = {
-        {"25/03/2026", TL_CLUE_DAY_FIRST},  {"3-25-26", TL_CLUE_MONTH_FIRST},
-        {"03/04/2026", TL_CLUE_AMBIGUOUS},  {"3/4/2026 14:30", TL_CLUE_AMBIGUOUS},
-        {"03.04.2026", TL_CLUE_AMBIGUOUS},  {"04/04/2026", TL_CLUE_NEUTRAL},
-        {"2026-03-04", TL_CLUE_NEUTRAL},    {"20260304", TL_CLUE_NEUTRAL},
-        {"Mar 4, 2026", TL_CLUE_NEUTRAL},   {"4. Dezember 2026", TL_CLUE_NEUTRAL},
-        {"29/02/2024", TL_CLUE_DAY_FIRST},  {"29/02/2026", TL_CLUE_UNREADABLE},
-        {"13/13/2026", TL_CLUE_UNREADABLE}, {"2026-13-04", TL_CLUE_UNREADABLE},
-        {"03/04-2026", TL_CLUE_UNREADABLE}, {"", TL_CLUE_UNREADABLE}};
+        {"25/03/2026", TL_CLUE_DAY_FIRST},    {"3-25-26", TL_CLUE_MONTH_FIRST},
+        {"03/04/2026", TL_CLUE_AMBIGUOUS},    {"3/4/2026 14:30", TL_CLUE_AMBIGUOUS},
+        {"03.04.2026", TL_CLUE_AMBIGUOUS},    {"04/04/2026", TL_CLUE_NEUTRAL},
+        {"2026-03-04", TL_CLUE_NEUTRAL},      {"20260304", TL_CLUE_NEUTRAL},
+        {"Mar 4, 2026", TL_CLUE_NEUTRAL},     {"4. Dezember 2026", TL_CLUE_NEUTRAL},
+        {"29/02/2024", TL_CLUE_DAY_FIRST},    {"29/02/2026", TL_CLUE_UNREADABLE},
+        {"13/13/2026", TL_CLUE_UNREADABLE},   {"2026-13-04", TL_CLUE_UNREADABLE},
+        {"03/04-2026", TL_CLUE_UNREADABLE},   {"01/01/0001", TL_CLUE_UNREADABLE},
+        {"30-NOV-26", TL_CLUE_NEUTRAL},       {"4. März 2026", TL_CLUE_NEUTRAL},
+        {"4 Boxes 2026", TL_CLUE_UNREADABLE}, {"", TL_CLUE_UNREADABLE}};
 
     (void)state;
     check_examples(date_clue, dates, sizeof dates / sizeof dates[0]);
@@ -277,8 +279,9 @@ static enum tl_day_order suggested_order(const char *due)
     enum tl_day_order order;
 
     assert_non_null(file);
-    (void)fprintf(
-        file, "Invoice,Customer,Invoice Date,Due Date,Amount\nA-1,Oak,2026-02-02,%s,5.00\n", due);
+    (void)fprintf(file,
+                  "Invoice,Customer,Invoice Date,Due Date,Amount CHF\nA-1,Oak,2026-02-02,%s,5.00\n",
+                  due);
     assert_int_equal(fclose(file), 0);
     assert_int_equal(tl_suggest_read(&suggest, path, NULL, NULL, "/tmp", &why), TL_OK);
     order = suggest.order;

@@ -33,8 +33,8 @@ def expected(path):
 
 
 def suggested(tally, path):
-    done = subprocess.run([tally, "import", "--suggest-map", path, "--json"], capture_output=True, check=False,
-                          encoding="utf-8")
+    done = subprocess.run([tally, "import", "--suggest-map", path, "--json", "--encoding", "Windows-1252"],
+                          capture_output=True, check=False, encoding="utf-8")
     if done.returncode != 0:
         return {"error": done.stdout + done.stderr}
     answer = json.loads(done.stdout)

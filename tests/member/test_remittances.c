@@ -452,8 +452,9 @@ static void advice_comes_by_email(void **state)
         "From: A@example.com\nTo: ar@example.com\nSubject: Remittance advice\nMessage-ID: "
         "<1@alder.example>\n"
         "MIME-Version: 1.0\nContent-Type: multipart/mixed; boundary=b\n\n--b\n\nSee the attached.\n"
-        "--b\nContent-Type: text/csv\nContent-Disposition: attachment; filename=advice.csv\n\n"
-        "Reference,Invoice,Amount "
+        "--b\nContent-Type: text/csv; charset=windows-1252\n"
+        "Content-Disposition: attachment; filename=advice.csv\n\n"
+        "Advice \x96 thank you\nReference,Invoice,Amount "
         "Paid\n7,A-101,450.00\n7,A-102,1000.00\n99231,B-101,777.00\n\n--b--\n");
     (void)pass(ANY_EXIT, "");
     same(balances(), "A-101 50; B-101 777");

@@ -283,14 +283,11 @@ static bool is_filler_birth(int32_t day)
 
 static bool birth_date_read(struct tl_bytes text, int32_t *day)
 {
-    static const char *const formats[] = {"%Y-%m-%d%*", "%Y%m%d",   "%-m/%-d/%Y%*", "%-m-%-d-%Y",
-                                          "%m%d%Y",     "%Y/%m/%d", "%-d.%-m.%Y",   "%-d-%b-%Y"};
+    static const char *const formats[] = {"%Y-%m-%d%*", "%Y%m%d",    "%-m/%-d/%Y%*",
+                                          "%-m-%-d-%Y", "%m%d%Y",    "%Y/%m/%d",
+                                          "%-d.%-m.%Y", "%-d-%b-%Y", NULL};
 
-    text = tl_trimmed(text, " ", " ");
-    for (size_t i = 0; i < TL_COUNT(formats) && text.len > 0; i++)
-        if (tl_date_read(text, formats[i], day) == TL_OK)
-            return true;
-    return false;
+    return tl_date_read_any(tl_trimmed(text, " ", " "), formats, day);
 }
 
 bool tl_birth_read(struct tl_bytes text, int32_t *day)

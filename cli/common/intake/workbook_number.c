@@ -38,7 +38,6 @@ static void number_write(char out[TL_BOOK_NUMBER_MAX], double value, char point)
 static int field_write(char *out, size_t cap, const char *format, const char day[TL_DATE_TEXT],
                        int32_t second)
 {
-    static const char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
     int month = (day[5] - '0') * 10 + day[6] - '0';
 
     switch (format[0]) {
@@ -51,7 +50,7 @@ static int field_write(char *out, size_t cap, const char *format, const char day
     case 'd':
         return snprintf(out, cap, "%.2s", day + 8);
     case 'b':
-        return snprintf(out, cap, "%.3s", months + 3 * (month - 1));
+        return snprintf(out, cap, "%.3s", tl_month_name(month));
     case 'H':
         return snprintf(out, cap, "%02d", (int)(second / 3600));
     case 'I':

@@ -1,5 +1,6 @@
 /* Reads the new messages of each folder over IMAP, by their UIDs. */
 #include "base/ascii.h"
+#include "base/date_read.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "private.h"
@@ -32,12 +33,11 @@ struct scan {
 /* SINCE takes a day on the server's clock, in any time zone. */
 static void write_day_before(char out[DATE_TEXT], int64_t time_s)
 {
-    static const char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
     const time_t early = (time_t)(time_s - 86400);
     struct tm day = {0};
 
     (void)gmtime_r(&early, &day);
-    TL_FORMAT_INTO(out, DATE_TEXT, "%d-%.3s-%d", day.tm_mday, months + 3 * (size_t)day.tm_mon,
+    TL_FORMAT_INTO(out, DATE_TEXT, "%d-%.3s-%d", day.tm_mday, tl_month_name(day.tm_mon + 1),
                    day.tm_year + 1900);
 }
 

@@ -74,12 +74,9 @@ static const char *lacking(const struct tl_suggest *s)
 static bool is_ambiguous(const struct tl_suggest *s, enum tl_list_role role)
 {
     const struct tl_list_column *column = tl_suggest_column(s, role);
-    char format[32];
+    char format[TL_DATE_FORMAT];
 
-    if (column == NULL || s->order != TL_ORDER_UNKNOWN || column->values.day.year_first)
-        return false;
-    tl_suggest_format(s, column, format);
-    return strstr(format, "%b") == NULL;
+    return column != NULL && !tl_suggest_format(s, column, format);
 }
 
 /* ---- columns without a role ---- */
@@ -173,7 +170,8 @@ static enum tl_status columns_find(struct tl_guest_upload *u, struct tl_suggest 
         return tl_why_field(why, TL_ERR_USAGE, "file", "%s Give each account one row", s->repeats);
     if (lacking(s) != NULL)
         return tl_why_field(why, TL_ERR_USAGE, "file", "the file needs %s", lacking(s));
-    if (u->order != TL_RESULTS_ORDER_UNKNOWN && s->order != TL_ORDER_YMD)
+    if (u->order != TL_RESULTS_ORDER_UNKNOWN &&
+        (s->order != TL_ORDER_YMD || is_ambiguous(s, TL_LIST_REMINDED_ON)))
         s->order = u->order == TL_RESULTS_ORDER_MDY ? TL_ORDER_MDY : TL_ORDER_DMY;
     if (is_ambiguous(s, TL_LIST_ISSUED_ON) || is_ambiguous(s, TL_LIST_DUE_ON) ||
         is_ambiguous(s, TL_LIST_REMINDED_ON))

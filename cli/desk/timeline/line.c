@@ -2,6 +2,7 @@
 #include "line.h"
 
 #include "base/currency.h"
+#include "base/date_read.h"
 #include "base/money_text.h"
 
 #include "tl/case_timeline.h"
@@ -108,8 +109,7 @@ void tl_line_day(struct tl_line *line, int32_t day)
     const struct tl_civil date = tl_date_to_civil(day);
     char text[40];
 
-    TL_FORMAT(text, "%.3s %d, %d", &"JanFebMarAprMayJunJulAugSepOctNovDec"[3 * (date.month - 1)],
-              (int)date.day, (int)date.year);
+    TL_FORMAT(text, "%.3s %d, %d", tl_month_name(date.month), (int)date.day, (int)date.year);
     tl_line_add(line, text);
 }
 

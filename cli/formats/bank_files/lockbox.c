@@ -158,7 +158,7 @@ static void deposit_open(struct lockbox *l)
     const char *name = without_zeros(l, LOCKBOX);
 
     l->deposit.batch_ref = name[0] != '\0' ? name : "0";
-    l->deposit.booked_on = mdy >= 0 ? tl_bank_civil(2000 + mdy % 100, mdy / 10000, mdy / 100 % 100)
+    l->deposit.booked_on = mdy >= 0 ? tl_date_of(2000 + mdy % 100, mdy / 10000, mdy / 100 % 100)
                                     : tl_bank_day(part(l, DATE, 0));
     if (l->deposit.booked_on == TL_DATE_NONE)
         tl_bank_refuse(

@@ -65,9 +65,9 @@ bool tl_mt940_is(struct tl_bytes head)
 /* Interest is valued on February 30. */
 static int32_t day_within_month(int64_t year, int64_t month, int64_t day)
 {
-    while (day > 28 && day <= 31 && tl_bank_civil(year, month, day) == TL_DATE_NONE)
+    while (day > 28 && day <= 31 && tl_date_of(year, month, day) == TL_DATE_NONE)
         day--;
-    return tl_bank_civil(year, month, day);
+    return tl_date_of(year, month, day);
 }
 
 static int32_t day_take(struct tl_bytes *rest)

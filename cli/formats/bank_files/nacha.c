@@ -205,7 +205,7 @@ static int32_t settlement_day(int32_t near, int64_t day_of_year)
     for (int32_t i = -1; i <= 1 && near != TL_DATE_NONE && day_of_year >= 1 && day_of_year <= 366;
          i++) {
         const int32_t day =
-            tl_bank_civil(tl_date_to_civil(near).year + i, 1, 1) + (int32_t)day_of_year - 1;
+            tl_date_of(tl_date_to_civil(near).year + i, 1, 1) + (int32_t)day_of_year - 1;
 
         if (best == TL_DATE_NONE || abs(day - near) < abs(best - near))
             best = day;

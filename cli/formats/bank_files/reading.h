@@ -9,6 +9,7 @@
 
 #include "base/ascii.h"
 #include "base/currency.h"
+#include "base/date_read.h"
 #include "intake/text.h"
 #include "lists/texts.h"
 
@@ -98,7 +99,6 @@ bool tl_bank_among(const char *value, const char *list);
 
 /* YYMMDD or YYYYMMDD; TL_DATE_NONE if it is no day. */
 int32_t tl_bank_day(struct tl_bytes digits);
-int32_t tl_bank_civil(int64_t year, int64_t month, int64_t day);
 
 /* ---- values.c ---- */
 

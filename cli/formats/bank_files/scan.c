@@ -96,16 +96,6 @@ bool tl_bank_among(const char *value, const char *list)
 
 /* ---- days ---- */
 
-int32_t tl_bank_civil(int64_t year, int64_t month, int64_t day)
-{
-    int32_t date;
-
-    if (year < 1900 || year > 2199 || month < 1 || month > 12 || day < 1 || day > 31)
-        return TL_DATE_NONE;
-    date = tl_date_from_civil((struct tl_civil){(int32_t)year, (int32_t)month, (int32_t)day});
-    return tl_date_to_civil(date).day == day ? date : TL_DATE_NONE;
-}
-
 int32_t tl_bank_day(struct tl_bytes digits)
 {
     const int64_t number = tl_bank_number(digits);
@@ -115,5 +105,5 @@ int32_t tl_bank_day(struct tl_bytes digits)
         return TL_DATE_NONE;
     if (digits.len == 6)
         year += year < 80 ? 2000 : 1900;
-    return tl_bank_civil(year, number / 100 % 100, number % 100);
+    return tl_date_of(year, number / 100 % 100, number % 100);
 }

@@ -22,7 +22,7 @@ static int64_t rough(const struct tl_open_reader *r, size_t row, enum tl_list_ro
 static bool is_money(const struct tl_cells_column *column)
 {
     return column->values.numbers * 2u > column->values.filled &&
-           column->days * 2u < column->values.filled;
+           column->values.day.count * 2u < column->values.filled;
 }
 
 /* Amounts whose heading does not rule out that they are what is open. */

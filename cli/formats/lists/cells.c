@@ -63,11 +63,6 @@ const char *tl_columns_left(const struct tl_cells *cells, const bool *used)
                     : tl_texts_copy(cells->texts, names, len);
 }
 
-static bool is_day(struct tl_bytes text)
-{
-    return tl_is_date(text);
-}
-
 static bool is_heading(struct tl_bytes name)
 {
     for (size_t role = 0; role < TL_LIST_ALL_ROLES && name.len > 0; role++)
@@ -83,7 +78,7 @@ static size_t header_names(void *context, const struct tl_csv_row *row)
 
     (void)context;
     for (size_t i = 0; i < row->count; i++)
-        if (is_day(row->field[i]))
+        if (tl_is_date(row->field[i]))
             return 0;
     for (size_t i = 0; i < row->count; i++) {
         char name[64] = {0};
@@ -119,7 +114,7 @@ static struct tl_cells_row row_pack(struct cell_loader *l, const struct tl_csv_r
             continue;
         filled++;
         packed.count = (uint16_t)(i + 1u);
-        packed.dated = packed.dated || is_day(cell);
+        packed.dated = packed.dated || tl_is_date(cell);
     }
     packed.dated = packed.dated && filled > 1;
     packed.text = tl_texts_copy(l->cells->texts, (const char *)text.ptr, text.len);
@@ -157,7 +152,6 @@ static void sample_row(struct tl_cells *cells, const struct tl_cells_row *row)
         const char *text = tl_cell(row, c);
 
         tl_values_add(&column->values, tl_bytes_str(text));
-        column->days += is_day(tl_bytes_str(text));
         if (column->example[0] == '\0')
             column->example = text;
     }
@@ -179,7 +173,7 @@ static void sample(struct tl_cells *cells)
 
 bool tl_column_holds_days(const struct tl_cells_column *column)
 {
-    return column->days * 2u > column->values.filled;
+    return column->values.day.count * 2u > column->values.filled;
 }
 
 bool tl_column_holds_money(const struct tl_cells_column *column)

@@ -150,7 +150,7 @@ static enum tl_status dates_check(struct tl_open_reader *r)
 
     for (size_t c = 0; c < cells->columns; c++)
         if (!r->fixed[TL_LIST_DUE_ON] && !tl_open_has(r, TL_LIST_DUE_ON) &&
-            tl_columns_unused(cells, c) && cells->column[c].days * 2u > cells->sampled)
+            tl_columns_unused(cells, c) && cells->column[c].values.day.count * 2u > cells->sampled)
             tl_layout_offer_column(r, c);
     if (r->list->question.count > 0) {
         tl_layout_offer(r, "none", "the list has no due dates");
@@ -174,7 +174,8 @@ static bool may_be_number(const struct tl_cells *cells, size_t c)
         TL_SCORE_FAIR)
         return true;
     return !cells->column[c].band && v->codes * 2u > cells->sampled && v->decimals == 0 &&
-           v->emails == 0 && cells->column[c].days * 2u < v->filled && v->kinds * 2u > v->looked;
+           v->emails == 0 && cells->column[c].values.day.count * 2u < v->filled &&
+           v->kinds * 2u > v->looked;
 }
 
 static bool numbers_each_row(const struct tl_cells *cells, size_t c)

@@ -35,7 +35,6 @@ struct tl_cells_column {
     const char *name;
     const char *example;
     struct tl_column_values values; /* of a sample of the dated rows */
-    size_t days;                    /* values in that sample that are dates */
     bool band;                      /* an aging band, such as "31 - 60" */
     bool deducted;                  /* from the amount: a deposit, credit or further payment */
     bool written_off;               /* what was written off of each invoice */

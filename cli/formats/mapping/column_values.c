@@ -14,44 +14,20 @@
 
 /* ---- days ---- */
 
-static bool named_add(struct tl_day_shapes *shapes, struct tl_bytes text)
-{
-    bool is_one = false;
-
-    for (size_t i = 0; i < TL_DATE_FORMATS; i++) {
-        int32_t day;
-        bool fits = tl_date_formats[i].month_name &&
-                    tl_date_read(text, tl_date_formats[i].format, &day) == TL_OK;
-
-        shapes->named[i] += fits ? 1u : 0u;
-        is_one = is_one || fits;
-    }
-    return is_one;
-}
-
 static bool day_add(struct tl_day_shapes *shapes, struct tl_bytes text)
 {
-    struct tl_date_digits day;
-    size_t one;
+    const struct tl_date_readings date = tl_date_readings_by_custom(text);
+    const enum tl_clue clue = tl_date_clue(date);
 
-    if (!tl_date_digits_read(text, &day)) {
-        if (!named_add(shapes, text))
-            return false;
-        shapes->count++;
-        return true;
-    }
-    one = day.digits[0] == 4 ? 1 : 0;
-    shapes->mixed =
-        shapes->mixed ||
-        (shapes->count > 0 && (day.mark != shapes->mark || shapes->year_first != (one == 1)));
-    shapes->mark = day.mark;
-    shapes->year_first = one == 1;
-    shapes->short_year = shapes->short_year || (one == 0 && day.digits[2] == 2);
-    shapes->short_number =
-        shapes->short_number || day.digits[one] == 1 || day.digits[one + 1u] == 1;
-    shapes->tail = day.tail != 0 ? day.tail : shapes->tail;
-    shapes->first = day.number[one] > shapes->first ? day.number[one] : shapes->first;
-    shapes->second = day.number[one + 1u] > shapes->second ? day.number[one + 1u] : shapes->second;
+    if (clue == TL_CLUE_UNREADABLE)
+        return false;
+    if (shapes->lead == 0)
+        shapes->usual = date;
+    shapes->lead =
+        strcmp(date.format, shapes->usual.format) == 0 ? shapes->lead + 1u : shapes->lead - 1u;
+    shapes->short_number = shapes->short_number || date.short_number;
+    shapes->day_first = shapes->day_first || clue == TL_CLUE_DAY_FIRST;
+    shapes->month_first = shapes->month_first || clue == TL_CLUE_MONTH_FIRST;
     shapes->count++;
     return true;
 }
@@ -197,10 +173,8 @@ void tl_values_add(struct tl_column_values *values, struct tl_bytes text)
 
 bool tl_value_plain(struct tl_bytes text)
 {
-    struct tl_column_values values = {0};
-
     text = tl_trimmed(text, TL_WHITESPACE, TL_WHITESPACE);
-    return text.len > 0 && (day_add(&values.day, text) || number_add(&values, text));
+    return tl_is_date(text) || tl_amount_clue(text) != TL_CLUE_UNREADABLE;
 }
 
 /* ---- what they can be ---- */

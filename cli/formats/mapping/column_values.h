@@ -5,21 +5,17 @@
 #ifndef TL_COLUMN_VALUES_H
 #define TL_COLUMN_VALUES_H
 
-#include "base/date_formats.h"
+#include "base/date_read.h"
 #include "column_role.h"
 
-/* Days as their numbers stand: two or three marks of one kind between them. */
+/* The dates among them. */
 struct tl_day_shapes {
     size_t count;
-    char mark;         /* between the numbers; 0: none, as in 20261130 */
-    bool mixed;        /* not all are written alike */
-    bool year_first;   /* 2026-11-30 */
-    bool short_year;   /* 26 */
-    bool short_number; /* 1/3 instead of 01/03 */
-    char tail;         /* what begins a time behind them: a blank or T; 0: none */
-    uint32_t first;    /* the greatest first and second number: one over 12 is a day */
-    uint32_t second;
-    size_t named[TL_DATE_FORMATS]; /* with the month's name, by format */
+    struct tl_date_readings usual; /* one that is written like most of them */
+    size_t lead;                   /* by which its format is ahead of the others */
+    bool short_number;             /* one has 1/3 instead of 01/03 */
+    bool day_first;                /* one can only have the day first, or has it by custom */
+    bool month_first;              /* one can only have the month first */
 };
 
 #define TL_VALUES_KEPT 64u

@@ -433,17 +433,14 @@ static void take_flag(struct tl_stated_facts *facts, enum tl_intake_field field,
 
 bool tl_stated_day(struct tl_bytes text, int32_t today, int32_t *day)
 {
-    static const char *const formats[] = {"%Y-%m-%d%*", "%-m/%-d/%Y%*", "%-m-%-d-%Y", "%Y/%m/%d",
-                                          "%Y%m%d",     "%m%d%Y",       "%-d-%b-%Y",  "%b %-d, %Y"};
-    static const char *const short_formats[] = {"%-m/%-d/%y", "%-m-%-d-%y", "%-d-%b-%y"};
+    static const char *const formats[] = {"%Y-%m-%d%*", "%-m/%-d/%Y%*", "%-m-%-d-%Y",
+                                          "%Y/%m/%d",   "%Y%m%d",       "%m%d%Y",
+                                          "%-d-%b-%Y",  "%b %-d, %Y",   NULL};
+    static const char *const short_formats[] = {"%-m/%-d/%y", "%-m-%-d-%y", "%-d-%b-%y", NULL};
 
-    for (size_t i = 0; i < TL_COUNT(formats); i++)
-        if (tl_date_read(text, formats[i], day) == TL_OK)
-            return true;
-    for (size_t i = 0; i < TL_COUNT(short_formats); i++)
-        if (tl_date_read(text, short_formats[i], day) == TL_OK)
-            return *day <= today || tl_date_add_years(day, *day, -100) == TL_OK;
-    return false;
+    return tl_date_read_any(text, formats, day) ||
+           (tl_date_read_any(text, short_formats, day) &&
+            (*day <= today || tl_date_add_years(day, *day, -100) == TL_OK));
 }
 
 bool tl_stated_itemized_by(struct tl_bytes text, uint8_t *by)

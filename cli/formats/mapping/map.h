@@ -147,8 +147,8 @@ struct tl_map {
     size_t column_count;
     size_t columns_used; /* up to the last one that is read: a row may end there */
     const char *column_format[TL_CSV_FIELDS_MAX]; /* of dates, where it is not date_format */
-    char *point;                       /* how each column writes decimals; map_column.h */
-    char (*day_form)[TL_DAY_FORM_MAX]; /* and days, where not as they are stated */
+    char *point;                      /* how each column writes decimals; map_column.h */
+    char (*day_form)[TL_DATE_FORMAT]; /* and days, where not as they are stated */
 };
 
 /* tl_map_load reads and checks a mapping as far as it can without the CSV.  For case ids, use

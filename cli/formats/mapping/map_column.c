@@ -7,13 +7,20 @@
 #include "base/mem.h"
 #include "base/tell.h"
 
+#include "tl/basics.h"
+
 struct tl_map_column {
     struct tl_bytes name;
     char stated; /* the point by the mapping; 0: it says none */
     struct tl_notation amounts;
     const char *format; /* of dates, by the mapping */
     struct tl_notation dates;
-    struct tl_day_form day;
+    bool fits;     /* one of its dates has that format */
+    bool unpadded; /* all of them have it, but for leading zeros */
+    bool mixed;    /* they are not all written like the first one */
+    struct tl_date_readings first;
+    size_t first_line; /* 0: it has no date */
+    char first_text[24];
 };
 
 void tl_columns_init(struct tl_map_columns *columns, size_t count)
@@ -38,41 +45,53 @@ void tl_columns_amount(struct tl_map_columns *columns, const struct tl_map_place
     tl_notation_add(&column->amounts, tl_amount_clue(text), text, place->line);
 }
 
-/* The format with day and month in each other's place; false: it has not both. */
-static bool turned(char out[64], const char *format)
+/* The format that also takes a day or a month of one digit. */
+static const char *loosened(char out[TL_DATE_FORMAT], const char *format)
 {
-    bool day = false;
-    bool month = false;
-    size_t len = strlen(format);
+    size_t len = 0;
 
-    if (len >= 64u)
-        return false;
-    (void)memcpy(out, format, len + 1u);
-    for (size_t i = 0; i + 1u < len; i++) {
-        if (out[i] != '%')
-            continue;
-        i += out[i + 1u] == '-' ? 2u : 1u;
-        day = day || out[i] == 'd';
-        month = month || out[i] == 'm';
-        if (out[i] == 'd' || out[i] == 'm')
-            out[i] = out[i] == 'd' ? 'm' : 'd';
+    for (const char *at = format; *at != '\0' && len + 3u < TL_DATE_FORMAT; at++) {
+        out[len++] = *at;
+        if (*at == '%' && (at[1] == 'd' || at[1] == 'm'))
+            out[len++] = '-';
     }
-    return day && month;
+    out[len] = '\0';
+    return out;
 }
 
 void tl_columns_day(struct tl_map_columns *columns, const struct tl_map_place *place,
                     const char *format, struct tl_bytes text)
 {
     struct tl_map_column *column = &columns->column[place->column];
-    char other[64];
+    const struct tl_date_readings date = tl_date_readings_of(text);
+    char other[TL_DATE_FORMAT];
     int32_t day;
+    bool unpadded;
 
     column->name = place->name;
     column->format = format;
-    tl_notation_add(&column->dates, tl_date_clue(tl_date_readings_of(text)), text, place->line);
-    tl_day_form_add(&column->day, format, text, place->line);
-    if (columns->why.text[0] != '\0' || tl_date_read(text, format, &day) == TL_OK ||
-        !turned(other, format) || tl_date_read(text, other, &day) != TL_OK)
+    tl_notation_add(&column->dates, tl_date_clue(date), text, place->line);
+    if (tl_date_read(text, format, &day) == TL_OK) {
+        column->fits = true;
+        return;
+    }
+    /* What is no date is rejected by itself.  So is 06/02/26, which may have the year first. */
+    unpadded = tl_date_read(text, loosened(other, format), &day) == TL_OK;
+    if (unpadded ||
+        (tl_date_clue(date) != TL_CLUE_UNREADABLE && !(date.has_order && date.short_year))) {
+        if (column->first_line == 0) {
+            column->first = date;
+            column->first_line = place->line;
+            column->unpadded = true;
+            TL_SHORTEN(column->first_text, "%.*s", (int)text.len, (const char *)text.ptr);
+        }
+        column->unpadded = column->unpadded && unpadded;
+        column->mixed = column->mixed || strcmp(date.format, column->first.format) != 0;
+    }
+    if (columns->why.text[0] != '\0' || strlen(format) >= sizeof other)
+        return;
+    TL_COPY(other, format);
+    if (!tl_date_format_turn(other) || tl_date_read(text, other, &day) != TL_OK)
         return;
     (void)tl_why_set(
         &columns->why, TL_ERR_ENCODING,
@@ -117,14 +136,21 @@ static enum tl_status settle(const struct tl_map_column *column, char *point, st
     return TL_OK;
 }
 
-/* Who saved the file wrote all of its days alike: what one column cannot tell another may. */
-static struct tl_day_form day_form_of(const struct tl_map_columns *columns, size_t i)
+/* The order of day and month that a column's dates prove.  Who saved the file wrote all of them
+ * alike, so what one column leaves open another may tell. */
+static enum tl_clue order_of(const struct tl_map_columns *columns,
+                             const struct tl_map_column *column)
 {
-    struct tl_day_form form = columns->column[i].day;
+    enum tl_clue order = tl_notation_verdict(&column->dates);
 
-    for (size_t other = 0; other < columns->count; other++)
-        tl_day_form_join(&form, &columns->column[other].day);
-    return form;
+    for (const struct tl_map_column *other = columns->column;
+         other < columns->column + columns->count && order <= TL_CLUE_AMBIGUOUS; other++)
+        if (!other->fits && !other->mixed &&
+            strcmp(other->first.format, column->first.format) == 0 &&
+            tl_notation_has_proof(&other->dates) &&
+            tl_notation_verdict(&other->dates) != TL_CLUE_CONFLICT)
+            order = tl_notation_verdict(&other->dates);
+    return order;
 }
 
 /* The letter of the format's next directive, or 0. */
@@ -155,26 +181,43 @@ static enum tl_status order_check(const struct tl_map_column *column, const char
                        "column \"%.*s\"", (int)column->name.len, (const char *)column->name.ptr);
 }
 
+/* Spreadsheets write dates as their country does: 2026-02-06 comes back as 06.02.2026.  If no date
+ * of a column has the mapping's format, and all have one other, it writes that to `out`. */
 static enum tl_status days_settle(const struct tl_map_columns *columns, size_t i,
-                                  char out[TL_DAY_FORM_MAX], struct tl_why *why)
+                                  char out[TL_DATE_FORMAT], struct tl_why *why)
 {
-    struct tl_day_form form = day_form_of(columns, i);
-    struct tl_bytes name = columns->column[i].name;
-    enum tl_status status = tl_day_form_settle(&form, name, out, why);
+    const struct tl_map_column *column = &columns->column[i];
+    const enum tl_clue order = column->first.dotted ? TL_CLUE_DAY_FIRST : order_of(columns, column);
 
-    if (status == TL_OK && columns->column[i].format != NULL)
-        status =
-            order_check(&columns->column[i], out[0] != '\0' ? out : columns->column[i].format, why);
-    if (status == TL_OK && out[0] != '\0' && strcmp(out, form.loose) != 0)
-        tl_warn(columns->listener, NULL,
-                "column \"%.*s\" has dates like \"%s\": read as \"%s\", which is not the mapping's "
-                "format but fits all of them",
-                (int)name.len, (const char *)name.ptr, form.first, out);
-    return status;
+    out[0] = '\0';
+    if (column->format == NULL)
+        return TL_OK;
+    if (column->fits || column->first_line == 0 ||
+        (!column->unpadded && (column->mixed || order == TL_CLUE_CONFLICT)))
+        return order_check(column, column->format, why);
+    if (column->unpadded)
+        return order_check(column, loosened(out, column->format), why);
+    if (order == TL_CLUE_AMBIGUOUS)
+        return tl_why_set(
+            why, TL_ERR_ENCODING,
+            "column \"%.*s\" has dates like \"%s\" in line %zu, not in the mapping's format, and "
+            "none shows whether the day or the month is first: set \"format\" under \"date\"",
+            (int)column->name.len, (const char *)column->name.ptr, column->first_text,
+            column->first_line);
+    TL_FORMAT_INTO(out, TL_DATE_FORMAT, "%s", column->first.format);
+    if (order == TL_CLUE_MONTH_FIRST)
+        (void)tl_date_format_turn(out);
+    if (order_check(column, out, why) != TL_OK)
+        return TL_ERR_ENCODING;
+    tl_warn(columns->listener, NULL,
+            "column \"%.*s\" has dates like \"%s\": read as \"%s\", which is not the mapping's "
+            "format but fits all of them",
+            (int)column->name.len, (const char *)column->name.ptr, column->first_text, out);
+    return TL_OK;
 }
 
 enum tl_status tl_columns_settle(const struct tl_map_columns *columns, char *points,
-                                 char (*forms)[TL_DAY_FORM_MAX], struct tl_why *why)
+                                 char (*forms)[TL_DATE_FORMAT], struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 

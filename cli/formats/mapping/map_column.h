@@ -14,8 +14,8 @@
 #ifndef TL_MAP_COLUMN_H
 #define TL_MAP_COLUMN_H
 
+#include "base/date_read.h"
 #include "base/decimal.h"
-#include "day_form.h"
 #include "tl/listener.h"
 #include "tl/why.h"
 
@@ -46,9 +46,9 @@ void tl_columns_day(struct tl_map_columns *columns, const struct tl_map_place *p
                     const char *format, struct tl_bytes text);
 
 /* tl_columns_settle writes each column's decimal point to `points`, and the form of its days to
- * `forms` (tl_day_form_settle; NULL: there are none).
+ * `forms` (a format, or an empty text for the mapping's; NULL: there are none).
  * TL_ERR_ENCODING: the import ends, *why says the cause. */
 TL_MUST_USE enum tl_status tl_columns_settle(const struct tl_map_columns *columns, char *points,
-                                             char (*forms)[TL_DAY_FORM_MAX], struct tl_why *why);
+                                             char (*forms)[TL_DATE_FORMAT], struct tl_why *why);
 
 #endif

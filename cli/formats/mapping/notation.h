@@ -9,7 +9,7 @@
 #ifndef TL_MAPPING_NOTATION_H
 #define TL_MAPPING_NOTATION_H
 
-#include "date_text.h"
+#include "base/date_read.h"
 
 #include "tl/why.h"
 

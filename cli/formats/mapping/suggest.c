@@ -375,11 +375,6 @@ static void by_kind(struct tl_suggest *s)
 
 /* ---- how days and amounts are written ---- */
 
-static bool is_outside_us(const struct tl_suggest *s)
-{
-    return s->language != TL_ENGLISH || (s->currency != NULL && s->currency->number != 840);
-}
-
 static void order_find(struct tl_suggest *s)
 {
     static const enum tl_list_role roles[] = {TL_LIST_ISSUED_ON, TL_LIST_DUE_ON, TL_LIST_VALUE_ON};
@@ -393,20 +388,16 @@ static void order_find(struct tl_suggest *s)
 
         if (day == NULL || day->count == 0)
             continue;
-        if (day->year_first && s->order == TL_ORDER_UNKNOWN)
+        if (strncmp(day->usual.format, "%Y", 2) == 0)
             s->order = TL_ORDER_YMD;
-        if (day->year_first)
-            continue;
-        day_first = day_first || day->first > 12 || day->mark == '.';
-        month_first = month_first || day->second > 12;
-        year_last = year_last || day->first > 0;
+        day_first = day_first || day->day_first;
+        month_first = month_first || day->month_first;
+        year_last = year_last || day->usual.has_order;
     }
     if (year_last) /* another column's 2026-03-04 says nothing about 03/04/2026 */
         s->order = TL_ORDER_UNKNOWN;
     if (day_first != month_first)
         s->order = day_first ? TL_ORDER_DMY : TL_ORDER_MDY;
-    else if (!day_first && s->order == TL_ORDER_UNKNOWN && is_outside_us(s))
-        s->order = TL_ORDER_DMY;
 }
 
 static void point_find(struct tl_suggest *s)
@@ -458,25 +449,21 @@ static void currency_find(struct tl_suggest *s)
     }
 }
 
-void tl_suggest_format(const struct tl_suggest *suggest, const struct tl_list_column *column,
-                       char out[32])
+bool tl_suggest_format(const struct tl_suggest *suggest, const struct tl_list_column *column,
+                       char out[TL_DATE_FORMAT])
 {
     const struct tl_day_shapes *day = &column->values.day;
-    const char *loose = day->short_number ? "-" : "";
-    char mark[2] = {day->mark, '\0'};
-    const char *tail = day->tail == ' ' ? " %*" : day->tail == 'T' ? "T%*" : "";
-    bool month_first = suggest->order == TL_ORDER_MDY;
+    const char *format = day->count > 0 ? day->usual.format : "%Y-%m-%d";
+    size_t len = 0;
 
-    for (size_t i = 0; i < TL_DATE_FORMATS; i++)
-        if (day->named[i] * 2u > day->count) {
-            TL_FORMAT_INTO(out, 32, "%s", tl_date_formats[i].format);
-            return;
-        }
-    if (day->year_first)
-        TL_FORMAT_INTO(out, 32, "%%Y%s%%%sm%s%%%sd%s", mark, loose, mark, loose, tail);
-    else
-        TL_FORMAT_INTO(out, 32, "%%%s%c%s%%%s%c%s%%%c%s", loose, month_first ? 'm' : 'd', mark,
-                       loose, month_first ? 'd' : 'm', mark, day->short_year ? 'y' : 'Y', tail);
+    for (const char *at = format; *at != '\0'; at++)
+        if (day->short_number || *at != '-' || at[-1] != '%')
+            out[len++] = *at;
+    out[len] = '\0';
+    if (day->usual.has_order && suggest->order == TL_ORDER_MDY)
+        (void)tl_date_format_turn(out);
+    return !day->usual.has_order || suggest->order == TL_ORDER_DMY ||
+           suggest->order == TL_ORDER_MDY;
 }
 
 /* ---- a debt's number and dates ---- */

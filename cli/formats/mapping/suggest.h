@@ -87,8 +87,9 @@ size_t tl_suggest_billed(const struct tl_suggest *suggest);
 bool tl_suggest_has_zip(const struct tl_suggest *suggest);
 /* tl_suggest_unused: a column with values that the mapping leaves out. */
 bool tl_suggest_unused(const struct tl_suggest *suggest, size_t column);
-/* tl_suggest_format writes a date column's format, day first where the order is not known. */
-void tl_suggest_format(const struct tl_suggest *suggest, const struct tl_list_column *column,
-                       char out[32]);
+/* tl_suggest_format writes a date column's format.  False: nothing tells whether the day or the
+ * month is first, and it has put the day first. */
+bool tl_suggest_format(const struct tl_suggest *suggest, const struct tl_list_column *column,
+                       char out[TL_DATE_FORMAT]);
 
 #endif

@@ -226,11 +226,9 @@ static void money(struct mapping_writer *w, const struct tl_list_column *amount)
 
 static void format(struct mapping_writer *w, const struct tl_list_column *day)
 {
-    char text[32];
+    char text[TL_DATE_FORMAT];
 
-    tl_suggest_format(w->s, day, text);
-    if (w->s->order != TL_ORDER_UNKNOWN || day->values.day.year_first ||
-        strstr(text, "%b") != NULL) {
+    if (tl_suggest_format(w->s, day, text)) {
         quoted(w, text);
         return;
     }
@@ -242,12 +240,12 @@ static void format(struct mapping_writer *w, const struct tl_list_column *day)
 static void day_field(struct mapping_writer *w, const struct tl_list_column *day,
                       const struct tl_list_column *first)
 {
-    char own[32];
-    char files[32] = "";
+    char own[TL_DATE_FORMAT];
+    char files[TL_DATE_FORMAT] = "";
 
-    tl_suggest_format(w->s, day, own);
+    (void)tl_suggest_format(w->s, day, own);
     if (first != NULL)
-        tl_suggest_format(w->s, first, files);
+        (void)tl_suggest_format(w->s, first, files);
     (void)fputs("{column: ", w->to);
     quoted(w, day->name);
     if (strcmp(own, files) != 0) {

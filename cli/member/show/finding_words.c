@@ -1,6 +1,8 @@
 /* Puts the figures of a judged contact into words. */
 #include "finding_words.h"
 
+#include "base/date_read.h"
+
 #include "tl/basics.h"
 
 #include <stdio.h>
@@ -10,9 +12,6 @@ enum { DAY_TEXT = 32 };
 /* 9 September 2026; the year, and the month, are left out where `next` has the same. */
 static void day(char out[DAY_TEXT], int32_t on, int32_t next)
 {
-    static const char *const months[] = {"January",   "February", "March",    "April",
-                                         "May",       "June",     "July",     "August",
-                                         "September", "October",  "November", "December"};
     struct tl_civil date = tl_date_to_civil(on);
     struct tl_civil other = {0};
 
@@ -21,9 +20,9 @@ static void day(char out[DAY_TEXT], int32_t on, int32_t next)
     if (other.year == date.year && other.month == date.month)
         TL_FORMAT_INTO(out, DAY_TEXT, "%d", (int)date.day);
     else if (other.year == date.year)
-        TL_FORMAT_INTO(out, DAY_TEXT, "%d %s", (int)date.day, months[date.month - 1]);
+        TL_FORMAT_INTO(out, DAY_TEXT, "%d %s", (int)date.day, tl_month_name(date.month));
     else
-        TL_FORMAT_INTO(out, DAY_TEXT, "%d %s %d", (int)date.day, months[date.month - 1],
+        TL_FORMAT_INTO(out, DAY_TEXT, "%d %s %d", (int)date.day, tl_month_name(date.month),
                        (int)date.year);
 }
 

@@ -3,6 +3,7 @@
 
 #include "rules.h"
 
+#include "base/date_read.h"
 #include "base/moment.h"
 #include "base/today.h"
 #include "gate/sources.h"
@@ -56,8 +57,8 @@ static const char *day_text(char out[DAY_TEXT], int32_t day)
                                        "Friday", "Saturday", "Sunday"};
     const struct tl_civil civil = tl_date_to_civil(day);
 
-    TL_FORMAT_INTO(out, DAY_TEXT, "%s, %.3s %d", days[weekday_of(day)],
-                   &"JanFebMarAprMayJunJulAugSepOctNovDec"[3 * (civil.month - 1)], (int)civil.day);
+    TL_FORMAT_INTO(out, DAY_TEXT, "%s, %.3s %d", days[weekday_of(day)], tl_month_name(civil.month),
+                   (int)civil.day);
     return out;
 }
 

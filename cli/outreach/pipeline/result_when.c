@@ -1,16 +1,7 @@
 /* Tries the usual forms of days and times, and takes what has one meaning. */
 #include "result_when.h"
 
-#include "base/date_formats.h"
-
 #define SHOWN(text) (int)((text).len < 40 ? (text).len : 40), (const char *)(text).ptr
-
-static bool suits(const struct tl_date_format *date, enum tl_results_order order)
-{
-    if (order == TL_RESULTS_ORDER_UNKNOWN)
-        return !date->needs_order;
-    return date->order != (order == TL_RESULTS_ORDER_DMY ? TL_DATE_MONTH_FIRST : TL_DATE_DAY_FIRST);
-}
 
 /* Other failures have the same field, so this one is known by its address. */
 static const char two_dates[] = "date_order";
@@ -23,20 +14,19 @@ bool tl_result_has_two_dates(const struct tl_why *why)
 static enum tl_status add_day(struct tl_result_when *when, struct tl_bytes text,
                               enum tl_results_order order, struct tl_why *why)
 {
-    int32_t found = TL_DATE_NONE;
+    const struct tl_date_readings date = tl_date_readings_of(text);
+    int32_t found = order == TL_RESULTS_ORDER_MDY ? date.month_first : date.day_first;
 
-    for (size_t i = 0; i < TL_DATE_FORMATS; i++) {
-        int32_t day;
-
-        if (!suits(&tl_date_formats[i], order) ||
-            tl_date_read(text, tl_date_formats[i].format, &day) != TL_OK)
-            continue;
-        if (found != TL_DATE_NONE && found != day)
+    /* Without a stated order, a short year may come first, and dots put the day first. */
+    if (order == TL_RESULTS_ORDER_UNKNOWN && date.short_year) {
+        found = TL_DATE_NONE;
+    } else if (order == TL_RESULTS_ORDER_UNKNOWN && !date.dotted) {
+        if (tl_date_clue(date) == TL_CLUE_AMBIGUOUS)
             return tl_why_field(why, TL_ERR_ENCODING, two_dates,
                                 "\"%.*s\" can be read as two different dates", SHOWN(text));
-        found = day;
+        found = found != TL_DATE_NONE ? found : date.month_first;
     }
-    if (found == TL_DATE_NONE || found < TL_DATE_MIN || found > TL_DATE_MAX)
+    if (found == TL_DATE_NONE || strchr(date.format, '*') != NULL)
         return tl_why_field(why, TL_ERR_ENCODING, "date_order",
                             "\"%.*s\" is not a valid date or time: write 2025-06-02 and 14:30",
                             SHOWN(text));

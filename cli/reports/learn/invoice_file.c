@@ -2,7 +2,6 @@
 #include "invoice_file.h"
 
 #include "base/currency.h"
-#include "base/date_formats.h"
 #include "base/date_read.h"
 #include "base/decimal.h"
 #include "base/mem.h"
@@ -52,45 +51,15 @@ struct invoice_file_reader {
     struct tl_why *why;
 };
 
-/* A time of day after the date is ignored. */
-static bool date_by(struct tl_bytes text, const char *format, int64_t *out)
-{
-    static const char *const tails[] = {"", " %*", "T%*"};
-    const size_t length = strlen(format);
-    char whole[32];
-    int32_t day;
-
-    (void)memcpy(whole, format, length + 1);
-    for (size_t i = 0; i < TL_COUNT(tails); i++) {
-        (void)memcpy(whole + length, tails[i], strlen(tails[i]) + 1);
-        if (tl_date_read(text, whole, &day) == TL_OK && day >= 0) {
-            *out = day;
-            return true;
-        }
-    }
-    return false;
-}
-
 /* These two return a bit for each way in which the text can be read. */
 
 static unsigned read_date(struct tl_bytes text, int64_t value[WAYS])
 {
-    unsigned ways = 0;
+    const struct tl_date_readings date = tl_date_readings_of(text);
 
-    if (date_by(text, "%Y-%m-%d", &value[0])) {
-        value[1] = value[0];
-        return BOTH_WAYS;
-    }
-    for (size_t i = 0; i < TL_DATE_FORMATS && ways != BOTH_WAYS; i++) {
-        const struct tl_date_format *format = &tl_date_formats[i];
-
-        for (unsigned way = 0; way < WAYS; way++)
-            if ((format->month_name ||
-                 format->order != (way == 0 ? TL_DATE_MONTH_FIRST : TL_DATE_DAY_FIRST)) &&
-                date_by(text, format->format, &value[way]))
-                ways |= 1u << way;
-    }
-    return ways;
+    value[0] = date.day_first;
+    value[1] = date.month_first;
+    return (value[0] >= 0 ? 1u : 0u) | (value[1] >= 0 ? 2u : 0u);
 }
 
 /* Programs that compute in floating point write 55.940000000000005. */

@@ -2,6 +2,7 @@
 #include "words.h"
 
 #include "base/currency.h"
+#include "base/date_read.h"
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/money_text.h"
@@ -11,10 +12,6 @@
 #include "tl/entry.h"
 
 #include <stdarg.h>
-
-static const char *const months[] = {"January",   "February", "March",    "April",
-                                     "May",       "June",     "July",     "August",
-                                     "September", "October",  "November", "December"};
 
 /* ---- text ---- */
 
@@ -131,8 +128,8 @@ struct tl_json *tl_say_day(int32_t day)
     const struct tl_civil civil = tl_date_to_civil(day);
 
     if (civil.year == tl_date_to_civil(tl_today()).year)
-        return tl_say("%.3s %d", months[civil.month - 1], (int)civil.day);
-    return tl_say("%.3s %d, %d", months[civil.month - 1], (int)civil.day, (int)civil.year);
+        return tl_say("%.3s %d", tl_month_name(civil.month), (int)civil.day);
+    return tl_say("%.3s %d, %d", tl_month_name(civil.month), (int)civil.day, (int)civil.year);
 }
 
 struct tl_json *tl_say_weekday(int32_t day)
@@ -141,7 +138,7 @@ struct tl_json *tl_say_weekday(int32_t day)
                                                 "Monday",   "Tuesday", "Wednesday"};
     const struct tl_civil civil = tl_date_to_civil(day);
 
-    return tl_say("%s, %s %d", from_thursday[(day % 7 + 7) % 7], months[civil.month - 1],
+    return tl_say("%s, %s %d", from_thursday[(day % 7 + 7) % 7], tl_month_name(civil.month),
                   (int)civil.day);
 }
 
@@ -186,7 +183,7 @@ struct tl_json *tl_say_date(const struct tl_json *value)
         return tl_say_time(moment.time_s);
     TL_FORMAT(first, "%.8s-01", text);
     if (tl_date_parse(tl_bytes_str(first), &day))
-        return tl_say("%.3s %.4s", months[tl_date_to_civil(day).month - 1], text);
+        return tl_say("%.3s %.4s", tl_month_name(tl_date_to_civil(day).month), text);
     return tl_json_str(text);
 }
 

@@ -1,6 +1,7 @@
 /* Writes the ledger's values as an auditor reads them. */
 #include "ledger.h"
 
+#include "base/date_read.h"
 #include "base/draft.h"
 #include "base/mem.h"
 #include "base/moment.h"
@@ -11,7 +12,6 @@
 
 struct tl_json *tl_explorer_date(const struct tl_json *row, const char *key)
 {
-    static const char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
     const struct tl_bytes text = tl_bytes_str(tl_json_get_str(row, key));
     struct tl_moment moment;
     struct tl_civil civil;
@@ -27,8 +27,8 @@ struct tl_json *tl_explorer_date(const struct tl_json *row, const char *key)
         return tl_json_filled(tl_json_get_str(row, key));
     }
     civil = tl_date_to_civil(day);
-    return tl_say("%.3s %d, %d%s", months + (size_t)3 * (size_t)(civil.month - 1), (int)civil.day,
-                  (int)civil.year, clock);
+    return tl_say("%.3s %d, %d%s", tl_month_name(civil.month), (int)civil.day, (int)civil.year,
+                  clock);
 }
 
 struct tl_json *tl_explorer_count(const struct tl_json *row, const char *key)

@@ -1,0 +1,69 @@
+/* A file that is not UTF-8 is refused until its encoding is named, which is then remembered. */
+#include "receivables.h"
+#include "rows.h"
+
+static const char *list_of(const char *head, const char *number, const char *name)
+{
+    return write_file("list.csv", format("Number,Customer,Date,Due Date,%s\n%s,%s,%s,%s,100.00\n",
+                                         head, number, name, ago(40), ago(10)));
+}
+
+static void a_list_remembers_its_encoding_with_its_layout(void **state)
+{
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    listed("A-1 C1 100", 9, "--yes");
+    tally_prints(ANY_EXIT, "reconcile %s --dry-run", list_of("Balance", "A-1", "Caf\xe9"));
+    has(said(), "line 2 is not UTF-8");
+    has(said(), "--encoding");
+    tally("reconcile list.csv --as-of %s --yes --encoding Windows-1252", ago(8));
+    has(text(tally("reconcile %s --as-of %s --dry-run", list_of("Balance", "A-1", "Caf\xe9"),
+                   ago(7)),
+             "layout"),
+        "encoding = Windows-1252");
+    tally("reconcile %s --as-of %s --dry-run", list_of("Balance", "A-1", "Café"), ago(7));
+    tally_prints(ANY_EXIT, "reconcile %s --dry-run", list_of("Open Balance", "A-1", "Caf\x8e"));
+    has(said(), "line 2 is not UTF-8");
+}
+
+static const char *download(const char *head, const char *text)
+{
+    return write_file("bank.csv", format("Date,%s,Amount\n%s,%s,7.00\n", head, ago(1), text));
+}
+
+static void a_bank_file_remembers_its_encoding_with_its_layout(void **state)
+{
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    listed("A-1 C1 100", 9, "--yes");
+    tally_prints(ANY_EXIT, "bank %s", download("Description", "CAF\xc9 ONE"));
+    has(said(), "line 2 is not UTF-8");
+    tally("bank bank.csv --encoding Windows-1252");
+    tally("bank %s", download("Description", "CAF\xc9 TWO"));
+    tally("bank %s", download("Description", "CAFÉ THREE"));
+    (void)waiting_entry("CAFÉ ONE");
+    (void)waiting_entry("CAFÉ TWO");
+    (void)waiting_entry("CAFÉ THREE");
+    tally_prints(ANY_EXIT, "bank %s", download("Memo", "CAF\x83 FOUR"));
+    has(said(), "line 2 is not UTF-8");
+}
+
+static void a_suggested_mapping_keeps_the_encoding(void **state)
+{
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    tally("import %s --suggest-map --out map.yaml --encoding Macintosh",
+          list_of("Balance", "A-1", "Caf\x8e"));
+    has(read_file("map.yaml"), "encoding: \"Macintosh\"");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        MEMBER_TEST(a_list_remembers_its_encoding_with_its_layout),
+        MEMBER_TEST(a_bank_file_remembers_its_encoding_with_its_layout),
+        MEMBER_TEST(a_suggested_mapping_keeps_the_encoding),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
