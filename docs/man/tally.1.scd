@@ -1689,7 +1689,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally learn forget* [--customer NUMBER]
 	Delete the past invoices that you loaded.
 
-*tally learn try* FILE --from DAY
+*tally learn try* FILE --from DATE
 	Try the payment model on a file of past invoices.
 
 	Needs no node. FILE has the columns customer, issued, due, paid and amount; paid is empty while the invoice is

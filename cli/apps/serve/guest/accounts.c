@@ -86,8 +86,7 @@ static void add_actions(struct tl_page *page, const struct tl_json *account)
         action = TL_OBJECT(TL_STR("path", form->path), TL_STR("title", form->title));
         tl_json_add(lists[tl_json_count(lists[0]) >= ACTIONS_SHOWN], action);
     }
-    TL_SET(page->data, TL_BOOL("has_more", tl_json_count(lists[1]) > 0),
-           TL_TREE("actions", lists[0]), TL_TREE("more", lists[1]));
+    TL_SET(page->data, TL_TREE("actions", lists[0]), TL_TREE("more", lists[1]));
 }
 
 /* Each row becomes {label, text}. */
@@ -156,7 +155,6 @@ static void show_account(struct tl_page *page)
         data, "payments",
         tl_guest_table(page, shape, "payments", account, "date paid_to payment amount_minor"));
     tl_json_set(data, "documents", tl_json_keep(tl_json_get(documents, "documents")));
-    tl_json_set_bool(data, "has_documents", tl_json_count(tl_json_get(data, "documents")) > 0);
     add_actions(page, account);
     tl_page_show(page, "guest/account", "Account");
 }

@@ -1,7 +1,6 @@
 /* A guest's invitation, overview and terms. */
 #include "guest.h"
 
-#include "keys/run.h"
 #include "pages/areas.h"
 #include "pages/guests/terms.h"
 #include "pages/staff/rows.h"
@@ -36,19 +35,8 @@ static bool add_terms(struct tl_page *page)
 /* False: the page has the error. */
 static bool accept_offer(struct tl_page *page, const struct tl_operation *operation)
 {
-    const char *number = operation->params->name;
-    struct tl_json *args = tl_json_object();
-    const struct tl_arguments in = {.operation = operation, .args = args};
-    struct tl_sink *sink = tl_page_sink(page);
-    struct tl_why why = {0};
-    enum tl_status status;
-
-    tl_json_set_int(args, number, tl_page_number(page, number, -1));
-    status = tl_serve_run(page->ws, &in, sink, NULL, &why);
-    if (status != TL_OK)
-        tl_page_error_of(page, status, &why);
-    tl_json_free(args);
-    return status == TL_OK;
+    return tl_page_change(page, operation,
+                          tl_page_args(page, operation, operation->params->name)) != NULL;
 }
 
 /* ---- the invitation ---- */

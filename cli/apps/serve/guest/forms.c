@@ -38,7 +38,7 @@ static const char *reason_in(const struct tl_json *result)
 const struct tl_json *tl_guest_save(struct tl_page *page, const struct tl_guest_form *form,
                                     const struct tl_form_field *fields, struct tl_why *why)
 {
-    struct tl_json *args = tl_guest_args(page, form->operation, "case month request preview");
+    struct tl_json *args = tl_page_args(page, form->operation, "case month request preview");
     struct tl_sink *sink = tl_page_sink(page);
     const struct tl_json *result;
     struct tl_upload file;
@@ -49,8 +49,6 @@ const struct tl_json *tl_guest_save(struct tl_page *page, const struct tl_guest_
         tl_json_set_str(args, "name", file.name);
     status = tl_form_run(page, fields, form->operation, args, sink, why);
     result = tl_sink_tree_value(sink);
-    if (result != NULL)
-        result = tl_visit_lend(page->visit, tl_json_keep(result));
     TL_EACH_ITEM (warning, tl_json_get(result, "warnings"))
         tl_page_warn(page, "%s", tl_json_get_str(warning, "text"));
     if (status == TL_ERR_REFUSED && result != NULL)

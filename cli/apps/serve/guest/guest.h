@@ -1,12 +1,13 @@
 /* guest.h -- the guests' site under /guest/ (ADR 125).
  *
  * It has a cookie and routes of its own, so a guest's session opens nothing else.  Its handlers get
- * a workspace that acts for the guest, and read the host's books only through tl_guest_look_up,
- * tl_guest_download and tl_form_run, which run nothing but a guest's operations. */
+ * a workspace that acts for the guest, and read the host's books only through web/operations.h
+ * and tl_form_run, which run nothing but a guest's operations. */
 #ifndef TL_SERVE_GUEST_H
 #define TL_SERVE_GUEST_H
 
 #include "web/fields.h"
+#include "web/operations.h"
 #include "web/site.h"
 
 extern const struct tl_web_pages tl_guest_pages;
@@ -22,10 +23,8 @@ void tl_guest_remember(struct tl_page *page);
 
 /* ---- results.c ---- */
 
-/* The caller's arguments: those of `names`, with blanks between them, that the request has. */
-struct tl_json *tl_guest_args(struct tl_page *page, const struct tl_operation *operation,
-                              const char *names);
-/* Runs an operation with such arguments, and lends the result.  NULL: it has answered. */
+/* Runs an operation with the request's values of `names`, which has blanks between them, and lends
+ * the result.  NULL: it has answered. */
 const struct tl_json *tl_guest_look_up(struct tl_page *page, const struct tl_operation *operation,
                                        const char *names);
 void tl_guest_download(struct tl_page *page, const struct tl_operation *operation,

@@ -1,53 +1,21 @@
 /* Runs a guest's operation for a page, and turns its result into tables and facts. */
 #include "guest.h"
 
-#include "keys/run.h"
 #include "web/visit.h"
 #include "web/words.h"
 
 #include "tl/check.h"
 
-struct tl_json *tl_guest_args(struct tl_page *page, const struct tl_operation *operation,
-                              const char *names)
-{
-    struct tl_json *args = tl_json_object();
-
-    for (const struct tl_param *p = operation->params; p->name != NULL; p++)
-        if (tl_param_is_among(p, names) && tl_page_value(page, p->name) != NULL)
-            tl_json_set(args, p->name, tl_param_from_text(p, tl_page_value(page, p->name)));
-    return args;
-}
-
-static bool run(struct tl_page *page, const struct tl_operation *operation, const char *names,
-                struct tl_sink *sink, FILE *file)
-{
-    struct tl_json *args = tl_guest_args(page, operation, names);
-    const struct tl_arguments in = {.operation = operation, .args = args};
-    struct tl_why why = {0};
-    enum tl_status status = tl_operation_check(&in, &why);
-
-    if (status == TL_OK)
-        status = tl_serve_run(page->ws, &in, sink, file, &why);
-    tl_json_free(args);
-    return tl_page_is_ok(page, status, &why);
-}
-
 const struct tl_json *tl_guest_look_up(struct tl_page *page, const struct tl_operation *operation,
                                        const char *names)
 {
-    struct tl_sink *sink = tl_page_sink(page);
-    const struct tl_json *result =
-        run(page, operation, names, sink, NULL)
-            ? tl_visit_lend(page->visit, tl_json_keep(tl_sink_tree_value(sink)))
-            : NULL;
-
-    return result;
+    return tl_page_ask(page, operation, tl_page_args(page, operation, names));
 }
 
 void tl_guest_download(struct tl_page *page, const struct tl_operation *operation,
                        const char *names, const char *file_name)
 {
-    if (run(page, operation, names, NULL, tl_page_file(page, operation->media, file_name)))
+    if (tl_page_download(page, operation, tl_page_args(page, operation, names), file_name))
         tl_page_saw(page, tl_page_value(page, "case"));
 }
 

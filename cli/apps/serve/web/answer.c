@@ -231,6 +231,7 @@ static enum tl_status render(struct tl_page *page, const char *name, const char 
     char *html = NULL;
     enum tl_status status;
 
+    tl_page_mark_lists(page->data);
     tl_json_set(page->data, "page", tl_visit_layout(page, title));
     status =
         tl_page_render(tl_page_template(visit->web->templates, name, visit->language), page->data,
@@ -391,14 +392,13 @@ void tl_page_allow_form(struct tl_page *page, const char *origin)
         TL_FORMAT(visit->form_origin, " %s", origin);
 }
 
-void tl_page_go(struct tl_page *page, const char *format, ...)
+static void go(struct tl_page *page, const char *format, va_list values) TL_PRINTF(2, 0);
+
+static void go(struct tl_page *page, const char *format, va_list values)
 {
     char path[sizeof page->visit->answer->header[0].value];
-    va_list values;
-
-    va_start(values, format);
     TL_SCOPED char *below = tl_text_print_list(format, values);
-    va_end(values);
+
     if (!TL_FITS(path, "%s%s", root_of(page), below)) {
         (void)tl_visit_refuse(page, 414, "the address of the next page is too long");
         return;
@@ -409,6 +409,31 @@ void tl_page_go(struct tl_page *page, const char *format, ...)
             *at = '_';
     TL_CHECK(path[0] == '/');
     tl_visit_redirect(page, path);
+}
+
+void tl_page_go(struct tl_page *page, const char *format, ...)
+{
+    va_list values;
+
+    va_start(values, format);
+    go(page, format, values);
+    va_end(values);
+}
+
+bool tl_page_done(struct tl_page *page, enum tl_status status, const struct tl_why *why,
+                  const char *notice, const char *format, ...)
+{
+    va_list values;
+
+    if (status != TL_OK) {
+        tl_page_error_of(page, status, why);
+        return false;
+    }
+    tl_page_notice(page, "%s", notice);
+    va_start(values, format);
+    go(page, format, values);
+    va_end(values);
+    return true;
 }
 
 struct tl_json *tl_page_link(const char *path, const char *const *pairs)

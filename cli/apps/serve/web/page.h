@@ -94,8 +94,9 @@ bool tl_page_shows_consumer_law(struct tl_page *page);
 /* Lends a tl_sink_tree, for the result of an operation that the page shows. */
 struct tl_sink *tl_page_sink(struct tl_page *page);
 
-/* tl_page_show renders templates/NAME.html with page->data, inside the layout.  Keep personal data
- * out of the title, because browsers store it. */
+/* tl_page_show renders templates/NAME.html with page->data, inside the layout.  Each list
+ * in the data that has items also sets has_LIST.  Keep personal data out of the title, because
+ * browsers store it. */
 void tl_page_show(struct tl_page *page, const char *name, const char *title);
 /* The same with `html`, unescaped, in place of the template's <!--html-->.  It must be a constant
  * of the program, and never hold anything from a request or a database. */
@@ -121,6 +122,17 @@ void tl_page_allow_form(struct tl_page *page, const char *origin);
 struct tl_json *tl_page_link(const char *path, const char *const *pairs);
 #define TL_LINK(PATH, ...) tl_page_link((PATH), (const char *const[]){__VA_ARGS__, NULL})
 
+/* tl_page_link_keeping gives the caller a link with one pair, which may be NULL, and with the
+ * request's values of the names in `keeps`, which has blanks between them. */
+struct tl_json *tl_page_link_keeping(struct tl_page *page, const char *path, const char *keeps,
+                                     const char *name, const char *value);
+/* tl_page_done ends a form.  After a success it gives the notice and goes to the path.  False: the
+ * page has the error instead, so show the form again. */
+bool tl_page_done(struct tl_page *page, enum tl_status status, const struct tl_why *why,
+                  const char *notice, const char *format, ...) TL_PRINTF(5, 6);
+
+/* True if the person has all of these TL_CAN_ bits.  Otherwise it answers with a refusal. */
+bool tl_page_allows(struct tl_page *page, unsigned needs);
 /* A page that has only the sentence.  Both return false, for a step that says whether to go on.
  * tl_page_fail never repeats the cause of TL_ERR_NOT_FOUND, so that it tells nothing of a case. */
 bool tl_page_refuse(struct tl_page *page, unsigned code, const char *format, ...) TL_PRINTF(3, 4);
@@ -154,6 +166,21 @@ const char *tl_page_session(const struct tl_page *page);
 bool tl_page_requires_codes(const struct tl_page *page);
 /* Where to go after signing in: the value "next" if that is a path of this server, or "/". */
 const char *tl_page_next(struct tl_page *page);
+
+/* ---- lists with numbered pages ---- */
+
+/* The number of rows before the page that is asked for. */
+uint64_t tl_page_offset(struct tl_page *page);
+/* Lends those of all rows that are on that page. */
+const struct tl_json *tl_page_part(struct tl_page *page, const struct tl_json *all);
+/* tl_page_pager sets `pager` for parts/pager.html, unless the list has one page. */
+struct tl_page_list {
+    const char *path;
+    const char *keeps; /* the filters that the links keep, with blanks between them; optional */
+    int64_t total;     /* of rows, if that is known */
+    bool more;         /* otherwise, whether another page follows */
+};
+void tl_page_pager(struct tl_page *page, const struct tl_page_list *list);
 
 /* ---- a large ledger (ADR 137) ---- */
 

@@ -68,6 +68,13 @@ static bool ask_for_codes(struct tl_page *page)
     return false;
 }
 
+bool tl_page_allows(struct tl_page *page, unsigned needs)
+{
+    return (needs & ~page->can) == 0 ||
+           tl_page_refuse(page, 403, "your role, %s, does not allow this.  An admin can change it",
+                          tl_staff_role_words.at[page->me.role]);
+}
+
 bool tl_visit_has_role(struct tl_page *page)
 {
     const struct tl_page_route *route = page->visit->route;
@@ -76,9 +83,7 @@ bool tl_visit_has_role(struct tl_page *page)
         return tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
     if (tl_page_requires_codes(page) && !page->me.has_codes && strcmp(route->path, CODES_PAGE) != 0)
         return ask_for_codes(page);
-    return (route->needs & ~page->can) == 0 ||
-           tl_page_refuse(page, 403, "your role, %s, does not allow this.  An admin can change it",
-                          tl_staff_role_words.at[page->me.role]);
+    return tl_page_allows(page, route->needs);
 }
 
 static bool may_come_in(struct tl_page *page)

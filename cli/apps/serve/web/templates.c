@@ -93,6 +93,21 @@ static struct tl_json *expanded(struct template_reader *r, const struct tl_json 
     return copy;
 }
 
+void tl_page_mark_lists(struct tl_json *data)
+{
+    struct tl_json *marks = tl_json_object();
+
+    TL_EACH_MEMBER (member, data) {
+        TL_TEXT(name, "has_%s", member.key);
+
+        if (tl_json_is_array(member.value) && tl_json_count(member.value) > 0)
+            tl_json_set_bool(marks, name, true);
+    }
+    tl_json_merge(marks, data);
+    tl_json_merge(data, marks);
+    tl_json_free(marks);
+}
+
 /* "fields" lists the names of the page's form, for page.typed and page.invalid. */
 static void add_layout(struct template_reader *r, struct tl_json *example)
 {
@@ -170,6 +185,7 @@ static enum tl_status open_page(struct page_template *page, const struct tl_page
         .kind = TL_TEMPLATE_HTML, .shape = example, .partial = find_partial, .host = &r};
     char text[NAME_TEXT + 64u];
 
+    tl_page_mark_lists(example);
     add_layout(&r, example);
     TL_FORMAT(text, "{{> layout/top}}\n{{> %s}}\n{{> layout/bottom}}\n", page->name);
     for (; r.status == TL_OK && r.language < looks->languages; r.language++) {

@@ -36,4 +36,8 @@ const struct tl_template *tl_page_template(const struct tl_page_templates *templ
                                            const char *name, unsigned language);
 const struct tl_page_style *tl_page_style(const struct tl_page_templates *templates);
 
+/* tl_page_mark_lists sets has_LIST for each list in a page's data that has items, unless the page
+ * has set it.  A template needs that for what it shows once around a list. */
+void tl_page_mark_lists(struct tl_json *data);
+
 #endif

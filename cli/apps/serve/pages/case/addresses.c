@@ -3,15 +3,14 @@
 
 #include "tl/addresses.h"
 
-/* The caller frees the sink. */
-static struct tl_sink *read_addresses(const struct tl_open_case *c, const struct tl_json **rows)
+/* Lends the rows, or gives NULL. */
+static const struct tl_json *read_addresses(const struct tl_open_case *c)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(c->page);
     const enum tl_status status = tl_addresses(c->page->ws, &(struct tl_case_name){.name = c->id},
                                                "case-page", sink, &(struct tl_why){0});
 
-    *rows = status == TL_OK ? tl_sink_tree_value(sink) : NULL;
-    return sink;
+    return status == TL_OK ? tl_sink_tree_value(sink) : NULL;
 }
 
 static const char *how_of(const struct tl_json *consent)
@@ -68,21 +67,17 @@ static struct tl_json *item_of(const struct tl_json *row)
 
 void tl_case_addresses(const struct tl_open_case *c)
 {
-    const struct tl_json *rows;
-    struct tl_sink *sink = read_addresses(c, &rows);
+    const struct tl_json *rows = read_addresses(c);
     struct tl_json *items = tl_json_array();
 
     TL_EACH_ITEM (row, rows)
         tl_json_add(items, item_of(row));
-    tl_json_set_bool(c->page->data, "has_addresses", tl_json_count(items) > 0);
     tl_json_set(c->page->data, "addresses", items);
-    tl_sink_free(sink);
 }
 
 void tl_case_offer_addresses(const struct tl_open_case *c, struct tl_json *offered)
 {
-    const struct tl_json *rows;
-    struct tl_sink *sink = read_addresses(c, &rows);
+    const struct tl_json *rows = read_addresses(c);
     struct tl_json *choices = tl_json_array();
     struct tl_json *seen = tl_json_object();
 
@@ -98,5 +93,4 @@ void tl_case_offer_addresses(const struct tl_open_case *c, struct tl_json *offer
         tl_json_set_str(c->page->data, "obstacle", "Add a phone number or email address first.");
     tl_json_set(offered, "address", choices);
     tl_json_free(seen);
-    tl_sink_free(sink);
 }

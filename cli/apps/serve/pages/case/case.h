@@ -14,14 +14,13 @@ struct tl_open_case {
     const char *id;
     const char *from; /* "next" or "customer": where the person came from; or NULL */
     char path[48];
-    struct tl_sink *sink;
     const struct tl_json *standing; /* tl_standing_shape */
 };
 
 /* ---- open.c ---- */
 
 enum tl_case_depth { TL_CASE_ANONYMOUS, TL_CASE_BRIEF, TL_CASE_WHOLE };
-/* False: it has answered.  Otherwise the template has "head"; close it. */
+/* False: it has answered.  Otherwise the template has "head". */
 bool tl_case_open(struct tl_open_case *c, struct tl_page *page, enum tl_case_depth depth);
 /* The same for the whole case, but `missing` answers if the member does not have it. */
 bool tl_case_open_or(struct tl_open_case *c, struct tl_page *page,
@@ -32,7 +31,6 @@ bool tl_case_open_customer(struct tl_open_case *c, struct tl_page *page, enum tl
 bool tl_case_open_customer_of(struct tl_open_case *c, struct tl_page *page, const char *id,
                               enum tl_case_depth depth);
 bool tl_case_is_id(const char *text);
-void tl_case_close(struct tl_open_case *c);
 /* For the vault's log; NULL if the person may not see personal data. */
 const char *tl_case_purpose(const struct tl_page *page, const char *purpose);
 /* The account number, or else the beginning of the id. */

@@ -1,6 +1,7 @@
 /* The pages of an agency's closed files. */
 #include "case.h"
 
+#include "web/operations.h"
 #include "workspace/inside.h"
 
 #include "tl/closed_files.h"
@@ -160,28 +161,26 @@ static void add_history(struct tl_page *page, const struct tl_json *file)
     TL_SET(page->data, TL_TREE("events", items), TL_BOOL("proofs", true));
 }
 
-/* NULL: it has answered. */
-static const struct tl_json *open_file(struct tl_page *page, const char *purpose,
-                                       struct tl_sink *sink)
+/* Lends the file.  NULL: it has answered. */
+static const struct tl_json *open_file(struct tl_page *page, const char *purpose)
 {
-    const struct tl_closed_file_request request = {.name.name = tl_page_value(page, "id"),
-                                                   .purpose = purpose};
-    struct tl_why why = {0};
-    const enum tl_status status = tl_case_is_id(request.name.name)
-                                      ? tl_closed_file(page->ws, &request, sink, &why)
-                                      : TL_ERR_NOT_FOUND;
+    const char *id = tl_page_value(page, "id");
+    const struct tl_json *file;
 
-    if (status != TL_OK)
-        (void)tl_page_fail(page, status, &why);
-    else if (purpose != NULL)
-        tl_page_saw(page, request.name.name);
-    return status == TL_OK ? tl_sink_tree_value(sink) : NULL;
+    if (!tl_case_is_id(id)) {
+        (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
+        return NULL;
+    }
+    file = tl_page_ask(page, &tl_op_closed_file,
+                       TL_OBJECT(TL_STR("case", id), TL_FILLED(TL_PURPOSE, purpose)));
+    if (file != NULL && purpose != NULL)
+        tl_page_saw(page, id);
+    return file;
 }
 
 void tl_closed_file_page(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_page_sink(page);
-    const struct tl_json *file = open_file(page, tl_case_purpose(page, PURPOSE), sink);
+    const struct tl_json *file = open_file(page, tl_case_purpose(page, PURPOSE));
 
     if (file != NULL) {
         tl_json_set(page->data, "head", head_of(page, file));
@@ -198,48 +197,27 @@ void tl_closed_file_page(struct tl_page *page)
 static void give_export(struct tl_page *page)
 {
     const int64_t number = tl_page_number(page, "document", 0);
-    const struct tl_closed_file_request request = {
-        .name.name = tl_page_value(page, "id"),
-        .purpose = PURPOSE,
-        .document = number < UINT16_MAX ? (uint32_t)number : UINT16_MAX};
-    struct tl_sink *sink = tl_page_sink(page);
-    const struct tl_json *file = open_file(page, PURPOSE, sink);
+    const struct tl_json *file = open_file(page, PURPOSE);
     const struct tl_json *document =
         tl_json_at(tl_json_get(file, "documents"), (size_t)number - 1u);
-    struct tl_why why = {0};
-    enum tl_status status = TL_OK;
     char name[32];
 
+    if (file == NULL)
+        return;
     TL_FORMAT(name, "file-%.12s.txt", tl_json_get_str(file, "case"));
-    if (file != NULL)
-        status = tl_closed_file_write(
-            page->ws, &request,
-            tl_page_file(page, "application/octet-stream",
-                         document != NULL ? tl_json_get_str(document, "name") : name),
-            &why);
-    if (status != TL_OK)
-        (void)tl_page_fail(page, status, &why);
+    (void)tl_page_download(
+        page, &tl_op_closed_file_export,
+        TL_OBJECT(TL_SHARED("case", file), TL_STR(TL_PURPOSE, PURPOSE),
+                  TL_TREE("document", number > 0
+                                          ? tl_json_int(number < UINT16_MAX ? number : UINT16_MAX)
+                                          : NULL)),
+        document != NULL ? tl_json_get_str(document, "name") : name);
 }
 
 static void give_proof(struct tl_page *page)
 {
-    const int64_t record = tl_page_number(page, "record", -1);
-    struct tl_proven_receipt receipt = {.facts = NULL};
-    struct tl_sink *sink = tl_page_sink(page);
-    const struct tl_json *file = open_file(page, NULL, sink);
-    struct tl_why why = {0};
-    enum tl_status status = TL_ERR_NOT_FOUND;
-    char name[48];
-
-    TL_FORMAT(name, "record-%" PRId64 ".receipt", record);
-    if (file != NULL && record >= 0)
-        status = tl_prove_record(page->ws, (uint64_t)record, &receipt, &why);
-    if (status == TL_OK)
-        (void)fwrite(receipt.bytes.ptr, 1, receipt.bytes.len,
-                     tl_page_file(page, "application/octet-stream", name));
-    else if (file != NULL)
-        (void)tl_page_fail(page, status == TL_ERR_DENIED ? TL_ERR_NOT_FOUND : status, &why);
-    tl_proven_receipt_free(&receipt);
+    if (open_file(page, NULL) != NULL)
+        tl_page_receipt(page);
 }
 
 const struct tl_page_route tl_closed_file_routes[] = {

@@ -85,7 +85,6 @@ static void add_invoices(struct tl_page *page, const char *path, const struct tl
     if (first < count && count - first > TL_PAGE_ROWS)
         tl_json_set(page->data, "more_invoices",
                     tl_say("%s?first=%zu", path, first + TL_PAGE_ROWS));
-    tl_json_set_bool(page->data, "has_invoices", tl_json_count(items) > 0);
     tl_json_set(page->data, "invoices", items);
 }
 
@@ -133,14 +132,13 @@ static enum tl_status add_plans(struct tl_page *page, const struct tl_json *arra
 /* Without a record, the page has the details of the case. */
 static void show_with_cases(struct tl_page *page, const char *id, const struct tl_json *record)
 {
-    struct tl_sink *sink;
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_open_case c;
     struct tl_why why = {0};
     enum tl_status status;
 
     if (!tl_case_open_customer_of(&c, page, id, record != NULL ? TL_CASE_ANONYMOUS : TL_CASE_BRIEF))
         return;
-    sink = tl_sink_tree();
     status = tl_customer_show(
         page->ws,
         &(struct tl_customer_show_request){.customer.text = c.id, .reader.anonymous = true}, sink,
@@ -162,8 +160,6 @@ static void show_with_cases(struct tl_page *page, const char *id, const struct t
         (void)tl_page_fail(page, status, &why);
     else if (tl_case_history(&c, path, true))
         tl_page_show(page, "case/customer", "Customer");
-    tl_sink_free(sink);
-    tl_case_close(&c);
 }
 
 /* The path names a record, or one of its cases. */

@@ -143,7 +143,7 @@ static void add_emptied(struct use *u)
 static void save(struct use *u)
 {
     const bool removes = tl_page_value(u->page, "remove") != NULL;
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(u->page);
     struct tl_why why = {0};
     enum tl_status status;
 
@@ -165,7 +165,6 @@ static void save(struct use *u)
         else
             tl_page_go(u->page, "/cases");
     }
-    tl_sink_free(sink);
 }
 
 static void use(struct use *u)

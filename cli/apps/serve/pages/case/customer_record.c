@@ -126,7 +126,6 @@ static void add_jobs(struct tl_json *data, const struct tl_json *rows, bool pers
                     tl_say_amount(tl_json_get(row, "net_minor"), tl_json_get(row, "currency")));
         tl_json_add(jobs, job);
     }
-    tl_json_set_bool(data, "has_jobs", tl_json_count(jobs) > 0);
     tl_json_set(data, "jobs", jobs);
 }
 

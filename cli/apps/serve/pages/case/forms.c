@@ -100,7 +100,7 @@ static bool offer_guest(void *offered, const struct tl_guest_row *guest)
 static void offer_documents(const struct tl_open_case *c, struct tl_json *offered)
 {
     const struct tl_attachment_request request = {.case_name.name = c->id};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(c->page);
     struct tl_why why = {0};
     const enum tl_status status = tl_attachments(c->page->ws, &request, sink, &why);
     const struct tl_json *rows = status == TL_OK ? tl_sink_tree_value(sink) : NULL;
@@ -116,7 +116,6 @@ static void offer_documents(const struct tl_open_case *c, struct tl_json *offere
     if (tl_json_get(offered, "document") == NULL)
         tl_json_set(c->page->data, "obstacle",
                     tl_say_sentence(status == TL_OK ? "this case has no document" : why.text));
-    tl_sink_free(sink);
 }
 
 static struct tl_json *whole_scope(const struct tl_case_form *form, int64_t cases)
@@ -173,7 +172,7 @@ static bool is_from_customer(const struct tl_open_case *c)
  */
 static bool may_place(const struct tl_open_case *c)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(c->page);
     struct tl_why why = {0};
     const enum tl_status status = tl_permit_check(
         c->page->ws, &(struct tl_permit_request){.case_name.name = c->id, .act = "placement"}, sink,
@@ -185,7 +184,6 @@ static bool may_place(const struct tl_open_case *c)
                                         : tl_json_str("This case may not be placed now."));
         tl_json_share_given(c->page->data, tl_sink_tree_value(sink), "findings");
     }
-    tl_sink_free(sink);
     return status == TL_OK;
 }
 
@@ -384,14 +382,13 @@ static enum tl_status operate(const struct tl_open_case *c, const struct tl_case
         is_for_customer(c, form) || (form->whole && !tl_case_form_takes_scope(form) &&
                                      tl_json_get_int(c->standing, "cases") > 1);
     struct tl_json *args = target_of(c, form, whole);
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(c->page);
     struct tl_form_fields room;
     const enum tl_status status =
         tl_form_run(c->page, fields_of(&room, form), form->operation, args, sink, why);
 
     if (status == TL_OK && !tl_case_tell_wait(c->page, form, tl_sink_tree_value(sink)))
         tell(c, form, tl_sink_tree_value(sink), whole);
-    tl_sink_free(sink);
     tl_json_free(args);
     return status;
 }
@@ -432,7 +429,7 @@ static bool fits(const struct tl_open_case *c, const struct tl_case_form *form)
 
 void tl_case_form(struct tl_page *page, const char *path)
 {
-    const bool post = strcmp(page->ask->method, "POST") == 0;
+    const bool post = tl_page_is_post(page);
     const struct tl_case_form *form = tl_case_forms;
     struct tl_open_case c;
 
@@ -440,11 +437,8 @@ void tl_case_form(struct tl_page *page, const char *path)
         form = tl_case_form_after(form);
     if (form == NULL) {
         (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
-    } else if ((form->can & ~page->can) != 0) {
-        (void)tl_page_refuse(page, 403,
-                             "your role, %s, does not allow this.  An admin can change it",
-                             tl_staff_role_words.at[page->me.role]);
-    } else if (tl_case_open(&c, page,
+    } else if (tl_page_allows(page, form->can) &&
+               tl_case_open(&c, page,
                             form->operation == &tl_op_call ? TL_CASE_WHOLE : TL_CASE_BRIEF)) {
         const bool open = fits(&c, form);
 
@@ -454,6 +448,5 @@ void tl_case_form(struct tl_page *page, const char *path)
             save(&c, form);
         else
             show(&c, form, NULL);
-        tl_case_close(&c);
     }
 }

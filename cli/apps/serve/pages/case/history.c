@@ -145,7 +145,7 @@ bool tl_case_history(const struct tl_open_case *c, const char *path, bool custom
                                        .customer = customer,
                                        .purpose = tl_case_purpose(c->page, "notes"),
                                        .offset = (size_t)tl_page_number(c->page, "skip", 0)};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(c->page);
     struct tl_why why = {0};
     uint8_t part = 0;
     enum tl_status status;
@@ -170,6 +170,5 @@ bool tl_case_history(const struct tl_open_case *c, const char *path, bool custom
                              part == TL_STORY_DECISIONS);
         tl_json_set(c->page->data, "history", history);
     }
-    tl_sink_free(sink);
     return tl_page_is_ok(c->page, status, &why);
 }

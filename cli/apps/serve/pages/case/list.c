@@ -160,7 +160,6 @@ static void add_items(struct tl_page *page, const struct tl_json *rows)
 
     TL_EACH_ITEM (row, rows)
         tl_json_add(items, item_of(page, row));
-    tl_json_set_bool(page->data, "has_rows", tl_json_count(items) > 0);
     tl_json_set(page->data, "rows", items);
 }
 

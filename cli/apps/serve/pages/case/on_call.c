@@ -20,7 +20,7 @@ static struct tl_json *lines_of(const char *text)
 static void add_script(const struct tl_open_case *c)
 {
     const struct tl_target target = {.name = c->id, .kind = TL_TARGET_INVOICE};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(c->page);
     struct tl_why why = {0};
 
     if (tl_debit_script(c->page->ws, &target, sink, &why) == TL_OK) {
@@ -30,7 +30,6 @@ static void add_script(const struct tl_open_case *c)
     } else if (tl_json_get(c->page->data, "obstacle") == NULL) {
         tl_json_set(c->page->data, "obstacle", tl_say_sentence(why.text));
     }
-    tl_sink_free(sink);
 }
 
 /* The other letters need no documents, so a failure does not count. */

@@ -133,24 +133,24 @@ static bool open_case(struct tl_open_case *c, struct tl_page *page, const char *
     struct tl_standing_request request = {
         .purpose = depth != TL_CASE_ANONYMOUS ? tl_case_purpose(page, "case-page") : NULL,
         .brief = depth != TL_CASE_WHOLE};
+    struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     enum tl_status status = TL_ERR_NOT_FOUND;
 
-    *c = (struct tl_open_case){.page = page, .id = id, .sink = tl_sink_tree()};
+    *c = (struct tl_open_case){.page = page, .id = id};
     request.name.name = c->id;
     if (from != NULL && (strcmp(from, "next") == 0 || strcmp(from, "customer") == 0))
         c->from = from;
     if (tl_case_is_id(c->id))
-        status = tl_case_standing(page->ws, &request, c->sink, &why);
+        status = tl_case_standing(page->ws, &request, sink, &why);
     if (status != TL_OK) {
-        tl_case_close(c);
         if (status != TL_ERR_NOT_FOUND || missing == NULL)
             return tl_page_fail(page, status, &why);
         missing(page);
         return false;
     }
     TL_FORMAT(c->path, "/cases/%s", c->id);
-    c->standing = tl_sink_tree_value(c->sink);
+    c->standing = tl_sink_tree_value(sink);
     tl_json_set(page->data, "head", head_of(c));
     if (request.purpose != NULL)
         tl_page_saw(page, c->id);
@@ -183,14 +183,7 @@ bool tl_case_open_customer_of(struct tl_open_case *c, struct tl_page *page, cons
     tl_page_warn(page,
                  "several creditors use this customer number, so it has no page or statement");
     tl_page_go(page, "%s", c->path);
-    tl_case_close(c);
     return false;
-}
-
-void tl_case_close(struct tl_open_case *c)
-{
-    tl_sink_free(c->sink);
-    c->sink = NULL;
 }
 
 /* A number with a colon could otherwise be read as another creditor's. */

@@ -100,7 +100,7 @@ enum tl_status tl_case_save_person(const struct tl_open_case *c, struct tl_why *
 
 enum tl_status tl_case_save_document(const struct tl_open_case *c, struct tl_why *why)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(c->page);
     struct tl_upload upload;
     enum tl_status status = TL_ERR_USAGE;
 
@@ -118,6 +118,5 @@ enum tl_status tl_case_save_document(const struct tl_open_case *c, struct tl_why
         tl_page_warn(c->page, "the case already had this document");
     if ((status == TL_ERR_USAGE || status == TL_ERR_LIMIT) && why->field == NULL)
         why->field = "file";
-    tl_sink_free(sink);
     return status;
 }

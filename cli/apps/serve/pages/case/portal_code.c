@@ -16,7 +16,7 @@ enum tl_status tl_case_give_code(const struct tl_open_case *c, struct tl_why *wh
         .case_name.name = c->id,
         .debtor = (uint32_t)(tl_page_number(c->page, "debtor", 0) & UINT8_MAX),
         .revoke = tl_page_value(c->page, "revoke") != NULL};
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(c->page);
     const enum tl_status status = tl_debtor_invite(c->page->ws, &request, sink, why);
 
     if (status == TL_OK) {
@@ -31,6 +31,5 @@ enum tl_status tl_case_give_code(const struct tl_open_case *c, struct tl_why *wh
         tl_page_secret(c->page, tl_json_get_str(row, "code"));
         tl_json_free(until);
     }
-    tl_sink_free(sink);
     return status;
 }

@@ -2,6 +2,7 @@
 #include "case.h"
 
 #include "pages/areas.h"
+#include "web/operations.h"
 
 #include "tl/attachments.h"
 #include "tl/customer_records.h"
@@ -44,14 +45,12 @@ static struct tl_json *sender_of(struct tl_page *page)
 
 static void give_person(struct tl_page *page)
 {
-    const struct tl_person_export_request request = {.name.name = tl_page_exact(page, "id"),
-                                                     .purpose = "privacy-request"};
-    struct tl_why why = {0};
-    const enum tl_status status =
-        tl_person_export(page->ws, &request, tl_page_csv(page, "personal-data.csv"), &why);
+    const char *id = tl_page_exact(page, "id");
 
-    if (tl_page_is_ok(page, status, &why))
-        tl_page_saw(page, request.name.name);
+    if (tl_page_download(page, &tl_op_person_export,
+                         TL_OBJECT(TL_STR("case", id), TL_STR(TL_PURPOSE, "privacy-request")),
+                         "personal-data.csv"))
+        tl_page_saw(page, id);
 }
 
 static void give_statement(struct tl_page *page)
@@ -74,86 +73,48 @@ static void give_statement(struct tl_page *page)
     tl_json_free(sender);
     if (tl_page_is_ok(page, status, &why))
         tl_page_saw(page, c.id);
-    tl_case_close(&c);
-}
-
-static void give_bytes(struct tl_page *page, const char *type, struct tl_json *name,
-                       struct tl_bytes bytes)
-{
-    (void)fwrite(bytes.ptr, 1, bytes.len, tl_page_file(page, type, tl_json_chars(name)));
-    tl_json_free(name);
 }
 
 static void give_dossier(struct tl_page *page)
 {
-    struct tl_proven_dossier dossier;
     struct tl_open_case c;
-    struct tl_why why = {0};
-    enum tl_status status;
+    char name[32];
 
     if (!tl_case_open(&c, page, TL_CASE_ANONYMOUS))
         return;
-    status = tl_prove_dossier(page->ws, &(struct tl_case_name){.name = c.id}, &dossier, &why);
-    if (tl_page_is_ok(page, status, &why))
-        give_bytes(page, "text/html; charset=utf-8", tl_say("dossier-%.12s.html", c.id),
-                   dossier.page);
-    tl_proven_dossier_free(&dossier);
-    tl_case_close(&c);
+    TL_FORMAT(name, "dossier-%.12s.html", c.id);
+    (void)tl_page_download(page, &tl_op_dossier, TL_OBJECT(TL_STR("case", c.id)), name);
 }
 
 static void give_proof(struct tl_page *page)
 {
-    const int64_t record = tl_page_number(page, "record", -1);
-    struct tl_proven_receipt receipt = {.facts = NULL};
     struct tl_open_case c;
-    struct tl_why why = {0};
-    enum tl_status status = TL_ERR_NOT_FOUND;
 
-    if (!tl_case_open(&c, page, TL_CASE_ANONYMOUS))
-        return;
-    if (record >= 0)
-        status = tl_prove_record(page->ws, (uint64_t)record, &receipt, &why);
-    if (status == TL_OK)
-        give_bytes(page, "application/octet-stream", tl_say("record-%" PRId64 ".receipt", record),
-                   receipt.bytes);
-    else
-        (void)tl_page_fail(page, status == TL_ERR_DENIED ? TL_ERR_NOT_FOUND : status, &why);
-    tl_proven_receipt_free(&receipt);
-    tl_case_close(&c);
+    if (tl_case_open(&c, page, TL_CASE_ANONYMOUS))
+        tl_page_receipt(page);
 }
 
 /* Whatever it is, the browser saves it and never shows it. */
 static void give_document(struct tl_page *page)
 {
     const int64_t number = tl_page_number(page, "number", 0);
-    struct tl_attachment_request request = {.number = 0};
-    struct tl_sink *sink[2];
-    const struct tl_json *row = NULL;
+    const struct tl_json *rows;
+    const struct tl_json *row;
     struct tl_open_case c;
-    struct tl_why why = {0};
-    enum tl_status status;
 
     if (!tl_case_open(&c, page, TL_CASE_ANONYMOUS))
         return;
-    sink[0] = tl_sink_tree();
-    sink[1] = tl_sink_tree();
-    request.case_name.name = c.id;
-    status = tl_attachments(page->ws, &request, sink[0], &why);
-    if (status == TL_OK && number > 0)
-        row = tl_json_at(tl_sink_tree_value(sink[0]), (size_t)number - 1u);
-    if (row != NULL) {
-        request.number = (uint32_t)number;
-        request.purpose = "download";
-        request.to = tl_page_file(page, "application/octet-stream", tl_json_get_str(row, "name"));
-        status = tl_attachment_get(page->ws, &request, sink[1], &why);
-    }
-    if (status == TL_OK && row != NULL)
+    rows = tl_page_ask(page, &tl_op_documents,
+                       TL_OBJECT(TL_STR("case", c.id), TL_STR(TL_PURPOSE, "download")));
+    row = number > 0 ? tl_json_at(rows, (size_t)number - 1u) : NULL;
+    if (rows != NULL && row == NULL)
+        (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
+    else if (row != NULL &&
+             tl_page_download(page, &tl_op_document,
+                              TL_OBJECT(TL_STR("case", c.id), TL_INT("document", number),
+                                        TL_STR(TL_PURPOSE, "download")),
+                              tl_json_get_str(row, "name")))
         tl_page_saw(page, c.id);
-    else
-        (void)tl_page_fail(page, status == TL_OK ? TL_ERR_NOT_FOUND : status, &why);
-    tl_sink_free(sink[0]);
-    tl_sink_free(sink[1]);
-    tl_case_close(&c);
 }
 
 static void post_document(struct tl_page *page)

@@ -115,7 +115,7 @@ static struct tl_json *placed_of(struct tl_page *page, const struct tl_json *s)
 
 static void add_documents(const struct tl_open_case *c)
 {
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(c->page);
     struct tl_json *items = tl_json_array();
     struct tl_why why = {0};
     const enum tl_status status = tl_attachments(
@@ -144,9 +144,7 @@ static void add_documents(const struct tl_open_case *c)
                     tl_say_sentence(status == TL_ERR_DENIED
                                         ? "you see its documents only while you have the case"
                                         : why.text));
-    tl_json_set_bool(c->page->data, "has_documents", tl_json_count(items) > 0);
     tl_json_set(c->page->data, "documents", items);
-    tl_sink_free(sink);
 }
 
 void tl_case_page(struct tl_page *page)
@@ -179,5 +177,4 @@ void tl_case_page(struct tl_page *page)
     tl_case_offer_forms(&c, NULL);
     if (tl_case_history(&c, c.path, false))
         tl_page_show(page, "case/case", "Case");
-    tl_case_close(&c);
 }

@@ -11,12 +11,13 @@
 
 /* ---- filters.c ---- */
 
+#define TL_CUSTOMER_FILTERS "find days status group staff sort"
+
 /* The request of the page's filters, without a roll.  False: it has answered. */
 bool tl_customers_request(struct tl_page *page, struct tl_roll_request *out);
 /* Gives `sink` the list, with the names that the person may see.  False: it has answered. */
 bool tl_customers_read(struct tl_page *page, struct tl_roll_request *request, struct tl_sink *sink);
-/* The caller gets the list's path with the page's filters, and {id, title, link} of a row. */
-struct tl_json *tl_customers_link(struct tl_page *page, const char *path, int64_t number);
+/* The caller gets {id, title, link} of a row. */
 struct tl_json *tl_customers_who(struct tl_page *page, const struct tl_json *row);
 /* Gives the template "kept": the filters as hidden fields. */
 void tl_customers_keep_filters(struct tl_page *page);

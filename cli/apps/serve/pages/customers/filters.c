@@ -3,9 +3,6 @@
 
 #include "tl/case_names.h"
 
-static const char *const filters[] = {"find", "days", "status", "group", "staff", "sort"};
-#define FILTERS TL_COUNT(filters)
-
 /* The first of a list is the default. */
 struct choice {
     const char *value; /* NULL ends a list */
@@ -118,28 +115,18 @@ bool tl_customers_read(struct tl_page *page, struct tl_roll_request *request, st
 
 /* ---- the controls ---- */
 
-struct tl_json *tl_customers_link(struct tl_page *page, const char *path, int64_t number)
-{
-    char digits[24];
-    const char *pairs[2u * FILTERS + 3u] = {"page", number > 1 ? digits : NULL};
-
-    TL_FORMAT(digits, "%" PRId64, number);
-    for (size_t i = 0; i < FILTERS; i++) {
-        pairs[2u * i + 2u] = filters[i];
-        pairs[2u * i + 3u] = tl_page_value(page, filters[i]);
-    }
-    return tl_page_link(path, pairs);
-}
-
 void tl_customers_keep_filters(struct tl_page *page)
 {
     struct tl_json *kept = tl_json_array();
 
-    for (size_t i = 0; i < FILTERS; i++) {
-        if (tl_page_value(page, filters[i]) == NULL)
-            continue;
-        tl_json_add(kept, TL_OBJECT(TL_STR("name", filters[i]),
-                                    TL_STR("value", tl_page_value(page, filters[i]))));
+    for (const char *at = TL_CUSTOMER_FILTERS; *at != '\0'; at += strspn(at, " ")) {
+        char name[16];
+
+        TL_FORMAT(name, "%.*s", (int)strcspn(at, " "), at);
+        at += strlen(name);
+        if (tl_page_value(page, name) != NULL)
+            tl_json_add(
+                kept, TL_OBJECT(TL_STR("name", name), TL_STR("value", tl_page_value(page, name))));
     }
     tl_json_set_bool(page->data, "filtered", tl_json_count(kept) > 0);
     tl_json_set(page->data, "kept", kept);

@@ -3,8 +3,6 @@
 
 #include "web/words.h"
 
-#define PAGES_MAX 1000000
-
 static struct tl_json *tags_of(const struct tl_json *row)
 {
     static const char *const flags[][3] = {
@@ -40,7 +38,7 @@ static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
     return item;
 }
 
-static void add_rows(struct tl_page *page, const struct tl_json *result, int64_t number)
+static void add_rows(struct tl_page *page, const struct tl_json *result)
 {
     const struct tl_json *rows = tl_json_get(result, "customers");
     const struct tl_json *totals = tl_json_get(result, "totals");
@@ -57,17 +55,14 @@ static void add_rows(struct tl_page *page, const struct tl_json *result, int64_t
         tl_json_set(sum, "balance", tl_say_row_amount(total, "net_minor"));
         tl_json_add(sums, sum);
     }
-    TL_SET(page->data, TL_BOOL("has_rows", tl_json_count(items) > 0), TL_TREE("rows", items),
-           TL_TREE("sums", sums),
+    TL_SET(page->data, TL_TREE("rows", items), TL_TREE("sums", sums),
            TL_TREE("matches", tl_say_count(matches, "customer", "customers")),
            TL_BOOL("several", matches > 1 && matches <= (int64_t)TL_MANY_MAX));
-    tl_json_set(page->data, "csv", tl_customers_link(page, "/customers.csv?amounts=decimal", 1));
-    if (number > 1)
-        tl_json_set(page->data, "before", tl_customers_link(page, "/customers", number - 1));
-    if (number * (int64_t)TL_PAGE_ROWS < matches)
-        tl_json_set(page->data, "after", tl_customers_link(page, "/customers", number + 1));
-    tl_json_set_bool(page->data, "paged", number > 1 || matches > (int64_t)TL_PAGE_ROWS);
-    tl_json_set(page->data, "at", tl_say("Page %" PRId64, number));
+    tl_json_set(page->data, "csv",
+                tl_page_link_keeping(page, "/customers.csv?amounts=decimal", TL_CUSTOMER_FILTERS,
+                                     NULL, NULL));
+    tl_page_pager(page, &(struct tl_page_list){
+                            .path = "/customers", .keeps = TL_CUSTOMER_FILTERS, .total = matches});
 }
 
 /* These filters open the customers' records.  A job also waits for the first count. */
@@ -79,30 +74,26 @@ static bool reads_all(struct tl_page *page, const struct tl_roll_request *reques
 
 static void show_list(struct tl_page *page)
 {
-    const int64_t asked = tl_page_number(page, "page", 1);
-    const int64_t number = asked < 1 ? 1 : asked > PAGES_MAX ? PAGES_MAX : asked;
     struct tl_roll_request request;
     struct tl_json *choices = NULL;
     struct tl_why why = {0};
-    struct tl_sink *sink;
+    struct tl_sink *sink = tl_page_sink(page);
     enum tl_status status;
 
     if (!tl_customers_request(page, &request) || (reads_all(page, &request) && tl_page_defer(page)))
         return;
-    request.from = (uint64_t)(number - 1) * TL_PAGE_ROWS;
+    request.from = tl_page_offset(page);
     request.count = TL_PAGE_ROWS;
-    sink = tl_sink_tree();
     status = tl_roll_choices(page->ws, &choices, &why);
     if (status != TL_OK) {
         (void)tl_page_fail(page, status, &why);
     } else if (tl_customers_read(page, &request, sink)) {
         tl_customers_add_controls(page, choices);
-        add_rows(page, tl_sink_tree_value(sink), number);
+        add_rows(page, tl_sink_tree_value(sink));
         tl_many_offer(page);
         tl_page_show(page, "customers/list", "Customers");
     }
     tl_json_free(choices);
-    tl_sink_free(sink);
 }
 
 static void send_list(struct tl_page *page)

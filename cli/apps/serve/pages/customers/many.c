@@ -299,7 +299,8 @@ static struct tl_json *each_once(const struct tl_json *rows)
 
 static void go_back(struct tl_page *page, const char *cause)
 {
-    struct tl_json *back = tl_customers_link(page, "/customers", 1);
+    struct tl_json *back =
+        tl_page_link_keeping(page, "/customers", TL_CUSTOMER_FILTERS, NULL, NULL);
 
     tl_page_error(page, NULL, "%s", cause);
     tl_page_go(page, "%s", tl_json_chars(back));
@@ -315,7 +316,8 @@ static void use(struct many *m, const struct tl_json *result, bool sure)
     tl_json_set_str(page->data, "title", m->action->title);
     tl_json_set(page->data, "count",
                 tl_say_count((int64_t)tl_json_count(m->rows), "customer", "customers"));
-    tl_json_set(page->data, "back", tl_customers_link(page, "/customers", 1));
+    tl_json_set(page->data, "back",
+                tl_page_link_keeping(page, "/customers", TL_CUSTOMER_FILTERS, NULL, NULL));
     if (sure && tl_json_count(m->rows) < tl_json_count(tl_page_values(page, "customer")))
         tl_page_warn(page,
                      "some of the chosen customers are no longer in the list, and are left out");
@@ -337,7 +339,7 @@ void tl_many_page(struct tl_page *page)
     const bool sure = tl_page_value(page, "sure") != NULL;
     struct many m = {.page = page, .action = actions};
     struct tl_roll_request request;
-    struct tl_sink *sink;
+    struct tl_sink *sink = tl_page_sink(page);
 
     while (m.action < actions + ACTIONS &&
            strcmp(m.action->key, tl_page_exact(page, "action")) != 0)
@@ -346,13 +348,8 @@ void tl_many_page(struct tl_page *page)
         go_back(page, "choose what to do");
         return;
     }
-    if (!is_allowed(page, m.action)) {
-        (void)tl_page_refuse(page, 403,
-                             "your role, %s, does not allow this.  An admin can change it",
-                             tl_staff_role_words.at[page->me.role]);
-        return;
-    }
-    if (!tl_customers_request(page, &request))
+    if (!tl_page_allows(page, m.action->can | TL_CAN_PERSONAL) ||
+        !tl_customers_request(page, &request))
         return;
     if (sure || tl_page_value(page, "all") == NULL) {
         request = (struct tl_roll_request){.only = tl_page_values(page, "customer"),
@@ -360,8 +357,6 @@ void tl_many_page(struct tl_page *page)
         request.days_min = request.only == NULL ? INT64_MAX : 0;
     }
     request.count = TL_MANY_MAX;
-    sink = tl_sink_tree();
     if (tl_customers_read(page, &request, sink))
         use(&m, tl_sink_tree_value(sink), sure);
-    tl_sink_free(sink);
 }

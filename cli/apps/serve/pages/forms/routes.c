@@ -2,6 +2,7 @@
 #include "forms.h"
 
 #include "pages/areas.h"
+#include "web/operations.h"
 #include "web/words.h"
 
 #include "tl/bank.h"
@@ -10,10 +11,8 @@
 /* Staff approve a list, so they must see it.  False: the page has failed. */
 static bool list_wrong_fees(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_page_sink(page);
-    struct tl_why why = {0};
-    const enum tl_status status = tl_wrong_fees_waive(page->ws, true, sink, &why);
-    const struct tl_json *rows = status == TL_OK ? tl_sink_tree_value(sink) : NULL;
+    const struct tl_json *rows =
+        tl_page_ask(page, &tl_op_wrong_fees_waive, TL_OBJECT(TL_BOOL("dry_run", true)));
     struct tl_json *fees = tl_json_array();
 
     TL_EACH_ITEM (row, rows) {
@@ -30,21 +29,18 @@ static bool list_wrong_fees(struct tl_page *page)
     }
     tl_json_set_bool(page->data, "no_fees", tl_json_count(fees) == 0);
     tl_json_set(page->data, "fees", fees);
-    if (status != TL_OK)
-        (void)tl_page_fail(page, status, &why);
-    return status == TL_OK;
+    return rows != NULL;
 }
 
 static bool list_deductions(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_page_sink(page);
-    struct tl_why why = {0};
+    const struct tl_json *rows = tl_page_ask(page, &tl_op_deductions, NULL);
     struct tl_json *shown;
 
-    if (!tl_page_is_ok(page, tl_deductions(page->ws, sink, &why), &why))
+    if (rows == NULL)
         return false;
     shown = tl_json_array();
-    TL_EACH_ITEM (row, tl_sink_tree_value(sink)) {
+    TL_EACH_ITEM (row, rows) {
         struct tl_json *one = TL_OBJECT(TL_TREE("amount", tl_say_row_amount(row, "amount_minor")));
 
         tl_json_share(one, row, "case number customer entry");
@@ -118,11 +114,9 @@ static void use_path(struct tl_page *page, const char *path)
         form++;
     if (form->path == NULL)
         (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
-    else if ((form->can & ~page->can) != 0)
-        (void)tl_page_refuse(page, 403,
-                             "your role, %s, does not allow this.  An admin can change it",
-                             tl_staff_role_words.at[page->me.role]);
-    else if (strcmp(page->ask->method, "POST") == 0)
+    else if (!tl_page_allows(page, form->can))
+        return;
+    else if (tl_page_is_post(page))
         save(page, form, tl_form_fields(&room, form->operation, form->fields, form->without));
     else
         show(page, form, tl_form_fields(&room, form->operation, form->fields, form->without), NULL);

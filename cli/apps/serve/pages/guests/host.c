@@ -4,6 +4,7 @@
 #include "pages/areas.h"
 #include "pages/staff/rows.h"
 #include "web/fields.h"
+#include "web/operations.h"
 #include "web/words.h"
 
 #include "tl/hosting.h"
@@ -67,23 +68,6 @@ static const struct tl_form_field *fields_of(struct tl_form_fields *room,
     return room->at;
 }
 
-/* The caller's result.  NULL: it has answered.  It takes `args`. */
-static struct tl_json *look_up(struct tl_page *page, const struct tl_operation *operation,
-                               struct tl_json *args)
-{
-    struct tl_sink *sink = tl_page_sink(page);
-    struct tl_why why = {0};
-    const struct tl_arguments in = {.operation = operation, .args = args};
-    /* The records suffice, so the page shows also while the node is down. */
-    const enum tl_status status = tl_operation_call(page->ws, &in, sink, &why);
-    struct tl_json *result = status == TL_OK ? tl_json_keep(tl_sink_tree_value(sink)) : NULL;
-
-    if (status != TL_OK)
-        (void)tl_page_fail(page, status, &why);
-    tl_json_free(args);
-    return result;
-}
-
 static struct tl_json *item_of(const struct tl_json *row)
 {
     static const struct {
@@ -123,11 +107,11 @@ static void show_list(struct tl_page *page)
     const char *search = tl_page_value(page, "search");
     struct tl_json *args = TL_OBJECT(TL_INT("offset", offset), TL_INT("limit", TL_PAGE_ROWS + 1u));
     struct tl_json *items;
-    struct tl_json *rows;
+    const struct tl_json *rows;
     char next[24];
 
     tl_json_set_given(args, "search", search);
-    rows = look_up(page, &tl_op_host_list, args);
+    rows = tl_page_ask(page, &tl_op_host_list, args);
     if (rows == NULL)
         return;
     items = tl_json_array();
@@ -141,7 +125,6 @@ static void show_list(struct tl_page *page)
            TL_TREE("guests", items));
     tl_json_set_bool(page->data, "clients", hosts_clients(page));
     tl_page_show(page, "guests/list", "Guests");
-    tl_json_free(rows);
 }
 
 /* ---- one guest ---- */
@@ -160,7 +143,8 @@ static struct tl_json *args_of(struct tl_page *page, const struct tl_operation *
 
 static void show_guest(struct tl_page *page)
 {
-    struct tl_json *row = look_up(page, &tl_op_host_show, args_of(page, &tl_op_host_show));
+    const struct tl_json *row =
+        tl_page_ask(page, &tl_op_host_show, args_of(page, &tl_op_host_show));
 
     if (row == NULL)
         return;
@@ -170,7 +154,6 @@ static void show_guest(struct tl_page *page)
            TL_BOOL("staying", tl_json_get(row, "ends_at") == NULL),
            TL_STR("organization", tl_json_get_str(row, "guest") + strlen("guest_")));
     tl_page_show(page, "guests/one", "Guest");
-    tl_json_free(row);
 }
 
 /* ---- forms ---- */
@@ -231,7 +214,7 @@ static void use_form(struct tl_page *page, const struct host_form *form, const s
     struct tl_json *presets;
     struct tl_why why = {0};
 
-    if (strcmp(page->ask->method, "POST") == 0 && save(page, form, fields, &why))
+    if (tl_page_is_post(page) && save(page, form, fields, &why))
         return;
     presets = row != NULL ? tl_staff_row_copy(row) : NULL;
     TL_SET(page->data, TL_STR("about", form->about), TL_STR("button", form->button),
@@ -267,11 +250,11 @@ static void invite_agency(struct tl_page *page)
 
 static void use_guest_form(struct tl_page *page, const struct host_form *form)
 {
-    struct tl_json *row = look_up(page, &tl_op_host_show, args_of(page, &tl_op_host_show));
+    const struct tl_json *row =
+        tl_page_ask(page, &tl_op_host_show, args_of(page, &tl_op_host_show));
 
     if (row != NULL)
         use_form(page, form, row);
-    tl_json_free(row);
 }
 
 static void change(struct tl_page *page)
@@ -308,15 +291,9 @@ static void end(struct tl_page *page)
 
 static void give_file(struct tl_page *page)
 {
-    struct tl_json *args = args_of(page, &tl_op_host_file);
-    struct tl_why why = {0};
-    const enum tl_status status = tl_operation_run(
-        page->ws, &(struct tl_arguments){.operation = &tl_op_host_file, .args = args}, NULL,
-        tl_page_file(page, tl_op_host_file.media, TL_GUEST_FILE_NAME), &why);
-
-    if (tl_page_is_ok(page, status, &why))
+    if (tl_page_download(page, &tl_op_host_file, args_of(page, &tl_op_host_file),
+                         TL_GUEST_FILE_NAME))
         tl_page_saw(page, NULL);
-    tl_json_free(args);
 }
 
 bool tl_see_guests_out(struct tl_workspace *ws)

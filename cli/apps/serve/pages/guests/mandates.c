@@ -3,6 +3,7 @@
 
 #include "pages/areas.h"
 #include "pages/staff/rows.h"
+#include "web/operations.h"
 
 #include "tl/hosting.h"
 
@@ -34,24 +35,16 @@ struct tl_json *tl_say_mandates(const struct tl_json *result, const char *action
 
 static void show(struct tl_page *page)
 {
-    struct tl_json *args = tl_json_object();
-    struct tl_sink *sink = tl_page_sink(page);
-    struct tl_why why = {0};
+    const struct tl_json *result =
+        tl_page_ask(page, &tl_op_mandates, tl_page_args(page, &tl_op_mandates, "party"));
     const char *party = tl_page_value(page, "party");
-    enum tl_status status;
 
-    tl_json_set_given(args, "party", party);
-    status = tl_op_mandates.run(
-        page->ws, &(struct tl_arguments){.operation = &tl_op_mandates, .args = args}, sink, &why);
-    if (tl_page_is_ok(page, status, &why)) {
-        TL_SET(
-            page->data,
-            TL_TREE("mandates", tl_say_mandates(tl_sink_tree_value(sink), "/forms/mandate-accept")),
-            TL_TREE("propose", TL_LINK("/forms/mandate", "party", party)),
-            TL_TREE("end", TL_LINK("/forms/mandate-end", "party", party)));
-        tl_page_show(page, "guests/mandates", "Terms");
-    }
-    tl_json_free(args);
+    if (result == NULL)
+        return;
+    TL_SET(page->data, TL_TREE("mandates", tl_say_mandates(result, "/forms/mandate-accept")),
+           TL_TREE("propose", TL_LINK("/forms/mandate", "party", party)),
+           TL_TREE("end", TL_LINK("/forms/mandate-end", "party", party)));
+    tl_page_show(page, "guests/mandates", "Terms");
 }
 
 const struct tl_page_route tl_mandate_routes[] = {

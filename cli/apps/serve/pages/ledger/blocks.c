@@ -19,8 +19,7 @@ void tl_explore_blocks(struct tl_page *page)
                                     TL_TREE("proposer", tl_explorer_members(page, row, "proposer")),
                                     TL_TREE("records", tl_say_count(tl_json_get_int(row, "records"),
                                                                     "record", "records"))));
-    TL_SET(page->data, TL_BOOL("has_rows", tl_json_count(rows) > 0),
-           TL_STR("csv", "/ledger/blocks.csv"));
+    TL_SET(page->data, TL_STR("csv", "/ledger/blocks.csv"));
     tl_json_set(page->data, "rows", rows);
     tl_explorer_pager(page, tl_json_str("/ledger/blocks"),
                       tl_json_get_chars(result, "next_cursor"));

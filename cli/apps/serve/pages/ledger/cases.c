@@ -8,9 +8,7 @@
 
 /* ---- the list ---- */
 
-static const char *const filters[] = {
-    "stage",        "owner",        "agency",       "type",         "rule",
-    "opened_since", "opened_until", "placed_since", "placed_until", NULL};
+#define FILTERS "stage owner agency type rule opened_since opened_until placed_since placed_until"
 
 static struct tl_json *stages_of(struct tl_page *page)
 {
@@ -39,7 +37,7 @@ void tl_explore_cases(struct tl_page *page)
 
     if (tl_page_defer(page))
         return;
-    args = tl_explorer_args(page, &tl_op_cases, filters);
+    args = tl_page_args(page, &tl_op_cases, FILTERS);
     TL_SET(page->data, TL_BOOL("filtered", tl_json_pair_first(args).key != NULL));
     TL_SET(args, TL_INT("offset", offset), TL_INT("at_most", TL_PAGE_ROWS + 1));
     found = tl_explorer_filter(page, &tl_op_cases, args);
@@ -60,18 +58,18 @@ void tl_explore_cases(struct tl_page *page)
                       TL_TREE("owed", tl_say_row_amount(row, "owed_minor"))));
     }
     TL_FORMAT(next, "%" PRIu64, (uint64_t)offset + TL_PAGE_ROWS);
-    tl_explorer_pager(page, tl_explorer_link(page, "/ledger/cases", filters),
+    tl_explorer_pager(page, tl_page_link_keeping(page, "/ledger/cases", FILTERS, NULL, NULL),
                       tl_json_count(found) > TL_PAGE_ROWS ? next : NULL);
-    TL_SET(page->data, TL_TREE("rows", rows), TL_BOOL("has_rows", tl_json_count(found) > 0),
-           TL_TREE("stages", stages_of(page)),
-           TL_TREE("csv", tl_explorer_link(page, "/ledger/cases.csv?amounts=decimal", filters)));
+    TL_SET(page->data, TL_TREE("rows", rows), TL_TREE("stages", stages_of(page)),
+           TL_TREE("csv", tl_page_link_keeping(page, "/ledger/cases.csv?amounts=decimal", FILTERS,
+                                               NULL, NULL)));
     tl_explorer_show(page, "ledger/cases", "Cases");
 }
 
 /* A member's own file has its customers' numbers. */
 void tl_explore_cases_csv(struct tl_page *page)
 {
-    if (tl_explorer_download(page, &tl_op_cases, tl_explorer_args(page, &tl_op_cases, filters),
+    if (tl_explorer_download(page, &tl_op_cases, tl_page_args(page, &tl_op_cases, FILTERS),
                              "cases.csv"))
         tl_page_saw(page, NULL);
 }

@@ -70,19 +70,6 @@ void tl_explorer_show(struct tl_page *page, const char *name, const char *title)
 
 /* ---- operations ---- */
 
-static enum tl_status run(struct tl_page *page, const struct tl_operation *operation,
-                          struct tl_json *take_args, struct tl_sink *sink, struct tl_why *why)
-{
-    struct tl_json *args = take_args != NULL ? take_args : tl_json_object();
-    const struct tl_arguments in = {.operation = operation, .args = args};
-    enum tl_status status = tl_operation_check(&in, why);
-
-    if (status == TL_OK)
-        status = tl_operation_call(page->ws, &in, sink, why);
-    tl_json_free(args);
-    return status;
-}
-
 /* An address with a wrong value names nothing.  And what the key may not see looks like what does
  * not exist, so that no page tells of a rival's case. */
 bool tl_explorer_try(struct tl_page *page, const struct tl_operation *operation,
@@ -91,7 +78,7 @@ bool tl_explorer_try(struct tl_page *page, const struct tl_operation *operation,
     struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
     const bool names = take_args != NULL;
-    const enum tl_status status = run(page, operation, take_args, sink, &why);
+    const enum tl_status status = tl_page_run(page, operation, take_args, sink, &why);
 
     *out = status == TL_OK ? tl_sink_tree_value(sink) : NULL;
     return (names &&
@@ -114,7 +101,7 @@ const struct tl_json *tl_explorer_filter(struct tl_page *page, const struct tl_o
 {
     struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
-    const enum tl_status status = run(page, operation, take_args, sink, &why);
+    const enum tl_status status = tl_page_run(page, operation, take_args, sink, &why);
 
     if (status == TL_ERR_USAGE || status == TL_ERR_NOT_FOUND) {
         tl_page_error_of(page, status, &why);
@@ -126,43 +113,14 @@ const struct tl_json *tl_explorer_filter(struct tl_page *page, const struct tl_o
 bool tl_explorer_download(struct tl_page *page, const struct tl_operation *operation,
                           struct tl_json *take_args, const char *file)
 {
-    struct tl_why why = {0};
-
     if (tl_page_defer(page)) {
         tl_json_free(take_args);
         return false;
     }
-    return tl_page_is_ok(page, run(page, operation, take_args, tl_page_csv(page, file), &why),
-                         &why);
+    return tl_page_download(page, operation, take_args, file);
 }
 
 /* ---- lists ---- */
-
-struct tl_json *tl_explorer_args(struct tl_page *page, const struct tl_operation *operation,
-                                 const char *const *names)
-{
-    struct tl_json *args = tl_json_object();
-
-    for (; *names != NULL; names++)
-        if (tl_page_value(page, *names) != NULL)
-            tl_json_set(args, *names,
-                        tl_param_from_text(tl_param_named(operation->params, *names),
-                                           tl_page_value(page, *names)));
-    return args;
-}
-
-struct tl_json *tl_explorer_link(struct tl_page *page, const char *path, const char *const *names)
-{
-    struct tl_json *link = tl_json_str(path);
-
-    for (; *names != NULL; names++) {
-        struct tl_json *longer = TL_LINK(tl_json_chars(link), *names, tl_page_value(page, *names));
-
-        tl_json_free(link);
-        link = longer;
-    }
-    return link;
-}
 
 void tl_explorer_pager(struct tl_page *page, struct tl_json *take_link, const char *next)
 {

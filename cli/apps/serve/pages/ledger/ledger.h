@@ -6,6 +6,7 @@
 #define TL_SERVE_LEDGER_H
 
 #include "pages/areas.h"
+#include "web/operations.h"
 #include "web/words.h"
 
 #include "tl/operations.h"
@@ -33,11 +34,6 @@ bool tl_explorer_try(struct tl_page *page, const struct tl_operation *operation,
 const struct tl_json *tl_explorer_filter(struct tl_page *page, const struct tl_operation *operation,
                                          struct tl_json *take_args);
 
-/* `names` ends with NULL.  The first gives the caller the request's values of those names as the
- * operation's arguments, and the second gives a link to `path` that keeps them. */
-struct tl_json *tl_explorer_args(struct tl_page *page, const struct tl_operation *operation,
-                                 const char *const *names);
-struct tl_json *tl_explorer_link(struct tl_page *page, const char *path, const char *const *names);
 /* Sets "pager" to the links to the first page of a list and, unless `next` is NULL, to the next.
  * It takes `link`, the list's address without the value "cursor". */
 void tl_explorer_pager(struct tl_page *page, struct tl_json *take_link, const char *next);
@@ -77,7 +73,6 @@ void tl_explore_overview(struct tl_page *page);
 void tl_explore_records(struct tl_page *page);
 void tl_explore_records_csv(struct tl_page *page);
 void tl_explore_record(struct tl_page *page);
-void tl_explore_receipt(struct tl_page *page);
 void tl_explore_blocks(struct tl_page *page);
 void tl_explore_block(struct tl_page *page);
 void tl_explore_cases(struct tl_page *page);

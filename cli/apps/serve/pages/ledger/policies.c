@@ -17,7 +17,7 @@ void tl_explore_policies(struct tl_page *page)
                               TL_TREE("rules",
                                       tl_say_count(tl_json_get_int(row, "rules"), "rule", "rules")),
                               TL_TREE("publisher", tl_explorer_members(page, row, "publisher"))));
-    TL_SET(page->data, TL_TREE("rows", rows), TL_BOOL("has_rows", tl_json_count(found) > 0));
+    TL_SET(page->data, TL_TREE("rows", rows));
     tl_explorer_show(page, "ledger/policies", "Policies");
 }
 

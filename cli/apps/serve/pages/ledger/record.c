@@ -144,9 +144,8 @@ static void show(struct tl_page *page, const struct tl_json *record)
 
 void tl_explore_record(struct tl_page *page)
 {
-    static const char *const names[] = {"record", NULL};
     const struct tl_json *record =
-        tl_explorer_ask(page, &tl_op_record, tl_explorer_args(page, &tl_op_record, names));
+        tl_explorer_ask(page, &tl_op_record, tl_page_args(page, &tl_op_record, "record"));
     struct tl_json *rows;
     struct tl_json *told;
     struct tl_why why = {0};
@@ -162,21 +161,4 @@ void tl_explore_record(struct tl_page *page)
         show(page, tl_json_at(told, 0));
     tl_json_free(rows);
     tl_json_free(told);
-}
-
-void tl_explore_receipt(struct tl_page *page)
-{
-    const int64_t record = tl_page_number(page, "record", -1);
-    struct tl_proven_receipt receipt = {.facts = NULL};
-    struct tl_why why = {0};
-    const enum tl_status status = record >= 0
-                                      ? tl_prove_record(page->ws, (uint64_t)record, &receipt, &why)
-                                      : TL_ERR_NOT_FOUND;
-    char name[48];
-
-    TL_FORMAT(name, "record-%" PRId64 ".receipt", record);
-    if (tl_page_is_ok(page, status == TL_ERR_DENIED ? TL_ERR_NOT_FOUND : status, &why))
-        (void)fwrite(receipt.bytes.ptr, 1, receipt.bytes.len,
-                     tl_page_file(page, "application/octet-stream", name));
-    tl_proven_receipt_free(&receipt);
 }

@@ -3,7 +3,7 @@
 
 #include "timeline/told.h"
 
-static const char *const filters[] = {"case", "member", "type", "rule", "since", "until", NULL};
+#define FILTERS "case member type rule since until"
 
 static const struct record_list {
     const char *only; /* also the end of its path */
@@ -80,25 +80,20 @@ static const struct record_list *list_asked(const struct tl_page *page)
     return list;
 }
 
-static bool is_filtered(struct tl_page *page, const char *const *names)
-{
-    while (*names != NULL && tl_page_value(page, *names) == NULL)
-        names++;
-    return *names != NULL;
-}
-
 void tl_explore_records(struct tl_page *page)
 {
     const struct record_list *list = list_asked(page);
     const bool changes = list->only != NULL && strcmp(list->only, "membership") == 0;
     const struct tl_json *result;
-    struct tl_json *args;
+    struct tl_json *args = tl_page_args(page, &tl_op_records, FILTERS);
+    const bool filtered = tl_json_pair_first(args).key != NULL;
     struct tl_json *csv;
 
     /* A filter can pass over most of the ledger before it has filled a page. */
-    if ((list->only != NULL || is_filtered(page, filters)) && tl_page_defer(page))
+    if ((list->only != NULL || filtered) && tl_page_defer(page)) {
+        tl_json_free(args);
         return;
-    args = tl_explorer_args(page, &tl_op_records, filters);
+    }
     TL_SET(args, TL_FILLED("only", list->only), TL_INT("limit", TL_PAGE_ROWS),
            TL_FILLED("cursor", tl_page_value(page, "cursor")));
     result = tl_explorer_filter(page, &tl_op_records, args);
@@ -109,12 +104,12 @@ void tl_explore_records(struct tl_page *page)
     if (tl_json_get(page->data, "records") == NULL)
         return;
     TL_TEXT(path, "/ledger/%s", list->only != NULL ? list->only : "records");
-    tl_explorer_pager(page, tl_explorer_link(page, path, filters),
+    tl_explorer_pager(page, tl_page_link_keeping(page, path, FILTERS, NULL, NULL),
                       tl_json_get_chars(result, "next_cursor"));
     csv = TL_LINK("/ledger/records.csv", "only", list->only, "amounts", "decimal");
     TL_SET(page->data, TL_STR("path", path), TL_STR("about", list->about),
-           TL_STR("empty", list->empty), TL_BOOL("filtered", is_filtered(page, filters)),
-           TL_TREE("csv", tl_explorer_link(page, tl_json_chars(csv), filters)));
+           TL_STR("empty", list->empty), TL_BOOL("filtered", filtered),
+           TL_TREE("csv", tl_page_link_keeping(page, tl_json_chars(csv), FILTERS, NULL, NULL)));
     tl_json_free(csv);
     tl_explorer_show(page, "ledger/records", list->title);
 }
@@ -122,7 +117,7 @@ void tl_explore_records(struct tl_page *page)
 void tl_explore_records_csv(struct tl_page *page)
 {
     const char *only = tl_page_value(page, "only");
-    struct tl_json *args = tl_explorer_args(page, &tl_op_records, filters);
+    struct tl_json *args = tl_page_args(page, &tl_op_records, FILTERS);
     char file[40];
 
     tl_json_set_filled(args, "only", only);

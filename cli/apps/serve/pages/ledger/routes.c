@@ -27,7 +27,7 @@ static void search(struct tl_page *page)
     TL_EACH_ITEM (row, found)
         tl_json_add(rows, TL_OBJECT(TL_TREE("kind", tl_say_label(tl_json_get_str(row, "kind"))),
                                     TL_SHARED("title", row), TL_TREE("link", link_of(row))));
-    TL_SET(page->data, TL_TREE("rows", rows), TL_BOOL("has_rows", tl_json_count(found) > 0));
+    TL_SET(page->data, TL_TREE("rows", rows));
     if (tl_json_count(found) == 1)
         tl_page_go(page, "%s", tl_json_get_str(tl_json_at(rows, 0), "link"));
     else
@@ -67,7 +67,7 @@ const struct tl_page_route tl_ledger_routes[] = {
     {"GET", "/ledger/membership", tl_explore_records, TL_CAN_OVERSEE, 0},
     {"GET", "/ledger/records.csv", tl_explore_records_csv, TL_CAN_OVERSEE, 0},
     {"GET", "/ledger/records/{record}", tl_explore_record, TL_CAN_OVERSEE, 0},
-    {"GET", "/ledger/records/{record}/receipt", tl_explore_receipt, TL_CAN_OVERSEE, 0},
+    {"GET", "/ledger/records/{record}/receipt", tl_page_receipt, TL_CAN_OVERSEE, 0},
     {"GET", "/ledger/blocks", tl_explore_blocks, TL_CAN_OVERSEE, 0},
     {"GET", "/ledger/blocks.csv", give_blocks, TL_CAN_OVERSEE, 0},
     {"GET", "/ledger/blocks/{block}", tl_explore_block, TL_CAN_OVERSEE, 0},

@@ -38,7 +38,6 @@ static void add_rows(struct tl_page *page, const struct tl_json *rows)
             shown++;
         }
     }
-    tl_json_set_bool(page->data, "has_rows", shown > 0);
     tl_json_set_bool(page->data, "cut", shown < tl_json_count(rows));
 }
 

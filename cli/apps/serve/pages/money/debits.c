@@ -24,19 +24,14 @@ static void add_row(struct tl_page *page, const struct tl_json *row)
 
 void tl_money_debits(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_page_sink(page);
-    struct tl_why why = {0};
-    const enum tl_status status =
-        tl_debit_list(page->ws, &(struct tl_debit_list_request){.name = NULL}, sink, &why);
+    const struct tl_json *result = tl_page_ask(page, &tl_op_debits, NULL);
+    const struct tl_json *rows = tl_json_get(result, "debits");
+    const size_t count = tl_json_count(rows);
 
-    if (tl_page_is_ok(page, status, &why)) {
-        const struct tl_json *rows = tl_json_get(tl_sink_tree_value(sink), "debits");
-        const size_t count = tl_json_count(rows);
-
-        for (size_t i = 0; i < count && i < TL_PAGE_ROWS; i++)
-            add_row(page, tl_json_at(rows, count - 1u - i));
-        tl_json_set_bool(page->data, "has_rows", count > 0);
-        tl_json_set_bool(page->data, "cut", count > TL_PAGE_ROWS);
-        tl_page_show(page, "money/debits", "Debits");
-    }
+    if (result == NULL)
+        return;
+    for (size_t i = 0; i < count && i < TL_PAGE_ROWS; i++)
+        add_row(page, tl_json_at(rows, count - 1u - i));
+    tl_json_set_bool(page->data, "cut", count > TL_PAGE_ROWS);
+    tl_page_show(page, "money/debits", "Debits");
 }

@@ -116,7 +116,7 @@ void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_js
 bool tl_money_entries(struct tl_page *page, bool decided, uint32_t limit, bool *more)
 {
     const struct tl_bank_page_request request = {
-        .decided = decided, .offset = tl_money_offset(page), .limit = limit};
+        .decided = decided, .offset = tl_page_offset(page), .limit = limit};
     struct tl_json *found = NULL;
     struct tl_why why = {0};
     const enum tl_status status = tl_bank_page(page->ws, &request, &found, &why);
@@ -126,9 +126,9 @@ bool tl_money_entries(struct tl_page *page, bool decided, uint32_t limit, bool *
         return tl_page_fail(page, status, &why);
     TL_EACH_ITEM (row, rows)
         tl_money_entry(page, tl_money_add(page->data, "entries"), row);
-    tl_json_set_bool(page->data, "has_entries", tl_json_count(rows) > 0);
     if (tl_json_get_int(found, "waiting") > 0)
         tl_json_set(page->data, "waiting", tl_say_number(tl_json_get_int(found, "waiting")));
+    tl_json_set_int(page->data, "page_number", (int64_t)(request.offset / TL_PAGE_ROWS) + 1);
     *more = tl_json_get_bool(found, "more");
     tl_json_free(found);
     return true;
@@ -140,7 +140,8 @@ static void list_show(struct tl_page *page, bool decided)
 
     if (!tl_money_entries(page, decided, TL_PAGE_ROWS, &more))
         return;
-    tl_money_pager(page, decided ? "/money/entries" : "/money/inbox", NULL, more);
+    tl_page_pager(page, &(struct tl_page_list){.path = decided ? "/money/entries" : "/money/inbox",
+                                               .more = more});
     tl_json_set_bool(page->data, decided ? "at_entries" : "at_inbox", true);
     tl_page_show(page, decided ? "money/entries" : "money/inbox",
                  decided ? "Receipts and returns" : "Unmatched receipts");
@@ -167,8 +168,6 @@ void tl_money_entry_page(struct tl_page *page)
     if (!tl_page_is_ok(page, status, &why))
         return;
     tl_money_entry(page, page->data, row);
-    tl_json_set_bool(page->data, "has_shares", tl_json_get(page->data, "shares") != NULL);
-    tl_json_set_bool(page->data, "has_candidates", tl_json_get(page->data, "candidates") != NULL);
     tl_json_share(page->data, row, "account");
     tl_json_share(page->data, row, "other_entry");
     tl_json_set(page->data, "seen",

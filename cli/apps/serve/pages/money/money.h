@@ -2,7 +2,7 @@
 #ifndef TL_PAGES_MONEY_H
 #define TL_PAGES_MONEY_H
 
-#include "web/page.h"
+#include "web/operations.h"
 #include "web/words.h"
 
 /* ---- rows.c ---- */
@@ -18,11 +18,6 @@ struct tl_money_owner {
     char text[24];
 };
 struct tl_money_owner tl_money_owner(const struct tl_page *page);
-
-/* How many rows come before the page that was asked for. */
-uint64_t tl_money_offset(struct tl_page *page);
-/* Sets "pager" for parts/pager.html.  `show` is kept in its links, and may be NULL. */
-void tl_money_pager(struct tl_page *page, const char *path, const char *show, bool more);
 
 /* ---- entries.c ---- */
 

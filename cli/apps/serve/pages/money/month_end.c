@@ -136,32 +136,17 @@ static void row_add(struct tl_page *page, const struct tl_json *row)
     set_unless_zero(item, "written_off", row, "written_off_minor");
 }
 
-static struct tl_json *page_link(const struct period *p, uint64_t offset)
-{
-    char number[24];
-
-    TL_FORMAT(number, "%llu", (unsigned long long)offset / TL_PAGE_ROWS + 1u);
-    return TL_LINK(PATH, "since", p->since_text, "until", p->until_text, "page", number);
-}
-
-static void rows_set(struct tl_page *page, const struct period *p, const struct tl_json *found)
+static void rows_set(struct tl_page *page, const struct tl_json *found)
 {
     const struct tl_json *rows = tl_json_get(found, "rows");
-    const uint64_t offset = tl_money_offset(page);
-    struct tl_json *pager = tl_json_object();
+    const struct tl_json *part = tl_page_part(page, rows);
 
-    for (uint64_t i = offset; i < offset + TL_PAGE_ROWS && i < tl_json_count(rows); i++)
-        row_add(page, tl_json_at(rows, i));
-    TL_SET(page->data, TL_BOOL("has_rows", offset < tl_json_count(rows)),
-           TL_BOOL("cut", tl_json_get_int(found, "count") > KEPT_ROWS),
-           TL_INT("page_number", (int64_t)(offset / TL_PAGE_ROWS + 1u)));
-    if (offset != 0)
-        tl_json_set(pager, "previous", page_link(p, offset - TL_PAGE_ROWS));
-    if (offset + TL_PAGE_ROWS < tl_json_count(rows))
-        tl_json_set(pager, "next", page_link(p, offset + TL_PAGE_ROWS));
-    if (offset != 0 || tl_json_count(rows) > TL_PAGE_ROWS)
-        tl_json_set(page->data, "pager", tl_json_keep(pager));
-    tl_json_free(pager);
+    TL_EACH_ITEM (row, part)
+        row_add(page, row);
+    tl_json_set_bool(page->data, "cut", tl_json_get_int(found, "count") > KEPT_ROWS);
+    tl_page_pager(page, &(struct tl_page_list){.path = PATH,
+                                               .keeps = "since until day_first",
+                                               .total = (int64_t)tl_json_count(rows)});
 }
 
 static void month_add(struct tl_page *page, const struct tl_json *row)
@@ -238,7 +223,7 @@ static void figures_set(struct tl_page *page, const struct period *p, const stru
     tl_json_share(args, months, "closed_through"); /* so that kept figures end with a close */
     found = tl_page_figures(page, &kind, args);
     tl_json_set_bool(page->data, "counted", found != NULL);
-    rows_set(page, p, found);
+    rows_set(page, found);
     TL_EACH_ITEM (month, tl_json_get(found, "months"))
         month_add(page, month);
     /* Connected books have these payments, and an import would double them. */
@@ -250,22 +235,18 @@ static void figures_set(struct tl_page *page, const struct period *p, const stru
 
 void tl_month_end_page(struct tl_page *page)
 {
+    const struct tl_json *months;
     struct period p;
-    struct tl_why why = {0};
-    struct tl_sink *tree;
     bool ignored = false;
-    enum tl_status status;
 
     if (!period_read(page, &p) || !tl_money_entries(page, false, 0, &ignored))
         return;
-    tree = tl_sink_tree();
-    status = tl_months_show(page->ws, tree, &why);
-    if (tl_page_is_ok(page, status, &why)) {
-        state_set(page, &p, tl_sink_tree_value(tree));
-        figures_set(page, &p, tl_sink_tree_value(tree));
-        tl_page_show(page, "money/month_end", "Month end");
-    }
-    tl_sink_free(tree);
+    months = tl_page_ask(page, &tl_op_months, NULL);
+    if (months == NULL)
+        return;
+    state_set(page, &p, months);
+    figures_set(page, &p, months);
+    tl_page_show(page, "money/month_end", "Month end");
 }
 
 /* ---- files ---- */
@@ -319,31 +300,23 @@ void tl_month_end_file(struct tl_page *page)
 
 /* ---- closing ---- */
 
-static void change(struct tl_page *page, bool close)
+static void change(struct tl_page *page, const struct tl_operation *operation, const char *done)
 {
-    const char *month = tl_page_value(page, "month");
-    struct tl_why why = {0};
-    struct tl_sink *tree;
     struct period p;
-    enum tl_status status;
 
-    if (!period_read(page, &p))
+    if (!period_read(page, &p) ||
+        tl_page_ask(page, operation, tl_page_args(page, operation, "month")) == NULL)
         return;
-    tree = tl_sink_tree();
-    status = (close ? tl_month_close : tl_month_reopen)(page->ws, month, tree, &why);
-    tl_sink_free(tree);
-    if (!tl_page_is_ok(page, status, &why))
-        return;
-    tl_page_notice(page, close ? "the month is closed" : "the month is open again");
+    tl_page_notice(page, "%s", done);
     tl_page_go(page, PATH "?since=%s&until=%s", p.since_text, p.until_text);
 }
 
 void tl_month_end_close(struct tl_page *page)
 {
-    change(page, true);
+    change(page, &tl_op_month_close, "the month is closed");
 }
 
 void tl_month_end_reopen(struct tl_page *page)
 {
-    change(page, false);
+    change(page, &tl_op_month_reopen, "the month is open again");
 }

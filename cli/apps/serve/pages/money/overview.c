@@ -33,15 +33,13 @@ static bool loads_set(struct tl_page *page, uint32_t limit, bool *more)
 {
     struct tl_json *found = NULL;
     struct tl_why why = {0};
-    const enum tl_status status =
-        tl_runs_page(page->ws, tl_money_offset(page), limit, &found, &why);
+    const enum tl_status status = tl_runs_page(page->ws, tl_page_offset(page), limit, &found, &why);
     const struct tl_json *runs = tl_json_get(found, "runs");
 
     if (status != TL_OK)
         return tl_page_fail(page, status, &why);
     TL_EACH_ITEM (run, runs)
         load_add(page, run);
-    tl_json_set_bool(page->data, "has_loads", tl_json_count(runs) > 0);
     *more = tl_json_get_bool(found, "more");
     tl_json_free(found);
     return true;
@@ -66,7 +64,6 @@ static void pending_set(struct tl_page *page)
                TL_TREE("began", tl_say_time(tl_json_get_int(upload, "began_s"))),
                TL_STR("state", tl_money_wording(states, tl_json_get_str(upload, "state"))));
     }
-    tl_json_set_bool(page->data, "has_pending", tl_json_count(uploads) > 0);
     tl_json_free(uploads);
 }
 
@@ -105,7 +102,7 @@ void tl_money_overview(struct tl_page *page)
     pending_set(page);
     dropped_set(page);
     TL_SET(page->data, TL_BOOL("connected", tl_money_is_connected(page)), TL_BOOL("held", held),
-           TL_BOOL("more_entries", more), TL_BOOL("at_overview", true), TL_INT("page_number", 1));
+           TL_BOOL("more_entries", more), TL_BOOL("at_overview", true));
     tl_page_show(page, "money/overview", "Money");
 }
 
@@ -116,7 +113,7 @@ void tl_money_loads(struct tl_page *page)
 
     if (!tl_money_entries(page, false, 0, &ignored) || !loads_set(page, TL_PAGE_ROWS, &more))
         return;
-    tl_money_pager(page, "/money/loads", NULL, more);
+    tl_page_pager(page, &(struct tl_page_list){.path = "/money/loads", .more = more});
     tl_json_set_bool(page->data, "at_loads", true);
     tl_page_show(page, "money/loads", "Past loads");
 }

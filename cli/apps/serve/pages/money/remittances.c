@@ -63,7 +63,6 @@ static void add_statements(struct tl_page *page, const struct tl_remittance_requ
         tl_money_next_payments(&span, result, tl_json_at(rows, i));
         add_statement(page, tl_json_at(rows, i), span.reversed);
     }
-    tl_json_set_bool(page->data, "has_rows", tl_json_count(rows) > 0);
     if (tl_json_count(rows) > TL_PAGE_ROWS)
         tl_json_set(page->data, "next", link_from(request, request->offset + TL_PAGE_ROWS));
     if (request->offset > 0)
@@ -103,13 +102,7 @@ void tl_money_remittances(struct tl_page *page)
 
 void tl_money_remittances_file(struct tl_page *page)
 {
-    const struct tl_remittance_request request = {.month = tl_page_value(page, "month"),
-                                                  .with = tl_page_value(page, "with")};
-    struct tl_why why = {0};
-    enum tl_status status;
-
     tl_page_saw(page, NULL);
-    status = tl_remittance(page->ws, &request, tl_page_csv(page, "remittance.csv"), &why);
-    if (status != TL_OK)
-        (void)tl_page_fail(page, status, &why);
+    (void)tl_page_download(page, &tl_op_remittances,
+                           tl_page_args(page, &tl_op_remittances, "month with"), "remittance.csv");
 }

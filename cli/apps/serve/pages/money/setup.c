@@ -158,7 +158,7 @@ static bool rehearsal_set(struct tl_page *page, const struct tl_json *day)
 {
     const struct tl_json *messages = tl_json_get(day, "messages");
     const struct tl_json *skipped = tl_json_get(day, "skipped");
-    const uint64_t offset = tl_money_offset(page);
+    const uint64_t offset = tl_page_offset(page);
     const int64_t spoken = tl_json_get_int(day, "texts") + tl_json_get_int(day, "calls");
     const int64_t all = spoken + tl_json_get_int(day, "emails") + tl_json_get_int(day, "letters");
     struct tl_json *counts = tl_json_object();
@@ -178,7 +178,9 @@ static bool rehearsal_set(struct tl_page *page, const struct tl_json *day)
         tl_json_set(page->data, "first_only", tl_say_number((int64_t)tl_json_count(messages)));
     if (!tl_json_has_str(day, "held", ""))
         tl_json_set_str(page->data, "held", tl_json_get_str(day, "held"));
-    tl_money_pager(page, "/setup/messages", NULL, offset + TL_PAGE_ROWS < tl_json_count(messages));
+    tl_page_pager(page,
+                  &(struct tl_page_list){.path = "/setup/messages",
+                                         .more = offset + TL_PAGE_ROWS < tl_json_count(messages)});
     return names_add(page, "messages") && names_add(page, "skipped");
 }
 

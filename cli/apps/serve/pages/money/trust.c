@@ -2,6 +2,7 @@
 #include "money.h"
 
 #include "pages/areas.h"
+#include "pages/case/case.h"
 #include "web/words.h"
 
 #include "tl/member_names.h"
@@ -26,10 +27,7 @@ static void add_rows(struct tl_page *page, const struct tl_json *result, const c
         if (tl_json_get(row, "case") == NULL)
             continue;
         tl_json_set(item, "link", tl_say("/cases/%s", tl_json_get_str(row, "case")));
-        tl_json_set(item, "number",
-                    tl_json_get(row, "number") != NULL
-                        ? tl_page_account(tl_json_get_str(row, "number"))
-                        : tl_say("%.12s…", tl_json_get_str(row, "case")));
+        tl_json_set(item, "number", tl_case_number(row));
     }
 }
 
@@ -41,7 +39,6 @@ static void add_clients(struct tl_page *page, const struct tl_json *rows)
         tl_json_set_str(item, "name", tl_page_member(page, tl_json_get_str(row, "creditor")));
         tl_json_set(item, "amount", tl_say_row_amount(row, "held_minor"));
     }
-    tl_json_set_bool(page->data, "has_clients", tl_json_count(rows) > 0);
 }
 
 static void add_tie(struct tl_page *page, const struct tl_json *result)
@@ -69,15 +66,11 @@ static void add_tie(struct tl_page *page, const struct tl_json *result)
 
 void tl_money_trust(struct tl_page *page)
 {
-    const struct tl_trust_request request = {.month = tl_page_value(page, "month"),
-                                             .currency = tl_page_value(page, "currency"),
-                                             .account = tl_page_value(page, "account"),
-                                             .balance = tl_page_value(page, "balance"),
-                                             .deposits = tl_page_value(page, "deposits"),
-                                             .checks = tl_page_value(page, "checks")};
+    struct tl_json *args =
+        tl_page_args(page, &tl_op_trust, "month currency account balance deposits checks");
     struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
-    const enum tl_status status = tl_trust(page->ws, &request, sink, &why);
+    const enum tl_status status = tl_page_run(page, &tl_op_trust, args, sink, &why);
 
     if (status == TL_OK)
         add_tie(page, tl_sink_tree_value(sink));

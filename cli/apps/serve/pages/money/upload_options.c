@@ -129,7 +129,6 @@ void tl_money_options(struct tl_page *page, const struct tl_json *view)
     for (size_t i = 0; i < OPTIONS; i++)
         if (strstr(options[i].kinds, tl_json_get_str(view, "kind")) != NULL)
             field_add(page, view, &options[i]);
-    tl_json_set_bool(page->data, "has_options", tl_json_get(page->data, "options") != NULL);
 }
 
 /* ---- a question ---- */

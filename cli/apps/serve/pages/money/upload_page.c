@@ -82,7 +82,6 @@ static void messages_set(struct tl_page *page, const struct tl_json *view)
     if (ready && blocked > 0)
         check_add(page, check_find("allow_protected"),
                   tl_say_count(blocked, "change is blocked.", "changes are blocked."));
-    tl_json_set_bool(page->data, "has_warnings", tl_json_get(page->data, "warnings") != NULL);
 }
 
 /* ---- states ---- */
@@ -156,7 +155,7 @@ void tl_money_upload_page(struct tl_page *page)
     const struct tl_money_owner owner = tl_money_owner(page);
     const struct tl_upload_name name = {tl_page_exact(page, "upload"), owner.text, page->seat};
     const struct tl_upload_view_request request = {.group = tl_page_value(page, "show"),
-                                                   .offset = tl_money_offset(page),
+                                                   .offset = tl_page_offset(page),
                                                    .limit = TL_PAGE_ROWS,
                                                    .wait_ms = WAIT_MS};
     struct tl_json *view = NULL;

@@ -309,11 +309,9 @@ void tl_money_result(struct tl_page *page, const struct tl_json *view)
                    tl_json_get_int(tl_json_at(groups, i), "rows"));
     if (problems > 0)
         tl_json_set(page->data, "problems", tl_say_count(problems, "row", "rows"));
-    tl_json_set_bool(page->data, "has_filters", tl_json_get(page->data, "filters") != NULL);
-    tl_json_set_bool(page->data, "has_figures", tl_json_get(page->data, "figures") != NULL);
     tl_json_set_bool(page->data, "has_rows", tl_json_count(tl_json_get(view, "rows")) > 0);
     tl_json_set_bool(page->data, "has_result", true);
-    tl_money_pager(page, path, tl_page_value(page, "show"),
-                   (uint64_t)tl_json_get_int(view, "row_count") >
-                       tl_money_offset(page) + TL_PAGE_ROWS);
+    tl_page_pager(page, &(struct tl_page_list){.path = path,
+                                               .keeps = "show",
+                                               .total = tl_json_get_int(view, "row_count")});
 }

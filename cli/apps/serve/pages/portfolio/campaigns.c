@@ -2,6 +2,7 @@
 #include "portfolio.h"
 
 #include "web/fields.h"
+#include "web/operations.h"
 #include "web/words.h"
 
 #include "tl/campaigns.h"
@@ -166,12 +167,9 @@ void tl_campaigns_start(struct tl_page *page)
 
 void tl_campaigns_stop(struct tl_page *page)
 {
-    struct tl_why why = {0};
-    const enum tl_status status =
-        tl_campaign_stop(page->ws, tl_page_exact(page, "campaign"), TL_UNSEEN, &why);
-
-    if (tl_page_is_ok(page, status, &why)) {
-        tl_page_notice(page, "No more offers of this campaign go out.");
-        tl_page_go(page, HERE);
-    }
+    if (tl_page_ask(page, &tl_op_campaign_stop,
+                    tl_page_args(page, &tl_op_campaign_stop, "campaign")) == NULL)
+        return;
+    tl_page_notice(page, "No more offers of this campaign go out.");
+    tl_page_go(page, HERE);
 }

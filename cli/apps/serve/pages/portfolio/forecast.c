@@ -4,6 +4,7 @@
 #include "base/currency.h"
 #include "base/today.h"
 #include "charts/chart.h"
+#include "web/operations.h"
 #include "web/words.h"
 
 #include "tl/operations.h"
@@ -140,7 +141,7 @@ static enum tl_status stored_weeks(struct tl_page *page, int32_t since, int32_t 
 static enum tl_status set_cash(const struct view *v, struct tl_why *why)
 {
     struct tl_json *cash = amounts_of(v, v->total, has_range(v->total));
-    struct tl_sink *sink = tl_sink_tree();
+    struct tl_sink *sink = tl_page_sink(v->page);
     int32_t day = 0;
     enum tl_status status = TL_OK;
 
@@ -156,7 +157,6 @@ static enum tl_status set_cash(const struct view *v, struct tl_why *why)
            TL_BOOL("narrow", !has_range(v->total)), TL_BOOL("stale", day < tl_today() - 1),
            TL_TREE("first", tl_json_keep(tl_json_at(tl_json_get(v->page->data, "weeks"), 0))));
     tl_json_set(v->page->data, "cash", cash);
-    tl_sink_free(sink);
     return status;
 }
 
@@ -237,7 +237,6 @@ static void set_past(const struct view *v)
         tl_json_set(row, "received_so_far", money(v, one, "received_so_far_minor"));
         tl_json_add(shown, row);
     }
-    tl_json_set_bool(v->page->data, "has_past", tl_json_count(shown) > 0);
     if (ranged > 0)
         tl_json_set(v->page->data, "past_held", tl_say("%zu of %zu", held, ranged));
     tl_json_set(v->page->data, "past", shown);
@@ -277,14 +276,8 @@ static void send_weeks(struct tl_page *page)
 
 static void send_scores(struct tl_page *page)
 {
-    struct tl_why why = {0};
-    enum tl_status status;
-
     tl_page_saw(page, NULL);
-    status = tl_forecast_scores(page->ws, &(struct tl_forecast_subject){NULL, NULL},
-                                tl_page_csv(page, "scores.csv"), &why);
-    if (status != TL_OK)
-        (void)tl_page_fail(page, status, &why);
+    (void)tl_page_download(page, &tl_op_learn_scores, NULL, "scores.csv");
 }
 
 static void send_models(struct tl_page *page)
@@ -298,61 +291,42 @@ static void send_models(struct tl_page *page)
         (void)tl_page_fail(page, status, &why);
 }
 
-static void tell_change(struct tl_page *page, const struct tl_operation *operation,
-                        const struct tl_json *change)
-{
-    if (operation == &tl_op_learn_forget)
-        tl_page_notice(page, "Past invoices deleted: %d.", (int)tl_json_get_int(change, "deleted"));
-    else
-        tl_page_notice(page,
-                       "Invoices read: %d, of which %d are new. Of their %d customers, you already "
-                       "have %d. The daily routine learns from them in its next round.",
-                       (int)tl_json_get_int(change, "read"), (int)tl_json_get_int(change, "added"),
-                       (int)tl_json_get_int(change, "customers"),
-                       (int)tl_json_get_int(change, "matched"));
-    tl_page_go(page, HERE);
-}
-
-/* It takes `args`, and adds the form's texts that the operation has. */
-static void perform(struct tl_page *page, const struct tl_operation *operation,
-                    struct tl_json *args)
-{
-    static const char *const texts[] = {"encoding", "currency", "source", "connection", "customer"};
-    const struct tl_arguments in = {.operation = operation, .args = args, .typed = true};
-    struct tl_sink *sink = tl_page_sink(page);
-    struct tl_why why = {0};
-    enum tl_status status;
-
-    for (size_t i = 0; i < TL_COUNT(texts); i++)
-        if (tl_param_named(operation->params, texts[i]) != NULL &&
-            tl_page_value(page, texts[i]) != NULL)
-            tl_json_set_str(args, texts[i], tl_page_value(page, texts[i]));
-    status = tl_operation_check(&in, &why);
-    if (status == TL_OK)
-        status = tl_operation_run(page->ws, &in, sink, NULL, &why);
-    if (status == TL_OK) {
-        tell_change(page, operation, tl_json_get(tl_sink_tree_value(sink), "loaded"));
-    } else {
-        tl_page_error_of(page, status, &why);
-        show(page);
-    }
-    tl_json_free(args);
-}
-
 static void load(struct tl_page *page)
 {
-    struct tl_json *args = tl_json_object();
-    struct tl_upload upload;
+    struct tl_json *args =
+        tl_page_args(page, &tl_op_learn, "history encoding currency source connection");
+    const struct tl_json *result;
+    const struct tl_json *loaded;
 
-    if (tl_page_upload(page, "history", &upload))
-        tl_json_set(args, "history", tl_json_base64(upload.bytes));
     tl_json_set_bool(args, "later", true);
-    perform(page, &tl_op_learn, args);
+    result = tl_page_change(page, &tl_op_learn, args);
+    if (result == NULL) {
+        show(page);
+        return;
+    }
+    loaded = tl_json_get(result, "loaded");
+    tl_page_notice(page,
+                   "Invoices read: %d, of which %d are new. Of their %d customers, you already "
+                   "have %d. The daily routine learns from them in its next round.",
+                   (int)tl_json_get_int(loaded, "read"), (int)tl_json_get_int(loaded, "added"),
+                   (int)tl_json_get_int(loaded, "customers"),
+                   (int)tl_json_get_int(loaded, "matched"));
+    tl_page_go(page, HERE);
 }
 
 static void forget(struct tl_page *page)
 {
-    perform(page, &tl_op_learn_forget, tl_json_object());
+    const struct tl_json *result =
+        tl_page_change(page, &tl_op_learn_forget,
+                       tl_page_args(page, &tl_op_learn_forget, "currency source customer"));
+
+    if (result == NULL) {
+        show(page);
+        return;
+    }
+    tl_page_notice(page, "Past invoices deleted: %d.",
+                   (int)tl_json_get_int(tl_json_get(result, "loaded"), "deleted"));
+    tl_page_go(page, HERE);
 }
 
 const struct tl_page_route tl_forecast_routes[] = {

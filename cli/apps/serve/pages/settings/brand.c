@@ -5,28 +5,15 @@
 
 #include "tl/branding.h"
 
-static void show(struct tl_page *page)
-{
-    struct tl_json *shown = tl_settings_frame(page);
-    struct tl_why why = {0};
-    struct tl_sink *sink;
-    enum tl_status status;
-
-    if (shown == NULL)
-        return;
-    tl_json_free(shown);
-    sink = tl_sink_tree();
-    status = tl_branding_show(page->ws, sink, &why);
-    if (tl_page_is_ok(page, status, &why)) {
-        tl_json_set(page->data, "brand", tl_json_keep(tl_sink_tree_value(sink)));
-        tl_page_show(page, "settings/brand", "Logo and color");
-    }
-    tl_sink_free(sink);
-}
-
 void tl_brand_page(struct tl_page *page)
 {
-    show(page);
+    const struct tl_json *brand =
+        tl_settings_frame(page) != NULL ? tl_page_ask(page, &tl_op_brand, NULL) : NULL;
+
+    if (brand == NULL)
+        return;
+    tl_json_set(page->data, "brand", tl_json_keep(brand));
+    tl_page_show(page, "settings/brand", "Logo and color");
 }
 
 void tl_brand_post(struct tl_page *page)
@@ -40,16 +27,12 @@ void tl_brand_post(struct tl_page *page)
     struct tl_why why = {0};
     const enum tl_status status = tl_branding_set(page->ws, &change, TL_UNSEEN, &why);
 
-    if (status != TL_OK) {
-        tl_page_error_of(page, status, &why);
-        show(page);
-        return;
-    }
-    tl_page_notice(page, "%s",
-                   remove_logo    ? "The logo is removed."
-                   : remove_color ? "The standard colors are back."
-                                  : "Saved. The portal and the next messages have it.");
-    tl_page_go(page, "/settings/brand");
+    if (!tl_page_done(page, status, &why,
+                      remove_logo    ? "The logo is removed."
+                      : remove_color ? "The standard colors are back."
+                                     : "Saved. The portal and the next messages have it.",
+                      "/settings/brand"))
+        tl_brand_page(page);
 }
 
 void tl_brand_sample_page(struct tl_page *page)

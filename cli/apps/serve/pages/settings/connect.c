@@ -139,7 +139,7 @@ static struct tl_json *redirect_of(struct tl_page *page)
 
 static void show(struct tl_page *page, const struct vendor *vendor, const char *invalid)
 {
-    struct tl_json *row = tl_connection_row(page);
+    const struct tl_json *row = tl_connection_row(page);
     const bool again = tl_json_has_str(row, "vendor", vendor->name);
     struct tl_json *presets = again ? tl_json_keep(tl_json_get(row, "settings")) : tl_json_object();
     struct tl_form_fields room;
@@ -157,7 +157,6 @@ static void show(struct tl_page *page, const struct vendor *vendor, const char *
     tl_json_set_given(page->data, "secret_note", vendor->secret_note);
     tl_page_show(page, "settings/connect", "Connect");
     tl_json_free(presets);
-    tl_json_free(row);
 }
 
 void tl_connect_page(struct tl_page *page)
@@ -208,12 +207,11 @@ void tl_connect_post(struct tl_page *page)
     struct tl_form_fields room;
     struct tl_why why = {0};
     struct tl_json *args;
-    struct tl_sink *sink;
+    struct tl_sink *sink = tl_page_sink(page);
 
     if (vendor == NULL)
         return;
     args = tl_json_object();
-    sink = tl_sink_tree();
     if (!is_bank(vendor))
         tl_json_set_str(args, "vendor", vendor->name);
     tl_json_set_filled(args, "secret", secret);
@@ -225,6 +223,5 @@ void tl_connect_post(struct tl_page *page)
         tl_page_error(page, why.field, "%s", why.text);
         show(page, vendor, why.field);
     }
-    tl_sink_free(sink);
     tl_json_free(args);
 }

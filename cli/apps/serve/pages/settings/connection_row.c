@@ -1,28 +1,16 @@
 /* Finds the connection that a page is about. */
 #include "private.h"
 
-struct tl_json *tl_connection_rows(struct tl_page *page, enum tl_status *status, struct tl_why *why)
+const struct tl_json *tl_connection_row(struct tl_page *page)
 {
     struct tl_sink *sink = tl_page_sink(page);
-    struct tl_json *rows;
 
-    *status = tl_connect_list(page->ws, sink, why);
-    rows = *status == TL_OK ? tl_json_keep(tl_json_get(tl_sink_tree_value(sink), "connections"))
-                            : NULL;
-    return rows;
-}
-
-struct tl_json *tl_connection_row(struct tl_page *page)
-{
-    enum tl_status status;
-    struct tl_json *rows = tl_connection_rows(page, &status, &(struct tl_why){0});
-    struct tl_json *row = NULL;
-
-    for (size_t i = 0; i < tl_json_count(rows) && row == NULL; i++)
-        if (tl_json_has_str(tl_json_at(rows, i), "name", tl_page_exact(page, "name")))
-            row = tl_json_keep(tl_json_at(rows, i));
-    tl_json_free(rows);
-    return row;
+    if (tl_connect_list(page->ws, sink, &(struct tl_why){0}) != TL_OK)
+        return NULL;
+    TL_EACH_ITEM (row, tl_json_get(tl_sink_tree_value(sink), "connections"))
+        if (tl_json_has_str(row, "name", tl_page_exact(page, "name")))
+            return row;
+    return NULL;
 }
 
 void tl_connection_go(struct tl_page *page, const char *path, const char *name)
@@ -33,9 +21,9 @@ void tl_connection_go(struct tl_page *page, const char *path, const char *name)
     tl_json_free(link);
 }
 
-struct tl_json *tl_connection_idle(struct tl_page *page)
+const struct tl_json *tl_connection_idle(struct tl_page *page)
 {
-    struct tl_json *row = tl_connection_row(page);
+    const struct tl_json *row = tl_connection_row(page);
 
     if (row == NULL) {
         (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
@@ -43,7 +31,6 @@ struct tl_json *tl_connection_idle(struct tl_page *page)
         tl_page_warn(page, "nothing was changed, because a read is in progress. Try again when it "
                            "has ended");
         tl_connection_go(page, "show", tl_json_get_str(row, "name"));
-        tl_json_free(row);
         return NULL;
     }
     return row;

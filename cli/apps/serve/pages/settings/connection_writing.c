@@ -53,27 +53,24 @@ static void tell(struct tl_page *page, enum tl_status status, const struct tl_wh
 
 void tl_connection_accounts_page(struct tl_page *page)
 {
-    struct tl_json *row = tl_connection_idle(page);
+    const struct tl_json *row = tl_connection_idle(page);
     const struct tl_write_request request = {.name = tl_json_get_str(row, "name")};
     struct tl_why why = {0};
-    struct tl_sink *sink;
+    struct tl_sink *sink = tl_page_sink(page);
     enum tl_status status;
 
     if (row == NULL)
         return;
-    sink = tl_sink_tree();
     status = tl_connect_write(page->ws, &request, sink, &why);
     if (status == TL_OK)
         accounts_show(page, row, tl_json_get(tl_sink_tree_value(sink), "accounts"));
     else
         tell(page, tl_why_wrap(&why, status, "cannot read the accounts"), &why, NULL);
-    tl_sink_free(sink);
-    tl_json_free(row);
 }
 
 void tl_connection_accounts_post(struct tl_page *page)
 {
-    struct tl_json *row = tl_connection_idle(page);
+    const struct tl_json *row = tl_connection_idle(page);
     const struct tl_write_request request = {.name = tl_json_get_str(row, "name"),
                                              .account = tl_page_value(page, "account"),
                                              .receipts = tl_page_value(page, "receipts"),
@@ -86,23 +83,16 @@ void tl_connection_accounts_post(struct tl_page *page)
         return;
     tell(page, tl_connect_write(page->ws, &request, TL_UNSEEN, &why), &why,
          request.off ? "nothing more is written to your books" : "the accounts are saved");
-    tl_json_free(row);
 }
 
 void tl_connection_answer_post(struct tl_page *page)
 {
-    struct tl_json *row = tl_connection_idle(page);
-    const char *word = tl_page_exact(page, "answer");
-    const struct tl_write_answer answer = {tl_json_get_str(row, "name"),
-                                           tl_page_exact(page, "mark"), strcmp(word, "same") == 0};
     struct tl_why why = {0};
 
-    if (row == NULL)
-        return;
-    tell(page,
-         answer.same || strcmp(word, "write") == 0
-             ? tl_connect_write_answer(page->ws, &answer, TL_UNSEEN, &why)
-             : tl_why_set(&why, TL_ERR_USAGE, "choose an answer"),
-         &why, "your answer is saved");
-    tl_json_free(row);
+    if (tl_connection_idle(page) != NULL)
+        tell(page,
+             tl_page_run(page, &tl_op_connect_answer,
+                         tl_page_args(page, &tl_op_connect_answer, "name mark answer"), TL_UNSEEN,
+                         &why),
+             &why, "your answer is saved");
 }

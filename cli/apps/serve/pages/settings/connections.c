@@ -72,8 +72,7 @@ static void answers_set(struct tl_json *to, const struct tl_json *row)
 }
 
 /* Totals, differences and waiting payments all compare two amounts. */
-static void amounts_set(struct tl_page *page, const struct tl_json *shown, const char *key,
-                        const char *flag)
+static void amounts_set(struct tl_page *page, const struct tl_json *shown, const char *key)
 {
     const struct tl_json *rows = tl_json_get(shown, key);
     struct tl_json *items = tl_json_array();
@@ -95,39 +94,25 @@ static void amounts_set(struct tl_page *page, const struct tl_json *shown, const
             tl_page_saw(page, tl_json_get_str(row, "case"));
         tl_json_add(items, item);
     }
-    tl_json_set_bool(page->data, flag, tl_json_count(rows) > 0);
     tl_json_set(page->data, key, items);
 }
 
 /* ---- pages ---- */
 
-static bool frame(struct tl_page *page)
-{
-    struct tl_json *shown = tl_settings_frame(page);
-    const bool framed = shown != NULL;
-
-    tl_json_free(shown);
-    return framed;
-}
-
 void tl_connections_page(struct tl_page *page)
 {
-    struct tl_why why = {0};
-    enum tl_status status;
-    struct tl_json *rows;
+    const struct tl_json *result =
+        tl_settings_frame(page) != NULL ? tl_page_ask(page, &tl_op_connect_list, NULL) : NULL;
     struct tl_json *items;
 
-    if (!frame(page))
+    if (result == NULL)
         return;
-    rows = tl_connection_rows(page, &status, &why);
     items = tl_json_array();
-    TL_EACH_ITEM (row, rows)
+    TL_EACH_ITEM (row, tl_json_get(result, "connections"))
         tl_json_add(items, words_of(row));
-    tl_json_free(rows);
     TL_SET(page->data, TL_TREE("connections", items), TL_TREE("systems", tl_connect_offers(false)),
            TL_TREE("banks", tl_connect_offers(true)));
-    if (tl_page_is_ok(page, status, &why))
-        tl_page_show(page, "settings/connections", "Connections");
+    tl_page_show(page, "settings/connections", "Connections");
 }
 
 static void connection_set(struct tl_page *page, const struct tl_json *shown)
@@ -137,9 +122,9 @@ static void connection_set(struct tl_page *page, const struct tl_json *shown)
     int64_t differences = 0;
 
     tl_json_set(page->data, "connection", words_of(shown));
-    amounts_set(page, shown, "totals", "has_totals");
-    amounts_set(page, shown, "differences", "has_differences");
-    amounts_set(page, shown, "waiting", "has_waiting");
+    amounts_set(page, shown, "totals");
+    amounts_set(page, shown, "differences");
+    amounts_set(page, shown, "waiting");
     TL_EACH_ITEM (total, totals)
         differences += tl_json_get_int(total, "differences");
     tl_json_set_bool(page->data, "cut",
@@ -152,19 +137,15 @@ static void connection_set(struct tl_page *page, const struct tl_json *shown)
 
 void tl_connection_page(struct tl_page *page)
 {
-    struct tl_sink *sink;
-    struct tl_why why = {0};
-    enum tl_status status;
+    const struct tl_json *shown = tl_settings_frame(page) != NULL
+                                      ? tl_page_ask(page, &tl_op_connect_show,
+                                                    tl_page_args(page, &tl_op_connect_show, "name"))
+                                      : NULL;
 
-    if (!frame(page))
+    if (shown == NULL)
         return;
-    sink = tl_sink_tree();
-    status = tl_connect_show(page->ws, tl_page_exact(page, "name"), sink, &why);
-    if (tl_page_is_ok(page, status, &why)) {
-        connection_set(page, tl_sink_tree_value(sink));
-        tl_page_show(page, "settings/connection", "Connection");
-    }
-    tl_sink_free(sink);
+    connection_set(page, shown);
+    tl_page_show(page, "settings/connection", "Connection");
 }
 
 /* A poll can take minutes, so the routine makes it. */
@@ -191,19 +172,14 @@ void tl_connection_read_post(struct tl_page *page)
 
 void tl_connection_remove_post(struct tl_page *page)
 {
-    struct tl_json *row = tl_connection_idle(page);
-    struct tl_why why = {0};
-    enum tl_status status;
+    const struct tl_json *row = tl_connection_idle(page);
 
-    if (row == NULL)
-        return;
-    status = tl_connect_remove(page->ws, tl_json_get_str(row, "name"), TL_UNSEEN, &why);
-    if (tl_page_is_ok(page, status, &why)) {
+    if (row != NULL &&
+        tl_page_ask(page, &tl_op_connect_remove, TL_OBJECT(TL_SHARED("name", row))) != NULL) {
         tl_changes_ring(page->ws);
         tl_page_notice(page, "the connection is removed. Withdraw its access in %s too",
                        tl_json_get_bool(row, "bank") ? "your bank"
                                                      : tl_json_get_str(row, "system"));
         tl_page_go(page, TL_CONNECTIONS_PATH);
     }
-    tl_json_free(row);
 }

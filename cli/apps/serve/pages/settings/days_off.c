@@ -47,27 +47,18 @@ static void days_set(struct tl_page *page, const struct tl_json *all)
 
 static void show(struct tl_page *page, const char *invalid)
 {
-    struct tl_json *shown = tl_settings_frame(page);
+    const struct tl_json *all =
+        tl_settings_frame(page) != NULL ? tl_page_ask(page, &tl_op_days_off, NULL) : NULL;
     struct tl_form_fields room;
-    struct tl_why why = {0};
-    struct tl_sink *sink;
-    enum tl_status status;
+    const struct tl_form form = {.fields =
+                                     tl_form_fields(&room, &tl_op_days_off_set, wording, "remove"),
+                                 .invalid = invalid};
 
-    if (shown == NULL)
+    if (all == NULL)
         return;
-    tl_json_free(shown);
-    sink = tl_sink_tree();
-    status = tl_days_off_show(page->ws, sink, &why);
-    if (tl_page_is_ok(page, status, &why)) {
-        const struct tl_form form = {
-            .fields = tl_form_fields(&room, &tl_op_days_off_set, wording, "remove"),
-            .invalid = invalid};
-
-        days_set(page, tl_sink_tree_value(sink));
-        tl_json_set(page->data, "form", tl_form_tree(page, &form));
-        tl_page_show(page, "settings/days-off", "Days off");
-    }
-    tl_sink_free(sink);
+    days_set(page, all);
+    tl_json_set(page->data, "form", tl_form_tree(page, &form));
+    tl_page_show(page, "settings/days-off", "Days off");
 }
 
 void tl_days_off_page(struct tl_page *page)
@@ -85,14 +76,10 @@ void tl_days_off_post(struct tl_page *page)
 
     status = tl_form_run(page, tl_form_fields(&room, &tl_op_days_off_set, wording, "remove"),
                          &tl_op_days_off_set, args, TL_UNSEEN, &why);
-    if (status == TL_OK) {
-        tl_page_notice(page, "%s",
-                       removes ? "Messages go out on those days again."
-                               : "No reminders go out on those days.");
-        tl_page_go(page, "/settings/days-off");
-    } else {
-        tl_page_error_of(page, status, &why);
+    if (!tl_page_done(page, status, &why,
+                      removes ? "Messages go out on those days again."
+                              : "No reminders go out on those days.",
+                      "/settings/days-off"))
         show(page, why.field);
-    }
     tl_json_free(args);
 }

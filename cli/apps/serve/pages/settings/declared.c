@@ -102,7 +102,7 @@ static bool extras_set(struct tl_page *page, const char *name, const struct tl_j
 void tl_declared_show(struct tl_page *page, const char *name)
 {
     const struct area *area = areas;
-    struct tl_json *shown;
+    const struct tl_json *shown;
 
     while (area->name != NULL && strcmp(area->name, name) != 0)
         area++;
@@ -115,7 +115,6 @@ void tl_declared_show(struct tl_page *page, const char *name)
     tl_json_set_str(page->data, "purpose", area->about);
     if (shown != NULL && extras_set(page, name, shown) && tl_declared_forms_set(page, name))
         tl_page_show(page, "settings/declared", area->title);
-    tl_json_free(shown);
 }
 
 void tl_declared_page(struct tl_page *page)

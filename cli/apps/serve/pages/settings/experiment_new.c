@@ -86,13 +86,11 @@ static const struct tl_form_field *fields_of(struct tl_page *page, struct tl_for
 
 static void show(struct tl_page *page, const char *invalid)
 {
-    struct tl_json *shown = tl_settings_frame(page);
     struct tl_form_fields room;
     const struct tl_form form = {.fields = fields_of(page, &room), .invalid = invalid};
 
-    if (shown == NULL)
+    if (tl_settings_frame(page) == NULL)
         return;
-    tl_json_free(shown);
     tl_json_set_str(page->data, "heading", kinds[varies_of(page)].title);
     tl_json_set_str(page->data, "varies", tl_name_of(&tl_varies_names, varies_of(page)));
     tl_json_set(page->data, "form", tl_form_tree(page, &form));

@@ -74,33 +74,20 @@ static void list_set(struct tl_page *page, const struct tl_json *all)
 
 void tl_experiments_page(struct tl_page *page)
 {
-    struct tl_json *shown = tl_settings_frame(page);
-    struct tl_why why = {0};
-    struct tl_sink *sink;
-    enum tl_status status;
+    const struct tl_json *all =
+        tl_settings_frame(page) != NULL ? tl_page_ask(page, &tl_op_experiments, NULL) : NULL;
 
-    if (shown == NULL)
+    if (all == NULL)
         return;
-    tl_json_free(shown);
-    sink = tl_sink_tree();
-    status = tl_experiments_list(page->ws, sink, &why);
-    if (tl_page_is_ok(page, status, &why)) {
-        list_set(page, tl_sink_tree_value(sink));
-        tl_page_show(page, "settings/experiments", "Experiments");
-    }
-    tl_sink_free(sink);
+    list_set(page, all);
+    tl_page_show(page, "settings/experiments", "Experiments");
 }
 
 static void answer(struct tl_page *page, enum tl_status status, const struct tl_why *why,
                    const char *done)
 {
-    if (status == TL_OK) {
-        tl_page_notice(page, "%s", done);
-        tl_page_go(page, TL_EXPERIMENTS_PATH);
-    } else {
-        tl_page_error_of(page, status, why);
+    if (!tl_page_done(page, status, why, done, TL_EXPERIMENTS_PATH))
         tl_experiments_page(page);
-    }
 }
 
 void tl_experiment_stop_post(struct tl_page *page)
@@ -128,10 +115,6 @@ void tl_experiment_adopt_post(struct tl_page *page)
 
 void tl_experiment_arms_page(struct tl_page *page)
 {
-    struct tl_why why = {0};
-    const enum tl_status status = tl_experiment_arms(
-        page->ws, tl_page_number(page, "experiment", 0), tl_page_csv(page, "arms.csv"), &why);
-
-    if (status != TL_OK)
-        (void)tl_page_fail(page, status, &why);
+    (void)tl_page_download(page, &tl_op_experiment_arms,
+                           tl_page_args(page, &tl_op_experiment_arms, "experiment"), "arms.csv");
 }

@@ -7,19 +7,6 @@
 #define LIST   "/settings/schedule/customers"
 #define ASSIGN "/settings/schedule/assign"
 
-/* The caller's tree of tl_schedules_shape.  NULL: it failed, and the page says so. */
-static struct tl_json *schedules_read(struct tl_page *page)
-{
-    struct tl_sink *sink = tl_page_sink(page);
-    struct tl_why why = {0};
-    const enum tl_status status = tl_schedules_show(page->ws, sink, &why);
-    struct tl_json *all = status == TL_OK ? tl_json_keep(tl_sink_tree_value(sink)) : NULL;
-
-    if (status != TL_OK)
-        (void)tl_page_fail(page, status, &why);
-    return all;
-}
-
 /* Each row's `key` goes into its link as `name`. */
 static void rows_set(const struct tl_json *rows, const char *name, const char *key)
 {
@@ -35,24 +22,20 @@ static void rows_set(const struct tl_json *rows, const char *name, const char *k
 
 void tl_followers_page(struct tl_page *page)
 {
-    struct tl_json *shown = tl_settings_frame(page);
-    struct tl_json *all = shown != NULL ? schedules_read(page) : NULL;
+    const struct tl_json *all =
+        tl_settings_frame(page) != NULL ? tl_page_ask(page, &tl_op_schedules, NULL) : NULL;
     const struct tl_json *groups = tl_json_get(all, "groups");
     const struct tl_json *customers = tl_json_get(all, "customers");
 
-    tl_json_free(shown);
     if (all == NULL)
         return;
     rows_set(groups, "group", "group");
     rows_set(customers, "customer", "id");
     TL_SET(page->data, TL_TREE("groups", tl_json_keep(groups)),
-           TL_BOOL("has_groups", tl_json_count(groups) > 0),
-           TL_TREE("own", tl_json_keep(customers)),
-           TL_BOOL("has_own", tl_json_count(customers) > 0));
+           TL_TREE("own", tl_json_keep(customers)));
     if (tl_json_count(customers) > 0)
         tl_page_saw(page, NULL);
     tl_page_show(page, "settings/followers", "Who follows which schedule");
-    tl_json_free(all);
 }
 
 /* ---- one group or customer ---- */
@@ -115,7 +98,7 @@ static void choices_set(struct tl_page *page, const struct tl_json *schedules, c
 /* False: the page has refused. */
 static bool form_set(struct tl_page *page, bool typed)
 {
-    struct tl_json *all = schedules_read(page);
+    const struct tl_json *all = tl_page_ask(page, &tl_op_schedules, NULL);
     const char *customer = tl_page_value(page, "customer");
     const bool found =
         all != NULL && (customer != NULL ? customer_set(page, customer)
@@ -126,7 +109,6 @@ static bool form_set(struct tl_page *page, bool typed)
         choices_set(page, tl_json_get(all, "schedules"),
                     typed ? tl_page_exact(page, "schedule")
                           : tl_json_get_str(page->data, "present"));
-    tl_json_free(all);
     return found;
 }
 

@@ -79,15 +79,13 @@ static void form_set(struct tl_page *page, const struct tl_roster *roster)
 
 void tl_joining_page(struct tl_page *page)
 {
-    struct tl_json *shown = tl_settings_frame(page);
     struct tl_roster *roster;
     struct tl_json *rows = NULL;
     struct tl_why why = {0};
     enum tl_status status;
 
-    if (shown == NULL)
+    if (tl_settings_frame(page) == NULL)
         return;
-    tl_json_free(shown);
     status = rows_read(page, &roster, &rows, &why);
     if (status == TL_OK) {
         rows_set(page, rows);

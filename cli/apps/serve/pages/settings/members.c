@@ -65,11 +65,8 @@ void tl_members_post(struct tl_page *page)
     struct tl_why why = {0};
     const enum tl_status status = tl_member_name(page->ws, &request, TL_UNSEEN, &why);
 
-    if (status != TL_OK) {
-        tl_page_error_of(page, status, &why);
+    if (!tl_page_done(page, status, &why,
+                      name != NULL ? "The name is saved." : "The name is removed.",
+                      "/settings/members"))
         tl_members_page(page);
-        return;
-    }
-    tl_page_notice(page, name != NULL ? "The name is saved." : "The name is removed.");
-    tl_page_go(page, "/settings/members");
 }

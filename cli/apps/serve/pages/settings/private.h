@@ -3,7 +3,7 @@
 #define TL_SERVE_PAGES_SETTINGS_PRIVATE_H
 
 #include "office_settings/forms.h"
-#include "web/page.h"
+#include "web/operations.h"
 #include "web/stops.h"
 #include "web/words.h"
 
@@ -12,9 +12,9 @@
 
 /* shared.c: what the pages under /settings have in common, and their handlers. */
 
-/* tl_settings_frame sets `routine`, and gives the caller what tl_settings_show does.
+/* tl_settings_frame sets `routine`, and lends what tl_settings_show gives.
  * NULL: it failed, and the page says so. */
-struct tl_json *tl_settings_frame(struct tl_page *page);
+const struct tl_json *tl_settings_frame(struct tl_page *page);
 /* The caller's copy of a change (tl/settings.h) for settings/parts/change.  Accepts NULL. */
 struct tl_json *tl_change_words(const struct tl_json *change);
 /* Sets `key` to the last change, if there is one.  False: it failed, and the page says so. */
@@ -116,13 +116,10 @@ void tl_members_post(struct tl_page *page);
 
 #define TL_CONNECTIONS_PATH "/settings/connections"
 
-/* connection_row.c.  The caller gets the rows of tl_connect_list; NULL after a failure. */
-struct tl_json *tl_connection_rows(struct tl_page *page, enum tl_status *status,
-                                   struct tl_why *why);
-/* The caller gets the one with the page's name, or NULL. */
-struct tl_json *tl_connection_row(struct tl_page *page);
+/* connection_row.c.  Lends the row of tl_connect_list with the page's name, or gives NULL. */
+const struct tl_json *tl_connection_row(struct tl_page *page);
 /* The same for a step that would wait for a running poll.  NULL: the page is answered. */
-struct tl_json *tl_connection_idle(struct tl_page *page);
+const struct tl_json *tl_connection_idle(struct tl_page *page);
 /* Redirects to one of these pages, such as "show". */
 void tl_connection_go(struct tl_page *page, const char *path, const char *name);
 

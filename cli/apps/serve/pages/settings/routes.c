@@ -5,7 +5,7 @@
 
 static void overview(struct tl_page *page)
 {
-    struct tl_json *shown = tl_settings_frame(page);
+    const struct tl_json *shown = tl_settings_frame(page);
     struct tl_json *changes = NULL;
     struct tl_json *rows;
     struct tl_why why = {0};
@@ -24,7 +24,6 @@ static void overview(struct tl_page *page)
     if (tl_page_is_ok(page, status, &why))
         tl_page_show(page, "settings/overview", "Settings");
     tl_json_free(changes);
-    tl_json_free(shown);
 }
 
 #define TEMPLATE "/settings/templates/{language}/{template}"

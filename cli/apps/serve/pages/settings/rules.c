@@ -38,14 +38,12 @@ static enum tl_status offers_set(struct tl_page *page, struct tl_why *why)
 
 void tl_rules_page(struct tl_page *page)
 {
-    struct tl_json *shown = tl_settings_frame(page);
     struct tl_rules_standing standing;
     struct tl_why why = {0};
     enum tl_status status;
 
-    if (shown == NULL)
+    if (tl_settings_frame(page) == NULL)
         return;
-    tl_json_free(shown);
     status = tl_rules_standing(page->ws, &standing, &why);
     if (status == TL_OK && standing.alone)
         status = offers_set(page, &why);

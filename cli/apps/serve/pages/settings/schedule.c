@@ -136,7 +136,6 @@ static void form_set(struct tl_page *page, const struct tl_json *schedule, bool 
     tl_json_set(form, "consumer",
                 tl_json_keep(tl_json_get(tl_json_get(schedule, "values"), "consumer")));
     TL_SET(page->data, TL_TREE("form", form), TL_TREE("agencies", tl_json_keep(agencies)),
-           TL_BOOL("has_agencies", tl_json_count(agencies) > 0),
            TL_BOOL("has_guests", tl_json_get_bool(schedule, "guests")),
            TL_BOOL("places",
                    tl_json_count(agencies) > 0 || tl_json_get_bool(schedule, "guests") ||
@@ -226,15 +225,13 @@ static void choices_set(struct tl_page *page, const struct tl_json *all, const c
 
 static void show(struct tl_page *page, bool typed)
 {
-    struct tl_json *shown = tl_settings_frame(page);
     const char *name = tl_page_value(page, "policy");
     struct tl_json *all = NULL;
     struct tl_why why = {0};
     enum tl_status status;
 
-    if (shown == NULL)
+    if (tl_settings_frame(page) == NULL)
         return;
-    tl_json_free(shown);
     status = tl_schedules_list(page->ws, &all, &why);
     name = name != NULL ? name : tl_json_get_str(tl_json_at(all, 0), "policy");
     choices_set(page, all, name);
@@ -278,13 +275,11 @@ static struct tl_json *hidden_of(struct tl_page *page, const char *const *keys)
 void tl_effect_show(struct tl_page *page, const struct tl_json *effect, const char *action,
                     const char *const *keys)
 {
-    struct tl_json *shown = tl_settings_frame(page);
     const int64_t under = tl_json_get_int(effect, "under_minimum");
     const int64_t past_fee = tl_json_get_int(effect, "past_fee");
 
-    if (shown == NULL)
+    if (tl_settings_frame(page) == NULL)
         return;
-    tl_json_free(shown);
     tl_json_set_str(page->data, "action", action);
     tl_json_set(page->data, "hidden", hidden_of(page, keys));
     TL_SET(

@@ -56,7 +56,7 @@ static void state_set(struct tl_page *page, const struct tl_json *shown)
 
 static void show(struct tl_page *page, int sent)
 {
-    struct tl_json *shown = tl_settings_frame(page);
+    const struct tl_json *shown = tl_settings_frame(page);
 
     if (shown == NULL)
         return;
@@ -71,7 +71,6 @@ static void show(struct tl_page *page, int sent)
         tl_last_change_set(page, "last_test", TL_SETTING_TEST_EMAIL, NULL) &&
         tl_last_change_set(page, "last_mode", TL_SETTING_MODE, NULL))
         tl_page_show(page, "settings/sending", "Sending settings");
-    tl_json_free(shown);
 }
 
 void tl_sending_page(struct tl_page *page)
@@ -118,7 +117,7 @@ void tl_test_email_post(struct tl_page *page)
 static void live_offer(struct tl_page *page)
 {
     struct tl_json *count = NULL;
-    struct tl_json *shown;
+    const struct tl_json *shown;
 
     if (!tl_change_ask(page, TL_SETTING_COUNT, tl_json_object(), &count)) {
         show(page, TL_SETTING_MODE);
@@ -130,7 +129,6 @@ static void live_offer(struct tl_page *page)
         tl_json_set(page->data, "count", tl_json_keep(tl_json_get(count, "outcome")));
         tl_page_show(page, "settings/live", "Go live");
     }
-    tl_json_free(shown);
     tl_json_free(count);
 }
 

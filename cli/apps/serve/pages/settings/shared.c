@@ -1,22 +1,20 @@
 #include "private.h"
+#include "web/visit.h"
 
 /* The routine answers within a second, unless it is in a long job or waits for a mail server. */
 #define ANSWER_WAIT_MS 10000u
 
-struct tl_json *tl_settings_frame(struct tl_page *page)
+const struct tl_json *tl_settings_frame(struct tl_page *page)
 {
     struct tl_json *shown = NULL;
     struct tl_why why = {0};
-    const enum tl_status status = tl_settings_show(page->ws, &shown, &why);
-    struct tl_json *routine;
 
-    if (!tl_page_is_ok(page, status, &why))
+    if (!tl_page_is_ok(page, tl_settings_show(page->ws, &shown, &why), &why))
         return NULL;
-    routine = tl_json_object();
-    TL_SET(routine, TL_SHARED("runs", shown), TL_SHARED("known", shown),
-           TL_SHARED("problem", shown));
-    tl_json_set(page->data, "routine", routine);
-    return shown;
+    tl_json_set(page->data, "routine",
+                TL_OBJECT(TL_SHARED("runs", shown), TL_SHARED("known", shown),
+                          TL_SHARED("problem", shown)));
+    return tl_visit_lend(page->visit, shown);
 }
 
 struct tl_json *tl_change_words(const struct tl_json *change)

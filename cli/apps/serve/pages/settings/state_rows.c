@@ -164,12 +164,8 @@ void tl_state_row_post(struct tl_page *page)
 
     tl_emptied_set(page, fields, args);
     status = tl_form_run(page, fields, &tl_op_state_row_set, args, TL_UNSEEN, &why);
-    if (status == TL_OK) {
-        tl_page_notice(page, "The wording is saved.");
-        tl_page_go(page, "/settings/states/%s", tl_page_exact(page, "area"));
-    } else {
-        tl_page_error_of(page, status, &why);
+    if (!tl_page_done(page, status, &why, "The wording is saved.", "/settings/states/%s",
+                      tl_page_exact(page, "area")))
         show(page, why.field);
-    }
     tl_json_free(args);
 }

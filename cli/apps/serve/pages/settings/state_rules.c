@@ -9,12 +9,6 @@
 
 #define HERE "/settings/state-rules"
 
-static void copy(struct tl_json *to, const struct tl_json *from, const char *const *keys)
-{
-    for (; *keys != NULL; keys++)
-        tl_json_share(to, from, *keys);
-}
-
 static struct tl_json *rule_words(const struct tl_json *row)
 {
     const char *product = tl_json_get_str(row, "product");
@@ -32,7 +26,7 @@ static struct tl_json *rule_words(const struct tl_json *row)
     tl_json_set_filled(words, "product", product);
     if (tl_json_get_str(row, "reviewed")[0] != '\0')
         tl_json_share(words, row, "reviewed");
-    copy(words, row, (const char *const[]){"source", "opened", NULL});
+    tl_json_share(words, row, "source opened");
     return words;
 }
 
@@ -58,7 +52,7 @@ static struct tl_json *place_words(struct tl_page *page, const struct tl_json *p
     for (size_t i = 0; i < tl_json_count(agencies); i++)
         tl_json_add(names, tl_say("%s%s", i > 0 ? ", " : "",
                                   tl_page_member(page, tl_json_chars(tl_json_at(agencies, i)))));
-    copy(words, place, (const char *const[]){"state", "name", "adopted", NULL});
+    tl_json_share(words, place, "state name adopted");
     TL_SET(words, TL_TREE("own", flag_of(place, "collect")),
            TL_TREE("agency", flag_of(place, "place")), TL_TREE("offer", flag_of(place, "offer")),
            TL_BOOL("offered", tl_json_get(place, "offer") != NULL),
@@ -102,9 +96,7 @@ static struct tl_json *proposal_words(const struct tl_json *proposal)
     for (size_t i = 0; i < tl_json_count(states); i++)
         tl_json_add(names, tl_say("%s%s", i > 0 ? ", " : "",
                                   tl_area_name(name, tl_json_chars(tl_json_at(states, i)))));
-    copy(words, proposal,
-         (const char *const[]){"change", "shipped", "accepts_unreviewed", "approved", "approvals",
-                               "quorum", NULL});
+    tl_json_share(words, proposal, "change shipped accepts_unreviewed approved approvals quorum");
     tl_json_set(words, "tables",
                 tl_say_count(tl_json_get_int(proposal, "tables"), "table", "tables"));
     tl_json_set(words, "names", names);
@@ -129,19 +121,11 @@ static void show(struct tl_page *page, const struct tl_json *result)
 
 void tl_state_rules_page(struct tl_page *page)
 {
-    struct tl_json *frame = tl_settings_frame(page);
-    struct tl_why why = {0};
-    struct tl_sink *sink;
-    enum tl_status status;
+    const struct tl_json *result =
+        tl_settings_frame(page) != NULL ? tl_page_ask(page, &tl_op_state_tables, NULL) : NULL;
 
-    if (frame == NULL)
-        return;
-    tl_json_free(frame);
-    sink = tl_sink_tree();
-    status = tl_state_tables_show(page->ws, sink, &why);
-    if (tl_page_is_ok(page, status, &why))
-        show(page, tl_sink_tree_value(sink));
-    tl_sink_free(sink);
+    if (result != NULL)
+        show(page, result);
 }
 
 /* The server has no key that governs, so the routine proposes or approves. */

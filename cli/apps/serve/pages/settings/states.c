@@ -130,13 +130,10 @@ void tl_license_post(struct tl_page *page)
 
     tl_emptied_set(page, fields, args);
     status = tl_form_run(page, fields, &tl_op_license_set, args, TL_UNSEEN, &why);
-    if (status == TL_OK) {
-        tl_page_notice(page, "Saved. Messages that waited for this go out at the next check.");
-        tl_page_go(page, "/settings/states/%s", tl_page_exact(page, "area"));
-    } else {
-        tl_page_error_of(page, status, &why);
+    if (!tl_page_done(page, status, &why,
+                      "Saved. Messages that waited for this go out at the next check.",
+                      "/settings/states/%s", tl_page_exact(page, "area")))
         show_state(page, why.field);
-    }
     tl_json_free(args);
 }
 
@@ -195,12 +192,8 @@ void tl_state_approve_post(struct tl_page *page)
     struct tl_why why = {0};
     const enum tl_status status = tl_state_approve(page->ws, &approval, &why);
 
-    if (status == TL_OK) {
-        tl_page_notice(page, "Your approval is recorded.");
-        tl_page_go(page, "/settings/states/%s/messages", approval.state);
-    } else {
-        tl_page_error_of(page, status, &why);
+    if (!tl_page_done(page, status, &why, "Your approval is recorded.",
+                      "/settings/states/%s/messages", approval.state))
         tl_state_review_page(page);
-    }
     tl_json_free(by);
 }

@@ -17,14 +17,12 @@ static void hide_consumer_law(const struct tl_json *groups)
 
 void tl_templates_page(struct tl_page *page)
 {
-    struct tl_json *shown = tl_settings_frame(page);
     struct tl_json *groups = NULL;
     struct tl_why why = {0};
     enum tl_status status;
 
-    if (shown == NULL)
+    if (tl_settings_frame(page) == NULL)
         return;
-    tl_json_free(shown);
     status = tl_templates_list(page->ws, &groups, &why);
     if (status == TL_OK && !tl_page_shows_consumer_law(page))
         hide_consumer_law(groups);
@@ -40,14 +38,12 @@ static void edit(struct tl_page *page, const char *text, bool has_error)
 {
     const struct tl_template_draft draft = {tl_page_exact(page, "language"),
                                             tl_page_exact(page, "template"), text};
-    struct tl_json *shown = tl_settings_frame(page);
     struct tl_json *item = NULL;
     struct tl_why why = {0};
     enum tl_status status;
 
-    if (shown == NULL)
+    if (tl_settings_frame(page) == NULL)
         return;
-    tl_json_free(shown);
     status = tl_template_preview(page->ws, &draft, &item, &why);
     if (!tl_page_is_ok(page, status, &why))
         return;

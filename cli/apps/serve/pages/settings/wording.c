@@ -42,13 +42,10 @@ static bool preview(struct tl_page *page, struct form *f)
 /* `source` is NULL for the one in use.  False: the page says why not. */
 static bool form_open(struct tl_page *page, struct form *f, const char *source)
 {
-    struct tl_json *shown = tl_settings_frame(page);
-
     *f = (struct form){
         .draft = {tl_page_exact(page, "language"), tl_page_exact(page, "template"), NULL}};
-    if (shown == NULL)
+    if (tl_settings_frame(page) == NULL)
         return false;
-    tl_json_free(shown);
     if (!preview(page, f))
         return false;
     f->source = with_plain_line_ends(source != NULL ? source : tl_json_get_str(f->item, "text"));

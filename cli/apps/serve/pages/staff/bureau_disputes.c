@@ -7,6 +7,7 @@
 #include "base/decimal.h"
 #include "base/today.h"
 #include "client/names.h"
+#include "pages/case/case.h"
 #include "workspace/inside.h"
 
 #include "tl/bureaus.h"
@@ -30,8 +31,7 @@ static struct tl_json *worded(struct tl_page *page, const struct tl_json *row)
     struct tl_json *out = tl_staff_row_copy(row);
     int32_t due;
 
-    if (tl_json_get(row, "number") == NULL)
-        tl_json_set(out, "number", tl_say("%.12s…", tl_json_get_str(row, "case")));
+    tl_json_set(out, "number", tl_case_number(row));
     TL_SET(out, TL_TREE("reason", tl_say_label(tl_json_get_str(row, "reason"))),
            TL_TREE("received_on", tl_say_date(tl_json_get(row, "received_on"))),
            TL_TREE("due_on", tl_say_date(tl_json_get(row, "due_on"))),
@@ -100,8 +100,7 @@ static enum tl_status record(struct tl_page *page, const char *outcome, struct t
         return tl_why_set(why, TL_ERR_USAGE, "give the account and the control number");
     if (reduction != NULL && (outcome == NULL || strcmp(outcome, "modified") != 0))
         return tl_why_field(why, TL_ERR_USAGE, "reduction", "only a correction lowers the balance");
-    status = tl_post(page->ws, &request, TL_UNSEEN, why);
-    return status;
+    return tl_post(page->ws, &request, TL_UNSEEN, why);
 }
 
 static void post(struct tl_page *page)
@@ -110,15 +109,11 @@ static void post(struct tl_page *page)
     struct tl_why why = {0};
     const enum tl_status status = record(page, outcome, &why);
 
-    if (status != TL_OK) {
-        tl_page_error_of(page, status, &why);
+    if (!tl_page_done(page, status, &why,
+                      outcome != NULL ? "The answer is recorded. The next file reports any change"
+                                      : "The dispute is open",
+                      HERE))
         show(page);
-        return;
-    }
-    tl_page_notice(page, "%s",
-                   outcome != NULL ? "The answer is recorded. The next file reports any change"
-                                   : "The dispute is open");
-    tl_page_go(page, HERE);
 }
 
 const struct tl_page_route tl_bureau_dispute_routes[] = {

@@ -7,6 +7,7 @@
 #include "base/today.h"
 #include "office_settings/changes.h"
 #include "office_settings/checks.h"
+#include "pages/case/case.h"
 #include "reporting/casebook.h"
 #include "workspace/inside.h"
 
@@ -111,7 +112,6 @@ static void show_files(struct tl_page *page)
 
     for (int64_t month = now; files != NULL && month >= now - MONTHS; month--)
         add_cycle(page, rows, files, month / 12 * 100 + month % 12 + 1);
-    tl_json_set_bool(page->data, "has_rows", tl_json_count(rows) > 0);
     tl_json_set(page->data, "rows", rows);
     tl_page_show(page, "staff/bureaus", "Credit reporting");
 }
@@ -148,8 +148,7 @@ static struct tl_json *tradeline(const struct tl_json *row)
     struct tl_json *out = tl_staff_row_copy(row);
     const int64_t status = tl_json_get_int(row, "status");
 
-    if (tl_json_get(row, "number") == NULL)
-        tl_json_set(out, "number", tl_say("%.12s…", tl_json_get_str(row, "case")));
+    tl_json_set(out, "number", tl_case_number(row));
     tl_json_set(out, "status", tl_say("%s (%02d)", status_words(status), (int)status));
     tl_json_set(out, "balance", tl_say_money(tl_json_get_int(row, "balance_minor"), TL_USD));
     return out;
@@ -169,8 +168,7 @@ static void skipped_set(struct tl_page *page, const struct tl_json *summary, int
 
         if (book != NULL)
             tl_casebook_own(book, row, false);
-        if (tl_json_get(row, "number") == NULL)
-            tl_json_set(row, "number", tl_say("%.12s…", tl_json_get_str(row, "case")));
+        tl_json_set(row, "number", tl_case_number(row));
         tl_json_set(row, "why", tl_say_sentence(tl_json_get_str(row, "why")));
         tl_json_add(rows, row);
     }
@@ -215,7 +213,7 @@ static void show_file(struct tl_page *page)
            TL_TREE("cycle", tl_say("%06d", (int)cycle)), TL_STR("furnisher", furnisher));
     tl_json_set_str(page->data, "sender", tl_page_member(page, furnisher));
     TL_SET(page->data, TL_BOOL("own", strcmp(furnisher, page->ws->key.member) == 0),
-           TL_BOOL("has_rows", tl_json_count(rows) > 0), TL_TREE("rows", rows));
+           TL_TREE("rows", rows));
     tl_page_show(page, "staff/bureau_file", "Credit reporting file");
 }
 

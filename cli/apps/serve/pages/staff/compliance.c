@@ -1,5 +1,6 @@
 /* Violations, deadlines and complaints: an overview, and each as a list and as CSV. */
 #include "pages/areas.h"
+#include "pages/case/case.h"
 #include "rows.h"
 #include "web/words.h"
 
@@ -109,8 +110,8 @@ static struct tl_json *worded(const struct tl_json *row)
 
     for (size_t i = 0; i < TL_COUNT(dates); i++)
         tl_json_set(out, dates[i], tl_say_date(tl_json_get(row, dates[i])));
-    if (tl_json_get(row, "case") != NULL && tl_json_get(row, "number") == NULL)
-        tl_json_set(out, "number", tl_say("%.12s…", tl_json_get_str(row, "case")));
+    if (tl_json_get(row, "case") != NULL)
+        tl_json_set(out, "number", tl_case_number(row));
     if (tl_json_get(row, "days_left") != NULL)
         tag_days(out, tl_json_get_int(row, "days_left"));
     if (tl_json_get(row, "violations") != NULL)
@@ -201,8 +202,7 @@ static struct tl_json *link_of(struct tl_page *page, const char *list, const cha
 {
     TL_TEXT(path, "/compliance/%s", list);
 
-    return TL_LINK(path, "rule", tl_page_value(page, "rule"), "since", tl_page_value(page, "since"),
-                   "until", tl_page_value(page, "until"), name, value);
+    return tl_page_link_keeping(page, path, "rule since until", name, value);
 }
 
 static void add_links(struct tl_page *page, const char *list, const struct tl_json *rows)
@@ -280,13 +280,9 @@ static void answer_complaint(struct tl_page *page)
     struct tl_why why = {0};
     const enum tl_status status = tl_complaint(page->ws, &request, TL_UNSEEN, &why);
 
-    if (status == TL_OK) {
-        tl_page_notice(page, "The complaint is recorded as answered today");
-        tl_page_go(page, "/compliance/complaints");
-    } else {
-        tl_page_error_of(page, status, &why);
+    if (!tl_page_done(page, status, &why, "The complaint is recorded as answered today",
+                      "/compliance/complaints"))
         show_complaints(page);
-    }
 }
 
 const struct tl_page_route tl_compliance_routes[] = {

@@ -38,7 +38,7 @@ static void show(struct tl_page *page, const char *invalid)
 
     for (size_t i = 0; i < tl_json_count(rows) && i < TL_PAGE_ROWS; i++)
         tl_json_add(items, item_of(page, tl_json_at(rows, i)));
-    TL_SET(page->data, TL_TREE("rows", items), TL_BOOL("has_rows", tl_json_count(rows) > 0),
+    TL_SET(page->data, TL_TREE("rows", items),
            TL_TREE("count", tl_say_count((int64_t)tl_json_count(rows), "erasure", "erasures")));
     tl_json_set(page->data, "form", tl_form_tree(page, &form));
     if (tl_page_is_ok(page, status, &why))

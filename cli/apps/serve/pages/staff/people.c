@@ -100,8 +100,7 @@ static void show_people(struct tl_page *page)
     }
     if (status == TL_OK)
         status = tl_staff_free_seats(page->ws, &seats, &why);
-    TL_SET(page->data, TL_BOOL("has_former", tl_json_count(lists[1]) > 0),
-           TL_TREE("people", lists[0]), TL_TREE("former", lists[1]));
+    TL_SET(page->data, TL_TREE("people", lists[0]), TL_TREE("former", lists[1]));
     tl_json_set(page->data, "roles", roles_of(page, tl_page_value(page, "role")));
     if (seats > 0)
         tl_json_set(page->data, "room", tl_say_count(seats, "more person", "more people"));

@@ -1,5 +1,6 @@
 /* Who read whose data. */
 #include "pages/areas.h"
+#include "pages/case/case.h"
 #include "rows.h"
 #include "web/words.h"
 
@@ -47,8 +48,7 @@ static struct tl_json *worded(const struct tl_json *row, bool one_case)
            TL_TREE("what", (api ? tl_say_label : say_page)(tl_json_get_str(row, "what"))));
     if (tl_json_get(row, "purpose") != NULL)
         tl_json_set(out, "purpose", tl_say_label(tl_json_get_str(row, "purpose")));
-    if (tl_json_get(row, "number") == NULL)
-        tl_json_set(out, "number", tl_say("%.12s…", tl_json_get_str(row, "case")));
+    tl_json_set(out, "number", tl_case_number(row));
     if (others > 0 && !one_case)
         tl_json_set(out, "others", tl_say_count(others, "other case", "other cases"));
     return out;
@@ -64,7 +64,7 @@ static void add_reader(struct tl_page *page, struct tl_json *readers, struct tl_
 
 static enum tl_status add_readers(struct tl_page *page, struct tl_why *why)
 {
-    struct tl_sink *sinks[] = {tl_sink_tree(), tl_sink_tree()};
+    struct tl_sink *sinks[] = {tl_page_sink(page), tl_page_sink(page)};
     struct tl_json *readers = tl_json_array();
     const struct tl_json *rows;
     enum tl_status status = tl_staff_list(page->ws, sinks[0], why);
@@ -85,8 +85,6 @@ static enum tl_status add_readers(struct tl_page *page, struct tl_why *why)
             add_reader(page, readers, tl_say(TOKEN "%s", name), tl_say("%s (program)", name));
     }
     tl_json_set(page->data, "readers", readers);
-    tl_sink_free(sinks[0]);
-    tl_sink_free(sinks[1]);
     return status;
 }
 
@@ -109,9 +107,7 @@ static bool read_filters(struct tl_page *page, struct tl_reads_request *request)
 
 static struct tl_json *link_of(struct tl_page *page, const char *name, const char *value)
 {
-    return TL_LINK(PATH, "case", tl_page_value(page, "case"), "reader",
-                   tl_page_value(page, "reader"), "since", tl_page_value(page, "since"), "until",
-                   tl_page_value(page, "until"), name, value);
+    return tl_page_link_keeping(page, PATH, "case reader since until", name, value);
 }
 
 static void add_rows(struct tl_page *page, const struct tl_reads_request *request,

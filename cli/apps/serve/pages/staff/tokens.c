@@ -75,7 +75,6 @@ static void show_with(struct tl_page *page, unsigned rights)
         TL_EACH_ITEM (row, rows)
             if (tl_json_has_str(row, "state", "active") == (active != 0))
                 tl_json_add(tokens, token_of(row, rights_offered(page)));
-    tl_json_set_bool(page->data, "has_tokens", tl_json_count(tokens) > 0);
     tl_json_set(page->data, "tokens", tokens);
     tl_json_set(page->data, "choices", choices_of(rights, rights_offered(page)));
     if (tl_page_is_ok(page, status, &why))

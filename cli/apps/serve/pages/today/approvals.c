@@ -95,7 +95,7 @@ static int64_t add_approvals(struct tl_page *page, const struct tl_today_part *p
 void tl_desk_approvals(struct tl_page *page)
 {
     const struct tl_today_part part = {
-        .survey = tl_desk_survey(page), .from = tl_desk_from(page), .count = TL_PAGE_ROWS};
+        .survey = tl_desk_survey(page), .from = tl_page_offset(page), .count = TL_PAGE_ROWS};
     const int64_t total = add_approvals(page, &part);
     const struct tl_json *rows = tl_json_get(page->data, "approvals");
     int64_t placements = 0;
@@ -106,7 +106,7 @@ void tl_desk_approvals(struct tl_page *page)
         placements += tl_json_get(row, "placement") != NULL;
     tl_json_set_bool(page->data, "placements", placements > 1);
     tl_json_set(page->data, "waiting", tl_desk_count(total, "item waits", "items wait"));
-    tl_desk_pager(page, &(struct tl_desk_list){.path = "/approvals", .total = total});
+    tl_page_pager(page, &(struct tl_page_list){.path = "/approvals", .total = total});
     tl_desk_show(page, "approvals", "approvals", "Approvals");
 }
 

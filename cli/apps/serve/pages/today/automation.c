@@ -43,7 +43,7 @@ static bool add_holds(struct tl_page *page, bool all)
         fill_hold(page, hold, row);
         tl_json_add(shown, hold);
     }
-    TL_SET(page->data, TL_BOOL("has_holds", tl_json_count(shown) > 0), TL_TREE("holds", shown),
+    TL_SET(page->data, TL_TREE("holds", shown),
            TL_BOOL("gate_holds_messages", tl_holds_stop_messages(rows)));
     tl_json_free(rows);
     return went_well;

@@ -25,17 +25,15 @@ static struct tl_json *copies_of(const struct tl_json *rows)
 
 void tl_desk_collectors(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_page_sink(page);
-    struct tl_why why = {0};
+    const struct tl_json *all = tl_page_ask(page, &tl_op_collectors, NULL);
 
-    if (tl_page_is_ok(page, tl_collectors_show(page->ws, sink, &why), &why)) {
-        const struct tl_json *all = tl_sink_tree_value(sink);
+    if (all == NULL)
+        return;
 
-        TL_SET(page->data, TL_TREE("rules", copies_of(tl_json_get(all, "team_rules"))),
-               TL_TREE("collectors", copies_of(tl_json_get(all, "collectors"))),
-               TL_BOOL("in_use", tl_json_count(tl_json_get(all, "team_rules")) > 0),
-               TL_TREE("waiting",
-                       tl_desk_count(tl_json_get_int(all, "waiting"), "debt waits", "debts wait")));
-        tl_page_show(page, "today/collectors", "Collectors");
-    }
+    TL_SET(page->data, TL_TREE("rules", copies_of(tl_json_get(all, "team_rules"))),
+           TL_TREE("collectors", copies_of(tl_json_get(all, "collectors"))),
+           TL_BOOL("in_use", tl_json_count(tl_json_get(all, "team_rules")) > 0),
+           TL_TREE("waiting",
+                   tl_desk_count(tl_json_get_int(all, "waiting"), "debt waits", "debts wait")));
+    tl_page_show(page, "today/collectors", "Collectors");
 }

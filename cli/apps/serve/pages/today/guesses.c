@@ -12,7 +12,7 @@ static void fill_guess(struct tl_page *page, struct tl_json *to, const struct tl
 
 void tl_desk_guesses(struct tl_page *page)
 {
-    const uint64_t from = tl_desk_from(page);
+    const uint64_t from = tl_page_offset(page);
     struct tl_sink *sink = tl_page_sink(page);
     struct tl_why why = {0};
 
@@ -25,7 +25,7 @@ void tl_desk_guesses(struct tl_page *page)
             tl_json_add(rows, tl_json_keep(tl_json_at(all, at)));
         tl_json_set(page->data, "rows", tl_desk_rows(page, rows, fill_guess));
         tl_json_set(page->data, "guesses", tl_desk_count(total, "reply", "replies"));
-        tl_desk_pager(page, &(struct tl_desk_list){.path = "/guesses", .total = total});
+        tl_page_pager(page, &(struct tl_page_list){.path = "/guesses", .total = total});
         tl_json_free(rows);
         tl_desk_show(page, "replies", "guesses", "Acts on a guess");
     }

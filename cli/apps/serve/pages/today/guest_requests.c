@@ -28,17 +28,11 @@ static void set_oldest(struct tl_page *page, const struct tl_json *all)
 
 void tl_desk_requests(struct tl_page *page)
 {
-    struct tl_json *args = tl_json_object();
-    struct tl_sink *sink = tl_page_sink(page);
-    struct tl_why why = {0};
-    const enum tl_status status = tl_op_client_requests.run(
-        page->ws, &(struct tl_arguments){.operation = &tl_op_client_requests, .args = args}, sink,
-        &why);
-    const struct tl_json *all = tl_json_get(tl_sink_tree_value(sink), "requests");
+    const struct tl_json *result = tl_page_ask(page, &tl_op_client_requests, NULL);
+    const struct tl_json *all = tl_json_get(result, "requests");
 
     if (tl_json_count(all) > 0)
         set_oldest(page, all);
-    tl_json_free(args);
-    if (tl_page_is_ok(page, status, &why))
+    if (result != NULL)
         tl_desk_show(page, "requests", "requests", "Requests and answers");
 }

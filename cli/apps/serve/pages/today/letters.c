@@ -27,7 +27,6 @@ static bool add_enclosures(struct tl_page *page, const char *batch)
 
     if (!tl_page_is_ok(page, tl_outbox_enclosures(page->ws, batch, &rows, &why), &why))
         return false;
-    tl_json_set_bool(page->data, "has_enclosures", tl_json_count(rows) > 0);
     tl_json_set(page->data, "enclosures", tl_desk_rows(page, rows, fill_enclosures));
     tl_json_free(rows);
     return true;
@@ -38,7 +37,7 @@ void tl_desk_batch(struct tl_page *page)
     const char *name = tl_page_exact(page, "batch");
     const struct tl_json *batches;
     struct tl_why why = {0};
-    struct tl_sink *sink;
+    struct tl_sink *sink = tl_page_sink(page);
 
     if (!tl_desk_add_sender(page) || !add_enclosures(page, name))
         return;
@@ -47,12 +46,10 @@ void tl_desk_batch(struct tl_page *page)
         if (strcmp(tl_json_get_str(batch, "batch"), name) == 0)
             tl_json_set(page->data, "open", tl_json_keep(batch));
     tl_json_set_str(page->data, "today", TL_DATE(tl_today()));
-    sink = tl_sink_tree();
     if (tl_page_is_ok(page, tl_letters_pulled(page->ws, name, sink, &why), &why)) {
         tl_json_set(page->data, "rows", tl_desk_rows(page, tl_sink_tree_value(sink), fill_pulled));
         tl_desk_show(page, "sending", "batch", "Letters to mail");
     }
-    tl_sink_free(sink);
 }
 
 void tl_desk_batch_file(struct tl_page *page)

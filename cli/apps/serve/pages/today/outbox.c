@@ -124,7 +124,7 @@ bool tl_desk_add_outbox(struct tl_page *page, struct tl_json *tasks)
 void tl_desk_outbox(struct tl_page *page)
 {
     const bool only = strcmp(tl_page_exact(page, "only"), "waiting") == 0;
-    const uint64_t from = tl_desk_from(page);
+    const uint64_t from = tl_page_offset(page);
     struct tl_outbox_standing now;
     struct tl_why why = {0};
     const struct tl_json *outbox;
@@ -158,32 +158,25 @@ void tl_desk_outbox(struct tl_page *page)
     tl_json_set_bool(page->data, "approves_none", now.approval == TL_APPROVE_NONE);
     tl_json_set_bool(page->data, "approves_demands", now.approval == TL_APPROVE_DEMANDS);
     tl_json_set_bool(page->data, "approves_all", now.approval == TL_APPROVE_ALL);
-    tl_desk_pager(page, &(struct tl_desk_list){.path = "/outbox",
-                                               .name = "only",
-                                               .value = only ? "waiting" : NULL,
-                                               .total = (int64_t)total});
+    tl_page_pager(
+        page, &(struct tl_page_list){.path = "/outbox", .keeps = "only", .total = (int64_t)total});
     tl_desk_show(page, "outbox", "outbox", "Outbox");
 }
 
 void tl_desk_outbox_approval(struct tl_page *page)
 {
+    const char *word = tl_page_exact(page, "approval");
     struct tl_why why = {0};
-    uint8_t approval = UINT8_MAX;
-    enum tl_status status;
+    const enum tl_status status =
+        tl_page_run(page, &tl_op_outbox_approval,
+                    tl_page_args(page, &tl_op_outbox_approval, "approval"), TL_UNSEEN, &why);
 
-    if (!tl_name_find(&tl_outbox_approval_words, tl_bytes_str(tl_page_exact(page, "approval")),
-                      &approval))
-        approval = UINT8_MAX;
-    status = tl_outbox_approval_set(page->ws, (enum tl_outbox_approval)approval, &why);
-    if (status != TL_OK) {
-        tl_page_error_of(page, status, &why);
+    if (!tl_page_done(page, status, &why,
+                      strcmp(word, "none") == 0  ? "messages go out without approval"
+                      : strcmp(word, "all") == 0 ? "every message now waits for approval"
+                                                 : "demands now wait for approval",
+                      "/outbox"))
         tl_desk_outbox(page);
-        return;
-    }
-    tl_page_notice(page, approval == TL_APPROVE_NONE  ? "messages go out without approval"
-                         : approval == TL_APPROVE_ALL ? "every message now waits for approval"
-                                                      : "demands now wait for approval");
-    tl_page_go(page, "/outbox");
 }
 
 void tl_desk_outbox_thanks(struct tl_page *page)
@@ -191,18 +184,14 @@ void tl_desk_outbox_thanks(struct tl_page *page)
     const bool on = strcmp(tl_page_exact(page, "thanks"), "on") == 0;
     struct tl_why why = {0};
     const enum tl_status status =
-        on || strcmp(tl_page_exact(page, "thanks"), "off") == 0
-            ? tl_outbox_thanks_set(page->ws, on, &why)
-            : tl_why_field(&why, TL_ERR_USAGE, "thanks", "choose on or off");
+        tl_page_run(page, &tl_op_outbox_thanks, tl_page_args(page, &tl_op_outbox_thanks, "thanks"),
+                    TL_UNSEEN, &why);
 
-    if (status != TL_OK) {
-        tl_page_error_of(page, status, &why);
+    if (!tl_page_done(page, status, &why,
+                      on ? "customers now get thanks for their payments"
+                         : "customers get no thanks for payments",
+                      "/outbox"))
         tl_desk_outbox(page);
-        return;
-    }
-    tl_page_notice(page, on ? "customers now get thanks for their payments"
-                            : "customers get no thanks for payments");
-    tl_page_go(page, "/outbox");
 }
 
 /* ---- one message ---- */
@@ -253,14 +242,10 @@ static struct tl_json *message_asked(struct tl_page *page)
 void tl_desk_outbox_message(struct tl_page *page)
 {
     struct tl_json *message = message_asked(page);
-    struct tl_json *rows;
 
     if (message == NULL)
         return;
-    rows = tl_json_array();
-    tl_json_add(rows, message);
-    tl_json_set(page->data, "message", tl_desk_rows(page, rows, fill_message));
-    tl_json_free(rows);
+    tl_json_set(page->data, "message", tl_desk_row(page, message, fill_message));
     tl_desk_show(page, "outbox", "planned", "Message");
 }
 

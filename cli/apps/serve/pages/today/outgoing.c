@@ -135,7 +135,7 @@ void tl_desk_blocked(struct tl_page *page)
 {
     const struct tl_today_part part = {.survey = tl_desk_survey(page),
                                        .of = tl_page_exact(page, "cause"),
-                                       .from = tl_desk_from(page),
+                                       .from = tl_page_offset(page),
                                        .count = TL_PAGE_ROWS};
     struct tl_why why = {0};
     struct tl_json *list;
@@ -154,8 +154,8 @@ void tl_desk_blocked(struct tl_page *page)
         tl_json_set(page->data, "debts",
                     tl_say_count(tl_json_get_int(list, "total"), "debt", "debts"));
         tl_json_set(page->data, "rows", tl_desk_rows(page, tl_json_get(list, "rows"), fill_owed));
-        tl_desk_pager(
-            page, &(struct tl_desk_list){.path = path, .total = tl_json_get_int(list, "total")});
+        tl_page_pager(
+            page, &(struct tl_page_list){.path = path, .total = tl_json_get_int(list, "total")});
     }
     tl_json_free(list);
     tl_desk_show(page, "sending", "blocked", "Blocked today");

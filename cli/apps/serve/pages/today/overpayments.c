@@ -42,37 +42,29 @@ void tl_desk_overpayments(struct tl_page *page)
 {
     const int64_t total =
         add_rows(page, (struct tl_overpayments_request){
-                           .all = true, .from = tl_desk_from(page), .count = TL_PAGE_ROWS});
+                           .all = true, .from = tl_page_offset(page), .count = TL_PAGE_ROWS});
 
     if (total < 0)
         return;
-    tl_desk_pager(page, &(struct tl_desk_list){.path = "/overpayments", .total = total});
+    tl_page_pager(page, &(struct tl_page_list){.path = "/overpayments", .total = total});
     tl_desk_show(page, "today", "overpayments", "Paid twice or too much");
 }
 
 void tl_desk_overpayment_refund(struct tl_page *page)
 {
-    struct tl_json *args = tl_json_object();
-    const struct tl_arguments in = {
-        .operation = &tl_op_overpayment_refund, .args = args, .ref = tl_page_ref(page)};
-    struct tl_sink *sink = tl_page_sink(page);
-    struct tl_why why = {0};
-    enum tl_status status;
+    /* The amount is never left out, because without it any amount would be refunded. */
+    const struct tl_json *result =
+        tl_page_change(page, &tl_op_overpayment_refund,
+                       TL_OBJECT(TL_STR("case", tl_page_exact(page, "case")),
+                                 TL_INT("amount_minor", tl_page_number(page, "amount_minor", 0))));
 
-    tl_json_set_str(args, "case", tl_page_exact(page, "case"));
-    tl_json_set_int(args, "amount_minor", tl_page_number(page, "amount_minor", 0));
-    status = tl_operation_check(&in, &why);
-    if (status == TL_OK)
-        status = tl_operation_run(page->ws, &in, sink, NULL, &why);
-    if (status == TL_OK) {
-        tl_page_notice(page, "%s",
-                       tl_json_has_str(tl_sink_tree_value(sink), "refund", "recorded")
-                           ? "the refund is recorded"
-                           : "the refund is on its way to the card");
-        tl_page_go(page, "/overpayments");
-    } else {
-        tl_page_error_of(page, status, &why);
+    if (result == NULL) {
         tl_desk_overpayments(page);
+        return;
     }
-    tl_json_free(args);
+    tl_page_notice(page, "%s",
+                   tl_json_has_str(result, "refund", "recorded")
+                       ? "the refund is recorded"
+                       : "the refund is on its way to the card");
+    tl_page_go(page, "/overpayments");
 }

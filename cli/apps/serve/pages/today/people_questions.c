@@ -30,25 +30,12 @@ void tl_desk_people_questions(struct tl_page *page)
 
 void tl_desk_people_answer(struct tl_page *page)
 {
-    struct tl_json *args = tl_json_object();
-    const struct tl_arguments in = {.operation = &tl_op_person_answer, .args = args};
-    struct tl_sink *sink = tl_page_sink(page);
-    struct tl_why why = {0};
-    enum tl_status status;
-
-    TL_SET(args, TL_STR("case", tl_page_exact(page, "case")),
-           TL_STR("question", tl_page_exact(page, "question")),
-           TL_STR("answer", tl_page_exact(page, "answer")),
-           TL_INT("debtor", tl_page_number(page, "debtor", 0)));
-    status = tl_operation_check(&in, &why);
-    if (status == TL_OK)
-        status = tl_operation_run(page->ws, &in, sink, NULL, &why);
-    if (status == TL_OK) {
-        tl_page_notice(page, "your answer is recorded");
-        tl_page_go(page, "/people-questions");
-    } else {
-        tl_page_error_of(page, status, &why);
+    if (tl_page_change(page, &tl_op_person_answer,
+                       tl_page_args(page, &tl_op_person_answer, "case question answer debtor")) ==
+        NULL) {
         tl_desk_people_questions(page);
+        return;
     }
-    tl_json_free(args);
+    tl_page_notice(page, "your answer is recorded");
+    tl_page_go(page, "/people-questions");
 }

@@ -47,22 +47,12 @@ void tl_desk_add_callbacks(struct tl_page *page, struct tl_json *tasks)
 
 void tl_desk_queue(struct tl_page *page)
 {
-    struct tl_sink *sink = tl_page_sink(page);
-    struct tl_why why = {0};
-    const enum tl_status status =
-        tl_call_queue(page->ws, &(struct tl_call_queue_request){.staff = NULL}, sink, &why);
+    const struct tl_json *all = tl_page_ask(page, &tl_op_call_queue, NULL);
 
-    if (tl_page_is_ok(page, status, &why) && tl_desk_add_claim(page)) {
-        const struct tl_json *all = tl_sink_tree_value(sink);
-        const uint64_t from = tl_desk_from(page);
-        struct tl_json *rows = tl_json_array();
-
-        for (uint64_t i = from; i < tl_json_count(all) && i < from + TL_PAGE_ROWS; i++)
-            tl_json_add(rows, tl_json_keep(tl_json_at(all, i)));
-        tl_json_set(page->data, "rows", tl_desk_rows(page, rows, fill_call));
-        tl_desk_pager(
-            page, &(struct tl_desk_list){.path = "/queue", .total = (int64_t)tl_json_count(all)});
-        tl_desk_show(page, "queue", "queue", "My queue");
-        tl_json_free(rows);
-    }
+    if (all == NULL || !tl_desk_add_claim(page))
+        return;
+    tl_json_set(page->data, "rows", tl_desk_rows(page, tl_page_part(page, all), fill_call));
+    tl_page_pager(page,
+                  &(struct tl_page_list){.path = "/queue", .total = (int64_t)tl_json_count(all)});
+    tl_desk_show(page, "queue", "queue", "My queue");
 }

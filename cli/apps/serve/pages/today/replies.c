@@ -5,22 +5,17 @@
 
 void tl_desk_replies(struct tl_page *page)
 {
-    const uint64_t from = tl_desk_from(page);
     struct tl_why why = {0};
     struct tl_json *all;
-    struct tl_json *rows;
+    int64_t total;
 
     if (!tl_page_is_ok(page, tl_replies_ranked(page->ws, &all, &why), &why))
         return;
-    rows = tl_json_array();
-    for (uint64_t at = from; at < from + TL_PAGE_ROWS && at < tl_json_count(all); at++)
-        tl_json_add(rows, tl_json_keep(tl_json_at(all, at)));
-    tl_json_set(page->data, "needs", tl_desk_rows(page, rows, tl_desk_fill_reply));
-    tl_json_set(page->data, "waiting",
-                tl_desk_count((int64_t)tl_json_count(all), "reply waits", "replies wait"));
-    tl_desk_pager(page,
-                  &(struct tl_desk_list){.path = "/replies", .total = (int64_t)tl_json_count(all)});
-    tl_json_free(rows);
+    total = (int64_t)tl_json_count(all);
+    tl_json_set(page->data, "needs",
+                tl_desk_rows(page, tl_page_part(page, all), tl_desk_fill_reply));
+    tl_json_set(page->data, "waiting", tl_desk_count(total, "reply waits", "replies wait"));
+    tl_page_pager(page, &(struct tl_page_list){.path = "/replies", .total = total});
     tl_json_free(all);
     tl_desk_show(page, "replies", "replies", "Replies");
 }
@@ -121,16 +116,12 @@ static struct tl_json *reply_asked(struct tl_page *page)
 void tl_desk_reply(struct tl_page *page)
 {
     struct tl_json *reply = reply_asked(page);
-    struct tl_json *rows;
 
     if (reply == NULL)
         return;
     if (takes_email(reply))
         (void)tl_desk_add_documents(page, tl_json_get_str(reply, "case"));
-    rows = tl_json_array();
-    tl_json_add(rows, reply);
-    tl_json_set(page->data, "reply", tl_desk_rows(page, rows, fill_reply));
-    tl_json_free(rows);
+    tl_json_set(page->data, "reply", tl_desk_row(page, reply, fill_reply));
     tl_desk_show(page, "replies", "reply", "Reply");
 }
 
@@ -147,16 +138,8 @@ void tl_desk_reply_done(struct tl_page *page)
 static void show_outcome(struct tl_page *page, enum tl_status status, const struct tl_why *why,
                          const char *notice)
 {
-    struct tl_json *reply = status == TL_OK ? reply_asked(page) : NULL;
-
-    if (reply != NULL) {
-        tl_page_notice(page, "%s", notice);
-        tl_page_go(page, "/replies/%s", tl_json_get_str(reply, "id"));
-    } else if (status != TL_OK) {
-        tl_page_error_of(page, status, why);
+    if (!tl_page_done(page, status, why, notice, "/replies/%s", tl_page_exact(page, "id")))
         tl_desk_reply(page);
-    }
-    tl_json_free(reply);
 }
 
 enum tl_status tl_desk_suggestion_accept(struct tl_page *page, struct tl_why *why)
@@ -197,19 +180,14 @@ void tl_desk_reply_stop(struct tl_page *page)
 {
     struct tl_json *reply = reply_asked(page);
     struct tl_why why = {0};
-    bool stopped = false;
     enum tl_status status = TL_OK;
 
     if (reply == NULL)
         return;
-    if (!tl_json_truth(tl_json_get(reply, "stopped"), &stopped) || !stopped)
-        status = tl_address_stop(page->ws, tl_json_get_str(reply, "address"), true, &why);
-    if (status == TL_OK) {
-        tl_page_notice(page, "no more automatic messages go to this address");
-        tl_page_go(page, "/replies/%s", tl_json_get_str(reply, "id"));
-    } else {
-        tl_page_error_of(page, status, &why);
-        tl_desk_reply(page);
-    }
+    if (!tl_json_get_bool(reply, "stopped"))
+        status = tl_page_run(page, &tl_op_address_stop, TL_OBJECT(TL_SHARED("address", reply)),
+                             TL_UNSEEN, &why);
+    show_outcome(page, status == TL_ERR_PARTIAL ? TL_OK : status, &why,
+                 "no more automatic messages go to this address");
     tl_json_free(reply);
 }

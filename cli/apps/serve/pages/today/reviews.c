@@ -41,12 +41,12 @@ static int64_t add_rows(struct tl_page *page, const char *key,
 static void show(struct tl_page *page, bool undone)
 {
     const struct tl_reviews_request request = {
-        .undone = undone, .from = tl_desk_from(page), .count = TL_PAGE_ROWS};
+        .undone = undone, .from = tl_page_offset(page), .count = TL_PAGE_ROWS};
     const int64_t total = add_rows(page, "rows", &request);
 
     if (total < 0)
         return;
-    tl_desk_pager(page, &(struct tl_desk_list){.path = undone ? "/reviews/undone" : "/reviews",
+    tl_page_pager(page, &(struct tl_page_list){.path = undone ? "/reviews/undone" : "/reviews",
                                                .total = total});
     tl_desk_show(page, "today", undone ? "undone" : "reviews",
                  undone ? "Entries that were undone" : "Recorded by other parties");

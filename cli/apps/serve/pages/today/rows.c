@@ -1,4 +1,4 @@
-/* What the lists of this area share: the survey, people's names, and pages. */
+/* What the lists of this area share: the survey, and people's names. */
 #include "today.h"
 
 #include "pages/areas.h"
@@ -7,7 +7,6 @@
 #include "tl/law.h"
 #include "tl/outbox.h"
 
-#define PAGES_MAX  1000000
 #define RULE_CHARS 5u
 
 void tl_desk_date(struct tl_json *to, const struct tl_json *from, const char *key)
@@ -68,18 +67,9 @@ const struct tl_json *tl_desk_survey(struct tl_page *page)
 
 void tl_desk_show(struct tl_page *page, const char *tab, const char *name, const char *title)
 {
-    struct tl_json *tabs = tl_json_object();
-    static const char *const lists[] = {"rows",     "needs",    "approvals",
-                                        "problems", "left_out", "batches"};
-    TL_EMPTY_TEXT(path);
+    TL_TEXT(path, "today/%s", name);
 
-    for (size_t i = 0; i < TL_COUNT(lists); i++) {
-        tl_text_set(&path, "has_%s", lists[i]);
-        tl_json_set_bool(page->data, path, tl_json_count(tl_json_get(page->data, lists[i])) > 0);
-    }
-    tl_json_set_bool(tabs, tab, true);
-    tl_json_set(page->data, "tab", tabs);
-    tl_text_set(&path, "today/%s", name);
+    tl_json_set(page->data, "tab", TL_OBJECT(TL_BOOL(tab, true)));
     tl_page_show(page, path, title);
 }
 
@@ -130,6 +120,17 @@ struct tl_json *tl_desk_rows(struct tl_page *page, const struct tl_json *rows, t
     return shown;
 }
 
+struct tl_json *tl_desk_row(struct tl_page *page, struct tl_json *take_row, tl_desk_fill *fill)
+{
+    struct tl_json *rows = tl_json_array();
+    struct tl_json *shown;
+
+    tl_json_add(rows, take_row);
+    shown = tl_desk_rows(page, rows, fill);
+    tl_json_free(rows);
+    return shown;
+}
+
 /* The form is of use without them, so other failures do not count. */
 bool tl_desk_add_documents(struct tl_page *page, const char *case_id)
 {
@@ -140,45 +141,6 @@ bool tl_desk_add_documents(struct tl_page *page, const char *case_id)
     if (status == TL_OK)
         tl_json_set(page->data, "documents", documents);
     return status != TL_ERR_NOT_FOUND;
-}
-
-static int64_t page_number(struct tl_page *page)
-{
-    const int64_t number = tl_page_number(page, "page", 1);
-
-    return number < 1 ? 1 : number > PAGES_MAX ? PAGES_MAX : number;
-}
-
-uint64_t tl_desk_from(struct tl_page *page)
-{
-    return (uint64_t)(page_number(page) - 1) * TL_PAGE_ROWS;
-}
-
-static struct tl_json *link_to(const struct tl_desk_list *list, int64_t number)
-{
-    char digits[24];
-
-    TL_FORMAT(digits, "%" PRId64, number);
-    return TL_LINK(list->path, "page", digits, list->name, list->value);
-}
-
-void tl_desk_pager(struct tl_page *page, const struct tl_desk_list *list)
-{
-    const int64_t number = page_number(page);
-    const int64_t pages = (list->total + (int64_t)TL_PAGE_ROWS - 1) / (int64_t)TL_PAGE_ROWS;
-    const bool more = list->total < 0 ? list->more : number < pages;
-    struct tl_json *pager;
-
-    if (number == 1 && !more)
-        return;
-    pager = TL_OBJECT(TL_TREE("at", number <= pages
-                                        ? tl_say("Page %" PRId64 " of %" PRId64, number, pages)
-                                        : tl_say("Page %" PRId64, number)));
-    if (number > 1)
-        tl_json_set(pager, "before", link_to(list, number - 1));
-    if (more)
-        tl_json_set(pager, "after", link_to(list, number + 1));
-    tl_json_set(page->data, "pager", pager);
 }
 
 void tl_desk_task(struct tl_json *tasks, struct tl_json *take_text, const char *page,

@@ -17,23 +17,18 @@ void tl_desk_scrub(struct tl_page *page)
 
 void tl_desk_scrub_list(struct tl_page *page)
 {
-    const char *word = tl_page_exact(page, "list");
-    struct tl_why why = {0};
-    size_t list = 0;
-    enum tl_status status;
-
-    while (list < TL_SCRUB_LISTS && strcmp(word, tl_scrub_list_names.at[list]) != 0)
-        list++;
-    if (list == TL_SCRUB_LISTS) {
+    if (!tl_name_find(&tl_scrub_list_names, tl_bytes_str(tl_page_exact(page, "list")),
+                      &(uint8_t){0})) {
         tl_page_error(page, "list", "choose a list");
         tl_desk_scrub(page);
         return;
     }
-    TL_TEXT(name, "scrub-%s-%s.csv", tl_scrub_list_names.at[list], TL_DATE(tl_today()));
+    TL_TEXT(name, "scrub-%s-%s.csv", tl_page_exact(page, "list"), TL_DATE(tl_today()));
     tl_page_saw(page, NULL);
-    status =
-        tl_scrub_list(page->ws, (enum tl_scrub_list)list, "scrub", tl_page_csv(page, name), &why);
-    if (tl_page_is_ok(page, status, &why))
+    if (tl_page_download(
+            page, &tl_op_scrub_list,
+            TL_OBJECT(TL_STR("list", tl_page_exact(page, "list")), TL_STR(TL_PURPOSE, "scrub")),
+            name))
         tl_page_tell_later(page);
 }
 
@@ -101,33 +96,19 @@ static void fill(struct tl_page *page, const struct tl_json *result, const char 
 
 void tl_desk_scrub_answer(struct tl_page *page)
 {
-    static const char *const texts[] = {"columns", "sheet", "encoding"};
-    struct tl_json *args = tl_json_object();
-    const struct tl_arguments in = {.operation = &tl_op_scrub_answer, .args = args, .typed = true};
-    struct tl_sink *sink = tl_page_sink(page);
-    struct tl_upload upload;
-    struct tl_why why = {0};
-    enum tl_status status = TL_OK;
+    struct tl_json *args = tl_page_args(page, &tl_op_scrub_answer, "file columns sheet encoding");
+    const struct tl_json *result = NULL;
 
-    if (tl_page_upload(page, "file", &upload))
-        tl_json_set(args, "file", tl_json_base64(upload.bytes));
-    else if (tl_page_value(page, "carried") != NULL)
-        tl_json_set_str(args, "file", tl_page_value(page, "carried"));
+    if (tl_json_get(args, "file") == NULL)
+        tl_json_set_given(args, "file", tl_page_value(page, "carried"));
+    TL_SET(args, TL_BOOL("record", tl_page_value(page, "record") != NULL),
+           TL_STR(TL_PURPOSE, "scrub"));
+    if (tl_json_get(args, "file") == NULL)
+        tl_page_error(page, "file", "choose the vendor's file");
     else
-        status = tl_why_field(&why, TL_ERR_USAGE, "file", "choose the vendor's file");
-    for (size_t i = 0; i < TL_COUNT(texts); i++)
-        if (tl_page_value(page, texts[i]) != NULL)
-            tl_json_set_str(args, texts[i], tl_page_value(page, texts[i]));
-    tl_json_set_bool(args, "record", tl_page_value(page, "record") != NULL);
-    tl_json_set_str(args, TL_PURPOSE, "scrub");
-    if (status == TL_OK)
-        status = tl_operation_check(&in, &why);
-    if (status == TL_OK)
-        status = tl_operation_run(page->ws, &in, sink, NULL, &why);
-    if (status == TL_OK || (status == TL_ERR_PARTIAL && tl_sink_tree_value(sink) != NULL))
-        fill(page, tl_sink_tree_value(sink), tl_json_get_str(args, "file"));
-    else
-        tl_page_error_of(page, status, &why);
+        result = tl_page_change(page, &tl_op_scrub_answer, tl_json_keep(args));
+    if (result != NULL)
+        fill(page, result, tl_json_get_str(args, "file"));
     tl_json_free(args);
     tl_desk_scrub(page);
 }

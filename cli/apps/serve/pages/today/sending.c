@@ -37,7 +37,7 @@ static void fill_message(struct tl_page *page, struct tl_json *to, const struct 
 static bool add_log(struct tl_page *page, const char *state)
 {
     const struct tl_message_filter filter = {
-        .state = state, .newest = TL_PAGE_ROWS + 1u, .skip = tl_desk_from(page)};
+        .state = state, .newest = TL_PAGE_ROWS + 1u, .skip = tl_page_offset(page)};
     struct tl_sink *sink = tl_page_sink(page);
     struct tl_json *rows = tl_json_array();
     struct tl_why why = {0};
@@ -47,11 +47,8 @@ static bool add_log(struct tl_page *page, const char *state)
     for (size_t i = 0; i < count && i < TL_PAGE_ROWS; i++)
         tl_json_add(rows, tl_json_keep(tl_json_at(tl_sink_tree_value(sink), i)));
     tl_json_set(page->data, "rows", tl_desk_rows(page, rows, fill_message));
-    tl_desk_pager(page, &(struct tl_desk_list){.path = "/sending",
-                                               .name = "only",
-                                               .value = state,
-                                               .total = -1,
-                                               .more = count > TL_PAGE_ROWS});
+    tl_page_pager(page, &(struct tl_page_list){
+                            .path = "/sending", .keeps = "only", .more = count > TL_PAGE_ROWS});
     tl_json_free(rows);
     return went_well;
 }
@@ -107,15 +104,11 @@ void tl_desk_message(struct tl_page *page)
 {
     struct tl_why why = {0};
     struct tl_json *message;
-    struct tl_json *rows;
 
     if (!tl_page_is_ok(page, tl_message_read(page->ws, tl_page_exact(page, "id"), &message, &why),
                        &why))
         return;
-    rows = tl_json_array();
-    tl_json_add(rows, message);
-    tl_json_set(page->data, "message", tl_desk_rows(page, rows, fill_whole));
-    tl_json_free(rows);
+    tl_json_set(page->data, "message", tl_desk_row(page, message, fill_whole));
     tl_desk_show(page, "sending", "message", "Message");
 }
 
@@ -126,18 +119,16 @@ void tl_desk_message_settle(struct tl_page *page)
     struct tl_why why = {0};
     enum tl_status status =
         sent || strcmp(word, "unsent") == 0
-            ? tl_message_resolve(page->ws, tl_page_exact(page, "id"), sent, &why)
+            ? tl_page_run(
+                  page, &tl_op_message_resolve,
+                  TL_OBJECT(TL_STR("message", tl_page_exact(page, "id")), TL_BOOL("sent", sent)),
+                  TL_UNSEEN, &why)
             : tl_why_set(&why, TL_ERR_USAGE, "say whether the message left");
 
     if (status == TL_ERR_REFUSED)
         status = tl_why_set(&why, status, "somebody has already said whether this message left");
-    if (status != TL_OK) {
-        tl_page_error_of(page, status, &why);
+    if (!tl_page_done(page, status == TL_ERR_PARTIAL ? TL_OK : status, &why,
+                      sent ? "the message counts as sent" : "the message will be sent again",
+                      "/sending"))
         tl_desk_message(page);
-        return;
-    }
-    if (sent && tl_messages_record(page->ws, &why) != TL_OK)
-        tl_page_warn(page, "the case's history will show it after the sender's next round");
-    tl_page_notice(page, sent ? "the message counts as sent" : "the message will be sent again");
-    tl_page_go(page, "/sending");
 }

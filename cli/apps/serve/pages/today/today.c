@@ -174,7 +174,6 @@ static int64_t add_tasks(struct tl_page *page, const struct tl_json *survey,
         TL_SET(
             page->data, TL_TREE("tasks", tl_desk_rows(page, lists[0], fill_task)),
             TL_TREE("news", tl_desk_rows(page, lists[1], fill_task)),
-            TL_BOOL("has_news", tl_json_count(lists[1]) > 0),
             TL_TREE("other_holds", tl_desk_count(holds, "other hold needs", "other holds need")));
     }
     tl_json_free(all);

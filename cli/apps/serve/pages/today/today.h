@@ -4,7 +4,7 @@
 #ifndef TL_PAGES_TODAY_H
 #define TL_PAGES_TODAY_H
 
-#include "web/page.h"
+#include "web/operations.h"
 #include "web/words.h"
 
 #include "tl/messages.h"
@@ -19,25 +19,15 @@ struct tl_json *tl_desk_count(int64_t number, const char *one, const char *many)
 struct tl_json *tl_desk_cause(const char *text);
 
 const struct tl_json *tl_desk_survey(struct tl_page *page);
-/* Marks the tab, sets has_rows and the like for lists, and shows today/NAME. */
+/* Marks the tab, and shows today/NAME. */
 void tl_desk_show(struct tl_page *page, const char *tab, const char *name, const char *title);
 
 /* tl_desk_rows gives a row for each of `rows`: `who` for parts/who, and what `fill` adds.  It reads
  * and logs the names if the person may see them. */
 typedef void tl_desk_fill(struct tl_page *page, struct tl_json *to, const struct tl_json *row);
 struct tl_json *tl_desk_rows(struct tl_page *page, const struct tl_json *rows, tl_desk_fill *fill);
-
-/* The first row of the page that is asked for. */
-uint64_t tl_desk_from(struct tl_page *page);
-/* Sets `pager` for parts/pager.  `name` and `value` are a filter that the links keep. */
-struct tl_desk_list {
-    const char *path;
-    const char *name;
-    const char *value;
-    int64_t total; /* -1: not known */
-    bool more;     /* if it is not */
-};
-void tl_desk_pager(struct tl_page *page, const struct tl_desk_list *list);
+/* The same for a page about one row.  It takes the row, and gives a list of one. */
+struct tl_json *tl_desk_row(struct tl_page *page, struct tl_json *take_row, tl_desk_fill *fill);
 
 /* ---- kinds.c ---- */
 

@@ -29,7 +29,6 @@ static void add_filters(struct tl_page *page, const struct tl_json *survey, int6
     TL_EACH_ITEM (item, kinds)
         add_filter(filters, tl_json_get_str(item, "kind"), tl_json_get_int(item, "count"), chosen);
     tl_json_set(page->data, "filters", filters);
-    tl_json_set_bool(page->data, "has_filters", all > 0);
 }
 
 /* Complaints come first, and are not in the survey. */
@@ -49,10 +48,9 @@ static bool add_rows(struct tl_page *page, struct tl_today_part part,
     TL_EACH_ITEM (row, tl_json_get(work, "rows"))
         tl_json_add(rows, tl_json_keep(row));
     tl_json_set(page->data, "rows", tl_desk_rows(page, rows, tl_desk_fill_work));
-    tl_desk_pager(page,
-                  &(struct tl_desk_list){.path = "/work",
-                                         .name = "kind",
-                                         .value = part.of,
+    tl_page_pager(page,
+                  &(struct tl_page_list){.path = "/work",
+                                         .keeps = "kind",
                                          .total = (int64_t)first + tl_json_get_int(work, "total")});
     tl_json_free(work);
     tl_json_free(rows);
@@ -63,7 +61,7 @@ void tl_desk_work(struct tl_page *page)
 {
     const struct tl_today_part part = {.survey = tl_desk_survey(page),
                                        .of = tl_page_value(page, "kind"),
-                                       .from = tl_desk_from(page),
+                                       .from = tl_page_offset(page),
                                        .count = TL_PAGE_ROWS};
     struct tl_json *complaints;
     struct tl_why why = {0};

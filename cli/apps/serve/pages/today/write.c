@@ -52,20 +52,13 @@ static void fill_case(struct tl_page *page, struct tl_json *to, const struct tl_
 void tl_desk_write(struct tl_page *page)
 {
     const char *id = tl_page_exact(page, "case");
-    struct tl_json *row;
-    struct tl_json *rows;
 
     if (strlen(id) != 32 || strspn(id, "0123456789abcdef") != 32 ||
         !tl_desk_add_documents(page, id)) {
         (void)tl_page_refuse(page, 404, "there is no such customer");
         return;
     }
-    row = tl_json_object();
-    rows = tl_json_array();
-    tl_json_set_str(row, "case", id);
-    tl_json_add(rows, row);
-    tl_json_set(page->data, "to", tl_desk_rows(page, rows, fill_case));
-    tl_json_free(rows);
+    tl_json_set(page->data, "to", tl_desk_row(page, TL_OBJECT(TL_STR("case", id)), fill_case));
     tl_desk_show(page, "outbox", "write", "Write an email");
 }
 
