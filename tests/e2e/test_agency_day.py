@@ -73,6 +73,10 @@ def notices(ledger):
     same((joe["street"], joe["street2"], joe["joint_debtors"]), ("9 Oak Street", "", "Ann Example"), "the joint debtor's")
     expect(ann["rights"].count("April 11, 2026") == 3 and "This is not my debt." in ann["prompts"]
            and "North Recovery LLC is a debt collector" in ann["collector_statement"], f"its statements: {ann}")
+    same(ann["prompts"].split(" | "),  # 12 CFR 1006.34(c)(4) prescribes these words and their order
+         ["How do you want to respond?", "Check all that apply:", "I want to dispute the debt because I think:",
+          "This is not my debt.", "The amount is wrong.", "Other (please describe on reverse or attach additional information).",
+          "I want you to send me the name and address of the original creditor."], "its prompts")
     expect("North Recovery LLC may report it" in rows["Bob Example"]["time_barred_disclosure"], "California's disclosure")
     same(rows["Cyd Example"]["time_barred_disclosure"], "Too old for First Example Bank to sue.", "the agency's own words")
     ledger.run(AGENCY, "work", "done", ledger.write("letters.csv", text))

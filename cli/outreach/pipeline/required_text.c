@@ -3,87 +3,35 @@
 #include "outgoing.h"
 #include "state_words.h"
 
-#include "base/mem.h"
 #include "base/money_text.h"
 #include "base/tell.h"
 #include "client/names.h"
 #include "records/labels.h"
+#include "wording/phrases.h"
 #include "workspace/creditor.h"
 
-/* 12 CFR 1006.18(e)(1) and (2). */
-#define FIRST_STATEMENT                                                                            \
-    "{collector} is a debt collector. We are trying to collect a debt that you owe to {creditor}." \
-    " We will use any information you give us to help collect the debt."
-#define LATER_STATEMENT "This communication is from {collector}, a debt collector."
-/* 12 CFR 1006.34(c)(3)(i) to (iv). */
-#define RIGHTS                                                                                     \
-    "If you write to us by {date} to dispute all or part of this debt, we must stop collecting"    \
-    " what you dispute until we send you verification of the debt or a copy of a judgment. If you" \
-    " write to us by {date} to ask for the name and address of the original creditor, we must"     \
-    " stop collecting until we send you that name and address, if different from the current"      \
-    " creditor. Unless you contact us by {date} to dispute all or part of this debt, we will"      \
-    " assume that it is valid. Learn more about consumer protections in debt collection at"        \
-    " www.cfpb.gov/debt-collection."
-/* 12 CFR 1006.34(c)(4) prescribes these words and their order. */
-#define PROMPTS                                                                                    \
-    "How do you want to respond? | Check all that apply: | I want to dispute the debt because I"   \
-    " think: | This is not my debt. | The amount is wrong. | Other (please describe on reverse or" \
-    " attach additional information). | I want you to send me the name and address of the"         \
-    " original creditor."
-
-struct blanks {
-    const char *name[3];
-    const char *value[3];
-};
-
-static void append(char **text, size_t *len, size_t *cap, struct tl_bytes more)
-{
-    *text = tl_mem_grow(*text, cap, *len + more.len + 1u, 1);
-    (void)memcpy(*text + *len, more.ptr, more.len);
-    *len += more.len;
-    (*text)[*len] = '\0';
-}
-
-static struct tl_json *filled(const char *form, const struct blanks *blanks)
-{
-    struct tl_json *value;
-    char *text = NULL;
-    size_t len = 0;
-    size_t cap = 0;
-
-    while (*form != '\0') {
-        size_t i = 0;
-
-        while (i < 3 && strncmp(form, blanks->name[i], strlen(blanks->name[i])) != 0)
-            i++;
-        append(&text, &len, &cap, i < 3 ? tl_bytes_str(blanks->value[i]) : tl_bytes(form, 1));
-        form += i < 3 ? strlen(blanks->name[i]) : 1u;
-    }
-    value = tl_json_str(text != NULL ? text : "");
-    tl_mem_free(text);
-    return value;
-}
-
-static void set_filled(struct tl_json *row, const char *key, const char *form,
-                       const struct blanks *blanks)
-{
-    tl_json_set(row, key, filled(form, blanks));
-}
+/* Exports are in English. */
+static const struct tl_phrases *const phrases = &tl_phrases[TL_ENGLISH];
 
 struct tl_json *tl_disclosure_filled(const char *form, const char *collector, const char *creditor)
 {
-    return filled(
-        form, &(struct blanks){{"{collector}", "{creditor}", "{date}"}, {collector, creditor, ""}});
-}
+    const char *const blanks[][2] = {{"{collector}", collector}, {"{creditor}", creditor}};
+    TL_EMPTY_TEXT(text);
 
-static void long_date(char out[32], int32_t day)
-{
-    static const char *const months[] = {"January",   "February", "March",    "April",
-                                         "May",       "June",     "July",     "August",
-                                         "September", "October",  "November", "December"};
-    const struct tl_civil date = tl_date_to_civil(day);
+    while (*form != '\0') {
+        size_t len = 1u + strcspn(form + 1, "{");
+        const char *value = NULL;
 
-    TL_FORMAT_INTO(out, 32, "%s %d, %d", months[date.month - 1], (int)date.day, (int)date.year);
+        for (size_t i = 0; i < TL_COUNT(blanks); i++)
+            if (strncmp(form, blanks[i][0], strlen(blanks[i][0])) == 0) {
+                len = strlen(blanks[i][0]);
+                value = blanks[i][1];
+            }
+        tl_text_add(&text, "%.*s", (int)(value != NULL ? strlen(value) : len),
+                    value != NULL ? value : form);
+        form += len;
+    }
+    return tl_json_str(text);
 }
 
 struct tl_json *tl_outgoing_creditor(const struct tl_outgoing *o, const struct tl_due *due)
@@ -116,13 +64,34 @@ static const char *name_or_id(char room[TL_MEMBER_ID_MAX + 1], const struct tl_o
     return room;
 }
 
+/* The rights and prompts of a validation notice, in the words of our own letters. */
+static void set_validation(struct tl_json *row, int32_t until_on)
+{
+    char date[TL_DATE_WORDS] = "";
+    TL_EMPTY_TEXT(rights);
+    TL_TEXT(prompts, "%s | %s", phrases->respond, phrases->check);
+
+    (void)tl_date_words(date, TL_DATE(until_on), TL_ENGLISH, false);
+    for (size_t i = 0; i < TL_RIGHTS; i++) {
+        struct tl_json *right = tl_phrase(phrases->rights[i], date, "");
+
+        tl_text_add(&rights, "%s%s", i > 0 ? " " : "", tl_json_chars(right));
+        tl_json_free(right);
+    }
+    for (size_t i = 0; i < TL_PROMPTS; i++)
+        tl_text_add(&prompts, " | %s", phrases->prompts[i]);
+    TL_SET(row, TL_DAY("dispute_by", until_on), TL_STR("rights", rights),
+           TL_STR("prompts", prompts));
+}
+
 static void set_letter(struct tl_outgoing *o, struct tl_json *row, const struct tl_due *due,
-                       const struct tl_work_person *person, const struct blanks *blanks)
+                       const struct tl_work_person *person, const char *collector,
+                       const char *creditor)
 {
     const char *address = tl_json_get_chars(o->wording, "address");
 
     TL_SET(row, TL_STR("street2", person->street2), TL_STR("joint_debtors", person->joint),
-           TL_STR("collector", blanks->value[0]),
+           TL_STR("collector", collector),
            TL_STR("collector_address", address != NULL ? address : ""));
     if (due->kind == TL_DUE_SETTLEMENT_OFFER)
         tl_json_set_str(row, "offer", TL_MONEY(due->offer_minor, due->currency, TL_MONEY_PLAIN));
@@ -131,45 +100,34 @@ static void set_letter(struct tl_outgoing *o, struct tl_json *row, const struct 
     o->unsigned_notices += address == NULL;
     tl_json_set_str(row, "original_creditor",
                     person->original_creditor[0] != '\0' || due->bought ? person->original_creditor
-                                                                        : blanks->value[1]);
-    tl_json_set_str(row, "dispute_by", TL_DATE(due->validation_until_on));
-    set_filled(row, "rights", RIGHTS, blanks);
-    tl_json_set_str(row, "prompts", PROMPTS);
-}
-
-/* An import without a creditor's name stores the member's id, which debtors do not know. */
-static void set_disclosure(const struct tl_outgoing *o, struct tl_json *row,
-                           const struct tl_due *due, const char *disclosure, struct blanks blanks)
-{
-    char id[TL_MEMBER_ID_MAX + 1];
-
-    if (!due->agency && strcmp(blanks.value[1], name_or_id(id, o, NULL, due->owner)) == 0)
-        blanks.value[1] = blanks.value[0];
-    set_filled(row, "time_barred_disclosure", disclosure, &blanks);
+                                                                        : creditor);
+    set_validation(row, due->validation_until_on);
 }
 
 void tl_outgoing_statements(struct tl_outgoing *o, struct tl_json *row,
                             const struct tl_outgoing_place *first, const char *disclosure)
 {
     const struct tl_due *due = tl_outgoing_due(o, first->step);
-    char ids[2][TL_MEMBER_ID_MAX + 1];
-    char date[32] = "";
-    const struct blanks blanks = {
-        {"{collector}", "{creditor}", "{date}"},
-        {name_or_id(ids[0], o, tl_json_get(o->wording, "name"), due->holder),
-         name_or_id(ids[1], o, tl_json_get(row, "creditor"), due->owner), date}};
+    char ids[3][TL_MEMBER_ID_MAX + 1];
+    const char *collector = name_or_id(ids[0], o, tl_json_get(o->wording, "name"), due->holder);
+    const char *creditor = name_or_id(ids[1], o, tl_json_get(row, "creditor"), due->owner);
+    /* An import without a creditor's name stores the member's id, which debtors do not know. */
+    const bool own_id =
+        !due->agency && strcmp(creditor, name_or_id(ids[2], o, NULL, due->owner)) == 0;
 
-    if (due->validation && due->validation_until_on != TL_DATE_NONE)
-        long_date(date, due->validation_until_on);
+    /* Any row may be the first that the consumer gets, so each has the whole statement.  Only a
+     * validation notice is sure to be about one creditor. */
     if (due->collector && due->consumer)
-        set_filled(row, "collector_statement", due->validation ? FIRST_STATEMENT : LATER_STATEMENT,
-                   &blanks);
+        tl_json_set(row, "collector_statement",
+                    tl_phrase(due->validation ? phrases->collector : phrases->collector_short,
+                              collector, creditor));
     if (disclosure != NULL)
-        set_disclosure(o, row, due, disclosure, blanks);
+        tl_json_set(row, "time_barred_disclosure",
+                    tl_disclosure_filled(disclosure, collector, own_id ? collector : creditor));
     if (o->request.way == TL_WAY_LETTERS)
-        set_letter(o, row, due, &tl_outgoing_to(o, first->step)->person, &blanks);
+        set_letter(o, row, due, &tl_outgoing_to(o, first->step)->person, collector, creditor);
     if (due->collector && tl_json_get(row, "creditor") == NULL)
-        tl_json_set_str(row, "creditor", blanks.value[1]);
+        tl_json_set_str(row, "creditor", creditor);
     tl_outgoing_state_column(o, row, first);
 }
 
