@@ -218,7 +218,7 @@ static bool stays_with_staff(const struct tl_reply_analysis *h)
  * fill in a link's reference.  The page has a button to its own ways. */
 static bool set_ways_to_pay(const struct tl_reply_analysis *h, struct tl_json *answer)
 {
-    struct tl_json *sender = tl_wording_as_sent(h->records);
+    struct tl_json *sender = tl_wording_read(h->records);
     const char *url = tl_json_get_str(sender, "pay_url");
     const bool online = url[0] != '\0' && strstr(url, "{reference}") == NULL;
     const bool told = online || h->page || tl_json_get_str(sender, "pay")[0] != '\0';

@@ -187,7 +187,7 @@ static enum tl_status word_for_page(const struct tl_reply_analysis *h, struct tl
                                     struct tl_why *why)
 {
     const struct tl_question *q = h->question;
-    struct tl_json *letterhead = tl_wording_as_sent(h->records);
+    struct tl_json *letterhead = tl_wording_read(h->records);
     const struct tl_sender sender = {
         .name = q->name != NULL ? q->name : tl_json_get_str(letterhead, "name"),
         .phone = q->phone != NULL ? q->phone : tl_json_get_chars(letterhead, "phone"),

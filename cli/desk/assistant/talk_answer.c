@@ -115,7 +115,7 @@ static void lead_to_review(const struct talk_answer *a)
 
 static void set_ways_to_pay(const struct talk_answer *a)
 {
-    struct tl_json *sender = tl_wording_as_sent(a->h->records);
+    struct tl_json *sender = tl_wording_read(a->h->records);
     const char *url = tl_json_get_str(sender, "pay_url");
 
     tl_json_set_flag(a->facts, "pay", true);

@@ -83,7 +83,7 @@ struct tl_json *tl_call_script(struct tl_records *records, const struct tl_call_
 
     if (!due->consumer)
         return NULL;
-    wording = tl_wording_as_sent(records);
+    wording = tl_wording_read(records);
     tl_json_set(wording, "states", tl_states_read(records, call->book, call->member));
     script = forbidden(wording, call);
     if (script != NULL || (!due->collector && !due->barred)) {

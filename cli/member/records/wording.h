@@ -7,17 +7,19 @@
 
 #include "tl/json.h"
 
-/* An object of texts, the caller's to free.  Its keys are "name", "address", and jurisdictions. */
+/* What everything that the member sends or shows says about it, as an object of texts that the
+ * caller frees.  Its keys are "name", "address", "phone", "pay", "pay_url", and jurisdictions.
+ * What send.yaml states comes first, and the letterhead gives the rest. */
 struct tl_json *tl_wording_read(struct tl_records *records);
-/* tl_wording_keep stores the texts of such an object; an empty one removes its key. */
+/* Stores texts of the letterhead.  An empty one removes its key. */
 TL_MUST_USE enum tl_status tl_wording_keep(struct tl_records *records, const struct tl_json *texts,
                                            struct tl_why *why);
 
-/* The portal cannot read send.yaml, and must still call the member what its messages do.  So the
- * sender notes its "name", "address", "phone", "pay" and "pay_url", in an object as above; that
- * writes only after a change.  tl_wording_as_sent is tl_wording_read with those in their places. */
+/* Only the sender can read send.yaml, so it notes here what that file states, in place of its last
+ * note.  This writes only after a change.  It takes `stated`. */
 TL_MUST_USE enum tl_status tl_wording_note_sender(struct tl_records *records,
-                                                  const struct tl_json *texts, struct tl_why *why);
-struct tl_json *tl_wording_as_sent(struct tl_records *records);
+                                                  struct tl_json *stated, struct tl_why *why);
+/* What tl_wording_read would give after that note.  It takes `stated`. */
+struct tl_json *tl_wording_with(struct tl_records *records, struct tl_json *stated);
 
 #endif

@@ -38,7 +38,7 @@ static struct tl_json *in_settings(const struct tl_workspace *ws)
 
 struct tl_json *tl_own_name(struct tl_workspace *ws)
 {
-    struct tl_json *wording = tl_wording_as_sent(&ws->records);
+    struct tl_json *wording = tl_wording_read(&ws->records);
     struct tl_json *name = tl_json_keep(tl_json_get(wording, "name"));
 
     tl_json_free(wording);

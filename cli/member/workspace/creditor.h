@@ -12,7 +12,7 @@
 /* In the vault of a case that another member is a party to: what its owner is called. */
 #define TL_FIELD_OWNER_NAME "owner_name"
 
-/* The name in the member's messages, or else on its letterhead; NULL: it has none. */
+/* The member's name (records/wording.h), or else what its staff call it; NULL: it has none. */
 struct tl_json *tl_own_name(struct tl_workspace *ws);
 /* The case's own name for its creditor; or else `own` if the member owns it, and what staff call
  * its owner if not.  NULL: there is none.  It needs a connection. */

@@ -361,7 +361,7 @@ enum tl_status tl_debtor_debts(struct tl_workspace *ws, const struct tl_debtor_v
     if (status != TL_OK)
         return status;
     positions = (struct tl_positions){.records = t.records, .book = t.book};
-    t.wording = tl_wording_as_sent(t.records);
+    t.wording = tl_wording_read(t.records);
     tl_json_set(t.wording, "states", tl_states_read(t.records, t.book, ws->key.member));
     t.list.outlook = tl_outlook_with_facts(ws);
     for (uint32_t i = 0; i < who->debts; i++) {

@@ -1,6 +1,7 @@
 /* Sets and shows what the member's letters say about itself. */
 #include "tl/worklist.h"
 
+#include "base/tell.h"
 #include "records/wording.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
@@ -50,6 +51,14 @@ static enum tl_status read_request(struct tl_json *texts,
                            : status;
 }
 
+static void warn_if_replaced(struct tl_workspace *ws, const struct tl_json *in_use, const char *key,
+                             const char *asked)
+{
+    if (asked != NULL && !tl_json_has_str(in_use, key, asked))
+        tl_warn(tl_workspace_listener(ws), NULL,
+                "the %s in send.yaml comes first; change or remove 'sender.%s' there", key, key);
+}
+
 enum tl_status tl_letterhead(struct tl_workspace *ws, const struct tl_letterhead_request *request,
                              struct tl_sink *sink, struct tl_why *why)
 {
@@ -72,12 +81,16 @@ enum tl_status tl_letterhead(struct tl_workspace *ws, const struct tl_letterhead
     if (status != TL_OK)
         return status;
     texts = tl_wording_read(records);
+    warn_if_replaced(ws, texts, "name", request->name);
+    warn_if_replaced(ws, texts, "address", request->address);
     status = tl_db_status(records->db, why);
     if (status == TL_OK) {
         rows = tl_json_array();
         TL_EACH_MEMBER (member, texts)
-            tl_json_add(rows, TL_OBJECT(TL_STR("what", member.key),
-                                        TL_TREE("text", tl_json_keep(member.value))));
+            if (strcmp(member.key, "name") == 0 || strcmp(member.key, "address") == 0 ||
+                is_area(member.key))
+                tl_json_add(rows, TL_OBJECT(TL_STR("what", member.key),
+                                            TL_TREE("text", tl_json_keep(member.value))));
         status = tl_emit(sink, &tl_letterhead_shape, &rows, why);
     }
     tl_json_free(texts);

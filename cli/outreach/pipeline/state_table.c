@@ -90,7 +90,7 @@ static struct tl_json *licenses_of(struct tl_records *records, struct tl_caseboo
 static struct tl_json *sender_of(struct tl_records *records)
 {
     struct tl_json *copy = tl_settings_copy(records, TL_COPY_SENDING);
-    struct tl_json *sent = tl_wording_as_sent(records);
+    struct tl_json *sent = tl_wording_read(records);
     struct tl_json *sender = tl_json_object();
 
     tl_json_merge(sender, tl_json_get(copy, "sender"));

@@ -93,7 +93,7 @@ static struct tl_json *with_time_bar(struct tl_json *row, const struct tl_action
     const struct tl_due *due = tl_due_add_case(&list, a->book, &a->debt[0].c.id);
 
     if (due != NULL && due->barred) {
-        struct tl_json *wording = tl_wording_as_sent(a->records);
+        struct tl_json *wording = tl_wording_read(a->records);
         struct tl_json *creditor =
             tl_creditor_name(a->ws, &due->case_id, due->owner, tl_json_get(wording, "name"));
         struct tl_draft text = {0};

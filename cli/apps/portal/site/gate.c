@@ -84,7 +84,7 @@ static enum tl_status read_letterhead(struct tl_page *page, struct tl_why *why)
 
     if (status != TL_OK)
         return status;
-    guest->letterhead = tl_wording_as_sent(records);
+    guest->letterhead = tl_wording_read(records);
     guest->brand_mark = tl_brand_mark(records);
     return tl_db_status(records->db, why);
 }

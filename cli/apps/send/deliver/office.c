@@ -8,36 +8,21 @@
 #include "setup/settings_text.h"
 #include "workspace/inside.h"
 
-static enum tl_status note_sender(struct tl_records *records, const struct tl_sender *sender,
-                                  struct tl_why *why)
-{
-    struct tl_json *texts =
-        TL_OBJECT(TL_STR("name", sender->name),
-                  TL_STR("address", sender->address != NULL ? sender->address : ""),
-                  TL_STR("phone", sender->phone != NULL ? sender->phone : ""),
-                  TL_STR("pay", sender->pay != NULL ? sender->pay : ""),
-                  TL_STR("pay_url", sender->pay_url != NULL ? sender->pay_url : ""));
-    enum tl_status status;
-
-    status = tl_wording_note_sender(records, texts, why);
-    tl_json_free(texts);
-    return status;
-}
-
 static enum tl_status complete_sender(struct tl_office *office, struct tl_why *why)
 {
     struct tl_send_settings *settings = &office->settings;
     struct tl_own_zone zone;
     struct tl_records *records;
-    const enum tl_status status = tl_workspace_records(office->ws, &records, why);
+    enum tl_status status = tl_workspace_records(office->ws, &records, why);
 
+    if (status == TL_OK)
+        status = tl_wording_note_sender(records, tl_sender_stated(&settings->sender), why);
     if (status != TL_OK)
         return status;
     zone = tl_send_settings_zone(settings, records);
     tl_own_zone_use(zone);
     settings->rules.zone_unknown = !zone.known;
-    office->letterhead = tl_wording_read(records);
-    settings->sender = tl_sender_complete(&settings->sender, office->letterhead);
+    office->letterhead = tl_sender_complete(&settings->sender, records);
     office->brand = tl_brand_read(records);
     settings->sender.brand = settings->letters.style.brand = &office->brand;
     if (settings->email.from_name == NULL)
@@ -45,8 +30,6 @@ static enum tl_status complete_sender(struct tl_office *office, struct tl_why *w
     if (settings->sender.name == NULL && tl_db_status(records->db, NULL) == TL_OK)
         return tl_why_set(why, TL_ERR_USAGE, "'%s' lacks 'name' in the section 'sender'",
                           settings->fields.doc.name);
-    if (settings->sender.name != NULL)
-        return note_sender(records, &settings->sender, why);
     return tl_db_status(records->db, why);
 }
 

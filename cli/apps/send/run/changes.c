@@ -15,7 +15,6 @@
 #include "office_settings/placements.h"
 #include "office_settings/schedule.h"
 #include "policy/policy_send.h"
-#include "records/wording.h"
 #include "setup/routine.h"
 #include "wording/compose.h"
 #include "workspace/inside.h"
@@ -35,8 +34,8 @@ struct run_change {
 
 static struct tl_json *sender_copy(const struct tl_round *round)
 {
-    struct tl_json *letterhead = tl_wording_read(round->records);
-    const struct tl_sender sender = tl_sender_complete(&round->settings->sender, letterhead);
+    struct tl_sender sender = round->settings->sender;
+    struct tl_json *letterhead = tl_sender_complete(&sender, round->records);
     const char *const texts[][2] = {{"name", sender.name},   {"address", sender.address},
                                     {"phone", sender.phone}, {"email", sender.email},
                                     {"hours", sender.hours}, {"contact", sender.contact},

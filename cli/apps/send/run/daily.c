@@ -6,7 +6,6 @@
 #include "base/today.h"
 #include "debits/notes.h"
 #include "records/kept_files.h"
-#include "records/wording.h"
 
 #include "tl/entry.h"
 
@@ -173,11 +172,12 @@ static void sent_count(const struct tl_round *round, const struct tl_json *count
 /* Without a name in the settings or on the letterhead, there is no message to list. */
 bool tl_job_send_is_set_up(const struct tl_round *round)
 {
-    struct tl_json *letterhead = tl_wording_read(round->records);
-    const bool named = tl_json_get(letterhead, "name") != NULL;
+    struct tl_sender sender = round->settings->sender;
+    struct tl_json *letterhead = tl_sender_complete(&sender, round->records);
+    const bool named = sender.name != NULL;
 
     tl_json_free(letterhead);
-    return named || round->settings->live || round->settings->sender.name != NULL;
+    return named || round->settings->live;
 }
 
 static void pass(const struct tl_round *round, const char *hold)

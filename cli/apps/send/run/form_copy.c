@@ -5,7 +5,6 @@
 #include "intake/text.h"
 #include "office_settings/forms.h"
 #include "office_settings/portal_copy.h"
-#include "records/wording.h"
 #include "setup/portal.h"
 #include "workspace/inside.h"
 
@@ -84,8 +83,8 @@ static struct tl_json *form_copy(const struct tl_setting_form *form, const struc
 /* The form shows the letterhead's name and address where the settings have none. */
 static void letterhead_add(struct tl_json *values, const struct tl_round *round)
 {
-    struct tl_json *letterhead = tl_wording_read(round->records);
-    const struct tl_sender sender = tl_sender_complete(&round->settings->sender, letterhead);
+    struct tl_sender sender = round->settings->sender;
+    struct tl_json *letterhead = tl_sender_complete(&sender, round->records);
 
     tl_json_set_given(values, "name", sender.name);
     tl_json_set_given(values, "address", sender.address);

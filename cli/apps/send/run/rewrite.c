@@ -6,7 +6,6 @@
 #include "base/mem.h"
 #include "fields/edit.h"
 #include "intake/text.h"
-#include "records/wording.h"
 #include "setup/settings_text.h"
 #include "wording/compose.h"
 #include "wording/files.h"
@@ -263,8 +262,8 @@ static void wording_check(struct tl_settings_rewrite *w, const char *folder,
 
 static void check(struct tl_settings_rewrite *w, struct tl_send_settings *settings)
 {
-    struct tl_json *letterhead = tl_wording_read(w->round->records);
     struct tl_run_plan *plan = tl_mem_new(1, sizeof *plan);
+    struct tl_json *letterhead;
     struct tl_sender sender;
 
     w->status = tl_send_settings_read(settings, w->why);
@@ -274,7 +273,8 @@ static void check(struct tl_settings_rewrite *w, struct tl_send_settings *settin
         refuse(w, settings->fields.why.text);
     if (w->status != TL_OK)
         tl_form_blame(w, &settings->fields.doc);
-    sender = tl_sender_complete(&settings->sender, letterhead);
+    sender = settings->sender;
+    letterhead = tl_sender_complete(&sender, w->round->records);
     live_check(w, settings, &sender);
     if (w->status == TL_OK && (settings->live || w->change->setting != TL_SETTING_MODE))
         wording_check(w, settings->templates, &sender);

@@ -232,24 +232,28 @@ void tl_send_settings_close(struct tl_send_settings *settings)
     tl_fields_close(&settings->fields);
 }
 
-struct tl_sender tl_sender_complete(const struct tl_sender *sender,
-                                    const struct tl_json *letterhead)
+struct tl_json *tl_sender_stated(const struct tl_sender *sender)
 {
-    struct tl_sender whole = *sender;
+    return TL_OBJECT(TL_FILLED("name", sender->name), TL_FILLED("address", sender->address),
+                     TL_FILLED("phone", sender->phone), TL_FILLED("pay", sender->pay),
+                     TL_FILLED("pay_url", sender->pay_url));
+}
 
-    if (whole.name == NULL)
-        whole.name = tl_json_get_chars(letterhead, "name");
-    if (whole.address == NULL)
-        whole.address = tl_json_get_chars(letterhead, "address");
-    return whole;
+struct tl_json *tl_sender_complete(struct tl_sender *sender, struct tl_records *records)
+{
+    struct tl_json *texts = tl_wording_with(records, tl_sender_stated(sender));
+
+    sender->name = tl_json_get_chars(texts, "name");
+    sender->address = tl_json_get_chars(texts, "address");
+    return texts;
 }
 
 struct tl_own_zone tl_send_settings_zone(const struct tl_send_settings *settings,
                                          struct tl_records *records)
 {
-    struct tl_json *letterhead = records != NULL ? tl_wording_read(records) : NULL;
-    const struct tl_own_zone zone = tl_own_zone_find(
-        settings->time_zone, tl_sender_complete(&settings->sender, letterhead).address);
+    struct tl_sender sender = settings->sender;
+    struct tl_json *letterhead = records != NULL ? tl_sender_complete(&sender, records) : NULL;
+    const struct tl_own_zone zone = tl_own_zone_find(settings->time_zone, sender.address);
 
     tl_json_free(letterhead);
     return zone;

@@ -48,11 +48,13 @@ void tl_send_settings_close(struct tl_send_settings *settings);
 struct tl_provider *tl_send_provider(const struct tl_send_settings *settings, enum tl_way way);
 /* Whether messages can link to a portal at that address. */
 bool tl_send_portal_fits(const char *url);
-/* The name and address that messages state, also from the letterhead, which lends them. */
-struct tl_sender tl_sender_complete(const struct tl_sender *sender,
-                                    const struct tl_json *letterhead);
-/* The member's time zone.  The records, which may be NULL, have the letterhead's address. */
 struct tl_records;
+/* What the file states about the member, as records/wording.h takes it. */
+struct tl_json *tl_sender_stated(const struct tl_sender *sender);
+/* Takes the name and address that the file leaves out from the letterhead.  The sender then borrows
+ * both from the result, which the caller frees. */
+struct tl_json *tl_sender_complete(struct tl_sender *sender, struct tl_records *records);
+/* The member's time zone.  The records, which may be NULL, have the letterhead's address. */
 struct tl_own_zone tl_send_settings_zone(const struct tl_send_settings *settings,
                                          struct tl_records *records);
 /* The caller's flags of what a careful person would set up before going live: time_zone, mailbox
