@@ -327,9 +327,6 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	It exits with status 2 if it needs a confirmation or an answer, and 6 if the list was stopped; nothing is
 	recorded then. Status 8 means that some rows were blocked or denied and the rest recorded.
 
-*tally reconcile undo* RUN [--yes | --dry-run] [options]
-	The same as import undo.
-
 *tally import* FILE --map MAP | --suggest-map [options]
 	Turn the rows of a CSV file or workbook into entries.
 
@@ -1005,9 +1002,6 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	A dossier is a printable page with the statement, the timeline and the proof. It holds its own evidence: every
 	record of the case, and nothing about any other case.
-
-*tally case list* [filters]
-	The same as \`tally query\`.
 
 *tally query* [filters]
 	List cases by stage, holder, days past due, amount, date.
@@ -1735,7 +1729,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	NAME is one of
 	```
-	aging (ageing)   balances by days past due, also --by customer
+	aging            balances by days past due, also --by customer
 	collected        money collected by month and by who received it
 	payments         each payment, return, refund, fee and write-off
 	roll-forward     from each month's opening balance to its closing aging

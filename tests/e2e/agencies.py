@@ -137,7 +137,7 @@ class Agencies(Consortium):
 
     def export(self, member, way, *more):
         found = self.ask(member, "work", "--for", way, *more)
-        return (found["mail" if way == "email" else way],
+        return (found[way],
                 {number: row["reason"] for row in found["left_out"] for number in row["numbers"]})
 
     def done(self, member, results, code=0):

@@ -31,7 +31,7 @@ def stick_of(consortium):
     node = consortium.nodes[0]
     node.run("export", stick=stick)
     expect(node.run("export", check=False, stick=stick).returncode == 6, "a stick was written over another")
-    case = max(node.ask("case", "list"), key=lambda r: (r["paid_minor"] > 0 and r["owed_minor"] > 0,
+    case = max(node.ask("query"), key=lambda r: (r["paid_minor"] > 0 and r["owed_minor"] > 0,
                                                         r["leaves"] < 18 and r["leaves"]))["case"]
     node.run("case", "dossier", case, out=os.path.join(stick, "dossier.html"))
     node.run("receipt", "get", "7", out=os.path.join(stick, "7.receipt"))

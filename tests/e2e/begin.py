@@ -121,7 +121,7 @@ def place(ledger):
     shown = ledger.tally("policy", "show", "--json")
     expect([row["version"] for row in shown] == [6, 7] or [row["version"] for row in shown] == [7, 6],
            f"policies: {shown}")
-    old = ledger.tally("case", "list", "--stage", "demand", "--limit", "1", "--json")[0]["case"]
+    old = ledger.tally("query", "--stage", "demand", "--limit", "1", "--json")[0]["case"]
     ledger.tally("submit", "PLACEMENT_OFFER", "--case", old, "--date", datetime.date.today().isoformat(), "--set",
                  "agency=agency-a")
     case = ledger.tally("case", "show", old, "--json")

@@ -54,7 +54,7 @@ def deferred(build, _rng):
         node.run("policy", "publish", policy)
         found = node.ask("import", log, map=MAP, until="2006-12-31", quarantine=log + ".quarantine")
         expect(found.get("deferred", 0) > 0, f"nothing was deferred: {found}")
-        rows = node.ask("case", "list")
+        rows = node.ask("query")
         expect(len(rows) == CASES and all(r["payments"] == 1 and r["paid_minor"] == 1000 for r in rows),
                "a payment had no effect, or had it twice")
         expect(all(r["duplicates"] == 0 for r in rows), "what was deferred came back as a repeat")

@@ -226,7 +226,7 @@ def verify_outside(consortium):
     note = wait_until(lambda: signed(consortium, path), 60, "a checkpoint with a quorum of signatures")
     expect("epoch 3" in note, f"the newest checkpoint is not of the newest epoch: {note}")
     # Receipts carry the epochs they stand on: of an entry of the first and of the last, of a case, a dossier.
-    case = creditor.ask("case", "list")[0]["case"]
+    case = creditor.ask("query")[0]["case"]
     wanted = [(str(leaf), {}) for leaf in (0, creditor.status()["log_size"] - 1)]
     wanted += [("--custody", {"case": case}), ("--case=" + case, {"absence": "BANKRUPTCY_FILED"})]
     for number, (word, options) in enumerate(wanted):

@@ -135,7 +135,7 @@ def opinions(build, rng):
         rows, mapping = write_cases(consortium, policies)
         done = creditor.run("import", rows, map=mapping, check=False, quarantine=rows + ".quarantine")
         expect(done.returncode in (0, 8), f"the import ended with {done.returncode}: {done.stderr}")
-        figures, cases = 0, creditor.ask("case", "list")
+        figures, cases = 0, creditor.ask("query")
         for policy in policies:
             own = [c for c in cases if c["policy_name"] == policy]
             expect(len(own) >= 5, f"{len(own)} cases under {policy}")

@@ -161,7 +161,7 @@ def same(server, schema, path, left_out):
 
 def commands(node, where, path):
     """What reads the book prints the same of both."""
-    for words in (("book", "ageing"), ("book", "held"), ("report", "ageing"), ("report", "vintage"), ("report", "promises"),
+    for words in (("book", "ageing"), ("book", "held"), ("report", "aging"), ("report", "vintage"), ("report", "promises"),
                   ("report", "disputes"), ("report", "timers"), ("work",), ("work", "approvals"), ("query",),
                   ("report", "aging", "--until", "2024-06-30"), ("report", "vintage", "--since", "2024-03-01"),
                   ("report", "productivity", "--since", "2024-03-01", "--until", "2024-06-30")):
@@ -334,7 +334,7 @@ def among_others(build, server):
         test_history.add(ledger, test_history.debt(1))
         test_history.updates(ledger, where, False, [10000])
         node_stops(ledger, pool, where)
-        for words in (("report", "ageing"), ("report", "productivity", "--since", "2025-04-01"), ("query",), ("work",)):
+        for words in (("report", "aging"), ("report", "productivity", "--since", "2025-04-01"), ("query",), ("work",)):
             expect(ledger.tally(*words, "--json", "--book", where) == ledger.tally(*words, "--json"), f"{words} differs")
         test_history.restore(ledger)
         pooled(pool, ours + "ALTER TABLE seen ADD CONSTRAINT tie FOREIGN KEY (case_id) REFERENCES case_now ON DELETE CASCADE")

@@ -175,8 +175,8 @@ def cases_are_restricted(consortium, a, b):
     for words in (("case", "show", CASE), ("case", "history", CASE), ("receipt", "get", "--case", CASE),
                   ("receipt", "get", leaf)):
         refused(a.run(*words, check=False, key=a_clerk), "not a party", f"tally {' '.join(words[:2])} after recall")
-    expect(a.ask("case", "list", key=a_clerk) == [], "a list shows an agency cases it has no part in")
-    expect(len(b.ask("case", "list", key=b_clerk)) == 1, "a list does not show an agency its case")
+    expect(a.ask("query", key=a_clerk) == [], "a list shows an agency cases it has no part in")
+    expect(len(b.ask("query", key=b_clerk)) == 1, "a list does not show an agency its case")
     refused(a.run("export", os.path.join(consortium.base, "no.export"), check=False, key=a_clerk), "right",
             "an export with a clerk's key")
 
@@ -551,7 +551,7 @@ def calls(consortium):
         ("MEMBERS", ("members",), {}, RIGHTS),
         ("CASE", ("case", "show", CASE), {}, READS),
         ("HISTORY", ("case", "history", CASE), {}, READS),
-        ("SCAN", ("case", "list"), {}, READS),
+        ("SCAN", ("query",), {}, READS),
         ("FEED", ("feed",), {}, READS),
         ("RECEIPT", ("receipt", "get", "3"), {"out": os.path.join(base, "x.receipt")}, READS),
         ("CASE_RECEIPT", ("receipt", "get"), {"case": CASE, "out": os.path.join(base, "y.receipt")}, READS),

@@ -79,7 +79,7 @@ def month_of(ledger, last):
     """A month's payments and roll-forward, which must agree with each other and with the aging."""
     days = ("--since", str(last.replace(day=1)), "--until", str(last), "--json")
     paid, [rolled] = ledger.tally("report", "payments", *days), ledger.tally("report", "roll-forward", *days)
-    aged = ledger.tally("report", "aging", "--by", "invoice", "--as-of", str(last), "--json")
+    aged = ledger.tally("report", "aging", "--by", "invoice", "--until", str(last), "--json")
     same(rolled["closing_minor"], sum(row["net_minor"] for row in aged if row["total"]), f"the closing balance of {last}")
     same(sum(value for key, value in rolled.items() if key.endswith("_minor") and key != "closing_minor"),
          rolled["closing_minor"], f"the roll-forward to {last}")

@@ -25,7 +25,7 @@ OWN_REPORTS = ("payments", "roll-forward", "forecast", "dso", "portfolio", "call
 ABSENT = ("evidence show {decision}", "erasure receipt {case}")
 # Every command that takes --ledger has a line here.
 LINES = (
-    "query", "query --stage paid --limit 3", "case list", "decisions", "decisions --count", "feed", "totals", "book aging",
+    "query", "query --stage paid --limit 3", "decisions", "decisions --count", "feed", "totals", "book ageing",
     "record list", "record show {decision}", "block list", "block show {height}",
     "book check", "members history", "members changes", "policy show", "policy show us-consumer", "policy changes", "law show", "evidence list",
     "erasure list", "metro2 acdv list", "case show {case}", "case show {short}", "case history {case}", "case why {case}",

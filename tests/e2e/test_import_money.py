@@ -128,6 +128,6 @@ def import_money(build, rng):
                 "amount_minor=-99999999", code=None)
         ann.more["COLUMNS"] = "80"
         expect("decisions" in ann.run("decisions", "--count").splitlines()[0], "the table drops its counts")
-        for words in (("query",), ("case", "list"), ("case", "show", "INV-6001")):
+        for words in (("query",), ("case", "show", "INV-6001")):
             head = ann.run(*words, "--csv").splitlines()[0].split(",")
             expect(head[head.index("currency"):] in (["currency"], ["currency", "time_barred", "extinguished"]), f"the last columns of {words}: {head}")

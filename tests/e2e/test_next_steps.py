@@ -249,7 +249,7 @@ def list_ahead(build):
         ledger.tally("reconcile", "open.csv", "--as-of", "2025-09-20", "--yes")
         close(ledger, "2025-09-21")
         for day, owed in (("2025-09-10", 10000), ("2025-09-20", 8500)):
-            rows = ledger.tally("report", "aging", "--by", "invoice", "--as-of", day, "--json")
+            rows = ledger.tally("report", "aging", "--by", "invoice", "--until", day, "--json")
             same([row["net_minor"] for row in rows if row["total"]], [owed], f"owed on {day}")
 
 

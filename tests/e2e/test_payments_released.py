@@ -14,7 +14,7 @@ def payments_released(build, _):
     today = datetime.date.today()
     with Stored(old, shared("released/v3-d071170/alone.tar.xz")) as ledger:
         node = ledger["acme"]
-        cases = [row for row in node.ask("case", "list", limit=1000) if row["owed_minor"] >= 5000 and row.get("number")][:3]
+        cases = [row for row in node.ask("query", limit=1000) if row["owed_minor"] >= 5000 and row.get("number")][:3]
         linked, unlinked, posted = (row["number"] for row in cases)
         before = owed(node)
 

@@ -10,11 +10,11 @@ from test_rules_released import Stored
 def people_released(build, _):
     with Stored(build, shared("released/v4-83a236f/alone.tar.xz")) as ledger:
         node = ledger["acme"]
-        before = node.ask("case", "list", limit=1000)
+        before = node.ask("query", limit=1000)
         node.run("work", **{"for": "letters"}, check=False)
         matched = node.ask("person", "match")
         same((matched["tied"], matched["denied"], node.ask("person", "questions")), (0, 0, []), "new keys, denials and questions")
-        same(node.ask("case", "list", limit=1000), before, "the debts")
+        same(node.ask("query", limit=1000), before, "the debts")
         with contextlib.closing(sqlite3.connect(f"{node.dir}/records/records.db")) as records:
             [(debtors, people, waiting)] = records.execute(
                 "SELECT count(*), count(DISTINCT r.person), (SELECT count(*) FROM person_unread) + (SELECT count(*) FROM person_unsettled)"

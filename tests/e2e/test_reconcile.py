@@ -46,7 +46,7 @@ def next_list_and_its_undo(node):
 
     result = run(node, invoices({**FIRST, "A2": 150, "A3": 350}), 23, "--yes")
     same((changes(result), owed()), ({"A2": "lower", "A3": "higher"}, [10000, 15000, 35000]), "the next list")
-    same(at_terminal(node, "y\n", "reconcile", "undo", str(result["run"]))[0], 0, "the exit code of an undo")
+    same(at_terminal(node, "y\n", "import", "undo", str(result["run"]))[0], 0, "the exit code of an undo")
     same(owed(), [10000, 20000, 30000], "after the undo")
 
 

@@ -21,5 +21,5 @@ def records_numbers(build, rng):
         runs = [clerk.start(*clerk.files(range(10, 60), case=f", salt: {clerk.home.name}")) for clerk in (ann, bob)]
         said = [run.communicate(timeout=COMMAND_SECONDS) for run in runs]
         expect(sorted(run.returncode for run in runs) in ([0, 6], [0, 8]), f"two imports at once: {said}")
-        expect(len(ann.ask("case", "list")) == 55, "a number was opened twice")
+        expect(len(ann.ask("query")) == 55, "a number was opened twice")
         expect(not list(pathlib.Path(office.base).glob("*/.local")), "something is kept in a home folder")

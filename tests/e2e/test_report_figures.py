@@ -46,7 +46,7 @@ def lines(node, customer):
 
 
 def aged(node, day, key):
-    return {row["number"]: row.get(key) for row in node.ask("report", "aging", by="invoice", as_of=ago(day)) if not row["total"]}
+    return {row["number"]: row.get(key) for row in node.ask("report", "aging", by="invoice", until=ago(day)) if not row["total"]}
 
 
 def undone_import(node):

@@ -98,7 +98,7 @@ def past_days(consortium):
     for day, figures in wanted.items():
         for source in ({}, {"height": node.height()}):
             expect(owed(node, day, **source) == figures, f"{day} {source}: {owed(node, day, **source)}")
-    expect(node.ask("report", "ageing") == node.ask("report", "aging", until="2000-04-20"), "the last day differs")
+    expect(node.ask("report", "aging") == node.ask("report", "aging", until="2000-04-20"), "the last day differs")
     early = node.run("report", "roll-rates", since="1999-12-31", until="2000-01-05", json=True)
     expect(json.loads(early.stdout) == [] and "had no cases" in early.stderr, f"before the first day: {early}")
     ends(node.run("report", "aging", until="2000-04-21", check=False), 3, "not closed yet")

@@ -38,7 +38,7 @@ def state(node):
     """The rules, and each debt's version of the policy and balance."""
     versions = {row["hash"]: row["version"] for row in node.ask("policy", "show")}
     return node.status()["rules"], sorted((versions[node.ask("case", "show", row["case"])["policy"]], row["owed_minor"])
-                                          for row in node.ask("case", "list"))
+                                          for row in node.ask("query"))
 
 
 def debts(version):

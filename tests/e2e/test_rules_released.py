@@ -19,7 +19,7 @@ class Stored(Consortium):
 
 
 def owed(node):
-    return {row["case"]: row["owed_minor"] for row in node.ask("case", "list", limit=1000)}
+    return {row["case"]: row["owed_minor"] for row in node.ask("query", limit=1000)}
 
 
 def rules_released(build, _):

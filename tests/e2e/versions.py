@@ -28,7 +28,7 @@ def newer_rules(consortium):
     creditor = consortium["creditor"]
     height = creditor.status()["height"] + 3
     share = ["submit", "PAYMENT_SHARE", "--set", "amount_minor=1"]
-    refused(creditor, *share, because="", case=creditor.ask("case", "list")[0]["case"], date="2000-01-01")
+    refused(creditor, *share, because="", case=creditor.ask("query")[0]["case"], date="2000-01-01")
     refused(creditor, "members", "propose", because="does not know rules 99", rules=99)
     consortium["bureau"].stop()
     refused(creditor, "members", "propose", because="bureau does not answer", rules=13)
@@ -110,7 +110,7 @@ def nudge(node):
 
 
 def cases(node):
-    return {case["case"]: node.ask("case", "show", case["case"])["policy"] for case in node.ask("case", "list")}
+    return {case["case"]: node.ask("case", "show", case["case"])["policy"] for case in node.ask("query")}
 
 
 def versions(build, rng):

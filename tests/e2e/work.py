@@ -266,7 +266,7 @@ def one_letter_each(ledger):
     expect("3 Oak Road" in table and "do not send both" in said and "left out: 1, HO-01" in said, f"the same list a second time: {table}{said}")
     with open(os.path.join(ledger.base, "letters.csv"), "w", encoding="utf-8") as file:
         file.write(table)
-    _, left = given(ledger, "mail")
+    _, left = given(ledger, "email")
     expect("already exported for letters, no result yet" in left, f"a mail beside a letter: {left}")
 
 
@@ -375,7 +375,7 @@ def not_written(ledger):
     with open("/dev/full", "w", encoding="utf-8") as full:
         done = subprocess.run([ledger.tally_path, "work", "--for", "letters", "--csv"], cwd=ledger.base, timeout=60,
                               env=ledger.environment, stdout=full, stderr=subprocess.DEVNULL, check=False)
-    expect(done.returncode == 13 and "no result yet" not in ledger.tally("work", "--for", "mail"),
+    expect(done.returncode == 13 and "no result yet" not in ledger.tally("work", "--for", "email"),
            "letters that were never written count as given out")
     expect("--for calls --csv" in ledger.tally("work", "--help"), "the example makes a file without references")
 

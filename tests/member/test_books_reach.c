@@ -107,7 +107,7 @@ static void a_fee_that_rests_on_an_undone_list_waits_for_the_right_one(void **st
     morning(14, 11);
     books_list(all, "--lag 2");
     same(fees(), "A1 1500; B1 1500; C1 1500");
-    tally("reconcile undo 2 --yes");
+    tally("import undo 2 --yes");
     same(list(tally("automation"), "cause debts"), "deadline_unconfirmed 3");
 
     books_list("B1 Birch 1000 0; C1 Cedar 1000 0", "--lag 2");
@@ -272,7 +272,7 @@ static const char *june(void)
 {
     return format("%s %s",
                   tally_prints(0, "report roll-forward --since 2070-06-01 --until 2070-06-30"),
-                  tally_prints(0, "report aging --by invoice --as-of 2070-06-30"));
+                  tally_prints(0, "report aging --by invoice --until 2070-06-30"));
 }
 
 /* Publishes SCHEDULE as the release of those rules did, without what later rules brought. */

@@ -43,7 +43,7 @@ static void ties(const char *period, const char *last_day)
 {
     const struct tl_json *rolled =
         where(tally("report roll-forward %s", period), "until", last_day);
-    const struct tl_json *aged = tally("report aging --by invoice --as-of %s", last_day);
+    const struct tl_json *aged = tally("report aging --by invoice --until %s", last_day);
 
     EACH (code, table("USD 840; EUR 978", "code number"))
         same_number(sum(where(rolled, "currency", text(code, "code")), "closing_minor"),
@@ -175,7 +175,7 @@ static const char *june_aging(void)
     EACH (row, table("06-04; 06-10; 06-19; 06-20; 06-30", "day"))
         EACH (by, table("invoice; customer", "what"))
             append(all, "\n%s",
-                   text(tally("report aging --by %s --as-of 2070-%s", text(by, "what"),
+                   text(tally("report aging --by %s --until 2070-%s", text(by, "what"),
                               text(row, "day")),
                         ""));
     return all;
@@ -204,7 +204,7 @@ static void a_closed_month_keeps_due_dates_and_customers(void **state)
     tally("customer link Beech Cedar");
     same(june_aging(), june);
     tally("month reopen 2070-06");
-    same(list(tally("report aging --by customer --as-of 2070-06-30"), "customer days_1_30_minor"),
+    same(list(tally("report aging --by customer --until 2070-06-30"), "customer days_1_30_minor"),
          "Ash 0; Beech 50000; Total 50000");
     june = june_aging();
     tally("month close 2070-06");
@@ -230,7 +230,7 @@ static void a_month_that_was_closed_without_terms_still_opens(void **state)
     tally("month close 2070-07");
     ties(JUNE, "2070-06-30");
     tally("due A1 2070-09-01 --date 2070-07-10");
-    same(text(tally("report aging --by invoice --as-of 2070-07-31"), "0.current_minor"), "0");
+    same(text(tally("report aging --by invoice --until 2070-07-31"), "0.current_minor"), "0");
 }
 
 static void an_undone_invoice_stays_in_its_closed_month(void **state)
@@ -243,10 +243,10 @@ static void an_undone_invoice_stays_in_its_closed_month(void **state)
     reconcile(0, invoices("L1 80", "Larch"), 1, "--yes --source east");
     morning("2070-07-02");
     tally("month close 2070-06");
-    aged = sorted(tally("report aging --by invoice --as-of 2070-06-30"), "number net_minor");
+    aged = sorted(tally("report aging --by invoice --until 2070-06-30"), "number net_minor");
     has(aged, "L1 8000");
-    tally("reconcile undo 1 --yes");
-    same(sorted(tally("report aging --by invoice --as-of 2070-06-30"), "number net_minor"), aged);
+    tally("import undo 1 --yes");
+    same(sorted(tally("report aging --by invoice --until 2070-06-30"), "number net_minor"), aged);
     same(list(tally("report roll-forward " JULY), "opening invoices closing"),
          "1580.00 -80.00 1500.00");
     ties(JULY, "2070-07-31");
@@ -343,7 +343,7 @@ static const char *figures_of(int month)
                               "write_offs recoveries unexplained other closing");
 
     return format("%s%s\n%s", paid, rolled,
-                  sorted(tally("report aging --by invoice --as-of %s", last_days[month]),
+                  sorted(tally("report aging --by invoice --until %s", last_days[month]),
                          "number customer due_on currency net_minor"));
 }
 
@@ -378,7 +378,7 @@ static void step(struct history *h)
     else if (what == 9)
         tally_exits(ANY_EXIT, cents % 3 == 0 ? "write-off undo N%d" : "write-off N%d", n);
     else if (what == 8)
-        tally_exits(ANY_EXIT, "reconcile undo %d --yes", 1 + n % 3);
+        tally_exits(ANY_EXIT, "import undo %d --yes", 1 + n % 3);
     else
         tally_exits(ANY_EXIT, "pay N%d %s --date %s --ref p%d", n, amount, day, h->steps);
 }

@@ -372,9 +372,9 @@ static const char *undo_of_lists(void)
     const char *again;
 
     has(text(tally("import undo %s --dry-run", first), "entries"), "later list");
-    same_number(number(tally_exits(2, "reconcile undo %s", second), "reversed"), 4);
+    same_number(number(tally_exits(2, "import undo %s", second), "reversed"), 4);
     same_number(leaves(), leaves_before);
-    tally("reconcile undo %s --yes", second);
+    tally("import undo %s --yes", second);
     same(debts(), before);
     none(undo(0, second));
     none(at(reconcile(0, invoices(FIRST, ALDER), 25, "--yes"), "changes"));

@@ -84,7 +84,7 @@ static void debts_follow_their_customer_by_every_route(void **state)
     invoice(7, .customer = 1);
     load();
     has(schedules(), "INV-7:Gentle");
-    same_number(number(tally("reconcile undo 3 --yes"), "reversed"), 1);
+    same_number(number(tally("import undo 3 --yes"), "reversed"), 1);
     tally("import %s --map %s",
           write_file("debts.csv", format("invoice,customer,day\nINV-8,K1,%s\n", today())),
           write_file(

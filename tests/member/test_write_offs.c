@@ -82,7 +82,7 @@ static void lists_explain_reopen_and_are_undone(void **state)
         number(books("A1 Alder 0 0 written off; B1 Birch 0 0 written off; C1 Cedar 80 20 open", 40),
                "run");
     stands(220, 0, 0);
-    tally("reconcile undo %d --yes", (int)run);
+    tally("import undo %d --yes", (int)run);
     stands(120, 0, 100);
     books("B1 Birch 100 0 open; C1 Cedar 80 20 open", 30);
     stands(20, 0, 100);

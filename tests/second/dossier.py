@@ -106,7 +106,7 @@ def main(build, screenshot=None):
         consortium.start()
         small.fill(consortium, 60, random.Random(5))
         node, base = consortium.nodes[0], consortium.base
-        rows = node.ask("case", "list")
+        rows = node.ask("query")
         own = richest(rows)["case"]
         page, folder = os.path.join(base, "dossier.html"), os.path.join(base, "dossier")
         made = node.ask("case", "dossier", own, out=page)

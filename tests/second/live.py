@@ -43,7 +43,7 @@ def first_opinion(consortium, path, *options):
 def case_receipts(consortium, export):
     """Receipts about a case: now from a node, as of the past by replay, from an export without a node."""
     node, genesis = consortium.nodes[0], consortium.genesis
-    case = node.ask("case", "list")[0]["case"]
+    case = node.ask("query")[0]["case"]
     height = node.ask("status")["height"]
     made = []
 

@@ -38,7 +38,7 @@ BY_HAND = {
     "get_brand": ("", "/settings/brand"),
     "set_brand": ("", "/settings/brand"),
     "get_statement": ("customer statement", f"{CASE}/statement"),
-    "list_cases": ("query, case list", "/cases"),
+    "list_cases": ("query", "/cases"),
     "get_case": ("case show", CASE),
     "get_suit": ("", CASE),
     "list_campaigns": ("", "/portfolio/campaigns"),
@@ -180,7 +180,7 @@ NO_PAGE = {
 
 # The commands without a route: what they are for, their names, the pages that do the same, and why the rest is missing.
 OTHER_COMMANDS = (
-    ("Load or undo a list or a bank file", "reconcile, bank, import list, import undo, reconcile undo", "/money, /money/loads",
+    ("Load or undo a list or a bank file", "reconcile, bank, import list, import undo", "/money, /money/loads",
      "A person checks what a file would change. A program uses the routes under Money, or the routine's folder."),
     ("Mail letters", "send pull, send mailed", "/sending/letters/{batch}",
      "A person prints them. A mail house uses the routes under Work."),

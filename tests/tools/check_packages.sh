@@ -163,7 +163,7 @@ begin_alone() {
         holds "$command" on sh -c "cd && $command"
     done 3<"$work/typed"
     holds "the last lists the letters" [ "$(wc -l <"$machine/root/letters.csv")" -gt 1000 ]
-    holds "every invoice is a case" [ "$(on tally case list --limit 5000 --csv | sed 1d | wc -l)" -eq 2000 ]
+    holds "every invoice is a case" [ "$(on tally query --limit 5000 --csv | sed 1d | wc -l)" -eq 2000 ]
     holds "the routine makes a backup unasked" soon on sh -c 'ls /var/backups/tallystick/acme/*.backup'
 }
 

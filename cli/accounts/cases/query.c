@@ -19,29 +19,22 @@
 
 #include "tl/policy.h"
 
-#define CASE_COLUMNS                                                                               \
-    TL_COLUMN("case", "case", CASE, .rank = 1), TL_COLUMN("stage", "stage", WORD, .rank = 3),      \
-        TL_COLUMN("holder", "holder", MEMBER), TL_COLUMN("opened_on", "opened", DATE),             \
-        TL_COLUMN("days_past_due", "days", NUMBER, .rank = 4),                                     \
-        TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_TABLE | TL_IN_JSON, .rank = 5),    \
-        TL_COLUMN("principal_minor", "principal", MONEY), TL_COLUMN("fee_minor", "fees", MONEY),   \
-        TL_COLUMN("cost_minor", "costs", MONEY),                                                   \
-        TL_COLUMN("owed_minor", "owed", MONEY, .rank = 2),                                         \
-        TL_COLUMN("paid_minor", "paid", MONEY, .rank = 7),                                         \
-        TL_COLUMN("number", "client account number", TEXT, .in = TL_IN_DATA, .personal = true),    \
-        TL_COLUMN("customer", "customer", TEXT, .rank = 6, .personal = true),                      \
-        TL_COLUMN("currency", "currency", CURRENCY,                                                \
-                  .in = TL_IN_CSV), /* released columns keep their places */                       \
-        TL_TIME_BARRED_COLUMN, TL_EXTINGUISHED_COLUMN
-
-/* Scripts read the CSV, so it has the placement's columns only if a filter asks about placements.
- */
-static const struct tl_column plain_columns[] = {CASE_COLUMNS, TL_COLUMN_END};
-static const struct tl_shape plain_shape = {
-    "query.plain", "Cases", {{.list = true, .columns = plain_columns, .record = &tl_case_record}}};
-
 static const struct tl_column columns[] = {
-    CASE_COLUMNS,
+    TL_COLUMN("case", "case", CASE, .rank = 1),
+    TL_COLUMN("stage", "stage", WORD, .rank = 3),
+    TL_COLUMN("holder", "holder", MEMBER),
+    TL_COLUMN("opened_on", "opened", DATE),
+    TL_COLUMN("days_past_due", "days", NUMBER, .rank = 4),
+    TL_COLUMN("principal_minor", "principal", MONEY),
+    TL_COLUMN("fee_minor", "fees", MONEY),
+    TL_COLUMN("cost_minor", "costs", MONEY),
+    TL_COLUMN("owed_minor", "owed", MONEY, .rank = 2),
+    TL_COLUMN("paid_minor", "paid", MONEY, .rank = 7),
+    TL_COLUMN("number", "client account number", TEXT, .in = TL_IN_DATA, .personal = true),
+    TL_COLUMN("customer", "customer", TEXT, .rank = 6, .personal = true),
+    TL_COLUMN("currency", "currency", CURRENCY, .rank = 5),
+    TL_TIME_BARRED_COLUMN,
+    TL_EXTINGUISHED_COLUMN,
     TL_COLUMN("placement_agency", "placed with", MEMBER, .sparse = true),
     TL_COLUMN("placement_on", "placed", DATE, .rank = 2, .sparse = true),
     TL_COLUMN("placement_minor", "owed then", MONEY, .rank = 4, .sparse = true),
@@ -366,7 +359,7 @@ static enum tl_status list(struct query_lister *l)
     status = tl_casebook_status(l->book, l->why);
     if (status == TL_OK)
         status = tl_emit_begin(
-            l->sink, asks_about_placements(l->request) ? &tl_query_shape : &plain_shape, l->why);
+            l->sink, &tl_query_shape, l->why);
     if (status != TL_OK)
         return status;
     send_cases(l);

@@ -1,4 +1,4 @@
-/* Goes through the decisions that sent entries caused, and lists what was denied or found at fault.
+/* Goes through the decisions that sent entries caused, and lists what was denied or flagged.
  */
 #include "faults.h"
 
@@ -250,11 +250,6 @@ bool tl_faults_alike(const struct tl_entry_fault *a, const struct tl_entry_fault
 {
     return a->type == b->type && a->about == b->about && strcmp(a->why, b->why) == 0 &&
            strcmp(a->rule, b->rule) == 0;
-}
-
-const char *tl_faults_word(const struct tl_entry_fault *fault)
-{
-    return fault->type == TL_DECISION_DENIED ? "denied" : "found at fault";
 }
 
 const char *tl_faults_prose(const struct tl_entry_fault *fault)

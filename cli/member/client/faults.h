@@ -39,10 +39,8 @@ TL_MUST_USE enum tl_status tl_faults_find(struct tl_faults *faults,
 uint64_t tl_faults_of(const struct tl_faults *faults, uint16_t type);
 /* tl_faults_alike: one reason, said once. */
 bool tl_faults_alike(const struct tl_entry_fault *a, const struct tl_entry_fault *b);
-/* For people: "denied" or "flagged as a violation". */
+/* The verdict: "denied" or "flagged as a violation". */
 const char *tl_faults_prose(const struct tl_entry_fault *fault);
-/* The released JSON value: "denied" or "found at fault". */
-const char *tl_faults_word(const struct tl_entry_fault *fault);
 void tl_faults_free(struct tl_faults *faults);
 
 /* tl_submitter_verdict finds the faults of what was submitted and warns of each reason with

@@ -38,9 +38,7 @@ static const struct tl_column sums[] = {
     TL_COLUMN("entries", "entries", NUMBER, .rank = 1),
     TL_COLUMN("total", "total", NUMBER, .in = TL_IN_TABLE, .rank = 1),
     TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_JSON),
-    TL_COLUMN("code", "currency code", TEXT, .in = TL_IN_JSON),
     TL_COLUMN("sum_minor", "total", MONEY, .in = TL_IN_JSON),
-    TL_COLUMN("sum", "total in major units", TEXT, .in = TL_IN_JSON),
     TL_COLUMN_END};
 
 static const struct tl_column examples[] = {TL_COLUMN("line", "line", NUMBER),
@@ -124,7 +122,7 @@ static struct tl_json *fault_row(const struct tl_faults *faults, size_t first)
     struct tl_json *lines = lines_of(faults, first);
 
     return TL_OBJECT(TL_STR("about", info != NULL ? info->name : "?"),
-                     TL_STR("verdict", tl_faults_word(fault)), TL_STR("rule", fault->rule),
+                     TL_STR("verdict", tl_faults_prose(fault)), TL_STR("rule", fault->rule),
                      TL_STR("why", fault->why), TL_INT("count", (int64_t)tl_json_count(lines)),
                      TL_TREE("lines", lines));
 }

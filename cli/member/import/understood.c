@@ -100,15 +100,12 @@ static void set_total(struct tl_json *row, const struct sum *sum,
                       const struct tl_decimal_style *money)
 {
     const struct tl_currency *known = tl_currency_numbered(sum->currency);
-    /* "sum" always had decimals: two, where nothing says otherwise. */
-    const struct tl_currency assumed = {.decimals = money->minor ? 2u : money->exponent};
+    const struct tl_currency assumed = {.decimals = money->exponent};
     char digits[24];
     char text[TL_MONEY_TEXT];
 
     TL_FORMAT(digits, "%" PRId64, sum->minor);
     tl_json_set_int(row, "sum_minor", sum->minor);
-    tl_money_digits(text, digits, known != NULL ? known : &assumed, TL_MONEY_PLAIN);
-    tl_json_set_str(row, "sum", text);
     if (known != NULL || money->minor)
         tl_money_digits(text, digits, known, TL_MONEY_FULL);
     else
@@ -119,12 +116,10 @@ static void set_total(struct tl_json *row, const struct sum *sum,
 static struct tl_json *sum_row(const struct sum *sum, const struct tl_decimal_style *money)
 {
     const struct tl_type_info *info = tl_type_find(sum->type);
-    const struct tl_currency *currency = tl_currency_numbered(sum->currency);
     struct tl_json *row = TL_OBJECT(TL_STR("entry", info != NULL ? info->name : "?"),
                                     TL_INT("entries", (int64_t)sum->entries));
 
     tl_json_set_nonzero(row, "currency", sum->currency);
-    tl_json_set_str(row, "code", currency != NULL ? currency->code : "");
     if (sum->amounts)
         set_total(row, sum, money);
     return row;

@@ -8,7 +8,6 @@
     TL_COLUMN("reference", "reference", TEXT, .rank = 2),                                          \
         TL_COLUMN("kind", "what", WORD, .rank = 4), TL_COLUMN("number", "case", TEXT, .rank = 1),  \
         DATA("customer", "customer", TEXT),                                                        \
-        TL_COLUMN("creditor", "creditor", TEXT, .in = TL_IN_JSON),                                 \
         TL_COLUMN("name", "name", TEXT, .rank = 5, .personal = true)
 #define DEBT                                                                                       \
     DATA("currency", "currency", CURRENCY), DATA("owed", "owed", TEXT),                            \
@@ -21,7 +20,7 @@
         DATA("not_yet_due", "debts about to fall due", TEXT),                                      \
         DATA("payment_reference", "payment reference", TEXT)
 #define LAW                                                                                        \
-    TL_COLUMN("creditor", "creditor", TEXT, .in = TL_IN_CSV), /* released columns keep places */   \
+    DATA("creditor", "creditor", TEXT),   \
         DATA("collector_statement", "debt collector statement", TEXT),                             \
         TL_COLUMN("time_barred", "time-barred", TEXT, .rank = 6, .sparse = true),                  \
         DATA("time_barred_disclosure", "time-barred debt disclosure", TEXT)
@@ -97,4 +96,4 @@ static const struct tl_column skipped[] = {TL_COLUMN("reason", "reason", TEXT),
 const struct tl_shape tl_export_shapes[TL_WAYS] = {
     {"work.letters", "Letters", {{.key = "letters", .list = true, .columns = letters}, SKIPPED}},
     {"work.calls", "Calls", {{.key = "calls", .list = true, .columns = calls}, SKIPPED}},
-    {"work.email", "Emails", {{.key = "mail", .list = true, .columns = emails}, SKIPPED}}};
+    {"work.email", "Emails", {{.key = "email", .list = true, .columns = emails}, SKIPPED}}};

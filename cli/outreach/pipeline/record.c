@@ -71,11 +71,11 @@ static struct tl_json *faults_of(const struct tl_faults *faults, const struct tl
 
         tl_json_add(rows, TL_OBJECT(TL_INT("line", fault->line),
                                     TL_STR("about", info != NULL ? info->name : "?"),
-                                    TL_STR("verdict", tl_faults_word(fault)),
+                                    TL_STR("verdict", tl_faults_prose(fault)),
                                     TL_STR("rule", fault->rule), TL_STR("why", fault->why)));
         if (i < SAID_MAX)
             tl_inform(listener, NULL, "line %u: %s %s: %s", (unsigned)fault->line,
-                      info != NULL ? info->name : "?", tl_faults_word(fault), fault->why);
+                      info != NULL ? info->name : "?", tl_faults_prose(fault), fault->why);
     }
     return rows;
 }

@@ -197,8 +197,6 @@ enum tl_status tl_book_view(struct tl_workspace *ws, const struct tl_book_view_r
     status = tl_workspace_book(ws, &book, why);
     if (status != TL_OK)
         return status;
-    if (strcmp(views.asked, "aging") == 0 && !tl_db_has(book->db, "aging"))
-        views.asked = "ageing";
     tl_db_views(book->db, &(struct tl_db_visitor){add_view, &views});
     status = tl_casebook_status(book, why);
     if (status != TL_OK)

@@ -66,11 +66,11 @@ const struct tl_shape *tl_report_shape(enum tl_report_kind report, enum tl_repor
 
 enum tl_status tl_report_named(const char *name, enum tl_report_kind *report, struct tl_why *why)
 {
-    const char *wanted = strcmp(name, "ageing") == 0 ? "aging" : name;
     char all[384] = "";
 
     for (unsigned i = 0; i < TL_REPORT_KINDS; i++) {
-        if (strcmp(reports[i]->info.name, wanted) == 0) {
+
+        if (strcmp(reports[i]->info.name, name) == 0) {
             *report = (enum tl_report_kind)i;
             return TL_OK;
         }

@@ -332,7 +332,7 @@ void partner_remove(void)
     EACH_DEBT (debt)
         world->debt[debt].with_partner = false;
     office_round();
-    EACH (row, tally("case list --holder agency"))
+    EACH (row, tally("query --holder agency"))
         if (number(row, "owed_minor") > 0)
             breach(STRANDED, world->debt[debt_named(text(row, "number"))].person,
                    "%s stays with an agency that was removed", text(row, "number"));

@@ -178,7 +178,7 @@ static void read_closed_month(bool first)
     uint64_t row_of[DEBTS_MAX + 1] = {0};
 
     EACH (row,
-          listing(format("report aging --by invoice --as-of %s", date_text(actors->closed_day))))
+          listing(format("report aging --by invoice --until %s", date_text(actors->closed_day))))
         row_of[debt_named(tl_json_get_str(row, "number"))] = hash_of(
             fields(row, "customer current_minor days_1_30_minor days_31_60_minor days_61_90_minor "
                         "over_90_minor net_minor"));

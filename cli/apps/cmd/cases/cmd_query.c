@@ -1,4 +1,4 @@
-/* tally query and tally case list. */
+/* tally query. */
 #include "commands.h"
 #include "query_filter.h"
 
@@ -78,14 +78,7 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     return status == TL_OK ? tl_query_cases(call->ws, &request, call->sink, why) : status;
 }
 
-const struct tl_cmd tl_case_list_commands[] = {
-    {.name = "case list",
-     .usage = "[filters]",
-     .summary = "the same as `tally query`",
-     .options = options,
-     .hints = hints,
-     .reads = true,
-     .act = act},
+const struct tl_cmd tl_query_commands[] = {
     {.name = "query",
      .usage = "[filters]",
      .summary = "list cases by stage, holder, days past due, amount, date",

@@ -67,17 +67,6 @@ static enum tl_status undo(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-const struct tl_cmd tl_reconcile_undo_commands[] = {
-    {.name = "reconcile undo",
-     .usage = "RUN [--yes | --dry-run] [options]",
-     .summary = "the same as import undo",
-     .example = "tally reconcile undo 7",
-     .options = undo_options,
-     .hints = hints,
-     TL_TAKES(1, 1, "the run's number, from 'tally import list'"),
-     .act = undo},
-    TL_CMD_END};
-
 const struct tl_cmd tl_import_list_commands[] = {
     {.name = "import list",
      .usage = "[options]",

@@ -13,7 +13,6 @@ static const struct tl_opt options[] = {
     TL_OPT_BANDS,
     {"since", "DATE", "the first day to count; roll-rates and cure: the start"},
     {"until", "DATE", "the last day to count; aging: as of the end of this day"},
-    {"as-of", "DATE", "the same as --until"},
     {"within", "DAYS", "timers: due within this many days (default: 30)"},
     {"for", "SYSTEM", "payments: write the CSV file that quickbooks or xero imports"},
     {"currency", "CODE", "with --for: the file's currency, if the period has several"},
@@ -40,48 +39,7 @@ static const struct tl_hint hints[] = {
 static enum tl_status days_read(const struct tl_args *args, struct tl_report_request *request)
 {
     const struct tl_day since = tl_opt_day(args, "since");
-    /* With both names, the second stays unread and is refused. */
-    const struct tl_day until = tl_opt_day(args, tl_opt_given(args, "until") ? "until" : "as-of");
-    int64_t within = 0;
-    const enum tl_status status =
-        tl_opt_between(args, "within", (struct tl_bounds){0, TL_REPORT_WITHIN_MAX}, 0, &within);
-
-    request->has_within = tl_opt_given(args, "within");
-    request->within = (uint32_t)within;
-    request->has_since = since.given;
-    request->since = since.days;
-    request->has_until = until.given;
-    request->until = until.days;
-    return status;
-}
-
-static enum tl_status write_file(struct tl_call *call, enum tl_report_kind report,
-                                 struct tl_why *why)
-{
-    struct tl_payments_file_request request = {.since = tl_opt_day(&call->args, "since"),
-                                               .until = tl_opt_day(&call->args, "until"),
-                                               .currency = tl_opt_value(&call->args, "currency"),
-                                               .day_first = tl_opt_given(&call->args, "day-first")};
-    uint8_t accounting;
-    int64_t part = 0;
-    enum tl_status status = TL_OK;
-
-    if (report != TL_REPORT_PAYMENTS || call->out.format == TL_OUT_JSON)
-        return tl_why_set(why, TL_ERR_USAGE,
-                          "--for writes a CSV file, and only of the payments report");
-    if (!tl_name_find(&tl_accounting_words, tl_bytes_str(tl_opt_value(&call->args, "for")),
-                      &accounting))
-        return tl_why_set(why, TL_ERR_USAGE, "--for takes quickbooks or xero");
-    (void)tl_opt_given(&call->args, "book");
-    if (tl_opt_given(&call->args, "part"))
-        status = tl_opt_between(&call->args, "part", (struct tl_bounds){1, TL_PAYMENTS_PARTS_MAX},
-                                0, &part);
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
-    request.accounting = accounting;
-    request.add_names = tl_case_names_add;
-    request.part = (uint32_t)part;
-    return status == TL_OK ? tl_payments_file(call->ws, &request, stdout, why) : status;
+    return status == TL_OK ? tl_opt_date(args, "until", &request->has_until, &request->until) : status;
 }
 
 static enum tl_status act(struct tl_call *call, struct tl_why *why)
@@ -111,7 +69,7 @@ const struct tl_cmd tl_report_commands[] = {
      .summary = "print a portfolio report, as of now or of any block",
      .more =
          "NAME is one of\n"
-         "  aging (ageing)   balances by days past due, also --by customer\n"
+         "  aging            balances by days past due, also --by customer\n"
          "  collected        money collected by month and by who received it\n"
          "  payments         each payment, return, refund, fee and write-off\n"
          "  roll-forward     from each month's opening balance to its closing aging\n"
@@ -145,7 +103,7 @@ const struct tl_cmd tl_report_commands[] = {
          "docs/reference/reports.md defines each figure.  --csv and --json give amounts in minor "
          "units and\n"
          "rates in basis points; payments and roll-forward have decimal amounts.",
-     .example = "tally report aging --by customer --as-of 2026-03-31\n"
+     .example = "tally report aging --by customer --until 2026-03-31\n"
                 "tally report payments --since 2026-03-01 --until 2026-03-31 --for xero\n"
                 "tally report roll-rates --since 2026-03-01 --until 2026-03-31 --csv",
      .options = options,

@@ -36,7 +36,7 @@ const struct tl_cmd tl_book_commands[] = {
          "  sqlite3 mine.db 'select * from work_today limit 20'\n"
          "Several people and programs can share one in PostgreSQL, in the schema tallystick.\n\n"
          "Personal data stays in the vault.",
-     .example = "tally book aging\ntally book --book mine.db\n"
+     .example = "tally book recoveries\ntally book --book mine.db\n"
                 "tally book --book postgresql://tally@db.example/ledger",
      .options = options,
      .reads = true,

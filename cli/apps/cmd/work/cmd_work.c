@@ -14,7 +14,7 @@ static const struct tl_opt options[] = {
      "legal_review, settlement_offer, dispute_answer, bureau_dispute, bureau_update, complaint, "
      "negative_notice, court (can be repeated)"},
     {"limit", "N", "at most this many rows"},
-    {"for", "CHANNEL", "export for a vendor: letters, calls or email (also called mail)"},
+    {"for", "CHANNEL", "export for a vendor: letters, calls or email"},
     {"deadline", "DAYS",
      "with --for letters: the days to pay that a demand or offer gives (default: the policy's, or "
      "14; offers 30)"},
@@ -64,7 +64,7 @@ static enum tl_status export_read(const struct tl_args *args, struct tl_export_r
 
     if (strcmp(word, "calls") == 0)
         request->way = TL_WAY_CALLS;
-    else if (strcmp(word, "email") == 0 || strcmp(word, "mail") == 0)
+    else if (strcmp(word, "email") == 0)
         request->way = TL_WAY_EMAIL;
     else if (strcmp(word, "letters") != 0)
         return tl_why_set(why, TL_ERR_USAGE, "unknown channel '%s': use letters, calls or email",

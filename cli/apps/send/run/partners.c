@@ -46,7 +46,7 @@ void tl_job_removed_members(const struct tl_round *round)
     if (status == TL_OK && counts.denied == 0)
         tl_round_done(round, JOB_REMOVED, (int64_t)epoch.number);
     else
-        tl_round_fail(round, JOB_REMOVED, "tally case list --holder MEMBER",
+        tl_round_fail(round, JOB_REMOVED, "tally query --holder MEMBER",
                       "cannot end all placements with a removed member: %s",
                       status != TL_OK ? why.text : "the ledger denied some; their cases say why");
 }
