@@ -1,6 +1,7 @@
 /* One shape, every format: what each writer makes of the same rows. */
 #include "base/money_text.h"
 #include "call/private.h"
+#include "result/currency_codes.h"
 #include "result/emit.h"
 
 #include <setjmp.h>
@@ -97,7 +98,31 @@ static void people_see_currencies_and_programs_see_minor_units(void **state)
                                                        "a1     -1.500 KWD  12.50%  late\n");
     expect(printed(tl_sink_csv(stdout, false), two_debts, 0),
            "case,number,currency,owed_minor,paid_bp\r\n"
-           "a1,\"'=1+1\",392,150000,1250\r\na1,,414,-1500,1250\r\n");
+           "a1,\"'=1+1\",JPY,150000,1250\r\na1,,KWD,-1500,1250\r\n");
+}
+
+static void a_currency_leaves_as_its_code_except_in_a_signed_body(void **state)
+{
+    struct tl_json *given = tl_json_try(tl_bytes_str(
+        "[{\"currency\": 840, \"body\": {\"currency\": 840}, \"none\": null, \"shares\":"
+        " [{\"currency\": 1}, {\"currency\": 0}, {\"currency\": \"EUR\"}]}]"));
+    struct tl_json *shown = tl_json_with_codes(given);
+    const struct tl_json *row = tl_json_at(shown, 0);
+    const struct tl_json *shares = tl_json_get(row, "shares");
+    char *text = printed(tl_sink_json(stdout), two_debts, 0);
+
+    (void)state;
+    assert_string_equal(tl_json_get_chars(row, "currency"), "USD");
+    assert_int_equal(tl_json_get_int(tl_json_get(row, "body"), "currency"), 840);
+    assert_non_null(tl_json_get(row, "none"));
+    assert_string_equal(tl_json_get_chars(tl_json_at(shares, 0), "currency"), "001");
+    assert_string_equal(tl_json_get_chars(tl_json_at(shares, 1), "currency"), "");
+    assert_string_equal(tl_json_get_chars(tl_json_at(shares, 2), "currency"), "EUR");
+    assert_int_equal(tl_json_get_int(tl_json_at(given, 0), "currency"), 840);
+    assert_non_null(strstr(text, "\"currency\": \"JPY\""));
+    free(text);
+    tl_json_free(shown);
+    tl_json_free(given);
 }
 
 static void json_has_each_section_and_no_column_for_people(void **state)
@@ -178,6 +203,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(memory_does_not_grow_with_a_list),
         cmocka_unit_test(people_see_currencies_and_programs_see_minor_units),
+        cmocka_unit_test(a_currency_leaves_as_its_code_except_in_a_signed_body),
         cmocka_unit_test(json_has_each_section_and_no_column_for_people),
         cmocka_unit_test(a_streamed_list_is_json_at_every_length),
         cmocka_unit_test(a_table_that_waits_in_a_file_is_the_same),

@@ -76,7 +76,7 @@ def same_figures(creditor):
     """The view is the report, to the cent."""
     path = path_of(creditor, creditor.key)
     rows = creditor.ask("book", "ageing", book=path)
-    report = [{**row, "currency": int(row["currency"])} for row in creditor.ask("report", "aging")]
+    report = creditor.ask("report", "aging")
     expect(rows == report, f"ageing: the book says {rows}, the report {report}")
     money = read(path, "SELECT sum(amount_minor) FROM recoveries")[0][0]
     paid = sum(case["paid_minor"] for case in creditor.ask("query"))
@@ -129,8 +129,7 @@ def accounts(creditor, agency):
                                            for side in ("debit_minor", "credit_minor")))
               for money in {row["currency"] for row in own}}
     expect(sums == wanted, f"the sums are {wanted}, the book says {sums}")
-    whole = [{**row, "currency": f"{row['currency']:03}"}
-             for row in creditor.ask("book", "trial_balance", book=path_of(creditor, creditor.key))]
+    whole = creditor.ask("book", "trial_balance", book=path_of(creditor, creditor.key))
     expect(whole == audited, f"an auditor's book says {whole}, the ledger {audited}")
 
 

@@ -50,7 +50,7 @@ def between(consortium):
 
 def state(consortium, row, **sums):
     """An agency states a row's sums, or others; the exit code."""
-    said = {"creditor": row["creditor"], "currency": int(row["currency"]), "period": row["month"], "mode": row["mode"]}
+    said = {"creditor": row["creditor"], "currency": row["currency"], "period": row["month"], "mode": row["mode"]}
     said.update(sums)
     words = [word for name, value in said.items() for word in ("--set", f"{name}={value}")]
     kind = "INVOICE_PAID" if "open_minor" in sums else "REMITTANCE"

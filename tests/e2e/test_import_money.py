@@ -130,4 +130,4 @@ def import_money(build, rng):
         expect("decisions" in ann.run("decisions", "--count").splitlines()[0], "the table drops its counts")
         for words in (("query",), ("case", "show", "INV-6001")):
             head = ann.run(*words, "--csv").splitlines()[0].split(",")
-            expect(head[head.index("currency"):] in (["currency"], ["currency", "time_barred", "extinguished"]), f"the last columns of {words}: {head}")
+            expect(head.count("currency") == 1, f"the columns of {words}: {head}")

@@ -134,7 +134,7 @@ class Story:
 
     def open(self):
         count = len(self.debts)
-        debt = Debt(f"D-{count}", "392" if count % 9 == 8 else "840", ("gentle", "firm")[count % 2],
+        debt = Debt(f"D-{count}", "JPY" if count % 9 == 8 else "USD", ("gentle", "firm")[count % 2],
                     self.day + days(self.rng.randrange(45)), self.rng.randrange(20_000, 900_000) if count else 2_000_000)
         self.debts.append(debt)
         self.add("creditor", debt, "open", amount=debt.owed, word=debt.policy, due=debt.due, currency=debt.currency,
@@ -337,9 +337,9 @@ def table(visitor, path):
 def check_creditor(story, server):
     manager, viewer = paging.sign_in(server, "manager"), paging.sign_in(server, "viewer")
     page = manager.get("/portfolio").has("in USD", "Which agency recovers more?", "gentle, version 1", PEOPLE[1])
-    dollars = [debt for debt in story.debts if debt.currency == "840" and debt.owed]
+    dollars = [debt for debt in story.debts if debt.currency == "USD" and debt.owed]
     page.has(f"{len(dollars)} open cases").lacks("left you may be missing")
-    rows = [row for row in report(story.node, "agency") if row["currency"] == "840" and not row["total"]]
+    rows = [row for row in report(story.node, "agency") if row["currency"] == "USD" and not row["total"]]
     best, second = sorted(rows, key=lambda row: -row["recovery_bp"])
     page.has(f"this period, {best['agency']} recovered the largest share" if best["recovery_bp"] // 10 > second["recovery_bp"] // 10 else "No agency is ahead",
              f"${best['recovered_minor'] / 100:,.2f} of ${best['worked_minor'] / 100:,.2f}")
@@ -365,7 +365,7 @@ def check_agency(story, server):
     rival = story.debts[0].placements[0].agency
     manager = paging.sign_in(server, "manager")
     page = manager.get("/portfolio?period=year").has("By creditor", "Author not known", "left you may be missing").lacks(rival, "Which agency")
-    same(sum(amount(row[1]) for row in page.rows("Collectors")), story.work["840", server.node.member]["contacts"], "the agency's calls")
+    same(sum(amount(row[1]) for row in page.rows("Collectors")), story.work["USD", server.node.member]["contacts"], "the agency's calls")
     check_lists(manager, page, story.rng, 6)
     manager.get(f"/portfolio/cases?figure=agency&column=worked_minor&row={rival}&currency=840&since={FIRST}").has("No case adds")
 

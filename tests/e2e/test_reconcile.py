@@ -37,7 +37,7 @@ def consent(node):
     expect(max(map(len, output.splitlines())) <= 80, f"wider than 80 columns: {output}")
     found = case(node, "A1")
     same([found[key] for key in ("debt_class", "jurisdiction", "currency", "opened_on", "customer")],
-         ["commercial", "US", 840, "2020-01-15", "Alder Cafe"], "the terms")
+         ["commercial", "US", "USD", "2020-01-15", "Alder Cafe"], "the terms")
 
 
 def next_list_and_its_undo(node):

@@ -92,9 +92,9 @@ def owed(node, day, **options):
 
 def past_days(consortium):
     node, agency = consortium["creditor"], consortium["agency"]
-    wanted = {"2000-01-03": {("840", "current"): 100000},
-              "2000-03-31": {("392", "30-59"): 150000, ("840", "30-59"): 299999},
-              "2000-04-10": {("392", "60-89"): 150000, ("840", "60-89"): 239899}}
+    wanted = {"2000-01-03": {("USD", "current"): 100000},
+              "2000-03-31": {("JPY", "30-59"): 150000, ("USD", "30-59"): 299999},
+              "2000-04-10": {("JPY", "60-89"): 150000, ("USD", "60-89"): 239899}}
     for day, figures in wanted.items():
         for source in ({}, {"height": node.height()}):
             expect(owed(node, day, **source) == figures, f"{day} {source}: {owed(node, day, **source)}")
@@ -103,19 +103,19 @@ def past_days(consortium):
     expect(json.loads(early.stdout) == [] and "had no cases" in early.stderr, f"before the first day: {early}")
     ends(node.run("report", "aging", until="2000-04-21", check=False), 3, "not closed yet")
     found = [owed(agency, day, key=privacy.clerk(agency)) for day in wanted]
-    expect(found == [{}, {("840", "30-59"): 100000}, {}], f"an agency has a case only while it is placed: {found}")
+    expect(found == [{}, {("USD", "30-59"): 100000}, {}], f"an agency has a case only while it is placed: {found}")
 
 
 def currencies(node):
     promised = {row["currency"]: row["amount_minor"] for row in node.ask("report", "promises")}
-    expect(promised == {"392": 500, "840": 500}, f"promises mix currencies: {promised}")
+    expect(promised == {"JPY": 500, "USD": 500}, f"promises mix currencies: {promised}")
     for words in (("query",), ("totals",), ("report", "aging"), ("report", "trial-balance"), ("book", "aging")):
         table = node.run(*words).stdout
         expect("150,000" in table and "JPY" in table and "1,500.00" not in table, f"{words}: {table}")
     submit(node, "PAYMENT", YEN, "2000-04-21", payment="p3", amount_minor=7)
     checked = node.ask("book", "check")
     paid = {row["currency"]: row["payments_minor"] for row in checked["payments"]}
-    expect(paid == {392: 7, 840: 60100} and "payments_minor" not in checked, f"the check mixes currencies: {checked}")
+    expect(paid == {"JPY": 7, "USD": 60100} and "payments_minor" not in checked, f"the check mixes currencies: {checked}")
 
 
 def interest(node):

@@ -14,7 +14,7 @@ from agencies import same
 from consortium import ALONE, Consortium, expect
 
 METHOD = pathlib.Path(__file__).resolve().parents[2] / "docs/reference/sampling.md"
-USD, JPY = 840, 392
+USD, JPY = "USD", "JPY"
 # Case N owes 1,000 N minor units. Every third is in yen, every fourth bears interest, and two are charged off.
 CASES, CHARGED_OFF = range(1, 13), (2, 7)
 
@@ -70,7 +70,7 @@ def check_tie(auditor, said):
     """Each account's figure is that of the trial balance report."""
     report = auditor.ask("report trial-balance")
     for tie in said["ties"]:
-        lines = [row for row in report if (int(row["currency"]), row["account"]) == (tie["currency"], tie["account"])]
+        lines = [row for row in report if (row["currency"], row["account"]) == (tie["currency"], tie["account"])]
         balance = sum(row["debit_minor"] - row["credit_minor"] for row in lines)
         same((tie["population_minor"] + tie["others_minor"], tie["trial_balance_minor"], tie["difference_minor"]),
              (balance, balance, 0), f"the tie of {tie}")

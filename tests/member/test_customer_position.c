@@ -70,9 +70,8 @@ static void all_readers_count_the_same_credit(void **state)
     tally("learn");
     same(sorted(tally("learn scores"), "number owed_minor"),
          "A2 50000; A3 30000; C2 7000; D1 10000; D2 4000");
-    assert_in_range(sum(where(tally("report forecast"), "currency", "840"), "expected_minor") +
-                        sum(where(tally("report forecast"), "currency", "USD"), "expected_minor"),
-                    1, 71000);
+    assert_in_range(sum(where(tally("report forecast"), "currency", "USD"), "expected_minor"), 1,
+                    71000);
 }
 
 /* Each job's number lies between, or before, those of the customers that may be its parent. */

@@ -227,9 +227,9 @@ static void forecasts_are_kept_beside_what_happened(void **state)
           write_file("past.csv", format(PAST_HEAD "%s", past_of("C1", 12, 3))));
     weeks = tally("report forecast");
     same_number(count(weeks), 26);
-    expect(sum(where(weeks, "currency", "840"), "expected_minor") <= 30000, "more than is owed");
-    expect(sum(where(weeks, "currency", "978"), "expected_minor") <= 6000, "more than is owed");
-    expect(sum(where(weeks, "currency", "840"), "expected_minor") > 20000, "too little");
+    expect(sum(where(weeks, "currency", "USD"), "expected_minor") <= 30000, "more than is owed");
+    expect(sum(where(weeks, "currency", "EUR"), "expected_minor") <= 6000, "more than is owed");
+    expect(sum(where(weeks, "currency", "USD"), "expected_minor") > 20000, "too little");
 
     wait_days(3);
     tally("pay A 100");
@@ -242,7 +242,7 @@ static void forecasts_are_kept_beside_what_happened(void **state)
     wait_days(5);
     same(sorted(at(tally("learn --if-due"), "past"),
                 "currency received_minor weeks received_so_far_minor"),
-         "840 10000 2 18000; 978 0 2 0");
+         "USD 10000 2 18000; EUR 0 2 0");
     same(list(tally("report forecast --until %s", FIRST_DAY), "expected_minor"),
          list(weeks, "expected_minor"));
 
@@ -272,7 +272,7 @@ static void a_forecast_gets_only_the_money_that_it_covered(void **state)
     wait_days(4);
     open_list("B C2 0 200; INV-77 C3 0 400; D C4 0 800; E1 C5 0 9");
     tally("pay B 200 --not-in-list");
-    same(list(where(at(tally("learn"), "forecasts"), "currency", "840"), "debts open_minor"),
+    same(list(where(at(tally("learn"), "forecasts"), "currency", "USD"), "debts open_minor"),
          "2 120000");
     wait_days(1);
     tally("pay A 100 --date %s --in-list", days_after(FIRST_DAY, 2));

@@ -125,7 +125,7 @@ static void filters_choose_records_and_cases(void **state)
     a_month(id);
     feed = at(tally("feed"), "leaves");
     same(list(records("--type payment"), "ref amount_minor currency member"),
-         "first 5000 840 creditor; second 700 840 creditor");
+         "first 5000 USD creditor; second 700 USD creditor");
     same(list(records("--type PAYMENT --since 2070-07-01"), "ref"), "second");
     same(list(records("--type PAYMENT --until 2070-06-02"), "ref"), "first");
     same(list(records(format("--case %s", id[1])), "leaf"),

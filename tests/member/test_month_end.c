@@ -45,10 +45,10 @@ static void ties(const char *period, const char *last_day)
         where(tally("report roll-forward %s", period), "until", last_day);
     const struct tl_json *aged = tally("report aging --by invoice --until %s", last_day);
 
-    EACH (code, table("USD 840; EUR 978", "code number"))
-        same_number(sum(where(rolled, "currency", text(code, "code")), "closing_minor"),
-                    sum(where(where(aged, "total", "true"), "currency", text(code, "number")),
-                        "net_minor"));
+    EACH (code, table("USD; EUR", "code"))
+        same_number(
+            sum(where(rolled, "currency", text(code, "code")), "closing_minor"),
+            sum(where(where(aged, "total", "true"), "currency", text(code, "code")), "net_minor"));
 }
 
 /* A later route's report of a payment. */
@@ -464,9 +464,45 @@ static void a_payment_that_moves_leaves_its_closed_month(void **state)
          "800.00 0.00 800.00");
 }
 
+static void every_output_names_a_currency_by_its_code(void **state)
+{
+    static const char *const commands[] = {
+        "query",       "totals",     "report aging", "report collected", "report trial-balance",
+        "book ageing", "book cases", "customer list"};
+
+    (void)state;
+    start();
+    tally("pay A1 10.00");
+    for (size_t i = 0; i < TL_COUNT(commands); i++) {
+        const char *command = commands[i];
+        const char *json = tally_prints(0, "%s --json", command);
+
+        has(json, "\"currency\": \"USD\"");
+        lacks(json, "\"currency\": 840", "\"currency\": \"840\"");
+        has(tally_prints(0, "%s --csv", command), "USD,");
+    }
+}
+
+static void a_name_that_is_gone_is_refused(void **state)
+{
+    (void)state;
+    start();
+    tally_prints(2, "case list");
+    tally_prints(2, "reconcile undo 1 --yes");
+    tally_prints(2, "report aging --as-of 2070-06-30");
+    tally_prints(2, "report ageing");
+    has(said(), "use aging");
+    tally_prints(2, "book aging");
+    has(said(), "ageing");
+    tally_prints(2, "work --for mail");
+    has(said(), "use letters, calls or email");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        MEMBER_TEST(every_output_names_a_currency_by_its_code),
+        MEMBER_TEST(a_name_that_is_gone_is_refused),
         MEMBER_TEST(an_open_month_takes_late_entries),
         MEMBER_TEST(a_payment_that_moves_leaves_its_closed_month),
         MEMBER_TEST(what_comes_after_the_close_lands_on_its_own_day),

@@ -358,8 +358,7 @@ static enum tl_status list(struct query_lister *l)
     found = tl_db_number(l->book->db, count, l->cell, l->cells, 0);
     status = tl_casebook_status(l->book, l->why);
     if (status == TL_OK)
-        status = tl_emit_begin(
-            l->sink, &tl_query_shape, l->why);
+        status = tl_emit_begin(l->sink, &tl_query_shape, l->why);
     if (status != TL_OK)
         return status;
     send_cases(l);

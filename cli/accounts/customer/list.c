@@ -3,7 +3,6 @@
 
 #include "base/keyed.h"
 #include "base/mem.h"
-#include "report/report.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
@@ -26,7 +25,7 @@ static const struct tl_shape agency_shape = {
 
 void tl_customer_set_sums(struct tl_json *row, const struct tl_receivable_sums *sums)
 {
-    tl_report_set_currency(row, sums->currency);
+    tl_json_set_int(row, "currency", sums->currency);
     TL_SET(row, TL_INT("open", sums->open), TL_INT("owed_minor", sums->owed_minor),
            TL_INT("credit_minor", -sums->credit_minor),
            TL_INT("net_minor", sums->owed_minor - sums->credit_minor),

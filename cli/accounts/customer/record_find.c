@@ -8,7 +8,6 @@
 #include "people/first_party.h"
 #include "records/address_token.h"
 #include "records/schedules.h"
-#include "report/report.h"
 #include "result/emit.h"
 #include "workspace/follow.h"
 
@@ -353,7 +352,7 @@ static void set_balance(struct tl_json *row, const struct tl_customer_work *w,
         tl_receivables_each(w->book, &query, add_to_sum, &sum);
     if (sum.currency == 0 || sum.mixed)
         return;
-    tl_report_set_currency(row, sum.currency);
+    tl_json_set_int(row, "currency", sum.currency);
     tl_json_set_int(row, "net_minor", sum.net_minor);
 }
 

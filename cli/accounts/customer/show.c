@@ -5,7 +5,6 @@
 #include "base/mem.h"
 #include "db/db_json.h"
 #include "report/aged.h"
-#include "report/report.h"
 #include "result/emit.h"
 #include "show/next_words.h"
 #include "workspace/agreement.h"
@@ -78,7 +77,7 @@ static struct tl_json *row_about(const struct tl_receivable *item)
         TL_OBJECT(TL_STR("number", item->number != NULL ? item->number : item->case_id),
                   TL_STR("case", item->case_id));
 
-    tl_report_set_currency(row, item->c.currency);
+    tl_json_set_int(row, "currency", item->c.currency);
     return row;
 }
 
@@ -104,7 +103,7 @@ static struct tl_json *invoice_row(struct tl_positions *positions, const struct 
     struct tl_json *row = tl_aged_item(item);
     struct tl_party_name holder;
 
-    tl_report_set_currency(row, c->currency);
+    tl_json_set_int(row, "currency", c->currency);
     TL_SET(row, TL_INT("amount_minor", c->principal_charged_minor + c->tax_charged_minor),
            TL_INT("paid_minor", c->paid_minor), TL_INT("unexplained_minor", c->unexplained_minor),
            TL_INT("disputed_minor", tl_receivable_disputed(item)),

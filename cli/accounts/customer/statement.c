@@ -7,7 +7,6 @@
 #include "base/pay_reference.h"
 #include "base/tell.h"
 #include "report/aged.h"
-#include "report/report.h"
 #include "reporting/posting.h"
 #include "result/emit.h"
 #include "show/next_words.h"
@@ -108,7 +107,7 @@ static struct tl_json *add_line(struct statement *s, const char *kind, int32_t o
     s->balance += amount;
     TL_SET(row, TL_DAY("date", on), TL_STR("kind", kind),
            TL_STR("description", tl_posting_words(kind, amount)));
-    tl_report_set_currency(row, s->currency);
+    tl_json_set_int(row, "currency", s->currency);
     tl_json_set_nonzero(row, "amount_minor", amount);
     if (strcmp(kind, "opening") == 0 || tl_gaps_known_from(&s->gaps, on) == on)
         tl_json_set_int(row, "balance_minor", s->balance);
@@ -237,7 +236,7 @@ static size_t add_currency(struct statement *s, const struct tl_customer *start,
     (void)add_line(s, "closing", s->until, 0);
     if (s->balance != aged.net_minor)
         tl_db_fail(s->book->db, TL_ERR_STALE, "it changed while the statement was made; try again");
-    tl_report_set_currency(row, s->currency);
+    tl_json_set_int(row, "currency", s->currency);
     tl_aged_set(row, &s->shape, &aged);
     tl_json_add(s->take[AGING], row);
     return i;
@@ -252,7 +251,7 @@ static void add_items(struct statement *s, const struct tl_customer *end)
             continue;
         if (end->item[i].number != NULL)
             tl_json_set(row, "number", known_as(tl_bytes_str(end->item[i].number)));
-        tl_report_set_currency(row, end->item[i].c.currency);
+        tl_json_set_int(row, "currency", end->item[i].c.currency);
         tl_json_set_int(row, "net_minor", end->item[i].net_minor);
         tl_json_add(s->take[ITEMS], row);
     }

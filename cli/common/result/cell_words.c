@@ -1,4 +1,5 @@
 /* Writes one value of a row, for people or for programs. */
+#include "currency_codes.h"
 #include "emit.h"
 
 #include "base/currency.h"
@@ -20,7 +21,7 @@ const char *tl_cell_raw(char room[TL_CELL_WORDS], const struct tl_json *value)
     return room;
 }
 
-/* Released results hold a currency as its number in some places and as its code in others. */
+/* A row has the currency's number, or its code if it was read back from a file. */
 static const struct tl_currency *currency_of(const struct tl_json *value)
 {
     const char *chars = tl_json_chars(value);
@@ -38,9 +39,10 @@ const char *tl_cell_decimal(char room[TL_CELL_WORDS], const struct tl_column *co
     const char *key = column->currency != NULL ? column->currency : "currency";
     char digits[TL_CELL_WORDS];
     const char *minor = tl_cell_raw(digits, value);
+    int64_t number;
 
-    if (column->kind == TL_COLUMN_CURRENCY && currency_of(value) != NULL)
-        return currency_of(value)->code;
+    if (column->kind == TL_COLUMN_CURRENCY && tl_json_number(value, &number))
+        return tl_currency_text(room, number);
     if (column->kind != TL_COLUMN_MONEY || minor[0] == '\0')
         return tl_cell_raw(room, value);
     tl_money_digits(room, minor, currency_of(tl_json_get(row, key)), TL_MONEY_PLAIN);
@@ -79,8 +81,8 @@ const char *tl_cell_words(char room[TL_CELL_WORDS], const struct tl_section *sec
 
     if (column->kind == TL_COLUMN_MONEY)
         return money_words(room, section, column, row);
-    if (column->kind == TL_COLUMN_CURRENCY && currency_of(value) != NULL)
-        return currency_of(value)->code;
+    if (column->kind == TL_COLUMN_CURRENCY && tl_json_number(value, &number))
+        return tl_currency_text(room, number);
     if (column->kind == TL_COLUMN_CASE && account != NULL && account[0] != '\0')
         return account;
     if (column->kind != TL_COLUMN_RATE || !tl_json_number(value, &number))

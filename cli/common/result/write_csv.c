@@ -35,8 +35,9 @@ static const char *text_of(char room[TL_CELL_WORDS], const struct csv *csv,
     const char *unit = strstr(column->key, "_minor");
 
     if (row != NULL)
-        return csv->decimal ? tl_cell_decimal(room, column, row)
-                            : tl_cell_raw(room, tl_json_get(row, column->key));
+        return csv->decimal || column->kind == TL_COLUMN_CURRENCY
+                   ? tl_cell_decimal(room, column, row)
+                   : tl_cell_raw(room, tl_json_get(row, column->key));
     if (!csv->decimal || column->kind != TL_COLUMN_MONEY || unit == NULL)
         return column->key;
     TL_FORMAT_INTO(room, TL_CELL_WORDS, "%.*s", (int)(unit - column->key), column->key);

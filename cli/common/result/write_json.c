@@ -1,4 +1,5 @@
 /* A result as one JSON value: kept in memory, or written to a stream. */
+#include "currency_codes.h"
 #include "emit.h"
 
 #include "base/mem.h"
@@ -77,8 +78,11 @@ static enum tl_status begin(struct tl_sink *sink, struct tl_why *why)
 /* A bare list can be of any length, so it is not kept. */
 static enum tl_status stream_row(struct json *json, struct tl_json *take, struct tl_why *why)
 {
+    struct tl_json *shown = tl_json_with_codes(take);
+
     (void)fputs(json->streamed++ == 0 ? "[\n" : ",\n", json->to);
-    tl_json_print_inner(take, json->to);
+    tl_json_print_inner(shown, json->to);
+    tl_json_free(shown);
     tl_json_free(take);
     return ferror(json->to) == 0 ? TL_OK : tl_emit_flush(json->to, why);
 }
@@ -112,10 +116,14 @@ static enum tl_status end(struct tl_sink *sink, struct tl_why *why)
     json->ended = true;
     if (json->to == NULL)
         return TL_OK;
-    if (json->streamed > 0)
+    if (json->streamed > 0) {
         (void)fputs("\n]\n", json->to);
-    else
-        tl_json_print(json->value, json->to);
+    } else {
+        struct tl_json *shown = tl_json_with_codes(json->value);
+
+        tl_json_print(shown, json->to);
+        tl_json_free(shown);
+    }
     return tl_emit_flush(json->to, why);
 }
 

@@ -1,9 +1,9 @@
 /* Turns pages of the feed into CloudEvents. */
 #include "private.h"
 
-#include "base/currency.h"
 #include "client/requests.h"
 #include "records/labels.h"
+#include "result/currency_codes.h"
 #include "result/emit.h"
 #include "workspace/follow.h"
 
@@ -69,15 +69,9 @@ static struct tl_json *currencies_of(const struct tl_json *cases)
 {
     struct tl_json *currencies = tl_json_object();
 
-    TL_EACH_ITEM (row, cases) {
-        int64_t number = 0;
-        const struct tl_currency *currency = tl_json_number(tl_json_get(row, "currency"), &number)
-                                                 ? tl_currency_numbered(number)
-                                                 : NULL;
-
-        if (currency != NULL)
-            tl_json_set_str(currencies, tl_json_get_chars(row, "case"), currency->code);
-    }
+    TL_EACH_ITEM (row, cases)
+        tl_json_set_filled(currencies, tl_json_get_chars(row, "case"),
+                           TL_CURRENCY(tl_json_get_int(row, "currency")));
     return currencies;
 }
 

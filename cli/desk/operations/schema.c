@@ -128,7 +128,6 @@ static struct tl_json *column_schema(const struct tl_column *column)
     case TL_COLUMN_LEAF:
         return of_format("integer", "int64");
     case TL_COLUMN_MONEY:
-    case TL_COLUMN_CURRENCY:
     case TL_COLUMN_MEMBER:
         return of_types("integer", "string");
     case TL_COLUMN_DATE:
@@ -138,6 +137,7 @@ static struct tl_json *column_schema(const struct tl_column *column)
     case TL_COLUMN_TREE:
         return tl_json_object();
     case TL_COLUMN_TEXT:
+    case TL_COLUMN_CURRENCY:
     case TL_COLUMN_TIME:
     case TL_COLUMN_CASE:
     case TL_COLUMN_WORD:
@@ -152,7 +152,7 @@ static struct tl_json *described(const struct tl_column *column)
     const char *title = column->title != NULL ? column->title : column->key;
     const char *unit = column->kind == TL_COLUMN_MONEY      ? ", in minor units"
                        : column->kind == TL_COLUMN_RATE     ? ", in basis points"
-                       : column->kind == TL_COLUMN_CURRENCY ? ", as its ISO 4217 code or number"
+                       : column->kind == TL_COLUMN_CURRENCY ? ", as its ISO 4217 code"
                                                             : "";
 
     TL_TEXT(text, "%s%s", title + strspn(title, " "), unit);

@@ -87,8 +87,6 @@ static void add_letters(struct tl_tasks *t)
 static void add_cause(struct tl_tasks *t, const struct tl_json *cause, const char *page)
 {
     TL_EACH_ITEM (sum, tl_json_get(cause, "sums")) {
-        const struct tl_currency *currency =
-            tl_currency_find(tl_bytes_str(tl_json_get_str(sum, "currency")));
         const int64_t debts = tl_json_get_int(sum, "debts");
 
         tl_task_add(
@@ -97,7 +95,7 @@ static void add_cause(struct tl_tasks *t, const struct tl_json *cause, const cha
                               strstr(page, "/state") != NULL ? TL_CAN_DECIDE : TL_CAN_MANAGE,
                               tl_json_get_chars(cause, "remedy"), .mark = debts},
             "%" PRId64 " %s for %s %s blocked: %s", debts, debts == 1 ? "debt" : "debts",
-            TL_MONEY(tl_json_get_int(sum, "owed_minor"), currency != NULL ? currency->number : 0,
+            TL_MONEY(tl_json_get_int(sum, "owed_minor"), tl_json_get_int(sum, "currency"),
                      TL_MONEY_FULL),
             debts == 1 ? "is" : "are", tl_json_get_str(cause, "text"));
     }

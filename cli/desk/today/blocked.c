@@ -29,7 +29,7 @@ static void add_rows(struct tl_json *rows, const struct tl_json *cause)
 
     TL_EACH_ITEM (sum, sums)
         tl_json_add(rows, TL_OBJECT(TL_INT("debts", tl_json_get_int(sum, "debts")),
-                                    TL_STR("currency", tl_json_get_str(sum, "currency")),
+                                    TL_SHARED("currency", sum),
                                     TL_INT("owed_minor", tl_json_get_int(sum, "owed_minor")),
                                     TL_SHARED("rule", cause),
                                     TL_STR("cause", tl_json_get_str(cause, "text")),

@@ -68,3 +68,15 @@ const struct tl_json *tl_survey_find(const struct tl_json *rows, const char *key
             return row;
     return NULL;
 }
+
+struct tl_json *tl_survey_sum(struct tl_json *sums, int64_t currency)
+{
+    struct tl_json *added;
+
+    TL_EACH_ITEM (sum, sums)
+        if (tl_json_get_int(sum, "currency") == currency)
+            return tl_json_keep(sum);
+    added = TL_OBJECT(TL_INT("currency", currency));
+    tl_json_add(sums, tl_json_keep(added));
+    return added;
+}

@@ -64,15 +64,8 @@ static void add_debt(struct today_counter *c, struct cause *cause, const struct 
     tl_items_add(&cause->items, &item);
     TL_FIRST_ROW (row, c->book, "SELECT currency, owed_minor FROM case_now WHERE case_id = ?",
                   TL_VALUES(hex)) {
-        struct tl_json *sum;
-        char code[12];
+        struct tl_json *sum = tl_survey_sum(cause->sums, tl_row_int(row, "currency"));
 
-        tl_work_currency(code, tl_row_int(row, "currency"));
-        sum = tl_json_keep(tl_survey_find(cause->sums, "currency", code));
-        if (sum == NULL) {
-            sum = TL_OBJECT(TL_STR("currency", code));
-            tl_json_add(cause->sums, tl_json_keep(sum));
-        }
         tl_json_raise(sum, "debts", 1);
         tl_json_raise(sum, "owed_minor", tl_row_int(row, "owed_minor"));
         tl_json_free(sum);

@@ -26,17 +26,10 @@ static enum tl_status sum_collected(struct tl_sink *sink, size_t section, const 
                                     struct tl_why *why)
 {
     const struct survey_sums *s = (const struct survey_sums *)sink;
-    struct tl_json *sum;
-    char code[12];
+    struct tl_json *sum = tl_survey_sum(s->collected, tl_json_get_int(row, "currency"));
 
     (void)section;
     (void)why;
-    tl_work_currency(code, strtol(tl_json_get_str(row, "currency"), NULL, 10));
-    sum = tl_json_keep(tl_survey_find(s->collected, "currency", code));
-    if (sum == NULL) {
-        sum = TL_OBJECT(TL_STR("currency", code));
-        tl_json_add(s->collected, tl_json_keep(sum));
-    }
     tl_json_raise(sum, "collected_minor", tl_json_get_int(row, "collected_minor"));
     tl_json_raise(sum, "payments", tl_json_get_int(row, "payments"));
     tl_json_free(sum);

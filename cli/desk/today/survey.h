@@ -35,6 +35,8 @@ struct tl_today_item tl_items_at(const struct tl_json *object, uint64_t at);
 
 /* The first row of an array with that text under the key, or NULL. */
 const struct tl_json *tl_survey_find(const struct tl_json *rows, const char *key, const char *text);
+/* Shares the row of an array of sums that is for this currency, and adds it first if it is new. */
+struct tl_json *tl_survey_sum(struct tl_json *sums, int64_t currency);
 
 /* sending.c: adds what the sender did and plans, and what is blocked. */
 void tl_survey_sending(struct tl_json *survey, struct tl_casebook *book,

@@ -7,6 +7,7 @@
 #include "client/names.h"
 #include "client/requests.h"
 #include "prove.h"
+#include "result/currency_codes.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
@@ -56,7 +57,7 @@ void tl_guest_file_row(struct tl_guest_file *file, const char *kind, const struc
 {
     struct tl_json *line = tl_json_object();
 
-    tl_json_set(line, kind, tl_json_keep(row));
+    tl_json_set(line, kind, tl_json_with_codes(row));
     if (strcmp(kind, "growth") != 0) /* a proof needs no signature */
         tl_guest_file_hash(&file->stated, line);
     put(file, line);

@@ -43,7 +43,7 @@ struct approval_waits {
     bool more;      /* rows get keys that the shape lacks */
 };
 
-/* The released value of `answer` is a command line. */
+/* Adds a row, whose `answer` is the command line that gives the approval. */
 static void add_row(struct approval_waits *w, struct tl_json *row, const char *what,
                     const char *about, const char *command)
 {
@@ -154,7 +154,6 @@ static struct tl_json *add_case(struct approval_waits *w, const struct about_cas
     char *id = tl_cell_dup_or_null(&cell[3]);
     struct tl_json *row =
         TL_OBJECT(TL_STR("since", since != NULL ? since : ""), TL_STR("case", id));
-    char text[12];
 
     tl_json_set_given(row, "customer", customer);
     if (w->more && number != NULL)
@@ -162,8 +161,7 @@ static struct tl_json *add_case(struct approval_waits *w, const struct about_cas
     if (w->more && about->balance_minor != 0)
         tl_json_set_int(row, "balance_minor", about->balance_minor);
     tl_json_set_int(row, "owed_minor", about->minor);
-    tl_work_currency(text, about->currency);
-    tl_json_set_str(row, "currency", text);
+    tl_json_set_int(row, "currency", about->currency);
     TL_TEXT(answer, "%s %s", about->command, id);
     add_row(w, row, about->what, number != NULL ? number : id, answer);
     tl_mem_free(since);

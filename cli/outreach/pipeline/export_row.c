@@ -6,6 +6,7 @@
 #include "jobs.h"
 #include "own_state.h"
 #include "private.h"
+#include "result/currency_codes.h"
 #include "step_holds.h"
 #include "work_words.h"
 
@@ -55,15 +56,13 @@ static void name_debt(struct named *named, const struct tl_due *due, int64_t min
     const char *number = shown_number(room, due);
     size_t len = strlen(named->text);
     char money[TL_MONEY_TEXT];
-    char code[12];
 
-    tl_work_currency(code, due->currency);
     (void)tl_money_text(money, minor, due->currency, TL_MONEY_PLAIN);
     if (len + strlen(number) + strlen(money) + 40u > sizeof named->text)
         named->more++;
     else
         TL_FORMAT_INTO(named->text + len, sizeof named->text - len, "%s%s %s %s",
-                       len > 0 ? "; " : "", number, money, code);
+                       len > 0 ? "; " : "", number, money, TL_CURRENCY(due->currency));
 }
 
 static void set_named(struct tl_json *row, const char *key, struct named *named)
@@ -454,9 +453,7 @@ static void set_creditor(struct tl_outgoing *o, struct tl_json *row, const struc
 static void set_debt(struct tl_json *row, const struct tl_due *due, const struct tl_id *paid_first)
 {
     char reference[TL_PAY_REFERENCE_TEXT];
-    char currency[12];
 
-    tl_work_currency(currency, due->currency);
     TL_SET(row,
            TL_STR("kind", due->debit      ? "debit_notice"
                           : due->negative ? "negative_notice"
@@ -465,7 +462,7 @@ static void set_debt(struct tl_json *row, const struct tl_due *due, const struct
            TL_STR("short_number", shown_number((char[TL_SHORT_NUMBER_TEXT]){0}, due)),
            TL_STR("customer", due->customer != NULL ? due->customer : ""),
            TL_STR("payment_reference", tl_pay_reference(reference, paid_first)),
-           TL_STR("currency", currency));
+           TL_STR("currency", TL_CURRENCY(due->currency)));
     set_money(row, "owed", due->sums.owed_minor, due->currency);
     set_day(row, "due_on", due->due_on);
     tl_json_set_int(row, "days_past_due", due->days_past_due);

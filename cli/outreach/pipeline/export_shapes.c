@@ -20,7 +20,7 @@
         DATA("not_yet_due", "debts about to fall due", TEXT),                                      \
         DATA("payment_reference", "payment reference", TEXT)
 #define LAW                                                                                        \
-    DATA("creditor", "creditor", TEXT),   \
+    DATA("creditor", "creditor", TEXT),                                                            \
         DATA("collector_statement", "debt collector statement", TEXT),                             \
         TL_COLUMN("time_barred", "time-barred", TEXT, .rank = 6, .sparse = true),                  \
         DATA("time_barred_disclosure", "time-barred debt disclosure", TEXT)

@@ -419,17 +419,12 @@ static enum tl_status summarize(struct work_lister *l, struct tl_why *why)
 struct tl_json *tl_work_row(const struct tl_column *column, const struct tl_db_row *row)
 {
     struct tl_json *object = tl_json_object();
-    char currency[12];
 
     for (size_t i = 0; i < row->count; i++)
-        if (strcmp(column[i].key, "currency") == 0) {
-            tl_work_currency(currency, row->cell[i].number);
-            tl_json_set_str(object, column[i].key, currency);
-        } else if (row->cell[i].kind == TL_CELL_INT) {
+        if (row->cell[i].kind == TL_CELL_INT)
             tl_json_set_int(object, column[i].key, row->cell[i].number);
-        } else if (row->cell[i].kind == TL_CELL_TEXT) {
+        else if (row->cell[i].kind == TL_CELL_TEXT)
             tl_json_set(object, column[i].key, tl_json_text(row->cell[i].bytes));
-        }
     return object;
 }
 

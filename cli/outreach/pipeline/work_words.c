@@ -1,8 +1,6 @@
 /* Writes kinds of work, currencies and phone numbers. */
 #include "work_words.h"
 
-#include "base/currency.h"
-
 #include "tl/basics.h"
 
 void tl_work_count_text(char out[64], int64_t count, const char *kind)
@@ -35,16 +33,6 @@ void tl_work_count_text(char out[64], int64_t count, const char *kind)
         if (strcmp(words[i].kind, kind) == 0)
             word = count == 1 ? words[i].one : words[i].several;
     TL_FORMAT_INTO(out, 64, "%" PRId64 " %s", count, word);
-}
-
-void tl_work_currency(char out[12], int64_t currency)
-{
-    const struct tl_currency *known = tl_currency_numbered(currency);
-
-    if (known != NULL)
-        TL_FORMAT_INTO(out, 12, "%s", known->code);
-    else
-        TL_FORMAT_INTO(out, 12, "%03d", (int)(currency % 1000));
 }
 
 void tl_work_phone(char out[80], const char *phone)

@@ -7,9 +7,6 @@
 /* "1 call", "12 demand letters"; a kind is a word of ACTION_DUE. */
 void tl_work_count_text(char out[64], int64_t count, const char *kind);
 
-/* The ISO 4217 code, or the number if it is unknown. */
-void tl_work_currency(char out[12], int64_t currency);
-
 /* tl_work_phone writes a number as dialers take it: +15125550101 for "+1 (512) 555-0101", which a
  * spreadsheet would calculate.  What does not begin with + stays. */
 void tl_work_phone(char out[80], const char *phone);

@@ -266,8 +266,7 @@ struct tl_json *tl_advice_row(const struct tl_bank_session *b, const struct tl_b
 {
     const char *entry = id != NULL ? tl_json_get_str(b->links, id) : "";
     struct tl_json *row =
-        TL_OBJECT(TL_STR("payer", advice->payer),
-                  TL_STR("currency", tl_currency_numbered(advice->currency)->code),
+        TL_OBJECT(TL_STR("payer", advice->payer), TL_INT("currency", advice->currency),
                   TL_INT("amount_minor", advice->amount_minor),
                   TL_STR("reference", advice->our_ref[0] != '\0' ? advice->our_ref : advice->check),
                   TL_STR("deposit", advice->batch_ref), TL_STR("text", advice->text),

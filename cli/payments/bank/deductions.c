@@ -2,7 +2,6 @@
 #include "private.h"
 
 #include "actions/act.h"
-#include "base/currency.h"
 #include "base/mem.h"
 #include "base/tell.h"
 #include "gate/deductions.h"
@@ -110,8 +109,7 @@ static struct tl_json *row_of(struct tl_workspace *ws, const struct tl_debt_hold
                   TL_VALUES(TL_ID_TEXT(&hold->debt)))
         TL_SET(row, TL_BYTES("number", tl_row_bytes(found, "number")),
                TL_BYTES("customer", tl_row_bytes(found, "customer")),
-               TL_STR("currency",
-                      tl_currency_numbered((uint32_t)tl_row_int(found, "currency"))->code));
+               TL_INT("currency", tl_row_int(found, "currency")));
     return row;
 }
 

@@ -2,7 +2,6 @@
 #include "advice.h"
 #include "private.h"
 
-#include "base/currency.h"
 #include "base/mem.h"
 #include "result/emit.h"
 
@@ -168,19 +167,12 @@ static struct tl_json *file_row(const struct tl_bank_input *input)
                      TL_STR("reason", input->held != NULL ? input->held : ""));
 }
 
-static struct tl_json *with_currency(const struct sum *sum)
-{
-    const struct tl_currency *currency = tl_currency_numbered(sum->total.currency);
-
-    return TL_OBJECT(TL_STR("currency", currency != NULL ? currency->code : ""));
-}
-
 /* The columns of the parts follow those of the totals. */
 #define FIRST_PART 5
 
 static struct tl_json *total_row(const struct sum *sum, bool matched)
 {
-    struct tl_json *row = with_currency(sum);
+    struct tl_json *row = TL_OBJECT(TL_INT("currency", sum->total.currency));
 
     TL_SET(row, TL_INT("booked", (int64_t)sum->total.booked),
            TL_INT("not_booked", (int64_t)sum->total.not_booked),
@@ -193,7 +185,7 @@ static struct tl_json *total_row(const struct sum *sum, bool matched)
 
 static void proof_add(struct tl_json *rows, const struct sum *sum, const char *what, int64_t minor)
 {
-    struct tl_json *row = with_currency(sum);
+    struct tl_json *row = TL_OBJECT(TL_INT("currency", sum->total.currency));
 
     tl_json_set_str(row, "what", what);
     tl_json_set_int(row, "amount_minor", minor);

@@ -123,7 +123,6 @@ static void put_invoices(struct text *t, const struct tl_bank_session *b,
 
 static struct tl_json *shares_of(const struct tl_bank_session *b, const struct tl_choice *choice)
 {
-    const struct tl_currency *converted = tl_currency_numbered(choice->currency);
     struct tl_json *shares = tl_json_array();
 
     for (size_t i = 0; i < choice->count; i++) {
@@ -136,8 +135,7 @@ static struct tl_json *shares_of(const struct tl_bank_session *b, const struct t
                       TL_STR("customer", debt != NULL ? debt->customer : ""),
                       TL_INT("amount_minor", share->minor));
 
-        if (converted != NULL)
-            tl_json_set_str(one, "currency", converted->code);
+        tl_json_set_nonzero(one, "currency", choice->currency);
         tl_json_set_str(one, "payment", share->payment);
         tl_json_add(shares, one);
     }
@@ -186,12 +184,10 @@ struct tl_json *tl_bank_session_row(const struct tl_bank_session *b,
                                     const struct tl_bank_item *item)
 {
     const struct tl_bank_line *line = &item->line;
-    const struct tl_currency *currency = tl_currency_numbered(line->currency);
     struct tl_json *row = tl_json_object();
 
     set_id(row, "entry", item->id);
-    TL_SET(row, TL_STR("date", TL_DATE(line->booked_on)),
-           TL_STR("currency", currency != NULL ? currency->code : ""),
+    TL_SET(row, TL_STR("date", TL_DATE(line->booked_on)), TL_INT("currency", line->currency),
            TL_INT("amount_minor", line->amount_minor),
            TL_STR("state", tl_item_state_names[item->state]));
     set_result(row, b, item);

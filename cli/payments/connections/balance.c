@@ -4,7 +4,6 @@
  * The slot "balance" has the next such record, and the books' totals. */
 #include "private.h"
 
-#include "base/currency.h"
 #include "base/mem.h"
 #include "reconcile/live.h"
 #include "records/gate_holds.h"
@@ -253,12 +252,8 @@ enum tl_status tl_balance_update(struct tl_connection *connection, bool all, str
 static struct tl_json *row_of(const struct tl_connection *connection, int64_t currency,
                               int64_t books_minor, int64_t ours_minor)
 {
-    const struct tl_currency *known = tl_currency_numbered((uint32_t)currency);
-
-    return TL_OBJECT(
-        TL_STR("name", connection->name),
-        TL_TREE("currency", known != NULL ? tl_json_str(known->code) : tl_json_int(currency)),
-        TL_INT("books_minor", books_minor), TL_INT("ours_minor", ours_minor));
+    return TL_OBJECT(TL_STR("name", connection->name), TL_INT("currency", currency),
+                     TL_INT("books_minor", books_minor), TL_INT("ours_minor", ours_minor));
 }
 
 struct balance_view {

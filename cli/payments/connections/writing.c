@@ -1,7 +1,6 @@
 /* The operations on writing: which accounts take the payments, and a person's answers. */
 #include "private.h"
 
-#include "base/currency.h"
 #include "base/mem.h"
 #include "result/emit.h"
 
@@ -62,7 +61,6 @@ static int64_t books_minor_of(const struct tl_mirror *mirror, const struct tl_ou
 
 static struct tl_json *waiting_row(const struct tl_mirror *mirror, const struct tl_outbox_row *from)
 {
-    const struct tl_currency *currency = tl_currency_numbered((uint32_t)from->currency);
     const struct tl_write_words *words = &tl_write_words[from->cause];
     struct tl_json *row = TL_OBJECT(TL_STR("name", mirror->name), TL_STR("mark", from->stem));
     struct tl_mirror_row invoice;
@@ -75,9 +73,7 @@ static struct tl_json *waiting_row(const struct tl_mirror *mirror, const struct 
     tl_mirror_row_free(&invoice);
     tl_date_text(text, (int32_t)from->day);
     TL_SET(row, TL_STR("paid_on", text), TL_INT("ours_minor", from->want),
-           TL_INT("books_minor", books_minor_of(mirror, from)),
-           TL_TREE("currency",
-                   currency != NULL ? tl_json_str(currency->code) : tl_json_int(from->currency)),
+           TL_INT("books_minor", books_minor_of(mirror, from)), TL_INT("currency", from->currency),
            TL_STR("waits_for", words->word), TL_STR("cause", words->cause),
            TL_STR("remedy", words->remedy));
     TL_SHORTEN(text, "%s; %s", words->cause, words->remedy);

@@ -1,7 +1,6 @@
 /* Describes a plan: the list, its differences from the ledger, and the sums between the two. */
 #include "plan.h"
 
-#include "base/currency.h"
 #include "base/mem.h"
 #include "result/emit.h"
 
@@ -114,16 +113,6 @@ static const char *const words[STEPS] = {[TL_CHANGE_NEW] = "new",
                                          [LEDGER] = "ledger",
                                          [LIST] = "list"};
 
-static void set_currency(struct tl_json *row, uint32_t number)
-{
-    const struct tl_currency *currency = tl_currency_numbered(number);
-
-    if (currency != NULL)
-        tl_json_set_str(row, "currency", currency->code);
-    else
-        tl_json_set_int(row, "currency", number);
-}
-
 /* ---- the list ---- */
 
 static void set_terms(struct tl_json *row, const struct tl_reconcile *r)
@@ -188,7 +177,7 @@ static enum tl_status list_emit(const struct tl_reconcile *r, struct tl_sink *si
 
         if (skipped->currency != 0) {
             tl_json_set_int(row, "sum_minor", skipped->sum_minor);
-            set_currency(row, skipped->currency);
+            tl_json_set_int(row, "currency", skipped->currency);
         }
         tl_json_set_int(row, "line", (int64_t)skipped->first_line);
         status = tl_emit_row(sink, SKIPPED, row, why);
@@ -258,7 +247,7 @@ static struct tl_json *change_of(const struct tl_reconcile *r, const struct tl_l
                TL_INT("list_minor", item->open_minor + debt->kept_minor),
                TL_DAY("due_on", item->due_on), TL_INT("line", (int64_t)item->line));
     tl_json_set_int(row, "change_minor", debt->difference.change_minor);
-    set_currency(row, currency_of(debt));
+    tl_json_set_int(row, "currency", currency_of(debt));
     tl_json_set_bool(row, "blocked", tl_list_debt_is_blocked(debt));
     tl_json_set_flag(row, "flagged", debt->fault != NULL);
     set_note(row, debt);
@@ -329,7 +318,7 @@ static enum tl_status step_emit(const struct bridge *b, size_t step, uint32_t cu
     struct tl_json *row = TL_OBJECT(TL_STR("step", words[step]), TL_INT("items", b->items[step]),
                                     TL_INT("amount_minor", b->minor[step]));
 
-    set_currency(row, currency);
+    tl_json_set_int(row, "currency", currency);
     return tl_emit_row(sink, BRIDGE, row, why);
 }
 

@@ -3,7 +3,6 @@
 
 #include "base/tell.h"
 #include "client/requests.h"
-#include "report/report.h"
 #include "result/emit.h"
 #include "workspace/parties.h"
 
@@ -112,7 +111,7 @@ static struct tl_json *payment_row(const struct statement_lister *l, const char 
     tl_balances_member(&l->m->balances, l->month->owner, member);
     tl_json_set_str(row, "creditor", member);
     set_guest(l->m, l->month, row);
-    tl_report_set_currency(row, l->month->currency);
+    tl_json_set_int(row, "currency", l->month->currency);
     TL_SET(row, TL_STR("mode", tl_name_of(&tl_remit_mode_names, l->month->mode)),
            TL_STR("kind", kind), TL_INT("collected_minor", amounts.collected),
            TL_INT("direct_minor", amounts.direct), TL_INT("commission_minor", amounts.commission),

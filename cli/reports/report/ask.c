@@ -43,20 +43,8 @@ static int32_t last_day(const struct tl_report_request *request, int32_t closed_
     return request->report == TL_REPORT_TIMERS && day < TL_DATE_MAX ? (int32_t)day : TL_DATE_MAX;
 }
 
-void tl_report_set_currency(struct tl_json *row, int64_t currency)
-{
-    char digits[24];
-
-    TL_FORMAT(digits, "%03d", (int)currency);
-    tl_json_set_str(row, "currency", digits);
-}
-
 static void amend(void *host, struct tl_json *row)
 {
-    int64_t currency;
-
-    if (tl_json_number(tl_json_get(row, "currency"), &currency))
-        tl_report_set_currency(row, currency);
     tl_casebook_own(host, row, false);
 }
 

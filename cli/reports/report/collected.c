@@ -38,8 +38,8 @@ static struct tl_json *row_like(struct collector *c, const struct tl_json *row)
     struct month_row one;
     size_t from;
 
-    TL_FORMAT(one.key, "%s %s %s", tl_json_get_str(row, "month"),
-              tl_json_get_str(row, "received_by"), tl_json_get_str(row, "currency"));
+    TL_FORMAT(one.key, "%s %s %03" PRId64, tl_json_get_str(row, "month"),
+              tl_json_get_str(row, "received_by"), tl_json_get_int(row, "currency"));
     from = TL_FIRST_FROM(c->item, c->count, by_key, &one);
     if (from < c->count && by_key(&c->item[from], &one) == 0)
         return c->item[from].row;
@@ -70,7 +70,7 @@ static struct tl_json *row_of(struct collector *c, int32_t day, const char *memb
     month[7] = '\0';
     tl_json_set_str(blank, "month", month);
     tl_json_set_str(blank, "received_by", member[0] != '\0' ? member : "(before you)");
-    tl_report_set_currency(blank, currency);
+    tl_json_set_int(blank, "currency", currency);
     for (size_t i = 0; i < FIGURES; i++)
         tl_json_set_int(blank, figures[i], 0);
     row = row_like(c, blank);

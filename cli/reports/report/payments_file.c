@@ -9,6 +9,7 @@
 #include "base/tell.h"
 #include "base/words.h"
 #include "records/books_reading.h"
+#include "result/currency_codes.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
@@ -37,8 +38,7 @@ static const struct layout {
 
 static size_t currency_of(const struct tl_json *row)
 {
-    const struct tl_currency *found =
-        tl_currency_find(tl_bytes_str(tl_json_get_str(row, "currency")));
+    const struct tl_currency *found = tl_currency_numbered(tl_json_get_int(row, "currency"));
 
     return found != NULL ? found->number % CURRENCIES : 0;
 }
@@ -63,7 +63,7 @@ struct tl_json *tl_payments_files(const struct tl_payments_lines *lines,
         for (size_t part = 1; part <= parts_of(lines->of[currency], accounting); part++) {
             struct tl_json *file = tl_json_object();
 
-            tl_report_set_code(file, currency);
+            tl_json_set_int(file, "currency", currency);
             tl_json_set_int(file, "part", (int64_t)part);
             tl_json_set_int(file, "parts", (int64_t)parts_of(lines->of[currency], accounting));
             tl_json_add(files, file);
@@ -196,7 +196,7 @@ static enum tl_status take_row(struct tl_sink *sink, size_t section, const struc
     if (currency_of(row) == 0)
         return tl_why_set(why, TL_ERR_RANGE,
                           "the decimals of currency %s are not known; use the report's minor units",
-                          tl_json_get_str(row, "currency"));
+                          TL_CURRENCY(tl_json_get_int(row, "currency")));
     add_line(f, row, false);
     add_line(f, row, true);
     f->losses += tl_json_get_int(row, "written_off_minor") != 0;

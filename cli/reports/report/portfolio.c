@@ -210,7 +210,7 @@ static void finish_row(struct table *t, struct tl_json *row, int32_t since, int3
         if (whole > 0)
             tl_json_set_int(row, rate->key, basis_points(tl_json_get_int(row, rate->part), whole));
     }
-    tl_report_set_currency(row, t->currency);
+    tl_json_set_int(row, "currency", t->currency);
     tl_json_set_day(row, "since", since);
     tl_json_set_day(row, "until", until);
     tl_json_set_bool(row, "total", row == t->total);

@@ -80,7 +80,7 @@ static void walk(struct case_lister *l, const struct tl_figure_facts *facts)
         if (!listed)
             continue;
         row = tl_db_json(found);
-        tl_report_set_currency(row, l->request->currency);
+        tl_json_set_int(row, "currency", l->request->currency);
         tl_casebook_own(l->run.book, row, false);
         l->status = tl_emit_row(l->job->sink, 0, row, l->job->why);
         if (l->status != TL_OK)
@@ -92,7 +92,7 @@ static struct tl_json *sums_of(const struct case_lister *l)
 {
     struct tl_json *sums = tl_json_object();
 
-    tl_report_set_currency(sums, l->request->currency);
+    tl_json_set_int(sums, "currency", l->request->currency);
     tl_json_set_int(sums, "cases", l->cases[0]);
     tl_json_set_int(sums, l->money ? "amount_minor" : "count", l->sum[0]);
     tl_json_set_int(sums, "unlisted_cases", l->cases[1]);

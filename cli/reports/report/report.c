@@ -69,7 +69,6 @@ enum tl_status tl_report_named(const char *name, enum tl_report_kind *report, st
     char all[384] = "";
 
     for (unsigned i = 0; i < TL_REPORT_KINDS; i++) {
-
         if (strcmp(reports[i]->info.name, name) == 0) {
             *report = (enum tl_report_kind)i;
             return TL_OK;

@@ -94,8 +94,6 @@ void tl_report_warn_if_later(const struct tl_report_job *job, uint64_t named, ui
 /* ask.c: tl_report_ask sends the answer to the job's question, as a whole result.  It does not use
  * the job's workspace. */
 TL_MUST_USE enum tl_status tl_report_ask(const struct tl_report_job *job, struct tl_casebook *book);
-/* Reports give a currency as its three digits. */
-void tl_report_set_currency(struct tl_json *row, int64_t currency);
 
 /* report_month_end.c: aging by customer, by invoice, or in the request's bands. */
 extern const struct tl_report_query tl_report_aged[2];
@@ -106,8 +104,6 @@ TL_MUST_USE enum tl_status tl_report_receivables(const struct tl_report_job *job
 
 /* report_payments.c: sets KEY_minor, and KEY as a decimal such as -1500.00. */
 void tl_report_set_amount(struct tl_json *row, const char *key, int64_t minor, uint16_t currency);
-/* The currency's code, or its digits if it has none. */
-void tl_report_set_code(struct tl_json *row, uint16_t currency);
 /* A table shows the first of the two columns, and CSV the second. */
 #define TL_AMOUNT_COLUMNS(KEY, TITLE, RANK)                                                        \
     TL_COLUMN(KEY "_minor", TITLE, MONEY, .in = TL_IN_TABLE | TL_IN_JSON, .rank = (RANK)),         \

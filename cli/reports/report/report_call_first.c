@@ -195,7 +195,7 @@ static enum tl_status send(const struct tl_report_job *job, const struct calls *
         rank = i > 0 && calls->call[i - 1u].sums.currency == call->sums.currency ? rank + 1 : 1;
         tl_json_set_int(row, "rank", rank);
         tl_json_set_str(row, "customer", call->customer);
-        tl_report_set_currency(row, call->sums.currency);
+        tl_json_set_int(row, "currency", call->sums.currency);
         tl_json_set_int(row, "past_due_minor", tl_receivable_demand(&call->sums));
         if (calls->records != NULL)
             tl_json_set_int(row, "at_risk_minor", call->at_risk_minor);

@@ -212,7 +212,7 @@ static void pair(struct payer *p, struct share *a, struct share *b, const struct
         b[i].paired = true;
     TL_SET(row, TL_STR("customer", p->numbered ? p->key : a->invoice),
            TL_STR("invoice", a->invoice), TL_STR("case", a->case_id));
-    tl_report_set_currency(row, p->currency);
+    tl_json_set_int(row, "currency", p->currency);
     set_side(row, "first", a, amount_of(a, way));
     set_side(row, "second", b, amount_of(b, way));
     tl_json_set_str(row, "reason",

@@ -26,7 +26,7 @@ static struct tl_json *row_of(const struct tl_forecast *forecast, uint32_t week)
 {
     struct tl_json *row = TL_OBJECT(TL_DAY("made_on", forecast->made_on));
 
-    tl_report_set_currency(row, forecast->currency);
+    tl_json_set_int(row, "currency", forecast->currency);
     TL_SET(row, TL_INT("week", week + 1), TL_DAY("from_on", forecast->made_on + 7 * (int32_t)week),
            TL_INT("expected_minor", forecast->week[week].expected_minor),
            TL_INT("low_minor", forecast->week[week].low_minor),

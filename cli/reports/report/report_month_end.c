@@ -72,7 +72,7 @@ struct aging {
 
 static void send(struct aging *a, struct tl_json *row, const struct tl_aged *aged, bool total)
 {
-    tl_report_set_currency(row, a->currency);
+    tl_json_set_int(row, "currency", a->currency);
     tl_aged_set(row, &a->shape, aged);
     if (a->job->request->by != TL_REPORT_BY_DEFAULT) {
         tl_json_set_str(row, "customer", total ? "Total" : a->customer);
@@ -340,7 +340,7 @@ static struct tl_json *dso_rows(struct tl_casebook *book, int32_t since, int32_t
 
         if (row == NULL)
             continue;
-        tl_report_set_currency(row, currency);
+        tl_json_set_int(row, "currency", currency);
         tl_json_add(rows, row);
     }
     tl_mem_free(of);

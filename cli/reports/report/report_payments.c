@@ -47,16 +47,6 @@ void tl_report_set_amount(struct tl_json *row, const char *key, int64_t minor, u
     tl_json_set_str(row, key, TL_MONEY(minor, currency, TL_MONEY_PLAIN));
 }
 
-void tl_report_set_code(struct tl_json *row, uint16_t currency)
-{
-    const struct tl_currency *known = tl_currency_numbered(currency);
-
-    if (known != NULL)
-        tl_json_set_str(row, "currency", known->code);
-    else
-        tl_report_set_currency(row, currency);
-}
-
 /* ---- the period's lines ---- */
 
 struct item {
@@ -183,7 +173,7 @@ static struct tl_json *row_of(const struct tl_daybook *daybook, const struct tl_
     tl_report_set_amount(row, "fee", line->fee_minor, line->currency);
     tl_report_set_amount(row, "net", gross - line->fee_minor, line->currency);
     tl_report_set_amount(row, "written_off", money ? 0 : -line->amount_minor, line->currency);
-    tl_report_set_code(row, line->currency);
+    tl_json_set_int(row, "currency", line->currency);
     TL_SET(row, TL_FILLED("reference", line->reference), TL_FILLED("deposit", line->deposit),
            TL_FILLED("routes", line->routes), TL_DAY("dated", line->dated),
            TL_FILLED("corrects", is_new ? NULL : kind_words[line->kind]),

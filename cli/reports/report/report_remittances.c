@@ -44,7 +44,7 @@ static struct tl_json *row_of(const struct tl_balances *balances, const struct t
 
     row = tl_json_object();
     open = due.invoice_minor - s->invoice_paid_minor;
-    tl_report_set_currency(row, at->currency);
+    tl_json_set_int(row, "currency", at->currency);
     tl_json_set_int(row, "month", at->period);
     tl_balances_member(balances, at->receiver, text);
     tl_json_set_str(row, "agency", text);

@@ -101,7 +101,7 @@ static struct tl_json *row_of(const struct roll_forward *r, uint16_t currency, s
         month.interest_minor - r->currency[currency][index - 1u].interest_minor;
     tl_json_set_day(row, "since", r->days[index - 1u] + 1);
     tl_json_set_day(row, "until", r->days[index]);
-    tl_report_set_code(row, currency);
+    tl_json_set_int(row, "currency", currency);
     tl_report_set_amount(row, "opening", *balance, currency);
     for (size_t i = 0; i < TL_COUNT(movements); i++) {
         const int64_t amount = sum_of(&month, movements[i].kinds);

@@ -20,8 +20,8 @@ static const struct tl_column totals_columns[] = {TL_COLUMN("currency", "currenc
 static const struct tl_column sum_columns[] = {TL_COLUMN("currency", "currency", CURRENCY),
                                                TL_COLUMN("account", "all accounts", WORD), AMOUNTS};
 
-/* As released, the report has a sum row after each currency, and the totals have none in CSV and
- * JSON.  The totals give the currency as a number. */
+/* The report has a sum row after each currency.  The totals have sums only in their table, so that
+ * a program can add up their rows. */
 static const struct tl_shape report_shape =
     TL_REPORT_SHAPE("trial-balance", "Trial balance", report_columns);
 const struct tl_shape tl_totals_shape = {
@@ -53,10 +53,7 @@ static struct tl_json *row_of(bool report, uint16_t currency, const char *accoun
 {
     struct tl_json *row = tl_json_object();
 
-    if (report)
-        tl_report_set_currency(row, currency);
-    else
-        tl_json_set_int(row, "currency", currency);
+    tl_json_set_int(row, "currency", currency);
     tl_json_set_str(row, "account", account != NULL ? account : "?");
     if (report || member[0] != '\0')
         tl_json_set_str(row, "member", member);

@@ -1,6 +1,8 @@
 /* tally feed: the ledger as it grows, for the member's own programs. */
 #include "commands.h"
 
+#include "result/currency_codes.h"
+
 #include "tl/api.h"
 #include "tl/feed.h"
 
@@ -53,7 +55,10 @@ static enum tl_status page_as_line(struct tl_call *call, const struct tl_feed_re
     enum tl_status status = tl_feed_read(call->ws, request, position, tree, why);
 
     if (status == TL_OK) {
-        tl_json_print_line(tl_sink_tree_value(tree), stdout);
+        struct tl_json *shown = tl_json_with_codes(tl_sink_tree_value(tree));
+
+        tl_json_print_line(shown, stdout);
+        tl_json_free(shown);
         status = tl_emit_flush(stdout, why);
     }
     tl_sink_free(tree);

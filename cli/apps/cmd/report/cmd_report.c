@@ -39,7 +39,47 @@ static const struct tl_hint hints[] = {
 static enum tl_status days_read(const struct tl_args *args, struct tl_report_request *request)
 {
     const struct tl_day since = tl_opt_day(args, "since");
-    return status == TL_OK ? tl_opt_date(args, "until", &request->has_until, &request->until) : status;
+    const struct tl_day until = tl_opt_day(args, "until");
+    int64_t within = 0;
+    const enum tl_status status =
+        tl_opt_between(args, "within", (struct tl_bounds){0, TL_REPORT_WITHIN_MAX}, 0, &within);
+
+    request->has_within = tl_opt_given(args, "within");
+    request->within = (uint32_t)within;
+    request->has_since = since.given;
+    request->since = since.days;
+    request->has_until = until.given;
+    request->until = until.days;
+    return status;
+}
+
+static enum tl_status write_file(struct tl_call *call, enum tl_report_kind report,
+                                 struct tl_why *why)
+{
+    struct tl_payments_file_request request = {.since = tl_opt_day(&call->args, "since"),
+                                               .until = tl_opt_day(&call->args, "until"),
+                                               .currency = tl_opt_value(&call->args, "currency"),
+                                               .day_first = tl_opt_given(&call->args, "day-first")};
+    uint8_t accounting;
+    int64_t part = 0;
+    enum tl_status status = TL_OK;
+
+    if (report != TL_REPORT_PAYMENTS || call->out.format == TL_OUT_JSON)
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "--for writes a CSV file, and only of the payments report");
+    if (!tl_name_find(&tl_accounting_words, tl_bytes_str(tl_opt_value(&call->args, "for")),
+                      &accounting))
+        return tl_why_set(why, TL_ERR_USAGE, "--for takes quickbooks or xero");
+    (void)tl_opt_given(&call->args, "book");
+    if (tl_opt_given(&call->args, "part"))
+        status = tl_opt_between(&call->args, "part", (struct tl_bounds){1, TL_PAYMENTS_PARTS_MAX},
+                                0, &part);
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    request.accounting = accounting;
+    request.add_names = tl_case_names_add;
+    request.part = (uint32_t)part;
+    return status == TL_OK ? tl_payments_file(call->ws, &request, stdout, why) : status;
 }
 
 static enum tl_status act(struct tl_call *call, struct tl_why *why)

@@ -1,7 +1,6 @@
 /* Adds up a week's money by currency, and puts it into words. */
 #include "private.h"
 
-#include "base/currency.h"
 #include "records/books_reading.h"
 
 static void add_to(struct tl_json *sums, int64_t currency, const char *key, int64_t more)
@@ -19,37 +18,30 @@ static void add_to(struct tl_json *sums, int64_t currency, const char *key, int6
     tl_json_free(sum);
 }
 
-/* One report has its number, and the other its code. */
-static int64_t currency_of(const struct tl_json *row)
-{
-    const char *text = tl_json_get_str(row, "currency");
-    const struct tl_currency *named = tl_currency_coded(tl_bytes_str(text));
-
-    return named != NULL ? named->number : strtol(text, NULL, 10);
-}
-
 void tl_money_week_collected(void *sums, const char *list, const struct tl_json *row)
 {
     static const char *const keys[] = {"collected_minor", "unexplained_decrease_minor"};
+    const int64_t currency = tl_json_get_int(row, "currency");
 
     (void)list;
     for (size_t i = 0; i < TL_COUNT(keys); i++)
-        add_to(sums, currency_of(row), keys[i], tl_json_get_int(row, keys[i]));
+        add_to(sums, currency, keys[i], tl_json_get_int(row, keys[i]));
 }
 
 /* The count of `collected` is net of what went back, and can be below zero. */
 void tl_money_week_payment(void *sums, const char *list, const struct tl_json *row)
 {
+    const int64_t currency = tl_json_get_int(row, "currency");
     const int64_t gross = tl_json_get_int(row, "gross_minor");
 
     (void)list;
     if (tl_json_has_str(row, "kind", "payment") && gross > 0)
-        add_to(sums, currency_of(row), "payments", 1);
+        add_to(sums, currency, "payments", 1);
     else if (tl_json_has_str(row, "kind", "refund") && gross < 0)
-        add_to(sums, currency_of(row), "refunds", 1);
+        add_to(sums, currency, "refunds", 1);
     else if (tl_json_has_str(row, "kind", "return") && gross < 0)
-        add_to(sums, currency_of(row),
-               tl_json_has_str(row, "method", "card") ? "chargebacks" : "returns", 1);
+        add_to(sums, currency, tl_json_has_str(row, "method", "card") ? "chargebacks" : "returns",
+               1);
 }
 
 static void week_add(struct tl_json *lines, const struct tl_json *sum, bool connected)

@@ -112,13 +112,9 @@ void tl_run_append_word(char out[TL_ROUTINE_TEXT], const char *word)
 
 void tl_run_append_money(char out[TL_ROUTINE_TEXT], const struct tl_json *row, const char *key)
 {
-    const struct tl_currency *currency =
-        tl_currency_coded(tl_bytes_str(tl_json_get_str(row, "currency")));
-
-    tl_run_append(out, "%s",
-                  TL_MONEY(tl_json_get_int(row, key),
-                           currency != NULL ? currency->number : tl_json_get_int(row, "currency"),
-                           TL_MONEY_FULL));
+    tl_run_append(
+        out, "%s",
+        TL_MONEY(tl_json_get_int(row, key), tl_json_get_int(row, "currency"), TL_MONEY_FULL));
 }
 
 void tl_run_command_drop(char *text)

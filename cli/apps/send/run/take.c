@@ -2,6 +2,7 @@
 #include "private.h"
 
 #include "base/mem.h"
+#include "result/currency_codes.h"
 
 #include "tl/entry.h"
 
@@ -81,10 +82,14 @@ struct seen {
 
 static void note_row(struct seen *seen, const char *list, const struct tl_json *row)
 {
+    struct tl_json *shown;
+
     if (seen->noted++ >= NOTE_ROWS)
         return;
     (void)fprintf(seen->note, "%s: ", list);
-    tl_json_print_line(row, seen->note);
+    shown = tl_json_with_codes(row);
+    tl_json_print_line(shown, seen->note);
+    tl_json_free(shown);
 }
 
 static void see_change(struct seen *seen, const struct tl_json *row)

@@ -2,6 +2,7 @@
 #include "request.h"
 
 #include "base/mem.h"
+#include "result/currency_codes.h"
 
 #include "tl/check.h"
 
@@ -45,11 +46,13 @@ void tl_api_send(struct tl_api_request *r, unsigned code, const char *type, char
 static void send_value(struct tl_api_request *r, unsigned code, const char *type,
                        struct tl_json *take)
 {
-    char *text = tl_json_dump(take);
+    struct tl_json *shown = tl_json_with_codes(take);
+    char *text = tl_json_dump(shown);
     const size_t len = strlen(text);
 
     text[len] = '\n'; /* for a terminal */
     tl_api_send(r, code, type, text, len + 1u);
+    tl_json_free(shown);
     tl_json_free(take);
 }
 

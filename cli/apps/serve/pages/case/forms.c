@@ -1,6 +1,7 @@
 /* Shows and saves any form of a case. */
 #include "private.h"
 
+#include "result/currency_codes.h"
 #include "tl/attachments.h"
 #include "tl/permit.h"
 #include "workspace/parties.h"
@@ -347,7 +348,6 @@ static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_c
                                  bool whole)
 {
     struct tl_json *args = tl_json_object();
-    char room[TL_CELL_WORDS];
 
     tl_json_set(args, whole ? "customer" : "case",
                 whole ? tl_case_customer_target(c) : tl_json_str(c->id));
@@ -368,10 +368,7 @@ static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_c
      * customer's dispute has no amount, and covers all of them. */
     if (whole && form->operation != &tl_op_dispute &&
         tl_param_named(form->operation->params, "currency") != NULL)
-        tl_json_set_str(args, "currency",
-                        tl_cell_words(room, &tl_standing_shape.section[0],
-                                      &(struct tl_column)TL_COLUMN("currency", "", CURRENCY),
-                                      c->standing));
+        tl_json_set_str(args, "currency", TL_CURRENCY(tl_json_get_int(c->standing, "currency")));
     return args;
 }
 

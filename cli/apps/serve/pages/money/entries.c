@@ -1,6 +1,7 @@
 /* The bank inbox, the entries that have left it, and a person's decisions about one. */
 #include "money.h"
 
+#include "result/currency_codes.h"
 #include "web/visit.h"
 #include "web/words.h"
 
@@ -89,7 +90,7 @@ void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_js
     tl_json_set(to, "amount", tl_say_row_amount(row, "amount_minor"));
     if (tl_json_get_int(row, "fee_minor") > 0)
         tl_json_set(to, "fee", tl_say_row_amount(row, "fee_minor"));
-    tl_json_share(to, row, "currency");
+    tl_json_set_str(to, "currency", TL_CURRENCY(tl_json_get_int(row, "currency")));
     tl_json_set_bool(to, "out", out);
     tl_json_set_str(to, "payer",
                     payer[0] != '\0'  ? payer

@@ -2,6 +2,7 @@
 #include "money.h"
 
 #include "base/today.h"
+#include "result/currency_codes.h"
 #include "web/words.h"
 
 #include "tl/case_names.h"
@@ -181,7 +182,7 @@ static void files_add(struct tl_page *page, const struct period *p, const struct
     const struct tl_json *files = tl_json_get(found, system);
 
     TL_EACH_ITEM (file, files) {
-        const char *currency = tl_json_get_str(file, "currency");
+        const char *currency = TL_CURRENCY(tl_json_get_int(file, "currency"));
         struct tl_json *item = tl_money_add(page->data, "files");
         char part[24];
 

@@ -2,6 +2,7 @@
 #include "money.h"
 
 #include "pages/areas.h"
+#include "result/currency_codes.h"
 #include "web/words.h"
 #include "workspace/retention.h"
 
@@ -17,11 +18,7 @@ static void add_statement(struct tl_page *page, const struct tl_json *row, int64
         row, tl_json_has_str(row, "agency", page->ws->key.member) ? "creditor" : "agency");
     struct tl_json *item = tl_money_add(page->data, "rows");
     struct tl_json *sums = tl_json_object();
-
-    char room[TL_CELL_WORDS];
-    const char *currency =
-        tl_cell_words(room, &tl_remittance_shape.section[0],
-                      &(struct tl_column)TL_COLUMN("currency", "", CURRENCY), row);
+    const char *currency = TL_CURRENCY(tl_json_get_int(row, "currency"));
 
     tl_json_share(item, row, "month");
     tl_json_set_str(item, "other", tl_page_member(page, other));

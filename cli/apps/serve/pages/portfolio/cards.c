@@ -34,7 +34,7 @@ static struct tl_json *bar_of(const struct tl_shown *shown, const struct tl_json
 
 static const char *money(struct tl_json *texts, const struct tl_json *row, const char *key)
 {
-    return hold(texts, tl_say_money(tl_json_get_int(row, key), tl_counts_currency_of(row)));
+    return hold(texts, tl_say_money(tl_json_get_int(row, key), tl_json_get_int(row, "currency")));
 }
 
 static const char *rate(struct tl_json *texts, const struct tl_json *row, const char *key)
@@ -118,7 +118,7 @@ struct tl_json *tl_card_collected(const struct tl_counts *counts)
     bool fits = true;
 
     for (size_t i = 0; fits && i < tl_json_count(months); i++)
-        if (tl_counts_currency_of(tl_json_at(months, i)) == counts->currency)
+        if (tl_json_get_int(tl_json_at(months, i), "currency") == counts->currency)
             fits = !ckd_add(&unexplained, unexplained,
                             tl_json_get_int(tl_json_at(months, i), "unexplained_decrease_minor"));
     /* An agency's database also has its creditors' lists. */

@@ -36,7 +36,7 @@ static bool request_of(const struct tl_json *args, struct tl_portfolio_cases_req
         return false;
     *request = (struct tl_portfolio_cases_request){
         .report = {.report = TL_REPORT_PORTFOLIO, .by = view->by, .book = true},
-        .currency = (uint16_t)tl_counts_currency_of(args),
+        .currency = (uint16_t)strtol(currency, NULL, 10),
         .row = tl_json_get_chars(args, "row"),
         .column = column->key};
     return (request->row == NULL || strlen(request->row) <= ROW_MAX) &&

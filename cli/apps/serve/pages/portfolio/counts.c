@@ -131,16 +131,6 @@ bool tl_counts_get(struct tl_page *page, struct tl_counts *counts)
 
 /* ---- reading ---- */
 
-int64_t tl_counts_currency_of(const struct tl_json *row)
-{
-    const char *digits = tl_json_get_chars(row, "currency");
-    int64_t number = 0;
-
-    for (size_t i = 0; digits != NULL && i < 3 && digits[i] != '\0'; i++)
-        number = number * 10 + (digits[i] - '0');
-    return number;
-}
-
 const struct tl_json *tl_counts_rows(const struct tl_counts *counts, const char *name)
 {
     const struct tl_json *rows = tl_json_get(counts->now, name);
@@ -153,7 +143,7 @@ const struct tl_json *tl_counts_last(const struct tl_counts *counts, const char 
     const struct tl_json *rows = tl_counts_rows(counts, name);
 
     for (size_t i = tl_json_count(rows); i > 0; i--)
-        if (tl_counts_currency_of(tl_json_at(rows, i - 1)) == counts->currency)
+        if (tl_json_get_int(tl_json_at(rows, i - 1), "currency") == counts->currency)
             return tl_json_at(rows, i - 1);
     return NULL;
 }
@@ -170,7 +160,7 @@ struct tl_shown tl_counts_figure(const struct tl_counts *counts, enum tl_report_
                              .total = tl_counts_last(counts, name)};
 
     for (size_t i = 0; shown.total != NULL && tl_json_at(shown.all, i) != shown.total; i++) {
-        if (tl_counts_currency_of(tl_json_at(shown.all, i)) == counts->currency)
+        if (tl_json_get_int(tl_json_at(shown.all, i), "currency") == counts->currency)
             shown.count++;
         else
             shown.first = i + 1;

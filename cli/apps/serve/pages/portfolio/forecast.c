@@ -109,7 +109,7 @@ static void set_weeks(const struct view *v, const struct tl_json *rows)
         const struct tl_json *row = tl_json_at(rows, i);
         struct tl_json *week;
 
-        if (tl_counts_currency_of(row) != v->currency)
+        if (tl_json_get_int(row, "currency") != v->currency)
             continue;
         for (size_t k = 0; k < 3u; k++)
             value[k][tl_json_count(shown)] = tl_json_get_int(row, keys[k]);

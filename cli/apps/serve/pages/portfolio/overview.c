@@ -50,7 +50,7 @@ static void weigh(const struct tl_counts *counts, int64_t weight[CURRENCIES])
         const struct tl_json *rows = tl_counts_rows(counts, figures[f]);
 
         TL_EACH_ITEM (row, rows) {
-            int64_t *of = &weight[tl_counts_currency_of(row)];
+            int64_t *of = &weight[tl_json_get_int(row, "currency")];
 
             if (f == 0 || *of == 0)
                 *of = 1 + (f == 0 ? tl_json_get_int(row, "cases") : 0);

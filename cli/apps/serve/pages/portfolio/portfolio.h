@@ -82,7 +82,6 @@ struct tl_shown tl_counts_figure(const struct tl_counts *counts, enum tl_report_
 struct tl_shown tl_counts_over_time(const struct tl_counts *counts);
 /* The last row in the currency; or NULL. */
 const struct tl_json *tl_counts_last(const struct tl_counts *counts, const char *name);
-int64_t tl_counts_currency_of(const struct tl_json *row);
 
 /* ---- the cards of the overview, for the caller; NULL: there is no such card ---- */
 

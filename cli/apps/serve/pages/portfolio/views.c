@@ -148,12 +148,14 @@ static struct tl_json *link_of(const struct tl_shown *shown, const struct tl_jso
     const enum tl_report_by by = shown->view->by;
     const bool whole = row == shown->total || by == TL_REPORT_BY_WEEK || by == TL_REPORT_BY_MONTH;
     const bool dated = by != TL_REPORT_BY_AGE;
+    char currency[24];
 
+    TL_FORMAT(currency, "%03" PRId64, tl_json_get_int(row, "currency"));
     return TL_LINK("/portfolio/cases", "figure", tl_name_of(&tl_report_by_words, by), "column",
                    column, "row", whole ? NULL : first_value(shown, row), "since",
                    dated ? tl_json_get_chars(row, "since") : NULL, "until",
-                   dated ? tl_json_get_chars(row, "until") : NULL, "currency",
-                   tl_json_get_chars(row, "currency"), "period", shown->period);
+                   dated ? tl_json_get_chars(row, "until") : NULL, "currency", currency, "period",
+                   shown->period);
 }
 
 static struct tl_json *words_of(const struct tl_shown *shown, const struct tl_json *row,
