@@ -58,11 +58,27 @@ static void run_near(struct gen *gen, const uint8_t *good, size_t good_len)
     (void)LLVMFuzzerTestOneInput(input, len);
 }
 
+/* A good input in which one word has become too long for a buffer of any usual size. */
+static void run_stretched(struct gen *gen, const uint8_t *good, size_t good_len)
+{
+    const size_t more = (size_t)40 << gen_below(gen, 7);
+    size_t at;
+
+    if (good_len == 0 || good_len + more > sizeof input)
+        return;
+    at = (size_t)gen_below(gen, good_len);
+    memcpy(input, good, at);
+    memset(input + at, good[at], more);
+    memcpy(input + at + more, good + at, good_len - at);
+    (void)LLVMFuzzerTestOneInput(input, good_len + more);
+}
+
 static void run_seeds(void)
 {
     static uint8_t good[FUZZ_BYTES_MAX];
     const struct turns turns = tl_turns(4);
     struct gen gen = gen_seed(1 + turns.first);
+    struct gen stretches = gen_seed(101 + turns.first);
 
     for (size_t i = 0; i < SEEDS; i += turns.step) {
         size_t len = fuzz_seed(&gen, good, sizeof good);
@@ -70,6 +86,7 @@ static void run_seeds(void)
         (void)LLVMFuzzerTestOneInput(good, len);
         for (uint32_t j = 0; j < MUTATIONS; j++)
             run_near(&gen, good, len);
+        run_stretched(&stretches, good, len);
     }
 }
 

@@ -64,8 +64,8 @@ static void take_main(struct debtor *d, struct tl_list fields)
         if (is_filler(value, email))
             value.len = 0;
 
-        TL_FORMAT_INTO(d->main[email], ADDRESS_TEXT, "%.*s", (int)value.len,
-                       (const char *)value.ptr);
+        (void)tl_fits(d->main[email], ADDRESS_TEXT, "%.*s", (int)value.len,
+                      (const char *)value.ptr);
         tl_address_field_name(name, d->number, email);
         d->from_portal[email] = tl_own_data_has(fields, tl_bytes_str(name));
     }

@@ -164,12 +164,11 @@ static void add_line(struct tl_json *row)
                                            {". Alike in: ", "alike"},
                                            {". Unlike in: ", "unlike"}};
     char line[4u * TEXT_MAX] = "";
-    size_t len = 0;
 
-    for (size_t i = 0; i < TL_COUNT(parts) && len < sizeof line; i++)
+    for (size_t i = 0; i < TL_COUNT(parts); i++)
         if (i < 3 || tl_json_get_str(row, parts[i][1])[0] != '\0')
-            len += (size_t)snprintf(line + len, sizeof line - len, "%s%s", parts[i][0],
-                                    tl_json_get_str(row, parts[i][1]));
+            tl_shorten_more(line, sizeof line, "%s%s", parts[i][0],
+                            tl_json_get_str(row, parts[i][1]));
     tl_json_set_str(row, "line", line);
     tl_wipe(line, sizeof line);
 }

@@ -46,7 +46,6 @@ static struct tl_json *members_json(const struct tl_genesis *genesis, uint32_t b
                                     size_t cap)
 {
     struct tl_json *array = tl_json_array();
-    size_t at = 0;
 
     words[0] = '\0';
     for (uint32_t i = 0; i < genesis->members.count; i++) {
@@ -55,9 +54,8 @@ static struct tl_json *members_json(const struct tl_genesis *genesis, uint32_t b
         if ((bits >> i & 1u) == 0 || !tl_genesis_member(genesis, i, &member))
             continue;
         tl_json_add(array, tl_json_text(member.id));
-        if (at < cap)
-            at += (size_t)snprintf(words + at, cap - at, "%s%.*s", at > 0 ? " " : "",
-                                   (int)member.id.len, (const char *)member.id.ptr);
+        tl_shorten_more(words, cap, "%s%.*s", words[0] != '\0' ? " " : "", (int)member.id.len,
+                        (const char *)member.id.ptr);
     }
     return array;
 }

@@ -176,15 +176,14 @@ static struct tl_json *candidate_of(const struct tl_act_sighted *s, const struct
     struct tl_json *one = tl_json_object();
     struct tl_json *routes = tl_json_array();
     struct tl_known_payment all = {.minor = 0};
-    char names[TL_WHY_MAX] = "";
+    TL_EMPTY_TEXT(names);
     char money[TL_MONEY_TEXT];
     char day[11];
 
     for (size_t i = 0; i < q->count; i++) {
         if (!tl_payment_fit_has(fit, i) || q->known[i].kind == TL_KNOWN_OPEN)
             continue;
-        TL_FORMAT_INTO(names + strlen(names), sizeof names - strlen(names), "%s%s",
-                       names[0] != '\0' ? "," : "", s->order[q->span[i].from]->name);
+        tl_text_add(&names, "%s%s", names[0] != '\0' ? "," : "", s->order[q->span[i].from]->name);
         all = (struct tl_known_payment){.kind = q->known[i].kind,
                                         .minor = all.minor + q->known[i].minor,
                                         .routes = all.routes | q->known[i].routes,

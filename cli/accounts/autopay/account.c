@@ -38,7 +38,7 @@ static void take(struct tl_debit_account *account, size_t i, struct tl_bytes val
     if (fields[i].form == TEXT)
         tl_scheme_text(out, fields[i].cap, value);
     else if (fields[i].form == AS_IS && value.len > 0)
-        TL_FORMAT_INTO(out, fields[i].cap, "%.*s", (int)value.len, (const char *)value.ptr);
+        tl_shorten(out, fields[i].cap, "%.*s", (int)value.len, (const char *)value.ptr);
     else if (!tl_scheme_number(out, fields[i].cap, value))
         TL_FORMAT_INTO(out, fields[i].cap, "?");
 }

@@ -77,13 +77,11 @@ enum tl_status tl_query_sort_by(struct tl_query_request *request, const char *na
 
 static void stage_list(char out[STAGE_LIST], uint32_t stages, const char *quote)
 {
-    size_t len = 0;
-
     out[0] = '\0';
-    for (uint32_t stage = 0; stage <= UINT8_MAX && len < STAGE_LIST; stage++)
+    for (uint32_t stage = 0; stage <= UINT8_MAX; stage++)
         if ((stages & tl_stage_bit((enum tl_stage)stage)) != 0)
-            len += (size_t)snprintf(out + len, STAGE_LIST - len, "%s%s%s%s", len == 0 ? "" : ", ",
-                                    quote, tl_name_of(&tl_stage_names, (uint8_t)stage), quote);
+            TL_FORMAT_MORE(out, STAGE_LIST, "%s%s%s%s", out[0] == '\0' ? "" : ", ", quote,
+                           tl_name_of(&tl_stage_names, (uint8_t)stage), quote);
 }
 
 enum tl_status tl_query_add_stage(struct tl_query_request *request, const char *name,

@@ -262,8 +262,8 @@ static void check_language(struct customer_change *c, const char *language)
 {
     struct tl_work_person person = {.name = ""};
 
-    TL_COPY(person.language, language);
-    if (language[0] != '\0' && tl_work_person_language(&person) == NULL)
+    if (!TL_FITS(person.language, "%s", language) ||
+        (language[0] != '\0' && tl_work_person_language(&person) == NULL))
         refuse(c, "language", "messages are written in English (en) or Spanish (es)");
 }
 

@@ -49,7 +49,13 @@ const char *tl_line_after(const char *at)
 
 void tl_bytes_copy(char *out, size_t cap, struct tl_bytes text)
 {
-    TL_FORMAT_INTO(out, cap, "%.*s", (int)text.len, text.len > 0 ? (const char *)text.ptr : "");
+    if (text.len >= cap) {
+        TL_FORMAT_INTO(out, cap, "%.*s", (int)text.len, (const char *)text.ptr);
+        return;
+    }
+    if (text.len > 0)
+        memcpy(out, text.ptr, text.len);
+    out[text.len] = '\0';
 }
 
 int64_t tl_within(int64_t amount, int64_t most)

@@ -74,11 +74,8 @@ const char *tl_number_hint(const struct tl_field *field)
 
 void tl_marks_text(char out[TL_MARKS_TEXT], int64_t bits)
 {
-    size_t at = 0;
-
     out[0] = '\0';
-    for (size_t i = 0; i < TL_COUNT(marks) && at < TL_MARKS_TEXT; i++)
+    for (size_t i = 0; i < TL_COUNT(marks); i++)
         if ((bits >> i & 1) != 0)
-            at +=
-                (size_t)snprintf(out + at, TL_MARKS_TEXT - at, "%s%s", at > 0 ? "," : "", marks[i]);
+            TL_FORMAT_MORE(out, TL_MARKS_TEXT, "%s%s", out[0] != '\0' ? "," : "", marks[i]);
 }

@@ -131,7 +131,6 @@ struct tl_json *tl_zones_show(const struct tl_field *field, struct tl_bytes zone
     size_t skip = step - 2u; /* who found it */
     bool any = found;
     char text[TL_FOUND_MAX * TL_ZONE_TEXT] = "";
-    size_t at = 0;
 
     for (size_t i = 0; i + step <= zones.len; i += step) {
         int16_t code = tl_zone_code(tl_bytes(zones.ptr + i + skip, 2), 0);
@@ -139,7 +138,7 @@ struct tl_json *tl_zones_show(const struct tl_field *field, struct tl_bytes zone
 
         tl_zone_text(one, code);
         any = any || code >= TL_ZONE_CODE;
-        at += (size_t)snprintf(text + at, sizeof text - at, "%s%s", i > 0 ? "," : "", one);
+        TL_FORMAT_MORE(text, sizeof text, "%s%s", i > 0 ? "," : "", one);
     }
     return any ? tl_json_str(text) : tl_json_hex(zones);
 }

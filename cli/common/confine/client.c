@@ -35,7 +35,7 @@ void tl_confined_libraries_set(const char *folders)
     (void)pthread_mutex_lock(&server.lock);
     server.libraries[0] = '\0';
     if (folders != NULL)
-        TL_FORMAT(server.libraries, "LD_LIBRARY_PATH=%s", folders);
+        (void)TL_FITS(server.libraries, "LD_LIBRARY_PATH=%s", folders);
     (void)pthread_mutex_unlock(&server.lock);
 }
 

@@ -30,13 +30,7 @@ struct tl_cell tl_cell_blob(struct tl_bytes bytes)
 
 void tl_cell_copy(char *out, size_t cap, const struct tl_cell *cell)
 {
-    size_t len = cell->kind == TL_CELL_TEXT ? cell->bytes.len : 0;
-
-    TL_CHECK(cap > 0);
-    len = len < cap ? len : cap - 1u;
-    if (len > 0)
-        (void)memcpy(out, cell->bytes.ptr, len);
-    out[len] = '\0';
+    tl_bytes_copy(out, cap, cell->kind == TL_CELL_TEXT ? cell->bytes : TL_BYTES_NONE);
 }
 
 bool tl_cell_is(const struct tl_cell *cell, const char *text)

@@ -33,7 +33,7 @@ enum tl_status tl_db_open(struct tl_db **out, const char *path, struct tl_why *w
 void tl_db_title(char *out, size_t cap, const char *path)
 {
     if (!tl_db_is_server(path))
-        TL_FORMAT_INTO(out, cap, "%s", path);
+        tl_shorten(out, cap, "%s", path);
     else if (tl_db_postgres_load(NULL) == TL_OK)
         tl_db_postgres_title(out, cap, path);
     else /* only libpq can tell which part is the password */

@@ -61,7 +61,7 @@ static void one_line(char *out, size_t cap, const char *text)
 
     while (len != 0 && text[len - 1] == ' ')
         len--;
-    TL_FORMAT_INTO(out, cap, "%.*s", (int)len, text);
+    tl_shorten(out, cap, "%.*s", (int)len, text);
 }
 
 /* The server's own words; once the connection is gone, also how to go on. */
@@ -762,14 +762,15 @@ void tl_db_open_postgres(struct tl_db **out, const char *connection)
 void tl_db_postgres_title(char *out, size_t cap, const char *connection)
 {
     PQconninfoOption *options = PQconninfoParse(connection, NULL);
-    size_t at = (size_t)snprintf(out, cap, "postgresql:");
+
+    tl_shorten(out, cap, "postgresql:");
 
     for (const PQconninfoOption *option = options; option != NULL && option->keyword != NULL;
          option++) {
         bool secret = strchr(option->dispchar, '*') != NULL;
 
-        if (option->val != NULL && !secret && at < cap)
-            at += (size_t)snprintf(out + at, cap - at, " %s=%s", option->keyword, option->val);
+        if (option->val != NULL && !secret)
+            tl_shorten_more(out, cap, " %s=%s", option->keyword, option->val);
     }
     PQconninfoFree(options);
 }

@@ -49,8 +49,8 @@ static void name_read(char out[256], CURL *handle)
     for (const char *at = host; *at != '\0' && strchr("/?#", *at) == NULL; at++)
         if (*at == '@')
             host = at + 1;
-    TL_FORMAT_INTO(out, 256, "%.*s",
-                   (int)(host[0] == '[' ? strcspn(host, "]") + 1u : strcspn(host, ":/?#")), host);
+    tl_shorten(out, 256, "%.*s",
+               (int)(host[0] == '[' ? strcspn(host, "]") + 1u : strcspn(host, ":/?#")), host);
 }
 
 static curl_socket_t open_socket(void *handle, curlsocktype purpose, struct curl_sockaddr *peer)

@@ -75,7 +75,7 @@ enum tl_status tl_table_book(uint8_t *data, size_t len, struct tl_table_rows *ro
         status = choose(book, rows->wants, &choice, why);
     if (status == TL_OK) {
         rows->found->header_line = rows->wants->headless ? 1 : choice.line;
-        TL_COPY(rows->found->sheet, tl_book_name(book, choice.sheet));
+        TL_SHORTEN(rows->found->sheet, "%s", tl_book_name(book, choice.sheet));
         status = tl_book_rows(book, choice.sheet, &rows->wants->style, &sink, why);
     }
     tl_book_close(book);

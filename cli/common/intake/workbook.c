@@ -318,13 +318,12 @@ static void on_close(void *context, const char *name)
 static void on_text(void *context, struct tl_bytes text)
 {
     struct workbook_reader *r = context;
-    size_t len = strlen(r->formula_text);
 
     if (r->in_value)
         put(r, text);
     else if (r->in_formula && text.len > 0)
-        TL_FORMAT_INTO(r->formula_text + len, sizeof r->formula_text - len, "%.*s", (int)text.len,
-                       (const char *)text.ptr);
+        tl_shorten_more(r->formula_text, sizeof r->formula_text, "%.*s", (int)text.len,
+                        (const char *)text.ptr);
 }
 
 enum tl_status tl_book_rows(struct tl_book *book, size_t sheet, const struct tl_book_style *style,

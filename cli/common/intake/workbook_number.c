@@ -113,7 +113,7 @@ void tl_workbook_number(char out[TL_BOOK_NUMBER_MAX], const char *value, bool da
     double number = strtod(value, &end);
 
     if (*value == '\0' || *end != '\0' || !isfinite(number))
-        TL_FORMAT_INTO(out, TL_BOOK_NUMBER_MAX, "%s", value);
+        tl_shorten(out, TL_BOOK_NUMBER_MAX, "%s", value); /* it is no number, cut or whole */
     else if (date && number >= 0 && number < SERIAL_MAX)
         serial_write(out, number, since_1904, style);
     else

@@ -102,8 +102,7 @@ static bool is_network(const char *text, int family)
     char address[INET6_ADDRSTRLEN];
     uint8_t bytes[16];
 
-    TL_FORMAT(address, "%.*s", (int)len, text);
-    return len < sizeof address && inet_pton(family, address, bytes) == 1 &&
+    return TL_FITS(address, "%.*s", (int)len, text) && inet_pton(family, address, bytes) == 1 &&
            (text[len] != '/' ||
             strtoul(text + len + 1, NULL, 10) <= (family == AF_INET ? 32u : 128u));
 }

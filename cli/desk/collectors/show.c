@@ -47,11 +47,9 @@ static struct tl_json *number_unless_zero(int64_t number)
 static struct tl_json *rule_row(const struct tl_collector_rule *rule, size_t place)
 {
     char team[TL_COLLECTOR_TEAM_MAX * (sizeof rule->team[0]->login + 2u)] = "";
-    size_t at = 0;
 
     for (size_t i = 0; i < rule->size; i++)
-        at += (size_t)snprintf(team + at, sizeof team - at, "%s%s", i > 0 ? ", " : "",
-                               rule->team[i]->login);
+        TL_FORMAT_MORE(team, sizeof team, "%s%s", i > 0 ? ", " : "", rule->team[i]->login);
     return TL_OBJECT(TL_INT("rule", (int64_t)place + 1),
                      TL_STR("team", rule->size > 0 ? team : "nobody: all have left the staff"),
                      TL_INT("currency", rule->currency),

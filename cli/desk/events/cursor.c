@@ -53,8 +53,9 @@ enum tl_status tl_event_cursor_read(struct tl_event_cursor *cursor, const char *
 
     if (text == NULL || strcmp(text, "null") == 0 || strcmp(text, "beginning") == 0)
         text = "";
-    if (text[0] != '\0' && strcmp(text, TL_EVENTS_NOW) != 0 && !id_read(text, &position.next) &&
-        !place_read(text, &position))
+    if (strlen(text) >= sizeof cursor->text ||
+        (text[0] != '\0' && strcmp(text, TL_EVENTS_NOW) != 0 && !id_read(text, &position.next) &&
+         !place_read(text, &position)))
         return tl_why_field(why, TL_ERR_USAGE, "event",
                             "that is not the id of an event; give the whole id, such as "
                             "412-9f2c41d07be3a658, or 'beginning', or 'now'");

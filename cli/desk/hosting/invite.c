@@ -64,8 +64,9 @@ static enum tl_status read_names(struct tl_workspace *ws, const struct tl_argume
     const char *contact = tl_in_text(in, "contact");
     enum tl_status status;
 
-    if (tl_in(in, "policy") != NULL)
-        TL_COPY(row->policy, tl_json_get_str(in->args, "policy"));
+    if (tl_in(in, "policy") != NULL &&
+        !TL_FITS(row->policy, "%s", tl_json_get_str(in->args, "policy")))
+        return tl_why_field(why, TL_ERR_USAGE, "policy", "no policy has so long a name");
     if (contact != NULL && contact[0] == '\0')
         row->contact[0] = '\0';
     else if (contact != NULL && tl_staff_name_read(row->contact, contact, why) != TL_OK)

@@ -141,7 +141,8 @@ static enum tl_status search(struct tl_workspace *ws, const char *text, struct t
 
     if (status != TL_OK)
         return status;
-    TL_FORMAT(s.text, "%s", text + strspn(text, " "));
+    if (!TL_FITS(s.text, "%s", text + strspn(text, " ")))
+        return tl_why_set(why, TL_ERR_USAGE, "search for at most %zu bytes", sizeof s.text - 1u);
     for (size_t len = strlen(s.text); len > 0 && s.text[len - 1u] == ' '; len--)
         s.text[len - 1u] = '\0';
     for (size_t i = 0; s.text[i] != '\0'; i++)

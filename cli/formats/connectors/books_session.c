@@ -318,7 +318,8 @@ enum tl_status tl_books_download(struct tl_books_session *session, const char *u
     enum tl_status status = TL_OK;
 
     *answer = (struct tl_books_answer){.code = 0};
-    TL_FORMAT_INTO(exchange->location, URL_MAX, "%s", url);
+    if (!tl_fits(exchange->location, URL_MAX, "%s", url))
+        status = tl_why_set(why, TL_ERR_ENCODING, "the books sent a link that is too long");
     for (unsigned hops = 0; status == TL_OK && hops <= REDIRECTS_MAX; hops++) {
         memcpy(now, exchange->location, URL_MAX);
         exchange->location[0] = '\0';

@@ -237,7 +237,9 @@ enum tl_status tl_quickbooks_page(struct tl_books_session *session,
                           session->connector->title);
     if (strcmp(created_at(*rows, 0), last) != 0)
         count = 0;
-    TL_FORMAT(page->next, "%zu %s", count + (strcmp(from, last) == 0 ? skip : 0), last);
+    if (!TL_FITS(page->next, "%zu %s", count + (strcmp(from, last) == 0 ? skip : 0), last))
+        return tl_why_set(why, TL_ERR_ENCODING, "%s sent a time that is too long",
+                          session->connector->title);
     return TL_OK;
 }
 

@@ -16,12 +16,11 @@ static const char *joined(char out[NAME_TEXT], const struct tl_json *row, const 
                           const char *between)
 {
     out[0] = '\0';
-    for (size_t len = 0; *keys != NULL; keys++) {
+    for (; *keys != NULL; keys++) {
         const char *text = tl_json_get_str(row, *keys);
 
-        if (text[0] != '\0' && len + strlen(text) + 2u < NAME_TEXT)
-            len +=
-                (size_t)snprintf(out + len, NAME_TEXT - len, "%s%s", len > 0 ? between : "", text);
+        if (text[0] != '\0')
+            tl_shorten_more(out, NAME_TEXT, "%s%s", out[0] != '\0' ? between : "", text);
     }
     return out;
 }

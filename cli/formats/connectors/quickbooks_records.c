@@ -312,7 +312,7 @@ struct links {
 
 static struct link link_to(struct link link, const struct tl_json *part)
 {
-    TL_FORMAT(link.id, "%s-%s-%s", link.entity, link.txn_id, tl_json_get_str(part, "customer"));
+    (void)TL_FITS(link.id, "%s-%s-%s", link.entity, link.txn_id, tl_json_get_str(part, "customer"));
     link.most = tl_json_get_int(part, "minor");
     link.is_charge = !tl_json_get_bool(part, "credits");
     link.is_money_out = link.is_charge && !is(link.entity, "JournalEntry");
@@ -391,7 +391,7 @@ static enum tl_status links_read(const struct tl_quickbooks_reader *r,
         struct link link = link_of(tl_json_at(lines, i));
 
         if (is(link.entity, "Invoice"))
-            TL_COPY(link.id, link.txn_id);
+            (void)TL_FITS(link.id, "%s", link.txn_id);
         link.minor = amount_of(tl_json_at(lines, i), "Amount", head.currency, &out->fault);
         if (is_entry(link.entity))
             status = entry_link(r, head.customer_id, link, out);
@@ -617,7 +617,7 @@ static enum tl_status part_give(const struct tl_quickbooks_reader *r, const char
 
     for (size_t i = 0; s.status == TL_OK && i < tl_json_count(members); i++)
         s.status = payments_recall(r, tl_json_chars(tl_json_at(members, i)));
-    TL_FORMAT(id, "%s-%s-%s", entity, txn_id, customer);
+    (void)TL_FITS(id, "%s-%s-%s", entity, txn_id, customer); /* an empty id is refused */
     tl_json_set(tl_quickbooks_branch(tl_quickbooks_memory(r->session, "parts"), entity), txn_id,
                 tl_json_keep(parts));
     s.record.number = tl_json_get_str(row, "DocNumber");

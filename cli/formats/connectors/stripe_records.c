@@ -87,7 +87,7 @@ struct tl_json *tl_stripe_page(struct tl_stripe_job *job, const char *collection
     rows = tl_json_keep(tl_json_get(list, "data"));
     last = tl_json_get_str(tl_json_at(rows, tl_json_count(rows) - 1u), "id");
     if (!tl_json_is_array(rows) || !tl_json_truth(tl_json_get(list, "has_more"), &more) ||
-        (more && (last[0] == '\0' || strcmp(last, position) == 0)))
+        (more && (last[0] == '\0' || strcmp(last, position) == 0 || !tl_books_is_id(last))))
         lack(job, "data");
     TL_FORMAT_INTO(position, TL_BOOKS_POSITION_MAX, "%s", more && job->status == TL_OK ? last : "");
     tl_json_free(list);
@@ -204,12 +204,11 @@ void tl_stripe_customer(struct tl_stripe_job *job, const struct tl_json *custome
     const char *second = tl_json_get_str(address, "line2");
     struct tl_books_record record =
         tl_books_record_of(TL_BOOKS_CUSTOMER, tl_json_get_str(customer, "id"));
-    char street[2u * TL_STRIPE_TEXT];
 
     if (customer == NULL)
         return;
-    TL_FORMAT(street, "%s%s%s", tl_json_get_str(address, "line1"), second[0] != '\0' ? ", " : "",
-              second);
+    TL_TEXT(street, "%s%s%s", tl_json_get_str(address, "line1"), second[0] != '\0' ? ", " : "",
+            second);
     record.state = tl_json_get_bool(customer, "deleted") ? TL_BOOKS_DELETED : TL_BOOKS_POSTED;
     record.name = tl_json_get_str(customer, "name");
     record.email = tl_json_get_str(customer, "email");

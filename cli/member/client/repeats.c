@@ -50,7 +50,7 @@ static void add_change(char what[TL_REPEAT_TEXT], const char *name, const char *
     if (at + (size_t)len + sizeof "; ; ..." <= TL_REPEAT_TEXT)
         TL_FORMAT_INTO(what + at, TL_REPEAT_TEXT - at, "%s%s", at > 0 ? "; " : "", text);
     else if (strstr(what, "; ...") == NULL)
-        TL_FORMAT_INTO(what + at, TL_REPEAT_TEXT - at, "; ...");
+        tl_shorten_more(what, TL_REPEAT_TEXT, "; ...");
 }
 
 static void date_words(char text[VALUE_TEXT], int32_t date)

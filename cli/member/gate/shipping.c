@@ -134,7 +134,7 @@ static void try_note(struct tl_workspace *ws, const char *failure)
 {
     struct tl_routine_job tried = {.at_s = tl_now_s(), .period = start_of(ws).number};
 
-    TL_COPY(tried.text, failure != NULL ? failure : "");
+    TL_SHORTEN(tried.text, "%s", failure != NULL ? failure : "");
     tl_routine_job_write(&ws->records, TRIED, &tried);
 }
 

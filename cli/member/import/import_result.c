@@ -77,13 +77,12 @@ static void warn_of(const struct tl_json *row, const char *verdict,
     const struct tl_json *lines = tl_json_get(row, "lines");
     size_t count = tl_json_count(lines);
     char text[16u * LINES_SAID] = "";
-    size_t at = 0;
 
     for (size_t i = 0; i < count && i < LINES_SAID; i++) {
         int64_t line = 0;
 
         (void)tl_json_number(tl_json_at(lines, i), &line);
-        at += (size_t)snprintf(text + at, sizeof text - at, "%s%" PRId64, i > 0 ? ", " : "", line);
+        tl_shorten_more(text, sizeof text, "%s%" PRId64, i > 0 ? ", " : "", line);
     }
     tl_warn(listener, NULL, "%s %s: %s (line%s %s%s)", tl_json_get_chars(row, "about"), verdict,
             tl_json_get_chars(row, "why"), count > 1 ? "s" : "", text,

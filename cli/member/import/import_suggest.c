@@ -136,9 +136,7 @@ static bool word_copy(char *out, size_t cap, struct tl_bytes text)
     for (size_t i = 0; i < text.len; i++)
         if (text.ptr[i] < ' ' || text.ptr[i] >= 0x7f)
             return false;
-    if (text.len > 0)
-        TL_FORMAT_INTO(out, cap, "%.*s", (int)text.len, (const char *)text.ptr);
-    return text.len < cap;
+    return text.len == 0 || tl_fits(out, cap, "%.*s", (int)text.len, (const char *)text.ptr);
 }
 
 /* The one currency that a value can give, or NULL. */

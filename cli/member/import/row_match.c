@@ -43,7 +43,7 @@ void tl_row_debtor_take(struct tl_row_debtor *debtor, struct tl_bytes field, str
                 continue;
             if (text[0] == '\0' &&
                 (debtor_fields[i].is_filler == NULL || !debtor_fields[i].is_filler(value)))
-                TL_FORMAT_INTO(text, TL_ROW_TEXT, "%.*s", (int)value.len, (const char *)value.ptr);
+                tl_shorten(text, TL_ROW_TEXT, "%.*s", (int)value.len, (const char *)value.ptr);
             return;
         }
     }

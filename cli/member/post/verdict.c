@@ -54,12 +54,11 @@ static bool has_table(const struct verdict_reader *r)
 static void tell_who_may(const struct verdict_reader *r, const struct tl_type_info *type)
 {
     char text[400] = "";
-    size_t len = 0;
 
-    for (uint32_t party = 0; party < TL_PARTIES && len < sizeof text; party++)
+    for (uint32_t party = 0; party < TL_PARTIES; party++)
         if (tl_authority_cell(type->code, (enum tl_party)party) != TL_MAY_NO)
-            len += (size_t)snprintf(text + len, sizeof text - len, "%s%s", len > 0 ? ", " : "",
-                                    tl_party_words((enum tl_party)party));
+            tl_shorten_more(text, sizeof text, "%s%s", text[0] != '\0' ? ", " : "",
+                            tl_party_words((enum tl_party)party));
     tl_inform(&r->listener, NULL, "who can record %s on a debt: %s", type->name, text);
 }
 

@@ -147,7 +147,8 @@ static enum tl_status take_head(struct guest_file_check *c, const struct tl_json
     if (c->genesis != NULL && tl_genesis_file_trust(&c->own, c->genesis, c->why) != TL_OK)
         return TL_ERR_WRONG_CHAIN;
     c->genesis = c->genesis != NULL ? c->genesis : &c->own;
-    TL_COPY(c->signer_text, tl_json_get_str(line, "signer"));
+    if (!TL_FITS(c->signer_text, "%s", tl_json_get_str(line, "signer")))
+        return tl_why_set(c->why, TL_ERR_ENCODING, "its signer is not a key");
     tl_hasher_domain(&c->stated, TL_GUEST_FILE_DOMAIN);
     tl_guest_file_hash(&c->stated, line);
     tl_json_set_str(c->row, "guest", tl_json_get_str(line, "guest"));

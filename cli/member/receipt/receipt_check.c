@@ -74,11 +74,10 @@ static void set_final(struct tl_json *row, const struct tl_receipt_facts *facts,
 {
     struct tl_json *signers = tl_receipt_signers(facts->signers, genesis);
     char words[TL_MEMBERS_MAX * (TL_MEMBER_ID_MAX + 1u) + 1u] = "";
-    size_t at = 0;
 
     TL_EACH_ITEM (signer, signers)
-        at += (size_t)snprintf(words + at, sizeof words - at, "%s%s", at > 0 ? " " : "",
-                               tl_json_chars(signer));
+        TL_FORMAT_MORE(words, sizeof words, "%s%s", words[0] != '\0' ? " " : "",
+                       tl_json_chars(signer));
     TL_SET(row, TL_TREE("signers", signers), TL_STR("signed_by", words),
            TL_TREE("successor", tl_successions_words(genesis)),
            TL_INT("height", (int64_t)facts->header.height),

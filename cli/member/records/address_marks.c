@@ -66,7 +66,9 @@ static uint64_t hash_of(struct tl_bytes value)
 
     if (value.len == 0)
         return 0;
-    TL_FORMAT(text, "%.*s", (int)value.len, (const char *)value.ptr);
+    /* Stored marks were made from this much of a value, which is more than any address has. */
+    TL_FORMAT(text, "%.*s", (int)tl_lesser((int64_t)value.len, sizeof text - 1u),
+              (const char *)value.ptr);
     alias = tl_address_alias(&keyless, text);
     tl_wipe(text, sizeof text);
     alias.text[16] = '\0';

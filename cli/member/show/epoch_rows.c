@@ -31,7 +31,6 @@ static struct tl_json *members_text(const struct tl_epoch *epoch)
 {
     char text[TL_MEMBERS_MAX * (TL_MEMBER_ID_MAX + 16u)];
     struct tl_member member;
-    size_t len = 0;
 
     text[0] = '\0';
     for (uint32_t i = 0; tl_genesis_member(&epoch->genesis, i, &member); i++) {
@@ -39,8 +38,8 @@ static struct tl_json *members_text(const struct tl_epoch *epoch)
                                : (epoch->suspended >> i & 1u) != 0 ? " (suspended)"
                                                                    : "";
 
-        len += (size_t)snprintf(text + len, sizeof text - len, "%s%.*s%s", i == 0 ? "" : ", ",
-                                (int)member.id.len, (const char *)member.id.ptr, standing);
+        TL_FORMAT_MORE(text, sizeof text, "%s%.*s%s", i == 0 ? "" : ", ", (int)member.id.len,
+                       (const char *)member.id.ptr, standing);
     }
     return tl_json_text(tl_bytes_str(text));
 }

@@ -35,13 +35,11 @@ static const char *const topic_words[TL_ABOUT_COUNT] = {
 
 const char *tl_business_topics_words(char room[TL_INTENTS_WORDS], uint32_t topics)
 {
-    size_t len = 0;
-
     room[0] = '\0';
     for (unsigned topic = 0; topic < TL_ABOUT_COUNT; topic++)
         if ((topics >> topic & 1u) != 0)
-            len += (size_t)snprintf(room + len, TL_INTENTS_WORDS - len, "%s%s", len > 0 ? ";" : "",
-                                    topic_words[topic]);
+            TL_FORMAT_MORE(room, TL_INTENTS_WORDS, "%s%s", room[0] != '\0' ? ";" : "",
+                           topic_words[topic]);
     return room;
 }
 

@@ -39,13 +39,11 @@ const char *const tl_urgency_words[TL_URGENCY_COUNT] = {"now", "today", "next_da
 
 const char *tl_intents_words(char room[TL_INTENTS_WORDS], uint32_t found)
 {
-    size_t len = 0;
-
     room[0] = '\0';
-    for (unsigned intent = 0; intent < TL_INTENT_COUNT && len < TL_INTENTS_WORDS; intent++)
+    for (unsigned intent = 0; intent < TL_INTENT_COUNT; intent++)
         if ((found & TL_INTENT_BIT(intent)) != 0)
-            len += (size_t)snprintf(room + len, TL_INTENTS_WORDS - len, "%s%s", len > 0 ? ";" : "",
-                                    tl_intent_names[intent].word);
+            TL_FORMAT_MORE(room, TL_INTENTS_WORDS, "%s%s", room[0] != '\0' ? ";" : "",
+                           tl_intent_names[intent].word);
     return room;
 }
 

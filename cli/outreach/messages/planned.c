@@ -146,7 +146,7 @@ static void address_answer(struct tl_own_row *own, const char *writer)
     const struct tl_alias theirs = tl_address_alias(own->o.records, writer);
 
     if (own->o.due.item[0].business)
-        TL_COPY(person->email, writer);
+        (void)TL_FITS(person->email, "%s", writer);
     else if (strcmp(theirs.text, tl_address_alias(own->o.records, person->email).text) != 0)
         refuse(own, "the reply did not come from the consumer's address on file");
 }

@@ -175,12 +175,13 @@ static const char *first_hold(struct tl_pass *p, struct tl_gate_verdict *verdict
 static void join_causes(struct tl_pass *p, char out[TL_REASON_TEXT])
 {
     struct tl_gate_verdict verdict;
-    int len = snprintf(out, TL_REASON_TEXT, "%s", p->awaits_day ? "" : first_hold(p, &verdict));
 
-    for (uint32_t way = 0; way < TL_ALL_WAYS && len < (int)TL_REASON_TEXT; way++)
+    tl_shorten(out, TL_REASON_TEXT, "%s", p->awaits_day ? "" : first_hold(p, &verdict));
+
+    for (uint32_t way = 0; way < TL_ALL_WAYS; way++)
         if (p->closed[way][0] != '\0')
-            len += snprintf(out + len, TL_REASON_TEXT - (size_t)len, "%s%s: %s",
-                            len > 0 ? "; " : "", tl_ways[way].word, p->closed[way]);
+            tl_shorten_more(out, TL_REASON_TEXT, "%s%s: %s", out[0] != '\0' ? "; " : "",
+                            tl_ways[way].word, p->closed[way]);
 }
 
 static void add_cause(char held[HELD_TEXT], const char *lead, const char *cause)

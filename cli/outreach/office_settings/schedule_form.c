@@ -109,10 +109,10 @@ static int64_t hundredths_at(const char **at)
     char number[32];
     int64_t value = 0;
 
-    TL_FORMAT(number, "%.*s", (int)len, *at);
+    const bool fits = TL_FITS(number, "%.*s", (int)len, *at);
+
     *at += len;
-    return len < sizeof number && tl_amount_typed(number, TL_USD, &value, NULL) == TL_OK ? value
-                                                                                         : -1;
+    return fits && tl_amount_typed(number, TL_USD, &value, NULL) == TL_OK ? value : -1;
 }
 
 static int64_t amount_read(struct schedule_form_reader *r, const char *key)

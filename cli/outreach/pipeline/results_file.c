@@ -122,7 +122,9 @@ static void read_reference(struct reading *r, const struct tl_csv_row *row)
 {
     struct tl_bytes text = cell(r, row, TL_AT_REFERENCE);
 
-    TL_FORMAT(r->said.reference, "%.*s", (int)text.len, text.len > 0 ? (const char *)text.ptr : "");
+    /* One that is too long was never given out, and is only shown as unknown. */
+    TL_SHORTEN(r->said.reference, "%.*s", (int)text.len,
+               text.len > 0 ? (const char *)text.ptr : "");
 }
 
 static size_t names(void *context, const struct tl_csv_row *row)

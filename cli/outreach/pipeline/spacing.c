@@ -5,7 +5,7 @@
 #include "base/mem.h"
 
 #define LETTER_DAYS 7
-#define KEY_TEXT    160u
+#define KEY_TEXT    (TL_VAULT_VALUE_MAX + 24u)
 
 /* What this member did to reach one person in the last days. */
 struct tl_contact_tally {

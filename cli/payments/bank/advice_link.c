@@ -112,7 +112,7 @@ static int payment_fit(const struct linker *l, const struct tl_advice *advice,
     const int32_t days = abs(item->line.booked_on - advice->line.booked_on);
     char cut[NAME_CUT + 2];
 
-    TL_COPY(cut, advice->line.payer);
+    TL_FORMAT(cut, "%.*s", (int)sizeof cut - 1, advice->line.payer);
     if (advice->mailed && !known)
         return 0;
     /* A check that went to the payer's other entry would be missing from its deposit. */

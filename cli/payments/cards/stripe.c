@@ -134,9 +134,11 @@ static enum tl_status send_call(const struct tl_processor *p, struct call *c, st
     status = tl_processor_secret(p, p->key_file, &key, why);
     if (status != TL_OK)
         return status;
-    TL_FORMAT(login, "Authorization: Bearer %s", key.text);
+    if (!TL_FITS(login, "Authorization: Bearer %s", key.text))
+        status = tl_why_set(why, TL_ERR_ENCODING, "'%s' is too long for a key", p->key_file);
     tl_file_bytes_free(&key);
-    status = exchange(p, c, login, why);
+    if (status == TL_OK)
+        status = exchange(p, c, login, why);
     tl_wipe(login, sizeof login);
     return status;
 }
@@ -374,7 +376,8 @@ static enum tl_status take_page(const struct tl_json *list, const struct tl_fact
         else
             ++*unread;
     }
-    TL_FORMAT_INTO(after, TL_CARD_NAME, "%s", more && last != NULL ? last : "");
+    if (!tl_fits(after, TL_CARD_NAME, "%s", more && last != NULL ? last : ""))
+        return tl_why_set(why, TL_ERR_ENCODING, "the card processor sent an id that is too long");
     return status;
 }
 

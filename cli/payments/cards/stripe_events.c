@@ -109,8 +109,8 @@ static void copy_read(struct tl_card_fact *fact, const struct tl_json *object)
         char name[48];
 
         TL_FORMAT(name, TL_STRIPE_MARK "_%zu", at / TL_STRIPE_VALUE_MAX);
-        TL_FORMAT_INTO(fact->copy + at, sizeof fact->copy - at, "%s",
-                       tl_json_get_str(tl_json_get(object, "metadata"), name));
+        (void)tl_fits(fact->copy + at, sizeof fact->copy - at, "%s",
+                      tl_json_get_str(tl_json_get(object, "metadata"), name));
     }
 }
 

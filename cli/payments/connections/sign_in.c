@@ -63,10 +63,10 @@ static enum tl_status company_ask(const struct tl_json *companies, struct tl_why
 {
     char names[TL_WHY_MAX] = "";
 
-    for (size_t i = 0, len = 0; i < tl_json_count(companies) && len < sizeof names; i++)
-        len += (size_t)snprintf(names + len, sizeof names - len, "%s'%s' (%s)", i > 0 ? ", " : "",
-                                tl_json_get_str(tl_json_at(companies, i), "name"),
-                                tl_json_get_str(tl_json_at(companies, i), "id"));
+    for (size_t i = 0; i < tl_json_count(companies); i++)
+        tl_shorten_more(names, sizeof names, "%s'%s' (%s)", i > 0 ? ", " : "",
+                        tl_json_get_str(tl_json_at(companies, i), "name"),
+                        tl_json_get_str(tl_json_at(companies, i), "id"));
     return tl_why_field(why, TL_ERR_USAGE, "company", "name one of these companies: %s", names);
 }
 

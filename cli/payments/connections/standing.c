@@ -293,7 +293,7 @@ enum tl_status tl_connect_remove(struct tl_workspace *ws, const char *name, stru
     int fd = -1;
 
     connection->ws = ws;
-    TL_COPY(connection->name, name);
+    (void)TL_FITS(connection->name, "%s", name); /* a longer one was not found */
     if (status == TL_OK)
         status = tl_poll_lock(connection, &fd, why);
     if (status == TL_OK)

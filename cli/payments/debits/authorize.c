@@ -109,8 +109,8 @@ static void take_request(struct tl_debit_account *account, const struct authoriz
         TL_COPY(account->recording, request->recording);
     if (request->type != NULL)
         take_number(account->type, sizeof account->type, request->type, strlen(request->type));
-    if (renamed)
-        TL_COPY(account->mandate, request->mandate);
+    if (renamed) /* a shortened one is still too long, and is refused as that */
+        TL_SHORTEN(account->mandate, "%s", request->mandate);
     if (renamed || (request->mandate != NULL && request->target.on.given))
         tl_date_text(account->signed_on, z->a.on);
 }

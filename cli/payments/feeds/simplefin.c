@@ -118,20 +118,18 @@ static enum tl_status request_count(struct tl_bank_feed *feed, struct tl_why *wh
 void tl_simplefin_errors(char out[TL_SIMPLEFIN_ERRORS_TEXT], const struct tl_json *set)
 {
     const struct tl_json *list = tl_json_get(set, "errlist");
-    size_t len = 0;
 
     if (tl_json_count(list) == 0)
         list = tl_json_get(set, "errors");
     out[0] = '\0';
-    for (size_t i = 0; i < tl_json_count(list) && len < TL_SIMPLEFIN_ERRORS_TEXT; i++) {
+    for (size_t i = 0; i < tl_json_count(list); i++) {
         const struct tl_json *error = tl_json_at(list, i);
         const char *text = tl_json_chars(error);
 
         /* The protocol's own examples use both keys. */
         text = text != NULL ? text : tl_json_get_chars(error, "msg");
         text = text != NULL ? text : tl_json_get_str(error, "message");
-        len += (size_t)snprintf(out + len, TL_SIMPLEFIN_ERRORS_TEXT - len, "%s\"%s\"",
-                                i > 0 ? ", " : "", text);
+        tl_shorten_more(out, TL_SIMPLEFIN_ERRORS_TEXT, "%s\"%s\"", i > 0 ? ", " : "", text);
     }
     for (char *at = out; *at != '\0'; at++)
         if ((unsigned char)*at < ' ' || (unsigned char)*at > '~')

@@ -103,16 +103,16 @@ struct invoice_comparison {
 TL_PRINTF(3, 4)
 static void differs(struct invoice_comparison *k, const char *field, const char *format, ...)
 {
-    size_t len = strlen(k->text);
     va_list args;
 
     if (k->field == NULL)
         k->field = field;
-    else if (len + 3u < sizeof k->text)
-        len += (size_t)snprintf(k->text + len, sizeof k->text - len, ", ");
+    else
+        tl_shorten_more(k->text, sizeof k->text, ", ");
     va_start(args, format);
-    tl_shorten_list(k->text + len, sizeof k->text - len, format, args);
+    TL_SCOPED char *difference = tl_text_print_list(format, args);
     va_end(args);
+    tl_shorten_more(k->text, sizeof k->text, "%s", difference);
 }
 
 static const char *text_of(const struct tl_json *body, const char *key)

@@ -154,7 +154,7 @@ static void progress(void *host, const char *label, uint64_t done, uint64_t tota
     const struct worker *w = host;
 
     lock(w->uploads);
-    TL_COPY(w->upload->label, label != NULL ? label : "");
+    TL_SHORTEN(w->upload->label, "%s", label != NULL ? label : "");
     w->upload->done = done;
     w->upload->total = total;
     unlock(w->uploads);

@@ -81,13 +81,11 @@ static bool has_key(const struct tl_daybook_routes *seen, uint64_t key)
 
 static const char *routes_text(struct tl_daybook_routes *seen, unsigned routes)
 {
-    size_t len = 0;
-
     seen->routes[0] = '\0';
     for (unsigned i = 0; i < TL_ROUTES; i++)
         if ((routes & 1u << i) != 0)
-            len += (size_t)snprintf(seen->routes + len, sizeof seen->routes - len, "%s%s",
-                                    len != 0 ? " " : "", tl_route_names[i]);
+            TL_FORMAT_MORE(seen->routes, sizeof seen->routes, "%s%s",
+                           seen->routes[0] != '\0' ? " " : "", tl_route_names[i]);
     return seen->routes;
 }
 

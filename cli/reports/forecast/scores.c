@@ -74,11 +74,9 @@ static bool send_score(void *host, const struct tl_prediction *prediction)
     struct score_lister *l = host;
     struct tl_json *row = row_of(l, &prediction->case_id);
     char reasons[TL_PREDICTION_REASONS * (TL_PREDICTION_REASON_TEXT + 2u) + 32u] = "";
-    size_t len = 0;
 
     for (size_t i = 0; i < TL_PREDICTION_REASONS && prediction->reason[i][0] != '\0'; i++)
-        len += (size_t)snprintf(reasons + len, sizeof reasons - len, "%s%s", i > 0 ? "; " : "",
-                                prediction->reason[i]);
+        TL_FORMAT_MORE(reasons, sizeof reasons, "%s%s", i > 0 ? "; " : "", prediction->reason[i]);
     TL_SET(
         row, TL_INT("currency", prediction->currency), TL_INT("owed_minor", prediction->owed_minor),
         TL_DAY("expected_on", prediction->expected_on),

@@ -297,18 +297,17 @@ static void set_backtest(struct tl_json *row, const struct tl_learn_backtest *ba
 {
     struct tl_json *methods = tl_json_array();
     char used[64] = "";
-    size_t len = 0;
 
     for (unsigned output = 0; output < TL_LEARN_OUTPUTS; output++) {
         struct tl_json *method = method_of(backtest, (enum tl_learn_output)output);
 
         if (backtest->scores[output].verdict == TL_LEARN_BETTER)
-            len += (size_t)snprintf(used + len, sizeof used - len, "%s%s", len > 0 ? ", " : "",
-                                    tl_json_get_str(method, "output"));
+            TL_FORMAT_MORE(used, sizeof used, "%s%s", used[0] != '\0' ? ", " : "",
+                           tl_json_get_str(method, "output"));
         tl_json_add(methods, method);
     }
     TL_SET(row, TL_INT("paid_debts", backtest->paid),
-           TL_STR("used_for", len > 0 ? used : "nothing"), TL_TREE("methods", methods));
+           TL_STR("used_for", used[0] != '\0' ? used : "nothing"), TL_TREE("methods", methods));
 }
 
 /* A model of another release has only its text, which holds its backtest too. */

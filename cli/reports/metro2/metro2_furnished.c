@@ -80,7 +80,7 @@ static void take_note(struct line *line, const struct tl_json *body)
     if (digits == 6 && (line->kind == REJECTION || tl_json_has_str(body, "act", ACCEPTED_ACT)))
         line->cycle = (uint32_t)strtoul(note, NULL, 10);
     if (line->kind == REJECTION)
-        TL_COPY(line->code, note[digits] == ' ' ? note + digits + 1u : "?");
+        TL_SHORTEN(line->code, "%s", note[digits] == ' ' ? note + digits + 1u : "?");
 }
 
 /* case_id, leaf, type, author, date, body, record */
@@ -98,8 +98,8 @@ static void take(struct lines *l, const struct tl_db_row *row)
     if (line.kind == DELETION && tl_date_parse(tl_row_bytes(row, "date"), &day))
         line.cycle = (uint32_t)(tl_date_to_civil(day).year * 100 + tl_date_to_civil(day).month);
     if (line.kind == REJECTION)
-        TL_COPY(line.code,
-                tl_json_get_str(body, "code")[0] != '\0' ? tl_json_get_str(body, "code") : "?");
+        TL_SHORTEN(line.code, "%s",
+                   tl_json_get_str(body, "code")[0] != '\0' ? tl_json_get_str(body, "code") : "?");
     if (tl_bytes_eq(tl_row_bytes(row, "type"), tl_bytes_str("RECORD")))
         take_note(&line, body);
     if (line.author < 0 && line.kind == REPORT)

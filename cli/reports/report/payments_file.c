@@ -125,11 +125,11 @@ static void describe(char *out, size_t cap, const struct tl_json *row, bool fee,
                                     {" dated ", late ? tl_json_get_str(row, "dated") : ""},
                                     {" ref ", tl_json_get_str(row, "reference")},
                                     {" deposit ", tl_json_get_str(row, "deposit")}};
-    size_t len = 0;
 
-    for (size_t i = 0; i < TL_COUNT(parts) && len < cap; i++)
+    out[0] = '\0';
+    for (size_t i = 0; i < TL_COUNT(parts); i++)
         if (parts[i][1][0] != '\0')
-            len += (size_t)snprintf(out + len, cap - len, "%s%s", parts[i][0], parts[i][1]);
+            tl_shorten_more(out, cap, "%s%s", parts[i][0], parts[i][1]);
 }
 
 static struct tl_json *line_of(const struct tl_payments_file_request *request,

@@ -87,8 +87,8 @@ static void take_node(struct walk *w, const struct place *above, const struct tl
     const size_t len = strlen(at.key);
 
     if (node->key.len > 0)
-        TL_FORMAT_INTO(at.key + len, sizeof at.key - len, "%s%.*s", len > 0 ? "." : "",
-                       (int)node->key.len, (const char *)node->key.ptr);
+        tl_shorten_more(at.key, sizeof at.key, "%s%.*s", len > 0 ? "." : "", (int)node->key.len,
+                        (const char *)node->key.ptr);
     if (node->kind == TL_YAML_SCALAR && node->text.len > 0)
         take_value(w, &at, (const char *)node->text.ptr);
     for (const struct tl_yaml_node *part = node->first; part != NULL && w->going; part = part->next)

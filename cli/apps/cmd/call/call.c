@@ -96,7 +96,7 @@ void tl_call_member_dir(const struct tl_call *call, char dir[TL_PATH_MAX])
     const char *given = tl_opt_value(&call->args, "dir");
     const char *key = call->ws->config.key;
 
-    TL_FORMAT_INTO(dir, TL_PATH_MAX, "%s", given != NULL ? given : key != NULL ? key : "");
+    (void)tl_fits(dir, TL_PATH_MAX, "%s", given != NULL ? given : key != NULL ? key : "");
     if (given == NULL) {
         char *keys = strstr(dir, "/keys/author-");
 

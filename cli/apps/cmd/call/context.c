@@ -26,9 +26,9 @@ void tl_context_places(struct tl_context_places *places)
 
     own[0] = '\0';
     if (config != NULL && config[0] == '/') /* the standard: a relative one is none */
-        TL_FORMAT_INTO(own, TL_PATH_MAX, "%s/tallystick", config);
+        (void)tl_fits(own, TL_PATH_MAX, "%s/tallystick", config);
     else if (home != NULL && home[0] == '/')
-        TL_FORMAT_INTO(own, TL_PATH_MAX, "%s/.config/tallystick", home);
+        (void)tl_fits(own, TL_PATH_MAX, "%s/.config/tallystick", home);
     TL_FORMAT_INTO(places->folder[TL_CONTEXT_MACHINE], TL_PATH_MAX, "%s", MACHINE);
 }
 

@@ -40,13 +40,9 @@ static const struct tl_opt *find(const struct tl_args *args, const char *name, s
     return own != NULL ? own : find_in(tl_opt_common, name, len);
 }
 
-static enum tl_status usage(const char *format, const char *subject)
+static enum tl_status usage(const char *what, const char *subject)
 {
-    /* The format is one of the literals below. */
-    char text[256];
-
-    TL_COPY(text, format);
-    (void)tl_fail(TL_ERR_USAGE, "see the command's --help", "%s '%s'", text, subject);
+    (void)tl_fail(TL_ERR_USAGE, "see the command's --help", "%s '%s'", what, subject);
     return TL_ERR_USAGE;
 }
 

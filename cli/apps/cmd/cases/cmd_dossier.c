@@ -61,11 +61,10 @@ static void say(const struct tl_call *call, const struct tl_json *model, const c
     const struct tl_json *currency = tl_json_get(tl_json_get(model, "record"), "currency");
     struct tl_json *row = tl_json_object();
     char words[TL_MEMBERS_MAX * (TL_MEMBER_ID_MAX + 1u) + 1u] = "";
-    size_t at = 0;
 
     TL_EACH_ITEM (signer, signers)
-        at += (size_t)snprintf(words + at, sizeof words - at, "%s%s", at > 0 ? " " : "",
-                               tl_json_chars(signer));
+        TL_FORMAT_MORE(words, sizeof words, "%s%s", words[0] != '\0' ? " " : "",
+                       tl_json_chars(signer));
     TL_SET(row, TL_STR("verdict", "valid"), TL_SHARED("case", model),
            TL_INT("leaves", (int64_t)tl_json_count(tl_json_get(model, "leaves"))),
            TL_TREE("owed_minor",

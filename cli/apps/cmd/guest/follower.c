@@ -15,7 +15,7 @@ static void see(void *host, const struct tl_json *line)
     if (tl_json_get(line, "record") != NULL)
         tl_json_add(news->records, tl_json_keep(tl_json_get(line, "record")));
     else if (tl_json_get(line, "checkpoint") != NULL)
-        TL_COPY(news->root, tl_json_get_str(line, "root"));
+        TL_SHORTEN(news->root, "%s", tl_json_get_str(line, "root"));
     else if (tl_json_get(line, "growth") != NULL || tl_json_get(line, "statement") != NULL)
         return;
     else if (chain != NULL)

@@ -96,7 +96,6 @@ static enum tl_status none_found(const char *kind, const char *path, struct tl_w
 {
     const struct tl_interchange_field *field = NULL;
     char kinds[256] = "";
-    size_t at = 0;
     bool known = kind == NULL;
 
     for (size_t i = 0; tl_interchange_at(i) != NULL; i++) {
@@ -106,8 +105,7 @@ static enum tl_status none_found(const char *kind, const char *path, struct tl_w
             continue;
         field = next;
         known |= kind != NULL && strcmp(kind, field->record) == 0;
-        at += (size_t)snprintf(kinds + at, sizeof kinds - at, "%s%s", at > 0 ? ", " : "",
-                               field->record);
+        TL_FORMAT_MORE(kinds, sizeof kinds, "%s%s", kinds[0] != '\0' ? ", " : "", field->record);
     }
     if (known)
         return tl_why_set(why, TL_ERR_NOT_FOUND, "'%s' has no records of type %s", path,

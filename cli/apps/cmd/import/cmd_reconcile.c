@@ -159,10 +159,10 @@ static bool ask(struct reconcile_query *a, const struct tl_reconcile_question *q
     if (is_about_layout(question)) {
         answer_add(a, question->key, value);
     } else if (strcmp(question->field, "policy") == 0) {
-        TL_COPY(a->policy, value);
+        TL_SHORTEN(a->policy, "%s", value); /* no policy has so long a name */
         a->request.policy = a->policy;
     } else {
-        TL_COPY(a->debt_class, value);
+        TL_SHORTEN(a->debt_class, "%s", value);
         a->request.debt_class = a->debt_class;
     }
     return true;

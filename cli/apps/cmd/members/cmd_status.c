@@ -100,10 +100,9 @@ static void print_room(struct tl_list list, char *text, size_t cap)
     const size_t prefix = strlen(TL_COUNTER_FREE);
     struct tl_list left = list;
     struct tl_counter counter;
-    size_t len = 0;
 
     text[0] = '\0';
-    while (tl_list_next(&left, &tl_counter_record, &counter) && len < cap) {
+    while (tl_list_next(&left, &tl_counter_record, &counter)) {
         struct tl_bytes place = counter.name;
         uint64_t days;
 
@@ -111,13 +110,12 @@ static void print_room(struct tl_list list, char *text, size_t cap)
             continue;
         place = tl_bytes(place.ptr + prefix, place.len - prefix);
         days = counter_of(list, TL_COUNTER_DAYS, place);
-        len += (size_t)snprintf(
-            text + len, cap - len, "%s%.*s %llu.%llu GiB", len == 0 ? "" : ", ", (int)place.len,
-            (const char *)place.ptr, (unsigned long long)(counter.value >> 30),
-            (unsigned long long)(((counter.value >> 20) % 1024u) * 10u / 1024u));
-        if (days != UINT64_MAX && len < cap)
-            len +=
-                (size_t)snprintf(text + len, cap - len, " (%llu days)", (unsigned long long)days);
+        tl_shorten_more(text, cap, "%s%.*s %llu.%llu GiB", text[0] == '\0' ? "" : ", ",
+                        (int)place.len, (const char *)place.ptr,
+                        (unsigned long long)(counter.value >> 30),
+                        (unsigned long long)(((counter.value >> 20) % 1024u) * 10u / 1024u));
+        if (days != UINT64_MAX)
+            tl_shorten_more(text, cap, " (%llu days)", (unsigned long long)days);
     }
 }
 

@@ -7,7 +7,7 @@
 
 static void copy(char *out, size_t cap, struct tl_bytes text)
 {
-    TL_FORMAT_INTO(out, cap, "%.*s", (int)text.len, text.len > 0 ? (const char *)text.ptr : "");
+    tl_shorten(out, cap, "%.*s", (int)text.len, text.len > 0 ? (const char *)text.ptr : "");
 }
 
 enum tl_status tl_programs_ask(struct tl_client *client, struct tl_programs *programs,

@@ -16,10 +16,10 @@
 
 #include "tl/bureaus.h"
 
-/* With a terminator, cut to fit. */
+/* With a terminator, and shortened if it must be. */
 static void copy_text(char *out, size_t cap, struct tl_bytes text)
 {
-    TL_FORMAT_INTO(out, cap, "%.*s", (int)text.len, (const char *)text.ptr);
+    tl_shorten(out, cap, "%.*s", (int)text.len, (const char *)text.ptr);
 }
 
 /* ---- open requests ----------------------------------------------------- */

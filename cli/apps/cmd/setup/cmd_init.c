@@ -94,8 +94,7 @@ static enum tl_status member_read(struct init_builder *m)
         return member_ask(m) ? TL_OK
                              : missing("the member's name",
                                        "for example: tally init acme --policy us-commercial");
-    TL_COPY(m->member, args->word[0]);
-    if (member_ok(m->member))
+    if (TL_FITS(m->member, "%s", args->word[0]) && member_ok(m->member))
         return TL_OK;
     (void)tl_fail(TL_ERR_USAGE,
                   "use 1 to 32 lowercase letters, digits or hyphens, such as acme-bank",

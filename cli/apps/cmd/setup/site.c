@@ -100,8 +100,8 @@ enum tl_status tl_site_read(struct tl_site *site, const char *dir, enum tl_site_
     if (name != NULL) {
         const struct tl_bytes bare = tl_bytes_str(name);
 
-        TL_FORMAT(site->url, "%s%.*s", pages ? "https://" : "",
-                  (int)(bare.len - (bare.len > 0 && name[bare.len - 1u] == '/')), name);
+        (void)TL_FITS(site->url, "%s%.*s", pages ? "https://" : "",
+                      (int)(bare.len - (bare.len > 0 && name[bare.len - 1u] == '/')), name);
     }
     tl_fields_close(&fields);
     return status;
@@ -213,10 +213,9 @@ enum tl_status tl_site_name_read(char out[TL_SITE_NAME_TEXT], const char *typed,
     const char *name = typed + (begins(typed, "https://") ? 8 : 0);
     const size_t len = strlen(name);
     char *colon;
-    bool sound = len < TL_SITE_NAME_TEXT;
+    bool sound = tl_fits(out, TL_SITE_NAME_TEXT, "%.*s",
+                         (int)(len - (len > 0 && name[len - 1u] == '/')), name);
 
-    TL_FORMAT_INTO(out, TL_SITE_NAME_TEXT, "%.*s", (int)(len - (len > 0 && name[len - 1u] == '/')),
-                   name);
     for (char *at = out; *at != '\0'; at++)
         *at = (char)(*at >= 'A' && *at <= 'Z' ? *at - 'A' + 'a' : *at);
     colon = strchr(out, ':');

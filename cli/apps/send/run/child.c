@@ -105,14 +105,13 @@ static void read_pipe(struct watch *w, size_t which)
 {
     char piece[65536];
     const ssize_t len = read(w->pipe[which].fd, piece, sizeof piece);
-    const size_t had = strlen(w->child->warnings);
 
     if (len == 0 || (len < 0 && errno != EINTR))
         close_end(&w->pipe[which].fd);
     else if (len > 0 && which == 0)
         tl_rows_feed(&w->rows, tl_bytes(piece, (size_t)len));
     else if (len > 0)
-        TL_FORMAT_INTO(w->child->warnings + had, TL_CHILD_WARNINGS - had, "%.*s", (int)len, piece);
+        tl_shorten_more(w->child->warnings, TL_CHILD_WARNINGS, "%.*s", (int)len, piece);
 }
 
 /* False: nothing came in that time. */

@@ -22,8 +22,7 @@ static bool read_key(const char *header, char key[KEY_BYTES_MAX + 1u])
     for (size_t i = 0; i < len; i++)
         if (header[i] < ' ' || header[i] > '~')
             return false;
-    TL_FORMAT_INTO(key, KEY_BYTES_MAX + 1u, "%.*s", (int)len, header);
-    return len >= 1 && len <= KEY_BYTES_MAX;
+    return len >= 1 && tl_fits(key, KEY_BYTES_MAX + 1u, "%.*s", (int)len, header);
 }
 
 static void hash_content(struct tl_hash *out, const struct tl_api_request *r)

@@ -14,7 +14,7 @@ static bool read_secret(const char *header, char secret[SECRET_TEXT])
     if (header == NULL || strncasecmp(header, scheme, strlen(scheme)) != 0)
         return false;
     header += strlen(scheme) + strspn(header + strlen(scheme), " ");
-    TL_FORMAT_INTO(secret, SECRET_TEXT, "%.*s", (int)strcspn(header, " \t\r"), header);
+    (void)tl_fits(secret, SECRET_TEXT, "%.*s", (int)strcspn(header, " \t\r"), header);
     return true;
 }
 

@@ -40,7 +40,7 @@ bool tl_serve_host_is_known(const struct tl_serve_settings *settings, const char
 
     for (size_t i = 0; i < settings->hosts; i++)
         known = known || same_name(header, settings->host[i]);
-    return known;
+    return known && strlen(header) < 256u; /* links are made from it, with its port */
 }
 
 static void read_hosts(struct tl_serve_settings *settings)

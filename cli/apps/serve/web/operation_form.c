@@ -56,7 +56,7 @@ static void add(struct tl_form_fields *room, struct tl_form_field field,
 
 static const char *put(char *out, size_t cap, struct tl_json *take)
 {
-    TL_FORMAT_INTO(out, cap, "%s", tl_json_chars(take));
+    tl_shorten(out, cap, "%s", tl_json_chars(take));
     tl_json_free(take);
     return out;
 }

@@ -13,7 +13,7 @@ void tl_visit_cookie(const struct tl_page *page, const char *name, char *out, si
         const size_t len = strcspn(at, ";");
 
         if (strncmp(at, name, name_len) == 0 && at[name_len] == '=')
-            TL_FORMAT_INTO(out, cap, "%.*s", (int)(len - name_len - 1u), at + name_len + 1);
+            (void)tl_fits(out, cap, "%.*s", (int)(len - name_len - 1u), at + name_len + 1);
         at += len + strspn(at + len, "; ");
     }
 }

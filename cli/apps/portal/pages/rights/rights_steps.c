@@ -303,7 +303,7 @@ static void handle(struct tl_page *page)
     struct step *s = tl_mem_new(1, sizeof *s);
 
     s->page = page;
-    TL_FORMAT(s->path, "%.*s", (int)strcspn(page->ask->target, "?"), page->ask->target);
+    (void)TL_FITS(s->path, "%.*s", (int)strcspn(page->ask->target, "?"), page->ask->target);
     s->form = form_at(s->path);
     if (s->form != NULL)
         take_step(s, strcmp(page->ask->method, "POST") == 0);

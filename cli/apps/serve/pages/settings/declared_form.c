@@ -14,7 +14,7 @@ struct tl_json *tl_declared_typed(struct tl_page *page, const struct tl_setting_
 {
     const char *name = tl_setting_field_name(field);
     const struct tl_json *ticked = tl_page_values(page, name);
-    char list[LIST_TEXT] = "";
+    TL_EMPTY_TEXT(list);
 
     if (field->kind == TL_ENTER_SECRET && tl_page_value(page, name) == NULL &&
         strcmp(tl_page_exact(page, "remove"), name) == 0)
@@ -22,8 +22,7 @@ struct tl_json *tl_declared_typed(struct tl_page *page, const struct tl_setting_
     if (field->kind != TL_ENTER_CHOICES)
         return tl_json_str(tl_page_exact(page, name));
     for (size_t i = 0; i < tl_json_count(ticked); i++)
-        TL_FORMAT_INTO(list + strlen(list), sizeof list - strlen(list), "%s%s", i > 0 ? ", " : "",
-                       tl_json_chars(tl_json_at(ticked, i)));
+        tl_text_add(&list, "%s%s", i > 0 ? ", " : "", tl_json_chars(tl_json_at(ticked, i)));
     return tl_json_str(list);
 }
 

@@ -5,8 +5,7 @@
 
 #include "tl/schedules.h"
 
-#define HERE          "/settings/schedule"
-#define AGENCIES_TEXT 4096u
+#define HERE "/settings/schedule"
 
 /* ---- words ---- */
 
@@ -102,11 +101,10 @@ static struct tl_json *values_of(struct tl_page *page)
 {
     const struct tl_json *ticked = tl_page_values(page, "agencies");
     struct tl_json *values = tl_form_values(page, TL_SETTING_SCHEDULE);
-    char ids[AGENCIES_TEXT] = "";
+    TL_EMPTY_TEXT(ids);
 
     for (size_t i = 0; i < tl_json_count(ticked); i++)
-        TL_FORMAT_INTO(ids + strlen(ids), sizeof ids - strlen(ids), "%s%s", i > 0 ? "," : "",
-                       tl_json_chars(tl_json_at(ticked, i)));
+        tl_text_add(&ids, "%s%s", i > 0 ? "," : "", tl_json_chars(tl_json_at(ticked, i)));
     tl_json_set_str(values, "agencies", ids);
     return values;
 }

@@ -12,7 +12,6 @@ static struct tl_json *invoices_of(const struct tl_json *file)
 {
     const struct tl_json *rows = tl_json_get(file, "rows");
     char text[TL_WHY_MAX] = "";
-    size_t len = 0;
     size_t named = 0;
 
     for (; named < tl_json_count(rows) && named < INVOICES_NAMED; named++) {
@@ -21,8 +20,8 @@ static struct tl_json *invoices_of(const struct tl_json *file)
                                    ? tl_page_account(tl_json_get_str(row, "number"))
                                    : tl_say("line %lld", (long long)tl_json_get_int(row, "line"));
 
-        len += (size_t)snprintf(text + len, sizeof text - len, "%s%s", named > 0 ? ", " : "",
-                                TL_BRIEF(40, tl_json_chars(name)));
+        tl_shorten_more(text, sizeof text, "%s%s", named > 0 ? ", " : "",
+                        TL_BRIEF(40, tl_json_chars(name)));
         tl_json_free(name);
     }
     if (named < tl_json_count(rows))
