@@ -438,36 +438,6 @@ struct tl_json *tl_answer_shape(const char *name)
     return f.view;
 }
 
-struct shelf {
-    struct tl_wording_files *files;
-    const char *language;
-};
-
-static bool find(void *host, const char *name, struct tl_template_source *out)
-{
-    const struct shelf *shelf = host;
-    TL_TEXT(file, "%s/%s.txt", shelf->language, name);
-
-    return tl_wording_files_find(shelf->files, file, out);
-}
-
-static enum tl_status load(struct tl_loaded *out, struct shelf *shelf, enum form form,
-                           struct tl_why *why)
-{
-    struct tl_json *shape = tl_answer_shape(form_names[form]);
-    struct tl_template_source source;
-    const bool shipped = find(shelf, form_names[form], &source);
-    enum tl_status status;
-
-    TL_CHECK(shipped);
-    out->file = tl_text_copy(source.file);
-    status =
-        tl_template_open(&out->template, &source,
-                         &(struct tl_template_config){TL_TEMPLATE_TEXT, shape, find, shelf}, why);
-    tl_json_free(shape);
-    return status;
-}
-
 static enum tl_status try_form(const struct tl_answer_forms *forms, struct tl_sender sender,
                                enum form form, size_t language, struct tl_why *why)
 {
@@ -500,8 +470,9 @@ enum tl_status tl_answer_forms_open(struct tl_answer_forms **out, struct tl_word
     for (size_t i = 0; i < (size_t)TL_LANGUAGES * FORMS && status == TL_OK; i++) {
         const enum form form = (enum form)(i % FORMS);
 
-        status = load(&forms->form[i / FORMS][form],
-                      &(struct shelf){files, tl_language_codes[i / FORMS]}, form, why);
+        status = tl_shelf_load(&forms->form[i / FORMS][form],
+                               (struct tl_shelf){files, tl_language_codes[i / FORMS]},
+                               form_names[form], tl_answer_shape(form_names[form]), why);
         if (status == TL_OK && files->count > 0)
             status = try_form(forms, *sender, form, i / FORMS, why);
     }
@@ -514,10 +485,8 @@ enum tl_status tl_answer_forms_open(struct tl_answer_forms **out, struct tl_word
 
 void tl_answer_forms_close(struct tl_answer_forms *forms)
 {
-    for (size_t i = 0; forms != NULL && i < (size_t)TL_LANGUAGES * FORMS; i++) {
-        tl_template_close(forms->form[i / FORMS][i % FORMS].template);
-        tl_mem_free(forms->form[i / FORMS][i % FORMS].file);
-    }
+    for (size_t i = 0; forms != NULL && i < (size_t)TL_LANGUAGES * FORMS; i++)
+        tl_shelf_unload(&forms->form[i / FORMS][i % FORMS]);
     tl_mem_free(forms);
 }
 

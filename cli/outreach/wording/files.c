@@ -1,9 +1,11 @@
 #include "files.h"
+#include "private.h"
 
 #include "compose.h"
 
 #include "base/mem.h"
 #include "intake/text.h"
+#include "tl/check.h"
 #include "tl/file.h"
 
 #include <dirent.h>
@@ -216,4 +218,36 @@ enum tl_status tl_wording_export(const char *folder, size_t *written, size_t *ke
         ++*(status == TL_OK ? written : kept);
     }
     return TL_OK;
+}
+
+bool tl_shelf_find(void *shelf, const char *name, struct tl_template_source *out)
+{
+    const struct tl_shelf *on = shelf;
+    TL_SCOPED char *file = on->language != NULL ? tl_text_print("%s/%s.txt", on->language, name)
+                                                : tl_text_print("%s.html", name);
+
+    return tl_wording_files_find(on->files, file, out);
+}
+
+enum tl_status tl_shelf_load(struct tl_loaded *out, struct tl_shelf shelf, const char *name,
+                             struct tl_json *take_shape, struct tl_why *why)
+{
+    const struct tl_template_config config = {shelf.language != NULL ? TL_TEMPLATE_TEXT
+                                                                     : TL_TEMPLATE_HTML,
+                                              take_shape, tl_shelf_find, &shelf};
+    struct tl_template_source source;
+    const bool shipped = tl_shelf_find(&shelf, name, &source);
+    enum tl_status status;
+
+    TL_CHECK(shipped);
+    out->file = tl_text_copy(source.file);
+    status = tl_template_open(&out->template, &source, &config, why);
+    tl_json_free(take_shape);
+    return status;
+}
+
+void tl_shelf_unload(struct tl_loaded *loaded)
+{
+    tl_template_close(loaded->template);
+    tl_mem_free(loaded->file);
 }

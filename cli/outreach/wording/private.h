@@ -152,6 +152,18 @@ struct tl_loaded {
     struct tl_template *template;
     char *file;
 };
+/* Where a template's partials are: in the folder of its language, with its ending. */
+struct tl_shelf {
+    struct tl_wording_files *files;
+    const char *language; /* NULL for HTML */
+};
+/* files.c.  The first is a `find` of struct tl_template_config, whose host is a shelf.  The second
+ * loads a shipped template, or the user's in its place.  Unload it also after a failure. */
+bool tl_shelf_find(void *shelf, const char *name, struct tl_template_source *out);
+TL_MUST_USE enum tl_status tl_shelf_load(struct tl_loaded *out, struct tl_shelf shelf,
+                                         const char *name, struct tl_json *take_shape,
+                                         struct tl_why *why);
+void tl_shelf_unload(struct tl_loaded *loaded);
 
 struct tl_wording {
     const struct tl_sender *sender;

@@ -46,9 +46,9 @@ enum tl_status tl_reply_text(struct tl_wording_files *files, enum tl_reply_form 
     char *text = NULL;
     enum tl_status status;
     bool shipped;
-    TL_TEXT(file, "%s/%s.txt", tl_language_codes[language], forms[form].name);
 
-    shipped = tl_wording_files_find(files, file, &source);
+    shipped = tl_shelf_find(&(struct tl_shelf){files, tl_language_codes[language]},
+                            forms[form].name, &source);
     TL_CHECK(shipped);
     tl_json_merge(whole, view);
     tl_json_set_str(whole, "automated", automated);

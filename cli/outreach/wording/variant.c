@@ -1,26 +1,12 @@
 /* Loads a trial's template with the member's own partials. */
 #include "private.h"
 
-#define FILE_TEXT 160u
-
-struct shelf {
-    struct tl_wording_files files; /* a shallow copy */
-    const char *language;
-};
-
-static bool find(void *host, const char *name, struct tl_template_source *out)
-{
-    struct shelf *shelf = host;
-    TL_TEXT(file, "%s/%s.txt", shelf->language, name);
-
-    return tl_wording_files_find(&shelf->files, file, out);
-}
-
 enum tl_status tl_variant_open(struct tl_template **out, const struct tl_wording *w,
                                const struct tl_occasion *o, struct tl_why *why)
 {
     const struct tl_json *trial = tl_json_get(o->facts, "trial");
-    struct shelf shelf = {w->files, tl_language_codes[o->language]};
+    struct tl_wording_files files = w->files; /* a shallow copy */
+    struct tl_shelf shelf = {&files, tl_language_codes[o->language]};
     struct tl_json *shape;
     enum tl_status status;
 
@@ -31,7 +17,7 @@ enum tl_status tl_variant_open(struct tl_template **out, const struct tl_wording
     shape = tl_view_shape(tl_forms[o->form].discreet);
     status = tl_template_open(
         out, &(struct tl_template_source){file, tl_bytes_str(tl_json_get_str(trial, "text"))},
-        &(struct tl_template_config){TL_TEMPLATE_TEXT, shape, find, &shelf}, why);
+        &(struct tl_template_config){TL_TEMPLATE_TEXT, shape, tl_shelf_find, &shelf}, why);
     tl_json_free(shape);
     return status;
 }

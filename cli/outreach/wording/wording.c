@@ -5,56 +5,22 @@
 #include "samples.h"
 
 #include "base/mem.h"
-#include "tl/check.h"
-
-/* Partials are in the folder of their template, and have its ending. */
-struct shelf {
-    struct tl_wording_files *files;
-    const char *language; /* NULL for HTML */
-};
-
-static bool find(void *host, const char *name, struct tl_template_source *out)
-{
-    const struct shelf *shelf = host;
-    TL_EMPTY_TEXT(file);
-
-    if (shelf->language != NULL)
-        tl_text_set(&file, "%s/%s.txt", shelf->language, name);
-    else
-        tl_text_set(&file, "%s.html", name);
-    return tl_wording_files_find(shelf->files, file, out);
-}
-
-static enum tl_status load(struct tl_loaded *out, struct shelf *shelf, const char *name,
-                           struct tl_json *take_shape, struct tl_why *why)
-{
-    const struct tl_template_config config = {
-        shelf->language != NULL ? TL_TEMPLATE_TEXT : TL_TEMPLATE_HTML, take_shape, find, shelf};
-    struct tl_template_source source;
-    const bool shipped = find(shelf, name, &source);
-    enum tl_status status;
-
-    TL_CHECK(shipped);
-    out->file = tl_mem_copy(source.file, strlen(source.file));
-    status = tl_template_open(&out->template, &source, &config, why);
-    tl_json_free(take_shape);
-    return status;
-}
 
 static enum tl_status load_all(struct tl_wording *w, struct tl_wording_files *files,
                                struct tl_why *why)
 {
     enum tl_status status =
-        load(&w->html, &(struct shelf){files, NULL}, "email", tl_html_shape(), why);
+        tl_shelf_load(&w->html, (struct tl_shelf){files, NULL}, "email", tl_html_shape(), why);
 
     for (size_t language = 0; language < TL_LANGUAGES; language++)
         for (size_t form = 0; form < TL_FORMS && status == TL_OK; form++)
-            status =
-                load(&w->form[language][form], &(struct shelf){files, tl_language_codes[language]},
-                     tl_forms[form].file, tl_view_shape(tl_forms[form].discreet), why);
+            status = tl_shelf_load(
+                &w->form[language][form], (struct tl_shelf){files, tl_language_codes[language]},
+                tl_forms[form].file, tl_view_shape(tl_forms[form].discreet), why);
     for (size_t language = 0; language < TL_LANGUAGES && status == TL_OK; language++)
-        status = load(&w->online[language], &(struct shelf){files, tl_language_codes[language]},
-                      "online", tl_view_shape(false), why);
+        status = tl_shelf_load(&w->online[language],
+                               (struct tl_shelf){files, tl_language_codes[language]}, "online",
+                               tl_view_shape(false), why);
     if (status == TL_OK)
         status = tl_answer_forms_open(&w->answers, files, w->sender, why);
     if (status == TL_OK)
@@ -154,22 +120,16 @@ enum tl_status tl_wording_open_texts(struct tl_wording **out, const struct tl_js
     return open_from(out, NULL, texts, sender, why);
 }
 
-static void unload(struct tl_loaded *loaded)
-{
-    tl_template_close(loaded->template);
-    tl_mem_free(loaded->file);
-}
-
 void tl_wording_close(struct tl_wording *wording)
 {
     if (wording == NULL)
         return;
     for (size_t language = 0; language < TL_LANGUAGES; language++)
         for (size_t form = 0; form < TL_FORMS; form++)
-            unload(&wording->form[language][form]);
+            tl_shelf_unload(&wording->form[language][form]);
     for (size_t language = 0; language < TL_LANGUAGES; language++)
-        unload(&wording->online[language]);
-    unload(&wording->html);
+        tl_shelf_unload(&wording->online[language]);
+    tl_shelf_unload(&wording->html);
     tl_answer_forms_close(wording->answers);
     tl_wording_files_free(&wording->files);
     tl_mem_free(wording);
