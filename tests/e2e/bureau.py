@@ -299,6 +299,10 @@ def acdv(build, rng):
         expect(set(waiting) == {"C-0", "C-1", "C-2"} and waiting["C-0"]["case"] == changed, f"open: {waiting}")
         due = {r.get("due_on") for r in waiting.values()}
         expect(len(due) == 1 and None not in due, f"the last day to answer: {waiting}")
+        replayed = {r["control"]: r for r in node.ask("metro2", "acdv", "list", height=node.ask("status")["height"])}
+        for key in ("case", "reason", "bureau", "received_on", "due_on", "leaf"):
+            expect({name: r[key] for name, r in replayed.items()} == {name: r[key] for name, r in waiting.items()},
+                   f"at a past block, the {key} differs: {replayed}")
         flagged = exported(node, "flagged.txt", "creditor.yaml", side, previous=first, only=changed)[0]
         expect(bases(flagged)[0][152:154] == b"XB", "an open dispute is not flagged")
         done = node.run("metro2", "export", flagged + ".none", profile=os.path.join(PROFILES, "creditor.yaml"), side=side,

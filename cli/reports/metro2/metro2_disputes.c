@@ -1,14 +1,15 @@
-/* Lists the unanswered disputes of bureaus, from the reporting database or from a replay. */
+/* Lists the unanswered disputes of bureaus, from the reporting database or from one of a past
+ * block. */
 #include "tl/bureaus.h"
 
 #include "tl/law.h"
 
 #include "base/mem.h"
 #include "client/names.h"
+#include "reporting/made.h"
 #include "reporting/policies.h"
 #include "reporting/table.h"
 #include "result/emit.h"
-#include "show/show.h"
 #include "workspace/inside.h"
 
 static const struct tl_column columns[] = {
@@ -53,8 +54,6 @@ static void set_due(struct tl_json *row, const struct tl_case *c, const struct t
     tl_json_set_int(row, "days_left", (int64_t)due - point->closed_on);
 }
 
-/* ---- from the reporting database --------------------------------------- */
-
 struct dispute_lister {
     struct tl_casebook *book;
     struct tl_past_point point;
@@ -79,20 +78,17 @@ static void see_dispute(const struct dispute_lister *l, const struct tl_db_row *
         tl_book_damaged(l->book, "case", tl_row_bytes(row, "case_id"));
     if (policy != NULL)
         set_due(shown, &c, policy, (uint64_t)row->cell[LEAF].number, &l->point);
-    tl_casebook_own(l->book, shown, false);
+    if (l->book->client != NULL)
+        tl_casebook_own(l->book, shown, false);
     tl_json_add(l->rows, shown);
 }
 
-static enum tl_status from_book(struct tl_casebook *book, struct tl_json *rows, struct tl_why *why)
+static enum tl_status list(struct tl_casebook *book, const struct tl_genesis *names,
+                           struct tl_json *rows, struct tl_why *why)
 {
-    struct dispute_lister l = {
-        .book = book,
-        .point = {.genesis = tl_names(book->client), .closed_on = book->closed_on},
-        .rows = rows};
-    enum tl_status status = tl_book_policies_read(book, why);
+    const struct dispute_lister l = {
+        .book = book, .point = {.genesis = names, .closed_on = book->closed_on}, .rows = rows};
 
-    if (status != TL_OK)
-        return status;
     TL_EACH_ROW (
         row, book->db,
         "SELECT d.name, d.case_id, d.reason, l.author, d.opened_on, d.leaf, c.record FROM"
@@ -103,109 +99,29 @@ static enum tl_status from_book(struct tl_casebook *book, struct tl_json *rows, 
     return tl_casebook_status(book, why);
 }
 
-/* ---- from a replay ----------------------------------------------------- */
-
-struct request {
-    struct tl_id case_id;
-    uint64_t leaf;
-    struct tl_json *row;
-};
-
-struct dispute_replay {
-    struct request *item;
-    size_t count;
-    size_t cap;
-    const struct tl_genesis *genesis;
-    struct tl_json *rows;
-};
-
-static enum tl_status begin(void *host, const struct tl_genesis_file *genesis)
-{
-    ((struct dispute_replay *)host)->genesis = &genesis->genesis;
-    return TL_OK;
-}
-
-static enum tl_status see_leaf(void *host, const struct tl_past_leaf *leaf)
-{
-    struct dispute_replay *r = host;
-    struct tl_json *row;
-
-    if (leaf->leaf.kind == TL_LEAF_DECISION || leaf->entry.type != TL_ENTRY_ACDV_REQUEST)
-        return TL_OK;
-    row = TL_OBJECT(TL_BYTES("control", leaf->body.acdv.control),
-                    TL_TREE("case", tl_json_hex(tl_bytes(leaf->entry.case_id.b, TL_ID_BYTES))),
-                    TL_STR("reason", tl_name_of(&tl_dispute_reason_names, leaf->body.acdv.reason)),
-                    TL_TREE("bureau", tl_show_member(r->genesis, leaf->member)),
-                    TL_STR("received_on", TL_DATE(leaf->entry.value_date)),
-                    TL_INT("leaf", (int64_t)leaf->index));
-    TL_APPEND(r->item, r->count, r->cap, (struct request){leaf->entry.case_id, leaf->index, row});
-    return TL_OK;
-}
-
-static bool is_open(const struct tl_case *c, uint64_t leaf)
-{
-    struct tl_list disputes = c->disputes;
-    struct tl_open_dispute dispute;
-
-    while (tl_list_next(&disputes, &tl_open_dispute_record, &dispute)) {
-        if (dispute.leaf == leaf)
-            return true;
-    }
-    return false;
-}
-
-static enum tl_status arrive(void *host, const struct tl_past_point *point,
-                             struct tl_overlay *state)
-{
-    struct dispute_replay *r = host;
-    struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
-
-    for (size_t i = 0; i < r->count; i++) {
-        const struct request *request = &r->item[i];
-        struct tl_case c;
-        struct tl_hash hash;
-
-        if (tl_case_load(&c, state, &request->case_id) != TL_OK || !is_open(&c, request->leaf))
-            continue;
-        hash = c.policy;
-        /* The policy's bytes take the place of the case's. */
-        if (tl_policy_load(policy, state, &hash) == TL_OK &&
-            tl_case_load(&c, state, &request->case_id) == TL_OK)
-            set_due(request->row, &c, policy, request->leaf, point);
-        tl_json_add(r->rows, tl_json_keep(request->row));
-    }
-    tl_mem_free(policy);
-    return TL_OK;
-}
-
-static enum tl_status from_replay(struct tl_workspace *ws, const struct tl_ledger_source *source,
-                                  struct tl_json *rows, struct tl_why *why)
-{
-    struct dispute_replay r = {.rows = rows};
-    const struct tl_past_visitor visitor = {
-        .begin = begin, .leaf = see_leaf, .arrive = arrive, .host = &r};
-    struct tl_past_source past;
-    enum tl_status status = tl_workspace_past(ws, source, &past, why);
-
-    if (status == TL_OK)
-        status = tl_past_walk(&past, &visitor, why);
-    for (size_t i = 0; i < r.count; i++)
-        tl_json_free(r.item[i].row);
-    tl_mem_free(r.item);
-    return status;
-}
-
 enum tl_status tl_bureau_disputes(struct tl_workspace *ws, const struct tl_ledger_source *source,
                                   struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_json *rows = tl_json_array();
     struct tl_casebook *book = NULL;
+    struct tl_casebook made;
+    struct tl_past_source past;
+    struct tl_client *client = NULL;
     struct tl_why absent = {0};
-    enum tl_status status = TL_OK;
+    enum tl_status status = tl_workspace_client(ws, &client, why);
 
-    if (source->height == 0 && source->memory_mib == 0)
+    if (status == TL_OK && source->height == 0 && source->memory_mib == 0)
         status = tl_workspace_book_if_any(ws, &book, &absent, why);
     if (status == TL_OK)
-        status = book != NULL ? from_book(book, rows, why) : from_replay(ws, source, rows, why);
+        status = book != NULL ? tl_book_policies_read(book, why)
+                              : tl_workspace_past(ws, source, &past, why);
+    if (status == TL_OK && book == NULL) {
+        status = tl_book_made(&made, &past, ws->config.temp_dir, why);
+        book = status == TL_OK ? &made : NULL;
+    }
+    if (status == TL_OK)
+        status = list(book, tl_names(client), rows, why);
+    if (book == &made)
+        tl_casebook_close(&made);
     return tl_emit_if_ok(status, sink, &tl_bureau_disputes_shape, &rows, why);
 }
