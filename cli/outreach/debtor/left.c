@@ -3,67 +3,53 @@
 #include "left.h"
 
 #include "reporting/table.h"
-
-struct departure_follower {
-    struct tl_casebook *book;
-    int64_t minor;
-    int64_t reversal; /* the last such entry */
-};
-
-static int64_t applied_by(const struct tl_json *allocation)
-{
-    static const char *const parts[] = {"principal_minor", "interest_minor", "fee_minor",
-                                        "cost_minor", "tax_minor"};
-    int64_t sum = 0;
-
-    for (size_t i = 0; i < TL_COUNT(parts); i++)
-        sum += tl_json_get_int(allocation, parts[i]);
-    return sum;
-}
+#include "show/stated.h"
 
 int64_t tl_left_credit(struct tl_casebook *book, const struct tl_id *case_id)
 {
-    struct departure_follower f = {.book = book};
+    int64_t credit = 0;
+    int64_t reversal = 0; /* the last such entry */
 
-    /* body, leaf, type, rule, cause.  REFUND_DUE has the whole credit, each time it grows.  A
-     * reversal uses up credit by its whole amount, directly or by the allocation that follows it.
-     */
+    /* REFUND_DUE has the whole credit, each time it grows.  A reversal uses up credit by its whole
+     * amount, directly or by the allocation that follows it. */
     TL_EACH_ROW (row, book->db,
                  "SELECT body, leaf, type, rule, cause FROM leaf WHERE case_id = ? AND void = 0 AND"
                  " type IN ('REFUND_DUE', 'REFUND_PAID', 'ALLOCATION') ORDER BY leaf",
                  TL_VALUES(TL_ID_TEXT(case_id))) {
         struct tl_json *body =
-            tl_book_body(f.book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+            tl_book_body(book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+        const struct tl_stated stated =
+            tl_stated_by(tl_cell_chars(tl_row_cell(row, "type")), tl_row_bytes(row, "rule"), body);
 
         if (tl_cell_is(tl_row_cell(row, "type"), "REFUND_DUE")) {
-            f.minor = tl_json_get_int(body, "amount_minor");
+            credit = tl_json_get_int(body, "amount_minor");
         } else if (tl_cell_is(tl_row_cell(row, "type"), "REFUND_PAID")) {
-            f.minor -= tl_json_get_int(body, "amount_minor");
+            credit -= tl_sums_net(stated.change);
         } else if (tl_json_get_bool(body, "reversed")) {
-            f.minor -= tl_json_get_int(body, "unapplied_minor") + applied_by(body);
-            f.reversal = tl_row_int(row, "cause");
+            credit -= tl_sums_net(stated.change);
+            reversal = tl_row_int(row, "cause");
         } else if (tl_cell_is(tl_row_cell(row, "rule"), "engine.credit") &&
-                   tl_row_int(row, "cause") != f.reversal) {
-            f.minor -= applied_by(body);
+                   tl_row_int(row, "cause") != reversal) {
+            credit += stated.change[TL_SUM_UNAPPLIED];
         }
         tl_json_free(body);
     }
-    return f.minor > 0 ? f.minor : 0;
+    return credit > 0 ? credit : 0;
 }
 
 int64_t tl_left_applied(struct tl_casebook *book, const struct tl_id *case_id, uint64_t entry)
 {
-    struct departure_follower f = {.book = book};
+    int64_t applied = 0;
 
     TL_EACH_ROW (
         row, book->db,
-        "SELECT body, leaf FROM leaf WHERE case_id = ? AND cause = ? AND type = 'ALLOCATION'",
+        "SELECT body, leaf, rule FROM leaf WHERE case_id = ? AND cause = ? AND type = 'ALLOCATION'",
         TL_VALUES(TL_ID_TEXT(case_id), (int64_t)entry)) {
         struct tl_json *body =
-            tl_book_body(f.book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+            tl_book_body(book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
 
-        f.minor += tl_json_get_bool(body, "reversed") ? -applied_by(body) : applied_by(body);
+        applied -= tl_sums_owed(tl_stated_by("ALLOCATION", tl_row_bytes(row, "rule"), body).change);
         tl_json_free(body);
     }
-    return f.minor;
+    return applied;
 }
