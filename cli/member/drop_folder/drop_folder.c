@@ -178,6 +178,21 @@ const char *tl_inbox_top(struct tl_fields *fields)
     return in;
 }
 
+enum tl_status tl_inbox_top_read(char out[TL_PATH_MAX], const char *settings, struct tl_why *why)
+{
+    struct tl_fields fields;
+    enum tl_status status = tl_fields_open(&fields, settings, why);
+
+    if (status != TL_OK)
+        return status;
+    TL_FORMAT_INTO(out, TL_PATH_MAX, "%s", tl_inbox_top(&fields));
+    status = fields.status;
+    if (status != TL_OK)
+        *why = fields.why;
+    tl_fields_close(&fields);
+    return status;
+}
+
 bool tl_inbox_is_note(const struct tl_inbox_file *file)
 {
     const size_t len = strlen(file->name);

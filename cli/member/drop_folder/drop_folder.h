@@ -56,6 +56,9 @@ void tl_inbox_path(char out[TL_PATH_MAX], const char *top, const char *tree,
 /* tl_inbox_top reads run.in alone, so that a mistake elsewhere in that section stops only the
  * routine.  A failure stays in `fields`. */
 const char *tl_inbox_top(struct tl_fields *fields);
+/* The same from the path of send.yaml. */
+TL_MUST_USE enum tl_status tl_inbox_top_read(char out[TL_PATH_MAX], const char *settings,
+                                             struct tl_why *why);
 
 /* What the routine tells of a file.  The numbers are stored. */
 enum tl_inbox_told { TL_INBOX_TAKEN, TL_INBOX_REFUSED, TL_INBOX_REPLACED, TL_INBOX_TO_REVIEW };

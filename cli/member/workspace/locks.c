@@ -10,7 +10,10 @@
 #include "tl/check.h"
 #include "tl/queue.h"
 
+#include <errno.h>
+#include <fcntl.h>
 #include <pthread.h>
+#include <sys/file.h>
 #include <time.h>
 
 /* Far more than the workspaces of a program, so that few wait for a stranger. */
@@ -279,4 +282,29 @@ void tl_payments_unlock(struct tl_payments_lock *lock)
         ws->config.locks = NULL;
     tl_customer_locks_free(lock->own);
     *lock = (struct tl_payments_lock){.ws = NULL};
+}
+
+/* ---- connections ---- */
+
+/* The kernel's lock ends with its process.  It lies where all of the member's programs find it. */
+enum tl_status tl_poll_lock(struct tl_workspace *ws, const char *name, int *fd, struct tl_why *why)
+{
+    const struct tl_workspace_place *place = &ws->place;
+    const enum tl_status status = tl_workspace_place(ws, why);
+    char path[TL_PATH_MAX];
+
+    if (status != TL_OK)
+        return status;
+    if (place->folder[0] == '\0' || ws->records.apart ||
+        snprintf(path, sizeof path, "%s/connection-%s.poll", place->folder, name) >=
+            (int)sizeof path)
+        return tl_why_set(why, TL_ERR_DENIED,
+                          "this user cannot reach the folder of the member's records");
+    *fd = open(path, O_RDONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0644);
+    if (*fd < 0)
+        return tl_why_errno(why, TL_ERR_IO, "cannot open '%s'", path);
+    while (flock(*fd, LOCK_EX) != 0)
+        if (errno != EINTR)
+            return tl_why_errno(why, TL_ERR_IO, "cannot lock '%s'", path);
+    return TL_OK;
 }

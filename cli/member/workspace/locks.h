@@ -50,4 +50,11 @@ TL_MUST_USE enum tl_status tl_payments_lock_payer(struct tl_payments_lock *lock,
                                                   struct tl_why *why);
 void tl_payments_unlock(struct tl_payments_lock *lock);
 
+/* ---- connections ---- */
+
+/* Waits until no other program works on the connection or bank feed of that name.  Close *fd if it
+ * was set, whatever this returns. */
+TL_MUST_USE enum tl_status tl_poll_lock(struct tl_workspace *ws, const char *name, int *fd,
+                                        struct tl_why *why);
+
 #endif

@@ -11,33 +11,7 @@
 #include "workspace/follow.h"
 #include "workspace/locks.h"
 
-#include <errno.h>
-#include <fcntl.h>
-#include <sys/file.h>
 #include <unistd.h>
-
-/* The kernel's lock ends with its process.  It lies where all of the member's programs find it. */
-enum tl_status tl_poll_lock(const struct tl_connection *connection, int *fd, struct tl_why *why)
-{
-    const struct tl_workspace_place *place = &connection->ws->place;
-    const enum tl_status status = tl_workspace_place(connection->ws, why);
-    char path[TL_PATH_MAX];
-
-    if (status != TL_OK)
-        return status;
-    if (place->folder[0] == '\0' || connection->records->apart ||
-        snprintf(path, sizeof path, "%s/connection-%s.poll", place->folder, connection->name) >=
-            (int)sizeof path)
-        return tl_why_set(why, TL_ERR_DENIED,
-                          "this user cannot reach the folder of the member's records");
-    *fd = open(path, O_RDONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0644);
-    if (*fd < 0)
-        return tl_why_errno(why, TL_ERR_IO, "cannot open '%s'", path);
-    while (flock(*fd, LOCK_EX) != 0)
-        if (errno != EINTR)
-            return tl_why_errno(why, TL_ERR_IO, "cannot lock '%s'", path);
-    return TL_OK;
-}
 
 /* ---- recording ---- */
 
@@ -342,7 +316,7 @@ enum tl_status tl_poll_one(struct tl_connection *connection, const struct tl_pol
                         .mirror = {connection->records, connection->name},
                         .keys = tl_json_object()};
     int fd = -1;
-    enum tl_status status = tl_poll_lock(connection, &fd, why);
+    enum tl_status status = tl_poll_lock(connection->ws, connection->name, &fd, why);
 
     if (status == TL_OK)
         status = begin(&p, why);

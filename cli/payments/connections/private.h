@@ -81,10 +81,6 @@ TL_MUST_USE enum tl_status tl_poll_one(struct tl_connection *connection,
                                        const struct tl_json *again, struct tl_json **row,
                                        struct tl_why *why);
 
-/* Waits for the connection's other polls.  Close *fd if it was set, whatever this returns. */
-TL_MUST_USE enum tl_status tl_poll_lock(const struct tl_connection *connection, int *fd,
-                                        struct tl_why *why);
-
 /* fetch.c */
 TL_MUST_USE enum tl_status tl_poll_fetch(struct tl_poll *p, bool full, struct tl_why *why);
 /* By how much more than its known shares an invoice has fallen. */

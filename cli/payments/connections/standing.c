@@ -7,6 +7,7 @@
 #include "base/today.h"
 #include "records/connection_holds.h"
 #include "result/emit.h"
+#include "workspace/locks.h"
 
 #include "tl/connection_list.h"
 
@@ -295,7 +296,7 @@ enum tl_status tl_connect_remove(struct tl_workspace *ws, const char *name, stru
     connection->ws = ws;
     (void)TL_FITS(connection->name, "%s", name); /* a longer one was not found */
     if (status == TL_OK)
-        status = tl_poll_lock(connection, &fd, why);
+        status = tl_poll_lock(connection->ws, connection->name, &fd, why);
     if (status == TL_OK)
         status = forget(ws, &(struct tl_mirror){connection->records, name}, &unwritten, why);
     if (fd >= 0)

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "result/emit.h"
+#include "workspace/locks.h"
 
 #include <strings.h>
 #include <unistd.h>
@@ -100,7 +101,7 @@ static enum tl_status begin(struct tl_connection *connection, struct tl_workspac
     enum tl_status status = tl_connection_open(connection, ws, name, why);
 
     if (status == TL_OK)
-        status = tl_poll_lock(connection, fd, why);
+        status = tl_poll_lock(connection->ws, connection->name, fd, why);
     return status;
 }
 

@@ -3,15 +3,12 @@
 
 #include "base/today.h"
 #include "drop_folder/drop_folder.h"
-#include "workspace/inside.h"
+#include "workspace/locks.h"
 
 #include "tl/security.h"
 
 #include "tl/hash.h"
 
-#include <errno.h>
-#include <fcntl.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 #define FIRST_DAYS     7
@@ -20,28 +17,6 @@
 #define LOWERCASE      "abcdefghijklmnopqrstuvwxyz0123456789-_"
 
 /* ---- settings ---- */
-
-static enum tl_status lock_take(struct tl_bank_feed *feed, struct tl_why *why)
-{
-    const struct tl_workspace_place *place = &feed->ws->place;
-    const enum tl_status status = tl_workspace_place(feed->ws, why);
-    char path[TL_PATH_MAX];
-
-    if (status != TL_OK)
-        return status;
-    if (place->folder[0] == '\0' || feed->records->apart ||
-        snprintf(path, sizeof path, "%s/connection-%s.poll", place->folder, feed->name) >=
-            (int)sizeof path)
-        return tl_why_set(why, TL_ERR_DENIED,
-                          "this user cannot reach the folder of the member's records");
-    feed->lock_fd = open(path, O_RDONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0644);
-    if (feed->lock_fd < 0)
-        return tl_why_errno(why, TL_ERR_IO, "cannot open '%s'", path);
-    while (flock(feed->lock_fd, LOCK_EX) != 0)
-        if (errno != EINTR)
-            return tl_why_errno(why, TL_ERR_IO, "cannot lock '%s'", path);
-    return TL_OK;
-}
 
 enum tl_status tl_bank_feed_open(struct tl_bank_feed *feed, struct tl_workspace *ws,
                                  const char *name, const char *vendor, struct tl_why *why)
@@ -56,7 +31,7 @@ enum tl_status tl_bank_feed_open(struct tl_bank_feed *feed, struct tl_workspace 
                             TL_CONNECTION_NAME_MAX);
     status = tl_workspace_records_unlocked(ws, &feed->records, why);
     if (status == TL_OK)
-        status = lock_take(feed, why);
+        status = tl_poll_lock(ws, name, &feed->lock_fd, why);
     if (status != TL_OK)
         return status;
     feed->settings = tl_connection_slot_read(feed->records, name, TL_SLOT_SETTINGS);

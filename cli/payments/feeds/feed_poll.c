@@ -30,21 +30,11 @@ bool tl_bank_feed_exists(struct tl_workspace *ws, const char *name)
 static enum tl_status top_find(struct tl_bank_feed *feed, struct tl_why *why)
 {
     char path[TL_PATH_MAX];
-    struct tl_fields fields;
-    enum tl_status status;
 
     if (!tl_workspace_routine_path(feed->ws, path))
         return tl_why_set(why, TL_ERR_USAGE,
                           "a bank feed needs the routine, whose settings '%s' do not exist", path);
-    status = tl_fields_open(&fields, path, why);
-    if (status != TL_OK)
-        return status;
-    TL_COPY(feed->top, tl_inbox_top(&fields));
-    status = fields.status;
-    if (status != TL_OK)
-        *why = fields.why;
-    tl_fields_close(&fields);
-    return status;
+    return tl_inbox_top_read(feed->top, path, why);
 }
 
 /* `failure` is NULL if all was read. */

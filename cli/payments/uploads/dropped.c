@@ -12,21 +12,10 @@ static enum tl_status folder_find(struct tl_dropped_folder *folder, struct tl_wo
                                   struct tl_why *why)
 {
     char settings[TL_PATH_MAX];
-    struct tl_fields fields;
-    enum tl_status status;
 
     *folder = (struct tl_dropped_folder){.ws = ws};
-    if (!tl_workspace_routine_path(ws, settings))
-        return TL_OK;
-    status = tl_fields_open(&fields, settings, why);
-    if (status != TL_OK)
-        return status;
-    TL_COPY(folder->top, tl_inbox_top(&fields));
-    status = fields.status;
-    if (status != TL_OK)
-        *why = fields.why;
-    tl_fields_close(&fields);
-    return status;
+    return tl_workspace_routine_path(ws, settings) ? tl_inbox_top_read(folder->top, settings, why)
+                                                   : TL_OK;
 }
 
 static bool needs_relay(const struct tl_dropped_folder *folder)
