@@ -73,6 +73,7 @@ DOORS = {
     "qpdf/": {"cli/delivery/paper/binder_job.c"},
     "seccomp.h": {"cli/common/confine/walls.c"},
     "zxcvbn.h": {"cli/member/staff/password.c"},
+    "liboath/": {"cli/member/staff/totp.c"},
     "cjose/": {"cli/common/oauth/id_token.c"},
     "pango/": {"cli/delivery/paper/canvas.c"},
     "hb-": {"cli/delivery/paper/canvas.c"},

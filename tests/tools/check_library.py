@@ -19,12 +19,12 @@ FORBIDDEN = re.compile(r"(__)?(stdin|stdout|stderr|v?printf|puts|putchar|perror|
                        r"|setenv|exit|chdir|umask|signal|setlocale|strtok|localtime|gmtime)(_chk)?")
 # What sanitizers and coverage add.
 INSTRUMENTED = re.compile(r"__(asan|odr_asan|gcov|sancov|unnamed|tsan)|\.L|_*sancov")
-# libpq, libcurl, libzip and LIBLINEAR are loaded, and nng, SQLite and GMime are set up, once for the process.  What
+# libpq, libcurl, libzip and LIBLINEAR are loaded, and nng, SQLite, GMime and liboath are set up, once for the process.  What
 # servers say of the date is about the process's clock, whichever workspace asked them.  So are its one parser and its list of hosts.
 # What a reply's words mean is the same for every workspace too.
 MAY_KEEP_STATE = {"cli/common/db/libpq.c", "cli/common/http/curl_library.c", "cli/common/intake/zip_job.c",
                   "cli/member/client/nng_start.c", "cli/common/db/sqlite_start.c", "cli/common/db/page_pool.c",
-                  "cli/reports/learn/solver.c", "cli/common/http/outside_dates.c", "cli/delivery/mail/mime.c",
+                  "cli/reports/learn/solver.c", "cli/common/http/outside_dates.c", "cli/delivery/mail/mime.c", "cli/member/staff/totp.c",
                   "cli/common/confine/client.c", "cli/common/http/outbound.c", "cli/outreach/messages/reply_intents.c"}
 LITERAL = re.compile(r'/\*.*?\*/|\'(?:\\.|[^\'\\\n])*\'|"((?:\\.|[^"\\\n])*)"', re.DOTALL)
 COMMAND_LINE = re.compile(r"(?<![\w-])--[a-z]{2}|\btally [a-z]+|TALLY_[A-Z]")

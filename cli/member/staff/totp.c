@@ -1,13 +1,14 @@
-/* Keys and codes of authenticator apps. */
+/* Makes the keys of authenticator apps, and checks their codes with liboath. */
 #include "totp.h"
 
-#include "base/hmac_sha1.h"
-
+#include "tl/check.h"
 #include "tl/staff.h"
+
+#include <liboath/oath.h>
+#include <pthread.h>
 
 #define STEP_S     30
 #define DIGITS     6u
-#define MODULUS    1000000u
 #define CHARACTERS (TL_STAFF_TOTP_TEXT - 1u)
 
 static const char alphabet[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567"; /* RFC 4648, section 6 */
@@ -20,6 +21,7 @@ void tl_staff_totp_new(char key[TL_STAFF_TOTP_TEXT])
     key[CHARACTERS] = '\0';
 }
 
+/* liboath can decode base 32, but frees its copy of the key without wiping it. */
 bool tl_totp_key_read(uint8_t key[TL_TOTP_KEY_BYTES], const char *text)
 {
     uint32_t bits = 0;
@@ -38,38 +40,28 @@ bool tl_totp_key_read(uint8_t key[TL_TOTP_KEY_BYTES], const char *text)
     return true;
 }
 
-/* RFC 4226, section 5.3. */
-static uint32_t code_at(const uint8_t key[TL_TOTP_KEY_BYTES], int64_t step)
+static void start(void)
 {
-    uint8_t counter[8];
-    uint8_t mac[TL_SHA1_BYTES];
-    const uint8_t *at;
-
-    for (size_t i = 0; i < sizeof counter; i++)
-        counter[i] = (uint8_t)((uint64_t)step >> (56u - 8u * i));
-    tl_hmac_sha1(mac, tl_bytes(key, TL_TOTP_KEY_BYTES), tl_bytes(counter, sizeof counter));
-    at = mac + (mac[19] & 15u);
-    return ((at[0] & 127u) << 24 | (uint32_t)at[1] << 16 | (uint32_t)at[2] << 8 | at[3]) % MODULUS;
+    TL_CHECK(oath_init() == OATH_OK);
 }
 
 bool tl_totp_accept(const uint8_t key[TL_TOTP_KEY_BYTES], const char *code, int64_t now_s,
                     int64_t *step)
 {
-    uint32_t given = 0;
-    size_t digits = 0;
+    static pthread_once_t once = PTHREAD_ONCE_INIT;
+    char digits[DIGITS + 2u] = "";
+    size_t len = 0;
+    uint64_t found = 0;
 
-    for (const char *at = code; at != NULL && *at != '\0'; at++) {
-        if (*at == ' ')
-            continue;
-        if (*at < '0' || *at > '9' || ++digits > DIGITS)
-            return false;
-        given = given * 10u + (uint32_t)(*at - '0');
-    }
-    for (int64_t at = now_s / STEP_S - 1; digits == DIGITS && at <= now_s / STEP_S + 1; at++) {
-        if (at > *step && code_at(key, at) == given) {
-            *step = at;
-            return true;
-        }
-    }
-    return false;
+    for (const char *at = code; at != NULL && *at != '\0' && len <= DIGITS; at++)
+        if (*at != ' ')
+            digits[len++] = *at;
+    (void)pthread_once(&once, start);
+    if (len != DIGITS ||
+        oath_totp_validate4((const char *)key, TL_TOTP_KEY_BYTES, now_s, STEP_S, 0, 1, NULL, &found,
+                            0, digits) < 0 ||
+        (int64_t)found <= *step)
+        return false;
+    *step = (int64_t)found;
+    return true;
 }
