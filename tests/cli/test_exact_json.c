@@ -3,6 +3,7 @@
 #include "connectors/exact_json.h"
 
 #include "base/mem.h"
+#include "base/url.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -93,13 +94,23 @@ static void credentials_need_tls_or_this_machine(void **state)
                                          "http://localhost.books.example",
                                          "http://127.0.0.1.books.example",
                                          "http://localhost:80@books.example",
+                                         "http://localhost\\@books.example",
+                                         "http://books.example#@localhost",
+                                         "http://books.example?@localhost",
+                                         "http://local%68ost",
+                                         "http://[::1].books.example",
+                                         "http://localhost:80:80",
+                                         "http://localhost:70000",
+                                         "http://localhost :80",
+                                         " http://localhost",
+                                         "books.example/http://localhost",
                                          "https://user:secret@books.example"};
 
     (void)state;
     for (size_t i = 0; i < COUNT(safe); i++)
-        assert_true(tl_books_address_is_safe(safe[i]));
+        assert_true(tl_url_is_safe(safe[i]));
     for (size_t i = 0; i < COUNT(unsafe); i++)
-        assert_false(tl_books_address_is_safe(unsafe[i]));
+        assert_false(tl_url_is_safe(unsafe[i]));
 }
 
 int main(void)

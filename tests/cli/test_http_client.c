@@ -166,6 +166,24 @@ static void escapes_are_whole_or_refused(void **state)
         assert_false(tl_url_escapes_ok(bad[i]));
 }
 
+static void a_login_is_not_taken_for_the_host(void **state)
+{
+    struct tl_url url;
+
+    (void)state;
+    assert_true(tl_url_read(&url, "HTTP://localhost:1@a.example:80/b@c?d"));
+    assert_string_equal(url.scheme, "http");
+    assert_string_equal(url.host, "a.example");
+    assert_string_equal(url.rest, "/b@c?d");
+    assert_true(url.has_login && !url.is_loopback);
+    assert_false(tl_server_is_loopback("smtp://localhost:1@a.example"));
+    assert_true(tl_server_is_loopback("smtp://[::1]:25"));
+    assert_false(tl_url_read(&url, "http://a@a.example@localhost"));
+    assert_int_equal(tl_url_origin_len("https://a.example:8/"), 19);
+    assert_int_equal(tl_url_origin_len("https://a.example/b"), 0);
+    assert_int_equal(tl_url_origin_len("https://b@a.example"), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -173,6 +191,7 @@ int main(void)
         cmocka_unit_test(headers_are_sent_and_a_proxy_variable_is_ignored),
         cmocka_unit_test(bad_requests_are_not_sent),
         cmocka_unit_test(escapes_are_whole_or_refused),
+        cmocka_unit_test(a_login_is_not_taken_for_the_host),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

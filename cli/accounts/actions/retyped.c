@@ -46,11 +46,6 @@ static bool is_replaced(const struct mistakes *m, const struct tl_sighting *s)
                         cells, 4, 0) != 0;
 }
 
-static char *copy_of(const char *text)
-{
-    return tl_mem_copy(text, strlen(text));
-}
-
 static bool belong(const struct tl_sighting *a, const struct tl_sighting *b)
 {
     return strcmp(a->id, b->id) == 0 && strcmp(a->payment, b->payment) == 0;
@@ -115,12 +110,11 @@ void tl_act_follow_retyped(struct tl_action_session *a, int64_t minor, uint64_t 
 
         if (!is_replaced(&m, s))
             continue;
-        row.id = copy_of(s->id);
-        row.payment = copy_of(s->payment);
-        row.reference = copy_of(s->reference);
-        row.deposit = copy_of(s->deposit);
-        m.row = tl_mem_grow(m.row, &m.cap, m.count + 1u, sizeof row);
-        m.row[m.count++] = row;
+        row.id = tl_text_copy(s->id);
+        row.payment = tl_text_copy(s->payment);
+        row.reference = tl_text_copy(s->reference);
+        row.deposit = tl_text_copy(s->deposit);
+        TL_APPEND(m.row, m.count, m.cap, row);
     }
     for (size_t i = 0; i < m.count; i++) {
         const struct tl_sighting whole = whole_of(&m, i);

@@ -536,8 +536,7 @@ static void take_authority(struct authorities *all, const struct tl_db_row *row)
     if (all->count > 0 &&
         memcmp(all->item[all->count - 1u].case_id.b, one.case_id.b, TL_ID_BYTES) == 0)
         all->count--;
-    all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof one);
-    all->item[all->count++] = one;
+    TL_APPEND(all->item, all->count, all->cap, one);
 }
 
 #define AUTHORITIES(condition)                                                                     \

@@ -7,8 +7,7 @@
 
 void tl_late_payments_add(struct tl_late_payments *all, struct tl_late_payment one)
 {
-    all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof one);
-    all->item[all->count++] = one;
+    TL_APPEND(all->item, all->count, all->cap, one);
 }
 
 void tl_late_name(char out[TL_LATE_NAME], enum tl_late_kind kind, int32_t due_on)

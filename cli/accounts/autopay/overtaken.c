@@ -57,8 +57,7 @@ static struct overtaken_intake *add(struct takings *all, const struct tl_db_row 
 {
     struct overtaken_intake *one;
 
-    all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof *one);
-    one = &all->item[all->count++];
+    one = TL_APPENDED(all->item, all->count, all->cap);
     *one = (struct overtaken_intake){.minor = tl_row_int(row, "amount_minor"),
                                      .posted = row->cell[2].number != 0};
     TL_ROW_COPY(one->id, row, "id");

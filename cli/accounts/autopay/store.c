@@ -171,8 +171,7 @@ struct tl_debits tl_debits_where(struct tl_debit_session *d, const char *conditi
                 tl_db_fail(d->db, TL_ERR_CORRUPT, "the record of debit %s is damaged", debit.id);
                 break;
             }
-            list.item = tl_mem_grow(list.item, &list.cap, list.count + 1u, sizeof debit);
-            list.item[list.count++] = debit;
+            TL_APPEND(list.item, list.count, list.cap, debit);
         }
     if (!tl_debiting_ok(d))
         list.count = 0;

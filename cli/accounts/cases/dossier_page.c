@@ -332,14 +332,6 @@ struct details {
     size_t count;
 };
 
-static bool ends(const char *text, const char *with)
-{
-    size_t len = strlen(text);
-    size_t tail = strlen(with);
-
-    return len >= tail && strcmp(text + len - tail, with) == 0;
-}
-
 /* Hashes and ids are for programs: they are among the proofs. */
 static bool is_hex(const char *text)
 {
@@ -364,11 +356,11 @@ static bool is_for_programs(const char *key)
 /* Hundredths of a percent and minutes of the day read as people write them. */
 static void put_number(const struct page *p, const char *key, int64_t number)
 {
-    if (ends(key, "_minor"))
+    if (tl_ends_with(key, "_minor"))
         put_amount(p, number);
-    else if (ends(key, "_bp"))
+    else if (tl_ends_with(key, "_bp"))
         (void)fprintf(p->to, "%" PRId64 ".%02" PRId64 " %%", number / 100, number % 100);
-    else if (ends(key, "_min"))
+    else if (tl_ends_with(key, "_min"))
         (void)fprintf(p->to, "%02" PRId64 ":%02" PRId64, number / 60, number % 60);
     else
         (void)fprintf(p->to, "%" PRId64, number);
@@ -376,7 +368,7 @@ static void put_number(const struct page *p, const char *key, int64_t number)
 
 static void put_key(const struct page *p, const char *key)
 {
-    size_t unit = ends(key, "_bp") ? 3 : ends(key, "_min") ? 4 : 0;
+    size_t unit = tl_ends_with(key, "_bp") ? 3 : tl_ends_with(key, "_min") ? 4 : 0;
     TL_TEXT(text, "%.*s", (int)(strlen(key) - unit), key);
 
     put_word(p, text);

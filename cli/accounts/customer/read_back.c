@@ -80,8 +80,7 @@ static void take_label(struct returned_file_reader *r, const struct tl_label *la
                               "SELECT max(leaf) FROM leaf WHERE case_id = ? AND type = 'VAULT_PUT'"
                               " AND void = 0",
                               &id, 1, 0);
-    r->debt = tl_mem_grow(r->debt, &r->cap, r->count + 1u, sizeof d);
-    r->debt[r->count++] = d;
+    TL_APPEND(r->debt, r->count, r->cap, d);
 }
 
 /* A case that was opened without an account number has no label. */

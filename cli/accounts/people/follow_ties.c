@@ -241,9 +241,7 @@ static void take_key(const struct group *all, const struct tl_db_row *row)
             continue;
         g.conflicts = g.conflicts || tl_evidence_conflicts(&g.known, &one.evidence) > 0;
         tl_evidence_learn(&g.known, &one.evidence);
-        g.debtors.item =
-            tl_mem_grow(g.debtors.item, &g.debtors.cap, g.debtors.count + 1u, sizeof one);
-        g.debtors.item[g.debtors.count++] = one;
+        TL_APPEND(g.debtors.item, g.debtors.count, g.debtors.cap, one);
     }
     if (g.conflicts) {
         divide(g.f, read_all(g.f, g.debtors));

@@ -37,8 +37,7 @@ static void take_hold(struct tl_questions *all, const struct tl_stored_hold *hol
                                       .other.number = bytes[2] % TL_DEBTORS_MAX,
                                       .facts = tl_get_u32be(bytes + 3)};
     (void)memcpy(q.other.debt.b, bytes + HEAD_BYTES, TL_ID_BYTES);
-    all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof q);
-    all->item[all->count++] = q;
+    TL_APPEND(all->item, all->count, all->cap, q);
 }
 
 struct tl_questions tl_questions_of(struct tl_records *records, const struct tl_id *debt)

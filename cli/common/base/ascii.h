@@ -23,6 +23,30 @@ static inline bool tl_is_lower(uint8_t c)
     return c >= 'a' && c <= 'z';
 }
 
+static inline bool tl_is_alpha(uint8_t c)
+{
+    return tl_is_upper(c) || tl_is_lower(c);
+}
+
+static inline bool tl_is_alnum(uint8_t c)
+{
+    return tl_is_alpha(c) || tl_is_digit(c);
+}
+
+/* The byte is a letter of ASCII, or a part of a character beyond ASCII. */
+static inline bool tl_is_letter(uint8_t c)
+{
+    return tl_is_alpha(c) || c >= 0x80;
+}
+
+/* The text has only blanks and visible characters of ASCII. */
+static inline bool tl_is_printable(const char *text)
+{
+    while (*text >= ' ' && *text <= '~')
+        text++;
+    return *text == '\0';
+}
+
 static inline uint8_t tl_to_lower(uint8_t c)
 {
     return tl_is_upper(c) ? (uint8_t)(c - 'A' + 'a') : c;

@@ -17,6 +17,27 @@ void tl_draft_add(struct tl_draft *draft, const char *text)
     tl_draft_put(draft, text, strlen(text));
 }
 
+void tl_draft_print(struct tl_draft *draft, const char *format, ...)
+{
+    va_list arguments;
+
+    va_start(arguments, format);
+    TL_SCOPED char *text = tl_text_print_list(format, arguments);
+    va_end(arguments);
+    tl_draft_add(draft, text);
+}
+
+void tl_draft_join(struct tl_draft *draft, const char *gap, const char *text)
+{
+    if (tl_is_filled(text))
+        tl_draft_print(draft, "%s%s", draft->len > 0 ? gap : "", text);
+}
+
+struct tl_bytes tl_draft_bytes(const struct tl_draft *draft)
+{
+    return tl_bytes(draft->text, draft->len);
+}
+
 char *tl_draft_take(struct tl_draft *draft)
 {
     char *text = draft->text != NULL ? draft->text : tl_mem_new(1, 1);

@@ -1,6 +1,8 @@
 /* The tables of fillers, and of the mail providers whose domains people mistype. */
 #include "fillers.h"
 
+#include "base/ascii.h"
+
 #include "ascii.h"
 #include "date_read.h"
 #include "near.h"
@@ -32,16 +34,6 @@ static const char vague[] = " na no non not nil null noone nobody nothing nowher
 
 /* ---- words ---- */
 
-static bool is_letter(uint8_t c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c >= 0x80;
-}
-
-static char small(uint8_t c)
-{
-    return (char)(c >= 'A' && c <= 'Z' ? c | 0x20 : c);
-}
-
 static bool has(const char *table, const char *word)
 {
     const size_t len = strlen(word);
@@ -64,8 +56,8 @@ static struct letters letters_of(struct tl_bytes text)
 
     for (size_t i = 0; i < text.len && len + 1u < TEXT_MAX; i++) {
         out.digits += tl_is_digit(text.ptr[i]);
-        if (is_letter(text.ptr[i]))
-            out.text[len++] = small(text.ptr[i]);
+        if (tl_is_letter(text.ptr[i]))
+            out.text[len++] = (char)tl_to_lower(text.ptr[i]);
     }
     return out;
 }
@@ -116,7 +108,7 @@ static bool mailbox_read(struct mailbox *out, struct tl_bytes text)
     domain = tl_trimmed(tl_bytes(at + 1, (size_t)(end - at - 1)), " ", " >;,");
     *out = (struct mailbox){.local = letters_of(tl_bytes(from, (size_t)(at - from)))};
     for (size_t i = 0; i < domain.len && i + 1u < TEXT_MAX; i++)
-        out->domain[i] = small(domain.ptr[i]);
+        out->domain[i] = (char)tl_to_lower(domain.ptr[i]);
     out->host = letters_of(tl_bytes(out->domain, strcspn(out->domain, ".")));
     return true;
 }
@@ -212,7 +204,7 @@ static size_t digits_of(char out[DIGITS_MAX], struct tl_bytes text, bool first)
     size_t len = 0;
 
     for (size_t i = 0; i < text.len && len + 1u < DIGITS_MAX; i++) {
-        if (first && len > 0 && is_letter(text.ptr[i]))
+        if (first && len > 0 && tl_is_letter(text.ptr[i]))
             break;
         if (tl_is_digit(text.ptr[i]))
             out[len++] = (char)text.ptr[i];
@@ -324,9 +316,9 @@ static const char no_such_street[] = " unknown unknownst unknownstreet unknownrd
 /* The end of the word that begins at or behind `from`. */
 static size_t word_end(struct tl_bytes text, size_t from)
 {
-    while (from < text.len && !is_letter(text.ptr[from]))
+    while (from < text.len && !tl_is_letter(text.ptr[from]))
         from++;
-    while (from < text.len && (is_letter(text.ptr[from]) || text.ptr[from] == '\''))
+    while (from < text.len && (tl_is_letter(text.ptr[from]) || text.ptr[from] == '\''))
         from++;
     return from;
 }

@@ -80,21 +80,11 @@ static const struct {
     {"transcript", "free text"},
 };
 
-static bool is_letter(uint8_t c)
-{
-    return tl_is_upper(c) || tl_is_lower(c) || c >= 0x80;
-}
-
 static bool is_one_of(uint8_t c, const char *set)
 {
     while (*set != 0 && (uint8_t)*set != c)
         set++;
     return *set != 0;
-}
-
-static uint8_t lower(uint8_t c)
-{
-    return tl_is_upper(c) ? (uint8_t)(c - 'A' + 'a') : c;
 }
 
 /* ---- columns ----------------------------------------------------------- */
@@ -106,7 +96,7 @@ static bool word_is(struct tl_bytes piece, const char *word)
     if (piece.len != len)
         return false;
     for (size_t i = 0; i < len; i++) {
-        if (lower(piece.ptr[i]) != (uint8_t)word[i])
+        if (tl_to_lower(piece.ptr[i]) != (uint8_t)word[i])
             return false;
     }
     return true;
@@ -119,10 +109,10 @@ static struct tl_bytes next_word(struct tl_bytes *rest)
     size_t start = 0;
     size_t end;
 
-    while (start < rest->len && !is_letter(rest->ptr[start]))
+    while (start < rest->len && !tl_is_letter(rest->ptr[start]))
         start++;
     end = start;
-    while (end < rest->len && is_letter(rest->ptr[end]) &&
+    while (end < rest->len && tl_is_letter(rest->ptr[end]) &&
            (end == start || !tl_is_upper(rest->ptr[end]) || tl_is_upper(rest->ptr[end - 1])))
         end++;
     struct tl_bytes word = tl_bytes(rest->ptr + start, end - start);
@@ -157,10 +147,10 @@ static bool is_email(struct tl_bytes v)
     for (size_t i = 1; i + 3 < v.len; i++) {
         const uint8_t *dot;
 
-        if (v.ptr[i] != '@' || (!is_letter(v.ptr[i - 1]) && !tl_is_digit(v.ptr[i - 1])))
+        if (v.ptr[i] != '@' || (!tl_is_letter(v.ptr[i - 1]) && !tl_is_digit(v.ptr[i - 1])))
             continue;
         dot = memchr(v.ptr + i, '.', v.len - i);
-        if (dot != NULL && dot > v.ptr + i + 1 && dot + 1 < v.ptr + v.len && is_letter(dot[1]))
+        if (dot != NULL && dot > v.ptr + i + 1 && dot + 1 < v.ptr + v.len && tl_is_letter(dot[1]))
             return true;
     }
     return false;

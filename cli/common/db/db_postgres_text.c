@@ -1,6 +1,7 @@
 /* Writes statements and rows as PostgreSQL reads them. */
 #include "private.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 
 /* ---- the same SQL ---- */
@@ -39,32 +40,24 @@ static size_t token(const char *sql)
 
 char *tl_pg_sql(const char *schema, const char *before, const char *sql)
 {
-    char *out = NULL;
-    size_t cap = 0;
-    size_t at = strlen(before);
+    struct tl_draft out = {0};
     unsigned values = 0;
     bool after_as = false;
 
-    out = tl_mem_grow(out, &cap, at + strlen(sql) + 1u, 1);
-    memcpy(out, before, at + 1u);
+    tl_draft_add(&out, before);
     while (*sql != '\0') {
         size_t len = token(sql);
         const char *word = translated(schema, sql, len, after_as);
-        size_t size = word != NULL ? strlen(word) : len;
 
-        out = tl_mem_grow(out, &cap, at + size + 16u, 1);
-        if (*sql == '?') {
-            at += (size_t)snprintf(out + at, cap - at, "$%u", ++values);
-        } else {
-            memcpy(out + at, word != NULL ? word : sql, size);
-            at += size;
-            out[at] = '\0';
-        }
+        if (*sql == '?')
+            tl_draft_print(&out, "$%u", ++values);
+        else
+            tl_draft_put(&out, word != NULL ? word : sql, word != NULL ? strlen(word) : len);
         if (*sql != ' ')
             after_as = len == 2 && strncmp(sql, "AS", 2) == 0;
         sql += len;
     }
-    return out;
+    return out.text;
 }
 
 /* E'...' reads the same whatever standard_conforming_strings says. */

@@ -1,6 +1,8 @@
 /* Loads libcurl on first use, and makes its handles. */
 #include "curl_library.h"
 
+#include "base/url.h"
+
 #include "outbound.h"
 
 #include "tl/basics.h"
@@ -45,10 +47,7 @@ static void name_read(char out[256], CURL *handle)
     const char *host;
 
     (void)tl_curl.easy_getinfo(handle, CURLINFO_EFFECTIVE_URL, &url);
-    host = url != NULL && strstr(url, "://") != NULL ? strstr(url, "://") + 3 : "";
-    for (const char *at = host; *at != '\0' && strchr("/?#", *at) == NULL; at++)
-        if (*at == '@')
-            host = at + 1;
+    host = (const char *)tl_server_of(url != NULL ? url : "").ptr;
     tl_shorten(out, 256, "%.*s",
                (int)(host[0] == '[' ? strcspn(host, "]") + 1u : strcspn(host, ":/?#")), host);
 }

@@ -2,6 +2,7 @@
 #include "http_client.h"
 
 #include "base/mem.h"
+#include "base/url.h"
 #include "curl_library.h"
 #include "outside_dates.h"
 
@@ -196,22 +197,10 @@ static enum tl_status status_of(CURLcode result)
     return TL_ERR_UNREACHABLE;
 }
 
-/* Host and port, without a user and password before them. */
-static struct tl_bytes host_of(const char *url)
-{
-    const char *start = strstr(url, "://") + 3;
-    const char *end = start + strcspn(start, "/?#");
-
-    for (const char *at = start; at < end; at++)
-        if (*at == '@')
-            start = at + 1;
-    return tl_bytes(start, (size_t)(end - start));
-}
-
 static enum tl_status failed(CURLcode result, const char *url,
                              const struct tl_http_response *response, struct tl_why *why)
 {
-    const struct tl_bytes host = host_of(url);
+    const struct tl_bytes host = tl_server_of(url);
 
     if (response->body.full)
         return tl_why_set(why, TL_ERR_LIMIT, "the response from %.*s is longer than %zu bytes",
@@ -228,7 +217,7 @@ static enum tl_status failed(CURLcode result, const char *url,
 static void date_pass_on(CURL *handle, const struct response_reader *hearing)
 {
     const char *url = hearing->request->url;
-    const struct tl_bytes host = host_of(url);
+    const struct tl_bytes host = tl_server_of(url);
     char server[TL_OUTSIDE_SERVER_TEXT];
     const char *theirs = NULL;
     const char *ours = NULL;

@@ -1,6 +1,7 @@
 /* Asks the token server, and judges its answer (RFC 6749, section 5). */
 #include "parts.h"
 
+#include "base/ascii.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "fields/fields.h"
@@ -104,10 +105,7 @@ static enum tl_status refusal(uint16_t code, const struct tl_json *answer, struc
 /* It goes into headers and logins, where a control character would end it. */
 static bool is_token(const char *text)
 {
-    for (const char *at = text; *at != '\0'; at++)
-        if ((unsigned char)*at < ' ' || (unsigned char)*at > '~')
-            return false;
-    return text[0] != '\0';
+    return text[0] != '\0' && tl_is_printable(text);
 }
 
 /* Some servers write the number as a text. */

@@ -5,17 +5,11 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "base/url.h"
 #include "http/http_client.h"
-#include "http/url_host.h"
 
 #define ANSWER_MAX (256u << 10)
 #define TIMEOUT_MS 10000u
-
-bool tl_openid_address_is_safe(const char *url)
-{
-    return tl_begins_with(url, "https://") ||
-           (tl_begins_with(url, "http://") && tl_server_is_loopback(url));
-}
 
 static enum tl_status fetch(const struct tl_openid_provider *provider, const char *url,
                             struct tl_json **out, struct tl_why *why)
@@ -51,7 +45,7 @@ static enum tl_status discover(const struct tl_openid_provider *provider, struct
                           "the provider states another issuer; copy 'issuer' exactly from %s",
                           TL_BRIEF(200, url));
     for (size_t i = 0; status == TL_OK && i < TL_COUNT(endpoints); i++)
-        if (!tl_openid_address_is_safe(tl_json_get_str(*out, endpoints[i])))
+        if (!tl_url_is_safe(tl_json_get_str(*out, endpoints[i])))
             status =
                 tl_why_set(why, TL_ERR_USAGE, "the provider has no %s with https://", endpoints[i]);
     return status;

@@ -14,8 +14,6 @@ struct tl_openid_provider {
     const char *secret_file;
     const char *ca_file; /* optional */
 };
-/* It begins with https://, or is on this machine. */
-bool tl_openid_address_is_safe(const char *url);
 
 struct tl_openid_sign_in {
     const struct tl_openid_provider *provider;

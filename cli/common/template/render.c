@@ -2,6 +2,7 @@
 #include "private.h"
 
 #include "base/ascii.h"
+#include "base/draft.h"
 #include "base/mem.h"
 
 #include <strings.h>
@@ -177,32 +178,21 @@ enum tl_status tl_template_stream(const struct tl_template *template, const stru
     return run_ops(&r, 0, template->count, 0);
 }
 
-struct gathered {
-    char *text;
-    size_t len;
-    size_t cap;
-};
-
 static void gather(void *host, struct tl_bytes piece, bool is_data)
 {
-    struct gathered *g = host;
-
     (void)is_data;
-    g->text = tl_mem_grow(g->text, &g->cap, g->len + piece.len + 1u, 1);
-    (void)memcpy(g->text + g->len, piece.ptr, piece.len);
-    g->len += piece.len;
+    tl_draft_put(host, piece.ptr, piece.len);
 }
 
 enum tl_status tl_template_render(const struct tl_template *template, const struct tl_json *data,
                                   char **out, struct tl_why *why)
 {
-    struct gathered g = {tl_mem_new(1024, 1), 0, 1024};
+    struct tl_draft g = {0};
     const enum tl_status status =
         tl_template_stream(template, data, &(struct tl_template_writer){gather, &g}, why);
 
-    g.text[g.len] = '\0';
     if (status == TL_OK)
-        *out = g.text;
+        *out = tl_draft_take(&g);
     else
         tl_mem_free(g.text);
     return status;

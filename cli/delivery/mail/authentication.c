@@ -3,6 +3,8 @@
 
 #include "base/ascii.h"
 
+#include <strings.h>
+
 #define METHOD_TEXT 40u
 
 /* The next word or ';', outside comments.  A quoted string can hold anything that a sender chose.
@@ -23,25 +25,26 @@ static struct tl_bytes next_word(struct tl_bytes *rest)
         start += c == '\\';
         depth = c == '(' ? depth + 1u : depth - (c == ')');
     }
-    *rest = tl_mail_after(*rest, start);
+    *rest = tl_text_after(*rest, start);
     for (end = 0; end < rest->len && (quoted || !tl_is_one_of(rest->ptr[end], TL_WHITESPACE ";("));
          end++) {
         quoted ^= rest->ptr[end] == '"';
         end += rest->ptr[end] == '\\' && end + 1u < rest->len;
     }
     word = tl_bytes(rest->ptr, end > 0 || rest->len == 0 ? end : 1u);
-    *rest = tl_mail_after(*rest, word.len);
+    *rest = tl_text_after(*rest, word.len);
     return word;
 }
 
 static bool is(struct tl_bytes word, const char *text)
 {
-    return word.len == strlen(text) && tl_mail_find(word, text) == 0;
+    return word.len == strlen(text) &&
+           (word.len == 0 || strncasecmp((const char *)word.ptr, text, word.len) == 0);
 }
 
 static bool names(struct tl_bytes word, const char *property, const char *domain)
 {
-    return tl_mail_begins(word, property) && is(tl_mail_after(word, strlen(property)), domain);
+    return tl_text_begins(word, property) && is(tl_text_after(word, strlen(property)), domain);
 }
 
 /* A server writes spaces or a version as it likes, as in "dmarc/1 = fail". */
@@ -89,9 +92,9 @@ static struct results results_of(struct tl_bytes rest, const char *at)
         take_method(&rest, text);
         method = tl_bytes_str(text);
         found.dmarc_failed |=
-            tl_mail_begins(method, "dmarc=fail|dmarc=quarantine|dmarc=reject|compauth=fail");
+            tl_text_begins(method, "dmarc=fail|dmarc=quarantine|dmarc=reject|compauth=fail");
         found.other_failed |=
-            tl_mail_begins(method, "spf=fail|spf=softfail|spf=hardfail|dkim=fail");
+            tl_text_begins(method, "spf=fail|spf=softfail|spf=hardfail|dkim=fail");
         while ((word = next_word(&rest)).len > 0 && !is(word, ";")) {
             if (at == NULL || at[1] == '\0')
                 continue;
@@ -100,7 +103,7 @@ static struct results results_of(struct tl_bytes rest, const char *at)
                 (is(method, "dkim=pass") &&
                  (names(word, "header.d=", at + 1) || names(word, "header.i=", at)));
             found.sent_by_domain |=
-                is(method, "spf=pass") && tl_mail_begins(word, "smtp.mailfrom=") &&
+                is(method, "spf=pass") && tl_text_begins(word, "smtp.mailfrom=") &&
                 (names(word, "smtp.mailfrom=", at + 1) || tl_mail_ends(word, at));
         }
     }
@@ -111,16 +114,16 @@ enum tl_mail_proof tl_mail_proof_of(struct tl_bytes headers, const char *address
 {
     const char *at = strrchr(address, '@');
     const struct results first = results_of(tl_mail_field(headers, "Authentication-Results"), at);
-    bool failed = tl_mail_begins(tl_mail_field(headers, "Received-SPF"), "fail|softfail");
+    bool failed = tl_text_begins(tl_mail_field(headers, "Received-SPF"), "fail|softfail");
 
     /* Each filter of a server may add its own header, and a group renames the one that it got. */
     while (headers.len > 0) {
         const struct tl_bytes line = tl_mail_line(&headers);
         struct results one;
 
-        if (!tl_mail_begins(line, "Authentication-Results:|X-Original-Authentication-Results:"))
+        if (!tl_text_begins(line, "Authentication-Results:|X-Original-Authentication-Results:"))
             continue;
-        one = results_of(tl_mail_after(line, tl_mail_find(line, ":") + 1u), at);
+        one = results_of(tl_text_after(line, tl_text_find(line, ":") + 1u), at);
         if (one.dmarc_failed)
             return TL_MAIL_FORGED;
         failed |= one.other_failed;

@@ -82,7 +82,7 @@ static void read_codes(struct answer *out, struct tl_bytes text)
         if (first_reply == 0 && is_reply_code_at(text, i))
             first_reply = text.ptr[i];
         if (len > 0 && is_vague(out->status) &&
-            (out->status[0] == '\0' || !tl_mail_begins(tl_mail_after(text, i), "5.0.0")))
+            (out->status[0] == '\0' || !tl_text_begins(tl_text_after(text, i), "5.0.0")))
             TL_FORMAT(out->status, "%.*s", (int)len, (const char *)text.ptr + i);
     }
     out->temporary = first_reply == '4' || out->status[0] == '4';
@@ -90,19 +90,14 @@ static void read_codes(struct answer *out, struct tl_bytes text)
 
 /* ---- words ---- */
 
-static bool is_letter(uint8_t c)
-{
-    return ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || c >= 0x80;
-}
-
 /* Addresses, links and host names may hold any word.  Exchange's RESOLVER.ADR.Name is no host. */
 static bool is_name(struct tl_bytes token)
 {
-    if (tl_mail_has(token, "@|://"))
+    if (tl_text_has(token, "@|://"))
         return true;
     for (size_t i = 1; i + 1u < token.len; i++)
-        if (token.ptr[i] == '.' && token.ptr[i - 1u] != '.' && is_letter(token.ptr[i + 1u]))
-            return !tl_mail_has(token, "RESOLVER.|STOREDRV.|QUEUE.|Exception");
+        if (token.ptr[i] == '.' && token.ptr[i - 1u] != '.' && tl_is_letter(token.ptr[i + 1u]))
+            return !tl_text_has(token, "RESOLVER.|STOREDRV.|QUEUE.|Exception");
     return false;
 }
 
@@ -110,13 +105,13 @@ static bool is_name(struct tl_bytes token)
 static void put_token(struct answer *out, struct tl_bytes token)
 {
     if (is_name(token))
-        token = tl_bytes_str(tl_mail_has(token, "spamhaus.org|spamcop.net") ? "dnsbl" : "");
+        token = tl_bytes_str(tl_text_has(token, "spamhaus.org|spamcop.net") ? "dnsbl" : "");
     for (size_t i = 0; i <= token.len && out->len < WORDS_MAX; i++) {
         const uint8_t c = i < token.len ? token.ptr[i] : ' ';
 
-        if (tl_mail_begins(tl_mail_after(token, i), "’"))
+        if (tl_text_begins(tl_text_after(token, i), "’"))
             i += 2;
-        else if (is_letter(c))
+        else if (tl_is_letter(c))
             out->words[out->len++] = (char)(c < 0x80 ? c | 0x20 : c);
         else if (c != '\'' && out->len > 0 && out->words[out->len - 1u] != ' ')
             out->words[out->len++] = ' ';
@@ -131,7 +126,7 @@ static void read_words(struct answer *out, struct tl_bytes text)
         while (len < text.len && !tl_is_one_of(text.ptr[len], BREAKS))
             len++;
         put_token(out, tl_bytes(text.ptr, len));
-        text = tl_mail_after(text, len + 1u);
+        text = tl_text_after(text, len + 1u);
     }
 }
 

@@ -39,16 +39,16 @@ static void keep_maildir(struct tl_fields *fields, const struct tl_yaml_node *no
 /* Only an IMAP address has a path, which names the folder. */
 static bool is_server(const char *url, const char *scheme)
 {
-    const struct tl_bytes server = tl_server_of(url);
-    const char *host = (const char *)server.ptr;
+    struct tl_url parts;
+    const char *rest;
 
-    if (server.len == 0 || server.len > 260 || strlen(url) > 500 || strncmp(url, scheme, 4) != 0 ||
+    if (strlen(url) > 500 || strncmp(url, scheme, 4) != 0 ||
         (strncmp(url + 4, "://", 3) != 0 && strncmp(url + 4, "s://", 4) != 0) ||
-        strspn(host, ALPHANUMERIC ".-_:[]") != server.len)
+        !tl_url_read(&parts, url) || parts.has_login ||
+        strspn((const char *)parts.server.ptr, ALPHANUMERIC ".-_:[]") != parts.server.len)
         return false;
-    return strlen(host) <= server.len + 1u ||
-           (scheme[0] == 'i' &&
-            strspn(host + server.len, ALPHANUMERIC "/.-_%&") == strlen(host + server.len));
+    rest = parts.rest + (parts.rest[0] == '/');
+    return rest[scheme[0] == 'i' ? strspn(rest, ALPHANUMERIC "/.-_%&") : 0] == '\0';
 }
 
 static void read_server(struct tl_fields *fields, const struct tl_yaml_node *map, const char *key,

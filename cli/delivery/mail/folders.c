@@ -57,7 +57,7 @@ static const char *const outgoing_names[] = {"Sent",          "Sent Items", "Sen
 /* ---- modified UTF-7 (RFC 3501, 5.1.3) ---- */
 
 /* Decodes what stands between & and -, and gives its length. */
-static size_t put_shifted(struct tl_mail_text *out, const char *text)
+static size_t put_shifted(struct tl_draft *out, const char *text)
 {
     static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+,";
     const size_t len = strspn(text, digits);
@@ -85,19 +85,19 @@ static size_t put_shifted(struct tl_mail_text *out, const char *text)
 
 static char *decoded(const char *name)
 {
-    struct tl_mail_text out = {0};
+    struct tl_draft out = {0};
 
-    tl_mail_add(&out, "");
+    tl_draft_add(&out, "");
     for (const char *at = name; *at != '\0'; at++) {
         if (*at != '&' || at[1] == '-') {
-            tl_mail_put(&out, (uint8_t)*at < ' ' || *at == 0x7f ? "?" : at, 1);
+            tl_draft_put(&out, (uint8_t)*at < ' ' || *at == 0x7f ? "?" : at, 1);
             at += *at == '&';
         } else {
             at += put_shifted(&out, at + 1);
             at += at[1] == '-';
         }
     }
-    return out.chars;
+    return out.text;
 }
 
 /* ---- collecting ---- */
@@ -133,51 +133,50 @@ void tl_mail_folders_add(struct tl_mail_folders *folders, struct tl_bytes name, 
     folder.aside =
         folders->count > 0 && is_among(bare_name(&folder), usual_names, TL_COUNT(usual_names));
     folder.holds_mail = !is_among(bare_name(&folder), outgoing_names, TL_COUNT(outgoing_names));
-    folders->item = tl_mem_grow(folders->item, &folders->cap, folders->count + 1u, sizeof folder);
-    folders->item[folders->count++] = folder;
+    TL_APPEND(folders->item, folders->count, folders->cap, folder);
 }
 
 /* Takes an atom or a quoted string off `rest`.  Free the result's characters. */
-static struct tl_mail_text take_string(struct tl_bytes *rest)
+static struct tl_draft take_string(struct tl_bytes *rest)
 {
     const struct tl_bytes text = tl_trimmed(*rest, " ", "\r");
-    const bool quoted = tl_mail_begins(text, "\"");
-    struct tl_mail_text out = {0};
+    const bool quoted = tl_text_begins(text, "\"");
+    struct tl_draft out = {0};
     size_t at = quoted;
 
-    tl_mail_add(&out, "");
+    tl_draft_add(&out, "");
     for (; at < text.len && text.ptr[at] != (quoted ? '"' : ' '); at++) {
         at += quoted && text.ptr[at] == '\\' && at + 1u < text.len;
-        tl_mail_put(&out, text.ptr + at, 1);
+        tl_draft_put(&out, text.ptr + at, 1);
     }
-    *rest = tl_mail_after(text, at + 1u);
+    *rest = tl_text_after(text, at + 1u);
     return out;
 }
 
 /* The line is: * LIST (\HasNoChildren \Junk) "/" "Junk Email" */
 static void add_listed(struct tl_mail_folders *folders, struct tl_bytes line)
 {
-    const struct tl_bytes attributes = tl_bytes(line.ptr, tl_mail_find(line, ")"));
-    const bool special = tl_mail_has(attributes, "\\Junk|\\Archive|\\Trash|\\All");
-    struct tl_bytes rest = tl_mail_after(line, attributes.len + 1u);
-    const struct tl_mail_text separator = take_string(&rest);
+    const struct tl_bytes attributes = tl_bytes(line.ptr, tl_text_find(line, ")"));
+    const bool special = tl_text_has(attributes, "\\Junk|\\Archive|\\Trash|\\All");
+    struct tl_bytes rest = tl_text_after(line, attributes.len + 1u);
+    const struct tl_draft separator = take_string(&rest);
     /* libcurl drops a literal, which servers use for names with quotes or backslashes. */
-    const bool literal = tl_mail_begins(tl_trimmed(rest, " ", ""), "{");
-    const struct tl_mail_text name = take_string(&rest);
+    const bool literal = tl_text_begins(tl_trimmed(rest, " ", ""), "{");
+    const struct tl_draft name = take_string(&rest);
 
     if (literal || name.len == 0) {
         folders->incomplete = folders->incomplete || special;
     } else {
         struct tl_mail_folder *folder;
 
-        tl_mail_folders_add(folders, tl_mail_bytes(&name),
-                            (char)(separator.len == 1 ? separator.chars[0] : '\0'));
+        tl_mail_folders_add(folders, tl_draft_bytes(&name),
+                            (char)(separator.len == 1 ? separator.text[0] : '\0'));
         folder = &folders->item[folders->count - 1u];
         folder->aside = folder->aside || special;
-        folder->holds_mail &= !tl_mail_has(attributes, "\\Noselect|\\NonExistent|\\Sent|\\Drafts");
+        folder->holds_mail &= !tl_text_has(attributes, "\\Noselect|\\NonExistent|\\Sent|\\Drafts");
     }
-    tl_mem_free(separator.chars);
-    tl_mem_free(name.chars);
+    tl_mem_free(separator.text);
+    tl_mem_free(name.text);
 }
 
 void tl_mail_folders_list(struct tl_mail_folders *folders, struct tl_bytes answer)
@@ -185,7 +184,7 @@ void tl_mail_folders_list(struct tl_mail_folders *folders, struct tl_bytes answe
     while (answer.len > 0) {
         const struct tl_bytes line = tl_mail_line(&answer);
 
-        if (tl_mail_begins(line, "* LIST ("))
+        if (tl_text_begins(line, "* LIST ("))
             add_listed(folders, line);
     }
 }

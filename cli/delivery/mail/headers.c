@@ -15,11 +15,11 @@
 
 static char *one_line(const char *text)
 {
-    struct tl_mail_text out = {0};
+    struct tl_draft out = {0};
     struct tl_bytes rest = tl_bytes_str(text != NULL ? text : "");
     bool gap = false;
 
-    tl_mail_add(&out, "");
+    tl_draft_add(&out, "");
     while (rest.len > 0) {
         const uint8_t *start = rest.ptr;
         const size_t before = rest.len;
@@ -29,57 +29,57 @@ static char *one_line(const char *text)
             gap = out.len > 0;
             continue;
         }
-        tl_mail_add(&out, gap ? " " : "");
+        tl_draft_add(&out, gap ? " " : "");
         gap = false;
         if (c == 0xfffd)
-            tl_mail_add(&out, "\xef\xbf\xbd");
+            tl_draft_add(&out, "\xef\xbf\xbd");
         else
-            tl_mail_put(&out, start, before - rest.len);
+            tl_draft_put(&out, start, before - rest.len);
     }
-    return out.chars;
+    return out.text;
 }
 
 /* Appends a space, or folds the line if `len` more bytes would not fit. */
-static void make_room(struct tl_mail_text *out, size_t len)
+static void make_room(struct tl_draft *out, size_t len)
 {
     size_t column = 0;
 
-    while (column < out->len && out->chars[out->len - column - 1u] != '\n')
+    while (column < out->len && out->text[out->len - column - 1u] != '\n')
         column++;
-    tl_mail_add(out, column + 1u + len > COLUMNS && column > strlen("Subject:") ? "\r\n " : " ");
+    tl_draft_add(out, column + 1u + len > COLUMNS && column > strlen("Subject:") ? "\r\n " : " ");
 }
 
-static void put_word(struct tl_mail_text *out, const char *word, size_t len)
+static void put_word(struct tl_draft *out, const char *word, size_t len)
 {
     make_room(out, len);
-    tl_mail_put(out, word, len);
+    tl_draft_put(out, word, len);
 }
 
-static void put_escaped(struct tl_mail_text *out, uint8_t byte, char mark, const char *plain)
+static void put_escaped(struct tl_draft *out, uint8_t byte, char mark, const char *plain)
 {
     const char escape[] = {mark, "0123456789ABCDEF"[byte >> 4], "0123456789ABCDEF"[byte & 15]};
 
     if (tl_is_one_of(byte, plain))
-        tl_mail_put(out, &byte, 1);
+        tl_draft_put(out, &byte, 1);
     else
-        tl_mail_put(out, escape, sizeof escape);
+        tl_draft_put(out, escape, sizeof escape);
 }
 
 /* Words end between characters, and a character takes up to 12 bytes. */
-static void put_encoded(struct tl_mail_text *out, const char *text, size_t len, size_t word_max)
+static void put_encoded(struct tl_draft *out, const char *text, size_t len, size_t word_max)
 {
     for (size_t i = 0; i < len;) {
-        struct tl_mail_text word = {0};
+        struct tl_draft word = {0};
 
-        tl_mail_add(&word, "=?utf-8?q?");
+        tl_draft_add(&word, "=?utf-8?q?");
         for (; i < len && (word.len - 10u + 12u <= word_max || (text[i] & 0xc0) == 0x80); i++)
             if (text[i] == ' ')
-                tl_mail_add(&word, "_");
+                tl_draft_add(&word, "_");
             else
                 put_escaped(&word, (uint8_t)text[i], '=', ALPHANUMERIC "!*+-/");
-        tl_mail_add(&word, "?=");
-        put_word(out, word.chars, word.len);
-        tl_mem_free(word.chars);
+        tl_draft_add(&word, "?=");
+        put_word(out, word.text, word.len);
+        tl_mem_free(word.text);
     }
 }
 
@@ -97,19 +97,19 @@ const char *tl_mail_next_word(const char *text)
     return *text == ' ' ? text + 1 : text;
 }
 
-static void put_subject(struct tl_mail_text *out, const char *subject)
+static void put_subject(struct tl_draft *out, const char *subject)
 {
     char *text = one_line(subject);
     bool plain = is_ascii_text(text);
 
     for (const char *word = text; *word != '\0'; word = tl_mail_next_word(word))
         plain = plain && strcspn(word, " ") <= WORD_MAX;
-    tl_mail_add(out, "Subject:");
+    tl_draft_add(out, "Subject:");
     for (const char *word = text; plain && *word != '\0'; word = tl_mail_next_word(word))
         put_word(out, word, strcspn(word, " "));
     if (!plain)
         put_encoded(out, text, strlen(text), WORD_MAX);
-    tl_mail_add(out, "\r\n");
+    tl_draft_add(out, "\r\n");
     tl_mem_free(text);
 }
 
@@ -120,18 +120,18 @@ static bool is_atom(const char *word)
     return len <= WORD_MAX && strspn(word, ALPHANUMERIC "&'+-/") == len;
 }
 
-static void put_quoted(struct tl_mail_text *out, const char *name)
+static void put_quoted(struct tl_draft *out, const char *name)
 {
-    tl_mail_add(out, " \"");
+    tl_draft_add(out, " \"");
     for (; *name != '\0'; name++) {
-        tl_mail_add(out, *name == '"' || *name == '\\' ? "\\" : "");
-        tl_mail_put(out, name, 1);
+        tl_draft_add(out, *name == '"' || *name == '\\' ? "\\" : "");
+        tl_draft_put(out, name, 1);
     }
-    tl_mail_add(out, "\"");
+    tl_draft_add(out, "\"");
 }
 
 /* Plain words stay, and each run of other words is encoded together. */
-static void put_phrase(struct tl_mail_text *out, const char *name)
+static void put_phrase(struct tl_draft *out, const char *name)
 {
     while (*name != '\0') {
         const char *end = tl_mail_next_word(name);
@@ -148,24 +148,24 @@ static void put_phrase(struct tl_mail_text *out, const char *name)
     }
 }
 
-static void put_mailbox(struct tl_mail_text *out, const char *header, const char *name,
+static void put_mailbox(struct tl_draft *out, const char *header, const char *name,
                         const char *address)
 {
     char *text = one_line(name);
 
-    tl_mail_add(out, header);
+    tl_draft_add(out, header);
     if (text[0] != '\0' && is_ascii_text(text) && strlen(text) <= NAME_WORD_MAX / 2u)
         put_quoted(out, text);
     else
         put_phrase(out, text);
     make_room(out, strlen(address) + 2u);
-    tl_mail_add(out, text[0] != '\0' ? "<" : "");
-    tl_mail_add(out, address);
-    tl_mail_add(out, text[0] != '\0' ? ">\r\n" : "\r\n");
+    tl_draft_add(out, text[0] != '\0' ? "<" : "");
+    tl_draft_add(out, address);
+    tl_draft_add(out, text[0] != '\0' ? ">\r\n" : "\r\n");
     tl_mem_free(text);
 }
 
-static void put_unsubscribe(struct tl_mail_text *out, const struct tl_email_settings *settings,
+static void put_unsubscribe(struct tl_draft *out, const struct tl_email_settings *settings,
                             const struct tl_email *email)
 {
     const char *id = email->id;
@@ -173,24 +173,24 @@ static void put_unsubscribe(struct tl_mail_text *out, const struct tl_email_sett
     const char *url = settings->unsubscribe_url;
     const char *mark = url != NULL ? strstr(url, "{id}") : NULL;
 
-    tl_mail_add(out, "List-Unsubscribe: <");
+    tl_draft_add(out, "List-Unsubscribe: <");
     if (mark != NULL) {
-        tl_mail_put(out, url, (size_t)(mark - url));
-        tl_mail_add(out, id);
-        tl_mail_add(out, mark + 4);
-        tl_mail_add(out, ">,\r\n <");
+        tl_draft_put(out, url, (size_t)(mark - url));
+        tl_draft_add(out, id);
+        tl_draft_add(out, mark + 4);
+        tl_draft_add(out, ">,\r\n <");
     } else if (email->stop_url != NULL) {
-        tl_mail_add(out, email->stop_url);
-        tl_mail_add(out, ">,\r\n <");
+        tl_draft_add(out, email->stop_url);
+        tl_draft_add(out, ">,\r\n <");
     }
-    tl_mail_add(out, "mailto:");
+    tl_draft_add(out, "mailto:");
     for (; *address != '\0'; address++)
         put_escaped(out, (uint8_t)*address, '%', ALPHANUMERIC "@.-_");
-    tl_mail_add(out, "?subject=unsubscribe%20");
-    tl_mail_add(out, id);
-    tl_mail_add(out, ">\r\n");
+    tl_draft_add(out, "?subject=unsubscribe%20");
+    tl_draft_add(out, id);
+    tl_draft_add(out, ">\r\n");
     if (mark != NULL || email->stop_url != NULL)
-        tl_mail_add(out, "List-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n");
+        tl_draft_add(out, "List-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n");
 }
 
 /* A Message-ID comes from a stranger, so it is copied only if it is one plain token.  0: it is not.
@@ -202,30 +202,30 @@ static size_t id_length(const char *id)
     return len > 0 && len < 900 && id[1 + len] == '>' ? len + 2u : 0;
 }
 
-static void put_ids(struct tl_mail_text *out, const char *ids)
+static void put_ids(struct tl_draft *out, const char *ids)
 {
     for (const char *at = strchr(ids, '<'); at != NULL; at = strchr(at + 1, '<')) {
-        tl_mail_add(out, id_length(at) > 0 ? "\r\n " : "");
-        tl_mail_put(out, at, id_length(at));
+        tl_draft_add(out, id_length(at) > 0 ? "\r\n " : "");
+        tl_draft_put(out, at, id_length(at));
     }
 }
 
-static void put_thread(struct tl_mail_text *out, const struct tl_email *email)
+static void put_thread(struct tl_draft *out, const struct tl_email *email)
 {
     const char *id = email->thread != NULL ? email->thread : "";
 
     if (!email->by_person)
-        tl_mail_add(out, email->answers
-                             ? "Auto-Submitted: auto-replied\r\nX-Auto-Response-Suppress: All\r\n"
-                             : "Auto-Submitted: auto-generated\r\n");
+        tl_draft_add(out, email->answers
+                              ? "Auto-Submitted: auto-replied\r\nX-Auto-Response-Suppress: All\r\n"
+                              : "Auto-Submitted: auto-generated\r\n");
     if (id[0] == '\0' || id_length(id) != strlen(id))
         return;
-    tl_mail_add(out, "In-Reply-To:");
+    tl_draft_add(out, "In-Reply-To:");
     put_ids(out, id);
-    tl_mail_add(out, "\r\nReferences:");
+    tl_draft_add(out, "\r\nReferences:");
     put_ids(out, email->references != NULL ? email->references : "");
     put_ids(out, id);
-    tl_mail_add(out, "\r\n");
+    tl_draft_add(out, "\r\n");
 }
 
 static bool is_token(const char *text)
@@ -248,7 +248,7 @@ static enum tl_status check(const struct tl_email_settings *settings, const stru
     return TL_OK;
 }
 
-enum tl_status tl_email_headers(struct tl_mail_text *out, const struct tl_email_settings *settings,
+enum tl_status tl_email_headers(struct tl_draft *out, const struct tl_email_settings *settings,
                                 const struct tl_email *email, struct tl_why *why)
 {
     const enum tl_status status = check(settings, email, why);
@@ -260,15 +260,15 @@ enum tl_status tl_email_headers(struct tl_mail_text *out, const struct tl_email_
     if (settings->reply_to != NULL)
         put_mailbox(out, "Reply-To:", NULL, settings->reply_to);
     put_subject(out, email->subject);
-    tl_mail_add(out, "Message-ID: <");
-    tl_mail_add(out, email->id);
-    tl_mail_add(out, strchr(settings->from, '@'));
-    tl_mail_add(out, ">\r\n");
+    tl_draft_add(out, "Message-ID: <");
+    tl_draft_add(out, email->id);
+    tl_draft_add(out, strchr(settings->from, '@'));
+    tl_draft_add(out, ">\r\n");
     put_thread(out, email);
     if (email->language != NULL) {
-        tl_mail_add(out, "Content-Language: ");
-        tl_mail_add(out, email->language);
-        tl_mail_add(out, "\r\n");
+        tl_draft_add(out, "Content-Language: ");
+        tl_draft_add(out, email->language);
+        tl_draft_add(out, "\r\n");
     }
     if (!email->to_staff)
         put_unsubscribe(out, settings, email);

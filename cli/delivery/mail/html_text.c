@@ -6,7 +6,7 @@
 #include "tl/basics.h"
 
 struct page {
-    struct tl_mail_text *out;
+    struct tl_draft *out;
     uint64_t quotes; /* a bit for each open blockquote, the innermost lowest: it cites */
     bool in_line;
     bool gap;
@@ -15,16 +15,16 @@ struct page {
 
 static void end_line(struct page *page)
 {
-    tl_mail_add(page->out, "\n");
+    tl_draft_add(page->out, "\n");
     page->in_line = false;
 }
 
 static void begin_word(struct page *page)
 {
     if (!page->in_line && page->quotes != 0)
-        tl_mail_add(page->out, "> ");
+        tl_draft_add(page->out, "> ");
     else if (page->in_line && page->gap)
-        tl_mail_add(page->out, " ");
+        tl_draft_add(page->out, " ");
     page->in_line = true;
     page->gap = false;
 }
@@ -36,12 +36,7 @@ static bool is_name(struct tl_bytes name, const char *list)
     if (name.len == 0 || name.len > 12)
         return false;
     TL_FORMAT(word, " %.*s ", (int)name.len, (const char *)name.ptr);
-    return tl_mail_has(tl_bytes_str(list), word);
-}
-
-static bool is_letter(uint8_t c)
-{
-    return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
+    return tl_text_has(tl_bytes_str(list), word);
 }
 
 /* Through the closing '>', which does not count inside a quoted value. */
@@ -65,7 +60,7 @@ static void note_quote(struct page *page, struct tl_bytes tag, bool closing)
     if (closing)
         page->quotes >>= 1;
     else
-        page->quotes = page->quotes << 1 | (tl_mail_has(tag, "cite|_quote|-quote") ? 1u : 0u);
+        page->quotes = page->quotes << 1 | (tl_text_has(tag, "cite|_quote|-quote") ? 1u : 0u);
 }
 
 static size_t take_tag(struct page *page, struct tl_bytes html)
@@ -76,11 +71,11 @@ static size_t take_tag(struct page *page, struct tl_bytes html)
     char end[16];
 
     while (name.ptr + name.len < tag.ptr + tag.len &&
-           (is_letter(name.ptr[name.len]) || tl_is_digit(name.ptr[name.len])))
+           (tl_is_alpha(name.ptr[name.len]) || tl_is_digit(name.ptr[name.len])))
         name.len++;
     if (!closing && is_name(name, " style script title ") && !tl_mail_ends(tag, "/>")) {
         TL_FORMAT(end, "</%.*s", (int)name.len, (const char *)name.ptr);
-        return tl_mail_find(html, end);
+        return tl_text_find(html, end);
     }
     if (is_name(name, " br ") ||
         (page->in_line && is_name(name, " p div tr li hr h1 h2 h3 h4 table pre blockquote ")))
@@ -139,9 +134,9 @@ static size_t take(struct page *page, struct tl_bytes html)
 {
     const uint8_t c = html.ptr[0];
 
-    if (c == '<' && tl_mail_begins(html, "<!--"))
-        return tl_mail_find(html, "-->") + 3u;
-    if (c == '<' && html.len > 1 && (is_letter(html.ptr[1]) || tl_is_one_of(html.ptr[1], "/!?")))
+    if (c == '<' && tl_text_begins(html, "<!--"))
+        return tl_text_find(html, "-->") + 3u;
+    if (c == '<' && html.len > 1 && (tl_is_alpha(html.ptr[1]) || tl_is_one_of(html.ptr[1], "/!?")))
         return take_tag(page, html);
     if (c == '&')
         return take_entity(page, html);
@@ -151,16 +146,16 @@ static size_t take(struct page *page, struct tl_bytes html)
         page->gap = true;
     } else {
         begin_word(page);
-        tl_mail_put(page->out, &c, 1);
+        tl_draft_put(page->out, &c, 1);
     }
     return 1;
 }
 
-void tl_html_text(struct tl_mail_text *out, struct tl_bytes html)
+void tl_html_text(struct tl_draft *out, struct tl_bytes html)
 {
     struct page page = {.out = out};
 
     while (html.len > 0)
-        html = tl_mail_after(html, take(&page, html));
+        html = tl_text_after(html, take(&page, html));
     end_line(&page);
 }

@@ -36,7 +36,7 @@ static enum tl_status ask(struct tl_imap *imap, const char *command, struct tl_w
 /* What follows `mark`, or nothing. */
 static struct tl_bytes behind(struct tl_bytes text, const char *mark)
 {
-    return tl_mail_after(text, tl_mail_find(text, mark) + strlen(mark));
+    return tl_text_after(text, tl_text_find(text, mark) + strlen(mark));
 }
 
 static bool take_number(struct tl_bytes *text, uint32_t *out)
@@ -49,7 +49,7 @@ static bool take_number(struct tl_bytes *text, uint32_t *out)
         value = value * 10u + (uint64_t)(text->ptr[len++] - '0');
     if (len == 0 || value > UINT32_MAX)
         return false;
-    *text = tl_mail_after(*text, len);
+    *text = tl_text_after(*text, len);
     *out = (uint32_t)value;
     return true;
 }
@@ -66,7 +66,7 @@ enum tl_status tl_imap_list(struct tl_imap *imap, struct tl_mail_folders *folder
 {
     enum tl_status status = ask(imap, "CAPABILITY", why);
     const struct tl_bytes able = tl_buf_bytes(&imap->answer);
-    const bool extended = tl_mail_has(able, " SPECIAL-USE") && tl_mail_has(able, " LIST-EXTENDED");
+    const bool extended = tl_text_has(able, " SPECIAL-USE") && tl_text_has(able, " LIST-EXTENDED");
 
     if (status == TL_OK)
         status = ask(imap, extended ? "LIST \"\" * RETURN (SPECIAL-USE)" : "LIST \"\" *", why);
@@ -77,17 +77,17 @@ enum tl_status tl_imap_list(struct tl_imap *imap, struct tl_mail_folders *folder
 
 static enum tl_status examine(struct tl_imap *imap, struct tl_why *why)
 {
-    struct tl_mail_text command = {0};
+    struct tl_draft command = {0};
     enum tl_status status;
 
-    tl_mail_add(&command, "EXAMINE \"");
+    tl_draft_add(&command, "EXAMINE \"");
     for (const char *at = imap->folder; *at != '\0'; at++) {
-        tl_mail_add(&command, *at == '"' || *at == '\\' ? "\\" : "");
-        tl_mail_put(&command, at, 1);
+        tl_draft_add(&command, *at == '"' || *at == '\\' ? "\\" : "");
+        tl_draft_put(&command, at, 1);
     }
-    tl_mail_add(&command, "\"");
-    status = ask(imap, command.chars, why);
-    tl_mem_free(command.chars);
+    tl_draft_add(&command, "\"");
+    status = ask(imap, command.text, why);
+    tl_mem_free(command.text);
     return status;
 }
 
@@ -104,11 +104,11 @@ enum tl_status tl_imap_open(struct tl_imap *imap, const char *folder, struct tl_
     answer = tl_buf_bytes(&imap->answer);
     if (!number_behind(answer, "[UIDVALIDITY ", &imap->validity))
         return tl_why_set(why, TL_ERR_ENCODING, "the server does not number its messages");
-    imap->has_keyword = tl_mail_has(answer, TL_IMAP_KEYWORD);
+    imap->has_keyword = tl_text_has(answer, TL_IMAP_KEYWORD);
     imap->last_uid = 0;
     if (number_behind(answer, "[UIDNEXT ", &next_uid) && next_uid > 0) {
         imap->last_uid = next_uid - 1u;
-    } else if (!tl_mail_has(answer, "* 0 EXISTS")) {
+    } else if (!tl_text_has(answer, "* 0 EXISTS")) {
         status = ask(imap, "UID SEARCH *", why);
         if (status == TL_OK &&
             !number_behind(tl_buf_bytes(&imap->answer), "* SEARCH", &imap->last_uid))
@@ -141,7 +141,7 @@ enum tl_status tl_imap_search(struct tl_imap *imap, uint32_t first, uint32_t las
 static int64_t arrival_of(struct tl_bytes line)
 {
     const struct tl_bytes text = behind(line, "INTERNALDATE \"");
-    const size_t len = tl_mail_find(text, "\"");
+    const size_t len = tl_text_find(text, "\"");
     char date[27] = "";
 
     for (size_t i = 0; i < len && len < sizeof date; i++)
@@ -166,7 +166,7 @@ enum tl_status tl_imap_describe(struct tl_imap *imap, uint32_t uid, struct tl_im
 
         if (number_behind(line, "RFC822.SIZE ", &out->size)) {
             out->arrival_s = arrival_of(line);
-            out->has_keyword = tl_mail_has(line, TL_IMAP_KEYWORD);
+            out->has_keyword = tl_text_has(line, TL_IMAP_KEYWORD);
             return TL_OK;
         }
     }

@@ -6,6 +6,7 @@
 #include "private.h"
 #include "server.h"
 
+#include <glib.h>
 #include <time.h>
 
 /* When a folder is renumbered, mail from so long before its last reading is read again. */
@@ -259,15 +260,15 @@ static enum tl_status read_folder(struct tl_mailbox_visit *visit, struct tl_imap
     const char *user = visit->settings->mailbox_access.user;
     const int64_t began_s = tl_now_s();
     struct scan scan = {.visit = visit, .imap = imap, .folder = folder};
-    struct tl_mail_text place = {0};
+    struct tl_draft place = {0};
     enum tl_status status;
 
-    tl_mail_put(&place, server.ptr, server.len);
-    tl_mail_add(&place, "\n");
-    tl_mail_add(&place, user != NULL ? user : "");
-    tl_mail_add(&place, "\n");
-    tl_mail_add(&place, folder->name);
-    scan.place = place.chars;
+    tl_draft_put(&place, server.ptr, server.len);
+    tl_draft_add(&place, "\n");
+    tl_draft_add(&place, user != NULL ? user : "");
+    tl_draft_add(&place, "\n");
+    tl_draft_add(&place, folder->name);
+    scan.place = place.text;
     status = tl_visit_load(visit, scan.place, &scan.position, why);
     if (status == TL_OK)
         status = tl_imap_open(imap, folder->name, why);
@@ -280,7 +281,7 @@ static enum tl_status read_folder(struct tl_mailbox_visit *visit, struct tl_imap
     if (status == TL_OK)
         tl_visit_note_folder(visit, folder);
     tl_mem_free(scan.position.number);
-    tl_mem_free(place.chars);
+    tl_mem_free(place.text);
     return status;
 }
 
@@ -290,21 +291,15 @@ static void add_inbox(struct tl_mail_folders *folders, const char *url)
     const struct tl_bytes server = tl_server_of(url);
     const struct tl_bytes path =
         tl_trimmed(tl_bytes_str((const char *)server.ptr + server.len), "/", "/");
-    struct tl_mail_text name = {0};
+    g_autofree char *name =
+        g_uri_unescape_segment((const char *)path.ptr, (const char *)path.ptr + path.len, NULL);
 
-    for (size_t i = 0; i < path.len; i++) {
-        char byte = (char)path.ptr[i];
-
-        if (byte == '%' && strspn((const char *)path.ptr + i + 1u, "0123456789abcdefABCDEF") >= 2) {
-            const char hex[] = {(char)path.ptr[i + 1u], (char)path.ptr[i + 2u], '\0'};
-
-            byte = (char)strtoul(hex, NULL, 16);
-            i += 2u;
-        }
-        tl_mail_put(&name, &byte, 1);
-    }
-    tl_mail_folders_add(folders, name.len > 0 ? tl_mail_bytes(&name) : tl_bytes_str("INBOX"), '\0');
-    tl_mem_free(name.chars);
+    /* A name with a % that is no escape is taken as it is written. */
+    tl_mail_folders_add(folders,
+                        path.len == 0  ? tl_bytes_str("INBOX")
+                        : name != NULL ? tl_bytes_str(name)
+                                       : path,
+                        '\0');
 }
 
 static enum tl_status read_folders(struct tl_mailbox_visit *visit, struct tl_imap *imap,

@@ -69,9 +69,7 @@ static void read_url(struct tl_fields *fields, const struct tl_yaml_node *map, c
 {
     tl_fields_need(fields, map, key);
     tl_fields_text(fields, map, key, out);
-    if (*out != NULL && (strpbrk(*out, " #@\\") != NULL || tl_server_of(*out).len == 0 ||
-                         (strncmp(*out, "https://", 8) != 0 &&
-                          (strncmp(*out, "http://", 7) != 0 || !tl_server_is_loopback(*out)))))
+    if (*out != NULL && (strpbrk(*out, " #@\\") != NULL || !tl_url_is_safe(*out)))
         tl_fields_fail(
             fields, tl_yaml_get(map, key),
             "'%s' must be an https:// address without a user, or http:// on this machine", key);

@@ -24,20 +24,20 @@ enum tl_status tl_maildir_make(const char *folder, struct tl_why *why)
 static enum tl_status write_draft(const char *path, const char *to, struct tl_bytes message,
                                   struct tl_why *why)
 {
-    struct tl_mail_text text = {0};
+    struct tl_draft text = {0};
     enum tl_status status;
 
-    tl_mail_add(&text, "Delivered-To: ");
-    tl_mail_add(&text, to);
-    tl_mail_add(&text, "\n");
+    tl_draft_add(&text, "Delivered-To: ");
+    tl_draft_add(&text, to);
+    tl_draft_add(&text, "\n");
     while (message.len > 0) {
         const struct tl_bytes line = tl_mail_line(&message);
 
-        tl_mail_put(&text, line.ptr, line.len);
-        tl_mail_add(&text, "\n");
+        tl_draft_put(&text, line.ptr, line.len);
+        tl_draft_add(&text, "\n");
     }
-    status = tl_file_create(path, tl_bytes(text.chars, text.len), TL_FILE_SECRET, why);
-    tl_mem_free(text.chars);
+    status = tl_file_create(path, tl_bytes(text.text, text.len), TL_FILE_SECRET, why);
+    tl_mem_free(text.text);
     return status;
 }
 

@@ -22,7 +22,7 @@ void tl_mime_start(void)
 
 /* GMime's objects cost more than the rest of an email, so only its encoders are used.  Neither
  * encoding can give "=_", with which each boundary begins. */
-static void put_encoded(struct tl_mail_text *out, struct tl_bytes bytes, GMimeContentEncoding how)
+static void put_encoded(struct tl_draft *out, struct tl_bytes bytes, GMimeContentEncoding how)
 {
     GMimeEncoding state;
     struct tl_bytes rest;
@@ -33,20 +33,20 @@ static void put_encoded(struct tl_mail_text *out, struct tl_bytes bytes, GMimeCo
     rest = tl_bytes(encoded,
                     g_mime_encoding_flush(&state, bytes.len > 0 ? (const char *)bytes.ptr : "",
                                           bytes.len, encoded));
-    tl_mail_add(out, "Content-Transfer-Encoding: ");
-    tl_mail_add(out, g_mime_content_encoding_to_string(how));
-    tl_mail_add(out, "\r\n\r\n");
+    tl_draft_add(out, "Content-Transfer-Encoding: ");
+    tl_draft_add(out, g_mime_content_encoding_to_string(how));
+    tl_draft_add(out, "\r\n\r\n");
     while (rest.len > 0) {
         const struct tl_bytes line = tl_mail_line(&rest);
 
-        tl_mail_put(out, line.ptr, line.len);
+        tl_draft_put(out, line.ptr, line.len);
         if (rest.len > 0 || line.ptr[line.len] != '\0')
-            tl_mail_add(out, "\r\n");
+            tl_draft_add(out, "\r\n");
     }
     tl_mem_free(encoded);
 }
 
-static void put_text_part(struct tl_mail_text *out, const char *subtype, const char *text)
+static void put_text_part(struct tl_draft *out, const char *subtype, const char *text)
 {
     char *valid = g_utf8_make_valid(text, -1);
     size_t len = 0;
@@ -56,16 +56,16 @@ static void put_text_part(struct tl_mail_text *out, const char *subtype, const c
             valid[len++] = *at;
         else if (at[1] != '\n')
             valid[len++] = '\n';
-    tl_mail_add(out, "Content-Type: text/");
-    tl_mail_add(out, subtype);
-    tl_mail_add(out, "; charset=utf-8\r\n");
+    tl_draft_add(out, "Content-Type: text/");
+    tl_draft_add(out, subtype);
+    tl_draft_add(out, "; charset=utf-8\r\n");
     put_encoded(out, tl_bytes(valid, len), GMIME_CONTENT_ENCODING_QUOTEDPRINTABLE);
     g_free(valid);
 }
 
 /* Without the characters that file systems refuse.  A long name loses its start, not its type.
  * It stays in one piece (RFC 2231). */
-static void put_file_name(struct tl_mail_text *out, const char *name)
+static void put_file_name(struct tl_draft *out, const char *name)
 {
     char *valid = g_utf8_make_valid(name, -1);
     const size_t len = strlen(valid);
@@ -78,15 +78,15 @@ static void put_file_name(struct tl_mail_text *out, const char *name)
         if (g_ascii_iscntrl(*at) || strchr("/\\:*?\"<>|", *at) != NULL)
             *at = '_';
     escaped = g_str_is_ascii(kept) ? NULL : g_uri_escape_string(kept, NULL, FALSE);
-    tl_mail_add(out, "Content-Disposition: attachment;\r\n filename");
-    tl_mail_add(out, escaped != NULL ? "*=utf-8''" : "=\"");
-    tl_mail_add(out, escaped != NULL ? escaped : kept);
-    tl_mail_add(out, escaped != NULL ? "\r\n" : "\"\r\n");
+    tl_draft_add(out, "Content-Disposition: attachment;\r\n filename");
+    tl_draft_add(out, escaped != NULL ? "*=utf-8''" : "=\"");
+    tl_draft_add(out, escaped != NULL ? escaped : kept);
+    tl_draft_add(out, escaped != NULL ? "\r\n" : "\"\r\n");
     g_free(escaped);
     g_free(valid);
 }
 
-static void put_file_part(struct tl_mail_text *out, const struct tl_email_file *file)
+static void put_file_part(struct tl_draft *out, const struct tl_email_file *file)
 {
     GMimeContentType *type = g_mime_content_type_parse(NULL, file->type != NULL ? file->type : "");
     /* These two may not be encoded, so they travel as plain files. */
@@ -94,12 +94,12 @@ static void put_file_part(struct tl_mail_text *out, const struct tl_email_file *
                         g_mime_content_type_is_type(type, "multipart", "*");
     char *name = g_mime_content_type_get_mime_type(type);
 
-    tl_mail_add(out, "Content-Type: ");
-    tl_mail_add(out, nested ? "application/octet-stream" : name);
+    tl_draft_add(out, "Content-Type: ");
+    tl_draft_add(out, nested ? "application/octet-stream" : name);
     if (g_mime_content_type_is_type(type, "text", "*") && file->bytes.len > 0 &&
         g_utf8_validate_len((const char *)file->bytes.ptr, file->bytes.len, NULL))
-        tl_mail_add(out, "; charset=utf-8");
-    tl_mail_add(out, "\r\n");
+        tl_draft_add(out, "; charset=utf-8");
+    tl_draft_add(out, "\r\n");
     put_file_name(out, file->name);
     put_encoded(out, file->bytes, GMIME_CONTENT_ENCODING_BASE64);
     g_free(name);
@@ -107,26 +107,26 @@ static void put_file_part(struct tl_mail_text *out, const struct tl_email_file *
 }
 
 /* `end` is "" before a part, and "--" after the last. */
-static void put_boundary(struct tl_mail_text *out, const char *subtype, const char *end)
+static void put_boundary(struct tl_draft *out, const char *subtype, const char *end)
 {
-    tl_mail_add(out, "\r\n--=_");
-    tl_mail_add(out, subtype);
-    tl_mail_add(out, end);
-    tl_mail_add(out, "\r\n");
+    tl_draft_add(out, "\r\n--=_");
+    tl_draft_add(out, subtype);
+    tl_draft_add(out, end);
+    tl_draft_add(out, "\r\n");
 }
 
-static void begin_multipart(struct tl_mail_text *out, const char *subtype, const char *more)
+static void begin_multipart(struct tl_draft *out, const char *subtype, const char *more)
 {
-    tl_mail_add(out, "Content-Type: multipart/");
-    tl_mail_add(out, subtype);
-    tl_mail_add(out, more);
-    tl_mail_add(out, "; boundary=\"=_");
-    tl_mail_add(out, subtype);
-    tl_mail_add(out, "\"\r\n");
+    tl_draft_add(out, "Content-Type: multipart/");
+    tl_draft_add(out, subtype);
+    tl_draft_add(out, more);
+    tl_draft_add(out, "; boundary=\"=_");
+    tl_draft_add(out, subtype);
+    tl_draft_add(out, "\"\r\n");
     put_boundary(out, subtype, "");
 }
 
-static void put_html_part(struct tl_mail_text *out, const struct tl_email *email)
+static void put_html_part(struct tl_draft *out, const struct tl_email *email)
 {
     const bool logo =
         email->logo.len > 0 && strstr(email->html, "\"" TL_BRAND_LOGO_URL "\"") != NULL;
@@ -137,28 +137,28 @@ static void put_html_part(struct tl_mail_text *out, const struct tl_email *email
     if (!logo)
         return;
     put_boundary(out, "related", "");
-    tl_mail_add(out, "Content-Type: image/png; name=logo.png\r\n"
-                     "Content-Disposition: inline; filename=logo.png\r\n"
-                     "Content-Id: <" TL_BRAND_LOGO_ID ">\r\n");
+    tl_draft_add(out, "Content-Type: image/png; name=logo.png\r\n"
+                      "Content-Disposition: inline; filename=logo.png\r\n"
+                      "Content-Id: <" TL_BRAND_LOGO_ID ">\r\n");
     put_encoded(out, email->logo, GMIME_CONTENT_ENCODING_BASE64);
     put_boundary(out, "related", "--");
 }
 
-static void put_date(struct tl_mail_text *out)
+static void put_date(struct tl_draft *out)
 {
     GDateTime *now = g_date_time_new_from_unix_utc(time(NULL));
     char *date = g_mime_utils_header_format_date(now);
 
-    tl_mail_add(out, "Date: ");
-    tl_mail_add(out, date);
-    tl_mail_add(out, "\r\n");
+    tl_draft_add(out, "Date: ");
+    tl_draft_add(out, date);
+    tl_draft_add(out, "\r\n");
     g_free(date);
     g_date_time_unref(now);
 }
 
-static void put_body(struct tl_mail_text *out, const struct tl_email *email)
+static void put_body(struct tl_draft *out, const struct tl_email *email)
 {
-    tl_mail_add(out, "MIME-Version: 1.0\r\n");
+    tl_draft_add(out, "MIME-Version: 1.0\r\n");
     if (email->file_count > 0)
         begin_multipart(out, "mixed", "");
     if (email->html != NULL)
@@ -175,15 +175,15 @@ static void put_body(struct tl_mail_text *out, const struct tl_email *email)
     }
     if (email->file_count > 0)
         put_boundary(out, "mixed", "--");
-    if (out->chars[out->len - 1u] != '\n')
-        tl_mail_add(out, "\r\n");
+    if (out->text[out->len - 1u] != '\n')
+        tl_draft_add(out, "\r\n");
 }
 
 enum tl_status tl_email_write(const struct tl_email_settings *settings,
                               const struct tl_email *email, char **out, size_t *len,
                               struct tl_why *why)
 {
-    struct tl_mail_text text = {0};
+    struct tl_draft text = {0};
     const enum tl_status status = tl_email_headers(&text, settings, email, why);
 
     if (status != TL_OK)
@@ -191,7 +191,7 @@ enum tl_status tl_email_write(const struct tl_email_settings *settings,
     tl_mime_start();
     put_date(&text);
     put_body(&text, email);
-    *out = text.chars;
+    *out = text.text;
     *len = text.len;
     return TL_OK;
 }
@@ -199,7 +199,7 @@ enum tl_status tl_email_write(const struct tl_email_settings *settings,
 /* ---- reading ---- */
 
 /* Bytes that are not UTF-8 are most often Windows-1252. */
-static void put_clean(struct tl_mail_text *out, const char *text, size_t len)
+static void put_clean(struct tl_draft *out, const char *text, size_t len)
 {
     for (size_t i = 0; i < len;) {
         const gunichar c = g_utf8_get_char_validated(text + i, (gssize)(len - i));
@@ -209,24 +209,24 @@ static void put_clean(struct tl_mail_text *out, const char *text, size_t len)
         if (!valid && text[i] != '\0')
             tl_mail_put_character(out, (uint8_t)text[i]);
         else if (c == '\r' && (i + 1u == len || text[i + 1u] != '\n'))
-            tl_mail_add(out, "\n");
+            tl_draft_add(out, "\n");
         else if (valid)
             tl_mail_put_character(out, c);
         i += size;
     }
 }
 
-static void put_unfolded(struct tl_mail_text *out, const char *text)
+static void put_unfolded(struct tl_draft *out, const char *text)
 {
     const size_t from = out->len;
 
     put_clean(out, text, text != NULL ? strlen(text) : 0);
     for (size_t i = from; i < out->len; i++)
-        if (out->chars[i] == '\n' || out->chars[i] == '\t')
-            out->chars[i] = ' ';
+        if (out->text[i] == '\n' || out->text[i] == '\t')
+            out->text[i] = ' ';
 }
 
-static void put_headers(struct tl_mail_text *out, GMimeObject *object)
+static void put_headers(struct tl_draft *out, GMimeObject *object)
 {
     GMimeHeaderList *list = g_mime_object_get_header_list(object);
 
@@ -234,15 +234,15 @@ static void put_headers(struct tl_mail_text *out, GMimeObject *object)
         GMimeHeader *header = g_mime_header_list_get_header_at(list, i);
 
         put_unfolded(out, g_mime_header_get_name(header));
-        tl_mail_add(out, ":");
+        tl_draft_add(out, ":");
         put_unfolded(out, g_mime_header_get_raw_value(header));
-        tl_mail_add(out, "\n");
+        tl_draft_add(out, "\n");
     }
 }
 
 /* GMime's own conversion drops the bytes that a wrong label does not allow, so it is only the last
  * resort for a character set that put_clean cannot read. */
-static void put_content(struct tl_mail_text *out, GMimeObject *part)
+static void put_content(struct tl_draft *out, GMimeObject *part)
 {
     GMimeDataWrapper *content = g_mime_part_get_content((GMimePart *)part);
     const char *charset = g_mime_object_get_content_type_parameter(part, "charset");
@@ -254,7 +254,7 @@ static void put_content(struct tl_mail_text *out, GMimeObject *part)
     if (content != NULL)
         (void)g_mime_data_wrapper_write_to_stream(content, stream);
     if (bytes->len > 0 && charset != NULL && charset[0] != '\0' &&
-        !tl_mail_begins(tl_bytes_str(charset), "utf-8|utf8|us-ascii|ascii|windows-1252")) {
+        !tl_text_begins(tl_bytes_str(charset), "utf-8|utf8|us-ascii|ascii|windows-1252")) {
         converted = g_convert((const char *)bytes->data, bytes->len, "UTF-8",
                               g_mime_charset_iconv_name(charset), NULL, &len, NULL);
         if (converted == NULL && GMIME_IS_TEXT_PART(part)) {
@@ -264,7 +264,7 @@ static void put_content(struct tl_mail_text *out, GMimeObject *part)
     }
     put_clean(out, converted != NULL ? converted : (const char *)bytes->data,
               converted != NULL ? len : bytes->len);
-    tl_mail_add(out, "\n");
+    tl_draft_add(out, "\n");
     g_free(converted);
     g_object_unref(stream);
 }
@@ -297,14 +297,14 @@ static void keep_file(struct tl_mime *out, GMimeObject *part, const char *name)
     if (bytes->len > 0 && out->file_count < TL_MIME_FILES_MAX) {
         const char *charset = g_mime_object_get_content_type_parameter(part, "charset");
         struct tl_message_file *file = &out->file[out->file_count++];
-        struct tl_mail_text clean = {0};
+        struct tl_draft clean = {0};
 
-        tl_mail_add(&clean, "");
+        tl_draft_add(&clean, "");
         put_unfolded(&clean, name != NULL && name[0] != '\0' ? name
                              : enclosed != NULL              ? "message.eml"
                                                              : "attachment");
         *file = (struct tl_message_file){
-            .name = clean.chars,
+            .name = clean.text,
             .bytes = tl_bytes(tl_mem_copy((const char *)bytes->data, bytes->len), bytes->len)};
         if (charset != NULL && strlen(charset) < sizeof file->charset)
             TL_COPY(file->charset, charset);
@@ -317,9 +317,9 @@ static void note_file(struct tl_mime *out, GMimeObject *part)
     const char *name = GMIME_IS_PART(part) ? g_mime_part_get_filename((GMimePart *)part) : NULL;
     char *type = g_mime_content_type_get_mime_type(g_mime_object_get_content_type(part));
 
-    tl_mail_add(&out->files, "[Attachment: ");
+    tl_draft_add(&out->files, "[Attachment: ");
     put_unfolded(&out->files, name != NULL ? name : type);
-    tl_mail_add(&out->files, "]\n");
+    tl_draft_add(&out->files, "]\n");
     if (is_attached(part) || !is_type(part, "image", "*") ||
         g_mime_object_get_content_id(part) == NULL)
         out->has_files = true;
@@ -341,13 +341,13 @@ static enum tl_mime_report report_of(GMimeObject *part)
 /* Some servers return the headers as a text file. */
 static void read_text_file(struct tl_mime *out, GMimeObject *part)
 {
-    struct tl_mail_text text = {0};
+    struct tl_draft text = {0};
 
     put_content(&text, part);
-    if (tl_mail_field(tl_mail_bytes(&text), "Received").len > 0 &&
-        tl_mail_field(tl_mail_bytes(&text), "Message-ID").len > 0)
-        tl_mail_put(&out->returned, text.chars, text.len);
-    tl_mem_free(text.chars);
+    if (tl_mail_field(tl_draft_bytes(&text), "Received").len > 0 &&
+        tl_mail_field(tl_draft_bytes(&text), "Message-ID").len > 0)
+        tl_draft_put(&out->returned, text.text, text.len);
+    tl_mem_free(text.text);
     note_file(out, part);
 }
 
@@ -362,11 +362,11 @@ static void read_leaf(struct tl_mime *out, GMimeObject *part)
     } else if (is_type(part, "text", "plain") && !is_attached(part)) {
         put_content(&out->body, part);
     } else if (is_type(part, "text", "html") && !is_attached(part)) {
-        struct tl_mail_text html = {0};
+        struct tl_draft html = {0};
 
         put_content(&html, part);
-        tl_html_text(&out->body, tl_bytes(html.chars, html.len));
-        tl_mem_free(html.chars);
+        tl_html_text(&out->body, tl_bytes(html.text, html.len));
+        tl_mem_free(html.text);
     } else if (is_type(part, "text", "plain")) {
         read_text_file(out, part);
     } else {
@@ -393,12 +393,12 @@ static void read_multipart(struct tl_mime *out, GMimeObject *whole, unsigned dep
 
         read_part(out, g_mime_multipart_get_part(multipart, i), depth + 1u);
         if (keep == 0 && is_type(whole, "multipart", "alternative") &&
-            before + strspn(out->body.chars + before, " \t\n") < out->body.len)
+            before + strspn(out->body.text + before, " \t\n") < out->body.len)
             keep = out->body.len;
     }
     if (keep > from) {
         out->body.len = keep;
-        out->body.chars[keep] = '\0';
+        out->body.text[keep] = '\0';
     }
 }
 
@@ -442,16 +442,16 @@ static void read_message(struct tl_mime *out, GMimeMessage *message)
 
 void tl_mime_parse(struct tl_mime *out, struct tl_bytes raw)
 {
-    struct tl_mail_text *const texts[] = TL_MIME_TEXTS(out);
+    struct tl_draft *const texts[] = TL_MIME_TEXTS(out);
     GMimeStream *stream;
     GMimeParser *parser;
     GMimeMessage *message;
 
     *out = (struct tl_mime){.readable = false};
     for (size_t i = 0; texts[i] != NULL; i++)
-        tl_mail_add(texts[i], "");
-    if (tl_mail_begins(raw, "\xef\xbb\xbf"))
-        raw = tl_mail_after(raw, 3);
+        tl_draft_add(texts[i], "");
+    if (tl_text_begins(raw, "\xef\xbb\xbf"))
+        raw = tl_text_after(raw, 3);
     if (raw.len == 0)
         return;
     tl_mime_start();
@@ -470,24 +470,24 @@ void tl_mime_parse(struct tl_mime *out, struct tl_bytes raw)
 
 void tl_mime_fini(struct tl_mime *mime)
 {
-    struct tl_mail_text *const texts[] = TL_MIME_TEXTS(mime);
+    struct tl_draft *const texts[] = TL_MIME_TEXTS(mime);
 
     for (size_t i = 0; i < mime->file_count; i++) {
         tl_mem_free((void *)mime->file[i].name);
         tl_mem_free((void *)mime->file[i].bytes.ptr);
     }
     for (size_t i = 0; texts[i] != NULL; i++)
-        tl_mem_free(texts[i]->chars);
+        tl_mem_free(texts[i]->text);
 }
 
-void tl_mime_decode(struct tl_mail_text *out, struct tl_bytes value)
+void tl_mime_decode(struct tl_draft *out, struct tl_bytes value)
 {
     char *raw = g_strndup(value.len > 0 ? (const char *)value.ptr : "", value.len);
     char *text;
 
     tl_mime_start();
     text = g_mime_utils_header_decode_text(NULL, raw);
-    tl_mail_add(out, "");
+    tl_draft_add(out, "");
     put_unfolded(out, text);
     g_free(text);
     g_free(raw);

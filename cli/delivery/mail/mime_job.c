@@ -15,7 +15,7 @@ static enum tl_status parse(struct tl_confined_input input, const struct tl_conf
                             struct tl_why *why)
 {
     struct tl_mime mime;
-    struct tl_mail_text *const texts[] = TL_MIME_TEXTS(&mime);
+    struct tl_draft *const texts[] = TL_MIME_TEXTS(&mime);
     enum tl_status status;
 
     (void)why;
@@ -25,7 +25,7 @@ static enum tl_status parse(struct tl_confined_input input, const struct tl_conf
                                            (uint8_t)mime.report_kind},
                                4));
     for (uint8_t i = 0; i < TEXTS && status == TL_OK; i++)
-        status = to->take(to->host, (uint8_t)(i + 1u), tl_mail_bytes(texts[i]));
+        status = to->take(to->host, (uint8_t)(i + 1u), tl_draft_bytes(texts[i]));
     for (size_t i = 0; i < mime.file_count && status == TL_OK; i++) {
         status = to->take(to->host, FILE_NAME, tl_bytes_str(mime.file[i].name));
         if (status == TL_OK)
@@ -40,13 +40,13 @@ static enum tl_status parse(struct tl_confined_input input, const struct tl_conf
 static enum tl_status decode(struct tl_confined_input input, const struct tl_confined_taker *to,
                              struct tl_why *why)
 {
-    struct tl_mail_text text = {0};
+    struct tl_draft text = {0};
     enum tl_status status;
 
     (void)why;
     tl_mime_decode(&text, input.part[0]);
-    status = to->take(to->host, 1, tl_mail_bytes(&text));
-    tl_mem_free(text.chars);
+    status = to->take(to->host, 1, tl_draft_bytes(&text));
+    tl_mem_free(text.text);
     return status;
 }
 
@@ -57,9 +57,9 @@ const struct tl_confined_job tl_mime_words_job = {
 
 /* ---- in the caller ---- */
 
-static void put_checked(struct tl_mail_text *out, struct tl_bytes text)
+static void put_checked(struct tl_draft *out, struct tl_bytes text)
 {
-    tl_mail_add(out, "");
+    tl_draft_add(out, "");
     while (text.len > 0)
         tl_mail_put_character(out, tl_word_next(&text));
 }
@@ -67,9 +67,9 @@ static void put_checked(struct tl_mail_text *out, struct tl_bytes text)
 static enum tl_status take_part(void *host, uint8_t kind, struct tl_bytes bytes)
 {
     struct tl_mime *mime = host;
-    struct tl_mail_text *const texts[] = TL_MIME_TEXTS(mime);
+    struct tl_draft *const texts[] = TL_MIME_TEXTS(mime);
     struct tl_message_file *last = mime->file_count > 0 ? &mime->file[mime->file_count - 1u] : NULL;
-    struct tl_mail_text name = {0};
+    struct tl_draft name = {0};
 
     if (kind <= TEXTS) {
         put_checked(texts[kind - 1u], bytes);
@@ -80,7 +80,7 @@ static enum tl_status take_part(void *host, uint8_t kind, struct tl_bytes bytes)
         mime->report_kind = (enum tl_mime_report)bytes.ptr[3];
     } else if (kind == FILE_NAME && mime->file_count < TL_MIME_FILES_MAX) {
         put_checked(&name, tl_mail_line(&bytes));
-        mime->file[mime->file_count++] = (struct tl_message_file){.name = name.chars};
+        mime->file[mime->file_count++] = (struct tl_message_file){.name = name.text};
     } else if (kind == FILE_BYTES && last != NULL && last->bytes.ptr == NULL) {
         last->bytes = tl_bytes(tl_mem_copy((const char *)bytes.ptr, bytes.len), bytes.len);
     } else if (kind == FILE_CHARSET && last != NULL && bytes.len < sizeof last->charset) {
@@ -94,11 +94,11 @@ static enum tl_status take_part(void *host, uint8_t kind, struct tl_bytes bytes)
 
 static void begin(struct tl_mime *out)
 {
-    struct tl_mail_text *const texts[] = TL_MIME_TEXTS(out);
+    struct tl_draft *const texts[] = TL_MIME_TEXTS(out);
 
     *out = (struct tl_mime){.readable = false};
     for (size_t i = 0; texts[i] != NULL; i++)
-        tl_mail_add(texts[i], "");
+        tl_draft_add(texts[i], "");
 }
 
 /* Enough to find the writer's account, so that a person there sees it. */
@@ -113,13 +113,13 @@ static void read_plainly(struct tl_mime *out, struct tl_bytes raw)
         if (line.len == 0 || line.len > TL_EMAIL_BODY_MAX)
             break;
         put_checked(&out->headers, line);
-        tl_mail_add(&out->headers, "\n");
+        tl_draft_add(&out->headers, "\n");
     }
-    from = tl_mail_field(tl_mail_bytes(&out->headers), "From");
-    if (tl_mail_has(from, "<"))
-        from = tl_mail_after(from, tl_mail_find(from, "<") + 1u);
-    put_checked(&out->from, tl_bytes(from.ptr, tl_mail_find(from, ">")));
-    from = tl_mail_field(tl_mail_bytes(&out->headers), "Subject");
+    from = tl_mail_field(tl_draft_bytes(&out->headers), "From");
+    if (tl_text_has(from, "<"))
+        from = tl_text_after(from, tl_text_find(from, "<") + 1u);
+    put_checked(&out->from, tl_bytes(from.ptr, tl_text_find(from, ">")));
+    from = tl_mail_field(tl_draft_bytes(&out->headers), "Subject");
     put_checked(&out->subject, tl_mail_line(&from));
 }
 
@@ -147,9 +147,9 @@ static enum tl_status take_words(void *out, uint8_t kind, struct tl_bytes bytes)
     return TL_OK;
 }
 
-void tl_mime_put_decoded(struct tl_mail_text *out, struct tl_bytes value)
+void tl_mime_put_decoded(struct tl_draft *out, struct tl_bytes value)
 {
-    tl_mail_add(out, "");
+    tl_draft_add(out, "");
     if (value.len > 0 &&
         tl_confined_run(&tl_mime_words_job, (struct tl_confined_input){&value, 1},
                         &(struct tl_confined_taker){take_words, out}, NULL) != TL_OK)

@@ -3,6 +3,9 @@
 #define TL_DELIVERY_MAIL_PRIVATE_H
 
 #include "cause.h"
+
+#include "base/choices.h"
+#include "base/draft.h"
 #include "email.h"
 #include "mailbox.h"
 
@@ -12,39 +15,17 @@
 
 /* text.c: a growing string, and searches that ignore the case of ASCII letters.  Stateless. */
 
-/* Starts as all zero.  After any append, `chars` has a terminator; free it with tl_mem_free. */
-struct tl_mail_text {
-    char *chars;
-    size_t len;
-    size_t cap;
-};
-void tl_mail_put(struct tl_mail_text *text, const void *bytes, size_t len);
-void tl_mail_add(struct tl_mail_text *text, const char *string);
 /* Appends UTF-8.  It drops control characters but tab and LF, reads 0x80 to 0x9f as Windows-1252,
  * and makes a no-break space plain. */
-void tl_mail_put_character(struct tl_mail_text *text, uint32_t character);
+void tl_mail_put_character(struct tl_draft *text, uint32_t character);
 
 /* tl_mail_field gives the value of the first line "name: value", with the lines that continue it.
  */
 struct tl_bytes tl_mail_field(struct tl_bytes lines, const char *name);
 /* tl_mail_line takes the next line off `rest`, and gives it without its end. */
 struct tl_bytes tl_mail_line(struct tl_bytes *rest);
-/* tl_mail_find gives the offset of `word`, or text.len. */
-size_t tl_mail_find(struct tl_bytes text, const char *word);
 /* `words` are separated by '|'. */
-bool tl_mail_has(struct tl_bytes text, const char *words);
-bool tl_mail_begins(struct tl_bytes text, const char *words);
 bool tl_mail_ends(struct tl_bytes text, const char *words);
-
-static inline struct tl_bytes tl_mail_after(struct tl_bytes text, size_t offset)
-{
-    return offset < text.len ? tl_bytes(text.ptr + offset, text.len - offset) : tl_bytes("", 0);
-}
-
-static inline struct tl_bytes tl_mail_bytes(const struct tl_mail_text *text)
-{
-    return tl_bytes(text->chars, text->len);
-}
 
 /* mime.c: the parts of an email that came in.  One thread. */
 
@@ -55,15 +36,15 @@ enum tl_mime_report { TL_REPORT_NONE, TL_REPORT_DELIVERY, TL_REPORT_FEEDBACK, TL
 /* Every text is UTF-8 without control characters but tab and LF, and none is NULL. */
 struct tl_mime {
     bool readable;
-    bool is_report;              /* the whole is multipart/report */
-    bool has_files;              /* besides pictures inside the text */
-    struct tl_mail_text headers; /* "Name: value", one line each */
-    struct tl_mail_text from;    /* the address */
-    struct tl_mail_text subject;
-    struct tl_mail_text body;     /* from HTML if there is no plain text */
-    struct tl_mail_text files;    /* one line for each attachment */
-    struct tl_mail_text returned; /* the headers of an enclosed message */
-    struct tl_mail_text report;   /* the fields that are meant for programs */
+    bool is_report;          /* the whole is multipart/report */
+    bool has_files;          /* besides pictures inside the text */
+    struct tl_draft headers; /* "Name: value", one line each */
+    struct tl_draft from;    /* the address */
+    struct tl_draft subject;
+    struct tl_draft body;     /* from HTML if there is no plain text */
+    struct tl_draft files;    /* one line for each attachment */
+    struct tl_draft returned; /* the headers of an enclosed message */
+    struct tl_draft report;   /* the fields that are meant for programs */
     enum tl_mime_report report_kind;
     struct tl_message_file file[TL_MIME_FILES_MAX]; /* the first attachments; it owns them */
     size_t file_count;
@@ -77,7 +58,7 @@ struct tl_mime {
 
 /* These two are for the confined jobs alone.  They take any bytes. */
 void tl_mime_parse(struct tl_mime *out, struct tl_bytes raw);
-void tl_mime_decode(struct tl_mail_text *out, struct tl_bytes value);
+void tl_mime_decode(struct tl_draft *out, struct tl_bytes value);
 void tl_mime_start(void);
 
 /* mime_job.c: the same in tally-parse.  An email that ends the parser is not `readable`, and has
@@ -86,7 +67,7 @@ TL_MUST_USE enum tl_status tl_mime_read(struct tl_mime *out, struct tl_bytes raw
                                         struct tl_why *why);
 void tl_mime_fini(struct tl_mime *mime);
 /* tl_mime_put_decoded appends the value of a header as one line of UTF-8 (RFC 2047). */
-void tl_mime_put_decoded(struct tl_mail_text *out, struct tl_bytes value);
+void tl_mime_put_decoded(struct tl_draft *out, struct tl_bytes value);
 /* tl_mime_time reads an RFC 5322 date as Unix time; 0: it is none. */
 int64_t tl_mime_time(const char *date);
 
@@ -191,7 +172,7 @@ void tl_mail_folders_fini(struct tl_mail_folders *folders);
 /* tl_email_headers appends all but Date and the MIME headers, in ASCII with CRLF.  In names and the
  * subject, each run of spaces and control characters becomes one space.  TL_ERR_USAGE: an address,
  * the id or the language cannot stand in a header. */
-TL_MUST_USE enum tl_status tl_email_headers(struct tl_mail_text *out,
+TL_MUST_USE enum tl_status tl_email_headers(struct tl_draft *out,
                                             const struct tl_email_settings *settings,
                                             const struct tl_email *email, struct tl_why *why);
 
@@ -199,7 +180,7 @@ TL_MUST_USE enum tl_status tl_email_headers(struct tl_mail_text *out,
 
 /* tl_html_text appends lines of text; those inside <blockquote type="cite"> and its like begin with
  * "> ".  `html` is UTF-8. */
-void tl_html_text(struct tl_mail_text *out, struct tl_bytes html);
+void tl_html_text(struct tl_draft *out, struct tl_bytes html);
 
 /* ---- imap.c ----
  * The IMAP commands that reading takes (RFC 3501).  None changes the mailbox.
@@ -286,7 +267,7 @@ enum tl_prose_kind {
 /* Free `text` with tl_mem_free. */
 struct tl_prose {
     enum tl_prose_kind kind;
-    struct tl_mail_text text; /* what the server wrote, without the copy of the message */
+    struct tl_draft text; /* what the server wrote, without the copy of the message */
     struct tl_mail_failure failure;
 };
 void tl_prose_read(struct tl_prose *out, const struct tl_mime *mime);

@@ -11,7 +11,7 @@
 
 bool tl_mail_is_from_server(const struct tl_mime *mime)
 {
-    return tl_prose_is_system(mime->from.chars) || tl_prose_is_by_server(mime);
+    return tl_prose_is_system(mime->from.text) || tl_prose_is_by_server(mime);
 }
 
 static bool is_same(const char *address, const char *ours)
@@ -28,7 +28,7 @@ static bool find_address(struct tl_bytes text, const struct tl_email_settings *s
 
         while (word.len < text.len && !tl_is_one_of(text.ptr[word.len], AROUND_ADDRESS))
             word.len++;
-        text = tl_mail_after(text, word.len + 1u);
+        text = tl_text_after(text, word.len + 1u);
         word = tl_trimmed(word, "'", ".'");
         TL_FORMAT_INTO(out, 256, "%.*s", word.len < 256 ? (int)word.len : 0,
                        (const char *)word.ptr);
@@ -44,9 +44,9 @@ static bool find_address(struct tl_bytes text, const struct tl_email_settings *s
 
 static struct tl_bytes next_block(struct tl_bytes *rest)
 {
-    const struct tl_bytes block = tl_bytes(rest->ptr, tl_mail_find(*rest, "\n\n"));
+    const struct tl_bytes block = tl_bytes(rest->ptr, tl_text_find(*rest, "\n\n"));
 
-    *rest = tl_mail_after(*rest, block.len + 2u);
+    *rest = tl_text_after(*rest, block.len + 2u);
     return block;
 }
 
@@ -58,7 +58,7 @@ static struct tl_mail_failure failure_of_block(struct tl_bytes block)
     TL_TEXT(answer, "%.*s %.*s",
             (int)(diagnostic.len < ANSWER_MAX / 2u ? diagnostic.len : ANSWER_MAX / 2u),
             (const char *)diagnostic.ptr,
-            (int)(tl_mail_has_code(diagnostic) ? tl_mail_find(status, " ") : status.len),
+            (int)(tl_mail_has_code(diagnostic) ? tl_text_find(status, " ") : status.len),
             (const char *)status.ptr);
 
     return tl_mail_bounce_failure_of(tl_bytes_str(answer));
@@ -76,10 +76,10 @@ static bool read_recipient(struct tl_bytes block, const struct tl_email_settings
     (void)find_address(tl_mail_field(block, "Final-Recipient"), settings, final);
     if (!find_address(tl_mail_field(block, "Original-Recipient"), settings, out->address))
         memcpy(out->address, final, sizeof final);
-    if (tl_mail_begins(action, "delivered"))
+    if (tl_text_begins(action, "delivered"))
         out->kind = TL_INBOUND_DELIVERED;
-    if (!tl_mail_begins(action, "fail|expired"))
-        return tl_mail_begins(action, "deliver|delayed|relayed|expanded");
+    if (!tl_text_begins(action, "fail|expired"))
+        return tl_text_begins(action, "deliver|delayed|relayed|expanded");
     if (failure.cause == TL_CAUSE_UNKNOWN && told != NULL && told->cause != TL_CAUSE_UNKNOWN &&
         !tl_mail_has_code(tl_mail_field(block, "Diagnostic-Code")))
         failure = *told;
@@ -123,21 +123,21 @@ static size_t read_statuses(struct tl_bytes report, const struct tl_email_settin
 static size_t read_feedback(const struct tl_mime *mime, const struct tl_email_settings *settings,
                             struct tl_mail_finding *out)
 {
-    const struct tl_bytes report = tl_mail_bytes(&mime->report);
+    const struct tl_bytes report = tl_draft_bytes(&mime->report);
     const struct tl_bytes type = tl_mail_field(report, "Feedback-Type");
 
-    if (tl_mail_begins(type, "not-spam|auth-failure")) {
+    if (tl_text_begins(type, "not-spam|auth-failure")) {
         *out = (struct tl_mail_finding){.kind = TL_INBOUND_AUTOMATIC};
         return 1;
     }
     *out = (struct tl_mail_finding){.kind = TL_INBOUND_OPT_OUT, .detail = "reported as spam"};
     if (!find_address(tl_mail_field(report, "Original-Rcpt-To"), settings, out->address) &&
         !find_address(tl_mail_field(report, "Removal-Recipient"), settings, out->address))
-        (void)find_address(tl_mail_field(tl_mail_bytes(&mime->returned), "To"), settings,
+        (void)find_address(tl_mail_field(tl_draft_bytes(&mime->returned), "To"), settings,
                            out->address);
-    if (tl_mail_has(tl_bytes_str(out->address), "redacted"))
+    if (tl_text_has(tl_bytes_str(out->address), "redacted"))
         out->address[0] = '\0';
-    return tl_mail_begins(type, "abuse|fraud|opt-out|other") ? 1 : 0;
+    return tl_text_begins(type, "abuse|fraud|opt-out|other") ? 1 : 0;
 }
 
 /* Outlook.com's junk mail program sends only the message, with a header of its own. */
@@ -145,8 +145,8 @@ static bool read_junk_report(const struct tl_mime *mime, const struct tl_email_s
                              struct tl_mail_finding *out)
 {
     *out = (struct tl_mail_finding){.kind = TL_INBOUND_OPT_OUT, .detail = "reported as spam"};
-    return is_same(mime->from.chars, "staff@hotmail.com") &&
-           find_address(tl_mail_field(tl_mail_bytes(&mime->returned), "X-HmXmrOriginalRecipient"),
+    return is_same(mime->from.text, "staff@hotmail.com") &&
+           find_address(tl_mail_field(tl_draft_bytes(&mime->returned), "X-HmXmrOriginalRecipient"),
                         settings, out->address);
 }
 
@@ -156,9 +156,9 @@ static size_t read_prose(const struct tl_mime *mime, const struct tl_email_setti
                          const struct tl_prose *prose, struct tl_mail_finding *out)
 {
     *out = (struct tl_mail_finding){.kind = TL_INBOUND_AUTOMATIC};
-    if (!find_address(tl_mail_field(tl_mail_bytes(&mime->headers), "X-Failed-Recipients"), settings,
-                      out->address))
-        (void)find_address(tl_mail_bytes(&prose->text), settings, out->address);
+    if (!find_address(tl_mail_field(tl_draft_bytes(&mime->headers), "X-Failed-Recipients"),
+                      settings, out->address))
+        (void)find_address(tl_draft_bytes(&prose->text), settings, out->address);
     if (prose->kind == TL_PROSE_FAILURE)
         tl_mail_finding_fail(out, &prose->failure);
     return prose->kind != TL_PROSE_NONE ? 1 : 0;
@@ -169,14 +169,14 @@ static void note_subject(const struct tl_mime *mime, struct tl_mail_finding *out
 {
     static const char mark[] = "Undeliverable:";
     const struct tl_bytes own = tl_prose_subject(mime);
-    struct tl_mail_text subject = {0};
+    struct tl_draft subject = {0};
 
     tl_mime_put_decoded(&subject, tl_prose_returned(mime, "Subject"));
-    if (subject.len == 0 && tl_mail_begins(own, mark))
-        tl_mime_put_decoded(&subject, tl_mail_after(own, strlen(mark)));
+    if (subject.len == 0 && tl_text_begins(own, mark))
+        tl_mime_put_decoded(&subject, tl_text_after(own, strlen(mark)));
     if (subject.len < sizeof out->subject)
-        memcpy(out->subject, subject.chars, subject.len + 1u);
-    tl_mem_free(subject.chars);
+        memcpy(out->subject, subject.text, subject.len + 1u);
+    tl_mem_free(subject.text);
 }
 
 /* Without the headers, a subject is the server's retelling, which may be cut, quoted or garbled.
@@ -193,7 +193,7 @@ static size_t read_bounce(const struct tl_mime *mime, const struct tl_email_sett
     size_t count;
 
     tl_prose_read(&prose, mime);
-    count = read_statuses(tl_mail_bytes(&mime->report), settings, &prose, out);
+    count = read_statuses(tl_draft_bytes(&mime->report), settings, &prose, out);
     if (count == 0)
         count = read_prose(mime, settings, &prose, out);
     if (count == 1 && out->address[0] == '\0' && out->kind != TL_INBOUND_AUTOMATIC)
@@ -202,7 +202,7 @@ static size_t read_bounce(const struct tl_mime *mime, const struct tl_email_sett
         note_subject(mime, out);
     for (size_t i = 1; i < count; i++)
         memcpy(out[i].subject, out->subject, sizeof out->subject);
-    tl_mem_free(prose.text.chars);
+    tl_mem_free(prose.text.text);
     return count;
 }
 
@@ -213,11 +213,11 @@ size_t tl_mail_report(const struct tl_mime *mime, const struct tl_email_settings
         return read_feedback(mime, settings, out);
     /* Sieve filters refuse a message in the form of a receipt (RFC 5429). */
     if (mime->report_kind == TL_REPORT_RECEIPT &&
-        !tl_mail_has(tl_mail_bytes(&mime->body), "automatically rejected"))
+        !tl_text_has(tl_draft_bytes(&mime->body), "automatically rejected"))
         return 0;
     if (read_junk_report(mime, settings, out))
         return 1;
-    if (is_same(mime->from.chars, TL_SES_REPORTER))
-        return tl_ses_report(tl_mail_bytes(&mime->body), out);
+    if (is_same(mime->from.text, TL_SES_REPORTER))
+        return tl_ses_report(tl_draft_bytes(&mime->body), out);
     return tl_prose_is_by_server(mime) ? read_bounce(mime, settings, out) : 0;
 }

@@ -4,8 +4,8 @@
 
 #include "email.h"
 
+#include "base/url.h"
 #include "http/mail_client.h"
-#include "http/url_host.h"
 
 /* tl_maildir_of gives the PATH of maildir:PATH, or NULL. */
 const char *tl_maildir_of(const char *url);

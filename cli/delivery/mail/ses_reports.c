@@ -7,19 +7,19 @@
 /* A footer follows the JSON, and Sendmail breaks its long line with "!\n ". */
 static struct tl_json *parse(struct tl_bytes body)
 {
-    struct tl_mail_text text = {0};
+    struct tl_draft text = {0};
     struct tl_json *json;
 
     while (body.len > 0 && body.ptr[body.len - 1u] != '}')
         body.len--;
     while (body.len > 0) {
-        const size_t len = tl_mail_find(body, "!\n ");
+        const size_t len = tl_text_find(body, "!\n ");
 
-        tl_mail_put(&text, body.ptr, len);
-        body = tl_mail_after(body, len + 3u);
+        tl_draft_put(&text, body.ptr, len);
+        body = tl_text_after(body, len + 3u);
     }
-    json = text.len > 0 ? tl_json_try(tl_mail_bytes(&text)) : NULL;
-    tl_mem_free(text.chars);
+    json = text.len > 0 ? tl_json_try(tl_draft_bytes(&text)) : NULL;
+    tl_mem_free(text.text);
     return json;
 }
 
@@ -27,12 +27,12 @@ static struct tl_json *parse(struct tl_bytes body)
 static void note_subject(const struct tl_json *report, struct tl_mail_finding *out)
 {
     const struct tl_json *headers = tl_json_get(tl_json_get(report, "mail"), "commonHeaders");
-    struct tl_mail_text subject = {0};
+    struct tl_draft subject = {0};
 
     tl_mime_put_decoded(&subject, tl_bytes_str(tl_json_get_str(headers, "subject")));
     if (subject.len < sizeof out->subject)
-        memcpy(out->subject, subject.chars, subject.len + 1u);
-    tl_mem_free(subject.chars);
+        memcpy(out->subject, subject.text, subject.len + 1u);
+    tl_mem_free(subject.text);
 }
 
 static void note_failure(const struct tl_json *recipient, struct tl_mail_finding *out)

@@ -22,16 +22,16 @@ enum tl_status tl_smtp_new(struct tl_smtp **out, const struct tl_email_settings 
     if (!tl_email_is_address(settings->from) || settings->smtp == NULL)
         return tl_why_set(why, TL_ERR_USAGE, "the settings need 'from' and 'smtp' under 'email'");
     if (tl_maildir_of(settings->smtp) == NULL) {
-        struct tl_mail_text url = {0};
+        struct tl_draft url = {0};
         enum tl_status status;
 
         /* Without a path libcurl greets with this machine's name, which the relay would print. */
-        tl_mail_add(&url, settings->smtp);
-        tl_mail_add(&url, tl_mail_ends(tl_bytes_str(settings->smtp), "/") ? "" : "/");
-        tl_mail_add(&url, strchr(settings->from, '@') + 1);
+        tl_draft_add(&url, settings->smtp);
+        tl_draft_add(&url, tl_mail_ends(tl_bytes_str(settings->smtp), "/") ? "" : "/");
+        tl_draft_add(&url, strchr(settings->from, '@') + 1);
         status =
-            tl_server_client(&client, url.chars, &settings->smtp_access, settings->timeout_s, why);
-        tl_mem_free(url.chars);
+            tl_server_client(&client, url.text, &settings->smtp_access, settings->timeout_s, why);
+        tl_mem_free(url.text);
         if (status != TL_OK)
             return status;
     }

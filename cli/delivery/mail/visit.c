@@ -27,7 +27,7 @@ static int64_t time_in(struct tl_bytes field)
 
     while (start > 0 && field.ptr[start - 1u] != ';')
         start--;
-    field = tl_trimmed(tl_mail_after(field, start), " \t\r\n", " \t\r\n");
+    field = tl_trimmed(tl_text_after(field, start), " \t\r\n", " \t\r\n");
     if (field.len == 0 || field.len >= sizeof date)
         return 0;
     memcpy(date, field.ptr, field.len);
@@ -49,7 +49,7 @@ static bool is_address(struct tl_bytes field, const char *address)
 
     while (start > 0 && field.ptr[start - 1u] != '<')
         start--;
-    field = tl_trimmed(tl_mail_after(field, start), " \t\r\n", "> \t\r\n");
+    field = tl_trimmed(tl_text_after(field, start), " \t\r\n", "> \t\r\n");
     return address != NULL && field.len == strlen(address) &&
            strncasecmp((const char *)field.ptr, address, field.len) == 0;
 }
@@ -208,9 +208,7 @@ enum tl_status tl_visit_store(struct tl_mailbox_visit *visit, const char *place,
 
 void tl_mail_position_add(struct tl_mail_position *position, uint64_t number)
 {
-    position->number =
-        tl_mem_grow(position->number, &position->cap, position->count + 1u, sizeof number);
-    position->number[position->count++] = number;
+    TL_APPEND(position->number, position->count, position->cap, number);
 }
 
 void tl_visit_note_folder(struct tl_mailbox_visit *visit, const struct tl_mail_folder *folder)

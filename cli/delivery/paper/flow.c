@@ -20,8 +20,7 @@ void tl_flow_mark(struct tl_flow *flow, struct tl_mark mark)
     struct tl_layout *layout = flow->layout;
 
     mark.page = flow->page;
-    layout->marks = tl_mem_grow(layout->marks, &layout->cap, flow->marks + 1, sizeof mark);
-    layout->marks[flow->marks++] = mark;
+    TL_APPEND(layout->marks, flow->marks, layout->cap, mark);
 }
 
 void tl_flow_rule(struct tl_flow *flow, double thickness, double gray)

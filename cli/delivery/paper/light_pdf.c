@@ -2,6 +2,7 @@
  * page with its content. */
 #include "private.h"
 
+#include "base/draft.h"
 #include "base/gz.h"
 #include "base/mem.h"
 #include "base/qr.h"
@@ -13,47 +14,18 @@
 
 enum { CATALOG = 1, PAGES, INFO, REGULAR, BOLD, PICTURE, FIRST_PAGE };
 
-struct text {
-    uint8_t *bytes;
-    size_t len;
-    size_t cap;
-};
-
 struct tl_light_pdf {
-    struct text file;
-    struct text content; /* of one page */
-    struct text places;  /* of the objects, as the table at the end has them */
+    struct tl_draft file;
+    struct tl_draft content; /* of one page */
+    struct tl_draft places;  /* of the objects, as the table at the end has them */
     double height;
     struct tl_bytes pixels; /* of the picture, compressed */
     uint32_t picture_width, picture_height;
     bool has_picture; /* this document shows it */
 };
 
-static void put_bytes(struct text *out, const void *bytes, size_t len)
-{
-    out->bytes = tl_mem_grow(out->bytes, &out->cap, out->len + len + 1u, 1);
-    memcpy(out->bytes + out->len, bytes, len);
-    out->len += len;
-}
-
-static void put(struct text *out, const char *chars)
-{
-    put_bytes(out, chars, strlen(chars));
-}
-
-static void print(struct text *out, const char *format, ...) TL_PRINTF(2, 3);
-static void print(struct text *out, const char *format, ...)
-{
-    va_list args;
-
-    va_start(args, format);
-    TL_SCOPED char *chars = tl_text_print_list(format, args);
-    va_end(args);
-    put(out, chars);
-}
-
 /* With up to three decimals and a space, whatever the locale. */
-static void put_number(struct text *out, double value)
+static void put_number(struct tl_draft *out, double value)
 {
     char chars[32];
     char *at = chars + sizeof chars;
@@ -70,15 +42,15 @@ static void put_number(struct text *out, double value)
     }
     if (value < 0)
         *--at = '-';
-    put_bytes(out, at, (size_t)(chars + sizeof chars - at));
+    tl_draft_put(out, at, (size_t)(chars + sizeof chars - at));
 }
 
-static void put_operator(struct text *out, const char *name, const double *values, size_t count)
+static void put_operator(struct tl_draft *out, const char *name, const double *values, size_t count)
 {
     for (size_t i = 0; i < count; i++)
         put_number(out, values[i]);
-    put(out, name);
-    put(out, "\n");
+    tl_draft_add(out, name);
+    tl_draft_add(out, "\n");
 }
 #define OPERATE(out, name, ...)                                                                    \
     put_operator(out, name, (const double[]){__VA_ARGS__},                                         \
@@ -86,35 +58,35 @@ static void put_operator(struct text *out, const char *name, const double *value
 
 /* ---- marks ---- */
 
-static void put_glyph(struct text *out, const struct tl_latin_glyph *glyph)
+static void put_glyph(struct tl_draft *out, const struct tl_latin_glyph *glyph)
 {
     if (glyph->code == '(' || glyph->code == ')' || glyph->code == '\\')
-        put(out, "\\");
-    put_bytes(out, &glyph->code, 1);
+        tl_draft_add(out, "\\");
+    tl_draft_put(out, &glyph->code, 1);
     if (glyph->kerning == 0)
         return;
-    put(out, ")");
+    tl_draft_add(out, ")");
     put_number(out, -glyph->kerning);
-    put(out, "(");
+    tl_draft_add(out, "(");
 }
 
-static bool draw_text(struct text *out, const struct tl_latin_line *line, double x, double y)
+static bool draw_text(struct tl_draft *out, const struct tl_latin_line *line, double x, double y)
 {
     if (line == NULL)
         return false;
-    put(out, "BT ");
+    tl_draft_add(out, "BT ");
     OPERATE(out, "Td", x, y);
     for (size_t i = 0; i < line->count;) {
         const bool bold = line->glyph[i].bold;
 
-        put(out, bold ? "/B " : "/R ");
+        tl_draft_add(out, bold ? "/B " : "/R ");
         OPERATE(out, "Tf", line->size);
-        put(out, "[(");
+        tl_draft_add(out, "[(");
         for (; i < line->count && line->glyph[i].bold == bold; i++)
             put_glyph(out, &line->glyph[i]);
-        put(out, ")]TJ\n");
+        tl_draft_add(out, ")]TJ\n");
     }
-    put(out, "ET\n");
+    tl_draft_add(out, "ET\n");
     return true;
 }
 
@@ -124,21 +96,21 @@ static void add_modules(void *host, const struct tl_qr_run *run)
 }
 
 /* One path: a viewer draws hairlines between rectangles that are filled apart. */
-static void draw_qr(struct text *out, const struct tl_mark *mark, double top)
+static void draw_qr(struct tl_draft *out, const struct tl_mark *mark, double top)
 {
-    struct text path = {.len = 0};
+    struct tl_draft path = {.len = 0};
     const int size = tl_qr_runs(mark->url, add_modules, &path);
 
     if (path.len > 0) {
         OPERATE(out, "cm", mark->width / size, 0, 0, -mark->width / size, mark->x, top);
-        put_bytes(out, path.bytes, path.len);
-        put(out, "f\n");
+        tl_draft_put(out, path.text, path.len);
+        tl_draft_add(out, "f\n");
     }
-    tl_mem_free(path.bytes);
+    tl_mem_free(path.text);
 }
 
 /* Four curves, whose handles have the usual length for a circle. */
-static void draw_dot(struct text *out, double x, double y, double r)
+static void draw_dot(struct tl_draft *out, double x, double y, double r)
 {
     const double k = 0.5523 * r;
 
@@ -171,7 +143,7 @@ static bool keep_picture(struct tl_light_pdf *pdf, struct tl_bytes png)
 
 static bool draw(struct tl_light_pdf *pdf, const struct tl_mark *mark)
 {
-    struct text *out = &pdf->content;
+    struct tl_draft *out = &pdf->content;
     const double top = pdf->height - mark->y;
     const double bottom = top - mark->height;
 
@@ -194,12 +166,12 @@ static bool draw(struct tl_light_pdf *pdf, const struct tl_mark *mark)
         draw_dot(out, mark->x, top, mark->width / 2);
         return true;
     case TL_MARK_QR:
-        put(out, "q ");
+        tl_draft_add(out, "q ");
         draw_qr(out, mark, top);
-        put(out, "Q\n");
+        tl_draft_add(out, "Q\n");
         return true;
     case TL_MARK_PICTURE:
-        put(out, "q ");
+        tl_draft_add(out, "q ");
         OPERATE(out, "cm /P Do Q", mark->width, 0, 0, mark->height, mark->x, bottom);
         pdf->has_picture = true;
         return keep_picture(pdf, *mark->png);
@@ -218,28 +190,28 @@ static void begin_object(struct tl_light_pdf *pdf, size_t number)
     char place[48];
 
     TL_FORMAT(place, "%010zu 00000 n \n", pdf->file.len);
-    memcpy(pdf->places.bytes + (number - 1u) * PLACE_BYTES, place, PLACE_BYTES);
-    print(&pdf->file, "%zu 0 obj\n<<", number);
+    memcpy(pdf->places.text + (number - 1u) * PLACE_BYTES, place, PLACE_BYTES);
+    tl_draft_print(&pdf->file, "%zu 0 obj\n<<", number);
 }
 
 static void end_object(struct tl_light_pdf *pdf)
 {
-    put(&pdf->file, ">>\nendobj\n");
+    tl_draft_add(&pdf->file, ">>\nendobj\n");
 }
 
 static void end_stream(struct tl_light_pdf *pdf, struct tl_bytes compressed)
 {
-    print(&pdf->file, "/Filter/FlateDecode/Length %zu>>\nstream\n", compressed.len);
-    put_bytes(&pdf->file, compressed.ptr, compressed.len);
-    put(&pdf->file, "\nendstream\nendobj\n");
+    tl_draft_print(&pdf->file, "/Filter/FlateDecode/Length %zu>>\nstream\n", compressed.len);
+    tl_draft_put(&pdf->file, compressed.ptr, compressed.len);
+    tl_draft_add(&pdf->file, "\nendstream\nendobj\n");
 }
 
 static void put_page(struct tl_light_pdf *pdf, size_t number)
 {
-    const struct tl_bytes content = tl_gz_deflate(tl_bytes(pdf->content.bytes, pdf->content.len));
+    const struct tl_bytes content = tl_gz_deflate(tl_bytes(pdf->content.text, pdf->content.len));
 
     begin_object(pdf, number);
-    print(&pdf->file, "/Type/Page/Parent %d 0 R/Contents %zu 0 R", PAGES, number + 1u);
+    tl_draft_print(&pdf->file, "/Type/Page/Parent %d 0 R/Contents %zu 0 R", PAGES, number + 1u);
     end_object(pdf);
     begin_object(pdf, number + 1u);
     end_stream(pdf, content);
@@ -248,18 +220,18 @@ static void put_page(struct tl_light_pdf *pdf, size_t number)
 
 static void put_page_list(struct tl_light_pdf *pdf, const struct tl_layout *layout)
 {
-    struct text *out = &pdf->file;
+    struct tl_draft *out = &pdf->file;
 
     begin_object(pdf, PAGES);
-    print(out, "/Type/Pages/Count %zu/Kids[", layout->pages);
+    tl_draft_print(out, "/Type/Pages/Count %zu/Kids[", layout->pages);
     for (size_t page = 0; page < layout->pages; page++)
-        print(out, "%zu 0 R\n", FIRST_PAGE + 2u * page);
-    put(out, "]/MediaBox[");
+        tl_draft_print(out, "%zu 0 R\n", FIRST_PAGE + 2u * page);
+    tl_draft_add(out, "]/MediaBox[");
     OPERATE(out, "]", 0, 0, layout->sheet->width, layout->sheet->height);
-    print(out, "/Resources<</Font<</R %d 0 R/B %d 0 R>>", REGULAR, BOLD);
+    tl_draft_print(out, "/Resources<</Font<</R %d 0 R/B %d 0 R>>", REGULAR, BOLD);
     if (pdf->has_picture)
-        print(out, "/XObject<</P %d 0 R>>", PICTURE);
-    put(out, ">>");
+        tl_draft_print(out, "/XObject<</P %d 0 R>>", PICTURE);
+    tl_draft_add(out, ">>");
     end_object(pdf);
 }
 
@@ -267,16 +239,16 @@ static void put_page_list(struct tl_light_pdf *pdf, const struct tl_layout *layo
 static void put_info(struct tl_light_pdf *pdf, const char *title)
 {
     begin_object(pdf, INFO);
-    put(&pdf->file, "/Title<FEFF");
+    tl_draft_add(&pdf->file, "/Title<FEFF");
     for (struct tl_bytes rest = tl_bytes_str(title != NULL ? title : ""); rest.len > 0;) {
         const unsigned c = tl_word_next(&rest);
 
         if (c > 0xffff)
-            print(&pdf->file, "%04X%04X", 0xd7c0u + (c >> 10), 0xdc00u + (c & 0x3ffu));
+            tl_draft_print(&pdf->file, "%04X%04X", 0xd7c0u + (c >> 10), 0xdc00u + (c & 0x3ffu));
         else
-            print(&pdf->file, "%04X", c);
+            tl_draft_print(&pdf->file, "%04X", c);
     }
-    put(&pdf->file, ">");
+    tl_draft_add(&pdf->file, ">");
     end_object(pdf);
 }
 
@@ -284,8 +256,9 @@ static void put_resources(struct tl_light_pdf *pdf)
 {
     for (size_t font = REGULAR; font <= BOLD; font++) {
         begin_object(pdf, font);
-        print(&pdf->file, "/Type/Font/Subtype/Type1/BaseFont/Helvetica%s/Encoding/WinAnsiEncoding",
-              font == BOLD ? "-Bold" : "");
+        tl_draft_print(&pdf->file,
+                       "/Type/Font/Subtype/Type1/BaseFont/Helvetica%s/Encoding/WinAnsiEncoding",
+                       font == BOLD ? "-Bold" : "");
         end_object(pdf);
     }
     begin_object(pdf, PICTURE);
@@ -293,8 +266,9 @@ static void put_resources(struct tl_light_pdf *pdf)
         end_object(pdf);
         return;
     }
-    print(&pdf->file, "/Subtype/Image/Width %u/Height %u/ColorSpace/DeviceRGB/BitsPerComponent 8",
-          (unsigned)pdf->picture_width, (unsigned)pdf->picture_height);
+    tl_draft_print(&pdf->file,
+                   "/Subtype/Image/Width %u/Height %u/ColorSpace/DeviceRGB/BitsPerComponent 8",
+                   (unsigned)pdf->picture_width, (unsigned)pdf->picture_height);
     end_stream(pdf, pdf->pixels);
 }
 
@@ -303,13 +277,14 @@ static void put_end(struct tl_light_pdf *pdf, size_t objects)
     size_t table;
 
     begin_object(pdf, CATALOG);
-    print(&pdf->file, "/Type/Catalog/Pages %d 0 R", PAGES);
+    tl_draft_print(&pdf->file, "/Type/Catalog/Pages %d 0 R", PAGES);
     end_object(pdf);
     table = pdf->file.len;
-    print(&pdf->file, "xref\n0 %zu\n0000000000 65535 f \n", objects + 1u);
-    put_bytes(&pdf->file, pdf->places.bytes, objects * PLACE_BYTES);
-    print(&pdf->file, "trailer\n<</Size %zu/Root %d 0 R/Info %d 0 R>>\nstartxref\n%zu\n%%%%EOF\n",
-          objects + 1u, CATALOG, INFO, table);
+    tl_draft_print(&pdf->file, "xref\n0 %zu\n0000000000 65535 f \n", objects + 1u);
+    tl_draft_put(&pdf->file, pdf->places.text, objects * PLACE_BYTES);
+    tl_draft_print(&pdf->file,
+                   "trailer\n<</Size %zu/Root %d 0 R/Info %d 0 R>>\nstartxref\n%zu\n%%%%EOF\n",
+                   objects + 1u, CATALOG, INFO, table);
 }
 
 bool tl_light_pdf_write(struct tl_light_pdf *pdf, const struct tl_layout *layout, const char *title,
@@ -318,11 +293,11 @@ bool tl_light_pdf_write(struct tl_light_pdf *pdf, const struct tl_layout *layout
     const size_t objects = FIRST_PAGE - 1u + 2u * layout->pages;
     size_t next = 0;
 
-    pdf->places.bytes = tl_mem_grow(pdf->places.bytes, &pdf->places.cap, objects * PLACE_BYTES, 1);
+    pdf->places.text = tl_mem_grow(pdf->places.text, &pdf->places.cap, objects * PLACE_BYTES, 1);
     pdf->height = layout->sheet->height;
     pdf->has_picture = false;
     pdf->file.len = 0;
-    put(&pdf->file, "%PDF-1.4\n%\xb5\xed\xae\xfb\n");
+    tl_draft_add(&pdf->file, "%PDF-1.4\n%\xb5\xed\xae\xfb\n");
     for (size_t page = 0; page < layout->pages; page++) {
         pdf->content.len = 0;
         for (; next < layout->count && layout->marks[next].page == page; next++)
@@ -334,7 +309,7 @@ bool tl_light_pdf_write(struct tl_light_pdf *pdf, const struct tl_layout *layout
     put_info(pdf, title);
     put_resources(pdf);
     put_end(pdf, objects);
-    *out = tl_bytes(pdf->file.bytes, pdf->file.len);
+    *out = tl_bytes(pdf->file.text, pdf->file.len);
     return true;
 }
 
@@ -345,9 +320,9 @@ struct tl_light_pdf *tl_light_pdf_new(void)
 
 void tl_light_pdf_free(struct tl_light_pdf *pdf)
 {
-    tl_mem_free(pdf->file.bytes);
-    tl_mem_free(pdf->content.bytes);
-    tl_mem_free(pdf->places.bytes);
+    tl_mem_free(pdf->file.text);
+    tl_mem_free(pdf->content.text);
+    tl_mem_free(pdf->places.text);
     tl_mem_free((void *)pdf->pixels.ptr);
     tl_mem_free(pdf);
 }

@@ -1,68 +1,54 @@
 /* A page as plain text, for a letter vendor that does its own layout. */
 #include "page.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 
-struct out {
-    char *text;
-    size_t len;
-    size_t cap;
-};
-
-static void put(struct out *out, const char *chars)
-{
-    size_t len = strlen(chars);
-
-    out->text = tl_mem_grow(out->text, &out->cap, out->len + len + 1, 1);
-    memcpy(out->text + out->len, chars, len + 1);
-    out->len += len;
-}
-
-static void put_spans(struct out *out, const struct tl_json *text)
+static void put_spans(struct tl_draft *out, const struct tl_json *text)
 {
     for (size_t i = 0; i < tl_span_count(text); i++)
-        put(out, tl_span_at(text, i).chars);
+        tl_draft_add(out, tl_span_at(text, i).chars);
 }
 
 /* A text without words makes no line. */
-static void put_line(struct out *out, const char *before, const struct tl_json *text,
+static void put_line(struct tl_draft *out, const char *before, const struct tl_json *text,
                      const char *after)
 {
     size_t start = out->len;
 
-    put(out, before);
+    tl_draft_add(out, before);
     put_spans(out, text);
     if (out->len == start + strlen(before)) {
         out->len = start;
         out->text[start] = '\0';
         return;
     }
-    put(out, after);
-    put(out, "\n");
+    tl_draft_add(out, after);
+    tl_draft_add(out, "\n");
 }
 
-static void put_gap(struct out *out)
+static void put_gap(struct tl_draft *out)
 {
     if (out->len >= 2 && out->text[out->len - 2] != '\n')
-        put(out, "\n");
+        tl_draft_add(out, "\n");
 }
 
-static void put_lines(struct out *out, const char *before, const struct tl_json *lines)
+static void put_lines(struct tl_draft *out, const char *before, const struct tl_json *lines)
 {
     TL_EACH_ITEM (line, lines)
         put_line(out, before, line, "");
     put_gap(out);
 }
 
-static void put_row(struct out *out, const struct tl_json *row)
+static void put_row(struct tl_draft *out, const struct tl_json *row)
 {
     for (size_t i = 0; i < tl_json_count(row); i++) {
         put_spans(out, tl_json_at(row, i));
-        put(out, i + 1 < tl_json_count(row) ? " | " : "\n");
+        tl_draft_add(out, i + 1 < tl_json_count(row) ? " | " : "\n");
     }
 }
 
-static void put_table(struct out *out, const struct tl_json *table)
+static void put_table(struct tl_draft *out, const struct tl_json *table)
 {
     const struct tl_json *rows = tl_json_get(table, "rows");
 
@@ -72,11 +58,11 @@ static void put_table(struct out *out, const struct tl_json *table)
     put_row(out, tl_json_get(table, "total"));
 }
 
-static void put_tear_off(struct out *out, const struct tl_json *form)
+static void put_tear_off(struct tl_draft *out, const struct tl_json *form)
 {
     const struct tl_json *choices = tl_json_get(form, "choices");
 
-    put(out, "----------------------------------------\n");
+    tl_draft_add(out, "----------------------------------------\n");
     put_line(out, "", tl_json_get(form, "heading"), "");
     put_line(out, "", tl_json_get(form, "hint"), "");
     TL_EACH_ITEM (choice, choices) {
@@ -91,7 +77,7 @@ static void put_tear_off(struct out *out, const struct tl_json *form)
     put_lines(out, "", tl_json_get(form, "from"));
 }
 
-static void put_head(struct out *out, const struct tl_json *page, const struct tl_json *start)
+static void put_head(struct tl_draft *out, const struct tl_json *page, const struct tl_json *start)
 {
     const struct tl_json *references = tl_page_part(page, start, "references");
 
@@ -102,15 +88,16 @@ static void put_head(struct out *out, const struct tl_json *page, const struct t
         size_t before = out->len;
 
         put_spans(out, tl_json_get(reference, "label"));
-        put(out, out->len > before ? " " : "");
+        tl_draft_add(out, out->len > before ? " " : "");
         put_spans(out, tl_json_get(reference, "value"));
-        put(out, "\n");
+        tl_draft_add(out, "\n");
     }
     put_gap(out);
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): columns hold no columns */
-static void put_blocks(struct out *out, const struct tl_json *page, const struct tl_json *blocks)
+static void put_blocks(struct tl_draft *out, const struct tl_json *page,
+                       const struct tl_json *blocks)
 {
     TL_EACH_ITEM (block, blocks) {
         switch (tl_block_type(block)) {
@@ -133,7 +120,7 @@ static void put_blocks(struct out *out, const struct tl_json *page, const struct
             put_blocks(out, page, tl_json_get(block, "right"));
             break;
         case TL_BLOCK_BREAK:
-            put(out, "========================================\n\n");
+            tl_draft_add(out, "========================================\n\n");
             put_head(out, page, block);
             break;
         case TL_BLOCK_TEAR_OFF:
@@ -146,9 +133,9 @@ static void put_blocks(struct out *out, const struct tl_json *page, const struct
 
 char *tl_page_text(const struct tl_json *page)
 {
-    struct out out = {NULL, 0, 0};
+    struct tl_draft out = {NULL, 0, 0};
 
-    put(&out, "");
+    tl_draft_add(&out, "");
     put_head(&out, page, NULL);
     put_blocks(&out, page, tl_json_get(page, "blocks"));
     while (out.len > 0 && out.text[out.len - 1] == '\n')

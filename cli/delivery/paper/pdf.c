@@ -2,6 +2,7 @@
 
 #include "private.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 
 #include <errno.h>
@@ -16,9 +17,7 @@ struct tl_pdf {
 struct tl_pdf_maker {
     struct tl_layout layout;
     struct tl_light_pdf *light;
-    uint8_t *bytes;
-    size_t len;
-    size_t cap;
+    struct tl_draft file;
 };
 
 static enum tl_status draw(struct tl_canvas *canvas, const struct tl_layout *layout,
@@ -97,9 +96,7 @@ static bool write_memory(void *host, struct tl_bytes bytes)
 {
     struct tl_pdf_maker *maker = host;
 
-    maker->bytes = tl_mem_grow(maker->bytes, &maker->cap, maker->len + bytes.len + 1, 1);
-    memcpy(maker->bytes + maker->len, bytes.ptr, bytes.len);
-    maker->len += bytes.len;
+    tl_draft_put(&maker->file, bytes.ptr, bytes.len);
     return true;
 }
 
@@ -150,14 +147,14 @@ enum tl_status tl_pdf_make(struct tl_pdf_maker *maker, const struct tl_json *pag
         return status;
     if (is_statement(page) && tl_light_pdf_write(maker->light, &maker->layout, title, out))
         return TL_OK;
-    maker->len = 0;
+    maker->file.len = 0;
     canvas = tl_canvas_new(
         &(struct tl_canvas_setup){sheet->width, sheet->height, title, write_memory, maker});
     status = draw(canvas, &maker->layout, why);
     ended = tl_canvas_end(canvas, status == TL_OK ? why : NULL);
     if (status != TL_OK || ended != TL_OK)
         return TL_ERR_IO;
-    *out = (struct tl_bytes){maker->bytes, maker->len};
+    *out = tl_draft_bytes(&maker->file);
     return TL_OK;
 }
 
@@ -167,6 +164,6 @@ void tl_pdf_maker_free(struct tl_pdf_maker *maker)
         return;
     tl_layout_fini(&maker->layout);
     tl_light_pdf_free(maker->light);
-    tl_mem_free(maker->bytes);
+    tl_mem_free(maker->file.text);
     tl_mem_free(maker);
 }

@@ -54,22 +54,13 @@ enum tl_status tl_provider_check_secret(const struct tl_provider *provider, stru
     return status;
 }
 
-static char *joined(const char *start, const char *rest)
-{
-    const size_t size = strlen(start) + strlen(rest) + 1u;
-    char *text = tl_mem_new(size, 1);
-
-    TL_FORMAT_INTO(text, size, "%s%s", start, rest);
-    return text;
-}
-
 static enum tl_status perform(struct tl_provider *provider, const struct tl_provider_request *how,
                               const struct tl_filled *filled, struct tl_provider_exchange *out,
                               struct tl_why *why)
 {
     char login[LOGIN_BYTES] = "";
     struct tl_buf login_buf = tl_buf(login, sizeof login - 1u);
-    char *url = joined(provider->base_url, filled->url);
+    char *url = tl_text_print("%s%s", provider->base_url, filled->url);
     const char *const headers[] = {login, "Accept: application/json", filled->content_type, NULL};
     const struct tl_http_request request = {
         .url = url,

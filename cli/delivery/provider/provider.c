@@ -2,49 +2,30 @@
 #include "private.h"
 
 #include "base/mem.h"
+#include "base/url.h"
 #include "office_settings/values.h"
 
-static bool among(const char *word, const char *const words[])
-{
-    for (size_t i = 0; words[i] != NULL; i++)
-        if (strcmp(word, words[i]) == 0)
-            return true;
-    return false;
-}
-
-static bool is_loopback(const char *host)
-{
-    static const char *const names[] = {"127.0.0.1", "localhost", "[::1]"};
-
-    for (size_t i = 0; i < TL_COUNT(names); i++) {
-        const size_t len = strlen(names[i]);
-
-        if (strncmp(host, names[i], len) == 0 && (host[len] == '\0' || host[len] == ':'))
-            return true;
-    }
-    return false;
-}
+#include <glib.h>
 
 static void read_base_url(struct tl_fields *fields, const struct tl_yaml_node *map,
                           struct tl_provider *provider)
 {
     const struct tl_yaml_node *node = tl_yaml_get(map, "base_url");
     const char *url = "";
-    const char *host;
+    struct tl_url parts;
     size_t len;
 
     tl_fields_need(fields, map, "base_url");
     tl_fields_text(fields, map, "base_url", &url);
-    host = strstr(url, "://") != NULL ? strstr(url, "://") + 3 : "";
+    (void)tl_url_read(&parts, url);
     for (len = strlen(url); len > 0 && url[len - 1u] == '/';)
         len--;
     provider->base_url = tl_mem_copy(url, len);
-    provider->host = tl_mem_copy(host, strcspn(host, "/"));
+    provider->host = tl_mem_copy((const char *)parts.server.ptr, parts.server.len);
     if (provider->host[0] == '\0' || strpbrk(url, "@?#\\ {") != NULL)
         tl_fields_fail(fields, node,
                        "'base_url' must be like https://api.example.com, with no login or query");
-    else if (strncmp(url, "https://", 8) != 0 &&
-             (strncmp(url, "http://", 7) != 0 || !is_loopback(provider->host)))
+    else if (!tl_url_is_private(&parts))
         tl_fields_fail(fields, node,
                        "'base_url' must begin with https://, unless its host is 127.0.0.1");
 }
@@ -74,7 +55,7 @@ static void read_own_values(struct tl_fields *fields, const struct tl_yaml_node 
          at = at->next) {
         char *key = tl_mem_copy((const char *)at->key.ptr, at->key.len);
 
-        if (among(key, ours))
+        if (g_strv_contains(ours, key))
             tl_fields_fail(fields, at, "{%s} is built in, so 'values' cannot set it", key);
         read_value(fields, map, key, values);
         tl_mem_free(key);

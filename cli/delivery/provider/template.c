@@ -2,67 +2,51 @@
 #include "private.h"
 
 #include "base/ascii.h"
+#include "base/draft.h"
 #include "base/mem.h"
+#include "base/url.h"
 
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 
-struct text {
-    char *chars;
-    size_t len;
-    size_t cap;
-};
-
-static void put(struct text *out, const void *bytes, size_t len)
+static void put_plain(struct tl_draft *out, struct tl_bytes value)
 {
-    out->chars = tl_mem_grow(out->chars, &out->cap, out->len + len + 1u, 1);
-    if (len > 0)
-        memcpy(out->chars + out->len, bytes, len);
-    out->len += len;
-    out->chars[out->len] = '\0';
-}
-
-static void put_plain(struct text *out, struct tl_bytes value)
-{
-    put(out, value.ptr, value.len);
-}
-
-static void put_percent(struct text *out, struct tl_bytes value)
-{
-    for (size_t i = 0; i < value.len; i++) {
-        char escape[4];
-
-        if (tl_is_one_of(value.ptr[i], LETTERS "-._~"))
-            put(out, &value.ptr[i], 1);
-        else
-            put(out, escape, (size_t)snprintf(escape, sizeof escape, "%%%02X", value.ptr[i]));
-    }
+    tl_draft_put(out, value.ptr, value.len);
 }
 
 /* XML cannot hold most control characters, even escaped. */
-static void put_xml(struct text *out, struct tl_bytes value)
+static void put_percent(struct tl_draft *out, struct tl_bytes value)
+{
+    char *text = tl_mem_copy((const char *)value.ptr, value.len);
+
+    tl_url_add_value(out, text);
+    tl_mem_free_secret(text);
+}
+
+static void put_xml(struct tl_draft *out, struct tl_bytes value)
 {
     for (size_t i = 0; i < value.len; i++) {
         char escape[8];
 
         if (tl_is_one_of(value.ptr[i], "<>&\"'"))
-            put(out, escape, (size_t)snprintf(escape, sizeof escape, "&#%d;", value.ptr[i]));
+            tl_draft_put(out, escape,
+                         (size_t)snprintf(escape, sizeof escape, "&#%d;", value.ptr[i]));
         else if (value.ptr[i] < ' ' && value.ptr[i] != '\n')
-            put(out, " ", 1);
+            tl_draft_put(out, " ", 1);
         else
-            put(out, &value.ptr[i], 1);
+            tl_draft_put(out, &value.ptr[i], 1);
     }
 }
 
 /* Inside a JSON string.  WhatsApp refuses a template's variable that has a line break, a tab or
  * five spaces in a row, so each run of those becomes one space. */
-static void put_json(struct text *out, struct tl_bytes value)
+static void put_json(struct tl_draft *out, struct tl_bytes value)
 {
     for (size_t i = 0; i < value.len; i++) {
-        put(out, "\\", tl_is_one_of(value.ptr[i], "\"\\") ? 1 : 0);
+        tl_draft_put(out, "\\", tl_is_one_of(value.ptr[i], "\"\\") ? 1 : 0);
         if (value.ptr[i] > ' ')
-            put(out, &value.ptr[i], 1);
+            tl_draft_put(out, &value.ptr[i], 1);
         else if (i == 0 || value.ptr[i - 1u] > ' ')
-            put(out, " ", 1);
+            tl_draft_put(out, " ", 1);
     }
 }
 
@@ -96,11 +80,11 @@ static const char *value_of(struct tl_request_values *filling, const char *start
 }
 
 static char *fill(struct tl_request_values *filling, const char *at,
-                  void (*escape)(struct text *, struct tl_bytes))
+                  void (*escape)(struct tl_draft *, struct tl_bytes))
 {
-    struct text out = {0};
+    struct tl_draft out = {0};
 
-    put(&out, "", 0);
+    tl_draft_put(&out, "", 0);
     while (*at != '\0') {
         const size_t len = *at == '{' ? strspn(at + 1, LETTERS "_") : 0;
 
@@ -110,11 +94,11 @@ static char *fill(struct tl_request_values *filling, const char *at,
         } else if (*at == '{' && at[1] != '{') {
             at = fail(filling, NULL);
         } else {
-            put(&out, at, 1);
+            tl_draft_put(&out, at, 1);
             at += *at == '{' ? 2 : 1;
         }
     }
-    return out.chars;
+    return out.text;
 }
 
 static char *fill_value(struct tl_request_values *filling, const struct tl_yaml_node *node)
@@ -128,19 +112,19 @@ static char *fill_value(struct tl_request_values *filling, const struct tl_yaml_
 
 static char *form_of(struct tl_request_values *filling, const struct tl_yaml_node *form)
 {
-    struct text out = {0};
+    struct tl_draft out = {0};
 
-    put(&out, "", 0);
+    tl_draft_put(&out, "", 0);
     for (const struct tl_yaml_node *at = form->first; at != NULL; at = at->next) {
         char *value = fill_value(filling, at);
 
         put_percent(&out, at->key);
-        put(&out, "=", 1);
-        put_percent(&out, tl_bytes_str(value));
-        put(&out, "&", at->next != NULL ? 1 : 0);
+        tl_draft_put(&out, "=", 1);
+        tl_url_add_value(&out, value);
+        tl_draft_put(&out, "&", at->next != NULL ? 1 : 0);
         tl_mem_free(value);
     }
-    return out.chars;
+    return out.text;
 }
 
 /* Only the description's own unquoted words become numbers or booleans, never a field's text. */

@@ -13,8 +13,7 @@ struct mandate *tl_mandate_with(struct mandates *all, const char *other, bool co
     for (size_t i = 0; i < all->count; i++)
         if (all->item[i].collects == collects && strcmp(all->item[i].other, other) == 0)
             return &all->item[i];
-    all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof *one);
-    one = &all->item[all->count++];
+    one = TL_APPENDED(all->item, all->count, all->cap);
     *one = (struct mandate){.collects = collects};
     TL_COPY(one->other, other);
     (void)tl_guest_with_id(all->ws, tl_workspace_guest(all->ws) != 0 ? all->self.id : other,

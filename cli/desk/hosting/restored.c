@@ -18,8 +18,7 @@ static void keep(void *host, const struct tl_hosted_entry *entry)
 {
     struct entries *all = host;
 
-    all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof *entry);
-    all->item[all->count++] = *entry;
+    TL_APPEND(all->item, all->count, all->cap, *entry);
 }
 
 static enum tl_status follow(struct tl_records *records, struct tl_guest_row *row, const void *how,

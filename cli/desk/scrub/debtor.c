@@ -1,6 +1,7 @@
 /* Finds the debtor of a row, and compares the two. */
 #include "private.h"
 
+#include "base/ascii.h"
 #include "base/fillers.h"
 #include "base/mem.h"
 #include "base/words.h"
@@ -73,9 +74,8 @@ static void copy_field(char *out, size_t cap, const struct tl_personal *data, ui
     while (tl_list_next(&fields, &tl_personal_field_record, &field))
         if (field.name.len > prefix.len && field.value.len > 0 && field.value.len < cap &&
             tl_word_same(tl_bytes(field.name.ptr, prefix.len), prefix) &&
-            tl_scrub_is_among(tl_scrub_word(word, tl_bytes(field.name.ptr + prefix.len,
-                                                           field.name.len - prefix.len)),
-                              names))
+            tl_has_word(names, tl_scrub_word(word, tl_bytes(field.name.ptr + prefix.len,
+                                                            field.name.len - prefix.len))))
             TL_FORMAT_INTO(out, cap, "%.*s", (int)field.value.len, (const char *)field.value.ptr);
 }
 
@@ -153,7 +153,7 @@ static bool has_words_of(const char *name, const char *part)
         const size_t len = strcspn(at, " ");
 
         (void)tl_scrub_word(word, tl_bytes(at, len));
-        if (len > 1 && !tl_scrub_is_among(word, whole) && (len < 6 || strstr(joined, word) == NULL))
+        if (len > 1 && !tl_has_word(whole, word) && (len < 6 || strstr(joined, word) == NULL))
             return false;
         at += len;
     }

@@ -109,7 +109,7 @@ static size_t column_of(const struct file_reader *r, struct tl_bytes heading)
         word += 5;
     c = column_named(word);
     for (size_t i = 0; i < COLUMNS && c == COLUMNS; i++)
-        if (tl_scrub_is_among(word, columns[i].headings))
+        if (tl_has_word(columns[i].headings, word))
             c = i;
     return c < COLUMNS && r->named[c][0] == '\0' ? c : COLUMNS;
 }
@@ -120,7 +120,7 @@ static bool is_bare_answer(const struct tl_csv_row *row)
     char word[TL_SCRUB_WORD];
 
     return row->count == 3 && tl_scrub_phone(word, row->field[0])[0] != '\0' &&
-           tl_scrub_is_among(tl_scrub_word(word, row->field[2]), "yes no nodata");
+           tl_has_word("yes no nodata", tl_scrub_word(word, row->field[2]));
 }
 
 static size_t count_names(void *context, const struct tl_csv_row *row)

@@ -26,16 +26,6 @@ const char *tl_scrub_word(char out[TL_SCRUB_WORD], struct tl_bytes text)
     return out;
 }
 
-bool tl_scrub_is_among(const char *word, const char *words)
-{
-    const size_t len = strlen(word);
-
-    for (const char *at = words; len > 0 && (at = strstr(at, word)) != NULL; at++)
-        if ((at == words || at[-1] == ' ') && (at[len] == ' ' || at[len] == '\0'))
-            return true;
-    return false;
-}
-
 const char *tl_scrub_phone(char out[TL_SCRUB_WORD], struct tl_bytes text)
 {
     const size_t digits = strspn(tl_scrub_word(out, text), DIGITS);
@@ -68,8 +58,7 @@ static bool is(const struct tl_json *row, const char *column, const char *words)
 {
     char word[TL_SCRUB_WORD];
 
-    return tl_scrub_is_among(tl_scrub_word(word, tl_bytes_str(tl_json_get_str(row, column))),
-                             words);
+    return tl_has_word(words, tl_scrub_word(word, tl_bytes_str(tl_json_get_str(row, column))));
 }
 
 /* Vendors fill an empty cell with zeros or a word. */
@@ -78,7 +67,7 @@ static bool has(const struct tl_json *row, const char *column)
     char word[TL_SCRUB_WORD];
 
     (void)tl_scrub_word(word, tl_bytes_str(tl_json_get_str(row, column)));
-    return word[strspn(word, "0")] != '\0' && !tl_scrub_is_among(word, NO);
+    return word[strspn(word, "0")] != '\0' && !tl_has_word(NO, word);
 }
 
 /* These are US vendors, so the month comes before the day. */

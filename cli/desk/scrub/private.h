@@ -53,8 +53,6 @@ TL_MUST_USE enum tl_status tl_scrub_phones(struct tl_workspace *ws, const char *
 #define TL_SCRUB_WORD 64u
 /* The ASCII letters and digits of a text, in lower case and cut to fit. */
 const char *tl_scrub_word(char out[TL_SCRUB_WORD], struct tl_bytes text);
-/* `words` has blanks between them. */
-bool tl_scrub_is_among(const char *word, const char *words);
 /* The ten digits of a North American number; or "". */
 const char *tl_scrub_phone(char out[TL_SCRUB_WORD], struct tl_bytes text);
 

@@ -13,7 +13,7 @@ struct element_collector {
     size_t cap;
     size_t open[TL_XML_DEPTH_MAX];
     size_t depth; /* within the element that is gathered */
-    struct tl_bank_buffer text;
+    struct tl_draft text;
     struct tl_texts *texts;
 };
 
@@ -47,7 +47,7 @@ static void on_text(void *context, struct tl_bytes text)
     struct element_collector *g = context;
 
     if (g->depth > 0 && tl_bank_text_fits(g->r, g->text.len + text.len))
-        tl_bank_buffer_put(&g->text, text);
+        tl_draft_put(&g->text, text.ptr, text.len);
     g->xml.status = g->r->status;
 }
 

@@ -13,7 +13,7 @@ static const char *short_words(char out[TL_MARK_BYTES], struct tl_bytes cell)
 {
     out[0] = '\0';
     return cell.len < TL_MARK_BYTES
-               ? tl_bank_fold(&(struct tl_bank_buffer){.text = out, .cap = TL_MARK_BYTES}, cell)
+               ? tl_bank_fold(&(struct tl_draft){.text = out, .cap = TL_MARK_BYTES}, cell)
                : out;
 }
 
@@ -299,7 +299,7 @@ struct tl_marked_currency tl_marks_currency(const struct tl_marks *marks,
 
 void tl_marks_init(struct tl_marks *marks, const struct tl_csv_row *header, size_t count)
 {
-    struct tl_bank_buffer scratch = {0};
+    struct tl_draft scratch = {0};
 
     *marks = (struct tl_marks){tl_mem_new(count + 1u, sizeof *marks->column), count};
     for (size_t c = 0; c < count; c++) {

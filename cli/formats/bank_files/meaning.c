@@ -78,7 +78,7 @@ static bool text_says_return(const char *text, bool out)
 
 bool tl_bank_says_returned(struct tl_bytes text)
 {
-    struct tl_bank_buffer folded = {0};
+    struct tl_draft folded = {0};
     const bool says = text_says_return(tl_bank_fold(&folded, text), true);
 
     tl_mem_free(folded.text);

@@ -18,13 +18,13 @@ static char plain_of(uint32_t c)
     return 0;
 }
 
-const char *tl_bank_fold(struct tl_bank_buffer *into, struct tl_bytes text)
+const char *tl_bank_fold(struct tl_draft *into, struct tl_bytes text)
 {
     size_t len = 0;
     bool gap = false;
 
     into->len = 0;
-    tl_bank_buffer_put(into, text); /* for the room: folding never lengthens */
+    tl_draft_put(into, text.ptr, text.len); /* for the room: folding never lengthens */
     while (text.len > 0) {
         const uint32_t c = tl_word_next(&text);
         const char plain = plain_of(c);

@@ -153,10 +153,10 @@ void tl_bank_cells_load(struct tl_bank_table *t, const char *path);
 bool tl_bank_is_day(const char *cell);
 bool tl_bank_is_amount(const char *cell);
 /* For tl_table_wants: over 1 for a header, 1 for a row with a day and an amount. */
-size_t tl_bank_columns_named(struct tl_bank_buffer *scratch, const struct tl_csv_row *row);
+size_t tl_bank_columns_named(struct tl_draft *scratch, const struct tl_csv_row *row);
 void tl_bank_columns_find(struct tl_bank_table *t);
 /* A heading, folded and without its currency. */
-const char *tl_bank_heading_words(struct tl_bank_buffer *scratch, struct tl_bytes name);
+const char *tl_bank_heading_words(struct tl_draft *scratch, struct tl_bytes name);
 /* The folded name of a column, without its currency.  The table has a header. */
 const char *tl_bank_column_words(const struct tl_bank_table *t, size_t column);
 

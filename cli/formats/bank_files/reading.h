@@ -10,17 +10,11 @@
 #include "base/ascii.h"
 #include "base/currency.h"
 #include "base/date_read.h"
+#include "base/draft.h"
 #include "intake/text.h"
 #include "lists/texts.h"
 
 #include "tl/input_limits.h"
-
-/* Zero at first; tl_mem_free(text). */
-struct tl_bank_buffer {
-    char *text; /* with a terminator */
-    size_t len;
-    size_t cap;
-};
 
 struct tl_bank_reading {
     struct tl_bank_file *file;
@@ -36,9 +30,9 @@ struct tl_bank_reading {
     size_t total_cap;
     size_t entries;
     int64_t sum_minor; /* of the last statement's entries in its own currency */
-    struct tl_bank_buffer joined;
-    struct tl_bank_buffer folded;
-    struct tl_bank_buffer stated;
+    struct tl_draft joined;
+    struct tl_draft folded;
+    struct tl_draft stated;
 };
 
 /* ---- reading.c: the outcome ---- */
@@ -80,7 +74,6 @@ static inline int64_t tl_bank_abs(int64_t amount)
 
 /* ---- scan.c ---- */
 
-void tl_bank_buffer_put(struct tl_bank_buffer *buffer, struct tl_bytes bytes);
 /* Part of a text; what lies past its end is left out. */
 struct tl_bytes tl_bank_part(struct tl_bytes text, size_t from, size_t len);
 struct tl_bytes tl_bank_from(struct tl_bytes text, size_t from);
@@ -133,7 +126,7 @@ void tl_bank_advice_add(struct tl_bank_reading *r, struct tl_bank_line advice);
 /* ---- phrases.c ---- */
 
 /* Lowercase words without accents, one blank between them.  Valid until the next call. */
-const char *tl_bank_fold(struct tl_bank_buffer *into, struct tl_bytes text);
+const char *tl_bank_fold(struct tl_draft *into, struct tl_bytes text);
 /* The length of the first of `phrases` (parted by "|") that the folded text begins with, or 0. */
 size_t tl_bank_opens(const char *folded, const char *phrases);
 /* Where the folded text has one of them as whole words, or NULL. */

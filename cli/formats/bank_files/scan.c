@@ -3,15 +3,6 @@
 
 #include "base/mem.h"
 
-void tl_bank_buffer_put(struct tl_bank_buffer *buffer, struct tl_bytes bytes)
-{
-    buffer->text = tl_mem_grow(buffer->text, &buffer->cap, buffer->len + bytes.len + 1u, 1);
-    if (bytes.len > 0)
-        (void)memcpy(buffer->text + buffer->len, bytes.ptr, bytes.len);
-    buffer->len += bytes.len;
-    buffer->text[buffer->len] = '\0';
-}
-
 /* ---- parts of a text ---- */
 
 struct tl_bytes tl_bank_part(struct tl_bytes text, size_t from, size_t len)

@@ -102,11 +102,11 @@ void tl_stated_glue(struct tl_bank_reading *r, struct tl_bytes element, const ch
 
     if (!tl_bank_text_fits(r, from + element.len))
         return;
-    tl_bank_buffer_put(&r->stated, element);
+    tl_draft_put(&r->stated, element.ptr, element.len);
     for (char *at = r->stated.text + from; at < r->stated.text + r->stated.len; at++)
         if (tl_is_one_of((uint8_t)*at, "*|^\\~"))
             *at = ' ';
-    tl_bank_buffer_put(&r->stated, tl_bytes_str(mark));
+    tl_draft_add(&r->stated, mark);
 }
 
 void tl_stated_put(struct tl_bank_reading *r, struct tl_stated line, uint32_t currency)

@@ -158,7 +158,7 @@ static struct tl_bytes with_blanks(uint8_t out[2u * NAME_BYTES], struct tl_bytes
 }
 
 /* "Betrag (EUR)" and "Amount in USD" are "betrag" and "amount". */
-static const char *name_words(struct tl_bank_buffer *scratch, struct tl_bytes name)
+static const char *name_words(struct tl_draft *scratch, struct tl_bytes name)
 {
     const struct tl_currency *currency = tl_currency_in(name);
     const char *words = tl_bank_fold(scratch, name);
@@ -174,7 +174,7 @@ static const char *name_words(struct tl_bank_buffer *scratch, struct tl_bytes na
     return words;
 }
 
-const char *tl_bank_heading_words(struct tl_bank_buffer *scratch, struct tl_bytes name)
+const char *tl_bank_heading_words(struct tl_draft *scratch, struct tl_bytes name)
 {
     uint8_t spaced[2u * NAME_BYTES];
 
@@ -196,7 +196,7 @@ static size_t rank_in(const char *list, const char *words)
     return (size_t)(at - list);
 }
 
-static struct meaning meaning_of(struct tl_bank_buffer *scratch, struct tl_bytes name)
+static struct meaning meaning_of(struct tl_draft *scratch, struct tl_bytes name)
 {
     const char *words = tl_bank_heading_words(scratch, name);
 
@@ -232,7 +232,7 @@ bool tl_bank_is_amount(const char *cell)
     return is_amount(tl_bytes_str(cell));
 }
 
-size_t tl_bank_columns_named(struct tl_bank_buffer *scratch, const struct tl_csv_row *row)
+size_t tl_bank_columns_named(struct tl_draft *scratch, const struct tl_csv_row *row)
 {
     bool has[TL_BANK_ROLES] = {false};
     size_t days = 0;

@@ -11,7 +11,7 @@
 void tl_bank_glue(struct tl_bank_reading *r, struct tl_bytes piece)
 {
     if (tl_bank_text_fits(r, r->joined.len + piece.len))
-        tl_bank_buffer_put(&r->joined, piece);
+        tl_draft_put(&r->joined, piece.ptr, piece.len);
 }
 
 void tl_bank_join(struct tl_bank_reading *r, const char *piece)

@@ -186,17 +186,20 @@ static void interchange_read(struct x12 *x)
 }
 
 /* Unless line ends part the segments, they fall anywhere, as in a file of 80 columns. */
-static struct tl_bytes unwrapped(struct tl_bank_buffer *into, struct tl_bytes text)
+static struct tl_bytes unwrapped(struct tl_draft *into, struct tl_bytes text)
 {
-    while (text.len > 0)
-        tl_bank_buffer_put(into, tl_bank_next_line(&text));
-    return tl_bytes(into->text, into->len);
+    while (text.len > 0) {
+        const struct tl_bytes line = tl_bank_next_line(&text);
+
+        tl_draft_put(into, line.ptr, line.len);
+    }
+    return tl_draft_bytes(into);
 }
 
 void tl_x12_read(struct tl_bank_reading *r, struct tl_bytes text)
 {
     struct x12 x = {.r = r, .rest = text};
-    struct tl_bank_buffer whole = {.len = 0};
+    struct tl_draft whole = {.len = 0};
     const bool by_lines = header_read(&x) && (x.end[0] == '\n' || x.end[0] == '\r');
 
     (void)tl_bank_statement_open(r);

@@ -7,6 +7,7 @@
 #include "base/date_read.h"
 #include "base/mem.h"
 #include "base/today.h"
+#include "base/url.h"
 #include "http/http_client.h"
 
 #include "tl/check.h"
@@ -263,7 +264,7 @@ enum tl_status tl_books_call(struct tl_books_session *session, const struct tl_b
         exchange->request.method = call->method;
         exchange->request.body = tl_bytes_str(body);
     }
-    if (!tl_books_address_is_safe(url))
+    if (!tl_url_is_safe(url))
         status = tl_why_field(why, TL_ERR_USAGE, "address", "the address must begin with https://");
     else if (session->oauth != NULL && call->authorization == NULL)
         status = send_with_token(exchange, call, why);
@@ -277,37 +278,12 @@ enum tl_status tl_books_call(struct tl_books_session *session, const struct tl_b
     return status;
 }
 
-/* The length of scheme, host and port. */
-static size_t origin_len(const char *url)
-{
-    const char *slashes = strstr(url, "://");
-
-    return slashes != NULL ? (size_t)(slashes + 3 - url) + strcspn(slashes + 3, "/?#") : 0;
-}
-
-bool tl_books_address_is_safe(const char *url)
-{
-    static const char *const local[] = {"http://127.0.0.1", "http://localhost", "http://[::1]"};
-    const size_t origin = origin_len(url);
-
-    if (memchr(url, '@', origin) != NULL)
-        return false;
-    for (size_t i = 0; i < TL_COUNT(local); i++) {
-        const size_t len = strlen(local[i]);
-
-        if (strncasecmp(url, local[i], len) == 0 && (len == origin || url[len] == ':'))
-            return true;
-    }
-    return strncasecmp(url, "https://", 8) == 0 && origin > 8;
-}
-
 static bool may_download(const struct tl_books_session *session, const char *url)
 {
-    const size_t origin = origin_len(session->address);
-
-    return tl_books_address_is_safe(url) &&
+    return tl_url_is_safe(url) &&
            (strncasecmp(url, "https://", 8) == 0 ||
-            (origin_len(url) == origin && strncmp(url, session->address, origin) == 0));
+            (strncasecmp(session->address, "http://", 7) == 0 &&
+             tl_bytes_eq(tl_server_of(url), tl_server_of(session->address))));
 }
 
 enum tl_status tl_books_download(struct tl_books_session *session, const char *url,

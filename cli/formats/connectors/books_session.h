@@ -81,7 +81,4 @@ TL_MUST_USE enum tl_status tl_books_found(struct tl_books_session *session,
 struct tl_json *tl_books_notes(struct tl_books_session *session);
 void tl_books_session_fini(struct tl_books_session *session);
 
-/* Whether credentials may go there: https://, or http:// to this machine. */
-bool tl_books_address_is_safe(const char *url);
-
 #endif

@@ -108,8 +108,7 @@ static void count_add(struct counts *counts, const struct count *one)
         at->cases++;
         return;
     }
-    counts->item = tl_mem_grow(counts->item, &counts->cap, counts->count + 1u, sizeof *one);
-    counts->item[counts->count++] = *one;
+    TL_APPEND(counts->item, counts->count, counts->cap, *one);
 }
 
 static struct tl_id *ids_of(const struct tl_batch *batch, size_t *count)

@@ -393,8 +393,7 @@ static enum tl_status send_one(struct batch_people_sender *s, const struct tl_id
 
 static void add_waiting(struct batch_people_sender *s, uint32_t from)
 {
-    s->waiting = tl_mem_grow(s->waiting, &s->waiting_cap, s->waiting_count + 1u, sizeof from);
-    s->waiting[s->waiting_count++] = from;
+    TL_APPEND(s->waiting, s->waiting_count, s->waiting_cap, from);
 }
 
 /* Sends case `i` of the page.  If its data is missing and one of the members `awaited` may have it,

@@ -19,8 +19,7 @@ void tl_opened_look(struct tl_opened *opened, const struct tl_map_result *row)
     debt.currency = (uint16_t)tl_opened_in(row);
     if (debt.currency != 0 && row->currency != NULL && row->currency->number != debt.currency)
         debt.sign = (uint16_t)row->currency->number;
-    opened->debt = tl_mem_grow(opened->debt, &opened->cap, opened->count + 1u, sizeof debt);
-    opened->debt[opened->count++] = debt;
+    TL_APPEND(opened->debt, opened->count, opened->cap, debt);
     opened->ordered = false;
     opened->any_sign = opened->any_sign || debt.sign != 0;
 }

@@ -1,6 +1,7 @@
 /* Turns the decisions that follow a posted entry into its result. */
 #include "write.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 #include "base/tell.h"
 #include "client/findings.h"
@@ -108,18 +109,12 @@ static enum tl_status judge_hidden(const struct verdict_reader *r, const struct 
 
 static void set_types(struct tl_json *row, const struct tl_json *decisions)
 {
-    char *text = NULL;
-    size_t len = 0;
-    size_t cap = 0;
+    struct tl_draft types = {0};
 
-    for (size_t i = 0; i < tl_json_count(decisions); i++) {
-        const char *type = tl_json_get_chars(tl_json_at(decisions, i), "type");
-
-        text = tl_mem_grow(text, &cap, len + strlen(type) + 3u, 1);
-        len += (size_t)snprintf(text + len, cap - len, "%s%s", i > 0 ? ", " : "", type);
-    }
-    tl_json_set_given(row, "did", text);
-    tl_mem_free(text);
+    TL_EACH_ITEM (decision, decisions)
+        tl_draft_join(&types, ", ", tl_json_get_chars(decision, "type"));
+    tl_json_set_given(row, "did", types.text);
+    tl_mem_free(types.text);
 }
 
 /* For a contact: the facts of the case that the broken rules looked at. */

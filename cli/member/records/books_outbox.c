@@ -71,8 +71,7 @@ void tl_books_outbox_load(const struct tl_mirror *mirror, const char *condition,
         TL_OUTBOX_NUMBERS(READ)
         if (row.cause < 0 || row.cause >= TL_WRITE_CAUSES)
             row.cause = TL_WRITE_REFUSED;
-        rows->at = tl_mem_grow(rows->at, &rows->cap, rows->count + 1u, sizeof *rows->at);
-        rows->at[rows->count++] = row;
+        TL_APPEND(rows->at, rows->count, rows->cap, row);
     }
 }
 

@@ -22,8 +22,7 @@ static void take_callback(struct tl_stored_callbacks *all, const struct tl_db_ro
     if (!tl_cell_to_case(&one.case_id, &row->cell[0]))
         return;
     tl_cell_copy(one.customer.text, sizeof one.customer.text, &row->cell[1]);
-    all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof one);
-    all->item[all->count++] = one;
+    TL_APPEND(all->item, all->count, all->cap, one);
 }
 
 static struct tl_stored_callbacks read_all(struct tl_records *records, const char *sql,

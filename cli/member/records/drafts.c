@@ -37,8 +37,7 @@ struct tl_stored_drafts tl_drafts_read(struct tl_records *records, const char *s
         if (!tl_cell_to_case(&d.case_id, &row->cell[2]))
             continue;
         d.body = tl_sealed_open(records, d.id, &row->cell[9]);
-        all.item = tl_mem_grow(all.item, &all.cap, all.count + 1u, sizeof d);
-        all.item[all.count++] = d;
+        TL_APPEND(all.item, all.count, all.cap, d);
     }
     return all;
 }
@@ -94,8 +93,7 @@ size_t tl_drafts_steps(struct tl_records *records, const char *id, struct tl_ste
 
         if (!tl_cell_to_case(&step.case_id, tl_row_cell(row, "case_id")))
             continue;
-        item = tl_mem_grow(item, &cap, count + 1u, sizeof step);
-        item[count++] = step;
+        TL_APPEND(item, count, cap, step);
     }
     *out = item;
     return count;

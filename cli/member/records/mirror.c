@@ -82,8 +82,7 @@ static bool row_take(void *host, const struct tl_db_row *from)
     row.record = tl_books_record_read(row.stored);
     row.bound = tl_cell_to_case(&row.case_id, &from->cell[2]);
     tl_json_free(both);
-    l->rows->at = tl_mem_grow(l->rows->at, &l->rows->cap, l->rows->count + 1u, sizeof row);
-    l->rows->at[l->rows->count++] = row;
+    TL_APPEND(l->rows->at, l->rows->count, l->rows->cap, row);
     return true;
 }
 

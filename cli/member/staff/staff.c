@@ -1,6 +1,7 @@
 /* Adds, lists, changes and removes accounts. */
 #include "private.h"
 
+#include "base/url.h"
 #include "fields/fields.h"
 #include "result/emit.h"
 #include "tokens/tables.h"
@@ -150,15 +151,11 @@ enum tl_status tl_staff_url(struct tl_workspace *ws, char url[TL_STAFF_URL_TEXT]
 static enum tl_status base_of(struct tl_workspace *ws, const char *given,
                               char url[TL_STAFF_URL_TEXT], struct tl_why *why)
 {
-    const char *host = given != NULL ? strstr(given, "://") : NULL;
-    size_t len;
+    const size_t len = given != NULL ? tl_url_origin_len(given) : 0;
 
     if (given == NULL)
         return tl_staff_url(ws, url, why);
-    len = host != NULL ? (size_t)(host + 3 - given) + strcspn(host + 3, "/?# ") : 0;
-    if ((strncmp(given, "http://", 7) != 0 && strncmp(given, "https://", 8) != 0) ||
-        given + len == host + 3 || len >= TL_STAFF_URL_TEXT ||
-        (given[len] != '\0' && strcmp(given + len, "/") != 0))
+    if (len == 0 || len >= TL_STAFF_URL_TEXT)
         return tl_why_field(why, TL_ERR_USAGE, "url",
                             "write the address of the pages like https://ledger.example");
     TL_FORMAT_INTO(url, TL_STAFF_URL_TEXT, "%.*s", (int)len, given);

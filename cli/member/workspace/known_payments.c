@@ -96,8 +96,7 @@ static bool take_payment(void *host, const struct tl_db_row *row)
     part.known.routes = route != TL_ROUTES ? 1u << route : 0;
     if (cell[11].number != 0)
         as_collection(l, &part.known);
-    l->out->part = tl_mem_grow(l->out->part, &l->out->cap, l->out->count + 1u, sizeof part);
-    l->out->part[l->out->count++] = part;
+    TL_APPEND(l->out->part, l->out->count, l->out->cap, part);
     return true;
 }
 

@@ -158,8 +158,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
         tl_book_damaged(r->book, "case", row->cell[1].bytes);
         return false;
     }
-    payer->item = tl_mem_grow(payer->item, &payer->cap, payer->count + 1u, sizeof *debt);
-    debt = &payer->item[payer->count++];
+    debt = TL_APPENDED(payer->item, payer->count, payer->cap);
     *debt =
         r->day == TL_DATE_NONE ? debt_of(r->book, &c) : debt_on(r->book, &c, &row->cell[1], r->day);
     debt->elsewhere = r->day == TL_DATE_NONE && row->cell[2].number != 0;

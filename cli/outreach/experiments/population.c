@@ -80,8 +80,7 @@ static void debt_add(struct population_reader *r, const struct tl_case *c, int64
         key_add(r, tl_bytes(ties.key[i].b, TL_HASH_BYTES));
     if (debt.customer.text[0] != '\0')
         key_add(r, tl_bytes_str(debt.customer.text));
-    out->debt = tl_mem_grow(out->debt, &r->cap, out->debts + 1u, sizeof debt);
-    out->debt[out->debts++] = debt;
+    TL_APPEND(out->debt, out->debts, r->cap, debt);
 }
 
 /* ---- customers ---- */

@@ -20,8 +20,7 @@ static void push(struct scanner *s, struct tl_atom atom, const char *word, struc
 {
     atom.text = tl_bytes(s->rest.ptr, s->rest.len - after.len);
     TL_FORMAT(atom.word, "%.23s", word);
-    s->out.item = tl_mem_grow(s->out.item, &s->cap, s->out.count + 1u, sizeof atom);
-    s->out.item[s->out.count++] = atom;
+    TL_APPEND(s->out.item, s->out.count, s->cap, atom);
     s->rest = after;
 }
 

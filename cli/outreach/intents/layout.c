@@ -33,34 +33,6 @@
     "Aan|Onderwerp|Inviato|Oggetto|Dato|Sendt|Til|Emne|\u041a\u043e\u043c\u0443|"                  \
     "\u041e\u0442\u043f\u0440\u0430\u0432\u043b\u0435\u043d\u043e"
 
-size_t tl_text_begins(struct tl_bytes text, const char *choices)
-{
-    while (*choices != '\0') {
-        const size_t len = strcspn(choices, "|");
-
-        if (len > 0 && len <= text.len && strncasecmp((const char *)text.ptr, choices, len) == 0)
-            return len;
-        choices += len + (choices[len] == '|');
-    }
-    return 0;
-}
-
-size_t tl_text_find(struct tl_bytes text, const char *choices)
-{
-    size_t first = text.len;
-
-    while (*choices != '\0') {
-        const size_t len = strcspn(choices, "|");
-
-        for (size_t at = 0; at < first && at + len <= text.len; at++)
-            if ((text.ptr[at] | 0x20) == ((uint8_t)choices[0] | 0x20) &&
-                strncasecmp((const char *)text.ptr + at, choices, len) == 0)
-                first = at;
-        choices += len + (choices[len] == '|');
-    }
-    return first;
-}
-
 /* '9' in the shape stands for any digit. */
 static bool has_shape(struct tl_bytes text, const char *shape)
 {

@@ -2,7 +2,7 @@
 #ifndef TL_INTENTS_LAYOUT_H
 #define TL_INTENTS_LAYOUT_H
 
-#include "tl/bytes.h"
+#include "base/choices.h"
 
 /* The headings of the parts of a stored reply.  The first is that of earlier releases. */
 #define TL_MARK_SIGNATURE "[Signature]"
@@ -24,21 +24,6 @@ struct tl_reply_lines {
 
 /* The lines borrow `text`.  Below a heading that no marked line follows, everything is quoted. */
 struct tl_reply_lines tl_reply_lines_read(struct tl_bytes text);
-
-/* The length of the one of "a|b|c" with which the text begins, in any case of ASCII; or 0. */
-size_t tl_text_begins(struct tl_bytes text, const char *choices);
-/* Where the first of the choices stands; text.len if none does. */
-size_t tl_text_find(struct tl_bytes text, const char *choices);
-
-static inline bool tl_text_has(struct tl_bytes text, const char *choices)
-{
-    return tl_text_find(text, choices) < text.len;
-}
-
-static inline struct tl_bytes tl_text_after(struct tl_bytes text, size_t len)
-{
-    return len < text.len ? tl_bytes(text.ptr + len, text.len - len) : tl_bytes("", 0);
-}
 
 static inline struct tl_bytes tl_text_head(struct tl_bytes text, size_t len)
 {

@@ -28,8 +28,7 @@ static void push(struct scanner *s, const struct tl_lexeme *lexeme)
 {
     struct tl_lexemes *out = s->out;
 
-    out->item = tl_mem_grow(out->item, &out->cap, out->count + 1u, sizeof *lexeme);
-    out->item[out->count++] = *lexeme;
+    TL_APPEND(out->item, out->count, out->cap, *lexeme);
 }
 
 static void end_clause(struct scanner *s)

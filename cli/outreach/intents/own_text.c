@@ -3,6 +3,7 @@
 #include "own_text.h"
 
 #include "base/ascii.h"
+#include "base/draft.h"
 #include "base/mem.h"
 #include "cues.h"
 #include "private.h"
@@ -16,39 +17,29 @@
 #define ASIDE_MAX 3000u
 #define NOTES_MAX 1000u
 
-struct text {
-    char *chars;
-    size_t len;
-    size_t cap;
-};
-
-static void put(struct text *out, struct tl_bytes bytes)
+static void put(struct tl_draft *out, struct tl_bytes bytes)
 {
-    out->chars = tl_mem_grow(out->chars, &out->cap, out->len + bytes.len + 1u, 1);
-    if (bytes.len > 0)
-        (void)memcpy(out->chars + out->len, bytes.ptr, bytes.len);
-    out->len += bytes.len;
-    out->chars[out->len] = '\0';
+    tl_draft_put(out, bytes.ptr, bytes.len);
 }
 
 /* Empty lines stand neither at the start nor twice in a row. */
-static void put_line(struct text *out, struct tl_bytes line)
+static void put_line(struct tl_draft *out, struct tl_bytes line)
 {
-    if (line.len == 0 && (out->len < 2 || out->chars[out->len - 2u] == '\n'))
+    if (line.len == 0 && (out->len < 2 || out->text[out->len - 2u] == '\n'))
         return;
     put(out, line);
     put(out, tl_bytes_str("\n"));
 }
 
-static char *finish(struct text *text)
+static char *finish(struct tl_draft *text)
 {
-    text->len = tl_trimmed(tl_bytes(text->chars, text->len), "", TL_WHITESPACE).len;
+    text->len = tl_trimmed(tl_bytes(text->text, text->len), "", TL_WHITESPACE).len;
     put(text, TL_BYTES_NONE);
-    return text->chars;
+    return text->text;
 }
 
 /* Drops the quotation of `Liked "..."` or `Reacted X to "..."`.  The tables know the verbs. */
-static struct tl_bytes take_reaction(struct text *out, struct tl_bytes text)
+static struct tl_bytes take_reaction(struct tl_draft *out, struct tl_bytes text)
 {
     static const char opening[] = "\"|\u201c";
     static const char closing[] = "\"|\u201d";
@@ -74,13 +65,13 @@ static struct tl_bytes take_reaction(struct text *out, struct tl_bytes text)
 /* ---- splitting ---- */
 
 struct own_text_split {
-    struct text unquoted;
-    struct text quoted;
-    struct text quoted_words; /* the same without headings */
-    struct text typed;
-    struct text aside;
-    struct text signature;
-    struct text doubtful;
+    struct tl_draft unquoted;
+    struct tl_draft quoted;
+    struct tl_draft quoted_words; /* the same without headings */
+    struct tl_draft typed;
+    struct tl_draft aside;
+    struct tl_draft signature;
+    struct tl_draft doubtful;
     bool by_phone;
     bool quote_says_more;
 };
@@ -112,9 +103,9 @@ static void sort_lines(struct own_text_split *s, const struct tl_reply_lines *li
 }
 
 /* Each run of sentences ends its line, so that two runs never read as one sentence. */
-static void end_run(struct text *out)
+static void end_run(struct tl_draft *out)
 {
-    if (out->len > 0 && out->chars[out->len - 1u] != '\n')
+    if (out->len > 0 && out->text[out->len - 1u] != '\n')
         put(out, tl_bytes_str("\n"));
 }
 
@@ -141,21 +132,21 @@ static void take_quoted(void *host, struct tl_bytes sentence, enum tl_passage_ro
 void tl_reply_split(struct tl_reply_parts *out, struct tl_bytes text, const char *ours)
 {
     struct own_text_split s = {.by_phone = false};
-    struct text copy = {NULL, 0, 0};
+    struct tl_draft copy = {NULL, 0, 0};
     struct tl_reply_lines lines;
 
     put(&copy, take_reaction(&copy, tl_trimmed(text, TL_WHITESPACE, "")));
-    lines = tl_reply_lines_read(tl_bytes(copy.chars, copy.len));
+    lines = tl_reply_lines_read(tl_bytes(copy.text, copy.len));
     *out = (struct tl_reply_parts){
-        .echoed = ours != NULL ? tl_echoes_blank(copy.chars, &lines, tl_bytes_str(ours)) : 0};
+        .echoed = ours != NULL ? tl_echoes_blank(copy.text, &lines, tl_bytes_str(ours)) : 0};
     sort_lines(&s, &lines, out->echoed > 0);
-    tl_boilerplate_sort(tl_bytes(s.unquoted.chars, s.unquoted.len), false,
+    tl_boilerplate_sort(tl_bytes(s.unquoted.text, s.unquoted.len), false,
                         &(struct tl_sentence_taker){take_unquoted, &s});
-    tl_boilerplate_sort(tl_bytes(s.quoted_words.chars, s.quoted_words.len), true,
+    tl_boilerplate_sort(tl_bytes(s.quoted_words.text, s.quoted_words.len), true,
                         &(struct tl_sentence_taker){take_quoted, &s});
     if (!s.quote_says_more) {
         end_run(&s.aside);
-        put(&s.aside, tl_bytes(s.quoted_words.chars, s.quoted_words.len));
+        put(&s.aside, tl_bytes(s.quoted_words.text, s.quoted_words.len));
         s.quoted.len = 0;
     }
     out->typed = finish(&s.typed);
@@ -169,10 +160,10 @@ void tl_reply_split(struct tl_reply_parts *out, struct tl_bytes text, const char
         s.doubtful.len > 0 || (s.quote_says_more && (ours != NULL || !out->is_stop));
     out->all_aside = !s.by_phone && s.typed.len == 0 && s.aside.len > 0;
     out->by_phone = s.by_phone && s.typed.len == 0 && !out->needs_person;
-    tl_mem_free(s.unquoted.chars);
-    tl_mem_free(s.quoted_words.chars);
+    tl_mem_free(s.unquoted.text);
+    tl_mem_free(s.quoted_words.text);
     tl_mem_free(lines.item);
-    tl_mem_free(copy.chars);
+    tl_mem_free(copy.text);
 }
 
 void tl_reply_parts_fini(struct tl_reply_parts *parts)
@@ -187,15 +178,15 @@ void tl_reply_parts_fini(struct tl_reply_parts *parts)
 
 size_t tl_reply_echoes(struct tl_bytes text, const char *ours)
 {
-    struct text copy = {NULL, 0, 0};
+    struct tl_draft copy = {NULL, 0, 0};
     struct tl_reply_lines lines;
     size_t echoed;
 
     put(&copy, text);
-    lines = tl_reply_lines_read(tl_bytes(copy.chars, copy.len));
-    echoed = tl_echoes_blank(copy.chars, &lines, tl_bytes_str(ours));
+    lines = tl_reply_lines_read(tl_bytes(copy.text, copy.len));
+    echoed = tl_echoes_blank(copy.text, &lines, tl_bytes_str(ours));
     tl_mem_free(lines.item);
-    tl_mem_free(copy.chars);
+    tl_mem_free(copy.text);
     return echoed;
 }
 
@@ -215,7 +206,7 @@ char *tl_own_text_new(const char *text)
 /* ---- joining ---- */
 
 /* Cuts between characters, and says so. */
-static void put_part(struct text *out, const char *heading, const char *part, size_t most)
+static void put_part(struct tl_draft *out, const char *heading, const char *part, size_t most)
 {
     const struct tl_bytes whole = tl_trimmed(tl_bytes_str(part != NULL ? part : ""), "", "\n");
     size_t len = whole.len < most ? whole.len : most;
@@ -233,7 +224,7 @@ static void put_part(struct text *out, const char *heading, const char *part, si
 
 char *tl_reply_join(const struct tl_reply_parts *parts, const char *notes)
 {
-    struct text out = {NULL, 0, 0};
+    struct tl_draft out = {NULL, 0, 0};
 
     put_part(&out, "", parts->typed, TYPED_MAX);
     put_part(&out, "", notes, NOTES_MAX);

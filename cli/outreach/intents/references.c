@@ -29,11 +29,6 @@ bool tl_text_word_is(const struct tl_text_words *words, size_t at, const char *c
 
 /* ---- words ---- */
 
-static bool is_alphanumeric(uint8_t c)
-{
-    return tl_is_digit(c) || ((c | 0x20u) >= 'a' && (c | 0x20u) <= 'z');
-}
-
 /* The length of the letter or digit there, or 0.  Dashes and quotation marks are none. */
 static size_t letter_len(const uint8_t *at)
 {
@@ -41,7 +36,7 @@ static size_t letter_len(const uint8_t *at)
         return at[1] != 0 ? 2 : 0;
     if (at[0] == 0xe2 && at[1] == 0x80 && at[2] == 0x99)
         return 3;
-    return is_alphanumeric(at[0]);
+    return tl_is_alnum(at[0]);
 }
 
 /* "1,200.00" is one word, and "5017,5018" two. */
@@ -51,7 +46,7 @@ static bool joins(const uint8_t *at)
 
     if (tl_is_one_of(*at, ".,"))
         return tl_is_digit(at[-1]) && digits > 0 && digits <= 3;
-    return tl_is_one_of(*at, "-/_'") && is_alphanumeric(at[1]);
+    return tl_is_one_of(*at, "-/_'") && tl_is_alnum(at[1]);
 }
 
 static size_t word_len(const uint8_t *start)
@@ -113,9 +108,9 @@ static struct tl_text_words split(const char *text)
 static bool is_number(struct tl_bytes word, const char *number)
 {
     for (size_t i = 0;; i++, number++) {
-        while (i < word.len && !is_alphanumeric(word.ptr[i]))
+        while (i < word.len && !tl_is_alnum(word.ptr[i]))
             i++;
-        while (*number != '\0' && !is_alphanumeric((uint8_t)*number))
+        while (*number != '\0' && !tl_is_alnum((uint8_t)*number))
             number++;
         if (i == word.len || *number == '\0')
             return i == word.len && *number == '\0';

@@ -134,8 +134,7 @@ static void take_step(struct steps *all, const struct tl_db_row *row)
             step.cell[i].bytes.ptr = (const uint8_t *)tl_mem_copy(
                 (const char *)row->cell[i].bytes.ptr, row->cell[i].bytes.len);
     }
-    all->step = tl_mem_grow(all->step, &all->cap, all->count + 1u, sizeof step);
-    all->step[all->count++] = step;
+    TL_APPEND(all->step, all->count, all->cap, step);
 }
 
 TL_ORDER(by_urgency, struct step, TL_ASC(order[0]), TL_ASC(order[1]), TL_ASC(order[2]),

@@ -210,20 +210,12 @@ static struct tl_json *take_text(struct tl_draft *draft)
     return text;
 }
 
-static void add_after(struct tl_draft *draft, const char *gap, const char *text)
-{
-    if (text[0] == '\0')
-        return;
-    tl_draft_add(draft, draft->len > 0 ? gap : "");
-    tl_draft_add(draft, text);
-}
-
 static void add_acts(struct tl_draft *draft, const struct tl_json *notes, const char *gap)
 {
     struct tl_json *acts = tl_acts_told(notes);
 
     TL_EACH_ITEM (act, acts)
-        add_after(draft, gap, tl_json_chars(act));
+        tl_draft_join(draft, gap, tl_json_chars(act));
     tl_json_free(acts);
 }
 
@@ -243,8 +235,8 @@ struct tl_json *tl_acts_in_brief(const struct tl_json *notes)
         const bool failed = count_of(notes, &kinds[i], TL_ACT_FAILED) > 0;
 
         if (failed || count_of(notes, &kinds[i], TL_ACT_DONE) > 0)
-            add_after(&draft, ", ", kinds[i].brief);
-        add_after(&draft, " ", failed ? "(failed)" : "");
+            tl_draft_join(&draft, ", ", kinds[i].brief);
+        tl_draft_join(&draft, " ", failed ? "(failed)" : "");
     }
     return take_text(&draft);
 }
@@ -291,10 +283,11 @@ static void add_note(struct tl_draft *draft, const struct tl_ask_row *ask,
     if (ask->debtor != 0)
         tl_draft_add(draft, text);
     if (tl_json_get_bool(words, TL_WORDS_FORGED))
-        add_after(draft, "\n",
-                  "Your mail server could not confirm who sent this email, so it may be forged. "
-                  "Check with the customer before you act on it.");
-    add_after(draft, "\n", tl_json_get_str(ask->notes, "note"));
+        tl_draft_join(
+            draft, "\n",
+            "Your mail server could not confirm who sent this email, so it may be forged. "
+            "Check with the customer before you act on it.");
+    tl_draft_join(draft, "\n", tl_json_get_str(ask->notes, "note"));
 }
 
 struct tl_json *tl_reply_note(const struct tl_ask_row *ask, const struct tl_json *words)
@@ -312,12 +305,12 @@ static void add_suggestions(struct tl_draft *draft, const struct tl_json *notes)
     TL_EACH_ITEM (one, list) {
         const struct tl_json *invoices = tl_json_get(one, "invoices");
 
-        add_after(draft, "\n", "Suggested for");
-        add_after(draft, " ", tl_json_get_str(one, "intent"));
-        add_after(draft, ": ", tl_json_get_str(one, "act"));
+        tl_draft_join(draft, "\n", "Suggested for");
+        tl_draft_join(draft, " ", tl_json_get_str(one, "intent"));
+        tl_draft_join(draft, ": ", tl_json_get_str(one, "act"));
         TL_EACH_ITEM (invoice, invoices)
             if (tl_json_get_bool(invoice, "likely"))
-                add_after(draft, ", ", tl_json_get_str(invoice, "number"));
+                tl_draft_join(draft, ", ", tl_json_get_str(invoice, "number"));
         tl_draft_add(draft,
                      tl_json_get_bool(one, "declined") ? ". The debtor said no to this." : ".");
     }
@@ -336,11 +329,11 @@ struct tl_json *tl_reply_sequel(struct tl_records *records, const char *id,
     add_acts(&draft, ask.notes, "\n");
     add_suggestions(&draft, ask.notes);
     TL_EACH_ITEM (answer, answers) {
-        add_after(&draft, "\n\n",
-                  tl_json_has_str(answer, "by", "staff") ? "Your answer:"
-                                                         : "The assistant's answer:");
-        add_after(&draft, " ", tl_json_get_str(answer, "delivery"));
-        add_after(&draft, "\n", tl_json_get_str(answer, "text"));
+        tl_draft_join(&draft, "\n\n",
+                      tl_json_has_str(answer, "by", "staff") ? "Your answer:"
+                                                             : "The assistant's answer:");
+        tl_draft_join(&draft, " ", tl_json_get_str(answer, "delivery"));
+        tl_draft_join(&draft, "\n", tl_json_get_str(answer, "text"));
     }
     tl_json_free(answers);
     tl_json_free(ask.notes);

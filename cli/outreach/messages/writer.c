@@ -2,6 +2,7 @@
 #include "private.h"
 
 #include "base/ascii.h"
+#include "base/draft.h"
 #include "base/email_address.h"
 #include "base/mem.h"
 #include "base/pay_reference.h"
@@ -51,9 +52,7 @@ static struct tl_json *words_of(struct tl_records *records, const char *id)
 char *tl_our_words(struct tl_records *records, const struct tl_journal_row *message)
 {
     struct writer_history r = {records, words_of(records, message->id)};
-    char *all = NULL;
-    size_t len = 0;
-    size_t cap = 0;
+    struct tl_draft all = {0};
 
     if (tl_json_count(r.words) > 0)
         TL_FEW_ROWS (row, records->db,
@@ -61,15 +60,11 @@ char *tl_our_words(struct tl_records *records, const struct tl_journal_row *mess
                      " ORDER BY day DESC, time_s DESC LIMIT " THREAD_MAX,
                      TL_VALUES(message->customer.text, message->id, TL_WAY_EMAIL))
             take_words(&r, row);
-    TL_EACH_ITEM (word, r.words) {
-        const char *subject = tl_json_get_str(word, "subject");
-        const char *text = tl_json_get_str(word, "text");
-
-        all = tl_mem_grow(all, &cap, len + strlen(subject) + strlen(text) + 3u, 1);
-        len += (size_t)snprintf(all + len, cap - len, "%s\n%s\n", subject, text);
-    }
+    TL_EACH_ITEM (word, r.words)
+        tl_draft_print(&all, "%s\n%s\n", tl_json_get_str(word, "subject"),
+                       tl_json_get_str(word, "text"));
     tl_json_free(r.words);
-    return all;
+    return all.text;
 }
 
 bool tl_last_message_of(struct tl_records *records, const struct tl_id *case_id,

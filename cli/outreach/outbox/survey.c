@@ -285,8 +285,7 @@ static bool take_step(void *host, const struct tl_db_row *row)
         !tl_name_find(&tl_action_kind_names, row->cell[1].bytes, &step.kind) ||
         !tl_date_parse(row->cell[2].bytes, &step.on))
         return true;
-    f->step = tl_mem_grow(f->step, &f->cap, f->count + 1u, sizeof step);
-    f->step[f->count++] = step;
+    TL_APPEND(f->step, f->count, f->cap, step);
     return true;
 }
 

@@ -64,15 +64,6 @@ static const struct {
              {"attorney", TL_FACT_ATTORNEY},
              {"has attorney", TL_FACT_ATTORNEY}};
 
-static struct tl_bytes trimmed(struct tl_bytes text)
-{
-    while (text.len > 0 && tl_is_one_of(text.ptr[0], " :,"))
-        text = tl_bytes(text.ptr + 1, text.len - 1u);
-    while (text.len > 0 && tl_is_one_of(text.ptr[text.len - 1u], " :,.!"))
-        text.len--;
-    return text;
-}
-
 /* Whether the text begins with these whole words, in any letter case; *rest is what follows. */
 static bool begins(struct tl_bytes text, const char *words, struct tl_bytes *rest)
 {
@@ -90,7 +81,7 @@ static bool begins(struct tl_bytes text, const char *words, struct tl_bytes *res
     }
     if (at < text.len && !tl_is_one_of(text.ptr[at], " :,.!"))
         return false;
-    *rest = trimmed(tl_bytes(text.ptr + at, text.len - at));
+    *rest = tl_trimmed(tl_bytes(text.ptr + at, text.len - at), " :,", " :,.!");
     return true;
 }
 
@@ -104,7 +95,7 @@ static void split_terms(struct tl_bytes terms, struct tl_bytes *amount, struct t
 
         if ((at == 0 || terms.ptr[at - 1u] == ' ') &&
             (begins(from, "by", day) || begins(from, "on", day))) {
-            *amount = trimmed(tl_bytes(terms.ptr, at));
+            *amount = tl_trimmed(tl_bytes(terms.ptr, at), " :,", " :,.!");
             return;
         }
     }
@@ -151,10 +142,10 @@ enum tl_status tl_work_reply_read(struct tl_work_reply *out,
 
     *out = (struct tl_work_reply){.kind = TL_WORK_REPLY_NONE};
     for (size_t i = 0; i < TL_COUNT(phrases) && out->kind == TL_WORK_REPLY_NONE; i++)
-        if (begins(trimmed(cells->result), phrases[i].words, &rest))
+        if (begins(tl_trimmed(cells->result, " :,", " :,.!"), phrases[i].words, &rest))
             out->kind = phrases[i].kind;
     for (size_t i = 0; i < TL_COUNT(facts) && out->kind == TL_WORK_REPLY_NONE; i++)
-        if (begins(trimmed(cells->result), facts[i].words, &rest))
+        if (begins(tl_trimmed(cells->result, " :,", " :,.!"), facts[i].words, &rest))
             *out = (struct tl_work_reply){.kind = TL_WORK_REPLY_FACT, .fact = facts[i].fact};
     if (out->kind == TL_WORK_REPLY_PROMISE)
         return read_terms(out, rest, cells, order, why);

@@ -28,8 +28,7 @@ static struct tl_shelf_place *place_for(struct tl_state_tables *shelf,
 
     if (place != NULL)
         return place;
-    shelf->place = tl_mem_grow(shelf->place, &shelf->cap, shelf->count + 1u, sizeof *place);
-    place = &shelf->place[shelf->count++];
+    place = TL_APPENDED(shelf->place, shelf->count, shelf->cap);
     *place = (struct tl_shelf_place){.shipped = NULL};
     memcpy(place->area, table->area, sizeof place->area);
     return place;

@@ -53,8 +53,7 @@ static enum tl_status read_file(struct tl_wording_files *files, const char *path
     if (files->count == FILES_MAX)
         return tl_why_set(why, TL_ERR_LIMIT, "\"%.*s\" has more than %u templates", (int)name_at,
                           path, FILES_MAX);
-    files->file = tl_mem_grow(files->file, &files->cap, files->count + 1u, sizeof *file);
-    file = &files->file[files->count++];
+    file = TL_APPENDED(files->file, files->count, files->cap);
     *file = (struct tl_wording_file){.name_at = name_at};
     TL_COPY(file->path, path);
     if (ending == NULL || (strcmp(ending, ".txt") != 0 && strcmp(ending, ".html") != 0))
@@ -110,8 +109,7 @@ static void take_text(struct file_intake *t, const char *name, const struct tl_j
     t->fits = t->fits && text != NULL && strlen(text) <= FILE_BYTES && files->count < FILES_MAX;
     if (!t->fits)
         return;
-    files->file = tl_mem_grow(files->file, &files->cap, files->count + 1u, sizeof *file);
-    file = &files->file[files->count++];
+    file = TL_APPENDED(files->file, files->count, files->cap);
     *file = (struct tl_wording_file){.text = tl_mem_copy(text, strlen(text)), .len = strlen(text)};
     TL_COPY(file->path, name);
 }

@@ -1,5 +1,6 @@
 #include "phrases.h"
 
+#include "base/ascii.h"
 #include "base/draft.h"
 
 #include "base/mem.h"
@@ -153,15 +154,10 @@ bool tl_date_words(char out[TL_DATE_WORDS], const char *date, enum tl_language l
     return true;
 }
 
-static bool is_letter(char c)
-{
-    return ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || (unsigned char)c >= 0x80;
-}
-
 static const char *find_stem(const char *text, const char *const *stems)
 {
     for (const char *at = text; *at != '\0'; at++) {
-        if (at > text && is_letter(at[-1]))
+        if (at > text && tl_is_letter((uint8_t)at[-1]))
             continue;
         for (const char *const *stem = stems; *stem != NULL; stem++)
             if (strncasecmp(at, *stem, strlen(*stem)) == 0)

@@ -5,13 +5,6 @@
 #include "base/mem.h"
 #include "base/words.h"
 
-static bool is_plain(const char *text)
-{
-    while (*text >= ' ' && *text <= '~')
-        text++;
-    return *text == '\0';
-}
-
 struct tl_json *tl_typed_line(const char *text)
 {
     const size_t len = text != NULL ? strlen(text) : 0;
@@ -22,7 +15,7 @@ struct tl_json *tl_typed_line(const char *text)
         return NULL;
     /* Normalizing works in place on 4 bytes a character, and may make three of one. */
     clean = tl_buf(tl_mem_new(16u * len + 16u, 1), 16u * len + 15u);
-    if (is_plain(text))
+    if (tl_is_printable(text))
         tl_buf_put(&clean, text, len);
     else
         (void)tl_word_clean(&clean, tl_bytes(text, len));

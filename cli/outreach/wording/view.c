@@ -5,6 +5,7 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "base/url.h"
 #include "result/emit.h"
 
 struct tl_json *tl_view_shape(bool discreet)
@@ -71,15 +72,9 @@ struct tl_json *tl_view_sender(const struct tl_sender *sender)
 
 static void add_encoded(struct tl_draft *url, const char *text)
 {
-    for (; *text != '\0'; text++) {
-        const uint8_t c = (uint8_t)*text;
-        const char code[3] = {'%', "0123456789ABCDEF"[c >> 4], "0123456789ABCDEF"[c & 15]};
-        const bool plain =
-            tl_is_digit(c) || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || tl_is_one_of(c, "-._~");
-
-        if (c != ' ') /* a reference's electronic form has no spaces: ISO 11649 */
-            tl_draft_put(url, plain ? text : code, plain ? 1 : sizeof code);
-    }
+    for (; *text != '\0'; text++)
+        if (*text != ' ') /* a reference's electronic form has no spaces: ISO 11649 */
+            tl_url_add_value(url, (const char[]){*text, '\0'});
 }
 
 static struct tl_json *pay_url(const char *form, const char *reference)

@@ -49,8 +49,7 @@ void tl_pool_free(struct tl_text_pool *pool)
 
 void tl_index_add(struct tl_bank_index *index, struct tl_index_key key)
 {
-    index->key = tl_mem_grow(index->key, &index->cap, index->count + 1u, sizeof key);
-    index->key[index->count++] = key;
+    TL_APPEND(index->key, index->count, index->cap, key);
 }
 
 TL_ORDER(by_key, struct tl_index_key, TL_ASC(text), TL_ASC(party), TL_ASC(debt));

@@ -2,6 +2,7 @@
 
 #include "private.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/today.h"
@@ -49,33 +50,11 @@ const struct tl_shape tl_bank_inbox_shape = {
 
 /* ---- text ---- */
 
-struct text {
-    char *chars;
-    size_t len;
-    size_t cap;
-};
-
-static void put(struct text *t, const char *format, ...) TL_PRINTF(2, 3);
-static void put(struct text *t, const char *format, ...)
+static void text_set(struct tl_json *row, const char *key, struct tl_draft *take)
 {
-    va_list args;
-    size_t len;
-
-    va_start(args, format);
-    len = (size_t)vsnprintf(NULL, 0, format, args);
-    va_end(args);
-    t->chars = tl_mem_grow(t->chars, &t->cap, t->len + len + 1u, 1);
-    va_start(args, format);
-    (void)vsnprintf(t->chars + t->len, len + 1u, format, args);
-    va_end(args);
-    t->len += len;
-}
-
-static void text_set(struct tl_json *row, const char *key, struct text *take)
-{
-    tl_json_set_str(row, key, take->chars != NULL ? take->chars : "");
-    tl_mem_free(take->chars);
-    *take = (struct text){.len = 0};
+    tl_json_set_str(row, key, take->text != NULL ? take->text : "");
+    tl_mem_free(take->text);
+    *take = (struct tl_draft){.len = 0};
 }
 
 /* ---- rows ---- */
@@ -105,20 +84,21 @@ static const char *customer_of(const struct tl_bank_session *b, const struct tl_
 }
 
 /* With a currency, each has its amount. */
-static void put_invoices(struct text *t, const struct tl_bank_session *b,
+static void put_invoices(struct tl_draft *t, const struct tl_bank_session *b,
                          const struct tl_choice *choice, size_t most, uint32_t currency)
 {
     for (size_t i = 0; i < choice->count && i < most; i++) {
         char hex[TL_ID_TEXT_BYTES];
         char money[TL_MONEY_TEXT];
 
-        put(t, "%s%s", i > 0 ? ", " : "", number_of(hex, b, &choice->share[i]));
+        tl_draft_print(t, "%s%s", i > 0 ? ", " : "", number_of(hex, b, &choice->share[i]));
         if (currency != 0 && choice->count > 1)
-            put(t, " (%s)",
+            tl_draft_print(
+                t, " (%s)",
                 tl_money_text(money, choice->share[i].minor, currency, TL_MONEY_GROUPED));
     }
     if (choice->count > most)
-        put(t, " and %zu more", choice->count - most);
+        tl_draft_print(t, " and %zu more", choice->count - most);
 }
 
 static struct tl_json *shares_of(const struct tl_bank_session *b, const struct tl_choice *choice)
@@ -150,16 +130,16 @@ static void set_id(struct tl_json *row, const char *key, const char *id)
 static void set_result(struct tl_json *row, const struct tl_bank_session *b,
                        const struct tl_bank_item *item)
 {
-    struct text t = {.len = 0};
+    struct tl_draft t = {.len = 0};
 
     put_invoices(&t, b, &item->chosen, SIZE_MAX, 0);
     text_set(row, "invoices", &t);
     if (item->state == TL_ITEM_POSTED || item->state == TL_ITEM_POSTING) {
         if (item->line.amount_minor < 0)
-            put(&t, "%s: ", tl_item_is_refund(item) ? "refunded" : "returned");
+            tl_draft_print(&t, "%s: ", tl_item_is_refund(item) ? "refunded" : "returned");
         put_invoices(&t, b, &item->chosen, SHOWN_MOST, 0);
     } else {
-        put(&t, "%s", tl_item_reason_words(item->chosen.reason));
+        tl_draft_print(&t, "%s", tl_item_reason_words(item->chosen.reason));
     }
     text_set(row, "result", &t);
 }
@@ -227,10 +207,10 @@ struct tl_choice_stamp tl_choice_stamp(const struct tl_choice *choice)
     return stamp;
 }
 
-static void put_line(struct text *t, const char *label, const char *text)
+static void put_line(struct tl_draft *t, const char *label, const char *text)
 {
     if (text[0] != '\0')
-        put(t, "  %s%s\n", label, text);
+        tl_draft_print(t, "  %s%s\n", label, text);
 }
 
 static bool is_of(const struct tl_bank_session *b, const struct tl_share *share,
@@ -250,7 +230,7 @@ static bool has_one_customer(const struct tl_bank_session *b, const struct tl_ch
 }
 
 /* A customer's name follows the last of its invoices. */
-static void put_deposit(struct text *t, const struct tl_bank_session *b,
+static void put_deposit(struct tl_draft *t, const struct tl_bank_session *b,
                         const struct tl_choice *choice, uint32_t currency)
 {
     const size_t shown = choice->count < SHOWN_MOST ? choice->count : SHOWN_MOST;
@@ -260,17 +240,17 @@ static void put_deposit(struct text *t, const struct tl_bank_session *b,
         const struct tl_bank_debt *debt = debt_of(b, share);
         char hex[TL_ID_TEXT_BYTES];
 
-        put(t, "%s%s (%s)", i > 0 ? ", " : "", number_of(hex, b, share),
-            TL_MONEY(share->minor, currency, TL_MONEY_GROUPED));
+        tl_draft_print(t, "%s%s (%s)", i > 0 ? ", " : "", number_of(hex, b, share),
+                       TL_MONEY(share->minor, currency, TL_MONEY_GROUPED));
         if (debt != NULL && debt->customer[0] != '\0' &&
             (i + 1u == shown || !is_of(b, share + 1, debt->customer)))
-            put(t, " of %s", debt->customer);
+            tl_draft_print(t, " of %s", debt->customer);
     }
     if (choice->count > shown)
-        put(t, " and %zu more", choice->count - shown);
+        tl_draft_print(t, " and %zu more", choice->count - shown);
 }
 
-static void put_client(struct text *t, const struct tl_bank_session *b,
+static void put_client(struct tl_draft *t, const struct tl_bank_session *b,
                        const struct tl_choice *choice)
 {
     char hex[TL_ID_TEXT_BYTES];
@@ -283,16 +263,16 @@ static void put_client(struct text *t, const struct tl_bank_session *b,
                                              debt_of(b, &choice->share[i])};
 
         if (debt[0] != NULL && debt[1] != NULL && debt[0]->owner != debt[1]->owner) {
-            put(t, ", for several clients");
+            tl_draft_print(t, ", for several clients");
             return;
         }
     }
     tl_hex(hex, tl_bytes(choice->share[0].id.b, TL_ID_BYTES));
     if (tl_client_of_case(b->ws, hex, &client))
-        put(t, ", for %s", client.name);
+        tl_draft_print(t, ", for %s", client.name);
 }
 
-static void put_candidate(struct text *t, const struct tl_bank_session *b,
+static void put_candidate(struct tl_draft *t, const struct tl_bank_session *b,
                           const struct tl_bank_item *item, size_t index)
 {
     const struct tl_choice *choice = &item->candidate[index];
@@ -301,17 +281,18 @@ static void put_candidate(struct text *t, const struct tl_bank_session *b,
     const bool only_customer =
         customer[0] != '\0' && strcmp(choice->reason, tl_item_no_payment) == 0;
 
-    put(t, "  %zu. ", index + 1u);
+    tl_draft_print(t, "  %zu. ", index + 1u);
     if (!one)
         put_deposit(t, b, choice, item->line.currency);
     else if (!only_customer)
         put_invoices(t, b, choice, SHOWN_MOST, item->line.currency);
     if (customer[0] != '\0')
-        put(t, "%s%s", only_customer ? "" : " of ", customer);
+        tl_draft_print(t, "%s%s", only_customer ? "" : " of ", customer);
     put_client(t, b, choice);
     if (choice->other[0] != '\0')
-        put(t, "%sentry %.*s", choice->count > 0 ? ", " : "", TL_ITEM_SHOWN, choice->other);
-    put(t, ": %s\n", tl_item_reason_words(choice->reason));
+        tl_draft_print(t, "%sentry %.*s", choice->count > 0 ? ", " : "", TL_ITEM_SHOWN,
+                       choice->other);
+    tl_draft_print(t, ": %s\n", tl_item_reason_words(choice->reason));
 }
 
 struct tl_json *tl_bank_session_inbox_row(const struct tl_bank_session *b,
@@ -321,13 +302,13 @@ struct tl_json *tl_bank_session_inbox_row(const struct tl_bank_session *b,
     const int64_t age = (int64_t)tl_today() - line->booked_on;
     struct tl_json *row = tl_bank_session_row(b, item);
     struct tl_json *candidates = tl_json_array();
-    struct text t = {.len = 0};
+    struct tl_draft t = {.len = 0};
     char money[TL_MONEY_TEXT];
 
-    put(&t, "%.*s  %s  %s  (%lld day%s ago)\n", TL_ITEM_SHOWN, item->id,
-        tl_json_get_chars(row, "date"),
-        tl_money_text(money, line->amount_minor, line->currency, TL_MONEY_FULL), (long long)age,
-        age == 1 ? "" : "s");
+    tl_draft_print(&t, "%.*s  %s  %s  (%lld day%s ago)\n", TL_ITEM_SHOWN, item->id,
+                   tl_json_get_chars(row, "date"),
+                   tl_money_text(money, line->amount_minor, line->currency, TL_MONEY_FULL),
+                   (long long)age, age == 1 ? "" : "s");
     put_line(&t, "", strstr(line->text, line->payer) == NULL ? line->payer : "");
     put_line(&t, "", line->text);
     put_line(&t, "", strstr(line->text, line->reference) == NULL ? line->reference : "");

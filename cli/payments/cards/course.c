@@ -225,8 +225,7 @@ static bool stands(const struct tl_course *c, size_t at)
 
 void tl_course_append(struct tl_course *c, struct tl_course_entry entry)
 {
-    c->entry = tl_mem_grow(c->entry, &c->cap, c->entries + 1u, sizeof entry);
-    c->entry[c->entries++] = entry;
+    TL_APPEND(c->entry, c->entries, c->cap, entry);
 }
 
 static void add(struct tl_course *c, struct tl_course_entry entry)

@@ -184,8 +184,7 @@ static void take_fact(struct facts *all, const struct tl_db_row *row)
 
     TL_ROW_COPY(fact.object, row, "object");
     TL_ROW_COPY(fact.payment, row, "payment");
-    all->item = tl_mem_grow(all->item, &all->cap, all->count + 1u, sizeof fact);
-    all->item[all->count++] = fact;
+    TL_APPEND(all->item, all->count, all->cap, fact);
 }
 
 /* `due` is read first, so a fact that comes meanwhile leaves the checkout due. */

@@ -4,6 +4,7 @@
 #include "base/currency.h"
 #include "base/mem.h"
 #include "http/http_client.h"
+#include "oauth/query.h"
 
 #define VERSION      ("Stripe-Version: " TL_STRIPE_VERSION)
 #define TIMEOUT_MS   20000u
@@ -17,41 +18,22 @@ struct call {
     const char *once; /* the idempotency key; NULL: a GET */
     char form[FORM_BYTES];
     size_t len;
+    bool too_long;
     uint16_t code; /* of the answer; 0: none came */
     struct tl_json *answer;
 };
 
 /* ---- one request ---- */
 
-static void put(struct call *c, char letter)
-{
-    if (c->len < sizeof c->form)
-        c->form[c->len++] = letter;
-}
-
-static void escape(struct call *c, const char *text)
-{
-    static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.";
-    static const char digits[] = "0123456789ABCDEF";
-
-    for (; *text != '\0'; text++) {
-        if (strchr(plain, *text) != NULL) {
-            put(c, *text);
-            continue;
-        }
-        put(c, '%');
-        put(c, digits[(uint8_t)*text >> 4]);
-        put(c, digits[(uint8_t)*text & 15u]);
-    }
-}
-
 static void field(struct call *c, const char *name, const char *value)
 {
-    if (c->len > 0)
-        put(c, '&');
-    escape(c, name);
-    put(c, '=');
-    escape(c, value);
+    char *pair = tl_query_write("", &(struct tl_query_pair){name, value}, 1);
+    const bool fits =
+        tl_fits(c->form + c->len, sizeof c->form - c->len, "%s%s", c->len > 0 ? "&" : "", pair);
+
+    c->too_long = c->too_long || !fits;
+    c->len = strlen(c->form);
+    tl_mem_free_secret(pair);
 }
 
 static void number(struct call *c, const char *name, int64_t value)
@@ -129,7 +111,7 @@ static enum tl_status send_call(const struct tl_processor *p, struct call *c, st
     char login[KEY_BYTES];
     enum tl_status status;
 
-    if (c->len == sizeof c->form)
+    if (c->too_long)
         return tl_why_set(why, TL_ERR_LIMIT, "the request to the card processor is too long");
     status = tl_processor_secret(p, p->key_file, &key, why);
     if (status != TL_OK)
@@ -278,8 +260,8 @@ static enum tl_status page(const struct tl_processor *p, const struct tl_card_or
     field(&c, "locale", strcmp(order->visit->language, "es") == 0 ? "es-419" : "en");
     number(&c, "expires_at", order->until_s);
     field(&c, "cancel_url", order->visit->quit_url);
-    field(&c, "success_url", order->visit->back_url);
-    escape(&c, order->id);
+    TL_TEXT(back_url, "%s%s", order->visit->back_url, order->id);
+    field(&c, "success_url", back_url);
     if (status == TL_OK)
         status = send_call(p, &c, why);
     if (status == TL_OK && !tl_stripe_read_page(c.answer, url, session))

@@ -133,8 +133,7 @@ static enum tl_status store(struct past *p, struct tl_past_change *change, struc
         row.key = key_of(p, &customer);
         if (row.key[0] == '\0')
             continue;
-        p->row = tl_mem_grow(p->row, &p->cap, p->count + 1u, sizeof row);
-        p->row[p->count++] = row;
+        TL_APPEND(p->row, p->count, p->cap, row);
     }
     status = tl_db_status(connection->records->db, why);
     if (status == TL_OK)

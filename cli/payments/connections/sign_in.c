@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "base/url.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
@@ -245,7 +246,7 @@ static enum tl_status settings_check(const struct tl_connection *connection, str
         if (text == NULL ? need == REQUIRED : need == UNUSED)
             return tl_why_field(why, TL_ERR_USAGE, fields[i].key, "%s %s %s", connector->title,
                                 text == NULL ? "needs" : "does not use", fields[i].noun);
-        if (text != NULL && fields[i].is_url && !tl_books_address_is_safe(text))
+        if (text != NULL && fields[i].is_url && !tl_url_is_safe(text))
             return tl_why_field(why, TL_ERR_USAGE, fields[i].key,
                                 "%s must begin with https://, unless it is on this machine, and "
                                 "have no password in it",

@@ -29,8 +29,7 @@ static void take_lump(struct tl_debit_answers *a, const struct tl_db_row *row)
                   (const char *)row->cell[0].bytes.ptr);
     for (size_t i = 0; i < SUMS; i++)
         lump.sum_minor[i] = row->cell[3u + i].number;
-    a->lump = tl_mem_grow(a->lump, &a->lump_cap, a->lumps + 1u, sizeof lump);
-    a->lump[a->lumps++] = lump;
+    TL_APPEND(a->lump, a->lumps, a->lump_cap, lump);
 }
 
 #define SUM_IF(condition)                                                                          \

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "base/url.h"
 #include "connectors/exact_json.h"
 #include "http/http_client.h"
 
@@ -16,15 +17,10 @@
 /* An access URL has its credentials before the host. */
 static bool is_safe(const char *url)
 {
-    const char *host = strstr(url, "://");
-    size_t skip;
+    struct tl_url parts;
 
-    if (host == NULL || strpbrk(url, "\\ \t\r\n?#") != NULL)
-        return false;
-    host += 3;
-    skip = strcspn(host, "@/");
-    TL_TEXT(bare, "%.*s%s", (int)(host - url), url, host[skip] == '@' ? host + skip + 1u : host);
-    return tl_books_address_is_safe(bare);
+    return strpbrk(url, "\\ \t\r\n?#") == NULL && tl_url_read(&parts, url) &&
+           tl_url_is_private(&parts);
 }
 
 enum tl_status tl_simplefin_token_read(char url[TL_SIMPLEFIN_URL], const char *token,

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "base/url.h"
 #include "connectors/exact_json.h"
 
 #include "tl/basics.h"
@@ -35,15 +36,12 @@ struct flow_entries {
 /* The token is the debtor's input, and so is the access URL that it leads to. */
 static enum tl_status check_host(const char *url, const char *hosts, struct tl_why *why)
 {
-    const char *host = strstr(url, "://") + 3;
-    size_t len = strcspn(host, "@/");
+    const struct tl_bytes server = tl_server_of(url);
 
-    if (host[len] == '@')
-        host += len + 1u;
-    len = strcspn(host, "/");
     for (size_t each; *hosts != '\0'; hosts += each + (hosts[each] != '\0')) {
         each = strcspn(hosts, " ,");
-        if (each == len && len > 0 && strncasecmp(hosts, host, len) == 0)
+        if (each == server.len && each > 0 &&
+            strncasecmp(hosts, (const char *)server.ptr, each) == 0)
             return TL_OK;
     }
     return tl_why_set(why, TL_ERR_USAGE, "the token is for a server that is not listed");
@@ -51,10 +49,7 @@ static enum tl_status check_host(const char *url, const char *hosts, struct tl_w
 
 static bool is_refund(const char *description)
 {
-    for (const char *at = description; *at != '\0'; at++)
-        if (strncasecmp(at, "refund", 6) == 0 || strncasecmp(at, "return", 6) == 0)
-            return true;
-    return false;
+    return tl_text_holds(description, "refund") || tl_text_holds(description, "return");
 }
 
 static bool read_account(struct flow_entries *all, const struct tl_json *account, size_t place,

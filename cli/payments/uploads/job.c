@@ -1,6 +1,7 @@
 /* Turns an upload's options into a request, and runs it as a plan or for good. */
 #include "private.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 #include "base/tell.h"
 #include "intake/encoding.h"
@@ -38,11 +39,6 @@ static bool is_line(const char *text)
     return strlen(text) <= OPTION_BYTES_MAX;
 }
 
-static bool is_layout(const char *key)
-{
-    return strncmp(key, TL_UPLOAD_LAYOUT, strlen(TL_UPLOAD_LAYOUT)) == 0;
-}
-
 enum tl_status tl_upload_options_check(enum tl_upload_kind kind, const struct tl_json *options,
                                        struct tl_why *why)
 {
@@ -57,7 +53,7 @@ enum tl_status tl_upload_options_check(enum tl_upload_kind kind, const struct tl
             [TL_UPLOAD_BANK] = {"account", "currency", "sheet", "date_order", "accept", "kind",
                                 "encoding"},
             [TL_UPLOAD_UNDO] = {"allow_later"}};
-        bool found = (kind == TL_UPLOAD_LIST && is_layout(member.key)) ||
+        bool found = (kind == TL_UPLOAD_LIST && tl_begins_with(member.key, TL_UPLOAD_LAYOUT)) ||
                      (kind != TL_UPLOAD_UNDO && strcmp(member.key, TL_UPLOAD_DROPPED) == 0);
 
         for (size_t i = 0; i < TL_COUNT(known[kind]) && known[kind][i] != NULL; i++)
@@ -207,12 +203,6 @@ static void ask_of_field(struct job_step *d)
 
 /* ---- lists ---- */
 
-struct answers {
-    char *text;
-    size_t len;
-    size_t cap;
-};
-
 static unsigned allowed(const struct job_step *d)
 {
     return (option(d, "allow_closing") != NULL ? TL_RECONCILE_CLOSING : 0u) |
@@ -257,18 +247,15 @@ static enum tl_status list_do(struct job_step *d)
 {
     struct tl_reconcile_request request;
     struct tl_reconcile *plan = NULL;
-    struct answers answers = {.len = 0};
+    struct tl_draft answers = {.len = 0};
     enum tl_status status = list_request(d, &request);
 
     TL_EACH_MEMBER (member, d->job->options) {
         const char *text = tl_json_chars(member.value);
 
-        if (!is_layout(member.key) || text[0] == '\0')
+        if (!tl_begins_with(member.key, TL_UPLOAD_LAYOUT) || text[0] == '\0')
             continue;
-        answers.text = tl_mem_grow(answers.text, &answers.cap,
-                                   answers.len + strlen(member.key) + strlen(text) + 5u, 1);
-        answers.len += (size_t)snprintf(answers.text + answers.len, answers.cap - answers.len,
-                                        "%s = %s\n", member.key + strlen(TL_UPLOAD_LAYOUT), text);
+        tl_draft_print(&answers, "%s = %s\n", member.key + strlen(TL_UPLOAD_LAYOUT), text);
     }
     request.answers = answers.text;
     if (status == TL_OK)

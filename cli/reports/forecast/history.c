@@ -35,9 +35,7 @@ void tl_member_history_note(struct tl_member_history *history, struct tl_learn_f
 {
     if (fact.recorded >= history->today)
         fact.recorded = history->today - 1;
-    history->fact =
-        tl_mem_grow(history->fact, &history->fact_cap, history->facts + 1u, sizeof fact);
-    history->fact[history->facts++] = fact;
+    TL_APPEND(history->fact, history->facts, history->fact_cap, fact);
 }
 
 int32_t tl_member_history_day(const struct tl_member_history *history,

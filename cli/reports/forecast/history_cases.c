@@ -77,8 +77,7 @@ static void take_debt(struct history_case_search *f, const struct tl_db_row *row
 
     if (!tl_cell_to_case(&one.origin.case_id, tl_row_cell(row, "case_id")))
         return;
-    f->at = tl_mem_grow(f->at, &f->cap, f->count + 1u, sizeof one);
-    f->at[f->count++] = one;
+    TL_APPEND(f->at, f->count, f->cap, one);
 }
 
 TL_ORDER(by_facts, struct found, TL_ASC(debt.issued), TL_ASC(debt.due), TL_ASC(debt.amount_minor),
@@ -115,9 +114,7 @@ static void follow_link(struct tl_member_history *history, const struct tl_label
         return;
     filed.customer = tl_bytes_str(number);
     origin->customer = link.to = tl_customer_id_of_label(history->records, &filed);
-    history->link =
-        tl_mem_grow(history->link, &history->link_cap, history->links + 1u, sizeof link);
-    history->link[history->links++] = link;
+    TL_APPEND(history->link, history->links, history->link_cap, link);
     tl_mem_free(number);
 }
 

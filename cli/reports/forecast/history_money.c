@@ -326,8 +326,7 @@ static void take_posting(struct history_money_reader *r, const struct tl_db_row 
         r->history->leaf = change.leaf;
     if (debt == TL_NO_DEBT || change.recorded > r->history->origin[debt].left_on)
         return;
-    r->change = tl_mem_grow(r->change, &r->cap, r->count + 1u, sizeof change);
-    r->change[r->count++] = change;
+    TL_APPEND(r->change, r->count, r->cap, change);
 }
 
 /* A credit memo's case, or one that was never charged, is never open.  See tl_member_history_note

@@ -111,8 +111,7 @@ static void add_forecast(struct refresh *r, uint16_t currency)
     struct tl_forecast *one;
 
     tl_learn_cash(r->model, r->copy, currency, r->history.today, &cash);
-    all->at = tl_mem_grow(all->at, &all->cap, all->count + 1u, sizeof *one);
-    one = &all->at[all->count++];
+    one = TL_APPENDED(all->at, all->count, all->cap);
     *one = (struct tl_forecast){.made_on = r->history.today,
                                 .currency = currency,
                                 .scaled = cash.scaled,

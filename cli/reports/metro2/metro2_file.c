@@ -5,6 +5,8 @@
 #include "base/mem.h"
 #include "base/tell.h"
 
+#include <glib.h>
+
 enum tl_status tl_metro2_file_open(struct tl_metro2_file *file, const char *path,
                                    const struct tl_listener *listener, struct tl_why *why)
 {
@@ -107,62 +109,38 @@ enum tl_status tl_metro2_file_next(struct tl_metro2_file *file, struct tl_metro2
 
 /* ---- accounts ---------------------------------------------------------- */
 
-static const uint8_t *key_of(const struct tl_metro2_index *index,
-                             const struct tl_metro2_summary *item)
-{
-    return index->by_next ? item->next : item->key;
-}
-
 /* FNV-1a: keys come from a file its owner made, nobody gains by collisions. */
-static size_t slot_of(const struct tl_metro2_index *index, const uint8_t *key)
+static guint key_hash(gconstpointer key)
 {
-    uint64_t hash = tl_fnv(TL_FNV_START, tl_bytes(key, TL_METRO2_KEY_BYTES));
-    size_t at;
-
-    at = (size_t)(hash ^ hash >> 32) & (index->slots - 1);
-    while (index->slot[at] != 0 &&
-           memcmp(key_of(index, &index->item[index->slot[at] - 1]), key, TL_METRO2_KEY_BYTES) != 0)
-        at = (at + 1) & (index->slots - 1);
-    return at;
+    return (guint)(tl_fnv(TL_FNV_START, tl_bytes(key, TL_METRO2_KEY_BYTES)) >> 16);
 }
 
-static void grow_slots(struct tl_metro2_index *index)
+static gboolean keys_equal(gconstpointer a, gconstpointer b)
 {
-    index->slots = index->slots == 0 ? 1024 : index->slots * 2;
-    tl_mem_free(index->slot);
-    index->slot = tl_mem_new(index->slots, sizeof *index->slot);
-    for (size_t i = 0; i < index->count; i++)
-        index->slot[slot_of(index, key_of(index, &index->item[i]))] = (uint32_t)(i + 1);
+    return memcmp(a, b, TL_METRO2_KEY_BYTES) == 0;
 }
 
 bool tl_metro2_index_add(struct tl_metro2_index *index, const struct tl_metro2_summary *summary)
 {
-    size_t at;
+    struct tl_metro2_summary *copy;
 
-    if (index->slots < 2 * (index->count + 1))
-        grow_slots(index);
-    at = slot_of(index, key_of(index, summary));
-    if (index->slot[at] != 0)
+    if (index->table == NULL)
+        index->table = g_hash_table_new_full(key_hash, keys_equal, NULL, g_free);
+    if (g_hash_table_contains(index->table, index->by_next ? summary->next : summary->key))
         return false;
-    TL_APPEND(index->item, index->count, index->cap, *summary);
-    index->slot[at] = (uint32_t)index->count;
-    return true;
+    copy = g_memdup2(summary, sizeof *summary);
+    return g_hash_table_insert(index->table, index->by_next ? copy->next : copy->key, copy);
 }
 
 const struct tl_metro2_summary *tl_metro2_index_find(const struct tl_metro2_index *index,
                                                      const uint8_t key[TL_METRO2_KEY_BYTES])
 {
-    size_t at;
-
-    if (index->slots == 0)
-        return NULL;
-    at = slot_of(index, key);
-    return index->slot[at] == 0 ? NULL : &index->item[index->slot[at] - 1];
+    return index->table != NULL ? g_hash_table_lookup(index->table, key) : NULL;
 }
 
 void tl_metro2_index_free(struct tl_metro2_index *index)
 {
-    tl_mem_free(index->item);
-    tl_mem_free(index->slot);
+    if (index->table != NULL)
+        g_hash_table_unref(index->table);
     *index = (struct tl_metro2_index){0};
 }

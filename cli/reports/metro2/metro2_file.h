@@ -41,11 +41,7 @@ void tl_metro2_file_close(struct tl_metro2_file *file);
 /* Accounts by number, to find an account's last cycle. */
 struct tl_metro2_index {
     bool by_next; /* under the numbers that follow an L1 change */
-    struct tl_metro2_summary *item;
-    size_t count;
-    size_t cap;
-    uint32_t *slot; /* item number + 1 */
-    size_t slots;
+    void *table;  /* a GHashTable of the summaries, by key */
 };
 /* An index starts as all zero but for by_next.  tl_metro2_index_add keeps a
  * copy; false: the account is there already, and stays as it is. */

@@ -284,8 +284,7 @@ static void take_share(struct payer *p, const struct tl_db_row *row)
     if (p->count == 0 || share.name[0] == '\0' || p->share[p->head].on != share.on ||
         strcmp(p->share[p->head].name, share.name) != 0)
         p->head = p->count;
-    p->share = tl_mem_grow(p->share, &p->cap, p->count + 1u, sizeof share);
-    p->share[p->count++] = share;
+    TL_APPEND(p->share, p->count, p->cap, share);
     p->share[p->head].whole_minor += share.minor;
     p->share[p->head].shares++;
 }

@@ -4,6 +4,7 @@
 #include "backup_retention.h"
 #include "private.h"
 
+#include "base/ascii.h"
 #include "base/mem.h"
 
 #include <dirent.h>
@@ -37,10 +38,7 @@ static int64_t stamp_of(const struct stat *info)
 /* Ours are plain ASCII, and any other name might not be text at all. */
 static bool may_be_ours(const char *name, const char *member)
 {
-    for (const char *at = name; *at != '\0'; at++)
-        if (*at <= ' ' || *at > '~')
-            return false;
-    return tl_begins_with(name, member);
+    return tl_is_printable(name) && strchr(name, ' ') == NULL && tl_begins_with(name, member);
 }
 
 static enum tl_status list_folder(const struct tl_destination_folder *to, const char *member,

@@ -1,6 +1,7 @@
 /* Writing a ledger as files: tiles, and all that makes an archive of them. */
 #include "publish.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 #include "client/checkpoint_ask.h"
 #include "client/epoch_policy.h"
@@ -98,10 +99,8 @@ struct publication {
     struct tl_buf epochs;          /* the epoch file that leads to it */
     uint64_t tiles;
     uint64_t files;
-    uint8_t *sums_memory;
-    size_t sums_cap;
-    struct tl_buf sums; /* SHA256SUMS so far */
-    bool exported;      /* this run wrote the export */
+    struct tl_draft sums; /* SHA256SUMS so far */
+    bool exported;        /* this run wrote the export */
 };
 
 /* ---- what is published ---- */
@@ -205,16 +204,9 @@ static enum tl_status note_of_replica(struct publication *t, struct tl_chain *ch
 static void put_sum(struct publication *t, const char *name, const struct tl_hash *sum)
 {
     char hex[2u * TL_HASH_BYTES + 1u];
-    size_t need = t->sums.len + sizeof hex + strlen(name) + 3;
 
-    t->sums_memory = tl_mem_grow(t->sums_memory, &t->sums_cap, need, 1);
-    t->sums.ptr = t->sums_memory;
-    t->sums.cap = t->sums_cap;
     tl_hex(hex, tl_bytes(sum->b, sizeof sum->b));
-    tl_buf_put(&t->sums, hex, strlen(hex));
-    tl_buf_put(&t->sums, "  ", 2);
-    tl_buf_put(&t->sums, name, strlen(name));
-    tl_buf_put(&t->sums, "\n", 1);
+    tl_draft_print(&t->sums, "%s  %s\n", hex, name);
     t->files++;
 }
 
@@ -358,7 +350,7 @@ static enum tl_status write_sums(struct publication *t, struct tl_why *why)
 
     if (!tl_path_join(path, sizeof path, t->out, TL_PUBLISHED_SUMS))
         return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
-    return tl_file_write(path, tl_buf_bytes(&t->sums), privacy_of(t), why);
+    return tl_file_write(path, tl_draft_bytes(&t->sums), privacy_of(t), why);
 }
 
 /* ---- what makes it an archive ---- */
@@ -582,7 +574,7 @@ enum tl_status tl_publish(const struct tl_call *call, const struct tl_publish_pl
     if (status != TL_OK && t->exported)
         remove_export(plan->out);
     *done = (struct tl_published){t->policy.checkpoint.size, t->tiles, t->files};
-    tl_mem_free(t->sums_memory);
+    tl_mem_free(t->sums.text);
     tl_mem_free(t->epochs.ptr);
     tl_epoch_policy_free(&t->policy);
     tl_mem_free(t);

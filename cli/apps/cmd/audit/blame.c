@@ -40,11 +40,7 @@ struct held {
 
 static struct tl_bytes keep(struct tl_bytes bytes)
 {
-    uint8_t *copy = tl_mem_new(bytes.len + 1, 1);
-
-    if (bytes.len != 0)
-        memcpy(copy, bytes.ptr, bytes.len);
-    return tl_bytes(copy, bytes.len);
+    return tl_bytes(tl_mem_copy((const char *)bytes.ptr, bytes.len), bytes.len);
 }
 
 static struct step *add_step(struct story *s)

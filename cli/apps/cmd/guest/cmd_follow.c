@@ -3,9 +3,9 @@
 #include "follower.h"
 
 #include "base/mem.h"
+#include "base/url.h"
 #include "fields/fields.h"
 #include "http/http_client.h"
-#include "http/url_host.h"
 #include "records/restores.h"
 #include "workspace/inside.h"
 
@@ -134,8 +134,7 @@ static enum tl_status settings_take(struct follower *f)
     url = tl_json_get_str(f->position, "url");
     if (url[0] == '\0' || (token == NULL && !tl_file_exists(path_of(f, "token"))))
         return tl_why_set(f->why, TL_ERR_USAGE, "the first run needs --url and --token-file");
-    if (strncmp(url, "https://", 8) != 0 &&
-        (!tl_server_is_loopback(url) || strchr(url, '@') != NULL))
+    if (!tl_begins_with(url, "https://") && !tl_url_is_safe(url))
         return tl_why_set(f->why, TL_ERR_USAGE,
                           "--url must begin with https://, to protect the token");
     if (status == TL_OK && tl_opt_given(args, "genesis"))

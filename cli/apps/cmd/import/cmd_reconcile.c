@@ -1,6 +1,7 @@
 /* tally reconcile: asks what the library cannot tell, shows the plan, and has it confirmed. */
 #include "commands.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 #include "base/shown.h"
 #include "call/prompt.h"
@@ -56,8 +57,7 @@ static const struct tl_hint hints[] = {
 
 struct reconcile_query {
     struct tl_reconcile_request request;
-    char *answers;
-    size_t cap;
+    struct tl_draft answers;
     char policy[ANSWER_MAX];
     char debt_class[ANSWER_MAX];
 };
@@ -65,13 +65,9 @@ struct reconcile_query {
 /* Adds the line "KEY = VALUE"; without a value, `key` is the whole line. */
 static void answer_add(struct reconcile_query *a, const char *key, const char *value)
 {
-    const size_t len = a->answers != NULL ? strlen(a->answers) : 0;
-
-    a->answers = tl_mem_grow(a->answers, &a->cap,
-                             len + strlen(key) + (value != NULL ? strlen(value) : 0) + 5u, 1);
-    TL_FORMAT_INTO(a->answers + len, a->cap - len, "%s%s%s\n", key, value != NULL ? " = " : "",
+    tl_draft_print(&a->answers, "%s%s%s\n", key, value != NULL ? " = " : "",
                    value != NULL ? value : "");
-    a->request.answers = a->answers;
+    a->request.answers = a->answers.text;
 }
 
 static unsigned allowed(const struct tl_args *args)
@@ -229,7 +225,7 @@ static enum tl_status decide(struct tl_call *call, struct tl_reconcile *plan, st
 
 static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
-    struct reconcile_query asking = {.answers = NULL};
+    struct reconcile_query asking = {.answers.len = 0};
     struct tl_reconcile *plan = NULL;
     enum tl_status status;
 
@@ -240,7 +236,7 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK)
         status = decide(call, plan, why);
     tl_reconcile_free(plan);
-    tl_mem_free(asking.answers);
+    tl_mem_free(asking.answers.text);
     return status;
 }
 

@@ -2,6 +2,7 @@
 #include "bands.h"
 #include "commands.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 
 #include "tl/customers.h"
@@ -64,16 +65,12 @@ static enum tl_status write_page(struct tl_call *call,
 /* Each --from is a line.  The caller frees it. */
 static char *sender_read(const struct tl_args *args)
 {
-    char *text = NULL;
-    size_t cap = 0;
-    size_t len = 0;
+    struct tl_draft text = {0};
     const char *line;
 
-    for (size_t i = 0; (line = tl_opt_nth(args, "from", i)) != NULL; i++) {
-        text = tl_mem_grow(text, &cap, len + strlen(line) + 2u, 1);
-        len += (size_t)snprintf(text + len, cap - len, "%s%s", i == 0 ? "" : "\n", line);
-    }
-    return text;
+    for (size_t i = 0; (line = tl_opt_nth(args, "from", i)) != NULL; i++)
+        tl_draft_print(&text, "%s%s", i == 0 ? "" : "\n", line);
+    return text.text;
 }
 
 static enum tl_status statement(struct tl_call *call, struct tl_why *why)

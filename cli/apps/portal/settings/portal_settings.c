@@ -2,6 +2,7 @@
 #include "portal_settings.h"
 
 #include "base/mem.h"
+#include "base/url.h"
 #include "office_settings/values.h"
 #include "records/messages.h"
 
@@ -17,23 +18,20 @@ static void read_url(struct tl_portal_settings *settings)
     struct tl_serve_settings *server = &settings->server;
     struct tl_fields *fields = &server->fields;
     const char *url = NULL;
-    size_t scheme;
     size_t len;
 
     tl_fields_text(fields, fields->doc.root, "url", &url);
     if (url == NULL)
         return;
-    scheme = strncmp(url, "https://", 8) == 0 ? 8u : strncmp(url, "http://", 7) == 0 ? 7u : 0u;
-    len = scheme + strcspn(url + scheme, "/?#@ ");
-    if (scheme == 0 || len == scheme || len >= sizeof settings->url_text ||
-        url[len + (url[len] == '/')] != '\0' || server->hosts == TL_SERVE_HOSTS_MAX) {
+    len = tl_url_origin_len(url);
+    if (len == 0 || len >= sizeof settings->url_text || server->hosts == TL_SERVE_HOSTS_MAX) {
         tl_fields_fail(fields, tl_yaml_get(fields->doc.root, "url"),
                        "write 'url' without a path, like https://pay.example.com");
         return;
     }
     TL_FORMAT(settings->url_text, "%.*s", (int)len, url);
     settings->url = settings->url_text;
-    server->host[server->hosts++] = settings->url + scheme;
+    server->host[server->hosts++] = (const char *)tl_server_of(settings->url).ptr;
 }
 
 static void read_calls(struct tl_portal_settings *settings)

@@ -5,6 +5,8 @@
 #include "web/words.h"
 #include "wording/phrases.h"
 
+#include <glib.h>
+
 #define NUMBER_END 4u
 
 const struct tl_portal_settings *tl_portal_settings(const struct tl_page *page)
@@ -64,11 +66,6 @@ struct tl_json *tl_portal_day(const struct tl_page *page, int32_t day)
     return date_words(page, TL_DATE(day));
 }
 
-static bool is_letter(char c)
-{
-    return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
-}
-
 /* A consumer's account number can be that of a card.  A short one is not cut inside a word. */
 static struct tl_json *number_words(const struct tl_page *page, const struct tl_json *debt)
 {
@@ -82,7 +79,7 @@ static struct tl_json *number_words(const struct tl_page *page, const struct tl_
         return tl_say(TL_IN(page, "invoice %s", "factura %s"), number);
     for (size_t kept = 0; at > 0 && kept < NUMBER_END;)
         kept += ((unsigned char)number[--at] & 0xc0u) != 0x80u;
-    if (at > 0 && is_letter(number[at - 1u]) && is_letter(number[at]) &&
+    if (at > 0 && g_ascii_isalpha(number[at - 1u]) && g_ascii_isalpha(number[at]) &&
         tl_short_number(room, number) == number)
         return tl_say(TL_IN(page, "account %s", "cuenta %s"), number);
     if (number[at + strspn(number + at, "-_/. ")] != '\0')

@@ -3,6 +3,7 @@
 
 #include "tl/staff.h"
 
+#include "base/url.h"
 #include "office_settings/values.h"
 
 #include <strings.h>
@@ -91,7 +92,7 @@ static void read_provider(struct tl_serve_settings *settings, const struct tl_ya
     tl_fields_path(fields, map, "secret_file", &provider->secret_file);
     tl_fields_path(fields, map, "ca_file", &provider->ca_file);
     settings->no_passwords = !tl_setting_flag(fields, "serve.yaml:single_sign_on.passwords");
-    if (provider->issuer != NULL && !tl_openid_address_is_safe(provider->issuer))
+    if (provider->issuer != NULL && !tl_url_is_safe(provider->issuer))
         tl_fields_fail(fields, map, "'issuer' must begin with https://");
     if (settings->second_factor &&
         !tl_setting_flag(fields, "serve.yaml:single_sign_on.second_factor"))

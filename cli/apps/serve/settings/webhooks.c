@@ -1,6 +1,7 @@
 /* Reads the webhooks of serve.yaml.  No message repeats a URL, whose path can be a secret. */
 #include "webhooks.h"
 
+#include "base/url.h"
 #include "office_settings/values.h"
 
 static void name_read(struct tl_fields *fields, const struct tl_yaml_node *map,
@@ -24,12 +25,14 @@ static void name_read(struct tl_fields *fields, const struct tl_yaml_node *map,
 
 static void url_read(struct tl_fields *fields, const struct tl_yaml_node *map, const char **url)
 {
+    struct tl_url parts;
+
     tl_fields_need(fields, map, "url");
     tl_fields_text(fields, map, "url", url);
     if (fields->status != TL_OK)
         return;
     if ((strncmp(*url, "http://", 7) != 0 && strncmp(*url, "https://", 8) != 0) ||
-        strcspn(strchr(*url, '/') + 2, "/?#:") == 0 || strchr(*url, ' ') != NULL)
+        !tl_url_read(&parts, *url) || strchr(*url, ' ') != NULL)
         tl_fields_fail(fields, tl_yaml_get(map, "url"),
                        "'url' must begin with https:// or http:// and a host, and have no space");
 }

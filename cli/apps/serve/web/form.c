@@ -59,10 +59,7 @@ static bool end_text(struct form_collector *g)
 
 static bool is_field_name(const char *name)
 {
-    for (const char *at = name; *at != '\0'; at++)
-        if (*at <= ' ' || *at >= 0x7f)
-            return false;
-    return true;
+    return tl_is_printable(name) && strchr(name, ' ') == NULL;
 }
 
 /* Some browsers send the whole path. */

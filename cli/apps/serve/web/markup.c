@@ -4,6 +4,8 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 
+#include <glib.h>
+
 /* In bytes: $12,700.00 and $1,270,000.00.  Headline figures make room for these. */
 #define BIG_AMOUNT  10u
 #define HUGE_AMOUNT 12u
@@ -86,11 +88,6 @@ static void write_piece(void *host, struct tl_bytes piece, bool is_data)
 
 /* ---- amounts ---- */
 
-static bool is_alphanumeric(char c)
-{
-    return tl_is_digit((uint8_t)c) || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z');
-}
-
 static const char *after_sign(const char *at)
 {
     static const char *const signs[] = {"− ", "+ ", "−", "-"};
@@ -118,7 +115,7 @@ static size_t amount_at(const char *text)
     if (dollars)
         return (size_t)(at - text);
     return *at == ' ' && strspn(at + 1, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") == 3 &&
-                   !is_alphanumeric(at[4])
+                   !g_ascii_isalnum(at[4])
                ? (size_t)(at + 4 - text)
                : 0;
 }
@@ -146,7 +143,7 @@ static char *with_amounts_marked(const char *html)
     const char *done = html;
 
     for (const char *at = html; at != NULL && *at != '\0';) {
-        const size_t len = at > html && is_alphanumeric(at[-1]) ? 0 : amount_at(at);
+        const size_t len = at > html && g_ascii_isalnum(at[-1]) ? 0 : amount_at(at);
 
         if (len == 0) {
             at = *at == '<' ? after_tag(at) : at + 1;

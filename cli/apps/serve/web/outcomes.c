@@ -74,8 +74,7 @@ static void put(struct tl_outcomes *outcomes, struct outcome take)
 
     if (earlier != NULL)
         drop(outcomes, earlier);
-    outcomes->at = tl_mem_grow(outcomes->at, &outcomes->cap, outcomes->count + 1u, sizeof take);
-    outcomes->at[outcomes->count++] = take;
+    TL_APPEND(outcomes->at, outcomes->count, outcomes->cap, take);
 }
 
 /* ---- other servers ---- */

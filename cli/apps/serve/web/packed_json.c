@@ -4,6 +4,7 @@
  * Keys and texts end with a zero byte, and a container with END. */
 #include "private.h"
 
+#include "base/draft.h"
 #include "base/json_raw.h"
 #include "base/mem.h"
 
@@ -16,17 +17,8 @@ enum { OBJECT = 'o', ARRAY = 'a', TEXT = 's', NUMBER = 'i', YES = 't', NO = 'f',
 
 struct packed_json_packer {
     struct tl_json *containers; /* an array, in the order of writing */
-    char *bytes;
-    size_t len;
-    size_t cap;
+    struct tl_draft out;
 };
-
-static void put(struct packed_json_packer *p, const char *bytes, size_t len)
-{
-    p->bytes = tl_mem_grow(p->bytes, &p->cap, p->len + len, 1);
-    (void)memcpy(p->bytes + p->len, bytes, len);
-    p->len += len;
-}
 
 static char type_of(const struct tl_json *value)
 {
@@ -50,13 +42,14 @@ static void put_member(void *host, const char *key, const struct tl_json *value)
     char digits[24];
     int64_t number;
 
-    put(p, &type, 1);
+    tl_draft_put(&p->out, &type, 1);
     if (key != NULL)
-        put(p, key, strlen(key) + 1u);
+        tl_draft_put(&p->out, key, strlen(key) + 1u);
     if (type == TEXT)
-        put(p, tl_json_chars(value), strlen(tl_json_chars(value)) + 1u);
+        tl_draft_put(&p->out, tl_json_chars(value), strlen(tl_json_chars(value)) + 1u);
     else if (tl_json_number(value, &number))
-        put(p, digits, (size_t)snprintf(digits, sizeof digits, "%" PRId64, number) + 1u);
+        tl_draft_put(&p->out, digits,
+                     (size_t)snprintf(digits, sizeof digits, "%" PRId64, number) + 1u);
     else if (type == OBJECT || type == ARRAY)
         tl_json_add(p->containers, tl_json_keep(value));
 }
@@ -66,17 +59,17 @@ struct tl_bytes tl_json_pack(const struct tl_json *tree)
     struct packed_json_packer p = {.containers = tl_json_array()};
 
     put_member(&p, NULL, tree);
-    put(&p, &(char){END}, 1);
+    tl_draft_put(&p.out, &(char){END}, 1);
     TL_EACH_ITEM (container, p.containers) {
         if (tl_json_is_object(container))
             TL_EACH_MEMBER (member, container)
                 put_member(&p, member.key, member.value);
         TL_EACH_ITEM (item, container)
             put_member(&p, NULL, item);
-        put(&p, &(char){END}, 1);
+        tl_draft_put(&p.out, &(char){END}, 1);
     }
     tl_json_free(p.containers);
-    return tl_bytes(p.bytes, p.len);
+    return tl_draft_bytes(&p.out);
 }
 
 /* ---- unpacking ---- */

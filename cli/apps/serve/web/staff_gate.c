@@ -137,8 +137,7 @@ void tl_page_saw(struct tl_page *page, const char *case_id)
     for (size_t back = 1; back <= visit->seen_count && back <= TL_PAGE_ROWS; back++)
         if (memcmp(visit->seen[visit->seen_count - back].b, id.b, TL_ID_BYTES) == 0)
             return;
-    visit->seen = tl_mem_grow(visit->seen, &visit->seen_cap, visit->seen_count + 1u, sizeof id);
-    visit->seen[visit->seen_count++] = id;
+    TL_APPEND(visit->seen, visit->seen_count, visit->seen_cap, id);
 }
 
 static void log_reads(struct tl_page *page)

@@ -210,27 +210,18 @@ static bool is_page(const char *name)
 
 /* ---- the style sheet ---- */
 
-static void add_style(struct tl_page_style *style, size_t *cap, const char *text)
-{
-    const size_t len = style->text != NULL ? strlen(style->text) : 0;
-
-    style->text = tl_mem_grow(style->text, cap, len + strlen(text) + 1u, 1);
-    (void)memcpy(style->text + len, text, strlen(text) + 1u);
-}
-
 /* The base comes first, so that the others can amend it. */
 static void join_styles(struct tl_page_style *style, const struct tl_page_looks *looks)
 {
     const struct tl_page_file *base = file_named(looks, "style/base", ".css");
     struct tl_hash hash;
     char mark[17];
-    size_t cap = 0;
 
     TL_CHECK(base != NULL);
-    add_style(style, &cap, base->text);
+    style->text = tl_text_copy(base->text);
     for (const struct tl_page_file *file = looks->files; file->name != NULL; file++)
         if (file != base && tl_ends_with(file->name, ".css"))
-            add_style(style, &cap, file->text);
+            tl_text_add(&style->text, "%s", file->text);
     tl_hash_plain(&hash, tl_bytes_str(style->text));
     tl_hex(mark, tl_bytes(hash.b, 8));
     TL_FORMAT(style->link, "/style.css?%s", mark);
@@ -249,8 +240,7 @@ enum tl_status tl_page_templates_open(struct tl_page_templates **out,
 
         if (!is_page(file->name))
             continue;
-        all->page = tl_mem_grow(all->page, &all->cap, all->count + 1u, sizeof *page);
-        page = &all->page[all->count++];
+        page = TL_APPENDED(all->page, all->count, all->cap);
         *page = (struct page_template){.name = ""};
         TL_FORMAT(page->name, "%.*s", (int)(strlen(file->name) - strlen(".json")), file->name);
         status = open_page(page, looks, why);

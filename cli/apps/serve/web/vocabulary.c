@@ -46,11 +46,6 @@ static const struct term {
              {"this member", "your business"},
              {"a member confirmed", "your business confirmed"}};
 
-static bool is_in_word(uint8_t c)
-{
-    return tl_is_digit(c) || tl_is_upper(c) || (c >= 'a' && c <= 'z');
-}
-
 /* A blank outside the text. */
 static uint8_t char_at(struct tl_bytes text, size_t at)
 {
@@ -65,13 +60,13 @@ static bool has_at(struct tl_bytes text, size_t at, const char *part)
 /* As in case_id, cases.csv and ap@node.example. */
 static bool is_joint(uint8_t sign, uint8_t beyond)
 {
-    return is_in_word(sign) || tl_is_one_of(sign, "_/@=") ||
-           (tl_is_one_of(sign, ".-") && is_in_word(beyond));
+    return tl_is_alnum(sign) || tl_is_one_of(sign, "_/@=") ||
+           (tl_is_one_of(sign, ".-") && tl_is_alnum(beyond));
 }
 
 static const struct term *term_at(struct tl_bytes text, size_t at)
 {
-    if (!is_in_word(text.ptr[at]) || is_joint(char_at(text, at - 1u), char_at(text, at - 2u)))
+    if (!tl_is_alnum(text.ptr[at]) || is_joint(char_at(text, at - 1u), char_at(text, at - 2u)))
         return NULL;
     for (const struct term *term = terms; term < terms + TL_COUNT(terms); term++) {
         size_t end;
@@ -107,10 +102,10 @@ static size_t quotation_at(struct tl_bytes text, size_t at)
         const size_t closing = strlen(marks[i][1]);
         size_t end = at + strlen(marks[i][0]);
 
-        if (is_in_word(char_at(text, at - 1u)) || !has_at(text, at, marks[i][0]))
+        if (tl_is_alnum(char_at(text, at - 1u)) || !has_at(text, at, marks[i][0]))
             continue;
         while (end < text.len &&
-               (!has_at(text, end, marks[i][1]) || is_in_word(char_at(text, end + closing))))
+               (!has_at(text, end, marks[i][1]) || tl_is_alnum(char_at(text, end + closing))))
             end++;
         return (end < text.len ? end + closing : text.len) - at;
     }

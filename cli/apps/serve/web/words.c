@@ -11,6 +11,7 @@
 
 #include "tl/entry.h"
 
+#include <glib.h>
 #include <stdarg.h>
 
 /* ---- text ---- */
@@ -25,16 +26,11 @@ struct tl_json *tl_say(const char *format, ...)
     return tl_json_str(text);
 }
 
-static int capital(char letter)
-{
-    return letter >= 'a' && letter <= 'z' ? letter - 'a' + 'A' : letter;
-}
-
 struct tl_json *tl_say_sentence(const char *text)
 {
     if (text[0] == '\0')
         return tl_json_str("");
-    return tl_say("%c%s%s", capital(text[0]), text + 1,
+    return tl_say("%c%s%s", g_ascii_toupper(text[0]), text + 1,
                   strchr(".?!", text[strlen(text) - 1u]) != NULL ? "" : ".");
 }
 
@@ -46,7 +42,7 @@ struct tl_json *tl_say_label(const char *word)
     if (word == NULL)
         return NULL;
     text = tl_mem_copy(word, strlen(word));
-    text[0] = (char)capital(text[0]);
+    text[0] = (char)g_ascii_toupper(text[0]);
     for (char *at = strchr(text, '_'); at != NULL; at = strchr(at, '_'))
         *at = ' ';
     label = tl_json_str(text);
