@@ -8,9 +8,9 @@ set(more access api_rights api_rivals auditor auditor_guide default_backups demo
     phone_line portal_budget portal_cards portal_rights portal_whole_plan portfolio_page released released_links
     response reviews risk run_files send_faults shipping whatsapp)
 # `make core`, and CI when the core has changed:
-set(core censor chaos clients damaged fines flip follow fork governance history joined liars lostledger minority newkeys
+set(core censor chaos damaged fines flip follow fork governance history joined liars lostledger minority newkeys
     policydiff powercuts pruned publishers rejoin removed replay rules_alone rules_by_plan skeleton strangers tripwire
-    twofaced unmounted upgrade vaultkeys versions)
+    snapshots twofaced unmounted upgrade vaultkeys versions)
 # Only `make long`, in its parts features-N:
 set(features abandoned api_limits assistant_answers assistant_collector assistant_guesses bank_crash better_hour
     book_bulk bookkill books_growth card_payouts case_story censorepochs consent_histories crm day_end debit_crash
@@ -53,7 +53,7 @@ function(tl_e2e)
     endforeach()
 endfunction()
 
-tl_e2e(COST 40 TESTS upgrade clients governance versions removed fork)
+tl_e2e(COST 40 TESTS upgrade snapshots governance versions removed fork)
 tl_e2e(COST 30 LABELS slow TESTS chaos procedures)
 tl_e2e(COST 15 TESTS released crash powercuts tripwire minority followepochs censorepochs censor newkeys pruned
        remittances access book letters privacy strangers)

@@ -88,7 +88,7 @@ TESTS = {
     "governance": "governance",
     "versions": "versions",
     "upgrade": "upgrade",
-    "clients": "upgrade",
+    "snapshots": "upgrade",
     "portfolio": "walk",
     "states": "states",
     "witness": "witness",

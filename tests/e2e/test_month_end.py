@@ -162,7 +162,7 @@ def before_rules_15(build):
         creditor, agency, _ = begin(consortium, [(A1, "agency-a")])
         pay(agency, A1, "2000-01-01", 10000, "p1")
         close(consortium, "2000-01-31")
-        creditor.refused(6, "only 'agency-a' can record", "remittance", "--record")
+        creditor.refused(6, "members propose --rules", "remittance", "--record")
         month = agency.ask("remittance", "--record")
         expect(month["statements"][0]["state"] == "settled" and month["payments"][0]["kind"] == "unlisted", f"{month}")
         expect(figures(month["payments"]) == figures(month["statements"]) == [(10000, 0, 2500, 0)], f"{month}")

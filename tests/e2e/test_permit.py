@@ -144,12 +144,12 @@ def under_older_rules(build):
         consortium.start()
         node = consortium["creditor"]
         node.run("policy", "publish", written(node, "plain.yaml", "policy: us-consumer\ntitle: t\nversion: 1\nrules: []\n"))
-        mapping = written(node, "place.yaml", PLACEMENTS.replace("AGENCY", "nobody"))
+        mapping = written(node, "place.yaml", PLACEMENTS.replace("_OFFER", "_RECALL").replace("agency: AGENCY", "reason: early"))
         rows = written(node, "place.csv", f"number,day\nA1,{DAY}\n")
         open_debt(node, "A1", "US-NY", mapping)
         for _ in range(2):  # an import only tries the entry, which uses up nothing
             ends(node.run("import", rows, map=mapping, check=False), 8, "denied")
-        ends(node.run("submit", "PLACEMENT_OFFER", *fields(agency="nobody"), case="A1", map=mapping, ref="place/A1", date=DAY,
+        ends(node.run("submit", "PLACEMENT_RECALL", *fields(reason="early"), case="A1", map=mapping, ref="place/A1", date=DAY,
                       check=False), 6, "denied")
         ends(node.run("import", rows, map=mapping, check=False), 8, "use a new reference")
 

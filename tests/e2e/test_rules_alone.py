@@ -46,7 +46,7 @@ def debts(version):
 
 
 def never_unasked(node, rules):
-    ends(node.run("status"), 0, f"older rules {rules}", "While you are alone", "tally rules adopt")
+    ends(node.run("status"), 0, f"rules {rules} are too old", "tally rules adopt")
     ends(node.run(*ADOPT, check=False), 2, "cannot be undone", "add --yes", "A newer one is shipped")
     ends(node.run(*ADOPT, "--dry-run", shipped_policy="all"), 0, "A backup will be made", "will move")
     ends(node.run(*ADOPT, "--yes", shipped_policy="some", check=False), 2, "none, new or all")

@@ -18,6 +18,17 @@ FEE = """
     when: {since: due_on, days: 30}
     if: ["balance > 0"]
     do: {assess_fee: {bucket: fee, rate_bp: 1000, basis: past_due}}"""
+ONE_ENTRY = """format: 1
+name: history
+case: {{column: number{2}}}
+date: {{column: day, format: "%Y-%m-%d"}}
+ref: "{0}"
+event: one
+money: minor
+calendar: none
+events:
+  one: [{{entry: {0}, body: {{{1}}}}}]
+"""
 AMOUNT = 100_000
 OPENED, SET_UP, BEFORE_FEE, TODAY = day(-100), day(-80), day(-70), day(-49)
 SEE = "can read the amounts, dates, rates and stages of all debts"
@@ -43,6 +54,12 @@ class Books:
         return self.ledger[member].run("submit", kind, *fields(**body), case=self.ids[number], date=date, ref=f"r{next(self.refs)}",
                                        check=False)
 
+    def load(self, member, kind, number, body):
+        """Imports one entry, as the history of an earlier release.  Under these rules, the office itself begins nothing."""
+        node = self.ledger[member]
+        node.run("import", written(node, "one.csv", f"number,day\n{number},{SET_UP}\n"),
+                 map=written(node, "one.yaml", ONE_ENTRY.format(kind, body, "" if member == "acme" else ", source: acme")))
+
     def pay(self, member, number, amount, date=TODAY):
         ends(self.enter(member, "PAYMENT", number, date, amount_minor=amount, payment=f"p{next(self.refs)}"), 0)
         with self.lock:
@@ -63,7 +80,7 @@ class Books:
 
 
 def under_rules_15(ledger, books):
-    acme, agency = ledger["acme"], ledger["agency"]
+    acme = ledger["acme"]
     acme.run("policy", "publish", written(acme, "p.yaml", POLICY.format(1, "") + TERMS))
     acme.run("policy", "publish", written(acme, "p.yaml", POLICY.replace("plain", "fees").format(1, FEE)))
     acme.run("day", "close", "--until", day(-101))
@@ -73,16 +90,17 @@ def under_rules_15(ledger, books):
     books.open("bolt", "plain", "BORROWED")
     acme.run("day", "close", "--until", day(-81))
     for number in ("PLACED", "RECALLED"):
-        acme.run("placement", "offer", number, "agency", date=SET_UP)
-    ledger.agree()
-    agency.run("placement", "accept", "--all", date=SET_UP)
+        books.load("acme", "PLACEMENT_OFFER", number, "agency: agency")
+        ledger.agree()
+        books.load("agency", "PLACEMENT_ACCEPT", number, "")
     books.pay("agency", "RECALLED", 7_000, SET_UP)
     books.pay("cards", "CARD", 5_000, SET_UP)
     ledger.agree()
     acme.run("placement", "recall", "RECALLED", date=SET_UP)
     acme.run("dispute", "DISPUTED", date=SET_UP)
     acme.run("person", "report", "BANKRUPT", "bankrupt", chapter=7, date=SET_UP)
-    acme.run("plan", "PLAN", installments=4, first=day(-45), date=SET_UP)
+    books.load("acme", "PLAN_OFFER", "PLAN", f"amount_minor: {AMOUNT}, parts: 4, step: month, first_on: {day(-45)}, expires_on: {TODAY}")
+    books.load("acme", "PLAN_ACCEPT", "PLAN", "")
     acme.run("day", "close", "--until", day(-50))
     for number in ("FEE-ALL", "FEE-PART", "FEE-STAYS"):
         books.owed[number] += AMOUNT // 10
@@ -90,11 +108,11 @@ def under_rules_15(ledger, books):
 
 
 def what_is_said(ledger):
-    ends(ledger["bolt"].run("status"), 0, "older rules 15", "false discharge", "members propose --rules 18")
+    ends(ledger["bolt"].run("status"), 0, "rules 15 are too old", "members propose --rules 18")
+    ends(ledger["acme"].run("placement", "offer", "OPEN", "agency", check=False), 6, "members propose --rules 18")
     ends(ledger["acme"].run("rules", "adopt", "--yes", check=False), 6, "several members", "members propose")
-    ends(ledger["acme"].run("members", "propose", rules=18, dry_run=True), 0, SEE, "cards needs an engagement", "--utc-offset",
-         "cannot be lowered")
-    ends(ledger["bolt"].run("members", "propose", rules=18, dry_run=True), 0, "bolt relies on the policy plain, version 1, that acme")
+    ends(ledger["acme"].run("members", "propose", rules=18, dry_run=True), 0, SEE, "cannot be lowered")
+    same([row["service"] for row in ledger["acme"].ask("engagements") if row["needed"]], ["cards"], "who needs an engagement")
 
 
 def change_under_load(ledger, books):

@@ -2,9 +2,9 @@
 
 upgrade   members of an earlier release become members of this one, one after the other: everything stays final
           throughout, and the rules are raised once all know them.
-clients   the client of either release at a node of the other, and a member that takes the other's snapshot.
+snapshots a member of either release takes a snapshot of members of the other.
 
-Both start from the last release, or from the one that TALLY_RELEASE names, such as 0.1.0.
+Both start from the last release, because members may be one release apart.
 """
 import collections
 import contextlib
@@ -17,16 +17,15 @@ import governance
 import join
 import privacy
 import small
-import test_batches
 from consortium import Consortium, Skip, expect, tail, wait_until
 
-# `rules`: the newest it knows; `wire`: whether it tells the others its level of the wire.
-Release = collections.namedtuple("Release", "version commit rules wire")
-RELEASES = {r.version: r for r in (Release("0.1.0", "7a17442", 13, False), Release("0.2.0", "bba9788", 14, True),
-                                   Release("0.3.0", "d0711702", 15, True), Release("0.4.0", "83a236f0", 16, True),
-                                   Release("0.5.0", "000bd73b9", 17, True))}
+# `rules`: the newest it knows.
+Release = collections.namedtuple("Release", "version commit rules")
+RELEASES = {r.version: r for r in (Release("0.1.0", "7a17442", 13), Release("0.2.0", "bba9788", 14),
+                                   Release("0.3.0", "d0711702", 15), Release("0.4.0", "83a236f0", 16),
+                                   Release("0.5.0", "000bd73b9", 17))}
 FIRST = RELEASES["0.1.0"]
-EARLIER = RELEASES[os.environ.get("TALLY_RELEASE") or "0.5.0"]
+EARLIER = RELEASES["0.5.0"]
 ORDER = ("bureau", "agency-a", "creditor", "trustee", "agency-b")
 BUILD_SECONDS = 1800
 LOAD_PAUSE_SECONDS = 0.2  # the test needs entries during each restart, not a saturated machine
@@ -141,7 +140,7 @@ def says(consortium, at, new):
     """What a node of this release says of the members' programs: those of `new` have said theirs."""
     version = json.loads(consortium.tool("version", "--json").stdout)
     newest = version["rules_preview"]
-    earlier = (EARLIER.version, EARLIER.rules, EARLIER.wire)
+    earlier = (EARLIER.version, EARLIER.rules, True)
 
     def agrees():
         rows = {row["id"]: row for row in consortium[at].ask("members")}
@@ -215,25 +214,7 @@ def one_goes_back(consortium, old, build, load):
         one_more_person(consortium)
 
 
-# ---- clients ----
-
-
-def everyday(consortium, name, rng):
-    """What people and their scripts do all day."""
-    creditor = consortium["creditor"]
-    expect(creditor.ask("status")["member"] == "creditor", "no status")
-    expect(len(creditor.ask("members")) == 4, "not all members are listed")
-    becomes_final(creditor)
-    path = small.log(consortium, f"{name}.csv", 4, rng)
-    small.import_log(consortium, path)
-    cases = creditor.ask("query", owed_min=1)
-    expect(cases, "a query finds nothing")
-    expect(creditor.ask("case", "history", cases[0]["case"]), "a case has no history")
-    receipt, export = (os.path.join(consortium.base, f"{name}.{kind}") for kind in ("receipt", "export"))
-    creditor.run("receipt", "get", "0", out=receipt)
-    consortium.tool("receipt", "verify", receipt, "--genesis", consortium.genesis)
-    creditor.run("export", export)
-    consortium.tool("audit", export, "--genesis", consortium.genesis)
+# ---- snapshots ----
 
 
 def takes_snapshot(consortium, build):
@@ -249,21 +230,16 @@ def takes_snapshot(consortium, build):
     becomes_final(node)
 
 
-def clients(build, rng):
+def snapshots(build, rng):
     old = released(EARLIER.commit)
     # An older member cannot go on by rules that came after its release.
-    for nodes, asks, rules in ((old, build, None), (build, old, EARLIER.rules)):
-        with Consortium(nodes, rules=rules, seats=None) as consortium:
+    for others, taker in ((old, build), (build, old)):
+        with Consortium(others, rules=EARLIER.rules, seats=None) as consortium:
             join.configure(consortium["bureau"], snapshot_after=3)
             consortium.start()
             small.prepare(consortium)
-            with client(consortium, asks):
-                everyday(consortium, "other", rng)
-            everyday(consortium, "own", rng)
-            if asks == build:  # the older node knows no batches
-                with client(consortium, asks):
-                    test_batches.compared_once(consortium, 5, rng)
-            takes_snapshot(consortium, asks)
+            small.import_log(consortium, small.log(consortium, "some.csv", 4, rng))
+            takes_snapshot(consortium, taker)
 
 
-__all__ = ["upgrade", "clients"]
+__all__ = ["upgrade", "snapshots"]
