@@ -163,8 +163,8 @@ static struct tl_json *covered_of(const struct sums *sums, struct tl_db *book, i
         int64_t since_on = tl_json_get_int(sums->since, hex);
         bool enough = false;
 
-        /* Under older rules an arrangement or promise breaks during the wait, and its money
-         * restores it. */
+        /* An arrangement or a promise may have broken before the ledger knew of the money, which
+         * then restores it. */
         TL_FIRST_ROW (row, book,
                       "SELECT record FROM case_now WHERE case_id = ? AND record IS NOT NULL", &id,
                       1) {

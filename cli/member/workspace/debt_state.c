@@ -1,7 +1,7 @@
 /* Tells how a debt ended, and what its balance is made of. */
 #include "debt_state.h"
 
-/* Under older rules, a list's write-off is a charge-off and a decrease. */
+/* A list's write-off from before rules 16 is a charge-off and a decrease. */
 enum tl_debt_end tl_debt_end_of(const struct tl_case *c)
 {
     if (!tl_case_ended(c))

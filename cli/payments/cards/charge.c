@@ -488,7 +488,7 @@ static struct charge look(struct tl_card_session *k, const struct tl_mandate *m)
             k, "UPDATE card_mandate SET state = " SQL_MANDATE_STOPPED " WHERE id = ?",
             TL_VALUES(m->id));
     } else if (!ch.debt->ours || tl_mandate_is_outlived(m, ch.debt)) {
-        /* Under older rules, a payment that was started in time brings a broken plan back. */
+        /* A plan may have broken before the ledger knew of a payment, which then restores it. */
         if (!ch.debt->ours || ch.debt->plan.count > 0 || ch.unposted == 0)
             end(k, m, ch.debt);
     } else if (!ch.debt->held && live == m->live && tl_card_session_ok(k)) {
