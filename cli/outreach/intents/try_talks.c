@@ -38,7 +38,6 @@ void tl_trial_offers(struct tl_offers *out, int64_t owed_minor, int32_t today,
             .settle_minor = agreed != TL_TERMS_PLAN && settle_minor < owed_minor ? settle_minor : 0,
             .settle_until_on = until_on});
     out->change = agreed == TL_TERMS_PLAN;
-    out->custom = !out->change;
 }
 
 static struct tl_talk *talk_named(struct tl_trial_talks *talks, const char *name)
