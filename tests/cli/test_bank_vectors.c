@@ -97,7 +97,10 @@ static enum tl_status on_row(void *rows, const struct tl_csv_row *row)
                        row->field[i].len > 0 ? (const char *)row->field[i].ptr : "");
     (void)snprintf(name, sizeof name, "vectors/bank/%s", t.cell[NAME]);
     assert_true(test_shared_path(path, sizeof path, name));
-    if (tl_bank_file_read(&file, &(struct tl_bank_file_request){.path = path}, &why) == TL_OK)
+    /* A Hungarian sample is in this encoding.  Others that are not UTF-8 keep their figures in it.
+     */
+    if (tl_bank_file_read(&file, &(struct tl_bank_file_request){.path = path, .encoding = "CP852"},
+                          &why) == TL_OK)
         figures_check(&t, &file);
     else if (strstr(why.text, "control") != NULL ? strcmp(t.cell[CONTROLS], "differ") != 0
                                                  : strcmp(t.cell[STATEMENTS], "0") != 0)

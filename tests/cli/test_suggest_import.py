@@ -21,7 +21,7 @@ sys.path.insert(0, os.path.join(HERE, "..", "e2e"))
 from consortium import expect, free_ports
 
 LISTS = os.path.join(HERE, "lists")
-TOLD = ["--policy", "trade", "--currency", "EUR"]
+TOLD = ["--policy", "trade", "--currency", "EUR", "--encoding", "Windows-1252"]
 TRADE = """policy: trade
 version: 1
 title: Trade debts

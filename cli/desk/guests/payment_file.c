@@ -8,6 +8,7 @@
 #include "base/words.h"
 #include "intake/table.h"
 #include "mapping/column_role.h"
+#include "mapping/headings.h"
 #include "pipeline/result_when.h"
 
 /* Each waits for its own block, while a person waits for all. */
@@ -19,34 +20,14 @@ static const struct tl_shape shape = {"guest.payments", "Payments",
 
 /* ---- reading ---- */
 
-enum role { DATE, AMOUNT, KIND, METHOD, REFERENCE, ACCOUNT, CURRENCY, ROLES };
-
-/* A heading needs one of the first words, and may have only the second besides.  The first role
- * that fits counts. */
-static const struct {
-    const char *called;
-    const char *one_of;
-    const char *only;
-} roles[ROLES] = {
-    [DATE] = {"date", "date|on", "date|on|paid|payment|pay|received|posted|transaction"},
-    [AMOUNT] = {"amount", "amount|amt|collected|paid",
-                "amount|amt|collected|paid|payment|gross|usd"},
-    [KIND] = {"payment or reversal", "type|kind", "type|kind|transaction|entry"},
-    [METHOD] = {"method", "method|tender", "method|tender|payment|pay"},
-    [REFERENCE] = {"reference", "reference|ref|check|receipt|payment|transaction|confirmation",
-                   "reference|ref|check|receipt|payment|transaction|confirmation|id|number|no"},
-    [ACCOUNT] = {"account number", "account|acct|number|case|invoice",
-                 "account|acct|number|no|num|id|case|invoice|client|creditor"},
-    [CURRENCY] = {"currency", "currency", "currency|code"}};
-
 struct row {
     size_t line;
-    char *cell[ROLES];
+    char *cell[TL_PAID_ROLES];
 };
 
 struct payment_file_reader {
     struct tl_guest_upload u;
-    int column[ROLES]; /* -1: none */
+    struct tl_headings header;
     bool has_header;
     struct row *row;
     size_t rows;
@@ -57,54 +38,44 @@ struct payment_file_reader {
     int64_t known;
 };
 
-static enum role role_of(struct tl_bytes heading)
-{
-    enum role role = DATE;
-
-    while (role < ROLES && !(tl_name_has_word(heading, roles[role].one_of) &&
-                             tl_name_only_words(heading, roles[role].only)))
-        role++;
-    return role;
-}
-
 static size_t names(void *host, const struct tl_csv_row *row)
 {
-    size_t known = 0;
-
     (void)host;
-    for (size_t i = 0; i < row->count; i++)
-        known += role_of(row->field[i]) != ROLES;
-    return known;
+    return tl_headings_read(TL_OF_PAYMENTS, row).known;
 }
 
 static enum tl_status take_header(struct payment_file_reader *r, const struct tl_csv_row *row)
 {
-    r->has_header = true;
-    for (size_t i = 0; i < row->count; i++) {
-        const enum role role = role_of(row->field[i]);
-        /* An export has the id after the account number. */
-        const bool second = role != ROLES && r->column[role] >= 0;
+    const struct tl_headings *h = &r->header;
 
-        if (second && (role == DATE || role == AMOUNT))
+    r->has_header = true;
+    r->header = tl_headings_read(TL_OF_PAYMENTS, row);
+    /* Other roles take their first column: an export has the id after the account number. */
+    for (uint32_t role = TL_PAID_DATE; role <= TL_PAID_AMOUNT; role++)
+        if (h->of[role].rival != TL_NO_COLUMN)
             return tl_why_set(r->u.v.why, TL_ERR_USAGE, "two columns could be the %s; remove one",
-                              roles[role].called);
-        if (role != ROLES && !second)
-            r->column[role] = (int)i;
+                              tl_heading_key(TL_OF_PAYMENTS, role));
+    for (size_t i = 0; i < row->count; i++) {
+        const uint32_t role = tl_heading_read(TL_OF_PAYMENTS, row->field[i]).role;
+
         tl_guest_upload_column(&r->u, row->field[i],
-                               role != ROLES && !second ? roles[role].called : "not used");
+                               role != TL_NO_ROLE && h->of[role].column == i
+                                   ? tl_heading_key(TL_OF_PAYMENTS, role)
+                                   : "not used");
     }
-    if (r->column[ACCOUNT] < 0 || r->column[AMOUNT] < 0 || r->column[DATE] < 0)
+    if (!tl_headings_has(h, TL_PAID_ACCOUNT) || !tl_headings_has(h, TL_PAID_AMOUNT) ||
+        !tl_headings_has(h, TL_PAID_DATE))
         return tl_why_set(r->u.v.why, TL_ERR_USAGE,
                           "the file needs the columns Account number, Amount and Date");
     return TL_OK;
 }
 
-static char *cell_of(const struct tl_csv_row *row, int column)
+static char *cell_of(const struct tl_csv_row *row, size_t column)
 {
     uint8_t room[4u * TL_NAME_MAX];
     struct tl_buf buf = tl_buf(room, sizeof room);
 
-    if (column >= 0 && (size_t)column < row->count)
+    if (column < row->count)
         (void)tl_word_clean(&buf, row->field[column]);
     return tl_mem_copy((const char *)room, buf.len);
 }
@@ -120,8 +91,8 @@ static enum tl_status take_row(void *host, const struct tl_csv_row *row)
                           ROWS_MAX);
     r->row = tl_mem_grow(r->row, &r->cap, r->rows + 1u, sizeof *r->row);
     r->row[r->rows].line = row->line;
-    for (size_t role = 0; role < ROLES; role++)
-        r->row[r->rows].cell[role] = cell_of(row, r->column[role]);
+    for (size_t role = 0; role < TL_PAID_ROLES; role++)
+        r->row[r->rows].cell[role] = cell_of(row, r->header.of[role].column);
     r->rows++;
     return TL_OK;
 }
@@ -148,7 +119,8 @@ static enum tl_status file_read(struct payment_file_reader *r)
     if (status != TL_OK)
         return tl_guest_upload_unreadable(&r->u, status);
     for (size_t i = 0; i < r->rows; i++)
-        tl_result_dates_add(&dates, tl_bytes_str(r->row[i].cell[DATE]), r->row[i].line, r->u.order);
+        tl_result_dates_add(&dates, tl_bytes_str(r->row[i].cell[TL_PAID_DATE]), r->row[i].line,
+                            r->u.order);
     return tl_result_dates_check(&dates, r->u.order, r->u.v.why) == TL_OK
                ? TL_OK
                : tl_why_field(r->u.v.why, TL_ERR_USAGE, "date_order",
@@ -199,20 +171,21 @@ static enum tl_status amount_read(struct money *m, const struct row *row, uint16
                                   struct tl_why *why)
 {
     const struct tl_currency *currency = tl_currency_numbered(number);
-    const struct tl_bytes text = tl_bytes_str(row->cell[AMOUNT]);
-    const struct tl_currency *named = row->cell[CURRENCY][0] != '\0'
-                                          ? tl_currency_find(tl_bytes_str(row->cell[CURRENCY]))
-                                          : tl_currency_in(text);
+    const struct tl_bytes text = tl_bytes_str(row->cell[TL_PAID_AMOUNT]);
+    const struct tl_currency *named =
+        row->cell[TL_PAID_CURRENCY][0] != '\0'
+            ? tl_currency_find(tl_bytes_str(row->cell[TL_PAID_CURRENCY]))
+            : tl_currency_in(text);
     struct tl_decimal_style style = {.point = '.', .group = ',', .credit = true};
 
     if (currency == NULL ||
-        ((named != NULL || row->cell[CURRENCY][0] != '\0') && named != currency))
+        ((named != NULL || row->cell[TL_PAID_CURRENCY][0] != '\0') && named != currency))
         return tl_why_set(why, TL_ERR_USAGE, "the account is in another currency");
     style.exponent = currency->decimals;
     if (tl_decimal_parse(text, &style, &m->minor) != TL_OK || m->minor == 0 ||
         m->minor > TL_AMOUNT_MAX || m->minor < -TL_AMOUNT_MAX)
         return tl_why_set(why, TL_ERR_USAGE, "'%s' is not an amount like 1,500.00",
-                          TL_BRIEF(40, row->cell[AMOUNT]));
+                          TL_BRIEF(40, row->cell[TL_PAID_AMOUNT]));
     m->reversal = m->reversal || m->minor < 0;
     m->minor = m->minor < 0 ? -m->minor : m->minor;
     return TL_OK;
@@ -223,22 +196,22 @@ static enum tl_status money_read(struct payment_file_reader *r, const struct row
 {
     struct tl_result_when when = {.date = TL_DATE_NONE};
     struct tl_why *why = r->u.v.why;
-    enum tl_status status = kind_read(m, row->cell[KIND], why);
+    enum tl_status status = kind_read(m, row->cell[TL_PAID_KIND], why);
 
     if (status == TL_OK)
         status = amount_read(m, row, account->currency, why);
     if (status == TL_OK &&
-        tl_result_when_add(&when, tl_bytes_str(row->cell[DATE]), r->u.order, why) != TL_OK)
+        tl_result_when_add(&when, tl_bytes_str(row->cell[TL_PAID_DATE]), r->u.order, why) != TL_OK)
         status = TL_ERR_USAGE;
     if (status == TL_OK && (when.date == TL_DATE_NONE || when.date > tl_today_anywhere()))
         status = tl_why_set(why, TL_ERR_USAGE, "the date is missing or in the future");
     if (status != TL_OK)
         return status;
     m->on = when.date;
-    m->method = method_of(row->cell[METHOD]);
-    m->ref = row->cell[REFERENCE][0] != '\0' ? row->cell[REFERENCE] : NULL;
+    m->method = method_of(row->cell[TL_PAID_METHOD]);
+    m->ref = row->cell[TL_PAID_REFERENCE][0] != '\0' ? row->cell[TL_PAID_REFERENCE] : NULL;
     TL_TEXT(key, "%s %" PRId64 " %d %d %.100s", account->id, m->minor, (int)m->on, m->reversal,
-            row->cell[REFERENCE]);
+            row->cell[TL_PAID_REFERENCE]);
     m->nth = tl_json_get_int(r->seen, key) + 1;
     tl_json_set_int(r->seen, key, m->nth);
     return TL_OK;
@@ -364,7 +337,7 @@ static enum tl_status row_record(struct payment_file_reader *r, const struct row
     struct tl_json *payments = NULL;
     struct money m = {.ref = NULL};
     bool known = false;
-    enum tl_status status = tl_guest_account_find(v, row->cell[ACCOUNT], &account);
+    enum tl_status status = tl_guest_account_find(v, row->cell[TL_PAID_ACCOUNT], &account);
 
     if (status == TL_OK)
         status = money_read(r, row, &account, &m);
@@ -399,7 +372,7 @@ static enum tl_status record_all(struct payment_file_reader *r)
         status = row_record(r, &r->row[i]);
         if (status == TL_ERR_USAGE || status == TL_ERR_NOT_FOUND || status == TL_ERR_REFUSED ||
             status == TL_ERR_CONFLICT)
-            tl_guest_upload_problem(&r->u, r->row[i].line, r->row[i].cell[ACCOUNT], "%s",
+            tl_guest_upload_problem(&r->u, r->row[i].line, r->row[i].cell[TL_PAID_ACCOUNT], "%s",
                                     why->text);
         else if (status != TL_OK)
             return status;
@@ -415,14 +388,12 @@ static enum tl_status upload(struct tl_workspace *ws, const struct tl_arguments 
     struct payment_file_reader r = {.seen = tl_json_object()};
     enum tl_status status = tl_guest_upload_begin(&r.u, ws, in, why);
 
-    for (size_t role = 0; role < ROLES; role++)
-        r.column[role] = -1;
     if (status == TL_OK)
         status = file_read(&r);
     if (status == TL_OK)
         status = record_all(&r);
-    for (size_t i = 0; i < r.rows * ROLES; i++)
-        tl_mem_free(r.row[i / ROLES].cell[i % ROLES]);
+    for (size_t i = 0; i < r.rows * TL_PAID_ROLES; i++)
+        tl_mem_free(r.row[i / TL_PAID_ROLES].cell[i % TL_PAID_ROLES]);
     tl_mem_free(r.row);
     tl_json_free(r.seen);
     return tl_guest_upload_end(&r.u, status, &shape, sink);

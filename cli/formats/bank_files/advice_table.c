@@ -1,6 +1,6 @@
 /* Tables that say what payments are for: a payer's advice, and Stripe's itemized payout report.
  *
- * Each row is first rewritten with one cell for each column below, so that a value may also come
+ * Each row is first rewritten with one cell for each role of advice, so that a value may also come
  * from a title above the table, or from the row before. */
 #include "private.h"
 
@@ -9,142 +9,72 @@
 
 #include "tl/basics.h"
 
-/* Those up to TOTAL are of a whole payment. */
-enum column {
-    PAYER,
-    REFERENCE,
-    DAY,
-    CURRENCY,
-    TOTAL,
-    INVOICE,
-    PAID,
-    BILLED,
-    DEDUCTED,
-    PAYOUT,
-    FEE,
-    NET,
-    CATEGORY,
-    PAYER_KEY, /* no file has it: it is equal in rows that have one payer */
-    COLUMNS
-};
-
-#define INVOICE_NAMES                                                                              \
-    "invoice number|invoice no|invoice num|invoice nr|invoice|invoices|inv no|inv number|inv|"     \
-    "invoice id|invoice ref|invoice reference|invoice paid|vendor invoice number|vendor invoice|"  \
-    "supplier invoice number|supplier invoice|your invoice|your invoice number|bill number|bill "  \
-    "no"
-#define PAID_NAMES                                                                                 \
-    "amount paid|paid amount|amt paid|paid amt|net paid|net amount paid|net payment|amount "       \
-    "applied|"                                                                                     \
-    "applied amount|amount remitted|remitted amount|this payment|paid|payment amount|payment amt"
-
-/* Whole names, folded.  The name that stands first wins. */
-static const char *const advice_names[COLUMNS] = {
-    [PAYER] =
-        "payer|payer name|remitter|remitter name|paid by|from|customer name|customer|buyer|company",
-    [REFERENCE] = "payment reference|payment ref|payment number|payment no|payment id|check number|"
-                  "check no|check|cheque number|trace number|trace|ach reference|ach trace|"
-                  "remittance number|reference number|reference|ref",
-    [DAY] = "payment date|date paid|paid on|pay date|check date|remittance date|effective date|"
-            "value date|date",
-    [CURRENCY] = "currency|currency code|ccy|payment currency",
-    [TOTAL] = "payment total|total payment|check amount|check total|total paid|payment amount",
-    [INVOICE] = INVOICE_NAMES "|document number|document no|document|doc number|doc no|"
-                              "your reference|reference|ref|number",
-    [PAID] = PAID_NAMES "|net amount|net amt|net|payment|pmt amt|amount|amt",
-    [BILLED] = "invoice amount|invoice amt|inv amt|inv amount|invoice total|gross amount|gross amt|"
-               "gross|original amount|amount due",
-    [DEDUCTED] = "discount|disc|disc amt|discount taken|discount amount|"
-                 "deduction|deductions|deduction amount"};
-static const char *const payout_names[COLUMNS] = {
-    [PAYER] = "customer name",
-    [REFERENCE] = "source id|balance transaction id",
-    [DAY] = ("automatic payout effective at|automatic payout effective at utc|available "
-             "on|available on utc"),
-    [CURRENCY] = "currency",
-    [PAID] = "gross",
-    [PAYOUT] = "automatic payout id",
-    [FEE] = "fee",
-    [NET] = "net",
-    [CATEGORY] = "reporting category"};
-
 struct advice_reader {
     struct tl_bank_table *t;
-    const char *const *names;
-    size_t of[COLUMNS];
-    const char *title[COLUMNS];
+    enum tl_heading_kind kind;
+    size_t of[TL_ADVICE_CELLS];
+    const char *title[TL_ADVICE_CELLS];
     struct tl_bank_row *row; /* of each entry */
 };
 
 size_t tl_advice_columns_named(struct tl_bank_reading *r, const struct tl_csv_row *row)
 {
-    bool has[COLUMNS] = {false};
+    const struct tl_headings payout = tl_headings_read(TL_OF_PAYOUT, row);
+    const struct tl_headings h = r->request->kind != TL_AS_STATEMENT
+                                     ? tl_headings_read(TL_OF_ADVICE, row)
+                                     : tl_headings_empty();
     size_t named = 0;
 
-    for (size_t i = 0; i < row->count; i++) {
-        const char *words = tl_bank_heading_words(&r->folded, tl_bank_trim(row->field[i]));
-
-        if (tl_bank_among(words, payout_names[PAYOUT]))
-            return 2;
-        for (enum column c = 0; c <= DEDUCTED && r->request->kind != TL_AS_STATEMENT; c++)
-            has[c] = has[c] || tl_bank_among(words, advice_names[c]);
-    }
-    for (enum column c = 0; c <= DEDUCTED; c++)
-        named += has[c];
-    return has[INVOICE] && has[PAID] ? named : 0;
+    if (tl_headings_has(&payout, TL_ADVICE_PAYOUT))
+        return 2;
+    for (enum tl_advice_role c = 0; c <= TL_ADVICE_DEDUCTED; c++)
+        named += tl_headings_has(&h, c);
+    return tl_headings_has(&h, TL_ADVICE_INVOICE) && tl_headings_has(&h, TL_ADVICE_PAID) ? named
+                                                                                         : 0;
 }
 
 /* ---- columns and titles ---- */
-
-static size_t column_of(const struct tl_bank_table *t, const char *names)
-{
-    size_t column = TL_BANK_NO_COLUMN;
-
-    while (t->header != NULL && names != NULL && column == TL_BANK_NO_COLUMN) {
-        TL_TEXT(name, "%.*s", (int)strcspn(names, "|"), names);
-
-        column = tl_bank_column_named(t, name);
-        names = strchr(names, '|') != NULL ? strchr(names, '|') + 1 : NULL;
-    }
-    return column;
-}
 
 /* As "Payer: Alder Cafe", in one cell or two. */
 static void title_read(struct advice_reader *a, const struct tl_bank_row *row, size_t at)
 {
     const struct tl_bytes cell = tl_bytes_str(row->cell[at]);
     const size_t colon = tl_bank_find(cell, ":");
-    const char *words = tl_bank_heading_words(&a->t->r->folded, tl_bank_part(cell, 0, colon));
+    const struct tl_bytes label = tl_bank_part(cell, 0, colon);
+    const struct tl_headings h =
+        tl_headings_read(a->kind, &(struct tl_csv_row){.count = 1, .field = &label});
+    const char *words = tl_heading_words(a->t->r->heading, label);
     const char *value =
         colon + 1u < cell.len ? row->cell[at] + colon + 1u : tl_bank_cell(row, at + 1u);
 
-    for (enum column c = 0; c <= TOTAL; c++)
-        if (a->title[c][0] == '\0' && a->names[c] != NULL &&
-            (tl_bank_among(words, a->names[c]) ||
-             (c == TOTAL && tl_bank_among(words, "total|total amount|amount|amount paid"))))
+    for (enum tl_advice_role c = 0; c <= TL_ADVICE_TOTAL; c++)
+        if (a->title[c][0] == '\0' &&
+            (tl_headings_has(&h, c) ||
+             (c == TL_ADVICE_TOTAL && a->kind == TL_OF_ADVICE &&
+              tl_bank_among(words, "total|total amount|amount|amount paid"))))
             a->title[c] = value + strspn(value, " ");
 }
 
 /* Under a title with the payment's, a plain "Date" or "Reference" is the invoice's. */
-static void columns_find(struct advice_reader *a)
+static void columns_find(struct advice_reader *a, const struct tl_headings *h)
 {
     const struct tl_bank_table *t = a->t;
 
-    for (enum column c = 0; c < COLUMNS; c++)
+    for (enum tl_advice_role c = 0; c < TL_ADVICE_CELLS; c++)
         a->title[c] = "";
     for (size_t i = 0; i + 1u < t->first; i++)
         for (size_t k = 0; k < t->row[i].count; k++)
             title_read(a, &t->row[i], k);
-    for (enum column c = 0; c < COLUMNS; c++) {
-        a->of[c] = column_of(t, a->names[c]);
-        if (a->title[c][0] != '\0' && a->of[c] != TL_BANK_NO_COLUMN &&
+    for (enum tl_advice_role c = 0; c < TL_ADVICE_CELLS; c++) {
+        a->of[c] = h->of[c].column;
+        if (a->title[c][0] != '\0' && a->of[c] != TL_NO_COLUMN &&
             tl_bank_among(tl_bank_column_words(t, a->of[c]), "date|reference|ref"))
-            a->of[c] = TL_BANK_NO_COLUMN;
+            a->of[c] = TL_NO_COLUMN;
     }
-    if (a->of[TOTAL] == a->of[PAID])
-        a->of[TOTAL] = TL_BANK_NO_COLUMN;
-    if (a->of[REFERENCE] == a->of[INVOICE])
-        a->of[REFERENCE] = TL_BANK_NO_COLUMN;
+    if (a->of[TL_ADVICE_TOTAL] == a->of[TL_ADVICE_PAID])
+        a->of[TL_ADVICE_TOTAL] = TL_NO_COLUMN;
+    if (a->of[TL_ADVICE_REFERENCE] == a->of[TL_ADVICE_INVOICE])
+        a->of[TL_ADVICE_REFERENCE] = TL_NO_COLUMN;
 }
 
 /* ---- rows ---- */
@@ -156,7 +86,7 @@ static bool has_digit(const char *text)
 
 static bool is_total(const struct advice_reader *a, const struct tl_bank_row *row)
 {
-    const char *invoice = tl_bank_cell(row, a->of[INVOICE]);
+    const char *invoice = tl_bank_cell(row, a->of[TL_ADVICE_INVOICE]);
 
     if (!has_digit(invoice) && strstr(tl_bank_cell_words(a->t, invoice), "total") != NULL)
         return true;
@@ -188,24 +118,26 @@ static const char *key_of(struct tl_bank_table *t, const char *payer)
 static void entry_add(struct advice_reader *a, const struct tl_bank_row *row)
 {
     struct tl_bank_table *t = a->t;
-    const char **cell = tl_texts_room(&t->texts, COLUMNS * sizeof *cell);
-    bool goes_on = t->entries > 0 && a->names == advice_names;
+    const char **cell = tl_texts_room(&t->texts, TL_ADVICE_CELLS * sizeof *cell);
+    bool goes_on = t->entries > 0 && a->kind == TL_OF_ADVICE;
 
-    for (enum column c = 0; c < COLUMNS; c++) {
+    for (enum tl_advice_role c = 0; c < TL_ADVICE_CELLS; c++) {
         cell[c] = tl_bank_cell(row, a->of[c]);
-        goes_on = goes_on && (c > REFERENCE || cell[c][0] == '\0');
+        goes_on = goes_on && (c > TL_ADVICE_REFERENCE || cell[c][0] == '\0');
     }
-    goes_on = goes_on || (t->entries > 0 && a->names == advice_names && cell[PAYER][0] == '\0' &&
-                          strcmp(cell[REFERENCE], a->row[t->entries - 1u].cell[REFERENCE]) == 0);
-    for (enum column c = 0; c <= TOTAL; c++)
+    goes_on =
+        goes_on ||
+        (t->entries > 0 && a->kind == TL_OF_ADVICE && cell[TL_ADVICE_PAYER][0] == '\0' &&
+         strcmp(cell[TL_ADVICE_REFERENCE], a->row[t->entries - 1u].cell[TL_ADVICE_REFERENCE]) == 0);
+    for (enum tl_advice_role c = 0; c <= TL_ADVICE_TOTAL; c++)
         if (cell[c][0] == '\0')
             cell[c] = goes_on ? a->row[t->entries - 1u].cell[c] : a->title[c];
-    cell[PAYER_KEY] = key_of(t, cell[PAYER]);
-    a->row[t->entries] = (struct tl_bank_row){cell, COLUMNS, row->line};
+    cell[TL_ADVICE_PAYER_KEY] = key_of(t, cell[TL_ADVICE_PAYER]);
+    a->row[t->entries] = (struct tl_bank_row){cell, TL_ADVICE_CELLS, row->line};
     t->entry[t->entries] =
         (struct tl_bank_entry){.row = &a->row[t->entries],
                                .source = row,
-                               .pending = is_total(a, row) || cell[DAY][0] == '\0',
+                               .pending = is_total(a, row) || cell[TL_ADVICE_DAY][0] == '\0',
                                .standing = is_total(a, row) ? TL_ROW_INTERNAL : TL_ROW_BOOKED};
     t->entries++;
 }
@@ -216,31 +148,32 @@ static void entries_find(struct advice_reader *a)
 
     t->entry = tl_mem_new(t->rows + 1u, sizeof *t->entry);
     for (const struct tl_bank_row *row = t->row + t->first; row < t->row + t->rows; row++) {
-        const char *invoice = tl_bank_cell(row, a->of[INVOICE]);
+        const char *invoice = tl_bank_cell(row, a->of[TL_ADVICE_INVOICE]);
 
         t->r->at = row->line;
         if (row->count > t->header->count ||
             (t->cut && row + 1 == t->row + t->rows && row->count > 1))
             tl_bank_refuse(t->r, "the row has more cells than the header, or may be cut off");
-        else if (tl_bank_cell(row, a->of[PAID])[0] != '\0')
+        else if (tl_bank_cell(row, a->of[TL_ADVICE_PAID])[0] != '\0')
             entry_add(a, row);
         else if (row->count > 1 && has_digit(invoice) && strchr(invoice, ' ') == NULL)
             tl_bank_refuse(t->r, "the row names an invoice, but not what is paid on it");
     }
     for (size_t role = 0; role < TL_BANK_ROLES; role++)
-        t->of[role] = TL_BANK_NO_COLUMN;
+        t->of[role] = TL_NO_COLUMN;
     /* The marks are in the file's own columns, and the values in the rewritten ones. */
-    t->of[TL_BANK_AMOUNT] = a->of[PAID];
-    t->of[TL_BANK_CURRENCY] = a->of[CURRENCY];
+    t->of[TL_BANK_AMOUNT] = a->of[TL_ADVICE_PAID];
+    t->of[TL_BANK_CURRENCY] = a->of[TL_ADVICE_CURRENCY];
     tl_bank_marks_find(t);
-    t->of[TL_BANK_BOOKED_ON] = DAY;
-    t->of[TL_BANK_AMOUNT] = PAID;
-    t->of[TL_BANK_CURRENCY] = CURRENCY;
+    t->of[TL_BANK_BOOKED_ON] = TL_ADVICE_DAY;
+    t->of[TL_BANK_AMOUNT] = TL_ADVICE_PAID;
+    t->of[TL_BANK_CURRENCY] = TL_ADVICE_CURRENCY;
     if (t->r->status == TL_OK)
         tl_bank_values_read(t);
 }
 
-static int64_t amount_of(struct tl_bank_table *t, const struct tl_bank_entry *e, enum column c)
+static int64_t amount_of(struct tl_bank_table *t, const struct tl_bank_entry *e,
+                         enum tl_advice_role c)
 {
     t->r->at = e->row->line;
     return tl_bank_cell_amount(t, e->row->cell[c], e->currency);
@@ -253,7 +186,7 @@ static struct tl_bank_line line_of(const struct tl_bank_table *t, const struct t
     line.line = e->row->line;
     line.currency = e->currency;
     line.booked_on = e->booked_on;
-    line.payer = e->row->cell[PAYER];
+    line.payer = e->row->cell[TL_ADVICE_PAYER];
     return line;
 }
 
@@ -278,13 +211,13 @@ static void totals_drop(struct tl_bank_table *t)
     size_t kept = 0;
 
     for (const struct tl_bank_entry *e = t->entry; e < t->entry + t->entries; e++) {
-        const int64_t minor = amount_of(t, e, PAID);
-        const char *label = e->row->cell[INVOICE];
+        const int64_t minor = amount_of(t, e, TL_ADVICE_PAID);
+        const char *label = e->row->cell[TL_ADVICE_INVOICE];
         const bool known = e->standing == TL_ROW_INTERNAL;
 
         if (known || (!has_digit(label) && minor != 0 && (minor == since || minor == all))) {
             if (!known && label[0] != '\0' && kept > 0 &&
-                minor == amount_of(t, &t->entry[kept - 1u], PAID)) {
+                minor == amount_of(t, &t->entry[kept - 1u], TL_ADVICE_PAID)) {
                 t->r->at = e->row->line;
                 tl_bank_refuse(t->r, "the row may be a total or a line of its own; label it Total, "
                                      "or give it a number");
@@ -303,8 +236,9 @@ static void totals_drop(struct tl_bank_table *t)
 /* With a reference, the days may be those of the invoices. */
 static int by_payment(const struct tl_bank_entry *a, const struct tl_bank_entry *b)
 {
-    static const enum column keys[] = {REFERENCE, PAYER_KEY, DAY};
-    const size_t count = TL_COUNT(keys) - (a->row->cell[REFERENCE][0] != '\0');
+    static const enum tl_advice_role keys[] = {TL_ADVICE_REFERENCE, TL_ADVICE_PAYER_KEY,
+                                               TL_ADVICE_DAY};
+    const size_t count = TL_COUNT(keys) - (a->row->cell[TL_ADVICE_REFERENCE][0] != '\0');
     int order = (a->currency > b->currency) - (a->currency < b->currency);
 
     for (size_t i = 0; i < count && order == 0; i++)
@@ -322,12 +256,13 @@ static void payers_join(struct tl_bank_table *t)
         const char **cell = t->entry[i].row->cell;
         const char **before = t->entry[i - 1u].row->cell;
 
-        if (cell[REFERENCE][0] == '\0' || strcmp(cell[REFERENCE], before[REFERENCE]) != 0 ||
-            before[PAYER_KEY][0] == '\0' ||
-            !tl_bank_begins(tl_bytes_str(cell[PAYER_KEY]), before[PAYER_KEY]))
+        if (cell[TL_ADVICE_REFERENCE][0] == '\0' ||
+            strcmp(cell[TL_ADVICE_REFERENCE], before[TL_ADVICE_REFERENCE]) != 0 ||
+            before[TL_ADVICE_PAYER_KEY][0] == '\0' ||
+            !tl_bank_begins(tl_bytes_str(cell[TL_ADVICE_PAYER_KEY]), before[TL_ADVICE_PAYER_KEY]))
             continue;
-        cell[PAYER] = before[PAYER];
-        cell[PAYER_KEY] = before[PAYER_KEY];
+        cell[TL_ADVICE_PAYER] = before[TL_ADVICE_PAYER];
+        cell[TL_ADVICE_PAYER_KEY] = before[TL_ADVICE_PAYER_KEY];
     }
 }
 
@@ -353,21 +288,21 @@ static void payment_add(struct tl_bank_table *t, const struct tl_bank_entry *fir
     struct tl_bank_line advice = line_of(t, first);
 
     for (const struct tl_bank_entry *e = first; e < first + count; e++) {
-        struct tl_stated line = {.number = tl_bytes_str(e->row->cell[INVOICE]),
+        struct tl_stated line = {.number = tl_bytes_str(e->row->cell[TL_ADVICE_INVOICE]),
                                  .has_amount = true,
-                                 .paid_minor = amount_of(t, e, PAID)};
+                                 .paid_minor = amount_of(t, e, TL_ADVICE_PAID)};
 
         marks_check(t, e);
-        line.deducted_minor = e->row->cell[BILLED][0] != '\0'
-                                  ? amount_of(t, e, BILLED) - line.paid_minor
-                                  : tl_bank_abs(amount_of(t, e, DEDUCTED));
+        line.deducted_minor = e->row->cell[TL_ADVICE_BILLED][0] != '\0'
+                                  ? amount_of(t, e, TL_ADVICE_BILLED) - line.paid_minor
+                                  : tl_bank_abs(amount_of(t, e, TL_ADVICE_DEDUCTED));
         tl_stated_put(t->r, line, e->currency);
         tl_bank_sum(t->r, &advice.amount_minor, line.paid_minor);
         advice.booked_on = e->booked_on == advice.booked_on ? e->booked_on : TL_DATE_NONE;
     }
-    if (first->row->cell[TOTAL][0] != '\0')
-        total_check(t, first, amount_of(t, first, TOTAL), advice.amount_minor);
-    advice.our_ref = first->row->cell[REFERENCE];
+    if (first->row->cell[TL_ADVICE_TOTAL][0] != '\0')
+        total_check(t, first, amount_of(t, first, TL_ADVICE_TOTAL), advice.amount_minor);
+    advice.our_ref = first->row->cell[TL_ADVICE_REFERENCE];
     tl_bank_advice_add(t->r, advice);
 }
 
@@ -390,21 +325,24 @@ static void part_add(struct tl_bank_table *t, const struct tl_bank_entry *e)
 {
     const struct tl_bank_row *source = e->source;
     const char *const *cell = e->row->cell;
-    const int64_t gross = amount_of(t, e, PAID);
+    const int64_t gross = amount_of(t, e, TL_ADVICE_PAID);
     struct tl_bank_line part = line_of(t, e);
 
-    part.batch_ref = cell[PAYOUT];
-    part.bank_ref = cell[REFERENCE];
+    part.batch_ref = cell[TL_ADVICE_PAYOUT];
+    part.bank_ref = cell[TL_ADVICE_REFERENCE];
     part.method = TL_PAY_CARD;
-    part.amount_minor = cell[NET][0] != '\0' ? amount_of(t, e, NET) : gross - amount_of(t, e, FEE);
+    part.amount_minor = cell[TL_ADVICE_NET][0] != '\0' ? amount_of(t, e, TL_ADVICE_NET)
+                                                       : gross - amount_of(t, e, TL_ADVICE_FEE);
     part.fee_minor = gross - part.amount_minor;
-    if (cell[FEE][0] != '\0')
-        total_check(t, e, tl_bank_abs(amount_of(t, e, FEE)), tl_bank_abs(part.fee_minor));
+    if (cell[TL_ADVICE_FEE][0] != '\0')
+        total_check(t, e, tl_bank_abs(amount_of(t, e, TL_ADVICE_FEE)), tl_bank_abs(part.fee_minor));
     if (e->booked_on == TL_DATE_NONE)
         tl_bank_refuse(t->r, "the row lacks the day of its payout");
     /* The words of a refund's or a fee's category keep it from being taken for a payment. */
-    if (!tl_bank_among(cell[CATEGORY], "charge|payment"))
-        tl_bank_join(t->r, strcmp(cell[CATEGORY], "dispute") == 0 ? "chargeback" : cell[CATEGORY]);
+    if (!tl_bank_among(cell[TL_ADVICE_CATEGORY], "charge|payment"))
+        tl_bank_join(t->r, strcmp(cell[TL_ADVICE_CATEGORY], "dispute") == 0
+                               ? "chargeback"
+                               : cell[TL_ADVICE_CATEGORY]);
     for (size_t c = 0; c < source->count; c++)
         if (tl_bank_opens(tl_bank_column_words(t, c),
                           "description|invoice number|payment metadata") > 0)
@@ -417,28 +355,24 @@ static void parts_add(struct tl_bank_table *t)
 {
     for (const struct tl_bank_entry *e = t->entry;
          e < t->entry + t->entries && t->r->status == TL_OK; e++)
-        if (e->row->cell[PAYOUT][0] == '\0' && e->standing != TL_ROW_INTERNAL)
+        if (e->row->cell[TL_ADVICE_PAYOUT][0] == '\0' && e->standing != TL_ROW_INTERNAL)
             tl_bank_not_booked(t->r, e->currency);
-        else if (e->row->cell[PAYOUT][0] != '\0' && strcmp(e->row->cell[CATEGORY], "payout") != 0)
+        else if (e->row->cell[TL_ADVICE_PAYOUT][0] != '\0' &&
+                 strcmp(e->row->cell[TL_ADVICE_CATEGORY], "payout") != 0)
             part_add(t, e);
 }
 
 /* ---- which it is ---- */
 
-static bool has(const struct tl_bank_table *t, const char *names)
-{
-    return column_of(t, names) != TL_BANK_NO_COLUMN;
-}
-
 /* A list of open invoices has their numbers too, but not what is paid. */
-static bool may_be_advice(struct tl_bank_table *t)
+static bool may_be_advice(struct tl_bank_table *t, const struct tl_headings *h)
 {
-    if (!has(t, INVOICE_NAMES) || !has(t, advice_names[PAID]) ||
-        (!has(t, PAID_NAMES) && has(t, "due date|open balance|amount due|balance due|open amount")))
+    if (!tl_headings_has(h, TL_ADVICE_SURELY_INVOICE) || !tl_headings_has(h, TL_ADVICE_PAID) ||
+        (!tl_headings_has(h, TL_ADVICE_SURELY_PAID) && tl_headings_has(h, TL_ADVICE_STILL_OPEN)))
         return false;
     for (size_t c = 0; c < t->header->count; c++)
         t->r->file->heading = t->r->file->heading * 31u + tl_digest_of(t->header->cell[c], "").high;
-    t->r->file->reads_as_advice = has(t, PAID_NAMES);
+    t->r->file->reads_as_advice = tl_headings_has(h, TL_ADVICE_SURELY_PAID);
     return true;
 }
 
@@ -446,14 +380,15 @@ bool tl_advice_table_read(struct tl_bank_table *t)
 {
     struct tl_bank_reading *r = t->r;
     const enum tl_bank_table_kind kind = r->request->kind;
-    struct advice_reader a = {.t = t};
-    bool payout;
+    const struct tl_headings report = tl_bank_headings_read(t, TL_OF_PAYOUT);
+    const bool payout = tl_headings_has(&report, TL_ADVICE_PAYOUT) &&
+                        tl_headings_has(&report, TL_ADVICE_PAID) &&
+                        (kind == TL_AS_ADVICE || tl_headings_has(&report, TL_ADVICE_BALANCE_ID));
+    struct advice_reader a = {.t = t, .kind = payout ? TL_OF_PAYOUT : TL_OF_ADVICE};
+    const struct tl_headings h = tl_bank_headings_read(t, a.kind);
 
     t->columns = t->header != NULL ? t->header->count : 0;
-    payout = has(t, payout_names[PAYOUT]) && has(t, payout_names[PAID]) &&
-             (kind == TL_AS_ADVICE || has(t, "balance transaction id"));
-    a.names = payout ? payout_names : advice_names;
-    if (!payout && may_be_advice(t) && kind == TL_AS_UNKNOWN)
+    if (!payout && may_be_advice(t, &h) && kind == TL_AS_UNKNOWN)
         tl_bank_ask(r, "kind",
                     "it has a column of invoices; is it money that your bank has booked, "
                     "or a payer's advice of what a payment is for?");
@@ -461,8 +396,9 @@ bool tl_advice_table_read(struct tl_bank_table *t)
         return false;
     r->file->format = payout ? TL_BANK_PAYOUT : TL_BANK_ADVICE;
     (void)tl_bank_statement_open(r);
-    columns_find(&a);
-    if (a.of[PAID] == TL_BANK_NO_COLUMN || (!payout && a.of[INVOICE] == TL_BANK_NO_COLUMN)) {
+    columns_find(&a, &h);
+    if (a.of[TL_ADVICE_PAID] == TL_NO_COLUMN ||
+        (!payout && a.of[TL_ADVICE_INVOICE] == TL_NO_COLUMN)) {
         tl_bank_refuse(
             r, "advice needs a column of invoices and one of what is paid on each; head them "
                "Invoice and Amount Paid");

@@ -299,7 +299,7 @@ struct tl_marked_currency tl_marks_currency(const struct tl_marks *marks,
 
 void tl_marks_init(struct tl_marks *marks, const struct tl_csv_row *header, size_t count)
 {
-    struct tl_draft scratch = {0};
+    char words[TL_HEADING_TEXT];
 
     *marks = (struct tl_marks){tl_mem_new(count + 1u, sizeof *marks->column), count};
     for (size_t c = 0; c < count; c++) {
@@ -313,11 +313,10 @@ void tl_marks_init(struct tl_marks *marks, const struct tl_csv_row *header, size
             continue;
         }
         (void)memcpy(column->name, name.ptr, name.len);
-        TL_COPY(column->words, tl_bank_heading_words(&scratch, name));
+        TL_COPY(column->words, tl_heading_words(words, name));
         status_heading_read(column);
         currency_heading_read(marks, c);
     }
-    tl_mem_free(scratch.text);
 }
 
 void tl_marks_look(struct tl_marks *marks, const struct tl_csv_row *row)

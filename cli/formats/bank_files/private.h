@@ -5,8 +5,6 @@
 #include "marks.h"
 #include "reading.h"
 
-#include "base/csv_rows.h"
-
 /* ---- table reader ----
  * What the steps of reading a bank's CSV file or workbook share.  Private.
  *
@@ -14,53 +12,6 @@
  * finds the entries; table_values.c reads their days and amounts; table_signs.c settles their
  * direction; table_extras.c takes fees out; table_status.c reads statuses; table_order.c follows
  * the running balance; table_lines.c writes the result.  table_marks.c serves several of them. */
-
-#define TL_BANK_NO_COLUMN SIZE_MAX
-
-enum tl_bank_role {
-    TL_BANK_UNKNOWN, /* its words are text, its numbers are left out */
-    TL_BANK_BOOKED_ON,
-    TL_BANK_VALUE_ON,
-    TL_BANK_AMOUNT,
-    TL_BANK_DEBIT,
-    TL_BANK_CREDIT,
-    TL_BANK_BALANCE,
-    TL_BANK_ORIGINAL,
-    TL_BANK_CURRENCY,
-    TL_BANK_SIDE,
-    TL_BANK_TYPE,
-    TL_BANK_STATUS,
-    TL_BANK_ACCOUNT,
-    TL_BANK_PARTY,
-    TL_BANK_SENDER,
-    TL_BANK_RECEIVER,
-    TL_BANK_PARTY_ACCOUNT,
-    TL_BANK_BANK_REF,
-    TL_BANK_OUR_REF,
-    TL_BANK_BATCH_REF,
-    TL_BANK_REFERENCE,
-    TL_BANK_CHECK,
-    TL_BANK_RETURN_CODE,
-    TL_BANK_TEXT,
-    TL_BANK_IGNORED,
-    TL_BANK_OF_INVOICES, /* no bank's file has it */
-    TL_BANK_ROLES
-};
-
-/* Columns that are read beside their role. */
-enum tl_bank_extra {
-    TL_BANK_FEE,
-    TL_BANK_FEE_CURRENCY,
-    TL_BANK_GROSS,
-    TL_BANK_NET,
-    TL_BANK_REFUNDED,
-    TL_BANK_CAPTURED,
-    TL_BANK_DISPUTE,
-    TL_BANK_OUTCOME, /* a status */
-    TL_BANK_IMPACT,  /* on the balance */
-    TL_BANK_EVENT,   /* a type */
-    TL_BANK_EXTRAS
-};
 
 #define TL_BANK_PENDING_WORDS                                                                      \
     "in process|in progress|unposted|memo|pending|processing|authorized|authorised|memo "          \
@@ -153,15 +104,13 @@ void tl_bank_cells_load(struct tl_bank_table *t, const char *path);
 bool tl_bank_is_day(const char *cell);
 bool tl_bank_is_amount(const char *cell);
 /* For tl_table_wants: over 1 for a header, 1 for a row with a day and an amount. */
-size_t tl_bank_columns_named(struct tl_draft *scratch, const struct tl_csv_row *row);
+size_t tl_bank_columns_named(const struct tl_csv_row *row);
 void tl_bank_columns_find(struct tl_bank_table *t);
-/* A heading, folded and without its currency. */
-const char *tl_bank_heading_words(struct tl_draft *scratch, struct tl_bytes name);
+/* It has no columns if the table has no header. */
+struct tl_headings tl_bank_headings_read(const struct tl_bank_table *t, enum tl_heading_kind kind);
 /* The folded name of a column, without its currency.  The table has a header. */
 const char *tl_bank_column_words(const struct tl_bank_table *t, size_t column);
 
-/* The first column with one of the names. */
-size_t tl_bank_column_named(const struct tl_bank_table *t, const char *list);
 void tl_bank_extras_find(struct tl_bank_table *t);
 /* Without a sign; 0 if the cell has none. */
 int64_t tl_bank_extra_amount(struct tl_bank_table *t, const struct tl_bank_entry *entry,

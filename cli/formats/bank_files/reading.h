@@ -13,6 +13,7 @@
 #include "base/draft.h"
 #include "intake/text.h"
 #include "lists/texts.h"
+#include "mapping/headings.h"
 
 #include "tl/input_limits.h"
 
@@ -33,6 +34,7 @@ struct tl_bank_reading {
     struct tl_draft joined;
     struct tl_draft folded;
     struct tl_draft stated;
+    char heading[TL_HEADING_TEXT]; /* that tl_bank_column_words gave last */
 };
 
 /* ---- reading.c: the outcome ---- */

@@ -15,7 +15,7 @@ static size_t names(void *context, const struct tl_csv_row *row)
 {
     struct cell_loader *l = context;
     struct tl_bank_reading *r = l->t->r;
-    const size_t named = tl_bank_columns_named(&r->folded, row);
+    const size_t named = tl_bank_columns_named(row);
     const size_t advised = tl_advice_columns_named(r, row);
 
     return advised > named ? advised : named;

@@ -4,51 +4,31 @@
  * part of the entry's text, and the text is part of its identity. */
 #include "private.h"
 
-static const char *const names[TL_BANK_EXTRAS] = {
-    [TL_BANK_FEE] = "fee|fees|fee amount|amount fee|total fee|total fees|processing fee|processing "
-                    "fees|processor fee|transaction fee|transaction fees|stripe fee|paypal fee|"
-                    "source fee amount|commission|gebuhr|gebuehr|gebuhren|gebuehren|entgelt|frais|"
-                    "comision|comisiones|tarifa|kosten|transactiekosten",
-    [TL_BANK_FEE_CURRENCY] = "fee currency|source fee currency|converted currency",
-    [TL_BANK_GROSS] = "gross|gross amount|amount gross|total collected|brutto|bruttobetrag|brut|"
-                      "montant brut|avant commission|bruto|importe bruto",
-    [TL_BANK_NET] = "net|net amount|amount net|net total|netto|nettobetrag|montant net|neto|"
-                    "importe neto",
-    [TL_BANK_REFUNDED] = "amount refunded|refunded amount|refund amount|erstatteter betrag",
-    [TL_BANK_CAPTURED] = "captured",
-    [TL_BANK_DISPUTE] = "dispute status",
-    [TL_BANK_OUTCOME] = "payment status|charge status|transaction state|transfer status|settlement "
-                        "status|posting status|booking status|financial status|zahlungsstatus|"
-                        "buchungsstatus|transaktionsstatus",
-    [TL_BANK_IMPACT] =
-        "balance impact|auswirkung auf guthaben|impact sur le solde|repercusiones en "
-        "el saldo|effect op saldo",
-    [TL_BANK_EVENT] = "event type|reporting category"};
-
-size_t tl_bank_column_named(const struct tl_bank_table *t, const char *list)
+/* The first column with one of the names. */
+static size_t column_named(const struct tl_bank_table *t, const char *list)
 {
     for (size_t c = 0; c < t->columns && t->header != NULL; c++)
         if (tl_bank_among(tl_bank_column_words(t, c), list))
             return c;
-    return TL_BANK_NO_COLUMN;
+    return TL_NO_COLUMN;
 }
 
 static bool has(const struct tl_bank_table *t, enum tl_bank_extra extra)
 {
-    return t->extra[extra] != TL_BANK_NO_COLUMN;
+    return t->extra[extra] != TL_NO_COLUMN;
 }
 
 static bool amount_is_named(const struct tl_bank_table *t, const char *list)
 {
-    return t->header != NULL && t->of[TL_BANK_AMOUNT] != TL_BANK_NO_COLUMN &&
+    return t->header != NULL && t->of[TL_BANK_AMOUNT] != TL_NO_COLUMN &&
            tl_bank_among(tl_bank_column_words(t, t->of[TL_BANK_AMOUNT]), list);
 }
 
 static void role_give(struct tl_bank_table *t, const char *name, enum tl_bank_role role)
 {
-    const size_t column = tl_bank_column_named(t, name);
+    const size_t column = column_named(t, name);
 
-    if (column == TL_BANK_NO_COLUMN)
+    if (column == TL_NO_COLUMN)
         return;
     t->role[column] = role;
     t->of[role] = column;
@@ -56,12 +36,14 @@ static void role_give(struct tl_bank_table *t, const char *name, enum tl_bank_ro
 
 void tl_bank_extras_find(struct tl_bank_table *t)
 {
-    const bool venmo = amount_is_named(t, "amount total") &&
-                       tl_bank_column_named(t, "datetime") != TL_BANK_NO_COLUMN;
+    const bool venmo =
+        amount_is_named(t, "amount total") && column_named(t, "datetime") != TL_NO_COLUMN;
     const bool wise_history = amount_is_named(t, "target amount after fees");
+    const struct tl_headings h = tl_bank_headings_read(t, TL_OF_BANK_EXTRAS);
+    const char *amount = t->header != NULL ? tl_bank_cell(t->header, t->of[TL_BANK_AMOUNT]) : "";
 
     for (size_t extra = 0; extra < TL_BANK_EXTRAS; extra++)
-        t->extra[extra] = tl_bank_column_named(t, names[extra]);
+        t->extra[extra] = h.of[extra].column;
     if (venmo) /* what the payer wrote; in a bank's file a note is the member's own */
         role_give(t, "note", TL_BANK_TEXT);
     if (wise_history) {
@@ -70,10 +52,10 @@ void tl_bank_extras_find(struct tl_bank_table *t)
         role_give(t, "target name", TL_BANK_RECEIVER);
     }
     t->amount_is_net =
-        amount_is_named(t, names[TL_BANK_NET]) || wise_history ||
-        tl_bank_column_named(t, "transfer wise id|transferwise id|wise id") != TL_BANK_NO_COLUMN;
+        tl_heading_read(TL_OF_BANK_EXTRAS, tl_bytes_str(amount)).role == TL_BANK_NET ||
+        wise_history || column_named(t, "transfer wise id|transferwise id|wise id") != TL_NO_COLUMN;
     t->r->file->of_processor =
-        t->of[TL_BANK_AMOUNT] != TL_BANK_NO_COLUMN &&
+        t->of[TL_BANK_AMOUNT] != TL_NO_COLUMN &&
         (venmo || has(t, TL_BANK_REFUNDED) || (has(t, TL_BANK_FEE) && has(t, TL_BANK_NET)));
 }
 

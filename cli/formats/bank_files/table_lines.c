@@ -49,7 +49,7 @@ static const char *party_of(const struct tl_bank_table *t, const struct tl_bank_
 
     return party[0] != '\0'
                ? party
-               : tl_bank_cell_of(t, entry->row, t->of[own] != TL_BANK_NO_COLUMN ? own : other);
+               : tl_bank_cell_of(t, entry->row, t->of[own] != TL_NO_COLUMN ? own : other);
 }
 
 /* Chase numbers these in its column for checks. */
@@ -257,7 +257,7 @@ void tl_bank_table_read(struct tl_bank_reading *r, const char *path)
     for (size_t i = 0; i < TL_COUNT(steps) && r->status == TL_OK && !is_advice; i++)
         steps[i](&t);
     r->file->reads_as_advice = r->file->reads_as_advice && !is_advice && !r->file->of_processor &&
-                               t.of[TL_BANK_BALANCE] == TL_BANK_NO_COLUMN;
+                               t.of[TL_BANK_BALANCE] == TL_NO_COLUMN;
     tl_marks_free(&t.marks);
     tl_mem_free(t.entry);
     tl_mem_free(t.row);

@@ -132,7 +132,7 @@ static void balances_derive(struct tl_bank_table *t, const struct tl_bank_entry 
     if (statement->has_closing && end.known) {
         t->r->at = t->stated[TL_BANK_CLOSING].line;
         tl_bank_balance_check(t->r, statement->closing_minor, end.balance_minor);
-    } else if (end.known && t->of[TL_BANK_BALANCE] != TL_BANK_NO_COLUMN) {
+    } else if (end.known && t->of[TL_BANK_BALANCE] != TL_NO_COLUMN) {
         statement->has_closing = true;
         statement->closing_minor = end.balance_minor;
     }

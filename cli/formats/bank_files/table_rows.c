@@ -89,7 +89,7 @@ static void figure_note(struct tl_bank_table *t, const struct tl_bank_row *row,
         text = tl_bank_cell_of(t, row, TL_BANK_BALANCE);
     else if (row >= t->row + t->first && figure <= TL_BANK_CLOSING &&
              (text == tl_bank_cell_of(t, row, TL_BANK_DEBIT) ||
-              t->of[TL_BANK_SIDE] != TL_BANK_NO_COLUMN))
+              t->of[TL_BANK_SIDE] != TL_NO_COLUMN))
         return; /* its sign is told another way */
     if (!tl_bank_is_amount(text))
         return;
@@ -274,7 +274,7 @@ static void entry_add(struct tl_bank_table *t, const struct tl_bank_row *row)
 /* Between two entries, and without a running balance, such a row may be a receipt. */
 static void warn_of_inner_figure(const struct tl_bank_table *t)
 {
-    for (size_t i = 1; i < t->entries && t->of[TL_BANK_BALANCE] == TL_BANK_NO_COLUMN; i++)
+    for (size_t i = 1; i < t->entries && t->of[TL_BANK_BALANCE] == TL_NO_COLUMN; i++)
         for (const struct tl_bank_row *row = t->entry[i - 1u].row + 1; row < t->entry[i].row; row++)
             if (has_amount(t, row) && tl_bank_is_day(tl_bank_cell_of(t, row, TL_BANK_BOOKED_ON))) {
                 tl_warn(t->r->request->listener, NULL,

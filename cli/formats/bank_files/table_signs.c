@@ -79,7 +79,7 @@ static size_t side_column(const struct tl_bank_table *t)
 {
     size_t column = t->of[TL_BANK_SIDE];
 
-    for (size_t c = 0; c < t->columns && column == TL_BANK_NO_COLUMN; c++)
+    for (size_t c = 0; c < t->columns && column == TL_NO_COLUMN; c++)
         if (holds_sides(t, c))
             column = c;
     return column;
@@ -117,9 +117,8 @@ static int side_of(const struct tl_bank_table *t, const struct tl_bank_row *row,
         return side;
     if (is_marked_in(amount))
         return 1;
-    return column != TL_BANK_NO_COLUMN && is_check(t, tl_bank_cell(row, column))
-               ? -1
-               : side_of_type(t, row);
+    return column != TL_NO_COLUMN && is_check(t, tl_bank_cell(row, column)) ? -1
+                                                                            : side_of_type(t, row);
 }
 
 /* Where only credits are marked, the mark on one row tells on the others. */
@@ -143,7 +142,7 @@ static bool looks_like_money_out(const struct tl_bank_table *t, const struct tl_
 static void by_types(struct tl_bank_table *t, size_t column)
 {
     bool any_open = false;
-    bool suspect = column != TL_BANK_NO_COLUMN || t->header == NULL;
+    bool suspect = column != TL_NO_COLUMN || t->header == NULL;
 
     for (size_t i = 0; i < t->entries; i++) {
         struct tl_bank_entry *entry = &t->entry[i];
@@ -238,9 +237,9 @@ void tl_bank_signs_settle(struct tl_bank_table *t)
     const size_t column = side_column(t);
     /* For a processor, a charge is money in, and the card is the customer's. */
     const bool of_processor = t->r->file->of_processor;
-    bool is_signed = t->is_american || (of_processor && column == TL_BANK_NO_COLUMN);
+    bool is_signed = t->is_american || (of_processor && column == TL_NO_COLUMN);
 
-    if (t->of[TL_BANK_AMOUNT] == TL_BANK_NO_COLUMN) {
+    if (t->of[TL_BANK_AMOUNT] == TL_NO_COLUMN) {
         by_columns(t);
         return;
     }
@@ -252,6 +251,6 @@ void tl_bank_signs_settle(struct tl_bank_table *t)
         by_signs(t, column);
     else
         by_types(t, column);
-    if (column == TL_BANK_NO_COLUMN && !of_processor && is_of_card(t, is_signed))
+    if (column == TL_NO_COLUMN && !of_processor && is_of_card(t, is_signed))
         t->unproven = "it is a card's statement, where an amount above zero may be a purchase";
 }

@@ -80,11 +80,11 @@ enum tl_bank_standing tl_bank_row_status(const struct tl_bank_table *t,
 
 static const char *type_words(const struct tl_bank_table *t, const struct tl_bank_row *row)
 {
-    const size_t column = t->extra[TL_BANK_EVENT] != TL_BANK_NO_COLUMN ? t->extra[TL_BANK_EVENT]
-                                                                       : t->of[TL_BANK_TYPE];
+    const size_t column =
+        t->extra[TL_BANK_EVENT] != TL_NO_COLUMN ? t->extra[TL_BANK_EVENT] : t->of[TL_BANK_TYPE];
     const char *words;
 
-    if (column != TL_BANK_NO_COLUMN)
+    if (column != TL_NO_COLUMN)
         return tl_bank_cell_words(t, tl_bank_cell(row, column));
     words = tl_bank_cell_words(t, tl_bank_cell_of(t, row, TL_BANK_TEXT));
     return tl_bank_opens(words, DESCRIBED_TYPES) > 0 ? words : "";

@@ -14,11 +14,10 @@
 
 #include "base/currency.h"
 #include "mapping/column_values.h"
+#include "mapping/headings.h"
 #include "mapping/identity_columns.h"
 #include "mapping/intake_facts.h"
 #include "mapping/notation.h"
-
-#define TL_NO_COLUMN SIZE_MAX
 
 /* ---- cells.c ---- */
 

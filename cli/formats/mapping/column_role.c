@@ -1,5 +1,7 @@
-/* Words for columns in four languages, and how a name is held against them. */
+/* Takes a heading apart into words, and scores it for the roles of a list. */
 #include "column_role.h"
+
+#include "heading_table.h"
 
 #include "base/latin.h"
 #include "base/words.h"
@@ -84,218 +86,9 @@ static void words_of(struct words *w, struct tl_bytes name)
     word_end(w, &at, &start);
 }
 
-/* ---- what roles are called ---- */
-
-/* By language, parted by "|".  A star stands for the rest of a word, before or behind; "~" is
- * before what other columns are called too. */
-static const struct {
-    const char *key;
-    const char *names[TL_LANGUAGES];
-} roles[TL_LIST_ALL_ROLES] = {
-    [TL_LIST_REFERENCE] =
-        {"reference",
-         {"invoice nbr|reference nbr|inv num|invoice number|invoice no|invoice num|invoice "
-          "nr|invoice id|invoice ref|inv no|inv "
-          "number|invoice|bill number|bill no|document number|document no|doc no|doc number|"
-          "transaction number|transaction no|trx number|trans no|invoice cm|voucher "
-          "no|~transaction|~id no|~ref no|"
-          "transaction id|case id|case number|case no|debt id|~num|~number|~no|~reference|~ref|"
-          "~document|~reference number|~id|~inv",
-          "rechnungsnummer|rechnungsnr|belegfeld 1|rechnungs nr|rechnung nr|rechnung|re "
-          "nr|belegnummer|"
-          "belegnr|beleg nr|~aktenzeichen|~vorgang|~vorgangsnummer|~opos nr",
-          "n facture|no facture|num facture|numero facture|facture|n piece|no piece|numero piece|"
-          "~piece|~numero|~reference facture",
-          "n factura|no factura|num factura|numero factura|factura|~numero|~n documento|~numero "
-          "documento|~referencia"}},
-    [TL_LIST_CUSTOMER_NUMBER] =
-        {"customer_number",
-         {"customer number|customer no|customer id|customer code|customer nr|client number|client "
-          "no|client id|client code|account number|account no|debtor number|debtor no|debtor id|"
-          "bp code|bp no|bp number|bp id|business partner code|business partner no|business "
-          "partner number|card code|cust code|~tenant id|~tenant no|~tenant number|~tenant code|"
-          "cust no|cust id|card id|customer account|~customer|~account|~client",
-          "kundennummer|kundennr|kunden nr|kunden nummer|kunde nr|debitorennummer|debitorennr|"
-          "debitor nr|debitoren "
-          "nr|debitornummer|debitorenkonto|~debitor|~konto|~kunde|~kontonummer",
-          "code client|n client|no client|numero client|compte client|compte tiers|code tiers|"
-          "~compte|~client",
-          "cod cliente|codigo cliente|n cliente|num cliente|numero cliente|id cliente|~cuenta|"
-          "~cliente|~codigo"}},
-    [TL_LIST_CUSTOMER_NAME] =
-        {"customer_name",
-         {"cust name|customer|customer name|client|client name|debtor|debtor name|contact "
-          "name|company|"
-          "company name|business name|account name|~bill to|~billed to|~sold to|payer|payer "
-          "name|full name|name|"
-          "customer full name|partner|partner display "
-          "name|customer display name|organization|organization name|organisation|organisation "
-          "name|bp name|~tenant|~resident|~lessee|~contact|~payee|~counterparty",
-          "kunde|kundenname|name kunde|debitor|debitorname|schuldner|firma|firmenname|auftraggeber|"
-          "zahlungspflichtig*|beguenstigt* zahlungspflichtig*|name zahlungsbeteiligt*|name|"
-          "~beschriftung|~rechnungsempfanger|~empfanger",
-          "client|nom client|nom|raison sociale|intitule|debiteur|societe|tiers|donneur ordre|"
-          "~intitule compte|~emetteur",
-          "cliente|nombre cliente|nombre|razon social|nombre empresa|empresa|deudor|ordenante|"
-          "~titular|~contacto"}},
-    [TL_LIST_ISSUED_ON] =
-        {"issued_on",
-         {"date|invoice date|issue date|date issued|issued|issued on|document date|doc date|bill "
-          "date|posting date|posted date|booking date|transaction date|trx date|inv "
-          "date|~opened|~created|~posted",
-          "datum|rechnungsdatum|belegdatum|buchungsdatum|buchungstag|ausstellungsdatum|~buchung|"
-          "~*datum",
-          "date|date facture|date facturation|date piece|date emission|date comptabilisation|date "
-          "operation|~date comptable",
-          "fecha|fecha factura|fecha emision|fecha documento|fecha operacion|f operativa|f "
-          "operacion|f factura|fecha contable|~fecha operativa"}},
-    [TL_LIST_DUE_ON] = {"due_on",
-                        {"due date|due|due on|date due|payment due|payable by|pay by|maturity|"
-                         "maturity date|net due date",
-                         "fallig*|faellig*|*falligkeit|*faelligkeit|zahlbar bis|~zahlungsziel|"
-                         "*falligkeitsdatum|*faelligkeitsdatum",
-                         "echeance|date echeance|date limite paiement|~date limite|~echeant",
-                         "vencimiento|fecha vencimiento|f vencimiento|vence|fecha vto|vto"}},
-    [TL_LIST_VALUE_ON] = {"value_on",
-                          {"value date|value on|valuation date|~settlement date",
-                           "valuta|valutadatum|wertstellung|wertstellungsdatum|wertstellungstag",
-                           "date valeur|valeur", "fecha valor|f valor|valor"}},
-    [TL_LIST_AMOUNT] =
-        {"amount",
-         {"orig amount|orig amt|invoice amt|inv amt|amount|invoice amount|total|invoice "
-          "total|total amount|gross|gross amount|original "
-          "amount|amount due original|original amt|amount in local currency|amount in doc "
-          "curr|amount in document currency|~sum|~value|~principal|~debt",
-          "betrag|rechnungsbetrag|bruttobetrag|gesamtbetrag|summe|~brutto|~umsatz|~*betrag|"
-          "~forderung",
-          "montant|montant ttc|total ttc|montant operation|montant facture|~total|~ttc",
-          "importe|total|importe total|importe factura|monto|~total factura"}},
-    [TL_LIST_OPEN_AMOUNT] =
-        {"open_amount",
-         {"bal due|open bal|open amount|open balance|open|outstanding|amount "
-          "outstanding|outstanding amount|"
-          "outstanding balance|balance due|amount due|amount open|remaining|remaining amount|"
-          "invoice amount due|amount remaining|remaining amt|amount due remaining|remaining "
-          "balance|total due|due "
-          "amount|amt due|open amt|unpaid amount|amount unpaid|invoice balance|residual|amount "
-          "residual|"
-          "unpaid|~due|~owing|~owed|~amount owed",
-          "offen|offener betrag|offener posten|offener saldo|restbetrag|restforderung|rest|noch "
-          "offen|~offen*",
-          "solde du|reste payer|reste du|restant du|montant du|solde restant|~restant",
-          "pendiente|importe pendiente|saldo pendiente|importe adeudado|pendiente cobro|adeudado|"
-          "~resta"}},
-    [TL_LIST_PAID_AMOUNT] =
-        {"paid_amount",
-         {"paid|invoice amount paid|amount paid|paid amount|paid to date|total paid|already "
-          "paid|amount received|"
-          "received|payments|payments received",
-          "bezahlt|gezahlt|bereits bezahlt|bezahlter betrag|zahlungen|zahlungseingang",
-          "regle|deja regle|montant regle|paye|montant paye|reglements",
-          "pagado|cobrado|importe pagado|importe cobrado|pagos"}},
-    [TL_LIST_BALANCE] =
-        {"balance",
-         {"balance|running balance|running bal|account balance|current bal|curr bal|cur bal|~bal",
-          "saldo|kontostand|saldo nach buchung", "solde|solde compte",
-          "saldo|saldo disponible|saldo cuenta"}},
-    [TL_LIST_DEBIT] =
-        {"debit",
-         {"debit|debit amount|money out|paid out|withdrawal|withdrawals",
-          "soll|betrag soll|sollbetrag|umsatz soll|ausgang|ausgabe|ausgaben|lastschrift",
-          "debit|montant debit", "debe|cargo|cargos|adeudo"}},
-    [TL_LIST_CREDIT] =
-        {"credit",
-         {"credit|credit amount|money in|paid in|deposit|deposits",
-          "haben|betrag haben|habenbetrag|umsatz haben|eingang|einnahme|einnahmen|gutschrift",
-          "credit|montant credit", "haber|abono|abonos|ingreso|ingresos"}},
-    [TL_LIST_CURRENCY] =
-        {"currency",
-         {"currency|currency code|ccy|iso currency|local currency|document currency|~curr",
-          "wahrung|waehrung|*wahrung|*waehrung|~whg|~wkz", "devise|monnaie|code devise",
-          "moneda|divisa"}},
-    [TL_LIST_TEXT] =
-        {"text",
-         {"description|memo|narrative|purpose|payment purpose|payment details|transaction "
-          "details|remittance information|payment reference|~text|~details|~notes|~note|~comment|"
-          "~particulars|~transaction description",
-          "verwendungszweck|zweck|beschreibung|text|~buchungstext|~bemerkung|~betreff|~notiz",
-          "libelle|libelle complet operation|designation|~motif|~description|~commentaire|"
-          "~libelle*",
-          "concepto|descripcion|~observaciones|~notas|~detalle"}},
-    [TL_LIST_IBAN] = {"iban", {"iban|~account", "iban|kontonummer iban|~konto*", "iban", "iban"}},
-    [TL_LIST_EMAIL] = {"email",
-                       {"email|e mail|mail|email address|e mail address", "email|e mail|mail",
-                        "email|e mail|courriel|mail|adresse mail",
-                        "email|correo|correo electronico|e mail"}},
-    [TL_LIST_PHONE] = {"phone",
-                       {"phone|telephone|phone number|tel|mobile|cell|mobile phone",
-                        "telefon|telefonnummer|tel|handy|mobil|rufnummer", "telephone|tel|portable",
-                        "telefono|tel|movil"}},
-    [TL_LIST_STREET] =
-        {"street",
-         {"address|street|address line 1|street address|address 1|street 1|~address line",
-          "strasse|anschrift|adresse|strasse hausnummer|strase", "adresse|rue|~adresse 1",
-          "direccion|calle|domicilio"}},
-    [TL_LIST_POSTCODE] = {"postcode",
-                          {"postcode|postal code|zip|zip code|zipcode|billing code|post code",
-                           "plz|postleitzahl", "code postal|cp", "codigo postal|cp"}},
-    [TL_LIST_CITY] = {"city",
-                      {"city|town", "ort|stadt|wohnort", "ville|commune",
-                       "ciudad|poblacion|localidad"}},
-    [TL_LIST_STATE] = {"state",
-                       {"state|state province|province|region", "bundesland", "", "provincia"}},
-    [TL_LIST_REMINDED_ON] = {"reminded_on",
-                             {"last reminder|last reminder date|last reminded|last dunning|last "
-                              "dunning date|reminder date|reminded on|dunning date",
-                              "letzte mahnung|mahndatum|datum letzte mahnung|gemahnt am",
-                              "derniere relance|date derniere relance|date relance",
-                              "ultimo aviso|fecha ultimo aviso|ultima reclamacion"}},
-    [TL_LIST_REMINDER_LEVEL] =
-        {"reminder_level",
-         {"dunning level|reminder level|dunning stage|reminders|reminders sent|dunning block level",
-          "mahnstufe|mahnebene|anzahl mahnungen|mahnungen", "niveau relance|relances|nb relances",
-          "nivel reclamacion|nivel aviso|avisos|nivel recordatorio"}},
-    [TL_LIST_KIND] = {"type",
-                      {"type|transaction type|document type|doc type|trx type|txn type|invoice "
-                       "type|entry type|~class|~kind|~source",
-                       "belegart|art|typ", "type|type piece|nature", "tipo|tipo documento"}},
-    [TL_LIST_STATUS] = {"status",
-                        {"status|invoice status|~state", "status", "statut|etat", "estado"}},
-    [TL_LIST_PAYMENT_STATUS] = {"payment_status",
-                                {"payment status|payment state|paid status",
-                                 "zahlungsstatus|zahlstatus", "statut paiement", "estado pago"}},
-    [TL_LIST_CLEARED] = {"cleared",
-                         {"clearing document|clearing date|clrng doc|paid|is paid|paid on|paid "
-                          "at|date paid|paid date|cleared|closed",
-                          "ausgleichsbeleg|ausgleichsdatum|ausgeglichen|bezahlt|bezahlt am",
-                          "lettrage|paye", "pagado"}},
-    [TL_LIST_SIDE] = {"side",
-                      {"debit credit|debit credit ind|debit credit indicator|dr cr",
-                       "s h|soll haben|soll haben kennzeichen|s h saldo", "sens", "debe haber"}},
-    [TL_LIST_APPLIES_TO] = {"applies_to",
-                            {"invoice reference|invoice ref|applies|applies doc no|applied|applied "
-                             "invoice|apply|apply number",
-                             "rechnungsbezug"}},
-    [TL_LIST_LINE_AMOUNT] =
-        {"line_amount",
-         {"line amount|line total|item total|item amount|extended amount|extended price",
-          "positionsbetrag", "montant ligne", "importe linea"}},
-    [TL_LIST_LINE_DETAIL] = {"line_detail",
-                             {"quantity|qty|item|item name|item code|product|product "
-                              "service|sku|line|line no|unit price",
-                              "menge|artikel", "quantite|article", "cantidad|articulo"}},
-    [TL_LIST_AGE] = {"age",
-                     {"past due|days past due|days overdue|days "
-                      "late|overdue|aging|ageing|age|days|arrears after net due date",
-                      "verzugstage|tage", "jours|retard", "dias"}},
-    [TL_LIST_STREET_2] = {"street_2",
-                          {"address line 2|address 2|street 2", "adresszusatz", "adresse 2",
-                           "direccion 2"}},
-    [TL_LIST_COUNTRY] = {"country", {"country|country code", "land", "pays", "pais"}}};
-
 const char *tl_role_key(enum tl_list_role role)
 {
-    return roles[role].key;
+    return tl_list_headings[role].key;
 }
 
 /* ---- one held against the other ---- */
@@ -534,7 +327,7 @@ struct tl_role_score tl_role_by_name(enum tl_list_role role, struct tl_bytes nam
     words_of(&w, name);
     words_of(&whole, name);
     for (size_t language = 0; language < TL_LANGUAGES; language++) {
-        const char *at = roles[role].names[language];
+        const char *at = tl_list_headings[role].names[language];
 
         while (at != NULL) {
             size_t len = strcspn(at, "|");

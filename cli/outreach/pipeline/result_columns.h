@@ -5,21 +5,17 @@
 #ifndef TL_WORK_RESULT_COLUMNS_H
 #define TL_WORK_RESULT_COLUMNS_H
 
-#include "base/csv_rows.h"
+#include "mapping/headings.h"
 
 #include "tl/listener.h"
 #include "tl/why.h"
 
-enum { TL_AT_REFERENCE, TL_AT_RESULT, TL_AT_DATE, TL_AT_TIME, TL_RESULT_COLUMNS };
-
 struct tl_result_columns {
-    int at[TL_RESULT_COLUMNS]; /* -1: there is none */
-    int promise_amount;        /* -1: there is none */
-    int promise_date;
-    bool own;       /* a list as it was given out, with at most date and time added */
-    bool asks_back; /* the result says yes or no to "returned" */
-    bool date_sent; /* the date is that of sending, whatever the result */
-    bool date_back; /* it is that of the return */
+    size_t at[TL_RESULT_ROLES]; /* or TL_NO_COLUMN */
+    bool own;                   /* a list as it was given out, with at most date and time added */
+    bool asks_back;             /* the result says yes or no to "returned" */
+    bool date_sent;             /* the date is that of sending, whatever the result */
+    bool date_back;             /* it is that of the return */
 };
 
 /* tl_result_columns_count says how many of the four a row may name.  `named` are the headings that

@@ -54,14 +54,9 @@ static bool outcome_of(struct tl_bytes text, uint8_t *outcome)
 
 /* ---- a row ---- */
 
-static struct tl_bytes cell_at(const struct tl_csv_row *row, int at)
-{
-    return at >= 0 && (size_t)at < row->count ? row->field[at] : TL_BYTES_NONE;
-}
-
 static struct tl_bytes cell(const struct reading *r, const struct tl_csv_row *row, uint32_t which)
 {
-    return cell_at(row, r->columns.at[which]);
+    return r->columns.at[which] < row->count ? row->field[r->columns.at[which]] : TL_BYTES_NONE;
 }
 
 static enum tl_status read_when(struct reading *r, const struct tl_csv_row *row)
@@ -89,8 +84,8 @@ static enum tl_status read_when(struct reading *r, const struct tl_csv_row *row)
 static enum tl_status read_outcome(struct reading *r, const struct tl_csv_row *row)
 {
     struct tl_bytes said = cell(r, row, TL_AT_RESULT);
-    struct tl_work_reply_cells cells = {.amount = cell_at(row, r->columns.promise_amount),
-                                        .pay_on = cell_at(row, r->columns.promise_date),
+    struct tl_work_reply_cells cells = {.amount = cell(r, row, TL_AT_PROMISE_AMOUNT),
+                                        .pay_on = cell(r, row, TL_AT_PROMISE_DATE),
                                         .amount_minor = r->promise_minor};
     enum tl_status status;
 
@@ -140,7 +135,7 @@ static enum tl_status take_headings(struct reading *r, const struct tl_csv_row *
         tl_result_columns_find(&r->columns, row, r->results->column, r->results->listener, r->why);
 
     r->headed = true;
-    if (status == TL_OK && r->columns.at[TL_AT_RESULT] < 0 && !r->columns.own &&
+    if (status == TL_OK && r->columns.at[TL_AT_RESULT] == TL_NO_COLUMN && !r->columns.own &&
         r->results->result == NULL)
         return tl_why_field(r->why, TL_ERR_ENCODING, "result", "no column is called \"result\"");
     return status;
@@ -148,11 +143,10 @@ static enum tl_status take_headings(struct reading *r, const struct tl_csv_row *
 
 static void gather_dates(struct reading *r, const struct tl_csv_row *row)
 {
-    const int at[] = {r->columns.at[TL_AT_DATE], r->columns.at[TL_AT_TIME],
-                      r->columns.promise_date};
+    static const uint32_t roles[] = {TL_AT_DATE, TL_AT_TIME, TL_AT_PROMISE_DATE};
 
-    for (size_t i = 0; i < TL_COUNT(at); i++)
-        tl_result_dates_add(&r->dates, cell_at(row, at[i]), row->line, r->results->order);
+    for (size_t i = 0; i < TL_COUNT(roles); i++)
+        tl_result_dates_add(&r->dates, cell(r, row, roles[i]), row->line, r->results->order);
 }
 
 static enum tl_status take_row(void *context, const struct tl_csv_row *row)
@@ -244,24 +238,22 @@ static enum tl_status refuse(const struct reading *r, struct tl_why *why)
 enum tl_status tl_results_one(struct tl_results *results, const struct tl_result_request *request,
                               struct tl_why *why)
 {
-    enum { PAY_ON = TL_RESULT_COLUMNS, CELLS };
     char pay_on[TL_DATE_TEXT] = "";
-    struct tl_bytes cells[CELLS] = {[TL_AT_REFERENCE] = text_or_none(request->reference),
-                                    [TL_AT_RESULT] = text_or_none(request->result),
-                                    [TL_AT_TIME] = text_or_none(request->time)};
+    struct tl_bytes cells[TL_RESULT_ROLES] = {[TL_AT_REFERENCE] = text_or_none(request->reference),
+                                              [TL_AT_RESULT] = text_or_none(request->result),
+                                              [TL_AT_TIME] = text_or_none(request->time)};
     struct reading *r = tl_results_begin(results, why);
     enum tl_status status;
 
     if (request->promise_date.given)
         tl_date_text(pay_on, request->promise_date.days);
-    cells[PAY_ON] = tl_bytes_str(pay_on);
+    cells[TL_AT_PROMISE_DATE] = tl_bytes_str(pay_on);
     r->promise_minor = request->promise_minor;
     r->headed = results->single = true;
-    r->columns =
-        (struct tl_result_columns){.at = {TL_AT_REFERENCE, TL_AT_RESULT, TL_AT_DATE, TL_AT_TIME},
-                                   .promise_amount = -1,
-                                   .promise_date = PAY_ON};
-    status = take_row(r, &(struct tl_csv_row){.line = 1, .count = CELLS, .field = cells});
+    r->columns = (struct tl_result_columns){0};
+    for (size_t role = 0; role < TL_RESULT_ROLES; role++)
+        r->columns.at[role] = role;
+    status = take_row(r, &(struct tl_csv_row){.line = 1, .count = TL_RESULT_ROLES, .field = cells});
     if (status == TL_OK && r->backs > 0)
         status = tl_results_take(r);
     if (status == TL_OK && results->rejected > 0)

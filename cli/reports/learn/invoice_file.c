@@ -9,19 +9,10 @@
 #include "base/words.h"
 #include "intake/column.h"
 #include "intake/table.h"
+#include "mapping/headings.h"
 
-enum column { ISSUED, DUE, PAID, AMOUNT, CUSTOMER, COLUMNS };
 /* A date's day or month comes first; an amount has a decimal point or comma. */
 enum { WAYS = 2, BOTH_WAYS = 3, DECIMALS = 6, CLEAN_SIZE = 1024 };
-
-static const char *const names[] = {"issued", "due", "paid", "amount", "customer", NULL};
-/* What exports call the same columns.  The first that a file has is taken. */
-static const char *const other_names[COLUMNS][6] = {
-    {"invoice date", "issue date"},
-    {"due date"},
-    {"paid date", "date paid", "payment date"},
-    {"invoice amount", "total"},
-    {"customer number", "customer no", "customer id", "customer name"}};
 
 /* What the file's dates, or its amounts, have shown so far. */
 struct doubt {
@@ -33,13 +24,12 @@ struct draft {
     size_t line;
     size_t customer; /* its place in `texts` */
     uint32_t currency;
-    int64_t value[CUSTOMER][WAYS];
+    int64_t value[TL_PAST_CUSTOMER][WAYS];
 };
 
 struct invoice_file_reader {
-    int place[COLUMNS];
-    int currency_place; /* -1: none */
-    size_t cells;       /* 0: the header is still to come */
+    struct tl_headings header;
+    size_t cells; /* 0: the header is still to come */
     struct draft *draft;
     size_t drafts;
     size_t drafts_cap;
@@ -89,31 +79,32 @@ static unsigned read_amount(struct tl_bytes text, int64_t value[WAYS])
     return ways;
 }
 
-static enum tl_status read_value(struct invoice_file_reader *r, enum column column,
+static enum tl_status read_value(struct invoice_file_reader *r, enum tl_past_role column,
                                  struct tl_bytes text, struct draft *draft)
 {
     static const char *const remedies[] = {
         "write a date such as 2026-03-31", "write a date such as 2026-03-31",
         "write a date such as 2026-03-31, or nothing while it is open",
         "write a number such as 1500.00"};
-    struct doubt *doubt = column == AMOUNT ? &r->amounts : &r->dates;
+    struct doubt *doubt = column == TL_PAST_AMOUNT ? &r->amounts : &r->dates;
     int64_t *value = draft->value[column];
     unsigned ways;
 
-    if (column == PAID && text.len == 0) {
+    if (column == TL_PAST_PAID && text.len == 0) {
         value[0] = value[1] = TL_LEARN_NEVER;
         return TL_OK;
     }
-    ways = column == AMOUNT ? read_amount(text, value) : read_date(text, value);
+    ways = column == TL_PAST_AMOUNT ? read_amount(text, value) : read_date(text, value);
     if (ways == 0)
         return tl_why_set(r->why, TL_ERR_ENCODING, "line %zu: \"%s\" is %s: %s", draft->line,
-                          names[column], text.len == 0 ? "empty" : "not valid", remedies[column]);
+                          tl_heading_key(TL_OF_PAST_INVOICES, column),
+                          text.len == 0 ? "empty" : "not valid", remedies[column]);
     if ((doubt->ways &= ways) == 0)
         return tl_why_set(
             r->why, TL_ERR_ENCODING,
             "line %zu: \"%s\" has another %s than the values before it: write them all alike",
-            draft->line, names[column],
-            column == AMOUNT ? "decimal mark" : "order of day and month");
+            draft->line, tl_heading_key(TL_OF_PAST_INVOICES, column),
+            column == TL_PAST_AMOUNT ? "decimal mark" : "order of day and month");
     if (ways == BOTH_WAYS && value[0] != value[1] && doubt->line == 0)
         doubt->line = draft->line;
     return TL_OK;
@@ -131,12 +122,19 @@ static size_t keep_text(struct invoice_file_reader *r, struct tl_bytes text)
     return at;
 }
 
-static enum tl_status read_cell(struct invoice_file_reader *r, const struct tl_csv_row *row,
-                                enum column column, struct draft *draft)
+/* Some programs leave out the empty cells at the end of a row. */
+static struct tl_bytes cell_of(const struct invoice_file_reader *r, const struct tl_csv_row *row,
+                               enum tl_past_role column)
 {
-    /* Some programs leave out the empty cells at the end of a row. */
-    const struct tl_bytes cell =
-        (size_t)r->place[column] < row->count ? row->field[r->place[column]] : tl_bytes_str("");
+    const size_t place = r->header.of[column].column;
+
+    return place < row->count ? row->field[place] : tl_bytes_str("");
+}
+
+static enum tl_status read_cell(struct invoice_file_reader *r, const struct tl_csv_row *row,
+                                enum tl_past_role column, struct draft *draft)
+{
+    const struct tl_bytes cell = cell_of(r, row, column);
     const char *error = tl_cell_error(cell);
     uint8_t memory[CLEAN_SIZE];
     struct tl_buf clean = tl_buf(memory, sizeof memory);
@@ -144,57 +142,35 @@ static enum tl_status read_cell(struct invoice_file_reader *r, const struct tl_c
 
     if (clean.full)
         error = "is too long";
-    else if (column == CUSTOMER && tl_cell_is_cut(text))
+    else if (column == TL_PAST_CUSTOMER && tl_cell_is_cut(text))
         error = "lost digits in a spreadsheet: format the column as text, and export it again";
     if (error != NULL)
         return tl_why_set(r->why, TL_ERR_ENCODING, "line %zu, column \"%s\": %s", row->line,
-                          names[column], error);
-    if (column != CUSTOMER)
+                          tl_heading_key(TL_OF_PAST_INVOICES, column), error);
+    if (column != TL_PAST_CUSTOMER)
         return read_value(r, column, text, draft);
     draft->customer = keep_text(r, text);
     return TL_OK;
 }
 
-static int place_of(const struct tl_csv_row *header, size_t column)
-{
-    int place = tl_column_find(header, tl_bytes_str(names[column]));
-
-    for (const char *const *name = other_names[column]; place < 0 && *name != NULL; name++)
-        place = tl_column_find(header, tl_bytes_str(*name));
-    return place;
-}
-
 static size_t count_names(void *context, const struct tl_csv_row *row)
 {
-    size_t count = 0;
+    const struct tl_headings header = tl_headings_read(TL_OF_PAST_INVOICES, row);
 
     (void)context;
-    for (size_t i = 0; i < COLUMNS; i++)
-        count += place_of(row, i) >= 0;
-    return count;
-}
-
-static uint32_t currency_of(const struct invoice_file_reader *r, const struct tl_csv_row *row)
-{
-    const struct tl_currency *currency =
-        r->currency_place >= 0 && (size_t)r->currency_place < row->count
-            ? tl_currency_in(row->field[r->currency_place])
-            : NULL;
-
-    return currency != NULL ? currency->number : 0;
+    return header.roles - tl_headings_has(&header, TL_PAST_CURRENCY);
 }
 
 static enum tl_status read_header(struct invoice_file_reader *r, const struct tl_csv_row *row)
 {
     r->cells = row->count;
-    r->currency_place = tl_column_find(row, tl_bytes_str("currency"));
-    for (size_t i = 0; i < COLUMNS; i++) {
-        r->place[i] = place_of(row, i);
-        if (r->place[i] < 0)
+    r->header = tl_headings_read(TL_OF_PAST_INVOICES, row);
+    for (enum tl_past_role i = TL_PAST_ISSUED; i <= TL_PAST_CUSTOMER; i++) {
+        if (!tl_headings_has(&r->header, i) || r->header.of[i].rival != TL_NO_COLUMN)
             return tl_why_set(r->why, TL_ERR_ENCODING,
                               "the file needs exactly one column named \"%s\": its columns must "
                               "include customer, issued, due, paid and amount",
-                              names[i]);
+                              tl_heading_key(TL_OF_PAST_INVOICES, i));
     }
     return TL_OK;
 }
@@ -203,6 +179,7 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 {
     struct invoice_file_reader *r = context;
     struct draft draft = {.line = row->line};
+    const struct tl_currency *currency;
     enum tl_status status = TL_OK;
 
     if (r->cells == 0)
@@ -213,9 +190,11 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
                               "line %zu has %zu cells, but the header has %zu: put quotes around "
                               "values that contain the separator",
                               row->line, row->count, r->cells);
-    for (enum column column = ISSUED; column < COLUMNS && status == TL_OK; column++)
+    for (enum tl_past_role column = TL_PAST_ISSUED; column <= TL_PAST_CUSTOMER && status == TL_OK;
+         column++)
         status = read_cell(r, row, column, &draft);
-    draft.currency = currency_of(r, row);
+    currency = tl_currency_in(cell_of(r, row, TL_PAST_CURRENCY));
+    draft.currency = currency != NULL ? currency->number : 0;
     TL_APPEND(r->draft, r->drafts, r->drafts_cap, draft);
     return status;
 }
@@ -282,14 +261,14 @@ static void take_rows(struct invoice_file_reader *r, uint32_t exponent, struct t
     for (size_t i = 0; i < r->drafts; i++) {
         const struct draft *draft = &r->draft[i];
 
-        out->row[i] = (struct tl_invoice_row){.customer = out->texts + draft->customer,
-                                              .line = draft->line,
-                                              .currency = draft->currency,
-                                              .amount_minor =
-                                                  minor_units(draft->value[AMOUNT][mark], exponent),
-                                              .issued = (int32_t)draft->value[ISSUED][order],
-                                              .due = (int32_t)draft->value[DUE][order],
-                                              .paid = (int32_t)draft->value[PAID][order]};
+        out->row[i] = (struct tl_invoice_row){
+            .customer = out->texts + draft->customer,
+            .line = draft->line,
+            .currency = draft->currency,
+            .amount_minor = minor_units(draft->value[TL_PAST_AMOUNT][mark], exponent),
+            .issued = (int32_t)draft->value[TL_PAST_ISSUED][order],
+            .due = (int32_t)draft->value[TL_PAST_DUE][order],
+            .paid = (int32_t)draft->value[TL_PAST_PAID][order]};
     }
     number_customers(out);
 }
