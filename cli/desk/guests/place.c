@@ -5,8 +5,8 @@
 #include "base/tree.h"
 #include "base/words.h"
 #include "import/batch_people.h"
+#include "lists/suggest_write.h"
 #include "mapping/notation.h"
-#include "mapping/suggest_write.h"
 #include "operations/debt_facts.h"
 #include "records/debt_facts.h"
 

@@ -3,7 +3,7 @@
 
 #include "client/catalog.h"
 #include "import/suggest_check.h"
-#include "mapping/suggest_write.h"
+#include "lists/suggest_write.h"
 #include "records/guests.h"
 
 /* ---- the policy ---- */
@@ -147,8 +147,7 @@ static enum tl_status columns_find(struct tl_guest_upload *u, struct tl_suggest 
                                    const char *policy)
 {
     struct tl_why *why = u->v.why;
-    enum tl_status status =
-        tl_suggest_read(s, u->path, u->sheet, u->encoding, u->v.ws->config.temp_dir, why);
+    enum tl_status status = tl_suggest_read(s, u->path, u->sheet, u->encoding, why);
 
     s->of_businesses = commercial;
     s->of_consumers = !commercial;

@@ -3,7 +3,7 @@
 #define TL_DESK_GUESTS_PRIVATE_H
 
 #include "intake/encoding.h"
-#include "mapping/suggest.h"
+#include "lists/suggest.h"
 #include "operations/input.h"
 #include "records/guest_requests.h"
 #include "reporting/court_dates.h"

@@ -12,7 +12,6 @@
 
 struct cell_loader {
     struct tl_cells *cells;
-    struct tl_table_found found;
     struct tl_why *why;
     size_t count;
     size_t cap;
@@ -66,19 +65,19 @@ const char *tl_columns_left(const struct tl_cells *cells, const bool *used)
 static bool is_heading(struct tl_bytes name)
 {
     for (size_t role = 0; role < TL_LIST_ALL_ROLES && name.len > 0; role++)
-        if (tl_role_by_name((enum tl_list_role)role, name).score >= 50)
+        if (tl_role_by_name((enum tl_list_role)role, name) >= 50)
             return true;
     return false;
 }
 
-/* Aging bands may be headed by bare numbers, so only a date rules a row out. */
+/* A list's aging bands may be headed by bare numbers, so only a date rules its row out. */
 static size_t header_names(void *context, const struct tl_csv_row *row)
 {
+    const struct tl_cells *cells = context;
     size_t known = 0;
 
-    (void)context;
     for (size_t i = 0; i < row->count; i++)
-        if (tl_is_date(row->field[i]))
+        if (cells->for_mapping ? tl_value_plain(row->field[i]) : tl_is_date(row->field[i]))
             return 0;
     for (size_t i = 0; i < row->count; i++) {
         char name[64] = {0};
@@ -116,7 +115,7 @@ static struct tl_cells_row row_pack(struct cell_loader *l, const struct tl_csv_r
         packed.count = (uint16_t)(i + 1u);
         packed.dated = packed.dated || tl_is_date(cell);
     }
-    packed.dated = packed.dated && filled > 1;
+    packed.dated = l->cells->for_mapping || (packed.dated && filled > 1);
     packed.text = tl_texts_copy(l->cells->texts, (const char *)text.ptr, text.len);
     packed.start = (const void *)tl_texts_copy(l->cells->texts, (const char *)start,
                                                packed.count * sizeof *start);
@@ -124,13 +123,50 @@ static struct tl_cells_row row_pack(struct cell_loader *l, const struct tl_csv_r
     return packed;
 }
 
+/* Makes the columns from the first row that is no title. */
+static void columns_begin(struct tl_cells *cells, const struct tl_csv_row *raw,
+                          const struct tl_cells_row *header)
+{
+    cells->columns = header->width;
+    cells->column = tl_mem_new(cells->columns + 1u, sizeof *cells->column);
+    for (size_t c = 0; c < cells->columns && cells->for_mapping; c++)
+        cells->headless = cells->headless || tl_value_plain(raw->field[c]);
+    for (size_t c = 0; c < cells->columns; c++) {
+        struct tl_cells_column *column = &cells->column[c];
+
+        if (cells->headless)
+            column->name = tl_texts_print(cells->texts, "column_%zu", c + 1u);
+        else if (cells->for_mapping && raw->field[c].len > 0)
+            column->name =
+                tl_texts_copy(cells->texts, (const char *)raw->field[c].ptr, raw->field[c].len);
+        else
+            column->name = tl_cell(header, c);
+        column->example = "";
+        column->band = tl_says_band(column->name);
+        column->named = column->name[0] != '\0';
+        for (size_t other = 0; other < c; other++)
+            if (strcmp(cells->column[other].name, column->name) == 0)
+                cells->column[other].named = column->named = false;
+    }
+    for (size_t role = 0; role < TL_LIST_ALL_ROLES; role++)
+        cells->of[role] = TL_NO_COLUMN;
+    cells->name.whole = cells->other_due = TL_NO_COLUMN;
+}
+
 static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 {
     struct cell_loader *l = context;
     struct tl_cells *cells = l->cells;
 
+    if (l->count > TL_OPEN_LIST_ROWS_MAX) {
+        cells->later_rows++;
+        return TL_OK;
+    }
     TL_APPEND(cells->all, l->count, l->cap, row_pack(l, row));
-    cells->titles += row->line < l->found.header_line;
+    if (row->line < cells->found.header_line)
+        cells->titles++;
+    else if (cells->column == NULL)
+        columns_begin(cells, row, &cells->all[cells->titles]);
     if (l->bytes > TL_OPEN_LIST_BYTES_MAX)
         return tl_why_set(l->why, TL_ERR_LIMIT,
                           "its cells take more than 2 GiB; export fewer columns");
@@ -165,7 +201,8 @@ static void sample(struct tl_cells *cells)
 
     for (size_t i = 0; i < cells->count; i++)
         cells->dated += cells->rows[i].dated;
-    step = (cells->dated > 0 ? cells->dated : cells->count) / SAMPLE_ROWS + 1u;
+    step = cells->for_mapping ? 1u
+                              : (cells->dated > 0 ? cells->dated : cells->count) / SAMPLE_ROWS + 1u;
     for (size_t i = 0; i < cells->count; i++)
         if ((cells->dated == 0 || cells->rows[i].dated) && seen++ % step == 0)
             sample_row(cells, &cells->rows[i]);
@@ -205,8 +242,8 @@ static void codes_mend(struct tl_cells *cells)
     for (size_t c = 0; c < cells->columns; c++) {
         const struct tl_bytes name = tl_bytes_str(cells->column[c].name);
 
-        if (tl_role_by_name(TL_LIST_POSTCODE, name).score < TL_SCORE_FAIR &&
-            tl_role_by_name(TL_LIST_PHONE, name).score < TL_SCORE_FAIR)
+        if (tl_role_by_name(TL_LIST_POSTCODE, name) < TL_SCORE_FAIR &&
+            tl_role_by_name(TL_LIST_PHONE, name) < TL_SCORE_FAIR)
             continue;
         for (size_t i = 0; i < cells->count; i++) {
             char *text = (char *)tl_cell(&cells->rows[i], c);
@@ -217,43 +254,33 @@ static void codes_mend(struct tl_cells *cells)
     }
 }
 
-static void columns_begin(struct tl_cells *cells, const struct tl_cells_row *header)
-{
-    cells->columns = header->width;
-    cells->column = tl_mem_new(cells->columns, sizeof *cells->column);
-    for (size_t c = 0; c < cells->columns; c++) {
-        cells->column[c].name = tl_cell(header, c);
-        cells->column[c].example = "";
-        cells->column[c].band = tl_says_band(cells->column[c].name);
-    }
-    for (size_t role = 0; role < TL_LIST_ALL_ROLES; role++)
-        cells->of[role] = TL_NO_COLUMN;
-    cells->name.whole = cells->other_due = TL_NO_COLUMN;
-}
-
 enum tl_status tl_cells_read(struct tl_cells *cells, const char *path, const char *sheet,
                              const char *encoding, struct tl_why *why)
 {
     const struct tl_table_wants wants = {.sheet = sheet,
                                          .encoding = encoding,
-                                         .lines_max = TL_OPEN_LIST_ROWS_MAX,
-                                         .whole = true,
+                                         .lines_max =
+                                             cells->for_mapping ? 0 : TL_OPEN_LIST_ROWS_MAX,
+                                         .whole = !cells->for_mapping,
                                          .quiet = true,
-                                         .names = header_names};
+                                         .names = header_names,
+                                         .context = cells};
     struct cell_loader l = {.cells = cells, .why = why};
-    const struct tl_csv_sink sink = {on_row, on_bad, &l};
-    enum tl_status status = tl_table_read(path, &wants, &sink, &l.found, why);
+    const struct tl_csv_sink sink = {on_row, cells->for_mapping ? tl_csv_pass_over : on_bad, &l};
+    enum tl_status status = tl_table_read(path, &wants, &sink, &cells->found, why);
+    size_t first;
 
     tl_mem_free(l.scratch);
     if (status != TL_OK)
         return status;
-    cells->cut = l.found.cut;
-    if (l.found.header_line == 0 || cells->titles >= l.count)
+    first = cells->titles + !cells->headless;
+    if (cells->for_mapping && l.count <= first)
+        return tl_why_set(why, TL_ERR_ENCODING, "it has no rows");
+    if (!cells->for_mapping && (cells->found.header_line == 0 || l.count < first))
         return tl_why_set(why, TL_ERR_ENCODING,
                           "no row names its columns; export it with the column headings");
-    columns_begin(cells, &cells->all[cells->titles]);
-    cells->rows = cells->all + cells->titles + 1u;
-    cells->count = l.count - cells->titles - 1u;
+    cells->rows = cells->all + first;
+    cells->count = l.count - first;
     codes_mend(cells);
     sample(cells);
     bands_confirm(cells);

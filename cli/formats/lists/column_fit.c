@@ -148,14 +148,38 @@ static bool is_ruled_out(enum tl_list_role role, const char *name)
     return says(name, leanings[role].never) && !(role == TL_LIST_PAID_AMOUNT && says(name, "to"));
 }
 
+/* An import rejects each row whose cell is not what the mapping says, so the values must fit.  One
+ * debtor has the same name in every row, as the creditor would, but not in two parts. */
+static bool fits_mapping(const struct tl_cells *cells, enum tl_list_role role, size_t c)
+{
+    const struct tl_cells_column *column = &cells->column[c];
+    struct tl_name_heading heading;
+
+    if (role >= TL_LIST_ROLES || !column->named || cells->headless || column->values.filled == 0)
+        return false;
+    if (tl_values_fit(&column->values, role, cells->sampled))
+        return true;
+    heading = tl_name_heading_of(tl_bytes_str(column->name));
+    return role == TL_LIST_CUSTOMER_NAME && heading.part == TL_NAME_LAST && heading.of_customer &&
+           tl_values_may_be_name_part(&column->values);
+}
+
 uint32_t tl_columns_fit(const struct tl_cells *cells, enum tl_list_role role, size_t column)
 {
     const char *name = cells->column[column].name;
     uint32_t score;
 
+    if (cells->for_mapping && !fits_mapping(cells, role, column))
+        return 0;
+    /* A client's upload is mapped anew each time, and its numbers, dates and amounts identify its
+     * entries.  So only the contact details of a mapping follow the leanings, which may change. */
+    if (cells->for_mapping && (role < TL_LIST_EMAIL || role > TL_LIST_CITY)) {
+        score = tl_role_by_name(role, tl_bytes_str(name));
+        return score >= SCORE_MIN ? score : 0;
+    }
     if (leanings[role].least == 0 || cells->column[column].band)
         return 0;
-    score = tl_role_by_name(role, tl_bytes_str(name)).score;
+    score = tl_role_by_name(role, tl_bytes_str(name));
     if (score < leanings[role].least || is_ruled_out(role, name) ||
         !fits(cells, role, column, score == TL_SCORE_FULL))
         return 0;

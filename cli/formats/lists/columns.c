@@ -8,7 +8,7 @@ uint32_t tl_columns_score(const struct tl_cells *cells, enum tl_list_role role, 
 {
     const uint32_t score = tl_columns_fit(cells, role, column);
 
-    return score > 0 && tl_parties_yields(cells, role, column) ? 0 : score;
+    return score > 0 && !cells->for_mapping && tl_parties_yields(cells, role, column) ? 0 : score;
 }
 
 /* The strongest pair of a role and a column first, until none is left. */
@@ -170,8 +170,7 @@ static bool may_be_number(const struct tl_cells *cells, size_t c)
 {
     const struct tl_column_values *v = &cells->column[c].values;
 
-    if (tl_role_by_name(TL_LIST_REFERENCE, tl_bytes_str(cells->column[c].name)).score >=
-        TL_SCORE_FAIR)
+    if (tl_role_by_name(TL_LIST_REFERENCE, tl_bytes_str(cells->column[c].name)) >= TL_SCORE_FAIR)
         return true;
     return !cells->column[c].band && v->codes * 2u > cells->sampled && v->decimals == 0 &&
            v->emails == 0 && cells->column[c].values.day.count * 2u < v->filled &&

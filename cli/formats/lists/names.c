@@ -19,19 +19,29 @@ static const struct tl_cells_row *sample_row(const struct tl_cells *cells)
     return first < cells->count ? &cells->rows[first] : NULL;
 }
 
+/* A company that is the same in every row is the creditor.  A list's reader asks about it later,
+ * but a mapping must leave it out. */
+static bool may_be_part(const struct tl_cells *cells, const struct tl_cells_column *column)
+{
+    if (cells->for_mapping &&
+        (!column->named ||
+         (column->values.filled == cells->sampled &&
+          tl_name_heading_of(tl_bytes_str(column->name)).part == TL_NAME_NONE &&
+          !tl_values_fit(&column->values, TL_LIST_CUSTOMER_NAME, cells->sampled))))
+        return false;
+    return tl_values_may_be_name_part(&column->values);
+}
+
 void tl_names_find(struct tl_cells *cells, bool fixed)
 {
     struct tl_name_candidate *columns = tl_mem_new(cells->columns + 1u, sizeof *columns);
     const struct tl_cells_row *row = sample_row(cells);
     size_t *chosen = &cells->of[TL_LIST_CUSTOMER_NAME];
 
-    for (size_t c = 0; c < cells->columns; c++) {
-        const struct tl_column_values *v = &cells->column[c].values;
-
+    for (size_t c = 0; c < cells->columns; c++)
         columns[c] = (struct tl_name_candidate){
             cells->column[c].name, row != NULL ? tl_cell(row, c) : "",
-            c == *chosen || (tl_columns_unused(cells, c) && tl_values_may_be_name_part(v))};
-    }
+            c == *chosen || (tl_columns_unused(cells, c) && may_be_part(cells, &cells->column[c]))};
     cells->name = tl_name_columns_find(columns, cells->columns, *chosen, fixed);
     if (cells->name.whole != TL_NO_COLUMN)
         *chosen = cells->name.whole;

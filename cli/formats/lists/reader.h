@@ -5,7 +5,7 @@
  * finds its customer; kinds.c reads types and statuses; unused_columns.c asks about the
  * columns that are left; merge.c joins the rows of one invoice;
  * totals.c checks the file's own sums; items.c writes the result; addresses.c adds the file of
- * customers. */
+ * customers.  A suggested mapping (suggest.h) uses the first two steps. */
 #ifndef TL_LISTS_READER_H
 #define TL_LISTS_READER_H
 
@@ -13,6 +13,7 @@
 #include "texts.h"
 
 #include "base/currency.h"
+#include "intake/table.h"
 #include "mapping/column_values.h"
 #include "mapping/headings.h"
 #include "mapping/identity_columns.h"
@@ -34,6 +35,7 @@ struct tl_cells_column {
     const char *name;
     const char *example;
     struct tl_column_values values; /* of a sample of the dated rows */
+    bool named;                     /* a mapping can name it: no other column has its heading */
     bool band;                      /* an aging band, such as "31 - 60" */
     bool deducted;                  /* from the amount: a deposit, credit or further payment */
     bool written_off;               /* what was written off of each invoice */
@@ -41,11 +43,16 @@ struct tl_cells_column {
 
 struct tl_cells {
     struct tl_texts **texts;
+    /* The caller sets this to get the rows as an import reads them: without titles, totals and rows
+     * that are broken, and with their headings as the file has them.  Every row counts as dated. */
+    bool for_mapping;
+    bool headless;     /* for a mapping only: the columns are called column_1 and so on */
+    size_t later_rows; /* likewise: those past TL_OPEN_LIST_ROWS_MAX, which are not kept */
+    struct tl_table_found found;
     struct tl_cells_row *all; /* titles, the header, then `rows` */
     size_t titles;
     const struct tl_cells_row *rows;
     size_t count;
-    bool cut; /* the last of them looks cut off */
     size_t sampled;
     size_t dated;
     struct tl_cells_column *column;

@@ -188,7 +188,7 @@ static const char *cut_off(const struct check *c)
         return "it has no total, unlike the last list with these columns";
     if (c->subtotals > 0 && !tl_layout_is(c->r, "has_total", "no"))
         return "it has subtotals but no total";
-    if (c->r->cells.cut)
+    if (c->r->cells.found.cut)
         return "it ends in the middle of its last row";
     return ends_inside_row(c) ? "its last row is shorter than the others" : NULL;
 }

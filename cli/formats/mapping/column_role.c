@@ -214,29 +214,27 @@ static uint32_t phrase_score(const struct words *w, const char *phrase, size_t l
 /* The first phrase that fits counts.  "~": only by itself, or of the customer. */
 static const struct {
     enum tl_name_part part;
-    enum tl_language language;
     const char *phrases;
 } name_parts[] = {
-    {TL_NAME_MIDDLE, TL_ENGLISH,
+    {TL_NAME_MIDDLE,
      "middle name*|middle initial*|middle init|middle nm|middlename|middleinitial|name middle|m "
      "name|mname|~middle|~mi|~m i"},
-    {TL_NAME_MIDDLE, TL_GERMAN, "zweiter vorname|zweitname"},
-    {TL_NAME_MIDDLE, TL_FRENCH, "deuxieme prenom"},
-    {TL_NAME_MIDDLE, TL_SPANISH, "segundo nombre"},
-    {TL_NAME_SUFFIX, TL_ENGLISH, "name suffix|~suffix"},
-    {TL_NAME_SUFFIX, TL_SPANISH, "segundo apellido|apellido materno|apellido 2"},
-    {TL_NAME_FIRST, TL_ENGLISH,
-     "first name*|first nm|firstname|name first|given name*|givenname|forename*|f "
-     "name|fname|~first"},
-    {TL_NAME_FIRST, TL_GERMAN, "vorname*"},
-    {TL_NAME_FIRST, TL_FRENCH, "prenom*"},
-    {TL_NAME_FIRST, TL_SPANISH, "primer nombre|nombre de pila"},
-    {TL_NAME_LAST, TL_ENGLISH,
+    {TL_NAME_MIDDLE, "zweiter vorname|zweitname"},
+    {TL_NAME_MIDDLE, "deuxieme prenom"},
+    {TL_NAME_MIDDLE, "segundo nombre"},
+    {TL_NAME_SUFFIX, "name suffix|~suffix"},
+    {TL_NAME_SUFFIX, "segundo apellido|apellido materno|apellido 2"},
+    {TL_NAME_FIRST, "first name*|first nm|firstname|name first|given name*|givenname|forename*|f "
+                    "name|fname|~first"},
+    {TL_NAME_FIRST, "vorname*"},
+    {TL_NAME_FIRST, "prenom*"},
+    {TL_NAME_FIRST, "primer nombre|nombre de pila"},
+    {TL_NAME_LAST,
      "last name|last nm|lastname|name last|family name|familyname|surname|l name|lname|~last"},
-    {TL_NAME_LAST, TL_GERMAN, "nachname|familienname|zuname"},
-    {TL_NAME_LAST, TL_FRENCH, "nom de famille|nom famille"},
-    {TL_NAME_LAST, TL_SPANISH, "primer apellido|apellido paterno|apellido 1|apellido*"},
-    {TL_NAME_PLAIN, TL_ENGLISH, "name|nom|nombre|nombres"}};
+    {TL_NAME_LAST, "nachname|familienname|zuname"},
+    {TL_NAME_LAST, "nom de famille|nom famille"},
+    {TL_NAME_LAST, "primer apellido|apellido paterno|apellido 1|apellido*"},
+    {TL_NAME_PLAIN, "name|nom|nombre|nombres"}};
 
 /* False: the other words name a part too, as in "Last Name, First Name". */
 static bool whose_read(struct tl_name_heading *out, const struct words *w, size_t at, size_t words)
@@ -280,7 +278,7 @@ static bool part_is_said(struct tl_name_heading *out, const struct words *w, con
     return false;
 }
 
-static struct tl_name_heading heading_read(struct tl_bytes name, enum tl_language *language)
+struct tl_name_heading tl_name_heading_of(struct tl_bytes name)
 {
     struct tl_name_heading heading;
     struct words w = {.all = true};
@@ -288,18 +286,10 @@ static struct tl_name_heading heading_read(struct tl_bytes name, enum tl_languag
     words_of(&w, name);
     for (size_t i = 0; i < TL_COUNT(name_parts); i++) {
         heading.part = name_parts[i].part;
-        *language = name_parts[i].language;
         if (part_is_said(&heading, &w, name_parts[i].phrases))
             return heading;
     }
     return (struct tl_name_heading){.part = TL_NAME_NONE};
-}
-
-struct tl_name_heading tl_name_heading_of(struct tl_bytes name)
-{
-    enum tl_language language;
-
-    return heading_read(name, &language);
 }
 
 /* The last name stands for all parts.  The customer's is less than a whole name, and more than a
@@ -313,20 +303,18 @@ static uint32_t part_score(const struct tl_name_heading *heading)
 
 /* ---- a heading's role ---- */
 
-struct tl_role_score tl_role_by_name(enum tl_list_role role, struct tl_bytes name)
+uint32_t tl_role_by_name(enum tl_list_role role, struct tl_bytes name)
 {
-    struct tl_role_score best = {0, TL_ENGLISH};
+    uint32_t best = 0;
     struct words w = {.all = false};
     struct words whole = {.all = true};
-    enum tl_language said;
-    const struct tl_name_heading heading = heading_read(name, &said);
+    const struct tl_name_heading heading = tl_name_heading_of(name);
 
     if (heading.part < TL_NAME_PARTS)
-        return (struct tl_role_score){role == TL_LIST_CUSTOMER_NAME ? part_score(&heading) : 0u,
-                                      said};
+        return role == TL_LIST_CUSTOMER_NAME ? part_score(&heading) : 0u;
     words_of(&w, name);
     words_of(&whole, name);
-    for (size_t language = 0; language < TL_LANGUAGES; language++) {
+    for (size_t language = 0; language < TL_COUNT(tl_list_headings[role].names); language++) {
         const char *at = tl_list_headings[role].names[language];
 
         while (at != NULL) {
@@ -336,8 +324,7 @@ struct tl_role_score tl_role_by_name(enum tl_list_role role, struct tl_bytes nam
             uint32_t score =
                 phrase_score(&whole, at, len) == full ? full : phrase_score(&w, at, len);
 
-            if (score > best.score)
-                best = (struct tl_role_score){score, (enum tl_language)language};
+            best = score > best ? score : best;
             at = at[len] == '|' ? at + len + 1u : NULL;
         }
     }

@@ -48,14 +48,8 @@ enum tl_list_role {
     TL_LIST_ALL_ROLES
 };
 
-enum tl_language { TL_ENGLISH, TL_GERMAN, TL_FRENCH, TL_SPANISH, TL_LANGUAGES };
-
 /* What a name says for one role: 100 is the very word, 0 nothing. */
-struct tl_role_score {
-    uint32_t score;
-    enum tl_language language;
-};
-struct tl_role_score tl_role_by_name(enum tl_list_role role, struct tl_bytes name);
+uint32_t tl_role_by_name(enum tl_list_role role, struct tl_bytes name);
 
 /* In the order in which a letter has them. */
 enum tl_name_part {

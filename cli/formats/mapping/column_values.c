@@ -187,10 +187,9 @@ enum tl_list_role tl_values_numbered_days(const struct tl_column_values *values,
     if (values->day_numbers * 2u <= values->filled ||
         tl_name_has_word(name, "amount|amt|balance|total|days|past|paid|to"))
         return TL_LIST_ALL_ROLES;
-    if (tl_role_by_name(TL_LIST_DUE_ON, name).score >= 45)
+    if (tl_role_by_name(TL_LIST_DUE_ON, name) >= 45)
         return TL_LIST_DUE_ON;
-    return tl_role_by_name(TL_LIST_ISSUED_ON, name).score >= 45 ? TL_LIST_ISSUED_ON
-                                                                : TL_LIST_ALL_ROLES;
+    return tl_role_by_name(TL_LIST_ISSUED_ON, name) >= 45 ? TL_LIST_ISSUED_ON : TL_LIST_ALL_ROLES;
 }
 
 static bool most(size_t part, size_t whole)

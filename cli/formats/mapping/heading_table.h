@@ -11,7 +11,7 @@
  * of a word, before or behind.  "~" is before what other columns are called too. */
 struct tl_list_heading {
     const char *key;
-    const char *names[TL_LANGUAGES];
+    const char *names[4]; /* in English, German, French and Spanish; the last ones may be NULL */
 };
 extern const struct tl_list_heading tl_list_headings[TL_LIST_ALL_ROLES];
 

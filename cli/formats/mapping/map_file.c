@@ -8,6 +8,7 @@
 #include "entry_needs.h"
 #include "intake/encoding.h"
 #include "intake/yaml_file.h"
+#include "map_open.h"
 #include "private.h"
 
 static bool text_is(const struct tl_yaml_node *node, const char *word)

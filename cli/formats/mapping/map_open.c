@@ -1,5 +1,7 @@
 /* Looking for lines that wait for a person. */
-#include "private.h"
+#include "map_open.h"
+
+#include "tl/basics.h"
 
 #include <string.h>
 

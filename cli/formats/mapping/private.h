@@ -69,17 +69,6 @@ enum tl_status tl_map_keep_text(struct work *w, const struct tl_map_value *value
 enum tl_status tl_map_set_field(struct work *w, const struct tl_map_field *f, uint8_t *body);
 enum tl_status tl_map_when_holds(struct work *w, const struct tl_map_when *when, bool *holds);
 
-/* ---- map_open.c ----
- * Lines of a mapping that wait for a person.
- *
- * `tally import --suggest-map` writes "??? what is wanted" where a file does not tell.  A
- * mapping that still has such a line is refused: nothing is guessed in its place. */
-
-#define TL_MAP_OPEN "??? "
-
-/* tl_map_filled: TL_ERR_USAGE names the first such line and how many there are. */
-TL_MUST_USE enum tl_status tl_map_filled(const struct tl_yaml *doc, struct tl_why *why);
-
 /* number_hide.c: takes an account number out of a text that goes onto the ledger. */
 
 /* Gives `text` with # wherever `number` stands in it as a word of its own, in any letter case.

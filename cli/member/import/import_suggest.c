@@ -4,7 +4,7 @@
 #include "base/mem.h"
 #include "base/spool.h"
 #include "base/tell.h"
-#include "mapping/suggest_write.h"
+#include "lists/suggest_write.h"
 #include "private.h"
 #include "result/emit.h"
 #include "suggest_check.h"
@@ -55,7 +55,7 @@ static struct tl_json *row_of(const struct tl_suggest *suggest, size_t open, con
     if (suggest->found.delimiter != 0) /* a workbook has none */
         tl_json_set_str(row, "delimiter", delimiter_word(suggest->found.delimiter));
     tl_json_set_int(row, "header_line", (int64_t)suggest->found.header_line);
-    tl_json_set_int(row, "rows", (int64_t)suggest->rows);
+    tl_json_set_int(row, "rows", (int64_t)(suggest->rows + suggest->later_rows));
     if (suggest->order != TL_ORDER_UNKNOWN)
         tl_json_set_str(row, "date_order", orders[suggest->order]);
     if (suggest->point != 0)
@@ -200,9 +200,9 @@ static enum tl_status file_read(struct draft *draft, const char *temp_dir, struc
 
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot read '%s'", request->file);
-    status = tl_why_wrap(
-        why, tl_suggest_read(&draft->suggest, spool.path, request->sheet, NULL, temp_dir, why),
-        "cannot read '%s'", request->file);
+    status =
+        tl_why_wrap(why, tl_suggest_read(&draft->suggest, spool.path, request->sheet, NULL, why),
+                    "cannot read '%s'", request->file);
     draft->suggest.of_consumers =
         request->policy != NULL && strstr(request->policy, "us-consumer") != NULL;
     if (status == TL_OK && request->map != NULL && request->policy == NULL)

@@ -73,7 +73,7 @@ void tl_row_marks_bind(struct tl_row_marks *check, const struct tl_map *map,
 
         if (is_ignored(map, column->name))
             column->own_status = column->own_currency = true;
-        else if (tl_role_by_name(TL_LIST_BALANCE, tl_bytes_str(column->name)).score == 100)
+        else if (tl_role_by_name(TL_LIST_BALANCE, tl_bytes_str(column->name)) == 100)
             check->balance = c;
     }
 }

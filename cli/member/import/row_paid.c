@@ -16,8 +16,7 @@ static const struct tl_map_value *principal_of(const struct tl_map_entry *entry)
 
 static bool is_open_amount(struct tl_bytes name)
 {
-    return tl_role_by_name(TL_LIST_OPEN_AMOUNT, name).score >
-           tl_role_by_name(TL_LIST_AMOUNT, name).score;
+    return tl_role_by_name(TL_LIST_OPEN_AMOUNT, name) > tl_role_by_name(TL_LIST_AMOUNT, name);
 }
 
 void tl_row_paid_bind(struct tl_row_paid *p, const struct tl_map *map,
@@ -32,7 +31,7 @@ void tl_row_paid_bind(struct tl_row_paid *p, const struct tl_map *map,
     if (open == NULL || map->takes_over || !is_open_amount(open->part[0].name))
         return;
     for (size_t i = 0; i < header->count; i++) {
-        const uint32_t score = tl_role_by_name(TL_LIST_AMOUNT, header->field[i]).score;
+        const uint32_t score = tl_role_by_name(TL_LIST_AMOUNT, header->field[i]);
 
         if (score > best && !is_open_amount(header->field[i])) {
             best = score;

@@ -135,7 +135,7 @@ static bool shows_balance(const struct tl_map_value *value)
 {
     for (uint32_t i = 0; i < value->parts && !value->hashed; i++)
         if (value->part[i].name.ptr != NULL &&
-            tl_role_by_name(TL_LIST_BALANCE, value->part[i].name).score > 0)
+            tl_role_by_name(TL_LIST_BALANCE, value->part[i].name) > 0)
             return true;
     return false;
 }

@@ -205,7 +205,7 @@ static enum tl_status cells_check(const struct tl_suggest *s, struct tl_why *why
         for (size_t i = 0; i < TL_COUNT(needed) && column->values.filled == 0; i++)
             if (column->values.errors > 0 &&
                 (s->of[needed[i]] == (int)c || (s->of[needed[i]] < 0 && tl_suggest_unused(s, c))) &&
-                tl_role_by_name(needed[i], tl_bytes_str(column->name)).score >= 100)
+                tl_role_by_name(needed[i], tl_bytes_str(column->name)) >= 100)
                 return tl_why_field(
                     why, TL_ERR_USAGE, "file",
                     "column \"%s\" has only a spreadsheet's errors; correct its formula",

@@ -5,7 +5,7 @@
 #ifndef TL_SUGGEST_CHECK_H
 #define TL_SUGGEST_CHECK_H
 
-#include "mapping/suggest.h"
+#include "lists/suggest.h"
 
 /* Corrects the suggestion, or marks its amount as doubtful.  TL_ERR_USAGE, with the field
  * "open_items": no mapping that it could write would be right. */

@@ -75,7 +75,7 @@ static void add_street(const struct tl_suggest *s, struct tl_suggest_told *told)
         const struct tl_bytes heading = tl_bytes_str(heading_at(s, i));
 
         if (tl_suggest_unused(s, i) &&
-            (tl_role_by_name(TL_LIST_STREET_2, heading).score >= 60 ||
+            (tl_role_by_name(TL_LIST_STREET_2, heading) >= 60 ||
              (tl_name_has_word(heading, "apt|apartment|suite") &&
               tl_name_only_words(heading, "apt|apartment|suite|unit|no|number")))) {
             told->field[told->fields++] = (struct tl_suggest_field){"street2", i, NULL};

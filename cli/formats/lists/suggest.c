@@ -1,97 +1,10 @@
-/* Going through a list once and deciding what its columns are. */
+/* Takes the list reader's columns for a mapping, and finds what else the mapping needs. */
 #include "suggest.h"
 
+#include "reader.h"
+
 #include "base/mem.h"
-#include "base/spool.h"
 #include "base/words.h"
-
-/* ---- the rows ---- */
-
-/* A name hints at least at one role. */
-static bool sounds_known(struct tl_bytes name)
-{
-    for (size_t role = 0; role < TL_LIST_ROLES; role++)
-        if (tl_role_by_name((enum tl_list_role)role, name).score >= 40)
-            return true;
-    return false;
-}
-
-/* How likely a row names the columns: by the names known, then by its cells.  One known name
- * is little, but a column of its own is asked about too: whether a total leaves it empty. */
-static size_t header_names(void *context, const struct tl_csv_row *row)
-{
-    size_t known = 0;
-    size_t cells = 0;
-
-    (void)context;
-    for (size_t i = 0; i < row->count; i++) {
-        if (tl_value_plain(row->field[i]))
-            return 0;
-        cells += row->field[i].len > 0 ? 1u : 0u;
-        known += row->field[i].len > 0 && sounds_known(row->field[i]) ? 1u : 0u;
-    }
-    return known < 2 ? known : known * TL_CSV_FIELDS_MAX + cells;
-}
-
-static bool is_taken(const struct tl_suggest *s, size_t column, const char *name)
-{
-    for (size_t i = 0; i < s->columns; i++)
-        if (i != column && strcmp(s->column[i].name, name) == 0)
-            return true;
-    return false;
-}
-
-static void columns_begin(struct tl_suggest *s, const struct tl_csv_row *row)
-{
-    s->columns = row->count;
-    s->column = tl_mem_new(row->count + 1u, sizeof *s->column);
-    for (size_t i = 0; i < row->count; i++) {
-        struct tl_list_column *column = &s->column[i];
-        char number[32];
-
-        TL_FORMAT(number, "column_%zu", i + 1u);
-        column->name = s->headless
-                           ? tl_mem_copy(number, strlen(number))
-                           : tl_mem_copy((const char *)row->field[i].ptr, row->field[i].len);
-        column->half = tl_name_is_half(column->name);
-    }
-    for (size_t i = 0; i < row->count; i++)
-        s->column[i].named = s->column[i].name[0] != '\0' && !is_taken(s, i, s->column[i].name);
-}
-
-static void sample_keep(struct tl_suggest *s, const struct tl_csv_row *row)
-{
-    const size_t count = row->count < s->columns ? row->count : s->columns;
-    bool person = false;
-
-    for (size_t i = 0; i < count && s->column[0].sample == NULL; i++)
-        person = person || (s->column[i].half && row->field[i].len > 0);
-    for (size_t i = 0; i < count && person; i++) {
-        uint8_t text[256];
-        struct tl_buf buf = tl_buf(text, sizeof text);
-        const struct tl_bytes cell = tl_word_clean(&buf, row->field[i]);
-
-        s->column[i].sample = tl_mem_copy(cell.len > 0 ? (const char *)cell.ptr : "", cell.len);
-    }
-}
-
-static enum tl_status on_row(void *context, const struct tl_csv_row *row)
-{
-    struct tl_suggest *s = context;
-
-    if (s->column == NULL) {
-        for (size_t i = 0; i < row->count; i++)
-            s->headless = s->headless || tl_value_plain(row->field[i]);
-        columns_begin(s, row);
-        if (!s->headless)
-            return TL_OK;
-    }
-    s->rows++;
-    sample_keep(s, row);
-    for (size_t i = 0; i < row->count && i < s->columns; i++)
-        tl_values_add(&s->column[i].values, row->field[i]);
-    return TL_OK;
-}
 
 /* ---- which column is what ---- */
 
@@ -103,85 +16,6 @@ static bool is_free(const struct tl_suggest *s, size_t column)
     return s->column[column].named && !tl_name_columns_have(&s->name, column);
 }
 
-/* The strongest pair of a role and a column that are both free. */
-static bool pair_next(struct tl_suggest *s, size_t languages[TL_LANGUAGES])
-{
-    struct tl_role_score best = {24, TL_ENGLISH};
-    size_t role_of = TL_LIST_ROLES;
-    size_t column_of = 0;
-
-    for (size_t c = 0; c < s->columns; c++) {
-        if (!is_free(s, c))
-            continue;
-        for (size_t role = 0; role < TL_LIST_ROLES; role++) {
-            struct tl_role_score score;
-
-            if (s->of[role] >= 0 ||
-                !tl_values_fit(&s->column[c].values, (enum tl_list_role)role, s->rows))
-                continue;
-            score = tl_role_by_name((enum tl_list_role)role, tl_bytes_str(s->column[c].name));
-            if (score.score <= best.score)
-                continue;
-            best = score;
-            role_of = role;
-            column_of = c;
-        }
-    }
-    if (role_of == TL_LIST_ROLES)
-        return false;
-    s->of[role_of] = (int)column_of;
-    languages[best.language]++;
-    return true;
-}
-
-static void by_names(struct tl_suggest *s)
-{
-    size_t languages[TL_LANGUAGES] = {0};
-
-    while (!s->headless && pair_next(s, languages))
-        continue;
-    for (size_t i = 1; i < TL_LANGUAGES; i++)
-        if (languages[i] > languages[s->language])
-            s->language = (enum tl_language)i;
-}
-
-/* A company that is the same in every row is the creditor. */
-static bool may_be_name(const struct tl_suggest *s, const struct tl_list_column *column)
-{
-    if (column->values.filled < s->rows ||
-        tl_name_heading_of(tl_bytes_str(column->name)).part != TL_NAME_NONE)
-        return tl_values_may_be_name_part(&column->values);
-    return tl_values_fit(&column->values, TL_LIST_CUSTOMER_NAME, s->rows);
-}
-
-static void name_find(struct tl_suggest *s)
-{
-    struct tl_name_candidate *columns = tl_mem_new(s->columns + 1u, sizeof *columns);
-    int *chosen = &s->of[TL_LIST_CUSTOMER_NAME];
-
-    for (size_t c = 0; c < s->columns; c++)
-        columns[c] = (struct tl_name_candidate){
-            s->column[c].name, s->column[c].sample != NULL ? s->column[c].sample : "",
-            (int)c == *chosen || (is_free(s, c) && may_be_name(s, &s->column[c]))};
-    s->name = tl_name_columns_find(columns, s->columns,
-                                   *chosen >= 0 ? (size_t)*chosen : TL_NAME_NO_COLUMN, false);
-    if (s->name.whole != TL_NAME_NO_COLUMN)
-        *chosen = (int)s->name.whole;
-    /* One debtor has the same name in every row, as the creditor would, but not in two parts. */
-    if (*chosen < 0) {
-        for (size_t c = 0; c < s->columns && *chosen < 0; c++) {
-            const struct tl_name_heading heading =
-                tl_name_heading_of(tl_bytes_str(s->column[c].name));
-
-            if (columns[c].usable && heading.part == TL_NAME_LAST && heading.of_customer)
-                *chosen = (int)c;
-        }
-        if (*chosen >= 0)
-            s->name = tl_name_columns_find(columns, s->columns, (size_t)*chosen, false);
-    }
-    tl_mem_free(columns);
-}
-
 static bool is_known(const struct tl_suggest *s, enum tl_list_role role)
 {
     return s->of[role] >= 0;
@@ -189,8 +23,7 @@ static bool is_known(const struct tl_suggest *s, enum tl_list_role role)
 
 static bool is_called(const struct tl_suggest *s, enum tl_list_role role, const char *words)
 {
-    return is_known(s, role) &&
-           tl_name_has_word(tl_bytes_str(tl_suggest_column(s, role)->name), words);
+    return is_known(s, role) && tl_says(tl_suggest_column(s, role)->name, words);
 }
 
 /* Dates, texts and amounts, and nothing that only a list of debts has. */
@@ -219,7 +52,7 @@ void tl_suggest_prefer_payments(struct tl_suggest *suggest)
     suggest->bank = true;
     suggest->event_column = -1;
     if (id != NULL && (id->values.kinds != id->values.looked ||
-                       tl_role_by_name(TL_LIST_REFERENCE, tl_bytes_str(id->name)).score == 0))
+                       tl_role_by_name(TL_LIST_REFERENCE, tl_bytes_str(id->name)) == 0))
         suggest->of[TL_LIST_REFERENCE] = -1;
 }
 
@@ -246,7 +79,7 @@ static void by_values(struct tl_suggest *s, enum tl_list_role role,
     for (size_t c = 0; c < s->columns && !is_known(s, role); c++)
         if (is_free(s, c) && tl_values_fit(&s->column[c].values, role, s->rows) &&
             (role == TL_LIST_AMOUNT ||
-             tl_role_by_name(TL_LIST_AGE, tl_bytes_str(s->column[c].name)).score == 0) &&
+             tl_role_by_name(TL_LIST_AGE, tl_bytes_str(s->column[c].name)) == 0) &&
             is_one(&s->column[c].values))
             s->of[role] = (int)c;
 }
@@ -296,7 +129,7 @@ static void take_by_heading(struct tl_suggest *s, enum tl_list_role role, enum t
 {
     for (size_t i = 0; i < s->columns && !is_known(s, role); i++)
         if (s->column[i].named && tl_suggest_unused(s, i) &&
-            tl_role_by_name(heading, tl_bytes_str(s->column[i].name)).score >= 100)
+            tl_role_by_name(heading, tl_bytes_str(s->column[i].name)) >= 100)
             s->of[role] = (int)i;
 }
 
@@ -417,8 +250,6 @@ static void point_find(struct tl_suggest *s)
         return;
     if (point > 0 || comma > 0 || either == 0)
         s->point = (char)(comma > 0 ? ',' : '.');
-    else if (s->language != TL_ENGLISH)
-        s->point = ',';
 }
 
 /* The currency stands in a column, beside the amounts, or in the name of their column. */
@@ -440,7 +271,7 @@ static void currency_find(struct tl_suggest *s)
             continue;
         s->currency = tl_currency_find(tl_bytes_str(column->values.sign));
         for (size_t i = 0; i < TL_COUNT(named) && s->currency == NULL; i++)
-            if (tl_name_has_word(tl_bytes_str(column->name), named[i].words))
+            if (tl_says(column->name, named[i].words))
                 s->currency = tl_currency_find(tl_bytes_str(named[i].code));
         if (s->currency == NULL && strstr(column->name, "€") != NULL)
             s->currency = tl_currency_find(tl_bytes_str("EUR"));
@@ -488,7 +319,7 @@ static void issue_date_mend(struct tl_suggest *s)
     for (size_t c = 0; c < s->columns && *issued < 0 && !is_known(s, TL_LIST_DUE_ON); c++) {
         if (!is_free(s, c) || is_later_event(s, c) ||
             !tl_values_fit(&s->column[c].values, TL_LIST_ISSUED_ON, s->rows) ||
-            tl_role_by_name(TL_LIST_ISSUED_ON, tl_bytes_str(s->column[c].name)).score == 0)
+            tl_role_by_name(TL_LIST_ISSUED_ON, tl_bytes_str(s->column[c].name)) == 0)
             continue;
         *issued = (int)c;
         s->order = TL_ORDER_UNKNOWN;
@@ -500,7 +331,7 @@ static void issue_date_mend(struct tl_suggest *s)
 static void need_heading(struct tl_suggest *s, enum tl_list_role role)
 {
     if (is_known(s, role) && !is_called(s, role, "account|acct|acc") &&
-        tl_role_by_name(role, tl_bytes_str(tl_suggest_column(s, role)->name)).score == 0)
+        tl_role_by_name(role, tl_bytes_str(tl_suggest_column(s, role)->name)) == 0)
         s->of[role] = -1;
 }
 
@@ -596,58 +427,103 @@ bool tl_suggest_unused(const struct tl_suggest *suggest, size_t column)
            suggest->event_column != (int)column && !tl_name_columns_have(&suggest->name, column);
 }
 
-static enum tl_status look(struct tl_suggest *suggest, const char *path, const char *sheet,
-                           const char *encoding, struct tl_why *why)
-{
-    const struct tl_table_wants wants = {
-        .sheet = sheet, .encoding = encoding, .names = header_names, .quiet = true};
-    const struct tl_csv_sink sink = {on_row, tl_csv_pass_over, suggest};
-    enum tl_status status = tl_table_read(path, &wants, &sink, &suggest->found, why);
+/* ---- a list that tells what happened to each debt, row by row ---- */
 
-    if (status == TL_OK && suggest->rows == 0)
-        status = tl_why_set(why, TL_ERR_ENCODING, "it has no rows");
-    if (status != TL_OK)
-        return status;
-    by_names(suggest);
-    name_find(suggest);
-    if (suggest->name.unclear != TL_NAME_NO_COLUMN)
-        return tl_name_refuse_unclear(suggest->column[suggest->name.unclear].name, why);
-    if (suggest->of[TL_LIST_OPEN_AMOUNT] < 0 && suggest->of[TL_LIST_CREDIT] < 0)
-        by_values(suggest, TL_LIST_AMOUNT, are_money);
-    by_kind(suggest);
-    if (!suggest->bank && !suggest->headless)
-        account_find(suggest);
-    fill_by_values(suggest);
-    currency_find(suggest);
-    order_find(suggest);
-    point_find(suggest);
-    return tl_suggest_events(suggest, path, &wants, why);
+/* Few words, again and again, in a column that is called so. */
+static bool tells_events(const struct tl_list_column *column)
+{
+    const struct tl_column_values *v = &column->values;
+
+    return column->named && v->kinds >= 2 && v->letters == v->filled && v->day.count == 0 &&
+           tl_says(column->name, "event|activity|action|type|vorgang|aktion|art|buchungsart|"
+                                 "evenement|operation|evento|actividad|tipo");
+}
+
+/* Finds that column where debts repeat, and collects its words. */
+static void events_find(struct tl_suggest *s, const struct tl_cells *cells)
+{
+    const struct tl_list_column *reference = tl_suggest_column(s, TL_LIST_REFERENCE);
+    size_t column = 0;
+
+    s->event_column = -1;
+    while (column < s->columns && !tells_events(&s->column[column]))
+        column++;
+    if (s->bank || reference == NULL || are_single(&reference->values) || column == s->columns)
+        return;
+    for (size_t i = 0; i < cells->count; i++) {
+        const char *word = tl_cell(&cells->rows[i], column);
+        size_t known = 0;
+
+        while (known < s->events && strcmp(s->event[known], word) != 0)
+            known++;
+        if (word[0] == '\0' || known < s->events)
+            continue;
+        if (s->events == TL_SUGGEST_EVENTS_MAX)
+            return; /* so many are no events */
+        s->event[s->events++] = tl_mem_copy(word, strlen(word));
+    }
+    s->event_column = (int)column;
+}
+
+/* ---- the file ---- */
+
+/* Copies the list reader's columns and roles, so that the rows can be freed. */
+static void columns_take(struct tl_suggest *s, const struct tl_cells *cells)
+{
+    s->found = cells->found;
+    s->headless = cells->headless;
+    s->rows = cells->count;
+    s->later_rows = cells->later_rows;
+    s->name = cells->name;
+    s->columns = cells->columns;
+    s->column = tl_mem_new(s->columns + 1u, sizeof *s->column);
+    for (size_t c = 0; c < s->columns; c++) {
+        const struct tl_cells_column *column = &cells->column[c];
+
+        s->column[c] =
+            (struct tl_list_column){.name = tl_mem_copy(column->name, strlen(column->name)),
+                                    .named = column->named,
+                                    .values = column->values};
+    }
+    for (size_t role = 0; role < TL_LIST_ROLES; role++)
+        s->of[role] = cells->of[role] != TL_NO_COLUMN ? (int)cells->of[role] : -1;
 }
 
 enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path, const char *sheet,
-                               const char *encoding, const char *temp_dir, struct tl_why *why)
+                               const char *encoding, struct tl_why *why)
 {
-    struct tl_spool spool;
-    enum tl_status status = tl_spool_open(&spool, path, temp_dir, why);
+    struct tl_texts *texts = NULL;
+    struct tl_cells cells = {.texts = &texts, .for_mapping = true};
+    enum tl_status status = tl_cells_read(&cells, path, sheet, encoding, why);
 
     *suggest = (struct tl_suggest){.encoding = tl_encoding_named(encoding)};
-    for (size_t role = 0; role < TL_LIST_ROLES; role++)
-        suggest->of[role] = -1;
-    if (status != TL_OK)
-        return status;
-    status = look(suggest, spool.path, sheet, encoding, why);
-    tl_spool_close(&spool);
-    if (status != TL_OK)
-        tl_suggest_free(suggest);
+    if (status == TL_OK) {
+        tl_columns_assign(&cells, (const bool[TL_LIST_ALL_ROLES]){false});
+        if (cells.name.unclear != TL_NAME_NO_COLUMN)
+            status = tl_name_refuse_unclear(cells.column[cells.name.unclear].name, why);
+    }
+    if (status == TL_OK) {
+        columns_take(suggest, &cells);
+        if (suggest->of[TL_LIST_OPEN_AMOUNT] < 0 && suggest->of[TL_LIST_CREDIT] < 0)
+            by_values(suggest, TL_LIST_AMOUNT, are_money);
+        by_kind(suggest);
+        if (!suggest->bank && !suggest->headless)
+            account_find(suggest);
+        fill_by_values(suggest);
+        currency_find(suggest);
+        order_find(suggest);
+        point_find(suggest);
+        events_find(suggest, &cells);
+    }
+    tl_cells_free(&cells);
+    tl_texts_free(texts);
     return status;
 }
 
 void tl_suggest_free(struct tl_suggest *suggest)
 {
-    for (size_t i = 0; i < suggest->columns; i++) {
+    for (size_t i = 0; i < suggest->columns; i++)
         tl_mem_free(suggest->column[i].name);
-        tl_mem_free(suggest->column[i].sample);
-    }
     for (size_t i = 0; i < suggest->events; i++)
         tl_mem_free(suggest->event[i]);
     tl_mem_free(suggest->column);

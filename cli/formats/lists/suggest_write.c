@@ -5,7 +5,7 @@
 #include "base/personal_lint.h"
 #include "base/today.h"
 #include "base/words.h"
-#include "private.h"
+#include "mapping/map_open.h"
 
 #include "tl/basics.h"
 

@@ -1,27 +1,25 @@
 /* suggest.h -- looks at a list that an office or a bank sent, and finds what a mapping says.
  *
- * Which column is what is found by its name (column_role.h) and its values (column_values.h),
- * and so are the order of day and month and the decimal point: from all rows, as an import
- * reads them.  What the file does not tell is left unknown and never guessed; the mapping that
- * is written (suggest_write.h) has a line to fill in for it.
+ * The list reader loads the file and gives the columns their roles (reader.h).  The order of day
+ * and month and the decimal point are found from all rows, as an import reads them.  What the file
+ * does not tell is left unknown and never guessed; the mapping that is written (suggest_write.h)
+ * has a line to fill in for it.
  *
- * Memory: some hundred bytes a column.  Ownership: tl_suggest_free. */
+ * Ownership: tl_suggest_free. */
 #ifndef TL_SUGGEST_H
 #define TL_SUGGEST_H
 
 #include "tl/why.h"
 
 #include "base/currency.h"
-#include "column_values.h"
-#include "identity_columns.h"
 #include "intake/table.h"
-#include "intake_facts.h"
+#include "mapping/column_values.h"
+#include "mapping/identity_columns.h"
+#include "mapping/intake_facts.h"
 
 struct tl_list_column {
     char *name;
-    bool named;   /* a mapping can name it: it has a name, and no other column has the same */
-    bool half;    /* a first or last name */
-    char *sample; /* its cell in the first row that has one of those; or NULL */
+    bool named; /* a mapping can name it: it has a name, and no other column has the same */
     struct tl_column_values values;
 };
 
@@ -34,12 +32,12 @@ struct tl_suggest {
     const char *encoding; /* that was named, or NULL; borrowed */
     struct tl_list_column *column;
     size_t columns;
-    size_t rows;
+    size_t rows;                 /* that were looked at */
+    size_t later_rows;           /* past TL_OPEN_LIST_ROWS_MAX, which were only counted */
     bool headless;               /* no row names the columns: they are called column_1 and so on */
     bool bank;                   /* movements of an account; else debts */
     int of[TL_LIST_ROLES];       /* the column of a role, or -1 */
     struct tl_name_columns name; /* all columns of the customer's name */
-    enum tl_language language;
     enum tl_day_order order;
     char point;                         /* of decimals; 0: not known */
     const struct tl_currency *currency; /* of all amounts, or NULL */
@@ -58,11 +56,7 @@ struct tl_suggest {
 /* tl_suggest_read: errors are those of the file itself. */
 TL_MUST_USE enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path,
                                            const char *sheet, const char *encoding,
-                                           const char *temp_dir, struct tl_why *why);
-/* tl_suggest_events looks for the words of such a list; it is a part of tl_suggest_read. */
-TL_MUST_USE enum tl_status tl_suggest_events(struct tl_suggest *suggest, const char *path,
-                                             const struct tl_table_wants *wants,
-                                             struct tl_why *why);
+                                           struct tl_why *why);
 /* tl_suggest_prefer_payments takes a list that could be either kind for one of payments. */
 void tl_suggest_prefer_payments(struct tl_suggest *suggest);
 /* tl_suggest_prefer_debts is for a list that is known to have one debt in each row, and whose

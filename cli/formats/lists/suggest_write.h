@@ -2,8 +2,9 @@
 #ifndef TL_SUGGEST_WRITE_H
 #define TL_SUGGEST_WRITE_H
 
-#include "itemization_columns.h"
 #include "suggest.h"
+
+#include "mapping/itemization_columns.h"
 
 #include <stdio.h>
 
