@@ -3,12 +3,19 @@
 
 #include "base/mem.h"
 
+#include <glib.h>
+
 size_t tl_metro2_dropped(const struct tl_metro2_export *export)
 {
+    GHashTableIter each;
+    void *summary;
     size_t open = 0;
 
-    for (size_t i = 0; i < export->before->count; i++)
-        open += tl_metro2_is_open(&export->before->item[i]);
+    if (export->before->table == NULL)
+        return 0;
+    g_hash_table_iter_init(&each, export->before->table);
+    while (g_hash_table_iter_next(&each, NULL, &summary))
+        open += tl_metro2_is_open(summary);
     return open > export->continued ? open - export->continued : 0;
 }
 
