@@ -27,7 +27,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         const uint8_t *end = memchr(data + at, '\n', size - at);
         const size_t len = end != NULL ? (size_t)(end - data) - at : size - at;
 
-        take(&all, index, tl_pool_text(&all.debts.pool, tl_bytes(data + at, len)));
+        take(&all, index, tl_texts_keep(&all.debts.pool, tl_bytes(data + at, len)));
         at += len + 1u;
     }
     world_match(&all);

@@ -27,9 +27,9 @@ static inline struct tl_bank_debt *world_debt(struct tl_bank_items *all, const c
     const struct tl_id id = {{(uint8_t)(place >> 8), (uint8_t)place}};
     struct tl_bank_debt *debt = tl_bank_debt_add(&all->debts, &id);
 
-    debt->number = tl_pool_text(&all->debts.pool, tl_bytes_str(number));
-    debt->customer = tl_pool_text(&all->debts.pool, tl_bytes_str(customer));
-    debt->name = tl_pool_text(&all->debts.pool, tl_bytes_str(name));
+    debt->number = tl_texts_keep(&all->debts.pool, tl_bytes_str(number));
+    debt->customer = tl_texts_keep(&all->debts.pool, tl_bytes_str(customer));
+    debt->name = tl_texts_keep(&all->debts.pool, tl_bytes_str(name));
     debt->currency = USD;
     debt->opened_on = debt->due_on = TODAY - 1000 + (int32_t)(place % 500);
     debt->open_minor = open;
@@ -42,7 +42,7 @@ static inline struct tl_bank_item *world_line(struct tl_bank_items *all, const c
     struct tl_bank_item *item = tl_item_add(all);
 
     (void)snprintf(item->id, sizeof item->id, "%020zu", all->count);
-    item->line.text = tl_pool_text(&all->debts.pool, tl_bytes_str(text));
+    item->line.text = tl_texts_keep(&all->debts.pool, tl_bytes_str(text));
     item->line.kind = minor < 0 ? TL_LINE_RETURN : TL_LINE_MONEY;
     item->line.amount_minor = item->line.entry_minor = minor;
     item->line.booked_on = TODAY - days_ago;

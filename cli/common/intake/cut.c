@@ -1,13 +1,10 @@
 /* Compares a last row that has no line end with the rows above it. */
 #include "private.h"
 
+#include "base/ascii.h"
+
 /* One row sets no pattern. */
 #define PATTERN_ROWS 2u
-
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
 
 static bool is_mark(uint8_t c)
 {
@@ -18,9 +15,9 @@ static struct tl_cell_end end_of(struct tl_bytes cell)
 {
     size_t at = cell.len;
 
-    while (at > 0 && is_digit(cell.ptr[at - 1u]))
+    while (at > 0 && tl_is_digit(cell.ptr[at - 1u]))
         at--;
-    if (at == cell.len || at < 2 || !is_mark(cell.ptr[at - 1u]) || !is_digit(cell.ptr[at - 2u]))
+    if (at == cell.len || at < 2 || !is_mark(cell.ptr[at - 1u]) || !tl_is_digit(cell.ptr[at - 2u]))
         return (struct tl_cell_end){0, 0};
     return (struct tl_cell_end){cell.ptr[at - 1u], cell.len - at};
 }
@@ -33,7 +30,7 @@ static bool stops_early(struct tl_bytes cell, struct tl_cell_end usual)
 
     if (end.mark == usual.mark)
         return end.digits < usual.digits;
-    return is_digit(last) || last == usual.mark || (is_mark(last) && last != '-');
+    return tl_is_digit(last) || last == usual.mark || (is_mark(last) && last != '-');
 }
 
 bool tl_cut_see(struct tl_cut *cut, const struct tl_csv_row *row, size_t columns)

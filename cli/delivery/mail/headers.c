@@ -159,9 +159,8 @@ static void put_mailbox(struct tl_draft *out, const char *header, const char *na
     else
         put_phrase(out, text);
     make_room(out, strlen(address) + 2u);
-    tl_draft_add(out, text[0] != '\0' ? "<" : "");
-    tl_draft_add(out, address);
-    tl_draft_add(out, text[0] != '\0' ? ">\r\n" : "\r\n");
+    tl_draft_print(out, "%s%s%s", text[0] != '\0' ? "<" : "", address,
+                   text[0] != '\0' ? ">\r\n" : "\r\n");
     tl_mem_free(text);
 }
 
@@ -176,9 +175,7 @@ static void put_unsubscribe(struct tl_draft *out, const struct tl_email_settings
     tl_draft_add(out, "List-Unsubscribe: <");
     if (mark != NULL) {
         tl_draft_put(out, url, (size_t)(mark - url));
-        tl_draft_add(out, id);
-        tl_draft_add(out, mark + 4);
-        tl_draft_add(out, ">,\r\n <");
+        tl_draft_print(out, "%s%s>,\r\n <", id, mark + 4);
     } else if (email->stop_url != NULL) {
         tl_draft_add(out, email->stop_url);
         tl_draft_add(out, ">,\r\n <");
@@ -186,9 +183,7 @@ static void put_unsubscribe(struct tl_draft *out, const struct tl_email_settings
     tl_draft_add(out, "mailto:");
     for (; *address != '\0'; address++)
         put_escaped(out, (uint8_t)*address, '%', ALPHANUMERIC "@.-_");
-    tl_draft_add(out, "?subject=unsubscribe%20");
-    tl_draft_add(out, id);
-    tl_draft_add(out, ">\r\n");
+    tl_draft_print(out, "?subject=unsubscribe%%20%s>\r\n", id);
     if (mark != NULL || email->stop_url != NULL)
         tl_draft_add(out, "List-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n");
 }
@@ -260,15 +255,10 @@ enum tl_status tl_email_headers(struct tl_draft *out, const struct tl_email_sett
     if (settings->reply_to != NULL)
         put_mailbox(out, "Reply-To:", NULL, settings->reply_to);
     put_subject(out, email->subject);
-    tl_draft_add(out, "Message-ID: <");
-    tl_draft_add(out, email->id);
-    tl_draft_add(out, strchr(settings->from, '@'));
-    tl_draft_add(out, ">\r\n");
+    tl_draft_print(out, "Message-ID: <%s%s>\r\n", email->id, strchr(settings->from, '@'));
     put_thread(out, email);
     if (email->language != NULL) {
-        tl_draft_add(out, "Content-Language: ");
-        tl_draft_add(out, email->language);
-        tl_draft_add(out, "\r\n");
+        tl_draft_print(out, "Content-Language: %s\r\n", email->language);
     }
     if (!email->to_staff)
         put_unsubscribe(out, settings, email);

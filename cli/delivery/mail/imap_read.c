@@ -264,10 +264,7 @@ static enum tl_status read_folder(struct tl_mailbox_visit *visit, struct tl_imap
     enum tl_status status;
 
     tl_draft_put(&place, server.ptr, server.len);
-    tl_draft_add(&place, "\n");
-    tl_draft_add(&place, user != NULL ? user : "");
-    tl_draft_add(&place, "\n");
-    tl_draft_add(&place, folder->name);
+    tl_draft_print(&place, "\n%s\n%s", user != NULL ? user : "", folder->name);
     scan.place = place.text;
     status = tl_visit_load(visit, scan.place, &scan.position, why);
     if (status == TL_OK)

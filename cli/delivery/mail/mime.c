@@ -33,9 +33,8 @@ static void put_encoded(struct tl_draft *out, struct tl_bytes bytes, GMimeConten
     rest = tl_bytes(encoded,
                     g_mime_encoding_flush(&state, bytes.len > 0 ? (const char *)bytes.ptr : "",
                                           bytes.len, encoded));
-    tl_draft_add(out, "Content-Transfer-Encoding: ");
-    tl_draft_add(out, g_mime_content_encoding_to_string(how));
-    tl_draft_add(out, "\r\n\r\n");
+    tl_draft_print(out, "Content-Transfer-Encoding: %s\r\n\r\n",
+                   g_mime_content_encoding_to_string(how));
     while (rest.len > 0) {
         const struct tl_bytes line = tl_mail_line(&rest);
 
@@ -79,9 +78,8 @@ static void put_file_name(struct tl_draft *out, const char *name)
             *at = '_';
     escaped = g_str_is_ascii(kept) ? NULL : g_uri_escape_string(kept, NULL, FALSE);
     tl_draft_add(out, "Content-Disposition: attachment;\r\n filename");
-    tl_draft_add(out, escaped != NULL ? "*=utf-8''" : "=\"");
-    tl_draft_add(out, escaped != NULL ? escaped : kept);
-    tl_draft_add(out, escaped != NULL ? "\r\n" : "\"\r\n");
+    tl_draft_print(out, "%s%s%s", escaped != NULL ? "*=utf-8''" : "=\"",
+                   escaped != NULL ? escaped : kept, escaped != NULL ? "\r\n" : "\"\r\n");
     g_free(escaped);
     g_free(valid);
 }
@@ -109,17 +107,12 @@ static void put_file_part(struct tl_draft *out, const struct tl_email_file *file
 /* `end` is "" before a part, and "--" after the last. */
 static void put_boundary(struct tl_draft *out, const char *subtype, const char *end)
 {
-    tl_draft_add(out, "\r\n--=_");
-    tl_draft_add(out, subtype);
-    tl_draft_add(out, end);
-    tl_draft_add(out, "\r\n");
+    tl_draft_print(out, "\r\n--=_%s%s\r\n", subtype, end);
 }
 
 static void begin_multipart(struct tl_draft *out, const char *subtype, const char *more)
 {
-    tl_draft_add(out, "Content-Type: multipart/");
-    tl_draft_add(out, subtype);
-    tl_draft_add(out, more);
+    tl_draft_print(out, "Content-Type: multipart/%s%s", subtype, more);
     tl_draft_add(out, "; boundary=\"=_");
     tl_draft_add(out, subtype);
     tl_draft_add(out, "\"\r\n");

@@ -76,10 +76,10 @@ static const struct tl_json *by_number(const struct talk_choice *c, size_t *coun
 /* Positive if the first has more of the trait. */
 static int compare(const struct tl_json *a, const struct tl_json *b, enum trait trait)
 {
-    const int64_t more = tl_json_get_int(a, "owed_minor") - tl_json_get_int(b, "owed_minor");
-    const int order = trait <= SMALLEST
-                          ? (more > 0) - (more < 0)
-                          : strcmp(tl_json_get_str(a, "due_on"), tl_json_get_str(b, "due_on"));
+    const int order =
+        trait <= SMALLEST
+            ? TL_COMPARE(tl_json_get_int(a, "owed_minor"), tl_json_get_int(b, "owed_minor"))
+            : strcmp(tl_json_get_str(a, "due_on"), tl_json_get_str(b, "due_on"));
 
     return trait == LARGEST || trait == NEWEST ? order : -order;
 }

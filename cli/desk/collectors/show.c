@@ -76,11 +76,6 @@ static struct tl_json *row_of(struct tl_json *sums, const struct tl_collector *o
     return (struct tl_json *)tl_json_get(own, key);
 }
 
-static void add_to(struct tl_json *row, const char *key, int64_t more)
-{
-    tl_json_set_int(row, key, tl_json_get_int(row, key) + more);
-}
-
 static void add_load(const struct tl_crew *r, struct tl_json *sums, struct tl_json *total)
 {
     const struct tl_crew_debts debts = tl_crew_debts_read(r);
@@ -92,12 +87,12 @@ static void add_load(const struct tl_crew *r, struct tl_json *sums, struct tl_js
 
         if (debt->is_link)
             continue;
-        add_to(total, "assigned", one != NULL);
-        add_to(total, "waiting", one == NULL && debt->needs_person);
+        tl_json_raise(total, "assigned", one != NULL);
+        tl_json_raise(total, "waiting", one == NULL && debt->needs_person);
         if (row != NULL) {
-            add_to(row, "debts", 1);
-            add_to(row, "due", debt->needs_person);
-            add_to(row, "owed_minor", debt->owed_minor);
+            tl_json_raise(row, "debts", 1);
+            tl_json_raise(row, "due", debt->needs_person);
+            tl_json_raise(row, "owed_minor", debt->owed_minor);
         }
     }
     tl_mem_free(debts.item);
@@ -116,8 +111,8 @@ static void add_results(const struct tl_crew *r, struct tl_json *sums)
         if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
             one = tl_crew_find(r, tl_caller_in_charge(r->records, &id));
         if (one != NULL)
-            add_to(row_of(sums, one, tl_row_int(row, "currency")), "collected_minor",
-                   tl_row_int(row, "amount_minor"));
+            tl_json_raise(row_of(sums, one, tl_row_int(row, "currency")), "collected_minor",
+                          tl_row_int(row, "amount_minor"));
     }
 }
 

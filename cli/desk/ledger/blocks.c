@@ -59,11 +59,6 @@ static const struct tl_shape list_shape = {
     {{.key = "blocks", .list = true, .empty = "There is no block yet.", .columns = list_columns},
      {.in = TL_IN_JSON, .columns = tl_ledger_cursor_columns}}};
 
-static int64_t least(int64_t a, int64_t b)
-{
-    return a < b ? a : b;
-}
-
 /* Sends the blocks from `first` to `last`, which may be in either order, a chunk at a time. */
 static enum tl_status send_blocks(struct tl_client *client, int64_t first, int64_t last,
                                   struct tl_sink *sink, struct tl_why *why)
@@ -73,7 +68,7 @@ static enum tl_status send_blocks(struct tl_client *client, int64_t first, int64
     enum tl_status status = TL_OK;
 
     for (int64_t at = first; status == TL_OK && at != last + step;) {
-        const int64_t count = least((last - at) * step + 1, CHUNK);
+        const int64_t count = tl_lesser((last - at) * step + 1, CHUNK);
         const int64_t parent = step > 0 ? at - 1 : at - count; /* of the chunk's lowest block */
 
         status = tl_block_heads(client, (uint64_t)parent, (size_t)count + 1u, head, why);
@@ -108,14 +103,14 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
         left = (int64_t)tip - first + 1;
     } else {
         step = -1;
-        first = page.from >= 0 ? least(page.from, (int64_t)tip) : (int64_t)tip;
+        first = page.from >= 0 ? tl_lesser(page.from, (int64_t)tip) : (int64_t)tip;
         left = first;
     }
     if (left > page.room)
         page.next = first + step * page.room;
     if (left > 0)
-        status =
-            send_blocks(ws->client, first, first + step * (least(left, page.room) - 1), sink, why);
+        status = send_blocks(ws->client, first, first + step * (tl_lesser(left, page.room) - 1),
+                             sink, why);
     return status == TL_OK ? tl_ledger_page_end(&page, sink, why) : status;
 }
 

@@ -144,17 +144,12 @@ void tl_line_word(struct tl_line *line, const char *word)
             line->text[at] = ' ';
 }
 
-static bool ends_with(const char *text, const char *end)
-{
-    return strlen(text) >= strlen(end) && strcmp(text + strlen(text) - strlen(end), end) == 0;
-}
-
 /* Names of members and texts of users stay as they are. */
 static void add_text(struct tl_line *line, const char *key, const char *text)
 {
     int32_t day;
 
-    if (ends_with(key, "_on") && tl_date_parse(tl_bytes_str(text), &day))
+    if (tl_ends_with(key, "_on") && tl_date_parse(tl_bytes_str(text), &day))
         tl_line_day(line, day);
     else if (strcmp(key, "to") == 0 || strcmp(key, "from") == 0)
         tl_line_add(line, tl_stage_title(text));
@@ -175,7 +170,7 @@ static bool add_value(struct tl_line *line, const char *key, const struct tl_jso
     if (text != NULL)
         add_text(line, key, text);
     else if (tl_json_number(value, &number))
-        (ends_with(key, "_minor") ? tl_line_money : tl_line_number)(line, number);
+        (tl_ends_with(key, "_minor") ? tl_line_money : tl_line_number)(line, number);
     return text != NULL ? text[0] != '\0' : number != 0;
 }
 

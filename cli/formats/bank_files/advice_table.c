@@ -234,17 +234,9 @@ static void totals_drop(struct tl_bank_table *t)
 }
 
 /* With a reference, the days may be those of the invoices. */
-static int by_payment(const struct tl_bank_entry *a, const struct tl_bank_entry *b)
-{
-    static const enum tl_advice_role keys[] = {TL_ADVICE_REFERENCE, TL_ADVICE_PAYER_KEY,
-                                               TL_ADVICE_DAY};
-    const size_t count = TL_COUNT(keys) - (a->row->cell[TL_ADVICE_REFERENCE][0] != '\0');
-    int order = (a->currency > b->currency) - (a->currency < b->currency);
-
-    for (size_t i = 0; i < count && order == 0; i++)
-        order = strcmp(a->row->cell[keys[i]], b->row->cell[keys[i]]);
-    return order;
-}
+TL_ORDER(by_payment, struct tl_bank_entry, TL_ASC(currency), TL_ASC(row->cell[TL_ADVICE_REFERENCE]),
+         TL_ASC(row->cell[TL_ADVICE_PAYER_KEY]),
+         a->row->cell[TL_ADVICE_REFERENCE][0] == '\0' ? TL_ASC(row->cell[TL_ADVICE_DAY]) : 0);
 
 TL_ORDER(in_order, struct tl_bank_entry, by_payment(a, b), TL_COMPARE_PLACES(a->row, b->row));
 

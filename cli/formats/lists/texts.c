@@ -20,7 +20,7 @@ void *tl_texts_room(struct tl_texts **texts, size_t len)
 {
     struct tl_texts *block = *texts;
 
-    len = (len + 7u) / 8u * 8u;
+    len = (len / 8u + 1u) * 8u;
     if (block == NULL || block->cap - block->used < len) {
         size_t cap = len > BLOCK_BYTES ? len : BLOCK_BYTES;
 
@@ -35,23 +35,22 @@ void *tl_texts_room(struct tl_texts **texts, size_t len)
 
 const char *tl_texts_copy(struct tl_texts **texts, const char *text, size_t len)
 {
-    return len == 0 ? "" : memcpy(tl_texts_room(texts, len + 1u), text, len);
+    return len == 0 ? "" : memcpy(tl_texts_room(texts, len), text, len);
+}
+
+const char *tl_texts_keep(struct tl_texts **texts, struct tl_bytes text)
+{
+    return tl_texts_copy(texts, (const char *)text.ptr, text.len);
 }
 
 const char *tl_texts_print(struct tl_texts **texts, const char *format, ...)
 {
     va_list args;
-    size_t size;
-    char *text;
 
     va_start(args, format);
-    size = (size_t)vsnprintf(NULL, 0, format, args) + 1u;
+    TL_SCOPED char *text = tl_text_print_list(format, args);
     va_end(args);
-    text = tl_texts_room(texts, size);
-    va_start(args, format);
-    (void)vsnprintf(text, size, format, args);
-    va_end(args);
-    return text;
+    return tl_texts_copy(texts, text, strlen(text));
 }
 
 void tl_texts_free(struct tl_texts *texts)
@@ -59,7 +58,7 @@ void tl_texts_free(struct tl_texts *texts)
     while (texts != NULL) {
         struct tl_texts *older = texts->older;
 
-        tl_mem_free(texts);
+        tl_mem_free_wiped(texts, sizeof *texts + texts->used);
         texts = older;
     }
 }

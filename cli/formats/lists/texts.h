@@ -7,10 +7,13 @@
 
 struct tl_texts;
 
-/* Zeroed bytes, aligned for pointers.  `*texts` is NULL at first. */
+/* Gives `len` zeroed bytes and at least one more, aligned for pointers.  `*texts` is NULL at first.
+ */
 void *tl_texts_room(struct tl_texts **texts, size_t len);
 const char *tl_texts_copy(struct tl_texts **texts, const char *text, size_t len);
+const char *tl_texts_keep(struct tl_texts **texts, struct tl_bytes text);
 const char *tl_texts_print(struct tl_texts **texts, const char *format, ...) TL_PRINTF(2, 3);
+/* It wipes them first. */
 void tl_texts_free(struct tl_texts *texts);
 
 /* Equal for texts that differ only in ASCII letter case and in runs of blanks.  It is part of

@@ -104,9 +104,7 @@ static bool take_payment(void *host, const struct tl_db_row *row)
 
 static int compare(const struct tl_paid_part *part, const struct tl_id *case_id, const char *name)
 {
-    const int order = memcmp(part->case_id.b, case_id->b, TL_ID_BYTES);
-
-    return order != 0 ? order : strcmp(part->name, name);
+    return TL_BY_KEYS(tl_id_order(&part->case_id, case_id), strcmp(part->name, name));
 }
 
 TL_ORDER(by_name, struct tl_paid_part, compare(a, &b->case_id, b->name));

@@ -340,9 +340,7 @@ char *tl_editor_fault(const char *kind, const char *fault)
     struct tl_draft words = {0};
 
     if (strcmp(kind, TL_FAULT_OMITS) == 0 && tag != NULL) {
-        tl_draft_add(&words, "the message must state ");
-        tl_draft_add(&words, tl_required_what(tag + 2));
-        tl_draft_add(&words, ". Put [");
+        tl_draft_print(&words, "the message must state %s. Put [", tl_required_what(tag + 2));
         tl_label_of_name(&words, tl_bytes(tag + 2, strcspn(tag + 2, "}")));
         tl_draft_add(&words, "] back in");
     } else if (strcmp(kind, TL_FAULT_REVEALS) == 0 && after_file != NULL) {

@@ -111,11 +111,8 @@ static bool line_replace(char **text, const char *start, const char *between, co
     if (line == NULL)
         return false;
     before = tl_mem_copy(*text, (size_t)(line - *text));
-    tl_draft_add(&changed, before);
-    tl_draft_add(&changed, start);
-    tl_draft_add(&changed, between);
-    tl_draft_add(&changed, words);
-    tl_draft_add(&changed, line + strcspn(line, "\n"));
+    tl_draft_print(&changed, "%s%s%s%s%s", before, start, between, words,
+                   line + strcspn(line, "\n"));
     tl_mem_free(before);
     tl_mem_free(*text);
     *text = tl_draft_take(&changed);

@@ -188,9 +188,7 @@ void tl_drafts_dress(const struct tl_stored_draft *draft, struct tl_json *facts)
 
 static void note_file(struct tl_draft *text, const char *name)
 {
-    tl_draft_add(text, "\n[Attachment: ");
-    tl_draft_add(text, name);
-    tl_draft_add(text, "]");
+    tl_draft_print(text, "\n[Attachment: %s]", name);
 }
 
 void tl_drafts_note_files(const struct tl_stored_draft *draft, struct tl_json *words)

@@ -74,10 +74,9 @@ static struct tl_json *promises_act_of(const struct tl_json *acts)
     struct tl_json *act;
 
     for (size_t i = 0; i < tl_json_count(acts); i++) {
-        tl_draft_add(&text, i == 0 ? "Record a promise to pay " : ", and ");
-        tl_draft_add(&text, tl_json_get_str(tl_json_at(acts, i), "number"));
-        tl_draft_add(&text, " by ");
-        tl_draft_add(&text, tl_json_get_str(tl_json_at(acts, i), "day"));
+        tl_draft_print(&text, "%s%s by %s", i == 0 ? "Record a promise to pay " : ", and ",
+                       tl_json_get_str(tl_json_at(acts, i), "number"),
+                       tl_json_get_str(tl_json_at(acts, i), "day"));
     }
     act = tl_json_str(text.text);
     tl_mem_free(text.text);

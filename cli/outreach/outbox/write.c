@@ -358,9 +358,8 @@ static void name_draft(struct outbox_writer *w, const struct tl_records *records
     struct tl_draft key = {0};
 
     if (asked->ref != NULL) {
-        tl_draft_add(&key, asked->ref);
-        tl_draft_add(&key, " ");
-        tl_draft_add(&key, asked->target.name != NULL ? asked->target.name : "");
+        tl_draft_print(&key, "%s %s", asked->ref,
+                       asked->target.name != NULL ? asked->target.name : "");
     }
     tl_outbox_new_id(&w->draft, records, asked->key != NULL ? asked->key : key.text);
     tl_mem_free(key.text);

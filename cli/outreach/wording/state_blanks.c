@@ -88,9 +88,7 @@ static void add_blank(struct tl_draft *to, const struct tl_blank *blank,
         tl_draft_add(to, blank->name);
     } else {
         filling->missing = filling->missing != NULL ? filling->missing : blank;
-        tl_draft_add(to, "[");
-        tl_draft_add(to, blank->what);
-        tl_draft_add(to, "]");
+        tl_draft_print(to, "[%s]", blank->what);
     }
 }
 

@@ -495,7 +495,7 @@ static const char *why_held(const struct admission *a)
                     TL_MONEY(item->line.entry_minor, item->line.currency, TL_MONEY_FULL),
                     TL_DATE(item->line.booked_on));
     }
-    return text[0] != '\0' ? tl_pool_text(&a->b->all.debts.pool, tl_bytes_str(text)) : NULL;
+    return text[0] != '\0' ? tl_texts_keep(&a->b->all.debts.pool, tl_bytes_str(text)) : NULL;
 }
 
 /* ---- taking ---- */
@@ -592,10 +592,10 @@ void tl_bank_session_admit(struct tl_bank_session *b, struct tl_bank_input *inpu
     const size_t before = b->all.count;
 
     input->known_minor =
-        tl_pool_new(&b->all.debts.pool, input->file.totals, sizeof *input->known_minor);
-    input->item = (struct tl_bank_item **)tl_pool_new(&b->all.debts.pool,
-                                                      input->file.lines + input->file.failures,
-                                                      sizeof(struct tl_bank_item *));
+        tl_texts_room(&b->all.debts.pool, input->file.totals * sizeof *input->known_minor);
+    input->item = (struct tl_bank_item **)tl_texts_room(&b->all.debts.pool,
+                                                        (input->file.lines + input->file.failures) *
+                                                            sizeof(struct tl_bank_item *));
     tl_running_balance_init(&a.balances, b->records->db, &input->file);
     entries_list(&a);
     known_list(&a);

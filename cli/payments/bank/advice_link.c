@@ -216,11 +216,11 @@ static bool contradicts(const struct linker *l, const struct tl_advice *advice,
 /* The bank's word on who has paid goes before the advice's. */
 static void advise(struct linker *l, const struct tl_advice *advice, struct tl_bank_item *item)
 {
-    struct tl_text_pool *pool = &l->b->all.debts.pool;
-    struct tl_bank_line *line = tl_pool_new(pool, 1, sizeof *line);
+    struct tl_texts **pool = &l->b->all.debts.pool;
+    struct tl_bank_line *line = tl_texts_room(pool, sizeof *line);
     const size_t size =
         strlen(item->line.text) + strlen(advice->line.text) + strlen(advice->line.payer) + 5u;
-    char *text = tl_pool_new(pool, size, 1);
+    char *text = tl_texts_room(pool, size);
 
     tl_clues_find(&l->ours, &l->b->all.debts, &advice->line);
     if (!covers(l, &item->line) && l->ours.strong)
@@ -486,7 +486,7 @@ static void round_run(struct linker *l, void (*list)(struct linker *l))
     if (l->units == 0)
         return;
     tl_items_index(&b->all);
-    l->claim = tl_pool_new(&b->all.debts.pool, b->all.credits + 1u, sizeof *l->claim);
+    l->claim = tl_texts_room(&b->all.debts.pool, (b->all.credits + 1u) * sizeof *l->claim);
     for (size_t i = 0; i < b->all.credits; i++)
         l->claim[i].taken = tl_json_get(l->taken, b->all.credit[i]->id) != NULL;
     for (size_t i = 0; i < l->units; i++)
@@ -534,7 +534,7 @@ void tl_advice_link(struct tl_bank_session *b)
     l = tl_mem_new(1, sizeof *l);
     l->b = b;
     l->taken = tl_json_object();
-    l->unit = tl_pool_new(&b->all.debts.pool, 2u * b->advices, sizeof *l->unit);
+    l->unit = tl_texts_room(&b->all.debts.pool, (2u * b->advices) * sizeof *l->unit);
     links_follow(l);
     round_run(l, deposits_list);
     round_run(l, payments_list);

@@ -102,7 +102,7 @@ static void cases_note(struct tl_bank_session *b, const struct tl_advice *advice
 
 static void take(struct tl_bank_session *b, struct tl_advice *advice, const struct tl_db_row *row)
 {
-    struct tl_text_pool *pool = &b->all.debts.pool;
+    struct tl_texts **pool = &b->all.debts.pool;
 
     TL_ROW_COPY(advice->id, row, "id");
     advice->line = (struct tl_bank_line){.booked_on = (int32_t)tl_row_int(row, "day"),
@@ -113,11 +113,11 @@ static void take(struct tl_bank_session *b, struct tl_advice *advice, const stru
                                          .method = (enum tl_pay_method)tl_row_int(row, "method"),
                                          .detail = (uint32_t)tl_row_int(row, "batch")};
     tl_bank_session_unseal_line(b, advice->id, tl_row_cell(row, "sealed"), &advice->line);
-    advice->line.batch_ref = tl_pool_text(pool, tl_row_bytes(row, "deposit"));
+    advice->line.batch_ref = tl_texts_keep(pool, tl_row_bytes(row, "deposit"));
     advice->mailed = tl_row_int(row, "mailed") != 0;
-    advice->entry = tl_pool_text(pool, tl_row_bytes(row, "entry"));
-    advice->parent = tl_pool_text(pool, tl_row_bytes(row, "parent"));
-    advice->asked = tl_pool_text(pool, tl_row_bytes(row, "asked"));
+    advice->entry = tl_texts_keep(pool, tl_row_bytes(row, "entry"));
+    advice->parent = tl_texts_keep(pool, tl_row_bytes(row, "parent"));
+    advice->asked = tl_texts_keep(pool, tl_row_bytes(row, "asked"));
 }
 
 void tl_advice_each_undecided(struct tl_bank_session *b,
@@ -144,7 +144,7 @@ void tl_advice_load(struct tl_bank_session *b)
         (size_t)tl_db_number(db, "SELECT count(*) FROM bank_advice WHERE day >= ?", &from, 1, 0);
     struct tl_clues *clues = tl_mem_new(1, sizeof *clues);
 
-    b->advice = tl_pool_new(&b->all.debts.pool, count, sizeof *b->advice);
+    b->advice = tl_texts_room(&b->all.debts.pool, count * sizeof *b->advice);
     TL_EACH_ROW (row, db,
                  "SELECT * FROM bank_advice WHERE day >= ? ORDER BY deposit, currency, day, batch, "
                  "place, id",

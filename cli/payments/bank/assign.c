@@ -46,7 +46,7 @@ static void target_find(struct assignment *a, const struct tl_bank_target *typed
         tl_act_amount(&act, &(struct tl_amount){typed->amount, typed->amount_minor}, false);
     out->currency = act.currency;
     out->customer = act.whole;
-    out->id = tl_pool_new(&a->d.b.all.debts.pool, act.debts, sizeof *out->id);
+    out->id = tl_texts_room(&a->d.b.all.debts.pool, act.debts * sizeof *out->id);
     for (size_t i = 0; i < act.debts; i++)
         if (!act.whole || !act.debt[i].former)
             out->id[out->count++] = act.debt[i].c.id;
@@ -85,8 +85,8 @@ static struct tl_fit fit_of(struct assignment *a, const struct target *target)
     struct tl_bank_items *all = &a->d.b.all;
     struct tl_fit fit = {.all = all, .on = a->d.item->line.booked_on, .reason = ""};
 
-    fit.debt = (struct tl_bank_debt **)tl_pool_new(&all->debts.pool, target->count,
-                                                   sizeof(struct tl_bank_debt *));
+    fit.debt = (struct tl_bank_debt **)tl_texts_room(&all->debts.pool,
+                                                     target->count * sizeof(struct tl_bank_debt *));
     for (size_t i = 0; i < target->count; i++) {
         const uint32_t debt = tl_bank_debt_find(&all->debts, &target->id[i]);
 
@@ -516,7 +516,7 @@ static void assign_return(struct assignment *a)
     const struct tl_bank_assign_request *r = a->request;
     const struct tl_choice *candidate = r->candidate != 0 ? candidate_of(a) : NULL;
     struct tl_bank_debtor *named =
-        tl_pool_new(&a->d.b.all.debts.pool, r->target_count, sizeof *named);
+        tl_texts_room(&a->d.b.all.debts.pool, r->target_count * sizeof *named);
     const bool given = r->fee.text != NULL || r->fee.minor != 0;
     const int64_t fee = given ? tl_terms_fee(&a->d, &r->fee) : 0;
 
@@ -535,7 +535,7 @@ enum tl_status tl_bank_assign(struct tl_workspace *ws, const struct tl_bank_assi
     a.d.b.told_listed = request->listed == TL_PAY_LISTED_YES;
     a.d.retry_later = request->retry_later;
     request_check(&a);
-    a.target = tl_pool_new(&a.d.b.all.debts.pool, request->target_count, sizeof *a.target);
+    a.target = tl_texts_room(&a.d.b.all.debts.pool, request->target_count * sizeof *a.target);
     for (size_t i = 0; i < request->target_count && a.d.status == TL_OK; i++)
         target_find(&a, &request->targets[i], &a.target[i]);
     tl_deciding_begin(&a.d, true);

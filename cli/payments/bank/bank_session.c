@@ -66,12 +66,13 @@ enum tl_status tl_bank_session_begin(struct tl_bank_session *b, int32_t from_on,
     b->all.first_on = from_on < b->all.first_on ? from_on : b->all.first_on;
     b->knows_accounts =
         tl_db_number(db, "SELECT 1 FROM bank_period WHERE account <> '' LIMIT 1", NULL, 0, 0) != 0;
-    b->all.rule = (const char **)tl_pool_new(
-        &b->all.debts.pool, (size_t)tl_db_number(db, "SELECT count(*) FROM bank_rule", NULL, 0, 0),
-        sizeof(const char *));
+    b->all.rule = (const char **)tl_texts_room(
+        &b->all.debts.pool,
+        ((size_t)tl_db_number(db, "SELECT count(*) FROM bank_rule", NULL, 0, 0)) *
+            sizeof(const char *));
     TL_EACH_ROW (row, db, "SELECT words FROM bank_rule", NULL, 0)
         b->all.rule[b->all.rule_count++] =
-            tl_pool_text(&b->all.debts.pool, tl_row_bytes(row, "words"));
+            tl_texts_keep(&b->all.debts.pool, tl_row_bytes(row, "words"));
     tl_bank_session_load_items(b, b->from_on - TL_RETURN_DAYS, TL_DATE_MAX, true);
     tl_selection_finish(b);
     return tl_bank_session_status(b, why);
@@ -148,7 +149,7 @@ const char *tl_bank_session_who(struct tl_bank_session *b)
     char hex[2u * sizeof b->ws->key.pub.b + 1u];
 
     tl_hex(hex, tl_bytes(b->ws->key.pub.b, sizeof b->ws->key.pub.b));
-    return tl_pool_text(&b->all.debts.pool, tl_bytes_str(hex));
+    return tl_texts_keep(&b->all.debts.pool, tl_bytes_str(hex));
 }
 
 void tl_bank_session_free(struct tl_bank_session *b)

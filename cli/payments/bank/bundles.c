@@ -31,7 +31,7 @@ static struct tl_share part_of(struct tl_bank_items *all, struct tl_share share,
 {
     TL_TEXT(name, "%s-%c", share.payment, letter);
 
-    share.payment = tl_pool_text(&all->debts.pool, tl_bytes_str(name));
+    share.payment = tl_texts_keep(&all->debts.pool, tl_bytes_str(name));
     share.minor = minor;
     return share;
 }
@@ -45,7 +45,7 @@ struct tl_share *tl_bundle_divide(struct tl_bank_items *all, struct tl_bank_item
 
     if (strlen(bundle->payment) + SUFFIX_LEN > TL_EXT_REF_MAX)
         return NULL;
-    share = tl_pool_new(&all->debts.pool, credit->chosen.count + 1u, sizeof *share);
+    share = tl_texts_room(&all->debts.pool, (credit->chosen.count + 1u) * sizeof *share);
     for (size_t i = 0; i < credit->chosen.count; i++)
         share[i + (i > at)] = old[i];
     share[at] = part_of(all, *bundle, 'a', minor);
@@ -72,6 +72,6 @@ bool tl_bundle_step_back(struct tl_bank_items *all, struct tl_share *share)
 
     if (!tl_bundle_is_part(share->payment) || share->payment[len - 1u] != 'a')
         return false;
-    share->payment = tl_pool_text(&all->debts.pool, tl_bytes(share->payment, len - SUFFIX_LEN));
+    share->payment = tl_texts_keep(&all->debts.pool, tl_bytes(share->payment, len - SUFFIX_LEN));
     return true;
 }

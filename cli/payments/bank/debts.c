@@ -43,7 +43,8 @@ void tl_bank_debts_free(struct tl_bank_debts *d)
     tl_mem_free(d->credit);
     tl_mem_free(d->debt);
     tl_mem_free(d->index.key);
-    tl_pool_free(&d->pool);
+    tl_texts_free(d->pool);
+    d->pool = NULL;
 }
 
 /* ---- amounts ---- */
@@ -178,7 +179,7 @@ static void index_amounts(struct tl_bank_debts *d)
 
     for (size_t i = 0; i < d->count * TL_FALLS; i++)
         room += d->debt[i / TL_FALLS].fall[i % TL_FALLS].minor > 0;
-    d->amount = tl_pool_new(&d->pool, room, sizeof *d->amount);
+    d->amount = tl_texts_room(&d->pool, room * sizeof *d->amount);
     for (uint32_t i = 0; i < d->count; i++) {
         const struct tl_bank_debt *debt = &d->debt[i];
 
@@ -235,8 +236,8 @@ static void group(struct tl_bank_debts *d)
     struct tl_bank_debt **sorted = tl_mem_new(d->count + 1u, sizeof(struct tl_bank_debt *));
     uint32_t party = 0;
 
-    d->by_party = tl_pool_new(&d->pool, d->count, sizeof *d->by_party);
-    d->party = tl_pool_new(&d->pool, d->count, sizeof *d->party);
+    d->by_party = tl_texts_room(&d->pool, d->count * sizeof *d->by_party);
+    d->party = tl_texts_room(&d->pool, d->count * sizeof *d->party);
     for (size_t i = 0; i < d->count; i++)
         sorted[i] = &d->debt[i];
     TL_SORT(sorted, d->count, in_party_order);
@@ -256,7 +257,7 @@ static void group(struct tl_bank_debts *d)
 
 static const char *key_add(struct tl_bank_debts *d, const char *key, uint32_t debt)
 {
-    const char *text = tl_pool_text(&d->pool, tl_bytes_str(key));
+    const char *text = tl_texts_keep(&d->pool, tl_bytes_str(key));
 
     tl_index_add(&d->index, (struct tl_index_key){.text = text, .debt = debt});
     return text;
@@ -316,7 +317,7 @@ static void memo_key(struct tl_bank_debts *d, struct tl_tokens *t, uint32_t debt
     if (filed.kind == NULL || d->debt[debt].credit_minor == 0 ||
         tl_bank_debt_is_unapplied(&d->debt[debt]))
         return;
-    tl_tokens_read(t, tl_pool_text(&d->pool, filed.number));
+    tl_tokens_read(t, tl_texts_keep(&d->pool, filed.number));
     tokens_add(d, t->count > 0 && t->token[0].digits ? TL_KEY_SHORT : TL_KEY_NUMBER, t, 0, debt);
     if (t->count > 0)
         tokens_add(d, TL_KEY_MEMO, t, t->count - 1u, debt);
@@ -378,7 +379,7 @@ static void parent_keys(struct tl_bank_debts *d, struct tl_tokens *t, uint32_t d
 
     (void)name_keys(d, t, TL_KEY_NAME, d->debt[debt].parent, debt);
     if (name[len] == ':')
-        (void)name_keys(d, t, TL_KEY_NAME, tl_pool_text(&d->pool, tl_bytes(name, len)), debt);
+        (void)name_keys(d, t, TL_KEY_NAME, tl_texts_keep(&d->pool, tl_bytes(name, len)), debt);
 }
 
 void tl_bank_debt_keys(struct tl_bank_debts *d, uint32_t debt)

@@ -113,7 +113,7 @@ struct tl_bank_debts {
     size_t credits;
     size_t credit_cap;
     struct tl_bank_index index;
-    struct tl_text_pool pool;
+    struct tl_texts *pool;
     /* Of the member's lists of open items; none without lists. */
     int32_t first_list_on;
     int32_t last_list_on;

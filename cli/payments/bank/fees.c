@@ -130,7 +130,7 @@ static struct tl_choice in_full(struct tl_bank_items *all, const struct tl_bank_
     choice.fee_minor = tl_choice_sum(&choice) - item->line.amount_minor;
     TL_FORMAT(text, "paid in full; the rest is a bank fee of %s",
               TL_MONEY(choice.fee_minor, item->line.currency, TL_MONEY_FULL));
-    choice.reason = tl_pool_text(&all->debts.pool, tl_bytes_str(text));
+    choice.reason = tl_texts_keep(&all->debts.pool, tl_bytes_str(text));
     return choice;
 }
 

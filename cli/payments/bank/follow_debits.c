@@ -65,7 +65,7 @@ static void give_share(struct tl_bank_session *b, struct tl_bank_item *item,
         (struct tl_share){.id = debit->case_id,
                           .debt = tl_bank_debt_find(&b->all.debts, &debit->case_id),
                           .minor = debit->amount_minor,
-                          .payment = tl_pool_text(&b->all.debts.pool, tl_bytes_str(debit->id))};
+                          .payment = tl_texts_keep(&b->all.debts.pool, tl_bytes_str(debit->id))};
 }
 
 bool tl_bank_session_release_debits(struct tl_bank_session *b, struct tl_bank_item *item,

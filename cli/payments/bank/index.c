@@ -1,51 +1,7 @@
-/* Keeps texts, and finds debts by them. */
+/* Finds debts by their texts. */
 #include "index.h"
 
 #include "base/mem.h"
-
-#include "tl/file.h"
-
-#define BLOCK_WORDS 32768u
-
-struct tl_pool_block {
-    struct tl_pool_block *before;
-    size_t used;
-    size_t room;
-    uint64_t word[];
-};
-
-void *tl_pool_new(struct tl_text_pool *pool, size_t count, size_t size)
-{
-    const size_t words = count * size / sizeof(uint64_t) + 1u;
-    struct tl_pool_block *block = pool->block;
-
-    if (block == NULL || block->room - block->used < words) {
-        const size_t room = words > BLOCK_WORDS ? words : BLOCK_WORDS;
-
-        block = tl_mem_new(1, sizeof *block + room * sizeof(uint64_t));
-        block->before = pool->block;
-        block->room = room;
-        pool->block = block;
-    }
-    block->used += words;
-    return block->word + block->used - words;
-}
-
-const char *tl_pool_text(struct tl_text_pool *pool, struct tl_bytes text)
-{
-    return text.len > 0 ? memcpy(tl_pool_new(pool, text.len, 1), text.ptr, text.len) : "";
-}
-
-void tl_pool_free(struct tl_text_pool *pool)
-{
-    while (pool->block != NULL) {
-        struct tl_pool_block *block = pool->block;
-
-        pool->block = block->before;
-        tl_wipe(block->word, block->used * sizeof(uint64_t));
-        tl_mem_free(block);
-    }
-}
 
 void tl_index_add(struct tl_bank_index *index, struct tl_index_key key)
 {

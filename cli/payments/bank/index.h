@@ -1,16 +1,8 @@
-/* index.h -- texts that stay where they are, and a sorted index of debts by such texts. */
+/* index.h -- a sorted index of debts by texts, which it borrows. */
 #ifndef TL_BANK_INDEX_H
 #define TL_BANK_INDEX_H
 
-#include "tl/bytes.h"
-
-/* Zeroed at first.  What it holds is wiped and freed together. */
-struct tl_text_pool {
-    struct tl_pool_block *block;
-};
-void *tl_pool_new(struct tl_text_pool *pool, size_t count, size_t size);
-const char *tl_pool_text(struct tl_text_pool *pool, struct tl_bytes text);
-void tl_pool_free(struct tl_text_pool *pool);
+#include "lists/texts.h"
 
 struct tl_index_key {
     const char *text;

@@ -42,7 +42,7 @@ struct tl_inflows {
 static struct tl_inflows *store_of(struct tl_bank_items *all)
 {
     if (all->inflows == NULL)
-        all->inflows = tl_pool_new(&all->debts.pool, 1, sizeof *all->inflows);
+        all->inflows = tl_texts_room(&all->debts.pool, sizeof *all->inflows);
     return all->inflows;
 }
 
@@ -73,7 +73,7 @@ static struct facts *facts_for(struct tl_bank_items *all, const struct tl_share 
     struct facts *facts = facts_of(all, share);
 
     if (facts == NULL) {
-        facts = tl_pool_new(&all->debts.pool, 1, sizeof *facts);
+        facts = tl_texts_room(&all->debts.pool, sizeof *facts);
         *facts = (struct facts){.next = *chain, .share = *share, .reversed_on = TL_DATE_NONE};
         *chain = facts;
     }
@@ -140,7 +140,7 @@ static void part_add(struct tl_bank_items *all, struct tl_inflow receipt)
 {
     struct tl_inflows *store = store_of(all);
     struct part **chain = &store->part[(uint64_t)receipt.minor % CHAINS];
-    struct part *part = tl_pool_new(&all->debts.pool, 1, sizeof *part);
+    struct part *part = tl_texts_room(&all->debts.pool, sizeof *part);
 
     *part = (struct part){*chain, store->parts, receipt};
     *chain = store->parts = part;
@@ -174,7 +174,7 @@ static void divide(struct tl_bank_items *all, const struct tl_inflow *whole)
 {
     const size_t count = whole->paid.count;
     struct placed *placed = tl_mem_new(count, sizeof *placed);
-    struct tl_share *share = tl_pool_new(&all->debts.pool, count, sizeof *share);
+    struct tl_share *share = tl_texts_room(&all->debts.pool, count * sizeof *share);
 
     for (size_t i = 0; i < count; i++)
         placed[i] = (struct placed){party_of(all, &whole->paid.share[i]), whole->paid.share[i]};
@@ -229,7 +229,7 @@ void tl_inflows_note(struct tl_bank_items *all, struct tl_bank_item *credit,
     parts_add(all, credit);
     if (credit->state != TL_ITEM_WAITING || !clues->nameless)
         return;
-    holder = tl_pool_new(&all->debts.pool, 1, sizeof *holder);
+    holder = tl_texts_room(&all->debts.pool, sizeof *holder);
     *holder = (struct holder){store->holders, credit};
     store->holders = holder;
 }
@@ -343,7 +343,7 @@ void tl_inflows_debit(struct tl_bank_items *all, const struct tl_share *share, i
         const struct tl_inflow *full = store->debit;
 
         store->debit_cap = 2u * store->debits + 16u;
-        store->debit = tl_pool_new(&all->debts.pool, store->debit_cap, sizeof *full);
+        store->debit = tl_texts_room(&all->debts.pool, store->debit_cap * sizeof *full);
         for (size_t i = 0; i < store->debits; i++)
             store->debit[i] = full[i];
     }

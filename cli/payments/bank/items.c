@@ -8,7 +8,7 @@ const char *const tl_item_state_names[TL_ITEM_OUT] = {"waiting", "posting",  "po
 
 struct tl_bank_item *tl_item_add(struct tl_bank_items *all)
 {
-    struct tl_bank_item *item = tl_pool_new(&all->debts.pool, 1, sizeof *item);
+    struct tl_bank_item *item = tl_texts_room(&all->debts.pool, sizeof *item);
     struct tl_bank_line *line = &item->line;
 
     line->bank_ref = line->our_ref = line->batch_ref = line->trace = line->reference = "";
@@ -49,7 +49,7 @@ void tl_items_index(struct tl_bank_items *all)
     const size_t size = sizeof(struct tl_bank_item *);
 
     TL_SORT(all->item, all->count, by_day);
-    all->credit = (struct tl_bank_item **)tl_pool_new(&all->debts.pool, all->count, size);
+    all->credit = (struct tl_bank_item **)tl_texts_room(&all->debts.pool, all->count * size);
     all->credits = 0;
     for (size_t i = 0; i < all->count; i++) {
         struct tl_bank_item *item = all->item[i];
@@ -83,7 +83,7 @@ struct tl_choice tl_choice_new(struct tl_bank_items *all, size_t shares, const c
                                bool named)
 {
     return (struct tl_choice){.share =
-                                  tl_pool_new(&all->debts.pool, shares, sizeof(struct tl_share)),
+                                  tl_texts_room(&all->debts.pool, shares * sizeof(struct tl_share)),
                               .reason = reason,
                               .other = "",
                               .named = named};
@@ -171,7 +171,7 @@ const char *tl_item_payment(struct tl_bank_items *all, const struct tl_bank_item
         TL_FORMAT(name, TL_ITEM_PREFIX "%s", item->id);
     else
         TL_FORMAT(name, TL_ITEM_PREFIX "%s.%u", item->id, (unsigned)item->attempt);
-    return tl_pool_text(&all->debts.pool, tl_bytes_str(name));
+    return tl_texts_keep(&all->debts.pool, tl_bytes_str(name));
 }
 
 bool tl_item_owns(const struct tl_bank_item *item, const struct tl_share *share)

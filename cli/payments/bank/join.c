@@ -35,7 +35,7 @@ void tl_bank_session_order_ids(struct tl_bank_session *b)
     const size_t size = sizeof(struct tl_bank_item *);
 
     b->ids = b->all.count;
-    b->by_id = (struct tl_bank_item **)tl_pool_new(&b->all.debts.pool, b->ids, size);
+    b->by_id = (struct tl_bank_item **)tl_texts_room(&b->all.debts.pool, b->ids * size);
     for (size_t i = 0; i < b->ids; i++)
         b->by_id[i] = b->all.item[i];
     TL_SORT(b->by_id, b->ids, by_id);
@@ -65,7 +65,7 @@ static void take_paid(struct join *j, const struct tl_db_row *row)
     if (!tl_cell_to_case(&paid.share.id, tl_row_cell(row, "case_id")) || paid.share.minor <= 0)
         return;
     paid.share.debt = tl_bank_debt_find(d, &paid.share.id);
-    paid.share.payment = tl_pool_text(&d->pool, tl_row_bytes(row, "payment"));
+    paid.share.payment = tl_texts_keep(&d->pool, tl_row_bytes(row, "payment"));
     paid.party = paid.share.debt != TL_NO_DEBT ? d->debt[paid.share.debt].party : TL_NO_DEBT;
     if (!tl_name_find(&tl_pay_method_names, tl_row_bytes(row, "how"), &paid.method))
         paid.method = TL_PAY_OTHER;

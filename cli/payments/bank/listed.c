@@ -138,7 +138,7 @@ static struct tl_choice choice_of_list(const struct search *s, size_t shares, in
     struct tl_choice choice;
 
     TL_FORMAT(text, "the list of %s shows it; the balance stays", TL_DATE(list_on));
-    choice = tl_choice_new(s->all, shares, tl_pool_text(&s->all->debts.pool, tl_bytes_str(text)),
+    choice = tl_choice_new(s->all, shares, tl_texts_keep(&s->all->debts.pool, tl_bytes_str(text)),
                            s->choice->named);
     choice.listed_on = list_on;
     return choice;
@@ -317,7 +317,7 @@ static void add_shares(struct deposit *d, const struct tl_choice *more)
         const struct tl_share *old = d->choice.share;
 
         d->room = 2u * (d->choice.count + more->count);
-        d->choice.share = tl_pool_new(&all->debts.pool, d->room, sizeof *old);
+        d->choice.share = tl_texts_room(&all->debts.pool, d->room * sizeof *old);
         for (size_t i = 0; i < d->choice.count; i++)
             d->choice.share[i] = old[i];
     }

@@ -112,7 +112,7 @@ static void take_former(struct tl_bank_debts *d, const struct tl_db_row *row)
     if (row->cell[6].number == 0 || !tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
         return;
     debt = tl_bank_debt_add(d, &id);
-    debt->number = tl_pool_text(&d->pool, tl_row_bytes(row, "number"));
+    debt->number = tl_texts_keep(&d->pool, tl_row_bytes(row, "number"));
     debt->currency = (uint32_t)tl_row_int(row, "currency");
     debt->former = true;
 }
@@ -126,7 +126,7 @@ static void take_creditor(struct tl_bank_session *b, struct tl_bank_debt *debt)
     if (debt->owner == b->self)
         return;
     if (tl_is_client(debt->owner) && tl_guest_row_of(b->records, debt->owner, &client))
-        debt->client = tl_pool_text(&b->all.debts.pool, tl_bytes_str(client.name));
+        debt->client = tl_texts_keep(&b->all.debts.pool, tl_bytes_str(client.name));
     debt->poses =
         tl_creditors_number(b->ws, debt->number, &named) != NULL && named.number != debt->owner;
 }
@@ -149,12 +149,12 @@ static bool take_case(struct tl_bank_session *b, const struct tl_db_row *row)
         return true;
     }
     debt = tl_bank_debt_add(d, &c.id);
-    debt->number = tl_pool_text(&d->pool, tl_row_bytes(row, "number"));
-    debt->customer = tl_pool_text(&d->pool, tl_row_bytes(row, "customer"));
+    debt->number = tl_texts_keep(&d->pool, tl_row_bytes(row, "number"));
+    debt->customer = tl_texts_keep(&d->pool, tl_row_bytes(row, "customer"));
     debt->owner = c.owner;
     if (c.owner == b->self && tl_json_get(b->parents, debt->customer) != NULL)
         debt->parent =
-            tl_pool_text(&d->pool, tl_bytes_str(tl_json_get_chars(b->parents, debt->customer)));
+            tl_texts_keep(&d->pool, tl_bytes_str(tl_json_get_chars(b->parents, debt->customer)));
     take_creditor(b, debt);
     debt->currency = c.currency;
     debt->opened_on = c.opened_on;
@@ -294,8 +294,8 @@ static void debts_add(struct tl_bank_session *b, const struct tl_choice *choice)
 
         TL_FIRST_ROW (row, b->book->db, "SELECT number, customer FROM name WHERE case_id = ?", &id,
                       1) {
-            debt->number = tl_pool_text(&b->all.debts.pool, tl_row_bytes(row, "number"));
-            debt->customer = tl_pool_text(&b->all.debts.pool, tl_row_bytes(row, "customer"));
+            debt->number = tl_texts_keep(&b->all.debts.pool, tl_row_bytes(row, "number"));
+            debt->customer = tl_texts_keep(&b->all.debts.pool, tl_row_bytes(row, "customer"));
         }
         TL_FIRST_ROW (row, b->records->db, "SELECT sealed FROM bank_name WHERE case_id = ?", &id, 1)
             tl_bank_session_unseal(b, hex, tl_row_cell(row, "sealed"),

@@ -16,7 +16,7 @@
 
 static void take_person(struct tl_bank_session *b, struct tl_bank_debt *debt, struct tl_bytes body)
 {
-    struct tl_text_pool *pool = &b->all.debts.pool;
+    struct tl_texts **pool = &b->all.debts.pool;
     struct tl_work_person person;
     struct tl_personal data;
     struct tl_hash address;
@@ -29,8 +29,8 @@ static void take_person(struct tl_bank_session *b, struct tl_bank_debt *debt, st
     tl_work_person_take(&person, &data);
     tl_work_person_address(&address, &person, false);
     tl_hex(place, tl_bytes(address.b, sizeof place / 2u));
-    debt->name = tl_pool_text(pool, tl_bytes_str(person.name));
-    debt->place = tl_pool_text(pool, tl_bytes_str(place));
+    debt->name = tl_texts_keep(pool, tl_bytes_str(person.name));
+    debt->place = tl_texts_keep(pool, tl_bytes_str(place));
     tl_wipe(&person, sizeof person);
 }
 

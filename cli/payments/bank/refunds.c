@@ -24,7 +24,7 @@ void tl_refunds_note(struct tl_bank_items *all, const struct tl_share *share, in
     if (last == NULL || last->receipt.on != on || last->receipt.currency != debt->currency ||
         debt_of(all, &last->receipt.paid)->party != debt->party ||
         strcmp(last->receipt.paid.share[0].payment, share->payment) != 0) {
-        last = tl_pool_new(&all->debts.pool, 1, sizeof *last);
+        last = tl_texts_room(&all->debts.pool, sizeof *last);
         last->next = all->refunds;
         last->seen = strncmp(share->payment, TL_ITEM_PREFIX, strlen(TL_ITEM_PREFIX)) == 0;
         all->refunds = last;

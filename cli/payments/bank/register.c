@@ -32,7 +32,7 @@ void tl_bank_session_unseal(struct tl_bank_session *b, const char *row, const st
 
     if (cell->kind != TL_CELL_BLOB)
         return;
-    memory = tl_pool_new(&b->all.debts.pool, cell->bytes.len, 1);
+    memory = tl_texts_room(&b->all.debts.pool, cell->bytes.len);
     plain = tl_buf(memory, cell->bytes.len);
     if (tl_vault_decrypt(&plain, &b->records->key, tl_bytes_str(row), cell->bytes) != TL_OK) {
         tl_db_fail(b->records->db, TL_ERR_CORRUPT, "a text in it is damaged");
@@ -77,7 +77,7 @@ struct register_reader {
 
 static const char *text_of(const struct register_reader *r, const struct tl_cell *cell)
 {
-    return tl_pool_text(&r->b->all.debts.pool, cell->bytes);
+    return tl_texts_keep(&r->b->all.debts.pool, cell->bytes);
 }
 
 static enum tl_item_state state_of(const struct register_reader *r, const struct tl_cell *cell)
@@ -134,7 +134,7 @@ static void share_take(const struct register_reader *r, struct tl_choice *choice
         return;
     if (choice->count == 0 && place < TL_ENVELOPE_ENTRIES_MAX * 64u) {
         choice->count = place + 1u;
-        choice->share = tl_pool_new(&r->b->all.debts.pool, choice->count, sizeof *choice->share);
+        choice->share = tl_texts_room(&r->b->all.debts.pool, choice->count * sizeof *choice->share);
         for (size_t i = 0; i < choice->count; i++)
             choice->share[i].payment = "";
     }

@@ -30,15 +30,15 @@ static void collection_add(struct tl_bank_session *b, struct tl_remittance_month
                   " amount_minor > 0",
                   cells, 2)
         collected->share[collected->count++].payment =
-            tl_pool_text(&b->all.debts.pool, row->cell[0].bytes);
+            tl_texts_keep(&b->all.debts.pool, row->cell[0].bytes);
 }
 
 static struct tl_remittance_month month_of(struct tl_bank_session *b,
                                            const struct tl_incoming_month *from)
 {
-    struct tl_text_pool *pool = &b->all.debts.pool;
+    struct tl_texts **pool = &b->all.debts.pool;
     struct tl_remittance_month month = {
-        .name = {tl_pool_text(pool, tl_bytes_str(from->agency)), ""},
+        .name = {tl_texts_keep(pool, tl_bytes_str(from->agency)), ""},
         .currency = from->currency,
         .minor = from->remit_minor,
         .last_on = TL_DATE_MIN,
@@ -47,7 +47,7 @@ static struct tl_remittance_month month_of(struct tl_bank_session *b,
     struct tl_guest_row guest;
 
     if (tl_guest_with_id(b->ws, from->agency, &guest))
-        month.name[1] = tl_pool_text(pool, tl_bytes_str(guest.name));
+        month.name[1] = tl_texts_keep(pool, tl_bytes_str(guest.name));
     for (size_t i = 0; i < from->lines; i++)
         if (from->line[i].amount_minor > 0)
             collection_add(b, &month, &from->line[i]);
@@ -61,7 +61,7 @@ enum tl_status tl_remittances_load(struct tl_bank_session *b, struct tl_why *why
     const enum tl_status status =
         tl_incoming_read(&incoming, b->ws, b->book, b->from_on - TL_REMIT_DAYS, why);
 
-    seen->month = tl_pool_new(&b->all.debts.pool, incoming.count, sizeof *seen->month);
+    seen->month = tl_texts_room(&b->all.debts.pool, incoming.count * sizeof *seen->month);
     for (size_t i = 0; i < incoming.count && status == TL_OK; i++)
         seen->month[seen->months++] = month_of(b, &incoming.month[i]);
     tl_incoming_free(&incoming);

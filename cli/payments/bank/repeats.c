@@ -20,7 +20,7 @@ void tl_repeat_doubt(struct tl_bank_items *all, struct tl_bank_item *item,
     char doubt[96];
 
     TL_FORMAT(doubt, "it may be entry %.*s again, from another file", TL_ITEM_SHOWN, known->id);
-    item->line.doubt = tl_pool_text(&all->debts.pool, tl_bytes_str(doubt));
+    item->line.doubt = tl_texts_keep(&all->debts.pool, tl_bytes_str(doubt));
 }
 
 static const char *payer_of(const struct tl_bank_line *line)

@@ -203,7 +203,7 @@ static struct tl_choice choice_for(const struct return_judgment *j, const struct
     TL_TEXT(text, "%s%s of %s%s%s%s", reversed ? "" : "takes back ", what[r->extent],
             TL_DATE(r->on), money[0] != '\0' ? ", with a fee of " : "", money,
             reversed ? ", which is reversed already" : more);
-    choice.reason = tl_pool_text(&j->all->debts.pool, tl_bytes_str(text));
+    choice.reason = tl_texts_keep(&j->all->debts.pool, tl_bytes_str(text));
     choice.named = j->fits.sign > TL_SIGN_AMOUNT;
     choice.other = r->credit != NULL ? r->credit->id : "";
     choice.listed_on = 0;
@@ -238,7 +238,7 @@ static void suggest_bundle(const struct return_judgment *j, const struct tl_infl
 
     TL_FORMAT(text, "takes back one check out of the %s in the deposit of %s",
               TL_MONEY(r->minor, r->currency, TL_MONEY_GROUPED), TL_DATE(r->on));
-    choice.reason = tl_pool_text(&j->all->debts.pool, tl_bytes_str(text));
+    choice.reason = tl_texts_keep(&j->all->debts.pool, tl_bytes_str(text));
     choice.other = r->credit->id;
     choice.share[choice.count++] = *r->paid.share;
     choice.share->minor = -tl_bank_line_gross(&j->item->line);

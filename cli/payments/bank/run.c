@@ -254,7 +254,7 @@ static void admit(struct tl_bank_run *run, struct tl_bank_input *input)
 
     tl_bank_session_admit(b, input, run->request->accept);
     layout_keep(run, &input->file);
-    input->advice = tl_pool_new(&b->all.debts.pool, input->file.advices, sizeof *input->advice);
+    input->advice = tl_texts_room(&b->all.debts.pool, input->file.advices * sizeof *input->advice);
     (void)tl_advice_keep(b, &input->file, false, input->advice);
 }
 

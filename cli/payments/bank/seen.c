@@ -282,7 +282,7 @@ static const char *reason_of(struct tl_bank_items *all, const struct tl_bank_ite
                     TL_MONEY(choice->fee_minor, item->line.currency, TL_MONEY_FULL));
     else
         tl_text_set(&text, "%s on the ledger; posts nothing", what);
-    return tl_pool_text(&all->debts.pool, tl_bytes_str(text));
+    return tl_texts_keep(&all->debts.pool, tl_bytes_str(text));
 }
 
 static bool is_recorded(const struct tl_known_payment *known)
@@ -493,7 +493,7 @@ static void note_invoices(struct seen_query *a)
             item->chosen.reason = "the ledger has this payment already, on another invoice";
     if (seen->verdict.fit[0].count > 1)
         return;
-    item->invoice = tl_pool_new(&a->all->debts.pool, a->clues->mentions, sizeof *item->invoice);
+    item->invoice = tl_texts_room(&a->all->debts.pool, a->clues->mentions * sizeof *item->invoice);
     for (size_t i = 0; i < seen->knowns; i++)
         for (size_t k = 0;
              tl_payment_fit_has(&seen->verdict.fit[0], i) &&

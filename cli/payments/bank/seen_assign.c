@@ -11,7 +11,7 @@
 static void append(struct tl_bank_items *all, struct tl_choice *to, const struct tl_share *share,
                    size_t count)
 {
-    struct tl_share *room = tl_pool_new(&all->debts.pool, to->count + count, sizeof *room);
+    struct tl_share *room = tl_texts_room(&all->debts.pool, (to->count + count) * sizeof *room);
 
     for (size_t i = 0; i < to->count + count; i++)
         room[i] = i < to->count ? to->share[i] : share[i - to->count];
@@ -197,7 +197,7 @@ static bool is_known(struct tl_bank_decision_session *d, const struct tl_bank_li
         if (!tl_payment_fit_has(fit, i))
             continue;
         if (same && known->count == 0 && recovers(&d->b.all, p, part)) {
-            d->item->invoice = tl_pool_new(&d->b.all.debts.pool, 1, sizeof *d->item->invoice);
+            d->item->invoice = tl_texts_room(&d->b.all.debts.pool, sizeof *d->item->invoice);
             d->item->invoice[0] = part->share[0].id;
             d->item->invoices = 1;
         }

@@ -43,12 +43,12 @@ static void add_payment(struct tl_bank_items *all, struct tl_paid_part *const *p
     *p = (struct tl_seen_payment){.known = tl_paid_parts_whole(part, count),
                                   .party = party_of(part[0]),
                                   .currency = part[0]->currency,
-                                  .share = tl_pool_new(&d->pool, count, sizeof *p->share),
+                                  .share = tl_texts_room(&d->pool, count * sizeof *p->share),
                                   .shares = count};
     for (size_t i = 0; i < count; i++)
         p->share[i] = (struct tl_share){
             part[i]->case_id, (uint32_t)((struct tl_bank_debt *)part[i]->known.host - d->debt),
-            part[i]->known.minor, tl_pool_text(&d->pool, tl_bytes_str(part[i]->name))};
+            part[i]->known.minor, tl_texts_keep(&d->pool, tl_bytes_str(part[i]->name))};
 }
 
 static void add_payments(struct tl_bank_items *all, struct tl_paid_parts *parts)
@@ -152,7 +152,7 @@ static void add_decrease(struct tl_bank_items *all, uint32_t place, size_t fall)
         (on == debt->known_on && on <= d->first_list_on) ||
         tl_bank_fall_source(d, debt, fall) != NULL || is_replaced(d, debt, fall))
         return;
-    share = tl_pool_new(&d->pool, 1, sizeof *share);
+    share = tl_texts_room(&d->pool, sizeof *share);
     applied = applied_to(d, debt, fall);
     *share = (struct tl_share){debt->id, place, debt->fall[fall].minor - applied, ""};
     all->seen->payment[all->seen->count++] =
@@ -176,8 +176,8 @@ void tl_seen_fill(struct tl_bank_items *all, struct tl_paid_parts *parts, size_t
 
     for (size_t i = 0; i < d->count * TL_FALLS; i++)
         room += d->debt[i / TL_FALLS].fall[i % TL_FALLS].minor > 0;
-    all->seen = tl_pool_new(&d->pool, 1, sizeof *all->seen);
-    all->seen->payment = tl_pool_new(&d->pool, room, sizeof *all->seen->payment);
+    all->seen = tl_texts_room(&d->pool, sizeof *all->seen);
+    all->seen->payment = tl_texts_room(&d->pool, room * sizeof *all->seen->payment);
     if (parts != NULL)
         add_payments(all, parts);
     for (size_t i = 0; i < d->count * TL_FALLS; i++)
@@ -283,7 +283,7 @@ void tl_seen_index(struct tl_bank_items *all)
 {
     struct tl_seen_payments *seen = all->seen;
 
-    seen->key = tl_pool_new(&all->debts.pool, 4u * seen->count, sizeof *seen->key);
+    seen->key = tl_texts_room(&all->debts.pool, (4u * seen->count) * sizeof *seen->key);
     for (struct tl_seen_payment *p = seen->payment; p < seen->payment + seen->count; p++)
         add_keys(seen, p, p->known.kind == TL_KNOWN_PAYOUT ? PAYOUTS : p->party);
     TL_SORT(seen->key, seen->keys, by_key_and_place);

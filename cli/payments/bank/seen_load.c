@@ -9,7 +9,7 @@
 #define NETTED_DAYS 7
 
 struct payouts {
-    struct tl_text_pool *pool;
+    struct tl_texts **pool;
     struct tl_seen_payment *payment;
     size_t count;
     size_t cap;
@@ -24,8 +24,8 @@ static bool take_payout(void *host, const struct tl_db_row *row)
                                                  .minor = row->cell[2].number,
                                                  .on = (int32_t)row->cell[4].number},
                                        .currency = (uint32_t)row->cell[3].number,
-                                       .words = {tl_pool_text(p->pool, row->cell[0].bytes),
-                                                 tl_pool_text(p->pool, row->cell[1].bytes)}});
+                                       .words = {tl_texts_keep(p->pool, row->cell[0].bytes),
+                                                 tl_texts_keep(p->pool, row->cell[1].bytes)}});
     return true;
 }
 

@@ -70,7 +70,7 @@ static bool hint(struct tl_bank_items *all, struct tl_bank_item *item,
                       off > 0 ? "more" : "less", count, day);
     }
     if (text[0] != '\0')
-        item->chosen.reason = tl_pool_text(&all->debts.pool, tl_bytes_str(text));
+        item->chosen.reason = tl_texts_keep(&all->debts.pool, tl_bytes_str(text));
     return text[0] != '\0';
 }
 

@@ -19,7 +19,7 @@ static bool share_read(struct tl_bank_items *all, const struct tl_db_row *row,
     if (!tl_cell_to_case(&share->id, &row->cell[0]))
         return false;
     share->debt = tl_bank_debt_find(&all->debts, &share->id);
-    share->payment = tl_pool_text(&all->debts.pool, row->cell[1].bytes);
+    share->payment = tl_texts_keep(&all->debts.pool, row->cell[1].bytes);
     share->minor = row->cell[2].number;
     return share->debt != TL_NO_DEBT;
 }
@@ -85,8 +85,8 @@ void tl_bank_session_load_returns(struct tl_bank_session *b)
                         cells, 1)
         tl_inflows_reference(&b->all,
                              &(struct tl_share){.id = s->case_id,
-                                                .payment = tl_pool_text(&b->all.debts.pool,
-                                                                        tl_bytes_str(s->payment))},
+                                                .payment = tl_texts_keep(&b->all.debts.pool,
+                                                                         tl_bytes_str(s->payment))},
                              s->reference);
 }
 
@@ -135,8 +135,8 @@ void tl_bank_session_recall_spending(struct tl_bank_session *b)
         struct tl_bank_item *item = tl_item_add(&b->all);
 
         TL_ROW_COPY(item->id, row, "id");
-        item->account = tl_pool_text(&b->all.debts.pool, tl_row_bytes(row, "account"));
-        item->format = tl_pool_text(&b->all.debts.pool, tl_row_bytes(row, "format"));
+        item->account = tl_texts_keep(&b->all.debts.pool, tl_row_bytes(row, "account"));
+        item->format = tl_texts_keep(&b->all.debts.pool, tl_row_bytes(row, "format"));
         item->line.booked_on = (int32_t)tl_row_int(row, "booked_on");
         item->line.currency = (uint32_t)tl_row_int(row, "currency");
         item->line.amount_minor = item->line.entry_minor = tl_row_int(row, "amount_minor");

@@ -43,9 +43,8 @@ static void add_debits(struct tl_draft *text, const struct tl_installment *item,
     for (size_t i = 0; i < count; i++) {
         tl_draft_add(text, i > 0 ? "; " : "");
         if (i == 0 || item[i].amount_minor != item[i - 1u].amount_minor) {
-            tl_draft_add(text, "$");
-            tl_draft_add(text, tl_money_text(money, item[i].amount_minor, 840, TL_MONEY_GROUPED));
-            tl_draft_add(text, " on ");
+            tl_draft_print(text, "$%s on ",
+                           tl_money_text(money, item[i].amount_minor, 840, TL_MONEY_GROUPED));
         }
         add_day(text, item[i].due_on);
     }

@@ -35,10 +35,9 @@ static struct tl_list_debt *debt_add(struct tl_reconcile *r, const struct tl_lab
 
 int tl_list_debt_order(const struct tl_list_debt *a, const struct tl_list_debt *b)
 {
-    const int order = strcmp(a->item != NULL ? a->item->number : a->number,
-                             b->item != NULL ? b->item->number : b->number);
-
-    return order != 0 ? order : TL_COMPARE_PLACES(a, b);
+    return TL_BY_KEYS(strcmp(a->item != NULL ? a->item->number : a->number,
+                             b->item != NULL ? b->item->number : b->number),
+                      TL_COMPARE_PLACES(a, b));
 }
 
 TL_ORDER(by_id, struct tl_list_debt, TL_ASC(id));

@@ -19,12 +19,12 @@
 #define TALK_LEAST 40u
 #define WORD_MOST  28u /* a longer word may be broken */
 
-/* SIZE_MAX: nobody reads it line by line. */
 static bool is_hidden(const struct tl_grid *grid, size_t c)
 {
     return grid->column[c].sparse && grid->column[c].cell == 0;
 }
 
+/* It gives SIZE_MAX for a file or a pipe. */
 static size_t screen(void)
 {
     return tl_screen_width(STDOUT_FILENO);

@@ -3,6 +3,8 @@
 
 #include "grid.h"
 
+#include "base/ascii.h"
+#include "base/draft.h"
 #include "base/mem.h"
 #include "base/shown.h"
 #include "base/spool.h"
@@ -26,9 +28,7 @@ struct table {
     bool has_prose; /* of this section, which is printed at once */
     /* The cells of a list, each with its terminator: first those in the file, then those here. */
     FILE *file;
-    char *cells;
-    size_t len;
-    size_t cap;
+    struct tl_draft cells;
 };
 
 static const struct tl_section *current(const struct table *table)
@@ -38,12 +38,8 @@ static const struct tl_section *current(const struct table *table)
 
 static bool names_parties(const struct tl_column *column)
 {
-    static const char *const keys[] = {"agency", "creditor", "holder", "owner"};
-
-    for (size_t i = 0; i < TL_COUNT(keys); i++)
-        if (strcmp(column->key, keys[i]) == 0)
-            return true;
-    return column->kind == TL_COLUMN_MEMBER;
+    return column->kind == TL_COLUMN_MEMBER ||
+           tl_has_word("agency creditor holder owner", column->key);
 }
 
 /* The caller frees it. */
@@ -140,9 +136,10 @@ static enum tl_status spill(struct table *table, struct tl_why *why)
 {
     if (table->file == NULL)
         table->file = tl_spool_file(table->temp_dir);
-    if (table->file == NULL || fwrite(table->cells, 1, table->len, table->file) != table->len)
+    if (table->file == NULL ||
+        fwrite(table->cells.text, 1, table->cells.len, table->file) != table->cells.len)
         return no_room(table, why);
-    table->len = 0;
+    table->cells.len = 0;
     return TL_OK;
 }
 
@@ -155,66 +152,16 @@ static enum tl_status list_add(struct table *table, const struct tl_json *row, s
         list_begin(table);
     for (const struct tl_column *c = section->columns; c->key != NULL; c++) {
         char *text;
-        size_t size;
 
         if (!tl_column_in(c, TL_IN_TABLE))
             continue;
         text = cell_of(table, c, row);
-        size = strlen(text) + 1u;
         tl_grid_measure(&table->grid, at++, text);
-        table->cells = tl_mem_grow(table->cells, &table->cap, table->len + size, 1);
-        (void)memcpy(table->cells + table->len, text, size);
-        table->len += size;
+        tl_draft_put(&table->cells, text, strlen(text) + 1u);
         tl_mem_free(text);
     }
-    return table->len > IN_MEMORY_BYTES && table->temp_dir != NULL ? spill(table, why) : TL_OK;
-}
-
-/* Prints the row that begins there, and returns where the next one does. */
-static const char *print_row(const struct table *table, const char *at)
-{
-    const char *cell[TL_GRID_COLUMNS_MAX];
-
-    for (size_t c = 0; c < table->grid.columns; c++) {
-        cell[c] = at;
-        at += strlen(at) + 1u;
-    }
-    tl_grid_row(&table->grid, cell);
-    return at;
-}
-
-static bool read_row(struct table *table)
-{
-    table->len = 0;
-    for (size_t ends = 0; ends < table->grid.columns;) {
-        int byte = getc(table->file);
-
-        if (byte == EOF)
-            return false;
-        table->cells = tl_mem_grow(table->cells, &table->cap, table->len + 1u, 1);
-        table->cells[table->len++] = (char)byte;
-        ends += byte == '\0';
-    }
-    return true;
-}
-
-static enum tl_status print_spilled(struct table *table, struct tl_why *why)
-{
-    enum tl_status status = spill(table, why);
-
-    if (status != TL_OK)
-        return status;
-    errno = tl_stream_flush(table->file);
-    if (errno != 0 || fseek(table->file, 0, SEEK_SET) != 0)
-        return no_room(table, why);
-    print_title(table);
-    tl_grid_heading(&table->grid);
-    for (size_t i = 0; i < table->rows; i++) {
-        if (!read_row(table))
-            return no_room(table, why);
-        (void)print_row(table, table->cells);
-    }
-    return TL_OK;
+    return table->cells.len > IN_MEMORY_BYTES && table->temp_dir != NULL ? spill(table, why)
+                                                                         : TL_OK;
 }
 
 /* A result that is only a list shows its headings, so that no rows does not look like a fault. */
@@ -231,19 +178,38 @@ static void print_empty(struct table *table)
 
 static enum tl_status print_list(struct table *table, struct tl_why *why)
 {
-    const char *at = table->cells;
+    char *cell[TL_GRID_COLUMNS_MAX] = {0};
+    size_t cap[TL_GRID_COLUMNS_MAX] = {0};
+    bool whole = true;
 
-    if (table->file != NULL)
-        return print_spilled(table, why);
     if (table->rows == 0) {
         print_empty(table);
         return TL_OK;
     }
+    /* A short list is read from its memory as a long one is from its file. */
+    if (table->file == NULL) {
+        table->file = fmemopen(table->cells.text, table->cells.len + 1u, "r");
+    } else {
+        if (spill(table, why) != TL_OK)
+            return TL_ERR_IO;
+        errno = tl_stream_flush(table->file);
+        whole = errno == 0 && fseek(table->file, 0, SEEK_SET) == 0;
+    }
+    if (table->file == NULL)
+        tl_mem_out();
+    if (!whole)
+        return no_room(table, why);
     print_title(table);
     tl_grid_heading(&table->grid);
-    for (size_t i = 0; i < table->rows; i++)
-        at = print_row(table, at);
-    return TL_OK;
+    for (size_t i = 0; i < table->rows && whole; i++) {
+        for (size_t c = 0; c < table->grid.columns; c++)
+            whole = whole && getdelim(&cell[c], &cap[c], '\0', table->file) > 0;
+        if (whole)
+            tl_grid_row(&table->grid, (const char *const *)cell);
+    }
+    for (size_t c = 0; c < table->grid.columns; c++)
+        tl_mem_free(cell[c]);
+    return whole ? TL_OK : no_room(table, why);
 }
 
 static void list_clear(struct table *table)
@@ -253,7 +219,7 @@ static void list_clear(struct table *table)
     table->file = NULL;
     table->rows = 0;
     table->has_prose = false;
-    table->len = 0;
+    table->cells.len = 0;
 }
 
 /* ---- the sink ---- */
@@ -309,7 +275,7 @@ static void release(struct tl_sink *sink)
     struct table *table = (struct table *)sink;
 
     list_clear(table);
-    tl_mem_free(table->cells);
+    tl_mem_free(table->cells.text);
     tl_mem_free(table);
 }
 

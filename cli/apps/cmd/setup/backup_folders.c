@@ -189,9 +189,7 @@ void tl_backup_folders_admit(const char *member, const struct tl_owner *owner)
             continue;
         /* With the minus, the routine also starts while the folder is missing. */
         tl_draft_add(&unit, unit.len == 0 ? "[Service]\n" : "");
-        tl_draft_add(&unit, "ReadWritePaths=\"-");
-        tl_draft_add(&unit, path);
-        tl_draft_add(&unit, "\"\n");
+        tl_draft_print(&unit, "ReadWritePaths=\"-%s\"\n", path);
     }
     tl_fields_close(&fields);
     TL_FORMAT(path, "/etc/systemd/system/" TL_UNIT_ROUTINE "@%s.service.d", member);

@@ -446,9 +446,7 @@ struct tl_json *tl_page_link(const char *path, const char *const *pairs)
     for (; pairs[0] != NULL; pairs += 2) {
         if (pairs[1] == NULL)
             continue;
-        tl_draft_add(&text, joint);
-        tl_draft_add(&text, pairs[0]);
-        tl_draft_add(&text, "=");
+        tl_draft_print(&text, "%s%s=", joint, pairs[0]);
         tl_url_add_value(&text, pairs[1]);
         joint = "&";
     }
