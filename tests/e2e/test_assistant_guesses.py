@@ -40,12 +40,11 @@ def staff_accept(m, server):
     page = staff.get(page.path).submit("Open a written dispute", invoice=m.ask("case", "show", "INV-103")["case"])
     page.has("opened a written dispute on 1 debt").lacks("The assistant suggests").submit("Undo").has("your staff undid that")
     same(disputes(m, 3, 103), [0, 1], "disputes after one click")
-    staff.get("/guesses").has("No act that was taken on a guess is in effect")
 
     api = server.client()
     same({row["id"]: row.get("suggested") for row in api.rows("/v1/replies", purpose="replies")}[queue[4]], "self_harm", "the API's list")
     api.post(f"/v1/replies/{queue[4]}/accept", purpose="replies", intent="self_harm")
-    same((m.holds(4), api.rows("/v1/guessed-acts", purpose="review")), (MANUAL, []), "an accepted suggestion")
+    same(m.holds(4), MANUAL, "an accepted suggestion")
 
 
 def one_click_acts_and_answers(m, server):

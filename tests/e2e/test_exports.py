@@ -20,7 +20,7 @@ from consortium import Skip, expect, shared, sized, wait_until
 
 REPORTS = ("aging", "collected", "roll-rates", "cure", "vintage", "agencies", "forgiven", "promises", "disputes", "violations",
            "timers", "productivity", "collection-time", "trial-balance", "remittances", "held")
-OWN_REPORTS = ("payments", "roll-forward", "forecast", "dso", "portfolio", "call-first", "double-payments")
+OWN_REPORTS = ("payments", "roll-forward", "forecast", "dso", "portfolio", "call-first")
 # These ledgers have neither evidence nor an erasure, so both sources must say so alike.
 ABSENT = ("evidence show {decision}", "erasure receipt {case}")
 # Every command that takes --ledger has a line here.

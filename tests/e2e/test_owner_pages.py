@@ -30,9 +30,9 @@ OTHERWISE = {"call": {"amount_minor": "", "pay_by": "", "time": ""}, "settlement
 ELSEWHERE = {"erase", "document-withdrawal", "report-end", "unstop", "consent-end", "pay-link", "code", "autopay-stop", "debits", "letter"}
 # Links to these appear with a task, a partner, a consumer or a forecast, or a form leads to them.
 ON_OCCASION = """
-/compliance/bureaus/file /compliance/complaints /compliance/deadlines /compliance/violations /files /guesses /help
+/compliance/bureaus/file /compliance/complaints /compliance/deadlines /compliance/violations /files /help
 /help/search /ledger/blocks.csv /ledger/cases.csv /ledger/epochs.csv /ledger/members.csv /ledger/policies.csv
-/ledger/records.csv /ledger/search /money/double-payments.csv /money/dropped /money/remittances /money/remittances.csv /money/remittances.pdf
+/ledger/records.csv /ledger/search /money/dropped /money/remittances /money/remittances.csv /money/remittances.pdf
 /money/trust /next /people-questions /portfolio/forecast/models.json /portfolio/forecast/scores.csv
 /portfolio/forecast/weeks.csv /portfolio/funnel.csv /requests /reviews /reviews/undone /search /settings/brand/sample
 /settings/connections/accounts /settings/connections/finish /settings/connections/return /settings/connections/show

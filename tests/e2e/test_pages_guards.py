@@ -34,7 +34,7 @@ MAY_POST = (
     (r"/settings|/collectors|/forms/(collector-|request-answer|standing|override|restore|mandate)|/setup|/money/(month-end/reopen|dropped/.*/replace)|/approvals|/reviews|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
     (r"/money|/portfolio/forecast/|/forms/(invoice|link|unlink|card-|debit-cancel|remittance|wrong-fees|deduction)|.*/(invoice|credit|correct|reversal|apply|refund|due-date|loan|void|write-off|write-off-undo|waive-fee)$", "clerk manager admin"),
     (r"/sending/resume|/automation/start|/forms/dismiss|/forms/facts|/forms/unknown-tradelines|/compliance|/forms/complaint-answer|/cases/.*/(time-limit|release|dispute-end|verification|complaint-answer|report-end|unstop)$", "compliance manager admin"),
-    (r"/replies/.*/undo|/guesses|/people-questions", "clerk compliance manager admin"),
+    (r"/replies/.*/undo|/people-questions", "clerk compliance manager admin"),
     (r"/sending/pause|/automation/stop|/replies/.*/stop|/forms/stop|.*/(autopay-stop|letter|dispute|creditor-request|hold|complaint|report|note|document)$", STAFF),
     (r"/customers/|/next|/lists|/scrub|/sending|/replies|.*/(ask-client|itemization|consent|consent-end|number|call|callback|callback-cancel|pay-link|phone-debits|payment|promise|plan|plan-move|plan-change|plan-end|debits|hours|settlement|address|code)$", "clerk collector manager admin"))
 

@@ -69,8 +69,7 @@ def matrix(node, early, export):
                "height": [early], "ledger": [export]}
     for name in names:
         expect(f"  {name} " in manual, f"the help lacks {name}")
-        # Only the records of earlier releases give the first rows.  member/test_forgiven.c has the second.
-        if name in ("double-payments", "forgiven"):
+        if name == "forgiven":  # member/test_forgiven.c gives it rows
             continue
         plain = node.ask("report", name)
         expect(plain, f"{name} has no rows, so the test cannot see an effect")

@@ -261,7 +261,7 @@ static void place(uint32_t client, const char *rows)
     NUMBER "," NAME "," MAILBOX "@example.com,1 Elm St,Town,TX,78701,2070-05-25,100.00\n"
 
 /* The journal gets what an earlier release could have written. */
-static void messages_that_crossed_clients_are_listed_and_open_one_client(void **state)
+static void a_message_that_crossed_clients_opens_one_client(void **state)
 {
     struct tl_db *db;
     const struct tl_json *emails;
@@ -285,20 +285,14 @@ static void messages_that_crossed_clients_are_listed_and_open_one_client(void **
     emails = all_emails();
     place(guest_add((struct guest_plan){2, TL_GUEST_CREDITOR, "Hilltop", 2500, 0}),
           PLACED("H1", "Fern Works", "fern") PLACED("H2", "Pine Works", "pine"));
-    none(tally("send log --state crossed"));
-    none(where(tally("send status"), "topic", "crossed"));
 
     db = member_workspace()->records.db;
     tl_db_script(
         db, format("INSERT INTO message_case SELECT '%s', id FROM message WHERE case_id = '%s';"
                    "UPDATE message SET case_id = '%s' WHERE case_id = '%s';"
-                   "UPDATE message_case SET case_id = '%s' WHERE case_id = '%s';"
-                   "DELETE FROM sender WHERE name = 'crossed_on'",
+                   "UPDATE message_case SET case_id = '%s' WHERE case_id = '%s'",
                    ID("H1"), ID("L1"), ID("H2"), ID("L2"), ID("H2"), ID("L2")));
     make_links_older();
-    (void)pass(0, "");
-    has(text(find(tally("send status"), "topic", "crossed"), "text"), "2 messages", "counsel");
-    same(sorted(tally("send log --state crossed"), "number"), "H2; L1");
     same(seen(sign_in(link_in(only(having(emails, "text", "L1"))), "78701")), "L1");
 }
 
@@ -471,7 +465,7 @@ int main(void)
         MEMBER_TEST(a_link_of_the_moved_invoice_alone_shows_the_customers_others),
         MEMBER_TEST(a_removed_or_wrong_address_ends_its_links),
         MEMBER_TEST(a_link_shows_what_was_billed_to_its_recipient),
-        MEMBER_TEST(messages_that_crossed_clients_are_listed_and_open_one_client),
+        MEMBER_TEST(a_message_that_crossed_clients_opens_one_client),
         MEMBER_TEST(protections_and_agreements_stay_with_the_first_customer),
         MEMBER_TEST(the_second_customers_protections_apply),
         MEMBER_TEST(a_namesake_is_another_customer),

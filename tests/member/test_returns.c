@@ -446,36 +446,13 @@ static void a_list_may_show_a_refund_first(void **state)
     same(balances(), "INV-3 250; INV-4 90");
 }
 
-/* Earlier releases kept no sighting of a typed payment. */
-static void payments_of_earlier_releases_are_paired(void **state)
-{
-    const struct tl_json *pairs;
-
-    (void)state;
-    begin();
-    bank("30 100 ALDER CAFE INV-1; 23 100 ALDER CAFE INV-1; 16 100 ALDER CAFE INV-1; "
-         "20 705 BIRCH TOOLS INV-2; 20 250 CEDAR DENTAL INV-3");
-    EACH (row, table("INV-1 100 22; INV-1 100 15; INV-2 730 21; INV-4 90 20", "invoice amount ago"))
-        tally("pay %s --date %s --again", fields(row, "invoice amount"),
-              ago((int)number(row, "ago")));
-    tl_db_script(records(), "DELETE FROM sighting WHERE route = 'staff'");
-    pairs = tally("report double-payments");
-    same(list(pairs, "customer first_route first_minor second_route second_minor"),
-         "C1 bank 10000 staff 10000; C1 bank 10000 staff 10000; C2 staff 73000 bank 70500");
-    same(text(pairs, "0.first_on"), ago(23));
-    has(text(pairs, "2.remedy"), entry_of("BIRCH TOOLS INV-2"));
-    tally("pay reverse C1 --ref %s --reason error", text(pairs, "0.second"));
-    same_number(count(tally("report double-payments")), 2);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(money_out_of_a_receipts_amount_waits_whatever_its_words),
         MEMBER_TEST(money_out_may_be_known_before_its_receipt),
         MEMBER_TEST(a_payment_may_be_typed_after_its_return),
-        MEMBER_TEST(a_check_comes_out_of_a_sum),
-        MEMBER_TEST(a_fee_in_a_return_is_our_cost),
+        MEMBER_TEST(a_check_comes_out_of_a_sum), MEMBER_TEST(a_fee_in_a_return_is_our_cost),
         MEMBER_TEST(checks_come_out_of_their_deposit),
         MEMBER_TEST(one_return_covers_several_payments),
         MEMBER_TEST(staff_and_the_bank_report_one_bounce),
@@ -492,11 +469,9 @@ int main(void)
         MEMBER_TEST(a_check_in_a_share_with_a_fee_rivals_a_payment_of_the_amount),
         MEMBER_TEST(an_amount_does_not_return_a_check_that_was_never_deposited),
         MEMBER_TEST(a_fresh_reversal_with_a_fee_rivals_a_payment_of_the_amount),
-        MEMBER_TEST(a_check_is_deposited_again),
-        MEMBER_TEST(a_refund_counts_once),
+        MEMBER_TEST(a_check_is_deposited_again), MEMBER_TEST(a_refund_counts_once),
         MEMBER_TEST(a_refund_by_check_names_nobody_and_waits),
         MEMBER_TEST(a_list_may_show_a_refund_first),
-        MEMBER_TEST(payments_of_earlier_releases_are_paired)};
 
-    return cmocka_run_group_tests(tests, NULL, NULL);
+        return cmocka_run_group_tests(tests, NULL, NULL);
 }

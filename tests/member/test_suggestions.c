@@ -218,73 +218,6 @@ static void a_suggestion_acts_only_when_staff_accept_it(void **state)
     assert_false(is_held(2));
 }
 
-/* Does the acts, and leaves the notes that 0.3.0 stored for them. */
-static void acted_earlier(int customer, const char *how)
-{
-    const char *id = text(waiting(customer), "id");
-    const char *did = "";
-    struct tl_records *records;
-    struct tl_given given;
-    struct tl_ask_row ask;
-
-    tally("send accept %s %s", id, how);
-    assert_int_equal(tl_messages_open(member_workspace(), &given, &records, NULL), TL_OK);
-    assert_true(tl_ask_row_read(records, id, &ask));
-    EACH (act, at(kept(ask.notes), "did"))
-        append(did, "%s{\"act\": \"%s\", \"case\": \"%s\", \"state\": \"%s\"%s}",
-               did[0] != '\0' ? "," : "", text(act, "act"), text(act, "case"), text(act, "state"),
-               tl_json_get(act, "name") != NULL ? format(", \"name\": \"%s\"", text(act, "name"))
-                                                : "");
-    ask.notes =
-        kept(tl_json_keep(parse(format("{\"urgency\": \"today\", \"did\": [%s], \"did_ms\": %s}",
-                                       did, text(ask.notes, "did_ms")))));
-    tl_ask_row_keep(records, &ask);
-    tl_sender_set(records, "acts_judged", 0, "");
-    tally("send done %s", id);
-}
-
-static void earlier_acts_on_a_guess_are_undone_together(void **state)
-{
-    const struct tl_json *rows;
-
-    (void)state;
-    start(5);
-    writes(1, "We dispute invoice 5019. The other two are fine.", NULL);
-    writes(2, "Could you send me a copy of the invoice?", NULL);
-    writes(3, "Zebulon quux", NULL);
-    writes(4, "We filed for bankruptcy.", NULL);
-    writes(5, "Zebulon quux", NULL);
-    (void)pass(0, "");
-    acted_earlier(1, "INV-5017 INV-5018 --intent dispute");
-    acted_earlier(2, "--intent dispute");
-    for (int customer = 3; customer <= 5; customer++)
-        acted_earlier(customer, "--intent bankruptcy");
-    /* A second guess that found the hold in place must not keep it there. */
-    morning(0, 11);
-    writes(3, "Quux zebulon", NULL);
-    (void)pass(0, "");
-    acted_earlier(3, "--intent death");
-    (void)pass(0, "");
-    same(text(only(where(tally_exits(ANY_EXIT, "send status"), "topic", "guesses")), "count"), "5");
-
-    rows = tally("send guesses");
-    same(fields(only(where(rows, "customer", "K1")), "text acts"),
-         "We dispute invoice 5019. The other two are fine. The assistant opened a written dispute "
-         "on 2 debts.");
-    tally_exits(2, "send guesses --undo");
-    same(fields(tally("send guesses --keep %s", text(only(where(rows, "customer", "K5")), "id")),
-                "kept left"),
-         "1 4");
-    same(fields(perform(&tl_op_guessed_acts_undo, "{'all': true, 'purpose': 'review'}"),
-                "undone left"),
-         "4 0");
-    same(format("%d %d %d", is_held(3), is_held(4), is_held(5)), "0 1 1");
-    same(format("%zu %zu %zu", entries(5017, "DISPUTE_RESOLVED"), entries(5019, "DISPUTE_RESOLVED"),
-                entries(2, "DISPUTE_RESOLVED")),
-         "1 0 1");
-    assert_int_equal(count(where(tally_exits(ANY_EXIT, "send status"), "topic", "guesses")), 0);
-}
-
 static const char *answer_to(const struct tl_json *sent, int customer)
 {
     return text(only(where(sent, "to", format("ap%d", customer))), "text");
@@ -385,7 +318,6 @@ int main(void)
         MEMBER_TEST(an_offer_reaches_staff_and_reminders_wait),
         MEMBER_TEST(a_stop_for_one_invoice_leaves_the_address_open),
         MEMBER_TEST(a_suggestion_acts_only_when_staff_accept_it),
-        MEMBER_TEST(earlier_acts_on_a_guess_are_undone_together),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

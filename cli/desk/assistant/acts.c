@@ -85,7 +85,6 @@ static struct tl_json *add(struct act_planner *p, const char *act, const char *c
     tl_json_set_given(one, "case", case_hex);
     tl_json_set_nonzero(one, "debtor", p->debtor);
     tl_json_set_str(one, "state", state);
-    tl_json_set_bool(one, TL_ACT_PLAIN, true);
     tl_json_add(p->did, one);
     return one;
 }

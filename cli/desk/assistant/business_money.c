@@ -48,8 +48,7 @@ static struct tl_json *plan_in(struct tl_business_email *b, const char *list, co
     did = did != NULL ? did : tl_json_array();
     tl_json_set_str(one, "act", act);
     tl_json_set_str(one, "case", tl_json_get_str(debt_at(b, i), "case"));
-    TL_SET(one, TL_STR("number", b->debt[i].number), TL_STR("state", TL_ACT_PLANNED),
-           TL_BOOL(TL_ACT_PLAIN, true));
+    TL_SET(one, TL_STR("number", b->debt[i].number), TL_STR("state", TL_ACT_PLANNED));
     tl_json_add(did, one);
     tl_json_set(notes, list, did);
     return one;

@@ -115,8 +115,8 @@ void tl_talk_answer(const struct tl_reply_analysis *h, struct tl_json *answer);
  *
  * business.h takes the place of the last three for a routine email of a business.
  *
- * page.c and sender.c bring the replies.  For staff, accept.c acts on a suggestion, undo.c takes
- * acts back, and review.c finds those that earlier releases took on a guess.
+ * page.c and sender.c bring the replies.  For staff, accept.c acts on a suggestion, and undo.c
+ * takes acts back.
  *
  * The acts are on disk before the first is done, and a repeat of each has no effect.  A reply gets
  * one answer, which claims only acts that are done.  The reply waits, and pauses reminders, until a
@@ -249,13 +249,6 @@ TL_MUST_USE enum tl_status tl_business_hear(struct tl_reply_analysis *h,
                                             struct tl_why *why);
 TL_MUST_USE enum tl_status tl_business_accept_contact(struct tl_reply_analysis *h,
                                                       struct tl_why *why);
-
-/* undo.c: as tl_assistant_undo.  With `guesses`, the other acts stay. */
-TL_MUST_USE enum tl_status tl_acts_undo(struct tl_workspace *ws, const char *id, bool guesses,
-                                        struct tl_why *why);
-/* review.c: counts the replies to review if that was never done, or `again` while there are any. */
-TL_MUST_USE enum tl_status tl_guesses_count(struct tl_workspace *ws, struct tl_records *records,
-                                            bool again, struct tl_why *why);
 
 /* deliver.c: sends the answers that may go now, drops those that never will, and records them. */
 TL_MUST_USE enum tl_status tl_answers_send(struct tl_pass *p, struct tl_why *why);

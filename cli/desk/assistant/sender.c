@@ -50,18 +50,6 @@ static size_t read_all(struct tl_pass *p)
     return count;
 }
 
-/* The next pass tries again, so a failure need not hold up this one. */
-static void count_guesses(struct tl_pass *p)
-{
-    struct tl_why why = {0};
-    const enum tl_status status = tl_guesses_count(p->ws, p->records, false, &why);
-
-    tl_db_reset(p->records->db);
-    if (status != TL_OK)
-        tl_warn(tl_workspace_listener(p->ws), NULL,
-                "the assistant's earlier acts were not checked: %s", tl_status_text(status));
-}
-
 /* The assistant cannot hold a debt that is paid, and a returned check can reopen it. */
 static bool warns(const struct tl_stored_reply *reply)
 {
@@ -142,7 +130,6 @@ static enum tl_status read_replies(struct tl_pass *p, struct tl_why *why)
 
     if (p->request->dry_run)
         return TL_OK;
-    count_guesses(p);
     if ((tl_sender_number(p->records, TL_ASSISTANT_OFF) != 0) != rules->off)
         tl_sender_set(p->records, TL_ASSISTANT_OFF, rules->off, "");
     status = acts && read_all(p) > 0 ? tl_ledger_record(p->ws, &p->flagged, why)

@@ -88,7 +88,7 @@ static void plan_act(const struct turn *t, const char *name, const struct tl_ter
 
     TL_SET(act, TL_STR("act", name), TL_STR("case", t->now->debt),
            TL_STR("number", tl_json_get_str(t->debt, "number")), TL_STR("state", TL_ACT_PLANNED),
-           TL_BOOL(TL_ACT_PLAIN, true), TL_BOOL("replaces", replaces));
+           TL_BOOL("replaces", replaces));
     /* Two yeses to one read-back then make one entry. */
     tl_json_set_str(act, "answers", t->past.id);
     if (tl_json_get(notes, "did") == NULL)

@@ -14,7 +14,6 @@ struct assistant_undo {
     struct tl_stored_reply reply;
     struct tl_json *relied; /* by need_of: what a later request needs too */
     struct tl_sink *unseen;
-    bool guesses; /* only those are undone */
     size_t undone;
 };
 
@@ -226,8 +225,7 @@ static enum tl_status undo_all(struct assistant_undo *u, struct tl_why *why)
         const bool found = tl_json_has_str(act, "state", TL_ACT_FOUND);
         const char *stays = NULL;
 
-        if ((!found && !tl_json_has_str(act, "state", TL_ACT_DONE)) ||
-            (u->guesses && !tl_act_is_guess(act)))
+        if (!found && !tl_json_has_str(act, "state", TL_ACT_DONE))
             continue;
         tl_sink_free(u->unseen);
         u->unseen = tl_sink_tree();
@@ -247,10 +245,9 @@ static enum tl_status undo_all(struct assistant_undo *u, struct tl_why *why)
     return status;
 }
 
-enum tl_status tl_acts_undo(struct tl_workspace *ws, const char *id, bool guesses,
-                            struct tl_why *why)
+enum tl_status tl_assistant_undo(struct tl_workspace *ws, const char *id, struct tl_why *why)
 {
-    struct assistant_undo u = {.ws = ws, .guesses = guesses};
+    struct assistant_undo u = {.ws = ws};
     struct tl_reply_reader reader = {.records = NULL};
     bool is_reply = false;
     char full[33];

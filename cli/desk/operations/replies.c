@@ -7,7 +7,6 @@
 
 #define REPLY_ABOUT "the reply's id, or its first six or more characters"
 #define REPLY_PARAM TL_PARAM("reply", REPLY_ABOUT, TEXT, .required = true, .field = "id")
-#define REPLIES_MAX 1000
 #define DECISION(NAME, RUN, PARAMS, SHAPE)                                                         \
     .name = (NAME), .run = (RUN), .params = (PARAMS), .needs = TL_MAY_READ | TL_MAY_SUBMIT,        \
     .writes = true, .shape = (SHAPE)
@@ -17,9 +16,6 @@ static const struct tl_param list_params[] = {TL_PURPOSE_PARAM(true), TL_PARAM_E
 const struct tl_operation tl_op_replies = {
     TL_LOOKUP("list_replies", tl_replies, list_params, &tl_replies_shape),
     .summary = "List the replies that wait for a person, with the assistant's suggestions"};
-const struct tl_operation tl_op_guessed_acts = {
-    TL_LOOKUP("list_guessed_acts", tl_guessed_acts, list_params, &tl_guessed_acts_shape),
-    .summary = "List the acts that earlier releases took on a guess"};
 
 static const char *intent_at(size_t index)
 {
@@ -73,26 +69,3 @@ static enum tl_status undo(struct tl_workspace *ws, const struct tl_arguments *i
 const struct tl_operation tl_op_reply_undo = {
     DECISION("undo_reply_acts", undo, undo_params, &undo_shape),
     .summary = "Take back the holds, disputes and stops that a reply caused"};
-
-static const struct tl_param reply_param = TL_PARAM("reply", REPLY_ABOUT, TEXT, .max = 32);
-static const struct tl_param review_params[] = {
-    TL_PARAM("replies", "give these or `all`", LIST, .element = &reply_param, .max = REPLIES_MAX,
-             .field = "id"),
-    TL_PARAM("all", "every reply of the list", FLAG), TL_PURPOSE_PARAM(true), TL_PARAM_END};
-
-static enum tl_status review(struct tl_workspace *ws, const struct tl_arguments *in,
-                             struct tl_sink *sink, struct tl_why *why)
-{
-    const struct tl_guess_review request = {.keep = in->operation == &tl_op_guessed_acts_keep,
-                                            .all = tl_in_flag(in, "all"),
-                                            .replies = tl_in(in, "replies")};
-
-    return tl_guessed_acts_review(ws, &request, sink, why);
-}
-
-const struct tl_operation tl_op_guessed_acts_undo = {
-    DECISION("undo_guessed_acts", review, review_params, &tl_guess_review_shape),
-    .summary = "Undo acts that earlier releases took on a guess"};
-const struct tl_operation tl_op_guessed_acts_keep = {
-    DECISION("keep_guessed_acts", review, review_params, &tl_guess_review_shape),
-    .summary = "Keep such acts, and take them off the list"};

@@ -162,7 +162,6 @@ static const struct tl_task topics[] = {
     {"stopped", "/sending", "Look", TL_CAN_VIEW, .summed = true},
     {"held", "/sending", "Look", TL_CAN_VIEW, .summed = true},
     {"outbox", "/outbox?only=waiting", "Open the outbox", COLLECTS, .summed = true},
-    {"guesses", "/guesses", "Review", .can = TL_CAN_PERSONAL},
     {"unclear", "/sending?only=unclear", "Review", .can = COLLECTS},
     {"not_live", "/settings/sending", "Set up sending", .can = TL_CAN_MANAGE},
     {"flagged", "/sending", .can = TL_CAN_VIEW, .news = true},

@@ -91,24 +91,4 @@ TL_MUST_USE enum tl_status tl_assistant_accept(struct tl_workspace *ws,
                                                const struct tl_acceptance *request,
                                                struct tl_sink *sink, struct tl_why *why);
 
-/* A row for each reply on which an earlier release acted where today's rule would not, while those
- * acts are in effect and nobody has chosen to keep them.  The newest come first. */
-extern const struct tl_shape tl_guessed_acts_shape;
-TL_MUST_USE enum tl_status tl_guessed_acts(struct tl_workspace *ws, struct tl_sink *sink,
-                                           struct tl_why *why);
-/* How many rows that had when it or the sender last looked; 0 after a failure.  It needs no node.
- */
-int64_t tl_guessed_acts_count(struct tl_workspace *ws);
-/* Undoes or keeps those acts.  A reply's other acts stay.  It warns of what cannot be undone.
- * TL_ERR_NOT_FOUND: a reply is not on the list, and nothing was changed. */
-struct tl_guess_review {
-    bool keep;
-    bool all;
-    const struct tl_json *replies; /* otherwise: an array of ids, as in tl_reply_done */
-};
-extern const struct tl_shape tl_guess_review_shape;
-TL_MUST_USE enum tl_status tl_guessed_acts_review(struct tl_workspace *ws,
-                                                  const struct tl_guess_review *request,
-                                                  struct tl_sink *sink, struct tl_why *why);
-
 #endif

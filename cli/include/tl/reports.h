@@ -31,11 +31,10 @@ enum tl_report_kind {
     TL_REPORT_PORTFOLIO, /* see also tl/portfolio.h */
     TL_REPORT_PAYMENTS,  /* for these two, see also tl/months.h */
     TL_REPORT_ROLL_FORWARD,
-    TL_REPORT_DOUBLE_PAYMENTS,
     TL_REPORT_FORECAST, /* see also tl/forecast.h */
     TL_REPORT_FORGIVEN
 };
-#define TL_REPORT_KINDS 23u
+#define TL_REPORT_KINDS 22u
 
 enum tl_report_by {
     TL_REPORT_BY_DEFAULT,

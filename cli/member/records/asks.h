@@ -14,8 +14,6 @@
  * told. */
 #define TL_SAFETY_ALARMS "safety_alarms"
 #define TL_SAFETY_TOLD   "safety_told"
-/* There too: how many replies have acts that an earlier release took on a guess. */
-#define TL_GUESSED_ACTS "guessed_acts"
 /* There too: whether its settings turn the assistant off. */
 #define TL_ASSISTANT_OFF "assistant_off"
 

@@ -209,15 +209,12 @@ static bool is_state(const char *word)
 
 static void log_query(char *sql, size_t cap, const struct tl_message_filter *filter)
 {
-    const bool crossed = filter->state != NULL && strcmp(filter->state, TL_CROSSED) == 0;
     const bool unclear = filter->state != NULL && strcmp(filter->state, TL_UNCLEAR) == 0;
 
     /* An unclear message is never on the ledger, and an index has those that are not. */
     TL_FORMAT_INTO(sql, cap, TL_JOURNAL_SELECT FILTERED " AND %s%s ORDER BY %s",
                    filter->case_name.name != NULL ? TL_MESSAGES_EVER_NAMING : "1 = 1",
-                   unclear   ? " AND state <> recorded AND state = '" TL_UNCLEAR "'"
-                   : crossed ? " AND " TL_IS_CROSSED
-                             : "",
+                   unclear ? " AND state <> recorded AND state = '" TL_UNCLEAR "'" : "",
                    filter->newest == 0 ? "time_s, id"
                    : unclear           ? "time_s DESC, id LIMIT ? OFFSET ?"
                                        : "day DESC, time_s DESC, id DESC LIMIT ? OFFSET ?");
@@ -227,8 +224,7 @@ enum tl_status tl_message_log(struct tl_workspace *ws, const struct tl_message_f
                               struct tl_sink *sink, struct tl_why *why)
 {
     const bool of_case = filter->case_name.name != NULL;
-    const bool crossed = filter->state != NULL && strcmp(filter->state, TL_CROSSED) == 0;
-    const char *state = filter->state != NULL && !crossed ? filter->state : "";
+    const char *state = filter->state != NULL ? filter->state : "";
     struct message_lister l = {.ws = ws, .sink = sink, .why = why};
     size_t count = of_case ? 4 : 3;
     char sql[768];
@@ -237,15 +233,12 @@ enum tl_status tl_message_log(struct tl_workspace *ws, const struct tl_message_f
         tl_cell_text(state), tl_cell_text(state)};
     struct tl_id id = {{0}};
 
-    if (filter->state != NULL && !crossed && !is_state(state))
+    if (filter->state != NULL && !is_state(state))
         return tl_why_field(why, TL_ERR_USAGE, "state", "unknown state '%s'", TL_BRIEF(40, state));
     if (filter->skip != 0 && filter->newest == 0)
         return tl_why_field(why, TL_ERR_USAGE, "skip", "only a list of the newest can skip some");
     l.status = of_case ? tl_workspace_case(ws, &filter->case_name, &id, why) : TL_OK;
     if (l.status != TL_OK || begin(&l, &tl_message_log_shape) != TL_OK)
-        return l.status;
-    l.status = crossed ? tl_crossed_find(ws, l.records, why) : TL_OK;
-    if (l.status != TL_OK)
         return l.status;
     if (filter->since.given)
         cells[0] = tl_cell_int(filter->since.days);

@@ -35,22 +35,6 @@ bool tl_acts_hold(const struct tl_json *notes, const char *act)
     return any;
 }
 
-bool tl_act_is_guess(const struct tl_json *act)
-{
-    return tl_json_get(act, TL_ACT_PLAIN) != NULL && !tl_json_get_bool(act, TL_ACT_PLAIN) &&
-           !tl_json_has_str(act, "state", TL_ACT_UNDONE);
-}
-
-bool tl_acts_have_guess(const struct tl_json *notes)
-{
-    const struct tl_json *did = tl_json_get(notes, "did");
-
-    TL_EACH_ITEM (item, did)
-        if (tl_act_is_guess(item))
-            return true;
-    return false;
-}
-
 /* ---- for staff ---- */
 
 struct tl_id tl_reply_case(const struct tl_ask_row *ask)

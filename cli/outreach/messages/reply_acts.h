@@ -28,14 +28,8 @@ struct tl_id tl_heard_case(const struct tl_json *object);
 #define TL_ACT_FOUND      "found" /* it was so already */
 #define TL_ACT_FAILED     "failed"
 #define TL_ACT_UNDONE     "undone"
-/* A flag of an act: plain words or a person caused it.  An earlier release's act has none until the
- * review has judged it. */
-#define TL_ACT_PLAIN "plain"
 /* A flag of a promise: the menu's limit on its day does not apply. */
 #define TL_ACT_BY_BUSINESS "by_business"
-/* It was judged a guess, and is not undone. */
-bool tl_act_is_guess(const struct tl_json *act);
-bool tl_acts_have_guess(const struct tl_json *notes);
 /* Whether there are such acts, and all of them are in effect. */
 bool tl_acts_hold(const struct tl_json *notes, const char *act);
 

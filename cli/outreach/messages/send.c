@@ -123,9 +123,6 @@ static enum tl_status catch_up(struct tl_pass *p, struct tl_why *why)
         status = p->request->helper->read(p, why);
     if (status == TL_OK && real)
         status = follow_customers(p, why);
-    /* No message waits for it, and the next pass tries again. */
-    if (status == TL_OK && real)
-        (void)(tl_crossed_find(p->ws, p->records, &(struct tl_why){0}) == TL_OK);
     return status;
 }
 

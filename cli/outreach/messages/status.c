@@ -10,10 +10,9 @@
 #include <ctype.h>
 #include <stdarg.h>
 
-#define REASONS_MAX  "20"
-#define RECENT_DAYS  7
-#define CROSSED_DAYS 30
-#define UNCLEAR      "SELECT count(*) FROM message WHERE state <> recorded AND state = 'unclear'"
+#define REASONS_MAX "20"
+#define RECENT_DAYS 7
+#define UNCLEAR     "SELECT count(*) FROM message WHERE state <> recorded AND state = 'unclear'"
 #define BATCHES                                                                                    \
     "SELECT tracking, count(*) AS letters, min(day) AS day, count(CASE WHEN detail"                \
     " LIKE '" TL_OUTDATED "%' THEN 1 END) AS outdated FROM message WHERE state <>"                 \
@@ -189,29 +188,6 @@ static void add_deadlines(struct status_notice *t, struct tl_reply_counts counts
             counts.due_today == 1 ? "reply needs" : "replies need");
 }
 
-static void add_guesses(struct status_notice *t)
-{
-    const int64_t count = tl_sender_number(t->records, TL_GUESSED_ACTS);
-
-    if (count > 0)
-        add(t, "guesses", count,
-            "An earlier release acted on a guess for %" PRId64 " %s. Undo or keep those acts.",
-            count, count == 1 ? "reply" : "replies");
-}
-
-/* The log keeps the list, so the row need not stay. */
-static void add_crossed(struct status_notice *t)
-{
-    const int64_t count = tl_sender_number(t->records, TL_CROSSED_COUNT);
-
-    if (count > 0 && tl_today() - tl_sender_number(t->records, TL_CROSSED_ON) < CROSSED_DAYS)
-        add(t, TL_CROSSED, count,
-            "An earlier release sent %" PRId64
-            " %s that named two clients' debts, or went to an address from another client's file. "
-            "Give the list to your counsel.",
-            count, count == 1 ? "message" : "messages");
-}
-
 /* A message that no step asks for has no row in `message_wait`. */
 static void add_own_messages(struct status_notice *t)
 {
@@ -250,8 +226,6 @@ static void add_needs(struct status_notice *t)
     for (size_t i = 0; i < TL_COUNT(needs); i++)
         add_count(t, &needs[i], tl_today() - RECENT_DAYS);
     add_deadlines(t, replies);
-    add_guesses(t);
-    add_crossed(t);
     add_own_messages(t);
     TL_EACH_ROW (row, t->records->db, BATCHES, NULL, 0)
         add_batch(t, row);

@@ -19,7 +19,6 @@ static const struct tl_report *const reports[TL_REPORT_KINDS] = {
     [TL_REPORT_REMITTANCES] = &tl_report_remittances,
     [TL_REPORT_HELD] = &tl_report_held,
     [TL_REPORT_COLLECTED] = &tl_report_collected,
-    [TL_REPORT_DOUBLE_PAYMENTS] = &tl_report_double_payments,
     [TL_REPORT_DSO] = &tl_report_dso,
     [TL_REPORT_CALL_FIRST] = &tl_report_call_first,
     [TL_REPORT_AGENCIES] = &tl_report_agencies,

@@ -47,7 +47,6 @@ extern const struct tl_report tl_report_agencies;
 extern const struct tl_report tl_report_collected;
 extern const struct tl_report tl_report_dso;
 extern const struct tl_report tl_report_forgiven;
-extern const struct tl_report tl_report_double_payments;
 extern const struct tl_report tl_report_call_first;
 extern const struct tl_report tl_report_portfolio;
 extern const struct tl_report tl_report_payments;

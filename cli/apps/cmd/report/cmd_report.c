@@ -132,7 +132,6 @@ const struct tl_cmd tl_report_commands[] = {
          "  remittances      monthly amounts due, remitted and invoiced\n"
          "  held             policy steps that a compliance rule blocks\n"
          "  call-first       whom to call first, and why\n"
-         "  double-payments  payments that earlier releases may have counted twice\n"
          "The last five take no dates, and aging takes no --since.\n\n"
          "Most reports read your own cases from your reporting database (tally book).  With\n"
          "--ledger, they read all cases of an export.  With --height, the command replays the "

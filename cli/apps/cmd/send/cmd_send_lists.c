@@ -24,7 +24,6 @@ static const struct tl_hint commands[] = {{"stopped", "tally send start"},
                                           {"held", "tally send --dry-run"},
                                           {"replies", "tally send replies"},
                                           {"unclear", "tally send log --state unclear"},
-                                          {"crossed", "tally send log --state crossed"},
                                           {"flagged", "tally report violations"},
                                           {"outdated", "tally send pull"},
                                           {"letters", "tally send mailed"},
@@ -34,7 +33,6 @@ static const struct tl_hint commands[] = {{"stopped", "tally send start"},
                                           {"protected", "tally send replies"},
                                           {"overdue", "tally send replies"},
                                           {"due_today", "tally send replies"},
-                                          {"guesses", "tally send guesses"},
                                           {"outbox", "tally outbox"},
                                           {"fault", "tally send start"},
                                           {"refused", "tally send check"},
@@ -78,7 +76,7 @@ static enum tl_status act_status(struct tl_call *call, struct tl_why *why)
 
 static const struct tl_hint log_hints[] = {
     {"state", "the states are sent, bounced, undelivered, unclear, unsent, printed, batched, "
-              "calling, sending, test and crossed"},
+              "calling, sending and test"},
     {NULL, NULL}};
 
 static enum tl_status act_show(struct tl_call *call, struct tl_why *why)

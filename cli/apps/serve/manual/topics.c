@@ -17,7 +17,6 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/work", "/help/guides/work-lists#see-what-is-due"},
     {"/lists*", "/help/guides/work-lists"},
     {"/scrub*", "/help/guides/scrub"},
-    {"/guesses", "/help/guides/assistant#undo-a-misreading"},
     {"/replies/*", "/help/staff/replies#answer-a-reply"},
     {"/replies", "/help/staff/replies"},
     {"/approvals*", "/help/staff/today#approve-or-refuse"},
@@ -92,7 +91,6 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/forms/*", "/help/guides/payments"},
 
     {"/money/uploads/*", "/help/staff/money#upload-a-file"},
-    {"/money/double-payments*", "/help/staff/money#undo-a-match-or-an-upload"},
     {"/money/debit-files*", "/help/guides/debits#debit-on-each-banking-day"},
     {"/money/debits", "/help/guides/debits#list-debits"},
     {"/money/remittances*", "/help/guides/month-end"},

@@ -31,8 +31,6 @@ void tl_money_cards(struct tl_page *page);
 void tl_money_debits(struct tl_page *page);
 void tl_money_remittances(struct tl_page *page);
 void tl_money_remittances_file(struct tl_page *page);
-void tl_money_doubles(struct tl_page *page);
-void tl_money_doubles_file(struct tl_page *page);
 void tl_money_entry_page(struct tl_page *page);
 void tl_money_match(struct tl_page *page);
 void tl_money_assign(struct tl_page *page);

@@ -31,8 +31,6 @@ const struct tl_page_route tl_money_routes[] = {
     {"GET", "/money/remittances.pdf", tl_money_client_statement, BOOKS, 0},
     {"GET", "/money/trust", tl_money_trust, BOOKS, TL_PAGE_LONG},
     {"GET", "/money/remittances.csv", tl_money_remittances_file, BOOKS, 0},
-    {"GET", "/money/double-payments", tl_money_doubles, BOOKS, TL_PAGE_LONG},
-    {"GET", "/money/double-payments.csv", tl_money_doubles_file, BOOKS, 0},
     {"GET", "/money/entries", tl_money_decided, BOOKS, 0},
     {"GET", "/money/entries/{entry}", tl_money_entry_page, BOOKS, 0},
     {"POST", "/money/entries/{entry}/match", tl_money_match, BOOKS, 0},

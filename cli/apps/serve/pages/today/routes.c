@@ -27,8 +27,6 @@ const struct tl_page_route tl_today_routes[] = {
     {"POST", "/replies/{id}/accept", tl_desk_reply_accept, TL_CAN_PERSONAL | TL_CAN_PROTECT, 0},
     {"POST", "/replies/{id}/undo", tl_desk_reply_undo, TL_CAN_PERSONAL | TL_CAN_CORRECT, 0},
     {"POST", "/replies/{id}/stop", tl_desk_reply_stop, TL_CAN_PERSONAL | TL_CAN_PROTECT, 0},
-    {"GET", "/guesses", tl_desk_guesses, TL_CAN_PERSONAL, 0},
-    {"POST", "/guesses", tl_desk_guesses_decide, TL_CAN_PERSONAL | TL_CAN_CORRECT, 0},
     {"GET", "/requests", tl_desk_requests, TL_CAN_VIEW, 0},
     {"GET", "/reviews", tl_desk_reviews, TL_CAN_VIEW, 0},
     {"GET", "/reviews/undone", tl_desk_reviews_undone, TL_CAN_VIEW, 0},

@@ -95,8 +95,6 @@ TL_MUST_USE enum tl_status tl_desk_suggestion_accept(struct tl_page *page, struc
 void tl_desk_reply_accept(struct tl_page *page);
 void tl_desk_reply_undo(struct tl_page *page);
 void tl_desk_reply_stop(struct tl_page *page);
-void tl_desk_guesses(struct tl_page *page);
-void tl_desk_guesses_decide(struct tl_page *page);
 void tl_desk_requests(struct tl_page *page);
 void tl_desk_reviews(struct tl_page *page);
 void tl_desk_reviews_undone(struct tl_page *page);
