@@ -4,7 +4,7 @@
 # feature of each test in these three lists, often in tests/member.  `make long` runs them all.
 # `make more`, and every run of CI:
 set(more access api_rights api_rivals auditor auditor_guide default_backups demo_story everyday_pages forecast_pages
-    guests joining operations pages_customers pages_guards pages_money pages_settings pages_setup payment_races
+    guests joining migrations operations pages_customers pages_guards pages_money pages_settings pages_setup payment_races
     phone_line portal_budget portal_cards portal_rights portal_whole_plan portfolio_page released released_links
     response reviews risk run_files send_faults shipping whatsapp)
 # `make core`, and CI when the core has changed:
@@ -181,4 +181,4 @@ tl_faulty_node(repeat tl_chain_check tl_chain_build tl_out_vote)
 tl_faulty_node(twofaced tl_out_vote tl_rejoin_open)
 
 # The stored office has fixed ports.
-set_tests_properties(e2e_released e2e_released_links PROPERTIES RESOURCE_LOCK released_office)
+set_tests_properties(e2e_migrations e2e_released e2e_released_links PROPERTIES RESOURCE_LOCK released_office)

@@ -10,6 +10,7 @@ from consortium import MEMBERS, wait_until
 from paging import sign_in
 from serving import Server, today
 from test_agency_day import debt
+from test_history import AS_0_2_0
 
 AGENCY = "agency-a"
 SCRIPT = "<script>"
@@ -112,8 +113,7 @@ def upgraded(ledger):
         with contextlib.closing(sqlite3.connect(path)) as book:
             found.append([book.execute(f"SELECT * FROM {name} ORDER BY leaf").fetchall() for name in ("violation", "dispute", "leaf")])
             same(book.execute("SELECT outcome FROM dispute").fetchall(), [("rejected",)] * 2, "a frivolous and a verified dispute")
-            book.executescript("ALTER TABLE violation DROP COLUMN kind; ALTER TABLE dispute DROP COLUMN answer_ref; UPDATE leaf SET void = 0;"
-                               " UPDATE dispute SET answered_on = NULL, outcome = NULL; UPDATE progress SET format = 22")
+            book.executescript("UPDATE leaf SET void = 0; UPDATE dispute SET answered_on = NULL, outcome = NULL; " + AS_0_2_0)
     same(found[1], found[0], "after the upgrade")
 
 

@@ -9,6 +9,7 @@ from mailserver import MailServer
 from receivables import same
 from routine import has
 from sending import Sender, invoice, sender, text_of
+from test_history import AS_0_2_0
 
 LAW = pathlib.Path(__file__).resolve().parents[2] / "docs/examples/law"
 
@@ -46,7 +47,7 @@ def backdated_payment(m):
     same(corrections(m), ["INV-1"], "after the payment")
     for path in m.dir.glob("records/book-*.db"):
         with contextlib.closing(sqlite3.connect(path)) as book:
-            book.executescript("UPDATE action SET done_leaf = 1 WHERE rule = 'engine.correction'; UPDATE progress SET format = 23")
+            book.executescript("UPDATE action SET done_leaf = 1 WHERE rule = 'engine.correction'; " + AS_0_2_0)
     same(corrections(m), ["INV-1"], "after an upgrade")
     m.tally("vault", "put", "INV-1", "--add", "--field", "creditor_name=Maple Clinic", "--field", "customer_number=K9")
     has(" ".join(m.said.split()), "keep the case's imported")

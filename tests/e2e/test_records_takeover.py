@@ -33,7 +33,7 @@ def records_takeover(build, rng):
         book = next(records.glob("book-*.db"))
         shutil.move(book, homes[0])
         for clerk in (ann, bob):
-            clerk.run("status")
+            clerk.run("book")
         expect(not any(any(home.iterdir()) for home in homes) and book.exists(), "files stay in the home folders")
         expect(len(bob.ask("book", "cases")) == 2, "the reporting database did not survive its move")
         ann.run("day", "close", "--until", day(-9))

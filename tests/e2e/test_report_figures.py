@@ -4,6 +4,7 @@ import sqlite3
 
 from one_member import fields
 from receivables import ago, creditor, reconcile, same
+from test_history import AS_0_2_0
 
 HEAD = "Type,Number,Customer,Date,Due Date,Amount,Open Balance,Status\n"
 
@@ -149,16 +150,14 @@ def two_blocks(node):
 
 
 def upgraded(node):
-    """A database of format 21 gets the due dates and postings of a new one."""
+    """A database of 0.2.0 gets the due dates and postings of a new one."""
     path = os.path.join(node.consortium.base, "old.db")
     found = []
     for _ in range(2):
         node.run("book", book=path)
         base = sqlite3.connect(path)
         found.append([base.execute(f"SELECT * FROM {name} ORDER BY 1, 2, 3").fetchall() for name in ("due_date", "posting")])
-        base.executescript("UPDATE posting SET kind = 'correction' WHERE kind = 'void' AND amount_minor > 0;"
-                           " ALTER TABLE violation DROP COLUMN kind; ALTER TABLE dispute DROP COLUMN answer_ref;"
-                           " DROP TABLE due_date; UPDATE progress SET format = 21")
+        base.executescript(AS_0_2_0)
         base.close()
     same(found[1], found[0], "after the upgrade")
 

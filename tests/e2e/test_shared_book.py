@@ -1,4 +1,4 @@
-"""Keys that see the same share one reporting database.  Earlier ones are carried over, and their paths go on working."""
+"""Keys that see the same share one reporting database.  Earlier ones are carried over."""
 import contextlib
 import pathlib
 import sqlite3
@@ -39,6 +39,6 @@ def shared_book(build, _rng):
         acme.run("book", "check", key=server)
         acme.run("book", "check", key=owner)
         [shared] = books(acme)
-        same([path.resolve() for path in paths], [shared.resolve()] * 2, "where the earlier paths lead")
+        same([path for path in paths if path.exists()], [], "databases of single keys")
         same(rows(shared, "SELECT count(*) FROM mine"), [(0,)], "the database that was carried over")
-        acme.run("book", "check", book=paths[0])
+        acme.run("book", "check", book=shared)

@@ -28,7 +28,7 @@ static void configure(const char *lines)
     tl_json_set(copy, "rules", tl_send_rules_copy(&read.rules));
     tl_json_set_str(copy, "mode", "live");
     tl_send_settings_close(&read);
-    assert_int_equal(tl_settings_records(member_workspace(), &records, &why), TL_OK);
+    assert_int_equal(tl_workspace_records(member_workspace(), &records, &why), TL_OK);
     tl_settings_copy_keep(records, TL_COPY_SENDING, copy);
 }
 

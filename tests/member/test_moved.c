@@ -4,6 +4,7 @@
 #include "receivables.h"
 #include "sending.h"
 
+#include "tables/tables.h"
 #include "workspace/inside.h"
 
 #include "tl/debtor.h"
@@ -91,10 +92,13 @@ static bool offers_new_link(const char *secret)
 }
 
 /* As the release before this one stored them. */
+/* The links become those of 0.4.0, and are migrated. */
 static void make_links_older(void)
 {
     tl_db_script(member_workspace()->records.db,
-                 "UPDATE debtor_link SET recipient = '', address = ''");
+                 "UPDATE debtor_link SET recipient = '', address = '';"
+                 "DELETE FROM step WHERE part = 'migrations'");
+    assert_int_equal(tl_tables_upgrade(member_workspace()->records.db, NULL), TL_OK);
 }
 
 static const char *holds(const char *name)

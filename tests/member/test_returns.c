@@ -452,7 +452,8 @@ int main(void)
         MEMBER_TEST(money_out_of_a_receipts_amount_waits_whatever_its_words),
         MEMBER_TEST(money_out_may_be_known_before_its_receipt),
         MEMBER_TEST(a_payment_may_be_typed_after_its_return),
-        MEMBER_TEST(a_check_comes_out_of_a_sum), MEMBER_TEST(a_fee_in_a_return_is_our_cost),
+        MEMBER_TEST(a_check_comes_out_of_a_sum),
+        MEMBER_TEST(a_fee_in_a_return_is_our_cost),
         MEMBER_TEST(checks_come_out_of_their_deposit),
         MEMBER_TEST(one_return_covers_several_payments),
         MEMBER_TEST(staff_and_the_bank_report_one_bounce),
@@ -469,9 +470,10 @@ int main(void)
         MEMBER_TEST(a_check_in_a_share_with_a_fee_rivals_a_payment_of_the_amount),
         MEMBER_TEST(an_amount_does_not_return_a_check_that_was_never_deposited),
         MEMBER_TEST(a_fresh_reversal_with_a_fee_rivals_a_payment_of_the_amount),
-        MEMBER_TEST(a_check_is_deposited_again), MEMBER_TEST(a_refund_counts_once),
+        MEMBER_TEST(a_check_is_deposited_again),
+        MEMBER_TEST(a_refund_counts_once),
         MEMBER_TEST(a_refund_by_check_names_nobody_and_waits),
-        MEMBER_TEST(a_list_may_show_a_refund_first),
+        MEMBER_TEST(a_list_may_show_a_refund_first)};
 
-        return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, NULL, NULL);
 }

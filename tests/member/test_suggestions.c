@@ -1,5 +1,4 @@
-/* The assistant acts on a business customer's plain words, suggests the rest, and lets staff review
- * what earlier releases did on a guess. */
+/* The assistant acts on a business customer's plain words, and suggests the rest. */
 #include "sending.h"
 
 #include "messages/journal.h"

@@ -3,9 +3,11 @@
 #include "cards/private.h"
 #include "connectors/books_record.h"
 #include "db/db_json.h"
+#include "messages/markers.h"
 #include "records/customers.h"
 #include "records/drafts.h"
 #include "records/records.h"
+#include "records/register_markers.h"
 #include "records/routine.h"
 #include "records/schedules.h"
 #include "tables/stored_numbers.h"
@@ -133,6 +135,134 @@ static void older_records_get_the_steps_that_they_lack(void **state)
     assert_true(tl_db_has(records.db, "guest_policy") && tl_db_has(records.db, "day_off"));
 }
 
+/* Stores rows as an earlier release did, and migrates them. */
+static void migrate(const char *rows)
+{
+    tl_db_script(records.db, rows);
+    tl_db_script(records.db, "DELETE FROM step WHERE part = 'migrations'");
+    assert_int_equal(tl_tables_upgrade(records.db, NULL), TL_OK);
+}
+
+static void expect_text(const char *sql, const char *wanted)
+{
+    char found[400] = "";
+
+    TL_FIRST_ROW (row, records.db, sql, NULL, 0)
+        tl_cell_copy(found, sizeof found, row->cell);
+    assert_string_equal(found, wanted);
+}
+
+#define STEPS_SIGNED "SELECT group_concat(step) FROM (SELECT step FROM restore_step ORDER BY 1)"
+
+static void a_restore_that_sending_ended_stays_ended(void **state)
+{
+    (void)state;
+    migrate("INSERT INTO given_restore VALUES (5), (6);"
+            "INSERT INTO sender VALUES ('restores_known', 1, '')");
+    expect_text(STEPS_SIGNED, "");
+    migrate("UPDATE sender SET number = 2; INSERT INTO restore_step VALUES (2, 'begun', 6, '')");
+    expect_text(STEPS_SIGNED, "begun");
+    migrate("UPDATE restore_step SET step = 'money'");
+    expect_text(STEPS_SIGNED, "messages,money,reports");
+}
+
+#define MESSAGE(id, way, detail)                                                                   \
+    "INSERT INTO message VALUES ('" id "', '', " way ", '', '', 0, 'where', '', 'who', 0, 0, 0,"   \
+    " '', '', 0, 0, '', 0, '" detail "', x'', NULL, 0);"
+
+static void a_link_gets_the_address_of_its_message(void **state)
+{
+    (void)state;
+    migrate(MESSAGE("letter", "0", "") MESSAGE(
+        "email", "2",
+        "") "INSERT INTO debtor_link VALUES ('a', '', 0, 'letter', 0, 0, 0, '', '', ''),"
+            " ('b', '', 0, 'email', 2, 0, 0, '', '', ''), ('c', '', 0, '', 1, 0, 0, '', '', ''),"
+            " ('d', '', 0, 'email', 2, 0, 0, '', 'known', 'own')");
+    expect_text("SELECT group_concat(way || address) FROM debtor_link", "0who,2where,1,2own");
+}
+
+static void a_change_without_a_subject_fails_if_it_still_waits(void **state)
+{
+    (void)state;
+    migrate("INSERT INTO setting_change VALUES ('a', 1, 0, '', '', 0, '', 0, 0, '', x'01', 0, 0),"
+            " ('b', 2, 0, '', '', 0, '', 0, 1, '', NULL, 0, 0),"
+            " ('c', 3, 1, '', '', 0, '', 0, 0, '', x'01', 0, 0)");
+    expect_text("SELECT group_concat(state || subject) FROM setting_change", "2sender,1sender,0");
+}
+
+static void the_registers_sentences_become_codes(void **state)
+{
+    static const char *const reasons[][2] = {
+        {tl_item_by_amount, "amount, and your list has taken it off"},
+        {tl_item_debit_return, "it is the return of a debit"},
+        {tl_item_divided, "its advice divides it into payments"},
+        {tl_item_is_earlier, "this payment on the ledger; posts nothing"},
+        {tl_item_known_by_amount, "the ledger has a payment of this amount already"},
+        {tl_item_known_refund, "the ledger has this refund already"},
+        {tl_item_may_be_known, "this refund on the ledger; posts nothing"},
+        {tl_item_may_be_new, "refunds this credit"},
+        {tl_item_may_be_taken, "refunds this credit, which a list has dropped already"},
+        {tl_item_maybe_listed, "your list may already show this payment"},
+        {tl_item_no_customers, "no customer's money"},
+        {tl_item_no_payment, "named, but has no such payment"},
+        {tl_item_not_listed, "a person's choice; no list had shown it"},
+        {tl_item_not_shown, "your lists do not show this payment on that invoice"},
+        {tl_item_remitted, "an agency's remittance of payments that the ledger has"},
+        {tl_item_returns_none, "no receipt has its amount any more"},
+        {tl_item_returns_old, "it returns a payment from before your first list"},
+        {tl_item_short_wire, "the wire is not what is owed, and a bank may have kept a fee"},
+        {tl_item_transfer, "the processor's transfer to your bank"},
+        {tl_item_was_refunded, "a later file says that it was refunded"},
+        {tl_item_was_returned, "it was returned"},
+        {"invoice number and amount", "invoice number and amount"}};
+
+    (void)state;
+    tl_db_script(records.db,
+                 "INSERT INTO bank_entry (id, account, format, booked_on, currency, amount_minor,"
+                 " entry_minor, detail, original_minor, kind, method, place, state, reason,"
+                 " attempt, manual, other, decided_by) VALUES ('e', '', '', 0, 0, 0, 0, 0, 0, 0,"
+                 " 0, 0, '', '', 0, 0, '', '');"
+                 "INSERT INTO bank_share VALUES ('e', 0, 0, '', 0, '', '', 0, '', 0, 0, 0)");
+    for (size_t i = 0; i < TL_COUNT(reasons); i++) {
+        tl_db_put(records.db, "UPDATE bank_entry SET reason = ?", TL_VALUES(reasons[i][1]));
+        migrate("UPDATE bank_share SET reason = (SELECT reason FROM bank_entry)");
+        expect_text("SELECT reason FROM bank_entry", reasons[i][0]);
+        expect_text("SELECT reason FROM bank_share", reasons[i][0]);
+    }
+}
+
+static void the_journals_sentences_become_codes(void **state)
+{
+    static const char *const details[][2] = {
+        {TL_FLAGGED "late", "the ledger: late"},
+        {TL_DEBT_LEFT,
+         "a debt left your member before this result came, so the ledger lacks it there"},
+        {TL_PUT_OFF ": 451", "put off: 451"},
+        {TL_GIVEN_UP ": 451", "put off for days, so this channel gave up: 451"},
+        {TL_OUTDATED "paid", "outdated: paid"},
+        {TL_OUTDATED TL_TOO_OLD,
+         "outdated: it has waited over 5 days, which shortens its deadline"},
+        {TL_PULLED "paid", "pulled: paid"},
+        {TL_MAILED_AT "noon", "mailed at noon"},
+        {TL_ALTERED "a sign", "altered: a sign"},
+        {"a fault on our side: put off", "a fault on our side: put off"}};
+
+    (void)state;
+    tl_db_script(records.db, MESSAGE("m", "0", ""));
+    for (size_t i = 0; i < TL_COUNT(details); i++) {
+        tl_db_put(records.db, "UPDATE message SET detail = ?", TL_VALUES(details[i][1]));
+        migrate("");
+        expect_text("SELECT detail FROM message", details[i][0]);
+    }
+}
+
+static void what_the_books_lack_becomes_a_code(void **state)
+{
+    (void)state;
+    migrate("INSERT INTO books_difference VALUES ('', '', 0, 0, 0, 'the books lack our fees')");
+    expect_text("SELECT reason FROM books_difference", "[lack] our fees");
+}
+
 static void current_records_open_without_the_right_to_write(void **state)
 {
     (void)state;
@@ -188,7 +318,13 @@ int main(void)
                                        TEST(queries_have_the_numbers_of_the_enumerators),
                                        TEST(an_erasure_takes_only_its_own_case),
                                        TEST(older_records_get_the_steps_that_they_lack),
-                                       TEST(current_records_open_without_the_right_to_write),
+                                       TEST(a_restore_that_sending_ended_stays_ended),
+                                       TEST(a_link_gets_the_address_of_its_message),
+                                       TEST(a_change_without_a_subject_fails_if_it_still_waits),
+                                       TEST(the_registers_sentences_become_codes),
+                                       TEST(the_journals_sentences_become_codes),
+                                       TEST(what_the_books_lack_becomes_a_code),
+        TEST(current_records_open_without_the_right_to_write),
                                        TEST(records_of_a_later_release_are_refused)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -200,7 +200,6 @@ enum tl_status tl_complaint(struct tl_workspace *ws, const struct tl_complaint_r
         status = tl_workspace_records(ws, &c.records, why);
     if (status != TL_OK)
         return status;
-    tl_workspace_warn_apart(ws, "the complaint will not be on your colleagues' lists");
     c.known = tl_complaints_read(c.records, &c.one.case_id);
     status = tl_db_status(c.records->db, why);
     if (status == TL_OK)

@@ -66,7 +66,6 @@ static void link_set(struct tl_action_session *a, struct tl_link_change link)
         cases[i] = a->debt[i].c.id;
     link.cases = cases;
     link.count = a->debts;
-    tl_workspace_warn_apart(a->ws, "colleagues will not see this change");
     if (a->status == TL_OK)
         a->status = tl_link_set(a->records, &link, a->why);
     tl_mem_free(cases);

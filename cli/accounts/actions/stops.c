@@ -282,7 +282,6 @@ enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *re
     tl_act_check_once(&a, TL_ENTRY_HOLD_RELEASE);
     /* The records come first: after a crash, the next import completes a hold. */
     if (a.status == TL_OK && a.whole && !is_overtaken(&a, request->release, kind)) {
-        tl_workspace_warn_apart(ws, "the hold will not cover invoices that colleagues import");
         a.status =
             tl_held_customer_set(a.records, held_customer(&a), 1u << kind, !request->release, why);
         if (a.status == TL_OK && !request->release)

@@ -163,7 +163,6 @@ static void change(struct tl_debit_session *d, const struct tl_debit_setup_reque
 
     if (strcmp(request->scheme, tl_scheme_names[scheme]) != 0)
         d->status = tl_why_field(d->why, TL_ERR_USAGE, "scheme", "the scheme must be ach or sepa");
-    tl_debiting_shared(d);
     if (d->status != TL_OK)
         return;
     tl_db_begin(d->db);

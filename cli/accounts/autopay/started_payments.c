@@ -239,7 +239,7 @@ static enum tl_status run(struct tl_workspace *ws, struct payment_notice t, stru
 {
     t.place = tl_json_object();
     tl_debiting_open(&t.d, ws, why);
-    if (t.d.status == TL_OK && !t.d.records->apart)
+    if (t.d.status == TL_OK)
         find_changes(&t);
     if (tl_debiting_ok(&t.d) && t.count > 0)
         tell(&t);

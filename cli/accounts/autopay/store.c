@@ -56,14 +56,6 @@ void tl_debiting_join(struct tl_debit_session *d, struct tl_workspace *ws, struc
     find_self(d);
 }
 
-void tl_debiting_shared(struct tl_debit_session *d)
-{
-    if (d->status == TL_OK && d->records->apart)
-        d->status = tl_why_field(d->why, TL_ERR_REFUSED, "records",
-                                 "the member's records are out of this user's reach, so a colleague"
-                                 " could send the same debits");
-}
-
 bool tl_debiting_ok(struct tl_debit_session *d)
 {
     if (d->status == TL_OK)

@@ -78,8 +78,6 @@ void tl_debiting_book(struct tl_debit_session *d);
 /* tl_debiting_join is both, inside another operation that has opened them. */
 void tl_debiting_join(struct tl_debit_session *d, struct tl_workspace *ws, struct tl_casebook *book,
                       struct tl_why *why);
-/* tl_debiting_shared fails if colleagues would not see what is written. */
-void tl_debiting_shared(struct tl_debit_session *d);
 /* tl_debiting_ok takes over a failure of either database. */
 bool tl_debiting_ok(struct tl_debit_session *d);
 /* tl_debiting_commit rolls back instead after a failure. */

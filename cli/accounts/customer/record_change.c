@@ -60,8 +60,6 @@ static void open_work(struct customer_change *c, struct tl_workspace *ws, uint16
     if (c->status == TL_OK && !tl_workspace_may(ws, TL_RIGHT_READ | TL_RIGHT_SUBMIT | rights))
         c->status = tl_why_set(c->why, TL_ERR_DENIED, "the key needs the rights read%s",
                                rights != 0 ? ", submit and vault" : " and submit");
-    if (c->status == TL_OK)
-        tl_workspace_warn_apart(ws, "colleagues will not see this change");
 }
 
 static void find(struct customer_change *c, const struct tl_customer_ref *ref)

@@ -298,8 +298,6 @@ static enum tl_status row_add(struct step *s)
     return TL_OK;
 }
 
-/* Records that are apart only because the node is down lack the position, and a webhook that
- * started again there would skip events. */
 static enum tl_status row_open(struct step *s)
 {
     enum tl_status status = s->ws->client == NULL ? tl_workspace_connect(s->ws, s->why) : TL_OK;
@@ -310,9 +308,6 @@ static enum tl_status row_open(struct step *s)
         status = tl_workspace_records(s->ws, &s->records, s->why);
     if (status != TL_OK)
         return status;
-    if (s->records->apart)
-        return tl_why_field(s->why, TL_ERR_UNREACHABLE, "records",
-                            "the member's records, which hold its position, are not accessible");
     tl_webhook_row_read(s->records, s->hook->name, &s->row);
     status = tl_db_status(s->records->db, s->why);
     if (status == TL_OK && s->row.version == 0)

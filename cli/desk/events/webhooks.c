@@ -69,7 +69,6 @@ enum tl_status tl_webhooks_list(struct tl_workspace *ws, struct tl_sink *sink, s
 
     if (status != TL_OK)
         return status;
-    tl_workspace_warn_apart(ws, "they do not have the member's webhooks");
     rows = tl_webhook_rows(records);
     status = tl_db_status(records->db, why);
     if (status == TL_OK)
@@ -139,7 +138,6 @@ enum tl_status tl_webhook_replay(struct tl_workspace *ws, const struct tl_replay
         status = tl_workspace_records(ws, &records, why);
     if (status != TL_OK)
         return status;
-    tl_workspace_warn_apart(ws, "they do not have the member's webhooks");
     do
         status = move(records, request->name, request->from != NULL ? &start : NULL, &row, why);
     while (status == TL_ERR_CONFLICT && tl_db_status(records->db, NULL) == TL_OK);

@@ -13,14 +13,14 @@ const char *tl_health_check_name(enum tl_health_check check)
     return names[check];
 }
 
-/* NULL if they cannot be read.  Records that this user keeps apart would show nothing wrong. */
+/* NULL if they cannot be read. */
 static struct tl_records *records_of(struct tl_workspace *ws)
 {
     struct tl_records *records;
     struct tl_why ignored = {0};
 
     if (tl_workspace_records_examine(ws, &ignored) != TL_OK ||
-        tl_workspace_records(ws, &records, &ignored) != TL_OK || records->apart)
+        tl_workspace_records(ws, &records, &ignored) != TL_OK)
         return NULL;
     return tl_db_has(records->db, "step") ? records : NULL;
 }

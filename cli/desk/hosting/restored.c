@@ -68,7 +68,7 @@ enum tl_status tl_hosted_recover(struct tl_workspace *ws, struct tl_why *why)
 
     if (status == TL_OK)
         status = tl_restores_last(records, &restored_s, why);
-    if (status != TL_OK || restored_s == 0 || records->apart)
+    if (status != TL_OK || restored_s == 0)
         return status;
     TL_FORMAT(name, "%" PRId64, restored_s);
     marks = tl_state_items(records, MARK, name);

@@ -31,9 +31,6 @@ enum tl_status tl_hosted_store(struct tl_workspace *ws, struct tl_guest_row *row
     struct tl_records *records;
     enum tl_status status = tl_workspace_records(ws, &records, why);
 
-    if (status == TL_OK && records->apart)
-        status = tl_why_field(why, TL_ERR_DENIED, "records",
-                              "guests are in the member's records, which this user cannot reach");
     if (status != TL_OK)
         return status;
     tl_db_begin(records->db);

@@ -38,7 +38,7 @@ struct tl_workspace_config {
     /* A key file with the same rights, whose reporting database it shares; NULL: `key`. */
     const char *book_key;
     const char *records;  /* the member's records, likewise; NULL: where its node says */
-    const char *data_dir; /* this user's folder, for when those are out of reach; optional */
+    const char *data_dir; /* this user's folder, used away from the node's machine; optional */
     const char *temp_dir; /* for temporary files; NULL: /tmp */
     uint32_t timeout_ms;  /* for one answer of the node; 0: 30 seconds */
     struct tl_listener listener;
@@ -58,7 +58,7 @@ struct tl_workspace *tl_workspace_new(const struct tl_workspace_config *config);
  * wants to find a wrong configuration at its start. */
 TL_MUST_USE enum tl_status tl_workspace_connect(struct tl_workspace *ws, struct tl_why *why);
 /* tl_workspace_settle does what follows from earlier operations: it sends the account numbers of
- * cases that were offered to another member to the vault, and takes over files in data_dir.  Call
+ * cases that were offered to another member to the vault.  Call
  * it after operations that write.  It only warns of a failure; a later call tries again. */
 void tl_workspace_settle(struct tl_workspace *ws);
 /* tl_workspace_act_for makes later operations plan and write as a guest of the member (tl/party.h);

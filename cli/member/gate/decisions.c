@@ -12,7 +12,6 @@ static enum tl_status begin(struct tl_workspace *ws, struct tl_records **records
 
     if (status != TL_OK)
         return status;
-    tl_workspace_warn_apart(ws, "the routine and the portal will not learn of this");
     tl_db_begin((*records)->db);
     return TL_OK;
 }

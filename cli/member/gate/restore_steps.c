@@ -2,7 +2,6 @@
 #include "restore_steps.h"
 
 #include "base/today.h"
-#include "records/messages.h"
 #include "records/restores.h"
 #include "workspace/inside.h"
 
@@ -29,20 +28,13 @@ static const struct restore_step {
               FIRST ", plans, recalls and placements; compare the bureaus' files with "
                     "ours; then sign the step \"reports\""}};
 
-static bool has_row(struct tl_records *records, int64_t restore, const char *code)
-{
-    return tl_db_number(records->db, "SELECT 1 FROM restore_step WHERE restore = ? AND step = ?",
-                        TL_VALUES(restore, code), 0) != 0;
-}
-
-/* An earlier release made no checklist, and starting to send ended its restore. */
 static bool is_open(struct tl_records *records, const char *code)
 {
     const int64_t restore = tl_restores_count(records);
 
-    return restore != 0 && !has_row(records, restore, code) &&
-           (has_row(records, restore, TL_RESTORE_BEGUN) ||
-            tl_sender_number(records, "restores_known") != restore);
+    return restore != 0 &&
+           tl_db_number(records->db, "SELECT 1 FROM restore_step WHERE restore = ? AND step = ?",
+                        TL_VALUES(restore, code), 0) == 0;
 }
 
 /* A signature covers the restores up to its own, so a step that was open at a restore keeps the
@@ -103,7 +95,6 @@ enum tl_status tl_restore_step_sign(struct tl_workspace *ws, const char *code, s
         known = known || strcmp(steps[i].code, code) == 0;
     if (!known)
         return tl_why_field(why, TL_ERR_USAGE, "step", "the steps are messages, money and reports");
-    tl_workspace_warn_apart(ws, "the routine and the portal will not learn of this");
     tl_db_begin(records->db);
     tl_restore_step_note(ws, code);
     return tl_records_commit(records->db, why);

@@ -211,8 +211,6 @@ static enum tl_status before_entries(void *host, struct tl_why *why)
         return status;
     if (job->next != NULL)
         tl_ahead_note(job->next, tl_workspace_listener(job->ws));
-    tl_workspace_warn_apart(job->ws, "colleagues and backups get these account numbers only "
-                                     "through the vault");
     status = tl_batch_names_claim(&job->batch.names, &claim, why);
     job->claimed = status == TL_OK;
     return status;

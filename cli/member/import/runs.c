@@ -31,17 +31,6 @@ bool tl_run_hash_file(struct tl_hash *out, const char *path)
     return whole;
 }
 
-/* Records that are kept apart join the member's later, so their numbers start far from those. */
-static int64_t next_number(const struct tl_records *records)
-{
-    const int64_t before =
-        records->apart ? (int64_t)(strtoull(records->id, NULL, 16) % 9000u + 1000u) * 10000 : 0;
-
-    return tl_db_number(records->db, "SELECT number FROM run ORDER BY number DESC LIMIT 1", NULL, 0,
-                        before) +
-           1;
-}
-
 /* A list that is reconciled again only completes its run.  An import that is repeated has new
  * entries only by another mapping, and those are a run of their own. */
 static int64_t continued(const struct tl_import_run *run, const struct tl_cell cells[4])
@@ -75,7 +64,8 @@ void tl_run_begin(struct tl_import_run *run)
     run->number = continued(run, cells);
     if (run->number != 0)
         return;
-    run->number = next_number(run->records);
+    run->number =
+        tl_db_number(run->records->db, "SELECT coalesce(max(number), 0) + 1 FROM run", NULL, 0, 1);
     cells[6] = tl_cell_int(run->number);
     tl_db_put(run->records->db,
               "INSERT INTO run (kind, source, file_hash, list_on, file, began_s, number, state)"
@@ -86,16 +76,14 @@ void tl_run_begin(struct tl_import_run *run)
 static void note_entry(const struct tl_import_run *run, const struct tl_batch_item *item,
                        struct tl_bytes entry)
 {
-    struct tl_hash hash = {0};
-    const struct tl_cell cells[] = {
-        tl_cell_blob(tl_bytes(hash.b, TL_HASH_BYTES)), tl_cell_int(run->number),
-        tl_cell_text(TL_ID_TEXT(&item->case_id)), tl_cell_int(item->type)};
+    struct tl_hash hash;
 
     tl_hash_plain(&hash, entry);
     tl_db_put(run->records->db,
               "INSERT INTO run_entry VALUES (?, ?, ?, ?) ON CONFLICT (hash) DO UPDATE"
               " SET run = excluded.run",
-              cells, 4);
+              TL_VALUES(tl_cell_blob(tl_bytes(hash.b, TL_HASH_BYTES)), run->number,
+                        TL_ID_TEXT(&item->case_id), tl_cell_int(item->type)));
 }
 
 /* The new entries in the order of the table's key: the start of each one's hash, above its index.

@@ -1,7 +1,7 @@
 /* Puts the labels of cases into the vault once another member becomes a party to them.
  *
- * An import puts them there with the personal data.  Cases that have none, and those imported by
- * release 0.2.0 or by a key without the vault right, cost nothing until they are offered.
+ * An import puts them there with the personal data.  Cases that have none, and those imported by a
+ * key without the vault right, cost nothing until they are offered.
  * The member's own name goes with them, and again whenever it changes. */
 #include "batch_people.h"
 
@@ -11,9 +11,9 @@
 #include "client/names.h"
 #include "client/requests.h"
 #include "records/labels.h"
-#include "records/takeover.h"
 #include "workspace/creditor.h"
 #include "workspace/follow.h"
+#include "workspace/place.h"
 
 #include "tl/case.h"
 
@@ -179,10 +179,9 @@ static void settle(struct tl_workspace *ws)
 
     if (ws->client == NULL)
         return;
-    if (ws->records.db == NULL && ws->config.data_dir != NULL &&
-        tl_takeover_is_due(ws->config.data_dir, &ws->genesis.chain_id))
-        status = tl_workspace_learn(ws, &why);
-    if (status == TL_OK && (ws->labeled || tl_client_has_written(ws->client)) && can_share(ws)) {
+    /* A user who cannot reach the records has no numbers to share. */
+    if ((ws->labeled || tl_client_has_written(ws->client)) && can_share(ws) &&
+        tl_workspace_location(ws, (char[TL_PATH_MAX]){0}, &(struct tl_why){0}) == TL_OK) {
         status = tl_workspace_records(ws, &records, &why);
         if (status == TL_OK)
             status = share_named(ws, &why);

@@ -77,17 +77,9 @@ bool tl_key_may_send(struct tl_workspace *ws, struct tl_bytes entry)
 
 struct tl_records *tl_waiting_records(struct tl_workspace *ws)
 {
-    const struct tl_workspace_place *place = &ws->place;
     struct tl_records *records;
 
-    /* Opening them without a place would begin records of this user alone. */
-    if (ws->records.db == NULL && (tl_workspace_place(ws, &(struct tl_why){0}) != TL_OK ||
-                                   (ws->config.records == NULL && place->folder[0] == '\0' &&
-                                    (place->server[0] == '\0' || !place->has_key))))
-        return NULL;
-    return tl_workspace_records(ws, &records, &(struct tl_why){0}) == TL_OK && !records->apart
-               ? records
-               : NULL;
+    return tl_workspace_records(ws, &records, &(struct tl_why){0}) == TL_OK ? records : NULL;
 }
 
 /* ---- a batch ---- */

@@ -6,6 +6,8 @@
 
 #include "tables/tables.h"
 
+#include "tl/file.h"
+
 #define NAME_MAX_BYTES 64u
 
 struct rows {
@@ -122,7 +124,8 @@ enum tl_status tl_records_check(const char *path, struct tl_why *why)
     return status;
 }
 
-enum tl_status tl_records_merge(struct tl_records *to, struct tl_records *from, struct tl_why *why)
+/* Afterward, `from` keeps its write lock until it is closed. */
+static enum tl_status merge(struct tl_records *to, struct tl_records *from, struct tl_why *why)
 {
     struct record_copier c = {to->db, from->db, true};
     struct tl_label_writer labeling;
@@ -143,4 +146,21 @@ enum tl_status tl_records_merge(struct tl_records *to, struct tl_records *from, 
     tl_db_tables(from->db, &(struct tl_db_visitor){take_table, &c});
     tl_db_script(to->db, "DELETE FROM followed");
     return end(&c, why);
+}
+
+enum tl_status tl_records_take(struct tl_records *to, const struct tl_records_owner *owner,
+                               const char *path, struct tl_why *why)
+{
+    struct tl_records from;
+    enum tl_status status;
+
+    if (!tl_file_exists(path))
+        return TL_OK;
+    status = tl_records_open(&from, path, owner, why);
+    if (status == TL_OK)
+        status = merge(to, &from, why);
+    if (status == TL_OK) /* before another program can write there */
+        status = tl_records_remove(path, why);
+    tl_records_close(&from);
+    return status;
 }

@@ -13,10 +13,10 @@ TL_MUST_USE enum tl_status tl_records_copy(const char *location, const char *pat
                                            struct tl_why *why);
 /* tl_records_check reads an SQLite copy.  TL_ERR_CORRUPT: it is damaged. */
 TL_MUST_USE enum tl_status tl_records_check(const char *path, struct tl_why *why);
-/* After a merge, `from` keeps its write lock until it is closed, so that the caller can remove it
- * before another program writes there. */
-TL_MUST_USE enum tl_status tl_records_merge(struct tl_records *to, struct tl_records *from,
-                                            struct tl_why *why);
+/* tl_records_take merges the records in a file, if it is there, and removes the file. */
+TL_MUST_USE enum tl_status tl_records_take(struct tl_records *to,
+                                           const struct tl_records_owner *owner, const char *path,
+                                           struct tl_why *why);
 /* tl_records_copy_rows adds the rows of a query to a table, by the names of its columns.  Failures
  * stay in the handles. */
 void tl_records_copy_rows(struct tl_db *to, const char *table, struct tl_db *from,

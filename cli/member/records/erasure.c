@@ -2,7 +2,6 @@
 #include "customers.h"
 #include "debt_facts.h"
 #include "drafts.h"
-#include "exported.h"
 #include "mirror.h"
 #include "moves.h"
 #include "people_index.h"
@@ -22,6 +21,13 @@ static void waiting_requests_erase(struct tl_records *records, const struct tl_i
               TL_VALUES(TL_REQUEST_REFERRED, TL_ID_TEXT(id)));
 }
 
+/* The marks are short hashes of a letter's content and address. */
+static void export_marks_erase(struct tl_records *records, const struct tl_id *id)
+{
+    tl_db_put(records->db, "UPDATE given_mark SET said = 0, address = 0 WHERE case_id = ?",
+              TL_VALUES(tl_cell_blob(tl_bytes(id->b, TL_ID_BYTES))));
+}
+
 static void (*const erasers[])(struct tl_records *records, const struct tl_id *id) = {
     [TL_ERASE_CUSTOMER] = tl_customer_tables_erase,
     [TL_ERASE_PERSON] = tl_people_tables_erase,
@@ -29,7 +35,7 @@ static void (*const erasers[])(struct tl_records *records, const struct tl_id *i
     [TL_ERASE_FACTS] = tl_fact_tables_erase,
     [TL_ERASE_MOVES] = tl_moves_erase,
     [TL_ERASE_DRAFTS] = tl_drafts_erase,
-    [TL_ERASE_EXPORTS] = tl_exported_erase,
+    [TL_ERASE_EXPORTS] = export_marks_erase,
     [TL_ERASE_BOOKS] = tl_mirror_erase};
 
 static void erase_by_sql(struct tl_db *db, const char *sql, const char *case_id)

@@ -196,8 +196,6 @@ void tl_on_way_copy(struct tl_records *records, struct tl_db *book)
     struct tl_json *covered;
     int64_t known = 0;
 
-    if (records->apart)
-        return;
     sums = (struct sums){tl_json_object(), tl_json_object(), tl_json_array()};
     tl_on_way_each(records, NULL, TL_ON_WAY_CARDS | TL_ON_WAY(BOOKS),
                    &(struct tl_on_way_visitor){add_to_case, &sums});

@@ -73,7 +73,7 @@ static void all_keep(struct tl_records *records, bool used)
 {
     struct tl_outside_date date;
 
-    if (records->db == NULL || records->apart || !tl_outside_date_take(&date))
+    if (records->db == NULL || !tl_outside_date_take(&date))
         return;
     tl_db_reset(records->db);
     do

@@ -12,8 +12,6 @@
 
 struct tl_records {
     struct tl_db *db;
-    /* The member's records are out of reach, and this is a file of this user alone. */
-    bool apart;
     struct tl_vault_data_key key;         /* for personal data */
     struct tl_vault_data_key secrets_key; /* records/connections.h */
     bool has_secrets_key;

@@ -1,10 +1,9 @@
 /* register_markers.h -- the reasons of the bank register by which later runs know what became of an
  * entry.
  *
- * They look like English, but they are stored data: every release has written them into the
- * register, and an entry whose reason is no longer known could be posted twice.  So they may never
- * change, nor may TL_BANK_UNKNOWN_STATUS.  What people read stands beside each in
- * register_markers.c, and may. */
+ * Each is a code that the register stores in place of a sentence.  An entry whose reason is no
+ * longer known could be posted twice, so changing a code takes a migration (tables/migrations.c).
+ * Show a reason to people only through tl_item_reason_words. */
 #ifndef TL_RECORDS_REGISTER_MARKERS_H
 #define TL_RECORDS_REGISTER_MARKERS_H
 

@@ -41,7 +41,7 @@ enum tl_status tl_restores_note(const char *path, struct tl_why *why)
     struct tl_records records = {.db = NULL};
     enum tl_status status = tl_db_open(&records.db, path, why);
 
-    if (status == TL_OK) /* the backup may be of an earlier release */
+    if (status == TL_OK) /* a backup is migrated like any other records */
         status = tl_tables_upgrade(records.db, why);
     if (status == TL_OK)
         status = tl_restores_add(&records, why);

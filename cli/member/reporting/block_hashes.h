@@ -1,8 +1,7 @@
 /* block_hashes.h -- finds a block by its hash, which a node cannot be asked for.
  *
  * The table block_hash is made by the first search, and each search adds the blocks that came
- * since.  It is no part of the database's format, so earlier releases can share the database.  One
- * thread. */
+ * since.  It is no part of the database's format.  One thread. */
 #ifndef TL_BOOK_BLOCK_HASHES_H
 #define TL_BOOK_BLOCK_HASHES_H
 

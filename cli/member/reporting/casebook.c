@@ -1,7 +1,8 @@
-/* Opens a book: makes it, upgrades it, or refuses one that is not this key's. */
+/* Opens a book: makes it, migrates it, or refuses one that is not this key's. */
 #include "casebook.h"
 
 #include "client/names.h"
+#include "migrations.h"
 #include "policies.h"
 #include "private.h"
 #include "schema.h"
@@ -67,7 +68,7 @@ static enum tl_status format_ok(struct tl_casebook *book, int64_t *format, struc
     if (!book_is_there)
         return tl_why_set(why, TL_ERR_ENCODING,
                           "it belongs to another program; use a different database");
-    if (*format > TL_BOOK_FORMAT || *format < TL_BOOK_FORMAT_0_2_0)
+    if (*format > TL_BOOK_FORMAT || *format < TL_BOOK_FORMAT_OLDEST)
         return tl_why_set(why, TL_ERR_ENCODING, "another release created it; to rebuild it, %s",
                           tl_db_is_far(book->db) ? "use a new schema" : "remove it");
     return TL_OK;
@@ -114,19 +115,6 @@ static enum tl_status is_ours(struct tl_casebook *book, int64_t *format, struct 
     return status;
 }
 
-/* Two programs may upgrade it at the same time: one finds it done. */
-static enum tl_status upgrade(struct tl_casebook *book, struct tl_why *why)
-{
-    int64_t format;
-
-    tl_db_begin(book->db);
-    format = tl_db_number(book->db, "SELECT format FROM progress", NULL, 0, TL_BOOK_FORMAT);
-    if (format < TL_BOOK_FORMAT)
-        tl_book_upgrade(book, format);
-    tl_db_script(book->db, "COMMIT");
-    return tl_db_status(book->db, why);
-}
-
 enum tl_status tl_casebook_open(struct tl_casebook *book, const char *path,
                                 struct tl_client *client, const struct tl_pubkey *key, bool shared,
                                 struct tl_why *why)
@@ -142,7 +130,7 @@ enum tl_status tl_casebook_open(struct tl_casebook *book, const char *path,
     make(book);
     status = is_ours(book, &format, why);
     if (status == TL_OK && format != TL_BOOK_FORMAT)
-        status = upgrade(book, why);
+        status = tl_book_migrate(book, why);
     if (status != TL_OK)
         tl_casebook_close(book);
     return status;

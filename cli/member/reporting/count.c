@@ -201,7 +201,7 @@ static enum tl_status count_all(struct count *count, bool new_day, struct tl_why
     return status;
 }
 
-/* upgrade.c leaves this row in a table that it cannot fill. */
+/* A migration leaves this row in a table that it cannot fill. */
 static enum tl_status finish_upgrade(struct tl_casebook *book, struct tl_why *why)
 {
     enum tl_status status;

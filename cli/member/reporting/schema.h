@@ -6,9 +6,8 @@
 
 #include "table.h"
 
-/* Written into the file; a book of another format is made anew, unless it can be upgraded. */
-#define TL_BOOK_FORMAT       32
-#define TL_BOOK_FORMAT_0_2_0 12
+/* Written into the file; raising it takes a migration in migrations.c. */
+#define TL_BOOK_FORMAT 32
 
 /* Finds a customer by one of its account numbers. */
 #define TL_BOOK_NUMBER_INDEX "CREATE INDEX IF NOT EXISTS name_number ON name (number);"
@@ -44,8 +43,6 @@ extern const struct tl_table *const tl_book_tables[];
 /* In a transaction.  tl_book_tables_make makes all tables and views, and no row. */
 void tl_book_tables_make(struct tl_db *db);
 void tl_book_declare_keyless(struct tl_db *db);
-/* upgrade.c: tl_book_upgrade takes a book of 0.2.0 or later to this format.  It drops no data. */
-void tl_book_upgrade(struct tl_casebook *book, int64_t from);
 /* tl_book_restart sets the progress back to the first leaf. */
 void tl_book_restart(struct tl_db *db);
 

@@ -1,9 +1,15 @@
-/* Names the sights that keys share. */
+/* Names the sights that keys share, and their databases. */
 #include "sight.h"
 
+#include "records/books.h"
+
+#include "tl/check.h"
 #include "tl/hash.h"
 
 #include <string.h>
+
+/* Enough of the ledger's and the sight's id to tell files apart; the database holds all of both. */
+#define NAME_BYTES 8u
 
 struct tl_pubkey tl_sight_id(enum tl_sight sight, const char *member)
 {
@@ -29,4 +35,34 @@ struct tl_pubkey tl_sight_of(const struct tl_genesis *names, const struct tl_pub
         return *key;
     return tl_sight_id((author.rights & TL_RIGHT_AUDIT) != 0 ? TL_SIGHT_AUDIT : TL_SIGHT_MEMBER,
                        member);
+}
+
+struct tl_sight_file tl_sight_file(const struct tl_sight_folder *f, struct tl_pubkey sight)
+{
+    char ledger[2 * NAME_BYTES + 1];
+    char id[2 * NAME_BYTES + 1];
+    struct tl_sight_file file;
+
+    tl_hex(ledger, tl_bytes(f->ledger->b, NAME_BYTES));
+    tl_hex(id, tl_bytes(sight.b, NAME_BYTES));
+    TL_FORMAT(file.name, "book-%s-%s.db", ledger, id);
+    TL_CHECK(tl_path_join(file.path, sizeof file.path, f->path, file.name));
+    return file;
+}
+
+enum tl_status tl_sight_inherit(const struct tl_sight_folder *f, struct tl_pubkey from,
+                                struct tl_pubkey to, struct tl_why *why)
+{
+    struct tl_db *db = NULL;
+    enum tl_status status;
+
+    if (!tl_file_exists(tl_sight_file(f, from).path) || tl_file_exists(tl_sight_file(f, to).path))
+        return TL_OK;
+    status = tl_db_open(&db, tl_sight_file(f, from).path, why);
+    if (status == TL_OK && tl_db_has(db, "progress"))
+        status = tl_books_clone(db, f->path, tl_sight_file(f, to).name, &to, why);
+    else if (status == TL_OK)
+        status = tl_db_status(db, why);
+    tl_db_close(db);
+    return status == TL_ERR_CORRUPT ? TL_OK : status;
 }

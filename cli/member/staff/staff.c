@@ -62,19 +62,6 @@ static struct tl_json *row_of(const struct tl_staff_directory *roster,
     return row;
 }
 
-/* Accounts in a user's separate records would be unknown to the server. */
-static enum tl_status open_shared(struct tl_staff_directory *roster, struct tl_workspace *ws,
-                                  struct tl_why *why)
-{
-    const enum tl_status status = tl_roster_open(roster, ws, why);
-
-    if (status != TL_OK || !roster->records->apart)
-        return status;
-    return tl_why_field(why, TL_ERR_DENIED, "records",
-                        "the staff's accounts are in the member's records, which this user cannot "
-                        "reach");
-}
-
 struct staff_lister {
     struct tl_staff_directory roster;
     struct tl_json *rows;
@@ -90,7 +77,7 @@ static void add_row(void *host, const struct tl_staff_account *account)
 enum tl_status tl_staff_list(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
     struct staff_lister l = {.rows = NULL};
-    enum tl_status status = open_shared(&l.roster, ws, why);
+    enum tl_status status = tl_roster_open(&l.roster, ws, why);
 
     if (status != TL_OK)
         return status;
@@ -223,7 +210,7 @@ enum tl_status tl_staff_add(struct tl_workspace *ws, const struct tl_staff_reque
     if (status == TL_OK && request->name != NULL)
         status = tl_staff_name_read(account.is.name, request->name, why);
     if (status == TL_OK)
-        status = open_shared(&roster, ws, why);
+        status = tl_roster_open(&roster, ws, why);
     if (status != TL_OK)
         return status;
     account.made_s = roster.now_s;
@@ -245,7 +232,7 @@ static enum tl_status find(struct tl_staff_directory *roster, struct tl_workspac
                            const char *who, struct tl_staff_account *out, struct tl_why *why)
 {
     char login[TL_STAFF_LOGIN_TEXT];
-    const enum tl_status status = open_shared(roster, ws, why);
+    const enum tl_status status = tl_roster_open(roster, ws, why);
 
     if (status != TL_OK)
         return status;

@@ -21,7 +21,10 @@ const struct tl_records_part tl_member_parts[] = {
            "CREATE TABLE followed (what TEXT PRIMARY KEY, next INTEGER NOT NULL,"
            " block_height INTEGER NOT NULL, block_hash BLOB NOT NULL);"
            "CREATE TABLE book (location TEXT NOT NULL, host TEXT NOT NULL, erased INTEGER NOT NULL,"
-           " PRIMARY KEY (location, host));"),
+           " PRIMARY KEY (location, host));",
+           /* This step changes nothing.  It makes programs that do not know migrations.c refuse the
+            * records, which they would misread. */
+           "UPDATE about SET id = id"),
      TABLES(NO_DEBTOR("about"),
             {"label", .kept = "tl_label_erase empties it last, because other erasers read it",
              .untold = "each row of the export has the account number"},

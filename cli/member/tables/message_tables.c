@@ -197,8 +197,6 @@ const struct tl_records_part tl_message_parts[] = {
          "CREATE INDEX given_claim_changed ON given_claim (changed);"),
      TABLES(FIGURES("given"), {"given_mark", .eraser = TL_ERASE_EXPORTS}, FIGURES("given_sent"),
             FIGURES("given_claim"))},
-    {"crossed", STEPS("CREATE TABLE message_crossed (message TEXT PRIMARY KEY);"),
-     TABLES(FIGURES("message_crossed"))},
     /* `place` is an alias, and `numbers` has NUMBER_BYTES for each, the highest first. */
     {"mailbox",
      STEPS("CREATE TABLE mail_position (place TEXT PRIMARY KEY, numbers BLOB NOT NULL);"),

@@ -63,8 +63,7 @@ const struct tl_records_part tl_money_parts[] = {
              .untold = "it is a copy of a part of bank_entry"},
             NO_DEBTOR("bank_rule"), NO_DEBTOR("bank_period"), NO_DEBTOR("bank_accepted"),
             FIGURES("bank_pause"))},
-    /* The running balance after an entry.  It is a part of its own, so that the programs of the
-     * last release can still share the records. */
+    /* The running balance after an entry. */
     {"bank_balance", STEPS("ALTER TABLE bank_entry ADD COLUMN balance_minor INTEGER;"), NULL},
     /* bank/stored_keys.h */
     {"bank_key",
@@ -111,7 +110,7 @@ const struct tl_records_part tl_money_parts[] = {
              .untold =
                  "a payer's advice can name other people's debts, and the history has the payment"},
             FIGURES("bank_advice_case"), NO_DEBTOR("bank_layout"))},
-    /* Finds the statement before another.  As a part of its own, it locks no older release out. */
+    /* Finds the statement before another. */
     {"bank_period_end",
      STEPS("CREATE INDEX bank_period_end ON bank_period (account, currency, to_on, from_on);"),
      NULL},

@@ -17,5 +17,8 @@ extern const struct tl_records_part tl_member_parts[];
 extern const struct tl_records_part tl_debtor_parts[];
 extern const struct tl_records_part tl_message_parts[];
 extern const struct tl_records_part tl_money_parts[];
+extern const struct tl_records_part tl_migration_parts[];
+
+#define TL_MIGRATIONS_PART "migrations"
 
 #endif

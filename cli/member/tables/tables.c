@@ -12,8 +12,8 @@ static const char step_table[] =
 
 const struct tl_records_part *tl_records_part_at(size_t index)
 {
-    static const struct tl_records_part *const lists[] = {tl_member_parts, tl_debtor_parts,
-                                                          tl_message_parts, tl_money_parts};
+    static const struct tl_records_part *const lists[] = {
+        tl_member_parts, tl_debtor_parts, tl_message_parts, tl_money_parts, tl_migration_parts};
 
     for (size_t i = 0; i < TL_COUNT(lists); i++)
         for (const struct tl_records_part *part = lists[i]; part->name != NULL; part++)
@@ -103,7 +103,10 @@ enum tl_status tl_tables_upgrade(struct tl_db *db, struct tl_why *why)
 void tl_tables_follow(struct tl_db *to, struct tl_db *from)
 {
     begin(to);
-    TL_EACH_ROW (row, from, "SELECT part, number, script FROM step ORDER BY part, number", NULL, 0)
+    TL_EACH_ROW (row, from,
+                 "SELECT part, number, script FROM step ORDER BY part = '" TL_MIGRATIONS_PART
+                 "', part, number",
+                 NULL, 0)
         step_once(to, row->cell);
     commit(to);
 }

@@ -192,11 +192,6 @@ enum tl_status tl_token_find(struct tl_workspace *ws, const char *secret, struct
     if (is_locked_out(&r))
         r.state = WAS_REVOKED;
     status = tl_db_status(r.records->db, why);
-    /* These may be the wrong records, because the node has not said where the member's are. */
-    if (status == TL_OK && r.state == UNKNOWN && r.records->apart && ws->client == NULL)
-        status = tl_workspace_connect(ws, why) == TL_OK
-                     ? tl_why_set(why, TL_ERR_STALE, "the node has just come back; try again")
-                     : TL_ERR_UNREACHABLE;
     if (status != TL_OK)
         return status;
     *out = r.token;
@@ -411,10 +406,8 @@ enum tl_status tl_token_add(struct tl_workspace *ws, const struct tl_token_reque
         status = reading_begin(&r, ws, why);
     if (status == TL_OK && r.guest != 0)
         status = describe_for_guest(&r.token, r.guest, why);
-    if (status == TL_OK) {
-        tl_workspace_warn_apart(ws, "only a server that this user runs here knows the token");
+    if (status == TL_OK)
         status = issue(&r, &signer.key, sink, why);
-    }
     tl_keyfile_wipe(&signer.key);
     return status;
 }

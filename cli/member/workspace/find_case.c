@@ -242,18 +242,14 @@ static enum tl_status by_mapping(struct tl_workspace *ws, const struct tl_case_n
     return status;
 }
 
-/* A member with a node keeps its records there, so this never makes any in a user's home. */
 static bool has_records(struct tl_workspace *ws)
 {
     struct tl_records *records;
     struct tl_why ignored = {0};
 
-    return ws->records.db != NULL ||
-           (ws->config.key != NULL && ws->config.genesis != NULL &&
-            tl_workspace_connect(ws, &ignored) == TL_OK &&
-            tl_workspace_place(ws, &ignored) == TL_OK &&
-            (ws->place.folder[0] | ws->place.server[0]) != 0 && ws->place.exists &&
-            tl_workspace_records(ws, &records, &ignored) == TL_OK);
+    return ws->records.db != NULL || (ws->config.key != NULL && ws->config.genesis != NULL &&
+                                      tl_workspace_connect(ws, &ignored) == TL_OK &&
+                                      tl_workspace_records(ws, &records, &ignored) == TL_OK);
 }
 
 /* An account number can have 32 hex digits too.  A case with that id goes first, so that no

@@ -52,8 +52,7 @@ struct tl_workspace {
     struct tl_workspace_place place;
     struct tl_records records;
     struct tl_workspace_salts salts;
-    bool asked_node; /* for the place, before the records were opened */
-    bool labeled;    /* an import saved labels that the vault may lack */
+    bool labeled; /* an import saved labels that the vault may lack */
     struct tl_casebook book;
     char book_path[TL_PATH_MAX];
     bool has_lock; /* locks.h */
@@ -80,11 +79,9 @@ TL_MUST_USE enum tl_status tl_workspace_reach(struct tl_workspace *ws, struct tl
 TL_MUST_USE enum tl_status tl_workspace_identity(struct tl_workspace *ws, struct tl_why *why);
 /* tl_workspace_place fills in ws->place as far as it can be found. */
 TL_MUST_USE enum tl_status tl_workspace_place(struct tl_workspace *ws, struct tl_why *why);
-/* tl_workspace_warn_apart warns if the open records are this user's alone.  Call it before writing
- * what colleagues must see; `risk` says what can go wrong. */
-void tl_workspace_warn_apart(const struct tl_workspace *ws, const char *risk);
 /* tl_workspace_records starts an operation on the member's records: it rolls back an open
- * transaction and forgets the last failure.  The caller does not close records->db. */
+ * transaction and forgets the last failure.  The caller does not close records->db.
+ * TL_ERR_DENIED, with the field "records": this user cannot reach them. */
 TL_MUST_USE enum tl_status tl_workspace_records(struct tl_workspace *ws,
                                                 struct tl_records **records, struct tl_why *why);
 
@@ -93,9 +90,8 @@ TL_MUST_USE enum tl_status tl_workspace_records(struct tl_workspace *ws,
 TL_MUST_USE enum tl_status tl_workspace_records_unlocked(struct tl_workspace *ws,
                                                          struct tl_records **records,
                                                          struct tl_why *why);
-/* As tl_workspace_records, but it makes none for a user who has none.  NULL: there are none, or
- * they do not open.
- */
+/* As tl_workspace_records, for records that are on this machine, named by the user, or already
+ * open.  NULL: they are elsewhere, or do not open. */
 struct tl_records *tl_workspace_own_records(struct tl_workspace *ws);
 /* tl_workspace_book brings the reporting database up to date, and warns of what it finds.  Call it
  * once in each operation. */

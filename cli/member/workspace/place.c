@@ -1,7 +1,7 @@
 /* Finds the member's records: beside the node, by asking it, or from its last answer. */
 #include "place.h"
 
-#include "records/takeover.h"
+#include "tl/file.h"
 
 #define PLACE_BYTES 4096u
 #define PLACE_FILE  "place"
@@ -62,14 +62,22 @@ static bool has_file(const char *folder, const char *name)
     return tl_path_join(path, sizeof path, folder, name) && tl_file_exists(path);
 }
 
-/* A restore leaves the records without the place file, which the node writes at its start. */
-static bool awaits_node(const struct tl_workspace *ws)
+/* Says why no place is known for the records.  A restore leaves them without the place file, which
+ * the node writes at its start. */
+static enum tl_status out_of_reach(const struct tl_workspace *ws, struct tl_why *why)
 {
     char folder[TL_PATH_MAX];
 
-    return !ws->place.exists && ws->config.key != NULL &&
-           folder_beside(folder, ws->config.key, "../") && !has_file(folder, PLACE_FILE) &&
-           (has_file(folder, TL_RECORDS_FILE) || has_file(folder, TL_RECORDS_RESTORED));
+    if (!ws->place.exists && ws->config.key != NULL &&
+        folder_beside(folder, ws->config.key, "../") && !has_file(folder, PLACE_FILE) &&
+        (has_file(folder, TL_RECORDS_FILE) || has_file(folder, TL_RECORDS_RESTORED)))
+        return tl_why_set(why, TL_ERR_UNREACHABLE,
+                          "the node has not started since the restore; start it, and try again");
+    if (!ws->place.exists && (ws->client == NULL || tl_client_is_cut_off(ws->client)))
+        return tl_why_set(why, TL_ERR_UNREACHABLE,
+                          "cannot find the member's records, because the node does not answer");
+    return tl_why_field(why, TL_ERR_DENIED, "records",
+                        "this user cannot reach the member's records");
 }
 
 /* ---- the node's last answer, so that another machine takes opt-outs while the node is down ----
@@ -178,19 +186,7 @@ enum tl_status tl_workspace_place(struct tl_workspace *ws, struct tl_why *why)
     return status;
 }
 
-static enum tl_status apart_path(struct tl_workspace *ws, char out[TL_PATH_MAX], struct tl_why *why)
-{
-    const struct tl_records_owner owner = {ws->genesis.chain_id, ws->key.member, TL_BYTES_NONE};
-
-    if (ws->config.data_dir == NULL)
-        return tl_why_field(why, TL_ERR_USAGE, "data_dir",
-                            "no data folder is set for the member's records");
-    if (!tl_takeover_apart_path(out, ws->config.data_dir, &owner))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path of their folder is too long");
-    return tl_dir_make(ws->config.data_dir, TL_FILE_SECRET, why);
-}
-
-enum tl_status tl_workspace_choose(struct tl_workspace *ws, char out[TL_PATH_MAX], bool *apart,
+enum tl_status tl_workspace_choose(struct tl_workspace *ws, char out[TL_PATH_MAX],
                                    struct tl_why *why)
 {
     const struct tl_workspace_place *place = &ws->place;
@@ -198,12 +194,8 @@ enum tl_status tl_workspace_choose(struct tl_workspace *ws, char out[TL_PATH_MAX
 
     if (named == NULL && place->server[0] != '\0' && place->has_key)
         named = place->server;
-    *apart = named == NULL && place->folder[0] == '\0';
-    if (*apart && awaits_node(ws))
-        return tl_why_set(why, TL_ERR_UNREACHABLE,
-                          "the node has not started since the restore; start it, and try again");
-    if (*apart)
-        return apart_path(ws, out, why);
+    if (named == NULL && place->folder[0] == '\0')
+        return out_of_reach(ws, why);
     if (named != NULL ? snprintf(out, TL_PATH_MAX, "%s", named) >= (int)TL_PATH_MAX
                       : !tl_path_join(out, TL_PATH_MAX, place->folder, TL_RECORDS_FILE))
         return tl_why_set(why, TL_ERR_LIMIT, "their location is too long");
@@ -214,15 +206,14 @@ enum tl_status tl_workspace_location(struct tl_workspace *ws, char out[TL_PATH_M
                                      struct tl_why *why)
 {
     enum tl_status status = tl_workspace_place(ws, why);
-    bool apart = false;
 
     if (status == TL_OK)
-        status = tl_workspace_choose(ws, out, &apart, why);
-    if (status != TL_OK || apart || ws->config.records != NULL || tl_db_is_server(out) ||
+        status = tl_workspace_choose(ws, out, why);
+    if (status != TL_OK || ws->config.records != NULL || tl_db_is_server(out) ||
         tl_file_exists(out))
         return status;
     tl_workspace_locate(ws); /* they may have moved */
-    return tl_workspace_choose(ws, out, &apart, why);
+    return tl_workspace_choose(ws, out, why);
 }
 
 bool tl_workspace_routine_path(const struct tl_workspace *ws, char out[TL_PATH_MAX])

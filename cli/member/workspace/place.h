@@ -6,10 +6,10 @@
 
 /* tl_workspace_locate fills in ws->place again, and leaves it as it is if nobody tells. */
 void tl_workspace_locate(struct tl_workspace *ws);
-/* tl_workspace_choose gives the file or server by what is known.  *apart: it is this user's alone.
- * TL_ERR_UNREACHABLE: the member was restored, and its node has not started yet. */
+/* tl_workspace_choose gives the file or server by what is known.  TL_ERR_DENIED: this user cannot
+ * reach the records.  TL_ERR_UNREACHABLE: only the node can tell where they are, and it is down. */
 TL_MUST_USE enum tl_status tl_workspace_choose(struct tl_workspace *ws, char out[TL_PATH_MAX],
-                                               bool *apart, struct tl_why *why);
+                                               struct tl_why *why);
 /* tl_workspace_location finds the place first, if that is still to do. */
 TL_MUST_USE enum tl_status tl_workspace_location(struct tl_workspace *ws, char out[TL_PATH_MAX],
                                                  struct tl_why *why);

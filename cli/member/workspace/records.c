@@ -3,13 +3,13 @@
 #include "recovery.h"
 #include "witness.h"
 
-#include "base/tell.h"
 #include "client/names.h"
+#include "records/copy.h"
 #include "records/lineage.h"
+#include "records/migrations.h"
 #include "records/reposts.h"
 #include "records/restores.h"
 #include "records/run_states.h"
-#include "records/takeover.h"
 #include "records/waiting_stops.h"
 
 #include <fcntl.h>
@@ -21,13 +21,6 @@ static struct tl_records_owner owner_of(const struct tl_workspace *ws)
     return (struct tl_records_owner){
         ws->genesis.chain_id, ws->key.member,
         ws->place.has_key ? tl_bytes(ws->place.key, sizeof ws->place.key) : TL_BYTES_NONE};
-}
-
-static struct tl_takeover takeover_of(struct tl_workspace *ws, const struct tl_records_owner *owner)
-{
-    return (struct tl_takeover){&ws->records, owner, ws->config.data_dir,
-                                ws->place.folder[0] != '\0' ? ws->place.folder : NULL,
-                                ws->config.book};
 }
 
 /* The member's file is left over when the records have moved to a server.  False: file `nth` of
@@ -50,7 +43,6 @@ static bool votes_alone(struct tl_workspace *ws)
 static enum tl_status take_leftovers(struct tl_workspace *ws, struct tl_why *why)
 {
     const struct tl_records_owner owner = owner_of(ws);
-    const struct tl_takeover plan = takeover_of(ws, &owner);
     char file[TL_PATH_MAX];
     enum tl_status status = TL_OK;
     int folder;
@@ -63,7 +55,7 @@ static enum tl_status take_leftovers(struct tl_workspace *ws, struct tl_why *why
         return tl_why_errno(why, TL_ERR_IO, "cannot open \"%s\"", ws->place.folder);
     (void)flock(folder, LOCK_EX);
     if (leftover(ws, 0, file))
-        status = tl_takeover_file(&plan, file, why);
+        status = tl_records_take(&ws->records, &owner, file, why);
     if (status == TL_OK && leftover(ws, 1, file)) {
         tl_restores_end_links(&ws->records); /* the server may have gone back too */
         status = tl_reposts_note(&ws->records, file, why);
@@ -71,7 +63,7 @@ static enum tl_status take_leftovers(struct tl_workspace *ws, struct tl_why *why
     if (status == TL_OK && leftover(ws, 1, file) && tl_db_is_far(ws->records.db) && votes_alone(ws))
         status = tl_runs_note_restore(&ws->records, file, why);
     if (status == TL_OK && leftover(ws, 1, file))
-        status = tl_takeover_file(&plan, file, why);
+        status = tl_records_take(&ws->records, &owner, file, why);
     (void)close(folder);
     return status;
 }
@@ -84,17 +76,7 @@ static void take_waiting_stops(struct tl_workspace *ws)
         tl_db_reset(ws->records.db);
 }
 
-static enum tl_status take_home(struct tl_workspace *ws, struct tl_why *why)
-{
-    const struct tl_records_owner owner = owner_of(ws);
-    const struct tl_takeover plan = takeover_of(ws, &owner);
-
-    return plan.home != NULL && tl_takeover_is_due(plan.home, &owner.ledger)
-               ? tl_takeover_home(&plan, why)
-               : TL_OK;
-}
-
-/* Releases without a witness left this trace of their records at each backup. */
+/* Each backup leaves this trace of the records, which tells of them even without a witness. */
 static bool was_backed_up(const struct tl_workspace *ws)
 {
     const char *folder = ws->place.folder;
@@ -172,32 +154,25 @@ static enum tl_status explain(const char *location, bool own, enum tl_status sta
     return status;
 }
 
-static enum tl_status open_other(struct tl_workspace *ws, const char *location, bool apart,
-                                 struct tl_why *why)
-{
-    struct tl_records_owner owner = owner_of(ws);
-
-    /* Records kept apart must also open while the node is down. */
-    if (apart)
-        owner.key = TL_BYTES_NONE;
-    return tl_records_open(&ws->records, location, &owner, why);
-}
-
 static enum tl_status open_records(struct tl_workspace *ws, struct tl_why *why)
 {
+    const struct tl_records_owner owner = owner_of(ws);
     char location[TL_PATH_MAX] = "";
     struct tl_why cause = {0};
-    bool apart;
-    enum tl_status status = tl_workspace_choose(ws, location, &apart, &cause);
+    enum tl_status status = tl_workspace_choose(ws, location, &cause);
     const bool own =
-        !apart && (ws->config.records == NULL || strcmp(ws->config.records, ws->place.server) == 0);
+        ws->config.records == NULL || strcmp(ws->config.records, ws->place.server) == 0;
 
     ws->salts.seen = 0; /* these may be other records than before */
     if (status == TL_OK)
-        status = own ? open_own(ws, location, &cause) : open_other(ws, location, apart, &cause);
-    ws->records.apart = apart;
-    if (status == TL_OK)
-        status = take_home(ws, &cause);
+        status = own ? open_own(ws, location, &cause)
+                     : tl_records_open(&ws->records, location, &owner, &cause);
+    if (status == TL_OK && ws->config.data_dir != NULL)
+        status = tl_home_migrate(
+            &(struct tl_home_migration){&ws->records, &owner, ws->config.data_dir,
+                                        ws->place.folder[0] != '\0' ? ws->place.folder : NULL,
+                                        ws->config.book},
+            &cause);
     if (status == TL_OK)
         return TL_OK;
     tl_records_close(&ws->records);
@@ -258,9 +233,6 @@ enum tl_status tl_workspace_records(struct tl_workspace *ws, struct tl_records *
     enum tl_status status;
 
     *records = &ws->records;
-    /* The node may only have been down. */
-    if (ws->records.apart && !ws->place.exists && !ws->asked_node && ws->client != NULL)
-        tl_records_close(&ws->records);
     if (ws->records.db != NULL) {
         tl_db_reset(ws->records.db);
         return witnessed == NULL || tl_witness_agrees(witnessed)
@@ -270,21 +242,12 @@ enum tl_status tl_workspace_records(struct tl_workspace *ws, struct tl_records *
     if (ws->place.folder[0] != '\0' && !tl_file_exists(ws->place.folder))
         tl_workspace_locate(ws);
     status = tl_workspace_place(ws, why);
-    ws->asked_node = ws->client != NULL;
     return status == TL_OK ? open_records(ws, why) : status;
 }
 
 struct tl_records_owner tl_workspace_records_owner(const struct tl_workspace *ws)
 {
     return owner_of(ws);
-}
-
-void tl_workspace_warn_apart(const struct tl_workspace *ws, const char *risk)
-{
-    if (ws->records.apart)
-        tl_warn(tl_workspace_listener(ws), "records",
-                "the member's records are not accessible, so this user keeps separate ones: %s",
-                risk);
 }
 
 struct tl_records *tl_workspace_own_records(struct tl_workspace *ws)

@@ -8,7 +8,6 @@
 #include "records/copy.h"
 #include "records/lineage.h"
 #include "records/restores.h"
-#include "records/takeover.h"
 
 #include <unistd.h>
 
@@ -146,7 +145,6 @@ enum tl_status tl_recovery_begin(struct tl_recovery *r, struct tl_why *why)
 {
     struct tl_workspace *ws = r->ws;
     const struct tl_records_owner owner = tl_workspace_records_owner(ws);
-    const struct tl_takeover plan = {.records = &ws->records, .owner = &owner};
     char room[TL_PATH_MAX];
     const char *location = location_of(r, room);
     enum tl_status status = keep_stopped(r, why);
@@ -158,7 +156,7 @@ enum tl_status tl_recovery_begin(struct tl_recovery *r, struct tl_why *why)
     if (status == TL_OK)
         status = tl_records_open(&ws->records, location, &owner, why);
     if (status == TL_OK && r->copy != NULL)
-        status = tl_takeover_file(&plan, r->copy, why);
+        status = tl_records_take(&ws->records, &owner, r->copy, why);
     if (status == TL_OK)
         status = tl_restores_add(&ws->records, why);
     if (status != TL_OK)

@@ -2,7 +2,7 @@
  *
  * tl_workspace_records checks at the start of each operation, and tl_records_commit in each
  * transaction, so nothing is claimed or sent from records that have lost something.  Records that
- * are kept apart, or that a user has named, have no witness.  One thread for each workspace. */
+ * a user has named have no witness.  One thread for each workspace. */
 #ifndef TL_WORKSPACE_WITNESS_H
 #define TL_WORKSPACE_WITNESS_H
 

@@ -28,23 +28,9 @@ struct holds {
     struct tl_records *records;
     struct tl_casebook *book;
     struct tl_debtor_link link;
-    struct tl_alias letter; /* the journal's person, for a letter whose link has no address */
     int64_t sent_s;
     bool misdirected; /* a debt was read that is not, or no longer, at the link's address */
 };
-
-/* way, address, person, time_s.  An earlier release's link has only what its message has. */
-static void take_message(struct holds *h, const struct tl_db_row *row)
-{
-    h->sent_s = tl_row_int(row, "time_s");
-    if (h->link.recipient[0] != '\0')
-        return;
-    h->link.way = (enum tl_way)((uint64_t)tl_row_int(row, "way") % TL_ALL_WAYS);
-    if (h->link.way == TL_WAY_LETTERS)
-        TL_ROW_COPY(h->letter.text, row, "person");
-    else
-        TL_ROW_COPY(h->link.address, row, "address");
-}
 
 static enum tl_status begin(struct holds *h, struct tl_workspace *ws,
                             const struct tl_debtor_link *link, struct tl_why *why)
@@ -56,10 +42,8 @@ static enum tl_status begin(struct holds *h, struct tl_workspace *ws,
     if (status == TL_OK)
         status = tl_workspace_records(ws, &h->records, why);
     if (status == TL_OK && link->message[0] != '\0')
-        TL_FIRST_ROW (row, h->records->db,
-                      "SELECT way, address, person, time_s FROM message WHERE id = ?",
-                      TL_VALUES(link->message))
-            take_message(h, row);
+        h->sent_s = tl_db_number(h->records->db, "SELECT time_s FROM message WHERE id = ?",
+                                 TL_VALUES(link->message), 0);
     return status;
 }
 
@@ -128,16 +112,16 @@ static bool is_links(const struct holds *h, struct tl_alias address)
     return strcmp(address.text, h->link.address) == 0;
 }
 
-/* The journal of earlier releases has a letter's address only together with the name. */
-static bool is_older_letters(const struct holds *h, const struct tl_work_person *person,
-                             const char *street)
+/* A migrated link knows a letter's address only as one hash with the name (tables/migrations.c). */
+static bool is_links_with_name(const struct holds *h, const struct tl_work_person *person,
+                               const char *street)
 {
     const struct tl_alias where = tl_address_alias(h->records, street);
     char key[2u * TL_HASH_BYTES + sizeof where.text];
 
     tl_hex(key, tl_bytes(person->family.b, TL_HASH_BYTES));
     (void)memcpy(key + (size_t)2 * TL_HASH_BYTES, where.text, sizeof where.text);
-    return strcmp(tl_alias_of(h->records, "person", key).text, h->letter.text) == 0;
+    return is_links(h, tl_alias_of(h->records, "person", key));
 }
 
 static bool has_email(const struct holds *h, const struct tl_json *details)
@@ -188,7 +172,7 @@ static bool has_address(const struct holds *h, const struct tl_id *id,
     const char *street;
     bool found;
 
-    if ((h->link.address[0] == '\0' && h->letter.text[0] == '\0') || kind == TL_AT_DEVICE)
+    if (h->link.address[0] == '\0' || kind == TL_AT_DEVICE)
         return true;
     details = details_now(h, id, data, person);
     street = tl_json_get_str(details, "street");
@@ -196,10 +180,9 @@ static bool has_address(const struct holds *h, const struct tl_id *id,
         found = has_email(h, details);
     else if (kind == TL_AT_PHONE)
         found = is_links(h, tl_address_alias(h->records, tl_json_get_str(details, "phone")));
-    else if (h->letter.text[0] != '\0')
-        found = is_older_letters(h, person, street);
     else
-        found = is_links(h, tl_street_alias(h->records, street));
+        found = is_links(h, tl_street_alias(h->records, street)) ||
+                is_links_with_name(h, person, street);
     tl_json_free(details);
     return found;
 }

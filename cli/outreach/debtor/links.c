@@ -255,7 +255,6 @@ static enum tl_status start_anew(struct tl_workspace *ws, const struct tl_id *id
         status = tl_workspace_records(ws, &records, why);
     if (status != TL_OK)
         return status;
-    tl_workspace_warn_apart(ws, "the portal will not know this link");
     tl_db_begin(records->db);
     tl_db_put(records->db, "DELETE FROM debtor_try WHERE case_id = ?", &cell, 1);
     if (revoke) {

@@ -6,13 +6,14 @@
 #include "base/mem.h"
 #include "office_settings/checks.h"
 #include "office_settings/sender_copy.h"
+#include "workspace/inside.h"
 
 enum tl_status tl_rehearsal_open(struct tl_rehearsal *r, struct tl_workspace *ws,
                                  struct tl_why *why)
 {
     struct tl_records *records;
     struct tl_json *texts;
-    enum tl_status status = tl_settings_records(ws, &records, why);
+    enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;

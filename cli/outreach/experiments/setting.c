@@ -16,7 +16,7 @@ enum tl_status tl_experiments_open(struct tl_workspace *ws, struct tl_why *why)
     if (tl_workspace_guest(ws) != 0)
         return tl_why_set(why, TL_ERR_DENIED,
                           "a guest has no experiments, because its host sends the messages");
-    return tl_settings_records(ws, &records, why);
+    return tl_workspace_records(ws, &records, why);
 }
 
 enum tl_status tl_experiment_open(struct tl_workspace *ws, int64_t id,

@@ -319,10 +319,8 @@ enum tl_status tl_experiment_start(struct tl_workspace *ws,
     struct plan *plan = tl_mem_new(1, sizeof *plan);
     enum tl_status status = plan_make(plan, ws, request, why);
 
-    if (status == TL_OK &&
-        (ws->records.apart || !tl_workspace_may(ws, TL_RIGHT_READ | TL_RIGHT_SUBMIT)))
-        status = tl_why_set(why, TL_ERR_DENIED,
-                            "this needs the member's records, and the rights read and submit");
+    if (status == TL_OK && !tl_workspace_may(ws, TL_RIGHT_READ | TL_RIGHT_SUBMIT))
+        status = tl_why_set(why, TL_ERR_DENIED, "this needs the rights read and submit");
     if (status == TL_OK)
         status = tl_trial_publish(ws, &plan->row, why);
     if (status == TL_OK)

@@ -131,7 +131,6 @@ enum tl_status tl_send_switch(struct tl_workspace *ws, bool on, struct tl_why *w
     tl_sender_set(records, "stopped", on ? 0 : tl_now_s(), "");
     if (on) {
         tl_restore_step_note(ws, TL_STEP_MESSAGES);
-        tl_sender_set(records, "restores_known", tl_restores_count(records), "");
         /* Every address gets a new chance.  No clock tells what was before: seconds can tie. */
         tl_db_script(records->db,
                      "UPDATE message SET detail = '" TL_BEFORE_START "' || detail WHERE"

@@ -12,15 +12,11 @@
 
 #define NAME_LEAST 6u
 
-/* Records of one user alone would lack the opt-outs and messages of the others. */
 enum tl_status tl_messages_open(struct tl_workspace *ws, struct tl_given *given,
                                 struct tl_records **records, struct tl_why *why)
 {
     enum tl_status status = tl_workspace_records(ws, records, why);
 
-    if (status == TL_OK && (*records)->apart)
-        return tl_why_field(why, TL_ERR_DENIED, "records",
-                            "messages need the member's records, which this user cannot reach");
     if (given == NULL)
         return status;
     *given = (struct tl_given){.taker = 0};

@@ -24,7 +24,7 @@ static bool key_of(struct tl_workspace *ws, struct tl_records *out)
     struct tl_hash hash;
 
     *out = (struct tl_records){.key = ws->records.key};
-    if (ws->records.db != NULL && !ws->records.apart)
+    if (ws->records.db != NULL)
         return true;
     if (tl_workspace_place(ws, NULL) != TL_OK || !ws->place.has_key)
         return false;

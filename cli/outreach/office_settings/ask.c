@@ -148,7 +148,7 @@ enum tl_status tl_setting_ask(struct tl_workspace *ws, const struct tl_setting_r
 {
     struct tl_records *records;
     struct tl_json *found;
-    enum tl_status status = tl_settings_records(ws, &records, why);
+    enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;
@@ -174,7 +174,7 @@ enum tl_status tl_settings_changes(struct tl_workspace *ws, struct tl_json **out
                                    struct tl_why *why)
 {
     struct tl_records *records;
-    const enum tl_status status = tl_settings_records(ws, &records, why);
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
 
     return status == TL_OK ? tl_settings_result(records, tl_changes_recent(records), out, why)
                            : status;
@@ -184,7 +184,7 @@ enum tl_status tl_setting_last(struct tl_workspace *ws, enum tl_setting setting,
                                const char *subject, struct tl_json **out, struct tl_why *why)
 {
     struct tl_records *records;
-    const enum tl_status status = tl_settings_records(ws, &records, why);
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
 
     return status == TL_OK
                ? tl_settings_result(records, tl_change_last(records, setting, subject), out, why)
@@ -195,7 +195,7 @@ enum tl_status tl_debit_files_waiting(struct tl_workspace *ws, struct tl_json **
                                       struct tl_why *why)
 {
     struct tl_records *records;
-    const enum tl_status status = tl_settings_records(ws, &records, why);
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
     struct tl_json *copy = status == TL_OK ? tl_settings_copy(records, TL_COPY_FILES) : NULL;
     const struct tl_json *kept = tl_json_get(copy, "debits");
     const char **names;

@@ -220,9 +220,8 @@ static enum tl_status prepare(struct assignment *a, struct tl_workspace *ws, str
         return status;
     if ((a->request->group != NULL) == (a->request->count > 0))
         return tl_why_field(why, TL_ERR_USAGE, "group", "name either a group or customers");
-    if (a->w.records->apart || !tl_workspace_may(ws, TL_RIGHT_READ | TL_RIGHT_SUBMIT))
-        return tl_why_set(why, TL_ERR_DENIED,
-                          "this needs the member's records, and the rights read and submit");
+    if (!tl_workspace_may(ws, TL_RIGHT_READ | TL_RIGHT_SUBMIT))
+        return tl_why_set(why, TL_ERR_DENIED, "this needs the rights read and submit");
     status = schedule_find(a, why);
     if (status == TL_OK)
         status = a->request->group != NULL ? group_find(a, why) : customers_find(a, why);

@@ -99,7 +99,7 @@ enum tl_status tl_backups_show(struct tl_workspace *ws, struct tl_json **out, st
     struct tl_routine_job job;
     struct tl_backup_state state;
     struct tl_json *shown;
-    const enum tl_status status = tl_settings_records(ws, &records, why);
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;
@@ -121,7 +121,7 @@ enum tl_status tl_backups_show(struct tl_workspace *ws, struct tl_json **out, st
 static enum tl_status item_write(struct tl_workspace *ws, FILE *to, struct tl_why *why)
 {
     struct tl_records *records;
-    enum tl_status status = tl_settings_records(ws, &records, why);
+    enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK || (tl_item_get_file(records, TL_BACKUP_HANDOUT_ITEM, to)))
         return status;

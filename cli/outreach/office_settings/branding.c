@@ -23,7 +23,7 @@ enum tl_status tl_branding_show(struct tl_workspace *ws, struct tl_sink *sink, s
     struct tl_json *row;
     struct tl_brand brand;
     char color[8];
-    enum tl_status status = tl_settings_records(ws, &records, why);
+    enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;
@@ -78,7 +78,7 @@ enum tl_status tl_branding_set(struct tl_workspace *ws, const struct tl_branding
     enum tl_status status = check(change, &color, why);
 
     if (status == TL_OK)
-        status = tl_settings_records(ws, &records, why);
+        status = tl_workspace_records(ws, &records, why);
     if (status == TL_OK && change->logo != NULL)
         status = tl_logo_make(&logo, *change->logo, why);
     if (status == TL_OK && (change->logo != NULL || change->remove_logo))
@@ -118,7 +118,7 @@ enum tl_status tl_branding_sample(struct tl_workspace *ws, char **out, struct tl
     struct tl_json *texts;
     struct tl_sender sender;
     struct tl_brand brand;
-    enum tl_status status = tl_settings_records(ws, &records, why);
+    enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;

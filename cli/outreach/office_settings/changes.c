@@ -11,12 +11,9 @@
 /* The numbers are stored. */
 enum state { WAITING, DONE, FAILED };
 
-/* A change that an earlier release left waiting has no subject. */
 const struct tl_setting_form *tl_change_form(const struct tl_setting_change *change)
 {
-    if (change->setting != TL_SETTING_FORM)
-        return NULL;
-    return tl_setting_form_named(change->subject[0] != '\0' ? change->subject : "sender");
+    return change->setting == TL_SETTING_FORM ? tl_setting_form_named(change->subject) : NULL;
 }
 
 /* The seal also covers what the change is and when it was asked for. */

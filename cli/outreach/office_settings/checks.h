@@ -31,9 +31,6 @@ TL_MUST_USE enum tl_status tl_typed_values(enum tl_setting setting, const struct
 /* The same of one value, which may have `several` lines. */
 TL_MUST_USE enum tl_status tl_typed_text(struct tl_json *into, const char *key, const char *text,
                                          bool several, struct tl_why *why);
-/* Opens the member's records with the tables of changes.h. */
-TL_MUST_USE enum tl_status tl_settings_records(struct tl_workspace *ws, struct tl_records **records,
-                                               struct tl_why *why);
 /* Gives the caller *tree if the records had no failure, and else frees it. */
 TL_MUST_USE enum tl_status tl_settings_result(const struct tl_records *records,
                                               struct tl_json *tree, struct tl_json **out,

@@ -161,9 +161,6 @@ enum tl_status tl_days_off_set(struct tl_workspace *ws, const struct tl_days_off
 
     if (status == TL_OK)
         status = tl_workspace_records(ws, &records, why);
-    if (status == TL_OK && records->apart)
-        return tl_why_set(why, TL_ERR_DENIED,
-                          "the member's records are out of reach, and the sender would not know");
     if (status == TL_OK)
         status = tl_days_off_put(records, range, !change->remove, &changed, why);
     if (status == TL_OK && change->remove && changed == 0)

@@ -4,6 +4,7 @@
 #include "menu.h"
 
 #include "base/mem.h"
+#include "workspace/inside.h"
 
 #include "tl/originator.h"
 
@@ -68,7 +69,7 @@ enum tl_status tl_setting_form_values(struct tl_workspace *ws, const struct tl_s
 {
     struct tl_records *records;
     struct tl_json *values;
-    enum tl_status status = tl_settings_records(ws, &records, why);
+    enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;

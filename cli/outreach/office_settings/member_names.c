@@ -169,7 +169,6 @@ static enum tl_status keep(struct tl_workspace *ws, const struct tl_member_name_
 
     if (status != TL_OK)
         return status;
-    tl_workspace_warn_apart(ws, "your colleagues will not see this name");
     tl_db_begin(records->db);
     tl_db_put(records->db, "DELETE FROM member_name WHERE member = ?", cells, 1);
     if (r->name[strspn(r->name, " ")] != '\0')

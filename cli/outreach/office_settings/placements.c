@@ -62,7 +62,7 @@ void tl_placements_warn(struct tl_workspace *ws)
     bool lacks;
 
     if (any_lacks(ws, &lacks, &ignored) == TL_OK && lacks &&
-        tl_settings_records(ws, &records, &ignored) == TL_OK && !tl_routine_runs(records))
+        tl_workspace_records(ws, &records, &ignored) == TL_OK && !tl_routine_runs(records))
         tl_warn(tl_workspace_listener(ws), NULL,
                 "your policy will offer debts to this guest only once the daily routine runs");
 }

@@ -5,6 +5,7 @@
 #include "base/email_address.h"
 #include "client/own_zone.h"
 #include "records/backup_state.h"
+#include "workspace/inside.h"
 
 #define URL_TEXT   520u
 #define HOST_BYTES "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_:[]"
@@ -127,7 +128,7 @@ enum tl_status tl_settings_show(struct tl_workspace *ws, struct tl_json **out, s
     struct tl_backup_risk risk;
     struct tl_json *copy;
     struct tl_json *shown;
-    const enum tl_status status = tl_settings_records(ws, &records, why);
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;

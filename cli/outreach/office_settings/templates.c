@@ -4,6 +4,7 @@
 
 #include "wording/files.h"
 #include "wording/samples.h"
+#include "workspace/inside.h"
 
 enum group { WRITTEN, LETTERS, SHORT, PARTS };
 /* Which made-up debt shows a part. */
@@ -163,7 +164,7 @@ enum tl_status tl_templates_list(struct tl_workspace *ws, struct tl_json **out, 
     struct tl_records *records;
     struct tl_json *groups;
     struct tl_json *texts;
-    const enum tl_status status = tl_settings_records(ws, &records, why);
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;
@@ -332,7 +333,7 @@ enum tl_status tl_template_preview(struct tl_workspace *ws, const struct tl_temp
     enum tl_status status = trial_find(&t, draft->language, draft->name, why);
 
     if (status == TL_OK)
-        status = tl_settings_records(ws, &records, why);
+        status = tl_workspace_records(ws, &records, why);
     if (status != TL_OK)
         return status;
     trial_sender(&t, records);

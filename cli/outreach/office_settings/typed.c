@@ -109,17 +109,6 @@ enum tl_status tl_typed_values(enum tl_setting setting, const struct tl_json *va
     return tl_give_if_ok(status, typed, out);
 }
 
-enum tl_status tl_settings_records(struct tl_workspace *ws, struct tl_records **records,
-                                   struct tl_why *why)
-{
-    const enum tl_status status = tl_workspace_records(ws, records, why);
-
-    if (status == TL_OK && (*records)->apart)
-        return tl_why_set(why, TL_ERR_DENIED,
-                          "the member's records are out of reach, and the settings with them");
-    return status;
-}
-
 enum tl_status tl_settings_result(const struct tl_records *records, struct tl_json *tree,
                                   struct tl_json **out, struct tl_why *why)
 {

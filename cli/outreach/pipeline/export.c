@@ -85,7 +85,6 @@ static enum tl_status start(struct tl_outgoing *o, struct tl_workspace *ws, stru
         status = tl_outgoing_open(o, ws, why);
     if (status != TL_OK)
         return status;
-    tl_workspace_warn_apart(ws, "this list may repeat what colleagues exported");
     o->given.taker = taker_of(ws, o->request.requester);
     return TL_OK;
 }

@@ -71,7 +71,6 @@ enum tl_status tl_letterhead(struct tl_workspace *ws, const struct tl_letterhead
         status = tl_workspace_records(ws, &records, why);
     if (status == TL_OK &&
         (request->name != NULL || request->address != NULL || request->area != NULL)) {
-        tl_workspace_warn_apart(ws, "your colleagues' letters will not have this");
         status = tl_wording_keep(records, texts, why);
         /* Placed debts get the name now, or else with the next entry. */
         if (request->name != NULL && tl_workspace_reach(ws, &(struct tl_why){0}) == TL_OK)

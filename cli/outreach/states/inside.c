@@ -32,11 +32,7 @@ enum tl_status tl_states_keep(const struct tl_states *states, const struct tl_st
                               struct tl_why *why)
 {
     struct tl_db *db = states->records->db;
-    enum tl_status status =
-        states->records->apart
-            ? tl_why_set(why, TL_ERR_DENIED,
-                         "the member's records are out of reach, and the sender would not know")
-            : tl_state_item_put(states->records, item, why);
+    enum tl_status status = tl_state_item_put(states->records, item, why);
 
     if (status != TL_OK)
         return status;

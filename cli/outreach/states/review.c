@@ -12,6 +12,7 @@
 #include "result/emit.h"
 #include "wording/samples.h"
 #include "wording/state_blanks.h"
+#include "workspace/inside.h"
 
 enum variant { PLAIN, MEDICAL, BARRED, OBSOLETE, VARIANTS };
 static const char *const variant_names[VARIANTS] = {"", "hospital debt", "time-barred debt",
@@ -33,7 +34,7 @@ static enum tl_status reviewing_open(struct review *r, struct tl_workspace *ws, 
     *r = (struct review){.copy = NULL};
     status = tl_states_open(&r->states, ws, why);
     if (status == TL_OK)
-        status = tl_settings_records(ws, &r->states.records, why);
+        status = tl_workspace_records(ws, &r->states.records, why);
     if (status != TL_OK)
         return status;
     r->copy = tl_settings_copy(r->states.records, TL_COPY_SENDING);

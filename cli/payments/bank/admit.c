@@ -531,7 +531,7 @@ static void count_known(const struct admission *a, const struct entry *e)
             a->input->known_minor[i] +=
                 e->line->detail == 0 ? e->line->amount_minor : e->line->entry_minor;
     a->input->item[e->line - file->line] = e->known;
-    /* An earlier release or another format may not have stated it. */
+    /* The file that brought the entry may not have stated it. */
     if (e->known->state == TL_ITEM_WAITING && e->known->line.fee_minor == 0 &&
         e->known->line.amount_minor == e->line->amount_minor)
         e->known->line.fee_minor = e->line->fee_minor;

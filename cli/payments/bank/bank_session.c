@@ -23,13 +23,7 @@ enum tl_status tl_bank_session_connect(struct tl_bank_session *b, struct tl_work
         status = tl_client_place(ws->client, &b->self, why);
     if (status == TL_OK)
         status = tl_workspace_records(ws, &b->records, why);
-    if (status != TL_OK)
-        return status;
-    if (b->records->apart)
-        return tl_why_field(why, TL_ERR_DENIED, "records",
-                            "this user cannot reach the member's records, and a second bank "
-                            "register could post the same money again");
-    return TL_OK;
+    return status;
 }
 
 static enum tl_status lock(struct tl_bank_session *b, struct tl_why *why)

@@ -196,7 +196,7 @@ struct tl_choice_stamp tl_choice_stamp(const struct tl_choice *choice)
     struct tl_hasher hasher;
     struct tl_hash hash;
 
-    tl_hasher_domain(&hasher, choice->reason);
+    tl_hasher_domain(&hasher, tl_item_reason_words(choice->reason));
     tl_hasher_put(&hasher, tl_bytes_str(choice->other));
     for (size_t i = 0; i < choice->count; i++) {
         tl_hasher_put(&hasher, tl_bytes(choice->share[i].id.b, TL_ID_BYTES));

@@ -419,9 +419,8 @@ static void retry(struct tl_workspace *ws, bool anyway)
     size_t settled = 0;
     enum tl_status status = tl_workspace_records(ws, &records, &why);
 
-    if (status == TL_OK &&
-        (records->apart || (!anyway && tl_register_waiting(records).entries == 0 &&
-                            !tl_advice_is_late(records, tl_today()))))
+    if (status == TL_OK && !anyway && tl_register_waiting(records).entries == 0 &&
+        !tl_advice_is_late(records, tl_today()))
         return;
     if (status == TL_OK)
         status = connect_if_needed(&run, ws, &why);
@@ -488,7 +487,7 @@ void tl_bank_follow_list(struct tl_workspace *ws, int32_t list_on)
     struct tl_why why = {0};
     enum tl_status status = tl_workspace_records(ws, &records, &why);
 
-    if (status == TL_OK && !records->apart && tl_register_posted_after(records, list_on)) {
+    if (status == TL_OK && tl_register_posted_after(records, list_on)) {
         status = tl_bank_session_connect(&b, ws, &why);
         if (status == TL_OK)
             status = recall(&b, list_on, &why);

@@ -99,7 +99,7 @@ enum tl_by_balance tl_running_balance_compare(const struct tl_running_balance *b
 
     if (!line->has_balance)
         return TL_BALANCE_SILENT;
-    if (!known->has_balance) /* as in the registers of releases before 0.6 */
+    if (!known->has_balance) /* the entry's first file stated none */
         return first && span->continues && !one_reference ? TL_BALANCE_UNSURE : TL_BALANCE_SILENT;
     if (line->balance_minor == known->balance_minor)
         return TL_BALANCE_EQUAL;

@@ -240,7 +240,7 @@ static bool is_held(const struct tl_seen_payment *p)
     return p->holder != NULL && p->share[0].payment[0] != '\0';
 }
 
-/* The register decides what the bank has seen: an older release may have written it since. */
+/* The register decides what the bank has seen, because the sightings may lack an entry. */
 static void note_item(struct tl_bank_items *all, struct tl_bank_item *item)
 {
     const struct tl_seen_key key = {.on = item->line.booked_on};

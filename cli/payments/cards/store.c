@@ -17,9 +17,6 @@ void tl_card_session_open(struct tl_card_session *k, struct tl_workspace *ws,
         (struct tl_card_session){.ws = ws, .processor = processor, .why = why, .now_s = tl_now_s()};
     k->status = tl_workspace_records(ws, &records, why);
     k->db = records->db;
-    if (k->status == TL_OK && records->apart)
-        tl_card_session_fail(k, TL_ERR_UNREACHABLE, "records",
-                             "card payments are in the member's records, which are out of reach");
 }
 
 bool tl_card_session_ok(struct tl_card_session *k)

@@ -11,8 +11,8 @@
 
 #define SLOT      "balance"
 #define UNWRITTEN "a payment or its reversal waits to be written to the books"
-/* A stored marker: rows of earlier releases begin with it, so it may never change. */
-#define LACK       "the books lack"
+/* The code that a stored reason begins with.  Changing it takes a migration. */
+#define LACK       "[lack]"
 #define LACK_WORDS "the books lack" /* what people read in its place */
 
 const struct tl_column tl_balance_total_columns[] = {

@@ -174,7 +174,7 @@ static enum tl_status mirror_record(struct tl_poll *p, struct tl_why *why)
     const struct tl_cell name = tl_cell_text(p->mirror.name);
     enum tl_status status = TL_OK;
 
-    /* Earlier releases stored no holds. */
+    /* Without `waits_next`, no poll has set the holds of waiting changes yet. */
     p->whole =
         p->was_full || sets_terms(p->request) || tl_json_get(p->reading, "waits_next") == NULL;
     if (p->restored)

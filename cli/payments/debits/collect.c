@@ -600,7 +600,6 @@ static void begin(struct collecting *c)
     const char *folder = c->request->folder != NULL ? c->request->folder : ".";
     struct tl_debit_session *d = &c->d;
 
-    tl_debiting_shared(d);
     if (d->status == TL_OK && !c->request->dry_run)
         d->status = tl_workspace_may_send(d->ws, d->why);
     for (uint32_t i = 0; i < TL_SCHEMES && d->status == TL_OK; i++)

@@ -32,7 +32,6 @@ static struct tl_debit_files find(struct tl_debit_session *d, struct tl_workspac
         tl_text_set(&id, "%.*s", (int)strcspn(name + strlen(BEFORE_ID), "."),
                     name + strlen(BEFORE_ID));
     tl_debiting_open(d, ws, why);
-    tl_debiting_shared(d);
     list = tl_debit_files_where(d, "written = 1 AND name = ?", tl_cell_text(id));
     if (d->status == TL_OK && list.count == 0)
         d->status = tl_why_set(why, TL_ERR_NOT_FOUND, "there is no such debit file");

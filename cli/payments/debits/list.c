@@ -217,7 +217,6 @@ enum tl_status tl_debit_cancel(struct tl_workspace *ws, const char *id, struct t
     struct tl_debit_session d;
 
     tl_debiting_open(&d, ws, why);
-    tl_debiting_shared(&d);
     tl_debiting_book(&d);
     cells[1] = tl_cell_int(d.today);
     if (d.status == TL_OK) {

@@ -77,7 +77,7 @@ void tl_overtaken_note(struct tl_workspace *ws)
     struct tl_debit_session d;
 
     tl_debiting_open(&d, ws, &why);
-    if (d.status != TL_OK || d.records->apart || !tl_takings_exist(d.db))
+    if (d.status != TL_OK || !tl_takings_exist(d.db))
         return;
     tl_workspace_act_for(ws, 0);
     follow(&d);

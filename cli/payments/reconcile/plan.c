@@ -45,11 +45,8 @@ static enum tl_status open_all(struct tl_reconcile *r, struct tl_why *why)
         status = tl_workspace_map_for_import(r->ws, r->map, why);
     if (status == TL_OK)
         status = tl_workspace_records(r->ws, &r->records, why);
-    if (status != TL_OK)
-        return status;
     r->run.records = r->records;
-    tl_workspace_warn_apart(r->ws, "the lists and imports of other users are not known here");
-    return TL_OK;
+    return status;
 }
 
 /* ---- the file ---- */

@@ -51,7 +51,7 @@ void tl_list_receipts_warn(const struct tl_reconcile *r)
 {
     struct receipt_counter c = {.r = r};
 
-    if (r->marks == 0 || r->records->apart || !tl_register_posted_after(r->records, r->run.list_on))
+    if (r->marks == 0 || !tl_register_posted_after(r->records, r->run.list_on))
         return;
     TL_EACH_ROW (
         row, r->records->db,

@@ -89,7 +89,7 @@ static void open_former(const struct tl_reconcile *r, struct tl_list_customer *c
     *d = former;
 }
 
-/* Earlier releases noted only in the debts what the last list said. */
+/* A record that was made from the vault does not know what the last list said, but its debts do. */
 static void recall_given(struct tl_customer_draft *d, const struct tl_list_customer *customer,
                          const struct tl_json *details)
 {

@@ -89,22 +89,11 @@ static void take_run(struct tl_json *host, const struct tl_db_row *row)
     tl_json_add(host, run);
 }
 
-static enum tl_status runs_open(struct tl_workspace *ws, struct tl_records **records,
-                                struct tl_why *why)
-{
-    const enum tl_status status = tl_workspace_records(ws, records, why);
-
-    if (status != TL_OK)
-        return status;
-    tl_workspace_warn_apart(ws, "the runs of other users are not known here");
-    return TL_OK;
-}
-
 enum tl_status tl_runs(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_records *records;
     struct tl_json *runs;
-    enum tl_status status = runs_open(ws, &records, why);
+    enum tl_status status = tl_workspace_records(ws, &records, why);
 
     if (status != TL_OK)
         return status;
@@ -120,7 +109,7 @@ enum tl_status tl_runs_page(struct tl_workspace *ws, uint64_t offset, uint32_t l
 {
     struct tl_records *records;
     struct tl_json *runs;
-    const enum tl_status status = runs_open(ws, &records, why);
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
     bool more;
 
     if (status != TL_OK)
@@ -262,7 +251,7 @@ enum tl_status tl_undo_plan(struct tl_workspace *ws, const struct tl_undo_reques
     undo->ws = ws;
     undo->request = *request;
     if (status == TL_OK)
-        status = runs_open(ws, &undo->records, why);
+        status = tl_workspace_records(ws, &undo->records, why);
     if (status == TL_OK)
         status = run_read(undo, why);
     if (status == TL_OK)

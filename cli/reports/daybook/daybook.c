@@ -31,11 +31,6 @@ enum tl_status tl_daybook_open(struct tl_daybook *daybook, struct tl_workspace *
     return status == TL_OK ? tl_daybook_open_on(daybook, ws, book, why) : status;
 }
 
-void tl_daybook_warn_apart(const struct tl_workspace *ws)
-{
-    tl_workspace_warn_apart(ws, "this report lacks fees, deposits and the closing of months");
-}
-
 enum tl_status tl_daybook_status(const struct tl_daybook *daybook, struct tl_why *why)
 {
     const enum tl_status status = tl_databases_status(daybook->book, daybook->records->db, why);

@@ -73,7 +73,6 @@ TL_MUST_USE enum tl_status tl_daybook_open(struct tl_daybook *daybook, struct tl
 /* The same with a reporting database that this operation has updated already. */
 TL_MUST_USE enum tl_status tl_daybook_open_on(struct tl_daybook *daybook, struct tl_workspace *ws,
                                               struct tl_casebook *book, struct tl_why *why);
-void tl_daybook_warn_apart(const struct tl_workspace *ws);
 TL_MUST_USE enum tl_status tl_daybook_status(const struct tl_daybook *daybook, struct tl_why *why);
 bool tl_daybook_has_closed(const struct tl_daybook *daybook);
 

@@ -56,15 +56,10 @@ static enum tl_status month_read(const char *month, int32_t *first, struct tl_wh
 }
 
 /* Others may close a month at the same time, so the last one is read again in the transaction. */
-static enum tl_status begin(struct tl_daybook *daybook, struct tl_why *why)
+static void begin(struct tl_daybook *daybook)
 {
-    if (daybook->records->apart) /* two copies of a closed month could not be merged */
-        return tl_why_set(why, TL_ERR_DENIED,
-                          "closed months are kept in the member's records, which are out of reach; "
-                          "do this on the node's machine");
     tl_db_begin(daybook->records->db);
     daybook->closed_through = tl_closed_through(daybook->records);
-    return TL_OK;
 }
 
 static enum tl_status end(const struct tl_daybook *daybook, struct tl_sink *sink,
@@ -135,10 +130,9 @@ enum tl_status tl_month_close(struct tl_workspace *ws, const char *month, struct
     if (status == TL_OK && tl_month_last(first) > daybook.book->closed_on)
         status = tl_why_field(why, TL_ERR_USAGE, "not_over",
                               "%s is not over, because its last business day is not closed", month);
-    if (status == TL_OK)
-        status = begin(&daybook, why);
     if (status != TL_OK)
         return status;
+    begin(&daybook);
     if (tl_month_last(first) > daybook.closed_through)
         close_through(&daybook, tl_month_last(first));
     return end(&daybook, sink, why);
@@ -153,10 +147,9 @@ enum tl_status tl_month_reopen(struct tl_workspace *ws, const char *month, struc
 
     if (status == TL_OK)
         status = tl_daybook_open(&daybook, ws, why);
-    if (status == TL_OK)
-        status = begin(&daybook, why);
     if (status != TL_OK)
         return status;
+    begin(&daybook);
     if (first <= daybook.closed_through)
         tl_warn(tl_workspace_listener(ws), NULL,
                 "late entries now count in their own months, so files that you took for %s or a "

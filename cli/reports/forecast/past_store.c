@@ -98,7 +98,6 @@ enum tl_status tl_past_store(struct tl_workspace *ws, const char *source, struct
     change->read = (int64_t)count;
     if (status != TL_OK || count == 0)
         return status;
-    tl_workspace_warn_apart(ws, "the daily routine will not learn from these invoices");
     tl_past_invoices_refile(records);
     before = tl_past_invoices_count(records);
     status = store(records, source, rows, count, change, why);

@@ -228,7 +228,6 @@ static enum tl_status run(const struct tl_report_job *job)
         status = tl_daybook_open_on(&daybook, job->ws, book, job->why);
     if (status != TL_OK)
         return status;
-    tl_daybook_warn_apart(job->ws);
     tl_report_warn_of_gone(job, book);
     tl_daybook_each(&daybook, &query, keep, &period);
     status = tl_daybook_status(&daybook, job->why);

@@ -178,7 +178,6 @@ static enum tl_status run(const struct tl_report_job *job)
         status = tl_daybook_open_on(&daybook, job->ws, book, job->why);
     if (status != TL_OK)
         return status;
-    tl_daybook_warn_apart(job->ws);
     until = request->has_until ? request->until : book->closed_on;
     if (until < (request->has_since ? request->since : TL_DATE_MIN))
         return tl_why_field(job->why, TL_ERR_USAGE, "until",

@@ -116,8 +116,7 @@ enum tl_status tl_safeguard_make(struct tl_safeguard *guard, struct tl_workspace
                                      .target = guard->folder,
                                      .key = ws->config.key,
                                      .keep = KEEP,
-                                     .timeout_ms = NODE_MS,
-                                     .home = ws->config.data_dir};
+                                     .timeout_ms = NODE_MS};
     struct tl_backup_made made;
     enum tl_status status = prepare(guard, &plan.to, why);
 

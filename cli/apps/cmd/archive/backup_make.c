@@ -14,7 +14,6 @@
 #include "db/page_copy.h"
 #include "records/copy.h"
 #include "records/items.h"
-#include "records/takeover.h"
 #include "workspace/inside.h"
 
 #include "tl/backup_stage.h"
@@ -555,32 +554,6 @@ static enum tl_status note_made(const struct backup_builder *m, struct tl_why *w
     return status;
 }
 
-/* What release 0.2.0 left in this user's folder belongs in the backup. */
-static enum tl_status take_over(const struct backup_builder *m, struct tl_why *why)
-{
-    char node[TL_PATH_MAX + 8];
-    char key[TL_PATH_MAX];
-    const struct tl_workspace_config config = {.node = node,
-                                               .genesis = m->config.genesis.text,
-                                               .key = m->plan->key != NULL ? m->plan->key : key,
-                                               .data_dir = m->plan->home};
-    struct tl_workspace *ws;
-    struct tl_records *records;
-    enum tl_status status;
-
-    if (m->plan->home == NULL || !tl_takeover_is_due(m->plan->home, &m->genesis.chain_id))
-        return TL_OK;
-    if (!tl_path_join(key, sizeof key, m->config.keys.text, "author-main.key"))
-        return tl_path_too_long(m->config.keys.text, why);
-    TL_FORMAT(node, "ipc://%s", m->config.api_socket.text);
-    ws = tl_workspace_new(&config);
-    status = tl_workspace_records(ws, &records, why);
-    if (status == TL_OK && records->apart)
-        status = tl_why_set(why, TL_ERR_NOT_FOUND, "start the node with this release first");
-    tl_workspace_free(ws);
-    return status;
-}
-
 /* The shipper may work in another directory. */
 static enum tl_status begin_series(const struct backup_builder *m, struct tl_why *why)
 {
@@ -600,9 +573,6 @@ static enum tl_status make(struct backup_builder *m, struct tl_why *why)
                                                   m->member, now_ms, why);
 
     tl_moment_text(m->when, (int64_t)(now_ms / 1000u), 0);
-    if (status == TL_OK && take_over(m, &ignored) != TL_OK)
-        tl_warning("the backup lacks the account numbers and exports in '%s': %s", m->plan->home,
-                   ignored.text);
     if (m->series != NULL)
         tl_series_begin(m->series, true, m->places.vault[0] != '\0' ? m->plain_keys : NULL);
     if (status == TL_OK)

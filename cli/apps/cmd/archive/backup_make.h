@@ -32,7 +32,6 @@ struct tl_backup_request {
     struct tl_pubkey to;
     uint32_t keep;            /* in a directory, the newest so many of the member stay; 0: all */
     uint32_t timeout_ms;      /* of the node's answer */
-    const char *home;         /* this user's folder for data, or NULL */
     struct tl_series *series; /* if the caller has it open; else NULL */
 };
 struct tl_backup_made {

@@ -96,7 +96,6 @@ static enum tl_status make(struct tl_call *call, struct tl_why *why)
     plan.dir = call->args.word[0];
     plan.target = call->args.word[1];
     plan.key = tl_opt_value(&call->args, "key");
-    plan.home = call->ws->config.data_dir;
     plan.keep = (uint32_t)keep;
     status = tl_full_backup_make(&plan, &made, why);
     if (status != TL_OK && made.written)

@@ -211,8 +211,6 @@ static bool records_check(struct tl_doctor *doctor, struct tl_workspace *ws)
     doctor->check = "records";
     if (status == TL_OK)
         status = tl_workspace_records(ws, &records, &why);
-    if (status == TL_OK && records->apart)
-        status = tl_why_set(&why, TL_ERR_DENIED, "this user cannot reach the member's records");
     if (status == TL_OK)
         tl_doctor_add(doctor, TL_DOCTOR_OK, NULL, "they can be read");
     else if (tl_records_are_lost(&why))

@@ -13,7 +13,7 @@ enum tl_status tl_doctor_keep(const struct tl_doctor *doctor, size_t from, struc
                               struct tl_why *why)
 {
     struct tl_records *records;
-    const enum tl_status status = tl_settings_records(ws, &records, why);
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
     struct tl_json *rows;
     struct tl_json *copy;
 
@@ -62,7 +62,7 @@ int64_t tl_doctor_gather(struct tl_doctor *doctor, struct tl_workspace *ws)
     int64_t kept_s;
 
     tl_doctor_check_member(doctor, ws);
-    if (tl_settings_records(ws, &records, &(struct tl_why){0}) == TL_OK) {
+    if (tl_workspace_records(ws, &records, &(struct tl_why){0}) == TL_OK) {
         sending = tl_settings_copy(records, TL_COPY_SENDING);
         kept = tl_settings_copy(records, TL_DOCTOR_TASK);
     }

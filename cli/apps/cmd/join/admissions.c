@@ -238,7 +238,7 @@ enum tl_status tl_admissions_copy_keep(const struct tl_admissions *all, struct t
     TL_EACH_ITEM (admission, admissions)
         tl_json_add(copy, public_part(admission));
     if (status == TL_OK)
-        status = tl_settings_records(ws, &records, why);
+        status = tl_workspace_records(ws, &records, why);
     if (status == TL_OK) {
         tl_settings_copy_keep(records, COPY, copy);
         status = tl_db_status(records->db, why);
@@ -251,7 +251,7 @@ enum tl_status tl_admissions_copy_keep(const struct tl_admissions *all, struct t
 enum tl_status tl_admissions_copy(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
 {
     struct tl_records *records;
-    const enum tl_status status = tl_settings_records(ws, &records, why);
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
 
     return status == TL_OK ? tl_settings_result(records, tl_settings_copy(records, COPY), out, why)
                            : status;

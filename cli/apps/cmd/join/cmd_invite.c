@@ -59,7 +59,7 @@ static enum tl_status carry_on(struct tl_call *call, const struct tl_admissions 
 {
     const bool waits = !tl_opt_given(&call->args, "no-wait");
     struct tl_records *records;
-    const enum tl_status status = tl_settings_records(call->ws, &records, why);
+    const enum tl_status status = tl_workspace_records(call->ws, &records, why);
     const bool runs = status == TL_OK && tl_routine_runs(records);
 
     (void)fflush(stdout);

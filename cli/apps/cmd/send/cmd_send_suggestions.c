@@ -5,15 +5,18 @@
 
 static enum tl_status act_accept(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_json *invoices = words_from(call, 1);
-    const enum tl_status status =
+    struct tl_json *invoices = tl_json_array();
+    enum tl_status status;
+
+    for (size_t i = 1; i < call->args.words; i++)
+        tl_json_add(invoices, tl_json_str(call->args.word[i]));
+    status =
         tl_assistant_accept(call->ws,
                             &(struct tl_acceptance){.id = call->args.word[0],
                                                     .intent = tl_opt_value(&call->args, "intent"),
                                                     .invoices = invoices,
                                                     .may_agree = true},
                             call->sink, why);
-
     tl_json_free(invoices);
     return status;
 }

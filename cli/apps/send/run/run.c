@@ -286,7 +286,7 @@ static void refunds_follow(const struct tl_round *round)
     static const char job[] = "card refunds";
     struct tl_why why = {0};
 
-    if (tl_db_status(round->records->db, NULL) != TL_OK || round->records->apart)
+    if (tl_db_status(round->records->db, NULL) != TL_OK)
         return;
     if (tl_refunded_credit_apply(round->ws, &why) == TL_OK)
         tl_round_drop(round, job);
@@ -540,7 +540,7 @@ static enum tl_status with_records(struct routine *r,
     struct tl_workspace *ws;
     enum tl_status status;
 
-    config.data_dir = NULL; /* records that only this user sees would not reach `tally status` */
+    config.data_dir = NULL; /* only the node says where the records are, not this user's memory */
     ws = tl_workspace_new(&config);
     status = tl_workspace_records_examine(ws, why);
     if (status != TL_OK && !ws->place.exists && config.records == NULL && !r->round.once)

@@ -37,7 +37,7 @@ static struct tl_json *summary_of(struct tl_page *page, int64_t cycle, const cha
     char name[40];
 
     if (strcmp(furnisher, page->ws->key.member) != 0 ||
-        tl_settings_records(page->ws, &records, &(struct tl_why){0}) != TL_OK)
+        tl_workspace_records(page->ws, &records, &(struct tl_why){0}) != TL_OK)
         return NULL;
     TL_FORMAT(name, TL_COPY_METRO2 " %06d", (int)cycle);
     return tl_settings_copy(records, name);
