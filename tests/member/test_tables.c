@@ -324,7 +324,7 @@ int main(void)
                                        TEST(the_registers_sentences_become_codes),
                                        TEST(the_journals_sentences_become_codes),
                                        TEST(what_the_books_lack_becomes_a_code),
-        TEST(current_records_open_without_the_right_to_write),
+                                       TEST(current_records_open_without_the_right_to_write),
                                        TEST(records_of_a_later_release_are_refused)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -295,9 +295,8 @@ enum tl_status tl_poll_lock(struct tl_workspace *ws, const char *name, int *fd, 
 
     if (status != TL_OK)
         return status;
-    if (place->folder[0] == '\0' || ws->records.apart ||
-        snprintf(path, sizeof path, "%s/connection-%s.poll", place->folder, name) >=
-            (int)sizeof path)
+    if (place->folder[0] == '\0' || snprintf(path, sizeof path, "%s/connection-%s.poll",
+                                             place->folder, name) >= (int)sizeof path)
         return tl_why_set(why, TL_ERR_DENIED,
                           "this user cannot reach the folder of the member's records");
     *fd = open(path, O_RDONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0644);
