@@ -34,16 +34,6 @@ static const char vague[] = " na no non not nil null noone nobody nothing nowher
 
 /* ---- words ---- */
 
-static bool has(const char *table, const char *word)
-{
-    const size_t len = strlen(word);
-
-    for (const char *at = table; len > 0 && (at = strstr(at + 1, word)) != NULL;)
-        if (at[-1] == ' ' && at[len] == ' ')
-            return true;
-    return false;
-}
-
 struct letters {
     char text[TEXT_MAX];
     size_t digits; /* that were left out */
@@ -69,7 +59,7 @@ static bool is_only(const char *text, const char *characters)
 
 static bool is_vague(const struct letters *word)
 {
-    return word->digits == 0 && (has(vague, word->text) || is_only(word->text, "x"));
+    return word->digits == 0 && (tl_has_word(vague, word->text) || is_only(word->text, "x"));
 }
 
 /* ---- email ---- */
@@ -118,7 +108,7 @@ static bool is_provider(const char *domain)
     for (size_t i = 0; i < TL_COUNT(providers); i++)
         if (strcmp(domain, providers[i]) == 0)
             return true;
-    return has(neighbors, domain);
+    return tl_has_word(neighbors, domain);
 }
 
 /* "unknown85@gmail.com" can be somebody's handle. */
@@ -127,10 +117,12 @@ static bool is_filler_mailbox(const struct mailbox *m)
     const char *ending = strrchr(m->domain, '.');
     const bool bare = ending == strchr(m->domain, '.'); /* "na.acme.com" is in North America */
 
-    return (has(nothing, m->local.text) && (m->local.digits == 0 || !is_provider(m->domain))) ||
-           has(no_email, m->local.text) || strncmp(m->local.text, "noemail", 7) == 0 ||
-           has(no_email, m->host.text) || (ending != NULL && strcmp(ending, ".invalid") == 0) ||
-           (bare && m->host.digits == 0 && has(nothing, m->host.text)) ||
+    return (tl_has_word(nothing, m->local.text) &&
+            (m->local.digits == 0 || !is_provider(m->domain))) ||
+           tl_has_word(no_email, m->local.text) || strncmp(m->local.text, "noemail", 7) == 0 ||
+           tl_has_word(no_email, m->host.text) ||
+           (ending != NULL && strcmp(ending, ".invalid") == 0) ||
+           (bare && m->host.digits == 0 && tl_has_word(nothing, m->host.text)) ||
            (bare && is_vague(&m->local) && is_vague(&m->host) &&
             (strcmp(m->host.text, "email") != 0 || strcmp(m->local.text, "email") == 0 ||
              strcmp(m->local.text, "no") == 0));
@@ -140,7 +132,7 @@ static bool says_nothing(struct tl_bytes text)
 {
     const struct letters word = letters_of(text);
 
-    return has(nothing, word.text) || has(no_email, word.text) || is_vague(&word);
+    return tl_has_word(nothing, word.text) || tl_has_word(no_email, word.text) || is_vague(&word);
 }
 
 bool tl_filler_email(struct tl_bytes text)
@@ -177,7 +169,8 @@ static bool is_typo_of(const char *domain, const char *provider)
 static bool is_doubtful_mailbox(const struct mailbox *m)
 {
     if (is_provider(m->domain))
-        return has(nothing, m->local.text) || (is_vague(&m->local) && m->local.text[0] != '\0');
+        return tl_has_word(nothing, m->local.text) ||
+               (is_vague(&m->local) && m->local.text[0] != '\0');
     for (size_t i = 0; i < TL_COUNT(providers); i++)
         if (is_typo_of(m->domain, providers[i]))
             return true;
@@ -229,8 +222,9 @@ static bool is_unassigned(const char number[11])
 {
     const char area[] = {number[0], number[1], number[2], '\0'};
 
-    return has(" 000 111 999 ", area) ||
-           (strcmp(area, "555") != 0 && has(" 0000000 1111111 9999999 1234567 ", number + 3));
+    return tl_has_word(" 000 111 999 ", area) ||
+           (strcmp(area, "555") != 0 &&
+            tl_has_word(" 0000000 1111111 9999999 1234567 ", number + 3));
 }
 
 bool tl_filler_phone(struct tl_bytes text)
@@ -325,7 +319,7 @@ static size_t word_end(struct tl_bytes text, size_t from)
 
 static bool is_among(const char *table, struct tl_bytes text, size_t from, size_t to)
 {
-    return has(table, letters_of(tl_bytes(text.ptr + from, to - from)).text);
+    return tl_has_word(table, letters_of(tl_bytes(text.ptr + from, to - from)).text);
 }
 
 bool tl_filler_note(struct tl_bytes text)
@@ -354,6 +348,7 @@ bool tl_filler_street(struct tl_bytes text)
     if (word.text[0] == '\0')
         return digits_of(digits, text, false) == 0 || is_only(digits, "0") ||
                (word.digits > 2 && is_only(digits, "9"));
-    return has(nothing, word.text) || has(no_such_street, word.text) || is_vague(&word) ||
-           (word.digits == 0 && has(no_street, word.text)) || tl_filler_note(text);
+    return tl_has_word(nothing, word.text) || tl_has_word(no_such_street, word.text) ||
+           is_vague(&word) || (word.digits == 0 && tl_has_word(no_street, word.text)) ||
+           tl_filler_note(text);
 }

@@ -80,13 +80,6 @@ static const struct {
     {"transcript", "free text"},
 };
 
-static bool is_one_of(uint8_t c, const char *set)
-{
-    while (*set != 0 && (uint8_t)*set != c)
-        set++;
-    return *set != 0;
-}
-
 /* ---- columns ----------------------------------------------------------- */
 
 static bool word_is(struct tl_bytes piece, const char *word)
@@ -196,7 +189,7 @@ static bool is_phone(struct tl_bytes v)
             digits++;
         } else if (c == '+' && digits == 0) {
             plus = true;
-        } else if (!is_one_of(c, " -.()")) {
+        } else if (!tl_is_one_of(c, " -.()")) {
             return false; /* letters, slashes: a reference of somebody's */
         }
     }

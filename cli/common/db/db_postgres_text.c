@@ -4,6 +4,8 @@
 #include "base/draft.h"
 #include "base/mem.h"
 
+#include <glib.h>
+
 /* ---- the same SQL ---- */
 
 /* What SQLite's words are called here.  Texts compare as bytes, as they do there. */
@@ -63,18 +65,11 @@ char *tl_pg_sql(const char *schema, const char *before, const char *sql)
 /* E'...' reads the same whatever standard_conforming_strings says. */
 char *tl_pg_literal(const char *name)
 {
-    char *literal = tl_mem_new(2 * strlen(name) + 4u, 1);
-    char *at = literal;
+    GString *literal = g_string_new(name);
 
-    *at++ = 'E';
-    *at++ = '\'';
-    for (; *name != '\0'; name++) {
-        if (*name == '\'' || *name == '\\')
-            *at++ = *name;
-        *at++ = *name;
-    }
-    *at = '\'';
-    return literal;
+    (void)g_string_replace(literal, "\\", "\\\\", 0);
+    (void)g_string_replace(literal, "'", "''", 0);
+    return g_string_free(g_string_append(g_string_prepend(literal, "E'"), "'"), false);
 }
 
 /* ---- COPY ---- */

@@ -75,22 +75,14 @@ static struct tl_bytes cut(const struct tl_interchange_field *field, struct tl_b
     return from < to ? tl_bytes(line.ptr + from, to - from) : TL_BYTES_NONE;
 }
 
-static bool is_digits(struct tl_bytes text)
-{
-    for (size_t i = 0; i < text.len; i++)
-        if (text.ptr[i] < '0' || text.ptr[i] > '9')
-            return false;
-    return true;
-}
-
 /* Digits with a point before the last two, a minus sign before them or none. */
 static bool is_money(struct tl_bytes text)
 {
     size_t sign = text.len > 0 && text.ptr[0] == '-' ? 1u : 0u;
 
     return text.len >= sign + 4u && text.ptr[text.len - 3u] == '.' &&
-           is_digits(tl_bytes(text.ptr + sign, text.len - 3u - sign)) &&
-           is_digits(tl_bytes(text.ptr + text.len - 2u, 2));
+           all_within(tl_bytes(text.ptr + sign, text.len - 3u - sign), '0', '9') &&
+           all_within(tl_bytes(text.ptr + text.len - 2u, 2), '0', '9');
 }
 
 static enum tl_status day_write(char out[TL_INTERCHANGE_TEXT_MAX], struct tl_bytes text)
@@ -98,7 +90,7 @@ static enum tl_status day_write(char out[TL_INTERCHANGE_TEXT_MAX], struct tl_byt
     char iso[16];
     int32_t date;
 
-    if (text.len != 8 || !is_digits(text))
+    if (text.len != 8 || !all_within(text, '0', '9'))
         return TL_ERR_ENCODING;
     TL_FORMAT(iso, "%.4s-%.2s-%.2s", (const char *)text.ptr, (const char *)text.ptr + 4,
               (const char *)text.ptr + 6);
@@ -119,7 +111,7 @@ enum tl_status tl_interchange_value(char out[TL_INTERCHANGE_TEXT_MAX],
     if (field->type == TL_INTERCHANGE_DAY)
         return day_write(out, text);
     if ((field->type == TL_INTERCHANGE_NUMBER || field->type == TL_INTERCHANGE_DATE) &&
-        !is_digits(text))
+        !all_within(text, '0', '9'))
         return TL_ERR_ENCODING;
     if (field->type == TL_INTERCHANGE_MONEY && !is_money(text))
         return TL_ERR_ENCODING;

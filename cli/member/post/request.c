@@ -4,6 +4,7 @@
 #include "checked.h"
 #include "write.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 #include "client/rules_needed.h"
 #include "workspace/find_case.h"
@@ -108,9 +109,7 @@ static const char *scalar_text(char room[NUMBER_TEXT], const struct tl_json *val
 static const char *list_text(struct request_builder *b, const struct tl_record *element,
                              const struct tl_json *list)
 {
-    size_t cap = 1;
-    size_t len = 0;
-    char *text = tl_mem_new(cap, 1);
+    struct tl_draft text = {0};
     bool whole = true;
     const char *kept;
 
@@ -128,14 +127,12 @@ static const char *list_text(struct request_builder *b, const struct tl_record *
             const char *before = k > 0 ? "," : i > 0 ? ";" : "";
 
             whole = value != NULL && strpbrk(value, ",;") == NULL;
-            if (!whole)
-                break;
-            text = tl_mem_grow(text, &cap, len + strlen(value) + 2u, 1);
-            len += (size_t)snprintf(text + len, cap - len, "%s%s", before, value);
+            if (whole)
+                tl_draft_print(&text, "%s%s", before, value);
         }
     }
-    kept = whole ? keep(b, text) : NULL;
-    tl_mem_free(text);
+    kept = whole ? keep(b, text.len > 0 ? text.text : "") : NULL;
+    tl_mem_free(text.text);
     return kept;
 }
 

@@ -418,9 +418,7 @@ static struct tl_json *add_line(struct statement *s, const char *kind, int64_t a
 static enum tl_status add_lines(struct statement *s, struct tl_workspace *ws,
                                 struct tl_casebook *book, struct tl_cell id, struct tl_why *why)
 {
-    char *text = NULL; /* each has a blank before and after it */
-    size_t len = 0;
-    size_t cap = 0;
+    TL_EMPTY_TEXT(leaves); /* each has a blank before and after it */
     struct tl_records *records;
     const enum tl_status status = tl_workspace_records(ws, &records, why);
 
@@ -429,11 +427,9 @@ static enum tl_status add_lines(struct statement *s, struct tl_workspace *ws,
     TL_EACH_ROW (row, records->db,
                  "SELECT e.leaf FROM card_share s JOIN card_entry e ON e.checkout = s.checkout"
                  " AND e.place = s.place WHERE s.case_id = ? AND e.type = ?",
-                 TL_VALUES(id, TL_ENTRY_PAYMENT_REVERSAL)) {
-        text = tl_mem_grow(text, &cap, len + 24u, 1);
-        len += (size_t)snprintf(text + len, 24, " %lld ", (long long)tl_row_int(row, "leaf"));
-    }
-    TL_EACH_ROW (row, book->db, LINES, TL_VALUES(len > 0 ? text : "", id)) {
+                 TL_VALUES(id, TL_ENTRY_PAYMENT_REVERSAL))
+        tl_text_add(&leaves, " %" PRId64 " ", tl_row_int(row, "leaf"));
+    TL_EACH_ROW (row, book->db, LINES, TL_VALUES(leaves, id)) {
         char kind[32];
         char date[11];
 
@@ -446,7 +442,6 @@ static enum tl_status add_lines(struct statement *s, struct tl_workspace *ws,
             tl_json_set_str(add_line(s, kind, row->cell[2].number), "date", date);
         }
     }
-    tl_mem_free(text);
     return tl_db_status(records->db, why);
 }
 

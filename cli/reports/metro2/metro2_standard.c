@@ -137,15 +137,6 @@ static const char *name_settle(struct tl_metro2_standard *out, struct tl_bytes w
 
 /* ---- the rest ---- */
 
-static size_t digits_in(struct tl_bytes text)
-{
-    size_t count = 0;
-
-    for (size_t i = 0; i < text.len; i++)
-        count += text.ptr[i] >= '0' && text.ptr[i] <= '9';
-    return count;
-}
-
 /* A list joins the lines of an address. */
 static void street_fold(struct tl_metro2_standard *out)
 {
@@ -180,7 +171,7 @@ const char *tl_metro2_standard_read(struct tl_metro2_standard *out, const struct
     for (size_t i = 0; i < TL_COUNT(usual); i++)
         out->value[usual[i].field] = value_of(data, usual[i].names);
     /* A filler could put the debt in a stranger's file, and the other of the two may be enough. */
-    if (digits_in(out->value[BASE(SOCIAL_SECURITY_NUMBER)]) < SSN_LEAST ||
+    if (tl_digit_count(out->value[BASE(SOCIAL_SECURITY_NUMBER)]) < SSN_LEAST ||
         tl_filler_tax_number(out->value[BASE(SOCIAL_SECURITY_NUMBER)]))
         out->value[BASE(SOCIAL_SECURITY_NUMBER)] = TL_BYTES_NONE;
     if (!tl_stated_birth(out->value[BASE(DATE_BIRTH)], tl_today(), &(int32_t){0}))

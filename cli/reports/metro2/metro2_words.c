@@ -1,6 +1,8 @@
 /* Turns text, dates and numbers into the characters a Metro 2 field may have. */
 #include "metro2_words.h"
 
+#include "base/words.h"
+
 #include "tl/basics.h"
 #include "tl/codec.h"
 
@@ -34,19 +36,6 @@ static const struct {
     {0x2018, 0x201b, "'"},  {0x201c, 0x201f, "\""}, {0x202f, 0x202f, " "},  {0x2032, 0x2032, "'"},
     {0x2212, 0x2212, "-"},  {0xfeff, 0xfeff, ""},
 };
-
-/* The code point at the front of good UTF-8. */
-static uint32_t next_code(struct tl_bytes *text)
-{
-    uint8_t first = text->ptr[0];
-    size_t len = first < 0x80 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
-    uint32_t code = len == 1 ? first : first & (0x7fu >> len);
-
-    for (size_t i = 1; i < len; i++)
-        code = code << 6 | (text->ptr[i] & 0x3fu);
-    *text = tl_bytes(text->ptr + len, text->len - len);
-    return code;
-}
 
 /* NULL: no such letter in the format.  `one` holds a single one. */
 static const char *letter_of(uint32_t code, char one[2])
@@ -95,7 +84,7 @@ static const char *set_text(uint8_t *segment, enum tl_metro2_field field, struct
     if (is_power_of_ten(text))
         return "was cut to a power of ten by a spreadsheet: format its column as text";
     while (text.len > 0) {
-        const char *letter = letter_of(next_code(&text), one);
+        const char *letter = letter_of(tl_word_next(&text), one);
 
         if (letter == NULL)
             return "has letters that bureaus do not take: write it in Latin ones";

@@ -1,6 +1,7 @@
 /* Makes a table as wide as people can read it. */
 #include "grid.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 #include "private.h"
 #include "say.h"
@@ -177,27 +178,24 @@ static size_t line_len(const char *text, size_t width)
 /* Talk about the columns that are out; those that say the same in every row lose nothing by it. */
 static void say_out(const struct tl_grid *grid, size_t room, bool same)
 {
-    char text[1024];
-    const char *rest = text;
-    size_t len = (size_t)snprintf(text, sizeof text, "%s",
-                                  same ? "in every row:" : "not shown here (see --csv or --json):");
-    size_t before = len;
+    struct tl_draft text = {0};
 
     for (size_t c = 0; c < grid->columns; c++) {
         const char *value = grid->column[c].same;
+        const char *start = same ? "in every row:" : "not shown here (see --csv or --json):";
 
         if (grid->column[c].out && !grid->column[c].below && grid->column[c].cell > 0 &&
-            (value[0] != '\0') == same && len < sizeof text)
-            len += (size_t)snprintf(text + len, sizeof text - len, "%s %s%s%s",
-                                    len > before ? "," : "", grid->column[c].title, same ? " " : "",
-                                    value);
+            (value[0] != '\0') == same)
+            tl_draft_print(&text, "%s %s%s%s", text.len > 0 ? "," : start, grid->column[c].title,
+                           same ? " " : "", value);
     }
-    for (; len > before && *rest != '\0'; rest += strspn(rest, " ")) {
+    for (const char *rest = text.text; tl_is_filled(rest); rest += strspn(rest, " ")) {
         size_t line = line_len(rest, larger(room, TALK_LEAST));
 
         tl_note("%.*s", (int)line, rest);
         rest += line;
     }
+    tl_mem_free(text.text);
 }
 
 /* In which order columns go when there is no room: those that are empty, those of nothing but

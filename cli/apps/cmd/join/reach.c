@@ -100,12 +100,7 @@ static bool has_only_comments(const char *text)
 /* The editor needs a document, so the first key is added with no value yet. */
 static void first_key_add(char **text, const char *key)
 {
-    const size_t size = strlen(*text) + strlen(key) + 8u;
-    char *longer = tl_mem_new(size, 1);
-
-    TL_FORMAT_INTO(longer, size, "%s%s%s: \"\"\n", *text, **text != '\0' ? "\n" : "", key);
-    tl_mem_free(*text);
-    *text = longer;
+    tl_text_add(text, "%s%s: \"\"\n", **text != '\0' ? "\n" : "", key);
 }
 
 enum tl_status tl_node_setting_put(const char *dir, const char *key, const char *value,
