@@ -146,6 +146,19 @@ def reads(ledger, server, officer):
          [row["reader"] for row in rows if row["number"] == "B1"], "the command's log")
 
 
+def a_cards_number(ledger, viewer):
+    """An account number may be that of a card, and these lists get printed."""
+    number = "4111111111111111"
+    ledger.load([debt(number, "Dee", "TX", after(ledger.today, -200))])
+    ledger.enter("creditor", "placement", "offer", number, AGENCY)
+    ledger.level("creditor", AGENCY)
+    ledger.enter(AGENCY, "placement", "accept", "--all")
+    wait_until(lambda: ledger.run(AGENCY, "vault", "get", number, "--purpose", "test", code=None).returncode == 0, 60, "the consumer's data")
+    ledger.enter(AGENCY, "complaint", number, "--from", "cfpb")
+    wait_until(lambda: "1111" in viewer.get("/compliance/complaints").text, 60, "the complaint")
+    viewer.get("/compliance/complaints").lacks(number)
+
+
 def node(ledger, viewer):
     before = ledger[AGENCY].height()
     page = viewer.get("/node").has("2 of 2 must agree", "waits until it is back", "Never")
@@ -169,5 +182,6 @@ def compliance_pages(build, _):
             ledger.morning(today())
             breaches_and_misfits(ledger, viewer)
             verification(ledger)
+            a_cards_number(ledger, viewer)
             upgraded(ledger)
             node(ledger, viewer)

@@ -354,6 +354,22 @@ static void each_guard_holds_messages_until_its_cause_is_gone(void **state)
     unusual_volume();
 }
 
+/* The command, the API and the pages share this operation. */
+static void a_stopped_address_reaches_the_ledger_at_once(void **state)
+{
+    (void)state;
+    sending_start(NULL);
+    settings(ANY_LIST_AGE, NULL);
+    invoice(1, .customer = 1);
+    load();
+    same(recipients(0, ""), "ap1");
+    same_number(entries_of("INV-1", "OPT_OUT"), 0);
+    same(text(perform(&tl_op_address_stop, "{'address': 'ap1@example.com'}"), "done"), "true");
+    same_number(entries_of("INV-1", "OPT_OUT"), 1);
+    same(text(tally("send stop"), "done"), "true");
+    has(tally_prints(0, "send start"), "Sending goes on");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -361,6 +377,7 @@ int main(void)
         MEMBER_TEST(no_message_precedes_the_call_after_we_paid),
         MEMBER_TEST(sources_links_and_replies_reach_the_right_customer),
         MEMBER_TEST(each_guard_holds_messages_until_its_cause_is_gone),
+        MEMBER_TEST(a_stopped_address_reaches_the_ledger_at_once),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
