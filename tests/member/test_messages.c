@@ -363,9 +363,9 @@ static void a_stopped_address_reaches_the_ledger_at_once(void **state)
     invoice(1, .customer = 1);
     load();
     same(recipients(0, ""), "ap1");
-    same_number(entries_of("INV-1", "OPT_OUT"), 0);
+    none(where(tally("case history INV-1"), "type", "OPT_OUT"));
     same(text(perform(&tl_op_address_stop, "{'address': 'ap1@example.com'}"), "done"), "true");
-    same_number(entries_of("INV-1", "OPT_OUT"), 1);
+    same_number(count(where(tally("case history INV-1"), "type", "OPT_OUT")), 1);
     same(text(tally("send stop"), "done"), "true");
     has(tally_prints(0, "send start"), "Sending goes on");
 }

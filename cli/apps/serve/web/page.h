@@ -172,7 +172,7 @@ const char *tl_page_next(struct tl_page *page);
 /* The number of rows before the page that is asked for. */
 uint64_t tl_page_offset(struct tl_page *page);
 /* Lends those of all rows that are on that page. */
-const struct tl_json *tl_page_part(struct tl_page *page, const struct tl_json *all);
+const struct tl_json *tl_page_slice(struct tl_page *page, const struct tl_json *all);
 /* tl_page_pager sets `pager` for parts/pager.html, unless the list has one page. */
 struct tl_page_list {
     const char *path;

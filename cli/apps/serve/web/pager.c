@@ -36,7 +36,7 @@ uint64_t tl_page_offset(struct tl_page *page)
            TL_PAGE_ROWS;
 }
 
-const struct tl_json *tl_page_part(struct tl_page *page, const struct tl_json *all)
+const struct tl_json *tl_page_slice(struct tl_page *page, const struct tl_json *all)
 {
     const uint64_t from = tl_page_offset(page);
     struct tl_json *rows = tl_json_array();

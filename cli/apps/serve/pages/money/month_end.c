@@ -140,7 +140,7 @@ static void row_add(struct tl_page *page, const struct tl_json *row)
 static void rows_set(struct tl_page *page, const struct tl_json *found)
 {
     const struct tl_json *rows = tl_json_get(found, "rows");
-    const struct tl_json *part = tl_page_part(page, rows);
+    const struct tl_json *part = tl_page_slice(page, rows);
 
     TL_EACH_ITEM (row, part)
         row_add(page, row);

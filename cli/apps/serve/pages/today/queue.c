@@ -51,7 +51,7 @@ void tl_desk_queue(struct tl_page *page)
 
     if (all == NULL || !tl_desk_add_claim(page))
         return;
-    tl_json_set(page->data, "rows", tl_desk_rows(page, tl_page_part(page, all), fill_call));
+    tl_json_set(page->data, "rows", tl_desk_rows(page, tl_page_slice(page, all), fill_call));
     tl_page_pager(page,
                   &(struct tl_page_list){.path = "/queue", .total = (int64_t)tl_json_count(all)});
     tl_desk_show(page, "queue", "queue", "My queue");

@@ -13,7 +13,7 @@ void tl_desk_replies(struct tl_page *page)
         return;
     total = (int64_t)tl_json_count(all);
     tl_json_set(page->data, "needs",
-                tl_desk_rows(page, tl_page_part(page, all), tl_desk_fill_reply));
+                tl_desk_rows(page, tl_page_slice(page, all), tl_desk_fill_reply));
     tl_json_set(page->data, "waiting", tl_desk_count(total, "reply waits", "replies wait"));
     tl_page_pager(page, &(struct tl_page_list){.path = "/replies", .total = total});
     tl_json_free(all);
