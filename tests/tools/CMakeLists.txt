@@ -4,6 +4,9 @@ add_test(NAME documents_fit COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_
 add_test(NAME findings_are_known COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/check_findings.py)
 add_test(NAME library_is_free COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/check_library.py ${CMAKE_BINARY_DIR})
 add_test(NAME modules_stay_apart COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/check_modules.py ${CMAKE_BINARY_DIR})
+add_test(NAME keys_are_written COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/check_keys.py)
+add_test(NAME unwritten_keys_are_found COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/test_check_keys.py)
+set_tests_properties(keys_are_written unwritten_keys_are_found PROPERTIES LABELS lint)
 set_tests_properties(modules_stay_apart wire_is_complete documents_fit findings_are_known library_is_free PROPERTIES LABELS lint)
 foreach(page IN ITEMS authority holds settings template_names)
     add_test(NAME ${page}_are_documented

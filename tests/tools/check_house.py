@@ -105,6 +105,8 @@ PURE_SYSTEM = {"stdint.h", "stddef.h", "stdckdint.h", "string.h"}
 
 DISCOURAGED = re.compile(r"\b(sprintf|vsprintf|strcpy|strcat|strncat|gets|scanf|sscanf|fscanf|atoi|atol|atoll|atof"
                          r"|strtok|alloca|rand|srand|system|popen|tmpnam|mktemp|gmtime|localtime|asctime|ctime)\s*\(")
+# These cut a text and tell nobody.  The verifiers stand alone, so they cannot use tl/basics.h.
+CUTS = re.compile(r"\(void\)v?snprintf\(|\bstrncpy\(|\bg_strlc(py|at)\(")
 FLOAT = re.compile(r"\b(float|double)\b")
 LEFTOVER = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b|(?i:not (yet )?implemented|placeholder|\bstubs?\b)")
 FILLER_TABLES = {"cli/common/base/fillers.c"}  # they list such words as data
@@ -199,6 +201,8 @@ def check_words(path, lines, code):
         found = DISCOURAGED.search(bare)
         if found and not test and "discouraged:" not in line:
             breach(path, n, f"{found.group(1)} is discouraged; if it must be, say why: /* discouraged: reason */")
+        if room == "cli" and CUTS.search(bare) and "discouraged:" not in line and not path.startswith("cli/verify/"):
+            breach(path, n, "a text may be cut unnoticed: write it as docs/internals/idioms.md says")
         if TYPEDEF.match(bare) and path.startswith(tuple(ROOMS)) and not test:
             breach(path, n, "typedef hides what is a struct or enum")
         if room in PURE and FLOAT.search(bare):

@@ -19,7 +19,7 @@ char *tl_text_print_list(const char *format, va_list arguments)
     if ((size_t)length < sizeof usual)
         return tl_mem_copy(usual, (size_t)length);
     text = tl_mem_new((size_t)length + 1u, 1);
-    (void)vsnprintf(text, (size_t)length + 1u, format, arguments);
+    (void)vsnprintf(text, (size_t)length + 1u, format, arguments); /* discouraged: measured */
     return text;
 }
 

@@ -492,7 +492,7 @@ static enum tl_status folder_make(struct placement *p)
 {
     const char *temp_dir = p->u.v.ws->config.temp_dir;
 
-    TL_FORMAT(p->folder, "%s/tally-upload-XXXXXX", temp_dir != NULL ? temp_dir : "/tmp");
+    (void)TL_FITS(p->folder, "%s/tally-upload-XXXXXX", temp_dir != NULL ? temp_dir : "/tmp");
     if (mkdtemp(p->folder) == NULL)
         return tl_why_errno(p->u.v.why, TL_ERR_IO, "cannot make '%s'", p->folder);
     TL_FORMAT(p->map, "%s/mapping.yaml", p->folder);

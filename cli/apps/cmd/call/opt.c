@@ -1,11 +1,13 @@
 /* Parses a command line by its table of options, and reads numbers and dates out of it. */
 #include "opt.h"
 
+#include "base/ascii.h"
 #include "base/moment.h"
 #include "say.h"
 
 #include "tl/basics.h"
 #include "tl/check.h"
+#include "tl/file.h"
 
 #include <errno.h>
 
@@ -70,6 +72,11 @@ static int take(struct tl_args *args, int argc, char *const *argv, int at)
         used = 2;
     } else if (opt->value == NULL && equals != NULL) {
         (void)usage("no value is allowed for", argv[at]);
+        return 0;
+    }
+    if (opt->value != NULL && tl_has_word("FILE DIR PATH", opt->value) &&
+        strlen(args->value[args->count]) >= TL_PATH_MAX) {
+        (void)usage("the path is too long for", opt->name);
         return 0;
     }
     args->count++;

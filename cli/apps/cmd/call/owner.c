@@ -49,7 +49,8 @@ void tl_owner_of_new(struct tl_owner *owner, const char *dir)
             tl_owner_of(owner, path);
         return;
     }
-    TL_COPY(path, dir);
+    if (!TL_FITS(path, "%s", dir))
+        return;
     do
         above = dirname(above);
     while (!tl_file_exists(above) && strlen(above) > 1);

@@ -258,7 +258,7 @@ static enum tl_status dir_make(struct plan *plan, const struct tl_args *args)
         TL_COPY(plan->dir, given);
         return TL_OK;
     }
-    TL_FORMAT(plan->dir, "%s/tally-demo-XXXXXX", tl_temp_dir());
+    (void)TL_FITS(plan->dir, "%s/tally-demo-XXXXXX", tl_temp_dir());
     if (mkdtemp(plan->dir) != NULL)
         return TL_OK;
     (void)tl_fail(TL_ERR_IO, "give --dir DIR", "cannot make a temporary directory: %s",

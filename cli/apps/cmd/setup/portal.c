@@ -70,15 +70,15 @@ static enum tl_status first_write(const struct tl_portal_setup *setup, const cha
                                   struct tl_why *why)
 {
     char *text = tl_mem_copy(first_text, strlen(first_text));
-    char listen[64];
+    TL_EMPTY_TEXT(listen);
     enum tl_status status = TL_OK;
 
     if (setup->listen != NULL) {
-        TL_COPY(listen, setup->listen);
+        tl_text_set(&listen, "%s", setup->listen);
     } else if (strncmp(setup->url, "http://", 7) == 0) {
         const char *port = strrchr(setup->url, ':') + 1;
 
-        TL_FORMAT(listen, "127.0.0.1:%.*s", (int)strcspn(port, "/"), port);
+        tl_text_set(&listen, "127.0.0.1:%.*s", (int)strcspn(port, "/"), port);
     } else {
         status = tl_free_address(PORT, listen, sizeof listen, why);
     }
