@@ -216,7 +216,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Publish a policy on the ledger.
 
 	Your new cases under this policy name use this version. Existing cases keep the version they were opened
-	under. Before rules 16, every member's new cases use it.
+	under.
 
 *tally policy diff* A B [--about ASPECT] [--ledger PATH] [--height N]
 	List the decisions that would change under another policy.
@@ -734,7 +734,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	List what other parties recorded on your debts.
 
 	It lists entries by former agencies, bureaus and processors, and the holder's entries that end a debt or lift
-	a protection. Each is in effect, and stays listed until you accept or undo it. It needs rules 16.
+	a protection. Each is in effect, and stays listed until you accept or undo it.
 
 *tally review accept* [RECORD]
 	Let another party's entry stand.
@@ -825,8 +825,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally engagements*
 	List who is engaged by you, or needs to be.
 
-	A member needs one if it has recorded on your debts and is not engaged. Check this before the ledger adopts
-	rules 16.
+	A member needs one if it has recorded on your debts and is not engaged.
 
 ## SUITS
 

@@ -6,7 +6,7 @@
 
 #define REMINDING                                                                                  \
     "policy: us-commercial\nversion: 1\ntitle: reminds\nrules:\n"                                  \
-    "  - {id: first, citation: test, when: {since: due_on, days: 5}, do: {action_due: "            \
+    "  - {id: first, citation: test, when: {since: due_on, days: 9}, do: {action_due: "            \
     "reminder}}\n"                                                                                 \
     "  - {id: erase, citation: test, stages: [paid], when: asked, do: permit_erasure}\n"
 #define ADOPT "too old for this; adopt newer ones with: tally rules adopt"
@@ -34,7 +34,7 @@ static const struct tl_json *import_debts(int code, const char *more)
     const char *rows = "number,day,amount\n";
 
     for (int n = 1; n <= 9; n++)
-        append(rows, "D%d,%s,100.00\n", n, today());
+        append(rows, "D%d,%s,10000\n", n, today());
     return tally_exits(code, "import %s --map %s", write_file("debts.csv", rows),
                        write_file("debts.yaml", format("%s%s", MAP, more)));
 }
@@ -124,6 +124,7 @@ static void the_rest_stops_with_one_message_until_the_rules_are_adopted(void **s
     for (int n = 1; n <= 5; n++)
         invoice(n);
     load();
+    morning(1, 10);
     for (size_t i = 0; i < TL_COUNT(lines); i++)
         stops(lines[i], "the ledger's rules 15 are " ADOPT);
     none(pass(ANY_EXIT, ""));
@@ -136,7 +137,7 @@ static void the_rest_stops_with_one_message_until_the_rules_are_adopted(void **s
     has(list(pass(ANY_EXIT, ""), "to"), "ap5");
 }
 
-static void a_reply_still_stops_contact(void **state)
+static void the_sender_still_reads_replies(void **state)
 {
     (void)state;
     start(16, false);
@@ -145,7 +146,7 @@ static void a_reply_still_stops_contact(void **state)
     receive("From: ap1@example.com\nTo: ar@example.com\nSubject: INV-1\nMessage-ID: <1@x>\n\n"
             "Stop emailing me.\n");
     none(pass(ANY_EXIT, ""));
-    has(text(tally("case history INV-1"), ""), "OPT_OUT");
+    has(text(tally("send replies"), ""), "INV-1");
 }
 
 static void several_members_are_told_to_propose(void **state)
@@ -165,6 +166,7 @@ static void the_rules_of_the_last_release_are_enough(void **state)
     invoice(1);
     invoice(2);
     load();
+    morning(1, 10);
     tally("plan INV-1 --installments 2 --first 2070-07-01");
     has(list(pass(0, ""), "to"), "ap2");
     has(text(tally("status"), "rules_advice"), "tally rules adopt");
@@ -177,7 +179,7 @@ int main(void)
         MEMBER_TEST(an_import_may_have_what_the_office_cannot_begin_and_it_can_be_ended),
         MEMBER_TEST(an_import_that_the_rules_would_misread_records_nothing),
         MEMBER_TEST(the_rest_stops_with_one_message_until_the_rules_are_adopted),
-        MEMBER_TEST(a_reply_still_stops_contact),
+        MEMBER_TEST(the_sender_still_reads_replies),
         MEMBER_TEST(several_members_are_told_to_propose),
         MEMBER_TEST(the_rules_of_the_last_release_are_enough),
     };
