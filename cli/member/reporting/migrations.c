@@ -104,11 +104,19 @@ static void from_0_4_0(struct tl_casebook *book)
                                 "SELECT 0, case_id FROM dispute WHERE open <> 0");
 }
 
+/* A settlement, an installment and an answer to a bureau get the postings that they state. */
+static void from_0_5_0(struct tl_casebook *book)
+{
+    tl_db_script(book->db, PEND "SELECT DISTINCT 1, case_id FROM leaf WHERE case_id IS NOT NULL"
+                                " AND void = 0 AND type IN"
+                                " ('SETTLEMENT_COMPLETED', 'INSTALMENT_DUE', 'ACDV_RESPONSE')");
+}
+
 /* Each one runs on a database of its format or an earlier one. */
 static const struct {
     int64_t format;
     void (*run)(struct tl_casebook *book);
-} migrations[] = {{TL_BOOK_FORMAT_OLDEST, from_0_2_0}, {24, from_0_3_0}, {30, from_0_4_0}};
+} migrations[] = {{TL_BOOK_FORMAT_OLDEST, from_0_2_0}, {24, from_0_3_0}, {30, from_0_4_0}, {32, from_0_5_0}};
 
 /* A server keeps each view's grants, and users' views that read it.  New columns must come last. */
 static void replace_views(struct tl_db *db, const char *views)

@@ -7,7 +7,7 @@
 #include "table.h"
 
 /* Written into the file; raising it takes a migration in migrations.c. */
-#define TL_BOOK_FORMAT 32
+#define TL_BOOK_FORMAT 33
 
 /* Finds a customer by one of its account numbers. */
 #define TL_BOOK_NUMBER_INDEX "CREATE INDEX IF NOT EXISTS name_number ON name (number);"

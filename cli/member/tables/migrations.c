@@ -81,6 +81,11 @@ static const char *const migrations[] = {
     "UPDATE books_difference SET reason = '[lack]' || substr(reason, length('the books lack') + 1)"
     " WHERE substr(reason, 1, length('the books lack')) = 'the books lack';",
 
+    /* Up to 0.5.0, the sender also noted a name or address that it had only taken from the
+     * letterhead.  Such a note would hide the next letterhead. */
+    "DELETE FROM wording WHERE name IN ('sender.name', 'sender.address') AND words ="
+    " (SELECT l.words FROM wording l WHERE 'sender.' || l.name = wording.name);",
+
     NULL};
 /* clang-format on */
 
