@@ -10,7 +10,7 @@ static const char *exported_sender(int n)
 {
     invoice(n, .street = "1 Oak Street");
     load();
-    return fields(find(tally("work --for letters"), "number", format("INV-%d", n)),
+    return fields(find(at(tally("work --for letters"), "letters"), "number", format("INV-%d", n)),
                   "collector collector_address");
 }
 

@@ -72,7 +72,7 @@ static void an_answer_to_a_bureau_corrects_as_a_dispute_does(void **state)
     (void)state;
     creditor_start(PLAIN_POLICY);
     listed("INV-1 C1 1000", 10, "--yes");
-    tally("submit ACDV_REQUEST --case INV-1 --date %s --set control=c1 --set reason=amount",
+    tally("submit DISPUTE_OPENED --case INV-1 --date %s --set dispute=c1 --set regime=commercial",
           today());
     tally(
         "submit ACDV_RESPONSE --case INV-1 --date %s --set control=c1 --set outcome=modified --set "
@@ -91,12 +91,24 @@ static void a_write_off_is_recovered(void **state)
     all_agree("INV-1", "invoice 100000; write_off -100000; recovery 30000; payment -30000");
 }
 
+static void an_installment_charges_on_its_own_line(void **state)
+{
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    listed("INV-1 C1 1000", 10, "--yes");
+    tally("submit SCHEDULE --case INV-1 --date %s --set 'rows=%s,50000,1500,200;%s,50000,700,0'",
+          today(), days_after(today(), 2), days_after(today(), 3));
+    go(days_after(today(), 6), 10);
+    tally("day close --catch-up");
+    all_agree("INV-1", "invoice 100000; installment 1700; installment 700");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(a_settlement_forgives_on_its_own_line),
         MEMBER_TEST(an_answer_to_a_bureau_corrects_as_a_dispute_does),
-        MEMBER_TEST(a_write_off_is_recovered)};
+        MEMBER_TEST(an_installment_charges_on_its_own_line), MEMBER_TEST(a_write_off_is_recovered)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -116,7 +116,8 @@ static void from_0_5_0(struct tl_casebook *book)
 static const struct {
     int64_t format;
     void (*run)(struct tl_casebook *book);
-} migrations[] = {{TL_BOOK_FORMAT_OLDEST, from_0_2_0}, {24, from_0_3_0}, {30, from_0_4_0}, {32, from_0_5_0}};
+} migrations[] = {
+    {TL_BOOK_FORMAT_OLDEST, from_0_2_0}, {24, from_0_3_0}, {30, from_0_4_0}, {32, from_0_5_0}};
 
 /* A server keeps each view's grants, and users' views that read it.  New columns must come last. */
 static void replace_views(struct tl_db *db, const char *views)
