@@ -349,9 +349,13 @@ enum tl_status tl_call_done(struct tl_call *call, enum tl_status status, const c
 {
     static const struct tl_column columns[] = {TL_COLUMN("done", "done", PROSE), TL_COLUMN_END};
     static const struct tl_shape shape = {"done", "Done", {{.columns = columns}}};
+    enum tl_status shown;
 
-    if (status != TL_OK || call->out.format != TL_OUT_TABLE)
-        return tl_op_done(status, call->sink, why);
-    return tl_emit(call->sink, &shape,
-                   (struct tl_json *const[]){TL_OBJECT(TL_STR("done", sentence))}, why);
+    if (status != TL_OK && (status != TL_ERR_PARTIAL || why->text[0] != '\0'))
+        return status;
+    shown = call->out.format == TL_OUT_TABLE
+                ? tl_emit(call->sink, &shape,
+                          (struct tl_json *const[]){TL_OBJECT(TL_STR("done", sentence))}, why)
+                : tl_op_done(TL_OK, call->sink, why);
+    return shown == TL_OK ? status : shown;
 }

@@ -64,7 +64,7 @@ TL_MUST_USE enum tl_status tl_call_operate(struct tl_call *call,
                                            struct tl_json *take_args, struct tl_sink *sink,
                                            struct tl_why *why);
 /* tl_call_done ends a change that has no result.  People read the sentence, and programs get
- * tl_done_shape.  It passes a failure on. */
+ * tl_done_shape.  It passes a failure on, and a verdict after the result. */
 TL_MUST_USE enum tl_status tl_call_done(struct tl_call *call, enum tl_status status,
                                         const char *sentence, struct tl_why *why);
 

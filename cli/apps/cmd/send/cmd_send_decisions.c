@@ -71,13 +71,13 @@ static enum tl_status act_mailed(struct tl_call *call, struct tl_why *why)
         status = tl_letters_end_at(call->ws, &request, time, &count, why);
     if (mailed)
         status = tl_op_recorded(call->ws, status, TL_UNSEEN, why);
-    if (status != TL_OK)
+    if (status != TL_OK && (status != TL_ERR_PARTIAL || why->text[0] != '\0'))
         return status;
     TL_FORMAT(text, "Letters %s: %" PRIu64 "%s",
               mailed ? "recorded as mailed" : "that are due again", count,
               mailed ? "." : ". Delete the file.");
     tl_out_one(&call->out, columns, TL_OBJECT(TL_STR("done", text)));
-    return TL_OK;
+    return status;
 }
 
 static const struct tl_opt mailed_options[] = {
