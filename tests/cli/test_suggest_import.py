@@ -121,7 +121,7 @@ def two_commands(tally, path, total, debts):
 def payments(tally):
     """November's payments are already in the open amounts of a list from the end of November."""
     bank = os.path.join(LISTS, "bank-de-sparkasse-camt.csv")
-    answer = json.loads(run(tally, "import", "--suggest-map", bank, "--json"))
+    answer = json.loads(run(tally, "import", "--suggest-map", bank, "--json", "--encoding", "Windows-1252"))
     with open("bank.yaml", "w", encoding="utf-8") as mapping:
         mapping.write(fill_in(answer["map"], "RE-26-####"))
     before = owed(tally)

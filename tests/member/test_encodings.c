@@ -12,7 +12,6 @@ static void a_list_remembers_its_encoding_with_its_layout(void **state)
 {
     (void)state;
     creditor_start(PLAIN_POLICY);
-    listed("A-1 C1 100", 9, "--yes");
     tally_prints(ANY_EXIT, "reconcile %s --dry-run", list_of("Balance", "A-1", "Caf\xe9"));
     has(said(), "line 2 is not UTF-8");
     has(said(), "--encoding");

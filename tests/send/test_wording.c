@@ -427,8 +427,8 @@ static void a_condition_cannot_hide_one(void **state)
 
 static void windows_files_are_read(void **state)
 {
-    struct tl_wording *w =
-        edited("es/contact.txt", NULL, "\xbfPreguntas?\r\nLl\xe1menos.\r\n\r\n- Gracias\r\n", NULL);
+    struct tl_wording *w = edited(
+        "es/contact.txt", NULL, "\xef\xbb\xbf¿Preguntas?\r\nLlámenos.\r\n\r\n- Gracias\r\n", NULL);
 
     (void)state;
     compose_with(w, with(facts_of(TL_FORM_DEMAND, TL_BY_EMAIL, false), "language", "es"), TL_OK);

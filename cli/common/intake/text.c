@@ -133,8 +133,8 @@ static void mark_obey(struct tl_text *t)
     }
 }
 
-/* Takes the encoding that an XML or OFX header declares.  One that says UTF-8 or ASCII leaves the
- * caller's name in place, since that is needed only where such a header is wrong. */
+/* Takes the encoding that an XML, OFX or X12 header declares.  One that says UTF-8 or ASCII leaves
+ * the caller's name in place, since that is needed only where such a header is wrong. */
 static void header_obey(struct tl_text *t)
 {
     g_autofree char *head = g_strchug(g_strndup((const char *)t->raw, MIN(t->raw_len, 512u)));
@@ -144,6 +144,10 @@ static void header_obey(struct tl_text *t)
     const char *at = key != NULL ? strstr(head, key) : NULL;
     g_autofree char *name = NULL;
 
+    /* X12 has one byte for each character, and senders pick rare ones as separators. */
+    if (g_str_has_prefix(head, "ISA") && strlen(head) >= 106 && !g_ascii_isalnum(head[3]) &&
+        head[3] == head[6])
+        TL_COPY(t->other, "Windows-1252");
     if (at == NULL)
         return;
     at += strlen(key);

@@ -4,7 +4,7 @@
  * that undoes what those do to the bytes, for every reader of such files:
  * - gzip is unpacked;
  * - what is no text at all is named by its first bytes, with what to do;
- * - text is UTF-8, unless a byte order mark or an XML or OFX header declares otherwise;
+ * - text is UTF-8, unless a byte order mark or an XML, OFX or X12 header declares otherwise;
  * - any other text is refused with the field "encoding", unless the caller names its encoding;
  * - carriage returns end lines where a file has nothing else to end them (CRLF stays);
  * - a Ctrl-Z at the end, and what follows it, is gone; a NUL byte refuses the file.

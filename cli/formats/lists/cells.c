@@ -62,22 +62,38 @@ const char *tl_columns_left(const struct tl_cells *cells, const bool *used)
                     : tl_texts_copy(cells->texts, names, len);
 }
 
-static bool is_heading(struct tl_bytes name)
+static bool is_heading(struct tl_bytes name, size_t roles, uint32_t least)
 {
-    for (size_t role = 0; role < TL_LIST_ALL_ROLES && name.len > 0; role++)
-        if (tl_role_by_name((enum tl_list_role)role, name) >= 50)
+    for (size_t role = 0; role < roles && name.len > 0; role++)
+        if (tl_role_by_name((enum tl_list_role)role, name) >= least)
             return true;
     return false;
 }
 
-/* A list's aging bands may be headed by bare numbers, so only a date rules its row out. */
+/* For a mapping, a header has no number.  Of rows with equally many known names, the wider wins. */
+static size_t mapping_names(void *context, const struct tl_csv_row *row)
+{
+    size_t known = 0;
+    size_t filled = 0;
+
+    (void)context;
+    for (size_t i = 0; i < row->count; i++) {
+        if (tl_value_plain(row->field[i]))
+            return 0;
+        filled += row->field[i].len > 0;
+        known += is_heading(row->field[i], TL_LIST_ROLES, 40);
+    }
+    return known < 2 ? known : known * TL_CSV_FIELDS_MAX + filled;
+}
+
+/* A list's aging bands may be headed by bare numbers, so only a date rules a row out. */
 static size_t header_names(void *context, const struct tl_csv_row *row)
 {
-    const struct tl_cells *cells = context;
     size_t known = 0;
 
+    (void)context;
     for (size_t i = 0; i < row->count; i++)
-        if (cells->for_mapping ? tl_value_plain(row->field[i]) : tl_is_date(row->field[i]))
+        if (tl_is_date(row->field[i]))
             return 0;
     for (size_t i = 0; i < row->count; i++) {
         char name[64] = {0};
@@ -85,8 +101,8 @@ static size_t header_names(void *context, const struct tl_csv_row *row)
         if (row->field[i].len == 0 || row->field[i].len >= sizeof name)
             continue;
         (void)memcpy(name, row->field[i].ptr, row->field[i].len);
-        known +=
-            is_heading(row->field[i]) || (!tl_value_plain(row->field[i]) && tl_says_band(name));
+        known += is_heading(row->field[i], TL_LIST_ALL_ROLES, 50) ||
+                 (!tl_value_plain(row->field[i]) && tl_says_band(name));
     }
     return known;
 }
@@ -257,14 +273,13 @@ static void codes_mend(struct tl_cells *cells)
 enum tl_status tl_cells_read(struct tl_cells *cells, const char *path, const char *sheet,
                              const char *encoding, struct tl_why *why)
 {
-    const struct tl_table_wants wants = {.sheet = sheet,
-                                         .encoding = encoding,
-                                         .lines_max =
-                                             cells->for_mapping ? 0 : TL_OPEN_LIST_ROWS_MAX,
-                                         .whole = !cells->for_mapping,
-                                         .quiet = true,
-                                         .names = header_names,
-                                         .context = cells};
+    const struct tl_table_wants wants = {
+        .sheet = sheet,
+        .encoding = encoding,
+        .lines_max = cells->for_mapping ? 0 : TL_OPEN_LIST_ROWS_MAX,
+        .whole = !cells->for_mapping,
+        .quiet = true,
+        .names = cells->for_mapping ? mapping_names : header_names};
     struct cell_loader l = {.cells = cells, .why = why};
     const struct tl_csv_sink sink = {on_row, cells->for_mapping ? tl_csv_pass_over : on_bad, &l};
     enum tl_status status = tl_table_read(path, &wants, &sink, &cells->found, why);
