@@ -6,7 +6,7 @@
 
 #define REMINDING                                                                                  \
     "policy: us-commercial\nversion: 1\ntitle: reminds\nrules:\n"                                  \
-    "  - {id: first, citation: test, when: {since: due_on, days: 9}, do: {action_due: "            \
+    "  - {id: first, citation: test, when: {since: due_on, days: 5}, do: {action_due: "            \
     "reminder}}\n"                                                                                 \
     "  - {id: erase, citation: test, stages: [paid], when: asked, do: permit_erasure}\n"
 #define ADOPT "too old for this; adopt newer ones with: tally rules adopt"
@@ -63,7 +63,7 @@ static void what_has_happened_is_recorded(void **state)
             assert_true(leaves() > before);
         }
         has(text(tally("case history D1"), ""), "CEASE_COMMUNICATION");
-        has(text(tally("case show D3"), "holds"), "bankruptcy");
+        same(text(tally("case show D3"), "bankruptcy_on"), today());
         tally("dispute D7");
         has(text(tally("case history D7"), ""), "DISPUTE_OPENED");
         tally("send opt-out ap1@example.com");
@@ -101,7 +101,7 @@ static void an_import_that_the_rules_would_misread_records_nothing(void **state)
     start(15, false);
     before = leaves();
     has(text(import_debts(6, "    - entry: ADJUSTMENT\n"
-                             "      body: {reason: waiver, bucket: principal, amount_minor: 10,\n"
+                             "      body: {reason: waiver, bucket: principal, amount_minor: -10,\n"
                              "             note: write-off}\n"),
              ""),
         ADOPT);
@@ -124,7 +124,7 @@ static void the_rest_stops_with_one_message_until_the_rules_are_adopted(void **s
     for (int n = 1; n <= 5; n++)
         invoice(n);
     load();
-    morning(1, 10);
+    morning(2, 10);
     for (size_t i = 0; i < TL_COUNT(lines); i++)
         stops(lines[i], "the ledger's rules 15 are " ADOPT);
     none(pass(ANY_EXIT, ""));
@@ -143,8 +143,7 @@ static void the_sender_still_reads_replies(void **state)
     start(16, false);
     invoice(1);
     load();
-    receive("From: ap1@example.com\nTo: ar@example.com\nSubject: INV-1\nMessage-ID: <1@x>\n\n"
-            "Stop emailing me.\n");
+    receive("From: owner@example.org\nSubject: Your bill\n\nWe dispute INV-1.\n");
     none(pass(ANY_EXIT, ""));
     has(text(tally("send replies"), ""), "INV-1");
 }
@@ -166,7 +165,7 @@ static void the_rules_of_the_last_release_are_enough(void **state)
     invoice(1);
     invoice(2);
     load();
-    morning(1, 10);
+    morning(2, 10);
     tally("plan INV-1 --installments 2 --first 2070-07-01");
     has(list(pass(0, ""), "to"), "ap2");
     has(text(tally("status"), "rules_advice"), "tally rules adopt");
