@@ -2,6 +2,10 @@
 #include "receivables.h"
 #include "rows.h"
 
+#include "workspace/inside.h"
+
+#include "tl/uploads.h"
+
 static const char *list_of(const char *head, const char *number, const char *name)
 {
     return write_file("list.csv", format("Number,Customer,Date,Due Date,%s\n%s,%s,%s,%s,100.00\n",
@@ -47,6 +51,42 @@ static void a_bank_file_remembers_its_encoding_with_its_layout(void **state)
     has(said(), "line 2 is not UTF-8");
 }
 
+static void an_upload_asks_once(void **state)
+{
+    const struct tl_upload_view_request wait = {.limit = 1, .wait_ms = 600000};
+    struct tl_uploads *uploads = tl_uploads_new(0);
+    char id[TL_UPLOAD_ID_TEXT];
+    const struct tl_upload_name name = {.id = id, .owner = "ann"};
+    struct tl_workspace_config config;
+    struct tl_upload_request request = {
+        .kind = TL_UPLOAD_BANK, .owner = "ann", .reference = "1", .config = &config};
+    struct tl_why why = {0};
+    struct tl_json *view;
+
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    listed("A-1 C1 100", 9, "--yes");
+    config = member_workspace()->config;
+    request.file = (struct tl_upload_file){
+        "bank.csv", tl_bytes_str(format("Date,Memo,Amount\n%s,CAF\x83 ONE,7.00\n", ago(1)))};
+    expect(tl_upload_add(uploads, &request, id, &why) == TL_OK &&
+               tl_upload_view(uploads, name, &wait, &view, &why) == TL_OK,
+           "%s", why.text);
+    same(text(at(kept(view), "question"), "option"), "encoding");
+    has(list(at(at(view, "question"), "choices"), "value"), "Macintosh");
+    expect(tl_upload_answer(uploads, name, kept(TL_OBJECT(TL_STR("encoding", "Macintosh"))),
+                            &why) == TL_OK &&
+               tl_upload_view(uploads, name, &wait, &view, &why) == TL_OK &&
+               tl_upload_confirm(uploads, name, text(kept(view), "plan"), &why) == TL_OK &&
+               tl_upload_view(uploads, name, &wait, &view, &why) == TL_OK,
+           "%s", why.text);
+    same(text(kept(view), "state"), "recorded");
+    tl_uploads_free(uploads);
+    tally("bank %s", download("Memo", "CAF\x83 TWO"));
+    (void)waiting_entry("CAFÉ ONE");
+    (void)waiting_entry("CAFÉ TWO");
+}
+
 static void a_suggested_mapping_keeps_the_encoding(void **state)
 {
     (void)state;
@@ -61,6 +101,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(a_list_remembers_its_encoding_with_its_layout),
         MEMBER_TEST(a_bank_file_remembers_its_encoding_with_its_layout),
+        MEMBER_TEST(an_upload_asks_once),
         MEMBER_TEST(a_suggested_mapping_keeps_the_encoding),
     };
 

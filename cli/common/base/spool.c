@@ -67,11 +67,21 @@ enum tl_status tl_spool_open(struct tl_spool *spool, const char *path, const cha
     spool->fd = nameless_file(temp_dir);
     status = copy(from, temp_dir, spool, why);
     (void)close(from);
-    TL_FORMAT(spool->kept, "/dev/fd/%d", spool->fd);
+    TL_FORMAT(spool->kept, TL_SPOOL_FOLDER "%d", spool->fd);
     spool->path = spool->kept;
     if (status != TL_OK)
         tl_spool_close(spool);
     return status;
+}
+
+enum tl_status tl_spool_keep(struct tl_spool *spool, struct tl_bytes bytes, const char *temp_dir,
+                             struct tl_why *why)
+{
+    *spool = (struct tl_spool){.fd = nameless_file(temp_dir), .path = spool->kept};
+    if (spool->fd < 0 || !tl_write_all(spool->fd, bytes))
+        return tl_why_errno(why, TL_ERR_IO, "cannot keep the file while it is read");
+    TL_FORMAT(spool->kept, TL_SPOOL_FOLDER "%d", spool->fd);
+    return TL_OK;
 }
 
 void tl_spool_close(struct tl_spool *spool)

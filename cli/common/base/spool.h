@@ -5,9 +5,13 @@
 #ifndef TL_SPOOL_H
 #define TL_SPOOL_H
 
+#include "tl/bytes.h"
 #include "tl/why.h"
 
 #include <stdio.h>
+
+/* How the path of a kept file begins.  It means nothing to a user. */
+#define TL_SPOOL_FOLDER "/dev/fd/"
 
 struct tl_spool {
     int fd; /* of what was kept, or -1 */
@@ -18,6 +22,9 @@ struct tl_spool {
 /* `path` must live as long.  A file that is not there is told by whoever opens it.
  * TL_ERR_LIMIT: a pipe brings more than TL_STREAM_BYTES_MAX. */
 TL_MUST_USE enum tl_status tl_spool_open(struct tl_spool *spool, const char *path,
+                                         const char *temp_dir, struct tl_why *why);
+/* tl_spool_keep makes such a file of bytes that were uploaded.  Close it also after a failure. */
+TL_MUST_USE enum tl_status tl_spool_keep(struct tl_spool *spool, struct tl_bytes bytes,
                                          const char *temp_dir, struct tl_why *why);
 void tl_spool_close(struct tl_spool *spool);
 

@@ -1,7 +1,10 @@
 /* The one way in for tables: text or workbook, and what is said about it. */
 
+#include "base/spool.h"
 #include "base/tell.h"
 #include "private.h"
+
+#include <glib.h>
 
 /* ---- what was decided ---- */
 
@@ -15,18 +18,20 @@ static void say(const char *path, const struct tl_table_wants *wants,
 {
     const struct tl_listener *listener = wants->listener;
     char likely = wants->delimiter != '\0' ? wants->delimiter : ',';
+    g_autofree char *file = g_str_has_prefix(path, TL_SPOOL_FOLDER) ? g_strdup("the file")
+                                                                    : g_strdup_printf("'%s'", path);
 
     if (found->sheet[0] != '\0' && wants->sheet == NULL)
-        tl_warn(listener, NULL, "'%s': the table is on sheet \"%s\"", path, found->sheet);
+        tl_warn(listener, NULL, "%s: the table is on sheet \"%s\"", file, found->sheet);
     else if (found->sheet[0] == '\0' && found->delimiter != likely)
-        tl_warn(listener, NULL, "'%s' has %s between its cells", path,
+        tl_warn(listener, NULL, "%s has %s between its cells", file,
                 found->delimiter == ',' ? "commas" : delimiter_word(found->delimiter));
     if (found->header_line > 1 && !wants->headless)
-        tl_warn(listener, NULL, "'%s' names its columns on line %zu; the lines above are skipped",
-                path, found->header_line);
+        tl_warn(listener, NULL, "%s names its columns on line %zu; the lines above are skipped",
+                file, found->header_line);
     if (found->passed > 0)
         tl_warn(listener, NULL,
-                "'%s' has %zu row%s of totals or notes, the first on line %zu: skipped", path,
+                "%s has %zu row%s of totals or notes, the first on line %zu: skipped", file,
                 found->passed, found->passed > 1 ? "s" : "", found->passed_line);
 }
 

@@ -112,7 +112,7 @@ static enum tl_status file_read(struct payment_file_reader *r)
         .sheet = r->u.sheet, .encoding = r->u.encoding, .listener = &r->u.listener, .names = names};
     struct tl_notation dates = {0};
     enum tl_status status = tl_table_read(
-        r->u.path, &wants, &(struct tl_csv_sink){take_row, take_bad, r}, NULL, r->u.v.why);
+        r->u.spool.path, &wants, &(struct tl_csv_sink){take_row, take_bad, r}, NULL, r->u.v.why);
 
     if (status == TL_OK && r->rows == 0)
         status = tl_why_set(r->u.v.why, TL_ERR_USAGE, "the file has no payments");

@@ -184,8 +184,8 @@ static enum tl_status numbers_read(struct placement *p)
                                          .names = tl_table_names_any,
                                          .context = (void *)heading};
     const enum tl_status status =
-        tl_table_read(p->u.path, &wants, &(struct tl_csv_sink){take_number, tl_csv_pass_over, p},
-                      NULL, p->u.v.why);
+        tl_table_read(p->u.spool.path, &wants,
+                      &(struct tl_csv_sink){take_number, tl_csv_pass_over, p}, NULL, p->u.v.why);
 
     return status == TL_OK
                ? tl_guest_accounts_each(&p->u.v, &(struct tl_guest_visitor){take_state, p})
@@ -314,7 +314,7 @@ static void set_totals(struct placement *p, const struct tl_json *result)
 static struct tl_import_request request_of(const struct placement *p)
 {
     return (struct tl_import_request){
-        .file = p->u.path, .map = p->map, .quarantine = p->quarantine};
+        .file = p->u.spool.path, .map = p->map, .quarantine = p->quarantine};
 }
 
 static bool is_verdict(enum tl_status status, const struct tl_why *why)

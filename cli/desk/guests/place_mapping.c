@@ -147,7 +147,7 @@ static enum tl_status columns_find(struct tl_guest_upload *u, struct tl_suggest 
                                    const char *policy)
 {
     struct tl_why *why = u->v.why;
-    enum tl_status status = tl_suggest_read(s, u->path, u->sheet, u->encoding, why);
+    enum tl_status status = tl_suggest_read(s, u->spool.path, u->sheet, u->encoding, why);
 
     s->of_businesses = commercial;
     s->of_consumers = !commercial;
@@ -155,7 +155,7 @@ static enum tl_status columns_find(struct tl_guest_upload *u, struct tl_suggest 
         tl_suggest_prefer_debts(s);
         s->holds_statuses =
             strncmp(policy, "us-", 3) == 0 && tl_suggest_facts(s).of[TL_INTAKE_STATUS] < s->columns;
-        status = tl_suggest_check(s, u->path, u->sheet, &u->listener, why);
+        status = tl_suggest_check(s, u->spool.path, u->sheet, &u->listener, why);
     }
     if (status != TL_OK)
         return tl_guest_upload_unreadable(u, tl_why_wrap(why, status, "cannot read the file"));
@@ -220,8 +220,9 @@ static bool is_renumbered(const struct tl_guest_upload *u, const struct tl_sugge
     struct place_numberer n = {&u->v, s, false};
 
     return has(s, TL_LIST_CUSTOMER_NUMBER) &&
-           tl_table_read(u->path, &wants, &(struct tl_csv_sink){see_numbers, tl_csv_pass_over, &n},
-                         NULL, &(struct tl_why){0}) == TL_OK &&
+           tl_table_read(u->spool.path, &wants,
+                         &(struct tl_csv_sink){see_numbers, tl_csv_pass_over, &n}, NULL,
+                         &(struct tl_why){0}) == TL_OK &&
            n.swapped;
 }
 

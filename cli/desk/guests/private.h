@@ -2,6 +2,7 @@
 #ifndef TL_DESK_GUESTS_PRIVATE_H
 #define TL_DESK_GUESTS_PRIVATE_H
 
+#include "base/spool.h"
 #include "intake/encoding.h"
 #include "lists/suggest.h"
 #include "operations/input.h"
@@ -310,8 +311,7 @@ struct tl_guest_upload {
     const char *encoding;
     enum tl_results_order order;
     bool preview;
-    FILE *file; /* it has no name, so it ends with the program at the latest */
-    char path[32];
+    struct tl_spool spool;
     struct tl_listener listener; /* it adds to `warnings` */
     struct tl_json *head;
     struct tl_json *columns;

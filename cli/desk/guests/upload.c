@@ -18,11 +18,11 @@ const struct tl_column tl_guest_problem_columns[] = {
 
 static void name_file(char out[TL_WHY_MAX], const struct tl_guest_upload *u, const char *text)
 {
-    const size_t path = strlen(u->path);
+    const size_t path = strlen(u->spool.path);
     size_t len = 0;
 
     while (*text != '\0' && len + 1u < TL_WHY_MAX) {
-        if (strncmp(text, u->path, path) != 0) {
+        if (strncmp(text, u->spool.path, path) != 0) {
             out[len++] = *text++;
             continue;
         }
@@ -44,16 +44,6 @@ static void hear(void *host, const struct tl_message *message)
     tl_guest_warn(u->warnings, text);
 }
 
-static enum tl_status keep_file(struct tl_guest_upload *u, struct tl_bytes content)
-{
-    u->file = tl_spool_file(u->v.ws->config.temp_dir);
-    if (u->file == NULL || fwrite(content.ptr, 1, content.len, u->file) != content.len ||
-        fflush(u->file) != 0)
-        return tl_why_errno(u->v.why, TL_ERR_IO, "cannot keep an upload in a temporary file");
-    TL_FORMAT(u->path, "/dev/fd/%d", fileno(u->file));
-    return TL_OK;
-}
-
 enum tl_status tl_guest_upload_begin(struct tl_guest_upload *u, struct tl_workspace *ws,
                                      const struct tl_arguments *in, struct tl_why *why)
 {
@@ -61,6 +51,7 @@ enum tl_status tl_guest_upload_begin(struct tl_guest_upload *u, struct tl_worksp
     enum tl_status status;
 
     *u = (struct tl_guest_upload){.name = tl_in_text(in, "name"),
+                                  .spool = {.fd = -1, .path = TL_SPOOL_FOLDER},
                                   .sheet = tl_in_text(in, "sheet"),
                                   .encoding = tl_in_text(in, "encoding"),
                                   .preview = tl_in_flag(in, "preview"),
@@ -76,7 +67,7 @@ enum tl_status tl_guest_upload_begin(struct tl_guest_upload *u, struct tl_worksp
     if (status == TL_OK)
         status = tl_in_file(in, "file", &content, why);
     if (status == TL_OK)
-        status = keep_file(u, content);
+        status = tl_spool_keep(&u->spool, content, ws->config.temp_dir, why);
     tl_mem_free((void *)content.ptr);
     return status;
 }
@@ -143,8 +134,7 @@ enum tl_status tl_guest_upload_end(struct tl_guest_upload *u, enum tl_status sta
                                               in_order(u->problems), tl_json_keep(u->warnings)},
                     u->v.why);
     }
-    if (u->file != NULL)
-        (void)fclose(u->file);
+    tl_spool_close(&u->spool);
     tl_json_free(u->head);
     tl_json_free(u->columns);
     tl_json_free(u->problems);

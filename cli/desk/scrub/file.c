@@ -177,17 +177,6 @@ static enum tl_status take_bad(void *context, const struct tl_csv_row *row, cons
     return TL_OK;
 }
 
-/* The reader's messages name the path, which means nothing to the user. */
-static void drop_path(struct tl_why *why, const char *path)
-{
-    const struct tl_why before = *why;
-    const char *at = strstr(before.text, path);
-
-    if (at != NULL)
-        TL_SHORTEN(why->text, "%.*sfile%s", (int)(at - before.text), before.text,
-                   at + strlen(path));
-}
-
 enum tl_status tl_scrub_file_read(struct tl_workspace *ws, const struct tl_scrub_request *request,
                                   struct tl_json **rows, struct tl_why *why)
 {
@@ -200,27 +189,20 @@ enum tl_status tl_scrub_file_read(struct tl_workspace *ws, const struct tl_scrub
                                          .listener = r.listener,
                                          .names = count_names,
                                          .context = &r};
-    FILE *file = tl_spool_file(ws->config.temp_dir);
-    char path[32];
+    struct tl_spool spool = {.fd = -1};
     enum tl_status status = read_named(&r, request->columns);
 
     *rows = r.rows;
-    if (status == TL_OK &&
-        (file == NULL ||
-         fwrite(request->file.ptr, 1, request->file.len, file) != request->file.len ||
-         fflush(file) != 0))
-        status = tl_why_errno(why, TL_ERR_IO, "cannot keep the file while it is read");
+    if (status == TL_OK)
+        status = tl_spool_keep(&spool, request->file, ws->config.temp_dir, why);
     if (status == TL_OK) {
-        TL_FORMAT(path, "/dev/fd/%d", fileno(file));
-        status =
-            tl_table_read(path, &wants, &(struct tl_csv_sink){take_row, take_bad, &r}, NULL, why);
-        drop_path(why, path);
+        status = tl_table_read(spool.path, &wants, &(struct tl_csv_sink){take_row, take_bad, &r},
+                               NULL, why);
         if (status != TL_OK && why->field == NULL)
             why->field = "file";
     }
     if (status == TL_OK && !r.headed)
         status = tl_why_field(why, TL_ERR_ENCODING, "file", "the file has no rows");
-    if (file != NULL)
-        (void)fclose(file);
+    tl_spool_close(&spool);
     return status;
 }

@@ -135,10 +135,11 @@ TL_MUST_USE enum tl_status tl_letterhead(struct tl_workspace *ws,
 enum tl_results_order { TL_RESULTS_ORDER_UNKNOWN, TL_RESULTS_ORDER_DMY, TL_RESULTS_ORDER_MDY };
 
 struct tl_results_request {
-    const char *path;   /* a table, as text or a workbook */
-    const char *sheet;  /* of a workbook; NULL: the one that has the columns */
-    const char *result; /* for rows without one */
-    struct tl_day date; /* for rows without one; not given: the day of the export */
+    const char *path;     /* a table, as text or a workbook */
+    const char *sheet;    /* of a workbook; NULL: the one that has the columns */
+    const char *encoding; /* optional: of text that is not UTF-8 */
+    const char *result;   /* for rows without one */
+    struct tl_day date;   /* for rows without one; not given: the day of the export */
     enum tl_results_order date_order;
     /* Headings.  NULL: recognize it; "none": the file has no such column. */
     const char *reference_column;

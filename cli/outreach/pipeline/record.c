@@ -181,6 +181,7 @@ static enum tl_status post(struct tl_workspace *ws, const struct tl_results_requ
 {
     struct tl_results results = {.result = request->result,
                                  .sheet = request->sheet,
+                                 .encoding = request->encoding,
                                  .date = request->date.given ? request->date.days : TL_DATE_NONE,
                                  .column = {request->reference_column, request->result_column,
                                             request->date_column, request->time_column},

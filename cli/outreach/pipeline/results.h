@@ -16,10 +16,11 @@
 #include "result_when.h"
 
 struct tl_results {
-    const char *result; /* of rows that say none; NULL: sent, if the file is the list itself */
-    const char *sheet;  /* of a workbook */
-    int32_t date;       /* of rows that say none; TL_DATE_NONE: the day it was given out for */
-    bool collector;     /* the member collects for others */
+    const char *result;   /* of rows that say none; NULL: sent, if the file is the list itself */
+    const char *sheet;    /* of a workbook */
+    const char *encoding; /* of text that is not UTF-8 */
+    int32_t date;         /* of rows that say none; TL_DATE_NONE: the day it was given out for */
+    bool collector;       /* the member collects for others */
     const char *column[TL_RESULT_COLUMNS]; /* headings that options name, or NULL */
     enum tl_results_order order;
     uint32_t says_paid_days;

@@ -188,6 +188,7 @@ enum tl_status tl_results_read(struct tl_results *results, const char *path, str
     struct reading *r = tl_results_begin(results, why);
     const struct tl_table_wants wants = {.listener = results->listener,
                                          .sheet = results->sheet,
+                                         .encoding = results->encoding,
                                          .style = {.point = '.'},
                                          .lines_max = TL_RESULTS_LINES_MAX,
                                          .names = names,

@@ -181,14 +181,13 @@ static bool may_be_advice(const char *name)
 }
 
 /* Only a bank says what is in a deposit. */
-static bool is_read(struct tl_bank_file *file, const struct tl_bank_session *b, FILE *kept,
+static bool is_read(struct tl_bank_file *file, const struct tl_bank_session *b, const char *path,
                     const char *charset)
 {
     /* Mail programs put these two labels on any attachment. */
     const bool declared = charset[0] != '\0' && strcasecmp(charset, "utf-8") != 0 &&
                           strcasecmp(charset, "us-ascii") != 0 &&
                           tl_encoding_check(charset, NULL) == TL_OK;
-    char path[32];
     const struct tl_bank_file_request request = {.path = path,
                                                  .encoding = declared ? charset : NULL,
                                                  .kind = TL_AS_ADVICE,
@@ -196,7 +195,6 @@ static bool is_read(struct tl_bank_file *file, const struct tl_bank_session *b, 
                                                  .near_on = tl_today(),
                                                  .temp_dir = b->ws->config.temp_dir};
 
-    TL_FORMAT(path, "/dev/fd/%d", fileno(kept));
     return tl_bank_encoded_read(b->records->db, file, request, &(struct tl_why){0}) == TL_OK &&
            (file->format == TL_BANK_X12 || (file->format == TL_BANK_ADVICE && file->heading != 0));
 }
@@ -205,28 +203,23 @@ enum tl_status tl_bank_advice_mailed(struct tl_workspace *ws,
                                      const struct tl_message_file *attached, size_t *added,
                                      struct tl_why *why)
 {
-    const struct tl_bytes content = attached->bytes;
     struct tl_bank_session b = {.ws = ws};
     struct tl_bank_file file = {.lines = 0};
-    enum tl_status status = TL_OK;
-    FILE *kept;
+    struct tl_spool spool;
+    enum tl_status status;
 
     if (!may_be_advice(attached->name))
         return TL_OK;
-    kept = tl_spool_file(ws->config.temp_dir);
-    if (kept == NULL || fwrite(content.ptr, 1, content.len, kept) != content.len ||
-        fflush(kept) != 0)
-        status = tl_why_errno(why, TL_ERR_IO, "cannot keep an attachment in a temporary file");
+    status = tl_spool_keep(&spool, attached->bytes, ws->config.temp_dir, why);
     if (status == TL_OK)
         status = tl_workspace_records(ws, &b.records, why);
-    if (status == TL_OK && is_read(&file, &b, kept, attached->charset)) {
+    if (status == TL_OK && is_read(&file, &b, spool.path, attached->charset)) {
         tl_db_begin(b.records->db);
         *added += tl_advice_keep(&b, &file, true, NULL);
         status = tl_records_commit(b.records->db, why);
     }
     tl_bank_file_free(&file);
-    if (kept != NULL)
-        (void)fclose(kept);
+    tl_spool_close(&spool);
     return status;
 }
 

@@ -44,63 +44,19 @@ static enum tl_status currency_find(struct tl_casebook *book, const char *given,
 
 /* ---- the file ---- */
 
-/* The reader names the file by the path of our copy, which means nothing to the user. */
-struct past_file_rename {
-    const struct tl_listener *listener;
-    char path[32];
-    char text[512];
-};
-
-static const char *renamed(struct past_file_rename *r, const char *text)
-{
-    const char *from = strstr(text, r->path);
-    const char *to;
-
-    if (from == NULL)
-        return text;
-    to = from + strlen(r->path);
-    if (from > text && from[-1] == '\'' && *to == '\'') {
-        from--;
-        to++;
-    }
-    TL_SHORTEN(r->text, "%.*sthe file%s", (int)(from - text), text, to);
-    return r->text;
-}
-
-static void pass_on(void *host, const struct tl_message *message)
-{
-    struct past_file_rename *r = host;
-    struct tl_message plain = *message;
-
-    plain.text = renamed(r, message->text);
-    if (r->listener != NULL && r->listener->message != NULL)
-        r->listener->message(r->listener->host, &plain);
-}
-
 static enum tl_status file_read(struct tl_workspace *ws, const struct tl_past_file *file,
                                 uint32_t decimals, struct tl_invoice_file *out, struct tl_why *why)
 {
-    const struct tl_bytes content = file->content;
-    FILE *kept = tl_spool_file(ws->config.temp_dir);
-    struct tl_why fault = {0};
-    struct past_file_rename renaming = {.listener = tl_workspace_listener(ws)};
-    const struct tl_listener listener = {.message = pass_on, .host = &renaming};
-    enum tl_status status;
+    struct tl_spool spool;
+    enum tl_status status = tl_spool_keep(&spool, file->content, ws->config.temp_dir, why);
 
-    if (kept == NULL)
-        return tl_why_errno(why, TL_ERR_IO, "cannot keep the file while it is read");
-    TL_FORMAT(renaming.path, "/dev/fd/%d", fileno(kept));
-    if ((content.len > 0 && fwrite(content.ptr, 1, content.len, kept) != content.len) ||
-        fflush(kept) != 0)
-        status = tl_why_errno(&fault, TL_ERR_IO, "cannot keep the file while it is read");
-    else
-        status =
-            tl_invoice_file_read(renaming.path, file->encoding, decimals, &listener, out, &fault);
-    (void)fclose(kept);
-    return status == TL_OK
-               ? TL_OK
-               : tl_why_field(why, status, tl_encoding_is_asked(&fault) ? "encoding" : "history",
-                              "%s", renamed(&renaming, fault.text));
+    if (status == TL_OK)
+        status = tl_invoice_file_read(spool.path, file->encoding, decimals,
+                                      tl_workspace_listener(ws), out, why);
+    tl_spool_close(&spool);
+    if (status != TL_OK && !tl_encoding_is_asked(why))
+        why->field = "history";
+    return status;
 }
 
 static enum tl_status currency_check(const struct tl_invoice_file *file,

@@ -170,24 +170,19 @@ static void drop_path(struct tl_why *why, const char *path)
 static enum tl_status record(struct tl_page *page, struct tl_results_request *request,
                              struct tl_bytes bytes, struct tl_why *why)
 {
-    FILE *file = tl_spool_file(page->seat->temp_dir);
     struct tl_sink *sink = tl_page_sink(page);
-    char path[32];
-    enum tl_status status = TL_OK;
+    struct tl_spool spool;
+    enum tl_status status = tl_spool_keep(&spool, bytes, page->seat->temp_dir, why);
 
-    if (file == NULL || fwrite(bytes.ptr, 1, bytes.len, file) != bytes.len || fflush(file) != 0)
-        status = tl_why_errno(why, TL_ERR_IO, "cannot keep the file while it is read");
     if (status == TL_OK) {
-        TL_FORMAT(path, "/dev/fd/%d", fileno(file));
-        request->path = path;
+        request->path = spool.path;
         status = tl_work_record(page->ws, request, sink, why);
         request->path = NULL;
-        drop_path(why, path);
+        drop_path(why, spool.path);
     }
     if (tl_sink_tree_value(sink) != NULL)
         tl_json_set(page->data, "outcome", outcome_of(tl_sink_tree_value(sink)));
-    if (file != NULL)
-        (void)fclose(file);
+    tl_spool_close(&spool);
     return status;
 }
 
@@ -196,6 +191,7 @@ void tl_desk_results(struct tl_page *page)
     const char *order = tl_page_exact(page, "order");
     const char *date = tl_page_value(page, "date");
     struct tl_results_request request = {
+        .encoding = tl_page_value(page, "encoding"),
         .date.given = date != NULL,
         .date_order = strcmp(order, "mdy") == 0   ? TL_RESULTS_ORDER_MDY
                       : strcmp(order, "dmy") == 0 ? TL_RESULTS_ORDER_DMY
