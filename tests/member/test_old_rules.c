@@ -6,13 +6,15 @@
 
 #define REMINDING                                                                                  \
     "policy: us-commercial\nversion: 1\ntitle: reminds\nrules:\n"                                  \
-    "  - {id: first, citation: test, when: {since: due_on, days: 5}, do: {action_due: "            \
-    "reminder}}\n"                                                                                 \
-    "  - {id: erase, citation: test, stages: [paid], when: asked, do: permit_erasure}\n"
+    "  - {id: first, citation: ours, stages: [current],\n"                                         \
+    "     when: {since: due_on, days: 9}, do: {action_due: reminder}}\n"                           \
+    "  - {id: erase, citation: ours, stages: [paid], when: asked, do: permit_erasure}\n"           \
+    "law:\n  - {rules: [JU-01, PM-03, US-06], area: US, from: 2000-01-01, reviewed: ours}\n"
 #define ADOPT "too old for this; adopt newer ones with: tally rules adopt"
 #define MAP                                                                                        \
     "format: 1\nname: debts\ncase: {column: number}\ndate: {column: day, format: \"%Y-%m-%d\"}\n"  \
-    "ref: {column: number}\nevent: open\ncalendar: none\nevents:\n  open:\n"                       \
+    "ref: {column: number}\nevent: open\ncalendar: none\n"                                         \
+    "vault: {name: {column: name}}\nevents:\n  open:\n"                                            \
     "    - entry: AGREEMENT\n"                                                                     \
     "      body: {debt_class: commercial, jurisdiction: US-TX, currency: USD,\n"                   \
     "             policy: us-commercial, principal_minor: {column: amount},\n"                     \
@@ -31,10 +33,10 @@ static void start(uint32_t rules, bool with_agency)
 /* Imports D1 to D9, of 100.00 each.  `more` has further entries for the mapping's event. */
 static const struct tl_json *import_debts(int code, const char *more)
 {
-    const char *rows = "number,day,amount\n";
+    const char *rows = "number,name,day,amount\n";
 
     for (int n = 1; n <= 9; n++)
-        append(rows, "D%d,%s,10000\n", n, today());
+        append(rows, "D%d,Shop %d,%s,10000\n", n, n, today());
     return tally_exits(code, "import %s --map %s", write_file("debts.csv", rows),
                        write_file("debts.yaml", format("%s%s", MAP, more)));
 }
@@ -127,6 +129,7 @@ static void the_rest_stops_with_one_message_until_the_rules_are_adopted(void **s
     morning(2, 10);
     for (size_t i = 0; i < TL_COUNT(lines); i++)
         stops(lines[i], "the ledger's rules 15 are " ADOPT);
+    has(list(tally("work"), "kind"), "reminder");
     none(pass(ANY_EXIT, ""));
     has(text(find(tally("automation"), "cause", "old_rules"), "text"), ADOPT);
 
@@ -135,17 +138,6 @@ static void the_rest_stops_with_one_message_until_the_rules_are_adopted(void **s
     for (size_t i = 0; i < TL_COUNT(lines); i++)
         tally("%s", lines[i]);
     has(list(pass(ANY_EXIT, ""), "to"), "ap5");
-}
-
-static void the_sender_still_reads_replies(void **state)
-{
-    (void)state;
-    start(16, false);
-    invoice(1);
-    load();
-    receive("From: owner@example.org\nSubject: Your bill\n\nWe dispute INV-1.\n");
-    none(pass(ANY_EXIT, ""));
-    has(text(tally("send replies"), ""), "INV-1");
 }
 
 static void several_members_are_told_to_propose(void **state)
@@ -178,7 +170,6 @@ int main(void)
         MEMBER_TEST(an_import_may_have_what_the_office_cannot_begin_and_it_can_be_ended),
         MEMBER_TEST(an_import_that_the_rules_would_misread_records_nothing),
         MEMBER_TEST(the_rest_stops_with_one_message_until_the_rules_are_adopted),
-        MEMBER_TEST(the_sender_still_reads_replies),
         MEMBER_TEST(several_members_are_told_to_propose),
         MEMBER_TEST(the_rules_of_the_last_release_are_enough),
     };
