@@ -1325,12 +1325,6 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	It releases the assistant's holds, withdraws its disputes, and lifts its stop of an address. Only the debtor
 	can start automatic payments again.
 
-*tally send guesses* [--undo|--keep ID...|--all]
-	Review the acts that earlier releases took on a guess.
-
-	Lists the replies with a hold, dispute or stop that is still in effect, and that the assistant would now only
-	suggest. Read them first: some guesses were right.
-
 *tally send opt-out* ADDRESS [--undo]
 	Stop all messages to an email address or phone number.
 
@@ -1751,7 +1745,6 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	remittances      monthly amounts due, remitted and invoiced
 	held             policy steps that a compliance rule blocks
 	call-first       whom to call first, and why
-	double-payments  payments that earlier releases may have counted twice
 	```
 	The last five take no dates, and aging takes no --since.
 	Most reports read your own cases from your reporting database (tally book). With --ledger, they read all cases
@@ -2198,6 +2191,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 *--records* _FILE_
 	the member's records, if not where its node says (TALLY\_RECORDS)
+
+*--encoding* _NAME_
+	of files that are not UTF-8, such as Windows-1252 (TALLY\_ENCODING)
 
 *--timeout* _SECONDS_
 	how long to wait for an answer (TALLY\_TIMEOUT, default 30)

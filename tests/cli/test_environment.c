@@ -12,8 +12,8 @@
 
 #include <cmocka.h>
 
-static const char *const documented[] = {"node",    "genesis", "epochs",  "key",     "context",
-                                         "timeout", "book",    "records", "examples"};
+static const char *const documented[] = {"node",    "genesis", "epochs",  "key",      "context",
+                                         "timeout", "book",    "records", "examples", "encoding"};
 #define DOCUMENTED (sizeof documented / sizeof documented[0])
 
 static const char *variable_of(const char *option)
