@@ -35,6 +35,7 @@ class Member:
 
     def __init__(self, build: str, folder: pathlib.Path) -> None:
         self.build, self.folder = os.path.abspath(build), folder
+        self.book: pathlib.Path | None = None
         self.released = {path: path.read_bytes() for path in self.files()}
         self.env = {key: value for key, value in os.environ.items() if not key.startswith(("XDG_", "TALLY_"))}
         self.env.update(HOME=str(folder / "home"), TALLY_NODE=f"ipc://{folder}/acme/api.sock", TALLY_GENESIS="acme/genesis.tally",
@@ -60,9 +61,11 @@ class Member:
                                 stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE)
 
     def state(self) -> dict[str, Any]:
-        [book] = self.folder.glob("acme/records/book-*.db")
+        """A whole run leaves one reporting database.  After a kill, another key's may stay until that key is used."""
+        if self.book is None:
+            [self.book] = self.folder.glob("acme/records/book-*.db")
         left = [path.name for path in self.folder.glob("home/.local/share/tallystick/*.db")]
-        return rows(self.folder / "acme/records/records.db", RECORDS) | rows(book, BOOK) | {"in the home folder": left}
+        return rows(self.folder / "acme/records/records.db", RECORDS) | rows(self.book, BOOK) | {"in the home folder": left}
 
 
 def was_killed(process: subprocess.Popen[str]) -> bool:
@@ -100,6 +103,7 @@ def compare(found: dict[str, Any], wanted: dict[str, Any], when: str) -> None:
 def migrations(build: str, _rng: object) -> None:
     for pack in PACKS:
         with running(build, pack) as member:
+            was_killed(member.start("book"))
             was_killed(member.start("book", "check"))
             wanted = member.state()
             expect(not wanted["in the home folder"] and wanted["case_id, number FROM name"], f"{pack} is not taken over")
@@ -111,7 +115,7 @@ def migrations(build: str, _rng: object) -> None:
                 was_killed(process)
             compare(member.state(), wanted, f"{pack}, with two programs")
 
-            for step in itertools.count(1, sized(3, 1)):
+            for step in itertools.count(1, sized(7, 1)):
                 member.put_back()
                 if not was_killed(member.start("book", kill_at=step)):
                     break

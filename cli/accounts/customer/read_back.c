@@ -1,5 +1,5 @@
-/* Makes and updates records from the vaults of debts: those of earlier releases, of imports, of
- * placed debts, and those that the portal wrote.
+/* Makes and updates records from the vaults of debts: those of imports, of placed debts,
+ * and those that the portal wrote.
  *
  * What one debt says reaches the record, and so later and reopened debts.  It does not reach the
  * other open debts, because only a person or a list can tell that they should have it.  Accepting

@@ -22,7 +22,7 @@ static struct tl_records *records_of(struct tl_workspace *ws)
     if (tl_workspace_records_examine(ws, &ignored) != TL_OK ||
         tl_workspace_records(ws, &records, &ignored) != TL_OK)
         return NULL;
-    return tl_db_has(records->db, "step") ? records : NULL;
+    return records;
 }
 
 struct tl_health tl_health_check(struct tl_workspace *ws)

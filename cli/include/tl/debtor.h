@@ -119,7 +119,7 @@ struct tl_debtor_link {
     char language[3]; /* of the message; empty: not known */
     /* Set by tl_debtor_link_find. */
     char id[33];
-    char recipient[33]; /* these two are keyed hashes; an earlier release's link has neither */
+    char recipient[33]; /* these two are keyed hashes; a migrated link has no recipient */
     char address[33];
     bool expired;           /* it can still opt out */
     int64_t paused_until_s; /* 0: it takes answers */

@@ -3,10 +3,11 @@
 
 #include "address_token.h"
 
+#include "tables/tables.h"
+
 struct repost_comparison {
     struct tl_db *db;
     struct tl_db *other;
-    bool has_journal;
 };
 
 static void add(const struct repost_comparison *c, const struct tl_cell *message, bool result)
@@ -32,21 +33,23 @@ enum tl_status tl_reposts_note(struct tl_records *records, const char *path, str
     enum tl_status status;
 
     status = tl_db_open(&c.other, path, why);
-    if (status != TL_OK)
+    if (status == TL_OK)
+        status = tl_tables_upgrade(c.other, why);
+    if (status != TL_OK) {
+        tl_db_close(c.other);
         return status;
-    c.has_journal = tl_db_has(c.other, "message");
+    }
     tl_db_begin(c.db);
     TL_EACH_ROW (row, c.db, "SELECT id, recorded FROM message WHERE recorded = state", NULL, 0)
-        if (!c.has_journal ||
-            tl_db_number(c.other, "SELECT 1 FROM message WHERE id = ? AND recorded = ?", row->cell,
+        if (tl_db_number(c.other, "SELECT 1 FROM message WHERE id = ? AND recorded = ?", row->cell,
                          2, 0) == 0)
             add(&c, tl_row_cell(row, "id"), true);
     TL_EACH_ROW (
         row, c.db,
         "SELECT id, message FROM inbound WHERE kind = ? AND recorded = 1 AND message <> ''",
         TL_VALUES(TL_STORED_OPT_OUT))
-        if (!c.has_journal || tl_db_number(c.other, "SELECT recorded FROM inbound WHERE id = ?",
-                                           row->cell, 1, 0) == 0)
+        if (tl_db_number(c.other, "SELECT recorded FROM inbound WHERE id = ?", row->cell, 1, 0) ==
+            0)
             add(&c, tl_row_cell(row, "message"), false);
     status = end(&c, why);
     tl_db_close(c.other);

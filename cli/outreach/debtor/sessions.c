@@ -149,7 +149,6 @@ static bool read_tree(struct tl_debtor_visitor *who, const struct tl_json *tree)
                   tl_json_get_str(tree, "debts")) ||
         !tl_json_number(tl_json_get(tree, "debtor"), &debtor))
         return false;
-    /* A session from before an upgrade has none. */
     if (!tl_unhex(who->opening_doubted, debts, tl_json_get_str(tree, "doubted")))
         (void)memset(who->opening_doubted, 0, debts);
     who->debts = (uint32_t)debts;
@@ -163,7 +162,7 @@ static bool read_tree(struct tl_debtor_visitor *who, const struct tl_json *tree)
     return tl_json_truth(tl_json_get(tree, "more"), &who->has_more);
 }
 
-/* A session from before an upgrade has none of it, like an older link. */
+/* Reads the link by which the visitor came in, as the session has stored it. */
 static struct tl_admission admission_of(const struct tl_debtor_visitor *who,
                                         const struct tl_json *tree)
 {

@@ -115,6 +115,6 @@ void tl_unexplained_changes(const struct tl_daybook *daybook, int32_t since, int
 {
     struct period p = {since, until, daybook->closed_through + 1, visit, host};
 
-    if (since <= p.open_on && tl_db_has(daybook->records->db, "closed_unexplained"))
+    if (since <= p.open_on)
         each_difference(daybook, daybook->closed_through, move, &p);
 }

@@ -210,17 +210,12 @@ static enum tl_status send(const struct tl_report_job *job, const struct calls *
     return status == TL_OK ? tl_emit_end(job->sink, job->why) : status;
 }
 
-/* The report needs no records, and must not make any for a user who has none. */
+/* The report works without the records too. */
 static struct tl_records *predictions_of(struct tl_workspace *ws)
 {
-    struct tl_records *records;
-    struct tl_why ignored = {0};
+    struct tl_records *records = tl_workspace_own_records(ws);
 
-    if (tl_workspace_place(ws, &ignored) != TL_OK ||
-        (ws->place.folder[0] == '\0' && ws->config.records == NULL && ws->records.db == NULL) ||
-        tl_workspace_records(ws, &records, &ignored) != TL_OK)
-        return NULL;
-    return tl_predictions_day(records) != TL_DATE_NONE ? records : NULL;
+    return records != NULL && tl_predictions_day(records) != TL_DATE_NONE ? records : NULL;
 }
 
 static enum tl_status run(const struct tl_report_job *job)

@@ -443,7 +443,7 @@ static enum tl_status create(struct backup_builder *m, struct tl_why *why)
 }
 
 /* An earlier backup may have the last copy of what this one lacks.  The mark is a second "about",
- * because earlier releases refuse a backup with a name that they do not know. */
+ * because a restore refuses a backup with a name that it does not know. */
 static enum tl_status judge(struct backup_builder *m, struct tl_why *why)
 {
     struct tl_backup_made *made = m->made;
