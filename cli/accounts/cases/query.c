@@ -3,10 +3,10 @@
 
 #include "base/tell.h"
 #include "client/any_case.h"
-#include "client/business_date.h"
 #include "client/names.h"
 #include "client/requests.h"
 #include "db/db_json.h"
+#include "import/scan.h"
 #include "reporting/made.h"
 #include "reporting/table.h"
 #include "result/emit.h"
@@ -374,27 +374,27 @@ static enum tl_status list(struct query_lister *l)
 /* ---- without a reporting database ---- */
 
 /* Only the columns that filters and sorts read. */
-static void keep_case(struct tl_casebook *book, const struct tl_case_item *item)
+static void keep_case(void *host, const struct tl_scanned *found)
 {
-    char hex[2 * TL_ID_BYTES + 1];
+    struct tl_casebook *book = host;
     char opened[11];
     struct tl_cell cells[8];
     struct tl_case c;
     int64_t days;
 
-    tl_hex(hex, tl_bytes(item->case_id.b, TL_ID_BYTES));
-    if (tl_case_decode(&c, item->value) != TL_OK) {
-        tl_book_unreadable(book, "case", hex);
+    book->closed_on = found->today;
+    if (tl_case_decode(&c, found->value) != TL_OK) {
+        tl_book_unreadable(book, "a", "case");
         return;
     }
-    cells[0] = tl_cell_text(hex);
+    cells[0] = tl_cell_text(TL_ID_TEXT(&c.id));
     cells[1] = tl_cell_text(tl_name_of(&tl_stage_names, c.stage));
     cells[2] = tl_book_member(book, c.holder);
     cells[3] = day_cell(opened, c.opened_on);
     cells[4] = tl_cell_int(
         tl_case_feature(&c, TL_FEATURE_DAYS_PAST_DUE, book->closed_on, &days) ? days : 0);
     cells[5] = tl_cell_int(tl_case_owed(&c, book->closed_on));
-    cells[6] = tl_cell_blob(item->value);
+    cells[6] = tl_cell_blob(found->value);
     cells[7] = tl_book_member(book, c.owner);
     TL_BOOK_RUN(book,
                 "INSERT INTO case_now (party, case_id, stage, holder, opened_on, days_past_due,"
@@ -428,40 +428,20 @@ static void scan_filter(const struct query_lister *l, struct tl_scan_query *filt
         filter->opened_to = narrow(request->opened.max);
 }
 
-static enum tl_status fill(struct query_lister *l, struct tl_client *client)
-{
-    struct tl_scan_query filter;
-    struct tl_case_page page = {.more = true};
-    struct tl_case_item item;
-    struct tl_progress progress;
-    uint64_t seen = 0;
-    enum tl_status status = tl_business_date(client, &l->book->closed_on, l->why);
-
-    scan_filter(l, &filter);
-    tl_progress_start(&progress, tl_workspace_listener(l->ws), "reading cases", 0);
-    while (status == TL_OK && page.more) {
-        status = tl_ask_scan(client, &filter, &page, l->why);
-        for (; status == TL_OK && tl_list_next(&page.cases, &tl_case_item_record, &item); seen++)
-            keep_case(l->book, &item);
-        tl_progress_step(&progress, seen);
-        filter.after = page.next;
-    }
-    tl_progress_end(&progress);
-    if (status != TL_OK)
-        return tl_why_wrap(l->why, status, "cannot get the cases from the node");
-    return tl_book_scratch_commit(l->book, l->why);
-}
-
 static enum tl_status from_node(struct query_lister *l, struct tl_client *client)
 {
     struct tl_casebook scratch;
+    struct tl_scan_query filter;
     enum tl_status status = tl_book_scratch(&scratch, l->ws->config.temp_dir, l->why);
 
     if (status != TL_OK)
         return status;
     scratch.names = tl_names(client);
     l->book = &scratch;
-    status = fill(l, client);
+    scan_filter(l, &filter);
+    status = tl_scan_each(client, &filter, keep_case, &scratch, l->why);
+    if (status == TL_OK)
+        status = tl_book_scratch_commit(&scratch, l->why);
     if (status == TL_OK)
         status = list(l);
     l->book = NULL;

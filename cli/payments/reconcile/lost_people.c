@@ -4,8 +4,9 @@
  * ledger comes back from the other members and names versions that the backup lacks. */
 #include "plan.h"
 
+#include "base/mem.h"
 #include "base/tell.h"
-#include "client/asks.h"
+#include "client/vault_read.h"
 #include "records/restores.h"
 #include "workspace/follow.h"
 
@@ -34,23 +35,12 @@ static bool is_doubtful(const struct tl_reconcile *r, const struct tl_list_debt 
                     : tl_list_person_is_due(r, debt) || tl_list_fields_are_due(r, debt);
 }
 
-static enum tl_status look_at(struct tl_reconcile *r, struct tl_list_debt *const *page,
-                              size_t count, struct tl_why *why)
+/* `host` is the array of the debts that were asked for. */
+static void note_answer(void *host, size_t index, const struct tl_answer *answer)
 {
-    struct tl_asks asks = {.method = TL_METHOD_VAULT_GET};
-    enum tl_status status;
+    struct tl_list_debt **asked = host;
 
-    for (size_t i = 0; i < count; i++)
-        (void)tl_asks_add(&asks, &tl_vault_query_record,
-                          &(struct tl_vault_query){page[i]->id, tl_bytes_str("import")});
-    status = tl_asks_send(&asks, r->ws->client, why);
-    for (size_t i = 0; i < count && status == TL_OK; i++) {
-        const enum tl_status found = tl_asks_answer(&asks, i).status;
-
-        page[i]->lost = found == TL_ERR_NOT_FOUND || found == TL_ERR_CORRUPT;
-    }
-    tl_asks_clear(&asks);
-    return status;
+    asked[index]->lost = answer->status == TL_ERR_NOT_FOUND || answer->status == TL_ERR_CORRUPT;
 }
 
 static void forget_lost(struct tl_reconcile *r)
@@ -88,21 +78,27 @@ static enum tl_status refuse_unchecked(const struct tl_reconcile *r, struct tl_w
 
 enum tl_status tl_list_lost_find(struct tl_reconcile *r, struct tl_why *why)
 {
-    struct tl_list_debt *page[TL_ASKS_PAGE];
     size_t count = 0;
     bool restored;
     enum tl_status status = follows_restore(r, &restored, why);
 
     if (status == TL_OK && !tl_workspace_may(r->ws, TL_RIGHT_VAULT))
         return restored ? refuse_unchecked(r, why) : TL_OK;
-    for (size_t i = 0; i < r->debts && status == TL_OK; i++) {
-        if (is_doubtful(r, &r->debt[i], restored))
-            page[count++] = &r->debt[i];
-        if (count == TL_ASKS_PAGE || (count > 0 && i + 1u == r->debts)) {
-            status = look_at(r, page, count, why);
-            count = 0;
+
+    struct tl_list_debt **asked = tl_mem_new(r->debts, sizeof *asked);
+    struct tl_id *ids = tl_mem_new(r->debts, sizeof *ids);
+
+    for (size_t i = 0; i < r->debts; i++)
+        if (is_doubtful(r, &r->debt[i], restored)) {
+            asked[count] = &r->debt[i];
+            ids[count++] = r->debt[i].id;
         }
-    }
+    if (status == TL_OK)
+        status = tl_vault_read_each(
+            r->ws->client, &(struct tl_vault_reading){ids, count, "import", note_answer, asked},
+            why);
+    tl_mem_free(asked);
+    tl_mem_free(ids);
     if (status == TL_OK)
         forget_lost(r);
     return tl_why_wrap(why, status, "cannot check the vault");
