@@ -58,7 +58,11 @@ static void use_values(struct tl_page *page)
         TL_CHECK(tl_debtor_secret(again, code) && strcmp(again, secret) == 0);
     }
     tl_page_go(page, "/%s", tl_page_exact(page, "next"));
-    TL_CHECK(page->visit->location[1] != '/' && strpbrk(page->visit->location, "\r\n\\") == NULL);
+    if (page->visit->location == NULL)
+        TL_CHECK(page->visit->answer->code == 414 && strlen(tl_page_exact(page, "next")) > 1000u);
+    else
+        TL_CHECK(page->visit->location[1] != '/' &&
+                 strpbrk(page->visit->location, "\r\n\\") == NULL);
 }
 
 static void try_form(struct tl_web *web, const struct tl_http_ask *ask)

@@ -146,7 +146,7 @@ static void add_side(struct tl_json *row, struct tl_action_session *a, struct tl
 
     (void)memcpy(text, hex, sizeof hex);
     TL_FIRST_ROW (found, a->book->db, "SELECT number FROM name WHERE case_id = ?", &id, 1)
-        tl_cell_copy(text, TEXT_MAX, found->cell);
+        tl_shorten(text, TEXT_MAX, "%s", tl_cell_chars(found->cell));
     tl_json_set_str(row, keys[0], hex);
     tl_json_set_str(row, keys[1], text);
     tl_json_set_str(row, keys[2], record_text(text, a, who, purpose));

@@ -393,7 +393,7 @@ enum tl_status tl_erasure_files_finish(struct tl_workspace *ws, bool give_up, st
         char words[TL_ROUTINE_TEXT];
 
         TL_ROW_COPY(job, row, "job");
-        TL_ROW_COPY(words, row, "words");
+        TL_SHORTEN(words, "%s", tl_cell_chars(tl_row_cell(row, "words")));
         status = words[0] != '\0'
                      ? tl_why_set(why, TL_ERR_REFUSED, "%s", words)
                      : tl_why_field(why, TL_ERR_REFUSED, "routine",

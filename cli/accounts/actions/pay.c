@@ -202,7 +202,7 @@ static const struct tl_act_entry *choose(struct tl_action_session *a,
                         one->name, tl_act_money(money, a, whole_of(entries, one)), TL_DATE(one->on),
                         state_of(entries, one));
     }
-    if (found == NULL)
+    if (found == NULL && a->status == TL_OK)
         refuse_unknown_payment(a, request->target.ref);
     if (several)
         tl_act_fail(a, TL_ERR_USAGE, "payment", "several payments fit: %s", choices);

@@ -34,8 +34,8 @@ void tl_act_name(struct tl_action_session *a, const char *prefix, int64_t salt)
     tl_hasher_done(&hasher, &hash);
     for (size_t i = 0; i < CODE_LETTERS; i++)
         code[i] = letters[hash.b[i] % (sizeof letters - 1u)];
-    if (a->target->ref != NULL)
-        TL_COPY(a->ref, a->target->ref);
+    if (a->target->ref != NULL) /* tl_act_open has refused one that is too long */
+        (void)TL_FITS(a->ref, "%s", a->target->ref);
     else
         TL_FORMAT(a->ref, "%s-%s", prefix, code);
 }

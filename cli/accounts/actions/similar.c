@@ -160,19 +160,17 @@ static void suggest(struct tl_json *rows, const struct someone *a, const struct 
 {
     static const char *const words[TRAITS] = {"name", "address", "email", "tax number"};
     char text[64] = "";
-    size_t len = 0;
 
     if (!alike(a, b, NUMBER) && !tl_hash_eq(&a->trait[NUMBER], &none) &&
         !tl_hash_eq(&b->trait[NUMBER], &none))
         return;
     if (names_are_near(a, b))
-        len = (size_t)snprintf(text, sizeof text, "similar name");
+        TL_COPY(text, "similar name");
     for (size_t t = 0; t < TRAITS; t++) {
         if (alike(a, b, t) && t < a->trait_at)
             return;
         if (alike(a, b, t))
-            len += (size_t)snprintf(text + len, sizeof text - len, "%s%s", len > 0 ? ", " : "",
-                                    words[t]);
+            tl_shorten_more(text, sizeof text, "%s%s", text[0] != '\0' ? ", " : "", words[t]);
     }
     tl_json_add(rows, TL_OBJECT(TL_STR("customer", a->customer), TL_STR("name", a->name),
                                 TL_STR("other", b->customer), TL_STR("other_name", b->name),

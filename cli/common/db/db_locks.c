@@ -24,16 +24,12 @@ struct tl_db_locks {
 
 static enum tl_status file_open(struct tl_db_locks *locks, const char *location, struct tl_why *why)
 {
-    char path[TL_PATH_MAX];
-    char folder[TL_PATH_MAX];
-    const char *slash;
-    enum tl_status status;
+    TL_TEXT(path, "%s-locks", location);
+    TL_TEXT(folder, "%s", path);
+    const char *slash = strrchr(path, '/');
+    const enum tl_status status =
+        tl_records_file_make(dirname(folder), slash != NULL ? slash + 1 : path, why);
 
-    if (snprintf(path, sizeof path, "%s-locks", location) >= (int)sizeof path)
-        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", location);
-    (void)memcpy(folder, path, sizeof folder);
-    slash = strrchr(path, '/');
-    status = tl_records_file_make(dirname(folder), slash != NULL ? slash + 1 : path, why);
     if (status != TL_OK)
         return status;
     locks->fd = open(path, O_RDWR | O_CLOEXEC | O_NOFOLLOW);

@@ -44,10 +44,8 @@ static void mend(struct tl_buf *body)
 
 struct tl_json *tl_answer_parse(struct tl_buf *body)
 {
-    char unused[8]; /* the parser's reason quotes the answer */
-
     mend(body);
-    return tl_json_parse(tl_buf_bytes(body), unused, sizeof unused);
+    return tl_json_try(tl_buf_bytes(body)); /* the parser's reason would quote the answer */
 }
 
 static void take_first(const struct tl_json **first, const struct tl_json *value)

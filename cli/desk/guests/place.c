@@ -66,7 +66,8 @@ static void cell_copy(char out[80], const struct tl_csv_row *row, size_t column)
 {
     out[0] = '\0';
     if (column < row->count)
-        tl_cell_copy(out, 80, (const struct tl_cell[]){tl_cell_bytes(row->field[column])});
+        tl_shorten(out, 80, "%.*s", (int)row->field[column].len,
+                   (const char *)row->field[column].ptr);
 }
 
 /* With four decimals.  Accounting formats print zero as a dash. */
@@ -213,7 +214,7 @@ static enum tl_status take_rejected(void *host, const struct tl_csv_row *row)
     size_t line;
 
     for (size_t i = 0; i < 3 && i < row->count; i++)
-        tl_cell_copy(text[i], TL_WHY_MAX, (const struct tl_cell[]){tl_cell_bytes(row->field[i])});
+        TL_SHORTEN(text[i], "%.*s", (int)row->field[i].len, (const char *)row->field[i].ptr);
     line = strtoul(text[0], NULL, 10);
     /* A client has never seen the mapping. */
     if (line > 0)

@@ -126,7 +126,7 @@ static void take_wait(struct today_counter *c, const struct tl_db_row *row)
     char codes[TL_ALL_WAYS * TL_REASON_CODE];
     struct tl_reason first;
 
-    TL_ROW_COPY(reason, row, "reason");
+    TL_SHORTEN(reason, "%s", tl_cell_chars(tl_row_cell(row, "reason")));
     TL_ROW_COPY(codes, row, "code");
     first = tl_reason_read(&(const char *){codes});
     if (retry_s != 0 && is_shown_elsewhere(&first))
@@ -166,7 +166,7 @@ static void take_held(struct today_counter *host, const struct tl_db_row *row)
     bool placement;
     uint8_t law;
 
-    TL_ROW_COPY(reason, row, "why");
+    TL_SHORTEN(reason, "%s", tl_cell_chars(tl_row_cell(row, "why")));
     code = code_of_held(tl_row_bytes(row, "law"), reason);
     placement = tl_reason_is_of(&code, TL_LAW_US_11) && tl_row_int(row, "own") != 0;
     if (placement && code.is == TL_DELAY_NO_LICENSE)

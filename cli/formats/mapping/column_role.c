@@ -247,15 +247,13 @@ static bool whose_read(struct tl_name_heading *out, const struct words *w, size_
     out->of_customer = true;
     out->whose[0] = '\0';
     for (size_t i = 0; i < w->count; i++) {
-        const size_t len = strlen(out->whose);
-
         if ((i >= at && i < at + words) || is_filler(w->word[i]))
             continue;
         if (is_among(w->word[i], "*name|nom|nombre*|prenom*|apellido*|first|last"))
             return false;
         out->of_customer = out->of_customer && is_among(w->word[i], customer);
-        TL_FORMAT_INTO(out->whose + len, sizeof out->whose - len, "%s%s", len > 0 ? " " : "",
-                       w->word[i]);
+        tl_shorten_more(out->whose, sizeof out->whose, "%s%s", out->whose[0] != '\0' ? " " : "",
+                        w->word[i]);
     }
     return true;
 }

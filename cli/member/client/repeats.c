@@ -42,12 +42,11 @@ static void add_change(char what[TL_REPEAT_TEXT], const char *name, const char *
                        const char *now)
 {
     size_t at = strlen(what);
-    char text[TL_REPEAT_TEXT];
-    int len = strcmp(was, now) == 0
-                  ? snprintf(text, sizeof text, "%s differs", name)
-                  : snprintf(text, sizeof text, "%s was %s and is now %s", name, was, now);
+    TL_SCOPED char *text = strcmp(was, now) == 0
+                               ? tl_text_print("%s differs", name)
+                               : tl_text_print("%s was %s and is now %s", name, was, now);
 
-    if (at + (size_t)len + sizeof "; ; ..." <= TL_REPEAT_TEXT)
+    if (at + strlen(text) + sizeof "; ; ..." <= TL_REPEAT_TEXT)
         TL_FORMAT_INTO(what + at, TL_REPEAT_TEXT - at, "%s%s", at > 0 ? "; " : "", text);
     else if (strstr(what, "; ...") == NULL)
         tl_shorten_more(what, TL_REPEAT_TEXT, "; ...");

@@ -93,7 +93,7 @@ static const char *line_of(char out[LINE_TEXT], const struct tl_json *row, struc
     if (names != NULL)
         TL_FIRST_ROW (found, names, "SELECT coalesce(max(number), ?) FROM name WHERE case_id = ?",
                       TL_VALUES(tl_json_get_str(row, "case"), tl_json_get_str(row, "case")))
-            tl_cell_copy(which, NAME_TEXT, found->cell);
+            tl_shorten(which, NAME_TEXT, "%s", tl_cell_chars(found->cell));
 
     if (until != NULL)
         TL_FORMAT(age, "after %s", until);

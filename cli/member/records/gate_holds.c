@@ -111,7 +111,7 @@ static bool hold_read(void *record, void *host, const struct tl_db_row *row)
 
     (void)host;
     TL_ROW_COPY(o->subject, row, "subject");
-    TL_ROW_COPY(o->words, row, "words");
+    TL_SHORTEN(o->words, "%s", tl_cell_chars(tl_row_cell(row, "words")));
     o->hold = (struct tl_stored_hold){
         tl_cause_coded(tl_row_bytes(row, "cause")),
         tl_cell_to_case(&o->debt, tl_row_cell(row, "case_id")) ? &o->debt : NULL, o->subject,

@@ -27,7 +27,7 @@ bool tl_folder_hold_other(struct tl_records *records, const char *folder, char o
     TL_FIRST_ROW (row, records->db,
                   "SELECT words FROM folder_hold WHERE folder <> ? ORDER BY folder",
                   TL_VALUES(folder))
-        tl_cell_copy(out, TL_WHY_MAX, tl_row_cell(row, "words"));
+        tl_shorten(out, TL_WHY_MAX, "%s", tl_cell_chars(tl_row_cell(row, "words")));
     return out[0] != '\0';
 }
 

@@ -161,7 +161,7 @@ struct tl_open_replies tl_open_replies(struct tl_records *records)
         struct tl_open_reply reply = {.received_on =
                                           tl_moment_of(time_s, tl_local_offset_min(time_s)).date};
 
-        TL_ROW_COPY(reply.id, row, "id");
+        TL_FORMAT(reply.id, "%.8s", tl_cell_chars(tl_row_cell(row, "id")));
         reply.has_case = tl_cell_to_case(&reply.case_id, tl_row_cell(row, "debt"));
         TL_APPEND(all.item, all.count, all.cap, reply);
     }

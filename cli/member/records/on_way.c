@@ -93,7 +93,6 @@ void tl_on_way_each(struct tl_records *records, const struct tl_id *case_id, uin
         char hex[TL_ID_TEXT_BYTES];
         struct tl_cell cells[2];
         size_t count = 0;
-        char sql[1536];
 
         if ((kinds >> kind & 1u) == 0 || records->db == NULL)
             continue;
@@ -101,9 +100,7 @@ void tl_on_way_each(struct tl_records *records, const struct tl_id *case_id, uin
             cells[count++] = tl_cell_int(tl_now_s() - from->recent_s);
         if (case_id != NULL)
             cells[count++] = tl_cell_case(hex, case_id);
-        TL_CHECK(snprintf(sql, sizeof sql, "%s%s%s", from->sql,
-                          case_id != NULL ? " AND s.case_id = ?" : "",
-                          from->end) < (int)sizeof sql);
+        TL_TEXT(sql, "%s%s%s", from->sql, case_id != NULL ? " AND s.case_id = ?" : "", from->end);
         TL_FEW_ROWS (row, records->db, sql, cells, count) {
             char id[128];
             struct tl_on_way_item item = {.kind = kind, .id = id, .minor = row->cell[2].number};

@@ -307,7 +307,7 @@ void tl_hold_gaps_count(struct tl_hold_gaps *gaps, const struct tl_cell *custome
                         const struct tl_cell *number, const struct tl_id *id)
 {
     if (tl_hold_gaps_has(gaps, (const char *)customer->bytes.ptr, id) && gaps->counted++ == 0)
-        tl_cell_copy(gaps->first, sizeof gaps->first, number);
+        TL_SHORTEN(gaps->first, "%s", tl_cell_chars(number));
 }
 
 void tl_hold_gaps_warn(const struct tl_hold_gaps *gaps, const struct tl_listener *listener)

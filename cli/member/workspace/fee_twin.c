@@ -39,7 +39,7 @@ static void try_amount(struct search *s, int64_t minor)
         return;
     s->twin.minor = minor;
     TL_FIRST_ROW (row, db, "SELECT n.number" BILLED_SINCE " ORDER BY p.leaf DESC LIMIT 1", cells, 3)
-        TL_ROW_COPY(s->twin.number, row, "number");
+        TL_SHORTEN(s->twin.number, "%s", tl_cell_chars(tl_row_cell(row, "number")));
 }
 
 struct tl_fee_twin tl_fee_twin_of(struct tl_casebook *book, const struct tl_id *case_id)

@@ -385,11 +385,10 @@ static enum tl_status value_take(const struct trial_drafter *d, struct tl_why *w
     enum tl_status status = tl_typed_text(typed, "value", given, false, why);
     const char *value = tl_json_get_str(typed, "value");
 
-    if (status == TL_OK && strlen(value) >= sizeof d->row->asked)
+    if (status == TL_OK && !TL_FITS(d->row->asked, "%s", value))
         status = tl_why_field(why, TL_ERR_USAGE, "value", "the value is too long");
     if (status == TL_OK && value[0] == '\0' && d->request->varies != TL_VARIES_WORDING)
         status = tl_why_field(why, TL_ERR_USAGE, "value", "say what the trial arm gets");
-    TL_SET_TEXT(d->row->asked, "%s", value);
     tl_json_free(typed);
     return status;
 }

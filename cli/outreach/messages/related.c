@@ -145,12 +145,11 @@ void tl_steps_of_cases(struct tl_casebook *book, const struct tl_json *cases,
 {
     struct steps all = {.count = 0};
     bool wanted = true;
-    char sql[8192];
 
-    TL_CHECK(snprintf(sql, sizeof sql,
-                      "SELECT w.kind, w.customer, w.case_id, w.record, w.due_on, w.owed_minor,"
-                      " w.leaf FROM (%s) w",
-                      tl_book_work_of_case) < (int)sizeof sql);
+    TL_TEXT(sql,
+            "SELECT w.kind, w.customer, w.case_id, w.record, w.due_on, w.owed_minor,"
+            " w.leaf FROM (%s) w",
+            tl_book_work_of_case);
     TL_EACH_ITEM (item, cases) {
         const struct tl_cell id = tl_cell_text(tl_json_chars(item));
 

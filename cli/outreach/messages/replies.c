@@ -50,7 +50,7 @@ static void take_message(struct reply_reader *r, const struct tl_db_row *found)
            TL_BYTES("case", tl_row_bytes(found, "case_id")),
            TL_BYTES("step", tl_row_bytes(found, "step")),
            TL_BYTES("state", tl_row_bytes(found, "state")));
-    TL_ROW_COPY(detail, found, "detail");
+    TL_SHORTEN(detail, "%s", tl_cell_chars(tl_row_cell(found, "detail")));
     if (detail[0] != '\0')
         tl_json_set(r->row, "detail", tl_detail_words(detail));
 }

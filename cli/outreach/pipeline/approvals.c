@@ -271,11 +271,10 @@ enum tl_status tl_work_approvals_of(struct tl_casebook *book, const struct tl_id
     struct approval_waits w = {.client = book->client, .book = book, .rows = rows, .more = true};
     const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
     const enum tl_status status = tl_client_place(w.client, &w.place, why);
-    char sql[8192];
 
     if (status != TL_OK)
         return status;
-    TL_CHECK(snprintf(sql, sizeof sql, STEPS("(%s)"), tl_book_work_of_case) < (int)sizeof sql);
+    TL_TEXT(sql, STEPS("(%s)"), tl_book_work_of_case);
     tl_waiting_reports_each(book, id, &(struct tl_waiting_visitor){take_report, &w});
     TL_FEW_ROWS (row, book->db, sql, TL_VALUES(cell, cell, cell, cell))
         take_step(&w, row);

@@ -483,9 +483,7 @@ static void load(struct due_loader *l, const char *sql, const char *first, const
 void tl_due_load(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
                  uint32_t wanted)
 {
-    char sql[8192];
-
-    TL_CHECK(snprintf(sql, sizeof sql, STEPS, tl_book_work) < (int)sizeof sql);
+    TL_TEXT(sql, STEPS, tl_book_work);
     load(&(struct due_loader){.list = list, .book = book, .kinds = tl_ways[way].kinds & wanted},
          sql, tl_ways[way].in_book, NULL);
 }
@@ -500,9 +498,8 @@ void tl_due_load_kinds(struct tl_due_list *list, struct tl_casebook *book, enum 
                        uint32_t kinds, const struct tl_id *id)
 {
     const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
-    char sql[8192];
 
-    TL_CHECK(snprintf(sql, sizeof sql, STEPS, tl_book_work_of_case) < (int)sizeof sql);
+    TL_TEXT(sql, STEPS, tl_book_work_of_case);
     load_all(&(struct due_loader){.list = list, .book = book, .kinds = kinds}, sql,
              TL_VALUES(tl_ways[way].in_book, cell, cell, cell, cell));
 }

@@ -231,11 +231,7 @@ static bool take_row(struct work_lister *l, const struct tl_db_row *row)
 /* The list is made once, for its summary and its rows. */
 static void read_list(struct work_lister *l)
 {
-    char sql[8192];
-
-    TL_CHECK(snprintf(sql, sizeof sql,
-                      ITEMS " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf",
-                      tl_book_work) < (int)sizeof sql);
+    TL_TEXT(sql, ITEMS " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf", tl_book_work);
     tl_date_text(l->closed_on, l->book->closed_on);
     count_records(l);
     TL_EACH_ROW (row, l->book->db, sql, NULL, 0)
@@ -449,10 +445,8 @@ struct tl_json *tl_work_item(struct tl_casebook *book, struct tl_outlook *outloo
 {
     const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
     struct tl_json *item = NULL;
-    char sql[8192];
 
-    TL_CHECK(snprintf(sql, sizeof sql, ITEMS " WHERE w.kind = ? AND w.leaf = ?",
-                      tl_book_work_of_case) < (int)sizeof sql);
+    TL_TEXT(sql, ITEMS " WHERE w.kind = ? AND w.leaf = ?", tl_book_work_of_case);
     TL_FIRST_ROW (row, book->db, sql, TL_VALUES(cell, cell, cell, cell, kind, (int64_t)leaf)) {
         const char *blocked = NULL;
         struct tl_case c;

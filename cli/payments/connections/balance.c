@@ -292,7 +292,7 @@ static void difference_take(const struct balance_view *s, const struct tl_db_row
     bool lacks;
 
     tl_json_set(row, "case", tl_json_text(tl_row_bytes(from, "case_id")));
-    TL_ROW_COPY(stored, from, "reason");
+    TL_SHORTEN(stored, "%s", tl_cell_chars(tl_row_cell(from, "reason")));
     lacks = strncmp(stored, LACK, strlen(LACK)) == 0;
     TL_TEXT(reason, "%s%s", lacks ? LACK_WORDS : "", stored + (lacks ? strlen(LACK) : 0));
     tl_json_set_str(row, "reason", reason);

@@ -608,7 +608,8 @@ enum tl_status tl_poll_cash_record(struct tl_poll *p, bool *deferred, struct tl_
             char stem[TL_POLL_STEM_TEXT];
             struct tl_json *cases;
 
-            TL_ROW_COPY(stem, row, "payment");
+            TL_FORMAT(stem, "%.*s", (int)sizeof stem - 1,
+                      tl_cell_chars(tl_row_cell(row, "payment")));
             if (tl_json_get(k.recorded, stem) == NULL)
                 tl_json_set(k.recorded, stem, tl_json_array());
             cases = tl_json_keep(tl_json_get(k.recorded, stem));

@@ -241,14 +241,12 @@ static bool is_there(const char *path, struct tl_bytes bytes)
 static enum tl_status write_bytes(const struct publication *t, const char *path,
                                   struct tl_bytes bytes, struct tl_why *why)
 {
-    char part[TL_PATH_MAX];
     FILE *file;
     bool good;
 
     if (is_there(path, bytes))
         return TL_OK;
-    if ((size_t)snprintf(part, sizeof part, "%s.part", path) >= sizeof part)
-        return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
+    TL_TEXT(part, "%s.part", path);
     file = tl_file_open(part, privacy_of(t), true);
     if (file == NULL)
         return tl_why_set(why, TL_ERR_IO, "cannot create '%s': %s", part, strerror(errno));

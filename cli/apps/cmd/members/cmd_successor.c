@@ -33,15 +33,12 @@ static enum tl_status draft(struct tl_successor *s, const struct tl_args *args, 
 {
     const char *name = tl_opt_value(args, "author");
     struct tl_keyfile author = {0};
-    char path[TL_PATH_MAX];
     enum tl_status status;
 
     if (tl_opt_given(args, "sign"))
         return tl_successor_read(s, tl_opt_value(args, "sign"), why);
-    status = snprintf(path, sizeof path, "%s/author-%s.key", s->config.keys.text,
-                      name != NULL ? name : "main") < (int)sizeof path
-                 ? tl_keyfile_load(&author, path, TL_KEY_AUTHOR, why)
-                 : tl_why_set(why, TL_ERR_LIMIT, "the key's path is too long");
+    TL_TEXT(path, "%s/author-%s.key", s->config.keys.text, name != NULL ? name : "main");
+    status = tl_keyfile_load(&author, path, TL_KEY_AUTHOR, why);
     if (status == TL_OK)
         status = tl_successor_make(s, tl_opt_value(args, "missing"), &author, why);
     tl_keyfile_wipe(&author);

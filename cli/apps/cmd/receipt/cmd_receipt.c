@@ -94,11 +94,9 @@ static enum tl_status keep(const struct tl_call *call, const struct tl_proven_re
 static enum tl_status write_proof(const char *path, struct tl_bytes proof, struct tl_bytes leaf,
                                   struct tl_why *why)
 {
-    char leaf_path[TL_PATH_MAX];
+    TL_TEXT(leaf_path, "%s.leaf", path);
     const struct tl_file_part parts[] = {{leaf_path, leaf}, {path, proof}};
 
-    if (snprintf(leaf_path, sizeof leaf_path, "%s.leaf", path) >= (int)sizeof leaf_path)
-        return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
     return tl_files_write(parts, 2, TL_FILE_SECRET, why);
 }
 

@@ -21,7 +21,7 @@ static void add_to(struct tl_json *sums, int64_t currency, const char *key, int6
 void tl_money_week_collected(void *sums, const char *list, const struct tl_json *row)
 {
     static const char *const keys[] = {"collected_minor", "unexplained_decrease_minor"};
-    const int64_t currency = tl_json_get_int(row, "currency");
+    const int64_t currency = tl_run_currency(row);
 
     (void)list;
     for (size_t i = 0; i < TL_COUNT(keys); i++)
@@ -31,7 +31,7 @@ void tl_money_week_collected(void *sums, const char *list, const struct tl_json 
 /* The count of `collected` is net of what went back, and can be below zero. */
 void tl_money_week_payment(void *sums, const char *list, const struct tl_json *row)
 {
-    const int64_t currency = tl_json_get_int(row, "currency");
+    const int64_t currency = tl_run_currency(row);
     const int64_t gross = tl_json_get_int(row, "gross_minor");
 
     (void)list;
@@ -93,7 +93,7 @@ struct tl_json *tl_money_week_lines(struct tl_json *sums, struct tl_records *rec
     struct tl_json *lines = tl_json_array();
 
     TL_EACH_ITEM (row, taken) {
-        const int64_t currency = tl_json_get_int(row, "currency");
+        const int64_t currency = tl_run_currency(row);
 
         add_to(sums, currency, "taken_back", 1);
         add_to(sums, currency, "taken_back_minor", tl_json_get_int(row, "amount_minor"));

@@ -1,6 +1,7 @@
 /* Runs the commands of a round, and keeps their results. */
 #include "round.h"
 
+#include "base/currency.h"
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/shown.h"
@@ -110,11 +111,18 @@ void tl_run_append_word(char out[TL_ROUTINE_TEXT], const char *word)
     tl_run_append(out, "%s'", word);
 }
 
+int64_t tl_run_currency(const struct tl_json *row)
+{
+    const struct tl_currency *coded =
+        tl_currency_find(tl_bytes_str(tl_json_get_str(row, "currency")));
+
+    return coded != NULL ? coded->number : tl_json_get_int(row, "currency");
+}
+
 void tl_run_append_money(char out[TL_ROUTINE_TEXT], const struct tl_json *row, const char *key)
 {
-    tl_run_append(
-        out, "%s",
-        TL_MONEY(tl_json_get_int(row, key), tl_json_get_int(row, "currency"), TL_MONEY_FULL));
+    tl_run_append(out, "%s",
+                  TL_MONEY(tl_json_get_int(row, key), tl_run_currency(row), TL_MONEY_FULL));
 }
 
 void tl_run_command_drop(char *text)

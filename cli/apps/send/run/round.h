@@ -72,6 +72,9 @@ void tl_run_append(char out[TL_ROUTINE_TEXT], const char *format, ...) TL_PRINTF
 void tl_run_append_lines(char out[TL_ROUTINE_TEXT], const char *format, ...) TL_PRINTF(2, 3);
 /* tl_run_append_word adds a word of a command, quoted for the shell if it must be. */
 void tl_run_append_word(char out[TL_ROUTINE_TEXT], const char *word);
+/* The number of a row's currency.  A command prints its code, while our own rows have the number.
+ */
+int64_t tl_run_currency(const struct tl_json *row);
 /* tl_run_append_money adds an amount whose currency is in the same row. */
 void tl_run_append_money(char out[TL_ROUTINE_TEXT], const struct tl_json *row, const char *key);
 /* tl_run_command_drop removes the operator's remedy ", or: tally WORDS" from a text for staff. */

@@ -260,11 +260,10 @@ static enum tl_status tables_decide(const struct tl_routine_task *t, struct tl_w
 static enum tl_status debit_file_delete(const struct tl_routine_task *t, struct tl_why *why)
 {
     const char *name = tl_json_get_str(t->change->values, "value");
-    char path[TL_PATH_MAX];
-    const int len = snprintf(path, sizeof path, "%s/debits/%s", t->host->round->plan->out, name);
+    TL_TEXT(path, "%s/debits/%s", t->host->round->plan->out, name);
     enum tl_status status;
 
-    if (!tl_debit_file_is_named(name) || len < 0 || (size_t)len >= sizeof path)
+    if (!tl_debit_file_is_named(name))
         return tl_why_set(why, TL_ERR_USAGE, "there is no such debit file");
     status = tl_file_remove(path, why);
     tl_files_copy_keep(t->host->round);
