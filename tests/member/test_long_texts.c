@@ -3,6 +3,10 @@
 #include "hosting.h"
 #include "sending.h"
 
+#include "office_settings/forms.h"
+
+#include "tl/settings.h"
+
 #define LONGEST 5000 /* of a text that may be a whole file */
 
 /* clang-format off */
@@ -214,11 +218,71 @@ static void a_list_with_long_cells_is_loaded_or_refused(void **state)
     (void)perform(&tl_op_tasks, "{}");
 }
 
+/* ---- settings ---- */
+
+/* The change is only checked and stored, because no routine runs here. */
+static void ask_with_long_value(enum tl_setting setting, const char *form,
+                                const struct tl_json *usual, const char *key)
+{
+    static const int lengths[] = {60, 190, 490, 3000};
+    static unsigned asked;
+
+    for (size_t i = 0; i < 2u * TL_COUNT(lengths); i++) {
+        struct tl_json *values = kept(tl_json_object());
+        struct tl_json *change = NULL;
+        struct tl_why why = {0};
+
+        tl_json_merge(values, usual);
+        tl_json_set_str(values, key,
+                        i % 2u == 0 ? repeated("7", lengths[i / 2u])
+                                    : format("%s@example.com", repeated("x", lengths[i / 2u])));
+        expect(tl_setting_ask(member_workspace(),
+                              &(struct tl_setting_request){.setting = setting,
+                                                           .subject = form,
+                                                           .values = values,
+                                                           .reference = format("long-%u", asked++),
+                                                           .name = "Ann"},
+                              &change, &why) != TL_ERR_CORRUPT,
+               "%s: %s", key, why.text);
+        tl_json_free(change);
+    }
+}
+
+static void every_setting_takes_or_refuses_long_values(void **state)
+{
+    static const enum tl_setting others[] = {TL_SETTING_MAIL,       TL_SETTING_MODE,
+                                             TL_SETTING_TEMPLATE,   TL_SETTING_SCHEDULE,
+                                             TL_SETTING_TEST_EMAIL, TL_SETTING_LOGIN};
+    const struct tl_json *usual;
+
+    (void)state;
+    sending_start(NULL);
+    for (const struct tl_setting_form *form = tl_setting_forms; form->name != NULL; form++) {
+        struct tl_json *presets = kept(tl_json_object());
+
+        for (const struct tl_setting_field *f = form->fields; f->key != NULL; f++)
+            tl_json_set_given(presets, f->key,
+                              f->preset != NULL ? f->preset
+                              : f->required     ? "plain"
+                                                : NULL);
+        for (const struct tl_setting_field *f = form->fields; f->key != NULL; f++)
+            ask_with_long_value(TL_SETTING_FORM, form->name, presets, f->key);
+    }
+    usual = parse(
+        "{\"from\": \"ar@example.com\", \"mode\": \"test\", \"language\": \"en\", \"template\": "
+        "\"demand\","
+        " \"policy\": \"us-commercial\", \"login\": \"google\", \"account\": \"ar@example.com\"}");
+    for (size_t i = 0; i < TL_COUNT(others); i++)
+        for (const char *const *key = tl_setting_keys(others[i]); *key != NULL; key++)
+            ask_with_long_value(others[i], NULL, usual, *key);
+}
+
 int main(void)
 {
     static const struct CMUnitTest tests[] = {
         MEMBER_TEST(every_operation_takes_or_refuses_its_longest_texts),
-        MEMBER_TEST(a_list_with_long_cells_is_loaded_or_refused)};
+        MEMBER_TEST(a_list_with_long_cells_is_loaded_or_refused),
+        MEMBER_TEST(every_setting_takes_or_refuses_long_values)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
