@@ -242,7 +242,7 @@ static void forecasts_are_kept_beside_what_happened(void **state)
     wait_days(5);
     same(sorted(at(tally("learn --if-due"), "past"),
                 "currency received_minor weeks received_so_far_minor"),
-         "USD 10000 2 18000; EUR 0 2 0");
+         "EUR 0 2 0; USD 10000 2 18000");
     same(list(tally("report forecast --until %s", FIRST_DAY), "expected_minor"),
          list(weeks, "expected_minor"));
 

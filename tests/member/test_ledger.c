@@ -150,7 +150,7 @@ static void filters_choose_records_and_cases(void **state)
          id[1]);
     same(list(csv_rows(tally_prints(0, "query --agency agency --csv")), "placement_on"),
          "2070-06-02; 2070-07-01");
-    lacks(tally_prints(0, "query --owner creditor --csv"), "placement_");
+    has(tally_prints(0, "query --owner creditor --csv"), ",placement_leaf\r\n");
     none(tally("query --agency creditor"));
     none(tally("query --owner agency"));
     same(list(tally("query --owner creditor --type PAYMENT"), "case"), id[2]);
