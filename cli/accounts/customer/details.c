@@ -363,7 +363,7 @@ uint32_t tl_draft_parts_since(const struct tl_customer_draft *d, int64_t revisio
     const uint32_t emails = TL_DETAIL(EMAIL) | TL_DETAIL(OTHERS);
     const uint32_t parts = changed_since(d, revision);
 
-    /* An older vault can have all addresses in one field. */
+    /* A debt's vault can have all addresses in one field, so a change of one rewrites them all. */
     return (parts & emails) != 0 ? parts | emails : parts;
 }
 

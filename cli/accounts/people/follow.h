@@ -1,7 +1,7 @@
 /* follow.h -- looks up the debtors that are new or changed, and makes the ledger agree.
  *
  * It follows the ledger, so it meets every route by which a debt or its data arrive, and its first
- * run builds the index of an older member.  It ties one person's debts, separates those that
+ * run indexes the debts that are there.  It ties one person's debts, separates those that
  * conflict, and stores the questions for staff (questions.h).  Operations run it through
  * facts/follow.h.
  *

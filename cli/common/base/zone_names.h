@@ -23,7 +23,7 @@ TL_MUST_USE bool tl_zones_read(struct tl_bytes text, struct tl_buf *out);
 #define TL_ZONE_TEXT 40u
 void tl_zone_text(char out[TL_ZONE_TEXT], int16_t code);
 /* tl_zones_show is a list for people: names, or, where nothing but offsets was noted, the
- * digits that 0.1.0 shows. */
+ * field's bytes in hex, which is how dossiers have them. */
 struct tl_json *tl_zones_show(const struct tl_field *field, struct tl_bytes zones);
 
 #endif

@@ -8,8 +8,8 @@
 
 /* ---- the policy ---- */
 
-/* For a client whose profile names no policy, as in 0.4.0.  Among equals the shortest name wins,
- * since a schedule's is that of its policy and more. */
+/* Ranks a policy for a client whose profile names none that fits.  Among equals the shortest name
+ * wins, since a schedule's is that of its policy and more. */
 static size_t rank_of(const char *name)
 {
     const size_t mark = strstr(name, "client") != NULL ? 2 : strstr(name, "third-party") != NULL;

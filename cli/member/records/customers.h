@@ -4,9 +4,8 @@
  * debt, and the member's own group and person in charge.  Change details only through
  * tl/customer_records.h.  Whoever writes a message reads the debt's vault, never the record.
  *
- * A customer of older debts has no stored record until customer/copies.h has read them; reading
- * then gives a blank one.  Failures stay in records->db,
- * where no status is returned.  One thread. */
+ * A customer has no stored record until customer/copies.h has read its debts, and reading then
+ * gives a blank one.  Failures stay in records->db, where no status is returned.  One thread. */
 #ifndef TL_RECORDS_CUSTOMERS_H
 #define TL_RECORDS_CUSTOMERS_H
 

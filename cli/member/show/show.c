@@ -187,7 +187,7 @@ struct tl_json *tl_show_case(const struct tl_genesis *genesis, struct tl_bytes v
 static void show_members(const struct tl_genesis *genesis, struct tl_json *body)
 {
     static const char *const names[] = {"agency", "buyer", "member", "creditor", "guest"};
-    const size_t of_members = 3; /* a member as creditor is a number in released output */
+    const size_t of_members = 3; /* dossiers have a member as creditor by its number */
     int64_t index;
 
     for (size_t i = 0; i < TL_COUNT(names); i++)

@@ -147,10 +147,9 @@ static bool read_tree(struct tl_debtor_visitor *who, const struct tl_json *tree)
     if (debts == 0 || debts > TL_DEBTOR_DEBTS_MAX ||
         !tl_unhex((uint8_t *)who->debt, debts * sizeof *who->debt,
                   tl_json_get_str(tree, "debts")) ||
-        !tl_json_number(tl_json_get(tree, "debtor"), &debtor))
+        !tl_json_number(tl_json_get(tree, "debtor"), &debtor) ||
+        !tl_unhex(who->opening_doubted, debts, tl_json_get_str(tree, "doubted")))
         return false;
-    if (!tl_unhex(who->opening_doubted, debts, tl_json_get_str(tree, "doubted")))
-        (void)memset(who->opening_doubted, 0, debts);
     who->debts = (uint32_t)debts;
     who->case_id = who->debt[0];
     who->debtor = (uint8_t)debtor;

@@ -1,6 +1,6 @@
 /* own_text.h -- separates what a person typed from all else in a reply.  Stateless.
  *
- * It takes raw text and stored replies alike, also those of earlier releases.  Texts are UTF-8. */
+ * It takes raw text and stored replies alike.  Texts are UTF-8. */
 #ifndef TL_INTENTS_OWN_TEXT_H
 #define TL_INTENTS_OWN_TEXT_H
 

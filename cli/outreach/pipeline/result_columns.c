@@ -67,21 +67,22 @@ size_t tl_result_columns_count(const struct tl_csv_row *row, const char *const *
     return count;
 }
 
-/* Any other column that somebody added may say that a letter did not go out. */
+/* Whether the file is an exported list as it went out.  Any other column that somebody added may
+ * say that a letter did not go out.  The columns from "asked" on may be missing. */
 static bool is_list(const struct tl_csv_row *row, const size_t *at, enum tl_way way)
 {
     size_t count =
         (size_t)(at[TL_AT_DATE] != TL_NO_COLUMN) + (size_t)(at[TL_AT_TIME] != TL_NO_COLUMN);
-    bool newer = false; /* than the lists of release 0.2.0 */
+    bool optional = false;
 
     for (const struct tl_column *column = tl_export_shapes[way].section[0].columns;
          column->key != NULL; column++) {
         if (!tl_column_in(column, TL_IN_CSV))
             continue;
-        newer = newer || strcmp(column->key, "asked") == 0;
+        optional = optional || strcmp(column->key, "asked") == 0;
         if (tl_column_find(row, tl_bytes_str(column->key)) >= 0)
             count++;
-        else if (!newer)
+        else if (!optional)
             return false;
     }
     return count == row->count;

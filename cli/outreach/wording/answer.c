@@ -265,7 +265,7 @@ static const char *lacking(const struct answer_filler *f, const char *line)
         if (value != NULL && strstr(line, value) == NULL)
             return needed[i];
     }
-    /* A template from before these plans would read other terms back than are recorded. */
+    /* A template that knows only simple plans would read other terms back than are recorded. */
     if (tl_json_get_bool(f->view, "down_payment") && tl_fact_text(f->view, "down") != NULL &&
         strstr(line, tl_fact_text(f->view, "down")) == NULL)
         return "down";

@@ -449,7 +449,7 @@ static void failed_twins_find(const struct admission *a)
 /* ---- holding ---- */
 
 /* The file should have the item.  Its first and last day may be incomplete, so only `loosely`
- * counts those.  That also lets the currency differ, which an earlier release may have misread. */
+ * counts those.  That also lets the currency differ, which may have been misread before. */
 static bool is_inside(const struct tl_bank_file *file, const struct tl_bank_item *item,
                       bool loosely)
 {

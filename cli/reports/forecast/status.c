@@ -310,7 +310,7 @@ static void set_backtest(struct tl_json *row, const struct tl_learn_backtest *ba
            TL_STR("used_for", used[0] != '\0' ? used : "nothing"), TL_TREE("methods", methods));
 }
 
-/* A model of another release has only its text, which holds its backtest too. */
+/* A model that this program cannot read has only its text, which holds its backtest too. */
 static bool take_model(void *rows, const struct tl_stored_model *stored)
 {
     struct tl_json *row =

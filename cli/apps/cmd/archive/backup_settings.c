@@ -237,7 +237,7 @@ static bool name_missing(void *host, const struct tl_backup_setting *setting)
     return true;
 }
 
-/* Earlier releases left the portal's settings out. */
+/* Whether messages link to a portal whose settings the restored folder does not have. */
 static bool lacks_portal(const char *folder)
 {
     char path[TL_PATH_MAX];

@@ -39,12 +39,12 @@ static void tell_what_stays(const struct tl_backup_request *plan, const struct t
         tl_warning("the earlier '%s' is now '%s'", made->path, made->aside);
     else if (made->aside[0] != '\0')
         tl_warning(
-            "the earlier '%s' is now '%s': it was written by 0.2.0 or is not readable, so it "
+            "the earlier '%s' is now '%s': it does not say whose it is or is not readable, so it "
             "may be another ledger's; delete it when you no longer need it",
             made->path, made->aside);
     if (made->old.unknown != 0)
         tl_warning(
-            "--keep left %u files in '%s' that were written by 0.2.0 or are not readable, so "
+            "--keep left %u files in '%s' that do not say whose they are or are not readable, so "
             "they may be another ledger's; delete them when you no longer need them",
             made->old.unknown, plan->target);
     if (made->old.damaged != 0)

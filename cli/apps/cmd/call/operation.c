@@ -269,9 +269,9 @@ static struct tl_json *stand_in(const struct tl_param *param, const struct tl_js
     return list;
 }
 
-/* The library alone judges what a command's texts contain.  Scripts rely on that: it finds a number
- * that ends in a carriage return, and it has its own exit codes for what it cannot find or store.
- */
+/* Checks the arguments, but leaves what their texts contain to the library.  It finds a number that
+ * ends in a carriage return, as one from a Windows file does, and it has its own exit codes for
+ * what it cannot find or store. */
 static enum tl_status check_all_but_texts(const struct operation_reader *r, struct tl_why *why)
 {
     struct tl_json *args = tl_json_object();

@@ -164,8 +164,8 @@ static const char *from_environment(const char *option)
     return NULL;
 }
 
-/* Released scripts may override an option by repeating it, so this is a warning and not an error.
- * It omits the values, which may be secret. */
+/* Warns of an option that is repeated with another value.  The last one counts, so that a wrapper
+ * can set a default.  The warning omits the values, which may be secret. */
 static void warn_if_overridden(const struct tl_args *args, size_t last)
 {
     static bool warned[TL_ARGS_MAX];

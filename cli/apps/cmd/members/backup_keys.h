@@ -13,7 +13,7 @@
 bool tl_member_has_same_keys(const struct tl_member *a, const struct tl_member *b);
 /* The line for the note; empty if this user cannot read the member's public files. */
 void tl_backup_keys_line(char out[TL_BACKUP_KEYS_LINE], const char *dir);
-/* False also if that cannot be told, as of an earlier release's backup. */
+/* False also if that cannot be told, because the backup's note does not name its keys. */
 bool tl_backup_lacks_keys(const char *dir);
 
 #endif

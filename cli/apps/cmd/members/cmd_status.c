@@ -306,7 +306,7 @@ static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
                                                    problems(row), rules_advice(row)},
                          why);
     }
-    /* Released scripts wait for exit code 0 to learn that the node answers, so this is optional. */
+    /* Without --check, exit code 0 only says that the node answers, so that one can wait for it. */
     if (result == TL_OK && check && failure != TL_OK) {
         *why = (struct tl_why){0}; /* the result names the cause */
         return failure;
