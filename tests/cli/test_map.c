@@ -480,6 +480,8 @@ static void mistakes_of_a_mapping_name_their_line(void **state)
         {HEAD "events:\n  paid: skipp\n", ":8:"},
         {HEAD "calendar: open\nevents: {a: skip}\n", ":7:"},
         {HEAD "evnts: {}\n", ":7:"},
+        {HEAD "time: {column: at, date: \"%H:%M\"}\nevents: {a: skip}\n", ":7:"},
+        {HEAD "time: {column: at, format: [a]}\nevents: {a: skip}\n", ":7:"},
         {"format: 1\ncase: {column: id}\n", ""},
     };
 

@@ -173,9 +173,9 @@ static enum tl_status source_read(struct tl_map *map, const struct tl_yaml_node 
 static enum tl_status value_read_map(struct tl_map *map, const struct tl_yaml_node *node,
                                      struct tl_map_value *value, struct tl_why *why)
 {
-    static const char *const keys[] = {"column",    "text",   "empty", "map",
-                                       "otherwise", "money",  "date",  "format",
-                                       "plus_days", "hashed", "join",  NULL};
+    static const char *const keys[] = {"column",    "text",  "empty",  "map",
+                                       "otherwise", "money", "format", "plus_days",
+                                       "hashed",    "join",  NULL};
     const struct tl_yaml_node *more;
     int64_t days = 0;
 
@@ -192,9 +192,10 @@ static enum tl_status value_read_map(struct tl_map *map, const struct tl_yaml_no
     more = tl_yaml_get(node, "map");
     if (more != NULL && words_find(map, more, &value->words, why) != TL_OK)
         return TL_ERR_ENCODING;
-    more =
-        tl_yaml_get(node, "date") != NULL ? tl_yaml_get(node, "date") : tl_yaml_get(node, "format");
-    if (more != NULL && more->kind == TL_YAML_SCALAR)
+    more = tl_yaml_get(node, "format");
+    if (more != NULL && tl_yaml_kind_is(&map->doc, more, TL_YAML_SCALAR, why) != TL_OK)
+        return TL_ERR_ENCODING;
+    if (more != NULL)
         value->date = (const char *)more->text.ptr;
     more = tl_yaml_get(node, "plus_days");
     if (more != NULL && tl_yaml_int(&map->doc, more, -36500, 36500, &days, why) != TL_OK)
