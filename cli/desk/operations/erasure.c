@@ -4,6 +4,7 @@
 #include "input.h"
 
 #include "result/emit.h"
+#include "workspace/find_case.h"
 
 static enum tl_status unconfirmed(struct tl_why *why)
 {
@@ -38,22 +39,33 @@ static const struct tl_param attest_params[] = {
              FLAG, .required = true),
     TL_PARAM_END};
 
-static enum tl_status list_or_attest(struct tl_workspace *ws, const struct tl_arguments *in,
-                                     struct tl_sink *sink, struct tl_why *why)
+static enum tl_status attest(struct tl_workspace *ws, const struct tl_arguments *in,
+                             struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_json *rows = tl_json_array();
-    const enum tl_status status = !in->operation->writes ? tl_erasures(ws, NULL, rows, why)
-                                  : tl_in_flag(in, "confirm")
+    const enum tl_status status = tl_in_flag(in, "confirm")
                                       ? tl_erasures_attest(ws, NULL, false, rows, why)
                                       : unconfirmed(why);
 
-    return tl_emit_if_ok(status, sink, in->operation->shape, &rows, why);
+    return tl_emit_if_ok(status, sink, &tl_erasures_attest_shape, &rows, why);
+}
+
+static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
+                           struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_case_name name = tl_in_case(in);
+    struct tl_json *rows = tl_json_array();
+    struct tl_id id;
+    enum tl_status status = name.name != NULL ? tl_workspace_case(ws, &name, &id, why) : TL_OK;
+
+    if (status == TL_OK)
+        status = tl_erasures(ws, name.name != NULL ? &id : NULL, rows, why);
+    return tl_emit_if_ok(status, sink, &tl_erasures_shape, &rows, why);
 }
 
 const struct tl_operation tl_op_erasures = {
-    TL_LOOKUP("list_erasures", list_or_attest, tl_no_params, &tl_erasures_shape),
+    TL_LOOKUP("list_erasures", list, TL_PARAMS(TL_OPTIONAL_CASE_PARAM), &tl_erasures_shape),
     .summary = "List the erasures that a holder has not attested"};
 const struct tl_operation tl_op_erasures_attest = {
-    TL_CHANGE("attest_erasures", list_or_attest, attest_params, &tl_erasures_attest_shape,
-              TL_MAY_VAULT),
+    TL_CHANGE("attest_erasures", attest, attest_params, &tl_erasures_attest_shape, TL_MAY_VAULT),
     .summary = "Attest that you have destroyed all copies of erased data"};

@@ -35,6 +35,8 @@ struct tl_when tl_in_when(const struct tl_arguments *in);
 #define TL_CASE_ABOUT       "the client account number, such as an invoice's, or the case id"
 #define TL_CASE_PARAM                                                                              \
     TL_PARAM("case", TL_CASE_ABOUT, TEXT, .required = true, .max = TL_NAME_MAX, .field = "name")
+#define TL_OPTIONAL_CASE_PARAM                                                                     \
+    TL_PARAM("case", TL_CASE_ABOUT, TEXT, .max = TL_NAME_MAX, .field = "name")
 #define TL_CUSTOMER_PARAM                                                                          \
     TL_PARAM("customer", "the customer number", TEXT, .required = true, .max = TL_NAME_MAX,        \
              .field = "name")

@@ -65,7 +65,7 @@ const struct tl_operation tl_op_send_waiting = {
     .summary = "List the due steps that were not sent, with the reasons"};
 
 static const struct tl_param log_params[] = {
-    TL_PARAM("case", TL_CASE_ABOUT, TEXT, .max = TL_NAME_MAX, .field = "name"),
+    TL_OPTIONAL_CASE_PARAM,
     TL_PARAM("since", "the first day; default: today, unless a case or state is given", DAY),
     TL_PARAM("state", "only messages in this state, such as unclear or bounced", TEXT, .max = 20),
     TL_PURPOSE_PARAM(true), TL_PARAM_END};

@@ -128,14 +128,10 @@ static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
     struct tl_leaf_query query = {0};
     const struct tl_genesis *names;
     struct tl_leaf_item item;
-    enum tl_status status;
-    char *end;
+    enum tl_status status = tl_opt_word_number(&call->args, 0, "record", &query.index, why);
 
-    query.index = strtoull(call->args.word[0], &end, 10);
-    if (*end != '\0' || end == call->args.word[0])
-        return tl_failed(why, TL_ERR_USAGE, "see: tally evidence list",
-                         "'%s' is not a valid record number", call->args.word[0]);
-    status = tl_workspace_connect(call->ws, why);
+    if (status == TL_OK)
+        status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
         return status;
     names = tl_names(call->ws->client);
@@ -169,5 +165,6 @@ const struct tl_cmd tl_evidence_list_commands[] = {
      .options = options,
      .reads = true,
      TL_TAKES(1, 1, "the record number of the evidence"),
+     .hints = (const struct tl_hint[]){{"record", "see: tally evidence list"}, {NULL, NULL}},
      .act = run_show},
     TL_CMD_END};

@@ -306,11 +306,37 @@ static enum tl_status check(const struct operation_reader *r)
     return status;
 }
 
+static enum tl_status save(struct tl_call *call, const struct tl_arguments *in, const char *path,
+                           struct tl_why *why)
+{
+    static const struct tl_column columns[] = {TL_COLUMN("file", "file", TEXT), TL_COLUMN_END};
+    char *text = NULL;
+    size_t len = 0;
+    enum tl_status status;
+    FILE *to;
+
+    if (path == NULL)
+        return tl_why_set(why, TL_ERR_USAGE, "name the new file with --out FILE");
+    to = open_memstream(&text, &len);
+    if (to == NULL)
+        return tl_why_errno(why, TL_ERR_NO_MEMORY, "cannot write '%s'", path);
+    status = in->operation->run_file(call->ws, in, to, why);
+    (void)fclose(to);
+    if (status == TL_OK)
+        status = tl_file_create(path, tl_bytes(text, len), TL_FILE_SECRET, why);
+    tl_wipe(text, len);
+    free(text);
+    if (status == TL_OK)
+        tl_out_one(&call->out, columns, TL_OBJECT(TL_STR("file", path)));
+    return status;
+}
+
 /* It does without tl_operation_run: the hints go by the library's own names for fields, and the
  * workspace ends with the command. */
 enum tl_status tl_cmd_operate(const struct tl_cmd *cmd, struct tl_call *call, struct tl_why *why)
 {
     const bool tells = cmd->done != NULL && call->out.format == TL_OUT_TABLE;
+    const char *out = tl_opt_value(&call->args, "out");
     struct operation_reader r = {.cmd = cmd, .given = &call->args, .args = tl_json_object()};
     enum tl_status status;
 
@@ -329,7 +355,9 @@ enum tl_status tl_cmd_operate(const struct tl_cmd *cmd, struct tl_call *call, st
     if (status == TL_OK)
         status = read_files(&r, why);
     if (status == TL_OK)
-        status = tl_operation_call(call->ws, &r.in, tells ? TL_UNSEEN : call->sink, why);
+        status = cmd->operation->media != NULL
+                     ? save(call, &r.in, out, why)
+                     : tl_operation_call(call->ws, &r.in, tells ? TL_UNSEEN : call->sink, why);
     tl_json_free(r.args);
     return tells ? tl_call_done(call, status, cmd->done, why) : status;
 }

@@ -37,6 +37,12 @@ struct tl_binding {
         .param = (PARAM), .option = (OPTION), .value = (VALUE), .help = (HELP)                     \
     }
 
+/* A command needs this option if its operation gives a file. */
+#define TL_OPT_OUT                                                                                 \
+    {                                                                                              \
+        "out", "FILE", "where to write it; the file must not exist yet"                            \
+    }
+
 #define TL_DERIVED_OPTIONS_MAX 32u
 struct tl_derived_options {
     size_t count;

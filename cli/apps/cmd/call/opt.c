@@ -225,6 +225,18 @@ enum tl_status tl_opt_between(const struct tl_args *args, const char *name, stru
     return TL_ERR_USAGE;
 }
 
+enum tl_status tl_opt_word_number(const struct tl_args *args, size_t at, const char *field,
+                                  uint64_t *out, struct tl_why *why)
+{
+    const char *word = args->word[at];
+    const size_t digits = strspn(word, "0123456789");
+
+    if (digits == 0 || digits > 18 || word[digits] != '\0')
+        return tl_why_field(why, TL_ERR_USAGE, field, "'%s' is not a valid %s number", word, field);
+    *out = strtoull(word, NULL, 10);
+    return TL_OK;
+}
+
 static bool is_date(const struct tl_opt *opt)
 {
     return opt != NULL && opt->value != NULL && strcmp(opt->value, "DATE") == 0;

@@ -58,6 +58,10 @@ struct tl_bounds {
 };
 TL_MUST_USE enum tl_status tl_opt_between(const struct tl_args *args, const char *name,
                                           struct tl_bounds bounds, int64_t unless, int64_t *out);
+/* tl_opt_word_number reads the plain word at this place as the number of a record or a run, which
+ * `field` says. */
+TL_MUST_USE enum tl_status tl_opt_word_number(const struct tl_args *args, size_t at,
+                                              const char *field, uint64_t *out, struct tl_why *why);
 /* tl_opt_check_dates refuses an option whose value is called DATE and is not like 2026-03-31.  main
  * calls it before a command acts, so tl_opt_day, which reads such an option, cannot fail. */
 TL_MUST_USE enum tl_status tl_opt_check_dates(const struct tl_args *args);

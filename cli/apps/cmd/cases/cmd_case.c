@@ -5,33 +5,21 @@
 #include "tl/case_timeline.h"
 #include "tl/cases.h"
 
-#include <errno.h>
-
 static const struct tl_opt options[] = {TL_OPT_MAP, TL_OPT_TO, TL_OPT_END};
 static const struct tl_opt statement_options[] = {
     TL_OPT_MAP,
     {"since", "DATE", "postings from this day on, with the earlier balance brought forward"},
     TL_PAST_OPTIONS,
     TL_OPT_END};
+#define RECORD_HINT "the first column of `tally case history` has the record numbers"
 static const struct tl_hint hints[] = {
-    {"leaf", "the first column of `tally case history` has the record numbers"}, {NULL, NULL}};
+    {"leaf", RECORD_HINT}, {"record", RECORD_HINT}, {NULL, NULL}};
 
 static enum tl_status timeline(struct tl_call *call, struct tl_why *why)
 {
     const struct tl_story_request request = {.name = tl_call_case(call, call->args.word[0])};
 
     return tl_case_story(call->ws, &request, call->sink, why);
-}
-
-static enum tl_status leaf_read(const char *word, uint64_t *leaf, struct tl_why *why)
-{
-    char *end;
-
-    errno = 0;
-    *leaf = strtoull(word, &end, 10);
-    if (word[0] >= '0' && word[0] <= '9' && *end == '\0' && errno == 0)
-        return TL_OK;
-    return tl_why_field(why, TL_ERR_USAGE, "leaf", "'%s' is not a record number", word);
 }
 
 static enum tl_status explain(struct tl_call *call, struct tl_why *why)
@@ -43,7 +31,7 @@ static enum tl_status explain(struct tl_call *call, struct tl_why *why)
         status = tl_opt_all_read(&call->args);
         return status == TL_OK ? tl_cases_why(call->ws, &request.name, call->sink, why) : status;
     }
-    status = leaf_read(call->args.word[1], &request.leaf, why);
+    status = tl_opt_word_number(&call->args, 1, "record", &request.leaf, why);
     if (status == TL_OK)
         status = tl_call_ledger_source(call, &request.source);
     return status == TL_OK ? tl_cases_explain(call->ws, &request, call->sink, why) : status;

@@ -40,23 +40,15 @@ static enum tl_status decide(struct tl_call *call, enum tl_consent consent, stru
     return status == TL_OK ? verdict : status;
 }
 
-static enum tl_status run_read(const char *word, int64_t *run, struct tl_why *why)
-{
-    const size_t digits = strspn(word, "0123456789");
-
-    if (digits == 0 || digits > 18 || word[digits] != '\0')
-        return tl_why_field(why, TL_ERR_USAGE, "run", "'%s' is not the number of a run", word);
-    *run = strtoll(word, NULL, 10);
-    return TL_OK;
-}
-
 static enum tl_status undo(struct tl_call *call, struct tl_why *why)
 {
     struct tl_undo_request request = {.allow_later = tl_opt_given(&call->args, "allow-later")};
     const enum tl_consent consent = tl_call_consent(call);
     struct tl_undo *plan = NULL;
-    enum tl_status status = run_read(call->args.word[0], &request.run, why);
+    uint64_t run = 0;
+    enum tl_status status = tl_opt_word_number(&call->args, 0, "run", &run, why);
 
+    request.run = (int64_t)run;
     if (status == TL_OK)
         status = tl_opt_all_read(&call->args);
     if (status == TL_OK)

@@ -35,6 +35,7 @@ static const struct tl_opt get_options[] = {
 static const struct tl_hint get_hints[] = {
     {"absence", "for the entry types that --absence takes, see: tally submit --help"},
     {"custody", "give --custody or --absence"},
+    {"record", "find record numbers with: tally case history"},
     {NULL, NULL}};
 
 static const struct tl_opt verify_options[] = {
@@ -46,22 +47,6 @@ static const struct tl_opt verify_options[] = {
 static const struct tl_hint verify_hints[] = {{"tlog_policy", "give it with --policy FILE"},
                                               {"leaf", "give the record with --leaf FILE"},
                                               {NULL, NULL}};
-
-static enum tl_status leaf_number(const char *word, uint64_t *leaf)
-{
-    uint64_t value = 0;
-
-    for (const char *at = word; *at != '\0'; at++) {
-        if (*at < '0' || *at > '9' || value > UINT64_MAX / 10u - 1u) {
-            (void)tl_fail(TL_ERR_USAGE, "find record numbers with: tally case history",
-                          "'%s' is not a valid record number", word);
-            return TL_ERR_USAGE;
-        }
-        value = value * 10u + (uint64_t)(*at - '0');
-    }
-    *leaf = value;
-    return TL_OK;
-}
 
 /* Prints what the receipt proves; says why when it proves nothing. */
 static enum tl_status show(const struct tl_call *call, enum tl_status status, struct tl_json *row,
@@ -290,7 +275,7 @@ static enum tl_status run_get(struct tl_call *call, struct tl_why *why)
         return get_case(call, why);
     status = tl_cmd_words(call, 1, 1, "the record number");
     if (status == TL_OK)
-        status = leaf_number(call->args.word[0], &leaf);
+        status = tl_opt_word_number(&call->args, 0, "record", &leaf, why);
     if (status == TL_OK)
         status = tl_workspace_connect(call->ws, why);
     return status == TL_OK ? get_leaf(call, call->ws, leaf, why) : status;

@@ -8,6 +8,7 @@
 
 #include "tl/erasure.h"
 #include "tl/file.h"
+#include "tl/operations.h"
 #include "tl/proofs.h"
 
 static const struct tl_opt request_options[] = {
@@ -96,32 +97,6 @@ static enum tl_status attest(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-/* ---- list -------------------------------------------------------------- */
-
-static enum tl_status list(struct tl_call *call, struct tl_why *why)
-{
-    static const struct tl_column columns[] = {
-        TL_COLUMN("case", "case", TEXT),
-        TL_COLUMN("stage", "erasure", WORD),
-        TL_COLUMN("ordered_on", "ordered on", TEXT),
-        TL_COLUMN("missing_words", "missing", TEXT),
-        TL_COLUMN("kept_until", "file kept until", DATE, .sparse = true),
-        TL_COLUMN("removed_words", "not waited for", TEXT),
-        TL_COLUMN_END};
-    struct tl_client *client = NULL;
-    struct tl_json *rows = tl_json_array();
-    struct tl_id id;
-    struct tl_id *only = call->args.words > 0 ? &id : NULL;
-    enum tl_status status = begin(call, only, &client, why);
-
-    if (status == TL_OK)
-        status = tl_erasures(call->ws, only, rows, why);
-    if (status == TL_OK)
-        tl_out_rows(&call->out, columns, tl_json_keep(rows));
-    tl_json_free(rows);
-    return status;
-}
-
 /* ---- receipt ----------------------------------------------------------- */
 
 static enum tl_status receipt(struct tl_call *call, struct tl_why *why)
@@ -195,8 +170,8 @@ const struct tl_cmd tl_erasure_request_commands[] = {
      .options = receipt_options + 1,
      .hints = hints,
      .reads = true,
-     TL_TAKES(0, 1, ""),
-     .act = list},
+     .operation = &tl_op_erasures,
+     .words = "case"},
     {.name = "erasure receipt",
      .usage = "CASE [--out FILE]",
      .summary = "fetch the receipt that every holder attested the erasure",

@@ -115,8 +115,6 @@ static void add_several(struct tl_page *page, const struct tl_json *debts)
     (void)describe(page, open);
     tl_whole_plans_show(page);
     TL_SET(page->data, TL_TREE("total", total_of(debts)),
-           TL_BOOL("has_open", tl_json_count(open) > 0),
-           TL_BOOL("has_closed", tl_json_count(closed) > 0),
            TL_BOOL("has_credits", tl_json_count(credits) > 0), TL_TREE("in_credit", credits),
            TL_TREE("open", open), TL_TREE("closed", closed));
     tl_json_set_bool(page->data, "has_more", tl_portal_visitor(page)->has_more);

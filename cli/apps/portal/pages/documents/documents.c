@@ -157,9 +157,7 @@ static bool list_documents(struct tl_page *page)
         else
             tl_json_add(others, tl_portal_debt_words(page, debt));
     }
-    TL_SET(page->data, TL_BOOL("has_documents", tl_json_count(documents) > 0),
-           TL_BOOL("has_others", tl_json_count(others) > 0), TL_TREE("documents", documents),
-           TL_TREE("others", others));
+    TL_SET(page->data, TL_TREE("documents", documents), TL_TREE("others", others));
     return tl_page_is_ok(page, status, &why);
 }
 
@@ -172,7 +170,6 @@ static void show_list(struct tl_page *page)
 
         TL_EACH_ITEM (item, all)
             tl_json_add(messages, message_words(page, item));
-        tl_json_set_bool(page->data, "has_messages", tl_json_count(all) > 0);
         tl_json_set(page->data, "messages", messages);
         tl_page_show(page, "documents/list",
                      TL_IN(page, "Notices and documents", "Avisos y documentos"));
