@@ -26,3 +26,14 @@ set_tests_properties(weights_are_as_trained PROPERTIES LABELS "cli;long")
 # The assistant acts rightly on text that people wrote.
 add_test(NAME real_text COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/real_text.py ${CMAKE_BINARY_DIR} --half seen)
 set_tests_properties(real_text PROPERTIES LABELS "cli;long" SKIP_RETURN_CODE 77 TIMEOUT 900)
+
+# A build that checks itself also fails on a JSON key that nothing writes.
+if(TL_VERIFY)
+    file(GLOB_RECURSE key_users CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/cli/*.c ${CMAKE_SOURCE_DIR}/cli/*.h
+        ${CMAKE_SOURCE_DIR}/cli/*.def ${CMAKE_SOURCE_DIR}/cli/*.sql ${CMAKE_SOURCE_DIR}/cli/*.html)
+    add_custom_command(OUTPUT keys_checked COMMENT "Checking JSON keys"
+        COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/check_keys.py
+        COMMAND ${CMAKE_COMMAND} -E touch keys_checked
+        DEPENDS check_keys.py ${key_users})
+    add_custom_target(check_keys ALL DEPENDS keys_checked)
+endif()

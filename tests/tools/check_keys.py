@@ -273,7 +273,7 @@ def faults_in(root: Path) -> list[str]:
         )
 
     return [
-        f"{path}:{line}: nothing that this file can see writes the key '{key}'"
+        f"{path}:{line}: error: nothing that this file can see writes the key '{key}' (see check_keys.py)"
         for path, line, key in sorted(set(keys.read))
         if not is_written(path, key)
     ]

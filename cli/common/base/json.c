@@ -5,7 +5,6 @@
 #include "mem.h"
 
 #include "tl/base64.h"
-#include "tl/check.h"
 #include "tl/entry.h"
 #include "tl/input_limits.h"
 
@@ -270,17 +269,17 @@ struct tl_json *tl_json_parse(struct tl_bytes text, char *why, size_t why_len)
     json_t *value = json_loadb((const char *)text.ptr, text.len, JSON_REJECT_DUPLICATES, &error);
 
     if (value == NULL && json_error_code(&error) == json_error_stack_overflow) {
-        TL_FORMAT_INTO(why, why_len,
-                       "line %d, column %d: nested too deeply: the limit is %u; check the brackets",
-                       error.line, error.column, TL_JSON_DEPTH_MAX);
+        tl_shorten(why, why_len,
+                   "line %d, column %d: nested too deeply: the limit is %u; check the brackets",
+                   error.line, error.column, TL_JSON_DEPTH_MAX);
         return NULL;
     }
     if (value == NULL) {
         const bool nul = json_error_code(&error) == json_error_null_character ||
                          json_error_code(&error) == json_error_null_byte_in_key;
 
-        TL_FORMAT_INTO(why, why_len, "line %d, column %d: %s", error.line, error.column,
-                       nul ? TL_JSON_HAS_NUL : error.text);
+        tl_shorten(why, why_len, "line %d, column %d: %s", error.line, error.column,
+                   nul ? TL_JSON_HAS_NUL : error.text);
         return NULL;
     }
     return ours(value);
@@ -410,7 +409,6 @@ void tl_json_share(struct tl_json *to, const struct tl_json *from, const char *k
         const size_t len = strcspn(at, " ");
         char key[64];
 
-        TL_CHECK(len < sizeof key);
         TL_FORMAT(key, "%.*s", (int)len, at);
         tl_json_set(to, key, tl_json_keep(tl_json_get(from, key)));
         at += len;
@@ -419,9 +417,7 @@ void tl_json_share(struct tl_json *to, const struct tl_json *from, const char *k
 
 struct tl_json *tl_json_try(struct tl_bytes text)
 {
-    char why[80];
-
-    return tl_json_parse(text, why, sizeof why);
+    return tl_json_parse(text, NULL, 0);
 }
 
 int64_t tl_json_sum(const struct tl_json *rows, const char *key)

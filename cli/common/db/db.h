@@ -32,7 +32,7 @@ struct tl_cell tl_cell_blob(struct tl_bytes bytes);
 /* A cell's text, or "" without one: borrowed, and as a copy to free with tl_mem_free. */
 const char *tl_cell_chars(const struct tl_cell *cell);
 char *tl_cell_dup(const struct tl_cell *cell);
-/* tl_cell_copy writes a text with its terminator, cut to `cap`; "" if the cell has none. */
+/* tl_cell_copy writes a text with its terminator, which must fit; "" if the cell has none. */
 void tl_cell_copy(char *out, size_t cap, const struct tl_cell *cell);
 
 static inline struct tl_cell tl_cell_same(struct tl_cell cell)
