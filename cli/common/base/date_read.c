@@ -30,6 +30,14 @@ const char *tl_month_name(int32_t month)
     return months[month - 1].name;
 }
 
+const char *tl_weekday_name(size_t weekday)
+{
+    static const char *const names[] = {"Monday", "Tuesday",  "Wednesday", "Thursday",
+                                        "Friday", "Saturday", "Sunday"};
+
+    return names[weekday];
+}
+
 /* The month that a word names in English, German, French or Spanish, from 1; or 0. */
 static int32_t month_named(struct tl_bytes word)
 {
@@ -235,6 +243,21 @@ enum tl_status tl_time_read(struct tl_bytes text, const char *format, struct tl_
     if (s.bad)
         return TL_ERR_ENCODING;
     return s.time.hour > 23 || s.time.minute > 59 || s.time.second > 59 ? TL_ERR_RANGE : TL_OK;
+}
+
+int64_t tl_header_time_s(struct tl_bytes text)
+{
+    const bool named = text.len > 5 && text.ptr[3] == ',';
+    const struct tl_bytes rest = named ? tl_bytes(text.ptr + 5, text.len - 5u) : text;
+    const char *format = rest.len > 0 && rest.ptr[rest.len - 1u] == 'T' ? "%-d %b %Y %H:%M:%S GMT"
+                                                                        : "%-d %b %Y %H:%M:%S %z";
+    struct tl_clock_time time;
+    int32_t day;
+
+    if (tl_date_read(rest, format, &day) != TL_OK || tl_time_read(rest, format, &time) != TL_OK)
+        return 0;
+    return (((int64_t)day * 24 + time.hour) * 60 + time.minute - time.offset_min) * 60 +
+           time.second;
 }
 
 /* ---- without a stated format ---- */

@@ -28,6 +28,10 @@ struct tl_clock_time {
 TL_MUST_USE enum tl_status tl_time_read(struct tl_bytes text, const char *format,
                                         struct tl_clock_time *out);
 
+/* tl_header_time_s reads the time of a mail or HTTP header, such as "Fri, 24 May 2019 17:44:46
+ * +0000" or the same with GMT, as seconds since 1970.  0: it is not that. */
+int64_t tl_header_time_s(struct tl_bytes text);
+
 #define TL_DATE_TEXT   11u /* of tl_date_text */
 #define TL_DATE_FORMAT 64u
 
@@ -55,5 +59,7 @@ bool tl_date_format_turn(char *format);
 int32_t tl_date_of(int64_t year, int64_t month, int64_t day);
 /* The English name of a month from 1 to 12.  Its first three letters are its short name. */
 const char *tl_month_name(int32_t month);
+/* The English name of a weekday, from 0 for Monday. */
+const char *tl_weekday_name(size_t weekday);
 
 #endif

@@ -135,25 +135,15 @@ enum tl_status tl_xml_read(struct tl_zip *zip, const char *part, struct tl_xml_s
 enum tl_status tl_xml_text(struct tl_text *text, size_t max, struct tl_xml_sink *sink,
                            struct tl_why *why)
 {
-    struct tl_draft whole = {0};
-    uint8_t piece[65536];
-    enum tl_status status = TL_OK;
+    char *data;
+    size_t len;
+    enum tl_status status = tl_text_rest(text, max, &data, &len);
 
-    for (size_t got = 1; status == TL_OK && got > 0;) {
-        got = sizeof piece;
-        status = tl_text_read(text, piece, &got);
-        if (status == TL_OK && whole.len + got > max)
-            status = tl_why_set(why, TL_ERR_LIMIT,
-                                "it is larger than the limit of %zu MiB; split it", max >> 20);
-        if (status == TL_OK)
-            tl_draft_put(&whole, (const char *)piece, got);
-    }
     if (status == TL_OK)
         status = tl_confined_run(
-            &tl_xml_job,
-            (struct tl_confined_input){(struct tl_bytes[]){tl_bytes(whole.text, whole.len)}, 1},
+            &tl_xml_job, (struct tl_confined_input){(struct tl_bytes[]){tl_bytes(data, len)}, 1},
             &(struct tl_confined_taker){hear, &(struct xml_listener){NULL, sink, why, 0}}, why);
-    tl_mem_free(whole.text);
+    tl_mem_free(data);
     return status;
 }
 

@@ -112,21 +112,6 @@ const char *tl_answer_shown(const struct tl_answer_word *word)
                                                                                       : word->text;
 }
 
-/* Fri, 24 May 2019 17:44:46 +0000 */
-static int64_t rfc2822_time(const char *text)
-{
-    static const char format[] = "%-d %b %Y %H:%M:%S %z";
-    const char *comma = strstr(text, ", ");
-    const struct tl_bytes rest = tl_bytes_str(comma != NULL ? comma + 2 : text);
-    struct tl_clock_time time;
-    int32_t day;
-
-    if (tl_date_read(rest, format, &day) != TL_OK || tl_time_read(rest, format, &time) != TL_OK)
-        return 0;
-    return (((int64_t)day * 24 + time.hour) * 60 + time.minute - time.offset_min) * 60 +
-           time.second;
-}
-
 int64_t tl_answer_time(const struct tl_json *answer, const char *path)
 {
     struct tl_answer_word word = tl_answer_word(answer, path);
@@ -144,6 +129,6 @@ int64_t tl_answer_time(const struct tl_json *answer, const char *path)
     else if (tl_moment_read(tl_bytes_str(word.text), &moment) == TL_OK)
         time_s = moment.time_s;
     else
-        time_s = rfc2822_time(word.text);
+        time_s = tl_header_time_s(tl_bytes_str(word.text));
     return time_s > 0 && time_s < TIME_MAX_S ? time_s : 0;
 }

@@ -36,7 +36,6 @@ struct placement {
     struct tl_json *strangers; /* the numbers for which a row names another person */
     size_t status_column;
     int64_t left_out; /* readable rows that place no account, because of their problem */
-    bool has_header;
 };
 
 static const char *key_of(char out[24], size_t line)
@@ -62,23 +61,14 @@ static bool add_problem(struct placement *p, size_t line, const char *column, co
 
 #define UNREAD INT64_MAX
 
-static void cell_copy(char out[80], const struct tl_csv_row *row, size_t column)
-{
-    out[0] = '\0';
-    if (column < row->count)
-        tl_shorten(out, 80, "%.*s", (int)row->field[column].len,
-                   (const char *)row->field[column].ptr);
-}
-
 /* With four decimals.  Accounting formats print zero as a dash. */
-static int64_t amount_in(const struct placement *p, const struct tl_csv_row *row,
+static int64_t amount_in(const struct placement *p, const struct tl_cells_row *row,
                          enum tl_list_role role)
 {
-    char text[80];
+    const char *text = tl_cell(row, (size_t)p->suggest.of[role]);
     struct tl_amount_readings read;
     int64_t amount;
 
-    cell_copy(text, row, (size_t)p->suggest.of[role]);
     if (strpbrk(text, "123456789") == NULL)
         return strpbrk(text, "0-") != NULL ? 0 : UNREAD;
     read = tl_amount_readings_of(tl_bytes_str(text));
@@ -86,39 +76,13 @@ static int64_t amount_in(const struct placement *p, const struct tl_csv_row *row
     return amount != 0 ? amount : UNREAD;
 }
 
-static int64_t owed_in(const struct placement *p, const struct tl_csv_row *row)
+static int64_t owed_in(const struct placement *p, const struct tl_cells_row *row)
 {
     const bool open = p->suggest.of[TL_LIST_OPEN_AMOUNT] >= 0;
     const int64_t amount = amount_in(p, row, open ? TL_LIST_OPEN_AMOUNT : TL_LIST_AMOUNT);
     const int64_t paid = open ? UNREAD : amount_in(p, row, TL_LIST_PAID_AMOUNT);
 
     return amount == UNREAD || paid == UNREAD || amount < 0 || paid < 0 ? amount : amount - paid;
-}
-
-static enum tl_status take_number(void *host, const struct tl_csv_row *row)
-{
-    struct placement *p = host;
-    const size_t column = (size_t)p->suggest.of[TL_LIST_REFERENCE];
-    uint8_t room[4u * TL_NAME_MAX + 1u] = {0};
-    struct tl_buf buf = tl_buf(room, sizeof room - 1u);
-    char key[24];
-
-    if (p->has_header && column < row->count && tl_word_clean(&buf, row->field[column]).len > 0) {
-        const char *number = (const char *)room;
-        const int64_t owed = owed_in(p, row);
-        char status[80];
-
-        room[buf.len] = '\0';
-        tl_json_set_str(p->numbers, key_of(key, row->line), number);
-        if (tl_json_get(p->owed, number) == NULL || owed > tl_json_get_int(p->owed, number))
-            tl_json_set_int(p->owed, number, owed);
-        cell_copy(status, row, p->status_column);
-        tl_json_set_filled(p->said, number, status);
-        if (tl_json_get(p->lines, number) == NULL)
-            tl_json_set_int(p->lines, number, (int64_t)row->line);
-    }
-    p->has_header = true;
-    return TL_OK;
 }
 
 /* The status that holds the debt.  It keeps the file's own, and each new figure is checked anew. */
@@ -177,20 +141,23 @@ static bool take_state(void *host, struct tl_json *row)
 
 static enum tl_status numbers_read(struct placement *p)
 {
-    const char *heading[] = {tl_suggest_column(&p->suggest, TL_LIST_REFERENCE)->name, NULL};
-    const struct tl_table_wants wants = {.sheet = p->u.sheet,
-                                         .encoding = p->u.encoding,
-                                         .delimiter = p->suggest.found.delimiter,
-                                         .quiet = true,
-                                         .names = tl_table_names_any,
-                                         .context = (void *)heading};
-    const enum tl_status status =
-        tl_table_read(p->u.spool.path, &wants,
-                      &(struct tl_csv_sink){take_number, tl_csv_pass_over, p}, NULL, p->u.v.why);
+    const struct tl_cells *cells = &p->suggest.cells;
 
-    return status == TL_OK
-               ? tl_guest_accounts_each(&p->u.v, &(struct tl_guest_visitor){take_state, p})
-               : tl_guest_upload_unreadable(&p->u, status);
+    for (const struct tl_cells_row *row = cells->rows; row < cells->rows + cells->count; row++) {
+        const char *number = tl_cell(row, (size_t)p->suggest.of[TL_LIST_REFERENCE]);
+        const int64_t owed = owed_in(p, row);
+        char key[24];
+
+        if (number[0] == '\0')
+            continue;
+        tl_json_set_str(p->numbers, key_of(key, row->line), number);
+        if (tl_json_get(p->owed, number) == NULL || owed > tl_json_get_int(p->owed, number))
+            tl_json_set_int(p->owed, number, owed);
+        tl_json_set_filled(p->said, number, TL_BRIEF(76, tl_cell(row, p->status_column)));
+        if (tl_json_get(p->lines, number) == NULL)
+            tl_json_set_int(p->lines, number, (int64_t)row->line);
+    }
+    return tl_guest_accounts_each(&p->u.v, &(struct tl_guest_visitor){take_state, p});
 }
 
 /* ---- the importer's findings ---- */

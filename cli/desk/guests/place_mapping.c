@@ -58,7 +58,7 @@ static bool has(const struct tl_suggest *s, enum tl_list_role role)
 
 static const char *lacking(const struct tl_suggest *s)
 {
-    if (s->headless)
+    if (s->cells.headless)
         return "a first row that names the columns";
     if (!has(s, TL_LIST_REFERENCE))
         return "a column \"Account number\"";
@@ -73,7 +73,7 @@ static const char *lacking(const struct tl_suggest *s)
 
 static bool is_ambiguous(const struct tl_suggest *s, enum tl_list_role role)
 {
-    const struct tl_list_column *column = tl_suggest_column(s, role);
+    const struct tl_cells_column *column = tl_suggest_column(s, role);
     char format[TL_DATE_FORMAT];
 
     return column != NULL && !tl_suggest_format(s, column, format);
@@ -100,7 +100,7 @@ static const char *other_words(const struct tl_suggest *s, const struct tl_sugge
 {
     const struct tl_identity_columns identity = tl_suggest_identity(s);
 
-    if (tl_name_columns_have(&s->name, column))
+    if (tl_name_columns_have(&s->cells.name, column))
         return "name";
     if (column == tl_suggest_billed(s))
         return "email address that was billed";
@@ -131,14 +131,14 @@ static void describe(struct tl_guest_upload *u, const struct tl_suggest *s,
                                                      [TL_LIST_REMINDED_ON] = "last reminder",
                                                      [TL_LIST_REMINDER_LEVEL] = "reminders"};
 
-    for (size_t i = 0; i < s->columns; i++) {
+    for (size_t i = 0; i < s->cells.columns; i++) {
         char text[120] = "";
 
         for (size_t role = 0; role < TL_LIST_ROLES; role++)
             if (s->of[role] == (int)i && words[role] != NULL)
                 tl_shorten_more(text, sizeof text, "%s%s", text[0] != '\0' ? " and " : "",
                                 words[role]);
-        tl_guest_upload_column(u, tl_bytes_str(s->column[i].name),
+        tl_guest_upload_column(u, tl_bytes_str(s->cells.column[i].name),
                                text[0] != '\0' ? text : other_words(s, told, i));
     }
 }
@@ -153,8 +153,8 @@ static enum tl_status columns_find(struct tl_guest_upload *u, struct tl_suggest 
     s->of_consumers = !commercial;
     if (status == TL_OK) {
         tl_suggest_prefer_debts(s);
-        s->holds_statuses =
-            strncmp(policy, "us-", 3) == 0 && tl_suggest_facts(s).of[TL_INTAKE_STATUS] < s->columns;
+        s->holds_statuses = strncmp(policy, "us-", 3) == 0 &&
+                            tl_suggest_facts(s).of[TL_INTAKE_STATUS] < s->cells.columns;
         status = tl_suggest_check(s, u->spool.path, u->sheet, &u->listener, why);
     }
     if (status != TL_OK)
@@ -182,48 +182,21 @@ static enum tl_status columns_find(struct tl_guest_upload *u, struct tl_suggest 
 
 /* ---- accounts that an earlier release numbered ---- */
 
-struct place_numberer {
-    const struct tl_guest_view *v;
-    const struct tl_suggest *s;
-    bool swapped;
-};
-
-static enum tl_status see_numbers(void *host, const struct tl_csv_row *row)
-{
-    struct place_numberer *n = host;
-    const size_t account = (size_t)n->s->of[TL_LIST_REFERENCE];
-    const size_t customer = (size_t)n->s->of[TL_LIST_CUSTOMER_NUMBER];
-
-    if (!n->swapped && account < row->count && customer < row->count &&
-        !tl_bytes_eq(row->field[account], row->field[customer]))
-        n->swapped =
-            tl_db_number(n->v->book->db,
-                         "SELECT 1 FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
-                         " coalesce(n.customer, ?) = ? AND n.number = ? AND c.owner = ?",
-                         TL_VALUES(tl_cell_bytes(row->field[account]),
-                                   tl_cell_bytes(row->field[account]),
-                                   tl_cell_bytes(row->field[customer]), n->v->name.id),
-                         0) != 0;
-    return TL_OK;
-}
-
 /* Uploads once took the customer number for the account's.  Such rows must not be opened again. */
 static bool is_renumbered(const struct tl_guest_upload *u, const struct tl_suggest *s)
 {
-    const char *heading[] = {tl_suggest_column(s, TL_LIST_REFERENCE)->name, NULL};
-    const struct tl_table_wants wants = {.sheet = u->sheet,
-                                         .encoding = u->encoding,
-                                         .delimiter = s->found.delimiter,
-                                         .quiet = true,
-                                         .names = tl_table_names_any,
-                                         .context = (void *)heading};
-    struct place_numberer n = {&u->v, s, false};
+    for (size_t i = 0; i < s->cells.count && has(s, TL_LIST_CUSTOMER_NUMBER); i++) {
+        const char *account = tl_cell(&s->cells.rows[i], (size_t)s->of[TL_LIST_REFERENCE]);
+        const char *customer = tl_cell(&s->cells.rows[i], (size_t)s->of[TL_LIST_CUSTOMER_NUMBER]);
 
-    return has(s, TL_LIST_CUSTOMER_NUMBER) &&
-           tl_table_read(u->spool.path, &wants,
-                         &(struct tl_csv_sink){see_numbers, tl_csv_pass_over, &n}, NULL,
-                         &(struct tl_why){0}) == TL_OK &&
-           n.swapped;
+        if (strcmp(account, customer) != 0 &&
+            tl_db_number(u->v.book->db,
+                         "SELECT 1 FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
+                         " coalesce(n.customer, ?) = ? AND n.number = ? AND c.owner = ?",
+                         TL_VALUES(account, account, customer, u->v.name.id), 0) != 0)
+            return true;
+    }
+    return false;
 }
 
 static void swap_numbers(struct tl_guest_upload *u, struct tl_suggest *s)

@@ -38,27 +38,12 @@ static bool is_named(struct tl_bytes name, const char *wanted)
     return name.len == strlen(wanted) && strncasecmp((const char *)name.ptr, wanted, name.len) == 0;
 }
 
-/* "Sun, 06 Nov 1994 08:49:37 GMT"; 0: it is not that. */
-static int64_t http_time_s(struct tl_bytes text)
-{
-    static const char format[] = "%d %b %Y %H:%M:%S GMT";
-    struct tl_clock_time time;
-    int32_t day;
-
-    if (text.len < 5)
-        return 0;
-    text = tl_bytes(text.ptr + 5, text.len - 5u);
-    if (tl_date_read(text, format, &day) != TL_OK || tl_time_read(text, format, &time) != TL_OK)
-        return 0;
-    return (((int64_t)day * 24 + time.hour) * 60 + time.minute) * 60 + time.second;
-}
-
 static void on_header(void *host, struct tl_bytes name, struct tl_bytes value)
 {
     struct exchange *exchange = host;
 
     if (is_named(name, "date") && exchange->session->first_answer_s == 0)
-        exchange->session->first_answer_s = http_time_s(value);
+        exchange->session->first_answer_s = tl_header_time_s(value);
     if (is_named(name, "location") && value.len < URL_MAX)
         TL_FORMAT_INTO(exchange->location, URL_MAX, "%.*s", (int)value.len,
                        (const char *)value.ptr);

@@ -299,6 +299,13 @@ enum tl_status tl_cells_read(struct tl_cells *cells, const char *path, const cha
     codes_mend(cells);
     sample(cells);
     bands_confirm(cells);
+    cells->heading = tl_texts_room(cells->texts, cells->columns * sizeof *cells->heading);
+    for (size_t c = 0; c < cells->columns; c++) {
+        const struct tl_cells_column *column = &cells->column[c];
+
+        cells->heading[c] =
+            !cells->for_mapping || (column->named && column->values.filled > 0) ? column->name : "";
+    }
     return TL_OK;
 }
 

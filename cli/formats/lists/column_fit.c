@@ -190,7 +190,8 @@ uint32_t tl_columns_fit(const struct tl_cells *cells, enum tl_list_role role, si
         return 0;
     /* An earlier balance or date counts only where the list has no better one. */
     if (role <= TL_LIST_CREDIT || role == TL_LIST_PAID_AMOUNT) {
-        const struct tl_stated_columns stated = tl_stated_columns_find(cells);
+        const struct tl_stated_columns stated =
+            tl_stated_columns_among(cells->columns, cells->heading);
 
         if (tl_stated_columns_have(&stated, column))
             return role == TL_LIST_BALANCE && column == stated.of[TL_STATED_BALANCE] ? 1u : 0u;

@@ -8,15 +8,10 @@
 #include <stdio.h>
 #include <string.h>
 
-static const char *heading_at(const void *host, size_t column)
-{
-    return ((const struct tl_cells *)host)->column[column].name;
-}
-
 struct tl_identity_columns tl_identities_find(const struct tl_cells *cells, bool of_consumers)
 {
-    return tl_identity_columns_find(&cells->name, of_consumers ? cells->columns : 0, heading_at,
-                                    cells);
+    return tl_identity_columns_find(&cells->name, of_consumers ? cells->columns : 0,
+                                    cells->heading);
 }
 
 const char *const *tl_identities_cells(const struct tl_cells *cells,
@@ -42,7 +37,7 @@ const char *const *tl_identities_cells(const struct tl_cells *cells,
 struct tl_intake_columns tl_facts_find(struct tl_open_reader *r)
 {
     return tl_intake_columns_find(r->request->of_consumers ? r->cells.columns : 0,
-                                  tl_layout_is(r, "dates", "dmy"), heading_at, &r->cells);
+                                  tl_layout_is(r, "dates", "dmy"), r->cells.heading);
 }
 
 /* A status that only says that the row is open is no fact. */

@@ -1,16 +1,6 @@
 /* A list's cells that itemize a debt for its validation notice (ADR 115). */
 #include "reader.h"
 
-static const char *heading_of(const void *cells, size_t column)
-{
-    return ((const struct tl_cells *)cells)->column[column].name;
-}
-
-struct tl_stated_columns tl_stated_columns_find(const struct tl_cells *cells)
-{
-    return tl_stated_columns_among(cells->columns, heading_of, cells);
-}
-
 const char *const *tl_stated_cells(struct tl_open_reader *r,
                                    const struct tl_stated_columns *columns, size_t row)
 {

@@ -130,7 +130,7 @@ void tl_other_columns_read(struct tl_open_reader *r)
     const struct tl_cells *cells = &r->cells;
     const size_t po_number = tl_other_column_choose(r, TL_KEY_PO_NUMBER, heads_po_number);
     const size_t description = description_choose(r);
-    const struct consumer_columns more = {tl_stated_columns_find(cells),
+    const struct consumer_columns more = {tl_stated_columns_among(cells->columns, cells->heading),
                                           tl_identities_find(cells, r->request->of_consumers),
                                           tl_facts_find(r)};
     bool *used = tl_texts_room(cells->texts, (cells->columns + 1u) * sizeof *used);

@@ -9,68 +9,14 @@
 #ifndef TL_LISTS_READER_H
 #define TL_LISTS_READER_H
 
+#include "cells.h"
 #include "open_list.h"
 #include "texts.h"
 
 #include "base/currency.h"
-#include "intake/table.h"
-#include "mapping/column_values.h"
-#include "mapping/headings.h"
 #include "mapping/identity_columns.h"
 #include "mapping/intake_facts.h"
 #include "mapping/notation.h"
-
-/* ---- cells.c ---- */
-
-struct tl_cells_row {
-    const uint32_t *start; /* of each cell in `text` */
-    const char *text;
-    uint32_t line;
-    uint16_t count; /* up to the last cell that is filled */
-    uint16_t width; /* as the file has it */
-    bool dated;     /* it has a date and more: most likely an item */
-};
-
-struct tl_cells_column {
-    const char *name;
-    const char *example;
-    struct tl_column_values values; /* of a sample of the dated rows */
-    bool named;                     /* a mapping can name it: no other column has its heading */
-    bool band;                      /* an aging band, such as "31 - 60" */
-    bool deducted;                  /* from the amount: a deposit, credit or further payment */
-    bool written_off;               /* what was written off of each invoice */
-};
-
-struct tl_cells {
-    struct tl_texts **texts;
-    /* The caller sets this to get the rows as an import reads them: without titles, totals and rows
-     * that are broken, and with their headings as the file has them.  Every row counts as dated. */
-    bool for_mapping;
-    bool headless;     /* for a mapping only: the columns are called column_1 and so on */
-    size_t later_rows; /* likewise: those past TL_OPEN_LIST_ROWS_MAX, which are not kept */
-    struct tl_table_found found;
-    struct tl_cells_row *all; /* titles, the header, then `rows` */
-    size_t titles;
-    const struct tl_cells_row *rows;
-    size_t count;
-    size_t sampled;
-    size_t dated;
-    struct tl_cells_column *column;
-    size_t columns;
-    size_t of[TL_LIST_ALL_ROLES]; /* the column of a role, or TL_NO_COLUMN */
-    struct tl_name_columns name;  /* all columns of the customer's name */
-    size_t other_due;             /* for rows whose due date is empty, or TL_NO_COLUMN */
-};
-
-TL_MUST_USE enum tl_status tl_cells_read(struct tl_cells *cells, const char *path,
-                                         const char *sheet, const char *encoding,
-                                         struct tl_why *why);
-void tl_cells_free(struct tl_cells *cells);
-bool tl_columns_unused(const struct tl_cells *cells, size_t column);
-/* As tl_open_list's `unused`; `used` has a flag for each column. */
-const char *tl_columns_left(const struct tl_cells *cells, const bool *used);
-/* Trimmed and on one line; "" for TL_NO_COLUMN and past the end of the row. */
-const char *tl_cell(const struct tl_cells_row *row, size_t column);
 
 /* ---- identities.c ---- */
 
@@ -300,7 +246,6 @@ TL_MUST_USE enum tl_status tl_forms_item(struct tl_open_reader *r, size_t row);
 
 /* ---- itemization_columns.c ---- */
 
-struct tl_stated_columns tl_stated_columns_find(const struct tl_cells *cells);
 /* For a row's item; they last as long as the list. */
 const char *const *tl_stated_cells(struct tl_open_reader *r,
                                    const struct tl_stated_columns *columns, size_t row);

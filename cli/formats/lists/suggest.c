@@ -3,8 +3,9 @@
 
 #include "reader.h"
 
-#include "base/mem.h"
 #include "base/words.h"
+
+#include "tl/basics.h"
 
 /* ---- which column is what ---- */
 
@@ -13,7 +14,7 @@ static bool is_free(const struct tl_suggest *s, size_t column)
     for (size_t role = 0; role < TL_LIST_ROLES; role++)
         if (s->of[role] == (int)column)
             return false;
-    return s->column[column].named && !tl_name_columns_have(&s->name, column);
+    return s->cells.column[column].named && !tl_name_columns_have(&s->cells.name, column);
 }
 
 static bool is_known(const struct tl_suggest *s, enum tl_list_role role)
@@ -45,7 +46,7 @@ static bool could_be_bank(const struct tl_suggest *s)
 
 void tl_suggest_prefer_payments(struct tl_suggest *suggest)
 {
-    const struct tl_list_column *id = tl_suggest_column(suggest, TL_LIST_REFERENCE);
+    const struct tl_cells_column *id = tl_suggest_column(suggest, TL_LIST_REFERENCE);
 
     if (suggest->bank || !could_be_bank(suggest))
         return;
@@ -59,7 +60,7 @@ void tl_suggest_prefer_payments(struct tl_suggest *suggest)
 /* A bank tells movements, both ways, and how to reach nobody. */
 static bool is_bank(const struct tl_suggest *s)
 {
-    const struct tl_list_column *amount = tl_suggest_column(s, TL_LIST_AMOUNT);
+    const struct tl_cells_column *amount = tl_suggest_column(s, TL_LIST_AMOUNT);
 
     if (is_known(s, TL_LIST_DUE_ON) || is_known(s, TL_LIST_OPEN_AMOUNT) ||
         is_known(s, TL_LIST_EMAIL) || is_known(s, TL_LIST_PHONE))
@@ -76,11 +77,11 @@ static bool is_bank(const struct tl_suggest *s)
 static void by_values(struct tl_suggest *s, enum tl_list_role role,
                       bool (*is_one)(const struct tl_column_values *values))
 {
-    for (size_t c = 0; c < s->columns && !is_known(s, role); c++)
-        if (is_free(s, c) && tl_values_fit(&s->column[c].values, role, s->rows) &&
+    for (size_t c = 0; c < s->cells.columns && !is_known(s, role); c++)
+        if (is_free(s, c) && tl_values_fit(&s->cells.column[c].values, role, s->cells.count) &&
             (role == TL_LIST_AMOUNT ||
-             tl_role_by_name(TL_LIST_AGE, tl_bytes_str(s->column[c].name)) == 0) &&
-            is_one(&s->column[c].values))
+             tl_role_by_name(TL_LIST_AGE, tl_bytes_str(s->cells.column[c].name)) == 0) &&
+            is_one(&s->cells.column[c].values))
             s->of[role] = (int)c;
 }
 
@@ -112,12 +113,12 @@ static void fill_by_values(struct tl_suggest *s)
     by_values(s, TL_LIST_CURRENCY, are_currencies);
     if (!is_known(s, TL_LIST_DUE_ON))
         by_values(s, TL_LIST_ISSUED_ON, are_any);
-    if (s->bank && s->headless)
+    if (s->bank && s->cells.headless)
         by_values(s, TL_LIST_TEXT, are_any);
     if (s->bank)
         return;
     by_values(s, TL_LIST_REFERENCE, are_single);
-    if (s->headless) {
+    if (s->cells.headless) {
         by_values(s, TL_LIST_DUE_ON, are_any);
         by_values(s, TL_LIST_CUSTOMER_NAME, are_any);
     }
@@ -127,18 +128,18 @@ static void fill_by_values(struct tl_suggest *s)
  * heading counts all the same, so that bad rows get the errors. */
 static void take_by_heading(struct tl_suggest *s, enum tl_list_role role, enum tl_list_role heading)
 {
-    for (size_t i = 0; i < s->columns && !is_known(s, role); i++)
-        if (s->column[i].named && tl_suggest_unused(s, i) &&
-            tl_role_by_name(heading, tl_bytes_str(s->column[i].name)) >= 100)
+    for (size_t i = 0; i < s->cells.columns && !is_known(s, role); i++)
+        if (s->cells.column[i].named && tl_suggest_unused(s, i) &&
+            tl_role_by_name(heading, tl_bytes_str(s->cells.column[i].name)) >= 100)
             s->of[role] = (int)i;
 }
 
 static bool is_headed(const struct tl_suggest *s, size_t column, const char *one_of,
                       const char *only)
 {
-    const struct tl_bytes name = tl_bytes_str(s->column[column].name);
+    const struct tl_bytes name = tl_bytes_str(s->cells.column[column].name);
 
-    return s->column[column].named && tl_name_has_word(name, one_of) &&
+    return s->cells.column[column].named && tl_name_has_word(name, one_of) &&
            tl_name_only_words(name, only);
 }
 
@@ -153,12 +154,12 @@ static void account_find(struct tl_suggest *s)
         !is_called(s, TL_LIST_REFERENCE,
                    "customer|cust|patient|debtor|guarantor|member|tenant|account|acct"))
         return;
-    while (c < s->columns &&
+    while (c < s->cells.columns &&
            !(is_headed(s, c, "account|acct|acc", "account|acct|acc|client|patient|" NUMBER) &&
-             tl_values_fit(&s->column[c].values, TL_LIST_REFERENCE, s->rows) &&
-             are_single(&s->column[c].values)))
+             tl_values_fit(&s->cells.column[c].values, TL_LIST_REFERENCE, s->cells.count) &&
+             are_single(&s->cells.column[c].values)))
         c++;
-    if (c == s->columns || s->of[TL_LIST_REFERENCE] == (int)c)
+    if (c == s->cells.columns || s->of[TL_LIST_REFERENCE] == (int)c)
         return;
     if (s->of[TL_LIST_CUSTOMER_NUMBER] == (int)c || !is_known(s, TL_LIST_CUSTOMER_NUMBER))
         s->of[TL_LIST_CUSTOMER_NUMBER] = s->of[TL_LIST_REFERENCE];
@@ -174,13 +175,16 @@ static void by_headings(struct tl_suggest *s)
     take_by_heading(s, TL_LIST_DUE_ON, TL_LIST_DUE_ON);
     take_by_heading(s, TL_LIST_STATE, TL_LIST_STATE);
     take_by_heading(s, TL_LIST_CUSTOMER_NAME, TL_LIST_CUSTOMER_NAME);
-    for (size_t c = 0; c < s->columns && !is_known(s, TL_LIST_STATE); c++)
+    for (size_t c = 0; c < s->cells.columns && !is_known(s, TL_LIST_STATE); c++)
         if (tl_suggest_unused(s, c) && is_headed(s, c, "st", "st|debtor|patient|customer|billing"))
             s->of[TL_LIST_STATE] = (int)c;
 }
 
 void tl_suggest_prefer_debts(struct tl_suggest *suggest)
 {
+    if (suggest->event_column >= 0)
+        suggest->cells.heading[suggest->event_column] =
+            suggest->cells.column[suggest->event_column].name;
     suggest->event_column = -1;
     suggest->unattended = true;
     by_headings(suggest);
@@ -189,7 +193,7 @@ void tl_suggest_prefer_debts(struct tl_suggest *suggest)
 /* What a word means in one kind of list and not in the other. */
 static void by_kind(struct tl_suggest *s)
 {
-    const struct tl_list_column *reference = tl_suggest_column(s, TL_LIST_REFERENCE);
+    const struct tl_cells_column *reference = tl_suggest_column(s, TL_LIST_REFERENCE);
 
     s->bank = is_bank(s);
     if (s->bank) {
@@ -216,7 +220,7 @@ static void order_find(struct tl_suggest *s)
     bool year_last = false;
 
     for (size_t i = 0; i < TL_COUNT(roles); i++) {
-        const struct tl_list_column *column = tl_suggest_column(s, roles[i]);
+        const struct tl_cells_column *column = tl_suggest_column(s, roles[i]);
         const struct tl_day_shapes *day = column != NULL ? &column->values.day : NULL;
 
         if (day == NULL || day->count == 0)
@@ -240,7 +244,7 @@ static void point_find(struct tl_suggest *s)
     size_t either = 0;
 
     for (size_t role = TL_LIST_AMOUNT; role <= TL_LIST_CREDIT; role++) {
-        const struct tl_list_column *column = tl_suggest_column(s, (enum tl_list_role)role);
+        const struct tl_cells_column *column = tl_suggest_column(s, (enum tl_list_role)role);
 
         point += column != NULL ? column->values.by_point : 0;
         comma += column != NULL ? column->values.by_comma : 0;
@@ -259,7 +263,7 @@ static void currency_find(struct tl_suggest *s)
         const char *words;
         const char *code;
     } named[] = {{"eur|euro|euros", "EUR"}, {"usd", "USD"}, {"gbp", "GBP"}, {"chf", "CHF"}};
-    const struct tl_list_column *column = tl_suggest_column(s, TL_LIST_CURRENCY);
+    const struct tl_cells_column *column = tl_suggest_column(s, TL_LIST_CURRENCY);
 
     if (column != NULL) {
         s->currency = tl_currency_find(tl_bytes_str(column->values.code));
@@ -273,14 +277,12 @@ static void currency_find(struct tl_suggest *s)
         for (size_t i = 0; i < TL_COUNT(named) && s->currency == NULL; i++)
             if (tl_says(column->name, named[i].words))
                 s->currency = tl_currency_find(tl_bytes_str(named[i].code));
-        if (s->currency == NULL && strstr(column->name, "€") != NULL)
-            s->currency = tl_currency_find(tl_bytes_str("EUR"));
-        if (s->currency == NULL && strstr(column->name, "£") != NULL)
-            s->currency = tl_currency_find(tl_bytes_str("GBP"));
+        if (s->currency == NULL)
+            s->currency = tl_says_currency(column->name);
     }
 }
 
-bool tl_suggest_format(const struct tl_suggest *suggest, const struct tl_list_column *column,
+bool tl_suggest_format(const struct tl_suggest *suggest, const struct tl_cells_column *column,
                        char out[TL_DATE_FORMAT])
 {
     const struct tl_day_shapes *day = &column->values.day;
@@ -304,8 +306,9 @@ static bool is_later_event(const struct tl_suggest *s, size_t c)
     const size_t court =
         tl_suggest_facts(s).of[tl_intake_field_named(tl_bytes_str("status_court"))];
 
-    return tl_name_is_later_event(tl_bytes_str(s->column[c].name),
-                                  court < s->columns || s->column[c].values.filled < s->rows);
+    return tl_name_is_later_event(tl_bytes_str(s->cells.column[c].name),
+                                  court < s->cells.columns ||
+                                      s->cells.column[c].values.filled < s->cells.count);
 }
 
 /* The due date stands in where there is one, as it does for a fact that some rows lack. */
@@ -316,10 +319,10 @@ static void issue_date_mend(struct tl_suggest *s)
     if (*issued < 0 || !is_later_event(s, (size_t)*issued))
         return;
     *issued = -1;
-    for (size_t c = 0; c < s->columns && *issued < 0 && !is_known(s, TL_LIST_DUE_ON); c++) {
+    for (size_t c = 0; c < s->cells.columns && *issued < 0 && !is_known(s, TL_LIST_DUE_ON); c++) {
         if (!is_free(s, c) || is_later_event(s, c) ||
-            !tl_values_fit(&s->column[c].values, TL_LIST_ISSUED_ON, s->rows) ||
-            tl_role_by_name(TL_LIST_ISSUED_ON, tl_bytes_str(s->column[c].name)) == 0)
+            !tl_values_fit(&s->cells.column[c].values, TL_LIST_ISSUED_ON, s->cells.count) ||
+            tl_role_by_name(TL_LIST_ISSUED_ON, tl_bytes_str(s->cells.column[c].name)) == 0)
             continue;
         *issued = (int)c;
         s->order = TL_ORDER_UNKNOWN;
@@ -339,7 +342,8 @@ void tl_suggest_settle(struct tl_suggest *suggest)
 {
     int *of = suggest->of;
 
-    if (!suggest->unattended && (suggest->bank || suggest->headless || suggest->event_column >= 0))
+    if (!suggest->unattended &&
+        (suggest->bank || suggest->cells.headless || suggest->event_column >= 0))
         return;
     issue_date_mend(suggest);
     if (!suggest->unattended && !suggest->of_consumers)
@@ -360,45 +364,32 @@ void tl_suggest_settle(struct tl_suggest *suggest)
 
 /* ---- all together ---- */
 
-const struct tl_list_column *tl_suggest_column(const struct tl_suggest *suggest,
-                                               enum tl_list_role role)
+const struct tl_cells_column *tl_suggest_column(const struct tl_suggest *suggest,
+                                                enum tl_list_role role)
 {
-    return suggest->of[role] >= 0 ? &suggest->column[suggest->of[role]] : NULL;
-}
-
-static const char *usable_heading(const void *host, size_t column)
-{
-    const struct tl_list_column *c = &((const struct tl_suggest *)host)->column[column];
-
-    return c->named && c->values.filled > 0 ? c->name : "";
+    return suggest->of[role] >= 0 ? &suggest->cells.column[suggest->of[role]] : NULL;
 }
 
 struct tl_identity_columns tl_suggest_identity(const struct tl_suggest *suggest)
 {
-    return tl_identity_columns_find(&suggest->name,
-                                    suggest->bank || suggest->of_businesses ? 0 : suggest->columns,
-                                    usable_heading, suggest);
-}
-
-static const char *fact_heading(const void *host, size_t column)
-{
-    return ((const struct tl_suggest *)host)->event_column == (int)column
-               ? ""
-               : usable_heading(host, column);
+    return tl_identity_columns_find(
+        &suggest->cells.name, suggest->bank || suggest->of_businesses ? 0 : suggest->cells.columns,
+        suggest->cells.heading);
 }
 
 struct tl_intake_columns tl_suggest_facts(const struct tl_suggest *suggest)
 {
-    return tl_intake_columns_find(suggest->bank || suggest->of_businesses ? 0 : suggest->columns,
-                                  suggest->order == TL_ORDER_DMY, fact_heading, suggest);
+    return tl_intake_columns_find(suggest->bank || suggest->of_businesses ? 0
+                                                                          : suggest->cells.columns,
+                                  suggest->order == TL_ORDER_DMY, suggest->cells.heading);
 }
 
 size_t tl_suggest_billed(const struct tl_suggest *suggest)
 {
-    for (size_t c = 0; c < suggest->columns && !suggest->bank; c++)
+    for (size_t c = 0; c < suggest->cells.columns && !suggest->bank; c++)
         if (suggest->of[TL_LIST_EMAIL] != (int)c &&
-            tl_name_is_billed_email(usable_heading(suggest, c)) &&
-            suggest->column[c].values.emails > 0)
+            tl_name_is_billed_email(suggest->cells.heading[c]) &&
+            suggest->cells.column[c].values.emails > 0)
             return c;
     return TL_NAME_NO_COLUMN;
 }
@@ -406,7 +397,7 @@ size_t tl_suggest_billed(const struct tl_suggest *suggest)
 bool tl_suggest_has_zip(const struct tl_suggest *suggest)
 {
     static const char *const names[] = {"zip", "zip code", "zip_code", "zipcode"};
-    const struct tl_list_column *c = tl_suggest_column(suggest, TL_LIST_POSTCODE);
+    const struct tl_cells_column *c = tl_suggest_column(suggest, TL_LIST_POSTCODE);
 
     for (size_t i = 0; c != NULL && i < TL_COUNT(names); i++)
         if (tl_word_same(tl_bytes_str(c->name), tl_bytes_str(names[i])))
@@ -423,14 +414,17 @@ bool tl_suggest_unused(const struct tl_suggest *suggest, size_t column)
     for (size_t role = 0; role < TL_LIST_ROLES; role++)
         if (suggest->of[role] == (int)column)
             return false;
-    return suggest->column[column].values.filled + suggest->column[column].values.errors > 0 &&
-           suggest->event_column != (int)column && !tl_name_columns_have(&suggest->name, column);
+    return suggest->cells.column[column].values.filled +
+                   suggest->cells.column[column].values.errors >
+               0 &&
+           suggest->event_column != (int)column &&
+           !tl_name_columns_have(&suggest->cells.name, column);
 }
 
 /* ---- a list that tells what happened to each debt, row by row ---- */
 
 /* Few words, again and again, in a column that is called so. */
-static bool tells_events(const struct tl_list_column *column)
+static bool tells_events(const struct tl_cells_column *column)
 {
     const struct tl_column_values *v = &column->values;
 
@@ -440,15 +434,17 @@ static bool tells_events(const struct tl_list_column *column)
 }
 
 /* Finds that column where debts repeat, and collects its words. */
-static void events_find(struct tl_suggest *s, const struct tl_cells *cells)
+static void events_find(struct tl_suggest *s)
 {
-    const struct tl_list_column *reference = tl_suggest_column(s, TL_LIST_REFERENCE);
+    const struct tl_cells *cells = &s->cells;
+    const struct tl_cells_column *reference = tl_suggest_column(s, TL_LIST_REFERENCE);
     size_t column = 0;
 
     s->event_column = -1;
-    while (column < s->columns && !tells_events(&s->column[column]))
+    while (column < s->cells.columns && !tells_events(&s->cells.column[column]))
         column++;
-    if (s->bank || reference == NULL || are_single(&reference->values) || column == s->columns)
+    if (s->bank || reference == NULL || are_single(&reference->values) ||
+        column == s->cells.columns)
         return;
     for (size_t i = 0; i < cells->count; i++) {
         const char *word = tl_cell(&cells->rows[i], column);
@@ -460,73 +456,51 @@ static void events_find(struct tl_suggest *s, const struct tl_cells *cells)
             continue;
         if (s->events == TL_SUGGEST_EVENTS_MAX)
             return; /* so many are no events */
-        s->event[s->events++] = tl_mem_copy(word, strlen(word));
+        s->event[s->events++] = word;
     }
     s->event_column = (int)column;
+    s->cells.heading[column] = ""; /* so that it is no fact of a debt as well */
 }
 
 /* ---- the file ---- */
 
-/* Copies the list reader's columns and roles, so that the rows can be freed. */
-static void columns_take(struct tl_suggest *s, const struct tl_cells *cells)
-{
-    s->found = cells->found;
-    s->headless = cells->headless;
-    s->rows = cells->count;
-    s->later_rows = cells->later_rows;
-    s->name = cells->name;
-    s->columns = cells->columns;
-    s->column = tl_mem_new(s->columns + 1u, sizeof *s->column);
-    for (size_t c = 0; c < s->columns; c++) {
-        const struct tl_cells_column *column = &cells->column[c];
-
-        s->column[c] =
-            (struct tl_list_column){.name = tl_mem_copy(column->name, strlen(column->name)),
-                                    .named = column->named,
-                                    .values = column->values};
-    }
-    for (size_t role = 0; role < TL_LIST_ROLES; role++)
-        s->of[role] = cells->of[role] != TL_NO_COLUMN ? (int)cells->of[role] : -1;
-}
-
 enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path, const char *sheet,
                                const char *encoding, struct tl_why *why)
 {
-    struct tl_texts *texts = NULL;
-    struct tl_cells cells = {.texts = &texts, .for_mapping = true};
-    enum tl_status status = tl_cells_read(&cells, path, sheet, encoding, why);
+    struct tl_cells *cells = &suggest->cells;
+    enum tl_status status;
 
-    *suggest = (struct tl_suggest){.encoding = tl_encoding_named(encoding)};
+    *suggest = (struct tl_suggest){.cells = {.texts = &suggest->texts, .for_mapping = true},
+                                   .encoding = tl_encoding_named(encoding)};
+    status = tl_cells_read(cells, path, sheet, encoding, why);
     if (status == TL_OK) {
-        tl_columns_assign(&cells, (const bool[TL_LIST_ALL_ROLES]){false});
-        if (cells.name.unclear != TL_NAME_NO_COLUMN)
-            status = tl_name_refuse_unclear(cells.column[cells.name.unclear].name, why);
+        tl_columns_assign(cells, (const bool[TL_LIST_ALL_ROLES]){false});
+        if (cells->name.unclear != TL_NAME_NO_COLUMN)
+            status = tl_name_refuse_unclear(cells->column[cells->name.unclear].name, why);
     }
-    if (status == TL_OK) {
-        columns_take(suggest, &cells);
-        if (suggest->of[TL_LIST_OPEN_AMOUNT] < 0 && suggest->of[TL_LIST_CREDIT] < 0)
-            by_values(suggest, TL_LIST_AMOUNT, are_money);
-        by_kind(suggest);
-        if (!suggest->bank && !suggest->headless)
-            account_find(suggest);
-        fill_by_values(suggest);
-        currency_find(suggest);
-        order_find(suggest);
-        point_find(suggest);
-        events_find(suggest, &cells);
+    if (status != TL_OK) {
+        tl_suggest_free(suggest);
+        return status;
     }
-    tl_cells_free(&cells);
-    tl_texts_free(texts);
-    return status;
+    for (size_t role = 0; role < TL_LIST_ROLES; role++)
+        suggest->of[role] = cells->of[role] != TL_NO_COLUMN ? (int)cells->of[role] : -1;
+    if (suggest->of[TL_LIST_OPEN_AMOUNT] < 0 && suggest->of[TL_LIST_CREDIT] < 0)
+        by_values(suggest, TL_LIST_AMOUNT, are_money);
+    by_kind(suggest);
+    if (!suggest->bank && !cells->headless)
+        account_find(suggest);
+    fill_by_values(suggest);
+    currency_find(suggest);
+    order_find(suggest);
+    point_find(suggest);
+    events_find(suggest);
+    return TL_OK;
 }
 
 void tl_suggest_free(struct tl_suggest *suggest)
 {
-    for (size_t i = 0; i < suggest->columns; i++)
-        tl_mem_free(suggest->column[i].name);
-    for (size_t i = 0; i < suggest->events; i++)
-        tl_mem_free(suggest->event[i]);
-    tl_mem_free(suggest->column);
+    tl_cells_free(&suggest->cells);
+    tl_texts_free(suggest->texts);
     *suggest = (struct tl_suggest){0};
 }
 

@@ -9,40 +9,27 @@
 #ifndef TL_SUGGEST_H
 #define TL_SUGGEST_H
 
-#include "tl/why.h"
+#include "cells.h"
 
 #include "base/currency.h"
-#include "intake/table.h"
-#include "mapping/column_values.h"
 #include "mapping/identity_columns.h"
 #include "mapping/intake_facts.h"
-
-struct tl_list_column {
-    char *name;
-    bool named; /* a mapping can name it: it has a name, and no other column has the same */
-    struct tl_column_values values;
-};
 
 enum tl_day_order { TL_ORDER_UNKNOWN, TL_ORDER_DMY, TL_ORDER_MDY, TL_ORDER_YMD };
 
 #define TL_SUGGEST_EVENTS_MAX 256u
 
 struct tl_suggest {
-    struct tl_table_found found;
-    const char *encoding; /* that was named, or NULL; borrowed */
-    struct tl_list_column *column;
-    size_t columns;
-    size_t rows;                 /* that were looked at */
-    size_t later_rows;           /* past TL_OPEN_LIST_ROWS_MAX, which were only counted */
-    bool headless;               /* no row names the columns: they are called column_1 and so on */
-    bool bank;                   /* movements of an account; else debts */
-    int of[TL_LIST_ROLES];       /* the column of a role, or -1 */
-    struct tl_name_columns name; /* all columns of the customer's name */
+    struct tl_cells cells; /* its roles are where `of` began */
+    struct tl_texts *texts;
+    const char *encoding;  /* that was named, or NULL; borrowed */
+    bool bank;             /* movements of an account; else debts */
+    int of[TL_LIST_ROLES]; /* the column of a role, or -1 */
     enum tl_day_order order;
     char point;                         /* of decimals; 0: not known */
     const struct tl_currency *currency; /* of all amounts, or NULL */
     int event_column; /* what happened to a debt that has several rows; -1: each has one */
-    char *event[TL_SUGGEST_EVENTS_MAX];
+    const char *event[TL_SUGGEST_EVENTS_MAX];
     size_t events;
     bool of_businesses;   /* set by the caller: nobody's identity is kept */
     bool of_consumers;    /* likewise: a status that nobody knows holds only its row */
@@ -53,7 +40,7 @@ struct tl_suggest {
     char balances[160];   /* the columns that the doubt is about, in quotes; or empty */
 };
 
-/* tl_suggest_read: errors are those of the file itself. */
+/* tl_suggest_read: errors are those of the file itself.  The suggestion must not move. */
 TL_MUST_USE enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path,
                                            const char *sheet, const char *encoding,
                                            struct tl_why *why);
@@ -67,8 +54,8 @@ void tl_suggest_settle(struct tl_suggest *suggest);
 void tl_suggest_free(struct tl_suggest *suggest);
 
 /* The column of a role, or NULL. */
-const struct tl_list_column *tl_suggest_column(const struct tl_suggest *suggest,
-                                               enum tl_list_role role);
+const struct tl_cells_column *tl_suggest_column(const struct tl_suggest *suggest,
+                                                enum tl_list_role role);
 /* What people call a role in this kind of list. */
 const char *tl_suggest_role_words(const struct tl_suggest *suggest, enum tl_list_role role);
 /* Those that a credit report needs; a list of payments has none. */
@@ -83,7 +70,7 @@ bool tl_suggest_has_zip(const struct tl_suggest *suggest);
 bool tl_suggest_unused(const struct tl_suggest *suggest, size_t column);
 /* tl_suggest_format writes a date column's format.  False: nothing tells whether the day or the
  * month is first, and it has put the day first. */
-bool tl_suggest_format(const struct tl_suggest *suggest, const struct tl_list_column *column,
+bool tl_suggest_format(const struct tl_suggest *suggest, const struct tl_cells_column *column,
                        char out[TL_DATE_FORMAT]);
 
 #endif

@@ -1,16 +1,9 @@
 /* Finds the columns that a suggested mapping takes to the vault, beside names and addresses. */
 #include "suggest_write.h"
 
-static const char *heading_at(const void *suggest, size_t column)
-{
-    const struct tl_list_column *c = &((const struct tl_suggest *)suggest)->column[column];
-
-    return c->named ? c->name : "";
-}
-
 struct tl_stated_columns tl_suggest_itemization(const struct tl_suggest *suggest)
 {
-    return tl_stated_columns_among(suggest->columns, heading_at, suggest);
+    return tl_stated_columns_among(suggest->cells.columns, suggest->cells.heading);
 }
 
 /* A validation notice waits for an itemization, unless the file shows the first amount. */
@@ -28,7 +21,7 @@ static void add_itemization(struct tl_suggest *s, struct tl_suggest_told *told)
         const char *word = part == TL_STATED_TYPE ? stated.type : NULL;
         const size_t column = stated.of[word != NULL ? TL_STATED_DATE : part];
 
-        if (column < s->columns)
+        if (column < s->cells.columns)
             told->field[told->fields++] = (struct tl_suggest_field){names[part], column, word};
     }
 }
@@ -48,7 +41,7 @@ static void add_fact(const struct tl_suggest *s, struct tl_suggest_told *told,
     const bool itemized = has_column(told, facts->of[field]);
     const size_t before = told->fields;
 
-    for (size_t c = facts->of[field]; c < s->columns; c++)
+    for (size_t c = facts->of[field]; c < s->cells.columns; c++)
         if (tl_intake_column_field(facts, c) == field)
             told->field[told->fields++] =
                 (struct tl_suggest_field){tl_intake_field_name(field), c, NULL};
@@ -59,10 +52,10 @@ static void add_fact(const struct tl_suggest *s, struct tl_suggest_told *told,
 static void add_facts(struct tl_suggest *s, struct tl_suggest_told *told)
 {
     const struct tl_intake_columns facts = tl_suggest_facts(s);
-    const struct tl_list_column *issued = tl_suggest_column(s, TL_LIST_ISSUED_ON);
+    const struct tl_cells_column *issued = tl_suggest_column(s, TL_LIST_ISSUED_ON);
 
     /* A fact may be missing, but a row without its date is rejected. */
-    if (issued != NULL && issued->values.filled < s->rows && s->of[TL_LIST_DUE_ON] >= 0 &&
+    if (issued != NULL && issued->values.filled < s->cells.count && s->of[TL_LIST_DUE_ON] >= 0 &&
         tl_intake_column_field(&facts, (size_t)s->of[TL_LIST_ISSUED_ON]) < TL_INTAKE_FIELDS)
         s->of[TL_LIST_ISSUED_ON] = s->of[TL_LIST_DUE_ON];
     for (enum tl_intake_field field = 0; field < TL_INTAKE_FIELDS; field++)
@@ -71,8 +64,8 @@ static void add_facts(struct tl_suggest *s, struct tl_suggest_told *told)
 
 static void add_street(const struct tl_suggest *s, struct tl_suggest_told *told)
 {
-    for (size_t i = 0; i < s->columns && s->of[TL_LIST_STREET] >= 0; i++) {
-        const struct tl_bytes heading = tl_bytes_str(heading_at(s, i));
+    for (size_t i = 0; i < s->cells.columns && s->of[TL_LIST_STREET] >= 0; i++) {
+        const struct tl_bytes heading = tl_bytes_str(s->cells.heading[i]);
 
         if (tl_suggest_unused(s, i) &&
             (tl_role_by_name(TL_LIST_STREET_2, heading) >= 60 ||

@@ -38,7 +38,7 @@ static void quoted(const struct mapping_writer *w, const char *text)
     (void)fputc('"', w->to);
 }
 
-static void column(const struct mapping_writer *w, const struct tl_list_column *c)
+static void column(const struct mapping_writer *w, const struct tl_cells_column *c)
 {
     (void)fputs("{column: ", w->to);
     quoted(w, c->name);
@@ -62,7 +62,7 @@ static void known_or_ask(struct mapping_writer *w, const char *known, const char
     (void)fputc('\n', w->to);
 }
 
-static const struct tl_list_column *of(const struct mapping_writer *w, enum tl_list_role role)
+static const struct tl_cells_column *of(const struct mapping_writer *w, enum tl_list_role role)
 {
     return tl_suggest_column(w->s, role);
 }
@@ -70,14 +70,14 @@ static const struct tl_list_column *of(const struct mapping_writer *w, enum tl_l
 static bool is_joined(const struct mapping_writer *w, enum tl_list_role role)
 {
     return role == TL_LIST_CUSTOMER_NAME &&
-           w->s->name.parts > (w->s->name.whole == TL_NAME_NO_COLUMN ? 1u : 0u);
+           w->s->cells.name.parts > (w->s->cells.name.whole == TL_NAME_NO_COLUMN ? 1u : 0u);
 }
 
 static void name_parts(const struct mapping_writer *w)
 {
-    for (size_t i = 0; i < w->s->name.parts; i++) {
+    for (size_t i = 0; i < w->s->cells.name.parts; i++) {
         (void)fputs(i > 0 ? ", " : "", w->to);
-        quoted(w, w->s->column[w->s->name.part[i]].name);
+        quoted(w, w->s->cells.column[w->s->cells.name.part[i]].name);
     }
 }
 
@@ -89,7 +89,7 @@ static void value(const struct mapping_writer *w, enum tl_list_role role)
         return;
     }
     (void)fputc('{', w->to);
-    if (w->s->name.whole != TL_NAME_NO_COLUMN) {
+    if (w->s->cells.name.whole != TL_NAME_NO_COLUMN) {
         (void)fputs("column: ", w->to);
         quoted(w, of(w, role)->name);
         (void)fputs(", ", w->to);
@@ -105,7 +105,7 @@ static void found(const struct mapping_writer *w, enum tl_list_role role)
 {
     const bool joined = is_joined(w, role);
 
-    if (!joined || w->s->name.whole != TL_NAME_NO_COLUMN) {
+    if (!joined || w->s->cells.name.whole != TL_NAME_NO_COLUMN) {
         quoted(w, of(w, role)->name);
         (void)fputs(joined ? ", or else " : "", w->to);
     }
@@ -126,11 +126,11 @@ static void left_out(const struct mapping_writer *w)
 {
     size_t said = 0;
 
-    for (size_t i = 0; i < w->s->columns; i++) {
+    for (size_t i = 0; i < w->s->cells.columns; i++) {
         if (!tl_suggest_unused(w->s, i) || is_field(w, i))
             continue;
         (void)fputs(said++ == 0 ? "# Left out:\n#   " : ", ", w->to);
-        quoted(w, w->s->column[i].name);
+        quoted(w, w->s->cells.column[i].name);
     }
     if (said > 0)
         (void)fputc('\n', w->to);
@@ -145,7 +145,7 @@ static void head(struct mapping_writer *w)
                   "# Columns found:\n",
                   w->s->bank ? "payments to a bank account" : "debts");
     for (size_t role = 0; role < TL_LIST_ROLES; role++) {
-        const struct tl_list_column *c = of(w, (enum tl_list_role)role);
+        const struct tl_cells_column *c = of(w, (enum tl_list_role)role);
 
         if (c == NULL)
             continue;
@@ -164,10 +164,10 @@ static void head(struct mapping_writer *w)
 
 static void table(const struct mapping_writer *w)
 {
-    char delimiter = w->s->found.delimiter;
+    char delimiter = w->s->cells.found.delimiter;
     bool workbook = delimiter == '\0';
 
-    if (workbook && !w->s->headless && w->told->sheet == NULL)
+    if (workbook && !w->s->cells.headless && w->told->sheet == NULL)
         return;
     (void)fputs("csv: {delimiter: ", w->to);
     quoted(w, delimiter == '\t' ? "tab" : workbook ? "," : (const char[]){delimiter, '\0'});
@@ -179,10 +179,10 @@ static void table(const struct mapping_writer *w)
         (void)fputs(", encoding: ", w->to);
         quoted(w, w->s->encoding);
     }
-    if (w->s->headless) {
+    if (w->s->cells.headless) {
         (void)fputs(", header: false, columns: [", w->to);
-        for (size_t i = 0; i < w->s->columns; i++)
-            (void)fprintf(w->to, "%s%s", i > 0 ? ", " : "", w->s->column[i].name);
+        for (size_t i = 0; i < w->s->cells.columns; i++)
+            (void)fprintf(w->to, "%s%s", i > 0 ? ", " : "", w->s->cells.column[i].name);
         (void)fputc(']', w->to);
     }
     (void)fputs("}\n", w->to);
@@ -191,21 +191,21 @@ static void table(const struct mapping_writer *w)
 /* What the file says wins.  Where it has several currencies, the user's is the one to take. */
 static const struct tl_currency *currency_of(const struct mapping_writer *w)
 {
-    const struct tl_list_column *c = of(w, TL_LIST_CURRENCY);
-    bool several = c != NULL && (c->values.kinds > 1 || c->values.filled < w->s->rows);
+    const struct tl_cells_column *c = of(w, TL_LIST_CURRENCY);
+    bool several = c != NULL && (c->values.kinds > 1 || c->values.filled < w->s->cells.count);
 
     return w->told->currency != NULL && (several || w->s->currency == NULL) ? w->told->currency
                                                                             : w->s->currency;
 }
 
 /* Amounts named for cents are in cents. */
-static bool is_minor(const struct tl_list_column *c)
+static bool is_minor(const struct tl_cells_column *c)
 {
     return c != NULL && c->values.decimals == 0 &&
            tl_name_has_word(tl_bytes_str(c->name), "cents|cent|minor|pence|centimes|centavos");
 }
 
-static void money(struct mapping_writer *w, const struct tl_list_column *amount)
+static void money(struct mapping_writer *w, const struct tl_cells_column *amount)
 {
     const struct tl_currency *currency = currency_of(w);
 
@@ -224,7 +224,7 @@ static void money(struct mapping_writer *w, const struct tl_list_column *amount)
     w->open++;
 }
 
-static void format(struct mapping_writer *w, const struct tl_list_column *day)
+static void format(struct mapping_writer *w, const struct tl_cells_column *day)
 {
     char text[TL_DATE_FORMAT];
 
@@ -237,8 +237,8 @@ static void format(struct mapping_writer *w, const struct tl_list_column *day)
 }
 
 /* A date of an entry's body; its format only where it is not the file's. */
-static void day_field(struct mapping_writer *w, const struct tl_list_column *day,
-                      const struct tl_list_column *first)
+static void day_field(struct mapping_writer *w, const struct tl_cells_column *day,
+                      const struct tl_cells_column *first)
 {
     char own[TL_DATE_FORMAT];
     char files[TL_DATE_FORMAT] = "";
@@ -260,7 +260,7 @@ static void day_field(struct mapping_writer *w, const struct tl_list_column *day
 static void person(const struct mapping_writer *w, const char *field, enum tl_list_role role,
                    bool *begun)
 {
-    const struct tl_list_column *c = of(w, role);
+    const struct tl_cells_column *c = of(w, role);
 
     if (c == NULL)
         return;
@@ -277,7 +277,7 @@ static void one_field(const struct mapping_writer *w, struct tl_suggest_field fi
     if (field.column == TL_NAME_NO_COLUMN)
         return;
     (void)fprintf(w->to, "  %s: {column: ", field.name);
-    quoted(w, w->s->column[field.column].name);
+    quoted(w, w->s->cells.column[field.column].name);
     if (field.word != NULL)
         (void)fprintf(w->to, ", empty: \"\", map: {\"-\": \"\"}, otherwise: %s", field.word);
     (void)fputs("}\n", w->to);
@@ -297,7 +297,7 @@ static size_t told_field(const struct mapping_writer *w, const struct tl_suggest
     }
     (void)fprintf(w->to, "  %s: {join: [", field->name);
     for (size_t i = 0; i < count; i++) {
-        quoted(w, w->s->column[field[i].column].name);
+        quoted(w, w->s->cells.column[field[i].column].name);
         (void)fputs(i + 1u < count ? ", " : "]}\n", w->to);
     }
     return count;
@@ -342,7 +342,7 @@ static void not_personal(const struct mapping_writer *w, const enum tl_list_role
     size_t said = 0;
 
     for (size_t i = 0; i < count; i++) {
-        const struct tl_list_column *c = of(w, roles[i]);
+        const struct tl_cells_column *c = of(w, roles[i]);
 
         if (c == NULL || tl_lint_column(tl_bytes_str(c->name)) == NULL)
             continue;
@@ -355,7 +355,7 @@ static void not_personal(const struct mapping_writer *w, const enum tl_list_role
 
 /* ---- debts ---- */
 
-static void case_line(struct mapping_writer *w, const struct tl_list_column *c, const char *wanted)
+static void case_line(struct mapping_writer *w, const struct tl_cells_column *c, const char *wanted)
 {
     (void)fputs("case:\n  column: ", w->to);
     if (c == NULL) {
@@ -366,7 +366,7 @@ static void case_line(struct mapping_writer *w, const struct tl_list_column *c, 
     (void)fputc('\n', w->to);
 }
 
-static void ref_line(struct mapping_writer *w, const struct tl_list_column *c, const char *wanted)
+static void ref_line(struct mapping_writer *w, const struct tl_cells_column *c, const char *wanted)
 {
     (void)fputs("ref: ", w->to);
     if (c == NULL) {
@@ -384,9 +384,9 @@ static void hide_line(const struct mapping_writer *w)
 }
 
 /* Without a column for it, a person says the day. */
-static void date_line(struct mapping_writer *w, const struct tl_list_column *day)
+static void date_line(struct mapping_writer *w, const struct tl_cells_column *day)
 {
-    const struct tl_list_column *due = of(w, TL_LIST_DUE_ON);
+    const struct tl_cells_column *due = of(w, TL_LIST_DUE_ON);
 
     if (day != NULL) {
         (void)fputs("date: {column: ", w->to);
@@ -410,7 +410,7 @@ static void date_line(struct mapping_writer *w, const struct tl_list_column *day
 }
 
 /* Amounts in another currency are refused. */
-static void currency_map(const struct mapping_writer *w, const struct tl_list_column *c,
+static void currency_map(const struct mapping_writer *w, const struct tl_cells_column *c,
                          const struct tl_currency *currency)
 {
     (void)fputs("{column: ", w->to);
@@ -426,7 +426,7 @@ static void currency_map(const struct mapping_writer *w, const struct tl_list_co
 
 static void currency_line(struct mapping_writer *w)
 {
-    const struct tl_list_column *c = of(w, TL_LIST_CURRENCY);
+    const struct tl_cells_column *c = of(w, TL_LIST_CURRENCY);
     const struct tl_currency *currency = currency_of(w);
 
     (void)fputs("        currency: ", w->to);
@@ -438,9 +438,9 @@ static void currency_line(struct mapping_writer *w)
         (void)fprintf(w->to, "%u # %s\n", currency->number, currency->code);
 }
 
-static void due_line(struct mapping_writer *w, const struct tl_list_column *first)
+static void due_line(struct mapping_writer *w, const struct tl_cells_column *first)
 {
-    const struct tl_list_column *due = of(w, TL_LIST_DUE_ON);
+    const struct tl_cells_column *due = of(w, TL_LIST_DUE_ON);
 
     (void)fputs("        due_on: ", w->to);
     if (due != NULL)
@@ -484,7 +484,7 @@ static void salt_line(const struct mapping_writer *w)
     }
 }
 
-static void above_zero(const struct mapping_writer *w, const struct tl_list_column *amount)
+static void above_zero(const struct mapping_writer *w, const struct tl_cells_column *amount)
 {
     if (amount == NULL)
         return;
@@ -519,7 +519,7 @@ static void other_events(struct mapping_writer *w)
     }
 }
 
-static void state_map(const struct mapping_writer *w, const struct tl_list_column *state)
+static void state_map(const struct mapping_writer *w, const struct tl_cells_column *state)
 {
     const char *comma = "";
 
@@ -542,7 +542,7 @@ static void state_map(const struct mapping_writer *w, const struct tl_list_colum
  * get theirs; which laws apply elsewhere a person says. */
 static void place_line(const struct mapping_writer *w)
 {
-    const struct tl_list_column *state = of(w, TL_LIST_STATE);
+    const struct tl_cells_column *state = of(w, TL_LIST_STATE);
     const char *policy = w->told->policy;
 
     if (policy == NULL || strncmp(policy, "us-", 3) != 0) {
@@ -551,7 +551,7 @@ static void place_line(const struct mapping_writer *w)
                     w->to);
     } else if (state != NULL && w->told->needs_state) {
         state_map(w, state);
-    } else if (state == NULL || state->values.pairs < w->s->rows) {
+    } else if (state == NULL || state->values.pairs < w->s->cells.count) {
         (void)fputs("        jurisdiction: US # name the state if you can, as in US-NY, so that "
                     "its rules apply\n",
                     w->to);
@@ -571,9 +571,9 @@ static void class_line(struct mapping_writer *w)
         (void)fputs("consumer # or commercial, public; consumers are protected most\n", w->to);
 }
 
-static void agreement(struct mapping_writer *w, const struct tl_list_column *amount)
+static void agreement(struct mapping_writer *w, const struct tl_cells_column *amount)
 {
-    const struct tl_list_column *day = of(w, TL_LIST_ISSUED_ON);
+    const struct tl_cells_column *day = of(w, TL_LIST_ISSUED_ON);
 
     if (amount != NULL && amount->values.negative > 0)
         (void)fprintf(
@@ -622,8 +622,8 @@ static bool has_past(const struct mapping_writer *w)
 /* The step a debt stands at, by how often the customer was reminded or when he was last. */
 static void past_stage(const struct mapping_writer *w)
 {
-    const struct tl_list_column *level = of(w, TL_LIST_REMINDER_LEVEL);
-    const struct tl_list_column *last = of(w, TL_LIST_REMINDED_ON);
+    const struct tl_cells_column *level = of(w, TL_LIST_REMINDER_LEVEL);
+    const struct tl_cells_column *last = of(w, TL_LIST_REMINDED_ON);
 
     if (level == NULL && last == NULL) {
         (void)fputs("        stage: current\n", w->to);
@@ -642,12 +642,12 @@ static void past_stage(const struct mapping_writer *w)
     (void)fputs(", empty: \"0\"}\n", w->to);
 }
 
-static void past(struct mapping_writer *w, const struct tl_list_column *amount)
+static void past(struct mapping_writer *w, const struct tl_cells_column *amount)
 {
-    const struct tl_list_column *open = of(w, TL_LIST_OPEN_AMOUNT);
-    const struct tl_list_column *paid = of(w, TL_LIST_PAID_AMOUNT);
-    const struct tl_list_column *last = of(w, TL_LIST_REMINDED_ON);
-    const struct tl_list_column *day = of(w, TL_LIST_ISSUED_ON);
+    const struct tl_cells_column *open = of(w, TL_LIST_OPEN_AMOUNT);
+    const struct tl_cells_column *paid = of(w, TL_LIST_PAID_AMOUNT);
+    const struct tl_cells_column *last = of(w, TL_LIST_REMINDED_ON);
+    const struct tl_cells_column *day = of(w, TL_LIST_ISSUED_ON);
 
     (void)fputs("    # The debt as it stands: the policy goes on from there.\n"
                 "    - entry: TAKEN_OVER\n",
@@ -675,8 +675,8 @@ static void debts(struct mapping_writer *w)
     static const enum tl_list_role shown[] = {TL_LIST_REFERENCE,   TL_LIST_ISSUED_ON,
                                               TL_LIST_DUE_ON,      TL_LIST_OPEN_AMOUNT,
                                               TL_LIST_PAID_AMOUNT, TL_LIST_AMOUNT};
-    const struct tl_list_column *amount = of(w, TL_LIST_OPEN_AMOUNT);
-    const struct tl_list_column *reference = of(w, TL_LIST_REFERENCE);
+    const struct tl_cells_column *amount = of(w, TL_LIST_OPEN_AMOUNT);
+    const struct tl_cells_column *reference = of(w, TL_LIST_REFERENCE);
 
     if (amount == NULL || (has_past(w) && of(w, TL_LIST_AMOUNT) != NULL))
         amount = of(w, TL_LIST_AMOUNT);
@@ -687,7 +687,7 @@ static void debts(struct mapping_writer *w)
     if (w->s->event_column >= 0) {
         ref_line(w, NULL, "what distinguishes the rows of one case, as {case}/{number}");
         (void)fputs("event: ", w->to);
-        column(w, &w->s->column[w->s->event_column]);
+        column(w, &w->s->cells.column[w->s->event_column]);
         (void)fputc('\n', w->to);
     } else {
         ref_line(w, reference, "the column with the invoice's number, as {column: NAME}");
@@ -713,10 +713,10 @@ static void debts(struct mapping_writer *w)
 
 /* A movement's own number; else what tells it from others of one case.  It is hashed, because the
  * bank's text and the account's balance are not for other members. */
-static void payment_ref(const struct mapping_writer *w, const struct tl_list_column *amount)
+static void payment_ref(const struct mapping_writer *w, const struct tl_cells_column *amount)
 {
     static const enum tl_list_role parts[] = {TL_LIST_ISSUED_ON, TL_LIST_BALANCE};
-    const struct tl_list_column *id = of(w, TL_LIST_REFERENCE);
+    const struct tl_cells_column *id = of(w, TL_LIST_REFERENCE);
 
     if (id != NULL) {
         (void)fputs("{column: ", w->to);
@@ -740,7 +740,7 @@ static void payments(struct mapping_writer *w)
 {
     static const enum tl_list_role shown[] = {TL_LIST_REFERENCE, TL_LIST_ISSUED_ON, TL_LIST_BALANCE,
                                               TL_LIST_CREDIT, TL_LIST_AMOUNT};
-    const struct tl_list_column *amount = of(w, TL_LIST_AMOUNT);
+    const struct tl_cells_column *amount = of(w, TL_LIST_AMOUNT);
 
     amount = amount != NULL ? amount : of(w, TL_LIST_CREDIT);
     (void)fputs(

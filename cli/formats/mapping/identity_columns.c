@@ -69,17 +69,16 @@ static size_t part_of(const struct tl_name_columns *name, size_t column, const c
                                    : TL_IDENTITY_PARTS;
 }
 
-struct tl_identity_columns tl_identity_columns_find(
-    const struct tl_name_columns *name, size_t count,
-    const char *(*heading_at)(const void *host, size_t column), const void *host)
+struct tl_identity_columns tl_identity_columns_find(const struct tl_name_columns *name,
+                                                    size_t count, const char *const *headings)
 {
     const size_t named = name->parts > 0 ? name->part[name->parts - 1u] : name->whole;
-    const char *name_text = named < count ? heading_at(host, named) : "";
+    const char *name_text = named < count ? headings[named] : "";
     struct tl_identity_columns found = {{NONE, NONE, NONE, NONE, NONE}};
     size_t seen[TL_IDENTITY_PARTS] = {0};
 
     for (size_t c = 0; c < count; c++) {
-        const size_t part = part_of(name, c, heading_at(host, c), name_text);
+        const size_t part = part_of(name, c, headings[c], name_text);
 
         if (part < TL_IDENTITY_PARTS)
             found.of[part] = seen[part]++ == 0 ? c : NONE;

@@ -21,11 +21,10 @@ struct tl_identity_columns {
     size_t of[TL_IDENTITY_PARTS]; /* or TL_NAME_NO_COLUMN */
 };
 
-/* `heading_at` gives "" for a column that cannot be used.  Where two columns could have a part,
+/* A heading is "" for a column that cannot be used.  Where two columns could have a part,
  * neither has it. */
-struct tl_identity_columns tl_identity_columns_find(
-    const struct tl_name_columns *name, size_t count,
-    const char *(*heading_at)(const void *host, size_t column), const void *host);
+struct tl_identity_columns tl_identity_columns_find(const struct tl_name_columns *name,
+                                                    size_t count, const char *const *headings);
 bool tl_identity_columns_have(const struct tl_identity_columns *columns, size_t column);
 
 #endif

@@ -214,13 +214,12 @@ static enum tl_intake_field field_headed(struct tl_bytes heading, const size_t *
 }
 
 /* A hospital discharges a patient, and a court a lender's debt. */
-static bool is_lenders(size_t count, const char *(*heading_at)(const void *host, size_t column),
-                       const void *host)
+static bool is_lenders(size_t count, const char *const *headings)
 {
     bool lends = false;
 
     for (size_t c = 0; c < count; c++) {
-        const struct tl_bytes heading = tl_bytes_str(heading_at(host, c));
+        const struct tl_bytes heading = tl_bytes_str(headings[c]);
 
         if (tl_name_has_word(heading,
                              "patient|guarantor|admit*|admission*|service|dos|visit|facility|mrn"))
@@ -234,11 +233,9 @@ static bool is_lenders(size_t count, const char *(*heading_at)(const void *host,
 }
 
 struct tl_intake_columns tl_intake_columns_find(size_t count, bool day_first,
-                                                const char *(*heading_at)(const void *host,
-                                                                          size_t column),
-                                                const void *host)
+                                                const char *const *headings)
 {
-    const bool lender = is_lenders(count, heading_at, host);
+    const bool lender = is_lenders(count, headings);
     size_t columns[TL_INTAKE_FIELDS] = {0};
     struct tl_intake_columns found;
 
@@ -246,7 +243,7 @@ struct tl_intake_columns tl_intake_columns_find(size_t count, bool day_first,
     for (size_t field = 0; field < TL_INTAKE_FIELDS; field++)
         found.of[field] = SIZE_MAX;
     for (size_t c = 0; c < count && c < TL_CSV_FIELDS_MAX; c++) {
-        struct tl_bytes heading = tl_bytes_str(heading_at(host, c));
+        struct tl_bytes heading = tl_bytes_str(headings[c]);
         enum tl_intake_field field;
 
         if (lender && tl_name_has_word(heading, "discharge") && heads(heading, TL_INTAKE_INCURRED))
@@ -257,7 +254,7 @@ struct tl_intake_columns tl_intake_columns_find(size_t count, bool day_first,
             continue;
         /* A letter prints one name, and the creditor at the charge-off only stands in. */
         if (field == TL_INTAKE_CREDITOR && columns[field] > 0) {
-            if (!tl_name_has_word(tl_bytes_str(heading_at(host, found.of[field])), "off|chargeoff"))
+            if (!tl_name_has_word(tl_bytes_str(headings[found.of[field]]), "off|chargeoff"))
                 continue;
             found.field[found.of[field]] = TL_INTAKE_FIELDS;
             columns[field] = 0;

@@ -61,12 +61,10 @@ struct tl_intake_columns {
     size_t of[TL_INTAKE_FIELDS];      /* the first; or SIZE_MAX */
     uint8_t field[TL_CSV_FIELDS_MAX]; /* see tl_intake_column_field */
 };
-/* `heading_at` gives "" for a column that cannot be used.  Dates are read with the month first, so
+/* A heading is "" for a column that cannot be used.  Dates are read with the month first, so
  * a file that has the day first gives none. */
 struct tl_intake_columns tl_intake_columns_find(size_t count, bool day_first,
-                                                const char *(*heading_at)(const void *host,
-                                                                          size_t column),
-                                                const void *host);
+                                                const char *const *headings);
 /* TL_INTAKE_FIELDS: the column has no fact. */
 enum tl_intake_field tl_intake_column_field(const struct tl_intake_columns *columns, size_t column);
 

@@ -43,8 +43,7 @@ static bool heads(struct tl_bytes name, size_t base, enum tl_stated_part part)
                    tl_name_has_word(name, bases[base].named_by));
 }
 
-struct tl_stated_columns tl_stated_columns_among(
-    size_t count, const char *(*heading_at)(const void *host, size_t column), const void *host)
+struct tl_stated_columns tl_stated_columns_among(size_t count, const char *const *headings)
 {
     struct tl_stated_columns found = {.any = false};
 
@@ -52,8 +51,7 @@ struct tl_stated_columns tl_stated_columns_among(
         for (size_t part = 0; part < TL_STATED_PARTS; part++) {
             size_t c = 0;
 
-            while (c < count &&
-                   !heads(tl_bytes_str(heading_at(host, c)), base, (enum tl_stated_part)part))
+            while (c < count && !heads(tl_bytes_str(headings[c]), base, (enum tl_stated_part)part))
                 c++;
             found.of[part] = c < count ? c : SIZE_MAX;
         }

@@ -26,8 +26,7 @@ struct tl_stated_columns {
     const char *type;           /* that their headings give; or NULL */
     size_t of[TL_STATED_PARTS]; /* or SIZE_MAX */
 };
-struct tl_stated_columns tl_stated_columns_among(
-    size_t count, const char *(*heading_at)(const void *host, size_t column), const void *host);
+struct tl_stated_columns tl_stated_columns_among(size_t count, const char *const *headings);
 bool tl_stated_columns_have(const struct tl_stated_columns *columns, size_t column);
 
 #endif

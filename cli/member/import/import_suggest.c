@@ -31,7 +31,7 @@ static struct tl_json *columns_of(const struct tl_suggest *suggest)
     struct tl_json *columns = tl_json_object();
 
     for (size_t role = 0; role < TL_LIST_ROLES; role++) {
-        const struct tl_list_column *c = tl_suggest_column(suggest, (enum tl_list_role)role);
+        const struct tl_cells_column *c = tl_suggest_column(suggest, (enum tl_list_role)role);
 
         if (c != NULL)
             tl_json_set_str(columns, tl_role_key((enum tl_list_role)role), c->name);
@@ -52,10 +52,10 @@ static struct tl_json *row_of(const struct tl_suggest *suggest, size_t open, con
     static const char *const orders[] = {NULL, "dmy", "mdy", "ymd"};
     struct tl_json *row = TL_OBJECT(TL_STR("kind", suggest->bank ? "payments" : "debts"));
 
-    if (suggest->found.delimiter != 0) /* a workbook has none */
-        tl_json_set_str(row, "delimiter", delimiter_word(suggest->found.delimiter));
-    tl_json_set_int(row, "header_line", (int64_t)suggest->found.header_line);
-    tl_json_set_int(row, "rows", (int64_t)(suggest->rows + suggest->later_rows));
+    if (suggest->cells.found.delimiter != 0) /* a workbook has none */
+        tl_json_set_str(row, "delimiter", delimiter_word(suggest->cells.found.delimiter));
+    tl_json_set_int(row, "header_line", (int64_t)suggest->cells.found.header_line);
+    tl_json_set_int(row, "rows", (int64_t)(suggest->cells.count + suggest->cells.later_rows));
     if (suggest->order != TL_ORDER_UNKNOWN)
         tl_json_set_str(row, "date_order", orders[suggest->order]);
     if (suggest->point != 0)
@@ -72,13 +72,13 @@ static void note_unused(const struct tl_suggest *suggest, const struct tl_listen
     size_t len = 0;
     size_t count = 0;
 
-    for (size_t i = 0; i < suggest->columns; i++) {
+    for (size_t i = 0; i < suggest->cells.columns; i++) {
         int wrote;
 
         if (!tl_suggest_unused(suggest, i) || count++ >= 5)
             continue;
         wrote = snprintf(names + len, sizeof names - len, "%s%s", len > 0 ? ", " : "",
-                         suggest->column[i].name);
+                         suggest->cells.column[i].name);
         if (wrote < 0 || (size_t)wrote >= sizeof names - len)
             names[len] = '\0'; /* a whole name or none */
         else
@@ -238,7 +238,7 @@ static enum tl_status look(struct draft *draft, const char *temp_dir, struct tl_
         draft->told.currency != draft->suggest.currency)
         tl_warn(draft->listener, NULL, "'%s' has amounts in %s, which are never recorded as %s",
                 request->file, draft->suggest.currency->code, draft->told.currency->code);
-    if (request->sheet != NULL && draft->suggest.found.sheet[0] == '\0') {
+    if (request->sheet != NULL && draft->suggest.cells.found.sheet[0] == '\0') {
         tl_suggest_free(&draft->suggest);
         return tl_why_field(why, TL_ERR_USAGE, "sheet", "'%s' is a text file, which has no sheets",
                             request->file);

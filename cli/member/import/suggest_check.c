@@ -46,7 +46,7 @@ static enum tl_status list_read(struct tl_open_list *list, struct tl_open_list_r
 
 static uint64_t above_zero(const struct tl_suggest *s, enum tl_list_role role)
 {
-    const struct tl_list_column *column = tl_suggest_column(s, role);
+    const struct tl_cells_column *column = tl_suggest_column(s, role);
 
     return column != NULL ? column->values.above_zero[s->point == ','] : 0;
 }
@@ -70,7 +70,7 @@ static bool sums_agree(const struct tl_suggest *s, const struct tl_open_list *li
 
 static bool customers_lost(const struct tl_suggest *s, const struct tl_open_list *list)
 {
-    const struct tl_list_column *name = tl_suggest_column(s, TL_LIST_CUSTOMER_NAME);
+    const struct tl_cells_column *name = tl_suggest_column(s, TL_LIST_CUSTOMER_NAME);
 
     if (name != NULL)
         return strstr(list->layout, "blank_customer = above") != NULL;
@@ -84,10 +84,11 @@ static void adopt(struct tl_suggest *s, enum tl_list_role role, const char *layo
     for (const char *line = layout; *line != '\0'; line += strcspn(line, "\n") + 1u) {
         if (strncmp(line, key, strlen(key)) != 0)
             continue;
-        for (size_t c = 0; c < s->columns; c++)
-            if (s->column[c].named &&
-                strlen(key) + strlen(s->column[c].name) == strcspn(line, "\n") &&
-                strncmp(s->column[c].name, line + strlen(key), strlen(s->column[c].name)) == 0)
+        for (size_t c = 0; c < s->cells.columns; c++)
+            if (s->cells.column[c].named &&
+                strlen(key) + strlen(s->cells.column[c].name) == strcspn(line, "\n") &&
+                strncmp(s->cells.column[c].name, line + strlen(key),
+                        strlen(s->cells.column[c].name)) == 0)
                 s->of[role] = (int)c;
     }
 }
@@ -131,7 +132,7 @@ static enum tl_status compare(struct tl_suggest *s, const struct tl_open_list *l
 /* With a due date, "Payment Amount" may be an installment that is owed. */
 static void warn_of_payments(const struct tl_suggest *suggest, const struct tl_listener *listener)
 {
-    const struct tl_list_column *amount = tl_suggest_column(suggest, TL_LIST_AMOUNT);
+    const struct tl_cells_column *amount = tl_suggest_column(suggest, TL_LIST_AMOUNT);
 
     if (amount != NULL && tl_suggest_column(suggest, TL_LIST_DUE_ON) == NULL &&
         tl_suggest_column(suggest, TL_LIST_OPEN_AMOUNT) == NULL &&
@@ -168,7 +169,7 @@ static enum tl_status amounts_check(struct tl_suggest *suggest, const char *path
     struct tl_why cause = {0};
     enum tl_status status;
 
-    if (suggest->bank || suggest->headless || suggest->event_column >= 0)
+    if (suggest->bank || suggest->cells.headless || suggest->event_column >= 0)
         return TL_OK;
     warn_of_payments(suggest, listener);
     status = list_read(&list, request, &cause);
@@ -194,8 +195,8 @@ static enum tl_status cells_check(const struct tl_suggest *s, struct tl_why *why
         TL_LIST_REFERENCE, TL_LIST_CUSTOMER_NAME, TL_LIST_ISSUED_ON, TL_LIST_DUE_ON,
         TL_LIST_AMOUNT,    TL_LIST_OPEN_AMOUNT,   TL_LIST_BALANCE};
 
-    for (size_t c = 0; c < s->columns; c++) {
-        const struct tl_list_column *column = &s->column[c];
+    for (size_t c = 0; c < s->cells.columns; c++) {
+        const struct tl_cells_column *column = &s->cells.column[c];
         const enum tl_list_role day = tl_values_numbered_days(&column->values, column->name);
 
         if (day != TL_LIST_ALL_ROLES &&

@@ -11,6 +11,7 @@
 #include "messages/pass.h"
 #include "office_settings/changes.h"
 #include "records/books_reading.h"
+#include "tl/reg_f.h"
 
 #include "tl/entry.h"
 
@@ -45,26 +46,18 @@ static void add(struct tl_json *rows, struct stop stop, const char *format, ...)
     tl_json_add(rows, row);
 }
 
-/* Monday is 0. */
-static int32_t weekday_of(int32_t day)
-{
-    return ((day + 3) % 7 + 7) % 7;
-}
-
 static const char *day_text(char out[DAY_TEXT], int32_t day)
 {
-    static const char *const days[] = {"Monday", "Tuesday",  "Wednesday", "Thursday",
-                                       "Friday", "Saturday", "Sunday"};
     const struct tl_civil civil = tl_date_to_civil(day);
 
-    TL_FORMAT_INTO(out, DAY_TEXT, "%s, %.3s %d", days[weekday_of(day)], tl_month_name(civil.month),
-                   (int)civil.day);
+    TL_FORMAT_INTO(out, DAY_TEXT, "%s, %.3s %d", tl_weekday_name(tl_weekday(day)),
+                   tl_month_name(civil.month), (int)civil.day);
     return out;
 }
 
 bool tl_stop_is_near(int32_t stop_on, int32_t today, int working_days)
 {
-    for (int left = working_days; left > 0; left -= weekday_of(stop_on) < 5)
+    for (int left = working_days; left > 0; left -= tl_weekday(stop_on) < 5)
         stop_on--;
     return today >= stop_on;
 }

@@ -1,6 +1,7 @@
 /* Writes a request down for staff, and attaches that and the debtor's files to the case. */
 #include "request.h"
 
+#include "base/date_read.h"
 #include "base/mem.h"
 
 #include "tl/attachments.h"
@@ -75,8 +76,6 @@ static const char *title_of(const struct tl_debtor_request *q)
 
 static void put_choices(struct text *t, const struct tl_request_run *r)
 {
-    static const char *const weekdays[] = {"Monday", "Tuesday",  "Wednesday", "Thursday",
-                                           "Friday", "Saturday", "Sunday"};
     const struct tl_debtor_request *q = r->request;
     char money[TL_MONEY_TEXT];
 
@@ -96,7 +95,7 @@ static void put_choices(struct text *t, const struct tl_request_run *r)
         put(t, "Only from %02u:%02u to %02u:%02u\n", (unsigned)q->from_min / 60u,
             (unsigned)q->from_min % 60u, (unsigned)q->to_min / 60u, (unsigned)q->to_min % 60u);
     for (uint32_t day = 0; day < 7; day++)
-        put_text(t, "Not on ", (q->quiet_days >> day & 1u) != 0 ? weekdays[day] : NULL);
+        put_text(t, "Not on ", (q->quiet_days >> day & 1u) != 0 ? tl_weekday_name(day) : NULL);
     put_channels(t, "Stop: ", q->stop);
     put_channels(t, "Allow: ", q->allow);
     put_text(t, "", q->not_at_work ? "No contact at work" : NULL);

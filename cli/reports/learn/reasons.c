@@ -2,6 +2,8 @@
  * far their features move the odds, on the expected day, from those of a typical payment. */
 #include "private.h"
 
+#include "base/date_read.h"
+
 #include "numbers.h"
 
 #include <math.h>
@@ -67,12 +69,10 @@ static size_t peak_of(const double *value, size_t count)
 
 static void say_weekday(const struct tl_situation *s, char *out)
 {
-    static const char *const names[] = {"Mondays", "Tuesdays",  "Wednesdays", "Thursdays",
-                                        "Fridays", "Saturdays", "Sundays"};
     size_t peak = peak_of(s->weekday, 7);
 
     if (s->habits.recents >= 3 && exp(s->weekday[peak]) > 7 * 0.55)
-        SAY(out, "usually pays on %s", names[peak]);
+        SAY(out, "usually pays on %ss", tl_weekday_name(peak));
 }
 
 static void say_month_day(const struct tl_situation *s, char *out)

@@ -8,6 +8,7 @@
 #include "base/money_text.h"
 #include "base/today.h"
 #include "result/emit.h"
+#include "tl/reg_f.h"
 
 #include "tl/entry.h"
 
@@ -130,11 +131,9 @@ struct tl_json *tl_say_day(int32_t day)
 
 struct tl_json *tl_say_weekday(int32_t day)
 {
-    static const char *const from_thursday[] = {"Thursday", "Friday",  "Saturday", "Sunday",
-                                                "Monday",   "Tuesday", "Wednesday"};
     const struct tl_civil civil = tl_date_to_civil(day);
 
-    return tl_say("%s, %s %d", from_thursday[(day % 7 + 7) % 7], tl_month_name(civil.month),
+    return tl_say("%s, %s %d", tl_weekday_name(tl_weekday(day)), tl_month_name(civil.month),
                   (int)civil.day);
 }
 
