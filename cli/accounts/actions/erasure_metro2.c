@@ -22,7 +22,6 @@
 
 #define MONTH      "[0-9][0-9][0-9][0-9]-[0-9][0-9].txt"
 #define LEVELS_MAX 4 /* as in .writing/2026-06.txt.earlier/1/ */
-#define LONG_PATH  (TL_PATH_MAX + 16u)
 
 struct sweep {
     struct tl_json *erased; /* an object, by the cases' ids */

@@ -131,18 +131,12 @@ static struct statement *place_for(struct sqlite *lite, const char *sql)
  * a statement of several rows changes, to be able to undo that statement alone. */
 static int prepare(const struct sqlite *lite, const char *sql, sqlite3_stmt **out)
 {
-    const size_t cap = strlen(sql) + sizeof " OR ROLLBACK";
-    char *told = NULL;
-    int code;
+    TL_SCOPED char *told = NULL;
 
-    if (strncmp(sql, "INSERT INTO ", 12) == 0 || strncmp(sql, "UPDATE ", 7) == 0) {
-        told = tl_mem_new(cap, 1);
-        TL_FORMAT_INTO(told, cap, "%.6s OR ROLLBACK%s", sql, sql + 6);
-    }
-    code = sqlite3_prepare_v3(lite->handle, told != NULL ? told : sql, -1,
+    if (strncmp(sql, "INSERT INTO ", 12) == 0 || strncmp(sql, "UPDATE ", 7) == 0)
+        told = tl_text_print("%.6s OR ROLLBACK%s", sql, sql + 6);
+    return sqlite3_prepare_v3(lite->handle, told != NULL ? told : sql, -1,
                               SQLITE_PREPARE_PERSISTENT, out, NULL);
-    tl_mem_free(told);
-    return code;
 }
 
 static sqlite3_stmt *compiled(struct sqlite *lite, const char *sql)

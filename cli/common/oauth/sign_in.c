@@ -74,15 +74,10 @@ char *tl_oauth_link_of(const struct tl_oauth_app *app, const struct tl_json *pen
         {"code_challenge_method", "S256"},
         {"login_hint", app->account}};
     const char *more = app->more != NULL ? app->more : "";
-    const size_t cap = strlen(app->authorize_url) + strlen(more) + 2u;
-    char *start = tl_mem_new(cap, 1);
-    char *link;
+    TL_TEXT(start, "%s%c%s", app->authorize_url,
+            strchr(app->authorize_url, '?') != NULL ? '&' : '?', more);
 
-    TL_FORMAT_INTO(start, cap, "%s%c%s", app->authorize_url,
-                   strchr(app->authorize_url, '?') != NULL ? '&' : '?', more);
-    link = tl_query_write(start, pairs, TL_COUNT(pairs));
-    tl_mem_free(start);
-    return link;
+    return tl_query_write(start, pairs, TL_COUNT(pairs));
 }
 
 char *tl_oauth_link(const struct tl_oauth_app *app)

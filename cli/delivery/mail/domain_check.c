@@ -8,7 +8,6 @@
 #include <stdarg.h>
 #include <strings.h>
 
-#define NAME_TEXT       400u
 #define SELECTOR_MAX    63u
 #define SPF_LOOKUPS_MAX 10u
 

@@ -6,8 +6,6 @@
 
 #include <strings.h>
 
-#define LABEL_MAX 100u
-
 /* Exchange announces no special use, and names its folders in the user's language. */
 static const char *const usual_names[] = {"Junk",
                                           "Junk Email",

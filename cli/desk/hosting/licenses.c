@@ -7,8 +7,7 @@
 #include "result/emit.h"
 #include "wording/state_areas.h"
 
-#define NUMBERS   "guest_license"
-#define ITEM_TEXT (TL_MEMBER_ID_MAX + TL_AREA_TEXT + 2u)
+#define NUMBERS "guest_license"
 
 static const struct tl_column columns[] = {
     TL_COLUMN("state", "state", TEXT, .rank = 1), TL_COLUMN("number", "number", TEXT, .rank = 1),

@@ -108,11 +108,7 @@ static enum tl_status exchange_run(struct exchange *exchange, struct tl_why *why
 
 static char *joined(const char *first, const char *second, const char *third)
 {
-    const size_t cap = strlen(first) + strlen(second) + strlen(third) + 1u;
-    char *text = tl_mem_new(cap, 1);
-
-    TL_FORMAT_INTO(text, cap, "%s%s%s", first, second, third);
-    return text;
+    return tl_text_print("%s%s%s", first, second, third);
 }
 
 static size_t pairs_count(const struct tl_query_pair *pairs)

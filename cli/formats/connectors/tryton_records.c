@@ -200,13 +200,11 @@ static void reconciliation_note(struct tl_json *groups, struct tl_json *ids,
 
 static enum tl_status groups_fill(struct batch *batch, const struct tl_json *ids)
 {
-    char *list = tl_json_dump(ids);
-    const size_t cap = strlen(list) + 40u;
-    char *domain = tl_mem_new(cap, 1);
+    TL_SCOPED char *list = tl_json_dump(ids);
+    TL_TEXT(domain, "[[\"reconciliation\", \"in\", %s]]", list);
     struct tl_json *lines = NULL;
     enum tl_status status;
 
-    TL_FORMAT_INTO(domain, cap, "[[\"reconciliation\", \"in\", %s]]", list);
     status = tl_tryton_search(
         batch->session, &(struct tl_tryton_search){"account.move.line", LINE_FIELDS, domain, 0},
         &lines, batch->why);
@@ -221,8 +219,6 @@ static enum tl_status groups_fill(struct batch *batch, const struct tl_json *ids
         tl_json_free(group);
     }
     tl_json_free(lines);
-    tl_mem_free(domain);
-    tl_mem_free(list);
     return status;
 }
 

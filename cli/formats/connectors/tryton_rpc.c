@@ -98,13 +98,11 @@ static enum tl_status log_in(struct tl_books_session *session, struct tl_why *wh
 static struct tl_json *params_of(const struct tl_books_session *session,
                                  const struct tl_tryton_call *call)
 {
-    const size_t cap = strlen(call->arguments) + 3u;
     const int64_t company = strtoll(session->company_id, NULL, 10);
-    char *text = tl_mem_new(cap, 1);
+    TL_TEXT(text, "[%s]", call->arguments);
     struct tl_json *context = tl_json_object();
     struct tl_json *params;
 
-    TL_FORMAT_INTO(text, cap, "[%s]", call->arguments);
     params = tl_exact_json_parse(tl_bytes_str(text));
     TL_CHECK(params != NULL);
     tl_json_set_bool(context, "active_test", false);
@@ -118,7 +116,6 @@ static struct tl_json *params_of(const struct tl_books_session *session,
                TL_TREE("active_ids", ids));
     }
     tl_json_add(params, context);
-    tl_mem_free(text);
     return params;
 }
 
@@ -164,23 +161,18 @@ enum tl_status tl_tryton_search(struct tl_books_session *session,
                                 const struct tl_tryton_search *search, struct tl_json **out,
                                 struct tl_why *why)
 {
-    char *fields = fields_text(search->fields);
-    const size_t cap = strlen(search->domain) + strlen(fields) + 100u;
-    char *arguments = tl_mem_new(cap, 1);
+    TL_SCOPED char *fields = fields_text(search->fields);
     char limit[16] = "null";
     enum tl_status status;
 
     if (search->limit > 0)
         TL_FORMAT(limit, "%u", search->limit);
     TL_TEXT(method, "model.%s.search_read", search->model);
-    TL_FORMAT_INTO(arguments, cap, "%s, 0, %s, [[\"id\", \"ASC\"]], %s", search->domain, limit,
-                   fields);
+    TL_TEXT(arguments, "%s, 0, %s, [[\"id\", \"ASC\"]], %s", search->domain, limit, fields);
     status = tl_tryton_call(
         session, &(struct tl_tryton_call){.method = method, .arguments = arguments}, out, why);
     if (status == TL_OK && !tl_json_is_array(*out))
         status = tl_why_set(why, TL_ERR_ENCODING, "Tryton sent no list of %s", search->model);
-    tl_mem_free(arguments);
-    tl_mem_free(fields);
     return status == TL_ERR_CONFLICT ? TL_ERR_DENIED : status;
 }
 

@@ -2,6 +2,7 @@
 #include "promises.h"
 
 #include "base/mem.h"
+#include "base/path.h"
 #include "tl/clock.h"
 
 #include <dirent.h>
@@ -86,11 +87,11 @@ enum tl_status tl_promise_keep(const char *dir, const struct tl_promise_wish *wi
 static enum tl_status read_one(struct tl_promise_file *file, const char *dir, const char *name,
                                struct tl_why *why)
 {
-    char path[TL_PATH_MAX];
     struct tl_file_bytes bytes;
     enum tl_status status = TL_ERR_LIMIT;
+    TL_PATH(path, dir, name);
 
-    if (tl_path_join(path, sizeof path, dir, name) && strlen(name) < sizeof file->name)
+    if (strlen(name) < sizeof file->name)
         status = tl_file_read(path, sizeof file->bytes, &bytes, why);
     if (status != TL_OK)
         return status;

@@ -6,6 +6,7 @@
 #include "links.h"
 
 #include "base/mem.h"
+#include "base/path.h"
 #include "db/db_load.h"
 
 #include "tl/file.h"
@@ -64,15 +65,12 @@ enum tl_status tl_books_clone(struct tl_db *book, const char *folder, const char
                               const struct tl_pubkey *owner, struct tl_why *why)
 {
     char draft_name[96];
-    char draft[TL_PATH_MAX];
-    char target[TL_PATH_MAX];
     struct tl_db *clone = NULL;
     enum tl_status status;
 
     TL_FORMAT(draft_name, "moving-%.80s", name);
-    if (!tl_path_join(draft, sizeof draft, folder, draft_name) ||
-        !tl_path_join(target, sizeof target, folder, name))
-        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", folder);
+    TL_PATH(draft, folder, draft_name);
+    TL_PATH(target, folder, name);
     status = tl_records_remove(draft, why);
     if (status == TL_OK)
         status = tl_records_file_make(folder, draft_name, why);

@@ -10,7 +10,6 @@
 #include "tables/stored_numbers.h"
 
 #define BOUND_MAX 200u
-#define SQL_MAX   600u
 #define NAME_TEXT 64u
 #define KEY       " name = ? AND kind = ? AND id = ?"
 

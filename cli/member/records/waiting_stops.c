@@ -1,6 +1,7 @@
 /* Keeps opt-outs by their address alone, in the records or beside them. */
 #include "waiting_stops.h"
 
+#include "base/path.h"
 #include "base/today.h"
 
 #include "tl/records_place.h"
@@ -115,10 +116,10 @@ enum tl_status tl_waiting_stop_add(const char *folder, const struct tl_addressed
 bool tl_waiting_stop_is_there(const char *folder, const struct tl_addressed *stop)
 {
     char name[NAME_TEXT];
-    char path[TL_PATH_MAX];
 
     name_of(name, stop);
-    return tl_path_join(path, sizeof path, folder, name) && tl_file_exists(path);
+    TL_PATH(path, folder, name);
+    return tl_file_exists(path);
 }
 
 static enum tl_status take(struct tl_records *records, struct tl_addressed stop, struct tl_why *why)

@@ -127,16 +127,14 @@ static void replace_views(struct tl_db *db, const char *views)
     for (const char *at = strstr(views, make); at != NULL; at = strstr(at + 1, make)) {
         const char *name = at + strlen(make);
         const int len = (int)strcspn(name, ";");
-        const size_t cap = (size_t)len + 128u;
-        char *sql = tl_mem_new(cap, 1);
+        TL_EMPTY_TEXT(sql);
 
         if (tl_db_is_far(db))
-            TL_FORMAT_INTO(sql, cap, "CREATE OR REPLACE VIEW %.*s", len, name);
+            tl_text_set(&sql, "CREATE OR REPLACE VIEW %.*s", len, name);
         else
-            TL_FORMAT_INTO(sql, cap, "DROP VIEW IF EXISTS %.*s; CREATE VIEW %.*s",
-                           (int)strcspn(name, " "), name, len, name);
+            tl_text_set(&sql, "DROP VIEW IF EXISTS %.*s; CREATE VIEW %.*s", (int)strcspn(name, " "),
+                        name, len, name);
         tl_db_script(db, sql);
-        tl_mem_free(sql);
     }
 }
 

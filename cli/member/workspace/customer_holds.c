@@ -28,15 +28,10 @@ static_assert(OF_CREDITORS > TL_CARRIES_ANY, "the mark needs a bit of its own");
 /* tl_mem_free.  No customer number has a line break. */
 static char *key_of(struct tl_held_customer who)
 {
-    const size_t size = who.creditor.len + strlen(who.number) + 2u;
-    char *key = tl_mem_new(size, 1);
-
     if (who.creditor.len == 0)
-        TL_FORMAT_INTO(key, size, "%s", who.number);
-    else
-        TL_FORMAT_INTO(key, size, "%.*s\n%s", (int)who.creditor.len, (const char *)who.creditor.ptr,
-                       who.number);
-    return key;
+        return tl_text_copy(who.number);
+    return tl_text_print("%.*s\n%s", (int)who.creditor.len, (const char *)who.creditor.ptr,
+                         who.number);
 }
 
 uint32_t tl_held_customer_holds(struct tl_records *records, struct tl_held_customer who)

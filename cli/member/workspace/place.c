@@ -1,6 +1,8 @@
 /* Finds the member's records: beside the node, by asking it, or from its last answer. */
 #include "place.h"
 
+#include "base/path.h"
+
 #include "tl/file.h"
 
 #define PLACE_BYTES 4096u
@@ -57,9 +59,9 @@ static bool look_beside(struct tl_workspace *ws, const char *file, const char *w
 
 static bool has_file(const char *folder, const char *name)
 {
-    char path[TL_PATH_MAX];
+    TL_PATH(path, folder, name);
 
-    return tl_path_join(path, sizeof path, folder, name) && tl_file_exists(path);
+    return tl_file_exists(path);
 }
 
 /* Says why no place is known for the records.  A restore leaves them without the place file, which

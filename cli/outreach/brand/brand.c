@@ -96,17 +96,10 @@ char *tl_brand_logo_url(const struct tl_brand *brand)
 char *tl_brand_embed(const struct tl_brand *brand, const char *html)
 {
     const char *at = strstr(html, "\"" TL_BRAND_LOGO_URL "\"");
-    char *url;
-    char *whole;
-    size_t cap;
 
     if (at == NULL)
         return tl_mem_copy(html, strlen(html));
-    url = tl_brand_logo_url(brand);
-    cap = strlen(html) + strlen(url);
-    whole = tl_mem_new(cap, 1);
-    TL_FORMAT_INTO(whole, cap, "%.*s\"%s%s", (int)(at - html), html, url,
-                   at + 1 + strlen(TL_BRAND_LOGO_URL));
-    tl_mem_free(url);
-    return whole;
+    TL_SCOPED char *url = tl_brand_logo_url(brand);
+    return tl_text_print("%.*s\"%s%s", (int)(at - html), html, url,
+                         at + 1 + strlen(TL_BRAND_LOGO_URL));
 }

@@ -144,15 +144,12 @@ struct tl_json *tl_words_sent(const char *address, const struct tl_written *writ
 
 char *tl_words_document(const struct tl_json *words, struct tl_hash *commitment)
 {
-    const size_t cap =
-        strlen(tl_json_get_str(words, "party")) + strlen(tl_json_get_str(words, "address")) +
-        strlen(tl_json_get_str(words, "subject")) + strlen(tl_json_get_str(words, "text")) + 32u;
-    char *document = tl_mem_new(cap, 1);
+    char *document =
+        tl_text_print("%s: %s\nSubject: %s\n\n%s", tl_json_get_str(words, "party"),
+                      tl_json_get_str(words, "address"), tl_json_get_str(words, "subject"),
+                      tl_json_get_str(words, "text"));
     struct tl_hash salt;
 
-    TL_FORMAT_INTO(document, cap, "%s: %s\nSubject: %s\n\n%s", tl_json_get_str(words, "party"),
-                   tl_json_get_str(words, "address"), tl_json_get_str(words, "subject"),
-                   tl_json_get_str(words, "text"));
     if (!tl_unhex(salt.b, sizeof salt.b, tl_json_get_str(words, "salt")))
         salt = (struct tl_hash){{0}};
     tl_document_commit(commitment, &salt, tl_bytes_str(document));

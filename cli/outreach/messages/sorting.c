@@ -25,19 +25,14 @@ static void letter_init(struct letter *l, const struct tl_inbound *in, const cha
     const struct tl_bytes bare =
         tl_subject_bare(tl_bytes_str(in->subject != NULL ? in->subject : ""));
     const size_t prefix = tl_text_begins(bare, "Automatic reply: |Respuesta autom\u00e1tica: ");
-    char *all;
-    size_t cap;
 
     *l = (struct letter){.in = in, .ours = ours};
     l->subject = tl_mem_copy(bare.len > 0 ? (const char *)bare.ptr : "", bare.len);
     if (ours != NULL && bare.len > 12 && strstr(ours, l->subject + prefix) != NULL)
         l->subject[0] = '\0';
     tl_reply_split(&l->parts, tl_bytes_str(in->text != NULL ? in->text : ""), ours);
-    cap = bare.len + strlen(l->parts.typed) + strlen(l->parts.doubtful) + 3u;
-    all = tl_mem_new(cap, 1);
-    TL_FORMAT_INTO(all, cap, "%s\n%s\n%s", l->subject, l->parts.typed, l->parts.doubtful);
+    TL_TEXT(all, "%s\n%s\n%s", l->subject, l->parts.typed, l->parts.doubtful);
     l->folded = tl_cues_fold(tl_bytes_str(all));
-    tl_mem_free(all);
 }
 
 static void letter_fini(struct letter *l)

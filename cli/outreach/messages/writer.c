@@ -317,17 +317,14 @@ void tl_debts_named(struct tl_records *records, const struct tl_inbound *in,
 {
     const char *subject = in->subject != NULL ? in->subject : "";
     const char *text = in->text != NULL ? in->text : "";
-    const size_t cap = strlen(subject) + strlen(text) + 2u;
-    char *both = tl_mem_new(cap, 1);
+    TL_TEXT(both, "%s\n%s", subject, text);
     struct writer_namer n = {
         .numbering = {.records = records, .take = take_named}, .in = in, .debts = debts};
 
-    TL_FORMAT_INTO(both, cap, "%s\n%s", subject, text);
     n.folded = tl_cues_fold(tl_bytes_str(both));
     n.about_debt = is_about_debt(n.folded, in);
     each_numbered(&n.numbering, both);
     tl_mem_free(n.folded);
-    tl_mem_free(both);
 }
 
 /* ---- addresses ---- */

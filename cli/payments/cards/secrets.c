@@ -2,14 +2,14 @@
 #include "processor.h"
 
 #include "base/mem.h"
+#include "base/path.h"
 #include "fields/fields.h"
 
 void tl_processor_hold(struct tl_processor *processor, const char *name, const char *secret)
 {
-    char path[TL_PATH_MAX];
+    TL_PATH(path, processor->folder, name);
 
-    if (tl_path_join(path, sizeof path, processor->folder, name))
-        tl_json_set_str(processor->held, path, secret);
+    tl_json_set_str(processor->held, path, secret);
 }
 
 enum tl_status tl_processor_secret(const struct tl_processor *p, const char *path,

@@ -5,8 +5,6 @@
 
 #include "tl/check.h"
 
-#define SLOT_MAX 32u
-
 static enum tl_status tokens_load(void *host, const char *suffix, struct tl_json **out,
                                   struct tl_why *why)
 {

@@ -32,20 +32,19 @@ static enum tl_status show(const struct tl_connection *connection, const char *l
 {
     const char *title = connection->session.connector->title;
     const char *company = tl_json_get_str(connection->settings, "company_name");
-    const size_t cap = strlen(link != NULL ? link : company) + 240u;
-    char *next = tl_mem_new(cap, 1);
+    TL_EMPTY_TEXT(next);
     struct tl_json *row = tl_json_object();
 
     if (link != NULL)
-        TL_FORMAT_INTO(next, cap,
-                       "Open this link, and sign in to %s. Then copy the address that your browser "
-                       "ends on, even if that page does not load.\n%s",
-                       title, link);
+        tl_text_set(&next,
+                    "Open this link, and sign in to %s. Then copy the address that your browser "
+                    "ends on, even if that page does not load.\n%s",
+                    title, link);
     else
-        TL_FORMAT_INTO(next, cap,
-                       "'%s' is connected to %s in %s. Turn off the reminders that it sends "
-                       "itself, or customers get both.",
-                       connection->name, company, title);
+        tl_text_set(&next,
+                    "'%s' is connected to %s in %s. Turn off the reminders that it sends "
+                    "itself, or customers get both.",
+                    connection->name, company, title);
     TL_SET(row, TL_STR("next", next), TL_STR("name", connection->name),
            TL_STR("vendor", connection->session.connector->name));
     if (link != NULL) {
@@ -54,7 +53,6 @@ static enum tl_status show(const struct tl_connection *connection, const char *l
         tl_json_set_str(row, "company_id", connection->session.company_id);
         tl_json_set_str(row, "company", company);
     }
-    tl_mem_free(next);
     return tl_emit(sink, &tl_connect_shape, &row, why);
 }
 

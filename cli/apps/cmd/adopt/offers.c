@@ -2,6 +2,7 @@
 #include "offers.h"
 
 #include "base/mem.h"
+#include "base/path.h"
 #include "call/examples.h"
 #include "call/owner.h"
 #include "client/catalog.h"
@@ -199,17 +200,14 @@ static enum tl_status file_put(const struct tl_policy_offer *offer, const char *
 enum tl_status tl_policy_offer_take(struct tl_workspace *ws, const struct tl_policy_offer *offer,
                                     const char *dir, struct tl_why *why)
 {
-    char folder[TL_PATH_MAX];
-    char path[TL_PATH_MAX];
     char file[sizeof offer->name + 8u];
     struct tl_submitted_counts counts;
     struct tl_owner owner;
     enum tl_status status;
 
     TL_FORMAT(file, "%s.yaml", offer->name);
-    if (!tl_path_join(folder, sizeof folder, dir, "policies") ||
-        !tl_path_join(path, sizeof path, folder, file))
-        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
+    TL_PATH(folder, dir, "policies");
+    TL_PATH(path, folder, file);
     tl_owner_of(&owner, dir);
     status = tl_owner_begin(&owner, why);
     if (status == TL_OK)

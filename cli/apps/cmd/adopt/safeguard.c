@@ -2,6 +2,7 @@
 #include "safeguard.h"
 
 #include "archive/backup_make.h"
+#include "base/path.h"
 #include "base/tree.h"
 #include "call/owner.h"
 #include "fields/fields.h"
@@ -35,11 +36,9 @@ static enum tl_status settings_read(const char *dir, char key[TL_PATH_MAX],
     const char *named[2] = {NULL, NULL};
     const struct tl_yaml_node *backup;
     struct tl_fields fields;
-    char path[TL_PATH_MAX];
     enum tl_status status;
+    TL_PATH(path, dir, TL_ROUTINE_SETTINGS);
 
-    if (!tl_path_join(path, sizeof path, dir, TL_ROUTINE_SETTINGS))
-        return tl_path_too_long(dir, why);
     if (!tl_file_exists(path) || (key[0] != '\0' && folder[0] != '\0'))
         return TL_OK;
     status = tl_fields_open(&fields, path, why);

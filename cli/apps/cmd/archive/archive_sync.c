@@ -2,6 +2,8 @@
 #define _XOPEN_SOURCE 700 /* nftw */
 #include "private.h"
 
+#include "base/path.h"
+
 #include "tl/file.h"
 
 #include <errno.h>
@@ -32,14 +34,12 @@ static int sync_one(const char *path, const struct stat *info, int kind, struct 
 
 enum tl_status tl_archive_sync(const char *archive, struct tl_why *why)
 {
-    char above[TL_PATH_MAX];
     int error = nftw(archive, sync_one, OPEN_DIRS, FTW_DEPTH | FTW_PHYS);
 
     if (error != 0)
         return tl_why_set(why, TL_ERR_IO, "cannot flush \"%s\" to disk: %s", archive,
                           strerror(error > 0 ? error : errno));
-    if (!tl_path_join(above, sizeof above, archive, ".."))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
+    TL_PATH(above, archive, "..");
     error = sync_one(above, NULL, FTW_D, NULL);
     return error == 0 ? TL_OK
                       : tl_why_set(why, TL_ERR_IO, "cannot flush \"%s\" to disk: %s", above,

@@ -1,6 +1,7 @@
 /* Copies each reporting database at one moment.  See private.h. */
 #include "private.h"
 
+#include "base/path.h"
 #include "call/say.h"
 #include "records/books.h"
 #include "records/records.h"
@@ -73,14 +74,12 @@ static enum tl_status add_if_book(struct tl_backup_writer *writer, const char *f
 {
     char entry[TL_PATH_MAX];
     char book[TL_PATH_MAX];
-    char copy[TL_PATH_MAX];
     enum tl_status status;
 
     if (!tl_path_join(entry, sizeof entry, TL_RECORDS_FOLDER, name) ||
         !tl_books_path(book, folder, name))
         return TL_OK;
-    if (!tl_path_join(copy, sizeof copy, folder, COPY_NAME))
-        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", folder);
+    TL_PATH(copy, folder, COPY_NAME);
     status = tl_records_remove(copy, why);
     if (status == TL_OK)
         status = tl_records_file_make(folder, COPY_NAME, why);
@@ -103,7 +102,6 @@ static enum tl_status add_if_book(struct tl_backup_writer *writer, const char *f
 enum tl_status tl_backup_books_add(struct tl_backup_writer *writer, const char *dir,
                                    const char *data, uint64_t *files, struct tl_why *why)
 {
-    char folder[TL_PATH_MAX];
     const struct dirent *entry;
     bool pruned = false;
     enum tl_status status = tl_backup_is_pruned(data, &pruned, why);
@@ -111,8 +109,7 @@ enum tl_status tl_backup_books_add(struct tl_backup_writer *writer, const char *
 
     if (status != TL_OK || !pruned)
         return status;
-    if (!tl_path_join(folder, sizeof folder, dir, TL_RECORDS_FOLDER))
-        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
+    TL_PATH(folder, dir, TL_RECORDS_FOLDER);
     list = opendir(folder);
     if (list == NULL)
         return errno == ENOENT ? TL_OK : tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", folder);

@@ -6,6 +6,7 @@
 #include "private.h"
 
 #include "base/moment.h"
+#include "base/path.h"
 #include "call/cmd.h"
 #include "call/owner.h"
 #include "call/say.h"
@@ -55,13 +56,10 @@ struct backup_builder {
 static enum tl_status load_key(const struct backup_builder *m, struct tl_keyfile *key,
                                struct tl_why *why)
 {
-    char path[TL_PATH_MAX];
-
     if (m->plan->key != NULL)
         return tl_keyfile_load(key, m->plan->key, TL_KEY_AUTHOR, why);
-    return tl_path_join(path, sizeof path, m->config.keys.text, "author-main.key")
-               ? tl_keyfile_load(key, path, TL_KEY_AUTHOR, why)
-               : tl_path_too_long(m->config.keys.text, why);
+    TL_PATH(path, m->config.keys.text, "author-main.key");
+    return tl_keyfile_load(key, path, TL_KEY_AUTHOR, why);
 }
 
 static enum tl_status ask_node(struct backup_builder *m,
@@ -107,11 +105,9 @@ static enum tl_status ask_log_size(struct backup_builder *m, struct tl_client *c
 /* The keys are read before the vault is put aside, so that none is newer than its blobs. */
 static enum tl_status open_running_vault(struct backup_builder *m, struct tl_why *why)
 {
-    char stage[TL_PATH_MAX];
     enum tl_status status;
+    TL_PATH(stage, m->places.vault, TL_BACKUP_STAGE);
 
-    if (!tl_path_join(stage, sizeof stage, m->places.vault, TL_BACKUP_STAGE))
-        return tl_path_too_long(m->places.vault, why);
     status = ask_node(m, ask_log_size, m->plan->timeout_ms, why);
     if (status == TL_OK)
         tl_backup_vault_open(&m->vault, &m->config, stage);
@@ -232,12 +228,11 @@ static enum tl_status add_if_there(struct backup_builder *m, const char *name, c
 static enum tl_status add_one_of(struct backup_builder *m, const char *prefix, const char *dir,
                                  const char *name, struct tl_why *why)
 {
-    char path[TL_PATH_MAX];
     char entry[TL_BACKUP_NAME_MAX + 1];
     struct stat info;
+    TL_PATH(path, dir, name);
 
-    if (!tl_path_join(path, sizeof path, dir, name) ||
-        !tl_path_join(entry, sizeof entry, prefix, name))
+    if (!tl_path_join(entry, sizeof entry, prefix, name))
         return tl_path_too_long(dir, why);
     if (stat(path, &info) != 0)
         return tl_why_errno(why, TL_ERR_IO, "cannot examine \"%s\"", path);
@@ -267,10 +262,8 @@ static enum tl_status add_keys(struct backup_builder *m, struct tl_why *why)
 {
     const char *keys = m->config.keys.text;
     const enum tl_status status = add_all(m, "keys", keys, why);
-    char seats[TL_PATH_MAX];
+    TL_PATH(seats, keys, TL_MEMBERDIR_SEATS);
 
-    if (!tl_path_join(seats, sizeof seats, keys, TL_MEMBERDIR_SEATS))
-        return tl_path_too_long(keys, why);
     return status == TL_OK ? add_all(m, "keys/" TL_MEMBERDIR_SEATS, seats, why) : status;
 }
 
@@ -354,15 +347,12 @@ static enum tl_status add_people(struct backup_builder *m, const char *stage, st
 
 static enum tl_status add_vault(struct backup_builder *m, struct tl_why *why)
 {
-    char stage[TL_PATH_MAX];
-    char keys[TL_PATH_MAX];
     enum tl_status status;
 
     if (m->places.vault[0] == '\0')
         return TL_OK;
-    if (!tl_path_join(stage, sizeof stage, m->places.vault, TL_BACKUP_STAGE) ||
-        !tl_path_join(keys, sizeof keys, stage, TL_BACKUP_KEYS))
-        return tl_path_too_long(m->places.vault, why);
+    TL_PATH(stage, m->places.vault, TL_BACKUP_STAGE);
+    TL_PATH(keys, stage, TL_BACKUP_KEYS);
     m->made->files++;
     status =
         tl_series_add_keys(m->series, m->writer, (struct tl_series_keys){keys, m->plain_keys}, why);
@@ -377,11 +367,9 @@ static enum tl_status add_vault(struct backup_builder *m, struct tl_why *why)
 static enum tl_status add_records_at(struct backup_builder *m, const char *folder,
                                      const char *location, const char *name, struct tl_why *why)
 {
-    char copy[TL_PATH_MAX];
     enum tl_status status;
+    TL_PATH(copy, folder, "backup.db");
 
-    if (!tl_path_join(copy, sizeof copy, folder, "backup.db"))
-        return tl_path_too_long(folder, why);
     status = tl_records_remove(copy, why);
     if (status == TL_OK)
         status = tl_records_file_make(folder, "backup.db", why);
@@ -410,14 +398,11 @@ static enum tl_status add_records_at(struct backup_builder *m, const char *folde
 static enum tl_status add_records(struct backup_builder *m, struct tl_why *why)
 {
     const char *server = m->config.records.text;
-    char folder[TL_PATH_MAX];
-    char file[TL_PATH_MAX];
     struct tl_records_witness witness;
     enum tl_status status;
+    TL_PATH(folder, m->config.dir, TL_RECORDS_FOLDER);
+    TL_PATH(file, folder, TL_RECORDS_FILE);
 
-    if (!tl_path_join(folder, sizeof folder, m->config.dir, TL_RECORDS_FOLDER) ||
-        !tl_path_join(file, sizeof file, folder, TL_RECORDS_FILE))
-        return tl_path_too_long(m->config.dir, why);
     tl_records_witness_init(&witness, folder);
     status = tl_records_witness_read(&witness, &m->records.known, why);
     if (status == TL_OK && tl_file_exists(file))
@@ -506,13 +491,11 @@ enum tl_status tl_backup_member(const char *dir, char id[TL_MEMBER_ID_MAX + 1], 
 {
     struct tl_config config;
     struct tl_keyfile key;
-    char path[TL_PATH_MAX];
     enum tl_status status = tl_config_load(&config, dir, NULL, why);
 
     if (status != TL_OK)
         return status;
-    if (!tl_path_join(path, sizeof path, config.keys.text, "consensus.key"))
-        return tl_path_too_long(config.keys.text, why);
+    TL_PATH(path, config.keys.text, "consensus.key");
     status = tl_keyfile_load(&key, path, TL_KEY_CONSENSUS, why);
     if (status == TL_OK)
         (void)memcpy(id, key.member, sizeof key.member);

@@ -4,8 +4,6 @@
 #include "records/lineage.h"
 #include "workspace/recovery.h"
 
-#define MARK_PATH (TL_PATH_MAX + 32u)
-
 enum tl_status tl_backup_records_name(struct tl_backup_records *out, const char *copy,
                                       bool of_server, struct tl_why *why)
 {

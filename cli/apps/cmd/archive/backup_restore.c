@@ -3,6 +3,7 @@
 #include "private.h"
 
 #include "base/moment.h"
+#include "base/path.h"
 #include "call/cmd.h"
 #include "call/say.h"
 #include "members/backup_keys.h"
@@ -219,13 +220,10 @@ static enum tl_status take_vault_keys(void *restore, struct tl_backup_reader *re
 
 static enum tl_status copy_vault_keys(const struct restore *r, struct tl_why *why)
 {
-    char second[TL_PATH_MAX];
-
     if (r->vault_keys[0] == '\0')
         return TL_OK;
-    return tl_path_join(second, sizeof second, r->config.vault_keys_b.text, TL_BACKUP_KEYS)
-               ? tl_copy_file(r->vault_keys, second, why)
-               : tl_path_too_long(r->config.vault_keys_b.text, why);
+    TL_PATH(second, r->config.vault_keys_b.text, TL_BACKUP_KEYS);
+    return tl_copy_file(r->vault_keys, second, why);
 }
 
 static enum tl_status take_genesis(struct restore *r, struct tl_why *why)
@@ -408,14 +406,12 @@ static enum tl_status note_backup(const struct restore *r, struct tl_why *why)
 static enum tl_status note_lost_records(const struct restore *r, struct tl_why *why)
 {
     char text[TL_RECORDS_MARK_TEXT];
-    char path[TL_PATH_MAX];
 
     if (r->record_files > 0 || !r->done->lost_records)
         return TL_OK;
     tl_records_mark_text(text, &(struct tl_records_mark){TL_RECORDS_MARK_UNKNOWN, 1});
-    return tl_path_join(path, sizeof path, r->plan->dir, TL_WITNESS_OUTER)
-               ? tl_file_write(path, tl_bytes_str(text), TL_FILE_SECRET, why)
-               : tl_path_too_long(r->plan->dir, why);
+    TL_PATH(path, r->plan->dir, TL_WITNESS_OUTER);
+    return tl_file_write(path, tl_bytes_str(text), TL_FILE_SECRET, why);
 }
 
 /* Files are many: all are made durable at once, before the one that makes them a member. */

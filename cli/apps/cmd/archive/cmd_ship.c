@@ -6,6 +6,7 @@
 #include "shipped.h"
 
 #include "base/mem.h"
+#include "base/path.h"
 #include "base/today.h"
 #include "base/tree.h"
 #include "call/owner.h"
@@ -301,11 +302,9 @@ static bool check_sums(struct shipper *s)
 
 static enum tl_status order_keep(const struct shipper *s, struct tl_why *why)
 {
-    char path[TL_PATH_MAX];
     char *text = tl_json_dump(s->order);
-    const enum tl_status status = tl_path_join(path, sizeof path, s->plan.dir, TL_SHIPPING_LAST)
-                                      ? tl_file_write(path, tl_bytes_str(text), TL_FILE_SECRET, why)
-                                      : tl_path_too_long(s->plan.dir, why);
+    TL_PATH(path, s->plan.dir, TL_SHIPPING_LAST);
+    const enum tl_status status = tl_file_write(path, tl_bytes_str(text), TL_FILE_SECRET, why);
 
     tl_mem_free(text);
     return status;
@@ -429,13 +428,12 @@ static enum tl_status order_read(struct shipper *s, struct tl_why *why)
 static enum tl_status order_recall(struct shipper *s, struct tl_why *why)
 {
     struct tl_file_bytes file = {NULL, 0};
-    char path[TL_PATH_MAX];
     const enum tl_status status = tl_owner_follow(s->plan.dir, why);
 
     if (status != TL_OK)
         return status;
-    if (tl_path_join(path, sizeof path, s->plan.dir, TL_SHIPPING_LAST) &&
-        tl_file_read(path, ORDER_MAX, &file, NULL) == TL_OK)
+    TL_PATH(path, s->plan.dir, TL_SHIPPING_LAST);
+    if (tl_file_read(path, ORDER_MAX, &file, NULL) == TL_OK)
         s->order = tl_json_try(tl_bytes(file.text, file.len));
     tl_file_bytes_free(&file);
     if (tl_json_get_chars(s->order, "for") == NULL)

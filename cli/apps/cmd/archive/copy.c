@@ -1,6 +1,7 @@
 /* A file at a time, synced; the directory last. */
 #include "private.h"
 
+#include "base/path.h"
 #include "base/write_all.h"
 
 #include <dirent.h>
@@ -56,13 +57,10 @@ enum tl_status tl_copy_file(const char *from, const char *to, struct tl_why *why
 static enum tl_status copy_entry(const char *from, const char *to, const char *name,
                                  struct tl_why *why)
 {
-    char source[TL_PATH_MAX];
-    char target[TL_PATH_MAX];
     struct stat info;
+    TL_PATH(source, from, name);
+    TL_PATH(target, to, name);
 
-    if (!tl_path_join(source, sizeof source, from, name) ||
-        !tl_path_join(target, sizeof target, to, name))
-        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", from);
     if (lstat(source, &info) != 0)
         return tl_why_errno(why, TL_ERR_IO, "cannot examine \"%s\"", source);
     return S_ISREG(info.st_mode) ? tl_copy_file(source, target, why) : TL_OK;

@@ -1,6 +1,7 @@
 /* Makes, hands over and removes the files of a member's backup key. */
 #include "key_custody.h"
 
+#include "base/path.h"
 #include "base/write_all.h"
 #include "call/cmd.h"
 #include "call/owner.h"
@@ -46,14 +47,12 @@ static enum tl_status public_write(const char *dir, const char *name, const char
                                    struct tl_why *why)
 {
     char text[TL_BACKUP_KEY_TEXT];
-    char path[TL_PATH_MAX];
     struct tl_owner owner;
     enum tl_status status;
 
     if (!tl_backup_key_text(text, hex))
         return tl_why_set(why, TL_ERR_USAGE, "this is not a backup key");
-    if (!tl_path_join(path, sizeof path, dir, name))
-        return tl_path_too_long(dir, why);
+    TL_PATH(path, dir, name);
     tl_owner_of(&owner, dir);
     status = tl_owner_begin(&owner, why);
     if (status == TL_OK)
@@ -81,11 +80,9 @@ enum tl_status tl_custody_begin(const char *dir, struct tl_why *why)
 {
     char text[TL_BACKUP_KEY_TEXT];
     char hex[TL_BACKUP_KEY_HEX];
-    char path[TL_PATH_MAX];
     enum tl_status status;
+    TL_PATH(path, dir, TL_BACKUP_KEY_FILE);
 
-    if (!tl_path_join(path, sizeof path, dir, TL_BACKUP_KEY_FILE))
-        return tl_path_too_long(dir, why);
     if (tl_file_exists(path))
         return TL_OK;
     status = tl_backup_key_new(text, hex, why);

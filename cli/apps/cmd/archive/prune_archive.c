@@ -3,6 +3,7 @@
 #include "private.h"
 
 #include "base/mem.h"
+#include "base/path.h"
 #include "publish.h"
 
 #include "tl/export.h"
@@ -106,14 +107,12 @@ static enum tl_status walk_blocks(struct blocks *b, struct tl_file_reader *file,
 /* The last block that goes names all before it. */
 static enum tl_status check_blocks(const char *archive, struct blocks *b, struct tl_why *why)
 {
-    char path[TL_PATH_MAX];
     struct tl_seal own;
     struct tl_hash hash;
     struct tl_file_reader file;
     enum tl_status status;
+    TL_PATH(path, archive, TL_PUBLISHED_EXPORT);
 
-    if (!tl_path_join(path, sizeof path, archive, TL_PUBLISHED_EXPORT))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
     status = tl_file_reader_begin(&file, path, why);
     if (status != TL_OK && file.error == ENOENT)
         return tl_why_set(why, TL_ERR_NOT_FOUND,

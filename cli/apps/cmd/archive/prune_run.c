@@ -2,6 +2,7 @@
 #include "private.h"
 
 #include "base/mem.h"
+#include "base/path.h"
 
 #include "tl/keys.h"
 
@@ -30,11 +31,10 @@ static uint64_t bytes_of(const char *path)
     uint64_t bytes = 0;
 
     while (dir != NULL && (entry = readdir(dir)) != NULL) { /* NOLINT: one thread */
-        char name[TL_PATH_MAX];
         struct stat info;
+        TL_PATH(name, path, entry->d_name);
 
-        if (tl_path_join(name, sizeof name, path, entry->d_name) && stat(name, &info) == 0 &&
-            S_ISREG(info.st_mode))
+        if (stat(name, &info) == 0 && S_ISREG(info.st_mode))
             bytes += (uint64_t)info.st_blocks * 512u;
     }
     if (dir != NULL)

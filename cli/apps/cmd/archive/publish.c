@@ -3,6 +3,7 @@
 
 #include "base/draft.h"
 #include "base/mem.h"
+#include "base/path.h"
 #include "client/checkpoint_ask.h"
 #include "client/epoch_policy.h"
 #include "client/epochs.h"
@@ -334,20 +335,16 @@ static enum tl_status write_tiles(struct publication *t, struct tl_chain *chain,
 static enum tl_status write_named(struct publication *t, const char *name, struct tl_bytes bytes,
                                   struct tl_why *why)
 {
-    char path[TL_PATH_MAX];
+    TL_PATH(path, t->out, name);
 
-    if (!tl_path_join(path, sizeof path, t->out, name))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
     add_sum(t, name, bytes);
     return tl_file_write(path, bytes, privacy_of(t), why);
 }
 
 static enum tl_status write_sums(struct publication *t, struct tl_why *why)
 {
-    char path[TL_PATH_MAX];
+    TL_PATH(path, t->out, TL_PUBLISHED_SUMS);
 
-    if (!tl_path_join(path, sizeof path, t->out, TL_PUBLISHED_SUMS))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
     return tl_file_write(path, tl_draft_bytes(&t->sums), privacy_of(t), why);
 }
 
@@ -373,12 +370,10 @@ static enum tl_status write_export(struct publication *t, struct tl_chain *chain
     struct tl_buf scratch;
     struct export_file out;
     struct tl_export_sink sink = {write_piece, &out};
-    char path[TL_PATH_MAX];
     struct tl_hash sum;
     enum tl_status status;
+    TL_PATH(path, t->out, TL_PUBLISHED_EXPORT);
 
-    if (!tl_path_join(path, sizeof path, t->out, TL_PUBLISHED_EXPORT))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
     status = tl_file_writer_begin(&out.writer, path, TL_FILE_SECRET, true, why);
     if (status != TL_OK)
         return status;
@@ -462,13 +457,11 @@ static enum tl_status publish_stick(struct publication *t, struct tl_chain *chai
                                     struct tl_why *why)
 {
     const struct tl_file_bytes *genesis = &t->genesis->bytes;
-    char tiles[TL_PATH_MAX];
     enum tl_status status = tl_dir_make(t->plan->out, privacy_of(t), why);
 
     if (status != TL_OK)
         return status;
-    if (!tl_path_join(tiles, sizeof tiles, t->plan->out, "tiles"))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
+    TL_PATH(tiles, t->plan->out, "tiles");
     t->out = tiles;
     status = publish(t, chain, why);
     t->out = t->plan->out;
@@ -549,10 +542,9 @@ static bool has_ledger(const char *dir)
 /* The export marks a directory as an archive, and would keep the next attempt out. */
 static void remove_export(const char *dir)
 {
-    char path[TL_PATH_MAX];
+    TL_PATH(path, dir, TL_PUBLISHED_EXPORT);
 
-    if (tl_path_join(path, sizeof path, dir, TL_PUBLISHED_EXPORT))
-        (void)remove(path);
+    (void)remove(path);
 }
 
 enum tl_status tl_publish(const struct tl_call *call, const struct tl_publish_plan *plan,

@@ -2,6 +2,7 @@
 #include "publish.h"
 
 #include "base/mem.h"
+#include "base/path.h"
 #include "client/epoch_policy.h"
 #include "client/epochs.h"
 
@@ -34,9 +35,9 @@ static enum tl_status path_of(const struct published_reader *r, const char *name
 
 bool tl_published_is(const char *dir)
 {
-    char path[TL_PATH_MAX];
+    TL_PATH(path, dir, TL_PUBLISHED_SUMS);
 
-    return tl_path_join(path, sizeof path, dir, TL_PUBLISHED_SUMS) && tl_file_exists(path);
+    return tl_file_exists(path);
 }
 
 /* ---- sums ---- */

@@ -10,6 +10,7 @@
 
 #include "archive/publish.h"
 #include "base/mem.h"
+#include "base/path.h"
 #include "call/say.h"
 #include "client/member_words.h"
 #include "replay/export_file.h"
@@ -258,15 +259,13 @@ static enum tl_status audit_published(struct tl_audit_outcome *outcome, const ch
                                       const struct tl_genesis_file *genesis,
                                       const struct tl_audit_plan *plan, struct tl_why *why)
 {
-    char name[TL_PATH_MAX];
     struct tl_checkpoint checkpoint;
     struct tl_published found;
     enum tl_status status = tl_published_audit(tiles, genesis, &checkpoint, &found, why);
 
     if (status != TL_OK)
         return status;
-    if (!tl_path_join(name, sizeof name, plan->path, TL_PUBLISHED_EXPORT))
-        return tl_path_too_long(plan->path, why);
+    TL_PATH(name, plan->path, TL_PUBLISHED_EXPORT);
     /* A stick without its export is damaged, and must not pass as mere tiles. */
     outcome->only_tiles = tiles == plan->path && access(name, F_OK) != 0 && errno == ENOENT;
     outcome->report.tip.log_root = checkpoint.root;

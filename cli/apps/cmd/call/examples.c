@@ -3,6 +3,8 @@
  */
 #include "examples.h"
 
+#include "base/path.h"
+
 #include "tl/basics.h"
 
 #include <unistd.h>
@@ -14,7 +16,6 @@
 static bool beside_program(char out[TL_PATH_MAX])
 {
     static const char there[] = "/share/tallystick/examples";
-    char file[TL_PATH_MAX];
     ssize_t len = readlink("/proc/self/exe", out, TL_PATH_MAX - sizeof there);
 
     if (len <= 0)
@@ -28,7 +29,8 @@ static bool beside_program(char out[TL_PATH_MAX])
         *cut = '\0';
     }
     (void)memcpy(out + strlen(out), there, sizeof there);
-    return tl_path_join(file, sizeof file, out, A_FILE) && tl_file_exists(file);
+    TL_PATH(file, out, A_FILE);
+    return tl_file_exists(file);
 }
 
 bool tl_examples_path(char *out, const char *dir, const char *name)

@@ -3,6 +3,8 @@
 
 #include "owner.h"
 
+#include "base/path.h"
+
 #include "tl/basics.h"
 #include "tl/check.h"
 #include "tl/file.h"
@@ -136,13 +138,11 @@ static bool give(const char *path, const struct tl_owner *owner, uint32_t levels
 enum tl_status tl_owner_give(const char *dir, struct tl_why *why)
 {
     struct tl_owner owner;
-    char above[TL_PATH_MAX];
 
     tl_owner_of(&owner, dir);
     if (owner.other)
         return TL_OK;
-    if (!tl_path_join(above, sizeof above, dir, ".."))
-        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
+    TL_PATH(above, dir, "..");
     tl_owner_of(&owner, above);
     if (owner.other && !give(dir, &owner, 6))
         return tl_why_errno(why, TL_ERR_IO, "cannot give \"%s\" to user %ld", dir,

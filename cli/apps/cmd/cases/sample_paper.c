@@ -2,6 +2,7 @@
 #include "sample.h"
 
 #include "base/mem.h"
+#include "base/path.h"
 #include "base/tree.h"
 #include "cases/dossier.h"
 #include "replay/verified.h"
@@ -73,10 +74,8 @@ static struct tl_json *page_data(const struct tl_sample *sample, const struct tl
 static enum tl_status write_file(const char *dir, const char *name, struct tl_bytes bytes,
                                  struct tl_why *why)
 {
-    char path[TL_PATH_MAX];
+    TL_PATH(path, dir, name);
 
-    if (!tl_path_join(path, sizeof path, dir, name))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
     return tl_file_write(path, bytes, TL_FILE_SECRET, why);
 }
 
@@ -136,11 +135,9 @@ enum tl_status tl_sample_file(const struct tl_sample *sample, struct tl_workspac
                               struct tl_why *why)
 {
     const struct tl_file_bytes *genesis = &tl_verified_genesis(ws->config.ledger)->bytes;
-    char receipts[TL_PATH_MAX];
     enum tl_status status;
+    TL_PATH(receipts, dir, "receipts");
 
-    if (!tl_path_join(receipts, sizeof receipts, dir, "receipts"))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
     /* The folder must be new, because a failure removes it and a filed paper is never replaced. */
     if (mkdir(dir, 0700) != 0)
         return errno == EEXIST ? tl_why_field(why, TL_ERR_CONFLICT, "out", "it already exists")

@@ -1,6 +1,7 @@
 /* A consortium from nothing to an audit, in one command. */
 #define _GNU_SOURCE /* program_invocation_name */
 #include "base/mem.h"
+#include "base/path.h"
 #include "base/tree.h"
 #include "call/examples.h"
 #include "commands.h"
@@ -162,10 +163,9 @@ static enum tl_status rows_read(struct tl_demo_play *play, const struct plan *pl
 /* Before any node has run there is nothing to look at. */
 static bool left_logs(const struct tl_demo_play *play)
 {
-    char path[TL_PATH_MAX];
+    TL_PATH(path, play->dir, "creditor/tallyd.log");
 
-    return tl_path_join(path, sizeof path, play->dir, "creditor/tallyd.log") &&
-           tl_file_exists(path);
+    return tl_file_exists(path);
 }
 
 static enum tl_status play_through(struct tl_demo_play *play, const struct plan *plan)

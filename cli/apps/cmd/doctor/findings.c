@@ -2,6 +2,7 @@
 #include "doctor.h"
 
 #include "base/mem.h"
+#include "base/path.h"
 #include "base/tree.h"
 #include "call/owner.h"
 #include "result/emit.h"
@@ -100,11 +101,10 @@ const char *tl_doctor_start_remedy(struct tl_doctor *doctor, const char *service
 
 bool tl_doctor_lacks(const struct tl_doctor *doctor, const char *file)
 {
-    char path[TL_PATH_MAX];
     struct stat info;
+    TL_PATH(path, doctor->dir, file);
 
-    return tl_path_join(path, sizeof path, doctor->dir, file) && stat(path, &info) != 0 &&
-           errno == ENOENT;
+    return stat(path, &info) != 0 && errno == ENOENT;
 }
 
 /* A word that is not ours must not pass for a good one. */

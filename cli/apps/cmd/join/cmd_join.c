@@ -2,6 +2,7 @@
 #include "private.h"
 #include "roster.h"
 
+#include "base/path.h"
 #include "base/tree.h"
 #include "commands.h"
 #include "members/day_end.h"
@@ -94,9 +95,9 @@ static enum tl_status arguments_read(struct join *j, const struct tl_call *call,
 
 static bool has_file(const struct tl_arrival *a, const char *name)
 {
-    char path[TL_PATH_MAX];
+    TL_PATH(path, a->dir, name);
 
-    return tl_path_join(path, sizeof path, a->dir, name) && tl_file_exists(path);
+    return tl_file_exists(path);
 }
 
 static enum tl_status pages_prepare(struct join *j, struct tl_workspace *ws, struct tl_why *why)

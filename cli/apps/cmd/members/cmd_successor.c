@@ -3,6 +3,7 @@
 #include "successor.h"
 
 #include "base/mem.h"
+#include "base/path.h"
 #include "call/owner.h"
 #include "client/member_words.h"
 
@@ -47,11 +48,9 @@ static enum tl_status draft(struct tl_successor *s, const struct tl_args *args, 
 
 static enum tl_status carry_out(struct tl_successor *s, struct tl_json *row, struct tl_why *why)
 {
-    char path[TL_PATH_MAX];
     char kept[TL_PATH_MAX];
-    enum tl_status status = tl_path_join(path, sizeof path, s->config.dir, DRAFT_FILE)
-                                ? tl_successor_sign(s, path, why)
-                                : tl_why_set(why, TL_ERR_LIMIT, "the directory's path is too long");
+    TL_PATH(path, s->config.dir, DRAFT_FILE);
+    enum tl_status status = tl_successor_sign(s, path, why);
 
     if (status != TL_OK)
         return status;

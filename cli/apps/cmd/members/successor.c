@@ -4,6 +4,7 @@
 #include "plan_make.h"
 
 #include "base/mem.h"
+#include "base/path.h"
 
 #include "tl/check.h"
 #include "tl/clock.h"
@@ -47,11 +48,9 @@ static enum tl_status load_epoch(struct tl_successor *s, struct tl_why *why)
 
 static enum tl_status load_self(struct tl_successor *s, struct tl_why *why)
 {
-    char path[TL_PATH_MAX];
     struct tl_member member;
-    enum tl_status status = tl_path_join(path, sizeof path, s->config.keys.text, "consensus.key")
-                                ? tl_keyfile_load(&s->consensus, path, TL_KEY_CONSENSUS, why)
-                                : tl_why_set(why, TL_ERR_LIMIT, "the keys' path is too long");
+    TL_PATH(path, s->config.keys.text, "consensus.key");
+    enum tl_status status = tl_keyfile_load(&s->consensus, path, TL_KEY_CONSENSUS, why);
 
     if (status != TL_OK)
         return status;

@@ -1,6 +1,8 @@
 /* Makes the folders from which the routine takes files. */
 #include "drop_folder.h"
 
+#include "base/path.h"
+
 #include "tl/basics.h"
 #include "tl/file.h"
 
@@ -19,10 +21,8 @@ static enum tl_status make(const char *path, mode_t mode, struct tl_why *why)
 
 static enum tl_status make_below(const char *top, const char *name, struct tl_why *why)
 {
-    char path[TL_PATH_MAX];
+    TL_PATH(path, top, name);
 
-    if (!tl_path_join(path, sizeof path, top, name))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path of '%s' is too long", top);
     return make(path, 02770, why);
 }
 
@@ -38,11 +38,9 @@ enum tl_status tl_drop_folders_make(const char *top, struct tl_why *why)
 
 enum tl_status tl_drop_import_make(const char *top, const char *name, struct tl_why *why)
 {
-    char path[TL_PATH_MAX];
     enum tl_status status;
+    TL_PATH(path, top, "import");
 
-    if (!tl_path_join(path, sizeof path, top, "import"))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path of '%s' is too long", top);
     status = make(path, 0750, why);
     return status == TL_OK ? make_below(path, name, why) : status;
 }

@@ -6,6 +6,7 @@
 
 #include "alone.h"
 #include "base/mem.h"
+#include "base/path.h"
 #include "call/examples.h"
 #include "intake/text.h"
 #include "members/genesis_make.h"
@@ -140,14 +141,12 @@ enum tl_status tl_first_address(char *out, size_t cap, struct tl_why *why)
 enum tl_status tl_first_pages_place(const char *dir, struct tl_why *why)
 {
     char address[64];
-    char path[TL_PATH_MAX];
     char text[96];
     const enum tl_status status = tl_free_address(PORT_PAGES, address, sizeof address, why);
 
     if (status != TL_OK || strcmp(address, TL_STAFF_LISTEN) == 0)
         return status;
-    if (!tl_path_join(path, sizeof path, dir, TL_STAFF_SETTINGS))
-        return tl_why_set(why, TL_ERR_LIMIT, "\"%s\" is too long", dir);
+    TL_PATH(path, dir, TL_STAFF_SETTINGS);
     TL_FORMAT(text, "listen: %s\n", address);
     return tl_file_create(path, tl_bytes_str(text), TL_FILE_PUBLIC, why);
 }
@@ -184,10 +183,9 @@ static enum tl_status config_write(const struct tl_first *first, const char *dir
 /* The log of this run says nothing that the node's own will not. */
 static void log_remove(const char *dir)
 {
-    char path[TL_PATH_MAX];
+    TL_PATH(path, dir, "tallyd.log");
 
-    if (tl_path_join(path, sizeof path, dir, "tallyd.log"))
-        (void)unlink(path);
+    (void)unlink(path);
 }
 
 enum tl_status tl_first_admin_make(struct tl_first *first, struct tl_workspace *ws,

@@ -8,6 +8,7 @@
 #include "settings_text.h"
 
 #include "base/mem.h"
+#include "base/path.h"
 #include "fields/edit.h"
 
 #define SETTINGS_BYTES_MAX (1u << 20)
@@ -95,13 +96,10 @@ static enum tl_status first_write(const struct tl_portal_setup *setup, const cha
 /* The sender learns of the portal last, so that no message links to one that is not set up. */
 static enum tl_status files_write(const struct tl_portal_setup *setup, struct tl_why *why)
 {
-    char portal[TL_PATH_MAX];
-    char sender[TL_PATH_MAX];
     enum tl_status status = TL_OK;
+    TL_PATH(portal, setup->dir, TL_PORTAL_SETTINGS);
+    TL_PATH(sender, setup->dir, TL_ROUTINE_SETTINGS);
 
-    if (!tl_path_join(portal, sizeof portal, setup->dir, TL_PORTAL_SETTINGS) ||
-        !tl_path_join(sender, sizeof sender, setup->dir, TL_ROUTINE_SETTINGS))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path of '%s' is too long", setup->dir);
     if (!tl_file_exists(portal))
         status = first_write(setup, portal, why);
     else

@@ -6,6 +6,7 @@
 #include "settings_text.h"
 
 #include "base/mem.h"
+#include "base/path.h"
 #include "base/sibling.h"
 #include "base/write_all.h"
 #include "send/send_options.h"
@@ -182,12 +183,9 @@ enum tl_status tl_routine_setup_read(struct tl_routine_setup *setup, const struc
 static enum tl_status copy_write(const char *dir, const char *name,
                                  const struct tl_file_bytes *bytes, struct tl_why *why)
 {
-    char path[TL_PATH_MAX];
-
     if (bytes->text == NULL)
         return TL_OK;
-    if (!tl_path_join(path, sizeof path, dir, name))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path of '%s' is too long", dir);
+    TL_PATH(path, dir, name);
     return tl_file_write(path, tl_bytes(bytes->text, bytes->len), TL_FILE_SECRET, why);
 }
 
@@ -206,13 +204,10 @@ static bool is_untouched(const struct tl_routine_setup *setup, const char *path)
 static enum tl_status files_write(const struct tl_routine_setup *setup, const char *dir,
                                   struct tl_why *why)
 {
-    char settings[TL_PATH_MAX];
-    char in[TL_PATH_MAX];
     enum tl_status status;
+    TL_PATH(settings, dir, TL_ROUTINE_SETTINGS);
+    TL_PATH(in, dir, "in");
 
-    if (!tl_path_join(settings, sizeof settings, dir, TL_ROUTINE_SETTINGS) ||
-        !tl_path_join(in, sizeof in, dir, "in"))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path of '%s' is too long", dir);
     if (tl_file_exists(settings) && !is_untouched(setup, settings))
         return tl_why_set(why, TL_ERR_CONFLICT, "'%s' already exists; edit it instead", settings);
     status = tl_drop_folders_make(in, why);

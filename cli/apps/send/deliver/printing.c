@@ -3,8 +3,6 @@
 
 #include "paper/respelling.h"
 
-#define URL_TEXT 3072u
-
 static enum tl_status compose(const struct tl_office *office, const struct tl_outbound *message,
                               struct tl_composed *out, struct tl_why *why)
 {

@@ -13,8 +13,6 @@
 #include "tl/cards.h"
 #include "tl/check.h"
 
-#define KEY_TEXT 80u
-
 const char *tl_portal_key_of(const char *key)
 {
     const size_t len = strlen(TL_IN_PORTAL_FILE);

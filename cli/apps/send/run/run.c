@@ -9,6 +9,7 @@
 
 #include "actions/erasure_files.h"
 #include "base/mem.h"
+#include "base/path.h"
 #include "base/sibling.h"
 #include "base/tree.h"
 #include "call/owner.h"
@@ -165,11 +166,9 @@ static enum tl_status context_hand_on(const struct tl_workspace_config *config, 
 static enum tl_status lock_take(const struct routine *r, struct tl_dirlock *lock,
                                 struct tl_why *why)
 {
-    char path[TL_PATH_MAX];
     enum tl_status status;
+    TL_PATH(path, r->dir, "run");
 
-    if (!tl_path_join(path, sizeof path, r->dir, "run"))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path of '%s' is too long", r->dir);
     status = tl_dir_make(path, TL_FILE_SECRET, why);
     if (status == TL_OK)
         status = tl_dir_lock(lock, path, why);

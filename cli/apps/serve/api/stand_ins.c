@@ -121,17 +121,9 @@ static char *creditors_customer_of(const struct tl_stand_ins *all, const char *t
 {
     struct tl_named_party creditor;
     const char *rest = tl_creditors_number(all->ws, text, &creditor);
-    char *key = rest != NULL ? customer_of(all, rest) : NULL;
-    char *both;
-    size_t cap;
+    TL_SCOPED char *key = rest != NULL ? customer_of(all, rest) : NULL;
 
-    if (key == NULL)
-        return NULL;
-    cap = strlen(text) + strlen(key) + 1u;
-    both = tl_mem_new(cap, 1);
-    TL_FORMAT_INTO(both, cap, "%.*s%s", (int)(rest - text), text, key);
-    tl_mem_free(key);
-    return both;
+    return key != NULL ? tl_text_print("%.*s%s", (int)(rest - text), text, key) : NULL;
 }
 
 enum tl_status tl_stand_in_read(const struct tl_stand_ins *all, const char *text, char **out,

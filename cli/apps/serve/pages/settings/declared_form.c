@@ -1,8 +1,6 @@
 /* Turns a declared form into the tree of settings/parts/form. */
 #include "private.h"
 
-#define LIST_TEXT 400u
-
 struct declared_form_view {
     struct tl_page *page;
     const struct tl_setting_form *form;
