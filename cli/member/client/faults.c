@@ -102,25 +102,6 @@ static enum tl_status by_blocks(struct search *search, struct tl_client *client,
     return status;
 }
 
-/* Asks for each record by itself.  A node that took a snapshot may lack the feed of just these. */
-static enum tl_status leaf_by_leaf(struct search *search, struct tl_client *client,
-                                   struct tl_why *why)
-{
-    for (size_t i = 0; i < search->spans; i++)
-        for (uint64_t at = 1; at < search->span[i].leaves; at++) {
-            struct tl_leaf_query query = {search->span[i].first_leaf + at};
-            struct tl_leaf_item item;
-            enum tl_status status = tl_ask_leaf(client, &query, &item, why);
-
-            if (status == TL_ERR_DENIED) /* about a case that is not the member's any more */
-                continue;
-            if (status != TL_OK)
-                return status;
-            see_leaf(search, item.leaf);
-        }
-    return TL_OK;
-}
-
 /* A page has what others wrote of the member's cases, too. */
 static enum tl_status by_feed(struct search *search, struct tl_client *client, struct tl_why *why)
 {
@@ -220,10 +201,6 @@ enum tl_status tl_faults_find(struct tl_faults *faults, const struct tl_submitte
     if (status == TL_ERR_DENIED) {
         why->text[0] = '\0';
         status = by_feed(&search, client, why);
-    }
-    if (status == TL_ERR_PRUNED) {
-        why->text[0] = '\0';
-        status = leaf_by_leaf(&search, client, why);
     }
     if (status == TL_ERR_DENIED) { /* who may only write is not told */
         why->text[0] = '\0';

@@ -47,10 +47,7 @@ enum tl_status tl_outcome_at(struct tl_client *client, uint64_t index, uint16_t 
         return TL_OK;
     if (status != TL_OK)
         return tl_why_set(why, status, "%s", cause.text);
-    /* A newer node may decide what this program has no body for. */
-    if (tl_record_decode(&tl_decision_record, &decision, leaf.bytes) != TL_OK ||
-        (tl_type_find(decision.type) != NULL &&
-         tl_decision_decode(&decision, body, NULL, leaf.bytes) != TL_OK))
+    if (tl_decision_decode(&decision, body, NULL, leaf.bytes) != TL_OK)
         return tl_undecodable("LEAF", why);
     *type = decision.type;
     return TL_OK;

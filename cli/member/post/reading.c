@@ -100,26 +100,8 @@ static enum tl_status read_page(struct post_reader *r, struct tl_why *why)
     return status;
 }
 
-/* Asks for one record, where a node that took a snapshot lacks the feed. */
-static enum tl_status read_leaf(struct post_reader *r, struct tl_why *why)
-{
-    const struct tl_leaf_query query = {r->next};
-    struct tl_leaf_item item;
-    struct tl_why cause = {0};
-    const enum tl_status status = tl_ask_leaf(r->client, &query, &item, &cause);
-
-    if (status == TL_ERR_NOT_FOUND || status == TL_ERR_RANGE)
-        return TL_OK;
-    r->next++;
-    if (status == TL_OK)
-        return see(r, query.index, item.leaf, why);
-    return status == TL_ERR_DENIED ? TL_OK : tl_why_set(why, status, "%s", cause.text);
-}
-
 /* A node answers that a block is final a moment before it shows it. */
-static enum tl_status read_all(struct post_reader *r,
-                               enum tl_status (*read)(struct post_reader *, struct tl_why *),
-                               struct tl_why *why)
+static enum tl_status read_all(struct post_reader *r, struct tl_why *why)
 {
     const uint64_t end_ms = tl_clock_mono_ms() + tl_client_config(r->client)->timeout_ms;
     enum tl_status status = TL_OK;
@@ -127,7 +109,7 @@ static enum tl_status read_all(struct post_reader *r,
     while (status == TL_OK && r->next < r->end) {
         const uint64_t before = r->next;
 
-        status = read(r, why);
+        status = read_page(r, why);
         if (status != TL_OK || r->next > before)
             continue;
         if (tl_clock_mono_ms() > end_ms)
@@ -180,12 +162,8 @@ enum tl_status tl_writes_read(struct tl_client *client, const struct tl_submitte
                                                    .unseen = true};
     }
     if (done->leaves > count) {
-        status = read_all(&r, read_page, why);
+        status = read_all(&r, why);
         fed = status == TL_OK;
-    }
-    if (r.next == done->first_leaf && status == TL_ERR_PRUNED) {
-        *why = (struct tl_why){0};
-        status = read_all(&r, read_leaf, why);
     }
     if (status != TL_OK && status != TL_ERR_DENIED) /* that is a key that can only write */
         return status;
