@@ -20,7 +20,7 @@ FEE = """
     do: {assess_fee: {bucket: fee, rate_bp: 1000, basis: past_due}}"""
 ONE_ENTRY = """format: 1
 name: history
-case: {{column: number{2}}}
+case: {{column: number, salt: shared}}
 date: {{column: day, format: "%Y-%m-%d"}}
 ref: "{0}"
 event: one
@@ -29,6 +29,7 @@ calendar: none
 events:
   one: [{{entry: {0}, body: {{{1}}}}}]
 """
+SALTED = MAPPING.replace("case: {column: invoice}", "case: {column: invoice, salt: shared}")
 AMOUNT = 100_000
 OPENED, SET_UP, BEFORE_FEE, TODAY = day(-100), day(-80), day(-70), day(-49)
 SEE = "can read the amounts, dates, rates and stages of all debts"
@@ -45,7 +46,7 @@ class Books:
         node = self.ledger[owner]
         rows = "".join(f"{number},C{number},Shop {number},,{OPENED},{day(-90)},{AMOUNT},840\n" for number in numbers)
         node.run("import", written(node, "a.csv", "invoice,customer,name,tax,date,due,amount,currency\n" + rows),
-                 map=written(node, "a.yaml", MAPPING.replace("policy: plain", f"policy: {policy}")))
+                 map=written(node, "a.yaml", SALTED.replace("policy: plain", f"policy: {policy}")))
         for number in numbers:
             self.owed[number], self.owner[number] = AMOUNT, owner
             self.ids[number] = node.ask("case", "show", number)["case"]
@@ -58,7 +59,7 @@ class Books:
         """Imports one entry, as the history of an earlier release.  Under these rules, the office itself begins nothing."""
         node = self.ledger[member]
         node.run("import", written(node, "one.csv", f"number,day\n{number},{SET_UP}\n"),
-                 map=written(node, "one.yaml", ONE_ENTRY.format(kind, body, "" if member == "acme" else ", source: acme")))
+                 map=written(node, "one.yaml", ONE_ENTRY.format(kind, body)))
 
     def pay(self, member, number, amount, date=TODAY):
         ends(self.enter(member, "PAYMENT", number, date, amount_minor=amount, payment=f"p{next(self.refs)}"), 0)

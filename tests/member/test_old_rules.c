@@ -8,8 +8,9 @@
     "policy: us-commercial\nversion: 1\ntitle: reminds\nrules:\n"                                  \
     "  - {id: first, citation: ours, stages: [current],\n"                                         \
     "     when: {since: due_on, days: 9}, do: {action_due: reminder}}\n"                           \
-    "  - {id: erase, citation: ours, stages: [paid], when: asked, do: permit_erasure}\n"           \
-    "law:\n  - {rules: [JU-01, PM-03, US-06], area: US, from: 2000-01-01, reviewed: ours}\n"
+    "  - {id: erase, citation: ours, stages: [paid], when: asked, do: permit_erasure}\n"
+/* What permits a reminder.  These rows need rules 15. */
+#define LAW   "law:\n  - {rules: [JU-01, PM-03, US-06], area: US, from: 2000-01-01, reviewed: ours}\n"
 #define ADOPT "too old for this; adopt newer ones with: tally rules adopt"
 #define MAP                                                                                        \
     "format: 1\nname: debts\ncase: {column: number}\ndate: {column: day, format: \"%Y-%m-%d\"}\n"  \
@@ -22,7 +23,7 @@
 
 static void start(uint32_t rules, bool with_agency)
 {
-    member_start((struct member_plan){.policy = REMINDING,
+    member_start((struct member_plan){.policy = rules >= 15 ? REMINDING LAW : REMINDING,
                                       .roles = "creditor,servicer",
                                       .zone = "America/Chicago",
                                       .rules = rules,
