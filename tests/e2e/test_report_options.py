@@ -108,7 +108,7 @@ def past_days(consortium):
 def currencies(node):
     promised = {row["currency"]: row["amount_minor"] for row in node.ask("report", "promises")}
     expect(promised == {"JPY": 500, "USD": 500}, f"promises mix currencies: {promised}")
-    for words in (("query",), ("totals",), ("report", "aging"), ("report", "trial-balance"), ("book", "aging")):
+    for words in (("query",), ("totals",), ("report", "aging"), ("report", "trial-balance"), ("book", "ageing")):
         table = node.run(*words).stdout
         expect("150,000" in table and "JPY" in table and "1,500.00" not in table, f"{words}: {table}")
     submit(node, "PAYMENT", YEN, "2000-04-21", payment="p3", amount_minor=7)
