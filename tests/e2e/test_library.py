@@ -122,6 +122,16 @@ def write_and_read(program, rng, count, paid):
     expect(refused["exit"] != 0 and "mail address" in refused["error"], f"an email address was not refused: {refused}")
 
 
+def coded(value):
+    """The library's rows have a currency's number, where the command prints its code."""
+    if isinstance(value, list):
+        return [coded(item) for item in value]
+    if not isinstance(value, dict):
+        return value
+    codes = {840: "USD", 392: "JPY", 414: "KWD"}
+    return {key: item if key == "body" else codes.get(item, item) if key == "currency" else coded(item) for key, item in value.items()}
+
+
 def compare(program, node, rng, count):
     asked = probes(rng)
     picked = [*asked, *rng.choices(asked, k=count - len(asked) - 1), rng.choice(REPLAYS)]
@@ -132,7 +142,7 @@ def compare(program, node, rng, count):
             done = node.run(*words, json=True, check=False)
             right[tuple(words)] = done.returncode, json.loads(done.stdout)
         code, answer = right[tuple(words)]
-        got = result["answer"] if "answer" in result else result["error"]
+        got = coded(result["answer"]) if "answer" in result else result["error"]
         wanted = answer["error"]["text"] if "error" in answer else answer
         expect((result["exit"], got) == (code, wanted), f"{op}: the library gives {result}, tally {code} and {answer}")
         expect("error" not in answer or op.get("case") == "no such number", f"{op} fails in both: {answer}")

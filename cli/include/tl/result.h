@@ -17,7 +17,7 @@ enum tl_column_kind {
     TL_COLUMN_TEXT,
     TL_COLUMN_NUMBER,
     TL_COLUMN_MONEY,    /* minor units: an integer, or digits in a string where it can be larger */
-    TL_COLUMN_CURRENCY, /* ISO 4217, as its number or its code; people see the code */
+    TL_COLUMN_CURRENCY, /* ISO 4217: a row has its number, and writers give its code */
     TL_COLUMN_RATE,     /* basis points; people see a percentage */
     TL_COLUMN_DATE,     /* 2026-03-31 */
     TL_COLUMN_TIME,     /* ISO 8601 */
@@ -95,8 +95,8 @@ struct tl_sink {
  * In CSV, text that a spreadsheet would calculate gets an apostrophe, unless it is `verbatim`. */
 struct tl_sink *tl_sink_csv(FILE *to, bool verbatim);
 struct tl_sink *tl_sink_json(FILE *to);
-/* tl_sink_tree keeps the result in memory, as the JSON writer would print it.  tl_sink_tree_value
- * lends it until the sink is freed; NULL before `end`. */
+/* tl_sink_tree keeps the result in memory, as the JSON writer would print it, but with currencies
+ * as numbers.  tl_sink_tree_value lends it until the sink is freed; NULL before `end`. */
 struct tl_sink *tl_sink_tree(void);
 const struct tl_json *tl_sink_tree_value(const struct tl_sink *tree);
 /* A sink for a result that nobody reads.  It lives until the end of the block that names it. */
