@@ -80,14 +80,15 @@ enum tl_status tl_custody_begin(const char *dir, struct tl_why *why)
 {
     char text[TL_BACKUP_KEY_TEXT];
     char hex[TL_BACKUP_KEY_HEX];
+    char secret[TL_PATH_MAX];
     enum tl_status status;
     TL_PATH(path, dir, TL_BACKUP_KEY_FILE);
 
     if (tl_file_exists(path))
         return TL_OK;
     status = tl_backup_key_new(text, hex, why);
-    if (status == TL_OK && !tl_custody_has_secret(path, dir, hex))
-        status = secret_write(path, text, why);
+    if (status == TL_OK && !tl_custody_has_secret(secret, dir, hex))
+        status = secret_write(secret, text, why);
     tl_wipe(text, sizeof text);
     if (status == TL_OK)
         status = tl_dir_sync(dir, why);
