@@ -132,9 +132,8 @@ struct visits {
     int64_t sum;
 };
 
-static bool ask_much(void *host, const struct tl_db_row *row)
+static void ask_much(struct visits *visits, const struct tl_db_row *row)
 {
-    struct visits *visits = host;
     char sql[32];
 
     for (int i = 0; i < 1000; i++) {
@@ -142,7 +141,6 @@ static bool ask_much(void *host, const struct tl_db_row *row)
         assert_int_equal(tl_db_number(visits->db, sql, NULL, 0, -1), i);
     }
     visits->sum += row->cell[0].number;
-    return true;
 }
 
 /* The statement whose rows are being read is the oldest, and stays. */
@@ -152,7 +150,8 @@ static void statements_give_way(void **state)
 
     (void)state;
     tl_db_script(visits.db, "INSERT INTO one VALUES (1), (2), (4)");
-    tl_db_each(visits.db, "SELECT a FROM one", NULL, 0, &(struct tl_db_visitor){ask_much, &visits});
+    TL_EACH_ROW (row, visits.db, "SELECT a FROM one", NULL, 0)
+        ask_much(&visits, row);
     assert_int_equal(tl_db_status(visits.db, NULL), TL_OK);
     assert_int_equal(visits.sum, 7);
     tl_db_close(visits.db);
@@ -284,12 +283,6 @@ static void put_number(struct tl_db *db, const char *sql, int64_t number)
     tl_db_put(db, sql, &cell, 1);
 }
 
-static bool copy_number(void *host, const struct tl_db_row *row)
-{
-    put_number(host, "INSERT INTO copies VALUES (?)", row->cell[0].number);
-    return true;
-}
-
 /* More bytes than the queue holds, more texts than it knows, and a value larger than a chunk. */
 static void queued_statements_keep_their_order_and_values(void **state)
 {
@@ -312,10 +305,11 @@ static void queued_statements_keep_their_order_and_values(void **state)
                                            tl_cell_bytes(tl_bytes(text, len))},
                   2);
     }
-    tl_db_each(db,
-               "SELECT n FROM rows WHERE n = rowid - 1 AND length(text) >= 4000 AND"
-               " trim(text, char(97 + n % 26)) = ''",
-               NULL, 0, &(struct tl_db_visitor){copy_number, db});
+    TL_EACH_ROW (row, db,
+                 "SELECT n FROM rows WHERE n = rowid - 1 AND length(text) >= 4000 AND"
+                 " trim(text, char(97 + n % 26)) = ''",
+                 NULL, 0)
+        put_number(db, "INSERT INTO copies VALUES (?)", row->cell[0].number);
     tl_db_script(db, "COMMIT");
     assert_int_equal(tl_db_number(db, "SELECT count(*) FROM copies", NULL, 0, 0), 3000);
     tl_db_close(db);

@@ -126,11 +126,12 @@ static struct tl_case case_of(const char *number)
     struct tl_case c = {.currency = 0};
 
     assert_int_equal(tl_workspace_book(member_workspace(), &book, &(struct tl_why){0}), TL_OK);
-    tl_db_few(
-        book->db,
+    TL_FEW_ROWS (
+        row, book->db,
         "SELECT c.record FROM case_now c JOIN name n ON n.case_id = c.case_id WHERE n.number = ?",
-        (const struct tl_cell[]){tl_cell_text(number)}, 1,
-        &(struct tl_db_visitor){take_record, &c});
+        (const struct tl_cell[]){tl_cell_text(number)}, 1)
+        if (!take_record(&c, row))
+            break;
     expect(c.currency != 0, "there is no debt %s", number);
     return c;
 }

@@ -37,9 +37,10 @@ static const char *itemized_by(const char *number, bool charge_off)
                      TL_OK);
     assert_int_equal(tl_workspace_book(ws, &book, &why), TL_OK);
     assert_int_equal(tl_work_person_read(&person, ws->client, &id, "test", &why), TL_OK);
-    tl_db_few(book->db, "SELECT record FROM case_now WHERE case_id = ?",
-              (const struct tl_cell[]){tl_cell_case(hex, &id)}, 1,
-              &(struct tl_db_visitor){take_case, &record});
+    TL_FEW_ROWS (row, book->db, "SELECT record FROM case_now WHERE case_id = ?",
+                 (const struct tl_cell[]){tl_cell_case(hex, &id)}, 1)
+        if (!take_case(&record, row))
+            break;
     assert_int_equal(tl_case_decode(&c, record), TL_OK);
     found = tl_itemize(book, &c, &person.itemization);
     charged_off = charge_off && tl_itemize_charge_off(&found, book, &c, &person.itemization, false);

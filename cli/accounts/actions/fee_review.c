@@ -50,29 +50,27 @@ struct review {
     " progress) AND c.case_id IN "
 enum { CASE, RECORD, NUMBER };
 
-static bool take_debt(void *host, const struct tl_db_row *row)
+static void take_debt(struct review *r, const struct tl_db_row *row)
 {
-    struct review *r = host;
     struct fee_review_search found = {.listed = r->listed};
     struct tl_case c;
 
     tl_cell_copy(found.hex, sizeof found.hex, &row->cell[CASE]);
     if (tl_case_decode(&c, row->cell[RECORD].bytes) != TL_OK) {
         tl_book_damaged(r->positions.book, "case", row->cell[CASE].bytes);
-        return false;
+        return;
     }
     if (c.fees == 0 || tl_json_get(r->seen, found.hex) != NULL)
-        return true;
+        return;
     tl_json_set_int(r->seen, found.hex, 1);
     found.fee = tl_wrong_fee_of(&r->positions, &c);
     if (found.fee.reason == NULL)
-        return true;
+        return;
     tl_cell_copy(found.number, sizeof found.number, &row->cell[NUMBER]);
     found.currency = c.currency;
     found.entries = c.entries;
     found.overridden = r->listed && tl_gate_is_overridden(&r->gate, TL_CAUSE_WRONG_FEE, &c.id);
     TL_APPEND(r->item, r->count, r->cap, found);
-    return true;
 }
 
 #define CHANGED "SELECT p.case_id FROM posting p WHERE p.leaf >= ? AND p.kind <> 'accrual'"
@@ -84,23 +82,26 @@ static void find(struct review *r)
 {
     const struct tl_debt_holds holds = tl_debt_holds_of(r->gate.records, TL_CAUSE_WRONG_FEE);
     const int64_t since = r->since_leaf;
-    const struct tl_db_visitor visitor = {take_debt, r};
     struct tl_db *db = r->positions.book->db;
 
     r->listed = true;
     for (size_t i = 0; i < holds.count; i++)
-        tl_db_few(db, DEBTS "(?)", TL_VALUES(TL_ID_TEXT(&holds.item[i].debt)), &visitor);
+        TL_FEW_ROWS (row, db, DEBTS "(?)", TL_VALUES(TL_ID_TEXT(&holds.item[i].debt)))
+            take_debt(r, row);
     tl_mem_free(holds.item);
     r->listed = false;
     if (r->since_leaf == 0)
-        tl_db_each(db, DEBTS "(SELECT case_id FROM posting WHERE kind = 'fee')", NULL, 0, &visitor);
+        TL_EACH_ROW (row, db, DEBTS "(SELECT case_id FROM posting WHERE kind = 'fee')", NULL, 0)
+            take_debt(r, row);
     else
-        tl_db_each(db,
-                   DEBTS "(" CHANGED " UNION " REDATED
-                         " UNION SELECT b.case_id FROM name a CROSS JOIN name b WHERE"
-                         " b.customer = a.customer AND a.customer <> '' AND a.case_id IN (" CHANGED
-                         " AND p.amount_minor < 0))" WITH_FEE,
-                   TL_VALUES(since, since, r->positions.book->closed_on, since), &visitor);
+        TL_EACH_ROW (row, db,
+                     DEBTS
+                     "(" CHANGED " UNION " REDATED
+                     " UNION SELECT b.case_id FROM name a CROSS JOIN name b WHERE"
+                     " b.customer = a.customer AND a.customer <> '' AND a.case_id IN (" CHANGED
+                     " AND p.amount_minor < 0))" WITH_FEE,
+                     TL_VALUES(since, since, r->positions.book->closed_on, since))
+            take_debt(r, row);
 }
 
 /* `idle`: nothing was posted or redated since the last review, which therefore stands. */

@@ -91,15 +91,6 @@ static void take_if_open(struct behind *b, const struct tl_db_row *row)
 
 #define BEHIND "SELECT case_id FROM customer_debt WHERE behind = 1 AND state < " SQL_COPY_APART
 
-static bool take_if_behind(void *host, const struct tl_db_row *row)
-{
-    const struct behind *b = host;
-
-    TL_FEW_ROWS (found, b->w->records->db, BEHIND " AND case_id = ?", row->cell, 1)
-        take_if_open(host, found);
-    return true;
-}
-
 static void find_behind(struct behind *b, bool all)
 {
     const int64_t from = cursor_of(b->w->records, NEXT_LEAF);
@@ -108,11 +99,14 @@ static void find_behind(struct behind *b, bool all)
     if (all || from == 0 || from > next || next - from > LEAVES_MAX) {
         TL_EACH_ROW (row, b->w->records->db, BEHIND " ORDER BY customer", NULL, 0)
             take_if_open(b, row);
-    } else if (from < next)
-        tl_db_each(
-            b->w->book->db,
+    } else if (from < next) {
+        TL_EACH_ROW (
+            row, b->w->book->db,
             "SELECT DISTINCT case_id || '' FROM leaf WHERE leaf >= ? AND case_id || '' <> ''",
-            TL_VALUES(from), &(struct tl_db_visitor){take_if_behind, b});
+            TL_VALUES(from))
+            TL_FEW_ROWS (found, b->w->records->db, BEHIND " AND case_id = ?", row->cell, 1)
+                take_if_open(b, found);
+    }
 }
 
 static void add_copy(struct tl_customer_copier *c, const struct tl_id *id)

@@ -54,19 +54,17 @@ struct copy_search {
     struct tl_json *found;
 };
 
-static bool take_case(void *host, const struct tl_db_row *row)
+static void take_case(struct copy_search *f, const struct tl_db_row *row)
 {
-    struct copy_search *f = host;
     char hex[TL_ID_TEXT_BYTES];
     struct tl_id id;
 
     tl_cell_copy(hex, sizeof hex, &row->cell[0]);
     if (tl_json_get(f->found, hex) != NULL || !tl_cell_to_case(&id, &row->cell[0]))
-        return true;
+        return;
     tl_json_set_int(f->found, hex, 1);
     if (strcmp(customer_of(f->w->records, &id).text, f->customer->text) == 0)
         tl_case_ids_add(f->out, &id);
-    return true;
 }
 
 /* Only the reporting database finds cases by customer number, and it files them under their link.
@@ -77,13 +75,14 @@ void tl_customer_cases(const struct tl_customer_work *w, const struct tl_custome
     const char *number = tl_json_get_chars(record->about, "number");
     char *linked = number != NULL ? tl_link_of(w->records, tl_bytes_str(number), NULL) : NULL;
     struct copy_search f = {w, &record->id, out, tl_json_object()};
-    const struct tl_db_visitor visitor = {take_case, &f};
 
-    tl_db_each(w->records->db, "SELECT case_id FROM customer_debt WHERE customer = ?",
-               TL_VALUES(record->id.text), &visitor);
+    TL_EACH_ROW (row, w->records->db, "SELECT case_id FROM customer_debt WHERE customer = ?",
+                 TL_VALUES(record->id.text))
+        take_case(&f, row);
     if (number != NULL)
-        tl_db_each(w->book->db, "SELECT case_id FROM name WHERE customer = ?",
-                   TL_VALUES(linked != NULL ? linked : number), &visitor);
+        TL_EACH_ROW (row, w->book->db, "SELECT case_id FROM name WHERE customer = ?",
+                     TL_VALUES(linked != NULL ? linked : number))
+            take_case(&f, row);
     tl_json_free(f.found);
     tl_mem_free(linked);
 }

@@ -119,15 +119,14 @@ static void note(struct search *search, const struct tl_db_row *row)
 
 /* A row has the customer number, or else the case's id, and what to call it.  Cases that the key
  * can only see count if none of the member's own matches. */
-static bool match(void *host, const struct tl_db_row *row)
+static void match(struct search *search, const struct tl_db_row *row)
 {
-    struct search *search = host;
     struct tl_customer *found = search->found;
     const bool ours = row->cell[OURS].number != 0;
 
     if ((search->ours && !ours) ||
         (search->creditor.len > 0 && !tl_bytes_eq(search->creditor, row->cell[CREDITOR].bytes)))
-        return true;
+        return;
     if (ours && !search->ours) {
         tl_customer_free(found);
         search->matches = 0;
@@ -143,19 +142,10 @@ static bool match(void *host, const struct tl_db_row *row)
     }
     if (search->matches <= 5)
         note(search, row);
-    return true;
 }
 
-static bool match_same(void *host, const struct tl_db_row *row)
+static bool match_name(struct search *search, const struct tl_db_row *row)
 {
-    const struct search *search = host;
-
-    return !tl_text_same(text_of(&row->cell[NAME]), search->text) || match(host, row);
-}
-
-static bool match_name(void *host, const struct tl_db_row *row)
-{
-    struct search *search = host;
     struct tl_work_person person = {.name = ""};
     struct tl_why cause = {0};
     struct tl_id id;
@@ -168,7 +158,9 @@ static bool match_name(void *host, const struct tl_db_row *row)
     tl_wipe(&person, sizeof person);
     if (status != TL_OK && status != TL_ERR_NOT_FOUND && status != TL_ERR_DENIED)
         search->status = tl_why_set(search->why, status, "cannot read a name: %s", cause.text);
-    return search->status == TL_OK && (!same || match(host, row));
+    else if (same)
+        match(search, row);
+    return search->status == TL_OK;
 }
 
 /* One row for each customer of each creditor, with a case that is open if it has one. */
@@ -195,8 +187,8 @@ static bool search_creditors(struct search *search)
         const struct tl_cell number = tl_cell_text(reading[i / 2u].number);
 
         search->creditor = tl_bytes_str(reading[i / 2u].creditor.id);
-        tl_db_few(search->book->db, exact[i % 2u], &number, 1,
-                  &(struct tl_db_visitor){match, search});
+        TL_FEW_ROWS (row, search->book->db, exact[i % 2u], &number, 1)
+            match(search, row);
     }
     search->creditor = TL_BYTES_NONE;
     return readings > 0;
@@ -213,9 +205,12 @@ static void search_numbers(struct search *search)
     if (search_creditors(search))
         return;
     for (size_t i = 0; i < TL_COUNT(exact) && search->matches == 0; i++)
-        tl_db_few(db, exact[i], &text, 1, &(struct tl_db_visitor){match, search});
+        TL_FEW_ROWS (row, db, exact[i], &text, 1)
+            match(search, row);
     if (search->matches == 0)
-        tl_db_each(db, CUSTOMERS(NAMED, ""), NULL, 0, &(struct tl_db_visitor){match_same, search});
+        TL_EACH_ROW (row, db, CUSTOMERS(NAMED, ""), NULL, 0)
+            if (tl_text_same(text_of(&row->cell[NAME]), search->text))
+                match(search, row);
 }
 
 static void search_names(struct search *search)
@@ -228,7 +223,9 @@ static void search_names(struct search *search)
             tl_why_field(search->why, TL_ERR_USAGE, "by_name",
                          "a search by name is limited to %d customers", TL_CUSTOMER_SEARCH_MAX);
     else
-        tl_db_each(db, CUSTOMERS(ANY, ""), NULL, 0, &(struct tl_db_visitor){match_name, search});
+        TL_EACH_ROW (row, db, CUSTOMERS(ANY, ""), NULL, 0)
+            if (!match_name(search, row))
+                break;
 }
 
 static enum tl_status verdict(const struct search *search, bool by_name)

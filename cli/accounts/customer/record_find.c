@@ -315,12 +315,6 @@ static void add_contacts(struct tl_json *rows, const struct tl_customer_draft *d
     tl_wipe(&list, sizeof list);
 }
 
-struct job_listing {
-    struct tl_json *rows;
-    bool details;
-    const struct tl_customer_work *w;
-};
-
 struct job_sum {
     struct tl_records *records;
     const struct tl_customer_id *id;
@@ -356,19 +350,6 @@ static void set_balance(struct tl_json *row, const struct tl_customer_work *w,
     tl_json_set_int(row, "net_minor", sum.net_minor);
 }
 
-static bool take_job(void *host, const struct tl_customer_record *job)
-{
-    const struct job_listing *l = host;
-    struct tl_json *row = TL_OBJECT(TL_FILLED("id", job->id.text),
-                                    TL_FILLED("customer", tl_json_get_str(job->about, "number")));
-
-    if (l->details)
-        tl_json_set_filled(row, "name", tl_json_get_str(job->details, "name"));
-    set_balance(row, l->w, job);
-    tl_json_add(l->rows, row);
-    return true;
-}
-
 static void set_case(struct tl_json *row, const struct tl_customer_work *w, const struct tl_id *id)
 {
     tl_json_set(row, "case", tl_json_hex(tl_bytes(id->b, TL_ID_BYTES)));
@@ -391,9 +372,16 @@ static enum tl_status emit(const struct tl_customer_work *w, const struct tl_fou
         tl_json_set_int(take[HEAD], "updated", (int64_t)*put);
     if (details)
         add_contacts(take[CONTACTS], &d);
-    tl_customer_records_each(
-        w->records, &(struct tl_customer_filter){.parent = &found->id},
-        &(struct tl_customer_visitor){take_job, &(struct job_listing){take[JOBS], details, w}});
+    TL_CUSTOMER_RECORDS (job, w->records, .parent = &found->id) {
+        struct tl_json *row =
+            TL_OBJECT(TL_FILLED("id", job->id.text),
+                      TL_FILLED("customer", tl_json_get_str(job->about, "number")));
+
+        if (details)
+            tl_json_set_filled(row, "name", tl_json_get_str(job->details, "name"));
+        set_balance(row, w, job);
+        tl_json_add(take[JOBS], row);
+    }
     tl_draft_fini(&d);
     status = tl_databases_status(w->book, w->records->db, why);
     if (status == TL_OK)

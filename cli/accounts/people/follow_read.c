@@ -26,22 +26,20 @@
 
 /* ---- the queues ---- */
 
-static bool queue_unread(void *records, const struct tl_db_row *row)
+static void queue_unread(struct tl_records *records, const struct tl_db_row *row)
 {
-    tl_db_put(((struct tl_records *)records)->db,
+    tl_db_put(records->db,
               "INSERT INTO person_unread VALUES (?, 0, 0, 0) ON CONFLICT (case_id) DO UPDATE SET"
               " stamp = person_unread.stamp + 1, tries = 0, due_s = 0",
               row->cell, 1);
-    return true;
 }
 
-static bool queue_unsettled(void *records, const struct tl_db_row *row)
+static void queue_unsettled(struct tl_records *records, const struct tl_db_row *row)
 {
-    tl_db_put(((struct tl_records *)records)->db,
+    tl_db_put(records->db,
               "INSERT INTO person_unsettled SELECT case_id, 0 FROM person_debtor WHERE case_id = ?"
               " LIMIT 1 ON CONFLICT (case_id) DO UPDATE SET stamp = person_unsettled.stamp + 1",
               row->cell, 1);
-    return true;
 }
 
 void tl_following_unsettle(struct tl_records *records, const struct tl_id *debt)
@@ -89,23 +87,26 @@ void tl_following_queue(struct tl_person_follower *f, uint64_t from)
 {
     const struct tl_cell leaf = tl_cell_int((int64_t)from);
 
-    tl_db_each(f->reader.book->db,
-               EACH_ONCE(NEWS "(l.type IN ('AGREEMENT', 'VAULT_PUT', 'JOINT_DEBTOR', " CHANGE_HANDS
-                              ") OR"
-                              " (l.type = 'PERSON_MATCH' AND " BY_ANOTHER
-                              "))") " WHERE NOT " IS_TIED_BUSINESS,
-               &leaf, 1, &(struct tl_db_visitor){queue_unread, f->records});
-    tl_db_each(f->reader.book->db,
-               NEWS "(l.rule = 'engine.person' OR l.type IN (" TL_PROTECTING_ENTRIES ","
-                    " 'PERSON_MATCH', 'PAYMENT_REVERSAL', 'UNDO', 'OVERRULE'))",
-               &leaf, 1, &(struct tl_db_visitor){queue_unsettled, f->records});
+    TL_EACH_ROW (
+        row, f->reader.book->db,
+        EACH_ONCE(NEWS "(l.type IN ('AGREEMENT', 'VAULT_PUT', 'JOINT_DEBTOR', " CHANGE_HANDS ") OR"
+                       " (l.type = 'PERSON_MATCH' AND " BY_ANOTHER
+                       "))") " WHERE NOT " IS_TIED_BUSINESS,
+        &leaf, 1)
+        queue_unread(f->records, row);
+    TL_EACH_ROW (row, f->reader.book->db,
+                 NEWS "(l.rule = 'engine.person' OR l.type IN (" TL_PROTECTING_ENTRIES ","
+                      " 'PERSON_MATCH', 'PAYMENT_REVERSAL', 'UNDO', 'OVERRULE'))",
+                 &leaf, 1)
+        queue_unsettled(f->records, row);
     queue_questions(f, from);
 }
 
 void tl_following_queue_open(struct tl_person_follower *f)
 {
-    tl_db_each(f->reader.book->db, "SELECT case_id FROM case_now WHERE party <> 0 AND ended = 0",
-               NULL, 0, &(struct tl_db_visitor){queue_unread, f->records});
+    TL_EACH_ROW (row, f->reader.book->db,
+                 "SELECT case_id FROM case_now WHERE party <> 0 AND ended = 0", NULL, 0)
+        queue_unread(f->records, row);
 }
 
 /* ---- a closed file ---- */

@@ -35,10 +35,8 @@ static struct tl_cell evidence_cell(uint8_t room[EVIDENCE_BYTES],
     "SELECT d.case_id, d.debtor, r.person, r.evidence, d.record, d.state, d.apart_leaf FROM"       \
     " person_debtor d JOIN person_record r ON r.id = d.record WHERE "
 
-static bool take_one(void *host, const struct tl_db_row *row)
+static bool take_one(struct tl_indexed *one, const struct tl_db_row *row)
 {
-    struct tl_indexed *one = host;
-
     *one = (struct tl_indexed){.who.number = (uint8_t)row->cell[1].number,
                                .evidence = evidence_in(&row->cell[3]),
                                .record = row->cell[4].number,
@@ -57,8 +55,10 @@ static void add_one(struct tl_indexed_list *list, const struct tl_db_row *row)
 bool tl_people_find(struct tl_records *records, struct tl_debtor_id who, struct tl_indexed *out)
 {
     *out = (struct tl_indexed){.who = who};
-    tl_db_few(records->db, INDEXED "d.case_id = ? AND d.debtor = ?",
-              TL_VALUES(TL_ID_TEXT(&who.debt), who.number), &(struct tl_db_visitor){take_one, out});
+    TL_FEW_ROWS (row, records->db, INDEXED "d.case_id = ? AND d.debtor = ?",
+                 TL_VALUES(TL_ID_TEXT(&who.debt), who.number))
+        if (!take_one(out, row))
+            break;
     return out->person.hex[0] != '\0';
 }
 

@@ -73,19 +73,6 @@ struct search {
 #define BY_LABEL CASES "name n CROSS JOIN case_now c WHERE c.case_id = n.case_id AND" VISIBLE
 #define BY_ID    CASES "case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE" VISIBLE
 
-static bool take_sums(void *host, const struct tl_db_row *row)
-{
-    const bool one_currency = row->cell[1].number == 1;
-
-    tl_json_set_int(host, "cases", row->cell[0].number);
-    if (row->cell[0].number > 1) {
-        tl_json_set(host, "stage", tl_json_null());
-        tl_json_set(host, "owed_minor",
-                    one_currency ? tl_json_int(row->cell[2].number) : tl_json_null());
-    }
-    return false;
-}
-
 static bool is_name(const struct search *s, const struct tl_db_row *row)
 {
     struct tl_records *records;
@@ -97,9 +84,8 @@ static bool is_name(const struct search *s, const struct tl_db_row *row)
 
 /* An account number finds its case; all else finds the whole customer, once.  Each
  * creditor has its own customer numbers. */
-static bool take_case(void *host, const struct tl_db_row *row)
+static bool take_case(struct search *s, const struct tl_db_row *row)
 {
-    struct search *s = host;
     const bool whole = strcmp(s->matched, "account") != 0 && row->cell[2].kind == TL_CELL_TEXT;
     char key[TL_MEMBER_ID_MAX + TL_VAULT_VALUE_MAX + 2u];
     size_t len;
@@ -121,12 +107,19 @@ static bool take_case(void *host, const struct tl_db_row *row)
     tl_json_set_str(s->row[s->count], "matched", s->matched);
     tl_json_set_int(s->row[s->count], "cases", 1);
     if (whole)
-        tl_db_few(s->book,
-                  "SELECT count(*), count(DISTINCT c.currency), CAST(sum(c.owed_minor) AS BIGINT)"
-                  " FROM name n CROSS JOIN case_now c WHERE c.case_id = n.case_id AND" VISIBLE
-                  "n.customer = ? AND c.owner = ?",
-                  TL_VALUES(row->cell[2], row->cell[6]),
-                  &(struct tl_db_visitor){take_sums, s->row[s->count]});
+        TL_FIRST_ROW (
+            sums, s->book,
+            "SELECT count(*), count(DISTINCT c.currency), CAST(sum(c.owed_minor) AS BIGINT)"
+            " FROM name n CROSS JOIN case_now c WHERE c.case_id = n.case_id AND" VISIBLE
+            "n.customer = ? AND c.owner = ?",
+            TL_VALUES(row->cell[2], row->cell[6])) {
+            tl_json_set_int(s->row[s->count], "cases", sums->cell[0].number);
+            if (sums->cell[0].number > 1)
+                TL_SET(s->row[s->count], TL_TREE("stage", tl_json_null()),
+                       TL_TREE("owed_minor", sums->cell[1].number == 1
+                                                 ? tl_json_int(sums->cell[2].number)
+                                                 : tl_json_null()));
+        }
     s->confirmed[s->count++] = s->candidates == 0;
     return true;
 }
@@ -158,11 +151,18 @@ static void find_filed(struct search *s, const char *number)
     }
 }
 
+/* Adds the cases that a query finds, until the list is full. */
+static void add_cases(struct search *s, const char *sql, const struct tl_cell *cells, size_t count)
+{
+    TL_FEW_ROWS (row, s->book, sql, cells, count)
+        if (!take_case(s, row))
+            break;
+}
+
 static void find_creditors(struct search *s, const char *text)
 {
     struct tl_named_party creditor;
     const char *number = tl_creditors_number(s->ws, text, &creditor);
-    const struct tl_db_visitor visitor = {take_case, s};
     struct tl_cell cells[2];
 
     if (number == NULL)
@@ -170,18 +170,16 @@ static void find_creditors(struct search *s, const char *text)
     cells[0] = tl_cell_text(number);
     cells[1] = tl_cell_text(creditor.id);
     s->matched = "account";
-    tl_db_few(s->book, BY_LABEL "n.number = ? AND c.owner = ? LIMIT " CANDIDATES, cells, 2,
-              &visitor);
+    add_cases(s, BY_LABEL "n.number = ? AND c.owner = ? LIMIT " CANDIDATES, cells, 2);
     s->matched = "customer";
-    tl_db_few(s->book,
+    add_cases(s,
               BY_LABEL "n.customer = ? AND c.owner = ? ORDER BY c.ended, n.place LIMIT " CANDIDATES,
-              cells, 2, &visitor);
+              cells, 2);
 }
 
 static void find_numbers(struct search *s, const char *text)
 {
     char form[2][TL_SEARCH_TEXT_MAX + 1u] = {"", ""};
-    const struct tl_db_visitor visitor = {take_case, s};
     struct tl_cell cells[3];
 
     for (size_t i = 0; text[i] != '\0'; i++) {
@@ -193,16 +191,15 @@ static void find_numbers(struct search *s, const char *text)
     cells[2] = tl_cell_text(text);
     find_creditors(s, text);
     s->matched = "account";
-    tl_db_few(s->book, BY_ID "c.case_id = ?", cells, 1, &visitor);
-    tl_db_few(s->book, BY_LABEL "n.number IN (?, ?, ?) LIMIT " CANDIDATES, cells, 3, &visitor);
+    add_cases(s, BY_ID "c.case_id = ?", cells, 1);
+    add_cases(s, BY_LABEL "n.number IN (?, ?, ?) LIMIT " CANDIDATES, cells, 3);
     find_filed(s, text);
     for (size_t i = 0; i < 2; i++)
         if (strcmp(form[i], text) != 0)
             find_filed(s, form[i]);
     s->matched = "customer";
-    tl_db_few(s->book,
-              BY_LABEL "n.customer IN (?, ?, ?) ORDER BY c.ended, n.place LIMIT " CANDIDATES, cells,
-              3, &visitor);
+    add_cases(s, BY_LABEL "n.customer IN (?, ?, ?) ORDER BY c.ended, n.place LIMIT " CANDIDATES,
+              cells, 3);
 }
 
 /* ---- the index ---- */
@@ -268,8 +265,7 @@ static void find_people(struct search *s)
     s->matched = term_kinds[s->query.term[0].kind];
     TL_FEW_ROWS (row, s->ws->records.db, sql, cells, 2u * count) {
         s->candidates++;
-        tl_db_few(s->book, BY_ID "c.case_id = ?", &row->cell[0], 1,
-                  &(struct tl_db_visitor){take_case, s});
+        add_cases(s, BY_ID "c.case_id = ?", &row->cell[0], 1);
         s->more = s->more || s->candidates == CANDIDATES_MAX;
         if (s->more)
             break;
@@ -316,9 +312,8 @@ static void terms_of_record(struct tl_search_terms *out, const struct tl_custome
     tl_wipe(others.at, others.count * sizeof others.at[0]);
 }
 
-static bool take_record(void *host, const struct tl_customer_record *record)
+static bool take_record(struct search *s, const struct tl_customer_record *record)
 {
-    struct search *s = host;
     const char *number = tl_json_get_str(record->about, "number");
     const bool numbered = tl_word_same(tl_bytes_str(number), tl_bytes_str(s->text));
     struct tl_json *row;
@@ -341,8 +336,9 @@ static bool take_record(void *host, const struct tl_customer_record *record)
 
 static enum tl_status find_records(struct search *s, struct tl_why *why)
 {
-    tl_customer_records_each(&s->ws->records, &(struct tl_customer_filter){.without_debts = true},
-                             &(struct tl_customer_visitor){take_record, s});
+    TL_CUSTOMER_RECORDS (record, &s->ws->records, .without_debts = true)
+        if (!take_record(s, record))
+            break;
     return tl_db_status(s->ws->records.db, why);
 }
 

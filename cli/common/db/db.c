@@ -208,22 +208,6 @@ struct tl_bytes tl_row_bytes(const struct tl_db_row *row, const char *column)
     return tl_row_cell(row, column)->bytes;
 }
 
-void tl_db_each(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count,
-                const struct tl_db_visitor *visitor)
-{
-    TL_EACH_ROW (row, db, sql, cells, count)
-        if (!visitor->visit(visitor->host, row))
-            break;
-}
-
-void tl_db_few(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count,
-               const struct tl_db_visitor *visitor)
-{
-    TL_FEW_ROWS (row, db, sql, cells, count)
-        if (!visitor->visit(visitor->host, row))
-            break;
-}
-
 int64_t tl_db_number(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count,
                      int64_t unless)
 {
@@ -256,14 +240,14 @@ bool tl_db_any(struct tl_db *db, const char *table)
     return tl_db_number(db, sql, NULL, 0, 0) != 0;
 }
 
-void tl_db_views(struct tl_db *db, const struct tl_db_visitor *visitor)
+const char *tl_db_views(const struct tl_db *db)
 {
-    tl_db_each(db, db->library->views, NULL, 0, visitor);
+    return db->library->views;
 }
 
-void tl_db_tables(struct tl_db *db, const struct tl_db_visitor *visitor)
+const char *tl_db_tables(const struct tl_db *db)
 {
-    tl_db_each(db, db->library->tables, NULL, 0, visitor);
+    return db->library->tables;
 }
 
 bool tl_db_is_far(const struct tl_db *db)
@@ -271,20 +255,16 @@ bool tl_db_is_far(const struct tl_db *db)
     return db->library->fill != NULL;
 }
 
-static bool refuse_cascade(void *host, const struct tl_db_row *row)
-{
-    tl_db_fail(host, TL_ERR_CONFLICT,
-               "a foreign key would carry the deletion of its rows into table %.*s; drop that key",
-               (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr);
-    return false;
-}
-
 void tl_db_clear(struct tl_db *db, const char *table)
 {
     const struct tl_cell name = tl_cell_text(table);
 
     if (db->library->cascades != NULL)
-        tl_db_few(db, db->library->cascades, &name, 1, &(struct tl_db_visitor){refuse_cascade, db});
+        TL_FIRST_ROW (row, db, db->library->cascades, &name, 1)
+            tl_db_fail(
+                db, TL_ERR_CONFLICT,
+                "a foreign key would carry the deletion of its rows into table %s; drop that key",
+                tl_cell_chars(&row->cell[0]));
     TL_TEXT(sql, "DELETE FROM \"%s\"", table);
     tl_db_script(db, sql);
 }

@@ -85,9 +85,6 @@ struct tl_bytes tl_row_bytes(const struct tl_db_row *row, const char *column);
 #define TL_ROW_COPY(array, row, column)                                                            \
     tl_cell_copy(array, TL_ARRAY_BYTES(array), tl_row_cell(row, column))
 
-/* False ends the walk. */
-typedef bool tl_db_visit(void *host, const struct tl_db_row *row);
-
 /* tl_db_open opens a file, or a PostgreSQL database: postgresql://user@host/name or libpq's
  * `host=... dbname=...`.  NULL: tables that no other program sees, and that are gone with *out. */
 TL_MUST_USE enum tl_status tl_db_open(struct tl_db **out, const char *path, struct tl_why *why);
@@ -136,9 +133,9 @@ int64_t tl_db_run(struct tl_db *db, const char *sql, const struct tl_cell *cells
  * database ends the loop.  The body may break or return, and run other statements, but it may not
  * begin or end a transaction.  Outside tl_db_begin a server has no transaction open while it runs.
  */
-#define TL_EACH_ROW(row, ...)  TL_ROWS(row, TL_ROWS_ALL, __VA_ARGS__)
-#define TL_FEW_ROWS(row, ...)  TL_ROWS(row, TL_ROWS_FEW, __VA_ARGS__)
-#define TL_FIRST_ROW(row, ...) TL_ROWS(row, TL_ROWS_FIRST, __VA_ARGS__)
+#define TL_EACH_ROW(row, ...)  TL_ROWS (row, TL_ROWS_ALL, __VA_ARGS__)
+#define TL_FEW_ROWS(row, ...)  TL_ROWS (row, TL_ROWS_FEW, __VA_ARGS__)
+#define TL_FIRST_ROW(row, ...) TL_ROWS (row, TL_ROWS_FIRST, __VA_ARGS__)
 #define TL_ROWS(row, extent, ...)                                                                  \
     for (const struct tl_db_row *const row                                                         \
          __attribute__((cleanup(tl_db_rows_close))) = tl_db_rows_open(extent, __VA_ARGS__);        \
@@ -159,25 +156,27 @@ void tl_db_rows_close(const struct tl_db_row *const *row);
 struct tl_row_reader {
     size_t bytes; /* of the struct, with any room after it that it points into */
     bool (*read)(void *record, void *host, const struct tl_db_row *row); /* false skips the row */
+    void (*release)(
+        void *record); /* optional: frees what a struct owns, and accepts a zeroed one */
 };
 #define TL_RECORDS(type, record, reader, host, ...)                                                \
-    for (const type *const record __attribute__((cleanup(tl_db_records_close))) =                  \
-             tl_db_records_open(&(reader), host, tl_db_rows_open(__VA_ARGS__));                    \
+    TL_OPENED_RECORDS(type, record,                                                                \
+                      tl_db_records_open(&(reader), host, tl_db_rows_open(__VA_ARGS__)))
+/* The same for what tl_db_records_open has given. */
+#define TL_OPENED_RECORDS(type, record, ...)                                                       \
+    for (const type *const record __attribute__((cleanup(tl_db_records_close))) = __VA_ARGS__;     \
          tl_db_records_next(record);)
 const void *tl_db_records_open(const struct tl_row_reader *reader, void *host,
                                const struct tl_db_row *rows);
 bool tl_db_records_next(const void *record);
 void tl_db_records_close(const void *variable);
 
-/* The same loops, for code that is given what to do with each row. */
+/* What to do with each row, for a function that gathers rows from several queries. */
 struct tl_db_visitor {
-    tl_db_visit *visit;
+    bool (*visit)(void *host, const struct tl_db_row *row); /* false ends the walk */
     void *host;
 };
-void tl_db_each(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count,
-                const struct tl_db_visitor *visitor);
-void tl_db_few(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count,
-               const struct tl_db_visitor *visitor);
+
 /* tl_db_number gives the first value of the first row, or `unless` where there is none. */
 int64_t tl_db_number(struct tl_db *db, const char *sql, const struct tl_cell *cells, size_t count,
                      int64_t unless);
@@ -187,9 +186,9 @@ bool tl_db_is_empty(struct tl_db *db);
 bool tl_db_has(struct tl_db *db, const char *name);
 /* Whether a table, which must exist, has a row. */
 bool tl_db_any(struct tl_db *db, const char *table);
-/* tl_db_views shows the name of each view. */
-void tl_db_views(struct tl_db *db, const struct tl_db_visitor *visitor);
-void tl_db_tables(struct tl_db *db, const struct tl_db_visitor *visitor);
+/* These give the query for the name of each view, and of each table. */
+const char *tl_db_views(const struct tl_db *db);
+const char *tl_db_tables(const struct tl_db *db);
 /* Every question goes to a server and back. */
 bool tl_db_is_far(const struct tl_db *db);
 /* tl_db_clear deletes all rows of a table.  TL_ERR_CONFLICT: a foreign key would carry that into

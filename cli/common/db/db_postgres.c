@@ -547,10 +547,11 @@ static void copy(struct postgres *pg, struct tl_db *from, const char *table)
     PQclear(result);
 }
 
-static bool run_row(void *host, const struct tl_db_row *row)
+/* Runs each statement that a query of `from` gives. */
+static void run_each(struct tl_db *db, struct tl_db *from, const char *sql, const char *table)
 {
-    tl_db_script(host, (const char *)row->cell[0].bytes.ptr);
-    return true;
+    TL_EACH_ROW (row, from, sql, TL_VALUES(table))
+        tl_db_script(db, tl_cell_chars(&row->cell[0]));
 }
 
 /* Rows that come in any order are sorted into an index at once, not one by one.  Only the indexes
@@ -560,10 +561,9 @@ static bool run_row(void *host, const struct tl_db_row *row)
 static void fill(struct tl_db *db, struct tl_db *from, const char *table)
 {
     struct postgres *pg = (struct postgres *)db;
-    const struct tl_db_visitor each_run = {run_row, db};
 
     TL_CHECK(pg->in_transaction);
-    tl_db_each(from, "SELECT 'DROP INDEX IF EXISTS ' || name" INDEXES, TL_VALUES(table), &each_run);
+    run_each(db, from, "SELECT 'DROP INDEX IF EXISTS ' || name" INDEXES, table);
     PQclear(answers(pg));
     forget_unnamed(pg);
     if (db->status != TL_OK)
@@ -574,7 +574,7 @@ static void fill(struct tl_db *db, struct tl_db *from, const char *table)
         fail(pg, NULL);
     if (PQenterPipelineMode(pg->server) != 1)
         fail(pg, NULL);
-    tl_db_each(from, "SELECT sql" INDEXES, TL_VALUES(table), &each_run);
+    run_each(db, from, "SELECT sql" INDEXES, table);
     TL_TEXT(text, "ANALYZE \"%s\"", table); /* for good plans */
     tl_db_script(db, text);
 }
@@ -610,10 +610,11 @@ static void begin_writing(struct tl_db *db)
 static void make(struct tl_db *db)
 {
     begin_writing(db);
-    tl_db_few(db,
-              "SELECT 'CREATE SCHEMA ' || quote_ident(OUR_SCHEMA) WHERE NOT EXISTS (SELECT FROM"
-              " pg_namespace WHERE nspname = OUR_SCHEMA)",
-              NULL, 0, &(struct tl_db_visitor){run_row, db});
+    TL_FIRST_ROW (row, db,
+                  "SELECT 'CREATE SCHEMA ' || quote_ident(OUR_SCHEMA) WHERE NOT EXISTS (SELECT FROM"
+                  " pg_namespace WHERE nspname = OUR_SCHEMA)",
+                  NULL, 0)
+        tl_db_script(db, tl_cell_chars(&row->cell[0]));
     if (tl_db_number(db, "SELECT current_schema() = OUR_SCHEMA", NULL, 0, 0) != 1)
         tl_db_fail(db, TL_ERR_DENIED, "permission denied for its schema: grant USAGE and CREATE");
     tl_db_script(db, "COMMIT");

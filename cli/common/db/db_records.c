@@ -28,10 +28,19 @@ const void *tl_db_records_open(const struct tl_row_reader *reader, void *host,
     return cursor->record;
 }
 
+static void release(struct record_cursor *cursor)
+{
+    if (cursor->reader->release != NULL)
+        cursor->reader->release(cursor->record);
+    tl_wipe(cursor->record, cursor->reader->bytes);
+}
+
 bool tl_db_records_next(const void *record)
 {
     struct record_cursor *cursor = cursor_of(record);
 
+    if (cursor->reader->release != NULL)
+        release(cursor);
     while (tl_db_rows_next(cursor->row))
         if (cursor->reader->read(cursor->record, cursor->host, cursor->row))
             return true;
@@ -46,6 +55,6 @@ void tl_db_records_close(const void *variable)
     memcpy((void *)&record, variable, sizeof record);
     cursor = cursor_of(record);
     tl_db_rows_close(&cursor->row);
-    tl_wipe(cursor->record, cursor->reader->bytes);
+    release(cursor);
     tl_mem_free(cursor);
 }

@@ -118,17 +118,6 @@ static void add_hold(struct act_planner *p, const char *hex)
         (void)add(p, TL_DID_HOLD, hex, standing == HELD ? TL_ACT_FOUND : TL_ACT_PLANNED);
 }
 
-static bool take_case(void *host, const struct tl_db_row *row)
-{
-    struct act_planner p = *(struct act_planner *)host;
-    char hex[TL_ID_TEXT_BYTES];
-
-    TL_ROW_COPY(hex, row, "case_id");
-    p.debtor = (uint8_t)tl_row_int(row, "debtor");
-    add_hold(&p, hex);
-    return true;
-}
-
 /* The same name at the same address also has the debts of other creditors. */
 static void add_holds(struct act_planner *p)
 {
@@ -137,11 +126,17 @@ static void add_holds(struct act_planner *p)
     TL_EACH_ITEM (debt, h->debts)
         if (tl_json_has_str(debt, "state", "open"))
             add_hold(p, tl_json_get_str(debt, "case"));
-    tl_db_each(h->records->db,
-               "SELECT DISTINCT c.case_id, m.debtor FROM message m JOIN message_case c ON c.message"
-               " = m.id WHERE m.person <> '' AND m.person IN (SELECT person FROM message WHERE"
-               " customer = ?) ORDER BY 1, 2",
-               TL_VALUES(h->reply.customer.text), &(struct tl_db_visitor){take_case, p});
+    TL_EACH_ROW (
+        row, h->records->db,
+        "SELECT DISTINCT c.case_id, m.debtor FROM message m JOIN message_case c ON c.message"
+        " = m.id WHERE m.person <> '' AND m.person IN (SELECT person FROM message WHERE"
+        " customer = ?) ORDER BY 1, 2",
+        TL_VALUES(h->reply.customer.text)) {
+        struct act_planner other = *p;
+
+        other.debtor = (uint8_t)tl_row_int(row, "debtor");
+        add_hold(&other, tl_cell_chars(tl_row_cell(row, "case_id")));
+    }
 }
 
 static void add_stop(struct act_planner *p, const char *act)

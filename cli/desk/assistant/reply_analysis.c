@@ -18,12 +18,6 @@
 
 /* ---- what came before ---- */
 
-struct analysis_history {
-    struct tl_reply_analysis *h;
-    struct tl_reply_reader *reader;
-    bool seen_on_page;
-};
-
 static void recall_answers(struct tl_reply_analysis *h, const struct tl_stored_reply *earlier)
 {
     struct tl_json *answers = tl_answer_rows(h->records, earlier->id);
@@ -46,38 +40,34 @@ static bool is_in_danger(const struct tl_stored_reply *reply)
     return (sure & TL_INTENTS_OF(SELF_HARM)) != 0;
 }
 
-/* The newest come first. */
-static bool recall(void *host, const struct tl_db_row *row)
-{
-    struct analysis_history *r = host;
-    struct tl_reply_analysis *h = r->h;
-    struct tl_stored_reply earlier;
-
-    tl_stored_reply_read(&earlier, r->reader, row);
-    h->in_danger |= earlier.done_s == 0 && is_in_danger(&earlier);
-    if (!h->page && earlier.way != TL_WAY_PORTAL) {
-        if (!tl_json_get_bool(earlier.ask.notes, TL_NOTE_COURTESY) &&
-            !tl_json_get_bool(earlier.ask.notes, TL_NOTE_SETTLED))
-            recall_answers(h, &earlier);
-    } else if (!h->page) {
-        h->again |= earlier.done_s == 0;
-    } else if (earlier.way == TL_WAY_PORTAL && !r->seen_on_page) {
-        r->seen_on_page = true;
-        h->again = h->reply.time_s - earlier.time_s < REPEAT_S &&
-                   earlier.intents.found == h->reply.intents.found;
-    }
-    tl_stored_reply_fini(&earlier);
-    return true;
-}
-
 static void recall_earlier(struct tl_reply_analysis *h, struct tl_reply_reader *reader)
 {
-    tl_db_each(h->records->db,
-               TL_REPLY_SELECT "i.customer = ? AND i.id <> ? AND i.kind = ? AND (i.time_s > ? OR"
-                               " i.handled_s IS NULL) ORDER BY i.time_s DESC LIMIT " EARLIER_MAX,
-               TL_VALUES(h->reply.customer.text, h->reply.id, TL_INBOUND_REPLY,
-                         h->reply.time_s - WITH_PERSON_S),
-               &(struct tl_db_visitor){recall, &(struct analysis_history){h, reader, false}});
+    bool seen_on_page = false;
+
+    TL_EACH_ROW (row, h->records->db,
+                 TL_REPLY_SELECT "i.customer = ? AND i.id <> ? AND i.kind = ? AND (i.time_s > ? OR"
+                                 " i.handled_s IS NULL) ORDER BY i.time_s DESC LIMIT " EARLIER_MAX,
+                 TL_VALUES(h->reply.customer.text, h->reply.id, TL_INBOUND_REPLY,
+                           h->reply.time_s - WITH_PERSON_S)) {
+        /* The newest come first. */
+
+        struct tl_stored_reply earlier;
+
+        tl_stored_reply_read(&earlier, reader, row);
+        h->in_danger |= earlier.done_s == 0 && is_in_danger(&earlier);
+        if (!h->page && earlier.way != TL_WAY_PORTAL) {
+            if (!tl_json_get_bool(earlier.ask.notes, TL_NOTE_COURTESY) &&
+                !tl_json_get_bool(earlier.ask.notes, TL_NOTE_SETTLED))
+                recall_answers(h, &earlier);
+        } else if (!h->page) {
+            h->again |= earlier.done_s == 0;
+        } else if (earlier.way == TL_WAY_PORTAL && !seen_on_page) {
+            seen_on_page = true;
+            h->again = h->reply.time_s - earlier.time_s < REPEAT_S &&
+                       earlier.intents.found == h->reply.intents.found;
+        }
+        tl_stored_reply_fini(&earlier);
+    }
 }
 
 /* ---- the steps ---- */

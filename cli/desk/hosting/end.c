@@ -130,13 +130,6 @@ const struct tl_operation tl_op_host_end = {
 
 /* ---- when the time is over ---- */
 
-static bool find_due(void *due, const struct tl_guest_row *row)
-{
-    if (!tl_guest_row_admits(row))
-        tl_json_add(due, tl_json_int(row->number));
-    return true;
-}
-
 enum tl_status tl_hosting_keep_up(struct tl_workspace *ws, struct tl_why *why)
 {
     struct tl_records *records;
@@ -148,7 +141,9 @@ enum tl_status tl_hosting_keep_up(struct tl_workspace *ws, struct tl_why *why)
     if (status != TL_OK)
         return status;
     due = tl_json_array();
-    tl_guest_rows_in(records, TL_GUEST_LEAVING, &(struct tl_guest_row_visitor){find_due, due});
+    TL_GUESTS_IN (row, records, TL_GUEST_LEAVING)
+        if (!tl_guest_row_admits(row))
+            tl_json_add(due, tl_json_int(row->number));
     status = tl_db_status(records->db, why);
     for (size_t i = 0; status == TL_OK && i < tl_json_count(due); i++) {
         struct tl_guest_row row;

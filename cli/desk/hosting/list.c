@@ -74,27 +74,13 @@ enum tl_status tl_hosted_emit(const struct tl_guest_row *row, struct tl_sink *si
 
 /* ---- the list ---- */
 
-struct hosting_lister {
-    const char *search;
-    int64_t skip;
-    size_t limit;
-    struct tl_json *rows;
-};
-
-static bool add_row(void *host, const struct tl_guest_row *row)
-{
-    struct hosting_lister *l = host;
-
-    if ((l->search == NULL || tl_text_holds(row->name, l->search)) && l->skip-- <= 0)
-        tl_json_add(l->rows, tl_hosted_json(row));
-    return l->limit == 0 || tl_json_count(l->rows) < l->limit;
-}
-
 static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
-    struct hosting_lister l = {tl_in_text(in, "search"), tl_in_number(in, "offset"),
-                               (size_t)tl_in_number(in, "limit"), NULL};
+    const char *search = tl_in_text(in, "search");
+    const size_t limit = (size_t)tl_in_number(in, "limit");
+    int64_t skip = tl_in_number(in, "offset");
+    struct tl_json *rows;
     struct tl_records *records;
     enum tl_status status = tl_hosted_recover(ws, why);
 
@@ -102,10 +88,15 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *i
         status = tl_workspace_records(ws, &records, why);
     if (status != TL_OK)
         return status;
-    l.rows = tl_json_array();
-    tl_guest_rows_each(records, &(struct tl_guest_row_visitor){add_row, &l});
+    rows = tl_json_array();
+    TL_GUESTS (row, records) {
+        if ((search == NULL || tl_text_holds(row->name, search)) && skip-- <= 0)
+            tl_json_add(rows, tl_hosted_json(row));
+        if (limit != 0 && tl_json_count(rows) >= limit)
+            break;
+    }
     status = tl_db_status(records->db, why);
-    return tl_emit_if_ok(status, sink, &list_shape, &l.rows, why);
+    return tl_emit_if_ok(status, sink, &list_shape, &rows, why);
 }
 
 static const struct tl_param list_params[] = {

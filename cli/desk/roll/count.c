@@ -180,9 +180,8 @@ static void describe(struct entry *entry, const struct tl_customer_record *recor
         entry->line.flags |= TL_ROLL_NO_EMAIL;
 }
 
-static bool take_record(void *host, const struct tl_customer_record *record)
+static void take_record(struct counter *c, const struct tl_customer_record *record)
 {
-    struct counter *c = host;
     const char *number = tl_json_get_chars(record->about, "number");
     char *linked;
     struct entry *entry;
@@ -191,21 +190,20 @@ static bool take_record(void *host, const struct tl_customer_record *record)
     size_t at;
 
     if (!tl_unhex(id.b, TL_ID_BYTES, record->id.text))
-        return true;
+        return;
     at = first = TL_FIRST_FROM(c->entry, c->owing, by_id, &(struct entry){.line.id = id});
     for (; at < c->owing && memcmp(c->entry[at].line.id.b, id.b, TL_ID_BYTES) == 0; at++)
         describe(&c->entry[at], record);
     if (at > first || number == NULL)
-        return true;
+        return;
     linked = tl_link_of(c->records, tl_bytes_str(number), NULL);
     tl_mem_free(linked);
     if (linked != NULL) /* its debts are in another's row */
-        return true;
+        return;
     entry = entry_new(c, &id);
     describe(entry, record);
     if (c->any_holds && (tl_customer_holds(c->records, number) & ~TL_CARRIES_ANY) != 0)
         entry->line.flags |= TL_ROLL_HELD;
-    return true;
 }
 
 /* ---- credit limits ---- */
@@ -316,8 +314,8 @@ enum tl_status tl_roll_count(struct tl_workspace *ws, struct tl_json **out, stru
     tl_receivables_each(book, &(struct tl_receivables_query){.nonzero = true}, take_debt, &c);
     c.owing = c.count;
     sort(&c, by_id);
-    tl_customer_records_each(c.records, &(struct tl_customer_filter){0},
-                             &(struct tl_customer_visitor){take_record, &c});
+    TL_CUSTOMER_RECORDS (record, c.records, .group = NULL)
+        take_record(&c, record);
     status = tl_databases_status(book, c.records->db, why);
     if (status == TL_OK)
         *out = roll_of(&c, tl_casebook_lag(book));

@@ -103,19 +103,16 @@ static bool mentions(const struct tl_customer_record *record, struct tl_bytes wo
     return found;
 }
 
-static bool take_record(void *host, const struct tl_customer_record *record)
+static void take_record(struct roll_lister *l, const struct tl_customer_record *record)
 {
-    struct roll_lister *l = host;
-
     for (const char *at = l->r->text; at != NULL && *at != '\0'; at += strspn(at, " ")) {
         const size_t len = strcspn(at, " ");
 
         if (len > 0 && !mentions(record, tl_bytes(at, len)))
-            return true;
+            return;
         at += len;
     }
     tl_json_set_bool(l->found, record->id.text, true);
-    return true;
 }
 
 static void find_ids(struct roll_lister *l, const struct tl_roll_request *r)
@@ -127,9 +124,8 @@ static void find_ids(struct roll_lister *l, const struct tl_roll_request *r)
     if (r->group == NULL && r->staff == 0 && r->text == NULL)
         return;
     l->found = tl_json_object();
-    tl_customer_records_each(l->records,
-                             &(struct tl_customer_filter){.group = r->group, .staff = r->staff},
-                             &(struct tl_customer_visitor){take_record, l});
+    TL_CUSTOMER_RECORDS (record, l->records, .group = r->group, .staff = r->staff)
+        take_record(l, record);
 }
 
 static bool is_among(const struct tl_json *ids, const struct tl_roll_line *line)

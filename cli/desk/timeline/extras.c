@@ -161,16 +161,15 @@ static void note_references(const struct extra_lister *l)
     }
 }
 
-static bool take_message(void *host, const struct tl_db_row *row)
+static void take_message(struct extra_lister l, const struct tl_db_row *row)
 {
-    struct extra_lister l = *(const struct extra_lister *)host;
     struct tl_db *db = l.t->records->db;
     struct tl_line title = {.currency = 0};
     struct tl_journal_row m;
 
     tl_journal_row_read(&m, row);
     if (state_words(&m) == NULL)
-        return true;
+        return;
     l.message = &m;
     tl_line_word(&title, tl_ways[m.way].word);
     tl_line_add(&title, state_words(&m));
@@ -180,7 +179,6 @@ static bool take_message(void *host, const struct tl_db_row *row)
                  "SELECT id, way, time_s FROM inbound WHERE message = ? AND kind IN (?, ?)",
                  TL_VALUES(m.id, TL_INBOUND_REPLY, TL_INBOUND_OPT_OUT))
         take_reply(&l, found);
-    return true;
 }
 
 void tl_story_messages(struct tl_timeline *t, const struct tl_json *cases, struct tl_json *events,
@@ -193,8 +191,8 @@ void tl_story_messages(struct tl_timeline *t, const struct tl_json *cases, struc
     TL_FORMAT(sql, TL_JOURNAL_SELECT "%s", TL_MESSAGES_EVER_NAMING);
     TL_EACH_ITEM (item, cases) {
         l.case_id = tl_json_get_str(item, "case");
-        tl_db_each(t->records->db, sql, TL_VALUES(l.case_id),
-                   &(struct tl_db_visitor){take_message, &l});
+        TL_EACH_ROW (row, t->records->db, sql, TL_VALUES(l.case_id))
+            take_message(l, row);
     }
     tl_json_free(l.noted);
 }

@@ -5,10 +5,8 @@
     "SELECT way, since_s, mended_s, trial_s, trials, waiting, stamp, late, trial, cause, remedy"   \
     " FROM channel_hold WHERE "
 
-static bool take_hold(void *host, const struct tl_db_row *row)
+static void take_hold(struct tl_channel_hold *hold, const struct tl_db_row *row)
 {
-    struct tl_channel_hold *hold = host;
-
     *hold = (struct tl_channel_hold){.since_s = row->cell[1].number,
                                      .mended_s = row->cell[2].number,
                                      .trial_s = row->cell[3].number,
@@ -19,15 +17,14 @@ static bool take_hold(void *host, const struct tl_db_row *row)
     tl_cell_copy(hold->trial, sizeof hold->trial, &row->cell[8]);
     tl_cell_copy(hold->cause, sizeof hold->cause, &row->cell[9]);
     tl_cell_copy(hold->remedy, sizeof hold->remedy, &row->cell[10]);
-    return false;
 }
 
 struct tl_channel_hold tl_channel_hold_read(struct tl_records *records, uint32_t way)
 {
     struct tl_channel_hold hold = {.since_s = 0};
 
-    tl_db_few(records->db, HOLDS "way = ?", TL_VALUES(way),
-              &(struct tl_db_visitor){take_hold, &hold});
+    TL_FEW_ROWS (row, records->db, HOLDS "way = ?", TL_VALUES(way))
+        take_hold(&hold, row);
     return hold;
 }
 
@@ -65,7 +62,7 @@ static void add_hold(struct tl_json *holds, const struct tl_db_row *row)
     struct tl_json *item = tl_json_object();
     struct tl_channel_hold hold;
 
-    (void)take_hold(&hold, row);
+    take_hold(&hold, row);
     TL_TEXT(text, "%s are held for a fault on our side: %s; %s", tl_channel_name((uint64_t)way),
             hold.cause, hold.remedy);
     TL_SET(item, TL_INT("way", way), TL_INT("since_s", hold.since_s), TL_STR("text", text));

@@ -8,36 +8,20 @@
 
 #include "tl/file.h"
 
-#define NAME_MAX_BYTES 64u
-
-struct rows {
-    struct tl_db *to;
-    const char *table;
-    char insert[128u + TL_DB_COLUMNS_MAX * (NAME_MAX_BYTES + 8u)];
-};
-
-static void insert_write(struct rows *r, const struct tl_db_row *row)
-{
-    size_t at = (size_t)snprintf(r->insert, sizeof r->insert, "INSERT INTO \"%.63s\" ", r->table);
-
-    for (size_t i = 0; i < row->count; i++)
-        at += (size_t)snprintf(r->insert + at, sizeof r->insert - at, "%c\"%.63s\"",
-                               i == 0 ? '(' : ',', row->name[i]);
-    for (size_t i = 0; i < row->count; i++)
-        at += (size_t)snprintf(r->insert + at, sizeof r->insert - at, "%s",
-                               i == 0 ? ") VALUES (?" : ",?");
-    TL_FORMAT_INTO(r->insert + at, sizeof r->insert - at, ") ON CONFLICT DO NOTHING");
-}
-
 void tl_records_copy_rows(struct tl_db *to, const char *table, struct tl_db *from,
                           const char *query)
 {
-    struct rows rows = {.to = to, .table = table};
+    TL_EMPTY_TEXT(insert);
 
     TL_EACH_ROW (row, from, query, NULL, 0) {
-        if (rows.insert[0] == '\0')
-            insert_write(&rows, row);
-        tl_db_put(rows.to, rows.insert, row->cell, row->count);
+        if (insert[0] == '\0') {
+            for (size_t i = 0; i < row->count; i++)
+                tl_text_add(&insert, "%c\"%s\"", i == 0 ? '(' : ',', row->name[i]);
+            for (size_t i = 0; i < row->count; i++)
+                tl_text_add(&insert, "%s", i == 0 ? ") VALUES (?" : ",?");
+            tl_text_set(&insert, "INSERT INTO \"%s\" %s) ON CONFLICT DO NOTHING", table, insert);
+        }
+        tl_db_put(to, insert, row->cell, row->count);
     }
 }
 
@@ -57,16 +41,16 @@ static bool is_merged(const char *table)
 }
 
 /* A table that no step made is somebody else's. */
-static bool take_table(void *host, const struct tl_db_row *row)
+static void copy_tables(const struct record_copier *c)
 {
-    const struct record_copier *c = host;
-    TL_TEXT(table, "%.*s", (int)row->cell[0].bytes.len, (const char *)row->cell[0].bytes.ptr);
+    TL_EACH_ROW (row, c->from, tl_db_tables(c->from), NULL, 0) {
+        const char *table = tl_cell_chars(&row->cell[0]);
+        TL_TEXT(query, "SELECT * FROM \"%s\"", table);
 
-    TL_TEXT(query, "SELECT * FROM \"%s\"", table);
-    if (strcmp(table, TL_ITEMS_TABLE) != 0 && tl_db_has(c->to, table) &&
-        (!c->merging || is_merged(table)))
-        tl_records_copy_rows(c->to, table, c->from, query);
-    return true;
+        if (strcmp(table, TL_ITEMS_TABLE) != 0 && tl_db_has(c->to, table) &&
+            (!c->merging || is_merged(table)))
+            tl_records_copy_rows(c->to, table, c->from, query);
+    }
 }
 
 /* A failure to read must not commit half of the rows. */
@@ -94,7 +78,7 @@ enum tl_status tl_records_copy(const char *location, const char *path, struct tl
         tl_db_begin(c.from);
         tl_tables_follow(c.to, c.from);
         tl_db_begin(c.to);
-        tl_db_tables(c.from, &(struct tl_db_visitor){take_table, &c});
+        copy_tables(&c);
         status = end(&c, why);
         tl_db_rollback(c.from);
     }
@@ -143,7 +127,7 @@ static enum tl_status merge(struct tl_records *to, struct tl_records *from, stru
         else if (!tl_label_is_there(labeling.records, &label->case_id))
             tl_label_keep(&labeling, label);
     }
-    tl_db_tables(from->db, &(struct tl_db_visitor){take_table, &c});
+    copy_tables(&c);
     tl_db_script(to->db, "DELETE FROM followed");
     return end(&c, why);
 }

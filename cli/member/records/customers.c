@@ -112,14 +112,11 @@ struct tl_customer_id tl_customer_id_of_case(struct tl_records *records, const s
 #define SELECT                                                                                     \
     "SELECT parent, group_name, staff, id, revision, sealed FROM customer_record r WHERE "
 
-static bool take_care(void *host, const struct tl_db_row *row)
+static void take_care(struct tl_customer_care *care, const struct tl_db_row *row)
 {
-    struct tl_customer_care *care = host;
-
     tl_cell_copy(care->parent.text, sizeof care->parent.text, &row->cell[0]);
     tl_cell_copy(care->group, sizeof care->group, &row->cell[1]);
     care->staff = row->cell[2].number;
-    return false;
 }
 
 struct tl_customer_care tl_customer_care(struct tl_records *records,
@@ -127,8 +124,10 @@ struct tl_customer_care tl_customer_care(struct tl_records *records,
 {
     struct tl_customer_care care = {.staff = 0};
 
-    tl_db_few(records->db, "SELECT parent, group_name, staff FROM customer_record WHERE id = ?",
-              TL_VALUES(id->text), &(struct tl_db_visitor){take_care, &care});
+    TL_FEW_ROWS (row, records->db,
+                 "SELECT parent, group_name, staff FROM customer_record WHERE id = ?",
+                 TL_VALUES(id->text))
+        take_care(&care, row);
     return care;
 }
 
@@ -169,42 +168,38 @@ static struct tl_json *object_in(const struct tl_json *tree, const char *key)
     return tl_json_is_object(found) ? tl_json_keep(found) : tl_json_object();
 }
 
-struct customer_reader {
-    struct tl_records *records;
-    struct tl_customer_record *record;
-    const struct tl_customer_visitor *visitor; /* NULL: the caller keeps the record */
-};
-
-static bool take_record(const struct customer_reader *r, const struct tl_db_row *row)
+static bool read_record(void *out, void *records, const struct tl_db_row *row)
 {
-    struct tl_customer_record *record = r->record;
+    struct tl_customer_record *record = out;
     struct tl_json *tree;
-    bool more;
 
-    (void)take_care(&record->care, row);
+    take_care(&record->care, row);
     TL_ROW_COPY(record->id.text, row, "id");
     record->revision = tl_row_int(row, "revision");
     record->stored = true;
     record->erased = tl_row_cell(row, "sealed")->kind == TL_CELL_NONE;
-    tree = tl_sealed_open(r->records, record->id.text, tl_row_cell(row, "sealed"));
+    tree = tl_sealed_open(records, record->id.text, tl_row_cell(row, "sealed"));
     record->details = object_in(tree, "details");
     record->about = object_in(tree, "about");
     tl_json_free(tree);
-    if (r->visitor == NULL)
-        return false;
-    more = r->visitor->visit(r->visitor->host, record);
-    tl_customer_record_free(record);
-    return more;
+    return true;
 }
+
+static void release_record(void *record)
+{
+    tl_customer_record_free(record);
+}
+
+static const struct tl_row_reader reader = {sizeof(struct tl_customer_record), read_record,
+                                            release_record};
 
 void tl_customer_record_get(struct tl_records *records, const struct tl_customer_id *id,
                             struct tl_customer_record *out)
 {
     struct tl_customer_record record = {.id = *id, .erased = id->text[0] == '\0'};
 
-    TL_FEW_ROWS (row, records->db, SELECT "id = ?", TL_VALUES(id->text))
-        if (!take_record(&(struct customer_reader){records, &record, NULL}, row))
-            break;
+    TL_FIRST_ROW (row, records->db, SELECT "id = ?", TL_VALUES(id->text))
+        (void)read_record(&record, records, row);
     if (!record.stored) {
         record.details = tl_json_object();
         record.about = tl_json_object();
@@ -246,21 +241,18 @@ void tl_customer_record_free(struct tl_customer_record *record)
     record->details = record->about = NULL;
 }
 
-void tl_customer_records_each(struct tl_records *records, const struct tl_customer_filter *filter,
-                              const struct tl_customer_visitor *visitor)
+const void *tl_customer_records_open(struct tl_records *records, struct tl_customer_query *query)
 {
-    struct tl_customer_record record = {.stored = true};
-    struct tl_cell cells[3];
+    const struct tl_customer_filter *filter = &query->filter;
     size_t count = 0;
-    char sql[500];
 
     if (filter->group != NULL)
-        cells[count++] = tl_cell_text(filter->group);
+        query->cells[count++] = tl_cell_text(filter->group);
     if (filter->staff != 0)
-        cells[count++] = tl_cell_int(filter->staff > 0 ? filter->staff : 0);
+        query->cells[count++] = tl_cell_int(filter->staff > 0 ? filter->staff : 0);
     if (filter->parent != NULL)
-        cells[count++] = tl_cell_text(filter->parent->text);
-    TL_FORMAT(sql, SELECT "sealed IS NOT NULL%s%s%s%s%s%s%s ORDER BY id",
+        query->cells[count++] = tl_cell_text(filter->parent->text);
+    TL_FORMAT(query->sql, SELECT "sealed IS NOT NULL%s%s%s%s%s%s%s ORDER BY id",
               filter->group != NULL && filter->group[0] != '\0' ? " AND group_name <> ''" : "",
               filter->staff > 0 ? " AND staff <> 0" : "",
               filter->without_debts ? " AND id IN (SELECT id FROM customer_lone)" : "",
@@ -270,9 +262,9 @@ void tl_customer_records_each(struct tl_records *records, const struct tl_custom
               filter->without_debts
                   ? " AND NOT EXISTS (SELECT 1 FROM customer_debt d WHERE d.customer = r.id)"
                   : "");
-    TL_EACH_ROW (row, records->db, sql, cells, count)
-        if (!take_record(&(struct customer_reader){records, &record, visitor}, row))
-            break;
+    return tl_db_records_open(
+        &reader, records,
+        tl_db_rows_open(TL_ROWS_ALL, records->db, query->sql, query->cells, count));
 }
 
 /* ---- writing ---- */

@@ -74,20 +74,24 @@ void tl_customer_record_of_case(struct tl_records *records, const struct tl_id *
 void tl_customer_credit_show(struct tl_json *row, const struct tl_customer_record *record);
 void tl_customer_record_free(struct tl_customer_record *record);
 
-/* A record lives until the visitor returns.  False ends the walk. */
-struct tl_customer_visitor {
-    bool (*visit)(void *host, const struct tl_customer_record *record);
-    void *host;
-};
 struct tl_customer_filter {
     const char *group;                   /* NULL: any; "": those without one */
     int64_t staff;                       /* 0: any; -1: those without one */
     const struct tl_customer_id *parent; /* only its jobs; NULL: any */
     bool without_debts;                  /* only those that never had a case */
 };
-/* By id, without the erased. */
-void tl_customer_records_each(struct tl_records *records, const struct tl_customer_filter *filter,
-                              const struct tl_customer_visitor *visitor);
+/* Loops over the records that pass a filter, by id and without the erased.  The last arguments
+ * initialize the filter. */
+#define TL_CUSTOMER_RECORDS(record, records, ...)                                                  \
+    TL_OPENED_RECORDS(                                                                             \
+        struct tl_customer_record, record,                                                         \
+        tl_customer_records_open(records, &(struct tl_customer_query){.filter = {__VA_ARGS__}}))
+struct tl_customer_query {
+    struct tl_customer_filter filter;
+    char sql[500];
+    struct tl_cell cells[3];
+};
+const void *tl_customer_records_open(struct tl_records *records, struct tl_customer_query *query);
 
 /* ---- writing, in a transaction ---- */
 

@@ -12,10 +12,12 @@ void tl_data_terms_forbid(struct tl_records *records, const struct tl_id *id)
 }
 
 /* A poll marks its cases last, so the mirror has those of a poll that was interrupted. */
-static void mirrored_each(struct tl_records *records, const struct tl_db_visitor *visitor)
+struct tl_case_ids tl_data_terms_cases(struct tl_records *records)
 {
     struct tl_json *names = tl_connection_names(records, "settings");
+    struct tl_case_ids ids = {0};
 
+    tl_case_ids_select(&ids, records->db, "SELECT case_id FROM no_training", NULL, 0);
     TL_EACH_ITEM (item, names) {
         const char *name = tl_json_chars(item);
         struct tl_json *settings = tl_connection_slot_read(records, name, "settings");
@@ -23,16 +25,11 @@ static void mirrored_each(struct tl_records *records, const struct tl_db_visitor
             tl_connector_named(tl_json_get_str(settings, "vendor"));
 
         if (connector != NULL && connector->forbids_training)
-            tl_db_each(records->db,
-                       "SELECT case_id FROM books_mirror WHERE name = ? AND case_id <> ''",
-                       TL_VALUES(name), visitor);
+            tl_case_ids_select(&ids, records->db,
+                               "SELECT case_id FROM books_mirror WHERE name = ? AND case_id <> ''",
+                               TL_VALUES(name));
         tl_json_free(settings);
     }
     tl_json_free(names);
-}
-
-void tl_data_terms_each(struct tl_records *records, const struct tl_db_visitor *visitor)
-{
-    tl_db_each(records->db, "SELECT case_id FROM no_training", NULL, 0, visitor);
-    mirrored_each(records, visitor);
+    return ids;
 }

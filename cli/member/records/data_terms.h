@@ -7,11 +7,12 @@
 
 #include "records.h"
 
+#include "case_ids.h"
 #include "tl/entry.h"
 
 /* In a transaction.  The mark outlasts the connection. */
 void tl_data_terms_forbid(struct tl_records *records, const struct tl_id *id);
-/* Shows the id of each such case, perhaps twice. */
-void tl_data_terms_each(struct tl_records *records, const struct tl_db_visitor *visitor);
+/* Gives the id of each such case, perhaps twice.  The caller frees them. */
+struct tl_case_ids tl_data_terms_cases(struct tl_records *records);
 
 #endif

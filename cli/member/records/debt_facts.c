@@ -31,28 +31,24 @@ void tl_fact_tables_erase(struct tl_records *records, const struct tl_id *id)
 /* clang-format on */
 #define COPY_BYTES (23u * 4u)
 
-static bool take_copy(void *host, const struct tl_db_row *row)
-{
-    struct tl_copied_facts *copy = host;
-    uint8_t bytes[COPY_BYTES] = {0};
-    const uint8_t *at = bytes;
-
-    if (row->cell[0].bytes.len == 0)
-        return false;
-    (void)memcpy(bytes, row->cell[0].bytes.ptr,
-                 row->cell[0].bytes.len < COPY_BYTES ? row->cell[0].bytes.len : COPY_BYTES);
-#define TAKE(type, member) copy->member = (type)tl_get_u32be(at), at += 4;
-    NUMBERS(TAKE)
-#undef TAKE
-    return false;
-}
-
 struct tl_copied_facts tl_copied_facts_of(struct tl_records *records, const struct tl_id *id)
 {
     struct tl_copied_facts copy = {.stated = tl_stated_facts_none()};
 
-    tl_db_few(records->db, "SELECT stated FROM debt_fact WHERE case_id = ? AND stated IS NOT NULL",
-              TL_VALUES(TL_ID_TEXT(id)), &(struct tl_db_visitor){take_copy, &copy});
+    TL_FIRST_ROW (row, records->db,
+                  "SELECT stated FROM debt_fact WHERE case_id = ? AND stated IS NOT NULL",
+                  TL_VALUES(TL_ID_TEXT(id))) {
+        uint8_t bytes[COPY_BYTES] = {0};
+        const uint8_t *at = bytes;
+
+        if (row->cell[0].bytes.len == 0)
+            break;
+        (void)memcpy(bytes, row->cell[0].bytes.ptr,
+                     row->cell[0].bytes.len < COPY_BYTES ? row->cell[0].bytes.len : COPY_BYTES);
+#define TAKE(type, member) copy.member = (type)tl_get_u32be(at), at += 4;
+        NUMBERS(TAKE)
+#undef TAKE
+    }
     return copy;
 }
 

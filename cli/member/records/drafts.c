@@ -99,44 +99,27 @@ size_t tl_drafts_steps(struct tl_records *records, const char *id, struct tl_ste
     return count;
 }
 
-struct author {
-    struct tl_pubkey key;
-    bool found;
-};
-
-static bool take_author(void *host, const struct tl_db_row *row)
-{
-    struct author *author = host;
-
-    author->found = row->cell[0].bytes.len == sizeof author->key.b;
-    if (author->found)
-        (void)memcpy(author->key.b, row->cell[0].bytes.ptr, sizeof author->key.b);
-    return false;
-}
-
 bool tl_drafts_author(struct tl_records *records, const char *case_id, const char *ref,
                       struct tl_pubkey *out)
 {
     const char *key = strchr(ref, '-');
     const bool of_step = strncmp(ref, TL_SKIP_REF, strlen(TL_SKIP_REF)) == 0 ||
                          strncmp(ref, TL_EARLY_REF, strlen(TL_EARLY_REF)) == 0;
-    struct author author = {.found = false};
-    const struct tl_db_visitor visitor = {take_author, &author};
 
     if (key == NULL)
         return false;
-    if (of_step)
-        tl_db_few(records->db,
-                  "SELECT d.author FROM draft d JOIN draft_case c ON c.draft = d.id WHERE"
-                  " c.case_id = ? AND c.step = ? AND c.done = 1",
-                  TL_VALUES(case_id, key + 1), &visitor);
-    else
-        tl_db_few(records->db,
-                  "SELECT d.author FROM draft d JOIN message m ON m.id = d.message WHERE"
-                  " d.message = ? AND m.reference = ?",
-                  TL_VALUES(strrchr(ref, '-') + 1, ref), &visitor);
-    *out = author.key;
-    return author.found;
+    TL_FIRST_ROW (row, records->db,
+                  of_step ? "SELECT d.author FROM draft d JOIN draft_case c ON c.draft = d.id WHERE"
+                            " c.case_id = ? AND c.step = ? AND c.done = 1"
+                          : "SELECT d.author FROM draft d JOIN message m ON m.id = d.message WHERE"
+                            " d.message = ? AND m.reference = ?",
+                  TL_VALUES(of_step ? case_id : strrchr(ref, '-') + 1, of_step ? key + 1 : ref))
+        if (row->cell[0].bytes.len == sizeof out->b) {
+            (void)memcpy(out->b, row->cell[0].bytes.ptr, sizeof out->b);
+            return true;
+        }
+    *out = (struct tl_pubkey){{0}};
+    return false;
 }
 
 /* ---- writing ---- */

@@ -206,14 +206,11 @@ struct tl_customer_id tl_experiment_customer(struct tl_records *records, const s
     return care.parent.text[0] != '\0' ? care.parent : own;
 }
 
-static bool take_enrolled(void *host, const struct tl_db_row *row)
+static void take_enrolled(struct tl_enrolled *enrolled, const struct tl_db_row *row)
 {
-    struct tl_enrolled *enrolled = host;
-
     enrolled->found = true;
     enrolled->arm = row->cell[0].number == TL_ARM_TRIAL ? TL_ARM_TRIAL : TL_ARM_USUAL;
     tl_cell_copy(enrolled->subject, sizeof enrolled->subject, &row->cell[1]);
-    return false;
 }
 
 #define ENROLLED "SELECT arm, subject FROM experiment_debt WHERE experiment = ? AND "
@@ -223,16 +220,17 @@ struct tl_enrolled tl_experiment_enrolled(struct tl_records *records, int64_t ex
 {
     struct tl_cell cells[] = {tl_cell_int(experiment), tl_cell_text(TL_ID_TEXT(id))};
     struct tl_enrolled enrolled = {.found = false};
-    const struct tl_db_visitor visitor = {take_enrolled, &enrolled};
     struct tl_customer_id customer;
 
-    tl_db_few(records->db, ENROLLED "case_id = ?", cells, 2, &visitor);
+    TL_FIRST_ROW (row, records->db, ENROLLED "case_id = ?", cells, 2)
+        take_enrolled(&enrolled, row);
     if (enrolled.found)
         return enrolled;
     customer = tl_experiment_customer(records, id);
     cells[1] = tl_cell_text(customer.text);
     if (customer.text[0] != '\0')
-        tl_db_few(records->db, ENROLLED "customer = ? LIMIT 1", cells, 2, &visitor);
+        TL_FEW_ROWS (row, records->db, ENROLLED "customer = ? LIMIT 1", cells, 2)
+            take_enrolled(&enrolled, row);
     return enrolled;
 }
 

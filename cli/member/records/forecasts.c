@@ -7,25 +7,20 @@
 
 /* ---- models ---- */
 
-void tl_stored_models_each(struct tl_records *records, int64_t most,
-                           const struct tl_stored_model_visitor *visitor)
+static bool read_model(void *out, void *, const struct tl_db_row *row)
 {
-    struct tl_stored_model_visitor copy = *visitor;
+    struct tl_stored_model *model = out;
 
-    TL_EACH_ROW (row, records->db,
-                 "SELECT hash, trained_on, past_revision, model FROM learned_model ORDER BY place"
-                 " DESC LIMIT ?",
-                 TL_VALUES(most)) {
-        struct tl_stored_model model = {.trained_on = (int32_t)tl_row_int(row, "trained_on"),
-                                        .past_revision = tl_row_int(row, "past_revision"),
-                                        .text = (const char *)tl_row_bytes(row, "model").ptr};
-
-        if (tl_row_bytes(row, "hash").len == sizeof model.hash.b)
-            memcpy(model.hash.b, tl_row_bytes(row, "hash").ptr, sizeof model.hash.b);
-        if (!(copy.visit(copy.host, &model)))
-            break;
-    }
+    *model = (struct tl_stored_model){.trained_on = (int32_t)tl_row_int(row, "trained_on"),
+                                      .past_revision = tl_row_int(row, "past_revision"),
+                                      .text = (const char *)tl_row_bytes(row, "model").ptr};
+    if (tl_row_bytes(row, "hash").len == sizeof model->hash.b)
+        memcpy(model->hash.b, tl_row_bytes(row, "hash").ptr, sizeof model->hash.b);
+    return true;
 }
+
+const struct tl_row_reader tl_stored_model_reader = {sizeof(struct tl_stored_model), read_model,
+                                                     NULL};
 
 void tl_stored_model_put(struct tl_records *records, const struct tl_stored_model *model)
 {

@@ -17,14 +17,12 @@ struct tl_stored_model {
     int64_t past_revision; /* of the past invoices that it learned from */
     const char *text;      /* with its backtest (tl/learn.h) */
 };
-/* A model lives until the visitor returns.  False ends the walk. */
-struct tl_stored_model_visitor {
-    bool (*visit)(void *host, const struct tl_stored_model *model);
-    void *host;
-};
-/* Shows at most that many, the newest first. */
-void tl_stored_models_each(struct tl_records *records, int64_t most,
-                           const struct tl_stored_model_visitor *visitor);
+/* Loops over at most that many, the newest first. */
+#define TL_STORED_MODELS(model, records, most)                                                     \
+    TL_RECORDS(struct tl_stored_model, model, tl_stored_model_reader, NULL, TL_ROWS_ALL,           \
+               (records)->db, "SELECT * FROM learned_model ORDER BY place DESC LIMIT ?",           \
+               TL_VALUES(most))
+extern const struct tl_row_reader tl_stored_model_reader;
 
 struct tl_forecast_amount {
     int64_t expected_minor;

@@ -119,7 +119,7 @@ static bool hold_read(void *record, void *host, const struct tl_db_row *row)
     return o->hold.cause != TL_CAUSES;
 }
 
-const struct tl_row_reader tl_hold_reader = {sizeof(struct opened_hold), hold_read};
+const struct tl_row_reader tl_hold_reader = {sizeof(struct opened_hold), hold_read, NULL};
 
 void tl_hold_override_add(struct tl_records *records, const struct tl_hold_override *leave)
 {

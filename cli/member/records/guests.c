@@ -3,11 +3,6 @@
 
 #include "base/today.h"
 
-#define SELECT                                                                                     \
-    "SELECT number, name, contact, state, commission_bp, mode, tail_days, share, settle_percent,"  \
-    " offered_commission_bp, offered_mode, offered_tail_days, offered_share,"                      \
-    " offered_settle_percent, offer, invited_s, accepted_s, ends_s, %s FROM guest %s"
-#define POLICY_OF "(SELECT policy FROM guest_policy p WHERE p.number = guest.number)"
 enum {
     NUMBER,
     NAME,
@@ -42,7 +37,7 @@ static struct tl_guest_row_terms terms_of(const struct tl_cell *cell)
                                        (uint8_t)cell[4].number};
 }
 
-static bool take_row(const struct tl_guest_row_visitor *visitor, const struct tl_db_row *from)
+static bool read_row(void *out, void *, const struct tl_db_row *from)
 {
     struct tl_guest_row row = {.number = (uint32_t)from->cell[NUMBER].number,
                                .state = (uint64_t)from->cell[STATE].number < TL_GUEST_ENDED
@@ -58,31 +53,20 @@ static bool take_row(const struct tl_guest_row_visitor *visitor, const struct tl
     tl_cell_copy(row.name, sizeof row.name, &from->cell[NAME]);
     tl_cell_copy(row.contact, sizeof row.contact, &from->cell[CONTACT]);
     tl_cell_copy(row.policy, sizeof row.policy, &from->cell[POLICY]);
-    return visitor->visit(visitor->host, &row);
+    *(struct tl_guest_row *)out = row;
+    return true;
 }
 
-/* `rest` has a parameter if there is a cell. */
-static void each(struct tl_records *records, const char *rest, const struct tl_cell *cell,
-                 struct tl_guest_row_visitor visitor)
-{
-    TL_TEXT(sql, SELECT, POLICY_OF, rest);
-
-    TL_EACH_ROW (from, records->db, sql, cell, cell != NULL)
-        if (!take_row(&visitor, from))
-            break;
-}
-
-static bool keep_first(void *out, const struct tl_guest_row *row)
-{
-    *(struct tl_guest_row *)out = *row;
-    return false;
-}
+const struct tl_row_reader tl_guest_reader = {sizeof(struct tl_guest_row), read_row, NULL};
 
 static bool find(struct tl_records *records, const char *rest, struct tl_cell cell,
                  struct tl_guest_row *out)
 {
+    TL_TEXT(sql, TL_GUEST_SELECT "%s", rest);
+
     *out = (struct tl_guest_row){.number = 0};
-    each(records, rest, &cell, (struct tl_guest_row_visitor){keep_first, out});
+    TL_FIRST_ROW (from, records->db, sql, &cell, 1)
+        (void)read_row(out, NULL, from);
     return out->number != 0;
 }
 
@@ -104,19 +88,6 @@ bool tl_guest_row_admits(const struct tl_guest_row *row)
 {
     return row->state == TL_GUEST_ACTIVE ||
            (row->state == TL_GUEST_LEAVING && tl_now_s() < row->ends_s);
-}
-
-void tl_guest_rows_each(struct tl_records *records, const struct tl_guest_row_visitor *visitor)
-{
-    each(records, "ORDER BY folded, invited_s", NULL, *visitor);
-}
-
-void tl_guest_rows_in(struct tl_records *records, enum tl_guest_state state,
-                      const struct tl_guest_row_visitor *visitor)
-{
-    const struct tl_cell cell = tl_cell_int(state);
-
-    each(records, "WHERE state = ? ORDER BY accepted_s, number", &cell, *visitor);
 }
 
 bool tl_guest_rows_any(struct tl_records *records)

@@ -52,16 +52,19 @@ bool tl_guest_row_named(struct tl_records *records, const char *name, struct tl_
 /* Its staff and its tokens may come in now. */
 bool tl_guest_row_admits(const struct tl_guest_row *row);
 
-/* False ends the walk. */
-struct tl_guest_row_visitor {
-    bool (*visit)(void *host, const struct tl_guest_row *row);
-    void *host;
-};
-/* All guests, by name. */
-void tl_guest_rows_each(struct tl_records *records, const struct tl_guest_row_visitor *visitor);
-/* Those in one state. */
-void tl_guest_rows_in(struct tl_records *records, enum tl_guest_state state,
-                      const struct tl_guest_row_visitor *visitor);
+/* These loop over all guests by name, and over those in one state. */
+#define TL_GUESTS(row, records) TL_GUEST_ROWS(row, records, "ORDER BY folded, invited_s", NULL, 0)
+#define TL_GUESTS_IN(row, records, state)                                                          \
+    TL_GUEST_ROWS(row, records, "WHERE state = ? ORDER BY accepted_s, number", TL_VALUES(state))
+#define TL_GUEST_ROWS(row, records, rest, ...)                                                     \
+    TL_RECORDS(struct tl_guest_row, row, tl_guest_reader, NULL, TL_ROWS_ALL, (records)->db,        \
+               TL_GUEST_SELECT rest, __VA_ARGS__)
+#define TL_GUEST_SELECT                                                                            \
+    "SELECT number, name, contact, state, commission_bp, mode, tail_days, share, settle_percent,"  \
+    " offered_commission_bp, offered_mode, offered_tail_days, offered_share,"                      \
+    " offered_settle_percent, offer, invited_s, accepted_s, ends_s,"                               \
+    " (SELECT policy FROM guest_policy p WHERE p.number = guest.number) FROM guest "
+extern const struct tl_row_reader tl_guest_reader;
 /* Some guest has joined, now or earlier. */
 bool tl_guest_rows_any(struct tl_records *records);
 

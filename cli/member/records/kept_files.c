@@ -275,10 +275,8 @@ void tl_kept_document_drop(struct tl_records *records, const struct tl_id *id,
 
 #define REVIEWS "SELECT case_id, after_leaf, due_day, erasure, confirmed FROM kept_review WHERE "
 
-static bool take_review(void *host, const struct tl_db_row *row)
+static bool take_review(struct tl_kept_review *review, const struct tl_db_row *row)
 {
-    struct tl_kept_review *review = host;
-
     *review = (struct tl_kept_review){.after_leaf = (uint64_t)row->cell[1].number,
                                       .due_on = (int32_t)row->cell[2].number,
                                       .erasure = (enum tl_kept_erasure)row->cell[3].number,
@@ -290,8 +288,9 @@ bool tl_kept_review_of(struct tl_records *records, const struct tl_id *id,
                        struct tl_kept_review *out)
 {
     *out = (struct tl_kept_review){.case_id = *id, .after_leaf = UINT64_MAX};
-    tl_db_few(records->db, REVIEWS "case_id = ?", TL_VALUES(TL_ID_TEXT(id)),
-              &(struct tl_db_visitor){take_review, out});
+    TL_FEW_ROWS (row, records->db, REVIEWS "case_id = ?", TL_VALUES(TL_ID_TEXT(id)))
+        if (!take_review(out, row))
+            break;
     return out->after_leaf != UINT64_MAX;
 }
 

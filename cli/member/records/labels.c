@@ -97,7 +97,7 @@ static bool label_read(void *record, void *host, const struct tl_db_row *row)
     return false;
 }
 
-const struct tl_row_reader tl_label_reader = {sizeof(struct opened_label), label_read};
+const struct tl_row_reader tl_label_reader = {sizeof(struct opened_label), label_read, NULL};
 
 bool tl_label_is_erased(struct tl_records *records, const struct tl_id *id)
 {

@@ -56,35 +56,6 @@ void tl_mirror_rows_free(struct tl_mirror_rows *rows)
     *rows = (struct tl_mirror_rows){.count = 0};
 }
 
-struct mirror_loader {
-    const struct tl_mirror *mirror;
-    struct tl_mirror_rows *rows;
-};
-
-static bool row_take(void *host, const struct tl_db_row *from)
-{
-    const struct mirror_loader *l = host;
-    struct tl_mirror_row row = {.digest = from->cell[3].number,
-                                .dirty = from->cell[4].number != 0,
-                                .erased = from->cell[5].number != 0};
-    char bound[BOUND_MAX];
-    char id[BOUND_MAX / 2u + 1u];
-    struct tl_json *both;
-
-    tl_cell_copy(id, sizeof id, &from->cell[1]);
-    bound_of(bound, l->mirror->name, from->cell[0].number, id);
-    both = tl_connection_unseal(l->mirror->records, bound, from->cell[6].bytes);
-    if (both == NULL)
-        return false;
-    row.stored = tl_json_keep(tl_json_at(both, 0));
-    row.notes = tl_json_keep(tl_json_at(both, 1));
-    row.record = tl_books_record_read(row.stored);
-    row.bound = tl_cell_to_case(&row.case_id, &from->cell[2]);
-    tl_json_free(both);
-    TL_APPEND(l->rows->at, l->rows->count, l->rows->cap, row);
-    return true;
-}
-
 void tl_mirror_load(const struct tl_mirror *mirror, const char *condition,
                     const struct tl_cell *cells, size_t count, struct tl_mirror_rows *rows)
 {
@@ -96,9 +67,27 @@ void tl_mirror_load(const struct tl_mirror *mirror, const char *condition,
             "SELECT kind, id, case_id, digest, dirty, erased, sealed FROM books_mirror WHERE"
             " name = ? AND %s",
             condition);
-    (count > 0 ? tl_db_few : tl_db_each)(
-        mirror->records->db, sql, all, count + 1u,
-        &(struct tl_db_visitor){row_take, &(struct mirror_loader){mirror, rows}});
+    TL_ROWS (from, count > 0 ? TL_ROWS_FEW : TL_ROWS_ALL, mirror->records->db, sql, all,
+             count + 1u) {
+        struct tl_mirror_row row = {.digest = from->cell[3].number,
+                                    .dirty = from->cell[4].number != 0,
+                                    .erased = from->cell[5].number != 0};
+        char bound[BOUND_MAX];
+        char id[BOUND_MAX / 2u + 1u];
+        struct tl_json *both;
+
+        tl_cell_copy(id, sizeof id, &from->cell[1]);
+        bound_of(bound, mirror->name, from->cell[0].number, id);
+        both = tl_connection_unseal(mirror->records, bound, from->cell[6].bytes);
+        if (both == NULL)
+            break;
+        row.stored = tl_json_keep(tl_json_at(both, 0));
+        row.notes = tl_json_keep(tl_json_at(both, 1));
+        row.record = tl_books_record_read(row.stored);
+        row.bound = tl_cell_to_case(&row.case_id, &from->cell[2]);
+        tl_json_free(both);
+        TL_APPEND(rows->at, rows->count, rows->cap, row);
+    }
 }
 
 static bool first_take(struct tl_mirror_rows *rows, struct tl_mirror_row *out)

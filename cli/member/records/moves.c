@@ -58,23 +58,17 @@ void tl_moves_erase(struct tl_records *records, const struct tl_id *id)
 
 /* ---- reading ---- */
 
-static bool take_customer(void *host, const struct tl_db_row *row)
-{
-    struct tl_customer_id **out = host;
-
-    tl_cell_copy((*out)->text, sizeof(*out)->text, tl_row_cell(row, "customer"));
-    *out = NULL;
-    return false;
-}
-
 bool tl_moved_from(struct tl_records *records, const char *item, const struct tl_id *id,
                    struct tl_customer_id *former)
 {
     if (item[0] != '\0')
-        tl_db_few(records->db, "SELECT customer FROM moved_item WHERE case_id = ? AND item = ?",
-                  TL_VALUES(TL_ID_TEXT(id), item),
-                  &(struct tl_db_visitor){take_customer, (void *)&former});
-    return former == NULL;
+        TL_FIRST_ROW (row, records->db,
+                      "SELECT customer FROM moved_item WHERE case_id = ? AND item = ?",
+                      TL_VALUES(TL_ID_TEXT(id), item)) {
+            TL_ROW_COPY(former->text, row, "customer");
+            return true;
+        }
+    return false;
 }
 
 bool tl_moved_since(struct tl_records *records, const char *item, const struct tl_id *id)
@@ -82,34 +76,21 @@ bool tl_moved_since(struct tl_records *records, const char *item, const struct t
     return tl_moved_from(records, item, id, &(struct tl_customer_id){""});
 }
 
-static bool take_case(void *host, const struct tl_db_row *row)
-{
-    struct tl_id **out = host;
-
-    if (tl_cell_to_case(*out, &row->cell[0]))
-        *out = NULL;
-    return false;
-}
-
 bool tl_move_stand_in(struct tl_records *records, const char *item, struct tl_id *id)
 {
+    static const char *const others[] = {
+        "SELECT case_id FROM message_case WHERE message = ? AND case_id <> ? ORDER BY 1 LIMIT 1",
+        "SELECT d.case_id FROM moved_item v JOIN customer_debt d ON d.customer = v.customer"
+        " WHERE v.item = ? AND v.case_id = ? AND v.customer <> '' ORDER BY 1 LIMIT 1"};
     const struct tl_cell cells[] = {tl_cell_text(item), tl_cell_text(TL_ID_TEXT(id))};
-    struct tl_id *wanted = id;
-    const struct tl_db_visitor visitor = {take_case, (void *)&wanted};
 
     if (!tl_moved_since(records, item, id))
         return true;
-    tl_db_few(records->db,
-              "SELECT case_id FROM message_case WHERE message = ? AND case_id <> ? ORDER BY 1"
-              " LIMIT 1",
-              cells, 2, &visitor);
-    if (wanted != NULL)
-        tl_db_few(records->db,
-                  "SELECT d.case_id FROM moved_item v JOIN customer_debt d ON d.customer ="
-                  " v.customer WHERE v.item = ? AND v.case_id = ? AND v.customer <> '' ORDER BY 1"
-                  " LIMIT 1",
-                  cells, 2, &visitor);
-    return wanted == NULL;
+    for (size_t i = 0; i < TL_COUNT(others); i++)
+        TL_FIRST_ROW (row, records->db, others[i], cells, 2)
+            if (tl_cell_to_case(id, &row->cell[0]))
+                return true;
+    return false;
 }
 
 bool tl_move_is_hold(const struct tl_stored_hold *hold)

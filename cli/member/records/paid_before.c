@@ -21,9 +21,3 @@ bool tl_paid_before_holds(struct tl_db *db, const struct tl_id *case_id, int32_t
                db, "SELECT 1 FROM paid_before WHERE case_id = ? AND day > ? AND paid_minor >= ?",
                TL_VALUES(TL_ID_TEXT(case_id), on, minor), 0) != 0;
 }
-
-void tl_paid_before_since(struct tl_db *db, int32_t from_on, const struct tl_db_visitor *visitor)
-{
-    tl_db_each(db, "SELECT case_id, day FROM paid_before WHERE day > ?", TL_VALUES(from_on),
-               visitor);
-}

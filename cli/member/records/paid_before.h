@@ -21,7 +21,5 @@ TL_MUST_USE enum tl_status tl_paid_before_keep(struct tl_records *records,
                                                struct tl_why *why);
 /* The debt's first amount may already allow for this payment. */
 bool tl_paid_before_holds(struct tl_db *db, const struct tl_id *case_id, int32_t on, int64_t minor);
-/* Shows the case and the day of each debt that was imported from a day on. */
-void tl_paid_before_since(struct tl_db *db, int32_t from_on, const struct tl_db_visitor *visitor);
 
 #endif

@@ -89,9 +89,8 @@ static void take_move(const struct customer_refile *r, const struct tl_db_row *r
 }
 
 /* Invoices that were loaded without a source wait under the unnamed one. */
-static bool see_record(void *host, const struct tl_customer_record *record)
+static void see_record(struct customer_refile *r, const struct tl_customer_record *record)
 {
-    struct customer_refile *r = host;
     const struct tl_customer_id numbered =
         tl_customer_id(r->records, "", tl_json_get_str(record->about, "number"));
     const struct tl_customer_id called =
@@ -103,7 +102,6 @@ static bool see_record(void *host, const struct tl_customer_record *record)
                      "SELECT customer FROM past_name WHERE customer = ? OR called = ?",
                      TL_VALUES(numbered.text, called.text))
             take_move(r, row);
-    return true;
 }
 
 void tl_past_invoices_refile(struct tl_records *records)
@@ -127,8 +125,8 @@ void tl_past_invoices_refile(struct tl_records *records)
                  NULL, 0)
         take_move(&r, row);
     if (tl_json_count(sources) > 0)
-        tl_customer_records_each(records, &(struct tl_customer_filter){.group = NULL},
-                                 &(struct tl_customer_visitor){see_record, &r});
+        TL_CUSTOMER_RECORDS (record, records, .group = NULL)
+            see_record(&r, record);
     TL_EACH_MEMBER (member, r.moves) {
         struct tl_db *db = records->db;
         struct tl_customer_id id[2];

@@ -14,25 +14,23 @@ int64_t tl_past_invoices_count(struct tl_records *records)
     return tl_db_number(records->db, "SELECT count(*) FROM past_invoice", NULL, 0, 0);
 }
 
-void tl_past_invoices_each(struct tl_records *records,
-                           const struct tl_past_invoice_visitor *visitor)
+static bool read_invoice(void *out, void *, const struct tl_db_row *row)
 {
-    struct tl_past_invoice_visitor copy = *visitor;
+    struct tl_past_invoice *one = out;
 
-    TL_EACH_ROW (row, records->db, "SELECT customer, " FIELDS " FROM past_invoice ORDER BY place",
-                 NULL, 0) {
-        struct tl_past_invoice one = {.issued_on = (int32_t)tl_row_int(row, "issued_on"),
-                                      .amount_minor = tl_row_int(row, "amount_minor"),
-                                      .nth = (uint32_t)tl_row_int(row, "nth"),
-                                      .due_on = (int32_t)tl_row_int(row, "due_on"),
-                                      .closed_on = (int32_t)tl_row_int(row, "closed_on"),
-                                      .end = (enum tl_past_end)tl_row_int(row, "ended"),
-                                      .currency = (uint16_t)tl_row_int(row, "currency")};
-
-        TL_ROW_COPY(one.customer.text, row, "customer");
-        copy.visit(copy.host, &one);
-    }
+    *one = (struct tl_past_invoice){.issued_on = (int32_t)tl_row_int(row, "issued_on"),
+                                    .amount_minor = tl_row_int(row, "amount_minor"),
+                                    .nth = (uint32_t)tl_row_int(row, "nth"),
+                                    .due_on = (int32_t)tl_row_int(row, "due_on"),
+                                    .closed_on = (int32_t)tl_row_int(row, "closed_on"),
+                                    .end = (enum tl_past_end)tl_row_int(row, "ended"),
+                                    .currency = (uint16_t)tl_row_int(row, "currency")};
+    TL_ROW_COPY(one->customer.text, row, "customer");
+    return true;
 }
+
+const struct tl_row_reader tl_past_invoice_reader = {sizeof(struct tl_past_invoice), read_invoice,
+                                                     NULL};
 
 /* ---- changes ---- */
 

@@ -29,13 +29,11 @@ struct tl_past_invoice {
 /* It changes whenever the invoices do.  0: there never were any. */
 int64_t tl_past_invoices_revision(struct tl_records *records);
 int64_t tl_past_invoices_count(struct tl_records *records);
-struct tl_past_invoice_visitor {
-    void (*visit)(void *host, const struct tl_past_invoice *invoice);
-    void *host;
-};
-/* In the order in which they were first loaded. */
-void tl_past_invoices_each(struct tl_records *records,
-                           const struct tl_past_invoice_visitor *visitor);
+/* Loops over all of them, in the order in which they were first loaded. */
+#define TL_PAST_INVOICES(one, records)                                                             \
+    TL_RECORDS(struct tl_past_invoice, one, tl_past_invoice_reader, NULL, TL_ROWS_ALL,             \
+               (records)->db, "SELECT * FROM past_invoice ORDER BY place", NULL, 0)
+extern const struct tl_row_reader tl_past_invoice_reader;
 
 /* In a transaction.  `customer` NULL deletes all.  Returns how many it deleted. */
 int64_t tl_past_invoices_delete(struct tl_records *records, const struct tl_customer_id *customer);

@@ -18,7 +18,5 @@ struct tl_payout {
 /* Not in a transaction. */
 TL_MUST_USE enum tl_status tl_payout_keep(struct tl_records *records,
                                           const struct tl_payout *payout, struct tl_why *why);
-/* Shows the processor, words, amount, currency and day of each payout from a day on. */
-void tl_payouts_since(struct tl_db *db, int32_t from_on, const struct tl_db_visitor *visitor);
 
 #endif

@@ -1,13 +1,6 @@
 /* Stores the predictions and the customers' payment habits. */
 #include "predictions.h"
 
-#define PREDICTIONS                                                                                \
-    "SELECT case_id, customer, made_on, model, currency, owed_minor, risk, unpaid, expected_on,"   \
-    " earliest_on, latest_on, reason1, reason2, reason3 FROM prediction "
-#define HABITS                                                                                     \
-    "SELECT customer, case_id, open, paid, on_time, estimated, usual, earliest, last_paid_on,"     \
-    " worse_on, earlier, recent, risk, latest, counted FROM pay_habit "
-
 int32_t tl_predictions_day(struct tl_records *records)
 {
     return (int32_t)tl_db_number(records->db,
@@ -17,9 +10,8 @@ int32_t tl_predictions_day(struct tl_records *records)
 
 /* ---- predictions ---- */
 
-static bool show_prediction(void *host, const struct tl_db_row *row)
+static bool read_prediction(void *out, void *, const struct tl_db_row *row)
 {
-    const struct tl_prediction_visitor *visitor = host;
     struct tl_prediction one = {.made_on = (int32_t)row->cell[2].number,
                                 .currency = (uint16_t)row->cell[4].number,
                                 .owed_minor = row->cell[5].number,
@@ -31,41 +23,24 @@ static bool show_prediction(void *host, const struct tl_db_row *row)
 
     if (!tl_cell_to_case(&one.case_id, &row->cell[0]) ||
         row->cell[3].bytes.len != sizeof one.model.b)
-        return true;
+        return false;
     tl_cell_copy(one.customer.text, sizeof one.customer.text, &row->cell[1]);
     memcpy(one.model.b, row->cell[3].bytes.ptr, sizeof one.model.b);
     for (size_t i = 0; i < TL_PREDICTION_REASONS; i++)
         tl_cell_copy(one.reason[i], sizeof one.reason[i], &row->cell[11u + i]);
-    return visitor->visit(visitor->host, &one);
+    *(struct tl_prediction *)out = one;
+    return true;
 }
 
-static bool take_prediction(void *out, const struct tl_prediction *prediction)
-{
-    *(struct tl_prediction *)out = *prediction;
-    return false;
-}
+const struct tl_row_reader tl_prediction_reader = {sizeof(struct tl_prediction), read_prediction,
+                                                   NULL};
 
 bool tl_prediction_of(struct tl_records *records, const struct tl_id *id, struct tl_prediction *out)
 {
-    struct tl_prediction_visitor visitor = {take_prediction, out};
-
     *out = (struct tl_prediction){.made_on = TL_DATE_NONE};
-    tl_db_few(records->db, PREDICTIONS "WHERE case_id = ?", TL_VALUES(TL_ID_TEXT(id)),
-              &(struct tl_db_visitor){show_prediction, &visitor});
+    TL_PREDICTIONS (one, records, TL_ROWS_FIRST, "WHERE case_id = ?", TL_VALUES(TL_ID_TEXT(id)))
+        *out = *one;
     return out->made_on != TL_DATE_NONE;
-}
-
-void tl_predictions_each(struct tl_records *records, const struct tl_customer_id *customer,
-                         const struct tl_prediction_visitor *visitor)
-{
-    struct tl_prediction_visitor copy = *visitor;
-    const struct tl_db_visitor rows = {show_prediction, &copy};
-
-    if (customer == NULL)
-        tl_db_each(records->db, PREDICTIONS "ORDER BY customer, case_id", NULL, 0, &rows);
-    else
-        tl_db_each(records->db, PREDICTIONS "WHERE customer = ? ORDER BY case_id",
-                   TL_VALUES(customer->text), &rows);
 }
 
 void tl_prediction_put(struct tl_records *records, const struct tl_prediction *prediction,
@@ -91,7 +66,7 @@ void tl_prediction_put(struct tl_records *records, const struct tl_prediction *p
 
 /* ---- habits ---- */
 
-static bool show_habit(const struct tl_pay_habit_visitor *visitor, const struct tl_db_row *row)
+static bool read_habit(void *out, void *, const struct tl_db_row *row)
 {
     struct tl_pay_habit one = {.open = tl_row_int(row, "open"),
                                .paid = tl_row_int(row, "paid"),
@@ -110,47 +85,21 @@ static bool show_habit(const struct tl_pay_habit_visitor *visitor, const struct 
                                .counted = (int32_t)tl_row_int(row, "counted")};
 
     TL_ROW_COPY(one.customer.text, row, "customer");
-    return !tl_cell_to_case(&one.case_id, tl_row_cell(row, "case_id")) ||
-           visitor->visit(visitor->host, &one);
+    if (!tl_cell_to_case(&one.case_id, tl_row_cell(row, "case_id")))
+        return false;
+    *(struct tl_pay_habit *)out = one;
+    return true;
 }
 
-static bool take_habit(void *out, const struct tl_pay_habit *habit)
-{
-    *(struct tl_pay_habit *)out = *habit;
-    return false;
-}
+const struct tl_row_reader tl_pay_habit_reader = {sizeof(struct tl_pay_habit), read_habit, NULL};
 
 bool tl_pay_habit_of(struct tl_records *records, const struct tl_customer_id *customer,
                      struct tl_pay_habit *out)
 {
-    struct tl_pay_habit_visitor visitor = {take_habit, out};
-
     *out = (struct tl_pay_habit){.last_paid_on = TL_DATE_NONE, .worse_on = TL_DATE_NONE};
-    TL_FEW_ROWS (row, records->db, HABITS "WHERE customer = ?", TL_VALUES(customer->text))
-        if (!show_habit(&visitor, row))
-            break;
+    TL_PAY_HABITS (one, records, TL_ROWS_FIRST, "WHERE customer = ?", TL_VALUES(customer->text))
+        *out = *one;
     return out->customer.text[0] != '\0';
-}
-
-void tl_pay_habits_worse(struct tl_records *records, const struct tl_pay_habit_visitor *visitor)
-{
-    struct tl_pay_habit_visitor copy = *visitor;
-
-    TL_EACH_ROW (row, records->db,
-                 HABITS "WHERE worse_on IS NOT NULL AND open > 0 ORDER BY worse_on DESC, customer"
-                        " DESC",
-                 NULL, 0)
-        if (!show_habit(&copy, row))
-            break;
-}
-
-void tl_pay_habits_each(struct tl_records *records, const struct tl_pay_habit_visitor *visitor)
-{
-    struct tl_pay_habit_visitor copy = *visitor;
-
-    TL_EACH_ROW (row, records->db, HABITS "ORDER BY customer", NULL, 0)
-        if (!show_habit(&copy, row))
-            break;
 }
 
 void tl_pay_habit_put(struct tl_records *records, const struct tl_pay_habit *habit, int64_t refresh)

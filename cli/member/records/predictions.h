@@ -35,14 +35,14 @@ int32_t tl_predictions_day(struct tl_records *records);
 /* One lookup.  False: the debt has none. */
 bool tl_prediction_of(struct tl_records *records, const struct tl_id *id,
                       struct tl_prediction *out);
-/* A prediction lives until the visitor returns.  False ends the walk. */
-struct tl_prediction_visitor {
-    bool (*visit)(void *host, const struct tl_prediction *prediction);
-    void *host;
-};
-/* Shows one customer's, or with NULL all of them, by customer. */
-void tl_predictions_each(struct tl_records *records, const struct tl_customer_id *customer,
-                         const struct tl_prediction_visitor *visitor);
+/* Loops over predictions.  `rest` is the SQL after the table's name, and its values follow. */
+#define TL_PREDICTIONS(one, records, extent, rest, ...)                                            \
+    TL_RECORDS(                                                                                    \
+        struct tl_prediction, one, tl_prediction_reader, NULL, extent, (records)->db,              \
+        "SELECT case_id, customer, made_on, model, currency, owed_minor, risk, unpaid,"            \
+        " expected_on, earliest_on, latest_on, reason1, reason2, reason3 FROM prediction " rest,   \
+        __VA_ARGS__)
+extern const struct tl_row_reader tl_prediction_reader;
 
 /* How a customer has paid.  Days late are below zero for early payments. */
 struct tl_pay_habit {
@@ -64,14 +64,11 @@ struct tl_pay_habit {
 };
 bool tl_pay_habit_of(struct tl_records *records, const struct tl_customer_id *customer,
                      struct tl_pay_habit *out);
-struct tl_pay_habit_visitor {
-    bool (*visit)(void *host, const struct tl_pay_habit *habit);
-    void *host;
-};
-/* Shows the customers with open debts whose habits got worse, the newest first, from an index. */
-void tl_pay_habits_worse(struct tl_records *records, const struct tl_pay_habit_visitor *visitor);
-/* Shows all customers. */
-void tl_pay_habits_each(struct tl_records *records, const struct tl_pay_habit_visitor *visitor);
+/* Loops over habits, as TL_PREDICTIONS does. */
+#define TL_PAY_HABITS(one, records, extent, rest, ...)                                             \
+    TL_RECORDS(struct tl_pay_habit, one, tl_pay_habit_reader, NULL, extent, (records)->db,         \
+               "SELECT * FROM pay_habit " rest, __VA_ARGS__)
+extern const struct tl_row_reader tl_pay_habit_reader;
 
 /* ---- writing ---- */
 

@@ -82,22 +82,16 @@ static void sign(struct tl_db *db, const struct tl_records_owner *owner)
     tl_wipe(own, sizeof own);
 }
 
-struct record_check {
-    struct tl_records *records;
-    const struct tl_records_owner *owner;
-};
-
-static bool take_about(void *host, const struct tl_db_row *row)
+static void take_about(struct tl_records *records, const struct tl_records_owner *owner,
+                       const struct tl_db_row *row)
 {
-    const struct record_check *c = host;
-    struct tl_db *db = c->records->db;
-    const struct tl_bytes key =
-        row->cell[4].kind == TL_CELL_BLOB ? row->cell[4].bytes : c->owner->key;
+    struct tl_db *db = records->db;
+    const struct tl_bytes key = row->cell[4].kind == TL_CELL_BLOB ? row->cell[4].bytes : owner->key;
     struct tl_hash hash;
 
     tl_records_derive(&hash, key, "check", TL_BYTES_NONE);
-    if (!tl_bytes_eq(row->cell[1].bytes, tl_bytes(c->owner->ledger.b, TL_HASH_BYTES)) ||
-        !tl_bytes_eq(row->cell[2].bytes, tl_bytes_str(c->owner->member)))
+    if (!tl_bytes_eq(row->cell[1].bytes, tl_bytes(owner->ledger.b, TL_HASH_BYTES)) ||
+        !tl_bytes_eq(row->cell[2].bytes, tl_bytes_str(owner->member)))
         tl_db_fail(db, TL_ERR_WRONG_CHAIN, "they belong to another ledger or member");
     else if (key.len == 0)
         tl_db_fail(db, TL_ERR_DENIED,
@@ -108,17 +102,14 @@ static bool take_about(void *host, const struct tl_db_row *row)
                    "they were made with another records key; restore keys/records.key from a "
                    "backup and restart the node");
     tl_records_derive(&hash, key, "data", TL_BYTES_NONE);
-    (void)memcpy(c->records->key.b, hash.b, sizeof c->records->key.b);
-    TL_FORMAT(c->records->id, "%.*s", (int)row->cell[0].bytes.len,
-              (const char *)row->cell[0].bytes.ptr);
-    return false;
+    (void)memcpy(records->key.b, hash.b, sizeof records->key.b);
+    TL_ROW_COPY(records->id, row, "id");
 }
 
 enum tl_status tl_records_prepare(struct tl_records *records, const struct tl_records_owner *owner,
                                   struct tl_why *why)
 {
     struct tl_db *db = records->db;
-    const struct tl_db_visitor check = {take_about, &(struct record_check){records, owner}};
     enum tl_status status;
 
     if (tl_db_is_empty(db))
@@ -130,7 +121,8 @@ enum tl_status tl_records_prepare(struct tl_records *records, const struct tl_re
         return status;
     if (tl_db_number(db, "SELECT count(*) FROM about", NULL, 0, 0) == 0)
         sign(db, owner);
-    tl_db_few(db, "SELECT id, ledger, member, key_check, own_key FROM about", NULL, 0, &check);
+    TL_FIRST_ROW (row, db, "SELECT id, ledger, member, key_check, own_key FROM about", NULL, 0)
+        take_about(records, owner, row);
     return tl_db_status(db, why);
 }
 

@@ -93,7 +93,7 @@ static bool sighting_read(void *record, void *host, const struct tl_db_row *row)
            tl_cell_to_case(&s->case_id, tl_row_cell(row, "case_id"));
 }
 
-const struct tl_row_reader tl_sighting_reader = {sizeof(struct tl_sighting), sighting_read};
+const struct tl_row_reader tl_sighting_reader = {sizeof(struct tl_sighting), sighting_read, NULL};
 
 enum tl_route tl_route_of_name(const char *payment)
 {

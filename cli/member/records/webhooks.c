@@ -22,10 +22,8 @@ void tl_webhook_row_add(struct tl_records *records, const char *name,
         return; /* the failure stays in the handle */
 }
 
-static bool row_take(void *host, const struct tl_db_row *from)
+static void row_take(struct tl_webhook_row *row, const struct tl_db_row *from)
 {
-    struct tl_webhook_row *row = host;
-
     *row = (struct tl_webhook_row){.version = from->cell[1].number,
                                    .busy = from->cell[4].number != 0,
                                    .stopped = from->cell[5].number != 0,
@@ -41,14 +39,13 @@ static bool row_take(void *host, const struct tl_db_row *from)
     tl_cell_copy(row->position.text, sizeof row->position.text, &from->cell[2]);
     tl_cell_copy(row->anchor.text, sizeof row->anchor.text, &from->cell[3]);
     tl_cell_copy(row->problem, sizeof row->problem, &from->cell[12]);
-    return true;
 }
 
 void tl_webhook_row_read(struct tl_records *records, const char *name, struct tl_webhook_row *out)
 {
     *out = (struct tl_webhook_row){.version = 0};
-    tl_db_few(records->db, SELECT " WHERE name = ?", TL_VALUES(name),
-              &(struct tl_db_visitor){row_take, out});
+    TL_FEW_ROWS (row, records->db, SELECT " WHERE name = ?", TL_VALUES(name))
+        row_take(out, row);
 }
 
 enum tl_status tl_webhook_row_write(struct tl_records *records, struct tl_webhook_row *row,
@@ -88,8 +85,7 @@ struct tl_webhook_rows tl_webhook_rows(struct tl_records *records)
 
     TL_FEW_ROWS (from, records->db, SELECT " ORDER BY name", NULL, 0) {
         rows.item = tl_mem_grow(rows.item, &rows.cap, rows.count + 1u, sizeof *rows.item);
-        if (!row_take(&rows.item[rows.count++], from))
-            break;
+        row_take(&rows.item[rows.count++], from);
     }
     return rows;
 }

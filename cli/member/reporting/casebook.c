@@ -45,23 +45,18 @@ static void make(struct tl_casebook *book)
     tl_db_script(book->db, "COMMIT");
 }
 
-/* Other formats may have it elsewhere, or not at all. */
-static bool take_format(void *host, const struct tl_db_row *row)
-{
-    for (size_t i = 0; i < row->count; i++)
-        if (strcmp(row->name[i], "format") == 0)
-            *(int64_t *)host = row->cell[i].number;
-    return false;
-}
-
 static enum tl_status format_ok(struct tl_casebook *book, int64_t *format, struct tl_why *why)
 {
     bool book_is_there = tl_db_has(book->db, "progress") && tl_db_has(book->db, "case_now");
     enum tl_status status;
 
     if (book_is_there)
-        tl_db_each(book->db, "SELECT * FROM progress", NULL, 0,
-                   &(struct tl_db_visitor){take_format, format});
+        TL_FIRST_ROW (row, book->db, "SELECT * FROM progress", NULL, 0) {
+            /* Other formats may have it elsewhere, or not at all. */
+            for (size_t i = 0; i < row->count; i++)
+                if (strcmp(row->name[i], "format") == 0)
+                    *format = row->cell[i].number;
+        }
     status = tl_db_status(book->db, why);
     if (status != TL_OK)
         return status;

@@ -10,30 +10,20 @@
 /* Once for the history that changed, and once more for a program that was still on the old one. */
 #define TRIES 3
 
-struct book_move {
-    struct tl_db *from; /* has the book's tables and no others */
-    struct tl_db *to;
-};
-
 /* Client account numbers do not come from the ledger, and may be from another clerk's machine. */
-static bool replace_table(void *host, const struct tl_db_row *row)
+static void replace_table(struct tl_db *to, struct tl_db *from, const char *name)
 {
-    const struct book_move *moving = host;
-    const char *name = (const char *)row->cell[0].bytes.ptr;
-
-    if (strcmp(name, "name") == 0 || (!tl_db_is_far(moving->to) && strcmp(name, "progress") == 0))
-        return true;
-    tl_db_clear(moving->to, name);
-    if (tl_db_is_far(moving->to))
-        tl_db_fill(moving->to, moving->from, name);
-    return true;
+    if (strcmp(name, "name") == 0 || (!tl_db_is_far(to) && strcmp(name, "progress") == 0))
+        return;
+    tl_db_clear(to, name);
+    if (tl_db_is_far(to))
+        tl_db_fill(to, from, name);
 }
 
 /* A server gets the rows of `made`; a file is emptied.  Unless another program was quicker. */
 static enum tl_status replace(struct tl_casebook *book, struct tl_casebook *made,
                               struct tl_why *why)
 {
-    struct book_move moving = {made->db, book->db};
     const struct tl_block_mark was = book->stored;
     uint64_t next = book->next;
     enum tl_status status;
@@ -41,7 +31,9 @@ static enum tl_status replace(struct tl_casebook *book, struct tl_casebook *made
     tl_db_begin(book->db);
     tl_book_read_progress(book);
     if (tl_block_mark_eq(&book->stored, &was) && book->next == next) {
-        tl_db_tables(made->db, &(struct tl_db_visitor){replace_table, &moving});
+        /* `made` has the book's tables and no others. */
+        TL_EACH_ROW (row, made->db, tl_db_tables(made->db), NULL, 0)
+            replace_table(book->db, made->db, tl_cell_chars(&row->cell[0]));
         if (!tl_db_is_far(book->db))
             tl_book_restart(book->db);
     }

@@ -161,4 +161,4 @@ static bool read_case(void *c, void *book, const struct tl_db_row *row)
     return tl_book_case_read(book, row, "record", c);
 }
 
-const struct tl_row_reader tl_case_reader = {sizeof(struct tl_case), read_case};
+const struct tl_row_reader tl_case_reader = {sizeof(struct tl_case), read_case, NULL};

@@ -177,12 +177,7 @@ static bool copy_blob(uint8_t *out, size_t len, const struct tl_cell *cell)
     return fits;
 }
 
-struct walk {
-    const struct tl_staff_directory *roster;
-    const struct tl_staff_account_visitor *visitor;
-};
-
-static void take_account(const struct walk *walk, const struct tl_db_row *row)
+static bool read_account(void *out, void *roster, const struct tl_db_row *row)
 {
     struct tl_staff_account a = {.is.id = row->cell[ID].number,
                                  .totp_step = row->cell[TOTP_STEP].number,
@@ -203,37 +198,37 @@ static void take_account(const struct walk *walk, const struct tl_db_row *row)
     (void)copy_blob(a.link.b, sizeof a.link.b, &row->cell[LINK]);
     a.is.has_codes = copy_blob(a.totp, sizeof a.totp, &row->cell[TOTP]);
     a.is.by_provider = tl_begins_with(a.password, TL_STAFF_BY_PROVIDER);
-    if (tl_staff_account_load_key(walk->roster, &a)) {
-        prove(&proof, walk->roster, &a);
+    if (tl_staff_account_load_key(roster, &a)) {
+        prove(&proof, roster, &a);
         a.proven = tl_proof_is(&proof, &row->cell[PROOF]);
     }
-    walk->visitor->visit(walk->visitor->host, &a);
+    *(struct tl_staff_account *)out = a;
     tl_wipe(&a, sizeof a);
+    return true;
 }
 
-#define QUERY_TEXT 640u
+static const struct tl_row_reader reader = {sizeof(struct tl_staff_account), read_account, NULL};
 
 /* Whatever `where` says, it selects only among the roster's accounts. */
-static const char *query_of(char sql[QUERY_TEXT], const struct tl_staff_directory *roster,
+static const char *query_of(char sql[TL_STAFF_QUERY_TEXT], const struct tl_staff_directory *roster,
                             const char *columns, const char *where)
 {
     if (roster->guest == 0)
-        TL_FORMAT_INTO(sql, QUERY_TEXT, "SELECT %s FROM staff %s", columns, where);
+        TL_FORMAT_INTO(sql, TL_STAFF_QUERY_TEXT, "SELECT %s FROM staff %s", columns, where);
     else
-        TL_FORMAT_INTO(sql, QUERY_TEXT,
+        TL_FORMAT_INTO(sql, TL_STAFF_QUERY_TEXT,
                        "SELECT %s FROM (SELECT * FROM guest_staff WHERE seat = ?) AS staff %s",
                        columns, where);
     return sql;
 }
 
-#define QUERY_CELLS 4u
-
-static size_t cells_of(struct tl_cell all[QUERY_CELLS], const struct tl_staff_directory *roster,
-                       const struct tl_cell *cells, size_t count)
+static size_t cells_of(struct tl_cell all[TL_STAFF_QUERY_CELLS],
+                       const struct tl_staff_directory *roster, const struct tl_cell *cells,
+                       size_t count)
 {
     size_t len = 0;
 
-    TL_CHECK(count < QUERY_CELLS);
+    TL_CHECK(count < TL_STAFF_QUERY_CELLS);
     if (roster->guest != 0)
         all[len++] = tl_cell_text(roster->guest_id);
     for (size_t i = 0; i < count; i++)
@@ -244,39 +239,31 @@ static size_t cells_of(struct tl_cell all[QUERY_CELLS], const struct tl_staff_di
 int64_t tl_staff_accounts_count(const struct tl_staff_directory *roster, const char *where,
                                 const struct tl_cell *cells, size_t count)
 {
-    struct tl_cell all[QUERY_CELLS];
-    char sql[QUERY_TEXT];
+    struct tl_cell all[TL_STAFF_QUERY_CELLS];
+    char sql[TL_STAFF_QUERY_TEXT];
     const size_t len = cells_of(all, roster, cells, count);
 
     return tl_db_number(roster->db, query_of(sql, roster, "count(*)", where), all, len, 0);
 }
 
-void tl_staff_accounts_each(const struct tl_staff_directory *roster, const char *where,
-                            const struct tl_cell *cell,
-                            const struct tl_staff_account_visitor *visitor)
+const void *tl_staff_accounts_open(const struct tl_staff_directory *roster, const char *where,
+                                   const struct tl_cell *cell, struct tl_staff_query *room)
 {
-    struct tl_cell all[QUERY_CELLS];
-    char sql[QUERY_TEXT];
-    const size_t len = cells_of(all, roster, cell, cell != NULL);
+    const size_t len = cells_of(room->cells, roster, cell, cell != NULL);
 
-    TL_FEW_ROWS (row, roster->db, query_of(sql, roster, COLUMNS, where), all, len)
-        take_account(&(struct walk){roster, visitor}, row);
-}
-
-static void keep_first(void *host, const struct tl_staff_account *account)
-{
-    struct tl_staff_account *out = host;
-
-    if (out->is.id == 0)
-        *out = *account;
+    return tl_db_records_open(&reader, (void *)roster,
+                              tl_db_rows_open(TL_ROWS_FEW, roster->db,
+                                              query_of(room->sql, roster, COLUMNS, where),
+                                              room->cells, len));
 }
 
 bool tl_staff_account_find(const struct tl_staff_directory *roster, const char *where,
                            struct tl_cell cell, struct tl_staff_account *out)
 {
     *out = (struct tl_staff_account){.is.id = 0};
-    tl_staff_accounts_each(roster, where, &cell,
-                           &(struct tl_staff_account_visitor){keep_first, out});
+    TL_STAFF_ACCOUNTS (account, roster, where, &cell)
+        if (out->is.id == 0)
+            *out = *account;
     return out->is.id != 0;
 }
 

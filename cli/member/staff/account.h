@@ -55,18 +55,22 @@ struct tl_staff_account {
     bool proven; /* the holder of the seat's key wrote all of this */
 };
 
-/* tl_staff_accounts_each visits the accounts that `where` (SQL after FROM staff) selects. */
-struct tl_staff_account_visitor {
-    void (*visit)(void *host, const struct tl_staff_account *account);
-    void *host;
+/* Loops over the accounts that `where` (SQL after FROM staff) selects, with one value or none. */
+#define TL_STAFF_ACCOUNTS(account, roster, where, cell)                                            \
+    TL_OPENED_RECORDS(struct tl_staff_account, account,                                            \
+                      tl_staff_accounts_open(roster, where, cell, &(struct tl_staff_query){}))
+#define TL_STAFF_QUERY_TEXT  640u
+#define TL_STAFF_QUERY_CELLS 4u
+struct tl_staff_query {
+    char sql[TL_STAFF_QUERY_TEXT];
+    struct tl_cell cells[TL_STAFF_QUERY_CELLS];
 };
-void tl_staff_accounts_each(const struct tl_staff_directory *roster, const char *where,
-                            const struct tl_cell *cell,
-                            const struct tl_staff_account_visitor *visitor);
+const void *tl_staff_accounts_open(const struct tl_staff_directory *roster, const char *where,
+                                   const struct tl_cell *cell, struct tl_staff_query *room);
 /* The number of accounts that `where` selects. */
 int64_t tl_staff_accounts_count(const struct tl_staff_directory *roster, const char *where,
                                 const struct tl_cell *cells, size_t count);
-/* tl_staff_accounts_each for one account; false: there is none, or the database has failed. */
+/* Finds the first such account.  False: there is none, or the database has failed. */
 bool tl_staff_account_find(const struct tl_staff_directory *roster, const char *where,
                            struct tl_cell cell, struct tl_staff_account *out);
 /* It is proven, not removed, and not from before a restore. */

@@ -62,30 +62,19 @@ static struct tl_json *row_of(const struct tl_staff_directory *roster,
     return row;
 }
 
-struct staff_lister {
-    struct tl_staff_directory roster;
-    struct tl_json *rows;
-};
-
-static void add_row(void *host, const struct tl_staff_account *account)
-{
-    struct staff_lister *l = host;
-
-    tl_json_add(l->rows, row_of(&l->roster, account));
-}
-
 enum tl_status tl_staff_list(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
-    struct staff_lister l = {.rows = NULL};
-    enum tl_status status = tl_roster_open(&l.roster, ws, why);
+    struct tl_staff_directory roster;
+    struct tl_json *rows;
+    enum tl_status status = tl_roster_open(&roster, ws, why);
 
     if (status != TL_OK)
         return status;
-    l.rows = tl_json_array();
-    tl_staff_accounts_each(&l.roster, "ORDER BY removed_s, length(seat), seat, made_s", NULL,
-                           &(struct tl_staff_account_visitor){add_row, &l});
-    status = tl_db_status(l.roster.db, why);
-    return tl_emit_if_ok(status, sink, &tl_staff_list_shape, &l.rows, why);
+    rows = tl_json_array();
+    TL_STAFF_ACCOUNTS (account, &roster, "ORDER BY removed_s, length(seat), seat, made_s", NULL)
+        tl_json_add(rows, row_of(&roster, account));
+    status = tl_db_status(roster.db, why);
+    return tl_emit_if_ok(status, sink, &tl_staff_list_shape, &rows, why);
 }
 
 /* ---- links ---- */

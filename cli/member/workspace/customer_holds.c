@@ -146,9 +146,8 @@ static void plan_each(struct hold_planner p)
     }
 }
 
-static bool take_customer(void *host, const struct tl_db_row *row)
+static void take_customer(struct hold_extension *e, const struct tl_db_row *row)
 {
-    struct hold_extension *e = host;
     const char *customer = (const char *)row->cell[0].bytes.ptr;
     const size_t before = e->count;
     struct tl_carried_holds k = {.book = e->book,
@@ -163,7 +162,6 @@ static bool take_customer(void *host, const struct tl_db_row *row)
     e->carried += e->count - before;
     if ((k.holds & ~TL_CARRIES_ANY) != 0)
         plan_each((struct hold_planner){&k, e->records, plan_holds});
-    return true;
 }
 
 static enum tl_status send_holds(struct hold_extension *e, struct tl_why *why)
@@ -190,17 +188,18 @@ static enum tl_status send_holds(struct hold_extension *e, struct tl_why *why)
 
 static void customers_each(struct hold_extension *e)
 {
-    const struct tl_db_visitor visitor = {take_customer, e};
-
     if (e->of != NULL)
-        tl_db_each(e->book->db,
-                   "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL",
-                   TL_VALUES(TL_ID_TEXT(e->of)), &visitor);
+        TL_EACH_ROW (row, e->book->db,
+                     "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL",
+                     TL_VALUES(TL_ID_TEXT(e->of)))
+            take_customer(e, row);
     else
-        tl_db_each(e->book->db,
-                   "SELECT DISTINCT n.customer FROM name n JOIN case_now c ON c.case_id = n.case_id"
-                   " WHERE n.customer IS NOT NULL AND c.ended = 0",
-                   NULL, 0, &visitor);
+        TL_EACH_ROW (
+            row, e->book->db,
+            "SELECT DISTINCT n.customer FROM name n JOIN case_now c ON c.case_id = n.case_id"
+            " WHERE n.customer IS NOT NULL AND c.ended = 0",
+            NULL, 0)
+            take_customer(e, row);
 }
 
 static enum tl_status extend(struct hold_extension *e, struct tl_why *why)

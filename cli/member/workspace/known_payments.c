@@ -60,9 +60,8 @@ static void as_collection(struct payment_loader *l, struct tl_known_payment *kno
     known->remitted = l->remitted_leaf > known->order;
 }
 
-static bool take_payment(void *host, const struct tl_db_row *row)
+static void take_payment(struct payment_loader *l, const struct tl_db_row *row)
 {
-    struct payment_loader *l = host;
     const struct tl_cell *cell = row->cell;
     const bool mine = tl_bytes_eq(cell[7].bytes, tl_bytes_str(tl_workspace_self(l->ws)));
     struct tl_paid_part part = {.currency = (uint32_t)cell[8].number,
@@ -84,7 +83,7 @@ static bool take_payment(void *host, const struct tl_db_row *row)
             cell, 2, 0);
     if (!tl_cell_to_case(&part.case_id, &cell[0]) || part.known.minor <= 0 ||
         (cell[3].number <= 0 && part.known.returned_on == 0))
-        return true;
+        return;
     if (!tl_name_find(&tl_pay_method_names, cell[5].bytes, &method))
         method = TL_PAY_OTHER;
     part.name = tl_cell_dup(&cell[1]);
@@ -97,7 +96,6 @@ static bool take_payment(void *host, const struct tl_db_row *row)
     if (cell[11].number != 0)
         as_collection(l, &part.known);
     TL_APPEND(l->out->part, l->out->count, l->out->cap, part);
-    return true;
 }
 
 /* ---- their order ---- */
@@ -247,8 +245,8 @@ static void load_customer(struct payment_loader *l, const char *customer, bool a
                               tl_cell_int(l->query->from_on), alone ? id : tl_cell_text(""),
                               tl_cell_text(customer), id};
 
-    tl_db_each(l->ws->book.db, PAYMENTS(" AND p.case_id IN " CUSTOMERS_CASES), cells, 5,
-               &(struct tl_db_visitor){take_payment, l});
+    TL_EACH_ROW (row, l->ws->book.db, PAYMENTS(" AND p.case_id IN " CUSTOMERS_CASES), cells, 5)
+        take_payment(l, row);
     cells[1] = tl_cell_int(l->query->currency);
     if (l->query->currency != 0)
         TL_EACH_ROW (
@@ -278,13 +276,12 @@ void tl_paid_parts_load(struct tl_paid_parts *out, struct tl_workspace *ws,
                                .payers = tl_payers_load(&ws->records, query->case_id),
                                .remitted_leaf = -1,
                                .cases = tl_json_array()};
-    const struct tl_db_visitor visitor = {take_payment, &l};
 
     if (query->case_id == NULL) {
-        tl_db_each(ws->book.db, PAYMENTS(" AND p.paid_day BETWEEN ? AND ?"),
-                   TL_VALUES(collections_from(query), query->from_on, collections_from(query),
-                             TL_DATE_MAX),
-                   &visitor);
+        TL_EACH_ROW (row, ws->book.db, PAYMENTS(" AND p.paid_day BETWEEN ? AND ?"),
+                     TL_VALUES(collections_from(query), query->from_on, collections_from(query),
+                               TL_DATE_MAX))
+            take_payment(&l, row);
     } else {
         load_payer(&l);
     }

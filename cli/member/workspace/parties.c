@@ -115,33 +115,11 @@ bool tl_client_of_case(struct tl_workspace *ws, const char *case_id, struct tl_g
     return tl_guest_with_id(ws, owner, out);
 }
 
-static bool pass_agency(void *host, const struct tl_guest_row *row)
-{
-    const struct tl_guest_row_visitor *visitor = host;
-
-    return tl_is_client(row->number) || visitor->visit(visitor->host, row);
-}
-
-void tl_guest_agencies_each(struct tl_workspace *ws, const struct tl_guest_row_visitor *visitor)
-{
-    struct tl_guest_row_visitor own = *visitor;
-
-    if (ws->records.db != NULL)
-        tl_guest_rows_in(&ws->records, TL_GUEST_ACTIVE,
-                         &(struct tl_guest_row_visitor){pass_agency, &own});
-}
-
-static bool see_one(void *found, const struct tl_guest_row *row)
-{
-    (void)row;
-    *(bool *)found = true;
-    return false;
-}
-
 bool tl_has_guest_agency(struct tl_workspace *ws)
 {
-    bool found = false;
-
-    tl_guest_agencies_each(ws, &(struct tl_guest_row_visitor){see_one, &found});
-    return found;
+    if (ws->records.db != NULL)
+        TL_GUESTS_IN (row, &ws->records, TL_GUEST_ACTIVE)
+            if (!tl_is_client(row->number))
+                return true;
+    return false;
 }

@@ -46,8 +46,7 @@ bool tl_label_is_of(const struct tl_workspace *ws, const struct tl_label *label,
 bool tl_guest_with_id(struct tl_workspace *ws, const char *id, struct tl_guest_row *out);
 /* False: the case, whose id is in hex, is no client's, or the workspace acts for a guest. */
 bool tl_client_of_case(struct tl_workspace *ws, const char *case_id, struct tl_guest_row *out);
-/* The guest agencies and law firms that can get placements. */
-void tl_guest_agencies_each(struct tl_workspace *ws, const struct tl_guest_row_visitor *visitor);
+/* Whether a guest agency or law firm can get placements. */
 bool tl_has_guest_agency(struct tl_workspace *ws);
 
 #endif

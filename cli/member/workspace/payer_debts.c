@@ -147,23 +147,21 @@ static struct tl_payer_debt debt_on(struct tl_casebook *book, const struct tl_ca
 }
 
 /* record, case_id, whether another member holds it */
-static bool take_case(void *host, const struct tl_db_row *row)
+static void take_case(struct payer_debt_reader *r, const struct tl_db_row *row)
 {
-    struct payer_debt_reader *r = host;
     struct tl_payer_debts *payer = r->payer;
     struct tl_payer_debt *debt;
     struct tl_case c;
 
     if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK) {
         tl_book_damaged(r->book, "case", row->cell[1].bytes);
-        return false;
+        return;
     }
     debt = TL_APPENDED(payer->item, payer->count, payer->cap);
     *debt =
         r->day == TL_DATE_NONE ? debt_of(r->book, &c) : debt_on(r->book, &c, &row->cell[1], r->day);
     debt->elsewhere = r->day == TL_DATE_NONE && row->cell[2].number != 0;
     r->has_credit = r->has_credit || debt->position.credit_minor > 0;
-    return true;
 }
 
 static void take_hold(struct tl_payer_debt *debt, const struct tl_stored_hold *hold)
@@ -304,14 +302,15 @@ struct tl_payer_debts *tl_payer_debts_read(const struct tl_positions *from,
         from->records != NULL && from->records->db != NULL ? from->records : NULL;
     struct tl_payer_debts *payer = tl_mem_new(1, sizeof *payer);
     struct payer_debt_reader r = {.book = from->book, .payer = payer, .day = day};
-    const struct tl_db_visitor visitor = {take_case, &r};
 
     payer->customers = customers_of(records, r.book, case_id);
     if (tl_json_count(payer->customers) == 0)
-        tl_db_few(r.book->db, ALONE WITH_AMOUNTS, TL_VALUES(TL_ID_TEXT(case_id)), &visitor);
+        TL_FEW_ROWS (row, r.book->db, ALONE WITH_AMOUNTS, TL_VALUES(TL_ID_TEXT(case_id)))
+            take_case(&r, row);
     TL_EACH_ITEM (customer, payer->customers)
-        tl_db_few(r.book->db, day == TL_DATE_NONE ? OF_CUSTOMER WITH_AMOUNTS : OF_CUSTOMER,
-                  TL_VALUES(tl_json_chars(customer)), &visitor);
+        TL_FEW_ROWS (row, r.book->db, day == TL_DATE_NONE ? OF_CUSTOMER WITH_AMOUNTS : OF_CUSTOMER,
+                     TL_VALUES(tl_json_chars(customer)))
+            take_case(&r, row);
     if (r.has_credit && records != NULL) {
         identify(payer, records);
         mark_netted(payer, records);

@@ -8,16 +8,18 @@
 #include "tl/case.h"
 #include "tl/fcra.h"
 
-static bool take_day(void *host, const struct tl_db_row *row)
+/* Moves *latest on to the latest day that a query gives, as a number or a date. */
+static void find_day(int32_t *latest, struct tl_db *db, const char *sql,
+                     const struct tl_cell *cells, size_t count)
 {
-    int32_t *latest = host;
-    int32_t day = (int32_t)row->cell[0].number;
+    TL_FEW_ROWS (row, db, sql, cells, count) {
+        int32_t day = (int32_t)row->cell[0].number;
 
-    if ((row->cell[0].kind == TL_CELL_INT ||
-         (row->cell[0].kind == TL_CELL_TEXT && tl_date_parse(row->cell[0].bytes, &day))) &&
-        (*latest == TL_DATE_NONE || day > *latest))
-        *latest = day;
-    return true;
+        if ((row->cell[0].kind == TL_CELL_INT ||
+             (row->cell[0].kind == TL_CELL_TEXT && tl_date_parse(row->cell[0].bytes, &day))) &&
+            (*latest == TL_DATE_NONE || day > *latest))
+            *latest = day;
+    }
 }
 
 /* Whatever else an agency records counts, so that a new kind of entry errs on the side of keeping.
@@ -32,14 +34,13 @@ static int32_t last_activity(struct tl_db *book, struct tl_records *records,
                              const struct tl_cell key[2])
 {
     int32_t day = TL_DATE_NONE;
-    const struct tl_db_visitor latest = {take_day, &day};
 
-    tl_db_few(book, last_entry, key, 2, &latest);
+    find_day(&day, book, last_entry, key, 2);
     if (records != NULL)
-        tl_db_few(records->db,
-                  "SELECT max(day) FROM message WHERE id IN (SELECT message FROM message_case"
-                  " WHERE case_id = ?)",
-                  key, 1, &latest);
+        find_day(&day, records->db,
+                 "SELECT max(day) FROM message WHERE id IN (SELECT message FROM message_case"
+                 " WHERE case_id = ?)",
+                 key, 1);
     return day;
 }
 
@@ -50,10 +51,9 @@ struct tl_retention tl_retention_of(struct tl_casebook *book, struct tl_records 
     struct tl_retention r = {.acted_on = TL_DATE_NONE, .until = TL_DATE_NONE};
     int32_t from = TL_DATE_NONE;
 
-    tl_db_few(
-        book->db,
-        "SELECT coalesce(ended_on, placed_on) FROM placement WHERE case_id = ? AND agency = ?", key,
-        2, &(struct tl_db_visitor){take_day, &from});
+    find_day(&from, book->db,
+             "SELECT coalesce(ended_on, placed_on) FROM placement WHERE case_id = ? AND agency = ?",
+             key, 2);
     r.placed = from != TL_DATE_NONE;
     if (!r.placed)
         return r;

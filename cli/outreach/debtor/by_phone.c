@@ -51,36 +51,36 @@ static void add(struct caller_check *c, struct tl_debtor_link link)
 }
 
 /* case_id, debtor, message */
-static bool take_candidate(void *host, const struct tl_db_row *row)
+static void take_candidate(struct caller_check *c, const struct tl_db_row *row)
 {
-    struct caller_check *c = host;
     struct tl_debtor_link link = {.debtor = (uint8_t)(row->cell[1].number % TL_DEBTORS_MAX)};
 
     tl_cell_copy(link.message, sizeof link.message, &row->cell[2]);
     if (tl_cell_to_case(&link.case_id, &row->cell[0]) &&
         tl_move_stand_in(c->records, link.message, &link.case_id))
         add(c, link);
-    return true;
 }
 
 /* The search index also knows the numbers of those who got only letters or email. */
 static void find_candidates(struct caller_check *c)
 {
-    const struct tl_db_visitor visitor = {take_candidate, c};
     struct tl_search_terms terms;
     char term[TL_TERM_TEXT];
 
-    tl_db_few(c->records->db,
-              "SELECT case_id, debtor, id FROM message WHERE address = ? AND state NOT IN ('test',"
-              " 'unsent') ORDER BY time_s DESC LIMIT 16",
-              TL_VALUES(c->number.text), &visitor);
+    TL_FEW_ROWS (
+        row, c->records->db,
+        "SELECT case_id, debtor, id FROM message WHERE address = ? AND state NOT IN ('test',"
+        " 'unsent') ORDER BY time_s DESC LIMIT 16",
+        TL_VALUES(c->number.text))
+        take_candidate(c, row);
     tl_terms_of_query(&terms, c->answer->number);
     if (terms.count == 1) {
         tl_term_hash(term, c->records, &terms.term[0]);
-        tl_db_few(c->records->db,
-                  "SELECT case_id, 0 AS debtor, '' AS message FROM search_term WHERE term = ?"
-                  " ORDER BY case_id LIMIT 16",
-                  TL_VALUES(term), &visitor);
+        TL_FEW_ROWS (row, c->records->db,
+                     "SELECT case_id, 0 AS debtor, '' AS message FROM search_term WHERE term = ?"
+                     " ORDER BY case_id LIMIT 16",
+                     TL_VALUES(term))
+            take_candidate(c, row);
     }
     tl_wipe(&terms, sizeof terms);
 }

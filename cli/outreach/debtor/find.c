@@ -49,9 +49,8 @@ static bool is_listed(const struct debtor_search *f, const struct tl_id *id)
 }
 
 /* Its cells are the case, and whether it is open. */
-static bool take_candidate(void *host, const struct tl_db_row *row)
+static bool take_candidate(struct debtor_search *f, const struct tl_db_row *row)
 {
-    struct debtor_search *f = host;
     char hex[TL_ID_TEXT_BYTES];
     struct tl_id id;
 
@@ -73,9 +72,8 @@ static bool went_to(const struct debtor_search *f, const char *email)
 }
 
 /* A job at another address takes no room in the list, and its vault is not read. */
-static bool take_if_reached(void *host, const struct tl_db_row *row)
+static bool take_if_reached(struct debtor_search *f, const struct tl_db_row *row)
 {
-    struct debtor_search *f = host;
     struct tl_customer_record record;
     struct tl_id id;
     bool reached;
@@ -85,7 +83,7 @@ static bool take_if_reached(void *host, const struct tl_db_row *row)
     tl_customer_record_of_case(f->records, &id, &record);
     reached = went_to(f, tl_json_get_str(record.details, "email"));
     tl_customer_record_free(&record);
-    return !reached || take_candidate(host, row);
+    return !reached || take_candidate(f, row);
 }
 
 static bool is_named(const struct debtor_search *f, const char *customer)
@@ -100,31 +98,35 @@ static void add_of_customer(struct debtor_search *f, const char *customer, bool 
 {
     if (customer == NULL)
         return;
-    tl_db_each(
-        f->book->db,
+    const bool named = is_named(f, customer);
+
+    TL_EACH_ROW (
+        row, f->book->db,
         "SELECT c.case_id, c.party * (1 - c.ended) AS is_open FROM name n JOIN case_now c ON"
         " c.case_id = n.case_id CROSS JOIN progress p WHERE n.customer = ? AND c.record IS NOT"
         " NULL AND c.undone = 0 AND (c.holder = p.member OR c.ended <> 0 OR c.party = 0) AND"
         " CASE WHEN c.party * (1 - c.ended) <> 0 THEN 1 ELSE 0 END = ? ORDER BY"
         " 2 DESC, CASE WHEN c.party * (1 - c.ended) <> 0 THEN c.due_on END, c.due_on DESC, "
         "c.case_id",
-        TL_VALUES(customer, open),
-        &(struct tl_db_visitor){is_named(f, customer) ? take_candidate : take_if_reached, f});
+        TL_VALUES(customer, open))
+        if (!(named ? take_candidate(f, row) : take_if_reached(f, row)))
+            break;
 }
 
 /* Open debts come first.  Closed ones follow, the latest first, because they have receipts.  Only a
  * message leads to other jobs, because only it shows whose address the visitor has. */
 static enum tl_status add_candidates(struct debtor_search *f, struct tl_why *why)
 {
-    const struct tl_db_visitor visitor = {take_candidate, f};
     /* The customer number is the first debtor's. */
     const char *customer = f->who->debtor == 0 ? f->list.item[0].customer : NULL;
     struct tl_records *records = f->records;
     struct tl_json *jobs = NULL;
 
-    tl_db_each(records->db,
-               "SELECT case_id, 1 AS is_open FROM message_case WHERE message = ? ORDER BY 1",
-               TL_VALUES(f->who->message), &visitor);
+    TL_EACH_ROW (row, records->db,
+                 "SELECT case_id, 1 AS is_open FROM message_case WHERE message = ? ORDER BY 1",
+                 TL_VALUES(f->who->message))
+        if (!take_candidate(f, row))
+            break;
     TL_FIRST_ROW (row, records->db, "SELECT address, way FROM message WHERE id = ?",
                   TL_VALUES(f->who->message)) {
         TL_ROW_COPY(f->address.text, row, "address");

@@ -165,24 +165,18 @@ enum tl_status tl_known_numbers(struct tl_workspace *ws, const struct tl_debtor_
 
 /* ---- in the records ---- */
 
-static bool take_known(void *host, const struct tl_db_row *row)
-{
-    struct tl_known_identity **out = host;
-
-    tl_cell_copy((*out)->name.text, sizeof(*out)->name.text, tl_row_cell(row, "name"));
-    tl_cell_copy((*out)->born.text, sizeof(*out)->born.text, tl_row_cell(row, "born"));
-    tl_cell_copy((*out)->postcode.text, sizeof(*out)->postcode.text, tl_row_cell(row, "postcode"));
-    *out = NULL;
-    return false;
-}
-
 bool tl_known_kept(struct tl_records *records, const struct tl_id *id, uint8_t debtor,
                    struct tl_known_identity *out)
 {
-    tl_db_few(records->db,
-              "SELECT name, born, postcode FROM debtor_known WHERE case_id = ? AND debtor = ?",
-              TL_VALUES(TL_ID_TEXT(id), debtor), &(struct tl_db_visitor){take_known, (void *)&out});
-    return out == NULL;
+    TL_FIRST_ROW (row, records->db,
+                  "SELECT name, born, postcode FROM debtor_known WHERE case_id = ? AND debtor = ?",
+                  TL_VALUES(TL_ID_TEXT(id), debtor)) {
+        TL_ROW_COPY(out->name.text, row, "name");
+        TL_ROW_COPY(out->born.text, row, "born");
+        TL_ROW_COPY(out->postcode.text, row, "postcode");
+        return true;
+    }
+    return false;
 }
 
 void tl_known_keep(struct tl_records *records, const struct tl_debtor_visitor *who,

@@ -188,37 +188,35 @@ static void drop_repeats(struct tl_pass *p)
 /* ---- what earlier passes found ---- */
 
 /* case_id, kind, day, retry_s, stamp, lasting */
-static bool take_wait(void *host, const struct tl_db_row *row)
+static void take_wait(struct queue_loader *l, const struct tl_db_row *row)
 {
-    struct queue_loader *l = host;
     struct tl_queued key = {.kind = (uint8_t)row->cell[1].number};
     const int64_t retry_s = row->cell[3].number;
     struct tl_queued *step = NULL;
 
     if (!tl_cell_to_case(&key.case_id, &row->cell[0]))
-        return true;
+        return;
     step = TL_FIND(l->p->queue, l->p->queued, by_step, &key);
     if (step == NULL) {
         tl_json_add(l->gone, tl_json_text(row->cell[0].bytes));
         tl_json_add(l->gone, tl_json_int(key.kind));
-        return true;
+        return;
     }
     step->lasting = row->cell[5].number != 0;
     step->settled = l->p->request->unattended && row->cell[2].number == l->p->day &&
                     row->cell[4].number == step->stamp && (retry_s == 0 || retry_s > l->now_s);
-    return true;
 }
 
 #define WAITS "SELECT case_id, kind, day, retry_s, stamp, lasting FROM message_wait"
 static void read_waits(struct queue_loader *l)
 {
-    const struct tl_db_visitor visitor = {take_wait, l};
-
     if (l->only == NULL)
-        tl_db_each(l->p->records->db, WAITS, NULL, 0, &visitor);
+        TL_EACH_ROW (row, l->p->records->db, WAITS, NULL, 0)
+            take_wait(l, row);
     TL_EACH_ITEM (item, l->related)
-        tl_db_few(l->p->records->db, WAITS " WHERE case_id = ?", TL_VALUES(tl_json_chars(item)),
-                  &visitor);
+        TL_FEW_ROWS (row, l->p->records->db, WAITS " WHERE case_id = ?",
+                     TL_VALUES(tl_json_chars(item)))
+            take_wait(l, row);
 }
 
 static void forget_gone(struct queue_loader *l)
@@ -340,10 +338,12 @@ static void arrange(struct queue_loader *l)
 static void add_everyones_steps(struct queue_loader *l)
 {
     add_plan_notices(l, NULL);
-    tl_db_each(l->book->db,
-               "SELECT w.kind, w.customer, w.case_id, c.record FROM work_today w JOIN case_now c"
-               " ON c.case_id = w.case_id" TL_MOST_URGENT_FIRST,
-               NULL, 0, &(struct tl_db_visitor){take_step, l});
+    TL_EACH_ROW (row, l->book->db,
+                 "SELECT w.kind, w.customer, w.case_id, c.record FROM work_today w JOIN case_now c"
+                 " ON c.case_id = w.case_id" TL_MOST_URGENT_FIRST,
+                 NULL, 0)
+        if (!take_step(l, row))
+            break;
 }
 
 static void add_related_steps(struct queue_loader *l)

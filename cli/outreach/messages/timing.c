@@ -113,15 +113,6 @@ static bool take_message(void *host, const struct tl_db_row *row)
     return true;
 }
 
-/* id, day, step, billed.  This message had other debts and another address.  If either debt was
- * billed apart, it reached somebody else, who needs no rest from it. */
-static bool take_customers(void *host, const struct tl_db_row *row)
-{
-    const struct week *week = host;
-
-    return (week->billed || row->cell[3].number != 0 ? take_aside : take_message)(host, row);
-}
-
 #define OF_CUSTOMER                                                                                \
     "SELECT m.id, m.day, m.step, (SELECT count(*) FROM message_mark k WHERE k.case_id = m.case_id" \
     " AND k.message = m.id AND k.billed <> 0) AS billed"
@@ -136,20 +127,27 @@ static bool has_new_customer(const struct tl_outgoing_row *row, size_t at)
     return true;
 }
 
+/* Counts the customer's messages that a query finds. */
+static void count_found(struct week *week, struct tl_db *db, const char *sql,
+                        const struct tl_cell *cells, size_t count)
+{
+    TL_FEW_ROWS (row, db, sql, cells, count)
+        (void)(week->billed || row->cell[3].number != 0 ? take_aside : take_message)(week, row);
+}
+
 /* A link changes the number under which messages are stored, and a job's may stand under its
  * parent's.  So the customer's debts lead to the earlier ones. */
 static void count_customers(const struct tl_pass *p, struct week *week,
                             const struct tl_journal_row *message, const struct tl_outgoing_row *row)
 {
-    const struct tl_db_visitor visitor = {take_customers, week};
     const struct tl_cell since = tl_cell_int(p->day - TL_RECENT_DAYS + 1);
     const size_t debts = row->of_jobs ? row->tolds : week->billed || tl_links_any(p->records);
     struct tl_cell cells[3] = {
         since, since, tl_cell_int(message->debtor)}; /* the case, the first day and the debtor */
 
-    tl_db_few(p->records->db,
-              OF_CUSTOMER " FROM message m WHERE m.customer = ? AND m.day >= ? AND" TL_COUNTS,
-              TL_VALUES(message->customer.text, since), &visitor);
+    count_found(week, p->records->db,
+                OF_CUSTOMER " FROM message m WHERE m.customer = ? AND m.day >= ? AND" TL_COUNTS,
+                TL_VALUES(message->customer.text, since));
     for (size_t i = 0; i < debts; i++)
         if (has_new_customer(row, i))
             TL_FEW_ROWS (found, p->ws->book.db,
@@ -160,9 +158,9 @@ static void count_customers(const struct tl_pass *p, struct week *week,
                          " AND a.owner = b.owner",
                          TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id))) {
                 cells[0] = *tl_row_cell(found, "case_id");
-                tl_db_few(p->records->db,
-                          OF_CUSTOMER NAMING " AND m.day >= ? AND m.debtor = ? AND" TL_COUNTS,
-                          cells, 3, &visitor);
+                count_found(week, p->records->db,
+                            OF_CUSTOMER NAMING " AND m.day >= ? AND m.debtor = ? AND" TL_COUNTS,
+                            cells, 3);
             }
 }
 
@@ -186,26 +184,26 @@ static struct week week_of(const struct tl_pass *p, const struct tl_outgoing_row
                         .first_day = p->day - WEEK_DAYS + 1,
                         .last_day = INT64_MIN,
                         .billed = row->told[0].billed};
-    const struct tl_db_visitor visitor = {take_message, &week};
 
     /* A business needs no rest from another client's messages. */
-    tl_db_few(
-        p->records->db,
+    TL_FEW_ROWS (
+        found, p->records->db,
         "SELECT m.id, m.day, m.step FROM message m WHERE m.person = ? AND m.day >= ? AND (? = 0 OR "
         "NOT"
         " EXISTS (SELECT 1 FROM message_mark k WHERE k.case_id = m.case_id AND k.message = m.id AND"
         " k.owner <> ?)) AND" TL_COUNTS,
-        TL_VALUES(message->person.text, since, row->told[0].due.business, row->told[0].due.owner),
-        &visitor);
+        TL_VALUES(message->person.text, since, row->told[0].due.business, row->told[0].due.owner))
+        (void)take_message(&week, found);
     for (size_t i = 0; i < row->tolds; i++)
-        tl_db_few(
-            p->records->db,
-            "SELECT m.id, m.day, m.step" NAMING " AND m.day >= ? AND m.debtor = ? AND" TL_COUNTS,
-            TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id), since, message->debtor), &visitor);
+        TL_FEW_ROWS (found, p->records->db,
+                     "SELECT m.id, m.day, m.step" NAMING
+                     " AND m.day >= ? AND m.debtor = ? AND" TL_COUNTS,
+                     TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id), since, message->debtor))
+            (void)take_message(&week, found);
     count_customers(p, &week, message, row);
-    tl_by_person_each(p->records, &row->told[0], (int32_t)since.number,
-                      row->told[0].due.business ? &(struct tl_db_visitor){take_aside, &week}
-                                                : &visitor);
+    tl_by_person_each(
+        p->records, &row->told[0], (int32_t)since.number,
+        &(struct tl_db_visitor){row->told[0].due.business ? take_aside : take_message, &week});
     week.lost = lost_reminders(p, week.first_day);
     for (size_t i = 0; i < foreseen->count; i++)
         if (foreseen->day[i] >= since.number)

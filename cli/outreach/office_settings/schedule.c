@@ -152,12 +152,6 @@ static struct tl_json *agencies_of(struct tl_workspace *ws, const char *chosen)
     return rows;
 }
 
-static bool share_find(void *found, const struct tl_guest_row *row)
-{
-    *(bool *)found = row->terms.share != 0;
-    return row->terms.share == 0;
-}
-
 /* A guest's share is in its terms, so a policy places with it without listing it. */
 static enum tl_status guests_share(struct tl_workspace *ws, bool *out, struct tl_why *why)
 {
@@ -167,7 +161,8 @@ static enum tl_status guests_share(struct tl_workspace *ws, bool *out, struct tl
     *out = false;
     if (status != TL_OK)
         return status;
-    tl_guest_rows_in(records, TL_GUEST_ACTIVE, &(struct tl_guest_row_visitor){share_find, out});
+    TL_GUESTS_IN (row, records, TL_GUEST_ACTIVE)
+        *out = *out || row->terms.share != 0;
     return tl_db_status(records->db, why);
 }
 

@@ -276,17 +276,15 @@ struct forecast {
 };
 
 /* case_id, step, due_on */
-static bool take_step(void *host, const struct tl_db_row *row)
+static void take_step(struct forecast *f, const struct tl_db_row *row)
 {
-    struct forecast *f = host;
     struct tl_step_name step;
 
     if (!tl_cell_to_case(&step.case_id, &row->cell[0]) ||
         !tl_name_find(&tl_action_kind_names, row->cell[1].bytes, &step.kind) ||
         !tl_date_parse(row->cell[2].bytes, &step.on))
-        return true;
+        return;
     TL_APPEND(f->step, f->count, f->cap, step);
-    return true;
 }
 
 #define COMING(WHICH)                                                                              \
@@ -305,16 +303,17 @@ static struct forecast forecast_of(const struct survey *s, struct tl_records *re
 {
     struct tl_json *related = s->rows == NULL ? tl_related_cases(records, book, &s->wanted) : NULL;
     struct forecast f = {.count = 0};
-    const struct tl_db_visitor visitor = {take_step, &f};
     char days[2][11];
     struct tl_cell cells[3] = {tl_book_date_cell(days[0], from - 1),
                                tl_book_date_cell(days[1], to - 1)};
 
     if (related == NULL)
-        tl_db_few(book->db, COMING(""), cells, 2, &visitor);
+        TL_FEW_ROWS (row, book->db, COMING(""), cells, 2)
+            take_step(&f, row);
     TL_EACH_ITEM (item, related) {
         cells[2] = tl_cell_text(tl_json_chars(item));
-        tl_db_few(book->db, COMING(" AND x.case_id = ?"), cells, 3, &visitor);
+        TL_FEW_ROWS (row, book->db, COMING(" AND x.case_id = ?"), cells, 3)
+            take_step(&f, row);
     }
     TL_SORT(f.step, f.count,
             by_day); /* so that a message has the same first debt in the list and alone */

@@ -240,16 +240,6 @@ void tl_bank_session_load_debts(struct tl_bank_session *b, struct tl_case_ids *i
 
 /* ---- what is not stored by debt ---- */
 
-/* Its first balance is that of the day before the import. */
-static bool take_paid_before(void *host, const struct tl_db_row *row)
-{
-    struct tl_bank_debt *debt = tl_bank_session_debt(host, tl_row_cell(row, "case_id"));
-
-    if (debt != NULL && debt->known_on == TL_DATE_NONE)
-        debt->known_on = (int32_t)tl_row_int(row, "day") - 1;
-    return true;
-}
-
 static void take_move(struct tl_bank_debts *d, const struct tl_stored_hold *hold)
 {
     const uint32_t place = hold->debt != NULL ? tl_bank_debt_find(d, hold->debt) : TL_NO_DEBT;
@@ -264,7 +254,14 @@ void tl_bank_session_load_lists(struct tl_bank_session *b)
 
     TL_HOLDS_OF_CAUSE (hold, b->records, TL_CAUSE_CHANGE_WAITS)
         take_move(d, hold);
-    tl_paid_before_since(b->records->db, b->from_on, &(struct tl_db_visitor){take_paid_before, b});
+    TL_EACH_ROW (row, b->records->db, "SELECT case_id, day FROM paid_before WHERE day > ?",
+                 TL_VALUES(b->from_on)) {
+        /* Its first balance is that of the day before the import. */
+        struct tl_bank_debt *debt = tl_bank_session_debt(b, tl_row_cell(row, "case_id"));
+
+        if (debt != NULL && debt->known_on == TL_DATE_NONE)
+            debt->known_on = (int32_t)tl_row_int(row, "day") - 1;
+    }
     d->first_list_on = d->last_list_on = d->complete_on = TL_DATE_NONE;
     if (!tl_db_any(b->records->db, "list_source"))
         return;

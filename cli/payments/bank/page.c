@@ -11,26 +11,23 @@ struct ids {
     size_t cap;
 };
 
-static bool take_id(void *host, const struct tl_db_row *row)
+static void take_id(struct ids *ids, const struct tl_db_row *row)
 {
-    struct ids *ids = host;
-
     ids->id = tl_mem_grow(ids->id, &ids->cap, ids->count + 1u, sizeof *ids->id);
     tl_cell_copy(ids->id[ids->count++], sizeof *ids->id, &row->cell[0]);
-    return true;
 }
 
 /* With one more than the limit, if there are more. */
 static void ids_find(struct tl_bank_session *b, const struct tl_bank_page_request *request,
                      struct ids *ids)
 {
-    tl_db_few(b->records->db,
-              request->decided ? "SELECT id FROM bank_entry WHERE state <> 'waiting' ORDER BY"
-                                 " booked_on DESC, id LIMIT ? OFFSET ?"
-                               : "SELECT id FROM bank_entry WHERE state = 'waiting' ORDER BY"
-                                 " booked_on, id LIMIT ? OFFSET ?",
-              TL_VALUES((int64_t)request->limit + 1, (int64_t)request->offset),
-              &(struct tl_db_visitor){take_id, ids});
+    TL_FEW_ROWS (row, b->records->db,
+                 request->decided ? "SELECT id FROM bank_entry WHERE state <> 'waiting' ORDER BY"
+                                    " booked_on DESC, id LIMIT ? OFFSET ?"
+                                  : "SELECT id FROM bank_entry WHERE state = 'waiting' ORDER BY"
+                                    " booked_on, id LIMIT ? OFFSET ?",
+                 TL_VALUES((int64_t)request->limit + 1, (int64_t)request->offset))
+        take_id(ids, row);
 }
 
 /* ---- rows ---- */
@@ -111,8 +108,7 @@ enum tl_status tl_bank_page(struct tl_workspace *ws, const struct tl_bank_page_r
     else
         d.status = tl_bank_session_connect(&d.b, ws, why);
     if (d.status == TL_OK && request->entry != NULL)
-        (void)take_id(&ids,
-                      &(struct tl_db_row){.cell = (struct tl_cell[]){tl_cell_text(d.key.id)}});
+        take_id(&ids, &(struct tl_db_row){.cell = (struct tl_cell[]){tl_cell_text(d.key.id)}});
     else if (d.status == TL_OK)
         ids_find(&d.b, request, &ids);
     if (d.status == TL_OK) {

@@ -24,15 +24,6 @@ static bool share_read(struct tl_bank_items *all, const struct tl_db_row *row,
     return share->debt != TL_NO_DEBT;
 }
 
-static bool take_refund(void *host, const struct tl_db_row *row)
-{
-    struct tl_share share;
-
-    if (share_read(host, row, &share))
-        tl_refunds_note(host, &share, (int32_t)tl_row_int(row, "day"));
-    return true;
-}
-
 static void take_debit(struct tl_bank_session *b, const struct tl_db_row *row)
 {
     char entry[TL_ITEM_ID + 1u];
@@ -68,13 +59,19 @@ void tl_bank_session_load_returns(struct tl_bank_session *b)
             tl_inflows_reversed(&b->all, &share, on, NULL);
     }
     /* An undo has the opposite row on the refund's day. */
-    tl_db_each(b->book->db,
-               "SELECT p.case_id, l.ref, p.amount_minor, p.day FROM posting p JOIN leaf l ON l.leaf"
-               " = p.leaf WHERE p.kind = 'refund' AND p.amount_minor > 0 AND p.day >= ? AND"
-               " l.author = ? AND l.ref <> '' AND NOT EXISTS (SELECT 1 FROM posting u WHERE"
-               " u.case_id = p.case_id AND u.day = p.day AND u.amount_minor = -p.amount_minor AND"
-               " u.kind = 'refund' AND u.leaf > p.leaf) ORDER BY p.leaf + 0 DESC",
-               cells, 2, &(struct tl_db_visitor){take_refund, &b->all});
+    TL_EACH_ROW (
+        row, b->book->db,
+        "SELECT p.case_id, l.ref, p.amount_minor, p.day FROM posting p JOIN leaf l ON l.leaf"
+        " = p.leaf WHERE p.kind = 'refund' AND p.amount_minor > 0 AND p.day >= ? AND"
+        " l.author = ? AND l.ref <> '' AND NOT EXISTS (SELECT 1 FROM posting u WHERE"
+        " u.case_id = p.case_id AND u.day = p.day AND u.amount_minor = -p.amount_minor AND"
+        " u.kind = 'refund' AND u.leaf > p.leaf) ORDER BY p.leaf + 0 DESC",
+        cells, 2) {
+        struct tl_share share;
+
+        if (share_read(&b->all, row, &share))
+            tl_refunds_note(&b->all, &share, (int32_t)tl_row_int(row, "day"));
+    }
     if (tl_debits_in_use(b->records->db))
         TL_EACH_ROW (row, b->records->db,
                      "SELECT case_id, id, amount_minor, settle_on, state, returned_on, charged FROM"

@@ -40,9 +40,8 @@ static bool is_named_well(enum tl_route route)
 
 /* A row has a name, an amount, a day and a receiver.  What follows a card payment, such as its
  * refund or what is left after one, has the payment's name with a suffix. */
-static bool movement_take(void *host, const struct tl_db_row *row)
+static void movement_take(struct charge_collector *g, const struct tl_db_row *row)
 {
-    struct charge_collector *g = host;
     struct paid one = {.first = row->cell[1].number, .day = row->cell[2].number};
     struct paid *at = NULL;
 
@@ -57,14 +56,13 @@ static bool movement_take(void *host, const struct tl_db_row *row)
              (g->paid[i].day == one.day && strcmp(g->paid[i].receiver, one.receiver) == 0)))
             at = &g->paid[i];
     if (at == NULL && (one.first <= 0 || one.route == TL_ROUTE_BOOKS))
-        return true;
+        return;
     if (at == NULL) {
         at = TL_APPENDED(g->paid, g->count, g->cap);
         *at = one;
     }
     at->want += one.first;
     at->most = at->want > at->most ? at->want : at->most;
-    return true;
 }
 
 /* A typed payment that a processor or the bank has since confirmed is theirs. */
@@ -139,21 +137,24 @@ static void row_update(const struct charge_collector *g, const struct tl_mirror_
 static void case_gather(struct charge_collector *g, const char *hex)
 {
     const struct tl_cell cell = tl_cell_text(hex);
-    const struct tl_db_visitor visitor = {movement_take, g};
     struct tl_mirror_row invoice;
     struct tl_id id;
 
     if (!tl_cell_to_case(&id, &cell) || !tl_mirror_of_case(&g->mirror, &id, &invoice))
         return;
     g->count = 0;
-    tl_db_few(g->book->db,
-              "SELECT payment, amount_minor, paid_day, received_by FROM payment WHERE case_id = ?"
-              " ORDER BY leaf",
-              &cell, 1, &visitor);
-    tl_db_few(g->book->db,
-              "SELECT l.ref, -p.amount_minor, 0, '' FROM posting p JOIN leaf l ON l.leaf = p.leaf"
-              " WHERE p.case_id = ? AND p.kind = 'refund' AND l.ref LIKE '" TL_CARD_PREFIX "%'",
-              &cell, 1, &visitor);
+    TL_FEW_ROWS (
+        row, g->book->db,
+        "SELECT payment, amount_minor, paid_day, received_by FROM payment WHERE case_id = ?"
+        " ORDER BY leaf",
+        &cell, 1)
+        movement_take(g, row);
+    TL_FEW_ROWS (
+        row, g->book->db,
+        "SELECT l.ref, -p.amount_minor, 0, '' FROM posting p JOIN leaf l ON l.leaf = p.leaf"
+        " WHERE p.case_id = ? AND p.kind = 'refund' AND l.ref LIKE '" TL_CARD_PREFIX "%'",
+        &cell, 1)
+        movement_take(g, row);
     for (size_t i = 0; i < g->count && invoice.record.kind == TL_BOOKS_INVOICE; i++)
         if (g->paid[i].day >= g->from_on)
             row_update(g, &invoice, &g->paid[i]);

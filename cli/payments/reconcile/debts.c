@@ -108,12 +108,15 @@ static void rows_each(struct tl_reconcile *r, struct tl_db *db, const char *sql,
                       const struct tl_db_visitor *visitor)
 {
     if (!tl_list_is_partial(r)) {
-        tl_db_each(db, sql, NULL, 0, visitor);
+        TL_EACH_ROW (row, db, sql, NULL, 0)
+            if (!visitor->visit(visitor->host, row))
+                break;
         return;
     }
     TL_TEXT(of_one, "%s AND case_id = ?", sql);
     for (size_t i = 0; i < r->debts; i++)
-        tl_db_few(db, of_one, TL_VALUES(TL_ID_TEXT(&r->debt[i].id)), visitor);
+        TL_FEW_ROWS (row, db, of_one, TL_VALUES(TL_ID_TEXT(&r->debt[i].id)))
+            (void)visitor->visit(visitor->host, row);
 }
 
 enum tl_status tl_list_cases_each(struct tl_reconcile *r, tl_list_case_visit *visit,

@@ -75,20 +75,6 @@ static void take_ended(struct tl_reconcile *r, struct tl_list_credit credit,
         keep(r, credit);
 }
 
-struct overpaid_reduction {
-    struct tl_reconcile *r;
-    struct tl_list_credit credit;
-};
-
-static bool take_reduction(void *host, const struct tl_db_row *row)
-{
-    struct overpaid_reduction *reducing = host;
-
-    reducing->credit.minor[0] = tl_row_int(row, "amount_minor");
-    keep(reducing->r, reducing->credit);
-    return true;
-}
-
 /* elsewhere.c gives a credit note back to its invoice, and the memo gets a case.  That cannot be
  * done for a dispute, which is no movement, nor beside the ledger's own charges, which the contract
  * would take the rise to show. */
@@ -101,12 +87,14 @@ static void take_reductions(struct tl_reconcile *r, struct tl_list_credit credit
     credit.reduction = true;
     if ((c->disputes_upheld > 0 || sums.own_minor > 0) &&
         (credit.debt->item != NULL || sums.listed_minor != 0))
-        tl_db_few(r->book->db,
-                  "SELECT p.amount_minor FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE"
-                  " p.case_id = ? AND p.amount_minor < 0 AND l.void = 0 AND l.type IN"
-                  " ('ADJUSTMENT', 'DISPUTE_RESOLVED') ORDER BY p.leaf",
-                  TL_VALUES(TL_ID_TEXT(&c->id)),
-                  &(struct tl_db_visitor){take_reduction, &(struct overpaid_reduction){r, credit}});
+        TL_FEW_ROWS (row, r->book->db,
+                     "SELECT p.amount_minor FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE"
+                     " p.case_id = ? AND p.amount_minor < 0 AND l.void = 0 AND l.type IN"
+                     " ('ADJUSTMENT', 'DISPUTE_RESOLVED') ORDER BY p.leaf",
+                     TL_VALUES(TL_ID_TEXT(&c->id))) {
+            credit.minor[0] = tl_row_int(row, "amount_minor");
+            keep(r, credit);
+        }
 }
 
 /* The debt was voided, settled or disputed in full, and the books still have its row. */

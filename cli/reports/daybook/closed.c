@@ -135,26 +135,6 @@ void tl_closed_interest_put(struct tl_records *records, int32_t day,
 
 /* ---- due dates and customers ---- */
 
-struct terms_reading {
-    struct tl_records *records;
-    struct tl_json *by_case;
-};
-
-static bool take_terms(void *host, const struct tl_db_row *row)
-{
-    struct terms_reading *r = host;
-    const char *case_id = (const char *)row->cell[0].bytes.ptr;
-    struct tl_json *terms = tl_sealed_open(r->records, case_id, &row->cell[2]);
-
-    if (terms == NULL)
-        terms = tl_json_object();
-    if (r->by_case == NULL)
-        r->by_case = tl_json_object();
-    tl_json_set_int(terms, "due_on", row->cell[1].number);
-    tl_json_set(r->by_case, case_id, terms);
-    return true;
-}
-
 #define TERMS                                                                                      \
     "SELECT case_id, due_day, sealed FROM closed_terms WHERE until_day >= ? AND since_day <= ?"
 
@@ -162,14 +142,21 @@ struct tl_json *tl_closed_terms_on(const struct tl_daybook *daybook, int32_t day
                                    const char *case_id)
 {
     const struct tl_cell cells[] = {tl_cell_int(day), tl_cell_int(day), tl_cell_text(case_id)};
-    struct terms_reading r = {daybook->records, NULL};
-    const struct tl_db_visitor visitor = {take_terms, &r};
+    struct tl_json *by_case = NULL;
 
     if (day > daybook->closed_through)
         return NULL;
-    if (case_id != NULL)
-        tl_db_few(r.records->db, TERMS " AND case_id = ?", cells, 3, &visitor);
-    else
-        tl_db_each(r.records->db, TERMS, cells, 2, &visitor);
-    return r.by_case;
+    TL_ROWS (row, case_id != NULL ? TL_ROWS_FEW : TL_ROWS_ALL, daybook->records->db,
+             case_id != NULL ? TERMS " AND case_id = ?" : TERMS, cells, case_id != NULL ? 3 : 2) {
+        const char *id = tl_cell_chars(&row->cell[0]);
+        struct tl_json *terms = tl_sealed_open(daybook->records, id, &row->cell[2]);
+
+        if (terms == NULL)
+            terms = tl_json_object();
+        if (by_case == NULL)
+            by_case = tl_json_object();
+        tl_json_set_int(terms, "due_on", row->cell[1].number);
+        tl_json_set(by_case, id, terms);
+    }
+    return by_case;
 }

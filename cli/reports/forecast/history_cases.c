@@ -133,19 +133,10 @@ static void take_label(const struct history_case_labeler *l, const struct tl_lab
         follow_link(l->history, label, origin);
 }
 
-static bool take_excluded(void *host, const struct tl_db_row *row)
-{
-    struct tl_member_history *history = host;
-    const uint32_t debt = tl_member_history_find_cell(history, &row->cell[0]);
-
-    if (debt != TL_NO_DEBT)
-        history->debt[debt].no_training = true;
-    return true;
-}
-
 static void read_customers(struct tl_member_history *history)
 {
     struct history_case_labeler l = {history, tl_links_any(history->records)};
+    struct tl_case_ids excluded;
 
     TL_LABELS_AFTER (label, history->records, 0)
         take_label(&l, label);
@@ -156,7 +147,15 @@ static void read_customers(struct tl_member_history *history)
             origin->customer = tl_customer_id_of_label(
                 history->records, &(struct tl_label){.case_id = origin->case_id});
     }
-    tl_data_terms_each(history->records, &(struct tl_db_visitor){take_excluded, history});
+    excluded = tl_data_terms_cases(history->records);
+    for (size_t i = 0; i < excluded.count; i++) {
+        const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&excluded.at[i]));
+        const uint32_t debt = tl_member_history_find_cell(history, &id);
+
+        if (debt != TL_NO_DEBT)
+            history->debt[debt].no_training = true;
+    }
+    tl_mem_free(excluded.at);
 }
 
 /* ---- facts ---- */

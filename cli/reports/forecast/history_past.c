@@ -10,9 +10,8 @@
 TL_ORDER(by_from, struct tl_customer_link, TL_ASC(from.text));
 
 /* One that was open is observed until its file's last day: only the ledger's debts are open now. */
-static void take_invoice(void *host, const struct tl_past_invoice *invoice)
+static void take_invoice(struct tl_member_history *history, const struct tl_past_invoice *invoice)
 {
-    struct tl_member_history *history = host;
     const struct tl_customer_link key = {.from = invoice->customer};
     const struct tl_customer_link *link = TL_FIND(history->link, history->links, by_from, &key);
     const int32_t closed =
@@ -153,8 +152,8 @@ static void drop_matched(struct tl_member_history *history)
 void tl_member_history_add_past(struct tl_member_history *history)
 {
     TL_SORT(history->link, history->links, by_from);
-    tl_past_invoices_each(history->records,
-                          &(struct tl_past_invoice_visitor){take_invoice, history});
+    TL_PAST_INVOICES (invoice, history->records)
+        take_invoice(history, invoice);
     if (history->ledger_count > 0 && history->count > history->ledger_count)
         drop_matched(history);
 }

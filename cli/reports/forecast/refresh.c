@@ -45,28 +45,17 @@ bool tl_forecast_is_stale(struct tl_records *records, int64_t patience_s)
 
 /* ---- the model ---- */
 
-struct newest {
-    struct tl_learn_model *model;
-    int64_t past_revision;
-};
-
-static bool take_model(void *host, const struct tl_stored_model *stored)
-{
-    struct newest *newest = host;
-
-    if (tl_learn_model_read(stored->text, &newest->model) != TL_OK)
-        newest->model = NULL;
-    newest->past_revision = stored->past_revision;
-    return false;
-}
-
 struct tl_learn_model *tl_forecast_model(struct tl_records *records, int64_t *past_revision)
 {
-    struct newest newest = {NULL, 0};
+    struct tl_learn_model *model = NULL;
 
-    tl_stored_models_each(records, 1, &(struct tl_stored_model_visitor){take_model, &newest});
-    *past_revision = newest.past_revision;
-    return newest.model;
+    *past_revision = 0;
+    TL_STORED_MODELS (stored, records, 1) {
+        if (tl_learn_model_read(stored->text, &model) != TL_OK)
+            model = NULL;
+        *past_revision = stored->past_revision;
+    }
+    return model;
 }
 
 /* A member whose history has doubled does not wait for the week to end. */

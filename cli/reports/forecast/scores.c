@@ -69,9 +69,8 @@ static struct tl_json *row_of(const struct score_lister *l, const struct tl_id *
     return row;
 }
 
-static bool send_score(void *host, const struct tl_prediction *prediction)
+static bool send_score(struct score_lister *l, const struct tl_prediction *prediction)
 {
-    struct score_lister *l = host;
     struct tl_json *row = row_of(l, &prediction->case_id);
     char reasons[TL_PREDICTION_REASONS * (TL_PREDICTION_REASON_TEXT + 2u) + 32u] = "";
 
@@ -91,10 +90,9 @@ static bool send_score(void *host, const struct tl_prediction *prediction)
 }
 
 /* Nothing names a customer who has only past invoices. */
-static bool send_habit(void *host, const struct tl_pay_habit *habit)
+static bool send_habit(struct score_lister *l, const struct tl_pay_habit *habit)
 {
     static const struct tl_id none = {{0}};
-    struct score_lister *l = host;
     struct tl_json *row;
 
     if (memcmp(&habit->case_id, &none, sizeof none) == 0)
@@ -195,11 +193,19 @@ enum tl_status tl_forecast_scores(struct tl_workspace *ws,
         return l.status;
     if (subject->customer != NULL)
         customer = tl_customer_id_of_case(l.records, &l.case_id);
-    if (subject->case_name == NULL)
-        tl_predictions_each(l.records, l.one ? &customer : NULL,
-                            &(struct tl_prediction_visitor){send_score, &l});
-    else if (tl_prediction_of(l.records, &l.case_id, &prediction))
-        (void)send_score(&l, &prediction);
+    if (subject->case_name != NULL) {
+        if (tl_prediction_of(l.records, &l.case_id, &prediction))
+            (void)send_score(&l, &prediction);
+    } else if (l.one) {
+        TL_PREDICTIONS (one, l.records, TL_ROWS_ALL, "WHERE customer = ? ORDER BY case_id",
+                        TL_VALUES(customer.text))
+            if (!send_score(&l, one))
+                break;
+    } else {
+        TL_PREDICTIONS (one, l.records, TL_ROWS_ALL, "ORDER BY customer, case_id", NULL, 0)
+            if (!send_score(&l, one))
+                break;
+    }
     return end(&l);
 }
 
@@ -215,7 +221,9 @@ enum tl_status tl_forecast_habits(struct tl_workspace *ws,
     if (l.status != TL_OK)
         return l.status;
     if (!l.one) {
-        tl_pay_habits_each(l.records, &(struct tl_pay_habit_visitor){send_habit, &l});
+        TL_PAY_HABITS (one, l.records, TL_ROWS_ALL, "ORDER BY customer", NULL, 0)
+            if (!send_habit(&l, one))
+                break;
         return end(&l);
     }
     customer = tl_customer_id_of_case(l.records, &l.case_id);

@@ -310,23 +310,6 @@ static void set_backtest(struct tl_json *row, const struct tl_learn_backtest *ba
            TL_STR("used_for", used[0] != '\0' ? used : "nothing"), TL_TREE("methods", methods));
 }
 
-/* A model that this program cannot read has only its text, which holds its backtest too. */
-static bool take_model(void *rows, const struct tl_stored_model *stored)
-{
-    struct tl_json *row =
-        TL_OBJECT(TL_STR("trained_on", TL_DATE(stored->trained_on)),
-                  TL_TREE("model", tl_json_hex(tl_bytes(stored->hash.b, sizeof stored->hash.b))));
-    struct tl_learn_model *model;
-
-    if (tl_learn_model_read(stored->text, &model) == TL_OK) {
-        set_backtest(row, tl_learn_backtest(model));
-        tl_learn_model_free(model);
-    }
-    tl_json_set_str(row, "text", stored->text);
-    tl_json_add(rows, row);
-    return true;
-}
-
 enum tl_status tl_forecast_models(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_records *records;
@@ -336,7 +319,20 @@ enum tl_status tl_forecast_models(struct tl_workspace *ws, struct tl_sink *sink,
     if (status != TL_OK)
         return status;
     rows = tl_json_array();
-    tl_stored_models_each(records, INT32_MAX, &(struct tl_stored_model_visitor){take_model, rows});
+    TL_STORED_MODELS (stored, records, INT32_MAX) {
+        /* A model that this program cannot read has only its text, which holds its backtest too. */
+        struct tl_json *row = TL_OBJECT(
+            TL_STR("trained_on", TL_DATE(stored->trained_on)),
+            TL_TREE("model", tl_json_hex(tl_bytes(stored->hash.b, sizeof stored->hash.b))));
+        struct tl_learn_model *model;
+
+        if (tl_learn_model_read(stored->text, &model) == TL_OK) {
+            set_backtest(row, tl_learn_backtest(model));
+            tl_learn_model_free(model);
+        }
+        tl_json_set_str(row, "text", stored->text);
+        tl_json_add(rows, row);
+    }
     status = tl_db_status(records->db, why);
     return tl_emit_if_ok(status, sink, &tl_forecast_models_shape, &rows, why);
 }

@@ -76,9 +76,8 @@ static enum tl_status add_history(struct account_reader *r, const struct tl_case
 }
 
 /* The feed still gives a leaf that the member saw while it was a party. */
-static bool add_fed(void *host, const struct tl_db_row *row)
+static bool add_fed(struct account_reader *r, const struct tl_db_row *row)
 {
-    struct account_reader *r = host;
     const struct tl_feed_query query = {.from = (uint64_t)row->cell[0].number, .limit = 1};
     struct tl_feed_page page;
     struct tl_feed_leaf item;
@@ -103,11 +102,12 @@ static bool add_fed(void *host, const struct tl_db_row *row)
 
 static void add_leaves(struct account_reader *r, const struct tl_cell *id)
 {
-    const struct tl_db_visitor fed = {add_fed, r};
     const size_t first = r->export->leaves;
 
     if (r->one.c == NULL) {
-        tl_db_each(r->book->db, "SELECT leaf " OF_TRADELINE, id, 1, &fed);
+        TL_EACH_ROW (row, r->book->db, "SELECT leaf " OF_TRADELINE, id, 1)
+            if (!add_fed(r, row))
+                break;
         return;
     }
     r->status = add_history(r, r->one.c);
@@ -116,7 +116,9 @@ static void add_leaves(struct account_reader *r, const struct tl_cell *id)
         r->status = TL_OK;
         r->pruned = true;
         *r->export->why = (struct tl_why){0};
-        tl_db_each(r->book->db, "SELECT leaf " OF_CASE, id, 1, &fed);
+        TL_EACH_ROW (row, r->book->db, "SELECT leaf " OF_CASE, id, 1)
+            if (!add_fed(r, row))
+                break;
     }
     tl_metro2_leaves_sort(r->export, first);
 }

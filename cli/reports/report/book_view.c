@@ -105,10 +105,8 @@ static void describe(struct book_view_lister *l, const struct tl_db_row *row, si
         l->lacks_currency = true;
 }
 
-static bool begin(void *host, const struct tl_db_row *row)
+static bool begin(struct book_view_lister *l, const struct tl_db_row *row)
 {
-    struct book_view_lister *l = host;
-
     for (size_t i = 0; i < row->count; i++)
         describe(l, row, i);
     l->lacks_currency = l->lacks_currency && row->count < TL_DB_COLUMNS_MAX;
@@ -155,7 +153,9 @@ static enum tl_status list(struct book_view_lister *l)
             &sql,
             "SELECT v.* FROM (SELECT 1) o LEFT JOIN (SELECT * FROM \"%s\" LIMIT 0) v ON 1 = 1",
             l->view);
-        tl_db_few(l->book->db, sql, NULL, 0, &(struct tl_db_visitor){begin, l});
+        TL_FEW_ROWS (row, l->book->db, sql, NULL, 0)
+            if (!begin(l, row))
+                break;
     }
     status = l->status != TL_OK ? l->status : tl_casebook_status(l->book, l->why);
     return status == TL_OK ? tl_emit_end(l->sink, l->why) : status;
@@ -163,49 +163,36 @@ static enum tl_status list(struct book_view_lister *l)
 
 /* ---- which view ---- */
 
-struct views {
-    const char *asked;
-    bool found;
-    char names[TL_WHY_MAX];
-};
-
-static bool add_view(void *host, const struct tl_db_row *row)
-{
-    struct views *views = host;
-    struct tl_bytes name = row->cell[0].bytes;
-    size_t len = strlen(views->names);
-
-    views->found = views->found || tl_bytes_eq(name, tl_bytes_str(views->asked));
-    tl_shorten_more(views->names, sizeof views->names, "%s%.*s", len == 0 ? "" : ", ",
-                    (int)name.len, (const char *)name.ptr);
-    return true;
-}
-
 enum tl_status tl_book_view(struct tl_workspace *ws, const struct tl_book_view_request *request,
                             struct tl_sink *sink, struct tl_why *why)
 {
-    struct views views = {.asked = request->view};
+    char names[TL_WHY_MAX] = "";
+    bool found = false;
     struct tl_casebook *book;
     struct book_view_lister *l;
     enum tl_status status;
 
-    if (views.asked == NULL || strlen(views.asked) >= NAME_BYTES ||
-        strchr(views.asked, '"') != NULL)
+    if (request->view == NULL || strlen(request->view) >= NAME_BYTES ||
+        strchr(request->view, '"') != NULL)
         return tl_why_field(why, TL_ERR_USAGE, "view",
                             "a view's name is needed, under %u bytes and without double quotes",
                             NAME_BYTES);
     status = tl_workspace_book(ws, &book, why);
     if (status != TL_OK)
         return status;
-    tl_db_views(book->db, &(struct tl_db_visitor){add_view, &views});
+    TL_EACH_ROW (row, book->db, tl_db_views(book->db), NULL, 0) {
+        found = found || tl_cell_is(&row->cell[0], request->view);
+        tl_shorten_more(names, sizeof names, "%s%s", names[0] == '\0' ? "" : ", ",
+                        tl_cell_chars(&row->cell[0]));
+    }
     status = tl_casebook_status(book, why);
     if (status != TL_OK)
         return status;
-    if (!views.found)
-        return tl_why_field(why, TL_ERR_USAGE, "view", "there is no view '%s': use %s", views.asked,
-                            views.names);
+    if (!found)
+        return tl_why_field(why, TL_ERR_USAGE, "view", "there is no view '%s': use %s",
+                            request->view, names);
     l = tl_mem_new(1, sizeof *l);
-    *l = (struct book_view_lister){.view = views.asked, .book = book, .sink = sink, .why = why};
+    *l = (struct book_view_lister){.view = request->view, .book = book, .sink = sink, .why = why};
     status = list(l);
     tl_mem_free(l);
     return status;

@@ -237,14 +237,12 @@ struct outstanding {
     bool any;
 };
 
-static bool add_sales(void *host, const struct tl_db_row *row)
+static void add_sales(struct outstanding *all, const struct tl_db_row *row)
 {
-    struct outstanding *of =
-        (struct outstanding *)host + (uint64_t)row->cell[0].number % CURRENCIES;
+    struct outstanding *of = all + (uint64_t)row->cell[0].number % CURRENCIES;
 
     of->sales += row->cell[1].number;
     of->any = true;
-    return true;
 }
 
 static int64_t voided_charges(const struct tl_case *c)
@@ -287,8 +285,10 @@ static void read_sales(struct tl_casebook *book, int32_t since, int32_t until,
     const struct tl_cell dates[] = {tl_book_date_cell(text[0], since),
                                     tl_book_date_cell(text[1], until)};
 
-    tl_db_each(book->db, dso.sql, TL_VALUES(since, until), &(struct tl_db_visitor){add_sales, of});
-    tl_db_each(book->db, listed_memos, dates, 2, &(struct tl_db_visitor){add_sales, of});
+    TL_EACH_ROW (row, book->db, dso.sql, TL_VALUES(since, until))
+        add_sales(of, row);
+    TL_EACH_ROW (row, book->db, listed_memos, dates, 2)
+        add_sales(of, row);
     TL_EACH_ROW (row, book->db, voided_invoices, TL_VALUES(since, until))
         if (!add_voided(&(struct voids){book, of}, row))
             break;

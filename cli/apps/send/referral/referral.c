@@ -118,17 +118,6 @@ struct attorneys {
     uint32_t count;
 };
 
-static bool see_guest(void *host, const struct tl_guest_row *row)
-{
-    struct attorneys *all = host;
-
-    if (tl_guest_kind_of(row->number) == TL_GUEST_LAW_FIRM) {
-        tl_guest_name(row->number, &all->last);
-        all->count++;
-    }
-    return true;
-}
-
 static enum tl_status attorneys_find(struct tl_workspace *ws, const struct tl_casebook *book,
                                      struct attorneys *all, struct tl_why *why)
 {
@@ -144,7 +133,12 @@ static enum tl_status attorneys_find(struct tl_workspace *ws, const struct tl_ca
     }
     if (status != TL_OK)
         return status;
-    tl_guest_rows_in(records, TL_GUEST_ACTIVE, &(struct tl_guest_row_visitor){see_guest, all});
+    TL_GUESTS_IN (row, records, TL_GUEST_ACTIVE) {
+        if (tl_guest_kind_of(row->number) == TL_GUEST_LAW_FIRM) {
+            tl_guest_name(row->number, &all->last);
+            all->count++;
+        }
+    }
     return tl_db_status(records->db, why);
 }
 

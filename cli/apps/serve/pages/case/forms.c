@@ -89,15 +89,6 @@ static void offer_rows(struct tl_page *page, struct tl_json *offered, const stru
                   tl_json_get_str(flag, "key"), tl_json_str(tl_json_get_str(flag, "text")));
 }
 
-static bool offer_guest(void *offered, const struct tl_guest_row *guest)
-{
-    struct tl_party_name name;
-
-    tl_guest_name(guest->number, &name);
-    offer(offered, "agency", name.id, tl_json_str(guest->name));
-    return true;
-}
-
 static void offer_documents(const struct tl_open_case *c, struct tl_json *offered)
 {
     const struct tl_attachment_request request = {.case_name.name = c->id};
@@ -136,8 +127,14 @@ static struct tl_json *offered_for(const struct tl_open_case *c, const struct tl
     struct tl_json *number = tl_case_number(s);
 
     offer_rows(c->page, offered, s);
-    if (places(form))
-        tl_guest_agencies_each(c->page->ws, &(struct tl_guest_row_visitor){offer_guest, offered});
+    if (places(form) && c->page->ws->records.db != NULL)
+        TL_GUESTS_IN (guest, &c->page->ws->records, TL_GUEST_ACTIVE) {
+            struct tl_party_name name;
+
+            tl_guest_name(guest->number, &name);
+            if (!tl_is_client(guest->number))
+                offer(offered, "agency", name.id, tl_json_str(guest->name));
+        }
     if (form->operation == &tl_op_document_withdraw)
         offer_documents(c, offered);
     if (form->operation == &tl_op_consent_record)
