@@ -100,7 +100,7 @@ def under_rules_15(ledger, books):
     acme.run("placement", "recall", "RECALLED", date=SET_UP)
     acme.run("dispute", "DISPUTED", date=SET_UP)
     acme.run("person", "report", "BANKRUPT", "bankrupt", chapter=7, date=SET_UP)
-    books.load("acme", "PLAN_OFFER", "PLAN", f"amount_minor: {AMOUNT}, parts: 4, step: month, first_on: {day(-45)}, expires_on: {TODAY}")
+    books.load("acme", "PLAN_OFFER", "PLAN", f"amount_minor: {AMOUNT // 4}, parts: 4, step: month, first_on: {day(-45)}, expires_on: {TODAY}")
     books.load("acme", "PLAN_ACCEPT", "PLAN", "")
     acme.run("day", "close", "--until", day(-50))
     for number in ("FEE-ALL", "FEE-PART", "FEE-STAYS"):

@@ -78,7 +78,7 @@ static void what_has_happened_is_recorded(void **state)
         tally("erasure request D8 --ground consent");
         same_number(count(tally("erasure list")), 1);
         tally("report aging");
-        tally("backup keygen backup.key");
+        tally_prints(0, "backup keygen backup.key");
         tally("backup make " MEMBER " night.backup --for backup.key.pub");
         tally("backup verify night.backup --secret backup.key");
         assert_int_equal(member_teardown(NULL), 0);
