@@ -5,87 +5,24 @@
 
 #include <string.h>
 
-static enum tl_status read_head(const struct compile *c, struct tl_law_table *table)
-{
-    const struct tl_yaml_node *root = c->doc->root;
-    const struct tl_yaml_node *area;
-    const struct tl_yaml_node *title;
-    const struct tl_yaml_node *version;
-    int64_t number = 0;
-    enum tl_status status = tl_yaml_need(c->doc, root, "law_table", &area, c->why);
-
-    if (status == TL_OK)
-        status = tl_yaml_need(c->doc, root, "title", &title, c->why);
-    if (status == TL_OK)
-        status = tl_yaml_need(c->doc, root, "version", &version, c->why);
-    if (status == TL_OK)
-        status = tl_compile_text(c, area, table->area, sizeof table->area);
-    if (status == TL_OK)
-        status = tl_compile_text(c, title, table->title, sizeof table->title);
-    if (status == TL_OK)
-        status = tl_yaml_int(c->doc, version, 1, UINT32_MAX, &number, c->why);
-    table->version = (uint32_t)number;
-    return status;
-}
-
-/* A text that may be left out. */
-static enum tl_status read_text(const struct compile *c, const struct tl_yaml_node *map,
-                                const char *key, char *out, size_t cap)
-{
-    const struct tl_yaml_node *node = tl_yaml_get(map, key);
-
-    return node == NULL ? TL_OK : tl_compile_text(c, node, out, cap);
-}
-
-/* creditors: 1, the row binds who collects its own debts, too. */
-static enum tl_status read_creditors(const struct compile *c, const struct tl_yaml_node *map,
-                                     struct tl_table_row *row)
-{
-    const struct tl_yaml_node *node = tl_yaml_get(map, "creditors");
-    int64_t bound = 0;
-    enum tl_status status = node == NULL ? TL_OK : tl_yaml_int(c->doc, node, 0, 1, &bound, c->why);
-
-    row->creditors = bound != 0;
-    return status;
-}
-
-static enum tl_status read_words(const struct compile *c, const struct tl_yaml_node *map,
-                                 struct tl_table_row *row)
-{
-    enum tl_status status = tl_compile_reviewer(c, map, &row->law);
-
-    if (status == TL_OK)
-        status = read_text(c, map, "product", row->product, sizeof row->product);
-    if (status == TL_OK)
-        status = read_text(c, map, "source", row->source, sizeof row->source);
-    return status == TL_OK ? read_creditors(c, map, row) : status;
-}
-
-static enum tl_status read_row(const struct compile *c, const struct tl_yaml_node *map,
-                               const char *area, struct tl_table_row *row)
+static void read_row(struct compile *c, const struct tl_yaml_node *map, const char *area,
+                     struct tl_table_row *row)
 {
     static const char *const keys[] = {"rule",   "product", "creditors", "from", "until",
                                        "source", "opened",  "reviewed",  NULL};
-    const struct tl_yaml_node *node;
-    enum tl_status status = tl_yaml_kind_is(c->doc, map, TL_YAML_MAP, c->why);
 
-    *row = (struct tl_table_row){.law.until_on = TL_DATE_NONE, .opened_on = TL_DATE_NONE};
+    *row = (struct tl_table_row){.creditors = false};
     memcpy(row->law.area, area, sizeof row->law.area);
-    if (status == TL_OK)
-        status = tl_yaml_need(c->doc, map, "rule", &node, c->why);
-    if (status == TL_OK)
-        status = tl_compile_law_id(c, node, &row->law);
-    if (status == TL_OK)
-        status = tl_yaml_need(c->doc, map, "from", &node, c->why);
-    if (status == TL_OK)
-        status = tl_compile_date(c, map, "from", &row->law.from_on);
-    if (status == TL_OK)
-        status = tl_compile_date(c, map, "until", &row->law.until_on);
-    if (status == TL_OK)
-        status = tl_compile_date(c, map, "opened", &row->opened_on);
-    if (status == TL_OK)
-        status = read_words(c, map, row);
-    return status == TL_OK ? tl_compile_figures(c, map, keys, &row->law) : status;
+    tl_compile_law_id(c, tl_compile_need(c, map, "rule"), &row->law);
+    row->law.from_on = tl_compile_date(c, tl_compile_need(c, map, "from"), 0);
+    row->law.until_on = tl_compile_date(c, tl_yaml_get(map, "until"), TL_DATE_NONE);
+    row->opened_on = tl_compile_date(c, tl_yaml_get(map, "opened"), TL_DATE_NONE);
+    tl_compile_reviewer(c, map, &row->law);
+    tl_compile_text(c, tl_yaml_get(map, "product"), row->product, sizeof row->product);
+    tl_compile_text(c, tl_yaml_get(map, "source"), row->source, sizeof row->source);
+    /* With `creditors: 1`, the row also binds those who collect their own debts. */
+    row->creditors = tl_compile_int(c, tl_yaml_get(map, "creditors"), 0, 1, 0) != 0;
+    tl_compile_figures(c, map, keys, &row->law);
 }
 
 static bool comes_before(const struct tl_table_row *a, const struct tl_table_row *b)
@@ -107,59 +44,41 @@ static void add_row(struct tl_law_table *table, const struct tl_table_row *row)
     table->row[at] = *row;
 }
 
-static enum tl_status read_rows(const struct compile *c, struct tl_law_table *table)
+static void read_rows(struct compile *c, struct tl_law_table *table)
 {
-    const struct tl_yaml_node *rows;
-    enum tl_status status = tl_yaml_need(c->doc, c->doc->root, "rows", &rows, c->why);
+    const struct tl_yaml_node *rows = tl_compile_need(c, c->doc->root, "rows");
 
-    if (status == TL_OK)
-        status = tl_yaml_kind_is(c->doc, rows, TL_YAML_LIST, c->why);
-    for (const struct tl_yaml_node *at = status == TL_OK ? rows->first : NULL;
-         status == TL_OK && at != NULL; at = at->next) {
+    TL_EACH_NODE (at, c, rows, TL_YAML_LIST) {
         struct tl_table_row row;
 
         if (table->rows == TL_TABLE_ROWS_MAX)
-            return tl_yaml_fail(c->doc, at, TL_ERR_LIMIT, c->why,
-                                "a state rule table can have at most %u rows", TL_TABLE_ROWS_MAX);
-        status = read_row(c, at, table->area, &row);
-        if (status == TL_OK)
+            tl_compile_fail(c, at, TL_ERR_LIMIT, "a state rule table can have at most %u rows",
+                            TL_TABLE_ROWS_MAX);
+        read_row(c, at, table->area, &row);
+        if (c->status == TL_OK)
             add_row(table, &row);
     }
-    return status;
 }
 
-static enum tl_status check_area(const struct compile *c, const struct tl_law_table *table)
-{
-    const struct tl_yaml_node *node = tl_yaml_get(c->doc->root, "law_table");
-    enum tl_status status = TL_OK;
-    bool declared = false;
-
-    for (uint32_t i = 0; i < table->rows; i++)
-        declared = declared || tl_compile_declares(&table->row[i].law, table->area);
-    for (uint32_t i = 0; status == TL_OK && i < table->rows; i++)
-        status = tl_compile_area_check(c, node, &table->row[i].law, declared);
-    return status;
-}
-
-static enum tl_status compile_table(const struct compile *c, struct tl_law_table *table)
+static void compile_table(struct compile *c, struct tl_law_table *table)
 {
     static const char *const keys[] = {"law_table", "title", "version", "rows", NULL};
+    const struct tl_yaml_node *root = c->doc->root;
+    bool declared = false;
     const char *fault;
-    uint32_t row;
-    enum tl_status status = tl_yaml_only(c->doc, c->doc->root, keys, c->why);
+    uint32_t row = UINT32_MAX;
 
-    if (status == TL_OK)
-        status = read_head(c, table);
-    if (status == TL_OK)
-        status = read_rows(c, table);
-    if (status == TL_OK)
-        status = check_area(c, table);
-    if (status != TL_OK)
-        return status;
-    fault = tl_law_table_check(table, &row);
-    if (fault == NULL)
-        return TL_OK;
-    return tl_yaml_fail(c->doc, c->doc->root, TL_ERR_RANGE, c->why, "%s%s%s",
+    (void)tl_compile_map(c, root, keys);
+    table->version = tl_compile_head(c, "law_table", table->area, sizeof table->area, table->title,
+                                     sizeof table->title);
+    read_rows(c, table);
+    for (uint32_t i = 0; i < table->rows; i++)
+        declared = declared || tl_compile_declares(&table->row[i].law, table->area);
+    for (uint32_t i = 0; i < table->rows; i++)
+        tl_compile_area_check(c, tl_yaml_get(root, "law_table"), &table->row[i].law, declared);
+    fault = c->status == TL_OK ? tl_law_table_check(table, &row) : NULL;
+    if (fault != NULL)
+        tl_compile_fail(c, root, TL_ERR_RANGE, "%s%s%s",
                         row == UINT32_MAX ? "" : tl_law_rule(table->row[row].law.rule)->id,
                         row == UINT32_MAX ? "" : ": ", fault);
 }
@@ -168,13 +87,12 @@ enum tl_status tl_law_yaml_parse(struct tl_law_table *table, const char *name, s
                                  struct tl_why *why)
 {
     struct tl_yaml doc;
-    const struct compile c = {&doc, NULL, why};
-    enum tl_status status = tl_yaml_parse(&doc, name, text, why);
+    struct compile c = {&doc, NULL, why, tl_yaml_parse(&doc, name, text, why)};
 
     memset(table, 0, sizeof *table);
-    if (status != TL_OK)
-        return status;
-    status = compile_table(&c, table);
+    if (c.status != TL_OK)
+        return c.status;
+    compile_table(&c, table);
     tl_yaml_free(&doc);
-    return status;
+    return c.status;
 }

@@ -7,279 +7,111 @@
 
 /* ---- the parts ---- */
 
-static enum tl_status read_head(const struct compile *c, const struct tl_yaml_node *root)
-{
-    const struct tl_yaml_node *name;
-    const struct tl_yaml_node *title;
-    const struct tl_yaml_node *version;
-    int64_t number = 0;
-    enum tl_status status = tl_yaml_need(c->doc, root, "policy", &name, c->why);
-
-    if (status == TL_OK)
-        status = tl_yaml_need(c->doc, root, "title", &title, c->why);
-    if (status == TL_OK)
-        status = tl_yaml_need(c->doc, root, "version", &version, c->why);
-    if (status == TL_OK)
-        status = tl_compile_text(c, name, c->policy->name, sizeof c->policy->name);
-    if (status == TL_OK)
-        status = tl_compile_text(c, title, c->policy->title, sizeof c->policy->title);
-    if (status == TL_OK)
-        status = tl_yaml_int(c->doc, version, 1, UINT32_MAX, &number, c->why);
-    c->policy->version = (uint32_t)number;
-    return status;
-}
-
-/* allocation: [bucket, ...], each of them once. */
-static enum tl_status read_allocation(const struct compile *c, const struct tl_yaml_node *node)
-{
-    const struct tl_yaml_node *element;
-    enum tl_status status;
-    size_t i = 0;
-
-    if (node == NULL)
-        return TL_OK;
-    status = tl_yaml_kind_is(c->doc, node, TL_YAML_LIST, c->why);
-    if (status == TL_OK && node->count != TL_BUCKETS)
-        return tl_yaml_fail(c->doc, node, TL_ERR_ENCODING, c->why,
-                            "\"allocation\" must name each of the %u buckets once", TL_BUCKETS);
-    for (element = node->first; status == TL_OK && element != NULL; element = element->next)
-        status = tl_compile_word(c, element, &tl_bucket_names, &c->policy->allocation[i++]);
-    return status;
-}
-
-/* allocation_by: bucket (all instalments at once) or instalment (one by one). */
-static enum tl_status read_allocation_by(const struct compile *c, const struct tl_yaml_node *node)
+/* allocation: [bucket, ...], each of them once.  allocation_by: bucket (all instalments at once) or
+ * instalment (one by one). */
+static void read_allocation(struct compile *c, const struct tl_yaml_node *root)
 {
     static const char *const words[] = {"bucket", "instalment"};
-    static const struct tl_names names = {words, 2};
-    uint8_t by = 0;
-    enum tl_status status = node == NULL ? TL_OK : tl_compile_word(c, node, &names, &by);
+    const struct tl_yaml_node *list = tl_yaml_get(root, "allocation");
+    size_t i = 0;
 
-    c->policy->by_instalment = by == 1;
-    return status;
-}
-
-static enum tl_status read_mask(const struct compile *c, const struct tl_yaml_node *list,
-                                uint16_t *mask)
-{
-    const struct tl_yaml_node *element;
-    enum tl_status status = tl_yaml_kind_is(c->doc, list, TL_YAML_LIST, c->why);
-
-    *mask = 0;
-    for (element = list->first; status == TL_OK && element != NULL; element = element->next) {
-        uint8_t bit;
-        status = tl_compile_word(c, element, &tl_class_names, &bit);
-        if (status == TL_OK && bit == TL_CLASS_NONE)
-            return tl_yaml_fail(c->doc, element, TL_ERR_ENCODING, c->why,
-                                "no hold blocks \"none\"; leave the list empty instead");
-        if (status == TL_OK)
-            *mask = (uint16_t)(*mask | 1u << bit);
-    }
-    return status;
-}
-
-/* The key of a map's child, out of a table. */
-static enum tl_status key_word(const struct compile *c, const struct tl_yaml_node *child,
-                               const struct tl_names *names, uint8_t *out)
-{
-    char known[TL_WHY_MAX / 2];
-
-    if (tl_name_find(names, child->key, out))
-        return TL_OK;
-    tl_words_list(names, known, sizeof known);
-    return tl_yaml_fail(c->doc, child, TL_ERR_ENCODING, c->why, "key \"%.40s\" is not one of %s",
-                        (const char *)child->key.ptr, known);
+    if (tl_compile_is(c, list, TL_YAML_LIST) && list->count != TL_BUCKETS)
+        tl_compile_fail(c, list, TL_ERR_ENCODING,
+                        "\"allocation\" must name each of the %u buckets once", TL_BUCKETS);
+    TL_EACH_NODE (element, c, list, TL_YAML_LIST)
+        c->policy->allocation[i++] = tl_compile_word(c, element, &tl_bucket_names, 0);
+    c->policy->by_instalment = tl_compile_word(c, tl_yaml_get(root, "allocation_by"),
+                                               &(struct tl_names){words, 2}, 0) == 1;
 }
 
 /* holds: {hold: [class, ...]}: what is not named keeps its usual mask. */
-static enum tl_status read_holds(const struct compile *c, const struct tl_yaml_node *node)
+static void read_holds(struct compile *c, const struct tl_yaml_node *node)
 {
-    const struct tl_yaml_node *child;
-    enum tl_status status;
+    TL_EACH_NODE (child, c, node, TL_YAML_MAP) {
+        uint16_t *mask = &c->policy->hold_masks[tl_compile_key_word(c, child, &tl_hold_names)];
 
-    if (node == NULL)
-        return TL_OK;
-    status = tl_yaml_kind_is(c->doc, node, TL_YAML_MAP, c->why);
-    for (child = node->first; status == TL_OK && child != NULL; child = child->next) {
-        uint8_t hold = 0;
-        status = key_word(c, child, &tl_hold_names, &hold);
-        if (status == TL_OK)
-            status = read_mask(c, child, &c->policy->hold_masks[hold]);
+        *mask = 0;
+        TL_EACH_NODE (element, c, child, TL_YAML_LIST) {
+            const uint8_t bit = tl_compile_word(c, element, &tl_class_names, 0);
+
+            if (bit == TL_CLASS_NONE)
+                tl_compile_fail(c, element, TL_ERR_ENCODING,
+                                "no hold blocks \"none\"; leave the list empty instead");
+            *mask = (uint16_t)(*mask | 1u << bit);
+        }
     }
-    return status;
 }
 
 /* disputes: {regime: hold}: what a dispute under a regime sets. */
-static enum tl_status read_disputes(const struct compile *c, const struct tl_yaml_node *node)
+static void read_disputes(struct compile *c, const struct tl_yaml_node *node)
 {
-    const struct tl_yaml_node *child;
-    enum tl_status status;
+    TL_EACH_NODE (child, c, node, TL_YAML_MAP) {
+        const uint8_t regime = tl_compile_key_word(c, child, &tl_regime_names);
 
-    if (node == NULL)
-        return TL_OK;
-    status = tl_yaml_kind_is(c->doc, node, TL_YAML_MAP, c->why);
-    for (child = node->first; status == TL_OK && child != NULL; child = child->next) {
-        uint8_t regime = 0;
-        status = key_word(c, child, &tl_regime_names, &regime);
-        if (status == TL_OK)
-            status = tl_compile_word(c, child, &tl_hold_names, &c->policy->regime_holds[regime]);
+        c->policy->regime_holds[regime] = tl_compile_word(c, child, &tl_hold_names, 0);
     }
-    return status;
-}
-
-/* scra_cap_bp: what interest may be while the hold SCRA is set, 50 USC 3937. */
-static enum tl_status read_cap(const struct compile *c, const struct tl_yaml_node *node)
-{
-    int64_t cap = TL_CAP_NONE;
-    enum tl_status status = TL_OK;
-
-    if (node != NULL)
-        status = tl_yaml_int(c->doc, node, 0, TL_CAP_NONE - 1, &cap, c->why);
-    c->policy->scra_cap_bp = (uint32_t)cap;
-    return status;
 }
 
 /* waiting: {demand_days: 14, call_days: 14} */
-static enum tl_status read_waiting(const struct compile *c, const struct tl_yaml_node *node)
+static void read_waiting(struct compile *c, const struct tl_yaml_node *node)
 {
     static const char *const keys[] = {"demand_days", "call_days", NULL};
-    const struct tl_yaml_node *days;
-    int64_t demand = 0;
-    int64_t call = 0;
-    enum tl_status status;
 
-    if (node == NULL)
-        return TL_OK;
-    if (node->kind != TL_YAML_MAP)
-        return tl_yaml_fail(
-            c->doc, node, TL_ERR_ENCODING, c->why,
+    if (node != NULL && node->kind != TL_YAML_MAP)
+        tl_compile_fail(
+            c, node, TL_ERR_ENCODING,
             "write \"waiting: {demand_days: 14, call_days: 14}\", or leave the key out");
-    status = tl_yaml_only(c->doc, node, keys, c->why);
-    if (status == TL_OK)
-        status = tl_yaml_need(c->doc, node, "demand_days", &days, c->why);
-    if (status == TL_OK)
-        status = tl_yaml_int(c->doc, days, 1, 365, &demand, c->why);
-    days = tl_yaml_get(node, "call_days");
-    if (status == TL_OK && days != NULL)
-        status = tl_yaml_int(c->doc, days, 1, 365, &call, c->why);
+    if (!tl_compile_map(c, node, keys))
+        return;
     c->policy->waiting = true;
-    c->policy->demand_days = (uint16_t)demand;
-    c->policy->call_days = (uint16_t)call;
-    return status;
-}
-
-static enum tl_status read_confirm_days(const struct compile *c, const struct tl_yaml_node *node)
-{
-    int64_t days = 0;
-    const enum tl_status status =
-        node != NULL ? tl_yaml_int(c->doc, node, 0, 365, &days, c->why) : TL_OK;
-
-    c->policy->confirm_days = (uint16_t)days;
-    return status;
+    c->policy->demand_days =
+        (uint16_t)tl_compile_int(c, tl_compile_need(c, node, "demand_days"), 1, 365, 0);
+    c->policy->call_days = (uint16_t)tl_compile_int(c, tl_yaml_get(node, "call_days"), 1, 365, 0);
 }
 
 /* agencies: {member id: weight or map} */
-static enum tl_status read_agencies(const struct compile *c, const struct tl_yaml_node *node)
+static void read_agencies(struct compile *c, const struct tl_yaml_node *node)
 {
-    const struct tl_yaml_node *child;
-    enum tl_status status;
+    struct tl_policy *policy = c->policy;
 
-    if (node == NULL)
-        return TL_OK;
-    status = tl_yaml_kind_is(c->doc, node, TL_YAML_MAP, c->why);
-    for (child = node->first; status == TL_OK && child != NULL; child = child->next) {
-        struct tl_policy_agency *agency = &c->policy->agency[c->policy->agency_count];
-        if (c->policy->agency_count == TL_POLICY_AGENCIES_MAX)
-            return tl_yaml_fail(c->doc, child, TL_ERR_LIMIT, c->why,
-                                "a policy has at most %u agencies", TL_POLICY_AGENCIES_MAX);
+    TL_EACH_NODE (child, c, node, TL_YAML_MAP) {
+        if (!tl_compile_has_room(c, child, policy->agency_count, TL_POLICY_AGENCIES_MAX,
+                                 "agencies"))
+            return;
         if (child->key.len == 0 || child->key.len > TL_MEMBER_ID_MAX)
-            return tl_yaml_fail(c->doc, child, TL_ERR_RANGE, c->why, "\"%.40s\" is not a member id",
-                                (const char *)child->key.ptr);
-        memcpy(agency->id, child->key.ptr, child->key.len);
-        status = tl_compile_agency(c, child, agency);
-        c->policy->agency_count++;
+            tl_compile_fail(c, child, TL_ERR_RANGE, "\"%.40s\" is not a member id",
+                            (const char *)child->key.ptr);
+        else
+            memcpy(policy->agency[policy->agency_count].id, child->key.ptr, child->key.len);
+        tl_compile_agency(c, child, &policy->agency[policy->agency_count++]);
     }
-    return status;
 }
 
-static enum tl_status read_rows(const struct compile *c, const struct tl_yaml_node *node,
-                                struct tl_tariff *tariff)
-{
-    const struct tl_yaml_node *child;
-    enum tl_status status = tl_yaml_kind_is(c->doc, node, TL_YAML_MAP, c->why);
-
-    for (child = node->first; status == TL_OK && child != NULL; child = child->next) {
-        struct tl_tariff_row *row = &tariff->row[tariff->rows];
-        if (tariff->rows == TL_TARIFF_ROWS_MAX)
-            return tl_yaml_fail(c->doc, child, TL_ERR_LIMIT, c->why, "a tariff has at most %u rows",
-                                TL_TARIFF_ROWS_MAX);
-        status = tl_compile_key_int(c, child, &row->basis_minor);
-        if (status == TL_OK)
-            status =
-                tl_yaml_int(c->doc, child, row->basis_minor, INT64_MAX, &row->total_minor, c->why);
-        if (status == TL_OK && tariff->rows > 0 && row->basis_minor <= row[-1].basis_minor)
-            return tl_yaml_fail(c->doc, child, TL_ERR_ENCODING, c->why,
-                                "the amounts of a tariff must rise from row to row");
-        tariff->rows++;
-    }
-    return status;
-}
-
-static enum tl_status read_tariff(const struct compile *c, const struct tl_yaml_node *node,
-                                  struct tl_tariff *tariff)
+static void read_tariff(struct compile *c, const struct tl_yaml_node *node,
+                        struct tl_tariff *tariff)
 {
     static const char *const keys[] = {"name", "default_bp", "totals", NULL};
-    const struct tl_yaml_node *name;
-    const struct tl_yaml_node *other;
-    const struct tl_yaml_node *totals = NULL;
-    int64_t default_bp = 0;
-    enum tl_status status = tl_yaml_only(c->doc, node, keys, c->why);
+    const struct tl_yaml_node *map = tl_compile_map(c, node, keys) ? node : NULL;
+    const struct tl_yaml_node *name = tl_compile_need(c, map, "name");
+    const struct tl_yaml_node *other = tl_compile_need(c, map, "default_bp");
+    const struct tl_yaml_node *totals = tl_compile_need(c, map, "totals");
 
-    if (status == TL_OK)
-        status = tl_yaml_need(c->doc, node, "name", &name, c->why);
-    if (status == TL_OK)
-        status = tl_yaml_need(c->doc, node, "default_bp", &other, c->why);
-    if (status == TL_OK)
-        status = tl_yaml_need(c->doc, node, "totals", &totals, c->why);
-    if (status == TL_OK)
-        status = tl_compile_text(c, name, tariff->name, sizeof tariff->name);
-    if (status == TL_OK)
-        status = tl_yaml_int(c->doc, other, 0, 1000000, &default_bp, c->why);
-    tariff->default_bp = (uint32_t)default_bp;
-    return status == TL_OK ? read_rows(c, totals, tariff) : status;
-}
+    tl_compile_text(c, name, tariff->name, sizeof tariff->name);
+    tariff->default_bp = (uint32_t)tl_compile_int(c, other, 0, 1000000, 0);
+    TL_EACH_NODE (child, c, totals, TL_YAML_MAP) {
+        struct tl_tariff_row *row = &tariff->row[tariff->rows];
 
-static enum tl_status read_tariff_at(const struct compile *c, const struct tl_yaml_node *element,
-                                     uint32_t place)
-{
-    return read_tariff(c, element, &c->policy->tariff[place]);
-}
-
-static enum tl_status read_tariffs(const struct compile *c, const struct tl_yaml_node *node)
-{
-    static const struct compile_list tariffs = {"tariffs", TL_TARIFFS_MAX, read_tariff_at};
-
-    return tl_compile_list(c, node, &tariffs, &c->policy->tariff_count);
-}
-
-static enum tl_status read_rules(const struct compile *c, const struct tl_yaml_node *root)
-{
-    const struct tl_yaml_node *node;
-    const struct tl_yaml_node *element;
-    enum tl_status status = tl_yaml_need(c->doc, root, "rules", &node, c->why);
-
-    if (status == TL_OK)
-        status = tl_yaml_kind_is(c->doc, node, TL_YAML_LIST, c->why);
-    if (status != TL_OK)
-        return status;
-    for (element = node->first; status == TL_OK && element != NULL; element = element->next) {
-        if (c->policy->rule_count == TL_RULES_MAX)
-            return tl_yaml_fail(c->doc, element, TL_ERR_LIMIT, c->why,
-                                "a policy has at most %u rules", TL_RULES_MAX);
-        status = tl_compile_rule(c, element, &c->policy->rule[c->policy->rule_count]);
-        c->policy->rule_count++;
+        if (tariff->rows == TL_TARIFF_ROWS_MAX) {
+            tl_compile_fail(c, child, TL_ERR_LIMIT, "a tariff has at most %u rows",
+                            TL_TARIFF_ROWS_MAX);
+            return;
+        }
+        row->basis_minor = tl_compile_key_int(c, child);
+        row->total_minor = tl_compile_int(c, child, row->basis_minor, INT64_MAX, 0);
+        if (tariff->rows++ > 0 && row->basis_minor <= row[-1].basis_minor)
+            tl_compile_fail(c, child, TL_ERR_ENCODING,
+                            "the amounts of a tariff must rise from row to row");
     }
-    return status;
 }
 
 /* Where in the document the fault of the whole lies. */
@@ -296,91 +128,91 @@ static const struct tl_yaml_node *fault_node(const struct compile *c,
     return node;
 }
 
-static enum tl_status check_whole(const struct compile *c)
+static void check_whole(struct compile *c)
 {
     struct tl_policy_fault fault;
 
-    if (tl_policy_check(c->policy, &fault))
-        return TL_OK;
-    return tl_yaml_fail(c->doc, fault_node(c, &fault), TL_ERR_RANGE, c->why, "\"%s\": %s",
+    if (c->status == TL_OK && !tl_policy_check(c->policy, &fault))
+        tl_compile_fail(c, fault_node(c, &fault), TL_ERR_RANGE, "\"%s\": %s",
                         fault.subject == NULL ? "policy" : fault.subject, fault.why);
 }
 
-static enum tl_status compile(const struct compile *c)
+static void compile(struct compile *c)
 {
     static const char *const keys[] = {
         "policy",   "title",    "version", "allocation", "allocation_by", "holds",
         "disputes", "agencies", "tariffs", "rules",      "commissions",   "scra_cap_bp",
         "law",      "holidays", "waiting", "menu",       "confirm_days",  NULL};
     const struct tl_yaml_node *root = c->doc->root;
-    enum tl_status status = tl_yaml_only(c->doc, root, keys, c->why);
+    const struct tl_yaml_node *tariffs = tl_yaml_get(root, "tariffs");
+    const struct tl_yaml_node *rules;
+    struct tl_policy *policy = c->policy;
 
-    if (status == TL_OK)
-        status = read_head(c, root);
-    if (status == TL_OK)
-        status = read_waiting(c, tl_yaml_get(root, "waiting"));
-    if (status == TL_OK)
-        status = read_confirm_days(c, tl_yaml_get(root, "confirm_days"));
-    if (status == TL_OK)
-        status = tl_compile_menu(c, tl_yaml_get(root, "menu"));
-    if (status == TL_OK)
-        status = read_allocation(c, tl_yaml_get(root, "allocation"));
-    if (status == TL_OK)
-        status = read_allocation_by(c, tl_yaml_get(root, "allocation_by"));
-    if (status == TL_OK)
-        status = read_holds(c, tl_yaml_get(root, "holds"));
-    if (status == TL_OK)
-        status = read_disputes(c, tl_yaml_get(root, "disputes"));
-    if (status == TL_OK)
-        status = read_cap(c, tl_yaml_get(root, "scra_cap_bp"));
-    if (status == TL_OK)
-        status = tl_compile_commissions(c, tl_yaml_get(root, "commissions"));
-    if (status == TL_OK)
-        status = read_agencies(c, tl_yaml_get(root, "agencies"));
-    if (status == TL_OK)
-        status = read_tariffs(c, tl_yaml_get(root, "tariffs"));
-    if (status == TL_OK)
-        status = read_rules(c, root);
-    if (status == TL_OK)
-        status = tl_compile_law(c, tl_yaml_get(root, "law"));
-    if (status == TL_OK)
-        status = tl_compile_holidays(c, tl_yaml_get(root, "holidays"));
-    return status == TL_OK ? check_whole(c) : status;
+    (void)tl_compile_map(c, root, keys);
+    policy->version = tl_compile_head(c, "policy", policy->name, sizeof policy->name, policy->title,
+                                      sizeof policy->title);
+    read_waiting(c, tl_yaml_get(root, "waiting"));
+    policy->confirm_days =
+        (uint16_t)tl_compile_int(c, tl_yaml_get(root, "confirm_days"), 0, 365, 0);
+    tl_compile_menu(c, tl_yaml_get(root, "menu"));
+    read_allocation(c, root);
+    read_holds(c, tl_yaml_get(root, "holds"));
+    read_disputes(c, tl_yaml_get(root, "disputes"));
+    /* What interest may be while the hold SCRA is set, 50 USC 3937. */
+    policy->scra_cap_bp = (uint32_t)tl_compile_int(c, tl_yaml_get(root, "scra_cap_bp"), 0,
+                                                   TL_CAP_NONE - 1, TL_CAP_NONE);
+    tl_compile_commissions(c, tl_yaml_get(root, "commissions"));
+    read_agencies(c, tl_yaml_get(root, "agencies"));
+    TL_EACH_NODE (element, c, tariffs, TL_YAML_LIST) {
+        if (tl_compile_has_room(c, element, policy->tariff_count, TL_TARIFFS_MAX, "tariffs"))
+            read_tariff(c, element, &policy->tariff[policy->tariff_count++]);
+        tl_compile_new_name(c, tariffs, element);
+    }
+    rules = tl_compile_need(c, root, "rules");
+    TL_EACH_NODE (element, c, rules, TL_YAML_LIST)
+        if (tl_compile_has_room(c, element, policy->rule_count, TL_RULES_MAX, "rules"))
+            tl_compile_rule(c, element, &policy->rule[policy->rule_count++]);
+    tl_compile_law(c, tl_yaml_get(root, "law"));
+    tl_compile_holidays(c, tl_yaml_get(root, "holidays"));
+    check_whole(c);
 }
 
-static enum tl_status compile_schedule(const struct compile *c)
+static void compile_schedule(struct compile *c)
 {
     struct schedule schedule;
     struct tl_yaml base;
-    enum tl_status status = tl_schedule_read(c, &schedule);
+    struct compile shipped = {&base, c->policy, c->why, TL_OK};
 
-    if (status == TL_OK)
-        status = tl_yaml_parse(
+    tl_schedule_read(c, &schedule);
+    if (c->status == TL_OK)
+        c->status = tl_yaml_parse(
             &base, "the shipped policy",
             tl_bytes_str((const char *)(schedule.consumer ? tl_schedule_base_consumer
                                                           : tl_schedule_base_commercial)),
             c->why);
-    if (status != TL_OK)
-        return status;
-    status = compile(&(struct compile){&base, c->policy, c->why});
+    if (c->status != TL_OK)
+        return;
+    compile(&shipped);
     tl_yaml_free(&base);
-    if (status != TL_OK)
-        return status;
-    tl_schedule_apply(c->policy, &schedule);
-    return check_whole(c);
+    c->status = shipped.status;
+    if (c->status == TL_OK)
+        tl_schedule_apply(c->policy, &schedule);
+    check_whole(c);
 }
 
 static enum tl_status finish(struct tl_policy *policy, struct tl_yaml *doc, struct tl_why *why)
 {
-    const struct compile c = {doc, policy, why};
-    enum tl_status status;
+    struct compile c = {doc, policy, why, TL_OK};
 
     tl_policy_init(policy);
-    status = tl_yaml_get(doc->root, "schedule") != NULL ? compile_schedule(&c) : compile(&c);
+    if (tl_yaml_get(doc->root, "schedule") != NULL)
+        compile_schedule(&c);
+    else
+        compile(&c);
     tl_yaml_free(doc);
-    if (status != TL_OK)
+    if (c.status != TL_OK)
         tl_policy_init(policy);
-    return status;
+    return c.status;
 }
 
 enum tl_status tl_policy_yaml_parse(struct tl_policy *policy, const char *name,

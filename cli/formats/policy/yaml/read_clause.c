@@ -182,29 +182,24 @@ static enum tl_status read_op(struct parse *p)
     return TL_OK;
 }
 
-enum tl_status tl_compile_clause(const struct compile *c, const struct tl_yaml_node *node,
-                                 struct tl_clause *clause)
+void tl_compile_clause(struct compile *c, const struct tl_yaml_node *node, struct tl_clause *clause)
 {
-    struct parse p = {.c = c, .node = node, .clause = clause};
-    struct tl_bytes text;
-    enum tl_status status = tl_yaml_str(c->doc, node, TL_WHY_MAX, &text, c->why);
+    const struct tl_bytes text = tl_compile_bytes(c, node, TL_WHY_MAX);
+    struct parse p = {.c = c, .node = node, .at = (const char *)text.ptr, .clause = clause};
 
     *clause = (struct tl_clause){.op = TL_OP_EQ};
-    if (status != TL_OK)
-        return status;
-    p.at = (const char *)text.ptr;
-    status = read_sum(&p);
-    if (status == TL_OK)
-        status = read_op(&p);
-    if (status == TL_OK)
-        status = read_sum(&p);
-    if (status == TL_OK && *p.at != '\0')
-        return bad(&p, "unexpected text after the comparison");
-    if (status == TL_OK && p.about_dates && p.odd_date)
-        return tl_yaml_fail(
-            c->doc, node, TL_ERR_ENCODING, c->why,
+    if (c->status == TL_OK)
+        c->status = read_sum(&p);
+    if (c->status == TL_OK)
+        c->status = read_op(&p);
+    if (c->status == TL_OK)
+        c->status = read_sum(&p);
+    if (c->status == TL_OK && *p.at != '\0')
+        c->status = bad(&p, "unexpected text after the comparison");
+    if (p.about_dates && p.odd_date)
+        tl_compile_fail(
+            c, node, TL_ERR_ENCODING,
             "guard \"%.80s\": write a date like 2012-05-30, and a minus with spaces around it",
             (const char *)text.ptr);
     clause->constant = p.constant;
-    return status;
 }

@@ -3,52 +3,157 @@
 
 #include "tl/codec.h"
 
+#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
-void tl_words_list(const struct tl_names *names, char *out, size_t cap)
+void tl_compile_fail(struct compile *c, const struct tl_yaml_node *node, enum tl_status status,
+                     const char *format, ...)
 {
+    char text[TL_WHY_MAX];
+    va_list arguments;
+
+    if (c->status != TL_OK)
+        return;
+    va_start(arguments, format);
+    (void)vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    c->status = tl_yaml_fail(c->doc, node, status, c->why, "%s", text);
+}
+
+static bool can_read(const struct compile *c, const struct tl_yaml_node *node)
+{
+    return c->status == TL_OK && node != NULL;
+}
+
+bool tl_compile_is(struct compile *c, const struct tl_yaml_node *node, enum tl_yaml_kind kind)
+{
+    if (can_read(c, node))
+        c->status = tl_yaml_kind_is(c->doc, node, kind, c->why);
+    return can_read(c, node);
+}
+
+bool tl_compile_map(struct compile *c, const struct tl_yaml_node *map, const char *const keys[])
+{
+    if (can_read(c, map))
+        c->status = tl_yaml_only(c->doc, map, keys, c->why);
+    return can_read(c, map);
+}
+
+const struct tl_yaml_node *tl_compile_need(struct compile *c, const struct tl_yaml_node *map,
+                                           const char *key)
+{
+    const struct tl_yaml_node *node = NULL;
+
+    if (can_read(c, map))
+        c->status = tl_yaml_need(c->doc, map, key, &node, c->why);
+    return node;
+}
+
+bool tl_compile_has_room(struct compile *c, const struct tl_yaml_node *node, uint32_t count,
+                         uint32_t most, const char *things)
+{
+    if (count == most)
+        tl_compile_fail(c, node, TL_ERR_LIMIT, "a policy has at most %u %s", most, things);
+    return count < most;
+}
+
+int64_t tl_compile_int(struct compile *c, const struct tl_yaml_node *node, int64_t least,
+                       int64_t most, int64_t usual)
+{
+    int64_t value = 0;
+
+    if (can_read(c, node))
+        c->status = tl_yaml_int(c->doc, node, least, most, &value, c->why);
+    return can_read(c, node) ? value : usual;
+}
+
+bool tl_compile_bool(struct compile *c, const struct tl_yaml_node *node, bool usual)
+{
+    bool value = false;
+
+    if (can_read(c, node))
+        c->status = tl_yaml_bool(c->doc, node, &value, c->why);
+    return can_read(c, node) ? value : usual;
+}
+
+struct tl_bytes tl_compile_bytes(struct compile *c, const struct tl_yaml_node *node, size_t most)
+{
+    struct tl_bytes text = TL_BYTES_NONE;
+
+    if (can_read(c, node))
+        c->status = tl_yaml_str(c->doc, node, most, &text, c->why);
+    return text;
+}
+
+int32_t tl_compile_date(struct compile *c, const struct tl_yaml_node *node, int32_t usual)
+{
+    const struct tl_bytes text = tl_compile_bytes(c, node, 10);
+    int32_t day = usual;
+
+    if (text.len > 0 && !tl_date_parse(text, &day))
+        tl_compile_fail(c, node, TL_ERR_ENCODING, "\"%s\" is not a date; write it like 2021-11-30",
+                        (const char *)text.ptr);
+    return day;
+}
+
+/* Finds a word in a table.  `kind` begins the message that lists the table. */
+static uint8_t find_word(struct compile *c, const struct tl_yaml_node *node, const char *kind,
+                         struct tl_bytes word, const struct tl_names *names)
+{
+    char known[TL_WHY_MAX / 2] = "";
+    uint8_t found = 0;
     size_t len = 0;
 
-    out[0] = '\0';
-    for (size_t i = 0; i < names->count && len < cap; i++) {
-        int wrote;
-        if (names->at[i] == NULL)
-            continue;
-        wrote = snprintf(out + len, cap - len, "%s%s", len == 0 ? "" : ", ", names->at[i]);
-        len += wrote < 0 ? 0 : (size_t)wrote;
-    }
+    if (tl_name_find(names, word, &found))
+        return found;
+    for (size_t i = 0; i < names->count && len < sizeof known; i++)
+        if (names->at[i] != NULL)
+            len += (size_t)snprintf(known + len, sizeof known - len, "%s%s", len == 0 ? "" : ", ",
+                                    names->at[i]);
+    tl_compile_fail(c, node, TL_ERR_ENCODING, "%s\"%.40s\" is not one of %s", kind,
+                    (const char *)word.ptr, known);
+    return 0;
 }
 
-enum tl_status tl_compile_word(const struct compile *c, const struct tl_yaml_node *node,
-                               const struct tl_names *names, uint8_t *out)
+uint8_t tl_compile_word(struct compile *c, const struct tl_yaml_node *node,
+                        const struct tl_names *names, uint8_t usual)
 {
-    char known[TL_WHY_MAX / 2];
-    struct tl_bytes word;
-    const enum tl_status status = tl_yaml_str(c->doc, node, TL_WHY_MAX, &word, c->why);
+    const struct tl_bytes word = tl_compile_bytes(c, node, TL_WHY_MAX);
+    const uint8_t found = word.len > 0 ? find_word(c, node, "", word, names) : 0;
 
-    *out = 0;
-    if (status != TL_OK || tl_name_find(names, word, out))
-        return status;
-    tl_words_list(names, known, sizeof known);
-    return tl_yaml_fail(c->doc, node, TL_ERR_ENCODING, c->why, "\"%.40s\" is not one of %s",
-                        (const char *)word.ptr, known);
+    return can_read(c, node) ? found : usual;
 }
 
-enum tl_status tl_compile_text(const struct compile *c, const struct tl_yaml_node *node, char *out,
-                               size_t cap)
+uint8_t tl_compile_key_word(struct compile *c, const struct tl_yaml_node *child,
+                            const struct tl_names *names)
 {
-    struct tl_bytes text;
-    const enum tl_status status = tl_yaml_str(c->doc, node, cap - 1, &text, c->why);
+    return find_word(c, child, "key ", child->key, names);
+}
 
-    memset(out, 0, cap); /* it may have had a longer default */
-    if (status != TL_OK)
-        return status;
+void tl_compile_text(struct compile *c, const struct tl_yaml_node *node, char *out, size_t cap)
+{
+    const struct tl_bytes text = tl_compile_bytes(c, node, cap - 1);
+
+    if (text.len == 0)
+        return;
     if (!tl_utf8_ok(text))
-        return tl_yaml_fail(c->doc, node, TL_ERR_ENCODING, c->why,
-                            "\"%s\" must be one line of plain text", (const char *)node->key.ptr);
+        tl_compile_fail(c, node, TL_ERR_ENCODING, "\"%s\" must be one line of plain text",
+                        (const char *)node->key.ptr);
+    memset(out, 0, cap); /* it may have had a longer default */
     memcpy(out, text.ptr, text.len);
-    return TL_OK;
+}
+
+uint32_t tl_compile_head(struct compile *c, const char *key, char *name, size_t name_cap,
+                         char *title, size_t title_cap)
+{
+    const struct tl_yaml_node *named = tl_compile_need(c, c->doc->root, key);
+    const struct tl_yaml_node *titled = tl_compile_need(c, c->doc->root, "title");
+    const struct tl_yaml_node *version = tl_compile_need(c, c->doc->root, "version");
+
+    tl_compile_text(c, named, name, name_cap);
+    tl_compile_text(c, titled, title, title_cap);
+    return (uint32_t)tl_compile_int(c, version, 1, UINT32_MAX, 0);
 }
 
 bool tl_compile_hundredths(const char **at, int64_t *out)
@@ -70,8 +175,7 @@ bool tl_compile_hundredths(const char **at, int64_t *out)
 }
 
 /* A key is a text to YAML; read as a number it needs a node of its own. */
-enum tl_status tl_compile_key_int(const struct compile *c, const struct tl_yaml_node *child,
-                                  int64_t *out)
+int64_t tl_compile_key_int(struct compile *c, const struct tl_yaml_node *child)
 {
     struct tl_yaml_node key = {.kind = TL_YAML_SCALAR,
                                .line = child->key_line,
@@ -79,12 +183,12 @@ enum tl_status tl_compile_key_int(const struct compile *c, const struct tl_yaml_
                                .key = child->key,
                                .text = child->key};
 
-    return tl_yaml_int(c->doc, &key, 0, INT64_MAX, out, c->why);
+    return tl_compile_int(c, &key, 0, INT64_MAX, 0);
 }
 
 /* Whatever refers to a name finds the first element that has it. */
-static enum tl_status name_is_new(const struct compile *c, const struct tl_yaml_node *list,
-                                  const struct tl_yaml_node *element)
+void tl_compile_new_name(struct compile *c, const struct tl_yaml_node *list,
+                         const struct tl_yaml_node *element)
 {
     const struct tl_yaml_node *name = tl_yaml_get(element, "name");
 
@@ -93,29 +197,8 @@ static enum tl_status name_is_new(const struct compile *c, const struct tl_yaml_
         const struct tl_yaml_node *other = tl_yaml_get(at, "name");
 
         if (other != NULL && tl_bytes_eq(other->text, name->text))
-            return tl_yaml_fail(c->doc, name, TL_ERR_ENCODING, c->why,
-                                "the name \"%s\" is used twice, first on line %u; rename one",
-                                (const char *)name->text.ptr, (unsigned)other->line);
+            tl_compile_fail(c, name, TL_ERR_ENCODING,
+                            "the name \"%s\" is used twice, first on line %u; rename one",
+                            (const char *)name->text.ptr, (unsigned)other->line);
     }
-    return TL_OK;
-}
-
-enum tl_status tl_compile_list(const struct compile *c, const struct tl_yaml_node *node,
-                               const struct compile_list *list, uint8_t *count)
-{
-    const struct tl_yaml_node *element;
-    enum tl_status status;
-
-    if (node == NULL)
-        return TL_OK;
-    status = tl_yaml_kind_is(c->doc, node, TL_YAML_LIST, c->why);
-    for (element = node->first; status == TL_OK && element != NULL; element = element->next) {
-        if (*count == list->most)
-            return tl_yaml_fail(c->doc, element, TL_ERR_LIMIT, c->why, "a policy has at most %u %s",
-                                list->most, list->what);
-        status = list->read(c, element, (*count)++);
-        if (status == TL_OK)
-            status = name_is_new(c, node, element);
-    }
-    return status;
 }

@@ -63,7 +63,7 @@ extern const unsigned char tl_schedule_base_commercial[];
 extern const unsigned char tl_schedule_base_consumer[];
 
 /* read_schedule.c: reads c->doc, and checks that the steps are in order. */
-TL_MUST_USE enum tl_status tl_schedule_read(const struct compile *c, struct schedule *s);
+void tl_schedule_read(struct compile *c, struct schedule *s);
 /* schedule_rules.c: `policy` is the shipped one for the schedule's kind of debt. */
 void tl_schedule_apply(struct tl_policy *policy, const struct schedule *s);
 
