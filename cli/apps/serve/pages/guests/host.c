@@ -138,6 +138,8 @@ static struct tl_json *args_of(struct tl_page *page, const struct tl_operation *
         tl_json_set_str(args, "guest", tl_page_exact(page, "guest"));
     if (tl_param_named(operation->params, "url") != NULL)
         tl_json_set_str(args, "url", tl_page_own_url(page, url));
+    if (operation == &tl_op_host_file)
+        tl_json_set_str(args, TL_PURPOSE, "download");
     return args;
 }
 
