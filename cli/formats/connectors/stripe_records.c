@@ -215,8 +215,7 @@ void tl_stripe_customer(struct tl_stripe_job *job, const struct tl_json *custome
     record.phone = tl_json_get_str(customer, "phone");
     if (!tl_json_has_str(customer, "individual_name", record.name))
         record.contact = tl_json_get_str(customer, "individual_name");
-    record.street =
-        strlen(street) + 1u < sizeof street ? street : tl_json_get_str(address, "line1");
+    record.street = street;
     record.city = tl_json_get_str(address, "city");
     record.region = tl_json_get_str(address, "state");
     record.postcode = tl_json_get_str(address, "postal_code");

@@ -81,7 +81,10 @@ static enum tl_status first_write(const struct tl_portal_setup *setup, const cha
 
         tl_text_set(&listen, "127.0.0.1:%.*s", (int)strcspn(port, "/"), port);
     } else {
-        status = tl_free_address(PORT, listen, sizeof listen, why);
+        char address[64] = "";
+
+        status = tl_free_address(PORT, address, sizeof address, why);
+        tl_text_set(&listen, "%s", address);
     }
     if (status == TL_OK)
         status = set(&text, "url", setup->url, why);
