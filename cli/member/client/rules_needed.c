@@ -77,7 +77,6 @@ static bool begins_something(uint16_t type)
     case TL_ENTRY_REAGE:
     case TL_ENTRY_PLACEMENT_OFFER:
     case TL_ENTRY_PLACEMENT_ACCEPT:
-    case TL_ENTRY_PLACEMENT_STANDING:
     case TL_ENTRY_LEGAL_RELEASE:
     case TL_ENTRY_SUIT_FILED:
     case TL_ENTRY_GARNISHMENT:
