@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "records/connections.h"
+#include "records/messages.h"
 #include "workspace/inside.h"
 
 #define SETTINGS "{\"address\": \"https://books.example\", \"secret\": \"hunter2\"}"
@@ -25,13 +26,12 @@ static struct tl_json *settings(struct tl_records *records)
 /* As an earlier release stored them, and as a program with only the records' key could. */
 static void store_unlocked(struct tl_records *records, const struct tl_json *value)
 {
-    const struct tl_buf blob = tl_connection_seal(records, "connection\nbooks\nsettings", value);
+    TL_SEALED(sealed, records, "connection\nbooks\nsettings", value);
 
     tl_db_begin(records->db);
     tl_db_put(records->db, "INSERT OR REPLACE INTO connection_slot VALUES ('books', 'settings', ?)",
-              TL_VALUES(tl_cell_blob(tl_buf_bytes(&blob))));
+              TL_VALUES(sealed));
     assert_int_equal(tl_records_commit(records->db, NULL), TL_OK);
-    tl_mem_free(blob.ptr);
 }
 
 /* What the records' key alone shows, once an earlier release's secret is locked. */

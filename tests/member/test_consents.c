@@ -57,7 +57,7 @@ static void a_files_consent_is_for_the_number_as_of_its_row(void **state)
 
 static enum tl_status submit(void *client, struct tl_bytes entry, struct tl_why *why)
 {
-    return tl_submit_one(client, entry, NULL, &(struct tl_submitted_counts){0}, why);
+    return tl_submit_one(client, entry, &(struct tl_submitted_counts){0}, why);
 }
 
 /* Earlier releases stored personal data without saying whether an address stayed. */

@@ -69,14 +69,12 @@ INPUT = re.compile(r'\bname="([\w-]+)"(?: value="(\w+)")?')
 TAG = re.compile(r"\{\{[#^]?([a-z_][\w.]*)\}\}")
 WORD = re.compile(r"[\w-]+")
 
-
 @dataclass
 class Argument:
     text: str
     offset: int
     caller: Place | None  # set if the argument is a parameter of the calling function
     first: str  # the call's first argument, which is the object for a getter or a setter
-
 
 @dataclass
 class Source:
@@ -86,14 +84,12 @@ class Source:
     listed: set[str] = field(default_factory=set)  # texts in tables or variables, and words of SQL
     words: set[str] = field(default_factory=set)  # all texts of one word
 
-
 @dataclass
 class Bracket:
     callee: str
     start: int
     place: int = 0
     first: str = ""
-
 
 def scan(path: str, text: str) -> Source:
     """Finds the calls and texts of one C file, which clang-format has laid out."""
@@ -133,7 +129,6 @@ def scan(path: str, text: str) -> Source:
             opened.append(Bracket("" if name in ("if", "for", "return") else name, found.end()))
     return source
 
-
 def with_wrappers(sources: list[Source], known: dict[str, set[Place]]) -> dict[str, set[Place]]:
     """Adds each function that passes a parameter on to a known one, under its file or "" for all."""
     links = [
@@ -151,15 +146,12 @@ def with_wrappers(sources: list[Source], known: dict[str, set[Place]]) -> dict[s
                 found[scope_of(path, caller)].add(caller)
     return found
 
-
 def scope_of(path: str, function: Place) -> str:
     return "" if function[0].startswith("tl_") or path.endswith(".h") else path
-
 
 def given_to(source: Source, functions: dict[str, set[Place]]) -> Iterator[tuple[Place, Argument]]:
     for callee in (functions[""] | functions[source.path]) & source.arguments.keys():
         yield from ((callee, argument) for argument in source.arguments[callee])
-
 
 def text_of(expression: str, constants: dict[str, str]) -> str | None:
     """The text that literals and macros make up, or None for any other expression."""
@@ -171,11 +163,9 @@ def text_of(expression: str, constants: dict[str, str]) -> str | None:
     ]
     return None if None in parts else "".join(filter(None, parts))
 
-
 def keys_of(argument: Argument, constants: dict[str, str]) -> list[str]:
     choices = [argument.text, *CHOICE.findall(argument.text)]
     return [key for choice in choices for key in (text_of(choice, constants) or "").split()]
-
 
 def composed_in(source: Source) -> Iterator[str]:
     """The keys that a format such as "%s_minor" can make from the file's own words."""
@@ -183,12 +173,10 @@ def composed_in(source: Source) -> Iterator[str]:
         fillings = [source.words if kind == "s" else {"0"} for kind in re.findall("%(.)", pattern)]
         yield from (re.sub("%.", "%s", pattern) % words for words in itertools.product(*fillings))
 
-
 @dataclass
 class Keys:
     read: list[tuple[str, int, str]] = field(default_factory=list)  # path, line, key
     written: dict[str, set[str]] = field(default_factory=lambda: defaultdict(set))  # by path
-
 
 def add_code(keys: Keys, sources: list[Source], constants: dict[str, str]) -> None:
     readers = with_wrappers(sources, {"": READERS})
@@ -217,7 +205,6 @@ def add_code(keys: Keys, sources: list[Source], constants: dict[str, str]) -> No
             if re.search(r"\]\.key$", one.text):  # it fills a row by going through its columns
                 written.update(source.words)
 
-
 def add_template(keys: Keys, path: str, text: str) -> None:
     """A page reads its tags, and writes what its forms and links send."""
     for number, line in enumerate(text.split("\n"), 1):
@@ -225,7 +212,6 @@ def add_template(keys: Keys, path: str, text: str) -> None:
     keys.written[path].update(QUERY.findall(text))
     for name, value in INPUT.findall(text):
         keys.written[path].update((name, f"{name}_{value}"))
-
 
 def faults_in(root: Path) -> list[str]:
     texts = {
@@ -277,7 +263,6 @@ def faults_in(root: Path) -> list[str]:
         for path, line, key in sorted(set(keys.read))
         if not is_written(path, key)
     ]
-
 
 if __name__ == "__main__":
     faults = faults_in(Path(sys.argv[1]) if len(sys.argv) > 1 else Path(__file__).parents[2])

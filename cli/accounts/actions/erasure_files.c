@@ -324,12 +324,11 @@ static int64_t last_erased(struct tl_records *records)
 /* The name has no path, so that it stays when the member's directory is restored elsewhere. */
 static void name_job(char out[JOB_TEXT], const struct tl_workspace *ws, const char *settings)
 {
-    const char *slash = strrchr(settings, '/');
     char host[64] = "";
 
     if (tl_machines_node_is_elsewhere(ws))
         (void)gethostname(host, sizeof host - 1u);
-    TL_FORMAT_INTO(out, JOB_TEXT, JOB "%.255s%s%s", slash != NULL ? slash + 1 : settings,
+    TL_FORMAT_INTO(out, JOB_TEXT, JOB "%.255s%s%s", tl_file_name(settings),
                    host[0] != '\0' ? " on " : "", host);
 }
 

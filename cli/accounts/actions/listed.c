@@ -284,18 +284,16 @@ static void ask(struct tl_action_session *a, const struct tl_act_step *step,
 {
     const struct tl_act_debt *debt = &a->debt[suspect->debt];
     char money[TL_MONEY_TEXT];
-    char day[11];
 
-    tl_date_text(day, suspect->fall.on);
     (void)tl_act_money(money, a, suspect->fall.minor);
     if (debt->c.principal_charged_minor == 0)
         tl_act_fail(a, TL_ERR_CONFLICT, "listed",
                     "the list of %s has '%s', a credit of %s for this customer; was that this %s?",
-                    day, debt->number, money, step->what);
+                    TL_DATE(suspect->fall.on), debt->number, money, step->what);
     else
         tl_act_fail(a, TL_ERR_CONFLICT, "listed",
-                    "the list of %s lowered '%s' by %s without explanation; was that this %s?", day,
-                    debt->number, money, step->what);
+                    "the list of %s lowered '%s' by %s without explanation; was that this %s?",
+                    TL_DATE(suspect->fall.on), debt->number, money, step->what);
 }
 
 /* Gives what the lists from the operation's day on cannot have shown. */
@@ -502,11 +500,9 @@ void tl_act_check_unlisted(struct tl_action_session *a, const struct tl_act_step
         const struct tl_act_debt *debt = &a->debt[i];
         const int32_t on = debt->share > 0 ? explained_on(debt, a->on) : TL_DATE_NONE;
         const struct fall fall = fall_of(debt, a->on);
-        char day[11];
 
         if (on == TL_DATE_NONE)
             continue;
-        tl_date_text(day, on);
         /* Nobody has said that it is new, and a later date would count it twice if it is not. */
         if (on < tl_today() && listed == TL_PAY_LISTED_UNKNOWN && fall.minor > 0)
             ask(a, step, &(struct suspect){FIT_PART, i, fall});
@@ -514,11 +510,11 @@ void tl_act_check_unlisted(struct tl_action_session *a, const struct tl_act_step
             tl_act_fail(a, TL_ERR_CONFLICT, "on",
                         "a %s dated up to %s counts as shown by that day's list, and would not "
                         "lower '%s' by its amount; give it a later date",
-                        step->what, day, debt->number);
+                        step->what, TL_DATE(on), debt->number);
         else
             tl_warn(tl_workspace_listener(a->ws), NULL,
                     "the %s counts as shown by the list of %s, so '%s' does not fall by its "
                     "amount until a later list shows that",
-                    step->what, day, debt->number);
+                    step->what, TL_DATE(on), debt->number);
     }
 }

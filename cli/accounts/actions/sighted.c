@@ -178,7 +178,6 @@ static struct tl_json *candidate_of(const struct tl_act_sighted *s, const struct
     struct tl_known_payment all = {.minor = 0};
     TL_EMPTY_TEXT(names);
     char money[TL_MONEY_TEXT];
-    char day[11];
 
     for (size_t i = 0; i < q->count; i++) {
         if (!tl_payment_fit_has(fit, i) || q->known[i].kind == TL_KNOWN_OPEN)
@@ -192,11 +191,11 @@ static struct tl_json *candidate_of(const struct tl_act_sighted *s, const struct
     for (size_t route = 0; route < TL_ROUTES; route++)
         if ((all.routes >> route & 1u) != 0)
             tl_json_add(routes, tl_json_str(tl_route_names[route]));
-    tl_date_text(day, all.on);
-    TL_TEXT(text, "%s on %s%s", tl_act_money(money, s->a, all.minor), day, source_of(names, &all));
-    TL_SET(one, TL_STR("same_as", names[0] != '\0' ? names : TL_UNNAMED), TL_STR("date", day),
-           TL_INT("amount_minor", all.minor), TL_TREE("routes", routes),
-           TL_STR("description", text));
+    TL_TEXT(text, "%s on %s%s", tl_act_money(money, s->a, all.minor), TL_DATE(all.on),
+            source_of(names, &all));
+    TL_SET(one, TL_STR("same_as", names[0] != '\0' ? names : TL_UNNAMED),
+           TL_STR("date", TL_DATE(all.on)), TL_INT("amount_minor", all.minor),
+           TL_TREE("routes", routes), TL_STR("description", text));
     return one;
 }
 

@@ -5,6 +5,7 @@
 #include "tl/base64.h"
 #include "tl/hash.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/shown.h"
@@ -347,10 +348,7 @@ static bool is_for_programs(const char *key)
                                          "cycle", "marks",    "part",    "template",
                                          "tier",  "version",  "zones"};
 
-    for (size_t i = 0; i < TL_COUNT(hidden); i++)
-        if (strcmp(key, hidden[i]) == 0)
-            return true;
-    return false;
+    return TL_IS_AMONG(key, hidden);
 }
 
 /* Hundredths of a percent and minutes of the day read as people write them. */

@@ -309,7 +309,7 @@ static bool send_case(struct query_lister *l, const struct tl_db_row *found)
     row = l->request->all_fields ? tl_show_case(book->names, record, book->closed_on)
                                  : short_row(book, &c);
     if (book->client != NULL)
-        tl_casebook_own(book, row, false);
+        tl_casebook_own(book, row);
     else
         tl_workspace_add_numbers(l->ws, &c.id, row);
     tl_outlook_mark(l->outlook, row, &c, book->closed_on + 1);

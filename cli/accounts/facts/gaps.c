@@ -67,7 +67,7 @@ static void take_row(const struct gap_lister *l, const struct tl_db_row *from)
         tl_json_set(row, "deadline_on", tl_json_text(from->cell[DEADLINE].bytes));
     if (l->each) {
         tl_json_set(row, "case", tl_json_text(from->cell[DEBT].bytes));
-        tl_casebook_own(&l->ws->book, row, false);
+        tl_casebook_own(&l->ws->book, row);
     }
     tl_json_add(l->rows, row);
 }

@@ -211,18 +211,15 @@ static void move(struct tl_offer_session *o, struct tl_act_step step)
 {
     struct tl_arranged plan;
     struct tl_json *shares = tl_arranged_read_whole(o, &plan);
-    char from[11];
-    char until[11];
 
-    tl_date_text(from, plan.move_from_on);
-    tl_date_text(until, plan.move_until_on);
     if (plan.kind != TL_ARRANGED_PLAN)
         tl_act_fail(&o->a, TL_ERR_REFUSED, NULL, "%s", tl_menu_closed_text(TL_MENU_NO_PLAN));
     else if (plan.move_until_on == TL_DATE_NONE)
         tl_act_fail(&o->a, TL_ERR_REFUSED, "menu", "the policy lets the next payment move no more");
     else if (step.due.days < plan.move_from_on || step.due.days > plan.move_until_on)
         tl_act_fail(&o->a, TL_ERR_REFUSED, "due_on",
-                    "the next payment can move to a day from %s to %s", from, until);
+                    "the next payment can move to a day from %s to %s", TL_DATE(plan.move_from_on),
+                    TL_DATE(plan.move_until_on));
     if (o->a.status == TL_OK) {
         tl_act_name(&o->a, "move", step.due.days);
         move_shares(&o->a, step, &plan, shares);

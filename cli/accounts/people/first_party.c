@@ -3,38 +3,25 @@
 
 #include "records/labels.h"
 
-struct first_party_query {
-    struct tl_records *records;
-    const char *customer;
-    bool yes;
-    struct tl_id *id;
-};
-
 bool tl_is_linked(struct tl_records *records, const struct tl_id *id, const char *customer)
 {
-    struct first_party_query a = {.customer = customer};
-
     if (customer != NULL)
         TL_LABEL_OF (label, records, id)
-            a.yes = !label->erased && !tl_bytes_eq(label->customer, tl_bytes_str(a.customer));
-    return a.yes;
+            return !label->erased && !tl_bytes_eq(label->customer, tl_bytes_str(customer));
+    return false;
 }
 
 bool tl_first_party(struct tl_records *records, struct tl_casebook *book, const char *customer,
                     const struct tl_id *linked, struct tl_id *out)
 {
-    struct first_party_query a = {.records = records, .customer = customer, .id = out};
-
     TL_EACH_ROW (row, book->db,
                  "SELECT c.case_id FROM name n JOIN case_now c ON c.case_id = n.case_id"
                  " WHERE n.customer = ? AND c.party <> 0 AND c.undone = 0"
                  " AND c.owner = (SELECT owner FROM case_now WHERE case_id = ?)"
                  " ORDER BY c.ended, c.opened_on DESC, c.case_id",
-                 TL_VALUES(customer, TL_ID_TEXT(linked))) {
-        a.yes = tl_cell_to_case(a.id, tl_row_cell(row, "case_id")) &&
-                !tl_is_linked(a.records, a.id, a.customer);
-        if (a.yes)
-            break;
-    }
-    return a.yes;
+                 TL_VALUES(customer, TL_ID_TEXT(linked)))
+        if (tl_cell_to_case(out, tl_row_cell(row, "case_id")) &&
+            !tl_is_linked(records, out, customer))
+            return true;
+    return false;
 }

@@ -1,6 +1,7 @@
 /* The tables of fillers, and of the mail providers whose domains people mistype. */
 #include "fillers.h"
 
+#include "among.h"
 #include "base/ascii.h"
 
 #include "ascii.h"
@@ -105,10 +106,7 @@ static bool mailbox_read(struct mailbox *out, struct tl_bytes text)
 
 static bool is_provider(const char *domain)
 {
-    for (size_t i = 0; i < TL_COUNT(providers); i++)
-        if (strcmp(domain, providers[i]) == 0)
-            return true;
-    return tl_has_word(neighbors, domain);
+    return TL_IS_AMONG(domain, providers) || tl_has_word(neighbors, domain);
 }
 
 /* "unknown85@gmail.com" can be somebody's handle. */

@@ -6,6 +6,7 @@
 
 #include "tl/basics.h"
 
+#include "among.h"
 #include "base/ascii.h"
 
 /* Words of column names, in the languages our sources speak.  A word stands
@@ -261,11 +262,7 @@ bool tl_lint_free(const struct tl_field *field)
 
     if (field->kind != TL_FIELD_STR)
         return false;
-    for (size_t i = 0; i < TL_COUNT(names); i++) {
-        if (strcmp(field->name, names[i]) == 0)
-            return true;
-    }
-    return false;
+    return TL_IS_AMONG(field->name, names);
 }
 
 /* ---- typed by hand ------------------------------------------------------- */

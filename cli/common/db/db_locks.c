@@ -6,6 +6,7 @@
 #include "private.h"
 
 #include "base/mem.h"
+#include "base/tree.h"
 
 #include "tl/records_place.h"
 
@@ -26,9 +27,7 @@ static enum tl_status file_open(struct tl_db_locks *locks, const char *location,
 {
     TL_TEXT(path, "%s-locks", location);
     TL_TEXT(folder, "%s", path);
-    const char *slash = strrchr(path, '/');
-    const enum tl_status status =
-        tl_records_file_make(dirname(folder), slash != NULL ? slash + 1 : path, why);
+    const enum tl_status status = tl_records_file_make(dirname(folder), tl_file_name(path), why);
 
     if (status != TL_OK)
         return status;

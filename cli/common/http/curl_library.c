@@ -5,6 +5,7 @@
 
 #include "outbound.h"
 
+#include "base/mem.h"
 #include "tl/basics.h"
 #include "tl/check.h"
 #include "tl/shared_library.h"
@@ -80,9 +81,33 @@ CURL *tl_curl_handle_new(void)
 {
     CURL *handle = tl_curl.easy_init();
 
-    TL_CHECK(handle == NULL ||
-             (TL_CURL_SET(OPENSOCKETFUNCTION, open_socket) && TL_CURL_SET(OPENSOCKETDATA, handle)));
+    if (handle == NULL)
+        tl_mem_out();
+    TL_CHECK(TL_CURL_SET(OPENSOCKETFUNCTION, open_socket) && TL_CURL_SET(OPENSOCKETDATA, handle));
     return handle;
+}
+
+/* An empty proxy overrides http_proxy and the like. */
+bool tl_curl_confine(CURL *handle, const char *protocols)
+{
+    return TL_CURL_SET(PROTOCOLS_STR, protocols) && TL_CURL_SET(FOLLOWLOCATION, 0L) &&
+           TL_CURL_SET(PROXY, "") && TL_CURL_SET(NOSIGNAL, 1L);
+}
+
+bool tl_curl_verify(CURL *handle, const char *ca_file)
+{
+    return TL_CURL_SET(SSL_VERIFYPEER, 1L) && TL_CURL_SET(SSL_VERIFYHOST, 2L) &&
+           TL_CURL_SET(SSLVERSION, (long)CURL_SSLVERSION_TLSv1_2) &&
+           (ca_file == NULL ||
+            (TL_CURL_SET(CAINFO, ca_file) && TL_CURL_SET(CAPATH, (const char *)NULL)));
+}
+
+size_t tl_curl_fill(char *data, size_t size, size_t count, void *out)
+{
+    struct tl_buf *buf = out;
+
+    tl_buf_put(buf, data, size * count);
+    return buf->full ? 0 : size * count;
 }
 
 const char *tl_curl_cause(CURLcode result)

@@ -23,8 +23,14 @@ extern struct tl_curl_functions tl_curl;
 /* tl_curl_load fills tl_curl on its first call.  TL_ERR_IO: libcurl is not installed. */
 TL_MUST_USE enum tl_status tl_curl_load(struct tl_why *why);
 
-/* A handle that connects only where outbound.h allows; NULL: there is no memory. */
+/* A handle that connects only where outbound.h allows. */
 CURL *tl_curl_handle_new(void);
+/* Limits a handle to those protocols, without a proxy.  False: this libcurl lacks an option. */
+bool tl_curl_confine(CURL *handle, const char *protocols);
+/* Demands TLS 1.2 and a valid certificate, from the authority in `ca_file` unless that is NULL. */
+bool tl_curl_verify(CURL *handle, const char *ca_file);
+/* A write function that fills the struct tl_buf `out`, and ends the transfer if that is full. */
+size_t tl_curl_fill(char *data, size_t size, size_t count, void *out);
 /* Why this thread's last transfer failed.  It is lent until its next one. */
 const char *tl_curl_cause(CURLcode result);
 

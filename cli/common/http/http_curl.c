@@ -10,8 +10,6 @@
 
 #include <strings.h>
 
-#define DAY_S INT64_C(86400)
-
 /* What the response's headers say of the time. */
 struct response_reader {
     const struct tl_http_request *request;
@@ -50,26 +48,6 @@ static struct curl_slist *headers_of(const struct tl_http_request *request)
     for (const char *const *header = request->headers; header != NULL && *header != NULL; header++)
         list = add_header(list, *header);
     return add_header(add_header(list, "Content-Type:"), "Expect:");
-}
-
-static size_t on_body(char *data, size_t size, size_t count, void *host)
-{
-    struct tl_buf *body = host;
-
-    tl_buf_put(body, data, size * count);
-    return body->full ? 0 : size * count;
-}
-
-/* An empty proxy overrides http_proxy and the like. */
-static bool set_limits(CURL *handle, const struct tl_http_request *request)
-{
-    return TL_CURL_SET(PROTOCOLS_STR, "http,https") && TL_CURL_SET(FOLLOWLOCATION, 0L) &&
-           TL_CURL_SET(PROXY, "") && TL_CURL_SET(NOSIGNAL, 1L) &&
-           TL_CURL_SET(TIMEOUT_MS, (long)request->timeout_ms) && TL_CURL_SET(SSL_VERIFYPEER, 1L) &&
-           TL_CURL_SET(SSL_VERIFYHOST, 2L) &&
-           TL_CURL_SET(SSLVERSION, (long)CURL_SSLVERSION_TLSv1_2) &&
-           (request->ca_file == NULL ||
-            (TL_CURL_SET(CAINFO, request->ca_file) && TL_CURL_SET(CAPATH, (const char *)NULL)));
 }
 
 /* Without POSTFIELDS, libcurl would read the body from standard input. */
@@ -160,8 +138,9 @@ static CURLcode exchange(CURL *handle, struct response_reader *hearing,
     long code = 0;
     long sent_bytes = 0;
 
-    if (set_limits(handle, request) && TL_CURL_SET(URL, request->url) &&
-        TL_CURL_SET(HTTPHEADER, headers) && TL_CURL_SET(WRITEFUNCTION, on_body) &&
+    if (tl_curl_confine(handle, "http,https") && tl_curl_verify(handle, request->ca_file) &&
+        TL_CURL_SET(TIMEOUT_MS, (long)request->timeout_ms) && TL_CURL_SET(URL, request->url) &&
+        TL_CURL_SET(HTTPHEADER, headers) && TL_CURL_SET(WRITEFUNCTION, tl_curl_fill) &&
         TL_CURL_SET(WRITEDATA, &response->body) && set_progress(handle, request) &&
         set_extras(handle, hearing) && (request->get || set_body(handle, request->body)))
         result = tl_curl.easy_perform(handle);
@@ -223,7 +202,7 @@ static void date_pass_on(CURL *handle, const struct response_reader *hearing)
     const char *ours = NULL;
 
     if (!hearing->request->tells_date || hearing->cached || hearing->date_s <= 0 ||
-        hearing->date_s > TL_DATE_MAX * DAY_S ||
+        hearing->date_s > (int64_t)TL_DATE_MAX * TL_DAY_S ||
         tl_curl.easy_getinfo(handle, CURLINFO_PRIMARY_IP, &theirs) != CURLE_OK ||
         tl_curl.easy_getinfo(handle, CURLINFO_LOCAL_IP, &ours) != CURLE_OK || theirs == NULL ||
         ours == NULL || strcmp(theirs, ours) == 0 || tl_address_is_own(theirs))
@@ -247,8 +226,6 @@ enum tl_status tl_http_send(const struct tl_http_request *request,
     if (status != TL_OK)
         return status;
     handle = tl_curl_handle_new();
-    if (handle == NULL)
-        tl_mem_out();
     result = exchange(handle, &hearing, response);
     date_pass_on(handle, &hearing);
     tl_curl.easy_cleanup(handle);

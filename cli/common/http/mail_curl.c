@@ -30,19 +30,17 @@ void tl_mail_client_free(struct tl_mail_client *client)
     if (client == NULL)
         return;
     tl_mail_client_close(client);
-    if (client->password != NULL)
-        tl_wipe(client->password, strlen(client->password));
     tl_mem_free(client->url);
     tl_mem_free(client->user);
-    tl_mem_free(client->password);
+    tl_mem_free_secret(client->password);
     tl_mem_free(client->ca_file);
     tl_mem_free(client);
 }
 
 static bool set_limits(CURL *handle, long timeout_s)
 {
-    return TL_CURL_SET(PROTOCOLS_STR, "smtp,smtps,imap,imaps") && TL_CURL_SET(PROXY, "") &&
-           TL_CURL_SET(NOSIGNAL, 1L) && TL_CURL_SET(CONNECTTIMEOUT, timeout_s) &&
+    return tl_curl_confine(handle, "smtp,smtps,imap,imaps") &&
+           TL_CURL_SET(CONNECTTIMEOUT, timeout_s) &&
            TL_CURL_SET(SERVER_RESPONSE_TIMEOUT, timeout_s) && TL_CURL_SET(LOW_SPEED_LIMIT, 1L) &&
            TL_CURL_SET(LOW_SPEED_TIME, timeout_s);
 }
@@ -50,10 +48,7 @@ static bool set_limits(CURL *handle, long timeout_s)
 static bool set_security(CURL *handle, const struct tl_mail_client *client)
 {
     return TL_CURL_SET(USE_SSL, (long)(client->plain ? CURLUSESSL_NONE : CURLUSESSL_ALL)) &&
-           TL_CURL_SET(SSL_VERIFYPEER, 1L) && TL_CURL_SET(SSL_VERIFYHOST, 2L) &&
-           TL_CURL_SET(SSLVERSION, (long)CURL_SSLVERSION_TLSv1_2) &&
-           (client->ca_file == NULL ||
-            (TL_CURL_SET(CAINFO, client->ca_file) && TL_CURL_SET(CAPATH, (const char *)NULL))) &&
+           tl_curl_verify(handle, client->ca_file) &&
            (client->user == NULL ||
             (TL_CURL_SET(USERNAME, client->user) &&
              (client->bearer.token != NULL || TL_CURL_SET(PASSWORD, client->password))));
@@ -76,8 +71,6 @@ CURL *tl_mail_client_open(struct tl_mail_client *client)
     if (client->handle != NULL)
         return client->handle;
     client->handle = tl_curl_handle_new();
-    if (client->handle == NULL)
-        tl_mem_out();
     if (!set_limits(client->handle, client->timeout_s) || !set_security(client->handle, client) ||
         !set_listener(client->handle, client))
         tl_mail_client_close(client);

@@ -1,6 +1,7 @@
 /* Reads outbound.yaml, and judges a destination by it. */
 #include "outbound.h"
 
+#include "base/tree.h"
 #include "fields/fields.h"
 
 #include "tl/basics.h"
@@ -107,8 +108,7 @@ enum tl_outbound_verdict tl_outbound_judge(const char *rule, const struct tl_des
 
 void tl_outbound_use(const char *genesis)
 {
-    const char *slash = strrchr(genesis, '/');
-    TL_TEXT(path, "%.*s" TL_OUTBOUND_FILE, slash != NULL ? (int)(slash - genesis) + 1 : 0, genesis);
+    TL_TEXT(path, "%.*s" TL_OUTBOUND_FILE, tl_folder_len(genesis), genesis);
 
     if (strcmp(path, list_path) != 0)
         TL_COPY(list_path, path);

@@ -69,14 +69,11 @@ static enum tl_status handle_need(struct tl_sftp *sftp, struct tl_why *why)
         return tl_why_set(why, TL_ERR_USAGE, "the address must begin with " SCHEME);
     sftp->handle = handle = tl_curl_handle_new();
     sftp->key_fd = -1;
-    if (handle == NULL)
-        tl_mem_out();
-    if (TL_CURL_SET(PROTOCOLS_STR, "sftp") && TL_CURL_SET(PROXY, "") && TL_CURL_SET(NOSIGNAL, 1L) &&
-        TL_CURL_SET(CONNECTTIMEOUT, CONNECT_S) && TL_CURL_SET(UPLOAD_BUFFERSIZE, UPLOAD_BYTES) &&
-        TL_CURL_SET(ERRORBUFFER, sftp->error) && TL_CURL_SET(LOW_SPEED_LIMIT, STALLED_BYTES) &&
-        TL_CURL_SET(LOW_SPEED_TIME, STALLED_S) && TL_CURL_SET(SSH_HOSTKEYFUNCTION, on_host_key) &&
-        TL_CURL_SET(SSH_HOSTKEYDATA, sftp) && TL_CURL_SET(USERNAME, sftp->user) &&
-        set_credential(handle, sftp))
+    if (tl_curl_confine(handle, "sftp") && TL_CURL_SET(CONNECTTIMEOUT, CONNECT_S) &&
+        TL_CURL_SET(UPLOAD_BUFFERSIZE, UPLOAD_BYTES) && TL_CURL_SET(ERRORBUFFER, sftp->error) &&
+        TL_CURL_SET(LOW_SPEED_LIMIT, STALLED_BYTES) && TL_CURL_SET(LOW_SPEED_TIME, STALLED_S) &&
+        TL_CURL_SET(SSH_HOSTKEYFUNCTION, on_host_key) && TL_CURL_SET(SSH_HOSTKEYDATA, sftp) &&
+        TL_CURL_SET(USERNAME, sftp->user) && set_credential(handle, sftp))
         return TL_OK;
     tl_sftp_close(sftp);
     return tl_why_set(why, TL_ERR_IO, "SFTP needs a curl library that was built with libssh2");

@@ -54,14 +54,9 @@ static void facts_read(CURL *handle, struct tl_site_answer *answer)
 
 static bool options_set(CURL *handle, const struct tl_site_question *question)
 {
-    return TL_CURL_SET(PROTOCOLS_STR, "http,https") && TL_CURL_SET(FOLLOWLOCATION, 0L) &&
-           TL_CURL_SET(PROXY, "") && TL_CURL_SET(NOSIGNAL, 1L) &&
-           TL_CURL_SET(TIMEOUT_MS, (long)question->timeout_ms) && TL_CURL_SET(SSL_VERIFYPEER, 1L) &&
-           TL_CURL_SET(SSL_VERIFYHOST, 2L) &&
-           TL_CURL_SET(SSLVERSION, (long)CURL_SSLVERSION_TLSv1_2) && TL_CURL_SET(CERTINFO, 1L) &&
-           TL_CURL_SET(URL, question->url) &&
-           (question->ca_file == NULL ||
-            (TL_CURL_SET(CAINFO, question->ca_file) && TL_CURL_SET(CAPATH, (const char *)NULL)));
+    return tl_curl_confine(handle, "http,https") && tl_curl_verify(handle, question->ca_file) &&
+           TL_CURL_SET(TIMEOUT_MS, (long)question->timeout_ms) && TL_CURL_SET(CERTINFO, 1L) &&
+           TL_CURL_SET(URL, question->url);
 }
 
 static enum tl_probe_end end_of(CURLcode result)
@@ -96,8 +91,6 @@ void tl_site_probe(const struct tl_site_question *question, struct tl_site_answe
         return;
     }
     handle = tl_curl_handle_new();
-    if (handle == NULL)
-        tl_mem_out();
     page = tl_buf(tl_mem_new(PAGE_BYTES + 1u, 1), PAGE_BYTES);
     if (options_set(handle, question) && TL_CURL_SET(WRITEFUNCTION, on_body) &&
         TL_CURL_SET(WRITEDATA, &page) && TL_CURL_SET(HEADERFUNCTION, on_header) &&

@@ -1,6 +1,7 @@
 /* Names of columns, compared as people write them. */
 #include "column.h"
 
+#include "base/among.h"
 #include "base/ascii.h"
 #include "base/words.h"
 
@@ -51,9 +52,8 @@ const char *tl_cell_error(struct tl_bytes cell)
         return NULL;
     if (tl_bytes_eq(cell, tl_bytes_str(TL_CELL_UNCOMPUTED)))
         return "a formula was never computed: open the workbook, save it and try again";
-    for (size_t i = 0; i < TL_COUNT(errors); i++)
-        if (tl_bytes_eq(cell, tl_bytes_str(errors[i])))
-            return "the cell holds a spreadsheet's error: correct its formula";
+    if (TL_IS_AMONG(cell, errors))
+        return "the cell holds a spreadsheet's error: correct its formula";
     return NULL;
 }
 

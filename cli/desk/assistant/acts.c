@@ -200,15 +200,13 @@ static void add_promises(struct act_planner *p)
 {
     const struct tl_reply_analysis *h = p->h;
     const int64_t cents = tl_json_count(h->meant) == 1 ? tl_promised_cents(h) : 0;
-    char day[TL_DATE_TEXT];
 
-    tl_date_text(day, tl_promised_on(h));
     TL_EACH_ITEM (debt, h->meant) {
         struct tl_json *act = add_for(p, TL_DID_PROMISE, debt);
 
         if (act == NULL)
             continue;
-        tl_json_set_str(act, "day", day);
+        tl_json_set_str(act, "day", TL_DATE(tl_promised_on(h)));
         tl_json_set_int(act, "amount_minor", cents > 0 ? cents : tl_debtor_debt_promisable(debt));
     }
 }

@@ -104,7 +104,6 @@ static void tell_promises(struct tl_business_email *b, struct tl_invoice_set lef
         const int32_t day = b->said.promised_on[first];
         struct tl_invoice_set same = {{false}};
         char words[TL_DATE_WORDS];
-        char date[11];
         struct tl_json *item;
 
         for (size_t i = first; i < tl_json_count(b->debts) && (left.has[first] || same.has[first]);
@@ -114,8 +113,7 @@ static void tell_promises(struct tl_business_email *b, struct tl_invoice_set lef
         }
         if (!same.has[first])
             continue;
-        tl_date_text(date, day);
-        if (day == TL_DATE_NONE || !tl_date_words(words, date, b->language, false)) {
+        if (day == TL_DATE_NONE || !tl_date_words(words, TL_DATE(day), b->language, false)) {
             tl_json_set(b->view, "asks_day", tl_business_numbers(b, &same));
             continue;
         }

@@ -1,6 +1,7 @@
 /* Finds the debts of a reply, and applies the rule (intents/ruling.h) to them. */
 #include "private.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/today.h"
@@ -205,8 +206,5 @@ enum tl_status tl_analysis_debts(struct tl_reply_analysis *h, const struct tl_re
 
 bool tl_debts_have(const struct tl_json *debts, const char *case_hex)
 {
-    TL_EACH_ITEM (debt, debts)
-        if (tl_json_has_str(debt, "case", case_hex))
-            return true;
-    return false;
+    return tl_json_find(debts, "case", case_hex) != NULL;
 }

@@ -1,6 +1,7 @@
 /* Finds which of several debts a consumer means. */
 #include "private.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 #include "intents/atoms.h"
 
@@ -34,10 +35,7 @@ struct talk_choice {
 
 const struct tl_json *tl_talk_debt_among(const struct tl_json *debts, const char *hex)
 {
-    TL_EACH_ITEM (debt, debts)
-        if (tl_json_has_str(debt, "case", hex))
-            return debt;
-    return NULL;
+    return tl_json_find(debts, "case", hex);
 }
 
 const struct tl_json *tl_talk_debt(const struct tl_reply_analysis *h)

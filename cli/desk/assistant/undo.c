@@ -54,12 +54,10 @@ static void add_form(struct assistant_undo *u, const struct tl_ask_row *form)
     const char *act = tl_json_has_str(form->notes, "topic", "dispute")             ? TL_DID_DISPUTE
                       : tl_json_has_str(form->notes, "topic", "original creditor") ? TL_DID_CREDITOR
                                                                                    : NULL;
-    char hex[TL_ID_TEXT_BYTES];
     char need[NEED_TEXT];
 
-    tl_hex(hex, tl_bytes(form->case_id.b, TL_ID_BYTES));
     if (act != NULL)
-        tl_json_set_int(u->relied, need_of(need, act, hex), 1);
+        tl_json_set_int(u->relied, need_of(need, act, TL_ID_TEXT(&form->case_id)), 1);
 }
 
 /* An email may be read after a question that came later, so the order is that of the acts. */

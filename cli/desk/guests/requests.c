@@ -1,6 +1,7 @@
 /* A collector asks the owner to approve a settlement or a suit, or to verify a debt. */
 #include "private.h"
 
+#include "base/among.h"
 #include "base/date_read.h"
 #include "base/today.h"
 #include "db/db_json.h"
@@ -133,10 +134,7 @@ enum tl_status tl_guest_requests_of(const struct tl_guest_view *v, const char *a
 
 const struct tl_json *tl_asking_among(const struct tl_json *rows, const char *id)
 {
-    TL_EACH_ITEM (row, rows)
-        if (tl_json_has_str(row, "request", id))
-            return row;
-    return NULL;
+    return tl_json_find(rows, "request", id);
 }
 
 /* ---- asking ---- */

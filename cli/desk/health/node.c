@@ -1,6 +1,7 @@
 /* Checks and metrics of the node, from one status. */
 #include "parts.h"
 
+#include "client/business_date.h"
 #include "client/names.h"
 #include "client/requests.h"
 
@@ -27,13 +28,7 @@ struct tl_node_health tl_node_health(struct tl_workspace *ws)
 /* 0 if the node has no such counter. */
 static uint64_t counter_of(const struct tl_node_health *node, const char *name)
 {
-    struct tl_list counters = node->status.counters;
-    struct tl_counter counter;
-
-    while (tl_list_next(&counters, &tl_counter_record, &counter))
-        if (tl_bytes_eq(counter.name, tl_bytes_str(name)))
-            return counter.value;
-    return 0;
+    return tl_counter_of(node->status.counters, name, 0);
 }
 
 void tl_node_checks(const struct tl_node_health *node, struct tl_health *health)

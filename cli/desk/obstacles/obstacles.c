@@ -1,5 +1,7 @@
 /* Says which states of a debt each operation is for (ADR 154). */
 #include "tl/guest_work.h"
+
+#include "base/among.h"
 #include "tl/operations.h"
 
 enum need {
@@ -110,10 +112,7 @@ static bool has_flag(const struct tl_json *s, const char *kind)
 {
     const struct tl_json *flags = tl_json_get(s, "flags");
 
-    TL_EACH_ITEM (flag, flags)
-        if (tl_json_has_str(flag, "kind", kind))
-            return true;
-    return false;
+    return tl_json_find(flags, "kind", kind) != NULL;
 }
 
 static bool is_suable(const struct tl_json *s)

@@ -2,6 +2,7 @@
 #include "call.h"
 
 #include "actions/act.h"
+#include "base/among.h"
 #include "base/moment.h"
 #include "base/today.h"
 #include "intents/ruling.h"
@@ -112,10 +113,8 @@ static void record_call(struct tl_incoming_call *c)
 
 static void say_once(struct tl_incoming_call *c, const char *text)
 {
-    TL_EACH_ITEM (item, c->out->said)
-        if (strcmp(tl_json_chars(item), text) == 0)
-            return;
-    tl_phone_say_text(c, text);
+    if (!tl_json_holds(c->out->said, text))
+        tl_phone_say_text(c, text);
 }
 
 static const struct tl_phrases *phrases_of(const struct tl_incoming_call *c)

@@ -162,14 +162,12 @@ bool tl_phone_read_back(struct tl_incoming_call *c)
 
 static void leave_to_staff(struct tl_incoming_call *c, const struct promisable *p, int32_t day)
 {
-    char date[TL_DATE_TEXT];
     char words[160];
 
-    tl_date_text(date, day);
     TL_FORMAT(words, "Called, and offered to pay %s by %s. The promise is not recorded.",
-              TL_MONEY(p->amount_minor, p->currency, TL_MONEY_FULL), date);
+              TL_MONEY(p->amount_minor, p->currency, TL_MONEY_FULL), TL_DATE(day));
     go_on(c, TL_SAY_PROMISE_WAITS);
-    tl_phone_pass_on(c, date, words);
+    tl_phone_pass_on(c, TL_DATE(day), words);
 }
 
 void tl_phone_promise(struct tl_incoming_call *c)

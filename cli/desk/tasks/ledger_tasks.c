@@ -1,6 +1,7 @@
 /* Finds the money, decisions and customers that wait for a person. */
 #include "tasks.h"
 
+#include "base/among.h"
 #include "base/ascii.h"
 #include "base/draft.h"
 #include "base/mem.h"
@@ -46,7 +47,7 @@ static void add_work(struct tl_tasks *t)
     struct tl_json *complaints = NULL;
 
     for (size_t i = 0; i < TL_COUNT(kinds); i++) {
-        const struct tl_json *kind = tl_survey_find(all, "kind", kinds[i][0]);
+        const struct tl_json *kind = tl_json_find(all, "kind", kinds[i][0]);
         struct tl_task task = {kinds[i][0],    "/work",
                                "Open",         COLLECTS,
                                .summed = true, .urgent = tl_json_get_int(kind, "near") > 0};
@@ -58,8 +59,8 @@ static void add_work(struct tl_tasks *t)
     }
     tl_task_count(
         t, (struct tl_task){"notice", "/work", "Open", COLLECTS, .summed = true, .urgent = true},
-        tl_json_get_int(tl_survey_find(all, "kind", "notice"), "near"),
-        "notice is near its deadline", "notices are near their deadline");
+        tl_json_get_int(tl_json_find(all, "kind", "notice"), "near"), "notice is near its deadline",
+        "notices are near their deadline");
     t->status = tl_today_complaints(t->ws, &complaints, t->why);
     tl_task_count(t, (struct tl_task){"complaint", "/work", "Open", TL_CAN_DECIDE, .summed = true},
                   (int64_t)tl_json_count(complaints),

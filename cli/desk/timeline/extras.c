@@ -46,18 +46,16 @@ static void add_note(const struct extra_notes *n, const char *case_id, const str
 static void take_notes(void *host, size_t index, const struct tl_answer *answer)
 {
     const struct extra_notes *n = host;
-    char hex[TL_ID_TEXT_BYTES];
     struct tl_personal data;
     struct tl_json *notes;
 
     if (answer->status != TL_OK ||
         tl_record_decode(&tl_personal_record, &data, answer->body) != TL_OK)
         return;
-    tl_hex(hex, tl_bytes(n->id[index].b, TL_ID_BYTES));
     for (unsigned field = 1; (notes = tl_notes_field(data.fields, field)) != NULL; field++) {
         TL_EACH_ITEM (note, notes)
             if (tl_json_chars(tl_json_at(note, 1)) != NULL)
-                add_note(n, hex, note);
+                add_note(n, TL_ID_TEXT(&n->id[index]), note);
         tl_json_free(notes);
     }
 }

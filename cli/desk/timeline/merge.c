@@ -209,7 +209,7 @@ static void finish(struct story *s, struct tl_json *event)
     if (s->request->purpose != NULL)
         tl_story_words(s->t, event);
     tl_json_set_str(own, "case", tl_json_get_str(event, "case"));
-    tl_casebook_own(s->t->book, own, false);
+    tl_casebook_own(s->t->book, own);
     tl_json_set(event, "number", tl_json_keep(tl_json_get(own, "number")));
     tl_json_free(own);
 }

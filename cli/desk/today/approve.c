@@ -1,6 +1,7 @@
 /* Answers a suit, offer, placement, sale or report that waits for the member's approval. */
 #include "survey.h"
 
+#include "base/among.h"
 #include "base/today.h"
 #include "pipeline/list.h"
 #include "result/emit.h"
@@ -138,7 +139,7 @@ static enum tl_status still_waits(const struct approval_answer *a)
     const struct tl_approval_request *request = a->request;
     struct tl_json *rows;
     enum tl_status status = tl_approvals_of(a->ws, &request->case_id, &rows, a->why);
-    const struct tl_json *row = tl_survey_find(rows, "what", request->what);
+    const struct tl_json *row = tl_json_find(rows, "what", request->what);
 
     if (status == TL_OK && row == NULL)
         status = tl_why_set(a->why, TL_ERR_NOT_FOUND, "this was answered or withdrawn already");

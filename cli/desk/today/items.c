@@ -1,6 +1,7 @@
 /* Writes and reads the lists and figures of a survey. */
 #include "survey.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 
 #include "tl/check.h"
@@ -59,14 +60,6 @@ struct tl_today_item tl_items_at(const struct tl_json *object, uint64_t at)
     item.has_place = place != NO_PLACE;
     item.place = (int16_t)(uint16_t)place;
     return item;
-}
-
-const struct tl_json *tl_survey_find(const struct tl_json *rows, const char *key, const char *text)
-{
-    TL_EACH_ITEM (row, rows)
-        if (strcmp(tl_json_get_str(row, key), text) == 0)
-            return row;
-    return NULL;
 }
 
 struct tl_json *tl_survey_sum(struct tl_json *sums, int64_t currency)

@@ -1,6 +1,7 @@
 /* Gives pages of a survey's lists, with each row as it is now. */
 #include "survey.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 #include "pipeline/list.h"
 #include "records/complaints.h"
@@ -112,8 +113,8 @@ enum tl_status tl_today_blocked(struct tl_workspace *ws, const struct tl_today_p
                                 struct tl_json **out, struct tl_why *why)
 {
     const struct tl_json *cause =
-        tl_survey_find(tl_json_get(tl_json_get(part->survey, "blocked"), "causes"), "key",
-                       part->of != NULL ? part->of : "");
+        tl_json_find(tl_json_get(tl_json_get(part->survey, "blocked"), "causes"), "key",
+                     part->of != NULL ? part->of : "");
     struct tl_json *rows = tl_json_array();
     struct tl_casebook *book;
     enum tl_status status = tl_workspace_book(ws, &book, why);

@@ -1,6 +1,7 @@
 /* Ranks the customers who need a person. */
 #include "survey.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "db/db_json.h"
@@ -137,12 +138,10 @@ static void add_kind(struct need_ranker *r, const struct tl_json *kind, enum ran
     for (uint64_t at = 0; at < tl_items_count(kind) && at < ITEMS_MAX; at++) {
         const bool enough = r->count - first >= wanted || checked >= r->wanted * LOOK_AHEAD;
         const struct tl_today_item item = tl_items_at(kind, at);
-        char hex[TL_ID_TEXT_BYTES];
 
         if (enough && at >= ITEMS_MIN)
             break;
-        tl_hex(hex, tl_bytes(item.case_id.b, TL_ID_BYTES));
-        if (joins(r, first, hex) || enough)
+        if (joins(r, first, TL_ID_TEXT(&item.case_id)) || enough)
             continue;
         checked++;
         r->reading.rows = tl_json_array();
@@ -173,9 +172,9 @@ static enum tl_status add_work(struct tl_workspace *ws, struct need_ranker *r,
     if (status != TL_OK)
         return status;
     r->reading.outlook = tl_outlook_with_facts(ws);
-    add_notices(r, tl_survey_find(all, "kind", "notice"));
+    add_notices(r, tl_json_find(all, "kind", "notice"));
     for (size_t i = 0; i < TL_COUNT(kinds); i++)
-        add_kind(r, tl_survey_find(all, "kind", kinds[i].kind), kinds[i].rank);
+        add_kind(r, tl_json_find(all, "kind", kinds[i].kind), kinds[i].rank);
     status = tl_db_status(r->reading.book->db, why);
     if (status == TL_OK)
         status = tl_outlook_status(r->reading.outlook, why);

@@ -1,6 +1,7 @@
 /* Serves the next call to one collector, through the same checks as an export for a dialer. */
 #include "survey.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/today.h"
@@ -298,7 +299,7 @@ static enum tl_status search(struct search *s, const struct tl_json *kinds)
     look_at_callbacks(s);
     for (int own = 1; own >= 0; own--)
         for (size_t i = 0; i < TL_COUNT(calls); i++)
-            look_through(s, tl_survey_find(kinds, "kind", calls[i]), own != 0);
+            look_through(s, tl_json_find(kinds, "kind", calls[i]), own != 0);
     if (s->status != TL_OK || s->checks < LONG_SEARCH)
         return s->status == TL_OK ? tl_db_status(db, s->why) : s->status;
     tl_db_begin(db);

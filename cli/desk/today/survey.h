@@ -33,8 +33,6 @@ void tl_items_put(struct tl_today_items *take, struct tl_json *object);
 uint64_t tl_items_count(const struct tl_json *object);
 struct tl_today_item tl_items_at(const struct tl_json *object, uint64_t at);
 
-/* The first row of an array with that text under the key, or NULL. */
-const struct tl_json *tl_survey_find(const struct tl_json *rows, const char *key, const char *text);
 /* Shares the row of an array of sums that is for this currency, and adds it first if it is new. */
 struct tl_json *tl_survey_sum(struct tl_json *sums, int64_t currency);
 

@@ -329,14 +329,13 @@ static void total_check(struct mt940 *m, bool credit, struct tl_bytes field)
     struct tl_bytes rest = tl_bank_from(field, digits + 3u);
     const bool agrees = amount_take(r, &rest, currency) == m->sum_minor[credit] &&
                         tl_bank_number(tl_bank_part(field, 0, digits)) == m->count[credit];
-    char sum[TL_MONEY_TEXT];
 
     m->has_totals = true;
     tl_bank_checked(&r->file->controls, agrees);
     if (!agrees)
         tl_bank_hold(r, "the report's total is \"%s\", but it has %" PRId64 " such entries of %s",
                      tl_bank_quoted(r, field), m->count[credit],
-                     tl_money_text(sum, m->sum_minor[credit], currency, TL_MONEY_FULL));
+                     TL_MONEY(m->sum_minor[credit], currency, TL_MONEY_FULL));
 }
 
 static void account_read(struct mt940 *m, struct tl_bytes field)

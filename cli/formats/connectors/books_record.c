@@ -84,19 +84,13 @@ const char *tl_books_record_fault(const struct tl_books_record *record)
     return shares_fit(record) ? NULL : "shares that do not fit its total";
 }
 
-static void text_write(struct tl_json *stored, const char *key, const char *text)
-{
-    if (tl_is_filled(text))
-        tl_json_set_str(stored, key, text);
-}
-
 struct tl_json *tl_books_record_write(const struct tl_books_record *record)
 {
     struct tl_json *stored = tl_json_object();
 
     tl_json_set_int(stored, "kind", record->kind);
     tl_json_set_int(stored, "state", record->state);
-#define WRITE(name) text_write(stored, #name, record->name);
+#define WRITE(name) tl_json_set_filled(stored, #name, record->name);
     TL_BOOKS_TEXTS(WRITE)
     tl_json_set_int(stored, "dated_on", record->dated_on);
     tl_json_set_int(stored, "due_on", record->due_on);

@@ -13,6 +13,7 @@
 #include "tl/check.h"
 #include "tl/clock.h"
 
+#include <glib.h>
 #include <strings.h>
 
 #define ANSWER_MAX    (64u << 20)
@@ -106,11 +107,6 @@ static enum tl_status exchange_run(struct exchange *exchange, struct tl_why *why
     }
 }
 
-static char *joined(const char *first, const char *second, const char *third)
-{
-    return tl_text_print("%s%s%s", first, second, third);
-}
-
 static size_t pairs_count(const struct tl_query_pair *pairs)
 {
     size_t count = 0;
@@ -118,16 +114,6 @@ static size_t pairs_count(const struct tl_query_pair *pairs)
     while (pairs != NULL && pairs[count].name != NULL)
         count++;
     return count;
-}
-
-static char *url_of(const struct tl_books_session *session, const struct tl_books_call *call)
-{
-    const size_t count = pairs_count(call->query);
-    char *start = joined(session->address, call->path, count > 0 ? "?" : "");
-    char *url = tl_query_write(start, call->query, count);
-
-    tl_mem_free(start);
-    return url;
 }
 
 /* NULL: the call is a GET. */
@@ -142,9 +128,9 @@ static enum tl_status send_as(struct exchange *exchange, const struct tl_books_c
                               const char *bearer, struct tl_why *why)
 {
     char *authorization = call->authorization != NULL
-                              ? joined("Authorization: ", call->authorization, "")
-                              : joined("Authorization: Bearer ", bearer, "");
-    char *accept = joined("Accept: ", call->accept != NULL ? call->accept : "application/json", "");
+                              ? g_strconcat("Authorization: ", call->authorization, NULL)
+                              : g_strconcat("Authorization: Bearer ", bearer, NULL);
+    TL_TEXT(accept, "Accept: %s", call->accept != NULL ? call->accept : "application/json");
     const char *headers[HEADERS_MAX + 4u] = {authorization, accept};
     size_t count = 2;
     enum tl_status status;
@@ -160,7 +146,6 @@ static enum tl_status send_as(struct exchange *exchange, const struct tl_books_c
     status = exchange_run(exchange, why);
     exchange->request.headers = NULL;
     tl_mem_free_secret(authorization);
-    tl_mem_free(accept);
     return status;
 }
 
@@ -232,7 +217,8 @@ static enum tl_status answer_take(const struct exchange *exchange, const struct 
 enum tl_status tl_books_call(struct tl_books_session *session, const struct tl_books_call *call,
                              struct tl_books_answer *answer, struct tl_why *why)
 {
-    char *url = url_of(session, call);
+    TL_TEXT(start, "%s%s%s", session->address, call->path, pairs_count(call->query) > 0 ? "?" : "");
+    char *url = tl_query_write(start, call->query, pairs_count(call->query));
     char *body = body_of(call);
     struct exchange *exchange = exchange_new(session, url);
     enum tl_status status;

@@ -6,6 +6,7 @@
 
 #include "exact_json.h"
 
+#include "base/among.h"
 #include "lists/texts.h"
 
 #define DAY_MS           INT64_C(86400000)
@@ -114,21 +115,13 @@ static const char *joined(struct xero_record_intake *t, const char *first, const
     return tl_texts_print(&t->texts, "%s%s%s", first, between, second);
 }
 
-/* Xero lists each type of address and phone, also the empty ones. */
-static const struct tl_json *typed(const struct tl_json *rows, const char *key, const char *type)
-{
-    TL_EACH_ITEM (row, rows)
-        if (tl_json_has_str(row, key, type))
-            return row;
-    return NULL;
-}
-
 /* True: it says enough to be used. */
 static bool address_read(struct xero_record_intake *t, const char *type)
 {
     static const char *const lines[] = {"AddressLine1", "AddressLine2", "AddressLine3",
                                         "AddressLine4"};
-    const struct tl_json *address = typed(tl_json_get(t->row, "Addresses"), "AddressType", type);
+    const struct tl_json *address =
+        tl_json_find(tl_json_get(t->row, "Addresses"), "AddressType", type);
     struct tl_books_record *record = &t->record;
 
     record->street = "";
@@ -144,7 +137,7 @@ static bool address_read(struct xero_record_intake *t, const char *type)
 
 static bool phone_read(struct xero_record_intake *t, const char *type)
 {
-    const struct tl_json *phone = typed(tl_json_get(t->row, "Phones"), "PhoneType", type);
+    const struct tl_json *phone = tl_json_find(tl_json_get(t->row, "Phones"), "PhoneType", type);
     const char *number = tl_json_get_str(phone, "PhoneNumber");
     const char *country = tl_json_get_str(phone, "PhoneCountryCode");
 

@@ -3,6 +3,7 @@
 
 #include "heading_table.h"
 
+#include "base/among.h"
 #include "base/latin.h"
 #include "base/words.h"
 
@@ -35,10 +36,7 @@ static bool is_filler(const char *word)
                                           "la",  "le",  "les", "of",   "the",   "to", "eur",
                                           "usd", "gbp", "chf", "euro", "euros", "mxn"};
 
-    for (size_t i = 0; i < TL_COUNT(fillers); i++)
-        if (strcmp(word, fillers[i]) == 0)
-            return true;
-    return false;
+    return TL_IS_AMONG(word, fillers);
 }
 
 static void word_end(struct words *w, size_t *at, size_t *start)

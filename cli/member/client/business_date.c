@@ -9,19 +9,24 @@
 #include "tl/days.h"
 #include "tl/entry.h"
 
+uint64_t tl_counter_of(struct tl_list counters, const char *name, uint64_t unless)
+{
+    struct tl_counter counter;
+
+    while (tl_list_next(&counters, &tl_counter_record, &counter))
+        if (tl_bytes_eq(counter.name, tl_bytes_str(name)))
+            return counter.value;
+    return unless;
+}
+
 enum tl_status tl_business_work(struct tl_client *client, int32_t *closed_on, bool *left,
                                 struct tl_why *why)
 {
     struct tl_node_status status;
-    struct tl_counter counter;
-    enum tl_status result = tl_ask_status(client, &status, why);
+    const enum tl_status result = tl_ask_status(client, &status, why);
 
     *closed_on = result == TL_OK ? status.business_date : TL_DATE_NONE;
-    *left = false;
-    while (result == TL_OK && tl_list_next(&status.counters, &tl_counter_record, &counter)) {
-        if (tl_bytes_eq(counter.name, tl_bytes_str(TL_COUNTER_WORK)))
-            *left = counter.value != 0;
-    }
+    *left = result == TL_OK && tl_counter_of(status.counters, TL_COUNTER_WORK, 0) != 0;
     return result;
 }
 
@@ -34,18 +39,11 @@ enum tl_status tl_business_date(struct tl_client *client, int32_t *closed_on, st
 
 struct tl_day_limit tl_day_limit_of(struct tl_list counters)
 {
-    struct tl_day_limit limit = {.over_on = TL_DATE_MAX};
-    struct tl_counter counter;
+    const uint64_t over_on = tl_counter_of(counters, TL_COUNTER_DAY_OVER, TL_DATE_MAX);
+    const uint64_t next_s = tl_counter_of(counters, TL_COUNTER_NEXT_DAY_OVER, 0);
 
-    while (tl_list_next(&counters, &tl_counter_record, &counter)) {
-        if (tl_bytes_eq(counter.name, tl_bytes_str(TL_COUNTER_DAY_OVER)) &&
-            counter.value < TL_DATE_MAX)
-            limit.over_on = (int32_t)counter.value;
-        if (tl_bytes_eq(counter.name, tl_bytes_str(TL_COUNTER_NEXT_DAY_OVER)) &&
-            counter.value < INT64_MAX / 2)
-            limit.next_over_s = (int64_t)counter.value;
-    }
-    return limit;
+    return (struct tl_day_limit){.over_on = over_on < TL_DATE_MAX ? (int32_t)over_on : TL_DATE_MAX,
+                                 .next_over_s = next_s < INT64_MAX / 2 ? (int64_t)next_s : 0};
 }
 
 enum tl_status tl_day_limit_ask(struct tl_client *client, struct tl_day_limit *limit,

@@ -16,6 +16,8 @@ struct tl_day_limit {
     int32_t over_on;     /* the last of them; TL_DATE_MAX: the ledger has no such limit */
     int64_t next_over_s; /* Unix time at which the day after it is over */
 };
+/* A counter of a node's status by its name, or `unless` if the node has none. */
+uint64_t tl_counter_of(struct tl_list counters, const char *name, uint64_t unless);
 /* From the counters of a node's status. */
 struct tl_day_limit tl_day_limit_of(struct tl_list counters);
 TL_MUST_USE enum tl_status tl_day_limit_ask(struct tl_client *client, struct tl_day_limit *limit,

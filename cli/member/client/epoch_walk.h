@@ -8,7 +8,16 @@
 #include "tl/epoch.h"
 #include "tl/why.h"
 
-/* tl_epoch_walk walks an epoch file to its last epoch; *epoch borrows both. */
+/* Each epoch as a chain is walked, from 0 on; `from` is its first height. */
+struct tl_epochs_visit {
+    void (*epoch)(void *host, const struct tl_epoch *epoch, uint64_t from);
+    void *host;
+};
+/* These walk an epoch file (tl_epoch_chain) from the genesis file to its newest epoch, which
+ * borrows both.  `visit` may be NULL. */
+TL_MUST_USE enum tl_status tl_epochs_walk(struct tl_epoch *epoch, struct tl_bytes file,
+                                          const struct tl_genesis_file *genesis,
+                                          const struct tl_epochs_visit *visit, struct tl_why *why);
 TL_MUST_USE enum tl_status tl_epoch_walk(struct tl_epoch *epoch, struct tl_bytes file,
                                          const struct tl_genesis_file *genesis, struct tl_why *why);
 

@@ -3,6 +3,8 @@
  * these lists to the contract. */
 #include "findings.h"
 
+#include "base/among.h"
+
 #include "tl/basics.h"
 #include "tl/days.h"
 #include "tl/law.h"
@@ -43,10 +45,7 @@ bool tl_finding_voids(struct tl_bytes why)
         "this person owes the debt already",
     };
 
-    for (size_t i = 0; i < TL_COUNT(voiding); i++)
-        if (tl_bytes_eq(why, tl_bytes_str(voiding[i])))
-            return true;
-    return false;
+    return TL_IS_AMONG(why, voiding);
 }
 
 bool tl_finding_moves_no_money(struct tl_bytes why)
@@ -55,10 +54,7 @@ bool tl_finding_moves_no_money(struct tl_bytes why)
         "money came in since the judgment: adjust what is owed to what it found",
         "a debt taken on in service is not capped"};
 
-    for (size_t i = 0; i < TL_COUNT(recorded); i++)
-        if (tl_bytes_eq(why, tl_bytes_str(recorded[i])))
-            return true;
-    return tl_finding_voids(why);
+    return TL_IS_AMONG(why, recorded) || tl_finding_voids(why);
 }
 
 const char *tl_finding_breach(struct tl_bytes why)

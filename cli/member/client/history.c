@@ -4,6 +4,7 @@
 #include "block_heads.h"
 #include "requests.h"
 
+#include "business_date.h"
 #include "tl/clock.h"
 
 #include <inttypes.h>
@@ -30,16 +31,6 @@ static bool nobody_has_more(const struct tl_node_status *node)
     return true;
 }
 
-static bool is_rejoining(struct tl_list counters)
-{
-    struct tl_counter counter;
-
-    while (tl_list_next(&counters, &tl_counter_record, &counter))
-        if (tl_bytes_eq(counter.name, tl_bytes_str(TL_COUNTER_REJOINING)))
-            return counter.value != 0;
-    return false;
-}
-
 /* TL_ERR_EARLY: the node gives a header only once it is on its disk. */
 static enum tl_status compare_header(struct tl_client *client, const struct tl_block_mark *mark,
                                      enum tl_history_is *is, struct tl_why *why)
@@ -61,9 +52,10 @@ static enum tl_status look(struct tl_client *client, const struct tl_block_mark 
 
     if (status != TL_OK)
         return status;
-    *out = (struct tl_history){TL_HISTORY_SAME,    {node.height, node.block_hash},
-                               node.log_size,      node.leaves_from,
-                               node.business_date, is_rejoining(node.counters)};
+    *out = (struct tl_history){
+        TL_HISTORY_SAME,    {node.height, node.block_hash},
+        node.log_size,      node.leaves_from,
+        node.business_date, tl_counter_of(node.counters, TL_COUNTER_REJOINING, 0) != 0};
     if (mark->height == 0 || tl_block_mark_eq(mark, &out->tip))
         return TL_OK;
     if (node.height > mark->height)

@@ -11,46 +11,32 @@
 #define SHOWN_KEY_BYTES 8u
 #define LAST_DAY        2932896u /* 9999-12-31 */
 
-static struct tl_json *text_of(FILE *stream, char **text)
-{
-    struct tl_json *result;
-
-    (void)fclose(stream);
-    result = tl_json_filled(*text);
-    tl_mem_free(*text);
-    return result;
-}
-
 struct tl_json *tl_members_words(const struct tl_genesis *genesis, uint32_t members)
 {
-    char *text;
-    size_t len;
-    FILE *to = tl_mem_stream(&text, &len);
+    TL_EMPTY_TEXT(text);
     struct tl_member member;
 
     for (uint32_t i = 0; tl_genesis_member(genesis, i, &member); i++)
         if ((members >> i & 1u) != 0)
-            (void)fprintf(to, "%s%.*s", ftell(to) > 0 ? ", " : "", ID(member));
-    return text_of(to, &text);
+            tl_text_add(&text, "%s%.*s", text[0] != '\0' ? ", " : "", ID(member));
+    return tl_json_filled(text);
 }
 
 struct tl_json *tl_successions_words(const struct tl_genesis *genesis)
 {
-    char *text;
-    size_t len;
-    FILE *to = tl_mem_stream(&text, &len);
+    TL_EMPTY_TEXT(text);
     struct tl_list all = genesis->successions;
     struct tl_succession one;
 
     while (tl_list_next(&all, &tl_succession_record, &one)) {
         struct tl_missing_member missing;
 
-        (void)fprintf(to, "%sa break after block %" PRIu64 ", without", ftell(to) > 0 ? "; " : "",
-                      one.height);
+        tl_text_add(&text, "%sa break after block %" PRIu64 ", without",
+                    text[0] != '\0' ? "; " : "", one.height);
         while (tl_list_next(&one.missing, &tl_missing_member_record, &missing))
-            (void)fprintf(to, " %.*s%s", ID(missing), one.missing.count > 0 ? "," : "");
+            tl_text_add(&text, " %.*s%s", ID(missing), one.missing.count > 0 ? "," : "");
     }
-    return text_of(to, &text);
+    return tl_json_filled(text);
 }
 
 /* ---- a plan ---- */

@@ -9,20 +9,11 @@
 #define TL_NAMES_H
 
 #include "client.h"
+#include "epoch_walk.h"
 
 #include "tl/case_receipt.h"
 #include "tl/epoch.h"
 
-/* Each epoch as a chain is walked, from 0 on; `from` is its first height. */
-struct tl_epochs_visit {
-    void (*epoch)(void *host, const struct tl_epoch *epoch, uint64_t from);
-    void *host;
-};
-/* tl_epochs_walk walks an epoch file (tl_epoch_chain) from the genesis file to its
- * newest epoch, which borrows the file's bytes.  `visit` may be NULL. */
-TL_MUST_USE enum tl_status tl_epochs_walk(struct tl_epoch *epoch, struct tl_bytes file,
-                                          const struct tl_genesis_file *genesis,
-                                          const struct tl_epochs_visit *visit, struct tl_why *why);
 /* tl_epochs_ask gets a node's epoch file; the bytes live until the next call to it. */
 TL_MUST_USE enum tl_status tl_epochs_ask(struct tl_client *client, struct tl_bytes *file,
                                          struct tl_why *why);

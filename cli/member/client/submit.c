@@ -463,14 +463,12 @@ enum tl_status tl_submitter_flush(struct tl_submitter *s, struct tl_why *why)
     return status == TL_OK ? count_deferred(s, why) : status;
 }
 
-enum tl_status tl_submit_one(struct tl_client *client, struct tl_bytes entry, const char *promises,
+enum tl_status tl_submit_one(struct tl_client *client, struct tl_bytes entry,
                              struct tl_submitted_counts *counts, struct tl_why *why)
 {
     struct tl_submitter *s = NULL;
     enum tl_status status = tl_submitter_open(&s, client, 1, why);
 
-    if (status == TL_OK)
-        status = tl_submitter_promises(s, promises, why);
     if (status == TL_OK)
         status = tl_submitter_add(s, entry, why);
     if (status == TL_OK)

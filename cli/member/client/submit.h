@@ -72,12 +72,10 @@ const struct tl_submitted_span *tl_submitter_spans(const struct tl_submitter *su
 struct tl_client *tl_submitter_client(const struct tl_submitter *submitter);
 void tl_submitter_close(struct tl_submitter *submitter);
 
-/* tl_submit_one writes one entry and waits until it is final; with a promise kept
- * in `promises` when that is not NULL.  When the contract drops the entry as a repeat
- * (repeats.h): TL_OK if it is one, TL_ERR_CONFLICT if its content differs, TL_ERR_PRUNED if the
- * node cannot tell. */
+/* tl_submit_one writes one entry and waits until it is final.  When the contract drops the entry as
+ * a repeat (repeats.h): TL_OK if it is one, TL_ERR_CONFLICT if its content differs, TL_ERR_PRUNED
+ * if the node cannot tell. */
 TL_MUST_USE enum tl_status tl_submit_one(struct tl_client *client, struct tl_bytes entry,
-                                         const char *promises, struct tl_submitted_counts *counts,
-                                         struct tl_why *why);
+                                         struct tl_submitted_counts *counts, struct tl_why *why);
 
 #endif

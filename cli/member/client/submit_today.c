@@ -13,7 +13,7 @@ enum tl_status tl_submit_entry(struct tl_client *client, const struct tl_entry *
     struct tl_buf bytes = tl_buf(memory, TL_ENTRY_BYTES_MAX);
     enum tl_status status =
         tl_entry_encode(&bytes, entry, body)
-            ? tl_submit_one(client, tl_buf_bytes(&bytes), NULL, done, why)
+            ? tl_submit_one(client, tl_buf_bytes(&bytes), done, why)
             : tl_why_set(why, TL_ERR_LIMIT, "the content is too long for one entry");
 
     tl_mem_free(memory);

@@ -393,19 +393,15 @@ enum tl_status tl_inbox_release(const char *top, struct tl_why *why)
 
 void tl_inbox_prune(const char *top, int32_t before)
 {
+    char done[TL_PATH_MAX];
     char path[TL_PATH_MAX];
-    const struct dirent *item;
-    DIR *dir;
 
-    path_of(path, (const char *const[]){top, "done"}, 2);
-    dir = opendir(path);
-    while (dir != NULL && (item = readdir(dir)) != NULL) {
+    path_of(done, (const char *const[]){top, "done"}, 2);
+    TL_EACH_FILE (file, done, NULL, NULL) {
         int32_t day;
 
-        path_of(path, (const char *const[]){top, "done", item->d_name}, 3);
-        if (tl_date_parse(tl_bytes_str(item->d_name), &day) && day < before)
+        path_of(path, (const char *const[]){top, "done", file.name}, 3);
+        if (tl_date_parse(tl_bytes_str(file.name), &day) && day < before)
             tl_tree_remove(path);
     }
-    if (dir != NULL)
-        (void)closedir(dir);
 }

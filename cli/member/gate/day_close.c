@@ -96,16 +96,14 @@ static enum tl_status tell(struct tl_workspace *ws, const struct day_closure *c,
 {
     struct tl_json *row = tl_json_object();
     char text[TL_DAY_LIMIT_TEXT];
-    char date[TL_DATE_TEXT];
 
-    tl_date_text(date, c->closed_on);
     if (c->days > 0 && c->closed_on >= tl_today())
         tl_warn(tl_workspace_listener(ws), "catch_up",
                 "%s is closed before it is over: its deadlines have passed, and work lists are now "
                 "for the next day",
-                date);
+                TL_DATE(c->closed_on));
     tl_json_set_int(row, "days_closed", (int64_t)c->days);
-    tl_json_set_str(row, "business_date", date);
+    tl_json_set_str(row, "business_date", TL_DATE(c->closed_on));
     if (must_wait(c)) {
         tl_inform(tl_workspace_listener(ws), NULL, "%s",
                   tl_day_limit_text(text, &c->limit, c->closed_on + 1));

@@ -246,7 +246,6 @@ static struct tl_json *summary_of(const struct tl_import_report *report)
     struct tl_json *row = TL_OBJECT(
         TL_INT("rows", (int64_t)batch->rows), TL_INT("mapped", (int64_t)batch->mapped),
         TL_INT("skipped", (int64_t)batch->skipped), TL_INT("rejected", (int64_t)batch->rejected));
-    char date[11];
 
     if (batch->rejected > 0)
         tl_json_set_str(row, "quarantine", batch->quarantine_path);
@@ -264,13 +263,12 @@ static struct tl_json *summary_of(const struct tl_import_report *report)
         add_faults(row, report->faults, report->listener);
     if (result == NULL)
         return row;
-    tl_date_text(date, result->closed_on);
     if (result->deferred > 0)
         tl_json_set_int(row, "deferred", (int64_t)result->deferred);
     if (result->people > 0)
         tl_json_set_int(row, "people", (int64_t)result->people);
     tl_json_set_int(row, "days_closed", (int64_t)result->days);
-    tl_json_set_str(row, "business_date", date);
+    tl_json_set_str(row, "business_date", TL_DATE(result->closed_on));
     if (result->submitted.envelopes > 0)
         tl_json_set_int(row, "height", (int64_t)result->submitted.height);
     tl_json_set_int(row, "time_ms", (int64_t)result->time_ms);

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "base/tree.h"
 #include "db/db_load.h"
 
 #include "tl/basics.h"
@@ -50,8 +51,7 @@ static int64_t continued(const struct tl_import_run *run, const struct tl_cell c
 
 void tl_run_begin(struct tl_import_run *run)
 {
-    const char *slash = strrchr(run->path, '/');
-    const char *name = slash != NULL ? slash + 1 : run->path;
+    const char *name = tl_file_name(run->path);
     struct tl_cell cells[] = {tl_cell_text(run->kind),
                               tl_cell_text(run->source),
                               tl_cell_blob(tl_bytes(run->file_hash.b, TL_HASH_BYTES)),

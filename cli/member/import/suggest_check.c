@@ -1,6 +1,7 @@
 /* Reads the file as a list of open items, and compares that with what the mapping would record. */
 #include "suggest_check.h"
 
+#include "base/among.h"
 #include "base/tell.h"
 #include "intake/column.h"
 #include "lists/open_list.h"
@@ -17,10 +18,7 @@ static bool is_harmless(const char *key)
                                        "currency",       "due_on",   "customer_name",
                                        "blank_customer", "status",   "payment_status"};
 
-    for (size_t i = 0; i < TL_COUNT(keys); i++)
-        if (strcmp(key, keys[i]) == 0)
-            return true;
-    return false;
+    return TL_IS_AMONG(key, keys);
 }
 
 static enum tl_status list_read(struct tl_open_list *list, struct tl_open_list_request request,

@@ -1,6 +1,8 @@
 /* Reads an entry in JSON into a request. */
 #include "request.h"
 
+#include "base/among.h"
+
 static enum tl_status read_date(struct tl_when *when, const char *text, struct tl_why *why)
 {
     when->date.given = true;
@@ -52,10 +54,7 @@ static bool is_known(const char *key)
 {
     static const char *const keys[] = {"type", "case", "date", "at", "ref", "body", "not_personal"};
 
-    for (size_t i = 0; i < TL_COUNT(keys); i++)
-        if (strcmp(key, keys[i]) == 0)
-            return true;
-    return false;
+    return TL_IS_AMONG(key, keys);
 }
 
 static enum tl_status read_key(struct tl_post_request *request, const char *key,

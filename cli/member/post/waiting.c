@@ -147,36 +147,27 @@ static void hold(struct tl_records *records, const struct tl_write *write, const
                                                              .text = text});
 }
 
-static struct tl_bytes sealed_new(const struct tl_records *records, const struct operation *op)
-{
-    struct tl_json *entries = tl_json_array();
-    struct tl_bytes sealed;
-
-    for (size_t i = 0; i < op->count; i++)
-        tl_json_add(entries, tl_json_hex(op->write[i]->entry));
-    sealed = tl_sealed_new(records, op->id, entries);
-    tl_json_free(entries);
-    return sealed;
-}
-
 /* A submission waits for its key's turn, and then twice as long for the block. */
 static void store(const struct tl_waiting_batch *b, const struct operation *op, uint64_t from_leaf)
 {
     const int64_t wait_s = 3 * (int64_t)(b->ws->config.timeout_ms / 1000u + 1u);
-    const struct tl_bytes sealed = sealed_new(b->records, op);
+    struct tl_json *entries = tl_json_array();
+
+    for (size_t i = 0; i < op->count; i++)
+        tl_json_add(entries, tl_json_hex(op->write[i]->entry));
+    TL_SEALED(sealed, b->records, op->id, entries);
+    tl_json_free(entries);
 
     tl_db_put(b->records->db,
               "INSERT INTO waiting_entry VALUES (?, ?, ?, ?, ?, ?, ?, 0, ?) ON CONFLICT (id) DO"
               " UPDATE SET busy_s = excluded.busy_s, for_person = 0",
               TL_VALUES(op->id, b->mark, (int64_t)tl_clock_wall_ms(), op->write - b->writes,
                         b->ws->guest, (int64_t)from_leaf,
-                        tl_now_s() + (wait_s < BUSY_S_MAX ? wait_s : BUSY_S_MAX),
-                        tl_cell_blob(sealed)));
+                        tl_now_s() + (wait_s < BUSY_S_MAX ? wait_s : BUSY_S_MAX), sealed));
     for (size_t i = 0; i < op->count; i++) {
         hold(b->records, op->write[i], op->id, NULL);
         op->write[i]->stored = true;
     }
-    tl_mem_free((void *)sealed.ptr);
 }
 
 static uint64_t log_size(struct tl_workspace *ws)

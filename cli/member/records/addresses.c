@@ -43,9 +43,9 @@ void tl_address_keep(struct tl_records *records, const struct tl_address_key *ke
                      const struct tl_json *words, bool replaces)
 {
     char hex[TL_ID_TEXT_BYTES];
-    const struct tl_bytes sealed = tl_sealed_new(records, key->address.text, words);
+    TL_SEALED(sealed, records, key->address.text, words);
     const struct tl_cell cells[] = {KEY_CELLS(hex, key), tl_cell_text(key->customer.text),
-                                    tl_cell_int((int64_t)tl_clock_wall_ms()), tl_cell_blob(sealed)};
+                                    tl_cell_int((int64_t)tl_clock_wall_ms()), sealed};
 
     tl_db_put(records->db,
               replaces ? "INSERT INTO address VALUES (?, ?, ?, ?, ?, 0, 0, ?) ON CONFLICT (case_id,"
@@ -53,20 +53,12 @@ void tl_address_keep(struct tl_records *records, const struct tl_address_key *ke
                        : "INSERT INTO address VALUES (?, ?, ?, ?, ?, 0, 0, ?) ON CONFLICT DO"
                          " NOTHING",
               cells, 6);
-    tl_mem_free((void *)sealed.ptr);
 }
-
-struct address_reader {
-    struct tl_records *records;
-    const char *alias;
-    struct tl_json *words;
-    struct tl_address_pin pin;
-};
 
 struct tl_json *tl_addresses_kept(struct tl_records *records, const struct tl_id *id,
                                   uint8_t debtor)
 {
-    struct address_reader r = {.records = records, .words = tl_json_array()};
+    struct tl_json *all = tl_json_array();
 
     TL_FEW_ROWS (row, records->db,
                  "SELECT address, sealed FROM address WHERE case_id = ? AND debtor = ?"
@@ -76,11 +68,11 @@ struct tl_json *tl_addresses_kept(struct tl_records *records, const struct tl_id
         struct tl_json *words;
 
         TL_ROW_COPY(alias.text, row, "address");
-        words = tl_sealed_open(r.records, alias.text, tl_row_cell(row, "sealed"));
+        words = tl_sealed_open(records, alias.text, tl_row_cell(row, "sealed"));
         if (words != NULL)
-            tl_json_add(r.words, words);
+            tl_json_add(all, words);
     }
-    return r.words;
+    return all;
 }
 
 #define OF_PERSON                                                                                  \
@@ -127,21 +119,21 @@ struct tl_address_pin tl_address_pin_of(struct tl_records *records,
                                         const struct tl_address_key *key, enum tl_use use,
                                         struct tl_json **words)
 {
-    struct address_reader r = {.records = records,
-                               .alias = words != NULL ? key->address.text : NULL};
+    struct tl_address_pin pin = {.ended_leaf = 0};
     char hex[TL_ID_TEXT_BYTES];
+
+    if (words != NULL)
+        *words = NULL;
 
     TL_FIRST_ROW (row, records->db,
                   "SELECT entry, ended_leaf, sealed FROM address_consent" OF_KEY " AND kind = ?",
                   (const struct tl_cell[]){KEY_CELLS(hex, key), tl_cell_int(use)}, 4) {
-        TL_ROW_COPY(r.pin.entry, row, "entry");
-        r.pin.ended_leaf = (uint64_t)tl_row_int(row, "ended_leaf");
-        if (r.alias != NULL)
-            r.words = tl_sealed_open(r.records, r.alias, tl_row_cell(row, "sealed"));
+        TL_ROW_COPY(pin.entry, row, "entry");
+        pin.ended_leaf = (uint64_t)tl_row_int(row, "ended_leaf");
+        if (words != NULL)
+            *words = tl_sealed_open(records, key->address.text, tl_row_cell(row, "sealed"));
     }
-    if (words != NULL)
-        *words = r.words;
-    return r.pin;
+    return pin;
 }
 
 void tl_address_pin_set(struct tl_records *records, const struct tl_address_key *key,
@@ -149,16 +141,13 @@ void tl_address_pin_set(struct tl_records *records, const struct tl_address_key 
                         const struct tl_json *words)
 {
     char hex[TL_ID_TEXT_BYTES];
-    const struct tl_bytes sealed =
-        words != NULL ? tl_sealed_new(records, key->address.text, words) : TL_BYTES_NONE;
+    TL_SEALED(sealed, records, key->address.text, words);
     const struct tl_cell cells[] = {KEY_CELLS(hex, key), tl_cell_int(use), tl_cell_text(pin->entry),
-                                    tl_cell_int((int64_t)pin->ended_leaf),
-                                    words != NULL ? tl_cell_blob(sealed) : tl_cell_text(NULL)};
+                                    tl_cell_int((int64_t)pin->ended_leaf), sealed};
 
     tl_db_put(records->db,
               "INSERT INTO address_consent VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (case_id,"
               " debtor, address, kind) DO UPDATE SET entry = excluded.entry,"
               " ended_leaf = excluded.ended_leaf, sealed = excluded.sealed",
               cells, 7);
-    tl_mem_free((void *)sealed.ptr);
 }

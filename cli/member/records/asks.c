@@ -15,50 +15,36 @@ static const char *notes_id(char out[NOTES_ID], const char *id)
     return out;
 }
 
-struct question_reader {
-    struct tl_records *records;
-    struct tl_ask_row *row;
-    struct tl_json *list;
-};
-
-static void take_ask(const struct question_reader *r, const struct tl_db_row *found)
-{
-    char id[NOTES_ID];
-
-    *r->row = (struct tl_ask_row){.debtor = (uint8_t)tl_row_int(found, "debtor"),
-                                  .due_on = (int32_t)tl_row_int(found, "due_on"),
-                                  .unread = tl_row_int(found, "unread") != 0};
-    TL_ROW_COPY(r->row->id, found, "id");
-    r->row->has_case = tl_cell_to_case(&r->row->case_id, tl_row_cell(found, "case_id"));
-    r->row->notes =
-        tl_sealed_open(r->records, notes_id(id, r->row->id), tl_row_cell(found, "sealed"));
-}
-
 bool tl_ask_row_read(struct tl_records *records, const char *id, struct tl_ask_row *out)
 {
     *out = (struct tl_ask_row){.id = ""};
     TL_FIRST_ROW (found, records->db,
                   "SELECT id, case_id, debtor, due_on, unread, sealed FROM ask WHERE id = ?",
-                  TL_VALUES(id))
-        take_ask(&(struct question_reader){.records = records, .row = out}, found);
+                  TL_VALUES(id)) {
+        char notes[NOTES_ID];
+
+        *out = (struct tl_ask_row){.debtor = (uint8_t)tl_row_int(found, "debtor"),
+                                   .due_on = (int32_t)tl_row_int(found, "due_on"),
+                                   .unread = tl_row_int(found, "unread") != 0};
+        TL_ROW_COPY(out->id, found, "id");
+        out->has_case = tl_cell_to_case(&out->case_id, tl_row_cell(found, "case_id"));
+        out->notes =
+            tl_sealed_open(records, notes_id(notes, out->id), tl_row_cell(found, "sealed"));
+    }
     return out->id[0] != '\0';
 }
 
 void tl_ask_row_keep(struct tl_records *records, const struct tl_ask_row *row)
 {
     char id[NOTES_ID];
-    const struct tl_bytes sealed = row->notes != NULL
-                                       ? tl_sealed_new(records, notes_id(id, row->id), row->notes)
-                                       : TL_BYTES_NONE;
+    TL_SEALED(sealed, records, notes_id(id, row->id), row->notes);
 
     tl_db_put(records->db,
               "INSERT INTO ask VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET due_on ="
               " excluded.due_on, unread = excluded.unread, sealed = excluded.sealed",
               TL_VALUES(row->id,
                         row->has_case ? tl_cell_text(TL_ID_TEXT(&row->case_id)) : tl_cell_text(""),
-                        row->debtor, row->due_on, row->unread,
-                        row->notes != NULL ? tl_cell_blob(sealed) : tl_cell_text(NULL)));
-    tl_mem_free((void *)sealed.ptr);
+                        row->debtor, row->due_on, row->unread, sealed));
 }
 
 #define PAUSE_DAYS_MAX 30
@@ -104,30 +90,28 @@ bool tl_asks_pause(struct tl_records *records, const struct tl_alias *customer,
 bool tl_answer_row_add(struct tl_records *records, const struct tl_alias *id, const char *reply,
                        const struct tl_json *words, bool to_send)
 {
-    const struct tl_bytes sealed = tl_sealed_new(records, id->text, words);
+    TL_SEALED(sealed, records, id->text, words);
     const int64_t added = tl_db_run(
         records->db, "INSERT INTO ask_answer VALUES (?, ?, ?, ?, '', ?) ON CONFLICT DO NOTHING",
-        TL_VALUES(id->text, reply, (int64_t)tl_clock_wall_ms(), to_send, tl_cell_blob(sealed)));
+        TL_VALUES(id->text, reply, (int64_t)tl_clock_wall_ms(), to_send, sealed));
 
-    tl_mem_free((void *)sealed.ptr);
     return added == 1;
 }
 
 void tl_answer_row_set(struct tl_records *records, const char *id, const struct tl_json *words,
                        const char *message, bool to_send)
 {
-    const struct tl_bytes sealed = tl_sealed_new(records, id, words);
+    TL_SEALED(sealed, records, id, words);
 
     tl_db_put(records->db,
               "UPDATE ask_answer SET to_send = ?, message = ?, sealed = ? WHERE id = ? AND sealed"
               " IS NOT NULL",
-              TL_VALUES(to_send, message, tl_cell_blob(sealed), id));
-    tl_mem_free((void *)sealed.ptr);
+              TL_VALUES(to_send, message, sealed, id));
 }
 
 struct tl_json *tl_answer_rows(struct tl_records *records, const char *reply)
 {
-    struct question_reader r = {.records = records, .list = tl_json_array()};
+    struct tl_json *list = tl_json_array();
 
     TL_FEW_ROWS (found, records->db,
                  "SELECT id, time_ms, sealed FROM ask_answer WHERE ask = ? ORDER BY time_ms, id",
@@ -136,11 +120,11 @@ struct tl_json *tl_answer_rows(struct tl_records *records, const char *reply)
         char id[33];
 
         TL_ROW_COPY(id, found, "id");
-        words = tl_sealed_open(r.records, id, tl_row_cell(found, "sealed"));
+        words = tl_sealed_open(records, id, tl_row_cell(found, "sealed"));
         if (words != NULL) {
             tl_json_set_int(words, "time_s", tl_row_int(found, "time_ms") / 1000);
-            tl_json_add(r.list, words);
+            tl_json_add(list, words);
         }
     }
-    return r.list;
+    return list;
 }

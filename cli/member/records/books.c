@@ -7,12 +7,12 @@
 
 #include "base/mem.h"
 #include "base/path.h"
+#include "base/tree.h"
 #include "db/db_load.h"
 
 #include "tl/file.h"
 #include "tl/records_place.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fnmatch.h>
 #include <limits.h>
@@ -155,23 +155,18 @@ static enum tl_status clean_at(struct tl_records *records, const char *location,
 static enum tl_status clean_folder(struct tl_records *records, const char *folder,
                                    struct tl_why *why)
 {
-    DIR *dir = opendir(folder);
-    const struct dirent *entry;
     enum tl_status status = TL_OK;
 
-    if (dir == NULL)
-        return errno == ENOENT ? TL_OK : tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", folder);
-    while (status == TL_OK && (entry = readdir(dir)) != NULL) { /* NOLINT: its own stream */
+    TL_EACH_FILE_IF_ANY (file, folder, &status, why) {
         char path[TL_PATH_MAX];
 
-        if (!tl_books_path(path, folder, entry->d_name))
+        if (!tl_books_path(path, folder, file.name))
             continue;
         status = clean_at(records, path, why);
         if (status == TL_ERR_CORRUPT) /* it can be rebuilt */
             status = tl_records_remove(path, why);
         status = tl_why_wrap(why, status, "cannot erase from \"%s\"", path);
     }
-    (void)closedir(dir);
     return status;
 }
 
@@ -203,10 +198,8 @@ enum tl_status tl_books_erase(struct tl_records *records, const char *folder, bo
 
         TL_FIRST_ROW (row, records->db, "SELECT location, host FROM book WHERE erased < ? LIMIT 1",
                       &erased, 1) {
-            TL_FORMAT(book.location, "%.*s", (int)tl_row_bytes(row, "location").len,
-                      (const char *)tl_row_bytes(row, "location").ptr);
-            TL_FORMAT(book.host, "%.*s", (int)tl_row_bytes(row, "host").len,
-                      (const char *)tl_row_bytes(row, "host").ptr);
+            TL_ROW_COPY(book.location, row, "location");
+            TL_ROW_COPY(book.host, row, "host");
         }
         if (book.location[0] == '\0')
             return tl_db_status(records->db, why);

@@ -11,45 +11,34 @@
 #define SELECT                                                                                     \
     "SELECT case_id, customer, staff, at_s, set_s, offset_min, asked FROM callback WHERE "
 
-static void take_callback(struct tl_stored_callbacks *all, const struct tl_db_row *row)
+static bool take_callback(struct tl_stored_callback *one, const struct tl_db_row *row)
 {
-    struct tl_stored_callback one = {.staff = row->cell[2].number,
-                                     .at_s = row->cell[3].number,
-                                     .set_s = row->cell[4].number,
-                                     .offset_min = (int32_t)row->cell[5].number,
-                                     .asked = row->cell[6].number != 0};
-
-    if (!tl_cell_to_case(&one.case_id, &row->cell[0]))
-        return;
-    tl_cell_copy(one.customer.text, sizeof one.customer.text, &row->cell[1]);
-    TL_APPEND(all->item, all->count, all->cap, one);
-}
-
-static struct tl_stored_callbacks read_all(struct tl_records *records, const char *sql,
-                                           struct tl_cell cell)
-{
-    struct tl_stored_callbacks all = {.count = 0};
-
-    TL_EACH_ROW (row, records->db, sql, &cell, 1)
-        take_callback(&all, row);
-    return all;
+    *one = (struct tl_stored_callback){.staff = row->cell[2].number,
+                                       .at_s = row->cell[3].number,
+                                       .set_s = row->cell[4].number,
+                                       .offset_min = (int32_t)row->cell[5].number,
+                                       .asked = row->cell[6].number != 0};
+    TL_ROW_COPY(one->customer.text, row, "customer");
+    return tl_cell_to_case(&one->case_id, &row->cell[0]);
 }
 
 struct tl_stored_callbacks tl_callbacks_until(struct tl_records *records, int64_t until_s)
 {
-    return read_all(records, SELECT "at_s <= ? ORDER BY at_s, case_id", tl_cell_int(until_s));
+    struct tl_stored_callbacks all = {.count = 0};
+    struct tl_stored_callback one;
+
+    TL_EACH_ROW (row, records->db, SELECT "at_s <= ? ORDER BY at_s, case_id", TL_VALUES(until_s))
+        if (take_callback(&one, row))
+            TL_APPEND(all.item, all.count, all.cap, one);
+    return all;
 }
 
 bool tl_callbacks_find(struct tl_records *records, const struct tl_id *case_id,
                        struct tl_stored_callback *out)
 {
-    const struct tl_stored_callbacks all =
-        read_all(records, SELECT "case_id = ?", tl_cell_text(TL_ID_TEXT(case_id)));
-
-    if (all.count > 0)
-        *out = all.item[0];
-    tl_mem_free(all.item);
-    return all.count > 0;
+    TL_FIRST_ROW (row, records->db, SELECT "case_id = ?", TL_VALUES(TL_ID_TEXT(case_id)))
+        return take_callback(out, row);
+    return false;
 }
 
 bool tl_callbacks_reserve(struct tl_records *records, const struct tl_alias *customer,

@@ -24,10 +24,8 @@ struct tl_complaints tl_complaints_read(struct tl_records *records, const struct
 
         if (!tl_cell_to_case(&one.case_id, &row->cell[0]))
             continue;
-        TL_FORMAT(one.ref, "%.*s", (int)row->cell[1].bytes.len,
-                  (const char *)row->cell[1].bytes.ptr);
-        TL_FORMAT(one.source, "%.*s", (int)row->cell[2].bytes.len,
-                  (const char *)row->cell[2].bytes.ptr);
+        TL_ROW_COPY(one.ref, row, "ref");
+        TL_ROW_COPY(one.source, row, "source");
         TL_APPEND(all.item, all.count, all.cap, one);
     }
     return all;

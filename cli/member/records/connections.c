@@ -1,45 +1,17 @@
 /* Stores the settings, tokens and positions of connections, encrypted. */
 #include "connections.h"
 
+#include "base/among.h"
 #include "base/mem.h"
+#include "messages.h"
 
 #define BOUND_MAX 200u
 #define LOCKED    "locked" /* the member that stands for the secrets */
 
-static struct tl_buf seal(const struct tl_vault_data_key *key, struct tl_bytes bound,
-                          const struct tl_json *value)
-{
-    char *text = tl_json_dump(value);
-    const size_t len = strlen(text);
-    struct tl_buf blob = tl_buf(tl_mem_new(len + TL_VAULT_OVERHEAD, 1), len + TL_VAULT_OVERHEAD);
-
-    tl_vault_encrypt(&blob, key, bound, tl_bytes(text, len));
-    tl_mem_free_wiped(text, len);
-    return blob;
-}
-
-static struct tl_json *unseal(const struct tl_vault_data_key *key, struct tl_bytes bound,
-                              struct tl_bytes blob)
-{
-    struct tl_buf plain = tl_buf(tl_mem_new(blob.len + 1u, 1), blob.len);
-    struct tl_json *value = NULL;
-
-    if (tl_vault_decrypt(&plain, key, bound, blob) == TL_OK)
-        value = tl_json_try(tl_buf_bytes(&plain));
-    tl_mem_free_wiped(plain.ptr, blob.len);
-    return value;
-}
-
-struct tl_buf tl_connection_seal(const struct tl_records *records, const char *bound,
-                                 const struct tl_json *value)
-{
-    return seal(&records->key, tl_bytes_str(bound), value);
-}
-
 struct tl_json *tl_connection_unseal(struct tl_records *records, const char *bound,
                                      struct tl_bytes blob)
 {
-    struct tl_json *value = unseal(&records->key, tl_bytes_str(bound), blob);
+    struct tl_json *value = tl_json_unseal(&records->key, tl_bytes_str(bound), blob);
 
     if (value == NULL)
         tl_db_fail(records->db, TL_ERR_ENCODING,
@@ -101,11 +73,8 @@ static struct tl_hash binding_of(struct tl_records *records, const char *name, c
 static bool is_secret(const char *key)
 {
     static const char *const keys[] = {"secret", "private_key", "access", "refresh", "verifier"};
-    bool found = false;
 
-    for (size_t i = 0; i < TL_COUNT(keys); i++)
-        found = found || strcmp(key, keys[i]) == 0;
-    return found;
+    return TL_IS_AMONG(key, keys);
 }
 
 static bool has_secrets(const struct tl_json *value)
@@ -127,7 +96,7 @@ static struct tl_json *locked(struct tl_records *records, struct tl_hash binding
         tl_json_set(is_secret(member.key) ? secrets : rest, member.key, tl_json_keep(member.value));
     if (!records->has_secrets_key)
         tl_db_fail(records->db, TL_ERR_DENIED, "this key may not store a connection's secrets");
-    blob = seal(&records->secrets_key, tl_bytes(binding.b, sizeof binding.b), secrets);
+    blob = tl_json_seal(&records->secrets_key, tl_bytes(binding.b, sizeof binding.b), secrets);
     tl_json_set(rest, LOCKED, tl_json_hex(tl_buf_bytes(&blob)));
     tl_mem_free(blob.ptr);
     tl_json_free(secrets);
@@ -140,10 +109,11 @@ static struct tl_json *unlocked(const struct tl_records *records, struct tl_hash
     const char *hex = tl_json_get_str(value, LOCKED);
     const size_t len = strlen(hex) / 2u;
     uint8_t *blob = tl_mem_new(len + 1u, 1);
-    struct tl_json *whole = tl_unhex(blob, len, hex)
-                                ? unseal(&records->secrets_key,
-                                         tl_bytes(binding.b, sizeof binding.b), tl_bytes(blob, len))
-                                : NULL;
+    struct tl_json *whole =
+        tl_unhex(blob, len, hex)
+            ? tl_json_unseal(&records->secrets_key, tl_bytes(binding.b, sizeof binding.b),
+                             tl_bytes(blob, len))
+            : NULL;
 
     if (whole == NULL)
         whole = tl_json_object();
@@ -195,28 +165,24 @@ struct tl_json *tl_connection_slot_read(struct tl_records *records, const char *
 void tl_connection_slot_put(struct tl_records *records, const char *name, const char *slot,
                             const struct tl_json *value)
 {
-    struct tl_cell cells[3] = {tl_cell_text(name), tl_cell_text(slot)};
     char bound[BOUND_MAX];
     struct tl_json *stored;
-    struct tl_buf blob;
 
     if (value == NULL) {
         (void)tl_db_run(records->db, "DELETE FROM connection_slot WHERE name = ? AND slot = ?",
-                        cells, 2);
+                        TL_VALUES(name, slot));
         return;
     }
     bound_of(bound, name, slot);
     stored = settings_slot_of(slot) != NULL && has_secrets(value)
                  ? locked(records, binding_of(records, name, slot, value), value)
                  : tl_json_keep(value);
-    blob = tl_connection_seal(records, bound, stored);
+    TL_SEALED(sealed, records, bound, stored);
     tl_json_free(stored);
-    cells[2] = tl_cell_blob(tl_buf_bytes(&blob));
     (void)tl_db_run(records->db,
                     "INSERT INTO connection_slot VALUES (?, ?, ?)"
                     " ON CONFLICT (name, slot) DO UPDATE SET sealed = excluded.sealed",
-                    cells, 3);
-    tl_mem_free(blob.ptr);
+                    TL_VALUES(name, slot, sealed));
 }
 
 enum tl_status tl_connection_slot_write(struct tl_records *records, const char *name,

@@ -36,11 +36,8 @@ TL_MUST_USE enum tl_status tl_connection_slot_write(struct tl_records *records, 
  */
 struct tl_json *tl_connection_names(struct tl_records *records, const char *slot);
 
-/* For other tables of a connection.  `bound` says where the value belongs, and must be the same to
- * open it.  tl_mem_free the blob's bytes.  A blob that does not open fails the handle, and gives
- * NULL. */
-struct tl_buf tl_connection_seal(const struct tl_records *records, const char *bound,
-                                 const struct tl_json *value);
+/* Opens what TL_SEALED made for another table of a connection, with the same `bound`.  A blob that
+ * does not open fails the handle, and gives NULL. */
 struct tl_json *tl_connection_unseal(struct tl_records *records, const char *bound,
                                      struct tl_bytes blob);
 

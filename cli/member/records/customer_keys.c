@@ -70,17 +70,6 @@ static int64_t hash_of(const struct inquiry *q, const char *number, const char *
     return tl_person_hash(q->records, (const char *[]){number, name}, 2);
 }
 
-struct customer_key_filer {
-    const char *key;
-    bool own;
-};
-
-/* A linked case is filed under another customer's key, and says nothing about it. */
-static void take_label(struct customer_key_filer *f, const struct tl_label *label)
-{
-    f->own = !label->learned && tl_bytes_eq(label->customer, tl_bytes_str(f->key));
-}
-
 static int64_t stored_hash(const struct inquiry *q, const char *table,
                            const struct tl_cell *case_id)
 {
@@ -96,17 +85,19 @@ static void ask_case(struct inquiry *q, const struct tl_cell *case_id)
 {
     const int64_t listed = stored_hash(q, "list_case", case_id);
     const int64_t hash = listed != 0 ? listed : stored_hash(q, "list_single", case_id);
-    struct customer_key_filer filing = {q->key, false};
+    bool own = false;
     struct tl_id id;
 
     if (hash == hash_of(q, "", q->key) || hash == hash_of(q, q->key, q->key))
         q->origin = FROM_A_NAME;
     else if (tl_cell_to_case(&id, case_id))
         TL_LABEL_OF (label, q->records, &id)
-            take_label(&filing, label);
-    if (filing.own && hash % 2 != 0 && hash != hash_of(q, q->key, ""))
+
+            /* A linked case is filed under another customer's key, and says nothing about it. */
+            own = !label->learned && tl_bytes_eq(label->customer, tl_bytes_str(q->key));
+    if (own && hash % 2 != 0 && hash != hash_of(q, q->key, ""))
         q->origin = BESIDE_A_NAME;
-    q->own = q->own || filing.own;
+    q->own = q->own || own;
 }
 
 static enum origin origin_of(struct tl_records *records, struct tl_db *book, const char *key,

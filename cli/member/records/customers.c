@@ -281,26 +281,21 @@ void tl_customer_record_put(struct tl_records *records, const struct tl_customer
         name[0] != '\0' && tl_json_get(record->about, "creditor") == NULL
             ? tl_customer_name_mark(records, tl_json_get_str(record->about, "source"), name)
             : (struct tl_customer_id){""};
-    struct tl_cell cells[] = {
-        tl_cell_text(record->id.text),    tl_cell_text(record->care.parent.text),
-        tl_cell_text(record->care.group), tl_cell_int(record->care.staff),
-        tl_cell_int(record->revision),    tl_cell_text(NULL),
-        tl_cell_text(called.text)};
     struct tl_json *tree = TL_OBJECT(TL_TREE("details", tl_json_keep(record->details)),
                                      TL_TREE("about", tl_json_keep(record->about)));
 
-    cells[5] = tl_cell_blob(tl_sealed_new(records, record->id.text, tree));
-    tl_db_put(records->db, "INSERT INTO customer_record VALUES (?, ?, ?, ?, ?, ?, ?)" UPSERT, cells,
-              7);
+    TL_SEALED(sealed, records, record->id.text, tree);
+    tl_db_put(records->db, "INSERT INTO customer_record VALUES (?, ?, ?, ?, ?, ?, ?)" UPSERT,
+              TL_VALUES(record->id.text, record->care.parent.text, record->care.group,
+                        record->care.staff, record->revision, sealed, called.text));
     tl_db_put(records->db,
               "UPDATE customer_debt SET behind = 1 WHERE customer = ? AND revision < ?"
               " AND behind = 0",
-              TL_VALUES(cells[0], cells[4]));
+              TL_VALUES(record->id.text, record->revision));
     tl_db_put(records->db,
               "INSERT INTO customer_lone SELECT CAST(? AS TEXT) WHERE NOT EXISTS (SELECT 1 FROM"
               " customer_debt WHERE customer = ?) ON CONFLICT DO NOTHING",
-              TL_VALUES(cells[0], cells[0]));
-    tl_mem_free((void *)cells[5].bytes.ptr);
+              TL_VALUES(record->id.text, record->id.text));
     tl_json_free(tree);
 }
 

@@ -57,7 +57,6 @@ void tl_copied_facts_keep(struct tl_records *records, const struct tl_id *id,
 {
     uint8_t bytes[COPY_BYTES];
     uint8_t *at = bytes;
-    char hex[TL_ID_TEXT_BYTES];
 
 #define PUT(type, member) tl_put_u32be(at, (uint32_t)copy->member), at += 4;
     NUMBERS(PUT)
@@ -65,7 +64,7 @@ void tl_copied_facts_keep(struct tl_records *records, const struct tl_id *id,
     tl_db_put(records->db, "UPDATE debt_fact SET stated = ?, minor = ? WHERE case_id = ?",
               (const struct tl_cell[]){tl_cell_blob(tl_bytes(bytes, sizeof bytes)),
                                        tl_cell_int(copy->stated.adult_on == INT32_MAX),
-                                       tl_cell_case(hex, id)},
+                                       tl_cell_text(TL_ID_TEXT(id))},
               3);
 }
 

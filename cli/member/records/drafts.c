@@ -135,11 +135,9 @@ static bool is_as_read(struct tl_records *records, const struct tl_stored_draft 
 bool tl_drafts_keep(struct tl_records *records, struct tl_stored_draft *draft,
                     const struct tl_pubkey *author)
 {
-    struct tl_bytes sealed;
-
     if (!is_as_read(records, draft))
         return false;
-    sealed = tl_sealed_new(records, draft->id, draft->body);
+    TL_SEALED(sealed, records, draft->id, draft->body);
     draft->changed_s = tl_now_s();
     tl_db_put(
         records->db,
@@ -149,8 +147,7 @@ bool tl_drafts_keep(struct tl_records *records, struct tl_stored_draft *draft,
         " 0, code = '', author = excluded.author, sealed = excluded.sealed",
         TL_VALUES(draft->id, draft->kind, TL_ID_TEXT(&draft->case_id), draft->reply,
                   ++draft->version, draft->changed_s, draft->now_on,
-                  tl_cell_blob(tl_bytes(author->b, sizeof author->b)), tl_cell_blob(sealed)));
-    tl_mem_free((void *)sealed.ptr);
+                  tl_cell_blob(tl_bytes(author->b, sizeof author->b)), sealed));
     tl_drafts_add_case(records, draft->id, &draft->case_id);
     return true;
 }

@@ -110,13 +110,11 @@ static void item_put(const struct kept_file_keeper *k, enum tl_kept_kind kind, c
                      const struct tl_json *value, struct tl_cell content)
 {
     char label[LABEL_TEXT];
-    const struct tl_bytes sealed =
-        tl_sealed_new(k->records, label_of(label, k->hex, mark, (int)kind), value);
+    TL_SEALED(sealed, k->records, label_of(label, k->hex, mark, (int)kind), value);
 
     tl_db_put(k->records->db,
               "INSERT INTO kept_item VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-              TL_VALUES(k->hex, kind, mark, k->version, tl_cell_blob(sealed), content));
-    tl_mem_free((void *)(uintptr_t)sealed.ptr);
+              TL_VALUES(k->hex, kind, mark, k->version, sealed, content));
 }
 
 /* Each version has all earlier notes, so a note is stored once, under the version that added it. */

@@ -10,16 +10,14 @@
 void tl_label_salts_put(struct tl_records *records, int64_t place, const struct tl_json *salts)
 {
     struct tl_json *tree = TL_OBJECT(TL_TREE("salts", tl_json_keep(salts)));
-    struct tl_bytes sealed;
 
-    sealed = tl_sealed_new(records, SEALED_FOR, tree);
+    TL_SEALED(sealed, records, SEALED_FOR, tree);
     tl_db_begin(records->db);
     tl_db_put(records->db,
               "INSERT INTO label_salts VALUES (1, ?, ?) ON CONFLICT (id) DO UPDATE SET place ="
               " excluded.place, sealed = excluded.sealed",
-              TL_VALUES(place, tl_cell_blob(sealed)));
+              TL_VALUES(place, sealed));
     (void)!tl_records_commit(records->db, &(struct tl_why){0});
-    tl_mem_free((void *)sealed.ptr);
     tl_json_free(tree);
 }
 

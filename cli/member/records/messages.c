@@ -96,32 +96,57 @@ struct tl_alias tl_address_alias(const struct tl_records *records, const char *a
 
 /* ---- words ---- */
 
-struct tl_bytes tl_sealed_new(const struct tl_records *records, const char *id,
-                              const struct tl_json *plain)
+struct tl_buf tl_json_seal(const struct tl_vault_data_key *key, struct tl_bytes bound,
+                           const struct tl_json *value)
 {
-    char *text = tl_json_dump(plain);
+    char *text = tl_json_dump(value);
     const size_t len = strlen(text);
-    struct tl_buf sealed = tl_buf(tl_mem_new(len + TL_VAULT_OVERHEAD, 1), len + TL_VAULT_OVERHEAD);
+    struct tl_buf blob = tl_buf(tl_mem_new(len + TL_VAULT_OVERHEAD, 1), len + TL_VAULT_OVERHEAD);
 
-    tl_vault_encrypt(&sealed, &records->key, tl_bytes_str(id), tl_bytes(text, len));
+    tl_vault_encrypt(&blob, key, bound, tl_bytes(text, len));
     tl_mem_free_wiped(text, len);
-    return tl_buf_bytes(&sealed);
+    return blob;
+}
+
+struct tl_json *tl_json_unseal(const struct tl_vault_data_key *key, struct tl_bytes bound,
+                               struct tl_bytes blob)
+{
+    struct tl_buf plain = tl_buf(tl_mem_new(blob.len + 1u, 1), blob.len);
+    struct tl_json *value = NULL;
+
+    if (tl_vault_decrypt(&plain, key, bound, blob) == TL_OK)
+        value = tl_json_try(tl_buf_bytes(&plain));
+    tl_mem_free_wiped(plain.ptr, blob.len);
+    return value;
+}
+
+struct tl_cell tl_sealed_new(const struct tl_records *records, const char *id,
+                             const struct tl_json *plain)
+{
+    struct tl_buf blob;
+
+    if (plain == NULL)
+        return tl_cell_text(NULL);
+    blob = tl_json_seal(&records->key, tl_bytes_str(id), plain);
+    return tl_cell_blob(tl_buf_bytes(&blob));
+}
+
+void tl_sealed_free(const struct tl_cell *sealed)
+{
+    if (sealed->kind == TL_CELL_BLOB)
+        tl_mem_free((void *)sealed->bytes.ptr);
 }
 
 struct tl_json *tl_sealed_open(struct tl_records *records, const char *id,
                                const struct tl_cell *sealed)
 {
-    struct tl_json *tree = NULL;
-    struct tl_buf plain;
+    struct tl_json *tree;
 
     if (sealed->kind != TL_CELL_BLOB)
         return NULL;
-    plain = tl_buf(tl_mem_new(sealed->bytes.len + 1u, 1), sealed->bytes.len);
-    if (tl_vault_decrypt(&plain, &records->key, tl_bytes_str(id), sealed->bytes) == TL_OK)
-        tree = tl_json_try(tl_buf_bytes(&plain));
+    tree = tl_json_unseal(&records->key, tl_bytes_str(id), sealed->bytes);
     if (tree == NULL)
         tl_db_fail(records->db, TL_ERR_CORRUPT, "a message in the records is damaged");
-    tl_mem_free_wiped(plain.ptr, plain.cap);
     return tree;
 }
 

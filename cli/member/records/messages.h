@@ -32,9 +32,19 @@ struct tl_bytes tl_email_first(const char *text);
 #define TL_PHONE_TEXT 17u
 TL_MUST_USE bool tl_phone_dialable(char out[TL_PHONE_TEXT], const char *phone);
 
-/* tl_sealed_new encrypts a tree for the row `id`; free the bytes with tl_mem_free. */
-struct tl_bytes tl_sealed_new(const struct tl_records *records, const char *id,
-                              const struct tl_json *plain);
+/* TL_SEALED declares the cell `name`, in which a tree is encrypted for the row `id` until the end
+ * of the block.  A tree that is NULL gives a cell without a value. */
+#define TL_SEALED(name, ...)                                                                       \
+    [[gnu::cleanup(tl_sealed_free)]] const struct tl_cell name = tl_sealed_new(__VA_ARGS__)
+struct tl_cell tl_sealed_new(const struct tl_records *records, const char *id,
+                             const struct tl_json *plain);
+void tl_sealed_free(const struct tl_cell *sealed);
+/* What those are made of, for another key.  The caller frees both results.  NULL: it does not open.
+ */
+struct tl_buf tl_json_seal(const struct tl_vault_data_key *key, struct tl_bytes bound,
+                           const struct tl_json *value);
+struct tl_json *tl_json_unseal(const struct tl_vault_data_key *key, struct tl_bytes bound,
+                               struct tl_bytes blob);
 /* NULL: the cell was erased, or it is damaged, which is a failure. */
 struct tl_json *tl_sealed_open(struct tl_records *records, const char *id,
                                const struct tl_cell *sealed);

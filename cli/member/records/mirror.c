@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "messages.h"
 #include "tables/stored_numbers.h"
 
 #define BOUND_MAX 200u
@@ -130,7 +131,7 @@ static struct tl_buf seal(const struct tl_mirror *mirror, const struct tl_mirror
     tl_json_add(both, tl_json_keep(row->stored));
     tl_json_add(both, tl_json_keep(row->notes));
     bound_of(bound, mirror->name, row->record.kind, row->record.id);
-    blob = tl_connection_seal(mirror->records, bound, both);
+    blob = tl_json_seal(&mirror->records->key, tl_bytes_str(bound), both);
     tl_json_free(both);
     return blob;
 }

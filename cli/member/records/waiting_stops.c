@@ -3,6 +3,7 @@
 
 #include "base/path.h"
 #include "base/today.h"
+#include "base/tree.h"
 
 #include "tl/records_place.h"
 #include "tl/records_witness.h"
@@ -145,23 +146,17 @@ static enum tl_status take(struct tl_records *records, struct tl_addressed stop,
 enum tl_status tl_waiting_stops_take(struct tl_records *records, const char *folder,
                                      struct tl_why *why)
 {
-    DIR *dir = opendir(folder);
-    const struct dirent *entry;
     enum tl_status status = TL_OK;
 
-    if (dir == NULL)
-        return tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", folder);
-    while (status == TL_OK && (entry = readdir(dir)) != NULL) { /* NOLINT: its own stream */
+    TL_EACH_FILE (file, folder, &status, why) {
         struct tl_addressed stop;
         char path[TL_PATH_MAX];
 
-        if (!stop_of(&stop, entry->d_name) ||
-            !tl_path_join(path, sizeof path, folder, entry->d_name))
+        if (!stop_of(&stop, file.name) || !tl_path_join(path, sizeof path, folder, file.name))
             continue;
         status = take(records, stop, why);
         if (status == TL_OK)
             status = tl_file_remove(path, why);
     }
-    (void)closedir(dir);
     return tl_why_wrap(why, status, "cannot take in the opt-outs that waited");
 }

@@ -81,9 +81,9 @@ TL_MUST_USE enum tl_status tl_databases_status(const struct tl_casebook *book,
                                                const struct tl_db *records, struct tl_why *why);
 
 /* tl_casebook_own adds the member's own `number` and `customer` to a row about a `case`, where the
- * book has them.  People see the number in the place of the id. */
+ * book has them. */
 struct tl_json;
-void tl_casebook_own(struct tl_casebook *book, struct tl_json *row, bool for_people);
+void tl_casebook_own(struct tl_casebook *book, struct tl_json *row);
 
 /* tl_casebook_stored_height is the height of the last records that any program stored. */
 uint64_t tl_casebook_stored_height(struct tl_casebook *book);

@@ -12,9 +12,8 @@
 #include "stored_figures.h"
 
 #include "base/mem.h"
+#include "base/tree.h"
 #include "records/books.h"
-
-#include <dirent.h>
 
 #define PEND "INSERT INTO case_pending (task, case_id) "
 
@@ -182,23 +181,21 @@ static bool is_key_with_sight(const struct tl_sight_folder *f, struct tl_pubkey 
  * skips damaged ones. */
 static bool furthest_key(const struct tl_sight_folder *f, struct tl_pubkey *out)
 {
-    DIR *dir = opendir(f->path);
-    const struct dirent *entry;
     int64_t furthest = -1;
 
-    while (dir != NULL && (entry = readdir(dir)) != NULL) { /* NOLINT: its own stream */
+    TL_EACH_FILE (file, f->path, NULL, NULL) {
         char path[TL_PATH_MAX];
         struct tl_db *db = NULL;
         struct tl_pubkey key;
 
-        if (tl_books_path(path, f->path, entry->d_name) && tl_db_open(&db, path, NULL) == TL_OK)
+        if (tl_books_path(path, f->path, file.name) && tl_db_open(&db, path, NULL) == TL_OK)
             TL_FIRST_ROW (row, db,
                           "SELECT key, next FROM progress WHERE ledger = ? AND member = ?"
                           " AND length(key) = 32 AND next > ?",
                           TL_VALUES(tl_cell_blob(tl_bytes(f->ledger->b, TL_HASH_BYTES)), f->member,
                                     furthest)) {
                 (void)memcpy(key.b, tl_row_bytes(row, "key").ptr, sizeof key.b);
-                if (strcmp(tl_sight_file(f, key).name, entry->d_name) == 0 &&
+                if (strcmp(tl_sight_file(f, key).name, file.name) == 0 &&
                     is_key_with_sight(f, key)) {
                     furthest = tl_row_int(row, "next");
                     *out = key;
@@ -206,8 +203,6 @@ static bool furthest_key(const struct tl_sight_folder *f, struct tl_pubkey *out)
             }
         tl_db_close(db);
     }
-    if (dir != NULL)
-        (void)closedir(dir);
     return furthest >= 0;
 }
 

@@ -9,7 +9,6 @@
 static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     struct tl_case_stood stood;
-    char date[11];
     char due[11];
     struct tl_cell cells[12];
 
@@ -19,10 +18,9 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
         tl_book_unreadable_leaf(book, leaf->index);
         return;
     }
-    tl_date_text(date, stood.on);
     tl_date_text(due, stood.due_on);
     cells[0] = leaf->case_id;
-    cells[1] = tl_cell_text(date);
+    cells[1] = tl_cell_text(TL_DATE(stood.on));
     cells[2] = tl_cell_int(stood.on);
     cells[3] = leaf->leaf;
     cells[4] = tl_cell_text(tl_name_of(&tl_stage_names, stood.stage));

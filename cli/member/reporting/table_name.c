@@ -2,10 +2,9 @@
 #include "money_waits.h"
 #include "table.h"
 
-void tl_casebook_own(struct tl_casebook *book, struct tl_json *row, bool for_people)
+void tl_casebook_own(struct tl_casebook *book, struct tl_json *row)
 {
     const char *id = tl_json_get_chars(row, "case");
-    const struct tl_json *number;
 
     if (id == NULL)
         return;
@@ -15,9 +14,6 @@ void tl_casebook_own(struct tl_casebook *book, struct tl_json *row, bool for_peo
         if (tl_row_cell(found, "customer")->kind == TL_CELL_TEXT)
             tl_json_set(row, "customer", tl_json_text(tl_row_bytes(found, "customer")));
     }
-    number = tl_json_get(row, "number");
-    if (for_people && number != NULL)
-        tl_json_set(row, "case", tl_json_keep(number));
 }
 
 const struct tl_table tl_table_name = {

@@ -1,6 +1,7 @@
 /* Adds, lists, changes and removes accounts. */
 #include "private.h"
 
+#include "base/tree.h"
 #include "base/url.h"
 #include "fields/fields.h"
 #include "result/emit.h"
@@ -110,11 +111,9 @@ enum tl_status tl_staff_url(struct tl_workspace *ws, char url[TL_STAFF_URL_TEXT]
                             struct tl_why *why)
 {
     const char *genesis = ws->config.genesis != NULL ? ws->config.genesis : "";
-    const char *slash = strrchr(genesis, '/');
     struct tl_fields fields = {.status = TL_OK};
     enum tl_status status = TL_OK;
-    TL_TEXT(path, "%.*s" TL_STAFF_SETTINGS, slash != NULL ? (int)(slash - genesis) + 1 : 0,
-            genesis);
+    TL_TEXT(path, "%.*s" TL_STAFF_SETTINGS, tl_folder_len(genesis), genesis);
 
     if (tl_file_exists(path))
         status = tl_fields_open(&fields, path, why);

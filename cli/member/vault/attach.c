@@ -1,6 +1,7 @@
 /* Stores files in the member's vault, and records their commitments. */
 #include "tl/attachments.h"
 
+#include "base/tree.h"
 #include "client/business_date.h"
 #include "client/outcome.h"
 #include "records/kept_files.h"
@@ -34,9 +35,7 @@ struct attacher {
 
 static struct tl_bytes name_of(const char *path)
 {
-    const char *slash = strrchr(path, '/');
-
-    return tl_bytes_str(slash != NULL ? slash + 1 : path);
+    return tl_bytes_str(tl_file_name(path));
 }
 
 static enum tl_status file_check(const char *path, const struct tl_bytes *content,
@@ -98,7 +97,7 @@ static enum tl_status record(const struct attacher *a, uint32_t bytes, struct tl
 
     if (!tl_entry_encode(&out, &entry, &body))
         return tl_why_set(a->why, TL_ERR_LIMIT, "the entry is too long");
-    status = tl_submit_one(a->client, tl_buf_bytes(&out), NULL, &done, a->why);
+    status = tl_submit_one(a->client, tl_buf_bytes(&out), &done, a->why);
     if (status == TL_OK)
         status = tl_outcome_denied(a->client, &done, a->why);
     /* Timers of the case may come before the entry's own record. */

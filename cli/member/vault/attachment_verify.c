@@ -32,7 +32,6 @@ static enum tl_status leaf_read(const struct tl_receipt_facts *facts, struct tl_
     struct tl_entry entry = {.type = 0};
     struct tl_decision decision = {.type = 0};
     union tl_body body;
-    char date[11];
     const enum tl_status status =
         facts->is_entry ? tl_entry_decode(&entry, &body, NULL, facts->leaf.bytes)
                         : tl_decision_decode(&decision, &body, NULL, facts->leaf.bytes);
@@ -45,14 +44,14 @@ static enum tl_status leaf_read(const struct tl_receipt_facts *facts, struct tl_
         *commitment = body.document.document;
     else /* a message or a reply */
         (void)memcpy(commitment->b, entry.doc_hash.ptr, TL_HASH_BYTES);
-    tl_date_text(date, facts->is_entry ? entry.value_date : decision.date);
     TL_SET(
         row,
         TL_TREE("case", tl_json_hex(tl_bytes(facts->is_entry ? entry.case_id.b : decision.case_id.b,
                                              TL_ID_BYTES))),
         TL_STR("kind",
                attaches ? tl_name_of(&tl_document_kind_names, body.document.kind) : "message"),
-        TL_STR("date", date), TL_INT("leaf", (int64_t)facts->index));
+        TL_STR("date", TL_DATE(facts->is_entry ? entry.value_date : decision.date)),
+        TL_INT("leaf", (int64_t)facts->index));
     return TL_OK;
 }
 

@@ -174,7 +174,7 @@ static enum tl_status submit_each(void *context, struct tl_bytes entry, struct t
     struct personal_writer *p = context;
     struct tl_entry head;
     union tl_body body;
-    enum tl_status status = tl_submit_one(p->client, entry, NULL, &p->counts, why);
+    enum tl_status status = tl_submit_one(p->client, entry, &p->counts, why);
 
     if (tl_entry_decode(&head, &body, NULL, entry) == TL_OK)
         p->version = body.vault.version;

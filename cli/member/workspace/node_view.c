@@ -5,20 +5,11 @@
 
 #include "client/requests.h"
 
+#include "client/business_date.h"
 #include "tl/clock.h"
 
 #define FIRST_PAUSE_MS 10u
 #define PAUSE_MS_MAX   50u
-
-static bool counts(struct tl_list counters, const char *name)
-{
-    struct tl_counter counter;
-
-    while (tl_list_next(&counters, &tl_counter_record, &counter))
-        if (tl_bytes_eq(counter.name, tl_bytes_str(name)))
-            return counter.value > 0;
-    return false;
-}
 
 static enum tl_status ask(struct tl_workspace *ws, struct tl_node_view *view, struct tl_why *why)
 {
@@ -29,10 +20,10 @@ static enum tl_status ask(struct tl_workspace *ws, struct tl_node_view *view, st
     if (status != TL_OK)
         return status;
     *view = (struct tl_node_view){node.height, node.business_date, node.members.count == 1,
-                                  counts(node.counters, "mempool_envelopes")};
+                                  tl_counter_of(node.counters, "mempool_envelopes", 0) > 0};
     while (tl_list_next(&node.members, &tl_peer_record, &peer))
         view->lags = view->lags || (peer.up && peer.height > node.height);
-    if (node.waiting_for.len > 0 && !counts(node.counters, "records_by_ledger_time"))
+    if (node.waiting_for.len > 0 && tl_counter_of(node.counters, "records_by_ledger_time", 0) == 0)
         return tl_why_set(why, TL_ERR_NO_QUORUM, "the ledger waits for %.*s",
                           (int)node.waiting_for.len, (const char *)node.waiting_for.ptr);
     return TL_OK;

@@ -1,6 +1,7 @@
 /* Reads a payer's cases, and who each belongs to. */
 #include "private.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 #include "records/customers.h"
 #include "records/gate_holds.h"
@@ -262,14 +263,6 @@ static struct customer customer_of(struct tl_casebook *book, const struct tl_id 
     return found;
 }
 
-static bool has_number(const struct tl_json *numbers, const char *number)
-{
-    TL_EACH_ITEM (item, numbers)
-        if (strcmp(tl_json_chars(item), number) == 0)
-            return true;
-    return false;
-}
-
 static struct tl_json *customers_of(struct tl_records *records, struct tl_casebook *book,
                                     const struct tl_id *case_id)
 {
@@ -279,7 +272,7 @@ static struct tl_json *customers_of(struct tl_records *records, struct tl_casebo
 
     if (numbers == NULL)
         numbers = tl_json_array();
-    if (own.number != NULL && !has_number(numbers, tl_json_chars(own.number)))
+    if (own.number != NULL && !tl_json_holds(numbers, tl_json_chars(own.number)))
         tl_json_add(numbers, tl_json_keep(own.number));
     tl_json_free(own.number);
     return numbers;
@@ -334,7 +327,7 @@ bool tl_payer_debts_span(const struct tl_payer_debts *payer, struct tl_casebook 
 {
     const struct customer own = customer_of(book, case_id);
     const bool spans =
-        own.number != NULL && has_number(payer->customers, tl_json_chars(own.number));
+        own.number != NULL && tl_json_holds(payer->customers, tl_json_chars(own.number));
 
     tl_json_free(own.number);
     return spans;

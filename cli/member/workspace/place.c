@@ -2,6 +2,7 @@
 #include "place.h"
 
 #include "base/path.h"
+#include "base/tree.h"
 
 #include "tl/file.h"
 
@@ -44,10 +45,8 @@ static bool look_in(struct tl_workspace *ws, const char *folder, const uint64_t 
 
 static bool folder_beside(char folder[TL_PATH_MAX], const char *file, const char *way)
 {
-    const char *slash = strrchr(file, '/');
-
-    return snprintf(folder, TL_PATH_MAX, "%.*s%s" TL_RECORDS_FOLDER,
-                    slash != NULL ? (int)(slash - file) + 1 : 0, file, way) < (int)TL_PATH_MAX;
+    return snprintf(folder, TL_PATH_MAX, "%.*s%s" TL_RECORDS_FOLDER, tl_folder_len(file), file,
+                    way) < (int)TL_PATH_MAX;
 }
 
 static bool look_beside(struct tl_workspace *ws, const char *file, const char *way)

@@ -173,10 +173,7 @@ int32_t tl_position_known_through(struct tl_positions *all, const struct tl_id *
 
 static void take_on_way(void *sums, const struct tl_on_way_item *item)
 {
-    char hex[TL_ID_TEXT_BYTES];
-
-    (void)tl_cell_case(hex, &item->case_id);
-    tl_json_raise(sums, hex, item->minor);
+    tl_json_raise(sums, TL_ID_TEXT(&item->case_id), item->minor);
 }
 
 /* A payer can have thousands of debts, while little money is on its way at any time. */

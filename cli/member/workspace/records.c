@@ -3,6 +3,7 @@
 #include "recovery.h"
 #include "witness.h"
 
+#include "base/tree.h"
 #include "client/names.h"
 #include "records/copy.h"
 #include "records/lineage.h"
@@ -80,9 +81,7 @@ static void take_waiting_stops(struct tl_workspace *ws)
 static bool was_backed_up(const struct tl_workspace *ws)
 {
     const char *folder = ws->place.folder;
-    const char *slash = strrchr(folder, '/');
-    TL_TEXT(path, "%.*s" TL_RECORDS_BACKED_UP, slash != NULL ? (int)(slash - folder) + 1 : 0,
-            folder);
+    TL_TEXT(path, "%.*s" TL_RECORDS_BACKED_UP, tl_folder_len(folder), folder);
 
     return folder[0] != '\0' && tl_file_exists(path);
 }

@@ -5,6 +5,7 @@
 #include "witness.h"
 
 #include "base/today.h"
+#include "base/tree.h"
 #include "records/copy.h"
 #include "records/lineage.h"
 #include "records/restores.h"
@@ -169,15 +170,13 @@ enum tl_status tl_recovery_begin(struct tl_recovery *r, struct tl_why *why)
 enum tl_status tl_recovery_finish(struct tl_recovery *r, struct tl_why *why)
 {
     struct tl_workspace *ws = r->ws;
-    const char *slash = strrchr(ws->place.folder, '/');
     struct tl_lineage lineage;
     enum tl_status status = tl_lineage_begin(&ws->records, true, why);
 
     if (status != TL_OK)
         return status;
     lineage = tl_lineage_read(ws->records.db, "");
-    TL_TEXT(path, "%.*s" TL_RECORDS_BACKED_UP,
-            slash != NULL ? (int)(slash - ws->place.folder) + 1 : 0, ws->place.folder);
+    TL_TEXT(path, "%.*s" TL_RECORDS_BACKED_UP, tl_folder_len(ws->place.folder), ws->place.folder);
     status = tl_db_status(ws->records.db, why);
     if (status == TL_OK && tl_file_exists(path))
         status = tl_file_remove(path, why);

@@ -42,8 +42,7 @@ void tl_deed_put(struct tl_records *records, const struct tl_deed *deed, char id
 {
     const struct tl_alias kind = tl_alias_of(records, "kind of deed", deed->kind);
     const struct tl_alias alias = tl_alias_of(records, kind.text, deed->ref);
-    const struct tl_bytes sealed =
-        deed->facts != NULL ? tl_sealed_new(records, alias.text, deed->facts) : TL_BYTES_NONE;
+    TL_SEALED(sealed, records, alias.text, deed->facts);
     struct tl_json *entries = tl_json_array();
     char hex[TL_ID_TEXT_BYTES];
     const struct tl_cell of_case = tl_cell_case(hex, &deed->case_id);
@@ -57,12 +56,10 @@ void tl_deed_put(struct tl_records *records, const struct tl_deed *deed, char id
         "INSERT INTO debtor_deed VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
         TL_VALUES(alias.text, deed->kind, of_case, deed->debtor,
                   deed->message != NULL ? deed->message : "", tl_now_s(), deed->amount_minor,
-                  deed->currency, listed,
-                  deed->facts != NULL ? tl_cell_blob(sealed) : tl_cell_text(NULL)));
+                  deed->currency, listed, sealed));
     (void)memcpy(id, alias.text, TL_DEED_ID_TEXT);
     tl_mem_free(listed);
     tl_json_free(entries);
-    tl_mem_free((void *)sealed.ptr);
 }
 
 enum tl_status tl_debtor_did(struct tl_workspace *ws, const struct tl_deed *deed,

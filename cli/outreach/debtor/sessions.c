@@ -3,6 +3,7 @@
 
 #include "activity.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "pipeline/ways.h"
@@ -199,14 +200,13 @@ void tl_debtor_session_put(struct tl_records *records, const struct tl_admission
     const int64_t now_s = tl_now_s();
     const struct tl_alias id = id_of(records, session);
     struct tl_json *tree = tree_of(by, who);
-    const struct tl_bytes sealed = tl_sealed_new(records, id.text, tree);
+    TL_SEALED(sealed, records, id.text, tree);
 
     tl_db_put(records->db, "DELETE FROM debtor_session WHERE made_s < ?",
               TL_VALUES(now_s - TL_DEBTOR_SESSION_S));
     tl_db_put(records->db,
               "INSERT INTO debtor_session VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-              TL_VALUES(id.text, TL_ID_TEXT(&who->case_id), now_s, now_s, tl_cell_blob(sealed)));
-    tl_mem_free((void *)sealed.ptr);
+              TL_VALUES(id.text, TL_ID_TEXT(&who->case_id), now_s, now_s, sealed));
     tl_json_free(tree);
 }
 
@@ -375,14 +375,6 @@ static bool gave_address(const struct session_search *f)
                0) != 0;
 }
 
-static bool has_debt(const struct tl_debtor_visitor *who, const struct tl_id *id)
-{
-    for (uint32_t i = 0; i < who->debts; i++)
-        if (memcmp(who->debt[i].b, id->b, TL_ID_BYTES) == 0)
-            return true;
-    return false;
-}
-
 /* A session gains no debt this way, because its second fact was for those that it has. */
 static enum tl_status admit_again(struct session_search *f, struct tl_workspace *ws,
                                   struct tl_why *why)
@@ -401,7 +393,7 @@ static enum tl_status admit_again(struct session_search *f, struct tl_workspace 
     if (status == TL_OK)
         status = tl_debtor_admit(ws, &by, now, why);
     for (uint32_t i = status == TL_OK ? f->who->debts : 0; i-- > 0;)
-        if (!has_debt(now, &f->who->debt[i]))
+        if (!tl_id_is_among(&f->who->debt[i], now->debt, now->debts))
             drop_debt(f->who, i);
     tl_mem_free_wiped(now, sizeof *now);
     if (status == TL_OK && f->who->debts == 0)
@@ -412,12 +404,11 @@ static enum tl_status admit_again(struct session_search *f, struct tl_workspace 
 static enum tl_status store_again(const struct session_search *f, struct tl_why *why)
 {
     struct tl_json *tree = tree_of(&f->by, f->who);
-    const struct tl_bytes sealed = tl_sealed_new(f->records, f->id.text, tree);
+    TL_SEALED(sealed, f->records, f->id.text, tree);
 
     tl_db_begin(f->records->db);
     tl_db_put(f->records->db, "UPDATE debtor_session SET case_id = ?, sealed = ? WHERE id = ?",
-              TL_VALUES(TL_ID_TEXT(&f->who->case_id), tl_cell_blob(sealed), f->id.text));
-    tl_mem_free((void *)sealed.ptr);
+              TL_VALUES(TL_ID_TEXT(&f->who->case_id), sealed, f->id.text));
     tl_json_free(tree);
     return tl_records_commit(f->records->db, why);
 }

@@ -2,6 +2,7 @@
  * seven words.  Any other reply goes to a person, so a doubtful word does not belong here. */
 #include "letters.h"
 
+#include "base/among.h"
 #include "base/words.h"
 
 #include "tl/intents.h"
@@ -16,14 +17,6 @@ static const char *const stops[] = {
     "basta",    "dardebaja", "detener",     "cancelar",      "desuscribir", "arret"};
 static const char *const courtesies[] = {"please", "pls", "plz", "thanks",  "thank", "you",
                                          "thx",    "now", "por", "gracias", "favor", "porfavor"};
-
-static bool is_courtesy(struct tl_bytes word)
-{
-    for (size_t i = 0; i < TL_COUNT(courtesies); i++)
-        if (tl_bytes_eq(word, tl_bytes_str(courtesies[i])))
-            return true;
-    return false;
-}
 
 /* The word, once or several times, with any letter held down: "stoppp stop". */
 static bool is_repeated(const char *typed, const char *word)
@@ -68,7 +61,7 @@ bool tl_reply_is_stop(const char *text)
         const size_t start = letters.len;
 
         tl_letters_take(&letters, &rest);
-        if (is_courtesy(tl_bytes(typed + start, letters.len - start)))
+        if (TL_IS_AMONG(tl_bytes(typed + start, letters.len - start), courtesies))
             letters.len = start;
         if (rest.len > 0 && tl_word_letter(tl_word_next(&rest)) == TL_LETTER_MONEY)
             return false;
@@ -79,8 +72,5 @@ bool tl_reply_is_stop(const char *text)
     for (size_t i = 0; i < TL_COUNT(stops); i++)
         if (is_repeated(typed, stops[i]) || is_mistyped(typed, stops[i]))
             return true;
-    for (size_t i = 0; i < TL_COUNT(slips); i++)
-        if (strcmp(typed, slips[i]) == 0)
-            return true;
-    return false;
+    return TL_IS_AMONG(typed, slips);
 }

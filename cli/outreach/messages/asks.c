@@ -77,11 +77,11 @@ static void add_request(struct tl_records *records, const struct tl_ask *ask,
 {
     const int64_t now_s = tl_now_s();
     struct tl_json *words = tl_words_received(NULL, NULL, ask->text);
-    const struct tl_bytes sealed = tl_sealed_new(records, row->id, words);
+    TL_SEALED(sealed, records, row->id, words);
 
     tl_db_put(records->db, "INSERT INTO inbound VALUES (?, ?, ?, '', ?, ?, ?, NULL, 1, ?)",
               TL_VALUES(row->id, TL_INBOUND_REPLY, how.way, asker->address.text,
-                        asker->customer.text, now_s, tl_cell_blob(sealed)));
+                        asker->customer.text, now_s, sealed));
     row->due_on = tl_answer_deadline(records, now_s, ask->urgency);
     row->notes = TL_OBJECT(TL_INT("time_ms", (int64_t)tl_clock_wall_ms()));
     if (ask->topic != NULL) {
@@ -92,7 +92,6 @@ static void add_request(struct tl_records *records, const struct tl_ask *ask,
     tl_json_set_flag(row->notes, TL_NOTE_SPOKEN, how.spoken);
     tl_json_set_filled(row->notes, "note", ask->note);
     tl_ask_row_keep(records, row);
-    tl_mem_free((void *)sealed.ptr);
     tl_json_free(words);
 }
 

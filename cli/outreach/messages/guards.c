@@ -40,13 +40,11 @@ static bool day_is_not_over(const struct tl_pass *p, char text[TL_DAY_LIMIT_TEXT
 /* Deadlines in a message count from the open business day. */
 static void check_day(struct tl_pass *p)
 {
-    char day[11];
-
-    tl_date_text(day, p->day);
     if (p->day < tl_today())
-        hold(p, TL_CAUSE_DAY_OPEN, "the business day %s is not closed yet", day);
+        hold(p, TL_CAUSE_DAY_OPEN, "the business day %s is not closed yet", TL_DATE(p->day));
     else if (p->day > tl_today())
-        hold(p, TL_CAUSE_DAY_OPEN, "today is closed already, and the next business day is %s", day);
+        hold(p, TL_CAUSE_DAY_OPEN, "today is closed already, and the next business day is %s",
+             TL_DATE(p->day));
 }
 
 static void check_caller(struct tl_pass *p)

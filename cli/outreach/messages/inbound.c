@@ -227,20 +227,17 @@ static bool keep(struct inbound_receiver *r)
           r->address.text[0] != '\0' && is_from_recipient(r)));
     const bool stops = r->kind == TL_INBOUND_OPT_OUT && r->message.id[0] != '\0';
     struct tl_json *words = reply || for_ledger || stops ? words_of(r, reply && for_ledger) : NULL;
-    const struct tl_bytes sealed =
-        words != NULL ? tl_sealed_new(r->records, r->id.text, words) : TL_BYTES_NONE;
+    TL_SEALED(sealed, r->records, r->id.text, words);
     const int64_t added = tl_db_run(
         r->records->db,
         "INSERT INTO inbound VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
         TL_VALUES(r->id.text, r->kind, r->in->way, r->message.id,
                   r->address.text[0] != '\0' ? r->address.text : r->message.address.text,
                   r->message.customer.text, r->time_s,
-                  reply ? tl_cell_text(NULL) : tl_cell_int(r->time_s), !for_ledger,
-                  words != NULL ? tl_cell_blob(sealed) : tl_cell_text(NULL)));
+                  reply ? tl_cell_text(NULL) : tl_cell_int(r->time_s), !for_ledger, sealed));
 
     for (size_t i = 0; i < count_files(r) && added == 1; i++)
         tl_message_file_put(r->records, r->id.text, i, r->in->files[i].bytes);
-    tl_mem_free((void *)sealed.ptr);
     tl_json_free(words);
     return added == 1;
 }

@@ -167,7 +167,7 @@ static const char *recorded_of(const char *state)
 void tl_journal_add(struct tl_records *records, const struct tl_journal_row *row,
                     const struct tl_json *words)
 {
-    const struct tl_bytes sealed = tl_sealed_new(records, row->id, words);
+    TL_SEALED(sealed, records, row->id, words);
     const struct tl_cell cells[] = {tl_cell_text(row->id),
                                     tl_cell_text(row->reference),
                                     tl_cell_int(row->way),
@@ -185,7 +185,7 @@ void tl_journal_add(struct tl_records *records, const struct tl_journal_row *row
                                     tl_cell_int(row->day),
                                     tl_cell_text(row->tracking),
                                     tl_cell_blob(tl_bytes(row->commitment.b, TL_HASH_BYTES)),
-                                    tl_cell_blob(sealed),
+                                    sealed,
                                     tl_cell_int(row->level)};
 
     tl_db_put(
@@ -193,7 +193,6 @@ void tl_journal_add(struct tl_records *records, const struct tl_journal_row *row
         "INSERT INTO message VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, 0, '',"
         " ?, ?, ?)",
         cells, TL_COUNT(cells));
-    tl_mem_free((void *)sealed.ptr);
 }
 
 void tl_journal_move(struct tl_given *given, struct tl_journal_row *row, const char *state)

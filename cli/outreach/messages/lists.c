@@ -3,6 +3,7 @@
 #include "reply_acts.h"
 #include "suggestions.h"
 
+#include "base/among.h"
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/today.h"
@@ -199,10 +200,7 @@ static bool is_state(const char *word)
                                          TL_PRINTED, TL_SENT,    TL_UNDELIVERED, TL_BOUNCED,
                                          TL_UNSENT,  TL_TESTED};
 
-    for (size_t i = 0; i < TL_COUNT(states); i++)
-        if (strcmp(word, states[i]) == 0)
-            return true;
-    return false;
+    return TL_IS_AMONG(word, states);
 }
 
 #define FILTERED "day >= ? AND (? = '' OR state = ?)"

@@ -245,10 +245,8 @@ static enum tl_status report(struct tl_pass *p, const char *held, struct tl_why 
         tl_db_number(p->records->db, "SELECT count(*) FROM message_wait", NULL, 0, 0);
     struct tl_json *row = tl_json_object();
     enum tl_status status;
-    char day[11];
 
-    tl_date_text(day, p->day);
-    TL_SET(row, TL_STR("mode", modes[p->request->mode]), TL_STR("day", day),
+    TL_SET(row, TL_STR("mode", modes[p->request->mode]), TL_STR("day", TL_DATE(p->day)),
            TL_INT("emails", (int64_t)p->sent[TL_WAY_EMAIL]),
            TL_INT("texts", (int64_t)p->sent[TL_WAY_TEXTS]),
            TL_INT("calls", (int64_t)p->sent[TL_WAY_VOICE]),

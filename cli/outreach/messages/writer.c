@@ -1,6 +1,7 @@
 /* Looks for links, references, numbers and addresses that lead to a customer. */
 #include "private.h"
 
+#include "base/among.h"
 #include "base/ascii.h"
 #include "base/draft.h"
 #include "base/email_address.h"
@@ -150,9 +151,8 @@ static void each_numbered(struct writer_numberer *n, const char *text)
 
 static bool add_debt(struct tl_writers_debts *debts, const struct tl_id *id)
 {
-    for (size_t i = 0; i < debts->count; i++)
-        if (memcmp(debts->item[i].b, id->b, TL_ID_BYTES) == 0)
-            return false;
+    if (tl_id_is_among(id, debts->item, debts->count))
+        return false;
     TL_APPEND(debts->item, debts->count, debts->cap, *id);
     return true;
 }

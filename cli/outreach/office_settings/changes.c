@@ -42,8 +42,8 @@ enum tl_status tl_change_add(struct tl_workspace *ws, const struct tl_setting_ch
 {
     struct tl_records *records = &ws->records;
     char name[SEAL_TEXT];
-    const struct tl_bytes sealed = tl_sealed_new(records, seal_name(name, change), change->values);
-    const struct tl_hash hash = signed_part(name, sealed);
+    TL_SEALED(sealed, records, seal_name(name, change), change->values);
+    const struct tl_hash hash = signed_part(name, sealed.bytes);
     struct tl_sig sig = {0};
     struct tl_cell cells[] = {tl_cell_text(change->reference),
                               tl_cell_int(0),
@@ -53,7 +53,7 @@ enum tl_status tl_change_add(struct tl_workspace *ws, const struct tl_setting_ch
                               tl_cell_int(by->staff),
                               tl_cell_text(by->name),
                               tl_cell_int(change->at_s),
-                              tl_cell_blob(sealed),
+                              sealed,
                               tl_cell_blob(tl_bytes(&ws->key.pub, sizeof ws->key.pub)),
                               tl_cell_blob(tl_bytes(&sig, sizeof sig))};
 
@@ -67,7 +67,6 @@ enum tl_status tl_change_add(struct tl_workspace *ws, const struct tl_setting_ch
                     "INSERT INTO setting_change VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, '', ?, ?, ?)"
                     " ON CONFLICT DO NOTHING",
                     cells, 11);
-    tl_mem_free((void *)sealed.ptr);
     return tl_records_commit(records->db, why);
 }
 

@@ -38,14 +38,12 @@ static enum tl_status copy_notice(struct tl_records *records, uint32_t debtor,
         " m.state = '" TL_SENT "' ORDER BY m.time_s DESC LIMIT 1",
         TL_VALUES(TL_ID_TEXT(&draft->case_id), debtor)) {
         char id[TL_MESSAGE_ID_TEXT];
-        char day[11];
         struct tl_json *words;
 
         TL_ROW_COPY(id, row, "id");
-        tl_date_text(day, (int32_t)tl_row_int(row, "day"));
         words = tl_sealed_open(records, id, tl_row_cell(row, "sealed"));
         tl_json_set(draft->body, "copy", tl_json_keep(tl_json_get(words, "text")));
-        tl_json_set_str(draft->body, "copy_on", day);
+        tl_json_set_str(draft->body, "copy_on", TL_DATE((int32_t)tl_row_int(row, "day")));
         tl_json_free(words);
     }
     if (tl_db_status(records->db, NULL) != TL_OK || tl_json_get(draft->body, "copy") != NULL)

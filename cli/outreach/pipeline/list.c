@@ -368,13 +368,11 @@ static void tell_open_days(const struct tl_listener *listener, const struct tl_c
 
 void tl_work_tell_day(const struct tl_listener *listener, const struct tl_casebook *book)
 {
-    char day[TL_DATE_TEXT];
-
-    tl_date_text(day, book->closed_on);
     if (book->closed_on >= tl_today())
-        tl_inform(listener, NULL, "%s is closed already: this list is for the next day", day);
+        tl_inform(listener, NULL, "%s is closed already: this list is for the next day",
+                  TL_DATE(book->closed_on));
     else if (book->closed_on < tl_today() - 1)
-        tell_open_days(listener, book, day);
+        tell_open_days(listener, book, TL_DATE(book->closed_on));
 }
 
 static enum tl_status summarize(struct work_lister *l, struct tl_why *why)

@@ -102,13 +102,10 @@ static void add_return(struct reading *r, const struct step *s, const char sent[
 /* Can it have happened on that day? */
 static enum tl_status check_day(struct reading *r, int32_t day, int32_t earliest, const char *what)
 {
-    char text[TL_DATE_TEXT];
-
-    tl_date_text(text, day);
     if (day > tl_today_anywhere())
-        return tl_why_set(&r->reason, TL_ERR_RANGE, "%s is in the future", text);
+        return tl_why_set(&r->reason, TL_ERR_RANGE, "%s is in the future", TL_DATE(day));
     if (day < earliest)
-        return tl_why_set(&r->reason, TL_ERR_RANGE, "%s is before %s, when it was %s", text,
+        return tl_why_set(&r->reason, TL_ERR_RANGE, "%s is before %s, when it was %s", TL_DATE(day),
                           TL_DATE(earliest), what);
     return TL_OK;
 }

@@ -135,10 +135,10 @@ static bool find(struct tl_records *records, const char *name, struct request_se
 static bool insert(struct tl_records *records, const struct tl_request_run *r,
                    const struct tl_json *tree, const struct tl_alias *content, int64_t time_s)
 {
-    const struct tl_bytes sealed = tl_sealed_new(records, r->name, tree);
+    TL_SEALED(sealed, records, r->name, tree);
     const struct tl_cell cells[] = {tl_cell_text(r->name),         tl_cell_text(r->hex),
                                     tl_cell_int(r->request->kind), tl_cell_int(time_s),
-                                    tl_cell_text(content->text),   tl_cell_blob(sealed),
+                                    tl_cell_text(content->text),   sealed,
                                     tl_cell_int(TL_DATE_NONE),     tl_cell_int(TL_DATE_NONE)};
     const bool room =
         tl_db_number(records->db, "SELECT count(*) FROM request WHERE case_id = ? AND time_s > ?",
@@ -148,7 +148,6 @@ static bool insert(struct tl_records *records, const struct tl_request_run *r,
         tl_db_put(records->db,
                   "INSERT INTO request VALUES (?, ?, ?, ?, ?, ?, 0, ?, ?, 0, 0, 0, NULL, 0)", cells,
                   TL_COUNT(cells));
-    tl_mem_free((void *)sealed.ptr);
     return room;
 }
 

@@ -2,6 +2,7 @@
 #include "phrases.h"
 #include "private.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 
 struct required_check {
@@ -37,9 +38,8 @@ const char *tl_required_what(const char *tag)
     for (size_t i = 0; i < TL_COUNT(whats); i++)
         if (tl_bytes_eq(name, tl_bytes_str(whats[i][0])))
             return whats[i][1];
-    for (size_t i = 0; i < TL_COUNT(itemization); i++)
-        if (tl_bytes_eq(name, tl_bytes_str(itemization[i])))
-            return "a part of the itemization";
+    if (TL_IS_AMONG(name, itemization))
+        return "a part of the itemization";
     return "the amount"; /* each form has its own name for it */
 }
 

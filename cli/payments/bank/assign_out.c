@@ -340,11 +340,10 @@ static void check(const struct return_assignment *m, const struct tl_inflow *rec
     const int64_t least = receipt->extent == TL_EXTENT_WHOLE && receipt->credit != NULL
                               ? receipt->credit->line.amount_minor
                               : receipt->minor;
-    char money[TL_MONEY_TEXT];
 
     if (least > out_of(d) && receipt->minor > -tl_bank_line_gross(line))
         tl_deciding_fail(d, TL_ERR_USAGE, "partial", "the payment of %s is more than the return",
-                         tl_money_text(money, receipt->minor, line->currency, TL_MONEY_FULL));
+                         TL_MONEY(receipt->minor, line->currency, TL_MONEY_FULL));
     for (size_t i = 0; i < receipt->paid.count; i++)
         if (receipt->paid.share[i].payment[0] == '\0')
             tl_deciding_fail(d, TL_ERR_REFUSED, NULL,

@@ -89,13 +89,11 @@ static void put_invoices(struct tl_draft *t, const struct tl_bank_session *b,
 {
     for (size_t i = 0; i < choice->count && i < most; i++) {
         char hex[TL_ID_TEXT_BYTES];
-        char money[TL_MONEY_TEXT];
 
         tl_draft_print(t, "%s%s", i > 0 ? ", " : "", number_of(hex, b, &choice->share[i]));
         if (currency != 0 && choice->count > 1)
-            tl_draft_print(
-                t, " (%s)",
-                tl_money_text(money, choice->share[i].minor, currency, TL_MONEY_GROUPED));
+            tl_draft_print(t, " (%s)",
+                           TL_MONEY(choice->share[i].minor, currency, TL_MONEY_GROUPED));
     }
     if (choice->count > most)
         tl_draft_print(t, " and %zu more", choice->count - most);
@@ -253,7 +251,6 @@ static void put_deposit(struct tl_draft *t, const struct tl_bank_session *b,
 static void put_client(struct tl_draft *t, const struct tl_bank_session *b,
                        const struct tl_choice *choice)
 {
-    char hex[TL_ID_TEXT_BYTES];
     struct tl_guest_row client;
 
     if (choice->count == 0)
@@ -267,8 +264,7 @@ static void put_client(struct tl_draft *t, const struct tl_bank_session *b,
             return;
         }
     }
-    tl_hex(hex, tl_bytes(choice->share[0].id.b, TL_ID_BYTES));
-    if (tl_client_of_case(b->ws, hex, &client))
+    if (tl_client_of_case(b->ws, TL_ID_TEXT(&choice->share[0].id), &client))
         tl_draft_print(t, ", for %s", client.name);
 }
 

@@ -121,8 +121,7 @@ static void debt_store(struct tl_bank_session *b, const struct tl_bank_debt *deb
 {
     static const char put[] = "INSERT INTO bank_key VALUES (?, ?, ?) ON CONFLICT DO NOTHING";
     struct tl_db *db = b->records->db;
-    char hex[TL_ID_TEXT_BYTES];
-    const struct tl_cell id = tl_cell_case(hex, &debt->id);
+    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&debt->id));
     const int64_t party = party_code(b, debt);
 
     for (size_t i = keys.from; i < keys.to; i++) {
@@ -158,8 +157,7 @@ static void page_clear(struct tl_bank_session *b, const struct tl_case_ids *ids,
             TL_DB_LIST_COUNT);
     }
     for (size_t i = 0; i < ids->count; i++) {
-        char hex[TL_ID_TEXT_BYTES];
-        const struct tl_cell id = tl_cell_case(hex, &ids->at[i]);
+        const struct tl_cell id = tl_cell_text(TL_ID_TEXT(&ids->at[i]));
 
         if (tl_bank_session_debt(b, &id) == NULL)
             tl_register_forget(b->records, &id);

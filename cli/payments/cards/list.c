@@ -1,6 +1,7 @@
 /* Lists card payments for staff, and ties them out against the ledger. */
 #include "private.h"
 
+#include "base/among.h"
 #include "base/tell.h"
 #include "base/today.h"
 #include "result/emit.h"
@@ -246,10 +247,8 @@ static struct tl_json *with_overpayment(struct tl_json *row, int64_t minor)
 
 static void add_id(void *ids, const char *id)
 {
-    TL_EACH_ITEM (item, ids)
-        if (strcmp(tl_json_chars(item), id) == 0)
-            return;
-    tl_json_add(ids, tl_json_str(id));
+    if (!tl_json_holds(ids, id))
+        tl_json_add(ids, tl_json_str(id));
 }
 
 /* Pages that nobody used are left out, and so are tries that never reached the card's bank. */

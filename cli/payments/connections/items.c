@@ -110,18 +110,17 @@ static void unlisted_add(struct item_lister *l)
 static const char *key_of(struct tl_poll *p, const struct tl_mirror_row *row, const char *number)
 {
     char hex[TL_POLL_HEX];
-    char day[11];
 
     if (row->record.kind == TL_BOOKS_INVOICE && number[0] != '\0')
         return number;
     (void)tl_cell_case(hex, &row->case_id);
-    tl_date_text(day, row->record.dated_on);
     if (row->record.kind == TL_BOOKS_INVOICE)
-        return tl_texts_print(
-            &p->texts, "%s of %s",
-            tl_written_is_return(p->connection, &row->record) ? "Returned payment" : "Charge", day);
+        return tl_texts_print(&p->texts, "%s of %s",
+                              tl_written_is_return(p->connection, &row->record) ? "Returned payment"
+                                                                                : "Charge",
+                              TL_DATE(row->record.dated_on));
     return tl_texts_print(&p->texts, "%s-%s-%.8s", tl_books_kind_word(row->record.kind),
-                          number[0] != '\0' ? number : day, hex);
+                          number[0] != '\0' ? number : TL_DATE(row->record.dated_on), hex);
 }
 
 static void item_add(struct item_lister *l, const struct tl_mirror_row *row, int64_t open_minor)

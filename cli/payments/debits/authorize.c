@@ -236,19 +236,17 @@ static void check_sent(struct authorization *z, const struct tl_act_debt *debt)
 static void check_revoked(struct authorization *z, const struct tl_act_debt *debt)
 {
     const int32_t revoked_on = facet_of(&debt->c).autopay_revoked_on;
-    char day[11];
 
-    tl_date_text(day, z->a.on);
     if (!z->request->target.on.given)
         return;
     if ((revoked_on != TL_DATE_NONE && revoked_on > z->a.on) ||
         tl_db_number(z->a.book->db,
                      "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'AUTOPAY_REVOKE' AND"
                      " void = 0 AND date > ?",
-                     TL_VALUES(TL_ID_TEXT(&debt->c.id), day), 0) > 0)
+                     TL_VALUES(TL_ID_TEXT(&debt->c.id), TL_DATE(z->a.on)), 0) > 0)
         tl_act_fail(&z->a, TL_ERR_REFUSED, NULL,
                     "the debtor of '%s' revoked the debits after %s; get a new authorization",
-                    debt->number, day);
+                    debt->number, TL_DATE(z->a.on));
 }
 
 static void authorize(struct authorization *z, size_t at)

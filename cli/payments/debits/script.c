@@ -26,11 +26,10 @@ const struct tl_shape tl_debit_script_shape = {"debit.script", "Script", {{.colu
 
 static void add_day(struct tl_draft *text, int32_t day)
 {
-    char date[11];
     char words[TL_DATE_WORDS];
 
-    tl_date_text(date, day);
-    tl_draft_add(text, tl_date_words(words, date, TL_ENGLISH, false) ? words : date);
+    tl_draft_add(text,
+                 tl_date_words(words, TL_DATE(day), TL_ENGLISH, false) ? words : TL_DATE(day));
 }
 
 /* Each amount once, before the days that have it. */

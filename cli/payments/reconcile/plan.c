@@ -5,6 +5,7 @@
 #include "base/spool.h"
 #include "base/tell.h"
 #include "base/today.h"
+#include "base/tree.h"
 #include "client/rules_needed.h"
 #include "intake/encoding.h"
 #include "lists/texts.h"
@@ -143,10 +144,9 @@ static int32_t run_day(const struct tl_reconcile *r, const char *sql, size_t cel
  * same file again, must not look new: it would lack the payments since. */
 static bool is_next_list(const struct tl_reconcile *r, int32_t before)
 {
-    const char *slash = strrchr(r->run.path, '/');
     const struct tl_cell cells[] = {tl_cell_text(r->run.source),
                                     tl_cell_blob(tl_bytes(r->run.file_hash.b, TL_HASH_BYTES)),
-                                    tl_cell_text(slash != NULL ? slash + 1 : r->run.path)};
+                                    tl_cell_text(tl_file_name(r->run.path))};
 
     return r->request->uploaded_as == NULL && saved_on(r) > before &&
            run_day(r, "SELECT list_on" SEEN_OF_SOURCE " AND file_hash <> ?" NEWEST, 2) <= before &&

@@ -3,6 +3,7 @@
 
 #include "private.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 #include "office_settings/forms.h"
 #include "records/items.h"
@@ -49,14 +50,6 @@ static const char *hash_of(char out[HASH_TEXT], struct tl_bytes content)
 
 /* ---- the server ---- */
 
-static const struct tl_json *file_of(const struct tl_json *files, const char *key)
-{
-    TL_EACH_ITEM (file, files)
-        if (tl_json_has_str(file, "key", key))
-            return file;
-    return NULL;
-}
-
 enum tl_status tl_dropped_relay_files(struct tl_workspace *ws, struct tl_json *files,
                                       struct tl_why *why)
 {
@@ -64,7 +57,7 @@ enum tl_status tl_dropped_relay_files(struct tl_workspace *ws, struct tl_json *f
     struct tl_json *listed = status == TL_OK ? tl_item_get(&ws->records, LIST) : NULL;
 
     TL_EACH_ITEM (item, listed)
-        if (file_of(files, tl_json_get_str(item, "key")) == NULL)
+        if (tl_json_find(files, "key", tl_json_get_str(item, "key")) == NULL)
             tl_json_add(files, tl_json_keep(item));
     tl_json_free(listed);
     return status == TL_OK ? tl_db_status(ws->records.db, why) : status;
@@ -77,10 +70,10 @@ static enum tl_status find(struct tl_workspace *ws, const char *key, struct tl_j
     struct tl_json *files = tl_json_array();
     enum tl_status status = tl_dropped_relay_files(ws, files, why);
 
-    if (status == TL_OK && file_of(files, key) == NULL)
+    if (status == TL_OK && tl_json_find(files, "key", key) == NULL)
         status = tl_why_set(why, TL_ERR_NOT_FOUND, "this file no longer needs a person");
     if (status == TL_OK && about != NULL)
-        *about = tl_json_keep(file_of(files, key));
+        *about = tl_json_keep(tl_json_find(files, "key", key));
     tl_json_free(files);
     return status;
 }

@@ -106,17 +106,16 @@ void tl_closed_terms_keep(const struct tl_daybook *daybook, int32_t since)
                         &c);
     TL_EACH_MEMBER (member, c.terms) {
         struct tl_records *records = c.daybook->records;
-        const struct tl_bytes sealed = tl_sealed_new(records, member.key, member.value);
+        TL_SEALED(sealed, records, member.key, member.value);
 
         for (int32_t from = c.since; from <= c.daybook->closed_through;) {
             const int32_t due_on = due_of(&c, member.key, from);
             const int32_t to = last_day_of(&c, member.key, from, due_on);
 
             tl_db_put(records->db, "INSERT INTO closed_terms VALUES (?, ?, ?, ?, ?)",
-                      TL_VALUES(member.key, from, to, due_on, tl_cell_blob(sealed)));
+                      TL_VALUES(member.key, from, to, due_on, sealed));
             from = to + 1;
         }
-        tl_mem_free((void *)sealed.ptr);
     }
     tl_json_free(c.changed);
     tl_json_free(c.terms);

@@ -65,7 +65,7 @@ static struct tl_json *row_of(const struct score_lister *l, const struct tl_id *
 {
     struct tl_json *row = TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(id->b, sizeof id->b))));
 
-    tl_casebook_own(l->book, row, false);
+    tl_casebook_own(l->book, row);
     return row;
 }
 

@@ -545,7 +545,7 @@ static enum tl_status answer(const struct cycle *cycle, struct tl_sink *sink, st
         struct tl_json *row = row_of(export, &export->line[i]);
 
         if (cycle->book != NULL)
-            tl_casebook_own(cycle->book, row, false);
+            tl_casebook_own(cycle->book, row);
         left_out += export->line[i].left_out != NULL;
         status = tl_emit_row(sink, 0, row, why);
     }

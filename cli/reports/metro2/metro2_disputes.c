@@ -79,7 +79,7 @@ static void see_dispute(const struct dispute_lister *l, const struct tl_db_row *
     if (policy != NULL)
         set_due(shown, &c, policy, (uint64_t)row->cell[LEAF].number, &l->point);
     if (l->book->client != NULL)
-        tl_casebook_own(l->book, shown, false);
+        tl_casebook_own(l->book, shown);
     tl_json_add(l->rows, shown);
 }
 

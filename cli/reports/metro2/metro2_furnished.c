@@ -235,7 +235,7 @@ static struct tl_json *line_row(struct tl_casebook *book, const struct line *lin
     struct tl_json *row =
         TL_OBJECT(TL_TREE("case", tl_json_hex(tl_bytes(line->case_id.b, TL_ID_BYTES))));
 
-    tl_casebook_own(book, row, false);
+    tl_casebook_own(book, row);
     TL_SET(row, TL_INT("status", line->status), TL_INT("balance_minor", line->balance_minor),
            TL_BOOL("deleted", line->kind == DELETION), TL_BOOL("accepted", line->accepted),
            TL_FILLED("code", line->code), TL_INT("leaf", (int64_t)line->leaf));

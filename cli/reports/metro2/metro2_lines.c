@@ -7,6 +7,7 @@
 #include "tl/product.h"
 #include "tl/tradeline.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 #include "facts/facts.h"
 
@@ -147,10 +148,7 @@ static bool has_custody(const struct metro2_line_builder *m)
 
 static bool asked_for(const struct tl_metro2_export *export, const struct tl_id *id)
 {
-    for (size_t i = 0; i < export->only_count; i++)
-        if (memcmp(export->only[i].b, id->b, TL_ID_BYTES) == 0)
-            return true;
-    return export->only == NULL;
+    return export->only == NULL || tl_id_is_among(id, export->only, export->only_count);
 }
 
 static uint8_t furnisher_of(const struct tl_case *c)

@@ -215,7 +215,7 @@ static struct tl_json *row_of(const struct review *r, const struct unknown_fact_
         TL_STR("since", TL_DATE(one->since_on)),
         TL_STR("reason", tl_blocker_sentence(tl_blocker_first(one->unknown))));
 
-    tl_casebook_own(r->book, row, false);
+    tl_casebook_own(r->book, row);
     return row;
 }
 

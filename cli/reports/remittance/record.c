@@ -20,7 +20,7 @@ static enum tl_status post(const struct tl_month_end *m, uint16_t type, const vo
     enum tl_status status = tl_post_encode(m->client, &typed, &bytes, m->why);
 
     if (status == TL_OK)
-        status = tl_submit_one(m->client, tl_buf_bytes(&bytes), NULL, &done, m->why);
+        status = tl_submit_one(m->client, tl_buf_bytes(&bytes), &done, m->why);
     return status == TL_OK ? tl_outcome_denied(m->client, &done, m->why) : status;
 }
 

@@ -146,7 +146,7 @@ static enum tl_status send_line(void *host, const struct tl_statement_line *line
     if (line->clears_on != 0)
         tl_json_set_day(row, "clears_on", line->clears_on);
     if (l->book != NULL)
-        tl_casebook_own(l->book, row, false);
+        tl_casebook_own(l->book, row);
     return tl_emit_row(l->sink, PAYMENTS, row, l->m->why);
 }
 

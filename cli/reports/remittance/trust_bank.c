@@ -131,7 +131,7 @@ static void explain_receipts(struct tl_trust *t)
                            NULL, -ahead);
         if (row != NULL) {
             tl_json_set(row, "case", tl_json_hex(tl_bytes(id.b, TL_ID_BYTES)));
-            tl_casebook_own(t->book, row, false);
+            tl_casebook_own(t->book, row);
         }
     }
     (void)tl_trust_row(t, t->differences, "Fees taken from deposits", NULL, kept);
@@ -197,16 +197,14 @@ int64_t tl_trust_bank_explain(struct tl_trust *t)
         const struct tl_json *row = tl_json_at(loose, i);
         const int64_t minor = claimed[i] ? 0 : tl_json_get_int(row, "amount_minor");
         const bool out = tl_json_has_str(row, "state", "out");
-        char day[11];
 
-        tl_date_text(day, (int32_t)tl_json_get_int(row, "booked_on"));
         if (!out && !tl_json_has_str(row, "state", "aside"))
             waiting += minor;
         else if (tl_json_get_int(row, "booked_on") < t->first)
             earlier += minor;
         else
-            (void)tl_trust_row(t, t->differences, out ? "Other money out" : "Set aside", day,
-                               minor);
+            (void)tl_trust_row(t, t->differences, out ? "Other money out" : "Set aside",
+                               TL_DATE((int32_t)tl_json_get_int(row, "booked_on")), minor);
     }
     if (t->files_from != TL_DATE_NONE)
         (void)tl_trust_row(t, t->differences, "Other entries of earlier months", NULL, earlier);

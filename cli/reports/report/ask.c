@@ -45,7 +45,7 @@ static int32_t last_day(const struct tl_report_request *request, int32_t closed_
 
 static void amend(void *host, struct tl_json *row)
 {
-    tl_casebook_own(host, row, false);
+    tl_casebook_own(host, row);
 }
 
 static bool names_no_rival(const void *rule, const struct tl_json *row)

@@ -81,7 +81,7 @@ static void walk(struct case_lister *l, const struct tl_figure_facts *facts)
             continue;
         row = tl_db_json(found);
         tl_json_set_int(row, "currency", l->request->currency);
-        tl_casebook_own(l->run.book, row, false);
+        tl_casebook_own(l->run.book, row);
         l->status = tl_emit_row(l->job->sink, 0, row, l->job->why);
         if (l->status != TL_OK)
             break;

@@ -2,6 +2,7 @@
 #include "private.h"
 
 #include "base/path.h"
+#include "base/tree.h"
 #include "call/say.h"
 #include "records/books.h"
 #include "records/records.h"
@@ -10,7 +11,6 @@
 #include "tl/records_place.h"
 #include "tl/store_rocksdb.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fnmatch.h>
 
@@ -102,19 +102,13 @@ static enum tl_status add_if_book(struct tl_backup_writer *writer, const char *f
 enum tl_status tl_backup_books_add(struct tl_backup_writer *writer, const char *dir,
                                    const char *data, uint64_t *files, struct tl_why *why)
 {
-    const struct dirent *entry;
     bool pruned = false;
     enum tl_status status = tl_backup_is_pruned(data, &pruned, why);
-    DIR *list;
 
     if (status != TL_OK || !pruned)
         return status;
     TL_PATH(folder, dir, TL_RECORDS_FOLDER);
-    list = opendir(folder);
-    if (list == NULL)
-        return errno == ENOENT ? TL_OK : tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", folder);
-    while (status == TL_OK && (entry = readdir(list)) != NULL) /* NOLINT: its own stream */
-        status = add_if_book(writer, folder, entry->d_name, files, why);
-    (void)closedir(list);
+    TL_EACH_FILE_IF_ANY (file, folder, &status, why)
+        status = add_if_book(writer, folder, file.name, files, why);
     return status;
 }

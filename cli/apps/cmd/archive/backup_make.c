@@ -7,6 +7,7 @@
 
 #include "base/moment.h"
 #include "base/path.h"
+#include "base/tree.h"
 #include "call/cmd.h"
 #include "call/owner.h"
 #include "call/say.h"
@@ -22,7 +23,6 @@
 #include "tl/records_place.h"
 #include "tl/vault_parts.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/file.h>
@@ -243,18 +243,11 @@ static enum tl_status add_one_of(struct backup_builder *m, const char *prefix, c
 static enum tl_status add_all(struct backup_builder *m, const char *prefix, const char *dir_path,
                               struct tl_why *why)
 {
-    DIR *dir = opendir(dir_path);
-    const struct dirent *entry;
     enum tl_status status = TL_OK;
 
-    if (dir == NULL)
-        return errno == ENOENT ? TL_OK
-                               : tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", dir_path);
-    while (status == TL_OK && (entry = readdir(dir)) != NULL) { /* NOLINT: one thread */
-        if (strncmp(entry->d_name, "LOCK", 4) != 0)
-            status = add_one_of(m, prefix, dir_path, entry->d_name, why);
-    }
-    (void)closedir(dir);
+    TL_EACH_FILE_IF_ANY (file, dir_path, &status, why)
+        if (!tl_begins_with(file.name, "LOCK"))
+            status = add_one_of(m, prefix, dir_path, file.name, why);
     return status;
 }
 

@@ -4,6 +4,7 @@
 
 #include "base/moment.h"
 #include "base/path.h"
+#include "base/tree.h"
 #include "call/cmd.h"
 #include "call/say.h"
 #include "members/backup_keys.h"
@@ -16,7 +17,6 @@
 #include "tl/memberdir.h"
 #include "tl/records_place.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -344,19 +344,12 @@ static enum tl_status take_all(struct restore *r, struct tl_why *why)
 
 static enum tl_status refuse_full(const char *path, struct tl_why *why)
 {
-    DIR *dir = opendir(path);
-    const struct dirent *entry;
     enum tl_status status = TL_OK;
 
-    if (dir == NULL)
-        return errno == ENOENT ? TL_OK : tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", path);
-    while (status == TL_OK && (entry = readdir(dir)) != NULL) { /* NOLINT: one thread */
-        if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0)
-            status = tl_why_set(why, TL_ERR_CONFLICT,
-                                "\"%s\" is not empty: it has \"%s\"; give another name", path,
-                                entry->d_name);
-    }
-    (void)closedir(dir);
+    TL_EACH_FILE_IF_ANY (file, path, &status, why)
+        status =
+            tl_why_set(why, TL_ERR_CONFLICT,
+                       "\"%s\" is not empty: it has \"%s\"; give another name", path, file.name);
     return status;
 }
 

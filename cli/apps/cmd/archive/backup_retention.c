@@ -3,8 +3,8 @@
 
 #include "base/mem.h"
 #include "base/moment.h"
+#include "base/tree.h"
 
-#include <dirent.h>
 #include <limits.h>
 #include <sys/stat.h>
 
@@ -93,17 +93,13 @@ static void list_one(struct old_backup_lister *l, const struct tl_backup_target 
 static enum tl_status list(struct old_backup_lister *l, const struct tl_backup_target *t,
                            struct tl_why *why)
 {
-    DIR *dir = opendir(t->dir);
-    const struct dirent *entry;
+    enum tl_status status = TL_OK;
 
     *l = (struct old_backup_lister){0};
-    if (dir == NULL)
-        return tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", t->dir);
-    while ((entry = readdir(dir)) != NULL) /* NOLINT: its own stream */
-        list_one(l, t, entry->d_name);
-    (void)closedir(dir);
+    TL_EACH_FILE (file, t->dir, &status, why)
+        list_one(l, t, file.name);
     TL_SORT(l->item, l->count, newest_first);
-    return TL_OK;
+    return status;
 }
 
 /* ---- a target that is a file ---- */

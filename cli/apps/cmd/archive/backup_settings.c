@@ -2,6 +2,7 @@
 #define _DEFAULT_SOURCE /* realpath */
 #include "private.h"
 
+#include "base/tree.h"
 #include "call/say.h"
 #include "http/outbound.h"
 #include "intake/yaml_file.h"
@@ -30,10 +31,7 @@ struct setting_addition {
 
 static void folder_of(char out[TL_PATH_MAX], const char *genesis)
 {
-    const char *slash = strrchr(genesis, '/');
-
-    TL_FORMAT_INTO(out, TL_PATH_MAX, "%.*s.", slash != NULL ? (int)(slash - genesis) + 1 : 0,
-                   genesis);
+    TL_FORMAT_INTO(out, TL_PATH_MAX, "%.*s.", tl_folder_len(genesis), genesis);
 }
 
 static bool stays_inside(const char *name)

@@ -10,7 +10,6 @@
 
 #include "tl/records_place.h"
 
-#include <dirent.h>
 #include <libgen.h>
 #include <stdlib.h>
 
@@ -19,24 +18,17 @@ static enum tl_status last_change_find(const char *file, const char *folder, int
                                        struct tl_why *why)
 {
     struct tl_backup_label label = {.sequence = 0};
-    const struct dirent *entry;
-    char mark[32];
-    bool labeled;
-    const enum tl_status status = tl_backup_label_read(file, &label, &labeled, why);
-    DIR *list = status == TL_OK ? opendir(folder) : nullptr;
+    bool labeled = false;
+    enum tl_status status = tl_backup_label_read(file, &label, &labeled, why);
+    TL_TEXT(mark, "-%" PRIu64 "-", label.sequence);
 
-    if (list == nullptr)
-        return status != TL_OK ? status
-                               : tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", folder);
-    TL_FORMAT(mark, "-%" PRIu64 "-", label.sequence);
-    while (labeled && (entry = readdir(list)) != nullptr) { /* NOLINT: its own stream */
-        const char *at = strstr(entry->d_name, mark);
+    TL_EACH_FILE (other, folder, &status, why) {
+        const char *at = strstr(other.name, mark);
 
-        if (at != nullptr && tl_ends_with(at, TL_SERIES_ENDING))
+        if (labeled && at != nullptr && tl_ends_with(at, TL_SERIES_ENDING))
             *last = tl_greater(*last, (int64_t)strtoll(at + strlen(mark), nullptr, 10));
     }
-    (void)closedir(list);
-    return TL_OK;
+    return status;
 }
 
 /* A backup that calls itself incomplete is known to lack personal data. */

@@ -6,6 +6,7 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "base/tree.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -250,13 +251,9 @@ enum tl_status tl_destination_probe(struct tl_destination_folder *to, struct tl_
 static struct tl_json *names_in(const char *folder)
 {
     struct tl_json *names = tl_json_array();
-    DIR *dir = opendir(folder);
-    const struct dirent *entry;
 
-    while (dir != NULL && (entry = readdir(dir)) != NULL) /* NOLINT: one thread */
-        tl_json_add(names, tl_json_str(entry->d_name));
-    if (dir != NULL)
-        (void)closedir(dir);
+    TL_EACH_FILE (file, folder, NULL, NULL)
+        tl_json_add(names, tl_json_str(file.name));
     return names;
 }
 

@@ -2,6 +2,7 @@
 #include "key_custody.h"
 
 #include "base/path.h"
+#include "base/tree.h"
 #include "base/write_all.h"
 #include "call/cmd.h"
 #include "call/owner.h"
@@ -10,7 +11,6 @@
 
 #include "tl/backup_file.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <fnmatch.h>
@@ -122,27 +122,23 @@ enum tl_status tl_custody_hand_over(const char *dir, const char *hex, struct tl_
 /* In doubt it says yes, because a secret half that is removed is gone for good. */
 static bool is_needed_in(const char *folder, const char *fingerprint)
 {
-    DIR *list = opendir(folder);
-    const struct dirent *entry;
-    bool needed = list == nullptr && errno != ENOENT;
+    enum tl_status status = TL_OK;
 
-    while (list != nullptr && !needed && (entry = readdir(list)) != nullptr) { /* NOLINT: own */
+    TL_EACH_FILE_IF_ANY (file, folder, &status, nullptr) {
         char hex[TL_BACKUP_KEY_HEX];
         char path[TL_PATH_MAX];
         struct tl_pubkey to;
 
-        if (!tl_ends_with(entry->d_name, ".backup"))
+        if (!tl_ends_with(file.name, ".backup"))
             continue;
-        needed = !tl_path_join(path, sizeof path, folder, entry->d_name) ||
-                 tl_backup_check(path, &to, nullptr) != TL_OK;
-        if (!needed) {
-            tl_hex(hex, tl_bytes(to.b, sizeof to.b));
-            needed = strncmp(hex, fingerprint, TL_BACKUP_FINGERPRINT) == 0;
-        }
+        if (!tl_path_join(path, sizeof path, folder, file.name) ||
+            tl_backup_check(path, &to, nullptr) != TL_OK)
+            return true;
+        tl_hex(hex, tl_bytes(to.b, sizeof to.b));
+        if (strncmp(hex, fingerprint, TL_BACKUP_FINGERPRINT) == 0)
+            return true;
     }
-    if (list != nullptr)
-        (void)closedir(list);
-    return needed;
+    return status != TL_OK;
 }
 
 void tl_custody_retire(const char *dir, const char *folder, const char *in_use)
@@ -150,20 +146,15 @@ void tl_custody_retire(const char *dir, const char *folder, const char *in_use)
     char before_rules[2][TL_PATH_MAX];
     char own[TL_BACKUP_KEY_HEX] = "";
     char path[TL_PATH_MAX];
-    const struct dirent *entry;
     struct tl_why why = {0};
-    DIR *list =
-        tl_safeguard_folder(before_rules[0], dir) && tl_safeguard_folder(before_rules[1], folder)
-            ? opendir(dir)
-            : nullptr;
 
-    if (list == nullptr)
+    if (!tl_safeguard_folder(before_rules[0], dir) || !tl_safeguard_folder(before_rules[1], folder))
         return;
     (void)!tl_custody_read(own, dir, TL_BACKUP_KEY_FILE, nullptr); /* there may be none */
-    while ((entry = readdir(list)) != nullptr) {                   /* NOLINT: its own stream */
-        const char *fingerprint = entry->d_name + strlen(SECRET_START);
+    TL_EACH_FILE (file, dir, nullptr, nullptr) {
+        const char *fingerprint = file.name + strlen(SECRET_START);
 
-        if (fnmatch(SECRET_NAME, entry->d_name, 0) != 0 ||
+        if (fnmatch(SECRET_NAME, file.name, 0) != 0 ||
             strncmp(fingerprint, in_use, TL_BACKUP_FINGERPRINT) == 0 ||
             strncmp(fingerprint, own, TL_BACKUP_FINGERPRINT) == 0 ||
             is_needed_in(folder, fingerprint) || is_needed_in(before_rules[0], fingerprint) ||
@@ -172,5 +163,4 @@ void tl_custody_retire(const char *dir, const char *folder, const char *in_use)
         if (tl_custody_has_secret(path, dir, fingerprint) && tl_file_remove(path, &why) != TL_OK)
             tl_warning("%s", why.text);
     }
-    (void)closedir(list);
 }

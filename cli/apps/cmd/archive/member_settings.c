@@ -2,11 +2,11 @@
 #include "key_custody.h"
 #include "private.h"
 
+#include "base/tree.h"
 #include "intake/yaml_file.h"
 
 #include "tl/basics.h"
 
-#include <dirent.h>
 #include <fnmatch.h>
 
 #define KEY_TEXT   160u
@@ -97,8 +97,7 @@ static void take_node(struct walk *w, const struct place *above, const struct tl
 
 static void read_file(struct walk *w, const char *path, unsigned depth)
 {
-    const char *slash = strrchr(path, '/');
-    const struct place top = {.file = slash != NULL ? slash + 1 : path, .depth = depth};
+    const struct place top = {.file = tl_file_name(path), .depth = depth};
     struct tl_yaml doc;
 
     if (tl_yaml_file(&doc, path, &(struct tl_why){0}) != TL_OK) {
@@ -114,22 +113,20 @@ static void read_file(struct walk *w, const char *path, unsigned depth)
 void tl_member_settings_each(const char *dir, const struct tl_setting_visitor *visitor)
 {
     struct walk w = {dir, visitor, true};
-    DIR *list = opendir(dir);
-    const struct dirent *entry;
+    enum tl_status status = TL_OK;
     char path[TL_PATH_MAX];
 
-    if (list == NULL) {
-        show(&w, (struct tl_backup_setting){.kind = TL_SETTING_UNREAD, .path = dir});
-        return;
-    }
-    while (w.going && (entry = readdir(list)) != NULL) { /* NOLINT: its own stream */
-        if (entry->d_name[0] == '.' || !is_yaml(entry->d_name) ||
-            !tl_path_join(path, sizeof path, dir, entry->d_name))
+    TL_EACH_FILE (file, dir, &status, NULL) {
+        if (!w.going || file.name[0] == '.' || !is_yaml(file.name) ||
+            !tl_path_join(path, sizeof path, dir, file.name))
             continue;
         show(&w, (struct tl_backup_setting){.kind = TL_SETTING_FILE, .path = path});
         read_file(&w, path, 0);
     }
-    (void)closedir(list);
+    if (status != TL_OK) {
+        show(&w, (struct tl_backup_setting){.kind = TL_SETTING_UNREAD, .path = dir});
+        return;
+    }
     for (size_t i = 0; i < TL_COUNT(unnamed); i++)
         if (tl_path_join(path, sizeof path, dir, unnamed[i]) && tl_file_exists(path))
             show(&w, (struct tl_backup_setting){.kind = TL_SETTING_FILE, .path = path});

@@ -3,10 +3,10 @@
 
 #include "base/mem.h"
 #include "base/path.h"
+#include "base/tree.h"
 
 #include "tl/keys.h"
 
-#include <dirent.h>
 #include <sys/stat.h>
 
 #define BLOCKS_PER_BATCH 2000u
@@ -26,19 +26,15 @@ struct pruner {
 /* What the files take; one that goes meanwhile takes nothing. */
 static uint64_t bytes_of(const char *path)
 {
-    DIR *dir = opendir(path);
-    const struct dirent *entry;
     uint64_t bytes = 0;
 
-    while (dir != NULL && (entry = readdir(dir)) != NULL) { /* NOLINT: one thread */
+    TL_EACH_FILE (file, path, NULL, NULL) {
         struct stat info;
-        TL_PATH(name, path, entry->d_name);
+        TL_PATH(name, path, file.name);
 
         if (stat(name, &info) == 0 && S_ISREG(info.st_mode))
             bytes += (uint64_t)info.st_blocks * 512u;
     }
-    if (dir != NULL)
-        (void)closedir(dir);
     return bytes;
 }
 

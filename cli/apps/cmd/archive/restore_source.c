@@ -3,12 +3,12 @@
 #include "series.h"
 
 #include "base/mem.h"
+#include "base/tree.h"
 #include "call/say.h"
 
 #include "tl/basics.h"
 #include "tl/keyfile.h"
 
-#include <dirent.h>
 #include <sys/stat.h>
 
 #define ABOUT_BYTES_MAX 65536u
@@ -40,29 +40,25 @@ TL_ORDER(newest_first, struct shelved_backup, TL_DESC(label.sequence), TL_DESC(n
 static enum tl_status list_folder(struct backup_shelf *shelf, const char *folder,
                                   struct tl_why *why)
 {
-    DIR *dir = opendir(folder);
-    const struct dirent *entry;
+    enum tl_status status = TL_OK;
 
-    if (dir == NULL)
-        return tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", folder);
-    while ((entry = readdir(dir)) != NULL) { /* NOLINT: its own stream */
+    TL_EACH_FILE (file, folder, &status, why) {
         struct shelved_backup found = {.name = ""};
         char path[TL_PATH_MAX];
         bool labeled = false;
 
-        shelf->has_changes = shelf->has_changes || has_ending(entry->d_name, TL_SERIES_ENDING);
-        shelf->has_ledger = shelf->has_ledger || strcmp(entry->d_name, "genesis.tally") == 0;
-        if (!has_ending(entry->d_name, ".backup") ||
-            !tl_path_join(path, sizeof path, folder, entry->d_name))
+        shelf->has_changes = shelf->has_changes || has_ending(file.name, TL_SERIES_ENDING);
+        shelf->has_ledger = shelf->has_ledger || strcmp(file.name, "genesis.tally") == 0;
+        if (!has_ending(file.name, ".backup") ||
+            !tl_path_join(path, sizeof path, folder, file.name))
             continue;
         if (tl_backup_label_read(path, &found.label, &labeled, NULL) != TL_OK || !labeled)
             found.label = (struct tl_backup_label){.sequence = 0};
-        TL_COPY(found.name, entry->d_name);
+        TL_COPY(found.name, file.name);
         TL_APPEND(shelf->item, shelf->count, shelf->cap, found);
     }
-    (void)closedir(dir);
     TL_SORT(shelf->item, shelf->count, newest_first);
-    return TL_OK;
+    return status;
 }
 
 static enum tl_status choose(struct tl_restore_source *out, const struct backup_shelf *shelf,

@@ -1,10 +1,11 @@
 /* Applies shipped changes to the files of a backup that was just restored. */
 #include "series.h"
 
+#include "base/tree.h"
+
 #include "tl/backup_stage.h"
 #include "tl/basics.h"
 
-#include <dirent.h>
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -143,22 +144,18 @@ static enum tl_status apply(const struct tl_series_restore *plan, const char *pa
 static enum tl_status find_last(const struct tl_series_restore *plan, int64_t *last, bool *newer,
                                 struct tl_why *why)
 {
-    DIR *dir = opendir(plan->folder);
-    const struct dirent *entry;
+    enum tl_status status = TL_OK;
 
-    if (dir == NULL)
-        return tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", plan->folder);
-    while ((entry = readdir(dir)) != NULL) { /* NOLINT: one thread */
+    TL_EACH_FILE (file, plan->folder, &status, why) {
         int64_t sequence;
         int64_t number;
 
-        if (!tl_series_name_read(entry->d_name, plan->member, &sequence, &number))
+        if (!tl_series_name_read(file.name, plan->member, &sequence, &number))
             continue;
         *newer = *newer || sequence > plan->sequence;
         *last = sequence == plan->sequence ? tl_greater(*last, number) : *last;
     }
-    (void)closedir(dir);
-    return TL_OK;
+    return status;
 }
 
 enum tl_status tl_series_apply(const struct tl_series_restore *plan, struct tl_series_applied *done,

@@ -4,12 +4,12 @@
 #include "owner.h"
 
 #include "base/path.h"
+#include "base/tree.h"
 
 #include "tl/basics.h"
 #include "tl/check.h"
 #include "tl/file.h"
 
-#include <dirent.h>
 #include <grp.h>
 #include <libgen.h>
 #include <linux/capability.h>
@@ -120,18 +120,12 @@ static bool give(const char *path, const struct tl_owner *owner, uint32_t levels
 {
     struct stat info;
     char below[TL_PATH_MAX];
-    const struct dirent *item;
-    DIR *dir = NULL;
     bool good = lstat(path, &info) == 0;
 
     if (good && S_ISDIR(info.st_mode) && levels > 0)
-        dir = opendir(path);
-    while (dir != NULL && good && (item = readdir(dir)) != NULL)
-        if (strcmp(item->d_name, ".") != 0 && strcmp(item->d_name, "..") != 0)
-            good = tl_path_join(below, sizeof below, path, item->d_name) &&
+        TL_EACH_FILE (file, path, NULL, NULL)
+            good = good && tl_path_join(below, sizeof below, path, file.name) &&
                    give(below, owner, levels - 1u);
-    if (dir != NULL)
-        (void)closedir(dir);
     return good && lchown(path, owner->user, owner->group) == 0;
 }
 

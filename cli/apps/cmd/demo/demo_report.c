@@ -1,6 +1,7 @@
 /* What the contract did, read from the cases. */
 #include "demo.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 #include "call/out.h"
 #include "call/say.h"
@@ -150,14 +151,6 @@ static void see(void *context, struct tl_json *row)
     tl_json_free(row);
 }
 
-static const struct tl_json *line_of(const struct tl_json *lines, const char *name)
-{
-    TL_EACH_ITEM (line, lines)
-        if (strcmp(tl_json_get_str(line, "name"), name) == 0)
-            return line;
-    return NULL;
-}
-
 /* Stages as a case walks them, those nobody is in any more too. */
 static struct tl_json *stages_in_order(const struct tl_demo_report *report)
 {
@@ -172,7 +165,7 @@ static struct tl_json *stages_in_order(const struct tl_demo_report *report)
             tl_json_free(line);
             continue;
         }
-        now = line_of(report->stages, name);
+        now = tl_json_find(report->stages, "name", name);
         TL_SET(line, TL_STR("name", name), TL_INT("walked", report->walk.cases[stage]),
                TL_INT("cases", tl_json_get_int(now, "cases")),
                TL_INT("owed_minor", tl_json_get_int(now, "owed_minor")));

@@ -44,7 +44,7 @@ enum tl_status tl_demo_submit(struct tl_demo_play *play, uint32_t node, struct t
     if (status == TL_OK)
         status = tl_entry_text_write(text, &bytes, &play->why);
     if (status == TL_OK)
-        status = tl_submit_one(ws->client, tl_buf_bytes(&bytes), NULL, &done, &play->why);
+        status = tl_submit_one(ws->client, tl_buf_bytes(&bytes), &done, &play->why);
     if (status == TL_OK)
         status = tl_outcome_denied(ws->client, &done, &play->why);
     tl_workspace_free(ws);

@@ -1,7 +1,9 @@
 #include "admissions.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 #include "base/today.h"
+#include "base/tree.h"
 #include "members/rules_notes.h"
 #include "office_settings/checks.h"
 #include "result/emit.h"
@@ -9,7 +11,6 @@
 
 #include "tl/clock.h"
 
-#include <dirent.h>
 #include <errno.h>
 
 #define COPY         "admissions"
@@ -66,46 +67,30 @@ static enum tl_status file_write(const char *path, const struct tl_json *admissi
     return status;
 }
 
-static int is_admission(const struct dirent *entry)
-{
-    const size_t len = strlen(entry->d_name);
-
-    return len > strlen(SUFFIX) && strcmp(entry->d_name + len - strlen(SUFFIX), SUFFIX) == 0;
-}
-
 enum tl_status tl_admissions_read(const struct tl_admissions *all, struct tl_json **out,
                                   struct tl_why *why)
 {
-    struct dirent **names = NULL;
-    const int count = scandir(all->folder, &names, is_admission, alphasort);
-    struct tl_json *found;
+    struct tl_json *found = tl_json_array();
     enum tl_status status = TL_OK;
 
-    if (count < 0 && errno != ENOENT)
-        return tl_why_errno(why, TL_ERR_IO, "cannot read '%s'", all->folder);
-    found = tl_json_array();
-    for (int i = 0; i < count; i++) {
+    TL_EACH_FILE_IF_ANY (file, all->folder, &status, why) {
         struct tl_json *admission = NULL;
         char path[TL_PATH_MAX];
 
-        if (status == TL_OK)
-            status = path_of(path, all, names[i]->d_name, "", why);
+        if (strlen(file.name) <= strlen(SUFFIX) || !tl_ends_with(file.name, SUFFIX))
+            continue;
+        status = path_of(path, all, file.name, "", why);
         if (status == TL_OK)
             status = file_read(path, &admission, why);
         if (status == TL_OK)
             tl_json_add(found, admission);
-        free(names[i]);
     }
-    free((void *)names);
     return tl_give_if_ok(status, found, out);
 }
 
 const struct tl_json *tl_admission_named(const struct tl_json *admissions, const char *name)
 {
-    TL_EACH_ITEM (admission, admissions)
-        if (tl_json_has_str(admission, "member", name))
-            return admission;
-    return NULL;
+    return tl_json_find(admissions, "member", name);
 }
 
 bool tl_admission_is_open(const struct tl_json *admission)

@@ -1,8 +1,10 @@
 /* Reads from the member's records whether the routine runs, and what fails. */
 #include "routine_status.h"
 
+#include "base/among.h"
 #include "base/moment.h"
 #include "base/today.h"
+#include "base/tree.h"
 #include "gate/shipping.h"
 #include "records/backup_state.h"
 #include "records/channel_holds.h"
@@ -21,11 +23,10 @@ static bool has_settings(const struct tl_workspace *ws)
 static bool may_have_routine(const struct tl_workspace *ws)
 {
     const struct tl_workspace_place *place = &ws->place;
-    const char *slash = strrchr(place->folder, '/');
 
     if (place->folder[0] == '\0')
         return place->server[0] != '\0' && place->has_key;
-    TL_TEXT(path, "%.*srun", slash != NULL ? (int)(slash - place->folder) + 1 : 0, place->folder);
+    TL_TEXT(path, "%.*srun", tl_folder_len(place->folder), place->folder);
     return tl_file_exists(path) || has_settings(ws);
 }
 
@@ -90,9 +91,8 @@ static void closed_email_add(struct tl_records *records, struct tl_json *problem
 {
     char held[TL_WHY_MAX];
 
-    TL_EACH_ITEM (item, problems)
-        if (tl_json_has_str(item, "job", "send"))
-            return;
+    if (tl_json_find(problems, "job", "send") != NULL)
+        return;
     if (tl_sender_number(records, "held") == 0)
         return;
     tl_sender_text(records, "held", held, sizeof held);

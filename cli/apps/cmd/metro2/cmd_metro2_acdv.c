@@ -115,7 +115,7 @@ static enum tl_status entry_send(const struct tl_call *call, struct tl_bytes ent
 
     if (status != TL_OK)
         return status;
-    status = tl_submit_one(call->ws->client, entry, NULL, &done, why);
+    status = tl_submit_one(call->ws->client, entry, &done, why);
     if (status == TL_OK)
         status = tl_outcome_denied(call->ws->client, &done, why);
     if (status == TL_OK)

@@ -66,7 +66,7 @@ static enum tl_status publish(const struct tl_call *call, struct tl_bytes card,
         if (status == TL_OK && !tl_entry_encode(&out, &entry, &body))
             status = tl_why_set(why, TL_ERR_LIMIT, "the policy's name is too long");
         if (status == TL_OK)
-            status = tl_submit_one(call->ws->client, tl_buf_bytes(&out), NULL, done, why);
+            status = tl_submit_one(call->ws->client, tl_buf_bytes(&out), done, why);
         if (status == TL_OK)
             status = tl_outcome_denied(call->ws->client, done, why);
         if (status != TL_OK)

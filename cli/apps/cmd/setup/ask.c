@@ -3,28 +3,24 @@
 
 #include "tl/yaml.h"
 
+#include "base/tree.h"
 #include "call/examples.h"
-
-#include <dirent.h>
 
 #define NAME_MAX_SHOWN 64
 #define POLICIES_MAX   32
 
 static int policies_list(const char *folder, char name[POLICIES_MAX][NAME_MAX_SHOWN])
 {
-    DIR *open_dir = opendir(folder);
-    const struct dirent *item;
     int count = 0;
 
-    while (open_dir != NULL && count < POLICIES_MAX && (item = readdir(open_dir)) != NULL) {
-        const char *end = strstr(item->d_name, ".yaml");
+    TL_EACH_FILE (file, folder, NULL, NULL) {
+        const char *end = strstr(file.name, ".yaml");
 
-        if (end != NULL && end[5] == '\0' && end - item->d_name < NAME_MAX_SHOWN)
-            TL_FORMAT_INTO(name[count++], NAME_MAX_SHOWN, "%.*s", (int)(end - item->d_name),
-                           item->d_name);
+        if (count < POLICIES_MAX && end != NULL && end[5] == '\0' &&
+            end - file.name < NAME_MAX_SHOWN)
+            TL_FORMAT_INTO(name[count++], NAME_MAX_SHOWN, "%.*s", (int)(end - file.name),
+                           file.name);
     }
-    if (open_dir != NULL)
-        (void)closedir(open_dir);
     TL_SORT(name, (size_t)count, tl_chars_order);
     return count;
 }

@@ -7,6 +7,7 @@
 #include "routine.h"
 
 #include "archive/series.h"
+#include "base/among.h"
 #include "base/draft.h"
 #include "base/mem.h"
 #include "fields/fields.h"
@@ -37,9 +38,8 @@ static bool may_be_given(const char *path)
                                         "/var/lib",   "/var/log", "/var/mail",
                                         "/var/spool", "/var/tmp", TL_MACHINE_BACKUPS};
 
-    for (size_t i = 0; i < TL_COUNT(tops); i++)
-        if (strcmp(path, tops[i]) == 0)
-            return false;
+    if (TL_IS_AMONG(path, tops))
+        return false;
     for (size_t i = 0; i < TL_COUNT(trees); i++)
         if (is_within(path, trees[i]))
             return false;

@@ -265,22 +265,21 @@ static enum tl_status run_remove(struct tl_call *call, struct tl_why *why)
 static void list_folder(struct tl_json *rows, const struct tl_context_places *places,
                         enum tl_context_whose whose, const char *now)
 {
-    struct tl_context *context = tl_mem_new(1, sizeof *context);
+    struct tl_context *context;
     char folder[TL_PATH_MAX];
-    struct dirent **found = NULL;
-    int count = -1;
 
-    if (places->folder[whose][0] != '\0' &&
-        tl_path_join(folder, sizeof folder, places->folder[whose], "contexts"))
-        count = scandir(folder, &found, NULL, alphasort);
-    for (int i = 0; i < count; i++) {
+    if (places->folder[whose][0] == '\0' ||
+        !tl_path_join(folder, sizeof folder, places->folder[whose], "contexts"))
+        return;
+    context = tl_mem_new(1, sizeof *context);
+
+    TL_EACH_FILE (file, folder, NULL, NULL) {
         char *end;
         enum tl_context_whose first;
         struct tl_why why = {0};
         enum tl_status status;
-        TL_TEXT(name, "%s", found[i]->d_name);
+        TL_TEXT(name, "%s", file.name);
 
-        free(found[i]);
         end = strstr(name, ".yaml");
         if (end == NULL || end[5] != '\0')
             continue;
@@ -293,7 +292,6 @@ static void list_folder(struct tl_json *rows, const struct tl_context_places *pl
         else if (first == whose) /* one's own hides the machine's */
             tl_json_add(rows, context_row(context, whose, strcmp(name, now) == 0));
     }
-    free(found);
     tl_mem_free(context);
 }
 

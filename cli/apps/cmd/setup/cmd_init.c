@@ -284,16 +284,14 @@ static struct tl_json *told(const struct init_builder *m)
 {
     struct tl_json *row = tl_json_object();
     struct tl_json *policies = tl_json_array();
-    char date[TL_DATE_TEXT];
     char start[3u * TL_PATH_MAX];
 
     for (size_t i = 0; i < m->first.policies; i++)
         tl_json_add(policies, tl_json_str(m->first.policy[i].file));
-    tl_date_text(date, m->first.first_day);
     start_text(m, start, sizeof start);
     TL_SET(row, TL_STR("member", m->member), TL_STR("ledger", m->first.ledger),
            TL_STR("directory", m->dir), TL_STR("address", m->first.address),
-           TL_STR("first_day", date), TL_TREE("policies", policies));
+           TL_STR("first_day", TL_DATE(m->first.first_day)), TL_TREE("policies", policies));
     if (m->named)
         tl_json_set_str(row, "context", m->member);
     TL_SET(row, TL_BOOL("context_chosen", m->chosen), TL_BOOL("runs", m->runs),

@@ -25,7 +25,7 @@ static void tell(const struct tl_call *call, const struct tl_routine_setup *setu
 
 static enum tl_status set_up(struct tl_call *call, const char *dir, struct tl_why *why)
 {
-    const char *name = strrchr(dir, '/') != NULL ? strrchr(dir, '/') + 1 : dir;
+    const char *name = tl_file_name(dir);
     const struct tl_routine_member member = {.name = name,
                                              .of_machine = tl_machine_member(dir) != NULL};
     const bool starts = member.of_machine && tl_machine_starts();

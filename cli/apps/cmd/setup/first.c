@@ -7,6 +7,7 @@
 #include "alone.h"
 #include "base/mem.h"
 #include "base/path.h"
+#include "base/tree.h"
 #include "call/examples.h"
 #include "intake/text.h"
 #include "members/genesis_make.h"
@@ -40,7 +41,6 @@ enum tl_status tl_first_policy_add(struct tl_first *first, const char *name, str
     char path[TL_PATH_MAX];
     bool shipped = tl_examples_policy(path, name);
     const char *file = shipped ? path : name;
-    const char *slash = strrchr(file, '/');
     enum tl_status status;
 
     if (first->policies == TL_FIRST_POLICIES_MAX)
@@ -51,7 +51,7 @@ enum tl_status tl_first_policy_add(struct tl_first *first, const char *name, str
     status = tl_text_file(file, TL_YAML_BYTES_MAX, &policy->text, &policy->len, why);
     if (status != TL_OK)
         return status;
-    TL_FORMAT(policy->file, "%.90s", slash != NULL ? slash + 1 : file);
+    TL_FORMAT(policy->file, "%.90s", tl_file_name(file));
     if (shipped)
         agencies_leave(policy);
     first->policies++;

@@ -3,6 +3,7 @@
 
 #include "archive/key_custody.h"
 #include "base/today.h"
+#include "base/tree.h"
 #include "gate/shipping.h"
 #include "records/backup_state.h"
 #include "records/restores.h"
@@ -154,7 +155,7 @@ static void backup_done(const struct tl_round *round, const struct tl_run_result
     struct tl_routine_job checked = {.at_s = tl_now_s()};
     char text[TL_ROUTINE_TEXT] = "";
 
-    tl_run_append(text, "backup %s", strrchr(file, '/') != nullptr ? strrchr(file, '/') + 1 : file);
+    tl_run_append(text, "backup %s", tl_file_name(file));
     if (tl_json_get_int(result->child.result, "kept_damaged") > 0)
         tl_run_append(text, "; an earlier backup in that folder is damaged");
     tl_round_done(round, TL_JOB_BACKUP, round->today);

@@ -2,6 +2,7 @@
 #include "rewriting.h"
 
 #include "base/mem.h"
+#include "base/tree.h"
 #include "intake/text.h"
 #include "office_settings/forms.h"
 #include "office_settings/portal_copy.h"
@@ -10,8 +11,6 @@
 
 #include "tl/debits.h"
 #include "tl/memberdir.h"
-
-#include <dirent.h>
 
 #define DEBIT_FILES_MAX 200u
 
@@ -25,20 +24,12 @@ bool tl_round_beside(char out[TL_PATH_MAX], const struct tl_round *round, const 
 
 static struct tl_json *list_text(const struct tl_yaml_node *list)
 {
-    struct tl_json *kept;
-    size_t len = 1;
-    char *text;
+    TL_EMPTY_TEXT(text);
 
     for (const struct tl_yaml_node *at = list->first; at != NULL; at = at->next)
-        len += at->text.len + 2u;
-    text = tl_mem_new(len, 1);
-    for (const struct tl_yaml_node *at = list->first; at != NULL; at = at->next)
-        TL_FORMAT_INTO(text + strlen(text), len - strlen(text), "%s%s",
-                       at != list->first ? ", " : "",
-                       at->text.len > 0 ? (const char *)at->text.ptr : "");
-    kept = tl_json_str(text);
-    tl_mem_free(text);
-    return kept;
+        tl_text_add(&text, "%s%s", at != list->first ? ", " : "",
+                    at->text.len > 0 ? (const char *)at->text.ptr : "");
+    return tl_json_str(text);
 }
 
 static struct tl_json *value_of(const struct tl_setting_field *field, const struct tl_yaml *doc)
@@ -143,13 +134,11 @@ static void portal_keep(const struct tl_changes_host *host, const char *text,
                         const struct tl_yaml *portal)
 {
     const char *own = host->ws->config.key;
-    const char *slash = strrchr(own, '/');
     struct tl_json *copy = tl_json_object();
     struct tl_json *secrets = tl_json_object();
     struct tl_why ignored = {0}; /* without that key, no portal runs here */
     struct tl_keyfile key;
-    TL_TEXT(path, "%.*sauthor-" TL_MEMBERDIR_PORTAL_KEY ".key",
-            slash != NULL ? (int)(slash - own) + 1 : 0, own);
+    TL_TEXT(path, "%.*sauthor-" TL_MEMBERDIR_PORTAL_KEY ".key", tl_folder_len(own), own);
 
     for (const struct tl_setting_form *form = tl_setting_forms; form->name != NULL; form++)
         secrets_add(secrets, host->round, form, portal);
@@ -188,16 +177,11 @@ void tl_files_copy_keep(const struct tl_round *round)
 {
     struct tl_json *copy = tl_json_object();
     struct tl_json *debits = tl_json_array();
-    const struct dirent *item;
-    DIR *dir;
 
     TL_TEXT(folder, "%s/debits", round->plan->out);
-    dir = opendir(folder);
-    while (dir != NULL && tl_json_count(debits) < DEBIT_FILES_MAX && (item = readdir(dir)) != NULL)
-        if (tl_debit_file_is_named(item->d_name))
-            tl_json_add(debits, tl_json_str(item->d_name));
-    if (dir != NULL)
-        (void)closedir(dir);
+    TL_EACH_FILE (file, folder, NULL, NULL)
+        if (tl_json_count(debits) < DEBIT_FILES_MAX && tl_debit_file_is_named(file.name))
+            tl_json_add(debits, tl_json_str(file.name));
     tl_json_set(copy, "debits", debits);
     tl_settings_copy_keep(round->records, TL_COPY_FILES, copy);
     tl_json_free(copy);

@@ -5,6 +5,7 @@
 
 #include "archive/destination.h"
 #include "base/today.h"
+#include "base/tree.h"
 #include "base/write_all.h"
 #include "office_settings/backups.h"
 #include "office_settings/forms.h"
@@ -192,7 +193,6 @@ static enum tl_status hand_out(const struct tl_routine_task *t, const char *back
                                struct tl_why *why)
 {
     const int from = open(backup, O_RDONLY | O_CLOEXEC);
-    const char *slash = strrchr(backup, '/');
     struct tl_routine_job job = {.at_s = tl_now_s()};
     char path[TL_PATH_MAX];
     struct stat info;
@@ -207,7 +207,7 @@ static enum tl_status hand_out(const struct tl_routine_task *t, const char *back
              (uint64_t)info.st_size > TL_BACKUP_HANDOUT_BYTES)
         tl_run_append(t->outcome, "It is too large to download, so your operator copies it.");
     else if (from >= 0 && handout_path(path, t->host->ws) && handout_copy(from, path))
-        tl_run_append(job.text, "%s", slash != NULL ? slash + 1 : backup);
+        tl_run_append(job.text, "%s", tl_file_name(backup));
     else
         status = tl_why_errno(why, TL_ERR_IO, "the backup is made, but cannot be downloaded");
     if (job.text[0] != '\0')

@@ -3,6 +3,7 @@
 
 #include "tl/staff.h"
 
+#include "base/tree.h"
 #include "base/url.h"
 #include "office_settings/values.h"
 
@@ -117,8 +118,7 @@ static void read_sign_in(struct tl_serve_settings *settings)
 enum tl_status tl_serve_settings_open(struct tl_serve_settings *settings, const char *named,
                                       const char *genesis, const char *usual, struct tl_why *why)
 {
-    const char *slash = strrchr(genesis, '/');
-    TL_TEXT(beside, "%.*s%s", slash != NULL ? (int)(slash - genesis) + 1 : 0, genesis, usual);
+    TL_TEXT(beside, "%.*s%s", tl_folder_len(genesis), genesis, usual);
 
     return named != NULL || tl_file_exists(beside)
                ? tl_fields_open(&settings->fields, named != NULL ? named : beside, why)

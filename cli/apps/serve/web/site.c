@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "base/tree.h"
 
 #include "tl/check.h"
 #include "tl/clock.h"
@@ -20,12 +21,10 @@ static tl_job_serve serve_with;
  * The staff's servers on several machines need the same one, whichever key started them. */
 static void cookie_mark(char mark[9], const char *key_path, const struct tl_keyfile *own)
 {
-    const char *slash = strrchr(key_path, '/');
     struct tl_keyfile shared;
 
     tl_hex(mark, tl_bytes(own->pub.b, 4));
-    TL_TEXT(path, "%.*sauthor-" TL_MEMBERDIR_API_KEY ".key",
-            slash != NULL ? (int)(slash - key_path) + 1 : 0, key_path);
+    TL_TEXT(path, "%.*sauthor-" TL_MEMBERDIR_API_KEY ".key", tl_folder_len(key_path), key_path);
     if (strcmp(own->name, TL_MEMBERDIR_PORTAL_KEY) == 0 ||
         tl_keyfile_load(&shared, path, TL_KEY_AUTHOR, NULL) != TL_OK)
         return;

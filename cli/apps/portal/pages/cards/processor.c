@@ -1,6 +1,7 @@
 /* The way to the processor's page and back, its events, and the chore that follows up. */
 #include "paying.h"
 
+#include "base/among.h"
 #include "base/moment.h"
 #include "base/today.h"
 #include "call/say.h"
@@ -46,10 +47,7 @@ bool tl_paying_is_own(const struct tl_page *page, const char *hex, struct tl_id 
 
     if (hex == NULL || strlen(hex) != (size_t)2 * TL_ID_BYTES || !tl_unhex(id->b, TL_ID_BYTES, hex))
         return false;
-    for (uint32_t i = 0; i < who->debts; i++)
-        if (memcmp(who->debt[i].b, id->b, TL_ID_BYTES) == 0)
-            return true;
-    return false;
+    return tl_id_is_among(id, who->debt, who->debts);
 }
 
 static void show_outcome(struct tl_page *page, const struct tl_json *outcome)

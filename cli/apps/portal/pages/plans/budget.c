@@ -47,7 +47,6 @@ static void suggest(struct tl_page *page, const struct tl_offers *offers, int64_
     const enum tl_step step = tl_menu_step(&offers->terms);
     const int64_t most =
         left / SHARE_OF_LEFT * 12 / tl_step_periods(step) / ROUND_MINOR * ROUND_MINOR;
-    char amount[TL_MONEY_TEXT];
     struct tl_offer offer;
 
     tl_json_set_bool(page->data, "worked_out", true);
@@ -56,9 +55,9 @@ static void suggest(struct tl_page *page, const struct tl_offers *offers, int64_
     if (most < offers->least_minor[step] || !tl_offers_own(offers, most, step, &offer) ||
         offer.part_minor > most + ROUND_MINOR)
         return;
-    (void)tl_money_text(amount, offer.part_minor, offers->currency, TL_MONEY_PLAIN);
     TL_SET(page->data, TL_TREE("offer", tl_plan_page_offer(page, &offer, offers->currency, false)),
-           TL_STR("amount", amount), TL_INT("turn", offers->change ? 1 + offers->terms.moves : 0));
+           TL_STR("amount", TL_MONEY(offer.part_minor, offers->currency, TL_MONEY_PLAIN)),
+           TL_INT("turn", offers->change ? 1 + offers->terms.moves : 0));
     tl_plan_page_days(page, (struct tl_days){offers->today, offers->first_until_on});
 }
 

@@ -1,6 +1,7 @@
 /* Leads a debtor through a request: the form, the review, and the confirmation. */
 #include "private.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 #include "pages/portal_areas.h"
 #include "web/words.h"
@@ -30,10 +31,7 @@ static bool is_visitors(struct tl_page *page, const char *hex, struct tl_id *id)
 
     if (hex == NULL || !tl_unhex(id->b, TL_ID_BYTES, hex))
         return false;
-    for (uint32_t i = 0; i < who->debts; i++)
-        if (memcmp(who->debt[i].b, id->b, TL_ID_BYTES) == 0)
-            return true;
-    return false;
+    return tl_id_is_among(id, who->debt, who->debts);
 }
 
 /* The named debt.  Without a name: the first open one, or else the first that has not moved. */

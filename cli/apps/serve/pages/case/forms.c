@@ -1,6 +1,7 @@
 /* Shows and saves any form of a case. */
 #include "private.h"
 
+#include "base/among.h"
 #include "result/currency_codes.h"
 #include "tl/attachments.h"
 #include "tl/permit.h"
@@ -260,10 +261,7 @@ static const struct tl_json *entry_that_is(const struct tl_json *result, const c
 {
     const struct tl_json *entries = tl_json_get(result, "entries");
 
-    TL_EACH_ITEM (entry, entries)
-        if (strcmp(tl_json_get_str(entry, "outcome"), outcome) == 0)
-            return entry;
-    return NULL;
+    return tl_json_find(entries, "outcome", outcome);
 }
 
 static bool is_partly_kept(const struct tl_json *erasure)

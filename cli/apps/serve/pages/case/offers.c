@@ -1,6 +1,8 @@
 /* Chooses the forms that the page of a case or customer offers, and the few that get a button. */
 #include "case.h"
 
+#include "base/among.h"
+
 /* The first state that holds decides.  Any case's page also has a field for a note. */
 static const struct {
     const char *state; /* a flag of the case, or a word of state_is; NULL: any */
@@ -57,9 +59,8 @@ static bool state_is(const char *state, const struct tl_json *s, bool customer)
 {
     const struct tl_json *flags = tl_json_get(s, "flags");
 
-    TL_EACH_ITEM (flag, flags)
-        if (tl_json_has_str(flag, "kind", state))
-            return true;
+    if (tl_json_find(flags, "kind", state) != NULL)
+        return true;
     if (strcmp(state, "customer") == 0)
         return customer;
     if (strcmp(state, "written off") == 0)

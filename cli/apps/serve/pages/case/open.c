@@ -1,6 +1,7 @@
 /* Reads the case that a path names, and words the head of its pages. */
 #include "case.h"
 
+#include "base/among.h"
 #include "base/card_numbers.h"
 #include "base/filed_number.h"
 #include "base/short_number.h"
@@ -83,10 +84,7 @@ static bool is_erased(const struct tl_json *standing)
 {
     const struct tl_json *flags = tl_json_get(standing, "flags");
 
-    TL_EACH_ITEM (flag, flags)
-        if (strcmp(tl_json_get_str(flag, "kind"), "erased") == 0)
-            return true;
-    return false;
+    return tl_json_find(flags, "kind", "erased") != NULL;
 }
 
 static struct tl_json *head_of(const struct tl_open_case *c)

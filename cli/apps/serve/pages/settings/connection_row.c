@@ -1,16 +1,16 @@
 /* Finds the connection that a page is about. */
 #include "private.h"
 
+#include "base/among.h"
+
 const struct tl_json *tl_connection_row(struct tl_page *page)
 {
     struct tl_sink *sink = tl_page_sink(page);
 
     if (tl_connect_list(page->ws, sink, &(struct tl_why){0}) != TL_OK)
         return NULL;
-    TL_EACH_ITEM (row, tl_json_get(tl_sink_tree_value(sink), "connections"))
-        if (tl_json_has_str(row, "name", tl_page_exact(page, "name")))
-            return row;
-    return NULL;
+    return tl_json_find(tl_json_get(tl_sink_tree_value(sink), "connections"), "name",
+                        tl_page_exact(page, "name"));
 }
 
 void tl_connection_go(struct tl_page *page, const char *path, const char *name)

@@ -1,6 +1,7 @@
 /* The schedule: its form, and the effect of a change before it is saved. */
 #include "private.h"
 
+#include "base/among.h"
 #include "pages/areas.h"
 
 #include "tl/schedules.h"
@@ -86,16 +87,6 @@ static struct tl_json *title_of(const struct tl_json *all, const struct tl_json 
 
 /* ---- the form ---- */
 
-static bool is_ticked(struct tl_page *page, const char *id)
-{
-    const struct tl_json *ticked = tl_page_values(page, "agencies");
-
-    TL_EACH_ITEM (item, ticked)
-        if (strcmp(tl_json_chars(item), id) == 0)
-            return true;
-    return false;
-}
-
 /* A list that is cut names an agency that does not exist, and is refused. */
 static struct tl_json *values_of(struct tl_page *page)
 {
@@ -123,7 +114,9 @@ static void form_set(struct tl_page *page, const struct tl_json *schedule, bool 
 
         tl_json_set_str(agency, "called", tl_page_member(page, tl_json_get_str(agency, "id")));
         if (typed)
-            tl_json_set_bool(agency, "chosen", is_ticked(page, tl_json_get_str(agency, "id")));
+            tl_json_set_bool(
+                agency, "chosen",
+                tl_json_holds(tl_page_values(page, "agencies"), tl_json_get_str(agency, "id")));
         tl_json_free(agency);
     }
     tl_json_set_bool(form, "payers", tl_json_has_str(form, "campaign", "paid_before"));

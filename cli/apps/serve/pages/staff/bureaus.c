@@ -167,7 +167,7 @@ static void skipped_set(struct tl_page *page, const struct tl_json *summary, int
         struct tl_json *row = tl_staff_row_copy(tl_json_at(all, i));
 
         if (book != NULL)
-            tl_casebook_own(book, row, false);
+            tl_casebook_own(book, row);
         tl_json_set(row, "number", tl_case_number(row));
         tl_json_set(row, "why", tl_say_sentence(tl_json_get_str(row, "why")));
         tl_json_add(rows, row);
