@@ -2,9 +2,10 @@
 import contextlib
 import os
 import pathlib
+import shutil
 import sqlite3
 
-from consortium import expect
+from consortium import Skip, expect
 from office import CLERKS, Clerk, Office, day, ledger_of, open_to_clerks
 
 OUT_OF_REACH = "cannot reach the member's records"
@@ -12,9 +13,13 @@ OUT_OF_REACH = "cannot reach the member's records"
 
 def records_reach(build: str, _rng: object) -> None:
     if os.geteuid() != 0:
-        return  # only root can run a command as another user
+        raise Skip("it needs root")
     with Office(build) as office:
         os.chmod(office.base, 0o755)
+        office.tally_path = shutil.copy(office.tally_path, office.base)  # the build may be closed to the clerk
+        os.chmod(office.tally_path, 0o755)
+        office.start()
+        office.stop()
         open_to_clerks(office["acme"].dir)
         office.start()
         ann, bob = Clerk(office, "ann"), Clerk(office, "bob", uid=CLERKS + 1)
