@@ -96,8 +96,8 @@ def running(build: str, pack: str) -> Iterator[Member]:
 
 
 def compare(found: dict[str, Any], wanted: dict[str, Any], when: str) -> None:
-    for what in found:
-        expect(found[what] == wanted[what], f"{when}: {what} is {found[what]!s:.300}, not {wanted[what]!s:.300}")
+    for what, value in found.items():
+        expect(value == wanted[what], f"{when}: {what} is {value!s:.300}, not {wanted[what]!s:.300}")
 
 
 def migrations(build: str, _rng: object) -> None:

@@ -43,6 +43,7 @@ def records_reach(build: str, _rng: object) -> None:
         # Separate records, as 0.5.0 left them, are merged once the user can reach the member's.
         separate = folder / f"records-{ledger_of(office)[:16]}-acme.db"
         bob.run("customer", "list", "--records", separate)
+        expect("cannot take over" not in bob.said, "named records are merged into themselves")
         with contextlib.closing(sqlite3.connect(separate)) as db, db:
             db.executescript("DELETE FROM step WHERE part = 'migrations';"
                              "INSERT INTO books_difference VALUES ('old', '', 0, 0, 0, 'the books lack it')")

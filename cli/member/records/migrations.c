@@ -15,6 +15,15 @@
 /* File names hold this much of the ledger's id. */
 #define NAME_BYTES 8u
 
+static bool is_same_file(const char *path, const char *other)
+{
+    struct stat a;
+    struct stat b;
+
+    return other != NULL && stat(path, &a) == 0 && stat(other, &b) == 0 && a.st_dev == b.st_dev &&
+           a.st_ino == b.st_ino;
+}
+
 /* Release 0.2.0 kept each user's account numbers and exported letters in a file of that user.  Two
  * users may have exported the same letter, and the one who has its result knows more. */
 static enum tl_status take_names(const struct tl_home_migration *plan, const char *path,
@@ -76,14 +85,10 @@ static enum tl_status take_book(const struct tl_home_migration *plan, const char
     const char *name = strrchr(path, '/') + 1;
     char target[TL_PATH_MAX];
     struct tl_db *book = NULL;
-    struct stat file;
-    struct stat spare;
     enum tl_status status = TL_OK;
     bool ours = true;
 
-    if (plan->folder == NULL ||
-        (plan->spare != NULL && stat(path, &file) == 0 && stat(plan->spare, &spare) == 0 &&
-         file.st_dev == spare.st_dev && file.st_ino == spare.st_ino))
+    if (plan->folder == NULL || is_same_file(path, plan->named_book))
         return TL_OK;
     if (tl_books_path(target, plan->home, name)) /* a link is only removed */
         status = tl_db_open(&book, path, why);
@@ -108,6 +113,8 @@ static enum tl_status take_book(const struct tl_home_migration *plan, const char
 static enum tl_status take_records(const struct tl_home_migration *plan, const char *path,
                                    struct tl_why *why)
 {
+    if (is_same_file(path, plan->named_records))
+        return TL_OK;
     return tl_records_take(plan->records, plan->owner, path, why);
 }
 

@@ -12,7 +12,9 @@ struct tl_home_migration {
     const struct tl_records_owner *owner;
     const char *home;   /* the user's folder for data */
     const char *folder; /* the member's, for reporting databases; NULL: they stay */
-    const char *spare;  /* a reporting database that the user has named; may be NULL */
+    /* Files that the user has named stay where they are.  Each may be NULL. */
+    const char *named_book;
+    const char *named_records;
 };
 
 TL_MUST_USE enum tl_status tl_home_migrate(const struct tl_home_migration *plan,

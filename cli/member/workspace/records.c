@@ -170,7 +170,7 @@ static enum tl_status open_records(struct tl_workspace *ws, struct tl_why *why)
         status = tl_home_migrate(
             &(struct tl_home_migration){&ws->records, &owner, ws->config.data_dir,
                                         ws->place.folder[0] != '\0' ? ws->place.folder : NULL,
-                                        ws->config.book},
+                                        ws->config.book, ws->config.records},
             &cause);
     if (status == TL_OK)
         return TL_OK;
