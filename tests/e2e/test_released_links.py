@@ -70,6 +70,7 @@ def released_links(build, _rng):
         opened(link["Birch"]).lacks("INV-2")
         run("tally customer change C4 --email new@dogwood.example")
         opened(link["Dogwood"]).lacks("INV-4").submit("Send me a new link").has("You asked for a new link")
+        run("tally rules adopt --yes")  # nothing goes out under the rules of 0.4
         run("tally send")
         expect(any("<new@dogwood.example>" in path.read_text() and "/l/" in path.read_text()
                    for path in (folder / "acme/sent").glob("*/*")), "no link went to the present address")
