@@ -107,6 +107,9 @@ DISCOURAGED = re.compile(r"\b(sprintf|vsprintf|strcpy|strcat|strncat|gets|scanf|
                          r"|strtok|alloca|rand|srand|system|popen|tmpnam|mktemp|gmtime|localtime|asctime|ctime)\s*\(")
 # These cut a text and tell nobody.  The verifiers stand alone, so they cannot use tl/basics.h.
 CUTS = re.compile(r"\(void\)v?snprintf\(|\bstrncpy\(|\bg_strlc(py|at)\(")
+# Such a text is a pointer, so its size is not its room.
+GROWN = re.compile(r"\bTL_(?:TEXT|EMPTY_TEXT|PATH)\((\w+)|\bTL_SCOPED (?:const )?char \*(\w+)")
+MEASURED = re.compile(r"\b(?:sizeof|TL_COUNT)\b ?\(?(\w+)\b(?![.\[]|->)")
 FLOAT = re.compile(r"\b(float|double)\b")
 LEFTOVER = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b|(?i:not (yet )?implemented|placeholder|\bstubs?\b)")
 FILLER_TABLES = {"cli/common/base/fillers.c"}  # they list such words as data
@@ -197,7 +200,11 @@ def check_includes(path, lines, owners):
 def check_words(path, lines, code):
     room = room_of(path)
     test = room == "tests"
+    grown = set()
     for n, (line, bare) in enumerate(zip(lines, code), 1):
+        grown = set() if bare.startswith("}") else grown | {a or b for a, b in GROWN.findall(bare)}
+        for name in grown.intersection(MEASURED.findall(bare)):
+            breach(path, n, f"{name} is a text that grows, so sizeof gives only the size of a pointer")
         found = DISCOURAGED.search(bare)
         if found and not test and "discouraged:" not in line:
             breach(path, n, f"{found.group(1)} is discouraged; if it must be, say why: /* discouraged: reason */")

@@ -4,7 +4,7 @@
 
 #include "tl/basics.h"
 
-/* Declares `char *path`, the file `name` in the folder `dir`, until the end of its block. */
+/* Declares `const char *path`, the file `name` in the folder `dir`, until the end of its block. */
 #define TL_PATH(path, dir, name) TL_TEXT(path, tl_ends_with(dir, "/") ? "%s%s" : "%s/%s", dir, name)
 
 #endif

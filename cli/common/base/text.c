@@ -4,6 +4,7 @@
 #include "mem.h"
 
 #include "tl/check.h"
+#include "tl/file.h"
 
 char *tl_text_print_list(const char *format, va_list arguments)
 {
@@ -16,10 +17,12 @@ char *tl_text_print_list(const char *format, va_list arguments)
     length = vsnprintf(usual, sizeof usual, format, again);
     va_end(again);
     TL_CHECK(length >= 0);
-    if ((size_t)length < sizeof usual)
-        return tl_mem_copy(usual, (size_t)length);
     text = tl_mem_new((size_t)length + 1u, 1);
-    (void)vsnprintf(text, (size_t)length + 1u, format, arguments); /* discouraged: measured */
+    if ((size_t)length < sizeof usual)
+        (void)memcpy(text, usual, (size_t)length);
+    else
+        (void)vsnprintf(text, (size_t)length + 1u, format, arguments); /* discouraged: measured */
+    tl_wipe(usual, sizeof usual);
     return text;
 }
 
@@ -34,18 +37,17 @@ char *tl_text_print(const char *format, ...)
     return text;
 }
 
-void tl_text_set(char **text, const char *format, ...)
+void tl_text_set(const char **text, const char *format, ...)
 {
-    char *before = *text;
+    TL_SCOPED const char *before = *text;
     va_list arguments;
 
     va_start(arguments, format);
     *text = tl_text_print_list(format, arguments);
     va_end(arguments);
-    tl_mem_free(before);
 }
 
-void tl_text_add(char **text, const char *format, ...)
+void tl_text_add(const char **text, const char *format, ...)
 {
     va_list arguments;
 
@@ -55,9 +57,13 @@ void tl_text_add(char **text, const char *format, ...)
     tl_text_set(text, "%s%s", *text, more);
 }
 
-void tl_text_end(char **text)
+/* A text may hold a link's secret or personal data, and no caller should have to think of that. */
+void tl_text_end(const void *variable)
 {
-    tl_mem_free(*text);
+    char *text;
+
+    (void)memcpy((void *)&text, variable, sizeof text);
+    tl_mem_free_secret(text);
 }
 
 bool tl_fits(char *out, size_t cap, const char *format, ...)
@@ -79,7 +85,7 @@ void tl_shorten_more(char *out, size_t cap, const char *format, ...)
     va_list arguments;
 
     va_start(arguments, format);
-    TL_SCOPED char *whole = tl_text_print_list(format, arguments);
+    TL_SCOPED const char *whole = tl_text_print_list(format, arguments);
     va_end(arguments);
     tl_text_set(&whole, "%s%s", out, whole);
     tl_shorten(out, cap, "%s", whole);

@@ -26,7 +26,7 @@ struct tl_db_locks {
 static enum tl_status file_open(struct tl_db_locks *locks, const char *location, struct tl_why *why)
 {
     TL_TEXT(path, "%s-locks", location);
-    TL_TEXT(folder, "%s", path);
+    TL_SCOPED char *folder = tl_text_copy(path);
     const enum tl_status status = tl_records_file_make(dirname(folder), tl_file_name(path), why);
 
     if (status != TL_OK)

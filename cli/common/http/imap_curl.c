@@ -42,7 +42,7 @@ static enum tl_status perform(struct tl_mail_client *client, const char *url, co
 }
 
 /* Adds a text as %XX, which libcurl decodes. */
-static void add_encoded(char **to, const char *text)
+static void add_encoded(const char **to, const char *text)
 {
     for (const uint8_t *at = (const uint8_t *)text; *at != 0; at++)
         tl_text_add(to, "%%%02X", *at);

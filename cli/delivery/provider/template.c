@@ -13,7 +13,6 @@ static void put_plain(struct tl_draft *out, struct tl_bytes value)
     tl_draft_put(out, value.ptr, value.len);
 }
 
-/* XML cannot hold most control characters, even escaped. */
 static void put_percent(struct tl_draft *out, struct tl_bytes value)
 {
     char *text = tl_mem_copy((const char *)value.ptr, value.len);
@@ -22,6 +21,7 @@ static void put_percent(struct tl_draft *out, struct tl_bytes value)
     tl_mem_free_secret(text);
 }
 
+/* XML cannot hold most control characters, even escaped. */
 static void put_xml(struct tl_draft *out, struct tl_bytes value)
 {
     for (size_t i = 0; i < value.len; i++) {

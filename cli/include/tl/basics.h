@@ -21,15 +21,17 @@
 
 /* ---- writing text, which is never cut unnoticed ---- */
 
-/* These declare `char *name`, a text of any length that is freed at the end of its block.
- * tl_text_set replaces it and tl_text_add extends it, and their arguments may include the text. */
-#define TL_TEXT(name, ...)  TL_SCOPED char *name = tl_text_print(__VA_ARGS__)
-#define TL_EMPTY_TEXT(name) TL_SCOPED char *name = tl_text_copy("")
+/* These declare `const char *name`, a text of any length that is wiped and freed at the end of its
+ * block.  It has no room to spare, so it is no buffer to write into.  tl_text_set replaces it and
+ * tl_text_add extends it, and their arguments may include the text.  Both move it. */
+#define TL_TEXT(name, ...)  TL_SCOPED const char *name = tl_text_print(__VA_ARGS__)
+#define TL_EMPTY_TEXT(name) TL_SCOPED const char *name = tl_text_copy("")
 #define TL_SCOPED           [[gnu::cleanup(tl_text_end)]]
-TL_PRINTF(2, 3) void tl_text_set(char **text, const char *format, ...);
-TL_PRINTF(2, 3) void tl_text_add(char **text, const char *format, ...);
-void tl_text_end(char **text);
-/* The caller frees the result with tl_mem_free, or keeps it in a TL_SCOPED variable. */
+TL_PRINTF(2, 3) void tl_text_set(const char **text, const char *format, ...);
+TL_PRINTF(2, 3) void tl_text_add(const char **text, const char *format, ...);
+void tl_text_end(const void *variable);
+/* The caller frees the result with tl_mem_free, or keeps it in a TL_SCOPED variable.  That is the
+ * way to get a text whose characters may be changed in place. */
 TL_PRINTF(1, 2) char *tl_text_print(const char *format, ...);
 TL_PRINTF(1, 0) char *tl_text_print_list(const char *format, va_list arguments);
 

@@ -37,13 +37,11 @@ static void id_read(char id[ID_TEXT], const char *top, bool make)
 static void tell(struct tl_workspace *ws, const char *id, const struct tl_why *cause)
 {
     char host[64] = "";
-    TL_EMPTY_TEXT(words);
 
     (void)gethostname(host, sizeof host - 1u);
-    if (is_shared(ws))
-        tl_text_set(&words, "on the machine '%s', %s", host, cause->text);
-    else
-        tl_text_set(&words, "%s", cause->text);
+    TL_SCOPED char *words = is_shared(ws)
+                                ? tl_text_print("on the machine '%s', %s", host, cause->text)
+                                : tl_text_copy(cause->text);
     for (char *at = words; *at != '\0'; at++) /* a path may have any bytes, and the records not */
         *at = (unsigned char)*at < 0x80u ? *at : '?';
     tl_folder_hold_set(&ws->records, id, words);

@@ -25,7 +25,6 @@ static void put(struct text *t, const char *format, ...)
     TL_SCOPED char *more = tl_text_print_list(format, args);
     va_end(args);
     TL_FORMAT_MORE(t->at, t->cap, "%s", more);
-    tl_wipe(more, strlen(more));
 }
 
 static void put_text(struct text *t, const char *label, const char *value)

@@ -64,7 +64,7 @@ struct rules_adoption {
     bool replace_edits;
     bool denied; /* some open debts could not move */
     struct tl_json *policies;
-    char *text; /* for people: a line for each step, of the plan or of what was done */
+    const char *text; /* for people: a line for each step, of the plan or of what was done */
 };
 
 static void say(struct rules_adoption *a, const char *format, ...) TL_PRINTF(2, 3);
@@ -81,7 +81,7 @@ static void say(struct rules_adoption *a, const char *format, ...)
 
 static void unsay(struct rules_adoption *a)
 {
-    tl_mem_free(a->text);
+    tl_text_end(&a->text);
     a->text = NULL;
 }
 

@@ -85,7 +85,7 @@ enum tl_status tl_backup_trial_run(struct tl_backup_trial *trial, struct tl_json
     struct tl_backup_restored done = {0};
     int64_t last = 0;
     enum tl_status status;
-    TL_TEXT(beside, "%s", trial->file);
+    TL_SCOPED char *beside = tl_text_copy(trial->file);
 
     plan.changes = trial->changes != nullptr ? trial->changes : dirname(beside);
     status = last_change_find(trial->file, plan.changes, &last, why);

@@ -100,7 +100,9 @@ static bool has_only_comments(const char *text)
 /* The editor needs a document, so the first key is added with no value yet. */
 static void first_key_add(char **text, const char *key)
 {
-    tl_text_add(text, "%s%s: \"\"\n", **text != '\0' ? "\n" : "", key);
+    TL_SCOPED char *before = *text;
+
+    *text = tl_text_print("%s%s%s: \"\"\n", before, before[0] != '\0' ? "\n" : "", key);
 }
 
 enum tl_status tl_node_setting_put(const char *dir, const char *key, const char *value,

@@ -51,7 +51,7 @@ static DIR *open_plainly(const char *path)
 {
     char *rest = nullptr;
     int fd = open("/", O_PATH | O_CLOEXEC);
-    TL_TEXT(parts, "%s", path);
+    TL_SCOPED char *parts = tl_text_copy(path);
 
     for (const char *part = strtok_r(parts, "/", &rest); part != nullptr && fd >= 0;
          part = strtok_r(nullptr, "/", &rest)) {

@@ -278,7 +278,7 @@ static void list_folder(struct tl_json *rows, const struct tl_context_places *pl
         enum tl_context_whose first;
         struct tl_why why = {0};
         enum tl_status status;
-        TL_TEXT(name, "%s", file.name);
+        TL_SCOPED char *name = tl_text_copy(file.name);
 
         end = strstr(name, ".yaml");
         if (end == NULL || end[5] != '\0')

@@ -62,7 +62,7 @@ static struct tl_client_address of_header(const char *header)
     uint8_t four[4];
 
     last += strspn(last, " \t[");
-    TL_TEXT(text, "%.*s", (int)strcspn(last, " \t]%"), last);
+    TL_SCOPED char *text = tl_text_print("%.*s", (int)strcspn(last, " \t]%"), last);
     address.known = inet_pton(AF_INET6, text, address.bytes) == 1;
     text[strcspn(text, ":")] = '\0'; /* some add the port */
     return !address.known && inet_pton(AF_INET, text, four) == 1 ? of_four(four) : address;

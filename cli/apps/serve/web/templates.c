@@ -256,7 +256,7 @@ void tl_page_templates_close(struct tl_page_templates *all)
         for (unsigned language = 0; language < TL_PAGE_LANGUAGES_MAX; language++)
             tl_template_close(all->page[i].template[language]);
     tl_mem_free(all->page);
-    tl_mem_free(all->style.text);
+    tl_text_end(&all->style.text);
     tl_mem_free(all);
 }
 

@@ -19,7 +19,7 @@ struct tl_page_looks {
 };
 
 struct tl_page_style {
-    char *text;
+    const char *text;
     char link[40]; /* changes with the text */
 };
 

@@ -47,7 +47,7 @@ struct tl_json *tl_explorer_number(const struct tl_json *row, const char *key)
 
 struct tl_json *tl_explorer_type(const char *type)
 {
-    TL_TEXT(word, "%s", type);
+    TL_SCOPED char *word = tl_text_copy(type);
 
     for (char *at = word; *at != '\0'; at++)
         *at = (char)tolower((unsigned char)*at);
