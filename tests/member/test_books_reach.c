@@ -241,6 +241,19 @@ static void earlier_wrong_fees_wait_for_one_approval(void **state)
     none(tally("fee waive-wrong --dry-run"));
 }
 
+static void a_wrong_fee_is_found_under_a_long_invoice_number(void **state)
+{
+    const char *invoice = format("A%0150d Alder 1000 0", 1);
+
+    (void)state;
+    start(IMPATIENT, "0");
+    books_list(invoice, "");
+    morning(12, 11);
+    set_review("UPDATE fee_review SET leaf = 0");
+    books_list(format("%s; P1 Alder -1000 3", invoice), "");
+    same(sorted(tally("fee waive-wrong --dry-run"), "waived_minor"), "1500");
+}
+
 static void the_fee_of_a_missed_move_waits_until_it_is_written_off(void **state)
 {
     const char *rest = "B1 Birch 1000 40";
@@ -667,6 +680,7 @@ int main(void)
         MEMBER_TEST(a_fee_waits_until_a_reminder_can_announce_it),
         MEMBER_TEST(an_explanation_names_a_moved_due_date_and_a_wait),
         MEMBER_TEST(earlier_wrong_fees_wait_for_one_approval),
+        MEMBER_TEST(a_wrong_fee_is_found_under_a_long_invoice_number),
         MEMBER_TEST(the_fee_of_a_missed_move_waits_until_it_is_written_off),
         MEMBER_TEST(after_the_upgrade_one_approval_waives_every_wrong_fee_and_no_right_one),
         MEMBER_TEST(a_fee_that_is_paid_with_a_part_of_the_invoice_is_no_credit),

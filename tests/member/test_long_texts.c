@@ -275,6 +275,22 @@ static void every_setting_takes_or_refuses_long_values(void **state)
     for (size_t i = 0; i < TL_COUNT(others); i++)
         for (const char *const *key = tl_setting_keys(others[i]); *key != NULL; key++)
             ask_with_long_value(others[i], NULL, usual, *key);
+    ask_with_long_value(TL_SETTING_FORM, repeated("x", 300), usual, "from");
+}
+
+/* ---- paths ---- */
+
+static void a_path_that_is_too_long_is_refused(void **state)
+{
+    static const char *const commands[] = {"restore", "demo --dir", "context add far --node"};
+
+    (void)state;
+    sending_start(NULL);
+    for (size_t i = 0; i < TL_COUNT(commands); i++) {
+        (void)tally_exits(ANY_EXIT, "%s %s", commands[i], repeated("x", 1100));
+        expect(last_exit_code() > 0 && last_exit_code() < 128, "tally %s ended with %d",
+               commands[i], last_exit_code());
+    }
 }
 
 int main(void)
@@ -282,7 +298,8 @@ int main(void)
     static const struct CMUnitTest tests[] = {
         MEMBER_TEST(every_operation_takes_or_refuses_its_longest_texts),
         MEMBER_TEST(a_list_with_long_cells_is_loaded_or_refused),
-        MEMBER_TEST(every_setting_takes_or_refuses_long_values)};
+        MEMBER_TEST(every_setting_takes_or_refuses_long_values),
+        MEMBER_TEST(a_path_that_is_too_long_is_refused)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -66,7 +66,7 @@ static void take_debt(struct review *r, const struct tl_db_row *row)
     found.fee = tl_wrong_fee_of(&r->positions, &c);
     if (found.fee.reason == NULL)
         return;
-    tl_cell_copy(found.number, sizeof found.number, &row->cell[NUMBER]);
+    TL_SHORTEN(found.number, "%s", tl_cell_chars(&row->cell[NUMBER]));
     found.currency = c.currency;
     found.entries = c.entries;
     found.overridden = r->listed && tl_gate_is_overridden(&r->gate, TL_CAUSE_WRONG_FEE, &c.id);

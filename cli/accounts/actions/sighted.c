@@ -305,8 +305,9 @@ static void id_of(char out[TL_ACT_HEX], const struct tl_act_sighted *s, const ch
     TL_TEXT(text, "%s\n%u\n%s", ref, (unsigned)a->debt[0].c.owner,
             a->whole ? a->customer : TL_ID_TEXT(&a->debt[0].c.id));
 
+    /* Stored ids were made from at most 511 bytes. */
     tl_records_derive(&hash, tl_bytes(a->records->key.b, sizeof a->records->key.b), "sighting",
-                      tl_bytes_str(text));
+                      tl_bytes(text, strnlen(text, 511)));
     tl_hex(out, tl_bytes(hash.b, TL_ID_BYTES));
     if (a->target->ref == NULL)
         out[0] = '-';

@@ -141,8 +141,8 @@ static enum tl_status ending_of(struct tl_bytes end, struct tl_why *why)
     if (end.len == 0 || (end.ptr[0] != TL_ERR_LIMIT && end.ptr[0] != TL_ERR_ENCODING &&
                          end.ptr[0] != TL_ERR_CORRUPT && end.ptr[0] != TL_ERR_IO))
         return died(why);
-    TL_SCOPED char *text = tl_text_print("%.*s", (int)tl_lesser((int64_t)end.len - 1, TL_WHY_MAX - 1),
-            (const char *)end.ptr + 1);
+    TL_SCOPED char *text = tl_text_print(
+        "%.*s", (int)tl_lesser((int64_t)end.len - 1, TL_WHY_MAX - 1), (const char *)end.ptr + 1);
     for (char *at = text; *at != '\0'; at++)
         *at = (char)(*at < ' ' || *at > '~' ? '?' : *at);
     return tl_why_set(why, (enum tl_status)end.ptr[0], "%s", text);

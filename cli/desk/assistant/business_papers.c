@@ -20,7 +20,8 @@ static void attach(struct tl_business_email *b, const char *name, struct tl_byte
         tl_mem_free((void *)take.ptr);
         return;
     }
-    TL_SCOPED char *file = tl_text_print("%s.pdf", name[0] != '\0' && strlen(name) < 80 ? name : "invoice");
+    TL_SCOPED char *file =
+        tl_text_print("%s.pdf", name[0] != '\0' && strlen(name) < 80 ? name : "invoice");
     for (char *at = file; (at = strpbrk(at, "/\\:*?\"<>|")) != NULL;)
         *at = '-';
     b->file[tl_json_count(b->file_names)] = take;

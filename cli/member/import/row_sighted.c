@@ -67,7 +67,7 @@ struct row {
     struct tl_payment_report report;
     struct tl_id case_id;
     char id[TL_ID_TEXT_BYTES];
-    char customer[TL_WHY_MAX];
+    char customer[TL_VAULT_VALUE_MAX + 1u];
     size_t from; /* in `order`: the customer's, from the oldest that is near enough */
     size_t count;
 };
@@ -128,7 +128,7 @@ static bool read_row(const struct tl_row_sighted *s, const struct tl_map_made *m
     TL_COPY(r->customer, hex);
     TL_FIRST_ROW (found, s->ws->book.db,
                   "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL", &cell, 1)
-        tl_cell_copy(r->customer, TL_WHY_MAX, tl_row_cell(found, "customer"));
+        TL_ROW_COPY(r->customer, found, "customer");
     take_payer(s, r, &made->case_id);
     return true;
 }

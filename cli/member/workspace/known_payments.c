@@ -134,7 +134,6 @@ static void load_started(struct payment_loader *l, const char *hex)
 {
     const enum tl_pay_method said = l->query->method;
     struct tl_paid_part part = {.name = NULL};
-    char customer[TL_WHY_MAX];
 
     TL_CHECK(tl_unhex(part.case_id.b, TL_ID_BYTES, hex));
     TL_FEW_ROWS (
@@ -163,7 +162,8 @@ static void load_started(struct payment_loader *l, const char *hex)
                       "SELECT c.currency, coalesce(n.customer, c.case_id) AS customer FROM case_now"
                       " c LEFT JOIN name n ON n.case_id = c.case_id WHERE c.case_id = ?",
                       TL_VALUES(hex)) {
-            TL_ROW_COPY(customer, debt, "customer");
+            const char *customer = tl_cell_chars(tl_row_cell(debt, "customer"));
+
             part.name = tl_text_copy(name);
             part.customer = tl_text_copy(tl_payer_of(l->payers, customer));
             part.currency = (uint32_t)tl_row_int(debt, "currency");

@@ -287,7 +287,7 @@ static void show(struct debtor_search *f, size_t place)
     f->who->opening_doubted[f->who->debts] = f->one[place].opening_doubted;
     f->who->debt[f->who->debts++] = f->list.item[place].case_id;
     if (f->one[place].other_name && f->parent != NULL)
-        TL_COPY(f->who->name, tl_json_chars(f->parent));
+        TL_SHORTEN(f->who->name, "%s", tl_json_chars(f->parent));
 }
 
 /* Another contact of the business may hold the link, and must not be called by the main one's name.

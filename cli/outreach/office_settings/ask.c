@@ -95,7 +95,9 @@ static enum tl_status store(struct tl_workspace *ws, struct tl_records *records,
     enum tl_status status = tl_typed_values(request->setting, request->values, &typed, why);
 
     TL_COPY(change.reference, request->reference);
-    TL_COPY(change.subject, request->subject != NULL ? request->subject : "");
+    if (!TL_FITS(change.subject, "%s", request->subject != NULL ? request->subject : ""))
+        status =
+            tl_why_set(why, TL_ERR_NOT_FOUND, "no form, policy or template has so long a name");
     change.values = tl_json_object();
     if (status == TL_OK)
         status = check(

@@ -379,12 +379,12 @@ static bool may_be(const struct payment *y, const struct tl_paid_part *paid)
 
 static void parts_load(const struct payment *y, const struct part *first, struct cash_query *q)
 {
-    char customer[TL_WHY_MAX] = "";
+    TL_EMPTY_TEXT(customer);
     const uint32_t currency = y->row->record.currency;
 
     TL_FIRST_ROW (row, y->k->p->book->db, "SELECT customer FROM name WHERE case_id = ?",
                   TL_VALUES(TL_ID_TEXT(&first->case_id)))
-        tl_cell_copy(customer, TL_WHY_MAX, tl_row_cell(row, "customer"));
+        tl_text_set(&customer, "%s", tl_cell_chars(tl_row_cell(row, "customer")));
     tl_paid_parts_load(&q->parts, y->k->p->connection->ws,
                        &(struct tl_paid_query){.route = TL_ROUTE_BOOKS,
                                                .from_on = y->on - TL_FAR_DAYS,

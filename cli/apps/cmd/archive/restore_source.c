@@ -106,7 +106,8 @@ enum tl_status tl_restore_source_find(struct tl_restore_source *out, const char 
     enum tl_status status;
 
     *out = (struct tl_restore_source){.is_copy = false};
-    TL_COPY(out->path, given);
+    if (!TL_FITS(out->path, "%s", given))
+        return tl_why_set(why, TL_ERR_LIMIT, "the path is too long");
     if (stat(given, &info) != 0)
         return tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", given);
     if (!S_ISDIR(info.st_mode))

@@ -250,14 +250,20 @@ static bool examples_path(char *out, const struct tl_args *args, const char *nam
     return tl_examples_path(out, tl_opt_value(args, "examples"), name);
 }
 
+static bool path_take(char out[TL_PATH_MAX], const char *given)
+{
+    if (tl_fits(out, TL_PATH_MAX, "%s", given))
+        return true;
+    (void)tl_fail(TL_ERR_LIMIT, NULL, "path \"%s\" is too long", TL_BRIEF(80, given));
+    return false;
+}
+
 static enum tl_status dir_make(struct plan *plan, const struct tl_args *args)
 {
     const char *given = tl_opt_value(args, "dir");
 
-    if (given != NULL) {
-        TL_COPY(plan->dir, given);
-        return TL_OK;
-    }
+    if (given != NULL)
+        return path_take(plan->dir, given) ? TL_OK : TL_ERR_LIMIT;
     (void)TL_FITS(plan->dir, "%s/tally-demo-XXXXXX", tl_temp_dir());
     if (mkdtemp(plan->dir) != NULL)
         return TL_OK;
@@ -309,10 +315,10 @@ static enum tl_status fines(const struct tl_call *call, struct plan *plan)
     static const char *const names[2] = {"conservative", "strict"};
     enum tl_status status = TL_OK;
 
-    TL_COPY(plan->data, tl_opt_value(&call->args, "data"));
-    if (map != NULL)
-        TL_COPY(plan->map, map);
-    else if (!examples_path(plan->map, &call->args, "maps/road-traffic-fines.yaml"))
+    if (!path_take(plan->data, tl_opt_value(&call->args, "data")))
+        return TL_ERR_LIMIT;
+    if (map != NULL ? !path_take(plan->map, map)
+                    : !examples_path(plan->map, &call->args, "maps/road-traffic-fines.yaml"))
         return TL_ERR_LIMIT;
     for (size_t i = 0; i < 2 && status == TL_OK; i++) {
         if (policy != NULL && strcmp(policy, names[i]) != 0)

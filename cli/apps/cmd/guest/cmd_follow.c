@@ -226,7 +226,6 @@ static enum tl_status download(struct follower *f, int64_t from, int64_t since)
 {
     const char *base = tl_json_get_str(f->position, "url");
     struct tl_http_response answer = {.body = tl_buf(f->file.ptr, FILE_BYTES_MAX)};
-    char bearer[1024];
     char more[40] = "";
     enum tl_status status;
 
@@ -234,14 +233,13 @@ static enum tl_status download(struct follower *f, int64_t from, int64_t since)
         TL_FORMAT(more, "&since=%" PRId64, since);
     TL_TEXT(url, "%.*s/v1/guest/archive?from=%" PRId64 "%s",
             (int)strlen(base) - (base[strlen(base) - 1u] == '/'), base, from, more);
-    TL_FORMAT(bearer, "Authorization: Bearer %s", f->token.text);
+    TL_TEXT(bearer, "Authorization: Bearer %s", f->token.text);
     status = tl_http_send(&(struct tl_http_request){.url = url,
                                                     .get = true,
                                                     .headers = (const char *const[]){bearer, NULL},
                                                     .ca_file = tl_opt_value(&f->call->args, "ca"),
                                                     .timeout_ms = TIMEOUT_MS},
                           &answer, f->why);
-    tl_wipe(bearer, sizeof bearer);
     f->file = answer.body;
     if (status != TL_OK || (answer.code == 200 && f->file.len > 0))
         return status;

@@ -54,8 +54,8 @@ static enum tl_status value_take(struct tl_context *context, enum tl_context_val
 
     if (is_file || path != text)
         status = tl_path_whole(whole, path, why);
-    else
-        TL_COPY(whole, text);
+    else if (!TL_FITS(whole, "%s", text))
+        status = tl_why_set(why, TL_ERR_LIMIT, "the address is too long");
     if (status != TL_OK)
         return status;
     len = snprintf(context->value[which], TL_PATH_MAX, "%.*s%s", (int)(path - text), text, whole);

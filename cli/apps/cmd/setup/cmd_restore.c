@@ -167,8 +167,9 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
 
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot restore '%s'", call->args.word[0]);
-    if (tl_opt_given(&call->args, "changes"))
-        TL_COPY(source.changes, tl_opt_value(&call->args, "changes"));
+    if (tl_opt_given(&call->args, "changes") &&
+        !TL_FITS(source.changes, "%s", tl_opt_value(&call->args, "changes")))
+        return tl_path_too_long(tl_opt_value(&call->args, "changes"), why);
     return call->args.words == 2 ? tl_restore_files(call, &source, call->args.word[1], why)
                                  : install(call, &source, why);
 }

@@ -81,7 +81,8 @@ static void put(struct tl_settings_rewrite *w, const char *key, const char *valu
 {
     char **text = text_of(w, key);
     char *dot;
-    TL_SCOPED char *section = tl_text_copy(tl_portal_key_of(key) != NULL ? tl_portal_key_of(key) : key);
+    TL_SCOPED char *section =
+        tl_text_copy(tl_portal_key_of(key) != NULL ? tl_portal_key_of(key) : key);
 
     dot = strrchr(section, '.');
     if (dot != NULL)
