@@ -294,6 +294,13 @@ static void advice_is_read_as_payers_send_it(void **state)
     has(output(), "line 2: column");
     same(list(at(advice("Payer,Invoice,Paid,Unit\nAlder,INV-1,1,EUR\n"), "advice"), "currency"),
          "EUR");
+    same(advised("Payer,Bill No,Amount,Net Amount\nAlder,INV-1,100,98\n"), "Alder 9800");
+    same(advised("Payer,Document Number,Payment Amt\nAlder,INV-1,97\n"), "Alder 9700");
+    same(list(at(tally("bank --advice %s --encoding Macintosh",
+                       write_file("advice.txt", replace(sample_x12, "CAFE", "CAF\x83"))),
+                 "advice"),
+              "payer"),
+         "ALDER CAF\xc3\x89 LLC");
 }
 
 static void advice_is_not_taken_for_money(void **state)

@@ -145,8 +145,8 @@ static void header_obey(struct tl_text *t)
     g_autofree char *name = NULL;
 
     /* X12 has one byte for each character, and senders pick rare ones as separators. */
-    if (g_str_has_prefix(head, "ISA") && strlen(head) >= 106 && !g_ascii_isalnum(head[3]) &&
-        head[3] == head[6])
+    if (t->other[0] == '\0' && g_str_has_prefix(head, "ISA") && strlen(head) >= 106 &&
+        !g_ascii_isalnum(head[3]) && head[3] == head[6])
         TL_COPY(t->other, "Windows-1252");
     if (at == NULL)
         return;

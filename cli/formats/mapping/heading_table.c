@@ -383,9 +383,9 @@ static const struct tl_heading_rule advice[TL_ADVICE_ROLES] = {
     [TL_ADVICE_TOTAL] =
         {.names = "payment total|total payment|check amount|check total|total paid|payment amount"},
     [TL_ADVICE_INVOICE] = {.names = INVOICE_NAMES
-                           "document number|document no|document|doc number|doc no|"
+                           "|document number|document no|document|doc number|doc no|"
                            "your reference|reference|ref|number"},
-    [TL_ADVICE_PAID] = {.names = PAID_NAMES "net amount|net amt|net|payment|pmt amt|amount|amt"},
+    [TL_ADVICE_PAID] = {.names = PAID_NAMES "|net amount|net amt|net|payment|pmt amt|amount|amt"},
     [TL_ADVICE_BILLED] =
         {.names = "invoice amount|invoice amt|inv amt|inv amount|invoice total|gross amount|"
                   "gross amt|gross|original amount|amount due"},
