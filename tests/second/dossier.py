@@ -88,12 +88,25 @@ def earlier_edition(consortium, folder):
     page = os.path.join(folder, "dossier.html")
     with open(page, encoding="utf-8") as f:
         body = f.read().rpartition("<!-- sha256")[0].replace("/* edition 5 */", "")
-    for text, code, told in ((body, 0, "dossier.json' is of an earlier edition and was not checked"),
-                             (body.replace("Principal", "Principle"), 4, "where the evidence says")):
+    with open(os.path.join(folder, "dossier.json"), encoding="utf-8") as f:
+        model = f.read()
+
+    def verify(text, data, code, told=""):
         with open(page, "w", encoding="utf-8") as f:
             f.write(f"{text}<!-- sha256 {hashlib.sha256(text.encode()).hexdigest()} -->\n")
+        with open(os.path.join(folder, "dossier.json"), "w", encoding="utf-8") as f:
+            f.write(data)
         done = consortium.tool("case", "dossier", "--verify", folder, "--genesis", consortium.genesis, check=False)
         expect(done.returncode == code and told in done.stderr, f"an earlier edition: {done.returncode}, {done.stderr}")
+
+    verify(body, model, 0)
+    verify(body, re.sub(r' *"at": .*,\n', "", model), 0)  # as the first edition has it
+    verify(body.replace("Principal", "Principle"), model, 4, "where the evidence says")
+    for old, new in (('"owed_minor": ', '"owed_minor": 1'), ('"balance_minor": ', '"balance_minor": 1'),
+                     ('"what": "', '"what": "No '), ('"title": "', '"title": "No '), ('"not_itemised_minor": 0', '"not_itemised_minor": 1'),
+                     ('"currency_code": "', '"currency_code": "X'), ('  "dossier": 1,\n', ""), ('"dossier": 1', '"dossier": 2,\n  "dossier": 1'),
+                     ('"dossier": 1', '"dossier": 1,\n  "paid": true'), (model, "[]\n"), (model, "")):
+        verify(body, model.replace(old, new, 1), 4, "dossier.json' is not valid")
 
 
 def richest(rows):

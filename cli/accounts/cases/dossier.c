@@ -263,3 +263,138 @@ enum tl_status tl_dossier_check(struct tl_proven_dossier *dossier, struct tl_byt
     *why = "the page does not match its evidence";
     return TL_ERR_PROOF;
 }
+
+/* ---- the JSON of an earlier edition ---- */
+
+enum { FIRST_EDITION_RULES = 13 }; /* every edition has the fields of these rules */
+
+static const struct tl_field *field_named(const struct tl_record *record, const char *name)
+{
+    for (size_t i = 0; record != NULL && i < record->count; i++)
+        if (strcmp(record->fields[i].name, name) == 0)
+            return &record->fields[i];
+    return NULL;
+}
+
+/* The fields of what an object has under that key; NULL if that is no record of the ledger.
+ * `record` has those of the object itself. */
+static const struct tl_record *record_under(const struct tl_json *object, const char *key,
+                                            const struct tl_record *record)
+{
+    const struct tl_field *field = field_named(record, key);
+    const struct tl_type_info *type = tl_type_named(tl_bytes_str(tl_json_get_str(object, "type")));
+
+    if (record != NULL)
+        return field != NULL && field->kind == TL_FIELD_LIST ? field->aux : NULL;
+    if (strcmp(key, "body") == 0)
+        return type != NULL ? type->body : NULL;
+    return strcmp(key, "record") == 0 ? &tl_case_record : NULL;
+}
+
+/* Earlier editions lack the fields of later rules, and the first two the time of an entry. */
+static bool is_complete(const struct tl_json *stated, const struct tl_json *proven,
+                        const struct tl_record *record)
+{
+    TL_EACH_MEMBER (each, proven) {
+        const struct tl_field *field = field_named(record, each.key);
+
+        if (tl_json_get(stated, each.key) == NULL &&
+            !(field != NULL ? field->since > FIRST_EDITION_RULES : strcmp(each.key, "at") == 0))
+            return false;
+    }
+    return true;
+}
+
+/* They also show dates that are not set, and give every leaf the title of its type. */
+static bool is_as_earlier(const struct tl_json *stated, const char *key,
+                          const struct tl_json *proven, const struct tl_record *record)
+{
+    if (tl_json_get(proven, key) == NULL)
+        return record == &tl_case_record && is_unset_at_zero(key) &&
+               tl_json_has_str(stated, key, "1970-01-01");
+    return record == NULL && strcmp(key, "title") == 0 &&
+           tl_json_has_str(stated, key, tl_dossier_title(tl_json_get_str(proven, "type")));
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): as deep as the model, whose shape is fixed */
+static bool agrees(const struct tl_json *stated, const struct tl_json *proven,
+                   const struct tl_record *record)
+{
+    bool same = true;
+
+    if (tl_json_is_array(proven)) {
+        same = tl_json_is_array(stated) && tl_json_count(stated) == tl_json_count(proven);
+        for (size_t i = 0; same && i < tl_json_count(proven); i++)
+            same = agrees(tl_json_at(stated, i), tl_json_at(proven, i), record);
+        return same;
+    }
+    if (!tl_json_is_object(proven))
+        return tl_json_equal(stated, proven);
+    TL_EACH_MEMBER (each, stated)
+        same = same && (is_as_earlier(stated, each.key, proven, record) ||
+                        agrees(each.value, tl_json_get(proven, each.key),
+                               record_under(proven, each.key, record)));
+    return same && tl_json_is_object(stated) && is_complete(stated, proven, record);
+}
+
+/* Today's model, with what editions work out differently taken from the stated one: the postings,
+ * and whether the currency has a name. */
+static struct tl_json *with_stated_postings(const struct tl_json *today,
+                                            const struct tl_json *stated)
+{
+    const struct tl_json *theirs = tl_json_get(stated, "statement");
+    struct tl_json *model = tl_json_object();
+    struct tl_json *statement = tl_json_object();
+    struct tl_json *postings = tl_json_array();
+
+    TL_EACH_ITEM (row, tl_json_get(theirs, "postings"))
+        tl_json_add(postings,
+                    TL_OBJECT(TL_INT("leaf", tl_json_get_int(row, "leaf")),
+                              TL_STR("date", tl_json_get_str(row, "date")),
+                              TL_STR("what", tl_json_get_str(row, "what")),
+                              TL_INT("amount_minor", tl_json_get_int(row, "amount_minor")),
+                              TL_INT("balance_minor", tl_json_get_int(row, "balance_minor"))));
+    tl_json_merge(statement, tl_json_get(today, "statement"));
+    TL_SET(statement, TL_TREE("postings", postings),
+           TL_INT("not_itemised_minor", tl_json_get_int(theirs, "not_itemised_minor")));
+    if (tl_json_has_str(theirs, "currency_code", ""))
+        TL_SET(statement, TL_STR("currency_code", ""), TL_INT("decimals", 2));
+    tl_json_merge(model, today);
+    tl_json_set(model, "statement", statement);
+    return model;
+}
+
+/* What is between two marks in a page's statement, whose markup all editions share. */
+static struct tl_bytes in_statement(struct tl_bytes page, const char *from, const char *to)
+{
+    struct tl_bytes rest;
+
+    page = after(page, "<section id=\"statement\">");
+    page = page.ptr != NULL ? after(page, from) : page;
+    rest = page.ptr != NULL ? after(page, to) : page;
+    return tl_bytes(page.ptr, page.len - rest.len);
+}
+
+static bool has_statement_of(struct tl_bytes page, const struct tl_json *model)
+{
+    const struct tl_bytes made = tl_dossier_page(model, tl_bytes_str(""));
+    const bool same = tl_bytes_eq(in_statement(page, "Amounts in ", ","),
+                                  in_statement(made, "Amounts in ", ",")) &&
+                      tl_bytes_eq(in_statement(page, "<tbody>", "</tfoot>"),
+                                  in_statement(made, "<tbody>", "</tfoot>"));
+
+    tl_proven_release(made);
+    return same;
+}
+
+bool tl_dossier_json_agrees(const struct tl_proven_dossier *dossier, struct tl_bytes page,
+                            struct tl_bytes json)
+{
+    struct tl_json *stated = tl_json_try(json);
+    struct tl_json *model = with_stated_postings(dossier->model, stated);
+    const bool holds = agrees(stated, model, NULL) && has_statement_of(page, model);
+
+    tl_json_free(model);
+    tl_json_free(stated);
+    return holds;
+}

@@ -36,6 +36,10 @@ TL_MUST_USE enum tl_status tl_dossier_make(struct tl_proven_dossier *dossier,
 TL_MUST_USE enum tl_status tl_dossier_check(struct tl_proven_dossier *dossier, struct tl_bytes page,
                                             const struct tl_genesis_file *genesis,
                                             bool *other_edition, const char **why);
+/* Checks the JSON of an earlier edition, which cannot be written again, value by value: its
+ * postings against `page`, which tally-verify has checked, and all else against the evidence. */
+TL_MUST_USE bool tl_dossier_json_agrees(const struct tl_proven_dossier *dossier,
+                                        struct tl_bytes page, struct tl_bytes json);
 
 /* Renders a model.  The result ends with a terminator, and goes back by tl_proven_release. */
 struct tl_bytes tl_dossier_page(const struct tl_json *model, struct tl_bytes evidence);

@@ -198,6 +198,11 @@ bool tl_json_is_array(const struct tl_json *value)
     return json_is_array(peek(value));
 }
 
+bool tl_json_equal(const struct tl_json *a, const struct tl_json *b)
+{
+    return json_equal(peek(a), peek(b)) != 0;
+}
+
 size_t tl_json_count(const struct tl_json *array)
 {
     return json_array_size(peek(array));

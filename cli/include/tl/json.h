@@ -78,6 +78,7 @@ bool tl_json_truth(const struct tl_json *value, bool *out);
 bool tl_json_is_null(const struct tl_json *value); /* also for NULL */
 bool tl_json_is_object(const struct tl_json *value);
 bool tl_json_is_array(const struct tl_json *value);
+bool tl_json_equal(const struct tl_json *a, const struct tl_json *b); /* false for NULL */
 size_t tl_json_count(const struct tl_json *array);
 const struct tl_json *tl_json_at(const struct tl_json *array, size_t index);
 /* Loops over an array's items.  The inner loop only declares the item, and passes a break on. */

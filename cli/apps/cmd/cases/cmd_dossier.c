@@ -160,10 +160,10 @@ static enum tl_status hand_over(const char *page, const char *genesis, struct tl
         said[0] != '\0' ? g_strchomp(said) : "tally-verify gave no verdict");
 }
 
-/* Compares a directory's other files with those that its page's evidence gives.  The JSON of
- * another edition cannot be written again, so nothing vouches for it. */
+/* Compares a directory's other files with those that its page's evidence gives.  `earlier` is
+ * the page if it is of an earlier edition, and otherwise empty. */
 static enum tl_status verify_beside(const char *dir, const struct tl_proven_dossier *d,
-                                    bool other_edition, struct tl_why *why)
+                                    struct tl_bytes earlier, struct tl_why *why)
 {
     struct part parts[PARTS];
 
@@ -175,10 +175,9 @@ static enum tl_status verify_beside(const char *dir, const struct tl_proven_doss
 
         if (status != TL_OK)
             return tl_why_wrap(why, status, "cannot read '%s'", path);
-        if (other_edition && parts[i].bytes.ptr == d->json.ptr)
-            tl_warning("'%s' is of an earlier edition and was not checked; rely only on the page",
-                       path);
-        else if (!tl_bytes_eq(parts[i].bytes, tl_bytes(file.text, file.len)))
+        if (earlier.len > 0 && parts[i].bytes.ptr == d->json.ptr
+                ? !tl_dossier_json_agrees(d, earlier, tl_bytes(file.text, file.len))
+                : !tl_bytes_eq(parts[i].bytes, tl_bytes(file.text, file.len)))
             status = invalid(why, TL_ERR_PROOF, path,
                              "it was changed since it was written: it does not match the evidence");
         tl_file_bytes_free(&file);
@@ -210,15 +209,15 @@ static enum tl_status act_verify(struct tl_call *call, const char *path, struct 
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot read '%s'", page);
     status = tl_dossier_check(&d, tl_bytes(file.text, file.len), genesis, &other_edition, &fault);
-    tl_file_bytes_free(&file);
     if (status != TL_OK)
-        return invalid(why, status, page, fault);
-    if (other_edition)
+        status = invalid(why, status, page, fault);
+    else if (other_edition)
         status = hand_over(page, call->ws->config.genesis, why);
     if (status == TL_OK && is_dir)
-        status = verify_beside(path, &d, other_edition, why);
+        status = verify_beside(path, &d, tl_bytes(file.text, other_edition ? file.len : 0), why);
     if (status == TL_OK)
-        say(call, d.model, other_edition ? page : path);
+        say(call, d.model, path);
+    tl_file_bytes_free(&file);
     tl_proven_dossier_free(&d);
     return status;
 }
