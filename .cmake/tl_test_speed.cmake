@@ -19,8 +19,7 @@ endif()
 # a symbol from the first library that has it, so archives at the front of its line replace the shared libraries.
 if(TL_QUICK_START AND TL_HAS_MOLD)
     set(archives "")
-    foreach(name crypto sodium sqlite3 nng mbedtls mbedx509 mbedcrypto yaml csv jansson utf8proc expat z oath
-            glib-2.0 pcre2-8 sysprof-capture-4)
+    foreach(name crypto sodium sqlite3 nng mbedtls mbedx509 mbedcrypto yaml csv jansson utf8proc expat z)
         find_library(TL_ARCHIVE_${name} lib${name}.a)
         if(TL_ARCHIVE_${name})
             list(APPEND archives ${TL_ARCHIVE_${name}})
@@ -31,10 +30,10 @@ if(TL_QUICK_START AND TL_HAS_MOLD)
     block()
         set(CMAKE_REQUIRED_LINK_OPTIONS -fuse-ld=mold -no-pie)
         set(CMAKE_REQUIRED_LIBRARIES ${archives} m)
-        check_c_source_compiles("char X509_sign(), sqlite3_open(), nng_dial(), g_uri_split(), oath_init();
-            int main(void) { return X509_sign() + sqlite3_open() + nng_dial() + g_uri_split() + oath_init(); }" TL_ARCHIVES_WORK)
+        check_c_source_compiles("char X509_sign(), sqlite3_open(), nng_dial();
+            int main(void) { return X509_sign() + sqlite3_open() + nng_dial(); }" TL_ARCHIVES_LINK)
     endblock()
-    if(TL_ARCHIVES_WORK)
+    if(TL_ARCHIVES_LINK)
         foreach(program tally tallyd)
             target_link_options(${program} PRIVATE -no-pie LINKER:--as-needed ${archives})
         endforeach()

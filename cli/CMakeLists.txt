@@ -1,5 +1,9 @@
 include(tl_module)
 
+# The node links neither of these, so a change here need not run its slow tests.
+pkg_check_modules(GLIB REQUIRED IMPORTED_TARGET GLOBAL glib-2.0>=2.74)
+pkg_check_modules(OATH REQUIRED liboath)
+
 # Lowest first.  docs/internals/architecture.md says what each module is for.
 foreach(module IN ITEMS common formats member reports accounts outreach payments desk delivery)
     add_subdirectory(${module})
