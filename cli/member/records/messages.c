@@ -205,7 +205,7 @@ void tl_sender_text(struct tl_records *records, const char *name, char *out, siz
 {
     out[0] = '\0';
     TL_FIRST_ROW (row, records->db, "SELECT words FROM sender WHERE name = ?", TL_VALUES(name))
-        tl_cell_copy(out, cap, tl_row_cell(row, "words"));
+        tl_shorten(out, cap, "%s", tl_cell_chars(tl_row_cell(row, "words")));
 }
 
 void tl_sender_set(struct tl_records *records, const char *name, int64_t number, const char *text)
