@@ -30,35 +30,21 @@ struct tl_json *tl_db_json_rows(struct tl_db *db, const char *sql, const struct 
     return rows;
 }
 
-struct db_json_sender {
-    const struct tl_db_emit *emit;
-    enum tl_status status;
-    struct tl_why *why;
-};
-
-static bool send_row(struct db_json_sender *sending, const struct tl_db_row *row)
-{
-    const struct tl_db_emit *emit = sending->emit;
-    struct tl_json *object = tl_db_json(row);
-
-    if (emit->admits != NULL && !emit->admits(emit->rule, object)) {
-        tl_json_free(object);
-        return true;
-    }
-    if (emit->amend != NULL)
-        emit->amend(emit->host, object);
-    sending->status = tl_emit_row(emit->sink, emit->section, object, sending->why);
-    return sending->status == TL_OK;
-}
-
 enum tl_status tl_db_emit(struct tl_db *db, const struct tl_db_emit *emit, struct tl_why *why)
 {
-    struct db_json_sender sending = {emit, TL_OK, why};
+    TL_EACH_ROW (row, db, emit->sql, emit->cells, emit->count) {
+        struct tl_json *object = tl_db_json(row);
+        enum tl_status status;
 
-    TL_EACH_ROW (row, db, emit->sql, emit->cells, emit->count)
-        if (!send_row(&sending, row))
-            break;
-    if (sending.status != TL_OK)
-        return sending.status;
+        if (emit->admits != NULL && !emit->admits(emit->rule, object)) {
+            tl_json_free(object);
+            continue;
+        }
+        if (emit->amend != NULL)
+            emit->amend(emit->host, object);
+        status = tl_emit_row(emit->sink, emit->section, object, why);
+        if (status != TL_OK)
+            return status;
+    }
     return tl_why_wrap(why, tl_db_status(db, why), "cannot read the reporting database");
 }

@@ -90,39 +90,32 @@ static enum tl_status post_guest(struct tl_workspace *ws, const struct tl_hosted
     return tl_hosted_post(ws, TL_ENTRY_GUEST, &body, why);
 }
 
-struct standing {
-    struct tl_casebook *book;
-    bool accepts;
-};
-
-static void see_standing(struct standing *s, const struct tl_db_row *row)
-{
-    struct tl_json *body = tl_book_body(s->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
-
-    s->accepts = tl_json_get_bool(body, "accepts");
-    tl_json_free(body);
-}
-
 static enum tl_status set_standing(struct tl_workspace *ws, uint32_t guest, bool accepts,
                                    struct tl_why *why)
 {
     /* The contract begins it on the first open day. */
     const struct tl_body_standing body = {.accepts = accepts, .from_on = 0};
-    struct standing s = {.accepts = false};
+    struct tl_casebook *book = NULL;
+    bool accepted = false;
     struct tl_party_name name;
-    enum tl_status status = tl_workspace_book(ws, &s.book, why);
+    enum tl_status status = tl_workspace_book(ws, &book, why);
 
     if (status != TL_OK)
         return status;
     tl_guest_name(guest, &name);
     TL_FIRST_ROW (
-        row, s.book->db,
+        row, book->db,
         "SELECT l.body, l.leaf FROM leaf l WHERE l.type = 'PLACEMENT_STANDING' AND l.author"
         " = ? AND " TL_HOSTED_COUNTS " ORDER BY l.leaf DESC LIMIT 1",
-        TL_VALUES(name.id))
-        see_standing(&s, row);
-    status = tl_casebook_status(s.book, why);
-    if (status != TL_OK || s.accepts == accepts)
+        TL_VALUES(name.id)) {
+        struct tl_json *last =
+            tl_book_body(book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+
+        accepted = tl_json_get_bool(last, "accepts");
+        tl_json_free(last);
+    }
+    status = tl_casebook_status(book, why);
+    if (status != TL_OK || accepted == accepts)
         return status;
     tl_workspace_act_for(ws, guest);
     status = tl_hosted_post(ws, TL_ENTRY_PLACEMENT_STANDING, &body, why);

@@ -8,11 +8,6 @@
 
 #define DEEDS_MAX "500" /* of a case, the newest */
 
-struct activity_addition {
-    const char *case_id;
-    struct tl_json *events;
-};
-
 static void add_title(struct tl_line *line, const char *kind, int64_t amount_minor)
 {
     if (strcmp(kind, TL_DEED_SIGN_IN) == 0) {
@@ -28,7 +23,7 @@ static void add_title(struct tl_line *line, const char *kind, int64_t amount_min
 }
 
 /* kind, time_s, amount_minor, currency, debtor; the message's way, day and offset_min, or -1 */
-static void take_deed(const struct activity_addition *a, const struct tl_db_row *row)
+static void take_deed(struct tl_json *events, const char *case_id, const struct tl_db_row *row)
 {
     const bool linked = row->cell[5].number >= 0;
     const struct tl_moment moment =
@@ -40,7 +35,7 @@ static void take_deed(const struct activity_addition *a, const struct tl_db_row 
     char kind[48];
 
     tl_cell_copy(kind, sizeof kind, &row->cell[0]);
-    tl_json_set_str(event, "case", a->case_id);
+    tl_json_set_str(event, "case", case_id);
     tl_json_set_str(event, "topic", "message");
     add_title(&line, kind, row->cell[2].number);
     tl_line_set(&line, event, "title");
@@ -61,7 +56,7 @@ static void take_deed(const struct activity_addition *a, const struct tl_db_row 
     tl_json_set_str(event, "date", text);
     tl_moment_text(text, moment.time_s, moment.offset_min);
     tl_json_set_str(event, "at", text);
-    tl_json_add(a->events, event);
+    tl_json_add(events, event);
 }
 
 #define DEED   "SELECT d.kind, d.time_s, d.amount_minor, d.currency, d.debtor, "
@@ -69,14 +64,10 @@ static void take_deed(const struct activity_addition *a, const struct tl_db_row 
 
 void tl_story_deeds(struct tl_timeline *t, const struct tl_json *cases, struct tl_json *events)
 {
-    struct activity_addition a = {.events = events};
-    const char *sql;
-
-    sql = DEED "coalesce(m.way, -1) AS way, m.day, m.offset_min FROM debtor_deed d"
-               " LEFT JOIN message m ON m.id = d.message" NEWEST;
-    TL_EACH_ITEM (item, cases) {
-        a.case_id = tl_json_get_str(item, "case");
-        TL_EACH_ROW (row, t->records->db, sql, TL_VALUES(a.case_id))
-            take_deed(&a, row);
-    }
+    TL_EACH_ITEM (item, cases)
+        TL_EACH_ROW (row, t->records->db,
+                     DEED "coalesce(m.way, -1) AS way, m.day, m.offset_min FROM debtor_deed d"
+                          " LEFT JOIN message m ON m.id = d.message" NEWEST,
+                     TL_VALUES(tl_json_get_str(item, "case")))
+            take_deed(events, tl_json_get_str(item, "case"), row);
 }

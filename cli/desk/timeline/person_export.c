@@ -132,10 +132,10 @@ static void add_line(struct person_export *e, struct tl_bytes plain)
 static void add_sealed(struct person_export *e, const char *label, struct tl_bytes sealed,
                        bool prefixed)
 {
-    struct tl_buf plain = tl_buf(tl_mem_new(sealed.len + 1u, 1), sealed.len);
+    const struct tl_buf plain = tl_bytes_unseal(&e->records->key, tl_bytes_str(label), sealed);
     struct tl_json *tree = NULL;
 
-    if (tl_vault_decrypt(&plain, &e->records->key, tl_bytes_str(label), sealed) != TL_OK)
+    if (plain.ptr == NULL)
         tl_db_fail(e->records->db, TL_ERR_CORRUPT, "a text in the records is damaged");
     else if ((tree = tl_json_try(tl_buf_bytes(&plain))) != NULL)
         add_tree(e, "text", tree, prefixed);

@@ -242,11 +242,6 @@ struct tl_json *tl_event_of(const struct tl_timeline *t, const struct tl_db_row 
 
 /* ---- its reason ---- */
 
-struct timeline_explanation {
-    struct tl_timeline *t;
-    struct tl_json *event;
-};
-
 static bool came_late(const struct tl_json *event, const struct tl_rule *rule,
                       const struct tl_case *c)
 {
@@ -259,23 +254,24 @@ static bool came_late(const struct tl_json *event, const struct tl_rule *rule,
 
 /* The query leaves out a case that has moved to another policy since: its rule of that name is not
  * the one that decided. */
-static void take_conditions(const struct timeline_explanation *e, const struct tl_db_row *row)
+static void take_conditions(struct tl_timeline *t, struct tl_json *event,
+                            const struct tl_db_row *row)
 {
     const struct tl_policy *policy;
     struct tl_case c;
 
     if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK)
         return;
-    policy = tl_outlook_of(e->t->outlook, &c).policy;
+    policy = tl_outlook_of(t->outlook, &c).policy;
     for (uint32_t i = 0; policy != NULL && i < policy->rule_count; i++) {
         struct tl_line line = {.currency = c.currency};
 
-        if (strcmp(policy->rule[i].id, tl_json_get_str(e->event, "rule")) != 0)
+        if (strcmp(policy->rule[i].id, tl_json_get_str(event, "rule")) != 0)
             continue;
         tl_line_rule(&line, &policy->rule[i]);
-        if (came_late(e->event, &policy->rule[i], &c))
+        if (came_late(event, &policy->rule[i], &c))
             tl_line_waiting(&line, policy);
-        tl_line_set(&line, e->event, "reason");
+        tl_line_set(&line, event, "reason");
     }
 }
 
@@ -317,7 +313,7 @@ static void explain_decision(struct tl_timeline *t, struct tl_json *event)
         "SELECT c.record FROM case_now c WHERE c.case_id = ? AND NOT EXISTS (SELECT 1 FROM"
         " leaf l WHERE l.case_id = c.case_id AND l.leaf > ? AND l.type LIKE 'POLICY%')",
         cells, 2)
-        take_conditions(&(struct timeline_explanation){t, event}, row);
+        take_conditions(t, event, row);
 }
 
 /* ---- its author ---- */

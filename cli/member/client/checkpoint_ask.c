@@ -3,9 +3,8 @@
 
 #include "requests.h"
 
+#include "tl/clock.h"
 #include "tl/note.h"
-
-#include <time.h>
 
 #define TRIES 50u /* of 100 ms */
 
@@ -47,7 +46,6 @@ struct tl_json *tl_checkpoint_row(struct tl_bytes note)
 enum tl_status tl_checkpoint_ask(struct tl_client *client, uint64_t size, struct tl_bytes *note,
                                  struct tl_why *why)
 {
-    const struct timespec pause = {.tv_nsec = 100000000};
     struct tl_blob blob;
 
     for (uint32_t i = 0; i < TRIES; i++) {
@@ -58,7 +56,7 @@ enum tl_status tl_checkpoint_ask(struct tl_client *client, uint64_t size, struct
         *note = blob.bytes;
         if (size_of(blob.bytes) >= size)
             return TL_OK;
-        (void)nanosleep(&pause, NULL);
+        tl_clock_sleep_ms(100);
     }
     return tl_why_set(why, TL_ERR_TIMEOUT,
                       "the node has no signed checkpoint of the final records");

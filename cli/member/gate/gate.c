@@ -261,31 +261,24 @@ enum tl_status tl_gate_pass(struct tl_workspace *ws, uint32_t acts, const struct
 
 /* ---- since when ---- */
 
-struct gate_notes {
-    const struct tl_gate *gate;
-    bool found;
-    struct tl_json *ended; /* subjects */
-};
-
-static void take_ended(const struct gate_notes *n, const struct tl_stored_hold *stored)
+static bool is_raised(const struct tl_gate *gate, const struct tl_stored_hold *stored)
 {
-    for (const struct tl_gate_hold *hold = n->gate->hold; hold < n->gate->hold + n->gate->count;
-         hold++)
+    for (const struct tl_gate_hold *hold = gate->hold; hold < gate->hold + gate->count; hold++)
         if (hold->cause == stored->cause && strcmp(hold->subject, stored->subject) == 0)
-            return;
-    if (n->found || strcmp(stored->subject, TL_SUBJECT_FOUND) != 0)
-        tl_json_add(n->ended, tl_json_str(stored->subject));
+            return true;
+    return false;
 }
 
 static void forget_ended(struct tl_gate *gate, enum tl_cause cause, bool found)
 {
-    struct gate_notes n = {gate, found, tl_json_array()};
+    struct tl_json *ended = tl_json_array();
 
     TL_HOLDS_OF_CAUSE (stored, gate->records, cause)
-        take_ended(&n, stored);
-    TL_EACH_ITEM (item, n.ended)
+        if (!is_raised(gate, stored) && (found || strcmp(stored->subject, TL_SUBJECT_FOUND) != 0))
+            tl_json_add(ended, tl_json_str(stored->subject));
+    TL_EACH_ITEM (item, ended)
         tl_stored_hold_end(gate->records, cause, NULL, tl_json_chars(item));
-    tl_json_free(n.ended);
+    tl_json_free(ended);
 }
 
 /* The row of all_stopped is the switch itself, which only tl_automation_switch sets. */

@@ -297,15 +297,10 @@ struct tl_json *tl_waiting_ids(struct tl_records *records)
     return ids;
 }
 
-struct post_loader {
-    struct tl_records *records;
-    struct tl_waiting_row *row;
-};
-
-static void take_row(const struct post_loader *l, const struct tl_db_row *found)
+static void take_row(struct tl_waiting_row *row, struct tl_records *records,
+                     const struct tl_db_row *found)
 {
-    struct tl_waiting_row *row = l->row;
-    struct tl_json *entries = tl_sealed_open(l->records, row->id, tl_row_cell(found, "sealed"));
+    struct tl_json *entries = tl_sealed_open(records, row->id, tl_row_cell(found, "sealed"));
     const int64_t busy_s = tl_row_int(found, "busy_s") - tl_now_s();
 
     row->guest = (uint32_t)tl_row_int(found, "guest");
@@ -333,7 +328,7 @@ bool tl_waiting_row_load(struct tl_waiting_row *row, struct tl_records *records,
                   "SELECT guest, from_leaf, busy_s, for_person, sealed FROM waiting_entry"
                   " WHERE id = ?",
                   TL_VALUES(id))
-        take_row(&(struct post_loader){records, row}, found);
+        take_row(row, records, found);
     return row->count > 0;
 }
 

@@ -90,15 +90,15 @@ static struct tl_json *locked(struct tl_records *records, struct tl_hash binding
 {
     struct tl_json *secrets = tl_json_object();
     struct tl_json *rest = tl_json_object();
-    struct tl_buf blob;
+    struct tl_cell blob;
 
     TL_EACH_MEMBER (member, value)
         tl_json_set(is_secret(member.key) ? secrets : rest, member.key, tl_json_keep(member.value));
     if (!records->has_secrets_key)
         tl_db_fail(records->db, TL_ERR_DENIED, "this key may not store a connection's secrets");
     blob = tl_json_seal(&records->secrets_key, tl_bytes(binding.b, sizeof binding.b), secrets);
-    tl_json_set(rest, LOCKED, tl_json_hex(tl_buf_bytes(&blob)));
-    tl_mem_free(blob.ptr);
+    tl_json_set(rest, LOCKED, tl_json_hex(blob.bytes));
+    tl_sealed_free(&blob);
     tl_json_free(secrets);
     return rest;
 }

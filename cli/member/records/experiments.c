@@ -75,44 +75,36 @@ static char *body_of(const struct tl_experiment_row *row)
     return text;
 }
 
-struct experiment_reader {
-    struct tl_db *db;
-    struct tl_experiment_row *row;
-};
-
-/* id, state, body */
-static void take_row(struct experiment_reader *r, const struct tl_db_row *row)
-{
-    struct tl_json *body = tl_json_try(row->cell[2].bytes);
-
-    if (body == NULL || (uint64_t)row->cell[1].number > TL_EXPERIMENT_ADOPTED) {
-        tl_db_fail(r->db, TL_ERR_ENCODING, "an experiment in the member's records is damaged");
-        tl_json_free(body);
-        return;
-    }
-    r->row = tl_mem_new(1, sizeof *r->row);
-    r->row->id = row->cell[0].number;
-    r->row->state = row->cell[1].number;
-    for (const struct field *f = fields; f < fields + FIELDS; f++) {
-        char *at = (char *)r->row + f->at;
-        const int64_t number = tl_json_get_int(body, f->key);
-
-        if (f->text > 0)
-            TL_FORMAT_INTO(at, f->text, "%s", tl_json_get_str(body, f->key));
-        else
-            memcpy(at, &number, sizeof number);
-    }
-    tl_json_free(body);
-}
-
+/* The first row of a query for id, state and body; or NULL. */
 static struct tl_experiment_row *row_where(struct tl_records *records, const char *sql,
                                            int64_t value)
 {
-    struct experiment_reader r = {records->db, NULL};
+    struct tl_experiment_row *found = NULL;
 
-    TL_FIRST_ROW (row, records->db, sql, TL_VALUES(value))
-        take_row(&r, row);
-    return r.row;
+    TL_FIRST_ROW (row, records->db, sql, TL_VALUES(value)) {
+        struct tl_json *body = tl_json_try(row->cell[2].bytes);
+
+        if (body == NULL || (uint64_t)row->cell[1].number > TL_EXPERIMENT_ADOPTED) {
+            tl_db_fail(records->db, TL_ERR_ENCODING,
+                       "an experiment in the member's records is damaged");
+            tl_json_free(body);
+            return NULL;
+        }
+        found = tl_mem_new(1, sizeof *found);
+        found->id = row->cell[0].number;
+        found->state = row->cell[1].number;
+        for (const struct field *f = fields; f < fields + FIELDS; f++) {
+            char *at = (char *)found + f->at;
+            const int64_t number = tl_json_get_int(body, f->key);
+
+            if (f->text > 0)
+                TL_FORMAT_INTO(at, f->text, "%s", tl_json_get_str(body, f->key));
+            else
+                memcpy(at, &number, sizeof number);
+        }
+        tl_json_free(body);
+    }
+    return found;
 }
 
 #define SELECT "SELECT id, state, body FROM experiment WHERE "
@@ -247,8 +239,7 @@ static struct tl_call_effect effect_of(const struct tl_experiment_row *row)
     const struct tl_arm_figures *without = &row->arm[trial_calls ? TL_ARM_USUAL : TL_ARM_TRIAL];
     struct tl_call_effect effect = {.gain_bp = trial_calls ? row->gain_bp : -row->gain_bp,
                                     .low_bp = trial_calls ? row->low_bp : -row->high_bp,
-                                    .high_bp = trial_calls ? row->high_bp : -row->low_bp,
-                                    .decided_on = (int32_t)row->counted_on};
+                                    .high_bp = trial_calls ? row->high_bp : -row->low_bp};
 
     effect.measured =
         effect.low_bp > 0 && with->called * without->customers > without->called * with->customers;

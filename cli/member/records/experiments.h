@@ -112,7 +112,6 @@ struct tl_call_effect {
     int64_t gain_bp;
     int64_t low_bp;
     int64_t high_bp;
-    int32_t decided_on;
 };
 struct tl_call_effect tl_experiment_call_effect(struct tl_records *records);
 

@@ -15,7 +15,6 @@ struct cursor {
     struct tl_alias name;
     int64_t piece;
     int64_t ends_s;
-    FILE *to;
     bool found;
     bool whole;
 };
@@ -60,17 +59,13 @@ static struct cursor begin(struct tl_records *records, struct tl_item_name name,
 
 static void piece_put(struct cursor *c, struct tl_bytes plain)
 {
-    const size_t cap = plain.len + TL_VAULT_OVERHEAD;
-    struct tl_buf sealed = tl_buf(tl_mem_new(cap, 1), cap);
     char label[LABEL_TEXT];
+    TL_SEALED_BYTES(sealed, &c->records->key, label_of(label, c), plain);
 
-    tl_vault_encrypt(&sealed, &c->records->key, label_of(label, c), plain);
-    (void)tl_db_run(
-        c->records->db, "INSERT INTO item VALUES (?, ?, ?, ?)",
-        TL_VALUES(c->name.text, c->piece, c->ends_s, tl_cell_blob(tl_buf_bytes(&sealed))));
+    (void)tl_db_run(c->records->db, "INSERT INTO item VALUES (?, ?, ?, ?)",
+                    TL_VALUES(c->name.text, c->piece, c->ends_s, sealed));
     c->piece++;
     c->whole = plain.len < PIECE_BYTES;
-    tl_mem_free(sealed.ptr);
 }
 
 void tl_item_put_bytes(struct tl_records *records, struct tl_item_name name, struct tl_bytes bytes,
@@ -115,21 +110,21 @@ bool tl_item_get_file(struct tl_records *records, struct tl_item_name name, FILE
     struct cursor c = cursor_of(records, name);
     const int64_t now_s = tl_now_s();
 
-    c.to = to;
     do {
         c.found = false;
         TL_FIRST_ROW (row, records->db,
                       "SELECT ends_s, sealed FROM item WHERE name = ? AND piece = ? AND ends_s > ?",
                       TL_VALUES(c.name.text, c.piece, now_s)) {
-            const struct tl_bytes sealed = tl_row_bytes(row, "sealed");
-            struct tl_buf plain = tl_buf(tl_mem_new(sealed.len + 1u, 1), sealed.len);
+            struct tl_buf plain;
             char label[LABEL_TEXT];
 
             c.ends_s = c.piece == 0 ? tl_row_int(row, "ends_s") : c.ends_s;
-            if (tl_vault_decrypt(&plain, &c.records->key, label_of(label, &c), sealed) != TL_OK)
+            plain =
+                tl_bytes_unseal(&records->key, label_of(label, &c), tl_row_bytes(row, "sealed"));
+            if (plain.ptr == NULL)
                 tl_db_fail(c.records->db, TL_ERR_STORE,
                            "another server's data has changed; try again");
-            else if (fwrite(plain.ptr, 1, plain.len, c.to) != plain.len)
+            else if (fwrite(plain.ptr, 1, plain.len, to) != plain.len)
                 tl_db_fail(c.records->db, TL_ERR_IO, "cannot write another server's data");
             c.found = true;
             c.whole = plain.len < PIECE_BYTES;

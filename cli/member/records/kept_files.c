@@ -170,24 +170,16 @@ bool tl_kept_person_has(struct tl_records *records, const struct tl_id *id, uint
                         TL_VALUES(TL_ID_TEXT(id), TL_KEPT_PERSON, version), 0) == 1;
 }
 
-struct kept_file_opener {
-    struct tl_records *records;
-    char hex[TL_ID_TEXT_BYTES];
-    int kind;
-    struct tl_json *items;
-    const char *mark;
-    struct tl_bytes content;
-};
-
 struct tl_json *tl_kept_items(struct tl_records *records, const struct tl_id *id,
                               enum tl_kept_kind kind)
 {
-    struct kept_file_opener o = {.records = records, .kind = (int)kind, .items = tl_json_array()};
+    const char *hex = TL_ID_TEXT(id);
+    struct tl_json *items = tl_json_array();
 
     TL_EACH_ROW (row, records->db,
                  "SELECT mark, version, sealed FROM kept_item WHERE case_id = ? AND kind = ?"
                  " ORDER BY version DESC, mark",
-                 TL_VALUES(tl_cell_case(o.hex, id), kind)) {
+                 TL_VALUES(hex, kind)) {
         struct tl_json *item = tl_json_object();
         char label[LABEL_TEXT];
         char mark[MARK_TEXT];
@@ -196,11 +188,11 @@ struct tl_json *tl_kept_items(struct tl_records *records, const struct tl_id *id
         tl_json_set_str(item, "mark", mark);
         tl_json_set_int(item, "version", tl_row_int(row, "version"));
         tl_json_set(item, "value",
-                    tl_sealed_open(o.records, label_of(label, o.hex, mark, o.kind),
+                    tl_sealed_open(records, label_of(label, hex, mark, (int)kind),
                                    tl_row_cell(row, "sealed")));
-        tl_json_add(o.items, item);
+        tl_json_add(items, item);
     }
-    return o.items;
+    return items;
 }
 
 void tl_kept_drop(struct tl_records *records, const struct tl_id *id)
@@ -219,46 +211,35 @@ void tl_kept_document_put(struct tl_records *records, const struct tl_id *id,
                           const struct tl_hash *commitment, const struct tl_json *about,
                           struct tl_bytes content)
 {
-    const size_t cap = content.len + TL_VAULT_OVERHEAD;
-    struct tl_buf sealed = tl_buf(tl_mem_new(cap, 1), cap);
     struct kept_file_keeper k = {.records = records};
     char label[LABEL_TEXT];
     char mark[MARK_TEXT];
 
     tl_hex(k.hex, tl_bytes(id->b, TL_ID_BYTES));
     tl_hex(mark, tl_bytes(commitment->b, TL_HASH_BYTES));
-    tl_vault_encrypt(&sealed, &records->key, tl_bytes_str(label_of(label, k.hex, mark, CONTENT)),
-                     content);
-    item_put(&k, TL_KEPT_DOCUMENT, mark, about, tl_cell_blob(tl_buf_bytes(&sealed)));
-    tl_mem_free(sealed.ptr);
-}
-
-static void take_content(struct kept_file_opener *o, const struct tl_db_row *row)
-{
-    const struct tl_bytes sealed = tl_row_bytes(row, "content");
-    struct tl_buf plain = tl_buf(tl_mem_new(sealed.len + 1u, 1), sealed.len);
-    char label[LABEL_TEXT];
-
-    if (tl_vault_decrypt(&plain, &o->records->key,
-                         tl_bytes_str(label_of(label, o->hex, o->mark, CONTENT)),
-                         sealed) == TL_OK) {
-        o->content = (struct tl_bytes){plain.ptr, plain.len};
-        return;
-    }
-    tl_db_fail(o->records->db, TL_ERR_CORRUPT, "a document in the records is damaged");
-    tl_mem_free(plain.ptr);
+    TL_SEALED_BYTES(sealed, &records->key, tl_bytes_str(label_of(label, k.hex, mark, CONTENT)),
+                    content);
+    item_put(&k, TL_KEPT_DOCUMENT, mark, about, sealed);
 }
 
 bool tl_kept_document_get(struct tl_records *records, const struct tl_id *id,
                           const char *commitment, struct tl_bytes *out)
 {
-    struct kept_file_opener o = {.records = records, .mark = commitment};
+    const char *hex = TL_ID_TEXT(id);
+    char label[LABEL_TEXT];
 
+    *out = TL_BYTES_NONE;
     TL_FIRST_ROW (row, records->db,
                   "SELECT content FROM kept_item WHERE case_id = ? AND kind = ? AND mark = ?",
-                  TL_VALUES(tl_cell_case(o.hex, id), TL_KEPT_DOCUMENT, commitment))
-        take_content(&o, row);
-    *out = o.content;
+                  TL_VALUES(hex, TL_KEPT_DOCUMENT, commitment)) {
+        const struct tl_buf plain =
+            tl_bytes_unseal(&records->key, tl_bytes_str(label_of(label, hex, commitment, CONTENT)),
+                            tl_row_bytes(row, "content"));
+
+        *out = (struct tl_bytes){plain.ptr, plain.len};
+        if (plain.ptr == NULL)
+            tl_db_fail(records->db, TL_ERR_CORRUPT, "a document in the records is damaged");
+    }
     return out->ptr != NULL;
 }
 

@@ -14,34 +14,22 @@ struct tl_label_pair {
     uint64_t id;
 };
 
-struct label_index_loader {
-    struct tl_label_index *index;
-    struct tl_db *db;
-};
-
-static bool take_pair(const struct label_index_loader *l, const struct tl_db_row *row)
-{
-    struct tl_label_index *index = l->index;
-    struct tl_id id;
-
-    if (tl_row_bytes(row, "mark").len < sizeof(uint64_t) ||
-        !tl_cell_to_case(&id, tl_row_cell(row, "case_id"))) {
-        tl_db_fail(l->db, TL_ERR_CORRUPT, "an account number in the records is damaged");
-        return false;
-    }
-    TL_APPEND(
-        index->pair, index->count, index->cap,
-        (struct tl_label_pair){tl_get_u64be(tl_row_bytes(row, "mark").ptr), tl_get_u64be(id.b)});
-    return true;
-}
-
 TL_ORDER(by_mark, struct tl_label_pair, TL_ASC(mark));
 
 static void load(struct tl_label_index *index, struct tl_db *db)
 {
-    TL_EACH_ROW (row, db, "SELECT mark, case_id FROM label WHERE mark IS NOT NULL", NULL, 0)
-        if (!take_pair(&(struct label_index_loader){index, db}, row))
+    TL_EACH_ROW (row, db, "SELECT mark, case_id FROM label WHERE mark IS NOT NULL", NULL, 0) {
+        struct tl_id id;
+
+        if (tl_row_bytes(row, "mark").len < sizeof(uint64_t) ||
+            !tl_cell_to_case(&id, tl_row_cell(row, "case_id"))) {
+            tl_db_fail(db, TL_ERR_CORRUPT, "an account number in the records is damaged");
             break;
+        }
+        TL_APPEND(index->pair, index->count, index->cap,
+                  (struct tl_label_pair){tl_get_u64be(tl_row_bytes(row, "mark").ptr),
+                                         tl_get_u64be(id.b)});
+    }
     TL_SORT(index->pair, index->count, by_mark);
     index->loaded = tl_db_status(db, NULL) == TL_OK;
 }

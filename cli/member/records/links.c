@@ -20,26 +20,18 @@ static struct tl_cell mark_of(struct tl_hash *mark, const struct tl_records *rec
 
 /* ---- links ---- */
 
-struct link_follower {
-    struct tl_records *records;
-    struct tl_bytes to_mark;
-    char *found;
-};
-
-static bool take_link(struct link_follower *f, const struct tl_db_row *row)
+/* The customer to which a row of customer_link leads, if its case still has that one; or NULL. */
+static char *linked_customer(struct tl_records *records, const struct tl_db_row *row)
 {
+    struct tl_hash mark;
     struct tl_id id;
 
-    f->to_mark = tl_row_bytes(row, "to_mark");
     if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
-        TL_LABEL_OF (label, f->records, &id) {
-            struct tl_hash mark;
-
-            if (!label->erased &&
-                tl_bytes_eq(mark_of(&mark, f->records, label->customer, NULL).bytes, f->to_mark))
-                f->found = tl_mem_copy((const char *)label->customer.ptr, label->customer.len);
-        }
-    return f->found == NULL;
+        TL_LABEL_OF (label, records, &id)
+            if (!label->erased && tl_bytes_eq(mark_of(&mark, records, label->customer, NULL).bytes,
+                                              tl_row_bytes(row, "to_mark")))
+                return tl_mem_copy((const char *)label->customer.ptr, label->customer.len);
+    return NULL;
 }
 
 bool tl_links_any(struct tl_records *records)
@@ -52,18 +44,18 @@ char *tl_link_of(struct tl_records *records, struct tl_bytes customer, const str
     char *last = NULL;
 
     for (uint32_t i = 0; i < CHAIN_MAX; i++) {
-        struct link_follower f = {.records = records};
+        char *found = NULL;
         struct tl_hash mark;
 
         TL_FEW_ROWS (
             row, records->db, "SELECT case_id, to_mark FROM customer_link WHERE mark = ?",
             TL_VALUES(mark_of(&mark, records, last != NULL ? tl_bytes_str(last) : customer, id)))
-            if (!take_link(&f, row))
+            if ((found = linked_customer(records, row)) != NULL)
                 break;
-        if (f.found == NULL)
+        if (found == NULL)
             break;
         tl_mem_free(last);
-        last = f.found;
+        last = found;
     }
     return last;
 }

@@ -96,39 +96,52 @@ struct tl_alias tl_address_alias(const struct tl_records *records, const char *a
 
 /* ---- words ---- */
 
-struct tl_buf tl_json_seal(const struct tl_vault_data_key *key, struct tl_bytes bound,
-                           const struct tl_json *value)
+struct tl_cell tl_bytes_seal(const struct tl_vault_data_key *key, struct tl_bytes bound,
+                             struct tl_bytes plain)
+{
+    const size_t cap = plain.len + TL_VAULT_OVERHEAD;
+    struct tl_buf blob = tl_buf(tl_mem_new(cap, 1), cap);
+
+    tl_vault_encrypt(&blob, key, bound, plain);
+    return tl_cell_blob(tl_buf_bytes(&blob));
+}
+
+struct tl_buf tl_bytes_unseal(const struct tl_vault_data_key *key, struct tl_bytes bound,
+                              struct tl_bytes blob)
+{
+    struct tl_buf plain = tl_buf(tl_mem_new(blob.len + 1u, 1), blob.len);
+
+    if (tl_vault_decrypt(&plain, key, bound, blob) == TL_OK)
+        return plain;
+    tl_mem_free_wiped(plain.ptr, plain.cap);
+    return (struct tl_buf){.ptr = NULL};
+}
+
+struct tl_cell tl_json_seal(const struct tl_vault_data_key *key, struct tl_bytes bound,
+                            const struct tl_json *value)
 {
     char *text = tl_json_dump(value);
-    const size_t len = strlen(text);
-    struct tl_buf blob = tl_buf(tl_mem_new(len + TL_VAULT_OVERHEAD, 1), len + TL_VAULT_OVERHEAD);
+    const struct tl_cell blob = tl_bytes_seal(key, bound, tl_bytes_str(text));
 
-    tl_vault_encrypt(&blob, key, bound, tl_bytes(text, len));
-    tl_mem_free_wiped(text, len);
+    tl_mem_free_secret(text);
     return blob;
 }
 
 struct tl_json *tl_json_unseal(const struct tl_vault_data_key *key, struct tl_bytes bound,
                                struct tl_bytes blob)
 {
-    struct tl_buf plain = tl_buf(tl_mem_new(blob.len + 1u, 1), blob.len);
-    struct tl_json *value = NULL;
+    const struct tl_buf plain = tl_bytes_unseal(key, bound, blob);
+    struct tl_json *value = plain.ptr != NULL ? tl_json_try(tl_buf_bytes(&plain)) : NULL;
 
-    if (tl_vault_decrypt(&plain, key, bound, blob) == TL_OK)
-        value = tl_json_try(tl_buf_bytes(&plain));
-    tl_mem_free_wiped(plain.ptr, blob.len);
+    tl_mem_free_wiped(plain.ptr, plain.cap);
     return value;
 }
 
 struct tl_cell tl_sealed_new(const struct tl_records *records, const char *id,
                              const struct tl_json *plain)
 {
-    struct tl_buf blob;
-
-    if (plain == NULL)
-        return tl_cell_text(NULL);
-    blob = tl_json_seal(&records->key, tl_bytes_str(id), plain);
-    return tl_cell_blob(tl_buf_bytes(&blob));
+    return plain != NULL ? tl_json_seal(&records->key, tl_bytes_str(id), plain)
+                         : tl_cell_text(NULL);
 }
 
 void tl_sealed_free(const struct tl_cell *sealed)

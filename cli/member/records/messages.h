@@ -39,10 +39,16 @@ TL_MUST_USE bool tl_phone_dialable(char out[TL_PHONE_TEXT], const char *phone);
 struct tl_cell tl_sealed_new(const struct tl_records *records, const char *id,
                              const struct tl_json *plain);
 void tl_sealed_free(const struct tl_cell *sealed);
-/* What those are made of, for another key.  The caller frees both results.  NULL: it does not open.
- */
-struct tl_buf tl_json_seal(const struct tl_vault_data_key *key, struct tl_bytes bound,
-                           const struct tl_json *value);
+/* The same for any bytes, under a key and `bound` to their place. */
+#define TL_SEALED_BYTES(name, ...)                                                                 \
+    [[gnu::cleanup(tl_sealed_free)]] const struct tl_cell name = tl_bytes_seal(__VA_ARGS__)
+struct tl_cell tl_bytes_seal(const struct tl_vault_data_key *key, struct tl_bytes bound,
+                             struct tl_bytes plain);
+struct tl_cell tl_json_seal(const struct tl_vault_data_key *key, struct tl_bytes bound,
+                            const struct tl_json *value);
+/* The caller frees what these open.  They give NULL, or NULL in `ptr`, for a blob that does not. */
+struct tl_buf tl_bytes_unseal(const struct tl_vault_data_key *key, struct tl_bytes bound,
+                              struct tl_bytes blob);
 struct tl_json *tl_json_unseal(const struct tl_vault_data_key *key, struct tl_bytes bound,
                                struct tl_bytes blob);
 /* NULL: the cell was erased, or it is damaged, which is a failure. */

@@ -122,11 +122,11 @@ bool tl_mirror_of_case(const struct tl_mirror *mirror, const struct tl_id *case_
 
 /* ---- writing ---- */
 
-static struct tl_buf seal(const struct tl_mirror *mirror, const struct tl_mirror_row *row)
+static struct tl_cell seal(const struct tl_mirror *mirror, const struct tl_mirror_row *row)
 {
     struct tl_json *both = tl_json_array();
     char bound[BOUND_MAX];
-    struct tl_buf blob;
+    struct tl_cell blob;
 
     tl_json_add(both, tl_json_keep(row->stored));
     tl_json_add(both, tl_json_keep(row->notes));
@@ -177,7 +177,7 @@ static void row_store(const struct tl_mirror *mirror, const struct tl_mirror_row
 {
     const struct tl_books_record *record = &row->record;
     const bool listed = record->kind >= TL_BOOKS_CREDIT && record->state == TL_BOOKS_POSTED;
-    const struct tl_buf blob = seal(mirror, row);
+    const struct tl_cell blob = seal(mirror, row);
 
     tl_db_put(mirror->records->db,
               "INSERT INTO books_mirror VALUES (?, ?, ?, ?, '', ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON"
@@ -190,9 +190,8 @@ static void row_store(const struct tl_mirror *mirror, const struct tl_mirror_row
                         record->kind == TL_BOOKS_CUSTOMER ? record->id : record->customer_id,
                         tl_mirror_key_mark(mirror->records, tl_json_get_str(row->notes, "key")),
                         record->currency, tl_mirror_open(record), listed ? record->dated_on : 0,
-                        row->digest, stamp, row->dirty, row->erased, document_turn(row),
-                        tl_cell_blob(tl_buf_bytes(&blob))));
-    tl_mem_free(blob.ptr);
+                        row->digest, stamp, row->dirty, row->erased, document_turn(row), blob));
+    tl_sealed_free(&blob);
 }
 
 static void invoices_touch(struct tl_db *db, const struct tl_cell key[3])
@@ -266,16 +265,15 @@ bool tl_mirror_put(const struct tl_mirror *mirror, const struct tl_json *stored,
 
 void tl_mirror_keep(const struct tl_mirror *mirror, const struct tl_mirror_row *row)
 {
-    const struct tl_buf blob = seal(mirror, row);
+    const struct tl_cell blob = seal(mirror, row);
 
     tl_db_put(mirror->records->db,
               "UPDATE books_mirror SET case_id = ?, mark = ?, sealed = ? WHERE" KEY
               " AND digest = ?",
               TL_VALUES(row->bound ? tl_cell_text(TL_ID_TEXT(&row->case_id)) : tl_cell_text(""),
                         tl_mirror_key_mark(mirror->records, tl_json_get_str(row->notes, "key")),
-                        tl_cell_blob(tl_buf_bytes(&blob)), mirror->name, row->record.kind,
-                        row->record.id, row->digest));
-    tl_mem_free(blob.ptr);
+                        blob, mirror->name, row->record.kind, row->record.id, row->digest));
+    tl_sealed_free(&blob);
 }
 
 void tl_mirror_drop(const struct tl_mirror *mirror)

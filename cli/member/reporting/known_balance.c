@@ -1,6 +1,7 @@
 /* Works out from a debt's first entries since when its balance is known. */
 #include "known_balance.h"
 
+#include "table.h"
 #include "tl/json.h"
 
 /* A debt that fell due, or came to the ledger, later than this after it was made may be a running
@@ -27,13 +28,6 @@ struct origin {
     " AND x.height IS NOT DISTINCT FROM g.height), (SELECT max(x.body) FROM leaf x WHERE"          \
     " x.case_id = g.case_id AND x.type = 'TAKEN_OVER' AND x.void = 0 AND x.leaf > g.leaf)"         \
     " FROM leaf g WHERE g.leaf = ?"
-
-static int32_t day_of(const struct tl_cell *cell)
-{
-    int32_t day;
-
-    return cell->kind == TL_CELL_TEXT && tl_date_parse(cell->bytes, &day) ? day : TL_DATE_NONE;
-}
 
 static bool begins_with(const struct origin *o, const char *start)
 {
@@ -96,8 +90,8 @@ struct tl_known_balance tl_known_balance(struct tl_casebook *book, const struct 
 
     TL_FIRST_ROW (row, book->db, ORIGIN, TL_VALUES((int64_t)c->opened_leaf)) {
         TL_ROW_COPY(o.ref, row, "ref");
-        o.stated_on = day_of(tl_row_cell(row, "date"));
-        o.recorded_on = day_of(&row->cell[2]);
+        o.stated_on = tl_book_date(*tl_row_cell(row, "date"), TL_DATE_NONE);
+        o.recorded_on = tl_book_date(row->cell[2], TL_DATE_NONE);
         o.lowered = row->cell[3].number > 0;
         o.lowered_at_once = row->cell[4].number > 0;
         if (row->cell[5].kind == TL_CELL_TEXT) {

@@ -8,6 +8,7 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 
+#include "records/messages.h"
 #include "tl/basics.h"
 #include "tl/clock.h"
 #include "tl/tokens.h"
@@ -91,17 +92,14 @@ static void claim(struct keyed *k, int64_t now_s)
 
 static void keep_reply(struct keyed *k)
 {
-    const size_t cap = k->note->reply_len + TL_VAULT_OVERHEAD;
-    struct tl_buf sealed = tl_buf(tl_mem_new(cap, 1), cap);
+    TL_SEALED_BYTES(sealed, &k->key, bytes_of(&k->id),
+                    tl_bytes(k->note->reply, k->note->reply_len));
 
-    tl_vault_encrypt(&sealed, &k->key, bytes_of(&k->id),
-                     tl_bytes(k->note->reply, k->note->reply_len));
-    tl_db_put(k->records->db,
-              "UPDATE token_request SET code = ?, sealed = ?, personal = ? WHERE id = ? AND"
-              " sealed IS NULL",
-              TL_VALUES(k->note->code, tl_cell_blob(tl_buf_bytes(&sealed)),
-                        k->note->purpose != NULL, tl_cell_blob(bytes_of(&k->id))));
-    tl_mem_free(sealed.ptr);
+    tl_db_put(
+        k->records->db,
+        "UPDATE token_request SET code = ?, sealed = ?, personal = ? WHERE id = ? AND"
+        " sealed IS NULL",
+        TL_VALUES(k->note->code, sealed, k->note->purpose != NULL, tl_cell_blob(bytes_of(&k->id))));
 }
 
 static void log_read(struct tl_db *db, const struct tl_request_note *note, int64_t now_ms)

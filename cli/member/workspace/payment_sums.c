@@ -83,7 +83,7 @@ static bool is_piece(const struct tl_payment_report *r, const struct tl_known_pa
 TL_ORDER(in_order, struct piece, TL_ASC(known->kind), TL_ASC(known->on), TL_ASC(known->order),
          TL_ASC(place));
 
-static int64_t common_unit(int64_t a, int64_t b)
+int64_t tl_common_divisor(int64_t a, int64_t b)
 {
     while (b != 0) {
         const int64_t rest = a % b;
@@ -106,7 +106,7 @@ static void gather(struct search *s, int32_t days, int64_t most, bool cards)
     s->sum[0] = 0;
     for (size_t i = 0; i < s->pieces; i++) {
         s->sum[i + 1u] = s->sum[i] + s->piece[i].known->minor;
-        s->unit = common_unit(s->piece[i].known->minor, s->unit);
+        s->unit = tl_common_divisor(s->piece[i].known->minor, s->unit);
     }
 }
 

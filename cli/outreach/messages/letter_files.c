@@ -11,22 +11,18 @@ enum tl_status tl_letters_keep(struct tl_workspace *ws, const char *batch, const
 {
     struct tl_file_bytes file = {0};
     struct tl_records *records;
-    struct tl_buf sealed;
     enum tl_status status = tl_messages_open(ws, NULL, &records, why);
 
     if (status == TL_OK)
         status = tl_file_read(path, TL_LETTERS_FILE_MAX, &file, why);
     if (status != TL_OK)
         return status;
-    sealed = tl_buf(tl_mem_new(file.len + TL_VAULT_OVERHEAD, 1), file.len + TL_VAULT_OVERHEAD);
-    tl_vault_encrypt(&sealed, &records->key, tl_bytes_str(batch), tl_bytes(file.text, file.len));
+    TL_SEALED_BYTES(sealed, &records->key, tl_bytes_str(batch), tl_bytes(file.text, file.len));
     tl_file_bytes_free(&file);
     tl_db_begin(records->db);
     tl_db_put(records->db, "INSERT INTO letter_file VALUES (?, ?) ON CONFLICT DO NOTHING",
-              TL_VALUES(batch, tl_cell_blob(tl_buf_bytes(&sealed))));
-    status = tl_records_commit(records->db, why);
-    tl_mem_free(sealed.ptr);
-    return status;
+              TL_VALUES(batch, sealed));
+    return tl_records_commit(records->db, why);
 }
 
 void tl_letter_files_drop(struct tl_records *records)
@@ -47,11 +43,11 @@ enum tl_status tl_letters_file(struct tl_workspace *ws, const char *batch, FILE 
         return status;
     TL_FIRST_ROW (row, records->db, "SELECT sealed FROM letter_file WHERE batch = ?",
                   TL_VALUES(batch)) {
-        const struct tl_bytes sealed = tl_row_bytes(row, "sealed");
-        struct tl_buf plain = tl_buf(tl_mem_new(sealed.len + 1u, 1), sealed.len);
+        const struct tl_buf plain =
+            tl_bytes_unseal(&records->key, tl_bytes_str(batch), tl_row_bytes(row, "sealed"));
 
         found = true;
-        if (tl_vault_decrypt(&plain, &records->key, tl_bytes_str(batch), sealed) != TL_OK)
+        if (plain.ptr == NULL)
             tl_db_fail(records->db, TL_ERR_CORRUPT, "the letters in the records are damaged");
         else if (fwrite(plain.ptr, 1, plain.len, to) != plain.len)
             tl_db_fail(records->db, TL_ERR_IO, "cannot write the letters");

@@ -16,11 +16,6 @@ static void set_time(struct tl_json *row, const char *key, int64_t time_s)
     tl_json_set_str(row, key, text);
 }
 
-struct reply_reader {
-    struct tl_records *records;
-    struct tl_json *row;
-};
-
 static struct tl_json *words_row(const char *id, int64_t time_s, const struct tl_json *words)
 {
     static const char *const keys[] = {"address", "subject", "text"};
@@ -35,36 +30,30 @@ static struct tl_json *words_row(const char *id, int64_t time_s, const struct tl
     return row;
 }
 
-static void take_message(struct reply_reader *r, const struct tl_db_row *found)
-{
-    struct tl_json *words;
-    char detail[2u * TL_MESSAGE_DETAIL];
-    char id[33];
-
-    TL_ROW_COPY(id, found, "id");
-    words = tl_sealed_open(r->records, id, tl_row_cell(found, "sealed"));
-    r->row = words_row(id, tl_row_int(found, "time_s"), words);
-    tl_json_free(words);
-    TL_SET(r->row,
-           TL_STR("channel", tl_ways[(uint64_t)tl_row_int(found, "way") % TL_ALL_WAYS].word),
-           TL_BYTES("case", tl_row_bytes(found, "case_id")),
-           TL_BYTES("step", tl_row_bytes(found, "step")),
-           TL_BYTES("state", tl_row_bytes(found, "state")));
-    TL_SHORTEN(detail, "%s", tl_cell_chars(tl_row_cell(found, "detail")));
-    if (detail[0] != '\0')
-        tl_json_set(r->row, "detail", tl_detail_words(detail));
-}
-
 static struct tl_json *message_of(struct tl_records *records, const char *id)
 {
-    struct reply_reader r = {.records = records};
+    struct tl_json *row = NULL;
 
-    TL_FIRST_ROW (found, records->db,
-                  "SELECT id, way, time_s, sealed, case_id, step, state, detail FROM message"
-                  " WHERE id = ?",
-                  TL_VALUES(id))
-        take_message(&r, found);
-    return r.row;
+    TL_FIRST_ROW (
+        found, records->db,
+        "SELECT way, time_s, sealed, case_id, step, state, detail FROM message WHERE id = ?",
+        TL_VALUES(id)) {
+        struct tl_json *words;
+        char detail[2u * TL_MESSAGE_DETAIL];
+
+        words = tl_sealed_open(records, id, tl_row_cell(found, "sealed"));
+        row = words_row(id, tl_row_int(found, "time_s"), words);
+        tl_json_free(words);
+        TL_SET(row,
+               TL_STR("channel", tl_ways[(uint64_t)tl_row_int(found, "way") % TL_ALL_WAYS].word),
+               TL_BYTES("case", tl_row_bytes(found, "case_id")),
+               TL_BYTES("step", tl_row_bytes(found, "step")),
+               TL_BYTES("state", tl_row_bytes(found, "state")));
+        TL_SHORTEN(detail, "%s", tl_cell_chars(tl_row_cell(found, "detail")));
+        if (detail[0] != '\0')
+            tl_json_set(row, "detail", tl_detail_words(detail));
+    }
+    return row;
 }
 
 static const char *delivery_of(const struct tl_json *message)

@@ -117,11 +117,6 @@ enum tl_status tl_license_set(struct tl_workspace *ws, const struct tl_license_c
 
 /* ---- warnings ---- */
 
-struct warning {
-    const struct tl_states *states;
-    struct tl_json *rows;
-};
-
 static bool goes_unnumbered(const struct tl_json *rows, const struct tl_json *license)
 {
     if (tl_json_get_str(license, "number")[0] != '\0' || !tl_license_in_force(license, tl_today()))
@@ -133,7 +128,8 @@ static bool goes_unnumbered(const struct tl_json *rows, const struct tl_json *li
     return false;
 }
 
-static void warn_of(const struct warning *w, const char *area, const struct tl_json *license)
+static void warn_of(const struct tl_states *states, struct tl_json *rows, const char *area,
+                    const struct tl_json *license)
 {
     const int32_t until_on = tl_json_get_day(license, "until_on");
     /* One that ended long ago was given up.  Today still lists the messages that wait for it. */
@@ -142,16 +138,15 @@ static void warn_of(const struct warning *w, const char *area, const struct tl_j
     char name[TL_AREA_NAME_TEXT];
     struct tl_json *row;
 
-    if (!ends &&
-        !(w->states->collector &&
-          goes_unnumbered(tl_json_get(tl_json_get(w->states->tree, "rows"), area), license)))
+    if (!ends && !(states->collector &&
+                   goes_unnumbered(tl_json_get(tl_json_get(states->tree, "rows"), area), license)))
         return;
     row = TL_OBJECT(TL_STR("area", area), TL_STR("name", tl_area_name(name, area)));
     if (ends)
         tl_json_set_str(row, "until_on", tl_json_get_str(license, "until_on"));
     tl_json_set_bool(row, "expired", ends && until_on < tl_today());
     tl_json_set_bool(row, "unnumbered", !ends);
-    tl_json_add(w->rows, row);
+    tl_json_add(rows, row);
 }
 
 enum tl_status tl_license_warnings(struct tl_workspace *ws, struct tl_json **out,
@@ -163,7 +158,7 @@ enum tl_status tl_license_warnings(struct tl_workspace *ws, struct tl_json **out
     *out = status == TL_OK ? tl_json_array() : NULL;
     if (status == TL_OK)
         TL_EACH_MEMBER (member, tl_json_get(states.tree, "licenses"))
-            warn_of(&(struct warning){&states, *out}, member.key, member.value);
+            warn_of(&states, *out, member.key, member.value);
     tl_json_free(states.tree);
     return status;
 }

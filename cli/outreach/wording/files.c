@@ -95,35 +95,21 @@ enum tl_status tl_wording_files_read(struct tl_wording_files *files, const char 
     return read_folder(files, folder, 0, why);
 }
 
-struct file_intake {
-    struct tl_wording_files *files;
-    bool fits;
-};
-
-static void take_text(struct file_intake *t, const char *name, const struct tl_json *value)
-{
-    struct tl_wording_files *files = t->files;
-    const char *text = tl_json_chars(value);
-    struct tl_wording_file *file;
-
-    t->fits = t->fits && text != NULL && strlen(text) <= FILE_BYTES && files->count < FILES_MAX;
-    if (!t->fits)
-        return;
-    file = TL_APPENDED(files->file, files->count, files->cap);
-    *file = (struct tl_wording_file){.text = tl_mem_copy(text, strlen(text)), .len = strlen(text)};
-    TL_COPY(file->path, name);
-}
-
 enum tl_status tl_wording_files_take(struct tl_wording_files *files, const struct tl_json *texts,
                                      struct tl_why *why)
 {
-    struct file_intake t = {files, true};
+    TL_EACH_MEMBER (member, texts) {
+        const char *text = tl_json_chars(member.value);
+        struct tl_wording_file *file;
 
-    TL_EACH_MEMBER (member, texts)
-        take_text(&t, member.key, member.value);
-    return t.fits ? TL_OK
-                  : tl_why_set(why, TL_ERR_LIMIT,
-                               "there can be %u templates of at most 64 KiB each", FILES_MAX);
+        if (text == NULL || strlen(text) > FILE_BYTES || files->count >= FILES_MAX)
+            return tl_why_set(why, TL_ERR_LIMIT, "there can be %u templates of at most 64 KiB each",
+                              FILES_MAX);
+        file = TL_APPENDED(files->file, files->count, files->cap);
+        *file = (struct tl_wording_file){.text = tl_text_copy(text), .len = strlen(text)};
+        TL_COPY(file->path, member.key);
+    }
+    return TL_OK;
 }
 
 enum tl_status tl_wording_texts(const char *folder, struct tl_json **out, struct tl_why *why)

@@ -141,17 +141,6 @@ static void keep(struct search *s, struct tl_choice choice)
         s->found[s->count++] = choice;
 }
 
-static int64_t common_divisor(int64_t a, int64_t b)
-{
-    while (b != 0) {
-        const int64_t rest = a % b;
-
-        a = b;
-        b = rest;
-    }
-    return a;
-}
-
 /* Only the debts in multiples of `unit` count. */
 static bool is_crowded(const struct search *s, size_t taken, int64_t unit)
 {
@@ -168,7 +157,7 @@ static bool is_crowded(const struct search *s, size_t taken, int64_t unit)
             continue;
         debts++;
         total += value;
-        divisor = common_divisor(divisor, value);
+        divisor = tl_common_divisor(divisor, value);
     }
     for (int64_t k = 0;
          k < (int64_t)taken && k < debts - (int64_t)taken && k < (int64_t)ALL_SETS / 2; k++) {

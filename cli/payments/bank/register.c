@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "records/labels.h"
+#include "records/messages.h"
 
 /* ---- texts ---- */
 
@@ -11,17 +12,16 @@ struct tl_bytes tl_bank_session_seal(const struct tl_bank_session *b, const char
 {
     size_t len = 0;
     uint8_t *plain;
-    struct tl_buf sealed;
+    struct tl_cell sealed;
 
     for (size_t i = 0; i < count; i++)
         len += strlen(texts[i]) + 1u;
     plain = tl_mem_new(len + 1u, 1);
     for (size_t i = 0, at = 0; i < count; at += strlen(texts[i++]) + 1u)
         (void)memcpy(plain + at, texts[i], strlen(texts[i]) + 1u);
-    sealed = tl_buf(tl_mem_new(len + TL_VAULT_OVERHEAD, 1), len + TL_VAULT_OVERHEAD);
-    tl_vault_encrypt(&sealed, &b->records->key, tl_bytes_str(row), tl_bytes(plain, len));
+    sealed = tl_bytes_seal(&b->records->key, tl_bytes_str(row), tl_bytes(plain, len));
     tl_mem_free_wiped(plain, len);
-    return tl_buf_bytes(&sealed);
+    return sealed.bytes;
 }
 
 void tl_bank_session_unseal(struct tl_bank_session *b, const char *row, const struct tl_cell *cell,

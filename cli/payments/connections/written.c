@@ -177,25 +177,20 @@ int64_t tl_written_open(struct tl_connection *connection, const struct tl_id *ca
     return open > 0 ? open : 0;
 }
 
-struct written_view {
-    const struct tl_listing *listing;
-    uint32_t shown;
-};
-
-/* A row has an amount and the payment's day; a reversal's own day is not known. */
-static void movement_take(struct written_view *s, const struct tl_db_row *row)
+/* The bit of the first movement that a payment's row shows, among those not `shown` yet; or 0. */
+static uint32_t movement_of(const struct tl_listing *listing, uint32_t shown,
+                            const struct tl_db_row *row)
 {
-    for (uint32_t i = 0; i < s->listing->movements; i++) {
-        const struct tl_movement *m = &s->listing->movement[i];
+    for (uint32_t i = 0; i < listing->movements; i++) {
+        const struct tl_movement *m = &listing->movement[i];
 
-        if ((s->shown >> i & 1u) == 0 && m->loss == 0 &&
+        if ((shown >> i & 1u) == 0 && m->loss == 0 &&
             m->amount_minor == -tl_row_int(row, "amount_minor") &&
             (m->amount_minor > 0 ? m->on >= tl_row_int(row, "paid_day")
-                                 : m->on == tl_row_int(row, "paid_day"))) {
-            s->shown |= 1u << i;
-            break;
-        }
+                                 : m->on == tl_row_int(row, "paid_day")))
+            return 1u << i;
     }
+    return 0;
 }
 
 uint32_t tl_written_shown(struct tl_connection *connection, struct tl_casebook *book,
@@ -203,7 +198,7 @@ uint32_t tl_written_shown(struct tl_connection *connection, struct tl_casebook *
 {
     const struct tl_mirror mirror = tl_outbox_mirror(connection);
     struct tl_outbox_rows rows = {0};
-    struct written_view s = {.listing = listing};
+    uint32_t shown = 0;
     const struct tl_cell id = tl_cell_text(TL_ID_TEXT(case_id));
 
     tl_books_outbox_load(&mirror,
@@ -213,7 +208,7 @@ uint32_t tl_written_shown(struct tl_connection *connection, struct tl_casebook *
         TL_FEW_ROWS (row, book->db,
                      "SELECT amount_minor, paid_day FROM payment WHERE " TL_OUTBOX_ENTRIES,
                      TL_VALUES(id, rows.at[i].payment, rows.at[i].payment))
-            movement_take(&s, row);
+            shown |= movement_of(listing, shown, row);
     tl_mem_free(rows.at);
-    return s.shown;
+    return shown;
 }

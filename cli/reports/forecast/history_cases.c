@@ -98,11 +98,6 @@ static void read_debts(struct tl_member_history *history)
 
 /* ---- customers ---- */
 
-struct history_case_labeler {
-    struct tl_member_history *history;
-    bool linked; /* some customer is */
-};
-
 static void follow_link(struct tl_member_history *history, const struct tl_label *label,
                         struct tl_debt_origin *origin)
 {
@@ -118,28 +113,28 @@ static void follow_link(struct tl_member_history *history, const struct tl_label
     tl_mem_free(number);
 }
 
-static void take_label(const struct history_case_labeler *l, const struct tl_label *label)
+static void take_label(struct tl_member_history *history, bool linked, const struct tl_label *label)
 {
-    const uint32_t debt = tl_member_history_find(l->history, &label->case_id);
+    const uint32_t debt = tl_member_history_find(history, &label->case_id);
     struct tl_debt_origin *origin;
 
     if (debt == TL_NO_DEBT)
         return;
-    origin = &l->history->origin[debt];
+    origin = &history->origin[debt];
     origin->erased = label->erased;
     origin->source = tl_source_hash(label->source);
-    origin->customer = tl_customer_id_of_label(l->history->records, label);
-    if (l->linked && !label->erased)
-        follow_link(l->history, label, origin);
+    origin->customer = tl_customer_id_of_label(history->records, label);
+    if (linked && !label->erased)
+        follow_link(history, label, origin);
 }
 
 static void read_customers(struct tl_member_history *history)
 {
-    struct history_case_labeler l = {history, tl_links_any(history->records)};
+    const bool linked = tl_links_any(history->records);
     struct tl_case_ids excluded;
 
     TL_LABELS_AFTER (label, history->records, 0)
-        take_label(&l, label);
+        take_label(history, linked, label);
     for (size_t i = 0; i < history->count; i++) {
         struct tl_debt_origin *origin = &history->origin[i];
 

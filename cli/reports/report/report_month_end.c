@@ -257,27 +257,6 @@ static int64_t voided_charges(const struct tl_case *c)
     return sum;
 }
 
-struct voids {
-    struct tl_casebook *book;
-    struct outstanding *of;
-};
-
-/* Fees, interest and costs were never sales, so what a void took of them is added back.  The void
- * of a partly paid invoice is a credit note that includes them, and shows as sales below zero. */
-static bool add_voided(const struct voids *voids, const struct tl_db_row *row)
-{
-    const int64_t excess = -row->cell[2].number;
-    struct tl_case c;
-    int64_t charges;
-
-    if (!tl_book_case_read(voids->book, row, "record", &c))
-        return false;
-    charges = voided_charges(&c);
-    voids->of[c.currency % CURRENCIES].sales +=
-        c.principal_charged_minor != 0 && excess > charges ? excess : charges;
-    return true;
-}
-
 static void read_sales(struct tl_casebook *book, int32_t since, int32_t until,
                        struct outstanding *of)
 {
@@ -289,9 +268,20 @@ static void read_sales(struct tl_casebook *book, int32_t since, int32_t until,
         add_sales(of, row);
     TL_EACH_ROW (row, book->db, listed_memos, dates, 2)
         add_sales(of, row);
-    TL_EACH_ROW (row, book->db, voided_invoices, TL_VALUES(since, until))
-        if (!add_voided(&(struct voids){book, of}, row))
+    TL_EACH_ROW (row, book->db, voided_invoices, TL_VALUES(since, until)) {
+        /* Fees, interest and costs were never sales, so what a void took of them is added back. The
+         * void of a partly paid invoice is a credit note that includes them, and shows as sales
+         * below zero. */
+        const int64_t excess = -row->cell[2].number;
+        struct tl_case c;
+        int64_t charges;
+
+        if (!tl_book_case_read(book, row, "record", &c))
             break;
+        charges = voided_charges(&c);
+        of[c.currency % CURRENCIES].sales +=
+            c.principal_charged_minor != 0 && excess > charges ? excess : charges;
+    }
 }
 
 static bool add_receivable(void *host, const struct tl_receivable *item)

@@ -1,4 +1,4 @@
-/* compile.h -- what the parts of the policy reader share.  Private.
+/* compile.h -- reads the values of a policy, a table of law or a scorecard.
  *
  * The first failure stays in `status`, and later calls do nothing.  So the parts read in a straight
  * line, and what they store after a failure means nothing.  A node may be NULL, which stands for a
