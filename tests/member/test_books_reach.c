@@ -247,10 +247,10 @@ static void a_wrong_fee_is_found_under_a_long_invoice_number(void **state)
 
     (void)state;
     start(IMPATIENT, "0");
-    books_list(invoice, "");
+    books_list(invoice, "--answer number=Number");
     morning(12, 11);
     set_review("UPDATE fee_review SET leaf = 0");
-    books_list(format("%s; P1 Alder -1000 3", invoice), "");
+    books_list(format("%s; P1 Alder -1000 3", invoice), "--answer number=Number");
     same(sorted(tally("fee waive-wrong --dry-run"), "waived_minor"), "1500");
 }
 
