@@ -47,7 +47,8 @@ void tl_journal_row_read(struct tl_journal_row *out, const struct tl_db_row *row
     COPY(person.text, 8);
     COPY(state, 12);
     COPY(tracking, 15);
-    COPY(detail, 16);
+    TL_SHORTEN(out->detail, "%s",
+               tl_cell_chars(&row->cell[16])); /* statements put words before it */
     if (row->cell[17].bytes.len == TL_HASH_BYTES)
         (void)memcpy(out->commitment.b, row->cell[17].bytes.ptr, TL_HASH_BYTES);
 }

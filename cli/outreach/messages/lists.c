@@ -386,7 +386,7 @@ static bool emit_pulled(struct message_lister *l, const struct tl_db_row *found)
     struct tl_id case_id;
 
     TL_ROW_COPY(id, found, "id");
-    TL_ROW_COPY(detail, found, "detail");
+    TL_SHORTEN(detail, "%s", tl_cell_chars(tl_row_cell(found, "detail")));
     words = tl_sealed_open(l->records, id, tl_row_cell(found, "sealed"));
     tl_json_set_str(row, "id", id);
     tl_json_set_int(row, "place", tl_row_int(found, "place"));
