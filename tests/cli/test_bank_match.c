@@ -4,6 +4,7 @@
 
 #include "bank/bank_session.h"
 #include "base/pay_reference.h"
+#include "records/register_markers.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -54,7 +55,7 @@ static const char *outcome_of(const struct tl_bank_item *item)
     size_t len = 0;
 
     if (item->state != TL_ITEM_POSTING)
-        return item->chosen.reason;
+        return tl_item_reason_words(item->chosen.reason);
     for (size_t i = 0; i < item->chosen.count; i++)
         len += (size_t)snprintf(text + len, sizeof text - len, "%s%s=%lld", i > 0 ? " " : "",
                                 all.debts.debt[item->chosen.share[i].debt].number,

@@ -42,7 +42,8 @@ OF_A_MEMBER = """law states, license list, wording list, facts, bank inbox, bank
     engagements, suit, campaign list, debit script, card list, overpaid, work next, work tasks, work blocked, work queue,
     collectors, work approvals, brand, send waiting, automation, outbox, outbox show, send replies, guest list, customer list,
     customer record, connect list, connect show, schedule list, days-off, learn show, learn scores, learn habits, learn models,
-    experiment list, experiment plan, experiment arms, month, trust, file list, file show"""
+    experiment list, experiment plan, experiment arms, month, trust, file list, file show, file export,
+    vault list, send log"""
 # What only a member knows: its names for a debt, and the policy that its new debts get.
 OWN = {"number", "customer", "new_debts"}
 
