@@ -21,18 +21,19 @@ FORBIDDEN = re.compile(r"(__)?(stdin|stdout|stderr|v?printf|puts|putchar|perror|
 INSTRUMENTED = re.compile(r"__(asan|odr_asan|gcov|sancov|unnamed|tsan)|\.L|_*sancov")
 # libpq, libcurl, libzip and LIBLINEAR are loaded, and nng, SQLite, GMime and liboath are set up, once for the process.  What
 # servers say of the date is about the process's clock, whichever workspace asked them.  So are its one parser and its list of hosts.
-# What a reply's words mean is the same for every workspace too.
+# What a reply's words mean is the same for every workspace too, and so is the encoding that the program was started with.
 MAY_KEEP_STATE = {"cli/common/db/libpq.c", "cli/common/http/curl_library.c", "cli/common/intake/zip_job.c",
                   "cli/member/client/nng_start.c", "cli/common/db/sqlite_start.c", "cli/common/db/page_pool.c",
                   "cli/reports/learn/solver.c", "cli/common/http/outside_dates.c", "cli/delivery/mail/mime.c", "cli/member/staff/totp.c",
-                  "cli/common/confine/client.c", "cli/common/http/outbound.c", "cli/outreach/messages/reply_intents.c"}
+                  "cli/common/confine/client.c", "cli/common/http/outbound.c", "cli/outreach/messages/reply_intents.c",
+                  "cli/common/intake/text.c"}
 LITERAL = re.compile(r'/\*.*?\*/|\'(?:\\.|[^\'\\\n])*\'|"((?:\\.|[^"\\\n])*)"', re.DOTALL)
 COMMAND_LINE = re.compile(r"(?<![\w-])--[a-z]{2}|\btally [a-z]+|TALLY_[A-Z]")
 # Text that is not a message: frozen in dossiers, a line of the manual, a comment in a file that a person edits, a released JSON value.
 # Or a remedy that only a command offers, which the pages must name too.  Or the arguments of a program that is started.
 MAY_NAME_COMMANDS = re.compile(
-    r"cli/\w+/(autopay/overtaken|cases/dossier_\w+|mapping/suggest_write|work/approvals|show/next_words|workspace/witness|mail/server"
-    r"|settings/setting_list|gate/shipping)\.c")
+    r"cli/\w+/(autopay/overtaken|cases/dossier_\w+|lists/suggest_write|pipeline/approvals|show/next_words|workspace/witness|mail/server"
+    r"|office_settings/setting_list|gate/shipping|client/rules_needed)\.c")
 
 
 def objects(build: pathlib.Path, folder: str) -> dict[str, str]:
