@@ -99,7 +99,8 @@ static enum tl_status on_row(void *rows, const struct tl_csv_row *row)
     assert_true(test_shared_path(path, sizeof path, name));
     /* A Hungarian sample is in this encoding.  Others that are not UTF-8 keep their figures in it.
      */
-    if (tl_bank_file_read(&file, &(struct tl_bank_file_request){.path = path, .encoding = "CP852"},
+    if (tl_bank_file_read(&file,
+                          &(struct tl_bank_file_request){.path = path, .usual_encoding = "CP852"},
                           &why) == TL_OK)
         figures_check(&t, &file);
     else if (strstr(why.text, "control") != NULL ? strcmp(t.cell[CONTROLS], "differ") != 0

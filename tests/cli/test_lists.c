@@ -96,7 +96,7 @@ static int compare(const char *name)
     (void)snprintf(path, sizeof path, TL_TEST_LISTS "/%s.expect", name);
     expected_read(&e, path);
     wants.context = e.names;
-    wants.encoding = "windows-1252"; /* it counts only where the file is not UTF-8 */
+    wants.usual_encoding = "windows-1252"; /* it counts only where the file is not UTF-8 */
     (void)snprintf(path, sizeof path, TL_TEST_LISTS "/%s.csv", name);
     status = tl_table_read(path, &wants, &sink, &found, &why);
     if (status == TL_OK && rows == e.rows + 1u && found.header_line == e.header_line &&

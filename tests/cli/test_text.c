@@ -15,7 +15,8 @@
 
 static struct tl_why why;
 static char path[64];
-static const char *named; /* the encoding that the reader is given */
+static const char *named; /* the usual encoding */
+static const char *given; /* the one for this very file */
 
 static void save(struct tl_bytes bytes)
 {
@@ -35,7 +36,7 @@ static char *read_back(void)
     char *out = tl_mem_new(1u << 20, 1);
     size_t len = 0;
     size_t got = 1;
-    enum tl_status status = tl_text_open(&text, path, named, &why);
+    enum tl_status status = tl_text_open(&text, path, given, named, &why);
 
     for (; status == TL_OK && got > 0; len += got) {
         got = 1000;
@@ -96,7 +97,7 @@ static void any_other_text_is_refused_with_its_cause(void **state)
            "line 1 is not UTF-16LE" WAY_OUT);
 }
 
-static void a_named_encoding_counts_only_for_what_is_not_utf8(void **state)
+static void a_usual_encoding_counts_only_for_what_is_not_utf8(void **state)
 {
     (void)state;
     named = "Windows-1252";
@@ -105,12 +106,27 @@ static void a_named_encoding_counts_only_for_what_is_not_utf8(void **state)
     expect(BYTES("a\n\x81"), "line 2 is not Windows-1252" WAY_OUT);
     expect(BYTES("a\0,\0b\0\n\0"), UNMARKED);
     expect(BYTES("ä\n\xe4\n"), "line 2 is not UTF-8, although the text before it is; correct that "
-                               "line, or export the file again");
+                               "line, or name the encoding of this file");
+    assert_true(tl_encoding_is_asked(&why));
     named = "UTF-16BE";
     expect(BYTES("\0a\0,\0\xe4\0\n"), "a,ä\n");
     named = "ASCII//IGNORE";
     expect(BYTES("a\n"), "'ASCII//IGNORE' is not a known encoding");
     named = NULL;
+}
+
+static void a_given_encoding_yields_only_to_a_byte_order_mark(void **state)
+{
+    (void)state;
+    given = "Windows-1252";
+    named = "Macintosh";
+    expect(BYTES("REN\xc9\x92S\n"), "RENÉ’S\n");
+    expect(BYTES("REN\xc9\x92S\n\xe4\n"), "RENÉ’S\nä\n");
+    expect(BYTES("<?xml encoding='ISO-8859-15'?>\xa4"), "<?xml encoding='ISO-8859-15'?>¤");
+    expect(BYTES("\xef\xbb\xbfä\n"), "ä\n");
+    expect(BYTES("\xef\xbb\xbfä\n\xe4\n"), "line 2 is not UTF-8, although the text before it is; "
+                                           "correct that line, or export the file again");
+    given = named = NULL;
 }
 
 static void a_letter_may_lie_between_two_pieces(void **state)
@@ -212,7 +228,8 @@ int main(void)
     static const struct CMUnitTest tests[] = {
         cmocka_unit_test(text_is_utf8_unless_it_declares_otherwise),
         cmocka_unit_test(any_other_text_is_refused_with_its_cause),
-        cmocka_unit_test(a_named_encoding_counts_only_for_what_is_not_utf8),
+        cmocka_unit_test(a_usual_encoding_counts_only_for_what_is_not_utf8),
+        cmocka_unit_test(a_given_encoding_yields_only_to_a_byte_order_mark),
         cmocka_unit_test(a_letter_may_lie_between_two_pieces),
         cmocka_unit_test(an_encoding_holds_to_the_end),
         cmocka_unit_test(ends_of_lines_and_of_files),

@@ -44,7 +44,9 @@ static enum tl_status on_bad(void *context, const struct tl_csv_row *row, const 
 static enum tl_status read_table(struct tl_bytes bytes, struct tl_hash *rows)
 {
     const char *names[] = {"case", "balance", NULL};
-    const struct tl_table_wants wants = {.encoding = bytes.len % 2u == 0 ? "Windows-1252" : NULL,
+    const struct tl_table_wants wants = {.encoding = bytes.len % 4u == 1 ? "Windows-1252" : NULL,
+                                         .usual_encoding =
+                                             bytes.len % 2u == 0 ? "Windows-1252" : NULL,
                                          .quiet = true,
                                          .names = tl_table_names_any,
                                          .context = names};

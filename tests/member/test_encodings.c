@@ -1,4 +1,5 @@
 /* A file that is not UTF-8 is refused until its encoding is named, which is then remembered. */
+#include "listing.h"
 #include "receivables.h"
 #include "rows.h"
 
@@ -51,6 +52,30 @@ static void a_bank_file_remembers_its_encoding_with_its_layout(void **state)
     has(said(), "line 2 is not UTF-8");
 }
 
+/* In Windows-1252, the bytes of "É’" are also a letter of UTF-8. */
+static void an_encoding_for_this_file_wins_and_a_standing_one_yields(void **state)
+{
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    tally("reconcile %s --as-of %s --yes --encoding Windows-1252",
+          list_of("Balance", "A-1", "REN\xc9\x92S"), ago(8));
+    has(flat(tally("customer list")), "RENÉ’S");
+    tally_prints(0, "bank %s --encoding Windows-1252", download("Memo", "REN\xc9\x92S ONE"));
+    has(said(), "looks like UTF-8");
+    (void)waiting_entry("RENÉ’S ONE");
+
+    /* Under the remembered name alone, this could as well be UTF-8 with one damaged letter. */
+    tally_prints(ANY_EXIT, "bank %s", download("Memo", "REN\xc9\x92S CAF\xc9"));
+    has(said(), "name the encoding of this file", "--encoding");
+    tally("bank bank.csv --encoding Windows-1252");
+    (void)waiting_entry("RENÉ’S CAFÉ");
+
+    assert_int_equal(setenv("TALLY_ENCODING", "Windows-1252", 1), 0);
+    tally("bank %s", download("Memo", "CAFÉ TWO"));
+    assert_int_equal(unsetenv("TALLY_ENCODING"), 0);
+    (void)waiting_entry("CAFÉ TWO");
+}
+
 static void an_upload_asks_once(void **state)
 {
     const struct tl_upload_view_request wait = {.limit = 1, .wait_ms = 600000};
@@ -101,6 +126,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(a_list_remembers_its_encoding_with_its_layout),
         MEMBER_TEST(a_bank_file_remembers_its_encoding_with_its_layout),
+        MEMBER_TEST(an_encoding_for_this_file_wins_and_a_standing_one_yields),
         MEMBER_TEST(an_upload_asks_once),
         MEMBER_TEST(a_suggested_mapping_keeps_the_encoding),
     };

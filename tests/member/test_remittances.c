@@ -301,6 +301,7 @@ static void advice_is_read_as_payers_send_it(void **state)
                  "advice"),
               "payer"),
          "ALDER CAF\xc3\x89 LLC");
+    same(advised(replace(sample_x12, "CAFE", "CAF\x83")), "ALDER CAFÉ LLC 204975");
 }
 
 static void advice_is_not_taken_for_money(void **state)

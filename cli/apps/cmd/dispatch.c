@@ -14,6 +14,7 @@
 #include "tl/vault_box.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <signal.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -83,6 +84,13 @@ static bool is_elsewhere(const struct tl_cmd *cmd)
     return cmd->act == NULL && cmd->operation == NULL;
 }
 
+/* Whether the command reads files that nobody had at hand when it was started. */
+static bool takes_what_comes(const struct tl_cmd *cmd)
+{
+    return g_strv_contains((const char *const[]){"run", "send", "serve", "portal", NULL},
+                           cmd->name);
+}
+
 static int run(const struct tl_cmd *cmd, int argc, char *const *argv)
 {
     struct tl_call call = {.out = {.format = TL_OUT_TABLE}};
@@ -109,7 +117,8 @@ static int run(const struct tl_cmd *cmd, int argc, char *const *argv)
                        "the signature library fails its self test");
     if (tl_encoding_check(tl_opt_value(&call.args, "encoding"), &why) != TL_OK)
         return tl_fail(TL_ERR_USAGE, "see: iconv --list", "%s", why.text);
-    tl_encoding_default_set(tl_opt_value(&call.args, "encoding"));
+    tl_encoding_default_set(tl_opt_value(&call.args, "encoding"),
+                            tl_opt_given(&call.args, "encoding") && !takes_what_comes(cmd));
     tl_say_quiet(tl_opt_given(&call.args, "quiet"));
     if (tl_opt_given(&call.args, "csv") && tl_opt_given(&call.args, "json"))
         return tl_fail(TL_ERR_USAGE, NULL, "give either --csv or --json, not both");

@@ -53,9 +53,11 @@ enum tl_status tl_table_read(const char *path, const struct tl_table_wants *want
     struct tl_table_rows rows = {
         .wants = wants, .sink = sink, .why = why, .found = found != NULL ? found : &own};
     struct tl_text *text;
-    enum tl_status status = tl_text_open(&text, path, wants->encoding, why);
+    enum tl_status status = tl_text_open(&text, path, wants->encoding, wants->usual_encoding, why);
 
     *rows.found = (struct tl_table_found){0};
+    if (status == TL_OK)
+        tl_text_warn(text, wants->listener);
     if (status == TL_OK && !tl_text_is_archive(text))
         status = tl_table_measure(path, wants, why);
     if (status == TL_OK)

@@ -28,7 +28,8 @@
 
 struct tl_table_wants {
     const char *sheet;          /* of a workbook; NULL: the one that has the table */
-    const char *encoding;       /* of text that is not UTF-8; may be NULL (encoding.h) */
+    const char *encoding;       /* given for this text; may be NULL (encoding.h) */
+    const char *usual_encoding; /* of text that is not UTF-8; may be NULL */
     struct tl_book_style style; /* how its dates and numbers are to come */
     char delimiter;             /* the likely one, tried first; 0: a comma */
     size_t lines_max;           /* 0: TL_TABLE_LINES_MAX */

@@ -81,7 +81,7 @@ enum tl_status tl_table_measure(const char *path, const struct tl_table_wants *w
 
     if (stat(path, &about) != 0 || !S_ISREG(about.st_mode))
         return TL_OK;
-    status = tl_text_open(&text, path, wants->encoding, &own);
+    status = tl_text_open(&text, path, wants->encoding, wants->usual_encoding, &own);
     while (status == TL_OK && got > 0) {
         got = sizeof piece;
         status = tl_text_read(text, piece, &got);

@@ -3,6 +3,7 @@
 
 #include "base/gz.h"
 #include "base/mem.h"
+#include "base/tell.h"
 #include "private.h"
 
 #include "tl/basics.h"
@@ -25,7 +26,9 @@ struct tl_text {
     struct tl_why *why;
     char other[TL_ENCODING_TEXT]; /* what the text is in if it is not UTF-8; "": nobody said */
     iconv_t converter;            /* from `other`; NULL while the text is read as UTF-8 */
-    bool surely_utf8;             /* it had the mark of UTF-8, or one of its longer letters */
+    bool marked;                  /* it had the mark of UTF-8 */
+    bool surely_utf8;             /* it had that mark, or one of the longer letters of UTF-8 */
+    bool overruled;               /* it begins like UTF-8, but another encoding was given */
     bool archive;
     bool returns; /* carriage returns end lines */
     bool ended;
@@ -62,10 +65,17 @@ static void raw_drop(struct tl_text *t, size_t len)
 /* ---- which encoding ---- */
 
 static char default_encoding[TL_ENCODING_TEXT];
+static bool default_is_given;
 
-void tl_encoding_default_set(const char *name)
+void tl_encoding_default_set(const char *name, bool given)
 {
     TL_COPY(default_encoding, name != NULL ? name : "");
+    default_is_given = given;
+}
+
+const char *tl_encoding_given(const char *name)
+{
+    return default_is_given || (name != NULL && name[0] != '\0') ? tl_encoding_named(name) : NULL;
 }
 
 const char *tl_encoding_named(const char *name)
@@ -124,7 +134,7 @@ static void mark_obey(struct tl_text *t)
         if (t->raw_len < marks[i].len || memcmp(t->raw, marks[i].bytes, marks[i].len) != 0)
             continue;
         raw_drop(t, marks[i].drop);
-        t->surely_utf8 = marks[i].encoding == NULL;
+        t->surely_utf8 = t->marked = marks[i].encoding == NULL;
         if (!t->surely_utf8) {
             TL_COPY(t->other, marks[i].encoding);
             t->converter = converter_open(t->other);
@@ -157,6 +167,22 @@ static void header_obey(struct tl_text *t)
     if (name[0] != '\0' && strncasecmp(name, "UTF", 3) != 0 && strcasecmp(name, "US-ASCII") != 0 &&
         tl_encoding_check(name, NULL) == TL_OK)
         TL_COPY(t->other, name);
+}
+
+/* Takes the encoding that a person gave for this file.  Its bytes may be UTF-8 by chance, as those
+ * of "É’" are in Windows-1252. */
+static void person_obey(struct tl_text *t, const char *given)
+{
+    const char *raw = (const char *)t->raw;
+    const char *end = raw;
+    const bool whole = g_utf8_validate_len(raw, t->raw_len, &end);
+    const size_t len = (size_t)(end - raw);
+
+    t->overruled = (whole || (!t->ended && t->raw_len - len < 4u)) &&
+                   (size_t)g_utf8_strlen(raw, (gssize)len) < len &&
+                   strncasecmp(given, "UTF", 3) != 0;
+    TL_COPY(t->other, given);
+    t->converter = converter_open(given);
 }
 
 /* ---- as UTF-8 ---- */
@@ -231,10 +257,11 @@ static enum tl_status decode(struct tl_text *t)
                                 "in transit",
                                 line_at(t, stop));
     if (t->surely_utf8)
-        return tl_why_set(t->why, TL_ERR_ENCODING,
-                          "line %zu is not UTF-8, although the text before it is; correct that "
-                          "line, or export the file again",
-                          line_at(t, stop));
+        return tl_why_field(t->why, TL_ERR_ENCODING, t->marked ? NULL : "encoding",
+                            "line %zu is not UTF-8, although the text before it is; correct that "
+                            "line, or %s",
+                            line_at(t, stop),
+                            t->marked ? "export the file again" : "name the encoding of this file");
     return tl_why_field(t->why, TL_ERR_ENCODING, "encoding",
                         "line %zu is not %s; save the file as UTF-8, or name its encoding",
                         line_at(t, stop), tl_text_encoding(t));
@@ -290,7 +317,7 @@ static enum tl_status refill(struct tl_text *t, bool first)
 
 /* ---- the public part ---- */
 
-static enum tl_status start(struct tl_text *t)
+static enum tl_status start(struct tl_text *t, const char *given)
 {
     enum tl_status status = raw_fill(t);
     const char *other;
@@ -304,15 +331,17 @@ static enum tl_status start(struct tl_text *t)
     if (t->archive)
         return TL_OK;
     mark_obey(t);
-    if (t->converter == NULL)
+    if (t->converter == NULL && !t->marked && given != NULL)
+        person_obey(t, given);
+    else if (t->converter == NULL)
         header_obey(t);
     return refill(t, true);
 }
 
-enum tl_status tl_text_open(struct tl_text **out, const char *path, const char *encoding,
-                            struct tl_why *why)
+static enum tl_status text_open(struct tl_text **out, const char *path, const char *given,
+                                const char *usual, struct tl_why *why)
 {
-    const char *named = tl_encoding_named(encoding);
+    const char *named = given != NULL ? given : tl_encoding_named(usual);
     enum tl_status status = tl_encoding_check(named, why);
     struct tl_gz *gz;
     struct tl_text *t;
@@ -327,12 +356,27 @@ enum tl_status tl_text_open(struct tl_text **out, const char *path, const char *
     t->gz = gz;
     t->why = why;
     TL_COPY(t->other, named != NULL ? named : "");
-    status = start(t);
+    status = start(t, given);
     if (status != TL_OK)
         tl_text_close(t);
     else
         *out = t;
     return status;
+}
+
+enum tl_status tl_text_open(struct tl_text **out, const char *path, const char *given,
+                            const char *usual, struct tl_why *why)
+{
+    return text_open(out, path, tl_encoding_given(given), usual, why);
+}
+
+void tl_text_warn(const struct tl_text *text, const struct tl_listener *listener)
+{
+    if (text->overruled)
+        tl_warn(listener, NULL,
+                "the file looks like UTF-8, but is read as %s, as you asked; check its accented "
+                "letters",
+                text->other);
 }
 
 static size_t ready(const struct tl_text *t)
@@ -453,7 +497,8 @@ enum tl_status tl_text_file(const char *path, size_t max, char **data, size_t *l
 {
     struct tl_text *text;
     struct tl_why own = {0};
-    enum tl_status status = tl_text_open(&text, path, NULL, &own);
+    /* A command also reads settings and templates, for which its --encoding is not meant. */
+    enum tl_status status = text_open(&text, path, NULL, NULL, &own);
 
     *data = NULL;
     *len = 0;

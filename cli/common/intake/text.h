@@ -9,8 +9,8 @@
  * - carriage returns end lines where a file has nothing else to end them (CRLF stays);
  * - a Ctrl-Z at the end, and what follows it, is gone; a NUL byte refuses the file.
  *
- * A named encoding, or one in a header, counts only for text that is not UTF-8.  So a remembered
- * name does no harm once the export is switched to UTF-8.
+ * A given encoding yields only to a byte order mark.  A usual one, or one in a header, counts only
+ * for text that is not UTF-8, so that it does no harm once the export is switched to UTF-8.
  *
  * It is a stream: memory does not grow with the file.  One thread per text; errors are in
  * *why, without the file's name.  Ownership: tl_text_close. */
@@ -20,14 +20,17 @@
 #include "encoding.h"
 
 #include "tl/bytes.h"
+#include "tl/listener.h"
 #include "tl/status.h"
 #include "tl/why.h"
 
 struct tl_text;
 
-/* `encoding` may be NULL (encoding.h). */
-TL_MUST_USE enum tl_status tl_text_open(struct tl_text **out, const char *path,
-                                        const char *encoding, struct tl_why *why);
+/* The `given` and the `usual` encoding may each be NULL (encoding.h). */
+TL_MUST_USE enum tl_status tl_text_open(struct tl_text **out, const char *path, const char *given,
+                                        const char *usual, struct tl_why *why);
+/* Warns if the beginning is read in a given encoding, although its letters are UTF-8 too. */
+void tl_text_warn(const struct tl_text *text, const struct tl_listener *listener);
 /* tl_text_peek gives the beginning without reading it: 64 KiB, or all there is. */
 struct tl_bytes tl_text_peek(const struct tl_text *text);
 /* tl_text_read fills *len (its value on entry is the room); 0 is the end. */

@@ -281,8 +281,10 @@ static void set_totals(struct placement *p, const struct tl_json *result)
 
 static struct tl_import_request request_of(const struct placement *p)
 {
-    return (struct tl_import_request){
-        .file = p->u.spool.path, .map = p->map, .quarantine = p->quarantine};
+    return (struct tl_import_request){.file = p->u.spool.path,
+                                      .map = p->map,
+                                      .encoding = p->u.encoding,
+                                      .quarantine = p->quarantine};
 }
 
 static bool is_verdict(enum tl_status status, const struct tl_why *why)

@@ -99,9 +99,10 @@ static void read_path(struct tl_bank_reading *r, const char *path)
 {
     struct tl_text *text;
 
-    r->status = tl_text_open(&text, path, r->request->encoding, r->why);
+    r->status = tl_text_open(&text, path, r->request->encoding, r->request->usual_encoding, r->why);
     if (r->status != TL_OK)
         return;
+    tl_text_warn(text, r->request->listener);
     r->file->format = format_of(tl_text_peek(text));
     r->file->layout = tl_digest_of(tl_bank_format_name(r->file->format), "").high;
     if (!tl_text_is_archive(text) && tl_bank_trim(tl_text_peek(text)).len == 0)

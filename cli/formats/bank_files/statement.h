@@ -170,7 +170,8 @@ struct tl_bank_file_request {
     const char *layout;   /* of a lockbox file: lines of "KEY = FROM-TO"; NULL: the usual one */
     const char *path;     /* also gzipped; can be a pipe */
     const char *sheet;    /* of a workbook; NULL: the one with the table */
-    const char *encoding; /* of a file that is not UTF-8; may be NULL (intake/encoding.h) */
+    const char *encoding; /* given for this file; may be NULL (intake/encoding.h) */
+    const char *usual_encoding; /* of a file that is not UTF-8; may be NULL */
     /* For a file that states none.  Without it: the one that the file's layout implies, and then
      * the usual one. */
     uint32_t currency;

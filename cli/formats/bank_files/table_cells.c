@@ -94,6 +94,7 @@ static void load(struct cell_loader *l, const char *path, bool headless)
     struct tl_bank_reading *r = l->t->r;
     const struct tl_table_wants wants = {.sheet = r->request->sheet,
                                          .encoding = r->request->encoding,
+                                         .usual_encoding = r->request->usual_encoding,
                                          .lines_max = TL_BANK_LINES_MAX,
                                          .headless = headless,
                                          .whole = true,

@@ -374,7 +374,11 @@ enum tl_status tl_addresses_read(struct tl_open_reader *r)
 
     if (r->request->customers_path == NULL)
         return TL_OK;
-    status = tl_cells_read(&cells, r->request->customers_path, NULL, r->request->encoding, r->why);
+    status = tl_cells_read(&cells, r->request->customers_path,
+                           (struct tl_table_wants){.encoding = r->request->encoding,
+                                                   .usual_encoding = r->request->usual_encoding,
+                                                   .listener = r->request->listener},
+                           r->why);
     if (status == TL_OK) {
         tl_columns_assign(&cells, fixed);
         status = cells.name.unclear == TL_NAME_NO_COLUMN

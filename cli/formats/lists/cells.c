@@ -270,12 +270,14 @@ static void codes_mend(struct tl_cells *cells)
     }
 }
 
-enum tl_status tl_cells_read(struct tl_cells *cells, const char *path, const char *sheet,
-                             const char *encoding, struct tl_why *why)
+enum tl_status tl_cells_read(struct tl_cells *cells, const char *path, struct tl_table_wants given,
+                             struct tl_why *why)
 {
     const struct tl_table_wants wants = {
-        .sheet = sheet,
-        .encoding = encoding,
+        .sheet = given.sheet,
+        .encoding = given.encoding,
+        .usual_encoding = given.usual_encoding,
+        .listener = given.listener,
         .lines_max = cells->for_mapping ? 0 : TL_OPEN_LIST_ROWS_MAX,
         .whole = !cells->for_mapping,
         .quiet = true,

@@ -50,9 +50,9 @@ struct tl_cells {
     size_t other_due;             /* for rows whose due date is empty, or TL_NO_COLUMN */
 };
 
+/* Only the sheet, the encodings and the listener of `given` count. */
 TL_MUST_USE enum tl_status tl_cells_read(struct tl_cells *cells, const char *path,
-                                         const char *sheet, const char *encoding,
-                                         struct tl_why *why);
+                                         struct tl_table_wants given, struct tl_why *why);
 void tl_cells_free(struct tl_cells *cells);
 bool tl_columns_unused(const struct tl_cells *cells, size_t column);
 /* As tl_open_list's `unused`; `used` has a flag for each column. */

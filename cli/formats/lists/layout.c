@@ -199,6 +199,8 @@ static void fingerprint(struct tl_open_reader *r)
 enum tl_status tl_layout_read(struct tl_open_reader *r)
 {
     const struct tl_open_list_request *request = r->request;
+    const char *encoding = tl_encoding_named(
+        request->usual_encoding != NULL ? request->usual_encoding : request->encoding);
     const char *remembered = NULL;
     enum tl_status status;
 
@@ -207,9 +209,8 @@ enum tl_status tl_layout_read(struct tl_open_reader *r)
         remembered = request->recall(request->context, r->list->fingerprint);
     r->list->remembered = remembered != NULL;
     status = lines_read(r, remembered, false);
-    if (request->encoding != NULL)
-        tl_layout_found(r, TL_KEY_ENCODING,
-                        tl_texts_print(&r->list->texts, "%s", request->encoding));
+    if (encoding != NULL)
+        tl_layout_found(r, TL_KEY_ENCODING, tl_texts_print(&r->list->texts, "%s", encoding));
     return status == TL_OK ? lines_read(r, request->answers, true) : status;
 }
 

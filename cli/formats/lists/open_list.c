@@ -41,7 +41,12 @@ enum tl_status tl_open_list_read(struct tl_open_list *list,
                                   .unused = "",
                                   .unused_of_customers = "",
                                   .question = {.key = "", .text = ""}};
-    status = tl_cells_read(&r.cells, request->path, request->sheet, request->encoding, why);
+    status = tl_cells_read(&r.cells, request->path,
+                           (struct tl_table_wants){.sheet = request->sheet,
+                                                   .encoding = request->encoding,
+                                                   .usual_encoding = request->usual_encoding,
+                                                   .listener = request->listener},
+                           why);
     if (status == TL_OK)
         status = steps_run(&r);
     tl_cells_free(&r.cells);

@@ -35,8 +35,9 @@
 
 struct tl_open_list_request {
     const char *path;
-    const char *sheet;    /* of a workbook; NULL: the one that has the table */
-    const char *encoding; /* of files that are not UTF-8; may be NULL.  The layout keeps it. */
+    const char *sheet;          /* of a workbook; NULL: the one that has the table */
+    const char *encoding;       /* given for these files; may be NULL.  The layout keeps it. */
+    const char *usual_encoding; /* likewise, but only of files that are not UTF-8 */
     const char *customers_path; /* addresses, by customer number or name; may be NULL */
     uint32_t currency;          /* ISO 4217 number, where the file states none; or 0 */
     bool of_consumers;          /* a description may be private, so only an answer makes it count */

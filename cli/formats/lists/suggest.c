@@ -471,8 +471,9 @@ enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path, con
     enum tl_status status;
 
     *suggest = (struct tl_suggest){.cells = {.texts = &suggest->texts, .for_mapping = true},
-                                   .encoding = tl_encoding_named(encoding)};
-    status = tl_cells_read(cells, path, sheet, encoding, why);
+                                   .encoding = encoding};
+    status = tl_cells_read(cells, path,
+                           (struct tl_table_wants){.sheet = sheet, .encoding = encoding}, why);
     if (status == TL_OK) {
         tl_columns_assign(cells, (const bool[TL_LIST_ALL_ROLES]){false});
         if (cells->name.unclear != TL_NAME_NO_COLUMN)

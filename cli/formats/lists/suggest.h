@@ -22,7 +22,7 @@ enum tl_day_order { TL_ORDER_UNKNOWN, TL_ORDER_DMY, TL_ORDER_MDY, TL_ORDER_YMD }
 struct tl_suggest {
     struct tl_cells cells; /* its roles are where `of` began */
     struct tl_texts *texts;
-    const char *encoding;  /* that was named, or NULL; borrowed */
+    const char *encoding;  /* that the request gave, or NULL; borrowed */
     bool bank;             /* movements of an account; else debts */
     int of[TL_LIST_ROLES]; /* the column of a role, or -1 */
     enum tl_day_order order;

@@ -175,9 +175,9 @@ static void table(const struct mapping_writer *w)
         (void)fputs(", sheet: ", w->to);
         quoted(w, w->told->sheet);
     }
-    if (w->s->encoding != NULL) {
+    if (tl_encoding_named(w->s->encoding) != NULL) {
         (void)fputs(", encoding: ", w->to);
-        quoted(w, w->s->encoding);
+        quoted(w, tl_encoding_named(w->s->encoding));
     }
     if (w->s->cells.headless) {
         (void)fputs(", header: false, columns: [", w->to);

@@ -110,8 +110,9 @@ struct tl_map_known {
 struct tl_map {
     struct tl_yaml doc;
     char delimiter;
-    const char *sheet;    /* of a workbook; NULL: the one that has the columns */
-    const char *encoding; /* of a file that is not UTF-8; may be NULL */
+    const char *sheet;          /* of a workbook; NULL: the one that has the columns */
+    const char *encoding;       /* of a file that is not UTF-8; may be NULL */
+    const char *given_encoding; /* by the request, for this very file; may be NULL */
     bool header;
     struct tl_map_value event;
     struct tl_map_value case_from;

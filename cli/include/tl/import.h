@@ -16,6 +16,7 @@ struct tl_import_request {
     const char *file;       /* CSV, also gzipped, or .xlsx; can be a pipe */
     const char *map;        /* the mapping file */
     const char *sheet;      /* of a workbook; NULL: the mapping's, or the one with the columns */
+    const char *encoding;   /* of this file, even if it looks like UTF-8; NULL: the mapping's */
     const char *quarantine; /* NULL: beside the file, with .quarantine.csv added to its name */
     /* The last date that a row can have, and the last business day to close.  Without it, rows
      * can have today's date and days are closed through yesterday at most. */

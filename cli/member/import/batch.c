@@ -335,7 +335,8 @@ static enum tl_status read_rows(struct batch_reader *r, const char *path,
 {
     const struct tl_table_wants wants = {
         .sheet = r->map->sheet,
-        .encoding = r->map->encoding,
+        .encoding = r->map->given_encoding,
+        .usual_encoding = r->map->encoding,
         .style = {r->map->date_format, r->map->money.point, r->map->column_format},
         .delimiter = r->map->delimiter,
         .headless = !r->map->header,

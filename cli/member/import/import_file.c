@@ -86,6 +86,7 @@ static void map_adjust(struct tl_map *map, const struct tl_import_request *reque
 {
     if (request->sheet != NULL)
         map->sheet = request->sheet;
+    map->given_encoding = request->encoding;
     map->latest = request->has_until ? request->until : tl_today_anywhere();
     map->takes_over = request->has_take_over || has_past(map);
     map->take_over_on = request->has_take_over ? request->take_over : tl_today();

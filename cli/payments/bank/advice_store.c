@@ -189,7 +189,7 @@ static bool is_read(struct tl_bank_file *file, const struct tl_bank_session *b, 
                           strcasecmp(charset, "us-ascii") != 0 &&
                           tl_encoding_check(charset, NULL) == TL_OK;
     const struct tl_bank_file_request request = {.path = path,
-                                                 .encoding = declared ? charset : NULL,
+                                                 .usual_encoding = declared ? charset : NULL,
                                                  .kind = TL_AS_ADVICE,
                                                  .usual_currency = TL_USD,
                                                  .near_on = tl_today(),

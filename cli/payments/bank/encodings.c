@@ -18,20 +18,23 @@ void tl_bank_encoding_keep(struct tl_db *db, const struct tl_bank_file *file, co
 }
 
 /* A file's layout shows only once it is decoded.  So each remembered encoding is tried, and it
- * counts only if the file then has the layout for which it was remembered. */
+ * counts only if the file then has the layout for which it was remembered.  X12 is never
+ * refused for lack of a name (intake/text.h), so it is read again if one is remembered for it. */
 enum tl_status tl_bank_encoded_read(struct tl_db *db, struct tl_bank_file *file,
                                     struct tl_bank_file_request request, struct tl_why *why)
 {
     const enum tl_status status = tl_bank_file_read(file, &request, why);
+    const bool asked = status != TL_OK && tl_encoding_is_asked(why);
 
-    if (status == TL_OK || db == NULL || !tl_encoding_is_asked(why) || request.encoding != NULL)
+    if (db == NULL || tl_encoding_given(request.encoding) != NULL ||
+        request.usual_encoding != NULL || (!asked && file->format != TL_BANK_X12))
         return status;
     TL_FEW_ROWS (row, db, "SELECT name, words FROM bank_layout WHERE name LIKE ?",
-                 TL_VALUES("encoding %")) {
+                 TL_VALUES(asked ? "encoding %" : key_of((char[KEY_TEXT]){0}, file))) {
         struct tl_why cause = {0};
         enum tl_status tried;
 
-        request.encoding = tl_cell_chars(tl_row_cell(row, "words"));
+        request.usual_encoding = tl_cell_chars(tl_row_cell(row, "words"));
         tl_bank_file_free(file);
         tried = tl_bank_file_read(file, &request, &cause);
         if (strcmp(key_of((char[KEY_TEXT]){0}, file), tl_cell_chars(tl_row_cell(row, "name"))) ==
@@ -40,6 +43,7 @@ enum tl_status tl_bank_encoded_read(struct tl_db *db, struct tl_bank_file *file,
             return tried;
         }
     }
-    tl_bank_file_free(file);
+    if (asked)
+        tl_bank_file_free(file);
     return status;
 }

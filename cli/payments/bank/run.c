@@ -179,7 +179,7 @@ static enum tl_status files_read(struct tl_bank_run *run, struct tl_why *why)
     struct tl_bank_file_request request = {
         .kind = kind_of(r),
         .sheet = r->sheet,
-        .encoding = tl_encoding_named(r->encoding),
+        .encoding = r->encoding,
         .currency = r->currency != NULL ? tl_currency_find(tl_bytes_str(r->currency))->number : 0,
         .usual_currency = debts_currency(run),
         .date_order = r->date_order,

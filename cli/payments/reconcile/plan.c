@@ -7,7 +7,6 @@
 #include "base/today.h"
 #include "base/tree.h"
 #include "client/rules_needed.h"
-#include "intake/encoding.h"
 #include "lists/texts.h"
 #include "records/outside_clock.h"
 #include "workspace/map.h"
@@ -68,7 +67,7 @@ static enum tl_status pass_question(struct tl_reconcile *r, struct tl_why *why)
 static enum tl_status list_read(struct tl_reconcile *r, struct tl_why *why)
 {
     struct tl_open_list_request request = {.sheet = r->request->sheet,
-                                           .encoding = tl_encoding_named(r->request->encoding),
+                                           .encoding = r->request->encoding,
                                            .customers_path = r->request->customers,
                                            .currency = r->terms.currency,
                                            .of_consumers = r->debt_class == TL_DEBT_CONSUMER,

@@ -266,7 +266,8 @@ enum tl_status tl_list_read_as_remembered(struct tl_reconcile *r,
     request.recall = layout_recall;
     request.context = r;
     status = tl_open_list_read(&r->list, &request, why);
-    if (status == TL_OK || !tl_encoding_is_asked(why) || request.encoding != NULL)
+    if (status == TL_OK || !tl_encoding_is_asked(why) ||
+        tl_encoding_given(request.encoding) != NULL)
         return status;
     TL_FEW_ROWS (row, r->records->db,
                  "SELECT fingerprint, layout FROM list_layout WHERE source = ?",
@@ -279,7 +280,7 @@ enum tl_status tl_list_read_as_remembered(struct tl_reconcile *r,
         if (line == NULL)
             continue;
         line += strlen(key);
-        request.encoding = encoding = g_strndup(line, strcspn(line, "\n"));
+        request.usual_encoding = encoding = g_strndup(line, strcspn(line, "\n"));
         tl_open_list_free(&r->list);
         tried = tl_open_list_read(&r->list, &request, &cause);
         if (strcmp(r->list.fingerprint, tl_cell_chars(tl_row_cell(row, "fingerprint"))) == 0) {
