@@ -469,6 +469,51 @@ static void advice_comes_by_email(void **state)
     same(deductions(), "A-101 5000");
 }
 
+/* As a payer's program sends it, from an address that we do not know. */
+static void mail_table(int n, const char *headers, const char *table)
+{
+    receive(format("From: pay%d@erp.example\nTo: ar@example.com\nSubject: Advice\n%s"
+                   "Message-ID: <%d@erp.example>\nMIME-Version: 1.0\n"
+                   "Content-Type: multipart/mixed; boundary=b\n\n--b\n\nSee the attached.\n--b\n"
+                   "Content-Type: text/csv\nContent-Disposition: attachment; filename=a.csv\n\n"
+                   "%s\n--b--\n",
+                   n, headers, n, table));
+    (void)pass(ANY_EXIT, "");
+}
+
+static void mailed_advice_that_is_refused_reaches_staff_with_its_cause(void **state)
+{
+    static const char *const senders[] = {
+        "", "Auto-Submitted: auto-replied\n", "Auto-Submitted: auto-generated\n",
+        "Precedence: bulk\nList-Unsubscribe: <mailto:a@erp.example>\n"};
+    static const char table[] =
+        "Payer,Invoice,Amount Paid\nAlder Caf\xe9,A-101,450.00\nAlder Caf\xe9,A-102,1000.00\n";
+    static const char *const refused[][2] = {
+        {table, "line 2 is not UTF-8"},
+        {"Invoice,Amount Paid\nA-101,450.00\nTotal,460.00\n", "it states 460.00"}};
+
+    (void)state;
+    office_start("A-101 Alder 500 0; A-102 Alder 1000 0");
+    mail_table(99, senders[1], "Item,Price\nBolt,1.00\nNut,2.00\n");
+    none(tally("send replies"));
+    for (size_t i = 0; i < 2u * TL_COUNT(senders); i++) {
+        const char *id;
+
+        mail_table((int)i, senders[i / 2], refused[i % 2][0]);
+        id = text(only(tally("send replies")), "id");
+        has(flat(tally("send show %s", id)), refused[i % 2][1], "load it as advice");
+        tally("send done %s", id);
+    }
+
+    /* Once a person has named the encoding, the next advice of that layout is taken by itself. */
+    tally("bank --advice %s --encoding Windows-1252",
+          write_file("a.csv", replace(table, "450.00", "1.00")));
+    bank("0 1450 ALDER CAFE");
+    mail_table(98, senders[1], table);
+    none(tally("send replies"));
+    same(balances(), "A-101 50");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -490,6 +535,7 @@ int main(void)
         MEMBER_TEST(a_deduction_waits_for_its_answer),
         MEMBER_TEST(a_credit_memo_covers_the_invoice_that_it_was_taken_off),
         MEMBER_TEST(advice_comes_by_email),
+        MEMBER_TEST(mailed_advice_that_is_refused_reaches_staff_with_its_cause),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -43,10 +43,12 @@ TL_MUST_USE enum tl_status tl_bank(struct tl_workspace *ws, const struct tl_bank
 
 struct tl_message_file;
 /* Keeps an email's attachment if it is remittance advice, and adds its new payments to *added.  It
- * needs no node, so call tl_bank_retry afterward. */
+ * needs no node, so call tl_bank_retry afterward.  If the attachment may be advice but is refused,
+ * that is no failure, and *refusal gets the cause. */
 TL_MUST_USE enum tl_status tl_bank_advice_mailed(struct tl_workspace *ws,
                                                  const struct tl_message_file *attached,
-                                                 size_t *added, struct tl_why *why);
+                                                 size_t *added, struct tl_why *refusal,
+                                                 struct tl_why *why);
 
 /* ---- the register ---- */
 

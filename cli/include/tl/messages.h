@@ -321,11 +321,12 @@ struct tl_inbound {
     /* With a source, `text` is the whole body, and `kind` is REPLY, or OPT_OUT if the subject is
      * that of our unsubscribe link.  The words then decide what is stored, if anything. */
     enum tl_mail_source source;
-    const char *notes;                   /* lines about attachments and damage; optional */
-    bool incomplete;                     /* there is more to it than `text` */
-    bool authenticated;                  /* our email server vouches for the writer's domain */
-    bool forged;                         /* it reports that the email failed authentication */
-    const char *references;              /* that header of an email; optional */
+    const char *notes;      /* lines about attachments and damage; optional */
+    bool incomplete;        /* there is more to it than `text` */
+    bool needs_person;      /* `notes` has something to do, so it is a reply whoever sent it */
+    bool authenticated;     /* our email server vouches for the writer's domain */
+    bool forged;            /* it reports that the email failed authentication */
+    const char *references; /* that header of an email; optional */
     const struct tl_message_file *files; /* kept with a reply */
     size_t file_count;
 };

@@ -117,7 +117,7 @@ static void settle_kind(struct tl_sorted_mail *s, const struct letter *l)
     } else if (is_automatic(l)) {
         s->event.kind = TL_INBOUND_AUTOMATIC;
         s->event.by_machine = true;
-        s->has_news = tl_has_news(l->folded) || l->parts.is_stop;
+        s->has_news = tl_has_news(l->folded) || l->parts.is_stop || l->in->needs_person;
     } else if (l->in->way == TL_WAY_EMAIL && asks_to_stop(l)) {
         s->event.kind = TL_INBOUND_OPT_OUT;
         s->says_more = stop_says_more(l);
@@ -144,6 +144,8 @@ static bool is_foreign(const struct tl_sorted_mail *s, const struct letter *l, b
 {
     const enum tl_mail_source source = l->in->source;
 
+    if (l->in->needs_person)
+        return false;
     if (l->by_customer)
         return !answers && source == TL_MAIL_BULK && !may_concern_debt(l);
     if (source == TL_MAIL_STAFF)

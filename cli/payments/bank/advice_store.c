@@ -182,7 +182,7 @@ static bool may_be_advice(const char *name)
 
 /* Only a bank says what is in a deposit. */
 static bool is_read(struct tl_bank_file *file, const struct tl_bank_session *b, const char *path,
-                    const char *charset)
+                    const char *charset, struct tl_why *refusal)
 {
     /* Mail programs put these two labels on any attachment. */
     const bool declared = charset[0] != '\0' && strcasecmp(charset, "utf-8") != 0 &&
@@ -194,14 +194,20 @@ static bool is_read(struct tl_bank_file *file, const struct tl_bank_session *b, 
                                                  .usual_currency = TL_USD,
                                                  .near_on = tl_today(),
                                                  .temp_dir = b->ws->config.temp_dir};
+    struct tl_why cause = {0};
+    const enum tl_status status = tl_bank_encoded_read(b->records->db, file, request, &cause);
 
-    return tl_bank_encoded_read(b->records->db, file, request, &(struct tl_why){0}) == TL_OK &&
-           (file->format == TL_BANK_X12 || (file->format == TL_BANK_ADVICE && file->heading != 0));
+    /* Only its headings show that a table is something else. */
+    if (file->format == TL_BANK_ADVICE && file->heading == 0)
+        return false;
+    if (status != TL_OK)
+        *refusal = cause;
+    return status == TL_OK && (file->format == TL_BANK_X12 || file->format == TL_BANK_ADVICE);
 }
 
 enum tl_status tl_bank_advice_mailed(struct tl_workspace *ws,
                                      const struct tl_message_file *attached, size_t *added,
-                                     struct tl_why *why)
+                                     struct tl_why *refusal, struct tl_why *why)
 {
     struct tl_bank_session b = {.ws = ws};
     struct tl_bank_file file = {.lines = 0};
@@ -213,7 +219,7 @@ enum tl_status tl_bank_advice_mailed(struct tl_workspace *ws,
     status = tl_spool_keep(&spool, attached->bytes, ws->config.temp_dir, why);
     if (status == TL_OK)
         status = tl_workspace_records(ws, &b.records, why);
-    if (status == TL_OK && is_read(&file, &b, spool.path, attached->charset)) {
+    if (status == TL_OK && is_read(&file, &b, spool.path, attached->charset, refusal)) {
         tl_db_begin(b.records->db);
         *added += tl_advice_keep(&b, &file, true, NULL);
         status = tl_records_commit(b.records->db, why);

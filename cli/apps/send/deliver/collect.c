@@ -3,6 +3,8 @@
 
 #include "mail/blame.h"
 
+#include "base/draft.h"
+#include "base/mem.h"
 #include "base/today.h"
 #include "call/say.h"
 
@@ -12,10 +14,32 @@
 #define OVERLAP_S  86400
 #define FIRST_DAYS 7
 
+/* Keeps the advice that is attached, and adds a line to `notes` for each file that is refused.  The
+ * line begins like the notes about damage, so that it is not taken for the writer's words. */
+static enum tl_status advice_take(struct tl_office *office, const struct tl_inbound *event,
+                                  struct tl_draft *notes, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < event->file_count && status == TL_OK; i++) {
+        struct tl_why refusal = {0};
+
+        status =
+            tl_bank_advice_mailed(office->ws, &event->files[i], &office->advised, &refusal, why);
+        if (refusal.text[0] != '\0')
+            tl_draft_print(notes,
+                           "[This email is not fully read: if attachment %zu is remittance advice, "
+                           "download it and load it as advice (%s)]\n",
+                           i + 1u, refusal.text);
+    }
+    return status;
+}
+
 static enum tl_status take(void *host, const struct tl_inbound *inbound, struct tl_why *why)
 {
     struct tl_office *office = host;
     struct tl_inbound event = *inbound;
+    struct tl_draft notes = {0};
     bool ours = event.file_count > 0;
     enum tl_status status = TL_OK;
 
@@ -23,10 +47,16 @@ static enum tl_status take(void *host, const struct tl_inbound *inbound, struct 
         event.blame = tl_mail_event_blame(inbound);
     if (ours && event.only_if_ours)
         status = tl_message_is_ours(office->ws, &event, &ours, why);
+    if (ours && status == TL_OK)
+        status = advice_take(office, &event, &notes, why);
+    if (notes.len > 0) {
+        tl_draft_add(&notes, event.notes != NULL ? event.notes : "");
+        event.notes = notes.text;
+        event.needs_person = true;
+    }
     if (status == TL_OK)
         status = tl_message_receive(office->ws, &event, why);
-    for (size_t i = 0; i < event.file_count && ours && status == TL_OK; i++)
-        status = tl_bank_advice_mailed(office->ws, &event.files[i], &office->advised, why);
+    tl_mem_free(notes.text);
     return status;
 }
 
