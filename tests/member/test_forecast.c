@@ -194,6 +194,21 @@ static void a_bad_file_loads_nothing(void **state)
     has(text(tally_exits(ANY_EXIT, "learn --history past.csv --currency EUR"), "error.text"),
         "line 2 is not in EUR");
     same_number(number(tally("learn --history past.csv --currency USD"), "loaded.added"), 1);
+    for (const char *const *end =
+             (const char *const[]){"Amount EUR", "5.00", "Total (€)", "5.00", "Amount in Euros",
+                                   "5.00", "Amount", "5.00 EUR", NULL};
+         *end != NULL; end += 2) {
+        write_file("past.csv",
+                   format("Customer,Issued,Due,Paid,%s\nC1,2070-01-01,2070-02-01,2070-02-03,%s\n",
+                          end[0], end[1]));
+        has(text(tally_exits(ANY_EXIT, "learn --history past.csv --currency USD"), "error.text"),
+            "line 2 is not in USD");
+    }
+    tally("learn --history past.csv --currency EUR");
+    write_file("past.csv", "Customer,Issued,Due,Paid,Amount "
+                           "EUR,Currency\nC1,2070-01-01,2070-02-01,2070-02-03,5.00,USD\n");
+    has(text(tally_exits(ANY_EXIT, "learn --history past.csv --currency USD"), "error.text"),
+        "different currencies");
 }
 
 static void an_erasure_reaches_past_invoices(void **state)

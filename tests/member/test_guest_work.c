@@ -560,6 +560,10 @@ static void an_agency_works_its_placements(void **state)
     result = uploads(north, &tl_op_guest_payments, "'preview': true", file);
     same(fields(result, "rows recorded known rejected amount_minor"), "7 4 0 3 121000");
     same(text(result, "problems.0.text"), text(result, "problems.1.text"));
+    has(text(uploads(north, &tl_op_guest_payments, "",
+                     "Account,Date,Amount (€)\nD-1,2070-06-02,1.00\n"),
+             "problems.0.text"),
+        "another currency");
     same(accounts(north, "number collected_minor"), "D-1 0; D-2 0");
     same(fields(uploads(north, &tl_op_guest_payments, "", file), "recorded known"), "4 0");
     same(fields(uploads(north, &tl_op_guest_payments, "", file), "recorded known"), "0 4");

@@ -304,6 +304,28 @@ static void advice_is_read_as_payers_send_it(void **state)
     same(advised(replace(sample_x12, "CAFE", "CAF\x83")), "ALDER CAFÉ LLC 204975");
 }
 
+static void a_currency_in_a_heading_counts(void **state)
+{
+    static const char *const headings[] = {"Paid (EUR)", "Paid €", "PaidEUR", "Paid Euro"};
+    static const char *const mixed[] = {"Invoice,Invoice Amount EUR,Paid USD\nINV-1,9.00,10.00\n",
+                                        "Invoice,Paid EUR,Currency\nINV-1,9.00,USD\n"};
+
+    (void)state;
+    start();
+    for (size_t i = 0; i < TL_COUNT(headings); i++)
+        same(list(at(advice(format("Payer,Invoice,%s\nAlder,INV-1,1.00\n", headings[i])), "advice"),
+                  "currency"),
+             "EUR");
+    for (size_t i = 0; i < TL_COUNT(mixed); i++) {
+        tally_exits(ANY_EXIT, "bank --advice %s", write_file("advice.txt", mixed[i]));
+        has(output(), "headings", "currenc");
+    }
+    has(flat(tally_exits(
+            ANY_EXIT, "bank %s --dry-run",
+            write_file("bank.csv", format("Date,Memo,Amount in Euro\n%s,ALDER,7.00\n", ago(1))))),
+        "EUR");
+}
+
 static void advice_is_not_taken_for_money(void **state)
 {
     const char *head = "Payment Date,Invoice,Amount Paid\n";
@@ -528,6 +550,7 @@ int main(void)
         MEMBER_TEST(a_payout_splits_into_its_charges),
         MEMBER_TEST(a_total_row_is_no_invoice_whatever_its_label),
         MEMBER_TEST(advice_is_read_as_payers_send_it),
+        MEMBER_TEST(a_currency_in_a_heading_counts),
         MEMBER_TEST(advice_is_not_taken_for_money),
         MEMBER_TEST(a_damaged_file_is_refused_whole),
         MEMBER_TEST(an_erasure_reaches_advice),

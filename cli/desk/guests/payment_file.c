@@ -28,6 +28,7 @@ struct row {
 struct payment_file_reader {
     struct tl_guest_upload u;
     struct tl_headings header;
+    const struct tl_currency *currency; /* that the heading of the amounts names, or NULL */
     bool has_header;
     struct row *row;
     size_t rows;
@@ -67,6 +68,7 @@ static enum tl_status take_header(struct payment_file_reader *r, const struct tl
         !tl_headings_has(h, TL_PAID_DATE))
         return tl_why_set(r->u.v.why, TL_ERR_USAGE,
                           "the file needs the columns Account number, Amount and Date");
+    r->currency = tl_heading_currency(row->field[h->of[TL_PAID_AMOUNT].column]);
     return TL_OK;
 }
 
@@ -167,19 +169,18 @@ static enum tl_pay_method method_of(const char *text)
     return (enum tl_pay_method)0;
 }
 
-static enum tl_status amount_read(struct money *m, const struct row *row, uint16_t number,
+static enum tl_status amount_read(struct money *m, const struct row *row,
+                                  const struct tl_currency *of_heading, uint16_t number,
                                   struct tl_why *why)
 {
     const struct tl_currency *currency = tl_currency_numbered(number);
     const struct tl_bytes text = tl_bytes_str(row->cell[TL_PAID_AMOUNT]);
-    const struct tl_currency *named =
-        row->cell[TL_PAID_CURRENCY][0] != '\0'
-            ? tl_currency_find(tl_bytes_str(row->cell[TL_PAID_CURRENCY]))
-            : tl_currency_in(text);
+    const struct tl_bytes code = tl_bytes_str(row->cell[TL_PAID_CURRENCY]);
+    const struct tl_currency *beside = tl_currency_in(text);
     struct tl_decimal_style style = {.point = '.', .group = ',', .credit = true};
 
-    if (currency == NULL ||
-        ((named != NULL || row->cell[TL_PAID_CURRENCY][0] != '\0') && named != currency))
+    if (currency == NULL || (code.len > 0 && tl_currency_find(code) != currency) ||
+        (beside != NULL && beside != currency) || (of_heading != NULL && of_heading != currency))
         return tl_why_set(why, TL_ERR_USAGE, "the account is in another currency");
     style.exponent = currency->decimals;
     if (tl_decimal_parse(text, &style, &m->minor) != TL_OK || m->minor == 0 ||
@@ -199,7 +200,7 @@ static enum tl_status money_read(struct payment_file_reader *r, const struct row
     enum tl_status status = kind_read(m, row->cell[TL_PAID_KIND], why);
 
     if (status == TL_OK)
-        status = amount_read(m, row, account->currency, why);
+        status = amount_read(m, row, r->currency, account->currency, why);
     if (status == TL_OK &&
         tl_result_when_add(&when, tl_bytes_str(row->cell[TL_PAID_DATE]), r->u.order, why) != TL_OK)
         status = TL_ERR_USAGE;

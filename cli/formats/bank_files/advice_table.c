@@ -77,6 +77,27 @@ static void columns_find(struct advice_reader *a, const struct tl_headings *h)
         a->of[TL_ADVICE_REFERENCE] = TL_NO_COLUMN;
 }
 
+/* A heading such as "Amount Paid (EUR)" gives the currency of rows that name none.  The amounts of
+ * a row are added up and subtracted, so all of their headings must agree. */
+static void currency_find(struct advice_reader *a)
+{
+    static const enum tl_advice_role amounts[] = {TL_ADVICE_PAID,   TL_ADVICE_TOTAL,
+                                                  TL_ADVICE_BILLED, TL_ADVICE_DEDUCTED,
+                                                  TL_ADVICE_FEE,    TL_ADVICE_NET};
+    struct tl_bank_table *t = a->t;
+
+    for (size_t i = 0; i < TL_COUNT(amounts); i++) {
+        const struct tl_currency *named =
+            tl_heading_currency(tl_bytes_str(tl_bank_cell(t->header, a->of[amounts[i]])));
+
+        if (named != NULL && t->currency != 0 && named->number != t->currency)
+            tl_bank_refuse(t->r, "the headings of its amounts name different currencies; keep only "
+                                 "the columns in the currency that was paid");
+        else if (named != NULL)
+            t->currency = named->number;
+    }
+}
+
 /* ---- rows ---- */
 
 static bool has_digit(const char *text)
@@ -170,6 +191,12 @@ static void entries_find(struct advice_reader *a)
     t->of[TL_BANK_CURRENCY] = TL_ADVICE_CURRENCY;
     if (t->r->status == TL_OK)
         tl_bank_values_read(t);
+    for (size_t i = 0; i < t->entries && t->currency != 0 && t->r->status == TL_OK; i++) {
+        t->r->at = t->entry[i].row->line;
+        if (t->entry[i].currency != t->currency)
+            tl_bank_refuse(
+                t->r, "the row is in another currency than the headings name; correct one of them");
+    }
 }
 
 static int64_t amount_of(struct tl_bank_table *t, const struct tl_bank_entry *e,
@@ -397,6 +424,7 @@ bool tl_advice_table_read(struct tl_bank_table *t)
         return true;
     }
     a.row = tl_mem_new(t->rows + 1u, sizeof *a.row);
+    currency_find(&a);
     entries_find(&a);
     if (r->status == TL_OK && payout)
         parts_add(t);

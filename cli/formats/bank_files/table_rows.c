@@ -69,7 +69,7 @@ static const char *value_behind(const struct tl_bank_row *row, size_t column)
 
 static void currency_note(struct tl_bank_table *t, const char *text)
 {
-    const struct tl_currency *currency = tl_currency_in(tl_bytes_str(text));
+    const struct tl_currency *currency = tl_heading_currency(tl_bytes_str(text));
 
     if (currency != NULL && t->currency == 0)
         t->currency = currency->number;

@@ -63,14 +63,13 @@ static bool is_among(const char *list, const char *name)
     return rank_in(list, name, strlen(name)) != NO_RANK;
 }
 
-const char *tl_heading_words(char out[TL_HEADING_TEXT], struct tl_bytes heading)
+/* Folds a heading into `out`, in which "RunningBalance" has two words, and gives its currency. */
+static const struct tl_currency *heading_fold(char out[TL_HEADING_TEXT], struct tl_bytes heading)
 {
-    const struct tl_currency *currency;
     uint8_t spaced[2u * NAME_BYTES];
     size_t len = 0;
-    char *last;
+    const char *last;
 
-    /* "RunningBalance" has two words. */
     for (size_t i = 0; i < heading.len && heading.len <= NAME_BYTES; i++) {
         if (i > 0 && heading.ptr[i] >= 'A' && heading.ptr[i] <= 'Z' && heading.ptr[i - 1u] >= 'a' &&
             heading.ptr[i - 1u] <= 'z')
@@ -78,12 +77,27 @@ const char *tl_heading_words(char out[TL_HEADING_TEXT], struct tl_bytes heading)
         spaced[len++] = heading.ptr[i];
     }
     (void)tl_words_fold(out, len > 0 ? tl_bytes(spaced, len) : TL_BYTES_NONE);
+    last = strrchr(out, ' ');
+    return last != NULL && is_among("euro|euros", last + 1)
+               ? tl_currency_coded(tl_bytes_str("EUR"))
+               : tl_currency_in(len > 0 ? tl_bytes(spaced, len) : heading);
+}
+
+const struct tl_currency *tl_heading_currency(struct tl_bytes heading)
+{
+    return heading_fold((char[TL_HEADING_TEXT]){0}, heading);
+}
+
+const char *tl_heading_words(char out[TL_HEADING_TEXT], struct tl_bytes heading)
+{
+    const struct tl_currency *currency = heading_fold(out, heading);
+    char *last;
+
     /* "Betrag (EUR)" and "Amount in USD" are "betrag" and "amount", but "Paid in USD" keeps "in".
      */
     last = strrchr(out, ' ');
     if (last == NULL)
         return out;
-    currency = tl_currency_in(tl_bytes(spaced, len));
     if (!is_among("euro|euros", last + 1) &&
         (currency == NULL || strcasecmp(last + 1, currency->code) != 0))
         return out;

@@ -7,6 +7,7 @@
 #define TL_MAPPING_HEADINGS_H
 
 #include "base/csv_rows.h"
+#include "base/currency.h"
 
 /* ---- the kinds of tables, and the roles of their columns ---- */
 
@@ -145,6 +146,9 @@ struct tl_heading tl_heading_read(enum tl_heading_kind kind, struct tl_bytes hea
 const char *tl_heading_key(enum tl_heading_kind kind, uint32_t role);
 /* The heading as it is compared with names: folded, and without its currency.  Gives `out`. */
 const char *tl_heading_words(char out[TL_HEADING_TEXT], struct tl_bytes heading);
+/* The currency that a heading such as "Amount (€)" names, or NULL.  A reader of amounts must ask,
+ * because the heading has its role with any currency. */
+const struct tl_currency *tl_heading_currency(struct tl_bytes heading);
 /* Writes a text as lowercase words without accents, with one blank between them, and gives their
  * length.  `out` needs room for the text and a terminator. */
 size_t tl_words_fold(char *out, struct tl_bytes text);

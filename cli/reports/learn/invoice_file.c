@@ -29,7 +29,8 @@ struct draft {
 
 struct invoice_file_reader {
     struct tl_headings header;
-    size_t cells; /* 0: the header is still to come */
+    const struct tl_currency *currency; /* that the heading of the amounts names, or NULL */
+    size_t cells;                       /* 0: the header is still to come */
     struct draft *draft;
     size_t drafts;
     size_t drafts_cap;
@@ -172,6 +173,29 @@ static enum tl_status read_header(struct invoice_file_reader *r, const struct tl
                               "include customer, issued, due, paid and amount",
                               tl_heading_key(TL_OF_PAST_INVOICES, i));
     }
+    r->currency = tl_heading_currency(row->field[r->header.of[TL_PAST_AMOUNT].column]);
+    return TL_OK;
+}
+
+/* The heading of the amounts, the amount itself and the column of currencies may each name one. */
+static enum tl_status read_currency(const struct invoice_file_reader *r,
+                                    const struct tl_csv_row *row, struct draft *draft)
+{
+    const struct tl_bytes cell = cell_of(r, row, TL_PAST_CURRENCY);
+    const struct tl_currency *const named[] = {r->currency,
+                                               tl_currency_in(cell_of(r, row, TL_PAST_AMOUNT)),
+                                               tl_currency_find(cell), tl_currency_in(cell)};
+
+    for (size_t i = 0; i < TL_COUNT(named); i++) {
+        if (named[i] == NULL)
+            continue;
+        if (draft->currency != 0 && draft->currency != named[i]->number)
+            return tl_why_set(r->why, TL_ERR_ENCODING,
+                              "line %zu: the amount, its heading and the currency name different "
+                              "currencies: make them agree",
+                              row->line);
+        draft->currency = named[i]->number;
+    }
     return TL_OK;
 }
 
@@ -179,7 +203,6 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 {
     struct invoice_file_reader *r = context;
     struct draft draft = {.line = row->line};
-    const struct tl_currency *currency;
     enum tl_status status = TL_OK;
 
     if (r->cells == 0)
@@ -193,8 +216,8 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
     for (enum tl_past_role column = TL_PAST_ISSUED; column <= TL_PAST_CUSTOMER && status == TL_OK;
          column++)
         status = read_cell(r, row, column, &draft);
-    currency = tl_currency_in(cell_of(r, row, TL_PAST_CURRENCY));
-    draft.currency = currency != NULL ? currency->number : 0;
+    if (status == TL_OK)
+        status = read_currency(r, row, &draft);
     TL_APPEND(r->draft, r->drafts, r->drafts_cap, draft);
     return status;
 }

@@ -14,7 +14,7 @@ struct tl_invoice_row {
     size_t line;
     int64_t amount_minor;     /* rounded; may be negative */
     uint32_t customer_number; /* the same for the same text; each empty one has its own */
-    uint32_t currency;        /* the number of the one that a column "currency" names, or 0 */
+    uint32_t currency;        /* the number of the one that the row or its heading names, or 0 */
     int32_t issued;
     int32_t due;
     int32_t paid; /* TL_LEARN_NEVER while open */
