@@ -1,15 +1,93 @@
-"""The records move to PostgreSQL by one setting, and a backup brings them back into an empty database."""
+"""The records move to PostgreSQL by one setting, and a backup brings them back into an empty database.
+
+Each of their migrations changes rows there, and a program that is killed among them leaves none done.
+"""
 import os
 import pathlib
 import pwd
 import shutil
 
-from consortium import expect
+from consortium import COMMAND_SECONDS, expect, wait_until
 from office import Clerk, Office, day, numbers_in
 from postgres import PASSWORD, Server
 
 
+SCHEMA = "SET search_path TO tallystick_records; "
+# Rows as earlier releases stored them, in the order of the migrations.  Other columns are empty or zero.
+OLD_ROWS = (("given_restore", {"time_s": 5}), ("sender", {"name": "restores_known", "number": 1}),
+            ("message", {"id": "letter", "way": 0, "address": "where", "person": "who", "detail": "put off: 451 é"}),
+            ("debtor_link", {"id": "link", "message": "letter", "way": 2}),
+            ("setting_change", {"reference": "form", "sealed": "x"}),
+            ("bank_entry", {"id": "entry", "reason": "no customer's money"}),
+            ("bank_share", {"entry": "entry", "reason": "it was returned"}),
+            ("books_difference", {"reason": "the books lack our fees"}),
+            ("wording", {"name": "name", "words": "Acme"}), ("wording", {"name": "sender.name", "words": "Acme"}),
+            ("message_wait", {"reason": "it went to the test address"}),
+            ("draft", {"id": "draft", "waits": "it waits for approval in the outbox"}))
+MIGRATED = {"step FROM restore_step ORDER BY 1": [["messages"], ["money"], ["reports"]],
+            "way, address FROM debtor_link": [["0", "who"]],
+            "state, subject, sealed FROM setting_change": [["2", "sender", None]],
+            "reason FROM bank_entry": [["#no_customers"]],
+            "reason FROM bank_share": [["#was_returned"]],
+            "detail FROM message": [["[put-off]: 451 é"]],
+            "reason FROM books_difference": [["[lack] our fees"]],
+            "name FROM wording WHERE words = 'Acme'": [["name"]],
+            "code, stamp FROM message_wait": [["to_tester", "-1"]],
+            "code FROM draft": [["unapproved"]]}
+
+
 def records_postgres(build, rng):
+    moved_and_restored(build)
+    migrated(build)
+
+
+def insert(server, table, values):
+    needed = server.psql("SELECT column_name, data_type FROM information_schema.columns WHERE table_schema = 'tallystick_records'"
+                         f" AND table_name = '{table}' AND is_nullable = 'NO'")
+    row = {name: "" if kind in ("text", "bytea") else 0 for name, kind in needed} | values
+    quoted = ("'" + str(value).replace("'", "''") + "'" for value in row.values())
+    server.psql(f"{SCHEMA}INSERT INTO {table} ({', '.join(row)}) VALUES ({', '.join(quoted)})")
+
+
+def migrated(build):
+    def state():
+        return {query: server.psql(f"{SCHEMA}SELECT {query}") for query in MIGRATED}
+
+    def session_that(condition):
+        return wait_until(lambda: server.psql(f"SELECT pid FROM pg_stat_activity WHERE {condition}"), COMMAND_SECONDS, condition)
+
+    with Server() as server, Office(build) as office:
+        office.environment["PGPASSWORD"] = PASSWORD
+        with open(os.path.join(office.base, "acme", "tallyd.conf"), "a", encoding="utf-8") as file:
+            file.write(f"records: postgresql://tally@/ledger?host={server.base}\n")
+        office.start()
+        ann = Clerk(office, "ann")
+        ann.more = {"PGPASSWORD": PASSWORD}
+        ann.load((1,))
+        for table, values in OLD_ROWS:
+            insert(server, table, values)
+        server.psql(f"{SCHEMA}DELETE FROM step WHERE part = 'migrations'")
+        before = state()
+
+        # The last migration waits for this lock, so the others have run when the program is killed.
+        holder = server.session(f"{SCHEMA}BEGIN; LOCK TABLE draft; SELECT pg_sleep(600)")
+        session_that("wait_event = 'PgSleep'")
+        with ann.start("case", "show", "INV-1") as killed:
+            try:
+                session_that("wait_event_type = 'Lock' AND query LIKE '%UPDATE draft%'")
+            finally:
+                killed.kill()
+        server.psql("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'PgSleep'")
+        holder.communicate()
+        expect(state() == before, f"a killed program left half of the migrations: {state()}")
+
+        for process in [ann.start("case", "show", "INV-1") for _ in range(2)]:
+            said = process.communicate(timeout=COMMAND_SECONDS)[1]
+            expect(process.returncode == 0, f"one of two programs fails: {said}")
+        expect(state() == MIGRATED, f"the rows are not migrated: {state()}")
+
+
+def moved_and_restored(build):
     with Server() as server, Office(build) as office:
         office.environment["PGPASSWORD"] = PASSWORD
         member, backup, key = (os.path.join(office.base, name) for name in ("acme", "backup", "b.key"))

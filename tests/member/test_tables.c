@@ -263,6 +263,19 @@ static void what_the_books_lack_becomes_a_code(void **state)
     expect_text("SELECT reason FROM books_difference", "[lack] our fees");
 }
 
+static void only_a_wait_without_a_code_gets_one(void **state)
+{
+    (void)state;
+    migrate(
+        "INSERT INTO message_wait VALUES ('a', 0, 0, 0, 7, 0, 'it went to the test address', ''),"
+        " ('b', 0, 0, 0, 7, 0, 'other words', 'stopped');"
+        "INSERT INTO draft VALUES ('a', 0, '', '', 0, 0, 0, '', 'it waits for approval in the "
+        "outbox', 0, x'', x'', ''),"
+        " ('b', 0, '', '', 0, 0, 0, '', 'other words', 0, x'', x'', 'stopped')");
+    expect_text("SELECT group_concat(code || stamp) FROM message_wait", "to_tester-1,stopped7");
+    expect_text("SELECT group_concat(code) FROM draft", "unapproved,stopped");
+}
+
 static void current_records_open_without_the_right_to_write(void **state)
 {
     (void)state;
@@ -324,6 +337,7 @@ int main(void)
                                        TEST(the_registers_sentences_become_codes),
                                        TEST(the_journals_sentences_become_codes),
                                        TEST(what_the_books_lack_becomes_a_code),
+                                       TEST(only_a_wait_without_a_code_gets_one),
                                        TEST(current_records_open_without_the_right_to_write),
                                        TEST(records_of_a_later_release_are_refused)};
 

@@ -72,16 +72,7 @@ const struct tl_records_part tl_message_parts[] = {
          " PRIMARY KEY (message, case_id));",
          "CREATE INDEX message_newest ON message (day, time_s, id); DROP INDEX message_day;"
          "CREATE TABLE letter_file (batch TEXT PRIMARY KEY, sealed BLOB NOT NULL);",
-         /* The next pass rewrites each wait.  Until then, these words of earlier releases are no
-          * fault.
-          */
-         "ALTER TABLE message_wait ADD COLUMN code TEXT NOT NULL DEFAULT '';"
-         "UPDATE message_wait SET stamp = -1, code = CASE reason"
-         " WHEN 'it was exported or handed over, and has no result yet' THEN 'gone_out'"
-         " WHEN 'it would go out, but sending is not live' THEN 'not_live'"
-         " WHEN 'it went to the test address' THEN 'to_tester'"
-         " WHEN 'a call, which your staff make; later reminders can wait until it is recorded'"
-         " THEN 'staff_call' ELSE '' END;",
+         "ALTER TABLE message_wait ADD COLUMN code TEXT NOT NULL DEFAULT '';",
          /* Keyed hashes of whom the last days' messages reached (messages/by_person.c). */
          "CREATE TABLE message_mark (mark TEXT NOT NULL, message TEXT NOT NULL, day INTEGER NOT "
          "NULL,"
@@ -147,14 +138,8 @@ const struct tl_records_part tl_message_parts[] = {
          " kind INTEGER NOT NULL, step_on INTEGER NOT NULL, done INTEGER NOT NULL,"
          " PRIMARY KEY (case_id, step, draft));"
          "CREATE INDEX draft_case_of ON draft_case (draft);",
-         /* The code of `waits` (pipeline/reasons.def), which earlier releases knew by these words.
-          */
-         "ALTER TABLE draft ADD COLUMN code TEXT NOT NULL DEFAULT '';"
-         "UPDATE draft SET code = CASE waits"
-         " WHEN 'it waits an hour, in case the payment is corrected' THEN 'thanks_paused'"
-         " WHEN 'it waits for approval in the outbox' THEN 'unapproved'"
-         " WHEN 'your words may be out of date, so it waits in the outbox' THEN 'words_old'"
-         " ELSE '' END;"),
+         /* The code of `waits` (pipeline/reasons.def). */
+         "ALTER TABLE draft ADD COLUMN code TEXT NOT NULL DEFAULT '';"),
      TABLES({"draft", .eraser = TL_ERASE_DRAFTS,
              .told = TL_TOLD("draft", "id", "changed_s", "draft WHERE # = 0 AND case_id = ?")},
             {"draft_case", .with = "draft"})},

@@ -5,7 +5,10 @@
  * each of them once, after all tables are made and in the same transaction.
  *
  * Add a migration at the end, and never change a released one.  For that reason they spell out
- * stored values, and use no name from the rest of the code. */
+ * stored values, and use no name from the rest of the code.
+ *
+ * A few released steps of other parts fill a new table from older ones.  They stay with their
+ * tables, because records that have run them must not run them again. */
 #include "private.h"
 
 /* clang-format off */
@@ -85,6 +88,20 @@ static const char *const migrations[] = {
      * letterhead.  Such a note would hide the next letterhead. */
     "DELETE FROM wording WHERE name IN ('sender.name', 'sender.address') AND words ="
     " (SELECT l.words FROM wording l WHERE 'sender.' || l.name = wording.name);",
+
+    /* Up to 0.4.0, a step or a draft that waited had only words for its reason.  The next pass
+     * rewrites each wait of a step, and until then these words are no fault. */
+    "UPDATE message_wait SET stamp = -1, code = CASE reason"
+    " WHEN 'it was exported or handed over, and has no result yet' THEN 'gone_out'"
+    " WHEN 'it would go out, but sending is not live' THEN 'not_live'"
+    " WHEN 'it went to the test address' THEN 'to_tester'"
+    " WHEN 'a call, which your staff make; later reminders can wait until it is recorded'"
+    " THEN 'staff_call' ELSE '' END WHERE code = '';"
+    "UPDATE draft SET code = CASE waits"
+    " WHEN 'it waits an hour, in case the payment is corrected' THEN 'thanks_paused'"
+    " WHEN 'it waits for approval in the outbox' THEN 'unapproved'"
+    " WHEN 'your words may be out of date, so it waits in the outbox' THEN 'words_old'"
+    " ELSE '' END WHERE code = '';",
 
     NULL};
 /* clang-format on */
