@@ -2,7 +2,11 @@
 #include "receivables.h"
 #include "sending.h"
 
+#include "base/today.h"
+#include "messages/journal.h"
+
 #include "tl/basics.h"
+#include "tl/recipient.h"
 
 #define REMINDING                                                                                  \
     "policy: us-commercial\nversion: 1\ntitle: reminds\nrules:\n"                                  \
@@ -82,6 +86,52 @@ static void what_has_happened_is_recorded(void **state)
         tally("backup make " MEMBER " night.backup --for backup.key.pub");
         tally("backup verify night.backup --secret backup.key");
         assert_int_equal(member_teardown(NULL), 0);
+    }
+}
+
+/* These rules send nothing, so this stores a reminder for INV-n as an earlier release sent it. */
+static const char *reminded_earlier(int n)
+{
+    const char *address = format("ap%d@example.com", n);
+    const char *id = format("reminderreminder%04d", n);
+    const struct tl_cell case_id = tl_cell_text(text(case_of(format("INV-%d", n)), "case"));
+    struct tl_journal_row row = {.way = TL_WAY_EMAIL,
+                                 .step = "reminder",
+                                 .state = TL_SENT,
+                                 .day = tl_today(),
+                                 .time_s = tl_now_s()};
+    struct tl_records *records;
+
+    assert_int_equal(tl_messages_open(member_workspace(), NULL, &records, NULL), TL_OK);
+    assert_true(tl_cell_to_case(&row.case_id, &case_id));
+    TL_COPY(row.id, id);
+    row.address = row.person = row.customer = tl_address_alias(records, address);
+    tl_journal_add(records, &row, kept(tl_words_new("To", address, "Reminder", "Please pay.")));
+    tl_db_put(records->db, "INSERT INTO message_case VALUES (?, ?)", TL_VALUES(case_id, id));
+    tl_db_script(records->db, "UPDATE message SET recorded = state");
+    assert_int_equal(tl_db_status(records->db, NULL), TL_OK);
+    return id;
+}
+
+static void an_opt_out_by_reply_or_link_reaches_the_ledger(void **state)
+{
+    struct tl_why why = {0};
+
+    (void)state;
+    start(15, false);
+    for (int n = 1; n <= 3; n++)
+        invoice(n);
+    load();
+    (void)reminded_earlier(1);
+    (void)reminded_earlier(3);
+    receive("From: ap1@example.com\nTo: billing@example.com\nSubject: Re: Reminder\n\nSTOP\n");
+    /* The portal's page for the link makes this call. */
+    expect(tl_recipient_stop(member_workspace(), reminded_earlier(2), &why) == TL_OK, "%s",
+           why.text);
+    for (int turn = 0; turn < 2; turn++) {
+        none(pass(ANY_EXIT, ""));
+        for (int n = 1; n <= 3; n++)
+            same_number(count(where(tally("case history INV-%d", n), "type", "OPT_OUT")), n < 3);
     }
 }
 
@@ -168,6 +218,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(what_has_happened_is_recorded),
+        MEMBER_TEST(an_opt_out_by_reply_or_link_reaches_the_ledger),
         MEMBER_TEST(an_import_may_have_what_the_office_cannot_begin_and_it_can_be_ended),
         MEMBER_TEST(an_import_that_the_rules_would_misread_records_nothing),
         MEMBER_TEST(the_rest_stops_with_one_message_until_the_rules_are_adopted),
