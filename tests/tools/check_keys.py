@@ -43,6 +43,7 @@ FOREIGN = (
 # Paths that begin with the first text also read what the files of the pattern write.
 OTHER_WRITERS = (
     ("cli/apps/serve/pages/settings/state_rules.c", "cli/member/law/us-al.yaml"),
+    ("cli/outreach/wording/state_choice.c", "cli/member/law/wording/states.yaml"),
     ("cli/apps/serve/templates/staff/node.html", "cli/apps/serve/templates/staff/node.json"),
     # A later module stores these in the member's records.
     ("cli/member/records/", "cli/payments/connections/*.c"),
