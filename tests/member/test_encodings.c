@@ -1,5 +1,4 @@
 /* A file that is not UTF-8 is refused until its encoding is named, which is then remembered. */
-#include "listing.h"
 #include "receivables.h"
 #include "rows.h"
 
@@ -59,7 +58,7 @@ static void an_encoding_for_this_file_wins_and_a_standing_one_yields(void **stat
     creditor_start(PLAIN_POLICY);
     tally("reconcile %s --as-of %s --yes --encoding Windows-1252",
           list_of("Balance", "A-1", "REN\xc9\x92S"), ago(8));
-    has(flat(tally("customer list")), "RENÉ’S");
+    has(tally_prints(0, "customer list"), "RENÉ’S");
     tally_prints(0, "bank %s --encoding Windows-1252", download("Memo", "REN\xc9\x92S ONE"));
     has(said(), "looks like UTF-8");
     (void)waiting_entry("RENÉ’S ONE");

@@ -320,10 +320,8 @@ static void a_currency_in_a_heading_counts(void **state)
         tally_exits(ANY_EXIT, "bank --advice %s", write_file("advice.txt", mixed[i]));
         has(output(), "headings", "currenc");
     }
-    has(flat(tally_exits(
-            ANY_EXIT, "bank %s --dry-run",
-            write_file("bank.csv", format("Date,Memo,Amount in Euro\n%s,ALDER,7.00\n", ago(1))))),
-        "EUR");
+    write_file("bank.csv", format("Date,Memo,Amount in Euro\n%s,ALDER,7.00\n", ago(1)));
+    has(tally_prints(ANY_EXIT, "bank bank.csv --dry-run --json"), "EUR");
 }
 
 static void advice_is_not_taken_for_money(void **state)
@@ -523,7 +521,7 @@ static void mailed_advice_that_is_refused_reaches_staff_with_its_cause(void **st
 
         mail_table((int)i, senders[i / 2], refused[i % 2][0]);
         id = text(only(tally("send replies")), "id");
-        has(flat(tally("send show %s", id)), refused[i % 2][1], "load it as advice");
+        has(text(tally("send show %s", id), "text"), refused[i % 2][1], "load it as advice");
         tally("send done %s", id);
     }
 
