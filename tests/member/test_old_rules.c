@@ -122,6 +122,7 @@ static void an_opt_out_by_reply_or_link_reaches_the_ledger(void **state)
     for (int n = 1; n <= 3; n++)
         invoice(n);
     load();
+    none(pass(ANY_EXIT, "")); /* what is in a mailbox before its first reading is old */
     (void)reminded_earlier(1);
     (void)reminded_earlier(3);
     receive("From: ap1@example.com\nTo: billing@example.com\nSubject: Re: Reminder\n\nSTOP\n");

@@ -129,9 +129,13 @@ void tl_bank_cells_load(struct tl_bank_table *t, const char *path)
     is_text = l.found.sheet[0] == '\0';
     if (t->r->status == TL_OK && is_text && t->r->request->sheet != NULL)
         tl_bank_ask(t->r, "sheet", "it is not a workbook, and so has no sheets");
-    if (t->r->status == TL_OK && l.found.header_line == 0)
+    if (t->r->status == TL_OK && l.found.header_line == 0) {
+        /* The format tells a caller who asked for advice that the file was read, and is none. */
+        if (t->r->request->kind == TL_AS_ADVICE)
+            t->r->file->format = TL_BANK_ADVICE;
         tl_bank_refuse(t->r, "it is not a bank's file in a known format: no row names a date and "
                              "an amount, or holds them");
+    }
     /* Broken rows above a header are dropped, but without a header they would be entries. */
     if (t->r->status == TL_OK && !l.has_header && is_text && l.found.header_line > 1)
         load(&l, path, true);
