@@ -515,7 +515,7 @@ static void mailed_advice_that_is_refused_reaches_staff_with_its_cause(void **st
     (void)state;
     office_start("A-101 Alder 500 0; A-102 Alder 1000 0");
     /* Before our first message, only the email of customers is read. */
-    morning(6, 11);
+    morning(7, 11);
     (void)only(pass(ANY_EXIT, ""));
     mail_table(99, senders[1], "Item,Price\nBolt,1.00\nNut,2.00\n");
     none(tally("send replies"));
