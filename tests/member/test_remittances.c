@@ -524,9 +524,18 @@ static void mailed_advice_that_is_refused_reaches_staff_with_its_cause(void **st
 
         mail_table((int)i, senders[i / 2], refused[i % 2][0]);
         id = text(only(tally("send replies")), "id");
-        has(text(tally("send show %s", id), "text"), refused[i % 2][1], "load it as advice");
+        has(text(tally("send show %s", id), "document"), refused[i % 2][1], "load it as advice");
         tally("send done %s", id);
     }
+
+    /* A customer's own email waits too. */
+    receive(
+        format("From: A@example.com\nTo: ar@example.com\nSubject: Remittance advice\n"
+               "Content-Type: multipart/mixed; boundary=b\n\n--b\n\nRemittance advice attached.\n"
+               "--b\nContent-Disposition: attachment; filename=a.csv\n\n%s\n--b--\n",
+               table));
+    (void)pass(ANY_EXIT, "");
+    tally("send done %s", text(only(tally("send replies")), "id"));
 
     /* Once a person has named the encoding, the next advice of that layout is taken by itself. */
     tally("bank --advice %s --encoding Windows-1252",
