@@ -104,7 +104,7 @@ static void the_waits_of_an_earlier_release_still_count(void **state)
     morning(0, 20);
     none(pass(0, ""));
     sql("ALTER TABLE message_wait DROP COLUMN code; DROP TABLE message_mark;"
-        "DELETE FROM step WHERE part = 'messages' AND number >= 3;"
+        "DELETE FROM step WHERE part = 'messages' AND number >= 3 OR part = 'migrations';"
         "UPDATE message_wait SET reason = 'it would go out, but sending is not live'");
     assert_int_equal(tl_tables_upgrade(db(), NULL), TL_OK);
     same(surveyed(), "- 1 0");
