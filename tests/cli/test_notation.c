@@ -283,7 +283,7 @@ static enum tl_day_order suggested_order(const char *due)
                   "Invoice,Customer,Invoice Date,Due Date,Amount CHF\nA-1,Oak,2026-02-02,%s,5.00\n",
                   due);
     assert_int_equal(fclose(file), 0);
-    assert_int_equal(tl_suggest_read(&suggest, path, NULL, NULL, &why), TL_OK);
+    assert_int_equal(tl_suggest_read(&suggest, path, NULL, NULL, NULL, &why), TL_OK);
     order = suggest.order;
     tl_suggest_free(&suggest);
     (void)unlink(path);

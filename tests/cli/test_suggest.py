@@ -33,7 +33,7 @@ def expected(path):
 
 
 def suggested(tally, path):
-    done = subprocess.run([tally, "import", "--suggest-map", path, "--json", "--encoding", "Windows-1252"],
+    done = subprocess.run([tally, "import", "--suggest-map", path, "--json"], env=os.environ | {"TALLY_ENCODING": "Windows-1252"},
                           capture_output=True, check=False, encoding="utf-8")
     if done.returncode != 0:
         return {"error": done.stdout + done.stderr}

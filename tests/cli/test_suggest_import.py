@@ -21,7 +21,7 @@ sys.path.insert(0, os.path.join(HERE, "..", "e2e"))
 from consortium import expect, free_ports
 
 LISTS = os.path.join(HERE, "lists")
-TOLD = ["--policy", "trade", "--currency", "EUR", "--encoding", "Windows-1252"]
+TOLD = ["--policy", "trade", "--currency", "EUR"]
 TRADE = """policy: trade
 version: 1
 title: Trade debts
@@ -64,10 +64,17 @@ def fill_in(text, find=None):
     return re.sub(r' *find: "\?\?\? [^\n]*"\n', f'  find: "{find}"\n' if find else "", text)
 
 
+def encoding_of(path):
+    """The option that a person gives for a file that is not UTF-8."""
+    with open(path, "rb") as file:
+        content = file.read()
+    return [] if content.decode(errors="replace").encode() == content else ["--encoding", "Windows-1252"]
+
+
 def dry_runs(tally):
     """All rows of each list are read; of a list of debts each that is above zero becomes one."""
     for path in sorted(glob.glob(os.path.join(LISTS, "*.csv"))):
-        answer = json.loads(run(tally, "import", "--suggest-map", path, "--json", *TOLD))
+        answer = json.loads(run(tally, "import", "--suggest-map", path, "--json", *TOLD, *encoding_of(path)))
         with open("dry.yaml", "w", encoding="utf-8") as mapping:
             mapping.write(fill_in(answer["map"]))
         done = subprocess.run([tally, "import", path, "--map", "dry.yaml", "--dry-run", "--json"], capture_output=True,
@@ -110,7 +117,7 @@ def owed(tally):
 def two_commands(tally, path, total, debts):
     before = owed(tally)
     mapping = os.path.basename(path) + ".yaml"
-    run(tally, "import", "--suggest-map", path, "--out", mapping, *TOLD)
+    run(tally, "import", "--suggest-map", path, "--out", mapping, *TOLD, *encoding_of(path))
     counts = json.loads(run(tally, "import", path, "--map", mapping, "--json"))
     expect(counts["sent"] == counts["entries"] and debts == counts["people"], f"{path}: {counts}")
     expect(owed(tally) - before == total, f"{path}: {owed(tally) - before} is owed, not {total}")
@@ -121,7 +128,7 @@ def two_commands(tally, path, total, debts):
 def payments(tally):
     """November's payments are already in the open amounts of a list from the end of November."""
     bank = os.path.join(LISTS, "bank-de-sparkasse-camt.csv")
-    answer = json.loads(run(tally, "import", "--suggest-map", bank, "--json", "--encoding", "Windows-1252"))
+    answer = json.loads(run(tally, "import", "--suggest-map", bank, "--json", *encoding_of(bank)))
     with open("bank.yaml", "w", encoding="utf-8") as mapping:
         mapping.write(fill_in(answer["map"], "RE-26-####"))
     before = owed(tally)

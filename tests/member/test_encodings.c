@@ -118,6 +118,9 @@ static void a_suggested_mapping_keeps_the_encoding(void **state)
     tally("import %s --suggest-map --out map.yaml --encoding Macintosh",
           list_of("Balance", "A-1", "Caf\x8e"));
     has(read_file("map.yaml"), "encoding: \"Macintosh\"");
+    tally_prints(0, "import %s --suggest-map --encoding Macintosh",
+                 list_of("Balance", "A-1", "Café"));
+    has(said(), "looks like UTF-8");
 }
 
 int main(void)

@@ -147,7 +147,8 @@ static enum tl_status columns_find(struct tl_guest_upload *u, struct tl_suggest 
                                    const char *policy)
 {
     struct tl_why *why = u->v.why;
-    enum tl_status status = tl_suggest_read(s, u->spool.path, u->sheet, u->encoding, why);
+    enum tl_status status =
+        tl_suggest_read(s, u->spool.path, u->sheet, u->encoding, &u->listener, why);
 
     s->of_businesses = commercial;
     s->of_consumers = !commercial;

@@ -465,15 +465,17 @@ static void events_find(struct tl_suggest *s)
 /* ---- the file ---- */
 
 enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path, const char *sheet,
-                               const char *encoding, struct tl_why *why)
+                               const char *encoding, const struct tl_listener *listener,
+                               struct tl_why *why)
 {
     struct tl_cells *cells = &suggest->cells;
     enum tl_status status;
 
     *suggest = (struct tl_suggest){.cells = {.texts = &suggest->texts, .for_mapping = true},
                                    .encoding = encoding};
-    status = tl_cells_read(cells, path,
-                           (struct tl_table_wants){.sheet = sheet, .encoding = encoding}, why);
+    status = tl_cells_read(
+        cells, path,
+        (struct tl_table_wants){.sheet = sheet, .encoding = encoding, .listener = listener}, why);
     if (status == TL_OK) {
         tl_columns_assign(cells, (const bool[TL_LIST_ALL_ROLES]){false});
         if (cells->name.unclear != TL_NAME_NO_COLUMN)

@@ -43,7 +43,7 @@ struct tl_suggest {
 /* tl_suggest_read: errors are those of the file itself.  The suggestion must not move. */
 TL_MUST_USE enum tl_status tl_suggest_read(struct tl_suggest *suggest, const char *path,
                                            const char *sheet, const char *encoding,
-                                           struct tl_why *why);
+                                           const struct tl_listener *listener, struct tl_why *why);
 /* tl_suggest_prefer_payments takes a list that could be either kind for one of payments. */
 void tl_suggest_prefer_payments(struct tl_suggest *suggest);
 /* tl_suggest_prefer_debts is for a list that is known to have one debt in each row, and whose

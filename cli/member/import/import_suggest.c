@@ -200,9 +200,10 @@ static enum tl_status file_read(struct draft *draft, const char *temp_dir, struc
 
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot read '%s'", request->file);
-    status =
-        tl_why_wrap(why, tl_suggest_read(&draft->suggest, spool.path, request->sheet, NULL, why),
-                    "cannot read '%s'", request->file);
+    status = tl_why_wrap(
+        why,
+        tl_suggest_read(&draft->suggest, spool.path, request->sheet, NULL, draft->listener, why),
+        "cannot read '%s'", request->file);
     draft->suggest.of_consumers =
         request->policy != NULL && strstr(request->policy, "us-consumer") != NULL;
     if (status == TL_OK && request->map != NULL && request->policy == NULL)
