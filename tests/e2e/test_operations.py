@@ -253,10 +253,14 @@ class Offers:
         elsewhere |= {"card list", "card refund", "card close"}
         elsewhere |= {"customer link", "customer unlink", "person moved"}  # test_everyday.py and test_two_places.py
         elsewhere |= {"customer limit"}  # it records nothing on the ledger: test_owner_pages.py
-        elsewhere |= {"bank aside", "bank undo"}  # they need a receipt: test_bank_day.py and member/test_returns.c
+        elsewhere |= {"bank assign", "bank aside", "bank undo"}  # they need a receipt: test_bank_day.py and member/test_returns.c
         elsewhere |= {"bank inbox", "bank list", "customer list"}  # they only read
         elsewhere |= {"work next", "work approvals", "work tasks", "totals", "send waiting", "send replies"}  # they only read
         elsewhere |= {"block list", "block show", "record list", "record show"}  # they only read: member/test_ledger.c
+        elsewhere |= {"case show", "case history", "erasure list", "send log", "vault list"}  # they only read
+        elsewhere |= {"send stop", "send start"}  # they record nothing on the ledger: member/test_messages.c and test_send.py
+        elsewhere |= {"send undo"}  # it needs a reply that the assistant acted on: test_assistant_collector.py
+        elsewhere |= {"vault withdraw"}  # it needs a document: test_documents.py
         recorded |= elsewhere
         refused |= {self.commands[command] for command in elsewhere}
         same(self.commands.keys() - recorded, set(), "commands without a step that they record")
