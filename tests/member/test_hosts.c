@@ -153,6 +153,8 @@ static void a_debt_that_is_not_placed_is_on_no_list(void **state)
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
         same(text(tally("%s", lists[i]), ""), before[i]);
     has(text(tally_exits(ANY_EXIT, "pay INV-7777 1.00"), ""), "holds no debt");
+    has(text(tally("record list"), ""), "INV-1001", "PLACEMENT_RECALL");
+    lacks(text(tally("record list"), ""), "INV-7777", "77700");
     tally_exits(ANY_EXIT, "bank %s",
                 write_file("bank.csv",
                            format("Date,Description,Amount\n%s,ACH INV-7777,770.00\n", today())));
