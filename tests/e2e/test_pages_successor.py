@@ -33,6 +33,11 @@ def work(ledger, agency, amount, note):
     ledger.morning(after(ledger.today, 1))
 
 
+def lists_members(path):
+    """The explorer names every member in its filters, as a block's signer and so on, but not where it tells of a case."""
+    return path.startswith("/ledger") and not re.search(r"^/ledger/cases[/.]|\.csv.*case=", path)
+
+
 def sees_none(ledger, admin, case, secrets, signed_records=()):
     """The members themselves are no secret."""
     member = admin.server.node.member
@@ -41,15 +46,19 @@ def sees_none(ledger, admin, case, secrets, signed_records=()):
         expect(not any(secret in text for secret in secrets), f"report {report} at {member}: {text}")
     for page in crawl(admin, *routes("GET", case), f"/cases/{case}?show=everything", "/compliance/violations?format=csv"):
         text = re.sub(rb"[0-9a-f]{12,}", b"", page.raw).decode(errors="replace")
-        found = [secret for secret in secrets if secret in text]
+        found = [secret for secret in secrets if secret in text and not (secret in MEMBERS and lists_members(page.path))]
         expect(not found or page.path in ("/node", "/settings/members") or any(part in page.path for part in signed_records),
                f"{page.path} at {member} shows {found}")
+    records = [row for row in csv.DictReader(admin.get("/ledger/records.csv").raw.decode("utf-8-sig").splitlines()) if row["case"]]
+    expect(records and not any(secrets[0] in str(row) for row in records), f"the case's records at {member}: {records}")
     same({row["member"] for row in csv.DictReader(admin.get("/compliance/violations?format=csv").raw.decode("utf-8-sig").splitlines())},
          {member}, "whose violations are listed")
 
 
 def names(ledger, owner, case):
     owner.get("/portfolio").has("agency-a", "agency-b")
+    same([row["value"] for row in ledger.ask("creditor", "person", "export", NUMBER, "--purpose", "test")
+          if row["what"] == "recipient of the details"], ["creditor", "agency-a", "agency-b"], "the recipients in the owner's export")
     owner.get("/settings/members").submit("Save agency-a", name="North <Recovery>").has("The name is saved")
     owner.get("/settings/members").submit("Save agency-b", 422, name="north <recovery>").has("already stands for")
     ledger.run("creditor", "members", "name", "--member", "agency-c", "--name", "Nobody", code=2)

@@ -1,9 +1,12 @@
 /* Gathers a person's data from the vault, the history, and each table that declares some. */
 #include "tl/person_export.h"
 
+#include "private.h"
+
 #include "base/card_numbers.h"
 #include "base/mem.h"
 #include "base/tell.h"
+#include "client/requests.h"
 #include "mapping/column_role.h"
 #include "people/index.h"
 #include "people/joint.h"
@@ -37,6 +40,7 @@ struct person_export {
     struct tl_workspace *ws;
     struct tl_records *records;
     struct tl_casebook *book;
+    uint32_t self;
     const char *purpose;
     struct tl_json *rows;
     struct tl_json *seen; /* rows of tables, which several debts can share */
@@ -242,16 +246,25 @@ static enum tl_status add_history(struct person_export *e, struct tl_why *why)
     return unless_gone(status);
 }
 
+/* An agency does not name another, here as in the history.  The owner's export names them all. */
 static void add_recipients(struct person_export *e)
 {
+    struct tl_timeline t = {.book = e->book, .self = e->self, .c.owner = UINT8_MAX};
+    uint32_t owner;
+
+    TL_FIRST_ROW (row, e->book->db, "SELECT owner FROM case_now WHERE case_id = ?",
+                  TL_VALUES(e->case_id))
+        if (tl_party_find(e->book->names, tl_row_bytes(row, "owner"), &owner))
+            t.c.owner = owner;
     TL_FEW_ROWS (
         row, e->book->db,
         "SELECT date, body FROM leaf WHERE case_id = ? AND type = 'VAULT_GRANTED' ORDER BY leaf",
         TL_VALUES(e->case_id)) {
         struct tl_json *body = tl_json_try(tl_row_bytes(row, "body"));
+        const char *member = tl_json_get_str(body, "member");
 
         begin_item(e, "recipient of the details", day_of(tl_row_bytes(row, "date")));
-        add_text(e, "member", tl_json_get_str(body, "member"));
+        add_text(e, "member", tl_timeline_rival(&t, member) ? TL_RIVAL : member);
         tl_json_free(body);
     }
 }
@@ -338,6 +351,8 @@ enum tl_status tl_person_export(struct tl_workspace *ws,
         status = tl_workspace_records(ws, &e.records, why);
     if (status == TL_OK)
         status = tl_workspace_book(ws, &e.book, why);
+    if (status == TL_OK)
+        status = tl_client_party(ws->client, &e.self, why);
     if (status != TL_OK)
         return status;
     e.rows = tl_json_array();

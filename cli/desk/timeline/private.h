@@ -54,6 +54,10 @@ TL_MUST_USE enum tl_status tl_timeline_close(struct tl_timeline *t, enum tl_stat
 #define TL_EVENT_SELECT                                                                            \
     "SELECT l.leaf, l.case_id AS \"case\", l.date, l.type, l.kind, l.rule, l.void, l.author AS"    \
     " member, l.recorded, l.ref, l.body, c.currency FROM "
+/* tl_timeline_rival: the id is another agency's, and our member does not own the case.  It needs
+ * only `book`, `self` and the case's owner. */
+bool tl_timeline_rival(const struct tl_timeline *t, const char *id);
+#define TL_RIVAL "another agency"
 /* tl_timeline_member lends the words for a member; they do not name a rival. */
 const char *tl_timeline_member(const struct tl_timeline *t, const char *id);
 /* tl_event_of gives the caller a row of tl_story_shape without its reason and author.

@@ -104,10 +104,7 @@ enum tl_status tl_timeline_close(struct tl_timeline *t, enum tl_status status, s
 
 /* ---- members ---- */
 
-#define RIVAL "another agency"
-
-/* tl_timeline_rival: the id is another agency's, and our member does not own the case. */
-static bool tl_timeline_rival(const struct tl_timeline *t, const char *id)
+bool tl_timeline_rival(const struct tl_timeline *t, const char *id)
 {
     struct tl_party_name member;
     uint32_t other;
@@ -122,7 +119,7 @@ static bool tl_timeline_rival(const struct tl_timeline *t, const char *id)
 
 const char *tl_timeline_member(const struct tl_timeline *t, const char *id)
 {
-    return tl_timeline_rival(t, id) ? RIVAL : tl_member_called(t->ws, t->members, id);
+    return tl_timeline_rival(t, id) ? TL_RIVAL : tl_member_called(t->ws, t->members, id);
 }
 
 static void name_members(const struct tl_timeline *t, struct tl_json *body)
@@ -138,7 +135,7 @@ static void hide_author(const struct tl_timeline *t, struct tl_json *event)
 {
     if (!tl_timeline_rival(t, tl_json_get_str(event, "member")))
         return;
-    tl_json_set_str(event, "person", RIVAL);
+    tl_json_set_str(event, "person", TL_RIVAL);
     tl_json_set(event, "member", tl_json_null());
 }
 
