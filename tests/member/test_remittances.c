@@ -322,6 +322,12 @@ static void a_currency_in_a_heading_counts(void **state)
     }
     write_file("bank.csv", format("Date,Memo,Amount in Euro\n%s,ALDER,7.00\n", ago(1)));
     has(tally_prints(ANY_EXIT, "bank bank.csv --dry-run --json"), "EUR");
+    write_file("bank.csv", format("Date,Memo,Amount (EUR),Currency\n%s,ALDER,7.00,EUR\n", ago(1)));
+    has(tally_prints(ANY_EXIT, "bank bank.csv --dry-run --json"), "credits_minor", "EUR");
+    write_file("bank.csv", format("Date,Memo,Amount (EUR),Currency\n%s,ALDER,7.00,USD\n", ago(1)));
+    tally_exits(ANY_EXIT, "bank bank.csv");
+    has(output(), "the row is in USD", "Amount (EUR)");
+    none(tally("bank list"));
 }
 
 static void advice_is_not_taken_for_money(void **state)

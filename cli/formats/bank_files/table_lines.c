@@ -243,12 +243,35 @@ static void statements_write(struct tl_bank_table *t)
     proof_check(t);
 }
 
+/* Under the heading "Amount (EUR)", a column Currency may name what the payer sent.  Or the heading
+ * may be wrong, and nothing in the file tells which. */
+static void currencies_check(struct tl_bank_table *t)
+{
+    for (size_t i = 0; i < t->entries && t->header != NULL && t->r->status == TL_OK; i++) {
+        const struct tl_bank_entry *entry = &t->entry[i];
+
+        t->r->at = entry->row->line;
+        for (enum tl_bank_role role = TL_BANK_AMOUNT; role <= TL_BANK_CREDIT; role++) {
+            const struct tl_bytes heading = tl_bytes_str(tl_bank_cell_of(t, t->header, role));
+            const struct tl_currency *named = tl_heading_currency(heading);
+
+            if (named != NULL && named->number != entry->currency &&
+                strpbrk(tl_bank_cell_of(t, entry->row, role), "123456789") != NULL)
+                tl_bank_refuse(t->r,
+                               "the row is in %s, but its amount has the heading \"%s\"; correct "
+                               "the heading, or remove what names the other currency",
+                               tl_currency_numbered(entry->currency)->code,
+                               tl_bank_quoted(t->r, heading));
+        }
+    }
+}
+
 void tl_bank_table_read(struct tl_bank_reading *r, const char *path)
 {
     static void (*const steps[])(struct tl_bank_table *) = {
-        tl_bank_columns_find, tl_bank_extras_find,      tl_bank_marks_find,
-        tl_bank_rows_sort,    tl_bank_values_read,      tl_bank_signs_settle,
-        tl_bank_fees_read,    tl_bank_standings_settle, statements_write};
+        tl_bank_columns_find,     tl_bank_extras_find, tl_bank_marks_find,   tl_bank_rows_sort,
+        tl_bank_values_read,      currencies_check,    tl_bank_signs_settle, tl_bank_fees_read,
+        tl_bank_standings_settle, statements_write};
     struct tl_bank_table t = {.r = r, .account = ""};
     bool is_advice;
 
