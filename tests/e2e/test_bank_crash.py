@@ -31,9 +31,9 @@ def lines_of(step):
             (49, f"RETURNED ITEM INV-{step}03", -10 - step), (49, f"DEPOSIT {step}", 5000 + step)]
 
 
-def posting(node):
-    """Returns the number of files."""
-    for step in range(1, STEPS_MOST):
+def posting(node, most):
+    """Returns the number of files, which is below `most`."""
+    for step in range(1, most):
         words = ("bank", statement(node, lines_of(step)))
         died = killed(node, words, step)
         tally(node, *words)
@@ -68,10 +68,10 @@ def forget(node):
 
 
 def bank_crash(build, _):
-    steps = sized(30, STEPS_MOST)
+    steps = sized(50, STEPS_MOST)
     invoices = {f"INV-{step}0{part}": (f"C{100 + step}", 100 * part) for step in range(1, steps + 1) for part in (1, 2, 3)}
     with banker(build, invoices) as node:
-        files = posting(node) + 1
+        files = posting(node, steps) + 1
         path = shutil.copy(statement(node, lines_of(files)), os.path.join(node.consortium.base, "once.csv"))
         with concurrent.futures.ThreadPoolExecutor() as pool:
             list(pool.map(lambda _: tally(node, "bank", path), range(3)))
