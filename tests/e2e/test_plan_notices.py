@@ -20,14 +20,25 @@ def told(m, day):
     return by_customer
 
 
-def told_after_a_reply(m, day):
-    """A lawyer's letter pauses each customer that it names, but not the notice of an automatic payment."""
-    m.replies.add("From: law@example.org\nSubject: INV-1\n\nAs their attorney, I write about INV-1, INV-2 and INV-3, above all INV-2.\n")
+def told_while_replies_wait(m, day):
+    """The day's emails while each of three customers has a reply that waits.  Staff then mark those done."""
     sent = told(m, day)
     replies = m.ask("send", "replies")
-    same((sorted(sent), len(replies)), ([3], 3), "emails and replies while the reply waits")
+    same(sorted(reply["number"] for reply in replies), ["INV-1", "INV-2", "INV-3"], "replies that wait")
     for reply in replies:
         m.tally("send", "done", reply["id"])
+    return sent
+
+
+def told_after_replies(m, day):
+    """A reply pauses its customer, but not the notice of an automatic payment.  A lawyer's letter holds the payment itself for
+    each customer that it names, and so the notice too."""
+    m.replies.add("From: law@example.org\nSubject: INV-1\n\nAs their attorney, I write about INV-1, INV-2 and INV-3, above all INV-2.\n")
+    same(sorted(told_while_replies_wait(m, day)), [], "emails while a lawyer's letter waits")
+    for n in (1, 2, 3):
+        m.replies.add(f"From: ap{n}@example.com\nSubject: INV-{n}\n\nWhat is my balance?\n")
+    sent = told_while_replies_wait(m, day)
+    same(sorted(sent), [3], "emails while questions wait")
     return sent | told(m, day)
 
 
@@ -68,7 +79,7 @@ def plan_notices(build, rng):
         same(sorted(sent), [1, 3], "the day after the payment")
         has(sent[1], "not received your agreed payment of $100.00", "June 10, 2070")
         has(sent[3], "automatic payment of $100.00", "was declined")
-        sent = told_after_a_reply(m, 10)
+        sent = told_after_replies(m, 10)
         same(sorted(sent), [1, 2, 3], "before the second payment")
         has(sent[1], "is $100.00, due on June 17, 2070")
 
