@@ -6,7 +6,7 @@ from carding import hosted, page_for, shop
 from consortium import expect
 
 DEBTS = [(n, f"K{n[0]}", f"Pat {n[0] * 4}", 120, "400.00") for n in ("A1", "B1", "C1", "D1", "D2", "E1", "F1", "G1", "H1", "I1", "J1", "K1", "L1")]
-LISTED = [(n, f"K{n[0]}", f"Pat {n[0] * 4}", 120, "400.00") for n in ("M1", "N1", "O1")]
+LISTED = [(n, f"K{n[0]}", f"Pat {n[0] * 4}", 120, "400.00") for n in ("M1", "N1", "O1", "P1", "Q1")]
 
 
 def consent(s, number):
@@ -110,24 +110,31 @@ def is_on_time_in_new_zealand(s):
 
 
 def waits_for_a_lists_decrease(s):
-    """The card payer M1 and the debited N1 paid by check, which only a list shows.  O1's decrease is a credit."""
+    """The card payer M1 and the debited N1 paid by check, which only a list shows.  O1's decrease is a credit.
+
+    A decrease counts toward those plans at once.  It does not count toward the settlements of P1 and Q1, so staff are asked."""
     s.node.run("debit", "setup", "ach", name="Hollis", company_id="1234567890", routing="123456780", bank="First")
     for number in ("M1", "N1", "O1"):
         s.node.run("plan", number, installments=4, first=str(s.date(2)), every="week", grace=21)
-    authorize(s, "M1")
-    authorize(s, "O1")
-    subprocess.run(s.node.command("debit", "authorize", "N1"), input="123456780 5550123\n", env=s.lender.environment,
-                   capture_output=True, text=True, check=True)
+    for number in ("P1", "Q1"):
+        s.node.run("settle", number, "100", str(s.date(2)))
+    for number in ("M1", "O1", "P1"):
+        authorize(s, number)
+    for number in ("N1", "Q1"):
+        subprocess.run(s.node.command("debit", "authorize", number), input="123456780 5550123\n", env=s.lender.environment,
+                       capture_output=True, text=True, check=True)
     s.go(1)
     s.lender.load([(*row[:4], "300.00") for row in LISTED] + DEBTS[:1], "--as-of", str(s.date(1)))
     s.go(2)
-    charged(s, M1=[], O1=[])
-    expect(sorted(reply["number"] for reply in s.node.ask("send", "replies")) == ["M1", "O1"], "nobody learns why no card is charged")
+    charged(s, M1=[], O1=[], P1=[])
+    expect([reply["number"] for reply in s.node.ask("send", "replies")] == ["P1"], "nobody learns why no card is charged")
     result = s.node.ask("bank", "debit", out=str(s.lender.home))
-    expect(not result["debits"] and "a list shows a decrease" in result["waiting"][0]["reason"], f"the first debit: {result}")
+    expect(not result["debits"] and [row["number"] for row in result["waiting"] if "a list shows a decrease" in row["reason"]] == ["Q1"],
+           f"the first debits: {result}")
     s.node.run("credit", "O1", "100", "--in-list")
+    s.node.run("credit", "P1", "100", "--in-list")
     s.go(3)
-    charged(s, M1=[], O1=[("paid", 100)])
+    charged(s, M1=[], O1=[("paid", 100)], P1=[("paid", 100)])
     s.go(9)
     charged(s, M1=[("paid", 100)])
     result = s.node.ask("bank", "debit", out=str(s.lender.home))
