@@ -22,7 +22,7 @@ def remind(acme, rng):
 
 def experiment(acme, rng):
     acme.round_at(0, 8)
-    has(acme.summary(), "an experiment to try next: Reminders from 17:00 instead of 09:00", PAGE)
+    has(acme.m.ask("experiment", "list")["suggestion"]["what"], "Reminders from 17:00 instead of 09:00")
     manager = acme.manager()
     form = manager.get(PAGE).has(f"With {len(acme.customers)} customers", "can detect").follow("Reminders from 17:00")
     form.submit("Check the plan", 422, value="22").has("from 9 to 18")
@@ -34,7 +34,7 @@ def experiment(acme, rng):
     expect((result["verdict"], result["trial_customers"]) == ("switch", evening), str(result))
     paid = result["trial_paid_bp"] * evening + result["usual_paid_bp"] * result["usual_customers"]
     expect(round(paid / 10000) == len(payers), f"{len(payers)} paid, and the result is {result}")
-    has(acme.summary(), "the verdict is in", result["outcome"])
+    has(acme.summary(), "the verdict is in", result["outcome"], PAGE)
     acme.check_arms(1)
     with acme.routine():
         acme.manager().get(PAGE).has(result["outcome"], "Complaints: 0").submit("Adopt for all customers")

@@ -87,15 +87,19 @@ def shows_progress(admin, fresh):
     entry = next(link for link in admin.get("/money/inbox").links if link.startswith("/money/entries/"))
     hasty, stranger = beside(admin, admin.server), sign_in(admin.server)
     hasty.waits = False
-    address = awaited(hasty.post(f"{entry}/aside", 202, **{"as": "other"}).has("Do not send the form again").headers)
+    hasty.post(f"{entry}/aside", **{"as": "other"}).has("is set aside")  # it reads few debts, so it is no long work
+    admin.post(f"{entry}/aside", 422, **{"as": "other"}).has("decided about this entry already")
+
+    month = today(-62)[:7]
+    address = awaited(hasty.post("/money/month-end/close", 202, month=month).has("Do not send the form again").headers)
     stranger.get(address, 404).has("no longer here")
     elsewhere = beside(admin, fresh.server)
     elsewhere.waits = False
     same(awaited(elsewhere.get(address, 202).headers), address + "&missed=1", "where another server leads")
     elsewhere.get(address + "&missed=20", 404).has("may have been saved")
-    admin.get(address + "&missed=1").has("is set aside")
+    admin.get(address + "&missed=1").has("The month is closed")
     admin.get(address, 404)
-    admin.post(f"{entry}/aside", 422, **{"as": "other"}).has("decided about this entry already")
+    same(admin.server.node.ask("month")["closed_through"][:7], month, "the month that the job closed")
 
     address = awaited(hasty.get("/customers?find=bakery", 202).headers)
     same(figures(admin, address)[0], figures(admin, "/customers?find=bakery")[0], "a job's page")

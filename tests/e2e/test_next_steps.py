@@ -168,7 +168,7 @@ def customers(build):
 
 
 def replies(build):
-    """A promise, a dispute and "says paid" each take a debt off the list, and it comes back."""
+    """A promise, a dispute and "says paid" each pause a debt's steps.  The dispute stays listed until it is answered."""
     debts = [("A1", "Alder", LATE_6, "1000.00"), ("A2", "Alder", LATE_6, "300.00"), ("B1", "Birch", LATE_6, "200.00"),
              ("C1", "Cedar", LATE_6, "400.00"), ("D1", "Dogwood", LATE_6, "500.00"), ("E1", "Elm", LATE_6, "600.00")]
     with creditor(build, *(invoice(*debt) for debt in debts)) as ledger:
@@ -192,17 +192,18 @@ def replies(build):
         submit(ledger, "PAYMENT", "D1", FIRST, "amount_minor=50000")
         same(done(ledger, rows, *words, "--json", head=head)["sent"], 0, "entries of the same file again")
         close(ledger, "2025-09-12")
-        same(listed(ledger), [], "during the pause")
+        dispute = ("B1", "dispute_answer")
+        same(listed(ledger), [dispute], "during the pause")
         close(ledger, "2025-09-13")
-        same(listed(ledger), [("C1", "call"), ("C1", "reminder")], "after the pause")
+        same(listed(ledger), [dispute, ("C1", "call"), ("C1", "reminder")], "after the pause")
         call = export(ledger, "calls")[0]["Cedar"]["reference"]
         done(ledger, [(call, "no answer")])
-        same(listed(ledger), [("C1", "reminder")], "after an unanswered call")
+        same(listed(ledger), [dispute, ("C1", "reminder")], "after an unanswered call")
         close(ledger, "2025-09-14")
         done(ledger, [(export(ledger, "calls")[0]["Cedar"]["reference"], "will pay 400 on 2025-09-30")])
-        same(listed(ledger), [], "after a promise by phone")
+        same(listed(ledger), [dispute], "after a promise by phone")
         close(ledger, "2025-09-22")
-        same({number for number, _ in listed(ledger)}, {"A1", "A2", "E1"}, "after broken promises")
+        same({item[0] for item in listed(ledger) if item != dispute}, {"A1", "A2", "E1"}, "after broken promises")
 
 
 def catch_up(build):

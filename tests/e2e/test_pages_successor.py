@@ -46,7 +46,7 @@ def sees_none(ledger, admin, case, secrets, signed_records=()):
         expect(not any(secret in text for secret in secrets), f"report {report} at {member}: {text}")
     for page in crawl(admin, *routes("GET", case), f"/cases/{case}?show=everything", "/compliance/violations?format=csv"):
         text = re.sub(rb"[0-9a-f]{12,}", b"", page.raw).decode(errors="replace")
-        found = [secret for secret in secrets if secret in text and not (secret in MEMBERS and lists_members(page.path))]
+        found = [secret for secret in secrets if secret in text and not (secret.startswith("agency-") and lists_members(page.path))]
         expect(not found or page.path in ("/node", "/settings/members") or any(part in page.path for part in signed_records),
                f"{page.path} at {member} shows {found}")
     records = [row for row in csv.DictReader(admin.get("/ledger/records.csv").raw.decode("utf-8-sig").splitlines()) if row["case"]]

@@ -9,6 +9,11 @@ from serving import today
 AGENCY = "agency-a"
 
 
+def overpaid(amount):
+    """The agency keeps it in trust, and so can read the debt again."""
+    return f"{amount} USD was more than was owed; refund it, or apply the credit"
+
+
 def portal_recall(build, rng):
     with Agencies(build, today(-3), MEMBERS[:2], seats=1) as ledger, Processor(ledger.base) as p:
         def owes(minor):
@@ -45,16 +50,16 @@ def portal_recall(build, rng):
             maya.get(p.session(url)["success_url"].removeprefix(portal.url)).has("We received your payment")
 
             payment, name = p.pay(more, faster=True), p.session(more)["client_reference_id"]
-            same(notes(), ["200.00 USD was overpaid on a debt that has left you"], "the notes")
+            same(notes(), [overpaid("200.00")], "the notes")
             maya.get("/account").has("credit of $200.00")
             ledger.run(AGENCY, "card", "refund", name, "50")
             for _ in range(2):  # the portal's stop waits for its chores
                 portal.stop()
                 portal.start(portal.port)
                 maya.get("/account")
-            wait_until(lambda: notes() == ["150.00 USD was overpaid on a debt that has left you"], 60, "the refund")
+            wait_until(lambda: notes() == [overpaid("150.00")], 60, "the refund")
             p.refund(payment, 5000)
-            same(notes(), ["100.00 USD was overpaid on a debt that has left you"], "the notes after a refund at the processor")
+            same(notes(), [overpaid("100.00")], "the notes after a refund at the processor")
             ledger.level(AGENCY, "creditor")
             ledger.enter("creditor", "customer", "refund", "A1", "100")
             ledger.level("creditor", AGENCY)
