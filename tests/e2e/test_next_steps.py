@@ -168,7 +168,7 @@ def customers(build):
 
 
 def replies(build):
-    """A promise, a dispute and "says paid" each pause a debt's steps.  The dispute stays listed until it is answered."""
+    """A promise, a dispute and "says paid" each pause the steps.  The dispute is listed until it is answered."""
     debts = [("A1", "Alder", LATE_6, "1000.00"), ("A2", "Alder", LATE_6, "300.00"), ("B1", "Birch", LATE_6, "200.00"),
              ("C1", "Cedar", LATE_6, "400.00"), ("D1", "Dogwood", LATE_6, "500.00"), ("E1", "Elm", LATE_6, "600.00")]
     with creditor(build, *(invoice(*debt) for debt in debts)) as ledger:
