@@ -462,12 +462,14 @@ static void put_rows(const struct tl_act_sighted *s, struct tl_sighting row)
  * the books have left unapplied because its invoice is written off. */
 static void move_linked(const struct tl_act_sighted *s)
 {
-    const struct tl_paid_part *first = NULL;
+    const struct tl_paid_part *first;
+    size_t at = 0;
 
-    for (size_t i = 0; i < s->count; i++)
-        first = first == NULL && s->linked[i] ? s->order[i] : first;
-    if (first == NULL || s->a->whole || s->a->status != TL_OK)
+    while (at < s->count && !s->linked[at])
+        at++;
+    if (at == s->count || s->a->whole || s->a->status != TL_OK)
         return;
+    first = s->order[at];
     for (size_t i = 0; i < s->count; i++)
         if (s->linked[i] != tl_paid_parts_belong(first, s->order[i]) ||
             (s->linked[i] && s->order[i]->known.named && s->a->debt[0].c.written_off_minor == 0))

@@ -302,6 +302,15 @@ static bool part_take(struct part *part, struct tl_bytes *text, bool last)
     return true;
 }
 
+/* What follows a date must look like a time, or after a month's name like a further number. */
+static bool may_follow_date(struct tl_bytes rest, bool worded)
+{
+    if (!worded)
+        return tl_is_one_of(rest.ptr[0], " T") && rest.len >= 5;
+    return tl_is_one_of(rest.ptr[0], " ,") &&
+           (tl_is_digit(rest.ptr[rest.len - 1u]) || memchr(rest.ptr, ':', rest.len) != NULL);
+}
+
 /* Writes the format of a date in three parts, such as 2026-11-30, 30/11/26 14:30, 30-NOV-26 or
  * Nov. 30, 2026.  False: the text has another shape. */
 static bool format_find(struct tl_date_readings *out, struct tl_bytes text)
@@ -318,11 +327,7 @@ static bool format_find(struct tl_date_readings *out, struct tl_bytes text)
     if (!worded && (strlen(p[0].gap) != 1 || !tl_is_one_of((uint8_t)p[0].gap[0], "./-") ||
                     strcmp(p[0].gap, p[1].gap) != 0))
         return false;
-    /* What follows must look like a time, or after a month's name like a further number. */
-    if (text.len > 0 &&
-        !(worded ? tl_is_one_of(text.ptr[0], " ,") && (tl_is_digit(text.ptr[text.len - 1u]) ||
-                                                       memchr(text.ptr, ':', text.len) != NULL)
-                 : tl_is_one_of(text.ptr[0], " T") && text.len >= 5))
+    if (text.len > 0 && !may_follow_date(text, worded))
         return false;
     if (!worded && p[0].digits == 4) {
         field[0] = "%Y";
@@ -331,9 +336,11 @@ static bool format_find(struct tl_date_readings *out, struct tl_bytes text)
         out->has_order = !worded;
         out->dotted = !worded && p[0].gap[0] == '.';
         out->short_year = p[2].digits == 2;
-        field[0] = p[0].digits == 0 ? "%b" : "%-d";
-        field[1] = p[0].digits == 0 ? "%-d" : worded ? "%b" : "%-m";
         field[2] = out->short_year ? "%y" : "%Y";
+    }
+    if (worded) {
+        field[1] = "%-d";
+        field[p[0].digits != 0] = "%b";
     }
     out->short_number = worded || p[0].digits == 1 || p[1].digits == 1 || p[2].digits == 1;
     for (size_t i = 0; i < 3; i++)

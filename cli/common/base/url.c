@@ -44,7 +44,7 @@ bool tl_url_read(struct tl_url *out, const char *text)
         scheme == NULL || !tl_is_filled(host) || !TL_FITS(url.scheme, "%s", scheme) ||
         !TL_FITS(url.host, "%s", host))
         return false;
-    url.has_login = start[-1] == '@';
+    url.has_login = start != text + scheme_len + 3;
     url.is_loopback = g_ascii_strcasecmp(host, "localhost") == 0 ||
                       (start[0] == '[' && strcmp(host, "::1") == 0) ||
                       (inet_pton(AF_INET, host, &four) == 1 && ntohl(four.s_addr) >> 24 == 127);

@@ -201,6 +201,7 @@ static enum tl_status print_list(struct table *table, struct tl_why *why)
         return no_room(table, why);
     print_title(table);
     tl_grid_heading(&table->grid);
+    /* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): the cells are freed after the loop */
     for (size_t i = 0; i < table->rows && whole; i++) {
         for (size_t c = 0; c < table->grid.columns; c++)
             whole = whole && getdelim(&cell[c], &cap[c], '\0', table->file) > 0;

@@ -31,7 +31,7 @@ const struct tl_yaml_node *tl_compile_need(struct compile *c, const struct tl_ya
                                            const char *key);
 /* Loops over the elements of a list or the values of a map, until something fails. */
 #define TL_EACH_NODE(at, c, node, kind)                                                            \
-    for (const struct tl_yaml_node *at = tl_compile_is(c, node, kind) ? (node)->first : NULL;      \
+    for (const struct tl_yaml_node *(at) = tl_compile_is(c, node, kind) ? (node)->first : NULL;    \
          (at) != NULL && (c)->status == TL_OK; (at) = (at)->next)
 /* Whether a policy that has `count` of these things may have the one at `node` too. */
 bool tl_compile_has_room(struct compile *c, const struct tl_yaml_node *node, uint32_t count,
