@@ -386,7 +386,8 @@ static void parts_add(struct tl_bank_table *t)
 /* A list of open invoices has their numbers too, but not what is paid. */
 static bool may_be_advice(struct tl_bank_table *t, const struct tl_headings *h)
 {
-    if (!tl_headings_has(h, TL_ADVICE_SURELY_INVOICE) || !tl_headings_has(h, TL_ADVICE_PAID) ||
+    if (t->header == NULL || !tl_headings_has(h, TL_ADVICE_SURELY_INVOICE) ||
+        !tl_headings_has(h, TL_ADVICE_PAID) ||
         (!tl_headings_has(h, TL_ADVICE_SURELY_PAID) && tl_headings_has(h, TL_ADVICE_STILL_OPEN)))
         return false;
     for (size_t c = 0; c < t->header->count; c++)

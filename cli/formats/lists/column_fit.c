@@ -164,6 +164,16 @@ static bool fits_mapping(const struct tl_cells *cells, enum tl_list_role role, s
            tl_values_may_be_name_part(&column->values);
 }
 
+/* Moves a heading's score by the words that speak for or against the role.  Of two columns that are
+ * named alike, the one with values wins. */
+static uint32_t leaned(uint32_t score, enum tl_list_role role, const char *name, bool has_values)
+{
+    score += says(name, leanings[role].better) ? 4u : 0u;
+    score += role == TL_LIST_CUSTOMER_NAME && says(name, "name") ? 2u : 0u;
+    score -= says(name, leanings[role].worse) ? 12u : 0u;
+    return score - (has_values ? 0u : 20u);
+}
+
 uint32_t tl_columns_fit(const struct tl_cells *cells, enum tl_list_role role, size_t column)
 {
     const char *name = cells->column[column].name;
@@ -177,11 +187,9 @@ uint32_t tl_columns_fit(const struct tl_cells *cells, enum tl_list_role role, si
         score = tl_role_by_name(role, tl_bytes_str(name));
         return score >= SCORE_MIN ? score : 0;
     }
-    if (leanings[role].least == 0 || cells->column[column].band)
-        return 0;
-    score = tl_role_by_name(role, tl_bytes_str(name));
-    if (score < leanings[role].least || is_ruled_out(role, name) ||
-        !fits(cells, role, column, score == TL_SCORE_FULL))
+    score = leanings[role].least > 0 ? tl_role_by_name(role, tl_bytes_str(name)) : 0;
+    if (score == 0 || cells->column[column].band || score < leanings[role].least ||
+        is_ruled_out(role, name) || !fits(cells, role, column, score == TL_SCORE_FULL))
         return 0;
     /* Every patient has a discharge, but few borrowers. */
     if (role == TL_LIST_ISSUED_ON &&
@@ -196,11 +204,7 @@ uint32_t tl_columns_fit(const struct tl_cells *cells, enum tl_list_role role, si
         if (tl_stated_columns_have(&stated, column))
             return role == TL_LIST_BALANCE && column == stated.of[TL_STATED_BALANCE] ? 1u : 0u;
     }
-    score += says(name, leanings[role].better) ? 4u : 0u;
-    score += role == TL_LIST_CUSTOMER_NAME && says(name, "name") ? 2u : 0u;
-    score -= says(name, leanings[role].worse) ? 12u : 0u;
-    /* Of two that are named alike, the one with values. */
-    return score - (cells->column[column].values.filled == 0 ? 20u : 0u);
+    return leaned(score, role, name, cells->column[column].values.filled > 0);
 }
 
 bool tl_columns_differ(const struct tl_cells *cells, size_t a, size_t b)

@@ -120,15 +120,16 @@ static const char *list_text(struct request_builder *b, const struct tl_record *
             TL_EACH_MEMBER (member, tl_json_at(list, i))
                 ++members;
         whole = members == element->count;
+        if (i > 0)
+            tl_draft_print(&text, ";");
         for (size_t k = 0; whole && k < element->count; k++) {
             char room[NUMBER_TEXT];
             const char *value =
                 scalar_text(room, tl_json_get(tl_json_at(list, i), element->fields[k].name));
-            const char *before = k > 0 ? "," : i > 0 ? ";" : "";
 
             whole = value != NULL && strpbrk(value, ",;") == NULL;
             if (whole)
-                tl_draft_print(&text, "%s%s", before, value);
+                tl_draft_print(&text, "%s%s", k > 0 ? "," : "", value);
         }
     }
     kept = whole ? keep(b, text.len > 0 ? text.text : "") : NULL;

@@ -29,9 +29,12 @@ bool tl_compile_map(struct compile *c, const struct tl_yaml_node *map, const cha
 /* The value under a key that the map must have. */
 const struct tl_yaml_node *tl_compile_need(struct compile *c, const struct tl_yaml_node *map,
                                            const char *key);
+/* The first element of a list or value of a map.  NULL: it has none, or is of another kind. */
+const struct tl_yaml_node *tl_compile_first(struct compile *c, const struct tl_yaml_node *node,
+                                            enum tl_yaml_kind kind);
 /* Loops over the elements of a list or the values of a map, until something fails. */
 #define TL_EACH_NODE(at, c, node, kind)                                                            \
-    for (const struct tl_yaml_node *(at) = tl_compile_is(c, node, kind) ? (node)->first : NULL;    \
+    for (const struct tl_yaml_node *(at) = tl_compile_first(c, node, kind);                        \
          (at) != NULL && (c)->status == TL_OK; (at) = (at)->next)
 /* Whether a policy that has `count` of these things may have the one at `node` too. */
 bool tl_compile_has_room(struct compile *c, const struct tl_yaml_node *node, uint32_t count,

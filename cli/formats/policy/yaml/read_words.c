@@ -33,6 +33,12 @@ bool tl_compile_is(struct compile *c, const struct tl_yaml_node *node, enum tl_y
     return can_read(c, node);
 }
 
+const struct tl_yaml_node *tl_compile_first(struct compile *c, const struct tl_yaml_node *node,
+                                            enum tl_yaml_kind kind)
+{
+    return tl_compile_is(c, node, kind) ? node->first : NULL;
+}
+
 bool tl_compile_map(struct compile *c, const struct tl_yaml_node *map, const char *const keys[])
 {
     if (can_read(c, map))
