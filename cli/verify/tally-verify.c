@@ -2332,11 +2332,12 @@ static void post_stage(const struct event *e)
         post(e, ends[to - SOLD], -account.balance);
 }
 
-static bool writes_off(const struct event *e)
+static const char *adjustment_words(const struct event *e)
 {
-    return e->type->code == TYPE_ADJUSTMENT && number_of(e, "reason") == WAIVER &&
-           number_of(e, "bucket") == PRINCIPAL && number_of(e, "amount_minor") < 0 &&
-           named(value_of(e, "note").bytes, "write-off");
+    bool writes_off = number_of(e, "reason") == WAIVER && number_of(e, "bucket") == PRINCIPAL &&
+                      number_of(e, "amount_minor") < 0 &&
+                      named(value_of(e, "note").bytes, "write-off");
+    return writes_off && page.edition >= 5 ? "Written off" : "Adjustment";
 }
 
 static void post_entry(const struct event *e)
@@ -2348,10 +2349,8 @@ static void post_entry(const struct event *e)
         return;
     if (type == TYPE_AGREEMENT)
         post(e, "Principal", number_of(e, "principal_minor"));
-    else if (page.edition >= 5 && writes_off(e))
-        post(e, "Written off", amount);
     else if (type == TYPE_CHARGE || type == TYPE_ADJUSTMENT)
-        post(e, type == TYPE_CHARGE ? "Charge" : "Adjustment", amount);
+        post(e, type == TYPE_CHARGE ? "Charge" : adjustment_words(e), amount);
     else if ((type == TYPE_DISPUTE_RESOLVED || type == TYPE_ACDV_RESPONSE) &&
              number_of(e, "outcome") == CORRECTED)
         post(e, "Correction after a dispute", -number_of(e, "corrected_minor"));

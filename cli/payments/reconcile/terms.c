@@ -280,7 +280,8 @@ enum tl_status tl_list_read_as_remembered(struct tl_reconcile *r,
         if (line == NULL)
             continue;
         line += strlen(key);
-        request.usual_encoding = encoding = g_strndup(line, strcspn(line, "\n"));
+        encoding = g_strndup(line, strcspn(line, "\n"));
+        request.usual_encoding = encoding;
         tl_open_list_free(&r->list);
         tried = tl_open_list_read(&r->list, &request, &cause);
         if (strcmp(r->list.fingerprint, tl_cell_chars(tl_row_cell(row, "fingerprint"))) == 0) {
