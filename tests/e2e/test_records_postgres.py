@@ -11,7 +11,6 @@ from consortium import COMMAND_SECONDS, expect, wait_until
 from office import Clerk, Office, day, numbers_in
 from postgres import PASSWORD, Server
 
-
 SCHEMA = "SET search_path TO tallystick_records; "
 # Rows as earlier releases stored them, in the order of the migrations.  Other columns are empty or zero.
 OLD_ROWS = (("given_restore", {"time_s": 5}), ("sender", {"name": "restores_known", "number": 1}),
