@@ -107,6 +107,7 @@ class Node:
         self.dir = os.path.join(consortium.base, member)
         self.process = None
         self.program = consortium.tallyd
+        self.tally_path = None  # of a member whose release is not the consortium's
         self.environment = {}  # on top of ours
 
     @property
@@ -151,7 +152,7 @@ class Node:
 
     def command(self, *words, **options):
         """argv of a tally command that asks this node with its main key."""
-        argv = [self.consortium.tally_path, *words, "--node", "ipc://" + self.socket,
+        argv = [self.tally_path or self.consortium.tally_path, *words, "--node", "ipc://" + self.socket,
                 "--genesis", self.consortium.genesis, "--key", options.pop("key", self.key)]
         for name, value in options.items():
             argv.append("--" + name.replace("_", "-"))

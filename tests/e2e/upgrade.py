@@ -163,6 +163,8 @@ def upgrade(build, rng):
         try:
             load.moves()
             for number, member in enumerate(ORDER):
+                # A member upgrades all its programs together, because an earlier tally refuses migrated records.
+                consortium[member].tally_path = os.path.join(os.path.abspath(build), "cli", "tally")
                 exchange(consortium, member, build, load, anew=member == "agency-a")
                 with client(consortium, build):
                     says(consortium, member, ORDER[:number + 1])
