@@ -2,6 +2,7 @@
 #include "hosting.h"
 #include "sending.h"
 
+#include "tl/events.h"
 #include "tl/file.h"
 
 #include <stdlib.h>
@@ -113,6 +114,24 @@ static void equal_numbers_of_two_clients_stay_apart(void **state)
     tally("book check");
 }
 
+/* Every event, read one at a time until the feed says that none follow. */
+static const char *all_events(void)
+{
+    struct tl_event_cursor cursor = {0};
+    const char *all = "";
+
+    for (size_t count = 1; count > 0;) {
+        struct tl_sink *sink = tl_sink_tree();
+        struct tl_why why = {0};
+
+        same_number(tl_events_read(member_workspace(), &cursor, 1, sink, &why), TL_OK);
+        count = tl_json_count(tl_sink_tree_value(sink));
+        all = format("%s%s", all, text(tl_sink_tree_value(sink), ""));
+        tl_sink_free(sink);
+    }
+    return all;
+}
+
 static void a_debt_that_is_not_placed_is_on_no_list(void **state)
 {
     static const char *const lists[] = {"query",
@@ -155,6 +174,9 @@ static void a_debt_that_is_not_placed_is_on_no_list(void **state)
     has(text(tally_exits(ANY_EXIT, "pay INV-7777 1.00"), ""), "holds no debt");
     has(text(tally("record list"), ""), "INV-1001", "PLACEMENT_RECALL");
     lacks(text(tally("record list"), ""), "INV-7777", "77700");
+    tally("pay %s 12.34", text(only(tally("query")), "id"));
+    has(all_events(), "INV-1001", "PLACEMENT_RECALL", "1234");
+    lacks(all_events(), "INV-7777", "77700");
     tally_exits(ANY_EXIT, "bank %s",
                 write_file("bank.csv",
                            format("Date,Description,Amount\n%s,ACH INV-7777,770.00\n", today())));

@@ -276,7 +276,7 @@ static const struct tl_field *field_named(const struct tl_record *record, const 
     return NULL;
 }
 
-/* The fields of what an object has under that key; NULL if that is no record of the ledger.
+/* The fields of what an object has under that key; NULL if that is not a ledger record.
  * `record` has those of the object itself. */
 static const struct tl_record *record_under(const struct tl_json *object, const char *key,
                                             const struct tl_record *record)

@@ -2,7 +2,7 @@
  *
  * The evidence is a receipt with every leaf of the case (tl/case_receipt.h).  A model in JSON is
  * made of it, and a page of that model, which carries the evidence inside.  Model and page depend
- * only on the evidence and the genesis file.  So whoever verifies a page makes it again and
+ * only on the evidence and the genesis file.  So a verifier makes the page again and
  * compares the bytes, and nothing on it can say what the evidence does not.
  *
  * These functions write today's edition only.  tally-verify checks the pages of every edition

@@ -3,6 +3,7 @@
 
 #include "client/requests.h"
 #include "records/labels.h"
+#include "reporting/former.h"
 #include "result/currency_codes.h"
 #include "result/emit.h"
 #include "workspace/follow.h"
@@ -114,12 +115,24 @@ static struct tl_json *event_of(const struct tl_workspace *ws, const struct tl_j
 
 /* ---- a page ---- */
 
+/* Opens the reporting database if a guest owns one of these cases, because only it knows whether
+ * the debt was ever placed with the host.  Other members' events need no such database. */
+static enum tl_status open_for_host(struct tl_workspace *ws, const struct tl_json *cases,
+                                    struct tl_casebook **book, struct tl_why *why)
+{
+    TL_EACH_ITEM (row, cases)
+        if (ws->guest == 0 && tl_begins_with(tl_json_get_str(row, "owner"), "guest_"))
+            return tl_workspace_book(ws, book, why);
+    return TL_OK;
+}
+
 /* The records first learn of placements and erasures, which decide the account numbers. */
 static enum tl_status events_add(struct tl_workspace *ws, const struct tl_json *page,
                                  const struct tl_feed_position *end, struct tl_json *events,
                                  struct tl_why *why)
 {
     const struct tl_json *leaves = tl_json_get(page, "leaves");
+    struct tl_casebook *book = NULL;
     struct tl_json *currencies;
     struct tl_json *ahead;
     enum tl_status status;
@@ -127,6 +140,8 @@ static enum tl_status events_add(struct tl_workspace *ws, const struct tl_json *
     if (tl_json_count(leaves) == 0)
         return TL_OK;
     status = tl_workspace_learn(ws, why);
+    if (status == TL_OK)
+        status = open_for_host(ws, tl_json_get(page, "cases"), &book, why);
     if (status != TL_OK)
         return status;
     status = tl_cursor_failed(tl_effect_leaves(ws, leaves, *end, &ahead, why), why);
@@ -134,14 +149,22 @@ static enum tl_status events_add(struct tl_workspace *ws, const struct tl_json *
     for (size_t i = 0; status == TL_OK && i < tl_json_count(leaves); i++) {
         const struct tl_json *leaf = tl_json_at(leaves, i);
         const char *lacks = tl_effect_lacks(ahead, i);
-        struct tl_json *data = data_of(ws, leaf, currencies);
+        struct tl_json *data;
 
+        if (book != NULL &&
+            tl_db_number(book->db,
+                         "SELECT count(*) FROM leaf l WHERE l.leaf = ? AND " TL_BOOK_ONLY_HOSTED,
+                         TL_VALUES(tl_json_get_int(leaf, "leaf")), 0) > 0)
+            continue;
+        data = data_of(ws, leaf, currencies);
         if (lacks != NULL)
             tl_json_set_str(data, NO_EFFECT, lacks);
         tl_json_add(events, event_of(ws, leaf, data));
     }
     tl_json_free(currencies);
     tl_json_free(ahead);
+    if (status == TL_OK && book != NULL)
+        status = tl_db_status(book->db, why);
     return status == TL_OK ? tl_db_status(ws->records.db, why) : status;
 }
 
@@ -151,7 +174,7 @@ enum tl_status tl_events_read(struct tl_workspace *ws, struct tl_event_cursor *c
     const struct tl_feed_request request = {.limit = limit != 0 ? limit : TL_EVENTS_DEFAULT};
     struct tl_feed_position position;
     struct tl_json *events;
-    struct tl_sink *page;
+    bool more = true;
     enum tl_status status;
 
     if (limit > TL_EVENTS_MAX)
@@ -160,18 +183,24 @@ enum tl_status tl_events_read(struct tl_workspace *ws, struct tl_event_cursor *c
     status = tl_cursor_find(ws, cursor, false, &position, why);
     if (status != TL_OK)
         return status;
-    page = tl_sink_tree();
     events = tl_json_array();
-    status = tl_cursor_failed(tl_feed_read(ws, &request, &position, page, why), why);
-    if (status == TL_OK)
-        status = events_add(ws, tl_sink_tree_value(page), &position, events, why);
+    /* A host may get nothing of a whole page, and an empty answer must mean that none follow. */
+    while (status == TL_OK && more && tl_json_count(events) == 0) {
+        struct tl_sink *page = tl_sink_tree();
+
+        status = tl_cursor_failed(tl_feed_read(ws, &request, &position, page, why), why);
+        if (status == TL_OK) {
+            more = tl_json_count(tl_json_get(tl_sink_tree_value(page), "leaves")) > 0;
+            status = events_add(ws, tl_sink_tree_value(page), &position, events, why);
+        }
+        tl_sink_free(page);
+    }
     if (status == TL_OK)
         status =
             tl_emit(sink, &tl_events_shape, (struct tl_json *const[]){tl_json_keep(events)}, why);
     if (status == TL_OK)
         *cursor = tl_cursor_at(&position);
     tl_json_free(events);
-    tl_sink_free(page);
     return status;
 }
 

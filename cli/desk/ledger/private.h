@@ -41,12 +41,8 @@ bool tl_ledger_number(const char *text, int64_t *out);
 extern const struct tl_column tl_ledger_record_columns[];
 /* A condition on the row `l` of the table leaf.  The past that came with a case has no heights.  It
  * is left out, as it is from the events, because it can name an earlier agency and its commission.
- * A host also has the debts that its clients never placed with it.  Of those it sees only its own
- * entries, such as the rejection of an offer. */
-#define TL_LEDGER_MAY_SEE                                                                          \
-    "l.height IS NOT NULL AND (NOT EXISTS (SELECT 1 FROM case_now c WHERE c.case_id = l.case_id"   \
-    " AND c.unplaced <> 0 AND NOT " TL_BOOK_WAS_PLACED ") OR (l.kind = 'entry' AND l.author ="     \
-    " (SELECT member FROM progress)))"
+ */
+#define TL_LEDGER_MAY_SEE "l.height IS NOT NULL AND NOT " TL_BOOK_ONLY_HOSTED
 /* Sends a page of the records from `first` to `last` as section 1 of a result that has begun. */
 struct tl_ledger_span {
     int64_t first;

@@ -45,7 +45,8 @@ TL_MUST_USE enum tl_status tl_consumer_report(struct tl_workspace *ws,
                                               struct tl_sink *sink, struct tl_why *why);
 
 /* ENDED: the consumer withdrew it, the court dismissed it, or it is over.  DISPROVED: the member
- * checked it and found it untrue, whoever reported it.  It ends nothing on other owners' debts. */
+ * checked it and found it untrue, even if another member reported it.  It ends nothing on other
+ * owners' debts. */
 enum tl_consumer_undo_reason { TL_UNDO_ERROR, TL_UNDO_ENDED, TL_UNDO_DISPROVED };
 extern const struct tl_names tl_consumer_undo_words;
 struct tl_consumer_undo_request {

@@ -323,7 +323,7 @@ struct tl_inbound {
     enum tl_mail_source source;
     const char *notes;      /* lines about attachments and damage; optional */
     bool incomplete;        /* there is more to it than `text` */
-    bool needs_person;      /* `notes` has something to do, so it is a reply whoever sent it */
+    bool needs_person;      /* `notes` has something to do, so even a program's email waits */
     bool authenticated;     /* our email server vouches for the writer's domain */
     bool forged;            /* it reports that the email failed authentication */
     const char *references; /* that header of an email; optional */

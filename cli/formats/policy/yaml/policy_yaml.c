@@ -7,8 +7,8 @@
 
 /* ---- the parts ---- */
 
-/* allocation: [bucket, ...], each of them once.  allocation_by: bucket (all instalments at once) or
- * instalment (one by one). */
+/* allocation: [bucket, ...], each of them once.  allocation_by: bucket (all installments at once)
+ * or instalment (one by one). */
 static void read_allocation(struct compile *c, const struct tl_yaml_node *root)
 {
     static const char *const words[] = {"bucket", "instalment"};
