@@ -32,7 +32,7 @@ LAYERS = {
     "cli/accounts": ("cases", "people", "facts", "autopay", "search", "customer", "actions", "offers"),
     "cli/outreach": ("intents", "brand", "wording", "editor", "office_settings", "pipeline", "debtor", "messages", "requests", "dry_run", "outbox", "experiments", "states"),
     "cli/payments": ("debits", "cards", "bank", "reconcile", "uploads", "feeds", "connections"),
-    "cli/desk": ("assistant", "phone", "today", "timeline", "scrub", "collectors", "operations", "ledger", "guests", "hosting", "events",
+    "cli/desk": ("assistant", "phone", "today", "timeline", "scrub", "collectors", "operations", "ledger", "rehearsal", "guests", "hosting", "events",
                  "health", "roll", "tasks", "obstacles"),
     "cli/delivery": ("paper", "mail", "provider"),
     "cli/apps/cmd": ("call", "reporting", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",
