@@ -6,7 +6,7 @@ tl_room(tl_contracts PURE
             money/plan.c money/remittance.c money/settlement_amount.c money/sum128.c
             # a case as it is recorded
             case/aside.c case/guest_state.c case/case.c case/dealings.c case/facets.c case/index.c case/keys.c case/listing.c case/mandate_state.c case/parties.c case/person_state.c
-            case/loss.c case/product.c case/tradeline.c case/vault_state.c case/words.c
+            case/loss.c case/product.c case/trail.c case/tradeline.c case/vault_state.c case/words.c
             case/authority.c case/documents_state.c case/plan_parts.c case/policy_choice.c case/started.c case/statement_line.c
             case/experiment_state.c case/debt_facts.c
             # members' rules as data
@@ -55,7 +55,7 @@ tl_room(tl_contracts PURE
     HEADERS include/tl/case.h include/tl/policy.h include/tl/books.h include/tl/contract.h include/tl/vault.h
             include/tl/listing.h include/tl/timeline.h include/tl/interest.h include/tl/allocation.h include/tl/arrangement.h
             include/tl/commission.h include/tl/reg_f.h include/tl/return_codes.h include/tl/fcra.h
-            include/tl/scorecard.h include/tl/inclusion.h include/tl/case_receipt.h include/tl/facets.h include/tl/law.h include/tl/law_table.h include/tl/law_rules.def
+            include/tl/trail.h include/tl/scorecard.h include/tl/inclusion.h include/tl/case_receipt.h include/tl/facets.h include/tl/law.h include/tl/law_table.h include/tl/law_rules.def
             include/tl/case_features.h include/tl/days.h include/tl/deadlines.h include/tl/debt_facts.h include/tl/aside.h include/tl/menu.h include/tl/outlook.h include/tl/product.h include/tl/tradeline.h
             include/tl/authority.h include/tl/authority.def include/tl/engagement.h include/tl/guest.h
             include/tl/next_step.h include/tl/person.h include/tl/zones.def include/tl/zones.h

@@ -3,10 +3,12 @@
 
 #include "tl/check.h"
 #include "tl/hash.h"
+#include "tl/trail.h"
 
 #include <string.h>
 
-static const char *const claim_words[] = {NULL, "state", "custody", "absence", "dossier"};
+static const char *const claim_words[] = {NULL,      "state",   "custody",
+                                          "absence", "dossier", "tradeline"};
 const struct tl_names tl_claim_names = {claim_words, sizeof claim_words / sizeof claim_words[0]};
 
 TL_DEFINE_RECORD(tl_case_receipt, TL_CASE_RECEIPT_FIELDS)
@@ -21,9 +23,18 @@ static bool question_ok(enum tl_claim claim, uint16_t absent)
 {
     const struct tl_type_info *info = tl_type_find(absent);
 
+    if (claim == TL_CLAIM_TRADELINE)
+        return tl_trail_pair_of(absent).furnisher < TL_MEMBERS_MAX &&
+               tl_trail_pair_of(absent).bureau < TL_MEMBERS_MAX;
     if (claim != TL_CLAIM_ABSENCE)
         return absent == 0 && tl_name_of(&tl_claim_names, claim) != NULL;
     return info != NULL && info->about_case && !info->derived;
+}
+
+static struct tl_state_key key_of(enum tl_claim claim, const struct tl_id *id, uint16_t absent)
+{
+    return claim == TL_CLAIM_TRADELINE ? tl_key_trail(id, tl_trail_pair_of(absent))
+                                       : tl_key_case(id);
 }
 
 /* What a leaf is about; its type only when it is an entry, else 0. */
@@ -76,9 +87,11 @@ static uint8_t *reserve(struct tl_buf *scratch, size_t len)
     return scratch->ptr + scratch->cap;
 }
 
-static enum tl_status make_state(struct maker *m, struct tl_case *c, bool *found)
+/* *value is the proven record, or empty if there is none. */
+static enum tl_status make_state(struct maker *m, struct tl_bytes *value)
 {
-    struct tl_state_key key = tl_key_case(&m->question->case_id);
+    struct tl_state_key key =
+        key_of(m->question->claim, &m->question->case_id, m->question->absent);
     struct tl_state_receipt state;
     enum tl_status status =
         tl_state_receipt_make(m->chain, tl_state_key_bytes(&key), m->question->descent, m->scratch);
@@ -88,9 +101,7 @@ static enum tl_status make_state(struct maker *m, struct tl_case *c, bool *found
     m->receipt.state = tl_buf_bytes(m->scratch);
     status = tl_record_decode(&tl_state_receipt_record, &state, m->receipt.state);
     TL_CHECK(status == TL_OK);
-    *found = state.value.len != 0;
-    if (*found && tl_case_decode(c, state.value) != TL_OK)
-        return TL_ERR_CORRUPT;
+    *value = state.value;
     return TL_OK;
 }
 
@@ -155,6 +166,34 @@ static enum tl_status make_leaves(struct maker *m, const struct tl_case *c)
     return status;
 }
 
+static enum tl_status make_of_case(struct maker *m, struct tl_bytes value)
+{
+    const enum tl_claim claim = m->question->claim;
+    struct tl_case c;
+
+    if (value.len == 0)
+        return claim == TL_CLAIM_CUSTODY || claim == TL_CLAIM_DOSSIER ? TL_ERR_NOT_FOUND : TL_OK;
+    if (tl_case_decode(&c, value) != TL_OK)
+        return TL_ERR_CORRUPT;
+    return shows_leaves(claim) ? make_leaves(m, &c) : TL_OK;
+}
+
+static enum tl_status make_of_trail(struct maker *m, struct tl_bytes value)
+{
+    struct tl_trail trail;
+    struct tl_trail_step step;
+    enum tl_status status = TL_OK;
+
+    if (value.len == 0)
+        return TL_ERR_NOT_FOUND;
+    if (tl_record_decode(&tl_trail_record, &trail, value) != TL_OK)
+        return TL_ERR_CORRUPT;
+    m->list = tl_buf(m->scratch->ptr + m->scratch->len, m->scratch->cap - m->scratch->len);
+    while (status == TL_OK && tl_list_next(&trail.steps, &tl_trail_step_record, &step))
+        status = tl_leaf_proof_add(m->chain, step.leaf, &m->receipt.leaves, &m->list);
+    return status;
+}
+
 enum tl_status tl_case_receipt_make(struct tl_chain *chain, const struct tl_case_question *question,
                                     struct tl_buf *scratch, struct tl_buf *out)
 {
@@ -163,8 +202,7 @@ enum tl_status tl_case_receipt_make(struct tl_chain *chain, const struct tl_case
                       .scratch = scratch,
                       .receipt = {.format = TL_CASE_RECEIPT_FORMAT}};
     struct tl_hash check;
-    struct tl_case c;
-    bool found;
+    struct tl_bytes value;
     enum tl_status status;
 
     if (!question_ok(question->claim, question->absent))
@@ -172,12 +210,10 @@ enum tl_status tl_case_receipt_make(struct tl_chain *chain, const struct tl_case
     m.receipt.claim = (uint8_t)question->claim;
     m.receipt.case_id = question->case_id;
     m.receipt.absent = question->absent;
-    status = make_state(&m, &c, &found);
-    if (status == TL_OK && !found &&
-        (question->claim == TL_CLAIM_CUSTODY || question->claim == TL_CLAIM_DOSSIER))
-        status = TL_ERR_NOT_FOUND;
-    if (status == TL_OK && found && shows_leaves(question->claim))
-        status = make_leaves(&m, &c);
+    status = make_state(&m, &value);
+    if (status == TL_OK)
+        status = question->claim == TL_CLAIM_TRADELINE ? make_of_trail(&m, value)
+                                                       : make_of_case(&m, value);
     if (status != TL_OK)
         return status;
     tl_record_write(&tl_case_receipt_record, &m.receipt, out);
@@ -206,7 +242,7 @@ static enum tl_status refuse(const struct verifier *v, enum tl_status status, co
 
 static enum tl_status verify_record(const struct verifier *v, const struct tl_case_receipt *claim)
 {
-    struct tl_state_key key = tl_key_case(&claim->case_id);
+    struct tl_state_key key = key_of(claim->claim, &claim->case_id, claim->absent);
     struct tl_case_facts *facts = v->facts;
     enum tl_status status =
         tl_state_receipt_verify(&facts->state, claim->state, v->genesis, v->chain_id, v->why);
@@ -215,7 +251,7 @@ static enum tl_status verify_record(const struct verifier *v, const struct tl_ca
         return refuse(v, status, *v->why);
     if (!tl_bytes_eq(facts->state.key, tl_state_key_bytes(&key)))
         return refuse(v, TL_ERR_PROOF, "the proven record belongs to another case");
-    facts->found = facts->state.value.len != 0;
+    facts->found = facts->state.value.len != 0 && facts->claim != TL_CLAIM_TRADELINE;
     if (facts->found && (tl_case_decode(&facts->c, facts->state.value) != TL_OK ||
                          memcmp(facts->c.id.b, claim->case_id.b, TL_ID_BYTES) != 0))
         return refuse(v, TL_ERR_ENCODING, "the case's record is malformed");
@@ -270,6 +306,32 @@ static enum tl_status verify_leaves(const struct verifier *v)
     return TL_OK;
 }
 
+/* The leaves are exactly those that the trail lists, and each is in the log. */
+static enum tl_status verify_trail(const struct verifier *v)
+{
+    struct tl_list leaves = v->facts->leaves;
+    struct tl_trail trail;
+    struct tl_trail_step step;
+    struct tl_leaf_proof leaf;
+
+    if (tl_record_decode(&tl_trail_record, &trail, v->facts->state.value) != TL_OK)
+        return refuse(v, TL_ERR_PROOF, "there is no such tradeline");
+    if (leaves.count != trail.steps.count)
+        return refuse(v, TL_ERR_PROOF, "some of the tradeline's leaves are missing");
+    while (tl_list_next(&trail.steps, &tl_trail_step_record, &step) &&
+           tl_list_next(&leaves, &tl_leaf_proof_record, &leaf)) {
+        struct tl_receipt_facts at = v->facts->state;
+        const enum tl_status status =
+            tl_leaf_proof_verify(&at, &leaf, v->genesis, v->chain_id, v->why);
+
+        if (status != TL_OK)
+            return refuse(v, status, *v->why);
+        if (leaf.index != step.leaf)
+            return refuse(v, TL_ERR_PROOF, "a leaf is not about this tradeline");
+    }
+    return TL_OK;
+}
+
 enum tl_status tl_case_receipt_verify(struct tl_case_facts *facts, struct tl_bytes receipt,
                                       const struct tl_genesis *genesis,
                                       const struct tl_hash *chain_id, const char **why)
@@ -298,5 +360,5 @@ enum tl_status tl_case_receipt_verify(struct tl_case_facts *facts, struct tl_byt
         return status;
     if (!facts->found && (facts->claim == TL_CLAIM_CUSTODY || facts->claim == TL_CLAIM_DOSSIER))
         return refuse(&v, TL_ERR_PROOF, "there is no such case");
-    return verify_leaves(&v);
+    return facts->claim == TL_CLAIM_TRADELINE ? verify_trail(&v) : verify_leaves(&v);
 }

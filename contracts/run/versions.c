@@ -71,7 +71,7 @@ static const uint32_t fix_since[FIXES] = {
     [FIX_SAME_CHARGES] = 16,    [FIX_DEADLINES] = 17,
     [FIX_HOST_KEEPS] = 17,      [FIX_DEBT_FACTS] = 17,
     [FIX_MANDATES] = 17,        [FIX_WAITING_PLANS] = 17,
-    [FIX_OWN_NEWS] = 18,
+    [FIX_TRAILS] = 18,          [FIX_OWN_NEWS] = 18,
 };
 
 bool tl_rules_include(uint32_t rules, enum fix fix)

@@ -9,6 +9,7 @@
 #include "tl/case_receipt.h"
 #include "tl/clock.h"
 #include "tl/log.h"
+#include "tl/trail.h"
 
 #include <string.h>
 
@@ -134,12 +135,32 @@ static enum tl_status may_see_of_case(struct tl_node *node, const struct tl_auth
                                                 : tl_leaf_refuses_own(node, author, q.index);
 }
 
+/* A tradeline's trail is for its furnisher and its bureau, also once the debt has left them.  Other
+ * parties to the case compete with these two, and may not see it.  False: the request is another.
+ */
+static bool asks_trail(const struct tl_request *request, struct tl_trail_pair *pair)
+{
+    struct tl_case_claim_query q;
+
+    if (request->method != TL_METHOD_CASE_RECEIPT ||
+        tl_record_decode(&tl_case_claim_query_record, &q, request->body) != TL_OK)
+        return false;
+    *pair = tl_trail_pair_of(q.absent);
+    return q.claim == TL_CLAIM_TRADELINE;
+}
+
 /* What an admitted key may see of what it asks for; `id`: the case, or zero. */
 static enum tl_status may_ask(struct tl_node *node, const struct tl_request *request,
                               const struct tl_author *author, const struct tl_id *id)
 {
     bool leaf = asks_leaf(request);
+    struct tl_trail_pair pair;
 
+    if (asks_trail(request, &pair))
+        return (author->rights & TL_RIGHT_AUDIT) != 0 || author->member == pair.furnisher ||
+                       author->member == pair.bureau
+                   ? TL_OK
+                   : TL_ERR_DENIED;
     if (tl_id_is_zero(id))
         return leaf && (author->rights & TL_RIGHT_AUDIT) == 0
                    ? may_see_leaf(node, author, request->body)

@@ -33,6 +33,7 @@
 #include "tl/snapshot.h"
 #include "tl/statement_line.h"
 #include "tl/timeline.h"
+#include "tl/trail.h"
 #include "tl/vault.h"
 #include "tl/vault_parts.h"
 #include "tl/vault_store.h"

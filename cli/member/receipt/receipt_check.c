@@ -141,6 +141,13 @@ static void set_sentence(struct tl_json *row, const struct tl_case_facts *facts,
     case TL_CLAIM_DOSSIER:
         tl_text_set(&text, "these are all leaves of case %s up to height %" PRIu64, id, height);
         break;
+    case TL_CLAIM_TRADELINE:
+        tl_text_set(
+            &text,
+            "these are the leaves that the ledger lists for one tradeline of case %s, up to "
+            "height %" PRIu64,
+            id, height);
+        break;
     }
     tl_json_set_str(row, "says", text);
 }

@@ -579,6 +579,7 @@ enum tl_state_prefix {
     TL_STATE_TRANSIT = 'T',      /* case id -> tl_transit, while credit waits for it */
     TL_STATE_REVIEW = 'U',       /* case id, a leaf or a protection: entries/review.h */
     TL_STATE_KNOWN = 'K',        /* case id -> who changed what and when: engine/known_since.c */
+    TL_STATE_TRAIL = 'Y',        /* case id, furnisher u8, bureau u8 -> tl_trail */
     TL_STATE_AUTHOR = 'a',       /* author key -> last sequence u64be */
     TL_STATE_DAY = 'b',          /* member u8 -> tl_member_day */
     TL_STATE_CASE = 'c',         /* case id -> tl_case */

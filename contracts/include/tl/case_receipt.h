@@ -7,6 +7,8 @@
  *   ABSENCE   no entry of one type was ever recorded about the case
  *   DOSSIER   every leaf of the case, each with its place in the log and, of an
  *             entry, its author's signature
+ *   TRADELINE the same for the leaves of one tradeline.  It proves the trail
+ *             (tl/trail.h) in place of the case's record
  *
  * At its heart is a state receipt (receipt.h) for the case's record, or for there
  * being none.  The record chains the case's leaves (tl_case_history_add), so
@@ -31,7 +33,8 @@ enum tl_claim {
     TL_CLAIM_STATE = 1,
     TL_CLAIM_CUSTODY = 2,
     TL_CLAIM_ABSENCE = 3,
-    TL_CLAIM_DOSSIER = 4
+    TL_CLAIM_DOSSIER = 4,
+    TL_CLAIM_TRADELINE = 5
 };
 extern const struct tl_names tl_claim_names;
 
@@ -39,10 +42,11 @@ extern const struct tl_names tl_claim_names;
 #define TL_CASE_RECEIPT_LEAVES_MAX 16384u
 #define TL_CASE_RECEIPT_BYTES_MAX  (20u << 20)
 
-/* absent: the type no entry of which is there; 0 in other claims. */
+/* absent: in ABSENCE, the type no entry of which is there; in TRADELINE, its two members
+ * (tl_trail_pair_number); 0 in other claims. */
 #define TL_CASE_RECEIPT_FIELDS(FIELD, T)                                                           \
     FIELD(T, U16, format, TL_CASE_RECEIPT_FORMAT, NULL)                                            \
-    FIELD(T, ENUM, claim, TL_CLAIM_DOSSIER, &tl_claim_names)                                       \
+    FIELD(T, ENUM, claim, TL_CLAIM_TRADELINE, &tl_claim_names)                                     \
     FIELD(T, ID, case_id, 0, NULL)                                                                 \
     FIELD(T, U16, absent, UINT16_MAX, NULL)                                                        \
     FIELD(T, RAW, state, TL_STATE_RECEIPT_BYTES_MAX, NULL) /* tl_state_receipt */                  \
@@ -61,7 +65,7 @@ struct tl_case_question {
  * twice the room of the answer's record and leaves; `out` the answer.
  *
  *   TL_ERR_USAGE      no such claim, or no type of entry
- *   TL_ERR_NOT_FOUND  a claim that needs a case, and there is none
+ *   TL_ERR_NOT_FOUND  a claim that needs a case or a trail, and there is none
  *   TL_ERR_CONFLICT   ABSENCE of what is there
  *   TL_ERR_LIMIT      more than TL_CASE_RECEIPT_LEAVES_MAX leaves
  *   TL_ERR_NO_MEMORY  scratch or out is too small; and the store's statuses */
@@ -74,7 +78,7 @@ struct tl_case_facts {
     enum tl_claim claim;
     uint16_t absent;
     struct tl_id case_id;
-    bool found;                    /* there was such a case; else `c` is empty */
+    bool found;                    /* `c` is the case; never in TRADELINE */
     struct tl_case c;              /* its record */
     struct tl_receipt_facts state; /* the block it is as of, and who signed it */
     struct tl_list leaves;         /* of tl_leaf_proof, all verified */
