@@ -30,6 +30,7 @@ enum tl_may tl_authority_cell(uint16_t type, enum tl_party party)
     case TL_DECISION_ALLOCATION:
     case TL_DECISION_REFUND_DUE:
     case TL_DECISION_PERMIT_RESULT:
+    case TL_DECISION_ACDV_STATUS:
     case TL_DECISION_SETTLEMENT_TERMS:
     case TL_DECISION_SETTLEMENT_COMPLETED:
     case TL_DECISION_SETTLEMENT_VOID:

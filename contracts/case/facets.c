@@ -25,6 +25,7 @@ TL_DEFINE_RECORD(tl_missed, TL_MISSED_FIELDS)
 TL_DEFINE_RECORD(tl_timed, TL_TIMED_FIELDS)
 TL_DEFINE_RECORD(tl_held_back, TL_HELD_FIELDS)
 TL_DEFINE_RECORD(tl_announced, TL_ANNOUNCED_FIELDS)
+TL_DEFINE_RECORD(tl_furnished_line, TL_FURNISHED_LINE_FIELDS)
 /* NOLINTNEXTLINE(readability-function-size): a statement for each field */
 TL_DEFINE_UNROLLED_RECORD(tl_facet, TL_FACET_FIELDS)
 
@@ -112,6 +113,7 @@ void tl_facets_read(struct tl_facets *facets, struct tl_list list)
     take(facets->f.timed, &tl_timed_record, facets->timed, TL_TIMED_MAX);
     take(facets->f.held, &tl_held_back_record, facets->held, TL_HELD_MAX);
     take(facets->f.announced, &tl_announced_record, facets->announced, TL_ANNOUNCED_MAX);
+    take(facets->f.lines, &tl_furnished_line_record, facets->line, TL_LINES_MAX);
 }
 
 static struct tl_list put(struct tl_buf *buf, const struct tl_record *record, const void *array,
@@ -176,6 +178,7 @@ struct tl_list tl_facets_write(const struct tl_facets *facets, struct tl_buf *sc
     f.timed = put(scratch, &tl_timed_record, facets->timed, f.timed.count);
     f.held = put(scratch, &tl_held_back_record, facets->held, f.held.count);
     f.announced = put(scratch, &tl_announced_record, facets->announced, f.announced.count);
+    f.lines = put(scratch, &tl_furnished_line_record, facets->line, f.lines.count);
     tl_list_add(&list, out, &tl_facet_record, &f);
     TL_CHECK(!scratch->full && !out->full);
     return list;

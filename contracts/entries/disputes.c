@@ -121,7 +121,9 @@ void tl_dispute_open(struct run *r, struct work *w, const struct tl_entry *e,
                                       tl_run_has(r, FIX_DISPUTE_LAW) ? b->disputed_minor : 0,
                                       TL_DATE_NONE,
                                       answerer_of(r, w, b),
-                                      grace_of(r, w, b)};
+                                      grace_of(r, w, b),
+                                      0,
+                                      false};
 
     TL_CHECK(b->regime <= TL_REGIME_APPEAL);
     bureau_grace(r, w, &dispute);
@@ -267,7 +269,9 @@ bool tl_dispute_returned(struct run *r, struct work *w, const struct tl_entry *e
                                             f->answered_minor,
                                             TL_DATE_NONE,
                                             w->c.holder,
-                                            TL_DATE_NONE};
+                                            TL_DATE_NONE,
+                                            0,
+                                            false};
 
     if (!tl_run_has(r, FIX_DISPUTE_LAW) || b->delivered || f->answer_item == 0 ||
         f->answer_item != tl_item_hash(b->item))

@@ -60,6 +60,11 @@ void tl_notes_case_leaf(struct run *r, struct work *w, uint64_t leaf)
     add_parties(r, leaf, w->parties);
 }
 
+void tl_notes_leaf_for(const struct run *r, uint64_t leaf, uint32_t members)
+{
+    add_parties(r, leaf, members);
+}
+
 void tl_notes_author(const struct run *r, struct work *w)
 {
     w->parties |= tl_host_bit(r->author.member);

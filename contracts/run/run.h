@@ -331,23 +331,24 @@ enum fix {
     FIX_AUTHORITY,     /* only the parties to a debt change it, each as the table allows */
     FIX_KNOWN_SINCE,  /* another party's backdated fact makes no violation before it was recorded */
     FIX_OWNER_UNDOES, /* the owner can take back what another party recorded, also a discharge */
-    FIX_REPORT_SOURCE,  /* a rival's report about a person stops contact, and lifts nothing */
-    FIX_PUBLISHER,      /* policies and scorecards belong to their publisher */
-    FIX_DAY_IS_OVER,    /* among several members, a day closes only when it is over */
-    FIX_WORK_BOUND,     /* a case whose timers do not end is set aside */
-    FIX_STARTED,        /* a deadline waits for a payment that was started in time */
-    FIX_OTHER_POLICY,   /* a case can move to another of its owner's policies */
-    FIX_OWN_FEE,        /* no list has to show the waiver of a fee that none has had */
-    FIX_AFTER_JUDGMENT, /* a loss can be sued and goes on afterward; lists keep its interest */
-    FIX_GUESTS,         /* members host guests, and sign for them */
-    FIX_SAME_CHARGES,   /* a rerun that charged more does not agree, even if all was canceled */
-    FIX_DEADLINES,      /* deadlines wait for the books, and a decrease there keeps an agreement */
-    FIX_HOST_KEEPS,     /* a host keeps its guest's personal data after its last credit report */
-    FIX_DEBT_FACTS,     /* the law sees the stated kind and dates of a debt */
-    FIX_MANDATES,       /* a collector acts within a mandate, and keeps overpayments in trust */
-    FIX_WAITING_PLANS,  /* a quorum can replace a plan that waits for its height */
-    FIX_TRAILS,         /* the state lists each tradeline's records, and how they were judged */
-    FIX_OWN_NEWS,       /* a member's own record of a protection makes no earlier act a violation */
+    FIX_REPORT_SOURCE,   /* a rival's report about a person stops contact, and lifts nothing */
+    FIX_PUBLISHER,       /* policies and scorecards belong to their publisher */
+    FIX_DAY_IS_OVER,     /* among several members, a day closes only when it is over */
+    FIX_WORK_BOUND,      /* a case whose timers do not end is set aside */
+    FIX_STARTED,         /* a deadline waits for a payment that was started in time */
+    FIX_OTHER_POLICY,    /* a case can move to another of its owner's policies */
+    FIX_OWN_FEE,         /* no list has to show the waiver of a fee that none has had */
+    FIX_AFTER_JUDGMENT,  /* a loss can be sued and goes on afterward; lists keep its interest */
+    FIX_GUESTS,          /* members host guests, and sign for them */
+    FIX_SAME_CHARGES,    /* a rerun that charged more does not agree, even if all was canceled */
+    FIX_DEADLINES,       /* deadlines wait for the books, and a decrease there keeps an agreement */
+    FIX_HOST_KEEPS,      /* a host keeps its guest's personal data after its last credit report */
+    FIX_DEBT_FACTS,      /* the law sees the stated kind and dates of a debt */
+    FIX_MANDATES,        /* a collector acts within a mandate, and keeps overpayments in trust */
+    FIX_WAITING_PLANS,   /* a quorum can replace a plan that waits for its height */
+    FIX_TRAILS,          /* the state lists each tradeline's records, and how they were judged */
+    FIX_BUREAU_DISPUTES, /* only the furnisher answers a bureau, and what is deleted stays so */
+    FIX_OWN_NEWS, /* a member's own record of a protection makes no earlier act a violation */
     FIXES
 };
 
@@ -393,6 +394,8 @@ void tl_notes_author(const struct run *r, struct work *w);
  * even if it may not read the case.  tl_notes_decision shows it such a decision. */
 void tl_notes_witness(struct run *r, uint32_t member);
 void tl_notes_decision(const struct run *r, uint64_t leaf, enum tl_type type, const void *body);
+/* Those members see that leaf of this block, even if they may not read its case. */
+void tl_notes_leaf_for(const struct run *r, uint64_t leaf, uint32_t members);
 /* What is done to it from here on belongs to that day: what was done is noted.  tl_notes_timer: the
  * same where time does it, and not an entry of today that makes time go over a day again. */
 void tl_notes_day(struct run *r, struct work *w, int32_t on);

@@ -72,6 +72,7 @@ static const uint32_t fix_since[FIXES] = {
     [FIX_HOST_KEEPS] = 17,      [FIX_DEBT_FACTS] = 17,
     [FIX_MANDATES] = 17,        [FIX_WAITING_PLANS] = 17,
     [FIX_TRAILS] = 18,          [FIX_OWN_NEWS] = 18,
+    [FIX_BUREAU_DISPUTES] = 18,
 };
 
 bool tl_rules_include(uint32_t rules, enum fix fix)
@@ -185,6 +186,12 @@ static uint32_t type_since(uint16_t type)
     case TL_ENTRY_COST_ADVANCED:
     case TL_ENTRY_PLAN_CUSTOM:
         return 17;
+    case TL_ENTRY_ACDV_OPENED:
+    case TL_ENTRY_ACDV_DOCUMENT:
+    case TL_ENTRY_ACDV_ANSWER:
+    case TL_ENTRY_ACDV_TOLD:
+    case TL_ENTRY_TRADELINE_CERTIFIED:
+        return 18;
     }
     return TL_RULES_OLDEST;
 }

@@ -15,6 +15,8 @@ WORDS(tl_itemised, "statement", "charge_off", "payment", "transaction", "judgmen
 WORDS(tl_debt_kind, "unknown", "medical", "hospital", "card", "loan", "rent", "utility", "other")
 WORDS(tl_given_by, "none", "row", "answer", "ledger")
 WORDS(tl_acdv_outcome, "verified", "modified", "delete", "delete_fraud")
+WORDS(tl_acdv_state, "verified", "modified", "delete", "delete_fraud", "open", "unverified")
+WORDS(tl_acdv_part, "statement", "evidence")
 WORDS(tl_hardship, "other", "unemployment", "illness")
 WORDS(tl_furnish_delete, "error", "fraud", "transferred")
 WORDS(tl_protection, "cease", "opt_out", "wrong_number", "death", "bankruptcy", "identity_theft")

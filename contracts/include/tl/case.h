@@ -21,7 +21,7 @@
 
 #define TL_CASE_DISPUTES_MAX 16u
 #define TL_CASE_REF_BYTES    8u
-#define TL_CASE_BYTES_MAX    (TL_CASE_ENTRIES_MAX * TL_CASE_REF_BYTES + 22528u)
+#define TL_CASE_BYTES_MAX    (TL_CASE_ENTRIES_MAX * TL_CASE_REF_BYTES + 23296u)
 #define TL_CASE_GUESTS_MAX   16u /* that hold one debt in turn */
 #define TL_RULES_MAX         64u
 /* A timer is looked at so often since its anchor date was last moved. */
@@ -84,7 +84,9 @@ extern const struct tl_names tl_open_regime_names;
     FIELD(T, I32, statement_on, 0, NULL, 14, TL_DATE_NONE) /* that showed the billing error */     \
     FIELD(T, U32, answerer, TL_PARTY_LAST, NULL, 15, UINT8_MAX) /* 255: not known */               \
     /* another member recorded it late: no answer is due before that day */                        \
-    FIELD(T, I32, grace_on, 0, NULL, 16, TL_DATE_NONE)
+    FIELD(T, I32, grace_on, 0, NULL, 16, TL_DATE_NONE)                                             \
+    FIELD(T, U32, bureau, UINT32_MAX, NULL, 18, 0) /* the bit of the bureau that asks; or 0 */     \
+    FIELD(T, BOOL, lapsed, 0, NULL, 18, 0)         /* a bureau's, and not answered in time */
 
 /* What a rule of the policy has done to this case so far.  `reviews` counts
  * since the anchor date was last moved; a step that was not taken since then has
@@ -484,7 +486,11 @@ extern const struct tl_names tl_open_regime_names;
     /* Of a plan from PLAN_CUSTOM: read them with tl/menu.h */                                     \
     FIELD(T, I64, deal_down_minor, 0, NULL, 17, 0)                                                 \
     FIELD(T, I32, deal_then_on, 0, NULL, 17, 0)                                                    \
-    FIELD(T, U8, deal_second_day, 31, NULL, 17, 0)
+    FIELD(T, U8, deal_second_day, 31, NULL, 17, 0)                                                 \
+    /* A bureau's dispute deleted the item: these members must certify it before they report. */   \
+    FIELD(T, U32, barred, UINT32_MAX, NULL, 18, 0)                                                 \
+    FIELD(T, U32, fraud_by, UINT32_MAX, NULL, 18, 0) /* those that answered delete_fraud */        \
+    FIELD(T, I32, fraud_on, 0, NULL, 18, 0)          /* the first such answer; 0: none stands */
 
 /* How a case stood at the end of a business day; 32 bytes of it are noted with the last leaf that
  * changed it (notes.h). */

@@ -31,10 +31,11 @@
 #define TL_HELD_MAX      16u
 #define TL_ANNOUNCED_MAX 8u
 #define TL_CONTACTS_MAX  24u
+#define TL_LINES_MAX     32u /* one for each member */
 #define TL_TIES_MAX      6u
 #define TL_WAITING_MAX   8u
 /* Room for a case's facets, encoded with their lists once more. */
-#define TL_FACETS_BYTES_MAX 24576u
+#define TL_FACETS_BYTES_MAX 25856u
 
 /* A telephone event; the kinds of tl_phone_event. */
 #define TL_PHONED_FIELDS(FIELD, T)                                                                 \
@@ -198,6 +199,14 @@
     FIELD(T, I32, debit_on, 0, NULL)                                                               \
     FIELD(T, I64, amount_minor, 0, NULL)
 
+/* One member's tradeline.  The other fields have a bit for each bureau on the ledger. */
+#define TL_FURNISHED_LINE_FIELDS(FIELD, T)                                                         \
+    FIELD(T, U8, furnisher, TL_LINES_MAX - 1u, NULL)                                               \
+    FIELD(T, U32, got, UINT32_MAX, NULL)      /* ever */                                           \
+    FIELD(T, U32, standing, UINT32_MAX, NULL) /* and has had no deletion since */                  \
+    FIELD(T, U32, paid, UINT32_MAX, NULL) /* its last report says paid, which is still right */    \
+    FIELD(T, U32, to_correct, UINT32_MAX, NULL) /* no report since the answer `modified` */
+
 #define TL_FACET_FIELDS(FIELD, T)                                                                  \
     FIELD(T, STR, signed_in, TL_VENUE_MAX, NULL)                                                   \
     FIELD(T, I32, collector_on, 0, NULL)  /* first communication of the present collector */       \
@@ -263,7 +272,8 @@
     FIELD(T, I32, relayed_on, 0, NULL, 15, TL_DATE_NONE)                                           \
     /* another member's late fact brought a charge-off forward: none is due before that day */     \
     FIELD(T, I32, loss_grace_on, 0, NULL, 16, TL_DATE_NONE)                                        \
-    FIELD(T, I32, unconfirmed_on, 0, NULL, 16, TL_DATE_NONE) /* when tl_case.unconfirmed began */
+    FIELD(T, I32, unconfirmed_on, 0, NULL, 16, TL_DATE_NONE) /* when tl_case.unconfirmed began */  \
+    FIELD(T, LIST, lines, TL_LINES_MAX, &tl_furnished_line_record, 18)
 
 TL_DECLARE_RECORD(tl_phoned, TL_PHONED_FIELDS)
 TL_DECLARE_RECORD(tl_contacted, TL_CONTACTED_FIELDS)
@@ -278,6 +288,7 @@ TL_DECLARE_RECORD(tl_missed, TL_MISSED_FIELDS)
 TL_DECLARE_RECORD(tl_timed, TL_TIMED_FIELDS)
 TL_DECLARE_RECORD(tl_held_back, TL_HELD_FIELDS)
 TL_DECLARE_RECORD(tl_announced, TL_ANNOUNCED_FIELDS)
+TL_DECLARE_RECORD(tl_furnished_line, TL_FURNISHED_LINE_FIELDS)
 TL_DECLARE_RECORD(tl_facet, TL_FACET_FIELDS)
 
 /* A debtor with room for the calls; `d.calls` counts them. */
@@ -302,6 +313,7 @@ struct tl_facets {
     struct tl_timed timed[TL_TIMED_MAX];
     struct tl_held_back held[TL_HELD_MAX];
     struct tl_announced announced[TL_ANNOUNCED_MAX];
+    struct tl_furnished_line line[TL_LINES_MAX];
     bool used;      /* false: nothing was ever said; not written */
     uint32_t fixes; /* tl_law_fixes of the rules in force, by whoever reads them; not written */
 };

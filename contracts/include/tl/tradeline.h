@@ -28,4 +28,17 @@ uint32_t tl_tradeline_parties(const struct tl_case *c);
 /* tl_tradeline_admits: that member may record an entry of this type without custody. */
 bool tl_tradeline_admits(const struct tl_case *c, uint32_t member, uint16_t type);
 
+/* A furnisher's finding of fraud holds the debt like a bureau's block, but no bureau can lift it.
+ * So it is in the case's `holds`, and not in its `fact_holds`. */
+static inline uint32_t tl_tradeline_fraud_hold(const struct tl_case *c)
+{
+    return c->fraud_by != 0 ? UINT32_C(1) << TL_HOLD_IDTHEFT_BLOCK : 0;
+}
+
+/* tl_tradeline_barred: a bureau's dispute deleted the item, and that party has not certified it. */
+static inline bool tl_tradeline_barred(const struct tl_case *c, uint32_t party)
+{
+    return (c->barred & tl_host_bit(party)) != 0;
+}
+
 #endif

@@ -16,6 +16,7 @@
 #ifndef TL_LAW_ENTRIES_H
 #define TL_LAW_ENTRIES_H
 
+#include "tl/acdv_entries.h"
 #include "tl/record.h"
 
 #define TL_DEBTORS_MAX 4u
@@ -429,6 +430,12 @@ TL_DECLARE_RECORD(tl_mismatch, TL_MISMATCH_FIELDS)
     X(dispute_ref, TL_BODY_DISPUTE_REF_FIELDS)                                                     \
     X(acdv, TL_BODY_ACDV_FIELDS)                                                                   \
     X(acdv_answer, TL_BODY_ACDV_ANSWER_FIELDS)                                                     \
+    X(acdv_opened, TL_BODY_ACDV_OPENED_FIELDS)                                                     \
+    X(acdv_document, TL_BODY_ACDV_DOCUMENT_FIELDS)                                                 \
+    X(acdv_result, TL_BODY_ACDV_RESULT_FIELDS)                                                     \
+    X(acdv_status, TL_BODY_ACDV_STATUS_FIELDS)                                                     \
+    X(acdv_told, TL_BODY_ACDV_TOLD_FIELDS)                                                         \
+    X(certified, TL_BODY_CERTIFIED_FIELDS)                                                         \
     X(hardship, TL_BODY_HARDSHIP_FIELDS)                                                           \
     X(span, TL_BODY_SPAN_FIELDS)                                                                   \
     X(reage, TL_BODY_REAGE_FIELDS)                                                                 \
