@@ -30,6 +30,7 @@ tl_room(tl_contracts PURE
             lifecycle/confirmation.c lifecycle/started_payments.c
             lifecycle/returned.c lifecycle/score.c lifecycle/stages.c lifecycle/tradelines.c
             lifecycle/choices.c lifecycle/offers.c lifecycle/shifts.c
+            lifecycle/deliveries.c
             lifecycle/documents.c lifecycle/known_since.c lifecycle/protections.c
             # what each kind of entry does
             entries/agreement.c entries/blocks.c entries/debits.c entries/disputes.c entries/given.c entries/inherit.c
@@ -60,6 +61,7 @@ tl_room(tl_contracts PURE
             include/tl/authority.h include/tl/authority.def include/tl/engagement.h include/tl/guest.h
             include/tl/next_step.h include/tl/person.h include/tl/zones.def include/tl/zones.h
             include/tl/metro2.h include/tl/metro2_fields.def include/tl/metro2_rules.def
+            include/tl/delivery.h
             include/tl/documents.h include/tl/policy_choice.h include/tl/statement_line.h include/tl/experiment.h include/tl/trial.h
     LINK tl_ledger)
 # Its own files name each other's headers by folder: "run/run.h".

@@ -5,6 +5,8 @@
 #include "run/guest_terms.h"
 #include "timeline.h"
 
+#include "lifecycle/deliveries.h"
+
 #include "tl/check.h"
 #include "tl/days.h"
 #include "tl/hash.h"
@@ -52,7 +54,9 @@ static enum tl_status entry_admit(const struct tl_contract *k, uint32_t version,
         return TL_ERR_DENIED;
     if (info->code == TL_ENTRY_DAY_CLOSE && k->genesis->time_source == TL_TIME_BLOCK)
         return TL_ERR_REFUSED;
-    return tl_rules_have_type(version, info->code) ? TL_OK : TL_ERR_REFUSED;
+    return tl_rules_have_type(version, info->code) && tl_body_rules(info->body, body) <= version
+               ? TL_OK
+               : TL_ERR_REFUSED;
 }
 
 enum tl_status tl_contract_admit(const struct tl_contract *contract,
@@ -117,6 +121,10 @@ static void apply_terms(struct run *r, const struct tl_entry *e, const union tl_
         tl_apply_experiment(r, &body->experiment);
     else if (e->type == TL_ENTRY_EXPERIMENT_END)
         tl_apply_experiment_end(r, &body->experiment_end);
+    else if (e->type == TL_ENTRY_METRO2_SENT)
+        tl_apply_metro2_sent(r, &body->metro2_sent);
+    else if (e->type == TL_ENTRY_METRO2_RECEIVED)
+        tl_apply_metro2_received(r, &body->metro2_received);
 }
 
 static void apply_ledger(struct run *r, const struct tl_entry *e, const union tl_body *body)
@@ -187,7 +195,9 @@ static enum tl_status void_entry(struct run *r, const struct tl_entry *entry, st
 static const char *table_fault(struct run *r, const struct work *w, const struct tl_entry *entry,
                                const union tl_body *body)
 {
-    return tl_run_has(r, FIX_AUTHORITY) ? tl_authority_fault(r, w, entry, body) : NULL;
+    const char *fault = tl_run_has(r, FIX_AUTHORITY) ? tl_authority_fault(r, w, entry, body) : NULL;
+
+    return fault != NULL ? fault : tl_delivery_fault(r, entry, body);
 }
 
 /* Loads the entry's case and brings it up to today.  Gives the denial if the author may not record

@@ -388,5 +388,5 @@ void tl_apply_furnished(struct run *r, struct work *w, const struct tl_entry *e,
     w->c.furnished_minor = b->balance_minor;
     w->c.account_status = b->account_status;
     tl_tradeline_reported(r, w, b->account_status);
-    tl_vault_furnished(r, w);
+    tl_vault_furnished(r, w, b->bureaus);
 }

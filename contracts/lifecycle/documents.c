@@ -1,7 +1,7 @@
 /* Documents of a case: attached, withdrawn, and passed on to a buyer's case. */
 #include "tl/documents.h"
 
-#include "lifecycle.h"
+#include "deliveries.h"
 
 #include "tl/check.h"
 
@@ -80,25 +80,36 @@ static const char *attach_fault(struct run *r, const struct work *w, const struc
     return held->d.documents.count == TL_DOCUMENTS_MAX ? "a case has at most 128 documents" : NULL;
 }
 
-static void attach(struct run *r, struct work *w, const struct tl_entry *e,
-                   const struct tl_body_document *b)
+const char *tl_documents_share(struct run *r, struct work *w, const struct tl_body_document *b,
+                               uint32_t readers)
 {
     struct held held;
     const char *fault;
 
     load(r, &w->c.id, NULL, &held);
     fault = attach_fault(r, w, &held, b);
-    if (fault != NULL) {
-        tl_finding(r, w, TL_DECISION_DENIED, e->type, fault);
-        return;
-    }
+    if (fault != NULL)
+        return fault;
     add(&held, &(struct tl_document){.commitment = b->document,
                                      .kind = b->kind,
                                      .bytes = b->bytes,
                                      .leaf = r->entry_leaf,
                                      .attached_on = r->clock.closed_on + 1,
-                                     .attached_by = r->author.member});
+                                     .attached_by = r->author.member,
+                                     .readers = readers});
     store(r, w, &held);
+    if (readers != 0)
+        tl_vault_reach(r, w, readers | tl_host_bit(r->author.member));
+    return NULL;
+}
+
+static void attach(struct run *r, struct work *w, const struct tl_entry *e,
+                   const struct tl_body_document *b)
+{
+    const char *fault = tl_documents_share(r, w, b, 0);
+
+    if (fault != NULL)
+        tl_finding(r, w, TL_DECISION_DENIED, e->type, fault);
 }
 
 static const char *withdraw_fault(const struct run *r, const struct work *w,
@@ -106,7 +117,8 @@ static const char *withdraw_fault(const struct run *r, const struct work *w,
 {
     struct tl_document one;
 
-    if (!tl_documents_find(held->d.documents, commitment, &one) || one.withdrawn)
+    if (!tl_documents_find(held->d.documents, commitment, &one) || one.withdrawn ||
+        one.readers != 0)
         return "the case has no such document, or it is already withdrawn";
     if (r->author.member != w->c.owner && r->author.member != one.attached_by)
         return "only the owner can withdraw a document that another member attached";
@@ -178,7 +190,7 @@ void tl_documents_inherit(struct run *r, struct work *w)
                                       "documents pass to the buyer with the debt");
         const struct tl_body_document body = {one.kind, one.bytes, one.commitment};
 
-        if (one.withdrawn)
+        if (one.withdrawn || one.readers != 0)
             continue;
         one.leaf = tl_decide(r, w, TL_DECISION_DOCUMENT_INHERITED, &why, &body);
         one.inherited = true;

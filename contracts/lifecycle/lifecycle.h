@@ -217,7 +217,8 @@ void tl_apply_vault(struct run *r, struct work *w, const struct tl_entry *e,
                     const union tl_body *b);
 void tl_vault_grant(struct run *r, struct work *w, uint32_t member, const struct why *cause);
 void tl_vault_revoke(struct run *r, struct work *w, uint32_t member, const struct why *cause);
-void tl_vault_furnished(struct run *r, struct work *w);
+/* `named` is the field `bureaus` of the report. */
+void tl_vault_furnished(struct run *r, struct work *w, uint32_t named);
 /* Exactly the members of tl_tradeline_former have the data as furnishers. */
 void tl_vault_furnishers(struct run *r, struct work *w);
 /* An erasure that is under way no longer waits for members that are removed; false: the

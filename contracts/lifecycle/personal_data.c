@@ -6,7 +6,7 @@
  * a case that never had a VAULT_PUT has no record and costs one lookup then. */
 #include "tl/vault.h"
 
-#include "lifecycle.h"
+#include "deliveries.h"
 
 #include "tl/check.h"
 #include "tl/tradeline.h"
@@ -163,23 +163,40 @@ void tl_vault_furnishers(struct run *r, struct work *w)
     vault_store(r, &held);
 }
 
-static void grant_bureaus(struct run *r, struct work *w, struct held_vault *held,
+static void grant_bureaus(struct run *r, struct work *w, struct held_vault *held, uint32_t bureaus,
                           const struct why *why)
 {
     for (uint32_t i = 0; i < r->k->member_count; i++) {
-        if ((r->k->member[i].roles & TL_ROLE_BUREAU) != 0)
+        if ((bureaus >> i & 1u) != 0)
             grant(r, w, held, i, why);
     }
 }
 
-void tl_vault_furnished(struct run *r, struct work *w)
+void tl_vault_furnished(struct run *r, struct work *w, uint32_t named)
 {
     struct why why = why_of(r, "engine.vault", "a bureau is told of the person it is furnished");
     struct held_vault held;
 
+    /* A report that names its bureaus comes with the record, which an erasure must reach even if
+     * the furnisher keeps its people outside the vault. */
+    if (!vault_load(r, w, &held)) {
+        if (named == 0)
+            return;
+        tl_vault_share(r, w);
+        if (!vault_load(r, w, &held))
+            return;
+    }
+    grant_bureaus(r, w, &held, tl_report_bureaus(r, named), &why);
+    vault_store(r, &held);
+}
+
+void tl_vault_reach(struct run *r, const struct work *w, uint32_t members)
+{
+    struct held_vault held;
+
     if (!vault_load(r, w, &held))
         return;
-    grant_bureaus(r, w, &held, &why);
+    held.v.reached |= members;
     vault_store(r, &held);
 }
 
@@ -251,8 +268,11 @@ static void put(struct run *r, struct work *w, const struct tl_entry *e,
     note_event(r, w, r->entry_leaf);
     grant(r, w, &held, w->c.owner, &why);
     grant(r, w, &held, w->c.holder, &why);
-    if (w->c.reporting == TL_REPORTING_FURNISHED)
-        grant_bureaus(r, w, &held, &why);
+    /* A bureau that the reports did not name gets nothing. */
+    if (w->c.reporting == TL_REPORTING_FURNISHED &&
+        (!tl_rules_have_type(r->rules, TL_ENTRY_METRO2_SENT) ||
+         (held.v.entitled & r->bureaus) == 0))
+        grant_bureaus(r, w, &held, r->bureaus, &why);
     vault_store(r, &held);
 }
 

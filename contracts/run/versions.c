@@ -191,6 +191,8 @@ static uint32_t type_since(uint16_t type)
     case TL_ENTRY_ACDV_ANSWER:
     case TL_ENTRY_ACDV_TOLD:
     case TL_ENTRY_TRADELINE_CERTIFIED:
+    case TL_ENTRY_METRO2_SENT:
+    case TL_ENTRY_METRO2_RECEIVED:
         return 18;
     }
     return TL_RULES_OLDEST;

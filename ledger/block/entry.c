@@ -124,6 +124,41 @@ static bool body_shape_ok(const struct tl_type_info *info, const union tl_body *
     return true;
 }
 
+uint32_t tl_body_rules(const struct tl_record *record, const void *body)
+{
+    for (size_t i = record->count; i-- > 0 && record->fields[i].since != 0;) {
+        const struct tl_field *field = &record->fields[i];
+        const uint8_t *at = (const uint8_t *)body + field->offset;
+        struct tl_bytes text = TL_BYTES_NONE;
+        uint32_t number = 0;
+
+        TL_CHECK(field->kind == TL_FIELD_U32 || field->kind == TL_FIELD_STR);
+        if (field->kind == TL_FIELD_U32)
+            memcpy(&number, at, sizeof number);
+        else
+            memcpy(&text, at, sizeof text);
+        if (number != 0 || text.len != 0)
+            return field->since;
+    }
+    return 0;
+}
+
+/* The rules by which an entry's body is written. */
+static uint32_t written_by(const struct tl_record *record, const void *body)
+{
+    const uint32_t rules = tl_body_rules(record, body);
+
+    return rules != 0 ? rules : TL_RULES_OLDEST;
+}
+
+static bool body_is_canonical(const struct tl_record *record, const void *body,
+                              struct tl_bytes bytes)
+{
+    struct tl_reader r = tl_reader(bytes);
+
+    return tl_read_array(&r, UINT8_MAX) == tl_record_count(record, written_by(record, body));
+}
+
 static enum tl_status decode_body(const struct tl_type_info *info, union tl_body *body,
                                   struct tl_bytes bytes)
 {
@@ -133,6 +168,8 @@ static enum tl_status decode_body(const struct tl_type_info *info, union tl_body
     status = tl_record_decode(info->body, body, bytes);
     if (status != TL_OK)
         return status;
+    if (!info->derived && !body_is_canonical(info->body, body, bytes))
+        return TL_ERR_ENCODING;
     if (!info->derived &&
         (!body_in_range(info->body, body, signed_body(info)) || !body_shape_ok(info, body)))
         return TL_ERR_RANGE;
@@ -164,6 +201,7 @@ enum tl_status tl_entry_decode(struct tl_entry *entry, union tl_body *body,
 bool tl_entry_encode(struct tl_buf *out, const struct tl_entry *entry, const void *body)
 {
     const struct tl_type_info *info = tl_type_find(entry->type);
+    const uint32_t rules = out->rules;
 
     if (info == NULL)
         return false;
@@ -175,7 +213,9 @@ bool tl_entry_encode(struct tl_buf *out, const struct tl_entry *entry, const voi
     tl_write_int(out, entry->tz_offset_min);
     tl_write_str(out, entry->ext_ref);
     tl_write_bin(out, entry->doc_hash);
+    out->rules = info->derived ? rules : written_by(info->body, body);
     tl_record_write(info->body, body, out);
+    out->rules = rules;
     if (entry->guest != 0)
         tl_write_uint(out, entry->guest);
     return !out->full;

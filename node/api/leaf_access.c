@@ -5,6 +5,7 @@
 
 #include "tl/authority.h"
 #include "tl/block.h"
+#include "tl/delivery.h"
 #include "tl/entry.h"
 #include "tl/law.h"
 #include "tl/replay.h"
@@ -28,6 +29,8 @@ static const uint16_t of_parties[] = {TL_ENTRY_INVENTORY_RECON,
                                       TL_ENTRY_INVOICE_PAID,
                                       TL_DECISION_INVOICE_REDUCED,
                                       TL_ENTRY_REMITTANCE_RECEIVED,
+                                      TL_ENTRY_METRO2_SENT,
+                                      TL_ENTRY_METRO2_RECEIVED,
                                       TL_ENTRY_ENGAGEMENT,
                                       TL_ENTRY_MANDATE};
 
@@ -318,6 +321,10 @@ static bool is_named(const struct tl_node *node, const struct tl_author *author,
     uint32_t m = author->member;
     struct tl_member member;
 
+    if (seen->type == TL_ENTRY_METRO2_SENT)
+        return (b->metro2_sent.bureaus >> m & 1u) != 0;
+    if (seen->type == TL_ENTRY_METRO2_RECEIVED)
+        return tl_file_sender(&b->metro2_received.file) == m;
     if (seen->type == TL_DECISION_INVENTORY_COMPARED)
         return b->compared.member == m || b->compared.counterpart == m;
     if (seen->type == TL_DECISION_REMITTANCE_SETTLED)

@@ -2,6 +2,7 @@
 #include "tl/api.h"
 #include "tl/api_batch.h"
 #include "tl/api_documents.h"
+#include "tl/api_shared_documents.h"
 #include "tl/api_trial.h"
 #include "tl/records_place.h"
 
@@ -84,6 +85,7 @@ TL_DEFINE_RECORD(tl_erasure_query, TL_ERASURE_QUERY_FIELDS)
 TL_DEFINE_RECORD(tl_document_put, TL_DOCUMENT_PUT_FIELDS)
 TL_DEFINE_RECORD(tl_document_id, TL_DOCUMENT_ID_FIELDS)
 TL_DEFINE_RECORD(tl_document_query, TL_DOCUMENT_QUERY_FIELDS)
+TL_DEFINE_RECORD(tl_shared_document_query, TL_SHARED_DOCUMENT_QUERY_FIELDS)
 TL_DEFINE_RECORD(tl_document_file, TL_DOCUMENT_FILE_FIELDS)
 TL_DEFINE_RECORD(tl_document_held, TL_DOCUMENT_HELD_FIELDS)
 TL_DEFINE_RECORD(tl_document_page, TL_DOCUMENT_PAGE_FIELDS)

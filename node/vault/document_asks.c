@@ -3,6 +3,7 @@
 
 #include "node.h"
 
+#include "tl/api_shared_documents.h"
 #include "tl/clock.h"
 
 #include <stdlib.h>
@@ -27,6 +28,7 @@ struct asked {
     struct tl_document document; /* GET */
     const char *reason;
     char name[TL_DOCUMENT_NAME_MAX + 1u]; /* PUT */
+    bool shared;                          /* it is about a document that names its readers */
     bool file;                            /* it counts among the whole files in memory */
 };
 
@@ -59,6 +61,16 @@ static enum tl_status admit(struct tl_node *node, struct asked *a, struct tl_cas
     if (d->stage != TL_VAULT_OPEN && d->had)
         return refuse(a, TL_ERR_DENIED,
                       "the personal data of the case is erased, and its documents with it");
+    /* Bureaus and former furnishers store documents too.  Only an entry makes them count. */
+    if (a->shared && a->job.base.access.method == TL_METHOD_DOCUMENT_PUT)
+        return d->had || tl_documents_held_by(d, node->self) || d->reported
+                   ? TL_OK
+                   : refuse(a, TL_ERR_DENIED, "this member has nothing to do with the case");
+    if (a->shared)
+        return tl_documents_find(d->list, &a->document.commitment, &a->document) &&
+                       tl_document_is_for(d, &a->document, node->self)
+                   ? TL_OK
+                   : refuse(a, TL_ERR_DENIED, "there is no such document for this member");
     if (!tl_documents_held_by(d, node->self))
         return refuse(a, TL_ERR_DENIED, "this member does not have custody of the case");
     return TL_OK;
@@ -107,7 +119,7 @@ static bool find_same(const struct asked *a, struct tl_bytes content, struct tl_
         const struct tl_document_place place = tl_document_place_of(&a->d.case_id, &one);
         struct tl_document_head head;
 
-        if (one.withdrawn || one.bytes != content.len ||
+        if (a->shared || one.withdrawn || one.readers != 0 || one.bytes != content.len ||
             tl_document_store_head(a->job.base.store, &place, &head) != TL_OK)
             continue;
         tl_document_commit(&id->commitment, &head.salt, content);
@@ -182,9 +194,11 @@ static enum tl_status list(struct asked *a)
         const struct tl_document_place place = tl_document_place_of(&job->case_id, &one);
         uint8_t record[RECORD_BYTES];
         struct tl_document_head head;
-        const bool here =
-            !one.withdrawn && tl_document_store_head(job->store, &place, &head) == TL_OK;
+        bool here;
 
+        if (one.readers != 0)
+            continue;
+        here = !one.withdrawn && tl_document_store_head(job->store, &place, &head) == TL_OK;
         tl_list_add(&page.documents, &rows, &tl_document_held_record,
                     &(struct tl_document_held){record_bytes(record, &one),
                                                tl_bytes_str(here ? head.name : ""), here});
@@ -240,12 +254,12 @@ static void done(struct tl_node *node, struct tl_document_job *job, enum tl_stat
 static enum tl_status choose(struct asked *a, uint32_t number)
 {
     struct tl_list list = a->d.list;
+    uint32_t seen = 0;
 
-    if (number == 0 || number > list.count)
+    while (seen < number && tl_list_next(&list, &tl_document_record, &a->document))
+        seen += a->document.readers == 0;
+    if (number == 0 || seen < number)
         return refuse(a, TL_ERR_NOT_FOUND, "the case has no document with this number");
-    for (uint32_t i = 0; i < number; i++)
-        if (!tl_list_next(&list, &tl_document_record, &a->document))
-            return TL_ERR_CORRUPT;
     return a->document.withdrawn ? refuse(a, TL_ERR_NOT_FOUND, "the document was withdrawn")
                                  : TL_OK;
 }
@@ -257,11 +271,18 @@ static enum tl_status plan_read(struct tl_node *node, struct asked *a, struct tl
     const bool one = job->access.method == TL_METHOD_DOCUMENT_GET;
     struct tl_document_query q = {.number = 0};
     struct tl_vault_query all = {.purpose = TL_BYTES_NONE};
-    const enum tl_status st = one ? tl_record_decode(&tl_document_query_record, &q, body)
-                                  : tl_record_decode(&tl_vault_query_record, &all, body);
+    struct tl_shared_document_query shared;
+    enum tl_status st = one ? tl_record_decode(&tl_document_query_record, &q, body)
+                            : tl_record_decode(&tl_vault_query_record, &all, body);
 
     if (!one)
         q = (struct tl_document_query){.case_id = all.case_id, .purpose = all.purpose};
+    if (one && st != TL_OK) {
+        st = tl_record_decode(&tl_shared_document_query_record, &shared, body);
+        q = (struct tl_document_query){.case_id = shared.case_id, .purpose = shared.purpose};
+        a->document.commitment = shared.commitment;
+        a->shared = true;
+    }
     if (st != TL_OK || !tl_access_purpose_ok(q.purpose))
         return refuse(a, TL_ERR_USAGE,
                       "a read needs a case and a purpose; the purpose is one word of a-z 0-9 - _");
@@ -269,7 +290,7 @@ static enum tl_status plan_read(struct tl_node *node, struct asked *a, struct tl
     memcpy(job->purpose, q.purpose.ptr, q.purpose.len);
     job->access.purpose = tl_bytes(job->purpose, q.purpose.len);
     job->verdict = admit(node, a, &a->d);
-    if (job->verdict == TL_OK && one)
+    if (job->verdict == TL_OK && one && !a->shared)
         job->verdict = choose(a, q.number);
     a->file = one && job->verdict == TL_OK;
     return a->file && node->vaults->documents->files == TL_DOCUMENT_FILES_MAX
@@ -327,7 +348,7 @@ static enum tl_status may_attach(struct tl_node *node, struct asked *a)
 
     if (!tl_rules_have_type(node->epoch.genesis.rules, TL_ENTRY_DOCUMENT_ATTACHED))
         return refuse(a, TL_ERR_REFUSED, "documents need rules version 15");
-    if (st == TL_OK && node->self != a->d.owner && node->self != a->d.holder)
+    if (st == TL_OK && !a->shared && node->self != a->d.owner && node->self != a->d.holder)
         return refuse(a, TL_ERR_DENIED,
                       "this is the seller's case; attach the document to your own");
     return st;
@@ -346,6 +367,7 @@ static enum tl_status plan_put(struct tl_node *node, struct asked *a, struct tl_
         return refuse(a, TL_ERR_USAGE,
                       "the piece is empty, or not within a file of at most 20 MiB");
     a->job.base.case_id = q.case_id;
+    a->shared = (q.upload & TL_UPLOAD_SHARED_MASK) == TL_UPLOAD_SHARED;
     st = may_attach(node, a);
     if (st == TL_OK)
         st = upload_find(d, a, &q, &u);

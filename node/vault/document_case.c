@@ -4,6 +4,7 @@
 #include "node.h"
 
 #include "tl/clock.h"
+#include "tl/delivery.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -19,14 +20,19 @@ static enum tl_status holders_load(struct tl_node *node, struct tl_case_document
     out->stage = st == TL_OK ? (enum tl_vault_stage)vault.stage : TL_VAULT_OPEN;
     out->had = st == TL_OK && (vault.reached >> node->self & 1u) != 0;
     st = tl_case_load(&c, tl_chain_state(node->chain), &out->case_id);
+    for (uint32_t m = 0; m < TL_MEMBERS_MAX; m++)
+        out->present |= tl_era_removed(node, m) ? 0 : UINT32_C(1) << m;
+    if (st == TL_ERR_NOT_FOUND && tl_id_is_file(&out->case_id)) {
+        out->owner = out->holder = tl_file_sender(&out->case_id);
+        out->had = out->reported = true;
+        return TL_OK;
+    }
     if (st != TL_OK)
         return st;
     out->owner = tl_host_of(c.owner);
     out->holder = tl_host_of(c.holder);
-    out->holders = tl_documents_holders(&c, out->stage);
-    for (uint32_t m = 0; m < TL_MEMBERS_MAX; m++)
-        if (tl_documents_held_by(out, m) && tl_era_removed(node, m))
-            out->holders &= ~(UINT32_C(1) << m);
+    out->reported = c.furnished_on != TL_DATE_NONE;
+    out->holders = tl_documents_holders(&c, out->stage) & out->present;
     return TL_OK;
 }
 

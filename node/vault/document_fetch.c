@@ -78,9 +78,9 @@ static bool sources_of(struct tl_node *node, const struct tl_document_want *want
 
     if (tl_case_documents_load(node, &want->case_id, &d) != TL_OK || d.stage != TL_VAULT_OPEN ||
         !tl_documents_find(d.list, &want->commitment, document) || document->withdrawn ||
-        tl_documents_held_by(&d, node->self) == want->probe)
+        tl_document_is_for(&d, document, node->self) == want->probe)
         return false;
-    *sources = want->probe ? UINT32_C(1) << d.owner : d.holders;
+    *sources = want->probe ? UINT32_C(1) << d.owner : tl_document_holders(&d, document);
     if (!want->probe && !document->inherited)
         *sources |= tl_host_bit(document->attached_by);
     return true;

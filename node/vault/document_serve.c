@@ -22,7 +22,7 @@ static bool may_ask(struct tl_node *node, uint32_t member, const struct tl_ask_d
         !tl_documents_find(d.list, &ask->commitment, document) || document->withdrawn)
         return false;
     return ask->offset == TL_DOCUMENT_PROBE ? tl_document_is_from(document, member)
-                                            : tl_documents_held_by(&d, member);
+                                            : tl_document_is_for(&d, document, member);
 }
 
 /* `found` is NULL if the answer is no. */

@@ -31,7 +31,6 @@ struct following {
 static bool keep(void *host, const struct tl_vault_slot *slot, uint64_t stored_s)
 {
     struct following *f = host;
-    const bool holds = tl_documents_held_by(&f->d, f->self);
     const bool owner_lacks =
         tl_documents_held_by(&f->d, f->d.owner) && (slot->acked >> f->d.owner & 1u) == 0;
     struct tl_list list = f->d.list;
@@ -42,16 +41,16 @@ static bool keep(void *host, const struct tl_vault_slot *slot, uint64_t stored_s
         if (memcmp(one.commitment.b, slot->mark, sizeof slot->mark) != 0)
             continue;
         listed = true;
-        if (one.withdrawn)
-            continue;
-        if (holds)
+        if (tl_document_is_for(&f->d, &one, f->self))
             return true;
-        if (owner_lacks && stored_s != 0 && tl_document_is_from(&one, f->self)) {
+        if (!one.withdrawn && one.readers == 0 && owner_lacks && stored_s != 0 &&
+            tl_document_is_from(&one, f->self)) {
             f->need[i] = NEED_PROBE;
             return true;
         }
     }
-    return f->spare || (!listed && holds && stored_s >= f->unlisted_s);
+    return f->spare || (!listed && (tl_documents_held_by(&f->d, f->self) || f->d.reported) &&
+                        stored_s >= f->unlisted_s);
 }
 
 static enum tl_status find_missing(struct following *f)
@@ -64,7 +63,7 @@ static enum tl_status find_missing(struct following *f)
         const struct tl_document_place place = tl_document_place_of(&f->d.case_id, &one);
         enum tl_status st = TL_ERR_NOT_FOUND;
 
-        if (one.withdrawn || tl_document_store_has(store, &place))
+        if (!tl_document_is_for(&f->d, &one, f->self) || tl_document_store_has(store, &place))
             continue;
         if (one.inherited)
             st = tl_document_store_inherit(store, &place, &f->d.sold_case);
@@ -83,7 +82,7 @@ static enum tl_status follow_run(struct tl_job *job)
     const enum tl_status st =
         tl_document_store_prune(f->job.base.store, &f->d.case_id, &keeper, &f->job.base.gone);
 
-    return st == TL_OK && tl_documents_held_by(&f->d, f->self) ? find_missing(f) : st;
+    return st == TL_OK ? find_missing(f) : st;
 }
 
 static void follow_done(struct tl_node *node, struct tl_document_job *job, enum tl_status status)

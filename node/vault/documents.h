@@ -30,16 +30,19 @@
 #define TL_DOCUMENT_UPLOADS_MAX 4u
 #define TL_DOCUMENT_FILES_MAX   4u
 
-/* A case's documents as the final state has them.  `list` borrows `room`: do not copy it. */
+/* The documents of a case or of a Metro 2 file (tl/delivery.h), as the final state has them. `list`
+ * borrows `room`: do not copy it. */
 struct tl_case_documents {
     struct tl_id case_id;
     struct tl_id sold_case;
     struct tl_list list; /* of tl_document */
     enum tl_vault_stage stage;
     uint32_t holders; /* one bit each; no removed member */
+    uint32_t present; /* the members that are not removed */
     uint32_t owner;
     uint32_t holder;
-    bool had; /* this member may have them, or once could */
+    bool reported; /* it is a file, or a debt that was furnished */
+    bool had;      /* this member may have them, or once could */
     uint8_t room[TL_DOCUMENTS_BYTES];
 };
 
@@ -101,6 +104,26 @@ struct tl_node_documents {
 static inline bool tl_documents_held_by(const struct tl_case_documents *d, uint32_t member)
 {
     return (d->holders >> member & 1u) != 0;
+}
+
+/* The members that may have one of the documents.  The author of one that names its readers keeps
+ * it for as long as any of them is a member. */
+static inline uint32_t tl_document_holders(const struct tl_case_documents *d,
+                                           const struct tl_document *document)
+{
+    const uint32_t readers = document->readers & d->present;
+
+    if (document->withdrawn || d->stage != TL_VAULT_OPEN)
+        return 0;
+    if (document->readers == 0)
+        return d->holders;
+    return readers == 0 ? 0 : readers | (tl_host_bit(document->attached_by) & d->present);
+}
+
+static inline bool tl_document_is_for(const struct tl_case_documents *d,
+                                      const struct tl_document *document, uint32_t member)
+{
+    return (tl_document_holders(d, document) >> member & 1u) != 0;
 }
 
 /* The member attached it to this case, and so had it first. */

@@ -6,6 +6,7 @@
 #include "node.h"
 
 #include "tl/clock.h"
+#include "tl/delivery.h"
 #include "tl/logline.h"
 
 #include <stdlib.h>
@@ -40,6 +41,8 @@ static bool follow(struct tl_node *node, const struct tl_id *id)
     bool documents;
     enum tl_status st = tl_vault_load(&vault, tl_chain_state(node->chain), id);
 
+    if (st == TL_ERR_NOT_FOUND && tl_id_is_file(id))
+        return tl_documents_follow(node, id, v->expiring);
     /* That the ledger has no word of a case is no reason by itself. */
     if (st != TL_OK && (st != TL_ERR_NOT_FOUND || !v->expiring))
         return true;

@@ -102,7 +102,7 @@ static void nobody_owes_again_what_was_discharged(void **state)
 
 static void a_block_is_absolute(void **state)
 {
-    struct tl_body_furnished told = {201001, 93, 4900, false, false};
+    struct tl_body_furnished told = {201001, 93, 4900, false, false, 0};
     struct tl_policy_fault fault;
     static struct tl_policy policy;
     struct rig rig;

@@ -66,8 +66,8 @@ static void the_delinquency_never_moves(void **state)
 /* Trap 4: two furnishers of one balance; an agency that loses the case deletes. */
 static void one_furnishes_at_a_time(void **state)
 {
-    struct tl_body_furnished told = {200001, 93, 100000, false, false};
-    struct tl_body_furnish_delete gone = {TL_DELETE_TRANSFERRED};
+    struct tl_body_furnished told = {200001, 93, 100000, false, false, 0};
+    struct tl_body_furnish_delete gone = {.reason = TL_DELETE_TRANSFERRED};
     struct rig rig;
 
     (void)state;

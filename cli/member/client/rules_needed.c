@@ -103,7 +103,8 @@ static bool is_understood(uint32_t version, uint16_t type, const union tl_body *
         for (uint32_t i = 0; i < body->preferences.zones.len / 2; i++)
             if (tl_zone_code(body->preferences.zones, i) >= TL_ZONE_CODE)
                 return false;
-    return tl_rules_have_type(version, type);
+    return tl_rules_have_type(version, type) &&
+           tl_body_rules(tl_type_find(type)->body, body) <= version;
 }
 
 enum tl_status tl_rules_admit(struct tl_client *client, struct tl_bytes bytes,

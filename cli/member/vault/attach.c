@@ -6,6 +6,7 @@
 #include "client/outcome.h"
 #include "records/kept_files.h"
 #include "result/emit.h"
+#include "shared_documents.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 #include "workspace/retention.h"
@@ -63,28 +64,6 @@ static enum tl_status file_check(const char *path, const struct tl_bytes *conten
     return TL_OK;
 }
 
-static enum tl_status upload(const struct attacher *a, struct tl_bytes name,
-                             struct tl_bytes content, struct tl_document_id *id)
-{
-    struct tl_document_put put = {.case_id = a->id, .name = name, .bytes = (uint32_t)content.len};
-    enum tl_status status = TL_OK;
-
-    tl_random(&put.upload, sizeof put.upload);
-    while (status == TL_OK && put.offset < put.bytes) {
-        const uint32_t left = put.bytes - put.offset;
-        const bool last = left <= TL_DOCUMENT_UPLOAD_BYTES;
-
-        put.piece = tl_bytes(content.ptr + put.offset, last ? left : TL_DOCUMENT_UPLOAD_BYTES);
-        status =
-            tl_client_call(a->client,
-                           &(struct tl_exchange){TL_METHOD_DOCUMENT_PUT, &tl_document_put_record,
-                                                 &put, last ? &tl_document_id_record : NULL, id},
-                           a->why);
-        put.offset += (uint32_t)put.piece.len;
-    }
-    return status;
-}
-
 static enum tl_status record(const struct attacher *a, uint32_t bytes, struct tl_document_id *id)
 {
     const struct tl_entry entry = {
@@ -132,6 +111,7 @@ static enum tl_status attach_one(const struct attacher *a, const char *path,
 {
     struct tl_file_bytes file = {NULL, 0};
     struct tl_document_id id = {.leaf = 0};
+    struct tl_document_put put = {.case_id = a->id, .name = name_of(path)};
     uint32_t bytes;
     bool known;
     enum tl_status status =
@@ -139,8 +119,9 @@ static enum tl_status attach_one(const struct attacher *a, const char *path,
     const struct tl_bytes content = given != NULL ? *given : tl_bytes(file.text, file.len);
 
     bytes = (uint32_t)content.len;
+    tl_random(&put.upload, sizeof put.upload);
     if (status == TL_OK)
-        status = bytes != 0 ? upload(a, name_of(path), content, &id)
+        status = bytes != 0 ? tl_document_upload(a->client, put, content, &id, a->why)
                             : tl_why_set(a->why, TL_ERR_USAGE, "it is empty");
     known = id.leaf != UINT64_MAX;
     if (status == TL_OK && !known)

@@ -272,7 +272,8 @@ static enum tl_status answer_add(struct tl_submitter *submitter, const struct li
 {
     uint8_t memory[512];
     struct tl_buf out = tl_buf(memory, sizeof memory);
-    const struct tl_body_bureau body = {line->cycle, tl_bytes_str(code != NULL ? code : "")};
+    const struct tl_body_bureau body = {.cycle = line->cycle,
+                                        .code = tl_bytes_str(code != NULL ? code : "")};
     struct tl_entry entry = {.type = code != NULL ? TL_ENTRY_BUREAU_REJECT : TL_ENTRY_BUREAU_ACK,
                              .case_id = line->case_id,
                              .value_date = tl_today()};

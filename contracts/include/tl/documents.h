@@ -4,6 +4,10 @@
  * commitment, in the order of attachment.  A case with documents always has a tl_vault record, so
  * an erasure covers them; its version is 0 while the case has no other personal data.
  *
+ * From rules 18 a document may name its readers.  Then they and its author have it, whoever has
+ * custody, until the case is erased.  It has no number, cannot be withdrawn, and does not pass to a
+ * buyer.  Bureaus and furnishers send each other such documents.
+ *
  * Records borrow the bytes they came from.  Pure. */
 #ifndef TL_DOCUMENTS_H
 #define TL_DOCUMENTS_H
@@ -13,7 +17,7 @@
 /* Of one case, including withdrawn ones. */
 #define TL_DOCUMENTS_MAX 128u
 /* No list of tl_document is longer. */
-#define TL_DOCUMENTS_BYTES (TL_DOCUMENTS_MAX * 64u)
+#define TL_DOCUMENTS_BYTES (TL_DOCUMENTS_MAX * 72u)
 
 #define TL_DOCUMENT_FIELDS(FIELD, T)                                                               \
     FIELD(T, HASH, commitment, 0, NULL)                                                            \
@@ -23,7 +27,8 @@
     FIELD(T, I32, attached_on, 0, NULL)                                                            \
     FIELD(T, U32, attached_by, TL_PARTY_LAST, NULL)                                                \
     FIELD(T, BOOL, inherited, 0, NULL)                                                             \
-    FIELD(T, BOOL, withdrawn, 0, NULL)
+    FIELD(T, BOOL, withdrawn, 0, NULL)                                                             \
+    FIELD(T, U32, readers, UINT32_MAX, NULL, 18) /* one bit each; 0: tl_documents_holders */
 #define TL_DOCUMENTS_FIELDS(FIELD, T)                                                              \
     FIELD(T, ID, sold_case, 0, NULL) /* where inherited documents come from; else zero */          \
     FIELD(T, LIST, documents, TL_DOCUMENTS_MAX, &tl_document_record)

@@ -249,7 +249,8 @@ TL_DECLARE_RECORD(tl_entry, TL_ENTRY_FIELDS)
     FIELD(T, U8, account_status, 99, NULL) /* Metro 2 field 17A */                                 \
     FIELD(T, I64, balance_minor, 0, NULL)                                                          \
     FIELD(T, BOOL, flagged_disputed, 0, NULL)                                                      \
-    FIELD(T, BOOL, flagged_closed, 0, NULL) /* closed by the consumer */
+    FIELD(T, BOOL, flagged_closed, 0, NULL)      /* closed by the consumer */                      \
+    FIELD(T, U32, bureaus, UINT32_MAX, NULL, 18) /* one bit for each member; 0: every bureau */
 #define TL_BODY_CHARGE_OFF_FIELDS(FIELD, T)                                                        \
     FIELD(T, ENUM, reason, TL_CHARGE_OFF_OTHER, &tl_charge_off_reason_names)
 #define TL_BODY_CANCEL_FIELDS(FIELD, T)                                                            \
@@ -819,6 +820,8 @@ enum tl_type {
     TL_ENTRY_TRADELINE_CERTIFIED = 10025,
     TL_ENTRY_BUREAU_ACK = 10030,
     TL_ENTRY_BUREAU_REJECT = 10031,
+    TL_ENTRY_METRO2_SENT = 10050,
+    TL_ENTRY_METRO2_RECEIVED = 10051,
     TL_ENTRY_CHARGE_OFF = 11010,
     TL_ENTRY_INTEREST_WAIVED = 11020,
     TL_ENTRY_REACTIVATE = 11040,
@@ -1047,6 +1050,10 @@ union tl_body {
  * out of range.  `info` and `body` may be NULL. */
 TL_MUST_USE enum tl_status tl_entry_decode(struct tl_entry *entry, union tl_body *body,
                                            const struct tl_type_info **info, struct tl_bytes bytes);
+/* tl_body_rules gives the oldest rules that can write all that a body says; 0: any.  Later rules
+ * may add a last field to an entry's body.  It is written only if it is not zero or empty, so that
+ * an entry has one encoding and older entries keep theirs. */
+uint32_t tl_body_rules(const struct tl_record *record, const void *body);
 /* tl_entry_encode writes `body` (the struct of entry->type's record) into the
  * entry; entry->body is ignored.  False: unknown type, or `out` overflowed. */
 TL_MUST_USE bool tl_entry_encode(struct tl_buf *out, const struct tl_entry *entry,

@@ -294,10 +294,21 @@ extern const struct tl_names tl_furnish_delete_names;
 #define TL_BODY_REAGE_FIELDS(FIELD, T)  FIELD(T, I32, due_on, 0, NULL)
 #define TL_BODY_AMOUNT_FIELDS(FIELD, T) FIELD(T, I64, amount_minor, 0, NULL)
 #define TL_BODY_FURNISH_DELETE_FIELDS(FIELD, T)                                                    \
-    FIELD(T, ENUM, reason, TL_DELETE_TRANSFERRED, &tl_furnish_delete_names)
+    FIELD(T, ENUM, reason, TL_DELETE_TRANSFERRED, &tl_furnish_delete_names)                        \
+    FIELD(T, U32, bureaus, UINT32_MAX, NULL, 18) /* as in a report */
 #define TL_BODY_BUREAU_FIELDS(FIELD, T)                                                            \
-    FIELD(T, U32, cycle, 219912, NULL) /* yyyymm */                                                \
-    FIELD(T, STR, code, 32, NULL)      /* of a rejection */
+    FIELD(T, U32, cycle, 219912, NULL)     /* yyyymm */                                            \
+    FIELD(T, STR, code, 32, NULL)          /* of a rejection */                                    \
+    FIELD(T, STR, furnisher, 32, NULL, 18) /* a member; empty: the one that reported last */
+/* A Metro 2 file is in the furnisher's vault, for the bureaus to fetch (tl/delivery.h). */
+#define TL_BODY_METRO2_SENT_FIELDS(FIELD, T)                                                       \
+    FIELD(T, ID, file, 0, NULL)                                                                    \
+    FIELD(T, U32, cycle, 219912, NULL)       /* yyyymm */                                          \
+    FIELD(T, U32, bureaus, UINT32_MAX, NULL) /* one bit for each member */                         \
+    FIELD(T, U32, tradelines, UINT32_MAX, NULL)                                                    \
+    FIELD(T, BOOL, correction, 0, NULL) /* it is outside the cycle (AUD) */                        \
+    FIELD(T, LIST, parts, 128, &tl_body_document_record)
+#define TL_BODY_METRO2_RECEIVED_FIELDS(FIELD, T) FIELD(T, ID, file, 0, NULL)
 /* excess_minor: interest above the rate of 50 USC 3937 since from_on, forgiven: what the
  * agreement's terms came to (the contract works that out by itself) and what was charged. */
 #define TL_BODY_SERVICE_FIELDS(FIELD, T)                                                           \
@@ -442,6 +453,8 @@ TL_DECLARE_RECORD(tl_mismatch, TL_MISMATCH_FIELDS)
     X(amount, TL_BODY_AMOUNT_FIELDS)                                                               \
     X(furnish_delete, TL_BODY_FURNISH_DELETE_FIELDS)                                               \
     X(bureau, TL_BODY_BUREAU_FIELDS)                                                               \
+    X(metro2_sent, TL_BODY_METRO2_SENT_FIELDS)                                                     \
+    X(metro2_received, TL_BODY_METRO2_RECEIVED_FIELDS)                                             \
     X(service, TL_BODY_SERVICE_FIELDS)                                                             \
     X(access, TL_BODY_ACCESS_FIELDS)                                                               \
     X(permitted, TL_BODY_PERMITTED_FIELDS)                                                         \

@@ -5,9 +5,9 @@
  * is encoded as one array of its fields in that order, so fields are only ever
  * appended.
  *
- * A record of the state or of a decision may gain a field with a version of the
- * contract's rules.  Its row, the last, says which, and what the field is where it is
- * not written (0 unless said):
+ * A record of the state, a decision or an entry (tl_body_rules) may gain a field with a version of
+ * the contract's rules.  Its row, the last, says which, and what the field is where it is not
+ * written (0 unless said):
  *
  *       FIELD(T, I32, seen_on, 0, NULL, 14, TL_DATE_NONE)
  *

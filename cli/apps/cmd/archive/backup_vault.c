@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 
+#include "tl/delivery.h"
 #include "tl/documents.h"
 #include "tl/epoch.h"
 #include "tl/vault_inspect.h"
@@ -84,21 +85,27 @@ static enum tl_status check_documents(const struct walk *w, const struct tl_id *
 {
     struct tl_documents all;
     struct tl_document one;
-    struct tl_vault v;
+    struct tl_vault v = {.stage = TL_VAULT_OPEN};
     struct tl_case c;
-    uint32_t holders;
+    uint32_t custodians = 0;
     enum tl_status status = tl_record_decode(&tl_documents_record, &all, value);
 
-    if (status == TL_OK)
+    if (status == TL_OK && !tl_id_is_file(id)) {
         status = tl_vault_load(&v, w->state, id);
-    if (status == TL_OK)
-        status = tl_case_load(&c, w->state, id);
+        if (status == TL_OK)
+            status = tl_case_load(&c, w->state, id);
+        if (status == TL_OK)
+            custodians = tl_documents_holders(&c, (enum tl_vault_stage)v.stage);
+    }
     if (status != TL_OK)
         return status;
-    holders = tl_documents_holders(&c, (enum tl_vault_stage)v.stage);
-    while ((holders & w->self) != 0 && tl_list_next(&all.documents, &tl_document_record, &one))
-        if (!one.withdrawn)
+    while (v.stage == TL_VAULT_OPEN && tl_list_next(&all.documents, &tl_document_record, &one)) {
+        const uint32_t holders =
+            one.readers != 0 ? one.readers | tl_host_bit(one.attached_by) : custodians;
+
+        if (!one.withdrawn && (holders & w->self) != 0)
             check_document(w, id, &one, holders);
+    }
     return TL_OK;
 }
 
