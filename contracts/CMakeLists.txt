@@ -35,7 +35,7 @@ tl_room(tl_contracts PURE
             # what each kind of entry does
             entries/agreement.c entries/blocks.c entries/debits.c entries/disputes.c entries/given.c entries/inherit.c
             entries/law_effects.c entries/forwarding.c entries/legal.c entries/payments.c entries/person.c entries/reach.c
-            entries/sale.c entries/spoken.c entries/taken_over.c entries/open_items.c entries/undo.c
+            entries/bought.c entries/sale.c entries/spoken.c entries/taken_over.c entries/open_items.c entries/undo.c
             entries/person_effects.c entries/person_ties.c entries/report_answer.c
             entries/overrule.c entries/overrule_protection.c entries/review.c entries/void_note.c
             entries/refunds.c entries/debt_facts.c

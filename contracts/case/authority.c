@@ -54,6 +54,8 @@ enum tl_may tl_authority_cell(uint16_t type, enum tl_party party)
     case TL_DECISION_FURNISH_ELIGIBLE:
     case TL_DECISION_CHARGED_OFF:
     case TL_DECISION_RECOVERY_POSTED:
+    case TL_DECISION_TITLE_PASSED:
+    case TL_DECISION_BALANCE_BOUGHT:
     case TL_DECISION_VIOLATION:
     case TL_DECISION_RESTATEMENT:
     case TL_DECISION_KPI_SNAPSHOT:

@@ -53,6 +53,8 @@ bool tl_guest_may_write(uint16_t type)
     case TL_ENTRY_ACDV_RESPONSE:
     case TL_ENTRY_DEBT_SALE:
     case TL_ENTRY_DEBT_SALE_ACCEPT:
+    case TL_ENTRY_DEBT_SALE_WITHDRAW:
+    case TL_ENTRY_DEBT_SALE_DECLINE:
     case TL_ENTRY_DEBT_BUYBACK:
     case TL_ENTRY_DEBT_BUYBACK_ACCEPT:
     case TL_ENTRY_ERASURE_ATTESTED: /* the host keeps the data */

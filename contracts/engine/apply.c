@@ -131,6 +131,7 @@ static bool open_case(struct run *r, struct work *w, const struct tl_entry *e,
     r->clock.cases++;
     r->clock_dirty = true;
     tl_charge_add(r, w, TL_BUCKET_PRINCIPAL, b->principal_minor);
+    tl_debt_bought(r, w, b->principal_minor);
     tl_listed_begin(r, w);
     tl_documents_inherit(r, w);
     tl_policy_take(r, w, &choice);

@@ -39,8 +39,11 @@ void tl_debt_facts_inherit(const struct run *r, struct work *w, const struct tl_
     facts.charged_off_by = handed_over(facts.charged_off_by);
     w->c.commenced_known = facts.delinquent_by == TL_GIVEN_BY_LEDGER;
     facts.delinquent_by = old->stated_delinquent_by;
-    facts.paid_by = old->stated_paid_by; /* the seller's own payments are in `began_on` */
-    facts.paid_on = old->stated_paid_on;
+    facts.paid_by = handed_over(facts.paid_by);
+    if (!tl_run_has(r, FIX_SALES)) { /* the seller's own payments were only in `began_on` */
+        facts.paid_by = old->stated_paid_by;
+        facts.paid_on = old->stated_paid_on;
+    }
     (void)tl_debt_facts_apply(&w->c, &facts, r->clock.closed_on + 1);
     w->c.commenced_by_on = old->furnished_on != TL_DATE_NONE && commenced_on != TL_DATE_NONE
                                ? commenced_on

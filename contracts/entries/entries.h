@@ -202,8 +202,17 @@ void tl_apply_sale(struct run *r, struct work *w, const struct tl_entry *e, cons
 /* tl_debt_inherit gives a new case what an earlier case of the debt knew; text when
  * the debt is not this member's to open, or not for so much. */
 const char *tl_debt_inherit(struct run *r, struct work *w, int64_t principal_minor);
+/* The last sale of the case's debt, which borrows `room`.  False: it was never sold. */
+bool tl_debt_load(struct run *r, const struct work *w, uint8_t room[TL_DEBT_BYTES_MAX],
+                  struct tl_debt *debt);
+
+/* bought.c */
+/* The second half of tl_debt_inherit, once the new case has its first leaf. */
+void tl_debt_bought(struct run *r, struct work *w, int64_t principal_minor);
 
 /* taken_over.c */
+/* The policy's charges that fell due before the debt came count as made on that day. */
+void tl_past_charges_pass(struct work *w, int32_t on);
 /* A debt comes to the ledger with its past. */
 void tl_apply_taken_over(struct run *r, struct work *w, const struct tl_entry *e,
                          const struct tl_body_taken_over *b);

@@ -143,7 +143,8 @@ static bool is_routine(uint16_t type)
         TL_ENTRY_ERASURE_ATTESTED, TL_ENTRY_DEBT_BUYBACK_ACCEPT, TL_ENTRY_BUREAU_ACK,
         TL_ENTRY_FURNISHED,        TL_ENTRY_FURNISH_CORRECT,     TL_ENTRY_FURNISH_DELETE,
         TL_ENTRY_CONTACT_ATTEMPT,  TL_ENTRY_CONTACT_INBOUND,     TL_ENTRY_DELIVERY_RESULT,
-        TL_ENTRY_ZONES_FOUND,      TL_ENTRY_DEBIT_NOTICE,        TL_ENTRY_RECORD};
+        TL_ENTRY_ZONES_FOUND,      TL_ENTRY_DEBIT_NOTICE,        TL_ENTRY_RECORD,
+        TL_ENTRY_DEBT_SALE_DECLINE};
 
     for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
         if (types[i] == type)

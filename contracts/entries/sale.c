@@ -3,10 +3,11 @@
  * Two members say so, the owner first.  The seller's case ends; the debt goes on
  * under its debt id in a case the buyer opens, for no more than was sold.  It begins with
  * the date of the delinquency the old one had, since nobody makes an old debt young by
- * selling it, and with what inherit.c gives it. */
+ * selling it, and with what inherit.c and bought.c give it. */
 #include "balance/balance.h"
 #include "entries.h"
 #include "lifecycle/lifecycle.h"
+#include "run/policy_of.h"
 
 #include "tl/authority.h"
 #include "tl/check.h"
@@ -46,30 +47,42 @@ static void sale_offer(struct run *r, struct work *w, const struct tl_entry *e,
     TL_INVARIANT(w->c.sale_to != w->c.owner);
 }
 
-static bool debt_load(struct run *r, const struct work *w, struct tl_debt *debt)
+/* The owner takes its offer back, or the buyer turns it down. */
+static void offer_end(struct run *r, struct work *w, const struct tl_entry *e)
 {
-    struct tl_state_key key = tl_key_debt(&w->c.debt_id);
-    struct tl_bytes value;
-    enum tl_status status = tl_overlay_get(r->state, tl_state_key_bytes(&key), &value);
+    if (!w->c.for_sale)
+        tl_finding(r, w, TL_DECISION_DENIED, e->type, "the debt is not offered for sale");
+    w->c.for_sale = w->c.sale_back = false;
+}
 
-    if (status == TL_OK && tl_record_decode(&tl_debt_record, debt, value) != TL_OK)
-        status = TL_ERR_CORRUPT;
-    if (status != TL_OK && status != TL_ERR_NOT_FOUND)
-        tl_run_fail(r, status);
-    return status == TL_OK;
+bool tl_debt_load(struct run *r, const struct work *w, uint8_t room[TL_DEBT_BYTES_MAX],
+                  struct tl_debt *debt)
+{
+    struct tl_bytes value;
+
+    if (!tl_run_get(r, tl_key_debt(&w->c.debt_id), &value))
+        return false;
+    if (value.len <= TL_DEBT_BYTES_MAX) {
+        memcpy(room, value.ptr, value.len);
+        if (tl_record_decode(&tl_debt_record, debt, tl_bytes(room, value.len)) == TL_OK)
+            return true;
+    }
+    tl_run_fail(r, TL_ERR_CORRUPT);
+    return false;
 }
 
 /* Anybody can put any debt id into an AGREEMENT.  One case must not take the place of another
  * owner's in the record of sales, which a buyer inherits from. */
 static bool debt_is_anothers(struct run *r, const struct work *w)
 {
+    uint8_t room[TL_DEBT_BYTES_MAX];
     struct tl_debt debt;
     struct tl_case first;
     enum tl_status status;
 
     if (!tl_run_has(r, FIX_AUTHORITY))
         return false;
-    if (debt_load(r, w, &debt))
+    if (tl_debt_load(r, w, room, &debt))
         return debt.buyer != w->c.owner && debt.seller != w->c.owner;
     if (memcmp(w->c.debt_id.b, w->c.id.b, TL_ID_BYTES) == 0)
         return false;
@@ -79,14 +92,57 @@ static bool debt_is_anothers(struct run *r, const struct work *w)
     return status == TL_OK && first.owner != w->c.owner;
 }
 
-static void debt_keep(struct run *r, const struct work *w)
+/* What the record of sales and the buyer's first entry have no room for. */
+static const char *limit_fault(struct run *r, const struct work *w)
 {
-    const struct tl_debt debt = {w->c.id,           tl_host_of(w->c.owner), w->c.sale_to,
-                                 w->c.commenced_on, w->c.sold_minor,        r->entry_leaf,
-                                 w->c.waived_on,    w->c.suit_barred,       false};
-    struct tl_state_key key = tl_key_debt(&w->c.debt_id);
+    uint8_t room[TL_DEBT_BYTES_MAX];
+    struct tl_debt debt;
+
+    if (!tl_run_has(r, FIX_SALES))
+        return NULL;
+    if (tl_case_balance(&w->c) > TL_AMOUNT_MAX)
+        return "the balance is above the largest amount that can be sold";
+    if (tl_debt_load(r, w, room, &debt) && debt.earlier.len == (TL_SALES_MAX - 1u) * TL_ID_BYTES)
+        return "a debt is sold at most 32 times";
+    return NULL;
+}
+
+/* Keeps what the sale is about to take off the seller's case. */
+static void debt_keep(struct run *r, struct work *w)
+{
+    const struct tl_state_key key = tl_key_debt(&w->c.debt_id);
+    struct tl_debt debt = {.case_id = w->c.id,
+                           .seller = tl_host_of(w->c.owner),
+                           .buyer = w->c.sale_to,
+                           .commenced_on = w->c.commenced_on,
+                           .balance_minor = w->c.sold_minor,
+                           .leaf = r->entry_leaf,
+                           .waived_on = w->c.waived_on,
+                           .suit_barred = w->c.suit_barred,
+                           .accrued_on = TL_DATE_NONE,
+                           .due_on = TL_DATE_NONE};
+    uint8_t room[TL_DEBT_BYTES_MAX];
+    uint8_t lists[TL_DEBT_BYTES_MAX];
+    struct tl_buf buf = tl_buf_by(r->rules, lists, sizeof lists);
+    uint8_t earlier[TL_SALES_MAX * TL_ID_BYTES];
+    struct tl_debt last;
 
     TL_CHECK(w->c.sale_to != w->c.owner && w->c.sold_minor > 0);
+    if (tl_run_has(r, FIX_SALES)) {
+        for (uint8_t i = 0; i < TL_BUCKETS; i++)
+            tl_list_add(&debt.buckets, &buf, &tl_body_fee_record,
+                        &(struct tl_body_fee){i, *tl_bucket_owed(&w->c, (enum tl_bucket)i)});
+        debt.accrued_on = w->c.segments.count != 0 ? w->c.accrued_on : TL_DATE_NONE;
+        debt.due_on = w->c.due_on;
+        debt.judged_left_minor = w->c.judged_left_minor;
+        debt.unscheduled_minor = w->c.unscheduled_minor;
+    }
+    if (tl_run_has(r, FIX_SALES) && tl_debt_load(r, w, room, &last)) {
+        if (last.earlier.len != 0)
+            memcpy(earlier, last.earlier.ptr, last.earlier.len);
+        memcpy(earlier + last.earlier.len, last.case_id.b, TL_ID_BYTES);
+        debt.earlier = tl_bytes(earlier, last.earlier.len + TL_ID_BYTES);
+    }
     tl_run_put(r, &key, &tl_debt_record, &debt);
 }
 
@@ -100,6 +156,8 @@ static void sale_accept(struct run *r, struct work *w, const struct tl_entry *e)
         fault = "the debt is not offered to this member";
     else if (fault == NULL && debt_is_anothers(r, w))
         fault = "the debt id is that of another member's debt";
+    else if (fault == NULL)
+        fault = limit_fault(r, w);
     if (fault != NULL) {
         tl_finding(r, w, TL_DECISION_DENIED, e->type, fault);
         return;
@@ -118,10 +176,11 @@ static void sale_accept(struct run *r, struct work *w, const struct tl_entry *e)
 
 static void buyback_ask(struct run *r, struct work *w, const struct tl_entry *e)
 {
+    uint8_t room[TL_DEBT_BYTES_MAX];
     struct tl_debt debt = {0};
     const char *fault = sale_fault(w, true);
 
-    if (fault == NULL && (!debt_load(r, w, &debt) || debt.buyer != w->c.owner))
+    if (fault == NULL && (!tl_debt_load(r, w, room, &debt) || debt.buyer != w->c.owner))
         fault = "the debt was never sold to this member";
     if (fault != NULL) {
         tl_finding(r, w, TL_DECISION_DENIED, e->type, fault);
@@ -138,6 +197,8 @@ void tl_apply_sale(struct run *r, struct work *w, const struct tl_entry *e, cons
         sale_offer(r, w, e, &b->sale);
     else if (e->type == TL_ENTRY_DEBT_BUYBACK)
         buyback_ask(r, w, e);
+    else if (e->type == TL_ENTRY_DEBT_SALE_WITHDRAW || e->type == TL_ENTRY_DEBT_SALE_DECLINE)
+        offer_end(r, w, e);
     else
         sale_accept(r, w, e);
 }
@@ -176,12 +237,13 @@ void tl_sold_clear(struct run *r, struct work *w, const struct tl_entry *e)
 const char *tl_debt_inherit(struct run *r, struct work *w, int64_t principal_minor)
 {
     struct tl_state_key key = tl_key_debt(&w->c.debt_id);
+    uint8_t room[TL_DEBT_BYTES_MAX];
     struct tl_debt debt;
     struct tl_case old;
 
     if (debt_is_anothers(r, w))
         return TL_NO_PARTY_SAYS;
-    if (!debt_load(r, w, &debt))
+    if (!tl_debt_load(r, w, room, &debt))
         return r->status == TL_OK ? NULL : "the store failed";
     if (debt.buyer != w->c.owner)
         return "the debt was sold to another member";

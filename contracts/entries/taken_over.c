@@ -115,6 +115,11 @@ static void steps_taken(struct work *w, const struct tl_body_taken_over *b, int3
     }
 }
 
+void tl_past_charges_pass(struct work *w, int32_t on)
+{
+    steps_taken(w, &(struct tl_body_taken_over){.stage = TL_STAGE_CURRENT}, on);
+}
+
 /* ---- what follows ------------------------------------------------------- */
 
 /* Received by the owner before; the entry's reference names it, should it come back. */

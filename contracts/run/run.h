@@ -346,6 +346,7 @@ enum fix {
     FIX_DEBT_FACTS,      /* the law sees the stated kind and dates of a debt */
     FIX_MANDATES,        /* a collector acts within a mandate, and keeps overpayments in trust */
     FIX_WAITING_PLANS,   /* a quorum can replace a plan that waits for its height */
+    FIX_SALES,           /* a buyer's case begins as the debt was sold, with its chain of title */
     FIX_TRAILS,          /* the state lists each tradeline's records, and how they were judged */
     FIX_BUREAU_DISPUTES, /* only the furnisher answers a bureau, and what is deleted stays so */
     FIX_OWN_NEWS, /* a member's own record of a protection makes no earlier act a violation */

@@ -71,8 +71,8 @@ static const uint32_t fix_since[FIXES] = {
     [FIX_SAME_CHARGES] = 16,    [FIX_DEADLINES] = 17,
     [FIX_HOST_KEEPS] = 17,      [FIX_DEBT_FACTS] = 17,
     [FIX_MANDATES] = 17,        [FIX_WAITING_PLANS] = 17,
-    [FIX_TRAILS] = 18,          [FIX_OWN_NEWS] = 18,
-    [FIX_BUREAU_DISPUTES] = 18,
+    [FIX_SALES] = 18,           [FIX_TRAILS] = 18,
+    [FIX_OWN_NEWS] = 18,        [FIX_BUREAU_DISPUTES] = 18,
 };
 
 bool tl_rules_include(uint32_t rules, enum fix fix)
@@ -193,6 +193,8 @@ static uint32_t type_since(uint16_t type)
     case TL_ENTRY_TRADELINE_CERTIFIED:
     case TL_ENTRY_METRO2_SENT:
     case TL_ENTRY_METRO2_RECEIVED:
+    case TL_ENTRY_DEBT_SALE_WITHDRAW:
+    case TL_ENTRY_DEBT_SALE_DECLINE:
         return 18;
     }
     return TL_RULES_OLDEST;

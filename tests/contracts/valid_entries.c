@@ -170,6 +170,8 @@ static const struct valid_entry entries[] = {
      "Y " AGREED "principal_minor=500 case=1 subject=0; Y DECEASED case=1"},
     {"DEBT_SALE buyer=buyer", NULL},
     {"DEBT_SALE_ACCEPT", NULL},
+    {"DEBT_SALE_WITHDRAW", "O DEBT_SALE buyer=buyer"},
+    {"DEBT_SALE_DECLINE", NULL},
     {"DEBT_BUYBACK case=2",
      "Y " AGREED "principal_minor=500 case=1; Y DEBT_SALE buyer=city case=1;"
      " O DEBT_SALE_ACCEPT case=1; O " AGREED "principal_minor=500 debt_id=1 case=2"},

@@ -234,7 +234,9 @@ static struct tl_itemization from_ledger(const struct account *a)
  * they lead to.  `unposted` of their interest may be the ledger's own, which it posts later. */
 static bool join(const struct account *a, struct tl_itemization *stated, int64_t unposted)
 {
-    const size_t first = posted_by(a, stated->on > a->c->opened_on ? stated->on : a->c->opened_on);
+    const int32_t from = stated->on > a->c->opened_on ? stated->on : a->c->opened_on;
+    /* A seller's figures end with the sale, whatever else happened on that day. */
+    const size_t first = a->known.bought && from == a->c->opened_on ? 1 : posted_by(a, from);
     int64_t over = total_of(&stated->sums);
 
     for (size_t i = 0; i <= a->count; i++) {

@@ -176,6 +176,13 @@ static const struct tl_sentence sentences[] = {
     {"RECALL_OBJECTION", NULL, TL_TOPIC_AGENCY, "The agency asked to keep the case", NULL},
     {"DEBT_SALE", NULL, TL_TOPIC_AGENCY, "Offered for sale to {buyer}", NULL},
     {"DEBT_SALE_ACCEPT", NULL, TL_TOPIC_AGENCY, "The buyer accepted the sale", NULL},
+    {"DEBT_SALE_WITHDRAW", NULL, TL_TOPIC_AGENCY, "The offer to sell was withdrawn", NULL},
+    {"DEBT_SALE_DECLINE", NULL, TL_TOPIC_AGENCY, "The offer to sell was declined", NULL},
+    {"TITLE_PASSED", NULL, TL_TOPIC_AGENCY, "Sold by {seller} to {buyer} on {sold_on}",
+     "The balance was {sold_minor}."},
+    {"BALANCE_BOUGHT", NULL, TL_TOPIC_MONEY, "Bought with a principal of {principal_minor}",
+     "[Interest: {interest_minor}. ][Fees: {fee_minor}. ][Costs: {cost_minor}. ][Tax: "
+     "{tax_minor}.]"},
     {"DISPUTE_OPENED", "reason=other", TL_TOPIC_PROTECTION,
      "Dispute opened[ about {disputed_minor}]", NULL},
     {"DISPUTE_OPENED", "reason=paid", TL_TOPIC_PROTECTION,

@@ -98,6 +98,10 @@ static bool is_understood(uint32_t version, uint16_t type, const union tl_body *
     if (type == TL_ENTRY_ADJUSTMENT && !tl_rules_have_losses(version))
         return !tl_is_write_off(&body->adjustment) &&
                !tl_bytes_eq(body->adjustment.note, tl_bytes_str(TL_OWN_FEE_NOTE));
+    /* Older rules would open a bought debt as paid, and the buyer has only one try. */
+    if (type == TL_ENTRY_AGREEMENT && body->agreement.principal_minor == 0 &&
+        !tl_id_is_zero(&body->agreement.debt_id))
+        return tl_rules_have_type(version, TL_ENTRY_DEBT_SALE_DECLINE);
     /* A zone's name would be an impossible offset, and no hour would be permitted there. */
     if (type == TL_ENTRY_PREFERENCES && (tl_law_fixes(version) & TL_LAW_FIX_TIME) == 0)
         for (uint32_t i = 0; i < body->preferences.zones.len / 2; i++)

@@ -88,6 +88,9 @@ struct tl_known_balance tl_known_balance(struct tl_casebook *book, const struct 
     bool gap; /* something was paid on a day that nobody told */
     int32_t came_on;
 
+    if (tl_db_number(book->db, "SELECT 1 FROM leaf WHERE case_id = ? AND type = 'BALANCE_BOUGHT'",
+                     TL_VALUES(TL_ID_TEXT(&c->id)), 0) != 0)
+        return (struct tl_known_balance){.from_on = c->opened_on, .bought = true};
     TL_FIRST_ROW (row, book->db, ORIGIN, TL_VALUES((int64_t)c->opened_leaf)) {
         TL_ROW_COPY(o.ref, row, "ref");
         o.stated_on = tl_book_date(*tl_row_cell(row, "date"), TL_DATE_NONE);

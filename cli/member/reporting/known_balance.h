@@ -17,6 +17,7 @@ struct tl_known_balance {
     int32_t from_on; /* the balance is known at the end of this day, and of later ones */
     bool opening;    /* the first amount was owed on the opening day, even if from_on is later */
     bool assumed;    /* only the entry's own date says so: the vault may know better */
+    bool bought;     /* the first amount is what the seller was owed, after all that it was paid */
 };
 
 /* `doubted`: the vault has an import's mark, or the creditor's own itemization. */

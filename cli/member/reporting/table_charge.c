@@ -25,6 +25,9 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     if (!leaf->is_void && (tl_book_type_is(leaf, "AGREEMENT") || tl_book_type_is(leaf, "CHARGE")))
         put_charge(book, leaf);
+    if (tl_book_type_is(leaf, "BALANCE_BOUGHT")) /* its AGREEMENT states no amount */
+        tl_db_put(book->db, "UPDATE charge SET amount_minor = ? WHERE leaf = ?",
+                  TL_VALUES(tl_book_number(leaf->body, "principal_minor"), leaf->cause));
 }
 
 const struct tl_table tl_table_charge = {

@@ -70,6 +70,17 @@ static void by_agreement(struct tl_casebook *book, const struct tl_book_leaf *le
     posting->on = tl_book_date(tl_book_word(leaf->body, "opened_on"), TL_DATE_NONE);
 }
 
+/* It is the amount of the AGREEMENT, which states none. */
+static void by_bought(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                      struct tl_posting *posting)
+{
+    struct tl_book_entry entry;
+
+    tl_book_entry_of(book, leaf, &entry);
+    posting->on = tl_book_date(tl_book_word(entry.body, "opened_on"), TL_DATE_NONE);
+    tl_book_entry_free(&entry);
+}
+
 static void by_bucket(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                       struct tl_posting *posting)
 {
@@ -264,6 +275,7 @@ static const struct source {
                   struct tl_posting *posting);
 } sources[] = {
     {"AGREEMENT", "invoice", false, by_agreement},
+    {"BALANCE_BOUGHT", "invoice", false, by_bought},
     {"CHARGE", "invoice", false, by_bucket},
     {"FEE_ASSESSED", "fee", false, by_bucket},
     {"INTEREST_ACCRUED", "accrual", false, NULL},

@@ -54,6 +54,9 @@ struct tl_stated tl_stated_by(const char *type, struct tl_bytes rule, const stru
                 stated.change[i] = tl_json_get_int(body, "amount_minor");
     } else if (is(type, "AGREEMENT")) {
         stated.change[TL_BUCKET_PRINCIPAL] = tl_json_get_int(body, "principal_minor");
+    } else if (is(type, "BALANCE_BOUGHT")) {
+        for (uint32_t i = 0; i < TL_BUCKETS; i++)
+            stated.change[i] = tl_json_get_int(body, tl_sum_keys[i]);
     } else if (is(type, "INTEREST_ACCRUED")) {
         stated.change[TL_BUCKET_INTEREST] = tl_json_get_int(body, "amount_minor");
     } else if (is(type, "INSTALMENT_DUE")) { /* its principal was owed already */

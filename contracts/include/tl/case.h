@@ -782,6 +782,8 @@ TL_DECLARE_RECORD(tl_transit, TL_TRANSIT_FIELDS)
 TL_DECLARE_RECORD(tl_statement, TL_STATEMENT_FIELDS)
 
 /* A debt that was sold: what its next case may not forget. */
+#define TL_DEBT_BYTES_MAX 1024u
+#define TL_SALES_MAX      32u /* of one debt, buybacks included */
 #define TL_DEBT_FIELDS(FIELD, T)                                                                   \
     FIELD(T, ID, case_id, 0, NULL) /* the seller's */                                              \
     FIELD(T, U8, seller, TL_MEMBERS_MAX - 1u, NULL)                                                \
@@ -791,7 +793,15 @@ TL_DECLARE_RECORD(tl_statement, TL_STATEMENT_FIELDS)
     FIELD(T, U64, leaf, UINT64_MAX, NULL)                                                          \
     FIELD(T, I32, waived_on, 0, NULL) /* 12 CFR 1026.5(b)(2)(i) binds a buyer too */               \
     FIELD(T, BOOL, suit_barred, 0, NULL)                                                           \
-    FIELD(T, BOOL, opened, 0, NULL) /* the buyer has its case */
+    FIELD(T, BOOL, opened, 0, NULL) /* the buyer has its case */                                   \
+    /* The balance by bucket, as tl_body_fee; empty if older rules sold the debt */                \
+    FIELD(T, LIST, buckets, TL_BUCKETS, &tl_body_fee_record, 18)                                   \
+    FIELD(T, I32, accrued_on, 0, NULL, 18, TL_DATE_NONE) /* the seller booked interest up to it */ \
+    FIELD(T, I32, due_on, 0, NULL, 18, TL_DATE_NONE)                                               \
+    FIELD(T, I64, judged_left_minor, 0, NULL, 18, 0)                                               \
+    FIELD(T, I64, unscheduled_minor, 0, NULL, 18, 0)                                               \
+    /* The ids of the cases that were sold before `case_id`, oldest first */                       \
+    FIELD(T, BIN, earlier, (TL_SALES_MAX - 1u) * TL_ID_BYTES, NULL, 18)
 TL_DECLARE_RECORD(tl_debt, TL_DEBT_FIELDS)
 
 /* An agency's standing acceptance: the spans of days it holds for. */

@@ -431,6 +431,20 @@ enum tl_buyback_reason {
 extern const struct tl_names tl_buyback_reason_names;
 #define TL_BODY_BUYBACK_FIELDS(FIELD, T)                                                           \
     FIELD(T, ENUM, reason, TL_BUYBACK_MISDESCRIBED, &tl_buyback_reason_names)
+/* One sale in a debt's chain of title.  `sold_case` is the seller's case. */
+#define TL_BODY_TITLE_FIELDS(FIELD, T)                                                             \
+    FIELD(T, STR, seller, TL_MEMBER_ID_MAX, NULL)                                                  \
+    FIELD(T, STR, buyer, TL_MEMBER_ID_MAX, NULL)                                                   \
+    FIELD(T, I32, sold_on, 0, NULL)                                                                \
+    FIELD(T, I64, sold_minor, 0, NULL)                                                             \
+    FIELD(T, ID, sold_case, 0, NULL)
+/* What a buyer's case begins with: the seller's balance at the sale, by bucket. */
+#define TL_BODY_BOUGHT_FIELDS(FIELD, T)                                                            \
+    FIELD(T, I64, principal_minor, 0, NULL)                                                        \
+    FIELD(T, I64, interest_minor, 0, NULL)                                                         \
+    FIELD(T, I64, fee_minor, 0, NULL)                                                              \
+    FIELD(T, I64, cost_minor, 0, NULL)                                                             \
+    FIELD(T, I64, tax_minor, 0, NULL)
 
 TL_DECLARE_RECORD(tl_body_terms, TL_BODY_TERMS_FIELDS)
 TL_DECLARE_RECORD(tl_body_rate, TL_BODY_RATE_FIELDS)
@@ -442,6 +456,8 @@ TL_DECLARE_RECORD(tl_body_remittance, TL_BODY_REMITTANCE_FIELDS)
 TL_DECLARE_RECORD(tl_body_remitted, TL_BODY_REMITTED_FIELDS)
 TL_DECLARE_RECORD(tl_body_invoice, TL_BODY_INVOICE_FIELDS)
 TL_DECLARE_RECORD(tl_body_buyback, TL_BODY_BUYBACK_FIELDS)
+TL_DECLARE_RECORD(tl_body_title, TL_BODY_TITLE_FIELDS)
+TL_DECLARE_RECORD(tl_body_bought, TL_BODY_BOUGHT_FIELDS)
 TL_DECLARE_RECORD(tl_body_policy, TL_BODY_POLICY_FIELDS)
 TL_DECLARE_RECORD(tl_body_policy_propose, TL_BODY_POLICY_PROPOSE_FIELDS)
 TL_DECLARE_RECORD(tl_body_policy_adopted, TL_BODY_POLICY_ADOPTED_FIELDS)
@@ -850,6 +866,8 @@ enum tl_type {
     TL_ENTRY_REPORT_ANSWERED = 12071,
     TL_ENTRY_DEBT_SALE = 13010,
     TL_ENTRY_DEBT_SALE_ACCEPT = 13011,
+    TL_ENTRY_DEBT_SALE_WITHDRAW = 13012,
+    TL_ENTRY_DEBT_SALE_DECLINE = 13013,
     TL_ENTRY_DEBT_BUYBACK = 13020,
     TL_ENTRY_DEBT_BUYBACK_ACCEPT = 13021,
     TL_ENTRY_DAY_CLOSE = 14010,
@@ -901,6 +919,8 @@ enum tl_type {
     TL_DECISION_FURNISH_ELIGIBLE = 10011,
     TL_DECISION_CHARGED_OFF = 11011,
     TL_DECISION_RECOVERY_POSTED = 11030,
+    TL_DECISION_TITLE_PASSED = 13030,
+    TL_DECISION_BALANCE_BOUGHT = 13031,
     TL_DECISION_VIOLATION = 14020,
     TL_DECISION_RESTATEMENT = 14030,
     TL_DECISION_KPI_SNAPSHOT = 14040,
@@ -1009,6 +1029,8 @@ union tl_body {
     struct tl_body_remitted remitted;
     struct tl_body_invoice invoice;
     struct tl_body_buyback buyback;
+    struct tl_body_title title;
+    struct tl_body_bought bought;
     struct tl_body_accrual accrual;
     struct tl_body_commission commission;
     struct tl_body_recovery recovery;
