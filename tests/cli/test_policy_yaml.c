@@ -270,6 +270,76 @@ static void figures_keep_to_their_unit(void **state)
     row_gives("US-NY", "rule: RF-19, years: 3, revives: 3", "to 2");
 }
 
+/* "FROM UNTIL FIGURE; ..." of the rule's rows. */
+static const char *spans_of(enum tl_law rule)
+{
+    static char text[256];
+    size_t len = 0;
+
+    text[0] = '\0';
+    for (const struct tl_law_row *row = policy.law; row < policy.law + policy.law_count; row++) {
+        char days[2][11];
+
+        tl_date_text(days[0], row->from_on);
+        tl_date_text(days[1], row->until_on);
+        if (row->rule == rule)
+            len += (size_t)snprintf(text + len, sizeof text - len, "%s %s %s %d; ", row->area,
+                                    days[0], days[1], (int)row->number[0]);
+    }
+    return text;
+}
+
+static void law_is_inherited_whole(void **state)
+{
+    static const char *const sets[][2] = {{"us-consumer", "us-consumer.yaml"},
+                                          {"us-commercial", "us-commercial.yaml"},
+                                          {"uk-eu-unreviewed", "uk-eu-unreviewed.yaml"},
+                                          {"fines", "fines-conservative.yaml"}};
+    struct tl_why why = {0};
+    char text[512];
+
+    (void)state;
+    for (size_t i = 0; i < sizeof sets / sizeof sets[0]; i++) {
+        path_of(text, sizeof text, sets[i][1]);
+        assert_int_equal(tl_policy_yaml_load(&again, text, &why), TL_OK);
+        (void)snprintf(text, sizeof text, HEAD "rules: []\nlaw: %s\n", sets[i][0]);
+        assert_int_equal(parse(text, &why), TL_OK);
+        assert_int_not_equal(policy.law_count, 0);
+        assert_memory_equal(policy.law, again.law, sizeof policy.law);
+        assert_memory_equal(policy.holiday, again.holiday, sizeof policy.holiday);
+    }
+}
+
+static void an_own_row_replaces_inherited_ones_for_its_days(void **state)
+{
+    struct tl_why why = {0};
+
+    (void)state;
+    assert_int_equal(
+        parse(HEAD "rules: []\nholidays: [{month: 7, day: 4}]\nlaw:\n  - us-consumer\n"
+                   "  - {rule: PM-05, area: US, from: 2000-01-01, percent: 40}\n"
+                   "  - {rule: RF-02, area: US, from: 2028-01-01, until: 2028-12-31, days: 9}\n"
+                   "  - {rule: RF-02, area: US, from: 2030-01-01, days: 14}\n"
+                   "  - {rule: US-04, area: US, from: 2020-01-01, revoke_days: 1}\n"
+                   "  - {rule: RF-19, area: US-TX, from: 2000-01-01, years: 4, revives: 0}\n",
+              &why),
+        TL_OK);
+    assert_string_equal(spans_of(TL_LAW_PM_05), "US 2000-01-01 none 40; ");
+    assert_string_equal(spans_of(TL_LAW_RF_02),
+                        "US 2021-11-30 2027-12-31 7; US 2028-01-01 2028-12-31 9; "
+                        "US 2029-01-01 2029-12-31 7; US 2030-01-01 none 14; ");
+    assert_string_equal(spans_of(TL_LAW_US_04),
+                        "US 1992-12-20 2019-12-31 30; US 2020-01-01 none 1; ");
+    assert_string_equal(spans_of(TL_LAW_RF_19),
+                        "US-TX 2000-01-01 none 4; US-XX 2000-01-01 none 3; ");
+    assert_int_equal(policy.holiday_count, 1);
+
+    assert_int_not_equal(parse(HEAD "rules: []\nlaw: us-consumers\n", &why), TL_OK);
+    assert_non_null(strstr(why.text, "is not one of us-consumer, us-commercial"));
+    assert_int_not_equal(parse(HEAD "rules: []\nlaw: [us-consumer, fines]\n", &why), TL_OK);
+    assert_non_null(strstr(why.text, "only the first line"));
+}
+
 static void refused(const char *text, const char *says)
 {
     struct tl_why why;
@@ -340,6 +410,8 @@ int main(void)
         cmocka_unit_test(no_is_not_a_reviewer),
         cmocka_unit_test(a_row_must_be_able_to_apply),
         cmocka_unit_test(figures_keep_to_their_unit),
+        cmocka_unit_test(law_is_inherited_whole),
+        cmocka_unit_test(an_own_row_replaces_inherited_ones_for_its_days),
         cmocka_unit_test(a_date_is_no_subtraction),
         cmocka_unit_test(a_name_is_given_once),
         cmocka_unit_test(a_cut_document_is_refused_or_whole),

@@ -159,7 +159,7 @@ static void values_draw(struct tl_json *values, struct gen *gen)
 /* Whatever the form saves, it shows again as it was typed, and agreed terms are never lost. */
 static void saved_schedules_come_back(void **state)
 {
-    const unsigned char *const shipped[] = {tl_schedule_base_commercial, tl_schedule_base_consumer};
+    const unsigned char *const shipped[] = {tl_shipped_us_commercial, tl_shipped_us_consumer};
     struct tl_policy *policy = tl_mem_new(2, sizeof *policy);
     struct gen gen = gen_seed(64);
 
@@ -204,8 +204,7 @@ static enum tl_status change(const char *key, const char *text)
     enum tl_status status;
 
     assert_int_equal(tl_policy_yaml_parse(&old, "shipped",
-                                          tl_bytes_str((const char *)tl_schedule_base_consumer),
-                                          NULL),
+                                          tl_bytes_str((const char *)tl_shipped_us_consumer), NULL),
                      TL_OK);
     values = tl_schedule_values(&old);
     tl_json_set_str(values, key, text);

@@ -647,7 +647,7 @@ static struct tl_hash essence(struct tl_policy *scratch, const struct tl_policy 
 static bool shipped_read(struct tl_policy *out, const struct tl_policy *like)
 {
     const unsigned char *text =
-        is_consumer(like) ? tl_schedule_base_consumer : tl_schedule_base_commercial;
+        is_consumer(like) ? tl_shipped_us_consumer : tl_shipped_us_commercial;
     const bool offers = tl_schedule_rule(like, "place") != NULL;
     struct tl_why ignored = {0};
     uint8_t kept = 0;

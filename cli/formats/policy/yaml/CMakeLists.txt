@@ -4,12 +4,13 @@ tl_room(tl_policy_yaml
             read_menu.c read_schedule.c schedule_rules.c
     HEADERS include/tl/law_yaml.h include/tl/policy_yaml.h
     LINK tl_contracts tl_host)
-# A schedule is a shipped policy with other days and amounts, so the reader carries both.
-foreach(debts IN ITEMS commercial consumer)
-    set(base ${CMAKE_SOURCE_DIR}/docs/examples/policies/us-${debts}.yaml)
-    set(out ${CMAKE_CURRENT_BINARY_DIR}/${debts}.embedded.c)
+# The reader carries the shipped policies that a schedule starts from, or whose law a policy inherits.
+foreach(policy IN ITEMS us-commercial us-consumer uk-eu-unreviewed fines-strict)
+    string(MAKE_C_IDENTIFIER ${policy} name)
+    set(base ${CMAKE_SOURCE_DIR}/docs/examples/policies/${policy}.yaml)
+    set(out ${CMAKE_CURRENT_BINARY_DIR}/${name}.embedded.c)
     add_custom_command(OUTPUT ${out}
-        COMMAND ${CMAKE_COMMAND} -DIN=${base} -DNAME=tl_schedule_base_${debts} -DOUT=${out}
+        COMMAND ${CMAKE_COMMAND} -DIN=${base} -DNAME=tl_shipped_${name} -DOUT=${out}
                 -P ${CMAKE_CURRENT_SOURCE_DIR}/embed.cmake
         DEPENDS ${base} ${CMAKE_CURRENT_SOURCE_DIR}/embed.cmake VERBATIM)
     target_sources(tl_policy_yaml PRIVATE ${out})

@@ -94,8 +94,13 @@ void tl_compile_area_check(struct compile *c, const struct tl_yaml_node *node,
 /* The numbers that a row's rule names: each must be there, and nothing but those and `others`. */
 void tl_compile_figures(struct compile *c, const struct tl_yaml_node *map,
                         const char *const *others, struct tl_law_row *row);
-/* law: [{rule, area, from ...}]; holidays: [{month, day ...}] */
-void tl_compile_law(struct compile *c, const struct tl_yaml_node *node);
-void tl_compile_holidays(struct compile *c, const struct tl_yaml_node *node);
+/* Reads the document's `law` and `holidays`, with what they inherit from a shipped policy. */
+void tl_compile_law(struct compile *c);
+
+/* The texts of shipped policies, zero terminated. */
+extern const unsigned char tl_shipped_us_commercial[];
+extern const unsigned char tl_shipped_us_consumer[];
+extern const unsigned char tl_shipped_uk_eu_unreviewed[];
+extern const unsigned char tl_shipped_fines_strict[];
 
 #endif

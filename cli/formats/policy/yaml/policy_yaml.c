@@ -172,8 +172,7 @@ static void compile(struct compile *c)
     TL_EACH_NODE (element, c, rules, TL_YAML_LIST)
         if (tl_compile_has_room(c, element, policy->rule_count, TL_RULES_MAX, "rules"))
             tl_compile_rule(c, element, &policy->rule[policy->rule_count++]);
-    tl_compile_law(c, tl_yaml_get(root, "law"));
-    tl_compile_holidays(c, tl_yaml_get(root, "holidays"));
+    tl_compile_law(c);
     check_whole(c);
 }
 
@@ -187,8 +186,8 @@ static void compile_schedule(struct compile *c)
     if (c->status == TL_OK)
         c->status = tl_yaml_parse(
             &base, "the shipped policy",
-            tl_bytes_str((const char *)(schedule.consumer ? tl_schedule_base_consumer
-                                                          : tl_schedule_base_commercial)),
+            tl_bytes_str((const char *)(schedule.consumer ? tl_shipped_us_consumer
+                                                          : tl_shipped_us_commercial)),
             c->why);
     if (c->status != TL_OK)
         return;

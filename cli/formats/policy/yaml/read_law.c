@@ -1,9 +1,11 @@
 /* The figures of the law in a policy document. */
 #include "compile.h"
 
+#include "tl/check.h"
 #include "tl/law.h"
 #include "tl/law_table.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -183,18 +185,27 @@ static void read_one(struct compile *c, const struct tl_yaml_node *map)
     add_row(c, map, &row);
 }
 
-void tl_compile_law(struct compile *c, const struct tl_yaml_node *node)
+/* Reads a list of rows, from that element on. */
+static void read_rows(struct compile *c, const struct tl_yaml_node *element)
 {
-    const struct tl_policy *policy = c->policy;
-
-    TL_EACH_NODE (element, c, node, TL_YAML_LIST) {
+    for (; element != NULL && c->status == TL_OK; element = element->next) {
         const struct tl_yaml_node *many = tl_yaml_get(element, "rules");
 
-        if (many != NULL)
+        if (element->kind == TL_YAML_SCALAR)
+            tl_compile_fail(c, element, TL_ERR_ENCODING,
+                            "only the first line under \"law\" can name a shipped set; write each "
+                            "other one like {rule: PM-05, area: US, ...}");
+        else if (many != NULL)
             read_many(c, element, many);
         else
             read_one(c, element);
     }
+}
+
+static void check_areas(struct compile *c, const struct tl_yaml_node *node)
+{
+    const struct tl_policy *policy = c->policy;
+
     for (uint32_t i = 0; i < policy->law_count; i++) {
         bool declared = false;
 
@@ -229,11 +240,89 @@ static void read_holiday(struct compile *c, const struct tl_yaml_node *map, stru
                         "a holiday has either a day, or a weekday and nth");
 }
 
-void tl_compile_holidays(struct compile *c, const struct tl_yaml_node *node)
+static void read_holidays(struct compile *c, const struct tl_yaml_node *node)
 {
     struct tl_policy *policy = c->policy;
 
     TL_EACH_NODE (element, c, node, TL_YAML_LIST)
         if (tl_compile_has_room(c, element, policy->holiday_count, TL_HOLIDAYS_MAX, "holidays"))
             read_holiday(c, element, &policy->holiday[policy->holiday_count++]);
+}
+
+/* ---- inherited rows ------------------------------------------------------ */
+
+static int32_t last_day_of(const struct tl_law_row *row)
+{
+    return row->until_on == TL_DATE_NONE ? TL_DATE_MAX : row->until_on;
+}
+
+/* Adds a shipped row for the days that the policy's own rows of that rule and area leave open.  To
+ * drop it altogether would switch the rule off for the days before an own row begins. */
+static void inherit_row(struct compile *c, const struct tl_yaml_node *node, struct tl_law_row row)
+{
+    const struct tl_policy *policy = c->policy;
+    const int32_t last_on = last_day_of(&row);
+
+    while (c->status == TL_OK && row.from_on <= last_on) {
+        const struct tl_law_row *own = policy->law;
+        struct tl_law_row before = row;
+
+        while (own < policy->law + policy->law_count &&
+               (own->rule != row.rule || strcmp(own->area, row.area) != 0 ||
+                own->from_on > last_on || last_day_of(own) < row.from_on))
+            own++;
+        if (own == policy->law + policy->law_count) {
+            add_row(c, node, &row);
+            return;
+        }
+        before.until_on = own->from_on - 1;
+        row.from_on = last_day_of(own) + 1;
+        if (before.from_on <= before.until_on)
+            add_row(c, node, &before);
+    }
+}
+
+static void inherit(struct compile *c, const struct tl_yaml_node *name)
+{
+    static const char *const sets[] = {"us-consumer", "us-commercial", "uk-eu-unreviewed", "fines"};
+    const unsigned char *const texts[] = {tl_shipped_us_consumer, tl_shipped_us_commercial,
+                                          tl_shipped_uk_eu_unreviewed, tl_shipped_fines_strict};
+    const uint8_t set = tl_compile_word(c, name, &(struct tl_names){sets, 4}, 0);
+    struct tl_yaml doc;
+    struct compile shipped = {&doc, NULL, c->why, TL_OK};
+
+    if (c->status == TL_OK)
+        c->status = tl_yaml_parse(&doc, sets[set], tl_bytes_str((const char *)texts[set]), c->why);
+    if (c->status != TL_OK)
+        return;
+    shipped.policy = calloc(1, sizeof *shipped.policy);
+    if (shipped.policy == NULL) {
+        tl_compile_fail(c, name, TL_ERR_NO_MEMORY, "out of memory");
+    } else {
+        read_rows(&shipped, tl_yaml_get(doc.root, "law")->first);
+        for (uint32_t i = 0; i < shipped.policy->law_count; i++)
+            inherit_row(c, name, shipped.policy->law[i]);
+        free(shipped.policy);
+    }
+    shipped.policy = c->policy;
+    if (tl_yaml_get(c->doc->root, "holidays") == NULL)
+        read_holidays(&shipped, tl_yaml_get(doc.root, "holidays"));
+    TL_CHECK(shipped.status == TL_OK);
+    tl_yaml_free(&doc);
+}
+
+/* law: SET, or a list of rows that may begin with a SET. */
+void tl_compile_law(struct compile *c)
+{
+    const struct tl_yaml_node *law = tl_yaml_get(c->doc->root, "law");
+    const struct tl_yaml_node *first =
+        law != NULL && law->kind == TL_YAML_SCALAR ? law : tl_compile_first(c, law, TL_YAML_LIST);
+    const bool inherits = first != NULL && first->kind == TL_YAML_SCALAR;
+
+    if (first != law)
+        read_rows(c, inherits ? first->next : first);
+    if (inherits)
+        inherit(c, first);
+    check_areas(c, law);
+    read_holidays(c, tl_yaml_get(c->doc->root, "holidays"));
 }

@@ -58,10 +58,6 @@ const char *tl_schedule_pledge_fault(const struct schedule *s);
 /* The rule whose name marks a policy of pledges. */
 #define SCHEDULE_PLEDGE_RULE "remind-of-pledge"
 
-/* The text of us-commercial.yaml and us-consumer.yaml, zero terminated. */
-extern const unsigned char tl_schedule_base_commercial[];
-extern const unsigned char tl_schedule_base_consumer[];
-
 /* read_schedule.c: reads c->doc, and checks that the steps are in order. */
 void tl_schedule_read(struct compile *c, struct schedule *s);
 /* schedule_rules.c: `policy` is the shipped one for the schedule's kind of debt. */
