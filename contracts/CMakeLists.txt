@@ -11,7 +11,7 @@ tl_room(tl_contracts PURE
             case/experiment_state.c case/debt_facts.c
             # members' rules as data
             policy/deadlines.c policy/explain.c policy/law_rows.c policy/law_table.c policy/policy_check.c policy/policy_wire.c policy/rules.c
-            policy/next_deadline.c policy/next_step.c policy/scorecard.c policy/steps.c policy/targeting.c policy/waiting.c
+            policy/next_deadline.c policy/next_step.c policy/scorecard.c policy/steps.c policy/targeting.c policy/tiers.c policy/waiting.c
             # may this be done, and what is due
             law/case_rules.c law/contact_rules.c law/notice_rules.c law/delinquency.c law/furnish.c law/hours.c law/judge.c
             law/persons.c law/phone.c law/terms.c law/workdays.c law/figures.c law/return_codes.c law/zones.c
@@ -22,7 +22,7 @@ tl_room(tl_contracts PURE
             # one person across debts and members
             person/reports.c person/sources.c
             # what is owed
-            balance/accrual.c balance/buckets.c balance/instalments.c balance/interest_book.c balance/paid.c
+            balance/accrual.c balance/buckets.c balance/instalments.c balance/interest_book.c balance/paid.c balance/placed.c balance/recovery.c
             balance/credit.c balance/deal_parts.c balance/listed.c balance/losses.c balance/statements.c balance/streak.c
             # stages, holds, deals, custody, endings
             lifecycle/acts.c lifecycle/deals.c lifecycle/endings.c lifecycle/holds.c lifecycle/letters.c
@@ -59,7 +59,7 @@ tl_room(tl_contracts PURE
             include/tl/trail.h include/tl/scorecard.h include/tl/inclusion.h include/tl/case_receipt.h include/tl/facets.h include/tl/law.h include/tl/law_table.h include/tl/law_rules.def
             include/tl/case_features.h include/tl/days.h include/tl/deadlines.h include/tl/debt_facts.h include/tl/aside.h include/tl/menu.h include/tl/outlook.h include/tl/product.h include/tl/tradeline.h
             include/tl/authority.h include/tl/authority.def include/tl/engagement.h include/tl/guest.h
-            include/tl/next_step.h include/tl/person.h include/tl/zones.def include/tl/zones.h
+            include/tl/next_step.h include/tl/tiers.h include/tl/person.h include/tl/zones.def include/tl/zones.h
             include/tl/metro2.h include/tl/metro2_fields.def include/tl/metro2_rules.def
             include/tl/delivery.h
             include/tl/documents.h include/tl/policy_choice.h include/tl/statement_line.h include/tl/experiment.h include/tl/trial.h

@@ -247,9 +247,9 @@ void tl_part_charge(struct run *r, struct work *w, enum tl_bucket bucket, enum t
 bool tl_part_falls_due(struct run *r, struct work *w, const struct why *why);
 
 /* statements.c */
-/* The terms an offer to an agency names, or the policy's for it; 0: none. */
-uint8_t tl_commission_terms_of(const struct run *r, const struct work *w, uint32_t agency,
-                               struct tl_bytes name);
+/* The terms an offer to an agency names, or else the rule's or the policy's for it; 0: none. */
+uint8_t tl_commission_terms_of(const struct run *r, const struct work *w,
+                               const struct tl_rule *rule, uint32_t agency, struct tl_bytes name);
 void tl_commission_begin(struct run *r, struct work *w);
 /* What the holder may settle for and report follows its mandate, as that stands today. */
 void tl_powers_follow(struct run *r, struct work *w);

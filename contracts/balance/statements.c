@@ -5,6 +5,7 @@
  * the reversal, at the payment's own rate.  The exception is a check or debit that comes back
  * while it clears: its month is not settled until then, and takes the reversal too. */
 #include "balance.h"
+#include "placed.h"
 #include "refund_line.h"
 #include "run/guest_terms.h"
 #include "run/mandate_terms.h"
@@ -12,22 +13,14 @@
 #include "tl/check.h"
 #include "tl/commission.h"
 #include "tl/statement_line.h"
+#include "tl/tiers.h"
 
 static_assert(TL_COMMISSION_STEPS_MAX <= TL_COMMISSION_ROWS_MAX, "terms are tables");
 
 /* ---- terms ------------------------------------------------------------- */
 
-static uint8_t terms_of_agency(const struct run *r, const struct work *w, uint32_t agency)
-{
-    for (uint32_t i = 0; i < w->policy->agency_count; i++) {
-        if (tl_bytes_eq(tl_bytes_str(w->policy->agency[i].id), r->k->member[agency].id))
-            return w->policy->agency[i].commission;
-    }
-    return 0;
-}
-
-uint8_t tl_commission_terms_of(const struct run *r, const struct work *w, uint32_t agency,
-                               struct tl_bytes name)
+uint8_t tl_commission_terms_of(const struct run *r, const struct work *w,
+                               const struct tl_rule *rule, uint32_t agency, struct tl_bytes name)
 {
     if (tl_is_guest(agency) || tl_is_guest(w->c.owner)) /* a guest has terms of its own */
         return 0;
@@ -35,28 +28,30 @@ uint8_t tl_commission_terms_of(const struct run *r, const struct work *w, uint32
         if (tl_bytes_eq(tl_bytes_str(w->policy->commission[i].name), name))
             return (uint8_t)(i + 1);
     }
-    return terms_of_agency(r, w, agency);
+    return tl_rule_commission(w->policy, rule, r->k->member[agency].id);
 }
 
-/* False: the last placement was between members. */
-static bool guest_terms(struct run *r, const struct tl_case *c, struct tl_guest_terms *terms)
+/* False: the placement was between members. */
+static bool guest_terms(struct run *r, const struct tl_case *c, const struct tl_placed *placed,
+                        struct tl_guest_terms *terms)
 {
-    const uint32_t guest = tl_is_guest(c->owner) ? c->owner : c->earner;
+    const uint32_t guest = tl_is_guest(c->owner) ? c->owner : placed->agency;
 
-    return c->placements != 0 && tl_is_guest(guest) &&
-           tl_guest_terms_of(r, guest, c->placed_on, terms);
+    return placed->number != 0 && tl_is_guest(guest) &&
+           tl_guest_terms_of(r, guest, placed->placed_on, terms);
 }
 
 static void powers_set(struct run *r, struct work *w)
 {
     const struct tl_mandate_terms mandate = tl_mandate_of_case(r, &w->c);
+    const struct tl_placed last = tl_placed_last(&w->c);
     struct tl_guest_terms terms;
 
     w->c.no_reports = mandate.active && !mandate.reports;
     if (mandate.active)
         w->c.settle_percent = mandate.settle_percent;
     else
-        w->c.settle_percent = guest_terms(r, &w->c, &terms) ? terms.settle_percent : 0;
+        w->c.settle_percent = guest_terms(r, &w->c, &last, &terms) ? terms.settle_percent : 0;
 }
 
 void tl_powers_follow(struct run *r, struct work *w)
@@ -80,12 +75,13 @@ void tl_commission_begin(struct run *r, struct work *w)
 }
 
 /* A guest's terms are put into `room`. */
-static const struct tl_commission_terms *terms_now(struct run *r, const struct work *w,
-                                                   struct tl_commission_terms *room)
+static const struct tl_commission_terms *terms_of(struct run *r, const struct work *w,
+                                                  const struct tl_placed *placed,
+                                                  struct tl_commission_terms *room)
 {
     struct tl_guest_terms terms;
 
-    if (guest_terms(r, &w->c, &terms)) {
+    if (guest_terms(r, &w->c, placed, &terms)) {
         *room = (struct tl_commission_terms){.kind = TL_COMMISSION_FLAT,
                                              .mode = terms.mode,
                                              .tail_days = terms.tail_days,
@@ -94,9 +90,17 @@ static const struct tl_commission_terms *terms_now(struct run *r, const struct w
                                              .rate_bp = {terms.commission_bp}};
         return room;
     }
-    if (w->c.commission == 0 || w->c.commission > w->policy->commission_count)
+    if (placed->commission == 0 || placed->commission > w->policy->commission_count)
         return NULL;
-    return &w->policy->commission[w->c.commission - 1u];
+    return &w->policy->commission[placed->commission - 1u];
+}
+
+static const struct tl_commission_terms *terms_now(struct run *r, const struct work *w,
+                                                   struct tl_commission_terms *room)
+{
+    const struct tl_placed last = tl_placed_last(&w->c);
+
+    return terms_of(r, w, &last, room);
 }
 
 static enum tl_remit_mode mode_now(struct run *r, const struct work *w)
@@ -107,14 +111,29 @@ static enum tl_remit_mode mode_now(struct run *r, const struct work *w)
     return terms != NULL ? (enum tl_remit_mode)terms->mode : TL_REMIT_NET;
 }
 
-static bool earns_now(const struct work *w, const struct tl_commission_terms *terms,
-                      int32_t paid_on)
+/* The placement under which money came: the newest whose custody or tail has that day.  Money that
+ * reached an earlier agency during its tail is that agency's, so no payment earns twice. */
+static bool placement_on(struct run *r, const struct work *w, int32_t paid_on, uint32_t receiver,
+                         struct tl_placed *out)
 {
-    bool placed = w->c.placement == TL_PLACEMENT_PLACED;
+    struct tl_placed all[TL_EARLIER_MAX + 1u];
+    const uint32_t count = w->c.placements == 0 ? 0 : tl_placed_all(&w->c, all);
+    bool found = false;
 
-    return terms != NULL &&
-           tl_commission_earns(w->c.placed_on, placed ? TL_DATE_NONE : w->c.custody_until_on,
-                               terms->tail_days, paid_on);
+    for (const struct tl_placed *p = all; p < all + count; p++) {
+        struct tl_commission_terms room;
+        const struct tl_commission_terms *terms = terms_of(r, w, p, &room);
+
+        if (!tl_commission_earns(p->placed_on, p->until_on, terms != NULL ? terms->tail_days : 0,
+                                 paid_on))
+            continue;
+        if (!found || p->agency == receiver)
+            *out = *p;
+        found = true;
+        if (p->agency == receiver)
+            break;
+    }
+    return found;
 }
 
 /* Costs the agency of a placed case pays in advance. */
@@ -153,28 +172,30 @@ static uint32_t tier_rate(const struct tl_commission_terms *terms, int32_t days)
     return tl_commission_tier_rate(&rate, row, terms->steps, days) == TL_OK ? rate : 0;
 }
 
-static bool has_brackets(const struct tl_commission_terms *terms, const struct work *w)
+static bool has_brackets(const struct tl_commission_terms *terms, const struct tl_placed *placed)
 {
-    return terms->kind == TL_COMMISSION_BRACKETS && w->c.legal_commission_bp == 0;
+    return terms->kind == TL_COMMISSION_BRACKETS && placed->legal_commission_bp == 0;
 }
 
-static uint32_t rate_of(const struct tl_commission_terms *terms, const struct work *w)
+static uint32_t rate_of(const struct tl_commission_terms *terms, const struct tl_placed *placed,
+                        int32_t paid_on)
 {
-    if (w->c.legal_commission_bp != 0 || terms->kind == TL_COMMISSION_BRACKETS)
-        return w->c.legal_commission_bp;
-    return terms->kind == TL_COMMISSION_TIERS ? tier_rate(terms, w->on - w->c.placed_on)
+    if (placed->legal_commission_bp != 0 || terms->kind == TL_COMMISSION_BRACKETS)
+        return placed->legal_commission_bp;
+    return terms->kind == TL_COMMISSION_TIERS ? tier_rate(terms, paid_on - placed->placed_on)
                                               : terms->rate_bp[0];
 }
 
-static int64_t commission_of(const struct tl_commission_terms *terms, const struct work *w,
-                             int64_t earning)
+static int64_t commission_of(const struct tl_commission_terms *terms,
+                             const struct tl_placed *placed, int32_t paid_on, int64_t earning)
 {
     int64_t amount;
 
     TL_CHECK(earning >= 0);
-    if (has_brackets(terms, w))
-        return brackets_step(terms, w->c.collected_minor, earning);
-    return tl_commission_of(&amount, earning, rate_of(terms, w)) == TL_OK ? amount : 0;
+    if (has_brackets(terms, placed))
+        return brackets_step(terms, placed->collected_minor, earning);
+    return tl_commission_of(&amount, earning, rate_of(terms, placed, paid_on)) == TL_OK ? amount
+                                                                                        : 0;
 }
 
 /* ---- statements -------------------------------------------------------- */
@@ -285,7 +306,7 @@ static void statement_add(struct run *r, const struct work *w, const struct tl_p
         return;
     line.kind = TL_LINE_ATTORNEY_FEE;
     line.amount_minor = line.commission_minor = line.trust_minor = 0;
-    line.rate_bp = w->c.attorney_fee_bp;
+    line.rate_bp = tl_placed_of(&w->c, paid).attorney_fee_bp;
     line.costs_minor = sign * paid->attorney_fee_minor;
     line_add(r, &key, &line);
 }
@@ -376,15 +397,15 @@ static void commission_post(struct run *r, struct work *w, const struct tl_paid 
                   body.costs_minor);
     reason.rule = "engine.commission";
     reason.citation = "the terms of the placement";
-    tl_why_add(&reason, w->c.placed_leaf);
+    tl_why_add(&reason, tl_placed_of(&w->c, paid).leaf);
     tl_decide(r, w, TL_DECISION_COMMISSION_DUE, &reason, &body);
 }
 
-static int64_t attorney_fee_of(const struct work *w, const struct tl_paid *paid)
+static int64_t attorney_fee_of(const struct tl_placed *placed, const struct tl_paid *paid)
 {
     int64_t fee;
 
-    return tl_commission_of(&fee, paid->earning_minor, w->c.attorney_fee_bp) == TL_OK
+    return tl_commission_of(&fee, paid->earning_minor, placed->attorney_fee_bp) == TL_OK
                ? lesser(fee, paid->earning_minor - paid->commission_minor)
                : 0;
 }
@@ -428,21 +449,29 @@ void tl_costs_invoice(struct run *r, struct work *w, const struct why *why)
 void tl_commission_earn(struct run *r, struct work *w, struct tl_paid *paid, int64_t amount,
                         const struct why *why)
 {
+    const int64_t applied = amount - paid->unapplied_minor;
+    const struct tl_commission_terms *terms = NULL;
     struct tl_commission_terms room;
-    const struct tl_commission_terms *terms = terms_now(r, w, &room);
-    int64_t applied = amount - paid->unapplied_minor;
+    struct tl_placed placed;
 
     paid->earner = w->c.owner;
-    if (earns_now(w, terms, w->on)) {
-        paid->earner = w->c.earner;
+    if (placement_on(r, w, w->on, paid->receiver, &placed)) {
+        terms = terms_of(r, w, &placed, &room);
+        paid->placement = tl_run_has(r, FIX_TIERS) ? placed.number : 0;
+        tl_recovery_tie(r, paid, &placed);
+        tl_recovery_count(r, w, paid, applied);
+    }
+    if (terms != NULL) {
+        paid->earner = placed.agency;
         paid->mode = terms->mode;
-        if (tl_commission_costs_first(applied, w->c.advanced_minor, &paid->costs_minor,
+        if (tl_commission_costs_first(applied, placed.advanced_minor, &paid->costs_minor,
                                       &paid->earning_minor) == TL_OK)
-            paid->commission_minor = commission_of(terms, w, paid->earning_minor);
-        paid->rate_bp = tl_run_has(r, FIX_MANDATES) ? rate_of(terms, w) : 0;
-        paid->attorney_fee_minor = attorney_fee_of(w, paid);
-        w->c.advanced_minor -= paid->costs_minor;
-        w->c.collected_minor += paid->earning_minor;
+            paid->commission_minor = commission_of(terms, &placed, w->on, paid->earning_minor);
+        paid->rate_bp = tl_run_has(r, FIX_MANDATES) ? rate_of(terms, &placed, w->on) : 0;
+        paid->attorney_fee_minor = attorney_fee_of(&placed, paid);
+        placed.advanced_minor -= paid->costs_minor;
+        placed.collected_minor += paid->earning_minor;
+        tl_placed_keep(w, &placed);
     }
     TL_INVARIANT(paid->costs_minor + paid->earning_minor <= applied && w->c.advanced_minor >= 0);
     statement_lines(r, w, paid, trust_add(r, w, paid->receiver, amount, paid->unapplied_minor), 1);
@@ -455,15 +484,20 @@ void tl_commission_back(struct run *r, struct work *w, const struct tl_paid *pai
                         const struct why *why)
 {
     struct tl_commission_terms room;
-    const struct tl_commission_terms *terms = terms_now(r, w, &room);
+    struct tl_placed placed = tl_placed_of(&w->c, paid);
+    const struct tl_commission_terms *terms = terms_of(r, w, &placed, &room);
+    const bool its_own =
+        paid->placement != 0 ? paid->placement == placed.number : paid->leaf > placed.leaf;
     struct tl_paid back = *paid;
 
-    if ((w->c.commission != 0 || terms != NULL) && paid->earner == w->c.earner &&
-        paid->leaf > w->c.placed_leaf && paid->earning_minor <= w->c.collected_minor) {
-        w->c.collected_minor -= paid->earning_minor;
-        w->c.advanced_minor += paid->costs_minor;
-        if (tl_run_has(r, FIX_MONEY) && terms != NULL && has_brackets(terms, w))
-            back.commission_minor = brackets_step(terms, w->c.collected_minor, paid->earning_minor);
+    if ((placed.commission != 0 || terms != NULL) && paid->earner == placed.agency && its_own &&
+        paid->earning_minor <= placed.collected_minor) {
+        placed.collected_minor -= paid->earning_minor;
+        placed.advanced_minor += paid->costs_minor;
+        tl_placed_keep(w, &placed);
+        if (tl_run_has(r, FIX_MONEY) && terms != NULL && has_brackets(terms, &placed))
+            back.commission_minor =
+                brackets_step(terms, placed.collected_minor, paid->earning_minor);
     }
     TL_INVARIANT(w->c.collected_minor >= 0 && w->c.advanced_minor >= 0);
     statement_lines(r, w, &back, trust_take(r, w, paid, amount), -1);

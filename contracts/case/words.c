@@ -20,6 +20,7 @@ WORDS(tl_reporting, "none", "eligible", "furnished")
 WORDS(tl_class, "contact", "escalate", "place", "sell", "sue", "furnish", "interest", "charge_off",
       "fee", "none", "erase")
 WORDS(tl_trigger, "timer", "facts", "both", "asked")
+WORDS(tl_again, "false", "last", "true")
 WORDS(tl_op, "<", "<=", "=", "!=", ">=", ">")
 WORDS(tl_action, "set_stage", "assess_fee", "action_due", "offer_placement", "recall_placement",
       "furnish_eligible", "charge_off", "alert", "permit_suit", "permit_settlement", "permit_plan",
@@ -48,6 +49,7 @@ TL_DEFINE_RECORD(tl_transit, TL_TRANSIT_FIELDS)
 TL_DEFINE_RECORD(tl_statement, TL_STATEMENT_FIELDS)
 TL_DEFINE_RECORD(tl_open_dispute, TL_OPEN_DISPUTE_FIELDS)
 TL_DEFINE_UNROLLED_RECORD(tl_rule_use, TL_RULE_USE_FIELDS)
+TL_DEFINE_RECORD(tl_placed, TL_PLACED_FIELDS)
 /* NOLINTNEXTLINE(readability-function-size): a statement for each field */
 TL_DEFINE_UNROLLED_RECORD(tl_case, TL_CASE_FIELDS)
 TL_DEFINE_RECORD(tl_case_stood, TL_CASE_STOOD_FIELDS)

@@ -1,6 +1,7 @@
 /* A case takes over the money of a rerun.  Each difference is posted, and recorded with the
  * decisions that statements already know: interest, a fee, an adjustment, an allocation. */
 #include "balance/balance.h"
+#include "balance/placed.h"
 #include "engine.h"
 #include "lifecycle/lifecycle.h"
 #include "policy/rules.h"
@@ -292,7 +293,8 @@ void tl_pace_take(const struct run *r, struct work *w, uint64_t idle)
 }
 
 /* So that a reversal takes back what the payment goes to now.  Its commission stays. */
-static void payment_take(struct run *r, struct rerun *to, const struct tl_state_key *key, bool loss)
+static void payment_take(struct run *r, const struct work *w, struct rerun *to,
+                         const struct tl_state_key *key, bool loss)
 {
     struct tl_paid paid;
     struct tl_paid now;
@@ -312,10 +314,12 @@ static void payment_take(struct run *r, struct rerun *to, const struct tl_state_
     paid.tax_minor = now.tax_minor;
     paid.unapplied_minor = now.unapplied_minor;
     paid.after_charge_off = now.after_charge_off;
+    tl_recovery_count(r, w, &paid, paid.reversed ? 0 : tl_paid_total(&paid) - paid.unapplied_minor);
     tl_run_put(r, key, &tl_paid_record, &paid);
 }
 
-static void payments_take(struct run *r, const struct timeline *t, struct rerun *to, bool loss)
+static void payments_take(struct run *r, const struct work *w, const struct timeline *t,
+                          struct rerun *to, bool loss)
 {
     struct tl_state_key key;
     struct told told;
@@ -323,7 +327,7 @@ static void payments_take(struct run *r, const struct timeline *t, struct rerun 
     for (uint32_t i = 0; i < t->count; i++) {
         tl_timeline_read(&t->row[i], &told);
         if (tl_told_payment(&told, &key))
-            payment_take(r, to, &key, loss);
+            payment_take(r, w, to, &key, loss);
     }
 }
 
@@ -439,7 +443,7 @@ void tl_correct_to(struct run *r, struct work *w, const struct timeline *t, stru
     settled += tl_loss_correct(r, w, c);
     difference_record(r, w, &d, settled, &why);
     fees_take(r, w, to->w, &d);
-    payments_take(r, t, to, loss);
+    payments_take(r, w, t, to, loss);
     if (loss)
         loss_take(r, w, c);
     holds_take(r, w, c);

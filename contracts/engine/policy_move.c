@@ -3,6 +3,7 @@
  *
  * The case knows rules and commission terms by their place in the policy, so each is looked up
  * again: a rule by its id, terms by their content. */
+#include "balance/placed.h"
 #include "engine.h"
 #include "run/policy_of.h"
 
@@ -38,14 +39,31 @@ static uint8_t terms_in(const struct tl_policy *to, const struct tl_policy *from
 static bool terms_lost(const struct work *w, const struct tl_policy *to, int32_t today)
 {
     const struct tl_case *c = &w->c;
+    struct tl_placed all[TL_EARLIER_MAX + 1u];
+    const uint32_t count = tl_placed_all(c, all);
 
     if (c->placement == TL_PLACEMENT_OFFERED && c->terms_offered != 0 &&
         terms_in(to, w->policy, c->terms_offered) == 0)
         return true;
-    if (c->commission == 0 || terms_in(to, w->policy, c->commission) != 0)
-        return false;
-    return c->placement == TL_PLACEMENT_PLACED ||
-           today - w->policy->commission[c->commission - 1u].tail_days <= c->custody_until_on;
+    for (const struct tl_placed *p = all; p < all + count; p++) {
+        if (p->commission != 0 && terms_in(to, w->policy, p->commission) == 0 &&
+            (p->until_on == TL_DATE_NONE ||
+             today - w->policy->commission[p->commission - 1u].tail_days <= p->until_on))
+            return true;
+    }
+    return false;
+}
+
+static void terms_move(struct work *w, const struct tl_policy *to)
+{
+    struct tl_placed all[TL_EARLIER_MAX + 1u];
+    const uint32_t count = tl_placed_all(&w->c, all);
+
+    for (uint32_t i = 0; i < count; i++) {
+        all[i].commission = terms_in(to, w->policy, all[i].commission);
+        tl_placed_keep(w, &all[i]);
+    }
+    w->c.terms_offered = terms_in(to, w->policy, w->c.terms_offered);
 }
 
 /* ---- rules --------------------------------------------------------------- */
@@ -207,8 +225,7 @@ static void move(struct run *r, struct work *w, const struct tl_policy *to)
     const bool renamed = strcmp(to->name, w->policy->name) != 0;
     bool unsent = to->waiting && !w->policy->waiting && demand_unsent(w);
 
-    w->c.commission = terms_in(to, w->policy, w->c.commission);
-    w->c.terms_offered = terms_in(to, w->policy, w->c.terms_offered);
+    terms_move(w, to);
     rules_move(r, w, to);
     w->policy = to;
     tl_case_bring_back(r, w);

@@ -73,19 +73,11 @@ static bool act_due(struct run *r, struct work *w, const struct tl_rule *rule, s
     return true;
 }
 
-static bool act_offer(struct run *r, struct work *w, struct why *why)
-{
-    uint32_t agency;
-
-    return tl_placement_possible(w) && tl_placement_choose(r, w, why->date, &agency) &&
-           tl_placement_offer(r, w, agency, TL_BYTES_NONE, why);
-}
-
 static bool act_recall(struct run *r, struct work *w, struct why *why)
 {
     if (w->c.placement == TL_PLACEMENT_NONE)
         return false;
-    tl_placement_end(r, w, why);
+    tl_placement_give_up(r, w, why);
     TL_INVARIANT(w->c.placement == TL_PLACEMENT_NONE);
     return true;
 }
@@ -132,7 +124,7 @@ static bool act(struct run *r, struct work *w, const struct tl_rule *rule, struc
     case TL_ACTION_ACTION_DUE:
         return act_due(r, w, rule, why);
     case TL_ACTION_OFFER_PLACEMENT:
-        return act_offer(r, w, why);
+        return tl_placement_by_rule(r, w, rule, why);
     case TL_ACTION_RECALL_PLACEMENT:
         return act_recall(r, w, why);
     case TL_ACTION_FURNISH_ELIGIBLE:
@@ -269,7 +261,7 @@ static bool leave_comes(struct run *r, const struct work *w, const struct tl_rul
 
     r->refused = false;
     if (rule->action == TL_ACTION_OFFER_PLACEMENT)
-        return tl_placement_choose(r, w, on, &agency);
+        return tl_placement_choose(r, w, rule, on, &agency);
     return rule->action != TL_ACTION_FURNISH_ELIGIBLE ||
            tl_law_allows(r, w, TL_ACT_FURNISH, w->c.holder, on);
 }

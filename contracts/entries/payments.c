@@ -3,6 +3,7 @@
  * Three numbers per bucket move together: owed = charged + adjusted - paid.
  * Every function here that changes one of them posts the same amount. */
 #include "balance/balance.h"
+#include "balance/placed.h"
 #include "balance/refund_line.h"
 #include "entries.h"
 #include "lifecycle/known_since.h"
@@ -494,6 +495,7 @@ void tl_apply_reversal(struct run *r, struct work *w, const struct tl_entry *e,
     tl_schedule_unpaid(r, w, tl_paid_total(&paid), back);
     money_moves(r, w, paid.receiver, -tl_paid_total(&paid));
     paid.reversed = true;
+    tl_recovery_count(r, w, &paid, 0);
     tl_run_put(r, &key, &tl_paid_record, &paid);
     tl_paid_last(r, w);
     TL_CHECK(tl_paid_total(&paid) >= 0);

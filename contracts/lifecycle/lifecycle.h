@@ -131,8 +131,14 @@ void tl_placement_resume(struct run *r, struct work *w, const struct why *why);
 void tl_agent_follow(struct run *r, struct work *w);
 /* As a RECALL_NOTICE of the owner; false: not placed, or announced already. */
 bool tl_recall_announce(struct run *r, struct work *w, const struct why *why);
-/* One of the policy's agencies that the law lets have the case on that day; false: none. */
-bool tl_placement_choose(struct run *r, const struct work *w, int32_t on, uint32_t *agency);
+/* One of the rule's agencies that may have the case on that day; false: none. */
+bool tl_placement_choose(struct run *r, const struct work *w, const struct tl_rule *rule,
+                         int32_t on, uint32_t *agency);
+/* Offers the case to that agency, on the rule's terms; false: no offer was made. */
+bool tl_placement_by_rule(struct run *r, struct work *w, const struct tl_rule *rule,
+                          struct why *why);
+/* Ends a placement, or an offer that its agency has declined or left unanswered. */
+void tl_placement_give_up(struct run *r, struct work *w, const struct why *why);
 void tl_apply_placement(struct run *r, struct work *w, const struct tl_entry *e,
                         const union tl_body *b);
 void tl_apply_standing(struct run *r, const struct tl_entry *e, const struct tl_body_standing *b);

@@ -6,6 +6,7 @@
  * The owner has custody except while PLACED; there is no state with two.  How it ends, with the
  * stage it leads back to, is in stages.c. */
 #include "balance/balance.h"
+#include "balance/placed.h"
 #include "lifecycle.h"
 #include "run/guest_terms.h"
 #include "run/mandate_terms.h"
@@ -13,6 +14,7 @@
 #include "tl/authority.h"
 #include "tl/check.h"
 #include "tl/hash.h"
+#include "tl/tiers.h"
 
 #include <string.h>
 
@@ -40,71 +42,147 @@ static bool is_agency(struct run *r, const struct work *w, uint32_t party, int32
            may_deal(r, &w->c, party, on);
 }
 
-/* The agencies that may be given the case on a day. */
+static bool has_declined(const struct tl_case *c, uint32_t agency)
+{
+    for (size_t at = 0; at + sizeof agency <= c->declined.len; at += sizeof agency) {
+        if (tl_get_u32be(c->declined.ptr + at) == agency)
+            return true;
+    }
+    return false;
+}
+
+/* Notes the answer of the agency that has the offer.  The oldest note gives way. */
+static void declined_set(const struct run *r, struct work *w, bool declined)
+{
+    const struct tl_bytes old = w->c.declined;
+    uint8_t list[sizeof w->declined];
+    size_t len = declined ? sizeof w->c.agency : 0;
+
+    if (!tl_run_has(r, FIX_TIERS))
+        return;
+    tl_put_u32be(list, w->c.agency);
+    for (size_t at = 0; at + 4u <= old.len && len < sizeof list; at += 4u) {
+        if (tl_get_u32be(old.ptr + at) != w->c.agency) {
+            memcpy(list + len, old.ptr + at, 4u);
+            len += 4u;
+        }
+    }
+    memcpy(w->declined, list, len);
+    w->c.declined = tl_bytes(w->declined, len);
+}
+
+/* The agencies that a rule may give the case to on a day: of all that can take it, those of the
+ * best rank. */
 struct candidates {
+    const struct tl_tier *tier;
+    int32_t on;
     uint32_t agency[TL_POLICY_AGENCIES_MAX + TL_GUEST_SHARES_MAX];
     uint32_t weight[TL_POLICY_AGENCIES_MAX + TL_GUEST_SHARES_MAX];
     uint32_t count;
-    uint64_t total;
+    uint32_t rank;
+    bool any_had_it; /* and was left out for that */
 };
 
-static void consider(struct run *r, const struct work *w, int32_t on, uint32_t agency,
-                     uint32_t weight, struct candidates *all)
+/* An agency that has declined the debt ranks behind the others, and one that has had it ranks
+ * last, if the rule takes it at all. */
+static void consider(struct run *r, const struct work *w, uint32_t agency, uint32_t weight,
+                     struct candidates *all)
 {
-    if (!is_agency(r, w, agency, on) || !tl_law_allows(r, w, TL_ACT_PLACE, agency, on))
+    const bool had_it = tl_run_has(r, FIX_TIERS) && all->tier->again != TL_AGAIN_ALWAYS &&
+                        tl_case_was_held_by(&w->c, agency);
+    const uint32_t rank = (had_it ? 2u : 0u) + has_declined(&w->c, agency);
+
+    if (!is_agency(r, w, agency, all->on))
         return;
+    if (had_it && all->tier->again == TL_AGAIN_NEVER) {
+        all->any_had_it = true;
+        return;
+    }
+    if (rank > all->rank || !tl_law_allows(r, w, TL_ACT_PLACE, agency, all->on))
+        return;
+    if (rank < all->rank)
+        all->count = 0;
+    all->rank = rank;
     all->agency[all->count] = agency;
     all->weight[all->count++] = weight;
-    all->total += weight;
 }
 
-/* Those of the policy, then the owner's guests.  A client places each debt itself, so that a recall
- * lasts. */
-static void candidates_of(struct run *r, const struct work *w, int32_t on, struct candidates *all)
+/* Those that the rule names; or else those of the policy, then the owner's guests.  A client places
+ * each debt itself, so that a recall lasts. */
+static void candidates_of(struct run *r, const struct work *w, const struct tl_rule *rule,
+                          struct candidates *all)
 {
     struct guest_shares shares;
+    uint32_t count;
+    const struct tl_policy_agency *named = tl_rule_agencies(w->policy, rule, &count);
     uint32_t agency;
 
-    all->count = 0;
-    all->total = 0;
     if (tl_is_guest(w->c.owner))
         return;
-    TL_CHECK(w->policy->agency_count <= TL_POLICY_AGENCIES_MAX);
-    for (uint32_t i = 0; i < w->policy->agency_count; i++) {
-        if (tl_member_find(r->k, tl_bytes_str(w->policy->agency[i].id), &agency))
-            consider(r, w, on, agency, w->policy->agency[i].weight, all);
+    TL_CHECK(count <= TL_POLICY_AGENCIES_MAX);
+    for (uint32_t i = 0; i < count; i++) {
+        if (tl_member_find(r->k, tl_bytes_str(named[i].id), &agency))
+            consider(r, w, agency, named[i].weight, all);
     }
+    if (all->tier->agency_count != 0)
+        return;
     tl_guest_shares_load(r, w->c.owner, &shares);
     for (uint32_t i = 0; i < shares.count; i++) {
-        const uint32_t share = tl_guest_share_on(r, shares.guest[i], on);
+        const uint32_t share = tl_guest_share_on(r, shares.guest[i], all->on);
 
         if (share != 0)
-            consider(r, w, on, shares.guest[i], share, all);
+            consider(r, w, shares.guest[i], share, all);
+    }
+}
+
+/* Multiplies each weight by the percentage that the agency's recovery has earned it.  A day that
+ * is yet to come gets the figures of the open day, because its own may still change. */
+static void weights_follow(struct run *r, const struct work *w, const struct tl_rule *rule,
+                           struct candidates *all)
+{
+    const uint32_t month = tl_month_of(sooner(all->on, r->clock.closed_on + 1));
+    struct tl_recovery_name name = {w->c.owner, w->c.currency, tl_tier_id(w->policy, rule),
+                                    w->c.owner};
+    struct tl_recovery recovery = {0};
+    uint32_t average_bp;
+
+    tl_run_fail(r, tl_recovery_read(&recovery, r->state, &name, month, all->tier->months));
+    average_bp = tl_recovery_bp(&recovery);
+    for (uint32_t i = 0; i < all->count; i++) {
+        name.agency = all->agency[i];
+        tl_run_fail(r, tl_recovery_read(&recovery, r->state, &name, month, all->tier->months));
+        all->weight[i] *= tl_tier_percent(all->tier, &recovery, average_bp);
     }
 }
 
 /* A share of the cases for each agency, by weight; which case goes where is
  * settled by its random id, so nobody can pick. */
-bool tl_placement_choose(struct run *r, const struct work *w, int32_t on, uint32_t *agency)
+bool tl_placement_choose(struct run *r, const struct work *w, const struct tl_rule *rule,
+                         int32_t on, uint32_t *agency)
 {
-    struct candidates all;
+    struct candidates all = {.tier = tl_rule_tier(w->policy, rule), .on = on, .rank = UINT32_MAX};
     struct tl_hasher hasher;
     struct tl_hash hash;
+    uint64_t total = 0;
     uint64_t at;
 
-    candidates_of(r, w, on, &all);
-    if (all.total == 0 && !r->refused && tl_run_has(r, FIX_STEP_DISTANCE)) {
+    candidates_of(r, w, rule, &all);
+    if (all.count > 1 && all.tier->months != 0)
+        weights_follow(r, w, rule, &all);
+    for (uint32_t i = 0; i < all.count; i++)
+        total += all.weight[i];
+    if (total == 0 && !r->refused && tl_run_has(r, FIX_STEP_DISTANCE)) {
         r->refused = true;
         r->refused_by = 0;
-        r->refused_why = TL_HELD_NO_AGENCY;
+        r->refused_why = all.any_had_it ? TL_HELD_NO_NEW_AGENCY : TL_HELD_NO_AGENCY;
     }
-    if (all.total == 0)
+    if (total == 0)
         return false;
     tl_hasher_domain(&hasher, "tallystick/assign/v1");
     tl_hasher_put(&hasher, tl_bytes(w->c.id.b, TL_ID_BYTES));
     tl_hasher_u64(&hasher, w->c.tier);
     tl_hasher_done(&hasher, &hash);
-    at = tl_get_u64be(hash.b) % all.total;
+    at = tl_get_u64be(hash.b) % total;
     for (uint32_t i = 0; i < all.count; i++) {
         *agency = all.agency[i];
         if (at < all.weight[i])
@@ -167,6 +245,8 @@ static void placement_begin(struct run *r, struct work *w, const struct why *why
     struct tl_body_placement body = tl_placement_body(w);
 
     TL_CHECK(w->c.placement == TL_PLACEMENT_OFFERED && w->c.agency != w->c.owner);
+    tl_placed_retire(r, w);
+    declined_set(r, w, false);
     w->c.placement = TL_PLACEMENT_PLACED;
     tl_work_changes_hands(w, w->c.agency);
     w->c.recall_notice_on = TL_DATE_NONE;
@@ -178,6 +258,7 @@ static void placement_begin(struct run *r, struct work *w, const struct why *why
     w->c.placed_leaf = tl_decide(r, w, TL_DECISION_PLACEMENT_ACCEPTED, why, &body);
     tl_vault_grant(r, w, w->c.agency, why);
     tl_commission_begin(r, w);
+    tl_recovery_place(r, w);
     tl_documents_custody(r, w);
     if (w->c.stage == TL_STAGE_RESOLUTION)
         w->c.resume_stage = TL_STAGE_PLACED;
@@ -186,8 +267,9 @@ static void placement_begin(struct run *r, struct work *w, const struct why *why
     TL_INVARIANT(w->c.holder == w->c.agency && w->c.holder != w->c.owner);
 }
 
-bool tl_placement_offer(struct run *r, struct work *w, uint32_t agency, struct tl_bytes terms,
-                        struct why *why)
+/* `rule` is NULL for an offer that a member makes, which counts for no tier. */
+static bool offer_make(struct run *r, struct work *w, const struct tl_rule *rule, uint32_t agency,
+                       struct tl_bytes terms, struct why *why)
 {
     struct tl_body_placement body;
     uint64_t leaf;
@@ -199,7 +281,8 @@ bool tl_placement_offer(struct run *r, struct work *w, uint32_t agency, struct t
     w->c.agency = agency;
     w->c.tier = (uint8_t)(w->c.tier + (w->c.tier < UINT8_MAX));
     w->c.offered_on = why->date;
-    w->c.terms_offered = tl_commission_terms_of(r, w, agency, terms);
+    w->c.terms_offered = tl_commission_terms_of(r, w, rule, agency, terms);
+    w->c.offered_tier = rule != NULL && tl_run_has(r, FIX_TIERS) ? tl_tier_id(w->policy, rule) : 0;
     body = tl_placement_body(w);
     tl_why_add(why, tl_decide(r, w, TL_DECISION_PLACEMENT_OFFERED, why, &body));
     if (standing_on(r, agency, why->date, &leaf)) {
@@ -211,6 +294,28 @@ bool tl_placement_offer(struct run *r, struct work *w, uint32_t agency, struct t
         placement_begin(r, w, &accept);
     }
     return true;
+}
+
+bool tl_placement_offer(struct run *r, struct work *w, uint32_t agency, struct tl_bytes terms,
+                        struct why *why)
+{
+    return offer_make(r, w, NULL, agency, terms, why);
+}
+
+bool tl_placement_by_rule(struct run *r, struct work *w, const struct tl_rule *rule,
+                          struct why *why)
+{
+    uint32_t agency;
+
+    return tl_placement_possible(w) && tl_placement_choose(r, w, rule, why->date, &agency) &&
+           offer_make(r, w, rule, agency, TL_BYTES_NONE, why);
+}
+
+void tl_placement_give_up(struct run *r, struct work *w, const struct why *why)
+{
+    if (w->c.placement == TL_PLACEMENT_OFFERED)
+        declined_set(r, w, true);
+    tl_placement_end(r, w, why);
 }
 
 void tl_placement_resume(struct run *r, struct work *w, const struct why *why)
@@ -293,7 +398,7 @@ static void answer(struct run *r, struct work *w, const struct tl_entry *e)
     if (w->c.placement != (uint8_t)needed)
         tl_finding(r, w, TL_DECISION_DENIED, e->type, "the case is not in this agency's hands");
     else if (e->type != TL_ENTRY_PLACEMENT_ACCEPT)
-        tl_placement_end(r, w, &why);
+        tl_placement_give_up(r, w, &why);
     else if (tl_policy_blocked(w->policy, &w->c, TL_CLASS_PLACE))
         tl_finding(r, w, TL_DECISION_DENIED, e->type, "a hold forbids placement");
     else

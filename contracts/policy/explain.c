@@ -179,6 +179,8 @@ void tl_held_reason(struct tl_buf *out, uint8_t by, uint8_t why, struct tl_bytes
 {
     if (why == TL_HELD_NO_AGENCY) {
         put(out, "no agency that the policy names takes cases");
+    } else if (why == TL_HELD_NO_NEW_AGENCY) {
+        put(out, "every agency of the rule has had this debt");
     } else if (why == TL_HELD_BY_HOLD) {
         put(out, "the hold ");
         put(out, by == TL_HOLDS ? TL_UNCONFIRMED_WORD : tl_name_of(&tl_hold_names, by));

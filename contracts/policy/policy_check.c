@@ -241,18 +241,59 @@ static bool tariffs_ok(const struct tl_policy *policy)
     return true;
 }
 
-static bool agencies_ok(const struct tl_policy *policy)
+static bool agencies_ok(const struct tl_policy_agency *agency, uint32_t count)
 {
-    if (policy->agency_count > TL_POLICY_AGENCIES_MAX)
+    if (count > TL_POLICY_AGENCIES_MAX)
         return false;
-    for (uint32_t i = 0; i < policy->agency_count; i++) {
-        const struct tl_policy_agency *agency = &policy->agency[i];
-
-        if (!text_ok(agency->id, sizeof agency->id) || agency->weight == 0 ||
-            agency->weight > 10000u)
+    for (uint32_t i = 0; i < count; i++) {
+        if (!text_ok(agency[i].id, sizeof agency[i].id) || agency[i].weight == 0 ||
+            agency[i].weight > 10000u)
             return false;
     }
     return true;
+}
+
+static bool weights_ok(const struct tl_tier *tier)
+{
+    if (tier->months == 0)
+        return tier->min_debts == 0 && tier->floor_percent == 0 && tier->ceiling_percent == 0;
+    return tier->months <= TL_TIER_MONTHS_MAX && tier->min_debts >= 1 && tier->floor_percent >= 1 &&
+           tier->floor_percent <= 100 && tier->ceiling_percent >= 100 &&
+           tier->ceiling_percent <= TL_TIER_PERCENT_MAX;
+}
+
+static bool tier_ok(const struct tl_policy *policy, uint32_t index, struct tl_policy_fault *fault)
+{
+    const struct tl_rule *rule = &policy->rule[index];
+    const struct tl_tier *tier;
+
+    if (rule->tier == 0)
+        return true;
+    if (rule->action != TL_ACTION_OFFER_PLACEMENT || rule->tier > policy->tier_count ||
+        policy->tier_count > TL_TIERS_MAX)
+        return wrong(fault, "do",
+                     "only a rule that offers placements has a tier, and at most 8 do");
+    for (uint32_t i = 0; i < index; i++) {
+        if (policy->rule[i].tier == rule->tier)
+            return wrong(fault, "do", "two rules have the same tier");
+    }
+    tier = &policy->tier[rule->tier - 1u];
+    if (!agencies_ok(tier->agency, tier->agency_count) || tier->again > TL_AGAIN_ALWAYS)
+        return wrong(fault, "agencies", "an agency needs a name and a weight of 1 to 10000");
+    for (uint32_t i = 0; i < tier->agency_count; i++) {
+        if (tier->agency[i].commission > policy->commission_count)
+            return wrong(fault, "agencies", "agencies must name terms that exist");
+        for (uint32_t k = 0; k < i; k++) {
+            if (strcmp(tier->agency[k].id, tier->agency[i].id) == 0)
+                return wrong(fault, "agencies", "an agency is named twice");
+        }
+    }
+    if (tier->commission > policy->commission_count)
+        return wrong(fault, "commission", "a rule must name terms that exist");
+    return weights_ok(tier) ||
+           wrong(fault, "by_recovery",
+                 "months must be 1 to 12, min_debts at least 1, floor 1% to 100%, and ceiling "
+                 "100% to 1000%");
 }
 
 /* Steps that rise, of rates up to the whole; the last has no end. */
@@ -432,7 +473,7 @@ static bool head_ok(const struct tl_policy *policy, struct tl_policy_fault *faul
         return wrong(fault, "holds",
                      "unknown hold or kind of action, or an identity theft hold that allows an "
                      "action it must block");
-    if (!agencies_ok(policy))
+    if (!agencies_ok(policy->agency, policy->agency_count))
         return wrong(fault, "agencies", "an agency needs a name and a weight of 1 to 10000");
     if (!commissions_ok(policy))
         return wrong(fault, "commissions",
@@ -459,7 +500,8 @@ bool tl_policy_check(const struct tl_policy *policy, struct tl_policy_fault *fau
         return false;
     for (uint32_t i = 0; i < policy->rule_count; i++) {
         fault->rule = i;
-        if (!when_ok(&policy->rule[i], fault) || !what_ok(policy, &policy->rule[i], fault))
+        if (!when_ok(&policy->rule[i], fault) || !what_ok(policy, &policy->rule[i], fault) ||
+            !tier_ok(policy, i, fault))
             return false;
         if (tl_targeting_fault(policy, &policy->rule[i]) != NULL)
             return wrong(fault, "guard", tl_targeting_fault(policy, &policy->rule[i]));

@@ -5,6 +5,7 @@
 #include "tl/contract.h"
 #include "tl/hash.h"
 #include "tl/law.h"
+#include "tl/tiers.h"
 #include "tl/vault.h"
 
 #include <string.h>
@@ -93,11 +94,20 @@
     FIELD(T, U8, settle_percent, UINT8_MAX, NULL)                                                  \
     FIELD(T, U16, settle_after_days, UINT16_MAX, NULL)                                             \
     FIELD(T, U16, pause_days, UINT16_MAX, NULL)
+#define TIER_FIELDS(FIELD, T)                                                                      \
+    FIELD(T, U8, rule, TL_RULES_MAX - 1u, NULL)                                                    \
+    FIELD(T, LIST, agencies, TL_POLICY_AGENCIES_MAX, &tl_wire_agency_record)                       \
+    FIELD(T, U8, commission, TL_COMMISSIONS_MAX, NULL)                                             \
+    FIELD(T, ENUM, again, TL_AGAIN_ALWAYS, &tl_again_names)                                        \
+    FIELD(T, U8, months, TL_TIER_MONTHS_MAX, NULL)                                                 \
+    FIELD(T, U16, min_debts, UINT16_MAX, NULL)                                                     \
+    FIELD(T, U16, floor_percent, 100, NULL)                                                        \
+    FIELD(T, U16, ceiling_percent, TL_TIER_PERCENT_MAX, NULL)
 #define CLAUSE_TERMS (2u * TL_TERMS_MAX)
 #define RULE_TERMS   (TL_CLAUSES_MAX * CLAUSE_TERMS)
 /* The fields of rules 15 are written if and only if the policy uses one, so each policy has one
  * encoding, and older policies keep their bytes.  `waiting` tells a reader that they are absent.
- * The same goes for `confirm_days`. */
+ * The same goes for `tiers`, and for `confirm_days` unless tiers follow it. */
 #define NOT_EXTENDED     2
 #define EXTENSION_FIELDS 6u
 #define NOT_CONFIRMING   UINT16_MAX
@@ -122,7 +132,8 @@
     FIELD(T, U64, never_wait, UINT64_MAX, NULL, 15, 0) /* bit per rule */                          \
     FIELD(T, LIST, shares, TL_RULES_MAX *RULE_TERMS, &tl_wire_share_record, 15)                    \
     FIELD(T, LIST, menu, 1, &tl_wire_menu_record, 15)                                              \
-    FIELD(T, U16, confirm_days, UINT16_MAX - 1u, NULL, 17, NOT_CONFIRMING)
+    FIELD(T, U16, confirm_days, UINT16_MAX - 1u, NULL, 17, NOT_CONFIRMING)                         \
+    FIELD(T, LIST, tiers, TL_TIERS_MAX, &tl_wire_tier_record, 18)
 
 TL_DECLARE_RECORD(tl_wire_clause, CLAUSE_FIELDS)
 TL_DECLARE_RECORD(tl_wire_rule, RULE_FIELDS)
@@ -137,6 +148,7 @@ TL_DECLARE_RECORD(tl_wire_law, LAW_FIELDS)
 TL_DECLARE_RECORD(tl_wire_holiday, HOLIDAY_FIELDS)
 TL_DECLARE_RECORD(tl_wire_share, SHARE_FIELDS)
 TL_DECLARE_RECORD(tl_wire_menu, MENU_FIELDS)
+TL_DECLARE_RECORD(tl_wire_tier, TIER_FIELDS)
 TL_DECLARE_RECORD(tl_wire_policy, POLICY_FIELDS)
 TL_DEFINE_RECORD(tl_wire_clause, CLAUSE_FIELDS)
 TL_DEFINE_RECORD(tl_wire_rule, RULE_FIELDS)
@@ -151,6 +163,7 @@ TL_DEFINE_RECORD(tl_wire_law, LAW_FIELDS)
 TL_DEFINE_RECORD(tl_wire_holiday, HOLIDAY_FIELDS)
 TL_DEFINE_RECORD(tl_wire_share, SHARE_FIELDS)
 TL_DEFINE_RECORD(tl_wire_menu, MENU_FIELDS)
+TL_DEFINE_RECORD(tl_wire_tier, TIER_FIELDS)
 TL_DEFINE_RECORD(tl_wire_policy, POLICY_FIELDS)
 
 /* ---- writing ----------------------------------------------------------- */
@@ -256,16 +269,20 @@ static void put_law(const struct tl_policy *policy, struct tl_buf *out)
     }
 }
 
+static void put_agencies(const struct tl_policy_agency *agency, uint32_t count, struct tl_buf *out)
+{
+    tl_write_array(out, count);
+    for (uint32_t i = 0; i < count; i++) {
+        const struct tl_wire_agency wire = {tl_bytes_str(agency[i].id), agency[i].weight,
+                                            agency[i].commission};
+
+        tl_record_write(&tl_wire_agency_record, &wire, out);
+    }
+}
+
 static void put_lists(const struct tl_policy *policy, struct tl_buf *out)
 {
-    tl_write_array(out, policy->agency_count);
-    for (uint32_t i = 0; i < policy->agency_count; i++) {
-        const struct tl_wire_agency agency = {tl_bytes_str(policy->agency[i].id),
-                                              policy->agency[i].weight,
-                                              policy->agency[i].commission};
-
-        tl_record_write(&tl_wire_agency_record, &agency, out);
-    }
+    put_agencies(policy->agency, policy->agency_count, out);
     tl_write_array(out, policy->tariff_count);
     for (uint32_t i = 0; i < policy->tariff_count; i++)
         put_tariff(&policy->tariff[i], out);
@@ -309,9 +326,50 @@ static uint32_t put_shares(const struct tl_policy *policy, struct tl_buf *out)
     return count;
 }
 
+/* A tier that says nothing is not written, so the rule has the bytes of a plain one. */
+static bool says_anything(const struct tl_tier *tier)
+{
+    return tier->agency_count != 0 || tier->commission != 0 || tier->again != TL_AGAIN_NEVER ||
+           tier->months != 0;
+}
+
+/* Counts the tiers in the order of their rules, and writes them if there is a buffer. */
+static uint32_t put_tiers(const struct tl_policy *policy, struct tl_buf *out)
+{
+    uint32_t count = 0;
+
+    for (uint32_t i = 0; i < policy->rule_count; i++) {
+        const struct tl_tier *tier = tl_rule_tier(policy, &policy->rule[i]);
+
+        count += says_anything(tier);
+        if (!says_anything(tier) || out == NULL)
+            continue;
+        tl_write_array(out, (uint32_t)tl_wire_tier_record.count);
+        tl_write_uint(out, i);
+        put_agencies(tier->agency, tier->agency_count, out);
+        tl_write_uint(out, tier->commission);
+        tl_write_uint(out, tier->again);
+        tl_write_uint(out, tier->months);
+        tl_write_uint(out, tier->min_debts);
+        tl_write_uint(out, tier->floor_percent);
+        tl_write_uint(out, tier->ceiling_percent);
+    }
+    return count;
+}
+
+bool tl_policy_has_tiers(const struct tl_policy *policy)
+{
+    return put_tiers(policy, NULL) != 0;
+}
+
+static bool writes_confirm_days(const struct tl_policy *policy)
+{
+    return policy->confirm_days != 0 || tl_policy_has_tiers(policy);
+}
+
 bool tl_policy_is_extended(const struct tl_policy *policy)
 {
-    return policy->waiting || policy->has_menu || policy->confirm_days != 0 ||
+    return policy->waiting || policy->has_menu || writes_confirm_days(policy) ||
            put_shares(policy, NULL) != 0;
 }
 
@@ -349,14 +407,19 @@ static void put_extension(const struct tl_policy *policy, struct tl_buf *out)
     tl_write_array(out, policy->has_menu ? 1u : 0u);
     if (policy->has_menu)
         put_menu(&policy->menu, out);
-    if (policy->confirm_days != 0)
+    if (writes_confirm_days(policy))
         tl_write_uint(out, policy->confirm_days);
+    if (tl_policy_has_tiers(policy)) {
+        tl_write_array(out, put_tiers(policy, NULL));
+        (void)put_tiers(policy, out);
+    }
 }
 
 bool tl_policy_encode(const struct tl_policy *policy, struct tl_buf *out)
 {
     const bool extended = tl_policy_is_extended(policy);
-    const uint32_t absent = (extended ? 0u : EXTENSION_FIELDS) + (policy->confirm_days == 0);
+    const uint32_t absent = (extended ? 0u : EXTENSION_FIELDS) + !writes_confirm_days(policy) +
+                            !tl_policy_has_tiers(policy);
 
     tl_write_array(out, (uint32_t)tl_wire_policy_record.count - absent);
     tl_write_uint(out, 1);
@@ -465,23 +528,31 @@ static void take_commissions(struct tl_policy *policy, struct tl_list list)
     }
 }
 
-static void take_lists(struct tl_policy *policy, const struct tl_wire_policy *wire)
+static uint8_t take_agencies(struct tl_policy_agency out[TL_POLICY_AGENCIES_MAX],
+                             struct tl_list list)
 {
-    struct tl_list list = wire->agencies;
     struct tl_wire_agency agency;
-    struct tl_wire_rule rule;
+    uint8_t count = 0;
 
     while (tl_list_next(&list, &tl_wire_agency_record, &agency)) {
-        struct tl_policy_agency *to = &policy->agency[policy->agency_count++];
+        struct tl_policy_agency *to = &out[count++];
 
         take_text(to->id, sizeof to->id, agency.id);
         to->weight = agency.weight;
         to->commission = agency.commission;
     }
+    return count;
+}
+
+static void take_lists(struct tl_policy *policy, const struct tl_wire_policy *wire)
+{
+    struct tl_list list = wire->rules;
+    struct tl_wire_rule rule;
+
+    policy->agency_count = take_agencies(policy->agency, wire->agencies);
     take_tariffs(policy, wire->tariffs);
     policy->scra_cap_bp = wire->scra_cap_bp;
     take_commissions(policy, wire->commissions);
-    list = wire->rules;
     while (tl_list_next(&list, &tl_wire_rule_record, &rule))
         take_rule(&policy->rule[policy->rule_count++], &rule);
 }
@@ -588,6 +659,41 @@ static void take_menu(struct tl_policy *policy, struct tl_list list)
         memcpy(policy->menu.installments, wire.installments.ptr, wire.installments.len);
 }
 
+/* False: out of order, of a rule that the policy does not have, or without content. */
+static bool take_tiers(struct tl_policy *policy, struct tl_list list)
+{
+    struct tl_wire_tier wire;
+    uint32_t next = 0;
+
+    while (tl_list_next(&list, &tl_wire_tier_record, &wire)) {
+        struct tl_tier *tier = &policy->tier[policy->tier_count++];
+
+        *tier = (struct tl_tier){.commission = wire.commission,
+                                 .again = wire.again,
+                                 .months = wire.months,
+                                 .min_debts = wire.min_debts,
+                                 .floor_percent = wire.floor_percent,
+                                 .ceiling_percent = wire.ceiling_percent};
+        tier->agency_count = take_agencies(tier->agency, wire.agencies);
+        if (wire.rule < next || wire.rule >= policy->rule_count || !says_anything(tier))
+            return false;
+        policy->rule[wire.rule].tier = policy->tier_count;
+        next = wire.rule + 1u;
+    }
+    return true;
+}
+
+/* An empty list of tiers decodes like an absent one, so only the number of fields tells them
+ * apart.  Older programs refuse it, and so must this one. */
+static bool has_its_fields(const struct tl_policy *policy, struct tl_bytes bytes)
+{
+    uint8_t head[8];
+    struct tl_buf all = tl_buf(head, sizeof head);
+
+    tl_write_array(&all, (uint32_t)tl_wire_policy_record.count);
+    return (memcmp(bytes.ptr, head, all.len) == 0) == tl_policy_has_tiers(policy);
+}
+
 static bool take_extension(struct tl_policy *policy, const struct tl_wire_policy *wire)
 {
     uint64_t never_wait = wire->never_wait;
@@ -601,8 +707,9 @@ static bool take_extension(struct tl_policy *policy, const struct tl_wire_policy
     take_menu(policy, wire->menu);
     for (uint32_t i = 0; i < policy->rule_count; i++, never_wait >>= 1)
         policy->rule[i].never_waits = (never_wait & 1u) != 0;
-    return never_wait == 0 && wire->confirm_days != 0 && take_shares(policy, wire->shares) &&
-           tl_policy_is_extended(policy);
+    return never_wait == 0 && take_tiers(policy, wire->tiers) &&
+           (wire->confirm_days != 0 || tl_policy_has_tiers(policy)) &&
+           take_shares(policy, wire->shares) && tl_policy_is_extended(policy);
 }
 
 enum tl_status tl_policy_decode(struct tl_policy *policy, struct tl_bytes bytes)
@@ -619,8 +726,10 @@ enum tl_status tl_policy_decode(struct tl_policy *policy, struct tl_bytes bytes)
         status = take_law(policy, &wire);
     }
     if (status == TL_OK) {
-        status =
-            take_extension(policy, &wire) && tl_policy_check(policy, &fault) ? TL_OK : TL_ERR_RANGE;
+        status = take_extension(policy, &wire) && has_its_fields(policy, bytes) &&
+                         tl_policy_check(policy, &fault)
+                     ? TL_OK
+                     : TL_ERR_RANGE;
     }
     if (status != TL_OK)
         memset(policy, 0, sizeof *policy);

@@ -51,6 +51,8 @@ const char *tl_targeting_fault(const struct tl_policy *policy, const struct tl_r
 /* policy_wire.c */
 /* It waits, or compares shares: its bytes have the fields of rules 15. */
 bool tl_policy_is_extended(const struct tl_policy *policy);
+/* A rule names agencies, terms or weights of its own, which needs rules 18. */
+bool tl_policy_has_tiers(const struct tl_policy *policy);
 
 /* steps.c */
 /* The day on which the first rule is due, and which; TL_DATE_NONE: none is. */

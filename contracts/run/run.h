@@ -97,6 +97,8 @@ struct work {
     uint8_t started[TL_STARTED_MAX * 32u];
     uint8_t guest_holders[TL_CASE_GUESTS_MAX * 4u];
     uint8_t enrollment[32];
+    uint8_t earlier[TL_EARLIER_MAX * 80u];
+    uint8_t declined[TL_DECLINED_MAX * 4u];
     /* what the entry at hand changed in the debt from the day of each list on */
     struct tl_movement relisted[RELISTED_MAX];
     uint32_t relisted_count;
@@ -350,6 +352,7 @@ enum fix {
     FIX_TRAILS,          /* the state lists each tradeline's records, and how they were judged */
     FIX_BUREAU_DISPUTES, /* only the furnisher answers a bureau, and what is deleted stays so */
     FIX_OWN_NEWS, /* a member's own record of a protection makes no earlier act a violation */
+    FIX_TIERS, /* rules name agencies and terms; money follows the placement that it came under */
     FIXES
 };
 

@@ -72,7 +72,8 @@ static const uint32_t fix_since[FIXES] = {
     [FIX_HOST_KEEPS] = 17,      [FIX_DEBT_FACTS] = 17,
     [FIX_MANDATES] = 17,        [FIX_WAITING_PLANS] = 17,
     [FIX_SALES] = 18,           [FIX_TRAILS] = 18,
-    [FIX_OWN_NEWS] = 18,        [FIX_BUREAU_DISPUTES] = 18,
+    [FIX_OWN_NEWS] = 18,        [FIX_TIERS] = 18,
+    [FIX_BUREAU_DISPUTES] = 18,
 };
 
 bool tl_rules_include(uint32_t rules, enum fix fix)
@@ -262,6 +263,7 @@ bool tl_rules_have_policy(uint32_t version, const struct tl_policy *policy)
 {
     if ((version < 13 && policy->by_instalment) ||
         (version < 15 && tl_policy_is_extended(policy)) ||
+        (tl_policy_has_tiers(policy) && !tl_rules_include(version, FIX_TIERS)) ||
         (policy->confirm_days != 0 && !tl_rules_have_deadlines(version)))
         return false;
     for (uint32_t i = 0; i < policy->rule_count; i++) {

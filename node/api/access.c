@@ -190,6 +190,7 @@ static bool reads_cases(enum tl_method method)
     case TL_METHOD_TRIAL:
     case TL_METHOD_ERASURES:
     case TL_METHOD_STATEMENTS:
+    case TL_METHOD_RECOVERIES:
         return true;
     case TL_METHOD_STATUS:
     case TL_METHOD_GENESIS:

@@ -209,6 +209,7 @@ static enum tl_status ask(struct tl_node *node, const struct tl_asking *asking, 
     case TL_METHOD_EVIDENCE:
     case TL_METHOD_ERASURES:
     case TL_METHOD_STATEMENTS:
+    case TL_METHOD_RECOVERIES:
     case TL_METHOD_HEADER:
         ledger.waiting_evidence = waiting_evidence;
         return tl_readable_answer(&ledger, asking, out);

@@ -14,7 +14,8 @@ static const char *const method_words[] = {
     "VAULT_GET",    "VAULT_LOG",    "VAULT_DESTROYED", "ERASURES", "EPOCHS",
     "MOTIONS",      "EVIDENCE",     "HEADER",          "PROOF",    "PROGRAMS",
     "BACKUP",       "FEED",         "RECORDS",         "VAULTS",   "STATEMENTS",
-    "DOCUMENT_PUT", "DOCUMENT_GET", "DOCUMENTS",       "BATCH",    "TRIAL"};
+    "DOCUMENT_PUT", "DOCUMENT_GET", "DOCUMENTS",       "BATCH",    "TRIAL",
+    "RECOVERIES"};
 const struct tl_names tl_method_names = {method_words, sizeof method_words / sizeof *method_words};
 static_assert(sizeof method_words / sizeof *method_words == TL_METHOD_MAX + 1u,
               "every method has a word");

@@ -144,6 +144,7 @@ uint16_t tl_method_rights(enum tl_method method)
     case TL_METHOD_ERASURES:
     case TL_METHOD_VAULTS:
     case TL_METHOD_STATEMENTS:
+    case TL_METHOD_RECOVERIES:
     case TL_METHOD_EVIDENCE:
     case TL_METHOD_TOTALS:
     case TL_METHOD_POLICIES:

@@ -166,6 +166,7 @@ static const uint16_t open_to[] = {
     [TL_METHOD_DOCUMENTS] = TL_RIGHT_VAULT,
     [TL_METHOD_BATCH] = READS | TL_RIGHT_VAULT,
     [TL_METHOD_TRIAL] = READS,
+    [TL_METHOD_RECOVERIES] = READS,
 };
 static_assert(sizeof open_to / sizeof *open_to == TL_METHOD_MAX + 1u, "every call has a row");
 

@@ -161,6 +161,24 @@ extern const struct tl_names tl_open_regime_names;
     FIELD(T, I32, from_on, 0, NULL)                                                                \
     FIELD(T, I32, until_on, 0, NULL)
 
+/* A placement that another has followed: money can still come under it.  `number` counts the case's
+ * placements from 1, and the other fields are those that the case has for its last one. */
+#define TL_EARLIER_MAX  4u
+#define TL_DECLINED_MAX 16u
+#define TL_PLACED_FIELDS(FIELD, T)                                                                 \
+    FIELD(T, U32, number, UINT32_MAX, NULL)                                                        \
+    FIELD(T, U32, agency, TL_PARTY_LAST, NULL)                                                     \
+    FIELD(T, U8, commission, UINT8_MAX, NULL)                                                      \
+    FIELD(T, I32, placed_on, 0, NULL)                                                              \
+    FIELD(T, I32, until_on, 0, NULL)                                                               \
+    FIELD(T, U64, leaf, UINT64_MAX, NULL)                                                          \
+    FIELD(T, I64, collected_minor, 0, NULL)                                                        \
+    FIELD(T, I64, advanced_minor, 0, NULL)                                                         \
+    FIELD(T, U16, legal_commission_bp, 10000, NULL)                                                \
+    FIELD(T, U16, attorney_fee_bp, 10000, NULL)                                                    \
+    FIELD(T, U64, tier, UINT64_MAX, NULL)                                                          \
+    FIELD(T, U32, month, UINT32_MAX, NULL)
+
 #define TL_CASE_FIELDS(FIELD, T)                                                                   \
     FIELD(T, ID, id, 0, NULL)                                                                      \
     FIELD(T, ID, debt_id, 0, NULL)                                                                 \
@@ -490,7 +508,14 @@ extern const struct tl_names tl_open_regime_names;
     /* A bureau's dispute deleted the item: these members must certify it before they report. */   \
     FIELD(T, U32, barred, UINT32_MAX, NULL, 18, 0)                                                 \
     FIELD(T, U32, fraud_by, UINT32_MAX, NULL, 18, 0) /* those that answered delete_fraud */        \
-    FIELD(T, I32, fraud_on, 0, NULL, 18, 0)          /* the first such answer; 0: none stands */
+    FIELD(T, I32, fraud_on, 0, NULL, 18, 0)          /* the first such answer; 0: none stands */   \
+    /* The tiers of the last offer and placement, and the month it counts in (tl/tiers.h) */       \
+    FIELD(T, U64, offered_tier, UINT64_MAX, NULL, 18, 0)                                           \
+    FIELD(T, U64, placed_tier, UINT64_MAX, NULL, 18, 0)                                            \
+    FIELD(T, U32, placed_month, UINT32_MAX, NULL, 18, 0)                                           \
+    FIELD(T, LIST, earlier, TL_EARLIER_MAX, &tl_placed_record, 18) /* the newest first */          \
+    /* The agencies that declined an offer or let it lapse, each u32be */                          \
+    FIELD(T, BIN, declined, TL_DECLINED_MAX * 4u, NULL, 18)
 
 /* How a case stood at the end of a business day; 32 bytes of it are noted with the last leaf that
  * changed it (notes.h). */
@@ -514,6 +539,7 @@ TL_DECLARE_RECORD(tl_deal_shift, TL_DEAL_SHIFT_FIELDS)
 TL_DECLARE_RECORD(tl_started, TL_STARTED_FIELDS)
 TL_DECLARE_RECORD(tl_enrollment, TL_ENROLLMENT_FIELDS)
 TL_DECLARE_RECORD(tl_open_dispute, TL_OPEN_DISPUTE_FIELDS)
+TL_DECLARE_RECORD(tl_placed, TL_PLACED_FIELDS)
 TL_DECLARE_RECORD(tl_rule_use, TL_RULE_USE_FIELDS)
 TL_DECLARE_RECORD(tl_case, TL_CASE_FIELDS)
 
@@ -576,6 +602,7 @@ enum tl_state_prefix {
     TL_STATE_DOCUMENTS = 'D',   /* case id -> tl_documents, once it has one */
     TL_STATE_ENGAGEMENT = 'E',  /* tl/engagement.h */
     TL_STATE_GUEST = 'G',       /* tl/guest.h */
+    TL_STATE_RECOVERY = 'V',    /* tl/tiers.h */
     TL_STATE_MANDATE = 'M',     /* tl/mandate.h */
     TL_STATE_EXPERIMENTS = 'X', /* tl/experiment.h */
     TL_STATE_LINE = 'R',        /* a statement's key, number u32be -> tl_statement_line */
@@ -731,7 +758,14 @@ TL_DECLARE_RECORD(tl_clock, TL_CLOCK_FIELDS)
     /* The last day on which it has not cleared, and the month of its statement; 0: it needs none  \
      */                                                                                            \
     FIELD(T, I32, clears_on, 0, NULL, 17, 0)                                                       \
-    FIELD(T, U32, period, 999912, NULL, 17, 0)
+    FIELD(T, U32, period, 999912, NULL, 17, 0)                                                     \
+    FIELD(T, U32, placement, UINT32_MAX, NULL, 18, 0) /* the number of the one it came under */    \
+    /* What it adds to an agency's recovery (tl/tiers.h); without a tier it adds nothing */        \
+    FIELD(T, U64, tier, UINT64_MAX, NULL, 18, 0)                                                   \
+    FIELD(T, U32, tier_agency, TL_PARTY_LAST, NULL, 18, 0)                                         \
+    FIELD(T, U32, placed_month, UINT32_MAX, NULL, 18, 0)                                           \
+    FIELD(T, U32, counted_month, UINT32_MAX, NULL, 18, 0)                                          \
+    FIELD(T, I64, counted_minor, 0, NULL, 18, 0)
 TL_DECLARE_RECORD(tl_paid, TL_PAID_FIELDS)
 
 /* What was owed when a rule charged, escalated, offered or wrote off, or when only money kept it

@@ -125,7 +125,7 @@ int32_t tl_law_began_on(const struct tl_policy *policy, const struct tl_case *c,
 
 enum tl_broken { TL_BROKEN = 0, TL_BROKEN_MISSING = 1, TL_BROKEN_UNREVIEWED = 2 };
 /* Why else a rule of the policy that was due did nothing; no rule of law is behind it. */
-enum { TL_HELD_NO_AGENCY = 3, TL_HELD_BY_HOLD = 4 };
+enum { TL_HELD_NO_AGENCY = 3, TL_HELD_BY_HOLD = 4, TL_HELD_NO_NEW_AGENCY = 5 };
 extern const struct tl_names tl_broken_names;
 
 /* tl_law_refusal writes why a rule forbids, where the debt is: which row is missing, or was

@@ -81,7 +81,7 @@ enum tl_action {
     TL_ACTION_SET_STAGE = 0,       /* stage */
     TL_ACTION_ASSESS_FEE = 1,      /* fee, bucket, basis ... */
     TL_ACTION_ACTION_DUE = 2,      /* kind */
-    TL_ACTION_OFFER_PLACEMENT = 3, /* the policy's agencies */
+    TL_ACTION_OFFER_PLACEMENT = 3, /* tier */
     TL_ACTION_RECALL_PLACEMENT = 4,
     TL_ACTION_FURNISH_ELIGIBLE = 5,
     TL_ACTION_CHARGE_OFF = 6,
@@ -140,6 +140,7 @@ struct tl_rule {
     uint8_t fee;          /* ASSESS_FEE: enum tl_fee */
     uint8_t basis;        /* PERCENT, TARIFF: a MONEY feature */
     uint8_t tariff;       /* TARIFF: index */
+    uint8_t tier;         /* OFFER_PLACEMENT: of the policy's, from 1; 0: none */
     uint32_t rate_bp;     /* PERCENT */
     int64_t amount_minor; /* FLAT */
     int64_t cap_minor;    /* at most, 0: no cap */
@@ -177,6 +178,29 @@ struct tl_policy_agency {
     char id[TL_MEMBER_ID_MAX + 1]; /* member id */
     uint32_t weight;               /* share of the cases, 1..10000 */
     uint8_t commission;            /* its terms, from 1; 0: none */
+};
+
+/* Whether a rule offers a debt to an agency that has had it. */
+enum tl_again {
+    TL_AGAIN_NEVER = 0,
+    TL_AGAIN_LAST = 1, /* only if no other agency can take it */
+    TL_AGAIN_ALWAYS = 2
+};
+extern const struct tl_names tl_again_names;
+#define TL_TIERS_MAX        8u
+#define TL_TIER_MONTHS_MAX  12u
+#define TL_TIER_PERCENT_MAX 1000u
+/* What one rule says about its offers.  Read it with tl/tiers.h. */
+struct tl_tier {
+    uint8_t agency_count; /* 0: the policy's agencies, and the owner's guests */
+    struct tl_policy_agency agency[TL_POLICY_AGENCIES_MAX];
+    uint8_t commission; /* from 1; 0: each agency's own */
+    uint8_t again;      /* enum tl_again */
+    /* Weights follow the recovery of so many months.  With 0 they do not, and the rest is 0. */
+    uint8_t months;
+    uint16_t min_debts;       /* an agency that got fewer keeps its weight */
+    uint16_t floor_percent;   /* of its weight, 1 to 100 */
+    uint16_t ceiling_percent; /* 100 to TL_TIER_PERCENT_MAX */
 };
 
 /* What an agency earns (tl/commission.h): one rate, rates by days since
@@ -247,6 +271,8 @@ struct tl_policy {
     uint16_t confirm_days; /* how long a deadline waits for the books (tl/deadlines.h); 0: never */
     bool has_menu;         /* without it `menu` is all zero */
     struct tl_menu menu;
+    uint8_t tier_count;
+    struct tl_tier tier[TL_TIERS_MAX];
     /* Not of the policy: what members adopted for the place of the case at hand
      * (law_table.h).  Set by a run of rules 14 or later; NULL: rows are read as before. */
     const struct tl_law_here *here;

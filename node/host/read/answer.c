@@ -583,6 +583,8 @@ enum tl_status tl_readable_answer(const struct tl_readable *ledger, const struct
         return evidence(ledger, out);
     case TL_METHOD_ERASURES:
         return tl_query_erasures(ledger, asking, out);
+    case TL_METHOD_RECOVERIES:
+        return tl_query_recoveries(ledger, asking, out);
     case TL_METHOD_STATEMENTS:
         return tl_query_statements(ledger, asking, out);
     case TL_METHOD_FEED:

@@ -22,6 +22,9 @@ enum tl_status tl_query_erasures(const struct tl_readable *ledger, const struct 
 /* STATEMENTS: months between members, and their payments. */
 enum tl_status tl_query_statements(const struct tl_readable *ledger, const struct tl_asking *asking,
                                    struct tl_buf *out);
+/* RECOVERIES: what agencies have recovered in each tier. */
+enum tl_status tl_query_recoveries(const struct tl_readable *ledger, const struct tl_asking *asking,
+                                   struct tl_buf *out);
 /* POLICIES: a page of policies, whose they are, and state rule tables. */
 enum tl_status tl_query_policies(const struct tl_readable *ledger, struct tl_bytes body,
                                  struct tl_buf *out);

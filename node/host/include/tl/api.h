@@ -62,6 +62,7 @@
  * DOCUMENTS   VAULT      tl_vault_query         tl_document_page
  * BATCH       its items' tl_questions           tl_answers (api_batch.h)
  * TRIAL       READ       tl_permit_query        tl_trial_reply (api_trial.h)
+ * RECOVERIES  READ       tl_recoveries_query    tl_recovery_page (api_recoveries.h)
  *
  * SUBMIT takes an envelope of any key of the member's own or of another member:
  * the envelope carries its own signature and the contract decides about it.  It
@@ -138,9 +139,10 @@ enum tl_method {
     TL_METHOD_DOCUMENT_GET = 36,
     TL_METHOD_DOCUMENTS = 37,
     TL_METHOD_BATCH = 38,
-    TL_METHOD_TRIAL = 39
+    TL_METHOD_TRIAL = 39,
+    TL_METHOD_RECOVERIES = 40
 };
-#define TL_METHOD_MAX TL_METHOD_TRIAL
+#define TL_METHOD_MAX TL_METHOD_RECOVERIES
 extern const struct tl_names tl_method_names;
 
 /* When SUBMIT answers: once the envelope waits for a block, or once it is in a
