@@ -66,7 +66,7 @@ static void book_both(struct run *r, const struct tl_case *c, uint64_t tier, uin
 
 static uint32_t month_now(const struct run *r)
 {
-    return tl_month_of(r->clock.closed_on + 1);
+    return tl_month_number(r->clock.closed_on + 1);
 }
 
 /* That month, or last month if it lies further back. */
@@ -83,7 +83,7 @@ void tl_recovery_place(struct run *r, struct work *w)
     c->placed_month = 0;
     if (c->placed_tier == 0)
         return;
-    c->placed_month = still_open(r, lesser_u32(tl_month_of(c->placed_on), month_now(r)));
+    c->placed_month = still_open(r, lesser_u32(tl_month_number(c->placed_on), month_now(r)));
     book_both(r, c, c->placed_tier, c->agency,
               &(struct change){.month = c->placed_month,
                                .debts = 1,

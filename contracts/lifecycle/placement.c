@@ -140,7 +140,7 @@ static void candidates_of(struct run *r, const struct work *w, const struct tl_r
 static void weights_follow(struct run *r, const struct work *w, const struct tl_rule *rule,
                            struct candidates *all)
 {
-    const uint32_t month = tl_month_of(sooner(all->on, r->clock.closed_on + 1));
+    const uint32_t month = tl_month_number(sooner(all->on, r->clock.closed_on + 1));
     struct tl_recovery_name name = {w->c.owner, w->c.currency, tl_tier_id(w->policy, rule),
                                     w->c.owner};
     struct tl_recovery recovery = {0};

@@ -9,6 +9,7 @@
 
 #include "tl/check.h"
 #include "tl/hash.h"
+#include "tl/tiers.h"
 
 #include <string.h>
 
@@ -107,8 +108,8 @@ static const char *policy_fault(struct run *r, const struct tl_policy *policy, u
     const struct tl_policy *old;
     uint32_t index;
 
-    for (uint32_t i = 0; i < policy->agency_count; i++) {
-        if (!tl_member_find(r->k, tl_bytes_str(policy->agency[i].id), &index))
+    for (uint32_t i = 0; tl_policy_agency_at(policy, i) != NULL; i++) {
+        if (!tl_member_find(r->k, tl_bytes_str(tl_policy_agency_at(policy, i)->id), &index))
             return "the policy names an agency that is not a member";
     }
     old = policy_before(r, policy->name, publisher);

@@ -27,6 +27,21 @@ const struct tl_policy_agency *tl_rule_agencies(const struct tl_policy *policy,
     return tier->agency_count != 0 ? tier->agency : policy->agency;
 }
 
+const struct tl_policy_agency *tl_policy_agency_at(const struct tl_policy *policy, uint32_t nth)
+{
+    if (nth < policy->agency_count)
+        return &policy->agency[nth];
+    nth -= policy->agency_count;
+    for (uint32_t i = 0; i < policy->rule_count; i++) {
+        const struct tl_tier *tier = tl_rule_tier(policy, &policy->rule[i]);
+
+        if (nth < tier->agency_count)
+            return &tier->agency[nth];
+        nth -= tier->agency_count;
+    }
+    return NULL;
+}
+
 static uint8_t terms_among(const struct tl_policy_agency *agency, uint32_t count,
                            struct tl_bytes id)
 {
@@ -64,7 +79,7 @@ uint64_t tl_tier_id(const struct tl_policy *policy, const struct tl_rule *rule)
 
 /* ---- recovery ------------------------------------------------------------ */
 
-uint32_t tl_month_of(int32_t day)
+uint32_t tl_month_number(int32_t day)
 {
     const struct tl_civil civil = tl_date_to_civil(day);
 

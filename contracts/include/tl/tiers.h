@@ -17,6 +17,9 @@ const struct tl_tier *tl_rule_tier(const struct tl_policy *policy, const struct 
 /* tl_rule_agencies gives the agencies that a rule names, or else those of the policy. */
 const struct tl_policy_agency *tl_rule_agencies(const struct tl_policy *policy,
                                                 const struct tl_rule *rule, uint32_t *count);
+/* tl_policy_agency_at gives the nth agency that the policy or one of its rules names, from 0, or
+ * NULL after the last.  One that is named several times comes several times. */
+const struct tl_policy_agency *tl_policy_agency_at(const struct tl_policy *policy, uint32_t nth);
 /* tl_rule_commission gives the terms, from 1, on which a rule offers a debt to that member: those
  * that the rule gives the agency, the rule's own, or those that the policy gives the agency.
  * Without a rule it gives the last of these.  0: there are none. */
@@ -49,8 +52,8 @@ struct tl_recovery_name {
 TL_DECLARE_RECORD(tl_recovered, TL_RECOVERED_FIELDS)
 TL_DECLARE_RECORD(tl_recovery_month, TL_RECOVERY_MONTH_FIELDS)
 
-/* tl_month_of numbers the month of a day: 12 times its year, plus 0 for January. */
-uint32_t tl_month_of(int32_t day);
+/* tl_month_number numbers the month of a day: 12 times its year, plus 0 for January. */
+uint32_t tl_month_number(int32_t day);
 /* 'V' ‖ owner u8 ‖ currency u16be ‖ tier u64be ‖ agency u32be ‖ month u32be */
 struct tl_state_key tl_key_recovery(const struct tl_recovery_name *name, uint32_t month);
 TL_MUST_USE bool tl_recovery_name_read(struct tl_recovery_name *out, struct tl_bytes key);
