@@ -332,6 +332,7 @@ static void on_time(struct tl_node *node)
     tl_rejoin_tick(node, now_ms);
     tl_tripwire_tick(node, now_ms);
     tl_evidence_tick(node, now_ms);
+    tl_closing_tick(node, now_ms);
     tl_compare_tick(node, now_ms);
     tl_checkpoint_tick(node, now_ms);
     tl_level_tick(node, now_ms);

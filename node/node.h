@@ -31,6 +31,7 @@
  *                 outbox.c     frames that wait for a ticket
  *                 late.c       certificates that can wait
  *                 evidence.c   members that contradicted themselves (evidence.h)
+ *                 closing.c    days that are over, closed by own_entries.c
  *                 checkpoint.c signatures of checkpoints
  *                 identity.c   which member this is, and by which keys
  *                 verify.c     what is checked before the loop believes it
@@ -274,6 +275,14 @@ struct tl_late {
     struct tl_late_cert cert[TL_NODE_LATE];
 };
 
+/* closing.c: this node's turn to close the days. */
+struct tl_closing {
+    struct tl_clock seen; /* the calendar when the wait began */
+    uint64_t looked_ms;
+    uint64_t turn_ms; /* 0: nothing is due */
+    uint32_t tries;   /* since the calendar last moved */
+};
+
 struct tl_node {
     struct tl_config config;
     char id[TL_MEMBER_ID_MAX + 1];
@@ -366,6 +375,7 @@ struct tl_node {
     struct tl_level level;
     struct tl_rejoining rejoining;
     struct tl_tripwire tripwire;
+    struct tl_closing closing;
     struct tl_comparing *comparing; /* compare.c */
     struct tl_accusing *accusing;   /* evidence.c */
     struct tl_serving *serving;     /* serve.c */
@@ -676,6 +686,9 @@ void tl_compare_final(struct tl_node *node);
 void tl_compare_asked(struct tl_node *node, uint32_t to, struct tl_bytes body);
 void tl_compare_tick(struct tl_node *node, uint64_t now_ms);
 void tl_compare_free(struct tl_node *node);
+
+/* closing.c */
+void tl_closing_tick(struct tl_node *node, uint64_t now_ms);
 
 /* evidence.c: PROTOCOL A.9 */
 /* The core found two messages of one member that no honest one signs. */

@@ -510,7 +510,7 @@ static void read_genesis(struct genesis *g, struct view file, uint64_t silent)
     memset(g, 0, sizeof *g);
     g->silent = silent;
     uint64_t more =
-        read_fields(&r, "utuubvvu----ua++", &format, &g->name, &g->created_ms, &g->quorum, &weak,
+        read_fields(&r, "utuubvvu----ua+++", &format, &g->name, &g->created_ms, &g->quorum, &weak,
                     &g->time_source, &g->first_date, &g->state_bits, &g->rules, &count);
     hold(format == 1 && g->rules != 0, "the genesis file has an unknown format");
     hold(count > 0 && count <= MEMBERS_MAX, "the genesis file has no members, or too many");
@@ -518,7 +518,7 @@ static void read_genesis(struct genesis *g, struct view file, uint64_t silent)
     for (members = r.at; g->count < count;)
         read_member(&r, g);
     struct view listed = {members, (size_t)(r.at - members)};
-    for (; more != 0; more--) /* what a member may add in a day; when a day ends */
+    for (; more != 0; more--) /* what a member may add in a day; how a day ends */
         (void)read_value(&r);
     read_end(&r);
     g->voters = count - (uint64_t)__builtin_popcountll(silent);

@@ -162,6 +162,11 @@ static const char *close_fault(const struct run *r, int32_t day)
 {
     const struct tl_epoch *epoch = &r->k->epoch;
 
+    if (r->signer.rights == TL_RIGHT_EVIDENCE && !tl_nodes_close_days(epoch))
+        return "the nodes do not close this ledger's days";
+    if (r->signer.rights == TL_RIGHT_EVIDENCE &&
+        day > tl_day_due_to_close(epoch, r->clock.closed_on, r->block->time_ms))
+        return TL_DAY_NOT_OVER_SAYS;
     if (day > tl_day_before(r->block->time_ms) + 2)
         return "that day has not come yet";
     if (day < r->clock.closed_on)

@@ -50,6 +50,10 @@ static enum tl_status entry_admit(const struct tl_contract *k, uint32_t version,
 
     if (hosted != TL_OK)
         return hosted;
+    /* Whether this ledger's nodes close its days is for the block to find. */
+    if (entry->type == TL_ENTRY_DAY_CLOSE && author->rights == TL_RIGHT_EVIDENCE && roles != 0 &&
+        tl_rules_include(version, FIX_NODES_CLOSE))
+        return TL_OK;
     if (((info->roles & roles) == 0 && !as_host && !as_agent) || !may)
         return TL_ERR_DENIED;
     if (info->code == TL_ENTRY_DAY_CLOSE && k->genesis->time_source == TL_TIME_BLOCK)

@@ -351,6 +351,7 @@ enum fix {
     FIX_SALES,           /* a buyer's case begins as the debt was sold, with its chain of title */
     FIX_TRAILS,          /* the state lists each tradeline's records, and how they were judged */
     FIX_BUREAU_DISPUTES, /* only the furnisher answers a bureau, and what is deleted stays so */
+    FIX_NODES_CLOSE,     /* a node's own key can close the days that are over */
     FIX_OWN_NEWS, /* a member's own record of a protection makes no earlier act a violation */
     FIX_TIERS, /* rules name agencies and terms; money follows the placement that it came under */
     FIXES

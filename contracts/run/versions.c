@@ -72,8 +72,8 @@ static const uint32_t fix_since[FIXES] = {
     [FIX_HOST_KEEPS] = 17,      [FIX_DEBT_FACTS] = 17,
     [FIX_MANDATES] = 17,        [FIX_WAITING_PLANS] = 17,
     [FIX_SALES] = 18,           [FIX_TRAILS] = 18,
-    [FIX_OWN_NEWS] = 18,        [FIX_TIERS] = 18,
-    [FIX_BUREAU_DISPUTES] = 18,
+    [FIX_OWN_NEWS] = 18,        [FIX_NODES_CLOSE] = 18,
+    [FIX_TIERS] = 18,           [FIX_BUREAU_DISPUTES] = 18,
 };
 
 bool tl_rules_include(uint32_t rules, enum fix fix)
@@ -122,6 +122,15 @@ bool tl_days_must_be_over(const struct tl_epoch *epoch)
 {
     return tl_rules_include(epoch->genesis.rules, FIX_DAY_IS_OVER) &&
            epoch->genesis.members.count - tl_popcount32(epoch->removed) > 1;
+}
+
+bool tl_nodes_close_days(const struct tl_epoch *epoch)
+{
+    const struct tl_genesis *genesis = &epoch->genesis;
+
+    return tl_rules_include(genesis->rules, FIX_NODES_CLOSE) &&
+           (genesis->time_source == TL_TIME_BLOCK ||
+            (genesis->nodes_close_days && tl_days_must_be_over(epoch)));
 }
 
 bool tl_rules_have_room(uint32_t version)

@@ -5,13 +5,12 @@
  * whether it is on record.  A culprit that contradicts itself again and again gets
  * EACH_MAX entries in an epoch: more would prove nothing new, and let it fill the ledger. */
 #include "agree/evidence.h"
+#include "agree/own_entries.h"
 
 #include "node.h"
 
 #include "tl/case.h"
-#include "tl/keyfile.h"
 #include "tl/logline.h"
-#include "tl/memberdir.h"
 
 #define EACH_MAX 8u /* on record, of one member in one epoch */
 #define TURN_MS  2000u
@@ -46,78 +45,26 @@ static bool is_enough(struct tl_node *node, const struct accused *a)
            t.count >= EACH_MAX;
 }
 
-/* The node's own key, if the epoch knows it: the one in use or its successor. */
-static bool load_key(struct tl_node *node, struct tl_keyfile *key)
-{
-    static const char *const names[] = {"author-" TL_MEMBERDIR_NODE_KEY ".key",
-                                        "author-" TL_MEMBERDIR_NODE_KEY ".next.key"};
-    char path[TL_PATH_MAX];
-    struct tl_author author;
-    struct tl_why why;
-
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        if (tl_path_join(path, sizeof path, node->config.keys.text, names[i]) &&
-            tl_file_exists(path) && tl_keyfile_load(key, path, TL_KEY_AUTHOR, &why) == TL_OK &&
-            tl_access_author(node, &key->pub, &author) == TL_OK && author.member == node->self &&
-            (author.rights & (TL_RIGHT_EVIDENCE | TL_RIGHT_SUBMIT)) != 0)
-            return true;
-        tl_keyfile_wipe(key);
-    }
-    return false;
-}
-
-/* The envelope with the one entry, encoded into `out`. */
-static bool seal(struct tl_node *node, const struct accused *a, const struct tl_keyfile *key,
-                 struct tl_pending *waiting, struct tl_buf *out)
+static enum tl_status submit(struct tl_node *node, const struct accused *a)
 {
     uint8_t entry_bytes[TL_EVIDENCE_BYTES + 256];
     uint8_t list_bytes[TL_EVIDENCE_BYTES + 512];
     struct tl_buf entry_buf = tl_buf(entry_bytes, sizeof entry_bytes);
     struct tl_buf list_buf = tl_buf(list_bytes, sizeof list_bytes);
-    struct tl_envelope envelope = {.author = key->pub, .sequence = waiting->sequence};
     struct tl_entry entry = {.type = TL_ENTRY_EVIDENCE};
+    struct tl_list entries = {0};
     struct tl_body_evidence body;
     struct tl_clock clock;
 
     if (tl_record_decode(&tl_body_evidence_record, &body, tl_bytes(a->body, a->len)) != TL_OK ||
         tl_clock_load(&clock, tl_chain_state(node->chain), &node->genesis) != TL_OK)
-        return false;
+        return TL_ERR_CORRUPT;
     entry.value_date = clock.closed_on + 1;
     if (!tl_entry_encode(&entry_buf, &entry, &body))
-        return false;
-    tl_list_add(&envelope.entries, &list_buf, &tl_entry_bytes_record,
+        return TL_ERR_LIMIT;
+    tl_list_add(&entries, &list_buf, &tl_entry_bytes_record,
                 &(struct tl_entry_bytes){tl_buf_bytes(&entry_buf)});
-    tl_envelope_seal(&envelope, &node->chain_id, &key->sec);
-    tl_envelope_id(&waiting->id, &envelope, &node->chain_id);
-    tl_record_write(&tl_envelope_record, &envelope, out);
-    waiting->author = key->pub;
-    waiting->entries = 1;
-    waiting->bytes = tl_buf_bytes(out);
-    return !list_buf.full && !out->full;
-}
-
-/* True: it waits for a block now, here and with the others. */
-static bool submit(struct tl_node *node, const struct accused *a, const struct tl_keyfile *key)
-{
-    struct tl_pending waiting = {.member = node->self};
-    struct tl_buf out = tl_buf(node->scratch, node->scratch_bytes);
-    uint64_t recorded;
-    enum tl_status st;
-
-    if (tl_author_sequence(tl_chain_state(node->chain), &key->pub, &recorded) != TL_OK ||
-        tl_mempool_pending(node->mempool, &key->pub, recorded) != recorded)
-        return false;
-    waiting.sequence = recorded + 1;
-    if (!seal(node, a, key, &waiting, &out))
-        return false;
-    st = tl_mempool_put(node->mempool, &waiting, recorded);
-    if (st != TL_OK)
-        return false;
-    tl_log(TL_LOG_INFO, "evidence-submitted", tl_log_uint("about", a->member),
-           tl_log_uint("view", a->view));
-    tl_net_broadcast(node->net, TL_MSG_ENVELOPE, waiting.bytes);
-    tl_agree_pending(node);
-    return true;
+    return list_buf.full ? TL_ERR_LIMIT : tl_own_entries_submit(node, entries);
 }
 
 /* Ours comes after those of the members between the place that the view chooses and us. */
@@ -143,14 +90,13 @@ static void forget(struct tl_node *node, uint32_t at)
 
 static void put_on_record(struct tl_node *node, struct accused *a, uint64_t now_ms)
 {
-    struct tl_keyfile key;
+    const enum tl_status status = submit(node, a);
 
-    a->turn_ms = now_ms + TURN_MS;
-    if (load_key(node, &key)) {
-        if (submit(node, a, &key))
-            a->turn_ms = now_ms + AGAIN_MS;
-        tl_keyfile_wipe(&key);
-    } else if (!node->accusing->without_key) {
+    a->turn_ms = now_ms + (status == TL_OK ? AGAIN_MS : TURN_MS);
+    if (status == TL_OK) {
+        tl_log(TL_LOG_INFO, "evidence-submitted", tl_log_uint("about", a->member),
+               tl_log_uint("view", a->view));
+    } else if (status == TL_ERR_NOT_FOUND && !node->accusing->without_key) {
         node->accusing->without_key = true;
         tl_log(
             TL_LOG_ODD, "evidence-not-submitted",

@@ -1,7 +1,7 @@
 /* evidence.h -- members that contradicted themselves, on their way to the ledger (PROTOCOL A.9).
  *
  * What the core finds is kept in the store, once for a member and view (evidence.c), and put on
- * record by an entry of the node's own key (accuse.c; memberdir.h), which can write nothing else.
+ * record by an entry of the node's own key (accuse.c; own_entries.h).
  * It is not listed, logged, counted or submitted before it is on disk.
  * The contract holds both signatures to the key the member had in that epoch, so
  * neither a node that lies nor a ledger that is copied can accuse anybody falsely. */

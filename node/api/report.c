@@ -287,6 +287,8 @@ void tl_report_status(struct tl_node *node, struct tl_buf *out)
     if (goes_on)
         add_counter(&s.counters, &buf, "records_by_ledger_time", 1);
     add_day_counters(node, &s.counters, &buf);
+    if (tl_day_due_to_close(&node->epoch, clock.closed_on, UINT64_MAX) > clock.closed_on)
+        add_counter(&s.counters, &buf, TL_COUNTER_NODES_CLOSE, 1);
     if (tl_aside_count(tl_chain_state(node->chain), (uint8_t)node->self, &aside) == TL_OK &&
         aside != 0)
         add_counter(&s.counters, &buf, TL_COUNTER_ASIDE, aside);

@@ -207,6 +207,9 @@ static void say_limits(struct tl_json *all, const struct tl_genesis *a, const st
         if (limits[i].now != limits[i].next)
             say(all, "%s changes from %" PRId64 " to %" PRId64 ".", limits[i].name, limits[i].now,
                 limits[i].next);
+    if (a->nodes_close_days != b->nodes_close_days)
+        say(all, "The nodes %s close each day that is over.",
+            b->nodes_close_days ? "now" : "no longer");
     if (a->accept_weak_quorum != b->accept_weak_quorum)
         say(all, "A quorum that one dishonest member can split is %s allowed.",
             b->accept_weak_quorum ? "now" : "no longer");

@@ -19,6 +19,7 @@
 #include "workspace/inside.h"
 #include "workspace/position.h"
 
+#include "tl/days.h"
 #include "tl/deadlines.h"
 #include "tl/menu.h"
 
@@ -39,7 +40,8 @@ struct pass {
     struct tl_positions positions;
     struct tl_json *covered; /* amounts by debt */
     struct tl_json *seen;
-    bool retracts; /* a list was undone */
+    bool retracts;   /* a list was undone */
+    bool unattended; /* days close even if there never is another pass */
     int32_t until_on;
     int32_t horizon_on; /* the last day that may close before the next pass */
     struct confirmation *item;
@@ -121,15 +123,19 @@ static void confirm(struct pass *p, const struct debt *d)
 {
     const int32_t next_on = d->deadlines.next_on;
     const bool near = next_on != TL_DATE_NONE && next_on <= p->horizon_on + 1;
+    /* A debt waits only from its first confirmation, and its books may never come again. */
+    const bool first = p->unattended && d->c.confirmed_on == TL_DATE_NONE &&
+                       next_on != TL_DATE_NONE && d->known_on < next_on;
     const int64_t shared_minor = shared_minor_of(p, d);
     int32_t day;
     bool news;
 
-    if (!near && d->c.covered_minor == 0 && d->c.shared_minor == shared_minor)
+    if (!near && !first && d->c.covered_minor == 0 && d->c.shared_minor == shared_minor)
         return;
     day = through_on(p, d);
     if (d->c.confirmed_on == TL_DATE_NONE)
-        news = near && day <= p->horizon_on && (day < p->horizon_on || day < d->known_on);
+        news =
+            first || (near && day <= p->horizon_on && (day < p->horizon_on || day < d->known_on));
     else
         news = near && next_on <= day && next_on <= p->until_on + 1;
     if (!news && d->covered_minor == d->c.covered_minor && shared_minor == d->c.shared_minor)
@@ -333,7 +339,8 @@ static void debts_read(struct pass *p)
                                     near,
                                     tl_cell_int(known_on < p->horizon_on),
                                     tl_cell_int(has_doubts(p)),
-                                    tl_book_date_cell(horizon, p->horizon_on + 1)};
+                                    tl_book_date_cell(horizon, p->horizon_on + 1),
+                                    tl_cell_int(p->unattended ? known_on : TL_DATE_MAX)};
 
     TL_EACH_MEMBER (member, p->covered)
         TL_FEW_ROWS (
@@ -347,27 +354,23 @@ static void debts_read(struct pass *p)
         DEBTS "books_wait w CROSS JOIN case_now c WHERE c.case_id = w.case_id AND c.party <> 0"
               " AND (w.watched <> 0 OR w.judged_on > ? OR w.agreed_on <= ? OR (w.next_on <= ? AND"
               " (w.confirmed <> 0 OR ? <> 0 OR (? <> 0 AND (SELECT t.next_on FROM case_now t WHERE"
-              " t.case_id = w.case_id) <= ?))))",
-        cells, 6)
+              " t.case_id = w.case_id) <= ?))) OR (w.confirmed = 0 AND w.next_on > ?))",
+        cells, TL_COUNT(cells))
         if (!take_debt(p, row))
             break;
 }
 
-static bool others_close_days(const struct tl_workspace *ws)
-{
-    const struct tl_genesis *genesis = tl_names(ws->client);
-
-    return genesis->members.count > 1 || genesis->time_source == TL_TIME_BLOCK;
-}
-
 static enum tl_status run(struct tl_workspace *ws, struct pass *p, struct tl_why *why)
 {
+    const struct tl_genesis *genesis = tl_names(ws->client);
+    const bool others_close = genesis->members.count > 1 || genesis->time_source == TL_TIME_BLOCK;
     struct tl_records *records = p->gate.records;
     enum tl_status status;
 
     if (p->until_on < p->book->closed_on)
         p->until_on = p->book->closed_on;
-    p->horizon_on = p->until_on + (others_close_days(ws) ? SHARED_DAYS : 0);
+    p->horizon_on = p->until_on + (others_close ? SHARED_DAYS : 0);
+    p->unattended = tl_nodes_close_days(&(struct tl_epoch){.genesis = *genesis});
     p->positions = (struct tl_positions){.records = records, .book = p->book};
     if (p->retracts)
         return retract(ws, p, why);

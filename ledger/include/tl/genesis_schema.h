@@ -39,7 +39,7 @@ enum tl_right {
     TL_RIGHT_VAULT = 1u << 6,    /* personal data of cases its member is entitled to */
     TL_RIGHT_AUDIT = 1u << 7,    /* the whole ledger, not only its member's cases */
     TL_RIGHT_KEYS = 1u << 8,     /* grant and revoke keys of its own member */
-    TL_RIGHT_EVIDENCE = 1u << 9, /* EVIDENCE and nothing else: a node's own key */
+    TL_RIGHT_EVIDENCE = 1u << 9, /* a node's own key: EVIDENCE, and see tl/days.h */
     TL_RIGHT_ALL = (1u << 10) - 1u,
     /* Since rules 15: write what a debtor can (tl/portal_key.h).  It is no part of "all". */
     TL_RIGHT_PORTAL = 1u << 10,
@@ -100,7 +100,9 @@ extern const struct tl_names tl_time_source_names;
     /* what one member may add in a day, 0: as it likes */                                         \
     FIELD(T, U32, member_day_mib, 1u << 20, NULL, 14, TL_MEMBER_DAY_MIB)                           \
     /* a business day ends at midnight where clocks are this far ahead of UTC */                   \
-    FIELD(T, I32, utc_offset_min, 0, NULL, 16, 0)
+    FIELD(T, I32, utc_offset_min, 0, NULL, 16, 0)                                                  \
+    /* once it is shared, the nodes close each day that is over (tl/days.h) */                     \
+    FIELD(T, BOOL, nodes_close_days, 0, NULL, 18, false)
 
 TL_DECLARE_RECORD(tl_member_key, TL_MEMBER_KEY_FIELDS)
 TL_DECLARE_RECORD(tl_member, TL_MEMBER_FIELDS)

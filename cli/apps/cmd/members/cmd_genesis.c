@@ -76,6 +76,7 @@ static struct tl_json *genesis_json(const struct tl_genesis_file *file)
         tl_json_set_int(all, "member_day_mib", g->member_day_mib);
     if (tl_record_has(&tl_genesis_record, "utc_offset_min", g->rules))
         tl_json_set_str(all, "utc_offset", tl_utc_offset_text(offset, g->utc_offset_min));
+    tl_json_set_bool(all, "nodes_close_days", g->nodes_close_days);
     tl_json_set(all, "tolerance", tl_genesis_tolerance(g->members.count, g->quorum));
     return all;
 }
@@ -91,6 +92,7 @@ static const struct tl_column fact_columns[] = {
     TL_COLUMN("rules", "rules", NUMBER),
     TL_COLUMN("member_day_mib", "daily limit per member, MiB", NUMBER, .in = TL_IN_JSON),
     TL_COLUMN("utc_offset", "UTC offset", TEXT),
+    TL_COLUMN("nodes_close_days", "nodes close days", FLAG, .in = TL_IN_TABLE | TL_IN_JSON),
     TL_COLUMN("tolerance", "tolerance", TREE),
     TL_COLUMN_END};
 static const struct tl_column member_columns[] = {
@@ -178,7 +180,8 @@ const struct tl_cmd tl_genesis_create_commands[] = {
          "given. The YAML file can set name, quorum, accept_weak_quorum, time (block or calendar), "
          "first_date, utc_offset, state_bits, block_bytes, delta_ms, heartbeat_ms, drift_ms, "
          "member_day_mib and "
-         "rules (the rules version to start with; default: the newest released one).",
+         "rules (the rules version to start with; default: the newest released one). Without time, "
+         "the nodes close each day that is over.",
      .example = "tally genesis create --out genesis.tally --name debts bank agency bureau",
      .options = create_options,
      TL_TAKES(1, TL_MEMBERS_MAX, "the members' directories"),

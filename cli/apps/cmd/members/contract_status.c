@@ -26,6 +26,34 @@ static void day_end_add(struct tl_json *row, struct tl_json *problems, int64_t d
                     "tally members propose --utc-offset=OFFSET");
 }
 
+/* Warns of a day that is still open an hour after its end, because nothing falls due until it is
+ * closed.  A member alone has no such counters: its days end at its own midnight. */
+static void open_days_add(const struct tl_json *row, struct tl_json *problems)
+{
+    const struct tl_json *counters = tl_json_get(row, "counters");
+    const int32_t closed_on = tl_json_get_day(row, "business_date");
+    const int64_t then_s = tl_now_s() - 3600;
+    int64_t over_on = (then_s + (int64_t)tl_local_offset_min(then_s) * 60) / 86400 - 1;
+    int64_t end_s;
+    char text[320];
+
+    if (tl_json_number(tl_json_get(counters, TL_COUNTER_NEXT_DAY_OVER), &end_s))
+        over_on = tl_json_get_int(counters, TL_COUNTER_DAY_OVER) - (end_s - 86400 > then_s);
+    if (closed_on == TL_DATE_NONE || closed_on >= over_on)
+        return;
+    TL_FORMAT(text,
+              "days are not closing: they are closed only through %s, so no later reminder, fee, "
+              "placement or report falls due; %s",
+              TL_DATE(closed_on),
+              tl_json_get_int(counters, TL_COUNTER_NODES_CLOSE) != 0
+                  ? "the nodes close them once a quorum is running and its clocks are right"
+                  : "once any history is loaded, close them or start the daily routine");
+    problem_add(problems, text,
+                tl_json_get_int(counters, TL_COUNTER_NODES_CLOSE) != 0
+                    ? "tally members"
+                    : "tally day close --catch-up");
+}
+
 void tl_contract_status(struct tl_json *row)
 {
     const struct tl_json *counters = tl_json_get(row, "counters");
@@ -36,6 +64,7 @@ void tl_contract_status(struct tl_json *row)
 
     if (tl_json_number(tl_json_get(counters, TL_COUNTER_NEXT_DAY_OVER), &end_s))
         day_end_add(row, problems, tl_json_get_int(counters, TL_COUNTER_DAY_OVER) + 1, end_s);
+    open_days_add(row, problems);
     if (aside > 0) {
         TL_FORMAT(text,
                   "debts set aside: %" PRId64 "; their timers kept falling due, so they are "

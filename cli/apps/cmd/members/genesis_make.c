@@ -26,6 +26,7 @@ void tl_genesis_plan_init(struct tl_genesis_plan *plan)
 {
     *plan = (struct tl_genesis_plan){.name = "ledger",
                                      .time_source = TL_TIME_CALENDAR,
+                                     .nodes_close_days = true,
                                      .first_date = TL_DATE_NONE,
                                      .state_bits = TL_NEW_STATE_BITS,
                                      .block_bytes = TL_BLOCK_BYTES_MAX,
@@ -69,6 +70,7 @@ static enum tl_status read_words(struct tl_genesis_plan *plan, const struct tl_y
     if (time != NULL && !tl_name_find(&tl_time_source_names, time->text, &plan->time_source))
         return tl_yaml_fail(doc, time, TL_ERR_ENCODING, why,
                             "time must be \"block\" or \"calendar\"");
+    plan->nodes_close_days = time == NULL;
     if (date != NULL && tl_date_read(date->text, "%Y-%m-%d", &plan->first_date) != TL_OK)
         return tl_yaml_fail(doc, date, TL_ERR_ENCODING, why, "not a date like 2012-05-30");
     plan->has_utc_offset = offset != NULL;
@@ -232,6 +234,8 @@ enum tl_status tl_genesis_make(const struct tl_genesis_plan *plan, const char *c
     if (plan->has_utc_offset && !tl_record_has(&tl_genesis_record, "utc_offset_min", plan->rules))
         return tl_why_set(why, TL_ERR_REFUSED, "rules %u do not support an offset from UTC",
                           (unsigned)plan->rules);
+    genesis.nodes_close_days = plan->nodes_close_days &&
+                               tl_record_has(&tl_genesis_record, "nodes_close_days", plan->rules);
     genesis.quorum = (uint8_t)(plan->quorum != 0 ? plan->quorum : 2u * count / 3u + 1u);
     memory = tl_mem_new(TL_GENESIS_BYTES_MAX, 1);
     buf = tl_buf(memory, TL_GENESIS_BYTES_MAX);

@@ -11,7 +11,8 @@ struct tl_genesis_plan {
     const char *name;
     uint32_t quorum; /* 0: floor(2n/3)+1 */
     bool accept_weak_quorum;
-    uint8_t time_source; /* enum tl_time_source */
+    bool nodes_close_days; /* if the rules can say so */
+    uint8_t time_source;   /* enum tl_time_source */
     int32_t
         first_date; /* TL_DATE_NONE: today in UTC, or the last day that is over if days must be */
     int32_t utc_offset_min;

@@ -157,6 +157,25 @@ static enum tl_status utc_offset(struct member_builder *m)
     return tl_utc_offset_read(tl_bytes_str(given), &m->genesis.utc_offset_min, m->why);
 }
 
+static enum tl_status close_days(struct member_builder *m)
+{
+    const char *who = tl_opt_value(m->args, "close-days");
+
+    if (who == NULL)
+        return TL_OK;
+    if (strcmp(who, "nodes") != 0 && strcmp(who, "members") != 0)
+        return tl_why_set(m->why, TL_ERR_USAGE, "--close-days must be nodes or members");
+    if (m->genesis.time_source == TL_TIME_BLOCK)
+        return tl_why_set(m->why, TL_ERR_REFUSED, "this ledger's days always close by the clock");
+    if (!tl_record_has(&tl_genesis_record, "nodes_close_days", m->rules))
+        return tl_why_set(m->why, TL_ERR_REFUSED,
+                          "the current rules (%u) do not support --close-days; raise the rules "
+                          "first, and set it in a second plan",
+                          (unsigned)m->rules);
+    m->genesis.nodes_close_days = strcmp(who, "nodes") == 0;
+    return TL_OK;
+}
+
 uint32_t tl_plan_quorum(uint32_t voters)
 {
     return 2u * voters / 3u + 1u;
@@ -183,6 +202,8 @@ static enum tl_status set_numbers(struct member_builder *m)
         status = member_day(m);
     if (status == TL_OK)
         status = utc_offset(m);
+    if (status == TL_OK)
+        status = close_days(m);
     if (status == TL_OK)
         status = number(m, "rules", &g->rules);
     return status == TL_OK ? number(m, "drift-ms", &g->drift_ms) : status;

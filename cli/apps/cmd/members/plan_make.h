@@ -24,6 +24,7 @@
         {"member-day-mib", "N", "how much each member may add per day; 0: no limit"},              \
         {"drift-ms", "N", "how far a block's time may be ahead of a node's clock"},                \
         {"utc-offset", "OFFSET", TL_UTC_OFFSET_HELP},                                              \
+        {"close-days", "WHO", "who closes the days that are over: nodes, or only members"},        \
         {"rules", "VERSION", "the rules version from then on"},                                    \
         {"accept-weak-quorum", NULL, "allow a quorum that one dishonest member can split"},        \
     {                                                                                              \
