@@ -390,6 +390,10 @@ enum tl_status tl_arrival_catch_up(struct tl_arrival *a, struct tl_workspace **w
     bool votes = false;
     enum tl_status status = node_start(a, &node, why);
 
+    if (status == TL_OK && a->founds) {
+        status = tl_node_child_wait(&node, why);
+        return status == TL_OK ? tl_node_connect(ws, a->dir, why) : status;
+    }
     if (status == TL_OK)
         tl_note("you are admitted; your node is catching up, and then gets its vote");
     for (uint32_t round = 0; status == TL_OK; round++) {

@@ -67,20 +67,43 @@ static enum tl_status dir_choose(struct tl_arrival *a, const char *given, struct
     return status;
 }
 
+static enum tl_status invitation_read(struct tl_arrival *a, const struct tl_args *args,
+                                      struct tl_why *why)
+{
+    enum tl_status status = tl_join_code_read(&a->code, args->word[0], why);
+
+    if (status != TL_OK && strstr(args->word[0], ".tally") != NULL)
+        return tl_why_set(why, TL_ERR_NOT_FOUND, "there is no file \"%s\"", args->word[0]);
+    if (status == TL_OK)
+        status = addresses_read(a, args, why);
+    return status == TL_OK ? dir_choose(a, tl_opt_value(args, "dir"), why) : status;
+}
+
+static enum tl_status founder_read(struct tl_arrival *a, const struct tl_args *args,
+                                   struct tl_why *why)
+{
+    a->listen = tl_opt_value(args, "listen");
+    if (tl_opt_given(args, "address"))
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "the genesis file has your address, so leave out --address");
+    if (a->listen != NULL && !tl_join_address_ok(a->listen))
+        return tl_why_set(why, TL_ERR_USAGE, "--listen needs a host and a port");
+    return tl_founder_enter(a, args->word[0], tl_opt_value(args, "dir"), why);
+}
+
 static enum tl_status arguments_read(struct join *j, const struct tl_call *call, struct tl_why *why)
 {
     static const struct tl_opt routine_options[] = {TL_ROUTINE_OPTIONS, TL_OPT_END};
     const struct tl_args *args = &call->args;
     struct tl_arrival *a = &j->arrival;
     int64_t wait_s = 0;
-    enum tl_status status = tl_join_code_read(&a->code, args->word[0], why);
+    enum tl_status status = TL_OK;
 
-    if (status == TL_OK)
-        status = addresses_read(a, args, why);
-    if (status == TL_OK)
-        status = dir_choose(a, tl_opt_value(args, "dir"), why);
-    if (status == TL_OK && tl_opt_given(args, "wait"))
+    a->founds = tl_file_exists(args->word[0]);
+    if (tl_opt_given(args, "wait"))
         status = tl_opt_between(args, "wait", (struct tl_bounds){1, INT32_MAX}, 0, &wait_s);
+    if (status == TL_OK)
+        status = a->founds ? founder_read(a, args, why) : invitation_read(a, args, why);
     if (status != TL_OK)
         return status;
     a->until_ms = wait_s != 0 ? tl_clock_mono_ms() + (uint64_t)wait_s * 1000u : 0;
@@ -200,7 +223,7 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     struct tl_roster *roster = NULL;
     enum tl_status status = arguments_read(&j, call, why);
 
-    if (status == TL_OK)
+    if (status == TL_OK && !j.arrival.founds)
         status = tl_arrival_enter(&j.arrival, why);
     if (status == TL_OK)
         status = tl_arrival_catch_up(&j.arrival, &ws, why);
@@ -211,7 +234,7 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK) {
         tell(&j, call, roster);
         status = finish_note(&j.arrival, why);
-    } else if (status == TL_ERR_UNREACHABLE && j.arrival.claim[0] == '\0') {
+    } else if (status == TL_ERR_UNREACHABLE && !j.arrival.founds && j.arrival.claim[0] == '\0') {
         status = tl_failed(why, status,
                            "ask the inviter whether the invitation is still open, and its port too",
                            "%s", why->text);
@@ -227,11 +250,13 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
 
 const struct tl_cmd tl_join_commands[] = {
     {.name = "join",
-     .usage = "INVITATION --address HOST:PORT [options]",
-     .summary = "join a ledger with a member's invitation",
+     .usage = "INVITATION --address HOST:PORT [options] | GENESIS [options]",
+     .summary = "join a ledger, by invitation or as a founder",
      .more = "Makes your keys, shows their fingerprint, and waits until the members approve. It "
              "then starts your node, which catches up and gets its vote, and prints a link with "
-             "which your first admin signs in. After an interruption, run the same command again.",
+             "which your first admin signs in. After an interruption, run the same command again."
+             "\n\nA founder gives the genesis file instead. The command finds the directory that "
+             "tally keygen made, and then does the same without waiting for anybody.",
      .example = "tally join INVITATION --address north.example:7001",
      .options = options,
      .hints = hints,

@@ -21,7 +21,8 @@
  * on standard error what they wait for.  One thread. */
 
 struct tl_arrival {
-    struct tl_join_code code;
+    struct tl_join_code code; /* a founder's has only the member */
+    bool founds;              /* the genesis file has its keys */
     const char *address;
     const char *listen; /* or NULL */
     const char *tallyd;
@@ -42,6 +43,12 @@ TL_MUST_USE enum tl_status tl_arrival_enter(struct tl_arrival *arrival, struct t
  * caller's, also after a failure. */
 TL_MUST_USE enum tl_status tl_arrival_catch_up(struct tl_arrival *arrival, struct tl_workspace **ws,
                                                struct tl_why *why);
+
+/* founder.c: what a founder does in place of tl_arrival_enter.  It checks that the genesis file has
+ * the directory's keys, and copies it there.  Without `dir`, it looks for the directory.
+ * TL_ERR_REFUSED: it has other keys.  TL_ERR_WRONG_CHAIN: the directory is another ledger's. */
+TL_MUST_USE enum tl_status tl_founder_enter(struct tl_arrival *arrival, const char *genesis_path,
+                                            const char *dir, struct tl_why *why);
 
 /* caller.c: the new machine's requests to its inviter (reception.h).  One thread. */
 
