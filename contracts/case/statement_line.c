@@ -3,7 +3,8 @@
 
 #include "tl/check.h"
 
-static const char *const kind_words[] = {"payment", "reversal", "refund", "attorney_fee", "costs"};
+static const char *const kind_words[] = {"payment",      "reversal", "refund",
+                                         "attorney_fee", "costs",    "correction"};
 const struct tl_names tl_line_kind_names = {kind_words, sizeof kind_words / sizeof kind_words[0]};
 
 TL_DEFINE_RECORD(tl_statement_line, TL_STATEMENT_LINE_FIELDS)

@@ -97,7 +97,7 @@ struct work {
     uint8_t started[TL_STARTED_MAX * 32u];
     uint8_t guest_holders[TL_CASE_GUESTS_MAX * 4u];
     uint8_t enrollment[32];
-    uint8_t earlier[TL_EARLIER_MAX * 80u];
+    uint8_t earlier[TL_EARLIER_MAX * 96u];
     uint8_t declined[TL_DECLINED_MAX * 4u];
     /* what the entry at hand changed in the debt from the day of each list on */
     struct tl_movement relisted[RELISTED_MAX];
@@ -195,6 +195,8 @@ struct tl_contract {
 #define ERASURES_MAX         64u /* that a block goes through after a member was removed */
 #define ENVELOPE_LEAVES_MAX  (TL_BLOCK_LEAVES_MAX / 2u)
 #define ENVELOPE_REVIEWS_MAX (1u << 18)
+#define ENVELOPE_BYTES_MAX   (TL_BLOCK_ROOM_BYTES / 8u * 3u) /* of cases and their timelines */
+#define SLICE_BYTES_MAX      (ENVELOPE_BYTES_MAX / 4u * 3u)
 /* Timers, and what facts called for that waited; a plan kept to its end, each part billed,
  * debited and judged; a promise. */
 #define DEAL_LEAVES_MAX (3u * TL_DEAL_PARTS_MAX + 8u)
@@ -271,6 +273,8 @@ struct run {
     bool day_paid;             /* this envelope has closed a day */
     uint64_t envelope_leaf;    /* the next leaf when the envelope began */
     uint32_t reviews;          /* of timers, caused by this envelope */
+    uint64_t touched_bytes;    /* of the cases that this envelope has loaded, each counted once */
+    bool first_touch;          /* it had not loaded the case at hand before */
     struct effort of_policy;   /* its rules */
     struct effort of_calendar; /* installments, deals, legal deadlines, reports about a person */
     struct tl_trace traced[TL_TRACES_MAX]; /* the newest of the case at hand, not stored yet */
@@ -354,6 +358,10 @@ enum fix {
     FIX_NODES_CLOSE,     /* a node's own key can close the days that are over */
     FIX_OWN_NEWS, /* a member's own record of a protection makes no earlier act a violation */
     FIX_TIERS, /* rules name agencies and terms; money follows the placement that it came under */
+    FIX_SAME_COMMISSION, /* payments earn what they would have, had all facts come on their days */
+    FIX_RETURNED_FEE,    /* a payment that comes back has kept no late fee away */
+    FIX_CLIENTS_BOOKS,   /* a host's policy keeps no books for its client */
+    FIX_ENVELOPE_BYTES,  /* what an envelope writes fits into a block */
     FIXES
 };
 
@@ -492,6 +500,8 @@ bool tl_work_open(struct run *r, struct work *w, struct tl_bytes record);
 struct tl_bytes tl_work_pack(struct work *w);
 /* Under rules by which it never owes again. */
 bool tl_case_sold(const struct run *r, const struct work *w);
+/* For a value that every entry on a case writes anew.  No view of the old one may be in use. */
+void tl_work_put(struct run *r, struct tl_state_key key, struct tl_bytes value);
 /* next_due: the next day something is due on the case (tl_timers_next). */
 void tl_work_store(struct run *r, struct work *w, int32_t next_due);
 void tl_work_add_ref(struct work *w, const uint8_t ref[TL_CASE_REF_BYTES]);

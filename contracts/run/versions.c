@@ -71,7 +71,9 @@ static const uint32_t fix_since[FIXES] = {
     [FIX_SAME_CHARGES] = 16,    [FIX_DEADLINES] = 17,
     [FIX_HOST_KEEPS] = 17,      [FIX_DEBT_FACTS] = 17,
     [FIX_MANDATES] = 17,        [FIX_WAITING_PLANS] = 17,
-    [FIX_SALES] = 18,           [FIX_TRAILS] = 18,
+    [FIX_SALES] = 18,           [FIX_SAME_COMMISSION] = 18,
+    [FIX_RETURNED_FEE] = 18,    [FIX_CLIENTS_BOOKS] = 18,
+    [FIX_ENVELOPE_BYTES] = 18,  [FIX_TRAILS] = 18,
     [FIX_OWN_NEWS] = 18,        [FIX_NODES_CLOSE] = 18,
     [FIX_TIERS] = 18,           [FIX_BUREAU_DISPUTES] = 18,
 };

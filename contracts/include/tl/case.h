@@ -177,7 +177,9 @@ extern const struct tl_names tl_open_regime_names;
     FIELD(T, U16, legal_commission_bp, 10000, NULL)                                                \
     FIELD(T, U16, attorney_fee_bp, 10000, NULL)                                                    \
     FIELD(T, U64, tier, UINT64_MAX, NULL)                                                          \
-    FIELD(T, U32, month, UINT32_MAX, NULL)
+    FIELD(T, U32, month, UINT32_MAX, NULL)                                                         \
+    FIELD(T, I32, collects_until_on, 0, NULL)                                                      \
+    FIELD(T, I32, forwarded_on, 0, NULL)
 
 #define TL_CASE_FIELDS(FIELD, T)                                                                   \
     FIELD(T, ID, id, 0, NULL)                                                                      \
@@ -515,7 +517,13 @@ extern const struct tl_names tl_open_regime_names;
     FIELD(T, U32, placed_month, UINT32_MAX, NULL, 18, 0)                                           \
     FIELD(T, LIST, earlier, TL_EARLIER_MAX, &tl_placed_record, 18) /* the newest first */          \
     /* The agencies that declined an offer or let it lapse, each u32be */                          \
-    FIELD(T, BIN, declined, TL_DECLINED_MAX * 4u, NULL, 18)
+    FIELD(T, BIN, declined, TL_DECLINED_MAX * 4u, NULL, 18)                                        \
+    /* Of the last placement, once it has ended: the last day that earns before its tail, and the  \
+     * last on which money that reaches the agency itself does.  0: it was not noted. */           \
+    FIELD(T, I32, earns_until_on, 0, NULL, 18, 0)                                                  \
+    FIELD(T, I32, collects_until_on, 0, NULL, 18, 0)                                               \
+    FIELD(T, I32, forwarded_on, 0, NULL, 18, 0)  /* a suit's rates apply from that day */          \
+    FIELD(T, BOOL, hosts_policy, 0, NULL, 18, 0) /* a guest owns it, under its host's policy */
 
 /* How a case stood at the end of a business day; 32 bytes of it are noted with the last leaf that
  * changed it (notes.h). */
@@ -765,7 +773,8 @@ TL_DECLARE_RECORD(tl_clock, TL_CLOCK_FIELDS)
     FIELD(T, U32, tier_agency, TL_PARTY_LAST, NULL, 18, 0)                                         \
     FIELD(T, U32, placed_month, UINT32_MAX, NULL, 18, 0)                                           \
     FIELD(T, U32, counted_month, UINT32_MAX, NULL, 18, 0)                                          \
-    FIELD(T, I64, counted_minor, 0, NULL, 18, 0)
+    FIELD(T, I64, counted_minor, 0, NULL, 18, 0)                                                   \
+    FIELD(T, U16, attorney_fee_bp, 10000, NULL, 18, 0)
 TL_DECLARE_RECORD(tl_paid, TL_PAID_FIELDS)
 
 /* What was owed when a rule charged, escalated, offered or wrote off, or when only money kept it

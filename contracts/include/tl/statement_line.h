@@ -15,7 +15,9 @@ enum tl_line_kind {
     /* These two have only costs: the attorney's share of a payment, and what no payment has repaid.
      */
     TL_LINE_ATTORNEY_FEE = 3,
-    TL_LINE_COSTS = 4
+    TL_LINE_COSTS = 4,
+    /* A later entry changed what earlier payments earn.  It moves no money. */
+    TL_LINE_CORRECTION = 5
 };
 extern const struct tl_names tl_line_kind_names;
 
@@ -24,7 +26,7 @@ extern const struct tl_names tl_line_kind_names;
     FIELD(T, ID, case_id, 0, NULL)                                                                 \
     FIELD(T, U64, leaf, UINT64_MAX, NULL) /* of the entry */                                       \
     FIELD(T, I32, on, 0, NULL)                                                                     \
-    FIELD(T, ENUM, kind, TL_LINE_COSTS, &tl_line_kind_names)                                       \
+    FIELD(T, ENUM, kind, TL_LINE_CORRECTION, &tl_line_kind_names)                                  \
     FIELD(T, BOOL, direct, 0, NULL) /* paid to somebody other than the agency */                   \
     FIELD(T, I64, amount_minor, 0, NULL)                                                           \
     FIELD(T, I64, commission_minor, 0, NULL)                                                       \
