@@ -34,6 +34,8 @@ static void add_member(struct rig *rig, uint32_t i, const char *id, uint16_t rol
     tl_keypair(&rig->pub[i], &rig->sec[i], seed);
     member.address = tl_bytes_str("localhost:1");
     key.key = rig->pub[i];
+    if ((rig->node_keys >> i & 1u) != 0)
+        key.rights = TL_RIGHT_EVIDENCE;
     tl_list_add(&member.keys, &keys, &tl_member_key_record, &key);
     tl_list_add(&rig->genesis.members, buf, &tl_member_record, &member);
 }

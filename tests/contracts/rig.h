@@ -37,6 +37,7 @@ struct rig {
     struct tl_genesis genesis;
     const char *id[RIG_PLACES];
     uint16_t roles[RIG_PLACES];
+    uint32_t node_keys; /* members whose one key is a node's, from the next rig_roles */
     uint32_t slice_steps;
     struct tl_pubkey pub[RIG_PLACES];
     struct tl_seckey sec[RIG_PLACES];

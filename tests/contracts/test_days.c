@@ -123,6 +123,54 @@ static void days_that_close_by_the_clock_follow_the_offset(void **state)
     rig_close(&rig);
 }
 
+static void nodes_close_only_shared_ledgers_and_no_history(void **state)
+{
+    const uint64_t now_ms = midnight_ms(TODAY + 5, 0);
+    struct tl_epoch epoch = {.genesis = {.rules = TL_RULES_NEWEST,
+                                         .time_source = TL_TIME_CALENDAR,
+                                         .created_ms = midnight_ms(TODAY, 0),
+                                         .nodes_close_days = true,
+                                         .members.count = 2}};
+
+    (void)state;
+    assert_int_equal(tl_day_due_to_close(&epoch, TODAY - 1, now_ms), TODAY + 4);
+    assert_int_equal(tl_day_due_to_close(&epoch, TODAY - 1, now_ms - 1u), TODAY + 3);
+    assert_int_equal(tl_day_due_to_close(&epoch, TODAY + 5, now_ms), TODAY + 5);
+    assert_int_equal(tl_day_due_to_close(&epoch, TODAY - 2, now_ms), TODAY - 2);
+    epoch.removed = 2;
+    assert_false(tl_nodes_close_days(&epoch));
+    epoch.removed = 0;
+    epoch.genesis.nodes_close_days = false;
+    assert_false(tl_nodes_close_days(&epoch));
+    epoch.genesis.time_source = TL_TIME_BLOCK;
+    assert_true(tl_nodes_close_days(&epoch));
+    epoch.genesis.rules = 17;
+    assert_false(tl_nodes_close_days(&epoch));
+}
+
+/* The bureau's one key is made a node's. */
+static void a_node_closes_a_day_only_if_the_members_let_it(void **state)
+{
+    struct rig rig;
+
+    (void)state;
+    for (int allowed = 0; allowed <= 1; allowed++) {
+        rig_open(&rig, 0, 1);
+        rig.node_keys = 1u << BUREAU;
+        rig_roles(&rig, BUREAU, TL_ROLE_BUREAU);
+        rig.genesis.nodes_close_days = allowed;
+        rig.genesis.created_ms = rig.time_ms = midnight_ms(TODAY, 0);
+        rig_rules(&rig, TL_RULES_NEWEST);
+        rig_day(&rig, TODAY - 2);
+        assert_int_equal(close_as(&rig, BUREAU, TODAY - 1), TODAY - 2); /* that is history */
+        rig_day(&rig, TODAY - 1);
+        assert_int_equal(close_as(&rig, BUREAU, TODAY), TODAY - 1);
+        rig.time_ms = midnight_ms(TODAY + 1, 0);
+        assert_int_equal(close_as(&rig, BUREAU, TODAY), TODAY - 1 + allowed);
+        rig_close(&rig);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -131,6 +179,8 @@ int main(void)
         cmocka_unit_test(a_day_that_was_closed_early_can_be_closed_again),
         cmocka_unit_test(a_suspended_member_counts_and_a_removed_one_does_not),
         cmocka_unit_test(days_that_close_by_the_clock_follow_the_offset),
+        cmocka_unit_test(nodes_close_only_shared_ledgers_and_no_history),
+        cmocka_unit_test(a_node_closes_a_day_only_if_the_members_let_it),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
