@@ -4,6 +4,7 @@
  * A row of a form must never let its value name a file, a folder or a program. */
 #include "backups.h"
 #include "forms.h"
+#include "report_files.h"
 
 #define CHOICES(...) .choices = ((const char *const[]){__VA_ARGS__, NULL})
 #define RANGE(a, b)  .least = (a), .most = (b)
@@ -704,6 +705,7 @@ const struct tl_setting_task tl_setting_tasks[] = {
     {"backup-key", "Use this key", "Gave a key for the backups"},
     {"ship-test", "Test the server", "Tested the server for backups"},
     {"debit-sent", "The bank has it", "Gave a debit file to the bank"},
+    {TL_REPORT_COPY_TASK, NULL, "Downloaded a credit reporting file"},
     {TL_DROPPED_COPY_TASK, NULL, "Opened a dropped file"},
     {TL_DROPPED_CLOSE_TASK, NULL, "Resolved a dropped file"},
     {TL_DROPPED_REPLACE_TASK, NULL, "Replaced a dropped file"},

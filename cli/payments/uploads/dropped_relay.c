@@ -6,15 +6,12 @@
 #include "base/among.h"
 #include "base/mem.h"
 #include "office_settings/forms.h"
-#include "records/items.h"
+#include "office_settings/handover.h"
 #include "workspace/inside.h"
 
 #define LIST             ((struct tl_item_name){"dropped files", ""})
-#define COPY(key)        ((struct tl_item_name){"dropped file", key})
 #define CORRECTION(hash) ((struct tl_item_name){"corrected file", hash})
 #define LIST_LIFE_S      (30 * 86400)
-#define COPY_LIFE_S      3600
-#define ANSWER_WAIT_MS   10000u
 #define HASH_TEXT        (2u * TL_HASH_BYTES + 1u)
 
 static enum tl_status items_open(struct tl_workspace *ws, struct tl_why *why)
@@ -81,46 +78,9 @@ static enum tl_status find(struct tl_workspace *ws, const char *key, struct tl_j
 static enum tl_status ask(struct tl_workspace *ws, const char *task, const char *key,
                           const char *line, struct tl_why *why)
 {
-    struct tl_json *values = tl_json_object();
-    struct tl_json *change = NULL;
-    char reference[2u * 16 + 1u];
-    enum tl_status status;
-
-    tl_random_hex(reference, 16);
     TL_TEXT(value, "%s %.*s", key, (int)strcspn(line, "\n"), line);
-    tl_json_set_str(values, "value", value);
-    status = tl_setting_ask(ws,
-                            &(struct tl_setting_request){.setting = TL_SETTING_TASK,
-                                                         .subject = task,
-                                                         .values = values,
-                                                         .reference = reference,
-                                                         .name = "your staff",
-                                                         .wait_ms = ANSWER_WAIT_MS},
-                            &change, why);
-    if (status == TL_OK && tl_json_get(change, "done") == NULL)
-        status = tl_why_set(why, TL_ERR_TIMEOUT,
-                            "your request is saved, and waits for the daily routine's next round");
-    tl_json_free(change);
-    tl_json_free(values);
-    return status;
-}
 
-/* An earlier request may have left the copy. */
-static enum tl_status fetch(struct tl_workspace *ws, const char *key, struct tl_file_bytes *content,
-                            struct tl_why *why)
-{
-    enum tl_status status;
-
-    if (tl_item_get_bytes(&ws->records, COPY(key), content))
-        return TL_OK;
-    status = ask(ws, TL_DROPPED_COPY_TASK, key, "", why);
-    if (status != TL_OK && status != TL_ERR_TIMEOUT)
-        return status;
-    return status == TL_OK && tl_item_get_bytes(&ws->records, COPY(key), content)
-               ? TL_OK
-               : tl_why_set(why, TL_ERR_TIMEOUT,
-                            "the daily routine hands the file over in its next round; try again "
-                            "in a few minutes");
+    return tl_handover_ask(ws, task, value, why);
 }
 
 enum tl_status tl_dropped_relay_read(struct tl_workspace *ws, const char *key,
@@ -133,11 +93,8 @@ enum tl_status tl_dropped_relay_read(struct tl_workspace *ws, const char *key,
     *content = (struct tl_file_bytes){NULL, 0};
     status = find(ws, key, about, why);
     if (status == TL_OK)
-        status = fetch(ws, key, content, why);
-    if (status == TL_OK)
-        status = drop(&ws->records, COPY(key), why);
+        status = tl_handover_fetch(ws, TL_DROPPED_COPY_TASK, key, content, why);
     if (status != TL_OK) {
-        tl_file_bytes_free(content);
         tl_json_free(*about);
         *about = NULL;
     }
@@ -215,8 +172,8 @@ static enum tl_status copy(const struct tl_dropped_folder *folder, const char *k
     enum tl_status status = tl_dropped_folder_read(folder, key, &about, &content, why);
 
     if (status == TL_OK)
-        status = leave(&folder->ws->records, COPY(key), tl_bytes(content.text, content.len),
-                       COPY_LIFE_S, why);
+        status = tl_handover_leave(&folder->ws->records, TL_DROPPED_COPY_TASK, key,
+                                   tl_bytes(content.text, content.len), why);
     tl_file_bytes_free(&content);
     tl_json_free(about);
     return status;

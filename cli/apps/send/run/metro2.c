@@ -142,7 +142,13 @@ static void summary_keep(const struct tl_round *round, int64_t month, const stru
     struct tl_json *summary =
         TL_OBJECT(TL_INT("skipped", counts->left_out), TL_TREE("rows", tl_json_keep(counts->rows)),
                   TL_STR("warnings", child->warnings));
+    char path[TL_PATH_MAX];
+    unsigned parts = 1;
+    TL_TEXT(folder, "%s/metro2" WORK, round->plan->out);
 
+    while (tl_report_file_path(path, folder, month, parts))
+        parts++;
+    tl_json_set_int(summary, "parts", parts);
     tl_metro2_summary_keep(round, month, summary);
     tl_json_free(summary);
 }
@@ -158,7 +164,9 @@ static void tell(const struct tl_round *round, int64_t month, const struct count
         tl_run_append(text, "first send the files in '%s', by number; then ",
                       tl_metro2_path(path, round, "", month, TL_METRO2_EARLIER));
     tl_run_append(text,
-                  "send '%s' to the bureaus, and leave it in that folder: %" PRId64 " tradeline%s",
+                  "send the credit reporting file of %04d-%02d to the bureaus.  Download it under "
+                  "Compliance, Credit reporting, or copy '%s': %" PRId64 " tradeline%s",
+                  (int)(month / 12), (int)(month % 12) + 1,
                   tl_metro2_path(path, round, "", month, ""), counts->written,
                   tl_run_plural(counts->written));
     if (counts->left_out > 0)

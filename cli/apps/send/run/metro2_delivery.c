@@ -97,20 +97,6 @@ static enum tl_status upload(struct session *s, const char *path, const char *na
     return status;
 }
 
-/* The file of a run that was cut off may be of an earlier month.  False: there is no such run. */
-static bool earlier_find(char out[TL_PATH_MAX], const struct tl_round *round, int64_t month,
-                         unsigned number)
-{
-    char below[NAME_TEXT];
-
-    TL_FORMAT(below, "/%04d-%02d.txt" TL_METRO2_EARLIER "/%u", (int)(month / 12),
-              (int)(month % 12) + 1, number);
-    for (int64_t at = month; at >= month - TL_METRO2_MONTHS_BACK; at--)
-        if (tl_file_exists(tl_metro2_path(out, round, below, at, "")))
-            return true;
-    return false;
-}
-
 /* The names sort in the order in which a bureau must read the files. */
 static enum tl_status month_upload(struct session *s, const struct tl_round *round, int64_t month,
                                    struct tl_why *why)
@@ -119,12 +105,13 @@ static enum tl_status month_upload(struct session *s, const struct tl_round *rou
     char name[NAME_TEXT];
     enum tl_status status = TL_OK;
     bool earlier = true;
+    TL_TEXT(folder, "%s/metro2", round->plan->out);
 
     for (unsigned number = 1; earlier && status == TL_OK; number++) {
-        earlier = earlier_find(path, round, month, number);
+        earlier = tl_report_file_path(path, folder, month, number);
         TL_FORMAT(name, "%.64s-%04d-%02d-%u.txt", round->member, (int)(month / 12),
                   (int)(month % 12) + 1, number);
-        status = upload(s, earlier ? path : tl_metro2_path(path, round, "", month, ""), name, why);
+        status = upload(s, path, name, why);
     }
     return status;
 }

@@ -6,6 +6,7 @@
 #include "round.h"
 
 #include "drop_folder/drop_folder.h"
+#include "office_settings/report_files.h"
 #include "records/records.h"
 
 #include "tl/file.h"
@@ -174,9 +175,6 @@ void tl_job_learn(const struct tl_round *round, struct tl_learner *learner);
  *
  * A month counts from the year 0.  One thread. */
 
-#define TL_METRO2_MONTHS_BACK 24
-/* The ending of a folder with the files of runs that were cut off, which must be sent first. */
-#define TL_METRO2_EARLIER ".earlier"
 /* The ending of a mark beside a file without a tradeline, which nobody sends. */
 #define TL_METRO2_EMPTY ".empty"
 

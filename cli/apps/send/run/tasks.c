@@ -303,6 +303,12 @@ static enum tl_status dropped_file_resolve(const struct tl_routine_task *t, stru
     return tl_dropped_relay_task(t->host->ws, t->host->round->plan->in, t->change, why);
 }
 
+static enum tl_status report_file_hand_over(const struct tl_routine_task *t, struct tl_why *why)
+{
+    return tl_report_file_hand_over(t->host->round->records, t->host->round->plan->out,
+                                    tl_json_get_str(t->change->values, "value"), why);
+}
+
 enum tl_status tl_task_do(const struct tl_routine_task *t, struct tl_why *why)
 {
     static const struct {
@@ -320,6 +326,7 @@ enum tl_status tl_task_do(const struct tl_routine_task *t, struct tl_why *why)
                  {"state-approval", tables_decide},
                  {"placing", tl_placing_task},
                  {"debit-sent", debit_file_delete},
+                 {TL_REPORT_COPY_TASK, report_file_hand_over},
                  {TL_DROPPED_COPY_TASK, dropped_file_resolve},
                  {TL_DROPPED_CLOSE_TASK, dropped_file_resolve},
                  {TL_DROPPED_REPLACE_TASK, dropped_file_resolve}};

@@ -7,6 +7,7 @@
 #include "base/today.h"
 #include "office_settings/changes.h"
 #include "office_settings/checks.h"
+#include "office_settings/report_files.h"
 #include "pages/case/case.h"
 #include "reporting/casebook.h"
 #include "workspace/inside.h"
@@ -63,6 +64,56 @@ static struct tl_json *link_of(int64_t cycle, const char *furnisher, const char 
                    from > 0 ? first : NULL);
 }
 
+/* ---- the furnisher's own file ---- */
+
+#define DOWNLOADS (TL_CAN_PERSONAL | TL_CAN_DECIDE)
+
+/* A link for each part.  A summary from before there were downloads does not count the parts. */
+static struct tl_json *downloads_of(const struct tl_page *page, const struct tl_json *summary,
+                                    int64_t cycle)
+{
+    const int64_t parts = tl_json_get_int_or(summary, "parts", 1);
+    struct tl_json *links = tl_json_array();
+
+    for (int64_t part = 1;
+         summary != NULL && (page->can & DOWNLOADS) == DOWNLOADS && part <= parts && part < 100;
+         part++)
+        tl_json_add(
+            links,
+            TL_OBJECT(
+                TL_TREE("href", tl_say(HERE "/download?cycle=%06d&part=%d", (int)cycle, (int)part)),
+                TL_TREE("text", parts > 1 ? tl_say("Download part %d of %d", (int)part, (int)parts)
+                                          : tl_say("Download"))));
+    return links;
+}
+
+/* The name is that under which the routine would upload it. */
+static void download(struct tl_page *page)
+{
+    const int64_t cycle = tl_page_number(page, "cycle", 0);
+    const int64_t part = tl_page_number(page, "part", 1);
+    struct tl_json *summary =
+        cycle <= 219912 && part < 100 ? summary_of(page, cycle, page->ws->key.member) : NULL;
+    const int64_t month = tl_json_get_int(summary, "file");
+    struct tl_file_bytes content = {NULL, 0};
+    struct tl_why why = {0};
+    const enum tl_status status =
+        summary != NULL ? tl_report_file_read(page->ws, month, (unsigned)part, &content, &why)
+                        : TL_ERR_NOT_FOUND;
+    TL_TEXT(name, "%s-%04d-%02d-%d.txt", page->ws->key.member, (int)(month / 12),
+            (int)(month % 12) + 1, (int)part);
+
+    if (status == TL_ERR_NOT_FOUND && summary != NULL)
+        (void)tl_page_refuse(page, 404, "this file is no longer in the routine's folder");
+    else if (tl_page_is_ok(page, status, &why)) {
+        (void)fwrite(content.text, 1, content.len,
+                     tl_page_file(page, "application/octet-stream", name));
+        tl_page_saw(page, NULL);
+    }
+    tl_file_bytes_free(&content);
+    tl_json_free(summary);
+}
+
 /* ---- the months ---- */
 
 static struct tl_json *file_row(struct tl_page *page, const struct tl_json *file, int64_t cycle,
@@ -80,7 +131,8 @@ static struct tl_json *file_row(struct tl_page *page, const struct tl_json *file
         tl_json_set(row, "skipped", tl_say_number(tl_json_get_int(summary, "skipped")));
     TL_SET(row, TL_TREE("month", say_cycle(cycle)),
            TL_STR("furnisher", tl_page_member(page, furnisher)),
-           TL_TREE("link", link_of(cycle, furnisher, "from", 0)));
+           TL_TREE("link", link_of(cycle, furnisher, "from", 0)),
+           TL_TREE("downloads", downloads_of(page, summary, cycle)));
     tl_json_free(summary);
     return row;
 }
@@ -208,6 +260,7 @@ static void show_file(struct tl_page *page)
     summary = summary_of(page, cycle, furnisher);
     if (summary != NULL)
         skipped_set(page, summary, cycle);
+    tl_json_set(page->data, "downloads", downloads_of(page, summary, cycle));
     tl_json_free(summary);
     TL_SET(page->data, TL_TREE("month", say_cycle(cycle)),
            TL_TREE("cycle", tl_say("%06d", (int)cycle)), TL_STR("furnisher", furnisher));
@@ -246,5 +299,6 @@ static void answer(struct tl_page *page)
 const struct tl_page_route tl_bureau_routes[] = {
     {"GET", "/compliance/bureaus", show_files, TL_CAN_VIEW, 0},
     {"GET", "/compliance/bureaus/file", show_file, TL_CAN_VIEW, 0},
+    {"GET", "/compliance/bureaus/download", download, DOWNLOADS, 0},
     {"POST", "/compliance/bureaus/file", answer, TL_CAN_DECIDE, 0},
     {.method = NULL}};
