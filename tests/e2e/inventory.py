@@ -52,7 +52,7 @@ def shown(consortium):
     expect({r["case"]: r["owed_minor"] for r in rows} == {case_id(n): c for n, c in PLACED.items()}, f"not what is placed: {rows}")
     expect(agency.ask("inventory", "show") == rows, "the agency is shown another list")
     expect(len(creditor.ask("inventory", "show")) == len(PLACED) + len(OTHERS), "not all that is placed with anybody")
-    expect(consortium["bureau"].ask("inventory", "show") == [], "a bureau holds nothing")
+    expect("not a credit bureau's job" in consortium["bureau"].run("inventory", "show", check=False).stderr, "a bureau holds nothing")
     path = os.path.join(consortium.base, "shown.csv")
     with open(path, "w", newline="") as out:
         out.write(creditor.run("inventory", "show", csv=True, **{"with": "agency-a"}).stdout)

@@ -9,6 +9,7 @@
 #include "confine/confined.h"
 #include "debits/notes.h"
 #include "intake/encoding.h"
+#include "workspace/bureau_work.h"
 
 #include "tl/sign.h"
 #include "tl/vault_box.h"
@@ -65,6 +66,8 @@ static int call_command(const struct tl_cmd *cmd, struct tl_call *call)
 
     if (status == TL_OK && names_export(&call->args))
         status = tl_call_read_ledger(call, tl_opt_value(&call->args, "ledger"), &why);
+    if (status == TL_OK)
+        status = tl_bureau_admit(call->ws, TL_WORK_COMMAND, cmd->name, &why);
     if (status == TL_OK)
         status = cmd->act != NULL ? cmd->act(call, &why) : tl_cmd_operate(cmd, call, &why);
     /* Too late to refuse it, but an option is never dropped without a word. */

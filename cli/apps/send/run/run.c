@@ -27,6 +27,7 @@
 #include "result/emit.h"
 #include "setup/settings_text.h"
 #include "uploads/dropped_relay.h"
+#include "workspace/bureau_work.h"
 #include "workspace/machines.h"
 #include "workspace/outgoing_guard.h"
 #include "workspace/turns.h"
@@ -334,6 +335,20 @@ static void jobs_do(const struct tl_round *round, struct tl_learner *learner)
         tl_job_crm(round);
 }
 
+/* A member that is only a credit bureau has no debts, and writes to nobody but its staff. */
+static void bureau_jobs_do(const struct tl_round *round)
+{
+    (void)tl_waiting_entries_resend(round->ws, &(struct tl_why){0});
+    (void)tl_job_files(round);
+    (void)tl_job_close(round);
+    tl_job_removed_members(round);
+    tl_job_disputes(round);
+    tl_job_retention(round);
+    tl_erasure_files_follow(round->ws, round->config);
+    tl_job_witnesses(round);
+    tl_job_backup(round);
+}
+
 static enum tl_status problems_show(const struct routine *r, struct tl_why *why)
 {
     static const struct tl_column columns[] = {
@@ -411,6 +426,8 @@ static enum tl_status help(struct routine *r, struct tl_why *broken)
         tl_warning("this machine sends nothing: %s", broken->text);
         (void)tl_job_files(&r->round); /* a file that waits would hold every machine */
         return TL_ERR_PARTIAL;
+    } else if (tl_member_is_bureau(r->ws)) {
+        tl_erasure_files_follow(r->ws, r->config);
     } else {
         helper_jobs_do(&r->round);
     }
@@ -438,7 +455,10 @@ static enum tl_status lead(struct routine *r, struct tl_why *broken)
         tl_round_drop(round, TL_JOB_SETTINGS);
         tl_backup_state_note(round);
         tl_job_destination(round, &r->shipper);
-        jobs_do(round, &r->learner);
+        if (tl_member_is_bureau(round->ws))
+            bureau_jobs_do(round);
+        else
+            jobs_do(round, &r->learner);
         if (round->once) /* after the jobs, so that their work leaves too */
             tl_job_shipping(round, &r->shipper);
         tl_backup_state_note(round);

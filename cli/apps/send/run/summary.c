@@ -6,6 +6,7 @@
 #include "base/today.h"
 #include "dry_run/stops_ahead.h"
 #include "office_settings/alerts.h"
+#include "workspace/bureau_work.h"
 
 #include "tl/entry.h"
 #include "tl/experiments.h"
@@ -36,6 +37,7 @@ struct summary_writer {
     struct tl_summary *summary;
     struct tl_routine_job last;      /* its text has the marks of the last summary */
     struct tl_json *lines[SECTIONS]; /* arrays of {text, page} */
+    bool collects;                   /* the member is not only a credit bureau */
     bool node_up;
     int64_t steps_waiting; /* for their day or hour, which needs nobody */
 };
@@ -48,7 +50,7 @@ static void add(struct summary_writer *w, enum section section, const char *text
     tl_run_command_drop(plain);
     tl_json_set_str(line, "text", plain);
     tl_mem_free(plain);
-    tl_json_set_str(line, "page", page);
+    tl_json_set_str(line, "page", w->collects || tl_bureau_has(TL_WORK_PAGE, page) ? page : "/");
     tl_json_add(w->lines[section], line);
 }
 
@@ -352,11 +354,13 @@ static void print(struct tl_summary *summary, const struct summary_writer *w)
         TL_FORMAT(verdict, "%zu failed, %zu to do", failed, person);
     else if (person > 0)
         TL_FORMAT(verdict, "%zu to do", person);
-    TL_SHORTEN(summary->subject, "Collections at %s, %s: %s", w->round->member,
+    TL_SHORTEN(summary->subject, "%s at %s, %s: %s",
+               w->collects ? "Collections" : "Credit reporting", w->round->member,
                TL_DATE(w->round->today), verdict);
     (void)fprintf(to, "%s\n", summary->subject);
     for (size_t i = 0; i < SECTIONS; i++)
-        if (tl_json_count(w->lines[i]) > 0 || (i > FAILED && i < BLOCKED))
+        if (tl_json_count(w->lines[i]) > 0 ||
+            (i > FAILED && i < (w->collects ? BLOCKED : WENT_OUT)))
             section_print(to, w->round->pages, titles[i], w->lines[i]);
     if (fclose(to) != 0)
         tl_mem_out();
@@ -364,7 +368,8 @@ static void print(struct tl_summary *summary, const struct summary_writer *w)
 
 void tl_summary_write(struct tl_summary *summary, const struct tl_round *round)
 {
-    struct summary_writer w = {.round = round, .summary = summary};
+    struct summary_writer w = {
+        .round = round, .summary = summary, .collects = !tl_member_is_bureau(round->ws)};
 
     *summary = (struct tl_summary){.has_news = false};
     tl_routine_job_read(round->records, TL_SUMMARY_MARKS, &w.last);
@@ -376,11 +381,12 @@ void tl_summary_write(struct tl_summary *summary, const struct tl_round *round)
     sent_add(&w);
     events_add(&w, TL_ROUTINE_WENT_OUT, WENT_OUT);
     events_add(&w, TL_ROUTINE_FAILURE, PASSED);
-    if (!fails_now(&w, TL_JOB_SETTINGS))
+    if (w.collects && !fails_now(&w, TL_JOB_SETTINGS))
         sending_add(&w);
-    stops_add(&w);
+    if (w.collects)
+        stops_add(&w);
     node_add(&w);
-    if (w.node_up) {
+    if (w.collects && w.node_up) {
         money_add(&w);
         experiments_add(&w);
     }

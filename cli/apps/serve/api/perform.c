@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "tokens/guest_tokens.h"
+#include "workspace/bureau_work.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
@@ -33,7 +34,9 @@ static enum tl_status run(struct tl_api_request *r, struct tl_sink *sink, FILE *
     tl_workspace_act_for(lease->ws, guest);
     TL_FORMAT(lease->ws->actor.name, "token %s", r->token.name);
     tl_client_address_text(lease->ws->actor.address, r->ask->client(r->ask));
-    status = tl_redact_run(r, lease, sink, file, why);
+    status = tl_bureau_admit(lease->ws, TL_WORK_API, r->route->path, why);
+    if (status == TL_OK)
+        status = tl_redact_run(r, lease, sink, file, why);
     if (status == TL_OK && file != NULL)
         status = tl_security_record(lease->ws, "downloaded", r->route->path, why);
     if (guest != 0 ? status == TL_OK : tl_status_fault(status) != TL_FAULT_ENV)
