@@ -72,6 +72,7 @@ BY_HAND = {
     "get_checkpoint": ("checkpoint", ""),
     "list_members": ("members", "/ledger/members"),
     "list_epochs": ("members history", "/ledger/membership"),
+    "list_placement_scores": ("", "/ledger/scores"),
     "list_policies": ("policy show", "/ledger/policies"),
     "get_policy": ("policy show", "/ledger/policies/{policy}"),
     "get_record_receipt": ("receipt get", f"{CASE}/proof/{{record}}"),

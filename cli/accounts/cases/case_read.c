@@ -1,5 +1,6 @@
 /* Reads one case from the node: its state, its history, and what its rules wait for. */
 #include "private.h"
+#include "scores.h"
 
 #include "base/mem.h"
 #include "client/business_date.h"
@@ -9,6 +10,7 @@
 #include "show/case_law.h"
 #include "show/next_words.h"
 #include "show/outlook.h"
+#include "show/policy_rows.h"
 #include "show/show.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
@@ -94,7 +96,8 @@ const struct tl_shape tl_case_why_shape = {
       .list = true,
       .empty = "No rule has acted yet.",
       .columns = decided_columns},
-     {.key = "rules", .list = true, .columns = waiting_columns}}};
+     {.key = "rules", .list = true, .columns = waiting_columns},
+     {.key = "scores", .list = true, .columns = tl_score_columns}}};
 
 /* A case as the node has it now. */
 struct current {
@@ -307,7 +310,8 @@ static struct tl_json *waiting_rows(const struct tl_policy *policy, const struct
         tl_explain(&text, policy, i, &now->c, now->today);
         TL_SET(row, TL_STR("rule", policy->rule[i].id),
                TL_STR("citation", policy->rule[i].citation),
-               TL_BYTES("explanation", tl_buf_bytes(&text)));
+               TL_TREE("explanation",
+                       tl_policy_explanation(tl_buf_bytes(&text), policy, &policy->rule[i])));
         tl_json_add(rows, row);
     }
     tl_mem_free(memory);
@@ -318,7 +322,7 @@ enum tl_status tl_cases_why(struct tl_workspace *ws, const struct tl_case_name *
                             struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
-    struct tl_json *sections[2];
+    struct tl_json *sections[3] = {};
     struct current now;
     enum tl_status status = current_read(&now, ws, name, why);
 
@@ -329,8 +333,11 @@ enum tl_status tl_cases_why(struct tl_workspace *ws, const struct tl_case_name *
                              "cannot read the history of case '%s'", TL_BRIEF(100, name->name));
     if (status == TL_OK) {
         sections[1] = waiting_rows(policy, &now);
-        status = tl_emit(sink, &tl_case_why_shape, sections, why);
+        status = tl_scores_of_case(ws, &now.c, policy,
+                                   now.today == TL_DATE_NONE ? now.c.opened_on : now.today + 1,
+                                   &sections[2], why);
     }
+    status = tl_emit_if_ok(status, sink, &tl_case_why_shape, sections, why);
     current_free(&now);
     tl_mem_free(policy);
     return status;

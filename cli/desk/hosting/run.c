@@ -14,15 +14,16 @@ static bool is_about_mandates(const struct tl_operation *operation)
            operation == &tl_op_mandate_accept || operation == &tl_op_mandate_end;
 }
 
-static bool is_about_licenses(const struct tl_operation *operation)
+static bool is_for_agencies(const struct tl_operation *operation)
 {
-    return operation == &tl_op_guest_licenses || operation == &tl_op_guest_license_set;
+    return operation == &tl_op_guest_licenses || operation == &tl_op_guest_license_set ||
+           operation == &tl_op_placement_scores;
 }
 
 bool tl_hosting_may_run(uint32_t guest, const struct tl_operation *operation)
 {
     return tl_is_guest(guest) && (is_about_terms(operation) || is_about_mandates(operation) ||
-                                  (is_about_licenses(operation) && !tl_is_client(guest)) ||
+                                  (is_for_agencies(operation) && !tl_is_client(guest)) ||
                                   tl_guest_may_run(guest, operation));
 }
 
@@ -61,7 +62,7 @@ enum tl_status tl_hosting_run(struct tl_workspace *ws, const struct tl_arguments
     if (status == TL_ERR_DENIED && why->field == NULL)
         return status;
     if (status == TL_OK && !is_about_terms(in->operation) && !is_about_mandates(in->operation) &&
-        !is_about_licenses(in->operation))
+        !is_for_agencies(in->operation))
         return tl_guest_run(ws, in, sink, file, why, hidden);
     if (status == TL_OK)
         status = tl_operation_run(ws, in, sink, file, why);

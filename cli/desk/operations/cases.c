@@ -1,6 +1,8 @@
 /* Describes the lookups of cases, and the check of permission. */
 #include "input.h"
 
+#include "cases/scores.h"
+
 #include "pipeline/address_limits.h"
 
 #include "tl/cases.h"
@@ -112,6 +114,22 @@ const struct tl_operation tl_op_case_history = {
 const struct tl_operation tl_op_case_why = {
     TL_LOOKUP("explain_case", look_up, case_params, &tl_case_why_shape),
     .summary = "Get what the rules have decided, and what each rule waits for"};
+
+/* ---- the agencies' scores ---- */
+
+static enum tl_status list_scores(struct tl_workspace *ws, const struct tl_arguments *in,
+                                  struct tl_sink *sink, struct tl_why *why)
+{
+    return tl_scores_list(ws, tl_in_text(in, "month"), sink, why);
+}
+
+const struct tl_operation tl_op_placement_scores = {
+    TL_LOOKUP(
+        "list_placement_scores", list_scores,
+        TL_PARAMS(TL_PARAM("month", "in which they apply, such as 2026-03; default: the ledger's",
+                           TEXT, .max = 7)),
+        &tl_scores_shape),
+    .summary = "List what agencies have recovered in each tier, and the weights that follow"};
 
 /* ---- permission ---- */
 

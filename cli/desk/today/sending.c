@@ -148,7 +148,9 @@ static struct tl_reason code_of_held(struct tl_bytes rule, const char *says)
 {
     if (rule.len == 0)
         return (struct tl_reason){
-            .is = tl_contract_says(says, TL_SAYS_NO_AGENCY) ? TL_DELAY_NO_AGENCY : TL_DELAY_OTHER};
+            .is = tl_contract_says(says, TL_SAYS_NO_AGENCY)       ? TL_DELAY_NO_AGENCY
+                  : tl_contract_says(says, TL_SAYS_NO_NEW_AGENCY) ? TL_DELAY_NO_NEW_AGENCY
+                                                                  : TL_DELAY_OTHER};
     return tl_reason_of_rule(rule,
                              tl_contract_says(says, TL_SAYS_NO_ROW)       ? TL_BROKEN_MISSING
                              : tl_contract_says(says, TL_SAYS_UNREVIEWED) ? TL_BROKEN_UNREVIEWED

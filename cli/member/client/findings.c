@@ -98,6 +98,7 @@ bool tl_contract_says(const char *text, enum tl_contract_sentence sentence)
         [TL_SAYS_NO_ROW] = "there is no row of ",
         [TL_SAYS_UNREVIEWED] = "nobody reviewed the row of ",
         [TL_SAYS_NO_STATE] = ", which names no state",
+        [TL_SAYS_NO_NEW_AGENCY] = "every agency of the rule has had this debt",
         [TL_SAYS_NO_AGENCY] = "no agency that the policy names takes cases"};
 
     return text != NULL && strstr(text, words[sentence]) != NULL;

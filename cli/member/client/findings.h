@@ -32,6 +32,7 @@ enum tl_contract_sentence {
     TL_SAYS_UNREVIEWED,
     TL_SAYS_NO_STATE,
     TL_SAYS_NO_AGENCY,
+    TL_SAYS_NO_NEW_AGENCY,
     TL_SAYS_COUNT
 };
 /* Whether a text is that sentence, or quotes it.  NULL is not. */

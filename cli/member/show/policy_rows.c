@@ -6,6 +6,7 @@
 
 #include "tl/basics.h"
 #include "tl/law.h"
+#include "tl/tiers.h"
 
 /* ---- as it was written ---- */
 
@@ -119,7 +120,7 @@ static void put_action(FILE *to, const struct tl_policy *policy, const struct tl
         [TL_ACTION_SET_STAGE] = "Moves the case to the stage ",
         [TL_ACTION_ASSESS_FEE] = "",
         [TL_ACTION_ACTION_DUE] = "Asks for the task ",
-        [TL_ACTION_OFFER_PLACEMENT] = "Offers the case to one of the policy's agencies",
+        [TL_ACTION_OFFER_PLACEMENT] = "Offers the case to one of the ",
         [TL_ACTION_RECALL_PLACEMENT] = "Recalls the case from its agency",
         [TL_ACTION_FURNISH_ELIGIBLE] = "Allows credit reporting",
         [TL_ACTION_CHARGE_OFF] = "Charges the debt off",
@@ -133,6 +134,10 @@ static void put_action(FILE *to, const struct tl_policy *policy, const struct tl
     char rate[TL_PLAIN_PERCENT];
 
     (void)fputs(words[rule->action], to);
+    if (rule->action == TL_ACTION_OFFER_PLACEMENT)
+        (void)fputs(tl_rule_tier(policy, rule)->agency_count != 0 ? "rule's agencies"
+                                                                  : "policy's agencies",
+                    to);
     if (rule->action == TL_ACTION_SET_STAGE)
         put_word(to, &tl_stage_names, rule->stage);
     if (rule->action == TL_ACTION_ASSESS_FEE)
@@ -166,6 +171,57 @@ static void put_trigger(FILE *to, const struct tl_rule *rule)
         (void)fputs(", and from then on when a fact is recorded", to);
 }
 
+static void put_agency(FILE *to, const struct tl_policy *policy,
+                       const struct tl_policy_agency *agency, uint8_t commission)
+{
+    (void)fprintf(to, "The agency %s gets placements with the weight %" PRIu32, agency->id,
+                  agency->weight);
+    if (commission > 0)
+        (void)fprintf(to, " and the commission '%s'", policy->commission[commission - 1u].name);
+    (void)fputc('.', to);
+}
+
+/* Writes nothing for a rule without a tier.  Each sentence follows `gap`. */
+static void put_tier(FILE *to, const struct tl_policy *policy, const struct tl_rule *rule,
+                     const char *gap)
+{
+    static const char *const again[] = {
+        [TL_AGAIN_NEVER] = "An agency that has had the debt does not get it again.",
+        [TL_AGAIN_LAST] = "An agency that has had the debt gets it again only if no other can.",
+        [TL_AGAIN_ALWAYS] = "An agency that has had the debt can get it again."};
+    const struct tl_tier *tier = tl_rule_tier(policy, rule);
+    uint32_t count;
+    const struct tl_policy_agency *agency = tl_rule_agencies(policy, rule, &count);
+
+    if (rule->tier == 0)
+        return;
+    for (uint32_t i = 0; i < count; i++) {
+        (void)fputs(gap, to);
+        put_agency(to, policy, &agency[i],
+                   tl_rule_commission(policy, rule, tl_bytes_str(agency[i].id)));
+    }
+    (void)fprintf(to, "%s%s", gap, again[tier->again]);
+    if (tier->months != 0)
+        (void)fprintf(to,
+                      "%sAn agency that got at least %u debt%s in %u month%s has %u%% to %u%% of "
+                      "its weight, by how much it recovered.",
+                      gap, (unsigned)tier->min_debts, tier->min_debts == 1 ? "" : "s",
+                      (unsigned)tier->months, tier->months == 1 ? "" : "s",
+                      (unsigned)tier->floor_percent, (unsigned)tier->ceiling_percent);
+}
+
+struct tl_json *tl_policy_explanation(struct tl_bytes explained, const struct tl_policy *policy,
+                                      const struct tl_rule *rule)
+{
+    struct sentence s;
+    FILE *to = sentence_begin(&s);
+
+    (void)fprintf(to, "%.*s", (int)explained.len - 1, (const char *)explained.ptr);
+    put_tier(to, policy, rule, "\n  ");
+    (void)fputc('\n', to);
+    return sentence_end(&s);
+}
+
 static struct tl_json *rule_words(const struct tl_policy *policy, const struct tl_rule *rule)
 {
     struct sentence s;
@@ -189,6 +245,7 @@ static struct tl_json *rule_words(const struct tl_policy *policy, const struct t
     tl_plain_stays(text, policy, rule);
     if (text[0] != '\0')
         (void)fprintf(to, " These holds stop it: %s.", text);
+    put_tier(to, policy, rule, " ");
     return sentence_end(&s);
 }
 
@@ -296,14 +353,8 @@ struct tl_json *tl_policy_terms_words(const struct tl_policy *policy)
         (void)fprintf(to, "A deadline waits up to %u days for the holder's books to reach it.\n",
                       (unsigned)policy->confirm_days);
     for (uint32_t i = 0; i < policy->agency_count; i++) {
-        const struct tl_policy_agency *agency = &policy->agency[i];
-
-        (void)fprintf(to, "The agency %s gets placements with the weight %" PRIu32, agency->id,
-                      agency->weight);
-        if (agency->commission > 0)
-            (void)fprintf(to, " and the commission '%s'",
-                          policy->commission[agency->commission - 1u].name);
-        (void)fputs(".\n", to);
+        put_agency(to, policy, &policy->agency[i], policy->agency[i].commission);
+        (void)fputc('\n', to);
     }
     for (uint32_t i = 0; i < policy->commission_count; i++) {
         put_commission(to, &policy->commission[i]);

@@ -15,6 +15,9 @@ struct tl_json *tl_policy_row(const struct tl_policy *policy, const struct tl_ha
  * beside the rules: the order of payments, agencies, commissions and what debtors may choose. */
 struct tl_json *tl_policy_terms_words(const struct tl_policy *policy);
 struct tl_json *tl_policy_rules_words(const struct tl_policy *policy);
+/* The lines that tl_explain gave for a rule, and a line for each thing that its tier says. */
+struct tl_json *tl_policy_explanation(struct tl_bytes explained, const struct tl_policy *policy,
+                                      const struct tl_rule *rule);
 struct tl_json *tl_policy_law_words(const struct tl_policy *policy);
 
 #endif

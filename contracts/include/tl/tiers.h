@@ -33,6 +33,8 @@ uint64_t tl_tier_id(const struct tl_policy *policy, const struct tl_rule *rule);
 
 /* The figures of a month end with the month before last. */
 #define TL_RECOVERY_LAG_MONTHS 2u
+/* They cover so many months, unless the rule says otherwise. */
+#define TL_TIER_MONTHS_USUAL 6u
 
 /* Whose sums these are.  With the owner as `agency`, they are those of all its agencies. */
 struct tl_recovery_name {

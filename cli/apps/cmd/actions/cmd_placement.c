@@ -77,6 +77,15 @@ const struct tl_cmd tl_placement_offer_commands[] = {
      .words = "case reason",
      .without = "agency terms all",
      TL_BINDINGS(TL_FIXED("step", "return"))},
+    {.name = "placement scores",
+     .usage = "[--month MONTH]",
+     .summary = "show what agencies have recovered, and the weights that follow",
+     .more = "An owner sees all its agencies. An agency sees its own figures, and the rate of all "
+             "agencies together. A month's figures end with the month before last, so those of a "
+             "month to come can still change.",
+     .example = "tally placement scores --month 2026-04",
+     .operation = &tl_op_placement_scores,
+     .reads = true},
     {.name = "placement ask",
      .usage = "NUMBER KIND",
      .summary = "ask the creditor for an approval or for verification",

@@ -6,6 +6,8 @@
 #include "private.h"
 #include "workspace/inside.h"
 
+#include "tl/tiers.h"
+
 static const struct tl_opt options[] = {
     {"about", "ASPECT",
      "placement (default), agency, stage, charged, owed, reporting, charge-off, decisions"},
@@ -90,8 +92,8 @@ static enum tl_status side_agencies(const struct side *side, const struct tl_gen
 {
     struct tl_member member;
 
-    for (uint32_t i = 0; i < side->policy->agency_count; i++) {
-        const char *id = side->policy->agency[i].id;
+    for (uint32_t i = 0; tl_policy_agency_at(side->policy, i) != NULL; i++) {
+        const char *id = tl_policy_agency_at(side->policy, i)->id;
 
         if (tl_genesis_find(names, tl_bytes_str(id), &member) >= 0)
             continue;

@@ -73,8 +73,11 @@ void tl_compile_clause(struct compile *c, const struct tl_yaml_node *node,
                        struct tl_clause *clause);
 /* Terms come before the agencies that name them. */
 void tl_compile_commissions(struct compile *c, const struct tl_yaml_node *node);
-void tl_compile_agency(struct compile *c, const struct tl_yaml_node *node,
-                       struct tl_policy_agency *agency);
+/* Gives their number. */
+uint8_t tl_compile_agencies(struct compile *c, const struct tl_yaml_node *node,
+                            struct tl_policy_agency out[TL_POLICY_AGENCIES_MAX]);
+/* offer_placement: {agencies: [...], commission: NAME, ...} */
+void tl_compile_tier(struct compile *c, const struct tl_yaml_node *node, struct tl_rule *rule);
 void tl_compile_rule(struct compile *c, const struct tl_yaml_node *node, struct tl_rule *rule);
 /* menu: {installments: [...], ...} */
 void tl_compile_menu(struct compile *c, const struct tl_yaml_node *node);

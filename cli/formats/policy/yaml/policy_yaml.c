@@ -69,24 +69,6 @@ static void read_waiting(struct compile *c, const struct tl_yaml_node *node)
     c->policy->call_days = (uint16_t)tl_compile_int(c, tl_yaml_get(node, "call_days"), 1, 365, 0);
 }
 
-/* agencies: {member id: weight or map} */
-static void read_agencies(struct compile *c, const struct tl_yaml_node *node)
-{
-    struct tl_policy *policy = c->policy;
-
-    TL_EACH_NODE (child, c, node, TL_YAML_MAP) {
-        if (!tl_compile_has_room(c, child, policy->agency_count, TL_POLICY_AGENCIES_MAX,
-                                 "agencies"))
-            return;
-        if (child->key.len == 0 || child->key.len > TL_MEMBER_ID_MAX)
-            tl_compile_fail(c, child, TL_ERR_RANGE, "\"%.40s\" is not a member id",
-                            (const char *)child->key.ptr);
-        else
-            memcpy(policy->agency[policy->agency_count].id, child->key.ptr, child->key.len);
-        tl_compile_agency(c, child, &policy->agency[policy->agency_count++]);
-    }
-}
-
 static void read_tariff(struct compile *c, const struct tl_yaml_node *node,
                         struct tl_tariff *tariff)
 {
@@ -162,7 +144,7 @@ static void compile(struct compile *c)
     policy->scra_cap_bp = (uint32_t)tl_compile_int(c, tl_yaml_get(root, "scra_cap_bp"), 0,
                                                    TL_CAP_NONE - 1, TL_CAP_NONE);
     tl_compile_commissions(c, tl_yaml_get(root, "commissions"));
-    read_agencies(c, tl_yaml_get(root, "agencies"));
+    policy->agency_count = tl_compile_agencies(c, tl_yaml_get(root, "agencies"), policy->agency);
     TL_EACH_NODE (element, c, tariffs, TL_YAML_LIST) {
         if (tl_compile_has_room(c, element, policy->tariff_count, TL_TARIFFS_MAX, "tariffs"))
             read_tariff(c, element, &policy->tariff[policy->tariff_count++]);

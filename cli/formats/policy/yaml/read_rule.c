@@ -105,11 +105,11 @@ static void read_offer(struct compile *c, const struct tl_yaml_node *node, struc
     out->rate_bp = (uint32_t)bp;
 }
 
-/* do: WORD, or one of stage, fee, due with what it needs. */
+/* do: WORD, or an action with what it needs. */
 static void read_do(struct compile *c, const struct tl_yaml_node *node, struct tl_rule *out)
 {
-    static const char *const keys[] = {"set_stage", "assess_fee", "action_due", "offer_settlement",
-                                       NULL};
+    static const char *const keys[] = {"set_stage",        "assess_fee",      "action_due",
+                                       "offer_settlement", "offer_placement", NULL};
     uint8_t action = 0;
 
     if (node->kind == TL_YAML_SCALAR) {
@@ -134,6 +134,8 @@ static void read_do(struct compile *c, const struct tl_yaml_node *node, struct t
         out->stage = tl_compile_word(c, node->first, &tl_stage_names, 0);
     else if (action == TL_ACTION_ACTION_DUE)
         out->kind = tl_compile_word(c, node->first, &tl_action_kind_names, 0);
+    else if (action == TL_ACTION_OFFER_PLACEMENT)
+        tl_compile_tier(c, node->first, out);
     else
         read_fee(c, node->first, out);
 }

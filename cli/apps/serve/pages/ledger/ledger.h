@@ -81,6 +81,7 @@ void tl_explore_case(struct tl_page *page);
 void tl_explore_members(struct tl_page *page);
 void tl_explore_policies(struct tl_page *page);
 void tl_explore_policy(struct tl_page *page);
+void tl_explore_scores(struct tl_page *page);
 
 /* members.c: sets "roll" to the members and "epochs" to the newest `most` epochs.  False: it has
  * answered. */

@@ -1,5 +1,7 @@
-/* Lists the policies, and shows one in words. */
+/* Lists the policies, shows one in words, and shows the scores by which they share out debts. */
 #include "ledger.h"
+
+#include "show/plain.h"
 
 void tl_explore_policies(struct tl_page *page)
 {
@@ -75,4 +77,34 @@ void tl_explore_policy(struct tl_page *page)
            TL_TREE("rules", sayings_of(tl_json_get(policy, "rule_list"), "id")),
            TL_TREE("law", sayings_of(tl_json_get(policy, "law"), "rule")));
     tl_explorer_show(page, "ledger/policy", "Policy");
+}
+
+static struct tl_json *rate_of(const struct tl_json *row, const char *key)
+{
+    char text[TL_PLAIN_PERCENT];
+
+    return tl_json_str(tl_plain_percent(text, (uint32_t)tl_json_get_int(row, key)));
+}
+
+void tl_explore_scores(struct tl_page *page)
+{
+    const struct tl_json *found = tl_explorer_ask(
+        page, &tl_op_placement_scores, TL_OBJECT(TL_FILLED("month", tl_page_value(page, "month"))));
+    struct tl_json *rows;
+
+    if (found == NULL)
+        return;
+    rows = tl_json_array();
+    TL_EACH_ITEM (row, found)
+        tl_json_add(rows, TL_OBJECT(TL_SHARED("agency", row), TL_SHARED("owner", row),
+                                    TL_SHARED("policy", row), TL_SHARED("rule", row),
+                                    TL_SHARED("from_month", row), TL_SHARED("to_month", row),
+                                    TL_TREE("debts", tl_say_number(tl_json_get_int(row, "debts"))),
+                                    TL_TREE("placed", tl_say_row_amount(row, "placed_minor")),
+                                    TL_TREE("recovered", tl_say_row_amount(row, "recovered_minor")),
+                                    TL_TREE("rate", rate_of(row, "recovery_bp")),
+                                    TL_TREE("average", rate_of(row, "average_bp")),
+                                    TL_TREE("factor", rate_of(row, "factor_bp"))));
+    TL_SET(page->data, TL_TREE("rows", rows));
+    tl_explorer_show(page, "ledger/scores", "Agency scores");
 }

@@ -75,6 +75,7 @@ const struct tl_page_route tl_ledger_routes[] = {
     {"GET", "/ledger/members.csv", give_members, TL_CAN_OVERSEE, 0},
     {"GET", "/ledger/epochs.csv", give_epochs, TL_CAN_OVERSEE, 0},
     {"GET", "/ledger/policies", tl_explore_policies, TL_CAN_OVERSEE, 0},
+    {"GET", "/ledger/scores", tl_explore_scores, TL_CAN_OVERSEE, 0},
     {"GET", "/ledger/policies.csv", give_policies, TL_CAN_OVERSEE, 0},
     {"GET", "/ledger/policies/{policy}", tl_explore_policy, TL_CAN_OVERSEE, 0},
     {.method = NULL}};
