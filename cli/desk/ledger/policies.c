@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "client/catalog.h"
 #include "client/names.h"
+#include "client/requests.h"
 #include "reporting/table.h"
 #include "result/emit.h"
 #include "show/policy_rows.h"
@@ -145,6 +146,51 @@ static const struct tl_catalog_version *version_named(const struct tl_catalog *c
     return tl_catalog_numbered(catalog, name, (uint32_t)number);
 }
 
+static enum tl_status no_policy(const char *name, struct tl_why *why)
+{
+    return tl_why_field(why, TL_ERR_NOT_FOUND, "policy", "the ledger has no policy '%s'",
+                        TL_BRIEF(80, name));
+}
+
+static enum tl_status proposed(struct tl_workspace *ws, const char *name, struct tl_policy *policy,
+                               struct tl_why *why)
+{
+    struct tl_body_policy_propose body;
+    struct tl_pair_list list;
+    struct tl_motion motion;
+    struct tl_pair pair;
+    struct tl_hash hash;
+    enum tl_status status;
+
+    if (!tl_unhex(hash.b, sizeof hash.b, name))
+        return no_policy(name, why);
+    status = tl_ask_motions(ws->client, &list, why);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status, "cannot get the proposed changes");
+    while (tl_list_next(&list.pairs, &tl_pair_record, &pair))
+        if (tl_record_decode(&tl_motion_record, &motion, pair.value) == TL_OK &&
+            tl_hash_eq(&motion.hash, &hash) &&
+            tl_record_decode(&tl_body_policy_propose_record, &body, motion.plan) == TL_OK &&
+            tl_policy_decode(policy, body.policy) == TL_OK)
+            return TL_OK;
+    return no_policy(name, why);
+}
+
+enum tl_status tl_ledger_policy_named(struct tl_workspace *ws, const char *name,
+                                      struct tl_policy *policy, struct tl_why *why)
+{
+    struct tl_catalog catalog;
+    enum tl_status status = catalog_read(&catalog, ws, why);
+    const struct tl_catalog_version *v = status == TL_OK ? version_named(&catalog, name) : NULL;
+
+    if (v != NULL)
+        tl_catalog_decode(v, policy);
+    else if (status == TL_OK)
+        status = proposed(ws, name, policy, why);
+    tl_catalog_free(&catalog);
+    return status;
+}
+
 /* By each policy's hash: the number and date of the first record that published or adopted it. */
 static struct tl_json *publications(struct tl_casebook *book)
 {
@@ -213,8 +259,7 @@ static enum tl_status show(struct tl_workspace *ws, const char *name, struct tl_
     enum tl_status status = catalog_read(&catalog, ws, why);
 
     if (status == TL_OK && (v = version_named(&catalog, name)) == NULL)
-        status = tl_why_field(why, TL_ERR_NOT_FOUND, "policy", "the ledger has no policy '%s'",
-                              TL_BRIEF(80, name));
+        status = no_policy(name, why);
     if (v != NULL && (status = tl_workspace_book(ws, &book, why)) == TL_OK) {
         struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
 

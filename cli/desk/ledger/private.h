@@ -36,6 +36,13 @@ TL_MUST_USE enum tl_status tl_ledger_page_end(const struct tl_ledger_page *page,
 /* False: the text is not just digits, or has more than 18. */
 bool tl_ledger_number(const char *text, int64_t *out);
 
+/* ---- policies.c ---- */
+
+/* Reads a version that `policy show` would, or the policy of an open proposal with that hash.
+ * TL_ERR_NOT_FOUND. */
+TL_MUST_USE enum tl_status tl_ledger_policy_named(struct tl_workspace *ws, const char *name,
+                                                  struct tl_policy *policy, struct tl_why *why);
+
 /* ---- records.c ---- */
 
 extern const struct tl_column tl_ledger_record_columns[];

@@ -13,8 +13,10 @@ struct tl_law_file {
 };
 extern const struct tl_law_file tl_shipped_law[];
 
-/* The caller's table (tl_mem_free) for exactly that area, such as US-NY, or NULL if none ships.  It
- * lacks the state's row on licenses: without one, the ledger denies every collector already. */
+/* The caller's table (tl_mem_free) for exactly that area, such as US-NY, or NULL if none ships. */
+struct tl_law_table *tl_shipped_table(const char *area);
+/* The same without the state's row on licenses: without one, the ledger denies every collector
+ * already. */
 struct tl_law_table *tl_shipped_prohibitions(const char *area);
 
 #endif

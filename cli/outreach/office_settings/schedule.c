@@ -153,7 +153,7 @@ static struct tl_json *agencies_of(struct tl_workspace *ws, const char *chosen)
 }
 
 /* A guest's share is in its terms, so a policy places with it without listing it. */
-static enum tl_status guests_share(struct tl_workspace *ws, bool *out, struct tl_why *why)
+enum tl_status tl_guests_share_placements(struct tl_workspace *ws, bool *out, struct tl_why *why)
 {
     struct tl_records *records;
     const enum tl_status status = tl_workspace_records(ws, &records, why);
@@ -176,7 +176,7 @@ enum tl_status tl_schedule_show(struct tl_workspace *ws, const char *policy, str
 {
     struct versions *v = tl_mem_new(1, sizeof *v);
     bool guests = false;
-    enum tl_status status = guests_share(ws, &guests, why);
+    enum tl_status status = tl_guests_share_placements(ws, &guests, why);
 
     v->name = policy;
     if (status == TL_OK)
@@ -237,7 +237,7 @@ static enum tl_status offer_check(struct tl_workspace *ws, const struct tl_polic
     if (next->agency_count > 0 || tl_schedule_rule(next, "place") == NULL ||
         (old->agency_count == 0 && tl_schedule_rule(old, "place") != NULL))
         return TL_OK;
-    status = guests_share(ws, &guests, why);
+    status = tl_guests_share_placements(ws, &guests, why);
     if (status != TL_OK || guests)
         return status;
     return tl_why_field(why, TL_ERR_USAGE, "agencies",
@@ -362,6 +362,17 @@ enum tl_status tl_schedule_next(struct tl_workspace *ws, const struct tl_json *v
     return status;
 }
 
+/* The policy's bytes in base64, as a trial takes them. */
+static struct tl_json *compiled_of(const struct tl_policy *policy)
+{
+    struct tl_buf bytes = tl_buf(tl_mem_new(TL_POLICY_BYTES_MAX, 1), TL_POLICY_BYTES_MAX);
+    struct tl_json *text =
+        tl_policy_encode(policy, &bytes) ? tl_json_base64(tl_buf_bytes(&bytes)) : NULL;
+
+    tl_mem_free(bytes.ptr);
+    return text;
+}
+
 enum tl_status tl_schedule_preview(struct tl_workspace *ws, const struct tl_json *values,
                                    struct tl_json **out, struct tl_why *why)
 {
@@ -377,6 +388,7 @@ enum tl_status tl_schedule_preview(struct tl_workspace *ws, const struct tl_json
         status = tl_workspace_book(ws, &book, why);
     if (status == TL_OK) {
         tl_course_set(shown, &d->next, sample_due_on());
+        tl_json_set(shown, "compiled", compiled_of(&d->next));
         tl_effect_set(shown, book, ws->key.member,
                       (const struct tl_policy *const[]){&d->v.base, &d->next}, NULL);
         tl_json_set_bool(shown, "same", d->same);

@@ -16,6 +16,9 @@ TL_MUST_USE enum tl_status tl_schedule_next(struct tl_workspace *ws, const struc
  * members have a say in it. */
 TL_MUST_USE enum tl_status tl_schedule_newest(struct tl_workspace *ws, const char *name,
                                               struct tl_policy *out, struct tl_why *why);
+/* Whether a guest takes a share of the member's placements, which no policy has to list. */
+TL_MUST_USE enum tl_status tl_guests_share_placements(struct tl_workspace *ws, bool *out,
+                                                      struct tl_why *why);
 bool tl_policies_are_equal(const struct tl_policy *a, const struct tl_policy *b);
 
 #endif

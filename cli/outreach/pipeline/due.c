@@ -1,6 +1,8 @@
 /* Reads from the book what is due, and a case's record for what stands on a letter. */
 #include "due.h"
 
+#include "step_holds.h"
+
 #include "cases/growth.h"
 #include "time_bar.h"
 
@@ -159,16 +161,20 @@ static bool has_role(struct due_loader *l, uint32_t party, uint16_t roles)
 }
 
 /* Rounded up, so that an offer at the policy's limit is within it. */
+int64_t tl_offer_amount(int64_t owed_minor, int64_t share_bp)
+{
+    return owed_minor / 10000 * share_bp + (owed_minor % 10000 * share_bp + 9999) / 10000;
+}
+
 static int64_t offer_of(const struct due_loader *l, const struct tl_due *due,
                         const struct tl_policy *policy, const struct tl_cell *rule)
 {
-    const int64_t owed = due->sums.owed_minor;
     int64_t share_bp = due->campaign ? tl_campaign_share(l->book, &due->case_id) : 0;
 
     for (uint32_t i = 0; i < policy->rule_count && !due->campaign; i++)
         if (tl_cell_is(rule, policy->rule[i].id))
             share_bp = policy->rule[i].rate_bp;
-    return owed / 10000 * share_bp + (owed % 10000 * share_bp + 9999) / 10000;
+    return tl_offer_amount(due->sums.owed_minor, share_bp);
 }
 
 static void take_law(struct due_loader *l, struct tl_due *due, const struct tl_case *c,

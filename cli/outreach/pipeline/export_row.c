@@ -18,9 +18,6 @@
 #include "records/labels.h"
 #include "workspace/position.h"
 
-#define DEADLINE_DAYS 14u
-#define OFFER_DAYS    30u
-
 struct named {
     char text[2048];
     size_t more; /* for which there is no room in the text */
@@ -526,22 +523,15 @@ static int32_t pay_by_of(const struct tl_outgoing *o, const struct tl_outgoing_r
 {
     const struct tl_due *first = tl_outgoing_due(o, row->place[0].step);
     uint32_t days = o->request.deadline_days;
-    int32_t pay_by;
 
     for (size_t i = 0; i < row->count && o->request.deadline_days == 0; i++) {
         const struct tl_due *due = tl_outgoing_due(o, row->place[i].step);
-        uint32_t its = due->demand_days != 0 ? due->demand_days : DEADLINE_DAYS;
 
-        if (due->kind == TL_DUE_DEMAND && its > days)
-            days = its;
-        if (due->kind == TL_DUE_SETTLEMENT_OFFER)
-            days = OFFER_DAYS;
+        if (due->kind == TL_DUE_SETTLEMENT_OFFER ||
+            (due->kind == TL_DUE_DEMAND && tl_letter_days(due) > days))
+            days = tl_letter_days(due);
     }
-    pay_by = o->day + (int32_t)(days != 0 ? days : DEADLINE_DAYS);
-    /* The contract denies an offer that expires within the validation period. */
-    return first->kind == TL_DUE_SETTLEMENT_OFFER && first->validation_until_on > pay_by
-               ? first->validation_until_on
-               : pay_by;
+    return tl_letter_pay_by(first, o->day, days != 0 ? days : tl_letter_days(first));
 }
 
 /* All that the row says, and what will be recorded of the steps beside the first. */

@@ -4,6 +4,24 @@
 
 #include "tl/check.h"
 
+enum { DEADLINE_DAYS = 14, OFFER_DAYS = 30 };
+
+uint32_t tl_letter_days(const struct tl_due *due)
+{
+    if (due->kind == TL_DUE_SETTLEMENT_OFFER)
+        return OFFER_DAYS;
+    return due->kind == TL_DUE_DEMAND && due->demand_days != 0 ? due->demand_days : DEADLINE_DAYS;
+}
+
+/* The contract denies an offer that expires within the validation period. */
+int32_t tl_letter_pay_by(const struct tl_due *due, int32_t day, uint32_t days)
+{
+    const int32_t pay_by = day + (int32_t)days;
+
+    return due->kind == TL_DUE_SETTLEMENT_OFFER ? tl_later(due->validation_until_on, pay_by)
+                                                : pay_by;
+}
+
 static void notice_of(struct tl_entry *entry, union tl_body *body, enum tl_notice_kind kind)
 {
     entry->type = TL_ENTRY_NOTICE;

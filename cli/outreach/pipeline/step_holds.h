@@ -31,9 +31,15 @@ TL_MUST_USE enum tl_status tl_outgoing_check_offer(struct tl_outgoing *o,
 
 /* ---- exported_entry.c ---- */
 
+/* The days that a step's letter leaves to pay, and the last of them for a letter sent on `day`. */
+uint32_t tl_letter_days(const struct tl_due *due);
+int32_t tl_letter_pay_by(const struct tl_due *due, int32_t day, uint32_t days);
 /* The type and body of the entry that records a step's letter. */
 void tl_letter_entry(struct tl_entry *entry, union tl_body *body, const struct tl_due *due,
                      int32_t pay_by);
+
+/* due.c: what a settlement offer for that share of the debt comes to. */
+int64_t tl_offer_amount(int64_t owed_minor, int64_t share_bp);
 
 /* ---- step_holds.c.  Not in a transaction ---- */
 

@@ -3,6 +3,9 @@
 #include "client/catalog.h"
 #include "commands.h"
 #include "policy_send.h"
+#include "private.h"
+#include "rehearsal/faults.h"
+#include "rehearsal/result.h"
 #include "show/policy_rows.h"
 #include "workspace/inside.h"
 
@@ -18,6 +21,7 @@ static const struct tl_column columns[] = {TL_COLUMN("name", "policy", TEXT),
                                            TL_COLUMN("unreviewed", "unreviewed", NUMBER),
                                            TL_COLUMN("hash", "hash", TEXT),
                                            TL_COLUMN("rule_list", "rules", TREE),
+                                           TL_COLUMN("faults", "faults", TREE),
                                            TL_COLUMN_END};
 
 static const struct tl_column rule_columns[] = {TL_COLUMN("id", "rule", TEXT),
@@ -28,22 +32,46 @@ static const struct tl_column rule_columns[] = {TL_COLUMN("id", "rule", TEXT),
                                                 TL_COLUMN("citation", "citation", TEXT),
                                                 TL_COLUMN_END};
 
+static const struct tl_column fault_columns[] = {TL_COLUMN("text", "faults", PROSE), TL_COLUMN_END};
+
 static const struct tl_shape check_shape = {
     "policy.check",
     "Policy",
-    {{.columns = columns}, {.list = true, .in = TL_IN_TABLE, .columns = rule_columns}}};
+    {{.columns = columns},
+     {.list = true, .in = TL_IN_TABLE, .columns = rule_columns},
+     {.in = TL_IN_TABLE, .columns = fault_columns}}};
+
+/* The ledger is only needed for the names of its members, so the check goes on without it. */
+static void connect_if_at_hand(struct tl_workspace *ws)
+{
+    struct tl_why why = {0};
+
+    if (ws->config.genesis != NULL && tl_workspace_connect(ws, &why) != TL_OK)
+        tl_warning("the agencies are not compared with the members: %s", why.text);
+}
 
 static enum tl_status print_policy(const struct tl_call *call, const struct tl_policy *policy,
                                    struct tl_bytes bytes, struct tl_why *why)
 {
+    struct tl_draft text = {0};
+    struct tl_json *part[3];
     struct tl_hash hash;
-    struct tl_json *row;
+    enum tl_status status;
+    bool works = true;
 
+    connect_if_at_hand(call->ws);
     tl_policy_hash(&hash, bytes);
-    row = tl_policy_row(policy, &hash);
-    return tl_emit(call->sink, &check_shape,
-                   (struct tl_json *const[]){row, tl_json_keep(tl_json_get(row, "rule_list"))},
-                   why);
+    part[0] = tl_policy_row(policy, &hash);
+    part[1] = tl_json_keep(tl_json_get(part[0], "rule_list"));
+    tl_json_set(part[0], "faults", tl_policy_faults(policy, call->ws));
+    TL_EACH_ITEM (fault, tl_json_get(part[0], "faults")) {
+        tl_fault_text(&text, fault);
+        works = works && !tl_json_get_bool(fault, "certain");
+    }
+    part[2] = text.len > 0 ? TL_OBJECT(TL_STR("text", text.text)) : NULL;
+    tl_mem_free(text.text);
+    status = tl_emit(call->sink, &check_shape, part, why);
+    return status == TL_OK && !works ? TL_ERR_PARTIAL : status; /* the result names the faults */
 }
 
 static enum tl_status run_check(struct tl_call *call, struct tl_why *why)
@@ -72,6 +100,24 @@ static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
     return call->args.words == 0
                ? tl_op_policies.run_alone(call->ws, call->sink, why)
                : tl_op_policy.run_on_text(call->ws, call->args.word[0], call->sink, why);
+}
+
+void tl_policy_warn_of_faults(const struct tl_call *call)
+{
+    struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
+    struct tl_buf bytes = tl_buf(tl_mem_new(TL_POLICY_BYTES_MAX, 1), TL_POLICY_BYTES_MAX);
+    struct tl_json *faults = NULL;
+
+    if (tl_policy_file_encode(call->args.word[0], policy, &bytes, &(struct tl_why){0}) == TL_OK)
+        faults = tl_policy_faults(policy, call->ws);
+    TL_EACH_ITEM (fault, faults)
+        if (tl_json_get_bool(fault, "certain")) {
+            tl_warning("%s; see: tally policy check", tl_json_get_str(fault, "says"));
+            break;
+        }
+    tl_json_free(faults);
+    tl_mem_free(bytes.ptr);
+    tl_mem_free(policy);
 }
 
 /* The ledger lets a member's first version have any number, so an old file would pass unnoticed. */
@@ -125,6 +171,7 @@ static enum tl_status run_publish(struct tl_call *call, struct tl_why *why)
     status = publish(call, &done, why);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot publish policy '%s'", call->args.word[0]);
+    tl_policy_warn_of_faults(call);
     row = TL_OBJECT(TL_STR("file", call->args.word[0]), TL_INT("leaf", (int64_t)done.first_leaf),
                     TL_INT("height", (int64_t)done.height));
     tl_out_one(&call->out, done_columns, row);
@@ -135,6 +182,9 @@ const struct tl_cmd tl_policy_check_commands[] = {
     {.name = "policy check",
      .usage = "FILE",
      .summary = "check a policy file and print its hash and rules",
+     .more = "It also finds a rule that can never fire, a stage that nothing leaves, and an act "
+             "that the compliance rows always deny. With a ledger at hand, it finds an agency that "
+             "is no member. It exits with 8 for such a fault, and with 0 for a warning.",
      TL_TAKES(1, 1, "the policy's file"),
      .act = run_check},
     {.name = "policy show",

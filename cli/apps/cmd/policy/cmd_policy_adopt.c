@@ -70,6 +70,7 @@ static enum tl_status propose(struct tl_call *call, struct tl_body_policy_propos
     if (status != TL_OK)
         return tl_failed(why, status, "see: tally policy changes", "cannot propose policy '%s': %s",
                          call->args.word[0], why->text);
+    tl_policy_warn_of_faults(call);
     tl_policy_change_hash(&change, body);
     row = change_row(body, policy, &change);
     tl_json_set_int(row, "approvals", 1);
@@ -145,6 +146,7 @@ const struct tl_cmd tl_policy_propose_commands[] = {
     {.name = "policy approve",
      .usage = "CHANGE",
      .summary = "approve a proposed policy",
+     .more = "To see first what it would do with a debt, run: tally policy try CHANGE",
      .options = options,
      TL_TAKES(1, 1, "the change's hash"),
      .act = run_approve},

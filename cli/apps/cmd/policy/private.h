@@ -23,6 +23,9 @@ struct tl_approval {
 TL_MUST_USE enum tl_status tl_approve(struct tl_call *call, const struct tl_approval *approval,
                                       struct tl_why *why);
 
+/* cmd_policy.c: warns of the first fault of the policy file that is the call's first word. */
+void tl_policy_warn_of_faults(const struct tl_call *call);
+
 /* ---- policy_diff.c ----
  * What another policy would have decided, case by case.
  *
