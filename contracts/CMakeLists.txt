@@ -29,7 +29,7 @@ tl_room(tl_contracts PURE
             lifecycle/personal_data.c lifecycle/placement.c lifecycle/promises.c lifecycle/relief.c
             lifecycle/confirmation.c lifecycle/started_payments.c
             lifecycle/returned.c lifecycle/score.c lifecycle/stages.c lifecycle/tradelines.c
-            lifecycle/choices.c lifecycle/offers.c lifecycle/shifts.c
+            lifecycle/trails.c lifecycle/choices.c lifecycle/offers.c lifecycle/shifts.c
             lifecycle/deliveries.c
             lifecycle/documents.c lifecycle/known_since.c lifecycle/protections.c
             # what each kind of entry does

@@ -4,9 +4,9 @@
  * docs/internals/format.md and docs/internals/protocol.md, and needs a C17 compiler and libsodium:
  * cc -O2 -o tally-verify tally-verify.c -lsodium
  * By nothing but the genesis file it checks bytes, hashes, links, signatures and quorums of
- * receipts, dossiers, promises, their breach and exports, through every epoch, and of checkpoints,
- * for which an epoch file leads to later members.  It runs no contracts: `tally audit` replays
- * decisions and state roots.  The first thing that does not hold ends the run. */
+ * receipts, dossiers, tradelines' proofs, promises, their breach and exports, through every epoch,
+ * and of checkpoints, for which an epoch file leads to later members.  It runs no contracts: `tally
+ * audit` replays decisions and state roots.  The first thing that does not hold ends the run. */
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -994,7 +994,8 @@ static struct header check_state(struct state *s, struct view receipt, struct ge
 }
 
 /* ---- receipts about a case ---- */
-enum { STATE = 1, CUSTODY, ABSENCE, DOSSIER };
+enum { STATE = 1, CUSTODY, ABSENCE, DOSSIER, TRADELINE };
+enum { OUTSIDE = MEMBERS_MAX }; /* in place of a bureau: all that are no members */
 
 /* Of the record's many fields these, each at its place in docs/reference/records.md, tl_case.
  * Later rules append fields, which are passed over; a test holds both to be so. */
@@ -1011,10 +1012,12 @@ enum { CASE_FIELDS(PLACE) CASE_PLACES = CASE_rest_forgiven + 1 };
 
 /* A claim about a case, and what its record in the state says of it. */
 struct claim {
-    uint64_t kind, absent; /* the type of entry that is not there */
+    uint64_t kind,
+        absent; /* the type of entry that is not there; or furnisher and bureau, a byte each */
     struct view id;
     bool found;
     uint64_t holder, leaves;
+    uint64_t began_late, omitted; /* a tradeline's trail lacks earlier, or later, records */
     int64_t owed_minor;
     struct b32 history;
     struct item field[CASE_PLACES];
@@ -1030,6 +1033,9 @@ struct event { /* a leaf of the case */
     const struct author *author;
     const struct event *effects, *next_effect; /* the decisions it caused, oldest first */
     struct b32 hash;
+    struct view document;            /* an entry's hash of one */
+    uint64_t judged, violations;     /* what a tradeline's trail says of a report ... */
+    struct view eligible_on, policy; /* ... and since when which policy allowed it */
 };
 
 static struct {
@@ -1072,8 +1078,6 @@ static void read_case(struct claim *c, struct view value)
 static void keep_event(const struct author *author, const struct shown *s, const struct b32 *leaf)
 {
     hold(page.events < EVENTS_MAX, "there are more leaves than this program can hold");
-    hold(page.events == 0 || page.event[page.events - 1].index < s->index,
-         "the leaves are out of order");
     page.event[page.events++] =
         (struct event){.index = s->index, .leaf = s->bytes, .author = author, .hash = *leaf};
 }
@@ -1099,6 +1103,8 @@ static void check_leaves(struct genesis *g, const struct header *h, const struct
         read_record(leaf.bytes, "the leaf", "uy------+", &type, &about); /* as decisions, too */
         hold(same(about, c->id), "a leaf is not about this case");
         hold(type != c->absent, "the case has an entry of the type claimed absent");
+        hold(page.events == 0 || page.event[page.events - 1].index < s.index,
+             "the leaves are out of order");
         if (c->kind == DOSSIER)
             keep_event(check_leaf(g, h, &s), &s, &leaf_hash);
         else
@@ -1107,6 +1113,32 @@ static void check_leaves(struct genesis *g, const struct header *h, const struct
     read_end(&r);
     hold(!c->found || c->kind < ABSENCE || equal(history, &c->history),
          "the leaves do not match the case's history hash");
+}
+
+/* A tradeline's trail lists its leaves by their numbers, so they are all here or it shows. */
+static void check_trail(struct genesis *g, const struct header *h, struct claim *c,
+                        const struct state *trail, struct view leaves)
+{
+    struct view steps, policy = {NULL, 0};
+    hold(same(trail->key, join("sv2", "Y", c->id, c->absent)) && trail->value.len != 0,
+         "the proven record is not that of this tradeline");
+    read_record(trail->value, "the trail", "buv", &c->began_late, &c->omitted, &steps);
+    struct reader listed = read_from(steps, "the trail"), r = read_from(leaves, "the receipt");
+    c->leaves = read_count(&listed, EVENTS_MAX);
+    hold(read_count(&r, UINT32_MAX) == c->leaves, "some leaves are missing");
+    for (struct event *e = page.event; page.events < c->leaves; e++) {
+        struct shown s;
+        uint64_t index;
+        read_fields(&r, "uyyv", &s.index, &s.bytes, &s.path, &s.authorship);
+        const struct b32 leaf_hash = tree_leaf(s.bytes);
+        keep_event(check_leaf(g, h, &s), &s, &leaf_hash);
+        read_fields(&listed, "ubuvy", &index, &e->judged, &e->violations, &e->eligible_on,
+                    &e->policy);
+        hold(index == s.index, "a leaf is not about this tradeline");
+        policy = e->policy = e->policy.len != 0 ? e->policy : policy;
+        hold(e->judged == 0 || policy.len == 32, "a report has no policy");
+    }
+    read_end(&r);
 }
 
 /* Days since 1970 as 2024-01-31; its length. */
@@ -1135,14 +1167,20 @@ static void say_interest(const struct claim *c)
 
 static void say_claim(const struct genesis *g, const struct claim *c)
 {
-    static const char *const claims[] = {"", "state", "custody", "absence of type", "dossier"};
+    static const char *const claims[] = {"",        "state",    "custody", "absence of type",
+                                         "dossier", "tradeline"};
     char hex[33];
     say("receipt", "valid");
     say("case", "%s", sodium_bin2hex(hex, sizeof hex, c->id.at, c->id.len));
-    say("claim", c->absent != 0 ? "%s %" PRIu64 : "%s", claims[c->kind], c->absent);
-    say_view("held by", party_id(g, c->holder));
-    say("owed", "%" PRId64 " minor units", c->owed_minor);
-    say_interest(c);
+    say("claim", c->kind == ABSENCE ? "%s %" PRIu64 : "%s", claims[c->kind], c->absent);
+    if (c->kind == TRADELINE) {
+        say_members("furnisher", g, UINT64_C(1) << c->absent / 256);
+        say_members("bureau", g, UINT64_C(1) << c->absent % 256);
+    } else {
+        say_view("held by", party_id(g, c->holder));
+        say("owed", "%" PRId64 " minor units", c->owed_minor);
+        say_interest(c);
+    }
     say("leaves", "%" PRIu64, c->leaves);
 }
 
@@ -1154,26 +1192,31 @@ static struct header check_case(struct view file, struct genesis *g, struct clai
     uint64_t format;
     read_record(file, "the receipt", "uuyuvvh", &format, &c->kind, &c->id, &c->absent, &receipt,
                 &leaves, &check);
-    hold(format == 2 && c->kind >= STATE && c->kind <= DOSSIER && c->id.len == 16 &&
-             (c->absent != 0) == (c->kind == ABSENCE),
+    hold(format == 2 && c->kind >= STATE && c->kind <= TRADELINE && c->id.len == 16 &&
+             (c->kind == TRADELINE ? c->absent / 256 < MEMBERS_MAX && c->absent % 256 <= OUTSIDE
+                                   : (c->absent != 0) == (c->kind == ABSENCE)),
          "the receipt has an unknown format");
     hold(equal(hash_of("tallystick/casereceipt/v1", (struct view){file.at, file.len - 32}), &check),
          "the receipt was changed since it was written: its checksum does not match");
     struct header h = check_state(&s, receipt, g);
+    page.events = 0;
+    if (c->kind == TRADELINE) {
+        check_trail(g, &h, c, &s, leaves);
+        return h;
+    }
     hold(s.key.len == 17 && s.key.at[0] == 'c' && same(after(s.key, 1), c->id),
          "the proven record belongs to another case");
     if (s.value.len != 0)
         read_case(c, s.value);
     hold(c->found || (c->kind != CUSTODY && c->kind != DOSSIER), "there is no such case");
     (void)party_id(g, c->holder);
-    page.events = 0;
     check_leaves(g, &h, c, leaves);
     return h;
 }
 
 static void say_case(const struct genesis *g, const struct header *h, const struct claim *c)
 {
-    if (c->found)
+    if (c->found || c->kind == TRADELINE)
         say_claim(g, c);
     else
         say("receipt", "valid: there is no such case");
@@ -1460,6 +1503,8 @@ static const struct {
                        "timebarred,8 goods,9 service,"},
     {"resolution_outcome", ",0 rejected,1 upheld_part,2 upheld_full,3 withdrawn,"},
     {"acdv_answer_outcome", ",0 verified,1 modified,2 delete,3 delete_fraud,"},
+    {"acdv_part", ",0 statement,1 evidence,"},
+    {"acdv_state", ",0 verified,1 modified,2 delete,3 delete_fraud,4 open,5 unverified,"},
     {"step", ",0 week,1 fortnight,2 month,"},
     {"hardship_reason", ",0 other,1 unemployment,2 illness,"},
     {"return_reason",
@@ -1562,6 +1607,12 @@ static const struct body {
     {"resolution", "dispute:t outcome:resolution_outcome corrected_minor"},
     {"acdv", "control:t reason:dispute_reason"},
     {"acdv_answer", "control:t outcome:acdv_answer_outcome corrected_minor"},
+    {"acdv_opened", "control:t furnisher:t reason:dispute_reason"},
+    {"acdv_document", "control:t part:acdv_part bytes document:h"},
+    {"acdv_result", "control:t bureau:t outcome:acdv_answer_outcome corrected_minor bytes -"},
+    {"acdv_status", "dispute_leaf bureau:t furnisher:t state:acdv_state due_on:d"},
+    {"acdv_told", "dispute_leaf furnisher:t"},
+    {"certified", "not_fraud:b"},
     {"billing", "dispute:t reason:dispute_reason disputed_minor statement_on:d"},
     {"settlement", "amount_minor pay_by_on:d expires_on:d"},
     {"settlement_parts", "amount_minor share_bp grace_days expires_on:d -"},
@@ -1593,10 +1644,10 @@ static const struct body {
     {"dismissal", "with_prejudice:b"},
     {"legal_notice", "amount_minor deadline_on:d court:t"},
     {"scra", "result:result"},
-    {"furnished", "cycle account_status balance_minor flagged_disputed:b flagged_closed:b"},
+    {"furnished", "cycle account_status balance_minor flagged_disputed:b flagged_closed:b bureaus"},
     {"eligible", "commenced_on:d balance_minor"},
-    {"furnish_delete", "reason:furnish_delete_reason"},
-    {"bureau", "cycle code:t"},
+    {"furnish_delete", "reason:furnish_delete_reason bureaus"},
+    {"bureau", "cycle code:t furnisher:t"},
     {"charge_off", "reason:charge_off_reason"},
     {"charged", "balance_minor"},
     {"waiver", "from_on:d"},
@@ -1610,6 +1661,8 @@ static const struct body {
     {"span", "reason:t from_on:d until_on:d"},
     {"sale", "buyer:t price_hash:y recourse:b"},
     {"buyback", "reason:buyback_reason"},
+    {"title", "seller:t buyer:t sold_on:d sold_minor -"},
+    {"bought", "principal_minor interest_minor fee_minor cost_minor tax_minor"},
     {"finding", "about why:t"},
     {"violation", "about why:t member:t"},
     {"restatement", "from_on:d through_on:d - unaware_count -"},
@@ -1703,6 +1756,11 @@ static const struct type {
     {6030, "resolution", "A dispute is resolved"},
     {6040, "acdv", "The debt is disputed through a bureau"},
     {6041, "acdv_answer", "The bureau's question is answered"},
+    {6042, "acdv_opened", "A bureau passes on the consumer's dispute"},
+    {6043, "acdv_document", "The consumer's words or a document come with the dispute"},
+    {6044, "acdv_result", "The furnisher answers the bureau's dispute"},
+    {6045, "acdv_status", "How the bureau's dispute stands"},
+    {6046, "acdv_told", "The bureau has told the consumer the result"},
     {6050, "billing", "A billing error is noticed"},
     {6051, "dispute_ref", "The dispute is acknowledged"},
     {6052, "dispute_ref", "More is sent about the dispute"},
@@ -1768,6 +1826,7 @@ static const struct type {
     {10011, "eligible", "The debt may be reported to a bureau"},
     {10020, "furnished", "What a bureau was told is corrected"},
     {10021, "furnish_delete", "A bureau is told to delete the debt"},
+    {10025, "certified", "The furnisher certifies a deleted item as complete and accurate"},
     {10030, "bureau", "The bureau accepts the report"},
     {10031, "bureau", "The bureau rejects the report"},
     {11010, "charge_off", "The creditor asks for charge-off"},
@@ -1800,8 +1859,12 @@ static const struct type {
     {12071, "report_answer", "Another owner's report about the debtor is answered"},
     {13010, "sale", "The debt is offered for sale"},
     {13011, "answer", "The debt is sold"},
+    {13012, "answer", "The offer to sell is withdrawn"},
+    {13013, "answer", "The offer to sell is declined"},
     {13020, "buyback", "The seller is to take the debt back"},
     {13021, "answer", "The seller takes the debt back"},
+    {13030, "title", "The debt passed from one owner to the next"},
+    {13031, "bought", "The balance that was bought"},
     {14020, "violation", "A rule was broken"},
     {14030, "restatement", "Earlier values are stated anew"},
     {14040, "kpi", "KPI_SNAPSHOT"},
@@ -1838,7 +1901,8 @@ static const struct type {
     X(JUDGMENT, 9021) X(VACATED, 9026) X(CANCEL_DEBT, 11050) X(BANKRUPTCY_DISCHARGED, 12012)       \
     X(SCRA_ACTIVE, 12030) X(DEBT_SALE_ACCEPT, 13011) X(VIOLATION, 14020) X(STAGE_CHANGED, 14050)   \
     X(ACTION_DUE, 14051) X(DENIED, 14052) X(DUPLICATE, 14053) X(ALERT, 14054) X(DEFERRED, 14055)   \
-    X(UNDO, 15020) X(OVERRULE, 15031)
+    X(UNDO, 15020) X(OVERRULE, 15031) X(ACDV_ANSWER, 6044) X(BALANCE_BOUGHT, 13031)                \
+    X(FURNISHED, 10010) X(FURNISH_CORRECT, 10020) X(FURNISH_DELETE, 10021)
 /* clang-format on */
 #define TYPE(name, code) TYPE_##name = (code),
 enum { TYPES(TYPE) NO_DATE = INT32_MIN, PRINCIPAL = 0, WAIVER = 4 };
@@ -1998,8 +2062,8 @@ static void read_event(struct event *e)
     size_t i = 0, count = sizeof types / sizeof types[0];
     e->entry = leaf.kind == LEAF_ENTRY;
     if (e->entry)
-        read_record(leaf.bytes, "the entry", "uyv--t-v+", &type, &about, &date, &e->source,
-                    &e->body);
+        read_record(leaf.bytes, "the entry", "uyv--tyv+", &type, &about, &date, &e->source,
+                    &e->document, &e->body);
     else
         read_record(leaf.bytes, "the decision", "uyvtt-vv", &type, &about, &date, &e->source,
                     &e->citation, &inputs, &e->body);
@@ -2108,7 +2172,8 @@ static bool is_for_programs(struct view name)
 {
     static const char *const hidden[] = {
         "about",          "currency", "removed", /* in the first edition, too */
-        "account_status", "cycle",    "marks",   "part", "template", "tier", "version", "zones"};
+        "account_status", "cycle",    "marks",   "part",   "template",
+        "tier",           "version",  "zones",   "bureaus"};
     for (size_t i = 0; i < (page.edition == 1 ? 3 : sizeof hidden / sizeof hidden[0]); i++)
         if (named(name, hidden[i]))
             return true;
@@ -2351,7 +2416,10 @@ static void post_entry(const struct event *e)
         post(e, "Principal", number_of(e, "principal_minor"));
     else if (type == TYPE_CHARGE || type == TYPE_ADJUSTMENT)
         post(e, type == TYPE_CHARGE ? "Charge" : adjustment_words(e), amount);
-    else if ((type == TYPE_DISPUTE_RESOLVED || type == TYPE_ACDV_RESPONSE) &&
+    else if (type == TYPE_BALANCE_BOUGHT)
+        post(e, "Bought", in_all(e));
+    else if ((type == TYPE_DISPUTE_RESOLVED || type == TYPE_ACDV_RESPONSE ||
+              type == TYPE_ACDV_ANSWER) &&
              number_of(e, "outcome") == CORRECTED)
         post(e, "Correction after a dispute", -number_of(e, "corrected_minor"));
     else if (judges(e))
@@ -2544,7 +2612,90 @@ static const char *title_of(const struct event *e)
     return e->type->title;
 }
 
-static void is_timeline(void)
+/* ---- what a tradeline's page adds to a report ---- */
+static void is_judgment(const struct event *e)
+{
+    if (e->violations != 0)
+        says("<p><span class=\"warn\">Not allowed.</span> Violations of the policy or the law that "
+             "the ledger found in this report: %n.",
+             (int64_t)e->violations);
+    else if (signed_of(e->eligible_on) == NO_DATE)
+        says("<p>The ledger found no violation in this report, <span class=\"warn\">but reports "
+             "began before the policy permitted them.</span>");
+    else
+        says("<p>Allowed. The policy has permitted reports since %d, and the ledger found no "
+             "violation of the law in this one.",
+             signed_of(e->eligible_on));
+    says(" Policy <span class=\"hash\">%h</span></p>", (const struct b32 *)e->policy.at);
+}
+
+/* Some fields of the base segment, by their place from 1 and their width.  A packed one has none.
+ */
+static void is_metro2_fields(struct view record)
+{
+    static const struct {
+        const char *label;
+        size_t place, width;
+    } fields[] = {{"First name", 257, 20},
+                  {"Last name", 232, 25},
+                  {"Account number", 43, 30},
+                  {"Account type code", 74, 2},
+                  {"Opened on", 76, 8},
+                  {"Status code", 124, 2},
+                  {"Balance", 155, 9},
+                  {"Past due", 164, 9},
+                  {"First delinquent on", 190, 8},
+                  {"Payment history", 127, 24},
+                  {"Dispute or closing code", 153, 2},
+                  {"As of", 182, 8}};
+    for (size_t i = 0; i < 426; i++)
+        if (i == record.len || record.at[i] < 0x20 || record.at[i] > 0x7e)
+            return;
+    says("<pre>");
+    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
+        struct view value = {record.at + fields[i].place - 1, fields[i].width};
+        while (value.len != 0 && value.at[value.len - 1] == ' ')
+            value.len--;
+        says("%s: %t\n", fields[i].label, value);
+    }
+    says("</pre>");
+}
+
+/* The record is no part of the evidence.  The page carries it, and it must have the report's hash.
+ */
+static void is_metro2(const struct event *e)
+{
+    static uint8_t bytes[1 << 14];
+    const struct b32 *on_ledger = (const struct b32 *)e->document.at;
+    struct view base64 = {NULL, 0}, salted = {bytes, 0};
+    says("<p>The ledger has this SHA-256 of a salt and the Metro 2 record: <span class=\"hash\">%h"
+         "</span></p>",
+         on_ledger);
+    if (!take_prefix(&page.left,
+                     "<p><a download=\"record.bin\" href=\"data:application/x-metro2;base64,")) {
+        says("<p>The record itself is not in this file.</p>");
+        return;
+    }
+    (void)take_until(&page.left, '"', &base64);
+    salted.len = read_base64(bytes, sizeof bytes, base64, "a Metro 2 record");
+    hold(salted.len > 32 && equal(hash(salted), on_ledger),
+         "the Metro 2 record at record %" PRIu64 " is not the one that was reported", e->index);
+    says(">The salt of 32 bytes, and the record</a></p>");
+    is_metro2_fields(after(salted, 32));
+}
+
+static void is_report(const struct event *e)
+{
+    uint64_t type = e->type->code;
+    if (e->judged != 0)
+        is_judgment(e);
+    if (e->document.len == 32 &&
+        (type == TYPE_FURNISHED || type == TYPE_FURNISH_CORRECT || type == TYPE_FURNISH_DELETE))
+        is_metro2(e);
+}
+
+/* ---- the sections of a page ---- */
+static void is_timeline(const struct claim *c)
 {
     int64_t chores = 0;
     for (size_t i = 0; i < page.events; i++)
@@ -2564,7 +2715,10 @@ static void is_timeline(void)
              page.edition == 1 ? "\xe2\x9c\x93 leaf" : "record", (int64_t)e->index, title_of(e));
         says(is_body(e) ? "<br>" : "");
         is_source(e);
-        says("</p></div></li>");
+        says("</p>");
+        if (c->kind == TRADELINE)
+            is_report(e);
+        says("</div></li>");
     }
     says("</ol></section>");
 }
@@ -2574,18 +2728,14 @@ static const char no_people[] =
     "What stands on the ledger stands there for good, so its members keep personal data apart from "
     "it, where it can be erased. The creditor can tell whose debt this is.</p>";
 
-static void is_head(const struct genesis *g, const struct header *h, const struct claim *c,
-                    const char *hex)
+static void is_verdict(const struct genesis *g, const struct header *h, const struct claim *c)
 {
-    static const char stage[] = "stage";
     int left = __builtin_popcountll(h->signers);
-    bool first = true;
-    says("<header><span class=\"kicker\">Dossier \xc2\xb7 %t</span><h1>Case <code>%s</code></h1>"
-         "<p class=\"soft\">Statement, history and proof of one debt, from the ledger that its "
-         "creditor, its collection agencies and credit bureaus keep together.</p>%s</header>"
-         "<section class=\"verdict\"><strong>Proven: all %n records of this case, and that there "
-         "are no others</strong><p>As of block %n of the ledger, %d. Signed by ",
-         g->name, hex, page.edition == 1 ? "" : no_people, (int64_t)page.events, (int64_t)h->height,
+    bool first = true, whole = c->began_late == 0 && c->omitted == 0;
+    says("<section class=\"verdict\"><strong>Proven: %s%n records of this %s%s</strong><p>As of "
+         "block %n of the ledger, %d. Signed by ",
+         whole ? "all " : "", (int64_t)page.events, c->kind == TRADELINE ? "tradeline" : "case",
+         whole ? ", and that there are no others" : "", (int64_t)h->height,
          (int64_t)(h->time_ms / 86400000));
     for (uint32_t i = 0; i < g->count; i++)
         if ((h->signers >> i & 1) != 0) {
@@ -2598,7 +2748,50 @@ static void is_head(const struct genesis *g, const struct header *h, const struc
              (int64_t)g->count);
     else
         says("; as many as must sign by then");
-    says(". Each entry also bears the signature of who wrote it.</p></section><div class=\"facts\">"
+    says(". Each entry also bears the signature of who wrote it.</p></section>");
+}
+
+static void is_tradeline_head(const struct genesis *g, const struct header *h,
+                              const struct claim *c, const char *hex)
+{
+    says("<header><span class=\"kicker\">Tradeline \xc2\xb7 %t</span><h1>Case <code>%s</code></h1>"
+         "<p class=\"soft\">What %t reported about this debt to ",
+         g->name, hex, party_id(g, c->absent / 256));
+    if (c->absent % 256 == OUTSIDE)
+        says("credit bureaus outside the ledger");
+    else
+        says("the credit bureau %t", party_id(g, c->absent % 256));
+    says(", and each dispute with its answer. A Metro 2 record in this file holds personal data of "
+         "everybody who owes the debt. Its dates are MMDDYYYY, and its amounts are whole dollars."
+         "</p></header>");
+    is_verdict(g, h, c);
+    if (c->began_late != 0)
+        says("<p class=\"warn\">This debt may have been reported before the ledger kept such "
+             "lists. Records from that time are not here.</p>");
+    if (c->omitted != 0)
+        says("<p class=\"warn\">The list is full. Later records that are not here: %n.</p>",
+             (int64_t)c->omitted);
+}
+
+static const char tradeline_limits[] =
+    "<section id=\"limits\"><h2>What this file does not prove</h2><p>It does not prove that the "
+    "debt is owed, or that a reported fact is true. The ledger judged each report by the facts and "
+    "the rules of law that its members had recorded by then. Checking those judgments again takes "
+    "an audit of the whole ledger.</p><p>It does not show what a bureau told lenders, what other "
+    "furnishers or bureaus did, or what was sent without a record on the ledger. Of a bureau "
+    "outside the ledger it has only what the furnisher recorded. The words and documents of a "
+    "dispute are not in it.</p></section>";
+
+static void is_head(const struct genesis *g, const struct header *h, const struct claim *c,
+                    const char *hex)
+{
+    static const char stage[] = "stage";
+    says("<header><span class=\"kicker\">Dossier \xc2\xb7 %t</span><h1>Case <code>%s</code></h1>"
+         "<p class=\"soft\">Statement, history and proof of one debt, from the ledger that its "
+         "creditor, its collection agencies and credit bureaus keep together.</p>%s</header>",
+         g->name, hex, page.edition == 1 ? "" : no_people);
+    is_verdict(g, h, c);
+    says("<div class=\"facts\">"
          "<div><span class=\"kicker\">Owed</span><b>%a %s</b></div><div><span class=\"kicker\">"
          "Stage</span><b>%w</b></div><div><span class=\"kicker\">Creditor</span><b>%w</b></div>"
          "<div><span class=\"kicker\">Held by</span><b>%w</b></div></div>",
@@ -2636,13 +2829,17 @@ static void is_proof_first(const struct genesis *g, const struct header *h, cons
         &h->state_root, &c->history, &h->contract);
 }
 
-static void is_proof_now(const struct genesis *g, const struct header *h)
+static void is_proof_now(const struct genesis *g, const struct header *h, const struct claim *c)
 {
     says("The ledger only grows. Its members signed the block below, which stands for every record "
-         "above, for their number and for what is owed, so no one of them can change, add or leave "
-         "out a record. Entries without effect, made before the debt was on the ledger or put off "
-         "by it, are not part of the case.</p><table class=\"proof\"><tbody><tr>"
+         "above%s</p><table class=\"proof\"><tbody><tr>"
          "<td>Ledger (chain id)</td><td class=\"hash\">%h</td></tr>",
+         c->kind == TRADELINE
+             ? " and for their list, so no one of them can change, add or leave out a record. "
+               "Entries that were refused are not on the list."
+             : ", for their number and for what is owed, so no one of them can change, add or "
+               "leave out a record. Entries without effect, made before the debt was on the "
+               "ledger or put off by it, are not part of the case.",
          &g->chain_id);
     struct succession s;
     for (struct view rest = trusted.successions;
@@ -2677,10 +2874,12 @@ static void is_proof(const struct genesis *g, const struct header *h, const stru
     if (page.edition == 1)
         is_proof_first(g, h, c);
     else
-        is_proof_now(g, h);
+        is_proof_now(g, h, c);
     says("<p>This page is made of the evidence it carries, to the byte. Whoever has the ledger's "
-         "genesis file can check both, with no network and no one's help:</p><pre>tally case "
-         "dossier --verify dossier.html --genesis genesis.tally\ntally-verify dossier dossier.html "
+         "genesis file can check both, with no network and no one's help:</p><pre>");
+    if (c->kind == DOSSIER)
+        says("tally case dossier --verify dossier.html --genesis genesis.tally\n");
+    says("tally-verify dossier dossier.html "
          "--genesis genesis.tally</pre><p>Take the genesis file from somebody you trust, not from "
          "who gave you this page, and compare its chain id.</p><p><a class=\"evidence\" "
          "download=\"dossier.receipt\" href=\"data:application/octet-stream;base64,");
@@ -2770,6 +2969,7 @@ static void read_events(void)
 static void check_page(const struct genesis *g, const struct header *h, const struct claim *c,
                        struct view base64)
 {
+    const bool of_case = c->kind == DOSSIER;
     char hex[33];
     (void)sodium_bin2hex(hex, sizeof hex, c->id.at, c->id.len);
     (void)party_id(g, c->field[CASE_owner].n);
@@ -2777,17 +2977,19 @@ static void check_page(const struct genesis *g, const struct header *h, const st
     says("<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" "
          "content=\"width=device-width,initial-scale=1\"><meta "
          "http-equiv=\"Content-Security-Policy\" "
-         "content=\"default-src 'none'; style-src 'unsafe-inline'\"><title>Dossier of case "
-         "%s</title>"
-         "<style>",
-         hex);
+         "content=\"default-src 'none'; style-src 'unsafe-inline'\"><title>%s of case "
+         "%s</title><style>",
+         of_case ? "Dossier" : "Tradeline", hex);
     is_style();
-    set_currency(c->field[CASE_currency].n);
+    hold(of_case || page.edition >= 5, "that edition had no page of a tradeline");
+    set_currency(of_case ? c->field[CASE_currency].n : 840); /* Metro 2 has only dollars */
     read_events();
     says("/style></head><body><main>");
-    is_head(g, h, c, hex);
-    is_statement(c);
-    is_timeline();
+    (of_case ? is_head : is_tradeline_head)(g, h, c, hex);
+    if (of_case)
+        is_statement(c);
+    is_timeline(c);
+    says("%s", of_case ? "" : tradeline_limits);
     is_proof(g, h, c, base64);
     says("</main></body></html>\n");
     hold(page.left.len == 0, "the page has content that is not in the evidence");
@@ -2815,7 +3017,7 @@ static void verify_dossier(struct view file, struct genesis *g)
     struct view bytes = {evidence, read_base64(evidence, sizeof evidence, text, "the evidence")};
     claim = (struct claim){.found = false};
     struct header h = check_case(bytes, g, &claim);
-    hold(claim.kind == DOSSIER, "the evidence is not a dossier receipt");
+    hold(claim.kind >= DOSSIER, "the evidence is not a dossier receipt");
     check_page(g, &h, &claim, text);
     say_case(g, &h, &claim);
     say("page", "says what the evidence says, and nothing else");

@@ -5,6 +5,7 @@
 #include "entries/review.h"
 #include "lifecycle/known_since.h"
 #include "lifecycle/lifecycle.h"
+#include "lifecycle/trails.h"
 #include "run/policy_of.h"
 #include "timeline.h"
 
@@ -575,6 +576,8 @@ void tl_entry_effect(struct run *r, struct work *w, const struct tl_entry *e,
 static void take_effect(struct run *r, struct work *w, const struct tl_entry *e,
                         const union tl_body *body)
 {
+    const struct trail_before before = tl_trails_begin(w);
+
     if (e->type ==
         TL_ENTRY_RISK_BAND) { /* no fact of the debt: it moves no date and no other rule */
         w->c.risk = body->risk_band.band;
@@ -582,6 +585,7 @@ static void take_effect(struct run *r, struct work *w, const struct tl_entry *e,
         return;
     }
     tl_entry_effect(r, w, e, body);
+    tl_trails_entry(r, w, e, body, &before);
     if (e->type == TL_ENTRY_CONFIRMED) /* nor is this one: only what has waited goes on */
         return;
     (void)tl_person_follow(r, w); /* the debt may be new, open again, or in other hands */

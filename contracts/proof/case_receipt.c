@@ -25,7 +25,7 @@ static bool question_ok(enum tl_claim claim, uint16_t absent)
 
     if (claim == TL_CLAIM_TRADELINE)
         return tl_trail_pair_of(absent).furnisher < TL_MEMBERS_MAX &&
-               tl_trail_pair_of(absent).bureau < TL_MEMBERS_MAX;
+               tl_trail_pair_of(absent).bureau <= TL_TRAIL_OUTSIDE;
     if (claim != TL_CLAIM_ABSENCE)
         return absent == 0 && tl_name_of(&tl_claim_names, claim) != NULL;
     return info != NULL && info->about_case && !info->derived;

@@ -14,7 +14,7 @@ ROOT = os.path.abspath(sys.argv[1] if len(sys.argv) > 1 else os.path.join(os.pat
 
 FILE_LINES_MAX = 800
 # Must stand alone, whatever that costs: docs/internals/architecture.md.
-FILE_LINES = {"cli/verify/tally-verify.c": 3350}
+FILE_LINES = {"cli/verify/tally-verify.c": 3600}
 FUNCTION_LINES_MAX = 70
 TEXT_MAX = 72
 

@@ -136,6 +136,23 @@ static struct tl_json *record_of(const struct tl_case *c, const struct tl_genesi
     return record;
 }
 
+struct tl_json *tl_dossier_frame(const struct tl_case_facts *facts, const struct tl_genesis *names,
+                                 const struct tl_genesis_file *genesis)
+{
+    struct tl_json *leaves = tl_json_array();
+    struct tl_json *model =
+        TL_OBJECT(TL_INT("dossier", 1), TL_BYTES("ledger", genesis->genesis.name),
+                  TL_TREE("case", tl_json_hex(tl_bytes(facts->case_id.b, TL_ID_BYTES))),
+                  TL_TREE("proof", proof_of(facts, names, genesis)));
+
+    add_leaves(leaves, facts, &genesis->genesis, names);
+    if (facts->found)
+        TL_SET(model, TL_TREE("record", record_of(&facts->c, names)),
+               TL_TREE("statement", tl_dossier_statement(&facts->c, leaves)));
+    tl_json_set(model, "leaves", leaves);
+    return model;
+}
+
 enum tl_status tl_dossier_make(struct tl_proven_dossier *dossier, struct tl_bytes evidence,
                                const struct tl_genesis_file *genesis, const char **why)
 {
@@ -145,24 +162,18 @@ enum tl_status tl_dossier_make(struct tl_proven_dossier *dossier, struct tl_byte
 
     *dossier = (struct tl_proven_dossier){};
     if (status == TL_OK && facts->claim != TL_CLAIM_DOSSIER) {
-        *why = "the evidence is not a dossier: it does not show every record";
+        *why = facts->claim == TL_CLAIM_TRADELINE
+                   ? "this is the proof of a tradeline; check it with `tally-verify dossier`"
+                   : "the evidence is not a dossier: it does not show every record";
         status = TL_ERR_PROOF;
     }
     if (status == TL_OK) {
         const struct tl_genesis names = tl_names_of_case(evidence, genesis);
-        struct tl_json *leaves = tl_json_array();
         char *json = NULL;
         size_t len = 0;
         FILE *to = tl_mem_stream(&json, &len);
 
-        add_leaves(leaves, facts, &genesis->genesis, &names);
-        dossier->model =
-            TL_OBJECT(TL_INT("dossier", 1), TL_BYTES("ledger", genesis->genesis.name),
-                      TL_TREE("case", tl_json_hex(tl_bytes(facts->case_id.b, TL_ID_BYTES))),
-                      TL_TREE("proof", proof_of(facts, &names, genesis)),
-                      TL_TREE("record", record_of(&facts->c, &names)),
-                      TL_TREE("statement", tl_dossier_statement(&facts->c, leaves)),
-                      TL_TREE("leaves", leaves));
+        dossier->model = tl_dossier_frame(facts, &names, genesis);
         tl_json_print(dossier->model, to);
         if (fclose(to) != 0)
             tl_mem_out();

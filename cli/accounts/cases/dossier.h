@@ -41,7 +41,11 @@ TL_MUST_USE enum tl_status tl_dossier_check(struct tl_proven_dossier *dossier, s
 TL_MUST_USE bool tl_dossier_json_agrees(const struct tl_proven_dossier *dossier,
                                         struct tl_bytes page, struct tl_bytes json);
 
-/* Renders a model.  The result ends with a terminator, and goes back by tl_proven_release. */
+/* The model of verified facts, which the caller frees.  `names` has every member of their time. */
+struct tl_json *tl_dossier_frame(const struct tl_case_facts *facts, const struct tl_genesis *names,
+                                 const struct tl_genesis_file *genesis);
+/* Renders a model, of a case or of a tradeline (tradeline_proof.h).  The result ends with a
+ * terminator, and goes back by tl_proven_release. */
 struct tl_bytes tl_dossier_page(const struct tl_json *model, struct tl_bytes evidence);
 /* The model's "statement": the case's proven totals, and what moved its balance.  `leaves` are rows
  * of tl_show_leaf, oldest first. */

@@ -179,11 +179,13 @@ static void post_entry(struct statement *s, const struct leaf *leaf)
 
     if (is(leaf, "AGREEMENT"))
         post(s, leaf, "Principal", stated(leaf));
+    else if (is(leaf, "BALANCE_BOUGHT"))
+        post(s, leaf, "Bought", stated(leaf));
     else if (is(leaf, "CHARGE"))
         post(s, leaf, "Charge", stated(leaf));
     else if (is(leaf, "ADJUSTMENT"))
         post(s, leaf, write_off ? "Written off" : "Adjustment", stated(leaf));
-    else if (is(leaf, "DISPUTE_RESOLVED") || is(leaf, "ACDV_RESPONSE"))
+    else if (is(leaf, "DISPUTE_RESOLVED") || is(leaf, "ACDV_RESPONSE") || is(leaf, "ACDV_ANSWER"))
         post(s, leaf, "Correction after a dispute", stated(leaf));
     else if (is_judgment(leaf))
         post_judgment(s, leaf);

@@ -1,5 +1,5 @@
-/* The page of a dossier: one file of HTML, no scripts, nothing fetched, good on
- * paper. */
+/* The page of a case's dossier or of a tradeline's proof: one file of HTML, no scripts, nothing
+ * fetched, good on paper. */
 #include "dossier.h"
 
 #include "tl/base64.h"
@@ -13,6 +13,7 @@
 struct page {
     FILE *to;
     const struct tl_json *model;
+    const struct tl_json *tradeline; /* NULL: the page is about a whole case */
     struct tl_currency currency;
 };
 
@@ -198,12 +199,15 @@ static void put_word(const struct page *p, const char *word)
 static void put_verdict(const struct page *p)
 {
     const struct tl_json *proof = tl_json_get(p->model, "proof");
+    const bool whole = !tl_json_get_bool(p->tradeline, "began_late") &&
+                       tl_json_get_int(p->tradeline, "omitted") == 0;
 
-    (void)fprintf(
-        p->to,
-        "<section class=\"verdict\"><strong>Proven: all %zu records of this case, and that "
-        "there are no others</strong><p>As of block %" PRId64 " of the ledger, ",
-        tl_json_count(tl_json_get(p->model, "leaves")), tl_json_get_int(proof, "height"));
+    (void)fprintf(p->to,
+                  "<section class=\"verdict\"><strong>Proven: %s%zu records of this %s%s</strong>"
+                  "<p>As of block %" PRId64 " of the ledger, ",
+                  whole ? "all " : "", tl_json_count(tl_json_get(p->model, "leaves")),
+                  p->tradeline != NULL ? "tradeline" : "case",
+                  whole ? ", and that there are no others" : "", tl_json_get_int(proof, "height"));
     put(p, TL_DATE((int32_t)(tl_json_get_int(proof, "time_ms") / 86400000)));
     put(p, ". Signed by ");
     put_names(p, tl_json_get(proof, "signers"));
@@ -261,6 +265,29 @@ static void put_head(const struct page *p)
     put_fact(p, "Held by", tl_json_get_str(record, "holder"));
     put(p, "</div>");
     put_beside_owed(p, record);
+}
+
+static void put_tradeline_head(const struct page *p)
+{
+    const char *bureau = tl_json_get_str(p->tradeline, "bureau");
+
+    put_in(p, "<header><span class=\"kicker\">Tradeline \xc2\xb7 ",
+           tl_json_get_str(p->model, "ledger"), "</span><h1>Case <code>");
+    put_in(p, "", tl_json_get_str(p->model, "case"), "</code></h1><p class=\"soft\">What ");
+    put_in(p, "", tl_json_get_str(p->tradeline, "furnisher"), " reported about this debt to ");
+    put_in(p, *bureau != '\0' ? "the credit bureau " : "credit bureaus outside the ledger", bureau,
+           ", and each dispute with its answer. A Metro 2 record in this file holds personal data "
+           "of everybody who owes the debt. Its dates are MMDDYYYY, and its amounts are whole "
+           "dollars.</p></header>");
+    put_verdict(p);
+    if (tl_json_get_bool(p->tradeline, "began_late"))
+        put(p, "<p class=\"warn\">This debt may have been reported before the ledger kept such "
+               "lists. Records from that time are not here.</p>");
+    if (tl_json_get_int(p->tradeline, "omitted") != 0)
+        (void)fprintf(
+            p->to,
+            "<p class=\"warn\">The list is full. Later records that are not here: %" PRId64 ".</p>",
+            tl_json_get_int(p->tradeline, "omitted"));
 }
 
 /* ---- the statement ---- */
@@ -344,9 +371,9 @@ static bool is_hex(const char *text)
 /* Codes, places in lists and templates: a person could only wonder. */
 static bool is_for_programs(const char *key)
 {
-    static const char *const hidden[] = {"about", "currency", "removed", "account_status",
-                                         "cycle", "marks",    "part",    "template",
-                                         "tier",  "version",  "zones"};
+    static const char *const hidden[] = {"about",    "currency", "removed", "account_status",
+                                         "bureaus",  "cycle",    "marks",   "part",
+                                         "template", "tier",     "version", "zones"};
 
     return TL_IS_AMONG(key, hidden);
 }
@@ -419,6 +446,48 @@ static void put_source(const struct page *p, const struct tl_json *row, bool ent
     }
 }
 
+/* What the contract found when it executed a report. */
+static void put_judgment(const struct page *p, const struct tl_json *row)
+{
+    const int64_t violations = tl_json_get_int(row, "violations");
+
+    if (violations != 0)
+        (void)fprintf(p->to,
+                      "<p><span class=\"warn\">Not allowed.</span> Violations of the policy or the "
+                      "law that the ledger found in this report: %" PRId64 ".",
+                      violations);
+    else if (*tl_json_get_str(row, "eligible_on") == '\0')
+        put(p, "<p>The ledger found no violation in this report, <span class=\"warn\">but reports "
+               "began before the policy permitted them.</span>");
+    else
+        put_in(p, "<p>Allowed. The policy has permitted reports since ",
+               tl_json_get_str(row, "eligible_on"),
+               ", and the ledger found no violation of the law in this one.");
+    put_in(p, " Policy <span class=\"hash\">", tl_json_get_str(row, "policy"), "</span></p>");
+}
+
+static void put_metro2(const struct page *p, const struct tl_json *row)
+{
+    const struct tl_json *fields = tl_json_get(row, "record_fields");
+
+    put_in(p,
+           "<p>The ledger has this SHA-256 of a salt and the Metro 2 record: <span class=\"hash\">",
+           tl_json_get_str(row, "record_hash"), "</span></p>");
+    if (fields == NULL) {
+        put(p, "<p>The record itself is not in this file.</p>");
+        return;
+    }
+    put_in(p, "<p><a download=\"record.bin\" href=\"data:application/x-metro2;base64,",
+           tl_json_get_str(row, "salted_record"),
+           "\">The salt of 32 bytes, and the record</a></p>");
+    put(p, tl_json_count(fields) != 0 ? "<pre>" : "");
+    TL_EACH_ITEM (field, fields) {
+        put_in(p, "", tl_json_get_str(field, "label"), ": ");
+        put_in(p, "", tl_json_get_str(field, "value"), "\n");
+    }
+    put(p, tl_json_count(fields) != 0 ? "</pre>" : "");
+}
+
 static void put_leaf(const struct page *p, const struct tl_json *row)
 {
     bool entry = strcmp(tl_json_get_str(row, "kind"), "entry") == 0;
@@ -436,7 +505,12 @@ static void put_leaf(const struct page *p, const struct tl_json *row)
             put_detail(&details, member.key, member.value);
     put(p, details.count == 0 ? "" : "<br>");
     put_source(p, row, entry);
-    put(p, "</p></div></li>");
+    put(p, "</p>");
+    if (tl_json_get(row, "violations") != NULL)
+        put_judgment(p, row);
+    if (tl_json_get(row, "record_hash") != NULL)
+        put_metro2(p, row);
+    put(p, "</div></li>");
 }
 
 /* Such a leaf only reminds members of their work. */
@@ -504,18 +578,31 @@ static void put_base64(const struct page *p, struct tl_bytes bytes)
     tl_mem_free(out.ptr);
 }
 
+static const char tradeline_limits[] =
+    "<section id=\"limits\"><h2>What this file does not prove</h2><p>It does not prove that the "
+    "debt is owed, or that a reported fact is true. The ledger judged each report by the facts and "
+    "the rules of law that its members had recorded by then. Checking those judgments again takes "
+    "an audit of the whole ledger.</p><p>It does not show what a bureau told lenders, what other "
+    "furnishers or bureaus did, or what was sent without a record on the ledger. Of a bureau "
+    "outside the ledger it has only what the furnisher recorded. The words and documents of a "
+    "dispute are not in it.</p></section>";
+
 static void put_proof(const struct page *p, struct tl_bytes evidence)
 {
     put(p, "<section id=\"proof\"><h2>Proof</h2><p>The ledger only grows. Its members signed the "
-           "block below, which stands for every record above, for their number and for what is "
-           "owed, so no one of them can change, add or leave out a record. Entries without effect, "
-           "made before the debt was on the ledger or put off by it, are not part of the case."
-           "</p>");
+           "block below, which stands for every record above");
+    put(p, p->tradeline != NULL
+               ? " and for their list, so no one of them can change, add or leave out a record. "
+                 "Entries that were refused are not on the list.</p>"
+               : ", for their number and for what is owed, so no one of them can change, add or "
+                 "leave out a record. Entries without effect, made before the debt was on the "
+                 "ledger or put off by it, are not part of the case.</p>");
     put_roots(p);
     put(p, "<p>This page is made of the evidence it carries, to the byte. Whoever has the ledger's "
-           "genesis file can check both, with no network and no one's help:</p><pre>"
-           "tally case dossier --verify dossier.html --genesis genesis.tally\n"
-           "tally-verify dossier dossier.html --genesis genesis.tally</pre>"
+           "genesis file can check both, with no network and no one's help:</p><pre>");
+    if (p->tradeline == NULL)
+        put(p, "tally case dossier --verify dossier.html --genesis genesis.tally\n");
+    put(p, "tally-verify dossier dossier.html --genesis genesis.tally</pre>"
            "<p>Take the genesis file from somebody you trust, not from who gave you this page, and "
            "compare its chain id.</p>");
     put(p, "<p><a class=\"evidence\" download=\"dossier.receipt\" " TL_DOSSIER_EVIDENCE_MARK);
@@ -545,20 +632,30 @@ struct tl_bytes tl_dossier_page(const struct tl_json *model, struct tl_bytes evi
     size_t len = 0;
     struct page p = {.to = tl_mem_stream(&text, &len),
                      .model = model,
-                     .currency.decimals = (uint32_t)tl_json_get_int(statement, "decimals")};
+                     .tradeline = tl_json_get(model, "tradeline"),
+                     .currency = {.code = "USD", .decimals = 2}}; /* as Metro 2 has it */
 
-    TL_COPY(p.currency.code, tl_json_get_str(statement, "currency_code"));
+    if (p.tradeline == NULL) {
+        p.currency.decimals = (uint32_t)tl_json_get_int(statement, "decimals");
+        TL_COPY(p.currency.code, tl_json_get_str(statement, "currency_code"));
+    }
     put(&p, "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><meta "
             "name=\"viewport\" content=\"width=device-width,initial-scale=1\"><meta "
             "http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src "
             "'unsafe-inline'\"><title>");
-    put_in(&p, "Dossier of case ", tl_json_get_str(model, "case"), "</title><style>");
+    put_in(&p, p.tradeline != NULL ? "Tradeline of case " : "Dossier of case ",
+           tl_json_get_str(model, "case"), "</title><style>");
     put(&p, style);
     put(&p, style_narrow_and_paper);
     put(&p, TL_DOSSIER_EDITION_MARK "</head><body><main>");
-    put_head(&p);
-    put_statement(&p);
+    if (p.tradeline != NULL) {
+        put_tradeline_head(&p);
+    } else {
+        put_head(&p);
+        put_statement(&p);
+    }
     put_timeline(&p);
+    put(&p, p.tradeline != NULL ? tradeline_limits : "");
     put_proof(&p, evidence);
     put(&p, "</main></body></html>\n");
     if (fflush(p.to) != 0)

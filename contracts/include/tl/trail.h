@@ -28,6 +28,9 @@
 TL_DECLARE_RECORD(tl_trail_step, TL_TRAIL_STEP_FIELDS)
 TL_DECLARE_RECORD(tl_trail, TL_TRAIL_FIELDS)
 
+/* In place of a bureau: all that are no members.  The furnisher records what these do. */
+#define TL_TRAIL_OUTSIDE TL_MEMBERS_MAX
+
 /* The two members of a tradeline, by their places. */
 struct tl_trail_pair {
     uint8_t furnisher;
