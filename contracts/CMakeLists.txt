@@ -29,11 +29,11 @@ tl_room(tl_contracts PURE
             lifecycle/personal_data.c lifecycle/placement.c lifecycle/promises.c lifecycle/relief.c
             lifecycle/confirmation.c lifecycle/started_payments.c
             lifecycle/returned.c lifecycle/score.c lifecycle/stages.c lifecycle/tradelines.c
-            lifecycle/trails.c lifecycle/choices.c lifecycle/offers.c lifecycle/shifts.c
+            lifecycle/trails.c lifecycle/choices.c lifecycle/lines.c lifecycle/offers.c lifecycle/shifts.c
             lifecycle/deliveries.c
             lifecycle/documents.c lifecycle/known_since.c lifecycle/protections.c
             # what each kind of entry does
-            entries/agreement.c entries/blocks.c entries/debits.c entries/disputes.c entries/given.c entries/inherit.c
+            entries/acdv.c entries/agreement.c entries/blocks.c entries/debits.c entries/disputes.c entries/given.c entries/inherit.c
             entries/law_effects.c entries/forwarding.c entries/legal.c entries/payments.c entries/person.c entries/reach.c
             entries/bought.c entries/sale.c entries/spoken.c entries/taken_over.c entries/open_items.c entries/undo.c
             entries/person_effects.c entries/person_ties.c entries/report_answer.c

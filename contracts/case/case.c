@@ -6,6 +6,7 @@
 #include "tl/experiment.h"
 #include "tl/hash.h"
 #include "tl/law.h"
+#include "tl/tradeline.h"
 
 #include <stdckdint.h>
 #include <string.h>
@@ -100,7 +101,7 @@ const char *tl_case_fault_with(const struct tl_case *c, uint32_t disputed)
         return "a case's balance does not equal its charges minus its payments";
     if (!terms_ok(c))
         return "a case's installments, interest or commission are inconsistent";
-    if (c->holds != (c->manual_holds | c->fact_holds | disputed))
+    if (c->holds != (c->manual_holds | c->fact_holds | disputed | tl_tradeline_fraud_hold(c)))
         return "a case's holds do not match their causes";
     if (tl_case_ended(c) && (c->placement != TL_PLACEMENT_NONE || c->deal != TL_DEAL_NONE))
         return "a closed case is still placed or in a payment arrangement";

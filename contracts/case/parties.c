@@ -4,6 +4,21 @@
 #include "tl/mandate.h"
 #include "tl/tradeline.h"
 
+/* From rules 18 on, a bureau that had a tradeline still reads its end, and its disputes. */
+static uint32_t bureaus_told(const struct tl_case *c)
+{
+    struct tl_list facets = c->facets;
+    struct tl_furnished_line line;
+    struct tl_facet facet;
+    uint32_t told = 0;
+
+    if (c->furnished_on == TL_DATE_NONE || !tl_list_next(&facets, &tl_facet_record, &facet))
+        return 0;
+    while (tl_list_next(&facet.lines, &tl_furnished_line_record, &line))
+        told |= line.got;
+    return told;
+}
+
 uint32_t tl_case_parties(const struct tl_case *c, uint32_t bureaus)
 {
     uint32_t parties = tl_host_bit(c->owner) | tl_host_bit(c->holder) | tl_tradeline_parties(c) |
@@ -13,5 +28,5 @@ uint32_t tl_case_parties(const struct tl_case *c, uint32_t bureaus)
         parties |= tl_host_bit(c->agency);
     if (c->for_sale || c->stage == TL_STAGE_SOLD)
         parties |= tl_host_bit(c->sale_to);
-    return c->reporting == TL_REPORTING_FURNISHED ? parties | bureaus : parties;
+    return parties | (c->reporting == TL_REPORTING_FURNISHED ? bureaus : bureaus & bureaus_told(c));
 }

@@ -1,6 +1,7 @@
 /* Each entry goes to the function that does it; and how a case begins. */
 #include "balance/balance.h"
 #include "engine.h"
+#include "entries/acdv.h"
 #include "entries/entries.h"
 #include "entries/review.h"
 #include "lifecycle/known_since.h"
@@ -394,6 +395,10 @@ static const struct family {
 static void dispatch(struct run *r, struct work *w, const struct tl_entry *e,
                      const union tl_body *b)
 {
+    if (tl_acdv_takes(r, w, e, b)) {
+        tl_apply_acdv(r, w, e, b);
+        return;
+    }
     if (apply_single(r, w, e, b))
         return;
     for (size_t i = 0; i < sizeof families / sizeof families[0]; i++) {

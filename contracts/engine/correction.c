@@ -8,6 +8,7 @@
 #include "timeline.h"
 
 #include "tl/check.h"
+#include "tl/tradeline.h"
 
 #define CITATION "recalculated with all entries in the order of their dates"
 
@@ -22,7 +23,7 @@ static bool same_course(const struct work *a, const struct work *b)
 static uint32_t money_holds(const struct work *w, uint32_t manual)
 {
     const uint32_t classes = 1u << TL_CLASS_INTEREST | 1u << TL_CLASS_FEE;
-    uint32_t holds = manual | w->c.fact_holds;
+    uint32_t holds = manual | w->c.fact_holds | tl_tradeline_fraud_hold(&w->c);
 
     for (uint32_t i = 0; i < w->c.disputes.count; i++)
         holds |= 1u << w->dispute[i].hold;

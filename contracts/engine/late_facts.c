@@ -254,7 +254,7 @@ static void step_learns(const struct work *w, struct tl_trace *s, const struct f
         s->paid_minor += paid;
         s->principal_minor -= paid;
     } else if (e->type == TL_ENTRY_ADJUSTMENT || e->type == TL_ENTRY_DISPUTE_RESOLVED ||
-               e->type == TL_ENTRY_CREDIT_MOVED) {
+               e->type == TL_ENTRY_ACDV_ANSWER || e->type == TL_ENTRY_CREDIT_MOVED) {
         if (adjusted > 0)
             s->principal_minor += adjusted;
         else

@@ -52,7 +52,8 @@ static bool is_weightless(const struct run *r, const struct work *w, uint16_t ty
         return !r->relaying;
     return tl_vault_entry(type) || type == TL_ENTRY_PERMIT_REQUEST ||
            type == TL_ENTRY_PERSON_MATCH || type == TL_ENTRY_DOCUMENT_ATTACHED ||
-           type == TL_ENTRY_DOCUMENT_WITHDRAWN || (contact && !steps_cost_money(w->policy));
+           type == TL_ENTRY_DOCUMENT_WITHDRAWN || type == TL_ENTRY_ACDV_DOCUMENT ||
+           type == TL_ENTRY_ACDV_TOLD || (contact && !steps_cost_money(w->policy));
 }
 
 /* These depend on other records as they were that day, so no rerun can repeat them. */

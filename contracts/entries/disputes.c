@@ -1,20 +1,24 @@
 /* Disputes, notices, and what bureaus are told. */
+#include "acdv.h"
 #include "balance/balance.h"
 #include "entries.h"
+#include "lifecycle/deliveries.h"
 #include "lifecycle/known_since.h"
 #include "lifecycle/lifecycle.h"
+#include "lifecycle/lines.h"
 
 #include "tl/check.h"
 #include "tl/fcra.h"
 #include "tl/hash.h"
 #include "tl/law.h"
 #include "tl/outlook.h"
+#include "tl/tradeline.h"
 
 #include <string.h>
 
 /* ---- disputes ---------------------------------------------------------- */
 
-static uint64_t dispute_name(struct tl_bytes name)
+uint64_t tl_dispute_name(struct tl_bytes name)
 {
     struct tl_hash hash;
 
@@ -24,7 +28,7 @@ static uint64_t dispute_name(struct tl_bytes name)
 
 const struct tl_open_dispute *tl_dispute_find(const struct work *w, struct tl_bytes name)
 {
-    uint64_t hash = dispute_name(name);
+    uint64_t hash = tl_dispute_name(name);
 
     for (uint32_t i = 0; i < w->c.disputes.count; i++) {
         if (w->dispute[i].name == hash)
@@ -84,9 +88,10 @@ static void dispute_add(struct run *r, struct work *w, const struct tl_entry *e,
 }
 
 /* The legal deadline stands, unless another member's delay leaves no time to meet it. */
-static int32_t grace_of(const struct run *r, const struct work *w, const struct tl_body_dispute *b)
+static int32_t grace_of(const struct run *r, const struct work *w, const struct tl_body_dispute *b,
+                        uint32_t answerer)
 {
-    const uint32_t duty = b->regime == TL_REGIME_FCBA ? w->c.owner : answerer_of(r, w, b);
+    const uint32_t duty = b->regime == TL_REGIME_FCBA ? w->c.owner : answerer;
 
     return tl_run_has(r, FIX_KNOWN_SINCE) && duty != r->author.member ? tl_grace_on(r)
                                                                       : TL_DATE_NONE;
@@ -108,34 +113,42 @@ static void bureau_grace(const struct run *r, const struct work *w, struct tl_op
                                   tl_law_dispute_due(w->policy, &w->c, &w->facets, &fresh, &rule));
 }
 
-void tl_dispute_open(struct run *r, struct work *w, const struct tl_entry *e,
-                     const struct tl_body_dispute *b)
+void tl_dispute_open_for(struct run *r, struct work *w, const struct tl_entry *e,
+                         const struct tl_body_dispute *b, uint32_t answerer)
 {
-    struct tl_open_dispute dispute = {dispute_name(b->dispute),
-                                      b->regime,
-                                      b->reason,
-                                      hold_of(w, e, b),
-                                      e->value_date,
-                                      r->entry_leaf,
-                                      false,
-                                      tl_run_has(r, FIX_DISPUTE_LAW) ? b->disputed_minor : 0,
-                                      TL_DATE_NONE,
-                                      answerer_of(r, w, b),
-                                      grace_of(r, w, b),
-                                      0,
-                                      false};
+    struct tl_open_dispute dispute = {.name = tl_dispute_name(b->dispute),
+                                      .regime = b->regime,
+                                      .reason = b->reason,
+                                      .hold = hold_of(w, e, b),
+                                      .opened_on = e->value_date,
+                                      .leaf = r->entry_leaf,
+                                      .disputed_minor =
+                                          tl_run_has(r, FIX_DISPUTE_LAW) ? b->disputed_minor : 0,
+                                      .statement_on = TL_DATE_NONE,
+                                      .answerer = answerer,
+                                      .grace_on = grace_of(r, w, b, answerer)};
 
     TL_CHECK(b->regime <= TL_REGIME_APPEAL);
     bureau_grace(r, w, &dispute);
+    if (tl_acdv_is(r, &dispute) && w->c.disputes.count < TL_CASE_DISPUTES_MAX) {
+        dispute.bureau = tl_member_bit(r->author.member) & r->bureaus;
+        tl_acdv_status(r, w, &dispute, TL_ACDV_OPEN);
+    }
     w->c.disputes_opened++;
     w->c.disputed_on = e->value_date;
     w->c.disputed_leaf = r->entry_leaf;
     dispute_add(r, w, e, &dispute);
 }
 
+void tl_dispute_open(struct run *r, struct work *w, const struct tl_entry *e,
+                     const struct tl_body_dispute *b)
+{
+    tl_dispute_open_for(r, w, e, b, answerer_of(r, w, b));
+}
+
 bool tl_dispute_acknowledge(struct work *w, struct tl_bytes name)
 {
-    uint64_t hash = dispute_name(name);
+    uint64_t hash = tl_dispute_name(name);
 
     for (uint32_t i = 0; i < w->c.disputes.count; i++) {
         if (w->dispute[i].name != hash)
@@ -282,29 +295,12 @@ bool tl_dispute_returned(struct run *r, struct work *w, const struct tl_entry *e
     return true;
 }
 
-void tl_dispute_resolve(struct run *r, struct work *w, const struct tl_entry *e,
-                        const struct tl_body_resolution *b)
+void tl_dispute_end(struct run *r, struct work *w, const struct tl_entry *e,
+                    const struct tl_body_resolution *b, const struct tl_open_dispute *dispute)
 {
-    TL_CHECK(b->outcome <= TL_OUTCOME_WITHDRAWN && b->corrected_minor >= 0);
     struct why why =
         tl_why_entry(r, w->c.floor_on, "engine.resolution", "an answered dispute lifts its hold");
-    const struct tl_open_dispute *dispute = tl_dispute_meant(w, b->dispute);
 
-    /* Both parties may record one end: the second ends no other dispute, and corrects nothing. */
-    if (dispute == NULL && b->dispute.len != 0) {
-        tl_finding(r, w, TL_DECISION_ALERT, e->type, "no dispute of that name is open");
-        return;
-    }
-    if (unverified(w, e, b, dispute)) {
-        tl_finding(r, w, TL_DECISION_ALERT, e->type,
-                   "the dispute rests until the debt is verified");
-        return;
-    }
-    if (first_of_all(r, w, e, dispute)) {
-        tl_finding(r, w, TL_DECISION_ALERT, e->type,
-                   "no repeat: nothing like it was answered before, the dispute stays open");
-        return;
-    }
     if (tl_run_has(r, FIX_DISPUTE_LAW) && dispute != NULL)
         note_answer(w, e, b, dispute);
     w->c.resolved_on = e->value_date;
@@ -328,6 +324,47 @@ void tl_dispute_resolve(struct run *r, struct work *w, const struct tl_entry *e,
     tl_stage_resume(r, w, &why);
     if (b->corrected_minor != 0)
         tl_case_settle(r, w, &why);
+}
+
+/* An entry without a name means a bureau's dispute only if no other is open. */
+static const struct tl_open_dispute *ordinary_first(const struct run *r, const struct work *w,
+                                                    struct tl_bytes name)
+{
+    const struct tl_open_dispute *meant = tl_dispute_meant(w, name);
+
+    for (uint32_t i = 0; i < w->c.disputes.count && tl_acdv_is(r, meant); i++) {
+        if (!tl_acdv_is(r, &w->dispute[i]) && (name.len == 0 || w->dispute[i].name == meant->name))
+            meant = &w->dispute[i];
+    }
+    return meant;
+}
+
+void tl_dispute_resolve(struct run *r, struct work *w, const struct tl_entry *e,
+                        const struct tl_body_resolution *b)
+{
+    const struct tl_open_dispute *dispute = ordinary_first(r, w, b->dispute);
+
+    TL_CHECK(b->outcome <= TL_OUTCOME_WITHDRAWN && b->corrected_minor >= 0);
+    if (tl_acdv_is(r, dispute)) {
+        tl_acdv_resolve(r, w, e, b, dispute);
+        return;
+    }
+    /* Both parties may record one end: the second ends no other dispute, and corrects nothing. */
+    if (dispute == NULL && b->dispute.len != 0) {
+        tl_finding(r, w, TL_DECISION_ALERT, e->type, "no dispute of that name is open");
+        return;
+    }
+    if (unverified(w, e, b, dispute)) {
+        tl_finding(r, w, TL_DECISION_ALERT, e->type,
+                   "the dispute rests until the debt is verified");
+        return;
+    }
+    if (first_of_all(r, w, e, dispute)) {
+        tl_finding(r, w, TL_DECISION_ALERT, e->type,
+                   "no repeat: nothing like it was answered before, the dispute stays open");
+        return;
+    }
+    tl_dispute_end(r, w, e, b, dispute);
 }
 
 /* ---- notices and reporting --------------------------------------------- */
@@ -376,6 +413,12 @@ static void note_negative(const struct run *r, struct work *w, const struct tl_e
 void tl_apply_furnished(struct run *r, struct work *w, const struct tl_entry *e,
                         const struct tl_body_furnished *b)
 {
+    bool unpaid;
+
+    if (!tl_line_admits(r, w, e))
+        return;
+    unpaid = tl_line_reported(r, w, tl_report_bureaus(r, b->bureaus),
+                              tl_tradeline_status_paid(b->account_status));
     if (w->c.reporting == TL_REPORTING_NONE)
         tl_finding(r, w, TL_DECISION_VIOLATION, e->type, "furnished before it was eligible");
     if (w->facets.f.furnisher != UINT8_MAX && w->facets.f.furnisher != r->author.member)
@@ -387,6 +430,6 @@ void tl_apply_furnished(struct run *r, struct work *w, const struct tl_entry *e,
     w->c.furnished_on = e->value_date;
     w->c.furnished_minor = b->balance_minor;
     w->c.account_status = b->account_status;
-    tl_tradeline_reported(r, w, b->account_status);
+    tl_tradeline_reported(r, w, unpaid ? 0 : b->account_status);
     tl_vault_furnished(r, w, b->bureaus);
 }

@@ -16,6 +16,7 @@
 #include "balance/balance.h"
 #include "entries.h"
 #include "lifecycle/lifecycle.h"
+#include "lifecycle/lines.h"
 
 #include "tl/check.h"
 #include "tl/law.h"
@@ -119,6 +120,12 @@ static void disputes_inherit(const struct run *r, struct work *w, const struct t
     w->c.disputed_on = old->disputed_on;
     w->c.disputed_leaf = r->entry_leaf;
     for (uint32_t i = 0; tl_list_next(&list, &tl_open_dispute_record, &w->dispute[i]); i++) {
+        /* The seller still answers the bureau.  The buyer learns only that the debt is disputed. */
+        if (tl_acdv_is(r, &w->dispute[i])) {
+            w->dispute[i].regime = TL_REGIME_CONTRACT;
+            w->dispute[i].bureau = 0;
+            w->dispute[i].lapsed = false;
+        }
         w->dispute[i].leaf = r->entry_leaf;
         w->dispute[i].answerer = w->c.owner;
     }
@@ -155,6 +162,9 @@ void tl_case_inherit(struct run *r, struct work *w, const struct tl_case *old)
     c->deceased_on = old->deceased_on;
     c->idtheft_on = old->idtheft_on;
     c->idtheft_by = old->idtheft_by;
+    c->barred = old->barred != 0 ? UINT32_MAX : 0;
+    c->fraud_by = old->fraud_by;
+    c->fraud_on = old->fraud_on;
     c->trafficking_by = old->trafficking_by;
     c->sue_until_on = old->sue_until_on;
     facets_inherit(r, w, old);

@@ -1,8 +1,11 @@
 /* What the entries of tl/law_entries.h do, by type. */
+#include "acdv.h"
 #include "balance/balance.h"
 #include "entries.h"
+#include "lifecycle/deliveries.h"
 #include "lifecycle/known_since.h"
 #include "lifecycle/lifecycle.h"
+#include "lifecycle/lines.h"
 
 #include "tl/check.h"
 #include "tl/genesis_schema.h"
@@ -129,46 +132,50 @@ static void acknowledged(struct run *r, struct work *w, const struct tl_entry *e
 }
 
 /* 15 USC 1681i(a)(1)(B), 1681s-2(a)(8)(E)(iii): more time, if it comes within the first. */
+bool tl_dispute_extend(struct run *r, struct work *w, const struct tl_entry *e,
+                       const struct tl_open_dispute *dispute)
+{
+    const enum tl_law rule = dispute->regime == TL_REGIME_FCRA_ACDV ? TL_LAW_FC_09 : TL_LAW_FC_08;
+    const int64_t days = tl_law_number(w->policy, &w->c, rule, 0, dispute->opened_on);
+
+    if ((int64_t)e->value_date - dispute->opened_on > tl_law_answer_days(w->facets.fixes, days)) {
+        tl_finding(r, w, TL_DECISION_ALERT, e->type, "sent when the time to answer was over");
+        return false;
+    }
+    w->dispute[dispute - w->dispute].extended = true;
+    tl_holds_gather(w);
+    return true;
+}
+
 static void informed(struct run *r, struct work *w, const struct tl_entry *e,
                      const union tl_body *b)
 {
     const struct tl_open_dispute *dispute = tl_dispute_find(w, b->dispute_ref.dispute);
-    enum tl_law rule = TL_LAW_FC_08;
-    int64_t days;
 
-    if (dispute != NULL && dispute->regime == TL_REGIME_FCRA_ACDV)
-        rule = TL_LAW_FC_09;
-    else if (dispute == NULL || dispute->regime != TL_REGIME_FCRA_DIRECT) {
+    if (dispute != NULL &&
+        (dispute->regime == TL_REGIME_FCRA_ACDV || dispute->regime == TL_REGIME_FCRA_DIRECT))
+        (void)tl_dispute_extend(r, w, e, dispute);
+    else
         tl_finding(r, w, TL_DECISION_ALERT, e->type, "no dispute about a report has that name");
-        return;
-    }
-    days = tl_law_number(w->policy, &w->c, rule, 0, dispute->opened_on);
-    if ((int64_t)e->value_date - dispute->opened_on > tl_law_answer_days(w->facets.fixes, days)) {
-        tl_finding(r, w, TL_DECISION_ALERT, e->type, "sent when the time to answer was over");
-        return;
-    }
-    w->dispute[dispute - w->dispute].extended = true;
-    tl_holds_gather(w);
 }
 
 /* 15 USC 1681i(a)(2)(A): the furnisher hears of it the day it is on the ledger, before the end
  * of a period of business days that begins on the day the bureau did: that one is the first. */
-static void acdv_request(struct run *r, struct work *w, const struct tl_entry *e,
-                         const union tl_body *b)
+void tl_acdv_judge_delay(struct run *r, struct work *w, const struct tl_entry *e)
 {
     int32_t before = e->value_date - (tl_run_has(r, FIX_DISPUTE_LAW) ? 1 : 0);
     int32_t last = business_term(w, e, TL_LAW_FC_16, 0, before);
 
     if (last != TL_DATE_NONE && r->clock.closed_on + 1 > last)
         tl_law_broken(r, w, e, TL_LAW_FC_16);
-    open_as(r, w, e, b->acdv.control, TL_REGIME_FCRA_ACDV);
 }
 
-static void unfurnish(struct work *w)
+/* From rules 18 on, acdv.c takes the request and the response. */
+static void acdv_request(struct run *r, struct work *w, const struct tl_entry *e,
+                         const union tl_body *b)
 {
-    w->c.reporting = TL_REPORTING_NONE;
-    tl_work_facets(w)->f.furnisher = UINT8_MAX;
-    w->facets.f.stale_on = TL_DATE_NONE;
+    tl_acdv_judge_delay(r, w, e);
+    open_as(r, w, e, b->acdv.control, TL_REGIME_FCRA_ACDV);
 }
 
 static void acdv_response(struct run *r, struct work *w, const struct tl_entry *e,
@@ -186,7 +193,7 @@ static void acdv_response(struct run *r, struct work *w, const struct tl_entry *
     }
     tl_dispute_resolve(r, w, e, &body);
     if (answer->outcome >= TL_ACDV_DELETE)
-        unfurnish(w);
+        tl_line_unfurnish(w);
 }
 
 /* ---- holds -------------------------------------------------------------- */
@@ -472,11 +479,13 @@ static void corrected(struct run *r, struct work *w, const struct tl_entry *e,
 
 static void deleted(struct run *r, struct work *w, const struct tl_entry *e, const union tl_body *b)
 {
-    bool stood = tl_tradeline_deleted(r, w);
+    bool stood;
 
-    (void)b;
+    if (tl_line_deleted(r, w, tl_report_bureaus(r, b->furnish_delete.bureaus)))
+        return; /* it stands until the last bureau has the deletion */
+    stood = tl_tradeline_deleted(r, w);
     if (w->c.reporting == TL_REPORTING_FURNISHED && w->facets.f.furnisher == r->author.member)
-        unfurnish(w);
+        tl_line_unfurnish(w);
     else if (!stood)
         tl_finding(r, w, TL_DECISION_ALERT, e->type, "this member had not furnished it");
 }
@@ -584,8 +593,8 @@ static void note_stale(const struct run *r, struct work *w, int32_t on)
     int64_t owed = tl_case_balance(&w->c) + tl_case_pending(&w->c, w->on);
     bool theft =
         tl_run_has(r, FIX_TRADELINES) && (w->c.fact_holds >> TL_HOLD_FRAUD_INVESTIGATION & 1u) != 0;
-    bool stale =
-        w->c.reporting == TL_REPORTING_FURNISHED && (w->c.furnished_minor != owed || theft);
+    bool stale = w->c.reporting == TL_REPORTING_FURNISHED &&
+                 (w->c.furnished_minor != owed || theft || tl_line_owes_correction(w));
 
     if (stale == (w->facets.f.stale_on != TL_DATE_NONE))
         return;

@@ -5,6 +5,7 @@
 #include "balance/balance.h"
 #include "entries.h"
 #include "lifecycle/lifecycle.h"
+#include "lifecycle/lines.h"
 #include "refunds.h"
 #include "review.h"
 
@@ -92,12 +93,14 @@ static bool opened_dispute(const struct undone *u)
            !decides_bankruptcy(u);
 }
 
-static const char *obstacle(const struct work *w, const struct undone *u)
+static const char *obstacle(const struct run *r, const struct work *w, const struct undone *u)
 {
     const bool discharged = guards_have(tl_guards_of(w, u->debtor), TL_HOLD_DISCHARGED);
 
     if (opened_dispute(u) && dispute_of(w, u->leaf) == NULL)
         return "the dispute is answered already";
+    if (opened_dispute(u) && tl_acdv_is(r, dispute_of(w, u->leaf)))
+        return "a bureau's dispute ends only with the furnisher's answer";
     if (u->review.closed.count != 0 && w->c.disputes.count == TL_CASE_DISPUTES_MAX)
         return "too many disputes are open to take this one up again";
     if (discharged && (u->guard == TL_HOLD_BANKRUPTCY_STAY || u->review.lowered_minor > 0))
@@ -136,7 +139,8 @@ static void answer_undo(struct run *r, struct work *w, const struct tl_entry *e,
     tl_case_settle(r, w, why);
     if (u->review.lowered_minor > 0 && w->c.disputes_upheld > 0)
         w->c.disputes_upheld--;
-    tl_dispute_reopen(r, w, e, dispute);
+    if (!tl_acdv_is(r, &dispute)) /* the bureau has the answer, and has told the consumer */
+        tl_dispute_reopen(r, w, e, dispute);
 }
 
 static void undo_fact(struct run *r, struct work *w, const struct tl_entry *e,
@@ -206,7 +210,7 @@ static const char *overrule(struct run *r, struct work *w, const struct tl_entry
     }
     if (u->e.type == TL_ENTRY_ADJUSTMENT || u->e.type == TL_ENTRY_JUDGMENT)
         return undo_lowering(r, w, u, why);
-    fault = obstacle(w, u);
+    fault = obstacle(r, w, u);
     if (fault == NULL)
         undo_fact(r, w, e, u, why);
     return fault;

@@ -1,5 +1,6 @@
 /* Which entries of other members the owner is asked to review, and what is kept to undo them. */
 #include "review.h"
+#include "lifecycle/lines.h"
 
 #include "entries.h"
 #include "lifecycle/lifecycle.h"
@@ -144,7 +145,8 @@ static bool is_routine(uint16_t type)
         TL_ENTRY_FURNISHED,        TL_ENTRY_FURNISH_CORRECT,     TL_ENTRY_FURNISH_DELETE,
         TL_ENTRY_CONTACT_ATTEMPT,  TL_ENTRY_CONTACT_INBOUND,     TL_ENTRY_DELIVERY_RESULT,
         TL_ENTRY_ZONES_FOUND,      TL_ENTRY_DEBIT_NOTICE,        TL_ENTRY_RECORD,
-        TL_ENTRY_DEBT_SALE_DECLINE};
+        TL_ENTRY_DEBT_SALE_DECLINE,
+        TL_ENTRY_ACDV_OPENED,      TL_ENTRY_ACDV_DOCUMENT,       TL_ENTRY_ACDV_TOLD};
 
     for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
         if (types[i] == type)
@@ -171,6 +173,10 @@ static bool is_weighty(const struct tl_entry *e, const union tl_body *b)
     if (e->type == TL_ENTRY_HOLD_SET)
         return b->hold.hold != TL_HOLD_MANUAL && b->hold.hold != TL_HOLD_HARDSHIP &&
                b->hold.hold != TL_HOLD_DISPUTE;
+    if (e->type == TL_ENTRY_TRADELINE_CERTIFIED)
+        return b->certified.not_fraud;
+    if (e->type == TL_ENTRY_ACDV_ANSWER)
+        return b->acdv_result.outcome == TL_ACDV_DELETE_FRAUD;
     return decides_bankruptcy(e->type) || e->type == TL_ENTRY_REFUND_PAID ||
            e->type == TL_ENTRY_VAULT_PUT;
 }
@@ -222,6 +228,13 @@ static const struct tl_open_dispute *dispute_closed(const struct work *w,
     while (at < w->c.disputes.count && w->dispute[at].leaf == before->dispute[at].leaf)
         at++;
     return &before->dispute[at];
+}
+
+/* A bureau's dispute is between the bureau and the furnisher, and the owner has no say in it. */
+static bool opens_for_bureau(const struct run *r, const struct work *w,
+                             const struct review_before *before)
+{
+    return w->c.disputes.count > before->disputes && tl_acdv_is(r, &w->dispute[before->disputes]);
 }
 
 /* Service that is over protects nobody, but has lowered the interest. */
@@ -313,6 +326,11 @@ static bool review(struct run *r, struct work *w, const struct tl_entry *e, cons
         return false;
     if (!before->holder && (is_routine(e->type) || (moves_payment(e->type) && !paid)))
         return false;
+    if (opens_for_bureau(r, w, before))
+        return false;
+    /* Of an answer to a bureau, the owner can undo only what it took off the balance. */
+    if (tl_acdv_is(r, closed) && net_today(r, w) >= before->net_minor)
+        closed = NULL;
     if (closed != NULL)
         tl_list_add(&one.closed, &room, &tl_open_dispute_record, closed);
     if (closed != NULL || restated)

@@ -1,5 +1,6 @@
 /* Suing, placing, selling, furnishing, charging and debiting. */
 #include "judge.h"
+#include "late_fixes.h"
 #include "money/lesser.h"
 
 #include "tl/debt_facts.h"
@@ -110,6 +111,9 @@ bool tl_breaks_held_by_policy(const struct law_view *v)
 
     if (returns(v))
         return false;
+    if ((v->facets->fixes & TL_LAW_FIX_THEFT) != 0 && law_held(v, TL_HOLD_IDTHEFT_BLOCK) &&
+        (v->act->kind == TL_ACT_DEBIT || (v->act->kind == TL_ACT_CONTACT && law_collects(v))))
+        return true;
     asked.holds = v->holds & ~holds_passed(v);
     if ((holds_passed(v) & 1u << TL_HOLD_MANUAL) != 0) /* being set aside is such a pause */
         asked.aside = TL_ASIDE_NONE;

@@ -6,5 +6,7 @@
 #define TL_LAW_FIX_CHARGE_OFF (1u << 4)
 /* Contacts on a joint debt are always counted: a debtor's own state may have a cap. */
 #define TL_LAW_FIX_JOINT (1u << 5)
+/* A block for identity theft stops debits and demands, whatever the policy says. */
+#define TL_LAW_FIX_THEFT (1u << 12)
 
 #endif

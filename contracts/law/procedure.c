@@ -5,6 +5,7 @@
 #include "judge.h"
 
 #include "tl/listing.h"
+#include "tl/tradeline.h"
 
 /* Whether the balance may have fallen since that day in a way that the movements do not show. */
 static bool fell_unseen(const struct tl_case *c, int32_t on)
@@ -70,7 +71,7 @@ bool tl_breaks_not_released(const struct law_view *v)
 
 bool tl_breaks_not_eligible(const struct law_view *v)
 {
-    return v->c->reporting == TL_REPORTING_NONE ||
+    return v->c->reporting == TL_REPORTING_NONE || tl_tradeline_barred(v->c, v->act->member) ||
            (v->f->furnisher != UINT8_MAX && v->f->furnisher != v->act->member);
 }
 

@@ -150,7 +150,8 @@ static int32_t loss_due(const struct term *t)
 {
     int32_t notice = t->c->bankruptcy_on;
     int32_t bankrupt = after(notice, figure(t, TL_LAW_US_18, 0, notice));
-    int32_t fraud = after(t->c->idtheft_on, figure(t, TL_LAW_US_18, 1, t->c->idtheft_on));
+    int32_t known = sooner(t->c->idtheft_on, t->c->fraud_by != 0 ? t->c->fraud_on : TL_DATE_NONE);
+    int32_t fraud = after(known, figure(t, TL_LAW_US_18, 1, known));
 
     if (!to_be_charged_off(t->c))
         return TL_DATE_NONE;

@@ -4,6 +4,7 @@
 #include "tl/check.h"
 #include "tl/genesis_schema.h"
 #include "tl/law.h"
+#include "tl/tradeline.h"
 
 #include <string.h>
 
@@ -12,7 +13,7 @@ void tl_holds_gather(struct work *w)
     struct tl_buf buf = tl_buf_by(w->rules, w->disputed, sizeof w->disputed);
     struct tl_list open = {TL_BYTES_NONE, 0};
 
-    w->c.holds = w->c.manual_holds | w->c.fact_holds;
+    w->c.holds = w->c.manual_holds | w->c.fact_holds | tl_tradeline_fraud_hold(&w->c);
     for (uint32_t i = 0; i < w->c.disputes.count; i++) {
         w->c.holds |= 1u << w->dispute[i].hold;
         tl_list_add(&open, &buf, &tl_open_dispute_record, &w->dispute[i]);

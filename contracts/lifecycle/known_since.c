@@ -5,6 +5,7 @@
 #include "protections.h"
 
 #include "tl/check.h"
+#include "tl/tradeline.h"
 
 #include <string.h>
 
@@ -81,7 +82,8 @@ static const struct field {
               AT(OF_DEALING, tl_dealing, others_until_on, FORM_VALUE),
               AT(OF_DEALING, tl_dealing, agreed, FORM_BITS),
               AT(OF_DEALING, tl_dealing, revoked, FORM_BITS),
-              AT(OF_CASE, tl_case, custody_until_on, FORM_VALUE)};
+              AT(OF_CASE, tl_case, custody_until_on, FORM_VALUE),
+              AT(OF_CASE, tl_case, fraud_by, FORM_BITS)};
 #define FIELDS ((uint8_t)(sizeof fields / sizeof fields[0]))
 
 /* One value of a case: a field, for one debtor, and for one member's dealings with them. */
@@ -554,7 +556,7 @@ static void disputes_keep(const struct work *w, const struct changes *all, const
     struct tl_buf room = tl_buf_by(w->rules, k->disputes, sizeof k->disputes);
 
     k->c.disputes = (struct tl_list){TL_BYTES_NONE, 0};
-    k->c.holds = k->c.manual_holds | k->c.fact_holds;
+    k->c.holds = k->c.manual_holds | k->c.fact_holds | tl_tradeline_fraud_hold(&k->c);
     for (uint32_t i = 0; i < w->c.disputes.count; i++) {
         if (was_unknown(all, act, w->dispute[i].leaf))
             continue;

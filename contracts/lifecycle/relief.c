@@ -1,6 +1,7 @@
 /* Holds that end by a day, terms of law that pass, relief a debtor is given. */
 #include "balance/balance.h"
 #include "lifecycle.h"
+#include "lines.h"
 
 #include "tl/check.h"
 #include "tl/law.h"
@@ -70,6 +71,12 @@ static void term_missed(struct run *r, struct work *w, enum tl_law rule, int32_t
         facets->f.missed.count++;
     tl_violation(r, w, &why, 0, tl_bytes_str(law->says),
                  tl_law_duty(rule, due_on, w->policy, &w->c, facets));
+    for (uint32_t i = 0; i < w->c.disputes.count && rule == TL_LAW_FC_09; i++) {
+        struct tl_open_dispute *dispute = &w->dispute[i];
+
+        if (tl_acdv_is(r, dispute) && !dispute->lapsed && tl_acdv_due(w, dispute) == due_on)
+            tl_acdv_lapse(r, w, dispute, why);
+    }
 }
 
 /* A hold is gone whose last day was `until_on`. */

@@ -27,8 +27,11 @@ void tl_tradelines_follow(struct run *r, struct work *w)
     /* Older rules recorded only the last furnisher. */
     if (c->reporting == TL_REPORTING_FURNISHED && w->facets.f.furnisher < TL_MEMBERS_MAX)
         c->tradelines |= UINT32_C(1) << w->facets.f.furnisher;
-    if (!paid_stands(c))
+    if (!paid_stands(c)) {
         c->tradelines_closed = 0;
+        for (uint32_t i = 0; i < w->facets.f.lines.count; i++)
+            w->facets.line[i].paid = 0;
+    }
     if ((c->tradelines & ~(tl_member_bit(c->owner) | tl_member_bit(c->holder))) != 0)
         tl_vault_furnishers(r, w);
 }
