@@ -204,9 +204,10 @@ static bool is_disputed(const struct overtaken_judgment *j)
 static bool is_on_hold(const struct overtaken_judgment *j)
 {
     return (j->c == NULL || (j->c->holds & ~TL_PERSONAL_HOLDS) != 0 || j->c->manual_holds != 0) &&
-           first_day(j,
-                     FIRST_DAY("type IN ('HOLD_SET', 'HARDSHIP', 'IDTHEFT_REPORT', 'IDTHEFT_BLOCK',"
-                               " 'REGULATOR_HOLD', 'MORATORIUM', 'DISASTER')")) <= j->taking->on;
+           first_day(
+               j, FIRST_DAY("(type IN ('HOLD_SET', 'HARDSHIP', 'IDTHEFT_REPORT', 'IDTHEFT_BLOCK',"
+                            " 'REGULATOR_HOLD', 'MORATORIUM', 'DISASTER') OR (type = 'ACDV_STATUS' "
+                            "AND body LIKE '%delete_fraud%'))")) <= j->taking->on;
 }
 
 /* With all that is on its way, more is paid than the debt or its installments so far. */

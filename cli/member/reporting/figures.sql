@@ -227,14 +227,15 @@ SELECT kind, party, made, accepted, kept, broken, open,
  WHERE made + accepted + ended + open > 0
  ORDER BY kind, party, currency;
 
--- Of those a bureau handed on, only what is open is counted.
+-- A bureau's dispute has outcomes of its own.  One that was not answered in time is unverified, and
+-- may be answered as well.
 CREATE VIEW disputes AS
 SELECT regime, reason, opened, open, open_7, open_30, open_over_30, oldest_days, answered, rejected,
        upheld_part, upheld_full, withdrawn,
-       CASE WHEN answered = 0 THEN 0 ELSE days / answered END AS average_days
+       CASE WHEN answered = 0 THEN 0 ELSE days / answered END AS average_days,
+       verified, modified, deleted, deleted_fraud, unverified
   FROM (SELECT d.regime, d.reason,
-               count(CASE WHEN d.bureau = 0 AND d.opened_on BETWEEN a.since AND a.until
-                          THEN 1 END) AS opened,
+               count(CASE WHEN d.opened_on BETWEEN a.since AND a.until THEN 1 END) AS opened,
                CAST(sum(d.open) AS BIGINT) AS open,
                count(CASE WHEN d.open <> 0 AND p.closed_day - d.opened_day <= 7 THEN 1 END)
                    AS open_7,
@@ -249,11 +250,19 @@ SELECT regime, reason, opened, open, open_7, open_30, open_over_30, oldest_days,
                count(CASE WHEN d.answer = 'upheld_part' THEN 1 END) AS upheld_part,
                count(CASE WHEN d.answer = 'upheld_full' THEN 1 END) AS upheld_full,
                count(CASE WHEN d.answer = 'withdrawn' THEN 1 END) AS withdrawn,
+               count(CASE WHEN d.answer = 'verified' THEN 1 END) AS verified,
+               count(CASE WHEN d.answer = 'modified' THEN 1 END) AS modified,
+               count(CASE WHEN d.answer = 'delete' THEN 1 END) AS deleted,
+               count(CASE WHEN d.answer = 'delete_fraud' THEN 1 END) AS deleted_fraud,
+               count(CASE WHEN d.unverified_on BETWEEN a.since AND a.until THEN 1 END)
+                   AS unverified,
                CAST(sum(CASE WHEN d.answer IS NULL THEN 0 ELSE d.days END) AS BIGINT) AS days
-          FROM (SELECT e.regime, e.reason, e.bureau, e.open, e.opened_on, e.opened_day, e.days,
+          FROM (SELECT e.regime, e.reason, e.open, e.opened_on, e.opened_day, e.days,
+                       u.unverified_on,
                        CASE WHEN e.answered_on BETWEEN b.since AND b.until
                             THEN e.outcome END AS answer
-                  FROM dispute e CROSS JOIN asked b) d
+                  FROM dispute e LEFT JOIN bureau_dispute u ON u.leaf = e.leaf
+                 CROSS JOIN asked b) d
          CROSS JOIN progress p CROSS JOIN asked a
          GROUP BY d.regime, d.reason) t
  WHERE opened + open + answered > 0

@@ -111,12 +111,23 @@ static void from_0_5_0(struct tl_casebook *book)
                                 " ('SETTLEMENT_COMPLETED', 'INSTALMENT_DUE', 'ACDV_RESPONSE')");
 }
 
+/* Adds the disputes of bureaus, with the answers that they have had. */
+static void from_0_6_0(struct tl_casebook *book)
+{
+    tl_db_script(book->db, tl_table_bureau_dispute.tables);
+    tl_book_fill(book, (const struct tl_table *const[]){&tl_table_bureau_dispute, NULL});
+    tl_db_script(book->db, PEND "SELECT DISTINCT 0, case_id FROM bureau_dispute");
+}
+
 /* Each one runs on a database of its format or an earlier one. */
 static const struct {
     int64_t format;
     void (*run)(struct tl_casebook *book);
-} migrations[] = {
-    {TL_BOOK_FORMAT_OLDEST, from_0_2_0}, {24, from_0_3_0}, {30, from_0_4_0}, {32, from_0_5_0}};
+} migrations[] = {{TL_BOOK_FORMAT_OLDEST, from_0_2_0},
+                  {24, from_0_3_0},
+                  {30, from_0_4_0},
+                  {32, from_0_5_0},
+                  {33, from_0_6_0}};
 
 /* A server keeps each view's grants, and users' views that read it.  New columns must come last. */
 static void replace_views(struct tl_db *db, const char *views)

@@ -34,6 +34,7 @@ const struct tl_table *const tl_book_tables[] = {
     &tl_table_contact,
     &tl_table_day,
     &tl_table_dispute,
+    &tl_table_bureau_dispute, /* after dispute: notes the answer there too */
     &tl_table_review,
     &tl_table_violation,
     &tl_table_timer,

@@ -52,6 +52,7 @@ static const struct {
     {"DISPUTE_DUPLICATIVE", NULL, {{"dispute_answer"}}},
     {"VERIFICATION_SENT", NULL, {{"dispute_answer"}}},
     {"ACDV_RESPONSE", NULL, {{"dispute_answer"}}},
+    {"ACDV_ANSWER", NULL, {{"dispute_answer"}}},
     {"SETTLEMENT_OFFER", NULL, {{"review", "settlement_offer"}}},
     {"SETTLEMENT_OFFER_PARTS", NULL, {{"review", "settlement_offer"}}},
     {"SETTLEMENT_ACCEPT", NULL, {{"review"}}},

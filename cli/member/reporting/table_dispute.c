@@ -4,7 +4,7 @@
 static void put_dispute(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                         const char *regime)
 {
-    bool bureau = tl_book_type_is(leaf, "ACDV_REQUEST");
+    bool bureau = tl_book_type_is(leaf, "ACDV_REQUEST") || tl_book_type_is(leaf, "ACDV_OPENED");
     struct tl_cell name = tl_book_word(leaf->body, bureau ? "control" : "dispute");
     const struct tl_cell cells[] = {leaf->leaf,
                                     leaf->case_id,
@@ -15,11 +15,14 @@ static void put_dispute(struct tl_casebook *book, const struct tl_book_leaf *lea
                                     tl_book_number(leaf->body, "disputed_minor"),
                                     tl_cell_int(bureau),
                                     leaf->date,
-                                    tl_book_day(&leaf->date)};
+                                    tl_book_day(&leaf->date),
+                                    tl_cell_int(bureau)};
 
+    /* A bureau does not see the disputes in the case, so its own are open until they are answered.
+     */
     TL_BOOK_RUN(book,
                 "INSERT INTO dispute (leaf, case_id, name, regime, reason, disputed_minor, bureau,"
-                " opened_on, opened_day, open) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, 0)",
+                " opened_on, opened_day, open) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 cells);
 }
 
@@ -86,7 +89,7 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
         put_dispute(book, leaf, NULL);
     else if (tl_book_type_is(leaf, "BILLING_ERROR"))
         put_dispute(book, leaf, "fcba");
-    else if (tl_book_type_is(leaf, "ACDV_REQUEST"))
+    else if (tl_book_type_is(leaf, "ACDV_REQUEST") || tl_book_type_is(leaf, "ACDV_OPENED"))
         put_dispute(book, leaf, "fcra_acdv");
     else if (tl_book_type_is(leaf, "DISPUTE_RESOLVED"))
         put_answer(book, leaf, tl_book_word(leaf->body, "outcome"));

@@ -288,6 +288,7 @@ static const struct source {
     {"CANCEL_DEBT", "cancellation", true, by_cancel},
     {"DISPUTE_RESOLVED", "dispute", true, by_dispute},
     {"ACDV_RESPONSE", "dispute", true, by_dispute},
+    {"ACDV_ANSWER", "dispute", true, by_dispute},
     {"STAGE_CHANGED", "discharge", true, by_stage},
     {"SETTLEMENT_COMPLETED", "settlement", true, NULL},
     {"SETTLEMENT_VOID", "settlement", true, NULL},

@@ -45,7 +45,8 @@ struct tl_stated tl_stated_by(const char *type, struct tl_bytes rule, const stru
     if (is(type, "SETTLEMENT_COMPLETED"))
         return lump(-tl_json_get_int(body, "forgiven_minor"), 0);
     if ((is(type, "DISPUTE_RESOLVED") && tl_json_has_str(body, "outcome", "upheld_part")) ||
-        (is(type, "ACDV_RESPONSE") && tl_json_has_str(body, "outcome", "modified")))
+        ((is(type, "ACDV_RESPONSE") || is(type, "ACDV_ANSWER")) &&
+         tl_json_has_str(body, "outcome", "modified")))
         return lump(-tl_json_get_int(body, "corrected_minor"), 0);
 
     if (is(type, "CHARGE") || is(type, "ADJUSTMENT") || is(type, "FEE_ASSESSED")) {

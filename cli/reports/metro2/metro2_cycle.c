@@ -1,4 +1,5 @@
 /* The export as an operation: reads its inputs, chooses the source, and answers. */
+#include "metro2_disputes.h"
 #include "tl/bureaus.h"
 
 #include "private.h"
@@ -573,6 +574,8 @@ static enum tl_status run(struct cycle *cycle, struct tl_sink *sink, struct tl_w
         tl_metro2_numbers_check(&cycle->export);
     if (status == TL_OK)
         status = people_read(cycle, why);
+    if (status == TL_OK)
+        status = tl_corrections_read(&cycle->export, why);
     if (status == TL_OK && cycle->request->record)
         status = clear(cycle, &clearance, why);
     else if (status == TL_OK && cycle->gated)

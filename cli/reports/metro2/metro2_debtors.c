@@ -81,3 +81,35 @@ const char *tl_metro2_debtors_mark(const struct tl_metro2_line *line,
         return mark(&person[1], debtors.dead[1], debtors.indicator[1]);
     return line->deleted != NULL ? NULL : check_several(&debtors, person, count);
 }
+
+/* The codes 2, 3, 5 and 7: a joint debtor, an authorized user, a cosigner and a maker. */
+char tl_metro2_joint_ecoa(const struct tl_case *c)
+{
+    struct tl_list facets = c->facets;
+    struct tl_facet facet;
+    struct tl_debtor debtor;
+
+    if (!tl_list_next(&facets, &tl_facet_record, &facet) || facet.debtors.count != 2 ||
+        !tl_list_next(&facet.debtors, &tl_debtor_record, &debtor) ||
+        !tl_list_next(&facet.debtors, &tl_debtor_record, &debtor) ||
+        strchr("2357", '0' + debtor.ecoa) == NULL)
+        return '\0';
+    return (char)('0' + debtor.ecoa);
+}
+
+/* Beside a joint debtor the first is one too, and beside a cosigner the maker. */
+char tl_metro2_first_ecoa(const struct tl_case *c)
+{
+    struct tl_list facets = c->facets;
+    struct tl_facet facet;
+    struct tl_debtor debtor;
+    char code = '\0';
+
+    if (!tl_list_next(&facets, &tl_facet_record, &facet) ||
+        !tl_list_next(&facet.debtors, &tl_debtor_record, &debtor))
+        return code;
+    while (code != '2' && tl_list_next(&facet.debtors, &tl_debtor_record, &debtor))
+        if (debtor.ecoa == 2 || debtor.ecoa == 5)
+            code = debtor.ecoa == 2 ? '2' : '7';
+    return code;
+}

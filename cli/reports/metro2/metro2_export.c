@@ -1,4 +1,5 @@
 /* Keeps the leaves that tradelines rest on, and writes the file. */
+#include "metro2_disputes.h"
 #include "metro2_history.h"
 #include "metro2_words.h"
 #include "private.h"
@@ -53,7 +54,8 @@ static bool voids_answer(uint16_t type, const union tl_body *body)
                        ((type == TL_DECISION_VIOLATION || type == TL_DECISION_ALERT) &&
                         tl_finding_voids(body->finding.why));
 
-    return voids && body->finding.about == TL_ENTRY_ACDV_RESPONSE;
+    return voids && (body->finding.about == TL_ENTRY_ACDV_RESPONSE ||
+                     body->finding.about == TL_ENTRY_ACDV_ANSWER);
 }
 
 static void note_reporting(struct tl_metro2_leaf *item, const struct tl_past_leaf *leaf)
@@ -67,9 +69,12 @@ static void note_reporting(struct tl_metro2_leaf *item, const struct tl_past_lea
          memcmp(leaf->entry.ext_ref.ptr, aud.ptr, aud.len) == 0);
     if (item->type == TL_ENTRY_FURNISHED)
         item->cycle = leaf->body.furnished.cycle;
-    if (item->type == TL_ENTRY_ACDV_RESPONSE) {
-        item->fraud = leaf->body.acdv_answer.outcome == TL_ACDV_DELETE_FRAUD;
-        item->deletes = item->fraud || leaf->body.acdv_answer.outcome == TL_ACDV_DELETE;
+    if (item->type == TL_ENTRY_ACDV_RESPONSE || item->type == TL_ENTRY_ACDV_ANSWER) {
+        const uint8_t outcome = item->type == TL_ENTRY_ACDV_ANSWER ? leaf->body.acdv_result.outcome
+                                                                   : leaf->body.acdv_answer.outcome;
+
+        item->fraud = outcome == TL_ACDV_DELETE_FRAUD;
+        item->deletes = item->fraud || outcome == TL_ACDV_DELETE;
     }
 }
 
@@ -497,6 +502,8 @@ static enum tl_status put_line(struct metro2_writer *w, struct tl_metro2_line *l
     if (status == TL_OK)
         status = mark_debtors(w);
     if (status == TL_OK)
+        tl_corrections_apply(w->export, line, &w->record);
+    if (status == TL_OK)
         status = put_record(w, true, &line->record_hash);
     if (status != TL_ERR_RANGE && status != TL_ERR_LIMIT)
         return status;
@@ -533,7 +540,8 @@ void tl_metro2_export_free(struct tl_metro2_export *export)
         tl_mem_free(export->line[i].case_record);
     }
     tl_json_free(export->approved);
-    export->approved = NULL;
+    tl_json_free(export->corrections);
+    export->approved = export->corrections = NULL;
     tl_metro2_side_free(&export->people);
     tl_mem_free_wiped(export->line, export->lines * sizeof *export->line);
     tl_mem_free(export->leaf);

@@ -95,6 +95,7 @@ struct tl_metro2_export {
     size_t unread;                /* tradelines whose facts the vault refused */
     struct tl_outlook *outlook;   /* while the vault is read */
     struct tl_json *approved;     /* by case, the unknown facts for which to delete it; or NULL */
+    struct tl_json *corrections;  /* by case, those of its answers to bureaus; or NULL */
     const struct tl_metro2_index *before; /* the file sent last */
     uint32_t before_cycle;                /* its yyyymm; 0: unknown */
     enum tl_metro2_form form;
@@ -144,6 +145,9 @@ struct tl_metro2_person {
 };
 const char *tl_metro2_debtors_mark(const struct tl_metro2_line *line,
                                    const struct tl_metro2_person *person, size_t count);
+/* The ECOA codes that the ledger gives the only joint debtor, and the first debtor; 0: none. */
+char tl_metro2_joint_ecoa(const struct tl_case *c);
+char tl_metro2_first_ecoa(const struct tl_case *c);
 /* Gives a K1 segment the creditor classification of that kind, unless its own fits the kind. */
 void tl_metro2_classify(uint8_t *k1, enum tl_debt_kind kind);
 /* tl_metro2_leave_out says why a line is not in the file, in words made for it. */

@@ -98,7 +98,8 @@ static bool add_fed(struct account_reader *r, const struct tl_db_row *row)
 #define OF_TRADELINE                                                                               \
     OF_CASE " AND type IN ('PLACEMENT_ACCEPTED', 'PLACEMENT_RECALLED', 'FURNISHED',"               \
             " 'FURNISH_CORRECT', 'FURNISH_DELETE', 'IDTHEFT_REPORT', 'IDTHEFT_BLOCK',"             \
-            " 'IDTHEFT_RESCIND', 'PROTECTION_ENDED', 'ACDV_RESPONSE', 'ALERT') ORDER BY leaf"
+            " 'IDTHEFT_RESCIND', 'PROTECTION_ENDED', 'ACDV_RESPONSE', 'ACDV_ANSWER', 'ALERT') "    \
+            "ORDER BY leaf"
 
 static void add_leaves(struct account_reader *r, const struct tl_cell *id)
 {

@@ -1,6 +1,8 @@
 /* Reads payments, answers and reports out of a case's leaves. */
 #include "metro2_history.h"
 
+#include "tl/tradeline.h"
+
 TL_ORDER(by_case, struct tl_metro2_leaf, TL_ASC(case_id));
 
 const struct tl_metro2_leaf *tl_metro2_export_leaves(const struct tl_metro2_export *export,
@@ -131,13 +133,6 @@ bool tl_metro2_ended_by_credit(const struct tl_metro2_export *export, const stru
 
 /* ---- answers and reports ----------------------------------------------- */
 
-/* The contract's words never change, because ledgers replay bit for bit. */
-bool tl_metro2_is_unasked(uint16_t type, const union tl_body *body)
-{
-    return type == TL_DECISION_ALERT &&
-           tl_bytes_eq(body->finding.why, tl_bytes_str("the bureau asked no such thing"));
-}
-
 const struct tl_metro2_leaf *tl_metro2_delete_answer(const struct tl_metro2_export *export,
                                                      const struct tl_id *id)
 {
@@ -151,6 +146,12 @@ const struct tl_metro2_leaf *tl_metro2_delete_answer(const struct tl_metro2_expo
         voided = leaf[count].decided && (voided || leaf[count].voids_answer);
     }
     return NULL;
+}
+
+bool tl_metro2_is_certified(const struct tl_case *c, uint32_t member)
+{
+    return c != NULL && c->barred != 0 && !tl_tradeline_barred(c, member) &&
+           c->reporting == TL_REPORTING_ELIGIBLE;
 }
 
 const struct tl_metro2_leaf *tl_metro2_last_report(const struct tl_metro2_export *export,

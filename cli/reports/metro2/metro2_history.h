@@ -7,8 +7,6 @@
 
 #include "metro2_export.h"
 
-/* tl_metro2_is_unasked: this decision says that an answer matched no open dispute of a bureau. */
-bool tl_metro2_is_unasked(uint16_t type, const union tl_body *body);
 /* tl_metro2_received adds up the payments that are dated on these days and have not come back. */
 int64_t tl_metro2_received(const struct tl_metro2_export *export, const struct tl_id *id,
                            int32_t from_on, int32_t until_on);
@@ -17,6 +15,9 @@ bool tl_metro2_has_dated_payment(const struct tl_metro2_export *export, const st
 /* tl_metro2_delete_answer finds the last answer `delete` or `delete_fraud` that took effect. */
 const struct tl_metro2_leaf *tl_metro2_delete_answer(const struct tl_metro2_export *export,
                                                      const struct tl_id *id);
+/* tl_metro2_is_certified: a dispute deleted the item, the member has certified it since, and it
+ * waits for its next report.  `c` may be NULL. */
+bool tl_metro2_is_certified(const struct tl_case *c, uint32_t member);
 /* tl_metro2_last_report finds the last report, correction or deletion. */
 const struct tl_metro2_leaf *tl_metro2_last_report(const struct tl_metro2_export *export,
                                                    const struct tl_id *id);

@@ -171,6 +171,8 @@ static void begin(struct metro2_line_builder *m, const struct tl_metro2_export *
     m->furnisher = furnisher_of(one->c);
     m->line.account.from_side = account_number(export, &one->id, m->number);
     m->before = before_of(export, m->number, m->line.account.key);
+    if (was_deleted(m) && tl_metro2_is_certified(one->c, export->member))
+        m->before = NULL; /* it comes back as a new tradeline */
     m->account = export->profile->account;
     m->account.account = tl_bytes_str(m->number);
 }
@@ -207,7 +209,7 @@ static bool is_fraud(const struct metro2_line_builder *m)
 {
     const struct tl_metro2_leaf *answer = tl_metro2_delete_answer(m->export, &m->one->id);
 
-    if (answer != NULL && answer->fraud)
+    if (answer != NULL && answer->fraud && (m->c == NULL || m->c->barred == 0))
         return true;
     if (m->c == NULL)
         return m->one->fraud;
@@ -267,38 +269,6 @@ static int32_t period_start(const struct metro2_line_builder *m)
     return m->before->reported_on + 1;
 }
 
-/* The codes 2, 3, 5 and 7: a joint debtor, an authorized user, a cosigner and a maker. */
-static char joint_ecoa(const struct tl_case *c)
-{
-    struct tl_list facets = c->facets;
-    struct tl_facet facet;
-    struct tl_debtor debtor;
-
-    if (!tl_list_next(&facets, &tl_facet_record, &facet) || facet.debtors.count != 2 ||
-        !tl_list_next(&facet.debtors, &tl_debtor_record, &debtor) ||
-        !tl_list_next(&facet.debtors, &tl_debtor_record, &debtor) ||
-        strchr("2357", '0' + debtor.ecoa) == NULL)
-        return '\0';
-    return (char)('0' + debtor.ecoa);
-}
-
-/* Beside a joint debtor the first is one too, and beside a cosigner the maker. */
-static char first_ecoa(const struct tl_case *c)
-{
-    struct tl_list facets = c->facets;
-    struct tl_facet facet;
-    struct tl_debtor debtor;
-    char code = '\0';
-
-    if (!tl_list_next(&facets, &tl_facet_record, &facet) ||
-        !tl_list_next(&facet.debtors, &tl_debtor_record, &debtor))
-        return code;
-    while (code != '2' && tl_list_next(&facet.debtors, &tl_debtor_record, &debtor))
-        if (debtor.ecoa == 2 || debtor.ecoa == 5)
-            code = debtor.ecoa == 2 ? '2' : '7';
-    return code;
-}
-
 /* Why a report of identity theft bars the tradeline, or NULL.  15 USC 1681s-2(a)(6)(B) bars what
  * the report names.  It may name the person's other debts too, and a skip would leave them at the
  * bureaus as owed, so they are deleted without the claim of fraud. */
@@ -343,8 +313,8 @@ static void note_debtors(struct metro2_line_builder *m)
     if (m->c == NULL)
         return;
     tl_metro2_debtors(&m->line.debtors, m->c, m->before, filed);
-    m->line.joint_ecoa = joint_ecoa(m->c);
-    m->line.first_ecoa = first_ecoa(m->c);
+    m->line.joint_ecoa = tl_metro2_joint_ecoa(m->c);
+    m->line.first_ecoa = tl_metro2_first_ecoa(m->c);
 }
 
 /* A case includes money that moved after the last closed day, so its tradeline bears that date. */
@@ -410,7 +380,9 @@ static const char *withdrawn(const struct metro2_line_builder *m)
 
     if (!has_custody(m) && (c == NULL || !tl_tradeline_paid(c) || c->agency != m->export->member))
         return "the debt is no longer with this agency";
-    if (answered_delete(m))
+    if (tl_tradeline_barred(c, m->export->member))
+        return "a bureau's dispute deleted it, and it is not certified (tally metro2 certify)";
+    if (c->barred == 0 && answered_delete(m)) /* before rules 18 */
         return "the answer to a bureau's dispute was to delete it";
     if (c->reporting == TL_REPORTING_NONE && (!m->export->profile->all || stands_on_ledger(m) ||
                                               last_of(m, TL_ENTRY_FURNISH_DELETE) != NULL))

@@ -120,6 +120,11 @@ static const struct tl_column disputes_columns[] = {
     TL_COLUMN("upheld_full", "upheld", NUMBER),
     TL_COLUMN("withdrawn", "withdrawn", NUMBER),
     TL_COLUMN("average_days", "days to answer", NUMBER, .rank = 6),
+    TL_COLUMN("verified", "verified", NUMBER),
+    TL_COLUMN("modified", "modified", NUMBER),
+    TL_COLUMN("deleted", "deleted", NUMBER),
+    TL_COLUMN("deleted_fraud", "as fraud", NUMBER),
+    TL_COLUMN("unverified", "not in time", NUMBER),
     TL_COLUMN_END};
 
 static const struct tl_shape disputes_shape =

@@ -1,5 +1,4 @@
-/* Disputes a bureau sends on, and what bureaus say of what they were sent. */
-#include "base/mem.h"
+/* What bureaus say of what they were sent. */
 #include "base/spool.h"
 #include "client/faults.h"
 #include "client/outcome.h"
@@ -8,9 +7,6 @@
 #include "intake/table.h"
 #include "mapping/case_name.h"
 #include "mapping/map.h"
-#include "metro2/metro2_history.h"
-#include "show/entry_text.h"
-#include "workspace/find_case.h"
 #include "workspace/inside.h"
 #include "workspace/map.h"
 
@@ -20,144 +16,6 @@
 static void copy_text(char *out, size_t cap, struct tl_bytes text)
 {
     tl_shorten(out, cap, "%.*s", (int)text.len, (const char *)text.ptr);
-}
-
-/* ---- open requests ----------------------------------------------------- */
-
-static enum tl_status run_list(const struct tl_call *call, struct tl_why *why)
-{
-    struct tl_ledger_source source;
-    enum tl_status status = tl_call_ledger_source(call, &source);
-
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
-    return status == TL_OK ? tl_bureau_disputes(call->ws, &source, call->sink, why) : status;
-}
-
-/* ---- writing ----------------------------------------------------------- */
-
-static const struct tl_opt acdv_options[] = {
-    {"control", "NUMBER", "the bureau's control number"},
-    {"reason", "WORD",
-     "with ask: not_mine, paid, amount, idtheft, bankruptcy, ... (default: other)"},
-    {"outcome", "WORD", "with answer: verified, modified, delete or delete_fraud"},
-    {"corrected", "MINOR", "with --outcome modified: the reduction of the balance, in minor units"},
-    {"date", "DATE", "the date it was received or sent"},
-    TL_OPT_MAP,
-    TL_PAST_OPTIONS,
-    TL_OPT_END};
-
-static enum tl_status set(struct tl_entry_text *text, const char *field, const char *value,
-                          struct tl_why *why)
-{
-    return value == NULL ? TL_OK
-                         : tl_entry_text_set(text, tl_bytes_str(field), tl_bytes_str(value), why);
-}
-
-static enum tl_status entry_make(struct tl_entry_text *text, const struct tl_call *call, bool ask,
-                                 struct tl_why *why)
-{
-    const struct tl_args *args = &call->args;
-    const char *control = tl_opt_value(args, "control");
-    const char *outcome = ask ? NULL : tl_opt_value(args, "outcome");
-    const struct tl_case_name name = tl_call_case(call, args->word[1]);
-    const struct tl_day date = tl_opt_day(args, "date");
-    enum tl_status status = tl_entry_text_init(text, ask ? "ACDV_REQUEST" : "ACDV_RESPONSE", why);
-
-    if (control == NULL)
-        return tl_why_set(why, TL_ERR_USAGE, "give the control number: --control NUMBER");
-    if (!ask && outcome == NULL)
-        return tl_why_set(why, TL_ERR_USAGE,
-                          "give the result of the investigation: --outcome WORD");
-    if (!date.given)
-        return tl_why_set(why, TL_ERR_USAGE, "give the date: --date DATE");
-    text->entry.value_date = date.days;
-    if (status == TL_OK)
-        status = tl_workspace_case(call->ws, &name, &text->entry.case_id, why);
-    if (status == TL_OK)
-        status = set(text, "control", control, why);
-    if (status == TL_OK && ask)
-        status = set(text, "reason", tl_opt_value(args, "reason"), why);
-    if (status == TL_OK && !ask)
-        status = set(text, "outcome", outcome, why);
-    if (status == TL_OK && !ask)
-        status = set(text, "corrected_minor", tl_opt_value(args, "corrected"), why);
-    text->entry.ext_ref = tl_bytes_str(control);
-    return status;
-}
-
-/* The contract only raises an alert, and the dispute that was meant would run out unanswered. */
-static enum tl_status asked_check(struct tl_client *client, const struct tl_submitted_counts *done,
-                                  struct tl_why *why)
-{
-    enum tl_status status = TL_OK;
-
-    for (uint64_t i = 1; i < done->leaves && status == TL_OK; i++) {
-        union tl_body body;
-        uint16_t type;
-
-        status = tl_outcome_at(client, done->first_leaf + i, &type, &body, why);
-        if (tl_metro2_is_unasked(type, &body))
-            return tl_failed(why, TL_ERR_REFUSED, "see: tally metro2 acdv list",
-                             "the case has no open dispute with that control number");
-    }
-    return status;
-}
-
-static enum tl_status entry_send(const struct tl_call *call, struct tl_bytes entry,
-                                 struct tl_why *why)
-{
-    static const struct tl_column columns[] = {TL_COLUMN("leaf", "record", LEAF),
-                                               TL_COLUMN("height", "final at height", NUMBER),
-                                               TL_COLUMN_END};
-    struct tl_submitted_counts done = {0};
-    enum tl_status status = tl_workspace_connect(call->ws, why);
-
-    if (status != TL_OK)
-        return status;
-    status = tl_submit_one(call->ws->client, entry, &done, why);
-    if (status == TL_OK)
-        status = tl_outcome_denied(call->ws->client, &done, why);
-    if (status == TL_OK)
-        status = asked_check(call->ws->client, &done, why);
-    if (status != TL_OK) {
-        (void)tl_why_wrap(why, status, "cannot record the entry");
-    } else {
-        struct tl_json *row = TL_OBJECT(TL_INT("leaf", (int64_t)done.first_leaf),
-                                        TL_INT("height", (int64_t)done.height));
-
-        tl_out_one(&call->out, columns, row);
-    }
-    return status;
-}
-
-static enum tl_status run_write(const struct tl_call *call, bool ask, struct tl_why *why)
-{
-    struct tl_entry_text *text = tl_mem_new(1, sizeof *text);
-    uint8_t memory[1024];
-    struct tl_buf bytes = tl_buf(memory, sizeof memory);
-    enum tl_status status = entry_make(text, call, ask, why);
-
-    if (status == TL_OK)
-        status = tl_entry_text_write(text, &bytes, why);
-    if (status == TL_OK)
-        status = tl_opt_all_read(&call->args);
-    if (status == TL_OK)
-        status = entry_send(call, tl_buf_bytes(&bytes), why);
-    tl_mem_free(text);
-    return status;
-}
-
-static enum tl_status run_acdv(struct tl_call *call, struct tl_why *why)
-{
-    const char *word = call->args.words > 0 ? call->args.word[0] : "list";
-
-    if (strcmp(word, "list") == 0 && call->args.words < 2)
-        return run_list(call, why);
-    if (call->args.words == 2 && (strcmp(word, "ask") == 0 || strcmp(word, "answer") == 0))
-        return run_write(call, strcmp(word, "ask") == 0, why);
-    return tl_failed(why, TL_ERR_USAGE, "see: tally metro2 acdv --help",
-                     "expected list, ask CASE or answer CASE");
 }
 
 /* ---- what bureaus say of records --------------------------------------- */
@@ -336,23 +194,6 @@ static enum tl_status run_answers(struct tl_call *call, struct tl_why *why)
 /* ---- the commands ---- */
 
 const struct tl_cmd tl_metro2_acdv_commands[] = {
-    {.name = "metro2 acdv",
-     .usage = "[list | ask CASE | answer CASE] [--control NUMBER] [--date DATE]",
-     .summary = "list, record and answer bureau disputes (ACDV)",
-     .more =
-         "`list` shows the unanswered requests and their deadlines. A bureau uses `ask`, which "
-         "opens a dispute, flags the tradeline and starts the deadline of 15 USC 1681s-2(b). The "
-         "furnisher uses `answer` with the outcome verified, modified (with --corrected), delete "
-         "or "
-         "delete_fraud. It exits with status 6 if no such dispute is open. To send the correction, "
-         "run: tally metro2 export --aud --only CASE.",
-     .example = "tally metro2 acdv ask 4711 --control 990017 --reason paid --date "
-                "2026-03-02\ntally metro2 "
-                "acdv answer 4711 --control 990017 --outcome verified \\\n    --date 2026-03-20",
-     .options = acdv_options,
-     .reads = true,
-     TL_TAKES(0, 2, ""),
-     .act = run_acdv},
     {.name = "metro2 answers",
      .usage = "FILE --date DATE [--map FILE]",
      .summary = "record a bureau's responses to furnished tradelines",
