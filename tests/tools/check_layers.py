@@ -29,7 +29,7 @@ LAYERS = {
     "cli/member": ("drop_folder", "client", "replay", "tables", "records", "facts", "show", "reporting", "workspace", "import", "post", "gate",
                    "receipt", "vault", "tokens", "staff"),
     "cli/reports": ("learn", "forecast", "daybook", "report", "remittance", "metro2", "compliance"),
-    "cli/accounts": ("cases", "people", "facts", "autopay", "search", "customer", "actions", "offers"),
+    "cli/accounts": ("cases", "people", "sales", "facts", "autopay", "search", "customer", "actions", "offers"),
     "cli/outreach": ("intents", "brand", "wording", "editor", "office_settings", "pipeline", "debtor", "messages", "requests", "dry_run", "outbox", "experiments", "states"),
     "cli/payments": ("debits", "cards", "bank", "reconcile", "uploads", "feeds", "connections"),
     "cli/desk": ("assistant", "phone", "today", "timeline", "scrub", "collectors", "operations", "ledger", "rehearsal", "guests", "hosting", "events",

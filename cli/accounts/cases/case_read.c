@@ -65,6 +65,7 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
     TL_TIME_BARRED_COLUMN,
     TL_EXTINGUISHED_COLUMN,
+    TL_COLUMN("chain_of_title", "chain of title", TEXT, .sparse = true),
     TL_COLUMN_END};
 const struct tl_shape tl_case_show_shape = {
     "case.show", "A case", {{.columns = case_columns, .record = &tl_case_record}}};
@@ -183,27 +184,6 @@ static enum tl_status add_next_step(struct tl_json *row, struct tl_workspace *ws
     return status;
 }
 
-enum tl_status tl_cases_show(struct tl_workspace *ws, const struct tl_case_name *name,
-                             struct tl_sink *sink, struct tl_why *why)
-{
-    struct current now;
-    enum tl_status status = current_read(&now, ws, name, why);
-
-    if (status == TL_OK) {
-        struct tl_json *row = tl_show_case(tl_names(now.client), now.value, now.today);
-
-        tl_workspace_add_numbers(ws, &now.id, row);
-        tl_json_set_int(row, "height", (int64_t)now.height);
-        status = add_next_step(row, ws, &now, why);
-        if (status == TL_OK)
-            status = tl_emit(sink, &tl_case_show_shape, &row, why);
-        else
-            tl_json_free(row);
-    }
-    current_free(&now);
-    return status;
-}
-
 /* ---- history ---- */
 
 static enum tl_status history_page(struct tl_client *client, struct tl_history_query *query,
@@ -294,6 +274,57 @@ enum tl_status tl_cases_history(struct tl_workspace *ws, const struct tl_case_na
         return tl_why_wrap(why, status, "cannot read the history of case '%s'",
                            TL_BRIEF(100, name->name));
     return tl_emit(sink, &tl_case_history_shape, &rows, why);
+}
+
+/* ---- show ---- */
+
+/* The sales that brought the debt to this case are in its history, unless the node has pruned that.
+ * Its own sale is in its record. */
+static void add_title(struct tl_json *row, const struct current *now)
+{
+    const struct tl_case *c = &now->c;
+    struct tl_json *history = NULL;
+    struct tl_party_name buyer;
+    TL_EMPTY_TEXT(chain);
+
+    if (memcmp(c->debt_id.b, c->id.b, TL_ID_BYTES) != 0 &&
+        history_read(now->client, &now->id, true, &history, &(struct tl_why){0}) != TL_OK)
+        tl_text_add(&chain, "earlier sales are not in this node's history");
+    TL_EACH_ITEM (leaf, history) {
+        const struct tl_json *body = tl_json_get(leaf, "body");
+
+        if (tl_json_has_str(leaf, "type", "TITLE_PASSED"))
+            tl_text_add(&chain, "%s%s to %s on %s", chain[0] != '\0' ? "; " : "",
+                        tl_json_get_str(body, "seller"), tl_json_get_str(body, "buyer"),
+                        tl_json_get_str(body, "sold_on"));
+    }
+    if (c->stage == TL_STAGE_SOLD && tl_party_name(tl_names(now->client), c->sale_to, &buyer))
+        tl_text_add(&chain, "%s%s to %s on %s", chain[0] != '\0' ? "; " : "",
+                    tl_json_get_str(row, "owner"), buyer.id, TL_DATE(c->sold_on));
+    tl_json_set_filled(row, "chain_of_title", chain);
+    tl_json_free(history);
+}
+
+enum tl_status tl_cases_show(struct tl_workspace *ws, const struct tl_case_name *name,
+                             struct tl_sink *sink, struct tl_why *why)
+{
+    struct current now;
+    enum tl_status status = current_read(&now, ws, name, why);
+
+    if (status == TL_OK) {
+        struct tl_json *row = tl_show_case(tl_names(now.client), now.value, now.today);
+
+        tl_workspace_add_numbers(ws, &now.id, row);
+        tl_json_set_int(row, "height", (int64_t)now.height);
+        status = add_next_step(row, ws, &now, why);
+        add_title(row, &now);
+        if (status == TL_OK)
+            status = tl_emit(sink, &tl_case_show_shape, &row, why);
+        else
+            tl_json_free(row);
+    }
+    current_free(&now);
+    return status;
 }
 
 /* ---- why ---- */

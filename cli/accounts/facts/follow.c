@@ -6,6 +6,8 @@
 #include "gate/current.h"
 #include "workspace/follow.h"
 
+#include "tl/sales.h"
+
 #define FOLLOWED "debt facts"
 /* An answer is written in the first round, recorded in the second, and judged in the third. */
 #define ROUNDS_MAX         3u
@@ -132,7 +134,9 @@ static enum tl_status follow(struct tl_workspace *ws, bool patient, struct tl_wh
 {
     struct tl_person_follower facts = {.ws = ws, .why = why};
 
-    facts.status = tl_people_follow(ws, patient, why);
+    facts.status = patient ? tl_sales_follow(ws, why) : TL_OK;
+    if (facts.status == TL_OK)
+        facts.status = tl_people_follow(ws, patient, why);
     if (facts.status == TL_OK)
         follow_facts(&facts, patient);
     return facts.status == TL_OK && facts.sent > 0 ? tl_people_follow(ws, patient, why)

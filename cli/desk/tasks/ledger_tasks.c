@@ -371,8 +371,8 @@ static void add_limits(struct tl_tasks *t, const struct tl_json *roll)
 void tl_tasks_of_ledger(struct tl_tasks *t, const struct tl_json *roll)
 {
     static void (*const sources[])(struct tl_tasks * t) = {
-        add_work,  add_money,    add_approvals, add_reviews, add_requests, add_customers,
-        add_facts, add_licenses, add_blocked,   add_letters, add_days};
+        add_work,      add_money, add_approvals, tl_tasks_of_sales, add_reviews, add_requests,
+        add_customers, add_facts, add_licenses,  add_blocked,       add_letters, add_days};
 
     for (size_t i = 0; i < TL_COUNT(sources) && t->status == TL_OK; i++)
         sources[i](t);

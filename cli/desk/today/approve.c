@@ -10,6 +10,7 @@
 #include "tl/agency.h"
 #include "tl/consumer.h"
 #include "tl/post.h"
+#include "tl/sales.h"
 #include "tl/suits.h"
 
 struct approval_answer {
@@ -34,9 +35,17 @@ static enum tl_status post(const struct approval_answer *a, const char *type,
     return tl_post(a->ws, &request, a->sink, a->why);
 }
 
-static enum tl_status accept_sale(const struct approval_answer *a)
+static enum tl_status answer_sale(const struct approval_answer *a)
 {
-    return post(a, a->word, NULL, 0);
+    struct tl_json *cases = tl_json_array();
+    const struct tl_sale_answer_request request = {
+        .answer = a->request->approve ? TL_SALE_ACCEPT : TL_SALE_DECLINE, .choice.cases = cases};
+    enum tl_status status;
+
+    tl_json_add(cases, tl_json_str(a->target.name));
+    status = tl_sale_answer(a->ws, &request, a->sink, a->why);
+    tl_json_free(cases);
+    return status;
 }
 
 /* The contract has no entry for a refusal: the step counts as handled. */
@@ -103,8 +112,8 @@ static const struct answer {
                {TL_WAITS_PLACEMENT, place, place, NULL},
                {TL_WAITS_RECALL, NULL, place, "keep"},
                {TL_WAITS_REPORT, answer_report, answer_report, NULL},
-               {TL_WAITS_SALE, accept_sale, NULL, "DEBT_SALE_ACCEPT"},
-               {TL_WAITS_BUYBACK, accept_sale, NULL, "DEBT_BUYBACK_ACCEPT"}};
+               {TL_WAITS_SALE, answer_sale, answer_sale, NULL},
+               {TL_WAITS_BUYBACK, answer_sale, answer_sale, NULL}};
 
 static struct answer answer_to(const char *what)
 {
@@ -156,6 +165,8 @@ static const char *finding_of(const struct tl_json *result)
     const struct tl_json *decisions = tl_json_get(result, "decisions");
     const char *text = tl_json_get_str(tl_json_at(tl_json_get(result, "entries"), 0), "reason");
 
+    if (text[0] == '\0')
+        text = tl_json_get_str(tl_json_at(tl_json_get(result, "left_out"), 0), "reason");
     if (text[0] == '\0')
         text = tl_json_get_str(tl_json_at(tl_json_get(result, "findings"), 0), "found");
     for (size_t i = 0; i < tl_json_count(decisions) && text[0] == '\0'; i++)

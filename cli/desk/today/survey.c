@@ -14,6 +14,7 @@
 #include "tl/compliance.h"
 #include "tl/reports.h"
 #include "tl/roles.h"
+#include "tl/sales.h"
 
 /* ---- figures ---- */
 
@@ -298,6 +299,16 @@ static void add_obstacles(struct tl_json *survey, struct tl_casebook *book)
                                  NULL, 0, 0));
 }
 
+static enum tl_status add_sales(struct tl_workspace *ws, struct tl_json *survey, struct tl_why *why)
+{
+    struct tl_json *rows = NULL;
+    const enum tl_status status = ws->guest == 0 ? tl_sales_waiting(ws, &rows, why) : TL_OK;
+
+    tl_json_set_int(survey, "sales", (int64_t)tl_json_count(rows));
+    tl_json_free(rows);
+    return status;
+}
+
 static enum tl_status fill(struct tl_workspace *ws, struct tl_json *survey, struct tl_why *why)
 {
     struct tl_casebook *book;
@@ -316,6 +327,8 @@ static enum tl_status fill(struct tl_workspace *ws, struct tl_json *survey, stru
     status = tl_db_status(records->db, why);
     if (status == TL_OK)
         status = add_figures(ws, book, survey, why);
+    if (status == TL_OK)
+        status = add_sales(ws, survey, why);
     return status == TL_OK ? add_approvals(ws, survey, why) : status;
 }
 

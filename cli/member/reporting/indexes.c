@@ -18,6 +18,7 @@ static const struct index {
     {"leaf_of_case", "leaf (case_id, leaf)"},
     {"leaf_introducing", "leaf (case_id, leaf, type, date, void, ref) WHERE " TL_BOOK_INTRODUCES},
     {"leaf_joint", "leaf (case_id) WHERE type = 'JOINT_DEBTOR'"},
+    {"leaf_sale", "leaf (case_id, leaf) WHERE type IN ('DEBT_SALE', 'DEBT_BUYBACK')"},
     {"case_pending_task", "case_pending (task, case_id)"},
     {"action_of_case", "action (case_id, kind)"},
     {"posting_loss", "posting (case_id, day) WHERE " TL_POSTING_IS_LOSS},

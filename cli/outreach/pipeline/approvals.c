@@ -16,6 +16,7 @@
 #include "tl/case.h"
 #include "tl/check.h"
 #include "tl/policy.h"
+#include "tl/sales.h"
 
 static const struct tl_column columns[] = {
     TL_COLUMN("what", "what", WORD, .rank = 1),
@@ -192,15 +193,17 @@ static bool take_offer(struct approval_waits *w, const struct tl_db_row *row)
                              *tl_row_cell(row, "customer"), *tl_row_cell(row, "case_id")};
     char since[11];
     struct tl_case c;
+    TL_TEXT(sale, "sale accept %.*s", (int)cell[0].bytes.len, (const char *)cell[0].bytes.ptr);
 
     if (!tl_book_case_read(w->book, row, "record", &c))
         return false;
     about.minor = tl_case_owed(&c, w->book->closed_on);
     about.currency = c.currency;
     if (c.for_sale && c.sale_to == w->place) {
-        about.what = c.sale_back ? TL_WAITS_BUYBACK : TL_WAITS_SALE;
-        about.command =
-            c.sale_back ? "submit DEBT_BUYBACK_ACCEPT --case" : "submit DEBT_SALE_ACCEPT --case";
+        /* A sale that has a name waits as a whole (tl/sales.h). */
+        if (!tl_case_ended(&c) && tl_row_int(row, "named") == 0)
+            about.what = c.sale_back ? TL_WAITS_BUYBACK : TL_WAITS_SALE;
+        about.command = sale;
     } else if (c.placement == TL_PLACEMENT_OFFERED && c.agency == w->place) {
         about.what = TL_WAITS_PLACEMENT;
         about.command = "submit PLACEMENT_ACCEPT --case";
@@ -247,6 +250,9 @@ static void take_report(void *host, const struct tl_waiting_report *one)
 #define OFFERS                                                                                     \
     "SELECT (SELECT max(l.date) FROM leaf l WHERE l.case_id = c.case_id AND l.void = 0"            \
     " AND l.type IN ('DEBT_SALE', 'DEBT_BUYBACK')) AS since,"                                      \
+    " (SELECT CASE WHEN l.ref LIKE '" TL_SALE_REF "_%/%' THEN 1 ELSE 0 END FROM leaf l WHERE"      \
+    " l.case_id = c.case_id AND l.void = 0 AND l.type IN ('DEBT_SALE', 'DEBT_BUYBACK') ORDER BY"   \
+    " l.leaf DESC LIMIT 1) AS named,"                                                              \
     " n.number, n.customer, c.case_id, c.record FROM case_now c"                                   \
     " CROSS JOIN progress p LEFT JOIN name n ON n.case_id = c.case_id WHERE c.party <> 0"          \
     " AND ((c.owner <> p.member AND c.holder <> p.member) OR c.stage = 'sold' OR"                  \

@@ -29,13 +29,15 @@ const struct tl_shape tl_overpayment_shape = {
 
 /* ---- on the ledger ---- */
 
-/* `credit_minor > 0` has an index.  A payment and its reversal have the same `entry`. */
+/* `credit_minor > 0` has an index.  A payment and its reversal have the same `entry`.  Money on a
+ * sold debt is its buyer's. */
 #define OVERPAID(WHICH)                                                                            \
     "SELECT c.case_id, n.number, n.customer, c.currency, c.credit_minor - c.owed_minor, (SELECT"   \
     " max(paid_day) FROM payment y WHERE y.case_id = c.case_id) AS last_day, CASE WHEN"            \
     " c.owner = p.member OR c.holder = p.member THEN NULL ELSE c.record END FROM"                  \
     " case_now c LEFT JOIN name n ON n.case_id = c.case_id CROSS JOIN progress p WHERE"            \
     " c.credit_minor > 0 AND c.credit_minor > c.owed_minor AND c.party <> 0 AND c.undone = 0 AND"  \
+    " c.stage <> 'sold' AND"                                                                       \
     " (c.owner = p.member OR c.holder = p.member OR " TL_BOOK_WAS_PLACED                           \
     ") AND (SELECT sum(amount_minor) FROM payment y"                                               \
     " WHERE y.case_id = c.case_id) > 0 AND " WHICH " ORDER BY last_day DESC, c.case_id"

@@ -137,6 +137,8 @@ static void take_facts(struct tl_reconcile *r, struct tl_list_debt *debt, const 
                       tl_bytes_eq(tl_policy_family(c->policy_name),
                                   tl_policy_family(tl_bytes_str(r->terms.policy)));
     debt->is_credit = c->principal_charged_minor == 0 && c->due_on == TL_DATE_NONE;
+    debt->bought = memcmp(c->debt_id.b, c->id.b, TL_ID_BYTES) != 0;
+    debt->bought_minor = tl_case_net(c);
     debt->currency = c->currency;
     debt->opened_leaf = c->opened_leaf;
     debt->consumer = c->debt_class == TL_DEBT_CONSUMER;
@@ -298,6 +300,15 @@ static struct range range_of(const struct debt_matcher *m, const char *number)
     return range;
 }
 
+/* A bought debt keeps the seller's number, which the member may use for an invoice of its own.  So
+ * its first row must also have its due date or its balance. */
+static bool is_namesake(const struct tl_list_debt *debt, const struct tl_open_item *item)
+{
+    return debt->bought && !debt->listed &&
+           (item == NULL || (item->open_minor != debt->bought_minor &&
+                             (item->due_on == TL_DATE_NONE || item->due_on != debt->due_on)));
+}
+
 /* How well a debt fits a row with its number: by a date, then by the customer, then by being open.
  * `item` is NULL for a row that is closed. */
 static int fit_of(const struct tl_reconcile *r, const struct tl_list_debt *debt,
@@ -322,7 +333,8 @@ static struct tl_list_debt *in_source(const struct debt_matcher *m, struct range
 
     for (size_t i = range.from; i < range.to; i++) {
         struct tl_list_debt *debt = &m->r->debt[m->index[i].debt];
-        const int fit = debt->source == NULL ? fit_of(m->r, debt, item) : -1;
+        const int fit =
+            debt->source == NULL && !is_namesake(debt, item) ? fit_of(m->r, debt, item) : -1;
 
         open = fit > best ? debt->open : open + (fit == best && debt->open);
         if (fit > best || (found != NULL && fit == best && debt->opened_leaf > found->opened_leaf))
@@ -349,6 +361,9 @@ static struct tl_list_debt *in_other_source(const struct debt_matcher *m, struct
             tl_word_same(tl_bytes_str(debt->customer), tl_bytes_str(customer));
         const bool same_due = item->due_on == TL_DATE_NONE || item->due_on == debt->due_on;
 
+        if (debt->currency == item->currency && debt->bought && !debt->listed &&
+            !is_namesake(debt, item))
+            return debt;
         if (debt->currency != item->currency || !same_due)
             continue;
         if (debt->source[0] == '\0' && !debt->listed &&

@@ -108,8 +108,10 @@ struct tl_list_debt {
     bool erased;
     bool lost;                     /* the vault lacks what it was given, */
     struct tl_stored_person given; /* which is this */
-    bool listed;                   /* on an earlier list of some source, or a single invoice */
-    int32_t single_on;             /* when it was recorded as a single invoice; or none */
+    bool bought;          /* from another member, so the member's own lists may never have it */
+    int64_t bought_minor; /* what it owes now */
+    bool listed;          /* on an earlier list of some source, or a single invoice */
+    int32_t single_on;    /* when it was recorded as a single invoice; or none */
     struct tl_stored_person first; /* and with what customer */
     bool unfinished;               /* a single invoice opened it, and got no further */
 

@@ -10,7 +10,8 @@ void tl_list_currencies_find(struct tl_reconcile *r)
         r->has_currency[r->list.items[i].currency % TL_LIST_CURRENCIES] = true;
 }
 
-/* An imported debt that no list has named may be a loan or a fine, which lists never show. */
+/* An imported debt that no list has named may be a loan or a fine, which lists never show.  Nor
+ * need they show a debt that was bought. */
 bool tl_list_debt_in_scope(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
     const bool has_currency = r->has_currency[debt->currency % TL_LIST_CURRENCIES];
@@ -23,7 +24,8 @@ bool tl_list_debt_in_scope(const struct tl_reconcile *r, const struct tl_list_de
         return debt->exists;
     if (!debt->exists || debt->source != NULL || debt->ambiguous)
         return false;
-    return debt->listed || debt->closed != NULL || (debt->has_terms && has_currency);
+    return debt->listed || debt->closed != NULL ||
+           (debt->has_terms && has_currency && !debt->bought);
 }
 
 /* A postdated invoice that an earlier list had is not new to this one.  A single invoice may have

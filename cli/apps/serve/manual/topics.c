@@ -78,6 +78,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/customers*", "/help/staff/customers#work-through-the-list"},
     {"/forms/payment", "/help/guides/payments"},
     {"/overpayments*", "/help/guides/payments#refund-an-overpayment"},
+    {"/sales*", "/help/guides/sales"},
     {"/reviews*", "/help/guides/other-parties"},
     {"/requests", "/help/guides/other-parties"},
     {"/forms/invoice", "/help/guides/single-invoice"},

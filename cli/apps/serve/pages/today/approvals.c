@@ -23,8 +23,9 @@ static const struct sort {
     {TL_WAITS_RECALL, "recall", "Recall of", "flag", NULL, "your objection is recorded"},
     {TL_WAITS_REPORT, "reported", NULL, "alert", "the report is confirmed",
      "the report is rejected"},
-    {TL_WAITS_SALE, "sale", "Sale of", "money", "the purchase is recorded", NULL},
-    {TL_WAITS_BUYBACK, "buyback", "Buyback of", "money", "the buyback is recorded", NULL},
+    {TL_WAITS_SALE, "sale", "Sale of", "money", "the debt is now yours", "the offer is declined"},
+    {TL_WAITS_BUYBACK, "buyback", "Buyback of", "money", "the debt is yours again",
+     "the buyback is declined"},
     {NULL, "proposal", NULL, "shield", NULL, NULL}};
 
 static const struct sort *sort_of(const char *what)
