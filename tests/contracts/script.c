@@ -624,6 +624,33 @@ static void law_rules(struct tl_policy *policy)
     rig_rule(policy, "plan", TL_ACTION_PERMIT_PLAN)->trigger = TL_TRIGGER_ASKED;
 }
 
+/* The first offer comes early, so that its recovery moves the weights of later ones. */
+static void tier_rules(struct tl_policy *policy)
+{
+    const struct tl_tier weighted = {
+        .months = 3, .min_debts = 1, .floor_percent = 10, .ceiling_percent = 1000};
+    struct tl_rule *rule = rig_rule(policy, "first", TL_ACTION_OFFER_PLACEMENT);
+
+    policy->commission[policy->commission_count++] = (struct tl_commission_terms){
+        .name = "second", .mode = TL_REMIT_GROSS, .steps = 1, .rate_bp = {4000}, .tail_days = 45};
+    policy->tier_count = 2;
+    policy->tier[0] = policy->tier[1] = weighted;
+    policy->tier[1].commission = policy->commission_count;
+    policy->tier[1].again = TL_AGAIN_LAST;
+    rule->anchor = TL_FEATURE_OPENED_ON;
+    rule->days = 2;
+    rule->tier = 1;
+    rule = rig_rule(policy, "recall", TL_ACTION_RECALL_PLACEMENT);
+    rule->anchor = TL_FEATURE_OFFERED_ON;
+    rule->days = 25;
+    rule->times = 8;
+    rule = rig_rule(policy, "second", TL_ACTION_OFFER_PLACEMENT);
+    rule->anchor = TL_FEATURE_RECALLED_ON;
+    rule->days = 3;
+    rule->times = 8;
+    rule->tier = 2;
+}
+
 void script_policy(struct tl_policy *policy, enum script_kind kind)
 {
     struct tl_policy_fault fault;
@@ -647,6 +674,8 @@ void script_policy(struct tl_policy *policy, enum script_kind kind)
     policy->agency[1] = (struct tl_policy_agency){.id = "agency-b", .weight = 40};
     if (kind <= SCRIPT_BOOKS)
         law_rules(policy);
+    if (kind == SCRIPT_TIERS)
+        tier_rules(policy);
     if (kind == SCRIPT_STEPS)
         naive_steps_rules(policy);
     if (!tl_policy_check(policy, &fault))
@@ -668,6 +697,8 @@ static void open_cases(const struct script *script, struct rig *rig)
         rig_send(rig, CITY, TL_ENTRY_ENGAGEMENT, 0, SCRIPT_START, NULL,
                  &(struct tl_body_engagement){tl_bytes_str("processor"), true});
     rig_send(rig, SOUTH, TL_ENTRY_PLACEMENT_STANDING, 0, SCRIPT_START, NULL, &standing);
+    if (script->kind == SCRIPT_TIERS && script->seed % 2 == 1)
+        rig_send(rig, NORTH, TL_ENTRY_PLACEMENT_STANDING, 0, SCRIPT_START, NULL, &standing);
     rig_day(rig, SCRIPT_START);
     for (uint32_t no = 0; no < script->cases; no++) {
         rig_agreement(rig, no, SCRIPT_START, script_principal(no));

@@ -16,7 +16,8 @@ enum { SCRIPT_PROCESSOR = RIG_PLACES };
 
 enum script_kind {
     SCRIPT_LAW,      /* everything a case can meet */
-    SCRIPT_LISTS,    /* the same, with lists of open items, new due dates and undone entries */
+    SCRIPT_TIERS,    /* the same, under a policy with two tiers whose weights follow recovery */
+    SCRIPT_LISTS,    /* as the first, with lists of open items, new due dates and undone entries */
     SCRIPT_BOOKS,    /* those too, and deadlines that wait for confirmations */
     SCRIPT_MONEY,    /* charges, payments, interest and what changes it */
     SCRIPT_UNDOABLE, /* payments, and what does not look at them */

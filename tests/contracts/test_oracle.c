@@ -29,7 +29,8 @@ static struct tl_policy policy;
 struct life {
     struct naive_history h;
     uint64_t items;
-    char name[24]; /* of the last letter or payment */
+    uint32_t held_by; /* a bit for each agency that has had the debt */
+    char name[24];    /* of the last letter or payment */
     char paid[24];
     char back[24]; /* of the payment that is taken back */
 };
@@ -65,10 +66,25 @@ static void keep_denying(char *out, struct tl_bytes ids)
     }
 }
 
+/* Only the second tier may offer a debt to an agency that has had it. */
+static void see_placement(struct world *w, const struct tl_decision *d, uint32_t agency)
+{
+    struct life *life = w->life;
+
+    while (memcmp(rig_id((uint32_t)(life - w->life)).b, d->case_id.b, TL_ID_BYTES) != 0)
+        life++;
+    if (d->type == TL_DECISION_PLACEMENT_ACCEPTED)
+        life->held_by |= 1u << agency;
+    else if (tl_bytes_eq(d->rule, tl_bytes_str("hand-over")))
+        assert_int_equal(life->held_by >> agency & 1u, 0);
+}
+
 static void see_answer(void *host, const struct tl_decision *d, const union tl_body *body)
 {
     struct world *w = host;
 
+    if (d->type == TL_DECISION_PLACEMENT_OFFERED || d->type == TL_DECISION_PLACEMENT_ACCEPTED)
+        see_placement(w, d, body->placement.agency);
     if (d->type != TL_DECISION_PERMIT_RESULT)
         return;
     w->answered = true;
@@ -108,6 +124,24 @@ static void row_drop(int rule)
             policy.law[kept++] = policy.law[i];
     }
     policy.law_count = kept;
+}
+
+/* A debt that comes back goes to a second tier, which prefers an agency that has not had it. */
+static void second_tier(void)
+{
+    struct tl_rule *rule = rig_rule(&policy, "second", TL_ACTION_OFFER_PLACEMENT);
+
+    rule->anchor = TL_FEATURE_RECALLED_ON;
+    rule->days = 2;
+    rule->times = 5;
+    rule->tier = policy.tier_count = 1;
+    policy.tier[0] = (struct tl_tier){.agency_count = 2,
+                                      .agency = {{"agency-b", 3, 0}, {"agency-a", 1, 0}},
+                                      .again = TL_AGAIN_LAST,
+                                      .months = 2,
+                                      .min_debts = 1,
+                                      .floor_percent = 50,
+                                      .ceiling_percent = 200};
 }
 
 static void policy_ready(int missing)
@@ -674,6 +708,8 @@ static void lot(uint64_t seed, uint64_t found[TL_LAW_COUNT])
     w->today = START + 1;
     w->missing = missing_in(seed);
     policy_ready(w->missing);
+    if (seed % 2 == 0)
+        second_tier();
     rig_open(&w->rig, 0, 1);
     w->rig.watch = (struct rig_watch){.decision = see_answer, .host = w};
     rig_publish(&w->rig, &policy);

@@ -72,9 +72,18 @@ static struct tl_hash digest_case(struct rig *rig, uint32_t no)
 {
     static uint8_t bytes[TL_CASE_BYTES_MAX];
     struct tl_buf out = tl_buf(bytes, sizeof bytes);
+    uint8_t room[TL_EARLIER_MAX * 80u];
+    struct tl_buf placements = tl_buf(room, sizeof room);
     struct tl_case c = rig_case(rig, no);
+    struct tl_list earlier = c.earlier;
+    struct tl_placed placed;
     struct tl_hash hash;
 
+    c.earlier = (struct tl_list){TL_BYTES_NONE, 0};
+    while (tl_list_next(&earlier, &tl_placed_record, &placed)) {
+        placed.leaf = 0;
+        tl_list_add(&c.earlier, &placements, &tl_placed_record, &placed);
+    }
     c.opened_leaf = c.notified_leaf = c.paid_leaf = c.disputed_leaf = 0;
     c.penalty_leaf = c.placed_leaf = c.last_leaf = c.legal_leaf = 0;
     c.promise_kept_leaf = c.deal_leaf = c.promise_leaf = c.terms_leaf = 0;
@@ -87,12 +96,23 @@ static struct tl_hash digest_case(struct rig *rig, uint32_t no)
     return hash;
 }
 
+static bool digest_pair(void *hasher, struct tl_bytes key, struct tl_bytes value)
+{
+    tl_hasher_put(hasher, key);
+    tl_hasher_put(hasher, value);
+    return true;
+}
+
 static struct tl_hash digest(struct rig *rig, uint32_t cases)
 {
+    static const uint8_t recovery[] = {TL_STATE_RECOVERY, TL_STATE_RECOVERY + 1};
     struct tl_hasher hasher;
     struct tl_hash hash;
 
     tl_hasher_init(&hasher);
+    assert_int_equal(tl_overlay_scan(rig->state, tl_bytes(recovery, 1), tl_bytes(recovery + 1, 1),
+                                     digest_pair, &hasher),
+                     TL_OK);
     for (uint32_t no = 0; no < cases; no++) {
         hash = digest_case(rig, no);
         tl_hasher_put(&hasher, tl_bytes(hash.b, sizeof hash.b));
@@ -181,6 +201,7 @@ static void lawful_of(enum script_kind kind, uint64_t seed)
 static void lawful(uint64_t seed)
 {
     lawful_of(SCRIPT_LAW, seed);
+    lawful_of(SCRIPT_TIERS, seed);
     lawful_of(SCRIPT_LISTS, seed);
     lawful_of(SCRIPT_BOOKS, seed);
 }
@@ -193,7 +214,7 @@ static void even_and_lawful_at_every_step(void **state)
 
 /* The same entries give the same bits, however they are cut into blocks; how days
  * are sliced changes where leaves lie, not what becomes of a case. */
-static void repeatable(uint64_t seed)
+static void repeatable_of(enum script_kind kind, uint64_t seed)
 {
     struct script script;
     struct tl_hash first;
@@ -202,7 +223,7 @@ static void repeatable(uint64_t seed)
     struct tl_hash a;
     struct tl_hash b;
 
-    script_init(&script, SCRIPT_LAW, seed, BATCH, BATCH * OPS_PER_CASE);
+    script_init(&script, kind, seed, BATCH, BATCH * OPS_PER_CASE);
     a = play(&script, 64, 500, false, &first);
     b = play(&script, 64, 37, false, &again);
     assert_memory_equal(&first, &again, sizeof first);
@@ -210,6 +231,12 @@ static void repeatable(uint64_t seed)
     b = play(&script, 3, 500, false, &sliced);
     assert_memory_equal(&a, &b, sizeof a);
     script_fini(&script);
+}
+
+static void repeatable(uint64_t seed)
+{
+    repeatable_of(SCRIPT_LAW, seed);
+    repeatable_of(SCRIPT_TIERS, seed);
 }
 
 static void the_same_entries_give_the_same_bits(void **state)
@@ -235,6 +262,7 @@ static void commuting_of(enum script_kind kind, uint64_t seed)
 static void commuting(uint64_t seed)
 {
     commuting_of(SCRIPT_LAW, seed);
+    commuting_of(SCRIPT_TIERS, seed);
     commuting_of(SCRIPT_LISTS, seed);
     commuting_of(SCRIPT_BOOKS, seed);
 }
@@ -629,7 +657,7 @@ static struct tl_case case_on(struct rig *rig, uint32_t no, int32_t on)
 
 /* Whatever a case has been through, a fact that concerns no money and no hold takes nothing back
  * of what was done since its day. */
-static void word_of_no_weight(uint64_t seed)
+static void word_of_no_weight_of(enum script_kind kind, uint64_t seed)
 {
     const struct tl_body_record nothing = {0};
     struct tl_case *before = calloc(BATCH, sizeof *before);
@@ -637,7 +665,7 @@ static void word_of_no_weight(uint64_t seed)
     struct rig rig;
 
     assert_non_null(before);
-    script_init(&script, SCRIPT_LAW, seed, BATCH, BATCH * OPS_PER_CASE);
+    script_init(&script, kind, seed, BATCH, BATCH * OPS_PER_CASE);
     rig_open(&rig, 0, 500);
     script_play(&script, &rig, false, 0);
     rig_flush(&rig);
@@ -653,7 +681,8 @@ static void word_of_no_weight(uint64_t seed)
         if (tl_case_balance(a) == tl_case_balance(&b) && charged(a) == charged(&b) &&
             a->unapplied_minor == b.unapplied_minor && a->fees == b.fees && a->stage == b.stage &&
             a->charged_off == b.charged_off && a->due_on == b.due_on &&
-            a->commenced_on == b.commenced_on && a->placement == b.placement)
+            a->commenced_on == b.commenced_on && a->placement == b.placement &&
+            a->agency == b.agency)
             continue;
         script_tell(&script, no);
         fail_msg("case %u: owes %lld in stage %u, owed %lld in stage %u before", (unsigned)no,
@@ -662,6 +691,12 @@ static void word_of_no_weight(uint64_t seed)
     rig_close(&rig);
     script_fini(&script);
     free(before);
+}
+
+static void word_of_no_weight(uint64_t seed)
+{
+    word_of_no_weight_of(SCRIPT_LAW, seed);
+    word_of_no_weight_of(SCRIPT_TIERS, seed);
 }
 
 static void a_word_of_no_weight_changes_nothing(void **state)

@@ -100,7 +100,8 @@ enum lie {
 #define DRAW_GUESTS  5u /* members host guests */
 #define DRAW_TRIALS  6u /* members rate debts and run experiments */
 #define DRAW_DETOURS 7u /* members agree on plans for distant heights, and replace them */
-#define DRAW_NOW     7u
+#define DRAW_TIERS   8u /* a policy places debts in two tiers, over several months */
+#define DRAW_NOW     8u
 
 #define RULES_UNGUARDED 15u /* the last under which anybody could pay on any debt */
 
@@ -308,6 +309,7 @@ enum verdict {
     X(acked, "envelopes acknowledged")                                                             \
     X(payments, "payments that took effect")                                                       \
     X(replaced, "agreed plans that were replaced")                                                 \
+    X(second_tier, "debts offered to a second tier")                                               \
     X(turned_away, "entries of strangers or on missing debts")                                     \
     X(adoptions, "histories that went from rules 15 to the newest")                                \
     X(views, "views")                                                                              \

@@ -62,7 +62,55 @@ static struct tl_rule *add_rule(struct tl_policy *policy, const char *id, enum t
     return rule;
 }
 
-/* A penalty after ten days, an agency after twenty. */
+/* The policy is published once, so it has tiers only if the ledger begins under the newest rules.
+ */
+static bool has_tiers(const struct options *options)
+{
+    return options->version >= DRAW_TIERS && options->adopts_in == 0;
+}
+
+/* Every member is an agency.  A debt is recalled after ten days, and goes to another one. */
+static void add_tiers(struct tl_policy *policy, uint32_t members)
+{
+    static const struct {
+        const char *id;
+        enum tl_action action;
+        enum tl_feature anchor;
+        int32_t days;
+    } rules[] = {{"first", TL_ACTION_OFFER_PLACEMENT, TL_FEATURE_DUE_ON, 3},
+                 {"recall", TL_ACTION_RECALL_PLACEMENT, TL_FEATURE_OFFERED_ON, 10},
+                 {"second", TL_ACTION_OFFER_PLACEMENT, TL_FEATURE_RECALLED_ON, 1}};
+
+    for (size_t i = 0; i < sizeof rules / sizeof rules[0]; i++) {
+        struct tl_rule *rule = add_rule(policy, rules[i].id, rules[i].action);
+        struct tl_tier *tier = &policy->tier[policy->tier_count];
+
+        rule->anchor = (uint8_t)rules[i].anchor;
+        rule->days = rules[i].days;
+        if (rules[i].action != TL_ACTION_OFFER_PLACEMENT)
+            continue;
+        policy->commission[policy->commission_count] =
+            (struct tl_commission_terms){.name = {rules[i].id[0]},
+                                         .tail_days = 30,
+                                         .steps = 1,
+                                         .rate_bp = {i == 0 ? 2500 : 4000}};
+        *tier = (struct tl_tier){.commission = ++policy->commission_count,
+                                 .months = 3,
+                                 .min_debts = 1,
+                                 .floor_percent = 50,
+                                 .ceiling_percent = 200};
+        for (; tier->agency_count < members; tier->agency_count++) {
+            struct tl_policy_agency *agency = &tier->agency[tier->agency_count];
+
+            (void)snprintf(agency->id, sizeof agency->id, "member-%u",
+                           (unsigned)tier->agency_count);
+            agency->weight = 1;
+        }
+        rule->tier = ++policy->tier_count;
+    }
+}
+
+/* A penalty after two days. */
 static void write_policy(struct writing *w)
 {
     static uint8_t bytes[TL_POLICY_BYTES_MAX];
@@ -90,6 +138,8 @@ static void write_policy(struct writing *w)
     rule->days = 1;
     rule->from_stages = tl_stage_bit(TL_STAGE_CURRENT);
     rule->stage = TL_STAGE_OVERDUE;
+    if (has_tiers(&w->sim->options))
+        add_tiers(policy, w->sim->options.members);
     TL_CHECK(tl_policy_encode(policy, &out));
     body.policy = tl_buf_bytes(&out);
     write_entry(w, TL_ENTRY_POLICY_PUBLISH, 0, FIRST_DATE, NULL, &body);
@@ -229,12 +279,15 @@ static void write_change(struct writing *w, int32_t date)
 struct tl_list workload_write(struct sim *sim, uint32_t client, struct tl_buf *memory)
 {
     const uint64_t sequence = sim->client[client].sequence;
-    const int32_t date = FIRST_DATE + (int32_t)(sequence / 2);
+    const int32_t date = FIRST_DATE + (int32_t)(sequence / 2) * (has_tiers(&sim->options) ? 15 : 1);
     const bool guarded = rules_of(&sim->options, sim->epoch) > RULES_UNGUARDED;
     struct writing w = {.sim = sim, .memory = memory};
 
     if (guarded)
         write_engagements(&w, client, date);
+    if (has_tiers(&sim->options) && sequence == 1)
+        write_entry(&w, TL_ENTRY_PLACEMENT_STANDING, 0, date, NULL,
+                    &(struct tl_body_standing){.accepts = true, .from_on = date});
     if (client == 0 && sequence == 1)
         write_policy(&w);
     else if (client == 0 && sequence % 2 == 0)
@@ -266,7 +319,8 @@ static void count_decisions(struct host *host)
     struct result *result = &host->sim->result;
     uint64_t agreed = 0; /* the last epoch with a plan */
 
-    result->payments = result->turned_away = result->replaced = 0; /* as the last machine has it */
+    result->payments = result->turned_away = result->replaced = result->second_tier =
+        0; /* as the last machine has it */
     for (uint64_t at = 0; at < tl_chain_tip(chain)->log_size; at++) {
         struct tl_decision decision;
         struct tl_bytes bytes;
@@ -284,6 +338,8 @@ static void count_decisions(struct host *host)
             result->replaced += body.scheduled.epoch == agreed;
             agreed = body.scheduled.epoch;
         }
+        result->second_tier += decision.type == TL_DECISION_PLACEMENT_OFFERED &&
+                               tl_bytes_eq(decision.rule, tl_bytes_str("second"));
         result->payments += decision.type == TL_DECISION_ALLOCATION;
         result->turned_away += decision.type == TL_DECISION_DENIED &&
                                tl_bytes_eq(decision.rule, tl_bytes_str(TL_AUTHORITY_RULE));
@@ -298,10 +354,14 @@ static void check_receivers(struct host *host, uint64_t number)
     if (tl_case_load(&c, tl_chain_state(host->node->chain), &id) != TL_OK)
         return;
     for (uint32_t member = 0; member < host->sim->options.members; member++) {
-        if ((c.receivers >> member & 1u) != 0 && is_stranger(host->sim, c.owner, member))
+        if ((c.receivers >> member & 1u) != 0 && is_stranger(host->sim, c.owner, member) &&
+            !tl_case_was_held_by(&c, member))
             fail_history(host->sim, SIM_DISAGREEMENT, "machine %u has taken a stranger's payment",
                          host->index);
     }
+    if (c.placements != tl_popcount32(c.holders))
+        fail_history(host->sim, SIM_DISAGREEMENT,
+                     "machine %u has placed a debt twice with one agency", host->index);
 }
 
 static void check_guests(struct host *host, uint32_t client)
