@@ -784,6 +784,12 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	REASON is uncollectible, skip (the consumer cannot be found), cease, dispute, fraud, bankruptcy, deceased,
 	paid or request. It sets no hold: record a death or a cease request first.
 
+*tally placement scores* [--month MONTH]
+	Show what agencies have recovered, and the weights that follow.
+
+	An owner sees all its agencies. An agency sees its own figures, and the rate of all agencies together. A
+	month's figures end with the month before last, so those of a month to come can still change.
+
 *tally placement ask* NUMBER KIND
 	Ask the creditor for an approval or for verification.
 

@@ -28,6 +28,7 @@ LINES = (
     "query", "query --stage paid --limit 3", "decisions", "decisions --count", "feed", "totals", "book ageing",
     "record list", "record show {decision}", "block list", "block show {height}",
     "book check", "members history", "members changes", "policy show", "policy show us-consumer", "policy changes", "law show", "evidence list",
+    "placement scores",
     "erasure list", "metro2 acdv list", "case show {case}", "case show {short}", "case history {case}", "case why {case}",
     "case why {case} {decision}", "case statement {case}", "case statement {case} --height {height}",
     "case dossier {case} --out dossier.html", "receipt get {decision} --out record.receipt",
