@@ -184,6 +184,8 @@ class Offers:
         refused |= {"change_engagement", "list_engagements"}
         recorded |= {"placement standing"}  # member/test_hosts.c and test_ten_steps.py
         refused |= {"accept_future_placements"}
+        recorded |= {"placement scores"}  # it only reads: test_tiers.py
+        refused |= {"list_placement_scores"}
         recorded |= {"placement ask", "placement requests", "placement answer"}  # they need guests: member/test_guest_work.c
         refused |= {"ask_client", "list_guest_requests", "answer_guest_request"}
         recorded |= {"mandate", "mandate propose", "mandate accept", "mandate end"}  # they name no debt: test_mandates.py
