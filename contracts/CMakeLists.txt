@@ -47,7 +47,7 @@ tl_room(tl_contracts PURE
             engine/permit.c engine/policy_move.c engine/relay.c engine/tasks.c engine/timers.c engine/work_bound.c
             engine/trial.c engine/unconfirmed.c
             engine/late_review.c engine/correction.c engine/correction_deals.c engine/correction_stage.c
-            engine/authorize.c engine/recalculation.c engine/rerun.c engine/timeline.c
+            engine/authorize.c engine/earnings.c engine/recalculation.c engine/rerun.c engine/timeline.c
             # evidence for outsiders
             proof/books_audit.c proof/case_receipt.c proof/inclusion.c
             # bureau files

@@ -24,6 +24,7 @@ tl_room(tl_ledger PURE
             include/tl/record.h include/tl/record_unrolled.h
             include/tl/envelope.h include/tl/vote.h include/tl/block.h
             include/tl/genesis.h include/tl/genesis_schema.h include/tl/epoch.h include/tl/succession.h include/tl/blame.h include/tl/merkle.h include/tl/store.h include/tl/overlay.h
+            include/tl/overlay_rewrite.h
             include/tl/base64.h include/tl/note.h include/tl/tiles.h
             include/tl/tlog_policy.h include/tl/witness.h
             include/tl/statemap.h include/tl/replay.h include/tl/keys.h

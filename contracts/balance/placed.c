@@ -9,19 +9,23 @@
 
 struct tl_placed tl_placed_last(const struct tl_case *c)
 {
+    const int32_t until_on = c->earns_until_on != 0 ? c->earns_until_on : c->custody_until_on;
+
     return (struct tl_placed){.number = c->placements,
                               .agency = c->earner,
                               .commission = c->commission,
                               .placed_on = c->placed_on,
-                              .until_on = c->placement == TL_PLACEMENT_PLACED ? TL_DATE_NONE
-                                                                              : c->custody_until_on,
+                              .until_on =
+                                  c->placement == TL_PLACEMENT_PLACED ? TL_DATE_NONE : until_on,
                               .leaf = c->placed_leaf,
                               .collected_minor = c->collected_minor,
                               .advanced_minor = c->advanced_minor,
                               .legal_commission_bp = c->legal_commission_bp,
                               .attorney_fee_bp = c->attorney_fee_bp,
                               .tier = c->placed_tier,
-                              .month = c->placed_month};
+                              .month = c->placed_month,
+                              .collects_until_on = c->collects_until_on,
+                              .forwarded_on = c->forwarded_on};
 }
 
 uint32_t tl_placed_all(const struct tl_case *c, struct tl_placed out[TL_EARLIER_MAX + 1u])
@@ -81,6 +85,7 @@ void tl_placed_retire(const struct run *r, struct work *w)
 {
     struct tl_placed all[TL_EARLIER_MAX + 1u];
 
+    w->c.collects_until_on = sooner(w->c.collects_until_on, r->clock.closed_on + 1);
     if (tl_run_has(r, FIX_TIERS) && w->c.placements != 0)
         earlier_set(w, all, lesser_u32(tl_placed_all(&w->c, all), TL_EARLIER_MAX));
 }

@@ -7,6 +7,7 @@
 #include "balance.h"
 #include "placed.h"
 #include "refund_line.h"
+#include "restate.h"
 #include "run/guest_terms.h"
 #include "run/mandate_terms.h"
 
@@ -70,6 +71,7 @@ void tl_commission_begin(struct run *r, struct work *w)
     w->c.legal_commission_bp = w->c.attorney_fee_bp = 0;
     w->c.forwarded = w->c.agent_stays = false;
     w->c.counsel = 0;
+    w->c.earns_until_on = w->c.collects_until_on = w->c.forwarded_on = 0;
     powers_set(r, w);
     TL_INVARIANT(w->c.commission <= w->policy->commission_count && w->c.earner != w->c.owner);
 }
@@ -111,9 +113,37 @@ static enum tl_remit_mode mode_now(struct run *r, const struct work *w)
     return terms != NULL ? (enum tl_remit_mode)terms->mode : TL_REMIT_NET;
 }
 
+/* Older rules counted a payment that was dated ahead from the open day. */
+static int32_t day_of(const struct run *r, const struct tl_paid *paid)
+{
+    return tl_run_has(r, FIX_SAME_COMMISSION) ? later(paid->paid_on, paid->dated_on)
+                                              : paid->paid_on;
+}
+
+/* What the agency itself has received under a placement stays that placement's, and what was
+ * recorded before a placement never becomes its. */
+static bool placement_has(struct run *r, const struct work *w, const struct tl_placed *placed,
+                          const struct tl_paid *paid)
+{
+    const int32_t on = day_of(r, paid);
+    struct tl_commission_terms room;
+    const struct tl_commission_terms *terms = terms_of(r, w, placed, &room);
+
+    if (tl_run_has(r, FIX_SAME_COMMISSION) && !r->rerun && paid->leaf < r->entry_leaf &&
+        paid->leaf < placed->leaf)
+        return false;
+    if (paid->receiver == placed->agency &&
+        (paid->placement == placed->number ||
+         (on >= placed->placed_on && on <= placed->collects_until_on)))
+        return true;
+    return tl_commission_earns(placed->placed_on, placed->until_on,
+                               terms != NULL ? terms->tail_days : 0, on);
+}
+
 /* The placement under which money came: the newest whose custody or tail has that day.  Money that
- * reached an earlier agency during its tail is that agency's, so no payment earns twice. */
-static bool placement_on(struct run *r, const struct work *w, int32_t paid_on, uint32_t receiver,
+ * reached an earlier agency during its tail is that agency's, so no payment earns twice.  A suit's
+ * rates are left out for a payment from before the debt was forwarded. */
+static bool placement_on(struct run *r, const struct work *w, const struct tl_paid *paid,
                          struct tl_placed *out)
 {
     struct tl_placed all[TL_EARLIER_MAX + 1u];
@@ -121,18 +151,16 @@ static bool placement_on(struct run *r, const struct work *w, int32_t paid_on, u
     bool found = false;
 
     for (const struct tl_placed *p = all; p < all + count; p++) {
-        struct tl_commission_terms room;
-        const struct tl_commission_terms *terms = terms_of(r, w, p, &room);
-
-        if (!tl_commission_earns(p->placed_on, p->until_on, terms != NULL ? terms->tail_days : 0,
-                                 paid_on))
+        if (!placement_has(r, w, p, paid))
             continue;
-        if (!found || p->agency == receiver)
+        if (!found || p->agency == paid->receiver)
             *out = *p;
         found = true;
-        if (p->agency == receiver)
+        if (p->agency == paid->receiver)
             break;
     }
+    if (found && day_of(r, paid) < out->forwarded_on)
+        out->legal_commission_bp = out->attorney_fee_bp = 0;
     return found;
 }
 
@@ -334,12 +362,15 @@ static bool keeps_in_trust(const struct run *r, const struct work *w, uint32_t r
            receiver != w->c.owner;
 }
 
-/* Money that goes back comes from the trust first: after a bounce, no excess is left. */
+/* Money that goes back comes from the trust first: after a bounce, no excess is left.  The part
+ * that earned commission goes back on the statement, where that commission does. */
 static struct money trust_take(const struct run *r, struct work *w, const struct tl_paid *paid,
                                int64_t amount)
 {
+    const bool earned = tl_run_has(r, FIX_SAME_COMMISSION) && paid->earner != w->c.owner;
+    const int64_t most = amount - (earned ? paid->earning_minor + paid->costs_minor : 0);
     const int64_t part =
-        keeps_in_trust(r, w, paid->receiver) ? lesser(w->c.in_trust_minor, amount) : 0;
+        keeps_in_trust(r, w, paid->receiver) ? lesser(w->c.in_trust_minor, most) : 0;
 
     w->c.in_trust_minor -= part;
     return (struct money){amount - part, part};
@@ -374,31 +405,37 @@ void tl_refund_line_undo(struct run *r, struct work *w, uint32_t member, int64_t
 
 /* ---- earning ----------------------------------------------------------- */
 
-static void commission_post(struct run *r, struct work *w, const struct tl_paid *paid,
-                            const struct why *why, int64_t sign)
+static void commission_decide(struct run *r, struct work *w, const struct tl_body_commission *body,
+                              struct why why)
 {
     const struct side expense = {TL_ACCOUNT_COMMISSION_EXPENSE, w->c.owner};
     const struct side costs = {TL_ACCOUNT_COST, w->c.owner};
     const struct side payable = {TL_ACCOUNT_PAYABLE, w->c.owner};
-    const struct side due = {TL_ACCOUNT_AGENCY_DUE, paid->earner};
-    struct tl_body_commission body = {
+    const struct side due = {TL_ACCOUNT_AGENCY_DUE, body->agency};
+
+    tl_books_post(r, w->c.currency, expense, payable, body->commission_minor);
+    tl_books_post(r, w->c.currency, due, (struct side){TL_ACCOUNT_COMMISSION_INCOME, body->agency},
+                  body->commission_minor);
+    tl_books_post(r, w->c.currency, costs, payable, body->costs_minor);
+    tl_books_post(r, w->c.currency, due, (struct side){TL_ACCOUNT_ADVANCED, body->agency},
+                  body->costs_minor);
+    tl_why_add(&why, w->c.placed_leaf);
+    tl_decide(r, w, TL_DECISION_COMMISSION_DUE, &why, body);
+}
+
+static void commission_post(struct run *r, struct work *w, const struct tl_paid *paid,
+                            const struct why *why, int64_t sign)
+{
+    const struct tl_body_commission body = {
         paid->earner, paid->receiver != paid->earner, sign * paid->earning_minor,
         sign * (paid->costs_minor + paid->attorney_fee_minor), sign * paid->commission_minor};
     struct why reason = *why;
 
     TL_CHECK(paid->commission_minor >= 0 && paid->costs_minor >= 0);
-    if (!has_earned(paid))
-        return;
-    tl_books_post(r, w->c.currency, expense, payable, body.commission_minor);
-    tl_books_post(r, w->c.currency, due, (struct side){TL_ACCOUNT_COMMISSION_INCOME, paid->earner},
-                  body.commission_minor);
-    tl_books_post(r, w->c.currency, costs, payable, body.costs_minor);
-    tl_books_post(r, w->c.currency, due, (struct side){TL_ACCOUNT_ADVANCED, paid->earner},
-                  body.costs_minor);
     reason.rule = "engine.commission";
     reason.citation = "the terms of the placement";
-    tl_why_add(&reason, tl_placed_of(&w->c, paid).leaf);
-    tl_decide(r, w, TL_DECISION_COMMISSION_DUE, &reason, &body);
+    if (has_earned(paid))
+        commission_decide(r, w, &body, reason);
 }
 
 static int64_t attorney_fee_of(const struct tl_placed *placed, const struct tl_paid *paid)
@@ -446,33 +483,41 @@ void tl_costs_invoice(struct run *r, struct work *w, const struct why *why)
     w->c.advanced_minor -= rest.costs_minor;
 }
 
+/* Notes in `paid` what it earns under that placement, and adds it to the placement's sums. */
+static void earn(struct run *r, struct work *w, struct tl_paid *paid, struct tl_placed *placed,
+                 struct payment_share share)
+{
+    struct tl_commission_terms room;
+    const struct tl_commission_terms *terms = terms_of(r, w, placed, &room);
+
+    paid->placement = tl_run_has(r, FIX_TIERS) ? placed->number : 0;
+    if (paid->tier == 0)
+        tl_recovery_tie(r, paid, placed);
+    tl_recovery_count(r, w, paid, share.applied_minor);
+    if (terms == NULL)
+        return;
+    paid->earner = placed->agency;
+    paid->mode = terms->mode;
+    if (tl_commission_costs_first(share.applied_minor, share.costs_minor, &paid->costs_minor,
+                                  &paid->earning_minor) == TL_OK)
+        paid->commission_minor = commission_of(terms, placed, day_of(r, paid), paid->earning_minor);
+    paid->rate_bp = tl_run_has(r, FIX_MANDATES) ? rate_of(terms, placed, day_of(r, paid)) : 0;
+    paid->attorney_fee_bp = tl_run_has(r, FIX_SAME_COMMISSION) ? placed->attorney_fee_bp : 0;
+    paid->attorney_fee_minor = attorney_fee_of(placed, paid);
+    placed->advanced_minor -= paid->costs_minor;
+    placed->collected_minor += paid->earning_minor;
+    tl_placed_keep(w, placed);
+}
+
 void tl_commission_earn(struct run *r, struct work *w, struct tl_paid *paid, int64_t amount,
                         const struct why *why)
 {
     const int64_t applied = amount - paid->unapplied_minor;
-    const struct tl_commission_terms *terms = NULL;
-    struct tl_commission_terms room;
     struct tl_placed placed;
 
     paid->earner = w->c.owner;
-    if (placement_on(r, w, w->on, paid->receiver, &placed)) {
-        terms = terms_of(r, w, &placed, &room);
-        paid->placement = tl_run_has(r, FIX_TIERS) ? placed.number : 0;
-        tl_recovery_tie(r, paid, &placed);
-        tl_recovery_count(r, w, paid, applied);
-    }
-    if (terms != NULL) {
-        paid->earner = placed.agency;
-        paid->mode = terms->mode;
-        if (tl_commission_costs_first(applied, placed.advanced_minor, &paid->costs_minor,
-                                      &paid->earning_minor) == TL_OK)
-            paid->commission_minor = commission_of(terms, &placed, w->on, paid->earning_minor);
-        paid->rate_bp = tl_run_has(r, FIX_MANDATES) ? rate_of(terms, &placed, w->on) : 0;
-        paid->attorney_fee_minor = attorney_fee_of(&placed, paid);
-        placed.advanced_minor -= paid->costs_minor;
-        placed.collected_minor += paid->earning_minor;
-        tl_placed_keep(w, &placed);
-    }
+    if (placement_on(r, w, paid, &placed))
+        earn(r, w, paid, &placed, (struct payment_share){applied, placed.advanced_minor});
     TL_INVARIANT(paid->costs_minor + paid->earning_minor <= applied && w->c.advanced_minor >= 0);
     statement_lines(r, w, paid, trust_add(r, w, paid->receiver, amount, paid->unapplied_minor), 1);
     commission_post(r, w, paid, why, 1);
@@ -502,4 +547,131 @@ void tl_commission_back(struct run *r, struct work *w, const struct tl_paid *pai
     TL_INVARIANT(w->c.collected_minor >= 0 && w->c.advanced_minor >= 0);
     statement_lines(r, w, &back, trust_take(r, w, paid, amount), -1);
     commission_post(r, w, &back, why, -1);
+}
+
+/* ---- corrections ------------------------------------------------------- */
+
+static void restated_add(struct restatement *all, const struct tl_paid *paid, int64_t sign)
+{
+    const bool direct = paid->receiver != paid->earner;
+    struct restated *sum = all->sum;
+
+    if (!has_earned(paid))
+        return;
+    /* There is one for each placement that the case remembers, and each kind of receiver. */
+    while (sum->placement != 0 && (sum->placement != paid->placement || sum->direct != direct))
+        sum++;
+    sum->placement = paid->placement;
+    sum->agency = paid->earner;
+    sum->mode = paid->mode;
+    sum->direct = direct;
+    sum->direct_minor += direct ? sign * tl_paid_total(paid) : 0;
+    sum->earning_minor += sign * paid->earning_minor;
+    sum->costs_minor += sign * (paid->costs_minor + paid->attorney_fee_minor);
+    sum->commission_minor += sign * paid->commission_minor;
+}
+
+/* Takes a payment out of its placement's sums.  By brackets it has earned the highest part, as in
+ * a reversal. */
+static void unearn(struct run *r, struct work *w, struct tl_paid *paid, struct tl_placed *placed)
+{
+    struct tl_commission_terms room;
+    const struct tl_commission_terms *terms = terms_of(r, w, placed, &room);
+
+    placed->collected_minor -= lesser(paid->earning_minor, placed->collected_minor);
+    placed->advanced_minor += paid->costs_minor;
+    tl_placed_keep(w, placed);
+    if (terms != NULL && terms->kind == TL_COMMISSION_BRACKETS && paid->rate_bp == 0)
+        paid->commission_minor = brackets_step(terms, placed->collected_minor, paid->earning_minor);
+}
+
+/* Older rules did not note a payment's placement, and the case forgets old ones and their terms. */
+static bool has_its_terms(struct run *r, const struct work *w, const struct tl_paid *paid,
+                          const struct tl_placed *placed)
+{
+    struct tl_commission_terms room;
+
+    if (paid->placement != placed->number)
+        return paid->placement == 0 && paid->earner == w->c.owner;
+    return paid->earner == w->c.owner || terms_of(r, w, placed, &room) != NULL;
+}
+
+bool tl_commission_restate(struct run *r, struct work *w, struct tl_paid *paid,
+                           struct payment_share share, struct restatement *all)
+{
+    struct tl_placed old = tl_placed_of(&w->c, paid);
+    struct tl_paid was = *paid;
+    struct tl_placed placed = {0};
+    bool earns;
+
+    if (!has_its_terms(r, w, paid, &old))
+        return false;
+    earns = placement_on(r, w, paid, &placed);
+    if (placed.number != w->c.placements)
+        share.costs_minor = placed.number == was.placement ? was.costs_minor : 0;
+    if (placed.number == was.placement &&
+        (!earns || (share.applied_minor == was.costs_minor + was.earning_minor &&
+                    lesser(share.applied_minor, share.costs_minor) == was.costs_minor)))
+        return false;
+    if (was.placement != 0)
+        unearn(r, w, &was, &old);
+    if (placed.number == was.placement) { /* it keeps its rates */
+        placed = old;
+        placed.legal_commission_bp = (uint16_t)was.rate_bp;
+        placed.attorney_fee_bp = was.attorney_fee_bp;
+    } else {
+        tl_recovery_count(r, w, paid, 0);
+        paid->tier = 0;
+    }
+    paid->placement = 0;
+    paid->earner = w->c.owner;
+    paid->earning_minor = paid->costs_minor = paid->commission_minor = paid->attorney_fee_minor = 0;
+    if (earns)
+        earn(r, w, paid, &placed, share);
+    restated_add(all, &was, -1);
+    restated_add(all, paid, 1);
+    return true;
+}
+
+/* An excess that the agency kept in trust, and that now pays the debt, comes onto the statement as
+ * a payment, together with what it earns. */
+static void restated_post(struct run *r, struct work *w, const struct restated *sum)
+{
+    const struct tl_state_key key = tl_key_statement(
+        w->c.currency, sum->agency, w->c.owner, (enum tl_remit_mode)sum->mode, tl_period_now(r));
+    const int64_t released = w->c.in_trust_minor - w->c.unapplied_minor;
+    struct tl_statement_line line = {.case_id = w->c.id,
+                                     .leaf = r->entry_leaf,
+                                     .on = r->clock.closed_on + 1,
+                                     .kind = TL_LINE_CORRECTION,
+                                     .direct = sum->direct,
+                                     .amount_minor = sum->direct_minor,
+                                     .commission_minor = sum->commission_minor,
+                                     .costs_minor = sum->costs_minor};
+
+    if (!sum->direct && sum->agency == w->c.earner && sum->earning_minor > 0 && released > 0) {
+        line.kind = TL_LINE_PAYMENT;
+        line.on = w->on;
+        line.amount_minor = released;
+        line.trust_minor = -released;
+        w->c.in_trust_minor -= released;
+    }
+    line_add(r, &key, &line);
+    commission_decide(
+        r, w,
+        &(struct tl_body_commission){sum->agency, sum->direct, sum->earning_minor, sum->costs_minor,
+                                     sum->commission_minor},
+        tl_why_entry(r, w->c.floor_on, "engine.commission_corrected",
+                     "what the payments earn with all entries in the order of their dates"));
+}
+
+void tl_restatement_post(struct run *r, struct work *w, const struct restatement *all)
+{
+    TL_INVARIANT(w->c.advanced_minor >= 0 && w->c.collected_minor >= 0);
+    for (size_t i = 0; i < sizeof all->sum / sizeof all->sum[0]; i++) {
+        const struct restated *sum = &all->sum[i];
+
+        if (sum->commission_minor != 0 || sum->costs_minor != 0 || sum->direct_minor != 0)
+            restated_post(r, w, sum);
+    }
 }

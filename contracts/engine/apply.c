@@ -1,5 +1,6 @@
 /* Each entry goes to the function that does it; and how a case begins. */
 #include "balance/balance.h"
+#include "earnings.h"
 #include "engine.h"
 #include "entries/acdv.h"
 #include "entries/entries.h"
@@ -59,6 +60,7 @@ static void case_init(const struct run *r, struct work *w, const struct tl_entry
     c->id = e->case_id;
     c->debt_id = tl_id_is_zero(&b->debt_id) ? e->case_id : b->debt_id;
     c->owner = c->holder = c->agency = r->author.member;
+    c->hosts_policy = tl_run_has(r, FIX_CLIENTS_BOOKS) && tl_is_guest(c->owner);
     c->lent = (r->author.roles & TL_ROLE_CREDITOR) != 0;
     c->debt_class = b->debt_class;
     c->product = b->product;
@@ -547,6 +549,7 @@ static bool permitted(struct run *r, struct work *w, const struct tl_entry *e)
 void tl_entry_effect(struct run *r, struct work *w, const struct tl_entry *e,
                      const union tl_body *body)
 {
+    const struct earnings_before earnings = tl_earnings_begin(w);
     struct values before;
     struct review_before review;
     struct known_before known;
@@ -575,6 +578,7 @@ void tl_entry_effect(struct run *r, struct work *w, const struct tl_entry *e,
         tl_backdate_note(r, w, e, &before);
     tl_known_end(r, w, e, body, &known);
     tl_review_end(r, w, e, body, &review);
+    tl_earnings_end(r, w, e, body, &earnings);
     tl_agent_follow(r, w);
 }
 

@@ -87,7 +87,8 @@ static void wake_one(struct run *r, struct work *w)
 
 static bool slice_full(const struct run *r)
 {
-    return r->next_leaf - r->envelope_leaf > SLICE_LEAVES_MAX || r->reviews > SLICE_REVIEWS_MAX;
+    return r->next_leaf - r->envelope_leaf > SLICE_LEAVES_MAX || r->reviews > SLICE_REVIEWS_MAX ||
+           r->touched_bytes > SLICE_BYTES_MAX;
 }
 
 /* After the cases that are due, those that wait for what has come. */

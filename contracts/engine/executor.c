@@ -176,7 +176,7 @@ static void apply_ledger(struct run *r, const struct tl_entry *e, const union tl
 bool tl_envelope_spent(const struct run *r)
 {
     return r->next_leaf - r->envelope_leaf > ENVELOPE_LEAVES_MAX ||
-           r->reviews > ENVELOPE_REVIEWS_MAX;
+           r->reviews > ENVELOPE_REVIEWS_MAX || r->touched_bytes > ENVELOPE_BYTES_MAX;
 }
 
 static enum tl_status defer_entry(struct run *r, uint16_t type, struct tl_bytes bytes,
@@ -369,6 +369,7 @@ static enum tl_status run_envelope(struct run *r, struct tl_bytes bytes)
     r->day_paid = false;
     r->envelope_leaf = r->next_leaf;
     r->reviews = 0;
+    r->touched_bytes = 0;
     return status == TL_OK ? run_entries(r, env.entries) : status;
 }
 

@@ -12,10 +12,11 @@
 
 #include "tl/check.h"
 
-#define CHECK_IT  "not recalculated, check interest, fees and arrangements: "
-#define TOO_OLD   CHECK_IT "the entry is dated before the history that the case keeps"
-#define SET_ASIDE CHECK_IT "the entry came late, and the case is set aside"
-#define TANGLED   CHECK_IT "the case's other entries do not fit with this one in date order"
+#define CHECK_IT   "not recalculated, check interest, fees and arrangements: "
+#define TOO_OLD    CHECK_IT "the entry is dated before the history that the case keeps"
+#define SET_ASIDE  CHECK_IT "the entry came late, and the case is set aside"
+#define FEE_MISSED CHECK_IT "a late fee may have been due while the returned payment stood"
+#define TANGLED    CHECK_IT "the case's other entries do not fit with this one in date order"
 
 /* Then letters and calls decide when a fee is charged, or when interest ends. */
 static bool steps_cost_money(const struct tl_policy *policy)
@@ -131,6 +132,62 @@ static bool place_find(const struct run *r, const struct work *w, const struct t
            (e->type == TL_ENTRY_PAYMENT_REVERSAL && has_deals(&w->c));
 }
 
+/* Whether a fee's day can lie on or after `from_on`, and before `to_on`. */
+static bool fee_falls_between(const struct work *w, int32_t from_on, int32_t to_on)
+{
+    for (uint32_t i = 0; i < w->policy->rule_count && from_on < to_on; i++) {
+        const struct tl_rule *rule = &w->policy->rule[i];
+        const int64_t on = (int64_t)w->c.due_on + rule->days;
+
+        if (rule->action == TL_ACTION_ASSESS_FEE &&
+            (rule->anchor != TL_FEATURE_DUE_ON ||
+             (on < to_on && (on >= from_on || rule->every_days != 0))))
+            return true;
+    }
+    return false;
+}
+
+/* A rerun without the payment would judge an arrangement anew, and find nothing to refund. */
+static bool payment_was_used(const struct work *w, const struct timeline *t, uint32_t at)
+{
+    const struct tl_case *c = &w->c;
+    const bool broke = c->broken_deal_on != TL_DATE_NONE && c->broken_deal_on < t->row[at].on;
+    struct told told;
+
+    if (c->deal_leaf != TL_LEAF_NONE && (tl_deal_runs(c) || !broke))
+        return true;
+    for (uint32_t i = at; i < t->count; i++) {
+        tl_timeline_read(&t->row[i], &told);
+        if (told.e.type == TL_ENTRY_REFUND_PAID)
+            return true;
+    }
+    return false;
+}
+
+/* An invoice under a waiting policy keeps its due date when a payment comes back, so the days of
+ * its fees do not come again.  The return therefore stands right behind its payment, and a rerun
+ * charges those fees as if nothing had been paid. */
+static void return_place(struct run *r, const struct work *w, const struct tl_body_reversal *b,
+                         struct recalculation *plan)
+{
+    struct tl_state_key key;
+    struct tl_hash name;
+    struct tl_paid paid;
+    uint32_t at;
+
+    if (!tl_run_has(r, FIX_RETURNED_FEE) || !w->policy->waiting || w->c.instalments != 0)
+        return;
+    tl_payment_name(&name, b->payment);
+    key = tl_key_payment(&w->c.id, &name);
+    if (tl_paid_load(r, &key, &paid) != TL_OK || !fee_falls_between(w, paid.paid_on, plan->row.on))
+        return;
+    at = tl_timeline_payment(&plan->t, b->payment);
+    if (at < plan->t.count && !payment_was_used(w, &plan->t, at))
+        plan->row.on = plan->t.row[at].on;
+    else if (!tl_deal_runs(&w->c))
+        plan->inexact = FEE_MISSED;
+}
+
 /* A debt that an entry opens again takes over the person's reports before its timers run, so that
  * no letter goes out against them.  It then lacks the fees that those timers bring in a rerun. */
 static bool rerun_agrees(struct run *r, const struct work *w, struct recalculation *plan)
@@ -188,7 +245,7 @@ static void undone_find(const struct run *r, const struct work *w, const struct 
                         const union tl_body *b, struct recalculation *plan)
 {
     if (e->type == TL_ENTRY_UNDO) {
-        plan->at = tl_timeline_undone(&plan->t, r->author.member, &b->undo);
+        plan->at = tl_timeline_undone(r, &plan->t, &b->undo);
         return;
     }
     plan->at = tl_timeline_row_at(&plan->t, b->overrule.entry_leaf);
@@ -236,12 +293,16 @@ static enum recalculation_step step_of(struct run *r, const struct work *w,
     }
     if (undo)
         undone_find(r, w, e, b, plan);
-    if (undo && (plan->at == plan->t.count || (!days_count(w) && w->c.list_rows.count != 0)))
+    if (undo && plan->at == plan->t.count)
         return RECALCULATION_RESTART;
     if (undo && was_refunded(r, w, &plan->t.row[plan->at])) {
         plan->inexact = days_count(w) ? TANGLED : NULL;
         return RECALCULATION_RESTART;
     }
+    if (undo && !days_count(w) && w->c.list_rows.count != 0) /* lists have their own order */
+        return tl_run_has(r, FIX_SAME_COMMISSION) ? RECALCULATION_KEEP : RECALCULATION_RESTART;
+    if (e->type == TL_ENTRY_PAYMENT_REVERSAL)
+        return_place(r, w, &b->reversal, plan);
     if (!undo && !place_find(r, w, e, plan))
         return RECALCULATION_KEEP;
     if (past_repeats(r, w, plan))

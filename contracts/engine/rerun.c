@@ -145,7 +145,9 @@ static bool rows_run(const struct run *r, const struct timeline *t, uint32_t cou
         if (!may_go_on(side))
             return false;
         side->entry_leaf = out->leaf[i];
+        out->over[i] = -out->w->c.unapplied_minor;
         row_run(out, &t->row[i], t->row[i].leaf == r->entry_leaf, timed || i + 1 < count);
+        out->over[i] += out->w->c.unapplied_minor;
     }
     if (timed && count == t->count && may_go_on(side))
         day_reach(side, out->w, r->clock.closed_on + 1);

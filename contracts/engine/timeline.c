@@ -58,6 +58,8 @@ bool tl_timeline_load(struct run *r, const struct tl_id *id, struct timeline *t)
     struct tl_bytes rows = copy_of(r, r->state, key_of(id, ROWS), &rows_room);
     struct tl_timeline_rows list = {{TL_BYTES_NONE, 0}};
 
+    r->touched_bytes += r->first_touch ? rows.len : 0;
+    r->first_touch = false;
     t->count = 0;
     if (base.len == 0)
         return false;
@@ -86,7 +88,7 @@ void tl_timeline_store(struct run *r, const struct tl_id *id, const struct timel
         tl_list_add(&list.rows, &room, &tl_timeline_row_record, &t->row[i]);
     tl_record_write(&tl_timeline_rows_record, &list, &out);
     TL_CHECK(!room.full && out.len <= TL_TIMELINE_BYTES);
-    put(r, key_of(id, ROWS), t->count == 0 ? TL_BYTES_NONE : tl_buf_bytes(&out));
+    tl_work_put(r, key_of(id, ROWS), t->count == 0 ? TL_BYTES_NONE : tl_buf_bytes(&out));
 }
 
 void tl_timeline_rebase(struct run *r, struct tl_overlay *state, const struct tl_case *c,
@@ -106,7 +108,7 @@ void tl_timeline_rebase(struct run *r, struct tl_overlay *state, const struct tl
         t->base.deal_parts = copy_of(r, state, tl_key_deal(&c->id), &room);
     tl_record_write(&tl_timeline_base_record, &t->base, &out);
     TL_CHECK(!out.full);
-    put(r, key_of(&c->id, BASE), tl_buf_bytes(&out));
+    tl_work_put(r, key_of(&c->id, BASE), tl_buf_bytes(&out));
     if (tl_record_decode(&tl_timeline_base_record, &t->base, tl_buf_bytes(&out)) != TL_OK)
         TL_UNREACHABLE();
 }
@@ -239,7 +241,19 @@ bool tl_told_payment(const struct told *told, struct tl_state_key *key)
     return true;
 }
 
-static bool is_named(const struct told *told, const struct tl_body_undo *undo)
+uint32_t tl_timeline_payment(const struct timeline *t, struct tl_bytes name)
+{
+    struct told told;
+
+    for (uint32_t i = 0; i < t->count; i++) {
+        tl_timeline_read(&t->row[i], &told);
+        if (is_payment(told.e.type) && tl_bytes_eq(payment_of(&told), name))
+            return i;
+    }
+    return t->count;
+}
+
+static bool is_named(const struct run *r, const struct told *told, const struct tl_body_undo *undo)
 {
     struct tl_bytes payment = undo->payment.len != 0 ? undo->payment : undo->entry_ref;
     bool same = told->e.type == undo->about && told->e.value_date == undo->entry_on &&
@@ -250,6 +264,10 @@ static bool is_named(const struct told *told, const struct tl_body_undo *undo)
     if (undo->about == TL_ENTRY_PAYMENT_REVERSAL)
         return told->e.type == undo->about && tl_bytes_eq(told->b.reversal.payment, payment) &&
                told->b.reversal.fee_minor == undo->amount_minor;
+    if (undo->about == TL_ENTRY_LISTED)
+        return tl_run_has(r, FIX_SAME_COMMISSION) && told->e.type == undo->about &&
+               told->e.value_date == undo->entry_on &&
+               told->b.listed.open_minor == undo->amount_minor;
     if (undo->about == TL_ENTRY_CHARGE)
         return same && told->b.charge.bucket == undo->bucket &&
                told->b.charge.amount_minor == undo->amount_minor;
@@ -258,14 +276,14 @@ static bool is_named(const struct told *told, const struct tl_body_undo *undo)
            told->b.adjustment.amount_minor == undo->amount_minor;
 }
 
-uint32_t tl_timeline_undone(const struct timeline *t, uint32_t member,
+uint32_t tl_timeline_undone(const struct run *r, const struct timeline *t,
                             const struct tl_body_undo *undo)
 {
     struct told told;
 
     for (uint32_t i = t->count; i-- > 0;) {
         tl_timeline_read(&t->row[i], &told);
-        if (t->row[i].member == member && is_named(&told, undo))
+        if (t->row[i].member == r->author.member && is_named(r, &told, undo))
             return i;
     }
     return t->count;

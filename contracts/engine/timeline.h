@@ -40,9 +40,11 @@ uint32_t tl_timeline_excess(const struct timeline *t);
 uint32_t tl_timeline_place(const struct timeline *t, const struct tl_timeline_row *row);
 void tl_timeline_insert(struct timeline *t, uint32_t at, const struct tl_timeline_row *row);
 void tl_timeline_remove(struct timeline *t, uint32_t at, uint32_t count);
-/* The row that an UNDO by `member` names; t->count: none. */
-uint32_t tl_timeline_undone(const struct timeline *t, uint32_t member,
+/* The row that the UNDO at hand names; t->count: none. */
+uint32_t tl_timeline_undone(const struct run *r, const struct timeline *t,
                             const struct tl_body_undo *undo);
+/* The row of the payment of that name; t->count: none. */
+uint32_t tl_timeline_payment(const struct timeline *t, struct tl_bytes name);
 /* The row of the entry in that leaf; t->count: none. */
 uint32_t tl_timeline_row_at(const struct timeline *t, uint64_t leaf);
 /* The key of the payment that an entry makes; false: it makes none that has a name. */
@@ -54,6 +56,7 @@ struct rerun {
     struct run run; /* its state lies on top of the real one, and is never kept */
     struct work *w;
     uint64_t leaf[TL_TIMELINE_ROWS_MAX]; /* each row's stand-in, so that leaves rise with days */
+    int64_t over[TL_TIMELINE_ROWS_MAX];  /* what each row added to the money that is over */
     bool refused; /* it denied terms that the parties had agreed on, while the debt was open */
     bool denied;  /* it denied the entry at hand */
 };

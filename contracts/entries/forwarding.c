@@ -36,6 +36,8 @@ void tl_apply_forwarded(struct run *r, struct work *w, const struct tl_body_forw
         tl_finding(r, w, TL_DECISION_DENIED, TL_ENTRY_FORWARDED, fault);
         return;
     }
+    if (!w->c.forwarded && tl_run_has(r, FIX_SAME_COMMISSION))
+        w->c.forwarded_on = w->on;
     w->c.forwarded = true;
     w->c.counsel = counsel;
     w->c.legal_commission_bp = terms.legal_commission_bp;

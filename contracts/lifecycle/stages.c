@@ -129,8 +129,10 @@ void tl_placement_end(struct run *r, struct work *w, const struct why *why)
     w->c.no_reports = false;
     w->c.recalls += placed;
     w->c.recalled_on = why->date;
-    if (placed)
+    if (placed) {
         w->c.custody_until_on = why->date;
+        w->c.earns_until_on = w->c.collects_until_on = 0; /* an entry notes them: earnings.c */
+    }
     w->c.recall_notice_on = TL_DATE_NONE;
     tl_decide(r, w, TL_DECISION_PLACEMENT_RECALLED, why, &body);
     tl_documents_custody(r, w);

@@ -102,9 +102,22 @@ bool tl_clause_holds(const struct tl_clause *clause, const struct tl_case *c, in
     return compare((enum tl_op)clause->op, left, right);
 }
 
+/* A guest's debt follows a policy of its host, which only collects it.  Whether the debt is a loss,
+ * or has ended as one, is for its owner to say, and no fee is added while nobody collects it. */
+static bool is_owners_to_do(const struct tl_rule *rule, const struct tl_case *c)
+{
+    if (!c->hosts_policy)
+        return false;
+    if (rule->action == TL_ACTION_ASSESS_FEE)
+        return c->placement != TL_PLACEMENT_PLACED;
+    return rule->action == TL_ACTION_CHARGE_OFF ||
+           (rule->action == TL_ACTION_SET_STAGE && rule->stage == TL_STAGE_UNCOLLECTIBLE);
+}
+
 static bool clauses_hold(const struct tl_rule *rule, const struct tl_case *c, int32_t today)
 {
-    if (c->no_calls && rule->action == TL_ACTION_ACTION_DUE && rule->kind == TL_DUE_CALL)
+    if (is_owners_to_do(rule, c) ||
+        (c->no_calls && rule->action == TL_ACTION_ACTION_DUE && rule->kind == TL_DUE_CALL))
         return false;
     for (uint32_t i = 0; i < rule->guard_count; i++) {
         if (!tl_clause_holds(&rule->guard[i], c, today))
@@ -233,7 +246,8 @@ int32_t tl_rule_due_with(const struct tl_policy *policy, const struct tl_rule *r
     bool reviewed;
 
     if ((rule->trigger == TL_TRIGGER_FACTS && !use->waits) || rule->trigger == TL_TRIGGER_ASKED ||
-        tl_rule_spent(rule, use) || use->fires >= TL_RULE_FIRES_MAX || comes_too_late(rule, c))
+        tl_rule_spent(rule, use) || use->fires >= TL_RULE_FIRES_MAX || comes_too_late(rule, c) ||
+        is_owners_to_do(rule, c))
         return TL_DATE_NONE;
     if ((rule->from_stages & tl_stage_bit((enum tl_stage)c->stage)) == 0)
         return TL_DATE_NONE;

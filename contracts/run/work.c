@@ -6,6 +6,7 @@
 #include "tl/genesis_schema.h"
 #include "tl/hash.h"
 #include "tl/law.h"
+#include "tl/overlay_rewrite.h"
 
 #include <string.h>
 
@@ -47,6 +48,9 @@ bool tl_work_read(struct run *r, struct work *w, const struct tl_id *id, struct 
         status = borrow(w, value, c);
     if (status != TL_OK)
         tl_run_fail(r, status == TL_ERR_STORE ? status : TL_ERR_CORRUPT);
+    r->first_touch =
+        status == TL_OK && c->last_leaf < r->envelope_leaf && tl_run_has(r, FIX_ENVELOPE_BYTES);
+    r->touched_bytes += r->first_touch ? value.len : 0;
     return status == TL_OK;
 }
 
@@ -57,6 +61,7 @@ static bool take_up(struct run *r, struct work *w)
     w->facets.fixes = tl_law_fixes(r->rules);
     if ((w->facets.fixes & TL_LAW_FIX_CONTACT) != 0)
         tl_dealings_adopt(&w->facets, w->c.holder);
+    w->c.hosts_policy = tl_run_has(r, FIX_CLIENTS_BOOKS) && tl_is_guest(w->c.owner);
     w->from_on = TL_DATE_NONE;
     w->fresh = w->provisional = w->paced = false;
     w->restart = RESTART_NONE;
@@ -166,15 +171,22 @@ struct tl_bytes tl_work_pack(struct work *w)
     return tl_buf_bytes(&out);
 }
 
+void tl_work_put(struct run *r, struct tl_state_key key, struct tl_bytes value)
+{
+    const struct tl_bytes name = tl_state_key_bytes(&key);
+
+    if (r->status == TL_OK)
+        tl_run_fail(r, tl_run_has(r, FIX_ENVELOPE_BYTES) ? tl_overlay_rewrite(r->state, name, value)
+                                                         : tl_overlay_put(r->state, name, value));
+}
+
 void tl_work_store(struct run *r, struct work *w, int32_t next_due)
 {
-    struct tl_state_key key = tl_key_case(&w->c.id);
-
     w->c.next_due = next_due;
     /* Nothing of a closed day is left: a slice never looks there again. */
     TL_CHECK(w->c.next_due == TL_DATE_NONE || w->c.next_due > r->clock.closed_on);
     index_due(r, w);
-    tl_run_fail(r, tl_overlay_put(r->state, tl_state_key_bytes(&key), tl_work_pack(w)));
+    tl_work_put(r, tl_key_case(&w->c.id), tl_work_pack(w));
     w->fresh = false;
     tl_notes_case_done(r, w);
     if (r->k->watch != NULL && r->k->watch->stored != NULL)

@@ -13,6 +13,7 @@
 #include "keyhash.h"
 #include "overlay_private.h"
 #include "tl/check.h"
+#include "tl/overlay_rewrite.h"
 #include "tl/statemap.h"
 #include "tl/store.h"
 
@@ -27,7 +28,8 @@
 /* What was written.  Empty: a deletion. */
 struct value {
     size_t len;
-    size_t spare[3]; /* to the size that 0.1.0 counts */
+    size_t room;     /* that `data` has */
+    size_t spare[2]; /* to the size that 0.1.0 counts */
     uint8_t data[];
 };
 
@@ -198,7 +200,7 @@ uint8_t *tl_overlay_put_room(struct tl_overlay *overlay, struct tl_bytes key, si
     entry = value == NULL ? NULL : want_entry(overlay, key);
     if (entry == NULL)
         return NULL;
-    value->len = len;
+    value->len = value->room = len;
     entry->value = value;
     overlay->newest = value;
     return value->data;
@@ -219,6 +221,25 @@ enum tl_status tl_overlay_put(struct tl_overlay *overlay, struct tl_bytes key,
         return TL_ERR_NO_MEMORY;
     if (value.len != 0)
         memcpy(room, value.ptr, value.len);
+    return TL_OK;
+}
+
+/* A value that has outgrown its room gets half as much again, since it will probably grow on. */
+enum tl_status tl_overlay_rewrite(struct tl_overlay *overlay, struct tl_bytes key,
+                                  struct tl_bytes value)
+{
+    const struct entry *entry = find_slot(overlay, tl_key_mix(key), key)->entry;
+    struct value *kept;
+
+    if (entry == NULL)
+        return tl_overlay_put(overlay, key, value);
+    if (value.len > entry->value->room &&
+        tl_overlay_put_room(overlay, key, value.len + value.len / 2u) == NULL)
+        return TL_ERR_NO_MEMORY;
+    kept = entry->value;
+    kept->len = value.len;
+    if (value.len != 0)
+        memcpy(kept->data, value.ptr, value.len);
     return TL_OK;
 }
 

@@ -73,6 +73,77 @@ static void an_envelope_fits_into_a_block(void **state)
     rig_close(&rig);
 }
 
+static void pay_many(struct rig *rig, uint32_t first_case, uint32_t cases, uint32_t each)
+{
+    char name[16];
+
+    rig_bundle(rig);
+    for (uint32_t i = 0; i < cases * each; i++) {
+        (void)snprintf(name, sizeof name, "p%05u", (unsigned)i);
+        rig_pay(rig, first_case + i % cases, 10000, name, 1);
+    }
+    rig_seal(rig, CITY);
+}
+
+/* Each entry writes its case and its timeline anew, and older rules kept every copy. */
+static void many_entries_on_one_case_take_little_room(void **state)
+{
+    size_t used[2];
+
+    (void)state;
+    for (uint32_t i = 0; i < 2; i++) {
+        struct rig rig;
+
+        rig_open(&rig, 0, 1);
+        rig_rules(&rig, 17 + i);
+        rig_fines(&rig, false);
+        rig_agreement(&rig, 1, 10000, 100000);
+        used[i] = rig.arena.used;
+        pay_many(&rig, 1, 1, 1000);
+        used[i] = rig.arena.used - used[i];
+        assert_int_equal(rig_case(&rig, 1).paid_minor, 1000);
+        rig_close(&rig);
+    }
+    assert_true(used[0] > (5u << 20) && used[1] < (1u << 20));
+}
+
+/* A case is large once it has had many entries.  These get their references directly. */
+static void entries_on_many_large_cases_are_deferred(void **state)
+{
+    enum { CASES = 500 };
+    static uint8_t refs[TL_CASE_ENTRIES_MAX * TL_CASE_REF_BYTES];
+    static uint8_t bytes[TL_CASE_BYTES_MAX];
+    uint32_t deferred = 0;
+    struct rig rig;
+    size_t used;
+
+    (void)state;
+    rig_open(&rig, 0, 1);
+    rig_fines(&rig, false);
+    for (uint32_t no = 1; no <= CASES; no++) {
+        struct tl_buf out = tl_buf(bytes, sizeof bytes);
+        struct tl_state_key key;
+        struct tl_case c;
+
+        rig_agreement(&rig, no, 10000, 100000);
+        c = rig_case(&rig, no);
+        c.refs = tl_bytes(refs, sizeof refs);
+        key = tl_key_case(&c.id);
+        tl_record_write(&tl_case_record, &c, &out);
+        assert_int_equal(tl_overlay_put(rig.state, tl_state_key_bytes(&key), tl_buf_bytes(&out)),
+                         TL_OK);
+    }
+    used = rig.arena.used;
+    pay_many(&rig, 1, CASES, 1);
+    for (uint32_t i = 0; i < rig.decisions; i++)
+        deferred += rig.decision[i].type == TL_DECISION_DEFERRED;
+    assert_true(deferred > 0 && deferred < CASES / 2 &&
+                rig.arena.used - used < TL_BLOCK_FILL_BYTES);
+    assert_int_equal(rig_case(&rig, CASES - deferred).paid_minor, 1);
+    assert_int_equal(rig_case(&rig, CASES - deferred + 1u).paid_minor, 0);
+    rig_close(&rig);
+}
+
 static void a_policy_cannot_fire_without_end(void **state)
 {
     struct rig rig;
@@ -234,6 +305,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_envelope_fits_into_a_block),
+        cmocka_unit_test(many_entries_on_one_case_take_little_room),
+        cmocka_unit_test(entries_on_many_large_cases_are_deferred),
         cmocka_unit_test(a_policy_cannot_fire_without_end),
         cmocka_unit_test(reviews_come_to_an_end),
         cmocka_unit_test(a_late_fact_is_restated),

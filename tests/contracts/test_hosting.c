@@ -310,6 +310,46 @@ static void a_thousand_clients_stay_apart(void **state)
 
 /* ---- terms ---- */
 
+/* Debt 1 is a member's own, 2 is placed by a client, and 3 is a client's that is not placed. */
+static void a_hosts_policy_keeps_no_books_for_a_client(void **state)
+{
+    static const enum tl_action actions[] = {TL_ACTION_ASSESS_FEE, TL_ACTION_CHARGE_OFF,
+                                             TL_ACTION_SET_STAGE};
+    static const char *const ids[] = {"fee", "loss", "give-up"};
+    const uint32_t client = client_of(1);
+
+    (void)state;
+    policy_make();
+    policy.rule_count = 0;
+    for (int32_t i = 0; i < 3; i++) {
+        struct tl_rule *rule = rig_rule(&policy, ids[i], actions[i]);
+
+        rule->anchor = TL_FEATURE_DUE_ON;
+        rule->days = 100 + 10 * i;
+        rule->from_stages =
+            i == 2 ? tl_stage_bit(TL_STAGE_CHARGED_OFF) : tl_stage_bit(TL_STAGE_PAID) - 1u;
+    }
+    policy.rule[0].bucket = TL_BUCKET_FEE;
+    policy.rule[0].amount_minor = 500;
+    policy.rule[0].times = 1;
+    policy.rule[2].stage = TL_STAGE_UNCOLLECTIBLE;
+    begin();
+    host(client);
+    accept_all(NORTH);
+    DONE(CITY, 1, DEBT);
+    DONE(client, 2, DEBT);
+    DONE(client, 3, DEBT);
+    assert_string_equal(offer(client, 2, NORTH), "");
+    wait_days(400);
+    assert_true(rig_case(&rig, 1).charged_off && rig_case(&rig, 1).stage == TL_STAGE_UNCOLLECTIBLE);
+    assert_true(!rig_case(&rig, 2).charged_off && rig_case(&rig, 2).fee_minor == 500);
+    assert_true(!rig_case(&rig, 3).charged_off && rig_case(&rig, 3).fee_minor == 0);
+    DONE(client, 3, "CHARGE_OFF");
+    wait_days(30);
+    assert_int_equal(rig_case(&rig, 3).stage, TL_STAGE_CHARGED_OFF);
+    end();
+}
+
 static void new_terms_apply_to_later_placements(void **state)
 {
     const uint32_t agency = agency_of(1);
@@ -656,6 +696,7 @@ int main(void)
         cmocka_unit_test(a_guest_joins_writes_and_ends_in_consecutive_blocks),
         cmocka_unit_test(a_guest_deals_only_with_its_host),
         cmocka_unit_test(a_thousand_clients_stay_apart),
+        cmocka_unit_test(a_hosts_policy_keeps_no_books_for_a_client),
         cmocka_unit_test(new_terms_apply_to_later_placements),
         cmocka_unit_test(the_menu_keeps_within_a_clients_authority),
         cmocka_unit_test(placements_follow_the_shares),
