@@ -588,6 +588,8 @@ void tl_final_block(struct tl_node *node, const struct tl_hash *hash, const stru
 bool tl_final_is_turn(uint32_t self, uint32_t members, uint64_t height);
 /* Finds where the retained certificates begin, so that pruning need not. */
 enum tl_status tl_certs_open(struct tl_node *node, uint64_t tip_view);
+/* Tells those who wait for an envelope why this node, as the leader, could not record it. */
+void tl_waiters_refuse(struct tl_node *node, const struct tl_hash *envelope, enum tl_status cause);
 void tl_waiters_expire(struct tl_node *node, uint64_t now_ms);
 
 /* behind.c */

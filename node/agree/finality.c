@@ -10,6 +10,7 @@
 #include "tl/clock.h"
 #include "tl/logline.h"
 
+#include <stdio.h>
 #include <string.h>
 
 /* Votes on their way to the disk may be of views that became final meanwhile;
@@ -201,6 +202,28 @@ void tl_final_block(struct tl_node *node, const struct tl_hash *hash, const stru
     tl_compare_final(node);
     tl_log(TL_LOG_DEBUG, "block-final", tl_log_uint("height", tip->height),
            tl_log_uint("leaves", tip->log_size), tl_log_hash("block", &tip->hash));
+}
+
+void tl_waiters_refuse(struct tl_node *node, const struct tl_hash *envelope, enum tl_status cause)
+{
+    const bool too_large = cause == TL_ERR_NO_MEMORY || cause == TL_ERR_LIMIT;
+    struct tl_reply reply = {.status = too_large ? TL_ERR_LIMIT : (uint8_t)cause};
+    char text[TL_API_REASON_MAX];
+
+    (void)snprintf(text, sizeof text, "the batch is not recorded: %s",
+                   cause == TL_ERR_NO_MEMORY
+                       ? "its entries change more than one block can hold; send fewer at a time"
+                       : tl_status_text(cause));
+    reply.reason = tl_bytes_str(text);
+    for (size_t i = node->waiters; i > 0; i--) {
+        struct tl_waiter w;
+
+        if (!tl_hash_eq(&node->waiter[i - 1].envelope, envelope))
+            continue;
+        w = stop_waiting(node, i - 1);
+        reply.nonce = w.nonce;
+        tl_answer(node, w.conversation, &reply);
+    }
 }
 
 void tl_waiters_expire(struct tl_node *node, uint64_t now_ms)

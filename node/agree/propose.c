@@ -128,15 +128,19 @@ static void built(struct tl_node *node, const struct tl_built *result, struct tl
     tl_agree_own(node, &event, &block);
 }
 
-/* Some envelope turned out not to be admissible: it must not come back. */
+/* Some envelope turned out not to be admissible: it must not come back, and its sender
+ * must not wait for it. */
 static void drop_refused(struct tl_node *node, const struct choosing *c,
                          const struct tl_built *result)
 {
     if (result->refused == TL_OK || result->taken >= c->envelopes.count)
         return;
     tl_log(TL_LOG_ODD, "envelope-dropped", tl_log_hash("envelope", &c->id[result->taken]),
-           tl_log_str("reason", tl_status_text(result->refused)));
+           tl_log_str("reason", result->refused == TL_ERR_NO_MEMORY
+                                    ? "it changes more than one block can hold"
+                                    : tl_status_text(result->refused)));
     tl_mempool_drop(node->mempool, &c->id[result->taken]);
+    tl_waiters_refuse(node, &c->id[result->taken], result->refused);
 }
 
 static void build(struct tl_node *node, const struct tl_bft_effect *effect, struct choosing *c,

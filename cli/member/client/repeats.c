@@ -220,7 +220,17 @@ struct sought {
     bool by_denied; /* the verdict so far rests on an entry that was denied */
 };
 
+/* A reference or payment id of a sought entry, so that a long history is not compared with each. */
+struct sought_name {
+    struct tl_bytes name;
+    size_t sought;
+};
+
+TL_ORDER(by_name, struct sought_name, tl_bytes_cmp(a->name, b->name), TL_ASC(sought));
+
 struct walk {
+    struct sought_name *name; /* sorted */
+    size_t names;
     struct tl_repeat *repeats;
     struct sought *sought;
     size_t count;
@@ -278,14 +288,15 @@ static bool repeat_differs(const struct decoded *earlier, const struct sought *l
 /* A reference is its member's own, and a leaf does not name the member: one entry with the same
  * content is enough.  A denied entry counts only if no other does.
  */
-static void see_entry(struct walk *w, struct decoded *earlier, uint64_t leaf)
+static void see_named(struct walk *w, struct decoded *earlier, uint64_t leaf, struct tl_bytes name)
 {
     const bool denied = leaf == w->denied;
     struct tl_bytes payment = payment_named(earlier);
 
-    for (size_t i = 0; i < w->count; i++) {
-        struct tl_repeat *repeat = &w->repeats[i];
-        struct sought *sought = &w->sought[i];
+    for (size_t i = TL_FIRST_FROM(w->name, w->names, by_name, &(struct sought_name){name, 0});
+         i < w->names && tl_bytes_eq(w->name[i].name, name); i++) {
+        struct tl_repeat *repeat = &w->repeats[w->name[i].sought];
+        struct sought *sought = &w->sought[w->name[i].sought];
         bool firm = repeat->verdict != TL_REPEAT_NOT_FOUND && !sought->by_denied;
 
         if ((firm && (denied || repeat->verdict == TL_REPEAT_SAME)) ||
@@ -326,8 +337,10 @@ static enum tl_status see_leaf(struct walk *w, const struct tl_leaf_item *item, 
         (leaf.kind == TL_LEAF_DECISION && !see_decision(w, leaf.bytes)))
         return tl_undecodable(NULL, why);
     /* A type that only a later release knows is not the type of any entry of ours. */
-    if (leaf.kind == TL_LEAF_ENTRY && item->index != w->dropped && decode(&entry, leaf.bytes))
-        see_entry(w, &entry, item->index);
+    if (leaf.kind == TL_LEAF_ENTRY && item->index != w->dropped && decode(&entry, leaf.bytes)) {
+        see_named(w, &entry, item->index, entry.entry.ext_ref);
+        see_named(w, &entry, item->index, payment_named(&entry));
+    }
     return TL_OK;
 }
 
@@ -363,6 +376,20 @@ static enum tl_status walk_history(struct walk *w, struct tl_client *client,
         query.from = page.next;
     }
     return status;
+}
+
+static void names_sort(struct walk *w)
+{
+    w->name = tl_mem_new(3u * w->count + 1u, sizeof *w->name);
+    for (size_t i = 0; i < w->count; i++) {
+        const struct tl_bytes names[] = {w->sought[i].entry.entry.ext_ref, w->sought[i].payment,
+                                         w->repeats[i].other_ref};
+
+        for (size_t k = 0; k < TL_COUNT(names); k++)
+            if (names[k].len != 0)
+                w->name[w->names++] = (struct sought_name){names[k], i};
+    }
+    TL_SORT(w->name, w->names, by_name);
 }
 
 static void explain_missing(struct tl_repeat *repeat, bool pruned)
@@ -404,6 +431,7 @@ enum tl_status tl_repeats_judge_asked(struct tl_client *client,
         if (w.sought[i].entry.entry.guest == 0)
             w.sought[i].entry.entry.guest = tl_client_guest(client);
     }
+    names_sort(&w);
     if (status == TL_OK)
         status = walk_history(&w, client, asked, why);
     for (size_t i = 0; i < count; i++) {
@@ -412,6 +440,7 @@ enum tl_status tl_repeats_judge_asked(struct tl_client *client,
         explain_missing(&repeats[i], status == TL_ERR_PRUNED);
     }
     tl_mem_free(w.sought);
+    tl_mem_free(w.name);
     if (status != TL_ERR_PRUNED)
         return status;
     return tl_why_set(why, TL_OK, "%s", "");

@@ -22,6 +22,7 @@
  * cheap to send again, so they ask this often. */
 #define SMALL_BYTES   (16u * 1024u)
 #define SMALL_WAIT_MS 3000u
+#define WEIGHT_MAX    (TL_BLOCK_FILL_BYTES / 3u)
 
 /* One envelope under way, kept until it is final. */
 struct flight {
@@ -52,6 +53,7 @@ struct tl_submitter {
     uint8_t *list_memory;
     struct tl_buf list_buf;
     struct tl_list list;
+    size_t weight; /* of the gathered entries: tl_submitter_weigh */
     uint8_t *envelope;
     const char *promises;    /* directory, or NULL */
     struct tl_epochs epochs; /* that promises are verified by */
@@ -396,6 +398,7 @@ static enum tl_status envelope_send(struct tl_submitter *s, struct tl_why *why)
     s->count++;
     s->sequence++;
     s->list = (struct tl_list){0};
+    s->weight = 0;
     s->list_buf = tl_buf(s->list_memory, TL_ENVELOPE_BYTES_MAX);
     flight_send(s, flight);
     return TL_OK;
@@ -414,7 +417,12 @@ static enum tl_status gather(struct tl_submitter *s, struct tl_bytes entry, stru
     if (status != TL_OK)
         return status;
     tl_list_add(&s->list, &s->list_buf, &tl_entry_bytes_record, &item);
-    return s->list.count == s->batch ? envelope_send(s, why) : TL_OK;
+    return s->list.count == s->batch || s->weight > WEIGHT_MAX ? envelope_send(s, why) : TL_OK;
+}
+
+void tl_submitter_weigh(struct tl_submitter *s, size_t bytes)
+{
+    s->weight += bytes;
 }
 
 enum tl_status tl_submitter_add(struct tl_submitter *s, struct tl_bytes entry, struct tl_why *why)

@@ -36,6 +36,7 @@ struct tl_batch_item {
     uint8_t effect;   /* enum tl_batch_effect */
     uint8_t by_facts; /* enum tl_map_by_facts */
     bool reopens;     /* a new agreement for a case that the ledger has */
+    uint8_t case_kib; /* about how much its case will have grown by then */
     size_t at;
     uint8_t ref[TL_BATCH_REF_BYTES]; /* the beginning of tl_batch_ref */
 };

@@ -90,6 +90,7 @@ static enum tl_status send_all(struct import_sender *sending, struct tl_import_r
         if (plan->close_days)
             status = days_until(s, tl_earlier(batch->item[i].date - 1, sending->trial.last_close),
                                 result, why);
+        tl_submitter_weigh(s, (size_t)batch->item[i].case_kib * 1024u);
         if (status == TL_OK)
             status = tl_submitter_add(s, tl_batch_entry(batch, i), why);
         if (status == TL_OK && ++result->sent % stretch == 0)

@@ -1,19 +1,26 @@
 /* Asks a node for the references of each case in a batch, and compares entries that are there. */
 #include "private.h"
 
-#include "tl/case.h"
+#include "tl/timeline.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
 #include "client/early.h"
 #include "counterparts.h"
+#include "old_refs.h"
 
 #define CASES_PER_QUESTION 512u
-#define UNDO_ATTEMPTS      8u /* that are looked for */
+#define ROW_BYTES          96u /* of a usual entry on a timeline */
+/* A case that was full has fewer references again once entries are denied or undone. */
+#define NEARLY_FULL   (TL_CASE_ENTRIES_MAX / 2u)
+#define UNDO_ATTEMPTS 8u /* that are looked for */
 
 struct by_case {
     const struct tl_batch *batch;
     uint32_t *index; /* of items, ordered by case */
+    size_t *full;    /* the first item of each case that may have forgotten references */
+    size_t fulls;
+    size_t full_cap;
 };
 
 static int compare_cases(const struct tl_batch *batch, uint32_t a, uint32_t b)
@@ -33,6 +40,7 @@ static bool holds_ref(struct tl_bytes refs, const uint8_t ref[TL_CASE_REF_BYTES]
 struct seen {
     struct tl_bytes refs;
     uint32_t member;
+    struct tl_old_refs old;
 };
 
 static bool has_seen(const struct seen *seen, uint16_t type, struct tl_bytes ext_ref)
@@ -40,7 +48,7 @@ static bool has_seen(const struct seen *seen, uint16_t type, struct tl_bytes ext
     uint8_t ref[TL_CASE_REF_BYTES];
 
     tl_case_ref(ref, seen->member, type, ext_ref);
-    return holds_ref(seen->refs, ref);
+    return holds_ref(seen->refs, ref) || tl_old_refs_have(&seen->old, tl_get_u64be(ref));
 }
 
 static bool is_undone(const struct seen *seen, uint16_t type, const struct tl_counterpart_refs *of)
@@ -78,21 +86,33 @@ static bool is_known(struct tl_batch *batch, size_t index, const struct seen *se
     }
 }
 
+/* A case grows by a reference and a row of its timeline with each entry, until both are full. */
+static uint8_t kib_with(size_t entries)
+{
+    const size_t refs = entries < TL_CASE_ENTRIES_MAX ? entries : TL_CASE_ENTRIES_MAX;
+    const size_t rows = entries < TL_TIMELINE_ROWS_MAX ? entries : TL_TIMELINE_ROWS_MAX;
+
+    return (uint8_t)((refs * TL_CASE_REF_BYTES + rows * ROW_BYTES) / 1024u);
+}
+
 /* Marks the items [from, to) of one case that the case has seen. */
 static void mark_known(struct tl_batch *batch, const struct by_case *all, size_t from, size_t to,
-                       struct tl_bytes refs, uint32_t member)
+                       const struct seen *seen)
 {
+    const size_t recorded = seen->refs.len / TL_CASE_REF_BYTES + seen->old.count;
+
     for (size_t i = from; i < to; i++) {
         struct tl_batch_item *item = &batch->item[all->index[i]];
 
         if (item->known != 0)
             continue;
-        if ((item->by_facts == TL_MAP_ADDED && refs.len > 0) ||
-            is_known(batch, all->index[i], &(struct seen){refs, member})) {
+        item->case_kib = kib_with(recorded + i - from);
+        if ((item->by_facts == TL_MAP_ADDED && recorded > 0) ||
+            is_known(batch, all->index[i], seen)) {
             item->known = TL_BATCH_ON_LEDGER;
             batch->known++;
         }
-        item->reopens = item->known == 0 && item->type == TL_ENTRY_AGREEMENT && refs.len > 0;
+        item->reopens = item->known == 0 && item->type == TL_ENTRY_AGREEMENT && recorded > 0;
     }
 }
 
@@ -140,7 +160,7 @@ static void refs_start(struct refs_page *page, struct tl_client *client, const s
 
 /* The node may answer only about the first cases. */
 static enum tl_status refs_take(struct refs_page *page, struct tl_client *client,
-                                struct tl_batch *batch, const struct by_case *all, uint32_t member,
+                                struct tl_batch *batch, struct by_case *all, uint32_t member,
                                 struct tl_why *why)
 {
     const struct tl_exchange exchange = refs_exchange(page);
@@ -157,7 +177,10 @@ static enum tl_status refs_take(struct refs_page *page, struct tl_client *client
                tl_list_next(&page->reply.cases, &tl_case_refs_record, &refs)) {
             const size_t to = case_end(all, page->from);
 
-            mark_known(batch, all, page->from, to, refs.refs, member);
+            mark_known(batch, all, page->from, to,
+                       &(struct seen){.refs = refs.refs, .member = member});
+            if (refs.refs.len / TL_CASE_REF_BYTES >= NEARLY_FULL)
+                TL_APPEND(all->full, all->fulls, all->full_cap, page->from);
             page->from = to;
         }
         refs_start(page, client, all, page->from, page->to);
@@ -165,8 +188,26 @@ static enum tl_status refs_take(struct refs_page *page, struct tl_client *client
     return TL_OK;
 }
 
+static enum tl_status mark_forgotten(struct tl_batch *batch, struct tl_client *client,
+                                     const struct by_case *all, uint32_t member, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < all->fulls && status == TL_OK; i++) {
+        const size_t from = all->full[i];
+        struct seen seen = {.member = member};
+
+        status = tl_old_refs_read(&seen.old, client, &batch->item[all->index[from]].case_id, member,
+                                  why);
+        if (status == TL_OK && seen.old.count > TL_CASE_ENTRIES_MAX)
+            mark_known(batch, all, from, case_end(all, from), &seen);
+        tl_old_refs_free(&seen.old);
+    }
+    return status;
+}
+
 static enum tl_status mark_all(struct tl_batch *batch, struct tl_client *client,
-                               const struct by_case *all, struct tl_why *why)
+                               struct by_case *all, struct tl_why *why)
 {
     struct refs_page *page = tl_mem_new(2, sizeof *page);
     struct tl_progress progress;
@@ -184,7 +225,7 @@ static enum tl_status mark_all(struct tl_batch *batch, struct tl_client *client,
     tl_early_drop(&page[0].early);
     tl_early_drop(&page[1].early);
     tl_mem_free(page);
-    return status;
+    return status == TL_OK ? mark_forgotten(batch, client, all, member, why) : status;
 }
 
 /* ---- with what content ---- */
@@ -294,7 +335,7 @@ static enum tl_status compare_all(struct tl_batch *batch, struct tl_client *clie
 enum tl_status tl_known_mark(struct tl_batch *batch, struct tl_client *client,
                              struct tl_entry_notes *notes, struct tl_why *why)
 {
-    struct by_case all = {batch, tl_batch_by_case(batch)};
+    struct by_case all = {.batch = batch, .index = tl_batch_by_case(batch)};
     enum tl_status status = mark_all(batch, client, &all, why);
 
     if (status == TL_OK && notes != NULL && batch->known > 0) {
@@ -303,6 +344,7 @@ enum tl_status tl_known_mark(struct tl_batch *batch, struct tl_client *client,
             status = compare_all(batch, client, &all, why);
     }
     tl_mem_free(all.index);
+    tl_mem_free(all.full);
     batch->compared = status == TL_OK;
     return status;
 }
