@@ -555,6 +555,8 @@ static bool blocked(const struct ask *a)
         [TL_ACT_REAGE] = TL_CLASS_NONE,      [TL_ACT_ERASE] = TL_CLASS_NONE};
     uint8_t what = classes[a->act->act];
 
+    if (ask_is(a, TL_ACT_DEBIT)) /* whatever the policy says */
+        return ask_held(a, TL_HOLD_IDTHEFT_BLOCK);
     for (uint32_t hold = 0; what != TL_CLASS_NONE && hold < TL_HOLDS; hold++) {
         if (((uint32_t)naive_mask((enum tl_hold)hold) >> what & 1u) != 0 &&
             ask_held(a, (enum tl_hold)hold) && !passes(a, (enum tl_hold)hold) && !ask_goes_back(a))

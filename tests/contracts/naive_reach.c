@@ -171,6 +171,21 @@ static bool idtheft(const struct ask *a, uint16_t by)
     return set;
 }
 
+/* A furnisher's finding stands until it is taken back, whatever a bureau rescinds. */
+static bool found_fraud(const struct ask *a)
+{
+    bool found = false;
+
+    EACH(a, e)
+    {
+        if (e->type == TL_ENTRY_ACDV_ANSWER && e->body.acdv_result.outcome == TL_ACDV_DELETE_FRAUD)
+            found = true;
+        else if (e->type == TL_ENTRY_TRADELINE_CERTIFIED && e->body.certified.not_fraud)
+            found = false;
+    }
+    return found;
+}
+
 int32_t ask_disputed_on(const struct ask *a, enum tl_regime regime)
 {
     struct tl_list list = a->c->disputes;
@@ -234,7 +249,7 @@ static bool by_law(const struct ask *a, enum tl_hold hold)
     case TL_HOLD_TRAFFICKING_BLOCK:
         return stands(a, TL_ENTRY_TRAFFICKING_BLOCK, TL_ENTRY_TRAFFICKING_ENDED);
     case TL_HOLD_IDTHEFT_BLOCK:
-        return idtheft(a, TL_ENTRY_IDTHEFT_BLOCK);
+        return idtheft(a, TL_ENTRY_IDTHEFT_BLOCK) || found_fraud(a);
     case TL_HOLD_FRAUD_INVESTIGATION:
         return idtheft(a, TL_ENTRY_IDTHEFT_REPORT);
     case TL_HOLD_HARDSHIP:

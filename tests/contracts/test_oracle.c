@@ -356,9 +356,29 @@ static uint16_t of_letters(struct world *w, uint32_t no, struct naive_entry *e)
     }
 }
 
+static uint16_t of_bureaus(struct world *w, struct naive_entry *e)
+{
+    switch (ROLL(5)) {
+    case 0:
+    case 1:
+        e->who = BUREAU;
+        e->body.acdv_opened = (struct tl_body_acdv_opened){.control = tl_bytes_str("c")};
+        return TL_ENTRY_ACDV_OPENED;
+    case 2:
+        e->body.certified.not_fraud = ROLL(3) != 0;
+        return TL_ENTRY_TRADELINE_CERTIFIED;
+    default:
+        e->body.acdv_result =
+            (struct tl_body_acdv_result){.control = tl_bytes_str("c"), .outcome = (uint8_t)ROLL(4)};
+        return TL_ENTRY_ACDV_ANSWER;
+    }
+}
+
 static uint16_t of_disputes(struct world *w, struct naive_entry *e)
 {
     e->who = CITY;
+    if (ROLL(2) == 0)
+        return of_bureaus(w, e);
     if (ROLL(2) == 0) {
         e->body.resolution = (struct tl_body_resolution){
             tl_bytes_str(ROLL(3) == 0 ? "billing" : "d"), TL_OUTCOME_REJECTED, 0};

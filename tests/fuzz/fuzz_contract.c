@@ -228,6 +228,7 @@ static const struct tl_type_info *type_of(struct feed *feed)
         TL_ENTRY_CHARGE_OFF,       TL_ENTRY_SCHEDULE,         TL_ENTRY_RECORD,
         TL_ENTRY_LISTED,           TL_ENTRY_DUE_DATE,         TL_ENTRY_UNDO,
         TL_ENTRY_CONFIRMED,        TL_ENTRY_DEBT_FACTS,       TL_ENTRY_MANDATE,
+        TL_ENTRY_FURNISHED,        TL_ENTRY_ACDV_OPENED,      TL_ENTRY_ACDV_ANSWER,
         TL_ENTRY_FORWARDED,        TL_ENTRY_COST_ADVANCED,    TL_ENTRY_PLAN_CUSTOM};
 
     if (take(feed, 2) == 0)

@@ -336,6 +336,25 @@ static enum tl_status answer_check(const struct step *s, const struct tl_json *r
     return TL_OK;
 }
 
+/* Returns whether the member has given just this answer already, so that a repeat does no harm. */
+static bool is_repeat(struct tl_workspace *ws, const struct tl_json *row,
+                      const struct tl_dispute_answer *answer)
+{
+    const int64_t leaf = tl_json_get_int_or(row, "answer_leaf", -1);
+    bool same = false;
+
+    TL_FIRST_ROW (found, ws->book.db, "SELECT body FROM leaf WHERE leaf = ? AND author = ?",
+                  TL_VALUES(leaf, tl_workspace_self(ws))) {
+        struct tl_json *body = tl_book_body(&ws->book, tl_row_cell(found, "body"), leaf);
+
+        same =
+            tl_json_has_str(body, "outcome", tl_name_of(&tl_acdv_outcome_names, answer->outcome)) &&
+            tl_json_get_int(body, "corrected_minor") == answer->corrected_minor;
+        tl_json_free(body);
+    }
+    return same;
+}
+
 enum tl_status tl_bureau_dispute_answer(struct tl_workspace *ws, const struct tl_dispute_name *name,
                                         const struct tl_dispute_answer *answer,
                                         struct tl_sink *sink, struct tl_why *why)
@@ -351,6 +370,10 @@ enum tl_status tl_bureau_dispute_answer(struct tl_workspace *ws, const struct tl
                                        .outcome = answer->outcome,
                                        .corrected_minor = answer->corrected_minor};
 
+    if (status == TL_ERR_REFUSED && row != NULL && !corrects && is_repeat(ws, row, answer)) {
+        *why = (struct tl_why){0};
+        return step_on_end(&s, TL_OK, row, sink);
+    }
     if (status == TL_OK)
         status = answer_check(&s, row, answer, corrects);
     if (status == TL_OK && corrects)
