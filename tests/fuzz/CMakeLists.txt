@@ -94,6 +94,8 @@ tl_fuzz(bank_text tl_commands SEEDS 100 MUTATIONS 10)
 tl_fuzz(provider tl_send SEEDS 40 MUTATIONS 20)
 tl_fuzz(dns tl_send SEEDS 40 MUTATIONS 20)
 tl_fuzz(outbound tl_send SEEDS 20 MUTATIONS 50)
+# A scenario that can be read is also played, so the replay tries fewer.
+tl_fuzz(scenario tl_commands SEEDS 40 MUTATIONS 10)
 tl_fuzz(rows tl_send SEEDS 100 MUTATIONS 10)
 tl_fuzz(step tl_bft)
 # A whole history each, so the replay tries fewer.

@@ -53,3 +53,8 @@ set_tests_properties(hosts_large PROPERTIES TIMEOUT 3600 LABELS long
 # The longest suites, which `make asan QUICK=1` leaves out.
 set_property(TEST test_guest_work test_mirror test_outbox test_returns test_schedules test_sightings test_suggestions
     test_true_stories APPEND PROPERTY LABELS heavy)
+
+# 200 generated policies and scenarios.  `make check` tries 10.
+add_test(NAME trial_agrees_large COMMAND member_tests test_trial_agrees)
+set_tests_properties(trial_agrees_large PROPERTIES TIMEOUT 1800 LABELS long
+    ENVIRONMENT "TALLY_SOURCE=${CMAKE_SOURCE_DIR};TALLY_CONTEXT=;TALLY_CASES=200")

@@ -31,7 +31,7 @@
 
 static struct {
     void *folder;
-    struct node_thread *node[2];
+    struct node_thread *node[3];
     size_t nodes;
     struct tl_workspace *ws;
 } member;
@@ -158,7 +158,12 @@ static void make_keys(const char *name, const char *roles)
     succeeds(tl_memberdir_create(&plan, &why), &why);
 }
 
-static const char *const names[] = {MEMBER, "agency"};
+static const char *const names[] = {MEMBER, "agency", "agency-b"};
+
+static size_t members_of(const struct member_plan *plan)
+{
+    return plan->with_two_agencies ? 3 : plan->with_agency ? 2 : 1;
+}
 
 static void start_node(void)
 {
@@ -171,21 +176,20 @@ static void start_node(void)
 
 static void start_nodes(const struct member_plan *plan)
 {
-    start_node();
-    if (plan->with_agency)
+    for (size_t i = 0; i < members_of(plan); i++)
         start_node();
     node_thread_take_requests(member.node[0]);
 }
 
 static void make_ledger(const struct member_plan *plan)
 {
-    const size_t members = plan->with_agency ? 2 : 1;
+    const size_t members = members_of(plan);
     struct tl_genesis_plan genesis;
     struct tl_why why = {0};
 
     make_keys(names[0], plan->roles != NULL ? plan->roles : "creditor,admin");
-    if (plan->with_agency)
-        make_keys(names[1], "agency");
+    for (size_t i = 1; i < members; i++)
+        make_keys(names[i], "agency");
     tl_genesis_plan_init(&genesis);
     genesis.name = "test.example/ledger";
     if (plan->rules != 0)
@@ -196,8 +200,8 @@ static void make_ledger(const struct member_plan *plan)
     genesis.state_bits = 10; /* a node starts sooner with a small tree */
     genesis.first_date = date_of(plan->first_day != NULL ? plan->first_day : FIRST_DAY) - 1;
     succeeds(tl_genesis_make(&genesis, names, members, GENESIS, &why), &why);
-    if (plan->with_agency)
-        assert_int_equal(link(GENESIS, "agency/genesis.tally"), 0);
+    for (size_t i = 1; i < members; i++)
+        assert_int_equal(link(GENESIS, format("%s/genesis.tally", names[i])), 0);
 }
 
 void member_ask_agency(bool agency)

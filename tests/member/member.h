@@ -30,15 +30,16 @@
 #define MEMBER "creditor"
 
 struct member_plan {
-    const char *policy;    /* its text; optional */
-    const char *roles;     /* default: creditor,admin */
-    const char *zone;      /* default: UTC */
-    const char *first_day; /* the ledger's first open day; default: FIRST_DAY */
-    const char *clock_day; /* on which the clock starts; default: FIRST_DAY */
-    uint32_t rules;        /* default: the newest */
-    bool with_agency;      /* a second member, "agency", whose node votes */
-    bool block_time;       /* the blocks' times close the days, and no entry does */
-    int utc_offset_min;    /* of the ledger's days */
+    const char *policy;     /* its text; optional */
+    const char *roles;      /* default: creditor,admin */
+    const char *zone;       /* default: UTC */
+    const char *first_day;  /* the ledger's first open day; default: FIRST_DAY */
+    const char *clock_day;  /* on which the clock starts; default: FIRST_DAY */
+    uint32_t rules;         /* default: the newest */
+    bool with_agency;       /* a second member, "agency", whose node votes */
+    bool with_two_agencies; /* and a third, "agency-b" */
+    bool block_time;        /* the blocks' times close the days, and no entry does */
+    int utc_offset_min;     /* of the ledger's days */
 };
 
 void member_start(struct member_plan plan);

@@ -74,6 +74,7 @@ BY_HAND = {
     "list_epochs": ("members history", "/ledger/membership"),
     "list_placement_scores": ("", "/ledger/scores"),
     "list_policies": ("policy show", "/ledger/policies"),
+    "try_policy": ("policy try", "/ledger/policies/{policy}/trial"),
     "get_policy": ("policy show", "/ledger/policies/{policy}"),
     "get_record_receipt": ("receipt get", f"{CASE}/proof/{{record}}"),
     "get_case_receipt": ("receipt get", ""),

@@ -193,6 +193,7 @@ static const struct tl_column month_columns[] = {
     TL_COLUMN_END};
 static const struct tl_column count_columns[] = {
     TL_COLUMN("violations", "violations", NUMBER), TL_COLUMN("denied", "denied entries", NUMBER),
+    TL_COLUMN("blocked_steps", "steps that a compliance rule blocks", NUMBER),
     TL_COLUMN("membership", "records about members and keys", NUMBER), TL_COLUMN_END};
 static const struct tl_shape figures_shape = {
     "ledger.figures",
@@ -230,6 +231,9 @@ static enum tl_status figures(struct tl_workspace *ws, struct tl_sink *sink, str
                               " GROUP BY month, currency ORDER BY month, currency",
                               NULL, 0);
     part[2] = tl_ledger_record_counts(book);
+    tl_json_set_int(
+        part[2], "blocked_steps",
+        tl_db_number(book->db, "SELECT count(*) FROM held WHERE state = 'waits'", NULL, 0, 0));
     return tl_emit_if_ok(tl_casebook_status(book, why), sink, &figures_shape, part, why);
 }
 

@@ -132,11 +132,14 @@ void tl_find_denied_acts(struct tl_fault_search *search)
 {
     const struct tl_scenario_source source = {
         "the sample", tl_bytes_str("opened: 0\nuntil: 0\nstate_rules: no"), TL_RULES_NEWEST};
-    struct bench *b = tl_mem_new(1, sizeof *b);
     struct tl_rehearsal *sample = NULL;
     struct tl_scenario scenario;
     struct tl_why why = {0};
+    struct bench *b;
 
+    if (search->policy->rule_count == 0)
+        return;
+    b = tl_mem_new(1, sizeof *b);
     if (tl_scenario_read(&scenario, search->policy, &source, &why) == TL_OK &&
         tl_rehearse(&sample, search->policy, &scenario, &why) == TL_OK) {
         b->policy = *search->policy;

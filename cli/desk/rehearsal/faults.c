@@ -83,3 +83,13 @@ struct tl_json *tl_policy_faults(const struct tl_policy *policy, struct tl_works
         find_strangers(&search, tl_names_epoch(ws->client));
     return search.rows;
 }
+
+struct tl_json *tl_policy_denials(const struct tl_policy *policy)
+{
+    struct tl_fault_search search = {.policy = policy, .rows = tl_json_array()};
+
+    for (uint32_t i = 0; i < policy->rule_count; i++)
+        search.stages[i] = policy->rule[i].from_stages;
+    tl_find_denied_acts(&search);
+    return search.rows;
+}

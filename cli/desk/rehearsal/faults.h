@@ -16,6 +16,9 @@ extern const struct tl_column tl_policy_fault_columns[];
 struct tl_workspace;
 struct tl_json *tl_policy_faults(const struct tl_policy *policy, struct tl_workspace *ws);
 
+/* Only the acts that its compliance rows always deny, which is quicker. */
+struct tl_json *tl_policy_denials(const struct tl_policy *policy);
+
 /* ---- between the files that find them ---- */
 
 struct tl_fault_search {

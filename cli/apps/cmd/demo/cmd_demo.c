@@ -229,8 +229,8 @@ static struct tl_json *run_json(const struct tl_demo_play *play)
         TL_INT("reactivated", report->walk.cases[TL_STAGE_REACTIVATED]),
         TL_INT("steps_walked", tl_demo_steps_walked(report)),
         TL_INT("violations", report->violations), TL_INT("denials", report->denials),
-        TL_INT("paid_minor", report->paid_minor), TL_INT("owed_minor", report->owed_minor),
-        TL_TREE("nodes", tl_json_keep(play->checkpoints)),
+        TL_INT("blocked_steps", report->blocked), TL_INT("paid_minor", report->paid_minor),
+        TL_INT("owed_minor", report->owed_minor), TL_TREE("nodes", tl_json_keep(play->checkpoints)),
         TL_TREE("audit", tl_audit_json(&play->audited)));
 }
 

@@ -95,6 +95,7 @@ struct tl_demo_report {
     int64_t charged_off;
     int64_t violations;
     int64_t denials;
+    int64_t blocked;  /* steps that are due and that a compliance rule or a hold keeps back */
     int64_t currency; /* of all cases; 0: they have several */
     int64_t paid_minor;
     int64_t owed_minor;

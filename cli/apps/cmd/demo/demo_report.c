@@ -144,6 +144,8 @@ static void see(void *context, struct tl_json *row)
     report->charged_off += charged_off ? 1 : 0;
     report->violations += tl_json_get_int(row, "violations");
     report->denials += tl_json_get_int(row, "denials");
+    report->blocked +=
+        (int64_t)tl_json_count(tl_json_get(tl_json_at(tl_json_get(row, "facets"), 0), "held"));
     report->paid_minor += tl_json_get_int(row, "paid_minor");
     report->owed_minor += tl_json_get_int(row, "owed_minor");
     if (placed && report->receipt_leaf < 0)
@@ -264,10 +266,11 @@ void tl_demo_print(const struct tl_demo_report *report)
     (void)printf("placements offered     %8" PRId64 ", recalled %" PRId64 ", active %" PRId64 "\n"
                  "eligible to furnish    %8" PRId64 " cases, furnished %" PRId64 "\n"
                  "charged off            %8" PRId64 " cases, reactivated %" PRId64 "\n"
-                 "violations found       %8" PRId64 ", acts denied %" PRId64 "\n",
+                 "violations found       %8" PRId64 ", acts denied %" PRId64
+                 ", steps blocked %" PRId64 "\n",
                  report->offered, report->recalled, report->standing, report->eligible,
                  report->furnished, report->charged_off, report->walk.cases[TL_STAGE_REACTIVATED],
-                 report->violations, report->denials);
+                 report->violations, report->denials, report->blocked);
     print_findings(report);
     if (report->has_matrix)
         print_matrix(&report->matrix);

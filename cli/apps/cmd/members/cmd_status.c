@@ -294,7 +294,7 @@ static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
         tl_json_set_str(row, "room_left", room);
         withstands(row, call->ws); /* last: the next answer takes the place of this one */
         last_backup(row);
-        tl_contract_status(row);
+        tl_contract_status(row, call->ws);
         tl_records_status(row, call->ws);
         tl_routine_status(row, call->ws);
         holds_set(row, call->ws);

@@ -4,8 +4,12 @@
 #include "tl/aside.h"
 #include "tl/days.h"
 
+#include "base/mem.h"
 #include "base/moment.h"
 #include "base/today.h"
+#include "client/catalog.h"
+#include "rehearsal/faults.h"
+#include "workspace/inside.h"
 
 static void problem_add(struct tl_json *problems, const char *text, const char *command)
 {
@@ -54,7 +58,36 @@ static void open_days_add(const struct tl_json *row, struct tl_json *problems)
                     : "tally day close --catch-up");
 }
 
-void tl_contract_status(struct tl_json *row)
+/* A step that the policy's own rows forbid leaves no denial on the ledger, so nothing else would
+ * count it.  A key that cannot read the policies hears nothing of them. */
+static void policies_add(struct tl_json *problems, struct tl_workspace *ws)
+{
+    struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
+    struct tl_catalog catalog;
+    const enum tl_status status =
+        tl_catalog_read(&catalog, ws->client, ws->key.member, &(struct tl_why){0});
+
+    for (size_t i = 0; status == TL_OK && i < catalog.count; i++) {
+        const struct tl_catalog_version *v = &catalog.at[i];
+        struct tl_json *denials;
+
+        if (v->source == TL_POLICY_MISSING || v->source == TL_POLICY_TO_COPY)
+            continue;
+        tl_catalog_decode(v, policy);
+        denials = tl_policy_denials(policy);
+        if (tl_json_get_bool(tl_json_at(denials, 0), "certain")) {
+            TL_TEXT(text, "the policy '%s' cannot work: %s", v->name,
+                    tl_json_get_str(tl_json_at(denials, 0), "says"));
+
+            problem_add(problems, text, "tally report held");
+        }
+        tl_json_free(denials);
+    }
+    tl_catalog_free(&catalog);
+    tl_mem_free(policy);
+}
+
+void tl_contract_status(struct tl_json *row, struct tl_workspace *ws)
 {
     const struct tl_json *counters = tl_json_get(row, "counters");
     const int64_t aside = tl_json_get_int(counters, TL_COUNTER_ASIDE);
@@ -73,6 +106,7 @@ void tl_contract_status(struct tl_json *row)
                   aside);
         problem_add(problems, text, "tally policy move");
     }
+    policies_add(problems, ws);
     if (tl_json_count(problems) > 0)
         tl_json_set(row, "contract_problems", problems);
     else

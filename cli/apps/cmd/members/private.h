@@ -5,11 +5,12 @@
 #include "tl/json.h"
 #include "tl/workspace.h"
 
-/* contract_status.c: what `tally status` says of days and of debts that are set aside. */
+/* contract_status.c: what `tally status` says of days, of debts that are set aside, and of policies
+ * that cannot act. */
 
 /* Reads the row's "counters".  Sets "next_day_over" on a ledger of several members, and
  * "contract_problems", an array of {text, command}, if there are any. */
-void tl_contract_status(struct tl_json *row);
+void tl_contract_status(struct tl_json *row, struct tl_workspace *ws);
 
 /* records_status.c: whether the member's records are lost, for `tally status`. */
 

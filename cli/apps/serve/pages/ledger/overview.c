@@ -163,10 +163,16 @@ void tl_explore_overview(struct tl_page *page)
            TL_TREE("checkpoint", checkpoint_of(page, ledger)));
     figures = tl_page_figures(page, &figures_kind, NULL);
     if (figures != NULL)
-        tl_json_set(page->data, "figures",
-                    TL_OBJECT(TL_TREE("charts", charts_of(figures)),
-                              TL_TREE("violations", tl_explorer_count(figures, "violations")),
-                              TL_TREE("denied", tl_explorer_count(figures, "denied")),
-                              TL_TREE("changes", tl_explorer_number(ledger, "epoch"))));
+        tl_json_set(
+            page->data, "figures",
+            TL_OBJECT(TL_TREE("charts", charts_of(figures)),
+                      TL_TREE("violations", tl_explorer_count(figures, "violations")),
+                      TL_TREE("denied", tl_explorer_count(figures, "denied")),
+                      TL_TREE("blocked",
+                              tl_json_get_int(figures, "blocked_steps") > 0
+                                  ? tl_say_count(tl_json_get_int(figures, "blocked_steps"),
+                                                 "step of a policy is", "steps of policies are")
+                                  : NULL),
+                      TL_TREE("changes", tl_explorer_number(ledger, "epoch"))));
     tl_explorer_show(page, "ledger/overview", "Overview");
 }

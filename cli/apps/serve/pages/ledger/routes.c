@@ -1,5 +1,6 @@
 /* The explorer's routes, its search, and the downloads that have no filter. */
 #include "ledger.h"
+#include "trial.h"
 
 /* The page of something that the search has found. */
 static struct tl_json *link_of(const struct tl_json *found)
@@ -78,4 +79,5 @@ const struct tl_page_route tl_ledger_routes[] = {
     {"GET", "/ledger/scores", tl_explore_scores, TL_CAN_OVERSEE, 0},
     {"GET", "/ledger/policies.csv", give_policies, TL_CAN_OVERSEE, 0},
     {"GET", "/ledger/policies/{policy}", tl_explore_policy, TL_CAN_OVERSEE, 0},
+    {"GET", "/ledger/policies/{policy}/trial", tl_explore_trial, TL_CAN_OVERSEE, 0},
     {.method = NULL}};

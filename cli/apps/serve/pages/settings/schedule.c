@@ -3,6 +3,8 @@
 
 #include "base/among.h"
 #include "pages/areas.h"
+#include "pages/ledger/trial.h"
+#include "web/operations.h"
 
 #include "tl/schedules.h"
 
@@ -290,6 +292,7 @@ static void preview(struct tl_page *page)
 {
     struct tl_json *values = values_of(page);
     struct tl_json *effect = NULL;
+    const struct tl_json *trial;
     struct tl_why why = {0};
     const enum tl_status status = tl_schedule_preview(page->ws, values, &effect, &why);
 
@@ -300,7 +303,11 @@ static void preview(struct tl_page *page)
                          tl_page_value(page, "risky_before_due") != NULL ||
                              tl_page_value(page, "risky_reminder") != NULL ||
                              tl_page_value(page, "spare_reliable") != NULL);
-        tl_effect_show(page, effect, HERE, tl_setting_keys(TL_SETTING_SCHEDULE));
+        trial = tl_page_ask(page, &tl_op_policy_try, TL_OBJECT(TL_SHARED("compiled", effect)));
+        if (trial != NULL) {
+            tl_page_trial_set(page, trial);
+            tl_effect_show(page, effect, HERE, tl_setting_keys(TL_SETTING_SCHEDULE));
+        }
     } else {
         tl_page_error_of(page, status, &why);
         show(page, true);

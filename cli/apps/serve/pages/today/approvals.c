@@ -50,11 +50,11 @@ static void fill_approval(struct tl_page *page, struct tl_json *to, const struct
     tl_desk_date(to, row, "since");
     if (sort->what == NULL) {
         const bool tables = strcmp(what, "tables of law") == 0;
+        const char *hash = strrchr(tl_json_get_str(row, "answer"), ' ') + 1;
 
         TL_SET(to, TL_BOOL("of_tables", tables), TL_SHARED("changes", row),
-               TL_TREE("plan", tl_json_get(row, "changes") != NULL
-                                   ? tl_json_str(strrchr(tl_json_get_str(row, "answer"), ' ') + 1)
-                                   : NULL),
+               TL_FILLED("plan", tl_json_get(row, "changes") != NULL ? hash : NULL),
+               TL_FILLED("proposed_policy", strcmp(what, "policy") == 0 ? hash : NULL),
                TL_TREE("title", strcmp(what, "policy") == 0
                                     ? tl_say("Policy %s", tl_json_get_str(row, "about"))
                                     : tl_say_label(tables ? "state rule tables" : what)),
