@@ -111,7 +111,7 @@ static void add_document(struct run *r, struct work *w, const struct tl_entry *e
     if (dispute == NULL)
         (void)denied(r, w, e, NOT_ITS_BUREAU);
     else if (!denied(r, w, e, share(r, w, dispute, b->bytes, b->document)))
-        tl_notes_leaf_for(r, r->entry_leaf, tl_acdv_sides(r, dispute));
+        tl_acdv_leaf(r, w, dispute, r->entry_leaf);
 }
 
 /* Only what the bureau receives gives more time (15 USC 1681i(a)(1)(B)), so no furnisher can extend
@@ -138,7 +138,8 @@ static void told(struct run *r, struct work *w, const struct tl_entry *e,
 
     if (tl_member_find(r->k, b->furnisher, &furnisher) && b->dispute_leaf < r->entry_leaf &&
         (tl_line_of(r, w, furnisher).got & as_bureau(r)) != 0)
-        tl_notes_leaf_for(r, r->entry_leaf, tl_member_bit(furnisher));
+        tl_acdv_leaf(r, w, &(struct tl_open_dispute){.answerer = furnisher, .bureau = as_bureau(r)},
+                     r->entry_leaf);
     else
         (void)denied(r, w, e, "this bureau has no such dispute with that member");
 }

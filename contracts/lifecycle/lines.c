@@ -2,6 +2,7 @@
 #include "lines.h"
 
 #include "lifecycle.h"
+#include "trails.h"
 
 #include "tl/check.h"
 #include "tl/law.h"
@@ -155,6 +156,13 @@ uint32_t tl_acdv_sides(const struct run *r, const struct tl_open_dispute *disput
     return (dispute->bureau & r->bureaus) | tl_host_bit(dispute->answerer);
 }
 
+void tl_acdv_leaf(struct run *r, const struct work *w, const struct tl_open_dispute *dispute,
+                  uint64_t leaf)
+{
+    tl_notes_leaf_for(r, leaf, tl_acdv_sides(r, dispute));
+    tl_trails_dispute(r, w, dispute->answerer, dispute->bureau, leaf);
+}
+
 static void status_decide(struct run *r, struct work *w, const struct tl_open_dispute *dispute,
                           uint8_t state, struct why why)
 {
@@ -168,14 +176,13 @@ static void status_decide(struct run *r, struct work *w, const struct tl_open_di
     if (dispute->bureau != 0)
         body.bureau = tl_party_id(r, tl_popcount32(dispute->bureau - 1u), &bureau);
     tl_why_add(&why, dispute->leaf);
-    tl_notes_leaf_for(r, tl_decide(r, w, TL_DECISION_ACDV_STATUS, &why, &body),
-                      tl_acdv_sides(r, dispute));
+    tl_acdv_leaf(r, w, dispute, tl_decide(r, w, TL_DECISION_ACDV_STATUS, &why, &body));
 }
 
 void tl_acdv_status(struct run *r, struct work *w, const struct tl_open_dispute *dispute,
                     uint8_t state)
 {
-    tl_notes_leaf_for(r, r->entry_leaf, tl_acdv_sides(r, dispute));
+    tl_acdv_leaf(r, w, dispute, r->entry_leaf);
     status_decide(r, w, dispute, state,
                   tl_why_entry(r, w->c.floor_on, "engine.acdv", "15 USC 1681s-2(b)"));
 }

@@ -34,6 +34,9 @@ bool tl_acdv_is(const struct run *r, const struct tl_open_dispute *dispute);
 int32_t tl_acdv_due(const struct work *w, const struct tl_open_dispute *dispute);
 /* Returns the bureau and the furnisher of a dispute. */
 uint32_t tl_acdv_sides(const struct run *r, const struct tl_open_dispute *dispute);
+/* The leaf is of that dispute: both sides see it, and the tradeline's trail lists it. */
+void tl_acdv_leaf(struct run *r, const struct work *w, const struct tl_open_dispute *dispute,
+                  uint64_t leaf);
 /* Decides ACDV_STATUS because of the entry at hand, and shows both leaves to both sides. */
 void tl_acdv_status(struct run *r, struct work *w, const struct tl_open_dispute *dispute,
                     uint8_t state);

@@ -11,6 +11,7 @@
 #include "tl/memberdir.h"
 #include "tl/metro2.h"
 #include "tl/scorecard.h"
+#include "tl/trail.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -82,6 +83,7 @@ static const struct limit {
     LIMIT(TL_CASE_RECEIPT_BYTES_MAX, "receipt"),
     LIMIT(TL_DOSSIER_BYTES_MAX, "each file of a dossier"),
     LIMIT(TL_CASE_RECEIPT_LEAVES_MAX, "records of the case in a dossier"),
+    LIMIT(TL_TRAIL_STEPS_MAX, "records in a tradeline's proof"),
 };
 #define LIMITS (sizeof limits / sizeof limits[0])
 

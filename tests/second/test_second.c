@@ -1,5 +1,6 @@
 /* The second opinion: it agrees with the first on what is right, and no byte of a
  * receipt, a checkpoint or an export can be changed without its noticing. */
+#define _GNU_SOURCE /* memmem */
 int tally_verify_main(int argc, char **argv);
 #define main tally_verify_main
 #include "tally-verify.c" /* NOLINT(bugprone-suspicious-include): its functions are all static */
@@ -7,8 +8,9 @@ int tally_verify_main(int argc, char **argv);
 
 #include "base/currency.h"
 #include "case_world.h"
-#include "cases/dossier.h"
+#include "cases/tradeline_proof.h"
 #include "chain_world.h"
+#include "receipt/prove.h"
 #include "shared.h"
 #include "turns.h"
 
@@ -18,9 +20,11 @@ int tally_verify_main(int argc, char **argv);
 #include "tl/hash.h"
 #include "tl/inclusion.h"
 #include "tl/keys.h"
+#include "tl/law.h"
 #include "tl/loss.h"
 #include "tl/note.h"
 #include "tl/receipt.h"
+#include "tl/trail.h"
 
 #include <stddef.h>
 #include <stdlib.h>
@@ -916,6 +920,306 @@ static void no_byte_of_a_dossier_is_free(void **state)
         "the page was changed since it was written: the checksum on its last line does not match");
 }
 
+/* ---- a tradeline's proof ---- */
+
+enum { RECORD_BYTES = 427, REPORTS_MAX = 4 };
+
+/* The Metro 2 records of the debt at hand, each after its salt. */
+static uint8_t reported[REPORTS_MAX][TL_HASH_BYTES + RECORD_BYTES];
+static size_t reports;
+static int32_t today = DAY + 100;
+
+static void record_as(uint32_t member, enum tl_type type, const void *body)
+{
+    happen(type, today, body);
+    case_world_block(&cases, member);
+}
+
+static void days_pass(int32_t days)
+{
+    today += days;
+    case_world_add(&cases, TL_ENTRY_DAY_CLOSE, 0, today - 1, "", &(struct tl_body_day){today - 1});
+    case_world_block(&cases, CW_CREDITOR);
+}
+
+/* It allows reports from 30 days after the due date, and gives a furnisher 30 days to answer. */
+static void publish_reporting_policy(void)
+{
+    static struct tl_policy policy;
+    static uint8_t bytes[TL_POLICY_BYTES_MAX];
+    struct tl_buf out = tl_buf(bytes, sizeof bytes);
+
+    tl_policy_init(&policy);
+    strcpy(policy.name, "reports");  /* discouraged: a constant that fits */
+    strcpy(policy.title, "reports"); /* discouraged: a constant that fits */
+    policy.law[0] = (struct tl_law_row){TL_LAW_JU_01, "US", 0, TL_DATE_NONE, "the test", {0}};
+    policy.law[1] = (struct tl_law_row){TL_LAW_FC_09, "US", 0, TL_DATE_NONE, "the test", {30, 15}};
+    policy.law_count = 2;
+    policy.rule_count = 1;
+    tl_rule_init(&policy.rule[0], TL_ACTION_FURNISH_ELIGIBLE);
+    strcpy(policy.rule[0].id, "report");             /* discouraged: a constant that fits */
+    strcpy(policy.rule[0].citation, "our own rule"); /* discouraged: a constant that fits */
+    policy.rule[0].anchor = TL_FEATURE_DUE_ON;
+    policy.rule[0].days = 30;
+    policy.rule[0].from_stages = TL_STAGES_ALL;
+    assert_true(tl_policy_encode(&policy, &out));
+    case_world_add(&cases, TL_ENTRY_POLICY_PUBLISH, 0, today, "",
+                   &(struct tl_body_policy){tl_buf_bytes(&out)});
+    case_world_block(&cases, CW_CREDITOR);
+}
+
+static void open_consumer_debt(void)
+{
+    static bool published;
+
+    if (!published)
+        publish_reporting_policy();
+    published = true;
+    debt++;
+    reports = 0;
+    record_as(CW_CREDITOR, TL_ENTRY_AGREEMENT,
+              &(struct tl_body_agreement){.debt_class = TL_DEBT_CONSUMER,
+                                          .jurisdiction = tl_bytes_str("US"),
+                                          .currency = 840,
+                                          .policy = tl_bytes_str("reports"),
+                                          .opened_on = today,
+                                          .due_on = today,
+                                          .principal_minor = 100000});
+}
+
+static void report_to(uint32_t bureaus)
+{
+    uint8_t *salted = reported[reports++];
+    uint8_t *record = salted + TL_HASH_BYTES;
+    uint8_t bytes[256];
+    struct tl_buf out = tl_buf(bytes, sizeof bytes);
+    struct tl_hash hash;
+
+    memset(salted, (int)reports, TL_HASH_BYTES);
+    memset(record, ' ', RECORD_BYTES);
+    memcpy(record + 123, "93", 2);
+    memcpy(record + 154, "000001000", 9);
+    memcpy(record + 231, "O<BRIEN", 7);
+    memcpy(record + 297, "078051120", 9);
+    record[RECORD_BYTES - 1] = '\n';
+    tl_hash_plain(&hash, tl_bytes(salted, sizeof reported[0]));
+    assert_true(tl_entry_encode(
+        &out,
+        &(struct tl_entry){.type = TL_ENTRY_FURNISHED,
+                           .case_id = case_world_id(debt),
+                           .value_date = today,
+                           .doc_hash = tl_bytes(hash.b, TL_HASH_BYTES)},
+        &(struct tl_body_furnished){
+            .cycle = 200006, .account_status = 93, .balance_minor = 100000, .bureaus = bureaus}));
+    tl_list_add(&cases.list, &cases.entries, &tl_entry_bytes_record,
+                &(struct tl_entry_bytes){tl_buf_bytes(&out)});
+    case_world_block(&cases, CW_CREDITOR);
+}
+
+static struct tl_buf trail_made(uint8_t bureau)
+{
+    return claim_made(TL_CLAIM_TRADELINE,
+                      tl_trail_pair_number((struct tl_trail_pair){CW_CREDITOR, bureau}), debt);
+}
+
+/* The page of the creditor's tradeline, which tally-verify accepts.  It lasts until the next. */
+static char *tradeline_page(uint8_t bureau, bool with_records)
+{
+    static struct tl_bytes made;
+    const struct tl_genesis_file file = {.genesis = cases.consortium.genesis,
+                                         .chain_id = cases.consortium.chain_id};
+    const struct tl_buf evidence = trail_made(bureau);
+    struct tl_json *model = NULL;
+    const char *why = "";
+
+    assert_int_equal(tl_tradeline_model(&model, tl_buf_bytes(&evidence), &file, &why), TL_OK);
+    TL_EACH_ITEM (row, tl_json_get(model, "leaves")) {
+        struct tl_json *leaf = tl_json_keep(row);
+        size_t fitting = 0;
+
+        for (size_t i = 0; i < reports && with_records; i++)
+            fitting += tl_tradeline_model_add(leaf, reported[i],
+                                              tl_bytes(reported[i] + TL_HASH_BYTES, RECORD_BYTES));
+        assert_int_equal(fitting, with_records && tl_json_has_str(leaf, "type", "FURNISHED"));
+        tl_json_free(leaf);
+    }
+    tl_proven_release(made);
+    made = tl_dossier_page(model, tl_buf_bytes(&evidence));
+    tl_json_free(model);
+    assert_valid(A_DOSSIER, made.ptr, made.len);
+    return (char *)(uintptr_t)made.ptr;
+}
+
+/* The texts, which end with NULL, stand on the page in this order. */
+static void assert_in_order(const char *text, const char *const *texts)
+{
+    for (; *texts != NULL; texts++)
+        if ((text = strstr(text, *texts)) == NULL)
+            fail_msg("the page lacks '%s', or has it too early", *texts);
+}
+#define ASSERT_SAYS(text, ...) assert_in_order(text, (const char *const[]){__VA_ARGS__, NULL})
+
+static void ask(const char *control)
+{
+    record_as(CW_BUREAU, TL_ENTRY_ACDV_OPENED,
+              &(struct tl_body_acdv_opened){.control = tl_bytes_str(control),
+                                            .reason = TL_DISPUTE_NOT_MINE});
+}
+
+static void answer_as(uint32_t member, const char *control, uint8_t outcome, int64_t minor)
+{
+    record_as(member, TL_ENTRY_ACDV_ANSWER,
+              &(struct tl_body_acdv_result){
+                  .control = tl_bytes_str(control), .outcome = outcome, .corrected_minor = minor});
+}
+
+/* A debt that is collected, reported, disputed twice, blocked and certified. */
+static void live_a_tradeline(void)
+{
+    open_consumer_debt();
+    days_pass(40);
+    pay(today, "secret-payment", 100);
+    record_as(CW_CREDITOR, TL_ENTRY_NOTICE, &(struct tl_body_notice){.kind = TL_NOTICE_DEMAND});
+    report_to(0);
+    record_as(CW_BUREAU, TL_ENTRY_BUREAU_ACK, &(struct tl_body_bureau){.cycle = 200006});
+    ask("A1");
+    answer_as(CW_AGENCY, "A1", TL_ACDV_DELETE_FRAUD, 0); /* it is refused */
+    answer_as(CW_CREDITOR, "A1", TL_ACDV_MODIFIED, 2500);
+    report_to(1u << CW_BUREAU);
+    ask("A2");
+    days_pass(35);
+    answer_as(CW_CREDITOR, "A2", TL_ACDV_VERIFIED, 0);
+    report_to(0); /* and so is this */
+    record_as(CW_BUREAU, TL_ENTRY_IDTHEFT_BLOCK, &(struct tl_body_person){.debtor = 0});
+    record_as(CW_BUREAU, TL_ENTRY_IDTHEFT_RESCIND, &(struct tl_body_person){.debtor = 0});
+    record_as(CW_CREDITOR, TL_ENTRY_TRADELINE_CERTIFIED, &(struct tl_body_certified){false});
+}
+
+static void a_tradelines_page_tells_its_story_and_no_other(void **state)
+{
+    (void)state;
+    live_a_tradeline();
+
+    const char *text = tradeline_page(CW_BUREAU, true);
+
+    ASSERT_SAYS(text, "Proven: all 15 records of this tradeline", "is reported to a bureau",
+                "Allowed. The policy has permitted reports since", "Last name: O&lt;BRIEN\n",
+                "Status code: 93\nBalance: 000001000\n", "The bureau accepts", "control A1",
+                "state open", "outcome modified", "corrected 25.00", "is reported to a bureau",
+                "control A2", "state unverified", "outcome verified", "is blocked", "is lifted",
+                "certifies", "What this file does not prove");
+    assert_null(strstr(text, "delete fraud"));
+    assert_null(strstr(text, "078051120"));
+
+    const struct tl_buf evidence = trail_made(CW_BUREAU);
+
+    assert_null(memmem(evidence.ptr, evidence.len, "secret-payment", 14));
+    assert_null(
+        memmem(evidence.ptr, evidence.len, "reports", 7)); /* as the case names its policy */
+    ASSERT_SAYS(tradeline_page(CW_BUREAU, false), "The record itself is not in this file.");
+    /* Bureaus outside the ledger got only the report that named none. */
+    ASSERT_SAYS(tradeline_page(TL_TRAIL_OUTSIDE, true), "to credit bureaus outside the ledger",
+                "Proven: all 2 records", "is reported to a bureau", "certifies");
+    (void)page_says("<td>Correction after a dispute</td>");
+}
+
+static void a_report_before_its_time_is_not_called_allowed(void **state)
+{
+    (void)state;
+    open_consumer_debt();
+    report_to(0);
+    days_pass(40);
+    report_to(0);
+    ASSERT_SAYS(tradeline_page(CW_BUREAU, true), "Not allowed.", "in this report: 1.",
+                "but reports began before the policy permitted them.");
+    assert_null(strstr(tradeline_page(CW_BUREAU, true), "Allowed."));
+}
+
+static void a_full_trail_says_what_it_lacks(void **state)
+{
+    (void)state;
+    open_consumer_debt();
+    report_to(0);
+    for (uint32_t i = 0; i < TL_TRAIL_STEPS_MAX + 2u; i++)
+        happen(TL_ENTRY_BUREAU_ACK, today, &(struct tl_body_bureau){.cycle = 200006});
+    case_world_block(&cases, CW_BUREAU);
+    ASSERT_SAYS(tradeline_page(CW_BUREAU, true), "Proven: 1024 records of this tradeline</strong>",
+                "Later records that are not here: 3.");
+}
+
+static void nothing_of_a_tradelines_page_can_be_forged(void **state)
+{
+    (void)state;
+    live_a_tradeline();
+
+    char *text = tradeline_page(CW_BUREAU, true);
+    const size_t len = strlen(text);
+    char *record = strstr(text, "x-metro2;base64,") + strlen("x-metro2;base64,");
+
+    hold_page(text, len, cases.consortium.file);
+    assert_no_byte_is_free(A_DOSSIER, (uint8_t *)text, len);
+    /* Also the salt, and the parts of the record that the page does not show. */
+    for (char *at = record; strcspn(at, "\"") > 7; at += 7) {
+        const char was = *at;
+
+        *at = was == 'A' ? 'B' : 'A';
+        reseal(text, len);
+        assert_int_equal(opinion(A_DOSSIER, text, len), EXIT_DOES_NOT_HOLD);
+        assert_non_null(strstr(run.text, "is not the one that was reported"));
+        *at = was;
+    }
+}
+
+/* Whoever changes the evidence can compute its checksum again. */
+static void assert_both_refuse(const struct tl_case_receipt *forged)
+{
+    static uint8_t bytes[ROOM];
+    static struct tl_case_facts facts;
+    struct tl_buf out = tl_buf(bytes, sizeof bytes);
+    struct tl_hash check;
+    const char *why = "";
+
+    tl_record_write(&tl_case_receipt_record, forged, &out);
+    tl_hash_domain(&check, "tallystick/casereceipt/v1", tl_bytes(bytes, out.len - TL_HASH_BYTES));
+    memcpy(bytes + out.len - TL_HASH_BYTES, check.b, TL_HASH_BYTES);
+    assert_int_equal(opinion(A_CASE_RECEIPT, bytes, out.len), EXIT_DOES_NOT_HOLD);
+    assert_null(strstr(run.text, "checksum"));
+    assert_int_equal(tl_case_receipt_verify(&facts, tl_buf_bytes(&out), &cases.consortium.genesis,
+                                            &cases.consortium.chain_id, &why),
+                     TL_ERR_PROOF);
+}
+
+static void no_record_of_a_tradeline_can_be_left_out(void **state)
+{
+    static uint8_t list[ROOM];
+    struct tl_case_receipt whole;
+
+    (void)state;
+    live_a_tradeline();
+
+    const struct tl_buf made = trail_made(CW_BUREAU);
+
+    assert_valid(A_CASE_RECEIPT, made.ptr, made.len);
+    assert_int_equal(tl_record_decode(&tl_case_receipt_record, &whole, tl_buf_bytes(&made)), TL_OK);
+    /* Each leaf is dropped, and then replaced by a true leaf of the ledger. */
+    for (uint32_t turn = 0; turn < 2u * whole.leaves.count; turn++) {
+        struct tl_case_receipt forged = whole;
+        struct tl_list rest = whole.leaves;
+        struct tl_buf room = tl_buf(list, sizeof list);
+        struct tl_leaf_proof leaf;
+
+        forged.leaves = (struct tl_list){0};
+        for (uint32_t i = 0; tl_list_next(&rest, &tl_leaf_proof_record, &leaf); i++)
+            if (i != turn / 2u)
+                tl_list_add(&forged.leaves, &room, &tl_leaf_proof_record, &leaf);
+            else if (turn % 2u != 0)
+                assert_int_equal(tl_leaf_proof_add(cases.chain, 0, &forged.leaves, &room), TL_OK);
+        assert_both_refuse(&forged);
+    }
+    whole.absent = tl_trail_pair_number((struct tl_trail_pair){CW_AGENCY, CW_BUREAU});
+    assert_both_refuse(&whole);
+}
+
 /* ---- checkpoints ---- */
 
 /* The log of the small ledger, signed by every member and cosigned by a quorum. */
@@ -1223,6 +1527,11 @@ int main(void)
         cmocka_unit_test(a_paid_charge_is_undone),
         cmocka_unit_test(a_void_settlement_gives_back_what_it_forgave),
         cmocka_unit_test(no_byte_of_a_dossier_is_free),
+        cmocka_unit_test(a_tradelines_page_tells_its_story_and_no_other),
+        cmocka_unit_test(a_report_before_its_time_is_not_called_allowed),
+        cmocka_unit_test(a_full_trail_says_what_it_lacks),
+        cmocka_unit_test(nothing_of_a_tradelines_page_can_be_forged),
+        cmocka_unit_test(no_record_of_a_tradeline_can_be_left_out),
         cmocka_unit_test(no_byte_of_a_checkpoint_is_free),
         cmocka_unit_test(strict_is_about_strangers),
         cmocka_unit_test(no_byte_of_a_promise_or_its_breach_is_free),
