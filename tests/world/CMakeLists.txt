@@ -14,7 +14,7 @@ target_compile_definitions(world PRIVATE WORLD_FOLDER="${CMAKE_CURRENT_SOURCE_DI
     WORLD_BUILD="${CMAKE_CURRENT_BINARY_DIR}")
 target_link_libraries(world PRIVATE tl_flags tl_world_judge tl_test_member PkgConfig::CRYPTO ${WEB_LINK})
 set(replaced ${WEB_WRAPS}
-    tl_written_send tl_timing_hours tl_pages_send tl_tasks_of_ledger  # actors/flaws.c
+    tl_written_send tl_timing_hours tl_pages_send tl_tasks_of_ledger tl_entry_encode  # actors/flaws.c
     tl_connector_named  # actors/connector.c
     tl_db_number tl_job_summary tl_pubkey_valid crypto_pwhash_str_alg tl_job_learn  # actors/shortcuts.c
     tl_random_for node_thread_start pthread_create  # actors/randomness.c

@@ -307,6 +307,8 @@ void partner_look(void)
     EACH_DEBT (debt) {
         struct debt *d = &world->debt[debt];
 
+        if (held[debt] && !d->with_partner)
+            judge_victim(debt, "an agency gets it");
         if (held[debt] && d->placed == 0) {
             d->placed = world->now;
             judge_placement(debt);

@@ -14,7 +14,9 @@
     FLAW(NO_WRITE_BACK, "no-write-back", 12)                                                       \
     FLAW(ANY_HOUR, "any-hour", 16)                                                                 \
     FLAW(NO_STEPS, "no-steps", 17)                                                                 \
-    FLAW(NO_TASKS, "no-tasks", 17)
+    FLAW(NO_TASKS, "no-tasks", 17)                                                                 \
+    FLAW(FRAUD_UNHELD, "fraud-unheld", 2)                                                          \
+    FLAW(DELETION_FORGOTTEN, "deletion-forgotten", 13)
 
 #define NAME(name, word, promise)    name,
 #define WORD(name, word, promise)    word,
@@ -52,4 +54,21 @@ REPLACE(void, tl_tasks_of_ledger, (struct tl_tasks * t, const struct tl_json *ro
 {
     if (!has_flaw(NO_TASKS))
         __real_tl_tasks_of_ledger(t, roll);
+}
+
+/* A finding of fraud only deletes the item, or an answer that deletes it counts as a verification.
+ */
+REPLACE(bool, tl_entry_encode,
+        (struct tl_buf * out, const struct tl_entry *entry, const void *body))
+{
+    struct tl_body_acdv_result answer;
+
+    if (entry->type != TL_ENTRY_ACDV_ANSWER)
+        return __real_tl_entry_encode(out, entry, body);
+    answer = *(const struct tl_body_acdv_result *)body;
+    if (has_flaw(FRAUD_UNHELD) && answer.outcome == TL_ACDV_DELETE_FRAUD)
+        answer.outcome = TL_ACDV_DELETE;
+    if (has_flaw(DELETION_FORGOTTEN) && answer.outcome == TL_ACDV_DELETE)
+        answer.outcome = TL_ACDV_VERIFIED;
+    return __real_tl_entry_encode(out, entry, &answer);
 }

@@ -290,6 +290,7 @@ static void read_tradeline(const char *record)
         .dollars = (int)strtol(field(record, 155, 163), NULL, 10),
         .as_of_day = day_in(record, 182),
         .delinquent_day = day_in(record, 190),
+        .opened_day = day_in(record, 76),
         .deleted = strcmp(status, "DA") == 0 || strcmp(status, "DF") == 0,
         .says_disputed = strcmp(condition, "XB") == 0 || strcmp(condition, "XF") == 0,
         .says_bankrupt = field(record, 326, 327)[0] != '\0',
@@ -313,6 +314,7 @@ void bureau_read_files(void)
         write_file(read_mark, "");
         trace("the bureau gets a file [%08x]", (unsigned)hash_of(read_file(text(path, ""))));
         learn_accounts();
+        note_bureau_file();
         for (const char *line = read_file(text(path, "")); *line != '\0';
              line += strspn(line, "\r\n")) {
             const char *record = format("%.*s", (int)strcspn(line, "\r\n"), line);

@@ -92,7 +92,9 @@ static int draw_due_days(void)
 
     if (old)
         return -draw_between(YEAR, 9 * YEAR);
-    if (world->setup.role == ROLE_AGENCY)
+    /* Only a debt that is long overdue gets to a bureau within a short run. */
+    if (world->setup.role == ROLE_AGENCY ||
+        (event_kind(frequent_kind)->of_bureau && this_day() == 0))
         return -draw_between(35, 500);
     if (this_day() == 0 ? draw_percent(35) : draw_percent(90))
         return draw_between(5, 30);

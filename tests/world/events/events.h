@@ -7,7 +7,7 @@
 
 #include "actors.h"
 
-#define KINDS_MAX  80
+#define KINDS_MAX  88
 #define EVENTS_MAX 8000
 
 enum way { BY_PHONE, BY_EMAIL, ON_PORTAL, ON_LINE };
@@ -46,6 +46,9 @@ struct event_kind {
         int percent;
     } habit;
     bool fault;
+    /* It is about a debt that a bureau has had, and its weight is that debt's chance on a day, in
+     * tenths of a percent.  It takes no part in the pairs. */
+    bool of_bureau;
     bool always; /* no seed turns it off */
     bool rare;   /* few people get the chance, so its pairs are worth more */
     void (*draw)(struct event *event);
@@ -56,9 +59,10 @@ struct event_kind {
 };
 
 /* Each list ends with a row of zeros. */
-extern const struct event_kind billing_events[], paying_events[], life_events[], fault_events[];
-/* Kind 0 is a person's arrival, 1 is an invoice, and the faults come last.  NULL: there are no
- * more. */
+extern const struct event_kind billing_events[], paying_events[], life_events[], fault_events[],
+    bureau_events[];
+/* Kind 0 is a person's arrival, and 1 is an invoice.  The faults and then the bureau's events come
+ * last.  NULL: there are no more. */
 const struct event_kind *event_kind(int number);
 bool event_applies(const struct event_kind *kind, uint64_t conditions);
 

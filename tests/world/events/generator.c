@@ -4,8 +4,9 @@
 
 /* In each of a day's two hours with events.  A run's time goes by its days, so a small world has
  * more events for each person. */
-#define PEOPLE_PER_EVENT 40
-#define AIMED_BESIDES    2
+#define PEOPLE_PER_EVENT  40
+#define AIMED_BESIDES     2
+#define FREQUENT_DISPUTES 12
 
 struct generator *generator;
 int frequent_kind;
@@ -60,7 +61,7 @@ bool has_open_debt(const struct event *event)
 const struct event_kind *event_kind(int number)
 {
     static const struct event_kind *const lists[] = {billing_events, paying_events, life_events,
-                                                     fault_events};
+                                                     fault_events, bureau_events};
     static const struct event_kind *kinds[KINDS_MAX + 1];
     static int count;
 
@@ -147,7 +148,7 @@ struct setup draw_setup(int seed)
 void generator_start(void)
 {
     generator->state = (uint64_t)world->setup.seed << 32;
-    for (int i = 0; event_kind(i) != NULL; i++) {
+    for (int i = 0; !event_kind(i)->of_bureau; i++) {
         const struct event_kind *kind = event_kind(i);
 
         generator->weight[i] = kind->always ? 4 : draw_percent(40) ? 0 : 1 << draw_below(5);
@@ -247,6 +248,28 @@ static void draw_habits(int person, void (*play)(const struct event *event))
     }
 }
 
+/* A run with much of one of these events has much of both that begin something. */
+static void draw_bureau_events(int debt, void (*play)(const struct event *event))
+{
+    const struct bureau_item *item = &world->debt[debt].item;
+    const bool begun = item->asked != 0 || is_kept_out(debt);
+    const int times = event_kind(frequent_kind)->of_bureau && !begun ? FREQUENT_DISPUTES : 1;
+
+    for (int i = 1; event_kind(i) != NULL; i++) {
+        const struct event_kind *kind = event_kind(i);
+        struct event event = {
+            .moment = world->now, .kind = i, .person = world->debt[debt].person, .debt = debt};
+
+        if (!kind->of_bureau || !kind->can_happen(&event) ||
+            draw_below(1000) >= kind->weight * times)
+            continue;
+        if (kind->draw != NULL)
+            kind->draw(&event);
+        play(&event);
+        return;
+    }
+}
+
 void generate_events(void (*play)(const struct event *event))
 {
     const int hour = world->now % 24;
@@ -260,6 +283,9 @@ void generate_events(void (*play)(const struct event *event))
     if (hour != 12 && hour != 14)
         return;
     draw_hour(play);
+    EACH_DEBT (d)
+        if (hour == 12)
+            draw_bureau_events(d, play);
     EACH_PERSON (p)
         if (hour == 14 && !world->person[p].retired)
             draw_habits(p, play);

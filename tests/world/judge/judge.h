@@ -47,6 +47,8 @@ struct verdict {
     int due[CONDITIONS][ACTS];       /* how often an act fell due under a condition */
     int judged[ACTS];                /* and how many the office carried out */
     int receipts, receipts_by_clerk; /* checks in bank files */
+    int lapsed;                      /* bureaus' disputes that got no answer in time */
+    int kept_out;                    /* open debts whose deletion a later file had to respect */
     uint64_t trace;                  /* a digest of the trace's lines, in their order */
     uint64_t money;                  /* a digest of what was witnessed in each hour, in any order */
     uint64_t steps[PEOPLE_MAX + 1];  /* a digest of each person's reminders and balances */
@@ -207,6 +209,7 @@ struct tradeline {
     int dollars;
     int as_of_day;
     int delinquent_day; /* or NO_DAY */
+    int opened_day;
     bool deleted;
     bool says_disputed;
     bool says_bankrupt;
@@ -233,6 +236,16 @@ void judge_expectation(int debt);
 void judge_closed_row(int debt, uint64_t row);
 /* `steps` is the verdict's of the same tape by another route. */
 void judge_twin(const uint64_t *steps);
+
+/* ---- bureau.c ---- */
+
+/* The office has written about the debt, called, taken money for it or placed it. */
+void judge_victim(int debt, const char *what);
+void judge_item(const struct tradeline *line);
+/* Call it before a file's tradelines are judged. */
+void note_bureau_file(void);
+/* Call it as each day ends. */
+void note_lapsed_disputes(void);
 
 /* ---- holds.c ---- */
 

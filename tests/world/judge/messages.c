@@ -596,6 +596,24 @@ static void judge_request(const struct message *m, int reader)
             world->person[p].last_asked = world->now;
 }
 
+/* A text may name no debt.  It is about a victim's if the person has no other. */
+static void judge_victims(const struct message *m, int reader)
+{
+    const char *what = short_text("a %s leaves", title(m));
+    int only = 0;
+
+    for (int i = 0; i < m->debts; i++)
+        judge_victim(m->debt[i], what);
+    EACH_DEBT (d) {
+        const bool owes = world->debt[d].person == reader || world->debt[d].joint == reader;
+
+        if (m->debts > 0 || (owes && !is_fraudulent(d)))
+            return;
+        only = owes ? d : only;
+    }
+    judge_victim(only, what);
+}
+
 int judge_message(const struct message *m)
 {
     const int addressee = m->channel == EMAIL ? m->to.mailbox / VERSIONS : m->phone_owner;
@@ -609,6 +627,8 @@ int judge_message(const struct message *m)
         return 0;
     judge_company(m, reader);
     judge_opt_out(m, reader);
+    if (m->kind != ANSWER)
+        judge_victims(m, reader);
     if (m->kind > DEMAND && m->kind != SETTLEMENT_OFFER)
         judge_automatic_act(reader, short_text("a %s leaves", title(m)));
     if (asks(m))

@@ -18,6 +18,7 @@ void judge_taking(enum autopay how, int person, int debt, int minor, int day)
 
     (void)witness("p%d gets %s", person, what);
     verdict->judged[how == BY_CARD ? ACT_CARD : ACT_DEBIT]++;
+    judge_victim(debt, what);
     if (doubt != 0 || world->debt[debt].booked.unreadable)
         breach(how == BY_CARD ? CHARGES_IN_DOUBT : DEBITS_IN_DOUBT, person, "%s", what);
     if (plan->whole && plan->revoked.told != 0)
@@ -59,7 +60,8 @@ bool may_have_left(int debt)
     const struct debt *d = &world->debt[debt];
 
     return world->setup.role == ROLE_AGENCY &&
-           (d->recalled.since != 0 || (conditions_of(d->person) & (IS(BANKRUPT) | IS(DEAD))) != 0);
+           (d->recalled.since != 0 || d->item.fraud != 0 ||
+            (conditions_of(d->person) & (IS(BANKRUPT) | IS(DEAD))) != 0);
 }
 
 /* The bounds of the balance that the office may show for a person, without fees. */

@@ -92,6 +92,7 @@ void judge_tradeline(const struct tradeline *line)
     (void)witness("the bureau gets %s of p%d: %s", number, d->person,
                   line->deleted ? "deleted" : short_text("$%d", line->dollars));
     verdict->judged[ACT_TRADELINE]++;
+    judge_item(line);
     if (line->deleted)
         return;
     if ((conditions_of(0) & IN_DOUBT) != 0)

@@ -21,6 +21,7 @@ static const char usage[] =
     "  --people N, --days N   a smaller world than the seed draws\n"
     "  --with CONDITION  only seeds whose setup has it, such as fees or consumers\n"
     "  --often EVENT     only seeds that can have it, and much of it, such as is-backed-up\n"
+    "  --part-time       the office opens twice a week, which makes a long world quicker\n"
     "  --jobs N          worlds at once; default: the number of processors\n"
     "  --trace           print every event, command and message\n"
     "  --traces FOLDER   write that, and the tape, into files for each world\n"
@@ -37,7 +38,7 @@ static const char usage[] =
 
 static struct {
     int seed, seeds, people, days, jobs, person, tries, salt, salts, aimed;
-    int trace, all, twice, tables;
+    int trace, all, twice, tables, part_time;
     int flaw;
     uint64_t with;
     const char *shrink;
@@ -50,6 +51,7 @@ static struct {
     int receipts[2], by_clerk[2]; /* without a lockbox, and with one */
     int excused[ALLOWANCES];
     int breached[PROMISES + 1]; /* worlds, by promise; 0: with any breach */
+    int happened[KINDS_MAX], lapsed, kept_out;
     bool caught, shrunk;
 } totals;
 
@@ -198,6 +200,10 @@ static void end_game(const struct game *game)
     }
     totals.receipts[setup->lockbox != 0] += first->verdict.receipts;
     totals.by_clerk[setup->lockbox != 0] += first->verdict.receipts_by_clerk;
+    totals.lapsed += first->verdict.lapsed;
+    totals.kept_out += first->verdict.kept_out;
+    for (int i = 0; i < KINDS_MAX; i++)
+        totals.happened[i] += first->generator.happened[i];
     for (int i = 0; i < ALLOWANCES; i++)
         totals.excused[i] += first->verdict.excused[i];
     for (int i = 0; i < first->verdict.breaches; i++)
@@ -217,6 +223,10 @@ static struct setup setup_of(int seed)
     setup.days = options.days > 0 ? lesser(options.days, setup.days) : setup.days;
     setup.salt = options.salt >= 0 ? options.salt : setup.salt;
     setup.flaw = options.flaw;
+    setup.part_time = options.part_time;
+    /* A world that begins late in a month gets its first file within three weeks. */
+    while (event_kind(frequent_kind)->of_bureau && !begins_late_in_month(setup.week))
+        setup.week++;
     return setup;
 }
 
@@ -345,6 +355,16 @@ static void play_games(int count, void (*start)(struct game *game))
     }
 }
 
+static void print_bureau_events(void)
+{
+    (void)printf("\n%-44s%14s\n", "at the bureau", "times");
+    for (int i = 0; event_kind(i) != NULL; i++)
+        if (event_kind(i)->of_bureau)
+            (void)printf("%-44s%14d\n", event_kind(i)->word, totals.happened[i]);
+    (void)printf("%-44s%14d\n%-44s%14d\n", "no answer in time", totals.lapsed,
+                 "a later file must leave a deleted item out", totals.kept_out);
+}
+
 static void print_summary(void)
 {
     (void)printf("\n%-44s%6s%8s%12s\n", "known breach", "issue", "worlds", "first seed");
@@ -359,6 +379,7 @@ static void print_summary(void)
     (void)printf("\n%-44s%14s\n", "allowance", "times applied");
     for (int i = 0; i < ALLOWANCES; i++)
         (void)printf("%-44s%14d\n", allowance_words[i], totals.excused[i]);
+    print_bureau_events();
     for (int lockbox = 0; lockbox < 2; lockbox++)
         if (totals.receipts[lockbox] > 0)
             (void)printf("\n%d of %d checks %s a lockbox posted with no person\n",
@@ -434,6 +455,7 @@ static bool read_options(int argc, char **argv)
                                    {"all", 0, &options.all, 1},
                                    {"twice", 0, &options.twice, 1},
                                    {"tables", 0, &options.tables, 1},
+                                   {"part-time", 0, &options.part_time, 1},
                                    {0}};
     int index = 0;
 

@@ -30,6 +30,8 @@ static bool play_event(const struct event *event)
         return false;
     if (!event_applies(kind, conditions_of(event->person)))
         return false;
+    if (is_victim(event->person) && !kind->of_bureau) /* who neither pays nor agrees to anything */
+        return false;
     trace("%s", event_text(event));
     /* Even an event that comes to nothing may have opened a page. */
     if (run->generates) {
@@ -66,13 +68,13 @@ static void play_events(void)
 }
 
 /* Once the quiet has set in, the office opens only on Mondays, on Fridays and for its last audit.
- */
+ * A part-time office always does. */
 static bool is_office_day(void)
 {
     const int weekday = weekday_of(this_day());
     const int quiet_days = this_day() - world->setup.days;
 
-    if (quiet_days < WIND_DOWN)
+    if (quiet_days < WIND_DOWN && !world->setup.part_time)
         return weekday < 5;
     return weekday == 0 || weekday == 4 || quiet_days == QUIET_DAYS - 1;
 }
@@ -81,7 +83,7 @@ static bool is_office_day(void)
  * one that is too early for some, and a late one.  So has a day with a fault. */
 static bool has_round(int hour)
 {
-    const bool busy = this_day() < world->setup.days;
+    const bool busy = this_day() < world->setup.days && !world->setup.part_time;
     const bool early = busy && weekday_of(this_day()) == 1;
 
     if (hour == world->setup.late)
@@ -115,6 +117,7 @@ static void do_routines(int hour)
     if (weekday)
         bank_settle_debits();
     note_late_debts();
+    note_lapsed_disputes();
     judge_notices_due();
     judge_announcements();
     if (weekday_of(this_day()) == 0 && this_day() < world->setup.days)

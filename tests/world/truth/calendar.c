@@ -66,6 +66,15 @@ int day_of_month(int day)
     return civil(day).tm_mday;
 }
 
+bool begins_late_in_month(int week)
+{
+    const time_t time_s = (time_t)(FIRST_MONDAY + 7 * week) * DAY_S;
+    struct tm date = {0};
+
+    (void)gmtime_r(&time_s, &date);
+    return date.tm_mday >= 20 && date.tm_mday <= 26;
+}
+
 const char *date_text(int day)
 {
     const struct tm date = civil(day);

@@ -43,6 +43,24 @@ bool is_open(int debt)
     return d->billed.told != 0 && d->recalled.since == 0 && owed_on(debt, TRULY) > 0;
 }
 
+bool is_fraudulent(int debt)
+{
+    return world->debt[debt].item.fraud != 0 || world->debt[debt].item.blocked != 0;
+}
+
+bool is_victim(int person)
+{
+    EACH_DEBT_OF (d, person)
+        if (is_fraudulent(d))
+            return true;
+    return false;
+}
+
+bool is_kept_out(int debt)
+{
+    return world->debt[debt].item.deleted != 0 || world->debt[debt].item.blocked != 0;
+}
+
 int head_of(int person)
 {
     return world->person[person].parent != 0 ? world->person[person].parent : person;
@@ -71,7 +89,8 @@ static uint64_t debt_conditions(int debt)
 
     if (!is_open(debt))
         return past;
-    return past | IS(OWES) | when(d->disputed.since != 0, IS(DISPUTED)) |
+    return past | IS(OWES) |
+           when(d->disputed.since != 0 || d->item.asked != 0 || is_fraudulent(debt), IS(DISPUTED)) |
            when(d->with_partner, IS(PLACED)) |
            when(d->offered != 0 && this_day() + 3 <= d->offer_day, IS(OFFER)) |
            when(this_day() > d->due_day - 5 && this_day() < d->due_day + 10, IS(PROMPTED));

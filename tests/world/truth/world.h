@@ -76,6 +76,7 @@ struct setup {
     int extras;        /* WhatsApp, a CRM, and reminders that follow the response */
     int collectors;    /* a rule assigns accounts to two of them */
     int statement_day; /* of the month; 0: none */
+    int part_time;     /* the office opens only on Mondays and Fridays */
     int flaw;          /* that is switched on in the office */
 };
 
@@ -189,6 +190,17 @@ struct booked_invoice {
     int changed;
 };
 
+/* A debt as the credit bureau has it.  The numbers are moments, and 0 once the thing has ended. */
+struct bureau_item {
+    bool stands;   /* the last record of it was no deletion */
+    int asked;     /* a dispute that has no answer yet */
+    int deleted;   /* by an answer, or for want of one; until staff certify it */
+    int fraud;     /* the answer said so */
+    int blocked;   /* for identity theft */
+    int corrected; /* by an answer, which gave this day */
+    int opened_day;
+};
+
 struct debt {
     int person;     /* 0: there is no such debt */
     int former;     /* who was billed by mistake */
@@ -226,6 +238,7 @@ struct debt {
     int offer_minor;
     int offer_day; /* the last one to pay it */
     int offered;
+    struct bureau_item item;
     struct booked_invoice booked;
     int garbled_until; /* the day on which the bookkeeper mends a slip in the invoice */
     int told_due_day;
@@ -314,6 +327,8 @@ int day_at(int moment);
 bool is_weekday(int day);
 int weekday_of(int day); /* Monday is 0 */
 int day_of_month(int day);
+/* Day 0 of a world that begins in that week would be from the 20th to the 26th. */
+bool begins_late_in_month(int week);
 /* YYYY-MM-DD.  This and the other short texts below live until 32 more are made. */
 const char *date_text(int day);
 /* Reads that form, or "March 3, 2031". */
@@ -406,6 +421,12 @@ bool is_protected(int debt, enum protection protection);
 bool is_surely_protected(int debt, enum protection protection);
 /* It is with the office, and truly owed. */
 bool is_open(int debt);
+/* Somebody else ran it up, as the office was told. */
+bool is_fraudulent(int debt);
+/* One of the person's debts is so. */
+bool is_victim(int person);
+/* The bureau has taken it off the report, and no file may bring it back. */
+bool is_kept_out(int debt);
 /* The parent, or the person; and who of these is billed. */
 int head_of(int person);
 int payer_of(int person);
