@@ -9,6 +9,7 @@ import re
 import signal
 import subprocess
 import tempfile
+import time
 
 from consortium import expect, free_ports, wait_until
 from debiting import STEPS_LEFT
@@ -22,7 +23,7 @@ POLICY = """policy: {name}
 version: 1
 title: Invoices
 {more}commissions: [{{name: flat, remit: net, rate_bp: 2500}}]
-agencies: {{north: {{commission: flat}}}}
+agencies: {{north: {{weight: 1, commission: flat}}}}
 law: us-commercial
 rules:
   - {{id: place, citation: Our policy, when: {{since: due_on, days: 60}}, do: offer_placement}}
@@ -49,6 +50,7 @@ class Founders:
         home = self.base / "homes" / member
         environment = {**os.environ, "LD_PRELOAD": f"{self.build}/tests/e2e/libtally_faults.so", "TZ": "UTC",
                        "TALLY_FAULTS": f"{self.base}/clock", "XDG_CONFIG_HOME": f"{home}/config", "XDG_DATA_HOME": f"{home}/data"}
+        del environment["TALLY_CONTEXT"]
         return subprocess.run([f"{self.build}/cli/tally", *words], cwd=self.base, env=environment, text=True, timeout=120,
                               capture_output=True, check=False)
 
@@ -73,10 +75,11 @@ class Founders:
         yesterday = str(self.today - datetime.timedelta(1))
 
         def worked():
+            time.sleep(0.5)
             status = self.ask("bank", "status")
             return status["business_date"] == yesterday and status["counters"]["day_work_left"] == 0
 
-        wait_until(worked, 120, "the nodes to close the days")
+        wait_until(worked, 60, "the nodes to close the days")
 
     def holder(self, number):
         return self.ask("bank", "case", "show", number)["holder"]
@@ -121,11 +124,12 @@ def waits_for_the_books(f):
     due_on = f.today
     f.listed("W1", due_on, "careful")
     f.kill("bureau")
-    f.go(70)
-    f.closed()
+    for day in range(16, 70, 13):  # a node doubts a clock that jumps over two weeks
+        f.go(day)
+        f.closed()
     same(f.holder("W1"), "bank", "the holder while the books are silent")
     f.listed("W1", due_on, "careful")
-    f.go(71)
+    f.go(69)
     f.closed()
     same(f.holder("W1"), "north", "the holder once the books have shown the debt open")
 
@@ -133,7 +137,7 @@ def waits_for_the_books(f):
 def warns(f):
     expect("days are not closing" not in f.must("bank", "status").stdout, "a warning although days close")
     f.kill("south")
-    f.go(72)
+    f.go(70)
     problems = f.ask("bank", "status")["contract_problems"]
     expect("days are not closing" in problems[0]["text"] and "quorum" in problems[0]["text"], f"no warning: {problems}")
 

@@ -370,7 +370,10 @@ static enum tl_status run(struct tl_workspace *ws, struct pass *p, struct tl_why
     if (p->until_on < p->book->closed_on)
         p->until_on = p->book->closed_on;
     p->horizon_on = p->until_on + (others_close ? SHARED_DAYS : 0);
-    p->unattended = tl_nodes_close_days(&(struct tl_epoch){.genesis = *genesis});
+    p->unattended = tl_day_due_to_close(&(struct tl_epoch){.genesis = *genesis}, p->book->closed_on,
+                                        UINT64_MAX) > p->book->closed_on;
+    if (p->unattended)
+        tl_source_lists_count(records);
     p->positions = (struct tl_positions){.records = records, .book = p->book};
     if (p->retracts)
         return retract(ws, p, why);

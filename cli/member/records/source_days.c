@@ -11,6 +11,8 @@
 /* The names of the limits among the sender's numbers. */
 static const char *const limit_names[TL_SOURCES] = {"max age list", "max age bank",
                                                     "max age import"};
+/* 1: lists count although they have no limit.  0: the limits are the sender's, and decide. */
+#define LISTS_COUNT "lists count"
 
 int64_t tl_source_newest(struct tl_db *db, enum tl_source source)
 {
@@ -44,8 +46,22 @@ static int64_t limit_number(struct tl_max_age max)
     return max.required ? -(int64_t)max.days : (int64_t)max.days;
 }
 
+static int64_t lists_count(struct tl_records *records, int64_t unless)
+{
+    return tl_db_number(records->db, "SELECT number FROM sender WHERE name = '" LISTS_COUNT "'",
+                        NULL, 0, unless);
+}
+
+void tl_source_lists_count(struct tl_records *records)
+{
+    if (lists_count(records, -1) < 0)
+        tl_sender_set(records, LISTS_COUNT, 1, "");
+}
+
 void tl_source_limits_keep(struct tl_records *records, const struct tl_max_age max_age[TL_SOURCES])
 {
+    if (lists_count(records, -1) != 0)
+        tl_sender_set(records, LISTS_COUNT, 0, "");
     for (size_t i = 0; i < TL_SOURCES; i++)
         if (tl_sender_number(records, limit_names[i]) != limit_number(max_age[i]))
             tl_sender_set(records, limit_names[i], limit_number(max_age[i]), "");
@@ -81,7 +97,7 @@ static int32_t polled_through(struct tl_records *records, const char *source)
 
 static int64_t listed_through(struct tl_records *records, const char *source)
 {
-    if (tl_source_limit(records, TL_SOURCE_LIST).days == 0)
+    if (tl_source_limit(records, TL_SOURCE_LIST).days == 0 && lists_count(records, 0) == 0)
         return TL_DATE_MAX;
     return tl_db_number(records->db,
                         "SELECT r.list_on - s.lag_days FROM run r JOIN list_source s ON s.source ="

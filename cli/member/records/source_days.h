@@ -14,6 +14,9 @@ int64_t tl_source_newest(struct tl_db *db, enum tl_source source);
 struct tl_json *tl_sources_listed_before(struct tl_records *records, int32_t day);
 /* Stores the sender's limits, for the gates of other acts.  It needs the tables of messages. */
 void tl_source_limits_keep(struct tl_records *records, const struct tl_max_age max_age[TL_SOURCES]);
+/* Makes lists count toward the known day until the sender stores its limits, as they do under the
+ * default ones.  It is for a ledger whose days close although no routine ever runs. */
+void tl_source_lists_count(struct tl_records *records);
 /* The limit that the sender last used; no days if it never ran. */
 struct tl_max_age tl_source_limit(struct tl_records *records, enum tl_source source);
 
