@@ -493,8 +493,11 @@ static void deleted(struct run *r, struct work *w, const struct tl_entry *e, con
 static void bureau(struct run *r, struct work *w, const struct tl_entry *e, const union tl_body *b)
 {
     struct tl_facet *f = &tl_work_facets(w)->f;
+    uint32_t furnisher;
 
-    (void)b;
+    /* An agency's last report ends its access to the case, and it must still hear the answer. */
+    if (b->bureau.furnisher.len != 0 && tl_member_find(r->k, b->bureau.furnisher, &furnisher))
+        tl_notes_witness(r, furnisher);
     f->bureau_on = e->value_date;
     if (e->type == TL_ENTRY_BUREAU_ACK)
         return;

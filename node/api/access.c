@@ -3,9 +3,11 @@
 
 #include "leaf_access.h"
 #include "node.h"
+#include "query.h"
 
 #include "tl/api_documents.h"
 #include "tl/api_trial.h"
+#include "tl/bureau_view.h"
 #include "tl/case_receipt.h"
 #include "tl/clock.h"
 #include "tl/log.h"
@@ -149,6 +151,28 @@ static bool asks_trail(const struct tl_request *request, struct tl_trail_pair *p
     return q.claim == TL_CLAIM_TRADELINE;
 }
 
+/* A bureau may ask about a debt that was ever furnished, because it must still answer for a
+ * tradeline that is deleted.  The answers leave out what it may not see. */
+static enum tl_status may_ask_as_bureau(struct tl_node *node, const struct tl_request *request,
+                                        const struct tl_author *author, const struct tl_id *id)
+{
+    const struct tl_readable ledger = query_ledger(node);
+    struct tl_leaf_query q;
+    struct tl_case c;
+    enum tl_status st = tl_case_load(&c, tl_chain_state(node->chain), id);
+
+    if (st != TL_OK && st != TL_ERR_NOT_FOUND)
+        return st;
+    if (request->method == TL_METHOD_CASE_RECEIPT || request->method == TL_METHOD_PERMIT)
+        return TL_ERR_DENIED;
+    if (st == TL_OK && c.furnished_on == TL_DATE_NONE)
+        st = asks_leaf(request) ? may_see_of_case(node, author, request, id) : TL_ERR_DENIED;
+    if (st == TL_ERR_DENIED || !asks_leaf(request))
+        return st == TL_ERR_DENIED ? st : TL_OK;
+    st = tl_record_decode(&tl_leaf_query_record, &q, request->body);
+    return st == TL_OK ? tl_bureau_sees(&ledger, author->member, q.index) : st;
+}
+
 /* What an admitted key may see of what it asks for; `id`: the case, or zero. */
 static enum tl_status may_ask(struct tl_node *node, const struct tl_request *request,
                               const struct tl_author *author, const struct tl_id *id)
@@ -165,6 +189,9 @@ static enum tl_status may_ask(struct tl_node *node, const struct tl_request *req
         return leaf && (author->rights & TL_RIGHT_AUDIT) == 0
                    ? may_see_leaf(node, author, request->body)
                    : TL_OK;
+    if (request->method != TL_METHOD_ERASURES &&
+        tl_reads_as_bureau(node->epoch.genesis.rules, author))
+        return may_ask_as_bureau(node, request, author, id);
     if (request->method == TL_METHOD_RECEIPT || request->method == TL_METHOD_LEAF)
         return may_see_of_case(node, author, request, id);
     return request->method == TL_METHOD_ERASURES ? tl_access_erasure(node->chain, author, id)

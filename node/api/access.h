@@ -15,6 +15,8 @@
  * tradeline (tl/tradeline.h).  A member that is no party gets only receipts of its own entries, and
  * the finding that one of them was about another member's case.
  *
+ * Under rules 18 a bureau gets only a part of a case (tl/bureau_view.h).
+ *
  * What of the ledger is not about a case concerns everybody (policies, calendar,
  * keys) and every key with READ may see it, or the two members it is between
  * (settled months, invoices, inventories): leaf_access.h has the table.  Whole blocks

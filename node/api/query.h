@@ -14,6 +14,7 @@ static inline struct tl_readable query_ledger(struct tl_node *node)
 {
     return (struct tl_readable){.chain = node->chain,
                                 .genesis = &node->genesis,
+                                .members = &node->epoch.genesis,
                                 .chain_id = &node->chain_id,
                                 .genesis_file =
                                     tl_bytes(node->genesis_file.text, node->genesis_file.len),

@@ -2,18 +2,24 @@
 #include "query.h"
 
 #include "tl/api_trial.h"
+#include "tl/bureau_view.h"
 #include "tl/clock.h"
 #include "tl/trial.h"
 
 struct gathering {
     struct tl_buf buf;
     struct tl_trial_reply reply;
+    bool bureau; /* tl_reads_as_bureau */
 };
 
 static enum tl_status add_decision(void *host, struct tl_bytes decision)
 {
     struct gathering *g = host;
+    struct tl_decision head;
 
+    if (g->bureau &&
+        (tl_decision_decode(&head, NULL, NULL, decision) != TL_OK || !tl_bureau_hears(head.type)))
+        return TL_OK;
     if (g->reply.decisions.count == TL_API_PAGE_MAX)
         return TL_ERR_LIMIT;
     tl_list_add(&g->reply.decisions, &g->buf, &tl_blob_record, &(struct tl_blob){decision});
@@ -60,7 +66,9 @@ enum tl_status tl_query_trial(struct tl_node *node, const struct tl_asking *aski
                                        .time_ms = now_ms > tip->time_ms ? now_ms : tip->time_ms,
                                        .parent_time_ms = tip->time_ms,
                                        .first_leaf = tip->log_size};
-    struct gathering g = {query_list(node), {.height = tip->height}};
+    struct gathering g = {query_list(node),
+                          {.height = tip->height},
+                          tl_reads_as_bureau(node->epoch.genesis.rules, asking->author)};
     struct tl_permit_query q;
     struct tl_series_query series;
     struct tl_arena scratch;

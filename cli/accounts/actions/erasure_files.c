@@ -16,6 +16,7 @@
 #include "workspace/place.h"
 
 #include "tl/basics.h"
+#include "tl/tradelines.h"
 
 #include <fnmatch.h>
 #include <stdlib.h>
@@ -299,6 +300,9 @@ static enum tl_status clean_folders(const struct sweep *s, const struct folders 
     tl_text_set(&path, "%s/metro2", f->out);
     if (status == TL_OK)
         status = tl_erasure_metro2(s->records, path, s->why);
+    tl_text_set(&path, "%s/" TL_RECEIVED_FOLDER, f->out);
+    if (status == TL_OK)
+        status = tl_tradelines_clean(s->records, path, s->why);
     for (size_t i = 0; i < TL_COUNT(boxes) && f->maildir[0] != '\0' && status == TL_OK; i++) {
         tl_text_set(&path, "%s/%s", f->maildir, boxes[i]);
         status = each_file(s, path, "*.tally*", clean_email);

@@ -15,6 +15,7 @@
 #include "workspace/follow.h"
 #include "workspace/retention.h"
 
+#include "tl/tradelines.h"
 #include "tl/vault.h"
 
 static const struct tl_column state_columns[] = {
@@ -306,6 +307,9 @@ enum tl_status tl_erasures_attest(struct tl_workspace *ws, const struct tl_id *o
         status = find_cases(&a, only, why);
     if (status == TL_OK && a.count > 0 && tl_workspace_keeps_files(ws))
         status = spare_kept(ws, &a, why);
+    if (status == TL_OK && a.count > 0 && !give_up)
+        status =
+            tl_why_wrap(why, tl_tradelines_settle(ws, a.id, a.count, why), "nothing was attested");
     if (status == TL_OK && a.count > 0)
         status = tl_why_wrap(why, tl_workspace_erase(ws, a.id, a.count, give_up, why),
                              "nothing was attested");

@@ -25,6 +25,8 @@ struct tl_bureau_export_request {
     bool correction;       /* each record replaces an earlier one (AUD) */
     const char *const *only; /* these cases alone */
     size_t only_count;
+    const char *const *bureaus; /* the members that get it; without any, all that are bureaus */
+    size_t bureau_count;
     struct tl_ledger_source source;
 };
 
@@ -57,21 +59,34 @@ struct tl_bureau_file {
     const char *furnisher; /* a member */
 };
 
-/* The caller gets {cycle, furnisher, reported, deleted, accepted, rejected} for each file, the
- * newest first.  A bureau's answers are its own; a furnisher's are those of all bureaus. */
+/* The caller gets a row for each month and furnisher, the newest first: {cycle, month, furnisher,
+ * sent_on, received_on, files, awaited_by, reported, deleted, accepted, rejected, waiting,
+ * missing}.  A bureau's answers are its own; a furnisher's are those of all bureaus.  `missing`
+ * counts the reports whose record a bureau does not have. */
 TL_MUST_USE enum tl_status tl_bureau_files(struct tl_workspace *ws, struct tl_json **out,
                                            struct tl_why *why);
-/* The caller gets up to `limit` tradelines from the `first` on, rejected ones first: {case, number,
- * status, balance_minor, deleted, accepted}, and a rejection's `code`. */
+/* The caller gets up to `limit` tradelines from the `first` on, rejected ones first: {tradeline,
+ * case, number, month, leaf, status, balance_minor, deleted, accepted, state}, and a rejection's
+ * `bureau` and `code`.  The state is waiting, accepted, rejected, deleted or missing. */
 TL_MUST_USE enum tl_status tl_bureau_tradelines(struct tl_workspace *ws,
                                                 const struct tl_bureau_file *file, size_t first,
                                                 size_t limit, struct tl_json **out,
                                                 struct tl_why *why);
 
+/* The caller gets such a row for each rejection that no later report or acceptance has ended: a
+ * bureau's own, or those of a furnisher's tradelines. */
+TL_MUST_USE enum tl_status tl_bureau_rejections(struct tl_workspace *ws, struct tl_json **out,
+                                                struct tl_why *why);
+/* A bureau gets a row for each furnisher, and a furnisher its own. */
+extern const struct tl_shape tl_bureau_furnishers_shape;
+TL_MUST_USE enum tl_status tl_bureau_furnishers(struct tl_workspace *ws, struct tl_sink *sink,
+                                                struct tl_why *why);
+
 struct tl_bureau_answer_request {
     struct tl_bureau_file file;
-    const char *case_id; /* in hex; NULL: each tradeline that has no answer */
+    const char *case_id; /* in hex; NULL: each tradeline that is waiting */
     const char *code;    /* of a rejection; NULL accepts */
+    size_t *answered;    /* optional: it gets their number */
 };
 /* Records a bureau's answer, which the furnisher may do for one outside the ledger. */
 TL_MUST_USE enum tl_status tl_bureau_answer(struct tl_workspace *ws,

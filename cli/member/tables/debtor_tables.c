@@ -255,6 +255,26 @@ const struct tl_records_part tl_debtor_parts[] = {
            "since_day"
            " INTEGER NOT NULL, approved INTEGER NOT NULL);"),
      TABLES(FIGURES("unknown_tradeline"))},
+    /* Metro 2 files that the member has sent or received (records/tradeline_store.h). */
+    {"tradelines",
+     STEPS("CREATE TABLE tradeline_file (file TEXT PRIMARY KEY, furnisher TEXT NOT NULL,"
+           " cycle INTEGER NOT NULL, number INTEGER NOT NULL, own INTEGER NOT NULL,"
+           " correction INTEGER NOT NULL, bureaus INTEGER NOT NULL, pending INTEGER NOT NULL,"
+           " refused INTEGER NOT NULL, made_s INTEGER NOT NULL, header BLOB);"
+           "CREATE TABLE tradeline_record (file TEXT NOT NULL, place INTEGER NOT NULL,"
+           " case_id TEXT NOT NULL, hash BLOB NOT NULL, leaf INTEGER NOT NULL, sealed BLOB,"
+           " PRIMARY KEY (file, place));"
+           "CREATE INDEX tradeline_record_case ON tradeline_record (case_id);"
+           "CREATE TABLE tradeline_term (term TEXT NOT NULL, case_id TEXT NOT NULL,"
+           " furnisher TEXT NOT NULL, PRIMARY KEY (term, case_id, furnisher));"
+           "CREATE INDEX tradeline_term_case ON tradeline_term (case_id);"
+           "CREATE TABLE tradeline_seed (cycle INTEGER PRIMARY KEY, seed TEXT NOT NULL);"),
+     TABLES(NO_DEBTOR("tradeline_file"),
+            {"tradeline_record",
+             .erase = "UPDATE tradeline_record SET sealed = NULL WHERE case_id = ?",
+             .told = TL_TOLD("credit report", "'tradeline/' || case_id", "0",
+                             "tradeline_record WHERE case_id = ? AND sealed IS NOT NULL")},
+            DELETED("tradeline_term"), NO_DEBTOR("tradeline_seed"))},
     /* `refresh` is the number of the refresh that wrote the row.  prediction_refresh has one row:
      * the last number assigned, and the day of the last refresh that ended. */
     {"predictions",

@@ -2,6 +2,8 @@
 #include "metro2_disputes.h"
 #include "tl/bureaus.h"
 
+#include "metro2_delivery.h"
+#include "metro2_history.h"
 #include "private.h"
 
 #include "tl/file.h"
@@ -9,6 +11,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "client/names.h"
+#include "client/rules_needed.h"
 #include "facts/facts.h"
 #include "gate/gate.h"
 #include "mapping/case_name.h"
@@ -260,6 +263,57 @@ static enum tl_status people_read(struct cycle *cycle, struct tl_why *why)
     return status;
 }
 
+/* ---- the bureaus on the ledger ----------------------------------------- */
+
+/* Without names, the file is for all of them.  Under older rules none gets records. */
+static enum tl_status bureaus_read(struct cycle *cycle, struct tl_why *why)
+{
+    const struct tl_bureau_export_request *request = cycle->request;
+    struct tl_client *client = NULL;
+    enum tl_status status;
+
+    if (!cycle->gated && request->bureau_count == 0)
+        return TL_OK;
+    status = tl_workspace_client(cycle->ws, &client, why);
+    if (status == TL_OK && request->bureau_count > 0)
+        status = tl_rules_need_type(client, TL_ENTRY_METRO2_SENT, why);
+    else if (status == TL_OK)
+        status = tl_names_renew(client, why);
+    if (status != TL_OK || !tl_metro2_are_delivered(client))
+        return status;
+    return tl_metro2_bureaus(client, request->bureaus, request->bureau_count,
+                             &cycle->export.bureaus, why);
+}
+
+static void leave_out_strangers(struct tl_metro2_export *export)
+{
+    for (size_t i = 0; i < export->lines && export->bureaus != 0; i++)
+        if (export->line[i].left_out == NULL &&
+            tl_metro2_line_bureaus(export, &export->line[i]) == 0)
+            export->line[i].left_out = "only other bureaus have this tradeline";
+}
+
+static enum tl_status seed_read(struct cycle *cycle, struct tl_why *why)
+{
+    struct tl_records *records = cycle->gate.records;
+
+    tl_db_begin(records->db);
+    tl_stored_seed(records, tl_metro2_cycle(&cycle->export), &cycle->export.seed);
+    return tl_records_commit(records->db, why);
+}
+
+/* The reports are recorded by now, so a failure must not look like one that needs a new export. */
+static enum tl_status deliver(const struct cycle *cycle)
+{
+    struct tl_why cause = {0};
+
+    if (cycle->export.bureaus == 0 || tl_metro2_send(cycle->ws, &cause) == TL_OK)
+        return TL_OK;
+    tl_warn(tl_workspace_listener(cycle->ws), "unsent",
+            "the file is recorded, but has not left for the bureaus on the ledger: %s", cause.text);
+    return TL_ERR_PARTIAL;
+}
+
 /* ---- the gate ---------------------------------------------------------- */
 
 static enum tl_status refuse(const struct tl_gate_verdict *verdict, struct tl_why *why)
@@ -319,7 +373,7 @@ static enum tl_status clear(struct cycle *cycle, const struct tl_clearance **cle
     if (*clearance == NULL)
         return refuse(&verdict, why);
     leave_out_held(cycle);
-    return tl_db_status(cycle->gate.records->db, why);
+    return seed_read(cycle, why);
 }
 
 static enum tl_status record(struct cycle *cycle, const struct tl_clearance *clearance,
@@ -330,10 +384,12 @@ static enum tl_status record(struct cycle *cycle, const struct tl_clearance *cle
 
     tl_clearance_require(clearance, TL_GATE_ESCALATE);
     if (status == TL_OK)
+        status = tl_metro2_keep(&cycle->export, cycle->request->file, cycle->gate.records, why);
+    if (status == TL_OK)
         status = tl_metro2_export_record(&cycle->export, client, why);
     if (status == TL_OK || status == TL_ERR_PARTIAL) {
         *why = (struct tl_why){0}; /* the listener heard what the contract objected to */
-        return status;
+        return deliver(cycle) == TL_OK ? status : TL_ERR_PARTIAL;
     }
     (void)tl_why_wrap(why, status, "cannot record what was furnished");
     why->field = "record";
@@ -569,6 +625,8 @@ static enum tl_status run(struct cycle *cycle, struct tl_sink *sink, struct tl_w
     if (status == TL_OK && cycle->gated)
         status = gate_open(cycle, why);
     if (status == TL_OK)
+        status = bureaus_read(cycle, why);
+    if (status == TL_OK)
         status = gather(cycle, why);
     if (status == TL_OK)
         tl_metro2_numbers_check(&cycle->export);
@@ -582,6 +640,7 @@ static enum tl_status run(struct cycle *cycle, struct tl_sink *sink, struct tl_w
         warn_of_holds(cycle);
     if (status != TL_OK)
         return status;
+    leave_out_strangers(&cycle->export);
     tl_metro2_people_fill(&cycle->export);
     status = tl_metro2_save(&cycle->export, cycle->request->file, why);
     if (status == TL_OK)
@@ -623,7 +682,7 @@ enum tl_status tl_bureau_export(struct tl_workspace *ws,
                                              .created_on = request->created.days,
                                              .correction = request->correction,
                                              .why = why};
-    tl_random(cycle.export.salt, sizeof cycle.export.salt);
+    tl_random(cycle.export.seed.b, sizeof cycle.export.seed.b);
     status = run(&cycle, sink, why);
     tl_metro2_export_free(&cycle.export);
     tl_mem_free(cycle.only);

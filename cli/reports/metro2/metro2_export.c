@@ -1,9 +1,11 @@
 /* Keeps the leaves that tradelines rest on, and writes the file. */
 #include "metro2_disputes.h"
 #include "metro2_history.h"
+#include "metro2_parcel.h"
 #include "metro2_words.h"
 #include "private.h"
 
+#include "tl/delivery.h"
 #include "tl/hash.h"
 #include "tl/merkle.h"
 
@@ -67,6 +69,7 @@ static void note_reporting(struct tl_metro2_leaf *item, const struct tl_past_lea
         item->type == TL_ENTRY_FURNISH_CORRECT ||
         (item->type == TL_ENTRY_FURNISH_DELETE && leaf->entry.ext_ref.len > aud.len &&
          memcmp(leaf->entry.ext_ref.ptr, aud.ptr, aud.len) == 0);
+    item->bureaus = tl_bureaus_named(item->type, &leaf->body);
     if (item->type == TL_ENTRY_FURNISHED)
         item->cycle = leaf->body.furnished.cycle;
     if (item->type == TL_ENTRY_ACDV_RESPONSE || item->type == TL_ENTRY_ACDV_ANSWER) {
@@ -241,11 +244,24 @@ struct metro2_writer {
     uint8_t out[TL_METRO2_RECORD_MAX];
 };
 
-static enum tl_status put_record(struct metro2_writer *w, bool counted, struct tl_hash *salted)
+/* Each record has its own salt, so that showing one to its consumer tells nothing of the others. */
+static void line_hash(const struct tl_metro2_export *export, struct tl_metro2_line *line,
+                      struct tl_bytes record)
+{
+    struct tl_hasher hasher;
+
+    tl_hasher_domain(&hasher, "tallystick/tradeline-salt/v1");
+    tl_hasher_put(&hasher, tl_bytes(export->seed.b, sizeof export->seed.b));
+    tl_hasher_put(&hasher, tl_bytes(line->case_id.b, TL_ID_BYTES));
+    tl_hasher_put(&hasher, record);
+    tl_hasher_done(&hasher, &line->salt);
+    tl_metro2_hash(&line->record_hash, &line->salt, record);
+}
+
+static enum tl_status put_record(struct metro2_writer *w, bool counted, struct tl_metro2_line *line)
 {
     enum tl_metro2_form form = w->export->form;
     struct tl_buf out = tl_buf(w->out, sizeof w->out);
-    struct tl_hasher hasher;
 
     tl_metro2_seal(&w->record, form);
     w->record.ending = form == TL_METRO2_LINES ? TL_METRO2_END_LF : TL_METRO2_END_NONE;
@@ -256,12 +272,8 @@ static enum tl_status put_record(struct metro2_writer *w, bool counted, struct t
     if (counted)
         tl_metro2_count(&w->totals, &w->record);
     w->number++;
-    if (salted != NULL) {
-        tl_hasher_init(&hasher);
-        tl_hasher_put(&hasher, tl_bytes(w->export->salt, sizeof w->export->salt));
-        tl_hasher_put(&hasher, tl_buf_bytes(&out));
-        tl_hasher_done(&hasher, salted);
-    }
+    if (line != NULL)
+        line_hash(w->export, line, tl_buf_bytes(&out));
     return w->sink->put(w->sink->host, tl_buf_bytes(&out));
 }
 
@@ -504,7 +516,7 @@ static enum tl_status put_line(struct metro2_writer *w, struct tl_metro2_line *l
     if (status == TL_OK)
         tl_corrections_apply(w->export, line, &w->record);
     if (status == TL_OK)
-        status = put_record(w, true, &line->record_hash);
+        status = put_record(w, true, line);
     if (status != TL_ERR_RANGE && status != TL_ERR_LIMIT)
         return status;
     tl_metro2_leave_out(line, "%s", w->why->text); /* nothing of it is in the file */

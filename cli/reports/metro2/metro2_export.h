@@ -8,7 +8,7 @@
  * Beside the file stands the list of its sources: for each record the leaves of
  * the ledger that the case rests on, each with its leaf hash, so that a bureau,
  * a court or the consumer can ask for the receipt of each (`tally receipt get`).
- * The reports' own FURNISHED entries carry a salted hash of the record; the salt
+ * The reports' own FURNISHED entries carry a salted hash of the record; each record's salt
  * stands in that list.  Ownership: tl_metro2_export_free. */
 #ifndef TL_METRO2_EXPORT_H
 #define TL_METRO2_EXPORT_H
@@ -39,6 +39,7 @@ struct tl_metro2_leaf {
     bool voids_answer;    /* a decision that leaves such an answer without effect */
     bool correction;      /* a report or deletion outside the cycle (AUD) */
     uint32_t cycle;       /* of a report: yyyymm */
+    uint32_t bureaus;     /* of a report or deletion: those that it names; 0: all */
     uint32_t agency;      /* of a placement */
     int64_t placed_minor; /* likewise */
     struct tl_hash hash;  /* RFC 6962 leaf hash */
@@ -77,7 +78,8 @@ struct tl_metro2_line {
     bool sent_before; /* it is left out because only an earlier file can have its last report */
     char changed[96]; /* fields that say what was given in other letters */
     uint64_t number;  /* of the record in the file, from 1 */
-    struct tl_hash record_hash; /* salted */
+    struct tl_hash salt;
+    struct tl_hash record_hash;
     /* From the facts: */
     char *case_record; /* until they are read; NULL: they change nothing.  Owned */
     size_t case_bytes;
@@ -104,7 +106,8 @@ struct tl_metro2_export {
     bool correction;          /* AUD: each record replaces what was sent */
     const struct tl_id *only; /* these cases alone; NULL: all */
     size_t only_count;
-    uint8_t salt[TL_HASH_BYTES];
+    uint32_t bureaus;    /* on the ledger that get it, one bit each; 0: none gets records */
+    struct tl_hash seed; /* a secret from which each record's salt follows */
     /* of the source */
     struct tl_past_point point;
     uint32_t member;
@@ -157,6 +160,13 @@ void tl_metro2_leave_out(struct tl_metro2_line *line, const char *format, ...) T
 void tl_metro2_tell_row(struct tl_metro2_line *line, const struct tl_metro2_side *side,
                         const struct tl_metro2_side_row *row);
 void tl_metro2_tell_zip(struct tl_metro2_line *line, uint8_t *segment, enum tl_metro2_kind kind);
+/* The month of the last closed day, as yyyymm. */
+uint32_t tl_metro2_cycle(const struct tl_metro2_export *export);
+/* Whether a report that names these bureaus went to one that this file is for. */
+static inline bool tl_metro2_is_for(const struct tl_metro2_export *export, uint32_t named)
+{
+    return named == 0 || export->bureaus == 0 || (named & export->bureaus) != 0;
+}
 /* The leaves a line rests on. */
 const struct tl_metro2_leaf *tl_metro2_export_leaves(const struct tl_metro2_export *export,
                                                      const struct tl_id *id, size_t *count);

@@ -21,7 +21,8 @@ struct account_reader {
     struct tl_metro2_case one;
     int32_t offered_on;
     int64_t offered_minor;
-    bool blocked; /* by a bureau, for identity theft */
+    uint32_t owing; /* the bureaus whose last report is not the final one, one bit each */
+    bool blocked;   /* by a bureau, for identity theft */
 };
 
 /* ---- the node ---------------------------------------------------------- */
@@ -129,10 +130,15 @@ static void add_leaves(struct account_reader *r, const struct tl_cell *id)
 static void see_report(struct account_reader *r, const struct tl_cell *type,
                        const struct tl_json *body)
 {
+    const uint32_t named = (uint32_t)tl_json_get_int(body, "bureaus");
+    const uint32_t wanted = r->export->bureaus != 0 ? r->export->bureaus : UINT32_MAX;
+    const uint32_t bureaus = named != 0 ? named : wanted;
+    const bool last = tl_cell_is(type, "FURNISH_DELETE") ||
+                      tl_tradeline_status_paid((uint8_t)tl_json_get_int(body, "account_status"));
+
+    r->owing = last ? r->owing & ~bureaus : r->owing | bureaus;
     r->one.recorded = true;
-    r->one.owes_report =
-        !tl_cell_is(type, "FURNISH_DELETE") &&
-        !tl_tradeline_status_paid((uint8_t)tl_json_get_int(body, "account_status"));
+    r->one.owes_report = (r->owing & wanted) != 0;
     r->one.placed_on = r->offered_on;
     r->one.placed_minor = r->offered_minor;
 }
@@ -179,6 +185,7 @@ static void read_former(struct account_reader *r, const struct tl_cell *id)
 {
     r->one.placed_on = r->offered_on = TL_DATE_NONE;
     r->blocked = false;
+    r->owing = 0;
     TL_EACH_ROW (row, r->book->db, "SELECT leaf, type, date, author, body " OF_TRADELINE, id, 1)
         if (!see_record(r, row))
             break;

@@ -109,7 +109,8 @@ int32_t tl_metro2_backdated_on(const struct tl_metro2_export *export, const stru
     for (size_t i = count; i-- > 0;) {
         const struct tl_metro2_leaf *entry = leaf[i].type == TL_ENTRY_ADJUSTMENT ? &leaf[i] : NULL;
 
-        if (leaf[i].type == TL_ENTRY_FURNISHED && leaf[i].cycle <= export->before_cycle)
+        if (leaf[i].type == TL_ENTRY_FURNISHED && leaf[i].cycle <= export->before_cycle &&
+            tl_metro2_is_for(export, leaf[i].bureaus))
             return earliest <= leaf[i].date ? earliest : TL_DATE_NONE;
         if (leaf[i].received_minor > 0)
             entry = entry_before(leaf, i);
@@ -154,6 +155,31 @@ bool tl_metro2_is_certified(const struct tl_case *c, uint32_t member)
            c->reporting == TL_REPORTING_ELIGIBLE;
 }
 
+static bool is_report(const struct tl_metro2_leaf *leaf)
+{
+    return leaf->type == TL_ENTRY_FURNISHED || leaf->type == TL_ENTRY_FURNISH_CORRECT ||
+           leaf->type == TL_ENTRY_FURNISH_DELETE;
+}
+
+uint32_t tl_metro2_line_bureaus(const struct tl_metro2_export *export,
+                                const struct tl_metro2_line *line)
+{
+    size_t count;
+    const struct tl_metro2_leaf *leaf = tl_metro2_export_leaves(export, &line->case_id, &count);
+    uint32_t standing = 0;
+
+    if (line->deleted == NULL && !export->correction)
+        return export->bureaus;
+    for (size_t i = 0; i < count; i++) {
+        const uint32_t named = leaf[i].bureaus != 0 ? leaf[i].bureaus : export->bureaus;
+
+        if (is_report(&leaf[i]))
+            standing =
+                leaf[i].type == TL_ENTRY_FURNISH_DELETE ? standing & ~named : standing | named;
+    }
+    return standing != 0 ? standing & export->bureaus : export->bureaus;
+}
+
 const struct tl_metro2_leaf *tl_metro2_last_report(const struct tl_metro2_export *export,
                                                    const struct tl_id *id)
 {
@@ -161,9 +187,7 @@ const struct tl_metro2_leaf *tl_metro2_last_report(const struct tl_metro2_export
     const struct tl_metro2_leaf *leaf = tl_metro2_export_leaves(export, id, &count);
 
     while (count-- > 0) {
-        if (leaf[count].type == TL_ENTRY_FURNISHED ||
-            leaf[count].type == TL_ENTRY_FURNISH_CORRECT ||
-            leaf[count].type == TL_ENTRY_FURNISH_DELETE)
+        if (is_report(&leaf[count]) && tl_metro2_is_for(export, leaf[count].bureaus))
             return &leaf[count];
     }
     return NULL;
@@ -176,7 +200,8 @@ bool tl_metro2_reported_in(const struct tl_metro2_export *export, const struct t
     const struct tl_metro2_leaf *leaf = tl_metro2_export_leaves(export, id, &count);
 
     for (size_t i = 0; i < count; i++) {
-        if (leaf[i].type == TL_ENTRY_FURNISHED && leaf[i].cycle == cycle)
+        if (leaf[i].type == TL_ENTRY_FURNISHED && leaf[i].cycle == cycle &&
+            tl_metro2_is_for(export, leaf[i].bureaus))
             return true;
     }
     return false;

@@ -29,5 +29,9 @@ bool tl_metro2_reported_in(const struct tl_metro2_export *export, const struct t
 int32_t tl_metro2_backdated_on(const struct tl_metro2_export *export, const struct tl_id *id);
 /* tl_metro2_ended_by_credit: the last change of stage did not come from a payment. */
 bool tl_metro2_ended_by_credit(const struct tl_metro2_export *export, const struct tl_id *id);
+/* Which of the file's bureaus get a line.  A deletion or a correction is only for those that have
+ * the tradeline, if the ledger shows any. */
+uint32_t tl_metro2_line_bureaus(const struct tl_metro2_export *export,
+                                const struct tl_metro2_line *line);
 
 #endif

@@ -1,4 +1,5 @@
 /* Saves a cycle's file with its list of sources, and records its tradelines on the ledger. */
+#include "metro2_history.h"
 #include "private.h"
 
 #include "tl/file.h"
@@ -34,13 +35,15 @@ static void source_line(FILE *file, const struct tl_metro2_line *line,
     char id[TL_ID_TEXT_BYTES];
     char hash[2u * TL_HASH_BYTES + 1u];
     char record[2u * TL_HASH_BYTES + 1u];
+    char salt[2u * TL_HASH_BYTES + 1u];
 
     hex_of(id, line->case_id.b, TL_ID_BYTES);
     hex_of(hash, leaf->hash.b, TL_HASH_BYTES);
     hex_of(record, line->record_hash.b, TL_HASH_BYTES);
-    (void)fprintf(file, "%" PRIu64 ",%s,%s,%" PRIu64 ",%s,%s,%s,%s\n", line->number, id, record,
+    hex_of(salt, line->salt.b, TL_HASH_BYTES);
+    (void)fprintf(file, "%" PRIu64 ",%s,%s,%" PRIu64 ",%s,%s,%s,%s,%s\n", line->number, id, record,
                   leaf->index, leaf->decided ? "decision" : "entry",
-                  info != NULL ? info->name : "?", TL_DATE(leaf->date), hash);
+                  info != NULL ? info->name : "?", TL_DATE(leaf->date), hash, salt);
 }
 
 /* The leaves each record rests on, and the point of the log they lie below. */
@@ -51,15 +54,13 @@ static enum tl_status sources_write(const struct tl_metro2_export *export, const
     enum tl_status status = tl_file_writer_begin(&writer, path, TL_FILE_SECRET, false, why);
     FILE *file = writer.file;
     char root[2u * TL_HASH_BYTES + 1u];
-    char salt[2u * TL_HASH_BYTES + 1u];
 
     if (status != TL_OK)
         return status;
     hex_of(root, export->point.log_root.b, TL_HASH_BYTES);
-    hex_of(salt, export->salt, TL_HASH_BYTES);
-    (void)fprintf(file, "# height %" PRIu64 ", log size %" PRIu64 ", log root %s, salt %s\n",
-                  export->point.height, export->point.log_size, root, salt);
-    (void)fputs("record,case,record_hash,leaf,kind,type,date,leaf_hash\n", file);
+    (void)fprintf(file, "# height %" PRIu64 ", log size %" PRIu64 ", log root %s\n",
+                  export->point.height, export->point.log_size, root);
+    (void)fputs("record,case,record_hash,leaf,kind,type,date,leaf_hash,salt\n", file);
     for (size_t i = 0; i < export->lines; i++) {
         const struct tl_metro2_line *line = &export->line[i];
         size_t count;
@@ -84,7 +85,7 @@ enum tl_status tl_metro2_save(struct tl_metro2_export *export, const char *path,
 
 /* ---- onto the ledger --------------------------------------------------- */
 
-static uint32_t cycle_of(const struct tl_metro2_export *export)
+uint32_t tl_metro2_cycle(const struct tl_metro2_export *export)
 {
     struct tl_civil month = tl_date_to_civil(export->point.closed_on);
 
@@ -101,9 +102,10 @@ static bool flagged(const struct tl_metro2_line *line, const char *letters)
 }
 
 static bool deletion_encode(struct tl_buf *out, struct tl_entry *entry,
-                            const struct tl_metro2_line *line, struct tl_bytes status)
+                            const struct tl_metro2_line *line, struct tl_bytes status,
+                            uint32_t bureaus)
 {
-    struct tl_body_furnish_delete body = {.reason = TL_DELETE_ERROR};
+    struct tl_body_furnish_delete body = {.reason = TL_DELETE_ERROR, .bureaus = bureaus};
 
     if (status.ptr[1] == 'F')
         body.reason = TL_DELETE_FRAUD;
@@ -111,6 +113,18 @@ static bool deletion_encode(struct tl_buf *out, struct tl_entry *entry,
         body.reason = TL_DELETE_TRANSFERRED;
     entry->type = TL_ENTRY_FURNISH_DELETE;
     return tl_entry_encode(out, entry, &body);
+}
+
+/* A bureau takes only a record whose hash is on the ledger, so a report is a repeat only if its
+ * record and its bureaus are the same.  The mark is letters, because a run of digits in a reference
+ * looks like personal data. */
+static void ref_mark(char *ref, size_t cap, const struct tl_metro2_line *line, uint32_t bureaus)
+{
+    const uint64_t mark = tl_get_u64be(line->record_hash.b) ^ bureaus;
+
+    TL_FORMAT_MORE(ref, cap, " ");
+    for (unsigned shift = 0; shift < 64u; shift += 4u)
+        TL_FORMAT_MORE(ref, cap, "%c", (int)('a' + (mark >> shift & 15u)));
 }
 
 static enum tl_status furnished_add(struct tl_submitter *submitter,
@@ -121,11 +135,12 @@ static enum tl_status furnished_add(struct tl_submitter *submitter,
     struct tl_buf out = tl_buf(memory, sizeof memory);
     struct tl_bytes status = tl_metro2_text(line->base, TL_METRO2_BASE_ACCOUNT_STATUS);
     bool deleted = status.ptr[0] == 'D';
-    char ref[32];
-    struct tl_body_furnished body = {.cycle = cycle_of(export),
+    char ref[TL_EXT_REF_MAX + 1u];
+    struct tl_body_furnished body = {.cycle = tl_metro2_cycle(export),
                                      .balance_minor = line->balance_minor,
                                      .flagged_disputed = flagged(line, "BDFHJ"),
-                                     .flagged_closed = flagged(line, "ADJ")};
+                                     .flagged_closed = flagged(line, "ADJ"),
+                                     .bureaus = tl_metro2_line_bureaus(export, line)};
     struct tl_entry entry = {.type =
                                  export->correction ? TL_ENTRY_FURNISH_CORRECT : TL_ENTRY_FURNISHED,
                              .case_id = line->case_id,
@@ -137,8 +152,10 @@ static enum tl_status furnished_add(struct tl_submitter *submitter,
     /* The same report is a repeat; a second file in one month is not. */
     TL_FORMAT(ref, "%s %s %.2s%s", export->correction ? TL_METRO2_AUD_REF : "metro2",
               TL_DATE(line->as_of), (const char *)status.ptr, body.flagged_disputed ? " X" : "");
+    if (body.bureaus != 0)
+        ref_mark(ref, sizeof ref, line, body.bureaus);
     entry.ext_ref = tl_bytes_str(ref);
-    if (deleted ? !deletion_encode(&out, &entry, line, status)
+    if (deleted ? !deletion_encode(&out, &entry, line, status, body.bureaus)
                 : !tl_entry_encode(&out, &entry, &body))
         return tl_why_set(why, TL_ERR_RANGE, "an entry does not fit");
     return tl_submitter_add(submitter, tl_buf_bytes(&out), why);

@@ -168,6 +168,14 @@ TL_MUST_USE enum tl_status tl_metro2_save(struct tl_metro2_export *export, const
 TL_MUST_USE enum tl_status tl_metro2_export_record(const struct tl_metro2_export *export,
                                                    struct tl_client *client, struct tl_why *why);
 
+/* ---- metro2_send.c ---- */
+
+/* Keeps the records of a saved file among the member's own, before their reports are recorded. */
+TL_MUST_USE enum tl_status tl_metro2_keep(const struct tl_metro2_export *export, const char *path,
+                                          struct tl_records *records, struct tl_why *why);
+/* Sends every kept file that has not left, and tells the workspace's listener. */
+TL_MUST_USE enum tl_status tl_metro2_send(struct tl_workspace *ws, struct tl_why *why);
+
 /* ---- metro2_standard.c ----
  * A person as lists, imports and pages store one, for a profile that says
  * `vault: standard`.

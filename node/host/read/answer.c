@@ -2,6 +2,7 @@
 #include "inside.h"
 
 #include "tl/books.h"
+#include "tl/bureau_view.h"
 #include "tl/case_receipt.h"
 #include "tl/leaf_reader.h"
 #include "tl/log.h"
@@ -39,20 +40,44 @@ static enum tl_status prove(const struct tl_readable *ledger, struct tl_case_rep
     return TL_OK;
 }
 
-static enum tl_status one_case(const struct tl_readable *ledger, struct tl_bytes body,
+static bool is_bureau(const struct tl_readable *ledger, const struct tl_asking *asking)
+{
+    return tl_reads_as_bureau(ledger->rules, asking->author);
+}
+
+/* A proof would have the whole record. */
+static enum tl_status case_for_bureau(const struct tl_readable *ledger,
+                                      const struct tl_case_query *q, struct tl_case_reply *r,
+                                      struct tl_buf *room)
+{
+    struct tl_case c;
+    const enum tl_status st =
+        q->proof ? TL_ERR_DENIED : tl_case_load(&c, tl_chain_state(ledger->chain), &q->case_id);
+
+    if (st != TL_OK)
+        return st;
+    tl_bureau_case(&c);
+    tl_record_write(&tl_case_record, &c, room);
+    r->value = tl_buf_bytes(room);
+    return TL_OK;
+}
+
+static enum tl_status one_case(const struct tl_readable *ledger, const struct tl_asking *asking,
                                struct tl_buf *out)
 {
     struct tl_buf room = tl_buf(ledger->scratch2, TL_STATE_RECEIPT_BYTES_MAX);
     struct tl_case_reply r = {.height = tl_chain_tip(ledger->chain)->height};
     struct tl_case_query q;
     struct tl_state_key key;
-    enum tl_status st = tl_record_decode(&tl_case_query_record, &q, body);
+    enum tl_status st = tl_record_decode(&tl_case_query_record, &q, asking->request->body);
 
     if (st != TL_OK)
         return st;
     key = tl_key_case(&q.case_id);
     r.key = tl_state_key_bytes(&key);
-    if (q.proof)
+    if (is_bureau(ledger, asking))
+        st = case_for_bureau(ledger, &q, &r, &room);
+    else if (q.proof)
         st = prove(ledger, &r, &room);
     else
         st = tl_overlay_get(tl_chain_state(ledger->chain), r.key, &r.value);
@@ -154,8 +179,9 @@ static enum tl_status scan(const struct tl_readable *ledger, const struct tl_ask
     s.limit = query_limit(s.query.limit);
     s.page.height = tl_chain_tip(ledger->chain)->height;
     from = key_after(&s.query.after);
-    st = tl_overlay_scan(tl_chain_state(ledger->chain), tl_state_key_bytes(&from),
-                         tl_bytes(&end, 1), visit_case, &s);
+    if (!is_bureau(ledger, asking))
+        st = tl_overlay_scan(tl_chain_state(ledger->chain), tl_state_key_bytes(&from),
+                             tl_bytes(&end, 1), visit_case, &s);
     if (st == TL_OK)
         tl_record_write(&tl_case_page_record, &s.page, out);
     return st;
@@ -177,7 +203,7 @@ static enum tl_status refs(const struct tl_readable *ledger, const struct tl_ask
         struct tl_case c;
         enum tl_status found = tl_case_load(&c, tl_chain_state(ledger->chain), &asked.case_id);
 
-        if (found == TL_OK && tl_access_party(asking->author, &c))
+        if (found == TL_OK && tl_access_party(asking->author, &c) && !is_bureau(ledger, asking))
             item.refs = c.refs;
         else if (found != TL_OK && found != TL_ERR_NOT_FOUND)
             return found;
@@ -221,7 +247,7 @@ static enum tl_status add_leaf(const struct tl_readable *ledger, uint64_t index,
     return TL_OK;
 }
 
-static enum tl_status history(const struct tl_readable *ledger, struct tl_bytes body,
+static enum tl_status history(const struct tl_readable *ledger, const struct tl_asking *asking,
                               struct tl_buf *out)
 {
     struct tl_buf buf = query_list(ledger);
@@ -229,7 +255,7 @@ static enum tl_status history(const struct tl_readable *ledger, struct tl_bytes 
     struct tl_history_query q;
     struct tl_case c;
     uint64_t at;
-    enum tl_status st = tl_record_decode(&tl_history_query_record, &q, body);
+    enum tl_status st = tl_record_decode(&tl_history_query_record, &q, asking->request->body);
 
     if (st == TL_OK)
         st = tl_case_load(&c, tl_chain_state(ledger->chain), &q.case_id);
@@ -237,8 +263,10 @@ static enum tl_status history(const struct tl_readable *ledger, struct tl_bytes 
         return st;
     at = q.from == UINT64_MAX ? c.last_leaf : q.from;
     while (at != TL_LEAF_NONE && page.leaves.count < query_limit(q.limit)) {
-        st = add_leaf(ledger, at, &page, &buf);
+        st = is_bureau(ledger, asking) ? tl_bureau_sees(ledger, asking->author->member, at) : TL_OK;
         if (st == TL_OK)
+            st = add_leaf(ledger, at, &page, &buf);
+        if (st == TL_OK || st == TL_ERR_DENIED)
             st = leaf_before(ledger, at, &at);
         if (st == TL_ERR_LIMIT || (st == TL_ERR_PRUNED && page.leaves.count != 0))
             break;
@@ -555,9 +583,9 @@ enum tl_status tl_readable_answer(const struct tl_readable *ledger, const struct
     case TL_METHOD_GENESIS:
         return blob(out, ledger->genesis_file);
     case TL_METHOD_CASE:
-        return one_case(ledger, request->body, out);
+        return one_case(ledger, asking, out);
     case TL_METHOD_HISTORY:
-        return history(ledger, request->body, out);
+        return history(ledger, asking, out);
     case TL_METHOD_SCAN:
         return scan(ledger, asking, out);
     case TL_METHOD_REFS:

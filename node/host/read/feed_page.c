@@ -5,6 +5,7 @@
  * the log, or when much was passed over in vain: it then says where to go on. */
 #include "inside.h"
 
+#include "tl/bureau_view.h"
 #include "tl/leaf_reader.h"
 
 #include <string.h>
@@ -18,6 +19,7 @@
 struct feed {
     const struct tl_readable *ledger;
     const struct tl_author *author;
+    bool bureau;  /* tl_reads_as_bureau */
     uint64_t end; /* of the log */
     uint32_t limit;
     uint32_t work;
@@ -78,7 +80,7 @@ static enum tl_status add_case(struct feed *f, const struct tl_id *id)
         st = tl_case_decode(&c, item.value);
     if (st != TL_OK)
         return st == TL_ERR_NOT_FOUND ? TL_ERR_CORRUPT : st;
-    if (!tl_access_party(f->author, &c))
+    if (f->bureau || !tl_access_party(f->author, &c))
         item.value = TL_BYTES_NONE;
     if (f->cases.len + item.value.len + 64 > f->cases.cap)
         return TL_ERR_LIMIT;
@@ -129,7 +131,8 @@ static enum tl_status add_leaf(struct feed *f, uint64_t index, const struct tl_l
     if (st == TL_OK && note->parties != 0)
         st = tl_leaf_case(item.leaf, &id);
     if (st == TL_OK && !tl_id_is_zero(&id)) {
-        st = tl_chain_stood(f->ledger->chain, &f->notes, index, &f->stood, &item.stood);
+        if (!f->bureau)
+            st = tl_chain_stood(f->ledger->chain, &f->notes, index, &f->stood, &item.stood);
         if (st == TL_OK)
             st = add_case(f, &id);
     }
@@ -149,6 +152,10 @@ static enum tl_status look_at(struct feed *f, uint64_t index)
     f->work += note.parties == 0 ? WORK_ONE : 1u;
     if (f->ledger->feeds != NULL)
         st = f->ledger->feeds(f->ledger->host, f->author, index, &note);
+    if (st == TL_OK && f->bureau && note.parties != 0) {
+        f->work += WORK_ONE;
+        st = tl_bureau_sees(f->ledger, f->author->member, index);
+    }
     if (st == TL_ERR_DENIED) {
         f->in_a_row /= 2;
         return TL_OK;
@@ -168,6 +175,7 @@ enum tl_status tl_readable_feed(const struct tl_readable *ledger, const struct t
     struct feed f = {
         .ledger = ledger,
         .author = author,
+        .bureau = tl_reads_as_bureau(ledger->rules, author),
         .end = tip->log_size,
         .limit = query->limit == 0 ? TL_FEED_LEAVES_MAX : query->limit,
         .leaves = part(ledger, 0),

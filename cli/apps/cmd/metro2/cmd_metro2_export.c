@@ -21,7 +21,11 @@ static const struct tl_opt options[] = {
     {"packed", NULL, "write packed records of 366 bytes instead of lines of 426"},
     {"blocks", NULL, "write the records back to back, without line breaks"},
     {"created", "DATE", "the file's creation date (default: the latest date in it)"},
-    {"record", NULL, "record each tradeline on the ledger; use it for every file you send"},
+    {"record", NULL,
+     "record each tradeline on the ledger, and deliver it to the bureaus there; use it for every "
+     "file you send"},
+    {"bureau", "MEMBER",
+     "report only to this bureau of the ledger; can be repeated (default: all)"},
     {"only", "CASE", "export only this case, by id or client account number; can be repeated"},
     {"aud", NULL,
      "write corrections that replace earlier records; with --record, record them as corrections "
@@ -43,6 +47,7 @@ static const struct tl_hint hints[] = {
     {"source", "set `reporter` in the profile to your own member, and give no --height"},
     {"unknown_facts", "get the facts; after 30 days, see: tally metro2 delete-unknown --dry-run"},
     {"unrecorded", "give --record for every file that you send"},
+    {"unsent", "send it with: tally metro2 send"},
     {"vault", "add a `vault` section; see docs/reference/metro2.md"},
     {NULL, NULL}};
 
@@ -59,8 +64,10 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
                                                .record = tl_opt_given(args, "record"),
                                                .correction = tl_opt_given(args, "aud")};
     const char **only = NULL;
+    const char **bureaus = NULL;
     const char *word;
     size_t cap = 0;
+    size_t bureau_cap = 0;
     enum tl_status status = tl_call_ledger_source(call, &request.source);
 
     if (status != TL_OK)
@@ -71,6 +78,9 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     while ((word = tl_opt_nth(args, "only", request.only_count)) != NULL)
         TL_APPEND(only, request.only_count, cap, word);
     request.only = only;
+    while ((word = tl_opt_nth(args, "bureau", request.bureau_count)) != NULL)
+        TL_APPEND(bureaus, request.bureau_count, bureau_cap, word);
+    request.bureaus = bureaus;
     request.blocks = !request.packed && tl_opt_given(args, "blocks");
     if (request.side != NULL || only != NULL)
         request.map = tl_opt_value(args, "map");
@@ -80,6 +90,7 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK)
         status = tl_bureau_export(call->ws, &request, call->sink, why);
     tl_mem_free(only);
+    tl_mem_free(bureaus);
     return status;
 }
 

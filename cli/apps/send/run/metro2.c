@@ -100,6 +100,12 @@ static struct tl_run_words words_for(const struct tl_run_plan *plan, const char 
     tl_run_option(&words, "side", plan->metro2.side);
     tl_run_option(&words, "map", plan->metro2.map);
     tl_run_option(&words, "previous", previous);
+    for (const char *at = plan->metro2.bureaus; at != NULL && *(at += strspn(at, ", ")) != '\0';) {
+        const size_t len = strcspn(at, ", ");
+
+        tl_run_word(&words, "--bureau=%.*s", (int)len, at);
+        at += len;
+    }
     if (plan->metro2.vault)
         tl_run_word(&words, "--vault");
     if (plan->metro2.format != TL_RUN_LINES)

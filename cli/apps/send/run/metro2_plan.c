@@ -130,6 +130,7 @@ void tl_run_metro2_read(struct tl_run_metro2 *plan, struct tl_fields *fields)
     tl_fields_path(fields, map, "side", &plan->side);
     tl_fields_path(fields, map, "map", &plan->map);
     tl_fields_path(fields, map, "previous", &plan->previous);
+    tl_fields_text(fields, map, "bureaus", &plan->bureaus);
     tl_fields_word(fields, map, "format", formats, &plan->format);
     for (size_t i = 0; i < TL_RUN_SERVERS; i++)
         tl_run_server_read(&plan->server[i], fields, servers[i]);

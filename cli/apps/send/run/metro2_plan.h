@@ -25,6 +25,7 @@ struct tl_run_metro2 {
     const char *side;
     const char *map;
     const char *previous;
+    const char *bureaus; /* members, with commas between them; NULL: all of the ledger's */
     bool vault;
     uint32_t day;
     uint32_t format; /* enum tl_run_metro2_format */

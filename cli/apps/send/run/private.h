@@ -78,6 +78,8 @@ void tl_job_payment_notes(const struct tl_round *round);
 /* Tells the sender whether consumers get a notice before their first credit report. */
 void tl_job_report_notices(const struct tl_round *round);
 void tl_job_metro2(const struct tl_round *round);
+/* Sends the recorded files that did not leave, and writes those that a bureau has received. */
+void tl_job_tradelines(const struct tl_round *round);
 void tl_job_disputes(const struct tl_round *round);
 void tl_job_removed_members(const struct tl_round *round);
 /* Has each witness cosign the day's checkpoint, and keeps those for guests' followers. */

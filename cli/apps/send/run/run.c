@@ -318,6 +318,7 @@ static void jobs_do(const struct tl_round *round, struct tl_learner *learner)
         tl_job_metro2(round);
         tl_job_referrals(round);
     }
+    tl_job_tradelines(round);
     tl_job_payment_notes(round);
     if (matched)
         tl_job_experiments(round, closed && !tl_round_is_held(round, TL_GATE_TAKE));
@@ -342,6 +343,7 @@ static void bureau_jobs_do(const struct tl_round *round)
     (void)tl_job_files(round);
     (void)tl_job_close(round);
     tl_job_removed_members(round);
+    tl_job_tradelines(round);
     tl_job_disputes(round);
     tl_job_retention(round);
     tl_erasure_files_follow(round->ws, round->config);

@@ -16,6 +16,7 @@ typedef void tl_pair_visit(void *host, struct tl_bytes key, struct tl_bytes valu
 struct tl_readable {
     struct tl_chain *chain;
     const struct tl_genesis *genesis;
+    const struct tl_genesis *members; /* of the epoch in force; only a bureau's questions need it */
     const struct tl_hash *chain_id;
     struct tl_bytes genesis_file;
     uint64_t epoch; /* the number of the one in force, */
