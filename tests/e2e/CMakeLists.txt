@@ -13,7 +13,7 @@ set(core censor chaos damaged fines flip follow fork governance history joined l
     snapshots twofaced unmounted upgrade vaultkeys versions)
 # Only `make long`, in its parts features-N:
 set(features abandoned api_limits assistant_answers assistant_collector assistant_guesses bank_crash better_hour
-    book_bulk bookkill books_growth card_payouts case_story censorepochs consent_histories crm day_end debit_crash
+    book_bulk bookkill books_growth bureau_disputes card_payouts case_story censorepochs consent_histories crm day_end debit_crash
     demo_loop destination dropped_relay everyday failed_payments followepochs growth guest_walls hold_gaps hosts images
     joint_debtor large_ledger later_debts letter_facts limits list_crash lost_listed lost_people meant_debts
     message_links metro2 metro2_vault metro2_words money_on_way month_end_page newcomer next_steps oauth one_person
