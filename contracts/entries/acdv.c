@@ -242,7 +242,7 @@ static void answer(struct run *r, struct work *w, const struct tl_entry *e,
         (b->bytes != 0 && denied(r, w, e, share(r, w, dispute, b->bytes, b->corrections))))
         return;
     conclude(r, w, e, dispute, b->outcome);
-    tl_dispute_end(r, w, e, &resolution, dispute);
+    tl_dispute_conclude(r, w, e, &resolution, dispute);
     if (b->outcome == TL_ACDV_DELETE_FRAUD)
         fraud_found(r, w, e);
 }
@@ -264,7 +264,7 @@ void tl_acdv_resolve(struct run *r, struct work *w, const struct tl_entry *e,
     if (denied(r, w, e, fault))
         return;
     conclude(r, w, e, dispute, outcome_of[b->outcome]);
-    tl_dispute_end(r, w, e, b, dispute);
+    tl_dispute_conclude(r, w, e, b, dispute);
 }
 
 /* Returns the findings of fraud that the author may take back.  The owner may take back all, since

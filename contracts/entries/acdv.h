@@ -23,8 +23,8 @@ uint64_t tl_dispute_name(struct tl_bytes name);
 void tl_dispute_open_for(struct run *r, struct work *w, const struct tl_entry *e,
                          const struct tl_body_dispute *b, uint32_t answerer);
 /* Closes that dispute, which may be NULL, and carries out the outcome. */
-void tl_dispute_end(struct run *r, struct work *w, const struct tl_entry *e,
-                    const struct tl_body_resolution *b, const struct tl_open_dispute *dispute);
+void tl_dispute_conclude(struct run *r, struct work *w, const struct tl_entry *e,
+                         const struct tl_body_resolution *b, const struct tl_open_dispute *dispute);
 
 /* law_effects.c */
 /* Finds a violation if the bureau passes the dispute on too late. */

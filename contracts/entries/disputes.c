@@ -295,8 +295,8 @@ bool tl_dispute_returned(struct run *r, struct work *w, const struct tl_entry *e
     return true;
 }
 
-void tl_dispute_end(struct run *r, struct work *w, const struct tl_entry *e,
-                    const struct tl_body_resolution *b, const struct tl_open_dispute *dispute)
+void tl_dispute_conclude(struct run *r, struct work *w, const struct tl_entry *e,
+                         const struct tl_body_resolution *b, const struct tl_open_dispute *dispute)
 {
     struct why why =
         tl_why_entry(r, w->c.floor_on, "engine.resolution", "an answered dispute lifts its hold");
@@ -364,7 +364,7 @@ void tl_dispute_resolve(struct run *r, struct work *w, const struct tl_entry *e,
                    "no repeat: nothing like it was answered before, the dispute stays open");
         return;
     }
-    tl_dispute_end(r, w, e, b, dispute);
+    tl_dispute_conclude(r, w, e, b, dispute);
 }
 
 /* ---- notices and reporting --------------------------------------------- */
