@@ -68,7 +68,7 @@ static void put_status(struct tl_casebook *book, const struct tl_book_leaf *leaf
               TL_VALUES(tell_by(room, leaf), dispute));
 }
 
-/* Before rules 18 only the control number says which dispute an answer means. */
+/* Of a dispute from before rules 18, only the control number says that an answer means it. */
 static void put_older_answer(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     const struct tl_cell outcome = tl_book_word(leaf->body, "outcome");
@@ -110,7 +110,7 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
         put_opened(book, leaf, "dispute");
     else if (tl_book_type_is(leaf, "ACDV_STATUS"))
         put_status(book, leaf);
-    else if (tl_book_type_is(leaf, "ACDV_RESPONSE"))
+    else if (tl_book_type_is(leaf, "ACDV_RESPONSE") || tl_book_type_is(leaf, "ACDV_ANSWER"))
         put_older_answer(book, leaf);
     else if (tl_book_type_is(leaf, "TRADELINE_CERTIFIED"))
         put_certified(book, leaf);

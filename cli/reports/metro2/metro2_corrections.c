@@ -291,20 +291,22 @@ static bool describes_today(enum tl_metro2_field field)
 struct correcting {
     const struct tl_metro2_line *line;
     struct tl_metro2_record *record;
-    bool moved;     /* money has moved since the answer */
-    bool this_file; /* the answer is of the period that the file reports */
+    struct tl_json *sources; /* by field, its value before any correction */
+    bool moved;              /* money has moved since the answer */
+    bool this_file;          /* the answer is of the period that the file reports */
 };
 
 /* A correction must not hide what became true later.  How the account stands is the ledger's word
  * again once money moves, and a person's data is the vault's once it is changed there. */
 static bool still_stands(const struct correcting *c, const uint8_t *segment,
-                         enum tl_metro2_field field, const struct tl_json *one)
+                         enum tl_metro2_field field, const char *key, const struct tl_json *one)
 {
     const struct tl_bytes now = tl_metro2_trimmed(segment, field);
     const char *was = tl_json_get_chars(one, "was");
 
     if (field >= TL_METRO2_BASE_SURNAME)
-        return was == NULL || tl_bytes_eq(now, tl_bytes_str(was));
+        return was == NULL || tl_bytes_eq(now, tl_bytes_str(was)) ||
+               tl_json_has_str(c->sources, key, was);
     if (c->line->deleted != NULL)
         return false;
     if (field == TL_METRO2_BASE_ACTUAL_PAYMENT_AMOUNT)
@@ -321,9 +323,14 @@ static void apply_answer(const struct correcting *c, const struct tl_json *field
     TL_EACH_ITEM (one, fields) {
         const enum tl_metro2_field field = field_named(tl_json_get_str(one, "field"));
         uint8_t *segment = field_fault(field) == NULL ? segment_of(c->record, field) : NULL;
+        TL_TEXT(key, "%u", (unsigned)field);
 
+        if (segment == NULL)
+            continue;
+        if (tl_json_get(c->sources, key) == NULL)
+            tl_json_set(c->sources, key, tl_json_text(tl_metro2_trimmed(segment, field)));
         /* It was checked with the answer.  Only a month that has left the history fails now. */
-        if (segment != NULL && still_stands(c, segment, field, one))
+        if (still_stands(c, segment, field, key, one))
             (void)field_set(segment, field, tl_json_get_str(one, "value"));
     }
 }
@@ -333,16 +340,20 @@ void tl_corrections_apply(const struct tl_metro2_export *export, struct tl_metro
 {
     const struct tl_json *answers = tl_json_get(export->corrections, TL_ID_TEXT(&line->case_id));
     uint8_t *base = record->first;
+    struct tl_json *sources;
 
     if (answers == NULL)
         return;
+    sources = tl_json_object();
     TL_EACH_ITEM (answer, answers) {
         const uint64_t leaf = (uint64_t)tl_json_get_int(answer, "leaf");
 
-        apply_answer(&(struct correcting){line, record, moved_since(export, &line->case_id, leaf),
+        apply_answer(&(struct correcting){line, record, sources,
+                                          moved_since(export, &line->case_id, leaf),
                                           tl_json_get_day(answer, "date") >= line->since_on},
                      tl_json_get(answer, "fields"));
     }
+    tl_json_free(sources);
     if (line->deleted == NULL &&
         !tl_metro2_needs_dofd(tl_metro2_text(base, TL_METRO2_BASE_ACCOUNT_STATUS).ptr,
                               tl_metro2_text(base, TL_METRO2_BASE_PAYMENT_RATING).ptr[0]))

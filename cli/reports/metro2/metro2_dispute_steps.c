@@ -1,5 +1,6 @@
 /* Records the steps of a bureau's dispute, and puts its papers into the vault. */
 #include "metro2_disputes.h"
+#include "metro2_parcel.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -297,6 +298,36 @@ enum tl_status tl_bureau_dispute_told(struct tl_workspace *ws, const struct tl_d
 
 /* ---- the furnisher's side ---- */
 
+/* The member has its last record only if it delivered that to a bureau on the ledger. */
+static enum tl_status corrections_make(const struct step *s, const struct tl_json *typed,
+                                       struct tl_json **out)
+{
+    struct tl_records *records;
+    struct tl_metro2_parsed *last;
+    char *bytes = NULL;
+    size_t len = 0;
+    enum tl_status status = tl_workspace_records(s->ws, &records, s->why);
+
+    if (status != TL_OK)
+        return status;
+    TL_NEWEST_RECORD (stored, records, &s->entry.case_id, s->ws->key.member) {
+        len = stored->len;
+        bytes = tl_mem_copy((const char *)stored->bytes, len);
+    }
+    last = tl_mem_new(1, sizeof *last);
+    status = tl_db_status(records->db, s->why);
+    if (status == TL_OK) {
+        const bool known =
+            bytes != NULL && tl_metro2_parse(last, tl_bytes(bytes, len), TL_METRO2_BASE);
+
+        status = tl_corrections_make(typed, known ? &last->record : NULL, out, s->why);
+    }
+    tl_mem_free_wiped(last, sizeof *last);
+    if (bytes != NULL)
+        tl_mem_free_wiped(bytes, len);
+    return status;
+}
+
 static enum tl_status corrections_put(const struct step *s, const struct tl_json *typed,
                                       struct tl_body_acdv_result *body)
 {
@@ -305,7 +336,7 @@ static enum tl_status corrections_put(const struct step *s, const struct tl_json
     enum tl_status status = tl_rules_need_type(s->ws->client, TL_ENTRY_ACDV_ANSWER, s->why);
 
     if (status == TL_OK)
-        status = tl_corrections_make(typed, NULL, &fields, s->why);
+        status = corrections_make(s, typed, &fields);
     if (status == TL_OK)
         status = put_json(s, "corrections.json", fields, &stored);
     tl_json_free(fields);

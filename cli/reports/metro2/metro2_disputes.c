@@ -4,6 +4,7 @@
 #include "tl/law.h"
 #include "tl/outlook.h"
 #include "tl/tradeline.h"
+#include "tl/tradelines.h"
 
 #include "base/currency.h"
 #include "base/mem.h"
@@ -13,6 +14,7 @@
 #include "reporting/table.h"
 #include "result/emit.h"
 #include "vault/shared_documents.h"
+#include "workspace/bureau_work.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
@@ -94,6 +96,27 @@ static bool find_by_default_number(struct tl_casebook *book, const char *number,
     return false;
 }
 
+/* A bureau knows a tradeline by the number in the records that it has received.  TL_ERR_NOT_FOUND:
+ * another way may still find it. */
+static enum tl_status find_received(struct tl_workspace *ws,
+                                    const struct tl_disputed_tradeline *tradeline,
+                                    struct tl_disputed *out, struct tl_why *why)
+{
+    struct tl_tradeline_name found;
+    enum tl_status status;
+
+    if (tradeline->name.map != NULL || tl_member_bureau_role(ws) == TL_NO_BUREAU)
+        return TL_ERR_NOT_FOUND;
+    status = tl_tradeline_find(ws, tradeline->name.name, tradeline->furnisher, &found, why);
+    if (status == TL_OK) {
+        out->case_id = found.case_id;
+        TL_COPY(out->furnisher, found.furnisher);
+    } else if (status == TL_ERR_NOT_FOUND) {
+        *why = (struct tl_why){0};
+    }
+    return status;
+}
+
 enum tl_status tl_disputed_find(struct tl_workspace *ws,
                                 const struct tl_disputed_tradeline *tradeline,
                                 struct tl_disputed *out, struct tl_why *why)
@@ -116,6 +139,9 @@ enum tl_status tl_disputed_find(struct tl_workspace *ws,
 
         return tl_workspace_case(ws, &(struct tl_case_name){.name = id}, &out->case_id, why);
     }
+    status = find_received(ws, tradeline, out, why);
+    if (status != TL_ERR_NOT_FOUND)
+        return status;
     status = tl_workspace_book(ws, &book, why);
     if (status != TL_OK || find_by_default_number(book, text, &out->case_id))
         return status;
