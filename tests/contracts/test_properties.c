@@ -339,12 +339,41 @@ static void compare_exact(const struct refusals *seen, struct rig *rig, uint32_t
     fail_msg("case %u is not exact", (unsigned)no);
 }
 
+/* A buyer gets what the long way says was owed, bucket by bucket.  False: it cannot be sold. */
+static bool compare_bought(const struct refusals *seen, struct rig *rig, uint32_t no)
+{
+    const struct naive_owed want = naive_money(seen->script, no, seen->refused);
+    const int32_t today = seen->script->day[SCRIPT_ROUNDS] + 1;
+    struct tl_case c;
+
+    rig_send(rig, CITY, TL_ENTRY_DEBT_SALE, no, today, NULL,
+             &(struct tl_body_sale){.buyer = tl_bytes_str("buyer")});
+    rig_send(rig, BUYER, TL_ENTRY_DEBT_SALE_ACCEPT, no, today, NULL, &(struct tl_body_answer){0});
+    rig_flush(rig);
+    if (rig_case(rig, no).stage != TL_STAGE_SOLD)
+        return false;
+    rig_send(rig, BUYER, TL_ENTRY_AGREEMENT, BATCH + no, today, NULL,
+             &(struct tl_body_agreement){.debt_id = rig_id(no),
+                                         .debt_class = TL_DEBT_PUBLIC,
+                                         .currency = 978,
+                                         .policy = tl_bytes_str("fines"),
+                                         .opened_on = today,
+                                         .due_on = today});
+    rig_flush(rig);
+    c = rig_case(rig, BATCH + no);
+    assert_memory_equal(
+        ((int64_t[]){c.principal_minor, c.interest_minor, c.fee_minor, c.cost_minor, c.tax_minor}),
+        want.owed, sizeof want.owed);
+    return true;
+}
+
 /* Every balance is what working it out the long way gives. */
 static void exact(uint64_t seed)
 {
     struct script script;
     struct refusals seen = {.script = &script, .at = UINT32_MAX};
     uint32_t inexact = 0;
+    uint32_t sold = 0;
     struct rig rig;
 
     script_init(&script, SCRIPT_MONEY, seed, BATCH, BATCH * OPS_PER_CASE);
@@ -360,6 +389,11 @@ static void exact(uint64_t seed)
             compare_exact(&seen, &rig, no);
     }
     assert_in_range(inexact, 0, BATCH / 10);
+    rig.watch = (struct rig_watch){0};
+    for (uint32_t no = 0; no < BATCH && sold < 20; no++)
+        sold += !seen.inexact[no] && compare_bought(&seen, &rig, no);
+    assert_int_not_equal(sold, 0);
+    rig_books(&rig);
     rig_close(&rig);
     script_fini(&script);
 }
