@@ -13,7 +13,7 @@ struct filter {
     uint32_t currency;
 };
 
-enum tl_status tl_period_read(const char *text, uint32_t *period, struct tl_why *why)
+enum tl_status tl_remit_month_read(const char *text, uint32_t *period, struct tl_why *why)
 {
     char first[16];
     int32_t day;
@@ -56,7 +56,7 @@ static enum tl_status request_read(struct tl_month_end *m, struct filter *filter
                             TL_BRIEF(20, request->currency));
     *filter = (struct filter){ANY, currency != NULL ? currency->number : ANY};
     if (request->month != NULL)
-        status = tl_period_read(request->month, &m->period, m->why);
+        status = tl_remit_month_read(request->month, &m->period, m->why);
     return status == TL_OK && request->with != NULL ? member_read(m, &filter->with) : status;
 }
 

@@ -30,7 +30,8 @@ TL_MUST_USE enum tl_status tl_month_end_record(const struct tl_month_end *m);
 TL_MUST_USE enum tl_status tl_month_amount(const char *text, uint16_t currency, const char *field,
                                            int64_t *minor, struct tl_why *why);
 /* month_end.c: reads 2026-03 as yyyymm. */
-TL_MUST_USE enum tl_status tl_period_read(const char *text, uint32_t *period, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_remit_month_read(const char *text, uint32_t *period,
+                                               struct tl_why *why);
 
 /* statement.c: shows the lines of a statement.  The visitor must not ask the node. */
 struct tl_line_visitor {

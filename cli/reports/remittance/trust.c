@@ -104,7 +104,7 @@ static enum tl_status open_month(struct tl_trust *t)
         return status;
     t->period = tl_month_of(first_day(tl_month_of(t->balances.point.closed_on + 1)) - 1);
     if (t->request->month != NULL)
-        status = tl_period_read(t->request->month, &t->period, t->why);
+        status = tl_remit_month_read(t->request->month, &t->period, t->why);
     if (status != TL_OK)
         return status;
     t->first = first_day(t->period);
