@@ -38,11 +38,12 @@ the rules; *tally audit* checks that.
 	For a leaf, check that it is in the log of a final block: the inclusion proof, the leader's signature, a
 	quorum of FINALIZE votes and, for an entry, its author's signature. For a claim about a case, check that the
 	case's record is in the state of a final block and, for an absence or a dossier, that the receipt includes
-	every leaf in the case's history.
+	every leaf in the case's history. For a tradeline, check the same of the list of its leaves.
 
 *dossier*
-	Check a page written by *tally case dossier*: the embedded receipt is valid, and every figure and word on
-	the page matches it.
+	Check a page written by *tally case dossier* or *tally metro2 proof*: the embedded receipt is valid, and
+	every figure and word on the page matches it. Each Metro 2 record on the page must have the hash that its
+	report has on the ledger.
 
 *promise*
 	Check that a member in the genesis file signed the inclusion commitment.

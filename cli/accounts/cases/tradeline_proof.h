@@ -8,6 +8,17 @@
 
 #include "dossier.h"
 
+struct tl_tradeline_question {
+    const char *tradeline; /* as tl_tradeline_find takes it, or the furnisher's account number */
+    const char *bureau;    /* a member or "outside"; NULL: this member, or the only one */
+    bool with_records;     /* the security log then gets the reading */
+};
+/* Gives the page as of the node's last block.  It goes back by tl_proven_release.
+ * TL_ERR_NOT_FOUND: the ledger lists no such tradeline.  TL_ERR_DENIED: it is another member's. */
+TL_MUST_USE enum tl_status tl_prove_tradeline(struct tl_workspace *ws,
+                                              const struct tl_tradeline_question *question,
+                                              struct tl_bytes *page, struct tl_why *why);
+
 /* Verifies the evidence, and makes a model for tl_dossier_page, which the caller frees.  Each of
  * its "leaves" that stands for a Metro 2 record has that record's "record_hash".  On failure, *why
  * is a static text. */

@@ -1,7 +1,9 @@
-/* Describes receipts and dossiers.  They hold only what the ledger has, so no personal data. */
+/* Describes receipts and dossiers.  They hold only what the ledger has, so no personal data, unless
+ * a tradeline's proof is asked for with its records. */
 #include "input.h"
 
-#include "tl/proofs.h"
+#include "cases/tradeline_proof.h"
+#include "receipt/prove.h"
 
 #define RECEIPT_MEDIA "application/octet-stream"
 #define VERIFIED      "The server has verified it; `tally-verify` does so with the genesis file alone."
@@ -78,3 +80,32 @@ const struct tl_operation tl_op_dossier_evidence = {
     DOWNLOAD("get_dossier_evidence", dossier, dossier_params, RECEIPT_MEDIA),
     .summary = "Get a dossier's evidence: a receipt with every record of the case",
     .about = VERIFIED};
+
+static const struct tl_param tradeline_params[] = {
+    TL_PARAM("tradeline", "its id, its reported account number, or the furnisher's own number",
+             TEXT, .required = true, .max = TL_NAME_MAX),
+    TL_PARAM("bureau",
+             "for a furnisher that reports to several: the member, or `outside` for those that are "
+             "not on the ledger",
+             TEXT, .max = TL_MEMBER_ID_MAX),
+    TL_PURPOSE_PARAM(false), TL_PARAM_END};
+
+static enum tl_status tradeline_proof(struct tl_workspace *ws, const struct tl_arguments *in,
+                                      FILE *to, struct tl_why *why)
+{
+    const struct tl_tradeline_question question = {.tradeline = tl_in_text(in, "tradeline"),
+                                                   .bureau = tl_in_text(in, "bureau"),
+                                                   .with_records = tl_in(in, TL_PURPOSE) != NULL};
+    struct tl_bytes page = TL_BYTES_NONE;
+    enum tl_status status = tl_prove_tradeline(ws, &question, &page, why);
+
+    status = put(status, page, to, why);
+    tl_proven_release(page);
+    return status;
+}
+
+const struct tl_operation tl_op_tradeline_proof = {
+    DOWNLOAD("get_tradeline_proof", tradeline_proof, tradeline_params, "text/html"),
+    .summary = "Get proof of a tradeline's reports and disputes, for the consumer",
+    .about =
+        "With a purpose it also holds the Metro 2 records, which are personal data. " VERIFIED};
