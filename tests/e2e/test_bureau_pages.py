@@ -1,51 +1,122 @@
-"""A bureau on the ledger gets a tradeline's fields, answers the file, and opens a dispute whose deadline both sides see."""
+"""A bureau's pages, commands and routes have its own work and nothing about collection; a furnisher mends and certifies."""
 import pathlib
+import re
+from typing import Any
 
 import paging
-import serving
-from consortium import Consortium, expect
-from privacy import gets
+import reporting_pair
+from consortium import expect, wait_until
+from reporting_pair import LETTER, Pair
+from test_pages_guards import routes
 
-POLICY = """policy: us-consumer
-version: 1
-title: reported at once
-law:
-  - {rules: [JU-01], area: US, from: 2000-01-01, reviewed: a test}
-  - {rule: FC-09, area: US, from: 2000-01-01, reviewed: a test, days: 30, more_days: 15}
-rules:
-  - {id: furnish, citation: a test, stages: open, when: {since: due_on, days: 1}, do: furnish_eligible}
-"""
-DISPUTES = "/compliance/bureaus/disputes"
+REFUSAL = "not a credit bureau's job"
+COLLECTION = re.compile(r"(?i)pause sending|customer|outbox|invoice|reminder|debtor|first steps|get started|go live|placement|collector")
+# What a bureau must never be offered.  The list in bureau_work.c decides; this is the second opinion.
+FOREIGN = re.compile(r"/(customers|cases|money|outbox|sending|replies|portfolio|setup|queue|work|forms|next|lists|approvals|ledger)\b"
+                     r"|/settings/(schedule|templates|portal|plans|cards|debits|limits|channels|connections|guests|sending/mode)")
 
 
-def bureau_pages(build, _rng):
-    members = (("creditor", "creditor,servicer,admin"), ("bureau", "bureau"))
-    with Consortium(build, members, seats=2, genesis_options=("--first-date", serving.today(-5))) as consortium:
-        consortium.start()
-        creditor, bureau, policy = consortium["creditor"], consortium["bureau"], pathlib.Path(consortium.base, "policy.yaml")
-        policy.write_text(POLICY)
-        creditor.run("policy", "publish", str(policy))
-        creditor.run("invoice", "P-1", "900.00", "--class", "consumer", date=serving.today(-5), due=serving.today(-5), customer="K1",
-                     name="Nora Vellan", email="nora@example.com", state="TX", currency="USD")
-        creditor.run("day", "close", catch_up=True)
-        cycle = serving.today(-1)[:7].replace("-", "")
-        creditor.run("submit", "FURNISHED", "--set", f"cycle={cycle}", "--set", "account_status=71", "--set", "balance_minor=90000",
-                     case="P-1", date=serving.today(0), check=False)
-        case = creditor.ask("case", "show", "P-1")["case"]
-        gets(bureau, case, {"name": "Nora Vellan", "state": "TX"})
-        with serving.Server(creditor) as ours, serving.Server(bureau) as theirs:
-            furnisher, clerk = paging.sign_in(ours), paging.sign_in(theirs)
-            file = next(clerk.get("/compliance/bureaus").has("creditor").main.all("tbody"))
-            link = next(file.all("a")).get("href")
-            clerk.get(link).has("$900.00").submit("Reject " + case[:12], code="E-7").has("Rejected: E-7")
-            consortium.agree()
-            furnisher.get(link).has("P-1", "Rejected: E-7")
+def tradeline(visitor: Any, number: str) -> Any:
+    found = visitor.get("/bureau/search").submit("Find the account", account=number)
+    return visitor.get(next(link for link in found.links if link.startswith("/bureau/tradelines/")))
 
-            clerk.get(link).follow("Open a dispute").submit("Open the dispute", control="990017").has("990017", "Answer by")
-            consortium.agree()
-            clerk.get("/").has("The furnisher has not answered yet")
-            furnisher.get("/").has("Answer the credit bureau")
-            furnisher.get(DISPUTES).submit("Answer", outcome="modified", reduction="25.00").has("0 open")
-            consortium.agree()
-            clerk.get(DISPUTES).has("0 open")
-            expect(creditor.ask("case", "show", "P-1")["owed_minor"] == 87500, "the correction is not in the balance")
+
+def search(pair: Pair, admin: Any) -> None:
+    form = admin.get("/bureau/search")
+    form.submit("Find the consumer", name="Nora Vellan", ssn="078-05-1121").has("VELLAN", pair.numbers["Vellan"]).lacks("TESSIN")
+    form.submit("Find the consumer", name="Nora Vellan", born="1984-02-15").has("No tradeline fits")
+    form.submit("Find the consumer", 422, name="Nora Vellan").lacks("VELLAN")
+    admin.get("/compliance/reads").has("Tradelines: search")
+    page = tradeline(admin, pair.numbers["Vellan"])
+    for label, value in (("Balance", "$900.00"), ("Date of birth", "Feb 14, 1984"), ("Social Security number", "078-05-1121"),
+                         ("Status", "30 to 59 days late (71)"), ("Responsibility", "Owes it alone (1)")):
+        expect(page.figure(label) == value, f"{label} is {page.figure(label)}")
+    expect(b"VELLAN" in page.follow("Download the proof").raw, "the proof lacks the record")
+
+
+def rejection(pair: Pair, admin: Any, furnisher: Any) -> None:
+    page = tradeline(admin, pair.numbers["Halvard"])
+    page.submit("Reject", 422).has("needs a code")
+    page.submit("Reject", code="E-7").has("Rejected: E-7")
+    admin.get("/").has("4 to answer").follow("creditor,").submit("Accept the rest").has("Tradelines accepted: 4", "Rejected: E-7")
+    pair.consortium.agree()
+    listed = furnisher.get("/").has("1 tradeline was rejected").follow("Review 1 tradeline").has("P-5", "E-7").lacks("P-1")
+    listed.follow("What we reported").has("HALVARD", "Rejected: E-7")
+    admin.get("/bureau/furnishers").has("20%", "1 of 5")
+
+
+def block(pair: Pair, admin: Any) -> None:
+    page = tradeline(admin, pair.numbers["Tessin"]).submit("Block for identity theft").has("Blocked for identity theft")
+    page.submit("Rescind the block").has("The block is rescinded").lacks("Blocked for identity theft on")
+
+
+def deletion(pair: Pair, admin: Any, furnisher: Any) -> None:
+    """The dispute gets a second letter, is deleted as fraud, and comes back only with the furnisher's certification."""
+    form = tradeline(admin, pair.numbers["Marrow"]).follow("Open a dispute")
+    form.submit("Open the dispute", 422, words="Not mine.").has("needs an answer", "Not mine.")
+    opened = form.submit("Open the dispute", reason="idtheft", words="<b>Not</b> mine.", control="990017").has("Dispute 990017", "<b>Not</b>")
+    opened.submit("Add to the dispute", file=LETTER).has("45 days left", LETTER[0])
+    admin.get("/").has("990017", "45 days left")
+    pair.consortium.agree()
+    page = furnisher.get("/").follow("Open Ida Marrow")
+    wait_until(lambda: LETTER[0] in furnisher.get(page.path).text, 60, "the letter at the furnisher")
+    page.submit("Send the answer", 422, outcome="verified", new_City="Waco")
+    page.submit("Send the answer", outcome="delete_fraud").has("Deleted as fraud", "only after you certify it")
+    pair.consortium.agree()
+    tasks = pair.consortium["bureau"].ask("work", "tasks")
+    expect(any(task["what"] == "answers_to_pass_on" for task in tasks), tasks)
+    tradeline(admin, pair.numbers["Marrow"]).has("Keep this tradeline out")
+    admin.get("/").has("Deleted as fraud").submit("Passed on").has("No consumer waits")
+
+    page = furnisher.get("/compliance/bureaus").follow("Deleted").has("P-3")
+    page.submit("Certify", 422).has("tick the box")
+    page.submit("Certify", accurate="true", not_fraud="true").has("Your certification is on the ledger").lacks("P-3")
+    pair.consortium.agree()
+    tradeline(admin, pair.numbers["Marrow"]).lacks("Keep this tradeline out").follow("990017").has("Certified for reinsertion")
+
+
+def walk(pair: Pair, admin: Any, case: str) -> None:
+    """Every link of a bureau's pages works.  Every other route refuses in plain words."""
+    viewer = paging.sign_in(pair.bureau, "viewer")
+    for visitor in (admin, viewer):
+        for page in paging.crawl(visitor):
+            expect(page.status == 200, f"{page.path} gets {page.status}: {page.text[:300]}")
+            words = COLLECTION.search(page.root.text)
+            expect(not words, f"{page.path} speaks of collection: {words and page.root.text[max(0, words.start() - 80):words.end() + 80]}")
+            targets = [*page.links, *(form.get("action", "") for form in page.root.all("form"))]
+            expect(not any(FOREIGN.match(target) for target in targets), f"{page.path} leads to {targets}")
+            expect(visitor is admin or b"VELLAN" not in page.raw, f"a viewer gets a name on {page.path}")
+    for method, send in (("GET", admin.get), ("POST", admin.post)):
+        for path in routes(method, case):
+            if FOREIGN.match(path) and not path.endswith("/connections/return"):
+                send(path, 403).has(REFUSAL)
+    admin.post("/settings/save/limits", 403).has(REFUSAL)
+
+
+def commands_and_routes(pair: Pair, case: str) -> None:
+    node, api = pair.consortium["bureau"], pair.bureau.client()
+    for words in (("pay", case, "10.00"), ("customer", "list"), ("send", "stop"), ("outbox",), ("work",), ("placement", "recall", case)):
+        done = node.run(*words, check=False)
+        expect(done.returncode != 0 and REFUSAL in done.stderr, f"{words}: {done.returncode} {done.stderr}")
+    for path in ("/v1/customers", "/v1/outbox", "/v1/work", "/v1/bank/inbox"):
+        expect(REFUSAL in str(api.get(path, 403)), path)
+    expect(api.rows("/v1/bureau-files"), "the bureau's own route has no file")
+
+    pathlib.Path(node.dir, "send.yaml").write_text("run: {close_days: false}\n")
+    node.run("run", "--once", check=False)
+    summary = node.run("run", "--summary").stdout
+    expect(summary.startswith("Credit reporting at bureau") and "5 tradelines have arrived" in " ".join(summary.split()), summary)
+    expect("FAILED" not in summary and not COLLECTION.search(summary) and not FOREIGN.search(summary), summary)
+
+
+def bureau_pages(build: str, _rng: Any) -> None:
+    with reporting_pair.reported(build) as pair:
+        admin, furnisher = paging.sign_in(pair.bureau), paging.sign_in(pair.furnisher)
+        case = pair.consortium["creditor"].ask("case", "show", "P-1")["case"]
+        commands_and_routes(pair, case)
+        furnisher.get("/bureau/files", 403).has("for a credit bureau")
+        search(pair, admin)
+        rejection(pair, admin, furnisher)
+        block(pair, admin)
+        deletion(pair, admin, furnisher)
+        walk(pair, admin, case)

@@ -30,6 +30,7 @@ OTHERWISE = {"call": {"amount_minor": "", "pay_by": "", "time": ""}, "settlement
 ELSEWHERE = {"erase", "document-withdrawal", "report-end", "unstop", "consent-end", "pay-link", "code", "autopay-stop", "debits", "letter"}
 # Links to these appear with a task, a partner, a consumer or a forecast, or a form leads to them.
 ON_OCCASION = """
+/bureau/disputes /bureau/files /bureau/furnishers /bureau/search /compliance/bureaus/download
 /compliance/bureaus/file /compliance/complaints /compliance/deadlines /compliance/violations /files /help
 /help/search /ledger/blocks.csv /ledger/cases.csv /ledger/epochs.csv /ledger/members.csv /ledger/policies.csv
 /ledger/records.csv /ledger/search /money/dropped /money/remittances /money/remittances.csv /money/remittances.pdf

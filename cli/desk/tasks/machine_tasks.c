@@ -245,6 +245,8 @@ void tl_tasks_of_machine(struct tl_tasks *t)
     add_pulse(t);
     add_problems(t);
     add_holds(t);
+    if (!t->collects)
+        return;
     add_stops(t);
     add_debit_files(t);
     if (t->status == TL_OK)

@@ -3,6 +3,7 @@
 
 #include "base/tell.h"
 #include "result/emit.h"
+#include "workspace/bureau_work.h"
 
 #include "tl/customer_roll.h"
 
@@ -18,22 +19,49 @@ static struct tl_json *urgent_first(const struct tl_json *rows)
     return sorted;
 }
 
+/* A bureau's rows lead only to pages that it has.  It still hears of every failure. */
+static struct tl_json *for_bureau(struct tl_json *take_rows)
+{
+    struct tl_json *kept = tl_json_array();
+
+    TL_EACH_ITEM (each, take_rows) {
+        struct tl_json *row = tl_json_keep(each);
+        const bool has_page = tl_bureau_has(TL_WORK_PAGE, tl_json_get_str(row, "page"));
+
+        if (!has_page)
+            tl_json_set_str(row, "page", "/node");
+        if (has_page || tl_json_get_bool(row, "failed"))
+            tl_json_add(kept, tl_json_keep(row));
+        tl_json_free(row);
+    }
+    tl_json_free(take_rows);
+    return kept;
+}
+
 enum tl_status tl_today_tasks(struct tl_workspace *ws, const struct tl_json *survey,
                               const struct tl_json *roll, const struct tl_json *found,
                               struct tl_json **out, struct tl_why *why)
 {
-    struct tl_tasks t = {.ws = ws, .survey = survey, .rows = tl_json_array(), .why = why};
+    struct tl_tasks t = {.ws = ws,
+                         .collects = !tl_member_is_bureau(ws),
+                         .survey = survey,
+                         .rows = tl_json_array(),
+                         .why = why};
     struct tl_json *sorted;
 
     t.status = tl_workspace_records(ws, &t.records, why);
     if (t.status == TL_OK)
         tl_tasks_of_machine(&t);
     if (t.status == TL_OK && survey != NULL)
+        tl_tasks_of_bureaus(&t);
+    if (t.status == TL_OK && survey != NULL && t.collects)
         tl_tasks_of_ledger(&t, roll);
     if (t.status == TL_OK)
         t.status = tl_db_status(t.records->db, why);
     TL_EACH_ITEM (row, found)
         tl_json_add(t.rows, tl_json_keep(row));
+    if (!t.collects)
+        t.rows = for_bureau(t.rows);
     sorted = urgent_first(t.rows);
     tl_json_free(t.rows);
     return tl_give_if_ok(t.status, sorted, out);
@@ -82,7 +110,7 @@ enum tl_status tl_tasks_show(struct tl_workspace *ws, const struct tl_json *foun
     if (tl_workspace_reach(ws, &absent) != TL_OK)
         tl_warn(tl_workspace_listener(ws), NULL, "the list lacks what only the node knows: %s",
                 absent.text);
-    else if ((status = tl_today_survey(ws, &survey, why)) == TL_OK)
+    else if ((status = tl_today_survey(ws, &survey, why)) == TL_OK && !tl_member_is_bureau(ws))
         status = tl_roll_count(ws, &roll, why);
     if (status == TL_OK)
         status = tl_today_tasks(ws, survey, roll, found, &tasks, why);

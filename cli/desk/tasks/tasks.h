@@ -14,6 +14,7 @@ struct tl_tasks {
     struct tl_records *records;
     const struct tl_json *survey; /* or NULL */
     struct tl_json *rows;
+    bool collects;      /* it is not only a credit bureau */
     bool messages_held; /* by the gate, whose rows say so */
     enum tl_status status;
     struct tl_why *why;
@@ -46,5 +47,7 @@ void tl_tasks_of_machine(struct tl_tasks *t);
 void tl_tasks_of_sales(struct tl_tasks *t);
 /* ledger_tasks.c: money, decisions and customers. */
 void tl_tasks_of_ledger(struct tl_tasks *t, const struct tl_json *roll);
+/* bureau_tasks.c: what a bureau and a furnisher owe each other. */
+void tl_tasks_of_bureaus(struct tl_tasks *t);
 
 #endif

@@ -9,8 +9,10 @@
 #include "pipeline/work_words.h"
 #include "records/money_at_risk.h"
 #include "result/emit.h"
+#include "workspace/bureau_work.h"
 #include "workspace/inside.h"
 
+#include "tl/bureaus.h"
 #include "tl/compliance.h"
 #include "tl/reports.h"
 #include "tl/roles.h"
@@ -309,6 +311,30 @@ static enum tl_status add_sales(struct tl_workspace *ws, struct tl_json *survey,
     return status;
 }
 
+/* Both counts read every report of two years, so neither is made without a cause. */
+static enum tl_status add_reporting(struct tl_workspace *ws, struct tl_casebook *book,
+                                    struct tl_json *survey, struct tl_why *why)
+{
+    struct tl_json *files = NULL;
+    struct tl_json *rejected = NULL;
+    int64_t waiting = 0;
+    enum tl_status status = TL_OK;
+
+    if (tl_member_bureau_role(ws) != TL_NO_BUREAU)
+        status = tl_bureau_files(ws, &files, why);
+    TL_EACH_ITEM (file, files)
+        waiting += tl_json_get_int(file, "waiting");
+    if (status == TL_OK && !tl_member_is_bureau(ws) &&
+        tl_db_number(book->db, "SELECT 1 FROM leaf WHERE type = 'BUREAU_REJECT' LIMIT 1", NULL, 0,
+                     0) != 0)
+        status = tl_bureau_rejections(ws, &rejected, why);
+    TL_SET(survey, TL_INT("tradelines_waiting", waiting),
+           TL_INT("tradelines_rejected", (int64_t)tl_json_count(rejected)));
+    tl_json_free(rejected);
+    tl_json_free(files);
+    return status;
+}
+
 static enum tl_status fill(struct tl_workspace *ws, struct tl_json *survey, struct tl_why *why)
 {
     struct tl_casebook *book;
@@ -321,6 +347,9 @@ static enum tl_status fill(struct tl_workspace *ws, struct tl_json *survey, stru
         return status;
     tl_json_set_str(survey, "day", TL_DATE(tl_today()));
     tl_json_set_day(survey, "closed_on", book->closed_on);
+    status = add_reporting(ws, book, survey, why);
+    if (status != TL_OK || tl_member_is_bureau(ws))
+        return status;
     add_obstacles(survey, book);
     add_work(survey, book, records);
     tl_survey_sending(survey, book, records);

@@ -10,7 +10,10 @@ static const struct tl_page_route *const areas[] = {
     /* signing in, staff, compliance and the node */
     tl_sign_in_routes, tl_account_routes, tl_people_routes, tl_token_routes, tl_compliance_routes,
     tl_provider_sign_in_routes, tl_security_routes, tl_reads_routes, tl_erasure_routes,
-    tl_node_routes, tl_bureau_routes, tl_bureau_dispute_routes,
+    tl_node_routes, tl_bureau_routes,
+
+    /* credit bureaus, and disputes and tradelines as their furnishers see them */
+    tl_credit_routes,
 
     /* today */
     tl_today_routes,

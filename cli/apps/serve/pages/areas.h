@@ -15,7 +15,6 @@ extern const struct tl_page_route tl_people_routes[];
 extern const struct tl_page_route tl_token_routes[];
 extern const struct tl_page_route tl_compliance_routes[];
 extern const struct tl_page_route tl_bureau_routes[];
-extern const struct tl_page_route tl_bureau_dispute_routes[];
 extern const struct tl_page_route tl_reads_routes[];
 extern const struct tl_page_route tl_security_routes[];
 extern const struct tl_page_route tl_provider_sign_in_routes[];
@@ -23,6 +22,12 @@ extern const struct tl_page_route tl_erasure_routes[];
 extern const struct tl_page_route tl_node_routes[];
 
 extern const struct tl_page_route tl_today_routes[];
+
+extern const struct tl_page_route tl_credit_routes[];
+/* The caller gets the account status of a tradeline's row in words; NULL: it has none. */
+struct tl_json *tl_credit_status_words(const struct tl_json *row);
+/* Shows Today to a member that is only a credit bureau.  The data has its `day` and its tasks. */
+void tl_credit_today(struct tl_page *page);
 
 extern const struct tl_page_route tl_case_routes[];
 extern const struct tl_page_route tl_closed_file_routes[];

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "call/say.h"
+#include "workspace/bureau_work.h"
 #include "workspace/witness.h"
 
 #include "tl/security.h"
@@ -202,7 +203,13 @@ static void handle(struct tl_page *page)
     page->ws->impatient = true;
     page->uploads = visit->web->uploads;
     page->seat = tl_pool_config(pool);
-    tl_visit_handle(page);
+    if (visit->signed_in)
+        visit->web->bureau_role = tl_member_bureau_role(page->ws);
+    if (!visit->signed_in || visit->web->bureau_role != TL_ONLY_BUREAU ||
+        tl_bureau_admit(page->ws, TL_WORK_PAGE, visit->route->path, &why) == TL_OK)
+        tl_visit_handle(page);
+    else
+        (void)tl_page_refuse(page, 403, "%s", why.text);
     page->ws = NULL;
     tl_pool_give_back(lease);
 }

@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "manual/topics.h"
+#include "workspace/bureau_work.h"
 
 #include "tl/health.h"
 #include "tl/member_names.h"
@@ -16,13 +17,14 @@
 #define EVERYONE     (~0u)
 #define CONSUMER_LAW (TL_USES_CONSUMERS | TL_USES_VIOLATIONS | TL_USES_COMPLAINTS)
 #define WITH_MEMBERS (1u << 16) /* beside the TL_USES_ bits */
-#define BAR_ITEMS    4u         /* of a phone */
+#define AS_BUREAU    (1u << 17)
+#define BAR_ITEMS    4u /* of a phone */
 
 static const struct menu_item {
     const char *title;
     const char *link; /* NULL: the manual's part for the page that is shown */
     const char *icon;
-    const char *paths; /* their first segments, between blanks */
+    const char *paths; /* their first segments, between blanks; under /bureau, the first two */
     unsigned needs_any;
     unsigned uses_any;  /* 0: a business always has it */
     unsigned at_agency; /* the roles that have it there */
@@ -30,6 +32,14 @@ static const struct menu_item {
 } menu[] = {
     {"Today", "/", "inbox", "  work approvals reviews overpayments requests automation setup ",
      TL_CAN_VIEW, .at_agency = EVERYONE},
+    {"Disputes", "/bureau/disputes", "flag", " bureau/disputes ", TL_CAN_VIEW, AS_BUREAU,
+     .at_agency = EVERYONE},
+    {"Files", "/bureau/files", "folder", " bureau/files ", TL_CAN_VIEW, AS_BUREAU,
+     .at_agency = EVERYONE},
+    {"Furnishers", "/bureau/furnishers", "chart", " bureau/furnishers ", TL_CAN_VIEW, AS_BUREAU,
+     .at_agency = EVERYONE},
+    {"Find", "/bureau/search", "person", " bureau/search bureau/tradelines ", TL_CAN_PERSONAL,
+     AS_BUREAU, .at_agency = EVERYONE},
     {"Customers", "/customers", "person", " customers cases files search forms ", TL_CAN_VIEW,
      .at_agency = EVERYONE},
     {"Queue", "/queue", "phone", " queue next ", TL_CAN_COLLECT, TL_USES_COLLECTORS,
@@ -62,14 +72,22 @@ static const char *link_of(const struct tl_page *page, const struct menu_item *i
 {
     const char *link = item->link != NULL ? item->link : tl_help_link(page->ask->target);
 
+    if (item->link == NULL && page->visit->web->bureau_role == TL_ONLY_BUREAU &&
+        strcmp(page->ask->target, "/") == 0)
+        return "/help/staff/bureau";
     return link != NULL ? link : "/help";
 }
 
 static bool is_offered(const struct tl_page *page, const struct menu_item *item, bool agency,
                        unsigned uses)
 {
-    if ((item->needs_any & page->can) == 0)
+    const unsigned role = page->visit->web->bureau_role;
+
+    if ((item->needs_any & page->can) == 0 ||
+        (role == TL_ONLY_BUREAU && !tl_bureau_has(TL_WORK_PAGE, link_of(page, item))))
         return false;
+    if (item->uses_any == AS_BUREAU)
+        return role != TL_NO_BUREAU;
     if (agency)
         return (item->at_agency >> page->me.role & 1u) != 0;
     return item->uses_any == 0 || (item->uses_any & uses) != 0;
@@ -79,13 +97,18 @@ static bool is_offered(const struct tl_page *page, const struct menu_item *item,
 static void set_menu(const struct tl_page *page, const struct tl_json *node, struct tl_json *me)
 {
     const char *first = tl_json_chars(tl_json_at(page->visit->target.path, 0));
+    const char *second = tl_json_chars(tl_json_at(page->visit->target.path, 1));
     const bool agency = tl_json_get_bool(node, "agency");
     const unsigned uses = uses_of(page) | (tl_json_get(node, "members") != NULL ? WITH_MEMBERS : 0);
     struct tl_json *bar = tl_json_array();
     struct tl_json *more = tl_json_array();
     struct tl_json *foot = tl_json_array();
-    TL_TEXT(word, " %s ", first != NULL ? first : "?");
+    TL_EMPTY_TEXT(word);
 
+    if (first != NULL && second != NULL && strcmp(first, "bureau") == 0)
+        tl_text_set(&word, " %s/%s ", first, second);
+    else
+        tl_text_set(&word, " %s ", first != NULL ? first : "?");
     for (const struct menu_item *item = menu; item < menu + TL_COUNT(menu); item++) {
         const bool accounts = agency && strcmp(item->title, "Customers") == 0;
 
@@ -198,6 +221,7 @@ void tl_staff_layout(struct tl_page *page, struct tl_json *layout)
     if (!page->visit->signed_in)
         return;
     tl_json_set(layout, "me", person_of(page));
+    tl_json_set_bool(layout, "bureau", page->visit->web->bureau_role == TL_ONLY_BUREAU);
     /* The explorer is for auditors, who need the ledger's own words. */
     tl_json_set_bool(layout, "alone",
                      tl_page_is_alone(page) && tl_json_get(layout, "explorer") == NULL);

@@ -61,7 +61,8 @@ struct tl_web {
     struct tl_figures *figures;
     struct tl_uploads *uploads;
     struct tl_probe *health;
-    _Atomic unsigned uses; /* TL_USES_ bits, for pages that have no workspace to ask */
+    _Atomic unsigned uses;        /* TL_USES_ bits, for pages that have no workspace to ask */
+    _Atomic unsigned bureau_role; /* an enum tl_bureau_role, as of the last page */
 };
 
 struct tl_visit_file {

@@ -3,6 +3,7 @@
 
 #include "office_settings/alerts.h"
 #include "office_settings/backups.h"
+#include "workspace/bureau_work.h"
 
 #define TOP "/settings/"
 
@@ -13,13 +14,13 @@ static const struct area {
 } areas[] = {
     {"limits", "Hours and limits", "When messages go out, how many, and when they stop."},
     {"channels", "Email, letters and texts", "How each kind of message goes out."},
-    {"alerts", "Alerts", "Who hears each morning what happened, and at once when sending stops."},
+    {"alerts", "Alerts", "Who hears each morning what happened, and at once when something stops."},
     {"portal", "Portal", "Where customers see what they owe, pay, and choose a plan."},
     {"plans", "Payment plans", "The plans and the settlement that you offer."},
     {"cards", "Card payments", "Customers pay on Stripe’s own page. No card number reaches you."},
     {"debits", "Bank debits", "Collect the installments of a plan from a customer’s bank account."},
     {"bureaus", "Credit reporting", "The routine makes, checks and delivers each month’s file."},
-    {"backups", "Backups", "One encrypted file has your invoices, customers and settings."},
+    {"backups", "Backups", "One encrypted file has all your records and settings."},
     {NULL, NULL, NULL}};
 
 /* ---- what some pages show besides their forms ---- */
@@ -138,15 +139,29 @@ static void go_back(struct tl_page *page, const char *name)
     tl_json_free(link);
 }
 
-void tl_declared_post(struct tl_page *page)
+/* The form that the path names.  NULL: there is none, or it is not on a page that a bureau has. */
+static const struct tl_setting_form *form_asked(struct tl_page *page)
 {
     const struct tl_setting_form *form = tl_setting_form_named(tl_page_exact(page, "setting"));
+    struct tl_why why = {0};
+    TL_TEXT(path, TOP "%s", form != NULL ? form->page : "");
+
+    if (form == NULL)
+        (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &why);
+    else if (tl_bureau_admit(page->ws, TL_WORK_PAGE, path, &why) == TL_OK)
+        return form;
+    else
+        (void)tl_page_refuse(page, 403, "%s", why.text);
+    return NULL;
+}
+
+void tl_declared_post(struct tl_page *page)
+{
+    const struct tl_setting_form *form = form_asked(page);
     struct tl_json *values;
 
-    if (form == NULL) {
-        (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
+    if (form == NULL)
         return;
-    }
     if (form->admin && (page->can & TL_CAN_ADMIN) == 0) {
         (void)tl_page_refuse(page, 403, "your role does not allow this.  An admin can change it");
         return;
@@ -163,9 +178,11 @@ void tl_declared_post(struct tl_page *page)
 
 void tl_test_post(struct tl_page *page)
 {
-    const struct tl_setting_form *form = tl_setting_form_named(tl_page_exact(page, "setting"));
+    const struct tl_setting_form *form = form_asked(page);
 
-    if (form == NULL || form->test == NULL)
+    if (form == NULL)
+        return;
+    if (form->test == NULL)
         (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
     else if (tl_task_tell(page, form->test, "", "It works."))
         go_back(page, form->page);

@@ -2,6 +2,7 @@
 #include "private.h"
 
 #include "pages/areas.h"
+#include "workspace/bureau_work.h"
 
 static void overview(struct tl_page *page)
 {
@@ -22,7 +23,8 @@ static void overview(struct tl_page *page)
     tl_json_set_bool(page->data, "any", tl_json_count(changes) > 0);
     tl_json_set_bool(page->data, tl_json_get_str(shown, "mode"), true);
     if (tl_page_is_ok(page, status, &why))
-        tl_page_show(page, "settings/overview", "Settings");
+        tl_page_show(page, tl_member_is_bureau(page->ws) ? "settings/bureau" : "settings/overview",
+                     "Settings");
     tl_json_free(changes);
 }
 

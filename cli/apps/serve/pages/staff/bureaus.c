@@ -170,38 +170,12 @@ static void show_files(struct tl_page *page)
 
 /* ---- one file ---- */
 
-static const char *status_words(int64_t status)
-{
-    static const struct {
-        int64_t status;
-        const char *words;
-    } known[] = {{5, "Transferred"},
-                 {11, "Current"},
-                 {13, "Paid"},
-                 {62, "Paid collection"},
-                 {64, "Paid charge-off"},
-                 {71, "30 to 59 days late"},
-                 {78, "60 to 89 days late"},
-                 {80, "90 to 119 days late"},
-                 {82, "120 to 149 days late"},
-                 {83, "150 to 179 days late"},
-                 {84, "180 or more days late"},
-                 {93, "In collection"},
-                 {97, "Charged off"}};
-
-    for (size_t i = 0; i < TL_COUNT(known); i++)
-        if (known[i].status == status)
-            return known[i].words;
-    return "Status";
-}
-
 static struct tl_json *tradeline(const struct tl_json *row)
 {
     struct tl_json *out = tl_staff_row_copy(row);
-    const int64_t status = tl_json_get_int(row, "status");
 
     tl_json_set(out, "number", tl_case_number(row));
-    tl_json_set(out, "status", tl_say("%s (%02d)", status_words(status), (int)status));
+    tl_json_set(out, "status", tl_credit_status_words(row));
     tl_json_set(out, "balance", tl_say_money(tl_json_get_int(row, "balance_minor"), TL_USD));
     return out;
 }

@@ -3,6 +3,8 @@
 #include "rows.h"
 #include "web/words.h"
 
+#include "workspace/bureau_work.h"
+
 #include "tl/staff.h"
 
 #define PATH "/settings/staff"
@@ -21,10 +23,19 @@ static const char *const guest_role_says[TL_STAFF_ROLES] = {
     [TL_STAFF_MANAGER] = "Does a clerk’s work, approves, ends placements and agrees on statements.",
     [TL_STAFF_ADMIN] = "Does everything, accepts terms, and manages staff and tokens."};
 
+static const char *const bureau_role_says[TL_STAFF_ROLES] = {
+    [TL_STAFF_VIEWER] = "Sees files, deadlines and figures, without names or addresses.",
+    [TL_STAFF_CLERK] = "Finds tradelines, opens disputes, and passes the answers on.",
+    [TL_STAFF_COMPLIANCE] = "Also answers files, blocks tradelines, and sees who read what.",
+    [TL_STAFF_MANAGER] = "Does a clerk’s work, answers files, and blocks tradelines.",
+    [TL_STAFF_ADMIN] = "Does everything, and manages staff, tokens and the mail server."};
+
 /* NULL: the role is not offered. */
 static const char *says_of(const struct tl_page *page, size_t role)
 {
-    return tl_workspace_guest(page->ws) != 0 ? guest_role_says[role] : role_says[role];
+    if (tl_workspace_guest(page->ws) != 0)
+        return guest_role_says[role];
+    return tl_member_is_bureau(page->ws) ? bureau_role_says[role] : role_says[role];
 }
 
 static struct tl_json *roles_of(const struct tl_page *page, const char *chosen)

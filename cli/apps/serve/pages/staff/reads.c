@@ -14,7 +14,12 @@
 /* The log has the route's path.  The first beginning that fits counts. */
 static struct tl_json *say_page(const char *path)
 {
-    static const char *const pages[][2] = {{"/cases/{", "Case"},
+    static const char *const pages[][2] = {{"/bureau/tradelines/", "Tradeline"},
+                                           {"/bureau/disputes/", "Dispute"},
+                                           {"/bureau/search", "Tradelines"},
+                                           {"/bureau/files/", "Received file"},
+                                           {"/compliance/bureaus", "Credit reporting"},
+                                           {"/cases/{", "Case"},
                                            {"/cases", "List of cases"},
                                            {"/customers/", "Customer"},
                                            {"/customers", "List of customers"},

@@ -68,15 +68,19 @@ static void set_deadline(struct tl_json *to, const struct tl_json *row)
     tl_json_free(date);
 }
 
-/* The dispute of a bureau outside the ledger is answered on its case's page. */
-static bool is_from_member(struct tl_page *page, const struct tl_json *row)
+/* Leads to the oldest dispute of the row's case that this member must answer. */
+static void link_bureau_dispute(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     struct tl_casebook *book;
 
-    return tl_workspace_book(page->ws, &book, &(struct tl_why){0}) == TL_OK &&
-           tl_db_number(book->db,
-                        "SELECT 1 FROM dispute WHERE case_id = ? AND bureau <> 0 AND open <> 0",
-                        TL_VALUES(tl_json_get_str(row, "case")), 0) != 0;
+    if (tl_workspace_book(page->ws, &book, &(struct tl_why){0}) != TL_OK)
+        return;
+    TL_FIRST_ROW (dispute, book->db,
+                  "SELECT leaf FROM bureau_dispute WHERE case_id = ? AND furnisher = ? AND outcome "
+                  "IS NULL ORDER BY leaf LIMIT 1",
+                  TL_VALUES(tl_json_get_str(row, "case"), page->ws->key.member))
+        tl_json_set(to, "open",
+                    tl_say("/compliance/bureaus/disputes/%" PRId64, tl_row_int(dispute, "leaf")));
 }
 
 void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
@@ -102,8 +106,8 @@ void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl
     }
     if (offer || strcmp(kind->kind, "legal_review") == 0)
         tl_json_set(to, "open", tl_say("/approvals/%s", tl_json_get_str(row, "case")));
-    if (strcmp(kind->kind, "bureau_dispute") == 0 && is_from_member(page, row))
-        tl_json_set_str(to, "open", "/compliance/bureaus/disputes");
+    if (strcmp(kind->kind, "bureau_dispute") == 0)
+        link_bureau_dispute(page, to, row);
     if (strcmp(rule, "complaint.privacy") == 0)
         TL_SET(to, TL_STR("label", "Privacy request"), TL_STR("open", "/compliance/complaints"),
                TL_STR("task", "Check who asks, then send or erase the personal data."));

@@ -5,6 +5,7 @@
 #include "doctor/doctor.h"
 #include "office_settings/rules.h"
 #include "pages/areas.h"
+#include "workspace/bureau_work.h"
 
 #define NEEDS_SHOWN 8u
 
@@ -153,6 +154,7 @@ static void add_admins_tasks(struct tl_page *page, struct tl_json *tasks)
 static int64_t add_tasks(struct tl_page *page, const struct tl_json *survey,
                          const struct tl_json *roll)
 {
+    const bool collects = !tl_member_is_bureau(page->ws);
     struct tl_json *lists[] = {tl_json_array(), tl_json_array()}; /* tasks, and news */
     struct tl_json *found = tl_doctor_tasks(page->ws);
     struct tl_json *all = NULL;
@@ -160,9 +162,10 @@ static int64_t add_tasks(struct tl_page *page, const struct tl_json *survey,
     int64_t count = -1;
     int64_t holds = 0;
 
-    tl_desk_add_callbacks(page, lists[0]);
+    if (collects)
+        tl_desk_add_callbacks(page, lists[0]);
     if (tl_page_is_ok(page, tl_today_tasks(page->ws, survey, roll, found, &all, &why), &why) &&
-        tl_desk_add_outbox(page, lists[0])) {
+        (!collects || tl_desk_add_outbox(page, lists[0]))) {
         TL_EACH_ITEM (row, all)
             if (tl_json_has_str(row, "what", "hold"))
                 holds++;
@@ -215,6 +218,11 @@ void tl_desk_today(struct tl_page *page)
     tl_json_set(page->data, "time", tl_say_clock(tl_now_s()));
     if ((page->can & TL_CAN_ADMIN) != 0)
         tl_page_newcomer_set(page);
+    if (tl_member_is_bureau(page->ws)) {
+        if (add_tasks(page, NULL, NULL) >= 0)
+            tl_credit_today(page);
+        return;
+    }
     if (!any) {
         tl_desk_show(page, "today", "first", "Today");
         return;

@@ -1,0 +1,264 @@
+/* Lists and shows the disputes between a bureau and a furnisher, for either side. */
+#include "private.h"
+
+#include "base/today.h"
+
+#include "tl/bureau_disputes.h"
+#include "tl/today.h"
+
+#define PURPOSE "dispute-page"
+
+/* clang-format off: a reason and its words on each line. */
+const char *const tl_credit_reasons[] = {"not_mine",   "The account is not theirs",
+                                         "idtheft",    "It comes from identity theft",
+                                         "paid",       "It is paid",
+                                         "amount",     "The amount is wrong",
+                                         "bankruptcy", "It is in a bankruptcy",
+                                         "deceased",   "The consumer has died",
+                                         "timebarred", "It is too old",
+                                         "goods",      "The goods were faulty or never came",
+                                         "service",    "The service was faulty or never given",
+                                         "other",      "Something else is wrong",
+                                         NULL};
+/* clang-format on */
+
+static const struct outcome {
+    const char *word;
+    const char *tag;
+    const char *tone;
+    bool deletes;
+    const char *meaning; /* for the bureau */
+} outcomes[] = {
+    {"verified", "Verified", "good", false,
+     "The furnisher investigated, and says that the tradeline is right as reported. Tell the "
+     "consumer, who may add a statement to their file."},
+    {"modified", "Modified", "info", false,
+     "The furnisher corrected the tradeline. Change your file, and send the consumer the revised "
+     "report."},
+    {"delete", "Deleted", "warn", true,
+     "The furnisher asks you to delete the tradeline. Take it out of your file, and send the "
+     "consumer the revised report."},
+    {"delete_fraud", "Deleted as fraud", "bad", true,
+     "The furnisher found that the debt comes from fraud. Take the tradeline out of your file, and "
+     "send the consumer the revised report."},
+    {"unverified", "Not verified in time", "bad", true,
+     "The furnisher did not answer in time. Take the tradeline out of your file, and send the "
+     "consumer the revised report."},
+    {"certified", "Deleted, then certified", "info", false,
+     "The tradeline was deleted, and the furnisher has since certified that it is complete and "
+     "accurate. If you put it back into your file, tell the consumer in writing."},
+    {"ended", "Ended", "plain", false,
+     "The furnisher ended the dispute without an answer to you."}};
+
+/* A late answer does not save the tradeline.  NULL: the dispute is open, and there is still time.
+ */
+static const struct outcome *outcome_of(const struct tl_json *row)
+{
+    const char *word = tl_json_get_str(row, "outcome");
+
+    if (tl_json_get(row, "unverified_on") != NULL && strcmp(word, "delete_fraud") != 0)
+        word = "unverified";
+    if (tl_json_get(row, "certified_on") != NULL)
+        word = "certified";
+    for (size_t i = 0; i < TL_COUNT(outcomes); i++)
+        if (strcmp(outcomes[i].word, word) == 0)
+            return &outcomes[i];
+    return NULL;
+}
+
+/* Sets `deadline` to the time that is left until the row's day of that name. */
+static void set_deadline(struct tl_json *to, const struct tl_json *row, const char *key)
+{
+    int32_t due;
+    int32_t days;
+
+    if (!tl_date_parse(tl_bytes_str(tl_json_get_str(row, key)), &due))
+        return;
+    days = due - tl_today();
+    tl_json_set(
+        to, "deadline",
+        TL_OBJECT(TL_TREE("text", days < 0    ? tl_say_count(-days, "day late", "days late")
+                                  : days == 0 ? tl_say("Due today")
+                                              : tl_say_count(days, "day left", "days left")),
+                  TL_STR("tone", days <= (strcmp(key, "due_on") == 0 ? TL_DEADLINE_NEAR_DAYS : 1)
+                                     ? "bad"
+                                     : "plain")));
+}
+
+struct tl_json *tl_credit_dispute_row(const struct tl_credit_side *side, const struct tl_json *row)
+{
+    const struct outcome *outcome = outcome_of(row);
+    const bool to_tell =
+        side->bureau && tl_json_get(row, "tell_by") != NULL && tl_json_get(row, "told_on") == NULL;
+    struct tl_json *out = tl_credit_row(side, row);
+
+    for (const char *const *at = tl_credit_reasons; *at != NULL; at += 2)
+        if (tl_json_has_str(row, "reason", at[0]))
+            tl_json_set_str(out, "reason", at[1]);
+    tl_credit_days(out, row,
+                   "received_on due_on answered_on unverified_on certified_on tell_by told_on");
+    TL_SET(out, TL_BOOL("open", tl_json_get(row, "outcome") == NULL), TL_BOOL("to_tell", to_tell),
+           TL_BOOL("deletes", outcome != NULL && outcome->deletes),
+           TL_TREE("lowered", tl_say_row_amount(row, "corrected_minor")));
+    if (tl_json_get(row, "bureau") == NULL)
+        tl_json_set_str(out, "to", "a bureau outside the ledger");
+    if (tl_json_get(row, "furnisher") == NULL)
+        tl_json_set_str(out, "from", "its furnisher");
+    if ((side->page->can & TL_CAN_PERSONAL) != 0)
+        tl_json_set(out, "href",
+                    tl_say("%s/disputes/%" PRId64, side->base, tl_json_get_int(row, "dispute")));
+    if (outcome != NULL) {
+        tl_staff_row_tag(out, tl_json_str(outcome->tag), outcome->tone);
+        tl_json_set_str(out, "meaning", outcome->meaning);
+    } else {
+        tl_staff_row_tag(out, tl_json_str("Open"), "plain");
+    }
+    if (to_tell || outcome == NULL)
+        set_deadline(out, row, to_tell ? "tell_by" : "due_on");
+    return out;
+}
+
+/* ---- lists ---- */
+
+struct tl_json *tl_credit_disputes(const struct tl_credit_side *side,
+                                   struct tl_credit_disputes *list)
+{
+    struct tl_json *args = TL_OBJECT(TL_STR("state", list->state));
+    const bool newest_first = strcmp(list->state, "all") == 0;
+    const struct tl_json *all;
+    struct tl_json *rows;
+
+    if (list->filter != NULL)
+        tl_json_set_str(args, list->filter, list->value);
+    all = tl_page_ask(side->page, &tl_op_bureau_disputes, args);
+    rows = all != NULL ? tl_json_array() : NULL;
+    for (size_t i = 0, count = tl_json_count(all); i < count; i++) {
+        const struct tl_json *row = tl_json_at(all, newest_first ? count - 1u - i : i);
+
+        if (tl_credit_side_has(side, row) && (size_t)list->total++ >= list->first &&
+            tl_json_count(rows) < list->most)
+            tl_json_add(rows, tl_credit_dispute_row(side, row));
+    }
+    return rows;
+}
+
+void tl_credit_disputes_page(struct tl_page *page)
+{
+    const char *state = tl_page_exact(page, "state");
+    struct tl_credit_disputes list = {.first = tl_page_offset(page), .most = TL_PAGE_ROWS};
+    struct tl_credit_side side;
+    struct tl_json *rows;
+
+    if (!tl_credit_side_open(&side, page))
+        return;
+    list.state = strcmp(state, "all") == 0 || (side.bureau && strcmp(state, "to_tell") == 0)
+                     ? state
+                     : "open";
+    rows = tl_credit_disputes(&side, &list);
+    if (rows == NULL)
+        return;
+    TL_TEXT(path, "%s/disputes", side.base);
+    TL_SET(page->data, TL_TREE("disputes", rows),
+           TL_TREE("tab", TL_OBJECT(TL_BOOL(list.state, true))));
+    tl_page_pager(page, &(struct tl_page_list){path, "state", .total = list.total});
+    tl_page_show(page, "bureau/disputes", side.bureau ? "Disputes" : "Bureau disputes");
+}
+
+/* ---- one dispute ---- */
+
+const struct tl_json *tl_credit_dispute(const struct tl_credit_side *side)
+{
+    struct tl_page *page = side->page;
+    const int64_t number = tl_page_number(page, "dispute", -1);
+    const struct tl_json *dispute =
+        number >= 0 ? tl_page_ask(page, &tl_op_bureau_dispute,
+                                  TL_OBJECT(TL_INT("dispute", number), TL_STR(TL_PURPOSE, PURPOSE)))
+                    : NULL;
+
+    if (number < 0 || (dispute != NULL && !tl_credit_side_has(side, dispute))) {
+        (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
+        return NULL;
+    }
+    if (dispute != NULL)
+        tl_page_saw(page, tl_json_get_chars(dispute, "case"));
+    return dispute;
+}
+
+static struct tl_json *corrections_of(const struct tl_json *dispute)
+{
+    struct tl_json *rows = tl_json_array();
+
+    TL_EACH_ITEM (row, tl_json_get(dispute, "corrections")) {
+        const char *field = tl_json_get_str(row, "field");
+        struct tl_json *label = tl_credit_field_label(field);
+
+        tl_json_add(rows, TL_OBJECT(TL_TREE("label", label != NULL ? label : tl_json_str(field)),
+                                    TL_TREE("value", tl_credit_typed_words(
+                                                         field, tl_json_get_str(row, "value")))));
+    }
+    return rows;
+}
+
+static struct tl_json *documents_of(const struct tl_json *dispute)
+{
+    struct tl_json *rows = tl_json_array();
+
+    TL_EACH_ITEM (row, tl_json_get(dispute, "documents")) {
+        struct tl_json *one = TL_OBJECT(TL_INT("document", tl_json_get_int(row, "document")));
+
+        tl_json_set_filled(one, "name", tl_json_get_str(row, "name"));
+        tl_json_add(rows, one);
+    }
+    return rows;
+}
+
+void tl_credit_dispute_show(const struct tl_credit_side *side, const char *invalid)
+{
+    struct tl_page *page = side->page;
+    const struct tl_json *dispute = tl_credit_dispute(side);
+    const struct tl_json *line;
+
+    if (dispute == NULL)
+        return;
+    /* The dispute outlasts the record, which an erasure removes. */
+    line = tl_credit_tradeline(page, tl_json_get_str(dispute, "tradeline"), false);
+    if (line != NULL)
+        tl_json_set(page->data, "line", tl_credit_row(side, line));
+    TL_SET(page->data, TL_TREE("one", tl_credit_dispute_row(side, dispute)),
+           TL_TREE("corrected", corrections_of(dispute)), TL_TREE("files", documents_of(dispute)),
+           TL_INT("here", tl_json_get_int(dispute, "dispute")));
+    TL_SET(page->data, TL_BOOL("awaited", tl_json_has_str(dispute, "vault", "awaited")),
+           TL_BOOL("unavailable", tl_json_has_str(dispute, "vault", "unavailable")));
+    if (tl_json_get(dispute, "outcome") == NULL)
+        tl_credit_dispute_forms_set(side, line, invalid);
+    tl_page_show(page, "bureau/dispute", "Dispute");
+}
+
+void tl_credit_dispute_page(struct tl_page *page)
+{
+    struct tl_credit_side side;
+
+    if (tl_credit_side_open(&side, page))
+        tl_credit_dispute_show(&side, NULL);
+}
+
+void tl_credit_dispute_document(struct tl_page *page)
+{
+    const int64_t number = tl_page_number(page, "document", -1);
+    struct tl_credit_side side;
+    const struct tl_json *dispute;
+
+    if (!tl_credit_side_open(&side, page) || (dispute = tl_credit_dispute(&side)) == NULL)
+        return;
+    TL_EACH_ITEM (row, tl_json_get(dispute, "documents"))
+        if (tl_json_get_int(row, "document") == number) {
+            (void)tl_page_download(
+                page, &tl_op_bureau_dispute_document,
+                TL_OBJECT(TL_INT("dispute", tl_json_get_int(dispute, "dispute")),
+                          TL_INT("document", number), TL_STR(TL_PURPOSE, "download")),
+                tl_json_get_str(row, "name")[0] != '\0' ? tl_json_get_str(row, "name")
+                                                        : "document");
+            return;
+        }
+    (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
+}

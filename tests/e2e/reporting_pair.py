@@ -1,0 +1,60 @@
+"""A creditor that has reported five consumers' debts to a bureau, and the pages of both."""
+import contextlib
+import pathlib
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+import serving
+import small
+from consortium import Consortium, wait_until
+
+POLICY = """policy: us-consumer
+version: 1
+title: reported at once
+law:
+  - {rules: [JU-01], area: US, from: 2000-01-01, reviewed: a test}
+  - {rule: FC-09, area: US, from: 2000-01-01, reviewed: a test, days: 30, more_days: 15}
+rules:
+  - {id: furnish, citation: a test, stages: open, when: {since: due_on, days: 1}, do: furnish_eligible}
+"""
+# Account number, first name, last name and date of birth.  Each owes $900.
+CONSUMERS = (("P-1", "Nora", "Vellan", "1984-02-14"), ("P-2", "Omar", "Tessin", "1975-07-01"), ("P-3", "Ida", "Marrow", "1990-11-30"),
+             ("P-4", "Luis", "Okarro", "1968-03-09"), ("P-5", "Wen", "Halvard", "1981-05-22"))
+LETTER = ("letter.txt", b"To whom it may concern: I have never had this card.\n")
+
+
+class Pair(NamedTuple):
+    consortium: Any
+    furnisher: Any  # a serving.Server, as is the bureau
+    bureau: Any
+    file: bytes  # what the creditor would have sent by SFTP
+    numbers: dict[str, str]  # the reported account number, by last name
+
+
+def report(consortium: Any) -> bytes:
+    creditor, folder = consortium["creditor"], pathlib.Path(consortium.base)
+    began, due = serving.today(-5), serving.today(-50)
+    rows = "Invoice,Customer No,First Name,Last Name,Date of Birth,SSN,Street,City,State,ZIP,Invoice Date,Due Date,Balance,Product,DOFD\n"
+    for place, (number, first, last, born) in enumerate(CONSUMERS, 1):
+        rows += (f"{number},K{place},{first},{last},{born},078-05-112{place},{place} Mill Road,Austin,TX,78701,{serving.today(-80)},{due},"
+                 f"900.00,credit card,{due}\n")
+    (folder / "policy.yaml").write_text(POLICY)
+    (folder / "list.csv").write_text(rows)
+    creditor.run("policy", "publish", str(folder / "policy.yaml"))
+    creditor.run("reconcile", str(folder / "list.csv"), "--yes", "--class", "consumer", currency="USD", jurisdiction="US", date=began)
+    creditor.run("day", "close", catch_up=True)
+    creditor.run("metro2", "export", str(folder / "month.txt"), "--vault", "--record", profile=f"{small.EXAMPLES}/metro2/creditor.yaml")
+    consortium.agree()
+    return (folder / "month.txt").read_bytes()
+
+
+@contextlib.contextmanager
+def reported(build: str) -> Iterator[Pair]:
+    members = (("creditor", "creditor,servicer,admin"), ("bureau", "bureau"))
+    with Consortium(build, members, seats=3, genesis_options=("--first-date", serving.today(-5))) as consortium:
+        consortium.start()
+        file = report(consortium)
+        numbers = {line[231:256].strip().title(): line[42:72].strip() for line in file.decode().splitlines()[1:-1]}
+        wait_until(lambda: consortium["bureau"].ask("metro2", "search", account=numbers["Vellan"]), 60, "the file at the bureau")
+        with serving.Server(consortium["creditor"]) as furnisher, serving.Server(consortium["bureau"]) as bureau:
+            yield Pair(consortium, furnisher, bureau, file, numbers)
