@@ -10,7 +10,7 @@
 
 #include "run/run.h"
 
-#define KNOWN_VALUES_MAX 112u
+#define KNOWN_VALUES_MAX 120u
 
 /* The case before an entry. */
 struct known_before {
