@@ -315,7 +315,7 @@ static void the_seller_answers_and_its_finding_reaches_the_buyer(void **state)
     debt--;
     DONE(CITY, ANSWER "delete_fraud");
     wait_days(1);
-    assert_true((rig_case(&p.rig, debt + 1).holds >> TL_HOLD_FRAUD_INVESTIGATION & 1u) != 0);
+    assert_true(rig_case(&p.rig, debt + 1).unconfirmed); /* no contact until the buyer has looked */
     debt++;
     new_debt();
     DONE(CITY, REPORT);

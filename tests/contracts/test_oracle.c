@@ -588,7 +588,11 @@ static void happen(struct world *w, uint32_t no, struct naive_entry *e)
     uint32_t licensee = e->who;
     enum tl_act_kind kind;
     bool done;
+    uint8_t disputes[TL_CASE_DISPUTES_MAX * 64u];
 
+    /* The case borrows from the state, which the entry changes. */
+    if (c.disputes.count != 0)
+        c.disputes.raw.ptr = memcpy(disputes, c.disputes.raw.ptr, c.disputes.raw.len);
     e->on = w->today;
     e->billing = e->type == TL_ENTRY_DISPUTE_RESOLVED &&
                  tl_bytes_eq(e->body.resolution.dispute, tl_bytes_str("billing")) &&

@@ -90,7 +90,7 @@ static const struct valid_entry entries[] = {
     {"DISPUTE_FRIVOLOUS dispute=d", DIRECT},
     {"DISPUTE_DUPLICATIVE dispute=d", DISPUTED "; O DISPUTE_RESOLVED outcome=rejected; " DISPUTED},
     {"DISPUTE_RESOLVED dispute=d outcome=rejected", DIRECT},
-    {"ACDV_REQUEST control=e", NULL},
+    {"ACDV_REQUEST control=e", "O FURNISHED account_status=93"},
     {"ACDV_RESPONSE control=d", ASKED},
     {"ACDV_OPENED control=e", REPORTED},
     {"ACDV_DOCUMENT control=e bytes=10 document=6", REPORTED "; A ACDV_OPENED control=e"},
