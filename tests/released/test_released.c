@@ -293,6 +293,8 @@ static bool is_newer(uint16_t type)
                  {TL_DECISION_ACDV_STATUS, 18},
                  {TL_ENTRY_ACDV_TOLD, 18},
                  {TL_ENTRY_TRADELINE_CERTIFIED, 18},
+                 {TL_ENTRY_METRO2_SENT, 18},
+                 {TL_ENTRY_METRO2_RECEIVED, 18},
                  {TL_ENTRY_DEBT_SALE_WITHDRAW, 18},
                  {TL_ENTRY_DEBT_SALE_DECLINE, 18},
                  {TL_DECISION_TITLE_PASSED, 18},

@@ -161,7 +161,7 @@ static enum tl_status log_file(const struct shelf *s, const struct tl_stored_fil
     TL_TEXT(subject, "file %" PRIu32 " of %s from %s", file->number, TL_MONTH(file->cycle),
             file->furnisher);
 
-    return tl_metro2_log(&s->office, "tradeline.file", subject, why);
+    return tl_metro2_log(&s->office, "tradeline_file_written", subject, why);
 }
 
 enum tl_status tl_tradelines_file(struct tl_workspace *ws, const struct tl_tradeline_files *which,

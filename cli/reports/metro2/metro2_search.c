@@ -325,7 +325,7 @@ static enum tl_status search_log(const struct tl_metro2_office *office,
 
     TL_EACH_ITEM (row, rows)
         tl_text_add(&subject, " %s", tl_json_get_str(row, "tradeline"));
-    return tl_metro2_log(office, "tradeline.search", subject, why);
+    return tl_metro2_log(office, "tradelines_searched", subject, why);
 }
 
 enum tl_status tl_tradeline_search(struct tl_workspace *ws,
@@ -406,7 +406,7 @@ static enum tl_status sections_make(const struct tl_metro2_office *office,
                       "month state balance_minor currency");
     }
     status = tl_databases_status(office->book, office->records->db, why);
-    return status == TL_OK ? tl_metro2_log(office, "tradeline.read", tradeline, why) : status;
+    return status == TL_OK ? tl_metro2_log(office, "tradeline_read", tradeline, why) : status;
 }
 
 enum tl_status tl_tradeline_show(struct tl_workspace *ws, const char *text, struct tl_sink *sink,
