@@ -123,7 +123,7 @@ tl_e2e(COST 30 TESTS options growth lost_people)
 tl_e2e(COST 5 TESTS ${found})
 
 # The tests that can show more at a large size: see sized() in consortium.py.
-tl_e2e(LARGE COST 60 TESTS better_hour trials images destination exports delivery)
+tl_e2e(LARGE COST 60 TESTS better_hour many_payments trials images destination exports delivery)
 tl_e2e(LARGE COST 60 TESTS api_nginx doctor books_growth documents month_end run_consumers options real_imap shared_mailbox)
 tl_e2e(LARGE COST 60 TESTS demo demo_story tour life fines policydiff reimport metro2 metro2_vault acdv reports accounts segments
        portfolio states book booktables bookkill feed understood openitems begin turns crash powercuts chaos strangers
