@@ -1,6 +1,7 @@
 /* What clients need to keep the member's records: where they are, and which vaults changed. */
 #include "query.h"
 
+#include "tl/delivery.h"
 #include "tl/records_place.h"
 #include "tl/records_witness.h"
 #include "tl/vault.h"
@@ -148,6 +149,10 @@ static enum tl_status add_reached(struct tl_node *node, struct looking *l, uint3
         struct tl_vault vault;
 
         st = tl_overlay_get(tl_chain_state(node->chain), tl_state_key_bytes(&key), &item.value);
+        if (st == TL_ERR_NOT_FOUND && tl_id_is_file(&l->id[i])) { /* a Metro 2 file is no case */
+            st = TL_OK;
+            continue;
+        }
         if (st == TL_OK)
             st = tl_record_decode(&tl_vault_record, &vault, item.value);
         if (st == TL_OK && (vault.reached >> member & 1u) != 0)
