@@ -945,6 +945,9 @@ static void days_pass(int32_t days)
 /* It allows reports from 30 days after the due date, and gives a furnisher 30 days to answer. */
 static void publish_reporting_policy(void)
 {
+    static const uint8_t others[] = {TL_LAW_FC_01, TL_LAW_FC_03, TL_LAW_FC_04, TL_LAW_FC_05,
+                                     TL_LAW_FC_06, TL_LAW_FC_07, TL_LAW_FC_08, TL_LAW_FC_13,
+                                     TL_LAW_FC_14, TL_LAW_FC_15, TL_LAW_US_03};
     static struct tl_policy policy;
     static uint8_t bytes[TL_POLICY_BYTES_MAX];
     struct tl_buf out = tl_buf(bytes, sizeof bytes);
@@ -954,7 +957,12 @@ static void publish_reporting_policy(void)
     strcpy(policy.title, "reports"); /* discouraged: a constant that fits */
     policy.law[0] = (struct tl_law_row){TL_LAW_JU_01, "US", 0, TL_DATE_NONE, "the test", {0}};
     policy.law[1] = (struct tl_law_row){TL_LAW_FC_09, "US", 0, TL_DATE_NONE, "the test", {30, 15}};
-    policy.law_count = 2;
+    policy.law[2] =
+        (struct tl_law_row){TL_LAW_FC_10, "US", 0, TL_DATE_NONE, "the test", {30, 180, 7}};
+    policy.law_count = 3;
+    for (size_t i = 0; i < TL_COUNT(others); i++) /* a rule without a row denies */
+        policy.law[policy.law_count++] =
+            (struct tl_law_row){others[i], "US", 0, TL_DATE_NONE, "the test", {0}};
     policy.rule_count = 1;
     tl_rule_init(&policy.rule[0], TL_ACTION_FURNISH_ELIGIBLE);
     strcpy(policy.rule[0].id, "report");             /* discouraged: a constant that fits */
@@ -1079,6 +1087,7 @@ static void live_a_tradeline(void)
     open_consumer_debt();
     days_pass(40);
     pay(today, "secret-payment", 100);
+    happen(TL_ENTRY_NOTICE, today, &(struct tl_body_notice){.kind = TL_NOTICE_NEGATIVE});
     record_as(CW_CREDITOR, TL_ENTRY_NOTICE, &(struct tl_body_notice){.kind = TL_NOTICE_DEMAND});
     report_to(0);
     record_as(CW_BUREAU, TL_ENTRY_BUREAU_ACK, &(struct tl_body_bureau){.cycle = 200006});
@@ -1127,6 +1136,7 @@ static void a_report_before_its_time_is_not_called_allowed(void **state)
 {
     (void)state;
     open_consumer_debt();
+    record_as(CW_CREDITOR, TL_ENTRY_NOTICE, &(struct tl_body_notice){.kind = TL_NOTICE_NEGATIVE});
     report_to(0);
     days_pass(40);
     report_to(0);

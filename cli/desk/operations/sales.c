@@ -11,7 +11,7 @@
 #define FILE_TEXT_MAX (16 << 20)
 
 static const struct tl_param case_param = {
-    .kind = TL_PARAM_TEXT, .about = TL_CASE_ABOUT, .max = TL_NAME_MAX};
+    .name = "case", .kind = TL_PARAM_TEXT, .about = TL_CASE_ABOUT, .max = TL_NAME_MAX};
 #define CASES_PARAM(ABOUT) TL_PARAM("cases", ABOUT, LIST, .element = &case_param, .max = CASES_MAX)
 #define SALE_PARAMS                                                                                \
     TL_PARAM("sale", "the sale's name; needed if several fit", TEXT, .max = TL_SALE_NAME_MAX),     \
