@@ -1,6 +1,7 @@
 """A creditor that has reported five consumers' debts to a bureau, and the pages of both."""
 import contextlib
 import pathlib
+import re
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
@@ -8,12 +9,10 @@ import serving
 import small
 from consortium import Consortium, wait_until
 
-POLICY = """policy: us-consumer
+POLICY = """policy: cards
 version: 1
 title: reported at once
-law:
-  - {rules: [JU-01], area: US, from: 2000-01-01, reviewed: a test}
-  - {rule: FC-09, area: US, from: 2000-01-01, reviewed: a test, days: 30, more_days: 15}
+law: us-consumer
 rules:
   - {id: furnish, citation: a test, stages: open, when: {since: due_on, days: 1}, do: furnish_eligible}
 """
@@ -41,7 +40,13 @@ def report(consortium: Any) -> bytes:
     (folder / "policy.yaml").write_text(POLICY)
     (folder / "list.csv").write_text(rows)
     creditor.run("policy", "publish", str(folder / "policy.yaml"))
-    creditor.run("reconcile", str(folder / "list.csv"), "--yes", "--class", "consumer", currency="USD", jurisdiction="US", date=began)
+    plan = re.findall(r"[0-9a-f]{64}", creditor.run("law", "adopt", "US-TX", "--accept-unreviewed").stdout)[0]
+    consortium.agree()
+    consortium["bureau"].run("law", "approve", plan)
+    consortium.agree()
+    creditor.run("reconcile", str(folder / "list.csv"), "--yes", "--class", "consumer", currency="USD", jurisdiction="US", as_of=began)
+    for number, *_ in CONSUMERS:
+        creditor.run("submit", "NOTICE", "--set", "kind=negative", "--set", "channel=letter", case=number, date=began)
     creditor.run("day", "close", catch_up=True)
     creditor.run("metro2", "export", str(folder / "month.txt"), "--vault", "--record", profile=f"{small.EXAMPLES}/metro2/creditor.yaml")
     consortium.agree()
