@@ -2,21 +2,27 @@
 #include "private.h"
 
 #include "reporting/casebook.h"
+#include "workspace/bureau_work.h"
 #include "workspace/inside.h"
 
 #include "tl/today.h"
 
 #define JOB "bureau disputes"
 
-/* Those whose deadline is from `first` to `last`. */
+/* Those whose deadline is from `first` to `last`: what the member must answer, and what it has
+ * asked as a bureau.  A bureau has no rows of cases, so its disputes come from their own table. */
 static int64_t count_due(struct tl_casebook *book, int32_t first, int32_t last)
 {
-    return tl_db_number(book->db,
-                        "SELECT count(*) FROM deadline d JOIN case_now c ON c.case_id = d.case_id"
-                        " CROSS JOIN progress p WHERE c.party <> 0 AND d.member = p.member AND"
-                        " d.kind IN ('bureau_dispute', 'dispute_answer') AND d.deadline_on >= ?"
-                        " AND d.deadline_on <= ?",
-                        TL_VALUES(TL_DATE(first), TL_DATE(last)), 0);
+    return tl_db_number(
+        book->db,
+        "SELECT count(*) FROM (SELECT d.leaf FROM deadline d JOIN case_now c ON c.case_id = "
+        "d.case_id"
+        " CROSS JOIN progress p WHERE c.party <> 0 AND d.member = p.member AND"
+        " d.kind IN ('bureau_dispute', 'dispute_answer') AND d.deadline_on >= ?"
+        " AND d.deadline_on <= ? UNION SELECT b.leaf FROM bureau_dispute b CROSS JOIN progress p"
+        " WHERE p.member IN (b.bureau, b.furnisher) AND b.outcome IS NULL AND b.due_on >= ? AND "
+        "b.due_on <= ?) near",
+        TL_VALUES(TL_DATE(first), TL_DATE(last), TL_DATE(first), TL_DATE(last)), 0);
 }
 
 /* Once a day, for as long as one is near. */
@@ -47,7 +53,9 @@ void tl_job_disputes(const struct tl_round *round)
                   (struct tl_routine_event){
                       .key = email, .job = JOB, .topic = TL_ROUTINE_TO_REVIEW, .text = text});
     email[0] = '\0';
-    tl_run_append_lines(email, "There are %s.\n\n%s/compliance/deadlines\n", text, round->pages);
+    tl_run_append_lines(email, "There are %s.\n\n%s%s\n", text, round->pages,
+                        tl_member_is_bureau(round->ws) ? "/bureau/disputes"
+                                                       : "/compliance/deadlines");
     if (round->plan->staff_count > 0)
         (void)tl_staff_alert(round, "The deadline of a dispute is near", email);
 }
