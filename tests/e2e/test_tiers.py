@@ -40,7 +40,7 @@ def pays(ledger, member, case, name, minor):
 
 
 def commission(ledger, agency, month):
-    return [(row["held_minor"], row["commission_minor"]) for row in ledger.ask(agency, "remittance", "--month", month)["statements"]]
+    return [(row["collected_minor"], row["commission_minor"]) for row in ledger.ask(agency, "remittance", "--month", month)["statements"]]
 
 
 def scores(rows):
