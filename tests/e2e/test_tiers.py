@@ -1,6 +1,8 @@
 """Debts go through two tiers of agencies to their statements, and each agency sees its own score and no other."""
 from agencies import Agencies, same
 from consortium import TRIO, expect
+from paging import sign_in
+from serving import Server
 
 OWNER, AGENCIES = "creditor", ("agency-a", "agency-b")
 POLICY = """policy: cards
@@ -88,4 +90,7 @@ def tiers(build, rng):
         same({row[4] for row in scores(ledger.ask(OWNER, "case", "why", case)["scores"]).values()}, {10_000}, "those of January's")
         holder = ledger.ask(OWNER, "case", "show", new)["holder"]
         same(scores(ledger.ask(holder, "case", "why", new)["scores"]), {holder: wanted[holder]}, "what its agency is told")
-        print(ledger.run(OWNER, "case", "why", new).stdout, ledger.run(OWNER, "placement", "scores").stdout, ledger.run(OWNER, "policy", "show", "cards").stdout)
+        with Server(ledger[second]) as server:
+            sign_in(server, "compliance").get("/ledger/policies").follow("Agency scores").has(second, "50%").lacks(first)
+        refused = ledger.run(OWNER, "policy", "place", first, "--commission", "10", code=6)
+        expect("change its file" in refused.stdout + refused.stderr, f"policy place says {refused}")

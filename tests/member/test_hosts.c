@@ -333,6 +333,37 @@ static void a_creditor_places_with_guests_by_name_and_by_share(void **state)
     same(list(tally("query --holder " MEMBER), "owed_minor"), "9000");
 }
 
+/* The host's key gets the figures of all its guests, so the workspace must keep them apart. */
+static void a_guest_agency_sees_only_its_own_score(void **state)
+{
+    uint32_t agency[2];
+
+    (void)state;
+    start(
+        NULL,
+        "  - {id: first, citation: ours, when: {since: due_on, days: 2}, do: {offer_placement: "
+        "{by_recovery: true}}}\n"
+        "  - {id: back, citation: ours, when: {since: placed_on, days: 1}, do: recall_placement}\n"
+        "  - {id: second, citation: ours, when: {since: recalled_on, days: 1}, do: "
+        "offer_placement}\n");
+    for (uint32_t i = 0; i < 2; i++) {
+        agency[i] =
+            guest_add((struct guest_plan){i + 1u, TL_GUEST_AGENCY, i == 0 ? "North" : "South",
+                                          .commission_bp = 2000, .share = 1});
+        act_for(agency[i]);
+        tally("placement standing");
+        act_for(0);
+    }
+    import_as(0, "A-1", "100.00", "");
+    close_until("2070-06-12");
+    same(list(tally("placement scores --month 2070-08"), "debts placed_minor"), "1 10000; 1 10000");
+    for (uint32_t i = 0; i < 2; i++) {
+        act_for(agency[i]);
+        same(list(tally("placement scores --month 2070-08"), "agency debts"),
+             format("%s 1", id_of(agency[i])));
+    }
+}
+
 /* Client n owes the same number as all others, for n + 100 dollars, and is paid n dollars. */
 static void every_balance_of_many_clients_is_right(void **state)
 {
@@ -416,6 +447,7 @@ int main(void)
         MEMBER_TEST(month_end_keeps_each_clients_money_apart),
         MEMBER_TEST(the_host_erases_for_a_client_that_has_left),
         MEMBER_TEST(a_creditor_places_with_guests_by_name_and_by_share),
+        MEMBER_TEST(a_guest_agency_sees_only_its_own_score),
         MEMBER_TEST(every_balance_of_many_clients_is_right),
     };
 

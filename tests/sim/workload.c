@@ -62,11 +62,11 @@ static struct tl_rule *add_rule(struct tl_policy *policy, const char *id, enum t
     return rule;
 }
 
-/* The policy is published once, so it has tiers only if the ledger begins under the newest rules.
- */
+/* The policy is published once, so it can have tiers only if the ledger begins under the newest
+ * rules.  In half of those histories nobody is an agency, so that every stranger stays one. */
 static bool has_tiers(const struct options *options)
 {
-    return options->version >= DRAW_TIERS && options->adopts_in == 0;
+    return options->version >= DRAW_TIERS && options->adopts_in == 0 && options->seed % 2 == 0;
 }
 
 /* Every member is an agency.  A debt is recalled after ten days, and goes to another one. */
@@ -346,6 +346,17 @@ static void count_decisions(struct host *host)
     }
 }
 
+/* An agency that has had the debt may take money on it, and so may the processors that it engaged.
+ */
+static bool is_of_an_agency(const struct sim *sim, const struct tl_case *c, uint32_t member)
+{
+    for (uint32_t agency = 0; agency < sim->options.members; agency++) {
+        if (tl_case_was_held_by(c, agency) && !is_stranger(sim, agency, member))
+            return true;
+    }
+    return false;
+}
+
 static void check_receivers(struct host *host, uint64_t number)
 {
     const struct tl_id id = case_id(number);
@@ -355,7 +366,7 @@ static void check_receivers(struct host *host, uint64_t number)
         return;
     for (uint32_t member = 0; member < host->sim->options.members; member++) {
         if ((c.receivers >> member & 1u) != 0 && is_stranger(host->sim, c.owner, member) &&
-            !tl_case_was_held_by(&c, member))
+            !is_of_an_agency(host->sim, &c, member))
             fail_history(host->sim, SIM_DISAGREEMENT, "machine %u has taken a stranger's payment",
                          host->index);
     }

@@ -12,6 +12,7 @@
 #include "tl/actions.h"
 #include "tl/policy_yaml.h"
 #include "tl/settings.h"
+#include "tl/tiers.h"
 
 #include <stdarg.h>
 
@@ -173,6 +174,21 @@ static enum tl_status cases_move(struct policy_placement *p, struct tl_why *why)
     return tl_why_wrap(why, status, "cannot move the open debts of %s", p->next.name);
 }
 
+/* Whether a rule would offer debts to an agency of the policy's own list, on that agency's terms.
+ */
+static bool uses_its_list(const struct tl_policy *policy)
+{
+    for (const struct tl_rule *rule = policy->rule; rule < policy->rule + policy->rule_count;
+         rule++) {
+        const struct tl_tier *tier = tl_rule_tier(policy, rule);
+
+        if (rule->action == TL_ACTION_OFFER_PLACEMENT && tier->agency_count == 0 &&
+            tier->commission == 0)
+            return true;
+    }
+    return false;
+}
+
 /* TL_ERR_USAGE: this policy cannot be changed so. */
 static enum tl_status next_make(struct policy_placement *p, const char *name, struct tl_why *why)
 {
@@ -182,6 +198,9 @@ static enum tl_status next_make(struct policy_placement *p, const char *name, st
     p->next = p->now;
     if (status == TL_OK && !tl_policy_places(&p->next) && strchr(name, ':') == NULL)
         status = offers_add(&p->next, why);
+    if (status == TL_OK && tl_policy_places(&p->next) && !uses_its_list(&p->next))
+        status = tl_why_set(why, TL_ERR_USAGE,
+                            "its rules name their own agencies or commissions, so change its file");
     if (status == TL_OK && tl_policy_places(&p->next) && asked->agency != NULL)
         status =
             tl_schedule_agency_put(&p->next, asked->agency, asked->commission, asked->share, why);
