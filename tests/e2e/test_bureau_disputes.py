@@ -1,7 +1,9 @@
 """A bureau's dispute carries the consumer's papers, is answered by its furnisher alone, and keeps what it deleted away."""
+import base64
 import json
 import pathlib
 import re
+import subprocess
 from typing import Any
 
 from consortium import Consortium, expect, wait_until
@@ -144,6 +146,40 @@ def later_files(office: Office, march: pathlib.Path, asked: dict[str, int]) -> N
     same(acdv(office.bureau, "show", str(asked["GONE"]))["certified_on"], "2026-04-26", "the certification at the bureau")
 
 
+def proof(office: Office, node: Any, tradeline: str, *more: str) -> str:
+    """A tradeline's page, which the second verifier accepts."""
+    page = office.base / f"proof-{len(list(office.base.glob('proof-*')))}.html"
+    node.run("metro2", "proof", tradeline, *more, out=page)
+    checked = subprocess.run([pathlib.Path(node.tally).with_name("tally-verify"), "dossier", page, "--genesis", node.genesis],
+                             capture_output=True, text=True, check=False)
+    expect(checked.returncode == 0 and "claim        tradeline" in checked.stdout, f"tally-verify says: {checked.stderr}")
+    return page.read_text()
+
+
+def records_on(page: str) -> list[str]:
+    return [base64.b64decode(one)[32:].decode() for one in re.findall(r'x-metro2;base64,([^"]*)', page)]
+
+
+def proofs(office: Office, second: Any, march: pathlib.Path) -> None:
+    """Each side can prove a tradeline to the consumer, and no other member can."""
+    page = proof(office, office.bureau, "FIXED")
+    same(records_on(page)[0], next(line for line in march.read_text().splitlines(keepends=True) if line[42:72].strip() == "FIXED"),
+         "the record of March")
+    same((page.count("<p>Allowed."), len(records_on(page))), (3, 3), "the reports that were allowed, and their records")
+    for words in ("control 123456789", "outcome modified", "corrected 50.00", "has told the consumer", "Opened on: 11052024"):
+        expect(words in page, f"the proof lacks '{words}'")
+    same(records_on(proof(office, office.owner, "FIXED", "--bureau", "bureau")), records_on(page), "the furnisher's records")
+    same(records_on(proof(office, office.bureau, "FIXED", "--without-records")), [], "the records that were left out")
+    expect("control" not in proof(office, second, "FIXED"), "a bureau sees another's dispute")
+    expect("control E-1" in proof(office, office.owner, "OUTSIDE", "--bureau", "outside"), "the dispute from outside is missing")
+    placed = proof(office, office.agency, "R-PLACED", "--bureau", "bureau")
+    expect("outcome delete" in placed and "recall" not in placed and "custody" not in placed, "the former agency's proof is wrong")
+    out = office.base / "refused.html"
+    ends(office.owner.run("metro2", "proof", "FIXED", out=out, check=False), 2, "name one of: bureau, second")
+    ends(second.run("metro2", "proof", "FIXED", bureau="bureau", out=out, check=False), 7, "only a tradeline's furnisher")
+    expect(not out.exists(), "a refused proof left a file")
+
+
 def figures_and_erasure(office: Office, fixed: int) -> None:
     for node, wanted in ((office.owner, [7, 1, 1, 3, 1, 1]), (office.bureau, [5, 0, 1, 2, 1, 1])):
         rows = node.ask("report", "disputes", since="2026-03-01")
@@ -167,4 +203,6 @@ def bureau_disputes(build: str, _rng: object) -> None:
         fixed = papers(office, consortium["second"])
         asked = answers(office, consortium["second"], fixed)
         later_files(office, march, asked)
+        proofs(office, consortium["second"], march)
         figures_and_erasure(office, fixed)
+        same(records_on(proof(office, office.bureau, "FIXED")), [], "the records of an erased person")

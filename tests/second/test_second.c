@@ -945,24 +945,24 @@ static void days_pass(int32_t days)
 /* It allows reports from 30 days after the due date, and gives a furnisher 30 days to answer. */
 static void publish_reporting_policy(void)
 {
-    static const uint8_t others[] = {TL_LAW_FC_01, TL_LAW_FC_03, TL_LAW_FC_04, TL_LAW_FC_05,
-                                     TL_LAW_FC_06, TL_LAW_FC_07, TL_LAW_FC_08, TL_LAW_FC_13,
-                                     TL_LAW_FC_14, TL_LAW_FC_15, TL_LAW_US_03};
     static struct tl_policy policy;
     static uint8_t bytes[TL_POLICY_BYTES_MAX];
     struct tl_buf out = tl_buf(bytes, sizeof bytes);
 
     tl_policy_init(&policy);
-    strcpy(policy.name, "reports");  /* discouraged: a constant that fits */
-    strcpy(policy.title, "reports"); /* discouraged: a constant that fits */
-    policy.law[0] = (struct tl_law_row){TL_LAW_JU_01, "US", 0, TL_DATE_NONE, "the test", {0}};
-    policy.law[1] = (struct tl_law_row){TL_LAW_FC_09, "US", 0, TL_DATE_NONE, "the test", {30, 15}};
-    policy.law[2] =
-        (struct tl_law_row){TL_LAW_FC_10, "US", 0, TL_DATE_NONE, "the test", {30, 180, 7}};
-    policy.law_count = 3;
-    for (size_t i = 0; i < TL_COUNT(others); i++) /* a rule without a row denies */
-        policy.law[policy.law_count++] =
-            (struct tl_law_row){others[i], "US", 0, TL_DATE_NONE, "the test", {0}};
+    strcpy(policy.name, "reports");                       /* discouraged: a constant that fits */
+    strcpy(policy.title, "reports");                      /* discouraged: a constant that fits */
+    for (uint8_t rule = 0; rule < TL_LAW_COUNT; rule++) { /* a rule without a row denies */
+        struct tl_law_row row = {rule, "US", 0, TL_DATE_NONE, "for the test", {0}};
+
+        if (rule == TL_LAW_FC_09)
+            row.number[0] = 30; /* days */
+        if (rule == TL_LAW_FC_10)
+            row.number[2] = 7; /* years */
+        if ((rule >= TL_LAW_FC_01 && rule <= TL_LAW_FC_15) || rule == TL_LAW_US_03 ||
+            rule == TL_LAW_JU_01)
+            policy.law[policy.law_count++] = row;
+    }
     policy.rule_count = 1;
     tl_rule_init(&policy.rule[0], TL_ACTION_FURNISH_ELIGIBLE);
     strcpy(policy.rule[0].id, "report");             /* discouraged: a constant that fits */
