@@ -35,3 +35,16 @@ set_tests_properties(cli_demo cli_remote cli_suggest_import PROPERTIES TIMEOUT 9
 file(GLOB law_tables CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/examples/law/*.yaml)
 add_test(NAME law_tables_are_sound COMMAND tally law check ${law_tables})
 set_tests_properties(law_tables_are_sound PROPERTIES LABELS "cli;docs")
+
+# Each shipped policy meets its scenarios, which are in a folder of its name.  The guide's policy lies beside its own.
+set(examples ${CMAKE_SOURCE_DIR}/docs/examples)
+file(GLOB policies CONFIGURE_DEPENDS ${examples}/policies/*.yaml ${examples}/scenarios/*.yaml)
+foreach(policy IN LISTS policies)
+    cmake_path(GET policy STEM name)
+    file(GLOB scenarios CONFIGURE_DEPENDS ${examples}/scenarios/${name}/*.scenario)
+    if(NOT scenarios)
+        message(FATAL_ERROR "${policy} needs scenarios in docs/examples/scenarios/${name}")
+    endif()
+    add_test(NAME scenarios_of_${name} COMMAND tally policy try ${policy} ${scenarios})
+    set_tests_properties(scenarios_of_${name} PROPERTIES LABELS "cli;docs" ENVIRONMENT TALLY_CONTEXT=)
+endforeach()

@@ -175,6 +175,8 @@ def schedule(acme, manager):
         expect(rows[step] == [f"Day {was}", f"Day {now} {was - now} days earlier", str(sum(was - 28 <= late < was for late in LATE)),
                               f"{soon} {at_once} of them at once" if at_once else str(soon)], f"{step}: {rows[step]}")
     expect(rows["Third reminder"][2:] == ["0", "7"], f"it comes 10 days after a second reminder on day 15: {rows}")
+    tried = [(row[0], row[2]) for row in effect.rows("Day by day") if row[0].startswith("Step due")]
+    expect(tried[1:5] == [("Step due: reminder", day) for day in ("3", "10", "20")] + [("Step due: demand letter", "30")], tried)
     expect("Removed" in rows["Call"][1] and "Added" in rows["Third reminder"][1], rows)
     said = outcome(effect, "Save this schedule")
     expect(f"{len(LATE)} open debts now follow it" in said and "Done" in said, said)

@@ -84,6 +84,15 @@ def schedules(k):
         sign_in(server, "admin").get("/settings/schedule?policy=invoices").has("47 days after", "Preview the effect")
 
 
+def proposal(k):
+    """A member sees what a proposed policy does before it approves it."""
+    k["acme"].run("policy", "propose", written(k["acme"], "p.yaml", SCHEDULE.format(52).replace("invoices", "shared")))
+    k.level("acme", "bolt")
+    with Server(k["bolt"]) as server:
+        page = sign_in(server, "admin").get("/approvals").follow("See what it does").has("What shared, version 1, does")
+        same([row[2] for row in page.rows("Day by day") if "demand letter" in row[0]], ["52"], "the day of the demand")
+
+
 def publishers(build, _):
     with Agencies(build, day(-100), MEMBERS, seats=1) as k:
         k.start()
@@ -91,3 +100,4 @@ def publishers(build, _):
         reports(k)
         what_if(k)
         schedules(k)
+        proposal(k)

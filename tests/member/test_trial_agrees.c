@@ -214,7 +214,10 @@ static void consortium_start(bool accepting)
     const char *change;
 
     member_start((struct member_plan){.roles = "creditor", .with_two_agencies = true});
-    change = text(tally("law adopt US-TX US-OH --accept-unreviewed"), "change");
+    change = text(tally("law adopt TX --accept-unreviewed"), "change");
+    for (size_t i = 1; i < MEMBERS; i++)
+        tally("law approve %s --key %s --to " MEMBER, change, key_of(i));
+    change = text(tally("law adopt OH --accept-unreviewed"), "change");
     for (size_t i = 1; i < MEMBERS; i++) {
         const char *as = format("--key %s --to " MEMBER, key_of(i));
 

@@ -108,6 +108,25 @@ static void prepare_agencies(struct founding *f)
     }
 }
 
+/* An import records the time zone of the address, and the kind of debt. */
+static enum tl_status describe_consumer(struct tl_rehearsal *r)
+{
+    const uint16_t minutes = (uint16_t)tl_rehearsal_zone_min(r);
+    const uint8_t zone[2] = {(uint8_t)(minutes >> 8u), (uint8_t)minutes};
+    struct tl_body_debt_facts facts = tl_debt_facts_blank();
+    const enum tl_status status = tl_rehearsal_write(
+        r, TL_REHEARSED_SETUP, 0, (struct tl_entry){.type = TL_ENTRY_ZONES_FOUND},
+        &(struct tl_body_zones_found){.zones = tl_bytes(zone, sizeof zone)});
+
+    if (status != TL_OK || r->scenario->kind == TL_DEBT_KIND_UNKNOWN ||
+        !tl_rules_have_debt_facts(r->scenario->rules))
+        return status;
+    facts.kind = r->scenario->kind;
+    facts.kind_by = TL_GIVEN_BY_ROW;
+    return tl_rehearsal_write(r, TL_REHEARSED_SETUP, 0,
+                              (struct tl_entry){.type = TL_ENTRY_DEBT_FACTS}, &facts);
+}
+
 static enum tl_status open_debt(struct tl_rehearsal *r)
 {
     const struct tl_scenario *s = r->scenario;
@@ -118,17 +137,10 @@ static enum tl_status open_debt(struct tl_rehearsal *r)
                                                 .opened_on = tl_earlier(s->opened_on, s->due_on),
                                                 .due_on = s->due_on,
                                                 .principal_minor = s->amount_minor};
-    struct tl_body_debt_facts facts = tl_debt_facts_blank();
     const enum tl_status status = tl_rehearsal_write(
         r, TL_REHEARSED_SETUP, 0, (struct tl_entry){.type = TL_ENTRY_AGREEMENT}, &agreement);
 
-    if (status != TL_OK || s->debt_class != TL_DEBT_CONSUMER || s->kind == TL_DEBT_KIND_UNKNOWN ||
-        !tl_rules_have_debt_facts(s->rules))
-        return status;
-    facts.kind = s->kind;
-    facts.kind_by = TL_GIVEN_BY_ROW;
-    return tl_rehearsal_write(r, TL_REHEARSED_SETUP, 0,
-                              (struct tl_entry){.type = TL_ENTRY_DEBT_FACTS}, &facts);
+    return status == TL_OK && s->debt_class == TL_DEBT_CONSUMER ? describe_consumer(r) : status;
 }
 
 enum tl_status tl_rehearsal_begin(struct tl_rehearsal *r, struct tl_why *why)

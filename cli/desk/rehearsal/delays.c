@@ -1,6 +1,7 @@
 /* Says why a rule acted after its day, or never.  It only reads the case, and decides nothing. */
 #include "rehearsal.h"
 
+#include "base/draft.h"
 #include "base/mem.h"
 #include "show/next_words.h"
 #include "show/plain.h"
@@ -98,22 +99,18 @@ static void forget(char **text)
     *text = NULL;
 }
 
-/* Takes a reason, and adds it unless it is known. */
+/* Takes the day's reason, which may be NULL, and adds it unless it is known. */
 static void held_add(struct tl_rehearsed_rule *note, char *reason)
 {
-    char *both;
+    struct tl_draft all = {0};
 
-    if (note->held == NULL || note->held[0] == '\0') {
-        forget(&note->held);
-        note->held = reason != NULL ? reason : tl_text_copy("");
-        return;
-    }
-    if (reason != NULL && strstr(note->held, reason) == NULL &&
-        strlen(note->held) < HELD_BYTES_MAX) {
-        both = tl_text_print("%s; then %s", note->held, reason);
-        forget(&note->held);
-        note->held = both;
-    }
+    tl_draft_join(&all, "", note->held);
+    if (reason != NULL && all.len < HELD_BYTES_MAX &&
+        (note->held == NULL || strstr(note->held, reason) == NULL))
+        tl_draft_join(&all, "; then ", reason);
+    note->spaced = reason == NULL;
+    forget(&note->held);
+    note->held = tl_draft_take(&all);
     tl_mem_free(reason);
 }
 
@@ -157,9 +154,11 @@ void tl_rehearsal_watch(struct tl_rehearsal *r)
 }
 
 /* A step with no obstacle of its own is late because the steps keep their distance. */
-static const char *held_words(const struct tl_rehearsed_rule *note)
+static char *held_words(const struct tl_rehearsed_rule *note)
 {
-    return note->held[0] != '\0' ? note->held : "its distance from the step before";
+    return tl_text_print("%s%s%s", note->held,
+                         note->spaced && note->held[0] != '\0' ? "; then " : "",
+                         note->spaced ? "its distance from the step before" : "");
 }
 
 void tl_rehearsal_explain(struct tl_rehearsal *r, struct tl_rehearsed *step)
@@ -173,7 +172,7 @@ void tl_rehearsal_explain(struct tl_rehearsal *r, struct tl_rehearsed *step)
     note = &r->rule[rule - r->policy->rule];
     use = use_of(&r->c, (uint32_t)(rule - r->policy->rule));
     if (note->held != NULL && use.anchor == note->anchor)
-        step->held = tl_text_copy(held_words(note));
+        step->held = held_words(note);
     forget(&note->held);
 }
 
@@ -186,7 +185,7 @@ char *tl_rehearsal_idle(const struct tl_rehearsal *r, uint32_t index)
     if (rule->trigger == TL_TRIGGER_ASKED || use_of(&r->c, index).fires > 0)
         return NULL;
     if (note->held != NULL)
-        return tl_text_print("held: %s", held_words(note));
+        return held_words(note);
     if (note->unmet != NULL)
         return tl_text_copy(note->unmet);
     if (rule->trigger == TL_TRIGGER_FACTS) {
@@ -196,5 +195,5 @@ char *tl_rehearsal_idle(const struct tl_rehearsal *r, uint32_t index)
     if (note->anchor == 0)
         return tl_text_print("the debt had no %s", tl_name_of(&tl_feature_names, rule->anchor));
     return tl_text_copy(tl_case_ended(&r->c) ? "the debt ended before its day"
-                                             : "its day had not come");
+                                             : "its day never came");
 }

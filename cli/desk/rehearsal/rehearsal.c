@@ -102,12 +102,15 @@ static enum tl_status catch_up(struct tl_rehearsal *r, size_t first)
 
 /* ---- entries ---- */
 
-/* Afternoon in the United States, and noon elsewhere. */
+/* The zone changes no day, so Central time stands for all of the United States. */
+int16_t tl_rehearsal_zone_min(const struct tl_rehearsal *r)
+{
+    return tl_law_lies_in(tl_bytes_str(r->scenario->place), "US") ? -6 * 60 : 0;
+}
+
 int64_t tl_rehearsal_time_s(const struct tl_rehearsal *r)
 {
-    const int64_t hour = tl_law_lies_in(tl_bytes_str(r->scenario->place), "US") ? 20 : 12;
-
-    return (int64_t)r->today * TL_DAY_S + hour * 3600;
+    return (int64_t)r->today * TL_DAY_S + (int64_t)(14 * 60 - tl_rehearsal_zone_min(r)) * 60;
 }
 
 enum tl_status tl_rehearsal_write(struct tl_rehearsal *r, enum tl_rehearsed_by by, uint32_t member,

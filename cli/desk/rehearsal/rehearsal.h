@@ -51,6 +51,7 @@ struct tl_rehearsed_task {
 struct tl_rehearsed_rule {
     int32_t anchor;
     char *held;  /* since its day came, reason after reason; or NULL */
+    bool spaced; /* yesterday it had no reason of its own */
     char *unmet; /* the condition that was false on its day; or NULL */
 };
 
@@ -90,7 +91,8 @@ TL_MUST_USE enum tl_status tl_rehearsal_write(struct tl_rehearsal *r, enum tl_re
 struct tl_rehearsed *tl_rehearsal_note(struct tl_rehearsal *r, enum tl_rehearsed_by by, int32_t on);
 /* The policy's rule of that id, or NULL. */
 const struct tl_rule *tl_rehearsal_rule(const struct tl_rehearsal *r, const char *id);
-/* An hour at which the debtor may be called today. */
+/* The debtor's clock in minutes east of UTC, and a time at which calls are allowed there today. */
+int16_t tl_rehearsal_zone_min(const struct tl_rehearsal *r);
 int64_t tl_rehearsal_time_s(const struct tl_rehearsal *r);
 
 /* consortium.c: publishes the policy, prepares the members, and opens the debt. */
