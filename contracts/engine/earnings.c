@@ -22,11 +22,6 @@ static bool is_payment(uint16_t type)
     return type == TL_ENTRY_PAYMENT || type == TL_ENTRY_PAYMENT_SHARE;
 }
 
-static bool changes_debt(uint16_t type)
-{
-    return type == TL_ENTRY_CHARGE || type == TL_ENTRY_ADJUSTMENT || type == TL_ENTRY_LISTED;
-}
-
 /* Whatever its own date, it changes what followed an earlier entry. */
 static bool takes_back(uint16_t type)
 {
@@ -35,7 +30,8 @@ static bool takes_back(uint16_t type)
 
 static bool is_money(uint16_t type)
 {
-    return is_payment(type) || changes_debt(type) || type == TL_ENTRY_PAYMENT_REVERSAL ||
+    return is_payment(type) || type == TL_ENTRY_CHARGE || type == TL_ENTRY_ADJUSTMENT ||
+           type == TL_ENTRY_LISTED || type == TL_ENTRY_PAYMENT_REVERSAL ||
            type == TL_ENTRY_REFUND_PAID;
 }
 
@@ -92,38 +88,83 @@ static void last_days_note(const struct run *r, struct work *w, const struct tl_
 
 /* ---- the order of the rerun ---------------------------------------------- */
 
+/* On one day, whatever changes the debt comes before the payments.  A list goes last on a day on
+ * which money went back, because the payments alone would not explain it.  An entry that is no
+ * money stays before or after that day's payments. */
+enum rank { RANK_FIRST, RANK_CHANGE, RANK_LIST, RANK_PAYMENT, RANK_BACK, RANK_LAST };
+
+struct place {
+    int32_t on;
+    enum rank rank;
+    struct tl_bytes money; /* the body of such an entry */
+};
+
+static bool goes_back(uint16_t type)
+{
+    return type == TL_ENTRY_PAYMENT_REVERSAL || type == TL_ENTRY_REFUND_PAID;
+}
+
+static bool goes_back_on(const struct timeline *t, int32_t on)
+{
+    struct told told;
+
+    for (uint32_t i = 0; i < t->count; i++) {
+        tl_timeline_read(&t->row[i], &told);
+        if (goes_back(told.e.type) && told.e.value_date == on)
+            return true;
+    }
+    return false;
+}
+
+/* `paid_on`: the day of the last payment before the row. */
+static struct place place_of(const struct timeline *t, const struct tl_timeline_row *row,
+                             int32_t paid_on)
+{
+    struct told told;
+    enum rank rank = RANK_CHANGE;
+
+    tl_timeline_read(row, &told);
+    if (!is_money(told.e.type))
+        return (struct place){row->on, row->on == paid_on ? RANK_LAST : RANK_FIRST, TL_BYTES_NONE};
+    if (is_payment(told.e.type))
+        rank = RANK_PAYMENT;
+    else if (goes_back(told.e.type))
+        rank = RANK_BACK;
+    else if (told.e.type == TL_ENTRY_LISTED)
+        rank = goes_back_on(t, told.e.value_date) ? RANK_LAST : RANK_LIST;
+    return (struct place){told.e.value_date, rank, told.e.body};
+}
+
+/* Of two lists of one day the later one counts, so they keep their order. */
+static bool comes_after(const struct place *a, const struct place *b)
+{
+    if (a->on != b->on)
+        return a->on > b->on;
+    if (a->rank != b->rank)
+        return a->rank > b->rank;
+    return (a->rank == RANK_PAYMENT || a->rank == RANK_BACK) &&
+           tl_bytes_cmp(a->money, b->money) > 0;
+}
+
 /* A timeline keeps most entries of one day as they were entered, and counts those that are dated
- * ahead from the open day.  Neither may decide a commission.  So money goes by its date, and on one
- * day whatever changes the debt comes first, then payments, then money that goes back.  Any other
- * entry stays before or after that day's payments. */
+ * ahead from the open day.  Neither may decide a commission. */
 static void rows_sort(const struct run *r, struct timeline *t)
 {
-    enum { BEFORE, PAYMENT, AFTER, RANKS };
-    int64_t place[TL_TIMELINE_ROWS_MAX];
+    struct place place[TL_TIMELINE_ROWS_MAX];
     int32_t paid_on = TL_DATE_NONE;
 
     for (uint32_t i = 0; i < t->count; i++) {
         struct tl_timeline_row row = t->row[i];
-        struct told told;
+        const struct place own = place_of(t, &row, paid_on);
         uint32_t at = i;
-        int32_t on;
-        int64_t key;
 
-        tl_timeline_read(&row, &told);
-        on = is_money(told.e.type) ? told.e.value_date : row.on;
-        key = (int64_t)on * RANKS;
-        if (is_payment(told.e.type)) {
-            key += PAYMENT;
-            paid_on = on;
-        } else if (!changes_debt(told.e.type) && (is_money(told.e.type) || on == paid_on)) {
-            key += AFTER;
-        }
-        row.on = sooner(on, r->clock.closed_on + 1);
-        for (; at > 0 && place[at - 1u] > key; at--) {
+        paid_on = own.rank == RANK_PAYMENT ? own.on : paid_on;
+        row.on = sooner(own.on, r->clock.closed_on + 1);
+        for (; at > 0 && comes_after(&place[at - 1u], &own); at--) {
             place[at] = place[at - 1u];
             t->row[at] = t->row[at - 1u];
         }
-        place[at] = key;
+        place[at] = own;
         t->row[at] = row;
     }
 }
@@ -131,20 +172,22 @@ static void rows_sort(const struct run *r, struct timeline *t)
 /* ---- what each payment has paid ------------------------------------------ */
 
 /* Leaves in `over` what each payment was too much, and 0 for other rows.  When a payment comes
- * back, the excess of those that stand pays in its place, the oldest first. */
+ * back, the excess of those that stand pays in its place, the oldest first.  So it does when a
+ * payment explains what a list had taken off. */
 static void excess_follow(const struct timeline *t, int64_t over[TL_TIMELINE_ROWS_MAX])
 {
     for (uint32_t i = 0; i < t->count; i++) {
         int64_t freed = -over[i];
         struct told told;
-        uint32_t returned;
+        uint32_t returned = i;
 
         tl_timeline_read(&t->row[i], &told);
         if (!is_payment(told.e.type) || over[i] < 0)
             over[i] = 0;
-        if (told.e.type != TL_ENTRY_PAYMENT_REVERSAL)
+        if (told.e.type == TL_ENTRY_PAYMENT_REVERSAL)
+            returned = tl_timeline_payment(t, told.b.reversal.payment);
+        else if (!is_payment(told.e.type))
             continue;
-        returned = tl_timeline_payment(t, told.b.reversal.payment);
         if (returned < i) {
             freed -= over[returned];
             over[returned] = 0;

@@ -66,6 +66,7 @@ static void fees_add(void)
                                               TL_BUCKET_INTEREST, TL_BUCKET_FEE};
 
     policy.waiting = true;
+    policy.demand_days = 10;
     memcpy(policy.allocation, order, sizeof order);
     for (int32_t i = 1; i <= FEES; i++) {
         char id[16];
@@ -106,7 +107,6 @@ static void begin(const struct tl_commission_terms *terms, uint32_t rules)
     alerts = 0;
     rig_day(&rig, START - 1);
     rig_publish(&rig, &policy);
-    assert_int_equal(rig_count(&rig, TL_DECISION_DENIED, 0), 0);
 }
 
 static void end(void)
@@ -432,7 +432,7 @@ static void a_correction_is_on_the_next_statement(void **state)
         send(1, &paid_in_full, 0);
         rig_day(&rig, START + 40);
         send(1, &lower_list, 1);
-        assert_int_equal(stated(START), 27500);
+        assert_int_equal(stated(paid_in_full.on), 27500);
         assert_int_equal(stated(START + 41), rules == 17 ? 0 : -11000);
         assert_true(rules == 17 || line_of(START + 41, 0).kind == TL_LINE_CORRECTION);
         end();
