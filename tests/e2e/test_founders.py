@@ -65,7 +65,7 @@ class Founders:
     def listed(self, number, due_on, policy):
         (self.base / "list.csv").write_text(f"{LIST}{number},C{number},Alder Cafe,7 Mill Road,Austin,TX,78701,{due_on},{due_on},900.00\n")
         self.must("bank", "reconcile", "list.csv", "--yes", "--source", policy, "--policy", policy, "--class", "commercial",
-                  "--currency", "USD", "--jurisdiction", "US")
+                  "--currency", "USD", "--jurisdiction", "US", "--as-of", str(self.today))
 
     def publish(self, name, more=""):
         (self.base / "policy.yaml").write_text(POLICY.format(name=name, more=more))
@@ -124,12 +124,12 @@ def waits_for_the_books(f):
     due_on = f.today
     f.listed("W1", due_on, "careful")
     f.kill("bureau")
-    for day in range(16, 70, 13):  # a node doubts a clock that jumps over two weeks
+    for day in range(16, 82, 13):  # a node doubts a clock that jumps over two weeks
         f.go(day)
         f.closed()
     same(f.holder("W1"), "bank", "the holder while the books are silent")
     f.listed("W1", due_on, "careful")
-    f.go(69)
+    f.go(82)
     f.closed()
     same(f.holder("W1"), "north", "the holder once the books have shown the debt open")
 
@@ -137,7 +137,7 @@ def waits_for_the_books(f):
 def warns(f):
     expect("days are not closing" not in f.must("bank", "status").stdout, "a warning although days close")
     f.kill("south")
-    f.go(70)
+    f.go(83)
     problems = f.ask("bank", "status")["contract_problems"]
     expect("days are not closing" in problems[0]["text"] and "quorum" in problems[0]["text"], f"no warning: {problems}")
 
