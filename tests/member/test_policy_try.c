@@ -194,7 +194,8 @@ static void acts_that_the_rows_deny_are_found_and_shown_in_the_status(void **sta
     member_start((struct member_plan){.with_agency = true});
     same(faults_of(0, cards), "");
     same(faults_of(8, replace(cards, "us-consumer", "us-commercial")),
-         "act_always_denied place true; act_always_denied furnish true");
+         "act_always_denied letter true; act_always_denied place true; act_always_denied furnish true");
+    has(output(), "no row of RF-21");
     same(faults_of(8, replace(cards, "us-consumer", "[us-consumer, {rule: FC-13, area: US, from: 1970-01-01}]")),
          "act_always_denied furnish true");
     has(output(), "nobody reviewed the row of FC-13");
@@ -225,17 +226,16 @@ static void an_agency_must_be_a_member(void **state)
 
 static void a_policy_is_tried_from_the_ledger_before_it_is_approved(void **state)
 {
+    const char *cards = replace(replace(read_file(CARDS), "north", "agency"), "south", "agency");
     const char *change;
 
     (void)state;
-    member_start((struct member_plan){.with_agency = true});
-    tally("policy publish " CARDS);
-    change =
-        text(tally("policy propose %s",
-                   write_file("p.yaml", replace(replace(read_file(CARDS), "days: 60", "days: 45"),
-                                                "version: 1", "version: 2"))),
-             "change");
-    write_file("s", "day 45: expect placement north");
+    member_start((struct member_plan){.policy = cards, .with_agency = true});
+    write_file("p.yaml",
+               replace(replace(cards, "days: 60", "days: 45"), "version: 1", "version: 2"));
+    change = text(tally("policy propose p.yaml"), "change");
+    has(said(), "the rule 'second-tier' can never fire");
+    write_file("s", "day 45: expect placement agency");
     same(fields(tally("policy try %s s", change), "version passed"), "2 true");
     same(fields(tally_exits(8, "policy try cards s"), "version passed"), "1 false");
     has(text(tally_exits(3, "policy try card"), "error.text"), "no policy 'card'");

@@ -216,12 +216,12 @@ static void consortium_start(bool accepting)
     member_start((struct member_plan){.roles = "creditor", .with_two_agencies = true});
     change = text(tally("law adopt TX --accept-unreviewed"), "change");
     for (size_t i = 1; i < MEMBERS; i++)
-        tally("law approve %s --key %s --to " MEMBER, change, key_of(i));
+        tally_prints(0, "law approve %s --key %s --to " MEMBER, change, key_of(i));
     change = text(tally("law adopt OH --accept-unreviewed"), "change");
     for (size_t i = 1; i < MEMBERS; i++) {
         const char *as = format("--key %s --to " MEMBER, key_of(i));
 
-        tally("law approve %s %s", change, as);
+        tally_prints(0, "law approve %s %s", change, as);
         tally("submit LICENCE --date %s --set member=%s --set area=US-TX --set from_on=%s %s",
               today(), members[i], today(), as);
         if (accepting)

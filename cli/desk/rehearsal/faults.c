@@ -54,8 +54,7 @@ static void find_strangers(struct tl_fault_search *search, const struct tl_epoch
 
         if (lack != NULL)
             tl_fault_add(search, TL_FAULT_AGENCY, true, agency[i],
-                         "the agency '%s' %s, so it gets no debts; see 'tally members' for the ids",
-                         agency[i], lack);
+                         "the agency '%s' %s; see 'tally members' for the ids", agency[i], lack);
     }
 }
 
