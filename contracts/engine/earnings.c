@@ -327,9 +327,10 @@ static bool reaches_base(const struct timeline *t, const struct tl_entry *e, con
     return e->value_date < t->base.from_on;
 }
 
-/* False: some payment may earn too much or too little. */
+/* The last entry in that order needs no rerun, unless the debt is overpaid: the case may have put
+ * the excess on another payment.  False: some payment may earn too much or too little. */
 static bool earnings_follow(struct run *r, struct work *w, const struct tl_entry *e,
-                            const union tl_body *b)
+                            const union tl_body *b, bool overpaid)
 {
     struct timeline t;
     bool is_late;
@@ -339,8 +340,8 @@ static bool earnings_follow(struct run *r, struct work *w, const struct tl_entry
     if (!has_payments(&t))
         return !reaches_base(&t, e, b);
     rows_sort(r, &t);
-    is_late =
-        takes_back(e->type) || ends_custody(e->type) || t.row[t.count - 1u].leaf != r->entry_leaf;
+    is_late = overpaid || takes_back(e->type) || ends_custody(e->type) ||
+              t.row[t.count - 1u].leaf != r->entry_leaf;
     return (!is_late || commission_correct(r, w, &t)) && !reaches_base(&t, e, b);
 }
 
@@ -364,6 +365,7 @@ void tl_earnings_end(struct run *r, struct work *w, const struct tl_entry *e,
     last_days_note(r, w, e, before);
     if (r->rerun || r->status != TL_OK || !tl_entry_weighs(e->type) || tl_case_sold(r, w))
         return;
-    if (!earnings_follow(r, w, e, b) && changes_excess(w, e, before))
+    if (!earnings_follow(r, w, e, b, before->surplus_minor + surplus_of(&w->c) != 0) &&
+        changes_excess(w, e, before))
         tl_finding(r, w, TL_DECISION_ALERT, e->type, UNCHECKED);
 }

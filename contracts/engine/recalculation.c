@@ -135,7 +135,7 @@ static bool place_find(const struct run *r, const struct work *w, const struct t
 /* Whether a fee's day can lie on or after `from_on`, and before `to_on`. */
 static bool fee_falls_between(const struct work *w, int32_t from_on, int32_t to_on)
 {
-    for (uint32_t i = 0; i < w->policy->rule_count && from_on < to_on; i++) {
+    for (uint32_t i = 0; i < w->policy->rule_count; i++) {
         const struct tl_rule *rule = &w->policy->rule[i];
         const int64_t on = (int64_t)w->c.due_on + rule->days;
 
@@ -166,7 +166,8 @@ static bool payment_was_used(const struct work *w, const struct timeline *t, uin
 
 /* An invoice under a waiting policy keeps its due date when a payment comes back, so the days of
  * its fees do not come again.  The return therefore stands right behind its payment, and a rerun
- * charges those fees as if nothing had been paid. */
+ * charges those fees as if nothing had been paid.  That also holds after an earlier fee, which
+ * other money may have paid meanwhile in place of the invoice. */
 static void return_place(struct run *r, const struct work *w, const struct tl_body_reversal *b,
                          struct recalculation *plan)
 {
@@ -179,12 +180,13 @@ static void return_place(struct run *r, const struct work *w, const struct tl_bo
         return;
     tl_payment_name(&name, b->payment);
     key = tl_key_payment(&w->c.id, &name);
-    if (tl_paid_load(r, &key, &paid) != TL_OK || !fee_falls_between(w, paid.paid_on, plan->row.on))
+    if (tl_paid_load(r, &key, &paid) != TL_OK || paid.paid_on >= plan->row.on ||
+        !fee_falls_between(w, TL_DATE_MIN, plan->row.on))
         return;
     at = tl_timeline_payment(&plan->t, b->payment);
     if (at < plan->t.count && !payment_was_used(w, &plan->t, at))
         plan->row.on = plan->t.row[at].on;
-    else if (!tl_deal_runs(&w->c))
+    else if (!tl_deal_runs(&w->c) && fee_falls_between(w, paid.paid_on, plan->row.on))
         plan->inexact = FEE_MISSED;
 }
 
