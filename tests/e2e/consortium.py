@@ -165,7 +165,7 @@ class Node:
                               env=self.consortium.environment, capture_output=True, text=True, check=False)
         recorded = done.returncode == 8 and words[0] == "submit"  # a fact that breaks a rule is on record all the same
         if check and done.returncode != 0 and not recorded:
-            raise Failure(f"tally {' '.join(words)} at {self.member} ended with {done.returncode}: "
+            raise Failure(f"tally {' '.join(map(str, words))} at {self.member} ended with {done.returncode}: "
                           f"{done.stderr.strip() or done.stdout.strip()}")
         return done
 

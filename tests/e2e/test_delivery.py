@@ -14,19 +14,18 @@ from one_member import ends
 
 MEMBERS = (("creditor", "creditor,servicer"), ("agency-a", "agency"), ("east", "bureau"), ("west", "bureau"))
 PROFILES = {"creditor": "creditor.yaml", "agency-a": "agency.yaml"}
+LAW = pathlib.Path(small.EXAMPLES, "policies/us-consumer-third-party.yaml").read_text().split("\nlaw:")[1]
 POLICY = """policy: cards
 version: 1
 title: Reported at once, and erased on request
 commissions:
   - {name: flat, remit: net, tail_days: 30, rate_bp: 2500}
 agencies: {agency-a: {weight: 1, commission: flat}}
-law:
-  - {rules: [JU-01], area: US, from: 2000-01-01, reviewed: a test}
-  - {rule: FC-09, area: US, from: 2000-01-01, reviewed: a test, days: 30, more_days: 15}
 rules:
-  - {id: furnish, citation: a test, stages: open, when: {since: due_on, days: 31}, do: furnish_eligible}
+  - {id: own, citation: a test, stages: [internal], when: {since: due_on, days: 70}, if: ["recalls = 0"], do: furnish_eligible}
+  - {id: placed, citation: a test, stages: [placed], when: {since: placed_on, days: 20}, do: furnish_eligible}
   - {id: erase, citation: a test, when: asked, do: permit_erasure}
-"""
+law:""" + LAW
 MAP = """format: 1
 name: debts
 case: {column: number, salt: s1}
@@ -45,7 +44,13 @@ events:
     - entry: TAKEN_OVER
       body: {owed_minor: {column: amount}, commenced_on: {column: due}, stage: internal}
 """
-PLACE = "    - entry: PLACEMENT_OFFER\n      body: {agency: agency-a}\n"
+FIRST_STEP = {"creditor": "    - {entry: NOTICE, body: {kind: negative, channel: letter}}\n",
+              "agency-a": "    - {entry: PLACEMENT_OFFER, body: {agency: agency-a}}\n"}
+LETTER = """events:
+  open:
+    - entry: VALIDATION_NOTICE
+      body: {channel: letter, itemised_on: {column: day}, itemised_minor: {column: amount}, now_minor: {column: amount}}
+"""
 # Types of records that a bureau may find under a case.
 REPORTING = {"FURNISHED", "FURNISH_CORRECT", "FURNISH_DELETE", "BUREAU_ACK", "BUREAU_REJECT", "ALERT", "VAULT_GRANTED"}
 COLLECTION = re.compile("PLACEMENT|NOTICE|CONTACT|PAYMENT|AGREEMENT|TAKEN_OVER|STAGE_CHANGED")
@@ -97,8 +102,14 @@ class Market:
                 writer = csv.DictWriter(out, person("C0").keys())
                 writer.writeheader()
                 writer.writerows(map(person, numbers))
-            mapping = self.write("import.yaml", MAP + (PLACE if furnisher == "agency-a" else ""))
+            mapping = self.write("import.yaml", MAP + FIRST_STEP[furnisher])
             self.creditor.run("import", self.base / "debts.csv", map=mapping, take_over=self.day)
+        self.all.agree()
+        letters = MAP.split("vault:")[0].replace('"{number}"', '"first {number}"') + LETTER
+        rows = "".join(f"{number},{self.day},{person(number)['amount']}\n" for number in self.numbers["agency-a"])
+        self.agency.run("import", self.write("letters.csv", "number,day,amount\n" + rows), map=self.write("letters.yaml", letters))
+        for number in self.numbers["agency-a"][-2:]:
+            wait_until(lambda n=number: self.agency.run("vault", "get", n, map=self.map, purpose="look", check=False).returncode == 0, 60, number)
 
     def close(self, month):
         self.month, self.day = f"2026-{month:02}", f"2026-{month + 1:02}-01"
@@ -132,9 +143,6 @@ def months_pass(m, months):
     """Each month somebody pays off, and the creditor recalls a debt.  The bureau east takes each file as it comes."""
     for month in range(1, months + 1):
         m.close(month)
-        if month == 1:
-            for number in m.numbers["agency-a"][-2:]:
-                wait_until(lambda n=number: m.agency.run("vault", "get", n, map=m.map, purpose="look", check=False).returncode == 0, 60, number)
         for node in (m.creditor, m.agency):
             m.sent[node.member, m.month], _ = m.export(node, f"{node.member}-{m.month}.txt", **m.last(node))
         m.all.agree()
@@ -190,11 +198,12 @@ def searches(m):
     expect(not found(east, name="Able", ssn="451010002") and not found(east, name="Nora O'Neil-García", born="1984-02-15"), "another person")
     ends(east.run("metro2", "search", name="Able", check=False), 2, "birth date")
     ends(east.run("metro2", "search", name="Able", ssn="1234", check=False), 2, "nine digits")
+    expect(not east.ask("metro2", "search", account="ACCT-C1", furnisher="agency-a"), "another furnisher's tradeline is found")
     line = east.ask("metro2", "tradeline", "ACCT-A1")
     fields = {row["field"]: row["value"] for row in line["fields"]}
     expect((fields["AccountType"], fields["OriginalCreditorName"], line["furnisher"]) == ("48", "EXAMPLE CREDITOR", "agency-a"), line)
     log = east.run("staff", "log", security=True).stdout
-    expect(log.count("tradelines_searched") == 7 and "tradeline_read" in log and not re.search("(?i)nora|0002|ACCT", log), log)
+    expect(log.count("tradelines_searched") == 8 and "tradeline_read" in log and not re.search("(?i)nora|0002|ACCT", log), log)
 
 
 def answers(m):
@@ -207,6 +216,8 @@ def answers(m):
     for node, wanted in ((m.agency, ("east", "E-7")), (m.creditor, ("west", "BAD-SSN"))):
         rows = node.ask("metro2", "rejections")
         expect([(row["bureau"], row["code"]) for row in rows] == [wanted], f"{node.member} has the rejections {rows}")
+    page = [row["state"] for row in m.west.ask("metro2", "tradelines", m.month, "creditor", first=0, limit=2)]
+    expect(page == ["rejected", "accepted"], f"west's first tradelines are {page}")
     figures = {row["furnisher"]: row for row in m.east.ask("metro2", "furnishers")}
     months = len(m.sent) // 2
     expect([(row["months"], row["on_time"], row["rejected"]) for row in map(figures.get, PROFILES)] == [(months, months, 0), (months, months, 1)], figures)
