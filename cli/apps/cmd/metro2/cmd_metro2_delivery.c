@@ -28,7 +28,9 @@ static enum tl_status run_receive(struct tl_call *call, struct tl_why *why)
                                          .folder = tl_opt_value(args, "into")};
     int64_t number = 0;
     const enum tl_status status =
-tl_opt_given(args, "number") ? tl_opt_between(args, "number", (struct tl_bounds){1, INT32_MAX}, 1, &number) : TL_OK;
+        tl_opt_given(args, "number")
+            ? tl_opt_between(args, "number", (struct tl_bounds){1, INT32_MAX}, 1, &number)
+            : TL_OK;
 
     if (status != TL_OK)
         return status;
