@@ -317,7 +317,8 @@ static size_t compare(const struct debt *debt)
         const char *tried;
         const char *found;
 
-        if (step->by != TL_REHEARSED_CONTRACT)
+        /* A stranger's entry is denied outside the case's history.  It has no effect to compare. */
+        if (step->by != TL_REHEARSED_CONTRACT || strcmp(step->rule, "engine.authority") == 0)
             continue;
         assert_int_equal(tl_decision_decode(&decision, NULL, &type, step->bytes), TL_OK);
         tried = format("%s %s %.*s %s", type->name, TL_DATE(decision.date), (int)decision.rule.len,

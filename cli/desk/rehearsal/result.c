@@ -163,6 +163,7 @@ void tl_rehearsal_rows(const struct tl_rehearsal *r, struct tl_json *part[TL_TRI
 {
     const struct tl_scenario *s = r->scenario;
     struct tl_json *expectations = tl_json_array();
+    const char *author = "";
     bool passed = true;
 
     part[TL_TRIAL_STEPS] = tl_json_array();
@@ -171,8 +172,10 @@ void tl_rehearsal_rows(const struct tl_rehearsal *r, struct tl_json *part[TL_TRI
 
         if (row != NULL)
             tl_json_add(part[TL_TRIAL_STEPS], row);
+        if (step->by == TL_REHEARSED_FACT)
+            author = r->member[step->member].id;
         if (tl_rehearsal_is_mishap(r, step)) {
-            TL_TEXT(found, "the contract denies this: %s", step->why);
+            TL_TEXT(found, "the contract denies this entry by %s: %s", author, step->why);
 
             tl_json_add(expectations, expectation_row(step->fact->line, step->fact->text, found));
         }
