@@ -257,7 +257,7 @@ static bool negative_untold(const struct ask *a)
         if (e->type == TL_ENTRY_FURNISHED || e->type == TL_ENTRY_FURNISH_CORRECT) {
             bool now = e->body.furnished.account_status > 13;
 
-            since = now && !bad ? e->on : since;
+            since = now && (!bad || e->unreported) ? e->on : since;
             bad = now;
         }
         told = told || (e->type == TL_ENTRY_NOTICE && e->body.notice.kind == TL_NOTICE_NEGATIVE);

@@ -18,9 +18,10 @@ struct naive_entry {
     uint32_t who;
     uint16_t type;
     int32_t on;
-    uint64_t item; /* what an ext_ref or a name is called here; 0: nothing */
-    bool billing;  /* it ends a billing error that was open */
-    int agency;    /* that had the case, or was offered it, when this came; -1: none */
+    uint64_t item;   /* what an ext_ref or a name is called here; 0: nothing */
+    bool billing;    /* it ends a billing error that was open */
+    bool unreported; /* nothing stood at the bureaus when this came */
+    int agency;      /* that had the case, or was offered it, when this came; -1: none */
     union tl_body body;
 };
 

@@ -598,6 +598,7 @@ static void happen(struct world *w, uint32_t no, struct naive_entry *e)
     e->billing = e->type == TL_ENTRY_DISPUTE_RESOLVED &&
                  tl_bytes_eq(e->body.resolution.dispute, tl_bytes_str("billing")) &&
                  has_billing_error(&c);
+    e->unreported = c.reporting != TL_REPORTING_FURNISHED;
     e->agency = c.placement == TL_PLACEMENT_NONE ? -1 : (int)c.agency;
     if (e->type == TL_ENTRY_PLACEMENT_OFFER)
         licensee = e->body.offer.agency.ptr[7] == 'a' ? NORTH : SOUTH;

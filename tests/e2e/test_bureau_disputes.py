@@ -51,7 +51,7 @@ def report(office: Office) -> pathlib.Path:
     office.agency.run("work", "done", office.write("letters.csv", office.agency.run("work", "--for", "letters", "--csv").stdout))
     office.close("2026-03-25")
     File(office, office.agency, "placed.txt", {"PLACED": "R-PLACED"}, record=True)
-    march = File(office, office.owner, "march.txt", numbers_of(OWN), only=OWN, record=True)
+    march = File(office, office.owner, "march.txt", numbers_of(OWN), record=True)
     office.all.agree()
     return pathlib.Path(march.path)
 
@@ -120,7 +120,7 @@ def later_files(office: Office, march: pathlib.Path, asked: dict[str, int]) -> N
     owner = office.owner
 
     def export(name: str, previous: pathlib.Path) -> File:
-        return File(office, owner, name, numbers_of(OWN), only=OWN, previous=previous, record=True)
+        return File(office, owner, name, numbers_of(OWN), previous=previous, record=True)
 
     File(office, office.agency, "deleted.txt", {"PLACED": "R-PLACED"}, record=True).has("R-PLACED", status="DA")
     office.close("2026-04-25")
