@@ -55,6 +55,7 @@ static enum tl_status refuse(struct asked *a, enum tl_status st, const char *rea
 static enum tl_status admit(struct tl_node *node, struct asked *a, struct tl_case_documents *d)
 {
     const enum tl_status st = tl_case_documents_load(node, &a->job.base.case_id, d);
+    const struct tl_hash wanted = a->document.commitment; /* the search overwrites a->document */
 
     if (st != TL_OK)
         return refuse(a, st, st == TL_ERR_NOT_FOUND ? "there is no such case" : tl_status_text(st));
@@ -67,7 +68,7 @@ static enum tl_status admit(struct tl_node *node, struct asked *a, struct tl_cas
                    ? TL_OK
                    : refuse(a, TL_ERR_DENIED, "this member has nothing to do with the case");
     if (a->shared)
-        return tl_documents_find(d->list, &a->document.commitment, &a->document) &&
+        return tl_documents_find(d->list, &wanted, &a->document) &&
                        tl_document_is_for(d, &a->document, node->self)
                    ? TL_OK
                    : refuse(a, TL_ERR_DENIED, "there is no such document for this member");

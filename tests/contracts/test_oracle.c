@@ -457,8 +457,8 @@ static uint16_t of_custody(struct world *w, uint32_t no, struct naive_entry *e)
         return TL_ENTRY_PLACEMENT_RECALL;
     case 1:
         e->body.furnished = (struct tl_body_furnished){
-            202401, ROLL(3) == 0 ? 11 : 71, tl_case_balance(&c), false, false,
-            ROLL(2) == 0 ? 0 : 1u << BUREAU};
+            202401, ROLL(3) == 0 ? 11 : 71,         tl_case_balance(&c), false,
+            false,  ROLL(2) == 0 ? 0 : 1u << BUREAU};
         return ROLL(2) == 0 ? TL_ENTRY_FURNISHED : TL_ENTRY_FURNISH_CORRECT;
     case 2:
         e->body.scra.result = ROLL(3) == 0 ? TL_SCRA_UNKNOWN : TL_SCRA_NOT_ON_DUTY;

@@ -1,6 +1,7 @@
 /* Lists and shows the disputes of bureaus, from the reporting database and the vault. */
 #include "metro2_disputes.h"
 
+#include "tl/document_box.h"
 #include "tl/law.h"
 #include "tl/outlook.h"
 #include "tl/tradeline.h"
@@ -341,10 +342,18 @@ static enum tl_status paper_get(struct tl_client *client, const struct tl_id *id
                                 struct tl_why *why)
 {
     struct tl_hash commitment;
+    struct tl_hash found;
+    enum tl_status status;
 
     if (!tl_unhex(commitment.b, sizeof commitment.b, hex))
         return tl_why_set(why, TL_ERR_CORRUPT, "the reporting database is damaged");
-    return tl_shared_document_get(client, id, &commitment, purpose, file, why);
+    status = tl_shared_document_get(client, id, &commitment, purpose, file, why);
+    if (status != TL_OK)
+        return status;
+    tl_document_commit(&found, &file->salt, file->content);
+    return tl_hash_eq(&found, &commitment)
+               ? TL_OK
+               : tl_why_set(why, TL_ERR_PROOF, "the node's file does not match its commitment");
 }
 
 enum tl_status tl_dispute_paper(struct tl_client *client, const struct tl_id *id,
@@ -423,7 +432,7 @@ static enum tl_status statement_read(const struct dispute_reader *r, const struc
     TL_TEXT(words, "%s%s%s", before, before[0] != '\0' && more[0] != '\0' ? "\n\n" : "", more);
 
     tl_json_set_filled(r->head, "words", words);
-    tl_json_set_filled(r->head, "code", tl_json_get_str(said, "code"));
+    tl_json_set_given(r->head, "code", tl_json_get_chars(said, "code"));
     if (tl_json_is_object(tl_json_get(said, "names")))
         tl_json_merge(r->names, tl_json_get(said, "names"));
     tl_json_free(said);
