@@ -267,6 +267,7 @@ static void open_as_sold(struct rig *rig, uint32_t sold, int32_t on)
 
     rig_send(rig, c.sale_to, TL_ENTRY_AGREEMENT, sold + 1u, on, NULL,
              &(struct tl_body_agreement){.debt_id = c.debt_id,
+                                         .jurisdiction = tl_bytes_str("IT"),
                                          .debt_class = TL_DEBT_PUBLIC,
                                          .currency = 978,
                                          .policy = tl_bytes_str("fines"),

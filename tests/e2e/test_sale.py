@@ -1,9 +1,8 @@
 """A portfolio is sold and sold again, and each buyer can collect and report the debts from the first day."""
-import csv
-import io
 import json
 import pathlib
 import random
+import re
 import subprocess
 import time
 from typing import Any
@@ -23,6 +22,8 @@ law: us-consumer
 rules:
   - {{id: overdue, citation: Ours, stages: [current], when: {{since: due_on, days: 1}}, do: {{set_stage: overdue}}}}
   - {{id: report, citation: Ours, stages: open, when: {{since: due_on, days: 60}}, do: furnish_eligible}}
+{more}"""
+NOTICE = """  - {id: notice, citation: Ours, stages: open, when: {since: opened_on, days: 0}, do: {action_due: notice}}
 """
 MAP = """format: 1
 name: cards
@@ -37,7 +38,7 @@ vault: {first_name: {column: first}, surname: {column: last}, street: {column: s
 events:
   open:
     - entry: AGREEMENT
-      body: {debt_class: consumer, product: credit-card, jurisdiction: US-OK, currency: 840, policy: cards,
+      body: {debt_class: consumer, product: credit-card, jurisdiction: US-XX, currency: 840, policy: cards,
         opened_on: {column: day}, due_on: {column: due}, principal_minor: {column: amount}}
     - entry: TAKEN_OVER
       body: {owed_minor: {column: amount}, commenced_on: {column: due}, stage: internal}
@@ -64,28 +65,37 @@ class Office:
         self.all.agree()
         done = node.run("sale", *words, json=True, check=False, **options)
         expect(done.returncode == code, f"sale {words} ends with {done.returncode}: {done.stdout[:900]}{done.stderr}")
-        result: Row = json.loads(done.stdout) if done.stdout else {"said": done.stderr}
+        result: Row = json.loads(done.stdout)
         return result
 
     def tasks(self, node: Node) -> str:
         self.all.agree()
         return " ".join(row["text"] for row in node.ask("work", "tasks"))
 
-    def tradelines(self, node: Node, name: str, **options: object) -> dict[str, str]:
-        """The lines of the member's next file, by account number."""
+    def tradeline(self, node: Node, name: str, **options: object) -> str:
+        """Of RICH, in the member's next file."""
+        self.all.agree()
         profile = (EXAMPLES / "metro2" / ("creditor.yaml" if node is self.acme else "agency.yaml")).read_text()
-        profile = profile.replace("reporter: creditor", "reporter: acme").replace("reporter: agency-a", f"reporter: {node.member}")
+        profile = re.sub(r"reporter: \S+", f"reporter: {node.member}", profile).replace("names: {}", "names: {north: North Capital}")
         profile = profile.replace('"48"', '"0C"').replace("OriginalCreditorName: Example creditor, ", "")
-        profile = profile.replace("names: {}", "names: {north: North Capital}")
         path = pathlib.Path(self.all.base, name)
-        done = node.run("metro2", "export", str(path), profile=self.write("profile.yaml", profile), vault=True, only="RICH", check=False, **options)
-        expect(path.exists(), f"{name}: {done.stdout}{done.stderr}")
-        return {line[42:72].strip(): line for line in path.read_text().split("\n") if line[4:5] == "1"}
+        done = node.run("metro2", "export", str(path), profile=self.write("profile.yaml", profile), vault=True, only="RICH", record=True,
+                        check=False, **options)
+        lines = [line for line in path.read_text().split("\n") if line[4:5] == "1"] if path.exists() else []
+        expect(len(lines) == 1, f"{name}: {done.stdout}{done.stderr}")
+        return lines[0]
+
+
+def usual_keys(consortium: Consortium) -> None:
+    """The first buyer may read only the debts that it is a party to."""
+    node = consortium["north"]
+    pathlib.Path(node.dir).rename(node.dir + ".all")
+    consortium.tool("keygen", node.dir, "--member", "north", "--address", f"127.0.0.1:{node.port}", "--roles", node.roles, "--seats", "2")
 
 
 def load(o: Office) -> None:
     for node, name in ((o.acme, "cards"), (o.north, "bought"), (o.south, "resold")):
-        node.run("policy", "publish", o.write("policy.yaml", POLICY.format(name=name)))
+        node.run("policy", "publish", o.write("policy.yaml", POLICY.format(name=name, more=NOTICE * (node is o.north))))
     rows = "".join(f"{number},Ann,Able,{i + 1} Elm Street,Tulsa,OK,74103,{1940 + i // 336}-{i // 28 % 12 + 1:02}-{i % 28 + 1:02},"
                    f"{today(-400)},{today(-200)},700.00,Acme Bank\n" for i, number in enumerate((*SPECIAL, *o.plain)))
     o.acme.run("import", o.write("debts.csv", "number,first,last,street,city,state,zip,born,day,due,amount,creditor\n" + rows),
@@ -124,8 +134,8 @@ def offer(o: Office) -> None:
 
 def accept(o: Office, rng: random.Random) -> None:
     """The first try is killed somewhere on its way."""
-    expect("look at it again" in o.sale(o.north, "accept", "spring", debts=2, code=4)["said"], "more debts are bought than were seen")
-    expect("no policy" in o.sale(o.north, "accept", policy="unknown", code=3)["said"], "a debt is bought that cannot be opened")
+    expect("look at it again" in o.sale(o.north, "accept", "spring", debts=2, code=6)["error"]["text"], "more debts are bought than were seen")
+    expect("no policy" in o.sale(o.north, "accept", policy="unknown", code=3)["error"]["text"], "a debt is bought that cannot be opened")
     with subprocess.Popen(o.north.command("sale", "accept"), env=o.all.environment, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as first:
         time.sleep(rng.uniform(0, sized(0.6, 8)))
         first.kill()
@@ -142,16 +152,31 @@ def as_it_was(o: Office, node: Node, before: Row, chain: str) -> None:
     expect(debt["chain_of_title"] == chain, debt["chain_of_title"])
     person = {row["name"]: row["value"] for row in node.ask("vault", "get", "RICH", purpose="test")}
     expect(person["street"] == "1 Elm Street" and person["original_creditor"] == "Acme Bank" and "creditor_name" not in person, f"{person}")
-    expect([row["kind"] for row in node.ask("vault", "documents", "RICH")] == ["contract"], "the document stays behind")
+    expect([row["kind"] for row in node.ask("vault", "list", "RICH")] == ["contract"], "the document stays behind")
 
 
 def collect(o: Office) -> None:
-    expect(o.north.run("permit", "CEASED", "contact", channel="letter", check=False).returncode == 6, "a protection stays behind")
-    expect(o.acme.run("permit", "RICH", "contact", channel="letter", check=False).returncode == 6, "the seller may still write")
+    def denials(node: Node, number: str) -> str:
+        return node.run("permit", number, "--set", "channel=letter", "--set", "marks=disclosed", act="contact", check=False).stdout
+
+    expect("RF-08" in denials(o.north, "CEASED") and "RF-10" in denials(o.north, "CEASED"), "a protection stays behind")
+    expect("DENY" in denials(o.acme, "RICH"), "the seller may still write")
     o.post(o.north, "CONTACT_ATTEMPT", "RICH", -2, channel="call", outcome="conversation")
-    o.north.run("day", "close", until=today(-2))
-    letters = {row["number"]: row for row in csv.DictReader(io.StringIO(o.north.run("work", "--for", "letters", "--csv", check=False).stdout))}
-    print(letters.get("RICH"))
+    o.acme.run("day", "close", until=today(-2))
+    o.all.agree()
+    letters = o.north.ask("work", "--for", "letters", check=False)
+    print(letters)
+
+
+def report(o: Office, first: str) -> None:
+    sold = o.tradeline(o.acme, "sold.txt", previous=pathlib.Path(o.all.base, "first.txt"))
+    expect(sold[150:152] == "AH" and int(sold[154:172]) == 0 and "K22NORTH CAPITAL" in sold, f"the creditor reports {sold}")
+    own = o.tradeline(o.north, "own.txt")
+    expect(own[123:125] == "93" and int(own[154:163]) > 700 and "K1ACME BANK" in own, f"the buyer reports {own}")
+    expect(own[189:197] == first[189:197] and own[205:213] == first[205:213], f"the delinquency or the last payment has moved: {own}")
+
+
+def lists(o: Office) -> None:
     # The buyer's own invoice has the number of a debt that it bought, and its list has none of those.
     head = "Invoice,Customer No,Customer,Invoice Date,Due Date,Balance\n"
     terms = {"policy": "bought", "currency": "USD", "country": "US"}
@@ -175,6 +200,7 @@ def paid_to_the_seller(o: Office) -> None:
     o.post(o.acme, "PAYMENT_REVERSAL", "LATER", payment="c2", reason="bounced")
     expect(owed() == 58000, "a check that came back still counts")
     expect("you hold $120.00" in o.tasks(o.acme) and "too much" not in o.tasks(o.acme), o.tasks(o.acme))
+    expect("belongs to its buyer" in o.acme.run("refund", "LATER", check=False).stderr, "the seller refunds the buyer's money")
     o.sale(o.acme, "forward")
     expect("you hold" not in o.tasks(o.acme) and owed() == 58000, "the money is not passed on")
 
@@ -203,18 +229,26 @@ def resell(o: Office) -> None:
         client.post("/v1/sale-acceptances", sale="autumn", debts=1)
     wait_until(lambda: o.sale(o.south, "accept", "autumn")["sales"][0]["state"] == "bought", 60, "the personal data")
     as_it_was(o, o.south, before, f"acme to north on {today(-2)}; north to south on {today(-1)}")
+    expect(o.tradeline(o.north, "deleted.txt", previous=pathlib.Path(o.all.base, "own.txt"))[123:125] == "DA", "a debt buyer keeps its tradeline")
+    dossier = pathlib.Path(o.all.base, "dossier.html")
+    o.south.run("case", "dossier", "RICH", out=dossier)
+    o.south.run("case", "dossier", verify=dossier)
+    expect("Not itemi" not in dossier.read_text() and "acme" in dossier.read_text(), "the dossier lacks the balance or the first owner")
 
 
 def sale(build: str, rng: random.Random) -> None:
-    with Consortium(build, MEMBERS, seats=2, genesis_options=("--first-date", today(-41))) as consortium:
+    with Consortium(build, MEMBERS, after_keys=usual_keys, seats=2, genesis_options=("--first-date", today(-41))) as consortium:
         consortium.start()
         o = Office(consortium)
         load(o)
         before = o.acme.ask("case", "show", "RICH")
+        first = o.tradeline(o.acme, "first.txt")
         offer(o)
         accept(o, rng)
         as_it_was(o, o.north, before, f"acme to north on {today(-2)}")
         collect(o)
+        report(o, first)
+        lists(o)
         paid_to_the_seller(o)
         by_raw_entries(o)
         resell(o)

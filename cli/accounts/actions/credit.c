@@ -154,8 +154,11 @@ enum tl_status tl_give_credit(struct tl_workspace *ws, const struct tl_credit_re
 /* ---- using it ---- */
 
 /* A giver's share is what it has given so far. */
+/* Money on a debt that was sold is its buyer's, who has credited the debtor with it. */
 static int64_t credit_left(const struct tl_act_debt *debt)
 {
+    if (debt->c.stage == TL_STAGE_SOLD)
+        return 0;
     return tl_case_net(&debt->c) < 0 ? -tl_case_net(&debt->c) - debt->share : 0;
 }
 
@@ -206,6 +209,10 @@ static int64_t begin_use(struct tl_action_session *a, const struct tl_credit_use
     if (step.type == TL_ENTRY_REFUND_PAID && credit != step.amount_minor &&
         debt_with_credit(a, step.amount_minor) == a->debts && refund_taken_credit(a, step))
         return 0;
+    if (a->debts == 1 && a->debt[0].c.stage == TL_STAGE_SOLD)
+        tl_act_fail(a, TL_ERR_REFUSED, NULL,
+                    "'%s' was sold, so what was paid on it since belongs to its buyer",
+                    tl_act_target_name(a));
     if (credit == 0 || credit < step.amount_minor)
         tl_act_fail(a, TL_ERR_REFUSED, NULL, "'%s' has a credit of only %s", tl_act_target_name(a),
                     tl_act_money(money, a, credit));

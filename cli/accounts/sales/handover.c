@@ -280,8 +280,13 @@ static void credit_one(struct tl_sale_session *s, struct tl_sale_debt *debt,
 void tl_sale_hand_over(struct tl_sale_session *s, uint32_t patience_ms)
 {
     uint32_t pause_ms = PAUSE_FIRST_MS;
+    bool buys = false;
     uint64_t copied;
 
+    for (size_t i = 0; i < s->debts; i++)
+        buys = buys || s->debt[i].state > TL_SALE_UNOPENED;
+    if (!buys)
+        return;
     tl_sale_each(s, credit_one);
     /* The pauses grow only while nothing arrives. */
     while (s->status == TL_OK && copy_data(s, &copied) > 0 && 2u * pause_ms <= patience_ms) {

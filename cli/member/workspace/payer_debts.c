@@ -137,7 +137,7 @@ static struct tl_payer_debt debt_on(struct tl_casebook *book, const struct tl_ca
                                  .on = c->due_on != TL_DATE_NONE ? c->due_on : c->opened_on};
 
     debt.uncovered_minor[TL_OWED_DUE] = net > 0 ? net : 0;
-    debt.position.credit_minor = net < 0 ? -net : 0;
+    debt.position.credit_minor = net < 0 && c->stage != TL_STAGE_SOLD ? -net : 0;
     if (net == 0 && c->principal_charged_minor == 0 && c->opened_on <= day)
         debt.position.credit_minor = tl_db_number(
             book->db,
