@@ -81,7 +81,7 @@ static void last_days_note(const struct run *r, struct work *w, const struct tl_
         return;
     } else if (ends_custody(e->type) && before->agent_stays && !c->agent_stays) {
         c->collects_until_on = known_on;
-    } else if (e->type == TL_ENTRY_PAYMENT_REVERSAL && before->ended && !tl_case_ended(c)) {
+    } else if (e->type == TL_ENTRY_PAYMENT_REVERSAL && before->ended) {
         c->earns_until_on = later(c->earns_until_on, dated_on);
     }
 }
