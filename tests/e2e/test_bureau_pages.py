@@ -42,7 +42,7 @@ def rejection(pair: Pair, admin: Any, furnisher: Any) -> None:
     pair.consortium.agree()
     listed = furnisher.get("/").has("1 tradeline was rejected").follow("Review 1 tradeline").has("P-5", "E-7").lacks("P-1")
     listed.follow("What we reported").has("HALVARD", "Rejected: E-7")
-    admin.get("/bureau/furnishers").has("20%", "1 of 5")
+    admin.get("/bureau/furnishers").has("20.0%", "1 of 5")
 
 
 def block(pair: Pair, admin: Any) -> None:
@@ -55,8 +55,9 @@ def deletion(pair: Pair, admin: Any, furnisher: Any) -> None:
     form = tradeline(admin, pair.numbers["Marrow"]).follow("Open a dispute")
     form.submit("Open the dispute", 422, words="Not mine.").has("needs an answer", "Not mine.")
     opened = form.submit("Open the dispute", reason="idtheft", words="<b>Not</b> mine.", control="990017").has("Dispute 990017", "<b>Not</b>")
-    opened.submit("Add to the dispute", file=LETTER).has("45 days left", LETTER[0])
-    admin.get("/").has("990017", "45 days left")
+    extended = opened.submit("Add to the dispute", file=LETTER).has(LETTER[0]).figure("Answer due by")
+    expect(extended != opened.figure("Answer due by"), "more from the consumer does not extend the time")
+    admin.get("/").has("990017", "Answer due by " + extended)
     pair.consortium.agree()
     page = furnisher.get("/").follow("Open Ida Marrow")
     wait_until(lambda: LETTER[0] in furnisher.get(page.path).text, 60, "the letter at the furnisher")
@@ -98,13 +99,14 @@ def commands_and_routes(pair: Pair, case: str) -> None:
     for words in (("pay", case, "10.00"), ("customer", "list"), ("send", "stop"), ("outbox",), ("work",), ("placement", "recall", case)):
         done = node.run(*words, check=False)
         expect(done.returncode != 0 and REFUSAL in done.stderr, f"{words}: {done.returncode} {done.stderr}")
-    for path in ("/v1/customers", "/v1/outbox", "/v1/work", "/v1/bank/inbox"):
+    for path in ("/v1/customers", "/v1/outbox", "/v1/work", "/v1/debits"):
         expect(REFUSAL in str(api.get(path, 403)), path)
-    expect(api.rows("/v1/bureau-files"), "the bureau's own route has no file")
+    expect(api.get("/v1/bureau-files")["data"], "the bureau's own route has no file")
 
-    pathlib.Path(node.dir, "send.yaml").write_text("run: {close_days: false}\n")
-    node.run("run", "--once", check=False)
-    summary = node.run("run", "--summary").stdout
+    settings = pathlib.Path(node.dir, "send.yaml")
+    settings.write_text("run: {close_days: false}\n")
+    node.run("run", "--once", config=str(settings))
+    summary = node.run("run", "--summary", config=str(settings)).stdout
     expect(summary.startswith("Credit reporting at bureau") and "5 tradelines have arrived" in " ".join(summary.split()), summary)
     expect("FAILED" not in summary and not COLLECTION.search(summary) and not FOREIGN.search(summary), summary)
 

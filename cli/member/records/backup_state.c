@@ -34,7 +34,7 @@ void tl_backup_state_write(struct tl_records *records, struct tl_backup_state st
                              &(struct tl_routine_job){.at_s = tl_now_s(), .period = packed});
 }
 
-#define LOSS "if this machine is lost, so are your records, keys and customers' details: "
+#define LOSS "if this machine is lost, so are your records, keys and personal data: "
 
 struct tl_backup_risk tl_backup_risk_of(struct tl_backup_state state)
 {
