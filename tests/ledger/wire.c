@@ -44,6 +44,7 @@
 /* Policies are written by records private to contracts/policy/policy_wire.c. */
 extern const struct tl_record tl_wire_policy_record;
 extern const struct tl_record tl_wire_share_record;
+extern const struct tl_record tl_wire_tier_record;
 extern const struct tl_record tl_wire_menu_record;
 extern const struct tl_record tl_wire_agency_record;
 extern const struct tl_record tl_wire_mask_record;
