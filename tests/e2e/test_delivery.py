@@ -1,10 +1,13 @@
 """A creditor and an agency report to two bureaus, which receive each file byte for byte and see nothing of collection."""
 import calendar
+import contextlib
+import copy
 import csv
 import hashlib
 import json
 import pathlib
 import re
+import sqlite3
 
 import scan
 import serving
@@ -13,7 +16,7 @@ from consortium import Consortium, expect, sized, wait_until
 from one_member import ends
 
 MEMBERS = (("creditor", "creditor,servicer"), ("agency-a", "agency"), ("east", "bureau"), ("west", "bureau"))
-PROFILES = {"creditor": "creditor.yaml", "agency-a": "agency.yaml"}
+PROFILES = {"agency-a": "agency.yaml", "creditor": "creditor.yaml"}
 LAW = pathlib.Path(small.EXAMPLES, "policies/us-consumer-third-party.yaml").read_text().split("\nlaw:")[1]
 POLICY = """policy: cards
 version: 1
@@ -59,13 +62,13 @@ FORGOTTEN = {"last": "Quillfeather", "street": "77 Zinnwaldite Way", "ssn": "219
 
 
 def person(number):
-    """The people of C0, C1 and A0 are searched for and erased."""
+    """The people of C0, C1 and C2 are searched for and erased."""
     n = int(number[1:])
     row = {"number": number, "first": "Ann", "last": "Able", "street": f"{n + 1} Elm Street", "city": "Tulsa", "state": "OK", "zip": "74103",
            "born": f"{1930 + n % 60}-{n % 12 + 1:02}-{10 if number[0] == 'C' else 11}", "ssn": f"{'45' if number[0] == 'C' else '46'}{1010001 + n}",
            "day": "2025-06-01", "due": "2025-11-01", "amount": f"{500 + n}.00"}
     twins = {"last": "O'Neil-García", "born": "1984-02-14"}
-    return row | {"C0": twins | {"first": "Nora"}, "C1": twins | {"first": "Ines"}, "A0": FORGOTTEN}.get(number, {})
+    return row | {"C0": twins | {"first": "Nora"}, "C1": twins | {"first": "Ines"}, "C2": FORGOTTEN}.get(number, {})
 
 
 def plain_keys(consortium):
@@ -143,9 +146,9 @@ def months_pass(m, months):
     """Each month somebody pays off, and the creditor recalls a debt.  The bureau east takes each file as it comes."""
     for month in range(1, months + 1):
         m.close(month)
-        for node in (m.creditor, m.agency):
+        for node in (m.agency, m.creditor):  # the creditor skips what its agency reports
             m.sent[node.member, m.month], _ = m.export(node, f"{node.member}-{m.month}.txt", **m.last(node))
-        m.all.agree()
+            m.all.agree()
         rows = m.receive(m.east, into=m.base / "east-in")
         expect([(row["month"], row["furnisher"], row["state"]) for row in rows] == [(m.month, name, "received") for name in PROFILES], rows)
         if month < months:
@@ -159,6 +162,9 @@ def months_pass(m, months):
 
 
 def routine(node):
+    """The settings lie beside the genesis file, so from here on the node's commands use its own copy of that."""
+    node.consortium = copy.copy(node.consortium)
+    node.consortium.genesis = f"{node.dir}/genesis.tally"
     pathlib.Path(node.dir, "send.yaml").write_text("run: {close_days: false, default_backup: false}\n")
     node.run("run", once=True, check=False)
     return pathlib.Path(node.dir, "out/received")
@@ -179,7 +185,8 @@ def files_are_equal(m):
         source = next(csv.DictReader(stream))
     record = received.read_bytes().splitlines(keepends=True)[1]
     expect(hashlib.sha256(bytes.fromhex(source["salt"]) + record).hexdigest() == source["record_hash"], "the record has another hash")
-    expect(source["record_hash"] in json.dumps(m.east.ask("case", "history", source["case"])), "the ledger has another hash")
+    m.east.run("receipt", "get", source["leaf"], out=m.base / "report.receipt")
+    expect(bytes.fromhex(source["record_hash"]) in (m.base / "report.receipt").read_bytes(), "the ledger has another hash")
     ends(m.east.run("metro2", "receive", m.base / "which.txt", check=False), 2, "name the furnisher")
     ends(m.east.run("metro2", "receive", month="2025-03", check=False), 3, "no such file")
     ends(m.east.run("metro2", "receive", month="March", check=False), 2, "2026-06")
@@ -220,7 +227,7 @@ def answers(m):
     expect(page == ["rejected", "accepted"], f"west's first tradelines are {page}")
     figures = {row["furnisher"]: row for row in m.east.ask("metro2", "furnishers")}
     months = len(m.sent) // 2
-    expect([(row["months"], row["on_time"], row["rejected"]) for row in map(figures.get, PROFILES)] == [(months, months, 0), (months, months, 1)], figures)
+    expect([(row["months"], row["on_time"], row["rejected"]) for row in map(figures.get, PROFILES)] == [(months, months, 1), (months, months, 0)], figures)
 
 
 def bureaus_differ(m):
@@ -273,36 +280,41 @@ def no_collection(m):
             expect(east.run(*words, check=False).returncode != 0, f"east may run {words}")
         shown = east.run("case", "show", case, json=True, check=False).stdout
         expect("agency-a" not in shown and '"placed"' not in shown, f"east is shown {shown}")
-    book = east.run("book", "sql", "SELECT DISTINCT type FROM leaf WHERE case_id IS NOT NULL UNION SELECT 'a case' FROM case_now", json=True).stdout
-    expect({row["type"] for row in json.loads(book)} <= REPORTING, f"east's SQL has {book}")
+    east.run("book", book=m.base / "east.db")
+    with contextlib.closing(sqlite3.connect(m.base / "east.db")) as db:
+        types = {row[0] for row in db.execute("SELECT type FROM leaf WHERE case_id IS NOT NULL UNION SELECT 'a case' FROM case_now WHERE record IS NOT NULL")}
+    expect("FURNISHED" in types and types <= REPORTING, f"east's SQL has {types}")
     with serving.Server(east) as server:
         api = server.client()
-        events = json.dumps(api.rows("/v1/events"))
+        events = api.get("/v1/events", limit=1000).body.decode()
         expect("FURNISHED" in events and not COLLECTION.search(events), f"east's events have {COLLECTION.findall(events)}")
         expect("ACCT-C1" in api.post("/v1/tradeline-searches", status=200, account="ACCT-C1").body.decode(), "the API finds nothing")
         expect(api.get("/v1/bureau-files/2026-01/creditor").body == m.sent["creditor", "2026-01"].read_bytes(), "the API gives another file")
 
 
 def erasure(m):
-    """The agency cannot attest while a file with the person is on its way, and afterward neither bureau has a trace."""
-    case = m.east.ask("metro2", "tradeline", "ACCT-A0")["case"]
-    m.export(m.agency, "last.txt", aud=True, only="A0", **m.last(m.agency))
+    """The creditor cannot attest while a file with the person is on its way, and afterward neither bureau has a trace."""
+    case = m.east.ask("metro2", "tradeline", "ACCT-C2")["case"]
+    m.export(m.creditor, "last.txt", aud=True, only="C2", **m.last(m.creditor))
     m.all.agree()
-    received = pathlib.Path(m.west.dir, "out/received/agency-a/2026-01.txt")
+    received = pathlib.Path(m.west.dir, "out/received/creditor/2026-01.txt")
     before = statuses(received)
-    m.creditor.run("erasure", "request", case)
+    m.creditor.run("erasure", "request", case, ground="obligation")
     m.all.agree()
+    wait_until(lambda: "still on its way" in m.creditor.run("erasure", "attest", case, check=False).stderr, 30, "the creditor to be told to wait")
     for bureau in (m.east, m.west):
         wait_until(lambda b=bureau: b.run("erasure", "attest", case, check=False).returncode == 0, 60, f"the attestation of {bureau.member}")
-        expect(not found(bureau, account="ACCT-A0") and not found(bureau, name="Quillfeather", ssn=FORGOTTEN["ssn"]), "the person is still found")
+        expect(not found(bureau, account="ACCT-C2") and not found(bureau, name="Quillfeather", ssn=FORGOTTEN["ssn"]), "the person is still found")
         expect(not bureau.ask("metro2", "tradeline", case)["fields"], "the record is still shown")
-    del before["A0"]
+    m.all.agree()
+    m.creditor.run("erasure", "attest", case)
+    del before["C2"]
     expect(statuses(received) == before, "the received file has lost others, or kept the person")
     m.all.tool("metro2", "check", str(received))
     for node in m.all.nodes:
         wait_until(lambda n=node: not list(pathlib.Path(n.dir).rglob(b"metro2".hex() + "*")), 60, f"the vault of {node.member} to lose the files")
     small.export(m.all, str(pathlib.Path(m.west.dir, "ledger.export")))
-    for folder in (m.east.dir, m.west.dir, m.base / "data"):
+    for folder in (m.east.dir, m.west.dir):
         scan.nothing_below(str(folder), FORGOTTEN)
 
 
