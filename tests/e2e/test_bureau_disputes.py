@@ -150,7 +150,7 @@ def proof(office: Office, node: Any, tradeline: str, *more: str) -> str:
     """A tradeline's page, which the second verifier accepts."""
     page = office.base / f"proof-{len(list(office.base.glob('proof-*')))}.html"
     node.run("metro2", "proof", tradeline, *more, out=page)
-    checked = subprocess.run([pathlib.Path(node.tally).with_name("tally-verify"), "dossier", page, "--genesis", node.genesis],
+    checked = subprocess.run([pathlib.Path(office.all.build, "cli", "tally-verify"), "dossier", page, "--genesis", office.all.genesis],
                              capture_output=True, text=True, check=False)
     expect(checked.returncode == 0 and "claim        tradeline" in checked.stdout, f"tally-verify says: {checked.stderr}")
     return page.read_text()
@@ -176,7 +176,7 @@ def proofs(office: Office, second: Any, march: pathlib.Path) -> None:
     expect("outcome delete" in placed and "recall" not in placed and "custody" not in placed, "the former agency's proof is wrong")
     out = office.base / "refused.html"
     ends(office.owner.run("metro2", "proof", "FIXED", out=out, check=False), 2, "name one of: bureau, second")
-    ends(second.run("metro2", "proof", "FIXED", bureau="bureau", out=out, check=False), 7, "only a tradeline's furnisher")
+    ends(second.run("metro2", "proof", "FIXED", bureau="bureau", out=out, check=False), 5, "only a tradeline's furnisher")
     expect(not out.exists(), "a refused proof left a file")
 
 

@@ -960,7 +960,7 @@ static void publish_reporting_policy(void)
         if (rule == TL_LAW_FC_10)
             row.number[2] = 7; /* years */
         if ((rule >= TL_LAW_FC_01 && rule <= TL_LAW_FC_15) || rule == TL_LAW_US_03 ||
-            rule == TL_LAW_JU_01)
+            rule == TL_LAW_RF_20 || rule == TL_LAW_RF_31 || rule == TL_LAW_JU_01)
             policy.law[policy.law_count++] = row;
     }
     policy.rule_count = 1;
@@ -993,6 +993,10 @@ static void open_consumer_debt(void)
                                           .opened_on = today,
                                           .due_on = today,
                                           .principal_minor = 100000});
+    /* The law asks for both before a report. */
+    happen(TL_ENTRY_NOTICE, today, &(struct tl_body_notice){.kind = TL_NOTICE_NEGATIVE});
+    record_as(CW_CREDITOR, TL_ENTRY_CONTACT_INBOUND,
+              &(struct tl_body_contact){.outcome = TL_CONTACT_CONVERSATION});
 }
 
 static void report_to(uint32_t bureaus)
@@ -1087,7 +1091,6 @@ static void live_a_tradeline(void)
     open_consumer_debt();
     days_pass(40);
     pay(today, "secret-payment", 100);
-    happen(TL_ENTRY_NOTICE, today, &(struct tl_body_notice){.kind = TL_NOTICE_NEGATIVE});
     record_as(CW_CREDITOR, TL_ENTRY_NOTICE, &(struct tl_body_notice){.kind = TL_NOTICE_DEMAND});
     report_to(0);
     record_as(CW_BUREAU, TL_ENTRY_BUREAU_ACK, &(struct tl_body_bureau){.cycle = 200006});
@@ -1136,7 +1139,6 @@ static void a_report_before_its_time_is_not_called_allowed(void **state)
 {
     (void)state;
     open_consumer_debt();
-    record_as(CW_CREDITOR, TL_ENTRY_NOTICE, &(struct tl_body_notice){.kind = TL_NOTICE_NEGATIVE});
     report_to(0);
     days_pass(40);
     report_to(0);

@@ -218,7 +218,8 @@ static int draw_kind(uint64_t conditions)
 static void draw_hour(void (*play)(const struct event *event))
 {
     const int events = (draw_below(PEOPLE_PER_EVENT) + world->setup.people) / PEOPLE_PER_EVENT;
-    const bool aims = world->setup.twin == ROUTE_NONE;
+    /* Aimed events would settle most debts of a small world before a bureau gets them. */
+    const bool aims = world->setup.twin == ROUTE_NONE && !event_kind(frequent_kind)->of_bureau;
     struct event aimed;
 
     for (int i = aims ? events : 2 * events; i > 0; i--) {

@@ -21,7 +21,7 @@ static const char usage[] =
     "  --people N, --days N   a smaller world than the seed draws\n"
     "  --with CONDITION  only seeds whose setup has it, such as fees or consumers\n"
     "  --often EVENT     only seeds that can have it, and much of it, such as is-backed-up\n"
-    "  --part-time       the office opens twice a week, which makes a long world quicker\n"
+    "  --part-time       the office opens once a week, which makes a long world quicker\n"
     "  --jobs N          worlds at once; default: the number of processors\n"
     "  --trace           print every event, command and message\n"
     "  --traces FOLDER   write that, and the tape, into files for each world\n"

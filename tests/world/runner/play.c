@@ -68,13 +68,15 @@ static void play_events(void)
 }
 
 /* Once the quiet has set in, the office opens only on Mondays, on Fridays and for its last audit.
- * A part-time office always does. */
+ * A part-time office never opens on more than Mondays. */
 static bool is_office_day(void)
 {
     const int weekday = weekday_of(this_day());
     const int quiet_days = this_day() - world->setup.days;
 
-    if (quiet_days < WIND_DOWN && !world->setup.part_time)
+    if (world->setup.part_time)
+        return weekday == 0 || quiet_days == QUIET_DAYS - 1;
+    if (quiet_days < WIND_DOWN)
         return weekday < 5;
     return weekday == 0 || weekday == 4 || quiet_days == QUIET_DAYS - 1;
 }
@@ -106,7 +108,7 @@ static void do_routines(int hour)
         office_round();
     if (hour == ROUND_HOUR && has_round(hour) && weekday)
         judge_timeliness();
-    if (hour == ROUND_HOUR && weekday_of(this_day()) == 4)
+    if (hour == ROUND_HOUR && weekday && weekday_of(this_day()) == 4)
         audit_crm();
     if (hour == 13 && weekday)
         staff_work();
@@ -120,13 +122,14 @@ static void do_routines(int hour)
     note_lapsed_disputes();
     judge_notices_due();
     judge_announcements();
-    if (weekday_of(this_day()) == 0 && this_day() < world->setup.days)
+    if (weekday_of(this_day()) == 0 && this_day() < world->setup.days && !world->setup.part_time)
         audit_outbox();
-    if (weekday_of(this_day()) % 3 == 1 || has_condition(IN_DOUBT))
+    if (world->setup.part_time ? weekday
+                               : weekday_of(this_day()) % 3 == 1 || has_condition(IN_DOUBT))
         partner_look();
     if (weekday)
         audit_month_end();
-    if (weekday_of(this_day()) == 4)
+    if (weekday && weekday_of(this_day()) == 4)
         audit_reports();
 }
 

@@ -76,7 +76,7 @@ struct setup {
     int extras;        /* WhatsApp, a CRM, and reminders that follow the response */
     int collectors;    /* a rule assigns accounts to two of them */
     int statement_day; /* of the month; 0: none */
-    int part_time;     /* the office opens only on Mondays and Fridays */
+    int part_time;     /* the office opens only on Mondays */
     int flaw;          /* that is switched on in the office */
 };
 
