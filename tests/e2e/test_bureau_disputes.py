@@ -8,7 +8,7 @@ from typing import Any
 
 from consortium import Consortium, expect, wait_until
 from one_member import ends
-from test_furnisher import EXAMPLES, MAP, Office, own_keys
+from test_furnisher import EXAMPLES, MAP, Office
 from test_tradelines import File, load, numbers_of
 
 MEMBERS = (("creditor", "creditor,servicer"), ("agency-a", "agency"), ("bureau", "bureau"), ("second", "bureau"))
@@ -20,6 +20,14 @@ DAY = "2026-03-26"
 
 def same(found: object, wanted: object, what: str) -> None:
     expect(found == wanted, f"{what}: {found}, not {wanted}")
+
+
+def usual_keys(consortium: Any) -> None:
+    """Only the creditor keeps a key that may audit, and so read every record."""
+    for member, roles in MEMBERS[1:]:
+        node = consortium[member]
+        pathlib.Path(node.dir).rename(node.dir + ".all")
+        consortium.tool("keygen", node.dir, "--member", member, "--address", f"127.0.0.1:{node.port}", "--roles", roles)
 
 
 def acdv(node: Any, *words: str, **options: Any) -> Any:
@@ -197,7 +205,7 @@ def figures_and_erasure(office: Office, fixed: int) -> None:
 
 def bureau_disputes(build: str, _rng: object) -> None:
     options = ("--first-date", "2026-02-26", "--accept-weak-quorum")
-    with Consortium(build, members=MEMBERS, after_keys=own_keys, genesis_options=options) as consortium:
+    with Consortium(build, members=MEMBERS, after_keys=usual_keys, genesis_options=options) as consortium:
         office = Office(consortium.start())
         march = report(office)
         fixed = papers(office, consortium["second"])
