@@ -203,8 +203,25 @@ def figures_and_erasure(office: Office, fixed: int) -> None:
              f"the erased dispute at {node.member}")
 
 
+def under_rules_17(office: Office) -> None:
+    """A plain question and its answer still work, and the rest says what it needs."""
+    report(office)
+    ends(office.bureau.run("metro2", "acdv", "ask", "GONE", map=office.map, words=WORDS, date=DAY, check=False), 6, "too old")
+    for name in ("GONE", "LATE"):
+        acdv(office.bureau, "ask", name, map=office.map, control="C", date=DAY)
+    office.all.agree()
+    acdv(office.owner, "answer", "GONE", map=office.map, control="C", outcome="delete", date=DAY)
+    office.all.agree()
+    for node in (office.owner, office.bureau):
+        same([(row.get("outcome"), row["furnisher"], row.get("due_on")) for row in acdv(node, "list", all=True)],
+             [("delete", "creditor", None), (None, "creditor", "2026-04-24")], f"the disputes at {node.member}")
+    File(office, office.owner, "deleted.txt", numbers_of(OWN)).has("GONE", status="DA")
+
+
 def bureau_disputes(build: str, _rng: object) -> None:
     options = ("--first-date", "2026-02-26", "--accept-weak-quorum")
+    with Consortium(build, members=MEMBERS, after_keys=usual_keys, genesis_options=(*options, "--rules", "17")) as consortium:
+        under_rules_17(Office(consortium.start()))
     with Consortium(build, members=MEMBERS, after_keys=usual_keys, genesis_options=options) as consortium:
         office = Office(consortium.start())
         march = report(office)

@@ -11,8 +11,8 @@
              .max = TL_AMOUNT_MINOR_MAX)
 #define TRADELINE_PARAM(REQUIRED)                                                                  \
     TL_PARAM("tradeline",                                                                          \
-             "the account number as it was reported, your own number, or the case id", TEXT,       \
-             .required = (REQUIRED), .max = TL_NAME_MAX, .field = "name")
+             "the account number as it was reported, the client account number, or the case id",   \
+             TEXT, .required = (REQUIRED), .max = TL_NAME_MAX, .field = "name")
 #define FURNISHER_PARAM                                                                            \
     TL_PARAM("furnisher", "the member that reported it", TEXT, .max = TL_MEMBER_ID_MAX)
 #define PAPERS_PARAMS                                                                              \

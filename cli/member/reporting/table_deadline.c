@@ -104,7 +104,8 @@ static void put_dispute(const struct duties *d, const struct tl_open_dispute *di
     if (dispute->regime == TL_REGIME_FCRA_ACDV)
         duty.kind = "bureau_dispute";
     if (dispute->regime == TL_REGIME_FCRA_ACDV || dispute->regime == TL_REGIME_FCRA_DIRECT)
-        duty.member = is_party(d, dispute->answerer) ? dispute->answerer : furnisher_of(d);
+        duty.member = dispute->bureau != 0 || is_party(d, dispute->answerer) ? dispute->answerer
+                                                                             : furnisher_of(d);
     if (dispute->regime == TL_REGIME_FCBA || dispute->regime == TL_REGIME_FCBA_TOLD)
         duty.member = d->c->owner;
     put_duty(d, &duty);

@@ -91,7 +91,7 @@ static bool find_by_default_number(struct tl_casebook *book, const char *number,
     for (size_t i = 0; i < DIGITS; i++)
         from[i] = (char)tolower((unsigned char)number[i]);
     TL_TEXT(until, "%sff", from);
-    TL_FIRST_ROW (row, book->db, "SELECT case_id FROM case_now WHERE case_id BETWEEN ? AND ?",
+    TL_FIRST_ROW (row, book->db, "SELECT case_id FROM leaf WHERE case_id BETWEEN ? AND ? LIMIT 1",
                   TL_VALUES(from, until))
         return tl_unhex(id->b, sizeof id->b, tl_cell_chars(tl_row_cell(row, "case_id")));
     return false;
