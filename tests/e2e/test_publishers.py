@@ -87,8 +87,8 @@ def schedules(k):
 def proposal(k):
     """A member sees what a proposed policy does before it approves it."""
     k["acme"].run("policy", "propose", written(k["acme"], "p.yaml", SCHEDULE.format(52).replace("invoices", "shared")))
-    k.level("acme", "bolt")
-    with Server(k["bolt"]) as server:
+    k.level("acme", "cove")
+    with Server(k["cove"]) as server:
         page = sign_in(server, "admin").get("/approvals").follow("See what it does").has("What shared, version 1, does")
         same([row[2] for row in page.rows("Day by day") if "demand letter" in row[0]], ["52"], "the day of the demand")
 

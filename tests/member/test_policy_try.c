@@ -120,7 +120,7 @@ static void a_wrong_line_is_refused(void **state)
         {"pay 5", "needs one day"},
         {"day -31: talk", "only opened on day -30"},
         {"day 3651: talk", "within 3650 days"},
-        {"amout: 5", "neither a day nor a setting"},
+        {"sum: 5", "neither a day nor a setting"},
         {"day 1: talk\namount: 5", "s:2: 'amount' describes the debt"},
         {"amount: 5\ncurrency: JPY\namount: 6", "already set on line 1"},
         {"\namount: 5.50\ncurrency: JPY", "s:2: '5.50' is not an amount"},

@@ -118,8 +118,7 @@ static enum tl_status describe_consumer(struct tl_rehearsal *r)
         r, TL_REHEARSED_SETUP, 0, (struct tl_entry){.type = TL_ENTRY_ZONES_FOUND},
         &(struct tl_body_zones_found){.zones = tl_bytes(zone, sizeof zone)});
 
-    if (status != TL_OK || r->scenario->kind == TL_DEBT_KIND_UNKNOWN ||
-        !tl_rules_have_debt_facts(r->scenario->rules))
+    if (status != TL_OK || r->scenario->kind == TL_DEBT_KIND_UNKNOWN)
         return status;
     facts.kind = r->scenario->kind;
     facts.kind_by = TL_GIVEN_BY_ROW;
@@ -149,7 +148,7 @@ enum tl_status tl_rehearsal_begin(struct tl_rehearsal *r, struct tl_why *why)
     struct founding *f;
     enum tl_status status;
 
-    if (tl_rules_for_policy(r->policy) > s->rules)
+    if (tl_rules_raised(s->rules, tl_rules_for_policy(r->policy)))
         return tl_why_set(why, TL_ERR_USAGE, "this policy needs rules %" PRIu32 ", not %" PRIu32,
                           tl_rules_for_policy(r->policy), s->rules);
     f = tl_mem_new(1, sizeof *f);

@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "client/names.h"
+#include "client/rules_needed.h"
 #include "ledger/private.h"
 #include "result/emit.h"
 
@@ -60,8 +61,7 @@ static uint32_t rules_for(struct tl_workspace *ws, const struct tl_policy *polic
 {
     const uint32_t rules = ws->client != NULL ? tl_names(ws->client)->rules : TL_RULES_NEWEST;
 
-    return (uint32_t)tl_greater(tl_greater(rules, tl_rules_for_policy(policy)),
-                                TL_SCENARIO_OLDEST_RULES);
+    return (uint32_t)tl_greater(tl_greater(rules, tl_rules_for_policy(policy)), TL_RULES_OFFICE);
 }
 
 static enum tl_status play(struct tl_workspace *ws, const struct tl_arguments *in,

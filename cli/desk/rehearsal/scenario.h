@@ -8,11 +8,10 @@
 #include "tl/policy.h"
 #include "tl/why.h"
 
-#define TL_SCENARIO_BYTES_MAX    65536u
-#define TL_SCENARIO_LINES_MAX    500u /* facts and expectations together */
-#define TL_SCENARIO_DAYS_MAX     3650 /* before and after the due date */
-#define TL_SCENARIO_OLDEST_RULES 16u
-#define TL_SCENARIO_NO_CALLS     0xffu /* as the outcome of calls: nobody makes them */
+#define TL_SCENARIO_BYTES_MAX 65536u
+#define TL_SCENARIO_LINES_MAX 500u  /* facts and expectations together */
+#define TL_SCENARIO_DAYS_MAX  3650  /* before and after the due date */
+#define TL_SCENARIO_NO_CALLS  0xffu /* as the outcome of calls: nobody makes them */
 
 enum tl_fact_author {
     TL_FACT_BY_HOLDER,

@@ -2,6 +2,7 @@
 #include "reader.h"
 
 #include "base/currency.h"
+#include "client/rules_needed.h"
 
 #include "tl/basics.h"
 #include "tl/contract.h"
@@ -223,7 +224,7 @@ void tl_reader_settle(struct scenario_reader *r)
     s->debt_class = word_of(r, "class", &tl_debt_class_names, usual_class(r->policy));
     s->kind = word_of(r, "kind", &tl_debt_kind_names, TL_DEBT_KIND_OTHER);
     s->band = (int32_t)number_of(r, "band", 0, TL_SCORE_BANDS_MAX - 1, -1);
-    s->rules = (uint32_t)number_of(r, "rules", TL_SCENARIO_OLDEST_RULES, TL_RULES_NEWEST, s->rules);
+    s->rules = (uint32_t)number_of(r, "rules", TL_RULES_OFFICE, TL_RULES_NEWEST, s->rules);
     s->calls = outcomes[word_of(r, "calls", &(struct tl_names){calls, TL_COUNT(calls)}, 0)];
     s->letters_sent = flag_of(r, "letters_sent", true);
     s->agencies_licensed = flag_of(r, "agencies_licensed", true);
