@@ -6,6 +6,8 @@
 #include "tl/delivery.h"
 #include "tl/documents.h"
 
+TL_DEFINE_RECORD(tl_metro2_item, TL_METRO2_ITEM_FIELDS)
+
 static const char not_a_bureau[] = "it names a member that is no bureau";
 
 uint32_t tl_report_bureaus(const struct run *r, uint32_t named)

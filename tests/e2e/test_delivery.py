@@ -286,10 +286,10 @@ def no_collection(m):
     expect("FURNISHED" in types and types <= REPORTING, f"east's SQL has {types}")
     with serving.Server(east) as server:
         api = server.client()
-        events = api.get("/v1/events", limit=1000).body.decode()
+        events = json.dumps(api.get("/v1/events", limit=1000))
         expect("FURNISHED" in events and not COLLECTION.search(events), f"east's events have {COLLECTION.findall(events)}")
-        expect("ACCT-C1" in api.post("/v1/tradeline-searches", status=200, account="ACCT-C1").body.decode(), "the API finds nothing")
-        expect(api.get("/v1/bureau-files/2026-01/creditor").body == m.sent["creditor", "2026-01"].read_bytes(), "the API gives another file")
+        expect("ACCT-C1" in json.dumps(api.post("/v1/tradeline-searches", status=200, account="ACCT-C1")), "the API finds nothing")
+        expect(api.send("GET", "/v1/bureau-files/2026-01/creditor", status=200).raw == m.sent["creditor", "2026-01"].read_bytes(), "the API gives another file")
 
 
 def erasure(m):

@@ -221,7 +221,9 @@ static void a_tradeline_names_its_client(void **state)
     uint32_t alder;
 
     (void)state;
-    start_agency(ERASE_RULE);
+    start("agency,admin,bureau", ERASE_RULE); /* it receives its own file */
+    tally("placement standing --end");
+    tally("placement standing");
     debt_class = "consumer";
     alder = client(1, "Alder Dental");
     place(alder, "A-1", "100.00");
@@ -240,11 +242,15 @@ static void a_tradeline_names_its_client(void **state)
         "St,Austin,TX,78701\n",
         text(tally("case show guest_256:A-1"), "case"),
         text(tally("case show guest_512:A-1"), "case"));
-    tally_exits(8, "metro2 export out.m2 --profile %s --side %s",
+    tally_exits(8, "metro2 export out.m2 --profile %s --side %s --record",
                 write_file("profile.yaml", profile), write_file("side.csv", side));
     has(output(), "OriginalCreditorName");
     has(read_file("out.m2"), "ALDER DENTAL");
     lacks(read_file("out.m2"), "EXAMPLE CREDITOR", "BAKER");
+    tally("metro2 receive in.m2");
+    same(read_file("in.m2"), read_file("out.m2"));
+    tally("metro2 search --name Able --ssn 666-11-1234");
+    has(output(), "ANN ABLE");
 }
 
 static void month_end_keeps_each_clients_money_apart(void **state)

@@ -7,8 +7,6 @@
 #include "tl/file.h"
 #include "tl/hash.h"
 
-TL_DEFINE_RECORD(tl_metro2_item, TL_METRO2_ITEM_FIELDS)
-
 void tl_metro2_hash(struct tl_hash *out, const struct tl_hash *salt, struct tl_bytes record)
 {
     struct tl_hasher hasher;

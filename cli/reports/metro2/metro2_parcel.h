@@ -1,18 +1,12 @@
-/* metro2_parcel.h -- a Metro 2 file as it travels through the vault, record by record.
+/* metro2_parcel.h -- the records of a Metro 2 file that travels through the vault (tl/delivery.h).
  *
- * A parcel is a run of items.  The first has the header and no case.  Each other has a tradeline's
- * bytes, its case, and the salt of its hash on the ledger.  The trailer does not travel, because it
- * follows from the rest.  Nothing here needs a node. */
+ * Nothing here needs a node. */
 #ifndef TL_METRO2_PARCEL_H
 #define TL_METRO2_PARCEL_H
 
 #include "records/tradeline_store.h"
 
-#define TL_METRO2_ITEM_FIELDS(FIELD, T)                                                            \
-    FIELD(T, ID, case_id, 0, NULL)                                                                 \
-    FIELD(T, HASH, salt, 0, NULL)                                                                  \
-    FIELD(T, BIN, bytes, TL_METRO2_RECORD_MAX, NULL)
-TL_DECLARE_RECORD(tl_metro2_item, TL_METRO2_ITEM_FIELDS)
+#include "tl/delivery.h"
 
 /* The hash that a report of this record has on the ledger. */
 void tl_metro2_hash(struct tl_hash *out, const struct tl_hash *salt, struct tl_bytes record);

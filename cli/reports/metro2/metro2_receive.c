@@ -103,6 +103,7 @@ struct shelf {
     size_t files;
     const struct tl_tradeline_files *which;
     uint32_t cycle; /* 0: every one */
+    bool own;       /* the files that the member has sent, and not those that it has received */
 };
 
 static bool is_meant(const struct shelf *s, uint32_t cycle, const char *furnisher)
@@ -136,7 +137,7 @@ static enum tl_status file_choose(const struct shelf *s, const struct tl_stored_
         const struct tl_stored_file *file = &s->file[i];
 
         if (!is_meant(s, file->cycle, file->furnisher) || file->header_bytes == 0 ||
-            (s->which->number != 0 && file->number != s->which->number))
+            file->own != s->own || (s->which->number != 0 && file->number != s->which->number))
             continue;
         if (furnisher != NULL && strcmp(furnisher, file->furnisher) != 0)
             return tl_why_field(why, TL_ERR_USAGE, "furnisher",
@@ -177,6 +178,8 @@ enum tl_status tl_tradelines_file(struct tl_workspace *ws, const struct tl_trade
         status = tl_metro2_may_read(ws, why);
     if (status == TL_OK)
         status = shelf_read(&s, why);
+    s.own = !s.office.bureau ||
+            (which->furnisher != NULL && strcmp(which->furnisher, ws->key.member) == 0);
     if (status == TL_OK)
         status = file_choose(&s, &file, why);
     if (status == TL_OK && file == NULL)

@@ -8,8 +8,18 @@
 #define TL_DELIVERY_H
 
 #include "tl/entry.h"
+#include "tl/metro2.h"
 
 #include <string.h>
+
+/* The parts of a file are a run of these items.  The first has the header and no case.  Each other
+ * has a tradeline's bytes, its case, and the salt of its hash on the ledger.  The trailer does not
+ * travel, because it follows from the rest. */
+#define TL_METRO2_ITEM_FIELDS(FIELD, T)                                                            \
+    FIELD(T, ID, case_id, 0, NULL)                                                                 \
+    FIELD(T, HASH, salt, 0, NULL)                                                                  \
+    FIELD(T, BIN, bytes, TL_METRO2_RECORD_MAX, NULL)
+TL_DECLARE_RECORD(tl_metro2_item, TL_METRO2_ITEM_FIELDS)
 
 /* A file's id has these bytes, then the furnisher's place among the members, then random ones. */
 #define TL_FILE_ID_PREFIX "metro2"

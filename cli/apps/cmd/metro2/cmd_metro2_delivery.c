@@ -43,7 +43,7 @@ static enum tl_status run_receive(struct tl_call *call, struct tl_why *why)
 const struct tl_cmd tl_metro2_delivery_commands[] = {
     {.name = "metro2 receive",
      .usage = "[FILE | --into FOLDER] [--month MONTH] [--furnisher MEMBER]",
-     .summary = "receive the Metro 2 files that furnishers sent to your bureau",
+     .summary = "receive the Metro 2 files that were sent to your bureau",
      .more = "Takes in each file that waits, checks every record against its hash on the ledger, "
              "and lists the month's files. With FILE or --into, it writes them as the furnisher "
              "wrote them, and FILE.sources.csv names each record's case. Exits with status 8 if "
@@ -58,12 +58,12 @@ const struct tl_cmd tl_metro2_delivery_commands[] = {
      .summary = "send recorded Metro 2 files that have not left",
      .more = "An export with --record sends its file by itself. Use this if that failed, or with "
              "--again if a bureau has lost a file.",
-     .example = "tally metro2 send --again 2026-06 --bureau equinox",
+     .example = "tally metro2 send --again 2026-06 --bureau east",
      .operation = &tl_op_bureau_send,
      TL_BINDINGS(TL_RENAMED("month", "again"))},
     {.name = "metro2 files",
      .usage = "",
-     .summary = "list what was reported in each month, and the bureaus' answers",
+     .summary = "list each month's reports, and the bureaus' answers",
      .operation = &tl_op_bureau_files},
     {.name = "metro2 tradelines",
      .usage = "MONTH FURNISHER",
@@ -90,7 +90,7 @@ const struct tl_cmd tl_metro2_delivery_commands[] = {
      .words = "month furnisher code"},
     {.name = "metro2 rejections",
      .usage = "",
-     .summary = "list the rejected tradelines that no later report has replaced",
+     .summary = "list rejected tradelines that were not reported again",
      .operation = &tl_op_bureau_rejections},
     {.name = "metro2 search",
      .usage = "--account NUMBER | --name NAME (--born DATE | --ssn NUMBER)",
@@ -106,7 +106,7 @@ const struct tl_cmd tl_metro2_delivery_commands[] = {
      .words = "tradeline"},
     {.name = "metro2 furnishers",
      .usage = "",
-     .summary = "list each furnisher's timeliness, rejections and share of disputes lost",
+     .summary = "compare furnishers' timeliness, rejections and disputes",
      .more = "A month is on time if it was sent by the 15th of the next.",
      .operation = &tl_op_furnishers},
     TL_CMD_END};
