@@ -105,7 +105,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	MEMBER is a member's directory or its member.txt. Members are numbered in the order given. The YAML file can
 	set name, quorum, accept\_weak\_quorum, time (block or calendar), first\_date, utc\_offset, state\_bits,
 	block\_bytes, delta\_ms, heartbeat\_ms, drift\_ms, member\_day\_mib and rules (the rules version to start with;
-	default: the newest released one).
+	default: the newest released one). Without time, the nodes close each day that is over.
 
 *tally genesis show* [FILE]
 	Show a genesis file: members, quorum and fault tolerance.
@@ -183,12 +183,14 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	daily routine waits for the machine; without the routine, this command does. Once the members have approved an
 	agency, your policy offers it new and open debts.
 
-*tally join* INVITATION --address HOST:PORT [options]
-	Join a ledger with a member's invitation.
+*tally join* INVITATION --address HOST:PORT [options] | GENESIS [options]
+	Join a ledger, by invitation or as a founder.
 
 	Makes your keys, shows their fingerprint, and waits until the members approve. It then starts your node, which
 	catches up and gets its vote, and prints a link with which your first admin signs in. After an interruption,
 	run the same command again.
+	A founder gives the genesis file instead. The command finds the directory that tally keygen made, and then
+	does the same without waiting for anybody.
 
 *tally members joining* [--wait]
 	List who is invited or waits for approval.
@@ -207,6 +209,10 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally policy check* FILE
 	Check a policy file and print its hash and rules.
 
+	It also finds a rule that can never fire, a stage that nothing leaves, and an act that the compliance rows
+	always deny. With a ledger at hand, it finds an agency that is no member. It exits with 8 for such a fault,
+	and with 0 for a warning.
+
 *tally policy show* [NAME | NAME@VERSION | HASH]
 	List the policies on the ledger, or show one in words.
 
@@ -217,6 +223,14 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Your new cases under this policy name use this version. Existing cases keep the version they were opened
 	under.
+
+*tally policy try* FILE [SCENARIO...]
+	Follow a sample debt under a policy, without a node.
+
+	It runs the contract in memory, and prints each step with its day, its rule and whatever held it. Without a
+	scenario, the debt is never paid. A scenario lists dated facts and expected results; if one is not met, the
+	command names its line and exits with 8. With several scenarios, it prints one row for each. Instead of FILE,
+	you can name a policy on the ledger, or give the hash of a proposal. See docs/guides/write-a-policy.md.
 
 *tally policy diff* A B [--about ASPECT] [--ledger PATH] [--height N]
 	List the decisions that would change under another policy.
@@ -251,6 +265,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 *tally policy approve* CHANGE
 	Approve a proposed policy.
+
+	To see first what it would do with a debt, run: tally policy try CHANGE
 
 *tally policy changes*
 	List the proposed policies.
@@ -844,6 +860,36 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	STEP is military, residence, approve, filed, served, answered, hearing, costs, judgment, garnishment, renewed,
 	satisfied or dismissed. A judgment replaces the balance. Costs are owed only once a judgment awards them.
 	Garnished money is a payment.
+
+*tally sale offer* BUYER [NUMBER...] [options]
+	Offer a debt or a portfolio to another member.
+
+	Name the debts by account number, in a file, or by their stage. Each debt that cannot be sold is left out and
+	named, with the reason. The debts stay yours until the buyer accepts. After an interruption, the same command
+	does the rest.
+
+*tally sale list*
+	List your sales and purchases, and what waits for you.
+
+*tally sale show* [SALE] [options]
+	List the debts of a sale.
+
+*tally sale accept* [SALE [CASE...]] [options]
+	Buy the debts that are offered to you.
+
+	Each becomes an open debt of yours, with its balance, dates, protections, personal data, documents and chain
+	of title. After an interruption, the same command does the rest.
+
+*tally sale decline* [SALE [CASE...]] [options]
+	Turn down the debts that are offered to you.
+
+*tally sale withdraw* [SALE [NUMBER...]] [options]
+	Take back an offer that has not been accepted.
+
+*tally sale forward* [SALE [NUMBER...]] [options]
+	Record that you paid the buyer what debtors paid you after the sale.
+
+	The buyer's debts have been credited already. This command moves no money.
 
 *tally campaign list*
 	Show what each campaign recovered.
@@ -1911,19 +1957,101 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	They stand at the bureaus, but nobody has given the kind of debt, its first delinquency or its original
 	creditor, or checked its status. The next file deletes each whose fact is still unknown then.
 
-*tally metro2 acdv* [list | ask CASE | answer CASE] [--control NUMBER] [--date DATE]
+*tally metro2 acdv* [list [ACCOUNT] | ask ACCOUNT | show|add|answer|told DISPUTE]
 	List, record and answer bureau disputes (ACDV).
 
-	\`list\` shows the unanswered requests and their deadlines. A bureau uses \`ask\`, which opens a dispute, flags
-	the tradeline and starts the deadline of 15 USC 1681s-2(b). The furnisher uses \`answer\` with the outcome
-	verified, modified (with --corrected), delete or delete\_fraud. It exits with status 6 if no such dispute is
-	open. To send the correction, run: tally metro2 export --aud --only CASE.
+	ACCOUNT is the account number as it was reported, or a case. DISPUTE is the record that \`list\` shows, or an
+	ACCOUNT with --control.
+	A bureau opens a dispute with \`ask\`, which flags the tradeline and starts the deadline of 15 USC 1681s-2(b).
+	It passes on more with \`add\`, and records with \`told\` that the consumer has the result. A furnisher uses \`ask\`
+	for a bureau outside the ledger.
+	Only the member that reported the tradeline can \`answer\`. It exits with status 6 if no such dispute is open.
+	The next file has any correction. To send it sooner, run: tally metro2 export --aud --only CASE.
+
+*tally metro2 document* DISPUTE N --out FILE
+	Save a document that a consumer sent with a dispute.
+
+	\`tally metro2 acdv show\` lists the documents. The read is logged.
+
+*tally metro2 block* ACCOUNT [--date DATE]
+	Block a tradeline for identity theft.
+
+	The debt is recalled, and is no longer collected, sold, placed or reported (15 USC 1681c-2). A furnisher
+	records this for a bureau outside the ledger.
+
+*tally metro2 rescind* ACCOUNT [--date DATE]
+	Rescind a bureau's block for identity theft.
+
+	The hold ends, unless another bureau's block or a furnisher's finding of fraud stands.
+
+*tally metro2 barred*
+	List the debts that a bureau's dispute has deleted.
+
+	No file reports them until you certify them with \`tally metro2 certify\`.
+
+*tally metro2 certify* ACCOUNT [--not-fraud] [--date DATE]
+	Certify a deleted item, so that it is reported again.
+
+	You state that the item is complete and accurate (15 USC 1681i(a)(5)(B)). The next file reports it.
+
+*tally metro2 receive* [FILE | --into FOLDER] [--month MONTH] [--furnisher MEMBER]
+	Receive the Metro 2 files that furnishers sent to your bureau.
+
+	Takes in each file that waits, checks every record against its hash on the ledger, and lists the month's
+	files. With FILE or --into, it writes them as the furnisher wrote them, and FILE.sources.csv names each
+	record's case. Exits with status 8 if something has not arrived; the list says what.
+
+*tally metro2 send* [--again MONTH] [--bureau MEMBER]
+	Send recorded Metro 2 files that have not left.
+
+	An export with --record sends its file by itself. Use this if that failed, or with --again if a bureau has
+	lost a file.
+
+*tally metro2 files*
+	List what was reported in each month, and the bureaus' answers.
+
+*tally metro2 tradelines* MONTH FURNISHER
+	List a furnisher's tradelines of a month.
+
+*tally metro2 accept* MONTH FURNISHER [--case ACCOUNT]
+	Accept a month's tradelines.
+
+	Without --case, it accepts each tradeline that has arrived and has no answer. A furnisher runs it for a bureau
+	outside the ledger.
+
+*tally metro2 reject* MONTH FURNISHER CODE [--case ACCOUNT]
+	Reject tradelines with a code.
+
+	Without --case, it rejects each tradeline that has arrived and has no answer. The code goes on the ledger, and
+	the furnisher sees it on Today.
+
+*tally metro2 rejections*
+	List the rejected tradelines that no later report has replaced.
+
+*tally metro2 search* --account NUMBER | --name NAME (--born DATE | --ssn NUMBER)
+	Find tradelines by account number, or by name.
+
+	Each search goes into the security log, without what was typed.
+
+*tally metro2 tradeline* ACCOUNT
+	Show a tradeline's newest record, and each month's report.
+
+*tally metro2 furnishers*
+	List each furnisher's timeliness, rejections and share of disputes lost.
+
+	A month is on time if it was sent by the 15th of the next.
 
 *tally metro2 answers* FILE --date DATE [--map FILE]
 	Record a bureau's responses to furnished tradelines.
 
 	FILE is a CSV file with the columns case, cycle (YYYYMM) and code. An empty code acknowledges the tradeline,
 	and any other code rejects it. Run this command with a bureau's key.
+
+*tally metro2 proof* TRADELINE --out FILE
+	Write the proof of a tradeline's reports and disputes, for the consumer.
+
+	The file is a printable page with its own evidence, which \`tally-verify dossier\` checks. It holds the Metro 2
+	records, which are personal data, and nothing about collection.
 
 ## RECEIPTS AND PROOFS
 
