@@ -1,5 +1,6 @@
 """A creditor that has reported five consumers' debts to a bureau, and the pages of both."""
 import contextlib
+import datetime
 import pathlib
 import re
 from collections.abc import Iterator
@@ -30,6 +31,11 @@ class Pair(NamedTuple):
     numbers: dict[str, str]  # the reported account number, by last name
 
 
+def last_month() -> datetime.date:
+    """The last day of the month before that of the file."""
+    return datetime.date.fromisoformat(serving.today(-1)).replace(day=1) - datetime.timedelta(1)
+
+
 def report(consortium: Any) -> bytes:
     creditor, folder = consortium["creditor"], pathlib.Path(consortium.base)
     began, due = serving.today(-5), serving.today(-50)
@@ -48,18 +54,23 @@ def report(consortium: Any) -> bytes:
     for number, *_ in CONSUMERS:
         creditor.run("submit", "NOTICE", "--set", "kind=negative", "--set", "channel=letter", case=number, date=began)
     creditor.run("day", "close", catch_up=True)
-    creditor.run("metro2", "export", str(folder / "month.txt"), "--vault", "--record", profile=f"{small.EXAMPLES}/metro2/creditor.yaml")
+    # The same records, dated a month earlier, stand for the last file, so that there is a payment history.
+    profile, earlier = f"{small.EXAMPLES}/metro2/creditor.yaml", folder / "earlier.txt"
+    creditor.run("metro2", "export", str(earlier), "--vault", profile=profile)
+    earlier.write_text(earlier.read_text().replace(f"{datetime.date.fromisoformat(serving.today(-1)):%m%d%Y}", f"{last_month():%m%d%Y}"))
+    creditor.run("metro2", "export", str(folder / "month.txt"), "--vault", "--record", profile=profile, previous=str(earlier))
     consortium.agree()
     return (folder / "month.txt").read_bytes()
 
 
 @contextlib.contextmanager
-def reported(build: str) -> Iterator[Pair]:
+def reported(build: str, rules: int | None = None) -> Iterator[Pair]:
     members = (("creditor", "creditor,servicer,admin"), ("bureau", "bureau"))
-    with Consortium(build, members, seats=3, genesis_options=("--first-date", serving.today(-5))) as consortium:
+    with Consortium(build, members, rules=rules, seats=3, genesis_options=("--first-date", serving.today(-5))) as consortium:
         consortium.start()
         file = report(consortium)
         numbers = {line[231:256].strip().title(): line[42:72].strip() for line in file.decode().splitlines()[1:-1]}
-        wait_until(lambda: consortium["bureau"].ask("metro2", "search", account=numbers["Vellan"]), 60, "the file at the bureau")
+        if rules is None:
+            wait_until(lambda: consortium["bureau"].ask("metro2", "search", account=numbers["Vellan"]), 60, "the file at the bureau")
         with serving.Server(consortium["creditor"]) as furnisher, serving.Server(consortium["bureau"]) as bureau:
             yield Pair(consortium, furnisher, bureau, file, numbers)

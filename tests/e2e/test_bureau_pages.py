@@ -31,12 +31,14 @@ def search(pair: Pair, admin: Any) -> None:
     for label, value in (("Balance", "$900.00"), ("Date of birth", "Feb 14, 1984"), ("Social Security number", "078-05-1121"),
                          ("Status", "30 to 59 days late (71)"), ("Responsibility", "Owes it alone (1)")):
         expect(page.figure(label) == value, f"{label} is {page.figure(label)}")
+    expect(page.figure(f"{reporting_pair.last_month():%b %Y}") == "30 to 59 days late", f"the payment history: {page.text}")
     expect(b"VELLAN" in page.follow("Download the proof").raw, "the proof lacks the record")
 
 
 def rejection(pair: Pair, admin: Any, furnisher: Any) -> None:
     page = tradeline(admin, pair.numbers["Halvard"])
     page.submit("Reject", 422).has("needs a code")
+    page.submit("Accept", 422, code="E-7").has("Only a rejection has a code")
     page.submit("Reject", code="E-7").has("Rejected: E-7")
     admin.get("/").has("4 to answer").follow("creditor,").submit("Accept the rest").has("Tradelines accepted: 4", "Rejected: E-7")
     pair.consortium.agree()
@@ -70,7 +72,7 @@ def deletion(pair: Pair, admin: Any, furnisher: Any) -> None:
     admin.get("/").has("Deleted as fraud").submit("Passed on").has("No consumer waits")
 
     page = furnisher.get("/compliance/bureaus").follow("Deleted").has("P-3")
-    page.submit("Certify", 422).has("tick the box")
+    page.submit("Certify", 422).has("to certify that the information")
     page.submit("Certify", accurate="true", not_fraud="true").has("Your certification is on the ledger").lacks("P-3")
     pair.consortium.agree()
     tradeline(admin, pair.numbers["Marrow"]).lacks("Keep this tradeline out").follow("990017").has("Certified for reinsertion")
@@ -79,14 +81,15 @@ def deletion(pair: Pair, admin: Any, furnisher: Any) -> None:
 def walk(pair: Pair, admin: Any, case: str) -> None:
     """Every link of a bureau's pages works.  Every other route refuses in plain words."""
     viewer = paging.sign_in(pair.bureau, "viewer")
+    faults = []
     for visitor in (admin, viewer):
         for page in paging.crawl(visitor):
-            expect(page.status == 200, f"{page.path} gets {page.status}: {page.text[:300]}")
-            words = COLLECTION.search(page.root.text)
-            expect(not words, f"{page.path} speaks of collection: {words and page.root.text[max(0, words.start() - 80):words.end() + 80]}")
-            targets = [*page.links, *(form.get("action", "") for form in page.root.all("form"))]
-            expect(not any(FOREIGN.match(target) for target in targets), f"{page.path} leads to {targets}")
+            faults += [f"{page.path} gets {page.status}: {page.text[:300]}"] * (page.status != 200)
             expect(visitor is admin or b"VELLAN" not in page.raw, f"a viewer gets a name on {page.path}")
+            text, targets = page.root.text, [*page.links, *(form.get("action", "") for form in page.root.all("form"))]
+            faults += [f"{page.path}: {text[max(0, found.start() - 50):found.end() + 30]}" for found in COLLECTION.finditer(text)]
+            faults += [f"{page.path} leads to {target}" for target in targets if FOREIGN.match(target)]
+    expect(not faults, "a bureau's pages speak of collection:\n" + "\n".join(faults))
     for method, send in (("GET", admin.get), ("POST", admin.post)):
         for path in routes(method, case):
             if FOREIGN.match(path) and not path.endswith("/connections/return"):
@@ -111,6 +114,22 @@ def commands_and_routes(pair: Pair, case: str) -> None:
     expect("FAILED" not in summary and not COLLECTION.search(summary) and not FOREIGN.search(summary), summary)
 
 
+def under_rules_17(build: str) -> None:
+    """No record is delivered, but a bureau still answers what the ledger shows, and a furnisher its plain dispute."""
+    with reporting_pair.reported(build, rules=17) as pair:
+        admin, furnisher = paging.sign_in(pair.bureau), paging.sign_in(pair.furnisher)
+        file = admin.get("/").follow("creditor,").submit("Accept the rest").has("Tradelines accepted: 5")
+        form = admin.get(next(link for link in file.links if "/tradelines/" in link)).has("$900.00", "is not here").follow("Open a dispute")
+        form.submit("Open the dispute", 422, reason="paid", words="I paid it.").has("rules")
+        form.submit("Open the dispute", reason="paid", control="990018").has("Answer due by")
+        pair.consortium.agree()
+        link = next(link for link in furnisher.get("/").links if link.startswith("/compliance/bureaus/disputes/"))
+        furnisher.get(link).submit("Send the answer", outcome="modified", reduction="25").has("Balance lowered by $25.00")
+        pair.consortium.agree()
+        admin.get("/bureau/disputes?state=all").has("990018", "Modified")
+        expect(all(page.status < 500 for page in paging.crawl(admin, each=1, within="/bureau")), "a page fails under rules 17")
+
+
 def bureau_pages(build: str, _rng: Any) -> None:
     with reporting_pair.reported(build) as pair:
         admin, furnisher = paging.sign_in(pair.bureau), paging.sign_in(pair.furnisher)
@@ -122,3 +141,4 @@ def bureau_pages(build: str, _rng: Any) -> None:
         block(pair, admin)
         deletion(pair, admin, furnisher)
         walk(pair, admin, case)
+    under_rules_17(build)

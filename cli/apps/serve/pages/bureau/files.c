@@ -133,9 +133,11 @@ void tl_credit_file_page(struct tl_page *page)
 
 bool tl_credit_code_is_given(struct tl_page *page, bool rejects)
 {
-    if (!rejects || tl_page_value(page, "code") != NULL)
+    if (rejects == (tl_page_value(page, "code") != NULL))
         return true;
-    tl_page_error(page, "code", "a rejection needs a code, which tells the furnisher what to mend");
+    tl_page_error(page, "code", "%s",
+                  rejects ? "a rejection needs a code, which tells the furnisher what to mend"
+                          : "only a rejection has a code.  Empty the field to accept");
     return false;
 }
 

@@ -46,7 +46,7 @@ void tl_credit_certify(struct tl_page *page)
 {
     if (tl_page_value(page, "accurate") == NULL) {
         tl_page_error(page, NULL,
-                      "tick the box to certify that the information is complete and accurate");
+                      "check the box to certify that the information is complete and accurate");
     } else if (tl_page_change(
                    page, &tl_op_tradeline_certify,
                    tl_page_args(page, &tl_op_tradeline_certify, "tradeline not_fraud")) != NULL) {
