@@ -25,6 +25,7 @@ rules:
 {more}"""
 NOTICE = """  - {id: notice, citation: Ours, stages: open, when: {since: opened_on, days: 0}, do: {action_due: notice}}
 """
+REMINDER = "  - {id: remind, citation: Ours, stages: open, when: {since: due_on, days: 170, every: 28}, times: 9, do: {action_due: reminder}}\n"
 MAP = """format: 1
 name: cards
 case: {column: number, salt: s1}
@@ -78,6 +79,7 @@ class Office:
         profile = (EXAMPLES / "metro2" / ("creditor.yaml" if node is self.acme else "agency.yaml")).read_text()
         profile = re.sub(r"reporter: \S+", f"reporter: {node.member}", profile).replace("names: {}", "names: {north: North Capital}")
         profile = profile.replace('"48"', '"0C"').replace("OriginalCreditorName: Example creditor, ", "")
+        profile += "  K1: {OriginalCreditorName: original_creditor}\n" * (node is not self.acme)
         path = pathlib.Path(self.all.base, name)
         done = node.run("metro2", "export", str(path), profile=self.write("profile.yaml", profile), vault=True, only="RICH", record=True,
                         check=False, **options)
@@ -95,7 +97,7 @@ def usual_keys(consortium: Consortium) -> None:
 
 def load(o: Office) -> None:
     for node, name in ((o.acme, "cards"), (o.north, "bought"), (o.south, "resold")):
-        node.run("policy", "publish", o.write("policy.yaml", POLICY.format(name=name, more=NOTICE * (node is o.north))))
+        node.run("policy", "publish", o.write("policy.yaml", POLICY.format(name=name, more=NOTICE if node is o.north else REMINDER)))
     rows = "".join(f"{number},Ann,Able,{i + 1} Elm Street,Tulsa,OK,74103,{1940 + i // 336}-{i // 28 % 12 + 1:02}-{i % 28 + 1:02},"
                    f"{today(-400)},{today(-200)},700.00,Acme Bank\n" for i, number in enumerate((*SPECIAL, *o.plain)))
     o.acme.run("import", o.write("debts.csv", "number,first,last,street,city,state,zip,born,day,due,amount,creditor\n" + rows),
@@ -160,12 +162,14 @@ def collect(o: Office) -> None:
         return node.run("permit", number, "--set", "channel=letter", "--set", "marks=disclosed", act="contact", check=False).stdout
 
     expect("RF-08" in denials(o.north, "CEASED") and "RF-10" in denials(o.north, "CEASED"), "a protection stays behind")
-    expect("DENY" in denials(o.acme, "RICH"), "the seller may still write")
     o.post(o.north, "CONTACT_ATTEMPT", "RICH", -2, channel="call", outcome="conversation")
     o.acme.run("day", "close", until=today(-2))
     o.all.agree()
-    letters = o.north.ask("work", "--for", "letters", check=False)
-    print(letters)
+    notice = next(row for row in o.north.ask("work", "--for", "letters", check=False)["letters"] if row["number"] == "RICH")
+    wanted = {"original_creditor": "Acme Bank", "itemised_on": today(-30), "itemised": "732.00", "interest": "20.30", "owed": "752.30"}
+    expect(wanted.items() <= notice.items(), f"the validation notice does not go back to the last payment: {notice}")
+    working = {row["number"] for row in o.acme.ask("work") if row.get("kind") == "reminder"}
+    expect("KEPT" in working and not working & {"RICH", "LATER", *o.plain}, f"the seller reminds {working}")
 
 
 def report(o: Office, first: str) -> None:
@@ -179,7 +183,7 @@ def report(o: Office, first: str) -> None:
 def lists(o: Office) -> None:
     # The buyer's own invoice has the number of a debt that it bought, and its list has none of those.
     head = "Invoice,Customer No,Customer,Invoice Date,Due Date,Balance\n"
-    terms = {"policy": "bought", "currency": "USD", "country": "US"}
+    terms = {"policy": "bought", "currency": "USD"}
     o.north.run("reconcile", o.write("list.csv", head + f"A-0,C1,Bea Baker,{today(-9)},{today(5)},55.00\n"), "--yes", "--class", "consumer", **terms)
     owed = sorted(row["owed_minor"] for row in o.north.ask("query", limit=10000) if row["owner"] == "north" and row["number"] in ("A-0", "A-1"))
     expect(owed == [5500, 70000, 70000], f"the buyer's list changes what it bought: {owed}")

@@ -110,7 +110,7 @@ static struct tl_payer_debt debt_of(struct tl_casebook *book, const struct tl_ca
                                  .currency = c->currency,
                                  .on = c->opened_on};
 
-    if (tl_case_net(c) < 0) {
+    if (tl_case_net(c) < 0 && c->stage != TL_STAGE_SOLD) { /* that money is the buyer's */
         debt.position.credit_minor = debt.position.refundable_minor = -tl_case_net(c);
         debt.only_listed =
             c->principal_charged_minor == 0 &&
