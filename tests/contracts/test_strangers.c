@@ -17,6 +17,7 @@
 #include "tl/engagement.h"
 #include "tl/hash.h"
 #include "tl/statement_line.h"
+#include "tl/trail.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -182,6 +183,8 @@ static const struct tl_record *record_of(uint8_t prefix)
         return &tl_debt_record;
     case TL_STATE_CLOCK:
         return &tl_clock_record;
+    case TL_STATE_TRAIL:
+        return &tl_trail_record;
     case TL_STATE_LINE:
         return &tl_statement_line_record;
     }
