@@ -10,7 +10,7 @@ set(more access api_rights api_rivals auditor auditor_guide default_backups demo
 # `make core`, and CI when the core has changed:
 set(core censor chaos damaged fines flip follow fork governance history joined liars lostledger minority newkeys
     policydiff powercuts pruned publishers rejoin removed replay rules_alone rules_by_plan skeleton strangers tripwire
-    snapshots twofaced unmounted upgrade vaultkeys versions)
+    many_payments snapshots twofaced unmounted upgrade vaultkeys versions)
 # Only `make long`, in its parts features-N:
 set(features abandoned api_limits assistant_answers assistant_collector assistant_guesses bank_crash better_hour
     book_bulk bookkill books_growth bureau_disputes card_payouts case_story censorepochs consent_histories crm day_end debit_crash
