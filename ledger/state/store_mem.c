@@ -15,10 +15,12 @@
 #define PIECE_MIN 32u
 #define SIZES     96u /* four to each doubling: enough for TL_STORE_VALUE_MAX */
 /* Memory for each slot of the hash table: about what a key, its value and its node take. */
-#define SLOT_SHARE 512u
-#define SLOTS_MAX  ((size_t)1 << 31)
-#define CLASSES    256u
-#define AHEAD      8u /* writes of a batch whose nodes are fetched before their turn */
+#define SLOT_SHARE   512u
+#define SLOTS_MAX    ((size_t)1 << 31)
+#define SLOTS_FIRST  4096u
+#define SLOTS_GROWTH 8u
+#define CLASSES      256u
+#define AHEAD        8u /* writes of a batch whose nodes are fetched before their turn */
 
 /* A piece of memory that waits to be used again. */
 struct piece {
@@ -49,7 +51,9 @@ struct store_mem {
     struct node *fresh[CLASSES]; /* by first byte, joined by next[0]: without a place yet */
     uint64_t count[CLASSES];
     struct slot *slot;
-    uint32_t slot_mask;
+    uint32_t slot_mask; /* of those in use */
+    size_t slots_max;
+    size_t keys;
     struct node *batch;
     struct node **batch_end;
 };
@@ -262,15 +266,45 @@ static enum tl_status mem_del(struct tl_store *store, struct tl_bytes key)
     return TL_OK;
 }
 
-static void insert(struct store_mem *mem, struct node *node)
+static void slot_add(struct store_mem *mem, struct node *node)
 {
     struct slot *slot = &mem->slot[node->mixed & mem->slot_mask];
-    struct node **fresh = &mem->fresh[class_of(node_key(node))];
 
-    mem->count[class_of(node_key(node))]++;
     node->beside = slot->first;
     slot->first = node;
     slot->marks |= mark_of(node->mixed);
+}
+
+/* The table uses its room only as keys come, so that a large store with few keys touches little
+ * memory.  A node stays in its slot or goes to a new one. */
+static void slots_grow(struct store_mem *mem)
+{
+    const size_t old = (size_t)mem->slot_mask + 1u;
+    const size_t slots = old * SLOTS_GROWTH < mem->slots_max ? old * SLOTS_GROWTH : mem->slots_max;
+
+    memset(mem->slot + old, 0, (slots - old) * sizeof *mem->slot);
+    mem->slot_mask = (uint32_t)(slots - 1u);
+    for (size_t i = 0; i < old; i++) {
+        struct node *node = mem->slot[i].first;
+
+        mem->slot[i] = (struct slot){NULL, 0};
+        while (node != NULL) {
+            struct node *next = node->beside;
+
+            slot_add(mem, node);
+            node = next;
+        }
+    }
+}
+
+static void insert(struct store_mem *mem, struct node *node)
+{
+    struct node **fresh = &mem->fresh[class_of(node_key(node))];
+
+    if (++mem->keys > mem->slot_mask / 2u && mem->slot_mask < mem->slots_max - 1u)
+        slots_grow(mem);
+    mem->count[class_of(node_key(node))]++;
+    slot_add(mem, node);
     node->next[0] = *fresh;
     *fresh = node;
 }
@@ -287,6 +321,7 @@ static void remove_at(struct store_mem *mem, struct node **slot)
         links[level][level] = node->next[level];
     }
     mem->count[class_of(node_key(node))]--;
+    mem->keys--;
     *slot = node->beside;
     give_back(mem, node->value, node->value_len);
     free_node(mem, node);
@@ -395,10 +430,13 @@ struct tl_store *tl_store_mem_init(void *memory, size_t size)
         return NULL;
     while (slots < size / SLOT_SHARE && slots < SLOTS_MAX)
         slots *= 2;
-    mem->slot = tl_arena_take(&arena, slots * sizeof *mem->slot);
+    mem->slot = tl_arena_room(&arena, slots * sizeof *mem->slot);
     if (mem->slot == NULL)
         return NULL;
-    mem->slot_mask = (uint32_t)(slots - 1);
+    mem->slots_max = slots;
+    slots = slots < SLOTS_FIRST ? slots : SLOTS_FIRST;
+    memset(mem->slot, 0, slots * sizeof *mem->slot);
+    mem->slot_mask = (uint32_t)(slots - 1u);
     mem->base.ops = &mem_ops;
     mem->arena = arena;
     mem->batch_end = &mem->batch;
