@@ -270,6 +270,13 @@ static bool was_refunded(const struct run *r, const struct work *w,
     return told.e.type == TL_ENTRY_PAYMENT && told.b.payment.amount_minor > w->c.paid_minor;
 }
 
+/* Lists put their own entries in order (ADR 44), and take a list back with its due date. */
+static bool lists_undo_it(const struct work *w, const struct tl_entry *e, const union tl_body *b)
+{
+    return (!days_count(w) && w->c.list_rows.count != 0) ||
+           (e->type == TL_ENTRY_UNDO && b->undo.about == TL_ENTRY_LISTED);
+}
+
 static const char *if_lateness_counts(const struct run *r, const struct work *w,
                                       const struct tl_entry *e, const char *cause)
 {
@@ -301,7 +308,7 @@ static enum recalculation_step step_of(struct run *r, const struct work *w,
         plan->inexact = days_count(w) ? TANGLED : NULL;
         return RECALCULATION_RESTART;
     }
-    if (undo && !days_count(w) && w->c.list_rows.count != 0) /* lists have their own order */
+    if (undo && lists_undo_it(w, e, b))
         return tl_run_has(r, FIX_SAME_COMMISSION) ? RECALCULATION_KEEP : RECALCULATION_RESTART;
     if (e->type == TL_ENTRY_PAYMENT_REVERSAL)
         return_place(r, w, &b->reversal, plan);

@@ -273,11 +273,12 @@ static void brackets_and_costs_first(void **state)
     pay_to(&rig, NORTH, START, "c", 5000); /* 2000 at half, 3000 at a fifth */
     assert_int_equal(last_commission(&rig), 1600);
     reverse(&rig, START, "b");
-    assert_int_equal(last_commission(&rig), -3100); /* of 5000 half is earned */
-    assert_int_equal(rig_case(&rig, 1).advanced_minor, 200);
-    assert_int_equal(rig_case(&rig, 1).collected_minor, 5000);
+    /* The 200 of costs now come out of c, and half of its other 4800 is earned. */
+    assert_int_equal(rig_account(&rig, TL_ACCOUNT_COMMISSION_INCOME, NORTH), -2400);
+    assert_int_equal(rig_case(&rig, 1).advanced_minor, 0);
+    assert_int_equal(rig_case(&rig, 1).collected_minor, 4800);
     pay_to(&rig, NORTH, START, "d", 8200); /* paid again: as if it had never bounced */
-    assert_int_equal(last_commission(&rig), 3100);
+    assert_int_equal(rig_account(&rig, TL_ACCOUNT_COMMISSION_INCOME, NORTH), -5600);
     rig_books(&rig);
     rig_close(&rig);
 }
