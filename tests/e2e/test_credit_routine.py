@@ -6,7 +6,6 @@ from openssh import PASSWORD, USER, Server
 from routine import has, member
 from test_pages_every_setting import refused, save
 from test_pages_settings import settled
-from test_dropped_relay import blind_server
 
 PAGE = "/settings/bureaus"
 LIST = """Invoice,Name,Date of Birth,Email,Street,City,State,ZIP,Invoice Date,Due Date,Balance,Debt Type
@@ -109,13 +108,6 @@ def credit_routine(build, _rng):
         with serving.Server(m.node) as server:
             page = paging.sign_in(server, "manager").get("/compliance/bureaus").follow("Jun")
             page.has("Delivered to", "P-1", "P-2", "which part is the surname")
-            expect(page.follow("Download").raw == files[0].read_bytes(), "the download is another file")
-            paging.sign_in(server, "clerk").get(page.path).lacks("Download")
-        with blind_server(m) as server:
-            page = paging.sign_in(server, "manager").get("/compliance/bureaus")
-            page.follow("Download", 422).has("try again")
-            m.round()
-            expect(page.follow("Download").raw == files[0].read_bytes(), "the routine hands over another file")
 
         m.node.run("submit", "DISPUTE_OPENED", "--set", "regime=fcra_acdv", "--set", "dispute=990017", case="P-1", date="2070-06-28")
         for day, warned in ((33, False), (40, False), (47, False), (52, True)):

@@ -7,8 +7,11 @@ import tempfile
 from consortium import COMMAND_SECONDS, expect, wait_until
 from debiting import ACH, MAPPING, POLICY, ROUTING, read_order
 from one_member import ends
+from paging import sign_in
 from receivables import same
 from routine import has, member
+from serving import Server
+from test_dropped_relay import blind_server
 
 PROFILE = """reporter: acme
 report: all
@@ -19,6 +22,18 @@ vault:
 """
 DEBTS = ("number,customer,name,first,last,born,street,city,state,zip,date,class,place,currency,amount\n"
          "INV-1,C1,Zoe Zebulon,Zoe,Zebulon,2030-01-02,1 Elm St,Waco,TX,76701,2070-05-01,consumer,US-XX,USD,20000\n")
+
+
+def downloads(m, file):
+    """Staff get the file on the pages, also from a server that cannot open the routine's folder."""
+    with Server(m.node) as server:
+        same(sign_in(server, "manager").get("/compliance/bureaus").follow("Download").raw, file, "the download")
+        sign_in(server, "clerk").get("/compliance/bureaus").lacks("Download")
+    with blind_server(m) as server:
+        page = sign_in(server, "manager").get("/compliance/bureaus")
+        page.follow("Download", 422).has("try again")
+        m.round()
+        same(page.follow("Download").raw, file, "what the routine hands over")
 
 
 def imports(m):
@@ -65,6 +80,7 @@ def days(m):
     has(june.read_text(), "ZEBULON")
     has(m.summaries()[-1], "1 debit of 100.00 USD", "debit files to send to your bank", "2070-06.txt", "1 tradeline", ".backup")
     expect("Zebulon" not in "".join(m.summaries()).title(), "personal data in a summary")
+    downloads(m, june.read_bytes())
     for day in (15, 26):  # a node doubts a clock that jumps by two weeks
         m.go(day, 9)
         m.round()
