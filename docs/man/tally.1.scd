@@ -1995,7 +1995,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	You state that the item is complete and accurate (15 USC 1681i(a)(5)(B)). The next file reports it.
 
 *tally metro2 receive* [FILE | --into FOLDER] [--month MONTH] [--furnisher MEMBER]
-	Receive the Metro 2 files that furnishers sent to your bureau.
+	Receive the Metro 2 files that were sent to your bureau.
 
 	Takes in each file that waits, checks every record against its hash on the ledger, and lists the month's
 	files. With FILE or --into, it writes them as the furnisher wrote them, and FILE.sources.csv names each
@@ -2008,7 +2008,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	lost a file.
 
 *tally metro2 files*
-	List what was reported in each month, and the bureaus' answers.
+	List each month's reports, and the bureaus' answers.
 
 *tally metro2 tradelines* MONTH FURNISHER
 	List a furnisher's tradelines of a month.
@@ -2026,7 +2026,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	the furnisher sees it on Today.
 
 *tally metro2 rejections*
-	List the rejected tradelines that no later report has replaced.
+	List rejected tradelines that were not reported again.
 
 *tally metro2 search* --account NUMBER | --name NAME (--born DATE | --ssn NUMBER)
 	Find tradelines by account number, or by name.
@@ -2037,7 +2037,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Show a tradeline's newest record, and each month's report.
 
 *tally metro2 furnishers*
-	List each furnisher's timeliness, rejections and share of disputes lost.
+	Compare furnishers' timeliness, rejections and disputes.
 
 	A month is on time if it was sent by the 15th of the next.
 
