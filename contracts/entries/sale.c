@@ -259,6 +259,8 @@ const char *tl_debt_inherit(struct run *r, struct work *w, int64_t principal_min
     if (w->c.debt_class != old.debt_class)
         return "of another class than the debt that was sold";
     debt.opened = true;
+    if (tl_run_has(r, FIX_BUREAU_DISPUTES))
+        debt.bought_case = w->c.id;
     tl_run_put(r, &key, &tl_debt_record, &debt);
     w->c.commenced_on = debt.commenced_on;
     w->c.waived_on = debt.waived_on;

@@ -844,7 +844,8 @@ TL_DECLARE_RECORD(tl_statement, TL_STATEMENT_FIELDS)
     FIELD(T, I64, judged_left_minor, 0, NULL, 18, 0)                                               \
     FIELD(T, I64, unscheduled_minor, 0, NULL, 18, 0)                                               \
     /* The ids of the cases that were sold before `case_id`, oldest first */                       \
-    FIELD(T, BIN, earlier, (TL_SALES_MAX - 1u) * TL_ID_BYTES, NULL, 18)
+    FIELD(T, BIN, earlier, (TL_SALES_MAX - 1u) * TL_ID_BYTES, NULL, 18)                            \
+    FIELD(T, ID, bought_case, 0, NULL, 18) /* the buyer's; zero until it is opened */
 TL_DECLARE_RECORD(tl_debt, TL_DEBT_FIELDS)
 
 /* An agency's standing acceptance: the spans of days it holds for. */
