@@ -187,6 +187,10 @@ def lists(o: Office) -> None:
     o.north.run("reconcile", o.write("list.csv", head + f"A-0,C1,Bea Baker,{today(-9)},{today(5)},55.00\n"), "--yes", "--class", "consumer", **terms)
     owed = sorted(row["owed_minor"] for row in o.north.ask("query", limit=10000) if row["owner"] == "north" and row["number"] in ("A-0", "A-1"))
     expect(owed == [5500, 70000, 70000], f"the buyer's list changes what it bought: {owed}")
+    rows = f"A-0,C1,Bea Baker,{today(-9)},{today(5)},55.00\nA-1,C2,Ann Able,{today(-400)},{today(-200)},650.00\n"
+    o.north.run("reconcile", o.write("list.csv", head + rows), "--yes", "--class", "consumer", **terms)
+    owed = sorted(row["owed_minor"] for row in o.north.ask("query", limit=10000) if row["owner"] == "north" and row["number"] in ("A-0", "A-1", "A-2"))
+    expect(owed == [5500, 65000, 70000, 70000], f"a row of the buyer's list does not find the debt that it bought: {owed}")
     o.acme.run("reconcile", o.write("list.csv", head + f"A-1,C1,Ann Able,{today(-400)},{today(-200)},700.00\n"), "--yes", "--class", "consumer",
                check=False, **terms | {"policy": "cards"})
     expect(o.acme.ask("case", "show", "A-1")["stage"] == "sold", "the seller's list opens the debt again")

@@ -2,9 +2,9 @@
  * nodes hold, and the payments that reached the seller after the sale. */
 #include "private.h"
 
-#include "base/among.h"
 #include "base/mem.h"
 #include "base/money_text.h"
+#include "base/tell.h"
 #include "cases/itemization.h"
 #include "client/names.h"
 #include "client/vault_read.h"
@@ -334,6 +334,10 @@ enum tl_status tl_sales_follow(struct tl_workspace *ws, struct tl_why *why)
         tl_sale_load(&s);
         tl_sale_hand_over(&s, 0);
     }
+    TL_EACH_ITEM (row, s.left)
+        tl_warn(tl_workspace_listener(ws), NULL,
+                "the seller of '%s' has a payment or reversal that cannot be recorded here: %s",
+                tl_json_get_str(row, "debt"), tl_json_get_str(row, "reason"));
     for (size_t i = 0; i < s.debts; i++)
         waits = waits || s.debt[i].state == TL_SALE_DATA_WAITS;
     if (s.status == TL_OK && !waits)

@@ -143,6 +143,8 @@ static void take_facts(struct tl_reconcile *r, struct tl_list_debt *debt, const 
     debt->opened_leaf = c->opened_leaf;
     debt->consumer = c->debt_class == TL_DEBT_CONSUMER;
     debt->days = tl_list_days_of(c);
+    if (debt->bought) /* its case opened with the sale, and not with the invoice */
+        debt->days.issued_on = TL_DATE_NONE;
     debt->paid_on = c->paid_on;
     debt->due_on = c->list_begun ? c->list_due_on : c->due_on;
     if (c->jurisdiction.len > 0)
@@ -361,10 +363,11 @@ static struct tl_list_debt *in_other_source(const struct debt_matcher *m, struct
             tl_word_same(tl_bytes_str(debt->customer), tl_bytes_str(customer));
         const bool same_due = item->due_on == TL_DATE_NONE || item->due_on == debt->due_on;
 
-        if (debt->currency == item->currency && debt->bought && !debt->listed &&
-            !is_namesake(debt, item))
+        if (debt->currency != item->currency || is_namesake(debt, item))
+            continue;
+        if (debt->bought && !debt->listed)
             return debt;
-        if (debt->currency != item->currency || !same_due)
+        if (!same_due)
             continue;
         if (debt->source[0] == '\0' && !debt->listed &&
             (same_customer || (debt->has_terms && item->due_on != TL_DATE_NONE)))
@@ -410,6 +413,22 @@ static struct tl_list_debt *of_erased(struct debt_matcher *m, const char *number
     return m->erased;
 }
 
+/* The id follows from the row's number, date and customer, so a repeat after a crash finds the
+ * case. */
+static struct tl_id reused_id(const struct tl_reconcile *r, const struct tl_open_item *item)
+{
+    const char *day = TL_DATE(item->issued_on != TL_DATE_NONE ? item->issued_on : item->due_on);
+    struct tl_hash salt;
+    struct tl_hash both;
+    struct tl_id id;
+
+    tl_map_commit(&salt, tl_bytes(r->map->salt, r->map->salt_len), "reused", tl_bytes_str(day));
+    tl_map_commit(&both, tl_bytes(salt.b, sizeof salt.b), "customer",
+                  tl_bytes_str(tl_list_customer_key(&r->list.customers[item->customer])));
+    tl_map_salted_id(&id, tl_bytes(both.b, sizeof both.b), tl_bytes_str(item->key));
+    return id;
+}
+
 static enum tl_status match(struct debt_matcher *m, const struct tl_open_item *item,
                             struct tl_why *why)
 {
@@ -425,6 +444,10 @@ static enum tl_status match(struct debt_matcher *m, const struct tl_open_item *i
         debt = of_erased(m, item->key);
     if (debt == NULL) {
         tl_map_case_id(&label.case_id, m->r->map, tl_bytes_str(item->key));
+        debt = debt_find(m->r, m->known, &label.case_id);
+    }
+    if (debt != NULL && is_namesake(debt, item)) { /* a mapping finds a case by its number alone */
+        label.case_id = reused_id(m->r, item);
         debt = debt_find(m->r, m->known, &label.case_id);
     }
     if (debt == NULL)
@@ -507,22 +530,6 @@ enum tl_status tl_list_debts_find(struct tl_reconcile *r, struct tl_why *why)
     if (status == TL_OK && (r->single || r->live != NULL) && r->debts > m.known)
         status = tl_list_cases_each(r, take_facts, why);
     return status;
-}
-
-/* The id follows from the row's number, date and customer, so a repeat after a crash finds the
- * case. */
-static struct tl_id reused_id(const struct tl_reconcile *r, const struct tl_open_item *item)
-{
-    const char *day = TL_DATE(item->issued_on != TL_DATE_NONE ? item->issued_on : item->due_on);
-    struct tl_hash salt;
-    struct tl_hash both;
-    struct tl_id id;
-
-    tl_map_commit(&salt, tl_bytes(r->map->salt, r->map->salt_len), "reused", tl_bytes_str(day));
-    tl_map_commit(&both, tl_bytes(salt.b, sizeof salt.b), "customer",
-                  tl_bytes_str(tl_list_customer_key(&r->list.customers[item->customer])));
-    tl_map_salted_id(&id, tl_bytes(both.b, sizeof both.b), tl_bytes_str(item->key));
-    return id;
 }
 
 enum tl_status tl_list_debts_split(struct tl_reconcile *r, struct tl_why *why)

@@ -109,6 +109,9 @@ static void row_judge(const struct tl_reconcile *r, struct tl_list_debt *debt,
         add_listed_signs(&signs, r, debt);
         tl_wipe(&row, sizeof row);
     }
+    /* The seller's number for the customer says nothing about the buyer's. */
+    if (known != NULL && debt->bought && !debt->listed)
+        signs.customer = TL_SIGN_UNKNOWN;
     /* An undone debt keeps its vault only for somebody who is known to be the same. */
     if (known != NULL && !debt->exists && signs.name == TL_SIGN_UNKNOWN)
         signs.customer = TL_SIGN_OTHER;
