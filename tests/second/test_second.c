@@ -999,7 +999,7 @@ static void open_consumer_debt(void)
               &(struct tl_body_contact){.outcome = TL_CONTACT_CONVERSATION});
 }
 
-static void report_to(uint32_t bureaus)
+static void report_to(uint32_t bureaus, int64_t balance_minor)
 {
     uint8_t *salted = reported[reports++];
     uint8_t *record = salted + TL_HASH_BYTES;
@@ -1010,7 +1010,7 @@ static void report_to(uint32_t bureaus)
     memset(salted, (int)reports, TL_HASH_BYTES);
     memset(record, ' ', RECORD_BYTES);
     memcpy(record + 123, "93", 2);
-    memcpy(record + 154, "000001000", 9);
+    memcpy(record + 154, "000000999", 9);
     memcpy(record + 231, "O<BRIEN", 7);
     memcpy(record + 297, "078051120", 9);
     record[RECORD_BYTES - 1] = '\n';
@@ -1022,7 +1022,7 @@ static void report_to(uint32_t bureaus)
                            .value_date = today,
                            .doc_hash = tl_bytes(hash.b, TL_HASH_BYTES)},
         &(struct tl_body_furnished){
-            .cycle = 200006, .account_status = 93, .balance_minor = 100000, .bureaus = bureaus}));
+            .cycle = 200006, .account_status = 93, .balance_minor = balance_minor, .bureaus = bureaus}));
     tl_list_add(&cases.list, &cases.entries, &tl_entry_bytes_record,
                 &(struct tl_entry_bytes){tl_buf_bytes(&out)});
     case_world_block(&cases, CW_CREDITOR);
@@ -1092,16 +1092,16 @@ static void live_a_tradeline(void)
     days_pass(40);
     pay(today, "secret-payment", 100);
     record_as(CW_CREDITOR, TL_ENTRY_NOTICE, &(struct tl_body_notice){.kind = TL_NOTICE_DEMAND});
-    report_to(0);
+    report_to(0, 99900);
     record_as(CW_BUREAU, TL_ENTRY_BUREAU_ACK, &(struct tl_body_bureau){.cycle = 200006});
     ask("A1");
     answer_as(CW_AGENCY, "A1", TL_ACDV_DELETE_FRAUD, 0); /* it is refused */
     answer_as(CW_CREDITOR, "A1", TL_ACDV_MODIFIED, 2500);
-    report_to(1u << CW_BUREAU);
+    report_to(1u << CW_BUREAU, 97400);
     ask("A2");
     days_pass(35);
     answer_as(CW_CREDITOR, "A2", TL_ACDV_VERIFIED, 0);
-    report_to(0); /* and so is this */
+    report_to(0, 97400); /* and so is this */
     record_as(CW_BUREAU, TL_ENTRY_IDTHEFT_BLOCK, &(struct tl_body_person){.debtor = 0});
     record_as(CW_BUREAU, TL_ENTRY_IDTHEFT_RESCIND, &(struct tl_body_person){.debtor = 0});
     record_as(CW_CREDITOR, TL_ENTRY_TRADELINE_CERTIFIED, &(struct tl_body_certified){false});
@@ -1116,7 +1116,7 @@ static void a_tradelines_page_tells_its_story_and_no_other(void **state)
 
     ASSERT_SAYS(text, "Proven: all 15 records of this tradeline", "is reported to a bureau",
                 "Allowed. The policy has permitted reports since", "Last name: O&lt;BRIEN\n",
-                "Status code: 93\nBalance: 000001000\n", "The bureau accepts", "control A1",
+                "Status code: 93\nBalance: 000000999\n", "The bureau accepts", "control A1",
                 "state open", "outcome modified", "corrected 25.00", "is reported to a bureau",
                 "control A2", "state unverified", "outcome verified", "is blocked", "is lifted",
                 "certifies", "What this file does not prove");
@@ -1139,9 +1139,9 @@ static void a_report_before_its_time_is_not_called_allowed(void **state)
 {
     (void)state;
     open_consumer_debt();
-    report_to(0);
+    report_to(0, 100000);
     days_pass(40);
-    report_to(0);
+    report_to(0, 100000);
     ASSERT_SAYS(tradeline_page(CW_BUREAU, true), "Not allowed.", "in this report: 1.",
                 "but reports began before the policy permitted them.");
     assert_null(strstr(tradeline_page(CW_BUREAU, true), "Allowed."));
@@ -1151,7 +1151,7 @@ static void a_full_trail_says_what_it_lacks(void **state)
 {
     (void)state;
     open_consumer_debt();
-    report_to(0);
+    report_to(0, 100000);
     for (uint32_t i = 0; i < TL_TRAIL_STEPS_MAX + 2u; i++)
         happen(TL_ENTRY_BUREAU_ACK, today, &(struct tl_body_bureau){.cycle = 200006});
     case_world_block(&cases, CW_BUREAU);

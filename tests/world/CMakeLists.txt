@@ -47,3 +47,7 @@ endforeach()
 foreach(flaw IN ITEMS no-write-back any-hour no-steps no-tasks)
     tl_world_test(world_flaw_${flaw} "long;part-world-tapes" --flaw ${flaw} --seed 3 --seeds 30 --people 20 --days 21)
 endforeach()
+foreach(flaw IN ITEMS fraud-unheld deletion-forgotten)
+    tl_world_test(world_flaw_${flaw} "long;part-world-tapes" --flaw ${flaw} --seed 3 --seeds 40 --often disputes-at-bureau
+        --with lender --part-time --people 6 --days 45)
+endforeach()
