@@ -901,6 +901,29 @@ static void a_void_settlement_gives_back_what_it_forgave(void **state)
     assert_page_says(">420.00</td><td class=\"n\">1,020.00<");
 }
 
+static void a_bought_debt_begins_with_its_title_and_balance(void **state)
+{
+    (void)state;
+    open_debt(840);
+    charge_fee(DAY + 10);
+    happen(TL_ENTRY_DEBT_SALE, DAY + 10, &(struct tl_body_sale){.buyer = tl_bytes_str("member-1")});
+    case_world_block(&cases, CW_CREDITOR);
+    happen(TL_ENTRY_DEBT_SALE_ACCEPT, DAY + 10, &(struct tl_body_answer){0});
+    debt++;
+    happen(TL_ENTRY_AGREEMENT, DAY + 10,
+           &(struct tl_body_agreement){.debt_id = case_world_id(debt - 1u),
+                                       .debt_class = TL_DEBT_PUBLIC,
+                                       .jurisdiction = tl_bytes_str("IT"),
+                                       .currency = 840,
+                                       .policy = tl_bytes_str("test"),
+                                       .opened_on = DAY + 10,
+                                       .due_on = DAY + 60});
+    case_world_block(&cases, CW_AGENCY);
+    assert_page_says("<td>Bought</td>");
+    assert_page_says("seller member-0 \xc2\xb7 buyer member-1");
+    assert_page_says("<b>1,020.00 USD</b>");
+}
+
 static void no_byte_of_a_dossier_is_free(void **state)
 {
     struct tl_buf made = claim_made(TL_CLAIM_DOSSIER, 0, 7);
@@ -1015,14 +1038,15 @@ static void report_to(uint32_t bureaus, int64_t balance_minor)
     memcpy(record + 297, "078051120", 9);
     record[RECORD_BYTES - 1] = '\n';
     tl_hash_plain(&hash, tl_bytes(salted, sizeof reported[0]));
-    assert_true(tl_entry_encode(
-        &out,
-        &(struct tl_entry){.type = TL_ENTRY_FURNISHED,
-                           .case_id = case_world_id(debt),
-                           .value_date = today,
-                           .doc_hash = tl_bytes(hash.b, TL_HASH_BYTES)},
-        &(struct tl_body_furnished){
-            .cycle = 200006, .account_status = 93, .balance_minor = balance_minor, .bureaus = bureaus}));
+    assert_true(tl_entry_encode(&out,
+                                &(struct tl_entry){.type = TL_ENTRY_FURNISHED,
+                                                   .case_id = case_world_id(debt),
+                                                   .value_date = today,
+                                                   .doc_hash = tl_bytes(hash.b, TL_HASH_BYTES)},
+                                &(struct tl_body_furnished){.cycle = 200006,
+                                                            .account_status = 93,
+                                                            .balance_minor = balance_minor,
+                                                            .bureaus = bureaus}));
     tl_list_add(&cases.list, &cases.entries, &tl_entry_bytes_record,
                 &(struct tl_entry_bytes){tl_buf_bytes(&out)});
     case_world_block(&cases, CW_CREDITOR);
@@ -1538,6 +1562,7 @@ int main(void)
         cmocka_unit_test(a_page_says_what_did_not_happen),
         cmocka_unit_test(a_paid_charge_is_undone),
         cmocka_unit_test(a_void_settlement_gives_back_what_it_forgave),
+        cmocka_unit_test(a_bought_debt_begins_with_its_title_and_balance),
         cmocka_unit_test(no_byte_of_a_dossier_is_free),
         cmocka_unit_test(a_tradelines_page_tells_its_story_and_no_other),
         cmocka_unit_test(a_report_before_its_time_is_not_called_allowed),
