@@ -1,6 +1,7 @@
 /* Policies: the rules of a consortium, as data. */
 #include "base/mem.h"
 #include "client/catalog.h"
+#include "client/names.h"
 #include "commands.h"
 #include "policy_send.h"
 #include "private.h"
@@ -41,13 +42,19 @@ static const struct tl_shape check_shape = {
      {.list = true, .in = TL_IN_TABLE, .columns = rule_columns},
      {.in = TL_IN_TABLE, .columns = fault_columns}}};
 
-/* The ledger is only needed for the names of its members, so the check goes on without it. */
-static void connect_if_at_hand(struct tl_workspace *ws)
+/* The workspace, if its node says who the members are now.  The check goes on without it, because
+ * the genesis file alone lacks those who joined later. */
+static struct tl_workspace *ledger_at_hand(struct tl_workspace *ws)
 {
     struct tl_why why = {0};
 
-    if (ws->config.genesis != NULL && tl_workspace_connect(ws, &why) != TL_OK)
-        tl_warning("the agencies are not compared with the members: %s", why.text);
+    if (ws->config.genesis == NULL)
+        return NULL;
+    ws->impatient = true;
+    if (tl_workspace_connect(ws, &why) == TL_OK && tl_names_renew(ws->client, &why) == TL_OK)
+        return ws;
+    tl_warning("the agencies are not compared with the members: %s", why.text);
+    return NULL;
 }
 
 static enum tl_status print_policy(const struct tl_call *call, const struct tl_policy *policy,
@@ -59,11 +66,10 @@ static enum tl_status print_policy(const struct tl_call *call, const struct tl_p
     enum tl_status status;
     bool works = true;
 
-    connect_if_at_hand(call->ws);
     tl_policy_hash(&hash, bytes);
     part[0] = tl_policy_row(policy, &hash);
     part[1] = tl_json_keep(tl_json_get(part[0], "rule_list"));
-    tl_json_set(part[0], "faults", tl_policy_faults(policy, call->ws));
+    tl_json_set(part[0], "faults", tl_policy_faults(policy, ledger_at_hand(call->ws)));
     TL_EACH_ITEM (fault, tl_json_get(part[0], "faults")) {
         tl_fault_text(&text, fault);
         works = works && !tl_json_get_bool(fault, "certain");
