@@ -50,7 +50,6 @@ static struct tl_workspace *ledger_at_hand(struct tl_workspace *ws)
 
     if (ws->config.genesis == NULL)
         return NULL;
-    ws->impatient = true;
     if (tl_workspace_connect(ws, &why) == TL_OK && tl_names_renew(ws->client, &why) == TL_OK)
         return ws;
     tl_warning("the agencies are not compared with the members: %s", why.text);
