@@ -318,6 +318,19 @@ def erasure(m):
         scan.nothing_below(str(folder), FORGOTTEN)
 
 
+def one_bureau_at_a_time(m):
+    """An agency's last reports to east do not end its duty, or its access, before west has them too."""
+    m.post(m.agency, "PAYMENT", "A2", "payment=p", "amount_minor=50200")
+    m.post(m.creditor, "PLACEMENT_RECALL", "A3")
+    m.close(len(m.sent) // 2 + 1)
+    for bureau in (m.east, m.west):
+        path, rows = m.export(m.agency, f"{bureau.member}.txt", bureau=bureau.member, **m.last(m.agency))
+        m.all.agree()
+        m.receive(bureau, m.base / f"{bureau.member}.txt")
+        expect((m.base / path.name).read_bytes() == path.read_bytes(), f"{bureau.member} has another file")
+        expect((statuses(path).get("A2"), statuses(path).get("A3")) == ("62", "DA"), f"{bureau.member} lacks a last report: {rows}")
+
+
 def reported(consortium):
     """Gives the market after its months, in which both bureaus have received every file."""
     m = Market(consortium.start(), sized(7, 150))
@@ -334,6 +347,6 @@ def four_members(build):
 def delivery(build, _rng):
     with four_members(build) as consortium:
         m = reported(consortium)
-        for step in (searches, answers, bureaus_differ, absences, no_collection, erasure):
+        for step in (searches, answers, bureaus_differ, absences, no_collection, erasure, one_bureau_at_a_time):
             step(m)
     print(f"{len(m.sent)} files reached each of two bureaus unchanged")
