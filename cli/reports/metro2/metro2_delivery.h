@@ -31,6 +31,10 @@ struct tl_metro2_office {
 };
 TL_MUST_USE enum tl_status tl_metro2_office_open(struct tl_metro2_office *office,
                                                  struct tl_workspace *ws, struct tl_why *why);
+/* The same for lists of reports, which need the records only at a bureau that receives files.
+ * Elsewhere `records` is NULL, so a key that cannot reach them still gets those lists. */
+TL_MUST_USE enum tl_status tl_metro2_office_read(struct tl_metro2_office *office,
+                                                 struct tl_workspace *ws, struct tl_why *why);
 /* The id of the member at a place, until the end of the block; "" if there is none. */
 #define TL_MEMBER_AT(names, place) tl_member_at((char[TL_MEMBER_ID_MAX + 1u]){0}, names, place)
 const char *tl_member_at(char out[TL_MEMBER_ID_MAX + 1u], const struct tl_genesis *names,

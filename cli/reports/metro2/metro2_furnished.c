@@ -195,9 +195,9 @@ static int by_leaf(const void *a, const void *b)
 static void missing_mark(struct lines *l, const struct tl_id *only)
 {
     size_t count = 0;
-    int64_t *leaves = l->bureau >= 0 ? tl_stored_leaves(l->office.records, only, &count) : NULL;
+    int64_t *leaves = tl_stored_leaves(l->office.records, only, &count);
 
-    for (size_t i = 0; i < l->count && l->bureau >= 0; i++) {
+    for (size_t i = 0; i < l->count; i++) {
         const int64_t leaf = (int64_t)l->at[i].leaf;
 
         l->at[i].missing =
@@ -231,13 +231,16 @@ static void lines_read(struct lines *l, const struct tl_id *only)
     if (l->count == 0)
         return;
     fold(l);
-    missing_mark(l, only);
+    if (l->office.bureau && l->office.records != NULL)
+        missing_mark(l, only);
     TL_SORT(l->at, l->count, by_file);
 }
 
 static enum tl_status lines_status(const struct lines *l, struct tl_why *why)
 {
-    return tl_databases_status(l->office.book, l->office.records->db, why);
+    return l->office.records != NULL
+               ? tl_databases_status(l->office.book, l->office.records->db, why)
+               : tl_casebook_status(l->office.book, why);
 }
 
 static bool is_waiting(const struct line *line)
@@ -308,7 +311,7 @@ enum tl_status tl_bureau_files(struct tl_workspace *ws, struct tl_json **out, st
     struct lines l = {.cycle = 0};
     struct tl_metro2_parcels parcels;
     struct tl_json *rows;
-    const enum tl_status status = tl_metro2_office_open(&l.office, ws, why);
+    const enum tl_status status = tl_metro2_office_read(&l.office, ws, why);
 
     if (status != TL_OK)
         return status;
@@ -386,7 +389,7 @@ enum tl_status tl_bureau_tradelines(struct tl_workspace *ws, const struct tl_bur
                                     struct tl_why *why)
 {
     struct lines l = {};
-    enum tl_status status = tl_metro2_office_open(&l.office, ws, why);
+    enum tl_status status = tl_metro2_office_read(&l.office, ws, why);
 
     if (status == TL_OK)
         status = file_read(&l, file, why);
@@ -452,7 +455,7 @@ enum tl_status tl_bureau_rejections(struct tl_workspace *ws, struct tl_json **ou
 {
     struct lines l = {};
     struct tl_json *rows;
-    const enum tl_status status = tl_metro2_office_open(&l.office, ws, why);
+    const enum tl_status status = tl_metro2_office_read(&l.office, ws, why);
 
     if (status != TL_OK)
         return status;

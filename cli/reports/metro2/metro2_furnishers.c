@@ -103,7 +103,7 @@ enum tl_status tl_bureau_furnishers(struct tl_workspace *ws, struct tl_sink *sin
     enum tl_status status = tl_bureau_files(ws, &files, why);
 
     if (status == TL_OK)
-        status = tl_metro2_office_open(&office, ws, why);
+        status = tl_metro2_office_read(&office, ws, why);
     TL_EACH_ITEM (file, status == TL_OK ? files : NULL) {
         const char *furnisher = tl_json_get_chars(file, "furnisher");
         struct tl_json *row;

@@ -230,16 +230,32 @@ static bool may_have(const struct tl_metro2_office *office, const struct tl_metr
     return found;
 }
 
+/* Most members neither send nor receive files, and need no reporting database to attest. */
+static bool has_to_do_with_files(struct tl_workspace *ws)
+{
+    struct tl_why ignored = {0}; /* the erasure itself fails for the same reason, and says so */
+    struct tl_records *records;
+    uint32_t bureaus = 0;
+    uint32_t self = 0;
+
+    if (tl_client_place(ws->client, &self, &ignored) != TL_OK ||
+        tl_metro2_bureaus(ws->client, NULL, 0, &bureaus, &ignored) != TL_OK)
+        return true;
+    if (bureaus == 0 || !tl_metro2_are_delivered(ws->client))
+        return false;
+    return (bureaus >> self & 1u) != 0 || (tl_workspace_records(ws, &records, &ignored) == TL_OK &&
+                                           tl_db_any(records->db, "tradeline_file"));
+}
+
 enum tl_status tl_tradelines_settle(struct tl_workspace *ws, const struct tl_id *ids, size_t count,
                                     struct tl_why *why)
 {
     struct tl_metro2_parcels parcels = {};
     struct tl_metro2_office office;
-    uint32_t bureaus = 0;
-    enum tl_status status = tl_metro2_bureaus(ws->client, NULL, 0, &bureaus, why);
+    enum tl_status status;
 
-    if (status != TL_OK || bureaus == 0 || !tl_metro2_are_delivered(ws->client))
-        return status;
+    if (!has_to_do_with_files(ws))
+        return TL_OK;
     status = tl_metro2_catch_up(&office, ws, why);
     if (status == TL_OK)
         tl_metro2_parcels_read(office.book, &parcels);

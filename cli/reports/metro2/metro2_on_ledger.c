@@ -37,20 +37,33 @@ enum tl_status tl_month_read(const char *month, uint32_t *cycle, struct tl_why *
     return TL_OK;
 }
 
-enum tl_status tl_metro2_office_open(struct tl_metro2_office *office, struct tl_workspace *ws,
+enum tl_status tl_metro2_office_read(struct tl_metro2_office *office, struct tl_workspace *ws,
                                      struct tl_why *why)
 {
     struct tl_member own;
     enum tl_status status;
 
     *office = (struct tl_metro2_office){.ws = ws};
-    status = tl_workspace_databases(ws, &office->records, &office->book, why);
+    status = tl_workspace_book(ws, &office->book, why);
     if (status == TL_OK)
         status = tl_client_place(office->book->client, &office->self, why);
-    office->bureau = status == TL_OK &&
-                     tl_genesis_member(office->book->names, office->self, &own) &&
+    if (status != TL_OK)
+        return status;
+    office->bureau = tl_genesis_member(office->book->names, office->self, &own) &&
                      (own.roles & TL_ROLE_BUREAU) != 0;
-    return status;
+    return office->bureau && tl_metro2_are_delivered(office->book->client)
+               ? tl_workspace_records(ws, &office->records, why)
+               : TL_OK;
+}
+
+enum tl_status tl_metro2_office_open(struct tl_metro2_office *office, struct tl_workspace *ws,
+                                     struct tl_why *why)
+{
+    const enum tl_status status = tl_metro2_office_read(office, ws, why);
+
+    return status == TL_OK && office->records == NULL
+               ? tl_workspace_records(ws, &office->records, why)
+               : status;
 }
 
 const char *tl_member_at(char out[TL_MEMBER_ID_MAX + 1u], const struct tl_genesis *names,
