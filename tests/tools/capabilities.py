@@ -173,12 +173,34 @@ BY_HAND = {
     "renew_guest_link": ("", "/settings/guests/{guest}/link"),
     "end_guest": ("", "/settings/guests/{guest}/end"),
     "get_guest_file": ("", "/settings/guests/{guest}/file"),
+    "list_bureau_disputes": ("metro2 acdv", "/bureau/disputes, /compliance/bureaus/disputes"),
+    "get_bureau_dispute": ("metro2 acdv", "/bureau/disputes/{dispute}, /compliance/bureaus/disputes/{dispute}"),
+    "get_bureau_dispute_document": ("", "/bureau/disputes/{dispute}/documents/{document}"),
+    "open_bureau_dispute": ("metro2 acdv", "/bureau/tradelines/{tradeline}/dispute"),
+    "add_to_bureau_dispute": ("metro2 acdv", "/bureau/disputes/{dispute}"),
+    "answer_bureau_dispute": ("metro2 acdv", "/compliance/bureaus/disputes/{dispute}"),
+    "record_consumer_told": ("metro2 acdv", "/bureau/disputes/{dispute}"),
+    "block_tradeline": ("", "/bureau/tradelines/{tradeline}"),
+    "rescind_tradeline_block": ("", "/bureau/tradelines/{tradeline}"),
+    "certify_tradeline": ("", "/compliance/bureaus/deleted"),
+    "list_barred_tradelines": ("", "/compliance/bureaus/deleted"),
+    "list_bureau_files": ("", "/bureau/files, /compliance/bureaus"),
+    "receive_bureau_files": ("metro2 receive", "/bureau/files/{month}/{furnisher}"),
+    "get_bureau_file": ("", "/bureau/files/{month}/{furnisher}/download"),
+    "list_bureau_file_tradelines": ("", "/bureau/files/{month}/{furnisher}, /compliance/bureaus/file"),
+    "answer_bureau_file": ("", "/bureau/files/{month}/{furnisher}, /bureau/tradelines/{tradeline}"),
+    "list_bureau_rejections": ("", "/compliance/bureaus/rejections"),
+    "list_furnishers": ("", "/bureau/furnishers"),
+    "search_tradelines": ("", "/bureau/search"),
+    "get_tradeline": ("", "/bureau/tradelines/{tradeline}, /compliance/bureaus/tradelines/{tradeline}"),
+    "get_tradeline_proof": ("", "/bureau/tradelines/{tradeline}/proof"),
 }
 
 # The operations without a page, by reason.
 NO_PAGE = {
     "Today shows those for which something waits": "list_missing_facts",
     "for programs": "record_entries list_events get_openapi get_liveness get_metrics get_dossier_data",
+    "the routine sends what could not leave": "send_bureau_files",
     "for auditors": "get_case_receipt get_dossier_evidence get_totals get_checkpoint",
     "once for each member that joins": "list_engagements change_engagement",
 }
@@ -221,7 +243,6 @@ OTHER_COMMANDS = (
     ("Connect other systems", ("import, interchange, payment split, book, book check, book names, person match, person separate, "
                                "webhook list, webhook replay"), "", "An operator sets these up once, with a mapping or a timer."),
     ("Report to credit bureaus", "metro2 export, metro2 answers", "/compliance/bureaus", "The routine makes and delivers the files."),
-    ("Answer a bureau's dispute", "metro2 acdv", "/compliance/bureaus/disputes", "A person investigates each one."),
     ("Exchange monthly files with partners", "inventory show, inventory state, metro2 check, metro2 show", "",
      "Only agencies and furnishers need them, and they go with an operator's file transfer. They have no page yet."),
     ("Handle rare cases", "bank ignore, customer similar, plan choose, person locate", "",
