@@ -105,6 +105,8 @@ static void download(struct tl_page *page)
 
     if (status == TL_ERR_NOT_FOUND && summary != NULL)
         (void)tl_page_refuse(page, 404, "this file is no longer in the routine's folder");
+    else if (status == TL_ERR_TIMEOUT) /* it waits for the routine, and not for the node */
+        (void)tl_page_refuse(page, 422, "%s", why.text);
     else if (tl_page_is_ok(page, status, &why)) {
         (void)fwrite(content.text, 1, content.len,
                      tl_page_file(page, "application/octet-stream", name));
