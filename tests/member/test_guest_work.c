@@ -424,6 +424,37 @@ static void two_clients_agree_on_their_months(void **state)
          tl_status_name(TL_ERR_DENIED));
 }
 
+/* The return of a check that has not cleared is on June's statement, and its correction on July's.
+ */
+static void each_month_proves_its_own_commission(void **state)
+{
+    static const char keys[] = "kind collected_minor commission_minor";
+    const struct tl_json *proposals;
+
+    (void)state;
+    start_agency();
+    tally("mandate propose %s --clearing-days 10", id_of(alder));
+    proposals = at(asks(alder, &tl_op_mandates), "mandates");
+    does(alder, &tl_op_mandate_accept, "'proposal': %s",
+         text(tl_json_at(proposals, tl_json_count(proposals) - 1u), "proposal"));
+    go("2070-06-28", 9);
+    tally("day close --until 2070-06-27");
+    succeeded(places(alder, HEAD ROW("A-1", "Ada Works", "1000.00")));
+    tally("pay A-1 1000.00 --method check --ref first");
+    go_to_july();
+    tally("pay A-1 600.00 --method check --ref second");
+    tally("pay reverse A-1 --ref first --reason bounced");
+    same(list(at(tally("remittance --month 2070-06"), "payments"), keys),
+         "payment 100000 25000; reversal -100000 -25000");
+    same(list(at(tally("remittance --month 2070-07"), "payments"), keys),
+         "payment 0 0; payment 60000 15000");
+    tally("receipt verify %s",
+          saved(alder, "june.jsonl", tries(alder, &tl_op_guest_statement_evidence, JUNE)));
+    tally("receipt verify %s",
+          saved(alder, "july.jsonl",
+                tries(alder, &tl_op_guest_statement_evidence, "'month': '2070-07'")));
+}
+
 /* How many statements the node sends for a guest. */
 static const char *fetched(uint32_t guest)
 {
@@ -737,6 +768,7 @@ int main(void)
         MEMBER_TEST(a_long_file_is_placed_in_parts),
         MEMBER_TEST(a_client_answers_its_agency),
         MEMBER_TEST(two_clients_agree_on_their_months),
+        MEMBER_TEST(each_month_proves_its_own_commission),
         MEMBER_TEST(a_guest_gets_only_its_statements_in_each_currency),
         MEMBER_TEST(a_changed_file_or_history_shows),
         MEMBER_TEST(an_agency_works_its_placements),

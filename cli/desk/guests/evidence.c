@@ -14,6 +14,9 @@ struct evidence_choice {
     uint64_t from;  /* the first record that counts */
     uint64_t entry; /* of a statement's line; UINT64_MAX: take all of the case */
     uint64_t end;   /* the case's next entry */
+    /* An entry's own line and its correction can be in different months, so each has only its own
+     * commission. */
+    bool corrects;
     uint64_t *leaf;
     size_t count;
     size_t cap;
@@ -23,8 +26,9 @@ static bool choose(void *host, const struct tl_guest_record *record)
 {
     struct evidence_choice *c = host;
     const bool of_line =
-        record->leaf == c->entry || (record->leaf > c->entry && record->leaf < c->end &&
-                                     strcmp(record->type, "COMMISSION_DUE") == 0);
+        record->leaf == c->entry ||
+        (record->leaf > c->entry && record->leaf < c->end && record->corrects == c->corrects &&
+         strcmp(record->type, "COMMISSION_DUE") == 0);
 
     if (record->whole && record->leaf >= c->from && (c->entry == UINT64_MAX || of_line))
         TL_APPEND(c->leaf, c->count, c->cap, record->leaf);
@@ -33,17 +37,16 @@ static bool choose(void *host, const struct tl_guest_record *record)
 
 /* An entry's decisions follow it at once. */
 static enum tl_status add_records(const struct tl_guest_view *v, struct tl_guest_file *file,
-                                  const char *account, uint64_t entry)
+                                  const char *account, struct evidence_choice c)
 {
-    struct evidence_choice c = {.entry = entry};
     enum tl_status status;
 
-    if (entry != UINT64_MAX)
+    if (c.entry != UINT64_MAX)
         c.end = (uint64_t)tl_db_number(
             v->book->db,
             "SELECT leaf FROM leaf WHERE case_id = ? AND leaf > ? AND kind = 'entry' ORDER BY leaf"
             " LIMIT 1",
-            TL_VALUES(account, (int64_t)entry), INT64_MAX);
+            TL_VALUES(account, (int64_t)c.entry), INT64_MAX);
     tl_guest_records_each(v, account, &(struct tl_guest_record_visitor){choose, &c});
     status = tl_casebook_status(v->book, v->why);
     for (size_t i = 0; status == TL_OK && i < c.count; i++)
@@ -186,6 +189,13 @@ static enum tl_status add_remittances(const struct tl_guest_view *v, struct tl_g
     return status;
 }
 
+/* A payment out of the trust was an overpayment before, and earns only by a correction. */
+static bool is_correction(const struct tl_json *line)
+{
+    return tl_json_has_str(line, "kind", "correction") ||
+           (tl_json_has_str(line, "kind", "payment") && tl_json_get_int(line, "trust_minor") < 0);
+}
+
 /* `proves`: each line is followed by its records, which a file of all cases has anyway. */
 static enum tl_status add_month(const struct tl_guest_view *v, struct tl_guest_file *file,
                                 const char *month, bool proves)
@@ -204,11 +214,17 @@ static enum tl_status add_month(const struct tl_guest_view *v, struct tl_guest_f
     for (size_t i = 0; status == TL_OK && i < tl_json_count(lines); i++) {
         const struct tl_json *line = tl_json_at(lines, i);
         const int64_t entry = tl_json_get_int(line, "leaf");
-        TL_TEXT(key, "%s %lld", tl_json_get_str(line, "case"), (long long)entry);
+        const bool corrects = is_correction(line);
+        TL_TEXT(key, "%s %lld %d", tl_json_get_str(line, "case"), (long long)entry, corrects);
+        TL_TEXT(other, "%s %lld %d", tl_json_get_str(line, "case"), (long long)entry, !corrects);
+        const struct evidence_choice choice = {.from = (uint64_t)entry +
+                                                       (tl_json_get(proven, other) != NULL),
+                                               .entry = (uint64_t)entry,
+                                               .corrects = corrects};
 
         tl_guest_file_row(file, "line", line);
         if (proves && tl_json_get(proven, key) == NULL)
-            status = add_records(v, file, tl_json_get_str(line, "case"), (uint64_t)entry);
+            status = add_records(v, file, tl_json_get_str(line, "case"), choice);
         tl_json_set_bool(proven, key, true);
     }
     tl_json_free(proven);
@@ -234,7 +250,8 @@ static enum tl_status add_everything(const struct tl_guest_view *v, struct tl_gu
         const struct tl_json *account = tl_json_at(accounts, i);
 
         tl_guest_file_row(file, "account", account);
-        status = add_records(v, file, tl_json_get_str(account, "case"), UINT64_MAX);
+        status = add_records(v, file, tl_json_get_str(account, "case"),
+                             (struct evidence_choice){.entry = UINT64_MAX});
     }
     tl_json_free(accounts);
     tl_json_free(months);

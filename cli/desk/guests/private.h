@@ -227,9 +227,10 @@ struct tl_guest_record {
     const char *type;
     const struct tl_json *body;
     bool entry;
-    bool own;     /* the guest wrote it */
-    bool whole;   /* it may have every byte, and so a receipt */
-    bool figures; /* it may read the amounts and days; else only that it happened */
+    bool own;      /* the guest wrote it */
+    bool whole;    /* it may have every byte, and so a receipt */
+    bool figures;  /* it may read the amounts and days; else only that it happened */
+    bool corrects; /* it changes what earlier payments have earned */
 };
 /* A record lives until the visitor returns.  False ends the walk. */
 struct tl_guest_record_visitor {

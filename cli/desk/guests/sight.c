@@ -114,6 +114,7 @@ static bool take_leaf(const struct walk *w, const struct tl_db_row *row)
         .date = date,
         .type = type,
         .body = body,
+        .corrects = tl_cell_is(tl_row_cell(row, "rule"), "engine.commission_corrected"),
         .entry = tl_bytes_eq(tl_row_bytes(row, "kind"), tl_bytes_str("entry"))};
     bool more = true;
 

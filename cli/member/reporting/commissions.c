@@ -40,12 +40,11 @@ int64_t tl_commission_of_payment(struct tl_casebook *book, int64_t payment_leaf)
 {
     struct commission_reader r = {.book = book};
 
-    TL_FEW_ROWS (
-        row, book->db,
-        "SELECT l.body, l.leaf FROM payment p CROSS JOIN leaf l WHERE p.leaf = ? AND"
-        " l.case_id = p.case_id AND l.type = 'COMMISSION_DUE' AND l.cause = p.entry ORDER BY"
-        " l.leaf LIMIT 1",
-        TL_VALUES(payment_leaf))
+    TL_FEW_ROWS (row, book->db,
+                 "SELECT l.body, l.leaf FROM payment p CROSS JOIN leaf l WHERE p.leaf = ? AND"
+                 " l.case_id = p.case_id AND l.type = 'COMMISSION_DUE' AND l.cause = p.entry AND"
+                 " l.rule = 'engine.commission' ORDER BY l.leaf LIMIT 1",
+                 TL_VALUES(payment_leaf))
         if (!take(&r, row))
             break;
     return r.found.minor[0];

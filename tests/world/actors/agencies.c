@@ -375,9 +375,10 @@ static void read_statement(const struct tl_json *s, const struct tl_json *paymen
                                          .remitted_minor = (int)number(s, "remitted_minor"),
                                          .invoiced_minor = (int)number(s, "invoice_minor")});
     EACH (row, payments)
-        judge_commission(debt_paid_in(row),
-                         (int)(number(row, "collected_minor") + number(row, "direct_minor")),
-                         (int)number(row, "commission_minor"));
+        if (!tl_json_has_str(row, "kind", "correction")) /* see judge_corrected */
+            judge_commission(debt_paid_in(row),
+                             (int)(number(row, "collected_minor") + number(row, "direct_minor")),
+                             (int)number(row, "commission_minor"));
 }
 
 /* The creditor's bookkeeper learns of the partner's collections from its remittance. */
@@ -403,6 +404,21 @@ static void add_stated(const struct tl_json *month)
     }
 }
 
+/* A correction has no money of its own, so all of the debt's lines so far are judged together. */
+static void judge_corrected(int debt, int last_day)
+{
+    int paid = 0;
+    int commission = 0;
+
+    for (int day = last_day; day >= 0; day -= day_of_month(day))
+        EACH (row, at(tally("remittance --month %.7s", date_text(day)), "payments"))
+            if (debt_paid_in(row) == debt) {
+                paid += (int)(number(row, "collected_minor") + number(row, "direct_minor"));
+                commission += (int)number(row, "commission_minor");
+            }
+    judge_commission(debt, paid, commission);
+}
+
 void agencies_remit(int last_day)
 {
     const char *month = format("%.7s", date_text(last_day));
@@ -420,6 +436,8 @@ void agencies_remit(int last_day)
     for (int day = last_day - day_of_month(last_day); day >= 0; day -= day_of_month(day))
         add_stated(tally("remittance --month %.7s", date_text(day)));
     add_stated(result);
+    EACH (row, where(at(result, "payments"), "kind", "correction"))
+        judge_corrected(debt_paid_in(row), last_day);
     EACH (fee, where(at(result, "payments"), "kind", "attorney_fee"))
         judge_attorney_fee(debt_named(tl_json_get_str(fee, "number")),
                            (int)number(fee, "costs_minor"));
