@@ -213,6 +213,18 @@ static void acts_that_the_rows_deny_are_found_and_shown_in_the_status(void **sta
 }
 /* clang-format on */
 
+static void a_schedule_has_no_faults_that_its_writer_cannot_mend(void **state)
+{
+    const char *schedule;
+
+    (void)state;
+    member_start((struct member_plan){0});
+    schedule = read_file(TL_TEST_EXAMPLES "/schedules/invoices.yaml");
+    same(faults_of(0, replace(schedule, "call: 25", "call: 3")), "");
+    same(faults_of(0, replace(schedule, "charge_off: 180", "charge_off: none")), "");
+    same(faults_of(0, read_file(TL_TEST_EXAMPLES "/schedules/pledges.yaml")), "");
+}
+
 static void an_agency_must_be_a_member(void **state)
 {
     (void)state;
@@ -252,6 +264,7 @@ int main(void)
         MEMBER_TEST(a_rule_that_cannot_fire_is_found),
         MEMBER_TEST(a_stage_without_a_way_on_is_found),
         MEMBER_TEST(acts_that_the_rows_deny_are_found_and_shown_in_the_status),
+        MEMBER_TEST(a_schedule_has_no_faults_that_its_writer_cannot_mend),
         MEMBER_TEST(an_agency_must_be_a_member),
         MEMBER_TEST(a_policy_is_tried_from_the_ledger_before_it_is_approved),
     };

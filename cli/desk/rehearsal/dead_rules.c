@@ -304,6 +304,33 @@ static void find_dead_ends(struct tl_fault_search *search, const struct reach *a
     }
 }
 
+/* A schedule's writer chooses only days and amounts, and cannot mend the rules made from them. */
+static bool is_schedule(const struct tl_policy *policy)
+{
+    struct tl_json *values = tl_schedule_values(policy);
+    const bool found = values != NULL;
+
+    tl_json_free(values);
+    return found;
+}
+
+/* `helped`: the rule can fire once staff have charged off or reactivated the debt.  A stage that
+ * the debt skips does no harm by itself, since the rules that need it are named as well. */
+static void report_dead(struct tl_fault_search *search, const struct reach *own,
+                        const struct tl_rule *rule, bool helped, const char *why)
+{
+    const bool skipped = rule->action == TL_ACTION_SET_STAGE && usable_stages(own, rule) == 0 &&
+                         (rule->from_stages & own->reached) != 0;
+
+    if ((helped || skipped) && is_schedule(own->policy))
+        return;
+    tl_fault_add(search, TL_FAULT_RULE, !helped && !skipped, rule->id, "the rule '%s' %s: %s",
+                 rule->id,
+                 helped ? "fires only after staff have charged off or reactivated the debt"
+                        : "can never fire",
+                 why);
+}
+
 void tl_find_dead_rules(struct tl_fault_search *search)
 {
     const struct tl_policy *policy = search->policy;
@@ -326,12 +353,7 @@ void tl_find_dead_rules(struct tl_fault_search *search)
         if (why == NULL)
             check_single_look(search, &own, rule);
         else
-            tl_fault_add(search, TL_FAULT_RULE, helped.stages[i] == 0, rule->id,
-                         "the rule '%s' %s: %s", rule->id,
-                         helped.stages[i] == 0 ? "can never fire"
-                                               : "fires only after staff have charged off or "
-                                                 "reactivated the debt",
-                         why);
+            report_dead(search, &own, rule, helped.stages[i] != 0, why);
     }
     if (!tl_schedule_is_gentle(policy))
         find_dead_ends(search, &own);
