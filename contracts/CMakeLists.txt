@@ -45,7 +45,7 @@ tl_room(tl_contracts PURE
             # time, dispatch, the executor
             engine/apply.c engine/restatement.c engine/day.c engine/removed_holders.c engine/executor.c engine/late_facts.c engine/held.c
             engine/permit.c engine/policy_move.c engine/relay.c engine/tasks.c engine/timers.c engine/work_bound.c
-            engine/trial.c engine/unconfirmed.c
+            engine/sold_answers.c engine/trial.c engine/unconfirmed.c
             engine/late_review.c engine/correction.c engine/correction_deals.c engine/correction_stage.c
             engine/authorize.c engine/earnings.c engine/recalculation.c engine/rerun.c engine/timeline.c
             # evidence for outsiders

@@ -146,16 +146,6 @@ static void told(struct run *r, struct work *w, const struct tl_entry *e,
 
 /* ---- the furnisher's side ---- */
 
-/* A buyer has a case of its own, which only a report about the person reaches. */
-static void tell_buyer(struct run *r, struct work *w, const struct tl_entry *e, uint16_t type)
-{
-    struct tl_entry as = *e;
-
-    as.type = type;
-    if (w->c.sold_on != TL_DATE_NONE)
-        tl_person_report(r, w, &as, &(union tl_body){.person = {.debtor = 0}});
-}
-
 static void fraud_found(struct run *r, struct work *w, const struct tl_entry *e)
 {
     const struct why why = tl_why_entry(r, w->c.floor_on, "engine.idtheft", "15 USC 1681m(f)");
@@ -166,7 +156,6 @@ static void fraud_found(struct run *r, struct work *w, const struct tl_entry *e)
     tl_holds_gather(w);
     if (w->c.placement != TL_PLACEMENT_NONE)
         tl_placement_end(r, w, &why);
-    tell_buyer(r, w, e, TL_ENTRY_IDTHEFT_REPORT);
 }
 
 /* The days may not be closed yet when a late answer comes, so its date counts too. */
@@ -303,8 +292,6 @@ static void certify(struct run *r, struct work *w, const struct tl_entry *e,
 {
     if (denied(r, w, e, certify_fault(r, w, b)))
         return;
-    if (w->c.fraud_by != 0)
-        tell_buyer(r, w, e, TL_ENTRY_IDTHEFT_RESCIND);
     w->c.barred &= ~tl_host_bit(r->author.member);
     w->c.fraud_by = 0;
     w->c.fraud_on = 0;

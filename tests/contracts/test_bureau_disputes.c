@@ -115,8 +115,8 @@ static uint32_t open_disputes(void)
 
 static bool is_held(void)
 {
-    const struct tl_judgment debit =
-        people_ask(&p, CITY, debt, 900, (struct tl_body_act){.act = TL_ACT_DEBIT});
+    const struct tl_judgment debit = people_ask(&p, rig_case(&p.rig, debt).owner, debt, 900,
+                                                (struct tl_body_act){.act = TL_ACT_DEBIT});
     const bool held = (rig_case(&p.rig, debt).holds >> TL_HOLD_IDTHEFT_BLOCK & 1u) != 0;
 
     assert_int_equal(people_broke(&debit, TL_LAW_HO_01), held);
@@ -312,11 +312,18 @@ static void the_seller_answers_and_its_finding_reaches_the_buyer(void **state)
     DONE(BUREAU, ASK);
     sell();
     DENIED(BUYER, ANSWER "verified", "no such thing");
+    DONE(BUYER, "DISPUTE_RESOLVED");
     debt--;
     DONE(CITY, ANSWER "delete_fraud");
-    wait_days(1);
-    assert_true(rig_case(&p.rig, debt + 1).unconfirmed); /* no contact until the buyer has looked */
     debt++;
+    assert_true(is_held());
+    assert_string_not_equal(says(BUYER, "PLACEMENT_OFFER agency=agency-a"), "");
+    assert_string_not_equal(says(BUYER, "DEBT_SALE buyer=city"), "");
+    debt--;
+    DONE(CITY, CERTIFY " not_fraud=1");
+    debt++;
+    assert_false(is_held());
+    DENIED(BUYER, REPORT, "certify it");
     new_debt();
     DONE(CITY, REPORT);
     DONE(BUREAU, ASK);

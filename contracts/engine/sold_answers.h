@@ -1,0 +1,18 @@
+/* sold_answers.h -- what a seller answers a bureau also binds the debt's buyer (ADR 178). */
+#ifndef TL_CONTRACTS_SOLD_ANSWERS_H
+#define TL_CONTRACTS_SOLD_ANSWERS_H
+
+#include "run/run.h"
+
+/* What disputes had done to a case before an entry. */
+struct answers_before {
+    uint32_t barred;
+    uint32_t fraud_by;
+};
+
+/* If the entry deleted the item of a sold case, or made or withdrew a finding of fraud, this does
+ * the same to the debt's newest case.  `w` is stored already, and holds that other case afterward.
+ */
+void tl_sold_answers_follow(struct run *r, struct work *w, struct answers_before before);
+
+#endif
