@@ -429,14 +429,15 @@ static void two_clients_agree_on_their_months(void **state)
 static void each_month_proves_its_own_commission(void **state)
 {
     static const char keys[] = "kind collected_minor commission_minor";
-    const struct tl_json *proposals;
+    const char *proposal;
 
     (void)state;
     start_agency();
-    tally("mandate propose %s --clearing-days 10", id_of(alder));
-    proposals = at(asks(alder, &tl_op_mandates), "mandates");
-    does(alder, &tl_op_mandate_accept, "'proposal': %s",
-         text(tl_json_at(proposals, tl_json_count(proposals) - 1u), "proposal"));
+    proposal =
+        text(tally("mandate propose %s --clearing-days 10", id_of(alder)), "mandates.0.proposal");
+    act_for(alder);
+    perform(&tl_op_mandate_accept, "{'proposal': %s}", proposal);
+    act_for(0);
     go("2070-06-28", 9);
     tally("day close --until 2070-06-27");
     succeeded(places(alder, HEAD ROW("A-1", "Ada Works", "1000.00")));
