@@ -17,6 +17,14 @@
     "reporter: creditor\nheader: {ReporterName: Acme, ReporterAddress: Albany}\n"                  \
     "account: {IdentificationNumber: ACME1, PortfolioType: O, AccountType: \"01\", "               \
     "TermsDuration: \"001\", ECOACode: \"1\"}\n"
+#define MAP                                                                                        \
+    "format: 1\nname: debts\ncase: {column: number}\nref: \"{number}\"\nevent: open\nmoney: "      \
+    "major\n"                                                                                      \
+    "date: {column: day, format: \"%Y-%m-%d\"}\ncalendar: none\nevents:\n  open:\n"                \
+    "    - entry: AGREEMENT\n"                                                                     \
+    "      body: {debt_class: consumer, product: telecom, jurisdiction: US-XX, currency: 840,\n"   \
+    "        policy: ours, opened_on: {column: day}, due_on: {column: day}, principal_minor: "     \
+    "900}\n"
 #define EXPORT "metro2 export %s --profile profile.yaml --side side.csv --record"
 
 static const char *case_id;
@@ -27,9 +35,9 @@ static void start(uint32_t rules)
 
     member_start((struct member_plan){
         .policy = format(RULES "%s", law + 1), .roles = "creditor,admin,bureau", .rules = rules});
-    tally("invoice P-1 900.00 --class consumer --currency USD --customer K1 --date %s --due %s",
-          today(), today());
-    case_id = text(tally("case show P-1"), "case");
+    tally("import %s --map %s", write_file("debts.csv", format("number,day\nP-1,%s\n", today())),
+          write_file("debts.yaml", MAP));
+    case_id = text(only(tally("query")), "case");
     go(days_after(FIRST_DAY, 5), 10);
     tally("day close --until %s", ago(1));
     (void)write_file("profile.yaml", PROFILE);
