@@ -11,7 +11,8 @@
 #define LINE_BYTES 427u
 #define RULES                                                                                      \
     "policy: ours\nversion: 1\ntitle: ours\nrules:\n"                                              \
-    "  - {id: tell, citation: our own rule, when: {since: due_on, days: 1}, do: "                  \
+    "  - {id: tell, citation: our own rule, stages: open, when: {since: due_on, days: 31}, "       \
+    "do: "                                                                                         \
     "furnish_eligible}\n"
 #define PROFILE                                                                                    \
     "reporter: creditor\nheader: {ReporterName: Acme, ReporterAddress: Albany}\n"                  \
@@ -38,8 +39,9 @@ static void start(uint32_t rules)
     tally("import %s --map %s", write_file("debts.csv", format("number,day\nP-1,%s\n", today())),
           write_file("debts.yaml", MAP));
     case_id = text(only(tally("query")), "case");
-    go(days_after(FIRST_DAY, 5), 10);
+    go(days_after(FIRST_DAY, 45), 10);
     tally("day close --until %s", ago(1));
+    has(tally_prints(0, "case why %s", case_id), "FURNISH_ELIGIBLE");
     (void)write_file("profile.yaml", PROFILE);
     (void)write_file(
         "side.csv",
@@ -48,12 +50,12 @@ static void start(uint32_t rules)
                case_id));
 }
 
-/* Sends these bytes as a file of June, as another furnisher's program might. */
+/* Sends these bytes as a file of July, as another furnisher's program might. */
 static void send_as_file(uint8_t number, struct tl_bytes content)
 {
     struct tl_client *client = member_workspace()->client;
     struct tl_body_metro2_sent body = {
-        .file = {TL_FILE_ID_PREFIX}, .cycle = 207006, .bureaus = 1, .tradelines = 1};
+        .file = {TL_FILE_ID_PREFIX}, .cycle = 207007, .bureaus = 1, .tradelines = 1};
     struct tl_body_document part;
     struct tl_why why = {0};
     uint8_t room[64];
@@ -90,8 +92,8 @@ static void a_record_without_its_hash_on_the_ledger_is_not_taken(void **state)
     same(list(tally_exits(8, "metro2 receive --into in"), "number state tradelines"),
          "1 received 1; 2 received 0; 3 damaged 0");
     has(output(), "no report with their hash: 1", "no Metro 2 file");
-    same(read_file("in/creditor/2070-06.txt"), read_file("out.txt"));
-    lacks(read_file("in/creditor/2070-06.2.txt"), "BAKER");
+    same(read_file("in/creditor/2070-07.txt"), read_file("out.txt"));
+    lacks(read_file("in/creditor/2070-07.2.txt"), "BAKER");
     same(text(tally("metro2 tradeline %s", case_id), "name"), "ANN ABLE");
 }
 
@@ -107,8 +109,8 @@ static void a_lost_file_is_sent_again(void **state)
     tl_db_script(db, "DELETE FROM tradeline_record WHERE leaf > 0;"
                      "DELETE FROM tradeline_file WHERE own = 0");
     same(list(tally_exits(8, "metro2 receive"), "state"), "lost");
-    has(output(), "tally metro2 send --again 2070-06");
-    tally("metro2 send --again 2070-06");
+    has(output(), "tally metro2 send --again 2070-07");
+    tally("metro2 send --again 2070-07");
     same(list(tally("metro2 receive in.txt"), "number state"), "1 received");
     same(read_file("in.txt"), read_file("out.txt"));
 }
@@ -119,7 +121,7 @@ static void older_rules_record_a_file_and_deliver_nothing(void **state)
     start(17);
     tally(EXPORT, "out.txt");
     same(list(tally("metro2 files"), "reported files missing"), "1 0 0");
-    tally("metro2 accept 2070-06 creditor");
+    tally("metro2 accept 2070-07 creditor");
     tally_exits(ANY_EXIT, EXPORT " --bureau creditor", "named.txt");
     has(output(), "rules 17 are too old");
     tally_exits(ANY_EXIT, "metro2 receive");
