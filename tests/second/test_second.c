@@ -986,13 +986,20 @@ static void publish_reporting_policy(void)
             rule == TL_LAW_RF_20 || rule == TL_LAW_RF_31 || rule == TL_LAW_JU_01)
             policy.law[policy.law_count++] = row;
     }
-    policy.rule_count = 1;
+    policy.rule_count = 2;
     tl_rule_init(&policy.rule[0], TL_ACTION_FURNISH_ELIGIBLE);
     strcpy(policy.rule[0].id, "report");             /* discouraged: a constant that fits */
     strcpy(policy.rule[0].citation, "our own rule"); /* discouraged: a constant that fits */
     policy.rule[0].anchor = TL_FEATURE_DUE_ON;
     policy.rule[0].days = 30;
     policy.rule[0].from_stages = TL_STAGES_ALL;
+    tl_rule_init(&policy.rule[1], TL_ACTION_SET_STAGE); /* which dates the first delinquency */
+    strcpy(policy.rule[1].id, "late");                  /* discouraged: a constant that fits */
+    strcpy(policy.rule[1].citation, "our own rule");    /* discouraged: a constant that fits */
+    policy.rule[1].anchor = TL_FEATURE_DUE_ON;
+    policy.rule[1].stage = TL_STAGE_OVERDUE;
+    policy.rule[1].from_stages = tl_stage_bit(TL_STAGE_CURRENT);
+    policy.rule[1].days = 1;
     assert_true(tl_policy_encode(&policy, &out));
     case_world_add(&cases, TL_ENTRY_POLICY_PUBLISH, 0, today, "",
                    &(struct tl_body_policy){tl_buf_bytes(&out)});
