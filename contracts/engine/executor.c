@@ -48,6 +48,10 @@ static enum tl_status entry_admit(const struct tl_contract *k, uint32_t version,
     const bool as_agent = tl_mandate_covers(entry->type) &&
                           (roles & (TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM)) != 0 &&
                           tl_rules_have_type(version, TL_ENTRY_MANDATE);
+    /* Who may record the block of a bureau outside the ledger may also record its end. */
+    const bool as_furnisher = entry->type == TL_ENTRY_IDTHEFT_RESCIND &&
+                              (roles & tl_type_find(TL_ENTRY_IDTHEFT_BLOCK)->roles) != 0 &&
+                              tl_rules_include(version, FIX_BUREAU_DISPUTES);
 
     if (hosted != TL_OK)
         return hosted;
@@ -55,7 +59,7 @@ static enum tl_status entry_admit(const struct tl_contract *k, uint32_t version,
     if (entry->type == TL_ENTRY_DAY_CLOSE && author->rights == TL_RIGHT_EVIDENCE && roles != 0 &&
         tl_rules_include(version, FIX_NODES_CLOSE))
         return TL_OK;
-    if (((info->roles & roles) == 0 && !as_host && !as_agent) || !may)
+    if (((info->roles & roles) == 0 && !as_host && !as_agent && !as_furnisher) || !may)
         return TL_ERR_DENIED;
     if (info->code == TL_ENTRY_DAY_CLOSE && k->genesis->time_source == TL_TIME_BLOCK)
         return TL_ERR_REFUSED;

@@ -1,7 +1,8 @@
 /* Whose reports of identity theft or trafficking stand, so that a bureau ends only its own.
  *
  * A block that the owner or holder records passes on a bureau's notice.  It does not say whose, so
- * any bureau can end it, as it can a block from before rules 16. */
+ * any bureau can end it, as it can a block from before rules 16.  From rules 18 the owner or holder
+ * can pass on its end too, because that bureau may be outside the ledger. */
 #include "entries.h"
 #include "lifecycle/lifecycle.h"
 
@@ -38,9 +39,30 @@ bool tl_block_is_own(const struct run *r, const struct work *w, uint16_t type)
     return (by & author_bit(r)) != 0 || ((w->c.fact_holds & block) != 0 && (by & r->bureaus) == 0);
 }
 
+static bool is_bureau(const struct run *r)
+{
+    return (r->author.roles & TL_ROLE_BUREAU) != 0;
+}
+
+bool tl_rescind_denied(struct run *r, struct work *w, const struct tl_entry *e)
+{
+    if (e->type != TL_ENTRY_IDTHEFT_RESCIND || is_bureau(r) || r->rerun || r->relaying ||
+        !tl_run_has(r, FIX_BUREAU_DISPUTES))
+        return false;
+    if ((w->c.fact_holds & BIT(IDTHEFT_BLOCK)) == 0)
+        tl_finding(r, w, TL_DECISION_DENIED, e->type, "no block for identity theft stands");
+    else if ((theft_by(w) & r->bureaus) != 0)
+        tl_finding(r, w, TL_DECISION_DENIED, e->type,
+                   "a bureau on the ledger reported the theft, and only it can rescind its block");
+    else
+        return false;
+    return true;
+}
+
 static uint32_t theft_rescind(const struct run *r, struct work *w)
 {
-    const uint32_t others = r->third_party ? theft_by(w) & ~author_bit(r) : 0;
+    const bool only_own = r->third_party || (!is_bureau(r) && tl_run_has(r, FIX_BUREAU_DISPUTES));
+    const uint32_t others = only_own ? theft_by(w) & ~author_bit(r) : 0;
 
     w->c.idtheft_by = others;
     if ((others & r->bureaus) != 0)

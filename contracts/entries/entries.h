@@ -120,6 +120,9 @@ void tl_apply_reversal(struct run *r, struct work *w, const struct tl_entry *e,
 /* blocks.c */
 /* Whether the bureau that sends an IDTHEFT_RESCIND or TRAFFICKING_ENDED has anything to end. */
 bool tl_block_is_own(const struct run *r, const struct work *w, uint16_t type);
+/* Denies an owner's or holder's IDTHEFT_RESCIND, unless it ends a block that such a member passed
+ * on. */
+bool tl_rescind_denied(struct run *r, struct work *w, const struct tl_entry *e);
 /* Notes whose reports stand after an entry that sets or lifts `holds`, and gives those of them that
  * it does set or lift. */
 uint32_t tl_blocks_change(const struct run *r, struct work *w, uint16_t type, uint32_t holds);

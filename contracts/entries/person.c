@@ -209,6 +209,8 @@ void tl_apply_person(struct run *r, struct work *w, const struct tl_entry *e,
         tl_finding(r, w, TL_DECISION_ALERT, e->type, "not in writing: it binds nobody yet");
         return;
     }
+    if (tl_rescind_denied(r, w, e))
+        return;
     own.holds = tl_blocks_change(r, w, e->type, own.holds);
     if (own.holds == 0) {
         tl_finding(r, w, TL_DECISION_ALERT, e->type,

@@ -251,6 +251,21 @@ static void the_owner_undoes_a_reduction_but_not_the_answer(void **state)
     rig_close(&p.rig);
 }
 
+static void the_owner_lifts_only_a_block_from_outside_the_ledger(void **state)
+{
+    (void)state;
+    begin_under(0);
+    DENIED(CITY, "IDTHEFT_RESCIND", "no block");
+    DONE(CITY, "IDTHEFT_BLOCK");
+    assert_true(is_held());
+    DONE(CITY, "IDTHEFT_RESCIND");
+    assert_false(is_held());
+    DONE(BUREAU, "IDTHEFT_BLOCK");
+    DENIED(CITY, "IDTHEFT_RESCIND", "only it can rescind");
+    assert_true(is_held());
+    rig_close(&p.rig);
+}
+
 static void a_finding_of_fraud_outlasts_a_rescinded_block(void **state)
 {
     (void)state;
@@ -531,6 +546,7 @@ int main(void)
         cmocka_unit_test(a_finding_of_fraud_outlasts_a_rescinded_block),
         cmocka_unit_test(a_late_answer_does_not_bring_the_item_back),
         cmocka_unit_test(the_seller_answers_and_its_finding_reaches_the_buyer),
+        cmocka_unit_test(the_owner_lifts_only_a_block_from_outside_the_ledger),
         cmocka_unit_test(nobody_but_the_furnisher_answers),
     };
 
