@@ -11,9 +11,8 @@
 #define LINE_BYTES 427u
 #define RULES                                                                                      \
     "policy: ours\nversion: 1\ntitle: ours\nrules:\n"                                              \
-    "  - {id: tell, citation: our own rule, stages: open, when: {since: due_on, days: 31}, "       \
-    "do: "                                                                                         \
-    "furnish_eligible}\n"
+    "  - {id: late, citation: ours, when: {since: due_on, days: 1}, do: {set_stage: internal}}\n"  \
+    "  - {id: tell, citation: ours, when: {since: due_on, days: 31}, do: furnish_eligible}\n"
 #define PROFILE                                                                                    \
     "reporter: creditor\nheader: {ReporterName: Acme, ReporterAddress: Albany}\n"                  \
     "account: {IdentificationNumber: ACME1, PortfolioType: O, AccountType: \"01\", "               \
@@ -41,7 +40,7 @@ static void start(uint32_t rules)
     case_id = text(only(tally("query")), "case");
     go(days_after(FIRST_DAY, 45), 10);
     tally("day close --until %s", ago(1));
-    has(tally_prints(0, "case why %s", case_id), "FURNISH_ELIGIBLE");
+    tally("permit %s --act furnish", case_id);
     (void)write_file("profile.yaml", PROFILE);
     (void)write_file(
         "side.csv",
