@@ -11,20 +11,20 @@
 #define LINE_BYTES 427u
 #define RULES                                                                                      \
     "policy: ours\nversion: 1\ntitle: ours\nrules:\n"                                              \
-    "  - {id: late, citation: ours, when: {since: due_on, days: 1}, do: {set_stage: internal}}\n"  \
+    "  - {id: late, citation: ours, stages: [current], when: {since: due_on, days: 1},\n"          \
+    "     do: {set_stage: internal}}\n"                                                            \
     "  - {id: tell, citation: ours, when: {since: due_on, days: 31}, do: furnish_eligible}\n"
 #define PROFILE                                                                                    \
     "reporter: creditor\nheader: {ReporterName: Acme, ReporterAddress: Albany}\n"                  \
     "account: {IdentificationNumber: ACME1, PortfolioType: O, AccountType: \"01\", "               \
     "TermsDuration: \"001\", ECOACode: \"1\"}\n"
 #define MAP                                                                                        \
-    "format: 1\nname: debts\ncase: {column: number}\nref: \"{number}\"\nevent: open\nmoney: "      \
-    "major\n"                                                                                      \
-    "date: {column: day, format: \"%Y-%m-%d\"}\ncalendar: none\nevents:\n  open:\n"                \
-    "    - entry: AGREEMENT\n"                                                                     \
+    "format: 1\nname: debts\ncase: {column: number}\nref: \"{number}\"\nevent: open\n"             \
+    "money: major\ndate: {column: day, format: \"%Y-%m-%d\"}\ncalendar: none\n"                    \
+    "events:\n  open:\n    - entry: AGREEMENT\n"                                                   \
     "      body: {debt_class: consumer, product: telecom, jurisdiction: US-XX, currency: 840,\n"   \
-    "        policy: ours, opened_on: {column: day}, due_on: {column: day}, principal_minor: "     \
-    "900}\n"
+    "        policy: ours, opened_on: {column: day}, due_on: {column: day},\n"                     \
+    "        principal_minor: 900}\n"
 #define EXPORT "metro2 export %s --profile profile.yaml --side side.csv --record"
 
 static const char *case_id;
@@ -40,7 +40,6 @@ static void start(uint32_t rules)
     case_id = text(only(tally("query")), "case");
     go(days_after(FIRST_DAY, 45), 10);
     tally("day close --until %s", ago(1));
-    tally("permit %s --act furnish", case_id);
     (void)write_file("profile.yaml", PROFILE);
     (void)write_file(
         "side.csv",
