@@ -191,9 +191,10 @@ def lists(o: Office) -> None:
     o.north.run("reconcile", o.write("list.csv", head + rows), "--yes", "--class", "consumer", **terms)
     owed = sorted(row["owed_minor"] for row in o.north.ask("query", limit=10000) if row["owner"] == "north" and row["number"] in ("A-0", "A-1", "A-2"))
     expect(owed == [5500, 65000, 70000, 70000], f"a row of the buyer's list does not find the debt that it bought: {owed}")
-    o.acme.run("reconcile", o.write("list.csv", head + f"A-1,C1,Ann Able,{today(-400)},{today(-200)},700.00\n"), "--yes", "--class", "consumer",
-               check=False, **terms | {"policy": "cards"})
-    expect(o.acme.ask("case", "show", "A-1")["stage"] == "sold", "the seller's list opens the debt again")
+    rows = "".join(f"{number},C-{number},Ann Able,{today(-400)},{today(-200)},700.00\n" for number in ("A-1", "KEPT", "STOLEN"))
+    o.acme.run("reconcile", o.write("list.csv", head + rows), "--yes", "--class", "consumer", check=False, **terms | {"policy": "cards"})
+    expect([row["stage"] for row in o.acme.ask("query", limit=10000) if row.get("number") == "A-1" and row["owner"] == "acme"] == ["sold"],
+           "the seller's list opens the debt again")
 
 
 def paid_to_the_seller(o: Office) -> None:
@@ -207,8 +208,9 @@ def paid_to_the_seller(o: Office) -> None:
     expect([owed(), owed()] == [55000, 55000], "a payment to the seller does not lower the debt exactly once")
     o.post(o.acme, "PAYMENT_REVERSAL", "LATER", payment="c2", reason="bounced")
     expect(owed() == 58000, "a check that came back still counts")
-    expect("you hold $120.00" in o.tasks(o.acme) and "too much" not in o.tasks(o.acme), o.tasks(o.acme))
-    expect("belongs to its buyer" in o.acme.run("refund", "LATER", check=False).stderr, "the seller refunds the buyer's money")
+    expect("you hold 120.00 USD" in o.tasks(o.acme) and "too much" not in o.tasks(o.acme), o.tasks(o.acme))
+    refund = o.acme.run("customer", "refund", "LATER", "120.00", check=False).stderr
+    expect("belongs to its buyer" in refund, f"the seller refunds money that is not its own: {refund}")
     o.sale(o.acme, "forward")
     expect("you hold" not in o.tasks(o.acme) and owed() == 58000, "the money is not passed on")
 
@@ -235,6 +237,13 @@ def resell(o: Office) -> None:
         client = south.client()
         expect(client.get("/v1/sales")["data"][0]["next"] == "accept", "the API does not list the offer")
         client.post("/v1/sale-acceptances", sale="autumn", debts=1)
+        o.sale(o.north, "offer", "south", "A-2", sale="small")
+        o.sale(o.north, "offer", "south", "A-3", sale="unwanted")
+        o.all.agree()
+        page.visitor.get("/sales").submit("Withdraw the offer unwanted").has("Withdrawn")
+        o.all.agree()
+        paging.sign_in(south).get("/sales").submit("Buy 1 debt").has("small: 1 debt").lacks("Buy 1 debt")
+        expect(o.south.ask("case", "show", "A-2")["owner"] == "south", "the page buys nothing")
     wait_until(lambda: o.sale(o.south, "accept", "autumn")["sales"][0]["state"] == "bought", 60, "the personal data")
     as_it_was(o, o.south, before, f"acme to north on {today(-2)}; north to south on {today(-1)}")
     expect(o.tradeline(o.north, "deleted.txt", previous=pathlib.Path(o.all.base, "own.txt"))[123:125] == "DA", "a debt buyer keeps its tradeline")

@@ -31,7 +31,7 @@ const struct tl_page_route tl_money_routes[] = {
     {"GET", "/money/remittances.pdf", tl_money_client_statement, BOOKS, 0},
     {"GET", "/sales", tl_sales_page, TL_CAN_VIEW, 0},
     {"GET", "/sales/debts.csv", tl_sales_file, BOOKS, 0},
-    {"POST", "/sales", tl_sales_offer, TL_CAN_MANAGE, TL_PAGE_UPLOAD | TL_PAGE_LONG},
+    {"POST", "/sales", tl_sales_offer, TL_CAN_MANAGE, TL_PAGE_UPLOAD},
     {"POST", "/sales/accept", tl_sales_accept, TL_CAN_MANAGE | TL_CAN_PERSONAL, TL_PAGE_LONG},
     {"POST", "/sales/decline", tl_sales_decline, TL_CAN_MANAGE, TL_PAGE_LONG},
     {"POST", "/sales/withdraw", tl_sales_withdraw, TL_CAN_MANAGE, TL_PAGE_LONG},
