@@ -327,6 +327,16 @@ static bool reaches_base(const struct timeline *t, const struct tl_entry *e, con
     return e->value_date < t->base.from_on;
 }
 
+/* The order of one day's payments matters only for which of them repays costs. */
+static bool is_last(const struct run *r, const struct work *w, const struct timeline *t)
+{
+    const uint32_t at = tl_timeline_row_at(t, r->entry_leaf);
+
+    return at + 1u == t->count ||
+           (at < t->count && w->c.cost_charged_minor == 0 && w->c.legal_costs_minor == 0 &&
+            tl_timeline_only_payments(t, at, t->row[at].on));
+}
+
 /* The last entry in that order needs no rerun, unless the debt is overpaid: the case may have put
  * the excess on another payment.  False: some payment may earn too much or too little. */
 static bool earnings_follow(struct run *r, struct work *w, const struct tl_entry *e,
@@ -340,8 +350,7 @@ static bool earnings_follow(struct run *r, struct work *w, const struct tl_entry
     if (!has_payments(&t))
         return !reaches_base(&t, e, b);
     rows_sort(r, &t);
-    is_late = overpaid || takes_back(e->type) || ends_custody(e->type) ||
-              t.row[t.count - 1u].leaf != r->entry_leaf;
+    is_late = overpaid || takes_back(e->type) || ends_custody(e->type) || !is_last(r, w, &t);
     return (!is_late || commission_correct(r, w, &t)) && !reaches_base(&t, e, b);
 }
 

@@ -253,6 +253,18 @@ uint32_t tl_timeline_payment(const struct timeline *t, struct tl_bytes name)
     return t->count;
 }
 
+bool tl_timeline_only_payments(const struct timeline *t, uint32_t at, int32_t on)
+{
+    struct told told;
+
+    for (; at < t->count; at++) {
+        tl_timeline_read(&t->row[at], &told);
+        if (t->row[at].on != on || !is_payment(told.e.type))
+            return false;
+    }
+    return true;
+}
+
 static bool is_named(const struct run *r, const struct told *told, const struct tl_body_undo *undo)
 {
     struct tl_bytes payment = undo->payment.len != 0 ? undo->payment : undo->entry_ref;

@@ -45,6 +45,8 @@ uint32_t tl_timeline_undone(const struct run *r, const struct timeline *t,
                             const struct tl_body_undo *undo);
 /* The row of the payment of that name; t->count: none. */
 uint32_t tl_timeline_payment(const struct timeline *t, struct tl_bytes name);
+/* Whether the rows from `at` on are all payments of that day. */
+bool tl_timeline_only_payments(const struct timeline *t, uint32_t at, int32_t on);
 /* The row of the entry in that leaf; t->count: none. */
 uint32_t tl_timeline_row_at(const struct timeline *t, uint64_t leaf);
 /* The key of the payment that an entry makes; false: it makes none that has a name. */

@@ -61,6 +61,8 @@ def many_payments(build: str, rng: random.Random) -> None:
             node.run("policy", "publish", written(node, "plain.yaml", POLICY))
             load(node, "debts", OPEN, [("debt", OWED)])
             rows = [(f"R{n:05}", rng.randrange(1, 1000)) for n in range(count)]
+            if rules == 18:  # older rules rerun the case for each payment that is out of order
+                rng.shuffle(rows)
             expect(load(node, "payments", PAY, rows)["sent"] == count, "not every payment was sent once")
             expect(load(node, "payments", PAY, rows)["sent"] == 0, "the same file sends payments again")
             (debt,) = node.ask("query")

@@ -434,7 +434,7 @@ static void each_month_proves_its_own_commission(void **state)
     (void)state;
     start_agency();
     proposal =
-        text(tally("mandate propose %s --clearing-days 10", id_of(alder)), "mandates.0.proposal");
+        text(tally("mandate propose %s --clearing-days 10", id_of(alder)), "mandates.1.proposal");
     act_for(alder);
     perform(&tl_op_mandate_accept, "{'proposal': %s}", proposal);
     act_for(0);

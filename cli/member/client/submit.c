@@ -417,7 +417,13 @@ static enum tl_status gather(struct tl_submitter *s, struct tl_bytes entry, stru
     if (status != TL_OK)
         return status;
     tl_list_add(&s->list, &s->list_buf, &tl_entry_bytes_record, &item);
-    return s->list.count == s->batch || s->weight > WEIGHT_MAX ? envelope_send(s, why) : TL_OK;
+    if (s->weight <= WEIGHT_MAX)
+        return s->list.count == s->batch ? envelope_send(s, why) : TL_OK;
+    /* A leader would put several such envelopes into one block, and take too long over it. */
+    status = envelope_send(s, why);
+    while (status == TL_OK && s->count > 0)
+        status = oldest_finish(s, why);
+    return status;
 }
 
 void tl_submitter_weigh(struct tl_submitter *s, size_t bytes)

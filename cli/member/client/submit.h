@@ -58,7 +58,8 @@ void tl_submitter_for_import(struct tl_submitter *submitter);
 TL_MUST_USE enum tl_status tl_submitter_add(struct tl_submitter *submitter, struct tl_bytes entry,
                                             struct tl_why *why);
 /* tl_submitter_weigh says that the next entry makes the contract write about so many bytes more
- * than a usual one, because its case is large.  An envelope ends before they outgrow a block. */
+ * than a usual one, because its case is large.  An envelope ends before they outgrow a block, and
+ * is then final before the next is sent. */
 void tl_submitter_weigh(struct tl_submitter *submitter, size_t bytes);
 /* tl_submitter_flush sends what is gathered and waits until all is final. */
 TL_MUST_USE enum tl_status tl_submitter_flush(struct tl_submitter *submitter, struct tl_why *why);

@@ -86,10 +86,11 @@ static bool is_known(struct tl_batch *batch, size_t index, const struct seen *se
     }
 }
 
-/* A case grows by a reference and a row of its timeline with each entry, until both are full. */
+/* A case grows by a reference and a row of its timeline with each entry.  One with a full timeline
+ * counts as the largest, because a backdated entry executes all of those rows again. */
 static uint8_t kib_with(size_t entries)
 {
-    const size_t refs = entries < TL_CASE_ENTRIES_MAX ? entries : TL_CASE_ENTRIES_MAX;
+    const size_t refs = entries < TL_TIMELINE_ROWS_MAX ? entries : TL_CASE_ENTRIES_MAX;
     const size_t rows = entries < TL_TIMELINE_ROWS_MAX ? entries : TL_TIMELINE_ROWS_MAX;
 
     return (uint8_t)((refs * TL_CASE_REF_BYTES + rows * ROW_BYTES) / 1024u);
