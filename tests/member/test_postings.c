@@ -72,13 +72,17 @@ static void an_answer_to_a_bureau_corrects_as_a_dispute_does(void **state)
     (void)state;
     creditor_start(PLAIN_POLICY);
     listed("INV-1 C1 1000", 10, "--yes");
-    tally("submit DISPUTE_OPENED --case INV-1 --date %s --set dispute=c1 --set regime=commercial",
+    tally("submit DISPUTE_OPENED --case INV-1 --date %s --set dispute=c1 --set regime=fcra_acdv",
           today());
     tally(
         "submit ACDV_RESPONSE --case INV-1 --date %s --set control=c1 --set outcome=modified --set "
         "corrected_minor=10000",
         today());
-    all_agree("INV-1", "invoice 100000; dispute -10000");
+    tally("submit DISPUTE_OPENED --case INV-1 --date %s --set dispute=c2 --set regime=fcra_acdv",
+          today());
+    tally("metro2 acdv answer INV-1 --date %s --control c2 --outcome modified --corrected 500",
+          today());
+    all_agree("INV-1", "invoice 100000; dispute -10000; dispute -500");
 }
 
 static void a_write_off_is_recovered(void **state)

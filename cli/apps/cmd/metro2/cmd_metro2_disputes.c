@@ -205,10 +205,10 @@ static const struct tl_opt document_options[] = {TL_OPT_OUT, TL_BOOK_OPTIONS, TL
 
 const struct tl_cmd tl_metro2_disputes_commands[] = {
     {.name = "metro2 acdv",
-     .usage = "[list [ACCOUNT] | ask ACCOUNT | show|add|answer|told DISPUTE]",
+     .usage = "[list | ask ACCOUNT | show|add|answer|told DISPUTE]",
      .summary = "list, record and answer bureau disputes (ACDV)",
      .more = "ACCOUNT is the account number as it was reported, or a case. DISPUTE is the record "
-             "that `list` shows, or an ACCOUNT with --control.\n\n"
+             "that `list` shows, or an ACCOUNT with --control. `list` also takes an ACCOUNT.\n\n"
              "A bureau opens a dispute with `ask`, which flags the tradeline and starts the "
              "deadline of 15 USC 1681s-2(b). It passes on more with `add`, and records with `told` "
              "that the consumer has the result. A furnisher uses `ask` for a bureau outside the "
