@@ -6,7 +6,7 @@
 set(more access api_rights api_rivals auditor auditor_guide default_backups demo_story everyday_pages forecast_pages founders
     guests joining migrations operations pages_customers pages_guards pages_money pages_settings pages_setup payment_races
     phone_line portal_budget portal_cards portal_rights portal_whole_plan portfolio_page released released_links
-    response reviews risk run_files send_faults shipping whatsapp)
+    response reviews risk run_files sale send_faults shipping whatsapp)
 # `make core`, and CI when the core has changed:
 set(core censor chaos damaged fines flip follow fork governance history joined liars lostledger minority newkeys
     policydiff powercuts pruned publishers rejoin removed replay rules_alone rules_by_plan skeleton strangers tripwire
@@ -125,7 +125,7 @@ tl_e2e(COST 5 TESTS ${found})
 # The tests that can show more at a large size: see sized() in consortium.py.
 tl_e2e(LARGE COST 60 TESTS better_hour many_payments trials images destination exports delivery)
 tl_e2e(LARGE COST 60 TESTS api_nginx doctor books_growth documents month_end run_consumers options real_imap shared_mailbox)
-tl_e2e(LARGE COST 60 TESTS demo demo_story tour life fines policydiff reimport metro2 metro2_vault acdv reports accounts segments
+tl_e2e(LARGE COST 60 TESTS sale demo demo_story tour life fines policydiff reimport metro2 metro2_vault acdv reports accounts segments
        portfolio states book booktables bookkill feed understood openitems begin turns crash powercuts chaos strangers
        flip replay archive opinions censor censorepochs join liars newcomer pruned prunekill remittances library
        quarter list_crash debit_crash send_crash debits bank_quarter run_quarter webhooks bank_crash shared_envelopes api_entries

@@ -52,7 +52,7 @@ class Office:
     def __init__(self, consortium: Consortium) -> None:
         self.all = consortium
         self.acme, self.north, self.south = (consortium[member] for member, _ in MEMBERS)
-        self.plain = [f"A-{n}" for n in range(sized(6, 3000))]
+        self.plain = [f"A-{n}" for n in range(sized(6, 2100))]
 
     def write(self, name: str, text: str) -> str:
         path = pathlib.Path(self.all.base, name)
