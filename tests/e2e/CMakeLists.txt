@@ -3,7 +3,7 @@
 # A test is in `make check` unless a list or a label here says otherwise.  `make check` has a shorter test of the
 # feature of each test in these three lists, often in tests/member.  `make long` runs them all.
 # `make more`, and every run of CI:
-set(more access api_rights api_rivals auditor auditor_guide default_backups demo_story everyday_pages forecast_pages founders
+set(more access api_rights api_rivals auditor auditor_guide bureau_pages default_backups demo_story everyday_pages forecast_pages founders
     guests joining migrations operations pages_customers pages_guards pages_money pages_settings pages_setup payment_races
     phone_line portal_budget portal_cards portal_rights portal_whole_plan portfolio_page released released_links
     response reviews risk run_files sale send_faults shipping whatsapp)
