@@ -28,6 +28,7 @@ struct tl_metro2_office {
     struct tl_casebook *book;
     uint32_t self; /* its place among the members */
     bool bureau;
+    bool delivers; /* tl_metro2_are_delivered */
 };
 TL_MUST_USE enum tl_status tl_metro2_office_open(struct tl_metro2_office *office,
                                                  struct tl_workspace *ws, struct tl_why *why);
@@ -43,7 +44,7 @@ const char *tl_member_at(char out[TL_MEMBER_ID_MAX + 1u], const struct tl_genesi
 TL_MUST_USE enum tl_status tl_metro2_bureaus(struct tl_client *client, const char *const *names,
                                              size_t count, uint32_t *out, struct tl_why *why);
 
-/* Whether the ledger's rules deliver records. */
+/* Whether the ledger's rules deliver records.  Under older ones, this asks the node each time. */
 bool tl_metro2_are_delivered(struct tl_client *client);
 
 /* A METRO2_SENT that took effect. */

@@ -493,8 +493,7 @@ static enum tl_status answer_add(struct tl_submitter *submitter, const struct li
 {
     uint8_t memory[512];
     struct tl_buf out = tl_buf(memory, sizeof memory);
-    const char *furnisher =
-        TL_MEMBER_AT(l->book->names, tl_metro2_are_delivered(l->book->client) ? line->author : -1);
+    const char *furnisher = TL_MEMBER_AT(l->book->names, l->office.delivers ? line->author : -1);
     const struct tl_body_bureau body = {.cycle = line->cycle,
                                         .furnisher = tl_bytes_str(furnisher),
                                         .code = tl_bytes_str(code != NULL ? code : "")};

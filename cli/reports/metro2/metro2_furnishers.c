@@ -96,15 +96,19 @@ static void disputes_count(const struct tl_metro2_office *office, struct tl_json
 enum tl_status tl_bureau_furnishers(struct tl_workspace *ws, struct tl_sink *sink,
                                     struct tl_why *why)
 {
-    struct tl_json *rows = tl_json_array();
-    struct tl_json *seen = tl_json_object();
+    struct tl_json *rows;
+    struct tl_json *seen;
     struct tl_json *files = NULL;
-    struct tl_metro2_office office = {};
-    enum tl_status status = tl_bureau_files(ws, &files, why);
+    struct tl_metro2_office office;
+    enum tl_status status = tl_metro2_office_read(&office, ws, why);
 
     if (status == TL_OK)
-        status = tl_metro2_office_read(&office, ws, why);
-    TL_EACH_ITEM (file, status == TL_OK ? files : NULL) {
+        status = tl_bureau_files(ws, &files, why);
+    if (status != TL_OK)
+        return status;
+    rows = tl_json_array();
+    seen = tl_json_object();
+    TL_EACH_ITEM (file, files) {
         const char *furnisher = tl_json_get_chars(file, "furnisher");
         struct tl_json *row;
 
@@ -116,8 +120,7 @@ enum tl_status tl_bureau_furnishers(struct tl_workspace *ws, struct tl_sink *sin
         disputes_count(&office, row);
         tl_json_add(rows, row);
     }
-    if (status == TL_OK)
-        status = tl_casebook_status(office.book, why);
+    status = tl_casebook_status(office.book, why);
     tl_json_free(seen);
     tl_json_free(files);
     return tl_emit_if_ok(status, sink, &tl_bureau_furnishers_shape, &rows, why);

@@ -4,13 +4,13 @@
 #include "base/mem.h"
 #include "client/names.h"
 #include "client/requests.h"
+#include "client/rules_needed.h"
 #include "records/labels.h"
 #include "replay/past.h"
 #include "reporting/table.h"
 #include "workspace/inside.h"
 
 #include "tl/basics.h"
-#include "tl/contract.h"
 #include "tl/order.h"
 
 /* ---- months and members ---- */
@@ -51,9 +51,9 @@ enum tl_status tl_metro2_office_read(struct tl_metro2_office *office, struct tl_
         return status;
     office->bureau = tl_genesis_member(office->book->names, office->self, &own) &&
                      (own.roles & TL_ROLE_BUREAU) != 0;
-    return office->bureau && tl_metro2_are_delivered(office->book->client)
-               ? tl_workspace_records(ws, &office->records, why)
-               : TL_OK;
+    office->delivers = tl_metro2_are_delivered(office->book->client);
+    return office->bureau && office->delivers ? tl_workspace_records(ws, &office->records, why)
+                                              : TL_OK;
 }
 
 enum tl_status tl_metro2_office_open(struct tl_metro2_office *office, struct tl_workspace *ws,
@@ -103,7 +103,7 @@ enum tl_status tl_metro2_bureaus(struct tl_client *client, const char *const *na
 
 bool tl_metro2_are_delivered(struct tl_client *client)
 {
-    return tl_rules_have_type(tl_names(client)->rules, TL_ENTRY_METRO2_SENT);
+    return tl_rules_need_type(client, TL_ENTRY_METRO2_SENT, &(struct tl_why){0}) == TL_OK;
 }
 
 /* ---- parcels ---- */

@@ -9,6 +9,7 @@
 #include "workspace/follow.h"
 
 #include "tl/bureaus.h"
+#include "tl/check.h"
 #include "tl/file_stream.h"
 
 #define PATIENCE_MS 5000u
@@ -329,6 +330,7 @@ static enum tl_status rows_make(struct reception *r, const struct tl_json *month
     struct tl_metro2_parcels parcels;
     enum tl_status status = TL_OK;
 
+    TL_CHECK(s->office.book != NULL && s->office.records != NULL);
     TL_EACH_ITEM (month, months) /* the newest come first */
         if (s->cycle == 0 && !r->request->only_new &&
             is_meant(s, 0, tl_json_get_str(month, "furnisher")))
