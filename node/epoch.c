@@ -19,18 +19,36 @@
 
 /* ---- opening ---- */
 
+/* A node without a chain goes by the plan that it saved, which it believes only for connections. */
+static void load_saved(struct tl_node *node)
+{
+    struct tl_file_bytes file = {NULL, 0};
+    char path[TL_PATH_MAX];
+    const char *rule = "";
+
+    if (tl_path_join(path, sizeof path, node->config.data.text, TL_DAMAGE_PLAN) &&
+        tl_file_read(path, sizeof node->epoch_plan, &file, NULL) == TL_OK)
+        memcpy(node->epoch_plan, file.text, file.len);
+    if (tl_epoch_decode(&node->epoch, tl_bytes(node->epoch_plan, file.len), &rule) != TL_OK)
+        tl_epoch_first(&node->epoch, &node->genesis);
+    tl_file_bytes_free(&file);
+}
+
 static enum tl_status load(struct tl_node *node, const char **why)
 {
     struct tl_bytes plan;
-    enum tl_status st = tl_chain_epoch(node->chain, &node->era);
+    enum tl_status st = node->chain != NULL ? tl_chain_epoch(node->chain, &node->era) : TL_OK;
 
     *why = "the ledger's epoch cannot be read";
-    if (st == TL_OK && node->era.number == 0) {
+    if (node->chain == NULL) {
+        load_saved(node);
+    } else if (st == TL_OK && node->era.number == 0) {
         tl_epoch_first(&node->epoch, &node->genesis);
     } else if (st == TL_OK) {
         st = tl_chain_plan(node->chain, node->era.number, &plan);
         if (st == TL_OK) {
             memcpy(node->epoch_plan, plan.ptr, plan.len);
+            node->damage.plan_len = plan.len;
             st = tl_epoch_decode(&node->epoch, tl_bytes(node->epoch_plan, plan.len), why);
         }
     }

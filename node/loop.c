@@ -105,7 +105,8 @@ static void on_question(struct tl_node *node, const struct tl_mail *mail)
 static void on_page(struct tl_node *node, struct tl_mail *mail)
 {
     tl_level_heard(node, mail->from, tl_bytes(mail->bytes, mail->len));
-    if (!node->catchup.active || node->catchup.checking || mail->from != node->catchup.from) {
+    if (tl_repair_page(node, mail->from, tl_bytes(mail->bytes, mail->len)) ||
+        !node->catchup.active || node->catchup.checking || mail->from != node->catchup.from) {
         tl_mail_free(mail);
         return;
     }
@@ -266,6 +267,12 @@ static bool drop(struct tl_node *node, const struct tl_mail *mail)
 /* Takes the mail. */
 static void on_mail(struct tl_node *node, struct tl_mail *mail)
 {
+    node->damage.reads_before = node->damage.reads;
+    if (node->damage.only_repairs && mail->kind != TL_MAIL_TASK && mail->kind != TL_MAIL_STOP) {
+        tl_repair_mail(node, mail);
+        tl_mail_free(mail);
+        return;
+    }
     if (tl_join_settling(node) && drop(node, mail)) {
         tl_mail_free(mail);
         return;
@@ -312,7 +319,13 @@ static void on_time(struct tl_node *node)
     struct tl_bft_event tick = {.kind = TL_BFT_TICK, .from = TL_BFT_OURSELVES};
     uint64_t now_ms = tl_clock_mono_ms();
 
-    if (tl_join_settling(node))
+    node->damage.reads_before = node->damage.reads;
+    if (node->damage.only_repairs) {
+        node->tick_ms = now_ms + TICK_MS;
+        tl_repair_tick(node, now_ms);
+        tl_api_socket_tick(node->api, now_ms);
+    }
+    if (node->damage.only_repairs || tl_join_settling(node))
         return;
     if (now_ms >= node->timer_ms && waits_for_clock(node)) {
         node->timer_ms = now_ms + TICK_MS;
@@ -339,6 +352,8 @@ static void on_time(struct tl_node *node)
     tl_vaults_tick(node, now_ms);
     tl_room_tick(node, now_ms);
     tl_api_socket_tick(node->api, now_ms);
+    tl_scrub_tick(node, now_ms);
+    tl_repair_tick(node, now_ms); /* last, because the core must take no step once it settles */
 }
 
 void tl_node_drop_mail(struct tl_mail *mail)
@@ -403,7 +418,7 @@ enum tl_status tl_node_run(struct tl_node *node)
             on_time(node);
         if (node->turn_due && node->failed == TL_OK)
             tl_era_turn(node);
-        if (node->failed == TL_OK)
+        if (node->failed == TL_OK && !node->damage.only_repairs)
             tl_requests_answer(node);
         after_mail(node);
     }

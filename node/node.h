@@ -9,6 +9,7 @@
  *   start.c       opening a node, and closing it
  *   loop.c        mail in, work out, timers
  *   epoch.c       which epoch is in force, and turning to the next
+ *   scrub.c       looks for damage; state/damage.h has the files that repair it
  *   checks.c      mail through the signature pool, and what that found
  *
  *   api/          requests.c   what clients ask, in turn (turns.h)
@@ -52,6 +53,7 @@
 #include "api/access.h"
 #include "net/wire.h"
 #include "state/clock_guard.h"
+#include "state/damage.h"
 #include "state/disk_room.h"
 #include "tl/api_socket.h"
 #include "tl/authors.h"
@@ -385,6 +387,7 @@ struct tl_node {
     struct tl_watchers watchers;
     struct tl_cosigns cosigns;
     struct tl_room room;
+    struct tl_damage damage;
     struct tl_clock_guard clock;
     uint64_t peer_height[TL_MEMBERS_MAX];
     struct tl_hash *chosen_ids; /* TL_BLOCK_ENVELOPES_MAX, while a block is built */
@@ -446,6 +449,11 @@ struct tl_verify_job *tl_verify_new(struct tl_node *node, enum tl_verify_kind ki
 /* tl_verify_prepare decodes what is small and asks the core whether it could still matter. */
 enum tl_status tl_verify_prepare(struct tl_verify_job *check);
 void tl_verify_free(struct tl_verify_job *check);
+/* tl_final_verify checks the leader's signature of a decoded final block, and its certificate if it
+ * has one.  Any thread. */
+TL_MUST_USE enum tl_status tl_final_verify(const struct tl_final_block *final,
+                                           const struct tl_block_parts *parts,
+                                           const struct tl_voters *voters);
 
 /* checks.c */
 /* Takes the mail.  What a member has sent beyond its share is dropped. */

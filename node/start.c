@@ -94,6 +94,8 @@ static enum tl_status open_memory(struct tl_node *node, struct tl_why *why)
     node->mempool = tl_mempool_new(&limits);
     if (st != TL_OK || node->mailbox == NULL || node->known == NULL || node->mempool == NULL)
         return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory to start");
+    node->contract = tl_contract_init(node->contract_memory,
+                                      &(struct tl_contract_config){.genesis = &node->genesis});
     return TL_OK;
 }
 
@@ -109,7 +111,6 @@ static const char *why_closed(const struct tl_node *node, enum tl_status st)
 
 static enum tl_status open_chain(struct tl_node *node, struct tl_why *why)
 {
-    struct tl_contract_config contract = {.genesis = &node->genesis};
     struct tl_chain_config chain = {.genesis = &node->genesis,
                                     .chain_id = node->chain_id,
                                     .store = node->store,
@@ -118,7 +119,6 @@ static enum tl_status open_chain(struct tl_node *node, struct tl_why *why)
                                     .give_back = tl_pages_give_back};
     enum tl_status st;
 
-    node->contract = tl_contract_init(node->contract_memory, &contract);
     chain.executor = tl_contract_executor(node->contract);
     st = reserve_chain(node, tl_chain_bytes(&chain));
     if (st == TL_OK)
@@ -147,9 +147,19 @@ static enum tl_status open_store(struct tl_node *node, struct tl_why *why)
         st = tl_dir_lock(&node->lock, node->config.data.text, why);
     if (st == TL_OK)
         st = tl_notes_past_clean(node, why);
-    if (st == TL_OK)
+    if (st != TL_OK)
+        return st;
+    if (node->damage.only_repairs)
+        node->store = tl_store_salvage(node->config.data.text, &node->damage.salvaged_whole);
+    else
         st = tl_store_rocksdb_open(&node->store, node->config.data.text, TL_STORE_BEHIND, why);
-    return st == TL_OK ? open_chain(node, why) : st;
+    if (st == TL_OK)
+        tl_damage_open(node);
+    if (st == TL_OK && !node->damage.only_repairs)
+        st = open_chain(node, why);
+    node->damage.stopped =
+        st == TL_ERR_CORRUPT || (st != TL_OK && tl_store_damage_is_named(why->text));
+    return st;
 }
 
 static enum tl_status open_sockets(struct tl_node *node, struct tl_why *why)
@@ -188,25 +198,33 @@ static enum tl_status open_threads(struct tl_node *node, struct tl_why *why)
     return TL_OK;
 }
 
-enum tl_status tl_node_open(struct tl_node *node, struct tl_why *why)
+/* Only what it takes to ask the others for blocks.  The signer is mute, and just says hello. */
+static enum tl_status open_to_repair(struct tl_node *node, struct tl_why *why)
 {
-    struct tl_keyfile consensus;
+    struct tl_keyfile consensus = {0};
+    enum tl_status st = tl_era_open(node, why);
+
+    if (st == TL_OK)
+        st = tl_identity_open(node, &consensus, why);
+    if (st == TL_OK)
+        st = tl_signer_open_mute(&node->signer,
+                                 &(struct tl_signer_plan){.chain_id = &node->chain_id,
+                                                          .key = &consensus.sec,
+                                                          .member = (uint8_t)node->self},
+                                 why);
+    tl_keyfile_wipe(&consensus);
+    if (st == TL_OK)
+        st = open_threads(node, why);
+    return st == TL_OK ? open_sockets(node, why) : st;
+}
+
+static enum tl_status open_to_vote(struct tl_node *node, struct tl_why *why)
+{
+    struct tl_keyfile consensus = {0};
     enum tl_status st;
 
-    node->own_last = &node->own_first;
-    node->out_last = &node->out_first;
-    node->lock.fd = -1;
-    node->timer_ms = TL_BFT_NEVER;
-    node->started_ms = node->final_ms = tl_clock_mono_ms();
-    memset(&consensus, 0, sizeof consensus);
-    st = open_genesis(node, why);
-    if (st == TL_OK)
-        st = open_memory(node, why);
-    if (st == TL_OK)
-        st = open_store(node, why);
     /* What a killed node left in the page cache can be read, and votes would rest on it. */
-    if (st == TL_OK)
-        st = tl_store_rocksdb_sync(node->store, why);
+    st = tl_store_rocksdb_sync(node->store, why);
     if (st == TL_OK) {
         tl_places_recall(node);
         st = tl_era_open(node, why);
@@ -235,11 +253,46 @@ enum tl_status tl_node_open(struct tl_node *node, struct tl_why *why)
     return st == TL_OK ? tl_agree_restore(node, why) : st;
 }
 
+/* A member whose state has differed keeps its ledger as it is, for a person to look at. */
+static bool has_diverged(const struct tl_node *node)
+{
+    char path[TL_PATH_MAX];
+
+    return tl_memberdir_path(path, sizeof path, node->config.dir, TL_MEMBERDIR_DIVERGENCE) &&
+           tl_file_exists(path);
+}
+
+enum tl_status tl_node_open(struct tl_node *node, struct tl_why *why)
+{
+    enum tl_status st;
+
+    node->own_last = &node->own_first;
+    node->out_last = &node->out_first;
+    node->lock.fd = -1;
+    node->timer_ms = TL_BFT_NEVER;
+    node->started_ms = node->final_ms = tl_clock_mono_ms();
+    node->damage.only_repairs = node->damage.only_repairs && !has_diverged(node);
+    st = open_genesis(node, why);
+    if (st == TL_OK)
+        st = open_memory(node, why);
+    if (st == TL_OK)
+        st = open_store(node, why);
+    if (st == TL_OK)
+        st = node->damage.only_repairs ? open_to_repair(node, why) : open_to_vote(node, why);
+    if (st != TL_OK)
+        node->damage.stopped =
+            (node->damage.stopped || (st == TL_ERR_STORE && node->damage.reads != 0)) &&
+            !has_diverged(node);
+    return st;
+}
+
 /* What is gathered still goes to disk: a clean stop loses nothing. */
 static void finish_writes(struct tl_node *node)
 {
     if (node->disk != NULL)
         tl_workers_stop(node->disk);
+    if (node->damage.settling && node->again)
+        return; /* a repaired ledger has it all, and this one may fail a write */
     if (node->failed == TL_OK && node->chain != NULL && tl_store_commit(node->store, true) != TL_OK)
         tl_log_event(TL_LOG_BROKEN, "last-batch-not-written");
     if (node->chain != NULL && tl_store_rocksdb_finish(node->store) != TL_OK)
@@ -289,6 +342,8 @@ void tl_node_close(struct tl_node *node)
     tl_join_free(node);
     tl_serve_free(node);
     tl_notes_past_free(node);
+    tl_repair_free(node);
+    tl_scrub_free(node);
     tl_compare_free(node);
     tl_evidence_free(node);
     tl_signer_close(node->signer);

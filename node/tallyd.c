@@ -19,9 +19,10 @@
 
 #define FILES_MAX 16384u
 /* Between two tries to open on a disk that keeps filling up. */
-#define PAUSE_MIN_MS   500u
-#define PAUSE_MAX_MS   30000u
-#define PAUSE_VARIABLE "TALLYD_DISK_FULL_PAUSE_MS"
+#define PAUSE_MIN_MS    500u
+#define PAUSE_MAX_MS    30000u
+#define PAUSE_VARIABLE  "TALLYD_DISK_FULL_PAUSE_MS"
+#define REPAIR_VARIABLE "TALLYD_REPAIRS_FIRST"
 
 static const char usage[] =
     "usage: tallyd [options] [DIR]\n\n"
@@ -140,7 +141,9 @@ static enum tl_status serve(struct tl_node *node, struct signals *signals, struc
     start_signals(signals, node->mailbox);
     st = tl_node_run(node);
     stop_signals(signals);
-    if (st != TL_OK)
+    if (st != TL_OK && node->damage.only_repairs && node->damage.alarms != 0)
+        (void)tl_why_set(why, st, "%s", tl_damage_remedy(node->damage.alarms));
+    else if (st != TL_OK)
         (void)tl_why_set(why, st, "the node stopped: %s; see the previous log line",
                          tl_status_text(st));
     return st;
@@ -176,6 +179,23 @@ static void begin_anew(const struct arguments *args, const struct tl_node *close
         (void)execv("/proc/self/exe", args->argv);
 }
 
+/* The same after damage has stopped the node.  The new tallyd first repairs the ledger. */
+static void begin_repair(const struct arguments *args)
+{
+    if (unsetenv(PAUSE_VARIABLE) == 0 && setenv(REPAIR_VARIABLE, "1", 1) == 0)
+        (void)execv("/proc/self/exe", args->argv);
+}
+
+/* True only once, for the first life of a process that begin_repair started. */
+static bool inherited_repair(void)
+{
+    if (getenv(REPAIR_VARIABLE) == NULL)
+        return false;
+    (void)prctl(PR_SET_NAME, "tallyd"); /* instead of "exe" */
+    (void)unsetenv(REPAIR_VARIABLE);
+    return true;
+}
+
 /* 0: this process has not met a full disk. */
 static uint64_t inherited_pause_ms(void)
 {
@@ -204,7 +224,7 @@ static bool wait_for_room(const struct tl_config *config, struct signals *signal
 }
 
 /* One life of a node; *again asks for another, on the ledger that replaced this. */
-static int run(const struct arguments *args, bool *again)
+static int run(const struct arguments *args, struct tl_damage_totals *totals, bool *again)
 {
     struct tl_node *node = calloc(1, sizeof *node);
     struct tl_why why = {0};
@@ -215,6 +235,7 @@ static int run(const struct arguments *args, bool *again)
     *again = false;
     if (node == NULL)
         return tl_status_exit(TL_ERR_NO_MEMORY);
+    node->damage = (struct tl_damage){.total = *totals, .only_repairs = inherited_repair()};
     st = tl_config_load(&node->config, args->dir, args->config, &why);
     if (st == TL_OK && args->check) {
         tl_config_print(&node->config, stdout);
@@ -231,6 +252,11 @@ static int run(const struct arguments *args, bool *again)
             tl_log(TL_LOG_INFO, "closed", tl_log_str("reason", why.text));
             begin_anew(args, node);
         }
+        if (!signals.stop_asked && node->damage.stopped && !node->damage.only_repairs) {
+            tl_log(TL_LOG_ODD, "closed", tl_log_str("reason", why.text));
+            begin_repair(args);
+        }
+        *totals = node->damage.total;
     }
     free(node);
     return finish(st, &why);
@@ -258,6 +284,7 @@ static void allow_files(void)
 
 int main(int argc, char **argv)
 {
+    struct tl_damage_totals totals = {0};
     struct arguments args;
     bool again = false;
     int code;
@@ -281,7 +308,7 @@ int main(int argc, char **argv)
         return tl_status_exit(TL_ERR_SIGNATURE);
     }
     do {
-        code = run(&args, &again);
+        code = run(&args, &totals, &again);
     } while (again);
     return code;
 }

@@ -142,6 +142,7 @@ bool tl_final_is_turn(uint32_t self, uint32_t members, uint64_t height)
 static void open_anew_when_long(struct tl_node *node)
 {
     if (!tl_signer_is_long(node->signer) || node->stopping || tl_join_active(node) ||
+        node->damage.rebuilding ||
         !tl_final_is_turn(node->self, node->voters.count, tl_chain_tip(node->chain)->height))
         return;
     tl_log_event(TL_LOG_INFO, "journal-long");

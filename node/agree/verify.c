@@ -118,14 +118,15 @@ static enum tl_status check_envelopes(struct tl_verify_job *check, struct tl_lis
     return TL_OK;
 }
 
-static enum tl_status check_leader(const struct tl_node *node, const struct tl_block_parts *parts)
+static enum tl_status check_leader(const struct tl_voters *voters,
+                                   const struct tl_block_parts *parts)
 {
-    if (!tl_hash_eq(&parts->header.chain_id, &node->chain_id))
+    if (!tl_hash_eq(&parts->header.chain_id, &voters->chain_id))
         return TL_ERR_WRONG_CHAIN;
-    if (parts->header.leader >= node->voters.count)
+    if (parts->header.leader >= voters->count)
         return TL_ERR_RANGE;
     return tl_proposal_verify(&parts->block.leader_sig, &parts->hash,
-                              &node->voters.key[parts->header.leader]);
+                              &voters->key[parts->header.leader]);
 }
 
 static enum tl_status check_block(struct tl_verify_job *check)
@@ -137,17 +138,34 @@ static enum tl_status check_block(struct tl_verify_job *check)
     if (st == TL_OK && check->parts.header.epoch != node->voters.epoch)
         return check->parts.header.epoch > node->voters.epoch ? TL_ERR_EARLY : TL_ERR_STALE;
     if (st == TL_OK)
-        st = check_leader(node, &check->parts);
+        st = check_leader(&node->voters, &check->parts);
     if (st == TL_OK)
         st = tl_just_verify(&check->parts.just, &check->parts.header, &node->voters);
     return st == TL_OK ? check_envelopes(check, check->parts.block.envelopes) : st;
+}
+
+enum tl_status tl_final_verify(const struct tl_final_block *final,
+                               const struct tl_block_parts *parts, const struct tl_voters *voters)
+{
+    struct tl_cert cert;
+    enum tl_status st = check_leader(voters, parts);
+
+    if (st != TL_OK || final->cert.len == 0)
+        return st;
+    st = tl_record_decode(&tl_cert_record, &cert, final->cert);
+    if (st == TL_OK && final->seal.len != 0)
+        st = tl_seal_check(final->seal, &cert, &parts->header, &parts->hash);
+    else if (st == TL_OK && !tl_hash_eq(&cert.hash, &parts->hash))
+        return TL_ERR_CERTIFICATE;
+    if (st == TL_OK && cert.kind != TL_VOTE_FINALIZE)
+        return TL_ERR_CERTIFICATE;
+    return st == TL_OK ? tl_cert_verify(&cert, voters) : st;
 }
 
 /* Final blocks from another member: links and roots are held to the certificates
  * when they are applied; here every signature. */
 static enum tl_status check_final(struct tl_verify_job *check, const struct tl_final_block *final)
 {
-    struct tl_cert cert;
     enum tl_status st = tl_block_decode(&check->parts, final->block);
 
     /* A page ends where its epoch ends; one of another epoch was asked for before
@@ -155,19 +173,8 @@ static enum tl_status check_final(struct tl_verify_job *check, const struct tl_f
     if (st == TL_OK && check->parts.header.epoch != check->node->voters.epoch)
         return TL_ERR_STALE;
     if (st == TL_OK)
-        st = check_leader(check->node, &check->parts);
-    if (st == TL_OK)
-        st = check_envelopes(check, check->parts.block.envelopes);
-    if (st != TL_OK || final->cert.len == 0)
-        return st;
-    st = tl_record_decode(&tl_cert_record, &cert, final->cert);
-    if (st == TL_OK && final->seal.len != 0)
-        st = tl_seal_check(final->seal, &cert, &check->parts.header, &check->parts.hash);
-    else if (st == TL_OK && !tl_hash_eq(&cert.hash, &check->parts.hash))
-        return TL_ERR_CERTIFICATE;
-    if (st == TL_OK && cert.kind != TL_VOTE_FINALIZE)
-        return TL_ERR_CERTIFICATE;
-    return st == TL_OK ? tl_cert_verify(&cert, &check->node->voters) : st;
+        st = tl_final_verify(final, &check->parts, &check->node->voters);
+    return st == TL_OK ? check_envelopes(check, check->parts.block.envelopes) : st;
 }
 
 static enum tl_status check_page(struct tl_verify_job *check)

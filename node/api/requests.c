@@ -71,7 +71,7 @@ void tl_request_later(struct tl_node *node, uint64_t conversation, uint64_t nonc
         .nonce = nonce, .status = TL_ERR_FULL, .retry_ms = 10 * TL_API_RETRY_MS};
 
     reply.reason =
-        tl_bytes_str("the node is replacing its ledger with a snapshot; try again shortly");
+        tl_bytes_str("the node is replacing its ledger with a new copy; try again shortly");
     tl_answer(node, conversation, &reply);
 }
 
@@ -254,6 +254,7 @@ void tl_requests_answer(struct tl_node *node)
         uint64_t from_us = now_us;
         bool waits = false;
 
+        node->damage.reads_before = node->damage.reads;
         if (tl_join_settling(node))
             tl_request_later(node, check->mail->number, check->request.nonce);
         else if (check->request.method == TL_METHOD_FEED)

@@ -7,7 +7,7 @@ tl_room(tl_host
             member_rotate.c memberdir.c memberfile.c packing.c pages.c records_place.c records_witness.c shared_library.c successor.c text_lines.c tls_pin.c tlscert.c vault_box.c watchers.c why.c yaml.c yaml_get.c
             store/rocksdb_library.c store/store_ahead.c store/store_behind.c store/store_buckets.c store/store_cache.c store/store_gathered.c
             store/store_land.c store/store_open.c store/store_overflow.c store/store_pairs.c store/store_rocksdb.c store/store_seen.c store/store_spill.c
-            store/store_tail.c store/store_tree.c
+            store/store_scrub.c store/store_tail.c store/store_tree.c
             read/answer.c read/bureau_view.c read/erasures.c read/feed_page.c read/parties.c read/policies.c read/recoveries.c read/statements.c
             backup/backup_box.c backup/backup_read.c backup/backup_stage.c backup/backup_write.c
             vault/access_log.c vault/blob_pack.c vault/blob_sync.c vault/vault_blobs.c vault/vault_keys.c
@@ -22,7 +22,7 @@ tl_room(tl_host
             include/tl/file_stream.h include/tl/mix.h include/tl/read_around.h include/tl/why_catch.h
             include/tl/api_shared_documents.h include/tl/bureau_view.h
             include/tl/api_batch.h include/tl/api_trial.h include/tl/api_recoveries.h include/tl/api_documents.h include/tl/document_box.h include/tl/document_store.h
-            include/tl/pages.h include/tl/readable.h include/tl/shared_library.h
+            include/tl/api_damage.h include/tl/store_scrub.h include/tl/pages.h include/tl/readable.h include/tl/shared_library.h
     LINK tl_ledger
     PRIVATE_LINK tl_contracts tl_rocksdb PkgConfig::YAML PkgConfig::CRYPTO PkgConfig::LZ4 nng::nng Threads::Threads)
 

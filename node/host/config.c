@@ -35,6 +35,8 @@ static bool put_defaults(struct tl_config *config)
     put(&config->signature_threads, "2", "default");
     put(&config->promise_ms, "60000", "default");
     put(&config->read_log_days, "forever", "default");
+    put(&config->scrub_percent, "1", "default");
+    put(&config->scrub_seconds, "600", "default");
     put(&config->snapshot_after, "never", "default");
     return put_item(config, &config->genesis, TL_MEMBERDIR_GENESIS) &&
            put_item(config, &config->keys, TL_MEMBERDIR_KEYS) &&
@@ -54,7 +56,8 @@ static bool is_path(const struct tl_config *config, const struct tl_config_value
            value != &config->log_level && value != &config->mempool_mib &&
            value != &config->member_mib_a_day && value != &config->signature_threads &&
            value != &config->promise_ms && value != &config->snapshot_after &&
-           value != &config->read_log_days && value != &config->records;
+           value != &config->read_log_days && value != &config->scrub_percent &&
+           value != &config->scrub_seconds && value != &config->records;
 }
 
 /* "ledger/" is "ledger": what lies beside it has its name and an ending. */
@@ -185,6 +188,11 @@ static enum tl_status check(struct tl_config *config, struct tl_why *why)
     }
     if (st == TL_OK && strcmp(config->read_log_days.text, "forever") != 0)
         st = number(&config->read_log_days, "read-log-days", 36500, &config->keep_reads_days, why);
+    if (st == TL_OK)
+        st = number(&config->scrub_percent, "scrub-percent", 100, &config->scrub_share, why);
+    if (st == TL_OK)
+        st = number(&config->scrub_seconds, "scrub-seconds", 366L * 86400, &config->scrub_pause_s,
+                    why);
     config->snapshot_after_blocks = UINT32_MAX;
     if (st == TL_OK && strcmp(config->snapshot_after.text, "never") != 0)
         st = number(&config->snapshot_after, "snapshot-after", 1000000000,

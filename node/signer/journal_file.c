@@ -44,7 +44,7 @@ void tl_journal_encode(uint8_t out[REC], const struct journal_record *record, st
     memcpy(out + AT_OWN, own->b, sizeof own->b);
 }
 
-static bool decode(struct journal_record *record, struct tl_hash *own, const uint8_t in[REC])
+bool tl_journal_decode(struct journal_record *record, struct tl_hash *own, const uint8_t in[REC])
 {
     uint8_t again[REC];
 
@@ -108,6 +108,19 @@ enum tl_status tl_journal_write_copy(struct journal *journal, size_t copy, uint6
         !write_at(journal->fd[copy], offset, bytes) || fdatasync(journal->fd[copy]) != 0)
         return TL_ERR_IO;
     return TL_OK;
+}
+
+enum tl_status tl_journal_patch(const char *path, uint64_t offset, struct tl_bytes bytes,
+                                struct tl_why *why)
+{
+    const int fd = open(path, O_WRONLY | O_CLOEXEC);
+    const enum tl_status status = fd >= 0 && write_at(fd, offset, bytes) && fdatasync(fd) == 0
+                                      ? TL_OK
+                                      : tl_why_errno(why, TL_ERR_IO, "cannot repair \"%s\"", path);
+
+    if (fd >= 0)
+        (void)close(fd);
+    return status;
 }
 
 void tl_journal_close(struct journal *journal)
@@ -223,7 +236,7 @@ static const uint8_t *copy_next(struct copy *c, struct journal_record *record, s
         return NULL;
     }
     bytes = c->buffer + c->at;
-    if (!decode(record, own, bytes)) {
+    if (!tl_journal_decode(record, own, bytes)) {
         c->ended = true;
         return NULL;
     }
@@ -232,11 +245,13 @@ static const uint8_t *copy_next(struct copy *c, struct journal_record *record, s
     return bytes;
 }
 
-static bool is_zero(const uint8_t *bytes, size_t len)
+static size_t bytes_set(const uint8_t *bytes, size_t len)
 {
-    while (len > 0 && bytes[len - 1] == 0)
-        len--;
-    return len == 0;
+    size_t count = 0;
+
+    for (size_t i = 0; i < len; i++)
+        count += bytes[i] != 0;
+    return count;
 }
 
 /* Behind the place where the records end lies what a power cut left of the last group:
@@ -251,7 +266,8 @@ static bool copy_tail_is_clean(struct copy *c, struct tl_bytes missed)
         const size_t len = left < REC ? left : REC;
 
         c->at += len;
-        if (is_zero(bytes, len))
+        /* Past the torn record, a single byte is no remnant of a record but a flipped bit. */
+        if (bytes_set(bytes, len) <= (at != 0 ? 1u : 0u))
             continue;
         if (at == 0)
             missed = TL_BYTES_NONE; /* torn, and no hole */
@@ -479,8 +495,8 @@ static bool first_of(const char *path, struct journal_record *record)
     uint8_t bytes[REC];
     struct tl_hash own;
     int fd = open(path, O_RDONLY | O_CLOEXEC);
-    bool whole = fd >= 0 && read(fd, bytes, REC) == (ssize_t)REC && decode(record, &own, bytes) &&
-                 record->kind == JOURNAL_START;
+    bool whole = fd >= 0 && read(fd, bytes, REC) == (ssize_t)REC &&
+                 tl_journal_decode(record, &own, bytes) && record->kind == JOURNAL_START;
 
     if (fd >= 0)
         (void)close(fd);

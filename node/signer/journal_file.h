@@ -20,6 +20,10 @@ struct journal_record {
 void tl_journal_encode(uint8_t out[TL_SIGNER_RECORD_BYTES], const struct journal_record *record,
                        struct tl_hash *own);
 
+/* False: the bytes are not a record. */
+bool tl_journal_decode(struct journal_record *record, struct tl_hash *own,
+                       const uint8_t in[TL_SIGNER_RECORD_BYTES]);
+
 /* Two files open for writing. */
 struct journal {
     int fd[2];
@@ -55,6 +59,9 @@ TL_MUST_USE enum tl_status tl_journal_rotate(const struct tl_signer_plan *plan,
  * nothing, so two threads may do one each. */
 TL_MUST_USE enum tl_status tl_journal_write_copy(struct journal *journal, size_t copy,
                                                  uint64_t offset, struct tl_bytes bytes);
+/* Overwrites part of one copy, durably. */
+TL_MUST_USE enum tl_status tl_journal_patch(const char *path, uint64_t offset,
+                                            struct tl_bytes bytes, struct tl_why *why);
 bool tl_journal_path(char out[TL_PATH_MAX], const char *dir);
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "tl/block.h"
 #include "tl/check.h"
+#include "tl/logline.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -132,6 +133,13 @@ bool tl_signer_is_long(const struct tl_signer *signer)
     return signer->offset > 2 * TL_SIGNER_ROTATE_BYTES;
 }
 
+uint64_t tl_signer_durable_bytes(const struct tl_signer *signer)
+{
+    const uint64_t on_their_way = signer->next_seq - 1 - signer->staged_count - signer->durable_seq;
+
+    return signer->broken ? 0 : signer->offset - on_their_way * TL_SIGNER_RECORD_BYTES;
+}
+
 /* The next record of a journal that is written anew. */
 static void rotate_put(struct tl_buf *out, struct journal_end *end, struct journal_record record)
 {
@@ -211,11 +219,17 @@ enum tl_status tl_signer_open(struct tl_signer **out, const struct tl_signer_pla
 {
     struct tl_signer *s = calloc(1, sizeof *s);
     struct journal_end end;
+    uint32_t repaired;
     enum tl_status status;
 
     *out = NULL;
     if (s == NULL)
         return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for the signer");
+    /* PROTOCOL A.7-9: Damaged records of one copy MAY be replaced by the other copy's only if the
+     * next intact record of the damaged copy names their hash, and the other copy is undamaged. */
+    if (tl_signer_repair(plan->dir_a, plan->dir_b, UINT64_MAX, &repaired, NULL) == TL_OK &&
+        repaired != 0)
+        tl_log(TL_LOG_ODD, "damage-repaired", tl_log_str("in", "signer journal"));
     status = tl_journal_open(&s->journal, plan, on_record, s, &end, why);
     if (status == TL_OK && end.offset > TL_SIGNER_ROTATE_BYTES)
         status = rotate(s, plan, &end, why);

@@ -7,13 +7,15 @@
 
 void tl_node_fail(struct tl_node *node, enum tl_status status, const char *what)
 {
+    const char *fault = node->store != NULL ? tl_store_rocksdb_fault(node->store) : "";
+
     if (node->failed != TL_OK)
         return;
     node->failed = status;
-    node->disk_full =
-        tl_disk_full_is_named(what) || tl_disk_full_is_named(tl_store_rocksdb_fault(node->store));
+    node->disk_full = tl_disk_full_is_named(what) || tl_disk_full_is_named(fault);
+    node->damage.stopped = tl_status_fault(status) == TL_FAULT_ENV && status != TL_ERR_IO &&
+                           (tl_store_damage_is_named(what) || tl_store_damage_is_named(fault));
     node->stopping = true;
     tl_log(TL_LOG_BROKEN, "machine-failed", tl_log_str("while", what),
-           tl_log_str("reason", tl_status_text(status)),
-           tl_log_str("store", tl_store_rocksdb_fault(node->store)));
+           tl_log_str("reason", tl_status_text(status)), tl_log_str("store", fault));
 }

@@ -81,8 +81,8 @@ static bool drop(const char *from, const char *to, struct tl_why *why)
 /* A disk's own directory may hold what is not ours: only a store's files go. */
 static bool is_stores(const char *name)
 {
-    static const char *const heads[] = {"CURRENT", "IDENTITY",  "LOCK",
-                                        "LOG",     "MANIFEST-", "OPTIONS-"};
+    static const char *const heads[] = {"CURRENT",   "IDENTITY", "LOCK",        "LOG",
+                                        "MANIFEST-", "OPTIONS-", TL_DAMAGE_MARK};
     static const char *const tails[] = {".log", ".sst", ".dbtmp", ".blob"};
     const char *tail = strrchr(name, '.');
 

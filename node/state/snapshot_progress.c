@@ -22,5 +22,5 @@ bool tl_join_begun(const struct tl_node *node)
 
 bool tl_join_settling(const struct tl_node *node)
 {
-    return node->joining != NULL && node->joining->stage == SETTLING;
+    return node->damage.settling || (node->joining != NULL && node->joining->stage == SETTLING);
 }

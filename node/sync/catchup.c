@@ -30,21 +30,25 @@ void tl_catchup_tick(struct tl_node *node, uint64_t now_ms)
 /* ---- answering ---- */
 
 /* The certificate of a height that has one, and what it is for: copied behind the
- * block, since each read ends the views of the last. */
-static void add_cert(struct tl_node *node, uint64_t height, uint8_t *to,
+ * block, since each read ends the views of the last.  False: it cannot be read, and who asked would
+ * hold a wrong one against us. */
+static bool add_cert(struct tl_node *node, uint64_t height, uint8_t *to,
                      struct tl_final_block *final)
 {
     struct tl_bytes bytes;
     uint64_t at;
+    enum tl_status st = tl_chain_cert(node->chain, height, &at, &bytes);
 
-    if (tl_chain_cert(node->chain, height, &at, &bytes) != TL_OK || at != height)
-        return;
+    if (st != TL_OK || at != height)
+        return st != TL_ERR_STORE;
     memcpy(to, bytes.ptr, bytes.len);
     final->cert = tl_bytes(to, bytes.len);
-    if (tl_chain_seal_of(node->chain, height, &bytes) != TL_OK)
-        return;
+    st = tl_chain_seal_of(node->chain, height, &bytes);
+    if (st != TL_OK)
+        return st != TL_ERR_STORE;
     memcpy(to + final->cert.len, bytes.ptr, bytes.len);
     final->seal = tl_bytes(to + final->cert.len, bytes.len);
+    return true;
 }
 
 /* Whoever asks cannot check what comes after the end of an epoch before it has
@@ -71,7 +75,8 @@ static bool add_block(struct tl_node *node, uint64_t height, struct tl_blocks *p
         return false;
     memcpy(node->scratch2, final.block.ptr, final.block.len);
     final.block = tl_bytes(node->scratch2, final.block.len);
-    add_cert(node, height, node->scratch2 + final.block.len, &final);
+    if (!add_cert(node, height, node->scratch2 + final.block.len, &final))
+        return false;
     tl_list_add(&page->blocks, buf, &tl_final_block_record, &final);
     return !ends_epoch(final.block);
 }

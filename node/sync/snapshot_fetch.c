@@ -64,7 +64,7 @@ bool tl_join_wanted(const struct tl_node *node, uint64_t tip)
     const struct tl_joining *j = node->joining;
     uint64_t height = tl_chain_tip(node->chain)->height;
 
-    if (node->config.snapshot_after_blocks == UINT32_MAX)
+    if (node->config.snapshot_after_blocks == UINT32_MAX || node->damage.rebuilding)
         return false;
     if (j != NULL && (j->stage != RESTING || tl_clock_mono_ms() < j->rest_until_ms))
         return false;
@@ -106,7 +106,7 @@ void tl_join_start(struct tl_node *node)
 {
     struct tl_joining *j = node->joining;
 
-    if (tl_agree_is_forked(node))
+    if (tl_agree_is_forked(node) || node->damage.rebuilding)
         return;
     if (j == NULL)
         j = node->joining = calloc(1, sizeof *j);

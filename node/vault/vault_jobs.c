@@ -84,7 +84,7 @@ static enum tl_status put(struct tl_vault_job *job)
 
 static bool selects(const struct tl_vault_job *job, const struct tl_access *access)
 {
-    return tl_id_is_zero(&job->case_id) ||
+    return tl_id_is_zero(&job->case_id) || tl_access_is_damaged(access) ||
            memcmp(job->case_id.b, access->case_id.b, TL_ID_BYTES) == 0;
 }
 

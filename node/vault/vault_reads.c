@@ -216,6 +216,9 @@ static const char *why_not(struct tl_node *node, const struct tl_vault_job *job,
     if (st == TL_ERR_NOT_FOUND)
         return "this member does not have the data: it has not been delivered yet, or was lost; if "
                "it was lost, import it again or run tally vault put without --add";
+    if (st == TL_ERR_CORRUPT)
+        return "this member's copy is damaged; the node is asking the others for theirs, so try "
+               "again shortly; if none has it, restore a backup or import it again";
     return st == TL_ERR_IO && job->disk.text[0] != '\0' ? job->disk.text : tl_status_text(st);
 }
 
@@ -233,7 +236,7 @@ static struct tl_one_answer answer_of(struct tl_node *node, const struct tl_vaul
     if (st == TL_OK && (tl_vault_load(&vault, tl_chain_state(node->chain), id) != TL_OK ||
                         !may_read(&vault, node->self, read->access.purpose)))
         st = TL_ERR_DENIED;
-    if (read->verdict == TL_OK && st == TL_ERR_NOT_FOUND)
+    if (read->verdict == TL_OK && (st == TL_ERR_NOT_FOUND || st == TL_ERR_CORRUPT))
         tl_vaults_ask_now(node, id);
     if (st == TL_OK)
         return (struct tl_one_answer){.body = read->data};

@@ -111,9 +111,9 @@ def flip(path, at):
 
 
 def damaged(build, rng):
-    """A torn store is repaired; other damage is refused.
+    """A torn or damaged store is repaired at the next start.
 
-    A torn end of the store's log is a crash and mended; damage elsewhere is refused, and mended by the others."""
+    A torn end of the store's log is a crash and is cut off.  Damage elsewhere is repaired from the others."""
     with Consortium(build) as consortium:
         consortium.start()
         small.fill(consortium, 40, rng)
@@ -130,12 +130,10 @@ def damaged(build, rng):
         log = newest(bureau, ".log", largest=True)
         for part in range(1, 20):
             flip(log, os.path.getsize(log) * part // 20 // 2)
-        refuses(bureau, "damaged")
         # The journal is whole: the member needs no fence, only its ledger, which the others have.
-        shutil.rmtree(os.path.join(bureau.dir, "data"))
-        configure(bureau, snapshot_after=3)
-        bureau.start()
-        settled(consortium, bureau)
+        consortium.start("bureau")
+        consortium.agree(120)
+        expect(said(bureau, "damage-repaired"), f"the damage went unnoticed: {tail(bureau.log)}")
         crash.same_books(crash.books(creditor), crash.books(bureau), "after mending")
         votes(consortium, bureau, "agency-a", rng, "voted.csv")
         consortium.stop()
@@ -242,14 +240,10 @@ def rejoin(build, rng):
         crash.finish_import(more)
         rejoined(consortium, agency, rng)
         votes(consortium, agency, "agency-b", rng, "voted.csv")
-        # One flipped byte in the middle of one copy.
+        # A flipped bit in the middle of each copy.
         agency.stop()
-        path = os.path.join(agency.dir, "journal-b", "votes.journal")
-        with open(path, "r+b") as f:
-            f.seek(200)
-            byte = f.read(1)
-            f.seek(200)
-            f.write(bytes([byte[0] ^ 1]))
+        flip(os.path.join(agency.dir, "journal-a", "votes.journal"), 210)
+        flip(os.path.join(agency.dir, "journal-b", "votes.journal"), 200)
         refuses(agency, "rejoin")
         consortium.tool("rejoin", agency.dir)
         agency.start()

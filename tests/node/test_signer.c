@@ -284,11 +284,54 @@ static void a_torn_last_record_is_dropped(void **state)
     tl_file_bytes_free(&whole);
 }
 
-/* One flipped byte in one copy: in the last record it is as torn and the other
- * copy knows better; anywhere else it is corruption and nothing is signed. */
-static void one_flipped_byte_is_never_believed(void **state)
+static void spill_flipped(const char *path, struct tl_file_bytes *whole, size_t len, size_t at)
+{
+    whole->text[at] ^= 0x40;
+    spill(path, whole->text, len);
+    whole->text[at] ^= 0x40;
+}
+
+static void assert_file_begins(const char *path, const struct tl_file_bytes *whole, size_t len)
+{
+    struct tl_file_bytes file = slurp(path);
+
+    assert_true(file.len >= len);
+    assert_memory_equal(file.text, whole->text, len);
+    tl_file_bytes_free(&file);
+}
+
+/* Wherever a bit flips in one copy, also in the zeros behind the records, no vote is forgotten. */
+static void one_flipped_bit_is_repaired(void **state)
 {
     struct tl_file_bytes whole;
+    struct tl_signer *signer;
+    struct place p;
+    size_t used;
+    size_t len;
+
+    place_init(&p, state);
+    used = six_votes(&p);
+    len = used + (size_t)2 * TL_SIGNER_RECORD_BYTES;
+    whole = slurp(p.file_a);
+    for (size_t at = 0; at < len; at++) {
+        spill(at % 2 == 0 ? p.file_b : p.file_a, whole.text, len);
+        spill_flipped(at % 2 == 0 ? p.file_a : p.file_b, &whole, len, at);
+        assert_int_equal(open_at(&p, &signer), TL_OK);
+        for (uint64_t view = 1; view <= 6; view++)
+            assert_int_equal(say(signer, TL_VOTE_NOTARIZE, view, &block_b),
+                             TL_ERR_WOULD_DOUBLE_SIGN);
+        tl_signer_close(signer);
+        assert_file_begins(p.file_a, &whole, used);
+        assert_file_begins(p.file_b, &whole, used);
+    }
+    tl_file_bytes_free(&whole);
+}
+
+static void a_repair_is_never_a_guess(void **state)
+{
+    const size_t record = TL_SIGNER_RECORD_BYTES;
+    struct tl_file_bytes whole;
+    struct tl_file_bytes other;
     struct tl_signer *signer;
     struct place p;
     size_t used;
@@ -296,22 +339,26 @@ static void one_flipped_byte_is_never_believed(void **state)
     place_init(&p, state);
     used = six_votes(&p);
     whole = slurp(p.file_a);
-    for (size_t at = 0; at < used; at++) {
-        enum tl_status status;
-        whole.text[at] ^= 0x40;
-        spill(p.file_a, whole.text, used);
-        whole.text[at] ^= 0x40;
-        spill(p.file_b, whole.text, used);
-        status = open_at(&p, &signer);
-        if (at < used - TL_SIGNER_RECORD_BYTES) {
-            assert_int_equal(status, TL_ERR_CORRUPT);
-            assert_null(signer);
-            continue;
-        }
-        assert_int_equal(status, TL_OK);
-        assert_int_equal(say(signer, TL_VOTE_NOTARIZE, 6, &block_b), TL_ERR_WOULD_DOUBLE_SIGN);
-        tl_signer_close(signer);
+    /* Both copies are damaged, in one record or in two. */
+    for (size_t at = 2 * record + 9; at <= 4 * record + 9; at += 2 * record) {
+        spill_flipped(p.file_a, &whole, used, 2 * record + 5);
+        spill_flipped(p.file_b, &whole, used, at);
+        assert_int_equal(open_at(&p, &signer), TL_ERR_CORRUPT);
     }
+    /* The sound copy is an old one, which ends before the damage. */
+    spill(p.file_b, whole.text, 2 * record);
+    assert_int_equal(open_at(&p, &signer), TL_ERR_CORRUPT);
+    /* It has another history from the damaged record on. */
+    spill(p.file_a, whole.text, 2 * record);
+    assert_int_equal(open_at(&p, &signer), TL_OK);
+    for (uint64_t view = 2; view <= 6; view++)
+        assert_int_equal(say(signer, TL_VOTE_NOTARIZE, view, &block_b), TL_OK);
+    tl_signer_close(signer);
+    spill_flipped(p.file_a, &whole, used, 2 * record + 5);
+    other = slurp(p.file_a);
+    assert_int_equal(open_at(&p, &signer), TL_ERR_CORRUPT);
+    assert_file_begins(p.file_a, &other, used);
+    tl_file_bytes_free(&other);
     tl_file_bytes_free(&whole);
 }
 
@@ -377,7 +424,7 @@ static void pages_of_the_last_group_may_be_missing(void **state)
     tl_file_bytes_free(&whole);
 }
 
-/* Behind a hole nothing is believed that the other copy does not say, too. */
+/* A hole is filled only with what both copies prove. */
 static void a_hole_in_one_copy_needs_the_other_whole(void **state)
 {
     const size_t first = (size_t)7 * TL_SIGNER_RECORD_BYTES;
@@ -394,14 +441,11 @@ static void a_hole_in_one_copy_needs_the_other_whole(void **state)
     spill(p.file_a, holed.text, holed.len);
     spill(p.file_b, holed.text, holed.len); /* both have the hole */
     assert_int_equal(open_at(&p, &signer), TL_ERR_CORRUPT);
-    spill(p.file_b, whole.text, used - TL_SIGNER_RECORD_BYTES); /* the last is in one only */
+    spill(p.file_b, whole.text, PAGE - TL_SIGNER_RECORD_BYTES); /* the other ends within it */
     assert_int_equal(open_at(&p, &signer), TL_ERR_CORRUPT);
     spill(p.file_b, whole.text, used);
-    holed.text[used - 1] ^= 1; /* they contradict each other */
-    spill(p.file_a, holed.text, holed.len);
-    assert_int_equal(open_at(&p, &signer), TL_ERR_CORRUPT);
-    holed.text[used - 1] ^= 1;
-    holed.text[first] = 1; /* no page that was never written */
+    for (size_t at = PAGE; at < used; at += TL_SIGNER_RECORD_BYTES)
+        holed.text[at + 9] ^= 1; /* no intact record follows it */
     spill(p.file_a, holed.text, holed.len);
     assert_int_equal(open_at(&p, &signer), TL_ERR_CORRUPT);
     tl_file_bytes_free(&holed);
@@ -616,7 +660,8 @@ int main(void)
         IN_SCRATCH(a_torn_last_record_is_dropped),
         IN_SCRATCH(pages_of_the_last_group_may_be_missing),
         IN_SCRATCH(a_hole_in_one_copy_needs_the_other_whole),
-        IN_SCRATCH(one_flipped_byte_is_never_believed),
+        IN_SCRATCH(one_flipped_bit_is_repaired),
+        IN_SCRATCH(a_repair_is_never_a_guess),
         IN_SCRATCH(doubt_means_no_signature),
         IN_SCRATCH(a_creation_cut_short_is_finished),
         IN_SCRATCH(an_old_backup_is_noticed),

@@ -581,7 +581,7 @@ static void no_damage_shortens_the_read_log(void **state)
                          TL_OK);
         assert_int_equal(tl_access_log_open(&log, path, TL_ACCESS_LOG_BYTES, NULL), TL_OK);
         assert_int_equal(tl_access_log_add(log, &access), TL_OK);
-        assert_in_range(reads_in(log), 1, READS + 1);
+        assert_in_range(reads_in(log), 1, READS); /* not the damaged one */
         tl_access_log_close(log);
         assert_int_equal(tl_file_read(aside, 4096, &after, NULL), TL_OK);
         assert_int_equal(after.len, file.len);

@@ -8,7 +8,7 @@ set(SNAPSHOT ${CMAKE_SOURCE_DIR}/node/state/snapshot_file.c)
 set_source_files_properties(${SNAPSHOT} PROPERTIES COMPILE_OPTIONS
     "-U_FORTIFY_SOURCE;-Dopen=snap_open;-Dunlink=snap_unlink;-Dpread=snap_pread;-Dclose=snap_close")
 add_library(tl_sim OBJECT chance.c checkers.c clients.c disk.c epochs.c flaws.c hosts.c lies.c machine.c net.c
-            options.c snapshots.c toy_sign.c workload.c world.c ${JOURNAL} ${SNAPSHOT})
+            options.c rot.c snapshots.c toy_sign.c workload.c world.c ${JOURNAL} ${SNAPSHOT})
 target_include_directories(tl_sim PRIVATE ${CMAKE_SOURCE_DIR}/node ${CMAKE_SOURCE_DIR}/node/signer
     ${CMAKE_SOURCE_DIR}/node/consensus)
 target_link_libraries(tl_sim PUBLIC tl_flags tl_test_support tl_node)

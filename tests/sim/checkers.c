@@ -290,11 +290,12 @@ static void check_height(struct host *host, uint64_t height)
 void check_host(struct host *host)
 {
     struct sim *sim = host->sim;
-    const struct tl_tip *tip = tl_chain_tip(host->node->chain);
+    const struct tl_tip *tip;
     struct tl_bft_status bft;
 
-    if (!host_is_honest(host))
+    if (!host_is_honest(host) || host->node->damage.only_repairs)
         return;
+    tip = tl_chain_tip(host->node->chain);
     settle_base(host);
     if (tip->height < host->seen_height && tip->height < tl_chain_durable_height(host->node->chain))
         fail_history(sim, SIM_DISAGREEMENT, "machine %u is below its disk", host->index);
@@ -333,7 +334,8 @@ static void check_vote_has_grounds(void *context, const struct tl_vote *vote)
 void check_boot(struct host *host)
 {
     host->was_fenced = host->was_fenced || host->node->rejoining.due;
-    if (host_is_honest(host) && host->node->voters.quorum > 1)
+    if (host_is_honest(host) && host->node->voters.quorum > 1 && !host->forgetful &&
+        !host->node->damage.only_repairs)
         tl_signer_votes(host->node->signer, check_vote_has_grounds, host);
 }
 
@@ -607,7 +609,8 @@ bool check_all_equal(struct sim *sim)
 
         if (!host_is_honest(host) || !follows_in_the_end(host))
             continue;
-        if (host->node == NULL || host->node->rejoining.due)
+        if (host->node == NULL || host->node->rejoining.due || host->node->damage.only_repairs ||
+            (host == sim->rotting && host->disk.overwritten != 0))
             return false;
         tip = tl_chain_tip(host->node->chain);
         if (tl_chain_durable_height(host->node->chain) != tip->height ||
@@ -684,8 +687,8 @@ void check_end(struct sim *sim)
         /* What cannot be read cannot be checked. */
         if (host->disk.overwritten != 0 || host->base_height == UINT64_MAX)
             continue;
-        if (host->node != NULL && host_is_honest(host) && within_safety(&sim->options) &&
-            sim->result.verdict == SIM_OK)
+        if (host->node != NULL && host->node->chain != NULL && host_is_honest(host) &&
+            within_safety(&sim->options) && sim->result.verdict == SIM_OK)
             check_ledger(host);
     }
 }

@@ -81,7 +81,7 @@ static bool is_overwritten(const struct sim_disk *disk, struct tl_bytes key)
 {
     struct tl_hash hash;
 
-    if (disk->overwritten == 0)
+    if (disk->overwritten == 0 || rot_spares(disk, key))
         return false;
     tl_hash_plain(&hash, key);
     return tl_get_u32be(hash.b) % disk->overwritten == disk->overwritten_key;
@@ -103,6 +103,8 @@ static enum tl_status get(struct tl_store *store, struct tl_bytes key, struct tl
 {
     struct sim_disk *disk = disk_of(store);
 
+    if (is_overwritten(disk, key))
+        rot_met(disk);
     /* One read in a hundred that may fail: most come from the block cache. */
     if (is_overwritten(disk, key) || (chance(disk->host->sim, 100) == 0 && disk_read_fault(disk))) {
         *value = TL_BYTES_NONE;
@@ -135,6 +137,8 @@ static enum tl_status scan(struct tl_store *store, struct tl_bytes from, struct 
     if (flaw == FLAW_VOTES_FORGOTTEN && from.len == 1 && from.ptr[0] == TL_KEY_HELD_CERT)
         return TL_OK;
     st = tl_store_scan(disk_of(store)->live, from, to, visit_readable, &scanning);
+    if (scanning.broken)
+        rot_met(disk_of(store));
     return scanning.broken ? TL_ERR_STORE : st;
 }
 
@@ -278,16 +282,23 @@ enum tl_status tl_store_rocksdb_sync(struct tl_store *store, struct tl_why *why)
 enum tl_status tl_store_rocksdb_open(struct tl_store **out, const char *path,
                                      enum tl_store_mode mode, struct tl_why *why)
 {
-    (void)path;
-    (void)why;
-    *out = mode == TL_STORE_FILL ? beside_open(&machine()->disk) : &machine()->disk.door;
+    struct sim_disk *disk = &machine()->disk;
+
+    if (strstr(path, TL_REPLACE_FILLING) != NULL) {
+        *out = beside_open(disk);
+        disk->beside->repairs = mode != TL_STORE_FILL;
+        return TL_OK;
+    }
+    if (rot_keeps_closed(disk))
+        return tl_why_set(why, TL_ERR_CORRUPT, "Corruption in the list of files");
+    *out = &disk->door;
     return TL_OK;
 }
 
 /* A stop that leaves derived keys behind is the harder case, so nothing lands here. */
 enum tl_status tl_store_rocksdb_finish(struct tl_store *store)
 {
-    abandon(store);
+    tl_store_abandon(store);
     return TL_OK;
 }
 
@@ -299,8 +310,10 @@ void tl_store_rocksdb_close(struct tl_store *store)
 
 const char *tl_store_rocksdb_fault(const struct tl_store *store)
 {
+    const uint64_t *damaged = machine()->disk.damaged_reads;
+
     (void)store;
-    return "a simulated disk";
+    return damaged != NULL && *damaged != 0 ? "Corruption on a simulated disk" : "a simulated disk";
 }
 
 /* ---- the journal's files ---- */
@@ -486,6 +499,8 @@ int sim_ftruncate(int fd, off_t len)
 
 bool tl_file_exists(const char *path)
 {
+    if (strstr(path, TL_DAMAGE_MARK) != NULL)
+        return machine()->disk.marked_damaged;
     if (strstr(path, "never-voted") != NULL)
         return !machine()->voted;
     if (strstr(path, "fencing") != NULL)
@@ -523,6 +538,8 @@ enum tl_status tl_file_remove(const char *path, struct tl_why *why)
     (void)why;
     if (strstr(path, "never-voted") != NULL) {
         machine()->voted = true;
+    } else if (strstr(path, TL_DAMAGE_MARK) != NULL) {
+        machine()->disk.marked_damaged = false;
     } else if (strstr(path, "fencing") != NULL) {
         const struct tl_voters *voters = &machine()->node->voters;
 
@@ -556,10 +573,16 @@ enum tl_status tl_file_write(const char *path, struct tl_bytes bytes, enum tl_fi
 {
     (void)privacy;
     (void)why;
-    if (strstr(path, "divergence") != NULL)
+    if (strstr(path, "divergence") != NULL) {
         keep_divergence(machine(), bytes);
-    else
+    } else if (strstr(path, TL_DAMAGE_MARK) != NULL) {
+        machine()->disk.marked_damaged = true;
+    } else if (strstr(path, TL_DAMAGE_PLAN) != NULL) {
+        memcpy(machine()->disk.plan, bytes.ptr, bytes.len);
+        machine()->disk.plan_len = bytes.len;
+    } else {
         machine()->fencing = true;
+    }
     return TL_OK;
 }
 
@@ -673,6 +696,9 @@ static void empty_safe(struct sim_disk *disk)
 
 void disk_take(struct sim_disk *disk, struct tl_store *store)
 {
+    if (disk->host == disk->host->sim->rotting)
+        disk->overwritten = 0; /* the files are new ones */
+    disk->marked_damaged = false;
     empty_safe(disk);
     store_copy(store, disk->safe);
     restore_live(disk);

@@ -65,6 +65,8 @@ static void set_config(const struct host *host, struct tl_config *config)
         (void)snprintf(config->peers.text, sizeof config->peers.text, "peers");
     config->mempool_bytes = 16u << 20;
     config->threads = 2;
+    config->scrub_share = host == host->sim->rotting ? 50 : 0;
+    config->scrub_pause_s = 1;
     config->snapshot_after_blocks = after == 0 ? UINT32_MAX : after;
 }
 
@@ -80,8 +82,11 @@ static void end_process(struct host *host)
 
     machine_is(host);
     host->sim->result.caught_up += (uint32_t)node->count.blocks_caught_up;
+    host->only_repairs =
+        host == host->sim->rotting && node->damage.stopped && !node->damage.only_repairs;
     host->disk.off = true;
     tl_node_close(node);
+    host->disk.damaged_reads = NULL;
     free(node);
     host->node = NULL;
     host->life++;
@@ -112,7 +117,7 @@ static void look_after(struct host *host, enum tl_status st)
 {
     struct sim *sim = host->sim;
 
-    if (host->disk.overwritten != 0 && ++host->failures >= 2) {
+    if (host->disk.overwritten != 0 && host != sim->rotting && ++host->failures >= 2) {
         sim->result.disks_replaced++;
         disk_replace(&host->disk);
         host->base_height = 0;
@@ -157,6 +162,8 @@ void host_boot(struct host *host)
     host->workers_open = 0;
     host->node = grab(1, sizeof *host->node);
     set_config(host, &host->node->config);
+    host->node->damage.only_repairs = host->only_repairs;
+    host->sim->result.repair_starts += host->only_repairs;
     st = tl_node_open(host->node, &why);
     record(host->sim, "boot", host->index, (uint64_t)st, TL_BYTES_NONE);
     if (st != TL_OK) {
@@ -300,6 +307,11 @@ void host_turn(struct host *host)
         stopped(host);
         return;
     }
+    if (rot_is_beyond_repair(host)) { /* so somebody brings the damaged bytes from a backup */
+        host->disk.overwritten = 0;
+        host->disk.marked_damaged = false;
+        node->again = true;
+    }
     if (node->again) {
         end_process(host);
         come_back(host, 1 + chance(host->sim, 100));
@@ -344,6 +356,19 @@ static void pick_victim(struct sim *sim)
         host->disk.misdirects = true;
 }
 
+/* A member that is there from the beginning to the end. */
+static void pick_rotting(struct sim *sim)
+{
+    struct host *host;
+
+    if (sim->options.rot == 0)
+        return;
+    host = &sim->host[chance(sim, sim->hosts)];
+    if (host_is_honest(host) && !is_newcomer(host) &&
+        (sim->options.removed >> host->member & 1u) == 0)
+        sim->rotting = host;
+}
+
 void hosts_open(struct sim *sim)
 {
     for (uint32_t m = 0; m < sim->options.members; m++) {
@@ -362,6 +387,7 @@ void hosts_open(struct sim *sim)
         happen(sim, RESTART, away ? sim->options.away_ms : in_ms)->host = i;
     }
     pick_victim(sim);
+    pick_rotting(sim);
 }
 
 void hosts_close(struct sim *sim)

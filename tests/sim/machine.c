@@ -416,6 +416,8 @@ enum tl_status tl_file_read(const char *path, size_t max, struct tl_file_bytes *
         bytes = sim_plan(sim, 1, &hash);
     else if (strstr(path, "divergence") != NULL)
         bytes = tl_bytes(machine()->divergence, machine()->divergence_len);
+    else if (strstr(path, TL_DAMAGE_PLAN) != NULL)
+        bytes = tl_bytes(machine()->disk.plan, machine()->disk.plan_len);
     else if (strstr(path, "journal") == NULL)
         bytes = sim->consortium.file;
 
@@ -423,7 +425,8 @@ enum tl_status tl_file_read(const char *path, size_t max, struct tl_file_bytes *
         return tl_why_set(why, TL_ERR_LIMIT, "\"%s\" is too long", path);
     out->text = grab(bytes.len + 1, 1);
     out->len = bytes.len;
-    memcpy(out->text, bytes.ptr, bytes.len);
+    if (bytes.len != 0)
+        memcpy(out->text, bytes.ptr, bytes.len);
     return TL_OK;
 }
 

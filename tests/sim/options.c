@@ -132,6 +132,19 @@ static void draw_losses(struct sim *sim, struct options *o)
     o->leap = (o->lies & LIE_FUTURE) == 0 && pick(sim, 8) == 0;
 }
 
+/* The first blocks must stay somewhere, and with somebody whom the machine can ask from the start.
+ * What its votes rest on may be lost only if the others can do without it. */
+static void draw_rot(struct sim *sim, struct options *o)
+{
+    if (o->misdirected != 0 || o->members - o->newcomers < 2 || !within_liveness(o) ||
+        pick(sim, o->lost_journal != 0 ? 4 : 2) != 0)
+        return;
+    o->snapshot_after = 0;
+    o->lost_journal = 1;
+    o->rot = o->quorum < o->members && o->epochs == 0 && within_liveness(o) ? ROT_ALL : 1;
+    o->lost_journal = 0;
+}
+
 void options_draw(struct options *options, uint64_t seed, uint32_t version)
 {
     struct sim *sim = grab(1, sizeof *sim);
@@ -166,6 +179,8 @@ void options_draw(struct options *options, uint64_t seed, uint32_t version)
         draw_losses(sim, options);
     if (version >= DRAW_RULES && options->epochs != 0 && pick(sim, 2) == 0)
         options->adopts_in = 1 + pick(sim, options->epochs);
+    if (version >= DRAW_ROT)
+        draw_rot(sim, options);
     free(sim);
 }
 

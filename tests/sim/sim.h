@@ -86,6 +86,8 @@ enum lie {
     X(snapshot_after, "blocks behind from which a snapshot is asked for; 0: never")                \
     X(misdirected, "writes that land elsewhere: 0 none, 1 of one copy of a journal, 2 of a store") \
     X(misdirected_permille, "how many of one machine's")                                           \
+    X(rot,                                                                                         \
+      "bits flip on one machine: 1 in its journal and ledger, 2 also in what its votes rest on")   \
     X(vote_ms, "how much later votes come than the rest until all is healed; not drawn")           \
     X(away, "bitmap of members that are down at first; not drawn")                                 \
     X(away_ms, "when they come, if all is not healed before; not drawn")                           \
@@ -101,7 +103,13 @@ enum lie {
 #define DRAW_TRIALS  6u /* members rate debts and run experiments */
 #define DRAW_DETOURS 7u /* members agree on plans for distant heights, and replace them */
 #define DRAW_TIERS   8u /* a policy places debts in two tiers, over several months */
-#define DRAW_NOW     8u
+#define DRAW_ROT     9u /* bits flip on a disk, and the node repairs them */
+#define DRAW_NOW     9u
+
+#define ROT_ALL 2u /* of the option `rot` */
+/* In place of a class of keys: any class, and the files without which the store does not open. */
+#define ROT_ANY   0u
+#define ROT_FILES 0xffu
 
 #define RULES_UNGUARDED 15u /* the last under which anybody could pay on any debt */
 
@@ -145,7 +153,8 @@ struct sim_copy {
     struct host *host;
     struct tl_store *inner;
     void *memory;
-    bool ready; /* renamed to the name that says that it is complete */
+    bool repairs; /* it is no snapshot */
+    bool ready;   /* renamed to the name that says that it is complete */
 };
 
 struct sim_disk {
@@ -170,9 +179,16 @@ struct sim_disk {
     bool misdirects;          /* its store does */
     uint32_t overwritten;     /* one key in so many cannot be read any more; 0: all can */
     uint32_t overwritten_key; /* which */
-    bool off;                 /* no power: nothing reaches it any more */
-    bool full;                /* no room */
-    uint32_t left;            /* system calls until the power goes; UINT32_MAX: it stays */
+    uint8_t rotten_class;     /* of the keys, on the machine that rots */
+    uint64_t
+        rotten_below; /* blocks, certificates or leaves from this number on were written later */
+    uint64_t *damaged_reads; /* the node's count; NULL while none runs */
+    bool marked_damaged;     /* the files of state/damage.h */
+    uint8_t plan[TL_EPOCH_PLAN_MAX];
+    size_t plan_len;
+    bool off;      /* no power: nothing reaches it any more */
+    bool full;     /* no room */
+    uint32_t left; /* system calls until the power goes; UINT32_MAX: it stays */
 };
 
 struct tl_workers {
@@ -195,11 +211,13 @@ struct host {
     uint32_t life; /* counts starts; what belongs to an earlier life is void */
     bool twin;
     bool liar;
-    bool voted;      /* once: the mark of a member that never did is gone */
-    bool rejoins;    /* its journal was lost, somebody has said that it may rejoin */
-    bool fencing;    /* and it has begun to */
-    bool restored;   /* from a backup, with the newest plan as its peers */
-    bool was_fenced; /* it has begun a rejoin in some life */
+    bool voted;        /* once: the mark of a member that never did is gone */
+    bool rejoins;      /* its journal was lost, somebody has said that it may rejoin */
+    bool fencing;      /* and it has begun to */
+    bool restored;     /* from a backup, with the newest plan as its peers */
+    bool only_repairs; /* damage has stopped it, so its next start does nothing else */
+    bool forgetful;    /* it may have lost certificates that way */
+    bool was_fenced;   /* it has begun a rejoin in some life */
     uint64_t clock_mark_ms;
     struct tl_node *node; /* NULL: down */
     struct tl_mailbox mailbox;
@@ -325,6 +343,10 @@ enum verdict {
     X(disk_faults, "writes and syncs that failed")                                                 \
     X(full_faults, "writes refused by a full disk")                                                \
     X(misdirected, "writes that landed elsewhere")                                                 \
+    X(store_flips, "stores damaged by flipped bits")                                               \
+    X(journal_flips, "bits flipped in a journal")                                                  \
+    X(repairs, "ledgers repaired")                                                                 \
+    X(repair_starts, "starts that only repair")                                                    \
     X(disks_replaced, "disks replaced")                                                            \
     X(journals_lost, "journals lost")                                                              \
     X(machines_lost, "machines restored from a backup")                                            \
@@ -408,6 +430,7 @@ struct sim {
     uint8_t everyone_bytes[65536];
     struct host host[HOSTS_MAX];
     uint32_t hosts;
+    struct host *rotting; /* or NULL */
     struct client client[TL_MEMBERS_MAX];
     uint64_t conversations;
     struct ack *ack;
@@ -474,6 +497,18 @@ bool disk_read_fault(struct sim_disk *disk);
 bool disk_write_fault(struct sim_disk *disk);
 /* Puts every pair of a store into another. */
 void store_copy(struct tl_store *from, struct tl_store *to);
+
+/* rot.c */
+void rot_chaos(struct sim *sim);
+/* Whether the damage on a disk leaves this key alone. */
+bool rot_spares(const struct sim_disk *disk, struct tl_bytes key);
+/* A read has failed on the damage. */
+void rot_met(struct sim_disk *disk);
+bool rot_keeps_closed(const struct sim_disk *disk);
+/* A repaired ledger is about to take the damaged one's place. */
+void rot_check_repaired(struct host *host, struct tl_store *repaired);
+/* The node has raised its alarm, rightly: no honest member has the first blocks. */
+bool rot_is_beyond_repair(const struct host *host);
 
 /* snapshots.c */
 struct tl_store *beside_open(struct sim_disk *disk);

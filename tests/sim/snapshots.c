@@ -176,8 +176,11 @@ enum tl_status tl_replace_settle(const struct tl_node *node, struct tl_why *why)
     if (disk->beside != NULL && disk->beside->ready) {
         if (disk_write_fault(disk))
             return tl_why_set(why, TL_ERR_IO, "cannot rename");
+        if (disk->beside->repairs)
+            rot_check_repaired(machine(), disk->beside->inner);
+        else
+            check_base(machine());
         disk_take(disk, disk->beside->inner);
-        check_base(machine());
     }
     beside_drop(disk);
     return TL_OK;

@@ -60,6 +60,7 @@ static void chaos(struct sim *sim)
         set_clocks(sim);
     if (o->full_disk != 0)
         fill_disks(sim);
+    rot_chaos(sim);
     for (uint64_t i = 0; i < victims; i++)
         host_crash(&sim->host[chance(sim, sim->hosts)]);
     (void)happen(sim, CHAOS, 200 + chance(sim, 2000));

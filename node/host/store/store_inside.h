@@ -5,6 +5,7 @@
  *   store_behind.c   the thread that writes derived keys in large batches
  *   store_land.c     how one such batch gets into RocksDB
  *   store_tree.c     the state tree's buckets, which stay out of those batches
+ *   store_scrub.c    a second reader of the files, which finds damage
  *   store_pairs.c    what they share */
 #ifndef TL_STORE_INSIDE_H
 #define TL_STORE_INSIDE_H
@@ -63,6 +64,7 @@ struct rocks {
     /* A write or a sync failed.  RocksDB is asked nothing more that touches its log:
      * it would stop the process. */
     atomic_bool wounded;
+    uint64_t *damaged; /* see tl_store_count_damage; or NULL */
     char fault[TL_STORE_FAULT_MAX];
     char path[TL_PATH_MAX];
 };

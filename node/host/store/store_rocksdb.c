@@ -3,6 +3,7 @@
 
 #include "tl/check.h"
 #include "tl/keys.h"
+#include "tl/store_scrub.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,6 +17,8 @@ static struct rocks *rocks_of(struct tl_store *store)
 /* Keeps RocksDB's words and gives its memory back. */
 static enum tl_status store_fault(struct rocks *r, char *error)
 {
+    if (r->damaged != NULL && tl_store_damage_is_named(error))
+        ++*r->damaged;
     (void)snprintf(r->fault, sizeof r->fault, "%s", error);
     tl_rocksdb.free(error);
     return TL_ERR_STORE;

@@ -432,13 +432,43 @@ static int file_of(struct tl_access_log *log, uint32_t number)
     return log->old_fd;
 }
 
-/* Of a damaged file what can be read is read. */
-static bool read_old(struct tl_access_log *log, uint32_t number, uint64_t at,
-                     uint8_t room[TL_ACCESS_BYTES_MAX], struct tl_bytes *record)
+/* TL_ERR_NOT_FOUND: the file ends before that byte, or was taken away. */
+static enum tl_status read_record(struct tl_access_log *log, uint32_t number, uint64_t byte,
+                                  uint8_t room[TL_ACCESS_BYTES_MAX], struct tl_bytes *record,
+                                  struct tl_access *out)
 {
     const int fd = file_of(log, number);
+    enum tl_status st;
 
-    return fd >= 0 && record_at(fd, at, room, record) == TL_OK && record->len > 0;
+    if (fd < 0 || (number > log->closed && byte >= log->now.end))
+        return TL_ERR_NOT_FOUND;
+    st = record_at(fd, byte, room, record);
+    if (st == TL_OK && record->len == 0 && number <= log->closed && expect_end(fd, byte) == TL_OK)
+        return TL_ERR_NOT_FOUND;
+    return st == TL_OK && tl_record_decode(&tl_access_record, out, *record) != TL_OK
+               ? TL_ERR_CORRUPT
+               : st;
+}
+
+/* Whether what follows a record, from `byte` on, names its hash.  Nothing does if the next file was
+ * taken away or has no record yet. */
+static bool is_confirmed(struct tl_access_log *log, uint32_t number, uint64_t byte,
+                         struct tl_bytes record)
+{
+    uint8_t room[TL_ACCESS_BYTES_MAX];
+    struct tl_bytes bytes;
+    struct tl_access next;
+    struct tl_hash hash;
+    enum tl_status st = read_record(log, number, byte, room, &bytes, &next);
+
+    chain(&hash, record);
+    if (st != TL_ERR_NOT_FOUND)
+        return st == TL_OK && tl_hash_eq(&next.before, &hash);
+    if (number > log->closed)
+        return tl_hash_eq(&log->now.last, &hash);
+    st = read_record(log, number + 1u, 0, room, &bytes, &next);
+    return st == TL_ERR_NOT_FOUND ||
+           (st == TL_OK && memcmp(next.key.b, hash.b, sizeof hash.b) == 0);
 }
 
 enum tl_status tl_access_log_next(struct tl_access_log *log, uint64_t *at,
@@ -447,24 +477,28 @@ enum tl_status tl_access_log_next(struct tl_access_log *log, uint64_t *at,
     uint32_t number = (uint32_t)(*at >> BYTE_BITS);
     uint64_t byte = *at & ((UINT64_C(1) << BYTE_BITS) - 1);
     struct tl_bytes record = TL_BYTES_NONE;
-    enum tl_status st = TL_OK;
+    enum tl_status st = TL_ERR_NOT_FOUND;
 
-    number = number == 0 ? 1 : number;
-    for (; number <= log->closed; number++, byte = 0) {
-        if (read_old(log, number, byte, room, &record) &&
-            tl_record_decode(&tl_access_record, out, record) == TL_OK)
+    for (number = number == 0 ? 1 : number; number <= log->closed + 1u; number++, byte = 0) {
+        st = read_record(log, number, byte, room, &record, out);
+        if (st != TL_ERR_NOT_FOUND)
             break;
     }
-    if (number > log->closed) {
-        if (number > log->closed + 1 || byte >= log->now.end)
-            return TL_ERR_NOT_FOUND;
-        st = record_at(log->now.fd, byte, room, &record);
-        if (st == TL_OK && tl_record_decode(&tl_access_record, out, record) != TL_OK)
-            st = TL_ERR_CORRUPT;
-    }
-    if (st == TL_OK)
-        *at = (uint64_t)number << BYTE_BITS | (byte + 4 + record.len);
-    return st;
+    if (st != TL_OK && st != TL_ERR_CORRUPT)
+        return st;
+    /* A record that does not decode may have a wrong length, so its file ends there. */
+    byte = st == TL_OK ? byte + 4 + record.len : (UINT64_C(1) << BYTE_BITS) - 1;
+    if (st != TL_OK || !is_confirmed(log, number, byte, record))
+        *out = (struct tl_access){.member = TL_ACCESS_NOBODY,
+                                  .purpose = tl_bytes_str(TL_ACCESS_DAMAGED),
+                                  .status = TL_ERR_CORRUPT};
+    *at = (uint64_t)number << BYTE_BITS | byte;
+    return TL_OK;
+}
+
+bool tl_access_is_damaged(const struct tl_access *access)
+{
+    return access->time_ms == 0 && tl_bytes_eq(access->purpose, tl_bytes_str(TL_ACCESS_DAMAGED));
 }
 
 bool tl_access_purpose_ok(struct tl_bytes purpose)

@@ -496,6 +496,28 @@ enum tl_status tl_vault_keys_sync(struct tl_vault_keys *k)
     return TL_OK;
 }
 
+/* Only the generation that memory knows is copied, so a destroyed key never comes back. */
+enum tl_status tl_vault_keys_scrub(struct tl_vault_keys *k, uint32_t from, uint32_t to,
+                                   uint32_t *repaired)
+{
+    for (uint32_t at = from; at < to && at < k->count; at++) {
+        uint8_t bytes[COPIES][SLOT_BYTES];
+        struct entry seen;
+        bool good[COPIES];
+
+        for (uint32_t i = 0; i < COPIES; i++)
+            good[i] = read_slot(k->fd[i], at, bytes[i]) && unpack(&seen, bytes[i]) &&
+                      seen.generation == k->entry[at].generation;
+        if (good[0] == good[1])
+            continue;
+        k->synced = false;
+        if (!write_slot(k->fd[good[0] ? 1 : 0], at, bytes[good[0] ? 0 : 1]))
+            return TL_ERR_IO;
+        ++*repaired;
+    }
+    return TL_OK;
+}
+
 /* ---- questions ---- */
 
 bool tl_vault_keys_find(struct tl_vault_keys *k, const struct tl_id *id, uint32_t nth,

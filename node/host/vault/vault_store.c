@@ -263,6 +263,18 @@ enum tl_status tl_vault_store_read(struct tl_vault_store *s, const struct tl_id 
     return st == TL_ERR_SIGNATURE || st == TL_ERR_PROOF ? TL_ERR_CORRUPT : st;
 }
 
+/* A member that sends a damaged blob would be taken for a liar. */
+static enum tl_status check_box(struct tl_vault_store *s, const struct tl_vault_blob *blob,
+                                const struct tl_vault_data_key *key)
+{
+    struct tl_buf plain = tl_buf(s->plain, sizeof s->plain);
+    uint8_t room[BOUND_BYTES];
+    const enum tl_status st = tl_vault_decrypt(&plain, key, bound(room, blob), blob->box);
+
+    tl_wipe(s->plain, plain.len);
+    return st == TL_OK ? TL_OK : TL_ERR_CORRUPT;
+}
+
 enum tl_status tl_vault_store_wrap(struct tl_vault_store *s, const struct tl_id *case_id,
                                    const struct tl_hash *commitment, const struct tl_pubkey *to,
                                    struct tl_buf *out)
@@ -276,6 +288,8 @@ enum tl_status tl_vault_store_wrap(struct tl_vault_store *s, const struct tl_id 
     if (st != TL_OK)
         return st;
     st = find_blob(s, case_id, commitment, &stored);
+    if (st == TL_OK)
+        st = check_box(s, &stored.blob, &key);
     if (st == TL_OK)
         st = tl_vault_key_seal(s, sealed, &key, stored.bytes, to);
     if (st == TL_OK) {

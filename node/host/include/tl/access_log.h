@@ -24,6 +24,7 @@
 #define TL_ACCESS_PURPOSE_MAX 32u
 #define TL_ACCESS_NOBODY      UINT8_MAX
 #define TL_ACCESS_CONTINUES   "log-continues"
+#define TL_ACCESS_DAMAGED     "log-damaged"
 /* Some 400,000 reads. */
 #define TL_ACCESS_LOG_BYTES ((uint64_t)64 << 20)
 
@@ -56,11 +57,14 @@ TL_MUST_USE enum tl_status tl_access_log_gather(struct tl_access_log *log,
 TL_MUST_USE enum tl_status tl_access_log_write(struct tl_access_log *log);
 TL_MUST_USE enum tl_status tl_access_log_sync(struct tl_access_log *log);
 /* tl_access_log_next reads the record at *at, which moves behind it, through all files;
- * 0 is the first.  TL_ERR_NOT_FOUND: that was the last.  `room` holds its bytes. */
+ * 0 is the first.  TL_ERR_NOT_FOUND: that was the last.  `room` holds its bytes.  In place
+ * of a record that the chain does not confirm, it gives one with only the purpose
+ * TL_ACCESS_DAMAGED. */
 #define TL_ACCESS_BYTES_MAX 256u
 TL_MUST_USE enum tl_status tl_access_log_next(struct tl_access_log *log, uint64_t *at,
                                               uint8_t room[TL_ACCESS_BYTES_MAX],
                                               struct tl_access *out);
+bool tl_access_is_damaged(const struct tl_access *access);
 /* A purpose is a word: 1 to 32 of a-z 0-9 - _, so that it cannot hold a name. */
 bool tl_access_purpose_ok(struct tl_bytes purpose);
 

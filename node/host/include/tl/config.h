@@ -41,6 +41,8 @@
     X(signature_threads, "signature-threads", "threads that check signatures, 1 to 16")            \
     X(promise_ms, "promise-ms", "deadline of an inclusion commitment, up to 3,600,000 ms")         \
     X(read_log_days, "read-log-days", "how long the read log keeps a read, or forever")            \
+    X(scrub_percent, "scrub-percent", "share of one thread that looks for damaged data, 1 to 100") \
+    X(scrub_seconds, "scrub-seconds", "pause between two passes of that search, up to a year")     \
     X(snapshot_after, "snapshot-after",                                                            \
       "catch up by snapshot when more than this many blocks behind; never: always by blocks")
 
@@ -61,7 +63,9 @@ struct tl_config {
     uint32_t member_day_mib;
     uint32_t threads;
     uint32_t promise_time_ms;
-    uint32_t keep_reads_days;       /* 0: forever */
+    uint32_t keep_reads_days; /* 0: forever */
+    uint32_t scrub_share;     /* percent */
+    uint32_t scrub_pause_s;
     uint32_t snapshot_after_blocks; /* UINT32_MAX: never */
 };
 

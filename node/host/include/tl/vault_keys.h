@@ -79,6 +79,11 @@ TL_MUST_USE enum tl_status tl_vault_keys_destroy(struct tl_vault_keys *keys, con
                                                  const uint8_t mark[TL_VAULT_MARK_BYTES]);
 TL_MUST_USE enum tl_status tl_vault_keys_sync(struct tl_vault_keys *keys);
 
+/* tl_vault_keys_scrub compares both copies of the slots from <= number < to, and replaces a damaged
+ * one by the other.  It adds their number to *repaired.  Durable after tl_vault_keys_sync. */
+TL_MUST_USE enum tl_status tl_vault_keys_scrub(struct tl_vault_keys *keys, uint32_t from,
+                                               uint32_t to, uint32_t *repaired);
+
 /* tl_vault_keys_find lists the keys of one case: the `nth`, from 0.  False: no
  * more. */
 TL_MUST_USE bool tl_vault_keys_find(struct tl_vault_keys *keys, const struct tl_id *id,

@@ -19,8 +19,9 @@
  * it is the mark of a crash and dropped, and a copy that ends up to one group
  * before the other is brought up to it: what was being written had not been
  * signed.  Of such a group later pages may have reached one disk without earlier
- * ones; the other copy must hold all of it then.  Anything else (a missing copy,
- * damage in the middle, two copies that differ) is corruption: TL_ERR_CORRUPT, and
+ * ones; the other copy must hold all of it then.  Damage in the middle of one copy is
+ * repaired first, if that can be proven (tl_signer_repair).  Anything else (a missing
+ * copy, damage in both, two copies that differ) is corruption: TL_ERR_CORRUPT, and
  * the member must rejoin by A.8 or get a new key.  Guessing here is how honest
  * members come to sign twice.
  *
@@ -97,6 +98,16 @@ TL_MUST_USE enum tl_status tl_signer_open(struct tl_signer **out, const struct t
                                           struct tl_why *why);
 /* tl_signer_close wipes the key; NULL is fine. */
 void tl_signer_close(struct tl_signer *signer);
+
+/* tl_signer_repair gives damaged records of one copy their bytes back from the other, where the
+ * damaged copy's next intact record names their hash.  *repaired counts such stretches.  Any thread
+ * may call it on an open journal, with `durable` from tl_signer_durable_bytes; for a closed one
+ * that is UINT64_MAX.  TL_ERR_CORRUPT: both copies are damaged, or they contradict each other, and
+ * neither was changed. */
+TL_MUST_USE enum tl_status tl_signer_repair(const char *dir_a, const char *dir_b, uint64_t durable,
+                                            uint32_t *repaired, struct tl_why *why);
+/* How much of each copy is on the disk and will not be written again; 0: there is no journal. */
+uint64_t tl_signer_durable_bytes(const struct tl_signer *signer);
 
 /* tl_signer_stage asks the guard and gathers the vote's record; vote->sig is not
  * looked at.  A vote staged or journalled before adds nothing and is TL_OK.
