@@ -3,6 +3,7 @@
  * On a server, leaf by leaf, every statement is a round trip.  So a whole ledger is first put into
  * a temporary file, and then moved over in one transaction: readers see the old book or the new. */
 #include "private.h"
+#include "rebuild.h"
 #include "schema.h"
 
 #include "client/names.h"
@@ -44,7 +45,7 @@ static enum tl_status replace(struct tl_casebook *book, struct tl_casebook *made
     return tl_db_status(book->db, why);
 }
 
-static enum tl_status rebuild(struct tl_casebook *book, struct tl_why *why)
+enum tl_status tl_casebook_rebuild(struct tl_casebook *book, struct tl_why *why)
 {
     struct tl_casebook made;
     enum tl_status status = tl_casebook_open(&made, NULL, book->client, &book->key, false, why);
@@ -73,7 +74,7 @@ static enum tl_status update_once(struct tl_casebook *book, struct tl_why *why)
 
     if (status == TL_OK &&
         (astray || (is == TL_BOOK_FOLLOWS && tl_db_is_far(book->db) && book->next == 0))) {
-        status = rebuild(book, why);
+        status = tl_casebook_rebuild(book, why);
         book->rebuilt = book->rebuilt || (astray && status == TL_OK);
         if (status == TL_OK)
             status = tl_book_compare(book, &is, why);

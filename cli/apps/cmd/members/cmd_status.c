@@ -13,6 +13,7 @@
 #include "webhook_status.h"
 #include "workspace/inside.h"
 
+#include "tl/api_damage.h"
 #include "tl/automation.h"
 #include "tl/memberdir.h"
 
@@ -212,7 +213,11 @@ static void problems_add(struct tl_json *rows, const struct tl_json *all)
 static struct tl_json *problems(const struct tl_json *status)
 {
     struct tl_json *rows = tl_json_array();
+    int64_t alarms;
 
+    if (tl_json_number(tl_json_get(tl_json_get(status, "counters"), TL_COUNTER_DAMAGE), &alarms) &&
+        alarms != 0)
+        tl_json_add(rows, TL_OBJECT(TL_STR("text", tl_damage_remedy((uint64_t)alarms))));
     problems_add(rows, tl_json_get(status, "contract_problems"));
     problems_add(rows, tl_json_get(status, "records_problems"));
     problems_add(rows, tl_json_get(status, "routine_problems"));

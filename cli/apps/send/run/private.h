@@ -33,6 +33,7 @@
 #define TL_JOB_STATEMENTS "statements"
 #define TL_JOB_COLLECTORS "collectors"
 #define TL_JOB_CRM        "crm"
+#define TL_JOB_REPORTING  "reporting"
 #define TL_JOB_SUMMARY    "summary"
 
 /* How many messages of each kind went out since the last summary: the `period` of these rows. */
@@ -81,6 +82,8 @@ void tl_job_metro2(const struct tl_round *round);
 /* Sends the recorded files that did not leave, and writes those that a bureau has received. */
 void tl_job_tradelines(const struct tl_round *round);
 void tl_job_disputes(const struct tl_round *round);
+/* Checks the reporting database each night, and rebuilds it if it differs. */
+void tl_job_reporting(const struct tl_round *round);
 void tl_job_removed_members(const struct tl_round *round);
 /* Has each witness cosign the day's checkpoint, and keeps those for guests' followers. */
 void tl_job_witnesses(const struct tl_round *round);

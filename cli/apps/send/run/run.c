@@ -327,6 +327,7 @@ static void jobs_do(const struct tl_round *round, struct tl_learner *learner)
     tl_job_retention(round);
     tl_erasure_files_follow(round->ws, round->config);
     tl_job_witnesses(round);
+    tl_job_reporting(round);
     tl_job_backup(round);
     tl_job_learn(round, learner);
     tl_job_bands(round);
@@ -348,6 +349,7 @@ static void bureau_jobs_do(const struct tl_round *round)
     tl_job_retention(round);
     tl_erasure_files_follow(round->ws, round->config);
     tl_job_witnesses(round);
+    tl_job_reporting(round);
     tl_job_backup(round);
 }
 
