@@ -37,6 +37,7 @@
 #define TL_NET_H
 
 #include "tl/genesis.h"
+#include "tl/link_fault.h"
 #include "tl/mailbox.h"
 #include "tl/tlscert.h"
 #include "tl/why.h"
@@ -161,6 +162,8 @@ struct tl_net_peer {
     uint64_t heard_ms; /* monotonic time of the last frame, 0: never */
     struct tl_net_said said;
     uint32_t refused; /* connections of ours in a row that it ended at once */
+    enum tl_link_fault fault;         /* TL_LINK_OK exactly when `in` and `out` */
+    char address[TL_ADDRESS_MAX + 1]; /* in use; empty: the one that the ledger names */
 };
 void tl_net_peer(struct tl_net *net, uint32_t member, struct tl_net_peer *out);
 /* Connections and frames turned away before they had a name. */
