@@ -25,6 +25,7 @@ static bool put_item(struct tl_config *config, struct tl_config_value *value,
 
 static bool put_defaults(struct tl_config *config)
 {
+    put(&config->address, "", "default");
     put(&config->listen, "", "genesis");
     put(&config->api_listen, "", "default");
     put(&config->peers, "", "default");
@@ -52,7 +53,7 @@ static bool put_defaults(struct tl_config *config)
 
 static bool is_path(const struct tl_config *config, const struct tl_config_value *value)
 {
-    return value != &config->listen && value != &config->api_listen &&
+    return value != &config->address && value != &config->listen && value != &config->api_listen &&
            value != &config->log_level && value != &config->mempool_mib &&
            value != &config->member_mib_a_day && value != &config->signature_threads &&
            value != &config->promise_ms && value != &config->snapshot_after &&
@@ -140,6 +141,16 @@ static enum tl_status place(const struct tl_config_value *value, const char *key
     return tl_why_set(why, TL_ERR_RANGE, "%s: \"%s\": %s", value->source, key, fault.text);
 }
 
+/* Other members dial this address, so it cannot be a wildcard. */
+static enum tl_status announced(const struct tl_config_value *value, struct tl_why *why)
+{
+    struct tl_why fault = {0};
+
+    if (value->text[0] == '\0' || tl_address_check(tl_bytes_str(value->text), &fault) == TL_OK)
+        return TL_OK;
+    return tl_why_set(why, TL_ERR_RANGE, "%s: \"address\": %s", value->source, fault.text);
+}
+
 /* Clients get this text and --check-config prints it, so it holds no password. */
 static enum tl_status server(const struct tl_config_value *value, struct tl_why *why)
 {
@@ -167,6 +178,8 @@ static enum tl_status check(struct tl_config *config, struct tl_why *why)
 
     if (st == TL_OK)
         st = place(&config->api_listen, "api-listen", why);
+    if (st == TL_OK)
+        st = announced(&config->address, why);
     if (st == TL_OK)
         st = server(&config->records, why);
     if (st != TL_OK)

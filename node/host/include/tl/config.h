@@ -29,8 +29,9 @@
     X(vault_keys_b, "vault-keys-b",                                                                \
       "vault keys, second copy; best on another disk, never backed up")                            \
     X(records, "records", "PostgreSQL database for the records; empty: a file in records/")        \
+    X(address, "address", "host:port that this member announces; empty: the one in the ledger")    \
     X(listen, "listen",                                                                            \
-      "host:port to listen on for other members; default: the address in genesis")                 \
+      "host:port to listen on for other members; default: this member's address")                  \
     X(api_socket, "api-socket", "control socket for clients on this machine")                      \
     X(api_listen, "api-listen", "host:port to listen on for remote clients; empty: none")          \
     X(log_level, "log-level", "trace, debug, info, odd or broken")                                 \
