@@ -1957,11 +1957,11 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	They stand at the bureaus, but nobody has given the kind of debt, its first delinquency or its original
 	creditor, or checked its status. The next file deletes each whose fact is still unknown then.
 
-*tally metro2 acdv* [list [ACCOUNT] | ask ACCOUNT | show|add|answer|told DISPUTE]
+*tally metro2 acdv* [list | ask ACCOUNT | show|add|answer|told DISPUTE]
 	List, record and answer bureau disputes (ACDV).
 
 	ACCOUNT is the account number as it was reported, or a case. DISPUTE is the record that \`list\` shows, or an
-	ACCOUNT with --control.
+	ACCOUNT with --control. \`list\` also takes an ACCOUNT.
 	A bureau opens a dispute with \`ask\`, which flags the tradeline and starts the deadline of 15 USC 1681s-2(b).
 	It passes on more with \`add\`, and records with \`told\` that the consumer has the result. A furnisher uses \`ask\`
 	for a bureau outside the ledger.

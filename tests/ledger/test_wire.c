@@ -230,6 +230,8 @@ static uint64_t released_max(const struct tl_record *record, const struct tl_fie
     char name[80];
 
     (void)snprintf(name, sizeof name, " %s ", field->name);
+    if (strcmp(record->name, "tl_known_change") == 0 && strcmp(name, " field ") == 0)
+        return 40; /* rules 18 follow one more field of a case */
     if (field->kind == TL_FIELD_U32 && field->max == TL_PARTY_LAST)
         return strstr(nobody_too, name) != NULL || strncmp(record->name, "tl_body_", 8) == 0 ||
                        strcmp(record->name, "tl_scan_query") == 0
