@@ -255,6 +255,7 @@ static void the_owner_lifts_only_a_block_from_outside_the_ledger(void **state)
 {
     (void)state;
     begin_under(0);
+    DONE(CITY, REPORT);
     DENIED(CITY, "IDTHEFT_RESCIND", "no block");
     DONE(CITY, "IDTHEFT_BLOCK");
     assert_true(is_held());

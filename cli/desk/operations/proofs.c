@@ -88,14 +88,16 @@ static const struct tl_param tradeline_params[] = {
              "for a furnisher that reports to several: the member, or `outside` for those that are "
              "not on the ledger",
              TEXT, .max = TL_MEMBER_ID_MAX),
+    TL_PARAM("without_records", "leave out the Metro 2 records, and so all personal data", FLAG),
     TL_PURPOSE_PARAM(false), TL_PARAM_END};
 
 static enum tl_status tradeline_proof(struct tl_workspace *ws, const struct tl_arguments *in,
                                       FILE *to, struct tl_why *why)
 {
-    const struct tl_tradeline_question question = {.tradeline = tl_in_text(in, "tradeline"),
-                                                   .bureau = tl_in_text(in, "bureau"),
-                                                   .with_records = tl_in(in, TL_PURPOSE) != NULL};
+    const struct tl_tradeline_question question = {
+        .tradeline = tl_in_text(in, "tradeline"),
+        .bureau = tl_in_text(in, "bureau"),
+        .with_records = tl_in(in, TL_PURPOSE) != NULL && !tl_in_flag(in, "without_records")};
     struct tl_bytes page = TL_BYTES_NONE;
     enum tl_status status = tl_prove_tradeline(ws, &question, &page, why);
 

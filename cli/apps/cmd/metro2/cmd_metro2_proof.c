@@ -14,7 +14,5 @@ const struct tl_cmd tl_metro2_proof_commands[] = {
      .options = TL_OPTIONS(TL_OPT_OUT, TL_OPT_TO),
      .operation = &tl_op_tradeline_proof,
      .words = "tradeline",
-     TL_BINDINGS(TL_FIXED(TL_PURPOSE, "consumer-request"),
-                 TL_SWITCH(TL_PURPOSE, NULL, "without-records",
-                           "leave out the Metro 2 records, and so all personal data"))},
+     TL_BINDINGS(TL_FIXED(TL_PURPOSE, "consumer-request"))},
     TL_CMD_END};
