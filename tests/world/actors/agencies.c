@@ -268,7 +268,7 @@ static void await_last_block(void)
     clock_hold();
     while (number(agency_exits(ANY_EXIT, "status"), "height") !=
            number(tally_exits(ANY_EXIT, "status"), "height"))
-        continue;
+        tl_clock_sleep_ms(2);
     clock_release();
 }
 

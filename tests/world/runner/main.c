@@ -20,6 +20,7 @@ static const char usage[] =
     "       world [options] TAPE...                  play tapes\n"
     "  --people N, --days N   a smaller world than the seed draws\n"
     "  --with CONDITION  only seeds whose setup has it, such as fees or consumers\n"
+    "  --without CONDITION  only those whose setup lacks it, such as partner\n"
     "  --often EVENT     only seeds that can have it, and much of it, such as is-backed-up\n"
     "  --part-time       the office opens once a week, which makes a long world quicker\n"
     "  --jobs N          worlds at once; default: the number of processors\n"
@@ -40,7 +41,7 @@ static struct {
     int seed, seeds, people, days, jobs, person, tries, salt, salts, aimed;
     int trace, all, twice, tables, part_time;
     int flaw;
-    uint64_t with;
+    uint64_t with, without;
     const char *shrink;
     char *const *tapes;
 } options = {.seed = 1, .seeds = 1, .tries = 60, .salt = -1, .salts = 1};
@@ -236,7 +237,7 @@ static bool is_wanted(const struct setup *setup)
     const struct event_kind *often = event_kind(frequent_kind);
     const uint64_t needs = options.with | (often->needs & SETUP_CONDITIONS);
 
-    return (has & needs) == needs && (has & often->unless) == 0 &&
+    return (has & needs) == needs && (has & (often->unless | options.without)) == 0 &&
            (frequent_kind == 0 || setup->twin == ROUTE_NONE);
 }
 
@@ -393,12 +394,12 @@ static void print_summary(void)
 
 /* ---- options ---- */
 
-static bool want_condition(const char *word)
+static bool read_condition(const char *word, uint64_t *condition)
 {
     const int bit = word_index(condition_words, word);
 
-    options.with = bit >= 0 ? UINT64_C(1) << bit & SETUP_CONDITIONS : 0;
-    return options.with != 0;
+    *condition = bit >= 0 ? UINT64_C(1) << bit & SETUP_CONDITIONS : 0;
+    return *condition != 0;
 }
 
 static bool want_event(const char *word)
@@ -426,8 +427,8 @@ static bool read_word(int option)
     options.shrink = option == 's' ? optarg : options.shrink;
     if (option == 'f')
         return (options.flaw = word_index(flaw_words, optarg)) >= 0;
-    if (option == 'w')
-        return want_condition(optarg);
+    if (option == 'w' || option == 'x')
+        return read_condition(optarg, option == 'w' ? &options.with : &options.without);
     return option == 'o' ? want_event(optarg) : option != '?';
 }
 
@@ -450,6 +451,7 @@ static bool read_options(int argc, char **argv)
                                    {"flaw", 1, NULL, 'f'},
                                    {"traces", 1, NULL, 't'},
                                    {"with", 1, NULL, 'w'},
+                                   {"without", 1, NULL, 'x'},
                                    {"often", 1, NULL, 'o'},
                                    {"trace", 0, &options.trace, 1},
                                    {"all", 0, &options.all, 1},
