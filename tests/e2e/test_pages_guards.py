@@ -19,7 +19,7 @@ PERSONAL = (b"Quux", b"ann@example.com", b"555-0165")
 STAFF = "clerk collector compliance manager admin"
 # Who may post, from docs/staff/users.md and not from the code.  The first pattern that fits counts.
 MAY_POST = (
-    (r"/portfolio/campaigns", "manager admin"),
+    (r"/portfolio/campaigns|/sales", "manager admin"),
     (r"/cases/.*/suit-(military|residence)$", "clerk collector manager admin"),
     (r"/cases/.*/suit-garnishment$", "clerk manager admin"),
     (r"/cases/.*/suit-", "manager admin"),
