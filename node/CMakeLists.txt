@@ -8,6 +8,7 @@ tl_room(tl_node
     SOURCES
             work/backpressure.c work/known.c work/mailbox.c work/mempool.c work/together.c work/turns.c
             work/workers.c
+            net/addresses.c net/announcement.c net/doors.c
             net/answer.c net/api_socket.c net/dial.c net/earshot.c net/frames.c net/guests.c net/hangup.c
             net/hello.c net/listen.c net/neighbours.c net/net.c net/ping.c net/resolve.c net/stream.c net/wire.c
             state/bodies.c state/clock_guard.c state/compare.c state/damage.c state/disk_full.c state/disk_room.c state/disk_write.c state/fail.c state/snapshot_progress.c

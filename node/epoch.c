@@ -135,6 +135,8 @@ enum tl_status tl_era_connect(struct tl_node *node, struct tl_why *why)
                               .self = node->self,
                               .removed = epoch->removed,
                               .listen = node->config.listen.text,
+                              .routes = node->addresses.route,
+                              .genesis_file = node->config.genesis.text,
                               .identity = &node->identity,
                               .sign = tl_identity_hello,
                               .host = node,
@@ -150,6 +152,7 @@ enum tl_status tl_era_connect(struct tl_node *node, struct tl_why *why)
     node->net_genesis.name = node->genesis.name;
     node->answer_times.parts = node->net_genesis.members.count;
     tell_removed(node);
+    tl_addresses_open(node);
     return tl_net_open(&node->net, &net, why);
 }
 

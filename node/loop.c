@@ -70,17 +70,13 @@ static void answer_snapshot(struct tl_node *node, uint32_t from, struct tl_bytes
 }
 
 typedef void answer_fn(struct tl_node *node, uint32_t from, struct tl_bytes body);
-static answer_fn *const answers[TL_MSG_COUNT] = {[TL_MSG_ASK_TIP] = answer_tip,
-                                                 [TL_MSG_ASK_CERT] = answer_cert,
-                                                 [TL_MSG_ASK_BLOCK] = answer_block,
-                                                 [TL_MSG_ASK_BLOCKS] = tl_catchup_answer,
-                                                 [TL_MSG_ASK_SNAPSHOT] = answer_snapshot,
-                                                 [TL_MSG_ASK_HEAD] = tl_serve_head,
-                                                 [TL_MSG_ASK_CHUNKS] = tl_serve_chunks,
-                                                 [TL_MSG_ASK_STATUS] = tl_rejoin_asked,
-                                                 [TL_MSG_ASK_TREE] = tl_compare_asked,
-                                                 [TL_MSG_ASK_VAULT] = tl_vaults_asked,
-                                                 [TL_MSG_ASK_DOCUMENT] = tl_documents_asked};
+static answer_fn *const answers[TL_MSG_COUNT] = {
+    [TL_MSG_ASK_TIP] = answer_tip,           [TL_MSG_ASK_CERT] = answer_cert,
+    [TL_MSG_ASK_BLOCK] = answer_block,       [TL_MSG_ASK_BLOCKS] = tl_catchup_answer,
+    [TL_MSG_ASK_SNAPSHOT] = answer_snapshot, [TL_MSG_ASK_HEAD] = tl_serve_head,
+    [TL_MSG_ASK_CHUNKS] = tl_serve_chunks,   [TL_MSG_ASK_STATUS] = tl_rejoin_asked,
+    [TL_MSG_ASK_TREE] = tl_compare_asked,    [TL_MSG_ADDRESS] = tl_addresses_heard,
+    [TL_MSG_ASK_VAULT] = tl_vaults_asked,    [TL_MSG_ASK_DOCUMENT] = tl_documents_asked};
 
 static bool is_question(const struct tl_mail *mail)
 {
@@ -230,6 +226,9 @@ static void on_peer(struct tl_node *node, uint32_t member, bool up)
     ask.view = bft.final_view;
     tl_record_write(&tl_ask_view_record, &ask, &buf);
     tl_net_send(node->net, member, TL_MSG_ASK_TIP, tl_buf_bytes(&buf));
+    if (member < node->voters.count && !tl_join_settling(node))
+        tl_agree(node, &(struct tl_bft_event){.kind = TL_BFT_MET, .from = member});
+    tl_addresses_met(node, member);
     tl_catchup_met(node, member);
     tl_join_met(node, member);
     node->greeting = member;
@@ -269,7 +268,10 @@ static void on_mail(struct tl_node *node, struct tl_mail *mail)
 {
     node->damage.reads_before = node->damage.reads;
     if (node->damage.only_repairs && mail->kind != TL_MAIL_TASK && mail->kind != TL_MAIL_STOP) {
-        tl_repair_mail(node, mail);
+        if (mail->kind == TL_MAIL_FRAME && mail->number == TL_MSG_ADDRESS)
+            on_question(node, mail);
+        else
+            tl_repair_mail(node, mail);
         tl_mail_free(mail);
         return;
     }
@@ -320,6 +322,7 @@ static void on_time(struct tl_node *node)
     uint64_t now_ms = tl_clock_mono_ms();
 
     node->damage.reads_before = node->damage.reads;
+    tl_addresses_tick(node, now_ms);
     if (node->damage.only_repairs) {
         node->tick_ms = now_ms + TICK_MS;
         tl_repair_tick(node, now_ms);

@@ -46,11 +46,13 @@
  *                 disk_room.c  what is left on the disks
  *                 clock_guard.c  whether the machine's clock can be believed
  *                 notes_past.c notes on leaves that an older program executed
- *   net/          answer.c     answers to clients */
+ *   net/          addresses.c  where members have moved (addresses.h)
+ *                 answer.c     answers to clients */
 #ifndef TL_NODE_NODE_H
 #define TL_NODE_NODE_H
 
 #include "api/access.h"
+#include "net/addresses.h"
 #include "net/wire.h"
 #include "state/clock_guard.h"
 #include "state/damage.h"
@@ -315,6 +317,7 @@ struct tl_node {
 
     struct tl_mailbox *mailbox;
     struct tl_net *net;
+    struct tl_addresses addresses;
     struct tl_api_socket *api;
     struct tl_workers *pool;
     struct tl_workers *disk;

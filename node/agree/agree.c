@@ -134,8 +134,7 @@ static void ask_view(struct tl_node *node, const struct tl_bft_effect *effect,
 
     if (number == TL_MSG_ASK_TIP)
         ask.kind = TL_VOTE_FINALIZE;
-    tl_out(node, number == TL_MSG_ASK_TIP ? TL_BFT_EVERYBODY : effect->to, number,
-           encode(node, &tl_ask_view_record, &ask));
+    tl_out(node, effect->to, number, encode(node, &tl_ask_view_record, &ask));
 }
 
 static void fetch_block(struct tl_node *node, const struct tl_bft_effect *effect)

@@ -54,6 +54,8 @@ static void add_members(struct tl_node *node, struct tl_list *list, struct tl_bu
                                 .height = node->peer_height[m],
                                 .dropped = peer.dropped,
                                 .faults = peer.faults};
+        if (peer.address[0] != '\0')
+            item.address = tl_bytes_str(peer.address);
         if (item.self)
             item.height = tl_chain_durable_height(node->chain);
         tl_list_add(list, buf, &tl_peer_record, &item);

@@ -25,6 +25,16 @@ static void send_certs(const struct tl_bft *core, uint32_t to, uint64_t view,
         send_tip(core, to, view, out);
 }
 
+/* After a long outage the next round would be up to a minute away. */
+static void meet(struct tl_bft *core, uint32_t member, struct tl_bft_effects *out)
+{
+    tl_core_effect_ask_tip(core, out, member);
+    /* PROTOCOL R10-6: A member that meets a peer again while it waits for a standstill round MUST
+     * run that round within one delta. */
+    if (core->retry_at != TL_BFT_NEVER)
+        core->retry_at = tl_core_min_u64(core->retry_at, core->now_ms + core->config.delta_ms);
+}
+
 enum tl_status tl_core_on_request(struct tl_bft *core, const struct tl_bft_event *event,
                                   struct tl_bft_effects *out)
 {
@@ -32,7 +42,7 @@ enum tl_status tl_core_on_request(struct tl_bft *core, const struct tl_bft_event
     if (event->from >= core->config.members)
         return TL_ERR_RANGE;
     if (event->kind == TL_BFT_MET)
-        tl_core_effect_ask_tip(core, out, event->from);
+        meet(core, event->from, out);
     else if (event->kind == TL_BFT_ASKED_TIP)
         send_tip(core, event->from, event->view, out);
     else

@@ -4,7 +4,7 @@
 tl_room(tl_host
     SOURCES
             address.c api_records.c api_request.c authors.c program.c clock.c clock_mark.c config.c file.c file_stream.c read_around.c keyfile.c logline.c
-            member_rotate.c memberdir.c memberfile.c packing.c pages.c records_place.c records_witness.c shared_library.c successor.c text_lines.c tls_pin.c tlscert.c vault_box.c watchers.c why.c yaml.c yaml_get.c
+            member_rotate.c memberdir.c memberfile.c outbound.c packing.c pages.c records_place.c records_witness.c shared_library.c successor.c text_lines.c tls_pin.c tlscert.c vault_box.c watchers.c why.c yaml.c yaml_get.c
             store/rocksdb_library.c store/store_ahead.c store/store_behind.c store/store_buckets.c store/store_cache.c store/store_gathered.c
             store/store_land.c store/store_open.c store/store_overflow.c store/store_pairs.c store/store_rocksdb.c store/store_seen.c store/store_spill.c
             store/store_scrub.c store/store_tail.c store/store_tree.c
@@ -20,6 +20,7 @@ tl_room(tl_host
             include/tl/vault_parts.h include/tl/watchers.h include/tl/vault_store.h include/tl/access_log.h
             include/tl/backup_file.h include/tl/backup_stage.h include/tl/input_limits.h
             include/tl/file_stream.h include/tl/mix.h include/tl/read_around.h include/tl/why_catch.h
+            include/tl/link_fault.h include/tl/nng_text.h include/tl/outbound_rules.h
             include/tl/api_shared_documents.h include/tl/bureau_view.h
             include/tl/api_batch.h include/tl/api_trial.h include/tl/api_recoveries.h include/tl/api_documents.h include/tl/document_box.h include/tl/document_store.h
             include/tl/api_damage.h include/tl/store_scrub.h include/tl/pages.h include/tl/readable.h include/tl/shared_library.h

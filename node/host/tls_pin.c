@@ -62,10 +62,16 @@ enum tl_status tl_tls_pin_dial(struct nng_tls_config **out, const struct tl_memb
 
 enum tl_status tl_tls_pin_nobody(struct nng_tls_config **out, struct tl_why *why)
 {
+    return tl_tls_pin_probe(out, NULL, why);
+}
+
+enum tl_status tl_tls_pin_probe(struct nng_tls_config **out, const struct tl_tls_identity *own,
+                                struct tl_why *why)
+{
     enum tl_status status;
 
     *out = NULL;
-    status = begin(out, NNG_TLS_MODE_CLIENT, NULL, why);
+    status = begin(out, NNG_TLS_MODE_CLIENT, own, why);
     if (status == TL_OK)
         status = refused(why, nng_tls_config_auth_mode(*out, NNG_TLS_AUTH_MODE_NONE));
     return end(out, status);

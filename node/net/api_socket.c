@@ -1,13 +1,14 @@
 /* nng's REP socket with one context per conversation. */
 #include "tl/api_socket.h"
+#include "doors.h"
 #include "earshot.h"
 #include "guests.h"
 #include "hangup.h"
-#include "resolve.h"
 #include "stream.h"
 #include "tl/check.h"
 #include "tl/clock.h"
 #include "tl/logline.h"
+#include "tl/nng_text.h"
 
 #include <nng/nng.h>
 #include <nng/protocol/reqrep0/rep.h>
@@ -47,8 +48,9 @@ struct tl_api_socket {
     struct earshot earshot;
     uint64_t look_ms;                /* monotonic: when it is looked after next */
     char remote[TL_ADDRESS_MAX + 1]; /* host:port; empty: only local clients */
-    nng_listener far_listener[RESOLVE_MAX];
-    uint32_t far_listeners;
+    struct doors doors;
+    nng_listener far_listener[DOORS_MAX]; /* by door */
+    int far_error;                        /* nng's, of the last door that did not open */
     nng_tls_config *tls;
     uint32_t talks;
     struct talk talk[TL_API_CONVERSATIONS];
@@ -232,6 +234,7 @@ void tl_api_socket_tick(struct tl_api_socket *api, uint64_t now_ms)
     api->look_ms = now_ms + LOOK_MS;
     end_overstayed(&api->near, now_ms);
     end_overstayed(&api->far, now_ms);
+    tl_doors_tick(&api->doors, now_ms);
     if (hears(api, now_ms))
         return;
     tl_earshot_end(&api->earshot);
@@ -240,66 +243,64 @@ void tl_api_socket_tick(struct tl_api_socket *api, uint64_t now_ms)
     rv = listen_local(api);
     if (rv == 0)
         return;
-    tl_log(TL_LOG_BROKEN, "api-not-listening", tl_log_str("reason", nng_strerror(rv)));
+    tl_log(TL_LOG_BROKEN, "api-not-listening", tl_log_str("reason", tl_nng_text(rv)));
     api->look_ms = now_ms + RETRY_MS;
 }
 
-static int listen_far(struct tl_api_socket *api, const char *address)
+static enum tl_status refuse_remote(const char *address, int rv, struct tl_why *why)
 {
-    nng_listener *listener = &api->far_listener[api->far_listeners];
+    return tl_why_set(why, tl_nng_lacks_address(rv) ? TL_ERR_NOT_FOUND : TL_ERR_IO,
+                      "cannot listen for clients on \"%s\": %s", address, tl_nng_text(rv));
+}
+
+static enum tl_status open_door(void *host, uint32_t door, const char *at, struct tl_why *why)
+{
+    struct tl_api_socket *api = host;
+    nng_listener *listener = &api->far_listener[door];
     char url[TL_ADDRESS_MAX + 16];
     int rv;
 
-    (void)snprintf(url, sizeof url, "tls+tcp://%s", address);
+    (void)snprintf(url, sizeof url, "tls+tcp://%s", at);
     rv = nng_listener_create(listener, api->socket, url);
     if (rv != 0)
-        return rv;
+        return refuse_remote(at, rv, why);
     rv = nng_listener_set_ptr(*listener, NNG_OPT_TLS_CONFIG, api->tls);
     if (rv == 0)
         rv = nng_listener_set_size(*listener, NNG_OPT_RECVMAXSZ, TL_API_REQUEST_MAX);
     if (rv == 0)
         rv = nng_listener_start(*listener, 0);
     if (rv == 0)
-        api->far_listeners++;
-    else
-        (void)nng_listener_close(*listener);
-    return rv;
+        return TL_OK;
+    (void)nng_listener_close(*listener);
+    if (!tl_nng_lacks_address(rv))
+        api->far_error = rv;
+    return refuse_remote(at, rv, why);
 }
 
-/* At every address that is ours of those the name leads to. */
-static int listen_where(struct tl_api_socket *api, const struct resolved *own)
+static void close_door(void *host, uint32_t door)
 {
-    int missing = NNG_EADDRINVAL;
+    struct tl_api_socket *api = host;
 
-    for (uint32_t i = 0; i < own->count && (!own->any || api->far_listeners == 0); i++) {
-        int rv = listen_far(api, own->at[i]);
-
-        if (rv != 0 && rv != NNG_EADDRINVAL && rv != NNG_ENOTSUP)
-            return rv;
-        missing = rv != 0 ? rv : missing;
-    }
-    return api->far_listeners != 0 ? 0 : missing;
+    if (api->open)
+        (void)nng_listener_close(api->far_listener[door]);
 }
 
-static int listen_remote(struct tl_api_socket *api)
+static enum tl_status listen_remote(struct tl_api_socket *api, struct tl_why *why)
 {
-    struct resolved own;
+    const struct doors_plan doors = {"api-listen", open_door, close_door, api};
     int rv = nng_tls_config_alloc(&api->tls, NNG_TLS_MODE_SERVER);
 
+    api->far_error = 0;
     if (rv == 0)
         rv = nng_tls_config_own_cert(api->tls, api->identity->cert_pem, api->identity->key_pem,
                                      NULL);
-    if (rv != 0)
-        return rv;
-    /* "*:7002" is for nng to read. */
-    return tl_resolve_own(&own, tl_bytes_str(api->remote)) ? listen_where(api, &own)
-                                                           : listen_far(api, api->remote);
+    return rv == 0 ? tl_doors_open(&api->doors, &doors, tl_bytes_str(api->remote), why)
+                   : refuse_remote(api->remote, rv, why);
 }
 
 static void end_remote(struct tl_api_socket *api)
 {
-    while (api->far_listeners > 0)
-        (void)nng_listener_close(api->far_listener[--api->far_listeners]);
+    tl_doors_close(&api->doors);
     if (api->tls != NULL)
         nng_tls_config_free(api->tls);
     api->tls = NULL;
@@ -308,18 +309,18 @@ static void end_remote(struct tl_api_socket *api)
 enum tl_status tl_api_socket_turn(struct tl_api_socket *api, struct tl_why *why)
 {
     const struct timespec pause = {.tv_nsec = 10000000};
-    int rv = api->remote[0] == '\0' ? 0 : NNG_EADDRINUSE;
+    enum tl_status st = TL_OK;
 
     /* The address is free again once nng's thread has let go of it. */
-    for (uint32_t i = 0; i < TURN_TRIES && rv == NNG_EADDRINUSE; i++) {
+    for (uint32_t i = 0; i < TURN_TRIES && api->remote[0] != '\0'; i++) {
         end_remote(api);
         if (i != 0)
             (void)nanosleep(&pause, NULL);
-        rv = listen_remote(api);
+        st = listen_remote(api, why);
+        if (api->far_error != NNG_EADDRINUSE)
+            break;
     }
-    return rv == 0 ? TL_OK
-                   : tl_why_set(why, TL_ERR_IO, "cannot listen for clients on \"%s\": %s",
-                                api->remote, nng_strerror(rv));
+    return st;
 }
 
 static int open_talks(struct tl_api_socket *api)
@@ -355,18 +356,14 @@ static enum tl_status open_all(struct tl_api_socket *api, const struct tl_api_so
     if (rv == 0)
         rv = open_talks(api);
     if (rv != 0)
-        return tl_why_set(why, TL_ERR_IO, "cannot open the API socket: %s", nng_strerror(rv));
+        return tl_why_set(why, TL_ERR_IO, "cannot open the API socket: %s", tl_nng_text(rv));
     rv = listen_local(api);
     if (rv != 0)
         return tl_why_set(why, TL_ERR_IO,
                           "cannot listen for clients on \"%s\": %s; a socket path can have at most "
                           "100 characters",
-                          plan->local, nng_strerror(rv));
-    rv = plan->remote == NULL ? 0 : listen_remote(api);
-    if (rv != 0)
-        return tl_why_set(why, TL_ERR_IO, "cannot listen for clients on \"%s\": %s", plan->remote,
-                          nng_strerror(rv));
-    return TL_OK;
+                          plan->local, tl_nng_text(rv));
+    return plan->remote == NULL ? TL_OK : listen_remote(api, why);
 }
 
 enum tl_status tl_api_socket_open(struct tl_api_socket **out, const struct tl_api_socket_plan *plan,
@@ -403,14 +400,14 @@ void tl_api_socket_close(struct tl_api_socket *api)
         tl_log_event(TL_LOG_ODD, "api-not-closed");
         return;
     }
+    api->open = false;
     for (uint32_t i = 0; i < TL_API_CONVERSATIONS; i++) {
         if (api->talk[i].aio == NULL)
             continue;
         nng_aio_stop(api->talk[i].aio);
         nng_aio_free(api->talk[i].aio);
     }
-    if (api->tls != NULL)
-        nng_tls_config_free(api->tls);
+    end_remote(api);
     tl_guests_close(&api->near);
     tl_guests_close(&api->far);
     free(api);

@@ -3,9 +3,12 @@
 
 #include "tl/check.h"
 #include "tl/clock.h"
+#include "tl/logline.h"
 
 #include <pthread.h>
+#include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <time.h>
 
 #define CONNECT_MS    5000u
@@ -14,9 +17,22 @@
 #define REDIAL_MAX_MS 2000u
 #define PING_MS       2000u
 #define LASTED_MS     5000u /* a connection that lived so long was a good one */
+#define SILENCE_MS    8000u
+#define SETTLED_MS    3000u /* by then a member that we have reached has called back */
+#define PROBE_EVERY   8u    /* failed handshakes */
+
+/* One address of the member, and what the thread remembers of dialing it. */
+struct place {
+    char address[TL_ADDRESS_MAX + 1];
+    struct stream_aim aim;
+    uint32_t failed_handshakes; /* in a row */
+    enum tl_link_fault key_fault;
+    enum tl_link_fault fault; /* of its last round */
+};
 
 struct dial {
     struct dial_plan plan;
+    char named[TL_ADDRESS_MAX + 1];
     struct stream_dialer *dialer;
     pthread_t thread;
     bool started;
@@ -31,6 +47,15 @@ struct dial {
     uint64_t sent;
     uint64_t dropped;
     uint32_t refused; /* connections in a row that ended at once */
+    char in_use[TL_ADDRESS_MAX + 1];
+    char to_try[TL_ADDRESS_MAX + 1]; /* empty, or the same: none */
+    bool rerouted;                   /* to_try has changed since the round began */
+    enum tl_link_fault fault;
+    /* Of the stream at hand: */
+    bool answered;
+    uint32_t age_ms;
+    uint32_t quiet_ms;
+    enum tl_link_fault cause; /* of its end, if one is known */
 };
 
 static bool is_closing(struct dial *d)
@@ -50,19 +75,63 @@ static bool show(struct dial *d, struct stream *stream)
 
     (void)pthread_mutex_lock(&d->lock);
     d->stream = stream;
+    if (stream != NULL) {
+        d->ended = d->answered = false;
+        d->age_ms = d->quiet_ms = 0;
+        d->cause = TL_LINK_OK;
+    }
     closing = d->closing;
     (void)pthread_mutex_unlock(&d->lock);
     return !closing;
 }
 
-static void on_ended(void *host)
+/* With the lock held.  tl_dial_tick hangs up, if the thread does not notice by itself. */
+static void end_for(struct dial *d, enum tl_link_fault cause)
+{
+    if (!d->ended)
+        d->cause = cause;
+    d->ended = true;
+    (void)pthread_cond_signal(&d->changed);
+}
+
+static bool is_refusal(int byte)
+{
+    return byte == TL_LINK_REJECTS_KEY || byte == TL_LINK_OTHER_LEDGER ||
+           byte == TL_LINK_OTHER_WIRE || byte == TL_LINK_REMOVED || byte == TL_LINK_REMOVED_US;
+}
+
+static void on_heard(void *host, int byte)
 {
     struct dial *d = host;
 
     (void)pthread_mutex_lock(&d->lock);
-    d->ended = true;
+    if (byte == TL_LINK_OK) {
+        if (!d->answered)
+            d->fault = TL_LINK_CONNECTING;
+        d->answered = true;
+        d->quiet_ms = 0;
+    } else {
+        end_for(d, is_refusal(byte) ? (enum tl_link_fault)byte : TL_LINK_OK);
+    }
     (void)pthread_mutex_unlock(&d->lock);
-    (void)pthread_cond_signal(&d->changed);
+}
+
+void tl_dial_tick(struct dial *dial, bool answers)
+{
+    (void)pthread_mutex_lock(&dial->lock);
+    if (dial->stream != NULL) {
+        if (dial->age_ms <= LASTED_MS)
+            dial->age_ms += DIAL_TICK_MS;
+        if (answers || dial->answered || !dial->up)
+            dial->quiet_ms += DIAL_TICK_MS;
+        if (dial->up && dial->age_ms >= SETTLED_MS)
+            dial->fault = TL_LINK_OK;
+        if (dial->quiet_ms >= SILENCE_MS)
+            end_for(dial, TL_LINK_NO_ANSWER);
+        if (dial->ended)
+            tl_stream_hang_up(dial->stream);
+    }
+    (void)pthread_mutex_unlock(&dial->lock);
 }
 
 static struct timespec after(uint64_t time_ms)
@@ -101,6 +170,9 @@ static void turn(struct dial *d, bool up)
 {
     (void)pthread_mutex_lock(&d->lock);
     d->up = up;
+    d->quiet_ms = 0;
+    if (d->fault == TL_LINK_OK)
+        d->fault = TL_LINK_CONNECTING;
     d->dropped += d->waiting.count;
     tl_frames_clear(&d->waiting);
     (void)pthread_mutex_unlock(&d->lock);
@@ -119,30 +191,168 @@ static void write_all(struct dial *d, struct stream *stream, struct frames_out *
     d->plan.tell(d->plan.host, false);
 }
 
-/* One connection, from its beginning to its end; false: there was none. */
-static bool serve(struct dial *d)
-{
-    struct stream *stream = tl_stream_dial(d->dialer, CONNECT_MS);
-    struct frames_out out = {0};
-
-    if (stream == NULL)
-        return false;
-    d->ended = false; /* nobody else looks at it yet */
-    tl_stream_watch(stream, on_ended, d);
-    if (show(d, stream) && d->plan.greet(d->plan.host, &out) &&
-        tl_stream_send(stream, tl_bytes(out.bytes, out.len), CONNECT_MS))
-        write_all(d, stream, &out);
-    (void)show(d, NULL);
-    tl_stream_free(stream);
-    tl_frames_out_free(&out);
-    return true;
-}
-
-static void count_refused(struct dial *d, bool refused)
+/* PROTOCOL A.13-2: An announced address MUST NOT take the place of the one in use before the TLS
+ * key that the ledger names for the member has answered there. */
+static void settle_at(struct dial *d, const struct place *place)
 {
     (void)pthread_mutex_lock(&d->lock);
-    d->refused = refused ? d->refused + 1 : 0;
+    memcpy(d->in_use, place->address, sizeof d->in_use);
+    if (d->rerouted && strcmp(d->to_try, d->in_use) != 0)
+        end_for(d, TL_LINK_CONNECTING); /* a newer address came during the handshake */
     (void)pthread_mutex_unlock(&d->lock);
+}
+
+/* Frees the stream at hand, and gives the cause of its end if one is known. */
+static enum tl_link_fault let_go(struct dial *d, struct stream *stream)
+{
+    enum tl_link_fault cause;
+
+    (void)show(d, NULL);
+    tl_stream_free(stream);
+    (void)pthread_mutex_lock(&d->lock);
+    cause = d->cause;
+    (void)pthread_mutex_unlock(&d->lock);
+    return cause;
+}
+
+/* nng has one error for every failed handshake.  A second one that accepts any certificate shows
+ * whose was refused.  It sends a single zero byte and believes nothing. */
+static enum tl_link_fault probe_keys(struct dial *d, const struct place *place)
+{
+    static const uint8_t zero = 0;
+    struct stream_aim aim = place->aim;
+    struct stream *stream;
+    enum tl_link_fault cause;
+    bool accepted;
+
+    aim.tls = d->plan.probe;
+    stream = tl_stream_dial(d->dialer, &aim, CONNECT_MS);
+    if (stream == NULL)
+        return TL_LINK_HANGS_UP;
+    accepted = show(d, stream);
+    tl_stream_watch(stream, on_heard, d);
+    accepted = accepted && tl_stream_send(stream, tl_bytes(&zero, 1), CONNECT_MS);
+    cause = let_go(d, stream);
+    if (accepted)
+        return TL_LINK_OTHER_KEY;
+    return cause != TL_LINK_OK ? cause : TL_LINK_REJECTS_KEY;
+}
+
+/* A single failure may be a node that is just stopping. */
+static enum tl_link_fault handshake_fault(struct dial *d, struct place *place)
+{
+    if (place->failed_handshakes == 0)
+        place->key_fault = TL_LINK_CONNECTING;
+    if (place->failed_handshakes++ % PROBE_EVERY == 1)
+        place->key_fault = probe_keys(d, place);
+    return place->key_fault;
+}
+
+/* What came of a round of tries. */
+struct round {
+    bool met;     /* something took a connection */
+    bool reached; /* the member's key answered */
+    bool lasted;
+};
+
+/* One connection, from its beginning to its end.  Says why there was none, or why it ended. */
+static enum tl_link_fault serve(struct dial *d, struct place *place, struct round *round)
+{
+    struct stream *stream = tl_stream_dial(d->dialer, &place->aim, CONNECT_MS);
+    const uint64_t began_ms = tl_clock_mono_ms();
+    struct frames_out out = {0};
+    enum tl_link_fault cause;
+    bool on;
+
+    if (stream == NULL)
+        return place->aim.fault;
+    round->met = true;
+    on = show(d, stream);
+    tl_stream_limit_silence(stream, SILENCE_MS);
+    tl_stream_watch(stream, on_heard, d);
+    round->reached = on && d->plan.greet(d->plan.host, &out) &&
+                     tl_stream_send(stream, tl_bytes(out.bytes, out.len), CONNECT_MS);
+    if (round->reached) {
+        place->failed_handshakes = 0;
+        settle_at(d, place);
+        write_all(d, stream, &out);
+    }
+    cause = let_go(d, stream);
+    tl_frames_out_free(&out);
+    round->lasted = tl_clock_mono_ms() - began_ms > LASTED_MS;
+    if (cause != TL_LINK_OK)
+        return cause;
+    if (round->lasted)
+        return TL_LINK_NO_ANSWER;
+    if (!round->reached)
+        return handshake_fault(d, place);
+    return place->fault == TL_LINK_CONNECTING || place->fault == TL_LINK_HANGS_UP
+               ? TL_LINK_HANGS_UP
+               : TL_LINK_CONNECTING;
+}
+
+static bool is_interrupted(struct dial *d)
+{
+    bool interrupted;
+
+    (void)pthread_mutex_lock(&d->lock);
+    interrupted = d->closing || d->rerouted;
+    (void)pthread_mutex_unlock(&d->lock);
+    return interrupted;
+}
+
+/* Tries each IP address of the place, beginning with the one that answered last.  Of their faults
+ * it keeps the one that came closest to the member, which is the highest. */
+static void try_place(struct dial *d, struct place *place, struct round *round)
+{
+    enum tl_link_fault worst = TL_LINK_OK;
+    uint32_t tries = 0;
+
+    do {
+        const enum tl_link_fault fault = serve(d, place, round);
+
+        worst = round->reached || fault > worst ? fault : worst;
+        place->aim.turn += !round->reached;
+    } while (!round->reached && ++tries < place->aim.count && !is_interrupted(d));
+    place->fault = worst;
+}
+
+static void move_place(struct dial *d, struct place *place, const char *address)
+{
+    if (strcmp(place->address, address) == 0)
+        return;
+    *place = (struct place){.aim = {.address = place->address, .tls = d->plan.tls}};
+    (void)snprintf(place->address, sizeof place->address, "%s", address);
+    if (strcmp(address, d->named) != 0)
+        place->aim.outbound = d->plan.outbound;
+}
+
+/* The announced address goes first, and the one in use serves until that one answers. */
+static struct round try_places(struct dial *d, struct place *announced, struct place *in_use)
+{
+    const enum tl_link_fault before = announced->fault;
+    struct round round = {.met = false};
+    struct place *last = announced;
+
+    (void)pthread_mutex_lock(&d->lock);
+    move_place(d, announced, strcmp(d->to_try, d->in_use) != 0 ? d->to_try : "");
+    move_place(d, in_use, d->in_use);
+    d->rerouted = false;
+    (void)pthread_mutex_unlock(&d->lock);
+    if (announced->address[0] != '\0')
+        try_place(d, announced, &round);
+    if (!round.reached && announced->fault != before && announced->fault > TL_LINK_CONNECTING)
+        tl_log(TL_LOG_ODD, "address-not-reached", tl_log_str("address", announced->address),
+               tl_log_str("reason", tl_link_fault_text(announced->fault)));
+    if (!round.reached && !is_interrupted(d)) {
+        try_place(d, in_use, &round);
+        last = round.reached || announced->fault != TL_LINK_FORBIDDEN ? in_use : announced;
+    }
+    (void)pthread_mutex_lock(&d->lock);
+    d->fault = last->fault != TL_LINK_OK ? last->fault : TL_LINK_CONNECTING;
+    d->refused = round.met && !round.lasted ? d->refused + 1 : 0;
+    (void)pthread_mutex_unlock(&d->lock);
+    return round;
 }
 
 static void rest(struct dial *d, uint64_t rest_ms)
@@ -150,7 +360,8 @@ static void rest(struct dial *d, uint64_t rest_ms)
     struct timespec until = after(rest_ms);
 
     (void)pthread_mutex_lock(&d->lock);
-    while (!d->closing && !d->woken && pthread_cond_timedwait(&d->changed, &d->lock, &until) == 0)
+    while (!d->closing && !d->woken && !d->rerouted &&
+           pthread_cond_timedwait(&d->changed, &d->lock, &until) == 0)
         ;
     d->woken = false;
     (void)pthread_mutex_unlock(&d->lock);
@@ -164,18 +375,27 @@ void tl_dial_wake(struct dial *dial)
     (void)pthread_cond_signal(&dial->changed);
 }
 
+void tl_dial_try(struct dial *dial, const char *address)
+{
+    (void)pthread_mutex_lock(&dial->lock);
+    if (strcmp(address, dial->to_try) != 0) {
+        (void)snprintf(dial->to_try, sizeof dial->to_try, "%s", address);
+        dial->rerouted = true;
+        if (strcmp(address, dial->in_use) != 0)
+            end_for(dial, TL_LINK_CONNECTING);
+    }
+    (void)pthread_mutex_unlock(&dial->lock);
+}
+
 static void *run(void *arg)
 {
     struct dial *d = arg;
     uint64_t rest_ms = REDIAL_MIN_MS;
+    struct place announced = {.fault = TL_LINK_OK};
+    struct place in_use = {.fault = TL_LINK_OK};
 
     while (!is_closing(d)) {
-        uint64_t began_ms = tl_clock_mono_ms();
-        bool met = serve(d);
-        bool lasted = tl_clock_mono_ms() - began_ms > LASTED_MS;
-
-        count_refused(d, met && !lasted);
-        if (lasted)
+        if (try_places(d, &announced, &in_use).lasted)
             rest_ms = REDIAL_MIN_MS;
         rest(d, rest_ms);
         rest_ms = rest_ms * 2 < REDIAL_MAX_MS ? rest_ms * 2 : REDIAL_MAX_MS;
@@ -202,8 +422,14 @@ enum tl_status tl_dial_new(struct dial **out, const struct dial_plan *plan, stru
     if (d == NULL)
         return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for a connection");
     d->plan = *plan;
+    d->fault = TL_LINK_CONNECTING;
+    (void)snprintf(d->named, sizeof d->named, "%.*s", (int)plan->address.len,
+                   (const char *)plan->address.ptr);
+    memcpy(d->in_use, plan->route.in_use[0] != '\0' ? plan->route.in_use : d->named,
+           sizeof d->in_use);
+    memcpy(d->to_try, plan->route.to_try, sizeof d->to_try);
     init_locks(d);
-    st = tl_stream_dialer_new(&d->dialer, plan->address, plan->tls, why);
+    st = tl_stream_dialer_new(&d->dialer, why);
     if (st == TL_OK) {
         d->started = pthread_create(&d->thread, NULL, run, d) == 0;
         if (!d->started)
@@ -262,6 +488,16 @@ void tl_dial_flush(struct dial *dial)
         (void)pthread_cond_signal(&dial->changed);
 }
 
+bool tl_dial_is_answered(struct dial *dial)
+{
+    bool answered;
+
+    (void)pthread_mutex_lock(&dial->lock);
+    answered = dial->up && dial->answered;
+    (void)pthread_mutex_unlock(&dial->lock);
+    return answered;
+}
+
 void tl_dial_seen(struct dial *dial, struct tl_net_peer *seen)
 {
     (void)pthread_mutex_lock(&dial->lock);
@@ -269,5 +505,8 @@ void tl_dial_seen(struct dial *dial, struct tl_net_peer *seen)
     seen->sent = dial->sent;
     seen->dropped = dial->dropped;
     seen->refused = dial->refused;
+    seen->fault = dial->fault;
+    if (strcmp(dial->in_use, dial->named) != 0)
+        memcpy(seen->address, dial->in_use, sizeof seen->address);
     (void)pthread_mutex_unlock(&dial->lock);
 }

@@ -12,6 +12,10 @@
  * at most every two seconds, or as soon as it is heard of (tl_dial_wake).  One that takes nothing
  * for fifteen seconds is given up and dialed anew.
  *
+ * The other side answers as our bytes arrive.  A connection without an answer for eight seconds is
+ * replaced.  A program before wire level 4 never answers, so there the kernel's acknowledgments
+ * decide, with the same limit.  Every try resolves the name anew, and goes through its addresses.
+ *
  * Bounds: queue_bytes wait, and as much may be on its way. */
 #ifndef TL_NODE_DIAL_H
 #define TL_NODE_DIAL_H
@@ -22,8 +26,12 @@
 struct dial;
 
 struct dial_plan {
-    struct tl_bytes address; /* host:port */
+    struct tl_bytes address; /* host:port, as the ledger names it */
+    struct tl_net_route route;
+    /* These three outlive the connection. */
+    const char *outbound; /* the file of rules for every other address */
     struct nng_tls_config *tls;
+    struct nng_tls_config *probe; /* tl_tls_pin_probe */
     size_t queue_bytes;
     struct tl_bytes ping; /* the body of every PING; outlives the connection */
     /* Both from the connection's own thread: what to say first; false: nothing
@@ -43,7 +51,16 @@ void tl_dial_queue(struct dial *dial, enum tl_message number, struct tl_bytes bo
 void tl_dial_flush(struct dial *dial);
 /* tl_dial_wake ends the rest before the next try.  Any thread. */
 void tl_dial_wake(struct dial *dial);
-/* tl_dial_seen fills in out, sent, dropped and refused. */
+/* tl_dial_try is tl_net_try.  Any thread. */
+void tl_dial_try(struct dial *dial, const char *address);
+/* tl_dial_tick ends a connection that has had no answer for too long.  Time is counted in these
+ * calls, so it stands still when this process does.  `answers`: the member has said that it
+ * answers. */
+#define DIAL_TICK_MS 500u
+void tl_dial_tick(struct dial *dial, bool answers);
+/* Whether the connection is up and has been answered. */
+bool tl_dial_is_answered(struct dial *dial);
+/* tl_dial_seen fills in out, sent, dropped, refused, address, and this direction's fault. */
 void tl_dial_seen(struct dial *dial, struct tl_net_peer *seen);
 
 #endif

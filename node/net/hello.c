@@ -69,3 +69,14 @@ bool tl_hello_read(const struct tl_net_plan *plan, const struct tl_voters *voter
     *member = hello.from;
     return true;
 }
+
+enum tl_link_fault tl_hello_refusal(const struct tl_net_plan *plan, struct tl_bytes body)
+{
+    struct tl_hello hello;
+
+    if (tl_record_decode(&tl_hello_record, &hello, body) != TL_OK ||
+        hello.version != TL_WIRE_VERSION)
+        return TL_LINK_OTHER_WIRE;
+    return tl_hash_eq(&hello.chain_id, &plan->chain_id) ? TL_LINK_REJECTS_KEY
+                                                        : TL_LINK_OTHER_LEDGER;
+}

@@ -16,5 +16,7 @@ bool tl_hello_read(const struct tl_net_plan *plan, const struct tl_voters *voter
 /* tl_hello_claim gives the bit of the member that a hello to us claims to be from, without proof;
  * 0: it is no hello to us on this ledger. */
 uint32_t tl_hello_claim(const struct tl_net_plan *plan, struct tl_bytes body);
+/* tl_hello_refusal tells the sender of a hello that tl_hello_read did not accept why. */
+enum tl_link_fault tl_hello_refusal(const struct tl_net_plan *plan, struct tl_bytes body);
 
 #endif

@@ -12,6 +12,7 @@
 
 #define SILENCE_MS  10000u
 #define SWEEP_MS    500u
+#define ANSWER_MS   500u
 #define NAME_BYTES  512u
 #define STACK_BYTES (512u << 10)
 /* With those that have to leave and have not yet. */
@@ -26,6 +27,7 @@ struct line {
     bool known;   /* the guests know that it has a name */
     struct caller caller;
     struct frames_in in;
+    uint64_t answer_ms;              /* when the caller may be answered next */
     _Atomic uint64_t quiet_since_ms; /* since its last byte; its beginning, until it has a name */
 };
 
@@ -77,6 +79,36 @@ static bool hear_all(struct line *line)
     return next == FRAMES_NONE;
 }
 
+static bool say(struct line *line, enum tl_link_fault word)
+{
+    const uint8_t byte = (uint8_t)word;
+
+    return tl_stream_send(line->stream, tl_bytes(&byte, 1), SILENCE_MS);
+}
+
+/* PROTOCOL A.12-5: A member MUST answer a caller of level 4 or higher as its bytes arrive. */
+/* This thread does it and not the loop, so a node that is busy still answers. */
+static bool answer_in_time(struct line *line)
+{
+    const uint64_t now_ms = tl_clock_mono_ms();
+
+    if (!line->caller.reads_answers || now_ms < line->answer_ms)
+        return true;
+    line->answer_ms = now_ms + ANSWER_MS;
+    return say(line, TL_LINK_OK);
+}
+
+/* The caller is left to hang up, because the reset that follows our own close could overtake the
+ * byte.  Its time without a name runs on meanwhile. */
+static void say_refusal(struct line *line)
+{
+    uint8_t unheard[NAME_BYTES];
+    bool on = line->caller.refusal != TL_LINK_OK && say(line, line->caller.refusal);
+
+    while (on)
+        on = tl_stream_recv(line->stream, unheard, sizeof unheard) > 0;
+}
+
 static void read_all(struct line *line)
 {
     size_t got;
@@ -89,7 +121,7 @@ static void read_all(struct line *line)
             return;
         got = tl_stream_recv(line->stream, into, space);
         tl_frames_came(&line->in, got);
-    } while (got > 0 && hear_all(line));
+    } while (got > 0 && hear_all(line) && answer_in_time(line));
 }
 
 /* The last thing a line does: when none is left, the listener may be freed. */
@@ -117,6 +149,7 @@ static void *serve(void *arg)
     const struct listen_plan *plan = &line->listen->plan;
 
     read_all(line);
+    say_refusal(line);
     tl_stream_hang_up(line->stream);
     plan->gone(plan->host, &line->caller);
     take_out(line);
@@ -221,14 +254,18 @@ static void wait_a_little(struct listen *l)
 static void *sweep(void *arg)
 {
     struct listen *l = arg;
+    uint64_t swept_ms = tl_clock_mono_ms();
 
     (void)pthread_mutex_lock(&l->lock);
     while (!l->closing || l->count > 0) {
-        uint64_t now_ms = tl_clock_mono_ms();
+        const uint64_t now_ms = tl_clock_mono_ms();
+        /* If this process stood still, its readers first get time for what came meanwhile. */
+        const bool stood_still = now_ms > swept_ms + 4u * SWEEP_MS;
 
+        swept_ms = now_ms;
         for (struct line *line = l->lines; line != NULL; line = line->next) {
             if (l->closing || line->leaving ||
-                now_ms - atomic_load(&line->quiet_since_ms) > SILENCE_MS)
+                (!stood_still && now_ms > atomic_load(&line->quiet_since_ms) + SILENCE_MS))
                 tl_stream_hang_up(line->stream);
         }
         wait_a_little(l);

@@ -4,7 +4,10 @@
  * Until then a caller has ten seconds and 512 bytes.  GUESTS_MAX may be connected; one more
  * takes the place of a caller without a name, so that strangers keep no member out (guests.h).
  * A caller that is refused, breaks the framing, or is silent for ten seconds (who has nothing
- * to say sends PING: dial.h) is hung up on. */
+ * to say sends PING: dial.h) is hung up on.
+ *
+ * A caller that reads answers is sent a zero byte as its bytes arrive, at most twice a second.  One
+ * whose hello is refused is sent the cause. */
 #ifndef TL_NODE_LISTEN_H
 #define TL_NODE_LISTEN_H
 
@@ -18,6 +21,8 @@ struct caller {
     bool named;
     uint32_t member;
     uint64_t call; /* counts this member's connections */
+    bool reads_answers;
+    enum tl_link_fault refusal; /* as the caller sees it; TL_LINK_OK: none is sent */
 };
 
 struct listen_plan {

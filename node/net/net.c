@@ -2,18 +2,20 @@
  * connections live is in dial.c and listen.c. */
 #include "tl/net.h"
 #include "dial.h"
+#include "doors.h"
 #include "hello.h"
 #include "listen.h"
 #include "ping.h"
-#include "resolve.h"
 #include "tl/check.h"
 #include "tl/clock.h"
 #include "tl/logline.h"
+#include "tl/outbound_rules.h"
 #include "tl/tls_pin.h"
 
 #include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #define POINTS_MAX         100u
 #define POINT_FORGOTTEN_MS 10000u
@@ -40,12 +42,18 @@ struct tl_net {
     uint32_t members;
     struct tl_voters voters;
     struct nng_tls_config *tls;
-    struct listen *listen[RESOLVE_MAX]; /* one for each address of ours */
-    uint32_t listens;
+    struct nng_tls_config *probe;
+    char outbound[TL_PATH_MAX];
+    struct doors doors;               /* the keeper's, while it runs */
+    struct listen *listen[DOORS_MAX]; /* by door */
+    pthread_t keeper;
+    bool keeping;
     uint8_t ping[TL_PING_BYTES];
     size_t ping_len;
     struct peer peer[TL_MEMBERS_MAX];
     pthread_mutex_t lock;
+    pthread_cond_t closed;
+    bool closing;
     uint64_t strangers;
     uint32_t claimed; /* bitmap of members that callers said they are */
 };
@@ -88,15 +96,20 @@ static void on_dialed(void *host, bool up)
 
 bool tl_net_knows(struct tl_net *net, uint32_t member, uint32_t level)
 {
+    struct peer *peer = &net->peer[member];
     bool knows;
+    bool calls;
 
     TL_CHECK(member < net->members);
     if (level == 0 || member == net->plan.self)
         return level <= TL_WIRE_LEVEL;
     (void)pthread_mutex_lock(&net->lock);
-    knows = net->peer[member].seen.said.wire >= level;
+    knows = peer->seen.said.wire >= level;
+    calls = peer->callers != 0;
     (void)pthread_mutex_unlock(&net->lock);
-    return knows;
+    /* A member that cannot find us cannot send its PING, but its answers show a level too. */
+    return knows || (!calls && level <= TL_LEVEL_ANSWERS && peer->dial != NULL &&
+                     tl_dial_is_answered(peer->dial));
 }
 
 /* PROTOCOL A.12-4: A member MUST NOT send a message to a member that has not said the level it came
@@ -189,8 +202,13 @@ static bool name_caller(struct tl_net *net, struct caller *caller, const struct 
     if (frame->number != TL_MSG_HELLO)
         return false;
     note_claim(net, tl_hello_claim(&net->plan, frame->body));
-    if (net->plan.probe || !tl_hello_read(&net->plan, &net->voters, frame->body, &caller->member) ||
-        is_removed(net, caller->member))
+    if (net->plan.probe)
+        return false;
+    if (!tl_hello_read(&net->plan, &net->voters, frame->body, &caller->member))
+        caller->refusal = tl_hello_refusal(&net->plan, frame->body);
+    else if (is_removed(net, caller->member))
+        caller->refusal = is_removed(net, net->plan.self) ? TL_LINK_REMOVED : TL_LINK_REMOVED_US;
+    if (caller->refusal != TL_LINK_OK)
         return false;
     caller->named = true;
     (void)pthread_mutex_lock(&net->lock);
@@ -216,13 +234,14 @@ static void post_frame(struct tl_net *net, uint32_t member, const struct tl_fram
 
 /* Only its newest connection speaks for a member: an older one may be of a program it ran before.
  */
-static void on_ping(struct tl_net *net, const struct caller *caller, struct tl_bytes body)
+static void on_ping(struct tl_net *net, struct caller *caller, struct tl_bytes body)
 {
     struct peer *peer = &net->peer[caller->member];
     struct tl_net_said said;
 
     if (!tl_ping_read(body, &said))
         return;
+    caller->reads_answers = said.wire >= TL_LEVEL_ANSWERS;
     (void)pthread_mutex_lock(&net->lock);
     if (caller->call == peer->calls)
         peer->seen.said = said;
@@ -313,43 +332,31 @@ void tl_net_fault(struct tl_net *net, uint32_t member, uint32_t points, const ch
 
 /* ---- opening and closing ---- */
 
-static enum tl_status listen_at(struct tl_net *net, const char *address, struct tl_why *why)
+static enum tl_status open_door(void *host, uint32_t door, const char *at, struct tl_why *why)
 {
+    struct tl_net *net = host;
     struct listen_plan plan = {
-        .address = address, .tls = net->tls, .hear = on_heard, .gone = on_gone, .host = net};
-    enum tl_status st = tl_listen_new(&net->listen[net->listens], &plan, why);
+        .address = at, .tls = net->tls, .hear = on_heard, .gone = on_gone, .host = net};
+    enum tl_status st = tl_listen_new(&net->listen[door], &plan, why);
 
-    if (st != TL_OK)
-        return st;
-    net->listens++;
-    tl_log(TL_LOG_INFO, "listening", tl_log_str("address", address));
-    return TL_OK;
+    if (st == TL_OK)
+        tl_log(TL_LOG_INFO, "listening", tl_log_str("address", at));
+    return st;
 }
 
-/* At every address that ours leads to.  One that this machine has not is a router's, or of a
- * kind that is turned off here; one of them has to be ours. */
-static enum tl_status listen_where(struct tl_net *net, const struct resolved *own,
-                                   struct tl_bytes address, struct tl_why *why)
+static void close_door(void *host, uint32_t door)
 {
-    for (uint32_t i = 0; i < own->count && (!own->any || net->listens == 0); i++) {
-        enum tl_status st = listen_at(net, own->at[i], why);
+    struct tl_net *net = host;
 
-        if (st != TL_OK && st != TL_ERR_NOT_FOUND)
-            return st;
-    }
-    return net->listens != 0
-               ? TL_OK
-               : tl_why_set(why, TL_ERR_IO,
-                            "\"%.*s\" does not resolve to an address of this machine; set "
-                            "\"listen\" in tallyd.conf, for example to \"0.0.0.0:PORT\"",
-                            (int)address.len, (const char *)address.ptr);
+    tl_listen_free(net->listen[door]);
 }
 
 static enum tl_status listen_to_all(struct tl_net *net, struct tl_why *why)
 {
-    const char *given = net->plan.listen;
+    const struct doors_plan doors = {"listen", open_door, close_door, net};
+    const char *given =
+        net->plan.listen[0] != '\0' ? net->plan.listen : net->peer[net->plan.self].seen.address;
     struct tl_member self;
-    struct resolved own;
     enum tl_status st =
         net->plan.probe
             ? tl_tls_pin_anybody(&net->tls, net->plan.identity, why)
@@ -359,23 +366,16 @@ static enum tl_status listen_to_all(struct tl_net *net, struct tl_why *why)
     if (st != TL_OK)
         return st;
     TL_CHECK(tl_genesis_member(net->plan.genesis, net->plan.self, &self));
-    if (given[0] != '\0')
-        self.address = tl_bytes_str(given);
-    if (tl_resolve_own(&own, self.address))
-        return listen_where(net, &own, self.address, why);
-    /* "*:7001" is for nng to read. */
-    return given[0] != '\0'
-               ? listen_at(net, given, why)
-               : tl_why_set(
-                     why, TL_ERR_IO,
-                     "cannot resolve this member's address \"%.*s\"; set \"listen\" in tallyd.conf",
-                     (int)self.address.len, (const char *)self.address.ptr);
+    return tl_doors_open(&net->doors, &doors, given[0] != '\0' ? tl_bytes_str(given) : self.address,
+                         why);
 }
 
 static enum tl_status dial_one(struct tl_net *net, const struct tl_member *member,
                                struct peer *peer, struct tl_why *why)
 {
     struct dial_plan plan = {.address = member->address,
+                             .outbound = net->outbound,
+                             .probe = net->probe,
                              .queue_bytes = net->plan.queue_bytes,
                              .ping = our_ping(net),
                              .greet = greet,
@@ -384,13 +384,15 @@ static enum tl_status dial_one(struct tl_net *net, const struct tl_member *membe
     enum tl_status st = tl_tls_pin_dial(&peer->tls, member, net->plan.identity, why);
 
     plan.tls = peer->tls;
+    if (net->plan.routes != NULL)
+        plan.route = net->plan.routes[peer->member];
     return st == TL_OK ? tl_dial_new(&peer->dial, &plan, why) : st;
 }
 
 static enum tl_status dial_all(struct tl_net *net, struct tl_why *why)
 {
     struct tl_member member;
-    enum tl_status st = TL_OK;
+    enum tl_status st = tl_tls_pin_probe(&net->probe, net->plan.identity, why);
 
     for (uint32_t m = 0; m < net->members && st == TL_OK; m++) {
         if (m != net->plan.self && !is_removed(net, m) &&
@@ -398,6 +400,48 @@ static enum tl_status dial_all(struct tl_net *net, struct tl_why *why)
             st = dial_one(net, &member, &net->peer[m], why);
     }
     return st;
+}
+
+/* False: the network closes. */
+static bool wait_a_tick(struct tl_net *net)
+{
+    const uint64_t wake_ms = tl_clock_mono_ms() + DIAL_TICK_MS;
+    const struct timespec until = {(time_t)(wake_ms / 1000), (long)(wake_ms % 1000) * 1000000};
+    bool closing;
+
+    (void)pthread_mutex_lock(&net->lock);
+    while (!net->closing && pthread_cond_timedwait(&net->closed, &net->lock, &until) == 0)
+        ;
+    closing = net->closing;
+    (void)pthread_mutex_unlock(&net->lock);
+    return !closing;
+}
+
+/* The keeper ends connections that get no answer, and follows our own name.  It is a thread of its
+ * own because each connection's thread may be waiting inside nng. */
+static void *keep(void *arg)
+{
+    struct tl_net *net = arg;
+
+    while (wait_a_tick(net)) {
+        for (uint32_t m = 0; m < net->members; m++) {
+            if (net->peer[m].dial != NULL)
+                tl_dial_tick(net->peer[m].dial, tl_net_knows(net, m, TL_LEVEL_ANSWERS));
+        }
+        tl_doors_tick(&net->doors, tl_clock_mono_ms());
+    }
+    return NULL;
+}
+
+static void init_locks(struct tl_net *net)
+{
+    pthread_condattr_t attr;
+
+    TL_CHECK(pthread_mutex_init(&net->lock, NULL) == 0);
+    TL_CHECK(pthread_condattr_init(&attr) == 0);
+    TL_CHECK(pthread_condattr_setclock(&attr, CLOCK_MONOTONIC) == 0);
+    TL_CHECK(pthread_cond_init(&net->closed, &attr) == 0);
+    (void)pthread_condattr_destroy(&attr);
 }
 
 enum tl_status tl_net_open(struct tl_net **out, const struct tl_net_plan *plan, struct tl_why *why)
@@ -413,14 +457,22 @@ enum tl_status tl_net_open(struct tl_net **out, const struct tl_net_plan *plan, 
     net->ping_len = tl_ping_write(net->ping);
     TL_CHECK(net->members <= TL_MEMBERS_MAX && plan->self < net->members);
     tl_genesis_voters(&net->voters, plan->genesis, &plan->chain_id);
-    TL_CHECK(pthread_mutex_init(&net->lock, NULL) == 0);
+    init_locks(net);
+    if (plan->genesis_file != NULL)
+        tl_outbound_path(net->outbound, plan->genesis_file);
     for (uint32_t m = 0; m < net->members; m++)
         net->peer[m] = (struct peer){.net = net, .member = m};
+    if (plan->routes != NULL)
+        memcpy(net->peer[plan->self].seen.address, plan->routes[plan->self].in_use,
+               TL_ADDRESS_MAX + 1);
     /* Callers wake our own connections: these are there before the first caller, and after the
      * last. */
     st = plan->probe ? TL_OK : dial_all(net, why);
     if (st == TL_OK)
         st = listen_to_all(net, why);
+    net->keeping = st == TL_OK && pthread_create(&net->keeper, NULL, keep, net) == 0;
+    if (st == TL_OK && !net->keeping)
+        st = tl_why_set(why, TL_ERR_NO_MEMORY, "cannot start a connection's thread");
     if (st != TL_OK)
         tl_net_close(net);
     else
@@ -432,25 +484,48 @@ void tl_net_close(struct tl_net *net)
 {
     if (net == NULL)
         return;
-    for (uint32_t i = 0; i < net->listens; i++)
-        tl_listen_free(net->listen[i]);
+    (void)pthread_mutex_lock(&net->lock);
+    net->closing = true;
+    (void)pthread_cond_signal(&net->closed);
+    (void)pthread_mutex_unlock(&net->lock);
+    if (net->keeping)
+        (void)pthread_join(net->keeper, NULL);
+    tl_doors_close(&net->doors);
     for (uint32_t m = 0; m < net->members; m++) {
         tl_dial_free(net->peer[m].dial);
         tl_tls_pin_free(net->peer[m].tls);
     }
     tl_tls_pin_free(net->tls);
+    tl_tls_pin_free(net->probe);
+    (void)pthread_cond_destroy(&net->closed);
     (void)pthread_mutex_destroy(&net->lock);
     free(net);
 }
 
+void tl_net_try(struct tl_net *net, uint32_t member, const char *address)
+{
+    TL_CHECK(member < net->members);
+    if (net->peer[member].dial != NULL)
+        tl_dial_try(net->peer[member].dial, address);
+}
+
 void tl_net_peer(struct tl_net *net, uint32_t member, struct tl_net_peer *out)
 {
+    bool ignored;
+
     TL_CHECK(member < net->members);
     (void)pthread_mutex_lock(&net->lock);
     *out = net->peer[member].seen;
+    ignored = net->peer[member].deaf;
     (void)pthread_mutex_unlock(&net->lock);
     if (net->peer[member].dial != NULL)
         tl_dial_seen(net->peer[member].dial, out);
+    if (member == net->plan.self || (out->in && out->out))
+        out->fault = TL_LINK_OK;
+    else if (is_removed(net, member))
+        out->fault = (net->plan.removed >> member & 1u) != 0 ? TL_LINK_REMOVED : TL_LINK_REMOVED_US;
+    else if (out->fault == TL_LINK_OK)
+        out->fault = ignored ? TL_LINK_IGNORED : TL_LINK_NO_CALL;
 }
 
 uint64_t tl_net_strangers(struct tl_net *net)

@@ -6,6 +6,8 @@
 #include "tl/net.h"
 
 #define TL_PING_BYTES 96u
+/* From this level on, a listener answers its callers, and a dialer reads the answers. */
+#define TL_LEVEL_ANSWERS 4u
 
 /* tl_ping_write gives the body of our PINGs and says how long it is. */
 size_t tl_ping_write(uint8_t out[TL_PING_BYTES]);

@@ -20,6 +20,7 @@ struct lookup {
     pthread_mutex_t lock;
     bool done;
     bool left; /* nobody waits any more */
+    bool own;  /* it is for listening */
     struct tl_address address;
     struct resolved found;
 };
@@ -81,28 +82,34 @@ static bool look_up(struct resolved *out, const struct tl_address *address, int 
     return out->count != 0;
 }
 
-bool tl_resolve_own(struct resolved *out, struct tl_bytes text)
+static bool look_up_own(struct resolved *out, const struct tl_address *address)
 {
-    struct tl_address address;
     bool near;
 
-    if (!tl_address_split(&address, text))
-        return false;
-    if (look_up(out, &address, AI_NUMERICHOST, &near))
+    if (look_up(out, address, AI_NUMERICHOST, &near)) {
+        out->numeric = true;
         return true;
-    if (!look_up(out, &address, 0, &near))
+    }
+    if (!look_up(out, address, 0, &near))
         return false;
-    if (near && !is_localhost(address.host)) {
+    if (near && !is_localhost(address->host)) {
         *out = (struct resolved){.count = 2, .any = true};
-        (void)snprintf(out->at[0], RESOLVE_TEXT, "[::]:%.5s", address.port);
-        (void)snprintf(out->at[1], RESOLVE_TEXT, "0.0.0.0:%.5s", address.port);
+        (void)snprintf(out->at[0], RESOLVE_TEXT, "[::]:%.5s", address->port);
+        (void)snprintf(out->at[1], RESOLVE_TEXT, "0.0.0.0:%.5s", address->port);
     }
     return true;
 }
 
+bool tl_resolve_own(struct resolved *out, struct tl_bytes text)
+{
+    struct tl_address address;
+
+    return tl_address_split(&address, text) && look_up_own(out, &address);
+}
+
 /* ---- without waiting for ever ---- */
 
-static void lookup_free(struct lookup *l)
+static void destroy(struct lookup *l)
 {
     (void)pthread_mutex_destroy(&l->lock);
     free(l);
@@ -115,45 +122,66 @@ static void *ask(void *arg)
     bool near;
     bool left;
 
-    (void)look_up(&found, &l->address, 0, &near);
+    (void)(l->own ? look_up_own(&found, &l->address) : look_up(&found, &l->address, 0, &near));
     (void)pthread_mutex_lock(&l->lock);
     l->found = found;
     l->done = true;
     left = l->left;
     (void)pthread_mutex_unlock(&l->lock);
     if (left)
-        lookup_free(l);
+        destroy(l);
     return NULL;
 }
 
-static bool start(struct lookup *l)
+static struct lookup *start(const struct tl_address *address, bool own)
 {
+    struct lookup *l = calloc(1, sizeof *l);
     pthread_t thread;
 
-    if (pthread_create(&thread, NULL, ask, l) != 0)
-        return false;
+    if (l == NULL)
+        return NULL;
+    l->address = *address;
+    l->own = own;
+    TL_CHECK(pthread_mutex_init(&l->lock, NULL) == 0);
+    if (pthread_create(&thread, NULL, ask, l) != 0) {
+        destroy(l);
+        return NULL;
+    }
     TL_CHECK(pthread_detach(thread) == 0);
-    return true;
+    return l;
 }
 
-/* False: it is given up, and the other thread frees it. */
-static bool wait_for(struct lookup *l, const atomic_bool *given_up)
+struct lookup *tl_lookup_own(struct tl_bytes text)
 {
-    for (;;) {
-        bool done;
+    struct tl_address address;
 
-        (void)pthread_mutex_lock(&l->lock);
-        done = l->done;
-        l->left = !done && atomic_load(given_up);
-        if (l->left) {
-            (void)pthread_mutex_unlock(&l->lock);
-            return false;
-        }
-        (void)pthread_mutex_unlock(&l->lock);
-        if (done)
-            return true;
-        tl_clock_sleep_ms(LOOK_MS);
-    }
+    return tl_address_split(&address, text) ? start(&address, true) : NULL;
+}
+
+bool tl_lookup_done(struct lookup *lookup, struct resolved *out)
+{
+    bool done;
+
+    (void)pthread_mutex_lock(&lookup->lock);
+    done = lookup->done;
+    if (done)
+        *out = lookup->found;
+    (void)pthread_mutex_unlock(&lookup->lock);
+    return done;
+}
+
+void tl_lookup_free(struct lookup *lookup)
+{
+    bool done;
+
+    if (lookup == NULL)
+        return;
+    (void)pthread_mutex_lock(&lookup->lock);
+    done = lookup->done;
+    lookup->left = true;
+    (void)pthread_mutex_unlock(&lookup->lock);
+    if (done)
+        destroy(lookup);
 }
 
 bool tl_resolve(struct resolved *out, struct tl_bytes text, const atomic_bool *given_up)
@@ -168,18 +196,9 @@ bool tl_resolve(struct resolved *out, struct tl_bytes text, const atomic_bool *g
     /* What is no name leads to itself, at once. */
     if (look_up(out, &address, AI_NUMERICHOST, &near))
         return true;
-    l = calloc(1, sizeof *l);
-    if (l == NULL)
-        return false;
-    l->address = address;
-    TL_CHECK(pthread_mutex_init(&l->lock, NULL) == 0);
-    if (!start(l)) {
-        lookup_free(l);
-        return false;
-    }
-    if (!wait_for(l, given_up))
-        return false;
-    *out = l->found;
-    lookup_free(l);
+    l = start(&address, false);
+    while (l != NULL && !tl_lookup_done(l, out) && !atomic_load(given_up))
+        tl_clock_sleep_ms(LOOK_MS);
+    tl_lookup_free(l);
     return out->count != 0;
 }

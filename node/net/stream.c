@@ -4,14 +4,22 @@
 #include "guests.h"
 #include "resolve.h"
 
+#include "tl/address.h"
 #include "tl/check.h"
+#include "tl/nng_text.h"
+#include "tl/outbound_rules.h"
 
+#include <arpa/inet.h>
+#include <dirent.h>
+#include <errno.h>
+#include <netinet/tcp.h>
 #include <nng/nng.h>
 #include <nng/supplemental/tls/tls.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define ADDRESS_BYTES 300u
 
@@ -20,17 +28,14 @@ struct stream {
     nng_aio *sending;
     nng_aio *receiving;
     nng_aio *watching; /* NULL: the stream is read */
-    void (*ended)(void *host);
+    void (*heard)(void *host, int byte);
     void *host;
     atomic_bool over; /* watched, and ended */
-    uint8_t unasked;  /* what a watched stream sends goes here */
+    uint8_t byte;     /* what a watched stream receives goes here */
 };
 
 struct stream_dialer {
-    struct tl_bytes address;
-    nng_tls_config *tls;
     nng_aio *dialing;
-    uint32_t turn; /* which of its addresses is next */
     pthread_mutex_t lock;
     nng_stream_dialer *nng; /* guarded: of the address at hand; NULL: none yet */
     atomic_bool closed;     /* set with the lock held */
@@ -40,13 +45,6 @@ struct stream_listener {
     nng_stream_listener *nng;
     nng_aio *accepting;
 };
-
-static enum tl_status refuse(struct tl_why *why, const char *what, const char *url, int rv)
-{
-    enum tl_status st = rv == NNG_EADDRINVAL || rv == NNG_ENOTSUP ? TL_ERR_NOT_FOUND : TL_ERR_IO;
-
-    return tl_why_set(why, st, "cannot %s \"%s\": %s", what, url, nng_strerror(rv));
-}
 
 static void free_parts(struct stream *s)
 {
@@ -99,16 +97,38 @@ static nng_stream_dialer *dialer_for(const char *address, struct nng_tls_config 
     return NULL;
 }
 
-/* The next of the addresses that ours leads to now; false: there is none, or all is over. */
-static bool aim(struct stream_dialer *d)
+/* `at` is one of the IP addresses that the aim's name leads to. */
+static bool is_allowed(const struct stream_aim *aim, const char *at)
+{
+    struct tl_address name;
+    struct tl_address ip;
+    struct tl_destination to = {.name = name.host, .address = {[10] = 0xff, [11] = 0xff}};
+
+    if (aim->outbound == NULL)
+        return true;
+    if (!tl_address_split(&name, tl_bytes_str(aim->address)) ||
+        !tl_address_split(&ip, tl_bytes_str(at)) ||
+        (at[0] == '[' ? inet_pton(AF_INET6, ip.host, to.address)
+                      : inet_pton(AF_INET, ip.host, to.address + 12)) != 1)
+        return false;
+    to.port = (uint16_t)strtoul(ip.port, NULL, 10);
+    return tl_outbound_allows(aim->outbound, &to, NULL) == TL_OK;
+}
+
+/* Turns the dialer to the address whose turn it is, of those that the name leads to now. */
+static enum tl_link_fault take_aim(struct stream_dialer *d, struct stream_aim *aim)
 {
     struct resolved found;
     nng_stream_dialer *before;
     nng_stream_dialer *next;
+    const bool resolves = tl_resolve(&found, tl_bytes_str(aim->address), &d->closed);
 
-    if (!tl_resolve(&found, d->address, &d->closed))
-        return false;
-    next = dialer_for(found.at[d->turn % found.count], d->tls);
+    aim->count = found.count;
+    if (!resolves)
+        return TL_LINK_NO_NAME;
+    if (!is_allowed(aim, found.at[aim->turn % found.count]))
+        return TL_LINK_FORBIDDEN;
+    next = dialer_for(found.at[aim->turn % found.count], aim->tls);
     (void)pthread_mutex_lock(&d->lock);
     before = d->nng;
     d->nng = next;
@@ -117,11 +137,10 @@ static bool aim(struct stream_dialer *d)
     (void)pthread_mutex_unlock(&d->lock);
     if (before != NULL)
         nng_stream_dialer_free(before);
-    return next != NULL;
+    return next != NULL ? TL_LINK_OK : TL_LINK_NO_ROUTE;
 }
 
-enum tl_status tl_stream_dialer_new(struct stream_dialer **out, struct tl_bytes address,
-                                    struct nng_tls_config *tls, struct tl_why *why)
+enum tl_status tl_stream_dialer_new(struct stream_dialer **out, struct tl_why *why)
 {
     struct stream_dialer *d = calloc(1, sizeof *d);
 
@@ -129,26 +148,34 @@ enum tl_status tl_stream_dialer_new(struct stream_dialer **out, struct tl_bytes 
         free(d);
         return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for a connection");
     }
-    d->address = address;
-    d->tls = tls;
-    nng_tls_config_hold(tls);
     TL_CHECK(pthread_mutex_init(&d->lock, NULL) == 0);
     *out = d;
     return TL_OK;
 }
 
-struct stream *tl_stream_dial(struct stream_dialer *dialer, uint32_t timeout_ms)
+static enum tl_link_fault fault_of(int rv)
 {
-    if (!aim(dialer))
+    if (rv == NNG_ECONNREFUSED)
+        return TL_LINK_REFUSED;
+    return rv == NNG_EUNREACHABLE || rv == NNG_ESYSERR + ENETUNREACH || tl_nng_lacks_address(rv)
+               ? TL_LINK_NO_ROUTE
+               : TL_LINK_NO_ANSWER;
+}
+
+struct stream *tl_stream_dial(struct stream_dialer *dialer, struct stream_aim *aim,
+                              uint32_t timeout_ms)
+{
+    int rv;
+
+    aim->fault = take_aim(dialer, aim);
+    if (aim->fault != TL_LINK_OK)
         return NULL;
     nng_aio_set_timeout(dialer->dialing, (nng_duration)timeout_ms);
     nng_stream_dialer_dial(dialer->nng, dialer->dialing);
     nng_aio_wait(dialer->dialing);
-    if (nng_aio_result(dialer->dialing) != 0) {
-        dialer->turn++;
-        return NULL;
-    }
-    return stream_of(nng_aio_get_output(dialer->dialing, 0));
+    rv = nng_aio_result(dialer->dialing);
+    aim->fault = fault_of(rv);
+    return rv == 0 ? stream_of(nng_aio_get_output(dialer->dialing, 0)) : NULL;
 }
 
 void tl_stream_dialer_close(struct stream_dialer *dialer)
@@ -166,7 +193,6 @@ void tl_stream_dialer_free(struct stream_dialer *dialer)
     if (dialer->nng != NULL)
         nng_stream_dialer_free(dialer->nng);
     nng_aio_free(dialer->dialing);
-    nng_tls_config_free(dialer->tls);
     (void)pthread_mutex_destroy(&dialer->lock);
     free(dialer);
 }
@@ -201,7 +227,8 @@ enum tl_status tl_stream_listener_new(struct stream_listener **out, const char *
     rv = set_up_listener(l, url, tls);
     if (rv != 0) {
         tl_stream_listener_free(l);
-        return refuse(why, "listen on", url, rv);
+        return tl_why_set(why, tl_nng_lacks_address(rv) ? TL_ERR_NOT_FOUND : TL_ERR_IO,
+                          "cannot listen on \"%s\": %s", url, tl_nng_text(rv));
     }
     *out = l;
     return TL_OK;
@@ -268,26 +295,79 @@ size_t tl_stream_recv(struct stream *stream, uint8_t *into, size_t room)
     return nng_aio_result(stream->receiving) == 0 ? nng_aio_count(stream->receiving) : 0;
 }
 
+static void watch_next(struct stream *s)
+{
+    nng_iov piece = {&s->byte, sizeof s->byte};
+
+    nng_aio_set_timeout(s->watching, NNG_DURATION_INFINITE);
+    (void)nng_aio_set_iov(s->watching, 1, &piece);
+    nng_stream_recv(s->nng, s->watching);
+}
+
 static void on_watched(void *arg)
 {
     struct stream *s = arg;
 
+    if (nng_aio_result(s->watching) == 0 && nng_aio_count(s->watching) == 1) {
+        s->heard(s->host, s->byte);
+        watch_next(s);
+        return;
+    }
     atomic_store(&s->over, true);
     nng_stream_close(s->nng);
-    s->ended(s->host);
+    s->heard(s->host, STREAM_ENDED);
 }
 
-void tl_stream_watch(struct stream *stream, void (*ended)(void *host), void *host)
+void tl_stream_watch(struct stream *stream, void (*heard)(void *host, int byte), void *host)
 {
-    nng_iov piece = {&stream->unasked, sizeof stream->unasked};
-
-    stream->ended = ended;
+    stream->heard = heard;
     stream->host = host;
-    if (nng_aio_alloc(&stream->watching, on_watched, stream) != 0)
-        return; /* what is sent will fail one day */
-    nng_aio_set_timeout(stream->watching, NNG_DURATION_INFINITE);
-    (void)nng_aio_set_iov(stream->watching, 1, &piece);
-    nng_stream_recv(stream->nng, stream->watching);
+    /* Without memory nothing is heard, which ends the stream in time. */
+    if (nng_aio_alloc(&stream->watching, on_watched, stream) == 0)
+        watch_next(stream);
+}
+
+/* Whether one end of a socket, as `get` tells it, is at `end`. */
+static bool ends_at(int fd, int (*get)(int, struct sockaddr *, socklen_t *),
+                    const nng_sockaddr *end)
+{
+    union {
+        struct sockaddr any;
+        struct sockaddr_in four;
+        struct sockaddr_in6 six;
+    } at = {.six = {0}};
+    socklen_t len = sizeof at;
+
+    if (get(fd, &at.any, &len) != 0)
+        return false;
+    if (end->s_family == NNG_AF_INET)
+        return at.any.sa_family == AF_INET && at.four.sin_port == end->s_in.sa_port &&
+               at.four.sin_addr.s_addr == end->s_in.sa_addr;
+    return at.any.sa_family == AF_INET6 && at.six.sin6_port == end->s_in6.sa_port &&
+           memcmp(&at.six.sin6_addr, end->s_in6.sa_addr, 16) == 0;
+}
+
+/* nng has no such option and hides its socket, so the socket is found by its two ends. */
+void tl_stream_limit_silence(struct stream *stream, uint32_t silence_ms)
+{
+    const unsigned int limit = silence_ms;
+    nng_sockaddr here;
+    nng_sockaddr there;
+    DIR *files;
+
+    if (nng_stream_get_addr(stream->nng, NNG_OPT_LOCADDR, &here) != 0 ||
+        nng_stream_get_addr(stream->nng, NNG_OPT_REMADDR, &there) != 0)
+        return;
+    files = opendir("/proc/self/fd");
+    if (files == NULL)
+        return;
+    for (const struct dirent *file = readdir(files); file != NULL; file = readdir(files)) {
+        const int fd = (int)strtol(file->d_name, NULL, 10);
+
+        if (ends_at(fd, getsockname, &here) && ends_at(fd, getpeername, &there))
+            (void)setsockopt(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, &limit, sizeof limit);
+    }
+    (void)closedir(files);
 }
 
 void tl_stream_hang_up(struct stream *stream)

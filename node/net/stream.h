@@ -20,6 +20,7 @@
 #define TL_NODE_STREAM_H
 
 #include "tl/bytes.h"
+#include "tl/link_fault.h"
 #include "tl/why.h"
 
 struct nng_tls_config; /* of nng, as is the next */
@@ -28,13 +29,21 @@ struct stream;
 struct stream_dialer;
 struct stream_listener;
 
-/* tl_stream_dialer_new is for dialing "host:port", which outlives it; the configuration may be
- * freed after. */
-TL_MUST_USE enum tl_status tl_stream_dialer_new(struct stream_dialer **out, struct tl_bytes address,
-                                                struct nng_tls_config *tls, struct tl_why *why);
-/* tl_stream_dial waits for a connection; NULL: none within the time.  Where a name leads to
- * several addresses, the next call tries the next of them.  Ends what was dialed before. */
-struct stream *tl_stream_dial(struct stream_dialer *dialer, uint32_t timeout_ms);
+/* What to dial, and what came of it. */
+struct stream_aim {
+    const char *address; /* host:port */
+    struct nng_tls_config *tls;
+    const char *outbound; /* the file of rules that must allow it (tl/outbound_rules.h), or NULL */
+    uint32_t turn;        /* which of the name's addresses is dialed */
+    uint32_t count;       /* how many it had at the last call */
+    enum tl_link_fault fault; /* why the last call failed */
+};
+
+TL_MUST_USE enum tl_status tl_stream_dialer_new(struct stream_dialer **out, struct tl_why *why);
+/* tl_stream_dial resolves the name anew and waits for a connection; NULL: none within the time.
+ * Ends what was dialed before. */
+struct stream *tl_stream_dial(struct stream_dialer *dialer, struct stream_aim *aim,
+                              uint32_t timeout_ms);
 /* tl_stream_dialer_close ends a dial at hand, and all later ones. */
 void tl_stream_dialer_close(struct stream_dialer *dialer);
 void tl_stream_dialer_free(struct stream_dialer *dialer);
@@ -55,9 +64,13 @@ bool tl_stream_send(struct stream *stream, struct tl_bytes bytes, uint32_t timeo
 /* tl_stream_recv waits for bytes and says how many came, at most `room`; 0: the
  * stream ended. */
 size_t tl_stream_recv(struct stream *stream, uint8_t *into, size_t room);
-/* tl_stream_watch is for streams that are only written, before the first send: `ended`
- * is called once, from a thread of nng's, when the other side goes away or sends. */
-void tl_stream_watch(struct stream *stream, void (*ended)(void *host), void *host);
+/* tl_stream_watch is for streams that are mostly written, before the first send.  `heard` is called
+ * from a thread of nng's with each byte that comes, and at last with STREAM_ENDED. */
+#define STREAM_ENDED (-1)
+void tl_stream_watch(struct stream *stream, void (*heard)(void *host, int byte), void *host);
+/* tl_stream_limit_silence has the kernel end the stream when the other machine leaves sent bytes
+ * unacknowledged for so long.  Its own limit is about a quarter of an hour. */
+void tl_stream_limit_silence(struct stream *stream, uint32_t silence_ms);
 /* tl_stream_hang_up ends every call at hand; the stream stays until it is freed.  A
  * receive that has not begun yet may need it again. */
 void tl_stream_hang_up(struct stream *stream);

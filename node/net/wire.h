@@ -110,6 +110,25 @@
     FIELD(T, BIN, sealed, 80, NULL)                                                                \
     FIELD(T, BIN, bytes, TL_DOCUMENT_PIECE_BYTES, NULL)
 
+/* Where a member is reached.  Its consensus key signs the hash of "tallystick/address/v1\0" ‖ chain
+ * id ‖ this record with a signature of zeros. */
+#define TL_ANNOUNCEMENT_BYTES (TL_ADDRESS_MAX + 96u)
+#define TL_ANNOUNCEMENT_FIELDS(FIELD, T)                                                           \
+    FIELD(T, U8, member, TL_MEMBERS_MAX - 1u, NULL)                                                \
+    FIELD(T, U64, number, UINT64_MAX, NULL)                                                        \
+    FIELD(T, STR, address, TL_ADDRESS_MAX, NULL)                                                   \
+    FIELD(T, SIG, sig, 0, NULL)
+/* The file of addresses.h has a page for each member, in the order of their places. */
+#define TL_ADDRESS_PAGE_FIELDS(FIELD, T)                                                           \
+    FIELD(T, STR, named, TL_ADDRESS_MAX, NULL)                                                     \
+    FIELD(T, STR, in_use, TL_ADDRESS_MAX, NULL)                                                    \
+    FIELD(T, BIN, announcement, TL_ANNOUNCEMENT_BYTES, NULL)
+#define TL_ADDRESS_BOOK_FIELDS(FIELD, T)                                                           \
+    FIELD(T, LIST, pages, TL_MEMBERS_MAX, &tl_address_page_record)
+
+TL_DECLARE_RECORD(tl_announcement, TL_ANNOUNCEMENT_FIELDS)
+TL_DECLARE_RECORD(tl_address_page, TL_ADDRESS_PAGE_FIELDS)
+TL_DECLARE_RECORD(tl_address_book, TL_ADDRESS_BOOK_FIELDS)
 TL_DECLARE_RECORD(tl_ask_document, TL_ASK_DOCUMENT_FIELDS)
 TL_DECLARE_RECORD(tl_document_piece, TL_DOCUMENT_PIECE_FIELDS)
 TL_DECLARE_RECORD(tl_doubt, TL_DOUBT_FIELDS)

@@ -160,13 +160,15 @@ static enum tl_status take_votes(struct tl_node *node, struct tl_why *why)
 static enum tl_status listen_for_later_members(struct tl_node *node, bool *heard,
                                                struct tl_why *why)
 {
-    const struct tl_net_plan plan = {.genesis = &node->epoch.genesis,
-                                     .chain_id = node->chain_id,
-                                     .self = node->self,
-                                     .listen = node->config.listen.text,
-                                     .identity = &node->identity,
-                                     .mailbox = node->mailbox,
-                                     .probe = true};
+    const struct tl_config *config = &node->config;
+    const struct tl_net_plan plan = {
+        .genesis = &node->epoch.genesis,
+        .chain_id = node->chain_id,
+        .self = node->self,
+        .listen = config->listen.text[0] != '\0' ? config->listen.text : config->address.text,
+        .identity = &node->identity,
+        .mailbox = node->mailbox,
+        .probe = true};
     struct tl_net *net;
     const enum tl_status st = tl_net_open(&net, &plan, why);
 

@@ -105,6 +105,7 @@ tl_fuzz(contract tl_test_rig tl_policy_yaml PkgConfig::CMOCKA SEEDS 40 MUTATIONS
 # After a correction, a rule that does nothing must not become due again and again.
 add_test(NAME replay_contract_pace COMMAND replay replay_contract ${CMAKE_CURRENT_SOURCE_DIR}/corpus/contract_pace.pack)
 set_tests_properties(replay_contract_pace PROPERTIES TIMEOUT 900 LABELS "ledger;fuzz")
+tl_fuzz(announcement tl_node SEEDS 20 MUTATIONS 100 INCLUDE ${CMAKE_SOURCE_DIR}/node)
 tl_fuzz(frames tl_node INCLUDE ${CMAKE_SOURCE_DIR}/node)
 tl_fuzz(template tl_send SEEDS 200 MUTATIONS 20)
 tl_fuzz(send_settings tl_send)

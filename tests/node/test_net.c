@@ -167,6 +167,19 @@ static void assert_turned_away(const char *text)
     assert_false(arrives(&party[1], 0, text, 20));
 }
 
+/* Waits until one party gives this cause for a member. */
+static void assert_fault(uint32_t at, uint32_t member, enum tl_link_fault fault)
+{
+    struct tl_net_peer peer;
+
+    tl_net_peer(party[at].net, member, &peer);
+    for (int tries = 0; tries < 6000 && peer.fault != fault; tries++) {
+        tl_clock_sleep_ms(10);
+        tl_net_peer(party[at].net, member, &peer);
+    }
+    assert_string_equal(tl_link_fault_name(peer.fault), tl_link_fault_name(fault));
+}
+
 static void test_members_hear_each_other(void **state)
 {
     struct tl_net_peer peer;
@@ -180,6 +193,8 @@ static void test_members_hear_each_other(void **state)
     assert_true(peer.in && peer.out);
     tl_net_peer(party[0].net, 2, &peer);
     assert_false(peer.in || peer.out);
+    assert_fault(0, 1, TL_LINK_OK);
+    assert_fault(0, 2, TL_LINK_REFUSED);
     /* One goes away and comes back. */
     stop(&party[1]);
     start_honest(1);
@@ -213,6 +228,8 @@ static void test_another_ledger_gets_nothing(void **state)
     plan.chain_id.b[0] ^= 1;
     start(&party[1], &plan);
     assert_turned_away("wrong genesis");
+    assert_fault(0, 1, TL_LINK_OTHER_LEDGER);
+    assert_fault(1, 0, TL_LINK_OTHER_LEDGER);
     stop(&party[1]);
     stop(&party[0]);
 }
@@ -227,6 +244,8 @@ static void test_an_unknown_certificate_gets_nothing(void **state)
     plan.identity = &party[MEMBERS].identity;
     start(&party[1], &plan);
     assert_false(arrives(&party[1], 0, "unknown certificate", 20));
+    assert_fault(0, 1, TL_LINK_OTHER_KEY);
+    assert_fault(1, 0, TL_LINK_REJECTS_KEY);
     stop(&party[1]);
     stop(&party[0]);
 }
@@ -241,6 +260,8 @@ static void test_an_unknown_key_gets_nothing(void **state)
     plan.host = &party[MEMBERS];
     start(&party[1], &plan);
     assert_turned_away("unknown key");
+    assert_fault(1, 0, TL_LINK_REJECTS_KEY);
+    assert_fault(0, 1, TL_LINK_NO_CALL);
     stop(&party[1]);
     stop(&party[0]);
 }
@@ -286,6 +307,8 @@ static void test_who_was_removed_gets_nothing(void **state)
         tl_net_peer(party[1].net, 0, &peer);
     }
     assert_true(peer.refused >= 3);
+    assert_fault(0, 1, TL_LINK_REMOVED);
+    assert_fault(1, 0, TL_LINK_REJECTS_KEY);
     stop(&party[2]);
     stop(&party[1]);
     stop(&party[0]);
@@ -304,6 +327,7 @@ static void test_the_hello_of_who_was_removed_is_refused(void **state)
     plan.identity = &party[2].identity;
     start(&party[1], &plan);
     assert_turned_away("under another's certificate");
+    assert_fault(1, 0, TL_LINK_REMOVED_US);
     stop(&party[1]);
     stop(&party[0]);
 }
@@ -414,6 +438,7 @@ static void test_a_liar_is_disconnected(void **state)
     assert_false(arrives(&party[1], 0, "nobody listens", 20));
     tl_net_peer(party[0].net, 1, &peer);
     assert_int_equal(peer.faults, 4);
+    assert_fault(0, 1, TL_LINK_IGNORED);
     stop(&party[1]);
     stop(&party[0]);
 }
@@ -442,8 +467,9 @@ struct by_hand {
     struct frames_out out;
 };
 
-static void on_ended(void *host)
+static void on_byte(void *host, int byte)
 {
+    (void)byte;
     (void)host;
 }
 
@@ -475,10 +501,11 @@ static void call_by_hand(struct by_hand *line, const struct tl_net_plan *plan)
     *line = (struct by_hand){0};
     assert_true(tl_genesis_member(&genesis.genesis, 0, &member));
     assert_int_equal(tl_tls_pin_dial(&line->tls, &member, plan->identity, NULL), TL_OK);
-    assert_int_equal(tl_stream_dialer_new(&line->dialer, member.address, line->tls, NULL), TL_OK);
-    line->stream = tl_stream_dial(line->dialer, 30000);
+    assert_int_equal(tl_stream_dialer_new(&line->dialer, NULL), TL_OK);
+    line->stream = tl_stream_dial(
+        line->dialer, &(struct stream_aim){.address = party[0].address, .tls = line->tls}, 30000);
     assert_non_null(line->stream);
-    tl_stream_watch(line->stream, on_ended, NULL);
+    tl_stream_watch(line->stream, on_byte, NULL);
     assert_int_equal(tl_hello_write(plan, 0, &hello), TL_OK);
     assert_hello(tl_buf_bytes(&hello));
     say(line, TL_MSG_HELLO, tl_buf_bytes(&hello));
@@ -617,6 +644,8 @@ struct slow_link {
     int listening;
     struct sockaddr_in to;
     _Atomic bool over;
+    _Atomic bool dead; /* the connection at hand carries nothing more, and stays open */
+    _Atomic uint32_t connections;
     pthread_t thread;
 };
 
@@ -643,7 +672,7 @@ static bool pass_on(int from, int to, size_t *passed)
     return send(to, bytes, (size_t)got, MSG_NOSIGNAL) == got;
 }
 
-static void carry(const struct slow_link *link, int caller)
+static void carry(struct slow_link *link, int caller)
 {
     int called = socket(AF_INET, SOCK_STREAM, 0);
     struct pollfd ends[2] = {{caller, POLLIN, 0}, {called, POLLIN, 0}};
@@ -651,12 +680,19 @@ static void carry(const struct slow_link *link, int caller)
     size_t back = 0;
     bool on = connect(called, (const struct sockaddr *)&link->to, sizeof link->to) == 0;
 
-    while (on && !atomic_load(&link->over) && poll(ends, 2, 100) >= 0) {
+    atomic_fetch_add(&link->connections, 1);
+    while (on && !atomic_load(&link->over) && !atomic_load(&link->dead) &&
+           poll(ends, 2, 100) >= 0) {
         if (ends[1].revents != 0)
             on = pass_on(called, caller, &back);
         if (on && ends[0].revents != 0)
             on = pass_on(caller, called, &passed);
     }
+    /* Until the caller dials anew. */
+    while (atomic_load(&link->dead) && !atomic_load(&link->over) &&
+           poll(&(struct pollfd){link->listening, POLLIN, 0}, 1, 100) == 0)
+        ;
+    atomic_store(&link->dead, false);
     (void)close(called);
     (void)close(caller);
 }
@@ -686,8 +722,8 @@ static void open_link(struct slow_link *link, uint16_t from, uint16_t to)
     assert_int_equal(pthread_create(&link->thread, NULL, run_link, link), 0);
 }
 
-/* A frame that is longer on its way than a silent connection is borne with. */
-static void test_a_long_frame_comes_over_a_slow_link(void **state)
+/* The frame is longer on its way than a silent connection is borne with. */
+static void test_a_slow_link_is_kept_and_a_dead_one_replaced(void **state)
 {
     static const uint8_t page[1000000];
     struct slow_link link = {0};
@@ -712,6 +748,12 @@ static void test_a_long_frame_comes_over_a_slow_link(void **state)
     for (int tries = 0; tries < 1200 && !came; tries++)
         came = takes(&party[0], sizeof page);
     assert_true(came);
+    assert_int_equal(atomic_load(&link.connections), 1);
+    atomic_store(&link.dead, true);
+    for (int tries = 0; tries < 1200 && atomic_load(&link.connections) == 1; tries++)
+        (void)takes(&party[0], 0);
+    assert_true(arrives(&party[1], 0, "over a new connection", 600));
+    assert_true(atomic_load(&link.connections) > 1);
     stop(&party[1]);
     stop(&party[0]);
     atomic_store(&link.over, true);
@@ -737,7 +779,7 @@ int main(void)
         cmocka_unit_test(test_a_liar_is_disconnected),
         cmocka_unit_test(test_a_member_says_what_it_knows),
         cmocka_unit_test(test_nothing_new_for_who_has_not_said_it),
-        cmocka_unit_test(test_a_long_frame_comes_over_a_slow_link),
+        cmocka_unit_test(test_a_slow_link_is_kept_and_a_dead_one_replaced),
     };
 
     /* As tallyd does: nng writes to connections the other side has closed. */

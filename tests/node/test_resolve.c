@@ -134,30 +134,36 @@ static int hear_at(const char *address, uint16_t *port)
     return fd;
 }
 
-static void who_dials_tries_one_after_the_other(void **state)
+static void who_dials_is_told_what_each_address_did(void **state)
 {
-    struct nng_tls_config *tls;
     struct stream_dialer *dialer;
     struct stream *stream;
     char address[64];
+    struct stream_aim aim = {.address = address};
     uint16_t port;
     int fd = hear_at("127.0.0.3", &port);
 
     (void)state;
     (void)snprintf(address, sizeof address, "several.example:%u", port);
-    assert_int_equal(tl_tls_pin_nobody(&tls, NULL), TL_OK);
-    assert_int_equal(tl_stream_dialer_new(&dialer, tl_bytes_str(address), tls, NULL), TL_OK);
-    tl_tls_pin_free(tls);
-    assert_null(tl_stream_dial(dialer, 5000));
-    /* And stays with the one that answers. */
+    assert_int_equal(tl_tls_pin_nobody(&aim.tls, NULL), TL_OK);
+    assert_int_equal(tl_stream_dialer_new(&dialer, NULL), TL_OK);
+    assert_null(tl_stream_dial(dialer, &aim, 5000));
+    assert_int_equal(aim.fault, TL_LINK_REFUSED);
+    assert_int_equal(aim.count, 2);
+    aim.turn++;
     for (int i = 0; i < 2; i++) {
-        stream = tl_stream_dial(dialer, 5000);
+        stream = tl_stream_dial(dialer, &aim, 5000);
         assert_non_null(stream);
         tl_stream_free(stream);
     }
+    aim.address = "nowhere.example:7001";
+    assert_null(tl_stream_dial(dialer, &aim, 5000));
+    assert_int_equal(aim.fault, TL_LINK_NO_NAME);
+    aim.address = address;
     tl_stream_dialer_close(dialer);
-    assert_null(tl_stream_dial(dialer, 5000));
+    assert_null(tl_stream_dial(dialer, &aim, 5000));
     tl_stream_dialer_free(dialer);
+    tl_tls_pin_free(aim.tls);
     (void)close(fd);
 }
 
@@ -203,7 +209,7 @@ int main(void)
         cmocka_unit_test(a_name_leads_to_each_of_its_addresses),
         cmocka_unit_test(a_node_listens_where_others_find_it),
         cmocka_unit_test(a_slow_resolver_keeps_nobody),
-        cmocka_unit_test(who_dials_tries_one_after_the_other),
+        cmocka_unit_test(who_dials_is_told_what_each_address_did),
         cmocka_unit_test(every_address_is_heard_at),
     };
 

@@ -7,7 +7,7 @@ set_source_files_properties(${JOURNAL} PROPERTIES COMPILE_OPTIONS
 set(SNAPSHOT ${CMAKE_SOURCE_DIR}/node/state/snapshot_file.c)
 set_source_files_properties(${SNAPSHOT} PROPERTIES COMPILE_OPTIONS
     "-U_FORTIFY_SOURCE;-Dopen=snap_open;-Dunlink=snap_unlink;-Dpread=snap_pread;-Dclose=snap_close")
-add_library(tl_sim OBJECT chance.c checkers.c clients.c disk.c epochs.c flaws.c hosts.c lies.c machine.c net.c
+add_library(tl_sim OBJECT chance.c checkers.c clients.c disk.c epochs.c flaws.c hosts.c lies.c machine.c moves.c net.c
             options.c rot.c snapshots.c toy_sign.c workload.c world.c ${JOURNAL} ${SNAPSHOT})
 target_include_directories(tl_sim PRIVATE ${CMAKE_SOURCE_DIR}/node ${CMAKE_SOURCE_DIR}/node/signer
     ${CMAKE_SOURCE_DIR}/node/consensus)

@@ -501,6 +501,8 @@ bool tl_file_exists(const char *path)
 {
     if (strstr(path, TL_DAMAGE_MARK) != NULL)
         return machine()->disk.marked_damaged;
+    if (strstr(path, TL_ADDRESSES_FILE) != NULL)
+        return machine()->disk.addresses_len != 0;
     if (strstr(path, "never-voted") != NULL)
         return !machine()->voted;
     if (strstr(path, "fencing") != NULL)
@@ -580,6 +582,10 @@ enum tl_status tl_file_write(const char *path, struct tl_bytes bytes, enum tl_fi
     } else if (strstr(path, TL_DAMAGE_PLAN) != NULL) {
         memcpy(machine()->disk.plan, bytes.ptr, bytes.len);
         machine()->disk.plan_len = bytes.len;
+    } else if (strstr(path, TL_ADDRESSES_FILE) != NULL) {
+        TL_CHECK(bytes.len <= sizeof machine()->disk.addresses);
+        memcpy(machine()->disk.addresses, bytes.ptr, bytes.len);
+        machine()->disk.addresses_len = bytes.len;
     } else {
         machine()->fencing = true;
     }
@@ -727,6 +733,7 @@ void disk_back_up(struct sim_disk *disk)
 void disk_restore(struct sim_disk *disk)
 {
     disk_replace(disk);
+    disk->addresses_len = 0;
     if (disk->backup != NULL)
         disk_take(disk, disk->backup);
 }

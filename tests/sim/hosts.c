@@ -61,6 +61,7 @@ static void set_config(const struct host *host, struct tl_config *config)
     (void)snprintf(config->journal_a.text, sizeof config->journal_a.text, "journal-a");
     (void)snprintf(config->journal_b.text, sizeof config->journal_b.text, "journal-b");
     (void)snprintf(config->listen.text, sizeof config->listen.text, "here");
+    (void)snprintf(config->address.text, sizeof config->address.text, "%s", host->address);
     if (is_newcomer(host) || host->restored)
         (void)snprintf(config->peers.text, sizeof config->peers.text, "peers");
     config->mempool_bytes = 16u << 20;
@@ -263,6 +264,7 @@ void host_crash(struct host *host)
     if (flaw == FLAW_PRUNED_SIGNABLE && host->voted)
         prune_journal(host);
     lose_journal(host);
+    moves_crashed(host);
     come_back(host, 1 + chance(sim, 2000));
 }
 
@@ -388,6 +390,7 @@ void hosts_open(struct sim *sim)
     }
     pick_victim(sim);
     pick_rotting(sim);
+    moves_pick(sim);
 }
 
 void hosts_close(struct sim *sim)

@@ -275,6 +275,7 @@ enum tl_status tl_net_open(struct tl_net **out, const struct tl_net_plan *plan, 
     machine()->neighbours = plan->genesis->members.count;
     machine()->strangers = (plan->removed >> plan->self & 1u) != 0 ? UINT32_MAX : plan->removed;
     machine()->reconnected = true;
+    moves_open(machine(), plan);
     *out = NULL;
     return TL_OK;
 }
@@ -327,13 +328,6 @@ void tl_net_fault(struct tl_net *net, uint32_t member, uint32_t points, const ch
         ((sim->options.twins | sim->options.liars) >> member & 1u) == 0)
         fail_history(sim, SIM_DISAGREEMENT, "machine %u scores honest member %u: %s",
                      machine()->index, member, reason);
-}
-
-void tl_net_peer(struct tl_net *net, uint32_t member, struct tl_net_peer *out)
-{
-    (void)net;
-    (void)member;
-    *out = (struct tl_net_peer){.in = true, .out = true};
 }
 
 bool tl_net_knows(struct tl_net *net, uint32_t member, uint32_t level)
@@ -418,6 +412,8 @@ enum tl_status tl_file_read(const char *path, size_t max, struct tl_file_bytes *
         bytes = tl_bytes(machine()->divergence, machine()->divergence_len);
     else if (strstr(path, TL_DAMAGE_PLAN) != NULL)
         bytes = tl_bytes(machine()->disk.plan, machine()->disk.plan_len);
+    else if (strstr(path, TL_ADDRESSES_FILE) != NULL)
+        bytes = tl_bytes(machine()->disk.addresses, machine()->disk.addresses_len);
     else if (strstr(path, "journal") == NULL)
         bytes = sim->consortium.file;
 

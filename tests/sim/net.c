@@ -97,7 +97,7 @@ static void carry_to(struct host *from, struct host *to, uint32_t number, struct
     const struct options *o = &sim->options;
     struct happening *first;
 
-    if (!linked(from, to)) {
+    if (!linked(from, to) || !moves_reach(from, to->member)) {
         sim->result.cut_frames++;
         return;
     }

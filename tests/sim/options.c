@@ -181,6 +181,8 @@ void options_draw(struct options *options, uint64_t seed, uint32_t version)
         options->adopts_in = 1 + pick(sim, options->epochs);
     if (version >= DRAW_ROT)
         draw_rot(sim, options);
+    if (version >= DRAW_MOVES)
+        options->moves = options->crashes != 0 && pick(sim, 2) == 0;
     free(sim);
 }
 

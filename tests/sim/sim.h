@@ -88,6 +88,7 @@ enum lie {
     X(misdirected_permille, "how many of one machine's")                                           \
     X(rot,                                                                                         \
       "bits flip on one machine: 1 in its journal and ledger, 2 also in what its votes rest on")   \
+    X(moves, "1: one member comes back from crashes at other addresses")                           \
     X(vote_ms, "how much later votes come than the rest until all is healed; not drawn")           \
     X(away, "bitmap of members that are down at first; not drawn")                                 \
     X(away_ms, "when they come, if all is not healed before; not drawn")                           \
@@ -97,14 +98,15 @@ enum lie {
  * the one before drew, so that a seed that is kept with its version means for ever
  * what it meant. */
 #define DRAW_FIRST   1u
-#define DRAW_SMALL   3u /* ledgers of two or three, lost machines, clocks that leap */
-#define DRAW_RULES   4u /* ledgers that begin under rules 15 */
-#define DRAW_GUESTS  5u /* members host guests */
-#define DRAW_TRIALS  6u /* members rate debts and run experiments */
-#define DRAW_DETOURS 7u /* members agree on plans for distant heights, and replace them */
-#define DRAW_TIERS   8u /* a policy places debts in two tiers, over several months */
-#define DRAW_ROT     9u /* bits flip on a disk, and the node repairs them */
-#define DRAW_NOW     9u
+#define DRAW_SMALL   3u  /* ledgers of two or three, lost machines, clocks that leap */
+#define DRAW_RULES   4u  /* ledgers that begin under rules 15 */
+#define DRAW_GUESTS  5u  /* members host guests */
+#define DRAW_TRIALS  6u  /* members rate debts and run experiments */
+#define DRAW_DETOURS 7u  /* members agree on plans for distant heights, and replace them */
+#define DRAW_TIERS   8u  /* a policy places debts in two tiers, over several months */
+#define DRAW_ROT     9u  /* bits flip on a disk, and the node repairs them */
+#define DRAW_MOVES   10u /* a member announces new addresses */
+#define DRAW_NOW     10u
 
 #define ROT_ALL 2u /* of the option `rot` */
 /* In place of a class of keys: any class, and the files without which the store does not open. */
@@ -186,6 +188,8 @@ struct sim_disk {
     bool marked_damaged;     /* the files of state/damage.h */
     uint8_t plan[TL_EPOCH_PLAN_MAX];
     size_t plan_len;
+    uint8_t addresses[2048]; /* the file of net/addresses.h */
+    size_t addresses_len;
     bool off;      /* no power: nothing reaches it any more */
     bool full;     /* no room */
     uint32_t left; /* system calls until the power goes; UINT32_MAX: it stays */
@@ -244,6 +248,8 @@ struct host {
     uint64_t backup_base_height; /* those two when its backup was made */
     uint64_t backup_seen_height;
     uint64_t turns;
+    char address[64];          /* its setting; empty: the ledger's */
+    struct tl_net_route route; /* to the member that moves */
 };
 
 enum happening_kind {
@@ -332,6 +338,8 @@ enum verdict {
     X(adoptions, "histories that went from rules 15 to the newest")                                \
     X(views, "views")                                                                              \
     X(epochs, "epochs begun")                                                                      \
+    X(moves, "moves to another address")                                                           \
+    X(moves_followed, "announced addresses that came into use")                                    \
     X(joined, "members that joined")                                                               \
     X(suspended, "members suspended")                                                              \
     X(removed, "members removed")                                                                  \
@@ -430,7 +438,9 @@ struct sim {
     uint8_t everyone_bytes[65536];
     struct host host[HOSTS_MAX];
     uint32_t hosts;
-    struct host *rotting; /* or NULL */
+    struct host *rotting;  /* or NULL */
+    struct host *moving;   /* NULL: nobody moves */
+    char moving_named[64]; /* its address in the ledger */
     struct client client[TL_MEMBERS_MAX];
     uint64_t conversations;
     struct ack *ack;
@@ -582,5 +592,12 @@ bool check_all_equal(struct sim *sim);
 
 /* world.c */
 struct result sim_run(const struct options *options, bool verbose);
+
+/* moves.c */
+void moves_pick(struct sim *sim);
+void moves_crashed(struct host *host);
+void moves_open(struct host *host, const struct tl_net_plan *plan);
+/* Whether the machine dials the member where it is. */
+bool moves_reach(const struct host *from, uint32_t member);
 
 #endif

@@ -12,6 +12,7 @@
 #include "local.h"
 #include "nng_start.h"
 #include "tl/clock.h"
+#include "tl/nng_text.h"
 
 #include <nng/nng.h>
 #include <nng/protocol/reqrep0/req.h>
@@ -137,7 +138,7 @@ static enum tl_status dial_failed(const struct tl_client *client, int error, str
             "epoch file; check the address and the member",
             address, client->member);
     return tl_why_set(why, error == NNG_ETIMEDOUT ? TL_ERR_TIMEOUT : TL_ERR_UNREACHABLE,
-                      "nobody answers at \"%s\": %s", address, nng_strerror(error));
+                      "nobody answers at \"%s\": %s", address, tl_nng_text(error));
 }
 
 /* Ends a connection that neither comes about nor fails, as behind a firewall that drops. */
@@ -287,7 +288,7 @@ static enum tl_status socket_open(struct tl_client *client, struct tl_why *why)
     int error = nng_req0_open(&client->socket);
 
     if (error != 0)
-        return tl_why_set(why, status_of(error), "cannot open a socket: %s", nng_strerror(error));
+        return tl_why_set(why, status_of(error), "cannot open a socket: %s", tl_nng_text(error));
     client->connected = true;
     /* A request repeated as it stands would be refused as a replay, so nng must
      * not repeat any: asking again means signing again. */
@@ -301,7 +302,7 @@ static enum tl_status socket_open(struct tl_client *client, struct tl_why *why)
     }
     return error == 0
                ? TL_OK
-               : tl_why_set(why, status_of(error), "cannot open a socket: %s", nng_strerror(error));
+               : tl_why_set(why, status_of(error), "cannot open a socket: %s", tl_nng_text(error));
 }
 
 /* An operation that failed may have left a request under way. */
@@ -646,7 +647,7 @@ struct tl_answer tl_client_finish(struct tl_client *client, uint32_t slot_number
     if (error != 0)
         return (struct tl_answer){
             .status = tl_why_set(why, status_of(error), "%s at \"%s\"",
-                                 error == NNG_ETIMEDOUT ? "no answer in time" : nng_strerror(error),
+                                 error == NNG_ETIMEDOUT ? "no answer in time" : tl_nng_text(error),
                                  client->config.address)};
     if (slot->reply != NULL)
         nng_msg_free(slot->reply);

@@ -10,6 +10,9 @@
  * anything else is closed.  Who has nothing to say for two seconds says PING; who
  * hears nothing for ten hangs up, and the other dials again.
  *
+ * The listener writes only single bytes, each an enum tl_link_fault: 0 for "I hear you", or why it
+ * refuses the hello.  A dialer that gets no answer for eight seconds dials again (dial.h).
+ *
  *   on the wire: length u32be, frame
  *   frame = [ number u8, body bin ], at most TL_FRAME_BYTES_MAX
  *   HELLO = { chain_id, version, from, to, time_ms } and its signature under
@@ -46,7 +49,7 @@
 #define TL_WIRE_VERSION 3u
 /* What this program knows beyond that, as PING says it.  A new message raises it by one and is
  * listed with its level in ping.c.  0: the first release, which says nothing. */
-#define TL_WIRE_LEVEL 3u
+#define TL_WIRE_LEVEL 4u
 
 /* Numbers of messages.  Their bodies: wire.h, beside the code that reads them. */
 enum tl_message {
@@ -78,6 +81,7 @@ enum tl_message {
     TL_MSG_ASK_VAULT = 27,    /* tl_ask_vault */
     TL_MSG_ASK_DOCUMENT = 28, /* tl_ask_document */
     TL_MSG_DOCUMENT = 29,     /* tl_document_piece */
+    TL_MSG_ADDRESS = 30,      /* tl_announcement */
     TL_MSG_COUNT
 };
 
@@ -104,12 +108,20 @@ TL_DECLARE_RECORD(tl_ping, TL_PING_FIELDS)
 
 struct tl_net;
 
+/* Where a member is dialed, and where this node itself listens. */
+struct tl_net_route {
+    char in_use[TL_ADDRESS_MAX + 1]; /* empty: the address that the ledger names */
+    char to_try[TL_ADDRESS_MAX + 1]; /* as for tl_net_try; empty: none */
+};
+
 struct tl_net_plan {
     const struct tl_genesis *genesis; /* outlives the network */
     struct tl_hash chain_id;
     uint32_t self;
-    uint32_t removed;   /* bitmap of members */
-    const char *listen; /* host:port; empty: wherever our address in genesis leads */
+    uint32_t removed;                  /* bitmap of members */
+    const char *listen;                /* host:port; empty: wherever our own address leads */
+    const struct tl_net_route *routes; /* one for each member, read while opening; may be NULL */
+    const char *genesis_file;          /* outbound.yaml lies beside it; NULL: there is none */
     const struct tl_tls_identity *identity;
     /* Signs a hello; the key itself stays with the signer. */
     enum tl_status (*sign)(void *host, struct tl_bytes message, struct tl_sig *sig);
@@ -122,6 +134,11 @@ struct tl_net_plan {
 TL_MUST_USE enum tl_status tl_net_open(struct tl_net **out, const struct tl_net_plan *plan,
                                        struct tl_why *why);
 void tl_net_close(struct tl_net *net);
+
+/* tl_net_try has a member dialed at `address` first.  That address takes the place of the one in
+ * use once the member's TLS key answers there.  Unless the ledger names it, outbound.yaml must
+ * allow it. */
+void tl_net_try(struct tl_net *net, uint32_t member, const char *address);
 
 /* tl_net_send copies the frame into the member's queue or drops it: also if the member has not
  * said that it knows the message. */
@@ -161,7 +178,7 @@ struct tl_net_peer {
     uint64_t faults;
     uint64_t heard_ms; /* monotonic time of the last frame, 0: never */
     struct tl_net_said said;
-    uint32_t refused; /* connections of ours in a row that it ended at once */
+    uint32_t refused;                 /* connections of ours in a row that it ended at once */
     enum tl_link_fault fault;         /* TL_LINK_OK exactly when `in` and `out` */
     char address[TL_ADDRESS_MAX + 1]; /* in use; empty: the one that the ledger names */
 };

@@ -18,6 +18,7 @@
 #include "records/items.h"
 #include "workspace/inside.h"
 
+#include "tl/address.h"
 #include "tl/backup_stage.h"
 #include "tl/memberdir.h"
 #include "tl/records_place.h"
@@ -282,6 +283,7 @@ static enum tl_status add_small(struct backup_builder *m, struct tl_why *why)
     char conf[TL_PATH_MAX];
     char public_file[TL_PATH_MAX];
     char next[TL_PATH_MAX];
+    TL_PATH(addresses, c->dir, TL_ADDRESSES_FILE);
     enum tl_status status = add_about(m, why);
 
     if (!tl_memberdir_path(conf, sizeof conf, c->dir, TL_MEMBERDIR_CONFIG) ||
@@ -298,6 +300,8 @@ static enum tl_status add_small(struct backup_builder *m, struct tl_why *why)
         status = add_if_there(m, "tls.next.crt", next, why);
     if (status == TL_OK)
         status = add_if_there(m, "peers.tally", c->peers.text, why);
+    if (status == TL_OK)
+        status = add_if_there(m, TL_ADDRESSES_FILE, addresses, why);
     return status == TL_OK ? add_keys(m, why) : status;
 }
 

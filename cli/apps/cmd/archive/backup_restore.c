@@ -12,6 +12,7 @@
 #include "records/restores.h"
 #include "replay/stopped.h"
 
+#include "tl/address.h"
 #include "tl/backup_file.h"
 #include "tl/backup_stage.h"
 #include "tl/memberdir.h"
@@ -79,7 +80,7 @@ static const char *file_place(const struct restore *r, const char *name, char ro
     if (strcmp(name, "member.txt") == 0)
         return tl_memberdir_path(room, TL_PATH_MAX, r->config.dir, TL_MEMBERDIR_PUBLIC) ? room
                                                                                         : NULL;
-    if (is_records(name) || tl_backup_is_book(name))
+    if (is_records(name) || tl_backup_is_book(name) || strcmp(name, TL_ADDRESSES_FILE) == 0)
         return tl_path_join(room, TL_PATH_MAX, r->config.dir, name) ? room : NULL;
     if (strcmp(name, "tls.crt") == 0)
         return r->config.tls_cert.text;

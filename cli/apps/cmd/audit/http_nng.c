@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/url.h"
 
+#include "tl/nng_text.h"
 #include <nng/nng.h>
 #include <nng/supplemental/http/http.h>
 #include <nng/supplemental/util/platform.h>
@@ -14,7 +15,7 @@ static enum tl_status failed(struct tl_why *why, int error, const char *url)
                             : error == NNG_EINVAL || error == NNG_EADDRINVAL ? TL_ERR_USAGE
                                                                              : TL_ERR_UNREACHABLE;
 
-    return tl_why_set(why, status, "cannot listen on \"%s\": %s", url, nng_strerror(error));
+    return tl_why_set(why, status, "cannot listen on \"%s\": %s", url, tl_nng_text(error));
 }
 
 static int parse(nng_url **out, const char *url)

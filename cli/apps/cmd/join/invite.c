@@ -10,6 +10,7 @@
 #include "policy/placing.h"
 #include "workspace/inside.h"
 
+#include "client/requests.h"
 #include "tl/address.h"
 #include "tl/basics.h"
 #include "tl/check.h"
@@ -29,6 +30,7 @@ struct invite_drafter {
     const struct tl_json *values;
     const struct tl_roster *roster;
     struct tl_member self;
+    char in_use[TL_ADDRESS_MAX + 1u]; /* this member's address */
     uint16_t roles;
     struct tl_json *admission;
     struct tl_why *why;
@@ -103,8 +105,7 @@ static enum tl_status address_read(struct invite_drafter *d, char address[TL_ADD
     const char *given = typed(d, "address");
     const bool alone = tl_roster_is_alone(d->roster);
 
-    TL_FORMAT_INTO(address, TL_ADDRESS_MAX + 1u, "%.*s", (int)d->self.address.len,
-                   (const char *)d->self.address.ptr);
+    TL_FORMAT_INTO(address, TL_ADDRESS_MAX + 1u, "%s", d->in_use);
     if (given[0] == '\0' && alone && tl_reach_is_loopback(address))
         return tl_why_field(d->why, TL_ERR_USAGE, "address",
                             "no other machine can reach your node yet; enter this machine's "
@@ -184,6 +185,19 @@ static enum tl_status draft(struct invite_drafter *d, int32_t own_offset_min)
     return status;
 }
 
+/* The node knows it, because a member that has moved is not where the ledger says. */
+static enum tl_status in_use_read(struct invite_drafter *d, struct tl_workspace *ws)
+{
+    struct tl_member_list list;
+    struct tl_peer peer;
+    const enum tl_status status = tl_ask_members(ws->client, &list, d->why);
+
+    while (status == TL_OK && tl_list_next(&list.members, &tl_peer_record, &peer))
+        if (tl_bytes_eq(peer.id, tl_bytes_str(ws->key.member)))
+            TL_FORMAT(d->in_use, "%.*s", (int)peer.address.len, (const char *)peer.address.ptr);
+    return status;
+}
+
 enum tl_status tl_invitation_draft(struct tl_workspace *ws, const struct tl_json *values,
                                    struct tl_json **out, struct tl_why *why)
 {
@@ -194,6 +208,8 @@ enum tl_status tl_invitation_draft(struct tl_workspace *ws, const struct tl_json
     d.roster = roster;
     if (status == TL_OK)
         status = tl_rules_need(ws->client, TL_RULES_OFFICE, why);
+    if (status == TL_OK)
+        status = in_use_read(&d, ws);
     if (status == TL_OK)
         status = draft(&d, tl_own_standard_offset(ws));
     if (status == TL_OK)

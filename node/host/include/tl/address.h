@@ -10,6 +10,9 @@
 #include "tl/limits.h"
 #include "tl/why.h"
 
+/* In a member's directory: the addresses that members have announced. */
+#define TL_ADDRESSES_FILE "addresses"
+
 struct tl_address {
     char host[TL_ADDRESS_MAX + 1]; /* without brackets */
     char port[TL_ADDRESS_MAX + 1];

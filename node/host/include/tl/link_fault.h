@@ -17,7 +17,7 @@
     X(FORBIDDEN, "forbidden", "the rules of outbound.yaml do not allow the address it announced")  \
     X(OTHER_KEY, "other-key", "another TLS key than this member's answers at its address")         \
     X(REJECTS_KEY, "rejects-our-key",                                                              \
-      "it does not accept this member's key: it has another genesis file, or a newer plan")        \
+      "it refuses this member's key: it has removed this member, or has another genesis file")     \
     X(OTHER_LEDGER, "other-genesis", "it has another genesis file")                                \
     X(OTHER_WIRE, "other-wire", "its program is too old or too new to speak with this one")        \
     X(HANGS_UP, "hangs-up",                                                                        \

@@ -24,6 +24,9 @@ TL_MUST_USE enum tl_status tl_tls_pin_dial(struct nng_tls_config **out,
 /* tl_tls_pin_nobody is for dialing whoever answers and believing nothing of it: for
  * a question whose answer proves itself, and for no other. */
 TL_MUST_USE enum tl_status tl_tls_pin_nobody(struct nng_tls_config **out, struct tl_why *why);
+/* tl_tls_pin_probe is tl_tls_pin_nobody that shows `own`: to learn whether that is accepted. */
+TL_MUST_USE enum tl_status tl_tls_pin_probe(struct nng_tls_config **out,
+                                            const struct tl_tls_identity *own, struct tl_why *why);
 /* tl_tls_pin_listen is for hearing every member but those of the bitmap `without`. */
 TL_MUST_USE enum tl_status tl_tls_pin_listen(struct nng_tls_config **out,
                                              const struct tl_genesis *genesis, uint32_t without,
