@@ -253,6 +253,16 @@ def resell(o: Office) -> None:
     expect("Not itemi" not in dossier.read_text() and "acme" in dossier.read_text(), "the dossier lacks the balance or the first owner")
 
 
+def under_rules_17(build: str) -> None:
+    """The buyer's only AGREEMENT would open the debt as paid."""
+    with Consortium(build, MEMBERS[:1], rules=17) as consortium:
+        consortium.start()
+        acme = consortium["acme"]
+        expect(acme.ask("sale", "list") == [], "sales cannot be listed")
+        for words in (("offer", "north", "A-1"), ("accept",)):
+            expect("rules 17 are too old" in acme.run("sale", *words, check=False).stderr, f"sale {words[0]} is not refused")
+
+
 def sale(build: str, rng: random.Random) -> None:
     with Consortium(build, MEMBERS, after_keys=usual_keys, seats=2, genesis_options=("--first-date", today(-41))) as consortium:
         consortium.start()
@@ -271,3 +281,4 @@ def sale(build: str, rng: random.Random) -> None:
         resell(o)
         for node in consortium.nodes:
             node.run("book", "check")
+    under_rules_17(build)

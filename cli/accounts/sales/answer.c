@@ -3,10 +3,7 @@
 
 #include "base/tell.h"
 #include "client/catalog.h"
-#include "client/names.h"
 #include "workspace/follow.h"
-
-#include "tl/contract.h"
 
 #define DATA_PATIENCE_MS 10000u
 
@@ -56,55 +53,32 @@ static void policy_choose(struct tl_sale_session *s, const char *asked,
     tl_catalog_free(&catalog);
 }
 
-static bool opens_as_sold(const struct tl_sale_session *s)
-{
-    return tl_rules_have_type(s->book->names->rules, TL_ENTRY_DEBT_SALE_DECLINE);
-}
-
-/* Older rules can only open the balance as principal, which is right only for the plainest debts.
- */
-static bool leave_if_too_new(struct tl_sale_session *s, const struct tl_case *c)
-{
-    const int64_t charges = c->interest_charged_minor + c->fee_charged_minor +
-                            c->cost_charged_minor + c->tax_charged_minor;
-
-    if (opens_as_sold(s) || (charges == 0 && c->segments.count == 0 && c->instalments == 0 &&
-                             c->legal == TL_LEGAL_NONE))
-        return false;
-    tl_sale_leave(s, &c->id, NULL,
-                  "its interest, fees, installments or suit would be lost under the ledger's "
-                  "rules; the members adopt newer ones with: tally members propose --rules");
-    return true;
-}
-
 static void accept_one(struct tl_sale_session *s, struct tl_sale_debt *debt,
                        const struct tl_case *c)
 {
-    if (debt->state == TL_SALE_OFFERED && !tl_sale_is_barred(s, c, debt->back) &&
-        !leave_if_too_new(s, c))
+    if (debt->state == TL_SALE_OFFERED && !tl_sale_is_barred(s, c, debt->back))
         plan_answer(s, debt, debt->back ? TL_ENTRY_DEBT_BUYBACK_ACCEPT : TL_ENTRY_DEBT_SALE_ACCEPT);
     else if (debt->state > TL_SALE_UNOPENED)
         s->done++;
 }
 
+/* Without a principal, the contract opens the debt as it was sold. */
 static void open_one(struct tl_sale_session *s, struct tl_sale_debt *debt, const struct tl_case *c)
 {
-    if (debt->state != TL_SALE_UNOPENED || leave_if_too_new(s, c))
+    if (debt->state != TL_SALE_UNOPENED)
         return;
-    tl_sale_plan(
-        s, debt,
-        (struct tl_entry){.type = TL_ENTRY_AGREEMENT,
-                          .case_id = debt->bought,
-                          .ext_ref = tl_bytes_str(TL_SALE_REF "open")},
-        &(struct tl_body_agreement){.debt_id = c->debt_id,
-                                    .debt_class = c->debt_class,
-                                    .product = c->product,
-                                    .jurisdiction = c->jurisdiction,
-                                    .currency = c->currency,
-                                    .policy = tl_bytes_str(s->host),
-                                    .opened_on = c->sold_on,
-                                    .due_on = c->due_on,
-                                    .principal_minor = opens_as_sold(s) ? 0 : c->sold_minor});
+    tl_sale_plan(s, debt,
+                 (struct tl_entry){.type = TL_ENTRY_AGREEMENT,
+                                   .case_id = debt->bought,
+                                   .ext_ref = tl_bytes_str(TL_SALE_REF "open")},
+                 &(struct tl_body_agreement){.debt_id = c->debt_id,
+                                             .debt_class = c->debt_class,
+                                             .product = c->product,
+                                             .jurisdiction = c->jurisdiction,
+                                             .currency = c->currency,
+                                             .policy = tl_bytes_str(s->host),
+                                             .opened_on = c->sold_on,
+                                             .due_on = c->due_on});
 }
 
 static void accept(struct tl_sale_session *s, const char *asked)
@@ -225,7 +199,7 @@ enum tl_status tl_sale_answer(struct tl_workspace *ws, const struct tl_sale_answ
     const bool accepts = request->answer == TL_SALE_ACCEPT;
     struct tl_sale_session s;
 
-    tl_sale_open(&s, ws, why);
+    tl_sale_begin(&s, ws, why);
     /* A sale that is named may be complete, so that asking twice is no error. */
     tl_sale_choose(&s, &request->choice,
                    accepts && request->choice.name == NULL ? is_unfinished

@@ -278,7 +278,7 @@ enum tl_status tl_sale_offer(struct tl_workspace *ws, const struct tl_sale_offer
             why, TL_ERR_USAGE, "sale",
             "a sale's name has 1 to %d letters, digits, dots, dashes or underscores",
             TL_SALE_NAME_MAX);
-    tl_sale_open(&s, ws, why);
+    tl_sale_begin(&s, ws, why);
     offer.buyer = tl_sale_member(&s, request->buyer, "buyer");
     if (s.status == TL_OK &&
         (offer.buyer == s.self || !tl_party_name(s.book->names, offer.buyer, &buyer) ||

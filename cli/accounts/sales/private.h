@@ -60,6 +60,8 @@ struct tl_sale_session {
 /* ---- session.c ---- */
 
 void tl_sale_open(struct tl_sale_session *s, struct tl_workspace *ws, struct tl_why *why);
+/* tl_sale_open for a change.  It fails at once if the ledger could not finish a sale. */
+void tl_sale_begin(struct tl_sale_session *s, struct tl_workspace *ws, struct tl_why *why);
 /* Returns the status. */
 enum tl_status tl_sale_close(struct tl_sale_session *s);
 void tl_sale_fail(struct tl_sale_session *s, enum tl_status status, const char *field,

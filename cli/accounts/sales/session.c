@@ -5,6 +5,7 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "client/names.h"
+#include "client/rules_needed.h"
 #include "post/checked.h"
 #include "reporting/table.h"
 
@@ -24,6 +25,13 @@ void tl_sale_open(struct tl_sale_session *s, struct tl_workspace *ws, struct tl_
         s->status = tl_client_place(ws->client, &s->self, why);
     if (s->status == TL_OK)
         s->outlook = tl_outlook_new(ws->client);
+}
+
+void tl_sale_begin(struct tl_sale_session *s, struct tl_workspace *ws, struct tl_why *why)
+{
+    tl_sale_open(s, ws, why);
+    if (s->status == TL_OK)
+        s->status = tl_rules_need_type(ws->client, TL_ENTRY_DEBT_SALE_DECLINE, why);
 }
 
 enum tl_status tl_sale_close(struct tl_sale_session *s)
