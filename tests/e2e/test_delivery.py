@@ -347,6 +347,7 @@ def four_members(build):
 def delivery(build, _rng):
     with four_members(build) as consortium:
         m = reported(consortium)
-        for step in (searches, answers, bureaus_differ, absences, no_collection, erasure, one_bureau_at_a_time):
+        for step in sized((searches, answers, no_collection, erasure),
+                          (searches, answers, bureaus_differ, absences, no_collection, erasure, one_bureau_at_a_time)):
             step(m)
     print(f"{len(m.sent)} files reached each of two bureaus unchanged")
