@@ -263,7 +263,7 @@ enum tl_status tl_receipt_verify(struct tl_receipt_facts *facts, struct tl_bytes
         return tl_verifier_refuse(&v, TL_ERR_ENCODING, "the receipt is malformed");
     if (!tl_hash_eq(&claim.chain_id, chain_id))
         return tl_verifier_refuse(&v, TL_ERR_WRONG_CHAIN, "the receipt belongs to another ledger");
-    status = tl_final_verify(&v, claim.final, (struct tl_list){0});
+    status = tl_claim_verify(&v, claim.final, (struct tl_list){0});
     proof = (struct tl_leaf_proof){claim.index, claim.leaf, claim.path, claim.authorship};
     return status == TL_OK ? verify_leaf(&v, &proof) : status;
 }

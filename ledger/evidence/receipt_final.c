@@ -171,7 +171,7 @@ static enum tl_status walk_epochs(const struct tl_verifier *v, struct tl_list li
     return TL_OK;
 }
 
-enum tl_status tl_final_verify(const struct tl_verifier *v, struct tl_list list,
+enum tl_status tl_claim_verify(const struct tl_verifier *v, struct tl_list list,
                                struct tl_list descent)
 {
     struct tl_header last;
@@ -206,5 +206,5 @@ enum tl_status tl_final_check(struct tl_receipt_facts *facts, struct tl_list fin
 
     *why = NULL;
     memset(facts, 0, sizeof *facts);
-    return tl_final_verify(&v, final, (struct tl_list){0});
+    return tl_claim_verify(&v, final, (struct tl_list){0});
 }

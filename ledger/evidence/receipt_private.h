@@ -26,16 +26,16 @@ struct tl_verifier {
     const struct tl_hash *chain_id;
     struct tl_receipt_facts *facts;
     const char **why;
-    struct tl_epoch *epoch; /* the header's, once tl_final_verify has walked to it; may be NULL */
+    struct tl_epoch *epoch; /* the header's, once tl_claim_verify has walked to it; may be NULL */
 };
 
 /* Empties the facts, says why, gives `status` back. */
 enum tl_status tl_verifier_refuse(const struct tl_verifier *v, enum tl_status status,
                                   const char *what);
-/* tl_final_verify sets header, header_hash and signers of the facts.  `descent`
+/* tl_claim_verify sets header, header_hash and signers of the facts.  `descent`
  * leads from that header to the one the certificate is for; empty: it is for
  * this one. */
-TL_MUST_USE enum tl_status tl_final_verify(const struct tl_verifier *v, struct tl_list final,
+TL_MUST_USE enum tl_status tl_claim_verify(const struct tl_verifier *v, struct tl_list final,
                                            struct tl_list descent);
 
 #endif

@@ -73,7 +73,7 @@ enum tl_status tl_state_receipt_verify(struct tl_receipt_facts *facts, struct tl
         return tl_verifier_refuse(&v, TL_ERR_ENCODING, "the receipt is malformed");
     if (!tl_hash_eq(&claim.chain_id, chain_id))
         return tl_verifier_refuse(&v, TL_ERR_WRONG_CHAIN, "the receipt belongs to another ledger");
-    status = tl_final_verify(&v, claim.final, claim.descent);
+    status = tl_claim_verify(&v, claim.final, claim.descent);
     if (status != TL_OK)
         return status;
     if (claim.bits != genesis->state_bits || !read_state_proof(&claim, &proof) ||
