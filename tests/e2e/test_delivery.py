@@ -8,11 +8,12 @@ import json
 import pathlib
 import re
 import sqlite3
+from typing import Any
 
 import scan
 import serving
 import small
-from consortium import Consortium, expect, sized, wait_until
+from consortium import Consortium, Node, expect, sized, wait_until
 from one_member import ends
 
 MEMBERS = (("creditor", "creditor,servicer"), ("agency-a", "agency"), ("east", "bureau"), ("west", "bureau"))
@@ -61,17 +62,17 @@ COLLECTION = re.compile("PLACEMENT|NOTICE|CONTACT|PAYMENT|AGREEMENT|TAKEN_OVER|S
 FORGOTTEN = {"last": "Quillfeather", "street": "77 Zinnwaldite Way", "ssn": "219099999"}
 
 
-def person(number):
+def person(number: str) -> dict[str, str]:
     """The people of C0, C1 and C2 are searched for and erased."""
     n = int(number[1:])
     row = {"number": number, "first": "Ann", "last": "Able", "street": f"{n + 1} Elm Street", "city": "Tulsa", "state": "OK", "zip": "74103",
            "born": f"{1930 + n % 60}-{n % 12 + 1:02}-{10 if number[0] == 'C' else 11}", "ssn": f"{'45' if number[0] == 'C' else '46'}{1010001 + n}",
            "day": "2025-06-01", "due": "2025-11-01", "amount": f"{500 + n}.00"}
     twins = {"last": "O'Neil-García", "born": "1984-02-14"}
-    return row | {"C0": twins | {"first": "Nora"}, "C1": twins | {"first": "Ines"}, "C2": FORGOTTEN}.get(number, {})
+    return row | {"C0": twins | {"first": "Nora"}, "C1": twins | {"first": "Irma"}, "C2": FORGOTTEN}.get(number, {})
 
 
-def plain_keys(consortium):
+def plain_keys(consortium: Consortium) -> None:
     """Bureaus have the rights that `tally keygen` gives by default, which do not include `audit`."""
     for node in consortium.nodes[2:]:
         pathlib.Path(node.dir).rename(node.dir + ".all")
@@ -79,24 +80,24 @@ def plain_keys(consortium):
 
 
 class Market:
-    def __init__(self, consortium, each):
+    def __init__(self, consortium: Consortium, each: int) -> None:
         self.all, self.base = consortium, pathlib.Path(consortium.base)
         self.creditor, self.agency, self.east, self.west = consortium.nodes
         self.numbers = {"creditor": [f"C{n}" for n in range(each)], "agency-a": [f"A{n}" for n in range(each)]}
         self.map = self.write("map.yaml", MAP)
         everybody = self.numbers["creditor"] + self.numbers["agency-a"]
         self.side = self.write("side.csv", "case,segment,ConsumerAccountNumber\n" + "".join(f"{n},base,ACCT-{n}\n" for n in everybody))
-        self.sent = {}  # the files that SFTP would have carried, by furnisher and month
+        self.sent: dict[tuple[str, str], pathlib.Path] = {}  # the files that SFTP would have carried, by furnisher and month
         self.month, self.day = "", "2026-01-01"
 
-    def write(self, name, text):
+    def write(self, name: str, text: str) -> pathlib.Path:
         (self.base / name).write_text(text)
         return self.base / name
 
-    def post(self, node, entry, number, *fields):
+    def post(self, node: Node, entry: str, number: str, *fields: str) -> None:
         node.run("submit", entry, *(word for field in fields for word in ("--set", field)), case=number, map=self.map, date=self.day)
 
-    def open(self):
+    def open(self) -> None:
         self.creditor.run("policy", "publish", self.write("policy.yaml", POLICY))
         self.agency.run("submit", "PLACEMENT_STANDING", "--set", "accepts=true", date="2025-12-30")
         self.creditor.run("day", "close", until="2025-12-31")
@@ -114,12 +115,12 @@ class Market:
         for number in self.numbers["agency-a"][-2:]:
             wait_until(lambda n=number: self.agency.run("vault", "get", n, map=self.map, purpose="look", check=False).returncode == 0, 60, number)
 
-    def close(self, month):
+    def close(self, month: int) -> None:
         self.month, self.day = f"2026-{month:02}", f"2026-{month + 1:02}-01"
         self.creditor.run("day", "close", until=f"{self.month}-{calendar.monthrange(2026, month)[1]}")
         self.all.agree()
 
-    def export(self, node, name, *words, **options):
+    def export(self, node: Node, name: str, *words: str, **options: Any) -> tuple[pathlib.Path, Any]:
         path = self.base / "sent" / name
         path.parent.mkdir(exist_ok=True)
         profile = pathlib.Path(small.EXAMPLES, "metro2", PROFILES[node.member])
@@ -128,21 +129,21 @@ class Market:
         expect(done.returncode in (0, 8) and "has not left" not in done.stderr, f"{name}: {done.stdout[-600:]}{done.stderr}")
         return path, json.loads(done.stdout)
 
-    def last(self, node):
+    def last(self, node: Node) -> dict[str, Any]:
         files = [path for (furnisher, _), path in self.sent.items() if furnisher == node.member]
         return {"previous": files[-1]} if files else {}
 
-    def receive(self, bureau, *words, code=0, **options):
+    def receive(self, bureau: Node, *words: Any, code: int = 0, **options: Any) -> Any:
         done = bureau.run("metro2", "receive", *words, json=True, check=False, **options)
         expect(done.returncode == code, f"receive at {bureau.member} ends with {done.returncode}: {done.stdout}{done.stderr}")
         return json.loads(done.stdout)
 
 
-def statuses(path):
+def statuses(path: pathlib.Path) -> dict[str, str]:
     return {line[42:72].strip()[5:]: line[123:125] for line in path.read_text().splitlines()[1:-1]}
 
 
-def months_pass(m, months):
+def months_pass(m: Market, months: int) -> None:
     """Each month somebody pays off, and the creditor recalls a debt.  The bureau east takes each file as it comes."""
     for month in range(1, months + 1):
         m.close(month)
@@ -161,7 +162,7 @@ def months_pass(m, months):
     expect(set(statuses(m.sent["creditor", "2026-01"])) == set(m.numbers["creditor"]), "the creditor's first file lacks a debt")
 
 
-def routine(node):
+def routine(node: Node) -> pathlib.Path:
     """The settings lie beside the genesis file, so from here on the node's commands use its own copy of that."""
     node.consortium = copy.copy(node.consortium)
     node.consortium.genesis = f"{node.dir}/genesis.tally"
@@ -170,7 +171,7 @@ def routine(node):
     return pathlib.Path(node.dir, "out/received")
 
 
-def files_are_equal(m):
+def files_are_equal(m: Market) -> None:
     """The bureau west has done nothing so far, and its routine fetches all."""
     waiting = {row["awaited_by"] for row in m.creditor.ask("metro2", "files") if row["furnisher"] == "creditor"}
     expect(waiting == {"west"}, f"the creditor waits for {waiting}")
@@ -192,16 +193,16 @@ def files_are_equal(m):
     ends(m.east.run("metro2", "receive", month="March", check=False), 2, "2026-06")
 
 
-def found(bureau, **options):
+def found(bureau: Node, **options: Any) -> list[str]:
     return [row["account"] for row in bureau.ask("metro2", "search", **options)]
 
 
-def searches(m):
+def searches(m: Market) -> None:
     east = m.east
     expect(found(east, account="acct-c1") == ["ACCT-C1"] and not found(east, account="ACCT-C"), "by account number")
     expect(found(east, name="Garcia ONeil, Nora T.", born="1984-02-14") == ["ACCT-C0"], "the twin is found too, or nobody is")
     expect(sorted(found(east, name="o'neil-garcía", born="1984-02-14")) == ["ACCT-C0", "ACCT-C1"], "by surname")
-    expect(found(east, name="Ines O'Neil-García", ssn="451-01-0002") == ["ACCT-C1"], "by Social Security number")
+    expect(found(east, name="Irma O'Neil-García", ssn="451-01-0002") == ["ACCT-C1"], "by Social Security number")
     expect(not found(east, name="Able", ssn="451010002") and not found(east, name="Nora O'Neil-García", born="1984-02-15"), "another person")
     ends(east.run("metro2", "search", name="Able", check=False), 2, "birth date")
     ends(east.run("metro2", "search", name="Able", ssn="1234", check=False), 2, "nine digits")
@@ -213,7 +214,7 @@ def searches(m):
     expect(log.count("tradelines_searched") == 8 and "tradeline_read" in log and not re.search("(?i)nora|0002|ACCT", log), log)
 
 
-def answers(m):
+def answers(m: Market) -> None:
     """The agency hears of the rejection of its last report, although that report has ended its access to the case."""
     m.east.run("metro2", "reject", "2026-02", "agency-a", "E-7", case="ACCT-A4")
     m.west.run("metro2", "reject", m.month, "creditor", "BAD-SSN", case="ACCT-C2")
@@ -230,7 +231,7 @@ def answers(m):
     expect([(row["months"], row["on_time"], row["rejected"]) for row in map(figures.get, PROFILES)] == [(months, months, 1), (months, months, 0)], figures)
 
 
-def bureaus_differ(m):
+def bureaus_differ(m: Market) -> None:
     """A packed correction goes to west alone, and ends its rejection."""
     ends(m.creditor.run("metro2", "export", m.base / "no.txt", profile=f"{small.EXAMPLES}/metro2/creditor.yaml", vault=True, bureau="agency-a", check=False),
          2, "not a credit bureau")
@@ -248,7 +249,7 @@ def bureaus_differ(m):
     expect([row["number"] for row in m.receive(m.west, furnisher="creditor")] == [1, 2], "a file that came twice counts twice")
 
 
-def absences(m):
+def absences(m: Market) -> None:
     """West is away when the agency sends, and the agency when west returns.  Then a report comes without its record."""
     m.west.stop()
     path, _ = m.export(m.agency, "late.dat", aud=True, only="A1", blocks=True, **m.last(m.agency), bureau="west")
@@ -267,7 +268,7 @@ def absences(m):
     ends(m.east.run("metro2", "accept", m.month, "creditor", case="ACCT-C3", check=False), 6, "has not arrived")
 
 
-def no_collection(m):
+def no_collection(m: Market) -> None:
     east = m.east
     m.post(m.agency, "NOTICE", "A1", "kind=reminder", "channel=letter")
     m.all.agree()
@@ -292,7 +293,7 @@ def no_collection(m):
         expect(api.send("GET", "/v1/bureau-files/2026-01/creditor", status=200).raw == m.sent["creditor", "2026-01"].read_bytes(), "the API gives another file")
 
 
-def erasure(m):
+def erasure(m: Market) -> None:
     """The creditor cannot attest while a file with the person is on its way, and afterward neither bureau has a trace."""
     case = m.east.ask("metro2", "tradeline", "ACCT-C2")["case"]
     m.export(m.creditor, "last.txt", aud=True, only="C2", **m.last(m.creditor))
@@ -318,7 +319,7 @@ def erasure(m):
         scan.nothing_below(str(folder), FORGOTTEN)
 
 
-def one_bureau_at_a_time(m):
+def one_bureau_at_a_time(m: Market) -> None:
     """An agency's last reports to east do not end its duty, or its access, before west has them too."""
     m.post(m.agency, "PAYMENT", "A2", "payment=p", "amount_minor=50200")
     m.post(m.creditor, "PLACEMENT_RECALL", "A3")
@@ -331,7 +332,7 @@ def one_bureau_at_a_time(m):
         expect((statuses(path).get("A2"), statuses(path).get("A3")) == ("62", "DA"), f"{bureau.member} lacks a last report: {rows}")
 
 
-def reported(consortium):
+def reported(consortium: Consortium) -> Market:
     """Gives the market after its months, in which both bureaus have received every file."""
     m = Market(consortium.start(), sized(7, 150))
     m.open()
@@ -340,11 +341,11 @@ def reported(consortium):
     return m
 
 
-def four_members(build):
+def four_members(build: str) -> Consortium:
     return Consortium(build, members=MEMBERS, after_keys=plain_keys, genesis_options=("--first-date", "2025-12-29"))
 
 
-def delivery(build, _rng):
+def delivery(build: str, _rng: Any) -> None:
     with four_members(build) as consortium:
         m = reported(consortium)
         for step in sized((searches, answers, no_collection, erasure),
