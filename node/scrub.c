@@ -37,6 +37,7 @@ struct tl_scrubbing {
     uint64_t journal_bytes;
     struct tl_scrubbed step;
     uint64_t took_us;
+    struct tl_why why;
 };
 
 static uint64_t pause_ms(const struct tl_node *node)
@@ -91,10 +92,10 @@ static enum tl_status task_run(struct tl_job *job)
 
     s->step = (struct tl_scrubbed){.bytes = 2u * s->journal_bytes, .over = true};
     if (s->part == LEDGER)
-        st = tl_store_scrub_step(s->store, &s->step, &job->why);
+        st = tl_store_scrub_step(s->store, &s->step, &s->why);
     else if (s->journal_bytes != 0)
         st = tl_signer_repair(config->journal_a.text, config->journal_b.text, s->journal_bytes,
-                              &s->step.repaired, &job->why);
+                              &s->step.repaired, &s->why);
     s->took_us = tl_clock_mono_us() - began_us;
     return st;
 }
@@ -112,9 +113,9 @@ static void ledger_step_done(struct tl_node *node, struct tl_scrubbing *s, enum 
     const struct tl_damage *d = &node->damage;
 
     if (status == TL_ERR_CORRUPT)
-        tl_damage_ledger(node, s->task.job.why.text);
+        tl_damage_ledger(node, s->why.text);
     else if (status != TL_OK)
-        tl_log(TL_LOG_DEBUG, "scrub-step-failed", tl_log_str("reason", s->task.job.why.text));
+        tl_log(TL_LOG_DEBUG, "scrub-step-failed", tl_log_str("reason", s->why.text));
     if (!s->step.over)
         return;
     if (status == TL_OK && s->found_before_pass && s->reads_before_pass == d->reads &&
@@ -131,7 +132,7 @@ static void task_done(struct tl_node *node, struct tl_task *task, enum tl_status
     if (s->part == LEDGER)
         ledger_step_done(node, s, status);
     else if (status != TL_ERR_NO_MEMORY)
-        tl_damage_alarm(node, TL_DAMAGE_JOURNAL, status != TL_OK, task->job.why.text);
+        tl_damage_alarm(node, TL_DAMAGE_JOURNAL, status != TL_OK, s->why.text);
     step_done(node, &s->step, s->took_us);
 }
 

@@ -95,7 +95,7 @@ static void add_counters(struct tl_node *node, struct tl_list *list, struct tl_b
 #define X(name) add_counter(list, buf, #name, node->damage.total.name);
     TL_DAMAGE_TOTALS(X)
 #undef X
-    add_counter(list, buf, TL_COUNTER_REPAIRING, node->damage.in_ledger + node->damage.in_vault);
+    add_counter(list, buf, TL_COUNTER_REPAIRING, tl_damage_repairing(node));
     add_counter(list, buf, TL_COUNTER_DAMAGE, node->damage.alarms);
     add_counter(list, buf, "mempool_envelopes", tl_mempool_count(node->mempool));
     add_counter(list, buf, "mempool_bytes", tl_mempool_bytes(node->mempool));

@@ -26,6 +26,14 @@ void tl_damage_alarm(struct tl_node *node, enum tl_damage_alarm alarm, bool on, 
     *alarms = on ? *alarms | alarm : *alarms & ~(uint32_t)alarm;
 }
 
+uint32_t tl_damage_repairing(const struct tl_node *node)
+{
+    const struct tl_damage *d = &node->damage;
+    const bool ledger = d->in_ledger && (d->alarms & (TL_DAMAGE_LEDGER | TL_DAMAGE_NO_ROOM)) == 0;
+
+    return ledger + ((d->alarms & TL_DAMAGE_VAULT) == 0 ? d->in_vault : 0);
+}
+
 static bool path_of(const struct tl_node *node, const char *name, char path[TL_PATH_MAX])
 {
     return tl_path_join(path, TL_PATH_MAX, node->config.data.text, name);

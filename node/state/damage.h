@@ -59,6 +59,8 @@ void tl_damage_found(struct tl_node *node, const char *what, const char *reason)
 void tl_damage_repaired(struct tl_node *node, const char *what);
 /* Raises or ends an alarm, and logs a new one. */
 void tl_damage_alarm(struct tl_node *node, enum tl_damage_alarm alarm, bool on, const char *reason);
+/* The damaged items for which no alarm is raised. */
+uint32_t tl_damage_repairing(const struct tl_node *node);
 /* The ledger is damaged, or no longer.  Both outlast a restart. */
 void tl_damage_ledger(struct tl_node *node, const char *reason);
 void tl_damage_ledger_is_sound(struct tl_node *node);

@@ -85,14 +85,14 @@ class Victim:
         small.fill(consortium, sized(5, 40), rng)
         privacy.prepare(consortium)
         for case in [*SHARED[:sized(1, 3)], UNSHARED]:
-            privacy.agreement(consortium, case, "2014-01-02")
+            privacy.agreement(consortium, case, "2013-12-31")
             privacy.put(self.node, case, privacy.PERSON)
         self.contract = self.papers.make("contract.pdf", 3000)
         attach(self.node, SHARED[0], "contract", self.contract)
         for case in SHARED[:sized(1, 3)]:
-            privacy.place(consortium, case, "agency-a", "2014-01-02")
+            privacy.submit(self.node, "PLACEMENT_OFFER", case, "2013-12-31", "agency=agency-a")  # which accepts all
         self.papers.arrives(consortium["agency-a"], SHARED[0], 1, self.contract)
-        rotate(consortium, "creditor", "all", voters=("agency-a", "agency-b", "bureau"))
+        rotate(consortium, "creditor", "consensus,tls", voters=("agency-a", "agency-b", "bureau"))
         self.restart()  # which makes a table of the store's log
         self.right = self.answers()
         expect(None not in self.right.values(), f"a sound node does not answer: {self.right}")
@@ -121,7 +121,7 @@ class Victim:
 
     def write(self) -> None:
         self.writes += 1
-        privacy.agreement(self.consortium, f"beef{self.writes:028x}", "2014-01-02")
+        privacy.agreement(self.consortium, f"beef{self.writes:028x}", "2013-12-31")
 
     def flip_journal(self) -> tuple[Flip, bool]:
         """Mostly in a record. The rest of the file is zeros that wait for records."""
@@ -158,7 +158,7 @@ def one_round(victim: Victim, pattern: str, crash: bool, outcomes: collections.C
         victim.restart()  # which reads all that the store ever reads
         scrubbed(node)
     victim.check(flips, may_refuse=False)
-    expect(key.is_undone() and (journal.is_undone() or not in_record), f"a copy is still damaged after {flips}")
+    expect(key.is_undone() and (not in_record or journal.is_undone()), f"a copy is still damaged after {flips}")
     found, repaired = events(node, "damage-found") - found, events(node, "damage-repaired") - repaired
     outcomes["ledger", "repaired" if in_ledger & set(repaired) else "never read"] += 1
     outcomes["journal", "repaired" if in_record else "never read"] += 1

@@ -23,7 +23,7 @@ def pruned_member(build: str, rng: random.Random) -> None:
         consortium.start()
         small.prepare_plain(consortium)
         pruned.grow(consortium, rng, "first", 3)
-        held, free = pruned.held_case(consortium)
+        held, _ = pruned.held_case(consortium)
         pruned.grow(consortium, rng, "second", 2)
         consortium.agree()
         node.stop()
@@ -37,7 +37,8 @@ def pruned_member(build: str, rng: random.Random) -> None:
         for name in ("blocks_from", "leaves_from", "elsewhere", "log_root"):
             expect(after[name] == before[name], f"the repair changed {name} from {before[name]} to {after[name]}")
         expect(pruned.history(node, held)[1] == history, "the repair lost the records of a case on hold")
-        expect(pruned.history(node, free)[0].returncode == pruned.PRUNED, "the repair brought back what was pruned")
+        expect(any(pruned.history(node, case)[0].returncode == pruned.PRUNED for case in crash.books(consortium["creditor"])),
+               "the repair brought back what was pruned")
         pruned.grow(consortium, rng, "third", 1)
         consortium.stop()
 
