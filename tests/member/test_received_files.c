@@ -107,7 +107,7 @@ static void a_lost_file_is_sent_again(void **state)
     tl_db_script(db, "DELETE FROM tradeline_record WHERE leaf > 0;"
                      "DELETE FROM tradeline_file WHERE own = 0");
     same(list(tally_exits(8, "metro2 receive"), "state"), "lost");
-    has(output(), "tally metro2 send --again 2070-07");
+    has(output(), "to send 2070-07 again");
     tally("metro2 send --again 2070-07");
     same(list(tally("metro2 receive in.txt"), "number state"), "1 received");
     same(read_file("in.txt"), read_file("out.txt"));

@@ -134,9 +134,9 @@ static enum tl_status current_ask(struct current *now, struct tl_why *why)
             "cannot decode the node's reply; check that client and node versions match");
     /* What a bureau gets only names the case (tl/bureau_view.h), and its zeros would mislead. */
     if (now->c.last_leaf == TL_LEAF_NONE)
-        return tl_why_set(why, TL_ERR_DENIED,
-                          "a credit bureau reads tradelines, and not how a debt is collected; use: "
-                          "tally metro2 tradeline");
+        return tl_why_set(
+            why, TL_ERR_DENIED,
+            "a credit bureau does not read how a debt is collected; look up its tradeline instead");
     return TL_OK;
 }
 

@@ -265,7 +265,7 @@ enum tl_status tl_tradelines_settle(struct tl_workspace *ws, const struct tl_id 
         if (may_have(&office, parcel, ids, count))
             status = tl_why_set(why, TL_ERR_REFUSED,
                                 "the credit reporting file of %s is still on its way from %s to "
-                                "%s; try again when that bureau has run: tally metro2 receive",
+                                "%s; try again when that bureau has received it",
                                 TL_MONTH(parcel->cycle),
                                 TL_MEMBER_AT(office.book->names, tl_file_sender(&parcel->id)),
                                 TL_MEMBER_AT(office.book->names, __builtin_ctz(parcel->waiting)));

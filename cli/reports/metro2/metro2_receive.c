@@ -263,8 +263,7 @@ static void absent_tell(const struct reception *r, const struct tl_metro2_parcel
                     TL_DATE(parcel->sent_on), furnisher);
     else
         tl_text_set(&problem,
-                    "it was received, but your records no longer have it; ask %s to run: tally "
-                    "metro2 send --again %s",
+                    "it was received, but your records no longer have it; ask %s to send %s again",
                     furnisher, TL_MONTH(parcel->cycle));
     TL_SET(row, TL_STR("state", waiting ? "waiting" : "lost"),
            TL_INT("tradelines", parcel->tradelines), TL_STR("problem", problem));
@@ -304,7 +303,7 @@ static void missing_tell(const struct reception *r, const struct tl_json *months
         TL_TEXT(key, "%s %s", tl_json_get_str(month, "month"), furnisher);
         TL_TEXT(problem,
                 "%s has recorded these reports, but has not sent their records; if that lasts, ask "
-                "it to run: tally metro2 send",
+                "it to send them",
                 furnisher);
 
         if (missing > 0 && tl_json_get(r->awaited, key) == NULL &&
