@@ -46,12 +46,6 @@ TL_MUST_USE enum tl_status tl_bureau_unknown_review(struct tl_workspace *ws, str
 TL_MUST_USE enum tl_status tl_bureau_unknown_delete(struct tl_workspace *ws, bool dry_run,
                                                     struct tl_sink *sink, struct tl_why *why);
 
-/* One row for each unanswered dispute of a bureau (ACDV), the oldest first.  Answer one by posting
- * an ACDV_RESPONSE (tl/post.h). */
-TL_MUST_USE enum tl_status tl_bureau_disputes(struct tl_workspace *ws,
-                                              const struct tl_ledger_source *source,
-                                              struct tl_sink *sink, struct tl_why *why);
-
 /* ---- what was furnished in the last 24 months, on the member's cases ---- */
 
 struct tl_bureau_file {

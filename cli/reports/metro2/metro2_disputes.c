@@ -273,12 +273,6 @@ enum tl_status tl_bureau_dispute_list(struct tl_workspace *ws,
     return tl_emit_if_ok(status, sink, &tl_bureau_disputes_shape, &rows, why);
 }
 
-enum tl_status tl_bureau_disputes(struct tl_workspace *ws, const struct tl_ledger_source *source,
-                                  struct tl_sink *sink, struct tl_why *why)
-{
-    return tl_bureau_dispute_list(ws, &(struct tl_dispute_filter){.source = *source}, sink, why);
-}
-
 /* ---- one dispute ---- */
 
 /* An open dispute of the member's own comes before any other of that number. */

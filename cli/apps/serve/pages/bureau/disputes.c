@@ -1,12 +1,10 @@
-/* Lists and shows the disputes between a bureau and a furnisher, for either side. */
+/* Lists the disputes between a bureau and a furnisher, for either side. */
 #include "private.h"
 
 #include "base/today.h"
 
 #include "tl/bureau_disputes.h"
 #include "tl/today.h"
-
-#define PURPOSE "dispute-page"
 
 /* clang-format off: a reason and its words on each line. */
 const char *const tl_credit_reasons[] = {"not_mine",   "The account is not theirs",
@@ -162,103 +160,4 @@ void tl_credit_disputes_page(struct tl_page *page)
            TL_TREE("tab", TL_OBJECT(TL_BOOL(list.state, true))));
     tl_page_pager(page, &(struct tl_page_list){path, "state", .total = list.total});
     tl_page_show(page, "bureau/disputes", side.bureau ? "Disputes" : "Bureau disputes");
-}
-
-/* ---- one dispute ---- */
-
-const struct tl_json *tl_credit_dispute(const struct tl_credit_side *side)
-{
-    struct tl_page *page = side->page;
-    const int64_t number = tl_page_number(page, "dispute", -1);
-    const struct tl_json *dispute =
-        number >= 0 ? tl_page_ask(page, &tl_op_bureau_dispute,
-                                  TL_OBJECT(TL_INT("dispute", number), TL_STR(TL_PURPOSE, PURPOSE)))
-                    : NULL;
-
-    if (number < 0 || (dispute != NULL && !tl_credit_side_has(side, dispute))) {
-        (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
-        return NULL;
-    }
-    if (dispute != NULL)
-        tl_page_saw(page, tl_json_get_chars(dispute, "case"));
-    return dispute;
-}
-
-static struct tl_json *corrections_of(const struct tl_json *dispute)
-{
-    struct tl_json *rows = tl_json_array();
-
-    TL_EACH_ITEM (row, tl_json_get(dispute, "corrections")) {
-        const char *field = tl_json_get_str(row, "field");
-        struct tl_json *label = tl_credit_field_label(field);
-
-        tl_json_add(rows, TL_OBJECT(TL_TREE("label", label != NULL ? label : tl_json_str(field)),
-                                    TL_TREE("value", tl_credit_typed_words(
-                                                         field, tl_json_get_str(row, "value")))));
-    }
-    return rows;
-}
-
-static struct tl_json *documents_of(const struct tl_json *dispute)
-{
-    struct tl_json *rows = tl_json_array();
-
-    TL_EACH_ITEM (row, tl_json_get(dispute, "documents")) {
-        struct tl_json *one = TL_OBJECT(TL_INT("document", tl_json_get_int(row, "document")));
-
-        tl_json_set_filled(one, "name", tl_json_get_str(row, "name"));
-        tl_json_add(rows, one);
-    }
-    return rows;
-}
-
-void tl_credit_dispute_show(const struct tl_credit_side *side, const char *invalid)
-{
-    struct tl_page *page = side->page;
-    const struct tl_json *dispute = tl_credit_dispute(side);
-    const struct tl_json *line;
-
-    if (dispute == NULL)
-        return;
-    /* The dispute outlasts the record, which an erasure removes. */
-    line = tl_credit_tradeline(page, tl_json_get_str(dispute, "tradeline"), false);
-    if (line != NULL)
-        tl_json_set(page->data, "line", tl_credit_row(side, line));
-    TL_SET(page->data, TL_TREE("one", tl_credit_dispute_row(side, dispute)),
-           TL_TREE("corrected", corrections_of(dispute)), TL_TREE("files", documents_of(dispute)),
-           TL_INT("here", tl_json_get_int(dispute, "dispute")));
-    TL_SET(page->data, TL_BOOL("awaited", tl_json_has_str(dispute, "vault", "awaited")),
-           TL_BOOL("unavailable", tl_json_has_str(dispute, "vault", "unavailable")));
-    if (tl_json_get(dispute, "outcome") == NULL)
-        tl_credit_dispute_forms_set(side, line, invalid);
-    tl_page_show(page, "bureau/dispute", "Dispute");
-}
-
-void tl_credit_dispute_page(struct tl_page *page)
-{
-    struct tl_credit_side side;
-
-    if (tl_credit_side_open(&side, page))
-        tl_credit_dispute_show(&side, NULL);
-}
-
-void tl_credit_dispute_document(struct tl_page *page)
-{
-    const int64_t number = tl_page_number(page, "document", -1);
-    struct tl_credit_side side;
-    const struct tl_json *dispute;
-
-    if (!tl_credit_side_open(&side, page) || (dispute = tl_credit_dispute(&side)) == NULL)
-        return;
-    TL_EACH_ITEM (row, tl_json_get(dispute, "documents"))
-        if (tl_json_get_int(row, "document") == number) {
-            (void)tl_page_download(
-                page, &tl_op_bureau_dispute_document,
-                TL_OBJECT(TL_INT("dispute", tl_json_get_int(dispute, "dispute")),
-                          TL_INT("document", number), TL_STR(TL_PURPOSE, "download")),
-                tl_json_get_str(row, "name")[0] != '\0' ? tl_json_get_str(row, "name")
-                                                        : "document");
-            return;
-        }
-    (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
 }

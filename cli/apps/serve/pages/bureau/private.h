@@ -36,6 +36,9 @@ void tl_credit_go(const struct tl_credit_side *side, const char *folder, const c
 /* Runs an operation without arguments as the count of a tl_figures_kind. */
 enum tl_status tl_credit_count(struct tl_workspace *ws, const struct tl_operation *operation,
                                struct tl_json **out, struct tl_why *why);
+/* Lends the result of tl_op_tradeline, and logs the read.  Unless it is `needed`, a failure leaves
+ * the page as it is. */
+const struct tl_json *tl_credit_tradeline(struct tl_page *page, const char *name, bool needed);
 
 /* ---- codes.c, record.c ---- */
 
@@ -54,13 +57,7 @@ const char *tl_credit_bare_field(const char *field);
  * tl_op_tradeline. */
 void tl_credit_record_set(struct tl_page *page, const struct tl_json *tradeline);
 
-/* ---- tradeline.c ---- */
-
-/* Lends the result of tl_op_tradeline, and logs the read.  Unless it is `needed`, a failure leaves
- * the page as it is. */
-const struct tl_json *tl_credit_tradeline(struct tl_page *page, const char *name, bool needed);
-
-/* ---- disputes.c, dispute_forms.c ---- */
+/* ---- disputes.c ---- */
 
 /* tl_credit_disputes gives the caller the side's disputes in that state, in words: no more than
  * `most`, from `first` on.  It sets `total`.  `filter` is optional, and names a parameter. */
@@ -76,13 +73,6 @@ struct tl_json *tl_credit_disputes(const struct tl_credit_side *side,
                                    struct tl_credit_disputes *list);
 /* The caller gets one dispute's row in words. */
 struct tl_json *tl_credit_dispute_row(const struct tl_credit_side *side, const struct tl_json *row);
-/* Lends the dispute that the path names, and logs the read. */
-const struct tl_json *tl_credit_dispute(const struct tl_credit_side *side);
-/* Shows that dispute.  `invalid` is the field of its form that an error names, or NULL. */
-void tl_credit_dispute_show(const struct tl_credit_side *side, const char *invalid);
-/* Gives the template the side's form for an open dispute.  `line` may be NULL. */
-void tl_credit_dispute_forms_set(const struct tl_credit_side *side, const struct tl_json *line,
-                                 const char *invalid);
 /* The reasons and their words in turn, as the choices of a form. */
 extern const char *const tl_credit_reasons[];
 

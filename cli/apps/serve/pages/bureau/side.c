@@ -109,3 +109,19 @@ struct tl_json *tl_credit_row(const struct tl_credit_side *side, const struct tl
     set_state(out, row);
     return out;
 }
+
+const struct tl_json *tl_credit_tradeline(struct tl_page *page, const char *name, bool needed)
+{
+    struct tl_sink *sink = tl_page_sink(page);
+    struct tl_why why = {0};
+    const enum tl_status status =
+        tl_page_run(page, &tl_op_tradeline, TL_OBJECT(TL_STR("tradeline", name)), sink, &why);
+
+    if (status != TL_OK) {
+        if (needed)
+            (void)tl_page_fail(page, status, &why);
+        return NULL;
+    }
+    tl_page_saw(page, tl_json_get_chars(tl_sink_tree_value(sink), "case"));
+    return tl_sink_tree_value(sink);
+}

@@ -67,22 +67,6 @@ static struct tl_json *args_of(struct tl_page *page)
     return TL_OBJECT(TL_STR("tradeline", tl_page_exact(page, "tradeline")));
 }
 
-const struct tl_json *tl_credit_tradeline(struct tl_page *page, const char *name, bool needed)
-{
-    struct tl_sink *sink = tl_page_sink(page);
-    struct tl_why why = {0};
-    const enum tl_status status =
-        tl_page_run(page, &tl_op_tradeline, TL_OBJECT(TL_STR("tradeline", name)), sink, &why);
-
-    if (status != TL_OK) {
-        if (needed)
-            (void)tl_page_fail(page, status, &why);
-        return NULL;
-    }
-    tl_page_saw(page, tl_json_get_chars(tl_sink_tree_value(sink), "case"));
-    return tl_sink_tree_value(sink);
-}
-
 /* The day of this bureau's block, unless it has rescinded it.  The caller frees it. */
 static struct tl_json *blocked_on(struct tl_page *page, const char *case_id)
 {

@@ -1,5 +1,5 @@
-/* The forms of a dispute: the bureau opens it, adds to it and passes the answer on, and the
- * furnisher answers it. */
+/* One dispute: the bureau opens it, adds to it and passes the answer on, and the furnisher answers.
+ */
 #include "private.h"
 
 #include "base/currency.h"
@@ -99,37 +99,6 @@ static struct tl_json *dispute_args(struct tl_page *page)
     return TL_OBJECT(TL_INT("dispute", tl_page_number(page, "dispute", -1)));
 }
 
-void tl_credit_dispute_add(struct tl_page *page)
-{
-    struct tl_credit_side side;
-    struct tl_form_fields room;
-    const char *invalid = NULL;
-
-    if (!tl_credit_side_open(&side, page))
-        return;
-    if (save(page, adding_fields(&room), &tl_op_bureau_dispute_add, dispute_args(page), &invalid) ==
-        NULL) {
-        tl_credit_dispute_show(&side, invalid);
-        return;
-    }
-    tl_page_notice(page, "it is added, and the furnisher has it");
-    tl_credit_go(&side, "disputes", tl_page_exact(page, "dispute"));
-}
-
-void tl_credit_dispute_told(struct tl_page *page)
-{
-    struct tl_credit_side side;
-
-    if (!tl_credit_side_open(&side, page))
-        return;
-    if (tl_page_change(page, &tl_op_bureau_dispute_told, dispute_args(page)) == NULL) {
-        tl_credit_dispute_show(&side, NULL);
-        return;
-    }
-    tl_page_notice(page, "the ledger now shows that you passed the result on");
-    tl_page_go(page, "/");
-}
-
 /* ---- the furnisher ---- */
 
 static const struct tl_form_field *answer_fields(struct tl_form_fields *room)
@@ -195,8 +164,9 @@ static void correctable_set(struct tl_page *page, const struct tl_json *line)
            TL_TREE("others", all_fields(tl_page_exact(page, "other_field"))));
 }
 
-void tl_credit_dispute_forms_set(const struct tl_credit_side *side, const struct tl_json *line,
-                                 const char *invalid)
+/* Gives the template the side's form for an open dispute.  `line` may be NULL. */
+static void forms_set(const struct tl_credit_side *side, const struct tl_json *line,
+                      const char *invalid)
 {
     struct tl_page *page = side->page;
     struct tl_form_fields room;
@@ -245,6 +215,139 @@ static enum tl_status corrections_read(struct tl_page *page, struct tl_json *arg
     return TL_OK;
 }
 
+/* ---- the dispute's page, and its buttons ---- */
+
+/* Lends the dispute that the path names, and logs the read. */
+static const struct tl_json *dispute_open(const struct tl_credit_side *side)
+{
+    struct tl_page *page = side->page;
+    const int64_t number = tl_page_number(page, "dispute", -1);
+    const struct tl_json *dispute =
+        number >= 0
+            ? tl_page_ask(page, &tl_op_bureau_dispute,
+                          TL_OBJECT(TL_INT("dispute", number), TL_STR(TL_PURPOSE, "dispute-page")))
+            : NULL;
+
+    if (number < 0 || (dispute != NULL && !tl_credit_side_has(side, dispute))) {
+        (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
+        return NULL;
+    }
+    if (dispute != NULL)
+        tl_page_saw(page, tl_json_get_chars(dispute, "case"));
+    return dispute;
+}
+
+static struct tl_json *corrections_of(const struct tl_json *dispute)
+{
+    struct tl_json *rows = tl_json_array();
+
+    TL_EACH_ITEM (row, tl_json_get(dispute, "corrections")) {
+        const char *field = tl_json_get_str(row, "field");
+        struct tl_json *label = tl_credit_field_label(field);
+
+        tl_json_add(rows, TL_OBJECT(TL_TREE("label", label != NULL ? label : tl_json_str(field)),
+                                    TL_TREE("value", tl_credit_typed_words(
+                                                         field, tl_json_get_str(row, "value")))));
+    }
+    return rows;
+}
+
+static struct tl_json *documents_of(const struct tl_json *dispute)
+{
+    struct tl_json *rows = tl_json_array();
+
+    TL_EACH_ITEM (row, tl_json_get(dispute, "documents")) {
+        struct tl_json *one = TL_OBJECT(TL_INT("document", tl_json_get_int(row, "document")));
+
+        tl_json_set_filled(one, "name", tl_json_get_str(row, "name"));
+        tl_json_add(rows, one);
+    }
+    return rows;
+}
+
+/* `invalid` is the field of its form that an error names, or NULL. */
+static void show(const struct tl_credit_side *side, const char *invalid)
+{
+    struct tl_page *page = side->page;
+    const struct tl_json *dispute = dispute_open(side);
+    const struct tl_json *line;
+
+    if (dispute == NULL)
+        return;
+    /* The dispute outlasts the record, which an erasure removes. */
+    line = tl_credit_tradeline(page, tl_json_get_str(dispute, "tradeline"), false);
+    if (line != NULL)
+        tl_json_set(page->data, "line", tl_credit_row(side, line));
+    TL_SET(page->data, TL_TREE("one", tl_credit_dispute_row(side, dispute)),
+           TL_TREE("corrected", corrections_of(dispute)), TL_TREE("files", documents_of(dispute)),
+           TL_INT("here", tl_json_get_int(dispute, "dispute")));
+    TL_SET(page->data, TL_BOOL("awaited", tl_json_has_str(dispute, "vault", "awaited")),
+           TL_BOOL("unavailable", tl_json_has_str(dispute, "vault", "unavailable")));
+    if (tl_json_get(dispute, "outcome") == NULL)
+        forms_set(side, line, invalid);
+    tl_page_show(page, "bureau/dispute", "Dispute");
+}
+
+void tl_credit_dispute_page(struct tl_page *page)
+{
+    struct tl_credit_side side;
+
+    if (tl_credit_side_open(&side, page))
+        show(&side, NULL);
+}
+
+void tl_credit_dispute_document(struct tl_page *page)
+{
+    const int64_t number = tl_page_number(page, "document", -1);
+    struct tl_credit_side side;
+    const struct tl_json *dispute;
+
+    if (!tl_credit_side_open(&side, page) || (dispute = dispute_open(&side)) == NULL)
+        return;
+    TL_EACH_ITEM (row, tl_json_get(dispute, "documents"))
+        if (tl_json_get_int(row, "document") == number) {
+            (void)tl_page_download(
+                page, &tl_op_bureau_dispute_document,
+                TL_OBJECT(TL_INT("dispute", tl_json_get_int(dispute, "dispute")),
+                          TL_INT("document", number), TL_STR(TL_PURPOSE, "download")),
+                tl_json_get_str(row, "name")[0] != '\0' ? tl_json_get_str(row, "name")
+                                                        : "document");
+            return;
+        }
+    (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
+}
+
+void tl_credit_dispute_add(struct tl_page *page)
+{
+    struct tl_credit_side side;
+    struct tl_form_fields room;
+    const char *invalid = NULL;
+
+    if (!tl_credit_side_open(&side, page))
+        return;
+    if (save(page, adding_fields(&room), &tl_op_bureau_dispute_add, dispute_args(page), &invalid) ==
+        NULL) {
+        show(&side, invalid);
+        return;
+    }
+    tl_page_notice(page, "it is added, and the furnisher has it");
+    tl_credit_go(&side, "disputes", tl_page_exact(page, "dispute"));
+}
+
+void tl_credit_dispute_told(struct tl_page *page)
+{
+    struct tl_credit_side side;
+
+    if (!tl_credit_side_open(&side, page))
+        return;
+    if (tl_page_change(page, &tl_op_bureau_dispute_told, dispute_args(page)) == NULL) {
+        show(&side, NULL);
+        return;
+    }
+    tl_page_notice(page, "the ledger now shows that you passed the result on");
+    tl_page_go(page, "/");
+}
+
 void tl_credit_dispute_answer(struct tl_page *page)
 {
     struct tl_credit_side side;
@@ -266,5 +369,5 @@ void tl_credit_dispute_answer(struct tl_page *page)
         tl_credit_go(&side, "disputes", tl_page_exact(page, "dispute"));
         return;
     }
-    tl_credit_dispute_show(&side, why.field);
+    show(&side, why.field);
 }
