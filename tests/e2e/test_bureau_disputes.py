@@ -230,4 +230,5 @@ def bureau_disputes(build: str, _rng: object) -> None:
         later_files(office, march, asked)
         proofs(office, consortium["second"], march)
         figures_and_erasure(office, fixed)
-        same(records_on(proof(office, office.bureau, "FIXED")), [], "the records of an erased person")
+        erased = acdv(office.bureau, "show", str(fixed))["tradeline"]  # its account number is erased too
+        same(records_on(proof(office, office.bureau, erased)), [], "the records of an erased person")

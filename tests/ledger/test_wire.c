@@ -341,7 +341,7 @@ static void print_changes(char *now, const char *locked)
 
 static void test_wire_lock(void **state)
 {
-    static char now[32768];
+    static char now[65536];
     char path[4096];
     size_t len;
     char *locked;
@@ -366,7 +366,7 @@ static void test_wire_lock(void **state)
  * or a new record.  tl_request is not among them, since every new method is one of its values. */
 static void test_what_released_programs_exchange(void **state)
 {
-    static char now[32768];
+    static char now[65536];
     char path[4096];
     size_t len;
     char *released;
