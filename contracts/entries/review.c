@@ -303,6 +303,14 @@ static void ask(struct run *r, struct work *w, uint16_t type, bool undoable)
                                            tl_party_id(r, w->c.owner, &owner), undoable});
 }
 
+/* Of an answer to a bureau, the owner can undo only what it took off the balance. */
+static const struct tl_open_dispute *undoable_close(struct run *r, struct work *w,
+                                                    const struct tl_open_dispute *closed,
+                                                    const struct review_before *before)
+{
+    return tl_acdv_is(r, closed) && net_today(r, w) >= before->net_minor ? NULL : closed;
+}
+
 /* True: the entry is kept, so that it can be undone. */
 static bool review(struct run *r, struct work *w, const struct tl_entry *e, const union tl_body *b,
                    const struct review_before *before)
@@ -328,9 +336,7 @@ static bool review(struct run *r, struct work *w, const struct tl_entry *e, cons
         return false;
     if (opens_for_bureau(r, w, before))
         return false;
-    /* Of an answer to a bureau, the owner can undo only what it took off the balance. */
-    if (tl_acdv_is(r, closed) && net_today(r, w) >= before->net_minor)
-        closed = NULL;
+    closed = undoable_close(r, w, closed, before);
     if (closed != NULL)
         tl_list_add(&one.closed, &room, &tl_open_dispute_record, closed);
     if (closed != NULL || restated)
