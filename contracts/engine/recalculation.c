@@ -108,50 +108,6 @@ static int32_t last_of(const struct timeline *t, enum series series)
     return TL_DATE_NONE;
 }
 
-/* Only payments of the same day follow this one, and all of them go to the principal in any order.
- * A file can have thousands of those. */
-static bool commutes(struct run *r, const struct work *w, const struct tl_entry *e,
-                     const union tl_body *b, const struct recalculation *plan)
-{
-    struct tl_state_key key;
-    struct tl_paid next;
-    struct told told;
-
-    if (!tl_run_has(r, FIX_ENVELOPE_BYTES) || e->type != TL_ENTRY_PAYMENT || has_deals(&w->c) ||
-        b->payment.amount_minor >= w->c.principal_minor || w->c.instalments != 0 ||
-        !tl_timeline_only_payments(&plan->t, plan->at, plan->row.on))
-        return false;
-    tl_timeline_read(&plan->t.row[plan->at], &told);
-    return tl_told_payment(&told, &key) && tl_paid_load(r, &key, &next) == TL_OK &&
-           next.principal_minor == tl_paid_total(&next) && w->c.lost_minor == 0;
-}
-
-/* Finds the entry's place; true: that is not where it would be had it come on time. */
-static bool place_find(struct run *r, const struct work *w, const struct tl_entry *e,
-                       const union tl_body *b, struct recalculation *plan)
-{
-    const struct timeline *t = &plan->t;
-    int32_t closed_on = r->clock.closed_on;
-    bool overtaken;
-
-    if (series_of(e->type) != SERIES_NONE)
-        plan->row.on = later(plan->row.on, last_of(t, series_of(e->type)));
-    if (plan->row.on < t->base.from_on) {
-        plan->inexact = days_count(w) ? TOO_OLD : NULL;
-        plan->row.on = closed_on + 1;
-        plan->at = t->count;
-        return false;
-    }
-    plan->at = tl_timeline_place(t, &plan->row);
-    overtaken = plan->at < t->count && !commutes(r, w, e, b, plan);
-    if (!days_count(w)) /* lists put their own entries in order (ADR 44) */
-        return overtaken && w->c.list_rows.count == 0 && e->type != TL_ENTRY_LISTED;
-    /* A reversal goes by leaves to tell which arrangement its payment counted for. */
-    return overtaken || later(plan->row.on, t->base.on) <= closed_on ||
-           (w->c.segments.count != 0 && plan->row.on < sooner(w->c.accrued_on, closed_on + 1)) ||
-           (e->type == TL_ENTRY_PAYMENT_REVERSAL && has_deals(&w->c));
-}
-
 /* Whether a fee's day can lie on or after `from_on`, and before `to_on`. */
 static bool fee_falls_between(const struct work *w, int32_t from_on, int32_t to_on)
 {
@@ -208,6 +164,52 @@ static void return_place(struct run *r, const struct work *w, const struct tl_bo
         plan->row.on = plan->t.row[at].on;
     else if (!tl_deal_runs(&w->c) && fee_falls_between(w, paid.paid_on, plan->row.on))
         plan->inexact = FEE_MISSED;
+}
+
+/* Only payments of the same day follow this one, and all of them go to the principal in any order.
+ * A file can have thousands of those. */
+static bool commutes(struct run *r, const struct work *w, const struct tl_entry *e,
+                     const union tl_body *b, const struct recalculation *plan)
+{
+    struct tl_state_key key;
+    struct tl_paid next;
+    struct told told;
+
+    if (!tl_run_has(r, FIX_ENVELOPE_BYTES) || e->type != TL_ENTRY_PAYMENT || has_deals(&w->c) ||
+        b->payment.amount_minor >= w->c.principal_minor || w->c.instalments != 0 ||
+        !tl_timeline_only_payments(&plan->t, plan->at, plan->row.on))
+        return false;
+    tl_timeline_read(&plan->t.row[plan->at], &told);
+    return tl_told_payment(&told, &key) && tl_paid_load(r, &key, &next) == TL_OK &&
+           next.principal_minor == tl_paid_total(&next) && w->c.lost_minor == 0;
+}
+
+/* Finds the entry's place; true: that is not where it would be had it come on time. */
+static bool place_find(struct run *r, const struct work *w, const struct tl_entry *e,
+                       const union tl_body *b, struct recalculation *plan)
+{
+    const struct timeline *t = &plan->t;
+    int32_t closed_on = r->clock.closed_on;
+    bool overtaken;
+
+    if (e->type == TL_ENTRY_PAYMENT_REVERSAL)
+        return_place(r, w, &b->reversal, plan);
+    if (series_of(e->type) != SERIES_NONE)
+        plan->row.on = later(plan->row.on, last_of(t, series_of(e->type)));
+    if (plan->row.on < t->base.from_on) {
+        plan->inexact = days_count(w) ? TOO_OLD : NULL;
+        plan->row.on = closed_on + 1;
+        plan->at = t->count;
+        return false;
+    }
+    plan->at = tl_timeline_place(t, &plan->row);
+    overtaken = plan->at < t->count && !commutes(r, w, e, b, plan);
+    if (!days_count(w)) /* lists put their own entries in order (ADR 44) */
+        return overtaken && w->c.list_rows.count == 0 && e->type != TL_ENTRY_LISTED;
+    /* A reversal goes by leaves to tell which arrangement its payment counted for. */
+    return overtaken || later(plan->row.on, t->base.on) <= closed_on ||
+           (w->c.segments.count != 0 && plan->row.on < sooner(w->c.accrued_on, closed_on + 1)) ||
+           (e->type == TL_ENTRY_PAYMENT_REVERSAL && has_deals(&w->c));
 }
 
 /* A debt that an entry opens again takes over the person's reports before its timers run, so that
@@ -330,8 +332,6 @@ static enum recalculation_step step_of(struct run *r, const struct work *w,
     }
     if (undo && lists_undo_it(w, e, b))
         return tl_run_has(r, FIX_SAME_COMMISSION) ? RECALCULATION_KEEP : RECALCULATION_RESTART;
-    if (e->type == TL_ENTRY_PAYMENT_REVERSAL)
-        return_place(r, w, &b->reversal, plan);
     if (!undo && !place_find(r, w, e, b, plan))
         return RECALCULATION_KEEP;
     if (past_repeats(r, w, plan))
