@@ -166,8 +166,9 @@ static void build(struct tl_node *node, const struct tl_bft_effect *effect, stru
     }
     st = tl_chain_build(node->chain, &proposal, &result);
     if (st == TL_OK) {
-        drop_refused(node, c, &result);
+        /* In this order, because the answer to a sender overwrites the envelopes in scratch. */
         built(node, &result, justification, c->envelopes);
+        drop_refused(node, c, &result);
         return;
     }
     tl_log(st == TL_ERR_FULL ? TL_LOG_DEBUG : TL_LOG_ODD, "block-not-built",
