@@ -419,6 +419,27 @@ static void r9_ancestors_become_final_in_order(void **state)
     story_close(&s);
 }
 
+static void r10_a_peer_that_returns_brings_the_round_forward(void **state)
+{
+    struct story s;
+
+    (void)state;
+    open_four(&s);
+    story_pending(&s, true);
+    for (int i = 0; i < 12; i++) {
+        story_wait(&s, TL_BFT_TIMER_MAX_MS);
+        story_sign_all(&s);
+    }
+    story_forget(&s);
+    story_wait(&s, TL_BFT_TIMER_MAX_MS / 4);
+    assert_false(story_said(&s, "ask-tip"));
+    (void)story_tell(&s, (struct tl_bft_event){.kind = TL_BFT_MET, .from = 2});
+    story_forget(&s);
+    story_wait(&s, TL_BFT_TIMER_MAX_MS / 4);
+    assert_true(story_said(&s, "ask-tip"));
+    story_close(&s);
+}
+
 static void r10_a_standstill_says_again(void **state)
 {
     struct story s;
@@ -867,6 +888,7 @@ int main(void)
         cmocka_unit_test(r7_others_and_the_leader_make_us_nullify),
         cmocka_unit_test(r9_ancestors_become_final_in_order),
         cmocka_unit_test(r10_a_standstill_says_again),
+        cmocka_unit_test(r10_a_peer_that_returns_brings_the_round_forward),
         cmocka_unit_test(r10_a_block_that_its_signers_lost_is_fetched_from_the_others),
         cmocka_unit_test(r11_a_quorum_for_what_replay_refutes_stops_us),
         cmocka_unit_test(r11_what_was_refuted_elsewhere_stops_us),

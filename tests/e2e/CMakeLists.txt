@@ -8,7 +8,7 @@ set(more access api_rights api_rivals auditor auditor_guide bureau_pages default
     phone_line portal_budget portal_cards portal_rights portal_whole_plan portfolio_page released released_links
     response reviews risk run_files sale send_faults shipping whatsapp)
 # `make core`, and CI when the core has changed:
-set(core censor chaos damaged fines flip follow fork governance history joined liars lostledger minority newkeys
+set(core censor chaos damaged fines flip follow fork governance history joined liars lostledger minority moves newkeys
     policydiff powercuts pruned publishers rejoin removed replay rules_alone rules_by_plan skeleton strangers tripwire
     many_payments scrub_limits snapshots twofaced unmounted upgrade vaultkeys versions)
 # Only `make long`, in its parts features-N:
@@ -123,7 +123,7 @@ tl_e2e(COST 30 TESTS options growth lost_people)
 tl_e2e(COST 5 TESTS ${found})
 
 # The tests that can show more at a large size: see sized() in consortium.py.
-tl_e2e(LARGE COST 60 TESTS better_hour many_payments scrub trials images destination exports delivery)
+tl_e2e(LARGE COST 60 TESTS moves better_hour many_payments scrub trials images destination exports delivery)
 tl_e2e(LARGE COST 60 TESTS api_nginx doctor books_growth documents month_end run_consumers options real_imap shared_mailbox)
 tl_e2e(LARGE COST 60 TESTS sale demo demo_story tour life fines policydiff reimport metro2 metro2_vault acdv reports accounts segments
        portfolio states book booktables bookkill feed understood openitems begin turns crash powercuts chaos strangers
