@@ -394,12 +394,13 @@ static void print_summary(void)
 
 /* ---- options ---- */
 
-static bool read_condition(const char *word, uint64_t *condition)
+static bool read_condition(const char *word, uint64_t *conditions)
 {
     const int bit = word_index(condition_words, word);
+    const uint64_t named = bit >= 0 ? UINT64_C(1) << bit & SETUP_CONDITIONS : 0;
 
-    *condition = bit >= 0 ? UINT64_C(1) << bit & SETUP_CONDITIONS : 0;
-    return *condition != 0;
+    *conditions |= named;
+    return named != 0;
 }
 
 static bool want_event(const char *word)
