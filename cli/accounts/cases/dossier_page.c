@@ -581,7 +581,8 @@ static void put_base64(const struct page *p, struct tl_bytes bytes)
 static const char tradeline_limits[] =
     "<section id=\"limits\"><h2>What this file does not prove</h2><p>It does not prove that the "
     "debt is owed, or that a reported fact is true. The ledger judged each report by the facts and "
-    "the rules of law that its members had recorded by then. Checking those judgments again takes "
+    "the compliance rules that its members had recorded by then. Checking those judgments again "
+    "takes "
     "an audit of the whole ledger.</p><p>It does not show what a bureau told lenders, what other "
     "furnishers or bureaus did, or what was sent without a record on the ledger. Of a bureau "
     "outside the ledger it has only what the furnisher recorded. The words and documents of a "

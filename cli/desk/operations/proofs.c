@@ -82,8 +82,8 @@ const struct tl_operation tl_op_dossier_evidence = {
     .about = VERIFIED};
 
 static const struct tl_param tradeline_params[] = {
-    TL_PARAM("tradeline", "its id, its reported account number, or the furnisher's own number",
-             TEXT, .required = true, .max = TL_NAME_MAX),
+    TL_PARAM("tradeline", "its id, its reported account number, or the client account number", TEXT,
+             .required = true, .max = TL_NAME_MAX),
     TL_PARAM("bureau",
              "for a furnisher that reports to several: the member, or `outside` for those that are "
              "not on the ledger",
