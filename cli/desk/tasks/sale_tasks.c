@@ -12,7 +12,7 @@ static void add_sale(struct tl_tasks *t, const struct tl_json *row)
     const char *amount = TL_MONEY(tl_json_get_int(row, "amount_minor"), currency, TL_MONEY_FULL);
     const char *name = tl_json_get_str(row, "sale");
     struct tl_task task = {.page = "/sales", .can = TL_CAN_MANAGE, .mark = debts};
-    TL_TEXT(accept, "The command is: tally sale accept %s", name);
+    TL_TEXT(accept, "Accept the sale %s to take the debts over.", name);
 
     if (tl_json_has_str(row, "next", "forward")) {
         task.what = "sale_money";
@@ -36,7 +36,8 @@ static void add_sale(struct tl_tasks *t, const struct tl_json *row)
     task.urgent = tl_json_has_str(row, "state", "not_opened");
     tl_task_add(t, &task, "%" PRId64 " %s that you bought from %s, owing %s, %s", debts,
                 debts == 1 ? "debt" : "debts", tl_json_get_str(row, "seller"), amount,
-                task.urgent ? "must still be opened" : "must still get personal data");
+                task.urgent ? "must still be opened: accept the sale"
+                            : "must still get personal data");
 }
 
 /* The survey may be older than an answer, so it only says whether to look. */
