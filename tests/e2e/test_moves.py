@@ -213,6 +213,25 @@ def both_kinds_of_addresses(net):
     net.shows(first, mover, mover.at(mover.ips[0]))
 
 
+def clients_follow_the_name(net):
+    """The client has both kinds of addresses.  The node has one kind, then the other, and is not restarted."""
+    first, mover = net.machines
+    remote = f"{mover.node.member}.test:7100"
+    mover.node.stop()
+    net.name(mover, *mover.ips)
+    pathlib.Path(mover.node.dir, "tallyd.conf").write_text(f"api-listen: {remote}\n")
+    net.ledger.start(mover.node.member)
+    words = [f"tls+tcp://{remote}" if word.startswith("ipc://") else word for word in mover.node.command("members")]
+
+    def answers():
+        return subprocess.run([*first.enter.split(), *words], env=net.ledger.environment, capture_output=True, check=False).returncode == 0
+    wait_until(answers, PATIENCE, "a client to reach the node by IPv6")
+    mover.plug(net.four())
+    net.name(mover, net.six(), *mover.ips)
+    wait_until(answers, PATIENCE, "a client to reach the node by IPv4")
+    net.records_again("from IPv6 to IPv4, while its node runs")
+
+
 def frozen_member_is_down(net):
     first, mover = net.machines
     mover.node.process.send_signal(signal.SIGSTOP)
@@ -257,7 +276,8 @@ def moves(build, _rng):
     with network(build, PAIR) as net:
         net.ledger.start()
         net.records_again("at first")
-        for step in move_in_every_way, forgetful_member_moves_back, outbound_rules_hold, both_kinds_of_addresses, frozen_member_is_down:
+        for step in (move_in_every_way, forgetful_member_moves_back, outbound_rules_hold, both_kinds_of_addresses,
+                     clients_follow_the_name, frozen_member_is_down):
             step(net)
         net.ledger.stop()
     with network(build, MEMBERS) as net:

@@ -4,7 +4,7 @@ target_include_directories(tl_test_scratch PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(tl_test_scratch PRIVATE tl_flags tl_host)
 
 tl_suites(node_tests LABELS node
-    EXCEPT test_addresses test_evidence test_parts test_answers test_vault_ask test_document_transfer test_resolve test_disk_faults test_disk_faults_member
+    EXCEPT test_announcements test_evidence test_parts test_answers test_vault_ask test_document_transfer test_resolve test_disk_faults test_disk_faults_member
     LINK tl_node tl_commands tl_signer tl_test_scratch tl_test_chain_world nng::nng)
 target_include_directories(node_tests PRIVATE ${CMAKE_SOURCE_DIR}/node ${CMAKE_SOURCE_DIR}/node/host)
 add_dependencies(node_tests tallyd)
@@ -39,9 +39,9 @@ target_include_directories(test_document_transfer PRIVATE ${CMAKE_SOURCE_DIR}/no
 target_link_options(test_document_transfer PRIVATE LINKER:--wrap=tl_clock_mono_ms LINKER:--wrap=tl_level
     LINKER:--wrap=tl_genesis_member LINKER:--wrap=tl_case_documents_load
     LINKER:--wrap=tl_vaults_give LINKER:--wrap=tl_net_knows LINKER:--wrap=tl_net_send LINKER:--wrap=tl_net_fault)
-tl_test(test_addresses LINK tl_node tl_test_scratch tl_test_support LABELS node)
-target_include_directories(test_addresses PRIVATE ${CMAKE_SOURCE_DIR}/node)
-target_link_options(test_addresses PRIVATE LINKER:--wrap=tl_net_send LINKER:--wrap=tl_net_try LINKER:--wrap=tl_net_peer
+tl_test(test_announcements LINK tl_node tl_test_scratch tl_test_support LABELS node)
+target_include_directories(test_announcements PRIVATE ${CMAKE_SOURCE_DIR}/node)
+target_link_options(test_announcements PRIVATE LINKER:--wrap=tl_net_send LINKER:--wrap=tl_net_try LINKER:--wrap=tl_net_peer
     LINKER:--wrap=tl_net_knows LINKER:--wrap=tl_net_fault LINKER:--wrap=tl_identity_hello)
 tl_test(test_resolve LINK tl_node nng::nng LABELS node)
 target_include_directories(test_resolve PRIVATE ${CMAKE_SOURCE_DIR}/node)

@@ -35,6 +35,7 @@ struct slot {
  * looks like the dialer's own end.  So a timer replaces a dialer that has had no connection for a
  * while.  Once it runs, only its callback and errand touch these fields, apart from `lost`. */
 struct redial {
+    const char *family; /* "4" or "6" if only that kind of address is dialed; NULL: either */
     nng_aio *timer;
     nng_dialer dialer;
     struct tl_member member; /* whose certificate is pinned; borrows from the genesis or epochs */
@@ -201,13 +202,25 @@ static void redial_later(struct tl_client *client)
     nng_sleep_aio(is_remote(client) ? 5000 : 1000, client->redial.timer);
 }
 
+static int dialer_make(nng_dialer *dialer, const struct tl_client *client)
+{
+    const char *address = client->config.address;
+    char url[TL_PATH_MAX];
+
+    if (client->redial.family == NULL)
+        return nng_dialer_create(dialer, client->socket, address);
+    (void)snprintf(url, sizeof url, "tls+tcp%s%s", client->redial.family,
+                   address + strlen("tls+tcp"));
+    return nng_dialer_create(dialer, client->socket, url);
+}
+
 static void replace_dialer(void *context)
 {
     struct tl_client *client = context;
     struct redial *r = &client->redial;
 
     (void)nng_dialer_close(r->dialer);
-    if (nng_dialer_create(&r->dialer, client->socket, client->config.address) == 0 &&
+    if (dialer_make(&r->dialer, client) == 0 &&
         (!is_remote(client) || tls_pin(r->dialer, &r->member, NULL) == TL_OK))
         (void)nng_dialer_start(r->dialer, NNG_FLAG_NONBLOCK);
 }
@@ -255,6 +268,27 @@ static void redial_end(struct redial *r)
     tl_errand_wait(&r->errand);
 }
 
+/* nng dials only the first address of a name, and the node may listen at one of the other kind.
+ * Gives the first try's `error` if nobody is at either kind. */
+static int dial_each_family(struct tl_client *client, const struct tl_member *member,
+                            nng_dialer *dialer, int error)
+{
+    static const char *const families[] = {"4", "6"};
+
+    for (size_t i = 0; i < sizeof families / sizeof families[0]; i++) {
+        int again;
+
+        (void)nng_dialer_close(*dialer);
+        client->redial.family = families[i];
+        if (dialer_make(dialer, client) != 0 || tls_pin(*dialer, member, NULL) != TL_OK)
+            break;
+        again = dial_in_time(*dialer, client->config.timeout_ms);
+        if (again == 0 || again == NNG_ECRYPTO || again == NNG_EPEERAUTH)
+            return again;
+    }
+    return error;
+}
+
 /* TL_ERR_CERTIFICATE: somebody is there who is not `member`. */
 static enum tl_status dial(struct tl_client *client, const struct tl_member *member,
                            struct tl_why *why)
@@ -266,7 +300,8 @@ static enum tl_status dial(struct tl_client *client, const struct tl_member *mem
 
     if ((!tls && strncmp(address, "ipc://", 6) != 0) || (tls && !tl_url_escapes_ok(address)))
         return no_address(address, why);
-    error = nng_dialer_create(&dialer, client->socket, address);
+    client->redial.family = NULL;
+    error = dialer_make(&dialer, client);
     if (error != 0)
         return no_address(address, why);
     if (tls) {
@@ -278,6 +313,8 @@ static enum tl_status dial(struct tl_client *client, const struct tl_member *mem
     /* A stranger may let us wait for ever: the question's timeout ends that. */
     error = member == NULL ? nng_dialer_start(dialer, NNG_FLAG_NONBLOCK)
                            : dial_in_time(dialer, client->config.timeout_ms);
+    if (tls && member != NULL && (error == NNG_ECONNREFUSED || error == NNG_EUNREACHABLE))
+        error = dial_each_family(client, member, &dialer, error);
     if (error == 0 && member != NULL)
         error = redial_begin(client, dialer, member);
     return error == 0 ? TL_OK : dial_failed(client, error, why);
