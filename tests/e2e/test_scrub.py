@@ -158,7 +158,8 @@ def one_round(victim: Victim, pattern: str, crash: bool, outcomes: collections.C
         victim.restart()  # which reads all that the store ever reads
         scrubbed(node)
     victim.check(flips, may_refuse=False)
-    expect(key.is_undone() and (not in_record or journal.is_undone()), f"a copy is still damaged after {flips}")
+    keys = {path.read_bytes() for path in pathlib.Path(node.dir).glob("vault-keys-?/vault-keys")}
+    expect(len(keys) == 1 and (not in_record or journal.is_undone()), f"a copy is still damaged after {flips}")
     found, repaired = events(node, "damage-found") - found, events(node, "damage-repaired") - repaired
     outcomes["ledger", "repaired" if in_ledger & set(repaired) else "never read"] += 1
     outcomes["journal", "repaired" if in_record else "never read"] += 1

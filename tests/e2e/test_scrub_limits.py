@@ -57,10 +57,17 @@ def alone(build: str, rng: random.Random) -> None:
         flip_in_table(node, 0.001, rng)
         expect(scrubbed(node) == 0 and events(node, "damage-repaired")["ledger"] == 1, "the state was not repaired")
         crash.same_books(books, crash.books(node), "after a repair from its own blocks")
-        flips = [flip_in_table(node, share / 20, rng) for share in range(1, 19)]
+        # The ledger's id is first stored in block 1. A running node would repair that from its cache.
+        chain_id = bytes.fromhex(node.status()["chain_id"])
+        node.stop()
+        table = pathlib.Path(join.newest(node, ".sst", largest=True))
+        flips = [Flip(table, table.read_bytes().index(chain_id), rng)]
+        consortium.start()
         expect(scrubbed(node) == LEDGER_ALARM, "damaged blocks raised no alarm")
         expect("restore a backup" in " ".join(node.run("status", check=False).stdout.split()), "the status names no backup")
+        crash.same_books(books, crash.books(node), "during the alarm")
         node.kill()
+        flips.append(flip_in_table(node, 0.001, rng))
         join.refuses(node, "restore a backup")
         # The disk gives the right bytes again.
         for flip in flips:
