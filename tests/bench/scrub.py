@@ -7,7 +7,6 @@ Each of the three loads lasts --seconds. The first pass begins a minute after th
 rests between passes, as on a large ledger.
 """
 import argparse
-import collections
 import os
 import pathlib
 import sys
@@ -23,28 +22,30 @@ sys.path.insert(0, HERE)  # tests/e2e has a run.py too
 from run import CASES, POLICY, processor_seconds, with_keys
 
 
-def bytes_read(task: pathlib.Path) -> int:
+def bytes_read(task):
     return int((task / "io").read_text().split()[1])
 
 
-def totals(consortium: Consortium) -> collections.Counter[str]:
+def scrub_thread(node):
     """Of a node's own threads beside the loop, only the scrub's reads much."""
-    found = collections.Counter({"processor_us": int(sum(processor_seconds(consortium).values()) * 1e6)})
-    for node in consortium.nodes:
-        process = pathlib.Path(f"/proc/{node.process.pid}")
-        scrub = max((task for task in (process / "task").iterdir()
-                     if task.name != process.name and (task / "comm").read_text() == "tallyd\n"), key=bytes_read)
-        found.update(read=bytes_read(process), scrub_read=bytes_read(scrub),
-                     scrub_us=int((scrub / "schedstat").read_text().split()[0]) // 1000)
-    return found
+    tasks = pathlib.Path(f"/proc/{node.process.pid}/task").iterdir()
+    return max((task for task in tasks if task.name != str(node.process.pid) and (task / "comm").read_text() == "tallyd\n"),
+               key=bytes_read)
 
 
-def show(name: str, cost: collections.Counter[str]) -> None:
-    print(f"{name}: {cost['scrub_us'] / cost['processor_us']:.1%} of {cost['processor_us'] / 1e6:.1f} processor seconds, "
-          f"{cost['scrub_read'] / cost['read']:.1%} of {cost['read'] / 1e6:.1f} MB read", flush=True)
+def show(consortium):
+    counters = [node.status(60)["counters"] for node in consortium.nodes]
+    if any(c["scrub_bytes"] == 0 for c in counters):
+        raise SystemExit("bench: the scrub has not begun; give more --seconds")
+    threads = [scrub_thread(node) for node in consortium.nodes]
+    seconds = sum(processor_seconds(consortium).values())
+    read = sum(bytes_read(pathlib.Path(f"/proc/{node.process.pid}")) for node in consortium.nodes)
+    print(f"{sum(int((task / 'schedstat').read_text().split()[0]) for task in threads) / 1e9 / seconds:.1%} of {seconds:.1f} "
+          f"processor seconds; {sum(map(bytes_read, threads)) / 1e6:.1f} of {read / 1e6:.1f} MB read; "
+          f"{sum(c['damage_found'] for c in counters)} false finds")
 
 
-def main() -> None:
+def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--build", required=True)
     parser.add_argument("--seconds", type=int, default=30)
@@ -56,17 +57,10 @@ def main() -> None:
         consortium.start()
         small.prepare(consortium)
         creditor = consortium["creditor"]
-        whole: collections.Counter[str] = collections.Counter()
-        for name, clients, per_envelope, _ in CASES:
-            before = totals(consortium)
+        for _, clients, per_envelope, _ in CASES:
             tool(args.build, "bench_load", "ipc://" + creditor.socket, consortium.genesis,
                  os.path.join(creditor.dir, "keys", "author-load"), clients, per_envelope, args.seconds, POLICY)
-            cost = totals(consortium) - before
-            whole += cost
-            show(name, cost)
-        show("all", whole)
-        counters = [node.status(60)["counters"] for node in consortium.nodes]
-        print(f"passes: {[c['scrub_passes'] for c in counters]}; damage found: {sum(c['damage_found'] for c in counters)}")
+        show(consortium)
 
 
 if __name__ == "__main__":

@@ -127,7 +127,7 @@ class Victim:
         """Mostly in a record. The rest of the file is zeros that wait for records."""
         path = pathlib.Path(self.node.dir, self.rng.choice(("journal-a", "journal-b")), "votes.journal")
         data = path.read_bytes()
-        used = len(data.rstrip(b"\0"))
+        used = next((at for at in range(0, len(data), JOURNAL_RECORD) if data[at:at + JOURNAL_RECORD].count(0) > 120), len(data))
         at = self.rng.randrange(len(data) if self.rng.randrange(5) == 0 else used - JOURNAL_RECORD)
         return Flip(path, at, self.rng), at < used - JOURNAL_RECORD
 
