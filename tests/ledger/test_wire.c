@@ -232,6 +232,9 @@ static uint64_t released_max(const struct tl_record *record, const struct tl_fie
     (void)snprintf(name, sizeof name, " %s ", field->name);
     if (strcmp(record->name, "tl_known_change") == 0 && strcmp(name, " field ") == 0)
         return 40; /* rules 18 follow one more field of a case */
+    if ((strcmp(record->name, "tl_case_receipt") == 0 && strcmp(name, " claim ") == 0) ||
+        (strcmp(record->name, "tl_statement_line") == 0 && strcmp(name, " kind ") == 0))
+        return 4; /* rules 18 have one more word for each */
     if (field->kind == TL_FIELD_U32 && field->max == TL_PARTY_LAST)
         return strstr(nobody_too, name) != NULL || strncmp(record->name, "tl_body_", 8) == 0 ||
                        strcmp(record->name, "tl_scan_query") == 0

@@ -9,8 +9,7 @@ const struct tl_cmd tl_metro2_proof_commands[] = {
      .more = "The file is a printable page with its own evidence, which `tally-verify dossier` "
              "checks. It holds the Metro 2 records, which are personal data, and nothing about "
              "collection.",
-     .example = "tally metro2 proof 4711 --out 4711.html\n"
-                "tally-verify dossier 4711.html --genesis genesis.tally",
+     .example = "tally metro2 proof 4711 --out 4711.html",
      .options = TL_OPTIONS(TL_OPT_OUT, TL_OPT_TO),
      .operation = &tl_op_tradeline_proof,
      .words = "tradeline",
