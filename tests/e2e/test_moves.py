@@ -10,7 +10,16 @@ import time
 
 import privacy
 import upgrade
-from consortium import MEMBERS, PAIR, Consortium, Failure, Skip, expect, sized, wait_until
+from consortium import (
+    MEMBERS,
+    PAIR,
+    Consortium,
+    Failure,
+    Skip,
+    expect,
+    sized,
+    wait_until,
+)
 
 INSIDE = "TALLY_OWN_NETWORK"
 PATIENCE = 120  # the kernel by itself would take a quarter of an hour

@@ -48,7 +48,7 @@ DOORS = {
     # Peers, API server, API client, and the TLS pin they share.
     "nng/": {"node/net/stream.c", "node/net/hangup.h", "node/net/hangup.c", "node/net/earshot.h", "node/net/earshot.c",
              "node/net/api_socket.c", "cli/member/client/client.c", "cli/member/client/local.c",
-             "cli/member/client/nng_start.c",
+             "cli/member/client/dial_in_time.h", "cli/member/client/nng_start.c", "node/host/include/tl/nng_text.h",
              "cli/apps/cmd/audit/http_nng.c", "node/host/tls_pin.c"},
     "lz4.h": {"node/host/packing.c"},
     "jansson": {"cli/common/base/json.c"},

@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "base/url.h"
+#include "dial_in_time.h"
 #include "early.h"
 #include "epoch_walk.h"
 #include "local.h"
@@ -142,47 +143,6 @@ static enum tl_status dial_failed(const struct tl_client *client, int error, str
                       "nobody answers at \"%s\": %s", address, tl_nng_text(error));
 }
 
-/* Ends a connection that neither comes about nor fails, as behind a firewall that drops. */
-struct client_dialer {
-    nng_dialer dialer;
-    nng_aio *timer;
-    atomic_bool late;
-    struct tl_background_call errand;
-};
-
-static void give_up(void *context)
-{
-    const struct client_dialer *d = context;
-
-    (void)nng_dialer_close(d->dialer);
-}
-
-static void on_late(void *context)
-{
-    struct client_dialer *d = context;
-
-    if (nng_aio_result(d->timer) != 0)
-        return; /* it was there in time */
-    atomic_store(&d->late, true);
-    tl_errand_start(&d->errand, give_up, d);
-}
-
-/* nng waits as long as the kernel does, which is minutes. */
-static int dial_in_time(nng_dialer dialer, uint32_t timeout_ms)
-{
-    struct client_dialer d = {.dialer = dialer};
-    int error = nng_aio_alloc(&d.timer, on_late, &d);
-
-    if (error != 0)
-        return error;
-    nng_sleep_aio((nng_duration)timeout_ms, d.timer);
-    error = nng_dialer_start(dialer, 0);
-    nng_aio_stop(d.timer);
-    nng_aio_free(d.timer);
-    tl_errand_wait(&d.errand);
-    return atomic_load(&d.late) ? NNG_ETIMEDOUT : error;
-}
-
 static bool is_remote(const struct tl_client *client)
 {
     return strncmp(client->config.address, "tls+tcp://", 10) == 0;
@@ -209,9 +169,9 @@ static int dialer_make(nng_dialer *dialer, const struct tl_client *client)
 
     if (client->redial.family == NULL)
         return nng_dialer_create(dialer, client->socket, address);
-    (void)snprintf(url, sizeof url, "tls+tcp%s%s", client->redial.family,
-                   address + strlen("tls+tcp"));
-    return nng_dialer_create(dialer, client->socket, url);
+    return TL_FITS(url, "tls+tcp%s%s", client->redial.family, address + strlen("tls+tcp"))
+               ? nng_dialer_create(dialer, client->socket, url)
+               : NNG_EADDRINVAL;
 }
 
 static void replace_dialer(void *context)
@@ -282,7 +242,7 @@ static int dial_each_family(struct tl_client *client, const struct tl_member *me
         client->redial.family = families[i];
         if (dialer_make(dialer, client) != 0 || tls_pin(*dialer, member, NULL) != TL_OK)
             break;
-        again = dial_in_time(*dialer, client->config.timeout_ms);
+        again = tl_dial_in_time(*dialer, client->config.timeout_ms);
         if (again == 0 || again == NNG_ECRYPTO || again == NNG_EPEERAUTH)
             return again;
     }
@@ -312,7 +272,7 @@ static enum tl_status dial(struct tl_client *client, const struct tl_member *mem
     }
     /* A stranger may let us wait for ever: the question's timeout ends that. */
     error = member == NULL ? nng_dialer_start(dialer, NNG_FLAG_NONBLOCK)
-                           : dial_in_time(dialer, client->config.timeout_ms);
+                           : tl_dial_in_time(dialer, client->config.timeout_ms);
     if (tls && member != NULL && (error == NNG_ECONNREFUSED || error == NNG_EUNREACHABLE))
         error = dial_each_family(client, member, &dialer, error);
     if (error == 0 && member != NULL)
