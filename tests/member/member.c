@@ -196,6 +196,7 @@ static void make_ledger(const struct member_plan *plan)
         genesis.rules = plan->rules;
     if (plan->block_time)
         genesis.time_source = TL_TIME_BLOCK;
+    genesis.nodes_close_days = false; /* their timer runs in real time, so runs would differ */
     genesis.utc_offset_min = plan->utc_offset_min;
     genesis.state_bits = 10; /* a node starts sooner with a small tree */
     genesis.first_date = date_of(plan->first_day != NULL ? plan->first_day : FIRST_DAY) - 1;
