@@ -1,4 +1,5 @@
 /* Metro 2 files on disk: streamed in windows, accounts found again. */
+#include "metro2/metro2_disputes.h"
 #include "metro2/metro2_file.h"
 #include "metro2/metro2_side.h"
 #include "metro2/metro2_words.h"
@@ -397,6 +398,24 @@ static void months_of_the_history_are_corrected(void **state)
     }
 }
 
+static void a_correction_does_not_delete(void **state)
+{
+    static const char *const statuses[] = {"71", "DA", "df"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof statuses / sizeof statuses[0]; i++) {
+        struct tl_json *typed = TL_OBJECT(TL_STR("AccountStatus", statuses[i]));
+        struct tl_json *fields = NULL;
+        struct tl_why why = {0};
+
+        assert_int_equal(tl_corrections_make(typed, NULL, &fields, &why),
+                         i == 0 ? TL_OK : TL_ERR_USAGE);
+        assert_true(i == 0 || strstr(why.text, "delete_fraud") != NULL);
+        tl_json_free(fields);
+        tl_json_free(typed);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -410,6 +429,7 @@ int main(void)
         cmocka_unit_test(zip_codes_get_their_zeros_back),
         cmocka_unit_test(a_wrong_row_is_kept_as_wrong),
         cmocka_unit_test(months_of_the_history_are_corrected),
+        cmocka_unit_test(a_correction_does_not_delete),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -155,6 +155,9 @@ static const char *try_one(struct tl_metro2_record *record, bool known, const ch
     segment = segment_of(record, field);
     if (segment == NULL && known)
         return "is in a segment that the tradeline does not have";
+    /* Such a status would delete the item without a bar or a hold, and only until money moves. */
+    if (field == TL_METRO2_BASE_ACCOUNT_STATUS && strpbrk(value, "Dd") != NULL)
+        return "cannot delete the tradeline; give the outcome delete or delete_fraud instead";
     one = TL_OBJECT(TL_STR("field", key), TL_STR("value", value));
     if (known && field >= TL_METRO2_BASE_SURNAME)
         tl_json_set(one, "was", tl_json_text(tl_metro2_trimmed(segment, field)));

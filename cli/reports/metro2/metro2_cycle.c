@@ -281,8 +281,12 @@ static enum tl_status bureaus_read(struct cycle *cycle, struct tl_why *why)
         status = tl_names_renew(client, why);
     if (status != TL_OK || !tl_metro2_are_delivered(client))
         return status;
-    return tl_metro2_bureaus(client, request->bureaus, request->bureau_count,
-                             &cycle->export.bureaus, why);
+    status = tl_metro2_bureaus(client, request->bureaus, request->bureau_count,
+                               &cycle->export.bureaus, why);
+    /* The contract denies a report that names a suspended bureau, and the others would get none. */
+    if (request->bureau_count == 0)
+        cycle->export.bureaus &= ~tl_names_epoch(client)->suspended;
+    return status;
 }
 
 static void leave_out_strangers(struct tl_metro2_export *export)
