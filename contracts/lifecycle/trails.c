@@ -51,6 +51,7 @@ static void trail_store(struct run *r, const struct tl_state_key *key, struct tl
     if (has_room)
         tl_record_write(&tl_trail_step_record, &step, &out);
     TL_CHECK(!out.full);
+    r->touched_bytes += out.len; /* the block keeps each copy, so the envelope must count it */
     tl_run_fail(r, tl_overlay_put(r->state, tl_state_key_bytes(key), tl_buf_bytes(&out)));
 }
 

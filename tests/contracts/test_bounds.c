@@ -144,6 +144,28 @@ static void entries_on_many_large_cases_are_deferred(void **state)
     rig_close(&rig);
 }
 
+/* Each report writes a trail anew for every bureau. */
+static void many_reports_of_one_debt_are_deferred(void **state)
+{
+    const struct tl_body_furnished report = {.cycle = 199705, .account_status = 71};
+    struct rig rig;
+    size_t used;
+
+    (void)state;
+    rig_open(&rig, 0, 1);
+    rig_fines(&rig, false);
+    rig_agreement(&rig, 1, 10000, 100000);
+    used = rig.arena.used;
+    rig_bundle(&rig);
+    for (uint32_t i = 0; i < 2500; i++)
+        rig_send(&rig, CITY, TL_ENTRY_FURNISHED, 1, 10000, NULL, &report);
+    rig_seal(&rig, CITY);
+    assert_int_equal(rig.last, TL_OK);
+    assert_true(rig.arena.used - used < TL_BLOCK_FILL_BYTES);
+    assert_int_equal(rig.decision[rig.decisions - 1u].type, TL_DECISION_DEFERRED);
+    rig_close(&rig);
+}
+
 static void a_policy_cannot_fire_without_end(void **state)
 {
     struct rig rig;
@@ -307,6 +329,7 @@ int main(void)
         cmocka_unit_test(an_envelope_fits_into_a_block),
         cmocka_unit_test(many_entries_on_one_case_take_little_room),
         cmocka_unit_test(entries_on_many_large_cases_are_deferred),
+        cmocka_unit_test(many_reports_of_one_debt_are_deferred),
         cmocka_unit_test(a_policy_cannot_fire_without_end),
         cmocka_unit_test(reviews_come_to_an_end),
         cmocka_unit_test(a_late_fact_is_restated),
