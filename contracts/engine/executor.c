@@ -282,7 +282,8 @@ enum tl_status tl_run_entry(struct run *r, struct tl_bytes bytes, uint32_t posit
     }
     r->third_party =
         found && tl_run_has(r, FIX_AUTHORITY) && !tl_related(r, w, TL_OF_OWNER_OR_HOLDER);
-    const struct answers_before answers = {w->c.barred, w->c.fraud_by};
+    const struct answers_before answers = {w->c.barred, w->c.fraud_by,
+                                           w->c.denials + w->c.duplicates};
 
     if (info->about_case)
         tl_entry_apply(r, found ? w : NULL, &entry, &body);
@@ -290,7 +291,7 @@ enum tl_status tl_run_entry(struct run *r, struct tl_bytes bytes, uint32_t posit
         apply_ledger(r, &entry, &body);
     r->third_party = false;
     if (found)
-        tl_sold_answers_follow(r, w, answers);
+        tl_sold_answers_follow(r, w, entry.type, answers);
     TL_INVARIANT(r->status != TL_OK || tl_run_ok(r));
     tl_person_spread(r);
     return r->status;

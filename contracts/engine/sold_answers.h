@@ -8,11 +8,13 @@
 struct answers_before {
     uint32_t barred;
     uint32_t fraud_by;
+    uint32_t refusals; /* its denials and duplicates */
 };
 
-/* If the entry deleted the item of a sold case, or made or withdrew a finding of fraud, this does
- * the same to the debt's newest case.  `w` is stored already, and holds that other case afterward.
- */
-void tl_sold_answers_follow(struct run *r, struct work *w, struct answers_before before);
+/* If the entry deleted the item of a sold case, blocked it for identity theft or found it to be
+ * fraud, or took one of the last two back, this does the same to the debt's newest case.  `w` is
+ * stored already, and holds that other case afterward. */
+void tl_sold_answers_follow(struct run *r, struct work *w, uint16_t type,
+                            struct answers_before before);
 
 #endif

@@ -44,6 +44,12 @@ static bool is_bureau(const struct run *r)
     return (r->author.roles & TL_ROLE_BUREAU) != 0;
 }
 
+/* A suspended member has no roles, and its block must outlast that. */
+static uint32_t blocking_members(const struct run *r)
+{
+    return r->bureaus | (tl_run_has(r, FIX_BUREAU_DISPUTES) ? r->k->epoch.suspended : 0);
+}
+
 bool tl_rescind_denied(struct run *r, struct work *w, const struct tl_entry *e)
 {
     if (e->type != TL_ENTRY_IDTHEFT_RESCIND || is_bureau(r) || r->rerun || r->relaying ||
@@ -51,7 +57,7 @@ bool tl_rescind_denied(struct run *r, struct work *w, const struct tl_entry *e)
         return false;
     if ((w->c.fact_holds & BIT(IDTHEFT_BLOCK)) == 0)
         tl_finding(r, w, TL_DECISION_DENIED, e->type, "no block for identity theft stands");
-    else if ((theft_by(w) & r->bureaus) != 0)
+    else if ((theft_by(w) & blocking_members(r)) != 0)
         tl_finding(r, w, TL_DECISION_DENIED, e->type,
                    "a bureau on the ledger reported the theft, and only it can rescind its block");
     else
@@ -65,7 +71,7 @@ static uint32_t theft_rescind(const struct run *r, struct work *w)
     const uint32_t others = only_own ? theft_by(w) & ~author_bit(r) : 0;
 
     w->c.idtheft_by = others;
-    if ((others & r->bureaus) != 0)
+    if ((others & blocking_members(r)) != 0)
         return 0;
     return others != 0 && (w->c.fact_holds & BIT(FRAUD_INVESTIGATION)) != 0
                ? w->c.fact_holds & BIT(IDTHEFT_BLOCK)

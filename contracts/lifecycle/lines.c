@@ -33,14 +33,19 @@ bool tl_line_exists(const struct work *w, uint32_t member)
            (place_of(w, member) < w->facets.f.lines.count || stands_by_older_rules(w, member));
 }
 
-/* Before rules 18 every report went to every bureau. */
+/* Before rules 18 every report went to every bureau.  Nothing is owed to one that has left, because
+ * no entry can name it.  One that is suspended has no roles now, but may come back. */
 struct tl_furnished_line tl_line_of(const struct run *r, const struct work *w, uint32_t member)
 {
     const uint32_t at = place_of(w, member);
     struct tl_furnished_line line = {.furnisher = (uint8_t)member};
 
-    if (at < w->facets.f.lines.count)
-        return w->facets.line[at];
+    if (at < w->facets.f.lines.count) {
+        line = w->facets.line[at];
+        line.standing &= r->bureaus | r->k->epoch.suspended;
+        line.to_correct &= line.standing;
+        return line;
+    }
     if (tl_line_exists(w, member))
         line.got = line.standing = r->bureaus;
     if ((w->c.tradelines_closed & tl_member_bit(member)) != 0)

@@ -8,6 +8,9 @@ target_link_libraries(tl_test_shipped PUBLIC tl_test_rig tl_policy_yaml PRIVATE 
 add_library(tl_test_script STATIC script.c naive_law.c naive_steps.c)
 target_link_libraries(tl_test_script PUBLIC tl_test_rig PRIVATE tl_test_support tl_flags PkgConfig::CMOCKA)
 
+# This test suspends and removes a member, which the rig cannot do from outside the contract.
+set_property(SOURCE test_bureau_disputes.c PROPERTY INCLUDE_DIRECTORIES ${CMAKE_SOURCE_DIR}/contracts)
+
 # A proof of claim for a debt that was reaffirmed, under a later stay.
 add_test(NAME oracle_kept COMMAND contracts_tests test_oracle 20 239)
 set_tests_properties(oracle_kept PROPERTIES LABELS contracts)

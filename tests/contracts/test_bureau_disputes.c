@@ -1,6 +1,7 @@
 /* A bureau's dispute under rules 18: who answers it, what each answer holds, and what may return.
  */
 #include "people.h"
+#include "run/run.h"
 #include "script.h"
 #include "valid_entries.h"
 
@@ -349,6 +350,78 @@ static void the_seller_answers_and_its_finding_reaches_the_buyer(void **state)
     rig_close(&p.rig);
 }
 
+/* Records an entry on the case before the one at hand, which is the seller's. */
+static const char *says_of_sold(uint32_t member, const char *text)
+{
+    debt--;
+    (void)says(member, text);
+    debt++;
+    return seen.denial;
+}
+
+static void a_block_of_the_sellers_tradeline_holds_the_buyers_case(void **state)
+{
+    (void)state;
+    begin_under(0);
+    DONE(CITY, REPORT);
+    sell();
+    DONE(BUYER, "PLACEMENT_OFFER agency=agency-a");
+    assert_string_equal(says_of_sold(BUREAU, "IDTHEFT_BLOCK"), "");
+    assert_true(is_held() && rig_case(&p.rig, debt).placement == TL_PLACEMENT_NONE);
+    assert_string_not_equal(says(BUYER, "DEBT_SALE buyer=city"), "");
+    DENIED(BUYER, "IDTHEFT_RESCIND", "only it can rescind");
+    assert_string_not_equal(says_of_sold(CITY, "IDTHEFT_RESCIND"), "");
+    assert_string_equal(says_of_sold(second, "IDTHEFT_BLOCK"), "");
+    assert_string_equal(says_of_sold(BUREAU, "IDTHEFT_RESCIND"), "");
+    assert_true(is_held());
+    assert_string_equal(says_of_sold(second, "IDTHEFT_RESCIND"), "");
+    assert_false(is_held());
+    assert_int_equal(rig_case(&p.rig, debt).idtheft_on, TL_DATE_NONE);
+
+    assert_string_equal(says_of_sold(CITY, "IDTHEFT_BLOCK"), "");
+    assert_string_equal(says_of_sold(CITY, "IDTHEFT_RESCIND"), "");
+    assert_true(is_held());
+    DONE(BUYER, "IDTHEFT_RESCIND");
+    assert_false(is_held());
+    rig_books(&p.rig);
+    rig_close(&p.rig);
+}
+
+/* The rig has no epochs, so this does to the contract what a new one would. */
+static void second_bureau_falls_silent(bool for_good)
+{
+    p.rig.contract->epoch.suspended = for_good ? 0 : 1u << second;
+    p.rig.contract->epoch.removed = for_good ? 1u << second : 0;
+    p.rig.contract->member[second].roles = 0;
+}
+
+static void a_deletion_waits_for_a_suspended_bureau_and_not_for_a_removed_one(void **state)
+{
+    (void)state;
+    begin_under(0);
+    DONE(CITY, REPORT);
+    second_bureau_falls_silent(false);
+    DONE(CITY, "FURNISH_DELETE");
+    assert_int_equal(rig_case(&p.rig, debt).tradelines, 1u << CITY);
+    second_bureau_falls_silent(true);
+    DONE(CITY, "FURNISH_DELETE");
+    assert_int_equal(rig_case(&p.rig, debt).tradelines, 0);
+    rig_close(&p.rig);
+}
+
+static void a_suspended_bureaus_block_stands(void **state)
+{
+    (void)state;
+    begin_under(0);
+    DONE(CITY, REPORT);
+    DONE(second, "IDTHEFT_BLOCK");
+    second_bureau_falls_silent(false);
+    DENIED(CITY, "IDTHEFT_RESCIND", "only it can rescind");
+    DONE(BUREAU, "IDTHEFT_RESCIND");
+    assert_true(is_held());
+    rig_close(&p.rig);
+}
+
 /* ---- any history, against a naive model ---- */
 
 enum { STEPS = 90, MODEL_MAX = 16 };
@@ -548,6 +621,9 @@ int main(void)
         cmocka_unit_test(a_late_answer_does_not_bring_the_item_back),
         cmocka_unit_test(the_seller_answers_and_its_finding_reaches_the_buyer),
         cmocka_unit_test(the_owner_lifts_only_a_block_from_outside_the_ledger),
+        cmocka_unit_test(a_block_of_the_sellers_tradeline_holds_the_buyers_case),
+        cmocka_unit_test(a_deletion_waits_for_a_suspended_bureau_and_not_for_a_removed_one),
+        cmocka_unit_test(a_suspended_bureaus_block_stands),
         cmocka_unit_test(nobody_but_the_furnisher_answers),
     };
 
