@@ -101,6 +101,7 @@ struct made {
     struct tl_buf lists;
     int32_t today;
     int64_t owed;
+    uint32_t rules;
 };
 
 static void fill(struct made *made, const struct tl_record *record, uint8_t *out);
@@ -144,6 +145,8 @@ static void fill(struct made *made, const struct tl_record *record, uint8_t *out
         struct tl_list list;
         struct tl_id id;
 
+        if (field->since > made->rules) /* no node would admit the envelope */
+            continue;
         switch (field->kind) {
         case TL_FIELD_U8:
         case TL_FIELD_ENUM:
@@ -447,7 +450,8 @@ static void write_one(struct rig *rig, struct feed *feed, int32_t today, struct 
         c = (struct tl_case){.principal_minor = 150000, .owner = BUYER, .holder = BUYER};
         type = tl_type_find(TL_ENTRY_AGREEMENT); /* the first word of it */
     }
-    made = (struct made){feed, tl_buf(lists, sizeof lists), today, tl_case_balance(&c)};
+    made = (struct made){feed, tl_buf(lists, sizeof lists), today, tl_case_balance(&c),
+                         rig->genesis.rules};
     member = author_of(rig, feed, &c, type);
     *last = (struct said){(enum tl_type)type->code, case_no};
     entry.type = type->code;
