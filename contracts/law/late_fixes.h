@@ -8,5 +8,7 @@
 #define TL_LAW_FIX_JOINT (1u << 5)
 /* A block for identity theft stops debits and demands, whatever the policy says. */
 #define TL_LAW_FIX_THEFT (1u << 12)
+/* Nobody collects on the case of a debt that was sold. */
+#define TL_LAW_FIX_SOLD (1u << 13)
 
 #endif

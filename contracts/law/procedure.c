@@ -3,6 +3,7 @@
  * The entry that records a suit, a report or a charge finds a breach of its procedure by itself.
  * The PR rules say beforehand what it would find, so that permission is denied. */
 #include "judge.h"
+#include "late_fixes.h"
 
 #include "tl/listing.h"
 #include "tl/tradeline.h"
@@ -40,10 +41,21 @@ static int64_t owed_at_most(const struct law_view *v)
     return owed;
 }
 
+/* Nothing is owed on a sold case, so a contact to collect asks too much even without an amount.
+ * The seller may still answer the debtor, and record a contact from before the sale. */
+static bool collects_sold_debt(const struct law_view *v)
+{
+    return (v->facets->fixes & TL_LAW_FIX_SOLD) != 0 && v->c->stage == TL_STAGE_SOLD &&
+           v->act->kind == TL_ACT_CONTACT && law_collects(v) && !law_replies(v) &&
+           !law_acknowledges(v) && (!v->act->done || v->act->on > v->c->sold_on);
+}
+
 bool tl_breaks_asks_too_much(const struct law_view *v)
 {
     const int64_t asked = v->act->plan.amount_minor;
 
+    if (collects_sold_debt(v))
+        return true;
     return law_fixed(v, TL_LAW_FIX_VERDICT) && asked > law_owed(v) && asked > owed_at_most(v);
 }
 

@@ -96,6 +96,7 @@ uint32_t tl_law_fixes(uint32_t rules)
            (tl_rules_include(rules, FIX_DEBITS) ? TL_LAW_FIX_DEBITS : 0u) |
            (tl_rules_include(rules, FIX_PERSON_LAW) ? TL_LAW_FIX_PERSON : 0u) |
            (tl_rules_include(rules, FIX_BUREAU_DISPUTES) ? TL_LAW_FIX_THEFT : 0u) |
+           (tl_rules_include(rules, FIX_SALES) ? TL_LAW_FIX_SOLD : 0u) |
            (tl_rules_have_losses(rules) ? TL_LAW_FIX_CHARGE_OFF : 0u) |
            (tl_rules_have_debt_facts(rules) ? TL_LAW_FIX_JOINT : 0u) |
            (tl_rules_include(rules, FIX_LOCAL_TIME) ? TL_LAW_FIX_TIME : 0u);
