@@ -110,6 +110,7 @@ tl_fuzz(frames tl_node INCLUDE ${CMAKE_SOURCE_DIR}/node)
 tl_fuzz(template tl_send SEEDS 200 MUTATIONS 20)
 tl_fuzz(send_settings tl_send)
 tl_fuzz(editor tl_commands SEEDS 100 MUTATIONS 10)
+tl_fuzz(number_file tl_commands SEEDS 100 MUTATIONS 20)
 tl_fuzz(logo tl_commands SEEDS 40 MUTATIONS 10)
 
 file(CONFIGURE OUTPUT suites.def CONTENT "${replays}")

@@ -1,7 +1,7 @@
 /* Offers debts for sale, and says of each one that cannot be sold why not. */
+#include "number_file.h"
 #include "private.h"
 
-#include "base/ascii.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "client/names.h"
@@ -14,7 +14,6 @@
 
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
 #define OWNERS          (TL_ROLE_CREDITOR | TL_ROLE_SERVICER | TL_ROLE_DEBT_BUYER)
-#define NUMBER_MAX      256u
 
 /* ---- what cannot be sold ---- */
 
@@ -146,24 +145,15 @@ static void add_named(struct tl_sale_session *s, const char *word)
 
 static void add_lines(struct tl_sale_session *s, struct tl_bytes file)
 {
-    size_t at = file.len >= 3 && memcmp(file.ptr, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+    struct tl_number_file numbers = {.rest = file};
 
-    for (size_t line = 1; at < file.len && s->status == TL_OK; line++) {
-        const uint8_t *end = memchr(file.ptr + at, '\n', file.len - at);
-        const size_t len = end != NULL ? (size_t)(end - file.ptr) - at : file.len - at;
-        const struct tl_bytes word = tl_trimmed(tl_bytes(file.ptr + at, len), " \t", " \t\r");
-
-        at += len + 1u;
-        if (word.len > NUMBER_MAX || !tl_utf8_ok(word)) {
-            tl_sale_fail(s, TL_ERR_ENCODING, "file",
-                         "line %zu is no account number; the file must be UTF-8 text with one "
-                         "number on each line",
-                         line);
-        } else if (word.len > 0) {
-            TL_TEXT(text, "%.*s", (int)word.len, (const char *)word.ptr);
-            add_named(s, text);
-        }
-    }
+    while (s->status == TL_OK && tl_number_file_next(&numbers))
+        add_named(s, numbers.number);
+    if (numbers.bad)
+        tl_sale_fail(s, TL_ERR_ENCODING, "file",
+                     "line %zu is no account number; the file must be UTF-8 text with one "
+                     "number on each line",
+                     numbers.line);
 }
 
 TL_ORDER(by_id, struct tl_sale_debt, TL_ASC(id));
