@@ -45,6 +45,7 @@ events:
       body: {owed_minor: {column: amount}, commenced_on: {column: due}, stage: internal}
 """
 SPECIAL = ("RICH", "CEASED", "PAID", "STOLEN", "LATER", "KEPT")
+REFUND_PAID = 3041
 type Row = dict[str, Any]
 
 
@@ -52,7 +53,7 @@ class Office:
     def __init__(self, consortium: Consortium) -> None:
         self.all = consortium
         self.acme, self.north, self.south = (consortium[member] for member, _ in MEMBERS)
-        self.plain = [f"A-{n}" for n in range(sized(6, 2100))]
+        self.plain = [f"A-{n}" for n in range(sized(6, 2100))] + ["BOUNCES"]
 
     def write(self, name: str, text: str) -> str:
         path = pathlib.Path(self.all.base, name)
@@ -109,6 +110,7 @@ def load(o: Office) -> None:
     o.post(o.acme, "CEASE_COMMUNICATION", "CEASED", -30, written="true")
     o.post(o.acme, "ATTORNEY_REPRESENTED", "CEASED", -30)
     o.post(o.acme, "PAYMENT", "PAID", -30, payment="p2", amount_minor=70000)
+    o.post(o.acme, "PAYMENT", "BOUNCES", -30, payment="p3", amount_minor=2500)
     o.post(o.acme, "IDTHEFT_REPORT", "STOLEN", -30)
     o.acme.run("day", "close", until=today(-3))
     o.acme.run("vault", "attach", "RICH", o.write("contract.txt", "The card agreement"), kind="contract")
@@ -162,6 +164,7 @@ def collect(o: Office) -> None:
         return node.run("permit", number, "--set", "channel=letter", "--set", "marks=disclosed", act="contact", check=False).stdout
 
     expect("RF-08" in denials(o.north, "CEASED") and "RF-10" in denials(o.north, "CEASED"), "a protection stays behind")
+    expect("AM-01" in denials(o.acme, "LATER"), "the seller may still collect")
     o.post(o.north, "CONTACT_ATTEMPT", "RICH", -2, channel="call", outcome="conversation")
     o.acme.run("day", "close", until=today(-2))
     o.all.agree()
@@ -213,6 +216,23 @@ def paid_to_the_seller(o: Office) -> None:
     expect("belongs to its buyer" in refund, f"the seller refunds money that is not its own: {refund}")
     o.sale(o.acme, "forward")
     expect("you hold" not in o.tasks(o.acme) and owed() == 58000, "the money is not passed on")
+
+
+def money_goes_back(o: Office) -> None:
+    """A refund of money that was passed on, and a check from before the sale, both leave the buyer's balance too low."""
+    def told() -> list[str]:
+        return [" ".join(re.findall(r"(\S+) USD went back", o.tasks(node))) for node in (o.acme, o.north)]
+
+    expect(told() == ["", ""], f"the buyer is asked about what its office follows: {told()}")
+    o.acme.run("submit", "REFUND_PAID", "--set", "amount_minor=12000", case="LATER", ref="bank-1", date=today(), check=False)
+    o.post(o.acme, "PAYMENT_REVERSAL", "BOUNCES", payment="p3", reason="bounced")
+    expect(told() == ["145.00", "145.00"], f"not both are told: {told()}")
+    returned = {row["number"]: row["returned_minor"] for row in o.acme.ask("sale", "show", "spring") if row.get("returned_minor")}
+    expect(returned == {"LATER": 12000, "BOUNCES": 2500}, f"the debts are not named: {returned}")
+    o.post(o.north, "ADJUSTMENT", "BOUNCES", reason="error", bucket="principal", amount_minor=2500)
+    expect(told() == ["145.00", "120.00"] and o.north.ask("case", "show", "BOUNCES")["owed_minor"] == 70000, f"after the adjustment: {told()}")
+    o.post(o.acme, "UNDO", "LATER", about=REFUND_PAID, entry_ref="bank-1", entry_on=today(), amount_minor=12000)
+    expect(told() == ["25.00", ""], f"a refund that was undone still counts: {told()}")
 
 
 def by_raw_entries(o: Office) -> None:
@@ -277,6 +297,7 @@ def sale(build: str, rng: random.Random) -> None:
         report(o, first)
         lists(o)
         paid_to_the_seller(o)
+        money_goes_back(o)
         by_raw_entries(o)
         resell(o)
         for node in consortium.nodes:

@@ -125,7 +125,7 @@ static void decline_one(struct tl_sale_session *s, struct tl_sale_debt *debt,
 static void forward_one(struct tl_sale_session *s, struct tl_sale_debt *debt,
                         const struct tl_case *c)
 {
-    TL_TEXT(ref, TL_SALE_REF "forward/%" PRIu32, c->leaves);
+    TL_TEXT(ref, TL_SALE_FORWARD_REF "%" PRIu32, c->leaves);
 
     tl_sale_plan(s, debt,
                  (struct tl_entry){

@@ -119,6 +119,8 @@ void tl_sale_refresh(struct tl_sale_session *s)
             debt->amount_minor = sold ? c->sold_minor : tl_case_owed(c, s->book->closed_on);
             debt->held_minor = sold ? c->unapplied_minor : 0;
             debt->state = state_of(s, debt, c, &all);
+            debt->returned_minor =
+                sold && (c->payments != 0 || c->reversals != 0) ? tl_sale_returned(s, debt) : 0;
         }
     tl_mem_free(all.at);
 }

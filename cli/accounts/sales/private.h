@@ -10,6 +10,9 @@
 
 #include "tl/sales.h"
 
+/* The reference of the refund by which a seller passes money on to the buyer begins so. */
+#define TL_SALE_FORWARD_REF TL_SALE_REF "forward/"
+
 enum tl_sale_state {
     TL_SALE_OFFERED,
     TL_SALE_LAPSED, /* it was paid or closed while it was on offer */
@@ -32,8 +35,9 @@ struct tl_sale_debt {
     uint32_t buyer;
     enum tl_sale_state state;
     uint16_t currency;
-    int64_t amount_minor; /* owed, or sold */
-    int64_t held_minor;   /* paid to the seller since the sale, and not passed on */
+    int64_t amount_minor;   /* owed, or sold */
+    int64_t held_minor;     /* paid to the seller since the sale, and not passed on */
+    int64_t returned_minor; /* went back to the debtor, and the buyer's balance may not show it */
     int32_t offered_on;
     uint64_t offer_leaf;
 };
@@ -91,6 +95,12 @@ void tl_sale_choose(struct tl_sale_session *s, const struct tl_sale_choice *choi
                     tl_sale_filter *wanted, const char *none);
 /* Finds a member by its id, or fails. */
 uint32_t tl_sale_member(struct tl_sale_session *s, const char *id, const char *field);
+
+/* ---- returns.c ---- */
+
+/* tl_sale_returned is the money that the seller gave back to the debtor after the sale, and that
+ * a person must still see to.  The debt has its state already. */
+int64_t tl_sale_returned(const struct tl_sale_session *s, const struct tl_sale_debt *debt);
 
 /* ---- rows.c ---- */
 

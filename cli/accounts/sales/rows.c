@@ -18,6 +18,8 @@ static const char *const state_words[] = {[TL_SALE_OFFERED] = "offered",
                                           [TL_SALE_BOUGHT] = "bought"};
 
 #define HELD_COLUMN TL_COLUMN("held_minor", "held by the seller", MONEY, .rank = 3, .sparse = true)
+#define RETURNED_COLUMN                                                                            \
+    TL_COLUMN("returned_minor", "went back to debtors", MONEY, .rank = 3, .sparse = true)
 static const struct tl_column sale_columns[] = {
     TL_COLUMN("sale", "sale", TEXT, .rank = 1),
     TL_COLUMN("seller", "seller", MEMBER, .rank = 2),
@@ -27,6 +29,7 @@ static const struct tl_column sale_columns[] = {
     TL_COLUMN("debts", "debts", NUMBER, .rank = 1),
     TL_COLUMN("amount_minor", "balance", MONEY, .rank = 1),
     HELD_COLUMN,
+    RETURNED_COLUMN,
     TL_COLUMN("next", "your next step", WORD, .rank = 4, .sparse = true),
     TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
     TL_COLUMN_END};
@@ -41,6 +44,7 @@ static const struct tl_column debt_columns[] = {
     TL_COLUMN("state", "state", WORD, .rank = 1),
     TL_COLUMN("amount_minor", "balance", MONEY, .rank = 1),
     HELD_COLUMN,
+    RETURNED_COLUMN,
     TL_COLUMN("debt_class", "class", WORD, .rank = 4),
     TL_COLUMN("jurisdiction", "state or country", TEXT, .rank = 5, .sparse = true),
     TL_COLUMN("due_on", "due", DATE, .rank = 2),
@@ -71,6 +75,7 @@ struct group {
     int64_t debts;
     int64_t amount_minor;
     int64_t held_minor;
+    int64_t returned_minor;
     uint64_t offer_leaf;
     int32_t offered_on;
     bool named;
@@ -109,6 +114,8 @@ static struct tl_json *group_row(const struct tl_sale_session *s, const struct g
 
     if (group->held_minor > 0)
         tl_json_set_int(row, "held_minor", group->held_minor);
+    if (group->returned_minor > 0)
+        tl_json_set_int(row, "returned_minor", group->returned_minor);
     return row;
 }
 
@@ -116,6 +123,8 @@ enum listing { ALL, DRY_RUN, WAITING };
 
 static bool waits(const struct tl_sale_session *s, const struct group *group)
 {
+    if (group->returned_minor > 0)
+        return true;
     return next_step(s, group) != NULL && (group->named || group->first->state != TL_SALE_OFFERED);
 }
 
@@ -136,6 +145,7 @@ static struct tl_json *sale_rows(struct tl_sale_session *s, enum listing listing
         group->debts++;
         group->amount_minor += debt->amount_minor;
         group->held_minor += debt->held_minor;
+        group->returned_minor += debt->returned_minor;
         group->named = group->named || debt->named;
         if (debt->offer_leaf >= group->offer_leaf) {
             group->offer_leaf = debt->offer_leaf;
@@ -219,6 +229,8 @@ static struct tl_json *debt_row(const struct tl_sale_session *s, const struct tl
         tl_json_set(row, "jurisdiction", tl_json_text(c->jurisdiction));
     if (debt->held_minor > 0)
         tl_json_set_int(row, "held_minor", debt->held_minor);
+    if (debt->returned_minor > 0)
+        tl_json_set_int(row, "returned_minor", debt->returned_minor);
     if (debt->state > TL_SALE_UNOPENED)
         tl_json_set_str(row, "bought_case", TL_ID_TEXT(&debt->bought));
     tl_casebook_own(s->book, row);

@@ -40,6 +40,27 @@ static void add_sale(struct tl_tasks *t, const struct tl_json *row)
                             : "must still get personal data");
 }
 
+static void add_returns(struct tl_tasks *t, const struct tl_json *row)
+{
+    const bool sells = tl_json_has_str(row, "seller", tl_workspace_self(t->ws));
+    const struct tl_task task = {
+        .what = "sale_returns",
+        .page = "/sales",
+        .button = "Review",
+        .can = TL_CAN_MANAGE,
+        .mark = tl_json_get_int(row, "returned_minor"),
+        .detail = sells ? "Tell the buyer, who must raise those balances. If a refund was really "
+                          "your transfer to the buyer, undo it."
+                        : "The sale's list of debts has the amounts. Check them with the seller, "
+                          "and raise each balance with an ADJUSTMENT."};
+
+    tl_task_add(t, &task, "%s went back to debtors after the sale %s %s %s, %s",
+                TL_MONEY(task.mark, (uint32_t)tl_json_get_int(row, "currency"), TL_MONEY_FULL),
+                tl_json_get_str(row, "sale"), sells ? "to" : "by",
+                tl_json_get_str(row, sells ? "buyer" : "seller"),
+                sells ? "so the buyer's balances may be too low" : "so your balances are too low");
+}
+
 /* The survey may be older than an answer, so it only says whether to look. */
 void tl_tasks_of_sales(struct tl_tasks *t)
 {
@@ -47,7 +68,11 @@ void tl_tasks_of_sales(struct tl_tasks *t)
 
     if (tl_json_get_int(t->survey, "sales") > 0)
         t->status = tl_sales_waiting(t->ws, &rows, t->why);
-    TL_EACH_ITEM (row, rows)
-        add_sale(t, row);
+    TL_EACH_ITEM (row, rows) {
+        if (tl_json_get(row, "next") != NULL)
+            add_sale(t, row);
+        if (tl_json_get(row, "returned_minor") != NULL)
+            add_returns(t, row);
+    }
     tl_json_free(rows);
 }

@@ -65,8 +65,8 @@ extern const struct tl_shape tl_sale_shape;
 TL_MUST_USE enum tl_status tl_sale_show(struct tl_workspace *ws,
                                         const struct tl_sale_choice *choice, struct tl_sink *sink,
                                         struct tl_why *why);
-/* The caller gets the rows of tl_sales_list that have a `next`.  Offers that have no name of their
- * own are left out, because they wait among the approvals. */
+/* The caller gets the rows of tl_sales_list that have a `next` or a `returned_minor`.  Offers
+ * that have no name of their own are left out, because they wait among the approvals. */
 TL_MUST_USE enum tl_status tl_sales_waiting(struct tl_workspace *ws, struct tl_json **out,
                                             struct tl_why *why);
 
