@@ -41,7 +41,7 @@ def stopped(node, make_entries):
 
 def serves_reads_only(consortium, node):
     expect(node.ask("status")["height"] > 0, "a stopped member does not serve")
-    node.run("totals")
+    node.run("query")
     done = node.run("submit", "PAYMENT", "--set", "amount_minor=100", case="7" * 32, date="2000-01-01", ref="stopped",
                     check=False)
     expect(done.returncode == 22, f"a stopped member took an entry: {done.returncode} {done.stderr}")
