@@ -42,12 +42,13 @@ static int64_t owed_at_most(const struct law_view *v)
 }
 
 /* Nothing is owed on a sold case, so a contact to collect asks too much even without an amount.
- * The seller may still answer the debtor, and record a contact from before the sale. */
+ * The seller may still answer the debtor.  A recorded contact is no violation: a sale counts from
+ * the open day, so a contact with a later date may still have come before it. */
 static bool collects_sold_debt(const struct law_view *v)
 {
     return (v->facets->fixes & TL_LAW_FIX_SOLD) != 0 && v->c->stage == TL_STAGE_SOLD &&
            v->act->kind == TL_ACT_CONTACT && law_collects(v) && !law_replies(v) &&
-           !law_acknowledges(v) && (!v->act->done || v->act->on > v->c->sold_on);
+           !law_acknowledges(v) && !v->act->done;
 }
 
 bool tl_breaks_asks_too_much(const struct law_view *v)
