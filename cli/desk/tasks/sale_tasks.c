@@ -49,16 +49,18 @@ static void add_returns(struct tl_tasks *t, const struct tl_json *row)
         .button = "Review",
         .can = TL_CAN_MANAGE,
         .mark = tl_json_get_int(row, "returned_minor"),
-        .detail = sells ? "Tell the buyer, who must raise those balances. If a refund was really "
-                          "your transfer to the buyer, undo it."
-                        : "The sale's list of debts has the amounts. Check them with the seller, "
-                          "and raise each balance with an ADJUSTMENT."};
+        .detail = sells
+                      ? "Tell the buyer, who must raise those balances."
+                      : "The sale's list of debts has the amounts. Check them with the seller, and "
+                        "raise each "
+                        "balance with an ADJUSTMENT, or record one of 0 if the balance is right."};
 
     tl_task_add(t, &task, "%s went back to debtors after the sale %s %s %s, %s",
                 TL_MONEY(task.mark, (uint32_t)tl_json_get_int(row, "currency"), TL_MONEY_FULL),
                 tl_json_get_str(row, "sale"), sells ? "to" : "by",
                 tl_json_get_str(row, sells ? "buyer" : "seller"),
-                sells ? "so the buyer's balances may be too low" : "so your balances are too low");
+                sells ? "so the buyer's balances may be too low"
+                      : "so your balances may be too low");
 }
 
 /* The survey may be older than an answer, so it only says whether to look. */
