@@ -87,7 +87,10 @@ def shipped(root):
     """Which policies have a reviewed row of a rule."""
     rows = {}
     for path in sorted((root / "docs/examples/policies").glob("*.yaml")):
-        for entry in re.findall(r"- \{rules?:.*?\}", path.read_text(), re.S):
+        text = path.read_text()
+        for inherited in re.findall(r"^law: ([\w-]+)$", text, re.M):
+            text += path.with_stem(inherited).read_text()
+        for entry in re.findall(r"- \{rules?:.*?\}", text, re.S):
             for rule in re.findall(r"[A-Z]{2}-\d{2}", entry.split("area:")[0]):
                 mark = path.stem if "reviewed:" in entry else path.stem + " (unreviewed)"
                 rows.setdefault(rule, [])
