@@ -175,6 +175,21 @@ static void a_rule_that_cannot_fire_is_found(void **state)
          "rule_never_fires x false");
 }
 
+static void a_second_tier_that_no_debt_reaches_is_found(void **state)
+{
+    const char *cards = replace(replace(read_file(CARDS), "north", "agency"), "[south]", "[agency], again: true");
+    const char *early = replace(cards, "id: second-tier,", "id: second-tier, stages: [overdue],");
+
+    (void)state;
+    member_start((struct member_plan){.with_agency = true});
+    same(faults_of(8, early), "rule_never_fires second-tier true");
+    has(output(), "stage is internal");
+    same(faults_of(0, replace(cards, "id: second-tier,", "id: second-tier, stages: [overdue, internal],")), "");
+    same(faults_of(0, replace(early, "since: placed_on, days: 90", "since: offered_on, days: 90")), "");
+    same(faults_of(0, replace(cards, "do: recall_placement", "do: alert")), "rule_never_fires second-tier false");
+    has(output(), "add a rule with recall_placement");
+}
+
 static void a_stage_without_a_way_on_is_found(void **state)
 {
     (void)state;
@@ -262,6 +277,7 @@ int main(void)
         MEMBER_TEST(an_unmet_expectation_names_its_line),
         MEMBER_TEST(a_wrong_line_is_refused),
         MEMBER_TEST(a_rule_that_cannot_fire_is_found),
+        MEMBER_TEST(a_second_tier_that_no_debt_reaches_is_found),
         MEMBER_TEST(a_stage_without_a_way_on_is_found),
         MEMBER_TEST(acts_that_the_rows_deny_are_found_and_shown_in_the_status),
         MEMBER_TEST(a_schedule_has_no_faults_that_its_writer_cannot_mend),

@@ -191,11 +191,29 @@ static char *wrong_stages(const struct reach *at, const struct tl_rule *rule)
     return tl_text_print("no rule that can fire brings a debt to the stage %s", names);
 }
 
+/* A debt comes back from an agency as `internal`, and so has left the stages before that.  An offer
+ * that a rule withdraws leaves it where it was. */
+static char *too_early_for_a_recall(const struct tl_policy *policy, const struct tl_rule *rule)
+{
+    if (!is_timer(rule) || rule->anchor != TL_FEATURE_RECALLED_ON ||
+        rule->from_stages >= STAGE(RESOLUTION))
+        return NULL;
+    for (const struct tl_rule *other = policy->rule; other < policy->rule + policy->rule_count;
+         other++)
+        if ((other->action == TL_ACTION_SET_STAGE && other->stage == TL_STAGE_CURRENT) ||
+            (other->action == TL_ACTION_RECALL_PLACEMENT && other->anchor != TL_FEATURE_PLACED_ON &&
+             other->anchor != TL_FEATURE_RECALL_NOTICE_ON))
+            return NULL;
+    return tl_text_copy("it counts from a recall, after which a debt's stage is internal; add that "
+                        "stage to its 'stages'");
+}
+
 static char *why_dead(const struct reach *at, const struct tl_rule *rule)
 {
     char *why = impossible_condition(at, rule);
 
     why = why != NULL ? why : no_agency(at, rule);
+    why = why != NULL ? why : too_early_for_a_recall(at->policy, rule);
     return why != NULL ? why : wrong_stages(at, rule);
 }
 
@@ -255,6 +273,17 @@ static void check_single_look(struct tl_fault_search *search, const struct reach
                      "the rule '%s' is judged once, on day %d, when %s is false; change its day, "
                      "or add 'every'",
                      rule->id, (int)rule->days, clash);
+}
+
+static void check_later_tier(struct tl_fault_search *search, const struct reach *at,
+                             const struct tl_rule *rule)
+{
+    if (rule->action == TL_ACTION_OFFER_PLACEMENT && rule->anchor == TL_FEATURE_RECALLED_ON &&
+        !can(at, TL_ACTION_RECALL_PLACEMENT))
+        tl_fault_add(search, TL_FAULT_RULE, false, rule->id,
+                     "the rule '%s' fires only after staff have recalled the debt or an agency has "
+                     "returned it; add a rule with recall_placement",
+                     rule->id);
 }
 
 /* ---- stages ---- */
@@ -350,10 +379,12 @@ void tl_find_dead_rules(struct tl_fault_search *search)
         TL_SCOPED const char *why = why_dead(&own, rule);
 
         search->stages[i] = helped.stages[i];
-        if (why == NULL)
-            check_single_look(search, &own, rule);
-        else
+        if (why != NULL) {
             report_dead(search, &own, rule, helped.stages[i] != 0, why);
+            continue;
+        }
+        check_single_look(search, &own, rule);
+        check_later_tier(search, &own, rule);
     }
     if (!tl_schedule_is_gentle(policy))
         find_dead_ends(search, &own);
