@@ -160,7 +160,7 @@ def templates(acme, manager, file):
         manager.get(path).lacks("no preview")
 
 
-def schedule(acme, manager):
+def schedule(acme, admin, manager):
     page = manager.get(SCHEDULE).has("15 days after the due date", "Version 6")
     page.submit("Preview the effect").has("nothing to save")
     for wrong, cause in (({"reminders": "15, 5"}, "rising order"), ({"demand": "20"}, "after the call on day 25"),
@@ -194,7 +194,8 @@ def schedule(acme, manager):
     by_hand.write_text(pathlib.Path(acme.node.dir, "policies/us-commercial.yaml").read_text().replace("version: 6", "version: 8")
                        .replace("offer_settlement: 90%", "offer_settlement: 95%"))
     acme.node.run("policy", "publish", str(by_hand))
-    manager.get(SCHEDULE).has("written by hand", "Demand letter 35 days after the due date").lacks("Preview the effect")
+    manager.get(SCHEDULE).has("written by hand", "Demand letter 35 days after the due date").lacks("Preview the effect", "day by day")
+    admin.get(SCHEDULE).follow("See it day by day").has("Day by day, if a debt is never paid", "version 8")
     manager.post(SCHEDULE, 422, **(dict(page.form("Preview").pairs) | {"version": "8", "save": "yes", "once": "0f"})).has("by hand")
 
 
@@ -218,7 +219,7 @@ def pages_settings(build, _):
         with routine(acme):
             sending(acme, admin, manager, file, smtp)
             templates(acme, manager, file)
-            schedule(acme, manager)
+            schedule(acme, admin, manager)
         unsigned(acme, admin, file)
         broken_by_hand(acme, admin, file, smtp)
         ports(admin, file)

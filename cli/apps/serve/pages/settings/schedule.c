@@ -2,6 +2,9 @@
 #include "private.h"
 
 #include "base/among.h"
+#include "base/draft.h"
+#include "base/mem.h"
+#include "base/url.h"
 #include "pages/areas.h"
 #include "pages/ledger/trial.h"
 #include "web/operations.h"
@@ -175,6 +178,17 @@ static struct tl_json *additions_of(const struct tl_json *all, const char *famil
     return rows;
 }
 
+static struct tl_json *trial_link(const char *name)
+{
+    struct tl_draft part = {0};
+    struct tl_json *link;
+
+    tl_url_add_value(&part, name);
+    link = tl_say("/ledger/policies/%s/trial", part.text);
+    tl_mem_free(part.text);
+    return link;
+}
+
 static enum tl_status one_set(struct tl_page *page, const char *name, bool typed,
                               struct tl_why *why)
 {
@@ -187,8 +201,10 @@ static enum tl_status one_set(struct tl_page *page, const char *name, bool typed
     tl_json_set_bool(page->data, "for_some", strchr(name, ':') != NULL);
     tl_json_set(page->data, "version", tl_json_keep(tl_json_get(schedule, "version")));
     tl_json_set(page->data, "course", course_words(page, schedule));
-    if (tl_json_get(schedule, "fixed") != NULL)
+    if (tl_json_get(schedule, "fixed") != NULL) {
         tl_json_set(page->data, "fixed", tl_say_sentence(tl_json_get_str(schedule, "fixed")));
+        tl_json_set(page->data, "trial_link", trial_link(name));
+    }
     if (tl_json_get(schedule, "values") != NULL) {
         new_set(page, schedule);
         form_set(page, schedule, typed);
