@@ -116,8 +116,7 @@ enum tl_status tl_contract_permit(struct tl_contract *contract, struct tl_overla
         *act = tl_act_of_entry(&r, w, asked->entry);
         tl_act_planned(&r, act, asked->plan);
         tl_act_judge(&r, w, act, judgment);
-        if (tl_run_has(&r, FIX_CONTACT_LAW) && is_stranger(&r, w, act))
-            judgment->stranger = true;
+        judgment->stranger = tl_run_has(&r, FIX_CONTACT_LAW) && is_stranger(&r, w, act);
         judgment->allowed = judgment->allowed && !judgment->stranger;
     }
     return r.status != TL_OK ? r.status : found ? TL_OK : TL_ERR_NOT_FOUND;

@@ -345,18 +345,6 @@ static bool payments_decide(const struct run *r, const struct work *w, int32_t o
            tl_law_extinguished(w->policy, &w->c, &w->facets, on) == TL_BARRED_BY_PAYMENTS;
 }
 
-/* A seller stays the owner of its ended case, but the debt is no longer its own to collect.  It may
- * still answer the debtor, or say that its collection has ended. */
-static bool collects_what_was_sold(const struct run *r, const struct work *w,
-                                   const struct tl_act *act)
-{
-    if (!tl_run_has(r, FIX_SALES) || w->c.stage != TL_STAGE_SOLD || act->member != w->c.owner)
-        return false;
-    if (act->kind == TL_ACT_CONTACT)
-        return act->plan.purpose != TL_PURPOSE_TERMINATE && (act->plan.marks & TL_MARK_REPLY) == 0;
-    return act->kind == TL_ACT_NOTICE || act->kind == TL_ACT_DEBIT;
-}
-
 void tl_act_judge(struct run *r, const struct work *w, struct tl_act *act,
                   struct tl_judgment *judgment)
 {
@@ -376,10 +364,6 @@ void tl_act_judge(struct run *r, const struct work *w, struct tl_act *act,
         tl_law_judge(judgment, w->policy, &w->c, &w->facets, act);
     if (act->happened && !judgment->allowed)
         excuse_unknown(r, w, act, judgment);
-    if (act->planned && collects_what_was_sold(r, w, act)) {
-        judgment->stranger = true;
-        judgment->allowed = false;
-    }
     tl_run_rests_on(r, judgment);
     act->lull = NULL;
     act->lulls = 0;
@@ -441,15 +425,6 @@ static bool contact_fits(const struct run *r, struct work *w, const struct tl_ac
     return true;
 }
 
-/* Other notices, such as the answer to a dispute, are not about collecting. */
-static bool asks_to_pay(const struct tl_entry *e, const union tl_body *b)
-{
-    if (e->type == TL_ENTRY_NOTICE)
-        return b->notice.kind == TL_NOTICE_REMINDER || b->notice.kind == TL_NOTICE_DEMAND;
-    return e->type == TL_ENTRY_CONTACT_ATTEMPT || e->type == TL_ENTRY_DEMAND_LETTER ||
-           e->type == TL_ENTRY_VALIDATION_NOTICE;
-}
-
 bool tl_law_admits(struct run *r, struct work *w, const struct tl_entry *e, const union tl_body *b)
 {
     bool act_only = tl_type_find(e->type)->act;
@@ -462,8 +437,6 @@ bool tl_law_admits(struct run *r, struct work *w, const struct tl_entry *e, cons
     tl_act_judge(r, w, &act, &judgment);
     if (contact_fits(r, w, &act) && tl_contact_count(&w->facets, w->policy, &w->c, &act))
         w->facets.used = true;
-    if (collects_what_was_sold(r, w, &act) && act.on > w->c.sold_on && asks_to_pay(e, b))
-        tl_finding(r, w, TL_DECISION_VIOLATION, e->type, TL_STRANGER_SAYS);
     if (judgment.allowed)
         return true;
     if (act_only) {
@@ -502,8 +475,6 @@ bool tl_law_allows(struct run *r, const struct work *w, enum tl_act_kind kind, u
 
 static void put_rules(struct tl_buf *out, const struct tl_judgment *judgment)
 {
-    if (judgment->stranger && judgment->count == 0) /* a refusal names at least one rule */
-        tl_buf_put(out, TL_STRANGER_RULE, sizeof TL_STRANGER_RULE - 1u);
     for (uint32_t i = 0; i < judgment->count; i++) {
         struct tl_bytes id = tl_bytes_str(tl_law_rule((enum tl_law)judgment->broken[i].rule)->id);
 

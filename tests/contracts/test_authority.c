@@ -528,29 +528,6 @@ static void a_former_holders_contact_is_evidence_and_no_more(void **state)
     assert_false(is_party_to(tested, "PERMIT_REQUEST act=contact"));
 }
 
-static void a_seller_collects_no_more(void **state)
-{
-    struct tl_case c;
-
-    (void)state;
-    ledger_open(TL_RULES_NEWEST, PLAIN_ROLES);
-    DONE(DEBT "; O DEBT_SALE buyer=buyer");
-    assert_true(is_party_to(CITY, "PERMIT_REQUEST act=contact"));
-    DONE("Y DEBT_SALE_ACCEPT");
-    assert_false(is_party_to(CITY, "PERMIT_REQUEST act=contact"));
-    assert_false(is_party_to(CITY, "PERMIT_REQUEST act=notice"));
-    assert_false(may_debit(CITY));
-    assert_true(is_party_to(CITY, "PERMIT_REQUEST act=contact marks=reply"));
-    assert_true(is_party_to(CITY, "PERMIT_REQUEST act=contact purpose=terminate"));
-    assert_true(is_party_to(CITY, "PERMIT_REQUEST act=furnish"));
-    c = rig_case(&rig, first_case);
-    contact(CITY, c.sold_on); /* it may have come before the buyer accepted */
-    assert_string_equal(refusal, "");
-    contact(CITY, c.sold_on + 1);
-    assert_string_equal(refusal, TL_STRANGER_SAYS);
-    assert_int_equal(rig_case(&rig, first_case).violations, c.violations + 1);
-}
-
 static void a_former_holder_takes_no_room_from_the_holders_calls(void **state)
 {
     int32_t on;
@@ -640,7 +617,6 @@ int main(void)
         TEST(an_answer_that_is_sent_again_is_a_repeat),
         TEST(nobody_takes_the_place_of_anothers_debt),
         TEST(a_former_holders_contact_is_evidence_and_no_more),
-        TEST(a_seller_collects_no_more),
         TEST(a_former_holder_takes_no_room_from_the_holders_calls),
         TEST(a_former_holder_gets_no_permission_to_debit),
         TEST(holders_from_rules_15_still_post_late_payments),
