@@ -237,6 +237,14 @@ static bool opens_for_bureau(const struct run *r, const struct work *w,
     return w->c.disputes.count > before->disputes && tl_acdv_is(r, &w->dispute[before->disputes]);
 }
 
+/* Only the bureau can end its block (15 USC 1681c-2(c)).  An undo would let the owner collect and
+ * sell the debt while the bureau still keeps it blocked. */
+static bool is_bureaus_block(const struct run *r, uint16_t type)
+{
+    return (type == TL_ENTRY_IDTHEFT_BLOCK || type == TL_ENTRY_TRAFFICKING_BLOCK) &&
+           (r->author.roles & TL_ROLE_BUREAU) != 0 && tl_run_has(r, FIX_BUREAU_DISPUTES);
+}
+
 /* Service that is over protects nobody, but has lowered the interest. */
 static bool stood(const struct review_before *before, uint8_t guard)
 {
@@ -347,7 +355,7 @@ static bool review(struct run *r, struct work *w, const struct tl_entry *e, cons
     undoable = refund || restated || moves_payment(e->type) || decides_bankruptcy(e->type) ||
                one.lifted != 0 || closed != NULL || w->c.disputes.count > before->disputes ||
                tl_guard_asked(e, b) != GUARD_NONE;
-    undoable = undoable && keep(r, w, e, b, one);
+    undoable = undoable && !is_bureaus_block(r, e->type) && keep(r, w, e, b, one);
     if (undoable)
         show_author(r);
     if (r->author.member != w->c.owner)

@@ -268,6 +268,25 @@ static void the_owner_lifts_only_a_block_from_outside_the_ledger(void **state)
     rig_close(&p.rig);
 }
 
+static void the_owner_cannot_undo_a_bureaus_block(void **state)
+{
+    (void)state;
+    for (uint32_t rules = 17; rules <= 18; rules++) {
+        begin_under(rules);
+        DONE(CITY, REPORT);
+        DONE(BUREAU, "IDTHEFT_BLOCK");
+        assert_int_equal(seen.reviews, 1);
+        assert_int_equal(*overrules(seen.leaf, "bureau", TL_ENTRY_IDTHEFT_BLOCK) != '\0',
+                         rules == 18);
+        assert_int_equal(is_held(), rules == 18);
+        DONE(BUREAU, "TRAFFICKING_BLOCK");
+        (void)overrules(seen.leaf, "bureau", TL_ENTRY_TRAFFICKING_BLOCK);
+        assert_int_equal(rig_case(&p.rig, debt).holds >> TL_HOLD_TRAFFICKING_BLOCK & 1u,
+                         rules == 18);
+        rig_close(&p.rig);
+    }
+}
+
 static void a_finding_of_fraud_outlasts_a_rescinded_block(void **state)
 {
     (void)state;
@@ -621,6 +640,7 @@ int main(void)
         cmocka_unit_test(a_late_answer_does_not_bring_the_item_back),
         cmocka_unit_test(the_seller_answers_and_its_finding_reaches_the_buyer),
         cmocka_unit_test(the_owner_lifts_only_a_block_from_outside_the_ledger),
+        cmocka_unit_test(the_owner_cannot_undo_a_bureaus_block),
         cmocka_unit_test(a_block_of_the_sellers_tradeline_holds_the_buyers_case),
         cmocka_unit_test(a_deletion_waits_for_a_suspended_bureau_and_not_for_a_removed_one),
         cmocka_unit_test(a_suspended_bureaus_block_stands),
