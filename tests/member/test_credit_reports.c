@@ -1,4 +1,5 @@
 /* From a list of consumers, through the notice, to a credit reporting file and its answers. */
+#include "placing.h"
 #include "sending.h"
 
 #include "workspace/inside.h"
@@ -16,12 +17,17 @@
 
 static unsigned exports;
 
-static void start(const char *list)
+static void take_list(const char *list)
 {
-    sending_start(shipped_policy_named("us-consumer"));
     settings("letters: {folder: letters, format: csv, mailed: at-once}\nmax_age: {list: 0}", NULL);
     tally("reconcile %s --class consumer --yes --as-of " FIRST_DAY, write_file("list.csv", list));
     morning(1, 10);
+}
+
+static void start(const char *list)
+{
+    sending_start(shipped_policy_named("us-consumer"));
+    take_list(list);
 }
 
 static const struct tl_json *export(const char *profile, const char *options)
@@ -127,17 +133,23 @@ static size_t times(const char *text, const char *words)
 }
 
 /* Reminders go by letter, until the policy makes the debt eligible. */
-static int eligible(void)
+static int until_eligible(void)
 {
     int day = 1;
 
-    start("Invoice,Name,DOB" REST "P-1,Nora Vellan,1980-02-14" ACCOUNT);
+    take_list("Invoice,Name,DOB" REST "P-1,Nora Vellan,1980-02-14" ACCOUNT);
     while (tl_json_count(export("notice_first: true", "")) == 0) {
         assert_true(day < 60);
         lacks(letters(), "credit bureau");
         morning(day += 7, 10);
     }
     return day;
+}
+
+static int eligible(void)
+{
+    sending_start(shipped_policy_named("us-consumer"));
+    return until_eligible();
 }
 
 static const char *answers(void)
@@ -196,6 +208,37 @@ static void a_report_without_a_notice_gets_one_afterwards(void **state)
     same(text(tally("case show P-1"), "violations"), "0");
 }
 
+static void the_owner_still_sends_it_once_the_debt_is_placed(void **state)
+{
+    int day;
+
+    (void)state;
+    placing_start(write_file("shipped.yaml", shipped_policy_named("us-consumer")));
+    sending_setup();
+    adopt_tables("TX");
+    agency("license set TX --number 1 --no-expiry");
+    day = until_eligible();
+    export("", "--record");
+    tally("placement offer P-1 agency");
+    same(text(tally("case show P-1"), "holder"), "agency");
+    morning(day + 1, 10);
+    has(letters(), "We have told a credit bureau");
+    none(tally("work --kind negative_notice"));
+    same(text(tally("case show P-1"), "violations"), "0");
+}
+
+static void nobody_is_asked_to_send_it_to_a_victim_of_identity_theft(void **state)
+{
+    (void)state;
+    (void)eligible();
+    export("", "--record");
+    only(tally("work --kind negative_notice"));
+    tally("metro2 block P-1");
+    none(tally("work --kind negative_notice"));
+    tally("metro2 rescind P-1");
+    only(tally("work --kind negative_notice"));
+}
+
 static void a_disputed_card_gets_no_warning_until_the_dispute_ends(void **state)
 {
     const int day = eligible();
@@ -218,6 +261,8 @@ int main(void)
         MEMBER_TEST(an_import_keeps_it_too),
         MEMBER_TEST(a_surname_is_never_guessed),
         MEMBER_TEST(the_notice_goes_out_once_and_first),
+        MEMBER_TEST(the_owner_still_sends_it_once_the_debt_is_placed),
+        MEMBER_TEST(nobody_is_asked_to_send_it_to_a_victim_of_identity_theft),
         MEMBER_TEST(a_disputed_card_gets_no_warning_until_the_dispute_ends),
         MEMBER_TEST(a_report_without_a_notice_gets_one_afterwards)};
 

@@ -203,10 +203,12 @@ static void put_duties(const struct duties *d)
         put_term(
             d, TL_LAW_RF_24,
             (struct duty){.kind = "notice", .member = d->c->holder, .due_on = f->collector_on});
-    put_term(d, TL_LAW_FC_07,
-             (struct duty){.kind = "negative_notice",
-                           .member = d->c->owner,
-                           .due_on = f->first_furnished_on});
+    /* Nobody may write to a victim of identity theft, and the tradeline is deleted. */
+    if ((d->c->holds >> TL_HOLD_IDTHEFT_BLOCK & 1u) == 0)
+        put_term(d, TL_LAW_FC_07,
+                 (struct duty){.kind = "negative_notice",
+                               .member = d->c->owner,
+                               .due_on = f->first_furnished_on});
     put_report_notice(d);
     if (f->furnisher < TL_MEMBERS_MAX)
         put_term(d, TL_LAW_FC_02, (struct duty){.kind = "bureau_update", .member = f->furnisher});
