@@ -6,6 +6,8 @@ import re
 import subprocess
 from typing import Any
 
+import paging
+import serving
 from consortium import Consortium, expect, wait_until
 from one_member import ends
 from test_furnisher import EXAMPLES, MAP, Office
@@ -154,6 +156,15 @@ def later_files(office: Office, march: pathlib.Path, asked: dict[str, int]) -> N
     same(acdv(office.bureau, "show", str(asked["GONE"]))["certified_on"], "2026-04-26", "the certification at the bureau")
 
 
+def bureaus_view(office: Office) -> None:
+    """A lapsed dispute is no longer open, the bureau's own delay is named so, and deletions are not counted as reports."""
+    with serving.Server(office.bureau) as server:
+        admin = paging.sign_in(server)
+        admin.get("/").has("No dispute is open", "Not verified in time", "days late to pass on")
+    figures = {row["furnisher"]: row["tradelines"] for row in office.bureau.ask("metro2", "furnishers")}
+    same(figures, {"creditor": 6 + 2 + 3, "agency-a": 1}, "the reports that the bureau could reject")
+
+
 def proof(office: Office, node: Any, tradeline: str, *more: str) -> str:
     """A tradeline's page, which the second verifier accepts."""
     page = office.base / f"proof-{len(list(office.base.glob('proof-*')))}.html"
@@ -228,6 +239,7 @@ def bureau_disputes(build: str, _rng: object) -> None:
         fixed = papers(office, consortium["second"])
         asked = answers(office, consortium["second"], fixed)
         later_files(office, march, asked)
+        bureaus_view(office)
         proofs(office, consortium["second"], march)
         figures_and_erasure(office, fixed)
         erased = acdv(office.bureau, "show", str(fixed))["tradeline"]  # its account number is erased too

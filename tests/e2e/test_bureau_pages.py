@@ -47,8 +47,10 @@ def rejection(pair: Pair, admin: Any, furnisher: Any) -> None:
     admin.get("/bureau/furnishers").has("20.0%", "1 of 5")
 
 
-def block(pair: Pair, admin: Any) -> None:
+def block(pair: Pair, admin: Any, furnisher: Any) -> None:
     page = tradeline(admin, pair.numbers["Tessin"]).submit("Block for identity theft").has("Blocked for identity theft")
+    pair.consortium.agree()
+    furnisher.get("/reviews").has("Blocked for identity theft by a credit bureau", "rejected the report: E-7").lacks("Why it is untrue")
     page.submit("Rescind the block").has("The block is rescinded").lacks("Blocked for identity theft on")
 
 
@@ -138,7 +140,7 @@ def bureau_pages(build: str, _rng: Any) -> None:
         furnisher.get("/bureau/files", 403).has("for a credit bureau")
         search(pair, admin)
         rejection(pair, admin, furnisher)
-        block(pair, admin)
+        block(pair, admin, furnisher)
         deletion(pair, admin, furnisher)
         walk(pair, admin, case)
     under_rules_17(build)

@@ -32,7 +32,7 @@ static const struct outcome {
      "consumer, who may add a statement to their file."},
     {"modified", "Modified", "info", false,
      "The furnisher corrected the tradeline. Change your file, and send the consumer the revised "
-     "report."},
+     "report. Any change that this page does not list comes with the furnisher’s next file."},
     {"delete", "Deleted", "warn", true,
      "The furnisher asks you to delete the tradeline. Take it out of your file, and send the "
      "consumer the revised report."},
@@ -64,23 +64,27 @@ static const struct outcome *outcome_of(const struct tl_json *row)
     return NULL;
 }
 
-/* Sets `deadline` to the time that is left until the row's day of that name. */
-static void set_deadline(struct tl_json *to, const struct tl_json *row, const char *key)
+/* Sets `deadline` to the time that is left to answer, or to pass the answer on.  The latter says
+ * so, because "Verified, 3 days late" would blame the furnisher. */
+static void set_deadline(struct tl_json *to, const struct tl_json *row, bool to_tell)
 {
     int32_t due;
     int32_t days;
+    struct tl_json *text;
 
-    if (!tl_date_parse(tl_bytes_str(tl_json_get_str(row, key)), &due))
+    if (!tl_date_parse(tl_bytes_str(tl_json_get_str(row, to_tell ? "tell_by" : "due_on")), &due))
         return;
     days = due - tl_today();
+    if (days >= 0)
+        text = days == 0 ? tl_say("Due today") : tl_say_count(days, "day left", "days left");
+    else if (to_tell)
+        text = tl_say_count(-days, "day late to pass on", "days late to pass on");
+    else
+        text = tl_say_count(-days, "day late", "days late");
     tl_json_set(
         to, "deadline",
-        TL_OBJECT(TL_TREE("text", days < 0    ? tl_say_count(-days, "day late", "days late")
-                                  : days == 0 ? tl_say("Due today")
-                                              : tl_say_count(days, "day left", "days left")),
-                  TL_STR("tone", days <= (strcmp(key, "due_on") == 0 ? TL_DEADLINE_NEAR_DAYS : 1)
-                                     ? "bad"
-                                     : "plain")));
+        TL_OBJECT(TL_TREE("text", text),
+                  TL_STR("tone", days <= (to_tell ? 1 : TL_DEADLINE_NEAR_DAYS) ? "bad" : "plain")));
 }
 
 struct tl_json *tl_credit_dispute_row(const struct tl_credit_side *side, const struct tl_json *row)
@@ -112,7 +116,7 @@ struct tl_json *tl_credit_dispute_row(const struct tl_credit_side *side, const s
         tl_staff_row_tag(out, tl_json_str("Open"), "plain");
     }
     if (to_tell || outcome == NULL)
-        set_deadline(out, row, to_tell ? "tell_by" : "due_on");
+        set_deadline(out, row, to_tell);
     return out;
 }
 
@@ -123,6 +127,8 @@ struct tl_json *tl_credit_disputes(const struct tl_credit_side *side,
 {
     struct tl_json *args = TL_OBJECT(TL_STR("state", list->state));
     const bool newest_first = strcmp(list->state, "all") == 0;
+    /* Once the time is up, the bureau has its result, though the furnisher can still answer. */
+    const bool only_in_time = side->bureau && strcmp(list->state, "open") == 0;
     const struct tl_json *all;
     struct tl_json *rows;
 
@@ -133,6 +139,8 @@ struct tl_json *tl_credit_disputes(const struct tl_credit_side *side,
     for (size_t i = 0, count = tl_json_count(all); i < count; i++) {
         const struct tl_json *row = tl_json_at(all, newest_first ? count - 1u - i : i);
 
+        if (only_in_time && tl_json_get(row, "unverified_on") != NULL)
+            continue;
         if (tl_credit_side_has(side, row) && (size_t)list->total++ >= list->first &&
             tl_json_count(rows) < list->most)
             tl_json_add(rows, tl_credit_dispute_row(side, row));
