@@ -11,8 +11,6 @@
 #include "engine.h"
 #include "timeline.h"
 
-#include <string.h>
-
 #define UNCHECKED                                                                                  \
     "not recalculated, check the commission: the entry changes how much was overpaid, and the "    \
     "case cannot repeat the payments that it concerns"
@@ -60,7 +58,7 @@ struct earnings_before tl_earnings_begin(const struct work *w)
  * closed, so commission goes by days of its own.  A recall counts from its date, but a backdated
  * one takes nothing from what the agency has collected by now.  A payoff may still come back, and
  * whoever replaces it may pay the agency again. */
-static void last_days_note(const struct run *r, struct work *w, const struct tl_entry *e,
+void tl_earnings_note_days(const struct run *r, struct work *w, const struct tl_entry *e,
                            const struct earnings_before *before)
 {
     struct tl_case *c = &w->c;
@@ -287,22 +285,14 @@ static bool rerun_serves(const struct run *r, const struct work *w, const struct
     return !overpaid || net_of(r, &w->c) == net_of(r, &rerun->w->c);
 }
 
-/* False: the rerun does not tell what the payments have paid. */
-static bool commission_correct(struct run *r, struct work *w, const struct timeline *t)
+bool tl_earnings_restate(struct run *r, struct work *w, const struct timeline *t,
+                         struct rerun *rerun)
 {
-    struct tl_rule_use pace[TL_RULES_MAX];
-    struct rerun rerun;
-    bool serves = false;
-
-    memcpy(pace, r->k->rerun.work.use, sizeof pace); /* the timers still read it: tl_pace_take */
-    if (tl_rerun(r, w, t, t->count, &rerun)) {
-        excess_follow(t, rerun.over);
-        serves = rerun_serves(r, w, t, &rerun);
-    }
-    memcpy(r->k->rerun.work.use, pace, sizeof pace);
-    if (serves)
-        payments_restate(r, w, t, rerun.over);
-    return serves;
+    excess_follow(t, rerun->over);
+    if (!rerun_serves(r, w, t, rerun))
+        return false;
+    payments_restate(r, w, t, rerun->over);
+    return true;
 }
 
 static bool has_payments(const struct timeline *t)
@@ -338,20 +328,16 @@ static bool is_last(const struct run *r, const struct work *w, const struct time
 }
 
 /* The last entry in that order needs no rerun, unless the debt is overpaid: the case may have put
- * the excess on another payment.  False: some payment may earn too much or too little. */
-static bool earnings_follow(struct run *r, struct work *w, const struct tl_entry *e,
-                            const union tl_body *b, bool overpaid)
+ * the excess on another payment. */
+bool tl_earnings_order(const struct run *r, const struct work *w, const struct tl_entry *e,
+                       const struct earnings_before *before, struct timeline *t)
 {
-    struct timeline t;
-    bool is_late;
+    const bool overpaid = before->surplus_minor + surplus_of(&w->c) != 0;
 
-    if (w->restart != RESTART_NONE || !tl_timeline_load(r, &w->c.id, &t))
+    if (!has_payments(t))
         return false;
-    if (!has_payments(&t))
-        return !reaches_base(&t, e, b);
-    rows_sort(r, &t);
-    is_late = overpaid || takes_back(e->type) || ends_custody(e->type) || !is_last(r, w, &t);
-    return (!is_late || commission_correct(r, w, &t)) && !reaches_base(&t, e, b);
+    rows_sort(r, t);
+    return overpaid || takes_back(e->type) || ends_custody(e->type) || !is_last(r, w, t);
 }
 
 /* An entry that is dated after the last payment, or that only pays credit out, changes none. */
@@ -365,16 +351,10 @@ static bool changes_excess(const struct work *w, const struct tl_entry *e,
            (is_payment(e->type) ? e->value_date < w->c.paid_on : e->value_date <= w->c.paid_on);
 }
 
-void tl_earnings_end(struct run *r, struct work *w, const struct tl_entry *e,
-                     const union tl_body *b, const struct earnings_before *before)
+void tl_earnings_doubt(struct run *r, struct work *w, const struct tl_entry *e,
+                       const union tl_body *b, const struct earnings_before *before,
+                       const struct timeline *followed)
 {
-    if (!tl_run_has(r, FIX_SAME_COMMISSION) || w->c.placements == 0 ||
-        w->c.denials + w->c.duplicates != before->refusals)
-        return;
-    last_days_note(r, w, e, before);
-    if (r->rerun || r->status != TL_OK || !tl_entry_weighs(e->type) || tl_case_sold(r, w))
-        return;
-    if (!earnings_follow(r, w, e, b, before->surplus_minor + surplus_of(&w->c) != 0) &&
-        changes_excess(w, e, before))
+    if ((followed == NULL || reaches_base(followed, e, b)) && changes_excess(w, e, before))
         tl_finding(r, w, TL_DECISION_ALERT, e->type, UNCHECKED);
 }

@@ -29,8 +29,6 @@ const char *tl_authority_fault(struct run *r, const struct work *w, const struct
                                const union tl_body *b);
 
 /* executor.c */
-/* The envelope has caused as much as one may. */
-bool tl_envelope_spent(const struct run *r);
 /* Loads the clock and the experiments, and ends the days that the block's time ends. */
 void tl_run_clock_start(struct run *r);
 /* Admits, records and applies one entry of r->signer's. */
@@ -147,6 +145,8 @@ void tl_held_missed(struct run *r, struct work *w, enum tl_stage to, const struc
 void tl_effort_of_rule(struct run *r, struct work *w, uint32_t index, uint32_t decisions);
 void tl_effort_of_calendar(struct run *r, struct work *w, uint32_t decisions);
 bool tl_effort_spent(const struct run *r);
+/* The envelope has caused as much as one may. */
+bool tl_envelope_spent(const struct run *r);
 /* Before a case is stored: its owner's count has it while it is open and set aside (tl/aside.h). */
 void tl_aside_keep(struct run *r, const struct work *w);
 void tl_case_bring_back(struct run *r, struct work *w);

@@ -176,14 +176,6 @@ static void apply_ledger(struct run *r, const struct tl_entry *e, const union tl
 
 /* ---- the run ----------------------------------------------------------- */
 
-/* An envelope that has caused as much as one may: the rest of it is on record
- * and has to be sent again. */
-bool tl_envelope_spent(const struct run *r)
-{
-    return r->next_leaf - r->envelope_leaf > ENVELOPE_LEAVES_MAX ||
-           r->reviews > ENVELOPE_REVIEWS_MAX || r->touched_bytes > ENVELOPE_BYTES_MAX;
-}
-
 static enum tl_status defer_entry(struct run *r, uint16_t type, struct tl_bytes bytes,
                                   uint32_t position)
 {

@@ -5,12 +5,15 @@
  * therefore tried without the late entry first, and trusted only if that gives the case as it
  * stands.  Otherwise the entry has its plain effect, and an ALERT says so. */
 #include "balance/balance.h"
+#include "earnings.h"
 #include "engine.h"
 #include "entries/entries.h"
 #include "lifecycle/lifecycle.h"
 #include "timeline.h"
 
 #include "tl/check.h"
+
+#include <string.h>
 
 #define CHECK_IT   "not recalculated, check interest, fees and arrangements: "
 #define TOO_OLD    CHECK_IT "the entry is dated before the history that the case keeps"
@@ -498,4 +501,37 @@ void tl_case_keep(struct run *r, struct work *w)
     if (r->status == TL_OK)
         tl_work_store(r, w, tl_timers_next(w));
     restart(r, w);
+}
+
+/* ---- commissions (earnings.h) -------------------------------------------- */
+
+/* False: the rerun does not tell what the payments have paid. */
+static bool commission_correct(struct run *r, struct work *w, const struct timeline *t)
+{
+    struct tl_rule_use pace[TL_RULES_MAX];
+    struct rerun rerun;
+    bool ran;
+
+    memcpy(pace, r->k->rerun.work.use, sizeof pace); /* the timers still read it: tl_pace_take */
+    ran = tl_rerun(r, w, t, t->count, &rerun);
+    memcpy(r->k->rerun.work.use, pace, sizeof pace);
+    return ran && tl_earnings_restate(r, w, t, &rerun);
+}
+
+void tl_earnings_end(struct run *r, struct work *w, const struct tl_entry *e,
+                     const union tl_body *b, const struct earnings_before *before)
+{
+    struct timeline t;
+    bool followed;
+
+    if (!tl_run_has(r, FIX_SAME_COMMISSION) || w->c.placements == 0 ||
+        w->c.denials + w->c.duplicates != before->refusals)
+        return;
+    tl_earnings_note_days(r, w, e, before);
+    if (r->rerun || r->status != TL_OK || !tl_entry_weighs(e->type) || tl_case_sold(r, w))
+        return;
+    followed = w->restart == RESTART_NONE && tl_timeline_load(r, &w->c.id, &t);
+    if (followed && tl_earnings_order(r, w, e, before, &t))
+        followed = commission_correct(r, w, &t);
+    tl_earnings_doubt(r, w, e, b, before, followed ? &t : NULL);
 }

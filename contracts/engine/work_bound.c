@@ -81,3 +81,11 @@ void tl_case_bring_back(struct run *r, struct work *w)
     w->c.aside_on = 0;
     w->c.aside_rule = 0;
 }
+
+/* An envelope that has caused as much as one may: the rest of it is on record
+ * and has to be sent again. */
+bool tl_envelope_spent(const struct run *r)
+{
+    return r->next_leaf - r->envelope_leaf > ENVELOPE_LEAVES_MAX ||
+           r->reviews > ENVELOPE_REVIEWS_MAX || r->touched_bytes > ENVELOPE_BYTES_MAX;
+}

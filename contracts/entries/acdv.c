@@ -7,6 +7,7 @@
 #include "lifecycle/lines.h"
 
 #include "tl/check.h"
+#include "tl/law.h"
 #include "tl/tradeline.h"
 
 #define NOT_ITS_BUREAU "this member has no open dispute with that control number"
@@ -78,6 +79,17 @@ static const char *open_fault(const struct run *r, struct work *w, struct tl_byt
     return w->c.disputes.count == TL_CASE_DISPUTES_MAX
                ? "the debt has 16 open disputes; one must be answered first"
                : NULL;
+}
+
+/* 15 USC 1681i(a)(2)(A): the furnisher hears of it the day it is on the ledger, before the end
+ * of a period of business days that begins on the day the bureau did: that one is the first. */
+void tl_acdv_judge_delay(struct run *r, struct work *w, const struct tl_entry *e)
+{
+    int32_t before = e->value_date - (tl_run_has(r, FIX_DISPUTE_LAW) ? 1 : 0);
+    int32_t last = tl_business_term(w, e, TL_LAW_FC_16, 0, before);
+
+    if (last != TL_DATE_NONE && r->clock.closed_on + 1 > last)
+        tl_law_broken(r, w, e, TL_LAW_FC_16);
 }
 
 static void open_dispute(struct run *r, struct work *w, const struct tl_entry *e,
@@ -236,9 +248,10 @@ static void answer(struct run *r, struct work *w, const struct tl_entry *e,
         fraud_found(r, w, e);
 }
 
-/* A bureau on the ledger is owed one of the four outcomes, so it gets no other kind of answer. */
-void tl_acdv_resolve(struct run *r, struct work *w, const struct tl_entry *e,
-                     const struct tl_body_resolution *b, const struct tl_open_dispute *dispute)
+/* An entry for ordinary disputes means a bureau's.  This denies it, or takes it as the answer.
+ * A bureau on the ledger is owed one of the four outcomes, so it gets no other kind of answer. */
+static void resolve(struct run *r, struct work *w, const struct tl_entry *e,
+                    const struct tl_body_resolution *b, const struct tl_open_dispute *dispute)
 {
     static const uint8_t outcome_of[] = {[TL_OUTCOME_REJECTED] = TL_ACDV_VERIFIED,
                                          [TL_OUTCOME_UPHELD_PART] = TL_ACDV_MODIFIED,
@@ -254,6 +267,31 @@ void tl_acdv_resolve(struct run *r, struct work *w, const struct tl_entry *e,
         return;
     conclude(r, w, e, dispute, outcome_of[b->outcome]);
     tl_dispute_conclude(r, w, e, b, dispute);
+}
+
+/* An entry without a name means a bureau's dispute only if no other is open. */
+static const struct tl_open_dispute *ordinary_first(const struct run *r, const struct work *w,
+                                                    struct tl_bytes name)
+{
+    const struct tl_open_dispute *meant = tl_dispute_meant(w, name);
+
+    for (uint32_t i = 0; i < w->c.disputes.count && tl_acdv_is(r, meant); i++) {
+        if (!tl_acdv_is(r, &w->dispute[i]) && (name.len == 0 || w->dispute[i].name == meant->name))
+            meant = &w->dispute[i];
+    }
+    return meant;
+}
+
+void tl_dispute_resolve(struct run *r, struct work *w, const struct tl_entry *e,
+                        const struct tl_body_resolution *b)
+{
+    const struct tl_open_dispute *dispute = ordinary_first(r, w, b->dispute);
+
+    TL_CHECK(b->outcome <= TL_OUTCOME_WITHDRAWN && b->corrected_minor >= 0);
+    if (tl_acdv_is(r, dispute))
+        resolve(r, w, e, b, dispute);
+    else
+        tl_dispute_resolve_ordinary(r, w, e, b, dispute);
 }
 
 /* Returns the findings of fraud that the author may take back.  The owner may take back all, since

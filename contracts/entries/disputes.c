@@ -161,6 +161,35 @@ bool tl_dispute_acknowledge(struct work *w, struct tl_bytes name)
     return false;
 }
 
+int32_t tl_business_term(const struct work *w, const struct tl_entry *e, enum tl_law rule,
+                         uint32_t at, int32_t from)
+{
+    struct tl_business_days week = tl_law_business(w->policy, false);
+    int64_t days = tl_law_number(w->policy, &w->c, rule, at, e->value_date);
+    int32_t last;
+
+    TL_CHECK(days >= 0);
+    if (days == 0 || tl_business_days_after(&last, &week, from, (uint32_t)days) != TL_OK)
+        return TL_DATE_NONE;
+    return last;
+}
+
+/* 15 USC 1681i(a)(1)(B), 1681s-2(a)(8)(E)(iii): more time, if it comes within the first. */
+bool tl_dispute_extend(struct run *r, struct work *w, const struct tl_entry *e,
+                       const struct tl_open_dispute *dispute)
+{
+    const enum tl_law rule = dispute->regime == TL_REGIME_FCRA_ACDV ? TL_LAW_FC_09 : TL_LAW_FC_08;
+    const int64_t days = tl_law_number(w->policy, &w->c, rule, 0, dispute->opened_on);
+
+    if ((int64_t)e->value_date - dispute->opened_on > tl_law_answer_days(w->facets.fixes, days)) {
+        tl_finding(r, w, TL_DECISION_ALERT, e->type, "sent when the time to answer was over");
+        return false;
+    }
+    w->dispute[dispute - w->dispute].extended = true;
+    tl_holds_gather(w);
+    return true;
+}
+
 /* The open dispute of that name; who names none means one without a name, or the oldest. */
 const struct tl_open_dispute *tl_dispute_meant(const struct work *w, struct tl_bytes name)
 {
@@ -326,29 +355,10 @@ void tl_dispute_conclude(struct run *r, struct work *w, const struct tl_entry *e
         tl_case_settle(r, w, &why);
 }
 
-/* An entry without a name means a bureau's dispute only if no other is open. */
-static const struct tl_open_dispute *ordinary_first(const struct run *r, const struct work *w,
-                                                    struct tl_bytes name)
+void tl_dispute_resolve_ordinary(struct run *r, struct work *w, const struct tl_entry *e,
+                                 const struct tl_body_resolution *b,
+                                 const struct tl_open_dispute *dispute)
 {
-    const struct tl_open_dispute *meant = tl_dispute_meant(w, name);
-
-    for (uint32_t i = 0; i < w->c.disputes.count && tl_acdv_is(r, meant); i++) {
-        if (!tl_acdv_is(r, &w->dispute[i]) && (name.len == 0 || w->dispute[i].name == meant->name))
-            meant = &w->dispute[i];
-    }
-    return meant;
-}
-
-void tl_dispute_resolve(struct run *r, struct work *w, const struct tl_entry *e,
-                        const struct tl_body_resolution *b)
-{
-    const struct tl_open_dispute *dispute = ordinary_first(r, w, b->dispute);
-
-    TL_CHECK(b->outcome <= TL_OUTCOME_WITHDRAWN && b->corrected_minor >= 0);
-    if (tl_acdv_is(r, dispute)) {
-        tl_acdv_resolve(r, w, e, b, dispute);
-        return;
-    }
     /* Both parties may record one end: the second ends no other dispute, and corrects nothing. */
     if (dispute == NULL && b->dispute.len != 0) {
         tl_finding(r, w, TL_DECISION_ALERT, e->type, "no dispute of that name is open");

@@ -39,8 +39,6 @@ bool tl_dispute_returned(struct run *r, struct work *w, const struct tl_entry *e
                          const struct tl_body_delivery *b);
 void tl_dispute_open(struct run *r, struct work *w, const struct tl_entry *e,
                      const struct tl_body_dispute *b);
-void tl_dispute_resolve(struct run *r, struct work *w, const struct tl_entry *e,
-                        const struct tl_body_resolution *b);
 /* An OVERRULE: an open dispute was never made, or one was never answered. */
 void tl_dispute_drop(struct run *r, struct work *w, const struct tl_open_dispute *dispute,
                      const struct why *why);

@@ -59,21 +59,6 @@ static void verification(struct run *r, struct work *w, const struct tl_entry *e
     close_as(r, w, e, b->dispute_ref.dispute);
 }
 
-/* The last of a rule's business days after `from`, by its figures of the entry's day;
- * TL_DATE_NONE: there is no such term. */
-static int32_t business_term(const struct work *w, const struct tl_entry *e, enum tl_law rule,
-                             uint32_t at, int32_t from)
-{
-    struct tl_business_days week = tl_law_business(w->policy, false);
-    int64_t days = tl_law_number(w->policy, &w->c, rule, at, e->value_date);
-    int32_t last;
-
-    TL_CHECK(days >= 0);
-    if (days == 0 || tl_business_days_after(&last, &week, from, (uint32_t)days) != TL_OK)
-        return TL_DATE_NONE;
-    return last;
-}
-
 /* 15 USC 1681s-2(b)(1) and 1666(a)(B) have no frivolous disputes. */
 static bool must_be_answered(uint8_t regime)
 {
@@ -91,7 +76,7 @@ static void called_frivolous(struct run *r, struct work *w, const struct tl_entr
 
     if (!tl_run_has(r, FIX_DISPUTE_LAW) && dispute != NULL &&
         dispute->regime == TL_REGIME_FCRA_DIRECT)
-        last = business_term(w, e, TL_LAW_FC_08, 1, dispute->opened_on);
+        last = tl_business_term(w, e, TL_LAW_FC_08, 1, dispute->opened_on);
     if (last != TL_DATE_NONE && e->value_date > last)
         tl_law_broken(r, w, e, TL_LAW_FC_08);
     if (tl_run_has(r, FIX_DISPUTE_LAW) && dispute != NULL && must_be_answered(dispute->regime))
@@ -131,22 +116,6 @@ static void acknowledged(struct run *r, struct work *w, const struct tl_entry *e
         tl_finding(r, w, TL_DECISION_ALERT, e->type, "no dispute of that name is open");
 }
 
-/* 15 USC 1681i(a)(1)(B), 1681s-2(a)(8)(E)(iii): more time, if it comes within the first. */
-bool tl_dispute_extend(struct run *r, struct work *w, const struct tl_entry *e,
-                       const struct tl_open_dispute *dispute)
-{
-    const enum tl_law rule = dispute->regime == TL_REGIME_FCRA_ACDV ? TL_LAW_FC_09 : TL_LAW_FC_08;
-    const int64_t days = tl_law_number(w->policy, &w->c, rule, 0, dispute->opened_on);
-
-    if ((int64_t)e->value_date - dispute->opened_on > tl_law_answer_days(w->facets.fixes, days)) {
-        tl_finding(r, w, TL_DECISION_ALERT, e->type, "sent when the time to answer was over");
-        return false;
-    }
-    w->dispute[dispute - w->dispute].extended = true;
-    tl_holds_gather(w);
-    return true;
-}
-
 static void informed(struct run *r, struct work *w, const struct tl_entry *e,
                      const union tl_body *b)
 {
@@ -157,17 +126,6 @@ static void informed(struct run *r, struct work *w, const struct tl_entry *e,
         (void)tl_dispute_extend(r, w, e, dispute);
     else
         tl_finding(r, w, TL_DECISION_ALERT, e->type, "no dispute about a report has that name");
-}
-
-/* 15 USC 1681i(a)(2)(A): the furnisher hears of it the day it is on the ledger, before the end
- * of a period of business days that begins on the day the bureau did: that one is the first. */
-void tl_acdv_judge_delay(struct run *r, struct work *w, const struct tl_entry *e)
-{
-    int32_t before = e->value_date - (tl_run_has(r, FIX_DISPUTE_LAW) ? 1 : 0);
-    int32_t last = business_term(w, e, TL_LAW_FC_16, 0, before);
-
-    if (last != TL_DATE_NONE && r->clock.closed_on + 1 > last)
-        tl_law_broken(r, w, e, TL_LAW_FC_16);
 }
 
 /* From rules 18 on, acdv.c takes the request and the response. */

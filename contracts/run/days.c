@@ -18,12 +18,3 @@ int64_t tl_day_end_s(const struct tl_genesis *genesis, int32_t day)
 {
     return ((int64_t)day + 1) * DAY_S - (int64_t)genesis->utc_offset_min * 60;
 }
-
-int32_t tl_day_due_to_close(const struct tl_epoch *epoch, int32_t closed_on, uint64_t time_ms)
-{
-    const struct tl_genesis *genesis = &epoch->genesis;
-    const int32_t over_on = tl_last_day_over(genesis, time_ms);
-    const bool history = closed_on < tl_last_day_over(genesis, genesis->created_ms);
-
-    return tl_nodes_close_days(epoch) && !history && over_on > closed_on ? over_on : closed_on;
-}

@@ -137,6 +137,15 @@ bool tl_nodes_close_days(const struct tl_epoch *epoch)
             (genesis->nodes_close_days && tl_days_must_be_over(epoch)));
 }
 
+int32_t tl_day_due_to_close(const struct tl_epoch *epoch, int32_t closed_on, uint64_t time_ms)
+{
+    const struct tl_genesis *genesis = &epoch->genesis;
+    const int32_t over_on = tl_last_day_over(genesis, time_ms);
+    const bool history = closed_on < tl_last_day_over(genesis, genesis->created_ms);
+
+    return tl_nodes_close_days(epoch) && !history && over_on > closed_on ? over_on : closed_on;
+}
+
 bool tl_rules_have_room(uint32_t version)
 {
     return version >= 14;

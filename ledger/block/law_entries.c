@@ -30,6 +30,8 @@ WORDS(tl_measure, "paid_share")
 TL_DEFINE_RECORD(tl_inventory_row, TL_INVENTORY_ROW_FIELDS)
 TL_DEFINE_RECORD(tl_arm, TL_ARM_FIELDS)
 TL_DEFINE_RECORD(tl_mismatch, TL_MISMATCH_FIELDS)
+/* It is a body of its own, and also a part of a file that is sent to the bureaus. */
+TL_DEFINE_RECORD(tl_body_document, TL_BODY_DOCUMENT_FIELDS)
 
 #define X(word, FIELDS) TL_DEFINE_RECORD(tl_body_##word, FIELDS)
 TL_LAW_BODIES(X)

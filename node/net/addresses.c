@@ -243,7 +243,7 @@ static void announce(struct tl_node *node)
         tl_address_check(next.address, NULL) != TL_OK)
         return;
     tl_announcement_hash(&hash, &next, &node->chain_id);
-    if (tl_identity_hello(node, tl_bytes(hash.b, sizeof hash.b), &next.sig) != TL_OK)
+    if (tl_signer_hello(node->signer, tl_bytes(hash.b, sizeof hash.b), &next.sig) != TL_OK)
         return;
     keep(node, &next);
     log_address(node, "address-announced", node->self, address);

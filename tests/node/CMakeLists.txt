@@ -42,7 +42,7 @@ target_link_options(test_document_transfer PRIVATE LINKER:--wrap=tl_clock_mono_m
 tl_test(test_announcements LINK tl_node tl_test_scratch tl_test_support LABELS node)
 target_include_directories(test_announcements PRIVATE ${CMAKE_SOURCE_DIR}/node)
 target_link_options(test_announcements PRIVATE LINKER:--wrap=tl_net_send LINKER:--wrap=tl_net_try LINKER:--wrap=tl_net_peer
-    LINKER:--wrap=tl_net_knows LINKER:--wrap=tl_net_fault LINKER:--wrap=tl_identity_hello)
+    LINKER:--wrap=tl_net_knows LINKER:--wrap=tl_net_fault LINKER:--wrap=tl_signer_hello)
 tl_test(test_resolve LINK tl_node nng::nng LABELS node)
 target_include_directories(test_resolve PRIVATE ${CMAKE_SOURCE_DIR}/node)
 target_link_options(test_resolve PRIVATE LINKER:--wrap=getaddrinfo)

@@ -31,7 +31,8 @@ void __wrap_tl_net_try(struct tl_net *, uint32_t member, const char *address);
 void __wrap_tl_net_peer(struct tl_net *, uint32_t member, struct tl_net_peer *out);
 bool __wrap_tl_net_knows(struct tl_net *, uint32_t, uint32_t);
 void __wrap_tl_net_fault(struct tl_net *, uint32_t, uint32_t, const char *);
-enum tl_status __wrap_tl_identity_hello(void *, struct tl_bytes message, struct tl_sig *sig);
+enum tl_status __wrap_tl_signer_hello(struct tl_signer *, struct tl_bytes message,
+                                      struct tl_sig *sig);
 
 void __wrap_tl_net_send(struct tl_net *, uint32_t to, enum tl_message number, struct tl_bytes body)
 {
@@ -64,7 +65,8 @@ void __wrap_tl_net_fault(struct tl_net *, uint32_t, uint32_t, const char *)
     faults++;
 }
 
-enum tl_status __wrap_tl_identity_hello(void *, struct tl_bytes message, struct tl_sig *sig)
+enum tl_status __wrap_tl_signer_hello(struct tl_signer *, struct tl_bytes message,
+                                      struct tl_sig *sig)
 {
     tl_sign(sig, message, &members.consensus[0]);
     return TL_OK;

@@ -48,7 +48,7 @@ ROOMS = tuple(LAYERS)
 # Circles that stay: the files, and why.
 KNOWN_CIRCLES = {
     frozenset(f"contracts/engine/{name}.c" for name in (
-        "apply", "day", "executor", "late_review", "recalculation", "relay", "removed_holders", "rerun", "timers", "unconfirmed")):
+        "apply", "late_review", "recalculation", "relay", "rerun", "timers", "unconfirmed")):
         "a late entry reruns its case, and a report reaches other debts, by the code that executes entries; once each",
 }
 # What only tests call and stays all the same: the name, and why.

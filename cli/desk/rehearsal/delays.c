@@ -8,6 +8,14 @@
 
 enum { HELD_BYTES_MAX = 240 };
 
+const struct tl_rule *tl_rehearsal_rule(const struct tl_rehearsal *r, const char *id)
+{
+    for (uint32_t i = 0; i < r->policy->rule_count; i++)
+        if (strcmp(r->policy->rule[i].id, id) == 0)
+            return &r->policy->rule[i];
+    return NULL;
+}
+
 static struct tl_rule_use use_of(const struct tl_case *c, uint32_t index)
 {
     struct tl_list list = c->rules;

@@ -5,35 +5,7 @@
 #include "base/money_text.h"
 #include "show/show.h"
 
-#include "tl/law_table.h"
-
-#define ENTRY_BYTES 8192u
-
-/* ---- notes ---- */
-
-struct tl_rehearsed *tl_rehearsal_note(struct tl_rehearsal *r, enum tl_rehearsed_by by, int32_t on)
-{
-    TL_APPEND(r->step, r->steps, r->step_cap,
-              (struct tl_rehearsed){.by = by, .on = on, .written_on = r->today, .fact = r->cause});
-    return &r->step[r->steps - 1u];
-}
-
-const struct tl_rule *tl_rehearsal_rule(const struct tl_rehearsal *r, const char *id)
-{
-    for (uint32_t i = 0; i < r->policy->rule_count; i++)
-        if (strcmp(r->policy->rule[i].id, id) == 0)
-            return &r->policy->rule[i];
-    return NULL;
-}
-
-static void record_keep(const struct tl_rehearsal *r, struct tl_rehearsed *step,
-                        const struct tl_type_info *type, struct tl_bytes bytes,
-                        struct tl_bytes body)
-{
-    step->type = type->code;
-    step->bytes = tl_bytes(tl_mem_copy((const char *)bytes.ptr, bytes.len), bytes.len);
-    step->body = tl_show_body(tl_sandbox_genesis(r->box), type, body);
-}
+/* ---- decisions ---- */
 
 /* Gives a decision the words by which a scenario expects it. */
 static void name_event(const struct tl_rehearsal *r, struct tl_rehearsed *step)
@@ -78,7 +50,7 @@ static void take_decision(void *host, struct tl_bytes bytes)
         return;
     }
     step = tl_rehearsal_note(r, TL_REHEARSED_CONTRACT, decision.date);
-    record_keep(r, step, type, bytes, decision.body);
+    tl_rehearsal_keep(r, step, type, bytes, decision.body);
     tl_bytes_copy(step->rule, sizeof step->rule, decision.rule);
     step->why = tl_text_copy(tl_json_get_chars(step->body, "why"));
     name_event(r, step);
@@ -90,54 +62,7 @@ static void take_decision(void *host, struct tl_bytes bytes)
     }
 }
 
-/* Reads the case after something was recorded, and explains the steps since `first`. */
-static enum tl_status catch_up(struct tl_rehearsal *r, size_t first)
-{
-    const enum tl_status status = tl_sandbox_case(r->box, &r->scenario->id, &r->c);
-
-    for (size_t i = first; status == TL_OK && i < r->steps; i++)
-        tl_rehearsal_explain(r, &r->step[i]);
-    return status;
-}
-
-/* ---- entries ---- */
-
-/* The zone changes no day, so Central time stands for all of the United States. */
-int16_t tl_rehearsal_zone_min(const struct tl_rehearsal *r)
-{
-    return tl_law_lies_in(tl_bytes_str(r->scenario->place), "US") ? -6 * 60 : 0;
-}
-
-int64_t tl_rehearsal_time_s(const struct tl_rehearsal *r)
-{
-    return (int64_t)r->today * TL_DAY_S + (int64_t)(14 * 60 - tl_rehearsal_zone_min(r)) * 60;
-}
-
-enum tl_status tl_rehearsal_write(struct tl_rehearsal *r, enum tl_rehearsed_by by, uint32_t member,
-                                  struct tl_entry entry, const void *body)
-{
-    const size_t first = r->steps;
-    uint8_t memory[ENTRY_BYTES];
-    struct tl_buf out = tl_buf(memory, sizeof memory);
-    const struct tl_type_info *type;
-    struct tl_rehearsed *step;
-    enum tl_status status = TL_ERR_LIMIT;
-
-    entry.case_id = r->scenario->id;
-    if (by != TL_REHEARSED_FACT)
-        entry.value_date = r->today;
-    if (by != TL_REHEARSED_SETUP && entry.value_date == r->today)
-        entry.event_time_s = tl_rehearsal_time_s(r);
-    if (tl_entry_encode(&out, &entry, body))
-        status = tl_entry_decode(&entry, NULL, &type, tl_buf_bytes(&out));
-    if (status != TL_OK)
-        return status;
-    step = tl_rehearsal_note(r, by, r->today);
-    step->member = member;
-    record_keep(r, step, type, tl_buf_bytes(&out), entry.body);
-    status = tl_sandbox_write(r->box, member, tl_buf_bytes(&out));
-    return status == TL_OK ? catch_up(r, first) : status;
-}
+/* ---- facts ---- */
 
 /* The creditor stands in for an agency where the debt has had none, and is then refused. */
 static uint32_t author_of(const struct tl_rehearsal *r, const struct tl_scenario_fact *fact)
@@ -206,7 +131,7 @@ static enum tl_status play_day(struct tl_rehearsal *r, size_t *facts, struct tl_
     if (status == TL_OK)
         status = tl_sandbox_close_day(r->box);
     if (status == TL_OK)
-        status = catch_up(r, first);
+        status = tl_rehearsal_catch_up(r, first);
     if (status != TL_OK)
         return tl_why_set(why, status, "cannot play day %d: %s", (int)(r->today - s->due_on),
                           tl_status_text(status));

@@ -83,14 +83,18 @@ void tl_rehearsal_free(struct tl_rehearsal *r);
 
 /* ---- between the files of this folder ---- */
 
-/* rehearsal.c */
+/* steps.c */
 /* Records an entry about the debt, dated today unless it has a date. */
 TL_MUST_USE enum tl_status tl_rehearsal_write(struct tl_rehearsal *r, enum tl_rehearsed_by by,
                                               uint32_t member, struct tl_entry entry,
                                               const void *body);
 struct tl_rehearsed *tl_rehearsal_note(struct tl_rehearsal *r, enum tl_rehearsed_by by, int32_t on);
-/* The policy's rule of that id, or NULL. */
-const struct tl_rule *tl_rehearsal_rule(const struct tl_rehearsal *r, const char *id);
+/* Gives a step a copy of its entry or decision. */
+void tl_rehearsal_keep(const struct tl_rehearsal *r, struct tl_rehearsed *step,
+                       const struct tl_type_info *type, struct tl_bytes bytes,
+                       struct tl_bytes body);
+/* Reads the case after something was recorded, and explains the steps since `first`. */
+TL_MUST_USE enum tl_status tl_rehearsal_catch_up(struct tl_rehearsal *r, size_t first);
 /* The debtor's clock in minutes east of UTC, and a time at which calls are allowed there today. */
 int16_t tl_rehearsal_zone_min(const struct tl_rehearsal *r);
 int64_t tl_rehearsal_time_s(const struct tl_rehearsal *r);
@@ -105,6 +109,8 @@ void tl_rehearsal_ask(struct tl_rehearsal *r, const struct tl_rehearsed *step,
 TL_MUST_USE enum tl_status tl_rehearsal_work(struct tl_rehearsal *r);
 
 /* delays.c */
+/* The policy's rule of that id, or NULL. */
+const struct tl_rule *tl_rehearsal_rule(const struct tl_rehearsal *r, const char *id);
 /* After a day is closed, notes what holds each rule whose day has come. */
 void tl_rehearsal_watch(struct tl_rehearsal *r);
 /* Gives a rule's new decision what held it. */

@@ -162,3 +162,11 @@ uint32_t tl_metro2_still_unknown(uint32_t unknown, struct tl_workspace *ws, cons
 
     return unknown & tl_facts_block(&facts, TL_FACTS_REPORT, true);
 }
+
+void tl_metro2_purpose(char out[TL_ACCESS_PURPOSE_MAX], int32_t closed_on)
+{
+    const struct tl_civil month = tl_date_to_civil(closed_on);
+
+    TL_FORMAT_INTO(out, TL_ACCESS_PURPOSE_MAX, TL_VAULT_PURPOSE_REPORTING "-%04d%02d",
+                   (int)month.year, (int)month.month);
+}

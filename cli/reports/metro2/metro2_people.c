@@ -229,14 +229,6 @@ static enum tl_status read_page(struct tl_metro2_export *export, struct tl_clien
     return status == TL_OK ? tl_outlook_status(export->outlook, why) : status;
 }
 
-void tl_metro2_purpose(char out[TL_ACCESS_PURPOSE_MAX], int32_t closed_on)
-{
-    const struct tl_civil month = tl_date_to_civil(closed_on);
-
-    TL_FORMAT_INTO(out, TL_ACCESS_PURPOSE_MAX, TL_VAULT_PURPOSE_REPORTING "-%04d%02d",
-                   (int)month.year, (int)month.month);
-}
-
 enum tl_status tl_metro2_people_read(struct tl_metro2_export *export, struct tl_client *client,
                                      struct tl_why *why)
 {

@@ -106,6 +106,8 @@ void tl_metro2_know(struct tl_metro2_known *out, const struct tl_metro2_export *
 /* Which of these bits of tl_blocker the vault and the case still leave unknown. */
 uint32_t tl_metro2_still_unknown(uint32_t unknown, struct tl_workspace *ws, const struct tl_case *c,
                                  const struct tl_personal *data);
+/* The purpose of a cycle's reads of the vault has the month of that day. */
+void tl_metro2_purpose(char out[TL_ACCESS_PURPOSE_MAX], int32_t closed_on);
 
 /* ---- metro2_months.c ----
  * Corrections to single months of a tradeline's payment history.
@@ -141,9 +143,6 @@ uint32_t tl_metro2_months_close(uint8_t *base, int32_t closed_on);
  * names.  Values are never told, shown or written anywhere but into the file.
  *
  * What was read stays in export->people until tl_metro2_export_free wipes it. */
-
-/* The purpose of a cycle's reads has the month of that day. */
-void tl_metro2_purpose(char out[TL_ACCESS_PURPOSE_MAX], int32_t closed_on);
 
 /* tl_metro2_people_read applies each tradeline's facts from the vault of the node that `client`
  * asks, and with export->asked_vault takes its person too.  What one person lacks is that line's
