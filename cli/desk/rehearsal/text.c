@@ -101,7 +101,7 @@ char *tl_trial_text(struct tl_json *const part[TL_TRIAL_SECTIONS])
         paragraph(&out, "- ", text);
     }
     if (tl_json_count(part[TL_TRIAL_FAULTS]) > 0)
-        tl_draft_add(&out, "\nWhat 'tally policy check' finds\n");
+        tl_draft_add(&out, "\nWhat the check of the policy finds\n");
     TL_EACH_ITEM (fault, part[TL_TRIAL_FAULTS])
         tl_fault_text(&out, fault);
     verdict_text(&out, part[TL_TRIAL_EXPECTATIONS]);

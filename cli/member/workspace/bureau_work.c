@@ -134,13 +134,13 @@ enum tl_status tl_bureau_admit(struct tl_workspace *ws, enum tl_work_door door, 
                                struct tl_why *why)
 {
     static const char *const instead[] = {
-        [TL_WORK_PAGE] = "your work begins on Today",
-        [TL_WORK_API] = "your paths begin with /v1/tradelines and /v1/bureau",
-        [TL_WORK_COMMAND] = "'tally metro2 --help' lists your commands"};
+        [TL_WORK_PAGE] = "; your work begins on Today",
+        [TL_WORK_API] = "; your paths begin with /v1/tradelines and /v1/bureau",
+        [TL_WORK_COMMAND] = ""};
 
     if (tl_bureau_has(door, name) || !tl_member_is_bureau(ws))
         return TL_OK;
-    return tl_why_set(why, TL_ERR_DENIED,
-                      "this is for collecting debts, which is not a credit bureau's job; %s",
-                      instead[door]);
+    return tl_why_field(why, TL_ERR_DENIED, door == TL_WORK_COMMAND ? "bureau_work" : NULL,
+                        "this is for collecting debts, which is not a credit bureau's job%s",
+                        instead[door]);
 }

@@ -211,9 +211,9 @@ enum tl_status tl_bureau_dispute_open(struct tl_workspace *ws, const struct tl_d
     opened.dispute = asked_before(ws, &of.case_id, opened.control);
     if (opened.dispute != 0 && has_papers(papers))
         return tl_why_field(why, TL_ERR_CONFLICT, "control",
-                            "dispute %" PRIu64 " has that control number already; pass on more "
-                            "with: tally metro2 acdv add %" PRIu64,
-                            opened.dispute, opened.dispute);
+                            "dispute %" PRIu64
+                            " has that control number already; add to that dispute",
+                            opened.dispute);
     if (opened.dispute != 0)
         return step_end(&s, TL_OK, &opened, sink);
     status = step_begin(&s, of.case_id, papers->received);

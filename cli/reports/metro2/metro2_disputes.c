@@ -322,8 +322,7 @@ enum tl_status tl_dispute_row(struct tl_workspace *ws, const struct tl_dispute_n
         found = row_of(book, row, tl_names(book->client)->rules);
     status = tl_casebook_status(book, why);
     if (status == TL_OK && found == NULL)
-        return tl_why_field(why, TL_ERR_NOT_FOUND, "dispute",
-                            "there is no such dispute; see: tally metro2 acdv list --all");
+        return tl_why_field(why, TL_ERR_NOT_FOUND, "dispute", "there is no such dispute");
     if (status == TL_OK)
         *out = found;
     else

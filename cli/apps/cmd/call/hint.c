@@ -9,6 +9,7 @@ static const struct tl_hint shared[] = {
                   "tally members propose --replace DIR"},
     {"bank_inbox", "see: tally bank inbox"},
     {"book", "name another database with --book FILE"},
+    {"bureau_work", "for your commands, see: tally metro2 --help"},
     {"cache_dir", "set HOME or XDG_CACHE_HOME to a folder with free space"},
     {"context", "see: tally context list"},
     {"context_closed", "have the node's administrator open it to you: docs/operate/databases.md"},

@@ -203,6 +203,11 @@ static enum tl_status run_acdv(struct tl_call *call, struct tl_why *why)
 
 static const struct tl_opt document_options[] = {TL_OPT_OUT, TL_BOOK_OPTIONS, TL_OPT_END};
 
+static const struct tl_hint dispute_hints[] = {
+    {"control", "pass on more with: tally metro2 acdv add DISPUTE"},
+    {"dispute", "see: tally metro2 acdv list --all"},
+    {NULL, NULL}};
+
 const struct tl_cmd tl_metro2_disputes_commands[] = {
     {.name = "metro2 acdv",
      .usage = "[list | ask ACCOUNT | show|add|answer|told DISPUTE]",
@@ -220,6 +225,7 @@ const struct tl_cmd tl_metro2_disputes_commands[] = {
                 "tally metro2 acdv answer 4711 --control 990017 --outcome modified \\\n"
                 "    --set DateOpened=2025-11-03",
      .options = acdv_options,
+     .hints = dispute_hints,
      .reads = true,
      TL_TAKES(0, 2, ""),
      .act = run_acdv},
@@ -229,6 +235,7 @@ const struct tl_cmd tl_metro2_disputes_commands[] = {
      .more = "`tally metro2 acdv show` lists the documents. The read is logged.",
      .example = "tally metro2 document 1042 1 --out letter.pdf",
      .options = document_options,
+     .hints = dispute_hints,
      .operation = &tl_op_bureau_dispute_document,
      .words = "dispute document",
      TL_BINDINGS(TL_FIXED("purpose", "metro2-dispute"))},
