@@ -233,7 +233,7 @@ def bureau_disputes(build: str, _rng: object) -> None:
     options = ("--first-date", "2026-02-26", "--accept-weak-quorum")
     with Consortium(build, members=MEMBERS, after_keys=usual_keys, genesis_options=options, rules=17) as consortium:
         under_rules_17(Office(consortium.start()))
-    with Consortium(build, members=MEMBERS, after_keys=usual_keys, genesis_options=options) as consortium:
+    with Consortium(build, members=MEMBERS, after_keys=usual_keys, seats=1, genesis_options=options) as consortium:
         office = Office(consortium.start())
         march = report(office)
         fixed = papers(office, consortium["second"])

@@ -213,7 +213,7 @@ static void the_owner_still_sends_it_once_the_debt_is_placed(void **state)
     int day;
 
     (void)state;
-    placing_start(write_file("shipped.yaml", shipped_policy_named("us-consumer")));
+    placing_start(TL_TEST_EXAMPLES "/policies/us-consumer.yaml");
     sending_setup();
     adopt_tables("TX");
     agency("license set TX --number 1 --no-expiry");
