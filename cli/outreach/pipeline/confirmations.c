@@ -306,7 +306,8 @@ static bool take_case(struct confirmation_search *f, const struct tl_db_row *row
 
     if (!tl_book_case_read(f->o->book, row, "record", &c))
         return false;
-    if (c.debt_class != TL_DEBT_CONSUMER)
+    /* A confirmation would tell a victim of identity theft that the debt was theirs. */
+    if (c.debt_class != TL_DEBT_CONSUMER || (c.holds >> TL_HOLD_IDTHEFT_BLOCK & 1u) != 0)
         return true;
     f->c = &c;
     f->id = tl_cell_case(f->hex, &c.id);
