@@ -66,7 +66,11 @@ static bool verifies(const struct event *e)
 
 static bool modifies(const struct event *e)
 {
-    const int opened_day = world->debt[e->debt].issued_day - 400 - e->days;
+    const struct debt *d = &world->debt[e->debt];
+    /* A collector's account opens when it is placed, and so after the first delinquency. */
+    const int opened_day = world->setup.role == ROLE_AGENCY
+                               ? day_at(d->billed.told) + 1 + e->days % 5
+                               : d->issued_day - 400 - e->days;
 
     if (!answer(e, format("modified --set DateOpened=%s", date_text(opened_day))))
         return false;

@@ -60,7 +60,7 @@ bool may_have_left(int debt)
     const struct debt *d = &world->debt[debt];
 
     return world->setup.role == ROLE_AGENCY &&
-           (d->recalled.since != 0 || d->item.fraud != 0 ||
+           (d->recalled.since != 0 || is_fraudulent(debt) ||
             (conditions_of(d->person) & (IS(BANKRUPT) | IS(DEAD))) != 0);
 }
 
