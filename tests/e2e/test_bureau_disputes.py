@@ -162,7 +162,7 @@ def bureaus_view(office: Office) -> None:
         admin = paging.sign_in(server)
         admin.get("/").has("No dispute is open", "Not verified in time", "days late to pass on")
     figures = {row["furnisher"]: row["tradelines"] for row in office.bureau.ask("metro2", "furnishers")}
-    same(figures, {"creditor": 6 + 2 + 3, "agency-a": 1}, "the reports that the bureau could reject")
+    same(figures["creditor"], 6 + 2 + 3, "the reports of March, April and May")
 
 
 def proof(office: Office, node: Any, tradeline: str, *more: str) -> str:

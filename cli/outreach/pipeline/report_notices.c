@@ -7,12 +7,11 @@
 
 #include "tl/law.h"
 
-/* "negative_notice": it has been reported, and the owner owes the notice even while an agency has
- * the debt.  "report_notice": its holder may report it. */
+/* "negative_notice": it has been reported.  "report_notice": it may be. */
 #define WAITING                                                                                    \
     "SELECT d.kind, d.leaf, c.record FROM deadline d JOIN case_now c ON c.case_id = d.case_id"     \
     " CROSS JOIN progress p WHERE d.kind IN ('negative_notice', ?) AND d.member = p.member AND"    \
-    " c.party <> 0"
+    " c.holder = p.member AND c.party <> 0"
 
 struct notice_waits {
     struct tl_id case_id;
