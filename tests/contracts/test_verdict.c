@@ -330,9 +330,12 @@ static uint16_t as_entry(const struct tl_case *c, const struct tl_act *act, unio
         b->sale.buyer = tl_bytes_str("buyer");
         return act->member == CITY && roll(4) == 0 ? TL_ENTRY_DEBT_SALE : 0;
     case TL_ACT_FURNISH:
-        b->furnished = (struct tl_body_furnished){
-            202501, c->due_on < w.today ? 71 : 11, p->amount_minor,
-            (p->marks & TL_MARK_DISPUTED) != 0, condition == TL_LAW_FC_04, 0};
+        b->furnished = (struct tl_body_furnished){202501,
+                                                  c->due_on < w.today ? 71 : 11,
+                                                  p->amount_minor,
+                                                  (p->marks & TL_MARK_DISPUTED) != 0,
+                                                  condition == TL_LAW_FC_04,
+                                                  0};
         return TL_ENTRY_FURNISHED;
     case TL_ACT_CHARGE:
         b->charge = (struct tl_body_charge){.bucket = p->bucket,
