@@ -256,18 +256,23 @@ void judge_stated(int debt, int last_day)
     const struct debt *d = &world->debt[debt];
     int least = 0;
     int most = 0;
-    int room = d->minor; /* what is paid beyond it stays in trust */
+    int room = d->minor;          /* what is paid beyond it stays in trust */
+    int settled = d->offer_minor; /* and beyond this, once an offer is met */
 
     EACH_TRANSACTION_OF (t, d->person)
         if (t->debt == debt && is_collected(t)) {
             most += t->returned.told == 0 || day_at(t->returned.told) >= last_day ? t->minor : 0;
             least += counts(t, AT_MOST) && day_at(t->made.told) < last_day ? t->minor : 0;
+            settled += counts(t, AT_MOST) && t->made.since < d->offered ? t->minor : 0;
         } else if (t->debt == debt) {
             /* A refund takes from the money that came in, and the rest from what may be paid. */
             least += t->kind == REFUND ? t->minor : 0;
             room -= t->kind != REFUND ? t->minor : 0;
         }
     least = lesser(least, room);
+    if (d->stated_minor < least &&
+        excuses(BEYOND_OFFER, d->offered != 0 && d->stated_minor >= settled))
+        return;
     if ((d->stated_minor > most || d->stated_minor < least) &&
         !excuses(UNNAMED_PAYMENT, d->stated_minor <= most + unnamed_beside(debt) &&
                                       d->stated_minor >= least - unnamed_for(debt)))
