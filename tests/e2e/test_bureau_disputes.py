@@ -157,12 +157,11 @@ def later_files(office: Office, march: pathlib.Path, asked: dict[str, int]) -> N
 
 
 def bureaus_view(office: Office) -> None:
-    """A lapsed dispute is no longer open, the bureau's own delay is named so, and deletions are not counted as reports."""
+    """A lapsed dispute is no longer open, the bureau's own delay is named so, and the share rejected names its base."""
     with serving.Server(office.bureau) as server:
         admin = paging.sign_in(server)
         admin.get("/").has("No dispute is open", "Not verified in time", "days late to pass on")
-    figures = {row["furnisher"]: row["tradelines"] for row in office.bureau.ask("metro2", "furnishers")}
-    same(figures["creditor"], 6 + 2 + 3, "the reports of March, April and May")
+        admin.get("/bureau/furnishers/creditor").has("0 of 15 reports and deletions")
 
 
 def proof(office: Office, node: Any, tradeline: str, *more: str) -> str:

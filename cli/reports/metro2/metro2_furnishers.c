@@ -65,8 +65,8 @@ static struct tl_json *row_of(const struct tl_json *files, const struct tl_json 
             continue;
         first = month_of(file);
         tl_json_raise(row, "on_time", tl_json_get_day(file, "sent_on") <= due_on(first));
-        /* A deletion cannot be rejected, so it does not count toward that share. */
-        tl_json_raise(row, "tradelines", tl_json_get_int(file, "reported"));
+        tl_json_raise(row, "tradelines",
+                      tl_json_get_int(file, "reported") + tl_json_get_int(file, "deleted"));
         tl_json_raise(row, "rejected", tl_json_get_int(file, "rejected"));
     }
     while (due_on(last + 1) < today)
