@@ -136,7 +136,9 @@ def waits_for_the_books(f):
 
 def warns(f):
     expect("days are not closing" not in f.must("bank", "status").stdout, "a warning although days close")
+    f.must("bank", "status", "--check")
     f.kill("south")
+    wait_until(lambda: f.run("bank", "status", "--check").returncode == 12, 60, "the check to fail without a quorum")
     f.go(83)
     problems = f.ask("bank", "status")["contract_problems"]
     expect("days are not closing" in problems[0]["text"] and "quorum" in problems[0]["text"], f"no warning: {problems}")

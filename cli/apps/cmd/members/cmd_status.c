@@ -18,7 +18,9 @@
 #include "tl/memberdir.h"
 
 static const struct tl_opt status_options[] = {
-    {"check", NULL, "exit with 11 if the records are lost, or 13 if a task has failed"},
+    {"check", NULL,
+     "exit with 11 if data is lost or damaged, 12 if nothing can be recorded, or 13 if a task has "
+     "failed"},
     TL_OPT_TO,
     TL_OPT_END};
 
@@ -246,8 +248,14 @@ static bool any_failed(const struct tl_json *all)
 
 static enum tl_status failure_of(const struct tl_json *status)
 {
-    if (any_failed(tl_json_get(status, "records_problems")))
+    const struct tl_json *counters = tl_json_get(status, "counters");
+
+    if (any_failed(tl_json_get(status, "records_problems")) ||
+        tl_json_get_int(counters, TL_COUNTER_DAMAGE) != 0)
         return TL_ERR_CORRUPT;
+    if (tl_json_get_str(status, "waiting_for")[0] != '\0' &&
+        tl_json_get_int(counters, "records_by_ledger_time") == 0)
+        return TL_ERR_TIMEOUT;
     return any_failed(tl_json_get(status, "routine_problems")) ||
                    any_failed(tl_json_get(status, "webhook_problems"))
                ? TL_ERR_IO
