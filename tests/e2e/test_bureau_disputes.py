@@ -213,6 +213,17 @@ def figures_and_erasure(office: Office, fixed: int) -> None:
              f"the erased dispute at {node.member}")
 
 
+def fraud_withdrawn(office: Office) -> None:
+    """The furnisher takes back its finding of fraud, which ends both the hold and the bar."""
+    def is_held() -> bool:
+        return "idtheft" in json.dumps(office.owner.ask("case", "show", "STOLEN")["holds"])
+
+    expect(is_held(), "a finding of fraud does not hold the debt")
+    office.owner.run("metro2", "certify", "STOLEN", "--not-fraud", date="2026-05-26")
+    expect(not is_held(), "a withdrawn finding of fraud still holds the debt")
+    same(sorted(row["number"] for row in office.owner.ask("metro2", "barred")), ["LATE", "PLACED"], "what still waits")
+
+
 def under_rules_17(office: Office) -> None:
     """A plain question and its answer still work, and the rest says what it needs."""
     report(office)
@@ -243,3 +254,4 @@ def bureau_disputes(build: str, _rng: object) -> None:
         figures_and_erasure(office, fixed)
         erased = acdv(office.bureau, "show", str(fixed))["tradeline"]  # its account number is erased too
         same(records_on(proof(office, office.bureau, erased)), [], "the records of an erased person")
+        fraud_withdrawn(office)
