@@ -18,6 +18,8 @@ import walk
 from consortium import MEMBERS, Consortium, expect, sized, wait_until
 
 LAST = "2024-08-05"
+REPORTS = {"FURNISHED": 10010, "FURNISH_CORRECT": 10020, "FURNISH_DELETE": 10021}  # with the numbers that findings use
+FINDINGS = ("DENIED", "DUPLICATE", "DEFERRED", "VIOLATION", "ALERT")
 
 
 def follow(node, key, start=0, limit=1000, **options):
@@ -111,6 +113,26 @@ def is_its_own(member, seen, histories):
     return recalls
 
 
+def of_the_bureau(history):
+    """The leaves of a case that concern the bureau: reports, its access to the person, erasures, and findings about a report."""
+    reports = {leaf["leaf"]: REPORTS[leaf["type"]] for leaf in history if leaf["type"] in REPORTS}
+    return set(reports) | {
+        leaf["leaf"] for leaf in history
+        if leaf["type"] in ("ERASURE_ORDERED", "ERASED")
+        or (leaf["type"] in ("VAULT_GRANTED", "VAULT_REVOKED") and leaf["body"]["member"] == "bureau")
+        or (leaf["type"] in FINDINGS and any(reports.get(cause) == leaf["body"]["about"] for cause in leaf["inputs"][:1]))}
+
+
+def is_only_reporting(seen, histories):
+    """From a case's first report on, the bureau sees all that concerns it, and nothing about collection."""
+    for case, history in histories.items():
+        times = times_as_party(history, "bureau")
+        due = {leaf for leaf in of_the_bureau(history) if any(a <= leaf <= b for a, b in times)}
+        wrong = due ^ {leaf["leaf"] for leaf in seen.get(case, [])}
+        named = [(leaf["leaf"], leaf["type"], leaf["leaf"] in due) for leaf in history if leaf["leaf"] in wrong]
+        expect(not wrong, f"the bureau's feed of {case} is wrong in these (leaf, type, whether it is due): {named}")
+
+
 def by_case(leaves):
     """An entry that its author may not record, and the denial that follows it, are no part of the case that it names."""
     denials = {leaf["leaf"] for leaf in leaves if leaf.get("rule") == "engine.authority"}
@@ -131,7 +153,10 @@ def compared(consortium):
         leaves, cases = follow(node, privacy.clerk(node), limit=sized(397, 997))
         in_order(leaves)
         expect(all(whole[leaf["leaf"]] == leaf for leaf in leaves), f"a leaf differs at {node.member}")
-        recalls[node.member] = is_its_own(node.member, by_case(leaves), histories)
+        if node.member == "bureau":
+            is_only_reporting(by_case(leaves), histories)
+        else:
+            recalls[node.member] = is_its_own(node.member, by_case(leaves), histories)
         listed = {case["case"] for case in node.ask("query", key=privacy.clerk(node))}
         expect({name for name, case in cases.items() if case["party"]} == listed,
                f"{node.member}: the cases of the feed are not those of its list")

@@ -44,7 +44,8 @@ OF_A_MEMBER = """law states, license list, wording list, facts, bank inbox, bank
     collectors, work approvals, brand, send waiting, automation, outbox, outbox show, send replies, guest list, customer list,
     customer record, connect list, connect show, schedule list, days-off, learn show, learn scores, learn habits, learn models,
     experiment list, experiment plan, experiment arms, month, trust, file list, file show, file export,
-    metro2 files, metro2 tradelines, metro2 rejections, metro2 search, metro2 tradeline, metro2 furnishers, vault list, send log"""
+    metro2 files, metro2 tradelines, metro2 rejections, metro2 search, metro2 tradeline, metro2 furnishers, metro2 proof,
+    metro2 barred, metro2 document, sale list, sale show, vault list, send log"""
 # What only a member knows: its names for a debt, and the policy that its new debts get.
 OWN = {"number", "customer", "new_debts"}
 
