@@ -1,6 +1,5 @@
 """A bureau's dispute carries the consumer's papers, is answered by its furnisher alone, and keeps what it deleted away."""
 import base64
-import json
 import pathlib
 import re
 import subprocess
@@ -38,6 +37,11 @@ def acdv(node: Any, *words: str, **options: Any) -> Any:
 
 def field(file: File, number: str, start: int, end: int) -> str:
     return str(next(line for line in file.lines if line[42:72].strip() == number)[start:end].strip())
+
+
+def is_held(office: Office, name: str) -> bool:
+    office.all.agree()
+    return bool(office.owner.ask("case", "show", name)["holds"] != 0)
 
 
 def report(office: Office) -> pathlib.Path:
@@ -144,8 +148,9 @@ def later_files(office: Office, march: pathlib.Path, asked: dict[str, int]) -> N
     ends(owner.run("metro2", "certify", "STOLEN", date="2026-04-26", check=False), 6, "deleted as fraud")
     owner.run("metro2", "certify", "GONE", date="2026-04-26")
     same(sorted(row["number"] for row in owner.ask("metro2", "barred")), ["LATE", "PLACED", "STOLEN"], "what waits for a certification")
+    expect(is_held(office, "BLOCKED"), "a block does not hold the debt")
     office.bureau.run("metro2", "rescind", "BLOCKED", date="2026-04-26")
-    expect("idtheft" not in json.dumps(owner.ask("case", "show", "BLOCKED")["holds"]), "a rescinded block still holds the debt")
+    expect(not is_held(office, "BLOCKED"), "a rescinded block still holds the debt")
     office.post(owner, "PAYMENT", "FIXED", "2026-04-26", "payment=p", "amount_minor=1000")
     office.close("2026-05-25")
     may = export("may.txt", april.path)
@@ -215,12 +220,9 @@ def figures_and_erasure(office: Office, fixed: int) -> None:
 
 def fraud_withdrawn(office: Office) -> None:
     """The furnisher takes back its finding of fraud, which ends both the hold and the bar."""
-    def is_held() -> bool:
-        return "idtheft" in json.dumps(office.owner.ask("case", "show", "STOLEN")["holds"])
-
-    expect(is_held(), "a finding of fraud does not hold the debt")
+    expect(is_held(office, "STOLEN"), "a finding of fraud does not hold the debt")
     office.owner.run("metro2", "certify", "STOLEN", "--not-fraud", date="2026-05-26")
-    expect(not is_held(), "a withdrawn finding of fraud still holds the debt")
+    expect(not is_held(office, "STOLEN"), "a withdrawn finding of fraud still holds the debt")
     same(sorted(row["number"] for row in office.owner.ask("metro2", "barred")), ["LATE", "PLACED"], "what still waits")
 
 
