@@ -34,6 +34,14 @@ static struct tl_stated lump(int64_t owed_minor, int64_t credit_minor)
         .lump = true};
 }
 
+/* Whether the entry ends a dispute by taking an amount off the debt. */
+static bool corrects_balance(const char *type, const struct tl_json *body)
+{
+    if (is(type, "ACDV_RESPONSE") || is(type, "ACDV_ANSWER"))
+        return tl_json_has_str(body, "outcome", "modified");
+    return is(type, "DISPUTE_RESOLVED") && tl_json_has_str(body, "outcome", "upheld_part");
+}
+
 struct tl_stated tl_stated_by(const char *type, struct tl_bytes rule, const struct tl_json *body)
 {
     struct tl_stated stated = {};
@@ -44,9 +52,7 @@ struct tl_stated tl_stated_by(const char *type, struct tl_bytes rule, const stru
         return lump(tl_json_get_int(body, "owed_minor"), tl_json_get_int(body, "credit_minor"));
     if (is(type, "SETTLEMENT_COMPLETED"))
         return lump(-tl_json_get_int(body, "forgiven_minor"), 0);
-    if ((is(type, "DISPUTE_RESOLVED") && tl_json_has_str(body, "outcome", "upheld_part")) ||
-        ((is(type, "ACDV_RESPONSE") || is(type, "ACDV_ANSWER")) &&
-         tl_json_has_str(body, "outcome", "modified")))
+    if (corrects_balance(type, body))
         return lump(-tl_json_get_int(body, "corrected_minor"), 0);
 
     if (is(type, "CHARGE") || is(type, "ADJUSTMENT") || is(type, "FEE_ASSESSED")) {
