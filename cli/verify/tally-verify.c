@@ -2405,9 +2405,17 @@ static const char *adjustment_words(const struct event *e)
     return writes_off && page.edition >= 5 ? "Written off" : "Adjustment";
 }
 
-static void post_entry(const struct event *e)
+static bool corrects_balance(const struct event *e)
 {
     enum { CORRECTED = 1 }; /* upheld in part, or modified */
+    uint64_t type = e->type->code;
+    return (type == TYPE_DISPUTE_RESOLVED || type == TYPE_ACDV_RESPONSE ||
+            type == TYPE_ACDV_ANSWER) &&
+           number_of(e, "outcome") == CORRECTED;
+}
+
+static void post_entry(const struct event *e)
+{
     uint64_t type = e->type->code;
     int64_t amount = number_of(e, "amount_minor"), refund = 0;
     if (e->is_void)
@@ -2418,9 +2426,7 @@ static void post_entry(const struct event *e)
         post(e, type == TYPE_CHARGE ? "Charge" : adjustment_words(e), amount);
     else if (type == TYPE_BALANCE_BOUGHT)
         post(e, "Bought", in_all(e));
-    else if ((type == TYPE_DISPUTE_RESOLVED || type == TYPE_ACDV_RESPONSE ||
-              type == TYPE_ACDV_ANSWER) &&
-             number_of(e, "outcome") == CORRECTED)
+    else if (corrects_balance(e))
         post(e, "Correction after a dispute", -number_of(e, "corrected_minor"));
     else if (judges(e))
         post_judgment(e);

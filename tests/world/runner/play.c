@@ -94,6 +94,25 @@ static bool has_round(int hour)
            (is_office_day() || (busy && weekday_of(this_day()) == 5));
 }
 
+static void do_last_routines(bool weekday)
+{
+    if (weekday)
+        bank_settle_debits();
+    note_late_debts();
+    note_lapsed_disputes();
+    judge_notices_due();
+    judge_announcements();
+    if (weekday_of(this_day()) == 0 && this_day() < world->setup.days && !world->setup.part_time)
+        audit_outbox();
+    if (world->setup.part_time ? weekday
+                               : weekday_of(this_day()) % 3 == 1 || has_condition(IN_DOUBT))
+        partner_look();
+    if (weekday)
+        audit_month_end();
+    if (weekday && weekday_of(this_day()) == 4)
+        audit_reports();
+}
+
 static void do_routines(int hour)
 {
     const bool weekday = is_office_day();
@@ -114,23 +133,8 @@ static void do_routines(int hour)
         staff_work();
     if (hour == 12)
         count_due_acts();
-    if (hour != LAST_HOUR)
-        return;
-    if (weekday)
-        bank_settle_debits();
-    note_late_debts();
-    note_lapsed_disputes();
-    judge_notices_due();
-    judge_announcements();
-    if (weekday_of(this_day()) == 0 && this_day() < world->setup.days && !world->setup.part_time)
-        audit_outbox();
-    if (world->setup.part_time ? weekday
-                               : weekday_of(this_day()) % 3 == 1 || has_condition(IN_DOUBT))
-        partner_look();
-    if (weekday)
-        audit_month_end();
-    if (weekday && weekday_of(this_day()) == 4)
-        audit_reports();
+    if (hour == LAST_HOUR)
+        do_last_routines(weekday);
 }
 
 static void live(void)
