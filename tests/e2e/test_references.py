@@ -79,16 +79,20 @@ def splits(node):
 
 
 def bureau(node):
-    def ask(reason):
-        return node.run("metro2", "acdv", "ask", B, control="990017", reason=reason, date=DAY, check=False)
+    def ask(reason, day=DAY, **options):
+        return node.run("metro2", "acdv", "ask", B, control="990017", reason=reason, date=day, check=False, **options)
 
     def answers(code, day):
         path = written(node, "answers.csv", f"case,cycle,code\n{B},200001,{code}\n")
         return node.run("metro2", "answers", path, date=day, check=False)
 
+    node.run("submit", "FURNISHED", *fields(cycle=200001, account_status=11), case=B, date=DAY)  # a dispute needs a tradeline
     ends(ask("paid"), 0)
     ends(ask("paid"), 0)
     ends(ask("amount"), 6, "reason was paid and is now amount")
+    ends(ask("paid", "2000-01-02"), 6, "date was 2000-01-01")
+    ends(ask("paid", furnisher="creditor"), 0)
+    ends(ask("paid", furnisher="other"), 6, "furnisher was creditor and is now other")
     answers("E-17", DAY)
     ends(answers("E-17", "2000-01-02"), 0)
     ends(answers("E-18", DAY), 8, B, 'code was "E-17" and is now "E-18"')

@@ -171,6 +171,33 @@ static uint64_t asked_before(struct tl_workspace *ws, const struct tl_id *id, co
         TL_VALUES(TL_ID_TEXT(id), control, tl_workspace_self(ws)), 0);
 }
 
+/* A question may be repeated, but one that differs must not pass for the earlier dispute. */
+static enum tl_status repeat_check(const struct step *s, const struct tl_dispute_name *earlier,
+                                   const char *furnisher, uint8_t reason, struct tl_day received)
+{
+    const char *word = tl_name_of(&tl_dispute_reason_names, reason);
+    struct tl_json *row = NULL;
+    enum tl_status status = tl_dispute_row(s->ws, earlier, &row, s->why);
+    TL_EMPTY_TEXT(change);
+
+    if (status != TL_OK)
+        return status;
+    if (!tl_json_has_str(row, "reason", word))
+        tl_text_add(&change, "reason was %s and is now %s", tl_json_get_str(row, "reason"), word);
+    else if (furnisher[0] != '\0' && tl_json_get(row, "furnisher") != NULL &&
+             !tl_json_has_str(row, "furnisher", furnisher))
+        tl_text_add(&change, "furnisher was %s and is now %s", tl_json_get_str(row, "furnisher"),
+                    furnisher);
+    else if (received.given && received.days != tl_json_get_day(row, "received_on"))
+        tl_text_add(&change, "date was %s", tl_json_get_str(row, "received_on"));
+    if (change[0] != '\0')
+        status = tl_why_field(s->why, TL_ERR_CONFLICT, "control",
+                              "dispute %" PRIu64 " has that control number with other content: %s",
+                              earlier->dispute, change);
+    tl_json_free(row);
+    return status;
+}
+
 static enum tl_status add_question(struct step *s, const char *control, const char *furnisher,
                                    uint8_t reason)
 {
@@ -214,8 +241,10 @@ enum tl_status tl_bureau_dispute_open(struct tl_workspace *ws, const struct tl_d
                             "dispute %" PRIu64
                             " has that control number already; add to that dispute",
                             opened.dispute);
-    if (opened.dispute != 0)
-        return step_end(&s, TL_OK, &opened, sink);
+    if (opened.dispute != 0) {
+        status = repeat_check(&s, &opened, of.furnisher, reason, papers->received);
+        return step_end(&s, status, &opened, sink);
+    }
     status = step_begin(&s, of.case_id, papers->received);
     if (status == TL_OK)
         status = add_question(&s, opened.control, of.furnisher, reason);
