@@ -50,9 +50,13 @@ static const char *with_one_agency(const char *policy)
 
 void placing_start(const char *policy_file)
 {
-    member_start((struct member_plan){.policy = with_one_agency(read_file(policy_file)),
-                                      .roles = "creditor,servicer",
-                                      .with_agency = true});
+    placing_start_under(read_file(policy_file));
+}
+
+void placing_start_under(const char *policy)
+{
+    member_start((struct member_plan){
+        .policy = with_one_agency(policy), .roles = "creditor,servicer", .with_agency = true});
     agency("submit PLACEMENT_STANDING --date %s --set accepts=true", today());
 }
 

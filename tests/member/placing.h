@@ -10,6 +10,8 @@ const struct tl_json *agency_exits(int code, const char *pattern, ...) PRINTF(2)
 
 /* The agency is the policy's only one, and accepts whatever it is offered. */
 void placing_start(const char *policy_file);
+/* The same, with the text of the policy. */
+void placing_start_under(const char *policy);
 /* Opens debt `n` for 2,000.00, and gives its id. */
 const char *open_debt(int n, const char *policy, const char *place, const char *due_on);
 /* Moves to the morning after that day, and closes the days. */

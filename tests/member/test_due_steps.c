@@ -145,10 +145,34 @@ static void an_untried_call_outlasts_letters_and_a_charge_off(void **state)
     none(agency("work"));
 }
 
+static void a_recall_takes_the_agencys_notice_off_every_list(void **state)
+{
+    const char *policy = read_file(TL_TEST_EXAMPLES "/policies/us-consumer-third-party.yaml");
+    const char *id;
+
+    (void)state;
+    /* The contract withdraws a task by itself, so this notice is one that nothing waits for. */
+    policy =
+        replace(policy, "do: {action_due: notice}", "wait: false\n    do: {action_due: notice}");
+    placing_start_under(policy);
+    adopt_tables("OH");
+    id = open_debt(1, "us-consumer-third-party", "US-OH", today());
+    close_through(days_after(today(), 10));
+    tally("submit RECORD --case %s --date %s --set act=reminder", id, today());
+    close_through(days_after(today(), 60));
+    same(list(where(agency("work"), "kind", "notice"), "rule"), "third.notice");
+    tally("submit PLACEMENT_RECALL --case %s --date %s", id, today());
+    none(where(tally("work"), "kind", "notice"));
+    none(agency("work"));
+    close_through(today());
+    none(where(tally("work"), "kind", "notice"));
+}
+
 int main(void)
 {
     const struct CMUnitTest fixed[] = {
-        MEMBER_TEST(an_untried_call_outlasts_letters_and_a_charge_off)};
+        MEMBER_TEST(an_untried_call_outlasts_letters_and_a_charge_off),
+        MEMBER_TEST(a_recall_takes_the_agencys_notice_off_every_list)};
     int failed = cmocka_run_group_tests(fixed, NULL, NULL);
     struct tl_json *paths = tl_json_keep(files(TL_TEST_EXAMPLES "/policies/*.yaml"));
 

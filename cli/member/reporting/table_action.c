@@ -341,8 +341,20 @@ static void drop_suit_notice(struct tl_casebook *book, const struct tl_cell *cas
                       TL_VALUES(*case_id, policy->rule[i].id));
 }
 
+/* A notice that the policy asked of an agency does not pass to the owner with the debt. */
+static void drop_agencys_notice(struct tl_casebook *book, const struct tl_cell *case_id)
+{
+    tl_db_put(book->db,
+              "UPDATE action SET stage = 'none' WHERE case_id = ? AND kind = 'notice' AND rule NOT"
+              " LIKE 'engine.%' AND EXISTS (SELECT 1 FROM placement p WHERE p.case_id ="
+              " action.case_id AND p.leaf < action.leaf AND p.ended_leaf > action.leaf)",
+              case_id, 1);
+}
+
 static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const struct tl_case *c)
 {
+    if (c->placements > 0 && c->holder == c->owner)
+        drop_agencys_notice(book, case_id);
     if (c->legal != TL_LEGAL_NONE)
         drop_suit_notice(book, case_id, c);
     if (c->legal == TL_LEGAL_FILED || c->legal == TL_LEGAL_JUDGED) /* nobody sues twice */
