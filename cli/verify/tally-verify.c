@@ -2648,8 +2648,8 @@ static void is_metro2_fields(struct view record)
                   {"Account type code", 74, 2},
                   {"Opened on", 76, 8},
                   {"Status code", 124, 2},
-                  {"Balance", 155, 9},
-                  {"Past due", 164, 9},
+                  {"Balance in whole dollars", 155, 9},
+                  {"Past due in whole dollars", 164, 9},
                   {"First delinquent on", 190, 8},
                   {"Payment history", 127, 24},
                   {"Dispute or closing code", 153, 2},
@@ -2662,7 +2662,15 @@ static void is_metro2_fields(struct view record)
         struct view value = {record.at + fields[i].place - 1, fields[i].width};
         while (value.len != 0 && value.at[value.len - 1] == ' ')
             value.len--;
-        says("%s: %t\n", fields[i].label, value);
+        while (fields[i].width == 9 && value.len > 1 && value.at[0] == '0') /* an amount */
+            value = after(value, 1);
+        if (fields[i].width != 8 || value.len != 8)
+            says("%s: %t\n", fields[i].label, value);
+        else if (memcmp(value.at, "00000000", 8) == 0)
+            says("%s: none\n", fields[i].label);
+        else /* a date, as MMDDYYYY */
+            says("%s: %t-%t-%t\n", fields[i].label, after(value, 4), (struct view){value.at, 2},
+                 (struct view){value.at + 2, 2});
     }
     says("</pre>");
 }

@@ -1147,10 +1147,10 @@ static void a_tradelines_page_tells_its_story_and_no_other(void **state)
 
     ASSERT_SAYS(text, "Proven: all 15 records of this tradeline", "is reported to a bureau",
                 "Allowed. The policy has permitted reports since", "Last name: O&lt;BRIEN\n",
-                "Status code: 93\nBalance: 000000999\n", "The bureau accepts", "control A1",
-                "state open", "outcome modified", "corrected 25.00", "is reported to a bureau",
-                "control A2", "state unverified", "outcome verified", "is blocked", "is lifted",
-                "certifies", "What this file does not prove");
+                "Status code: 93\nBalance in whole dollars: 999\n", "The bureau accepts",
+                "control A1", "state open", "outcome modified", "corrected 25.00",
+                "is reported to a bureau", "control A2", "state unverified", "outcome verified",
+                "is blocked", "is lifted", "certifies", "What this file does not prove");
     assert_null(strstr(text, "delete fraud"));
     assert_null(strstr(text, "078051120"));
 

@@ -20,8 +20,8 @@ static const struct {
                     {TL_METRO2_BASE_ACCOUNT_TYPE, "Account type code"},
                     {TL_METRO2_BASE_DATE_OPENED, "Opened on"},
                     {TL_METRO2_BASE_ACCOUNT_STATUS, "Status code"},
-                    {TL_METRO2_BASE_CURRENT_BALANCE, "Balance"},
-                    {TL_METRO2_BASE_AMOUNT_PAST_DUE, "Past due"},
+                    {TL_METRO2_BASE_CURRENT_BALANCE, "Balance in whole dollars"},
+                    {TL_METRO2_BASE_AMOUNT_PAST_DUE, "Past due in whole dollars"},
                     {TL_METRO2_BASE_DATE_FIRST_DELINQUENCY, "First delinquent on"},
                     {TL_METRO2_BASE_PAYMENT_HISTORY_PROFILE, "Payment history"},
                     {TL_METRO2_BASE_COMPLIANCE_CONDITION_CODE, "Dispute or closing code"},
@@ -34,6 +34,24 @@ static bool is_in_characters(struct tl_bytes record)
         if (i == record.len || record.ptr[i] < 0x20 || record.ptr[i] > 0x7e)
             return false;
     return true;
+}
+
+/* A date goes from MMDDYYYY to YYYY-MM-DD, and an amount loses the zeros that fill its field. */
+static struct tl_json *readable(const uint8_t *base, enum tl_metro2_field field)
+{
+    enum { DATE_WIDTH = 8, AMOUNT_WIDTH = 9 };
+    const size_t width = tl_metro2_place(field)->length;
+    struct tl_bytes value = tl_metro2_trimmed(base, field);
+
+    if (width == DATE_WIDTH && value.len == width) {
+        const char *day = (const char *)value.ptr;
+        TL_TEXT(text, "%.4s-%.2s-%.2s", day + 4, day, day + 2);
+
+        return tl_json_text(tl_bytes_str(strcmp(text, "0000-00-00") == 0 ? "none" : text));
+    }
+    while (width == AMOUNT_WIDTH && value.len > 1 && value.ptr[0] == '0')
+        value = tl_bytes(value.ptr + 1, value.len - 1u);
+    return tl_json_text(value);
 }
 
 bool tl_tradeline_model_add(struct tl_json *leaf, const uint8_t salt[TL_HASH_BYTES],
@@ -55,10 +73,9 @@ bool tl_tradeline_model_add(struct tl_json *leaf, const uint8_t salt[TL_HASH_BYT
         struct tl_json *fields = tl_json_array();
 
         for (size_t i = 0; i < TL_COUNT(shown_fields) && is_in_characters(record); i++)
-            tl_json_add(
-                fields,
-                TL_OBJECT(TL_STR("label", shown_fields[i].label),
-                          TL_BYTES("value", tl_metro2_trimmed(record.ptr, shown_fields[i].field))));
+            tl_json_add(fields,
+                        TL_OBJECT(TL_STR("label", shown_fields[i].label),
+                                  TL_TREE("value", readable(record.ptr, shown_fields[i].field))));
         TL_SET(leaf, TL_TREE("salted_record", tl_json_base64(tl_bytes(salted, len))),
                TL_TREE("record_fields", fields));
     }
