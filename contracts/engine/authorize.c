@@ -4,6 +4,7 @@
 #include "engine.h"
 #include "entries/entries.h"
 #include "lifecycle/lifecycle.h"
+#include "lifecycle/lines.h"
 #include "members/members.h"
 #include "run/mandate_terms.h"
 
@@ -74,6 +75,21 @@ static bool concerns_bureaus(const struct tl_case *c)
 {
     return c->furnished_on != TL_DATE_NONE ||
            (c->fact_holds & (BIT(IDTHEFT_BLOCK) | BIT(TRAFFICKING_BLOCK))) != 0;
+}
+
+/* Whether the entry claims theft or trafficking for a bureau that got no report of the debt.  A
+ * case without lines was reported under older rules, and so to every bureau. */
+static bool blocks_unreported(const struct run *r, const struct work *w, uint16_t type)
+{
+    uint32_t got = 0;
+
+    if (w->facets.f.lines.count == 0 ||
+        (type != TL_ENTRY_IDTHEFT_BLOCK && type != TL_ENTRY_IDTHEFT_REPORT &&
+         type != TL_ENTRY_TRAFFICKING_BLOCK))
+        return false;
+    for (uint32_t member = 0; member < r->k->member_count; member++)
+        got |= tl_line_of(r, w, member).got;
+    return !has(got, r->author.member);
 }
 
 /* One bit for each enum tl_party; 0: a stranger.  The owner and the holder need no other. */
@@ -364,6 +380,8 @@ const char *tl_authority_fault(struct run *r, const struct work *w, const struct
     if (w == NULL)
         return e->type == TL_ENTRY_AGREEMENT ? NULL : TL_NO_PARTY_SAYS;
     parties = relations_of(r, w);
+    if (tl_run_has(r, FIX_BUREAU_DISPUTES) && blocks_unreported(r, w, e->type))
+        parties &= ~AS(BUREAU);
     /* A client's data is with its host, who must be able to erase it after the client has left. */
     if (e->type == TL_ENTRY_ERASURE_REQUEST && tl_host_of(w->c.owner) == r->author.member)
         parties |= AS(OWNER);

@@ -101,7 +101,7 @@ void tl_sold_answers_follow(struct run *r, struct work *w, uint16_t type,
         tl_finding(r, w, TL_DECISION_ALERT, 0, "a former owner has withdrawn its finding of fraud");
     } else if (deleted) {
         tl_finding(r, w, TL_DECISION_ALERT, 0,
-                   "a dispute deleted a former owner's tradeline: certify the item before a first "
+                   "a former owner's tradeline was deleted: certify the item before a first "
                    "report");
     }
     if (of_block || (found | withdrawn) != 0)

@@ -312,7 +312,7 @@ static const char *certify_fault(const struct run *r, const struct work *w,
     if (author != w->c.owner && author != w->c.holder && !tl_line_exists(w, author))
         return "only a member that has the debt, or has reported it, certifies the item";
     if (!tl_tradeline_barred(&w->c, author) && (w->c.fraud_by & findings_withdrawn(r, w, b)) == 0)
-        return "no dispute has deleted this item, or it is certified already";
+        return "no dispute or identity theft has deleted this item, or it is certified already";
     for (uint32_t i = 0; i < w->c.disputes.count; i++) {
         if (w->dispute[i].lapsed && w->dispute[i].answerer == author)
             return "answer the bureau's dispute first";

@@ -439,6 +439,11 @@ static void deleted(struct run *r, struct work *w, const struct tl_entry *e, con
 {
     bool stood;
 
+    /* What was deleted for identity theft returns only with a certification, even once the block
+     * is rescinded (15 USC 1681s-2(a)(6)(B)). */
+    if (tl_run_has(r, FIX_BUREAU_DISPUTES) && b->furnish_delete.reason == TL_DELETE_FRAUD &&
+        (w->c.tradelines & tl_host_bit(r->author.member)) != 0)
+        tl_line_bar(w, r->author.member);
     if (tl_line_deleted(r, w, tl_report_bureaus(r, b->furnish_delete.bureaus)))
         return; /* it stands until the last bureau has the deletion */
     stood = tl_tradeline_deleted(r, w);

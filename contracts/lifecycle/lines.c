@@ -70,8 +70,9 @@ bool tl_line_admits(struct run *r, struct work *w, const struct tl_entry *e)
 {
     if (r->rerun || !tl_tradeline_barred(&w->c, r->author.member))
         return true;
-    tl_finding(r, w, TL_DECISION_DENIED, e->type,
-               "a bureau's dispute deleted this item: certify it before it is reported again");
+    tl_finding(
+        r, w, TL_DECISION_DENIED, e->type,
+        "a dispute or identity theft deleted this item: certify it before it is reported again");
     return false;
 }
 

@@ -314,6 +314,42 @@ static void a_finding_of_fraud_outlasts_a_rescinded_block(void **state)
     rig_close(&p.rig);
 }
 
+static void an_item_deleted_for_a_block_returns_only_when_certified(void **state)
+{
+    (void)state;
+    for (uint32_t rules = 17; rules <= 18; rules++) {
+        begin_under(rules);
+        DONE(CITY, REPORT);
+        DONE(BUREAU, "IDTHEFT_BLOCK");
+        DONE(CITY, "FURNISH_DELETE reason=fraud");
+        DONE(BUREAU, "IDTHEFT_RESCIND");
+        assert_int_equal(rig_case(&p.rig, debt).barred != 0, rules == 18);
+        if (rules == 18) {
+            DENIED(CITY, REPORT, "certify it");
+            DONE(CITY, CERTIFY);
+        }
+        DONE(CITY, REPORT);
+        rig_close(&p.rig);
+    }
+}
+
+static void a_bureau_blocks_only_what_it_got(void **state)
+{
+    const struct tl_body_furnished report = {.account_status = 93, .bureaus = 1u << BUREAU};
+
+    (void)state;
+    begin_under(0);
+    assert_string_equal(sends(CITY, TL_ENTRY_FURNISHED, &report), "");
+    assert_string_not_equal(says(second, "IDTHEFT_BLOCK"), "");
+    assert_string_not_equal(says(second, "IDTHEFT_REPORT"), "");
+    assert_string_not_equal(says(second, "TRAFFICKING_BLOCK"), "");
+    assert_int_equal(rig_case(&p.rig, debt).holds, 0);
+    DONE(CITY, "FURNISH_DELETE");
+    DONE(BUREAU, "IDTHEFT_BLOCK");
+    assert_true(is_held());
+    rig_close(&p.rig);
+}
+
 static void a_late_answer_does_not_bring_the_item_back(void **state)
 {
     (void)state;
@@ -637,6 +673,8 @@ int main(void)
         cmocka_unit_test(papers_go_to_the_two_sides_alone),
         cmocka_unit_test(the_owner_undoes_a_reduction_but_not_the_answer),
         cmocka_unit_test(a_finding_of_fraud_outlasts_a_rescinded_block),
+        cmocka_unit_test(an_item_deleted_for_a_block_returns_only_when_certified),
+        cmocka_unit_test(a_bureau_blocks_only_what_it_got),
         cmocka_unit_test(a_late_answer_does_not_bring_the_item_back),
         cmocka_unit_test(the_seller_answers_and_its_finding_reaches_the_buyer),
         cmocka_unit_test(the_owner_lifts_only_a_block_from_outside_the_ledger),

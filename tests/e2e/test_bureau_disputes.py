@@ -111,7 +111,7 @@ def answers(office: Office, second: Any, fixed: int) -> dict[str, int]:
     ends(answer(office.agency, asked["PLACED"], "delete"), 0)
     ends(owner.run("metro2", "acdv", "answer", "GONE", map=office.map, control="C", outcome="delete", check=False), 2, "name the bureau")
     acdv(owner, "answer", "GONE", map=office.map, control="C", bureau="second", outcome="delete", date="2026-03-27")
-    ends(answer(owner, asked["GONE"], "delete"), 0)
+    office.post(owner, "ACDV_RESPONSE", "GONE", "2026-03-27", "control=C", "outcome=delete")  # it names no bureau
     ends(answer(owner, asked["STOLEN"], "delete_fraud"), 0)
     acdv(owner, "answer", "OUTSIDE", map=office.map, control="E-1", outcome="verified", date="2026-03-27")
     for wrong, words in (("Colour=red", "not a field"), ("CurrentBalance=1", "comes from the ledger"), ("DateOpened=soon", "should be a date"),
@@ -127,6 +127,9 @@ def answers(office: Office, second: Any, fixed: int) -> dict[str, int]:
          (sorted(right), 5000, "2026-04-03"), "the answer at the bureau")
     acdv(bureau, "told", str(fixed), date="2026-03-27")
     same([row["outcome"] for row in acdv(bureau, "list", to_tell=True)], ["delete", "delete_fraud", "delete"], "results to pass on")
+    for node, wanted in ((bureau, [1, 1]), (second, [0, 0])):
+        types = [leaf["type"] for leaf in node.ask("feed", limit=1000)["leaves"]]
+        same([types.count("ACDV_RESPONSE"), types.count("IDTHEFT_BLOCK")], wanted, f"the answer and the block that {node.member} reads")
     return asked
 
 
@@ -147,8 +150,9 @@ def later_files(office: Office, march: pathlib.Path, asked: dict[str, int]) -> N
          ["11052024", "000000650", "000000100", "9 QUILLFEATHER LANE"], "the corrected record")
     ends(owner.run("metro2", "certify", "STOLEN", date="2026-04-26", check=False), 6, "deleted as fraud")
     owner.run("metro2", "certify", "GONE", date="2026-04-26")
-    same(sorted(row["number"] for row in owner.ask("metro2", "barred")), ["LATE", "PLACED", "STOLEN"], "what waits for a certification")
     expect(is_held(office, "BLOCKED"), "a block does not hold the debt")
+    same(sorted(row["number"] for row in owner.ask("metro2", "barred")), ["BLOCKED", "LATE", "PLACED", "STOLEN"], "what waits to be certified")
+    ends(owner.run("metro2", "certify", "BLOCKED", date="2026-04-26", check=False), 6, "only a bureau can rescind")
     office.bureau.run("metro2", "rescind", "BLOCKED", date="2026-04-26")
     expect(not is_held(office, "BLOCKED"), "a rescinded block still holds the debt")
     office.post(owner, "PAYMENT", "FIXED", "2026-04-26", "payment=p", "amount_minor=1000")
@@ -159,6 +163,9 @@ def later_files(office: Office, march: pathlib.Path, asked: dict[str, int]) -> N
          "after a payment, only the status is the ledger's again")
     office.all.agree()
     same(acdv(office.bureau, "show", str(asked["GONE"]))["certified_on"], "2026-04-26", "the certification at the bureau")
+    owner.run("metro2", "certify", "BLOCKED", date="2026-05-26")
+    office.close("2026-06-25")
+    File(office, owner, "june.txt", numbers_of(OWN), previous=may.path).has("BLOCKED", status="84")
 
 
 def bureaus_view(office: Office) -> None:
@@ -189,7 +196,8 @@ def proofs(office: Office, second: Any, march: pathlib.Path) -> None:
     same(records_on(page)[0], next(line for line in march.read_text().splitlines(keepends=True) if line[42:72].strip() == "FIXED"),
          "the record of March")
     same((page.count("<p>Allowed."), len(records_on(page))), (3, 3), "the reports that were allowed, and their records")
-    for words in ("control 123456789", "outcome modified", "corrected 50.00", "has told the consumer", "Opened on: 11052024"):
+    for words in ("control 123456789", "outcome modified", "corrected 50.00", "has told the consumer", "Opened on: 2024-11-05\n",
+                  "Balance in whole dollars: 650\n"):
         expect(words in page, f"the proof lacks '{words}'")
     same(records_on(proof(office, office.owner, "FIXED", "--bureau", "bureau")), records_on(page), "the furnisher's records")
     same(records_on(proof(office, office.bureau, "FIXED", "--without-records")), [], "the records that were left out")

@@ -531,8 +531,10 @@ static const struct tl_column barred_columns[] = {
     TL_COLUMN("to_delete", "deletion not sent yet", FLAG), OWN_NUMBERS, TL_COLUMN_END};
 const struct tl_shape tl_barred_tradelines_shape = {
     "metro2.barred",
-    "Deleted after a dispute",
-    {{.list = true, .empty = "no dispute has deleted an item", .columns = barred_columns}}};
+    "Deleted after a dispute or identity theft",
+    {{.list = true,
+      .empty = "no deleted item waits for a certification",
+      .columns = barred_columns}}};
 
 /* A buyer or a later agency has seen no dispute of the debt, so every case is looked at. */
 enum tl_status tl_barred_tradelines(struct tl_workspace *ws, struct tl_sink *sink,

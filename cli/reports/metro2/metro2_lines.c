@@ -381,7 +381,7 @@ static const char *withdrawn(const struct metro2_line_builder *m)
     if (!has_custody(m) && (c == NULL || !tl_tradeline_paid(c) || c->agency != m->export->member))
         return "the debt is no longer with this agency";
     if (tl_tradeline_barred(c, m->export->member))
-        return "a bureau's dispute deleted it, and it is not certified";
+        return "a dispute or identity theft deleted it, and it is not certified";
     if (c->barred == 0 && answered_delete(m)) /* before rules 18 */
         return "the answer to a bureau's dispute was to delete it";
     if (c->reporting == TL_REPORTING_NONE && (!m->export->profile->all || stands_on_ledger(m) ||

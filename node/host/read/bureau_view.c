@@ -20,6 +20,7 @@ bool tl_reads_as_bureau(uint32_t rules, const struct tl_author *author)
 
 /* The body borrows the chain's bytes. */
 struct seen {
+    bool is_entry;
     uint16_t type;
     struct tl_id case_id;
     union tl_body body;
@@ -41,6 +42,7 @@ static enum tl_status look(struct tl_chain *chain, uint64_t index, struct seen *
         return st;
     st = leaf.kind == TL_LEAF_ENTRY ? tl_entry_decode(&entry, &out->body, NULL, leaf.bytes)
                                     : tl_decision_decode(&decision, &out->body, NULL, leaf.bytes);
+    out->is_entry = leaf.kind == TL_LEAF_ENTRY;
     out->type = leaf.kind == TL_LEAF_ENTRY ? entry.type : decision.type;
     out->case_id = leaf.kind == TL_LEAF_ENTRY ? entry.case_id : decision.case_id;
     out->cause =
@@ -55,6 +57,27 @@ static bool is_named(const struct tl_readable *ledger, uint32_t bureau, struct t
     return tl_genesis_member(ledger->members, bureau, &member) && tl_bytes_eq(member.id, id);
 }
 
+/* An answer need not name its bureau, but the status that follows it does.  Only an ACDV_RESPONSE
+ * to a dispute from older rules takes effect without one, and every bureau got that report. */
+static enum tl_status is_answered(const struct tl_readable *ledger, uint32_t bureau, uint64_t index,
+                                  uint16_t type)
+{
+    struct seen next;
+    enum tl_status st;
+
+    for (uint64_t at = index + 1; (st = look(ledger->chain, at, &next)) == TL_OK; at++) {
+        if (next.is_entry)
+            break;
+        if (next.cause == index && next.type == TL_DECISION_DENIED)
+            return TL_ERR_DENIED;
+        if (next.cause == index && next.type == TL_DECISION_ACDV_STATUS)
+            return is_named(ledger, bureau, next.body.acdv_status.bureau) ? TL_OK : TL_ERR_DENIED;
+    }
+    if (st != TL_OK && st != TL_ERR_NOT_FOUND)
+        return st;
+    return type == TL_ENTRY_ACDV_RESPONSE ? TL_OK : TL_ERR_DENIED;
+}
+
 /* The list names what a bureau sees, so that a new type stays hidden until somebody decides. */
 static bool concerns(const struct tl_readable *ledger, uint32_t bureau, const struct seen *seen)
 {
@@ -67,16 +90,13 @@ static bool concerns(const struct tl_readable *ledger, uint32_t bureau, const st
     case TL_ENTRY_FURNISH_DELETE:
         return named == 0 || (named >> bureau & 1u) != 0;
     case TL_ENTRY_ACDV_ANSWER:
-        return b->acdv_result.bureau.len == 0 || is_named(ledger, bureau, b->acdv_result.bureau);
+        return is_named(ledger, bureau, b->acdv_result.bureau);
     case TL_DECISION_ACDV_STATUS:
         return is_named(ledger, bureau, b->acdv_status.bureau);
     case TL_DECISION_VAULT_GRANTED:
     case TL_DECISION_VAULT_REVOKED:
         return b->vault_access.member == bureau;
-    case TL_ENTRY_ACDV_RESPONSE:
     case TL_ENTRY_TRADELINE_CERTIFIED:
-    case TL_ENTRY_IDTHEFT_BLOCK:
-    case TL_ENTRY_IDTHEFT_RESCIND:
     case TL_DECISION_ERASURE_ORDERED:
     case TL_DECISION_ERASED:
         return true;
@@ -119,6 +139,9 @@ enum tl_status tl_bureau_sees(const struct tl_readable *ledger, uint32_t bureau,
     }
     if (st != TL_OK || concerns(ledger, bureau, &seen))
         return st;
+    if (seen.type == TL_ENTRY_ACDV_RESPONSE ||
+        (seen.type == TL_ENTRY_ACDV_ANSWER && seen.body.acdv_result.bureau.len == 0))
+        return is_answered(ledger, bureau, index, seen.type);
     return wrote(ledger->chain, bureau, index);
 }
 
