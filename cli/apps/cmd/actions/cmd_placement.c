@@ -79,7 +79,7 @@ const struct tl_cmd tl_placement_offer_commands[] = {
      TL_BINDINGS(TL_FIXED("step", "return"))},
     {.name = "placement scores",
      .usage = "[--month MONTH]",
-     .summary = "show what agencies have recovered, and the weights that follow",
+     .summary = "show what agencies have recovered, and their weights",
      .more = "An owner sees all its agencies. An agency sees its own figures, and the rate of all "
              "agencies together. A month's figures end with the month before last, so those of a "
              "month to come can still change.",

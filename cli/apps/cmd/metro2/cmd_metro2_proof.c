@@ -5,7 +5,7 @@
 const struct tl_cmd tl_metro2_proof_commands[] = {
     {.name = "metro2 proof",
      .usage = "TRADELINE --out FILE",
-     .summary = "write the proof of a tradeline's reports and disputes, for the consumer",
+     .summary = "write the proof of a tradeline's reports and disputes",
      .more = "The file is a printable page with its own evidence, which `tally-verify dossier` "
              "checks. It holds the Metro 2 records, which are personal data, and nothing about "
              "collection.",
