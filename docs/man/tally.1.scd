@@ -1985,7 +1985,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	The hold ends, unless another bureau's block or a furnisher's finding of fraud stands.
 
 *tally metro2 barred*
-	List the deleted items that need a certification.
+	List the debts that a bureau's dispute has deleted.
 
 	No file reports them until you certify them with \`tally metro2 certify\`.
 
