@@ -12,6 +12,7 @@
 #include "show/show.h"
 #include "webhook_status.h"
 #include "workspace/inside.h"
+#include "workspace/node_view.h"
 
 #include "tl/api_damage.h"
 #include "tl/automation.h"
@@ -246,16 +247,16 @@ static bool any_failed(const struct tl_json *all)
     return false;
 }
 
-static enum tl_status failure_of(const struct tl_json *status)
+static enum tl_status failure_of(const struct tl_json *status, struct tl_workspace *ws)
 {
     const struct tl_json *counters = tl_json_get(status, "counters");
+    struct tl_node_view view;
 
     if (any_failed(tl_json_get(status, "records_problems")) ||
         tl_json_get_int(counters, TL_COUNTER_DAMAGE) != 0)
         return TL_ERR_CORRUPT;
-    if (tl_json_get_str(status, "waiting_for")[0] != '\0' &&
-        tl_json_get_int(counters, "records_by_ledger_time") == 0)
-        return TL_ERR_TIMEOUT;
+    if (tl_node_view_ask(ws, &view, &(struct tl_why){0}) == TL_ERR_NO_QUORUM)
+        return TL_ERR_NO_QUORUM;
     return any_failed(tl_json_get(status, "routine_problems")) ||
                    any_failed(tl_json_get(status, "webhook_problems"))
                ? TL_ERR_IO
@@ -313,14 +314,14 @@ static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
         holds_set(row, call->ws);
         tl_webhook_status(row, call->ws);
         tl_rules_status(row, call->ws);
-        failure = failure_of(row);
+        failure = check ? failure_of(row, call->ws) : TL_OK;
         result = tl_emit(call->sink, &status_shape,
                          (struct tl_json *const[]){row, tl_json_keep(tl_json_get(row, "members")),
                                                    problems(row), rules_advice(row)},
                          why);
     }
     /* Without --check, exit code 0 only says that the node answers, so that one can wait for it. */
-    if (result == TL_OK && check && failure != TL_OK) {
+    if (result == TL_OK && failure != TL_OK) {
         *why = (struct tl_why){0}; /* the result names the cause */
         return failure;
     }
