@@ -801,7 +801,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	paid or request. It sets no hold: record a death or a cease request first.
 
 *tally placement scores* [--month MONTH]
-	Show what agencies have recovered, and the weights that follow.
+	Show what agencies have recovered, and their weights.
 
 	An owner sees all its agencies. An agency sees its own figures, and the rate of all agencies together. A
 	month's figures end with the month before last, so those of a month to come can still change.
@@ -887,7 +887,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Take back an offer that has not been accepted.
 
 *tally sale forward* [SALE [NUMBER...]] [options]
-	Record that you paid the buyer what debtors paid you after the sale.
+	Record that you passed later payments on to the buyer.
 
 	The buyer's debts have been credited already. This command moves no money.
 
@@ -1985,7 +1985,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	The hold ends, unless another bureau's block or a furnisher's finding of fraud stands.
 
 *tally metro2 barred*
-	List the debts that a bureau's dispute has deleted.
+	List the deleted items that need a certification.
 
 	No file reports them until you certify them with \`tally metro2 certify\`.
 
@@ -2048,7 +2048,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	and any other code rejects it. Run this command with a bureau's key.
 
 *tally metro2 proof* TRADELINE --out FILE
-	Write the proof of a tradeline's reports and disputes, for the consumer.
+	Write the proof of a tradeline's reports and disputes.
 
 	The file is a printable page with its own evidence, which \`tally-verify dossier\` checks. It holds the Metro 2
 	records, which are personal data, and nothing about collection.
