@@ -205,16 +205,30 @@ void tl_final_block(struct tl_node *node, const struct tl_hash *hash, const stru
            tl_log_uint("leaves", tip->log_size), tl_log_hash("block", &tip->hash));
 }
 
+int tl_day_limit_text(const struct tl_node *node, char *text, size_t cap)
+{
+    return snprintf(text, cap,
+                    "this member has reached the consortium's daily limit of %u MiB; continue "
+                    "after midnight UTC, or see: tally members propose --member-day-mib",
+                    (unsigned)node->epoch.genesis.member_day_mib);
+}
+
 void tl_waiters_refuse(struct tl_node *node, const struct tl_hash *envelope, enum tl_status cause)
 {
     const bool too_large = cause == TL_ERR_NO_MEMORY || cause == TL_ERR_LIMIT;
-    struct tl_reply reply = {.status = too_large ? TL_ERR_LIMIT : (uint8_t)cause};
+    /* Admission counts only final blocks, so the day's limit may show only now.  The contract has
+     * no other reason to refuse an envelope that it admitted. */
+    const bool day_spent = cause == TL_ERR_REFUSED && node->epoch.genesis.member_day_mib != 0;
+    struct tl_reply reply = {.status = too_large || day_spent ? TL_ERR_LIMIT : (uint8_t)cause};
     char text[TL_API_REASON_MAX];
 
-    (void)snprintf(text, sizeof text, "the batch is not recorded: %s",
-                   cause == TL_ERR_NO_MEMORY
-                       ? "its entries change more than one block can hold; send fewer at a time"
-                       : tl_status_text(cause));
+    if (day_spent)
+        (void)tl_day_limit_text(node, text, sizeof text);
+    else
+        (void)snprintf(text, sizeof text, "the batch is not recorded: %s",
+                       cause == TL_ERR_NO_MEMORY
+                           ? "its entries change more than one block can hold; send fewer at a time"
+                           : tl_status_text(cause));
     reply.reason = tl_bytes_str(text);
     for (size_t i = node->waiters; i > 0; i--) {
         struct tl_waiter w;
