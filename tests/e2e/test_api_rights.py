@@ -15,7 +15,7 @@ SECRET = re.compile(rb"quill|zebulon|xavier|larkspur|mailbox9|555.?0142", re.IGN
 RIGHTS = ("read", "submit", "vault", "health")
 PERSONAL_ENTRIES = ("VAULT_PUT", "ERASURE_REQUEST", "ERASURE_ATTESTED", "DOCUMENT_ATTACHED", "DOCUMENT_WITHDRAWN", "PERSON_MATCH")
 # These write nothing.
-POSTED_LOOKUPS = {"/v1/permits", "/v1/experiment-plans"}
+POSTED_LOOKUPS = {"/v1/permits", "/v1/experiment-plans", "/v1/tradeline-searches", "/v1/policy-trials"}
 
 
 def plant(billing):
