@@ -267,6 +267,8 @@ static bool number_text(char out[TL_MARKS_TEXT], const char *key, int64_t number
     } else if (strcmp(key, "about") == 0) { /* the type of entry that a finding is about, if any */
         info = number > 0 && number <= UINT16_MAX ? tl_type_find((uint16_t)number) : NULL;
         TL_FORMAT_INTO(out, TL_MARKS_TEXT, "%s", info != NULL ? info->name : "");
+    } else if (strcmp(key, "bureaus") == 0 && number == 0) { /* a report for every bureau */
+        out[0] = '\0';
     } else {
         TL_FORMAT_INTO(out, TL_MARKS_TEXT, "%lld", (long long)number);
     }
