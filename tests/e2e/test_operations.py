@@ -252,6 +252,11 @@ class Offers:
         elsewhere |= {command for command in self.commands if command.split()[0] in ("file", "trust")}
         # They need a menu, a debit or a card payment: test_portal_plans.py, member/test_debits.c and test_portal_cards.py
         elsewhere |= {"plan show", "plan change", "plan move", "plan end", "debit revoke", "debit cancel"}
+        # They need a buyer, and name a portfolio: test_sale.py
+        elsewhere |= {f"sale {word}" for word in ("offer", "list", "show", "accept", "decline", "withdraw", "forward")}
+        # They need a bureau and a reported month: test_delivery.py, test_bureau_disputes.py and test_bureau_pages.py
+        elsewhere |= {f"metro2 {word}" for word in ("send", "files", "tradelines", "accept", "reject", "rejections", "search", "tradeline",
+                                                    "furnishers", "document", "block", "rescind", "barred", "certify", "proof")}
         elsewhere |= {"card list", "card refund", "card close"}
         elsewhere |= {"customer link", "customer unlink", "person moved"}  # test_everyday.py and test_two_places.py
         elsewhere |= {"customer limit"}  # it records nothing on the ledger: test_owner_pages.py
