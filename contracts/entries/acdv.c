@@ -70,7 +70,13 @@ static uint32_t last_furnisher(const struct run *r, const struct work *w)
 static const char *open_fault(const struct run *r, struct work *w, struct tl_bytes control,
                               uint32_t furnisher)
 {
-    if (as_bureau(r) == 0 && (furnisher != r->author.member || !tl_line_exists(w, furnisher)))
+    /* An owner may have a tradeline that the ledger lacks: from an earlier system, or from a file
+     * that it sent after the backup from which it was restored.  It must investigate all the same.
+     */
+    const bool may_have_it =
+        tl_line_exists(w, furnisher) || (furnisher == w->c.owner && !tl_is_guest(furnisher));
+
+    if (as_bureau(r) == 0 && (furnisher != r->author.member || !may_have_it))
         return "a member that is no bureau records only a dispute of its own tradeline";
     if (as_bureau(r) != 0 && (tl_line_of(r, w, furnisher).got & as_bureau(r)) == 0)
         return "that member has reported no such tradeline to this bureau";

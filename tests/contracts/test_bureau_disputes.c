@@ -252,6 +252,19 @@ static void the_owner_undoes_a_reduction_but_not_the_answer(void **state)
     rig_close(&p.rig);
 }
 
+/* As after a restore from a backup that is older than the file. */
+static void the_owner_investigates_a_tradeline_that_the_ledger_lacks(void **state)
+{
+    (void)state;
+    begin_under(0);
+    place();
+    DENIED(NORTH, ASK, "its own tradeline");
+    DONE(CITY, ASK);
+    DONE(CITY, ANSWER "delete_fraud");
+    assert_true(is_held());
+    rig_close(&p.rig);
+}
+
 static void the_owner_lifts_only_a_block_from_outside_the_ledger(void **state)
 {
     (void)state;
@@ -677,6 +690,7 @@ int main(void)
         cmocka_unit_test(a_bureau_blocks_only_what_it_got),
         cmocka_unit_test(a_late_answer_does_not_bring_the_item_back),
         cmocka_unit_test(the_seller_answers_and_its_finding_reaches_the_buyer),
+        cmocka_unit_test(the_owner_investigates_a_tradeline_that_the_ledger_lacks),
         cmocka_unit_test(the_owner_lifts_only_a_block_from_outside_the_ledger),
         cmocka_unit_test(the_owner_cannot_undo_a_bureaus_block),
         cmocka_unit_test(a_block_of_the_sellers_tradeline_holds_the_buyers_case),
