@@ -602,7 +602,7 @@ enum tl_status tl_certs_open(struct tl_node *node, uint64_t tip_view);
 /* Tells those who wait for an envelope why this node, as the leader, could not record it. */
 void tl_waiters_refuse(struct tl_node *node, const struct tl_hash *envelope, enum tl_status cause);
 void tl_waiters_expire(struct tl_node *node, uint64_t now_ms);
-int tl_day_limit_text(const struct tl_node *node, char *text, size_t cap); /* as snprintf */
+int tl_allowance_text(const struct tl_node *node, char *text, size_t cap); /* as snprintf */
 
 /* behind.c */
 /* Asks for final blocks, unless that or a snapshot is under way. */

@@ -205,7 +205,7 @@ void tl_final_block(struct tl_node *node, const struct tl_hash *hash, const stru
            tl_log_uint("leaves", tip->log_size), tl_log_hash("block", &tip->hash));
 }
 
-int tl_day_limit_text(const struct tl_node *node, char *text, size_t cap)
+int tl_allowance_text(const struct tl_node *node, char *text, size_t cap)
 {
     return snprintf(text, cap,
                     "this member has reached the consortium's daily limit of %u MiB; continue "
@@ -223,7 +223,7 @@ void tl_waiters_refuse(struct tl_node *node, const struct tl_hash *envelope, enu
     char text[TL_API_REASON_MAX];
 
     if (day_spent)
-        (void)tl_day_limit_text(node, text, sizeof text);
+        (void)tl_allowance_text(node, text, sizeof text);
     else
         (void)snprintf(text, sizeof text, "the batch is not recorded: %s",
                        cause == TL_ERR_NO_MEMORY

@@ -111,7 +111,7 @@ static struct tl_bytes reason(char *text, size_t cap, struct tl_node *node,
         len = snprintf(text, cap, "the node's queue is full (%u batches); try again shortly",
                        (unsigned)tl_mempool_count(node->mempool));
     else if (st == TL_ERR_LIMIT && day_room(node, check) == TL_ERR_LIMIT)
-        len = tl_day_limit_text(node, text, cap);
+        len = tl_allowance_text(node, text, cap);
     else if (st == TL_ERR_LIMIT && fits_block(node, check->envelope_bytes.len))
         len = snprintf(text, cap,
                        "this member has reached this node's daily limit of %u MiB; continue after "
