@@ -146,7 +146,7 @@ def own_files(office, previous):
     expect(not file.doubts, f"doubtful histories after the correction: {file.doubts}")
     File(office, office.owner, "dropped.txt", numbers_of(OWN), only="DROPPED", record=True).has("DROPPED", status="DA")
     file = File(office, office.owner, "own-may.txt", numbers_of(OWN))
-    file.skips("DROPPED", "bureau's dispute")
+    file.skips("DROPPED", "deleted it, and it is not certified")
     file.has("SOLD", status="84")
 
 
