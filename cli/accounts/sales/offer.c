@@ -151,7 +151,7 @@ static void add_lines(struct tl_sale_session *s, struct tl_bytes file)
         add_named(s, numbers.number);
     if (numbers.bad)
         tl_sale_fail(s, TL_ERR_ENCODING, "file",
-                     "line %zu is no account number; the file must be UTF-8 text with one "
+                     "line %zu is not an account number; the file must be UTF-8 text with one "
                      "number on each line",
                      numbers.line);
 }
