@@ -18,7 +18,7 @@ const char *tl_in_text(const struct tl_arguments *in, const char *name);
 int64_t tl_in_number(const struct tl_arguments *in, const char *name);
 bool tl_in_flag(const struct tl_arguments *in, const char *name);
 struct tl_day tl_in_day(const struct tl_arguments *in, const char *name);
-/* Decodes a file; free out->ptr with tl_mem_free.  TL_ERR_USAGE: it is not base64. */
+/* Decodes a file.  On success, free out->ptr with tl_mem_free.  TL_ERR_USAGE: it is not base64. */
 TL_MUST_USE enum tl_status tl_in_file(const struct tl_arguments *in, const char *name,
                                       struct tl_bytes *out, struct tl_why *why);
 /* The place of the word among the parameter's. */
