@@ -21,11 +21,11 @@ LATER_VIEWS = ("collected", "cases", "productivity_by_strategy", "productivity_b
                "productivity", "done", "collection_time", "payment_time", "work_today", "recoveries", "timers", "trial_balance")
 LATER_COLUMNS = (("case_now", "due_day"), ("case_now", "credit_minor"), ("case_now", "unexplained_minor"),
                  ("case_now", "undone"), ("case_now", "unplaced"),
-                 ("payment", "received_by"), ("payment", "earlier_minor"), ("violation", "kind"),
+                 ("payment", "received_by"), ("payment", "earlier_minor"), ("payment", "receipt"), ("violation", "kind"),
                  ("dispute", "answer_ref"))
 AS_0_2_0 = ("".join(f"DROP VIEW {view}; " for view in LATER_VIEWS) + "DROP TABLE posting; DROP TABLE next_step; "
             "DROP TABLE campaign; DROP TABLE deadline; DROP TABLE due_date; DROP TABLE money_waits; DROP TABLE signer; DROP TABLE case_pending; "
-            "DROP TABLE stored_figure; DROP TABLE tie; DROP INDEX ended_by_owed; DROP INDEX ended_by_days; "
+            "DROP TABLE agreement_share; DROP TABLE stored_figure; DROP TABLE tie; DROP INDEX ended_by_owed; DROP INDEX ended_by_days; "
             "DROP VIEW disputes; DROP TABLE bureau_dispute; CREATE VIEW disputes AS SELECT regime, reason FROM dispute; "
             + "".join(f"DROP INDEX {index}; " for index in ("case_in_credit", "case_by_owed", "case_by_days", "case_by_stage", "placement_by_day",
                                                            "case_unplaced"))

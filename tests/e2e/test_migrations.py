@@ -22,7 +22,8 @@ OFFICE_CLOCK = datetime.datetime(2031, 3, 4, 18, tzinfo=datetime.UTC)
 STORED = ("acme/records/*.db*", "acme/records/witness", "acme/records-witness", "home/.local/share/tallystick/*.db*")
 RECORDS = ("part, number FROM step", "* FROM debtor_link", "id, reason FROM bank_entry", "id, detail FROM message", "* FROM given",
            "case_id FROM label", "* FROM restore_step")
-BOOK = ("format FROM progress", "* FROM payment", "* FROM posting", "* FROM tie", "* FROM due_date", "case_id, number FROM name")
+BOOK = ("format FROM progress", "* FROM payment", "* FROM posting", "* FROM tie", "* FROM agreement_share",
+        "* FROM due_date", "case_id, number FROM name")
 
 
 def rows(path: pathlib.Path, queries: tuple[str, ...]) -> dict[str, list[Any]]:

@@ -48,13 +48,15 @@ struct tl_action_session {
     struct tl_why *why;
     enum tl_status status;
     uint32_t self;
-    char *customer;  /* NULL: the invoice has none */
-    bool whole;      /* the target is the customer */
-    bool offers;     /* debts that are only offered to the member count too */
-    bool former;     /* and those that were placed with it */
-    bool hosted;     /* and all those of its clients */
-    bool shared;     /* another creditor has a customer with the whole customer's number */
-    uint64_t owners; /* a set (tl/party.h): tl_act_load takes only their debts; 0: anybody's */
+    char *customer;     /* NULL: the invoice has none */
+    bool whole;         /* the target is the customer */
+    enum tl_unit unit;  /* that the debts were widened to */
+    struct tl_id named; /* the first debt before that */
+    bool offers;        /* debts that are only offered to the member count too */
+    bool former;        /* and those that were placed with it */
+    bool hosted;        /* and all those of its clients */
+    bool shared;        /* another creditor has a customer with the whole customer's number */
+    uint64_t owners;    /* a set (tl/party.h): tl_act_load takes only their debts; 0: anybody's */
     uint16_t currency;
     int32_t on;
     int64_t time_s; /* of the entries; 0: not known */
@@ -95,6 +97,11 @@ bool tl_act_lock(struct tl_action_session *a);
  * entry may be on one of them already.  tl_act_is_new must follow. */
 void tl_act_begin_money(struct tl_action_session *a, struct tl_workspace *ws,
                         const struct tl_target *target, struct tl_why *why);
+/* Adds the other debts of the unit that the named invoice belongs to, which moves `debt`.  An
+ * agreement is the invoice's latest plan; a receipt may lie on any debt of the payer; a customer
+ * brings the jobs that share its address.  tl_act_named finds the named invoice again. */
+void tl_act_widen(struct tl_action_session *a, enum tl_unit unit);
+size_t tl_act_named(const struct tl_action_session *a);
 /* It fails if no debt is left. */
 void tl_act_drop_former(struct tl_action_session *a);
 /* tl_act_load adds the member's debts that meet an SQL condition on case_now c and name n. */
@@ -191,6 +198,9 @@ void tl_act_add(struct tl_action_session *a, struct tl_act_step step, const void
 /* The operation's reference: the user's, or one that follows from the debts' state and `salt`. */
 void tl_act_name(struct tl_action_session *a, const char *prefix, int64_t salt);
 bool tl_act_has_ref(const struct tl_action_session *a, size_t debt, uint16_t type, const char *ref);
+/* Asks the ledger about each planned entry, and fails if it would deny one.  Entries on several
+ * debts are not atomic, so an act that must cover all of them or none calls this first. */
+void tl_act_try(struct tl_action_session *a);
 void tl_act_send(struct tl_action_session *a);
 /* tl_act_report sends the rows; tl_act_end is tl_act_send, that, and tl_act_free. */
 void tl_act_report(struct tl_action_session *a, struct tl_sink *sink);

@@ -15,6 +15,14 @@
 
 enum tl_target_kind { TL_TARGET_EITHER, TL_TARGET_INVOICE, TL_TARGET_CUSTOMER };
 
+/* What an act covers, whichever of its invoices is named (ADR 193). */
+enum tl_unit {
+    TL_UNIT_INVOICE,   /* the invoice, or each invoice of the customer, that is named */
+    TL_UNIT_CUSTOMER,  /* a customer as a whole, also with one invoice, unless one is singled out */
+    TL_UNIT_AGREEMENT, /* every invoice of a plan */
+    TL_UNIT_RECEIPT    /* every invoice that one payment paid */
+};
+
 /* A doubt is something that is allowed but looks like a slip, such as a payment of more than is
  * owed.  TL_DOUBTS_ASK records nothing, and fails with TL_ERR_USAGE and the field "sure". */
 enum tl_doubts { TL_DOUBTS_WARN, TL_DOUBTS_ASK, TL_DOUBTS_CONFIRMED };

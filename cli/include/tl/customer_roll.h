@@ -21,7 +21,8 @@ enum tl_roll_flag {
     TL_ROLL_NO_EMAIL = 8,
     TL_ROLL_OVER_LIMIT = 16,
     TL_ROLL_CREDIT_HOLD = 32,
-    TL_ROLL_AGREED = 64 /* on a plan or a settlement */
+    TL_ROLL_AGREED = 64, /* on a plan or a settlement */
+    TL_ROLL_PLAN_BROKEN = 128
 };
 enum tl_roll_order { TL_ROLL_BY_OVERDUE, TL_ROLL_BY_BALANCE, TL_ROLL_BY_DAYS, TL_ROLL_BY_NAME };
 

@@ -127,9 +127,10 @@ TL_MUST_USE enum tl_status tl_arranged_whole_of(struct tl_workspace *ws,
 
 /* ---- choosing and changing ----
  *
- * These work on one invoice, as the operations of tl/actions.h do, and give the same result.  What
- * the contract would deny is not sent: that is TL_ERR_REFUSED with a sentence.  With a reference, a
- * repeat has no effect and returns TL_OK; with other terms, it is TL_ERR_CONFLICT. */
+ * These name one invoice, as the operations of tl/actions.h do, and give the same result.  A
+ * change, a move and an end cover every invoice of its plan.  What the contract would deny is not
+ * sent: that is TL_ERR_REFUSED with a sentence.  With a reference, a repeat has no effect and
+ * returns TL_OK; with other terms, it is TL_ERR_CONFLICT. */
 
 /* A plan of `amount` each period, or the settlement, with its first payment on `first_on`. */
 struct tl_offer_request {

@@ -83,6 +83,7 @@ struct tl_operation {
     const struct tl_param *params;
     unsigned needs; /* TL_MAY_ bits */
     bool writes;
+    enum tl_unit unit; /* what it covers, which its form and its reference say */
     /* The result has `shape`, or one of those that `shapes` gives until it returns NULL. */
     const struct tl_shape *shape;
     const struct tl_shape *(*shapes)(size_t index);

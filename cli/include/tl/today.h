@@ -22,7 +22,7 @@
  *   collected          since Monday, a row for each currency: currency, collected_minor, payments
  *   violations, misfits   the member's own, this month
  *   kinds              work by kind, most urgent first: kind, count, oldest_on, near (deadlines).
- *                      A call after a broken promise or plan has the kind broken_promise
+ *                      A broken plan or promise has the kind broken_promise, until it is answered
  *   letters, calls     the work that an export can take: count, oldest_on.  Letters that wait to
  *                      be mailed count neither here nor as sent
  *   approvals          count: debts that wait for an answer

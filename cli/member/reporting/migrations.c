@@ -8,6 +8,7 @@
 #include "money_waits.h"
 #include "posting.h"
 #include "private.h"
+#include "receipt_key.h"
 #include "schema.h"
 #include "stored_figures.h"
 
@@ -39,6 +40,7 @@ static void from_0_2_0(struct tl_casebook *book)
                  "ALTER TABLE case_now ADD COLUMN undone INTEGER;"
                  "ALTER TABLE payment ADD COLUMN received_by TEXT;"
                  "ALTER TABLE payment ADD COLUMN earlier_minor INTEGER NOT NULL DEFAULT 0;"
+                 "ALTER TABLE payment ADD COLUMN receipt TEXT;"
                  "ALTER TABLE violation ADD COLUMN kind TEXT; UPDATE violation SET kind = rule;"
                  "ALTER TABLE dispute ADD COLUMN answer_ref TEXT;"
                  "DROP INDEX IF EXISTS case_changed; DROP INDEX IF EXISTS name_customer");
@@ -119,6 +121,23 @@ static void from_0_6_0(struct tl_casebook *book)
     tl_db_script(book->db, PEND "SELECT DISTINCT 0, case_id FROM bureau_dispute");
 }
 
+/* Adds the two keys that join shares: to their agreement, and to their receipt. */
+static void add_units(struct tl_casebook *book)
+{
+    if (tl_db_number(book->db, "SELECT format FROM progress", NULL, 0, 0) > TL_BOOK_FORMAT_OLDEST)
+        tl_db_script(book->db, "ALTER TABLE payment ADD COLUMN receipt TEXT");
+    TL_EACH_ROW (row, book->db, "SELECT leaf, entry, payment, paid_day FROM payment", NULL, 0) {
+        char key[TL_RECEIPT_KEY];
+
+        tl_db_put(book->db, "UPDATE payment SET receipt = ? WHERE leaf = ?",
+                  TL_VALUES(tl_receipt_key(key, (int32_t)tl_row_int(row, "paid_day"),
+                                           tl_row_bytes(row, "payment"), tl_row_int(row, "entry")),
+                            tl_row_int(row, "leaf")));
+    }
+    tl_db_script(book->db, tl_table_agreement_share.tables);
+    tl_book_fill(book, (const struct tl_table *const[]){&tl_table_agreement_share, NULL});
+}
+
 /* Each one runs on a database of its format or an earlier one. */
 static const struct {
     int64_t format;
@@ -127,7 +146,8 @@ static const struct {
                   {24, from_0_3_0},
                   {30, from_0_4_0},
                   {32, from_0_5_0},
-                  {33, from_0_6_0}};
+                  {33, from_0_6_0},
+                  {34, add_units}};
 
 /* A server keeps each view's grants, and users' views that read it.  New columns must come last. */
 static void replace_views(struct tl_db *db, const char *views)

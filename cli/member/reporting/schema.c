@@ -28,6 +28,7 @@ const struct tl_table *const tl_book_tables[] = {
     &tl_table_placement,
     &tl_table_payment, /* after placement: says who had the case */
     &tl_table_promise, /* after payment: says whether a debt was paid as promised */
+    &tl_table_agreement_share,
     &tl_table_posting,
     &tl_table_charge,
     &tl_table_due_date,

@@ -7,7 +7,7 @@
 #include "table.h"
 
 /* Written into the file; raising it takes a migration in migrations.c. */
-#define TL_BOOK_FORMAT 34
+#define TL_BOOK_FORMAT 35
 
 /* Finds a customer by one of its account numbers. */
 #define TL_BOOK_NUMBER_INDEX "CREATE INDEX IF NOT EXISTS name_number ON name (number);"
@@ -34,6 +34,7 @@
     "CREATE INDEX IF NOT EXISTS case_of_consumer ON case_now (debt_class)"                         \
     " WHERE debt_class = 'consumer';"
 
+extern const struct tl_table tl_table_agreement_share;
 extern const struct tl_table tl_table_bureau_dispute;
 
 /* figures.sql */

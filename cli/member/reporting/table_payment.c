@@ -3,6 +3,7 @@
  * amount_minor is money collected.  It is 0 where an overpayment pays a later charge, and for what
  * was paid before the debt came to the ledger (earlier_minor).  Refunds are not here. */
 #include "posting.h"
+#include "receipt_key.h"
 
 #include "base/mem.h"
 #include "show/stated.h"
@@ -109,6 +110,24 @@ static int64_t money_of(const struct tl_book_leaf *leaf)
     return -tl_sums_net(tl_stated_by(leaf->type, leaf->rule.bytes, leaf->body).change);
 }
 
+/* What is left of a card payment after a refund has the payment's name with a suffix. */
+const char *tl_receipt_key(char out[TL_RECEIPT_KEY], int32_t paid_on, struct tl_bytes name,
+                           int64_t entry)
+{
+    const size_t prefix = strlen(TL_CARD_PREFIX);
+    const uint8_t *dot = name.len > prefix && memcmp(name.ptr, TL_CARD_PREFIX, prefix) == 0
+                             ? memchr(name.ptr, '.', name.len)
+                             : NULL;
+
+    if (name.len == 0)
+        TL_FORMAT_INTO(out, TL_RECEIPT_KEY, "#%" PRId64, entry);
+    else
+        tl_shorten(out, TL_RECEIPT_KEY, "%s %.*s", TL_DATE(paid_on),
+                   (int)(dot != NULL ? (size_t)(dot - name.ptr) : name.len),
+                   (const char *)name.ptr);
+    return out;
+}
+
 /* An upgrade finds the row there. */
 static void insert(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                    const struct origin *origin)
@@ -117,7 +136,8 @@ static void insert(struct tl_casebook *book, const struct tl_book_leaf *leaf,
     const struct tl_stated paid = tl_stated_by(leaf->type, leaf->rule.bytes, leaf->body);
     char text[11];
     const struct tl_cell paid_on = tl_book_date_cell(text, origin->paid_on);
-    struct tl_cell cells[15 + TL_BUCKETS] = {leaf->leaf,
+    char receipt[TL_RECEIPT_KEY];
+    struct tl_cell cells[16 + TL_BUCKETS] = {leaf->leaf,
                                              leaf->case_id,
                                              leaf->date,
                                              tl_book_day(&leaf->date),
@@ -135,10 +155,13 @@ static void insert(struct tl_casebook *book, const struct tl_book_leaf *leaf,
 
     for (size_t i = 0; i < TL_BUCKETS; i++)
         cells[15 + i] = tl_cell_int(-paid.change[i]);
+    cells[15 + TL_BUCKETS] =
+        tl_cell_text(tl_receipt_key(receipt, origin->paid_on, cells[6].bytes, cells[4].number));
     TL_BOOK_RUN(book,
                 "INSERT INTO payment (leaf, case_id, date, day, entry, author, payment, method,"
                 " paid_on, paid_day, placement, agency, received_by, amount_minor, earlier_minor,"
-                " principal_minor, interest_minor, fee_minor, cost_minor, tax_minor) VALUES (?, ?,"
+                " principal_minor, interest_minor, fee_minor, cost_minor, tax_minor, receipt)"
+                " VALUES (?, ?, ?,"
                 " ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (leaf) DO"
                 " UPDATE SET paid_on = excluded.paid_on, paid_day = excluded.paid_day, placement ="
                 " excluded.placement, agency = excluded.agency, received_by = excluded.received_by,"
@@ -226,13 +249,13 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 const struct tl_table tl_table_payment = {
     /* A reversal has the entry, paid_on, placement, agency and received_by of its payment.  date,
      * author: of the row's own record.  placement, agency: who had the case, unless its owner did.
-     */
+     * receipt: see receipt_key.h. */
     .tables = "CREATE TABLE payment (leaf INTEGER PRIMARY KEY, case_id TEXT NOT NULL, date TEXT NOT"
               " NULL, day INTEGER NOT NULL, entry INTEGER, payment TEXT, method TEXT, paid_on TEXT,"
               " paid_day INTEGER, amount_minor INTEGER NOT NULL, principal_minor INTEGER NOT NULL,"
               " interest_minor INTEGER NOT NULL, fee_minor INTEGER NOT NULL, cost_minor INTEGER NOT"
               " NULL, tax_minor INTEGER NOT NULL, placement INTEGER, agency TEXT, author TEXT,"
-              " received_by TEXT, earlier_minor INTEGER NOT NULL DEFAULT 0);"
+              " received_by TEXT, earlier_minor INTEGER NOT NULL DEFAULT 0, receipt TEXT);"
               "CREATE INDEX payment_of_case ON payment (case_id);"
               "CREATE INDEX payment_placed ON payment (placement) WHERE placement IS NOT NULL;",
     .forget = "DELETE FROM payment WHERE case_id = ?",

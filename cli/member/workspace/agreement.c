@@ -10,6 +10,15 @@
 
 #define NAMED_MAX 5u
 
+/* The shares `s` of the agreement that the leaf ? began, with their cases.  A reference counts
+ * only within one customer, because staff may use the same one for several. */
+#define SHARES_OF_LEAF                                                                             \
+    "SELECT c.case_id, c.record, s.leaf FROM agreement_share own CROSS JOIN name a CROSS JOIN "    \
+    "name b"                                                                                       \
+    " CROSS JOIN agreement_share s CROSS JOIN case_now c WHERE own.leaf = ? AND a.case_id ="       \
+    " own.case_id AND a.customer <> '' AND b.customer = a.customer AND s.case_id = b.case_id AND"  \
+    " s.agreement = own.agreement AND c.case_id = s.case_id AND c.party <> 0"
+
 struct agreement_reader {
     struct tl_casebook *book;
     const struct tl_case *asked;
@@ -54,6 +63,11 @@ static bool promise_share(const struct agreement_reader *r, const struct tl_case
     return c->promise_leaf == (uint64_t)leaf && (out->open || c->promise_kept_on != TL_DATE_NONE);
 }
 
+static bool is_collected_with(const struct tl_case *c, const struct tl_case *other)
+{
+    return c->owner == other->owner && c->holder == other->holder && c->currency == other->currency;
+}
+
 static bool take_share(struct agreement_reader *r, const struct tl_db_row *row)
 {
     struct tl_agreement_share share;
@@ -63,8 +77,7 @@ static bool take_share(struct agreement_reader *r, const struct tl_db_row *row)
         return false;
     share = (struct tl_agreement_share){
         .case_id = c.id, .covered_minor = c.covered_minor, .owed_minor = tl_case_balance(&c)};
-    if (c.owner != r->asked->owner || c.holder != r->asked->holder ||
-        c.currency != r->asked->currency ||
+    if (!is_collected_with(&c, r->asked) ||
         !(r->plan ? plan_share : promise_share)(r, &c, tl_row_int(row, "leaf"), &share))
         return true;
     r->all.automatic = r->all.automatic || is_automatic(&c);
@@ -101,20 +114,45 @@ struct tl_shared_agreement tl_shared_agreement_of(struct tl_casebook *book, cons
                                  !promised, NULL, 0};
 
     if (promised || has_plan(c))
-        TL_FEW_ROWS (
-            row, book->db,
-            "SELECT c.case_id, c.record, l.leaf FROM leaf m CROSS JOIN name a CROSS JOIN name b"
-            " CROSS JOIN leaf l CROSS JOIN case_now c WHERE m.leaf = ? AND m.ref <> '' AND "
-            "a.case_id ="
-            " m.case_id AND a.customer <> '' AND b.customer = a.customer AND l.case_id = b.case_id "
-            "AND l.type ="
-            " m.type AND l.ref = m.ref AND c.case_id = b.case_id AND c.party <> 0 ORDER BY l.leaf",
-            TL_VALUES((int64_t)(promised ? c->promise_leaf : c->deal_leaf)))
+        TL_FEW_ROWS (row, book->db, SHARES_OF_LEAF " ORDER BY s.leaf",
+                     TL_VALUES((int64_t)(promised ? c->promise_leaf : c->deal_leaf)))
             if (!take_share(&r, row))
                 break;
     offset_rises(&r);
     tl_mem_free(r.listed);
     return r.all;
+}
+
+struct tl_plan_debts tl_plan_debts_of(struct tl_casebook *book, const struct tl_case *c)
+{
+    struct tl_plan_debts all = {.id = NULL};
+    int64_t leaf = -1;
+
+    TL_FIRST_ROW (row, book->db,
+                  "SELECT leaf, agreement FROM agreement_share WHERE case_id = ? AND agreement LIKE"
+                  " 'plan%' ORDER BY leaf DESC LIMIT 1",
+                  TL_VALUES(TL_ID_TEXT(&c->id))) {
+        leaf = tl_row_int(row, "leaf");
+        TL_ROW_COPY(all.name, row, "agreement");
+    }
+    if (leaf < 0)
+        return all;
+    TL_FEW_ROWS (row, book->db,
+                 SHARES_OF_LEAF
+                 " AND NOT EXISTS (SELECT 1 FROM agreement_share later WHERE"
+                 " later.case_id = s.case_id AND later.leaf > s.leaf AND later.agreement LIKE"
+                 " 'plan%') ORDER BY s.leaf",
+                 TL_VALUES(leaf)) {
+        struct tl_case share;
+
+        if (!tl_book_case_read(book, row, "record", &share))
+            break;
+        if (is_collected_with(&share, c))
+            TL_APPEND(all.id, all.count, all.cap, share.id);
+    }
+    if (all.count == 0) /* it has no customer number */
+        TL_APPEND(all.id, all.count, all.cap, c->id);
+    return all;
 }
 
 static int64_t due_of(const struct tl_shared_agreement *all, const struct tl_agreement_share *share,

@@ -28,7 +28,18 @@ struct tl_shared_agreement {
     bool automatic; /* a share is paid by card or debit */
 };
 
-/* Of its plan, running or broken; or else of its open promise. */
+/* The debts that joined a debt's latest plan and have joined no other since, whatever has become of
+ * their shares: running, broken, ended or paid.  The debt itself is among them. */
+struct tl_plan_debts {
+    char name[16u + TL_EXT_REF_MAX]; /* agreement_share.agreement; "": it never had a plan */
+    struct tl_id *id;                /* tl_mem_free; in the order of the debts' arrival */
+    size_t count;                    /* 0: it never had a plan */
+    size_t cap;
+};
+struct tl_plan_debts tl_plan_debts_of(struct tl_casebook *book, const struct tl_case *c);
+
+/* The shares that stand as this debt's does: of its plan, running or broken; or else of its open
+ * promise. */
 struct tl_shared_agreement tl_shared_agreement_of(struct tl_casebook *book,
                                                   const struct tl_case *c);
 /* What is due of all shares up to that installment, counted from 1; and what they have met. */
