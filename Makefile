@@ -85,10 +85,10 @@ SLOW_SANITIZED = e2e_crash e2e_guest_follow e2e_library replay_open_list second_
   test_itemization test_ledger test_messages test_month_end test_moved test_own_state test_payers test_prohibitions \
   test_recipients test_recognizer test_reconcile test_remittances test_restore test_second test_suits test_takings \
   test_tiles test_tone test_tradeline_facts test_waiting_entries test_whole_rows test_written test_written_notices
-asan: ## build all with the second compiler, clang; unit tests under AddressSanitizer and UndefinedBehaviorSanitizer; QUICK=1 leaves out the core's and the slowest
+asan: ## build all with the second compiler, clang; unit tests under AddressSanitizer and UndefinedBehaviorSanitizer; QUICK=1 leaves out the slowest, and NO_CORE=1 the core's
 	$(call built,asan,fuzz)
 	cd build/asan && ASAN_OPTIONS=verify_asan_link_order=0 LSAN_OPTIONS="suppressions=$(CURDIR)/tests/tools/lsan.supp print_suppressions=0" \
-	  $(CTEST) --label-exclude 'slow|long$(if $(QUICK),|core|heavy)' --tests-regex '$(SANITIZED)' \
+	  $(CTEST) --label-exclude 'slow|long$(if $(QUICK),|heavy)$(if $(NO_CORE),|core)' --tests-regex '$(SANITIZED)' \
 	  $(if $(QUICK),--exclude-regex '^($(subst $() ,|,$(SLOW_SANITIZED)))$$')
 
 THREADED = $(addprefix test_,mailbox mempool net guests resolve cluster signer api_request host_files host_store store_behind host_tls host_yaml db)
@@ -107,9 +107,9 @@ valgrind: ## the unit tests under valgrind; ONLY=REGEX those alone
 	$(call built,release,valgrind)
 	tests/tools/run_valgrind.sh build/release $(ONLY)
 
-fuzz: ## every fuzzer for FUZZ_SECONDS each (default 60); QUICK=1 leaves out the core's
+fuzz: ## every fuzzer for FUZZ_SECONDS each (default 60); NO_CORE=1 leaves out the core's
 	$(call built,$(FUZZ_PRESET),fuzz,,fuzzers)
-	tests/tools/run_fuzz.sh build/$(FUZZ_PRESET) $(FUZZ_SECONDS) $(if $(QUICK),$$(cat build/$(FUZZ_PRESET)/tests/fuzz/cli_fuzzers))
+	tests/tools/run_fuzz.sh build/$(FUZZ_PRESET) $(FUZZ_SECONDS) $(if $(NO_CORE),$$(cat build/$(FUZZ_PRESET)/tests/fuzz/cli_fuzzers))
 
 fuzz-keep: ## keep in tests/fuzz/corpus what the fuzzers have found since
 	tests/tools/fuzz_corpus.py keep build/fuzz

@@ -25,7 +25,7 @@ add_subdirectory(tools)
 add_subdirectory(e2e)
 add_subdirectory(bench)
 
-# `make asan QUICK=1` leaves these out.
+# `make asan NO_CORE=1` leaves these out.
 foreach(folder IN ITEMS ledger contracts released consensus sim node)
     set_property(DIRECTORY ${folder} PROPERTY LABELS core)
 endforeach()

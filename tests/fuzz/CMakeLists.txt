@@ -13,7 +13,7 @@ target_include_directories(replay PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
 target_link_libraries(replay PRIVATE tl_flags tl_test_support)
 add_custom_target(fuzzers DEPENDS replay)
 set(replays "")
-set(cli_fuzzers "") # for `make fuzz QUICK=1`
+set(cli_fuzzers "") # for `make fuzz NO_CORE=1`
 
 function(tl_fuzz name)
     cmake_parse_arguments(FUZZ "" "SEEDS;MUTATIONS" "INCLUDE;DEFINE" ${ARGN})
