@@ -124,6 +124,7 @@ struct tl_courier {
     void (*drop)(void *host, struct tl_parcel *parcel);
 };
 
+struct tl_wording;
 struct tl_carrier {
     /* Prepares a message and sends nothing.  TL_ERR_IO closes the channel for this pass.  Any other
      * failure skips the message, with `why` as the reason, so name no personal data in it. */
@@ -137,6 +138,7 @@ struct tl_carrier {
     /* In a dry run, hears of each due step that would not go out.  Optional. */
     void (*skip)(void *host, const struct tl_id *case_id, const char *reason);
     const struct tl_courier *courier; /* optional: without it, emails go one by one */
+    const struct tl_wording *wording; /* that `write` uses; without it, no approval holds */
     void *host;
 };
 

@@ -28,6 +28,7 @@ struct tl_book_last {
 
 struct tl_book_policy;  /* policies.c */
 struct tl_book_records; /* seen_cases.c */
+struct tl_supposed;     /* pipeline/supposed.h */
 
 struct tl_casebook {
     struct tl_pubkey key;   /* the client's, or one that sees the same */
@@ -47,6 +48,8 @@ struct tl_casebook {
     struct tl_block_mark checked; /* a stored one that the node is known to have */
     struct tl_block_mark seen;    /* the node's newest block, when last asked */
     int32_t closed_on;            /* the last day that is over */
+    /* While this is set, `closed_on` may be a day to come, and the book is not updated. */
+    struct tl_supposed *supposed;
     struct tl_book_policy *policies;
     struct tl_book_records *records; /* while much is read */
     bool unindexed;                  /* a first build dropped indexes; only speed depends on it */

@@ -159,7 +159,7 @@ enum tl_status tl_workspace_book(struct tl_workspace *ws, struct tl_casebook **b
 {
     enum tl_status status = tl_workspace_book_as_is(ws, book, why);
 
-    if (status != TL_OK)
+    if (status != TL_OK || ws->book.supposed != NULL)
         return status;
     return tl_why_wrap(why, update(ws, why), "cannot update the reporting database");
 }

@@ -7,6 +7,7 @@
  *   facts.c    what the message says
  *   handoff.c  the last check, the intention on disk, and the carrier
  *   flight.c   the order of those stages, while several emails are under way
+ *   agenda.h   the dry run of a pass for today and for each day to come
  *   drafts.h   what staff have decided in the outbox
  *   faults.h   channels that are held for a fault of ours
  *   letters.c  whether a letter is still right while its batch waits
@@ -97,6 +98,10 @@ struct tl_send_helper {
                           struct tl_why *why);
     /* Optional, in a dry run: the queue need only have this debt's person.  Nothing is counted. */
     const struct tl_id *only;
+    /* Optional, in a dry run: hears why a step stays.  `was_read` is true if its person was read.
+     */
+    void (*stays)(struct tl_pass *p, const struct tl_queued *step, const struct tl_delay *wait,
+                  bool was_read);
 };
 
 /* queue.c.  Steps are ordered by person. */
@@ -145,6 +150,8 @@ uint32_t tl_timing_days_missed(const struct tl_pass *p);
 struct tl_delay tl_timing_caps(const struct tl_pass *p, const struct tl_outgoing_row *row,
                                const struct tl_journal_row *message);
 struct tl_delay tl_timing_follow_up(const struct tl_outgoing *o, const struct tl_outgoing_row *row);
+/* Why the row's channel cannot carry it at all. */
+struct tl_delay tl_timing_channel(const struct tl_outgoing *o, const struct tl_outgoing_row *row);
 /* The Unix time of today at which the person answered last time, or from which reminders go out if
  * that is later; 0: there is none to wait for. */
 int64_t tl_timing_best(const struct tl_pass *p, const struct tl_due *due,

@@ -19,12 +19,13 @@
 #define TL_GIVEN_REFERENCE 64u
 
 struct tl_given {
-    struct tl_db *db;   /* borrowed */
-    struct tl_db *book; /* the reporting database, for tl_given_status */
-    char today[11];     /* the first open business day */
-    int64_t taker;      /* who exports; 0: not named */
-    int64_t since;      /* the last tick at tl_given_open */
-    int64_t tick;       /* of the last tl_given_begin */
+    struct tl_db *db;                   /* borrowed */
+    struct tl_db *book;                 /* the reporting database, for tl_given_status */
+    const struct tl_supposed *supposed; /* its planned steps count as sent; optional */
+    char today[11];                     /* the first open business day */
+    int64_t taker;                      /* who exports; 0: not named */
+    int64_t since;                      /* the last tick at tl_given_open */
+    int64_t tick;                       /* of the last tl_given_begin */
 };
 
 TL_MUST_USE enum tl_status tl_given_open(struct tl_given *given, struct tl_records *records,

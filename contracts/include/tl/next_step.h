@@ -78,4 +78,30 @@ struct tl_next_step {
 struct tl_next_step tl_next_step(const struct tl_policy *policy, const struct tl_case *c,
                                  int32_t today);
 
+/* A letter, email or call that is supposed to be made on a day to come. */
+struct tl_supposed_act {
+    uint8_t kind; /* enum tl_action_kind */
+    int32_t on;
+};
+
+struct tl_days_ahead {
+    const struct tl_supposed_act *act;
+    size_t acts;
+    int32_t from_on;    /* the first open day */
+    int32_t through_on; /* the last day to close */
+};
+
+/* What the ledger would ask for after those days. */
+struct tl_steps_ahead {
+    int32_t due_on[TL_DUE_LAST + 1]; /* of each kind's new step that is open; else TL_DATE_NONE */
+    uint32_t ended;                  /* a bit for each kind whose present step is over by then */
+    uint32_t reminders;              /* that have fallen due in those days */
+};
+
+/* tl_case_ahead runs the same forecast through several days, supposing that nobody pays.  It gives
+ * *c the stage, fees and task that it would have then.  It foresees no step past the end of a hold,
+ * a promise or an agreement, or past a placement. */
+struct tl_steps_ahead tl_case_ahead(const struct tl_policy *policy, struct tl_case *c,
+                                    const struct tl_days_ahead *days);
+
 #endif
