@@ -1,6 +1,7 @@
 /* A day that is over, worked off in slices: the cases due by then, one after the other; and what a
  * month came to. */
 #include "engine.h"
+#include "sold_answers.h"
 
 #include "balance/balance.h"
 
@@ -139,8 +140,11 @@ void tl_day_slice(struct run *r)
         r->clock.slice_case = r->k->due[done];
         if (!found)
             continue;
+        const struct answers_before answers = tl_sold_answers_begin(w);
+
         tl_timers_run(r, w);
         tl_case_keep(r, w);
+        tl_sold_answers_follow(r, w, 0, answers);
     }
     TL_CHECK(done <= gather.count && gather.count <= r->budget);
     r->clock.work_left = done == r->budget || done < gather.count;

@@ -274,8 +274,7 @@ enum tl_status tl_run_entry(struct run *r, struct tl_bytes bytes, uint32_t posit
     }
     r->third_party =
         found && tl_run_has(r, FIX_AUTHORITY) && !tl_related(r, w, TL_OF_OWNER_OR_HOLDER);
-    const struct answers_before answers = {w->c.barred, w->c.fraud_by,
-                                           w->c.denials + w->c.duplicates};
+    const struct answers_before answers = tl_sold_answers_begin(w);
 
     if (info->about_case)
         tl_entry_apply(r, found ? w : NULL, &entry, &body);

@@ -70,13 +70,39 @@ static void rescission_follows(struct run *r, struct work *w)
     tl_finding(r, w, TL_DECISION_ALERT, 0, "a block of a former owner's tradeline is rescinded");
 }
 
+/* Each bureau's block for trafficking stands until that bureau ends it. */
+static void trafficking_follows(struct run *r, struct work *w, uint16_t type)
+{
+    r->third_party = true;
+    const uint32_t holds = tl_blocks_change(r, w, type, BIT(TRAFFICKING_BLOCK));
+
+    r->third_party = false;
+    if (type == TL_ENTRY_TRAFFICKING_BLOCK) {
+        w->c.fact_holds |= holds;
+        tl_finding(r, w, TL_DECISION_ALERT, 0,
+                   "a former owner's tradeline is blocked for trafficking, so this debt is not "
+                   "reported");
+    } else if ((w->c.fact_holds & holds) != 0) {
+        w->c.fact_holds &= ~holds;
+        tl_finding(r, w, TL_DECISION_ALERT, 0,
+                   "a block of a former owner's tradeline is rescinded");
+    }
+    tl_holds_gather(w);
+}
+
+struct answers_before tl_sold_answers_begin(const struct work *w)
+{
+    return (struct answers_before){w->c.barred, w->c.fraud_by, w->c.denials + w->c.duplicates};
+}
+
 void tl_sold_answers_follow(struct run *r, struct work *w, uint16_t type,
                             struct answers_before before)
 {
     const bool deleted = (w->c.barred & ~before.barred) != 0;
-    const bool of_block = (type == TL_ENTRY_IDTHEFT_BLOCK || type == TL_ENTRY_IDTHEFT_RESCIND) &&
-                          w->c.denials + w->c.duplicates == before.refusals &&
-                          tl_run_has(r, FIX_BUREAU_DISPUTES);
+    const bool of_theft = type == TL_ENTRY_IDTHEFT_BLOCK || type == TL_ENTRY_IDTHEFT_RESCIND;
+    const bool of_block =
+        (of_theft || type == TL_ENTRY_TRAFFICKING_BLOCK || type == TL_ENTRY_TRAFFICKING_ENDED) &&
+        w->c.denials + w->c.duplicates == before.refusals && tl_run_has(r, FIX_BUREAU_DISPUTES);
     const uint32_t found = w->c.fraud_by & ~before.fraud_by;
     const uint32_t withdrawn = before.fraud_by & ~w->c.fraud_by;
     const int32_t found_on = w->c.fraud_on;
@@ -88,7 +114,9 @@ void tl_sold_answers_follow(struct run *r, struct work *w, uint16_t type,
     w->on = r->clock.closed_on + 1;
     if (deleted)
         w->c.barred |= ~w->c.tradelines;
-    if (of_block && type == TL_ENTRY_IDTHEFT_BLOCK) {
+    if (of_block && !of_theft) {
+        trafficking_follows(r, w, type);
+    } else if (of_block && type == TL_ENTRY_IDTHEFT_BLOCK) {
         block_follows(r, w);
     } else if (of_block) {
         rescission_follows(r, w);

@@ -11,9 +11,12 @@ struct answers_before {
     uint32_t refusals; /* its denials and duplicates */
 };
 
-/* If the entry deleted the item of a sold case, blocked it for identity theft or found it to be
- * fraud, or took one of the last two back, this does the same to the debt's newest case.  `w` is
- * stored already, and holds that other case afterward. */
+struct answers_before tl_sold_answers_begin(const struct work *w);
+
+/* If the entry deleted the item of a sold case, blocked it or found it to be fraud, or took one of
+ * the last two back, this does the same to the debt's newest case.  `type` is 0 for a day's close,
+ * which deletes an item whose dispute got no answer.  `w` is stored already, and holds that other
+ * case afterward. */
 void tl_sold_answers_follow(struct run *r, struct work *w, uint16_t type,
                             struct answers_before before);
 

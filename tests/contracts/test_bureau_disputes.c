@@ -455,6 +455,43 @@ static void a_block_of_the_sellers_tradeline_holds_the_buyers_case(void **state)
     rig_close(&p.rig);
 }
 
+static bool is_trafficked(void)
+{
+    return (rig_case(&p.rig, debt).holds >> TL_HOLD_TRAFFICKING_BLOCK & 1u) != 0;
+}
+
+static void a_block_for_trafficking_follows_a_sale(void **state)
+{
+    (void)state;
+    begin_under(0);
+    DONE(CITY, REPORT);
+    sell();
+    assert_string_equal(says_of_sold(BUREAU, "TRAFFICKING_BLOCK"), "");
+    assert_true(is_trafficked());
+    assert_string_equal(says_of_sold(second, "TRAFFICKING_BLOCK"), "");
+    assert_string_equal(says_of_sold(BUREAU, "TRAFFICKING_ENDED"), "");
+    assert_true(is_trafficked());
+    assert_string_equal(says_of_sold(second, "TRAFFICKING_ENDED"), "");
+    assert_false(is_trafficked());
+    rig_books(&p.rig);
+    rig_close(&p.rig);
+}
+
+static void a_deadline_that_the_seller_misses_bars_the_buyer(void **state)
+{
+    (void)state;
+    begin_under(0);
+    DONE(CITY, REPORT);
+    DONE(BUREAU, ASK);
+    sell();
+    DONE(BUYER, "DISPUTE_RESOLVED");
+    assert_int_equal(rig_case(&p.rig, debt).barred, 0);
+    wait_days(46);
+    DENIED(BUYER, REPORT, "certify it");
+    rig_books(&p.rig);
+    rig_close(&p.rig);
+}
+
 /* The rig has no epochs, so this does to the contract what a new one would. */
 static void second_bureau_falls_silent(bool for_good)
 {
@@ -694,6 +731,8 @@ int main(void)
         cmocka_unit_test(the_owner_lifts_only_a_block_from_outside_the_ledger),
         cmocka_unit_test(the_owner_cannot_undo_a_bureaus_block),
         cmocka_unit_test(a_block_of_the_sellers_tradeline_holds_the_buyers_case),
+        cmocka_unit_test(a_block_for_trafficking_follows_a_sale),
+        cmocka_unit_test(a_deadline_that_the_seller_misses_bars_the_buyer),
         cmocka_unit_test(a_deletion_waits_for_a_suspended_bureau_and_not_for_a_removed_one),
         cmocka_unit_test(a_suspended_bureaus_block_stands),
         cmocka_unit_test(nobody_but_the_furnisher_answers),
