@@ -433,7 +433,7 @@ static enum tl_status run(struct survey *s, struct tl_workspace *ws, struct tl_r
                           struct tl_why *why)
 {
     const struct tl_send_helper helper = {read_nothing, narrow_queue, see_row,
-                                          s->rows == NULL ? &s->wanted : NULL};
+                                          s->rows == NULL ? &s->wanted : NULL, NULL};
     const struct tl_send_request request = {.mode = TL_SEND_LIST,
                                             .rules = r->rules,
                                             .dry_run = true,

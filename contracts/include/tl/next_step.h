@@ -82,6 +82,7 @@ struct tl_next_step tl_next_step(const struct tl_policy *policy, const struct tl
 struct tl_supposed_act {
     uint8_t kind; /* enum tl_action_kind */
     int32_t on;
+    bool only_task; /* it was made for another purpose, so only an open task counts it */
 };
 
 struct tl_days_ahead {
@@ -94,6 +95,7 @@ struct tl_days_ahead {
 /* What the ledger would ask for after those days. */
 struct tl_steps_ahead {
     int32_t due_on[TL_DUE_LAST + 1]; /* of each kind's new step that is open; else TL_DATE_NONE */
+    uint8_t rule[TL_DUE_LAST + 1];   /* that asks for it, from 0 */
     uint32_t ended;                  /* a bit for each kind whose present step is over by then */
     uint32_t reminders;              /* that have fallen due in those days */
 };
