@@ -13,7 +13,6 @@
 
 #include "tl/law.h"
 #include "tl/return_codes.h"
-#include "tl/stored_values.h"
 
 #define LATE_DAYS       30  /* after which an installment is left to collection */
 #define AHEAD_DAYS      70  /* more than any notice needs */
@@ -440,6 +439,8 @@ static const char *stop_of(const struct forecaster *f)
         return "three debits in a row were returned, so they must be authorized again";
     if (f->authority.plan_ended)
         return "its plan was ended, so the debits must be authorized again";
+    if (f->authority.stopped)
+        return "they were stopped on another debt of its plan, and must be authorized again";
     if (f->debt.c.disputes.count > 0)
         return "the debt is disputed";
     if (tl_policy_blocked(f->policy, &held, TL_CLASS_CONTACT))
@@ -516,64 +517,28 @@ static void forecast_case(struct forecaster *f)
 
 /* ---- all cases ---- */
 
-struct authorities {
-    struct tl_authorization *item;
-    size_t count;
-    size_t cap;
-};
+#define AUTHORIZED(condition)                                                                      \
+    "SELECT DISTINCT l.case_id FROM case_now c JOIN leaf l ON l.case_id = c.case_id WHERE l.type"  \
+    " = 'AUTOPAY_AUTHORISE' AND l.void = 0 AND c.ended = 0 AND c.party <> 0" condition             \
+    " ORDER BY l.case_id"
 
-/* A case's rows come in order, so its last one stays. */
-static void take_authority(struct authorities *all, const struct tl_db_row *row)
+static struct tl_plan_debts authorized_debts(struct tl_casebook *book, const struct tl_id *only)
 {
-    struct tl_authorization one = {.leaf = row->cell[1].number,
-                                   .ours = row->cell[3].number != 0,
-                                   .by_card = row->cell[4].number != 0,
-                                   .plan_ended = row->cell[5].number != 0};
+    const struct tl_cell named = only != NULL ? tl_cell_text(TL_ID_TEXT(only)) : tl_cell_text(NULL);
+    struct tl_plan_debts all = {.id = NULL};
+    struct tl_id id;
 
-    if (!tl_cell_to_case(&one.case_id, &row->cell[0]) ||
-        !tl_date_parse(row->cell[2].bytes, &one.on))
-        return;
-    if (all->count > 0 &&
-        memcmp(all->item[all->count - 1u].case_id.b, one.case_id.b, TL_ID_BYTES) == 0)
-        all->count--;
-    TL_APPEND(all->item, all->count, all->cap, one);
-}
-
-#define AUTHORITIES(condition)                                                                     \
-    "SELECT l.case_id, l.leaf, l.date, CASE WHEN l.author = (SELECT member FROM progress) THEN 1"  \
-    " ELSE 0 END, CASE WHEN l.ref LIKE '" TL_CARD_PREFIX                                           \
-    "%' THEN 1 ELSE 0 END, (SELECT count(*) FROM leaf e WHERE e.case_id = l.case_id AND e.leaf >"  \
-    " l.leaf AND e.type = 'PLAN_END' AND e.void = 0 AND e.body NOT LIKE '%promise_withdrawn%')"    \
-    " FROM case_now c JOIN leaf l ON l.case_id ="                                                  \
-    " c.case_id WHERE l.type = 'AUTOPAY_AUTHORISE' AND l.void = 0 AND " condition                  \
-    " ORDER BY l.case_id, l.leaf"
-
-struct tl_authorization tl_authorization_of(struct tl_casebook *book, const struct tl_id *case_id)
-{
-    struct authorities all = {.count = 0};
-    struct tl_authorization found = {.leaf = 0};
-
-    TL_FEW_ROWS (row, book->db, AUTHORITIES("c.case_id = ?"), TL_VALUES(TL_ID_TEXT(case_id)))
-        take_authority(&all, row);
-    if (all.count > 0)
-        found = all.item[0];
-    tl_mem_free(all.item);
-    return found;
-}
-
-int64_t tl_authorization_most(const struct tl_authorization *given, const struct tl_facet *f)
-{
-    const bool returned = f->debits_stopped || (f->bounces > 2 && f->debited_on == TL_DATE_NONE);
-
-    if (!f->autopay || !given->ours || given->plan_ended || (returned && !given->by_card))
-        return 0;
-    return f->autopay_varies ? INT64_MAX : f->autopay_minor;
+    TL_EACH_ROW (row, book->db, only != NULL ? AUTHORIZED(" AND c.case_id = ?") : AUTHORIZED(""),
+                 &named, only != NULL)
+        if (tl_cell_to_case(&id, &row->cell[0]))
+            TL_APPEND(all.id, all.count, all.cap, id);
+    return all;
 }
 
 void tl_debits_forecast_of(struct tl_debit_session *d, const struct tl_id *only,
                            struct tl_json **in_doubt, const struct tl_next_debit_visitor *visitor)
 {
-    struct authorities all = {.count = 0};
+    struct tl_plan_debts all;
     struct forecaster *f;
 
     if (!tl_debiting_ok(d) || !tl_debits_in_use(d->db))
@@ -583,26 +548,19 @@ void tl_debits_forecast_of(struct tl_debit_session *d, const struct tl_id *only,
     f->visitor = visitor;
     for (uint32_t scheme = 0; scheme < TL_SCHEMES; scheme++)
         tl_originator_load(&f->originator[scheme], d->db, (enum tl_scheme)scheme);
-    if (only != NULL) {
-        TL_FEW_ROWS (row, d->book->db,
-                     AUTHORITIES("c.ended = 0 AND c.party <> 0 AND c.case_id = ?"),
-                     TL_VALUES(TL_ID_TEXT(only)))
-            take_authority(&all, row);
-    } else
-        TL_EACH_ROW (row, d->book->db, AUTHORITIES("c.ended = 0 AND c.party <> 0"), NULL, 0)
-            take_authority(&all, row);
+    all = authorized_debts(d->book, only);
     if (all.count > 0 && *in_doubt == NULL)
         *in_doubt = tl_debits_in_doubt(d);
     f->in_doubt = *in_doubt;
     for (size_t i = 0; i < all.count && tl_debiting_ok(d); i++) {
-        f->authority = all.item[i];
+        f->authority = tl_authorization_of(d->book, &all.id[i]);
         if (f->authority.by_card)
             continue;
         if (tl_debit_case_load(&f->debt, d, &f->authority.case_id))
             forecast_case(f);
         tl_debit_case_free(&f->debt);
     }
-    tl_mem_free(all.item);
+    tl_mem_free(all.id);
     tl_mem_free(f);
 }
 

@@ -6,6 +6,7 @@
 #ifndef TL_AUTOPAY_FORECAST_H
 #define TL_AUTOPAY_FORECAST_H
 
+#include "authorization.h"
 #include "originator.h"
 #include "store.h"
 
@@ -38,20 +39,5 @@ void tl_debits_forecast_of(struct tl_debit_session *d, const struct tl_id *only,
 
 /* The day of the second try, if an installment's debit comes back for insufficient funds. */
 int32_t tl_debit_retry_on(const struct tl_originator *o, int32_t due_on);
-
-/* The latest authorization of a case, whether or not it still holds. */
-struct tl_authorization {
-    struct tl_id case_id;
-    int64_t leaf; /* 0: there is none */
-    int32_t on;
-    bool ours;
-    bool plan_ended; /* a person has ended a plan since */
-    bool by_card;    /* it is for a saved card, so no bank account is debited */
-};
-struct tl_authorization tl_authorization_of(struct tl_casebook *book, const struct tl_id *case_id);
-/* The most that one automatic payment takes under it; INT64_MAX: any installment.  0: the case has
- * no authorization, another member's, or one that takes nothing anymore. */
-struct tl_facet;
-int64_t tl_authorization_most(const struct tl_authorization *given, const struct tl_facet *f);
 
 #endif

@@ -275,7 +275,8 @@ const struct tl_records_part tl_money_parts[] = {
          "CREATE TABLE card_page (checkout TEXT PRIMARY KEY, session TEXT NOT NULL, left_minor "
          "INTEGER"
          " NOT NULL, ending INTEGER NOT NULL);"
-         "CREATE INDEX card_checkout_unpaid ON card_checkout (state, made_s) WHERE state < 2;"),
+         "CREATE INDEX card_checkout_unpaid ON card_checkout (state, made_s) WHERE state < 2;",
+         "ALTER TABLE card_stop ADD COLUMN whole INTEGER NOT NULL DEFAULT 0;"),
      TABLES(FIGURES("card_checkout"), FIGURES("card_share"), FIGURES("card_fact"),
             FIGURES("card_entry"), FIGURES("card_refund"), NO_DEBTOR("card_poll"),
             FIGURES("card_mandate"), FIGURES("card_stop"), FIGURES("card_basis"),

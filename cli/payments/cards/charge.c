@@ -462,7 +462,7 @@ static void end(struct tl_card_session *k, const struct tl_mandate *m,
         return;
     tl_card_session_id(k, stop, "ended", tl_bytes_str(m->id));
     tl_db_begin(k->db);
-    tl_db_put(k->db, "INSERT INTO card_stop VALUES (?, ?, ?, 1, 0) ON CONFLICT DO NOTHING",
+    tl_db_put(k->db, "INSERT INTO card_stop VALUES (?, ?, ?, 1, 0, 0) ON CONFLICT DO NOTHING",
               TL_VALUES(stop, TL_ID_TEXT(&m->case_id), k->now_s));
     tl_db_put(k->db,
               "UPDATE card_mandate SET state = " SQL_MANDATE_STOPPED

@@ -103,6 +103,39 @@ enum tl_course_outcome tl_card_entry_post(struct tl_action_session *a, struct tl
     return outcome;
 }
 
+bool tl_card_entries_post(struct tl_action_session *a, struct tl_act_step step,
+                          const struct tl_card_entries *all, uint64_t *leaf)
+{
+    static const union tl_body none;
+    bool stands = true;
+    uint64_t at;
+
+    *leaf = 0;
+    for (size_t i = 0; i < all->count; i++) /* loading a debt moves the others */
+        (void)tl_card_debt(a, &all->debt[i]);
+    for (size_t i = 0; i < all->count && a->status == TL_OK; i++) {
+        step.debt = place_of(a, &all->debt[i]);
+        if (step.debt != SIZE_MAX && (all->wanted == NULL || all->wanted[i]) &&
+            tl_card_entry_find(a, &all->debt[i], step.type, step.ref, &at) == TL_OUTCOME_INTENDED)
+            tl_act_add(a, step, all->body != NULL ? &all->body[i] : &none);
+    }
+    if (a->steps > 0)
+        tl_act_send(a);
+    for (size_t i = 0; i < all->count && a->status == TL_OK; i++) {
+        const enum tl_course_outcome outcome =
+            tl_card_entry_find(a, &all->debt[i], step.type, step.ref, &at);
+
+        *leaf = *leaf != 0 ? *leaf : at;
+        if (all->wanted != NULL && !all->wanted[i])
+            continue;
+        if (outcome == TL_OUTCOME_DENIED || place_of(a, &all->debt[i]) == SIZE_MAX)
+            stands = false;
+        else if (outcome == TL_OUTCOME_INTENDED)
+            tl_act_fail(a, TL_ERR_TIMEOUT, NULL, "the ledger does not show '%s' yet", step.ref);
+    }
+    return stands;
+}
+
 /* ---- a payment's day ---- */
 
 static bool is_between(int32_t day, int32_t from_on, int32_t before_on)

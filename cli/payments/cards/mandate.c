@@ -1,6 +1,7 @@
 /* Offers, stores and records the authorization of automatic payments by card. */
 #include "private.h"
 
+#include "autopay/authorization.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/labels.h"
@@ -74,6 +75,7 @@ static void read_debt(struct tl_action_session *a, const struct tl_case *c,
         if (strncmp(ref, TL_CARD_PREFIX, strlen(TL_CARD_PREFIX)) == 0)
             TL_FORMAT(debt->mandate, "%.20s", ref + strlen(TL_CARD_PREFIX));
     }
+    debt->stopped = debt->authorized && tl_authorization_of(a->book, &c->id).stopped;
     debt->deal_leaf = tl_db_number(a->book->db, LAST_DEAL(""), TL_VALUES(TL_ID_TEXT(&c->id)), 0);
     debt->terms_leaf =
         tl_db_number(a->book->db, LAST_DEAL("'PLAN_CHANGE', "), TL_VALUES(TL_ID_TEXT(&c->id)), 0);
@@ -99,7 +101,7 @@ struct tl_autopay_debt *tl_autopay_debt_new(struct tl_card_session *k, const str
 /* The arrangement may also be replaced between the debtor's consent and the saving of the card. */
 bool tl_mandate_is_outlived(const struct tl_mandate *m, const struct tl_autopay_debt *debt)
 {
-    return debt->plan.count == 0 || debt->broken != m->broken ||
+    return debt->plan.count == 0 || debt->stopped || debt->broken != m->broken ||
            debt->deal_leaf > (m->terms_leaf != 0 ? m->terms_leaf : debt->mandate_leaf);
 }
 
@@ -138,7 +140,7 @@ static void show(struct tl_card_session *k, const struct tl_autopay_request *req
                     out->most_minor >= TL_CARD_LEAST_MINOR && out->most_minor <= TL_CARD_MOST_MINOR;
     if (out->possible)
         tl_autopay_words(out, request);
-    if (debt->authorized && debt->mandate[0] == '\0')
+    if (debt->authorized && !debt->stopped && debt->mandate[0] == '\0')
         out->state = TL_AUTOPAY_BY_BANK;
     if (!again && debt->authorized && tl_mandate_load(k, debt->mandate, &m) &&
         m.state == TL_MANDATE_ACTIVE && !tl_mandate_is_outlived(&m, debt)) {
@@ -243,7 +245,7 @@ void tl_stop_keep(struct tl_card_session *k, const struct tl_id *case_id, const 
     /* A repeat must not stop what the debtor has started since. */
     if (tl_db_run(k->db,
                   "INSERT INTO card_stop VALUES (?, ?, ?, (SELECT count(*) FROM card_mandate WHERE"
-                  " case_id = ? AND state = " SQL_MANDATE_ACTIVE "), 0) ON CONFLICT DO NOTHING",
+                  " case_id = ? AND state = " SQL_MANDATE_ACTIVE "), 0, 1) ON CONFLICT DO NOTHING",
                   TL_VALUES(id, debt, k->now_s, debt)) == 1)
         tl_db_put(k->db,
                   "UPDATE card_mandate SET state = " SQL_MANDATE_STOPPED

@@ -191,6 +191,17 @@ enum tl_course_outcome tl_card_entry_find(struct tl_action_session *a, const str
 /* Sends one entry without a body or with it, unless it is there, and gives its outcome. */
 enum tl_course_outcome tl_card_entry_post(struct tl_action_session *a, struct tl_act_step step,
                                           const void *body, uint64_t *leaf);
+/* An entry of one type and reference for each of several debts. */
+struct tl_card_entries {
+    const struct tl_id *debt;
+    size_t count;
+    const bool *wanted;        /* of each debt; NULL: all */
+    const union tl_body *body; /* of each debt; NULL: the type has none */
+};
+/* Sends those that are not there, in one envelope.  `leaf` gets the first that the ledger has, or
+ * 0.  False: one was denied, or its debt is out of the member's reach. */
+bool tl_card_entries_post(struct tl_action_session *a, struct tl_act_step step,
+                          const struct tl_card_entries *all, uint64_t *leaf);
 
 /* The date of a payment: the day it arrived, unless only the day it was started keeps a deadline.
  */
@@ -321,6 +332,7 @@ struct tl_autopay_debt {
     bool ours;                /* the member collects it */
     bool held;                /* by a hold or a dispute */
     bool authorized;          /* on the ledger */
+    bool stopped;             /* since, on another debt of its plan */
     char mandate[TL_CARD_ID]; /* of the ledger's latest authorization; "": it is not for a card */
     int64_t mandate_leaf;
     int64_t terms_leaf; /* of the last entry that began, changed or ended an arrangement */
@@ -339,7 +351,7 @@ bool tl_mandate_is_outlived(const struct tl_mandate *m, const struct tl_autopay_
 /* In a transaction. */
 void tl_basis_insert(struct tl_card_session *k, const char *id, const char *mandate,
                      int64_t terms_leaf);
-/* Stops the debt's cards, and notes that the ledger is to be told. */
+/* Stops the debt's cards, and notes that the ledger and the plan's other debts are to follow. */
 void tl_stop_keep(struct tl_card_session *k, const struct tl_id *case_id, const char *id);
 /* Records the authorization if its card is saved.  Any other id is ignored. */
 void tl_mandate_activate(struct tl_card_session *k, const char *id);

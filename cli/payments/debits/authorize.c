@@ -8,6 +8,7 @@
 #include "base/card_numbers.h"
 #include "base/mem.h"
 #include "base/tell.h"
+#include "records/labels.h"
 #include "tables/stored_numbers.h"
 
 #include "tl/debits.h"
@@ -34,6 +35,24 @@ static struct tl_facet facet_of(const struct tl_case *c)
     struct tl_facet f;
 
     return tl_list_next(&list, &tl_facet_record, &f) ? f : (struct tl_facet){.autopay = false};
+}
+
+/* Adds the other debts of the named invoice's plan. */
+static void add_plan_debts(struct tl_action_session *a)
+{
+    struct tl_plan_debts all;
+    struct tl_id named;
+
+    if (a->status != TL_OK || a->whole)
+        return;
+    named = a->debt[0].c.id;
+    all = tl_autopay_debts_of(a->book, &named);
+    for (size_t i = 0; i < all.count; i++)
+        if (memcmp(all.id[i].b, named.b, TL_ID_BYTES) != 0)
+            tl_act_load(a, "c.case_id = ?", TL_ID_TEXT(&all.id[i]));
+    tl_mem_free(all.id);
+    if (a->status == TL_OK)
+        a->status = tl_casebook_status(a->book, a->why);
 }
 
 /* Warns of the debits that settle from a day on.  Returns the first of their days, or TL_DATE_MAX.
@@ -191,7 +210,7 @@ static bool holds_already(struct authorization *z, const struct tl_case *c,
     return f.autopay && !f.debits_stopped && f.bounces <= 2 &&
            f.autopay_minor == body->amount_minor && f.autopay_varies == body->varies &&
            (!z->request->first_on.given || f.autopay_from_on == body->first_on) && last.ours &&
-           !last.by_card && !last.plan_ended;
+           !last.by_card && !last.plan_ended && !last.stopped;
 }
 
 static void warn_of_grace(const struct authorization *z, const struct tl_act_debt *debt)
@@ -372,6 +391,7 @@ enum tl_status tl_debit_revoke(struct tl_workspace *ws, const struct tl_target *
     struct tl_action_session a;
 
     tl_act_begin(&a, ws, target, TL_TARGET_EITHER, why);
+    add_plan_debts(&a);
     tl_act_name(&a, "revoke", 0);
     for (size_t i = 0; i < a.debts && a.status == TL_OK; i++) {
         const struct tl_facet f = facet_of(&a.debt[i].c);

@@ -1,6 +1,5 @@
 # On the portal, a customer stops the debits of a plan for two invoices.
 setup seed=3 salt=3 people=1 days=4 route=lists portal=1 debits=1 early=9 late=15 weekly_cap=3
-expect stopped-in-part
 day 0 05:00 p1 arrives name=70
 day 0 05:00 p1 is-billed debt=1 minor=80000 days=-6
 day 0 05:00 p1 is-billed debt=2 minor=40000 days=-6
