@@ -52,6 +52,7 @@ struct tl_action_session {
     bool whole;         /* the target is the customer */
     enum tl_unit unit;  /* that the debts were widened to */
     struct tl_id named; /* the first debt before that */
+    char apart[200];    /* the jobs that it leaves out, for a message */
     bool offers;        /* debts that are only offered to the member count too */
     bool former;        /* and those that were placed with it */
     bool hosted;        /* and all those of its clients */
@@ -97,11 +98,23 @@ bool tl_act_lock(struct tl_action_session *a);
  * entry may be on one of them already.  tl_act_is_new must follow. */
 void tl_act_begin_money(struct tl_action_session *a, struct tl_workspace *ws,
                         const struct tl_target *target, struct tl_why *why);
-/* Adds the other debts of the unit that the named invoice belongs to, which moves `debt`.  An
- * agreement is the invoice's latest plan; a receipt may lie on any debt of the payer; a customer
- * brings the jobs that share its address.  tl_act_named finds the named invoice again. */
+/* tl_act_load for the other customers of `customer`'s payer (records/payers.h).  `known` is one of
+ * its debts. */
+void tl_act_load_related(struct tl_action_session *a, const char *customer,
+                         const struct tl_id *known);
+/* tl_act_find for an invoice or a customer, where a parent stands for its jobs too. */
+void tl_act_find_payer(struct tl_action_session *a);
+/* Makes `debt` the debts of the unit, which moves them.  A named invoice brings those of its latest
+ * plan, or for a receipt all of its payer's.  A named parent keeps the jobs that share its address.
+ * tl_act_named finds the named invoice again. */
 void tl_act_widen(struct tl_action_session *a, enum tl_unit unit);
 size_t tl_act_named(const struct tl_action_session *a);
+/* tl_act_begin and tl_act_widen. */
+void tl_act_begin_unit(struct tl_action_session *a, struct tl_workspace *ws,
+                       const struct tl_target *target, enum tl_unit unit, struct tl_why *why);
+/* Drops the other debts.  Call it before any step is planned. */
+void tl_act_keep(struct tl_action_session *a,
+                 bool (*keeps)(struct tl_action_session *a, const struct tl_act_debt *debt));
 /* It fails if no debt is left. */
 void tl_act_drop_former(struct tl_action_session *a);
 /* tl_act_load adds the member's debts that meet an SQL condition on case_now c and name n. */

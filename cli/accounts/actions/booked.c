@@ -1,78 +1,9 @@
-/* Looks at a payer's other customers, and at the credit memos that a reduction may repeat. */
+/* Looks at the credit memos that a reduction may repeat. */
 #include "booked.h"
 
 #include "base/mem.h"
-#include "records/payers.h"
 
 #include "tl/listing.h"
-
-/* ---- a parent and its jobs ---- */
-
-static void load_others(struct tl_action_session *a, const struct tl_json *payers,
-                        const char *customer)
-{
-    struct tl_json *others = tl_payer_others(payers, customer);
-
-    TL_EACH_ITEM (item, others)
-        tl_act_load(a, "n.customer = ?", tl_json_chars(item));
-    tl_json_free(others);
-    if (a->status == TL_OK)
-        a->status = tl_db_status(a->ws->records.db, a->why);
-}
-
-void tl_act_load_related(struct tl_action_session *a, const char *customer,
-                         const struct tl_id *known)
-{
-    struct tl_json *payers = tl_payers_load(&a->ws->records, known);
-
-    load_others(a, payers, customer);
-    tl_json_free(payers);
-}
-
-static void load_jobs(struct tl_action_session *a, const struct tl_json *payers)
-{
-    a->owners = tl_party_set_of(a->self);
-    load_others(a, payers, a->customer);
-    a->owners = 0;
-}
-
-/* The failure stands unless the name is that of a parent which has no invoice of its own. */
-static void find_bare_parent(struct tl_action_session *a)
-{
-    const char *name = a->target->name;
-    struct tl_json *payers = tl_payers_load(a->records, NULL);
-
-    if (tl_json_has_str(payers, name, name)) {
-        a->status = TL_OK;
-        a->customer = tl_mem_copy(name, strlen(name));
-        load_jobs(a, payers);
-        a->whole = a->debts > 0;
-        if (a->status == TL_OK && !a->whole)
-            a->status = TL_ERR_NOT_FOUND;
-    }
-    tl_json_free(payers);
-}
-
-void tl_act_find_payer(struct tl_action_session *a)
-{
-    if (a->status != TL_OK)
-        return;
-    do {
-        tl_act_look(a, TL_TARGET_EITHER);
-        if (a->status == TL_ERR_NOT_FOUND && a->customer == NULL &&
-            a->target->kind != TL_TARGET_INVOICE) {
-            find_bare_parent(a);
-        } else if (a->status == TL_OK && a->whole && a->debt[0].c.owner == a->self) {
-            struct tl_json *payers = tl_payers_load(a->records, &a->debt[0].c.id);
-
-            if (tl_json_has_str(payers, a->customer, a->customer))
-                load_jobs(a, payers);
-            tl_json_free(payers);
-        }
-    } while (tl_act_lock(a));
-}
-
-/* ---- reductions ---- */
 
 static bool is_memo(const struct tl_act_debt *debt)
 {

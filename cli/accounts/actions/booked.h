@@ -4,13 +4,6 @@
 
 #include "act.h"
 
-/* tl_act_load for the other customers of `customer`'s payer (records/payers.h).  `known` is one of
- * its debts. */
-void tl_act_load_related(struct tl_action_session *a, const char *customer,
-                         const struct tl_id *known);
-/* tl_act_find for an invoice or a customer, where a parent stands for its jobs too. */
-void tl_act_find_payer(struct tl_action_session *a);
-
 /* True: the debt's payer has an unused credit memo of just this amount, no older than the debt.
  * `text` then says so. */
 bool tl_act_has_memo(struct tl_action_session *a, const struct tl_case *c, int64_t amount,

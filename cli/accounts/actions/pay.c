@@ -132,16 +132,19 @@ static bool is_meant(const struct tl_action_session *a,
                      const struct tl_act_entries *entries, const struct tl_act_entry *one,
                      int64_t amount)
 {
-    return one->name[0] != '\0' &&
+    /* A named invoice must have a share of the payment, whose amount also tells which it is. */
+    return one->name[0] != '\0' && (a->whole || one->debt == tl_act_named(a)) &&
            (request->target.ref == NULL || tl_act_goes_by_ref(a, entries, one)) &&
            (!request->paid_on.given || one->on == request->paid_on.days) &&
-           (amount == 0 || whole_of(entries, one) == amount);
+           (amount == 0 || whole_of(entries, one) == amount ||
+            (!a->whole && one->amount_minor == amount));
 }
 
 /* A payment for several invoices has an entry on each, and is listed once. */
-static bool is_listed(const struct tl_act_entries *entries, size_t at)
+static bool is_listed(const struct tl_action_session *a, const struct tl_act_entries *entries,
+                      size_t at)
 {
-    for (size_t i = at + 1u; i < entries->count; i++)
+    for (size_t i = at + 1u; a->whole && i < entries->count; i++)
         if (is_same(&entries->item[i], &entries->item[at]))
             return true;
     return false;
@@ -196,7 +199,7 @@ static const struct tl_act_entry *choose(struct tl_action_session *a,
             continue;
         several = several || (found != NULL && !is_same(found, one));
         found = one;
-        if (is_listed(entries, i))
+        if (is_listed(a, entries, i))
             continue;
         tl_shorten_more(choices, sizeof choices, "%s%s (%s on %s%s)", len > 0 ? ", " : "",
                         one->name, tl_act_money(money, a, whole_of(entries, one)), TL_DATE(one->on),
@@ -250,55 +253,6 @@ static void warn_of_other_days(const struct tl_action_session *a,
     }
 }
 
-/* `meant` is the payment that was reversed on one invoice. */
-static void warn_of_rest(const struct tl_action_session *a, const struct tl_act_entry *meant)
-{
-    struct tl_why why = {0};
-    struct tl_action_session all = {.ws = a->ws, .book = a->book, .why = &why, .self = a->self};
-    struct tl_act_entries entries;
-
-    all.owners = tl_party_set_of(a->debt[0].c.owner);
-    tl_act_load(&all, "n.customer = ?", a->customer);
-    tl_act_load_related(&all, a->customer, &a->debt[0].c.id);
-    entries = tl_act_entries(&all, TL_ENTRY_PAYMENT);
-    for (size_t i = 0; i < entries.count; i++) {
-        const struct tl_act_entry *one = &entries.item[i];
-        const char *number = all.debt[one->debt].number;
-
-        if (!one->reversed && is_same(one, meant) && strcmp(number, a->debt[0].number) != 0)
-            tl_warn(tl_workspace_listener(a->ws), NULL,
-                    "payment '%s' still stands on %s; to reverse all of it, name the customer",
-                    meant->name, number);
-    }
-    warn_of_other_days(&all, &entries, meant);
-    tl_mem_free(entries.item);
-    (void)tl_act_free(&all);
-}
-
-/* A check bounces whole, so the payer's other debts join the invoice that was named.  Gives the
- * same payment among the new entries. */
-static const struct tl_act_entry *add_other_shares(struct tl_action_session *a,
-                                                   struct tl_act_entries *entries,
-                                                   const struct tl_act_entry *meant)
-{
-    const struct tl_act_entry named = *meant;
-    const struct tl_id id = a->debt[0].c.id;
-    char others[80];
-
-    TL_FORMAT(others, "n.customer = ? AND c.case_id <> '%s'", TL_ID_TEXT(&id));
-    a->owners = tl_party_set_of(a->debt[0].c.owner);
-    tl_act_load(a, others, a->customer);
-    tl_act_load_related(a, a->customer, &id);
-    a->owners = 0;
-    tl_mem_free(entries->item);
-    *entries = tl_act_entries(a, TL_ENTRY_PAYMENT);
-    for (size_t i = 0; i < entries->count; i++)
-        if (is_same(&entries->item[i], &named) && entries->item[i].reversed == named.reversed &&
-            memcmp(a->debt[entries->item[i].debt].c.id.b, id.b, TL_ID_BYTES) == 0)
-            return &entries->item[i];
-    return NULL;
-}
-
 /* The bank may have reversed it already, and the portal would do so when the processor reports. */
 static void check_reversal(struct tl_action_session *a,
                            const struct tl_pay_reverse_request *request,
@@ -329,7 +283,6 @@ enum tl_status tl_pay_reverse(struct tl_workspace *ws, const struct tl_pay_rever
     struct tl_act_entries entries;
     struct tl_action_session a;
     int64_t amount;
-    bool whole;
 
     tl_act_open(&a, ws, &request->target, why);
     /* An agency without custody sees what its reversal did since the rules with return codes. */
@@ -339,11 +292,9 @@ enum tl_status tl_pay_reverse(struct tl_workspace *ws, const struct tl_pay_rever
     tl_act_find_payer(&a);
     check_one_currency(&a, request);
     amount = tl_act_amount(&a, &request->amount, false);
+    tl_act_widen(&a, TL_UNIT_RECEIPT);
     entries = tl_act_entries(&a, TL_ENTRY_PAYMENT);
     meant = choose(&a, request, &entries, amount);
-    whole = a.whole || (a.customer != NULL && request->reason == TL_REVERSAL_BOUNCED);
-    if (meant != NULL && whole && !a.whole)
-        meant = add_other_shares(&a, &entries, meant);
     if (meant != NULL)
         check_reversal(&a, request, &entries, meant);
     for (size_t i = 0; meant != NULL && i < entries.count; i++) {
@@ -359,10 +310,8 @@ enum tl_status tl_pay_reverse(struct tl_workspace *ws, const struct tl_pay_rever
     }
     tl_act_send(&a);
     tl_act_note_went_back(&a, TL_ENTRY_PAYMENT_REVERSAL);
-    if (a.status == TL_OK && meant != NULL && whole)
+    if (a.status == TL_OK && meant != NULL)
         warn_of_other_days(&a, &entries, meant);
-    else if (a.status == TL_OK && meant != NULL && a.customer != NULL)
-        warn_of_rest(&a, meant);
     tl_mem_free(entries.item);
     if (a.status == TL_OK) /* a paid invoice may be open again */
         tl_customer_holds_extend(ws);

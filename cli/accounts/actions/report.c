@@ -1,5 +1,6 @@
 /* Reports what an operation recorded, and the balances after it. */
-#include "booked.h"
+#include "act.h"
+#include "covered.h"
 
 #include "autopay/overtaken.h"
 #include "base/tell.h"
@@ -126,6 +127,8 @@ static void emit(struct tl_action_session *a, const struct tl_action_session *no
         take[1] = tl_json_keep(a->installments);
     if (count[TL_STEP_RECORDED] + count[TL_STEP_FLAGGED] > 0)
         tl_act_warn(a);
+    if (a->unit != TL_UNIT_INVOICE)
+        tl_act_tell_covered(a);
     if (a->steps > 0 && count[TL_STEP_REPEAT] == a->steps)
         tl_inform(tl_workspace_listener(a->ws), NULL, "this is already recorded; nothing changed");
     a->status = tl_emit(sink, &tl_action_shape, take, a->why);

@@ -2,6 +2,7 @@
 #include "act.h"
 
 #include "base/mem.h"
+#include "client/entry_trial.h"
 #include "client/findings.h"
 #include "client/outcome.h"
 #include "client/repeats.h"
@@ -9,6 +10,7 @@
 #include "post/checked.h"
 #include "post/waiting_rows.h"
 #include "post/write.h"
+#include "records/gate_holds.h"
 #include "reporting/table.h"
 
 #include "tl/contract.h"
@@ -122,6 +124,31 @@ void tl_act_add(struct tl_action_session *a, struct tl_act_step step, const void
         encode(a, &step, body);
     step.outcome = step.bytes != NULL ? TL_STEP_RECORDED : TL_STEP_REPEAT;
     TL_APPEND(a->step, a->steps, a->step_cap, step);
+}
+
+/* Only each debt's first entry can be tried, because later ones depend on it. */
+void tl_act_try(struct tl_action_session *a)
+{
+    bool *tried = tl_mem_new(a->debts + 1u, sizeof *tried);
+
+    for (size_t i = 0; i < a->steps && a->status == TL_OK; i++) {
+        const struct tl_act_step *step = &a->step[i];
+        char denial[TL_FAULT_WHY_BYTES] = "";
+        struct tl_entry entry;
+        union tl_body body;
+
+        if (step->bytes == NULL || tried[step->debt])
+            continue;
+        tried[step->debt] = true;
+        a->status = tl_entry_decode(&entry, &body, NULL, tl_bytes(step->bytes, step->len));
+        if (a->status == TL_OK)
+            a->status = tl_entry_try(a->ws->client, entry, &body, denial, a->why);
+        if (denial[0] != '\0')
+            tl_act_fail(a, TL_ERR_REFUSED, NULL,
+                        "nothing was recorded, because it would be denied on '%s': %s",
+                        a->debt[step->debt].number, denial);
+    }
+    tl_mem_free(tried);
 }
 
 /* ---- outcomes ---- */
@@ -246,6 +273,33 @@ static void judge_all(struct tl_action_session *a, const struct tl_write *writes
     (void)tl_why_wrap(a->why, a->status, "the entries are final, but their effect is not known");
 }
 
+/* A fact can arrive between the trial and the block.  The shares of a plan then differ, and nothing
+ * automatic may ask for them until a person has looked. */
+static void hold_if_split(struct tl_action_session *a)
+{
+    const struct tl_act_step *denied = NULL;
+    bool recorded = false;
+
+    for (const struct tl_act_step *step = a->step; step < a->step + a->steps; step++) {
+        recorded = recorded || step->outcome == TL_STEP_RECORDED;
+        if (denied == NULL && step->outcome == TL_STEP_DENIED)
+            denied = step;
+    }
+    if (denied == NULL || !recorded)
+        return;
+    TL_TEXT(
+        text,
+        "a plan's entries of %s were denied on only a part of its invoices, so end the plan and "
+        "agree on it again: %s",
+        TL_DATE(a->on), denied->reason);
+    tl_db_begin(a->records->db);
+    tl_stored_hold_put(a->records, &(struct tl_stored_hold){.cause = TL_CAUSE_FACT_WAITS,
+                                                            .debt = &a->debt[denied->debt].c.id,
+                                                            .subject = "split plan",
+                                                            .text = text});
+    a->status = tl_records_commit(a->records->db, a->why);
+}
+
 void tl_act_send(struct tl_action_session *a)
 {
     struct tl_write *writes = tl_mem_new(a->steps, sizeof *writes);
@@ -255,6 +309,8 @@ void tl_act_send(struct tl_action_session *a)
     count = a->status == TL_OK ? submit(a, writes) : 0;
     if (a->status == TL_OK && count > 0)
         judge_all(a, writes, count);
+    if (a->status == TL_OK && count > 0 && a->unit == TL_UNIT_AGREEMENT && a->debts > 1)
+        hold_if_split(a);
     tl_mem_free(writes);
 }
 

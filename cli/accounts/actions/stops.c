@@ -3,6 +3,7 @@
 
 #include "base/tell.h"
 #include "people/consumer_facts.h"
+#include "records/billed_with.h"
 #include "records/links.h"
 #include "reporting/substantiation.h"
 #include "reporting/table.h"
@@ -211,15 +212,58 @@ enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_e
 
 /* ---- holds ---- */
 
-static void hold_debts(struct tl_action_session *a, bool release, enum tl_hold kind)
+/* A debt has one bit for each kind of hold, whoever set it.  So the records note which invoices
+ * have a hold of their own while their customer is on hold, under a key that no customer can have.
+ */
+#define OWN_HOLDS_KEY(key, debt) TL_TEXT(key, "\n%s", TL_ID_TEXT(&(debt)->c.id))
+
+static void note_own_hold(struct tl_action_session *a, const struct tl_act_debt *debt, uint32_t bit,
+                          bool own)
+{
+    OWN_HOLDS_KEY(key, debt);
+    const uint32_t noted = a->status == TL_OK ? tl_customer_holds(a->records, key) : 0;
+
+    if (a->status == TL_OK && ((noted & bit) != 0) != own)
+        a->status = tl_customer_holds_set(a->records, key, noted ^ bit, a->why);
+}
+
+/* The debt is that of a job of the named customer, and the job is on hold itself. */
+static bool is_of_held_job(const struct tl_action_session *a, const struct tl_act_debt *debt,
+                           uint32_t bit)
+{
+    TL_FIRST_ROW (row, a->book->db, "SELECT customer FROM name WHERE case_id = ? AND customer <> ?",
+                  TL_VALUES(TL_ID_TEXT(&debt->c.id), a->customer))
+        return (tl_customer_holds(a->records, tl_cell_chars(tl_row_cell(row, "customer"))) & bit) !=
+               0;
+    return false;
+}
+
+static bool has_own_hold(const struct tl_action_session *a, const struct tl_act_debt *debt,
+                         uint32_t bit)
+{
+    OWN_HOLDS_KEY(key, debt);
+
+    return (tl_customer_holds(a->records, key) & bit) != 0;
+}
+
+/* `resumes`: a customer's own hold ends, which leaves the invoices' own holds. */
+static void hold_debts(struct tl_action_session *a, bool release, enum tl_hold kind, bool resumes)
 {
     struct tl_act_step step = {.type = release ? TL_ENTRY_HOLD_RELEASE : TL_ENTRY_HOLD_SET,
                                .what = release ? "release" : "hold"};
 
-    for (; step.debt < a->debts; step.debt++) {
+    for (; step.debt < a->debts && a->status == TL_OK; step.debt++) {
         const struct tl_case *c = &a->debt[step.debt].c;
         const bool changes = ((c->manual_holds >> kind & 1u) != 0) == release;
 
+        if (release && changes && a->whole && !tl_case_ended(c) &&
+            (is_of_held_job(a, &a->debt[step.debt], 1u << kind) ||
+             (resumes && has_own_hold(a, &a->debt[step.debt], 1u << kind)))) {
+            tl_warn(tl_workspace_listener(a->ws), NULL,
+                    "'%s' stays on hold, because its hold was set separately",
+                    a->debt[step.debt].number);
+            continue;
+        }
         if (!a->whole || !tl_case_ended(c) || (release && changes))
             tl_act_add(a, step, changes ? &(struct tl_body_hold){.hold = (uint8_t)kind} : NULL);
         for (uint32_t i = 0; release && !tl_case_ended(c) && i < TL_HOLDS; i++)
@@ -227,6 +271,31 @@ static void hold_debts(struct tl_action_session *a, bool release, enum tl_hold k
                 tl_warn(tl_workspace_listener(a->ws), NULL, "'%s' still has the hold %s",
                         a->debt[step.debt].number, tl_name_of(&tl_hold_names, i));
     }
+}
+
+/* `covered`: the customer or its parent had this hold before. */
+static void note_own_holds(struct tl_action_session *a, uint32_t bit, bool covered)
+{
+    for (const struct tl_act_step *step = a->step; step < a->step + a->steps; step++) {
+        const struct tl_act_debt *debt = &a->debt[step->debt];
+
+        if (step->type == TL_ENTRY_HOLD_RELEASE)
+            note_own_hold(a, debt, bit, false);
+        else if (!a->whole)
+            note_own_hold(a, debt, bit, covered);
+        else if (!covered)
+            note_own_hold(a, debt, bit,
+                          (debt->c.manual_holds & bit) != 0 && !is_of_held_job(a, debt, bit));
+    }
+}
+
+/* A repeated request must leave the same holds as the first did. */
+static bool was_released(const struct tl_action_session *a)
+{
+    for (size_t i = 0; i < a->debts && a->target->ref != NULL; i++)
+        if (tl_act_has_ref(a, i, TL_ENTRY_HOLD_RELEASE, a->ref))
+            return true;
+    return false;
 }
 
 /* A debt has this reference, and its hold has changed since.  Then it is a repeat for all debts, or
@@ -256,6 +325,31 @@ static struct tl_held_customer held_customer(const struct tl_action_session *a)
                                                       : TL_BYTES_NONE};
 }
 
+/* The holds of the parent whose address the named invoice's or customer's job shares. */
+static uint32_t holds_from_parent(const struct tl_action_session *a)
+{
+    TL_SCOPED char *parent = tl_billed_with(a->records, &a->debt[0].c.id);
+
+    return parent != NULL && strcmp(parent, a->customer) != 0
+               ? tl_billed_with_holds(a->records, &a->debt[0].c.id)
+               : 0;
+}
+
+/* The records come first: after a crash, the next import completes a hold. */
+static void store_hold(struct tl_action_session *a, bool release, uint32_t bit, bool covered)
+{
+    note_own_holds(a, bit, covered);
+    if (a->status != TL_OK || !a->whole)
+        return;
+    a->status = tl_held_customer_set(a->records, held_customer(a), bit, !release, a->why);
+    if (a->status != TL_OK || release)
+        return;
+    tl_inform(tl_workspace_listener(a->ws), NULL, "the hold also covers later invoices");
+    if (a->apart[0] != '\0')
+        tl_warn(tl_workspace_listener(a->ws), NULL,
+                "it does not cover the jobs with an address of their own: %s", a->apart);
+}
+
 enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *request,
                        struct tl_sink *sink, struct tl_why *why)
 {
@@ -264,29 +358,34 @@ enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *re
     enum tl_status status;
     struct tl_id id;
     uint32_t held = 0;
+    uint32_t inherited = 0;
 
     if ((unsigned)kind >= TL_HOLDS)
         return tl_why_field(why, TL_ERR_USAGE, "kind", "the kind of hold is not known");
-    tl_act_begin(&a, ws, &request->target, TL_TARGET_EITHER, why);
+    tl_act_begin_unit(&a, ws, &request->target, TL_UNIT_CUSTOMER, why);
     if (request->target.currency != NULL)
         tl_act_fail(&a, TL_ERR_USAGE, "currency", "a hold is for debts in any currency");
-    if (a.status == TL_OK && a.customer != NULL)
+    if (a.status == TL_OK && a.customer != NULL) {
         held = tl_held_customer_holds(a.records, held_customer(&a));
+        inherited = holds_from_parent(&a);
+    }
+    if (request->release && (inherited >> kind & 1u) != 0 && !(a.whole && (held >> kind & 1u) != 0))
+        tl_act_fail(&a, TL_ERR_REFUSED, NULL,
+                    "the hold is on the customer that this job belongs to; release that customer");
     if (!a.whole && request->release && (held >> kind & 1u) != 0)
         tl_act_fail(&a, TL_ERR_REFUSED, NULL,
                     "the hold is on all of the customer's debts; release the customer");
     tl_act_name(&a, request->release ? "release" : "hold", kind);
     if (!request->release)
         tl_act_doubt_closed(&a);
-    hold_debts(&a, request->release, kind);
+    if (request->release && (inherited >> kind & 1u) != 0 && a.status == TL_OK)
+        tl_warn(tl_workspace_listener(ws), NULL,
+                "its invoices stay on hold while the customer that this job belongs to is");
+    else
+        hold_debts(&a, request->release, kind, (held >> kind & 1u) != 0 || was_released(&a));
     tl_act_check_once(&a, TL_ENTRY_HOLD_RELEASE);
-    /* The records come first: after a crash, the next import completes a hold. */
-    if (a.status == TL_OK && a.whole && !is_overtaken(&a, request->release, kind)) {
-        a.status =
-            tl_held_customer_set(a.records, held_customer(&a), 1u << kind, !request->release, why);
-        if (a.status == TL_OK && !request->release)
-            tl_inform(tl_workspace_listener(ws), NULL, "the hold also covers later invoices");
-    }
+    if (a.status == TL_OK && !(a.whole && is_overtaken(&a, request->release, kind)))
+        store_hold(&a, request->release, 1u << kind, ((held | inherited) >> kind & 1u) != 0);
     if (a.status != TL_OK || a.whole || !request->release || (held & TL_CARRIES_REPORTS) == 0)
         return tl_act_end(&a, sink);
     /* Later debts may have the hold only because this one had it. */

@@ -1,13 +1,15 @@
-/* Finds the invoice or the customer that an operation means. */
+/* Finds the invoice or the customer that an operation names, and the unit that it covers. */
 #include "act.h"
 
 #include "base/mem.h"
 #include "base/today.h"
 #include "client/names.h"
+#include "records/billed_with.h"
 #include "records/labels.h"
 #include "records/links.h"
 #include "records/payers.h"
 #include "reporting/former.h"
+#include "workspace/agreement.h"
 #include "workspace/find_case.h"
 #include "workspace/parties.h"
 
@@ -37,7 +39,9 @@ const char *tl_act_hex(char out[TL_ACT_HEX], const struct tl_act_debt *debt)
 
 const char *tl_act_target_name(const struct tl_action_session *a)
 {
-    return !a->whole && a->debts == 1 ? a->debt[0].number : a->target->name;
+    return !a->whole && (a->debts == 1 || (a->debts > 1 && a->unit != TL_UNIT_INVOICE))
+               ? a->debt[tl_act_named(a)].number
+               : a->target->name;
 }
 
 bool tl_act_owes(const struct tl_act_debt *debt)
@@ -305,25 +309,23 @@ void tl_act_begin_money(struct tl_action_session *a, struct tl_workspace *ws,
     tl_act_find(a, TL_TARGET_EITHER);
 }
 
+static bool is_ours(struct tl_action_session *a, const struct tl_act_debt *debt)
+{
+    (void)a;
+    return !debt->former;
+}
+
 void tl_act_drop_former(struct tl_action_session *a)
 {
-    size_t kept = 0;
+    const size_t before = a->debts;
 
-    for (size_t i = 0; i < a->debts; i++) {
-        if (a->debt[i].former) {
-            tl_mem_free(a->debt[i].record);
-            tl_mem_free(a->debt[i].number);
-        } else {
-            a->debt[kept++] = a->debt[i];
-        }
-    }
-    if (kept == 0 && a->debts > 0 && a->whole)
+    tl_act_keep(a, is_ours);
+    if (a->debts == 0 && before > 0 && a->whole)
         tl_act_fail(a, TL_ERR_NOT_FOUND, "name",
                     "your member owns or holds no debt of customer '%s' any more; a late payment "
                     "needs the account number",
                     a->target->name);
-    a->debts = kept;
-    if (kept == 0)
+    if (a->debts == 0)
         tl_act_fail(a, TL_ERR_NOT_FOUND, "name", "your member owns or holds no debt %s'%s'",
                     a->whole ? "of customer " : "", a->target->name);
 }
@@ -422,6 +424,176 @@ void tl_act_find(struct tl_action_session *a, enum tl_target_kind need)
     do
         tl_act_look(a, need);
     while (tl_act_lock(a));
+}
+
+/* ---- a parent and its jobs ---- */
+
+static void load_others(struct tl_action_session *a, const struct tl_json *payers,
+                        const char *customer)
+{
+    struct tl_json *others = tl_payer_others(payers, customer);
+
+    TL_EACH_ITEM (item, others)
+        tl_act_load(a, "n.customer = ?", tl_json_chars(item));
+    tl_json_free(others);
+    if (a->status == TL_OK)
+        a->status = tl_db_status(a->ws->records.db, a->why);
+}
+
+void tl_act_load_related(struct tl_action_session *a, const char *customer,
+                         const struct tl_id *known)
+{
+    struct tl_json *payers = tl_payers_load(&a->ws->records, known);
+
+    load_others(a, payers, customer);
+    tl_json_free(payers);
+}
+
+static void load_jobs(struct tl_action_session *a, const struct tl_json *payers)
+{
+    a->owners = tl_party_set_of(a->self);
+    load_others(a, payers, a->customer);
+    a->owners = 0;
+}
+
+/* The failure stands unless the name is that of a parent which has no invoice of its own. */
+static void find_bare_parent(struct tl_action_session *a)
+{
+    const char *name = a->target->name;
+    struct tl_json *payers = tl_payers_load(a->records, NULL);
+
+    if (tl_json_has_str(payers, name, name)) {
+        a->status = TL_OK;
+        a->customer = tl_mem_copy(name, strlen(name));
+        load_jobs(a, payers);
+        a->whole = a->debts > 0;
+        if (a->status == TL_OK && !a->whole)
+            a->status = TL_ERR_NOT_FOUND;
+    }
+    tl_json_free(payers);
+}
+
+void tl_act_find_payer(struct tl_action_session *a)
+{
+    if (a->status != TL_OK)
+        return;
+    do {
+        tl_act_look(a, TL_TARGET_EITHER);
+        if (a->status == TL_ERR_NOT_FOUND && a->customer == NULL &&
+            a->target->kind != TL_TARGET_INVOICE) {
+            find_bare_parent(a);
+        } else if (a->status == TL_OK && a->whole && a->debt[0].c.owner == a->self) {
+            struct tl_json *payers = tl_payers_load(a->records, &a->debt[0].c.id);
+
+            if (tl_json_has_str(payers, a->customer, a->customer))
+                load_jobs(a, payers);
+            tl_json_free(payers);
+        }
+    } while (tl_act_lock(a));
+}
+
+/* ---- units ---- */
+
+void tl_act_keep(struct tl_action_session *a,
+                 bool (*keeps)(struct tl_action_session *a, const struct tl_act_debt *debt))
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < a->debts; i++) {
+        if (keeps(a, &a->debt[i])) {
+            a->debt[kept++] = a->debt[i];
+        } else {
+            tl_mem_free(a->debt[i].record);
+            tl_mem_free(a->debt[i].number);
+        }
+    }
+    a->debts = kept;
+}
+
+size_t tl_act_named(const struct tl_action_session *a)
+{
+    for (size_t i = 0; i < a->debts; i++)
+        if (memcmp(a->debt[i].c.id.b, a->named.b, TL_ID_BYTES) == 0)
+            return i;
+    return 0;
+}
+
+/* It notes a job with an address of its own in `apart`, if that job owes something. */
+static bool is_billed_together(struct tl_action_session *a, const struct tl_act_debt *debt)
+{
+    TL_SCOPED char *parent = tl_billed_with(a->records, &debt->c.id);
+
+    if (parent != NULL)
+        return true;
+    TL_FIRST_ROW (row, a->book->db, "SELECT customer FROM name WHERE case_id = ? AND customer <> ?",
+                  TL_VALUES(TL_ID_TEXT(&debt->c.id), a->customer)) {
+        TL_TEXT(job, "'%s'", tl_cell_chars(tl_row_cell(row, "customer")));
+
+        if (tl_act_owes(debt) && strstr(a->apart, job) == NULL)
+            tl_shorten_more(a->apart, sizeof a->apart, "%s%s", a->apart[0] != '\0' ? ", " : "",
+                            job);
+        return false;
+    }
+    return true;
+}
+
+static void load_plan(struct tl_action_session *a)
+{
+    const struct tl_plan_debts plan = tl_plan_debts_of(a->book, &a->debt[0].c);
+
+    for (size_t i = 0; i < plan.count; i++)
+        if (memcmp(plan.id[i].b, a->named.b, TL_ID_BYTES) != 0)
+            tl_act_load(a, "c.case_id = ?", TL_ID_TEXT(&plan.id[i]));
+    tl_mem_free(plan.id);
+}
+
+static bool has_currency(struct tl_action_session *a, const struct tl_act_debt *debt)
+{
+    return debt->c.currency == a->currency;
+}
+
+static void load_payer(struct tl_action_session *a)
+{
+    char others[80];
+
+    TL_FORMAT(others, "n.customer = ? AND c.case_id <> '%s'", TL_ID_TEXT(&a->named));
+    a->currency = a->debt[0].c.currency;
+    a->owners = tl_party_set_of(a->debt[0].c.owner);
+    tl_act_load(a, others, a->customer);
+    tl_act_load_related(a, a->customer, &a->named);
+    a->owners = 0;
+    tl_act_keep(a, has_currency);
+}
+
+void tl_act_widen(struct tl_action_session *a, enum tl_unit unit)
+{
+    if (a->status != TL_OK || a->debts == 0)
+        return;
+    a->unit = unit;
+    a->named = a->debt[0].c.id;
+    if (unit == TL_UNIT_CUSTOMER && a->whole && tl_jobs_exist(a->records))
+        tl_act_keep(a, is_billed_together);
+    else if (unit == TL_UNIT_AGREEMENT && !a->whole)
+        load_plan(a);
+    else if (unit == TL_UNIT_RECEIPT && !a->whole && a->customer != NULL)
+        load_payer(a);
+    if (a->status == TL_OK)
+        a->status = tl_databases_status(a->book, a->records->db, a->why);
+    if (a->debts == 0)
+        tl_act_fail(a, TL_ERR_NOT_FOUND, "name",
+                    "'%s' has no invoice, and its jobs have addresses of their own; name a job",
+                    a->target->name);
+}
+
+void tl_act_begin_unit(struct tl_action_session *a, struct tl_workspace *ws,
+                       const struct tl_target *target, enum tl_unit unit, struct tl_why *why)
+{
+    tl_act_open(a, ws, target, why);
+    if (unit == TL_UNIT_CUSTOMER || unit == TL_UNIT_RECEIPT)
+        tl_act_find_payer(a);
+    else
+        tl_act_find(a, TL_TARGET_EITHER);
+    tl_act_widen(a, unit);
 }
 
 enum tl_status tl_act_free(struct tl_action_session *a)

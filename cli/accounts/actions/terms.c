@@ -201,10 +201,11 @@ static void accept_plan(struct tl_action_session *a, size_t debt)
                &(union tl_body){0});
 }
 
-/* If the contract denied the new offer, an acceptance would take this one. */
+/* If the contract denied the new offer, an acceptance would take this one.  A customer's offers are
+ * tried first instead, so that all of its shares go in one envelope. */
 static bool has_older_offer(const struct tl_action_session *a, size_t debt)
 {
-    return a->debt[debt].c.deal == TL_DEAL_PLAN_OFFERED;
+    return !a->whole && a->debt[debt].c.deal == TL_DEAL_PLAN_OFFERED;
 }
 
 /* Sends what is planned, and plans the acceptances that had to wait for that. */
@@ -391,6 +392,8 @@ enum tl_status tl_payment_plan(struct tl_workspace *ws,
         p.body.step = request->every == TL_PLAN_WEEKLY ? TL_STEP_WEEK : TL_STEP_FORTNIGHT;
     p.periods = (const uint32_t[]){52, 26, 12}[p.body.step];
     tl_act_begin(&a, ws, &request->target, TL_TARGET_EITHER, why);
+    if (a.whole)
+        tl_act_widen(&a, TL_UNIT_AGREEMENT);
     choose_currency(&a);
     if (request->installments == 0 || request->installments > TL_DEAL_PARTS_MAX)
         tl_act_fail(&a, TL_ERR_USAGE, "installments", "a plan has 1 to %u installments",
@@ -402,6 +405,8 @@ enum tl_status tl_payment_plan(struct tl_workspace *ws,
     plan_debts(&a, &p);
     tl_act_check_once(&a, TL_ENTRY_PLAN_OFFER_INTEREST);
     list_installments(&a, &p);
+    if (a.whole)
+        tl_act_try(&a);
     accept_later(&a);
     return tl_act_end(&a, sink);
 }

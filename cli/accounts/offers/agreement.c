@@ -34,7 +34,7 @@ enum tl_status tl_offers_of(struct tl_workspace *ws, const struct tl_id *case_id
 
     if (!tl_offer_session_by_id(&o, ws, case_id, why))
         return tl_offer_session_free(&o);
-    tl_offers_draw(offers, &o.law, o.c, o.today);
+    (void)tl_offers_read(&o, offers);
     if (offers->count > 0 && offers->offer[offers->count - 1u].settles &&
         is_denied(&o, tl_offer_entry(&offers->offer[offers->count - 1u], false, &body), &body,
                   denial))

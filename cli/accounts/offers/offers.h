@@ -33,7 +33,19 @@ bool tl_offer_session_begin(struct tl_offer_session *o, struct tl_workspace *ws,
                             const struct tl_target *target, struct tl_why *why);
 bool tl_offer_session_by_id(struct tl_offer_session *o, struct tl_workspace *ws,
                             const struct tl_id *case_id, struct tl_why *why);
+/* Makes the session's debts those of the named debt's plan that still run, and `c` the oldest.  If
+ * none runs, the named debt stays alone. */
+void tl_offer_session_widen(struct tl_offer_session *o);
 enum tl_status tl_offer_session_free(struct tl_offer_session *o);
+/* Sets the installments of the action's result. */
+void tl_offer_list_installments(struct tl_action_session *a, const struct tl_offer *offer);
+/* The debt's menu.  It is closed, and this is false, if its plan covers other debts too. */
+bool tl_offers_read(struct tl_offer_session *o, struct tl_offers *offers);
+
+/* ---- joint_change.c ---- */
+
+/* Plans the steps for a session that was widened.  The request's amounts are minor units. */
+void tl_joint_plan_change(struct tl_offer_session *o, const struct tl_offer_request *request);
 
 /* ---- take.c ---- */
 

@@ -94,6 +94,7 @@ static void emit(struct tl_offer_session *o, struct tl_sink *sink)
     struct tl_arranged whole;
     struct tl_json *shares = tl_arranged_read_whole(o, &whole);
     struct tl_json *rows;
+    bool alone;
 
     if (o->a.status == TL_OK)
         tl_arranged_read(o, &arranged);
@@ -101,9 +102,11 @@ static void emit(struct tl_offer_session *o, struct tl_sink *sink)
         tl_json_free(shares);
         return;
     }
-    tl_offers_draw(&offers, &o->law, o->c, o->today);
+    alone = tl_offers_read(o, &offers);
     rows = offer_rows(&offers);
-    if (offers.closed != TL_MENU_OPEN)
+    if (!alone)
+        tl_inform(listener, NULL, "no offers: only staff can change a plan for several invoices");
+    else if (offers.closed != TL_MENU_OPEN)
         tl_inform(listener, NULL, "no offers: %s", tl_menu_closed_text(offers.closed));
     else if (o->c->segments.count != 0 && offers.count <= 1)
         tl_inform(listener, NULL, "the menu has no plans for a debt on which interest runs");

@@ -2,10 +2,16 @@
 #include "offers.h"
 
 #include "actions/collectible.h"
+#include "base/among.h"
+#include "base/tell.h"
 #include "reporting/table.h"
+
+#include "tl/facets.h"
 
 static enum tl_status finish(struct tl_offer_session *o, struct tl_sink *sink)
 {
+    if (o->a.debts > 1)
+        tl_act_try(&o->a);
     tl_act_send(&o->a);
     tl_act_report(&o->a, sink);
     return tl_offer_session_free(o);
@@ -70,19 +76,6 @@ static bool is_repeat(struct tl_offer_session *o, struct tl_act_step step, struc
 
 /* ---- choosing ---- */
 
-static void list_installments(struct tl_action_session *a, const struct tl_offer *offer)
-{
-    a->installments = tl_json_array();
-    for (uint32_t i = 0; i < offer->parts; i++) {
-        const struct tl_plan_part part = tl_offer_part(offer, i);
-
-        tl_json_add(a->installments,
-                    TL_OBJECT(TL_INT("installment", i + 1), TL_STR("due_on", TL_DATE(part.due_on)),
-                              TL_INT("amount_minor", part.amount_minor),
-                              TL_INT("currency", a->currency)));
-    }
-}
-
 static void check_request(struct tl_action_session *a, const struct tl_offer_request *request)
 {
     if (!request->first_on.given)
@@ -116,7 +109,7 @@ static void choose(struct tl_offer_session *o, const struct tl_offer_request *re
     }
     tl_act_check_collectible(&o->a, &o->a.debt[0]);
     offer.parts = offer.settles ? 1u : (uint32_t)tl_plan_terms_parts(&plan);
-    list_installments(&o->a, &offer);
+    tl_offer_list_installments(&o->a, &offer);
     step.amount_minor = offer.total_minor;
     step.due = request->first_on;
     tl_act_name(&o->a, offer.settles ? "settle" : "plan", offer.part_minor + offer.first_on);
@@ -165,6 +158,21 @@ static struct tl_act_step step_of(const struct tl_offer_request *request)
                                 .what = "plan"};
 }
 
+/* An authorization does not outlast the end of its plan. */
+static void warn_of_autopay(const struct tl_action_session *a)
+{
+    for (size_t i = 0; i < a->debts && a->status == TL_OK; i++) {
+        struct tl_list facets = a->debt[i].c.facets;
+        struct tl_facet facet;
+
+        if (tl_list_next(&facets, &tl_facet_record, &facet) && facet.autopay) {
+            tl_warn(tl_workspace_listener(a->ws), NULL,
+                    "automatic payments stop until the customer authorizes them for the new plan");
+            return;
+        }
+    }
+}
+
 enum tl_status tl_offer_take(struct tl_workspace *ws, const struct tl_offer_request *request,
                              struct tl_sink *sink, struct tl_why *why)
 {
@@ -180,32 +188,18 @@ enum tl_status tl_offer_take(struct tl_workspace *ws, const struct tl_offer_requ
         read.amount.minor = tl_act_amount(&o.a, &request->amount, true);
     if (has_down_payment(request))
         read.down.minor = tl_act_amount(&o.a, &request->down, true);
-    if (o.a.status == TL_OK && !is_repeat(&o, step, terms_of(&read)))
+    if (request->change)
+        tl_offer_session_widen(&o);
+    if (o.a.status == TL_OK && o.a.debts > 1) {
+        tl_joint_plan_change(&o, &read);
+        warn_of_autopay(&o.a);
+    } else if (o.a.status == TL_OK && !is_repeat(&o, step, terms_of(&read))) {
         choose(&o, &read, step);
+    }
     return finish(&o, sink);
 }
 
 /* ---- a running plan ---- */
-
-/* The installment moves on every debt of the plan.  After this, o->c is not valid. */
-static void move_shares(struct tl_action_session *a, struct tl_act_step step,
-                        const struct tl_arranged *plan, const struct tl_json *shares)
-{
-    const struct tl_body_plan_move body = {(uint16_t)(plan->next + 1u), step.due.days};
-    char asked[TL_ACT_HEX];
-
-    (void)tl_act_hex(asked, &a->debt[0]);
-    TL_EACH_ITEM (share, shares)
-        if (!tl_json_has_str(share, "case", asked))
-            tl_act_load(a, "c.case_id = ?", tl_json_get_str(share, "case"));
-    for (; step.debt < a->debts && a->status == TL_OK; step.debt++) {
-        step.amount_minor = plan->payment[plan->next].open_minor;
-        TL_EACH_ITEM (item, shares)
-            if (tl_json_has_str(item, "case", TL_ID_TEXT(&a->debt[step.debt].c.id)))
-                step.amount_minor = tl_json_get_int(item, "next_minor");
-        tl_act_add(a, step, &body);
-    }
-}
 
 static void move(struct tl_offer_session *o, struct tl_act_step step)
 {
@@ -220,9 +214,15 @@ static void move(struct tl_offer_session *o, struct tl_act_step step)
         tl_act_fail(&o->a, TL_ERR_REFUSED, "due_on",
                     "the next payment can move to a day from %s to %s", TL_DATE(plan.move_from_on),
                     TL_DATE(plan.move_until_on));
-    if (o->a.status == TL_OK) {
-        tl_act_name(&o->a, "move", step.due.days);
-        move_shares(&o->a, step, &plan, shares);
+    tl_act_name(&o->a, "move", step.due.days);
+    for (; step.debt < o->a.debts && o->a.status == TL_OK; step.debt++) {
+        const struct tl_json *share =
+            tl_json_find(shares, "case", TL_ID_TEXT(&o->a.debt[step.debt].c.id));
+
+        step.amount_minor = share != NULL ? tl_json_get_int(share, "next_minor")
+                                          : plan.payment[plan.next].open_minor;
+        tl_act_add(&o->a, step,
+                   &(struct tl_body_plan_move){(uint16_t)(plan.next + 1u), step.due.days});
     }
     tl_json_free(shares);
 }
@@ -236,6 +236,7 @@ enum tl_status tl_plan_move(struct tl_workspace *ws, const struct tl_plan_move_r
 
     if (tl_offer_session_begin(&o, ws, &request->target, why) && !request->due_on.given)
         tl_act_fail(&o.a, TL_ERR_USAGE, "due_on", "the payment needs a new date");
+    tl_offer_session_widen(&o);
     if (o.a.status == TL_OK &&
         !is_repeat(&o, step, (struct terms){.day_key = "due_on", .day = step.due.days}))
         move(&o, step);
@@ -245,14 +246,17 @@ enum tl_status tl_plan_move(struct tl_workspace *ws, const struct tl_plan_move_r
 enum tl_status tl_plan_end(struct tl_workspace *ws, const struct tl_target *target,
                            struct tl_sink *sink, struct tl_why *why)
 {
-    const struct tl_act_step step = {.type = TL_ENTRY_PLAN_END, .what = "plan end"};
+    struct tl_act_step step = {.type = TL_ENTRY_PLAN_END, .what = "plan end"};
     struct tl_offer_session o;
 
-    if (tl_offer_session_begin(&o, ws, target, why) && !is_repeat(&o, step, (struct terms){0})) {
+    if (tl_offer_session_begin(&o, ws, target, why))
+        tl_offer_session_widen(&o);
+    if (o.a.status == TL_OK && !is_repeat(&o, step, (struct terms){0})) {
         if (o.c->deal != TL_DEAL_PLAN)
             tl_act_fail(&o.a, TL_ERR_REFUSED, NULL, "%s", tl_menu_closed_text(TL_MENU_NO_PLAN));
         tl_act_name(&o.a, "end", 0);
-        tl_act_add(&o.a, step, &(union tl_body){0});
+        for (; step.debt < o.a.debts; step.debt++)
+            tl_act_add(&o.a, step, &(union tl_body){0});
     }
     return finish(&o, sink);
 }

@@ -76,7 +76,8 @@ static enum tl_status pay(struct tl_workspace *ws, const struct tl_arguments *in
 }
 
 const struct tl_operation tl_op_pay = {
-    TL_ACTION("record_payment", pay, pay_params), .summary = "Record a payment",
+    TL_ACTION("record_payment", pay, pay_params), .unit = TL_UNIT_RECEIPT,
+    .summary = "Record a payment",
     .about = "A customer's payment covers the next installment of a plan, then the oldest "
              "undisputed invoices. The rest becomes credit."};
 
@@ -107,7 +108,7 @@ static enum tl_status reverse(struct tl_workspace *ws, const struct tl_arguments
 }
 
 const struct tl_operation tl_op_pay_reverse = {
-    TL_ACTION("reverse_payment", reverse, reverse_params),
+    TL_ACTION("reverse_payment", reverse, reverse_params), .unit = TL_UNIT_RECEIPT,
     .summary = "Reverse a payment that bounced or was entered in error",
     .about = "`payment`, `amount_minor` and `paid_on` choose the payment. They must leave one."};
 

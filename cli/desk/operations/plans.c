@@ -9,7 +9,7 @@ const struct tl_operation tl_op_plan_show = {
     .summary = "Get a debt's running plan, and the offers of its menu"};
 const struct tl_operation tl_op_plan_end = {
     TL_ACTION("end_plan", tl_plan_end, TL_PARAMS(TL_CASE_PARAM, TL_ENTRY_PARAMS)),
-    .summary = "End a running plan",
+    .unit = TL_UNIT_AGREEMENT, .summary = "End a running plan",
     .about = "Collection goes on, and the plan does not count as broken."};
 const struct tl_operation tl_op_autopay_stop = {
     TL_ACTION("stop_automatic_payments", tl_debit_revoke,
@@ -40,8 +40,9 @@ static enum tl_status change(struct tl_workspace *ws, const struct tl_arguments 
 }
 
 const struct tl_operation tl_op_plan_change = {
-    TL_ACTION("change_plan", change, change_params),
-    .summary = "Replace a running plan with another from the policy's menu"};
+    TL_ACTION("change_plan", change, change_params), .unit = TL_UNIT_AGREEMENT,
+    .summary = "Replace a running plan with another",
+    .about = "A plan for one debt is held to the policy's menu."};
 
 static enum tl_status move(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
@@ -56,7 +57,7 @@ const struct tl_operation tl_op_plan_move = {
               TL_PARAMS(TL_CASE_PARAM,
                         TL_PARAM("due_on", "the payment's new day", DAY, .required = true),
                         TL_ENTRY_PARAMS)),
-    .summary = "Move a plan's next payment to a later day"};
+    .unit = TL_UNIT_AGREEMENT, .summary = "Move a plan's next payment to a later day"};
 
 static const struct tl_param authorize_params[] = {
     TL_TARGET_PARAMS,

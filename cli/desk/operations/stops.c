@@ -98,8 +98,10 @@ static enum tl_status hold(struct tl_workspace *ws, const struct tl_arguments *i
 }
 
 const struct tl_operation tl_op_hold = {TL_ACTION("place_hold", hold, hold_params),
+                                        .unit = TL_UNIT_CUSTOMER,
                                         .summary = "Stop collection of an invoice or a customer"};
 const struct tl_operation tl_op_hold_release = {TL_ACTION("release_hold", hold, hold_params),
+                                                .unit = TL_UNIT_CUSTOMER,
                                                 .summary = "Release a hold"};
 
 /* ---- the consumer ---- */

@@ -8,6 +8,7 @@
 #include "records/debt_facts.h"
 #include "records/label_index.h"
 #include "records/links.h"
+#include "records/payers.h"
 #include "records/strays.h"
 #include "workspace/customer_holds.h"
 #include "workspace/inside.h"
@@ -269,7 +270,8 @@ static enum tl_status end_own_run(struct job *job, const struct tl_import_plan *
 
     if (status != TL_OK)
         return status;
-    if (plan->before_people == NULL) /* the first hold may have come meanwhile */
+    /* The first hold may have come meanwhile, and a new job has its parent only now. */
+    if (plan->before_people == NULL || tl_jobs_exist(&job->ws->records))
         tl_customer_holds_extend(job->ws);
     tl_schedules_catch_up(job->ws);
     return TL_OK;

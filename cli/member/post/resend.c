@@ -186,7 +186,7 @@ static void judge(struct resend *r, const struct tl_write *write)
     TL_CHECK(fact_read(&fact, write->entry));
     if (tl_failure_passes(write->status) || write->status == TL_ERR_REVOKED)
         r->status = tl_why_set(r->why, write->status, "%s", write->why.text);
-    else if (denial != NULL && tl_type_protects(fact.head.type))
+    else if (denial != NULL && tl_type_is_awaited(fact.head.type))
         refer(r, &fact, denial);
 }
 
@@ -224,11 +224,11 @@ static size_t missing_of(struct resend *r, const struct tl_waiting_row *row,
 
         if (!fact_read(&fact, row->write[i].entry))
             r->status = tl_why_set(r->why, TL_ERR_ENCODING, "a later release stored an entry");
-        else if (!tl_type_protects(fact.head.type) || !is_recorded(r, &fact, row->from_leaf))
+        else if (!tl_type_is_awaited(fact.head.type) || !is_recorded(r, &fact, row->from_leaf))
             missing[count++] = &row->write[i];
         else
             continue;
-        any = any || tl_type_protects(fact.head.type);
+        any = any || tl_type_is_awaited(fact.head.type);
     }
     if (r->status == TL_OK)
         r->status = tl_casebook_status(r->book, r->why);

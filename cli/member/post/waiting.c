@@ -58,6 +58,17 @@ bool tl_type_protects(uint16_t type)
     return false;
 }
 
+static bool is_of_plan(uint16_t type)
+{
+    return type == TL_ENTRY_PLAN_OFFER || type == TL_ENTRY_PLAN_OFFER_INTEREST ||
+           type == TL_ENTRY_PLAN_ACCEPT || type == TL_ENTRY_PLAN_MOVE || type == TL_ENTRY_PLAN_END;
+}
+
+bool tl_type_is_awaited(uint16_t type)
+{
+    return tl_type_protects(type) || is_of_plan(type);
+}
+
 bool tl_failure_passes(enum tl_status status)
 {
     return status == TL_ERR_TIMEOUT || status == TL_ERR_NO_QUORUM || status == TL_ERR_UNREACHABLE ||
@@ -99,13 +110,20 @@ struct operation {
     char id[TL_WAITING_ID];
 };
 
-/* Another key will send it, so it must not be stored by one that could not. */
+/* A plan's entries are stored if they are on several debts, because some could land without the
+ * rest.  Another key will send it, so it must not be stored by one that could not. */
 static bool is_to_store(const struct tl_waiting_batch *b, const struct operation *op)
 {
+    const struct tl_entry first = head_of(op->write[0]);
     bool protects = false;
 
-    for (size_t i = 0; i < op->count; i++)
-        protects = protects || tl_type_protects(head_of(op->write[i]).type);
+    for (size_t i = 0; i < op->count && !protects; i++) {
+        const struct tl_entry head = head_of(op->write[i]);
+
+        protects =
+            tl_type_protects(head.type) ||
+            (is_of_plan(head.type) && memcmp(head.case_id.b, first.case_id.b, TL_ID_BYTES) != 0);
+    }
     for (size_t i = 0; i < op->count && protects; i++)
         protects = !op->write[i]->journaled && tl_key_may_send(b->ws, op->write[i]->entry);
     return protects;
@@ -140,7 +158,7 @@ static void hold(struct tl_records *records, const struct tl_write *write, const
 {
     const struct tl_entry head = head_of(write);
 
-    if (tl_type_protects(head.type))
+    if (tl_type_is_awaited(head.type))
         tl_stored_hold_put(records, &(struct tl_stored_hold){.cause = TL_CAUSE_FACT_WAITS,
                                                              .debt = &head.case_id,
                                                              .subject = id,

@@ -29,6 +29,9 @@ void tl_waiting_end(const struct tl_waiting_batch *batch);
  */
 void tl_writes_postpone(struct tl_workspace *ws, struct tl_write *writes, size_t count);
 
+/* Of a stored operation, such an entry holds its debt until it is final: it protects, or it is a
+ * share of a plan. */
+bool tl_type_is_awaited(uint16_t type);
 /* NULL: the member's records are out of reach. */
 struct tl_records *tl_waiting_records(struct tl_workspace *ws);
 /* A later try may succeed, and this one may still. */

@@ -1,9 +1,14 @@
 /* Reads which customers are jobs, and of whom. */
 #include "payers.h"
 
+#include "billed_with.h"
 #include "links.h"
 
 #include "base/mem.h"
+
+#include "tl/case.h"
+
+#include <strings.h>
 
 /* The caller frees it.  NULL: the customer has no number, or is another creditor's. */
 static char *number_of(struct tl_records *records, const struct tl_customer_record *record)
@@ -129,4 +134,46 @@ struct tl_json *tl_jobs_numbers(struct tl_records *records, struct tl_db *book,
         }
     tl_json_free(seen);
     return customers;
+}
+
+/* ---- jobs at their parent's address ---- */
+
+static bool has_same(const struct tl_customer_record *job, const struct tl_customer_record *parent,
+                     const char *key)
+{
+    return strcasecmp(tl_json_get_str(job->details, key), tl_json_get_str(parent->details, key)) ==
+           0;
+}
+
+char *tl_billed_with(struct tl_records *records, const struct tl_id *case_id)
+{
+    struct tl_customer_record job;
+    struct tl_customer_record parent;
+    struct tl_customer_id id;
+    struct tl_customer_id head;
+    char *number = NULL;
+
+    if (!tl_jobs_exist(records))
+        return NULL;
+    id = tl_customer_id_of_case(records, case_id);
+    head = tl_customer_care(records, &id).parent;
+    if (head.text[0] == '\0')
+        return NULL;
+    tl_customer_record_get(records, &id, &job);
+    tl_customer_record_get(records, &head, &parent);
+    if (tl_json_get_str(job.details, "email")[0] != '\0'
+            ? has_same(&job, &parent, "email")
+            : tl_json_get_str(job.details, "street")[0] == '\0' ||
+                  (has_same(&job, &parent, "street") && has_same(&job, &parent, "zip")))
+        number = number_of(records, &parent);
+    tl_customer_record_free(&job);
+    tl_customer_record_free(&parent);
+    return number;
+}
+
+uint32_t tl_billed_with_holds(struct tl_records *records, const struct tl_id *case_id)
+{
+    TL_SCOPED char *parent = tl_billed_with(records, case_id);
+
+    return parent != NULL ? tl_customer_holds(records, parent) & ((1u << TL_HOLDS) - 1u) : 0;
 }

@@ -13,7 +13,8 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
     plan = tl_book_is(leaf->type, plans);
     if (!plan && !tl_book_type_is(leaf, "PROMISE_TO_PAY"))
         return;
-    if (leaf->ref.bytes.len > 0)
+    /* A choice from the menu is for one debt, whatever its reference. */
+    if (leaf->ref.bytes.len > 0 && (!plan || tl_book_type_is(leaf, "PLAN_ACCEPT")))
         TL_FORMAT(name, "%s:%.*s", plan ? "plan" : "promise", (int)leaf->ref.bytes.len,
                   (const char *)leaf->ref.bytes.ptr);
     else

@@ -147,7 +147,8 @@ struct tl_plan_debts tl_plan_debts_of(struct tl_casebook *book, const struct tl_
 
         if (!tl_book_case_read(book, row, "record", &share))
             break;
-        if (is_collected_with(&share, c))
+        if (is_collected_with(&share, c) && share.deal_due_on == c->deal_due_on &&
+            share.deal_parts == c->deal_parts)
             TL_APPEND(all.id, all.count, all.cap, share.id);
     }
     if (all.count == 0) /* it has no customer number */

@@ -8,7 +8,9 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "client/outcome.h"
+#include "records/billed_with.h"
 #include "records/links.h"
+#include "records/payers.h"
 
 #include "tl/case.h"
 #include "tl/json.h"
@@ -57,6 +59,22 @@ enum tl_status tl_held_customer_set(struct tl_records *records, struct tl_held_c
         status = tl_customer_holds_set(records, key, set ? held | holds : held & ~holds, why);
     tl_mem_free(key);
     return status;
+}
+
+/* The holds of the parent whose address this customer of the member's own shares. */
+static uint32_t parents_holds(struct tl_records *records, const struct tl_carried_holds *k)
+{
+    struct tl_id id;
+
+    if (!tl_jobs_exist(records))
+        return 0;
+    TL_FIRST_ROW (row, k->book->db,
+                  "SELECT c.case_id FROM name n CROSS JOIN case_now c WHERE n.customer = ? AND"
+                  " c.case_id = n.case_id AND c.ended = 0 AND c.owner = ? LIMIT 1",
+                  TL_VALUES(k->customer, k->member))
+        if (tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
+            return tl_billed_with_holds(records, &id);
+    return 0;
 }
 
 /* ---- what debts lack ---- */
@@ -142,6 +160,8 @@ static void plan_each(struct hold_planner p)
             p.records, (struct tl_held_customer){k.customer, strcmp(creditor, k.member) != 0
                                                                  ? tl_bytes_str(creditor)
                                                                  : TL_BYTES_NONE});
+        if (strcmp(creditor, k.member) == 0)
+            k.holds |= parents_holds(p.records, &k);
         p.plan(&k);
     }
 }
@@ -157,6 +177,7 @@ static void take_customer(struct hold_extension *e, const struct tl_db_row *row)
                                  .add = add,
                                  .host = e};
 
+    k.holds |= parents_holds(e->records, &k);
     if ((k.holds & TL_CARRIES_ANY) != 0)
         plan_each((struct hold_planner){&k, e->records, tl_carried_plan});
     e->carried += e->count - before;
@@ -258,7 +279,7 @@ static const struct tl_json *gaps_of(struct tl_hold_gaps *gaps, const char *cust
 
     if (known != NULL)
         return known;
-    k.holds = tl_customer_holds(gaps->records, customer);
+    k.holds = tl_customer_holds(gaps->records, customer) | parents_holds(gaps->records, &k);
     if (k.holds == 0)
         return NULL;
     k.host = tl_json_object();

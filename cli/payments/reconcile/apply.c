@@ -7,6 +7,7 @@
 #include "facts/follow.h"
 #include "import/import.h"
 #include "records/labels.h"
+#include "records/payers.h"
 #include "result/result_hash.h"
 #include "workspace/customer_holds.h"
 #include "workspace/follow.h"
@@ -167,6 +168,8 @@ static enum tl_status record(struct tl_reconcile *r, struct tl_batch *batch, str
         status = tl_list_records_send(r, why);
     if (status == TL_OK)
         status = tl_list_fields_send(r, why);
+    if (status == TL_OK && tl_jobs_exist(r->records)) /* a new job has its parent only now */
+        tl_customer_holds_extend(r->ws);
     if (status == TL_OK)
         status = tl_list_reassigned_finish(r, why);
     if (status == TL_OK)
