@@ -25,7 +25,8 @@ LATER_COLUMNS = (("case_now", "due_day"), ("case_now", "credit_minor"), ("case_n
                  ("dispute", "answer_ref"))
 AS_0_2_0 = ("".join(f"DROP VIEW {view}; " for view in LATER_VIEWS) + "DROP TABLE posting; DROP TABLE next_step; "
             "DROP TABLE campaign; DROP TABLE deadline; DROP TABLE due_date; DROP TABLE money_waits; DROP TABLE signer; DROP TABLE case_pending; "
-            "DROP TABLE agreement_share; DROP TABLE stored_figure; DROP TABLE tie; DROP INDEX ended_by_owed; DROP INDEX ended_by_days; "
+            "DROP TABLE agreement_share; DROP TABLE upgrade_finding; "
+            "DROP TABLE stored_figure; DROP TABLE tie; DROP INDEX ended_by_owed; DROP INDEX ended_by_days; "
             "DROP VIEW disputes; DROP TABLE bureau_dispute; CREATE VIEW disputes AS SELECT regime, reason FROM dispute; "
             + "".join(f"DROP INDEX {index}; " for index in ("case_in_credit", "case_by_owed", "case_by_days", "case_by_stage", "placement_by_day",
                                                            "case_unplaced"))

@@ -8,7 +8,9 @@
 #include "base/tell.h"
 #include "base/words.h"
 #include "client/person_zones.h"
+#include "records/payers.h"
 #include "result/emit.h"
+#include "workspace/customer_holds.h"
 #include "workspace/follow.h"
 #include "workspace/schedule_moves.h"
 
@@ -459,6 +461,8 @@ enum tl_status tl_customer_change(struct tl_workspace *ws, const struct tl_custo
     }
     if (c.status == TL_OK && (change->group != NULL || change->parent != NULL))
         tl_schedules_catch_up(ws);
+    if (c.status == TL_OK && tl_jobs_exist(&ws->records)) /* it may share a parent's hold now */
+        tl_customer_holds_extend(ws);
     return finish(&c, moved, several, sink);
 }
 

@@ -162,7 +162,9 @@ static const char *unmet(enum need need, const struct tl_json *s, bool for_custo
         [NAMED] = {!has_flag(s, "erased"), "The personal data is erased."},
         [CALLED_BACK] = {has_flag(s, "callback"), "No callback is set."},
         [DISPUTED] = {has_flag(s, "dispute"), "No dispute is open."},
-        [ON_HOLD] = {has_flag(s, "hold"), "This case is not on hold by staff."},
+        [ON_HOLD] = {has_flag(s, "hold") ||
+                         (for_customer && tl_json_count(tl_json_get(s, "customer_holds")) > 0),
+                     "This case is not on hold by staff."},
         [COMPLAINED_OF] = {has_flag(s, "complaint"), "No complaint waits for an answer."},
         [SUABLE] = {is_suable(s), "A suit comes after the demand, and only once."},
         [SUIT_APPROVED] = {approved, "No suit waits to be filed."},

@@ -141,6 +141,8 @@ static bool take_debt(void *host, const struct tl_receivable *item)
     if (!tl_case_ended(&item->c) &&
         (item->c.deal == TL_DEAL_PLAN || item->c.deal == TL_DEAL_SETTLEMENT))
         entry->line.flags |= TL_ROLL_AGREED;
+    if (!tl_case_ended(&item->c) && item->c.broken_deal == TL_DEAL_PLAN)
+        entry->line.flags |= TL_ROLL_PLAN_BROKEN;
     return true;
 }
 

@@ -6,7 +6,10 @@
 #include "db/db_json.h"
 #include "people/contacts.h"
 #include "records/customers.h"
+#include "reporting/receivables.h"
+#include "reporting/table.h"
 #include "result/emit.h"
+#include "workspace/customer_pause.h"
 #include "workspace/inside.h"
 
 #include "tl/basics.h"
@@ -34,6 +37,9 @@ static const struct tl_column columns[] = {
     TL_COLUMN("credit_limit_minor", "credit limit", MONEY),
     TL_COLUMN("over_limit", "over its limit", FLAG),
     TL_COLUMN("credit_hold", "credit hold", FLAG),
+    TL_COLUMN("paused", "on hold as a customer", FLAG),
+    TL_COLUMN("held_invoices", "invoices on hold", NUMBER),
+    TL_COLUMN("plan_broken", "plan broken", FLAG),
     TL_COLUMN_END};
 static const struct tl_column total_columns[] = {
     TL_COLUMN("currency", "currency", CURRENCY), TL_COLUMN("past_due_minor", "past due", MONEY),
@@ -220,6 +226,28 @@ static void add_debt(const struct roll_lister *l, struct tl_json *row,
     tl_json_free(names);
 }
 
+/* A customer is paused only if its own hold is stored, because that covers later invoices too. */
+static void add_pause(const struct roll_lister *l, struct tl_json *row,
+                      const struct tl_roll_line *line)
+{
+    int64_t held = 0;
+    struct tl_case c;
+
+    if (line->currency == 0 || tl_customer_pause_of(l->records, l->book, &line->case_id) != 0) {
+        tl_json_set_bool(row, "paused", true);
+        return;
+    }
+    TL_FEW_ROWS (
+        found, l->book->db,
+        "SELECT c.case_id, c.record FROM case_now own CROSS JOIN name a CROSS JOIN name b"
+        " CROSS JOIN case_now c WHERE own.case_id = ? AND a.case_id = own.case_id AND"
+        " b.customer = a.customer AND c.case_id = b.case_id AND c.party <> 0 AND c.ended = 0"
+        " AND c.owner = own.owner AND c.currency = own.currency",
+        TL_VALUES(TL_ID_TEXT(&line->case_id)))
+        held += tl_book_case_read(l->book, found, "record", &c) && tl_receivable_holds(&c) != 0;
+    tl_json_set_int(row, "held_invoices", held > 0 ? held : 1); /* it may have no customer number */
+}
+
 static void add_record(const struct roll_lister *l, struct tl_json *row,
                        const struct tl_customer_id *id)
 {
@@ -257,6 +285,10 @@ static struct tl_json *row_of(const struct roll_lister *l, size_t at)
     add_record(l, row, &id);
     if (line.currency != 0)
         add_debt(l, row, &line);
+    if ((line.flags & TL_ROLL_HELD) != 0)
+        add_pause(l, row, &line);
+    if ((line.flags & TL_ROLL_PLAN_BROKEN) != 0)
+        tl_json_set_bool(row, "plan_broken", true);
     for (size_t i = 0; i < TL_COUNT(flags); i++)
         if ((shown >> i & 1u) != 0)
             tl_json_set_bool(row, flags[i], true);

@@ -48,6 +48,7 @@ static void add_work(struct tl_tasks *t)
 
     for (size_t i = 0; i < TL_COUNT(kinds); i++) {
         const struct tl_json *kind = tl_json_find(all, "kind", kinds[i][0]);
+        int64_t count = (int64_t)tl_items_count(kind);
         struct tl_task task = {kinds[i][0],    "/work",
                                "Open",         COLLECTS,
                                .summed = true, .urgent = tl_json_get_int(kind, "near") > 0};
@@ -55,7 +56,9 @@ static void add_work(struct tl_tasks *t)
         for (uint64_t at = 0; at < tl_items_count(kind) && at < 10000u; at++)
             if ((int64_t)tl_items_at(kind, at).leaf > task.mark)
                 task.mark = (int64_t)tl_items_at(kind, at).leaf;
-        tl_task_count(t, task, (int64_t)tl_items_count(kind), kinds[i][1], kinds[i][2]);
+        if (strcmp(kinds[i][0], TL_BROKEN_PROMISE) == 0) /* plans have rows of their own */
+            count -= (int64_t)tl_items_count(tl_json_get(t->survey, "broken_plans"));
+        tl_task_count(t, task, count, kinds[i][1], kinds[i][2]);
     }
     tl_task_count(
         t, (struct tl_task){"notice", "/work", "Open", COLLECTS, .summed = true, .urgent = true},
@@ -371,8 +374,9 @@ static void add_limits(struct tl_tasks *t, const struct tl_json *roll)
 void tl_tasks_of_ledger(struct tl_tasks *t, const struct tl_json *roll)
 {
     static void (*const sources[])(struct tl_tasks * t) = {
-        add_work,      add_money, add_approvals, tl_tasks_of_sales, add_reviews, add_requests,
-        add_customers, add_facts, add_licenses,  add_blocked,       add_letters, add_days};
+        add_work,     add_money,     add_approvals,     tl_tasks_of_sales, add_reviews,
+        add_requests, add_customers, tl_tasks_of_plans, add_facts,         add_licenses,
+        add_blocked,  add_letters,   add_days};
 
     for (size_t i = 0; i < TL_COUNT(sources) && t->status == TL_OK; i++)
         sources[i](t);

@@ -7,8 +7,10 @@
 #include "db/db_json.h"
 #include "people/joint.h"
 #include "records/labels.h"
+#include "records/payers.h"
 #include "result/emit.h"
 #include "show/show.h"
+#include "workspace/customer_pause.h"
 #include "workspace/parties.h"
 
 #include "tl/file.h"
@@ -41,6 +43,7 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("unexplained_minor", "changed by lists without explanation", MONEY),
     TL_COLUMN("customer_credit", "the customer has credit", FLAG),
     TL_COLUMN("customer_owes", "the customer has an open balance", FLAG),
+    TL_COLUMN("customer_holds", "holds on the whole customer", TREE),
     TL_COLUMN("closed_on", "last closed day", DATE),
     TL_COLUMN("due_on", "due on", DATE),
     TL_COLUMN("days_past_due", "days past due", NUMBER),
@@ -128,13 +131,51 @@ static void set_parties(const struct tl_timeline *t, struct tl_json *row)
             tl_json_set(row, "creditor", tl_json_text(label->creditor));
 }
 
-/* What stands of payment p on all of the customer's debts; NULL without a customer. */
-#define WHOLE_PAYMENT                                                                              \
-    "SELECT CAST(sum(part.amount_minor) AS BIGINT) FROM name n CROSS JOIN case_now c"              \
-    " CROSS JOIN name other CROSS JOIN case_now debt CROSS JOIN payment part"                      \
-    " WHERE n.case_id = p.case_id AND c.case_id = p.case_id AND other.customer = n.customer"       \
-    " AND debt.case_id = other.case_id AND debt.owner = c.owner AND debt.currency = c.currency"    \
-    " AND part.case_id = other.case_id AND part.payment = p.payment AND part.paid_on = p.paid_on"
+/* Adds `whole_minor` to each payment: what stands of its receipt on all of the payer's debts. */
+static void add_receipts(const struct tl_timeline *t, const struct tl_json *payments)
+{
+    struct tl_json *payers = tl_payers_load(t->records, &t->c.id);
+    struct tl_json *customers = tl_payer_others(payers, t->customer);
+    struct tl_json *sums = tl_json_object();
+
+    tl_json_add(customers, tl_json_str(t->customer));
+    TL_EACH_ITEM (customer, customers)
+        TL_FEW_ROWS (
+            row, t->book->db,
+            "SELECT p.receipt, p.amount_minor FROM case_now own CROSS JOIN name n CROSS JOIN"
+            " case_now c CROSS JOIN payment p WHERE own.case_id = ? AND n.customer = ? AND"
+            " c.case_id = n.case_id AND c.owner = own.owner AND c.currency = own.currency AND"
+            " p.case_id = c.case_id",
+            TL_VALUES(t->hex, tl_json_chars(customer)))
+            tl_json_raise(sums, tl_cell_chars(tl_row_cell(row, "receipt")),
+                          tl_row_int(row, "amount_minor"));
+    TL_EACH_ITEM (each, payments) {
+        struct tl_json *payment = tl_json_keep(each);
+
+        tl_json_set_int(payment, "whole_minor",
+                        tl_json_get_int(sums, tl_json_get_str(payment, "receipt")));
+        tl_json_free(payment);
+    }
+    tl_json_free(sums);
+    tl_json_free(customers);
+    tl_json_free(payers);
+}
+
+/* The holds that are stored for the whole customer, or for the parent whose address it shares. */
+static void set_customer_holds(const struct tl_timeline *t, struct tl_json *row)
+{
+    struct tl_json *kinds = tl_json_array();
+    const uint32_t holds = tl_customer_pause_of(t->records, t->book, &t->c.id);
+
+    for (uint8_t hold = 0; hold < TL_HOLDS; hold++) {
+        const char *key = tl_name_of(&tl_hold_names, hold);
+        TL_TEXT(text, "On hold: %s", tl_hold_title(key));
+
+        if ((holds >> hold & 1u) != 0)
+            tl_json_add(kinds, TL_OBJECT(TL_STR("key", key), TL_STR("text", text)));
+    }
+    tl_json_set(row, "customer_holds", kinds);
+}
 
 static void set_customer_money(const struct tl_timeline *t, struct tl_json *row)
 {
@@ -155,7 +196,7 @@ static void set_money(const struct tl_timeline *t, struct tl_json *row)
 {
     struct tl_json *payments = rows_of(
         t, "SELECT payment, paid_on AS date, CAST(sum(amount_minor) AS BIGINT) AS amount_minor,"
-           " (" WHOLE_PAYMENT ") AS whole_minor FROM payment p"
+           " min(receipt) AS receipt FROM payment p"
            " WHERE case_id = ? AND payment IS NOT NULL GROUP BY case_id, payment, paid_on"
            " HAVING sum(amount_minor) > 0 ORDER BY 2 DESC, max(leaf) DESC LIMIT 50");
     int64_t days;
@@ -169,6 +210,8 @@ static void set_money(const struct tl_timeline *t, struct tl_json *row)
     if (t->c.unexplained_minor != 0)
         tl_json_set_int(row, "unexplained_minor", t->c.unexplained_minor);
     set_customer_money(t, row);
+    if (t->customer != NULL && tl_json_count(payments) > 0)
+        add_receipts(t, payments);
     tl_json_set_day(row, "closed_on", t->book->closed_on);
     tl_json_set_day(row, "due_on", t->c.due_on);
     if (!tl_case_ended(&t->c) &&
@@ -252,6 +295,7 @@ static struct tl_json *case_row(struct tl_timeline *t, bool personal)
                 rows_of(t, "SELECT name AS dispute, opened_on, reason, regime FROM dispute WHERE"
                            " case_id = ? AND open <> 0 ORDER BY leaf"));
     set_parties(t, row);
+    set_customer_holds(t, row);
     set_money(t, row);
     tl_standing_next(t, row);
     if (t->c.placement != TL_PLACEMENT_NONE)

@@ -1,6 +1,8 @@
 /* Gives pages of a survey's lists, with each row as it is now. */
 #include "survey.h"
 
+#include "broken.h"
+
 #include "base/among.h"
 #include "base/mem.h"
 #include "pipeline/list.h"
@@ -19,7 +21,13 @@ uint64_t tl_survey_still_due(const struct tl_survey_reading *reading, const stru
         const struct tl_today_item item = tl_items_at(kind, at);
         struct tl_json *row = tl_work_item(reading->book, reading->outlook, &item.case_id,
                                            broken ? "call" : word, item.leaf);
+        struct tl_json *plan = broken ? tl_broken_plan_of(reading->book, &item.case_id) : NULL;
 
+        if (plan != NULL) { /* its row stands for the call too */
+            tl_json_share_given(plan, row, "time_barred");
+            tl_json_free(row);
+            row = plan;
+        }
         gone += row == NULL;
         if (row == NULL)
             continue;

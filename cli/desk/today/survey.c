@@ -1,6 +1,8 @@
 /* Surveys the day: its figures from the reports, and the work and approvals that wait. */
 #include "survey.h"
 
+#include "broken.h"
+
 #include "base/date_read.h"
 #include "base/mem.h"
 #include "base/today.h"
@@ -92,6 +94,7 @@ static const char *const urgent[] = {
 struct kind {
     char word[32];
     char oldest[TL_DATE_TEXT];
+    int64_t due;       /* steps; a broken plan's item stands for any number of calls */
     int64_t near;      /* deadlines */
     int64_t unwritten; /* items whose debt is in no letter that waits to be mailed */
     char oldest_unwritten[TL_DATE_TEXT];
@@ -102,6 +105,8 @@ struct survey_sorter {
     struct kind kind[KINDS_MAX];
     struct tl_due_list calls; /* by leaf */
     struct tl_json *written;  /* the debts in letters that wait to be mailed */
+    struct tl_json *broken;   /* tl_broken_agreements */
+    struct tl_json *listed;   /* the broken plans that have an item, by their first debts */
     int32_t near_on;
 };
 
@@ -112,25 +117,73 @@ static const struct tl_due *call_of(const struct survey_sorter *s, uint64_t leaf
     return TL_FIND(s->calls.item, s->calls.count, by_leaf, &(struct tl_due){.leaf = leaf});
 }
 
+static struct kind *kind_of(struct survey_sorter *s, const char *word)
+{
+    struct kind *kind = s->kind;
+
+    while (kind < &s->kind[KINDS_MAX - 1u] && kind->word[0] != '\0' &&
+           strcmp(word, kind->word) != 0)
+        kind++;
+    TL_COPY(kind->word, word);
+    return kind;
+}
+
+/* True: the agreement is a plan that has its one item already. */
+static bool is_listed(struct survey_sorter *s, const struct tl_json *broken)
+{
+    const char *first = tl_json_get_chars(broken, "case");
+    const bool listed = first != NULL && tl_json_get(s->listed, first) != NULL;
+
+    if (first != NULL)
+        tl_json_set_bool(s->listed, first, true);
+    return listed;
+}
+
+/* A broken plan needs a person also while no call is due. */
+static void add_broken_plans(struct survey_sorter *s, struct tl_json *survey)
+{
+    struct kind *kind = kind_of(s, TL_BROKEN_PROMISE);
+    struct tl_today_items plans = {.count = 0};
+    struct tl_json *list = tl_json_object();
+
+    TL_EACH_MEMBER (member, s->broken) {
+        struct tl_today_item item = {.leaf = (uint64_t)tl_json_get_int(member.value, "leaf")};
+        const char *day = tl_json_get_str(member.value, "due_on");
+
+        if (!tl_json_has_str(member.value, "case", member.key) ||
+            !tl_unhex(item.case_id.b, TL_ID_BYTES, member.key))
+            continue;
+        tl_items_add(&plans, &item);
+        if (kind->items.count == 0 || strcmp(day, kind->oldest) < 0)
+            TL_COPY(kind->oldest, day);
+        if (!is_listed(s, member.value))
+            tl_items_add(&kind->items, &item);
+    }
+    tl_items_put(&plans, list);
+    tl_json_set(survey, "broken_plans", list);
+}
+
+/* A call joins the item of the broken agreement that it is about. */
 static void take_work(struct survey_sorter *s, const struct tl_db_row *row)
 {
     struct tl_today_item item = {.leaf = (uint64_t)tl_row_int(row, "leaf")};
     const struct tl_due *call;
-    struct kind *kind = s->kind;
+    const char *word = tl_cell_chars(tl_row_cell(row, "kind"));
+    const struct tl_json *broken;
+    struct kind *kind;
     char day[TL_DATE_TEXT];
     char hex[TL_ID_TEXT_BYTES];
     int32_t deadline;
 
     if (!tl_cell_to_case(&item.case_id, tl_row_cell(row, "case_id")))
         return;
-    while (kind < &s->kind[KINDS_MAX - 1u] && kind->word[0] != '\0' &&
-           !tl_bytes_eq(tl_row_bytes(row, "sort"), tl_bytes_str(kind->word)))
-        kind++;
-    TL_ROW_COPY(kind->word, row, "sort");
+    TL_ROW_COPY(hex, row, "case_id");
+    broken = strcmp(word, "call") == 0 ? tl_json_get(s->broken, hex) : NULL;
+    kind = kind_of(s, broken != NULL ? TL_BROKEN_PROMISE : word);
+    kind->due++;
     TL_ROW_COPY(day, row, "due_on");
     if (kind->items.count == 0 || strcmp(day, kind->oldest) < 0)
         (void)memcpy(kind->oldest, day, sizeof day);
-    TL_ROW_COPY(hex, row, "case_id");
     if (tl_json_get(s->written, hex) == NULL &&
         (kind->unwritten++ == 0 || strcmp(day, kind->oldest_unwritten) < 0))
         (void)memcpy(kind->oldest_unwritten, day, sizeof day);
@@ -141,7 +194,8 @@ static void take_work(struct survey_sorter *s, const struct tl_db_row *row)
         item.has_place = true;
         item.place = call->place[0];
     }
-    tl_items_add(&kind->items, &item);
+    if (!is_listed(s, broken))
+        tl_items_add(&kind->items, &item);
 }
 
 /* What an export of that way would look at. */
@@ -151,7 +205,7 @@ static struct tl_json *due_by(const struct survey_sorter *s, enum tl_way way)
     const char *oldest = NULL;
 
     for (const struct kind *kind = s->kind; kind < s->kind + KINDS_MAX; kind++) {
-        const int64_t count = way == TL_WAY_LETTERS ? kind->unwritten : (int64_t)kind->items.count;
+        const int64_t count = way == TL_WAY_LETTERS ? kind->unwritten : kind->due;
         const char *first = way == TL_WAY_LETTERS ? kind->oldest_unwritten : kind->oldest;
         uint8_t number = TL_DUE_CALL;
 
@@ -210,6 +264,8 @@ static void add_work(struct tl_json *survey, struct tl_casebook *book, struct tl
         TL_COPY(s->kind[i].word, urgent[i]);
     s->near_on = tl_today() + TL_DEADLINE_NEAR_DAYS;
     s->written = tl_json_object();
+    s->broken = tl_broken_agreements(book);
+    s->listed = tl_json_object();
     TL_EACH_ROW (row, records->db,
                  "SELECT c.case_id FROM message m JOIN message_case c ON c.message = m.id WHERE"
                  " m.state <> m.recorded AND m.state IN ('" TL_BATCHED "', '" TL_PRINTED "')",
@@ -217,18 +273,15 @@ static void add_work(struct tl_json *survey, struct tl_casebook *book, struct tl
         tl_json_set_bool(s->written, tl_cell_chars(tl_row_cell(row, "case_id")), true);
     tl_due_load(&s->calls, book, TL_WAY_CALLS, UINT32_MAX);
     TL_SORT(s->calls.item, s->calls.count, by_leaf);
-    TL_EACH_ROW (row, book->db,
-                 "SELECT CASE WHEN w.kind = 'call' AND EXISTS (SELECT 1 FROM promise p WHERE"
-                 " p.case_id = w.case_id AND p.latest <> 0 AND p.outcome = 'broken' AND NOT EXISTS"
-                 " (SELECT 1 FROM answer t WHERE t.case_id = p.case_id AND t.kind = 'call' AND"
-                 " t.again = 0 AND t.date > p.ended_on)) THEN '" TL_BROKEN_PROMISE
-                 "' ELSE w.kind END"
-                 " AS sort, w.due_on, w.case_id, w.leaf, w.deadline_on FROM work_today w ORDER BY"
-                 " coalesce(w.deadline_on, '9999'), w.due_on, w.owed_minor DESC, w.leaf",
-                 NULL, 0)
+    TL_EACH_ROW (
+        row, book->db,
+        "SELECT w.kind, w.due_on, w.case_id, w.leaf, w.deadline_on FROM work_today w ORDER BY"
+        " coalesce(w.deadline_on, '9999'), w.due_on, w.owed_minor DESC, w.leaf",
+        NULL, 0)
         take_work(s, row);
     tl_json_set(survey, "letters", due_by(s, TL_WAY_LETTERS));
     tl_json_set(survey, "calls", due_by(s, TL_WAY_CALLS));
+    add_broken_plans(s, survey);
     for (size_t i = 0; i < KINDS_MAX; i++) {
         struct tl_json *kind;
 
@@ -244,6 +297,8 @@ static void add_work(struct tl_json *survey, struct tl_casebook *book, struct tl
     tl_json_set(survey, "kinds", kinds);
     tl_due_free(&s->calls);
     tl_json_free(s->written);
+    tl_json_free(s->broken);
+    tl_json_free(s->listed);
     tl_mem_free(s);
 }
 

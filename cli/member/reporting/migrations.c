@@ -11,6 +11,7 @@
 #include "receipt_key.h"
 #include "schema.h"
 #include "stored_figures.h"
+#include "upgrade_finding.h"
 
 #include "base/mem.h"
 #include "base/tree.h"
@@ -136,6 +137,7 @@ static void add_units(struct tl_casebook *book)
     }
     tl_db_script(book->db, tl_table_agreement_share.tables);
     tl_book_fill(book, (const struct tl_table *const[]){&tl_table_agreement_share, NULL});
+    tl_upgrade_findings_make(book);
 }
 
 /* Each one runs on a database of its format or an earlier one. */

@@ -2,6 +2,7 @@
 #include "schema.h"
 
 #include "stored_figures.h"
+#include "upgrade_finding.h"
 
 /* What the book is of, and how far it has come: one row.  `entry`, `author`: struct tl_book_last.
  * `block_height`, `block_hash`: its mark.
@@ -49,6 +50,7 @@ const struct tl_table *const tl_book_tables[] = {
     &tl_table_name,
     &tl_table_signer,
     &tl_table_figure,
+    &tl_table_upgrade_finding,
     &figures,
     NULL};
 /* clang-format on */

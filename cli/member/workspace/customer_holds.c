@@ -1,6 +1,7 @@
 /* Sets the holds and protections that open debts lack and their customer has. */
 #include "customer_holds.h"
 
+#include "customer_pause.h"
 #include "inside.h"
 #include "private.h"
 
@@ -59,6 +60,23 @@ enum tl_status tl_held_customer_set(struct tl_records *records, struct tl_held_c
         status = tl_customer_holds_set(records, key, set ? held | holds : held & ~holds, why);
     tl_mem_free(key);
     return status;
+}
+
+uint32_t tl_customer_pause_of(struct tl_records *records, struct tl_casebook *book,
+                              const struct tl_id *case_id)
+{
+    uint32_t holds = tl_billed_with_holds(records, case_id);
+
+    TL_FIRST_ROW (
+        row, book->db,
+        "SELECT n.customer, CASE WHEN c.owner = p.member THEN '' ELSE c.owner END AS creditor"
+        " FROM name n CROSS JOIN case_now c CROSS JOIN progress p WHERE n.case_id = ? AND"
+        " n.customer <> '' AND c.case_id = n.case_id",
+        TL_VALUES(TL_ID_TEXT(case_id)))
+        holds |= tl_held_customer_holds(
+            records, (struct tl_held_customer){tl_cell_chars(tl_row_cell(row, "customer")),
+                                               tl_row_bytes(row, "creditor")});
+    return holds & ((1u << TL_HOLDS) - 1u);
 }
 
 /* The holds of the parent whose address this customer of the member's own shares. */

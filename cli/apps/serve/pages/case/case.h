@@ -82,6 +82,9 @@ const struct tl_case_form *tl_case_form_after(const struct tl_case_form *form);
 const char *tl_case_form_obstacle(const struct tl_case_form *form, const struct tl_json *standing,
                                   bool whole);
 bool tl_case_form_takes_scope(const struct tl_case_form *form);
+/* Whether the form does something else for the customer than for this case.  An act whose unit is
+ * the customer always does, because it also covers later cases. */
+bool tl_case_form_tells_apart(const struct tl_case_form *form, const struct tl_json *standing);
 /* Gives the template the forms that the person can use now: the few that fit best as "actions",
  * the others in "groups", and all links in "to". */
 void tl_case_offer_forms(const struct tl_open_case *c, const char *scope);

@@ -124,6 +124,7 @@ static enum tl_status add_plans(struct tl_page *page, const struct tl_json *arra
         if (status != TL_OK)
             break;
         tl_json_add(plans, TL_OBJECT(TL_STR("numbers", tl_json_get_str(row, "whole_numbers")),
+                                     TL_STR("case", tl_json_get_str(row, "case")),
                                      TL_TREE("payments", payments_of(&whole))));
     }
     return status;
@@ -152,6 +153,7 @@ static void show_with_cases(struct tl_page *page, const char *id, const struct t
         tl_json_set(page->data, "habit", tl_case_habit(page, c.id));
         tl_json_share_given(page->data, c.standing, "person");
         tl_json_share_given(page->data, c.standing, "customer");
+        tl_json_share_given(page->data, c.standing, "customer_holds");
         tl_case_offer_forms(&c, "customer");
         if (tl_json_get(record, "name") != NULL)
             tl_json_set(page->data, "called", tl_customer_title(record));

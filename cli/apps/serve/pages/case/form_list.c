@@ -496,8 +496,8 @@ const struct tl_case_form tl_case_forms[] = {
      .button = "Move installment", .done = "The installment is moved.", .fields = plan_move_fields,
      .operation = &tl_op_plan_move, .group = TL_FORMS_COLLECT, .can = TL_CAN_COLLECT},
     {"plan-change", "Change the payment plan",
-     .about = "The new plan covers what is still owed. For terms outside your plan menu, end the "
-              "plan and agree on a new one.",
+     .about = "The new plan covers what is still owed. A plan for one case must fit your plan "
+              "menu; for other terms, end it and agree on a new one.",
      .button = "Save plan", .done = "The payment plan is changed.", .fields = plan_change_fields,
      .operation = &tl_op_plan_change, .group = TL_FORMS_COLLECT, .can = TL_CAN_COLLECT},
     {"plan-end", "End the payment plan",
@@ -532,7 +532,7 @@ const struct tl_case_form tl_case_forms[] = {
      .about = "A payment that covered several of the customer's cases is reversed on all of them.",
      .button = "Reverse payment", .done = "The payment is reversed.", .fields = reversal_fields,
      .operation = &tl_op_pay_reverse, .without = "amount_minor paid_on", .group = TL_FORMS_MONEY,
-     .can = TL_CAN_BOOKKEEP, .whole = true},
+     .can = TL_CAN_BOOKKEEP},
     {"credit", "Give a credit", .about = "It lowers the balance without a payment.",
      .button = "Save credit", .done = "The credit is recorded.", .fields = credit_fields,
      .operation = &tl_op_credit, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP},

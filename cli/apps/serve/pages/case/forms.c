@@ -1,6 +1,7 @@
 /* Shows and saves any form of a case. */
 #include "private.h"
 
+#include "actions/covered.h"
 #include "base/among.h"
 #include "result/currency_codes.h"
 #include "tl/attachments.h"
@@ -19,6 +20,72 @@ static const struct tl_form_field *fields_of(struct tl_form_fields *room,
 static bool places(const struct tl_case_form *form)
 {
     return strcmp(form->path, "place") == 0;
+}
+
+/* ---- whom the form covers ---- */
+
+static bool is_from_customer(const struct tl_open_case *c)
+{
+    return c->from != NULL && strcmp(c->from, "customer") == 0;
+}
+
+/* Whether the person chooses between this case and its customer. */
+static bool has_scope(const struct tl_open_case *c, const struct tl_case_form *form)
+{
+    return tl_case_form_takes_scope(form) && tl_case_form_tells_apart(form, c->standing);
+}
+
+static bool is_for_customer(const struct tl_open_case *c, const struct tl_case_form *form)
+{
+    const char *scope = tl_page_value(c->page, "scope");
+    const char *debtor = tl_page_value(c->page, "debtor");
+
+    /* A joint debtor's addresses belong to one case. */
+    if ((form->operation == &tl_op_consent_record || form->operation == &tl_op_address_record) &&
+        debtor != NULL && strcmp(debtor, "0") != 0)
+        return false;
+    return has_scope(c, form) &&
+           (scope != NULL ? strcmp(scope, "customer") == 0 : is_from_customer(c));
+}
+
+/* The caller gets what tl_unit_describe says of the operation's unit, or of the whole customer. The
+ * form works without it, so a failure gives NULL. */
+static struct tl_json *covered_by(const struct tl_open_case *c, const struct tl_case_form *form,
+                                  bool customer)
+{
+    struct tl_json *name = customer ? tl_case_customer_target(c) : tl_json_str(c->id);
+    const bool in_currency = form->operation != &tl_op_dispute &&
+                             tl_param_named(form->operation->params, "currency") != NULL;
+    const struct tl_target target = {
+        .name = tl_json_chars(name),
+        .kind = customer ? TL_TARGET_CUSTOMER : TL_TARGET_INVOICE,
+        .currency = in_currency ? TL_CURRENCY(tl_json_get_int(c->standing, "currency")) : NULL};
+    struct tl_json *covered;
+    const enum tl_status status = tl_unit_describe(c->page->ws, &target, form->operation->unit,
+                                                   &covered, &(struct tl_why){0});
+
+    tl_json_free(name);
+    if (status == TL_OK)
+        return covered;
+    tl_json_free(covered);
+    return NULL;
+}
+
+/* Gives the template "covers" in place of the one case, and the jobs that a pause leaves out. */
+static void add_covered(const struct tl_open_case *c, const struct tl_case_form *form)
+{
+    const bool customer = is_for_customer(c, form);
+    struct tl_json *covered;
+
+    if (form->operation == NULL || (!customer && form->operation->unit != TL_UNIT_AGREEMENT))
+        return;
+    covered = covered_by(c, form, customer);
+    if (tl_json_get_int(covered, "count") > 0)
+        tl_json_set(c->page->data, "covers",
+                    TL_OBJECT(TL_SHARED("owed", covered), TL_SHARED("numbers", covered)));
+    if (form->operation == &tl_op_hold)
+        tl_json_share_given(c->page->data, covered, "apart");
+    tl_json_free(covered);
 }
 
 /* ---- choices that depend on the case ---- */
@@ -83,6 +150,10 @@ static void offer_rows(struct tl_page *page, struct tl_json *offered, const stru
     TL_EACH_ITEM (agency, agencies)
         offer(offered, "agency", tl_json_chars(agency),
               tl_json_str(tl_page_member(page, tl_json_chars(agency))));
+    TL_EACH_ITEM (hold, tl_json_get(s, "customer_holds"))
+        if (tl_json_find(flags, "key", tl_json_get_str(hold, "key")) == NULL)
+            offer(offered, "kind", tl_json_get_str(hold, "key"),
+                  tl_json_str(tl_json_get_str(hold, "text")));
     TL_EACH_ITEM (flag, flags)
         if (tl_json_get(flag, "key") != NULL)
             offer(offered,
@@ -115,6 +186,8 @@ static struct tl_json *whole_scope(const struct tl_case_form *form, int64_t case
 {
     if (form->operation == &tl_op_erase)
         return tl_say("All %" PRId64 " of this customer's cases", cases);
+    if (form->operation == &tl_op_hold)
+        return tl_json_str("All of this customer's open cases, and those that come later");
     return tl_json_str(form->operation == &tl_op_promise
                            ? "This customer's open cases, oldest first, as far as the amount goes"
                            : "All of this customer's open cases");
@@ -140,7 +213,7 @@ static struct tl_json *offered_for(const struct tl_open_case *c, const struct tl
         offer_documents(c, offered);
     if (form->operation == &tl_op_consent_record)
         tl_case_offer_addresses(c, offered);
-    if (cases > 1) {
+    if (tl_case_form_tells_apart(form, s)) {
         offer(offered, "scope", "case", tl_say("Only %s", tl_json_chars(number)));
         offer(offered, "scope", "customer", whole_scope(form, cases));
         offer(offered, "others", "true",
@@ -161,11 +234,6 @@ static struct tl_json *offered_for(const struct tl_open_case *c, const struct tl
 }
 
 /* ---- the law ---- */
-
-static bool is_from_customer(const struct tl_open_case *c)
-{
-    return c->from != NULL && strcmp(c->from, "customer") == 0;
-}
 
 /* Gives the template the rules that forbid a placement.  False: there are some, or it is unknown.
  */
@@ -221,6 +289,7 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
          f++)
         tl_json_share_given(presets, tl_json_get(c->standing, "person"), f->name);
     tl_json_set_str(presets, "scope", form->whole || is_from_customer(c) ? "customer" : "case");
+    add_covered(c, form);
     TL_TEXT(path, "%s/%s", c->path, form->path);
     tl_json_set_str(data, "title", form->title);
     tl_json_set_str(data, "about", form->about != NULL ? form->about : "");
@@ -243,19 +312,6 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
 }
 
 /* ---- saving ---- */
-
-static bool is_for_customer(const struct tl_open_case *c, const struct tl_case_form *form)
-{
-    const char *scope = tl_page_value(c->page, "scope");
-    const char *debtor = tl_page_value(c->page, "debtor");
-
-    /* A joint debtor's addresses belong to one case. */
-    if ((form->operation == &tl_op_consent_record || form->operation == &tl_op_address_record) &&
-        debtor != NULL && strcmp(debtor, "0") != 0)
-        return false;
-    return tl_case_form_takes_scope(form) && tl_json_get_int(c->standing, "cases") > 1 &&
-           (scope != NULL ? strcmp(scope, "customer") == 0 : is_from_customer(c));
-}
 
 static const struct tl_json *entry_that_is(const struct tl_json *result, const char *outcome)
 {
@@ -372,7 +428,7 @@ static enum tl_status operate(const struct tl_open_case *c, const struct tl_case
 {
     const bool whole =
         is_for_customer(c, form) || (form->whole && !tl_case_form_takes_scope(form) &&
-                                     tl_json_get_int(c->standing, "cases") > 1);
+                                     tl_case_form_tells_apart(form, c->standing));
     struct tl_json *args = target_of(c, form, whole);
     struct tl_sink *sink = tl_page_sink(c->page);
     struct tl_form_fields room;

@@ -42,6 +42,14 @@ bool tl_case_form_takes_scope(const struct tl_case_form *form)
     return field != NULL && field->name != NULL;
 }
 
+bool tl_case_form_tells_apart(const struct tl_case_form *form, const struct tl_json *standing)
+{
+    if (form->operation != NULL && form->operation->unit == TL_UNIT_CUSTOMER &&
+        tl_json_get(standing, "customer") != NULL && !tl_json_get_bool(standing, "shared_number"))
+        return true;
+    return tl_json_get_int(standing, "cases") > 1;
+}
+
 static bool is_offered(const struct tl_open_case *c, const struct tl_case_form *form, bool whole)
 {
     const struct tl_operation *op = form->operation;
@@ -69,6 +77,14 @@ static bool state_is(const char *state, const struct tl_json *s, bool customer)
                                            : tl_json_get_bool(s, state);
 }
 
+/* One held invoice does not hold its customer. */
+static bool is_held(const struct tl_json *s, bool customer)
+{
+    return customer && tl_json_get(s, "customer") != NULL
+               ? tl_json_count(tl_json_get(s, "customer_holds")) > 0
+               : state_is("hold", s, false);
+}
+
 /* A business is seldom bankrupt, and a hold is released before the
  * next is set. */
 static struct tl_json *buttons_of(const struct tl_json *offers, const struct tl_json *s,
@@ -82,7 +98,7 @@ static struct tl_json *buttons_of(const struct tl_json *offers, const struct tl_
     for (const char *const *path = buttons[row].forms; *path != NULL; path++) {
         if (tl_json_get(offers, *path) == NULL ||
             (strcmp(*path, "report") == 0 && !tl_json_get_bool(s, "consumer")) ||
-            (strcmp(*path, "hold") == 0 && state_is("hold", s, false)))
+            (strcmp(*path, "hold") == 0 && is_held(s, customer)))
             continue;
         tl_json_add(taken, tl_json_keep(tl_json_get(offers, *path)));
     }
@@ -130,14 +146,13 @@ static struct tl_json *groups_of(const struct tl_json *offers, const struct tl_j
 
 void tl_case_offer_forms(const struct tl_open_case *c, const char *scope)
 {
-    const bool whole = scope != NULL && tl_json_get_int(c->standing, "cases") > 1;
     struct tl_json *offers = tl_json_object();
     struct tl_json *links = tl_json_object();
     TL_EMPTY_TEXT(path);
 
     for (const struct tl_case_form *form = tl_case_forms; form != NULL;
          form = tl_case_form_after(form)) {
-        if (!is_offered(c, form, whole))
+        if (!is_offered(c, form, scope != NULL && tl_case_form_tells_apart(form, c->standing)))
             continue;
         tl_text_set(&path, "%s/%s", c->path, form->path);
         tl_json_set(links, form->path, TL_LINK(path, "from", scope != NULL ? scope : c->from));

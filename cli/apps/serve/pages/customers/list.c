@@ -6,11 +6,17 @@
 static struct tl_json *tags_of(const struct tl_json *row)
 {
     static const char *const flags[][3] = {
-        {"on_hold", "On hold", "bad"},          {"disputed", "Disputed", "bad"},
-        {"promised", "Promised", "good"},       {"over_limit", "Over limit", "bad"},
-        {"credit_hold", "Credit hold", "warn"}, {"no_email", "No email", "warn"}};
+        {"paused", "On hold", "bad"},        {"plan_broken", "Broken plan", "warn"},
+        {"disputed", "Disputed", "bad"},     {"promised", "Promised", "good"},
+        {"over_limit", "Over limit", "bad"}, {"credit_hold", "Credit hold", "warn"},
+        {"no_email", "No email", "warn"}};
+    const int64_t held = tl_json_get_int(row, "held_invoices");
     struct tl_json *tags = tl_json_array();
 
+    if (held > 0)
+        tl_json_add(tags,
+                    TL_OBJECT(TL_TREE("text", tl_say_count(held, "case on hold", "cases on hold")),
+                              TL_STR("tone", "warn")));
     for (size_t i = 0; i < TL_COUNT(flags); i++) {
         if (!tl_json_get_bool(row, flags[i][0]))
             continue;

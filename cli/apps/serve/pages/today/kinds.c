@@ -95,6 +95,11 @@ void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl
                           : strcmp(rule, "work.says_paid") == 0
                               ? "Said it was paid, but this amount is still open. Call."
                               : kind->task));
+    if (strcmp(rule, "work.broken_plan") == 0)
+        TL_SET(to, TL_STR("label", "Broken plan"),
+               TL_TREE("task",
+                       tl_say("An installment for %s did not come. Call, or agree on new terms.",
+                              tl_json_get_str(row, "plan_numbers"))));
     if (tl_court_duty_text(rule) != NULL) {
         tl_json_set_str(to, "task", tl_court_duty_text(rule));
     } else if (tl_json_get(row, "blocked") != NULL) {
