@@ -100,6 +100,11 @@ def plans(node, clerk, api):
     case = invoice(api, "R-1", "R")
     node.run("plan", "choose", "R-1", "300", "--first", today(5))
     clerk.get(f"/cases/{case}/plan-change").submit("Save plan", amount_minor="450", first_on=today(6)).has("is changed", "$450.00")
+    case, other = invoice(api, "J-1", "J"), invoice(api, "J-2", "J")
+    clerk.get(f"/cases/{case}/plan?from=customer").has("on J-1 and J-2").submit("Save plan", installments="3", first_on=today(5))
+    page = clerk.get(f"/customers/{other}").follow("Change the plan").has("on J-1 and J-2")
+    page = page.submit("Save plan", amount_minor="450", first_on=today(6)).has("is changed", "$450.00", "For J-1 and J-2")
+    page.follow("End the plan").submit("End plan").has("is ended", "covers J-1 and J-2").lacks("For J-1 and J-2")
 
 
 def stops(admin, clerk, api):

@@ -1,6 +1,5 @@
 # A customer pays no installment.
 setup seed=3 salt=3 people=1 days=2 route=commands receipts=typed early=9 late=15 weekly_cap=3
-expect broken-plan-unseen
 day 0 05:00 p1 arrives name=70
 day 0 05:00 p1 is-billed debt=1 minor=80000 days=-6
 day 1 12:00 p1 agrees-plan debt=1 days=3 older=7 parts=4

@@ -1,6 +1,5 @@
 # a customer's plan took a share of a debt that an agency has, and its notices lacked that share
 setup seed=112113 salt=112113 people=28 days=32 week=20 route=commands fee=monthly partner=1 portal=1 delay=2 calls=1 early=8 late=17 weekly_cap=3
-expect broken-plan-unseen
 day 0 05:00 p8 arrives name=201
 day 0 05:00 p8 is-billed debt=6 minor=50000 days=-46
 day 0 05:00 p8 is-billed debt=7 minor=10000 days=-292

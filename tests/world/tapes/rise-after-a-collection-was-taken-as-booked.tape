@@ -1,6 +1,5 @@
 # a check is taken out of the books, and their earlier decrease passes for the agency's money
 setup seed=3003 salt=3003 people=80 days=47 week=6 route=connection receipts=books-only partner=1 debits=1 delay=1 early=8 late=17 weekly_cap=3 statement_day=12 extras=1 collectors=1
-expect broken-plan-unseen
 day 0 05:00 p41 arrives name=304 state=CT
 day 0 05:00 p48 arrives name=331 state=CA
 day 0 05:00 p48 is-billed debt=73 minor=70926 days=-5

@@ -1,6 +1,5 @@
 # A debit and a reminder fall due by a clock that is nine days ahead.
 setup seed=1 salt=1 people=3 days=19 route=connection portal=1 debits=1 early=9 late=16 weekly_cap=2
-expect broken-plan-unseen
 day 0 05:00 p1 arrives name=11
 day 0 05:00 p2 arrives name=72
 day 0 05:00 p3 arrives name=133

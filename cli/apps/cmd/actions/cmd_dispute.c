@@ -6,8 +6,8 @@ const struct tl_cmd tl_hold_commands[] = {
     {.name = "hold",
      .usage = "NUMBER [--kind KIND]",
      .summary = "stop collection of an invoice or a customer",
-     .more =
-         "A customer's hold also covers invoices that arrive later. To say why, use `tally note`.",
+     .more = "A customer's hold also covers later invoices, and the jobs at its address. To say "
+             "why, use `tally note`.",
      .example = "tally hold C-204",
      .hints = tl_target_hints,
      .operation = &tl_op_hold,

@@ -19,8 +19,8 @@ const struct tl_cmd tl_pay_commands[] = {
     {.name = "pay reverse",
      .usage = "NUMBER [AMOUNT] --reason REASON [--ref REF]",
      .summary = "reverse a payment that bounced or was entered in error",
-     .more = "If several payments fit, the command lists them. Name the customer to reverse a "
-             "payment that went to several invoices. Here --ref is the payment's reference.",
+     .more = "If several payments fit, the command lists them. A payment is reversed on all of "
+             "its invoices, whichever one you name. Here --ref is the payment's reference.",
      .example = "tally pay reverse INV-1001 --ref CHK-2041 --reason bounced",
      .hints = tl_target_hints,
      .operation = &tl_op_pay_reverse,

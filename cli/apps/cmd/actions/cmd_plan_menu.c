@@ -75,9 +75,9 @@ const struct tl_cmd tl_plan_show_commands[] = {
      .act = act_choose},
     {.name = "plan change",
      .usage = "INVOICE AMOUNT --first DATE [--every PERIOD]",
-     .summary = "replace the running plan with another from the menu",
-     .more = "The new plan covers what is still owed. For terms outside the menu, end the plan and "
-             "record a new one with `tally plan`.",
+     .summary = "replace the running plan with another",
+     .more = "The new plan covers what is still owed on all of the plan's invoices. A plan for one "
+             "invoice must fit the menu; for other terms, end it and use `tally plan`.",
      .example = "tally plan change INV-1001 52.00 --first 2026-06-15",
      .hints = hints,
      .operation = &tl_op_plan_change,
@@ -94,7 +94,8 @@ const struct tl_cmd tl_plan_show_commands[] = {
     {.name = "plan end",
      .usage = "INVOICE",
      .summary = "end a running plan",
-     .more = "Collection goes on where it rested. The plan does not count as broken.",
+     .more = "It ends for all of the plan's invoices, and does not count as broken. Collection "
+             "goes on where it rested.",
      .example = "tally plan end INV-1001",
      .hints = hints,
      .operation = &tl_op_plan_end,
