@@ -76,6 +76,7 @@ struct tl_bft {
     uint64_t top_block;       /* highest view with a block */
     uint64_t top_signed;      /* highest view we signed anything in */
     uint64_t far_view;        /* a final view beyond the window */
+    uint64_t awaited;         /* highest view whose end another voter waits for */
 
     /* By member: its highest view that was nullified, and the highest of which we have its block
      * or its vote for one.  They reach back further than the window. */

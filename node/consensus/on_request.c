@@ -35,17 +35,28 @@ static void meet(struct tl_bft *core, uint32_t member, struct tl_bft_effects *ou
         core->retry_at = tl_core_min_u64(core->retry_at, core->now_ms + core->config.delta_ms);
 }
 
+/* On an idle ledger, nothing else would end the views that a restored member must sit out. */
+static void await(struct tl_bft *core, uint32_t member, uint64_t view)
+{
+    /* PROTOCOL A.8-6: A member that a voter asks for the certificates of a view that has not ended
+     * MUST run its timer until it has, but for at most three views for each request. */
+    if ((core->config.silent >> member & 1u) == 0)
+        core->awaited = tl_core_max_u64(core->awaited, tl_core_min_u64(view, core->view + 2));
+}
+
 enum tl_status tl_core_on_request(struct tl_bft *core, const struct tl_bft_event *event,
                                   struct tl_bft_effects *out)
 {
     TL_CHECK(core->started);
     if (event->from >= core->config.members)
         return TL_ERR_RANGE;
-    if (event->kind == TL_BFT_MET)
+    if (event->kind == TL_BFT_MET) {
         meet(core, event->from, out);
-    else if (event->kind == TL_BFT_ASKED_TIP)
+    } else if (event->kind == TL_BFT_ASKED_TIP) {
         send_tip(core, event->from, event->view, out);
-    else
+    } else {
         send_certs(core, event->from, event->view, out);
+        await(core, event->from, event->view);
+    }
     return TL_OK;
 }

@@ -31,13 +31,19 @@ static bool view_has_begun(const struct tl_bft *core)
            slot->record.has_notarized || slot->block[0].state != BLOCK_NONE;
 }
 
+/* A member below its floor cannot vote, not even to end the view. */
+static bool is_fenced(const struct tl_bft *core)
+{
+    return core->config.self != TL_BFT_NOBODY && !core->halted && core->view < core->config.floor;
+}
+
 bool tl_core_is_active(const struct tl_bft *core)
 {
     /* PROTOCOL R1-4: The timer runs only while entries are pending, the heartbeat is due, a
-     * certified block is not yet final, or a PROPOSE or NULLIFY of the view was seen; otherwise
-     * the chain rests and no timer runs. */
+     * certified block is not yet final, a PROPOSE or NULLIFY of the view was seen, or a member
+     * waits for the view to end (A.8-5, A.8-6); otherwise the chain rests and no timer runs. */
     return core->pending || core->now_ms >= core->heartbeat_at || is_unfinished(core) ||
-           view_has_begun(core);
+           view_has_begun(core) || is_fenced(core) || core->view <= core->awaited;
 }
 
 void tl_core_timers_rest(struct tl_bft *core)
@@ -130,6 +136,14 @@ void tl_core_on_tick(struct tl_bft *core, struct tl_bft_effects *out)
         tl_core_effect_trace(out, TL_BFT_TRACE_STANDSTILL, core->final_view, core->view,
                              core->retry_round);
         tl_core_effect_ask_tip(core, out, TL_BFT_EVERYBODY);
+        /* PROTOCOL A.8-5: While its view is below its floor, a member MUST run standstill rounds,
+         * and in each ask everybody for the certificates of the view just below the floor. */
+        if (is_fenced(core)) {
+            struct tl_bft_effect *ask = tl_core_effect_add(out, TL_BFT_FETCH_CERT);
+
+            ask->view = core->config.floor - 1;
+            ask->vote_kind = TL_VOTE_NULLIFY;
+        }
         tl_core_check_again(core);
     }
 }

@@ -10,6 +10,8 @@
  * mute, and asks everybody for their highest certificate under a nonce of its own.
  * When q others have answered, no vote it may have forgotten is above the highest of
  * those views + 2: it makes a journal whose floor is one above and starts again.
+ * Its core then has the others end the views below the floor.  Only when it has reached the
+ * floor and caught up does it say that it has rejoined.
  *
  * Where the quorum is every voter, the others cannot pass those two views alone.  The member
  * then asks all of them, and its new journal begins with NULLIFY votes for both views. */
@@ -29,8 +31,10 @@
 /* A.8-1 again: how far the fence lies above what the others know. */
 #define FENCE_VIEWS 3u
 /* Longer than a running member waits between two attempts to connect. */
-#define LISTEN_MS    3000u
+#define LISTEN_MS 3000u
+/* What the mark says before the new journal is made, and after. */
 #define FENCING_WORD "no vote before others say where they stand\n"
+#define FENCED_WORD  "the new journal is made; no vote below its floor\n"
 
 static bool needs_every_voter(const struct tl_voters *voters)
 {
@@ -86,15 +90,20 @@ static enum tl_status begin_journal(struct tl_node *node, bool exists, const cha
     return st == TL_OK ? tl_file_remove(mark, why) : st;
 }
 
-/* Somebody has said that nobody else can know of a later vote. */
-static bool is_said_alone(const char *mark)
+static bool mark_says(const char *mark, const char *word)
 {
     struct tl_file_bytes file = {NULL, 0};
     const bool read = tl_file_read(mark, 4096, &file, NULL) == TL_OK;
-    const bool said = read && strcmp(file.text, TL_MEMBERDIR_ALONE) == 0;
+    const bool said = read && strcmp(file.text, word) == 0;
 
     tl_file_bytes_free(&file);
     return said;
+}
+
+/* Somebody has said that nobody else can know of a later vote. */
+static bool is_said_alone(const char *mark)
+{
+    return mark_says(mark, TL_MEMBERDIR_ALONE);
 }
 
 /* ---- alone ---- */
@@ -259,8 +268,10 @@ static enum tl_status reopen(struct tl_node *node, const struct tl_signer_plan *
     enum tl_status st;
 
     if (!is_said_alone(mark) && tl_signer_exists(plan->dir_a, plan->dir_b) &&
-        tl_signer_open(&node->signer, plan, &ignored) == TL_OK)
-        return tl_file_remove(mark, why);
+        tl_signer_open(&node->signer, plan, &ignored) == TL_OK) {
+        node->rejoining.fenced = true;
+        return tl_file_write(mark, tl_bytes_str(FENCED_WORD), TL_FILE_SECRET, why);
+    }
     st = tl_signer_set_aside(plan->dir_a, plan->dir_b, why);
     return st == TL_OK ? open_mute(node, plan, mark, why) : st;
 }
@@ -295,10 +306,12 @@ enum tl_status tl_rejoin_open(struct tl_node *node, const struct tl_seckey *key,
         st = begin_fencing(&plan, asked, fencing, why);
     if (st != TL_OK)
         return st;
-    if (tl_file_exists(fencing))
+    /* A fenced journal may hold votes, so it is opened like any other and never set aside here. */
+    node->rejoining.fenced = tl_file_exists(fencing) && mark_says(fencing, FENCED_WORD);
+    if (tl_file_exists(fencing) && !node->rejoining.fenced)
         return reopen(node, &plan, fencing, why);
     exists = tl_signer_exists(plan.dir_a, plan.dir_b);
-    if (tl_file_exists(fresh))
+    if (tl_file_exists(fresh) && !node->rejoining.fenced)
         st = begin_journal(node, exists, fresh, why);
     else if (!exists)
         st = no_journal(node, why);
@@ -334,6 +347,7 @@ void tl_rejoin_asked(struct tl_node *node, uint32_t to, struct tl_bytes body)
     struct tl_status_answer answer = {.epoch = node->voters.epoch};
     struct tl_ask_status ask;
     struct tl_hash digest;
+    const struct tl_sign_floor floor = tl_signer_floor(node->signer);
     const struct tl_cert *cert;
     uint64_t view;
 
@@ -342,9 +356,10 @@ void tl_rejoin_asked(struct tl_node *node, uint32_t to, struct tl_bytes body)
         return;
     }
     cert = tl_bft_top_cert(node->core, &view);
-    /* Who lost its own memory cannot vouch for the past; nor who has a higher view in
-     * mind than it can show. */
-    if (node->rejoining.due || (cert == NULL && view != 0))
+    /* PROTOCOL A.8-7: A member MUST NOT answer such a nonce while it has no journal, or while its
+     * journal or its core knows of a higher certified view than it can show. */
+    if (node->rejoining.due || tl_sign_below(&floor, node->voters.epoch, view + 1) ||
+        (cert == NULL && view != 0))
         return;
     if (cert != NULL)
         tl_record_write(&tl_cert_record, cert, &cert_buf);
@@ -388,15 +403,16 @@ static void finish(struct tl_node *node, const struct tl_sign_fence *fence)
     if (st == TL_OK)
         st = path_of(node, TL_MEMBERDIR_FENCING, mark, &why);
     if (st == TL_OK)
-        st = tl_file_remove(mark, &why);
+        st = tl_file_write(mark, tl_bytes_str(FENCED_WORD), TL_FILE_SECRET, &why);
     if (st != TL_OK) {
         tl_log(TL_LOG_BROKEN, "rejoin-failed", tl_log_str("reason", why.text));
         tl_node_fail(node, st, "starting a new journal for a rejoin");
         return;
     }
-    tl_log(TL_LOG_INFO, "rejoined", tl_log_uint("floor", fence->floor.view),
+    tl_log(TL_LOG_INFO, "rejoin-fenced", tl_log_uint("floor", fence->floor.view),
            tl_log_uint("nullified", fence->nullified));
     node->rejoining.due = false;
+    node->rejoining.fenced = true;
     node->again = true;
     node->stopping = true;
 }
@@ -483,6 +499,40 @@ void tl_rejoin_heard(struct tl_node *node, uint32_t from, struct tl_bytes body)
         count(node);
 }
 
+/* ---- voting again ---- */
+
+bool tl_rejoin_under_way(const struct tl_node *node)
+{
+    return node->rejoining.due || node->rejoining.fenced;
+}
+
+/* Operators stop the next member when they read `rejoined`, so this one must be able to take its
+ * place.  A suspended member has no views to wait for: its next vote is in another epoch. */
+static void end_when_ready(struct tl_node *node)
+{
+    const struct tl_sign_floor floor = tl_signer_floor(node->signer);
+    const bool suspended = node->self < node->voters.count && !has_vote(&node->voters, node->self);
+    struct tl_why why = {0};
+    struct tl_bft_status bft;
+    char mark[TL_PATH_MAX];
+
+    tl_bft_status(node->core, &bft);
+    if (node->again || bft.halted || !tl_level(node) || floor.epoch > node->voters.epoch)
+        return;
+    if (!suspended &&
+        (!tl_identity_votes(node) || tl_sign_below(&floor, node->voters.epoch, bft.view)))
+        return;
+    node->rejoining.fenced = false;
+    tl_log(TL_LOG_INFO, suspended ? "rejoin-ended-without-vote" : "rejoined",
+           tl_log_uint("floor", floor.view), tl_log_uint("view", bft.view));
+    /* As after a snapshot, this is the last line of a member's return. */
+    tl_log(TL_LOG_INFO, "caught-up", tl_log_uint("height", tl_chain_tip(node->chain)->height));
+    /* A mark that stays only has the next start say all this again. */
+    if (path_of(node, TL_MEMBERDIR_FENCING, mark, &why) != TL_OK ||
+        tl_file_remove(mark, &why) != TL_OK)
+        tl_log(TL_LOG_ODD, "rejoin-mark-kept", tl_log_str("reason", why.text));
+}
+
 void tl_rejoin_tick(struct tl_node *node, uint64_t now_ms)
 {
     struct tl_rejoining *r = &node->rejoining;
@@ -490,6 +540,8 @@ void tl_rejoin_tick(struct tl_node *node, uint64_t now_ms)
     uint8_t bytes[64];
     struct tl_buf buf = tl_buf(bytes, sizeof bytes);
 
+    if (r->fenced && node->failed == TL_OK)
+        end_when_ready(node);
     if (!r->due || node->failed != TL_OK || (r->asked_ms != 0 && now_ms < r->asked_ms + ASK_MS))
         return;
     r->asked_ms = now_ms;

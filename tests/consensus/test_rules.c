@@ -440,6 +440,61 @@ static void r10_a_peer_that_returns_brings_the_round_forward(void **state)
     story_close(&s);
 }
 
+static bool rests(const struct story *s)
+{
+    struct tl_bft_status status;
+
+    tl_bft_status(s->core, &status);
+    return status.idle;
+}
+
+static void a8_a_member_below_its_floor_asks_until_it_is_there(void **state)
+{
+    struct story s;
+
+    (void)state;
+    story_open(&s, 4, 3, 3);
+    s.config.floor = 3;
+    story_restart(&s);
+    story_start(&s);
+    story_wait(&s, 400);
+    assert_true(story_said(&s, "fetch-cert v2"));
+    (void)story_cert(&s, 0x7, "X1");
+    assert_false(story_said(&s, "sign"));
+    story_forget(&s);
+    story_wait(&s, TL_BFT_TIMER_MAX_MS);
+    assert_true(story_said(&s, "fetch-cert v2"));
+    assert_false(story_said(&s, "sign"));
+    (void)story_cert(&s, 0x7, "X2");
+    assert_true(rests(&s));
+    story_close(&s);
+}
+
+static void a8_a_request_for_a_coming_view_wakes_three_views_at_most(void **state)
+{
+    struct tl_bft_event ask = {.kind = TL_BFT_ASKED_CERT, .from = 1, .view = 1};
+    struct story s;
+
+    (void)state;
+    open_four(&s);
+    (void)story_cert(&s, 0x7, "X1");
+    (void)story_tell(&s, ask);
+    assert_true(rests(&s));
+    ask.view = 2;
+    (void)story_tell(&s, ask);
+    story_wait(&s, 1000);
+    assert_true(story_said(&s, "sign X2"));
+    (void)story_cert(&s, 0x7, "X2");
+    assert_true(rests(&s));
+    ask.view = UINT64_MAX;
+    (void)story_tell(&s, ask);
+    (void)story_cert(&s, 0x7, "X4");
+    assert_false(rests(&s));
+    (void)story_cert(&s, 0x7, "X5");
+    assert_true(rests(&s));
+    story_close(&s);
+}
+
 static void r10_a_standstill_says_again(void **state)
 {
     struct story s;
@@ -888,6 +943,8 @@ int main(void)
         cmocka_unit_test(r7_others_and_the_leader_make_us_nullify),
         cmocka_unit_test(r9_ancestors_become_final_in_order),
         cmocka_unit_test(r10_a_standstill_says_again),
+        cmocka_unit_test(a8_a_member_below_its_floor_asks_until_it_is_there),
+        cmocka_unit_test(a8_a_request_for_a_coming_view_wakes_three_views_at_most),
         cmocka_unit_test(r10_a_peer_that_returns_brings_the_round_forward),
         cmocka_unit_test(r10_a_block_that_its_signers_lost_is_fetched_from_the_others),
         cmocka_unit_test(r11_a_quorum_for_what_replay_refutes_stops_us),

@@ -169,7 +169,7 @@ def fenced(node, load):
     """Has heard from a quorum of the others where they stand, and is past the fence: it votes again."""
     wait_until(lambda: join.said(node, "rejoined") and node.status(), 90, f"{node.member} to rejoin: {tail(node.log)}")
     floor = int(re.search(r"floor=(\d+)", join.said(node, "rejoined")[-1])[1])
-    wait_until(lambda: load.error or node.status()["view"] >= floor, 180, f"the views to get past {floor}")
+    expect(node.status()["view"] >= floor, f"{node.member} said that it rejoined below view {floor}")
     load.moves()
 
 

@@ -168,7 +168,7 @@ def newcomer(build, rng):
         votes(consortium, node, "agency-b", rng, "voted.csv")
         crash.same_books(crash.books(creditor), crash.books(node), "after joining in a later epoch")
         put_away_and_back(consortium, node)
-        rejoined(consortium, node, rng)
+        rejoined(consortium, node)
         consortium.stop()
 
 
@@ -208,15 +208,11 @@ def votes(consortium, node, without, rng, name):
     consortium.agree(120)
 
 
-def rejoined(consortium, node, rng, times=1):
-    """Fenced anew, and the others past the fence: until then it has no vote and nobody may be missing."""
+def rejoined(consortium, node, times=1):
+    """Waits until the member says that it can vote, which it reaches without any new entry."""
     wait_until(lambda: len(said(node, "rejoined")) == times and node.status(), 60, f"{node.member} to rejoin")
     floor = int(re.search(r"floor=(\d+)", said(node, "rejoined")[-1])[1])
-    number = 0
-    while wait_until(node.status, 60, f"{node.member} to answer")["view"] < floor:
-        expect(number < 10, f"the views do not get past {floor}")
-        crash.finish_import(go_on(consortium, rng, f"past-{node.member}-{times}-{number}.csv", 20))
-        number += 1
+    expect(node.status()["view"] >= floor, f"{node.member} said that it rejoined below view {floor}")
     consortium.agree(120)
 
 
@@ -238,7 +234,7 @@ def rejoin(build, rng):
         more = go_on(consortium, rng, "while.csv")
         agency.start()
         crash.finish_import(more)
-        rejoined(consortium, agency, rng)
+        rejoined(consortium, agency)
         votes(consortium, agency, "agency-b", rng, "voted.csv")
         # A flipped bit in the middle of each copy.
         agency.stop()
@@ -247,7 +243,7 @@ def rejoin(build, rng):
         refuses(agency, "rejoin")
         consortium.tool("rejoin", agency.dir)
         agency.start()
-        rejoined(consortium, agency, rng, times=2)
+        rejoined(consortium, agency, times=2)
         votes(consortium, agency, "bureau", rng, "again.csv")
         expect(any("doubtful" in name for name in os.listdir(os.path.join(agency.dir, "journal-b"))),
                "the doubtful journal is gone")
@@ -328,7 +324,7 @@ def restore(build, rng):
         shutil.rmtree(ledger)
         consortium.tool("restore", backup, agency.dir, "--keys", keys)
         agency.start()
-        rejoined(consortium, agency, rng)
+        rejoined(consortium, agency)
         # The change that was pending goes on.
         epoch = governance.change(consortium, consortium["creditor"], [consortium["agency-b"], consortium["bureau"]],
                                   replace=agency.dir)
@@ -394,7 +390,7 @@ def newkeys(build, rng):
         os.rename(certificate, os.path.join(keys, "tls.crt"))
         consortium.tool("restore", backup, agency.dir, "--keys", keys)
         agency.start()
-        rejoined(consortium, agency, rng)
+        rejoined(consortium, agency)
         votes(consortium, agency, "bureau", rng, "restored.csv")
         # Away while its keys were changed: the others know it by the new ones already, says the plan.
         bureau.stop()

@@ -195,23 +195,23 @@ def lostledger(build, rng):
 
 # ---- everything else ----
 
-def rejoin(consortium, node, rng):
+def rejoin(consortium, node):
     """The journal is lost, or doubtful, and nobody else runs as this member."""
     consortium.tool("rejoin", node.dir)
-    follow(consortium, node, rng)
+    follow(consortium, node)
 
 
-def follow(consortium, node, rng):
+def follow(consortium, node):
     times = 1 + (len(join.said(node, "rejoined")) if os.path.exists(node.log) else 0)
     node.start()
-    join.rejoined(consortium, node, rng, times)
+    join.rejoined(consortium, node, times)
 
 
-def lose_journal(consortium, node, rng):
+def lose_journal(consortium, node):
     down(node)
     join.lose_journal(node)
     refuses(node, "tally rejoin")
-    rejoin(consortium, node, rng)
+    rejoin(consortium, node)
 
 
 def move_parts(consortium, node):
@@ -237,7 +237,7 @@ def put_away(consortium, node):
     back(consortium, node)
 
 
-def restore(consortium, node, rng, with_vault):
+def restore(consortium, node, with_vault):
     """Of an older backup; the disks of the vault are whole, or burnt as well."""
     down(node)
     old = away(consortium, node, "old")
@@ -247,15 +247,15 @@ def restore(consortium, node, rng, with_vault):
         shutil.rmtree(os.path.join(node.dir, part))
         os.rename(os.path.join(old, part), os.path.join(node.dir, part))
     shutil.rmtree(old)
-    follow(consortium, node, rng)
+    follow(consortium, node)
 
 
-def put_image_back(consortium, node, rng):
+def put_image_back(consortium, node):
     down(node)
     shutil.rmtree(node.dir)
     shutil.copytree(away(consortium, node, "image"), node.dir)
     age(node)
-    rejoin(consortium, node, rng)
+    rejoin(consortium, node)
 
 
 def lose_vault(consortium, node, parts):
@@ -270,6 +270,7 @@ def lose_vault(consortium, node, parts):
 
 def procedures(build, rng):
     """Each documented recovery procedure keeps personal data."""
+    del rng
     with Consortium(build) as consortium:
         custody = people(consortium)
         creditor, a, b = (consortium[member] for member in ("creditor", "agency-a", "agency-b"))
@@ -281,10 +282,10 @@ def procedures(build, rng):
         custody.move(OTHER, "agency-a")
         custody.kept("moving")
         for what, done in (
-                ("a lost journal", lambda: lose_journal(consortium, b, rng)),
-                ("a restore of the owner", lambda: restore(consortium, creditor, rng, True)),
-                ("a restore of an agency without its vault", lambda: restore(consortium, a, rng, False)),
-                ("an image put back", lambda: put_image_back(consortium, a, rng)),
+                ("a lost journal", lambda: lose_journal(consortium, b)),
+                ("a restore of the owner", lambda: restore(consortium, creditor, True)),
+                ("a restore of an agency without its vault", lambda: restore(consortium, a, False)),
+                ("an image put back", lambda: put_image_back(consortium, a)),
                 ("moved directories", lambda: move_parts(consortium, b)),
                 ("a lost vault", lambda: lose_vault(consortium, a, VAULT)),
                 ("lost keys", lambda: lose_vault(consortium, a, VAULT[1:])),

@@ -387,6 +387,23 @@ static bool is_framed(struct sim *sim, uint32_t member, uint64_t epoch, uint64_t
     return honest_member(sim, member) && !is_excused(sim, said_by(sim, member, epoch, view));
 }
 
+/* A member that says that it has rejoined can vote only if the view below its floor has ended.
+ * That takes the vote of an honest member, which the wire has shown. */
+static void check_rejoined(struct host *host, uint64_t floor)
+{
+    struct sim *sim = host->sim;
+    const uint64_t epoch = host->node->epoch.number;
+    uint64_t top = 0;
+
+    for (size_t i = 0; i < sim->saids; i++) {
+        if (sim->said[i].epoch == epoch && sim->said[i].view > top)
+            top = sim->said[i].view;
+    }
+    if (top + 1 < floor && within_safety(&sim->options))
+        fail_history(sim, SIM_DISAGREEMENT, "machine %u says that it has rejoined, and cannot vote",
+                     host->index);
+}
+
 void check_log(struct host *host, const char *event, const struct tl_log_field *fields)
 {
     struct sim *sim = host->sim;
@@ -400,6 +417,8 @@ void check_log(struct host *host, const char *event, const struct tl_log_field *
             fail_history(sim, SIM_DISAGREEMENT, "machine %u accuses honest member %llu",
                          host->index, (unsigned long long)fields[0].number);
     }
+    if (strcmp(event, "rejoined") == 0)
+        check_rejoined(host, fields[0].number);
     if (strcmp(event, "vote-refused") == 0)
         fail_history(sim, SIM_DISAGREEMENT, "machine %u: the journal refuses what the core asks",
                      host->index);
@@ -609,7 +628,8 @@ bool check_all_equal(struct sim *sim)
 
         if (!host_is_honest(host) || !follows_in_the_end(host))
             continue;
-        if (host->node == NULL || host->node->rejoining.due || host->node->damage.only_repairs ||
+        if (host->node == NULL || tl_rejoin_under_way(host->node) ||
+            host->node->damage.only_repairs ||
             (host == sim->rotting && host->disk.overwritten != 0))
             return false;
         tip = tl_chain_tip(host->node->chain);

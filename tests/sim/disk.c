@@ -506,7 +506,7 @@ bool tl_file_exists(const char *path)
     if (strstr(path, "never-voted") != NULL)
         return !machine()->voted;
     if (strstr(path, "fencing") != NULL)
-        return machine()->fencing;
+        return machine()->fencing[0] != '\0';
     if (strstr(path, "divergence") != NULL)
         return machine()->divergence_len != 0;
     if (strstr(path, "rejoin") != NULL)
@@ -545,10 +545,10 @@ enum tl_status tl_file_remove(const char *path, struct tl_why *why)
     } else if (strstr(path, "fencing") != NULL) {
         const struct tl_voters *voters = &machine()->node->voters;
 
-        machine()->sim->result.rejoined += machine()->fencing;
+        machine()->sim->result.rejoined++;
         machine()->sim->result.nullified_fences +=
-            machine()->fencing && voters->quorum == voters->count - tl_popcount32(voters->silent);
-        machine()->fencing = false;
+            voters->quorum == voters->count - tl_popcount32(voters->silent);
+        machine()->fencing[0] = '\0';
     } else {
         machine()->rejoins = false;
     }
@@ -587,7 +587,9 @@ enum tl_status tl_file_write(const char *path, struct tl_bytes bytes, enum tl_fi
         memcpy(machine()->disk.addresses, bytes.ptr, bytes.len);
         machine()->disk.addresses_len = bytes.len;
     } else {
-        machine()->fencing = true;
+        TL_CHECK(strstr(path, "fencing") != NULL && bytes.len < sizeof machine()->fencing);
+        memcpy(machine()->fencing, bytes.ptr, bytes.len);
+        machine()->fencing[bytes.len] = '\0';
     }
     return TL_OK;
 }

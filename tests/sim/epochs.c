@@ -75,6 +75,8 @@ void sim_draft(struct sim *sim, uint64_t epoch, struct consortium_draft *draft)
     draft->genesis.quorum = (uint8_t)shape.quorum;
     draft->genesis.accept_weak_quorum = true;
     draft->genesis.delta_ms = sim->options.delta_ms;
+    if (sim->options.rests != 0)
+        draft->genesis.heartbeat_ms = 0;
     draft->genesis.created_ms = EPOCH_MS;
     draft->genesis.rules = rules_of(&sim->options, epoch);
     add_node_keys(draft);

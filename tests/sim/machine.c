@@ -414,6 +414,8 @@ enum tl_status tl_file_read(const char *path, size_t max, struct tl_file_bytes *
         bytes = tl_bytes(machine()->disk.plan, machine()->disk.plan_len);
     else if (strstr(path, TL_ADDRESSES_FILE) != NULL)
         bytes = tl_bytes(machine()->disk.addresses, machine()->disk.addresses_len);
+    else if (strstr(path, "fencing") != NULL)
+        bytes = tl_bytes_str(machine()->fencing);
     else if (strstr(path, "journal") == NULL)
         bytes = sim->consortium.file;
 
@@ -677,7 +679,7 @@ enum tl_status tl_config_load(struct tl_config *config, const char *dir, const c
 
 bool tl_log_on(enum tl_log_level level)
 {
-    return level >= TL_LOG_ODD || machine()->sim->verbose;
+    return level >= TL_LOG_INFO || machine()->sim->verbose;
 }
 
 static void print_field(const struct tl_log_field *field)

@@ -145,6 +145,15 @@ static void draw_rot(struct sim *sim, struct options *o)
     o->lost_journal = 0;
 }
 
+/* The clients are done early, so the member that rejoins must have its views ended by itself. */
+static void draw_rest(struct sim *sim, struct options *o)
+{
+    if (o->lost_journal == 0 || o->epochs != 0 || pick(sim, 2) == 0)
+        return;
+    o->rests = 1;
+    o->envelopes = 1;
+}
+
 void options_draw(struct options *options, uint64_t seed, uint32_t version)
 {
     struct sim *sim = grab(1, sizeof *sim);
@@ -183,6 +192,8 @@ void options_draw(struct options *options, uint64_t seed, uint32_t version)
         draw_rot(sim, options);
     if (version >= DRAW_MOVES)
         options->moves = options->crashes != 0 && pick(sim, 2) == 0;
+    if (version >= DRAW_RESTS)
+        draw_rest(sim, options);
     free(sim);
 }
 

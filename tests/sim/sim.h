@@ -89,6 +89,7 @@ enum lie {
     X(rot,                                                                                         \
       "bits flip on one machine: 1 in its journal and ledger, 2 also in what its votes rest on")   \
     X(moves, "1: one member comes back from crashes at other addresses")                           \
+    X(rests, "1: there is no heartbeat, so no view ends once the clients are done")                \
     X(vote_ms, "how much later votes come than the rest until all is healed; not drawn")           \
     X(away, "bitmap of members that are down at first; not drawn")                                 \
     X(away_ms, "when they come, if all is not healed before; not drawn")                           \
@@ -106,7 +107,8 @@ enum lie {
 #define DRAW_TIERS   8u  /* a policy places debts in two tiers, over several months */
 #define DRAW_ROT     9u  /* bits flip on a disk, and the node repairs them */
 #define DRAW_MOVES   10u /* a member announces new addresses */
-#define DRAW_NOW     10u
+#define DRAW_RESTS   11u /* a member rejoins a ledger that has no heartbeat */
+#define DRAW_NOW     11u
 
 #define ROT_ALL 2u /* of the option `rot` */
 /* In place of a class of keys: any class, and the files without which the store does not open. */
@@ -217,7 +219,7 @@ struct host {
     bool liar;
     bool voted;        /* once: the mark of a member that never did is gone */
     bool rejoins;      /* its journal was lost, somebody has said that it may rejoin */
-    bool fencing;      /* and it has begun to */
+    char fencing[64];  /* the mark that says how far it has come; empty: there is none */
     bool restored;     /* from a backup, with the newest plan as its peers */
     bool only_repairs; /* damage has stopped it, so its next start does nothing else */
     bool forgetful;    /* it may have lost certificates that way */
