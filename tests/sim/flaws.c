@@ -258,6 +258,10 @@ void __wrap_tl_core_enter(struct tl_bft *core, uint64_t view, struct tl_bft_effe
 void __wrap_tl_core_on_tick(struct tl_bft *core, struct tl_bft_effects *out)
 {
     __real_tl_core_on_tick(core, out);
+    for (uint32_t i = 0; flaw == FLAW_FENCE_NOT_PASSED && i < out->count; i++) {
+        if (out->at[i].kind == TL_BFT_FETCH_CERT)
+            out->at[i].view = core->final_view;
+    }
     if (flaw != FLAW_STORM || core->retry_at == TL_BFT_NEVER)
         return;
     core->retry_ms = 1;

@@ -18,6 +18,7 @@
     X(JOURNAL_FORGOTTEN, "a crash empties the journal", "ava-labs/Simplex 566")                    \
     X(STORE_UNSYNCED, "blocks and certificates are never synced", "cometbft 6031")                 \
     X(NO_FENCE, "a lost journal starts over as if nothing was signed", "PROTOCOL A.8")             \
+    X(FENCE_NOT_PASSED, "an idle ledger stays below a restored member's floor", "PROTOCOL A.8")    \
     X(NULLIFY_FORGOTTEN, "a restart forgets its own NULLIFY", "commonware PR 4275")                \
     X(DUPLICATE_COUNTED, "a vote said twice counts twice", "commonware 2043, 2050")                \
     X(SYNC_FORGETS, "who catches up forgets what it signed", "SmartBFT 663")                       \

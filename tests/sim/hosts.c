@@ -31,6 +31,13 @@ bool host_is_honest(const struct host *host)
     return !host->twin && !host->liar;
 }
 
+uint64_t host_key_epoch(const struct host *host)
+{
+    const uint64_t in_force = host->node->epoch.number;
+
+    return host->given_epoch > in_force ? host->given_epoch : in_force;
+}
+
 void host_plan(struct host *host, uint64_t at_ms)
 {
     struct sim *sim = host->sim;
@@ -62,7 +69,7 @@ static void set_config(const struct host *host, struct tl_config *config)
     (void)snprintf(config->journal_b.text, sizeof config->journal_b.text, "journal-b");
     (void)snprintf(config->listen.text, sizeof config->listen.text, "here");
     (void)snprintf(config->address.text, sizeof config->address.text, "%s", host->address);
-    if (is_newcomer(host) || host->restored)
+    if (is_newcomer(host) || host->restored || host->given_epoch != 0)
         (void)snprintf(config->peers.text, sizeof config->peers.text, "peers");
     config->mempool_bytes = 16u << 20;
     config->threads = 2;
@@ -312,6 +319,11 @@ void host_turn(struct host *host)
     if (rot_is_beyond_repair(host)) { /* so somebody brings the damaged bytes from a backup */
         host->disk.overwritten = 0;
         host->disk.marked_damaged = false;
+        node->again = true;
+    }
+    if (moves_missed_epoch(host) != 0) { /* so its operator sets the current plan as `peers` */
+        host->given_epoch = moves_missed_epoch(host);
+        host->sim->result.plans_given++;
         node->again = true;
     }
     if (node->again) {

@@ -407,7 +407,7 @@ enum tl_status tl_file_read(const char *path, size_t max, struct tl_file_bytes *
     struct tl_hash hash;
 
     if (strcmp(path, "peers") == 0)
-        bytes = sim_plan(sim, 1, &hash);
+        bytes = sim_plan(sim, machine()->given_epoch != 0 ? machine()->given_epoch : 1, &hash);
     else if (strstr(path, "divergence") != NULL)
         bytes = tl_bytes(machine()->divergence, machine()->divergence_len);
     else if (strstr(path, TL_DAMAGE_PLAN) != NULL)
@@ -609,7 +609,7 @@ enum tl_status tl_keyfile_load(struct tl_keyfile *key, const char *path, enum tl
     memset(key, 0, sizeof *key);
     key->role = role;
     key->sec = role == TL_KEY_CONSENSUS
-                   ? *sim_consensus_key(machine()->sim, m, machine()->node->epoch.number)
+                   ? *sim_consensus_key(machine()->sim, m, host_key_epoch(machine()))
                : role == TL_KEY_LOG ? c->log[m]
                                     : c->cosign[m];
     if (role == TL_KEY_AUTHOR)

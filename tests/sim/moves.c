@@ -41,6 +41,25 @@ bool moves_reach(const struct host *from, uint32_t member)
            strcmp(from->route.in_use, moving->address) == 0;
 }
 
+uint64_t moves_missed_epoch(struct host *host)
+{
+    struct sim *sim = host->sim;
+    struct tl_seckey held;
+
+    if (host != sim->moving || !sim->healed)
+        return 0;
+    held = *sim_consensus_key(sim, host->member, host_key_epoch(host));
+    for (uint32_t i = 0; i < sim->hosts; i++) {
+        const struct host *other = &sim->host[i];
+        const uint64_t epoch = other->node != NULL ? other->node->epoch.number : 0;
+
+        if (epoch > host_key_epoch(host) && !moves_reach(other, host->member) &&
+            memcmp(held.b, sim_consensus_key(sim, host->member, epoch)->b, sizeof held.b) != 0)
+            return epoch;
+    }
+    return 0;
+}
+
 void moves_open(struct host *host, const struct tl_net_plan *plan)
 {
     const struct host *moving = host->sim->moving;

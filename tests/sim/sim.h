@@ -217,13 +217,14 @@ struct host {
     uint32_t life; /* counts starts; what belongs to an earlier life is void */
     bool twin;
     bool liar;
-    bool voted;        /* once: the mark of a member that never did is gone */
-    bool rejoins;      /* its journal was lost, somebody has said that it may rejoin */
-    char fencing[64];  /* the mark that says how far it has come; empty: there is none */
-    bool restored;     /* from a backup, with the newest plan as its peers */
-    bool only_repairs; /* damage has stopped it, so its next start does nothing else */
-    bool forgetful;    /* it may have lost certificates that way */
-    bool was_fenced;   /* it has begun a rejoin in some life */
+    bool voted;           /* once: the mark of a member that never did is gone */
+    bool rejoins;         /* its journal was lost, somebody has said that it may rejoin */
+    char fencing[64];     /* the mark that says how far it has come; empty: there is none */
+    bool restored;        /* from a backup, with the newest plan as its peers */
+    bool only_repairs;    /* damage has stopped it, so its next start does nothing else */
+    bool forgetful;       /* it may have lost certificates that way */
+    bool was_fenced;      /* it has begun a rejoin in some life */
+    uint64_t given_epoch; /* whose plan and keys its operator has put in place; 0: none */
     uint64_t clock_mark_ms;
     struct tl_node *node; /* NULL: down */
     struct tl_mailbox mailbox;
@@ -342,6 +343,7 @@ enum verdict {
     X(epochs, "epochs begun")                                                                      \
     X(moves, "moves to another address")                                                           \
     X(moves_followed, "announced addresses that came into use")                                    \
+    X(plans_given, "plans given to a moved member that missed the change of its key")              \
     X(joined, "members that joined")                                                               \
     X(suspended, "members suspended")                                                              \
     X(removed, "members removed")                                                                  \
@@ -532,6 +534,8 @@ void machine_is(struct host *host);
 struct host *machine(void);
 
 /* hosts.c */
+/* The epoch whose consensus key the machine holds. */
+uint64_t host_key_epoch(const struct host *host);
 void host_boot(struct host *host);
 void host_crash(struct host *host);
 void host_turn(struct host *host);
@@ -599,6 +603,9 @@ struct result sim_run(const struct options *options, bool verbose);
 void moves_pick(struct sim *sim);
 void moves_crashed(struct host *host);
 void moves_open(struct host *host, const struct tl_net_plan *plan);
+/* The machine has moved, and an epoch that it has not heard of has replaced its key: that epoch.
+ * Otherwise 0. */
+uint64_t moves_missed_epoch(struct host *host);
 /* Whether the machine dials the member where it is. */
 bool moves_reach(const struct host *from, uint32_t member);
 

@@ -90,7 +90,12 @@ static void prepare(struct options *o)
         o->members = 5;
         o->partitions = 1;
     }
-    o->lost_journal = flaw == FLAW_NO_FENCE;
+    o->lost_journal = flaw == FLAW_NO_FENCE || flaw == FLAW_FENCE_NOT_PASSED;
+    if (flaw == FLAW_FENCE_NOT_PASSED) {
+        o->rests = 1;
+        o->envelopes = 1;
+        o->epochs = 0;
+    }
     prepare_epochs(o);
     if (flaw == FLAW_TIMER_RESET) {
         o->delta_ms = 50;

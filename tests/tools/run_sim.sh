@@ -31,6 +31,7 @@ printf '== tallysim: %s fresh seeds from SEED=%s, %s at once, commit %s\n' \
     "$seeds" "$from" "$jobs" "$TALLY_COMMIT"
 # A process takes seconds to touch its memory, so a long run gives each more seeds.
 chunk=25
+[ "$seeds" -lt 400 ] || chunk=100
 [ "$seeds" -lt 4000 ] || chunk=200
 [ "$seeds" -ge $((chunk * jobs)) ] || chunk=$(((seeds + jobs - 1) / jobs))
 log=$(mktemp)
