@@ -338,6 +338,24 @@ static void answer_digest(const struct tl_node *node, uint32_t member,
     tl_hasher_done(&hasher, out);
 }
 
+/* Whether a quorum has certified a block that ends the epoch.  The member that asks may then have
+ * seen it become final and voted in the next epoch, where a floor in this one does not reach. */
+static bool epoch_may_be_over(const struct tl_node *node)
+{
+    struct tl_bft_status bft;
+
+    tl_bft_status(node->core, &bft);
+    for (const struct tl_held *body = node->bodies; body != NULL; body = body->next) {
+        const struct tl_bft_block *block = &body->block;
+        const struct tl_cert *cert = tl_bft_parent_cert(node->core, block->view);
+
+        if (block->ends && block->view > bft.final_view && cert != NULL &&
+            tl_hash_eq(&cert->hash, &block->hash))
+            return true;
+    }
+    return bft.ended;
+}
+
 void tl_rejoin_asked(struct tl_node *node, uint32_t to, struct tl_bytes body)
 {
     uint8_t cert_bytes[TL_CERT_BYTES_MAX];
@@ -360,6 +378,11 @@ void tl_rejoin_asked(struct tl_node *node, uint32_t to, struct tl_bytes body)
      * journal or its core knows of a higher certified view than it can show. */
     if (node->rejoining.due || tl_sign_below(&floor, node->voters.epoch, view + 1) ||
         (cert == NULL && view != 0))
+        return;
+    /* PROTOCOL A.8-8: A member MUST NOT answer such a nonce while it holds a certified block that
+     * ends the epoch, unless the epoch cannot end without the vote of the member that asks. */
+    if (epoch_may_be_over(node) &&
+        !(needs_every_voter(&node->voters) && has_vote(&node->voters, to)))
         return;
     if (cert != NULL)
         tl_record_write(&tl_cert_record, cert, &cert_buf);

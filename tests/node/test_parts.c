@@ -553,6 +553,70 @@ static void who_rejoins_forgets_the_views_of_the_last_epoch(void **state)
     assert_true(node.rejoining.heard[2]);
 }
 
+/* Member 0 of four, with a core and a signer, and no disk. */
+static void open_answerer(const struct consortium *c)
+{
+    const struct tl_bft_config config = {
+        .members = 4, .quorum = 3, .window = TL_BFT_WINDOW_MIN, .delta_ms = 100};
+    const struct tl_signer_plan plan = {.chain_id = &c->chain_id, .key = &c->consensus[0]};
+
+    node.voters = c->voters;
+    node.core_memory = malloc(tl_bft_bytes(config.members, config.window));
+    assert_non_null(node.core_memory);
+    node.core = tl_bft_init(node.core_memory, &config);
+    assert_int_equal(tl_signer_open_mute(&node.signer, &plan, NULL), TL_OK);
+}
+
+static void certify(enum tl_vote_kind kind, uint64_t view, struct tl_hash hash)
+{
+    static const uint8_t sigs[3 * TL_SIG_BYTES];
+    const struct tl_cert cert = {.kind = (uint8_t)kind,
+                                 .view = view,
+                                 .hash = hash,
+                                 .signers = 0xe,
+                                 .sigs = tl_bytes(sigs, sizeof sigs)};
+    const struct tl_bft_event event = {.kind = TL_BFT_CERT, .from = 1, .cert = &cert};
+
+    assert_int_equal(tl_bft_step(node.core, &event, 0, &node.effects), TL_OK);
+}
+
+static bool answers_a_rejoin(void)
+{
+    const struct tl_ask_status ask = {0};
+    const uint32_t before = sent[3];
+    uint8_t bytes[64];
+    struct tl_buf buf = tl_buf(bytes, sizeof bytes);
+
+    tl_record_write(&tl_ask_status_record, &ask, &buf);
+    tl_rejoin_asked(&node, 3, tl_buf_bytes(&buf));
+    assert_int_equal(faults[3], 0);
+    return sent[3] != before;
+}
+
+/* PROTOCOL A.8-7 and A.8-8. */
+static void an_answer_that_could_set_a_floor_too_low_is_held_back(void **state)
+{
+    struct tl_held last = {.block = {.hash = {{7}}, .view = 3, .ends = true}};
+
+    (void)state;
+    open_answerer(consortium_four());
+    assert_true(answers_a_rejoin());
+    tl_signer_raise_floor(node.signer, 0, 3);
+    certify(TL_VOTE_NULLIFY, 1, (struct tl_hash){0});
+    assert_false(answers_a_rejoin());
+    certify(TL_VOTE_NULLIFY, 2, (struct tl_hash){0});
+    assert_true(answers_a_rejoin());
+
+    node.bodies = &last;
+    assert_true(answers_a_rejoin()); /* any leader can propose such a block */
+    certify(TL_VOTE_NOTARIZE, 3, last.block.hash);
+    assert_false(answers_a_rejoin());
+    node.voters.quorum = 4;
+    assert_true(answers_a_rejoin());
+    tl_signer_close(node.signer);
+    free(node.core_memory);
+}
+
 /* All journals are as long at the same block; without a quorum nothing would go on. */
 static void members_open_themselves_anew_one_after_another(void **state)
 {
@@ -701,6 +765,7 @@ int main(void)
         cmocka_unit_test_setup(an_old_snapshot_is_not_waited_for, fresh),
         cmocka_unit_test_setup(pruning_begins_where_certificates_do, fresh),
         cmocka_unit_test_setup(who_rejoins_forgets_the_views_of_the_last_epoch, fresh),
+        cmocka_unit_test_setup(an_answer_that_could_set_a_floor_too_low_is_held_back, fresh),
         cmocka_unit_test(following_the_ledger_leaves_room_for_the_read_log),
         cmocka_unit_test(members_open_themselves_anew_one_after_another),
         cmocka_unit_test(a_disk_that_fills_is_said_once_for_each_degree),

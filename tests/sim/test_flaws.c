@@ -35,7 +35,7 @@ static const uint8_t begins_at[FLAW_COUNT] = {
     [FLAW_QUORUM] = 2,         [FLAW_FINALIZE_NULLIFIED] = 3, [FLAW_JOURNAL_UNSYNCED] = 3,
     [FLAW_STORE_UNSYNCED] = 6, [FLAW_NO_FENCE] = 6,           [FLAW_STUCK_PROPOSING] = 19,
     [FLAW_EPOCH_IGNORED] = 3,  [FLAW_REPEAT_HEIGHT] = 25,     [FLAW_TIME_UNBOUNDED] = 3,
-    [FLAW_NO_FETCH] = 17,
+    [FLAW_NO_FETCH] = 17,      [FLAW_FENCE_NOT_PASSED] = 3,
 };
 
 static void traitor(struct options *o, uint32_t twins, uint32_t lies)
