@@ -251,28 +251,50 @@ static bool is_collected(const struct transaction *t)
     return t->kind == PAID_TO_AGENCY;
 }
 
+/* The office applies payments by their days, and those of one day as it learns of them. */
+static bool comes_before(const struct transaction *a, const struct transaction *b)
+{
+    if (a->day != b->day)
+        return a->day < b->day;
+    return a->made.told != b->made.told ? a->made.told < b->made.told : a < b;
+}
+
+/* An earlier payment has met the debt's offer and so settled it, and this one stays in trust.  A
+ * return undoes the settlement: in the statements once the office knew of it within their months,
+ * and perhaps also if it learned of it since. */
+static bool follows_settlement(const struct transaction *payment, int last_day, enum view view)
+{
+    EACH_TRANSACTION_OF (t, payment->person) {
+        const bool stands = t->returned.told == 0 ||
+                            (view == AT_LEAST && day_at(t->returned.told) >= last_day);
+
+        if (t->debt == payment->debt && t->meets_offer && t->made.told != 0 && stands &&
+            (view == AT_LEAST || day_at(t->made.told) < last_day) && comes_before(t, payment))
+            return true;
+    }
+    return false;
+}
+
 void judge_stated(int debt, int last_day)
 {
     const struct debt *d = &world->debt[debt];
     int least = 0;
     int most = 0;
-    int room = d->minor;          /* what is paid beyond it stays in trust */
-    int settled = d->offer_minor; /* and beyond this, once an offer is met */
+    int room = d->minor; /* what is paid beyond it stays in trust */
 
     EACH_TRANSACTION_OF (t, d->person)
         if (t->debt == debt && is_collected(t)) {
-            most += t->returned.told == 0 || day_at(t->returned.told) >= last_day ? t->minor : 0;
-            least += counts(t, AT_MOST) && day_at(t->made.told) < last_day ? t->minor : 0;
-            settled += counts(t, AT_MOST) && t->made.since < d->offered ? t->minor : 0;
+            const bool may_be_stated = t->returned.told == 0 || day_at(t->returned.told) >= last_day;
+            const bool must_be_stated = counts(t, AT_MOST) && day_at(t->made.told) < last_day;
+
+            most += may_be_stated && !follows_settlement(t, last_day, AT_MOST) ? t->minor : 0;
+            least += must_be_stated && !follows_settlement(t, last_day, AT_LEAST) ? t->minor : 0;
         } else if (t->debt == debt) {
             /* A refund takes from the money that came in, and the rest from what may be paid. */
             least += t->kind == REFUND ? t->minor : 0;
             room -= t->kind != REFUND ? t->minor : 0;
         }
     least = lesser(least, room);
-    if (d->stated_minor < least &&
-        excuses(BEYOND_OFFER, d->offered != 0 && d->stated_minor >= settled))
-        return;
     if ((d->stated_minor > most || d->stated_minor < least) &&
         !excuses(UNNAMED_PAYMENT, d->stated_minor <= most + unnamed_beside(debt) &&
                                       d->stated_minor >= least - unnamed_for(debt)))

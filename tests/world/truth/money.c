@@ -44,6 +44,7 @@ void tell_money(struct transaction *transaction, struct fact *fact)
 
 struct transaction *add_transaction(enum money kind, int person, int debt, int minor)
 {
+    const struct debt *d = &world->debt[debt];
     struct person *payer = &world->person[person];
     struct transaction *added = &world->transaction[++world->transactions];
 
@@ -59,6 +60,8 @@ struct transaction *add_transaction(enum money kind, int person, int debt, int m
                                   .previous = payer->last_transaction,
                                   .made.since = world->now,
                                   .book_day = this_day() + 1 + (person + debt) % 3};
+    added->meets_offer = kind != CREDIT_MEMO && d->offered != 0 && minor >= d->offer_minor &&
+                         this_day() <= d->offer_day;
     payer->last_transaction = world->transactions;
     payer->last_money = world->now;
     return added;

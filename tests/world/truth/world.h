@@ -262,6 +262,7 @@ struct transaction {
     bool unnamed;   /* the office cannot tell which invoice it is for, and may choose one */
     bool with_fees; /* the office named the amount */
     bool settles;
+    bool meets_offer;   /* it is at least what was offered then, and in time */
     bool advised;       /* the payer sends an 820 for it */
     int deducted_minor; /* by which that leaves its invoice open */
     bool misapplied;    /* the bookkeeper will put it on another invoice */
