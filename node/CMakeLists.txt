@@ -10,7 +10,7 @@ tl_room(tl_node
             work/workers.c
             net/addresses.c net/announcement.c net/doors.c
             net/answer.c net/api_socket.c net/dial.c net/earshot.c net/frames.c net/guests.c net/hangup.c
-            net/hello.c net/listen.c net/neighbours.c net/net.c net/ping.c net/resolve.c net/stream.c net/wire.c
+            net/hello.c net/listen.c net/neighbours.c net/net.c net/ping.c net/resolve.c net/standing.c net/stream.c net/wire.c
             state/bodies.c state/clock_guard.c state/compare.c state/damage.c state/disk_full.c state/disk_room.c state/disk_write.c state/fail.c state/snapshot_progress.c
             state/notes_past.c state/own_events.c state/replace.c state/replace_inside.c state/serve.c state/snapshot_file.c state/tripwire.c
             agree/accuse.c agree/agree.c agree/author_rights.c agree/behind.c agree/checkpoint.c agree/evidence.c
@@ -20,7 +20,7 @@ tl_room(tl_node
             vault/vault.c vault/vault_ask.c vault/vault_deliver.c vault/vault_follow.c vault/vault_jobs.c vault/vault_backup.c
             vault/vault_past.c vault/vault_reads.c vault/vault_scrub.c vault/vault_turn.c
             vault/document_asks.c vault/document_case.c vault/document_fetch.c vault/document_serve.c vault/documents.c
-            api/access.c api/feed.c api/leaf_access.c api/query.c api/records.c api/report.c api/requests.c api/watching.c
+            api/access.c api/feed.c api/health.c api/leaf_access.c api/query.c api/records.c api/report.c api/requests.c api/watching.c
             api/submit.c api/trial.c
             checks.c epoch.c loop.c scrub.c start.c
     HEADERS include/tl/backpressure.h include/tl/mailbox.h include/tl/workers.h include/tl/together.h include/tl/mempool.h include/tl/net.h

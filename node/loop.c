@@ -148,6 +148,7 @@ static void on_frame(struct tl_node *node, struct tl_mail *mail)
 {
     struct tl_bytes body = tl_bytes(mail->bytes, mail->len);
 
+    tl_standing_frame(node, mail);
     if (tl_tripwire_deaf(node, mail->number)) {
         tl_mail_free(mail);
         return;
@@ -189,6 +190,7 @@ static void on_frame(struct tl_node *node, struct tl_mail *mail)
         tl_vaults_acked(node, mail->from, body);
         break;
     case TL_MSG_HELLO:
+    case TL_MSG_STANDING:
         break;
     default:
         on_return_frame(node, mail->from, mail->number, body);
@@ -217,6 +219,7 @@ static void on_peer(struct tl_node *node, uint32_t member, bool up)
     if (tl_genesis_member(&node->net_genesis, member, &m))
         tl_log(TL_LOG_INFO, up ? "peer-up" : "peer-down", tl_log_text("peer", m.id));
     tl_level_met(node, member);
+    tl_standing_met(node, member);
     if (!up)
         return;
     /* PROTOCOL R10-4: A member that starts, or meets a peer again, MUST ask for a higher FINALIZE
@@ -323,6 +326,7 @@ static void on_time(struct tl_node *node)
 
     node->damage.reads_before = node->damage.reads;
     tl_addresses_tick(node, now_ms);
+    tl_standing_tick(node, now_ms);
     if (node->damage.only_repairs) {
         node->tick_ms = now_ms + TICK_MS;
         tl_repair_tick(node, now_ms);

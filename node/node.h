@@ -16,7 +16,8 @@
  *                 submit.c     envelopes from clients and members
  *                 query.c      questions that read (most of them: tl/readable.h)
  *                 feed.c       leaves in order, and who waits for the next
- *                 report.c     STATUS, and why there is no progress
+ *                 report.c     STATUS
+ *                 health.c     whether an entry can be recorded now (health.h)
  *                 access.c     who may ask what (access.h)
  *   vault/        personal data (vault.h)
  *   sync/         catchup.c    final blocks from others after being away
@@ -47,12 +48,14 @@
  *                 clock_guard.c  whether the machine's clock can be believed
  *                 notes_past.c notes on leaves that an older program executed
  *   net/          addresses.c  where members have moved (addresses.h)
+ *                 standing.c   which members can vote (standing.h)
  *                 answer.c     answers to clients */
 #ifndef TL_NODE_NODE_H
 #define TL_NODE_NODE_H
 
 #include "api/access.h"
 #include "net/addresses.h"
+#include "net/standing.h"
 #include "net/wire.h"
 #include "state/clock_guard.h"
 #include "state/damage.h"
@@ -319,6 +322,7 @@ struct tl_node {
     struct tl_mailbox *mailbox;
     struct tl_net *net;
     struct tl_addresses addresses;
+    struct tl_standings standings;
     struct tl_api_socket *api;
     struct tl_workers *pool;
     struct tl_workers *disk;
@@ -803,8 +807,6 @@ void tl_feed_wake(struct tl_node *node);
 void tl_report_status(struct tl_node *node, struct tl_buf *out);
 /* tl_report_pruned says what of the past is here and where the rest can be had. */
 const char *tl_report_pruned(struct tl_node *node, char text[TL_API_REASON_MAX]);
-/* NULL, unless a sole voter's store lacks blocks that were final. */
-const char *tl_report_lost(struct tl_node *node);
 void tl_report_members(struct tl_node *node, struct tl_buf *out);
 void tl_report_programs(struct tl_node *node, struct tl_buf *out);
 

@@ -1,4 +1,5 @@
-/* STATUS: where the node stands, and in words why it does not move. */
+/* Answers STATUS, MEMBERS and PROGRAMS: where the node and the other members stand. */
+#include "api/health.h"
 #include "node.h"
 
 #include "tl/aside.h"
@@ -9,9 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
-
-#define HEARD_MS 5000u
-#define REFUSED  3u /* connections in a row; one or two may be a node that stops */
 
 /* The second number of statm is the resident pages. */
 static uint64_t memory_used(void)
@@ -56,6 +54,9 @@ static void add_members(struct tl_node *node, struct tl_list *list, struct tl_bu
                                 .faults = peer.faults};
         if (peer.address[0] != '\0')
             item.address = tl_bytes_str(peer.address);
+        /* A restored member is lower than it once was. */
+        if (node->standings.of[m].told && node->standings.of[m].height < node->standings.past[0])
+            item.height = node->standings.of[m].height;
         if (item.self)
             item.height = tl_chain_durable_height(node->chain);
         tl_list_add(list, buf, &tl_peer_record, &item);
@@ -112,106 +113,18 @@ static void add_counters(struct tl_node *node, struct tl_list *list, struct tl_b
     add_counter(list, buf, "diverged_height", node->tripwire.found.height);
 }
 
-/* The members one can count on: this one and those connected both ways. */
-static uint32_t reachable(struct tl_node *node)
+static void add_health(const struct tl_node *node, const struct tl_health_finding *health,
+                       struct tl_list *list, struct tl_buf *buf)
 {
-    uint32_t count = 0;
-
+    add_counter(list, buf, TL_COUNTER_TROUBLE, health->cause);
+    add_counter(list, buf, TL_COUNTER_MAY_STOP, health->may_stop);
+    add_counter(list, buf, TL_COUNTER_CAN_STOP, health->can_stop);
     for (uint32_t m = 0; m < node->voters.count; m++) {
-        struct tl_net_peer peer;
+        char name[24];
 
-        tl_net_peer(node->net, m, &peer);
-        count += m == node->self || is_up(&peer) ? 1 : 0;
+        (void)snprintf(name, sizeof name, TL_COUNTER_MEMBER "%u", (unsigned)m);
+        add_counter(list, buf, name, tl_member_health_pack(health->member[m]));
     }
-    return count;
-}
-
-/* Members that are there and hang up on us. */
-static uint32_t refusing(struct tl_node *node)
-{
-    uint32_t count = 0;
-
-    for (uint32_t m = 0; m < node->voters.count; m++) {
-        struct tl_net_peer peer;
-
-        tl_net_peer(node->net, m, &peer);
-        count += peer.refused >= REFUSED ? 1 : 0;
-    }
-    return count;
-}
-
-/* Too few are reachable. */
-static void waiting_for_members(struct tl_node *node, uint32_t here, char *text, size_t cap)
-{
-    uint32_t refuse = refusing(node);
-    int len = snprintf(text, cap, "%u of %u needed members reachable", (unsigned)here,
-                       (unsigned)node->voters.quorum);
-
-    if (refuse != 0 && len > 0 && (size_t)len < cap)
-        (void)snprintf(text + len, cap - (size_t)len,
-                       "; %u refuse this node's connections: they may have removed this member, or "
-                       "have different keys for it; get the newest plan from one of them and set "
-                       "\"peers\" in tallyd.conf",
-                       (unsigned)refuse);
-}
-
-/* A restored member that has taken what the others have, and is still not in the epoch of their
- * plan, has a ledger that does not lead there. */
-static void waiting_for_answers(const struct tl_node *node, char *text, size_t cap)
-{
-    if (node->catchup.told && node->peers.number > node->epoch.number)
-        (void)snprintf(text, cap,
-                       "blocks that lead to the plan in \"peers\", which the other members do not "
-                       "offer; if this continues, the backup belongs to a history that an earlier "
-                       "restore abandoned: see docs/operate/backup.md");
-    else
-        (void)snprintf(text, cap,
-                       "answers from the other members (%u of %u so far); this member votes again "
-                       "once they have reported the ledger's height",
-                       (unsigned)tl_rejoin_answers(node), (unsigned)tl_rejoin_answers_needed(node));
-}
-
-const char *tl_report_lost(struct tl_node *node)
-{
-    if (node->lost_view == 0 || node->lost_view <= tl_chain_tip_view(node->chain))
-        return NULL;
-    return "the node's final blocks are missing from its data folder; put that folder back, or "
-           "restore a backup: see docs/operate/repair.md";
-}
-
-/* True: the text is only a warning, because a sole voter goes on by the ledger's later time. */
-static bool waiting_for(struct tl_node *node, const struct tl_bft_status *bft, char *text,
-                        size_t cap)
-{
-    uint32_t here = reachable(node);
-
-    text[0] = '\0';
-    if (tl_era_removed(node, node->self))
-        (void)snprintf(text, cap,
-                       "nothing: the consortium removed this member; its node keeps its data but "
-                       "receives no new blocks");
-    else if (node->tripwire.tripped)
-        (void)snprintf(text, cap,
-                       "its state differs from what was certified at height %llu, so it has "
-                       "stopped voting; read divergence.txt in the member directory",
-                       (unsigned long long)node->tripwire.found.height);
-    else if (bft->halted)
-        (void)snprintf(text, cap, "an alarm stopped this member from voting; read the node's log");
-    else if (tl_report_lost(node) != NULL)
-        (void)snprintf(text, cap, "%s", tl_report_lost(node));
-    else if (here < node->voters.quorum)
-        waiting_for_members(node, here, text, cap);
-    else if (node->catchup.active)
-        (void)snprintf(text, cap, "catching up with the other members");
-    else if (node->rejoining.due)
-        waiting_for_answers(node, text, cap);
-    else if (tl_clock_guard_trouble(node, text, cap))
-        return node->voters.quorum == 1 && tl_clock_guard_believes(node, tl_clock_wall_ms());
-    else if (tl_mempool_ready(node->mempool) && tl_clock_mono_ms() - node->final_ms > HEARD_MS)
-        (void)snprintf(text, cap, "batches queued: %u; the leader of view %llu is member %u",
-                       (unsigned)tl_mempool_count(node->mempool), (unsigned long long)bft->view,
-                       (unsigned)bft->leader);
-    return false;
 }
 
 /* Copied: the store lends it until the next read. */
@@ -262,9 +175,8 @@ void tl_report_status(struct tl_node *node, struct tl_buf *out)
     uint64_t now_ms = tl_clock_mono_ms();
     struct tl_bft_status bft;
     struct tl_clock clock;
-    bool goes_on;
+    struct tl_health_finding health;
     uint64_t aside;
-    char why[TL_API_REASON_MAX];
     uint8_t where[TL_API_REASON_MAX];
     struct tl_node_status s = {.version = tl_bytes_str(TL_VERSION),
                                .ledger = node->genesis.name,
@@ -286,13 +198,12 @@ void tl_report_status(struct tl_node *node, struct tl_buf *out)
     s.blocks_from = tl_chain_kept(node->chain)->height;
     s.leaves_from = tl_chain_kept(node->chain)->leaf;
     s.elsewhere = elsewhere(node, where);
-    goes_on = waiting_for(node, &bft, why, sizeof why);
-    s.waiting_for = tl_bytes_str(why);
+    tl_health_judge(node, &health);
+    s.waiting_for = tl_bytes_str(health.text);
     add_members(node, &s.members, &buf);
     add_counters(node, &s.counters, &buf);
     add_counter(&s.counters, &buf, TL_COUNTER_WORK, clock.work_left);
-    if (goes_on)
-        add_counter(&s.counters, &buf, "records_by_ledger_time", 1);
+    add_health(node, &health, &s.counters, &buf);
     add_day_counters(node, &s.counters, &buf);
     if (tl_day_due_to_close(&node->epoch, clock.closed_on, UINT64_MAX) > clock.closed_on)
         add_counter(&s.counters, &buf, TL_COUNTER_NODES_CLOSE, 1);

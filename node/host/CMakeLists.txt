@@ -23,7 +23,7 @@ tl_room(tl_host
             include/tl/link_fault.h include/tl/nng_text.h include/tl/outbound_rules.h
             include/tl/api_shared_documents.h include/tl/bureau_view.h
             include/tl/api_batch.h include/tl/api_trial.h include/tl/api_recoveries.h include/tl/api_documents.h include/tl/document_box.h include/tl/document_store.h
-            include/tl/api_damage.h include/tl/store_scrub.h include/tl/pages.h include/tl/readable.h include/tl/shared_library.h
+            include/tl/api_damage.h include/tl/api_health.h include/tl/store_scrub.h include/tl/pages.h include/tl/readable.h include/tl/shared_library.h
     LINK tl_ledger
     PRIVATE_LINK tl_contracts tl_rocksdb PkgConfig::YAML PkgConfig::CRYPTO PkgConfig::LZ4 nng::nng Threads::Threads)
 

@@ -11,10 +11,8 @@ TL_DEFINE_RECORD(tl_ping, TL_PING_FIELDS)
 
 /* Messages that the first release does not know; all others are of level 0. */
 static const uint32_t level_of[TL_MSG_COUNT] = {
-    [TL_MSG_ASK_VAULT] = 2,
-    [TL_MSG_ASK_DOCUMENT] = 3,
-    [TL_MSG_DOCUMENT] = 3,
-    [TL_MSG_ADDRESS] = 4,
+    [TL_MSG_ASK_VAULT] = 2, [TL_MSG_ASK_DOCUMENT] = 3, [TL_MSG_DOCUMENT] = 3,
+    [TL_MSG_ADDRESS] = 4,   [TL_MSG_STANDING] = 4,
 };
 
 size_t tl_ping_write(uint8_t out[TL_PING_BYTES])

@@ -126,6 +126,14 @@
 #define TL_ADDRESS_BOOK_FIELDS(FIELD, T)                                                           \
     FIELD(T, LIST, pages, TL_MEMBERS_MAX, &tl_address_page_record)
 
+/* Whether the sender can vote (standing.h).  Later programs may lengthen it. */
+#define TL_STANDING_WORD_FIELDS(FIELD, T)                                                          \
+    FIELD(T, U8, state, UINT8_MAX, NULL) /* enum tl_member_state */                                \
+    FIELD(T, U64, height, UINT64_MAX, NULL)                                                        \
+    FIELD(T, HASH, state_root, 0, NULL)                                                            \
+    FIELD(T, U32, reaches, UINT32_MAX, NULL) /* a bit for each member it is connected with */
+
+TL_DECLARE_RECORD(tl_standing_word, TL_STANDING_WORD_FIELDS)
 TL_DECLARE_RECORD(tl_announcement, TL_ANNOUNCEMENT_FIELDS)
 TL_DECLARE_RECORD(tl_address_page, TL_ADDRESS_PAGE_FIELDS)
 TL_DECLARE_RECORD(tl_address_book, TL_ADDRESS_BOOK_FIELDS)

@@ -1,6 +1,7 @@
 /* Waits until a full disk has room. */
 #include "disk_full.h"
 
+#include "tl/api_health.h"
 #include "tl/api_socket.h"
 #include "tl/clock.h"
 #include "tl/logline.h"
@@ -88,9 +89,9 @@ static void refuse(const struct waiting *w, const struct tl_mail *mail)
 
     if (tl_request_open(&request, tl_bytes(mail->bytes, mail->len)) != TL_OK)
         request = (struct tl_request){0};
-    (void)snprintf(
-        reason, sizeof reason,
-        "the node's disk is full; free some space, and it goes on by itself (\"%.120s\")", w->dir);
+    (void)snprintf(reason, sizeof reason,
+                   TL_REFUSAL_DISK_FULL "; free some space, and it goes on by itself (\"%.120s\")",
+                   w->dir);
     tl_reply_write(&buf, &(struct tl_reply){.nonce = request.nonce,
                                             .status = (uint8_t)status_for(&request),
                                             .reason = tl_bytes_str(reason),

@@ -553,16 +553,14 @@ static void refuse(struct tl_node *node, const struct tl_mail *mail)
 
     if (tl_request_open(&request, tl_bytes(mail->bytes, mail->len)) != TL_OK)
         request = (struct tl_request){0};
-    tl_answer(
-        node, mail->number,
-        &(struct tl_reply){
-            .nonce = request.nonce,
-            .status = request.method == TL_METHOD_STATUS ? TL_ERR_TIMEOUT : TL_ERR_UNREACHABLE,
-            .reason = tl_bytes_str(remedy[0] != '\0'
-                                       ? remedy
-                                       : "the node's ledger is damaged; the node is repairing "
-                                         "it, and then goes on by itself"),
-            .retry_ms = 10u * TL_API_RETRY_MS});
+    tl_answer(node, mail->number,
+              &(struct tl_reply){.nonce = request.nonce,
+                                 .status = request.method == TL_METHOD_STATUS ? TL_ERR_TIMEOUT
+                                                                              : TL_ERR_UNREACHABLE,
+                                 .reason = tl_bytes_str(remedy[0] != '\0' ? remedy
+                                                                          : TL_REFUSAL_REPAIRING
+                                                            ", and then goes on by itself"),
+                                 .retry_ms = 10u * TL_API_RETRY_MS});
 }
 
 void tl_repair_mail(struct tl_node *node, const struct tl_mail *mail)

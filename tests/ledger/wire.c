@@ -100,6 +100,7 @@ extern const struct tl_record tl_ask_document_record;
 extern const struct tl_record tl_document_piece_record;
 extern const struct tl_record tl_ask_status_record;
 extern const struct tl_record tl_status_answer_record;
+extern const struct tl_record tl_standing_word_record;
 extern const struct tl_record tl_announcement_record;
 extern const struct tl_record tl_address_page_record;
 extern const struct tl_record tl_address_book_record;

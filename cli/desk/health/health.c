@@ -5,12 +5,20 @@
 #include "client/names.h"
 #include "workspace/outgoing_guard.h"
 
-const char *tl_health_check_name(enum tl_health_check check)
+const char *tl_trouble_kind(enum tl_trouble cause)
 {
-    static const char *const names[TL_HEALTH_CHECKS] = {"node", "quorum", "voting", "current",
-                                                        "records"};
+    static const char *const kinds[TL_TROUBLE_COUNT] = {[TL_TROUBLE_NONE] = "up",
+                                                        [TL_TROUBLE_DOWN] = "down",
+                                                        [TL_TROUBLE_NO_ANSWER] = "slow",
+                                                        [TL_TROUBLE_NO_QUORUM] = "no_quorum",
+                                                        [TL_TROUBLE_TOO_FEW_VOTERS] = "no_quorum",
+                                                        [TL_TROUBLE_DIVERGED] = "stopped",
+                                                        [TL_TROUBLE_ALARM] = "stopped",
+                                                        [TL_TROUBLE_CATCHING_UP] = "behind",
+                                                        [TL_TROUBLE_REJOINING] = "behind",
+                                                        [TL_TROUBLE_REPAIRING] = "behind"};
 
-    return names[check];
+    return cause < TL_TROUBLE_COUNT && kinds[cause] != NULL ? kinds[cause] : "blocked";
 }
 
 /* NULL if they cannot be read. */
@@ -28,10 +36,13 @@ static struct tl_records *records_of(struct tl_workspace *ws)
 struct tl_health tl_health_check(struct tl_workspace *ws)
 {
     const struct tl_node_health node = tl_node_health(ws);
-    struct tl_health health = {.passed = {false}};
+    struct tl_health health = {.cause = node.cause, .node_up = node.up};
+    struct tl_list members = node.status.members;
+    struct tl_peer peer;
 
-    tl_node_checks(&node, &health);
-    health.passed[TL_HEALTH_RECORDS] = records_of(ws) != NULL;
+    for (; node.up && tl_list_next(&members, &tl_peer_record, &peer); health.members++)
+        health.members_up += peer.up;
+    health.records_up = records_of(ws) != NULL;
     return health;
 }
 

@@ -5,12 +5,16 @@
 #include "client/names.h"
 #include "result/emit.h"
 
+#include "tl/api_damage.h"
 #include "tl/memberdir.h"
 
 static const struct tl_column node_columns[] = {
     TL_COLUMN("member", "member", MEMBER), TL_COLUMN("ledger", "ledger", TEXT),
-    /* up, down, slow, no_quorum, stopped or behind */
+    /* tl_trouble_kind */
     TL_COLUMN("state", "state", WORD), TL_COLUMN("cause", "cause", TEXT),
+    TL_COLUMN("healthy", "healthy", FLAG), TL_COLUMN("health", "health", WORD),
+    TL_COLUMN("remedy", "remedy", TEXT), TL_COLUMN("damage", "damage", TEXT),
+    TL_COLUMN("may_stop_now", "more members that may stop", NUMBER),
     TL_COLUMN("version", "version", TEXT), TL_COLUMN("height", "height", NUMBER),
     TL_COLUMN("records", "records", NUMBER), TL_COLUMN("closed_on", "days are closed until", DATE),
     TL_COLUMN("final_age_s", "last block, seconds ago", NUMBER),
@@ -22,7 +26,8 @@ static const struct tl_column node_columns[] = {
     TL_COLUMN("may_cheat", "members that may cheat", NUMBER), TL_COLUMN_END};
 static const struct tl_column member_columns[] = {
     TL_COLUMN("member", "member", MEMBER), TL_COLUMN("roles", "roles", TEXT),
-    TL_COLUMN("state", "state", WORD), /* up, down, suspended or removed */
+    TL_COLUMN("state", "state", WORD),     TL_COLUMN("root", "state root", WORD),
+    TL_COLUMN("reason", "reason", TEXT),   TL_COLUMN("link", "connection", WORD),
     TL_COLUMN("height", "height", NUMBER), TL_COLUMN_END};
 static const struct tl_shape tl_node_overview_shape = {
     "node.overview",
@@ -54,15 +59,11 @@ static void keep_least(struct tl_json *row, const char *key, const struct tl_cou
 static void describe(struct tl_json *row, const struct tl_node_health *node)
 {
     const struct tl_node_status *status = &node->status;
-    struct tl_health health = {.passed = {false}};
     struct tl_counter counter;
 
-    tl_node_checks(node, &health);
-    tl_json_set_str(row, "state",
-                    !health.passed[TL_HEALTH_QUORUM]    ? "no_quorum"
-                    : !health.passed[TL_HEALTH_VOTING]  ? "stopped"
-                    : !health.passed[TL_HEALTH_CURRENT] ? "behind"
-                                                        : "up");
+    tl_json_set_int(row, "may_stop_now", node->may_stop);
+    if (node->damage != 0)
+        tl_json_set_str(row, "damage", tl_damage_remedy(node->damage));
     if (status->waiting_for.len > 0)
         tl_json_set(row, "cause", tl_json_text(status->waiting_for));
     TL_SET(row, TL_BYTES("version", status->version), TL_INT("height", (int64_t)status->height),
@@ -87,33 +88,26 @@ static void add_tolerance(struct tl_json *row, const struct tl_epoch *epoch)
            TL_INT("may_cheat", n > 1 && 2 * q > n ? 2 * q - n - 1 : 0));
 }
 
-/* The next request to the node replaces the status, so what is needed of it is copied first. */
+/* The next request to the node replaces the status, so the members come first. */
 static void add_members(struct tl_json *const take[2], struct tl_workspace *ws,
-                        struct tl_list peers)
+                        const struct tl_node_health *node)
 {
-    struct tl_json *rows[TL_MEMBERS_MAX];
+    struct tl_list peers = node->status.members;
     struct tl_why ignored = {0};
     struct tl_bytes chain;
     struct tl_epoch epoch;
     struct tl_peer peer;
-    uint32_t count = 0;
-    bool proven;
 
-    for (; count < TL_MEMBERS_MAX && tl_list_next(&peers, &tl_peer_record, &peer); count++) {
-        rows[count] = member_row(peer.id, peer.roles);
-        tl_json_set_str(rows[count], "state", peer.up ? "up" : "down");
-        tl_json_set_int(rows[count], "height", (int64_t)peer.height);
+    for (uint32_t m = 0; tl_list_next(&peers, &tl_peer_record, &peer); m++) {
+        struct tl_json *row = member_row(peer.id, peer.roles);
+
+        tl_member_health_show(node->member[m], row);
+        tl_json_set_int(row, "height", (int64_t)peer.height);
+        tl_json_add(take[1], row);
     }
-    proven = tl_epochs_ask(ws->client, &chain, &ignored) == TL_OK &&
-             tl_epoch_walk(&epoch, chain, &ws->genesis, &ignored) == TL_OK;
-    if (proven)
+    if (tl_epochs_ask(ws->client, &chain, &ignored) == TL_OK &&
+        tl_epoch_walk(&epoch, chain, &ws->genesis, &ignored) == TL_OK)
         add_tolerance(take[0], &epoch);
-    for (uint32_t i = 0; i < count; i++) {
-        if (proven && (tl_epoch_silent(&epoch) >> i & 1u) != 0)
-            tl_json_set_str(rows[i], "state",
-                            (epoch.removed >> i & 1u) != 0 ? "removed" : "suspended");
-        tl_json_add(take[1], rows[i]);
-    }
 }
 
 enum tl_status tl_node_overview(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
@@ -129,10 +123,11 @@ enum tl_status tl_node_overview(struct tl_workspace *ws, struct tl_sink *sink, s
     take[0] = tl_json_object();
     take[1] = tl_json_array();
     TL_SET(take[0], TL_STR("member", ws->key.member), TL_BYTES("ledger", ws->genesis.genesis.name),
-           TL_STR("state", node.late ? "slow" : "down"));
+           TL_STR("state", tl_trouble_kind(node.cause)));
+    tl_node_health_show(&node, take[0]);
     if (node.up) {
         describe(take[0], &node);
-        add_members(take, ws, node.status.members);
+        add_members(take, ws, &node);
     }
     for (uint32_t i = 0; !node.up && tl_genesis_member(&ws->genesis.genesis, i, &member); i++)
         tl_json_add(take[1], member_row(member.id, member.roles));

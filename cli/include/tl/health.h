@@ -6,25 +6,42 @@
 #ifndef TL_HEALTH_H
 #define TL_HEALTH_H
 
+#include "tl/api.h"
+#include "tl/api_health.h"
 #include "tl/bytes.h"
 #include "tl/result.h"
 #include "tl/workspace.h"
 
-enum tl_health_check {
-    TL_HEALTH_NODE,    /* it answers */
-    TL_HEALTH_QUORUM,  /* it reaches enough members */
-    TL_HEALTH_VOTING,  /* no alarm has stopped it */
-    TL_HEALTH_CURRENT, /* it is neither catching up nor stuck */
-    TL_HEALTH_RECORDS  /* the member's records can be read */
+/* The node's own finding, which every signal shows.  Nothing here judges again. */
+struct tl_node_health {
+    enum tl_trouble cause; /* TL_TROUBLE_NONE: it can record an entry now */
+    bool up;               /* it has answered, and the rest is set */
+    bool estimated;        /* it is too old to have a finding */
+    bool can_stop;
+    uint32_t may_stop;
+    uint32_t quorum;
+    uint64_t damage; /* tl_damage_alarm */
+    struct tl_member_health member[TL_MEMBERS_MAX];
+    struct tl_node_status status; /* borrows from the client until its next request */
 };
-#define TL_HEALTH_CHECKS 5u
-const char *tl_health_check_name(enum tl_health_check check);
+/* A failure sets `cause` too. */
+TL_MUST_USE enum tl_status tl_node_health_ask(struct tl_workspace *ws, struct tl_node_health *node,
+                                              struct tl_why *why);
+/* Sets "healthy", "health" and, if there is one, "remedy". */
+void tl_node_health_show(const struct tl_node_health *node, struct tl_json *row);
+/* Sets "state", "root" and, if there are any, "reason" and "link". */
+void tl_member_health_show(struct tl_member_health member, struct tl_json *row);
+
+/* A cause's kind, as the Node page has it: up, down, slow, no_quorum, stopped, behind or blocked.
+ */
+const char *tl_trouble_kind(enum tl_trouble cause);
 
 struct tl_health {
-    bool passed[TL_HEALTH_CHECKS];
+    enum tl_trouble cause;
+    bool node_up;
+    bool records_up;  /* the member's records can be read */
     uint32_t members; /* 0: the node does not answer */
     uint32_t members_up;
-    bool late; /* it did not answer in time, or was too busy; it may still record entries */
 };
 struct tl_health tl_health_check(struct tl_workspace *ws);
 

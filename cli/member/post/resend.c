@@ -14,6 +14,7 @@
 #include "client/requests.h"
 #include "records/gate_holds.h"
 #include "workspace/locks.h"
+#include "workspace/node_view.h"
 
 #include "tl/check.h"
 
@@ -272,14 +273,9 @@ static void resend(struct resend *r, const struct tl_waiting_row *row)
 
 static enum tl_status node_reach(struct resend *r)
 {
-    struct tl_node_status node;
-    enum tl_status status = tl_workspace_reach(r->ws, r->why);
+    struct tl_node_view view;
+    const enum tl_status status = tl_node_view_ask(r->ws, &view, r->why);
 
-    if (status == TL_OK)
-        status = tl_ask_status(r->ws->client, &node, r->why);
-    if (status == TL_OK && node.waiting_for.len > 0)
-        return tl_why_set(r->why, TL_ERR_NO_QUORUM, "the ledger waits for %.*s",
-                          (int)node.waiting_for.len, (const char *)node.waiting_for.ptr);
     return status == TL_OK ? tl_workspace_book(r->ws, &r->book, r->why) : status;
 }
 

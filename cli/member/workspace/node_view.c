@@ -6,6 +6,7 @@
 #include "client/requests.h"
 
 #include "client/business_date.h"
+#include "tl/api_health.h"
 #include "tl/clock.h"
 
 #define FIRST_PAUSE_MS 10u
@@ -23,7 +24,7 @@ static enum tl_status ask(struct tl_workspace *ws, struct tl_node_view *view, st
                                   tl_counter_of(node.counters, "mempool_envelopes", 0) > 0};
     while (tl_list_next(&node.members, &tl_peer_record, &peer))
         view->lags = view->lags || (peer.up && peer.height > node.height);
-    if (node.waiting_for.len > 0 && tl_counter_of(node.counters, "records_by_ledger_time", 0) == 0)
+    if (tl_counter_of(node.counters, TL_COUNTER_TROUBLE, node.waiting_for.len) != TL_TROUBLE_NONE)
         return tl_why_set(why, TL_ERR_NO_QUORUM, "the ledger waits for %.*s",
                           (int)node.waiting_for.len, (const char *)node.waiting_for.ptr);
     return TL_OK;

@@ -82,6 +82,7 @@ enum tl_message {
     TL_MSG_ASK_DOCUMENT = 28, /* tl_ask_document */
     TL_MSG_DOCUMENT = 29,     /* tl_document_piece */
     TL_MSG_ADDRESS = 30,      /* tl_announcement */
+    TL_MSG_STANDING = 31,     /* tl_standing_word */
     TL_MSG_COUNT
 };
 

@@ -35,41 +35,47 @@ static const char after_node[] = "mend the node first";
 static void node_check(struct tl_doctor *doctor, const struct tl_json *node)
 {
     const char *cause = tl_json_get_str(node, "cause");
+    const char *damage = tl_json_get_chars(node, "damage");
 
     doctor->check = "node";
     TL_TEXT(command, "tallyd %s", doctor->dir);
-    if (tl_json_has_str(node, "state", "up"))
+    if (tl_json_get_bool(node, "healthy"))
         tl_doctor_add(doctor, TL_DOCTOR_OK, NULL, "it runs version %s, and records entries",
                       tl_json_get_str(node, "version"));
-    else if (tl_json_has_str(node, "state", "no_quorum"))
-        tl_doctor_add(doctor, TL_DOCTOR_FAILED, "tell the operators of the members that are down",
-                      "too few members are up, so nothing is recorded");
-    else if (tl_json_has_str(node, "state", "stopped"))
-        tl_doctor_add(doctor, TL_DOCTOR_FAILED,
-                      "run 'tally status', and see docs/operate/repair.md",
-                      "an alarm has stopped its voting");
-    else if (tl_json_has_str(node, "state", "behind"))
-        tl_doctor_add(doctor, TL_DOCTOR_WARNING, "if this lasts, see docs/operate/repair.md",
-                      "it is waiting for: %s", cause);
-    else
+    else if (node == NULL || tl_json_has_str(node, "state", "down") ||
+             tl_json_has_str(node, "state", "slow"))
         tl_doctor_add(doctor, TL_DOCTOR_FAILED,
                       tl_doctor_lacks(doctor, "tls.crt")
                           ? "run 'tally doctor' on the node's machine"
                           : tl_doctor_start_remedy(doctor, TL_UNIT_NODE, command),
                       tl_json_has_str(node, "state", "slow") ? "it does not answer in time"
                                                              : "it is down, or refuses this key");
+    else
+        tl_doctor_add(doctor, TL_DOCTOR_FAILED, tl_json_get_str(node, "remedy"),
+                      "it cannot record entries (%s)%s%s", tl_json_get_str(node, "health"),
+                      cause[0] != '\0' ? ": " : "", cause);
+    if (damage != NULL)
+        tl_doctor_add(doctor, TL_DOCTOR_FAILED, "see docs/operate/repair.md", "%s", damage);
+    if (tl_json_get_bool(node, "healthy") && cause[0] != '\0')
+        tl_doctor_add(doctor, TL_DOCTOR_WARNING, "see docs/operate/repair.md", "%s", cause);
 }
 
+/* The consortium has chosen to do without a suspended or removed member. */
 static void members_check(struct tl_doctor *doctor, const struct tl_json *node)
 {
     const struct tl_json *members = tl_json_get(node, "members");
 
     doctor->check = "members";
     TL_EACH_ITEM (member, members)
-        if (tl_json_has_str(member, "state", "down"))
+        if (tl_json_get(member, "reason") != NULL &&
+            !tl_json_has_str(member, "state", "suspended") &&
+            !tl_json_has_str(member, "state", "removed"))
             tl_doctor_add(doctor, TL_DOCTOR_WARNING,
-                          "tell its operator, and check the firewalls between you",
-                          "the node cannot reach %s", tl_json_get_str(member, "member"));
+                          tl_json_has_str(member, "state", "down")
+                              ? "tell its operator, and check the firewalls between you"
+                              : "if this lasts, tell its operator",
+                          "%s %s", tl_json_get_str(member, "member"),
+                          tl_json_get_str(member, "reason"));
 }
 
 /* A full disk is a likely cause of a node that is down, so it is looked at without the node too. */

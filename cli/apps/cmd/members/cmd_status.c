@@ -12,47 +12,60 @@
 #include "show/show.h"
 #include "webhook_status.h"
 #include "workspace/inside.h"
-#include "workspace/node_view.h"
 
 #include "tl/api_damage.h"
 #include "tl/automation.h"
+#include "tl/health.h"
 #include "tl/memberdir.h"
 
 static const struct tl_opt status_options[] = {
     {"check", NULL,
      "exit with 11 if data is lost or damaged, 12 if nothing can be recorded, or 13 if a task has "
      "failed"},
+    {"can-stop", NULL,
+     "exit with 0 if this member may stop now without halting the ledger, and with 12 if not"},
     TL_OPT_TO,
     TL_OPT_END};
 
 /* clang-format off */
 #define PEER_COLUMNS \
     TL_COLUMN("id", "member", MEMBER, .rank = 1), TL_COLUMN("roles", "roles", TEXT), \
-    TL_COLUMN("address", "address", TEXT), TL_COLUMN("up", "up", FLAG, .rank = 2), \
-    TL_COLUMN("height", "height", NUMBER, .rank = 3), TL_COLUMN("dropped", "dropped", NUMBER), \
-    TL_COLUMN("faults", "faults", NUMBER)
+    TL_COLUMN("address", "address", TEXT), TL_COLUMN("up", "up", FLAG, .in = TL_IN_DATA), \
+    TL_COLUMN("height", "height", NUMBER, .rank = 3), \
+    TL_COLUMN("dropped", "dropped", NUMBER, .in = TL_IN_DATA), \
+    TL_COLUMN("faults", "faults", NUMBER, .in = TL_IN_DATA)
+#define STATE_COLUMNS \
+    TL_COLUMN("state", "state", WORD, .rank = 2), TL_COLUMN("root", "state root", WORD, .rank = 4), \
+    TL_COLUMN("reason", "reason", TEXT, .in = TL_IN_DATA), \
+    TL_COLUMN("link", "connection", WORD, .in = TL_IN_DATA)
 /* clang-format on */
 
-static const struct tl_column member_columns[] = {PEER_COLUMNS, TL_COLUMN_END};
+static const struct tl_column member_columns[] = {PEER_COLUMNS, STATE_COLUMNS, TL_COLUMN_END};
 static const struct tl_column program_columns[] = {
     PEER_COLUMNS,
     TL_COLUMN("program", "version", TEXT, .rank = 5),
-    TL_COLUMN("wire", "protocol", NUMBER),
-    TL_COLUMN("rules", "rules", TEXT, .rank = 4),
+    TL_COLUMN("wire", "protocol", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN("rules", "rules", TEXT, .rank = 6),
     TL_COLUMN("rules_oldest", "oldest rules", NUMBER, .in = TL_IN_JSON),
     TL_COLUMN("rules_newest", "newest rules", NUMBER, .in = TL_IN_JSON),
-    TL_COLUMN("heard_age_ms", "last seen (ms)", NUMBER),
+    TL_COLUMN("heard_age_ms", "last seen (ms)", NUMBER, .in = TL_IN_DATA),
+    STATE_COLUMNS,
     TL_COLUMN_END};
+static const struct tl_column note_columns[] = {TL_COLUMN("text", "note", PROSE), TL_COLUMN_END};
 static const struct tl_shape members_shape = {
-    "members", "Members", {{.list = true, .columns = program_columns, .record = &tl_peer_record}}};
+    "members",
+    "Members",
+    {{.list = true, .columns = program_columns, .record = &tl_peer_record},
+     {.list = true, .in = TL_IN_TABLE, .columns = note_columns}}};
 
 /* `programs` may be NULL. */
-static struct tl_json *peers(struct tl_list list, const struct tl_programs *programs)
+static struct tl_json *peers(struct tl_list list, const struct tl_node_health *node,
+                             const struct tl_programs *programs)
 {
     struct tl_json *rows = tl_json_array();
     struct tl_peer peer;
 
-    while (tl_list_next(&list, &tl_peer_record, &peer)) {
+    for (uint32_t m = 0; tl_list_next(&list, &tl_peer_record, &peer); m++) {
         struct tl_json *row = tl_show_record(&tl_peer_record, &peer);
         char words[256];
 
@@ -60,9 +73,52 @@ static struct tl_json *peers(struct tl_list list, const struct tl_programs *prog
         tl_json_set_str(row, "roles", words);
         if (programs != NULL)
             tl_programs_show(programs, row);
+        if (node->up)
+            tl_member_health_show(node->member[m], row);
+        else
+            tl_json_set_str(row, "state",
+                            tl_member_state_name(peer.up ? TL_VOTER_UNCONFIRMED : TL_VOTER_DOWN));
         tl_json_add(rows, row);
     }
     return rows;
+}
+
+static void note_add(struct tl_json *notes, const char *text)
+{
+    tl_json_add(notes, TL_OBJECT(TL_STR("text", text)));
+}
+
+/* For people: why each member does not vote, and who may stop. */
+static struct tl_json *member_notes(const struct tl_json *members,
+                                    const struct tl_node_health *node)
+{
+    struct tl_json *notes = tl_json_array();
+
+    TL_TEXT(spare, "%u more member%s may stop without halting the ledger.",
+            (unsigned)node->may_stop, node->may_stop == 1 ? "" : "s");
+    TL_EACH_ITEM (row, members) {
+        TL_TEXT(text, "%s %s.", tl_json_get_str(row, "id"), tl_json_get_str(row, "reason"));
+
+        if (tl_json_get(row, "reason") != NULL && !node->estimated)
+            note_add(notes, text);
+    }
+    if (!node->up)
+        note_add(notes, "This key may not read the node's status, which says who can vote.");
+    else if (node->cause != TL_TROUBLE_NONE)
+        note_add(notes, "This node cannot record entries now.");
+    else if (tl_json_count(members) > 1)
+        note_add(notes, node->may_stop > 0 ? spare : "No voting member may stop now.");
+    if (node->estimated)
+        note_add(notes,
+                 "This node does not say who can vote, so only connections and heights count.");
+    return notes;
+}
+
+static bool begins(struct tl_bytes name, const char *with)
+{
+    size_t len = strlen(with);
+
+    return name.len > len && memcmp(name.ptr, with, len) == 0;
 }
 
 static struct tl_json *counters(struct tl_list list)
@@ -73,16 +129,10 @@ static struct tl_json *counters(struct tl_list list)
     while (tl_list_next(&list, &tl_counter_record, &counter)) {
         TL_TEXT(name, "%.*s", (int)counter.name.len, (const char *)counter.name.ptr);
 
-        tl_json_set_int(object, name, (int64_t)counter.value);
+        if (!begins(counter.name, TL_COUNTER_MEMBER)) /* the members' rows show those */
+            tl_json_set_int(object, name, (int64_t)counter.value);
     }
     return object;
-}
-
-static bool begins(struct tl_bytes name, const char *with)
-{
-    size_t len = strlen(with);
-
-    return name.len > len && memcmp(name.ptr, with, len) == 0;
 }
 
 static uint64_t counter_of(struct tl_list list, const char *prefix, struct tl_bytes place)
@@ -170,6 +220,11 @@ static const struct tl_column status_columns[] = {
     TL_COLUMN("final_age_ms", "last block, ms ago", NUMBER),
     TL_COLUMN("uptime_ms", "uptime, ms", NUMBER),
     TL_COLUMN("waiting_for", "waiting for", TEXT),
+    TL_COLUMN("healthy", "can record entries", FLAG, .in = TL_IN_JSON),
+    TL_COLUMN("health", "health", WORD, .in = TL_IN_TABLE | TL_IN_JSON),
+    TL_COLUMN("remedy", "what to do", TEXT, .in = TL_IN_TABLE | TL_IN_JSON),
+    TL_COLUMN("may_stop", "more members that may stop", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("can_stop", "this member may stop", FLAG, .in = TL_IN_TABLE | TL_IN_JSON),
     TL_COLUMN("voters", "voters", NUMBER, .in = TL_IN_JSON),
     TL_COLUMN("quorum", "quorum", NUMBER, .in = TL_IN_JSON),
     TL_COLUMN("withstands", "tolerates", TEXT),
@@ -200,6 +255,7 @@ static const struct tl_shape status_shape = {
     "Node status",
     {{.columns = status_columns, .record = &tl_node_status_record},
      {.list = true, .in = TL_IN_TABLE, .columns = member_columns, .record = &tl_peer_record},
+     {.list = true, .in = TL_IN_TABLE, .columns = note_columns},
      {.list = true, .in = TL_IN_TABLE, .columns = problem_columns},
      {.list = true, .in = TL_IN_TABLE, .columns = rules_columns}}};
 
@@ -247,15 +303,11 @@ static bool any_failed(const struct tl_json *all)
     return false;
 }
 
-static enum tl_status failure_of(const struct tl_json *status, struct tl_workspace *ws)
+static enum tl_status failure_of(const struct tl_json *status, const struct tl_node_health *node)
 {
-    const struct tl_json *counters = tl_json_get(status, "counters");
-    struct tl_node_view view;
-
-    if (any_failed(tl_json_get(status, "records_problems")) ||
-        tl_json_get_int(counters, TL_COUNTER_DAMAGE) != 0)
+    if (any_failed(tl_json_get(status, "records_problems")) || node->damage != 0)
         return TL_ERR_CORRUPT;
-    if (tl_node_view_ask(ws, &view, &(struct tl_why){0}) == TL_ERR_NO_QUORUM)
+    if (node->cause != TL_TROUBLE_NONE)
         return TL_ERR_NO_QUORUM;
     return any_failed(tl_json_get(status, "routine_problems")) ||
                    any_failed(tl_json_get(status, "webhook_problems"))
@@ -287,75 +339,92 @@ static struct tl_json *rules_advice(const struct tl_json *row)
     return rows;
 }
 
-static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
+static struct tl_json *status_row(struct tl_workspace *ws, const struct tl_node_health *node)
 {
-    struct tl_node_status status;
+    struct tl_json *row = tl_show_record(&tl_node_status_record, &node->status);
     char room[256];
-    const bool check = tl_opt_given(&call->args, "check");
-    enum tl_status failure = TL_OK;
-    enum tl_status result = tl_workspace_connect(call->ws, why);
 
-    if (result != TL_OK)
-        return result;
-    result =
-        tl_why_wrap(why, tl_ask_status(call->ws->client, &status, why), "cannot get the status");
-    if (result == TL_OK) {
-        struct tl_json *row = tl_show_record(&tl_node_status_record, &status);
-
-        tl_json_set(row, "members", peers(status.members, NULL));
-        tl_json_set(row, "counters", counters(status.counters));
-        print_room(status.counters, room, sizeof room);
-        tl_json_set_str(row, "room_left", room);
-        withstands(row, call->ws); /* last: the next answer takes the place of this one */
-        last_backup(row);
-        tl_contract_status(row, call->ws);
-        tl_records_status(row, call->ws);
-        tl_routine_status(row, call->ws);
-        holds_set(row, call->ws);
-        tl_webhook_status(row, call->ws);
-        tl_rules_status(row, call->ws);
-        failure = check ? failure_of(row, call->ws) : TL_OK;
-        result = tl_emit(call->sink, &status_shape,
-                         (struct tl_json *const[]){row, tl_json_keep(tl_json_get(row, "members")),
-                                                   problems(row), rules_advice(row)},
-                         why);
-    }
-    /* Without --check, exit code 0 only says that the node answers, so that one can wait for it. */
-    if (result == TL_OK && failure != TL_OK) {
-        *why = (struct tl_why){0}; /* the result names the cause */
-        return failure;
-    }
-    return result;
+    print_room(node->status.counters, room, sizeof room);
+    TL_SET(row, TL_TREE("members", peers(node->status.members, node, NULL)),
+           TL_TREE("counters", counters(node->status.counters)), TL_STR("room_left", room),
+           TL_INT("may_stop", node->may_stop), TL_BOOL("can_stop", node->can_stop));
+    tl_node_health_show(node, row);
+    withstands(row, ws); /* from here on, other answers take the place of the status */
+    last_backup(row);
+    tl_contract_status(row, ws);
+    tl_records_status(row, ws);
+    tl_routine_status(row, ws);
+    holds_set(row, ws);
+    tl_webhook_status(row, ws);
+    tl_rules_status(row, ws);
+    return row;
 }
 
+/* Without an option, exit code 0 only says that the node answers, so that one can wait for it. */
+static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
+{
+    const bool check = tl_opt_given(&call->args, "check");
+    const bool can_stop = tl_opt_given(&call->args, "can-stop");
+    struct tl_node_health node;
+    enum tl_status status = tl_node_health_ask(call->ws, &node, why);
+    enum tl_status failure;
+    struct tl_json *members;
+    struct tl_json *row;
+
+    if (status != TL_OK)
+        return check && node.cause == TL_TROUBLE_DAMAGED ? TL_ERR_CORRUPT : status;
+    row = status_row(call->ws, &node);
+    failure = check ? failure_of(row, &node) : TL_OK;
+    if (failure == TL_OK && can_stop && !node.can_stop)
+        failure = TL_ERR_NO_QUORUM;
+    members = tl_json_keep(tl_json_get(row, "members"));
+    status = tl_emit(call->sink, &status_shape,
+                     (struct tl_json *const[]){row, members, member_notes(members, &node),
+                                               problems(row), rules_advice(row)},
+                     why);
+    if (status != TL_OK || failure == TL_OK)
+        return status;
+    *why = (struct tl_why){0}; /* the result names the cause */
+    return failure;
+}
+
+/* Every key may list the members, but their states need the right to read the status. */
 static enum tl_status run_members(struct tl_call *call, struct tl_why *why)
 {
     struct tl_programs programs;
+    struct tl_node_health node;
     struct tl_member_list list;
+    struct tl_json *rows;
     enum tl_status status = tl_workspace_connect(call->ws, why);
 
+    if (status == TL_OK)
+        status = tl_why_wrap(why, tl_programs_ask(call->ws->client, &programs, why),
+                             "cannot get the members' versions");
     if (status != TL_OK)
         return status;
-    status = tl_why_wrap(why, tl_programs_ask(call->ws->client, &programs, why),
-                         "cannot get the members' versions");
-    if (status == TL_OK)
+    status = tl_node_health_ask(call->ws, &node, why);
+    list.members = node.status.members;
+    if (status == TL_ERR_DENIED) {
+        *why = (struct tl_why){0};
         status = tl_why_wrap(why, tl_ask_members(call->ws->client, &list, why),
                              "cannot get the members");
-    if (status == TL_OK)
-        status = tl_emit(call->sink, &members_shape,
-                         (struct tl_json *const[]){peers(list.members, &programs)}, why);
-    return status;
+    }
+    if (status != TL_OK)
+        return status;
+    rows = peers(list.members, &node, &programs);
+    return tl_emit(call->sink, &members_shape,
+                   (struct tl_json *const[]){rows, member_notes(rows, &node)}, why);
 }
 
 const struct tl_cmd tl_status_commands[] = {
     {.name = "status",
-     .usage = "[--check]",
+     .usage = "[--check] [--can-stop]",
      .summary = "show a node's height, health and what it is waiting for",
      .options = status_options,
      .act = run_status},
     {.name = "members",
      .usage = "",
-     .summary = "list the members and the versions they run",
+     .summary = "list the members, whether each can vote, and how many may stop",
      .options = TL_OPTIONS(TL_OPT_TO),
      .act = run_members},
     TL_CMD_END};

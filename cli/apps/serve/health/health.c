@@ -37,13 +37,12 @@ struct tl_gauges {
     uint64_t took_us;
 };
 
-/* A digit for each check. */
+/* A letter for the cause, and a digit each for the node and the records. */
 static void look_ready(struct tl_workspace *ws, FILE *to)
 {
     const struct tl_health health = tl_health_check(ws);
 
-    for (size_t i = 0; i < TL_HEALTH_CHECKS; i++)
-        (void)fputc(health.passed[i] ? '1' : '0', to);
+    (void)fprintf(to, "%c%d%d", 'A' + (int)health.cause, health.node_up, health.records_up);
 }
 
 struct tl_gauges *tl_gauges_new(const struct tl_workspace_config *config)
@@ -137,18 +136,23 @@ const struct tl_operation tl_op_ready = {.name = "get_readiness",
 
 void tl_ready_handle(struct tl_api_request *r)
 {
-    char *passed = tl_probe_ask(r->api->gauges->ready);
-    const bool ready = passed != NULL && strchr(passed, '0') == NULL;
-    struct tl_json *body = tl_json_object();
-    struct tl_json *checks = tl_json_object();
+    char *look = tl_probe_ask(r->api->gauges->ready);
+    const enum tl_trouble cause =
+        look != NULL ? (enum tl_trouble)(look[0] - 'A') : TL_TROUBLE_NO_ANSWER;
+    const char *kind = tl_trouble_kind(cause);
+    const bool up = look != NULL && look[1] == '1';
+    const bool records = look != NULL && look[2] == '1';
+    const bool ready = cause == TL_TROUBLE_NONE && records;
+    struct tl_json *checks = TL_OBJECT(
+        TL_BOOL("node", up),
+        TL_BOOL("quorum", up && strcmp(kind, "no_quorum") != 0 && cause != TL_TROUBLE_REMOVED),
+        TL_BOOL("voting", up && strcmp(kind, "stopped") != 0),
+        TL_BOOL("current", cause == TL_TROUBLE_NONE), TL_BOOL("records", records));
 
-    for (unsigned i = 0; i < TL_HEALTH_CHECKS; i++)
-        tl_json_set_bool(checks, tl_health_check_name((enum tl_health_check)i),
-                         passed != NULL && passed[i] == '1');
-    tl_json_set_bool(body, "ready", ready);
-    tl_json_set(body, "checks", checks);
-    tl_api_send_json(r, ready ? 200 : 503, body);
-    tl_mem_free(passed);
+    tl_api_send_json(r, ready ? 200 : 503,
+                     TL_OBJECT(TL_BOOL("ready", ready), TL_STR("health", tl_trouble_name(cause)),
+                               TL_TREE("checks", checks)));
+    tl_mem_free(look);
 }
 
 void tl_ready_describe(struct tl_json *operation, struct tl_json *document)
@@ -156,7 +160,8 @@ void tl_ready_describe(struct tl_json *operation, struct tl_json *document)
     struct tl_json *schema = tl_doc_schema(
         document, "Readiness",
         tl_doc_literal("{'type': 'object', 'required': ['ready', 'checks'], 'properties': {"
-                       " 'ready': {'type': 'boolean'}, 'checks': {'type': 'object',"
+                       " 'ready': {'type': 'boolean'}, 'health': {'type': 'string'},"
+                       " 'checks': {'type': 'object',"
                        " 'additionalProperties': {'type': 'boolean'}}}}"));
 
     tl_doc_put(operation, "responses 200 content application/json schema", tl_json_keep(schema));

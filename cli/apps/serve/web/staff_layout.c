@@ -145,23 +145,31 @@ static struct tl_health health_of(struct tl_workspace *ws)
 {
     const struct tl_health health = tl_health_check(ws);
 
-    return health.passed[TL_HEALTH_NODE] ? health : tl_health_check(ws);
+    return health.node_up ? health : tl_health_check(ws);
+}
+
+static const char *say_trouble(const char *kind)
+{
+    static const char *const words[][2] = {{"down", "The node is down"},
+                                           {"no_quorum", "Waiting for members"},
+                                           {"stopped", "Stopped by an alarm"},
+                                           {"behind", "Catching up"},
+                                           {"blocked", "Nothing can be recorded"}};
+
+    for (size_t i = 0; i < TL_COUNT(words); i++)
+        if (strcmp(kind, words[i][0]) == 0)
+            return words[i][1];
+    return NULL;
 }
 
 void tl_web_look_at_health(struct tl_workspace *ws, FILE *to)
 {
     const struct tl_health health = health_of(ws);
-    const char *trouble = health.late                         ? NULL
-                          : !health.passed[TL_HEALTH_NODE]    ? "The node is down"
-                          : !health.passed[TL_HEALTH_QUORUM]  ? "Waiting for members"
-                          : !health.passed[TL_HEALTH_VOTING]  ? "Stopped by an alarm"
-                          : !health.passed[TL_HEALTH_CURRENT] ? "Catching up"
-                                                              : NULL;
     struct tl_json *node = tl_json_object();
 
-    tl_json_set_given(node, "trouble", trouble);
-    tl_json_set_bool(node, "slow", health.late);
-    if (health.passed[TL_HEALTH_NODE])
+    tl_json_set_given(node, "trouble", say_trouble(tl_trouble_kind(health.cause)));
+    tl_json_set_bool(node, "slow", health.cause == TL_TROUBLE_NO_ANSWER);
+    if (health.node_up)
         tl_member_describe_own(ws, node);
     tl_json_set_bool(node, "alone", tl_member_is_alone(ws));
     if (health.members > 1u)

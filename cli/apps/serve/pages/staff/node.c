@@ -33,6 +33,18 @@ static struct tl_json *say_roles(const char *words)
     return tl_say_label(text);
 }
 
+static const char *tone_of(const char *state)
+{
+    if (strcmp(state, "voting") == 0)
+        return "good";
+    if (strcmp(state, "suspended") == 0 || strcmp(state, "removed") == 0)
+        return "plain";
+    return strcmp(state, "catching_up") == 0 || strcmp(state, "rejoining") == 0 ||
+                   strcmp(state, "unconfirmed") == 0
+               ? "warn"
+               : "bad";
+}
+
 static struct tl_json *member_of(struct tl_page *page, const struct tl_json *row, const char *own)
 {
     struct tl_json *member = tl_staff_row_copy(row);
@@ -43,9 +55,7 @@ static struct tl_json *member_of(struct tl_page *page, const struct tl_json *row
     if (tl_json_get(row, "state") == NULL)
         return member;
     tl_staff_row_tag(member, tl_say_label(tl_json_get_str(row, "state")),
-                     tl_json_has_str(row, "state", "up")     ? "good"
-                     : tl_json_has_str(row, "state", "down") ? "bad"
-                                                             : "plain");
+                     tone_of(tl_json_get_str(row, "state")));
     tl_json_set(member, "height", tl_say_number(tl_json_get_int(row, "height")));
     return member;
 }
@@ -85,6 +95,9 @@ static struct tl_json *tolerance_of(const struct tl_json *node)
 
     if (stop > 0)
         tl_json_set(out, "may_stop", tl_say_count(stop, "member is", "members are"));
+    if (tl_json_get_int(node, "may_stop_now") > 0)
+        tl_json_set(out, "may_stop_now",
+                    tl_say_count(tl_json_get_int(node, "may_stop_now"), "member", "members"));
     if (cheat > 0)
         tl_json_set(out, "may_cheat", tl_say_count(cheat, "dishonest member", "dishonest members"));
     return out;
@@ -104,7 +117,11 @@ static void fill(struct tl_page *page, const struct tl_json *node)
            TL_STR("member", tl_json_get_str(node, "member")),
            TL_STR("ledger", tl_json_get_str(node, "ledger")),
            TL_STR("version", tl_json_get_str(node, "version")),
-           TL_STR("cause", tl_json_get_str(node, "cause")));
+           TL_STR("cause", tl_json_get_str(node, "cause")),
+           TL_STR("remedy", tl_json_get_str(node, "remedy")),
+           TL_STR("damage", tl_json_get_str(node, "damage")));
+    if (!tl_json_get_bool(node, "healthy"))
+        tl_json_set(data, "trouble", tl_say_label(tl_json_get_str(node, "health")));
     if (tl_json_get(node, "height") != NULL)
         tl_json_set(data, "figures", figures_of(node));
     if (tl_json_get(node, "voters") != NULL)
