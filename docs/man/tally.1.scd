@@ -124,11 +124,11 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Every node refuses the key from the block in which the revocation is final. Entries signed with it after that
 	are recorded, but have no effect.
 
-*tally status* [--check]
+*tally status* [--check] [--can-stop]
 	Show a node's height, health and what it is waiting for.
 
 *tally members*
-	List the members and the versions they run.
+	List the members, whether each can vote, and how many may stop.
 
 *tally members propose* [--add MEMBER] [--replace MEMBER] [--remove ID] [options]
 	Propose a change of members, keys, limits or rules.

@@ -8,8 +8,8 @@ set(more access api_rights api_rivals auditor auditor_guide bureau_pages default
     phone_line portal_budget portal_cards portal_rights portal_whole_plan portfolio_page released released_links
     response reviews risk run_files sale send_faults shipping whatsapp)
 # `make core`, and CI when the core has changed:
-set(core censor chaos damaged fines flip follow fork governance history joined liars lostledger minority moves newkeys
-    policydiff powercuts pruned publishers rejoin removed replay rules_alone rules_by_plan skeleton strangers tripwire
+set(core censor chaos damaged fines flip follow fork governance health history joined liars lostledger minority moves
+    newkeys policydiff powercuts pruned publishers rejoin removed replay rules_alone rules_by_plan skeleton strangers tripwire
     many_payments scrub_limits snapshots twofaced unmounted upgrade vaultkeys versions)
 # Only `make long`, in its parts features-N:
 set(features abandoned api_limits assistant_answers assistant_collector assistant_guesses bank_crash better_hour

@@ -29,8 +29,8 @@ def write(ledger, name, text):
         file.write(text)
 
 
-def ready(server, status, passed):
-    wanted = (status, {"ready": status == 200, "checks": {name: name in passed for name in CHECKS}})
+def ready(server, status, passed, health="healthy"):
+    wanted = (status, {"ready": status == 200, "health": health, "checks": {name: name in passed for name in CHECKS}})
     wait_until(lambda: server.get("/readyz", token="")[::2] == wanted, 60, f"/readyz to say {wanted}")
     same(server.get("/livez", token="")[::2], (200, {"live": True}), "/livez")
 
@@ -105,7 +105,7 @@ def examples(server):
 def without_node(ledger, server):
     node = ledger["acme"]
     node.process.send_signal(signal.SIGSTOP)
-    ready(server, 503, {"records"})
+    ready(server, 503, {"records"}, "no_answer")
     node.kill()
     server.shows("tally_node_up", 0)
     found = server.metrics()

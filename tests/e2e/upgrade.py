@@ -151,6 +151,15 @@ def says(consortium, at, new):
     return newest
 
 
+def all_vote(node):
+    """Members of the earlier release say nothing about their state, and count by their votes."""
+    def counted():
+        status = node.status()
+        return status and status["can_stop"] and {row["state"] for row in status["members"]} == {"voting"}
+
+    wait_until(counted, 60, f"{node.member} to see that all five vote")
+
+
 def upgrade(build, rng):
     old = released(EARLIER.commit)
     with Consortium(old, members=governance.FIVE, after_keys=governance.add_load_key, seats=None) as consortium:
@@ -168,6 +177,7 @@ def upgrade(build, rng):
                 exchange(consortium, member, build, load, anew=member == "agency-a")
                 with client(consortium, build):
                     says(consortium, member, ORDER[:number + 1])
+                    all_vote(consortium[member])
             one_goes_back(consortium, old, build, load)
         finally:
             load.ending.set()

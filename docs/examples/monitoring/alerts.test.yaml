@@ -14,66 +14,38 @@ tests:
             exp_annotations: {summary: "tally serve does not answer."}
   - interval: 1m
     input_series:
-      - {series: 'tally_node_up', values: 1x4 0x40}
+      - {series: 'tally_healthy', values: 1x4 0x40}
+      - {series: 'tally_health_info{cause="healthy"}', values: 1x4 stale}
+      - {series: 'tally_health_info{cause="down"}', values: _x5 1x23 stale}
+      - {series: 'tally_health_info{cause="no_quorum"}', values: _x29 1x15}
     alert_rule_test:
-      - {eval_time: 4m, alertname: TallyNodeDown}
-      - eval_time: 30m
-        alertname: TallyNodeDown
+      - {eval_time: 4m, alertname: TallyCannotRecord}
+      - {eval_time: 5m, alertname: TallyCannotRecord}
+      - eval_time: 29m
+        alertname: TallyCannotRecord
         exp_alerts:
-          - exp_labels: {severity: critical}
-            exp_annotations: {summary: "The node does not answer."}
+          - exp_labels: {severity: critical, cause: no_quorum}
+            exp_annotations: {summary: "The node cannot record entries: no_quorum. Run tally status."}
   - interval: 1m
     input_series:
-      - {series: 'tally_member_up{member="acme"}', values: 1x45}
-      - {series: 'tally_member_up{member="agency"}', values: 1x4 0x40}
-      - {series: 'tally_quorum', values: 2x45}
+      - {series: 'tally_damage_alarm', values: 0x4 1x40}
     alert_rule_test:
-      - {eval_time: 4m, alertname: TallyNoQuorum}
+      - {eval_time: 4m, alertname: TallyDamageAlarm}
       - eval_time: 30m
-        alertname: TallyNoQuorum
+        alertname: TallyDamageAlarm
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "The node reaches too few members, so nothing can be recorded."}
+            exp_annotations: {summary: "The node has damage that it cannot repair. Run tally status."}
   - interval: 1m
     input_series:
-      - {series: 'tally_member_up{member="agency"}', values: 1x4 0x40}
+      - {series: 'tally_member_voting{member="agency"}', values: 1x4 0x40}
     alert_rule_test:
-      - {eval_time: 4m, alertname: TallyMemberDown}
+      - {eval_time: 4m, alertname: TallyMemberNotVoting}
       - eval_time: 30m
-        alertname: TallyMemberDown
+        alertname: TallyMemberNotVoting
         exp_alerts:
           - exp_labels: {severity: warning, member: agency}
-            exp_annotations: {summary: "The node cannot reach agency."}
-  - interval: 1m
-    input_series:
-      - {series: 'tally_stopped_voting', values: 0x4 1x40}
-    alert_rule_test:
-      - {eval_time: 4m, alertname: TallyStoppedVoting}
-      - eval_time: 30m
-        alertname: TallyStoppedVoting
-        exp_alerts:
-          - exp_labels: {severity: critical}
-            exp_annotations: {summary: "An alarm has stopped the node's voting. Run tally status."}
-  - interval: 1m
-    input_series:
-      - {series: 'tally_node_waiting', values: 0x4 1x40}
-    alert_rule_test:
-      - {eval_time: 4m, alertname: TallyNodeWaiting}
-      - eval_time: 30m
-        alertname: TallyNodeWaiting
-        exp_alerts:
-          - exp_labels: {severity: warning}
-            exp_annotations: {summary: "The node is catching up or stuck. Run tally status."}
-  - interval: 1m
-    input_series:
-      - {series: 'tally_final_age_seconds', values: 30x4 60+60x40}
-    alert_rule_test:
-      - {eval_time: 4m, alertname: TallyLedgerStalled}
-      - eval_time: 30m
-        alertname: TallyLedgerStalled
-        exp_alerts:
-          - exp_labels: {severity: critical}
-            exp_annotations: {summary: "No block has become final for 10 minutes. Run tally status."}
+            exp_annotations: {summary: "agency does not vote. Run tally members."}
   - interval: 1m
     input_series:
       - {series: 'tally_disk_free_bytes{disk="ledger"}', values: 3e9x4 2e9x40}

@@ -7,34 +7,20 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations: {summary: "tally serve does not answer."}
-      - alert: TallyNodeDown
-        expr: tally_node_up == 0
-        for: 2m
+      # The window is on tally_healthy, so that a change of the cause does not start it again.
+      - alert: TallyCannotRecord
+        expr: tally_health_info{cause!="healthy"} and ignoring (cause) max_over_time(tally_healthy[2m]) == 0
         labels: {severity: critical}
-        annotations: {summary: "The node does not answer."}
-      - alert: TallyNoQuorum
-        expr: sum without (member) (tally_member_up) < tally_quorum
-        for: 2m
+        annotations: {summary: "The node cannot record entries: {{ $labels.cause }}. Run tally status."}
+      - alert: TallyDamageAlarm
+        expr: tally_damage_alarm == 1
         labels: {severity: critical}
-        annotations: {summary: "The node reaches too few members, so nothing can be recorded."}
-      - alert: TallyMemberDown
-        expr: tally_member_up == 0
+        annotations: {summary: "The node has damage that it cannot repair. Run tally status."}
+      - alert: TallyMemberNotVoting
+        expr: tally_member_voting == 0
         for: 15m
         labels: {severity: warning}
-        annotations: {summary: "The node cannot reach {{ $labels.member }}."}
-      - alert: TallyStoppedVoting
-        expr: tally_stopped_voting == 1
-        labels: {severity: critical}
-        annotations: {summary: "An alarm has stopped the node's voting. Run tally status."}
-      - alert: TallyNodeWaiting
-        expr: tally_node_waiting == 1
-        for: 15m
-        labels: {severity: warning}
-        annotations: {summary: "The node is catching up or stuck. Run tally status."}
-      - alert: TallyLedgerStalled
-        expr: tally_final_age_seconds > 600
-        labels: {severity: critical}
-        annotations: {summary: "No block has become final for 10 minutes. Run tally status."}
+        annotations: {summary: "{{ $labels.member }} does not vote. Run tally members."}
       - alert: TallyDiskLow
         expr: tally_disk_free_bytes < 2 * 1024^3
         for: 5m

@@ -30,12 +30,12 @@ static const struct tl_opt status_options[] = {
 /* clang-format off */
 #define PEER_COLUMNS \
     TL_COLUMN("id", "member", MEMBER, .rank = 1), TL_COLUMN("roles", "roles", TEXT), \
-    TL_COLUMN("address", "address", TEXT), TL_COLUMN("up", "up", FLAG, .in = TL_IN_DATA), \
+    TL_COLUMN("address", "address", TEXT, .rank = 7), TL_COLUMN("up", "up", FLAG, .in = TL_IN_DATA), \
     TL_COLUMN("height", "height", NUMBER, .rank = 3), \
     TL_COLUMN("dropped", "dropped", NUMBER, .in = TL_IN_DATA), \
     TL_COLUMN("faults", "faults", NUMBER, .in = TL_IN_DATA)
 #define STATE_COLUMNS \
-    TL_COLUMN("state", "state", WORD, .rank = 2), TL_COLUMN("root", "state root", WORD, .rank = 4), \
+    TL_COLUMN("state", "state", WORD, .rank = 2), TL_COLUMN("root", "root", WORD, .rank = 4), \
     TL_COLUMN("reason", "reason", TEXT, .in = TL_IN_DATA), \
     TL_COLUMN("link", "connection", WORD, .in = TL_IN_DATA)
 /* clang-format on */

@@ -1,0 +1,226 @@
+"""Four members go through each unhealthy state. Every signal agrees with whether an entry is recorded, and names the cause."""
+import itertools
+import json
+import os
+import pathlib
+import random
+import signal
+import subprocess
+
+import governance
+import paging
+from consortium import Consortium, Node, expect, wait_until
+from following import Served
+from machine import Machine
+from receivables import same
+from test_scrub import READ_LOG_ALARM, Flip, scrubbed, scrubs_fast
+
+DAY_MS = 86_400_000
+PATIENCE = 90
+OTHERS = ("agency-a", "agency-b", "bureau")
+
+
+class Watch:
+    """All that an operator of one member can look at."""
+
+    def __init__(self, node: Node, server: Served) -> None:
+        self.node, self.server, self.consortium = node, server, node.consortium
+        self.viewer = paging.sign_in(server, "viewer")
+        self.numbers = itertools.count()
+
+    def records(self, seconds: int, node: Node | None = None) -> bool:
+        done = (node or self.node).run("submit", "AUDIT_ACCESS", "--set", f"who=try {next(self.numbers)}", date="2000-01-01",
+                                       timeout=seconds, check=False)
+        return done.returncode == 0
+
+    def exits(self, option: str) -> int:
+        return self.node.run("status", option, check=False, timeout=3).returncode
+
+    def agree(self, cause: str, *words: str, check: int | None = None) -> None:
+        """Waits for /readyz to name the cause, and then holds every other signal, and an entry, to it."""
+        healthy = cause == "healthy"
+        wait_until(lambda: self.server.get("/readyz", token="").body["health"] == cause, PATIENCE, f"/readyz to say {cause}")
+        same(self.server.get("/readyz", token="").status, 200 if healthy else 503, f"/readyz for {cause}")
+
+        done = self.node.run("status", "--check", check=False, timeout=3)
+        said = " ".join((done.stdout + done.stderr).split())
+        same(done.returncode, check or (0 if healthy else 12), f"status --check for {cause}, which says: {said}")
+        expect(all(word in said for word in words), f"status does not say {words}: {said}")
+
+        self.server.shows(f'tally_health_info{{cause="{cause}"}}', 1)
+        same(self.server.metrics()["tally_healthy"], healthy, f"the metric that the alert reads, for {cause}")
+
+        findings = json.loads(self.node.run("doctor", check=False, json=True, timeout=3).stdout)["findings"]
+        first = next(row for row in findings if row["check"] == "node")
+        same(first["state"], "ok" if healthy else "failed", f"doctor for {cause}: {first}")
+        expect(healthy or (cause in json.dumps(first) and first["remedy"]), f"doctor names no cause or remedy: {first}")
+
+        page = self.viewer.get("/node").text
+        same("The ledger is working" in page, healthy, f"the Node page for {cause}: {page}")
+        expect(healthy or cause.replace("_", " ") in page.lower(), f"the Node page does not name {cause}: {page}")
+
+        same(self.records(PATIENCE if healthy else 3), healthy, f"whether an entry is recorded while the signals say {cause}")
+        print(f"ok {cause}", flush=True)
+
+    def sees(self, member: str, state: str, at: Node | None = None) -> dict:
+        def row() -> dict | None:
+            return next((row for row in (at or self.node).ask("members") if (row["id"], row["state"]) == (member, state)), None)
+
+        return wait_until(row, PATIENCE, f"{member} to be shown as {state}")
+
+    def blames(self, state: str) -> None:
+        """With the bureau down, another member's ledger stands because of this one, and says so."""
+        other = self.consortium["agency-a"]
+        self.sees(self.node.member, state, at=other)
+        status = other.ask("status")
+        same((status["health"], status["can_stop"]), ("too_few_voters", False), f"another member while this one is {state}")
+        expect(self.node.member in status["waiting_for"], f"the status does not name the member: {status['waiting_for']}")
+        expect(not self.records(3, other), f"an entry is recorded although a needed member is {state}")
+
+    def is_whole(self) -> None:
+        """Starts whoever is down, and waits until all four vote."""
+        for node in self.consortium.nodes:
+            if not node.running():
+                self.consortium.start(node.member)
+        wait_until(lambda: self.exits("--can-stop") == 0 and self.node.ask("status")["may_stop"] == 1, PATIENCE, "all four to vote")
+        expect(self.records(PATIENCE), "all four vote, and nothing is recorded")
+
+
+def all_well(watch: Watch) -> None:
+    watch.is_whole()
+    watch.agree("healthy")
+    wait_until(lambda: {(row["state"], row["root"]) for row in watch.node.ask("members")} == {("voting", "agrees")}, PATIENCE,
+               "all roots to agree")
+    table = subprocess.run(watch.node.command("members"), env=watch.consortium.environment | {"COLUMNS": "80"},
+                           capture_output=True, text=True, check=True).stdout
+    expect("1 more member may stop" in table and max(map(len, table.splitlines())) <= 80, f"the table of members:\n{table}")
+
+
+def members_down(watch: Watch) -> None:
+    watch.consortium["bureau"].kill()
+    same(watch.sees("bureau", "down")["up"], False, "a member that is down")
+    wait_until(lambda: watch.sees("bureau", "down")["link"] == "refused", PATIENCE, "the reason to be known")
+    watch.agree("healthy", "no node listens at its address")
+    same(watch.exits("--can-stop"), 12, "--can-stop while one of four is down")
+    watch.consortium["agency-b"].kill()
+    watch.agree("no_quorum", "2 of 3 needed members reachable")
+
+
+def a_member_freezes(watch: Watch) -> None:
+    """Its connections stay open for a while, but it is doubted before they end."""
+    frozen = watch.consortium["bureau"].process
+    frozen.send_signal(signal.SIGSTOP)
+    wait_until(lambda: watch.exits("--can-stop") == 12, PATIENCE, "a frozen member not to count")
+    frozen.send_signal(signal.SIGCONT)
+
+
+def node_down(watch: Watch) -> None:
+    watch.node.kill()
+    watch.agree("down")
+
+
+def disk_full(watch: Watch, machine: Machine) -> None:
+    machine.set(disk_full=1)
+    watch.records(1)
+    watch.agree("disk_full", "disk is full")
+    machine.set()
+
+
+def disk_hangs(watch: Watch, machine: Machine) -> None:
+    watch.consortium["bureau"].kill()
+    machine.slow_syncs(600_000)
+    watch.records(1)
+    watch.agree("disk_hangs", "has not finished a write")
+    watch.blames("disk_hangs")
+    machine.slow_syncs(0)
+    watch.node.kill()
+
+
+def clocks_jump(watch: Watch, machines: list[Machine]) -> None:
+    """All machines follow one time server, which is wrong."""
+    for machine in machines:
+        machine.set(clock_ms=20 * DAY_MS)
+    viewer, watch.viewer = watch.viewer, paging.sign_in(watch.server, "auditor")
+    watch.agree("clock_wrong", "20 days ahead")
+    watch.sees("bureau", "clock_wrong")
+    for machine in machines:
+        machine.set()
+    watch.viewer = viewer
+
+
+def rejoins(watch: Watch) -> None:
+    """It needs the answers of three members, and gets two."""
+    watch.consortium["bureau"].kill()
+    watch.node.stop()
+    watch.consortium.tool("rejoin", watch.node.dir)
+    watch.node.start()
+    watch.agree("rejoining", "answers from the other members")
+    watch.blames("rejoining")
+
+
+def repairs(watch: Watch) -> None:
+    """It cannot open its ledger, and nobody is there yet to supply the blocks."""
+    watch.consortium.stop()
+    for table in pathlib.Path(watch.node.dir, "data").glob("*.sst"):
+        table.write_bytes(bytes(table.stat().st_size))
+    watch.node.start()
+    watch.agree("repairing", "is repairing it")
+    watch.consortium.start(*OTHERS)
+
+
+def diverges(watch: Watch) -> None:
+    node, consortium = watch.node, watch.consortium
+    node.stop()
+    node.program = os.path.join(consortium.build, "tests", "e2e", "tallyd_diverge")
+    consortium.start(node.member)
+    expect(watch.records(PATIENCE, consortium["agency-a"]), "the other three do not go on")
+    watch.agree("diverged", "divergence.txt")
+    same(watch.sees(node.member, "diverged", at=consortium["agency-a"])["root"], "differs", "its root, as another member sees it")
+    same([n.ask("status")["can_stop"] for n in (node, consortium["agency-a"])], [True, False], "who may stop")
+    consortium["bureau"].kill()
+    watch.blames("diverged")
+    node.stop()
+    node.program = consortium.tallyd
+    consortium.tool("resume", node.dir)
+
+
+def damage_alarm(watch: Watch, rng: random.Random) -> None:
+    """Nobody else has the read log. The node goes on recording, and still calls for a person."""
+    watch.node.run("query")
+    flip = Flip(pathlib.Path(watch.node.dir, "vault", "reads.log"), 40, rng)
+    same(scrubbed(watch.node), READ_LOG_ALARM, "the alarm")
+    watch.agree("healthy", "the read log is damaged", check=11)
+    watch.server.shows("tally_damage_alarm", 1)
+    watch.viewer.get("/node").has("data is damaged")
+    expect("the read log is damaged" in watch.node.run("doctor", check=False, json=True).stdout, "doctor misses the damage")
+    flip.undo()
+
+
+def leaves(watch: Watch) -> None:
+    first, *rest = (watch.consortium[member] for member in OTHERS)
+    governance.change(watch.consortium, first, rest, suspend=watch.node.member)
+    watch.agree("suspended")
+    watch.sees(watch.node.member, "suspended", at=first)
+    same([n.ask("status")["can_stop"] for n in (watch.node, first)], [True, False], "who may stop beside a suspended member")
+    governance.change(watch.consortium, first, rest, remove=watch.node.member)
+    watch.agree("removed")
+    watch.sees(watch.node.member, "removed", at=first)
+
+
+def health(build: str, rng: random.Random) -> None:
+    with Consortium(build, seats=1) as consortium:
+        node = consortium["creditor"]
+        office = Node(consortium, "office", "", 0)  # only a folder, for the clock of the commands and the server
+        os.mkdir(office.dir)
+        machines = [Machine(each) for each in (*consortium.nodes, office)]
+        consortium.environment.update(office.environment, TZ="UTC")
+        scrubs_fast(node)
+        consortium.start()
+        with Served(node) as server:
+            watch = Watch(node, server.start())
+            for trouble, *more in ((all_well,), (members_down,), (a_member_freezes,), (node_down,), (disk_full, machines[0]),
+                                   (disk_hangs, machines[0]), (rejoins,), (repairs,), (diverges,), (clocks_jump, machines),
+                                   (damage_alarm, rng)):
+                trouble(watch, *more)
+                watch.is_whole()
+            leaves(watch)
