@@ -132,7 +132,7 @@ struct tl_member_health tl_standing_of(struct tl_node *node, uint32_t member)
         health.state = TL_VOTER_REMOVED;
     else if (is_silent(node, member))
         health.state = TL_VOTER_SUSPENDED;
-    else if (rules_newest != 0 && rules_newest < node->epoch.genesis.rules)
+    else if (rules_newest != 0 && !tl_rules_within(node->epoch.genesis.rules, 0, rules_newest))
         health.state = TL_VOTER_OUTDATED;
     else if (!peer.in || !peer.out)
         health.state = TL_VOTER_DOWN;

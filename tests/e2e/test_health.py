@@ -140,7 +140,7 @@ def clocks_jump(watch: Watch, machines: list[Machine]) -> None:
     """All machines follow one time server, which is wrong."""
     for machine in machines:
         machine.set(clock_ms=20 * DAY_MS)
-    viewer, watch.viewer = watch.viewer, paging.sign_in(watch.server, "auditor")
+    viewer, watch.viewer = watch.viewer, paging.sign_in(watch.server, "viewer")
     watch.agree("clock_wrong", "20 days ahead")
     watch.sees("bureau", "clock_wrong")
     for machine in machines:
