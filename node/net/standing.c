@@ -64,7 +64,7 @@ enum tl_member_state tl_standing_own(struct tl_node *node)
         return TL_VOTER_DIVERGED;
     if (bft.halted || tl_report_lost(node) != NULL)
         return TL_VOTER_ALARM;
-    if (node->rejoining.due)
+    if (node->rejoining.due || node->rejoining.fenced)
         return TL_VOTER_REJOINING;
     /* A newcomer, or a member with new keys, has no vote until its ledger reaches their epoch. */
     if (tl_join_begun(node) || is_below_floor(node, bft.view) ||

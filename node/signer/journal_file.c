@@ -534,6 +534,14 @@ static enum tl_status replay_both(struct journal *journal, struct replay *r)
 {
     const enum tl_status status = read_both(r);
 
+    /* A read that failed says nothing about what the copy holds, so it calls for no rejoin. */
+    for (size_t i = 0; i < 2; i++) {
+        if (r->copy[i]->failed)
+            return tl_why_set(r->why, TL_ERR_IO,
+                              "cannot read the signer journal in \"%s\"; check its disk, and start "
+                              "the node again",
+                              r->copy[i]->dir);
+    }
     if (status != TL_OK)
         return status;
     for (size_t i = 0; i < 2; i++) {

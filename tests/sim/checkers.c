@@ -143,6 +143,35 @@ static void count_frame(struct host *from)
                      from->index, FRAMES_MAX);
 }
 
+/* A member can vote only if the view below its floor has ended.  That takes the vote of an honest
+ * member, which the wire has shown. */
+static void check_can_vote(struct host *host, const char *claim)
+{
+    struct sim *sim = host->sim;
+    const struct tl_sign_floor floor = tl_signer_floor(host->node->signer);
+    uint64_t top = 0;
+
+    for (size_t i = 0; i < sim->saids; i++) {
+        if (sim->said[i].epoch == floor.epoch && sim->said[i].view > top)
+            top = sim->said[i].view;
+    }
+    if ((top + 1 < floor.view || floor.epoch > host->node->epoch.number ||
+         tl_signer_durable_bytes(host->node->signer) == 0) &&
+        within_safety(&sim->options) && host->node->voters.quorum > 1)
+        fail_history(sim, SIM_DISAGREEMENT, "machine %u says that it %s, and cannot vote",
+                     host->index, claim);
+}
+
+static void hear_standing(struct host *from, struct tl_bytes body)
+{
+    struct tl_standing_word word;
+
+    TL_CHECK(tl_record_decode(&tl_standing_word_record, &word, body) == TL_OK);
+    from->sim->result.standings++;
+    if (word.state == TL_VOTER_VOTING && from->node->failed == TL_OK)
+        check_can_vote(from, "is voting");
+}
+
 void check_frame(struct host *from, uint32_t number, struct tl_bytes body)
 {
     struct tl_vote vote;
@@ -152,6 +181,8 @@ void check_frame(struct host *from, uint32_t number, struct tl_bytes body)
         see_block(from->sim, body);
     if (number == TL_MSG_CERT)
         see_cert(from->sim, body);
+    if (number == TL_MSG_STANDING && host_is_honest(from))
+        hear_standing(from, body);
     if (number == TL_MSG_VOTE && host_is_honest(from) &&
         tl_record_decode(&tl_vote_record, &vote, body) == TL_OK)
         hear_vote(from, &vote);
@@ -307,6 +338,12 @@ void check_host(struct host *host)
     tl_bft_status(host->node->core, &bft);
     if (bft.halted && within_safety(&sim->options))
         fail_history(sim, SIM_DISAGREEMENT, "machine %u has stopped voting", host->index);
+    for (uint32_t m = 0; m < sim->options.members; m++) {
+        if (host->node->standings.of[m].root == TL_ROOT_DIFFERS && honest_member(sim, m) &&
+            within_safety(&sim->options))
+            fail_history(sim, SIM_DISAGREEMENT, "machine %u says that honest member %u differs",
+                         host->index, m);
+    }
 }
 
 /* Of a vote in the journal: the store has the certificate that the vote rests on. */
@@ -387,23 +424,6 @@ static bool is_framed(struct sim *sim, uint32_t member, uint64_t epoch, uint64_t
     return honest_member(sim, member) && !is_excused(sim, said_by(sim, member, epoch, view));
 }
 
-/* A member that says that it has rejoined can vote only if the view below its floor has ended.
- * That takes the vote of an honest member, which the wire has shown. */
-static void check_rejoined(struct host *host, uint64_t floor)
-{
-    struct sim *sim = host->sim;
-    const uint64_t epoch = host->node->epoch.number;
-    uint64_t top = 0;
-
-    for (size_t i = 0; i < sim->saids; i++) {
-        if (sim->said[i].epoch == epoch && sim->said[i].view > top)
-            top = sim->said[i].view;
-    }
-    if (top + 1 < floor && within_safety(&sim->options))
-        fail_history(sim, SIM_DISAGREEMENT, "machine %u says that it has rejoined, and cannot vote",
-                     host->index);
-}
-
 void check_log(struct host *host, const char *event, const struct tl_log_field *fields)
 {
     struct sim *sim = host->sim;
@@ -418,7 +438,7 @@ void check_log(struct host *host, const char *event, const struct tl_log_field *
                          host->index, (unsigned long long)fields[0].number);
     }
     if (strcmp(event, "rejoined") == 0)
-        check_rejoined(host, fields[0].number);
+        check_can_vote(host, "has rejoined");
     if (strcmp(event, "vote-refused") == 0)
         fail_history(sim, SIM_DISAGREEMENT, "machine %u: the journal refuses what the core asks",
                      host->index);
@@ -617,6 +637,22 @@ static bool follows_in_the_end(const struct host *host)
     return host->member < shape.count && (shape.removed >> host->member & 1u) == 0;
 }
 
+/* Whether the machine has heard from every other honest voter that it is voting. */
+static bool knows_who_votes(const struct host *host)
+{
+    const struct sim *sim = host->sim;
+    const uint32_t voters = shape_of(&sim->options, host->node->epoch.number).voters;
+
+    for (uint32_t m = 0; sim->options.version >= DRAW_RESTS && m < sim->options.members; m++) {
+        const struct tl_standing_of *of = &host->node->standings.of[m];
+
+        if (m != host->member && (voters >> m & 1u) != 0 && honest_member(sim, m) &&
+            !(of->told && of->state == TL_VOTER_VOTING))
+            return false;
+    }
+    return true;
+}
+
 /* Whether all honest machines that are to come back stand at one place. */
 bool check_all_equal(struct sim *sim)
 {
@@ -630,7 +666,7 @@ bool check_all_equal(struct sim *sim)
             continue;
         if (host->node == NULL || tl_rejoin_under_way(host->node) ||
             host->node->damage.only_repairs ||
-            (host == sim->rotting && host->disk.overwritten != 0))
+            (host == sim->rotting && host->disk.overwritten != 0) || !knows_who_votes(host))
             return false;
         tip = tl_chain_tip(host->node->chain);
         if (tl_chain_durable_height(host->node->chain) != tip->height ||

@@ -193,7 +193,12 @@ static void restore_machine(struct host *host)
     host->base_height = host->disk.backup == NULL ? 0 : host->backup_base_height;
     host->seen_height = host->disk.backup == NULL ? 0 : host->backup_seen_height;
     host->clock_mark_ms = 0;
-    host->restored = host->sim->options.epochs != 0;
+    /* The first plan may not be the current one.  That does no harm here, unless somebody's
+     * announcements must be checked against its keys. */
+    if (host->sim->moving != NULL)
+        host->given_epoch = host->sim->begun;
+    else
+        host->restored = host->sim->options.epochs != 0;
 }
 
 /* A sole voter loses what it recorded after its backup: there is no history to keep. */
@@ -321,8 +326,10 @@ void host_turn(struct host *host)
         host->disk.marked_damaged = false;
         node->again = true;
     }
-    if (moves_missed_epoch(host) != 0) { /* so its operator sets the current plan as `peers` */
-        host->given_epoch = moves_missed_epoch(host);
+    if (node->epoch.number > host->sim->begun)
+        host->sim->begun = node->epoch.number;
+    if (moves_need_plan(host)) {
+        host->given_epoch = host->sim->begun;
         host->sim->result.plans_given++;
         node->again = true;
     }

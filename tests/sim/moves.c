@@ -41,23 +41,26 @@ bool moves_reach(const struct host *from, uint32_t member)
            strcmp(from->route.in_use, moving->address) == 0;
 }
 
-uint64_t moves_missed_epoch(struct host *host)
+/* Nobody accepts an announcement under another key than the one that it knows for the member.  A
+ * real network would already refuse the hello, and the manual has the operator set `peers`. */
+bool moves_need_plan(struct host *host)
 {
     struct sim *sim = host->sim;
+    const struct host *moving = sim->moving;
+    const uint64_t known = host_key_epoch(host);
     struct tl_seckey held;
+    bool cut_off = false;
 
-    if (host != sim->moving || !sim->healed)
-        return 0;
-    held = *sim_consensus_key(sim, host->member, host_key_epoch(host));
+    if (moving == NULL || !sim->healed || known >= sim->begun)
+        return false;
     for (uint32_t i = 0; i < sim->hosts; i++) {
         const struct host *other = &sim->host[i];
-        const uint64_t epoch = other->node != NULL ? other->node->epoch.number : 0;
 
-        if (epoch > host_key_epoch(host) && !moves_reach(other, host->member) &&
-            memcmp(held.b, sim_consensus_key(sim, host->member, epoch)->b, sizeof held.b) != 0)
-            return epoch;
+        cut_off |= (host == moving || host == other) && !moves_reach(other, moving->member);
     }
-    return 0;
+    held = *sim_consensus_key(sim, moving->member, known);
+    return cut_off && memcmp(held.b, sim_consensus_key(sim, moving->member, sim->begun)->b,
+                             sizeof held.b) != 0;
 }
 
 void moves_open(struct host *host, const struct tl_net_plan *plan)
@@ -110,6 +113,11 @@ void tl_net_peer(struct tl_net *net, uint32_t member, struct tl_net_peer *out)
 
     (void)net;
     *out = (struct tl_net_peer){.in = true, .out = true};
+    if (sim->options.version >= DRAW_RESTS) {
+        out->said.known = true;
+        out->said.wire = TL_WIRE_LEVEL;
+        out->said.rules_newest = TL_RULES_NEWEST;
+    }
     if (sim->moving == NULL || member == host->member)
         return;
     if (member == sim->moving->member) {
@@ -120,6 +128,6 @@ void tl_net_peer(struct tl_net *net, uint32_t member, struct tl_net_peer *out)
     }
     for (uint32_t i = 0; host == sim->moving && i < sim->hosts; i++) {
         if (sim->host[i].member == member && !moves_reach(&sim->host[i], host->member))
-            *out = (struct tl_net_peer){.out = true, .fault = TL_LINK_NO_CALL};
+            *out = (struct tl_net_peer){.out = true, .fault = TL_LINK_NO_CALL, .said = out->said};
     }
 }

@@ -107,7 +107,7 @@ enum lie {
 #define DRAW_TIERS   8u  /* a policy places debts in two tiers, over several months */
 #define DRAW_ROT     9u  /* bits flip on a disk, and the node repairs them */
 #define DRAW_MOVES   10u /* a member announces new addresses */
-#define DRAW_RESTS   11u /* a member rejoins a ledger that has no heartbeat */
+#define DRAW_RESTS   11u /* rejoins without a heartbeat; members say whether they can vote */
 #define DRAW_NOW     11u
 
 #define ROT_ALL 2u /* of the option `rot` */
@@ -220,7 +220,7 @@ struct host {
     bool voted;           /* once: the mark of a member that never did is gone */
     bool rejoins;         /* its journal was lost, somebody has said that it may rejoin */
     char fencing[64];     /* the mark that says how far it has come; empty: there is none */
-    bool restored;        /* from a backup, with the newest plan as its peers */
+    bool restored;        /* from a backup, with the first plan as its peers */
     bool only_repairs;    /* damage has stopped it, so its next start does nothing else */
     bool forgetful;       /* it may have lost certificates that way */
     bool was_fenced;      /* it has begun a rejoin in some life */
@@ -343,7 +343,8 @@ enum verdict {
     X(epochs, "epochs begun")                                                                      \
     X(moves, "moves to another address")                                                           \
     X(moves_followed, "announced addresses that came into use")                                    \
-    X(plans_given, "plans given to a moved member that missed the change of its key")              \
+    X(standings, "reports of whether a member can vote")                                           \
+    X(plans_given, "plans given to machines that missed a moved member's new key")                 \
     X(joined, "members that joined")                                                               \
     X(suspended, "members suspended")                                                              \
     X(removed, "members removed")                                                                  \
@@ -431,6 +432,7 @@ struct sim {
     uint64_t now_ms;
     uint64_t epoch; /* the highest that a final block is of */
     uint64_t seq;
+    uint64_t begun; /* the highest epoch that a machine has turned to */
     bool healed;
     bool verbose;
     struct tl_hasher history;
@@ -603,9 +605,9 @@ struct result sim_run(const struct options *options, bool verbose);
 void moves_pick(struct sim *sim);
 void moves_crashed(struct host *host);
 void moves_open(struct host *host, const struct tl_net_plan *plan);
-/* The machine has moved, and an epoch that it has not heard of has replaced its key: that epoch.
- * Otherwise 0. */
-uint64_t moves_missed_epoch(struct host *host);
+/* Whether the machine cannot follow a move, or be followed, because it has missed the epoch that
+ * replaced the moving member's key. */
+bool moves_need_plan(struct host *host);
 /* Whether the machine dials the member where it is. */
 bool moves_reach(const struct host *from, uint32_t member);
 
