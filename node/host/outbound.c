@@ -113,16 +113,25 @@ void tl_outbound_path(char out[TL_PATH_MAX], const char *genesis)
                    slash == NULL ? 0 : (int)(slash + 1 - genesis), genesis);
 }
 
+static enum tl_status judge_without_list(const struct tl_destination *to, struct tl_why *why)
+{
+    return is_link_local(to->address)
+               ? tl_why_set(why, TL_ERR_DENIED, "link-local addresses are not allowed")
+               : TL_OK;
+}
+
 /* All rules are judged, so that a faulty one shows at once. */
 static enum tl_status find_listed(const struct tl_yaml *doc, const struct tl_destination *to,
                                   struct tl_why *why)
 {
     const struct tl_yaml_node *root = doc->root;
-    const struct tl_yaml_node *list =
-        root != NULL && root->kind == TL_YAML_MAP ? tl_yaml_get(root, "allow") : NULL;
+    const struct tl_yaml_node *list = tl_yaml_get(root, "allow");
     bool listed = false;
 
-    if (list == NULL || list->kind != TL_YAML_LIST || root->count != 1)
+    if (root->kind == TL_YAML_MAP && root->count == 0)
+        return judge_without_list(to, why);
+    /* "allow:" with nothing under it is a list without rules. */
+    if (list == NULL || list->kind == TL_YAML_MAP || list->text.len != 0 || root->count != 1)
         return tl_why_set(why, TL_ERR_USAGE,
                           "'%s' must have only a list like allow: [api.stripe.com]", doc->name);
     for (const struct tl_yaml_node *rule = list->first; rule != NULL; rule = rule->next) {
@@ -149,9 +158,7 @@ enum tl_status tl_outbound_allows(const char *path, const struct tl_destination 
     enum tl_status status;
 
     if (path[0] == '\0' || (stat(path, &info) != 0 && errno == ENOENT))
-        return is_link_local(to->address)
-                   ? tl_why_set(why, TL_ERR_DENIED, "link-local addresses are not allowed")
-                   : TL_OK;
+        return judge_without_list(to, why);
     status = tl_yaml_load(&doc, path, why);
     if (status != TL_OK)
         return status;

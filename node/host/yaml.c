@@ -10,6 +10,7 @@
 #include <yaml.h>
 
 #define CHUNK_BYTES 65536u
+#define BOM         "\xef\xbb\xbf"
 
 /* The tree's memory: chunks that are freed together. */
 struct chunk {
@@ -241,11 +242,42 @@ static enum tl_status parse_events(struct builder *b, yaml_parser_t *parser)
     }
 }
 
+static bool starts_with(struct tl_bytes text, const char *start)
+{
+    return text.len >= strlen(start) && memcmp(text.ptr, start, strlen(start)) == 0;
+}
+
+/* Whether the text has only comments, blank lines and the marks around a document.  libyaml is not
+ * asked, because it refuses a tab before a comment. */
+static bool says_nothing(struct tl_bytes text)
+{
+    bool comment = false;
+
+    for (size_t i = 0; i < text.len; i++) {
+        const struct tl_bytes rest = tl_bytes(text.ptr + i, text.len - i);
+        const uint8_t c = text.ptr[i];
+        const bool first = i == 0 || text.ptr[i - 1] == '\n' || text.ptr[i - 1] == '\r';
+
+        if (c == '\n' || c == '\r' || c == '#')
+            comment = c == '#';
+        else if (first && (starts_with(rest, "---") || starts_with(rest, "...")))
+            i += 2;
+        else if (!comment && c != ' ' && c != '\t')
+            return false;
+    }
+    return true;
+}
+
+/* A text that says nothing is a map without keys, so that every reader takes its defaults. */
 static enum tl_status build(struct builder *b, struct tl_bytes text)
 {
     yaml_parser_t parser;
     enum tl_status status;
 
+    if (starts_with(text, BOM))
+        text = tl_bytes(text.ptr + strlen(BOM), text.len - strlen(BOM));
+    if (says_nothing(text))
+        text = tl_bytes_str("{}");
     if (!yaml_parser_initialize(&parser))
         return tl_why_set(b->why, TL_ERR_NO_MEMORY, "%s: out of memory", b->doc->name);
     yaml_parser_set_encoding(&parser, YAML_UTF8_ENCODING);
@@ -253,7 +285,7 @@ static enum tl_status build(struct builder *b, struct tl_bytes text)
     status = parse_events(b, &parser);
     yaml_parser_delete(&parser);
     if (status == TL_OK && b->doc->root == NULL)
-        return tl_why_set(b->why, TL_ERR_ENCODING, "%s:1:1: the file is empty", b->doc->name);
+        return tl_why_set(b->why, TL_ERR_ENCODING, "%s:1:1: not valid YAML", b->doc->name);
     return status;
 }
 

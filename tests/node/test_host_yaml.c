@@ -51,7 +51,6 @@ static void surprises_are_refused(void **state)
         const char *text;
         const char *says;
     } bad[] = {
-        {"", "f:1:1: the file is empty"},
         {"a: &x 1\n", "f:1:4: anchors"},
         {"a: 1\nb: *a\n", "f:2:4: aliases"},
         {"a: !!int 1\n", "f:1:4: tags"},
@@ -73,6 +72,39 @@ static void surprises_are_refused(void **state)
         if (strstr(why.text, bad[i].says) == NULL)
             fail_msg("wanted \"%s\", got \"%s\"", bad[i].says, why.text);
     }
+}
+
+static void a_text_that_says_nothing_has_no_keys(void **state)
+{
+    static const char *const texts[] = {"",
+                                        "\n\n",
+                                        "# a: 1",
+                                        "\xef\xbb\xbf",
+                                        "\xef\xbb\xbf# a\r\n\r\n",
+                                        "---\n",
+                                        "--- # a\r\n# b\r\n...\r\n",
+                                        "\t# a\n \t\n",
+                                        "# caf\xe9\n"};
+    struct tl_yaml doc;
+    struct tl_why why;
+
+    (void)state;
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        assert_int_equal(parse(&doc, texts[i], &why), TL_OK);
+        assert_int_equal(doc.root->kind, TL_YAML_MAP);
+        assert_int_equal(doc.root->count, 0);
+        tl_yaml_free(&doc);
+    }
+    assert_int_equal(parse(&doc,
+                           "\xef\xbb\xbf"
+                           "a: 1\r\n# c\r\nb: 2\r\n",
+                           &why),
+                     TL_OK);
+    assert_int_equal(doc.root->count, 2);
+    tl_yaml_free(&doc);
+    assert_int_equal(parse(&doc, "# c\n--- {a: 1}\n", &why), TL_OK);
+    assert_int_equal(doc.root->count, 1);
+    tl_yaml_free(&doc);
 }
 
 static void the_bounds_hold(void **state)
@@ -154,6 +186,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(nodes_know_their_place),
         cmocka_unit_test(surprises_are_refused),
+        cmocka_unit_test(a_text_that_says_nothing_has_no_keys),
         cmocka_unit_test(the_bounds_hold),
         cmocka_unit_test(numbers_are_read_strictly),
         cmocka_unit_test(missing_and_unknown_keys_are_named),

@@ -202,10 +202,14 @@ static void section_unfold(struct field_edit *e, const struct tl_yaml_node *map)
     entry_write(e->to, 2, e->edit, TL_BYTES_NONE);
 }
 
+/* The section may be there with nothing under it. */
 static const struct tl_yaml_node *map_of(const struct tl_yaml_node *root,
                                          const struct tl_fields_edit *edit)
 {
-    return edit->section != NULL ? tl_fields_at(root, edit->section) : root;
+    const struct tl_yaml_node *map =
+        edit->section != NULL ? tl_fields_at(root, edit->section) : root;
+
+    return map != NULL ? map : tl_yaml_get(root, edit->section);
 }
 
 static void change(struct field_edit *e, const struct tl_yaml_node *root)
@@ -329,7 +333,7 @@ static enum tl_status lines_edit(char **text, const struct tl_fields_edit *edit,
     e.to = tl_mem_stream(&out, &len);
     sound = doc.root != NULL && doc.root->kind == TL_YAML_MAP && has_plain_line_ends(*text);
     map = sound ? map_of(doc.root, edit) : NULL;
-    sound = sound && (map == NULL || map->kind == TL_YAML_MAP);
+    sound = sound && (map == NULL || map->kind == TL_YAML_MAP || tl_fields_at(map, "") == NULL);
     if (sound)
         change(&e, doc.root);
     (void)fputs(e.kept, e.to);

@@ -16,9 +16,7 @@ static enum tl_status begin(struct tl_fields *fields, enum tl_status status, str
     if (status != TL_OK)
         return status;
     fields->kept = tl_json_array();
-    status = fields->doc.root == NULL
-                 ? tl_why_set(why, TL_ERR_ENCODING, "'%s' is empty", fields->doc.name)
-                 : tl_yaml_kind_is(&fields->doc, fields->doc.root, TL_YAML_MAP, why);
+    status = tl_yaml_kind_is(&fields->doc, fields->doc.root, TL_YAML_MAP, why);
     if (status != TL_OK)
         tl_fields_close(fields);
     return status;
@@ -71,10 +69,26 @@ void tl_fields_fail(struct tl_fields *fields, const struct tl_yaml_node *node, c
     fields->status = tl_yaml_fail(&fields->doc, node, TL_ERR_ENCODING, &fields->why, "%s", text);
 }
 
+/* A single value that is blank stays an error: without its test address, the sender would write to
+ * the debtors. */
+static const struct tl_yaml_node *value_of(const struct tl_fields *fields,
+                                           const struct tl_yaml_node *map, const char *key)
+{
+    return fields->status == TL_OK ? tl_yaml_get(map, key) : NULL;
+}
+
+/* A section or a list with nothing under it counts as left out. */
+static const struct tl_yaml_node *unless_blank(const struct tl_yaml_node *node)
+{
+    return node != NULL && node->kind == TL_YAML_SCALAR && !node->quoted && node->text.len == 0
+               ? NULL
+               : node;
+}
+
 const struct tl_yaml_node *tl_fields_node(const struct tl_fields *fields,
                                           const struct tl_yaml_node *map, const char *key)
 {
-    return fields->status == TL_OK && map != NULL ? tl_yaml_get(map, key) : NULL;
+    return unless_blank(value_of(fields, map, key));
 }
 
 const struct tl_yaml_node *tl_fields_at(const struct tl_yaml_node *root, const char *path)
@@ -87,15 +101,18 @@ const struct tl_yaml_node *tl_fields_at(const struct tl_yaml_node *root, const c
             root = root->next;
         path += key.len + (path[key.len] == '.');
     }
-    return root;
+    return unless_blank(root);
 }
 
 void tl_fields_need(struct tl_fields *fields, const struct tl_yaml_node *map, const char *key)
 {
     const struct tl_yaml_node *node;
 
-    if (fields->status == TL_OK && map != NULL)
-        fields->status = tl_yaml_need(&fields->doc, map, key, &node, &fields->why);
+    if (fields->status != TL_OK || map == NULL)
+        return;
+    fields->status = tl_yaml_need(&fields->doc, map, key, &node, &fields->why);
+    if (unless_blank(node) == NULL)
+        tl_fields_fail(fields, node, "\"%s\" is empty; give it a value", key);
 }
 
 const struct tl_yaml_node *tl_fields_map(struct tl_fields *fields, const struct tl_yaml_node *map,
@@ -143,13 +160,13 @@ static void read_text(struct tl_fields *fields, const struct tl_yaml_node *node,
 void tl_fields_text(struct tl_fields *fields, const struct tl_yaml_node *map, const char *key,
                     const char **out)
 {
-    read_text(fields, tl_fields_node(fields, map, key), false, out);
+    read_text(fields, value_of(fields, map, key), false, out);
 }
 
 void tl_fields_lines(struct tl_fields *fields, const struct tl_yaml_node *map, const char *key,
                      const char **out)
 {
-    read_text(fields, tl_fields_node(fields, map, key), true, out);
+    read_text(fields, value_of(fields, map, key), true, out);
 }
 
 void tl_fields_path(struct tl_fields *fields, const struct tl_yaml_node *map, const char *key,
@@ -169,7 +186,7 @@ void tl_fields_path(struct tl_fields *fields, const struct tl_yaml_node *map, co
 void tl_fields_flag(struct tl_fields *fields, const struct tl_yaml_node *map, const char *key,
                     bool *out)
 {
-    const struct tl_yaml_node *node = tl_fields_node(fields, map, key);
+    const struct tl_yaml_node *node = value_of(fields, map, key);
 
     if (node != NULL)
         fields->status = tl_yaml_bool(&fields->doc, node, out, &fields->why);
@@ -178,7 +195,7 @@ void tl_fields_flag(struct tl_fields *fields, const struct tl_yaml_node *map, co
 void tl_fields_number(struct tl_fields *fields, const struct tl_yaml_node *map, const char *key,
                       struct tl_field_range range, uint32_t *out)
 {
-    const struct tl_yaml_node *node = tl_fields_node(fields, map, key);
+    const struct tl_yaml_node *node = value_of(fields, map, key);
     int64_t value = 0;
 
     if (node == NULL)

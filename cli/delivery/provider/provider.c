@@ -89,7 +89,7 @@ static void read_account(struct tl_fields *fields, const struct tl_yaml_node *ma
     if (fields->status == TL_OK && has_number(provider))
         check_from(fields, map, tl_json_get_chars(provider->values, "from"));
     read_value(fields, map, "account", provider->values);
-    read_own_values(fields, tl_yaml_get(map, "values"), provider->values);
+    read_own_values(fields, tl_fields_at(map, "values"), provider->values);
     tl_fields_text(fields, map, "account", &provider->user);
     tl_fields_text(fields, map, "user", &provider->user);
     tl_fields_need(fields, map, "secret_file");

@@ -4,6 +4,7 @@
 
 #include "base/tree.h"
 #include "call/say.h"
+#include "fields/fields.h"
 #include "http/outbound.h"
 #include "intake/yaml_file.h"
 #include "setup/portal.h"
@@ -246,8 +247,7 @@ static bool lacks_portal(const char *folder)
         !tl_path_join(path, sizeof path, folder, TL_ROUTINE_SETTINGS) ||
         tl_yaml_file(&doc, path, &(struct tl_why){0}) != TL_OK)
         return false;
-    links = doc.root != NULL && doc.root->kind == TL_YAML_MAP &&
-            tl_yaml_get(doc.root, "portal") != NULL;
+    links = tl_fields_at(doc.root, "portal") != NULL;
     tl_yaml_free(&doc);
     return links;
 }

@@ -90,21 +90,6 @@ bool tl_reach_is_loopback(const char *address)
             strcmp(parts.host, "localhost") == 0 || strcmp(parts.host, "::1") == 0);
 }
 
-static bool has_only_comments(const char *text)
-{
-    for (text += strspn(text, " \n"); *text == '#'; text += strspn(text, " \n"))
-        text += strcspn(text, "\n");
-    return *text == '\0';
-}
-
-/* The editor needs a document, so the first key is added with no value yet. */
-static void first_key_add(char **text, const char *key)
-{
-    TL_SCOPED char *before = *text;
-
-    *text = tl_text_print("%s%s%s: \"\"\n", before, before[0] != '\0' ? "\n" : "", key);
-}
-
 enum tl_status tl_node_setting_put(const char *dir, const char *key, const char *value,
                                    struct tl_why *why)
 {
@@ -119,8 +104,6 @@ enum tl_status tl_node_setting_put(const char *dir, const char *key, const char 
         status = tl_text_file(path, TL_YAML_BYTES_MAX, &text, &len, why);
     else
         text = tl_mem_copy("", 0);
-    if (status == TL_OK && has_only_comments(text))
-        first_key_add(&text, key);
     if (status == TL_OK)
         status = tl_fields_edit(&text, &(struct tl_fields_edit){.key = key, .value = value}, why);
     if (status == TL_OK)

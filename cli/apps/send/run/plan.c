@@ -72,8 +72,8 @@ static void witnesses_read(struct tl_run_plan *plan, struct tl_fields *fields,
          node = node->next) {
         const char *url = (const char *)node->key.ptr;
 
-        if (tl_fields_node(fields, map, url)->kind != TL_YAML_SCALAR ||
-            tl_vkey_parse(&key, node->text) != TL_OK || key.type != TL_NOTE_COSIGNATURE)
+        if (node->kind != TL_YAML_SCALAR || tl_vkey_parse(&key, node->text) != TL_OK ||
+            key.type != TL_NOTE_COSIGNATURE)
             tl_fields_fail(fields, node, form, TL_RUN_WITNESSES_MAX);
         else
             plan->witness[plan->witnesses++] =

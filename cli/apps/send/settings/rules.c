@@ -61,7 +61,7 @@ static void read_days(struct tl_send_rules *rules, struct tl_fields *fields)
 {
     static const char *const days[] = {"mon", "tue", "wed",      "thu", "fri",
                                        "sat", "sun", "holidays", NULL};
-    const struct tl_yaml_node *list = tl_yaml_get(fields->doc.root, "days");
+    const struct tl_yaml_node *list = tl_fields_at(fields->doc.root, "days");
     uint32_t day[8] = {0, 1, 2, 3, 4};
     uint32_t count = 5;
 
@@ -77,7 +77,7 @@ static void read_reminders(struct tl_send_rules *rules, struct tl_fields *fields
 {
     static const enum tl_way usual[TL_REMINDER_WAYS] = {TL_WAY_PUSH, TL_WAY_EMAIL, TL_WAY_TEXTS,
                                                         TL_WAY_LETTERS};
-    const struct tl_yaml_node *list = tl_yaml_get(fields->doc.root, "reminders");
+    const struct tl_yaml_node *list = tl_fields_at(fields->doc.root, "reminders");
     const char *words[TL_REMINDER_WAYS + 1u] = {NULL};
     uint32_t order[TL_REMINDER_WAYS];
     uint32_t count = TL_REMINDER_WAYS;

@@ -48,7 +48,7 @@ bool tl_serve_host_is_known(const struct tl_serve_settings *settings, const char
 static void read_hosts(struct tl_serve_settings *settings)
 {
     struct tl_fields *fields = &settings->fields;
-    const struct tl_yaml_node *list = tl_yaml_get(fields->doc.root, "hosts");
+    const struct tl_yaml_node *list = tl_fields_at(fields->doc.root, "hosts");
 
     if (list == NULL)
         return;

@@ -94,7 +94,7 @@ static void webhook_read(struct tl_fields *fields, const struct tl_yaml_node *ma
     tl_fields_path(fields, map, "ca_file", &hook->ca_file);
     if (hook->ca_file != NULL && !tl_file_exists(hook->ca_file))
         tl_fields_fail(fields, tl_yaml_get(map, "ca_file"), "there is no file '%s'", hook->ca_file);
-    types_read(fields, fields->status == TL_OK ? tl_yaml_get(map, "types") : NULL, &hook->types);
+    types_read(fields, tl_fields_node(fields, map, "types"), &hook->types);
     tl_fields_text(fields, map, "start", &start);
     if (tl_event_cursor_read(&hook->start, start, &why) != TL_OK)
         tl_fields_fail(fields, tl_yaml_get(map, "start"), "%s", why.text);
@@ -103,8 +103,7 @@ static void webhook_read(struct tl_fields *fields, const struct tl_yaml_node *ma
 
 void tl_webhook_list_read(struct tl_fields *fields, struct tl_webhook_list *list)
 {
-    const struct tl_yaml_node *node =
-        fields->status == TL_OK ? tl_yaml_get(fields->doc.root, "webhooks") : NULL;
+    const struct tl_yaml_node *node = tl_fields_node(fields, fields->doc.root, "webhooks");
 
     if (node == NULL)
         return;
