@@ -14,6 +14,7 @@
 #include "tl/check.h"
 #include "tl/logline.h"
 #include "tl/memberdir.h"
+#include "tl/rotation.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -300,6 +301,8 @@ static void move_into_place(struct tl_node *node, const struct tl_member *member
     char next_cert[TL_PATH_MAX];
     struct tl_why why;
 
+    if (tl_rotation_move_authors(node->config.keys.text, member, &why) != TL_OK)
+        tl_log(TL_LOG_ODD, "key-not-moved", tl_log_str("reason", why.text));
     if (is_next(node, "consensus.key", TL_KEY_CONSENSUS, &member->consensus_key))
         move_key(node, "consensus.key");
     if (is_next(node, "log.key", TL_KEY_LOG, &member->log_key))

@@ -20,7 +20,7 @@ tl_room(tl_host
             include/tl/vault_parts.h include/tl/watchers.h include/tl/vault_store.h include/tl/access_log.h
             include/tl/backup_file.h include/tl/backup_stage.h include/tl/input_limits.h
             include/tl/file_stream.h include/tl/mix.h include/tl/read_around.h include/tl/why_catch.h
-            include/tl/link_fault.h include/tl/nng_text.h include/tl/outbound_rules.h
+            include/tl/rotation.h include/tl/link_fault.h include/tl/nng_text.h include/tl/outbound_rules.h
             include/tl/api_shared_documents.h include/tl/bureau_view.h
             include/tl/api_batch.h include/tl/api_trial.h include/tl/api_recoveries.h include/tl/api_documents.h include/tl/document_box.h include/tl/document_store.h
             include/tl/api_damage.h include/tl/api_health.h include/tl/store_scrub.h include/tl/pages.h include/tl/readable.h include/tl/shared_library.h

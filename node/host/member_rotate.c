@@ -1,7 +1,9 @@
-/* New keys beside those in use, for the next epoch to name (memberdir.h). */
+/* Makes new keys beside those in use, for the next epoch to name, and moves signing keys into
+ * place (memberdir.h, rotation.h). */
 #include "tl/config.h"
 #include "tl/keyfile.h"
 #include "tl/memberdir.h"
+#include "tl/rotation.h"
 #include "tl/tlscert.h"
 
 #include <stdio.h>
@@ -10,6 +12,8 @@
 struct rotation {
     struct tl_config config;
     struct tl_member member;
+    const bool *stays; /* see tl_rotation_plan; NULL: every key gets a successor */
+    bool resumes;      /* successors that exist are used, and not refused */
     char id[TL_MEMBER_ID_MAX + 1];
     struct tl_tls_identity identity;
     uint8_t with_seats[TL_MEMBER_KEYS_BYTES];
@@ -31,18 +35,43 @@ static const struct {
 static const char *const words[] = {"consensus", "log", "cosign", "vault", "tls", "author"};
 const struct tl_names tl_rotate_words = {words, sizeof words / sizeof words[0]};
 
+static enum tl_status too_long(const char *path, struct tl_why *why)
+{
+    return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", path);
+}
+
+static bool with_ending(char out[TL_PATH_MAX], const char *path, const char *ending)
+{
+    return snprintf(out, TL_PATH_MAX, "%s%s", path, ending) < (int)TL_PATH_MAX;
+}
+
+/* A key's public half is written last.  So no plan can name a secret that lacks it. */
+static enum tl_status drop_half_made(const struct rotation *r, const char *secret, const char *pub,
+                                     struct tl_why *why)
+{
+    return r->resumes && !tl_file_exists(pub) ? tl_file_remove(secret, why) : TL_OK;
+}
+
 static enum tl_status make_key(struct rotation *r, const char *file, enum tl_key_role role,
                                const char *name, struct tl_pubkey *pub, struct tl_why *why)
 {
     char path[TL_PATH_MAX];
-    struct tl_keyfile key;
-    enum tl_status status = tl_keyfile_generate(&key, role, r->id, name, why);
-    int len = snprintf(path, sizeof path, "%s/%s.next.key", r->config.keys.text, file);
+    char pub_path[TL_PATH_MAX];
+    struct tl_keyfile key = {.role = role};
+    enum tl_status status;
 
-    if (status == TL_OK && (len < 0 || (size_t)len >= sizeof path))
-        status = tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", r->config.keys.text);
-    if (status == TL_OK)
-        status = tl_keyfile_save(&key, path, why);
+    if (snprintf(path, sizeof path, "%s/%s.next.key", r->config.keys.text, file) >=
+            (int)sizeof path ||
+        !with_ending(pub_path, path, ".pub"))
+        return too_long(r->config.keys.text, why);
+    status = drop_half_made(r, path, pub_path, why);
+    if (status == TL_OK && r->resumes && tl_file_exists(path)) {
+        status = tl_keyfile_load(&key, path, role, why);
+    } else if (status == TL_OK) {
+        status = tl_keyfile_generate(&key, role, r->id, name, why);
+        if (status == TL_OK)
+            status = tl_keyfile_save(&key, path, why);
+    }
     *pub = key.pub;
     tl_keyfile_wipe(&key);
     return status;
@@ -52,13 +81,19 @@ static enum tl_status make_tls(struct rotation *r, struct tl_why *why)
 {
     char key[TL_PATH_MAX];
     char cert[TL_PATH_MAX];
-    enum tl_status status = TL_ERR_LIMIT;
+    enum tl_status status;
 
-    if (tl_path_join(key, sizeof key, r->config.keys.text, "tls.next.key") &&
-        tl_memberdir_successor(cert, r->config.tls_cert.text))
+    if (!tl_path_join(key, sizeof key, r->config.keys.text, "tls.next.key") ||
+        !tl_memberdir_successor(cert, r->config.tls_cert.text))
+        return too_long(r->config.keys.text, why);
+    status = drop_half_made(r, key, cert, why);
+    if (status == TL_OK && r->resumes && tl_file_exists(key)) {
+        status = tl_tls_identity_load(&r->identity, key, cert, why);
+    } else if (status == TL_OK) {
         status = tl_tls_identity_create(&r->identity, r->id, why);
-    if (status == TL_OK)
-        status = tl_tls_identity_save(&r->identity, key, cert, why);
+        if (status == TL_OK)
+            status = tl_tls_identity_save(&r->identity, key, cert, why);
+    }
     r->member.tls_cert = tl_bytes(r->identity.cert_der, r->identity.cert_der_len);
     return status;
 }
@@ -74,11 +109,15 @@ static enum tl_status make_authors(struct rotation *r, struct tl_why *why)
     enum tl_status status = TL_OK;
 
     r->member.keys = (struct tl_list){0};
-    while (status == TL_OK && tl_list_next(&old, &tl_member_key_record, &key)) {
+    for (size_t i = 0; status == TL_OK && tl_list_next(&old, &tl_member_key_record, &key); i++) {
         char name[TL_MEMBER_ID_MAX + 1];
         char file[TL_MEMBER_ID_MAX + 16];
         char path[TL_PATH_MAX];
 
+        if (r->stays != NULL && r->stays[i]) {
+            tl_list_add(&r->member.keys, &buf, &tl_member_key_record, &key);
+            continue;
+        }
         (void)snprintf(name, sizeof name, "%.*s", (int)key.name.len, (const char *)key.name.ptr);
         if (tl_memberdir_seat_path(path, seats.keys, name) && tl_file_exists(path)) {
             seats.count++;
@@ -101,6 +140,8 @@ static enum tl_status make_all(struct rotation *r, uint16_t what, struct tl_why 
 {
     enum tl_status status = TL_OK;
 
+    (void)snprintf(r->id, sizeof r->id, "%.*s", (int)r->member.id.len,
+                   (const char *)r->member.id.ptr);
     for (size_t i = 0; status == TL_OK && i < sizeof roles / sizeof roles[0]; i++) {
         if ((what & roles[i].bit) != 0)
             status = make_key(r, roles[i].name, roles[i].role, "main",
@@ -122,18 +163,91 @@ enum tl_status tl_memberdir_rotate(const char *dir, uint16_t what, struct tl_why
 
     tl_arena_init(&arena, memory, sizeof memory);
     if (!tl_memberdir_path(path, sizeof path, dir, TL_MEMBERDIR_PUBLIC))
-        return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", dir);
+        return too_long(dir, why);
     status = tl_config_load(&r.config, dir, NULL, why);
     if (status == TL_OK)
         status = tl_memberfile_read(&r.member, path, &arena, why);
-    if (status == TL_OK) {
-        (void)snprintf(r.id, sizeof r.id, "%.*s", (int)r.member.id.len,
-                       (const char *)r.member.id.ptr);
+    if (status == TL_OK)
         status = make_all(&r, what, why);
-    }
     /* The public file is that of the keys to come: the old one is in the ledger. */
     if (status == TL_OK)
         status = tl_memberfile_write(&r.member, path, why);
     tl_tls_identity_wipe(&r.identity);
+    return status;
+}
+
+enum tl_status tl_rotation_make(const struct tl_rotation_plan *plan, struct tl_why *why)
+{
+    struct rotation r = {
+        .config = *plan->config, .member = *plan->member, .stays = plan->stays, .resumes = true};
+    char path[TL_PATH_MAX];
+    enum tl_status status;
+
+    if (!tl_path_join(path, sizeof path, r.config.keys.text, TL_ROTATION_FILE))
+        return too_long(r.config.keys.text, why);
+    status = make_all(&r, plan->what, why);
+    if (status == TL_OK)
+        status = tl_memberfile_write(&r.member, path, why);
+    tl_tls_identity_wipe(&r.identity);
+    return status;
+}
+
+/* ---- signing keys into place ---- */
+
+bool tl_rotation_key_path(char out[TL_PATH_MAX], const char *keys, struct tl_bytes name)
+{
+    char word[TL_MEMBER_ID_MAX + 1];
+
+    (void)snprintf(word, sizeof word, "%.*s", (int)name.len, (const char *)name.ptr);
+    return (tl_memberdir_seat_path(out, keys, word) && tl_file_exists(out)) ||
+           snprintf(out, TL_PATH_MAX, "%s/author-%s.key", keys, word) < (int)TL_PATH_MAX;
+}
+
+/* The secret moves last, because the successor's file is what says that work is left. */
+static enum tl_status move_author(const char *path, const char *next, struct tl_why *why)
+{
+    struct tl_file_bytes former = {NULL, 0};
+    char old[TL_PATH_MAX];
+    char pub[TL_PATH_MAX];
+    char next_pub[TL_PATH_MAX];
+    enum tl_status status;
+
+    if (!with_ending(old, path, ".old") || !with_ending(pub, path, ".pub") ||
+        !with_ending(next_pub, next, ".pub"))
+        return too_long(path, why);
+    status = tl_file_read(path, TL_MEMBERFILE_BYTES_MAX, &former, why);
+    if (status == TL_OK)
+        status = tl_file_write(old, tl_bytes(former.text, former.len), TL_FILE_SECRET, why);
+    else if (status == TL_ERR_NOT_FOUND)
+        status = TL_OK;
+    tl_file_bytes_free(&former);
+    if (status == TL_OK && tl_file_exists(next_pub))
+        status = tl_file_rename(next_pub, pub, why);
+    return status == TL_OK ? tl_file_rename(next, path, why) : status;
+}
+
+enum tl_status tl_rotation_move_authors(const char *keys, const struct tl_member *member,
+                                        struct tl_why *why)
+{
+    struct tl_list listed = member->keys;
+    struct tl_member_key key;
+    char path[TL_PATH_MAX];
+    char next[TL_PATH_MAX];
+    enum tl_status status = TL_OK;
+
+    if (!tl_path_join(path, sizeof path, keys, TL_ROTATION_FILE) || !tl_file_exists(path))
+        return TL_OK;
+    while (status == TL_OK && tl_list_next(&listed, &tl_member_key_record, &key)) {
+        struct tl_keyfile successor;
+
+        if (!tl_rotation_key_path(path, keys, key.name) || !tl_memberdir_successor(next, path))
+            return too_long(keys, why);
+        if (!tl_file_exists(next))
+            continue;
+        status = tl_keyfile_load(&successor, next, TL_KEY_AUTHOR, why);
+        tl_keyfile_wipe(&successor);
+        if (status == TL_OK && memcmp(successor.pub.b, key.key.b, sizeof key.key.b) == 0)
+            status = move_author(path, next, why);
+    }
     return status;
 }

@@ -5,6 +5,7 @@
 #include "base/tree.h"
 #include "call/say.h"
 #include "debtor/portal_key.h"
+#include "own_key.h"
 #include "pages/portal_areas.h"
 #include "process.h"
 #include "settings/portal_settings.h"
@@ -143,6 +144,10 @@ static enum tl_status start(struct portal *p, struct tl_call *call, struct tl_wh
     if (p->watch.copy == NULL)
         p->watch.copy = file_as_copy(p->settings);
     status = tl_portal_settings_secrets(p->settings, tl_json_get(p->watch.copy, "secrets"), why);
+    /* systemd would not try again after a fault of the settings. */
+    if (status != TL_OK && p->watch.for_another_key)
+        return tl_why_wrap(why, TL_ERR_STALE,
+                           "the routine has yet to pass on the secrets for the portal's new key");
     if (status == TL_OK)
         status = open_site(p, why);
     if (status == TL_OK)
@@ -190,17 +195,18 @@ static enum tl_status renew(struct portal *p, struct tl_why *why)
 enum tl_status tl_portal_act(struct tl_call *call, struct tl_why *why)
 {
     struct portal p = {.settings = tl_mem_new(1, sizeof *p.settings)};
+    struct tl_own_key key = {.config = &p.config};
     enum tl_status status;
 
     p.watch.config = &p.config;
     tl_process_prepare();
     status = start(&p, call, why);
-    while (status == TL_OK && !tl_process_signal_came())
+    while (status == TL_OK && !tl_own_key_is_replaced(&key) && !tl_process_signal_came())
         if (p.follows && tl_portal_watch_look(&p.watch))
             status = renew(&p, why);
     close_site(&p);
     tl_portal_watch_close(&p.watch);
-    return status;
+    return status == TL_OK ? tl_own_key_outcome(&key, why) : status;
 }
 
 enum tl_status tl_portal_link_act(struct tl_call *call, struct tl_why *why)

@@ -58,14 +58,6 @@ void tl_process_announce(const struct tl_call *call, const struct tl_http_bound 
     (void)fflush(stdout);
 }
 
-void tl_process_await_signal(void)
-{
-    const sigset_t signals = last_signals();
-    int caught;
-
-    (void)sigwait(&signals, &caught);
-}
-
 bool tl_process_signal_came(void)
 {
     const sigset_t signals = last_signals();

@@ -9,9 +9,7 @@
 void tl_process_prepare(void);
 /* Prints the address, and warns if other machines reach it without TLS. */
 void tl_process_announce(const struct tl_call *call, const struct tl_http_bound *bound);
-/* Returns after SIGINT or SIGTERM. */
-void tl_process_await_signal(void);
-/* The same, but for a second at most.  False: none came. */
+/* Waits for SIGINT or SIGTERM, for a second at most.  False: none came. */
 bool tl_process_signal_came(void);
 
 #endif

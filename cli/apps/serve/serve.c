@@ -1,5 +1,6 @@
 /* Starts the server's parts, waits for a signal, and stops them. */
 #include "serve.h"
+#include "own_key.h"
 #include "process.h"
 
 #include "api/listings.h"
@@ -152,6 +153,7 @@ static enum tl_status print_document(const struct tl_call *call, struct tl_json 
 enum tl_status tl_serve_act(struct tl_call *call, struct tl_why *why)
 {
     struct server s = {.http = NULL};
+    struct tl_own_key key = {.config = &s.config};
     enum tl_status status;
 
     if (tl_opt_given(&call->args, "openapi"))
@@ -160,8 +162,8 @@ enum tl_status tl_serve_act(struct tl_call *call, struct tl_why *why)
         return print_document(call, tl_pages_describe());
     tl_process_prepare();
     status = start(&s, call, why);
-    if (status == TL_OK)
-        tl_process_await_signal();
+    while (status == TL_OK && !tl_own_key_is_replaced(&key) && !tl_process_signal_came())
+        continue;
     stop(&s);
-    return status;
+    return status == TL_OK ? tl_own_key_outcome(&key, why) : status;
 }

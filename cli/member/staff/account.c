@@ -134,6 +134,11 @@ bool tl_staff_account_load_key(const struct tl_staff_directory *roster,
     const char *slash = strrchr(own, '/');
     TL_TEXT(keys, "%.*s", slash != NULL ? (int)(slash - own) : 1, slash != NULL ? own : ".");
 
+    if (roster->guest != 0 && roster->former_key != NULL) {
+        account->key = *roster->former_key;
+        account->has_key = true;
+        return true;
+    }
     if (roster->guest != 0)
         return load_server_key(own, keys, account);
     account->has_key =

@@ -26,6 +26,7 @@ struct tl_staff_directory {
     int64_t restored_s; /* the last restore */
     uint32_t guest;     /* 0: the member */
     char guest_id[TL_SEAT_TEXT];
+    const struct tl_keyfile *former_key; /* stands in for the server's key; usually NULL */
 };
 /* A statement whose first table is the roster's. */
 #define TL_ROSTER_SQL(ROSTER, VERB, REST)                                                          \

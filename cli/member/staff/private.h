@@ -15,6 +15,11 @@ TL_MUST_USE enum tl_status tl_seat_revoke(struct tl_workspace *ws,
                                           const struct tl_staff_account *account,
                                           struct tl_why *why);
 
+/* sign_in.c: the secret of an authenticator app, which the account's key encrypts. */
+
+/* Encrypts that of `before` for the key that `after` has.  False: it is damaged. */
+bool tl_staff_codes_move(struct tl_staff_account *after, const struct tl_staff_account *before);
+
 /* sessions.c: begins a session (tl/sessions.h). */
 
 /* It also saves the account.  In a transaction. */

@@ -131,6 +131,27 @@ static enum tl_status codes_on(const struct tl_staff_directory *roster,
     return TL_OK;
 }
 
+bool tl_staff_codes_move(struct tl_staff_account *after, const struct tl_staff_account *before)
+{
+    struct tl_buf sealed = tl_buf(after->totp, sizeof after->totp);
+    uint8_t key[TL_TOTP_KEY_BYTES];
+    struct tl_buf plain = tl_buf(key, sizeof key);
+    struct tl_vault_data_key lock;
+    bool sound;
+
+    if (!before->is.has_codes)
+        return true;
+    totp_lock(&lock, before);
+    sound = tl_vault_decrypt(&plain, &lock, TL_BYTES_NONE,
+                             tl_bytes(before->totp, sizeof before->totp)) == TL_OK;
+    totp_lock(&lock, after);
+    if (sound)
+        tl_vault_encrypt(&sealed, &lock, TL_BYTES_NONE, tl_bytes(key, sizeof key));
+    tl_wipe(key, sizeof key);
+    tl_wipe(&lock, sizeof lock);
+    return sound;
+}
+
 /* ---- signing in ---- */
 
 /* It stands in the place of the password's hash, so the account's proof covers it. */

@@ -18,5 +18,9 @@ TL_MUST_USE enum tl_status tl_token_signer_find(struct tl_workspace *ws,
                                                 struct tl_token_signer *out, struct tl_why *why);
 void tl_token_prove(struct tl_hash *proof, const struct tl_token *token,
                     const struct tl_keyfile *key);
+/* Puts the active tokens that the holder of `from` made behind the key `to`.  A repeat changes
+ * nothing. */
+TL_MUST_USE enum tl_status tl_tokens_move(struct tl_workspace *ws, const struct tl_keyfile *from,
+                                          const struct tl_keyfile *to, struct tl_why *why);
 
 #endif

@@ -286,6 +286,29 @@ enum tl_status tl_guest_tokens_close(struct tl_workspace *ws, struct tl_why *why
     return tl_records_commit(r.records->db, why);
 }
 
+enum tl_status tl_tokens_move(struct tl_workspace *ws, const struct tl_keyfile *from,
+                              const struct tl_keyfile *to, struct tl_why *why)
+{
+    struct token_reader r = {.rows = NULL};
+    const enum tl_status status = reading_begin(&r, ws, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_db_begin(r.records->db);
+    TL_FEW_ROWS (row, r.records->db, SELECT_TOKEN " WHERE public_key = ? AND revoked_s = 0",
+                 TL_VALUES(tl_cell_blob(tl_bytes(from->pub.b, sizeof from->pub.b)))) {
+        take_token(&r, row);
+        if (r.state != ACTIVE || !tl_token_is_of(&r.token, from))
+            continue;
+        tl_token_prove(&r.token.proof, &r.token, to);
+        tl_db_put(r.records->db, "UPDATE token SET public_key = ?, proof = ? WHERE hash = ?",
+                  TL_VALUES(tl_cell_blob(tl_bytes(to->pub.b, sizeof to->pub.b)),
+                            tl_cell_blob(tl_bytes(r.token.proof.b, TL_HASH_BYTES)),
+                            tl_cell_blob(tl_bytes(r.token.hash.b, TL_HASH_BYTES))));
+    }
+    return tl_records_commit(r.records->db, why);
+}
+
 /* All that a guest reads is about its own debtors, so its tokens always may read that. */
 static enum tl_status describe_for_guest(struct tl_token *token, uint32_t guest, struct tl_why *why)
 {

@@ -41,6 +41,15 @@ struct tl_json *tl_portal_copy_open(struct tl_records *records, const struct tl_
     return settings;
 }
 
+bool tl_portal_copy_exists(struct tl_records *records)
+{
+    struct tl_json *copy = tl_settings_copy(records, COPY);
+    const bool exists = tl_json_get(copy, "sealed") != NULL;
+
+    tl_json_free(copy);
+    return exists;
+}
+
 static void seal(struct tl_records *records, const struct tl_keyfile *portal, const char *text)
 {
     const size_t len = strlen(text) + TL_VAULT_OVERHEAD;

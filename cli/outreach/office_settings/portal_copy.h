@@ -16,5 +16,6 @@ void tl_portal_copy_keep(struct tl_records *records, const struct tl_keyfile *po
                          const struct tl_json *settings);
 /* The caller's tree.  NULL: there is none, or another key sealed it. */
 struct tl_json *tl_portal_copy_open(struct tl_records *records, const struct tl_keyfile *portal);
+bool tl_portal_copy_exists(struct tl_records *records);
 
 #endif

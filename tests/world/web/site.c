@@ -100,12 +100,6 @@ REPLACE(bool, tl_process_signal_came, (void))
     return own->stopping;
 }
 
-REPLACE(void, tl_process_await_signal, (void))
-{
-    while (!__wrap_tl_process_signal_came())
-        continue;
-}
-
 REPLACE(enum tl_status, tl_httpd_start,
         (struct tl_httpd * *out, const struct tl_http_options *options, struct tl_http_site site,
          struct tl_http_bound *bound, struct tl_why *why))

@@ -7,7 +7,7 @@ list(TRANSFORM WEB_SOURCES PREPEND ${CMAKE_CURRENT_LIST_DIR}/)
 set(WEB_WRAPS
     tl_http_send  # internet.c
     tl_httpd_start tl_chores_new tl_process_prepare tl_process_announce  # site.c
-    tl_process_await_signal tl_process_signal_came tl_memberdir_create
+    tl_process_signal_came tl_memberdir_create
     tl_figures_new tl_thread_start tl_portal_slow  # inline_work.c
     tl_probe_new tl_probe_free tl_probe_ask)
 

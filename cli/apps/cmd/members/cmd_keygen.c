@@ -164,8 +164,9 @@ const struct tl_cmd tl_keygen_commands[] = {
          "a second key, "
          "author-audit.key, which the first key's commands use when they export or replay the "
          "ledger.\n\n--rotate "
-         "writes replacement keys next to the current ones (NAME.next.key) and adds them to "
-         "member.txt. The node switches to them once the members approve (tally members propose).",
+         "only writes replacement keys next to the current ones (NAME.next.key) and adds them to "
+         "member.txt, for another member to propose. If your node and your key work, use `tally "
+         "key rotate`, which does the whole job.",
      .example = "tally keygen bank --member bank --address bank.example:7001 --roles creditor",
      .options = options,
      TL_TAKES(1, 1, "the directory to create"),

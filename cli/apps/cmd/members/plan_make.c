@@ -345,6 +345,18 @@ enum tl_status tl_plan_remove(struct tl_buf *out, const struct tl_epoch *now, ui
     return finish(m, TL_OK, now, out);
 }
 
+enum tl_status tl_plan_new_keys(struct tl_buf *out, const struct tl_epoch *now, uint32_t place,
+                                const struct tl_member *keys, struct tl_why *why)
+{
+    struct member_builder *m = making_new(now, why);
+    const struct tl_member before = m->member[place];
+
+    m->member[place] = *keys;
+    m->member[place].roles = before.roles;
+    m->member[place].address = before.address;
+    return finish(m, TL_OK, now, out);
+}
+
 enum tl_status tl_plan_admit(struct tl_buf *out, const struct tl_epoch *now,
                              const struct tl_plan_newcomer *newcomer, struct tl_why *why)
 {

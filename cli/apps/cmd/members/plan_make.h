@@ -44,6 +44,11 @@ TL_MUST_USE enum tl_status tl_plan_raise(struct tl_buf *out, const struct tl_epo
 TL_MUST_USE enum tl_status tl_plan_remove(struct tl_buf *out, const struct tl_epoch *now,
                                           uint32_t members, struct tl_why *why);
 
+/* And of one that only gives the member at `place` the keys of `keys`. */
+TL_MUST_USE enum tl_status tl_plan_new_keys(struct tl_buf *out, const struct tl_epoch *now,
+                                            uint32_t place, const struct tl_member *keys,
+                                            struct tl_why *why);
+
 /* The two plans by which an invited member joins.  The first adds it as suspended, so the quorum
  * stays; the second resumes it. */
 struct tl_plan_newcomer {

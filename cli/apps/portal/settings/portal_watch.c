@@ -28,6 +28,7 @@ bool tl_portal_watch_look(struct tl_portal_watch *watch)
         copy = tl_portal_copy_open(records, &watch->ws->key);
     else
         records = NULL;
+    watch->for_another_key = records != NULL && copy == NULL && tl_portal_copy_exists(records);
     if (records == NULL || tl_db_status(records->db, &ignored) != TL_OK) {
         tl_workspace_free(watch->ws);
         watch->ws = NULL;

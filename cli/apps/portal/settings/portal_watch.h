@@ -12,6 +12,7 @@ struct tl_portal_watch {
     const struct tl_workspace_config *config; /* with the portal's key; set it, and zero the rest */
     struct tl_workspace *ws;
     struct tl_json *copy; /* the last one seen, or NULL */
+    bool for_another_key; /* the records have a copy that this key does not open */
 };
 
 /* True: `copy` is another one now.  A failure counts as no change, and is tried again. */

@@ -2,9 +2,12 @@
 #include "private.h"
 
 #include "archive/key_custody.h"
+#include "base/path.h"
 #include "base/today.h"
 #include "base/tree.h"
 #include "gate/shipping.h"
+#include "members/backup_keys.h"
+#include "members/rotation.h"
 #include "records/backup_state.h"
 #include "records/restores.h"
 #include "setup/machine.h"
@@ -13,7 +16,8 @@
 
 #include <sys/stat.h>
 
-#define YOUNG_S ((int64_t)7 * TL_DAY_S)
+#define KEYS_SETTLE_S 60
+#define YOUNG_S       ((int64_t)7 * TL_DAY_S)
 /* Its `text` is the place for shipping, and its `period` the last shipment before that was named.
  */
 #define PLACE_JOB "backup place"
@@ -211,6 +215,18 @@ static bool key_is_new(const struct tl_round *round, const struct tl_routine_job
             key_find(round, hex, &(struct tl_why){0}) == TL_OK && strcmp(hex, checked.text) != 0);
 }
 
+/* Earlier backups cannot restore a member that has new keys.  Keys that may be about to move wait
+ * a little, because a backup that meets the move fails. */
+static bool member_has_new_keys(const struct tl_round *round, const struct tl_routine_job *job)
+{
+    struct stat file;
+    TL_PATH(path, round->dir, "member.txt");
+
+    return job->state == TL_ROUTINE_OK && stat(path, &file) == 0 && file.st_mtime >= job->at_s &&
+           (tl_now_s() - file.st_mtime > KEYS_SETTLE_S || !tl_rotation_is_begun(round->dir)) &&
+           tl_backup_lacks_keys(round->dir);
+}
+
 void tl_job_backup(const struct tl_round *round)
 {
     struct tl_routine_job job;
@@ -222,7 +238,7 @@ void tl_job_backup(const struct tl_round *round)
         tl_round_fail(round, TL_JOB_BACKUP, nullptr,
                       "no backup is made, because the routine on the node's machine does not run");
     else if ((tl_job_is_due(round, TL_JOB_BACKUP, round->plan->backup.hour, &job) ||
-              key_is_new(round, &job)) &&
+              key_is_new(round, &job) || member_has_new_keys(round, &job)) &&
              !tl_job_rests(round, &job))
         tl_backup_make(round, !tl_shipping_is_behind(round->records), file);
 }

@@ -17,6 +17,7 @@
 #include "drop_folder/drop_folder.h"
 #include "gate/sources.h"
 #include "intake/encoding.h"
+#include "members/rotation.h"
 #include "members/routine_status.h"
 #include "messages/allowance.h"
 #include "office_settings/alerts.h"
@@ -40,6 +41,7 @@
 #include <pwd.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -337,6 +339,20 @@ static void jobs_do(const struct tl_round *round, struct tl_learner *learner)
         tl_job_crm(round);
 }
 
+/* `tally key rotate` may have been ended while it waited for the other members. */
+static void rotation_follow(const struct tl_round *round)
+{
+    static const char job[] = "new keys";
+    struct tl_why why = {0};
+    bool waits;
+
+    if (tl_rotation_follow(&round->ws->config, round->dir, &waits, &why) == TL_OK)
+        tl_round_drop(round, job);
+    else
+        tl_round_fail(round, job, "tally key rotate", "cannot finish replacing the keys: %s",
+                      why.text);
+}
+
 /* A member that is only a credit bureau has no debts, and writes to nobody but its staff. */
 static void bureau_jobs_do(const struct tl_round *round)
 {
@@ -454,6 +470,7 @@ static enum tl_status lead(struct routine *r, struct tl_why *broken)
     tl_items_expire(round->records);
     tl_follower_keep(&r->follower, round, r->ws);
     tl_round_begin(round);
+    rotation_follow(round);
     staff_find(r);
     if (loaded == TL_OK) {
         tl_round_drop(round, TL_JOB_SETTINGS);
@@ -586,12 +603,22 @@ static enum tl_status with_records(struct routine *r,
     return status;
 }
 
-static void rest(struct routine *r)
+/* A new key is a new file. */
+static ino_t key_file(const struct routine *r)
+{
+    struct stat info;
+
+    return stat(r->call->ws->config.key, &info) == 0 ? info.st_ino : 0;
+}
+
+/* `key` is the key's file when the last round began. */
+static void rest(struct routine *r, ino_t key)
 {
     const uint64_t until_ms = tl_clock_mono_ms() + (uint64_t)pause_s(r) * 1000u;
 
     while (!tl_stop_asked() && tl_clock_mono_ms() < until_ms && !bell_has_rung(r) &&
-           !tl_follower_has_ended(&r->follower) && (r->held || !has_shared_hold(r)))
+           key_file(r) == key && !tl_follower_has_ended(&r->follower) &&
+           (r->held || !has_shared_hold(r)))
         tl_stop_wait(BELL_EVERY_MS);
 }
 
@@ -600,13 +627,14 @@ static enum tl_status loop(struct routine *r, struct tl_why *why)
     tl_note("the routine of '%s' has started, with the settings in '%s'", r->round.member,
             r->config);
     while (!tl_stop_asked()) {
+        const ino_t key = key_file(r);
         struct tl_why failure = {0};
 
         if (with_records(r, round_do, &failure) != TL_OK) {
             tl_warning("%s", failure.text);
             r->held = has_shared_hold(r);
         }
-        rest(r);
+        rest(r, key);
     }
     return with_records(r, stop_note, why);
 }
