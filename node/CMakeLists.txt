@@ -11,7 +11,7 @@ tl_room(tl_node
             net/addresses.c net/announcement.c net/doors.c
             net/answer.c net/api_socket.c net/dial.c net/earshot.c net/frames.c net/guests.c net/hangup.c
             net/hello.c net/listen.c net/neighbours.c net/net.c net/ping.c net/resolve.c net/standing.c net/stream.c net/wire.c
-            state/bodies.c state/clock_guard.c state/compare.c state/damage.c state/disk_full.c state/disk_room.c state/disk_write.c state/fail.c state/snapshot_progress.c
+            state/bodies.c state/clock_guard.c state/compare.c state/damage.c state/disk_full.c state/disk_room.c state/disk_write.c state/fail.c state/stop_reasons.c state/snapshot_progress.c
             state/notes_past.c state/own_events.c state/replace.c state/replace_inside.c state/serve.c state/snapshot_file.c state/tripwire.c
             agree/accuse.c agree/agree.c agree/author_rights.c agree/behind.c agree/checkpoint.c agree/evidence.c
             agree/execute.c agree/finality.c agree/places.c agree/identity.c agree/late.c agree/outbox.c agree/propose.c

@@ -6,6 +6,7 @@
  * core, the network.  Nothing of the old epoch is signed afterwards: its core is
  * gone and the journal's floor stands above it. */
 #include "node.h"
+#include "state/stop_reasons.h"
 
 #include "tl/check.h"
 #include "tl/clock.h"
@@ -114,7 +115,7 @@ enum tl_status tl_era_open(struct tl_node *node, struct tl_why *why)
     st = know_authors(node);
     if (st != TL_OK)
         return tl_why_set(why, st, "not enough memory for the members' keys");
-    return load_peers(node, why);
+    return tl_stop_for(TL_STOP_PEERS, load_peers(node, why), why);
 }
 
 /* ---- the network ---- */
@@ -153,7 +154,7 @@ enum tl_status tl_era_connect(struct tl_node *node, struct tl_why *why)
     node->answer_times.parts = node->net_genesis.members.count;
     tell_removed(node);
     tl_addresses_open(node);
-    return tl_net_open(&node->net, &net, why);
+    return tl_stop_for(TL_STOP_ADDRESS, tl_net_open(&node->net, &net, why), why);
 }
 
 static bool neighbours_changed(const struct tl_node *node)
@@ -177,7 +178,7 @@ static void listen_reread(struct tl_node *node)
 static void reconnect(struct tl_node *node)
 {
     const struct timespec moment = {0, 100000000};
-    struct tl_why why;
+    struct tl_why why = {0};
     enum tl_status st = TL_ERR_STORE;
 
     listen_reread(node);
@@ -189,6 +190,7 @@ static void reconnect(struct tl_node *node)
     if (st != TL_OK) {
         tl_log(TL_LOG_BROKEN, "not-reconnected", tl_log_str("reason", why.text));
         tl_node_fail(node, st, "connecting to the members of a new epoch");
+        node->failure = why;
     }
 }
 

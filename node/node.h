@@ -413,7 +413,8 @@ struct tl_node {
     bool stopping;
     bool again; /* stopped to be opened anew, on another ledger of ours */
     enum tl_status failed;
-    bool disk_full; /* is named as the cause of that */
+    struct tl_why failure; /* the sentence for that */
+    bool disk_full;        /* is named as the cause of that */
 };
 
 /* verify.c */

@@ -1,6 +1,7 @@
 /* Opening a node in the order things depend on each other, and closing it in the
  * other. */
 #include "node.h"
+#include "state/stop_reasons.h"
 
 #include "tl/check.h"
 #include "tl/clock.h"
@@ -103,6 +104,8 @@ static const char *why_closed(const struct tl_node *node, enum tl_status st)
 {
     const char *fault = tl_store_rocksdb_fault(node->store);
 
+    if (st == TL_ERR_WRONG_CHAIN)
+        return "it was begun with another genesis file";
     if (st == TL_ERR_CORRUPT)
         return "the store is damaged, because it does not match its blocks; restore this member "
                "from the other members or a backup";
@@ -176,7 +179,7 @@ static enum tl_status open_sockets(struct tl_node *node, struct tl_why *why)
         tl_records_place_make(&node->config, &node->chain_id, node->id, &records) != TL_OK)
         tl_log(TL_LOG_BROKEN, "records-unavailable", tl_log_str("reason", records.text));
     if (st == TL_OK)
-        st = tl_api_socket_open(&node->api, &api, why);
+        st = tl_stop_for(TL_STOP_CLIENTS, tl_api_socket_open(&node->api, &api, why), why);
     if (st == TL_OK && tl_memberdir_link_socket(node->config.dir, api.local, &records) != TL_OK)
         tl_log(TL_LOG_BROKEN, "socket-not-linked", tl_log_str("reason", records.text));
     return st;
@@ -205,7 +208,7 @@ static enum tl_status open_to_repair(struct tl_node *node, struct tl_why *why)
     enum tl_status st = tl_era_open(node, why);
 
     if (st == TL_OK)
-        st = tl_identity_open(node, &consensus, why);
+        st = tl_stop_for(TL_STOP_KEYS, tl_identity_open(node, &consensus, why), why);
     if (st == TL_OK)
         st = tl_signer_open_mute(&node->signer,
                                  &(struct tl_signer_plan){.chain_id = &node->chain_id,
@@ -230,22 +233,22 @@ static enum tl_status open_to_vote(struct tl_node *node, struct tl_why *why)
         st = tl_era_open(node, why);
     }
     if (st == TL_OK)
-        st = tl_identity_open(node, &consensus, why);
+        st = tl_stop_for(TL_STOP_KEYS, tl_identity_open(node, &consensus, why), why);
     if (st == TL_OK)
-        st = tl_vaults_check(node, why);
+        st = tl_stop_for(TL_STOP_VAULT, tl_vaults_check(node, why), why);
     if (st == TL_OK)
-        st = tl_rejoin_open(node, &consensus.sec, why);
+        st = tl_stop_for(TL_STOP_JOURNAL, tl_rejoin_open(node, &consensus.sec, why), why);
     tl_keyfile_wipe(&consensus);
     if (st == TL_OK)
         st = tl_tripwire_open(node, why);
     if (st == TL_OK)
-        st = tl_clock_guard_open(node, why);
+        st = tl_stop_for(TL_STOP_CLOCK, tl_clock_guard_open(node, why), why);
     if (st == TL_OK)
         st = tl_core_open(node, why);
     if (st == TL_OK)
         st = open_threads(node, why);
     if (st == TL_OK)
-        st = tl_vaults_open(node, why);
+        st = tl_stop_for(TL_STOP_VAULT, tl_vaults_open(node, why), why);
     /* The core speaks as soon as it is restored, so the network comes first; what
      * arrives meanwhile waits in the mailbox. */
     if (st == TL_OK)
@@ -272,7 +275,7 @@ enum tl_status tl_node_open(struct tl_node *node, struct tl_why *why)
     node->timer_ms = TL_BFT_NEVER;
     node->started_ms = node->final_ms = tl_clock_mono_ms();
     node->damage.only_repairs = node->damage.only_repairs && !has_diverged(node);
-    st = open_genesis(node, why);
+    st = tl_stop_for(TL_STOP_GENESIS, open_genesis(node, why), why);
     if (st == TL_OK)
         st = open_memory(node, why);
     if (st == TL_OK)

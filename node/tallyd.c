@@ -2,6 +2,7 @@
  * node, runs it until it is told to stop. */
 #include "node.h"
 #include "state/disk_full.h"
+#include "state/stop_reasons.h"
 
 #include "tl/clock.h"
 #include "tl/logline.h"
@@ -32,6 +33,7 @@ static const char usage[] =
     "  -h, --help          print this help\n"
     "  -V, --version       print the version\n\n"
     "SIGTERM and SIGINT stop the node after its writes are on disk.\n"
+    "If it stops by itself, it names the cause and the remedy.\n"
     "Exit codes: 0 clean stop, 2 usage error; for the others run: tally help exit-codes\n";
 
 struct arguments {
@@ -49,7 +51,8 @@ static bool is_option(const char *arg, const char *brief, const char *full)
     return strcmp(arg, brief) == 0 || strcmp(arg, full) == 0;
 }
 
-static bool read_arguments(struct arguments *args, int argc, char **argv)
+static enum tl_status read_arguments(struct arguments *args, int argc, char **argv,
+                                     struct tl_why *why)
 {
     *args = (struct arguments){.argv = argv};
     for (int i = 1; i < argc; i++) {
@@ -64,13 +67,11 @@ static bool read_arguments(struct arguments *args, int argc, char **argv)
         else if (argv[i][0] != '-' && args->dir == NULL)
             args->dir = argv[i];
         else
-            return (void)fprintf(stderr, "tallyd: unknown argument \"%s\"; see tallyd --help\n",
-                                 argv[i]),
-                   false;
+            return tl_why_set(why, TL_ERR_USAGE, "unknown argument \"%s\"", argv[i]);
     }
     if (args->dir == NULL)
         args->dir = ".";
-    return true;
+    return TL_OK;
 }
 
 /* Signals become mail: a thread waits for them, no handler runs anywhere. */
@@ -144,18 +145,16 @@ static enum tl_status serve(struct tl_node *node, struct signals *signals, struc
     if (st != TL_OK && node->damage.only_repairs && node->damage.alarms != 0)
         (void)tl_why_set(why, st, "%s", tl_damage_remedy(node->damage.alarms));
     else if (st != TL_OK)
-        (void)tl_why_set(why, st, "the node stopped: %s; see the previous log line",
-                         tl_status_text(st));
+        *why = node->failure;
     return st;
 }
 
 static int finish(enum tl_status st, const struct tl_why *why)
 {
     if (st != TL_OK)
-        (void)fprintf(stderr, "tallyd: %s\n", why->text);
-    else
-        tl_log_event(TL_LOG_INFO, "stopped");
-    return tl_status_exit(st);
+        return tl_stop_say(st, why);
+    tl_log_event(TL_LOG_INFO, "stopped");
+    return 0;
 }
 
 /* Some failures come without their cause. */
@@ -234,9 +233,10 @@ static int run(const struct arguments *args, struct tl_damage_totals *totals, bo
 
     *again = false;
     if (node == NULL)
-        return tl_status_exit(TL_ERR_NO_MEMORY);
+        return tl_stop_say(TL_ERR_NO_MEMORY, &why);
     node->damage = (struct tl_damage){.total = *totals, .only_repairs = inherited_repair()};
-    st = tl_config_load(&node->config, args->dir, args->config, &why);
+    st = tl_stop_for(TL_STOP_SETTINGS, tl_config_load(&node->config, args->dir, args->config, &why),
+                     &why);
     if (st == TL_OK && args->check) {
         tl_config_print(&node->config, stdout);
         free(node);
@@ -285,12 +285,13 @@ static void allow_files(void)
 int main(int argc, char **argv)
 {
     struct tl_damage_totals totals = {0};
+    struct tl_why why = {0};
     struct arguments args;
     bool again = false;
     int code;
 
-    if (!read_arguments(&args, argc, argv))
-        return tl_status_exit(TL_ERR_USAGE);
+    if (read_arguments(&args, argc, argv, &why) != TL_OK)
+        return tl_stop_say(tl_stop_for(TL_STOP_ARGUMENTS, TL_ERR_USAGE, &why), &why);
     if (args.help)
         return fputs(usage, stdout) < 0;
     if (args.version)
@@ -302,10 +303,10 @@ int main(int argc, char **argv)
     /* Which odd signatures are valid is part of consensus: a library that
      * disagrees must not take part in it. */
     if (!tl_sign_selftest()) {
-        (void)fputs("tallyd: the signature library failed its self-test; install your "
-                    "distribution's libsodium 1.0.18 or later\n",
-                    stderr);
-        return tl_status_exit(TL_ERR_SIGNATURE);
+        (void)tl_why_set(
+            &why, TL_ERR_SIGNATURE,
+            "the signature library failed its self-test; the node needs libsodium 1.0.18 or later");
+        return tl_stop_say(tl_stop_for(TL_STOP_LIBRARY, TL_ERR_SIGNATURE, &why), &why);
     }
     do {
         code = run(&args, &totals, &again);

@@ -47,6 +47,11 @@ _/var/lib/tallystick/NAME_
 
 SIGTERM and SIGINT stop the node once its writes are on disk.
 
+# DIAGNOSTICS
+
+When the node refuses to start or stops by itself, it prints the cause, the remedy, and a heading of
+docs/operate/troubleshooting.md.
+
 # SEE ALSO
 
 *tally*(1)

@@ -10,6 +10,7 @@
  * names are gone.  The others know this member by its newer ones, so it shows those and
  * follows without a vote until the ledger has come to an epoch that names them. */
 #include "node.h"
+#include "state/stop_reasons.h"
 
 #include "tl/check.h"
 #include "tl/logline.h"
@@ -413,7 +414,8 @@ enum tl_status tl_identity_open(struct tl_node *node, struct tl_keyfile *consens
     in_place = load_in_place(node, &missing);
     st = load_one(node, "consensus.key", false, TL_KEY_CONSENSUS, consensus, why);
     if (!find_keys(node, consensus, &whole))
-        return st != TL_OK ? st : refuse_stranger(node, why);
+        return st != TL_OK ? st
+                           : tl_stop_for(TL_STOP_OTHER_LEDGER, refuse_stranger(node, why), why);
     if (!whole && in_place != TL_OK)
         return tl_why_set(why, in_place, "%s", missing.text);
     if (!whole && is_first_start(node))

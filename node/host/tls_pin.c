@@ -1,6 +1,8 @@
 /* TLS pinning, for the network and for clients. */
 #include "tl/tls_pin.h"
 
+#include "tl/nng_text.h"
+
 #include <nng/nng.h>
 #include <nng/supplemental/tls/tls.h>
 #include <string.h>
@@ -8,7 +10,7 @@
 static enum tl_status refused(struct tl_why *why, int error)
 {
     return error == 0 ? TL_OK
-                      : tl_why_set(why, TL_ERR_IO, "cannot set up TLS: %s", nng_strerror(error));
+                      : tl_why_set(why, TL_ERR_IO, "cannot set up TLS: %s", tl_nng_text(error));
 }
 
 static enum tl_status accept(nng_tls_config *config, const struct tl_member *member,

@@ -29,5 +29,6 @@ enum tl_status tl_rocksdb_load(struct tl_why *why)
     static pthread_once_t once = PTHREAD_ONCE_INIT;
 
     TL_CHECK(pthread_once(&once, load_once) == 0);
-    return load_status == TL_OK ? TL_OK : tl_why_set(why, load_status, "%s", load_why.text);
+    return load_status == TL_OK ? TL_OK
+                                : tl_why_field(why, load_status, "library", "%s", load_why.text);
 }

@@ -221,11 +221,11 @@ static bool is_corruption(const char *error)
 
 static enum tl_status too_new(const char *path, struct tl_why *why)
 {
-    return tl_why_set(why, TL_ERR_STORE,
-                      "store \"%s\" has tables in the format of a newer RocksDB; start this "
-                      "release once on Debian 13, with room for a second copy, and it rewrites "
-                      "them for Debian 12",
-                      path);
+    return tl_why_field(why, TL_ERR_STORE, "release",
+                        "store \"%s\" has tables in the format of a newer RocksDB; start this "
+                        "release once on Debian 13, with room for a second copy, and it rewrites "
+                        "them for Debian 12",
+                        path);
 }
 
 static enum tl_status open_failed(char *error, const char *path, struct tl_why *why)
@@ -336,11 +336,11 @@ static enum tl_status check_format(struct rocks *r, const char *path, enum tl_st
     if (status != TL_OK)
         return format_failed(r, status, "read", path, why);
     if (format > TL_STORE_FORMAT)
-        return tl_why_set(why, TL_ERR_STORE,
-                          "store \"%s\" has format %u, from a later release, and this program "
-                          "supports format %u: run the later release, or move the store away and "
-                          "let the node fetch the ledger from the other members",
-                          path, (unsigned)format, TL_STORE_FORMAT);
+        return tl_why_field(why, TL_ERR_STORE, "release",
+                            "store \"%s\" has format %u, from a later release, and this program "
+                            "supports format %u: run the later release, or move the store away and "
+                            "let the node fetch the ledger from the other members",
+                            path, (unsigned)format, TL_STORE_FORMAT);
     r->tree_apart = format != FORMAT_WHOLE;
     r->defers = r->read_only && r->tree_apart;
     return TL_OK;
