@@ -232,7 +232,7 @@ OTHER_COMMANDS = (
     ("Found or join a ledger", "demo, init, join, keygen, genesis create, genesis show, run setup, https", "", "No server runs yet."),
     ("Run the programs", ("serve, explore, portal, run, send, day close, version, context add, context use, context list, context show, "
                           "context remove"), "", "They start, or belong to, a program on one machine."),
-    ("Manage keys", "key grant, key revoke, staff seats, person key, webhook secret", "",
+    ("Manage keys", "key grant, key revoke, key rotate, staff seats, person key, webhook secret", "",
      "They need a key or a secret that a server must not use."),
     ("Govern a consortium", "members propose, members approve, members changes", "",
      "A change needs the governing key, which a server must not hold."),

@@ -12,7 +12,8 @@ from generated_page import STRING, Fault, main, source, table, value
 
 INTRODUCTION = """\
 These files are in the member's directory, where relative paths start. `email.from` means `from` under `email`. A required
-key is required only if its section is present, and an unknown key is an error."""
+key is required only if its section is present, and an unknown key is an error. A section or list with nothing under it
+counts as left out."""
 FILES = {
     "send.yaml": ("", """\
 This file configures [sending](../guides/sending.md) and [the routine](../guides/routine.md). It needs no restart; check edits
