@@ -15,7 +15,7 @@ tl_room(tl_node
             state/notes_past.c state/own_events.c state/replace.c state/replace_inside.c state/serve.c state/snapshot_file.c state/tripwire.c
             agree/accuse.c agree/agree.c agree/author_rights.c agree/behind.c agree/checkpoint.c agree/evidence.c
             agree/execute.c agree/finality.c agree/places.c agree/identity.c agree/late.c agree/outbox.c agree/propose.c
-            agree/verify.c agree/disk_written.c agree/closing.c agree/own_entries.c
+            agree/verify.c agree/disk_written.c agree/closing.c agree/own_entries.c agree/stranded.c
             sync/catchup.c sync/snapshot_fetch.c sync/level.c sync/rejoin.c sync/repair.c sync/repair_replay.c
             vault/vault.c vault/vault_ask.c vault/vault_deliver.c vault/vault_follow.c vault/vault_jobs.c vault/vault_backup.c
             vault/vault_past.c vault/vault_reads.c vault/vault_scrub.c vault/vault_turn.c

@@ -5,6 +5,7 @@
  * told anew: the voting set, who may write and ask, the signer, the consensus
  * core, the network.  Nothing of the old epoch is signed afterwards: its core is
  * gone and the journal's floor stands above it. */
+#include "agree/stranded.h"
 #include "node.h"
 #include "state/stop_reasons.h"
 
@@ -65,10 +66,11 @@ static enum tl_status load(struct tl_node *node, const char **why)
  * connections only; what is in it is proven when the ledger gets there. */
 static enum tl_status load_peers(struct tl_node *node, struct tl_why *why)
 {
-    const char *path = node->config.peers.text;
+    char path[TL_PATH_MAX];
     const char *rule = "";
     enum tl_status st;
 
+    tl_stranded_peers(node, path);
     if (path[0] == '\0')
         return TL_OK;
     st = tl_file_read(path, TL_EPOCH_PLAN_MAX, &node->peers_file, why);

@@ -1,5 +1,6 @@
 /* The loop: mail in, work out, timers.  It takes all mail there is, handles each,
  * then hands one batch of writes to the disk thread; nothing in it blocks. */
+#include "agree/stranded.h"
 #include "node.h"
 #include "vault/documents.h"
 
@@ -350,6 +351,7 @@ static void on_time(struct tl_node *node)
     tl_catchup_tick(node, now_ms);
     tl_join_tick(node, now_ms);
     tl_rejoin_tick(node, now_ms);
+    tl_stranded_tick(node, now_ms);
     tl_tripwire_tick(node, now_ms);
     tl_evidence_tick(node, now_ms);
     tl_closing_tick(node, now_ms);

@@ -140,14 +140,28 @@ static enum tl_status open_chain(struct tl_node *node, struct tl_why *why)
     return TL_OK;
 }
 
+/* The folder may be exchanged, and its lock with it.  But a node that runs may be filling a new
+ * ledger beside it, which a second one must not clear away. */
+static enum tl_status settle_and_lock(struct tl_node *node, struct tl_why *why)
+{
+    const char *data = node->config.data.text;
+    char path[TL_PATH_MAX];
+    enum tl_status st = TL_OK;
+
+    if (tl_path_join(path, sizeof path, data, "LOCK.tally") && tl_file_exists(path))
+        st = tl_dir_lock(&node->lock, data, why);
+    if (st == TL_OK)
+        st = tl_replace_settle(node, why);
+    tl_dir_unlock(&node->lock);
+    return st == TL_OK ? tl_dir_lock(&node->lock, data, why) : st;
+}
+
 static enum tl_status open_store(struct tl_node *node, struct tl_why *why)
 {
     enum tl_status st = tl_dir_make(node->config.data.text, TL_FILE_SECRET, why);
 
     if (st == TL_OK)
-        st = tl_replace_settle(node, why);
-    if (st == TL_OK)
-        st = tl_dir_lock(&node->lock, node->config.data.text, why);
+        st = settle_and_lock(node, why);
     if (st == TL_OK)
         st = tl_notes_past_clean(node, why);
     if (st != TL_OK)

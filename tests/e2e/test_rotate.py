@@ -5,7 +5,7 @@ import shutil
 import subprocess
 import time
 
-from consortium import COMMAND_SECONDS, PAIR, Consortium, expect, free_ports, wait_until
+from consortium import PAIR, Consortium, expect, free_ports, wait_until
 from guesting import invited
 from one_member import ends
 from paging import PASSWORD, sign_in
@@ -62,10 +62,11 @@ def among_four(build, rng):
             wait_until(lambda: plan in said(), 60, "the command to show its plan")
             approve(ledger, creditor.ask("members", "propose", delta_ms=400)["plan"], "agency-b", "bureau")
             (second,) = wait_until(lambda: [p for p in open_plans(creditor) if p != plan and p in said()], 60, "a plan for the next epoch")
-            node.kill()
+            node.kill()  # so it misses the change, and the others refuse its old keys
             approve(ledger, second, "creditor", "agency-b")
+            wait_until(lambda: creditor.ask("members", "history")[-1]["epoch"] == 2, 60, "the epoch of the new keys")
             node.start()
-            same(command.wait(COMMAND_SECONDS), 0, f"the command, which said {said()}")
+            same(command.wait(90), 0, f"the command, which said {said()}")
         same(changed(node, before), set(before), "the keys that are new")
         same(pathlib.Path(node.key + ".old").read_bytes(), before["author-main"], "the key that was set aside")
         ends(node.run("status", key=node.key + ".old", check=False), 5)

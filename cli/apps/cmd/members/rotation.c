@@ -3,6 +3,7 @@
 #include "rotation.h"
 
 #include "base/mem.h"
+#include "base/path.h"
 #include "call/say.h"
 #include "client/key_turn.h"
 #include "client/names.h"
@@ -251,7 +252,8 @@ static enum tl_status plan_send(struct rotation_step *s, struct tl_bytes plan, s
     struct tl_pair_list open;
     struct tl_motion motion;
     struct tl_pair pair;
-    const enum tl_status status = tl_ask_motions(s->ws->client, &open, why);
+    enum tl_status status = tl_ask_motions(s->ws->client, &open, why);
+    TL_PATH(path, s->node.keys.text, TL_ROTATION_PLAN);
 
     if (status != TL_OK)
         return status;
@@ -259,6 +261,9 @@ static enum tl_status plan_send(struct rotation_step *s, struct tl_bytes plan, s
         if (tl_record_decode(&tl_motion_record, &motion, pair.value) == TL_OK &&
             tl_bytes_eq(motion.plan, plan))
             return TL_OK;
+    status = tl_file_write(path, plan, TL_FILE_PUBLIC, why);
+    if (status != TL_OK)
+        return status;
     return tl_submit_today(s->ws->client, TL_ENTRY_CHANGE_PROPOSE, NULL,
                            &(struct tl_body_propose){plan}, why);
 }
@@ -317,6 +322,8 @@ static enum tl_status carry_over(struct rotation_step *s, const struct tl_member
 
 static enum tl_status rotation_finish(struct rotation_step *s, struct tl_why *why)
 {
+    static const char *const files[] = {TL_ROTATION_PEERS, TL_ROTATION_PLAN, TL_ROTATION_FILE,
+                                        TL_ROTATION_FORMER};
     const bool carries = tl_file_exists(s->former_path);
     struct tl_member former = {.roles = 0};
     struct tl_member_key key;
@@ -332,9 +339,12 @@ static enum tl_status rotation_finish(struct rotation_step *s, struct tl_why *wh
         status = tl_security_record(
             s->ws, "keys_replaced",
             carries ? "accounts and tokens go on" : "the former keys count as stolen", why);
-    if (status == TL_OK)
-        status = tl_file_remove(s->path, why);
-    return status == TL_OK ? tl_file_remove(s->former_path, why) : status;
+    for (size_t i = 0; i < TL_COUNT(files) && status == TL_OK; i++) {
+        TL_PATH(path, s->node.keys.text, files[i]);
+
+        status = tl_file_remove(path, why);
+    }
+    return status;
 }
 
 enum tl_status tl_rotation_follow(const struct tl_workspace_config *config, const char *dir,

@@ -1,10 +1,12 @@
 /* tl/rotation.h -- the files of a replacement of keys that `tally key rotate` has begun (ADR 191).
  *
- * Both lie among the keys, so that backups have them, and both have the form of member.txt:
+ * They lie among the keys, so that backups have them.  The first two have the form of member.txt:
  *
  *   rotation.txt         the member with its new keys; there from the moment that all of them are
  *                        on disk, until the rotation is finished
  *   rotation.former.txt  the member before; missing if its keys are not to be trusted any more
+ *   rotation.plan        the plan that was last proposed
+ *   rotation.peers       the node's copy of it, while it connects by that plan (stranded.h)
  *
  * While the first exists, the node moves signing keys into place like its own.  The key that was
  * there stays as NAME.key.old.  One process at a time may make a rotation's keys. */
@@ -16,6 +18,8 @@
 
 #define TL_ROTATION_FILE   "rotation.txt"
 #define TL_ROTATION_FORMER "rotation.former.txt"
+#define TL_ROTATION_PLAN   "rotation.plan"
+#define TL_ROTATION_PEERS  "rotation.peers"
 
 struct tl_rotation_plan {
     const struct tl_config *config;
