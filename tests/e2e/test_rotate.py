@@ -11,12 +11,13 @@ from one_member import ends
 from paging import PASSWORD, sign_in
 from portaling import Portal
 from receivables import same
-from serving import Client, Creditor, Server
+from serving import Creditor, Server
 from test_staff import code_of, enter, secret_of
 
 
 def keys_of(node):
-    return {path.stem: path.read_bytes() for path in pathlib.Path(node.dir, "keys").glob("*.key") if "retired" not in path.name}
+    return {path.stem: path.read_bytes() for path in pathlib.Path(node.dir, "keys").glob("*.key")
+            if "retired" not in path.name and path.name != "records.key"}
 
 
 def changed(node, before):
@@ -82,20 +83,25 @@ def with_codes(server):
     return lambda: code_of(key, max(step + 1, int(time.time()) // 30))
 
 
-def starts_again(server, times):
-    def answers():
-        with contextlib.suppress(OSError):
-            return Client(server, None).send("GET", "/").status
+def has_started(server, times):
+    wait_until(lambda: server.said().count("listening on") == times, 60, f"start {times} of {server.command}")
 
-    wait_until(lambda: server.log.read_text().count("starting again") == times, 60, f"{server.command} to see its new key")
-    wait_until(answers, 60, f"{server.command} to answer again")
+
+@contextlib.contextmanager
+def serving(server):
+    """At a port of its own, which it takes again when it starts itself anew."""
+    (server.port,) = free_ports(1)
+    with background(server.node, server.command, "--listen", f"127.0.0.1:{server.port}") as (process, server.said):
+        has_started(server, 1)
+        yield server
+        process.terminate()
+        same(process.wait(60), 0, f"{server.command}, which said {server.said()}")
 
 
 def alone(build):
     with Creditor(build, "--policy", "us-commercial", "--roles", "creditor,servicer,agency") as m:
-        node, ports = m.node, free_ports(2)
-        with contextlib.ExitStack() as stack:
-            server, portal = (stack.push(kind(node).start(port)) for kind, port in zip((Server, Portal), ports))
+        node = m.node
+        with serving(Server(node)) as server, serving(Portal(node)) as portal:
             code, client = with_codes(server), server.client()
             guest = invited(server, "Dr. Oak", "creditor", "25").accept()
             node.run("staff", "add", "gone", role="viewer")
@@ -106,16 +112,16 @@ def alone(build):
             same(changed(node, before), {"tls", "vault"}, "the keys of --only")
             node.run("key", "rotate")
             same(changed(node, before), set(before), "the keys that are new")
-            starts_again(server, 1)
-            starts_again(portal, 1)
+            has_started(server, 2)
+            has_started(portal, 2)
             enter(server, "ada", status=422)
             enter(server, "ada", code=code()).has("Ada")
             guest.sign_in(organization=guest.code)
             client.get("/v1/cases")
-            same(node.ask("staff", "seats")["free"], 10, "the free seats, of which the revoked one is none")
+            same(node.ask("staff", "seats")["free"], 9, "the free seats, without two accounts and the revoked one")
             node.run("key", "rotate", "--stolen")
-            starts_again(server, 2)
-            starts_again(portal, 2)
+            has_started(server, 3)
+            has_started(portal, 3)
             client.get("/v1/cases", 401)
             guest.sign_in(422, organization=guest.code)
         m.tool("keygen", node.dir, "--add-author", "--author", "alice", "--rights", "read,submit")
