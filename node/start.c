@@ -250,8 +250,12 @@ static enum tl_status open_to_vote(struct tl_node *node, struct tl_why *why)
         st = tl_stop_for(TL_STOP_KEYS, tl_identity_open(node, &consensus, why), why);
     if (st == TL_OK)
         st = tl_stop_for(TL_STOP_VAULT, tl_vaults_check(node, why), why);
-    if (st == TL_OK)
-        st = tl_stop_for(TL_STOP_JOURNAL, tl_rejoin_open(node, &consensus.sec, why), why);
+    if (st == TL_OK) {
+        st = tl_rejoin_open(node, &consensus.sec, why);
+        st = tl_stop_for(st == TL_ERR_CONFLICT || st == TL_ERR_NO_QUORUM ? TL_STOP_REJOIN
+                                                                         : TL_STOP_JOURNAL,
+                         st, why);
+    }
     tl_keyfile_wipe(&consensus);
     if (st == TL_OK)
         st = tl_tripwire_open(node, why);

@@ -15,6 +15,7 @@
 #define START_MS  30000u
 #define ANSWER_MS 120000u
 #define STOP_MS   20000u
+#define REMEDY    "  remedy: "
 #define NOT_RUN   127 /* as a shell says it */
 
 const char *tl_node_program(const char *given, char *out)
@@ -82,7 +83,7 @@ enum tl_status tl_node_child_start(struct tl_node_child *child, struct tl_why *w
     return TL_OK;
 }
 
-/* What the node said last, without its time; a word at least. */
+/* What the node said last, without its time and with its remedy; a word at least. */
 static void last_words(const char *dir, char out[512])
 {
     char path[TL_PATH_MAX];
@@ -94,7 +95,10 @@ static void last_words(const char *dir, char out[512])
         const char *words = strstr(line, "Z ");
 
         line[strcspn(line, "\n")] = '\0';
-        tl_shorten(out, 512, "%s", words != NULL ? words + 2 : line);
+        if (line[0] != ' ')
+            tl_shorten(out, 512, "%s", words != NULL ? words + 2 : line);
+        else if (tl_begins_with(line, REMEDY))
+            tl_shorten_more(out, 512, "; %s", line + strlen(REMEDY));
     }
     if (log != NULL)
         (void)fclose(log);
