@@ -124,19 +124,25 @@ static enum tl_trouble own_trouble(struct tl_node *node, struct tl_health_findin
     return TL_TROUBLE_NONE;
 }
 
+static void say_states(struct tl_node *node, uint32_t members, struct tl_health_finding *out)
+{
+    struct tl_member member;
+
+    for (uint32_t m = 0; tl_genesis_member(&node->epoch.genesis, m, &member); m++)
+        if ((members >> m & 1u) != 0 && out->member[m].state != TL_VOTER_VOTING)
+            say(out, "; %.*s %s", (int)member.id.len, (const char *)member.id.ptr,
+                tl_member_state_text(out->member[m].state));
+}
+
 static enum tl_trouble too_few_able(struct tl_node *node, struct tl_health_finding *out)
 {
     const uint32_t able = tl_standing_able(node);
-    struct tl_member member;
 
     if (tl_popcount32(able) >= node->voters.quorum)
         return TL_TROUBLE_NONE;
     say(out, "members that can vote (%u of %u needed)", (unsigned)tl_popcount32(able),
         (unsigned)node->voters.quorum);
-    for (uint32_t m = 0; tl_genesis_member(&node->epoch.genesis, m, &member); m++)
-        if (((all_voters(node) & ~able) >> m & 1u) != 0)
-            say(out, "; %.*s %s", (int)member.id.len, (const char *)member.id.ptr,
-                tl_member_state_text(out->member[m].state));
+    say_states(node, all_voters(node) & ~able, out);
     return TL_TROUBLE_TOO_FEW_VOTERS;
 }
 
@@ -158,6 +164,7 @@ static enum tl_trouble stalled(struct tl_node *node, struct tl_health_finding *o
         say(out, "a block; none has become final for %u seconds", (unsigned)all->idle);
     else
         return TL_TROUBLE_NONE;
+    say_states(node, all_voters(node), out);
     return TL_TROUBLE_STALLED;
 }
 

@@ -164,7 +164,9 @@ uint32_t tl_standing_able(struct tl_node *node)
     for (uint32_t m = 0; m < node->voters.count; m++) {
         const enum tl_member_state state = tl_standing_of(node, m).state;
 
+        /* Another member with a wrong clock still votes for some blocks, which is often enough. */
         if (state == TL_VOTER_VOTING || state == TL_VOTER_UNCONFIRMED ||
+            (state == TL_VOTER_CLOCK && m != node->self) ||
             (state == TL_VOTER_CATCHING_UP && node->standings.of[m].behind < BEHIND_BRIEFLY))
             able |= 1u << m;
     }

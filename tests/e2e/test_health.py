@@ -140,12 +140,35 @@ def clocks_jump(watch: Watch, machines: list[Machine]) -> None:
     """All machines follow one time server, which is wrong."""
     for machine in machines:
         machine.set(clock_ms=20 * DAY_MS)
-    viewer, watch.viewer = watch.viewer, paging.sign_in(watch.server, "viewer")
+    watch.viewer = paging.sign_in(watch.server, "viewer")
     watch.agree("clock_wrong", "20 days ahead")
     watch.sees("bureau", "clock_wrong")
     for machine in machines:
         machine.set()
-    watch.viewer = viewer
+    watch.viewer = paging.sign_in(watch.server, "viewer")
+
+
+def one_clock_jumps(watch: Watch, machine: Machine) -> None:
+    """That member proposes nothing, but its votes keep the ledger going. Nobody should rely on it, though."""
+    machine.set(clock_ms=20 * DAY_MS)
+    watch.sees("agency-b", "clock_wrong")
+    same(watch.exits("--can-stop"), 12, "--can-stop beside a member with a wrong clock")
+    watch.consortium["bureau"].kill()
+    watch.agree("healthy", "agency-b has a wrong clock")
+    machine.set()
+
+
+def stalls(watch: Watch, machines: list[Machine]) -> None:
+    """Two clocks are far ahead, and their nodes hold their timers. So no view passes whose leader is down or one of them."""
+    for machine in machines:
+        machine.set(clock_ms=20 * DAY_MS)
+    watch.sees("agency-a", "clock_wrong")
+    watch.sees("agency-b", "clock_wrong")
+    watch.consortium["bureau"].kill()
+    wait_until(lambda: not watch.records(3), PATIENCE, "the ledger to stand")
+    watch.agree("stalled", "batches queued", "agency-a has a wrong clock")
+    for machine in machines:
+        machine.set()
 
 
 def rejoins(watch: Watch) -> None:
@@ -208,7 +231,7 @@ def leaves(watch: Watch) -> None:
 
 
 def health(build: str, rng: random.Random) -> None:
-    with Consortium(build, seats=1) as consortium:
+    with Consortium(build, seats=3) as consortium:
         node = consortium["creditor"]
         office = Node(consortium, "office", "", 0)  # only a folder, for the clock of the commands and the server
         os.mkdir(office.dir)
@@ -219,8 +242,8 @@ def health(build: str, rng: random.Random) -> None:
         with Served(node) as server:
             watch = Watch(node, server.start())
             for trouble, *more in ((all_well,), (members_down,), (a_member_freezes,), (node_down,), (disk_full, machines[0]),
-                                   (disk_hangs, machines[0]), (rejoins,), (repairs,), (diverges,), (clocks_jump, machines),
-                                   (damage_alarm, rng)):
+                                   (disk_hangs, machines[0]), (rejoins,), (repairs,), (diverges,), (one_clock_jumps, machines[2]),
+                                   (stalls, machines[1:3]), (clocks_jump, machines), (damage_alarm, rng)):
                 trouble(watch, *more)
                 watch.is_whole()
             leaves(watch)
