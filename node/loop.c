@@ -327,9 +327,9 @@ static void on_time(struct tl_node *node)
 
     node->damage.reads_before = node->damage.reads;
     tl_addresses_tick(node, now_ms);
-    tl_standing_tick(node, now_ms);
     if (node->damage.only_repairs) {
         node->tick_ms = now_ms + TICK_MS;
+        tl_standing_tick(node, now_ms);
         tl_repair_tick(node, now_ms);
         tl_api_socket_tick(node->api, now_ms);
     }
@@ -358,6 +358,7 @@ static void on_time(struct tl_node *node)
     tl_compare_tick(node, now_ms);
     tl_checkpoint_tick(node, now_ms);
     tl_level_tick(node, now_ms);
+    tl_standing_tick(node, now_ms);
     tl_vaults_tick(node, now_ms);
     tl_room_tick(node, now_ms);
     tl_api_socket_tick(node->api, now_ms);

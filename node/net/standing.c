@@ -184,8 +184,6 @@ static enum tl_root_match compare_root(struct tl_node *node, const struct tl_sta
     struct tl_header header = {.state_root = tip->state_root};
     struct tl_seal seal;
 
-    if (word->state == TL_VOTER_DIVERGED)
-        return TL_ROOT_DIFFERS;
     if (word->height > tip->height || word->state == TL_VOTER_REPAIRING)
         return last;
     if (word->height < tip->height &&
@@ -204,8 +202,11 @@ static void hear(struct tl_node *node, uint32_t from, struct tl_bytes body)
         tl_net_fault(node->net, from, 25, "malformed standing");
         return;
     }
-    /* At most once a round, so that no member can keep this node reading blocks. */
-    if (!of->told || of->quiet != 0 || word.height == own_height(node))
+    /* A member that has diverged stays at the last root that agreed.  An older root is compared at
+     * most once a round, so that no member can keep this node reading blocks. */
+    if (word.state == TL_VOTER_DIVERGED)
+        of->root = TL_ROOT_DIFFERS;
+    else if (!of->told || of->quiet != 0 || word.height == own_height(node))
         of->root = compare_root(node, &word, of->root);
     of->told = true;
     of->quiet = 0;
