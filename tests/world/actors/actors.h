@@ -53,6 +53,7 @@ struct actors {
     struct world saved;                /* the truth at that moment */
 
     int next_bank_day;
+    int unsaved_bank_day; /* the first of the files that the newest backup may lack */
     bool damage_next_file, repeat_next_file;
     int failed_from_day, failed_to_day, failed;
     int changes_wait_since, allowed_list_day;

@@ -105,6 +105,10 @@ static void drop_statement(int from_day, int to_day, bool damaged)
         fopen(write_file(format(MEMBER "/in/bank/bank-%s.csv", date_text(to_day)), ""), "w");
 
     assert_non_null(file);
+    if (from_day < actors->unsaved_bank_day ||
+        (!has_condition(IS(BACKED_UP) | IS(RESTORED) | IS(FAILED_FILE)) &&
+         count(files(MEMBER "/in/bank/*.*")) == 1))
+        actors->unsaved_bank_day = from_day;
     (void)fputs("Date,Description,Amount\n", file);
     for (int day = from_day; day <= to_day; day++)
         print_day(file, day);

@@ -272,14 +272,18 @@ static void drop_list(void)
                   date_text(900), money_text(1000 + this_day()), money_text(1000 + this_day()),
                   consumers ? ",," : ",");
     EACH_DEBT (d)
-        if (world->debt[d].booked.open_minor > 0)
+        if (world->debt[d].booked.open_minor > 0) {
             print_invoice(list, d);
+            world->debt[d].listed_day = this_day();
+        }
     EACH_TRANSACTION (t)
         if (t->unapplied_minor > 0)
             print_credit(list, t);
     assert_int_equal(fclose(list), 0);
     assert_int_equal(utimensat(AT_FDCWD, path, (const struct timespec[]){saved, saved}, 0), 0);
     (void)write_file("list.csv", read_file(path));
+    if (has_condition(IS(BACKED_UP)))
+        (void)write_file(format("list-%d.csv", this_day()), read_file(path));
     world->list_day = this_day() - 1;
     trace("a list is dropped");
 }
@@ -434,10 +438,30 @@ void books_resolve(void)
     actors->changes_wait_since = 0;
 }
 
+/* Only a list of the lost period had an invoice that was paid or written off since.  The routine
+ * may have loaded a newer one, so staff let the old one replace it, and enter what they typed. */
+static void reload_lost_invoices(void)
+{
+    EACH_DEBT (d) {
+        const int day = world->debt[d].listed_day;
+        const char *path = format("list-%d.csv", day);
+
+        if (day < day_at(actors->backed_up) || day > world->list_day || access(path, F_OK) != 0 ||
+            tl_json_get(command("case show %s", debt_number(d)), "error") == NULL)
+            continue;
+        (void)command(
+            "reconcile %s --yes --allow-older --allow-protected --allow-closing --as-of %s", path,
+            date_text(day - 1));
+        staff_give_money_again(actors->backed_up);
+    }
+}
+
 void books_resend(void)
 {
     if (world->setup.route == ROUTE_UPLOADS)
         clients_upload(true);
-    if (world->setup.route == ROUTE_LISTS)
+    if (world->setup.route == ROUTE_LISTS) {
+        reload_lost_invoices();
         allow_list();
+    }
 }

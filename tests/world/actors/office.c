@@ -360,6 +360,8 @@ void office_back_up(bool ships)
               has_condition(IS(BACKED_UP)) ? "" : " --anew");
     else
         (void)tally_prints(0, "backup make " MEMBER " night.backup --for backup.key.pub");
+    if (count(files(MEMBER "/in/bank/*.*")) == 0 && !has_condition(IS(FAILED_FILE)))
+        actors->unsaved_bank_day = NO_DAY;
     actors->ships = ships;
     actors->backed_up = world->now;
     actors->saved = *world;

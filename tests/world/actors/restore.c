@@ -95,7 +95,8 @@ static void load_lists(void)
 
 static void load_bank_files(void)
 {
-    actors->next_bank_day = greater(day_at(actors->backed_up) - BANK_OVERLAP_DAYS, 0);
+    actors->next_bank_day =
+        greater(lesser(day_at(actors->backed_up) - BANK_OVERLAP_DAYS, actors->unsaved_bank_day), 0);
     if (has_condition(IS(FAILED_FILE)))
         actors->next_bank_day = lesser(actors->next_bank_day, actors->failed_from_day);
     actors->damage_next_file = false;

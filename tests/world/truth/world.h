@@ -221,6 +221,7 @@ struct debt {
     int dispute_recorded;
     int deduction_answered;
     int moved_in;    /* the office has it under the right customer, with its staff's consent */
+    int listed_day;  /* on which the last list that had it came */
     bool told_open;  /* when the office last heard from the books */
     bool move_shown; /* a list leaves a paid invoice out */
     int asked_about; /* a code for the last question of identity */
