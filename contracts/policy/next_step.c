@@ -20,6 +20,19 @@ struct forecast {
     int32_t from_on; /* no step is dated before */
 };
 
+static void begin(struct forecast *f, const struct tl_policy *policy, const struct tl_case *c)
+{
+    struct tl_list facets = c->facets;
+    struct tl_list rules = c->rules;
+    struct tl_rule_use use;
+
+    *f = (struct forecast){.policy = policy, .c = *c, .from_on = TL_DATE_NONE};
+    if (!tl_list_next(&facets, &tl_facet_record, &f->facet))
+        memset(&f->facet, 0, sizeof f->facet);
+    while (tl_list_next(&rules, &tl_rule_use_record, &use))
+        f->use[use.rule] = use;
+}
+
 /* ---- the step ------------------------------------------------------------ */
 
 static void found(struct tl_next_step *next, enum tl_next step, uint32_t rule, int32_t on)
@@ -66,6 +79,8 @@ static enum tl_next visible_as(const struct tl_rule *rule, const struct tl_case 
 static bool act_quietly(struct forecast *f, const struct tl_rule *rule, int32_t on)
 {
     if (rule->action == TL_ACTION_ASSESS_FEE) {
+        if (f->c.waived_on != TL_DATE_NONE && f->c.waived_on <= on)
+            return false;
         f->c.fee_minor += tl_late_fee_amount(f->policy, rule, &f->c, on);
         f->c.fees++;
         f->c.penalty_on = on;
@@ -151,14 +166,10 @@ static int32_t horizon(const struct forecast *f, int32_t today)
 static void forecast(struct forecast *f, int32_t today, struct tl_next_step *next)
 {
     const int32_t until = horizon(f, today);
-    struct tl_list list = f->c.rules;
-    struct tl_rule_use use;
     uint32_t rounds = f->policy->rule_count * TL_RULE_REVIEWS_MAX;
     uint32_t index;
     int32_t due;
 
-    while (tl_list_next(&list, &tl_rule_use_record, &use))
-        f->use[use.rule] = use;
     while (rounds-- > 0 && next->step == TL_NEXT_NONE && !tl_case_ended(&f->c) &&
            (due = tl_step_first(f->policy, &f->c, f->use, &index)) != TL_DATE_NONE && due < until)
         review(f, index, tl_step_day(f->policy, &f->policy->rule[index], &f->c, due, f->from_on),
@@ -327,11 +338,9 @@ struct tl_next_step tl_next_step(const struct tl_policy *policy, const struct tl
                                  int32_t today)
 {
     struct tl_next_step next = {.rule = UINT8_MAX, .on = TL_DATE_NONE, .until_on = TL_DATE_NONE};
-    struct forecast f = {.policy = policy, .c = *c, .from_on = TL_DATE_NONE};
-    struct tl_list facets = c->facets;
+    struct forecast f;
 
-    if (!tl_list_next(&facets, &tl_facet_record, &f.facet))
-        memset(&f.facet, 0, sizeof f.facet);
+    begin(&f, policy, c);
     if (tl_case_ended(c)) {
         next.wait = TL_REASON_ENDED;
     } else if (c->aside != TL_ASIDE_NONE) {
@@ -350,4 +359,111 @@ struct tl_next_step tl_next_step(const struct tl_policy *policy, const struct tl
         reason(&f, c, today, &next);
     assign(c, &next);
     return next;
+}
+
+/* ---- several days -------------------------------------------------------- */
+
+#define KIND(name) (1u << TL_DUE_##name)
+#define REMINDS    (KIND(REMINDER) | KIND(PREDUE_REMINDER))
+
+static void end_steps(struct tl_steps_ahead *steps, uint32_t kinds)
+{
+    steps->ended |= kinds;
+    for (uint32_t kind = 0; kind <= TL_DUE_LAST; kind++)
+        if ((kinds >> kind & 1u) != 0)
+            steps->due_on[kind] = TL_DATE_NONE;
+}
+
+/* Does to the case what the act's entry would do in engine/tasks.c. */
+static void suppose_act(struct forecast *f, struct tl_supposed_act act,
+                        struct tl_steps_ahead *steps)
+{
+    const uint32_t kind = 1u << act.kind;
+    const uint32_t kinds = (kind & (REMINDS | KIND(DEMAND))) != 0 ? kind | REMINDS : kind;
+    const bool was_open = f->c.task_open;
+
+    if ((kinds & REMINDS) != 0)
+        f->c.reminder_done_on = act.on;
+    if (act.kind == TL_DUE_DEMAND) {
+        f->c.demand_done_on = f->c.demanded_on = act.on;
+        if (f->c.rest_until_on < act.on)
+            f->c.rest_until_on = sooner(act.on + f->policy->demand_days, TL_DATE_MAX);
+    }
+    if (act.kind == TL_DUE_NOTICE)
+        f->c.notice_done_on = act.on;
+    if (act.kind == TL_DUE_CALL || act.kind == TL_DUE_CAMPAIGN)
+        f->c.call_done_on = act.on;
+    if (act.kind == TL_DUE_SETTLEMENT_OFFER)
+        f->c.review_done_on = act.on;
+    tl_task_settle(&f->c, f->use);
+    if (!act.only_task)
+        end_steps(steps, kinds);
+    else if (was_open && !f->c.task_open)
+        end_steps(steps, 1u << f->c.task);
+}
+
+/* The work list keeps a step through these two changes of stage. */
+static bool keeps_steps(uint8_t from, uint8_t to)
+{
+    return from == to || (from == TL_STAGE_OVERDUE && to == TL_STAGE_REMINDING) ||
+           (from == TL_STAGE_CURRENT && to == TL_STAGE_PREDUE);
+}
+
+/* Runs the timers of one day.  False: the debt goes to another holder, where the forecast ends. */
+static bool suppose_day(struct forecast *f, int32_t day, struct tl_steps_ahead *steps)
+{
+    const uint8_t stage = f->c.stage;
+    const uint32_t task = f->c.task_open ? 1u << f->c.task : 0;
+    uint32_t rounds = f->policy->rule_count * TL_RULE_REVIEWS_MAX;
+    uint32_t asked = 0;
+    uint32_t left;
+    uint32_t index;
+    int32_t due;
+
+    while (rounds-- > 0 &&
+           (due = tl_step_first(f->policy, &f->c, f->use, &index)) != TL_DATE_NONE && due <= day) {
+        const struct tl_rule *rule = &f->policy->rule[index];
+        const uint16_t fires = f->use[index].fires;
+        struct tl_next_step next = {.step = TL_NEXT_NONE};
+
+        review(f, index, tl_step_day(f->policy, rule, &f->c, due, f->from_on), &next);
+        steps->reminders += f->use[index].fires != fires && rule->action == TL_ACTION_ACTION_DUE &&
+                            rule->kind == TL_DUE_REMINDER;
+        if (next.step == TL_NEXT_PLACEMENT || next.step == TL_NEXT_RECALL)
+            return false;
+        if (next.step != TL_NEXT_TASK)
+            continue;
+        asked |= 1u << next.kind;
+        steps->due_on[next.kind] = next.on;
+        steps->rule[next.kind] = next.rule;
+    }
+    steps->ended |= asked;
+    left = task | (keeps_steps(stage, f->c.stage) ? 0 : REMINDS | KIND(DEMAND));
+    end_steps(steps, left & ~asked & ~(f->c.task_open ? 1u << f->c.task : 0));
+    return true;
+}
+
+struct tl_steps_ahead tl_case_ahead(const struct tl_policy *policy, struct tl_case *c,
+                                    const struct tl_days_ahead *days)
+{
+    struct tl_steps_ahead steps = {.ended = 0};
+    struct forecast f;
+    int32_t until;
+
+    begin(&f, policy, c);
+    until =
+        tl_case_ended(c) || c->aside != TL_ASIDE_NONE ? days->from_on : horizon(&f, days->from_on);
+    for (uint32_t kind = 0; kind <= TL_DUE_LAST; kind++)
+        steps.due_on[kind] = TL_DATE_NONE;
+    for (int32_t day = days->from_on; day <= days->through_on + 1; day++) {
+        for (size_t i = 0; i < days->acts; i++)
+            if (days->act[i].on == day)
+                suppose_act(&f, days->act[i], &steps);
+        if (day <= days->through_on && day < until && !suppose_day(&f, day, &steps))
+            until = day;
+    }
+    if (f.c.task_open && tl_task_paused(policy, &f.c))
+        steps.due_on[f.c.task] = TL_DATE_NONE;
+    *c = f.c;
+    return steps;
 }

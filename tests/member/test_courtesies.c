@@ -22,8 +22,10 @@ static void start(void)
 
     sending_start(NULL);
     settings("max_age: {list: 0}", NULL);
-    copy = kept(tl_json_keep(parse("{\"from\": \"billing@example.com\", \"sender\": {\"name\": "
-                                   "\"Acme Supply\", \"address\": \"12 Mill Road\"}}")));
+    copy =
+        kept(tl_json_keep(parse("{\"from\": \"billing@example.com\", \"sender\": {\"name\": "
+                                "\"Acme Supply\", \"address\": \"12 Mill Road, Albany, NY 12207\", "
+                                "\"phone\": \"(518) 555-0100\", \"contact\": \"Pat Lane\"}}")));
     tl_json_set(copy, "rules", tl_send_rules_copy(&rules));
     assert_int_equal(tl_workspace_records(member_workspace(), &records, NULL), TL_OK);
     tl_settings_copy_keep(records, TL_COPY_SENDING, copy);

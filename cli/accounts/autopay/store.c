@@ -53,6 +53,8 @@ void tl_debiting_join(struct tl_debit_session *d, struct tl_workspace *ws, struc
                                    .book = book,
                                    .why = why,
                                    .today = tl_today()};
+    if (book != NULL && book->supposed != NULL)
+        d->today = book->closed_on + 1;
     find_self(d);
 }
 

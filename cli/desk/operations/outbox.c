@@ -80,7 +80,8 @@ const struct tl_operation tl_op_outbox_edit = {
              "message goes out, it waits for you."};
 const struct tl_operation tl_op_outbox_approve = {
     DECISION("approve_message", plain_params), .summary = "Approve a message as it is now",
-    .about = "After a payment, it needs approval again."};
+    .about = "If its words or amounts change, apart from its date and interest, it needs approval "
+             "again."};
 const struct tl_operation tl_op_outbox_now = {
     DECISION("send_message_now", now_params),
     .summary = "Send a message without waiting for its time",

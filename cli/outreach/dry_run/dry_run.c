@@ -163,15 +163,17 @@ static enum tl_status rehearse(struct tl_workspace *ws, uint32_t sample, struct 
     tl_json_set(r.result, "skipped", r.skipped);
     r.words.rules.weekdays = EVERY_DAY;
     if (status == TL_OK)
-        status = tl_messages_send(
-            ws,
-            &(struct tl_send_request){
-                .mode = TL_SEND_LIST,
-                .rules = r.words.rules,
-                .dry_run = true,
-                .sample = sample,
-                .carrier = {.write = write_words, .hand = hand, .skip = skip, .host = &r}},
-            &r.sink, why);
+        status = tl_messages_send(ws,
+                                  &(struct tl_send_request){.mode = TL_SEND_LIST,
+                                                            .rules = r.words.rules,
+                                                            .dry_run = true,
+                                                            .sample = sample,
+                                                            .carrier = {.write = write_words,
+                                                                        .hand = hand,
+                                                                        .skip = skip,
+                                                                        .wording = r.words.wording,
+                                                                        .host = &r}},
+                                  &r.sink, why);
     tl_json_set_int(r.result, "steps_skipped", r.steps_skipped);
     if (status == TL_OK)
         *out = tl_json_keep(r.result);

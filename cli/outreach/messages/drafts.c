@@ -4,10 +4,12 @@
 #include "asks.h"
 #include "on_request.h"
 #include "thanks.h"
+#include "trial.h"
 
 #include "base/draft.h"
 #include "base/mem.h"
 #include "pipeline/jobs.h"
+#include "wording/seal.h"
 
 #include "tl/outbox.h"
 
@@ -106,16 +108,42 @@ static bool is_late(const struct tl_json *body, int32_t day)
            day > meant_on + DELAY_DAYS_MAX;
 }
 
-void tl_row_draft_read(struct tl_row_draft *out, const struct tl_stored_draft *own,
+struct tl_json *tl_row_facts(const struct tl_pass *p, struct tl_outgoing *o,
+                             const struct tl_outgoing_row *row)
+{
+    struct tl_json *facts = tl_message_facts(o, row);
+
+    tl_json_set(facts, "statement", tl_json_keep(p->statement));
+    tl_trial_dress(p, o->book, tl_outgoing_due(o, row->place[0].step), facts);
+    return facts;
+}
+
+/* `about` has the address, and the amounts that the wording's seal replaces with stand-ins. */
+void tl_row_draft_seal(struct tl_row_draft *judged, const struct tl_records *records,
+                       const struct tl_wording *wording, const struct tl_json *facts)
+{
+    struct tl_json *dressed = tl_json_object();
+    char all[2u * TL_HASH_BYTES + TL_ABOUT_TEXT];
+    struct tl_hash words;
+
+    tl_json_merge(dressed, facts);
+    tl_drafts_dress(&judged->draft, dressed);
+    judged->seal[0] = '\0';
+    if (wording != NULL && tl_wording_seal(&words, wording, dressed)) {
+        tl_hex(all, tl_bytes(words.b, TL_HASH_BYTES));
+        (void)memcpy(all + (size_t)2 * TL_HASH_BYTES, judged->about, TL_ABOUT_TEXT);
+        TL_FORMAT(judged->seal, "%.16s", tl_alias_of(records, "seal", all).text);
+    }
+    tl_json_free(dressed);
+}
+
+/* Finds the row's draft, and what the row is about.  False: staff have no say in it. */
+static bool read_draft(struct tl_row_draft *out, const struct tl_stored_draft *own,
                        struct tl_outgoing *o, const struct tl_outgoing_row *row, const char *to)
 {
-    const struct tl_due *first = &row->told[0].due;
-    const struct tl_json *body;
-    bool same;
-
     *out = (struct tl_row_draft){.verdict = TL_VERDICT_GOES};
-    if (own == NULL && tl_due_is_required(first))
-        return;
+    if (own == NULL && tl_due_is_required(&row->told[0].due))
+        return false;
     if (own != NULL) {
         out->draft = *own;
         out->draft.body = tl_json_keep(own->body);
@@ -123,19 +151,56 @@ void tl_row_draft_read(struct tl_row_draft *out, const struct tl_stored_draft *o
         find_draft(&out->draft, o, row);
     }
     describe(out, o, row, to);
-    body = out->draft.body;
-    same = tl_json_has_str(body, "about", out->about);
-    out->approved = same && tl_json_get_bool(body, "approved");
-    if (own == NULL && out->draft.kind != TL_DRAFT_STEP)
-        out->verdict = TL_VERDICT_SKIPPED;
-    else if ((tl_json_get(body, "text") != NULL || tl_json_get(body, "subject") != NULL) &&
-             (!same || tl_json_get_int(body, "total_minor") != out->total_minor ||
-              is_late(body, o->day)))
-        out->verdict = TL_VERDICT_CHANGED;
-    else if (!out->approved && needs_approval(o->records, first))
-        out->verdict = TL_VERDICT_UNAPPROVED;
+    out->needs_approval = needs_approval(o->records, &row->told[0].due);
+    return true;
 }
 
+static enum tl_draft_verdict verdict_of(const struct tl_row_draft *judged, bool own, int32_t day)
+{
+    const struct tl_json *body = judged->draft.body;
+
+    if (!own && judged->draft.kind != TL_DRAFT_STEP)
+        return TL_VERDICT_SKIPPED;
+    if ((tl_json_get(body, "text") != NULL || tl_json_get(body, "subject") != NULL) &&
+        (!tl_json_has_str(body, "about", judged->about) ||
+         tl_json_get_int(body, "total_minor") != judged->total_minor || is_late(body, day)))
+        return TL_VERDICT_CHANGED;
+    return !judged->approved && judged->needs_approval ? TL_VERDICT_UNAPPROVED : TL_VERDICT_GOES;
+}
+
+/* An approval may have been stored without a seal.  If it was given before the step fell due, the
+ * preview had the tone of the reminder before, so it holds only for the first tone. */
+static bool approval_holds(struct tl_row_draft *judged, const struct tl_pass *p,
+                           struct tl_outgoing *o, const struct tl_outgoing_row *row)
+{
+    const struct tl_stored_draft *draft = &judged->draft;
+    struct tl_json *facts;
+    bool holds;
+
+    if (!tl_json_get_bool(draft->body, "approved") ||
+        !tl_json_has_str(draft->body, "about", judged->about))
+        return false;
+    facts = tl_row_facts(p, o, row);
+    tl_row_draft_seal(judged, o->records, p->request->carrier.wording, facts);
+    if (tl_json_get(draft->body, "seal") != NULL)
+        holds = judged->seal[0] != '\0' && tl_json_has_str(draft->body, "seal", judged->seal);
+    else
+        holds = draft->kind == TL_DRAFT_OWN || tl_json_get_int(facts, "level") <= 1 ||
+                draft->changed_s / 86400 > row->told[0].due.step_on;
+    tl_json_free(facts);
+    return holds;
+}
+
+void tl_row_draft_read(struct tl_row_draft *out, const struct tl_pass *p, struct tl_outgoing *o,
+                       const struct tl_outgoing_row *row, const char *to)
+{
+    if (!read_draft(out, p->own, o, row, to))
+        return;
+    out->approved = approval_holds(out, p, o, row);
+    out->verdict = verdict_of(out, p->own != NULL, o->day);
+}
+
+/* The words are written by now, so the same draft has the same approval. */
 bool tl_row_draft_stands(const struct tl_row_draft *judged, bool own, struct tl_outgoing *o,
                          const struct tl_outgoing_row *row, const char *to)
 {
@@ -144,7 +209,10 @@ bool tl_row_draft_stands(const struct tl_row_draft *judged, bool own, struct tl_
 
     if (own && !tl_drafts_find(o->records, judged->draft.id, &stored))
         return false;
-    tl_row_draft_read(&now, own ? &stored : NULL, o, row, to);
+    if (read_draft(&now, own ? &stored : NULL, o, row, to)) {
+        now.approved = judged->approved && strcmp(now.about, judged->about) == 0;
+        now.verdict = verdict_of(&now, own, o->day);
+    }
     tl_json_free(stored.body);
     tl_json_free(now.draft.body);
     return now.verdict == judged->verdict && now.draft.version == judged->draft.version &&

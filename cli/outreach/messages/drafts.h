@@ -33,13 +33,21 @@ enum tl_draft_verdict {
 struct tl_row_draft {
     struct tl_stored_draft draft; /* without an id if there is none; free its body */
     char about[TL_ABOUT_TEXT];
+    char seal[TL_ABOUT_TEXT]; /* "" until it is needed */
     int64_t total_minor;
     enum tl_draft_verdict verdict;
     bool approved;
+    bool needs_approval;
 };
-/* `own` is the draft of a row from tl_own_row_make, or NULL.  `to` is the address, or "". */
-void tl_row_draft_read(struct tl_row_draft *out, const struct tl_stored_draft *own,
-                       struct tl_outgoing *o, const struct tl_outgoing_row *row, const char *to);
+/* p->own is the draft of a row from tl_own_row_make.  `to` is the address, or "". */
+void tl_row_draft_read(struct tl_row_draft *out, const struct tl_pass *p, struct tl_outgoing *o,
+                       const struct tl_outgoing_row *row, const char *to);
+/* The caller's facts of the row's message, without staff's words. */
+struct tl_json *tl_row_facts(const struct tl_pass *p, struct tl_outgoing *o,
+                             const struct tl_outgoing_row *row);
+/* Sets `seal` for those facts with the draft's words.  It stays "" if they cannot be composed. */
+void tl_row_draft_seal(struct tl_row_draft *judged, const struct tl_records *records,
+                       const struct tl_wording *wording, const struct tl_json *facts);
 /* Under the records' lock: whether that is still so. */
 bool tl_row_draft_stands(const struct tl_row_draft *judged, bool own, struct tl_outgoing *o,
                          const struct tl_outgoing_row *row, const char *to);
@@ -67,21 +75,12 @@ void tl_drafts_note_sent(struct tl_records *records, const struct tl_stored_draf
 
 /* ---- timing.c ---- */
 
-/* The days of messages that the person is to get first. */
-#define TL_FORESEEN_MAX 16u
-struct tl_foreseen {
-    int32_t day[TL_FORESEEN_MAX];
-    size_t count;
-};
-/* As tl_timing_caps, once those have gone out. */
-struct tl_delay tl_timing_caps_after(const struct tl_pass *p, const struct tl_outgoing_row *row,
-                                     const struct tl_journal_row *message,
-                                     const struct tl_foreseen *foreseen);
+/* For the agenda: why the whole of p->day has no hour left for the step.  Unless that lasts,
+ * `retry_s` is the end of the next day that has one. */
+#define TL_DAY_END_S(day) ((int64_t)(day)*86400 + 86399)
+struct tl_delay tl_timing_day(struct tl_pass *p, const struct tl_due *due, enum tl_way way);
 
 /* ---- planned.c ---- */
-
-/* Adds a step as it would be on o->day.  False: it cannot be foreseen. */
-bool tl_planned_add(struct tl_outgoing *o, const struct tl_step_name *step);
 
 struct tl_own_row {
     struct tl_outgoing o;
@@ -96,6 +95,16 @@ TL_MUST_USE enum tl_status tl_own_row_make(struct tl_own_row *out, const struct 
                                            const struct tl_stored_draft *draft, int64_t now_s,
                                            struct tl_why *why);
 void tl_own_row_free(struct tl_own_row *own);
+
+/* ---- what the agenda shares with a real pass ---- */
+
+/* guards.c: how many messages count toward the daily cap of p->day. */
+uint64_t tl_guards_sent_today(const struct tl_pass *p);
+/* keep.c: in a transaction, files a message under its debts and its reader. */
+void tl_message_keep_debts(struct tl_records *records, const struct tl_outgoing_row *row,
+                           const char *message, int32_t day);
+/* pages.c: frees a pass that was made with tl_mem_new. */
+void tl_pass_free(struct tl_pass *p);
 
 /* ---- own_messages.c ---- */
 

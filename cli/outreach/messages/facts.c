@@ -10,6 +10,7 @@
 #include "people/written_name.h"
 #include "pipeline/jobs.h"
 #include "pipeline/state_words.h"
+#include "pipeline/supposed.h"
 #include "records/mirror.h"
 #include "vault/invoice_fields.h"
 
@@ -82,56 +83,62 @@ static const char *step_of(const struct tl_told_debt *first)
 /* What reached the person since the debt was late and with its present holder. */
 static int64_t earlier(struct tl_outgoing *o, const struct tl_due *due, const char *kind)
 {
-    const int32_t since = due->placed_on > due->due_on ? due->placed_on : due->due_on;
+    const int32_t late_on = due->placed_on > due->due_on ? due->placed_on : due->due_on;
+    const int32_t since = late_on != TL_DATE_NONE ? late_on : due->opened_on;
 
-    return tl_db_number(
-        o->book->db,
-        "SELECT count(DISTINCT t.date) FROM answer t WHERE t.case_id = ? AND t.kind = ?"
-        " AND coalesce(t.ref, '') NOT LIKE '" TL_SKIP_REF
-        "%' AND t.date > ? AND NOT EXISTS (SELECT 1 FROM returned b WHERE b.case_id = t.case_id"
-        " AND b.way = t.way AND b.leaf > t.leaf AND (b.ref IS NULL OR b.ref = t.ref))",
-        TL_VALUES(TL_ID_TEXT(&due->case_id), kind,
-                  TL_DATE(since != TL_DATE_NONE ? since : due->opened_on)),
-        0);
+    return tl_supposed_times(o->book, &due->case_id, strcmp(kind, "demand") == 0, since) +
+           tl_db_number(
+               o->book->db,
+               "SELECT count(DISTINCT t.date) FROM answer t WHERE t.case_id = ? AND t.kind = ?"
+               " AND coalesce(t.ref, '') NOT LIKE '" TL_SKIP_REF
+               "%' AND t.date > ? AND NOT EXISTS (SELECT 1 FROM returned b WHERE b.case_id = "
+               "t.case_id"
+               " AND b.way = t.way AND b.leaf > t.leaf AND (b.ref IS NULL OR b.ref = t.ref))",
+               TL_VALUES(TL_ID_TEXT(&due->case_id), kind, TL_DATE(since)), 0);
 }
 
 /* The ledger's count is the first debtor's. */
 static int64_t joint_level(struct tl_outgoing *o, const struct tl_due *due)
 {
     const struct tl_alias customer = tl_outgoing_customer(o, due);
-    const int64_t reminders = tl_db_number(
-        o->records->db,
-        "SELECT count(*) FROM message WHERE customer = ? AND step = 'reminder' AND" TL_COUNTS,
-        TL_VALUES(customer.text), 0);
+    int64_t reminders = 0;
 
+    TL_EACH_JOURNAL (past, o->records, o->book)
+        reminders += tl_db_number(
+            past->db,
+            "SELECT count(*) FROM message WHERE customer = ? AND step = 'reminder' AND" TL_COUNTS,
+            TL_VALUES(customer.text), 0);
     return reminders < LEVELS ? reminders + 1 : LEVELS;
 }
 
 static int64_t last_level(struct tl_outgoing *o, const struct tl_due *due)
 {
-    return tl_db_number(o->records->db,
-                        "SELECT max(m.level) FROM message m JOIN message_case c ON c.message = m.id"
-                        " WHERE c.case_id = ? AND m.day > ? AND m.debtor = 0 AND" TL_COUNTS,
-                        TL_VALUES(TL_ID_TEXT(&due->case_id), due->due_on), 0);
+    return tl_journals_most(
+        o->records, o->book,
+        "SELECT max(m.level) FROM message m JOIN message_case c ON c.message = m.id"
+        " WHERE c.case_id = ? AND m.day > ? AND m.debtor = 0 AND" TL_COUNTS,
+        TL_VALUES(TL_ID_TEXT(&due->case_id), due->due_on));
 }
 
-/* How many reminders the debt's own steps have asked for.  It is also named in those of others. */
-static int64_t own_reminders(struct tl_outgoing *o, const struct tl_due *due)
+/* The number of the debt's latest reminder among its own steps, whether the ledger has asked for it
+ * or is about to.  The debt is also named in the reminders of others. */
+static int64_t reminder_number(struct tl_outgoing *o, const struct tl_due *due)
 {
-    return tl_db_number(
-        o->book->db,
-        "SELECT count(DISTINCT date) FROM action WHERE case_id = ? AND kind ="
-        " 'reminder' AND date > ?",
-        TL_VALUES(TL_ID_TEXT(&due->case_id),
-                  TL_DATE(due->due_on != TL_DATE_NONE ? due->due_on : due->opened_on)),
-        0);
+    return due->reminders_ahead +
+           tl_db_number(
+               o->book->db,
+               "SELECT count(DISTINCT date) FROM action WHERE case_id = ? AND kind ="
+               " 'reminder' AND date > ?",
+               TL_VALUES(TL_ID_TEXT(&due->case_id),
+                         TL_DATE(due->due_on != TL_DATE_NONE ? due->due_on : due->opened_on)),
+               0);
 }
 
 /* Toward `wanted`, as far as the debt's own steps have come. */
 static int64_t level_raised(struct tl_outgoing *o, const struct tl_due *due, int64_t level,
                             int64_t wanted)
 {
-    const int64_t own = wanted > level ? own_reminders(o, due) : 0;
+    const int64_t own = wanted > level ? reminder_number(o, due) : 0;
 
     if (own <= level)
         return level;
@@ -183,14 +190,13 @@ static void set_level(struct tl_json *facts, struct tl_outgoing *o,
         pledge = pledge && row->told[i].due.pledge;
     tl_json_set_flag(facts, "pledge", pledge);
     for (size_t i = 0; i < row->tolds && !repeated; i++)
-        repeated =
-            tl_db_number(
-                o->records->db,
-                "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
-                " m.id = c.message AND m.step = 'reminder' AND m.level = ? AND m.debtor = ?"
-                " AND" TL_COUNTS " LIMIT 1",
-                TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id), level, row->told[0].due.debtor),
-                0) != 0;
+        repeated = tl_journals_most(
+                       o->records, o->book,
+                       "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
+                       " m.id = c.message AND m.step = 'reminder' AND m.level = ? AND m.debtor = ?"
+                       " AND" TL_COUNTS " LIMIT 1",
+                       TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id), level,
+                                 row->told[0].due.debtor)) != 0;
     tl_json_set_int(facts, "level", level);
     tl_json_set_flag(facts, "repeated", repeated);
 }
@@ -204,11 +210,11 @@ static void set_thanked(struct tl_json *facts, struct tl_outgoing *o,
     for (size_t i = 0; i < row->tolds && !thanked; i++)
         thanked =
             row->told[i].only_fees &&
-            tl_db_number(o->records->db,
-                         "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
-                         " m.id = c.message AND m.step = '" TL_STEP_THANKS "' AND" TL_COUNTS
-                         " LIMIT 1",
-                         TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id)), 0) != 0;
+            tl_journals_most(
+                o->records, o->book,
+                "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
+                " m.id = c.message AND m.step = '" TL_STEP_THANKS "' AND" TL_COUNTS " LIMIT 1",
+                TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id))) != 0;
     tl_json_set_flag(facts, "thanked", thanked);
 }
 
@@ -236,13 +242,11 @@ static void set_fees(struct tl_outgoing *o, struct tl_json *debt, const struct t
            TL_BOOL("only_fees", told->only_fees && told->covered_minor == 0));
 }
 
-/* The outbox also writes messages of later days, by which that fee may be past. */
-static void set_next_fee(const struct tl_outgoing *o, struct tl_json *debt,
-                         const struct tl_due *due)
+static void set_next_fee(struct tl_json *debt, const struct tl_due *due)
 {
     if (due->waiting_fee_minor > 0 && !tl_outgoing_is_alone(due))
         tl_json_set_int(debt, "waiting_fee_minor", due->waiting_fee_minor);
-    if (due->next_fee_minor <= 0 || due->next_fee_on < o->day || tl_outgoing_is_alone(due))
+    if (due->next_fee_minor <= 0 || tl_outgoing_is_alone(due))
         return;
     tl_json_set_int(debt, "next_fee_minor", due->next_fee_minor);
     tl_json_set_day(debt, "next_fee_on", due->next_fee_on);
@@ -283,7 +287,7 @@ static struct tl_json *debt_of(struct tl_outgoing *o, const struct tl_told_debt 
     if (due->disputed_minor > 0 && !tl_outgoing_is_alone(due))
         tl_json_set_int(debt, "disputed_minor", due->disputed_minor);
     set_fees(o, debt, told);
-    set_next_fee(o, debt, due);
+    set_next_fee(debt, due);
     tl_json_set_nonzero(debt, "growth", due->growth);
     tl_json_set_flag(debt, "time_barred", due->barred);
     return debt;
@@ -451,12 +455,12 @@ static void set_dispute(struct tl_json *facts, struct tl_outgoing *o,
                                TL_VALUES(TL_ID_TEXT(&due->case_id)), 0);
 
         if (on > closed_on && on >= o->day - NEWS_DAYS &&
-            tl_db_number(
-                o->records->db,
+            tl_journals_most(
+                o->records, o->book,
                 "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
                 " m.id = c.message AND m.day > ? AND m.step IN ('reminder', 'demand') AND" TL_COUNTS
                 " LIMIT 1",
-                TL_VALUES(TL_ID_TEXT(&due->case_id), on), 0) == 0)
+                TL_VALUES(TL_ID_TEXT(&due->case_id), on)) == 0)
             closed_on = (int32_t)on;
     }
     tl_json_set_day(facts, "dispute_closed_on", closed_on);

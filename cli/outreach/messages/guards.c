@@ -1,5 +1,5 @@
 /* Finds the causes for the gate that only a pass can see: its day, its volume and its channels. */
-#include "pass.h"
+#include "drafts.h"
 
 #include "base/today.h"
 #include "client/business_date.h"
@@ -155,10 +155,17 @@ static void check_time(struct tl_pass *p)
     hold(p, TL_CAUSE_DAY_OPEN, "%s", text);
 }
 
+uint64_t tl_guards_sent_today(const struct tl_pass *p)
+{
+    return (uint64_t)tl_db_number(
+        p->records->db,
+        "SELECT count(*) FROM message WHERE day = ? AND step <> '" TL_STEP_COPY "' AND state <> "
+        "'" TL_UNSENT "' AND (state = '" TL_TESTED "') = (? = 1)",
+        TL_VALUES(p->day, p->request->mode == TL_SEND_TEST), 0);
+}
+
 enum tl_status tl_guards_check(struct tl_pass *p, struct tl_why *why)
 {
-    const struct tl_cell cells[] = {tl_cell_int(p->day),
-                                    tl_cell_int(p->request->mode == TL_SEND_TEST)};
     enum tl_status status;
 
     if (!p->request->dry_run)
@@ -166,14 +173,9 @@ enum tl_status tl_guards_check(struct tl_pass *p, struct tl_why *why)
     status = tl_db_status(p->records->db, why);
     if (status == TL_OK)
         status = tl_gate_open(&p->gate, p->ws, p->rules->max_age, why);
-    /* A plan for one person sends nothing, and the rest reads all of a month's messages. */
-    if (status != TL_OK || tl_queue_only(p) != NULL)
+    if (status != TL_OK)
         return status;
-    p->today = (uint64_t)tl_db_number(
-        p->records->db,
-        "SELECT count(*) FROM message WHERE day = ? AND step <> '" TL_STEP_COPY "' AND state <> "
-        "'" TL_UNSENT "' AND (state = '" TL_TESTED "') = (? = 1)",
-        cells, 2, 0);
+    p->today = tl_guards_sent_today(p);
     check_caller(p);
     check_volume(p);
     check_time(p);

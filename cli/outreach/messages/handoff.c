@@ -176,19 +176,10 @@ static void await_channel(struct handing *h)
 /* A test shows what would go out once it is approved. */
 static struct tl_delay wait_for_staff(struct handing *h)
 {
-    tl_row_draft_read(&h->judged, h->p->own, h->o, h->row, h->to);
+    tl_row_draft_read(&h->judged, h->p, h->o, h->row, h->to);
     if (h->judged.verdict == TL_VERDICT_UNAPPROVED && h->p->request->mode != TL_SEND_LIVE)
         return (struct tl_delay){.reason = NULL};
     return tl_verdict_delay(h->judged.verdict);
-}
-
-/* A reminder names the customer's other debts too. */
-static bool names_late_debt(const struct handing *h)
-{
-    for (size_t i = 0; i < h->row->tolds; i++)
-        if (h->row->told[i].due.due_on < h->p->day)
-            return true;
-    return false;
 }
 
 static enum tl_status admit(struct handing *h, struct tl_why *why)
@@ -196,6 +187,7 @@ static enum tl_status admit(struct handing *h, struct tl_why *why)
     struct tl_pass *p = h->p;
     const enum tl_way way = h->o->request.way;
     const bool listing = p->request->mode == TL_SEND_LIST;
+    const struct tl_delay unfit = tl_timing_channel(h->o, h->row);
     struct tl_gate_verdict verdict;
     struct tl_delay wait;
 
@@ -212,9 +204,8 @@ static enum tl_status admit(struct handing *h, struct tl_why *why)
         wait = wait_in_doubt(h);
     if (h->put_off.given_up)
         leave(h, gave_up);
-    else if (way == TL_WAY_SOCIAL && names_late_debt(h))
-        leave(h,
-              (struct tl_delay){.reason = "this channel takes nothing past due", .lasting = true});
+    else if (unfit.reason != NULL)
+        leave(h, unfit);
     else if (wait.reason != NULL)
         leave(h, wait);
     else if (!listing && tl_guards_hold(p, acts_of(h), &h->due->case_id, &verdict))
@@ -289,10 +280,8 @@ enum tl_status tl_handing_prepare(struct handing *h, struct tl_why *why)
 
     if (status != TL_OK || h->out)
         return status;
-    h->facts = tl_message_facts(h->o, h->row);
-    tl_json_set(h->facts, "statement", tl_json_keep(p->statement));
+    h->facts = tl_row_facts(p, h->o, h->row);
     tl_drafts_dress(&h->judged.draft, h->facts);
-    tl_trial_dress(h->p, h->o->book, h->due, h->facts);
     write_words(h, h->facts);
     if (h->out || p->request->mode == TL_SEND_LIST)
         return TL_OK;

@@ -25,17 +25,23 @@ struct tl_alias tl_person_alias(const struct tl_records *records,
     return tl_alias_of(records, "person", key);
 }
 
+void tl_message_keep_debts(struct tl_records *records, const struct tl_outgoing_row *row,
+                           const char *message, int32_t day)
+{
+    if (row->tolds > 0)
+        tl_by_person_keep(records, &row->told[0], message, day);
+    for (size_t i = 0; i < row->tolds; i++)
+        tl_db_put(records->db, "INSERT INTO message_case VALUES (?, ?) ON CONFLICT DO NOTHING",
+                  TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id), message));
+}
+
 void tl_message_keep(struct tl_records *records, struct tl_journal_row *m, const char *state,
                      const struct tl_json *words, const struct tl_outgoing_row *row)
 {
     TL_COPY(m->state, state);
     tl_mem_free(tl_words_document(words, &m->commitment));
     tl_journal_add(records, m, words);
-    if (row->tolds > 0)
-        tl_by_person_keep(records, &row->told[0], m->id, m->day);
-    for (size_t i = 0; i < row->tolds; i++)
-        tl_db_put(records->db, "INSERT INTO message_case VALUES (?, ?) ON CONFLICT DO NOTHING",
-                  TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id), m->id));
+    tl_message_keep_debts(records, row, m->id, m->day);
 }
 
 void tl_message_keep_link(struct tl_records *records, const struct tl_journal_row *m,

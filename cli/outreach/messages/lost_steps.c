@@ -69,24 +69,13 @@ static bool is_decided(const struct tl_pass *p, const struct lost *lost, const s
     return draft.changed_s > lost->to_s;
 }
 
-/* The outbox also shows steps that the end of their day has yet to bring.  They have no record, so
- * tl_due_as_if gives them leaf 1, which a real step can have too. */
-static bool is_foreseen(const struct tl_pass *p, const struct tl_due *due)
-{
-    return due->leaf == 1 &&
-           tl_db_number(p->ws->book.db,
-                        "SELECT 1 FROM next_step WHERE case_id = ? AND due_on = ? AND"
-                        " ready_leaf IS NULL",
-                        TL_VALUES(TL_ID_TEXT(&due->case_id), TL_DATE(due->step_on)), 0) != 0;
-}
-
 /* The first day on which the message could go out.  A step that the end of its day brought could go
  * only from the next one, unless the debt was entered on that day. */
 static int32_t first_day_of(const struct tl_pass *p, const struct tl_due *due)
 {
     if (p->own != NULL)
         return local_day(p->own->changed_s);
-    if (is_foreseen(p, due))
+    if (due->ahead)
         return due->step_on + 1;
     return due->step_on + (due->leaf != 0 && local_day(recorded_s(p, due->leaf)) > due->step_on &&
                            local_day(recorded_s(p, due->opened_leaf)) < due->step_on);

@@ -20,7 +20,8 @@ struct tried {
     bool in_trial;     /* that is the present one */
     bool ended;        /* no further channel tries it */
     bool sent;
-    bool failed; /* by the present channel, for any of its debtors */
+    bool was_read; /* its person */
+    bool failed;   /* by the present channel, for any of its debtors */
     struct tl_delay wait;
     char reason[TL_REASON_TEXT];
     char codes[TL_ALL_WAYS * TL_REASON_CODE]; /* one for each part of that */
@@ -146,13 +147,21 @@ static enum tl_status load(struct page *g, struct tl_outgoing *o, enum stage sta
     return status;
 }
 
+/* The agenda asks only whether the day has hours left, and a list ignores the time. */
+static struct tl_delay wait_for_hours(struct tl_pass *p, const struct tl_outgoing *o,
+                                      const struct tl_due *due)
+{
+    if (o->now_s != 0)
+        return tl_timing_hours(p, due, o->request.way, o->now_s);
+    return o->book->supposed != NULL ? tl_timing_day(p, due, o->request.way)
+                                     : (struct tl_delay){.reason = NULL};
+}
+
 /* Before any request to the node, so that nobody's data is read outside their hours. */
 static void keep_to_hours(struct page *g, struct tl_outgoing *o)
 {
     for (size_t i = 0; i < o->due.count; i++) {
-        const struct tl_delay wait =
-            o->now_s != 0 ? tl_timing_hours(g->p, &o->due.item[i], o->request.way, o->now_s)
-                          : (struct tl_delay){.reason = NULL};
+        const struct tl_delay wait = wait_for_hours(g->p, o, &o->due.item[i]);
 
         if (g->owner[i] == SIZE_MAX)
             o->step[i].out = true;
@@ -168,6 +177,7 @@ static void take_step(struct tried *t, const struct tl_outgoing *o, size_t i, in
 
     t->sent = t->sent || !step->out;
     t->failed = t->failed || step->out;
+    t->was_read = t->was_read || tl_outgoing_to(o, i)->permission.allowed;
     if (!step->out)
         return;
     if (step->taken)
@@ -299,10 +309,14 @@ static enum tl_status try_way(struct page *g, enum tl_way way, enum stage stage,
 static void tell_skipped(const struct page *g)
 {
     const struct tl_carrier *carrier = &g->p->request->carrier;
+    const struct tl_send_helper *helper = g->p->request->helper;
 
-    for (size_t i = 0; i < g->count && carrier->skip != NULL; i++)
-        if (g->tried[i].wait.reason != NULL)
-            carrier->skip(carrier->host, &g->tried[i].step->case_id, g->tried[i].reason);
+    for (const struct tried *t = g->tried; t < g->tried + g->count; t++) {
+        if (t->wait.reason != NULL && carrier->skip != NULL)
+            carrier->skip(carrier->host, &t->step->case_id, t->reason);
+        if (t->wait.reason != NULL && helper != NULL && helper->stays != NULL)
+            helper->stays(g->p, t->step, &t->wait, t->was_read);
+    }
 }
 
 static enum tl_status note_all(struct page *g, struct tl_why *why)
@@ -440,4 +454,15 @@ enum tl_status tl_pages_send(struct tl_pass *p, struct tl_why *why)
     tl_mem_free(g.tried);
     tl_mem_free(g.owner);
     return status;
+}
+
+void tl_pass_free(struct tl_pass *p)
+{
+    for (uint32_t way = 0; way < TL_ALL_WAYS; way++)
+        tl_outgoing_free(&p->outgoing[way]);
+    tl_json_free(p->thanking);
+    tl_mem_free(p->flight);
+    tl_mem_free(p->trial);
+    tl_mem_free(p->queue);
+    tl_mem_free(p);
 }

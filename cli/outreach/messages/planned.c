@@ -22,8 +22,8 @@ static bool has_installments(struct tl_casebook *book, const struct tl_id *case_
     return has;
 }
 
-/* Only the ledger knows what an installment will ask for. */
-bool tl_planned_add(struct tl_outgoing *o, const struct tl_step_name *step)
+/* Adds a step as if it were due.  False: only the ledger knows what it would ask for. */
+static bool add_as_if(struct tl_outgoing *o, const struct tl_step_name *step)
 {
     const size_t at = o->due.count;
     struct tl_due *due;
@@ -42,8 +42,6 @@ bool tl_planned_add(struct tl_outgoing *o, const struct tl_step_name *step)
         due->kind = TL_DUE_PREDUE_REMINDER;
     if (!due->late && !due->disputed)
         due->asked_minor = due->sums.owed_minor;
-    due->late = due->due_on < o->day;
-    due->days_past_due = due->late ? o->day - 1 - due->due_on : 0;
     return true;
 }
 
@@ -52,7 +50,7 @@ static void add_open_item(struct tl_outgoing *o, const struct tl_id *case_id)
 {
     const size_t at = o->due.count;
 
-    if (!tl_planned_add(o, &(struct tl_step_name){*case_id, TL_DUE_REMINDER, o->day}) &&
+    if (!add_as_if(o, &(struct tl_step_name){*case_id, TL_DUE_REMINDER, o->day}) &&
         o->due.count > at && o->due.item[at].agreed && !o->due.item[at].disputed)
         o->due.item[at].asked_minor = o->due.item[at].sums.owed_minor;
 }
@@ -318,7 +316,7 @@ static enum tl_status make_standard(struct tl_own_row *own, const struct tl_stor
         if (statement)
             add_open_item(o, &due->case_id);
         else if (due->late)
-            (void)tl_planned_add(o, &(struct tl_step_name){due->case_id, TL_DUE_REMINDER, o->day});
+            (void)add_as_if(o, &(struct tl_step_name){due->case_id, TL_DUE_REMINDER, o->day});
     }
     if (statement && draft->now_on == 0)
         check_monthly(own, &open);
@@ -348,7 +346,8 @@ static enum tl_status make_early(struct tl_own_row *own, const struct tl_stored_
     enum tl_status status;
 
     for (size_t i = 0; i < steps; i++)
-        (void)tl_planned_add(o, &step[i]);
+        if (add_as_if(o, &step[i]) && step[i].kind == TL_DUE_REMINDER && step[i].on >= o->day)
+            o->due.item[o->due.count - 1u].reminders_ahead++;
     tl_mem_free(step);
     tl_outgoing_begin(o);
     status = tl_outgoing_make(o, why);

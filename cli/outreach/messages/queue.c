@@ -10,6 +10,7 @@
 #include "base/today.h"
 #include "pipeline/charge_notices.h"
 #include "pipeline/jobs.h"
+#include "pipeline/supposed.h"
 #include "reporting/policies.h"
 #include "reporting/table.h"
 #include "workspace/inside.h"
@@ -31,6 +32,7 @@ struct queue_loader {
     int64_t now_s;
     struct tl_positions positions;
     bool has_jobs;
+    bool ahead;           /* the steps at hand have yet to fall due */
     struct tl_json *gone; /* waits of steps that are no longer due */
     /* Both are NULL for all debts. */
     const struct tl_id *only;
@@ -115,12 +117,16 @@ static bool take_step(void *host, const struct tl_db_row *row)
     struct tl_case c;
 
     if (!tl_name_find(&tl_action_kind_names, row->cell[0].bytes, &step.kind) ||
-        (kinds >> step.kind & 1u) == 0)
+        (kinds >> step.kind & 1u) == 0 ||
+        (l->book->supposed != NULL && tl_queue_lacks_channel(p->rules, step.kind).reason != NULL &&
+         step.kind != TL_DUE_DEMAND))
         return true;
     if (tl_case_decode(&c, row->cell[3].bytes) != TL_OK) {
         tl_book_damaged(l->book, "case", row->cell[2].bytes);
         return false;
     }
+    if ((tl_supposed_case(l->book, &c).ended >> step.kind & 1u) != 0 && !l->ahead)
+        return true;
     tl_facets_read(l->facets, c.facets);
     ties = tl_ties_of(&l->facets->debtor[0]);
     for (uint32_t i = 0; i < ties.count; i++)
@@ -366,6 +372,8 @@ static enum tl_status add_all(struct queue_loader *l, struct tl_why *why)
         status = add_writings(l, why);
     add_joint_notices(l);
     (l->only != NULL ? add_related_steps : add_everyones_steps)(l);
+    l->ahead = true;
+    tl_supposed_steps(l->book, l->related, &(struct tl_db_visitor){take_step, l});
     if (status == TL_OK) /* these can wait, and may be many */
         status = add_report_notices(l, why);
     return status;

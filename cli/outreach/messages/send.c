@@ -60,8 +60,7 @@ static enum tl_status check(const struct tl_send_request *request, struct tl_why
     for (uint32_t i = 0; known && i < rules->reminder_count; i++)
         known =
             (unsigned)rules->reminders[i] < TL_ALL_WAYS && !tl_way_is_spoken(rules->reminders[i]);
-    if (request->helper == NULL || request->helper->row == NULL)
-        known = known && request->carrier.write != NULL && request->carrier.hand != NULL;
+    known = known && request->carrier.write != NULL && request->carrier.hand != NULL;
     if (!known || rules->from_min >= rules->to_min)
         return tl_why_field(why, TL_ERR_USAGE, "rules", "the mode, channels or hours are invalid");
     if (request->dry_run && (request->mode != TL_SEND_LIST || request->accept_volume))
@@ -298,7 +297,7 @@ static enum tl_status run(struct tl_pass *p, struct tl_why *why)
             tl_warn(tl_workspace_listener(p->ws), NULL, "the records cannot note this failure");
         return tl_why_wrap(why, status, "cannot send the messages");
     }
-    if (p->request->sample > 0 || tl_queue_only(p) != NULL)
+    if (p->request->sample > 0)
         return tl_emit_end(p->sink, why);
     if (p->request->mode == TL_SEND_LIST && p->today > p->rules->daily_cap)
         (void)tl_guards_hold(p, TL_GATE_ASK, NULL, &verdict);
@@ -329,12 +328,6 @@ enum tl_status tl_messages_send(struct tl_workspace *ws, const struct tl_send_re
     p->rules = &request->rules;
     p->sink = sink;
     status = run(p, why);
-    for (uint32_t way = 0; way < TL_ALL_WAYS; way++)
-        tl_outgoing_free(&p->outgoing[way]);
-    tl_json_free(p->thanking);
-    tl_mem_free(p->flight);
-    tl_mem_free(p->trial);
-    tl_mem_free(p->queue);
-    tl_mem_free(p);
+    tl_pass_free(p);
     return status;
 }

@@ -9,6 +9,7 @@
 #include "trial.h"
 
 #include "base/today.h"
+#include "pipeline/supposed.h"
 #include "records/asks.h"
 #include "records/days_off.h"
 #include "records/links.h"
@@ -21,6 +22,7 @@
 
 #define DEMAND_DAYS 14 /* without a figure in the policy */
 #define WEEK_DAYS   7
+#define YEAR_DAYS   366
 #define REST_DAYS   3
 #define ON_HOLIDAYS 0x80u /* among the weekdays */
 /* The messages that named a debt.  CROSS JOIN keeps SQLite from reading all recent ones. */
@@ -46,12 +48,50 @@ struct tl_delay tl_timing_hours(const struct tl_pass *p, const struct tl_due *du
     return tl_timing_clock(p, due, way, now_s);
 }
 
+static bool has_hours_left(struct tl_delay wait)
+{
+    return wait.reason == NULL || wait.retry_s > TL_NEXT_PASS;
+}
+
+/* A later day's holiday is found when that day is tried. */
+struct tl_delay tl_timing_day(struct tl_pass *p, const struct tl_due *due, enum tl_way way)
+{
+    const enum tl_way clock = due->places > 0 ? way : TL_WAY_LETTERS;
+    const int32_t day = p->day;
+    struct tl_delay wait = tl_timing_hours(p, due, clock, tl_now_s());
+    struct tl_due later;
+
+    if (has_hours_left(wait))
+        return (struct tl_delay){.reason = NULL};
+    if (wait.lasting)
+        return wait;
+    later = *due;
+    later.holiday = false;
+    do
+        p->day++;
+    while (p->day < day + YEAR_DAYS &&
+           !has_hours_left(tl_timing_hours(p, &later, clock, tl_now_s())));
+    wait.retry_s = TL_DAY_END_S(p->day);
+    p->day = day;
+    return wait;
+}
+
+struct tl_delay tl_timing_channel(const struct tl_outgoing *o, const struct tl_outgoing_row *row)
+{
+    /* A reminder names the customer's other debts too. */
+    for (size_t i = 0; i < row->tolds && o->request.way == TL_WAY_SOCIAL; i++)
+        if (row->told[i].due.due_on < o->day)
+            return (struct tl_delay){.reason = "this channel takes nothing past due",
+                                     .lasting = true};
+    return (struct tl_delay){.reason = NULL};
+}
+
 uint32_t tl_timing_days_missed(const struct tl_pass *p)
 {
     const struct tl_policy *policy = (p->rules->weekdays & ON_HOLIDAYS) == 0 ? p->calendar : NULL;
     uint32_t missed = 0;
 
-    for (int32_t day = p->day - 1; day > p->day - 366; day--) {
+    for (int32_t day = p->day - 1; day > p->day - YEAR_DAYS; day--) {
         if ((p->rules->weekdays >> tl_weekday(day) & 1u) == 0)
             continue;
         if (!tl_is_day_off(p->records, day) &&
@@ -137,7 +177,7 @@ static void count_found(struct week *week, struct tl_db *db, const char *sql,
 
 /* A link changes the number under which messages are stored, and a job's may stand under its
  * parent's.  So the customer's debts lead to the earlier ones. */
-static void count_customers(const struct tl_pass *p, struct week *week,
+static void count_customers(const struct tl_pass *p, struct tl_db *journal, struct week *week,
                             const struct tl_journal_row *message, const struct tl_outgoing_row *row)
 {
     const struct tl_cell since = tl_cell_int(p->day - TL_RECENT_DAYS + 1);
@@ -145,7 +185,7 @@ static void count_customers(const struct tl_pass *p, struct week *week,
     struct tl_cell cells[3] = {
         since, since, tl_cell_int(message->debtor)}; /* the case, the first day and the debtor */
 
-    count_found(week, p->records->db,
+    count_found(week, journal,
                 OF_CUSTOMER " FROM message m WHERE m.customer = ? AND m.day >= ? AND" TL_COUNTS,
                 TL_VALUES(message->customer.text, since));
     for (size_t i = 0; i < debts; i++)
@@ -158,7 +198,7 @@ static void count_customers(const struct tl_pass *p, struct week *week,
                          " AND a.owner = b.owner",
                          TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id))) {
                 cells[0] = *tl_row_cell(found, "case_id");
-                count_found(week, p->records->db,
+                count_found(week, journal,
                             OF_CUSTOMER NAMING " AND m.day >= ? AND m.debtor = ? AND" TL_COUNTS,
                             cells, 3);
             }
@@ -176,38 +216,43 @@ static int64_t lost_reminders(const struct tl_pass *p, int64_t first_day)
 
 /* A message is stored under one customer number, though it may name the debts of several.  So the
  * debts count too. */
-static struct week week_of(const struct tl_pass *p, const struct tl_outgoing_row *row,
-                           const struct tl_journal_row *message, const struct tl_foreseen *foreseen)
+static void count_journal(const struct tl_pass *p, struct tl_records *past, struct week *week,
+                          const struct tl_outgoing_row *row, const struct tl_journal_row *message)
 {
     const struct tl_cell since = tl_cell_int(p->day - TL_RECENT_DAYS + 1);
-    struct week week = {.ids = tl_json_object(),
-                        .first_day = p->day - WEEK_DAYS + 1,
-                        .last_day = INT64_MIN,
-                        .billed = row->told[0].billed};
 
     /* A business needs no rest from another client's messages. */
     TL_FEW_ROWS (
-        found, p->records->db,
+        found, past->db,
         "SELECT m.id, m.day, m.step FROM message m WHERE m.person = ? AND m.day >= ? AND (? = 0 OR "
         "NOT"
         " EXISTS (SELECT 1 FROM message_mark k WHERE k.case_id = m.case_id AND k.message = m.id AND"
         " k.owner <> ?)) AND" TL_COUNTS,
         TL_VALUES(message->person.text, since, row->told[0].due.business, row->told[0].due.owner))
-        (void)take_message(&week, found);
+        (void)take_message(week, found);
     for (size_t i = 0; i < row->tolds; i++)
-        TL_FEW_ROWS (found, p->records->db,
+        TL_FEW_ROWS (found, past->db,
                      "SELECT m.id, m.day, m.step" NAMING
                      " AND m.day >= ? AND m.debtor = ? AND" TL_COUNTS,
                      TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id), since, message->debtor))
-            (void)take_message(&week, found);
-    count_customers(p, &week, message, row);
+            (void)take_message(week, found);
+    count_customers(p, past->db, week, message, row);
     tl_by_person_each(
-        p->records, &row->told[0], (int32_t)since.number,
-        &(struct tl_db_visitor){row->told[0].due.business ? take_aside : take_message, &week});
+        past, &row->told[0], (int32_t)since.number,
+        &(struct tl_db_visitor){row->told[0].due.business ? take_aside : take_message, week});
+}
+
+static struct week week_of(const struct tl_pass *p, const struct tl_outgoing_row *row,
+                           const struct tl_journal_row *message)
+{
+    struct week week = {.ids = tl_json_object(),
+                        .first_day = p->day - WEEK_DAYS + 1,
+                        .last_day = INT64_MIN,
+                        .billed = row->told[0].billed};
+
+    TL_EACH_JOURNAL (past, p->records, &p->ws->book)
+        count_journal(p, past, &week, row, message);
     week.lost = lost_reminders(p, week.first_day);
-    for (size_t i = 0; i < foreseen->count; i++)
-        if (foreseen->day[i] >= since.number)
-            count_message(&week, foreseen->day[i]);
     tl_json_free(week.ids);
     week.ids = NULL;
     return week;
@@ -226,11 +271,12 @@ static bool is_under_demand(const struct tl_pass *p, const struct tl_outgoing_ro
 
     for (size_t i = 0; i < row->tolds && !under; i++) {
         cells[0] = tl_cell_case(hex, &row->told[i].due.case_id);
-        under = tl_db_number(p->records->db,
+        under =
+            tl_journals_most(p->records, &p->ws->book,
                              "SELECT 1" NAMING
                              " AND m.day >= ? AND m.debtor = ? AND m.step = 'demand' AND" TL_COUNTS
                              " LIMIT 1",
-                             cells, 3, 0) != 0;
+                             cells, 3) != 0;
     }
     return under;
 }
@@ -283,12 +329,6 @@ static struct tl_delay weekly_wait(const struct tl_pass *p, struct week week)
                             : "messages that a restore has lost may have reached the weekly cap"};
 }
 
-struct tl_delay tl_timing_caps(const struct tl_pass *p, const struct tl_outgoing_row *row,
-                               const struct tl_journal_row *message)
-{
-    return tl_timing_caps_after(p, row, message, &(struct tl_foreseen){.count = 0});
-}
-
 /* How long a step that may have gone out before a restore waits.  A legal day allows no wait. */
 static int32_t unclear_days(const struct tl_pass *p, const struct tl_due *due)
 {
@@ -303,9 +343,8 @@ static bool is_unasked(const struct tl_stored_draft *own)
 }
 
 /* An answer is the person's own wish, so no cap holds it. */
-struct tl_delay tl_timing_caps_after(const struct tl_pass *p, const struct tl_outgoing_row *row,
-                                     const struct tl_journal_row *message,
-                                     const struct tl_foreseen *foreseen)
+struct tl_delay tl_timing_caps(const struct tl_pass *p, const struct tl_outgoing_row *row,
+                               const struct tl_journal_row *message)
 {
     const struct tl_due *due = &row->told[0].due;
     const bool reminds = tl_queue_is_reminder(due->kind) && due->news == TL_PLAN_NO_NEWS;
@@ -317,12 +356,12 @@ struct tl_delay tl_timing_caps_after(const struct tl_pass *p, const struct tl_ou
     if (unclear.reason != NULL)
         return unclear;
     if (is_unasked(p->own))
-        return weekly_wait(p, week_of(p, row, message, foreseen));
+        return weekly_wait(p, week_of(p, row, message));
     if (is_timed(p, due))
         return (struct tl_delay){.reason = NULL};
     if (has_reply(p, row))
         return (struct tl_delay){.reason = TL_REPLY_WAITS};
-    week = week_of(p, row, message, foreseen);
+    week = week_of(p, row, message);
     rests = !tl_step_is_hurried(p, due);
     spaced = rests && reminds;
     if (rests && (is_served(p, row, message) || week.last_day >= p->day))

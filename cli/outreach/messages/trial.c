@@ -42,12 +42,6 @@ bool tl_trial_follows_response(const struct tl_pass *p, const struct tl_id *case
            (tries_response(p) && tries(p, TL_VARIES_CHANNEL, case_id));
 }
 
-bool tl_trial_varies_way(const struct tl_pass *p)
-{
-    return p->rules->follows_response ||
-           (p->trial != NULL && p->trial->varies == TL_VARIES_CHANNEL);
-}
-
 enum tl_way tl_trial_first_way(const struct tl_pass *p, uint8_t kind, const struct tl_id *case_id)
 {
     enum tl_way way = (enum tl_way)TL_ALL_WAYS;

@@ -13,9 +13,8 @@ void tl_trial_load(struct tl_pass *p);
 uint32_t tl_trial_minute(const struct tl_pass *p, const struct tl_due *due);
 /* By the settings, or in a trial (response.h). */
 bool tl_trial_follows_response(const struct tl_pass *p, const struct tl_id *case_id);
-/* Some steps may try another channel first. */
-bool tl_trial_varies_way(const struct tl_pass *p);
-/* That channel, which counts only if it is WhatsApp or among the reminders'; or TL_ALL_WAYS. */
+/* The channel that a step tries first, or TL_ALL_WAYS.  It counts only if it is WhatsApp or among
+ * the reminders'. */
 enum tl_way tl_trial_first_way(const struct tl_pass *p, uint8_t kind, const struct tl_id *case_id);
 /* Adds the fact `trial`, if the message has the trial's wording, and those of the response. */
 void tl_trial_dress(const struct tl_pass *p, struct tl_casebook *book, const struct tl_due *due,

@@ -57,11 +57,14 @@ static void wake_steps(struct tl_records *records, const struct tl_outbox_item *
                   TL_VALUES(TL_ID_TEXT(&item->step[i].case_id)));
 }
 
-bool tl_outbox_keep(struct tl_workspace *ws, struct tl_outbox_item *item)
+bool tl_outbox_keep(struct tl_workspace *ws, const struct tl_wording *wording,
+                    struct tl_outbox_item *item)
 {
     struct tl_stored_draft *draft = &item->judged.draft;
 
-    TL_SET(draft->body, TL_STR("about", item->judged.about),
+    if (tl_json_get_bool(draft->body, "approved") && item->facts != NULL)
+        tl_row_draft_seal(&item->judged, &ws->records, wording, item->facts);
+    TL_SET(draft->body, TL_STR("about", item->judged.about), TL_STR("seal", item->judged.seal),
            TL_INT("total_minor", item->judged.total_minor),
            TL_STR("meant_on", tl_json_get_str(item->row, "on")));
     if (!tl_drafts_keep(&ws->records, draft, &ws->key.pub))
@@ -111,7 +114,7 @@ static void begin_draft(struct outbox_decision *d)
 static enum tl_status keep(struct outbox_decision *d, struct tl_why *why)
 {
     tl_db_begin(d->ws->records.db);
-    return tl_outbox_commit(d->ws, tl_outbox_keep(d->ws, &d->item), why);
+    return tl_outbox_commit(d->ws, tl_outbox_keep(d->ws, d->r.wording, &d->item), why);
 }
 
 static enum tl_status drop(struct outbox_decision *d, struct tl_why *why)
@@ -139,7 +142,7 @@ static enum tl_status skip(struct outbox_decision *d, struct tl_why *why)
     if (d->draft->kind == TL_DRAFT_EARLY)
         return tl_why_set(why, TL_ERR_REFUSED, "first take back that it goes out now");
     warn_of_demand(d->ws, &d->item.step[0]);
-    if (d->item.coming) {
+    if (d->item.coming > 0) {
         begin_draft(d);
         d->draft->kind = TL_DRAFT_SKIP;
         return keep(d, why);
@@ -210,10 +213,11 @@ static enum tl_status change(struct outbox_decision *d, struct tl_why *why)
     if (act == TL_OUTBOX_NOW || (d->draft->kind == TL_DRAFT_OWN && !tl_draft_is_thanks(d->draft)))
         d->draft->now_on = d->today;
     if (act == TL_OUTBOX_NOW)
-        tl_outbox_set_day(d->item.row, d->today);
+        tl_json_set_str(d->item.row, "on", TL_DATE(d->today));
     if (status != TL_OK)
         return status;
-    return act == TL_OUTBOX_NOW && d->item.coming ? bring_forward(d, why) : keep(d, why);
+    return act == TL_OUTBOX_NOW && tl_outbox_is_coming(&d->item) ? bring_forward(d, why)
+                                                                 : keep(d, why);
 }
 
 static enum tl_status decide(struct outbox_decision *d, struct tl_why *why)
@@ -318,7 +322,7 @@ static enum tl_status skip_next(struct tl_workspace *ws, struct tl_casebook *boo
     tl_outbox_new_id(&item.judged.draft, &ws->records, NULL);
     item.judged.draft.body = tl_json_object();
     tl_db_begin(ws->records.db);
-    status = tl_outbox_commit(ws, tl_outbox_keep(ws, &item), why);
+    status = tl_outbox_commit(ws, tl_outbox_keep(ws, NULL, &item), why);
     tl_json_free(item.judged.draft.body);
     add_skipped(ws, rows, &step, false);
     return status;

@@ -17,10 +17,10 @@
         TL_COLUMN("total_minor", "total", MONEY, .rank = 5),                                       \
         TL_COLUMN("state", "state", WORD, .rank = 3), TL_COLUMN("waits", "waits", TEXT),           \
         TL_COLUMN("edited", "edited", FLAG), TL_COLUMN("approved", "approved", FLAG),              \
-        TL_COLUMN("reply", "answers", TEXT, .in = TL_IN_DATA),                                     \
-        TL_COLUMN("version", "version", TEXT, .in = TL_IN_DATA)
+        TL_COLUMN("reply", "answers", TEXT, .in = TL_IN_DATA)
 
-static const struct tl_column row_columns[] = {ROW_COLUMNS, TL_COLUMN_END};
+static const struct tl_column row_columns[] = {
+    ROW_COLUMNS, TL_COLUMN("version", "version", TEXT, .in = TL_IN_DATA), TL_COLUMN_END};
 const struct tl_shape tl_outbox_shape = {
     "outbox",
     "Outbox",
@@ -28,6 +28,7 @@ const struct tl_shape tl_outbox_shape = {
 
 static const struct tl_column message_columns[] = {
     ROW_COLUMNS,
+    TL_COLUMN("version", "version", TEXT),
     TL_COLUMN("subject", "subject", TEXT, .personal = true),
     TL_COLUMN("own_text", "your words", TEXT, .in = TL_IN_DATA, .personal = true),
     TL_COLUMN("html", "HTML", TEXT, .in = TL_IN_JSON, .personal = true),
@@ -39,26 +40,19 @@ static const struct tl_column text_columns[] = {TL_COLUMN("text", "text", PROSE,
 const struct tl_shape tl_outbox_message_shape = {
     "outbox.show", "Message", {{.columns = message_columns}, {.columns = text_columns}}};
 
-/* The survey gives the days in order, but for messages that staff want today. */
-static struct tl_json *by_day(const struct tl_json *rows, bool personal)
+static struct tl_json *without_people(const struct tl_json *rows)
 {
-    struct tl_json *sorted = tl_json_array();
+    struct tl_json *all = tl_json_array();
 
-    for (const char *day = "", *next = NULL; day != NULL; day = next, next = NULL)
-        TL_EACH_ITEM (item, rows) {
-            const char *on = tl_json_get_str(item, "on");
-            struct tl_json *row = strcmp(on, day) == 0 ? tl_json_object() : NULL;
+    TL_EACH_ITEM (item, rows) {
+        struct tl_json *row = tl_json_object();
 
-            if (strcmp(on, day) > 0 && (next == NULL || strcmp(on, next) < 0))
-                next = on;
-            if (row == NULL)
-                continue;
-            TL_EACH_MEMBER (member, item)
-                if (personal || (strcmp(member.key, "name") != 0 && strcmp(member.key, "to") != 0))
-                    tl_json_set(row, member.key, tl_json_keep(member.value));
-            tl_json_add(sorted, row);
-        }
-    return sorted;
+        TL_EACH_MEMBER (member, item)
+            if (strcmp(member.key, "name") != 0 && strcmp(member.key, "to") != 0)
+                tl_json_set(row, member.key, tl_json_keep(member.value));
+        tl_json_add(all, row);
+    }
+    return all;
 }
 
 enum tl_status tl_outbox_list(struct tl_workspace *ws, bool personal, struct tl_sink *sink,
@@ -71,7 +65,9 @@ enum tl_status tl_outbox_list(struct tl_workspace *ws, bool personal, struct tl_
     if (status == TL_OK)
         status = tl_outbox_survey(ws, &r, rows, why);
     if (status == TL_OK)
-        status = tl_emit(sink, &tl_outbox_shape, (struct tl_json *[]){by_day(rows, personal)}, why);
+        status = tl_emit(sink, &tl_outbox_shape,
+                         (struct tl_json *[]){personal ? tl_json_keep(rows) : without_people(rows)},
+                         why);
     tl_json_free(rows);
     tl_rehearsal_close(&r);
     return status;
@@ -101,7 +97,8 @@ static struct tl_json *decisions_of(const struct tl_outbox_item *item, bool has_
     return TL_OBJECT(
         TL_BOOL("edit", open && has_words),
         TL_BOOL("approve", goes && judged->verdict != TL_VERDICT_GOES),
-        TL_BOOL("now", goes && (!item->coming || (item->reminds && item->way == TL_WAY_EMAIL))),
+        TL_BOOL("now", goes && (!tl_outbox_is_coming(item) ||
+                                (item->reminds && item->way == TL_WAY_EMAIL))),
         TL_BOOL("skip", open && judged->draft.kind != TL_DRAFT_EARLY),
         TL_BOOL("reset", judged->draft.version > 0 && judged->draft.kind != TL_DRAFT_OWN));
 }

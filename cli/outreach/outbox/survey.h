@@ -1,4 +1,4 @@
-/* survey.h -- works out the outbox with a dry run of the sender, and for the days after it. */
+/* survey.h -- reads the outbox from the agenda (messages/agenda.h). */
 #ifndef TL_OUTBOX_SURVEY_H
 #define TL_OUTBOX_SURVEY_H
 
@@ -18,10 +18,15 @@ struct tl_outbox_item {
     size_t names;
     enum tl_way way;
     bool required;
-    bool coming; /* its steps are not due yet */
+    size_t coming; /* so many of its steps are not due yet */
     bool reminds;
 };
 void tl_outbox_item_free(struct tl_outbox_item *item);
+/* Whether none of its steps is due yet. */
+static inline bool tl_outbox_is_coming(const struct tl_outbox_item *item)
+{
+    return item->coming > 0 && item->coming == item->steps;
+}
 
 /* Adds the rows to an array. */
 TL_MUST_USE enum tl_status tl_outbox_survey(struct tl_workspace *ws, struct tl_rehearsal *r,
@@ -34,23 +39,6 @@ TL_MUST_USE enum tl_status tl_outbox_find(struct tl_workspace *ws, struct tl_reh
 TL_MUST_USE enum tl_status tl_outbox_own(struct tl_workspace *ws, struct tl_rehearsal *r,
                                          const struct tl_stored_draft *draft,
                                          struct tl_outbox_item *out, struct tl_why *why);
-
-/* ---- days.c ---- */
-
-/* The first day from `day` on that has sending hours left. */
-int32_t tl_outbox_sending_day(struct tl_pass *p, int32_t day);
-struct tl_outbox_timing {
-    int32_t on;
-    const char *waits; /* why it does not go at once; or NULL */
-    bool paused;       /* it waits for a person, so `on` is only the earliest day */
-};
-/* The first day from the sending day `from` on that no pause or cap holds the row.  `foreseen` is
- * NULL, or an object in which the rows of one survey leave their days for the later ones. */
-struct tl_outbox_timing tl_outbox_timing_of(struct tl_pass *p, struct tl_outgoing *o,
-                                            const struct tl_outgoing_row *row, int32_t from,
-                                            struct tl_json *foreseen);
-void tl_outbox_set_day(struct tl_json *row, int32_t day);
-void tl_outbox_set_timing(struct tl_json *row, const struct tl_outbox_timing *timing);
 
 /* ---- show.c ---- */
 
@@ -81,7 +69,8 @@ TL_MUST_USE enum tl_status tl_outbox_set_words(struct tl_json *body, const char 
 void tl_outbox_new_id(struct tl_stored_draft *draft, const struct tl_records *records,
                       const char *ref);
 /* In a transaction, stores the item's draft as seen.  False: it was changed or sent meanwhile. */
-bool tl_outbox_keep(struct tl_workspace *ws, struct tl_outbox_item *item);
+bool tl_outbox_keep(struct tl_workspace *ws, const struct tl_wording *wording,
+                    struct tl_outbox_item *item);
 /* Ends that transaction, and wakes the routine. */
 TL_MUST_USE enum tl_status tl_outbox_commit(struct tl_workspace *ws, bool kept, struct tl_why *why);
 

@@ -250,14 +250,14 @@ static enum tl_status add_files(struct outbox_writer *w, struct tl_why *why)
 
 /* ---- the draft ---- */
 
-static enum tl_status store(struct outbox_writer *w, struct tl_outbox_item *item,
-                            struct tl_why *why)
+static enum tl_status store(struct outbox_writer *w, const struct tl_rehearsal *r,
+                            struct tl_outbox_item *item, struct tl_why *why)
 {
     struct tl_records *records = &w->ws->records;
     bool kept;
 
     tl_db_begin(records->db);
-    kept = tl_outbox_keep(w->ws, item);
+    kept = tl_outbox_keep(w->ws, r->wording, item);
     for (size_t i = 0; i < w->files && kept; i++) {
         tl_message_file_put(records, w->draft.id, i, w->file[i]);
         tl_drafts_add_case(records, w->draft.id, &w->from[i]);
@@ -302,7 +302,7 @@ static enum tl_status write_message(struct outbox_writer *w, struct tl_sink *sin
     if (status == TL_OK)
         status = tl_outbox_compose(&r, &item, why);
     if (status == TL_OK)
-        status = store(w, &item, why);
+        status = store(w, &r, &item, why);
     w->draft.version = item.judged.draft.version;
     tl_outbox_item_free(&item);
     if (status == TL_OK)

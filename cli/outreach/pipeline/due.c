@@ -2,6 +2,7 @@
 #include "due.h"
 
 #include "step_holds.h"
+#include "supposed.h"
 
 #include "cases/growth.h"
 #include "time_bar.h"
@@ -16,6 +17,7 @@
 #include "tl/product.h"
 #include "tl/reg_f.h"
 
+#include "autopay/installments.h"
 #include "base/filed_number.h"
 #include "base/mem.h"
 #include "customer/late_fee.h"
@@ -43,6 +45,9 @@ struct due_loader {
     bool credits;   /* only cases that hold some */
     bool capped;    /* only those with contacts that a state's limit counts */
     bool beside;    /* only those without an agreement, that the consumer has been told of */
+    bool listed;    /* the steps are the work list's, so a supposed day may have ended them */
+    bool ahead;     /* the steps have yet to fall due */
+    uint32_t ended; /* those kinds, of the case at hand */
     /* The party that has_role looked up last.  Nearly all debts of a list have one holder. */
     uint32_t party;
     struct tl_party_name named;
@@ -330,12 +335,30 @@ static void take_policy(const struct due_loader *l, struct tl_due *due, const st
     take_next_fee(due, policy, c, l->closed_on + 1);
 }
 
+/* The ledger states this amount only once it asks for the step. */
+static int64_t next_installment(struct tl_casebook *book, const struct tl_case *c)
+{
+    const struct tl_installments all = tl_installments_of(book, c);
+    int64_t minor = 0;
+
+    for (size_t i = 0; i < all.count; i++)
+        if (all.item[i].due_on == c->instalment_on)
+            minor = all.item[i].amount_minor;
+    tl_mem_free(all.item);
+    return minor;
+}
+
 static bool take_case(struct due_loader *l, struct tl_due *due, const struct tl_db_row *row)
 {
+    struct tl_steps_ahead steps;
     struct tl_case c;
 
     if (tl_case_decode(&c, row->cell[6].bytes) != TL_OK)
         return false;
+    steps = tl_supposed_case(l->book, &c);
+    l->ended = l->listed ? steps.ended : 0;
+    due->reminders_ahead = (uint8_t)steps.reminders;
+    due->ahead = l->ahead;
     due->case_id = c.id;
     due->agency = c.holder != c.owner;
     due->currency = c.currency;
@@ -346,7 +369,10 @@ static bool take_case(struct due_loader *l, struct tl_due *due, const struct tl_
     due->late = due->days_past_due > 0 ||
                 (c.due_on != TL_DATE_NONE && c.due_on <= l->closed_on && tl_case_past_due(&c) > 0);
     due->sums = tl_sums_of(&c, l->closed_on);
-    take_asked(due, &c, due->leaf != 0 ? row->cell[9].number : 0);
+    if (l->ahead && c.instalments > 0)
+        take_asked(due, &c, next_installment(l->book, &c));
+    else
+        take_asked(due, &c, due->leaf != 0 ? row->cell[9].number : 0);
     due->fee_minor = c.fee_minor;
     due->late_fee = c.fees > 0;
     due->demanded = c.demanded_on != TL_DATE_NONE && c.demanded_on >= c.due_on;
@@ -443,7 +469,7 @@ static bool take_due(struct due_loader *l, const struct tl_db_row *row)
     if (due.leaf != 0 && tl_date_parse(row->cell[8].bytes, &due.step_on))
         hash_step(&due.step, row);
     if ((l->credits && due.credit_minor == 0) || (l->beside && (due.untold || due.agreed)) ||
-        (l->capped && due.cap.contacts == 0))
+        (l->capped && due.cap.contacts == 0) || (l->ended >> due.kind & 1u) != 0)
         return true;
     due.demand_days = due.leaf != 0 ? (uint32_t)row->cell[10].number : 0;
     due.came_back = row->cell[7].number > 0;
@@ -500,14 +526,39 @@ void tl_due_load_case(struct tl_due_list *list, struct tl_casebook *book, enum t
     tl_due_load_kinds(list, book, way, tl_ways[way].kinds & wanted, id);
 }
 
+/* Adds the case's steps that fall due before the supposed day. */
+static void load_ahead(struct due_loader *l, enum tl_way way, struct tl_case c)
+{
+    const struct tl_steps_ahead steps = tl_supposed_case(l->book, &c);
+    const struct tl_policy *policy = tl_book_policy(l->book, &c.policy);
+
+    TL_TEXT(sql, STEPS,
+            "SELECT CAST(? AS BIGINT) AS leaf, CAST(? AS TEXT) AS kind, CAST(? AS TEXT) AS rule,"
+            " CAST(? AS TEXT) AS due_on, n.number, n.customer, c.case_id, c.record, c.owed_minor"
+            " FROM case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE c.case_id = ?");
+    for (uint8_t kind = 0; kind <= TL_DUE_LAST && policy != NULL; kind++)
+        if ((l->kinds >> kind & 1u) != 0 && steps.due_on[kind] != TL_DATE_NONE &&
+            steps.rule[kind] < policy->rule_count)
+            load_all(l, sql,
+                     TL_VALUES(tl_ways[way].in_book, (int64_t)c.opened_leaf,
+                               tl_name_of(&tl_action_kind_names, kind),
+                               policy->rule[steps.rule[kind]].id, TL_DATE(steps.due_on[kind]),
+                               TL_ID_TEXT(&c.id)));
+}
+
 void tl_due_load_kinds(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
                        uint32_t kinds, const struct tl_id *id)
 {
     const struct tl_cell cell = tl_cell_text(TL_ID_TEXT(id));
 
     TL_TEXT(sql, STEPS, tl_book_work_of_case);
-    load_all(&(struct due_loader){.list = list, .book = book, .kinds = kinds}, sql,
+    load_all(&(struct due_loader){.list = list, .book = book, .kinds = kinds, .listed = true}, sql,
              TL_VALUES(tl_ways[way].in_book, cell, cell, cell, cell));
+    if (book->supposed != NULL && book->closed_on > book->supposed->closed_on)
+        TL_CASE_OF (c, book, cell)
+            load_ahead(
+                &(struct due_loader){.list = list, .book = book, .kinds = kinds, .ahead = true},
+                way, *c);
 }
 
 void tl_due_as_if(struct tl_due_list *list, struct tl_casebook *book, const struct tl_id *id,
@@ -542,15 +593,15 @@ void tl_due_add_notice(struct tl_due_list *list, struct tl_casebook *book, const
 void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const char *customer,
                    const struct tl_id *except)
 {
-    load(&(struct due_loader){.list = list, .book = book, .beside = true},
-         OF_CUSTOMER " AND n.case_id <> ?"
-                     " AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0 AND"
-                     " (c.days_past_due > 0 OR c.due_on = p.closed_on)"
-                     " AND NOT EXISTS (SELECT 1 FROM next_step x WHERE x.case_id ="
-                     " c.case_id AND (x.says_paid_until > p.closed_on OR x.waits_for ="
-                     " 'payment_on_way' OR (x.waiting <> 0 AND x.waits_for = 'promise'))) AND "
-                     "NOT " TL_BOOK_MONEY_ON_WAY("c.case_id") " ORDER BY n.number || ''",
-         customer, TL_ID_TEXT(except));
+    load_all(&(struct due_loader){.list = list, .book = book, .beside = true},
+             OF_CUSTOMER " AND n.case_id <> ?"
+                         " AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0 AND"
+                         " (c.days_past_due > 0 OR c.due_on BETWEEN p.closed_on AND ?)"
+                         " AND NOT EXISTS (SELECT 1 FROM next_step x WHERE x.case_id ="
+                         " c.case_id AND (x.says_paid_until > p.closed_on OR x.waits_for ="
+                         " 'payment_on_way' OR (x.waiting <> 0 AND x.waits_for = 'promise'))) AND "
+                         "NOT " TL_BOOK_MONEY_ON_WAY("c.case_id") " ORDER BY n.number || ''",
+             TL_VALUES(customer, TL_ID_TEXT(except), TL_DATE(book->closed_on)));
 }
 
 void tl_due_capped(struct tl_due_list *list, struct tl_casebook *book)

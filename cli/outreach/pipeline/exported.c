@@ -1,6 +1,8 @@
 /* Tracks exported steps in the member's records. */
 #include "exported.h"
 
+#include "supposed.h"
+
 #include "base/today.h"
 
 #include "tl/hash.h"
@@ -126,7 +128,8 @@ bool tl_given_same(struct tl_given *given, const struct tl_due *due, const struc
 
 bool tl_given_was_sent(struct tl_given *given, const struct tl_due *due)
 {
-    return tl_db_number(given->db,
+    return tl_supposed_has_step(given->supposed, due) ||
+           tl_db_number(given->db,
                         "SELECT count(*) FROM given_mark JOIN given USING (reference, leaf) JOIN"
                         " given_claim USING (reference, leaf) WHERE case_id = ? AND step = ?"
                         " AND result = 'sent'",
@@ -225,7 +228,8 @@ bool tl_given_is_returned(struct tl_given *given, const char *reference)
 
 bool tl_given_named_since(struct tl_given *given, const struct tl_due *due, int32_t day)
 {
-    return tl_db_number(given->db,
+    return tl_supposed_named_since(given->supposed, due, day) ||
+           tl_db_number(given->db,
                         "SELECT count(*) FROM given_mark JOIN given USING (reference, leaf) JOIN"
                         " given_claim USING (reference, leaf) WHERE case_id = ? AND given_on >= ?"
                         " AND step = 0 AND way NOT IN ('calls', 'voice') AND written <> 0"
@@ -302,6 +306,8 @@ struct tl_given_status tl_given_status(struct tl_given *given, const struct tl_d
 {
     struct export_lookup looking = {.given = given, .due = due, .way = way};
 
+    if (tl_supposed_has_step(given->supposed, due))
+        return (struct tl_given_status){TL_GIVEN_EXPORTED, way};
     TL_FEW_ROWS (
         row, given->db,
         "SELECT * FROM (SELECT way, given_on, result, written, claimed, changed, held, taker,"

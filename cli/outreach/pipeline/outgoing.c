@@ -48,6 +48,7 @@ enum tl_status tl_outgoing_open(struct tl_outgoing *o, struct tl_workspace *ws, 
     o->limit = o->request.filter.limited ? o->request.filter.limit : UINT64_MAX;
     o->day = o->book->closed_on + 1;
     o->given.book = o->book->db;
+    o->given.supposed = o->book->supposed;
     tl_date_text(o->given.today, o->day);
     return TL_OK;
 }

@@ -2,7 +2,10 @@
  * for each debt, but a state such as Washington limits them for the debtor. */
 #include "outgoing.h"
 
+#include "supposed.h"
+
 #include "base/mem.h"
+#include "records/labels.h"
 
 #define LETTER_DAYS 7
 #define KEY_TEXT    (TL_VAULT_VALUE_MAX + 24u)
@@ -87,9 +90,30 @@ static void note_messages(struct tl_outgoing *o, const struct tl_due *due,
     }
 }
 
+/* Counts a message that is planned before a supposed day, or on it. */
+static void note_planned(struct tl_outgoing *o, const struct tl_db_row *message)
+{
+    struct tl_due_list one = {.outlook = o->due.outlook};
+    const uint32_t ago = (uint32_t)(o->day - tl_row_int(message, "day"));
+    const bool letter = tl_row_int(message, "way") == TL_WAY_LETTERS;
+    const struct tl_due *due = NULL;
+    char key[KEY_TEXT];
+    struct tl_id id;
+
+    if (ago < TL_CAP_DAYS_MAX && tl_cell_to_case(&id, tl_row_cell(message, "case_id")))
+        due = tl_due_add_debtor(&one, o->book, &id, (uint8_t)tl_row_int(message, "debtor"));
+    for (uint32_t k = 0; due != NULL && key_of(key, due, k); k++) {
+        struct tl_contact_tally *tally = tally_of(&o->spacing, key);
+
+        (letter ? tally->letters : tally->others)[ago]++;
+    }
+    tl_due_free(&one);
+}
+
 static void load(struct tl_outgoing *o)
 {
     struct tl_due_list capped = {.outlook = o->due.outlook};
+    const struct tl_records *planned = tl_journal_after(o->records, o->book);
     char key[KEY_TEXT];
 
     o->spacing.keys = tl_json_object();
@@ -102,6 +126,10 @@ static void load(struct tl_outgoing *o)
             note_messages(o, &capped.item[i], tally);
         }
     tl_due_free(&capped);
+    if (planned != NULL)
+        TL_EACH_ROW (row, planned->db,
+                     "SELECT case_id, debtor, day, way FROM message WHERE capped <> 0", NULL, 0)
+            note_planned(o, row);
 }
 
 static int64_t contacts_of(const struct tl_contact_tally *tally, const struct tl_contact_cap *cap)

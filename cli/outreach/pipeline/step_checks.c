@@ -1,6 +1,7 @@
 /* Skips a row that asks for too little, or offers what the ledger would deny. */
 #include "outgoing.h"
 #include "step_holds.h"
+#include "supposed.h"
 
 #include "client/entry_trial.h"
 #include "gate/own_holds.h"
@@ -104,13 +105,15 @@ enum tl_status tl_outgoing_check_offer(struct tl_outgoing *o, const struct tl_ou
                                        int32_t pay_by, bool *skipped, struct tl_why *why)
 {
     const struct tl_due *due = tl_outgoing_due(o, row->place[0].step);
-    struct tl_entry entry = {.case_id = due->case_id, .value_date = o->day};
+    const struct tl_supposed *supposed = o->book->supposed;
+    struct tl_entry entry = {.case_id = due->case_id,
+                             .value_date = supposed != NULL ? supposed->closed_on + 1 : o->day};
     union tl_body body = {0};
     char denial[TL_FAULT_WHY_BYTES];
     char text[TL_HOLD_TEXT];
     enum tl_status status;
 
-    if (due->kind != TL_DUE_SETTLEMENT_OFFER || !is_scheduled(due))
+    if (due->kind != TL_DUE_SETTLEMENT_OFFER || !is_scheduled(due) || due->ahead)
         return TL_OK;
     tl_letter_entry(&entry, &body, due, pay_by);
     status = tl_entry_try(o->client, entry, &body, denial, why);

@@ -1,13 +1,12 @@
 #include "private.h"
 
 #include "phrases.h"
+#include "seal.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
 
 #include <stdckdint.h>
-
-#define LONG_DAYS 30 /* after that, "when you can" is too soft */
 
 #define CURRENCIES_MAX 32u
 
@@ -256,7 +255,7 @@ static void add_up(struct sum_sums *s)
         late += is_late(s, debt);
         uncovered += is_late(s, debt) &&
                      tl_json_get_int(debt, "covered_minor") < tl_json_get_int(debt, "asked_minor");
-        old += tl_json_get_int(debt, "days_past_due") > LONG_DAYS;
+        old += tl_json_get_int(debt, "days_past_due") > TL_LONG_DAYS;
         fees += tl_json_get_bool(debt, "only_fees");
     }
     TL_SET(s->view, TL_BOOL("only_fees", fees == asked), TL_BOOL("past_due", late == asked),

@@ -38,10 +38,16 @@ const struct tl_cmd tl_outbox_commands[] = {
      .without = "version approve",
      READS},
     {.name = "outbox approve",
-     .usage = "MESSAGE",
+     .usage = "MESSAGE [--seen VERSION]",
      .summary = "approve a message as it is now",
+     .more =
+         "The approval holds for exactly the message that this command prints.  Give --seen the "
+         "version from outbox show, and nothing is approved if the message has changed since.",
      .example = "tally outbox approve INV-1001",
-     DECISION(tl_op_outbox_approve)},
+     .operation = &tl_op_outbox_approve,
+     .words = "message",
+     .options = TL_OPTIONS_NONE,
+     TL_BINDINGS(TL_FIXED(TL_PURPOSE, "outbox"), TL_RENAMED("version", "seen"))},
     {.name = "outbox now",
      .usage = "MESSAGE",
      .summary = "send a message without waiting for its time",

@@ -203,5 +203,6 @@ struct tl_carrier tl_office_carrier(struct tl_office *office)
                                .hand = hand_message,
                                .document = tl_office_document,
                                .courier = &courier,
+                               .wording = office->wording,
                                .host = office};
 }
