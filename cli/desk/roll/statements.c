@@ -61,7 +61,7 @@ static enum tl_status write_one(struct tl_workspace *ws, const struct tl_roll_li
     status = tl_outbox_write(
         ws,
         &(struct tl_own_message){
-            .target = {.name = case_id}, .standard = "statement", .patient = true, .key = key},
+            .target = {.name = case_id}, .standard = "statement", .patient = true, .from_on = run->from_on, .key = key},
         sink, &cause);
     tl_sink_free(sink);
     run->written += status == TL_OK;
@@ -95,6 +95,7 @@ enum tl_status tl_statements_write(struct tl_workspace *ws, struct tl_statement_
     struct tl_json *roll;
     enum tl_status status = tl_roll_count(ws, &roll, why);
     struct tl_json *done = keys_to_skip(ws, roll, run->month);
+    struct tl_json *wanted = tl_json_array();
     char key[KEY_TEXT];
 
     for (size_t i = 0; i < tl_roll_lines(roll) && status == TL_OK; i++) {
@@ -103,13 +104,17 @@ enum tl_status tl_statements_write(struct tl_workspace *ws, struct tl_statement_
         if (!gets_one(&ws->book, &line))
             continue;
         key_of(key, ws, &line, run->month);
-        if (run->stops())
-            status = tl_why_set(why, TL_ERR_STALE, "the program was asked to stop");
-        else if (tl_json_get(done, key) == NULL)
-            status = write_one(ws, &line, key, run, why);
+        if (tl_json_get(done, key) != NULL)
+            continue;
+        status = run->stops() ? tl_why_set(why, TL_ERR_STALE, "the program was asked to stop")
+                              : write_one(ws, &line, key, run, why);
         tl_json_set_bool(done, key, true);
+        tl_json_add(wanted, tl_json_str(key));
     }
+    if (status == TL_OK)
+        status = tl_outbox_drop_ahead(ws, run->from_on != 0 ? wanted : NULL, why);
     tl_json_free(roll);
     tl_json_free(done);
+    tl_json_free(wanted);
     return status;
 }

@@ -16,6 +16,7 @@
 
 #include "tl/facets.h"
 #include "tl/law.h"
+#include "tl/outbox.h"
 
 static const char *pattern_of(const char *const table[][2], const char *word, const char *unless)
 {
@@ -164,7 +165,34 @@ static void say_on_way(struct tl_timeline *t, struct tl_line *line)
     tl_json_free(sum);
 }
 
-void tl_standing_next(struct tl_timeline *t, struct tl_json *row)
+/* Says when the step's message leaves, as the outbox has it.  False: it has none, or this key cannot
+ * tell, and the ledger's own day is all there is to say. */
+static bool say_leaving(struct tl_timeline *t, struct tl_line *line, const char *step)
+{
+    static const char *const states[][2] = {
+        {"approval", " The {channel} goes out on {leaves_on}, once it is approved."},
+        {"changed", " The {channel} waits in the outbox until you check your words."},
+        {"skipped", " It is skipped in the outbox."},
+        {"paused", " The {channel} waits: {why}."},
+        {NULL, NULL}};
+    struct tl_json *message = NULL;
+
+    if (step[0] == '\0' || t->c.holder != t->self ||
+        !tl_book_is(step, (const char *const[]){"reminder", "predue_reminder", "demand", "notice",
+                                                "settlement_offer", NULL}) ||
+        tl_outbox_step(t->ws, &t->c.id, step, &message, &(struct tl_why){0}) != TL_OK)
+        return false;
+    TL_SET(message, TL_STR("leaves_on", tl_json_get_str(message, "on")),
+           TL_STR("why", tl_json_get_str(message, "waits")));
+    tl_line_fill(line,
+                 pattern_of(states, tl_json_get_str(message, "state"),
+                            " The {channel} goes out on {leaves_on}."),
+                 message);
+    tl_json_free(message);
+    return true;
+}
+
+void tl_standing_next(struct tl_timeline *t, struct tl_json *row, bool asks_outbox)
 {
     struct tl_json *rows = tl_db_json_rows(t->book->db, next_sql, TL_VALUES(t->hex));
     struct tl_json *due = due_today(t);
@@ -192,7 +220,7 @@ void tl_standing_next(struct tl_timeline *t, struct tl_json *row)
                          ? "[ The deadline is {deadline_on}.]"
                          : "[ Due since {due_on}.][ The deadline is {deadline_on}.]",
                      now);
-    else if (step[0] != '\0' && !disputed)
+    if (!(asks_outbox && say_leaving(t, &line, step)) && now == NULL && step[0] != '\0' && !disputed)
         say_step(t, &line, next);
     if (step[0] != '\0' && !disputed && t->c.placement == TL_PLACEMENT_NONE &&
         t->c.stage >= TL_STAGE_REMINDING && t->c.stage <= TL_STAGE_INTERNAL)

@@ -109,7 +109,8 @@ void tl_story_deeds(struct tl_timeline *t, const struct tl_json *cases, struct t
 
 /* ---- next.c ---- */
 
-void tl_standing_next(struct tl_timeline *t, struct tl_json *row);
+/* The outbox reads the vault, so ask it only where the person is read anyway. */
+void tl_standing_next(struct tl_timeline *t, struct tl_json *row, bool asks_outbox);
 struct tl_json *tl_standing_flags(struct tl_timeline *t);
 
 /* ---- channels.c ---- */

@@ -276,8 +276,9 @@ static int64_t cases_of_customer(const struct tl_timeline *t)
                         cells, 2, 1);
 }
 
-static struct tl_json *case_row(struct tl_timeline *t, bool personal)
+static struct tl_json *case_row(struct tl_timeline *t, const struct tl_standing_request *request)
 {
+    const bool personal = request->purpose != NULL;
     struct tl_json *contact = rows_of(t, "SELECT max(date) AS date FROM contact WHERE case_id = ?");
     const struct tl_facets *facets = tl_outlook_of(t->outlook, &t->c).facets;
     struct tl_json *row = TL_OBJECT(TL_STR("case", t->hex), TL_FILLED("number", t->number),
@@ -297,7 +298,7 @@ static struct tl_json *case_row(struct tl_timeline *t, bool personal)
     set_parties(t, row);
     set_customer_holds(t, row);
     set_money(t, row);
-    tl_standing_next(t, row);
+    tl_standing_next(t, row, personal && !request->brief);
     if (t->c.placement != TL_PLACEMENT_NONE)
         set_placed(t, row);
     tl_json_free(contact);
@@ -400,7 +401,7 @@ enum tl_status tl_case_standing(struct tl_workspace *ws, const struct tl_standin
     enum tl_status status = tl_timeline_open(&t, ws, &request->name, why);
 
     if (status == TL_OK) {
-        take[CASE] = case_row(&t, request->purpose != NULL);
+        take[CASE] = case_row(&t, request);
         take[FLAGS] = tl_standing_flags(&t);
         if (!request->brief)
             add_sums(&t, take[SUMS]);

@@ -55,6 +55,7 @@ TL_MUST_USE enum tl_status tl_roll_list(struct tl_workspace *ws,
  * first reason for which one could not go out.  TL_ERR_STALE: the program was asked to stop. */
 struct tl_statement_run {
     const char *month; /* such as 2027-10 */
+    int32_t from_on;   /* their day, while it is still to come: they are only shown; else 0 */
     bool (*stops)(void);
     int64_t written;
     int64_t refused;

@@ -148,6 +148,9 @@ bool tl_drafts_keep(struct tl_records *records, struct tl_stored_draft *draft,
         TL_VALUES(draft->id, draft->kind, TL_ID_TEXT(&draft->case_id), draft->reply,
                   ++draft->version, draft->changed_s, draft->now_on,
                   tl_cell_blob(tl_bytes(author->b, sizeof author->b)), sealed));
+    if (tl_draft_is_ahead(draft))
+        tl_db_put(records->db, "UPDATE draft SET code = " TL_DRAFT_AHEAD " WHERE id = ?",
+                  TL_VALUES(draft->id));
     tl_drafts_add_case(records, draft->id, &draft->case_id);
     return true;
 }

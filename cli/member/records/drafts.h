@@ -35,6 +35,8 @@ struct tl_stored_draft {
     /* Encrypted, and the holder's to free.  Each key is optional:
      *   subject, text, approved
      *   about, total_minor, meant_on   the message and its day, as staff saw them
+     *   seal                       of the message that was approved
+     *   from_on, skipped           of a draft that is ahead: its day, and a flag
      *   debtor, to, thread, references     of an answer
      *   automated                  a flag: the assistant wrote it
      *   standard                   thanks, statement or reminder: the usual wording serves
@@ -43,6 +45,14 @@ struct tl_stored_draft {
      *   files                      the names of those in records/message_files.h */
     struct tl_json *body;
 };
+
+/* An own draft can be written before its day, so that staff see it in the outbox.  The sender leaves
+ * it alone until it is written again on that day.  Until then, its row has this code. */
+#define TL_DRAFT_AHEAD "'ahead'"
+static inline bool tl_draft_is_ahead(const struct tl_stored_draft *draft)
+{
+    return tl_json_get_int(draft->body, "from_on") != 0;
+}
 
 /* One step of one debt, such as "reminder-20260302". */
 #define TL_STEP_KEY 40u

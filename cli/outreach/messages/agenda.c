@@ -207,6 +207,8 @@ static void read_drafts(struct agenda *a)
         a->drafts = tl_drafts_read(a->p->records, OWN_DRAFTS(" ORDER BY d.changed_s, d.id LIMIT ?"),
                                    TL_VALUES((int64_t)a->asked->people));
     a->draft_on = tl_mem_new(a->drafts.count + 1u, sizeof *a->draft_on);
+    for (size_t i = 0; i < a->drafts.count; i++)
+        a->draft_on[i] = (int32_t)tl_json_get_int(a->drafts.item[i].body, "from_on");
 }
 
 /* Returns the day on which to try the draft again, or NEVER. */
@@ -217,6 +219,7 @@ static int32_t see_own_row(struct agenda *a, struct tl_own_row *own)
     const char *wait = NULL;
     int32_t on = NEVER;
     struct candidate c;
+    bool goes;
 
     if (own->row == NULL || !candidate_read(&c, a->p, &own->o, own->row)) {
         a->done = !a->asked->take(
@@ -227,7 +230,8 @@ static int32_t see_own_row(struct agenda *a, struct tl_own_row *own)
                 .blocked = blocked != NULL ? blocked : "the email address is not valid"});
         return NEVER;
     }
-    if (blocked == NULL)
+    goes = blocked == NULL && c.judged.verdict != TL_VERDICT_SKIPPED;
+    if (goes)
         wait = wait_of(a->p, &c, &on);
     if (wait != NULL)
         tl_json_set_str(a->waits, draft->id, wait);
@@ -236,7 +240,7 @@ static int32_t see_own_row(struct agenda *a, struct tl_own_row *own)
              (struct tl_agenda_item){.waits = tl_json_get_chars(a->waits, draft->id),
                                      .paused = wait != NULL,
                                      .blocked = blocked},
-             wait == NULL && blocked == NULL);
+             wait == NULL && goes);
     candidate_free(&c);
     return wait != NULL ? on : NEVER;
 }
@@ -447,7 +451,7 @@ static enum tl_status walk(struct agenda *a, struct tl_why *why)
         p->today = day == a->today && tl_queue_only(p) == NULL ? tl_guards_sent_today(p) : 0;
         status = see_drafts(a, why);
         a->again = false;
-        if (status == TL_OK && !a->done)
+        if (status == TL_OK && !a->done && !a->asked->only_drafts)
             status = see_queue(a, why);
         if (status == TL_OK && !a->done && a->again)
             status = see_queue(a, why);

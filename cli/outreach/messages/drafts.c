@@ -159,7 +159,7 @@ static enum tl_draft_verdict verdict_of(const struct tl_row_draft *judged, bool 
 {
     const struct tl_json *body = judged->draft.body;
 
-    if (!own && judged->draft.kind != TL_DRAFT_STEP)
+    if (own ? tl_json_get_bool(body, "skipped") : judged->draft.kind != TL_DRAFT_STEP)
         return TL_VERDICT_SKIPPED;
     if ((tl_json_get(body, "text") != NULL || tl_json_get(body, "subject") != NULL) &&
         (!tl_json_has_str(body, "about", judged->about) ||

@@ -137,8 +137,12 @@ static enum tl_status skip(struct outbox_decision *d, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
-    if (d->draft->kind == TL_DRAFT_OWN)
+    if (d->draft->kind == TL_DRAFT_OWN && !tl_draft_is_ahead(d->draft))
         return drop(d, why);
+    if (d->draft->kind == TL_DRAFT_OWN) { /* it stays, or it would be written again */
+        tl_json_set_bool(d->draft->body, "skipped", true);
+        return keep(d, why);
+    }
     if (d->draft->kind == TL_DRAFT_EARLY)
         return tl_why_set(why, TL_ERR_REFUSED, "first take back that it goes out now");
     warn_of_demand(d->ws, &d->item.step[0]);
@@ -210,14 +214,27 @@ static enum tl_status change(struct outbox_decision *d, struct tl_why *why)
                      act == TL_OUTBOX_APPROVE || d->asked->approve || d->item.judged.approved);
     if (act == TL_OUTBOX_EDIT)
         status = edit(d, why);
-    if (act == TL_OUTBOX_NOW || (d->draft->kind == TL_DRAFT_OWN && !tl_draft_is_thanks(d->draft)))
+    if (act == TL_OUTBOX_NOW || (d->draft->kind == TL_DRAFT_OWN && !tl_draft_is_thanks(d->draft) &&
+                                 !tl_draft_is_ahead(d->draft)))
         d->draft->now_on = d->today;
-    if (act == TL_OUTBOX_NOW)
+    if (act == TL_OUTBOX_NOW) {
+        tl_json_set_int(d->draft->body, "from_on", 0);
         tl_json_set_str(d->item.row, "on", TL_DATE(d->today));
+    }
     if (status != TL_OK)
         return status;
     return act == TL_OUTBOX_NOW && tl_outbox_is_coming(&d->item) ? bring_forward(d, why)
                                                                  : keep(d, why);
+}
+
+static enum tl_status reset(struct outbox_decision *d, struct tl_why *why)
+{
+    if (d->draft->kind != TL_DRAFT_OWN)
+        return drop(d, why);
+    if (!tl_json_get_bool(d->draft->body, "skipped"))
+        return tl_why_set(why, TL_ERR_REFUSED, "edit or skip a message of your own");
+    tl_json_set_bool(d->draft->body, "skipped", false);
+    return keep(d, why);
 }
 
 static enum tl_status decide(struct outbox_decision *d, struct tl_why *why)
@@ -230,10 +247,10 @@ static enum tl_status decide(struct outbox_decision *d, struct tl_why *why)
     if (d->item.required)
         return tl_why_set(why, TL_ERR_REFUSED,
                           "the law or an agreement asks for this notice, so it goes out as it is");
+    if (!d->item.judged.approved && d->draft->body != NULL) /* or keeping it would seal it anew */
+        tl_json_set_bool(d->draft->body, "approved", false);
     if (asked->act == TL_OUTBOX_RESET)
-        return d->draft->kind == TL_DRAFT_OWN
-                   ? tl_why_set(why, TL_ERR_REFUSED, "edit or skip a message of your own")
-                   : drop(d, why);
+        return reset(d, why);
     if (asked->act == TL_OUTBOX_SKIP)
         return skip(d, why);
     if (d->item.judged.verdict == TL_VERDICT_SKIPPED)
@@ -408,7 +425,7 @@ enum tl_status tl_outbox_standing(struct tl_workspace *ws, struct tl_outbox_stan
     out->may_wait = out->approval != TL_APPROVE_NONE ||
                     tl_db_number(records->db,
                                  "SELECT 1 FROM draft d WHERE d.kind <> " SQL_DRAFT_SKIP
-                                 " AND" TL_DRAFT_PENDING " LIMIT 1",
+                                 " AND (d.code <> " TL_DRAFT_AHEAD " OR d.version > 1) AND" TL_DRAFT_PENDING " LIMIT 1",
                                  NULL, 0, 0) != 0;
     return tl_db_status(records->db, why);
 }

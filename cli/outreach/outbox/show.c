@@ -100,7 +100,7 @@ static struct tl_json *decisions_of(const struct tl_outbox_item *item, bool has_
         TL_BOOL("now", goes && (!tl_outbox_is_coming(item) ||
                                 (item->reminds && item->way == TL_WAY_EMAIL))),
         TL_BOOL("skip", open && judged->draft.kind != TL_DRAFT_EARLY),
-        TL_BOOL("reset", judged->draft.version > 0 && judged->draft.kind != TL_DRAFT_OWN));
+        TL_BOOL("reset", judged->draft.kind == TL_DRAFT_OWN ? judged->verdict == TL_VERDICT_SKIPPED : judged->draft.version > 0));
 }
 
 static struct tl_json *files_of(const struct tl_json *body)
@@ -150,6 +150,25 @@ enum tl_status tl_outbox_show(struct tl_workspace *ws, const char *id, struct tl
         status = tl_outbox_find(ws, &r, id, &item, why);
     if (status == TL_OK)
         status = tl_outbox_emit(&r, &item, sink, why);
+    tl_outbox_item_free(&item);
+    tl_rehearsal_close(&r);
+    return status;
+}
+
+enum tl_status tl_outbox_step(struct tl_workspace *ws, const struct tl_id *case_id,
+                              const char *step, struct tl_json **out, struct tl_why *why)
+{
+    struct tl_rehearsal r = {.copy = NULL};
+    struct tl_outbox_item item = {.row = NULL};
+    enum tl_status status = tl_rehearsal_open(&r, ws, why);
+
+    TL_TEXT(id, "%s-%s", TL_ID_TEXT(case_id), step);
+    if (status == TL_OK && !tl_json_has_str(r.copy, "mode", "live"))
+        status = tl_why_set(why, TL_ERR_REFUSED, "sending is not live");
+    if (status == TL_OK)
+        status = tl_outbox_find(ws, &r, id, &item, why);
+    if (status == TL_OK)
+        *out = tl_json_keep(item.row);
     tl_outbox_item_free(&item);
     tl_rehearsal_close(&r);
     return status;

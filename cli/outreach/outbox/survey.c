@@ -21,6 +21,7 @@ struct survey {
     struct tl_outbox_item *item;
     const char *wanted;       /* the id of a draft or of a step's message; NULL: any about: */
     struct tl_id wanted_case; /* whose payer the agenda has */
+    bool only_drafts;
 };
 
 void tl_outbox_item_free(struct tl_outbox_item *item)
@@ -200,8 +201,8 @@ static bool take_listed(void *host, const struct tl_agenda_item *from)
     struct tl_outbox_item item;
     char id[ID_TEXT];
 
-    /* Thanks that cannot go out need nobody: the sender drops them. */
-    if (from->blocked != NULL && tl_draft_is_thanks(from->own))
+    /* These need nobody if they cannot go out, because the routine drops them. */
+    if (from->blocked != NULL && (tl_draft_is_thanks(from->own) || tl_draft_is_ahead(from->own)))
         return true;
     name_item(s, from, id);
     take_item(s, &item, from, id);
@@ -222,7 +223,7 @@ static enum tl_status run(struct survey *s, const struct tl_stored_draft *draft,
                                               .days = TL_OUTBOX_DAYS,
                                               .people = TL_OUTBOX_ROWS,
                                               .only = s->rows == NULL ? &s->wanted_case : NULL,
-                                              .draft = draft,
+                                              .draft = draft, .only_drafts = s->only_drafts,
                                               .take = s->rows == NULL ? take_wanted : take_listed,
                                               .host = s},
                   why);
@@ -236,19 +237,26 @@ enum tl_status tl_outbox_survey(struct tl_workspace *ws, struct tl_rehearsal *r,
     return run(&(struct survey){.ws = ws, .r = r, .rows = rows}, NULL, why);
 }
 
+static enum tl_status find_draft(struct survey s, const struct tl_stored_draft *draft,
+                                 struct tl_why *why)
+{
+    enum tl_status status;
+
+    *s.item = (struct tl_outbox_item){.row = NULL};
+    s.wanted = draft->id;
+    s.wanted_case = draft->case_id;
+    status = run(&s, draft, why);
+    if (status == TL_OK && s.item->row == NULL)
+        return tl_why_set(why, TL_ERR_REFUSED, "your settings leave no day for messages");
+    return status;
+}
+
 enum tl_status tl_outbox_own(struct tl_workspace *ws, struct tl_rehearsal *r,
                              const struct tl_stored_draft *draft, struct tl_outbox_item *out,
                              struct tl_why *why)
 {
-    struct survey s = {
-        .ws = ws, .r = r, .item = out, .wanted = draft->id, .wanted_case = draft->case_id};
-    enum tl_status status;
-
-    *out = (struct tl_outbox_item){.row = NULL};
-    status = run(&s, draft, why);
-    if (status == TL_OK && out->row == NULL)
-        return tl_why_set(why, TL_ERR_REFUSED, "your settings leave no day for messages");
-    return status;
+    return find_draft((struct survey){.ws = ws, .r = r, .item = out, .only_drafts = true}, draft,
+                      why);
 }
 
 static enum tl_status find_own(struct tl_workspace *ws, struct tl_rehearsal *r, const char *id,
@@ -259,7 +267,7 @@ static enum tl_status find_own(struct tl_workspace *ws, struct tl_rehearsal *r, 
                        TL_DRAFT_SELECT "d.id = ? AND d.kind IN (" SQL_DRAFT_OWN ", " SQL_DRAFT_EARLY
                                        ") AND" TL_DRAFT_PENDING,
                        TL_VALUES(id));
-    const enum tl_status status = all.count > 0 ? tl_outbox_own(ws, r, &all.item[0], out, why)
+    const enum tl_status status = all.count > 0 ? find_draft((struct survey){.ws = ws, .r = r, .item = out}, &all.item[0], why)
                                                 : tl_db_status(ws->records.db, why);
 
     tl_drafts_free(&all);

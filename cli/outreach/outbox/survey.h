@@ -35,7 +35,7 @@ TL_MUST_USE enum tl_status tl_outbox_survey(struct tl_workspace *ws, struct tl_r
 TL_MUST_USE enum tl_status tl_outbox_find(struct tl_workspace *ws, struct tl_rehearsal *r,
                                           const char *id, struct tl_outbox_item *out,
                                           struct tl_why *why);
-/* The same of an own or early draft, which need not be stored. */
+/* The same of an own or early draft, which need not be stored.  It ignores the payer's steps. */
 TL_MUST_USE enum tl_status tl_outbox_own(struct tl_workspace *ws, struct tl_rehearsal *r,
                                          const struct tl_stored_draft *draft,
                                          struct tl_outbox_item *out, struct tl_why *why);
