@@ -125,18 +125,25 @@ def statements(member):
     member.tally("plan", "INV-7", "--installments", "2", "--first", "2070-08-20")
     member.tally("hold", "INV-3")
     member.tally("pay", "INV-5", "100.00")
-    sent = {}
+    sent, shown = {}, {}
     for day in (4, 5, 7, 8, 14, 20, 26, 32, 35, 36):  # June 7 is a Saturday
         for hour in (10, 11):
             before = len(member.server.messages)
             member.morning(day, hour)
             member.round()
             sent.setdefault(day, []).extend(member.server.messages[before:])
+        shown[day] = {row["to"].split("@")[0]: row for row in member.ask("outbox") if row["step"] == "own_statement"}
         if day == 7:
             member.tally("pay", "INV-1", "600.00")
-    same({day: recipients(messages) for day, messages in sent.items() if messages}, {day: ["ap1", "ap5", "ap8"] for day in (7, 35)},
+        if day == 32:
+            member.tally("outbox", "skip", shown[day]["ap5"]["id"])
+            member.tally("outbox", "edit", shown[day]["ap1"]["id"], "Happy July!")
+    same({day: sorted((to, row["on"]) for to, row in rows.items()) for day, rows in shown.items() if rows},
+         {day: [(to, on) for to in ("ap1", "ap5", "ap8")] for day, on in ((4, "2070-06-09"), (5, "2070-06-09"), (32, "2070-07-07"))},
+         "the statements in the outbox")
+    same({day: recipients(messages) for day, messages in sent.items() if messages}, {7: ["ap1", "ap5", "ap8"], 35: ["ap1", "ap8"]},
          "statements")
-    for day, balance in ((7, "$1,100.00"), (35, "$500.00")):
+    for day, balance in ((7, "$1,100.00"), (35, "$500.00"), (35, "Happy July!")):
         text = text_of(next(message for message in sent[day] if message.recipients == ["ap1@example.com"]))
         expect(balance in text, text)
 

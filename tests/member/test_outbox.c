@@ -6,6 +6,7 @@
 #include "office_settings/changes.h"
 #include "workspace/inside.h"
 
+#include "tl/case_timeline.h"
 #include "tl/outbox.h"
 
 static struct tl_records *records(void)
@@ -38,6 +39,7 @@ static void start(const char *policy)
         kept(tl_json_keep(parse("{\"from\": \"billing@example.com\", \"sender\": {\"name\": "
                                 "\"Acme Supply\", \"address\": \"12 Mill Road, Albany, NY 12207\", "
                                 "\"phone\": \"(518) 555-0100\", \"contact\": \"Pat Lane\"}}")));
+    tl_json_set_str(copy, "mode", "live");
     tl_json_set(copy, "rules", tl_send_rules_copy(&rules));
     tl_settings_copy_keep(records(), TL_COPY_SENDING, copy);
 }
@@ -162,6 +164,151 @@ static void a_message_goes_out_on_the_day_that_is_shown(void **state)
             shown = "";
     }
     assert_true(waited > 0);
+}
+
+/* Reads every email of the Outbox, and runs the sender through its seven days. */
+static size_t follow_week(int first_day)
+{
+    struct tl_json *shown = kept(tl_json_array());
+    size_t emails = 0;
+
+    morning(first_day, 10);
+    EACH (row, where(tally("outbox"), "channel", "email")) {
+        const struct tl_json *message = tally("outbox show %s", text(row, "id"));
+
+        same(fields(message, "id on version"), fields(row, "id on version"));
+        tl_json_add(shown, tl_json_keep(message));
+    }
+    for (int day = first_day; day <= first_day + TL_OUTBOX_DAYS; day++) {
+        const struct tl_json *planned;
+        const struct tl_json *sent;
+
+        morning(day, 10);
+        planned = where(shown, "on", today());
+        sent = pass(ANY_EXIT, "");
+        same(sorted(sent, "to subject"),
+             replace(sorted(planned, "to subject"), "@example.com", ""));
+        EACH (email, sent)
+            same(text(email, "text"),
+                 text(find(planned, "to", format("%s@example.com", text(email, "to"))), "text"));
+        emails += count(sent);
+    }
+    return emails;
+}
+
+static void what_leaves_is_what_was_shown_a_week_before(void **state)
+{
+    size_t emails = 0;
+
+    (void)state;
+    start(replace(shipped_policy(), "\nrules:\n",
+                  "\nrules:\n  - {id: fee, citation: test, when: {since: due_on, days: 11},\n"
+                  "     do: {assess_fee: {bucket: fee, amount_minor: 700}}}\n"));
+    for (int n = 1; n <= 5; n++) /* one customer, whose steps fall on most days */
+        invoice(n, .customer = 1, .due = days_after("2070-05-23", 4 * n));
+    invoice(6);
+    invoice(7, .due = "2070-06-10");
+    invoice(8, .amount = "900.00", .due = "2070-09-01");
+    invoice(9, .customer = 6, .amount = "250.00", .due = "2070-05-31");
+    load();
+    tally("plan INV-8 --installments 3 --first 2070-06-12");
+    tally("outbox write K7 --standard statement");
+    has(outbox("step"), "own_statement", "plan_notice", "predue_reminder");
+    for (int day = 0; day < 24; day += 1 + TL_OUTBOX_DAYS)
+        emails += follow_week(day);
+    assert_true(emails >= 10);
+}
+
+static void a_coming_reminder_leaves_as_it_was_approved(void **state)
+{
+    const struct tl_json *shown;
+
+    (void)state;
+    start(NULL);
+    invoice(1);
+    invoice(2);
+    load();
+    same_number(count(pass(0, "")), 2);
+    tally("outbox approval all");
+    morning(7, 10);
+    shown = tally("outbox show INV-1");
+    same(fields(shown, "level state"), "2 approval");
+    assert_true(strcmp(text(shown, "on"), today()) > 0);
+    tally_exits(ANY_EXIT, "outbox approve INV-1 --seen %s",
+                text(tally("outbox show INV-2"), "version"));
+    has(output(), "has changed since you saw it");
+    tally("outbox approve INV-1 --seen %s", text(shown, "version"));
+    go(text(shown, "on"), 10);
+    tally("day close --catch-up");
+    same(fields(only(pass(0, "")), "subject text"), fields(shown, "subject text"));
+}
+
+/* Gives the sender, and the routine's copy, a first reminder with other words. */
+static void edit_template(void)
+{
+    struct tl_json *texts = kept(tl_json_object());
+
+    tally("send templates " MEMBER "/templates");
+    tl_json_set_str(texts, "en/reminder_1.txt",
+                    replace(read_file(MEMBER "/templates/en/reminder_1.txt"), "Our records show",
+                            "It pains us"));
+    write_file(MEMBER "/templates/en/reminder_1.txt", tl_json_get_str(texts, "en/reminder_1.txt"));
+    settings("max_age: {list: 0}\ntemplates: templates", NULL);
+    tl_settings_copy_keep(records(), TL_COPY_TEMPLATES, texts);
+}
+
+static void an_approval_outlasts_interest_and_a_weekend_but_not_new_wording(void **state)
+{
+    const struct tl_json *shown;
+    const struct tl_json *sent;
+
+    (void)state;
+    start(NULL);
+    invoice(1, .amount = "9000.00");
+    invoice(2);
+    load();
+    tally("submit AGREEMENT_AMEND --case INV-1 --set rate_bp=1800 --set from_on=%s --date %s",
+          today(), today());
+    tally("outbox approval all");
+    morning(4, 10);
+    shown = tally("outbox approve INV-1");
+    morning(7, 10);
+    sent = only(pass(0, ""));
+    same(fields(sent, "to subject"), format("ap1 %s", text(shown, "subject")));
+    assert_true(strcmp(text(sent, "text"), text(shown, "text")) != 0);
+
+    shown = tally("outbox approve INV-2");
+    edit_template();
+    none(pass(0, ""));
+    has(why_unsent(2), "waits for approval");
+    same(fields(tally("outbox show INV-2"), "state approved"), "approval false");
+    tally_exits(ANY_EXIT, "outbox approve INV-2 --seen %s", text(shown, "version"));
+    has(output(), "has changed since you saw it");
+    tally("outbox now INV-2");
+    none(pass(0, ""));
+    tally("outbox approve INV-2");
+    has(text(only(pass(0, "")), "text"), "It pains us");
+}
+
+static void an_invoice_names_the_day_on_which_its_reminder_leaves(void **state)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    const struct tl_json *standing;
+    struct tl_why why = {0};
+
+    (void)state;
+    start(NULL);
+    invoice(1, .due = "2070-06-01"); /* its reminder falls due on a Friday */
+    load();
+    assert_int_equal(
+        tl_case_standing(member_workspace(),
+                         &(struct tl_standing_request){.name.name = "INV-1", .purpose = "test"},
+                         sink, &why),
+        TL_OK);
+    standing = kept(tl_json_keep(tl_sink_tree_value(sink)));
+    tl_sink_free(sink);
+    same(text(tally("outbox show INV-1"), "on"), "2070-06-09");
+    has(text(standing, "next_detail"), "The email goes out on Jun 9");
 }
 
 static void words_for_one_day_do_not_go_out_much_later(void **state)
@@ -412,6 +559,10 @@ int main(void)
         MEMBER_TEST(a_message_is_the_same_from_each_of_its_debts),
         MEMBER_TEST(an_edit_goes_out_unless_an_amount_has_changed),
         MEMBER_TEST(a_message_goes_out_on_the_day_that_is_shown),
+        MEMBER_TEST(what_leaves_is_what_was_shown_a_week_before),
+        MEMBER_TEST(a_coming_reminder_leaves_as_it_was_approved),
+        MEMBER_TEST(an_approval_outlasts_interest_and_a_weekend_but_not_new_wording),
+        MEMBER_TEST(an_invoice_names_the_day_on_which_its_reminder_leaves),
         MEMBER_TEST(words_for_one_day_do_not_go_out_much_later),
         MEMBER_TEST(the_step_after_a_skipped_one_comes_in_its_time),
         MEMBER_TEST(now_waives_only_the_members_own_pauses),

@@ -58,11 +58,13 @@ static enum tl_status write_one(struct tl_workspace *ws, const struct tl_roll_li
     enum tl_status status;
 
     TL_COPY(case_id, TL_ID_TEXT(&line->case_id));
-    status = tl_outbox_write(
-        ws,
-        &(struct tl_own_message){
-            .target = {.name = case_id}, .standard = "statement", .patient = true, .from_on = run->from_on, .key = key},
-        sink, &cause);
+    status = tl_outbox_write(ws,
+                             &(struct tl_own_message){.target = {.name = case_id},
+                                                      .standard = "statement",
+                                                      .patient = true,
+                                                      .from_on = run->from_on,
+                                                      .key = key},
+                             sink, &cause);
     tl_sink_free(sink);
     run->written += status == TL_OK;
     if (status == TL_ERR_REFUSED && run->refused++ == 0)

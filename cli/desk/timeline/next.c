@@ -165,8 +165,8 @@ static void say_on_way(struct tl_timeline *t, struct tl_line *line)
     tl_json_free(sum);
 }
 
-/* Says when the step's message leaves, as the outbox has it.  False: it has none, or this key cannot
- * tell, and the ledger's own day is all there is to say. */
+/* Says when the step's message leaves, as the outbox has it.  False: it has none, or this key
+ * cannot tell, and the ledger's own day is all there is to say. */
 static bool say_leaving(struct tl_timeline *t, struct tl_line *line, const char *step)
 {
     static const char *const states[][2] = {
@@ -220,7 +220,8 @@ void tl_standing_next(struct tl_timeline *t, struct tl_json *row, bool asks_outb
                          ? "[ The deadline is {deadline_on}.]"
                          : "[ Due since {due_on}.][ The deadline is {deadline_on}.]",
                      now);
-    if (!(asks_outbox && say_leaving(t, &line, step)) && now == NULL && step[0] != '\0' && !disputed)
+    if (!(asks_outbox && say_leaving(t, &line, step)) && now == NULL && step[0] != '\0' &&
+        !disputed)
         say_step(t, &line, next);
     if (step[0] != '\0' && !disputed && t->c.placement == TL_PLACEMENT_NONE &&
         t->c.stage >= TL_STAGE_REMINDING && t->c.stage <= TL_STAGE_INTERNAL)

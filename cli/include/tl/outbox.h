@@ -17,9 +17,10 @@
 #define TL_OUTBOX_FILES_MAX   10u
 #define TL_OUTBOX_BYTES_MAX   (10u << 20) /* of a message's files together */
 
-/* A row for each message, by its day of leaving.  `state` is planned, now, approval, changed, skipped, blocked,
- * or paused if its day is not known; `waits` says why it does not go out at once.  An `id` names a
- * message below.  So does an account number, for the first message about that debt. */
+/* A row for each message, by its day of leaving.  `state` is planned, now, approval, changed,
+ * skipped, blocked, or paused if its day is not known; `waits` says why it does not go out at once.
+ * An `id` names a message below.  So does an account number, for the first message about that debt.
+ */
 extern const struct tl_shape tl_outbox_shape;
 TL_MUST_USE enum tl_status tl_outbox_list(struct tl_workspace *ws, bool personal,
                                           struct tl_sink *sink, struct tl_why *why);
@@ -30,8 +31,8 @@ extern const struct tl_shape tl_outbox_message_shape;
 TL_MUST_USE enum tl_status tl_outbox_show(struct tl_workspace *ws, const char *id,
                                           struct tl_sink *sink, struct tl_why *why);
 
-/* The caller's row of the message for a debt's next step of that kind.  TL_ERR_NOT_FOUND: the outbox
- * has none.  TL_ERR_REFUSED: sending is not live. */
+/* The caller's row of the message for a debt's next step of that kind.  TL_ERR_NOT_FOUND: the
+ * outbox has none.  TL_ERR_REFUSED: sending is not live. */
 TL_MUST_USE enum tl_status tl_outbox_step(struct tl_workspace *ws, const struct tl_id *case_id,
                                           const char *step, struct tl_json **out,
                                           struct tl_why *why);
@@ -73,9 +74,9 @@ struct tl_own_message {
     const struct tl_json *documents; /* of the customer: texts such as INV-1001:2; optional */
     bool statement;
     bool approve;
-    bool patient;    /* it waits for the usual days and hours */
-    /* With `key`: the day to come on which it is meant to go.  The outbox shows it meanwhile, but it
-     * goes only once it is written again without this.  Such a repeat gives no result. */
+    bool patient; /* it waits for the usual days and hours */
+    /* With `key`: the day to come on which it is meant to go.  The outbox shows it meanwhile, but
+     * it goes only once it is written again without this.  Such a repeat gives no result. */
     int32_t from_on;
     const char *ref; /* a repeat with it and the same target adds nothing; optional */
     const char *key; /* instead: the same, whatever the target */

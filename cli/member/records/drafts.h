@@ -46,8 +46,8 @@ struct tl_stored_draft {
     struct tl_json *body;
 };
 
-/* An own draft can be written before its day, so that staff see it in the outbox.  The sender leaves
- * it alone until it is written again on that day.  Until then, its row has this code. */
+/* An own draft can be written before its day, so that staff see it in the outbox.  The sender
+ * leaves it alone until it is written again on that day.  Until then, its row has this code. */
 #define TL_DRAFT_AHEAD "'ahead'"
 static inline bool tl_draft_is_ahead(const struct tl_stored_draft *draft)
 {

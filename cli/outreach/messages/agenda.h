@@ -32,7 +32,7 @@ struct tl_agenda_request {
     size_t people;            /* at most so many are tried on a later day, and twice that today */
     const struct tl_id *only; /* optional: it need only have this debt's payer */
     const struct tl_stored_draft *draft; /* optional: of that payer, in place of the stored one */
-    bool only_drafts; /* it leaves out the steps, which is quicker */
+    bool only_drafts;                    /* it leaves out the steps, which is quicker */
     /* Gets the messages in the order in which they leave.  False ends the walk. */
     bool (*take)(void *host, const struct tl_agenda_item *item);
     void *host;

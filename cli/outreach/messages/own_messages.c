@@ -80,8 +80,8 @@ enum tl_status tl_own_messages_send(struct tl_pass *p, struct tl_why *why)
     all = tl_drafts_read(p->records,
                          TL_DRAFT_SELECT "d.kind IN (" SQL_DRAFT_OWN ", " SQL_DRAFT_EARLY
                                          ") AND ? NOT BETWEEN d.retry_s - 172800 "
-                                         "AND d.retry_s - 1 AND d.code <> " TL_DRAFT_AHEAD " AND" TL_DRAFT_PENDING
-                                         " ORDER BY d.changed_s, d.id",
+                                         "AND d.retry_s - 1 AND d.code <> " TL_DRAFT_AHEAD
+                                         " AND" TL_DRAFT_PENDING " ORDER BY d.changed_s, d.id",
                          TL_VALUES(tl_now_s()));
     p->served = tl_json_object();
     for (size_t i = 0; i < all.count && status == TL_OK; i++)

@@ -425,7 +425,8 @@ enum tl_status tl_outbox_standing(struct tl_workspace *ws, struct tl_outbox_stan
     out->may_wait = out->approval != TL_APPROVE_NONE ||
                     tl_db_number(records->db,
                                  "SELECT 1 FROM draft d WHERE d.kind <> " SQL_DRAFT_SKIP
-                                 " AND (d.code <> " TL_DRAFT_AHEAD " OR d.version > 1) AND" TL_DRAFT_PENDING " LIMIT 1",
+                                 " AND (d.code <> " TL_DRAFT_AHEAD
+                                 " OR d.version > 1) AND" TL_DRAFT_PENDING " LIMIT 1",
                                  NULL, 0, 0) != 0;
     return tl_db_status(records->db, why);
 }

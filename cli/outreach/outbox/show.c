@@ -94,13 +94,14 @@ static struct tl_json *decisions_of(const struct tl_outbox_item *item, bool has_
     const bool open = !item->required && item->row != NULL && judged->verdict != TL_VERDICT_SKIPPED;
     const bool goes = open && !tl_json_has_str(item->row, "state", "blocked");
 
-    return TL_OBJECT(
-        TL_BOOL("edit", open && has_words),
-        TL_BOOL("approve", goes && judged->verdict != TL_VERDICT_GOES),
-        TL_BOOL("now", goes && (!tl_outbox_is_coming(item) ||
-                                (item->reminds && item->way == TL_WAY_EMAIL))),
-        TL_BOOL("skip", open && judged->draft.kind != TL_DRAFT_EARLY),
-        TL_BOOL("reset", judged->draft.kind == TL_DRAFT_OWN ? judged->verdict == TL_VERDICT_SKIPPED : judged->draft.version > 0));
+    return TL_OBJECT(TL_BOOL("edit", open && has_words),
+                     TL_BOOL("approve", goes && judged->verdict != TL_VERDICT_GOES),
+                     TL_BOOL("now", goes && (!tl_outbox_is_coming(item) ||
+                                             (item->reminds && item->way == TL_WAY_EMAIL))),
+                     TL_BOOL("skip", open && judged->draft.kind != TL_DRAFT_EARLY),
+                     TL_BOOL("reset", judged->draft.kind == TL_DRAFT_OWN
+                                          ? judged->verdict == TL_VERDICT_SKIPPED
+                                          : judged->draft.version > 0));
 }
 
 static struct tl_json *files_of(const struct tl_json *body)

@@ -223,7 +223,8 @@ static enum tl_status run(struct survey *s, const struct tl_stored_draft *draft,
                                               .days = TL_OUTBOX_DAYS,
                                               .people = TL_OUTBOX_ROWS,
                                               .only = s->rows == NULL ? &s->wanted_case : NULL,
-                                              .draft = draft, .only_drafts = s->only_drafts,
+                                              .draft = draft,
+                                              .only_drafts = s->only_drafts,
                                               .take = s->rows == NULL ? take_wanted : take_listed,
                                               .host = s},
                   why);
@@ -267,8 +268,10 @@ static enum tl_status find_own(struct tl_workspace *ws, struct tl_rehearsal *r, 
                        TL_DRAFT_SELECT "d.id = ? AND d.kind IN (" SQL_DRAFT_OWN ", " SQL_DRAFT_EARLY
                                        ") AND" TL_DRAFT_PENDING,
                        TL_VALUES(id));
-    const enum tl_status status = all.count > 0 ? find_draft((struct survey){.ws = ws, .r = r, .item = out}, &all.item[0], why)
-                                                : tl_db_status(ws->records.db, why);
+    const enum tl_status status =
+        all.count > 0
+            ? find_draft((struct survey){.ws = ws, .r = r, .item = out}, &all.item[0], why)
+            : tl_db_status(ws->records.db, why);
 
     tl_drafts_free(&all);
     return status;

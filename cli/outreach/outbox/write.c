@@ -485,8 +485,8 @@ enum tl_status tl_outbox_drop_ahead(struct tl_workspace *ws, const struct tl_jso
     tl_db_begin(records->db);
     all = tl_drafts_read(records, TL_DRAFT_SELECT "d.code = " TL_DRAFT_AHEAD, NULL, 0);
     for (size_t i = 0; i < all.count; i++)
-        if (keys == NULL ||
-            !(tl_json_get_bool(kept, all.item[i].id) || tl_json_get_bool(all.item[i].body, "skipped")))
+        if (keys == NULL || !(tl_json_get_bool(kept, all.item[i].id) ||
+                              tl_json_get_bool(all.item[i].body, "skipped")))
             dropped = tl_drafts_drop(records, &all.item[i]) || dropped;
     tl_drafts_free(&all);
     tl_json_free(kept);

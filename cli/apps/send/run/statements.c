@@ -132,7 +132,8 @@ void tl_job_statements(const struct tl_round *round)
         show_none(round);
         return;
     }
-    if (job.at_s == 0 && round->today != due_on) { /* it was just turned on, and makes up for no month */
+    if (job.at_s == 0 &&
+        round->today != due_on) { /* it was just turned on, and makes up for no month */
         job.period = round->today > due_on ? first_on : 0;
         tl_round_done(round, TL_JOB_STATEMENTS, job.period);
     }
