@@ -62,7 +62,7 @@ static enum tl_status store(struct tl_business_email *b, struct tl_outbox_item *
 
     tl_db_reset(records->db);
     tl_db_begin(records->db);
-    kept = tl_outbox_keep(b->h->ws, item);
+    kept = tl_outbox_keep(b->h->ws, NULL, item);
     for (size_t i = 0; i < tl_json_count(b->file_names) && kept; i++)
         tl_message_file_put(records, id, i, b->file[i]);
     /* An erasure of any debt that it names must find it. */

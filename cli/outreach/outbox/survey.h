@@ -68,7 +68,8 @@ TL_MUST_USE enum tl_status tl_outbox_set_words(struct tl_json *body, const char 
 /* A random one without `ref`. */
 void tl_outbox_new_id(struct tl_stored_draft *draft, const struct tl_records *records,
                       const char *ref);
-/* In a transaction, stores the item's draft as seen.  False: it was changed or sent meanwhile. */
+/* In a transaction, stores the item's draft as seen.  Staff's approval needs the `wording`.  False:
+ * it was changed or sent meanwhile. */
 bool tl_outbox_keep(struct tl_workspace *ws, const struct tl_wording *wording,
                     struct tl_outbox_item *item);
 /* Ends that transaction, and wakes the routine. */

@@ -4,6 +4,7 @@
 
 #include "charge_notices.h"
 #include "private.h"
+#include "supposed.h"
 
 #include "autopay/failures.h"
 #include "autopay/forecast.h"
@@ -97,6 +98,7 @@ static bool is_declined_again(const struct notice_search *f, const struct tl_cas
 static enum tl_plan_news news_of(const struct notice_search *f, const struct tl_case *c,
                                  int32_t due_on)
 {
+    const struct tl_supposed *supposed = f->o->book->supposed;
     const bool awaited = tl_late_is_awaited(c, due_on);
     const bool automatic = f->shared.automatic || automatic_most(f, c) > 0;
 
@@ -104,7 +106,8 @@ static enum tl_plan_news news_of(const struct notice_search *f, const struct tl_
         return TL_PLAN_NO_NEWS;
     if (f->shared.count == 0 && was_declined(f, due_on))
         return TL_PLAN_DECLINED;
-    if (awaited)
+    /* The agenda supposes that nobody pays, but an automatic payment will be taken. */
+    if (awaited || (automatic && supposed != NULL && due_on + CHARGE_DAYS > supposed->closed_on))
         return TL_PLAN_NO_NEWS;
     return due_on + (automatic ? CHARGE_DAYS : 0) < f->today ? TL_PLAN_MISSED : TL_PLAN_NO_NEWS;
 }
