@@ -186,11 +186,12 @@ static size_t follow_week(int first_day)
         morning(day, 10);
         planned = where(shown, "on", today());
         sent = pass(ANY_EXIT, "");
-        same(sorted(sent, "to subject"),
-             replace(sorted(planned, "to subject"), "@example.com", ""));
+        expect(count(sent) == count(planned), "on %s, [%s] left, and [%s] was shown", today(),
+               sorted(sent, "to subject"), sorted(planned, "to subject"));
         EACH (email, sent)
-            same(text(email, "text"),
-                 text(find(planned, "to", format("%s@example.com", text(email, "to"))), "text"));
+            same(fields(email, "subject text"),
+                 fields(find(planned, "to", format("%s@example.com", text(email, "to"))),
+                        "subject text"));
         emails += count(sent);
     }
     return emails;
@@ -248,7 +249,7 @@ static void edit_template(void)
 {
     struct tl_json *texts = kept(tl_json_object());
 
-    tally("send templates " MEMBER "/templates");
+    tally_prints(0, "send templates " MEMBER "/templates");
     tl_json_set_str(texts, "en/reminder_1.txt",
                     replace(read_file(MEMBER "/templates/en/reminder_1.txt"), "Our records show",
                             "It pains us"));
