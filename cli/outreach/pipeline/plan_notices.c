@@ -12,9 +12,11 @@
 #include "autopay/late_notices.h"
 #include "base/mem.h"
 #include "records/on_way.h"
+#include "reporting/policies.h"
 #include "reporting/table.h"
 #include "workspace/position.h"
 
+#include "tl/deadlines.h"
 #include "tl/facets.h"
 #include "tl/menu.h"
 
@@ -396,6 +398,29 @@ static void add_running(const struct notice_search *f, const struct notice_searc
         (void)tell(all, c, whole.coming, own.coming);
 }
 
+/* The day on which the ledger will end the agreement, if that is before a supposed day and nobody
+ * pays; otherwise TL_DATE_NONE. */
+static int32_t supposed_end(const struct notice_search *all, const struct tl_case *c)
+{
+    struct tl_casebook *book = all->o->book;
+    const struct tl_policy *policy;
+    struct tl_installments list;
+    bool missed;
+
+    if (book->supposed == NULL || c->deal_next_on == TL_DATE_NONE ||
+        c->deal_next_on > book->closed_on || c->deal_next_on <= book->supposed->closed_on ||
+        (c->deal == TL_DEAL_PLAN && c->deal_spare > 0) || all->shared.automatic ||
+        automatic_most(all, c) > 0)
+        return TL_DATE_NONE;
+    policy = tl_book_policy_fetch(book, &c->policy);
+    list = tl_installments_of(book, c);
+    missed = c->deal_done < list.count &&
+             list.item[c->deal_done].missing_minor > tl_deal_counted(c) - tl_deal_met(c);
+    tl_mem_free(list.item);
+    return missed && policy != NULL && tl_books_reach(policy, c, c->deal_next_on) ? c->deal_next_on
+                                                                                  : TL_DATE_NONE;
+}
+
 static void add_all(const struct notice_search *f, const struct tl_case *c, int32_t ended_on)
 {
     struct notice_search all = *f;
@@ -405,6 +430,8 @@ static void add_all(const struct notice_search *f, const struct tl_case *c, int3
     if (all.shared.count < 2)
         all.shared = (struct tl_shared_agreement){.share = all.shared.share};
     if (c->deal == TL_DEAL_PLAN || c->deal == TL_DEAL_SETTLEMENT)
+        ended_on = supposed_end(&all, c);
+    if ((c->deal == TL_DEAL_PLAN || c->deal == TL_DEAL_SETTLEMENT) && ended_on == TL_DATE_NONE)
         add_running(f, &all, c);
     else if (!add(f, c, failed_notice(f, c), 0) && ended_on != TL_DATE_NONE &&
              on_way_of(&all, c) == 0)
