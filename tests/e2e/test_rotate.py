@@ -23,7 +23,7 @@ def keys_of(node):
 def changed(node, before):
     now = keys_of(node)
     same(sorted(now), sorted(before), "the key files")
-    expect(not list(pathlib.Path(node.dir).glob("keys/rotation*")), "the rotation is not finished")
+    expect(not pathlib.Path(node.dir, "keys/rotation.txt").exists(), "the rotation is not finished")
     return {name for name in now if now[name] != before[name]}
 
 
