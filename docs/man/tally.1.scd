@@ -96,8 +96,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Without --rights, a key gets every right except \`audit\`, which shows the whole ledger and not only the
 	member's cases. Members with the role auditor or admin get that one too. The others get a second key,
 	author-audit.key, which the first key's commands use when they export or replay the ledger.
-	\--rotate writes replacement keys next to the current ones (NAME.next.key) and adds them to member.txt. The
-	node switches to them once the members approve (tally members propose).
+	\--rotate only writes replacement keys next to the current ones (NAME.next.key) and adds them to member.txt,
+	for another member to propose. If your node and your key work, use \`tally key rotate\`, which does the whole
+	job.
 
 *tally genesis create* --out FILE [--config YAML] MEMBER...
 	Create a genesis file from the members' public files.
@@ -123,6 +124,15 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Every node refuses the key from the block in which the revocation is final. Entries signed with it after that
 	are recorded, but have no effect.
+
+*tally key rotate* [--only LIST] [--stolen]
+	Replace your member's keys.
+
+	Run it on the node's machine, with a key that has the right \`govern\`. It makes new keys, proposes them, and
+	waits until enough members have run \`tally members approve\`. The node, the routine and the servers then switch
+	to them by themselves. Staff keep their passwords, and API tokens keep working.
+	You can interrupt it at any time. The routine finishes the job once the members have approved, and so does
+	running the command again.
 
 *tally status* [--check] [--can-stop]
 	Show a node's height, health and what it is waiting for.
@@ -482,8 +492,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally pay reverse* NUMBER [AMOUNT] --reason REASON [--ref REF]
 	Reverse a payment that bounced or was entered in error.
 
-	If several payments fit, the command lists them. Name the customer to reverse a payment that went to several
-	invoices. Here --ref is the payment's reference.
+	If several payments fit, the command lists them. A payment is reversed on all of its invoices, whichever one
+	you name. Here --ref is the payment's reference.
 
 *tally credit* NUMBER AMOUNT [--reason REASON] [--ref REF]
 	Lower an invoice, or give a customer a credit memo.
@@ -523,7 +533,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally hold* NUMBER [--kind KIND]
 	Stop collection of an invoice or a customer.
 
-	A customer's hold also covers invoices that arrive later. To say why, use \`tally note\`.
+	A customer's hold also covers later invoices, and the jobs at its address. To say why, use \`tally note\`.
 
 *tally hold release* NUMBER [--kind KIND]
 	Release a hold.
@@ -570,10 +580,10 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	installment moves to its end as often as the policy allows.
 
 *tally plan change* INVOICE AMOUNT --first DATE [--every PERIOD]
-	Replace the running plan with another from the menu.
+	Replace the running plan with another.
 
-	The new plan covers what is still owed. For terms outside the menu, end the plan and record a new one with
-	\`tally plan\`.
+	The new plan covers what is still owed on all of the plan's invoices. A plan for one invoice must fit the
+	menu; for other terms, end it and use \`tally plan\`.
 
 *tally plan move* INVOICE DATE
 	Move a plan's next payment to a later day.
@@ -583,7 +593,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally plan end* INVOICE
 	End a running plan.
 
-	Collection goes on where it rested. The plan does not count as broken.
+	It ends for all of the plan's invoices, and does not count as broken. Collection goes on where it rested.
 
 *tally settle* NUMBER [AMOUNT DATE]
 	Record an agreement to settle a debt for less.
@@ -1305,8 +1315,11 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	The text replaces the greeting and the first paragraphs. If an amount changes before the message goes out, it
 	waits for you.
 
-*tally outbox approve* MESSAGE
+*tally outbox approve* MESSAGE [--seen VERSION]
 	Approve a message as it is now.
+
+	The approval holds for exactly the message that this command prints. Give --seen the version from outbox show,
+	and nothing is approved if the message has changed since.
 
 *tally outbox now* MESSAGE
 	Send a message without waiting for its time.
