@@ -246,7 +246,8 @@ static void a_call_that_falls_due_joins_that_row(void **state)
         (void)pass(ANY_EXIT, "");
     }
     same(needs(), "1: work.broken_plan A1, A2 and A3 96100");
-    tally("call A2 talked");
+    tally("submit CONTACT_ATTEMPT --case A2 --date %s --set channel=call --set outcome=no_answer",
+          today());
     lacks(needs(), "broken_plan");
 }
 

@@ -35,6 +35,13 @@ static bool has_scope(const struct tl_open_case *c, const struct tl_case_form *f
     return tl_case_form_takes_scope(form) && tl_case_form_tells_apart(form, c->standing);
 }
 
+/* A customer's hold can only be released for the customer. */
+static bool begins_with_customer(const struct tl_open_case *c, const struct tl_case_form *form)
+{
+    return is_from_customer(c) || (form->operation == &tl_op_hold_release &&
+                                   tl_json_count(tl_json_get(c->standing, "customer_holds")) > 0);
+}
+
 static bool is_for_customer(const struct tl_open_case *c, const struct tl_case_form *form)
 {
     const char *scope = tl_page_value(c->page, "scope");
@@ -45,7 +52,7 @@ static bool is_for_customer(const struct tl_open_case *c, const struct tl_case_f
         debtor != NULL && strcmp(debtor, "0") != 0)
         return false;
     return has_scope(c, form) &&
-           (scope != NULL ? strcmp(scope, "customer") == 0 : is_from_customer(c));
+           (scope != NULL ? strcmp(scope, "customer") == 0 : begins_with_customer(c, form));
 }
 
 /* The caller gets what tl_unit_describe says of the operation's unit, or of the whole customer. The
@@ -288,7 +295,8 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
          f->name != NULL;
          f++)
         tl_json_share_given(presets, tl_json_get(c->standing, "person"), f->name);
-    tl_json_set_str(presets, "scope", form->whole || is_from_customer(c) ? "customer" : "case");
+    tl_json_set_str(presets, "scope",
+                    form->whole || begins_with_customer(c, form) ? "customer" : "case");
     add_covered(c, form);
     TL_TEXT(path, "%s/%s", c->path, form->path);
     tl_json_set_str(data, "title", form->title);
@@ -355,7 +363,7 @@ static void warn_of_barred_call(struct tl_page *page, const struct tl_case_form 
 }
 
 static void tell(const struct tl_open_case *c, const struct tl_case_form *form,
-                 const struct tl_json *result, bool whole)
+                 const struct tl_json *result, bool whole, const struct tl_json *covered)
 {
     struct tl_page *page = c->page;
     const char *bar = bar_to_call(c, form);
@@ -376,6 +384,9 @@ static void tell(const struct tl_open_case *c, const struct tl_case_form *form,
         tl_page_notice(page, "this was already recorded, so nothing changed");
     else if (bar != NULL)
         warn_of_barred_call(page, form, bar);
+    else if (tl_json_get_int(covered, "count") > 1)
+        tl_page_notice(page, "%s  This covers %s, with %s owed in all", form->done,
+                       tl_json_get_str(covered, "numbers"), tl_json_get_str(covered, "owed"));
     else if (balance != NULL)
         tl_page_notice(page, "%s  The %sbalance is now %s", form->done, whole ? "customer's " : "",
                        tl_json_chars(balance));
@@ -431,12 +442,22 @@ static enum tl_status operate(const struct tl_open_case *c, const struct tl_case
                                      tl_case_form_tells_apart(form, c->standing));
     struct tl_json *args = target_of(c, form, whole);
     struct tl_sink *sink = tl_page_sink(c->page);
+    const enum tl_unit unit = form->operation->unit;
+    struct tl_json *covered = unit == TL_UNIT_AGREEMENT || (whole && form->operation == &tl_op_hold)
+                                  ? covered_by(c, form, whole)
+                                  : NULL;
     struct tl_form_fields room;
     const enum tl_status status =
         tl_form_run(c->page, fields_of(&room, form), form->operation, args, sink, why);
+    const struct tl_json *result = status == TL_OK ? tl_sink_tree_value(sink) : NULL;
 
-    if (status == TL_OK && !tl_case_tell_wait(c->page, form, tl_sink_tree_value(sink)))
-        tell(c, form, tl_sink_tree_value(sink), whole);
+    /* A receipt on several invoices has changed more than this one's balance. */
+    if (status == TL_OK && !tl_case_tell_wait(c->page, form, result))
+        tell(c, form, result,
+             whole ||
+                 (unit == TL_UNIT_RECEIPT && tl_json_count(tl_json_get(result, "entries")) > 1),
+             covered);
+    tl_json_free(covered);
     tl_json_free(args);
     return status;
 }
