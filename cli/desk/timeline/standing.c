@@ -276,6 +276,9 @@ static int64_t cases_of_customer(const struct tl_timeline *t)
                         cells, 2, 1);
 }
 
+/* The outbox reads every debt that a message names, which would slow a large customer's pages. */
+#define OUTBOX_CASES_MAX 100
+
 static struct tl_json *case_row(struct tl_timeline *t, const struct tl_standing_request *request)
 {
     const bool personal = request->purpose != NULL;
@@ -298,7 +301,8 @@ static struct tl_json *case_row(struct tl_timeline *t, const struct tl_standing_
     set_parties(t, row);
     set_customer_holds(t, row);
     set_money(t, row);
-    tl_standing_next(t, row, personal && !request->brief);
+    tl_standing_next(
+        t, row, personal && !request->brief && tl_json_get_int(row, "cases") <= OUTBOX_CASES_MAX);
     if (t->c.placement != TL_PLACEMENT_NONE)
         set_placed(t, row);
     tl_json_free(contact);

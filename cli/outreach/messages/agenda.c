@@ -139,6 +139,20 @@ static void suppose_sent(struct agenda *a, const struct candidate *c, const stru
         tl_suppose_deed(a->book, &row->named[i], TL_SUPPOSED_NAMED, c->message.way);
 }
 
+/* Why it does not leave with the day's first pass; or NULL. */
+static const char *wait_within_day(const struct agenda *a, const struct candidate *c)
+{
+    const struct tl_pass *p = a->p;
+    const char *hours = tl_timing_hours(p, c->due, c->message.way, tl_now_s()).reason;
+
+    if (p->day == a->today && hours != NULL)
+        return hours;
+    return tl_trial_minute(p, c->due) == 0 &&
+                   tl_timing_best(p, c->due, &c->message, tl_now_s()) != 0
+               ? TL_AWAITS_REPLY_HOUR
+               : NULL;
+}
+
 /* Gives the message to the caller.  With `leaves`, it joins the history. */
 static void tell(struct agenda *a, const struct candidate *c, struct tl_agenda_item item,
                  bool leaves)
@@ -146,8 +160,8 @@ static void tell(struct agenda *a, const struct candidate *c, struct tl_agenda_i
     struct tl_pass *p = a->p;
     struct tl_json *facts = tl_row_facts(p, c->o, c->row);
 
-    if (item.waits == NULL && leaves && p->day == a->today)
-        item.waits = tl_timing_hours(p, c->due, c->message.way, tl_now_s()).reason;
+    if (item.waits == NULL && leaves)
+        item.waits = wait_within_day(a, c);
     item.on = p->day;
     item.own = p->own;
     item.o = c->o;

@@ -108,11 +108,10 @@ static enum tl_status await_best_hour(struct handing *h, struct tl_why *why)
         status =
             tl_permission_ask_at(&then, h->o->client, h->due, h->message.way, best_s + 1800, why);
     if (then.allowed)
-        leave(h, (struct tl_delay){
-                     .reason = tl_trial_minute(h->p, h->due) > 0
-                                   ? "it waits for the hour of reminders"
-                                   : "it waits for the hour at which the person last replied",
-                     .retry_s = best_s});
+        leave(h, (struct tl_delay){.reason = tl_trial_minute(h->p, h->due) > 0
+                                                 ? "it waits for the hour of reminders"
+                                                 : TL_AWAITS_REPLY_HOUR,
+                                   .retry_s = best_s});
     return status;
 }
 

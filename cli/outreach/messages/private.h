@@ -147,6 +147,8 @@ TL_MUST_USE enum tl_status tl_handing_end(struct handing *h, struct tl_why *why)
 /* Not while it is under way. */
 void tl_handing_free(struct handing *h);
 
+#define TL_AWAITS_REPLY_HOUR "it waits for the hour at which the person last replied"
+
 /* reply_draft.c: the answer that staff start from.  It is worked out again for each reading. */
 
 /* A new text; NULL if the reply is done, or no person wrote it. */

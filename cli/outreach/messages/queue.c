@@ -4,6 +4,7 @@
 #include "related.h"
 #include "sample.h"
 
+#include "autopay/failures.h"
 #include "autopay/late_notices.h"
 #include "base/fnv.h"
 #include "base/mem.h"
@@ -277,11 +278,12 @@ static void add_plan_notices(struct queue_loader *l, const struct tl_id *only)
 }
 
 /* Debit notices come from the forecast, and not from the work list. */
-static enum tl_status add_debit_notices(struct queue_loader *l, struct tl_why *why)
+static enum tl_status add_debit_notices(struct queue_loader *l, const struct tl_id *only,
+                                        struct tl_why *why)
 {
     struct tl_pass *p = l->p;
     struct tl_outgoing o = {.ws = p->ws, .book = l->book};
-    const enum tl_status status = tl_outgoing_debit_notices(&o, l->only, why);
+    const enum tl_status status = tl_outgoing_debit_notices(&o, only, why);
 
     add_notices(l, &o.due, TL_KIND_DEBIT_NOTICE);
     tl_due_free(&o.due);
@@ -289,37 +291,39 @@ static enum tl_status add_debit_notices(struct queue_loader *l, struct tl_why *w
     return status;
 }
 
-static void add_joint_notices(struct queue_loader *l)
+static void add_joint_notices(struct queue_loader *l, const struct tl_id *only)
 {
     struct tl_outgoing o = {.book = l->book, .given = l->p->given};
 
-    tl_outgoing_joint_notices(&o, l->only);
+    tl_outgoing_joint_notices(&o, only);
     add_notices(l, &o.due, TL_DUE_NOTICE);
     tl_due_free(&o.due);
 }
 
-static enum tl_status add_report_notices(struct queue_loader *l, struct tl_why *why)
+static enum tl_status add_report_notices(struct queue_loader *l, const struct tl_id *only,
+                                         struct tl_why *why)
 {
     struct tl_outgoing o = {.ws = l->p->ws, .book = l->book, .records = l->p->records};
-    const enum tl_status status = tl_outgoing_report_notices(&o, l->only, why);
+    const enum tl_status status = tl_outgoing_report_notices(&o, only, why);
 
     add_notices(l, &o.due, TL_KIND_REPORT_NOTICE);
     tl_due_free(&o.due);
     return status;
 }
 
-static enum tl_status add_writings(struct queue_loader *l, struct tl_why *why)
+static enum tl_status add_writings(struct queue_loader *l, const struct tl_id *only,
+                                   struct tl_why *why)
 {
     struct tl_pass *p = l->p;
     struct tl_outgoing o = {.ws = p->ws, .book = l->book, .records = p->records, .given = p->given};
-    enum tl_status status = tl_outgoing_charge_notices(&o, l->only, why);
+    enum tl_status status = tl_outgoing_charge_notices(&o, only, why);
 
     add_notices(l, &o.due, TL_KIND_CHARGE_NOTICE);
     tl_due_free(&o.due);
     if (!p->request->dry_run)
         tl_confirmations_begin(p->records, p->day);
     if (status == TL_OK)
-        status = tl_outgoing_confirmations(&o, l->only, why);
+        status = tl_outgoing_confirmations(&o, only, why);
     add_notices(l, &o.due, TL_KIND_CONFIRMATION);
     tl_due_free(&o.due);
     return status;
@@ -341,42 +345,64 @@ static void arrange(struct queue_loader *l)
     TL_SORT(p->queue, p->queued, by_person);
 }
 
-static void add_everyones_steps(struct queue_loader *l)
+/* The law sets the day of a notice, so those come first under the daily cap. */
+static enum tl_status add_timed_notices(struct queue_loader *l, const struct tl_id *only,
+                                        struct tl_why *why)
 {
-    add_plan_notices(l, NULL);
+    enum tl_status status = add_debit_notices(l, only, why);
+
+    if (status == TL_OK)
+        status = add_writings(l, only, why);
+    add_joint_notices(l, only);
+    add_plan_notices(l, only);
+    return status;
+}
+
+static enum tl_status add_everyones(struct queue_loader *l, struct tl_why *why)
+{
+    const enum tl_status status = add_timed_notices(l, NULL, why);
+
     TL_EACH_ROW (row, l->book->db,
                  "SELECT w.kind, w.customer, w.case_id, c.record FROM work_today w JOIN case_now c"
                  " ON c.case_id = w.case_id" TL_MOST_URGENT_FIRST,
                  NULL, 0)
         if (!take_step(l, row))
             break;
+    return status;
 }
 
-static void add_related_steps(struct queue_loader *l)
+/* The payer's other notices can put off the message that is wanted.  A payer may have thousands of
+ * debts, so those that never had an agreement are asked only about a failed payment. */
+static enum tl_status add_payers(struct queue_loader *l, struct tl_why *why)
 {
+    struct tl_json *failed = tl_failed_payment_cases(l->p->records->db);
+    enum tl_status status = TL_OK;
     struct tl_id id;
 
     l->related = tl_related_cases(l->p->records, l->book, l->only);
-    TL_EACH_ITEM (item, l->related)
-        if (tl_unhex(id.b, sizeof id.b, tl_json_chars(item)))
+    TL_EACH_ITEM (item, l->related) {
+        if (status != TL_OK || !tl_unhex(id.b, sizeof id.b, tl_json_chars(item)))
+            continue;
+        if (memcmp(id.b, l->only->b, sizeof id.b) == 0 ||
+            tl_db_number(l->book->db, "SELECT 1 FROM promise WHERE case_id = ? LIMIT 1",
+                         TL_VALUES(tl_json_chars(item)), 0) != 0)
+            status = add_timed_notices(l, &id, why);
+        else if (tl_json_get_bool(failed, tl_json_chars(item)))
             add_plan_notices(l, &id);
+    }
+    tl_json_free(failed);
     tl_steps_of_cases(l->book, l->related, &(struct tl_db_visitor){take_step, l});
+    return status;
 }
 
 static enum tl_status add_all(struct queue_loader *l, struct tl_why *why)
 {
-    /* The law sets the day of a notice, so those come first under the daily cap. */
-    enum tl_status status = add_debit_notices(l, why);
+    const enum tl_status status = (l->only != NULL ? add_payers : add_everyones)(l, why);
 
-    if (status == TL_OK)
-        status = add_writings(l, why);
-    add_joint_notices(l);
-    (l->only != NULL ? add_related_steps : add_everyones_steps)(l);
     l->ahead = true;
     tl_supposed_steps(l->book, l->related, &(struct tl_db_visitor){take_step, l});
-    if (status == TL_OK) /* these can wait, and may be many */
-        status = add_report_notices(l, why);
-    return status;
+    /* These can wait, and may be many. */
+    return status == TL_OK ? add_report_notices(l, l->only, why) : status;
 }
 
 const struct tl_id *tl_queue_only(const struct tl_pass *p)
