@@ -101,7 +101,7 @@ def serving(server):
 def alone(build):
     with Creditor(build, "--policy", "us-commercial", "--roles", "creditor,servicer,agency") as m:
         node = m.node
-        with serving(Server(node)) as server, serving(Portal(node)) as portal:
+        with serving(Server(node, "hosts:\nlimits:\nwebhooks:\n")) as server, serving(Portal(node, "cards:\ncalls:\n")) as portal:
             code, client = with_codes(server), server.client()
             guest = invited(server, "Dr. Oak", "creditor", "25").accept()
             node.run("staff", "add", "gone", role="viewer")

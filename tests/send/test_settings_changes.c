@@ -256,12 +256,40 @@ static void the_rehearsal_knows_of_the_portal(void **state)
     tl_json_free(copy);
 }
 
+static void a_file_or_section_without_keys_is_edited(void **state)
+{
+    static const struct {
+        const char *before;
+        struct tl_fields_edit edit;
+        const char *after;
+    } rows[] = {
+        {"", {NULL, "live", "true", true}, "live: true\n"},
+        {"---\n# mine", {"email", "from", "a", false}, "---\n# mine\nemail:\n  from: \"a\"\n"},
+        {"email:\n  # user: b\nlive: true\n",
+         {"email", "from", "a", false},
+         "email:\n  from: \"a\"\n  # user: b\nlive: true\n"},
+        {"email:\n", {"email", "from", NULL, false}, "email:\n"},
+        {"run:\n  backup:\n", {"run.backup", "keep", "3", true}, "run:\n  backup: {keep: 3}\n"},
+        {"run:\n", {"run.backup", "keep", "3", true}, "run:\n  backup: {keep: 3}\n"},
+        {"live: true\n", {NULL, "live", NULL, false}, ""}};
+
+    (void)state;
+    for (size_t i = 0; i < COUNT(rows); i++) {
+        char *text = tl_mem_copy(rows[i].before, strlen(rows[i].before));
+
+        assert_int_equal(tl_fields_edit(&text, &rows[i].edit, &(struct tl_why){0}), TL_OK);
+        assert_string_equal(text, rows[i].after);
+        tl_mem_free(text);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(edits_keep_the_rest),
         cmocka_unit_test(saved_schedules_come_back),
         cmocka_unit_test(a_section_within_a_section_is_edited),
+        cmocka_unit_test(a_file_or_section_without_keys_is_edited),
         cmocka_unit_test(declared_forms_are_sound),
         cmocka_unit_test(a_saved_secret_never_reaches_another_server),
         cmocka_unit_test(a_stop_is_near_two_working_days_before),
