@@ -1787,13 +1787,14 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	NAME is one of
 	```
-	aging            balances by days past due, also --by customer
+	aging            balances by days past due, also --by customer or invoice
+	delinquency      open debts in the bands of roll rates and credit reports
 	collected        money collected by month and by who received it
 	payments         each payment, return, refund, fee and write-off
 	roll-forward     from each month's opening balance to its closing aging
 	forecast         cash expected in 13 weeks; with dates, earlier forecasts
 	dso              days sales outstanding
-	roll-rates       how cases moved between aging buckets
+	roll-rates       how cases moved between the bands of delinquency
 	cure             past-due cases that became current or were paid
 	vintage          agency recoveries by placement month
 	agencies         activity, recoveries and violations of each agency
@@ -1811,7 +1812,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	held             policy steps that a compliance rule blocks
 	call-first       whom to call first, and why
 	```
-	The last five take no dates, and aging takes no --since.
+	The last five take no dates, and aging and delinquency take no --since.
 	Most reports read your own cases from your reporting database (tally book). With --ledger, they read all cases
 	of an export. With --height, the command replays the whole ledger. roll-rates and cure always do, so they need
 	\--ledger or a key with the audit right. Without that right, trial-balance and remittances show only your own

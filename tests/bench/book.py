@@ -73,7 +73,7 @@ def measure(build, cases):
         entries = sum(fill(consortium, first, min(PIECE, cases - first)) for first in range(0, cases, PIECE))
         creditor = consortium["creditor"]
         rows = [asked(creditor, "the book is made", "book"),
-                asked(creditor, "report aging", "report", "aging"),
+                asked(creditor, "report delinquency", "report", "delinquency"),
                 asked(creditor, "query --limit 20", "query", "--limit", "20"),
                 asked(creditor, "query --csv, all cases", "query", "--csv"),
                 asked(creditor, "work", "work")]

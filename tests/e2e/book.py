@@ -76,7 +76,7 @@ def same_figures(creditor):
     """The view is the report, to the cent."""
     path = path_of(creditor, creditor.key)
     rows = creditor.ask("book", "ageing", book=path)
-    report = creditor.ask("report", "aging")
+    report = creditor.ask("report", "delinquency")
     expect(rows == report, f"ageing: the book says {rows}, the report {report}")
     money = read(path, "SELECT sum(amount_minor) FROM recoveries")[0][0]
     paid = sum(case["paid_minor"] for case in creditor.ask("query"))

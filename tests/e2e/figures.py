@@ -68,7 +68,7 @@ def check_books(node, **options):
 
 
 def check_ageing(node, cases, **options):
-    said = {r["band"]: (r["cases"], r["owed_minor"], r["charged_off"]) for r in node.ask("report", "aging", **options)}
+    said = {r["band"]: (r["cases"], r["owed_minor"], r["charged_off"]) for r in node.ask("report", "delinquency", **options)}
     same(said, ageing(cases), f"ageing {options}")
 
 
@@ -312,7 +312,7 @@ def ownreports(build, rng):
             expect(member == "creditor" or set(placed) == {member}, f"{member} sees what others recovered: {placed}")
             rows = node.ask("report", "vintage", key=key)
             expect(all("currency" in row for row in rows), f"{member} does not know the currency of a case that went on: {rows}")
-            for words in (("cure",), ("aging", "--height", "3")):
+            for words in (("cure",), ("delinquency", "--height", "3")):
                 done = node.run("report", *words, key=key, check=False)
                 expect(done.returncode == 5 and "audit" in done.stderr, f"{words} without the right: {done.returncode}")
                 expect(len(words) > 1 or "for your own cases" in done.stderr, f"{words} names no other way: {done.stderr}")
@@ -351,8 +351,8 @@ def reports(build, rng):
         timers = check_timers(node, now)
         check_strategies(node, now)
         check_conduct(node, wanted, agencies, rows)
-        table = node.run("report", "aging").stdout
+        table = node.run("report", "delinquency").stdout
         expect("180+" in table and "days past due" in table, f"no table is printed: {table}")
         check_bounced_promise(node, consortium["creditor"], wanted, kept)
-        expect(node.run("report", "aging", csv=True).stdout.startswith("currency,band,cases"), "no CSV is printed")
+        expect(node.run("report", "delinquency", csv=True).stdout.startswith("currency,band,cases"), "no CSV is printed")
     print(f"{len(now)} cases, {moves} moves, {timers} timers, {wanted['made']} promises: as counted here")

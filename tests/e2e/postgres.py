@@ -163,7 +163,7 @@ def commands(node, where, path):
     """What reads the book prints the same of both."""
     for words in (("book", "ageing"), ("book", "held"), ("report", "aging"), ("report", "vintage"), ("report", "promises"),
                   ("report", "disputes"), ("report", "timers"), ("work",), ("work", "approvals"), ("query",),
-                  ("report", "aging", "--until", "2024-06-30"), ("report", "vintage", "--since", "2024-03-01"),
+                  ("report", "delinquency", "--until", "2024-06-30"), ("report", "aging", "--until", "2024-06-30"), ("report", "vintage", "--since", "2024-03-01"),
                   ("report", "productivity", "--since", "2024-03-01", "--until", "2024-06-30")):
         ours, theirs = (node.ask(*words, book=book_of) for book_of in (path, where))
         expect(ours == theirs, f"tally {' '.join(words)}: {len(ours)} rows of SQLite are not the {len(theirs)} of PostgreSQL")

@@ -29,23 +29,23 @@ def abandoned(build, _rng):
         ledger.payments = 0
         ledger.add("agency-a")
         book = os.path.join(consortium.base, "elsewhere.db")  # the default one is lost with the machine
-        before, figures = consortium.agree(), creditor.ask("report", "aging", book=book)
+        before, figures = consortium.agree(), creditor.ask("report", "delinquency", book=book)
 
         restore(ledger, newer)
         ledger.use_plan(creditor)
         consortium.start("creditor")
         wait_until(lambda: "abandoned" in creditor.status()["waiting_for"], 30, "status to name the cause")
-        done = creditor.run("report", "aging", book=book, check=False)
+        done = creditor.run("report", "delinquency", book=book, check=False)
         expect(done.returncode == 12, f"a report from the abandoned history ended with {done.returncode}")
-        expect("not confirmed" in creditor.run("report", "aging").stderr, "a new database gives such figures without a warning")
+        expect("not confirmed" in creditor.run("report", "delinquency").stderr, "a new database gives such figures without a warning")
 
         creditor.stop()
         shutil.rmtree(os.path.join(creditor.dir, "data"))
         consortium.start("creditor")
         wait_until(lambda: " rejoined " in tail(creditor.log, 1000), 60, "the member to rejoin")
         wait_until(creditor.status, 30, "the member to answer after its rejoin")
-        expect(creditor.ask("report", "aging", book=book) == figures, "the figures have changed")
+        expect(creditor.ask("report", "delinquency", book=book) == figures, "the figures have changed")
         ledger.pay()
-        wait_until(lambda: creditor.ask("report", "aging") == creditor.ask("report", "aging", book=book), 30,
+        wait_until(lambda: creditor.ask("report", "delinquency") == creditor.ask("report", "delinquency", book=book), 30,
                    "the database of the abandoned history to be rebuilt")
         ledger.same_history(before)

@@ -120,10 +120,10 @@ def cases_ahead_of_the_first_page(ledger):
 def report_names_what_others_stored(ledger):
     """The trigger stands for a program that stores later blocks between a report's update and its query."""
     warning = "another program updated the reporting database"
-    expect(warning not in ledger.tally("report", "aging", "--book", "steps.db"), "a report warns without cause")
+    expect(warning not in ledger.tally("report", "delinquency", "--book", "steps.db"), "a report warns without cause")
     pay(ledger, 3, "before-the-report")
     sql(ledger, "steps.db", "CREATE TRIGGER other AFTER UPDATE OF next ON progress BEGIN UPDATE progress SET height = 70000; END")
-    said = " ".join(ledger.tally("report", "aging", "--book", "steps.db").split())
+    said = " ".join(ledger.tally("report", "delinquency", "--book", "steps.db").split())
     expect(warning in said and "blocks up to 70000" in said, f"a report names only its own block: {said}")
 
 

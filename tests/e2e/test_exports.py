@@ -18,9 +18,9 @@ import small
 import tour
 from consortium import Skip, expect, shared, sized, wait_until
 
-REPORTS = ("aging", "collected", "roll-rates", "cure", "vintage", "agencies", "forgiven", "promises", "disputes", "violations",
+REPORTS = ("delinquency", "collected", "roll-rates", "cure", "vintage", "agencies", "forgiven", "promises", "disputes", "violations",
            "timers", "productivity", "collection-time", "trial-balance", "remittances", "held")
-OWN_REPORTS = ("payments", "roll-forward", "forecast", "dso", "portfolio", "call-first")
+OWN_REPORTS = ("aging", "payments", "roll-forward", "forecast", "dso", "portfolio", "call-first")
 # These ledgers have neither evidence nor an erasure, so both sources must say so alike.
 ABSENT = ("evidence show {decision}", "erasure receipt {case}")
 # Every command that takes --ledger has a line here.
@@ -33,7 +33,7 @@ LINES = (
     "case why {case} {decision}", "case statement {case}", "case statement {case} --height {height}",
     "case dossier {case} --out dossier.html", "receipt get {decision} --out record.receipt",
     "receipt get --case {case} --out case.receipt", "receipt get --case {case} --custody --height {height} --out old.receipt",
-    "policy diff us-consumer us-consumer", "report aging --height {height}", *(f"report {name}" for name in REPORTS),
+    "policy diff us-consumer us-consumer", "report delinquency --height {height}", *(f"report {name}" for name in REPORTS),
     *ABSENT, "metro2 export bureau.txt --profile {profile} --side side.csv --created 2025-01-01")
 # This works only on an export, and has its own test.
 APART = {"audit sample"}
@@ -160,10 +160,10 @@ def only_what_was_verified(build, work, export, node):
     good = export.read_bytes()
     file.write_bytes(good)
     with concurrent.futures.ThreadPoolExecutor() as pool:
-        totals, other = pool.map(lambda _: auditor.ask("report aging", "--ledger", file), range(2))
+        totals, other = pool.map(lambda _: auditor.ask("report delinquency", "--ledger", file), range(2))
     marks = auditor.marks()
     expect(totals == other and len(marks) == 1, f"two first commands at once left {marks}")
-    expect(auditor.ask("report aging", "--ledger", file, "--genesis", genesis) == totals and auditor.marks() == marks, "it was not reused")
+    expect(auditor.ask("report delinquency", "--ledger", file, "--genesis", genesis) == totals and auditor.marks() == marks, "it was not reused")
 
     # The same size and times, and another byte.  The sentence is that of the audit.
     times = file.stat()
@@ -185,12 +185,12 @@ def only_what_was_verified(build, work, export, node):
     (mark,) = marks
     mark.unlink()
     (mark.parent / "book.db").write_text("half")
-    expect(auditor.ask("report aging", "--ledger", file) == totals and mark.exists(), "an unfinished copy was not made again")
+    expect(auditor.ask("report delinquency", "--ledger", file) == totals and mark.exists(), "an unfinished copy was not made again")
     next(mark.parent.glob("data/*.sst")).unlink()
     unused = auditor.cache / ("0" * 32)
     unused.mkdir()
     os.utime(unused, (0, 0))
-    expect(auditor.ask("report aging", "--ledger", file) == totals, "a damaged copy was not made again")
+    expect(auditor.ask("report delinquency", "--ledger", file) == totals, "a damaged copy was not made again")
     expect(not unused.exists(), "a copy that nobody uses stays")
 
     # A member's own data neither shows nor changes, and nothing is written.
@@ -221,13 +221,13 @@ def of_demo(build, work):
         node.ask("export", export)
         compare(build, node, export, work / "creditor/genesis.tally")
     auditor, totals = only_what_was_verified(build, work, export, node)
-    expect(auditor.ask("report aging", "--ledger", work / "creditor") == totals, "a stopped node's directory answers differently")
+    expect(auditor.ask("report delinquency", "--ledger", work / "creditor") == totals, "a stopped node's directory answers differently")
     # The last block is the same, but the stored records, whose keys begin with this byte, are not.
     subprocess.run([f"{build}/tests/node/store_flip", work / "creditor/data", b"\xc2"], check=True, stdout=subprocess.DEVNULL)
-    auditor.refuses("report aging", "fails its audit", "--ledger", work / "creditor")
+    auditor.refuses("report delinquency", "fails its audit", "--ledger", work / "creditor")
     (work / "stick").mkdir()
     export.rename(work / "stick/ledger.export")
-    expect(auditor.ask("report aging", "--ledger", work / "stick") == totals, "a folder with the export answers differently")
+    expect(auditor.ask("report delinquency", "--ledger", work / "stick") == totals, "a folder with the export answers differently")
 
 
 def of_release(build, work, stored):

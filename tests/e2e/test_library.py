@@ -66,11 +66,11 @@ def probes(rng):
     since = FIRST + datetime.timedelta(rng.randrange(50))
     found = [({"op": op, "case": case}, ["case", op, case]) for op in ("show", "history", "why")]
     found += [({"op": "report", "name": name}, ["report", name])
-              for name in ("aging", "productivity", "timers", "promises")]
+              for name in ("delinquency", "productivity", "timers", "promises")]
     return [*found, a_query(rng), a_query(rng),
             ({"op": "show", "case": "no such number"}, ["case", "show", "no such number"]),
             ({"op": "report", "name": "productivity", "since": days(since)}, ["report", "productivity", "--since", str(since)]),
-            ({"op": "report", "name": "aging", "until": days(since)}, ["report", "aging", "--until", str(since)]),
+            ({"op": "report", "name": "delinquency", "until": days(since)}, ["report", "delinquency", "--until", str(since)]),
             ({"op": "feed", "from": leaf}, ["feed", "--from", str(leaf), "--limit", "3"]),
             ({"op": "decisions"}, ["decisions", "--limit", "5"]),
             ({"op": "totals"}, ["totals"]),

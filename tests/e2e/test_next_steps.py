@@ -131,7 +131,7 @@ def bounced(build):
         ledger.tally("pay", "reverse", "A1", "--reason", "bounced", "--date", "2025-11-01")
         close(ledger, "2025-11-02")
         row = ledger.tally("customer", "show", "Alder", "--json")["invoices"][0]
-        same((row["due_on"], row["days_past_due"]), (LATE_6, 68), "after the reversal")
+        same((row["due_on"], row["days_past_due"]), (LATE_6, 69), "after the reversal")
         same([(row["kind"], row["due_on"] >= "2025-11-01") for row in ledger.tally("work", "--json")],
              [("reminder", True)], "the next step")
 

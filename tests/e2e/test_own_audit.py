@@ -46,7 +46,7 @@ def administrators(ledger):
         node.run("export", f"{ledger.base}/{node.member}.export")
         expect("PLACEMENT_ACCEPTED" in node.run("case", "why", case, str(placed["leaf"])).stdout, "nothing is explained")
     expect(creditor.ask("policy", "diff", "fines", f"{small.EXAMPLES}/policies/fines-strict.yaml"), "no case differs")
-    for words in (("report", "cure"), ("report", "aging", "--height", "1"), ("decisions",)):
+    for words in (("report", "cure"), ("report", "delinquency", "--height", "1"), ("decisions",)):
         same(agency.run(*words, check=False).returncode, 5, f"the status of {words}, which would have rivals' cases")
         agency.run(*words, key=key_of(agency, "audit"))
     same({row["case"] for row in agency.ask("query")}, own, "the agency's cases after its export")

@@ -348,14 +348,17 @@ def check_creditor(story, server):
     same([int(row["recovered"].replace(".", "")) for row in table(viewer, page.find("a", "CSV of “Agencies”").get("href"))],
          [row["recovered_minor"] for row in report(story.node, "agency")], "the figure's CSV")
 
-    owed = next(page.find("dt", "Owed").parent.all("a")).get("href")
+    aged = manager.get(next(page.find("dt", "Owed").parent.all("a")).get("href")).has("<script>")
+    same(amount(list(next(aged.main.all("tfoot")).all("td"))[-1].text), sum(debt.owed for debt in dollars), "the aging behind what is owed")
+    owed = next(link.get("href") for link in page.main.all("a")
+                if "figure=strategy&column=owed_minor" in link.get("href") and "row=" not in link.get("href"))
     same({row["case"]: int(row["amount_minor"]) for row in table(manager, owed.replace("/cases?", "/cases.csv?"))},
          {case_id(debt.number, b"s1"): debt.owed for debt in dollars}, "the cases' CSV")
     manager.get(owed).has("<script>")
     viewer.get(owed).has("D-0").lacks("<script>", "Example", "CSV")
     viewer.get(owed.replace("/cases?", "/cases.csv?"), 403)
     for path in ("/portfolio?period=ever", "/portfolio/figures.csv?figure=month", "/portfolio/cases", owed.replace("owed_minor", "1;--"),
-                 owed + "&since=soon", "/portfolio/invoices.csv"):
+                 owed.replace("since=", "since=soon")):
         manager.get(path, 404)
     manager.get(owed + "&row=%27%3Cb%3E").has("No case adds to this figure")
 

@@ -64,8 +64,8 @@ def undone_import(node):
     books.send(52)
     node.run("day", "close", until=ago(50))
     for source in ({}, {"height": node.status()["height"]}):
-        same(node.ask("report", "aging", until=ago(57), **source), [], f"the aging before the undo {source}")
-        same([row["owed_minor"] for row in node.ask("report", "aging", until=ago(51), **source)], [10000], "the new agreement")
+        same(node.ask("report", "delinquency", until=ago(57), **source), [], f"the aging before the undo {source}")
+        same([row["owed_minor"] for row in node.ask("report", "delinquency", until=ago(51), **source)], [10000], "the new agreement")
     same(node.ask("report", "portfolio", by="move", since=ago(56), until=ago(50)), [], "moves")
     same(node.ask("report", "roll-rates", since=ago(58), until=ago(56)), [], "roll rates")
 
@@ -165,7 +165,7 @@ def upgraded(node):
 def of_others(other):
     """Its key has the audit right."""
     other.consortium.agree()
-    same(len(other.ask("report", "aging")) > 0, True, "the key sees the cases")
+    same(len(other.ask("report", "delinquency")) > 0, True, "the key sees the cases")
     for words in (("report", "dso"), ("report", "aging", "--by", "customer"), ("customer", "list")):
         same(other.ask(*words), [], f"{words} of a member without cases")
 

@@ -1,4 +1,4 @@
-"""Every option of every report has an effect or is refused; aging as of a past day; currencies stay apart."""
+"""Every option of every report has an effect or is refused; delinquency as of a past day; currencies stay apart."""
 import json
 import os
 
@@ -86,7 +86,7 @@ def matrix(node, early, export):
 
 
 def owed(node, day, **options):
-    return {(row["currency"], row["band"]): row["owed_minor"] for row in node.ask("report", "aging", until=day, **options)}
+    return {(row["currency"], row["band"]): row["owed_minor"] for row in node.ask("report", "delinquency", until=day, **options)}
 
 
 def past_days(consortium):
@@ -97,10 +97,10 @@ def past_days(consortium):
     for day, figures in wanted.items():
         for source in ({}, {"height": node.height()}):
             expect(owed(node, day, **source) == figures, f"{day} {source}: {owed(node, day, **source)}")
-    expect(node.ask("report", "aging") == node.ask("report", "aging", until="2000-04-20"), "the last day differs")
+    expect(node.ask("report", "delinquency") == node.ask("report", "delinquency", until="2000-04-20"), "the last day differs")
     early = node.run("report", "roll-rates", since="1999-12-31", until="2000-01-05", json=True)
     expect(json.loads(early.stdout) == [] and "had no cases" in early.stderr, f"before the first day: {early}")
-    ends(node.run("report", "aging", until="2000-04-21", check=False), 3, "not closed yet")
+    ends(node.run("report", "delinquency", until="2000-04-21", check=False), 3, "not closed yet")
     found = [owed(agency, day, key=privacy.clerk(agency)) for day in wanted]
     expect(found == [{}, {("USD", "30-59"): 100000}, {}], f"an agency has a case only while it is placed: {found}")
 
@@ -108,7 +108,7 @@ def past_days(consortium):
 def currencies(node):
     promised = {row["currency"]: row["amount_minor"] for row in node.ask("report", "promises")}
     expect(promised == {"JPY": 500, "USD": 500}, f"promises mix currencies: {promised}")
-    for words in (("query",), ("totals",), ("report", "aging"), ("report", "trial-balance"), ("book", "ageing")):
+    for words in (("query",), ("totals",), ("report", "delinquency"), ("report", "trial-balance"), ("book", "ageing")):
         table = node.run(*words).stdout
         expect("150,000" in table and "JPY" in table and "1,500.00" not in table, f"{words}: {table}")
     submit(node, "PAYMENT", YEN, "2000-04-21", payment="p3", amount_minor=7)
@@ -122,12 +122,12 @@ def interest(node):
     open_debt(node, INTEREST, "2000-04-21", currency="EUR", due_on="2000-04-21")
     submit(node, "AGREEMENT_AMEND", INTEREST, "2000-04-21", rate_bp=1000, from_on="2000-04-21", consent="ab" * 32)
     node.run("day", "close", until="2000-04-28")
-    then = node.ask("report", "aging")
+    then = node.ask("report", "delinquency")
     expect(any(row["owed_minor"] > row["principal_minor"] for row in then), f"no interest accrues: {then}")
     node.run("day", "close", until="2000-05-10")
-    expect(node.ask("report", "aging", until="2000-04-28") == then, "the past day lacks its interest")
+    expect(node.ask("report", "delinquency", until="2000-04-28") == then, "the past day lacks its interest")
     book = os.path.join(node.consortium.base, "interest.db")
-    ends(node.run("report", "aging", until="2000-04-28", book=book, json=True), 0, "1 balance includes interest only")
+    ends(node.run("report", "delinquency", until="2000-04-28", book=book, json=True), 0, "1 balance includes interest only")
 
 
 def without_database(node):

@@ -6,6 +6,8 @@
 #include "receivables.h"
 #include "sending.h"
 
+#include "workspace/inside.h"
+
 #include "tl/debtor.h"
 
 #define FEES                                                                                       \
@@ -72,6 +74,45 @@ static void all_readers_count_the_same_credit(void **state)
          "A2 50000; A3 30000; C2 7000; D1 10000; D2 4000");
     assert_in_range(sum(where(tally("report forecast"), "currency", "USD"), "expected_minor"), 1,
                     71000);
+
+    tally("pay A2 700 --not-in-list");
+    tally("pay D2 30 --not-in-list");
+    same(sorted(tally("learn scores"), "number owed_minor"),
+         "A3 30000; C2 7000; D1 10000; D2 1000");
+    assert_in_range(sum(where(tally("report forecast"), "currency", "USD"), "expected_minor"), 1,
+                    18000);
+    same(list(where(at(tally("learn show"), "forecasts"), "currency", "USD"), "open_minor"),
+         "18000");
+    assert_in_range(sum(where(tally("report forecast --until %s", today()), "currency", "USD"),
+                        "expected_minor"),
+                    18001, 71000);
+}
+
+/* Goodwill under a deduction's reference is how such a credit was once recorded. */
+static void a_closed_month_keeps_a_deduction_as_it_stored_it(void **state)
+{
+    struct tl_records *records;
+    const char *months;
+
+    (void)state;
+    sending_start(NULL);
+    books_list("A1 Alder 400 -9", "");
+    tally("credit A1 50 --reason goodwill --ref deduction-1 --not-in-list");
+    same_number(sum(tally("report roll-forward --until %s", today()), "credits_minor"), -5000);
+    none(tally("report forgiven"));
+    morning(35, 11);
+    tally("month close %.7s", ago(35));
+    assert_int_equal(tl_workspace_records(member_workspace(), &records, &(struct tl_why){0}),
+                     TL_OK);
+    tl_db_script(records->db, "UPDATE closed_line SET posting = 'forgiven', kind = 8 WHERE posting"
+                              " = 'credit_note'");
+    months =
+        text(where(tally("report roll-forward --until %s", today()), "write_offs_minor", "-5000"),
+             "0.since");
+    same(format("%.7s", months), format("%.7s", ago(35)));
+    same_number(sum(tally("report roll-forward --until %s", today()), "credits_minor"), 0);
+    same(list(tally("report payments --until %s", today()), "kind written_off_minor"),
+         "forgiven 5000");
 }
 
 /* Each job's number lies between, or before, those of the customers that may be its parent. */
@@ -300,6 +341,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(all_readers_count_the_same_credit),
+        MEMBER_TEST(a_closed_month_keeps_a_deduction_as_it_stored_it),
         MEMBER_TEST(a_job_shares_no_credit_with_a_namesake_of_its_parent),
         MEMBER_TEST(one_number_in_two_sources_is_two_customers),
         MEMBER_TEST(autopay_takes_nothing_that_credit_covers),

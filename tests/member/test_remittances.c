@@ -458,6 +458,8 @@ static void a_deduction_waits_for_its_answer(void **state)
     tally_exits(ANY_EXIT, "deduction answer C-101 credit");
     has(output(), "no deduction waits");
     same(balances(), "B-101 20.01; C-101 60; D-101 70");
+    same_number(sum(tally("report payments --until %s", today()), "written_off_minor"), 0);
+    same_number(sum(tally("report roll-forward --until %s", today()), "credits_minor"), -5000);
     books_list("B-101 Birch 20.01 0; C-101 Cedar 60 0", "--allow-closing");
     none(tally("deduction list"));
     morning(14, 11);

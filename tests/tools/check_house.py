@@ -95,6 +95,17 @@ MAY_ASK_RULES = {"cli/member/client/rules_needed.c",  # the one check
                  "cli/accounts/actions/pay.c", "cli/accounts/autopay/started_payments.c", "cli/accounts/facts/record.c",
                  "cli/accounts/people/consumer_facts.c", "cli/accounts/people/follow.c", "cli/member/client/vault_send.c",
                  "cli/member/post/verdict.c", "cli/payments/bank/post.c"}
+# A total of what customers owe is a sum of their figures (ADR 195).  These add up something else.
+SUMS_OWED = re.compile(r"""(?i:\bsum)\([^()]*\bowed_minor|\bowed_minor \+=|tl_json_(?:raise|sum)\([^,]*, "owed_minor\"""")
+MAY_SUM_OWED = {"cli/member/workspace/payer_figures.c", "cli/member/workspace/position.c",
+                # The balances of some debts, beside a count or a list of just those.
+                "cli/accounts/actions/campaign.c", "cli/accounts/facts/gaps.c", "cli/accounts/search/search.c",
+                "cli/desk/collectors/assign.c", "cli/desk/collectors/show.c", "cli/desk/today/broken.c",
+                "cli/desk/today/sending.c", "cli/member/gate/holds.c",
+                # The ledger's cases, which have no customers.
+                "cli/apps/cmd/cases/sample_totals.c", "cli/apps/cmd/demo/demo_report.c",
+                "cli/apps/serve/pages/ledger/overview.c", "cli/desk/ledger/overview.c", "cli/reports/report/report_days.c",
+                "cli/verify/tally-verify.c"}
 ORDER = r"(?<![-<>])[<>]=?(?![<>])"
 A_VERSION = (r"(?:(?:\w+(?:\[\w+\])?(?:->|\.))*rules\b(?!\s*(?:->|\.|\[|\())"
              r"|TL_RULES_(?:OLDEST|RELEASED|NEWEST)\b)")
@@ -218,6 +229,8 @@ def check_words(path, lines, code):
             breach(path, n, "a version of the rules is compared: ask rules_have for the correction by name")
         if room == "cli" and ASKS_RULES.search(bare) and path not in MAY_ASK_RULES:
             breach(path, n, "a path for old rules: leave the refusal to cli/member/client/rules_needed.h")
+        if room == "cli" and SUMS_OWED.search(line) and path not in MAY_SUM_OWED:
+            breach(path, n, "a new total of what is owed: add up the figures of cli/member/workspace/payer_figures.h")
         if room == "cli" and BY_WORDS.search(line):
             breach(path, n, "a reason is known by its words: give it a code (docs/internals/contributing.md)")
         if LEFTOVER.search(line) and not test and not (path in FILLER_TABLES and not bare.strip(' ";')):

@@ -27,7 +27,7 @@ CORRECTED = (
 
 def reports(*window):
     """Words of the command, with and without the days."""
-    asked = [("aging",), ("roll-rates", *window), ("cure", *window), ("vintage",), ("timers",),
+    asked = [("delinquency",), ("roll-rates", *window), ("cure", *window), ("vintage",), ("timers",),
              ("timers", "--within", "4000"), ("trial-balance",), ("remittances",)]
     for name in ("promises", "disputes", "violations", "collection-time"):
         asked += [(name,), (name, *window)]

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "records/labels.h"
+#include "reporting/posting.h"
 #include "reporting/table.h"
 #include "workspace/find_case.h"
 #include "workspace/taken_credit.h"
@@ -119,6 +120,7 @@ enum tl_status tl_give_credit(struct tl_workspace *ws, const struct tl_credit_re
                               struct tl_sink *sink, struct tl_why *why)
 {
     const enum tl_adjust_reason reason = request->reason;
+    const bool deduction = tl_is_deduction(request->target.ref);
     struct tl_act_step step = {.type = TL_ENTRY_ADJUSTMENT};
     struct tl_action_session a;
 
@@ -139,10 +141,12 @@ enum tl_status tl_give_credit(struct tl_workspace *ws, const struct tl_credit_re
     for (step.debt = 0; step.debt < a.debts; step.debt++) {
         step.amount_minor = a.debt[step.debt].share;
         if (step.amount_minor > 0)
-            tl_act_add(&a, step,
-                       &(struct tl_body_adjustment){.reason = (uint8_t)reason,
-                                                    .bucket = TL_BUCKET_PRINCIPAL,
-                                                    .amount_minor = -step.amount_minor});
+            tl_act_add(
+                &a, step,
+                &(struct tl_body_adjustment){.reason = (uint8_t)reason,
+                                             .bucket = TL_BUCKET_PRINCIPAL,
+                                             .amount_minor = -step.amount_minor,
+                                             .note = tl_bytes_str(deduction ? "deduction" : "")});
     }
     tl_act_send(&a);
     if (reason == TL_ADJUST_GOODWILL && !a.whole && request->listed != TL_PAY_LISTED_YES)

@@ -2,7 +2,7 @@
 #ifndef TL_CUSTOMER_COLUMNS_H
 #define TL_CUSTOMER_COLUMNS_H
 
-#include "reporting/receivables.h"
+#include "workspace/payer_figures.h"
 
 #include "tl/result.h"
 
@@ -25,8 +25,8 @@
         TL_COLUMN("days_past_due", "days late", NUMBER), TL_CURRENCY_COLUMN
 
 #define TL_SUMS_COLUMNS                                                                            \
-    TL_CURRENCY_COLUMN, TL_COLUMN("open", "open", NUMBER), TL_COLUMN("owed_minor", "owed", MONEY), \
-        TL_COLUMN("credit_minor", "credit", MONEY),                                                \
+    TL_CURRENCY_COLUMN, TL_COLUMN("open", "open", NUMBER),                                         \
+        TL_COLUMN("owed_minor", "invoices", MONEY), TL_COLUMN("credit_minor", "credits", MONEY),   \
         TL_COLUMN("net_minor", "net", MONEY, .rank = 2),                                           \
         TL_COLUMN("disputed_minor", "disputed", MONEY),                                            \
         TL_COLUMN("past_due_minor", "past due", MONEY, .rank = 3),                                 \
@@ -34,6 +34,6 @@
 /* statement.c: what people read for a kind of posting that raises the balance, or lowers it. */
 const char *tl_posting_words(const char *kind, int64_t amount);
 /* list.c */
-void tl_customer_set_sums(struct tl_json *row, const struct tl_receivable_sums *sums);
+void tl_customer_set_sums(struct tl_json *row, const struct tl_payer_figures *sums);
 
 #endif

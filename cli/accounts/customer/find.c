@@ -78,17 +78,6 @@ void tl_customer_free(struct tl_customer *customer)
     *customer = (struct tl_customer){.number = NULL};
 }
 
-size_t tl_customer_sums(const struct tl_customer *customer, size_t first,
-                        struct tl_receivable_sums *sums)
-{
-    size_t i = first;
-
-    *sums = (struct tl_receivable_sums){0};
-    while (i < customer->count && customer->item[i].c.currency == customer->item[first].c.currency)
-        tl_receivable_add(sums, &customer->item[i++]);
-    return i;
-}
-
 /* ---- which customer ---- */
 
 struct search {

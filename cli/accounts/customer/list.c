@@ -14,23 +14,22 @@
 #define NOBODY "No customer has a balance."
 
 static const struct tl_column columns[] = {
-    COLUMNS, TL_COLUMN("creditor", "creditor", MEMBER, .in = TL_IN_DATA), TL_COLUMN_END};
+    COLUMNS, TL_COLUMN("creditor", "creditor", MEMBER, .in = TL_IN_DATA), TL_FIGURES_COLUMNS,
+    TL_COLUMN_END};
 const struct tl_shape tl_customer_list_shape = {
     "customer.list", "Customers", {{.list = true, .empty = NOBODY, .columns = columns}}};
 /* Only a member that holds the debts of others needs the creditor in a table. */
 static const struct tl_column agency_columns[] = {
-    COLUMNS, TL_COLUMN("creditor", "creditor", MEMBER, .rank = 5), TL_COLUMN_END};
+    COLUMNS, TL_COLUMN("creditor", "creditor", MEMBER, .rank = 5), TL_FIGURES_COLUMNS,
+    TL_COLUMN_END};
 static const struct tl_shape agency_shape = {
     "customer.list", "Customers", {{.list = true, .empty = NOBODY, .columns = agency_columns}}};
 
-void tl_customer_set_sums(struct tl_json *row, const struct tl_receivable_sums *sums)
+void tl_customer_set_sums(struct tl_json *row, const struct tl_payer_figures *sums)
 {
-    tl_json_set_int(row, "currency", sums->currency);
-    TL_SET(row, TL_INT("open", sums->open), TL_INT("owed_minor", sums->owed_minor),
-           TL_INT("credit_minor", -sums->credit_minor),
-           TL_INT("net_minor", sums->owed_minor - sums->credit_minor),
-           TL_INT("disputed_minor", sums->disputed_minor),
-           TL_INT("past_due_minor", tl_receivable_demand(sums)),
+    tl_figures_set(row, sums);
+    TL_SET(row, TL_INT("owed_minor", sums->invoices_minor),
+           TL_INT("credit_minor", sums->balance_minor - sums->invoices_minor),
            TL_INT("days_past_due", sums->days_past_due));
 }
 
@@ -51,7 +50,7 @@ struct customer_lister {
 
 struct account {
     enum standing standing;
-    struct tl_receivable_sums sums;
+    struct tl_payer_figures sums;
 };
 
 static enum standing standing_of(const struct tl_case *c)
@@ -70,7 +69,7 @@ static void send_row(struct customer_lister *l, uint32_t creditor, const struct 
     struct tl_json *row;
 
     if (l->status != TL_OK ||
-        (!l->all && account->sums.owed_minor == 0 && account->sums.credit_minor == 0))
+        (!l->all && account->sums.open == 0 && account->sums.balance_minor == 0))
         return;
     row = TL_OBJECT(TL_STR("customer", l->customer));
     tl_customer_set_sums(row, &account->sums);
@@ -89,7 +88,8 @@ static void end_rows(struct customer_lister *l)
     tl_mem_free(l->customer);
 }
 
-static bool see(void *host, const struct tl_receivable *item)
+static bool see(void *host, const struct tl_receivable *item,
+                const struct tl_payer_figures *figures)
 {
     struct customer_lister *l = host;
     struct account *account;
@@ -102,7 +102,7 @@ static bool see(void *host, const struct tl_receivable *item)
         l->currency = item->c.currency;
     }
     account = tl_keyed_at(&l->accounts, item->c.owner, sizeof *account);
-    tl_receivable_add(&account->sums, item);
+    tl_figures_add(&account->sums, figures);
     if (standing_of(&item->c) > account->standing)
         account->standing = standing_of(&item->c);
     return l->status == TL_OK;
@@ -124,6 +124,7 @@ enum tl_status tl_customer_list(struct tl_workspace *ws,
                                 struct tl_sink *sink, struct tl_why *why)
 {
     struct customer_lister l = {.all = request->all, .sink = sink, .why = why};
+    struct tl_records *records;
     struct tl_casebook *book;
     enum tl_status status = tl_workspace_book(ws, &book, why);
 
@@ -132,9 +133,10 @@ enum tl_status tl_customer_list(struct tl_workspace *ws,
     if (status != TL_OK)
         return status;
     l.names = book->names;
-    tl_receivables_each(book, &(struct tl_receivables_query){0}, see, &l);
+    records = tl_workspace_own_records(ws);
+    tl_figures_each(book, records, &(struct tl_receivables_query){0}, see, &l);
     if (l.status == TL_OK)
-        l.status = tl_casebook_status(book, why);
+        l.status = tl_databases_status(book, records != NULL ? records->db : NULL, why);
     end_rows(&l);
     return l.status == TL_OK ? tl_emit_end(sink, why) : l.status;
 }

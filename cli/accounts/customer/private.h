@@ -40,10 +40,6 @@ void tl_customer_on(struct tl_casebook *book, const struct tl_customer *customer
                     struct tl_customer *out);
 void tl_customer_free(struct tl_customer *customer);
 
-/* tl_customer_sums adds up the items of one currency from `first` on; returns the next item. */
-size_t tl_customer_sums(const struct tl_customer *customer, size_t first,
-                        struct tl_receivable_sums *sums);
-
 /* address.c: tl_customer_address adds the keys of TL_ADDRESS_COLUMNS to a row, from
  * the newest case that has a street address, of linked customers the first party's.  If the key may
  * not read them or there are none, it tells the listener and returns TL_OK. */

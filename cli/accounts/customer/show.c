@@ -13,7 +13,9 @@
 
 static const struct tl_column head[] = {
     TL_ADDRESS_COLUMNS, TL_COLUMN("closed_on", "last closed day", DATE), TL_COLUMN_END};
-static const struct tl_column balances[] = {TL_SUMS_COLUMNS, TL_COLUMN_END};
+static const struct tl_column balances[] = {
+    TL_SUMS_COLUMNS, TL_FIGURES_COLUMNS,
+    TL_COLUMN("oldest_due_on", "past due since", DATE, .in = TL_IN_DATA), TL_COLUMN_END};
 static const struct tl_column invoices[] = {
     TL_ITEM_COLUMNS,
     TL_COLUMN("amount_minor", "amount", MONEY),
@@ -249,6 +251,27 @@ static struct tl_json *contact_rows(struct tl_casebook *book, const struct tl_cu
         cells, customer->case_id != NULL ? 1 : 2);
 }
 
+/* The items come by currency. */
+static void add_balances(struct tl_json *rows, struct tl_positions *positions,
+                         const struct tl_customer *customer)
+{
+    struct tl_payer_figures sums = {.open = 0};
+
+    for (size_t i = 0; i < customer->count; i++) {
+        const struct tl_payer_figures one = tl_figures_of_case(positions, &customer->item[i]);
+        struct tl_json *row;
+
+        tl_figures_add(&sums, &one);
+        if (i + 1u < customer->count && customer->item[i + 1u].c.currency == sums.currency)
+            continue;
+        row = tl_json_object();
+        tl_customer_set_sums(row, &sums);
+        tl_json_set_day(row, "oldest_due_on", sums.days_past_due > 0 ? sums.due_on : TL_DATE_NONE);
+        tl_json_add(rows, row);
+        sums = (struct tl_payer_figures){.open = 0};
+    }
+}
+
 static void fill(struct tl_positions *positions, const struct tl_customer *customer,
                  struct tl_json *take[SECTIONS])
 {
@@ -259,14 +282,7 @@ static void fill(struct tl_positions *positions, const struct tl_customer *custo
     tl_json_set_day(take[HEAD], "closed_on", book->closed_on);
     for (size_t s = BALANCES; s < CONTACTS; s++)
         take[s] = tl_json_array();
-    for (size_t i = 0; i < customer->count;) {
-        struct tl_json *row = tl_json_object();
-        struct tl_receivable_sums sums;
-
-        i = tl_customer_sums(customer, i, &sums);
-        tl_customer_set_sums(row, &sums);
-        tl_json_add(take[BALANCES], row);
-    }
+    add_balances(take[BALANCES], positions, customer);
     for (size_t i = 0; i < customer->count; i++) {
         const struct tl_receivable *item = &customer->item[i];
 

@@ -1,12 +1,12 @@
-/* Sums the open debts of each customer, and adds the customers who have none. */
+/* Gives each customer the figures of its open debts, and adds the customers who have none. */
 #include "roll.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 #include "base/words.h"
 #include "people/contacts.h"
 #include "records/customers.h"
 #include "records/links.h"
-#include "reporting/receivables.h"
 #include "workspace/inside.h"
 
 #define LINE_CHARS (2u * sizeof(struct tl_roll_line))
@@ -14,7 +14,7 @@
 
 struct entry {
     struct tl_roll_line line;
-    struct tl_receivable_sums sums;
+    struct tl_payer_figures figures;
     uint16_t name[SORTED_BY];
     int64_t limit_minor; /* or 0 */
     uint16_t limit_currency;
@@ -61,20 +61,31 @@ static void line_write(char *text, const struct tl_roll_line *line)
     }
 }
 
+struct tl_payer_figures tl_roll_figures(const struct tl_roll_line *line)
+{
+    return (struct tl_payer_figures){.currency = line->currency,
+                                     .open = line->open,
+                                     .balance_minor = line->net_minor,
+                                     .credit_minor = line->credit_left_minor,
+                                     .owed_minor = line->net_owed_minor,
+                                     .past_due_minor = line->past_due_minor,
+                                     .disputed_minor = line->disputed_minor,
+                                     .not_due_minor = line->net_owed_minor - line->past_due_minor -
+                                                      line->disputed_minor};
+}
+
 void tl_roll_total(struct tl_roll_totals *totals, const struct tl_roll_line *line)
 {
+    const struct tl_payer_figures figures = tl_roll_figures(line);
     size_t at = 0;
 
     if (line->currency == 0)
         return;
-    while (at < totals->count && totals->sum[at].currency != line->currency)
+    while (at < totals->count && totals->sum[at].figures.currency != line->currency)
         at++;
-    if (at == totals->count) {
-        totals->sum = tl_mem_grow(totals->sum, &totals->cap, at + 1u, sizeof *totals->sum);
-        totals->sum[totals->count++] = (struct tl_roll_sum){.currency = line->currency};
-    }
-    totals->sum[at].net_minor += line->net_minor;
-    totals->sum[at].past_due_minor += line->past_due_minor;
+    if (at == totals->count)
+        TL_APPEND(totals->sum, totals->count, totals->cap, (struct tl_roll_sum){.overdue = 0});
+    tl_figures_add(&totals->sum[at].figures, &figures);
     totals->sum[at].overdue += line->past_due_minor > 0;
 }
 
@@ -82,11 +93,12 @@ struct tl_json *tl_roll_totals_end(struct tl_roll_totals *totals)
 {
     struct tl_json *rows = tl_json_array();
 
-    for (size_t i = 0; i < totals->count; i++)
-        tl_json_add(rows, TL_OBJECT(TL_INT("currency", totals->sum[i].currency),
-                                    TL_INT("net_minor", totals->sum[i].net_minor),
-                                    TL_INT("past_due_minor", totals->sum[i].past_due_minor),
-                                    TL_INT("overdue", totals->sum[i].overdue)));
+    for (size_t i = 0; i < totals->count; i++) {
+        struct tl_json *row = TL_OBJECT(TL_INT("overdue", totals->sum[i].overdue));
+
+        tl_figures_set(row, &totals->sum[i].figures);
+        tl_json_add(rows, row);
+    }
     tl_mem_free(totals->sum);
     return rows;
 }
@@ -127,11 +139,12 @@ static struct entry *entry_of(struct counter *c, const struct tl_receivable *ite
     return entry;
 }
 
-static bool take_debt(void *host, const struct tl_receivable *item)
+static bool take_debt(void *host, const struct tl_receivable *item,
+                      const struct tl_payer_figures *figures)
 {
     struct entry *entry = entry_of(host, item);
 
-    tl_receivable_add(&entry->sums, item);
+    tl_figures_add(&entry->figures, figures);
     if (tl_receivable_holds(&item->c) != 0)
         entry->line.flags |= TL_ROLL_HELD;
     if (tl_receivable_disputed(item) > 0)
@@ -210,11 +223,6 @@ static void take_record(struct counter *c, const struct tl_customer_record *reco
 
 /* ---- credit limits ---- */
 
-static int64_t net_of(const struct entry *entry)
-{
-    return entry->sums.owed_minor - entry->sums.credit_minor;
-}
-
 /* What jobs owe, and one of their debts, under their parent's id and a currency. */
 static struct tl_json *jobs_sum(const struct counter *c)
 {
@@ -226,8 +234,8 @@ static struct tl_json *jobs_sum(const struct counter *c)
         TL_TEXT(key, "%s%u", job->parent.text, job->line.currency);
         tl_json_set(
             sums, key,
-            TL_OBJECT(TL_INT("net_minor",
-                             tl_json_get_int(tl_json_get(sums, key), "net_minor") + net_of(job)),
+            TL_OBJECT(TL_INT("net_minor", tl_json_get_int(tl_json_get(sums, key), "net_minor") +
+                                              job->figures.balance_minor),
                       TL_STR("case", TL_ID_TEXT(&job->line.case_id))));
     }
     return sums;
@@ -247,7 +255,7 @@ static struct tl_json *over_limit(struct counter *c)
             continue;
         TL_FORMAT(key, "%s%u", TL_ID_TEXT(&entry->line.id), entry->limit_currency);
         its = tl_json_get(jobs, key);
-        net_minor = net_of(entry) + tl_json_get_int(its, "net_minor");
+        net_minor = entry->figures.balance_minor + tl_json_get_int(its, "net_minor");
         if (net_minor <= entry->limit_minor)
             continue;
         entry->line.flags |= TL_ROLL_OVER_LIMIT;
@@ -272,7 +280,7 @@ static void sort(struct counter *c, int (*order)(const void *, const void *))
 TL_ORDER(by_overdue, struct entry, TL_DESC(line.past_due_minor), TL_DESC(line.net_minor),
          TL_ASC(line.rank));
 
-static struct tl_json *roll_of(struct counter *c, int64_t lag)
+static struct tl_json *roll_of(struct counter *c, int32_t today)
 {
     struct tl_json *roll = tl_json_object();
     struct tl_roll_totals totals = {.count = 0};
@@ -281,14 +289,17 @@ static struct tl_json *roll_of(struct counter *c, int64_t lag)
     tl_json_set(roll, "over_limit", over_limit(c));
     sort(c, by_name);
     for (size_t i = 0; i < c->count; i++) {
-        const struct tl_receivable_sums *sums = &c->entry[i].sums;
+        const struct tl_payer_figures *figures = &c->entry[i].figures;
         struct tl_roll_line *line = &c->entry[i].line;
 
         line->rank = (uint32_t)i;
-        line->net_minor = net_of(&c->entry[i]);
-        line->past_due_minor = tl_receivable_demand(sums);
-        line->days_past_due = line->past_due_minor > 0 ? sums->days_past_due + (int32_t)lag : 0;
-        line->open = (int32_t)sums->open;
+        line->net_minor = figures->balance_minor;
+        line->net_owed_minor = figures->owed_minor;
+        line->credit_left_minor = figures->credit_minor;
+        line->past_due_minor = figures->past_due_minor;
+        line->disputed_minor = figures->disputed_minor;
+        line->days_past_due = tl_figures_days_late(figures, today);
+        line->open = (int32_t)figures->open;
     }
     sort(c, by_overdue);
     for (size_t i = 0; i < c->count; i++) {
@@ -313,14 +324,15 @@ enum tl_status tl_roll_count(struct tl_workspace *ws, struct tl_json **out, stru
     if (status != TL_OK)
         return status;
     c.any_holds = tl_customer_holds_any(c.records);
-    tl_receivables_each(book, &(struct tl_receivables_query){.nonzero = true}, take_debt, &c);
+    tl_figures_each(book, c.records, &(struct tl_receivables_query){.nonzero = true}, take_debt,
+                    &c);
     c.owing = c.count;
     sort(&c, by_id);
     TL_CUSTOMER_RECORDS (record, c.records, .group = NULL)
         take_record(&c, record);
     status = tl_databases_status(book, c.records->db, why);
     if (status == TL_OK)
-        *out = roll_of(&c, tl_casebook_lag(book));
+        *out = roll_of(&c, tl_today());
     tl_mem_free(c.number);
     tl_mem_free(c.entry);
     return tl_why_wrap(why, status, "cannot list the customers");

@@ -40,11 +40,17 @@ static const struct tl_column columns[] = {
     TL_COLUMN("paused", "on hold as a customer", FLAG),
     TL_COLUMN("held_invoices", "invoices on hold", NUMBER),
     TL_COLUMN("plan_broken", "plan broken", FLAG),
+    TL_COLUMN("disputed_minor", "disputed amount", MONEY, .in = TL_IN_DATA),
+    TL_FIGURES_COLUMNS,
     TL_COLUMN_END};
-static const struct tl_column total_columns[] = {
-    TL_COLUMN("currency", "currency", CURRENCY), TL_COLUMN("past_due_minor", "past due", MONEY),
-    TL_COLUMN("overdue", "customers past due", NUMBER), TL_COLUMN("net_minor", "balance", MONEY),
-    TL_COLUMN_END};
+static const struct tl_column total_columns[] = {TL_COLUMN("currency", "currency", CURRENCY),
+                                                 TL_COLUMN("past_due_minor", "past due", MONEY),
+                                                 TL_COLUMN("overdue", "customers past due", NUMBER),
+                                                 TL_COLUMN("net_minor", "balance", MONEY),
+                                                 TL_COLUMN("open", "open", NUMBER),
+                                                 TL_COLUMN("disputed_minor", "disputed", MONEY),
+                                                 TL_FIGURES_COLUMNS,
+                                                 TL_COLUMN_END};
 static const struct tl_column end_columns[] = {TL_COLUMN("matches", "rows", NUMBER), TL_COLUMN_END};
 enum { CUSTOMERS, TOTALS, END };
 const struct tl_shape tl_roll_shape = {
@@ -211,6 +217,7 @@ static struct tl_json *staff_of(struct tl_records *records)
 static void add_debt(const struct roll_lister *l, struct tl_json *row,
                      const struct tl_roll_line *line)
 {
+    const struct tl_payer_figures figures = tl_roll_figures(line);
     struct tl_json *names = tl_json_array();
     char hex[TL_ID_TEXT_BYTES];
 
@@ -221,8 +228,8 @@ static void add_debt(const struct roll_lister *l, struct tl_json *row,
     tl_json_set_filled(row, "number", tl_json_get_str(tl_json_at(names, 0), "number"));
     if (!l->r->anonymous)
         tl_json_set_filled(row, "customer", tl_json_get_str(tl_json_at(names, 0), "customer"));
-    TL_SET(row, TL_INT("past_due_minor", line->past_due_minor),
-           TL_INT("days_past_due", line->days_past_due), TL_INT("net_minor", line->net_minor));
+    tl_figures_set(row, &figures);
+    tl_json_set_int(row, "days_past_due", line->days_past_due);
     tl_json_free(names);
 }
 

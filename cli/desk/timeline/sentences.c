@@ -54,6 +54,7 @@ static const struct tl_sentence sentences[] = {
     {"ADJUSTMENT", "reason=waiver bucket=fee", TL_TOPIC_MONEY, "Fee waived: {amount_minor}", NULL},
     {"ADJUSTMENT", "reason=waiver note=write-off", TL_TOPIC_MONEY, "Written off: {amount_minor}",
      NULL},
+    {"ADJUSTMENT", "note=deduction", TL_TOPIC_MONEY, "Deduction credited: {amount_minor}", NULL},
     {"ADJUSTMENT", NULL, TL_TOPIC_MONEY, "Balance adjusted by {amount_minor}", "Reason: {reason}."},
     {"DUE_DATE", NULL, TL_TOPIC_MONEY, "Due date changed[ to {due_on}]", NULL},
     {"REAGE", NULL, TL_TOPIC_MONEY, "Account brought current", "[Next due on {due_on}.]"},

@@ -12,6 +12,7 @@
 #include "show/show.h"
 #include "workspace/customer_pause.h"
 #include "workspace/parties.h"
+#include "workspace/payer_figures.h"
 
 #include "tl/file.h"
 
@@ -282,7 +283,6 @@ static int64_t cases_of_customer(const struct tl_timeline *t)
 static struct tl_json *case_row(struct tl_timeline *t, const struct tl_standing_request *request)
 {
     const bool personal = request->purpose != NULL;
-    struct tl_json *contact = rows_of(t, "SELECT max(date) AS date FROM contact WHERE case_id = ?");
     const struct tl_facets *facets = tl_outlook_of(t->outlook, &t->c).facets;
     struct tl_json *row = TL_OBJECT(TL_STR("case", t->hex), TL_FILLED("number", t->number),
                                     TL_FILLED("customer", personal ? t->customer : NULL));
@@ -294,7 +294,7 @@ static struct tl_json *case_row(struct tl_timeline *t, const struct tl_standing_
     tl_json_set_bool(row, "consumer", t->c.debt_class == TL_DEBT_CONSUMER);
     if (facets != NULL)
         tl_json_set_int(row, "debtors", tl_facets_debtors(facets));
-    tl_json_set_filled(row, "contacted_on", tl_json_get_str(tl_json_at(contact, 0), "date"));
+    tl_json_set_day(row, "contacted_on", tl_last_contact(t->book, t->records, t->hex));
     tl_json_set(row, "disputes",
                 rows_of(t, "SELECT name AS dispute, opened_on, reason, regime FROM dispute WHERE"
                            " case_id = ? AND open <> 0 ORDER BY leaf"));
@@ -305,7 +305,6 @@ static struct tl_json *case_row(struct tl_timeline *t, const struct tl_standing_
         t, row, personal && !request->brief && tl_json_get_int(row, "cases") <= OUTBOX_CASES_MAX);
     if (t->c.placement != TL_PLACEMENT_NONE)
         set_placed(t, row);
-    tl_json_free(contact);
     return row;
 }
 

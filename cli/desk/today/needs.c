@@ -9,7 +9,7 @@
 #include "messages/journal.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
-#include "workspace/position.h"
+#include "workspace/payer_figures.h"
 
 #include "tl/intents.h"
 
@@ -221,22 +221,24 @@ static enum tl_status add_complaints(struct tl_workspace *ws, struct need_ranker
 
 /* ---- one row for each customer ---- */
 
+/* The row shows what the customer is asked for, so its credit is taken off. */
 static void add_balance(const struct need_ranker *r, const struct need *need)
 {
     struct tl_positions positions = {.records = r->records, .book = r->reading.book};
-    struct tl_payer_position payer;
+    struct tl_payer_figures payer;
     struct tl_id id;
 
     if (!tl_unhex(id.b, TL_ID_BYTES, tl_json_get_str(need->customer, "case_id")))
         return;
-    payer = tl_position_of_payer(&positions, &id);
+    payer = tl_figures(&positions, &id);
+    if (payer.open > 1)
+        tl_json_set(need->row, "whole",
+                    TL_OBJECT(TL_INT("open", payer.open), TL_INT("currency", payer.currency),
+                              TL_INT("owed_minor", payer.owed_minor)));
+    else if (tl_position_of(&positions, &id).covered_minor > 0 &&
+             tl_json_get(need->row, "owed_minor") != NULL)
+        tl_json_set_int(need->row, "owed_minor", payer.owed_minor);
     tl_positions_free(&positions);
-    if (payer.open < 2)
-        return;
-    tl_json_set(need->row, "whole",
-                TL_OBJECT(TL_INT("open", payer.open),
-                          TL_INT("currency", tl_json_get_int(need->customer, "currency")),
-                          TL_INT("net_minor", payer.owed_minor - payer.credit_minor)));
 }
 
 static void add_other(struct need *to, const struct need *other)

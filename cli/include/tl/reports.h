@@ -32,9 +32,10 @@ enum tl_report_kind {
     TL_REPORT_PAYMENTS,  /* for these two, see also tl/months.h */
     TL_REPORT_ROLL_FORWARD,
     TL_REPORT_FORECAST, /* see also tl/forecast.h */
-    TL_REPORT_FORGIVEN
+    TL_REPORT_FORGIVEN,
+    TL_REPORT_DELINQUENCY
 };
-#define TL_REPORT_KINDS 22u
+#define TL_REPORT_KINDS 23u
 
 enum tl_report_by {
     TL_REPORT_BY_DEFAULT,
@@ -75,7 +76,7 @@ struct tl_report_request {
     int32_t until;
     bool has_within; /* timers; the default is 30 days */
     uint32_t within;
-    struct tl_bands bands; /* aging; without a grouping, it then has one row for each currency */
+    struct tl_bands bands; /* aging */
     /* With `ledger` or `height`, the report covers a whole audited ledger, not the key's cases. */
     struct tl_ledger_source source;
     bool book; /* use the reporting database, and no other source */

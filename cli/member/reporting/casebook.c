@@ -163,5 +163,5 @@ enum tl_status tl_databases_status(const struct tl_casebook *book, const struct 
 {
     const enum tl_status status = tl_casebook_status(book, why);
 
-    return status == TL_OK ? tl_db_status(records, why) : status;
+    return status == TL_OK && records != NULL ? tl_db_status(records, why) : status;
 }

@@ -113,19 +113,22 @@ SELECT substr(m.date, 1, 7) AS month,
  GROUP BY 1, 2, 3
  ORDER BY 1, 2, 3;
 
--- Of each time a case was with an agency: what came in meanwhile, by days since.
+-- Of each time a case was with an agency: what was paid of it meanwhile, by days since.  An
+-- overpayment is no recovery.
 CREATE VIEW placement_recovery AS
 SELECT l.leaf, l.case_id, l.agency, l.placed_on, c.currency, l.placed_minor,
        CASE WHEN l.ended_leaf IS NULL THEN 0 ELSE 1 END AS recalled,
-       CASE WHEN sum(p.amount_minor) > 0 THEN 1 ELSE 0 END AS paying,
-       sum(CASE WHEN p.paid_day - l.placed_day <= 30 THEN p.amount_minor ELSE 0 END) AS within_30_minor,
-       sum(CASE WHEN p.paid_day - l.placed_day <= 60 THEN p.amount_minor ELSE 0 END) AS within_60_minor,
-       sum(CASE WHEN p.paid_day - l.placed_day <= 90 THEN p.amount_minor ELSE 0 END) AS within_90_minor,
-       sum(CASE WHEN p.paid_day - l.placed_day <= 180 THEN p.amount_minor ELSE 0 END) AS within_180_minor,
-       coalesce(sum(p.amount_minor), 0) AS collected_minor
+       CASE WHEN sum(p.paid_minor) > 0 THEN 1 ELSE 0 END AS paying,
+       sum(CASE WHEN p.paid_day - l.placed_day <= 30 THEN p.paid_minor ELSE 0 END) AS within_30_minor,
+       sum(CASE WHEN p.paid_day - l.placed_day <= 60 THEN p.paid_minor ELSE 0 END) AS within_60_minor,
+       sum(CASE WHEN p.paid_day - l.placed_day <= 90 THEN p.paid_minor ELSE 0 END) AS within_90_minor,
+       sum(CASE WHEN p.paid_day - l.placed_day <= 180 THEN p.paid_minor ELSE 0 END) AS within_180_minor,
+       coalesce(sum(p.paid_minor), 0) AS collected_minor
   FROM placement l
   JOIN case_now c ON c.case_id = l.case_id
-  LEFT JOIN payment p ON p.placement = l.leaf
+  LEFT JOIN (SELECT placement, paid_day,
+                    principal_minor + interest_minor + fee_minor + cost_minor + tax_minor AS paid_minor
+               FROM payment WHERE earlier_minor = 0) p ON p.placement = l.leaf
  GROUP BY l.leaf, l.case_id, l.agency, l.placed_on, c.currency, l.placed_minor, l.ended_leaf;
 
 CREATE VIEW vintage AS

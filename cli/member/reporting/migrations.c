@@ -140,6 +140,14 @@ static void add_units(struct tl_casebook *book)
     tl_upgrade_findings_make(book);
 }
 
+/* A deduction that was credited as goodwill becomes a credit note. */
+static void credit_deductions(struct tl_casebook *book)
+{
+    tl_db_script(book->db, PEND
+                 "SELECT DISTINCT 1, case_id FROM leaf WHERE case_id IS NOT NULL"
+                 " AND void = 0 AND type = 'ADJUSTMENT' AND ref LIKE '" TL_DEDUCTION_PREFIX "%'");
+}
+
 /* Each one runs on a database of its format or an earlier one. */
 static const struct {
     int64_t format;
@@ -149,7 +157,8 @@ static const struct {
                   {30, from_0_4_0},
                   {32, from_0_5_0},
                   {33, from_0_6_0},
-                  {34, add_units}};
+                  {34, add_units},
+                  {34, credit_deductions}};
 
 /* A server keeps each view's grants, and users' views that read it.  New columns must come last. */
 static void replace_views(struct tl_db *db, const char *views)

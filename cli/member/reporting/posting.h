@@ -11,6 +11,9 @@
  * - a credit for goodwill or a waiver keeps its kind, and has this `ref`; so does its undo. */
 #define TL_POSTING_FORGIVEN "(forgiven)"
 #define TL_POSTING_IS_LOSS  "(kind = 'write_off' OR ref = '" TL_POSTING_FORGIVEN "')"
+/* The reference of a deduction's answer begins so.  Its credit is no loss, whatever its reason. */
+#define TL_DEDUCTION_PREFIX "deduction-"
+bool tl_is_deduction(const char *ref);
 
 /* Of a case and a day: its net balance at the end of that day, without fees and interest. */
 #define TL_POSTING_PRINCIPAL_ON                                                                    \

@@ -3,9 +3,11 @@
 
 #include "table.h"
 
+#include "base/today.h"
+
 #define CUSTOMER "coalesce(n.customer, n.number, c.case_id)"
 
-enum { KEY, ALONE, CASE_ID, NUMBER, RECORD, CONTACTED, LATER, ACCRUED_LATER, DUE, COUNTS };
+enum { KEY, ALONE, CASE_ID, NUMBER, RECORD, LATER, ACCRUED_LATER, DUE, COUNTS };
 
 /* The due date on a day is today's, unless an entry dated later may have moved it.  Then it is the
  * last one noted before that entry, if that note has just the new due dates given up to the day.
@@ -33,9 +35,6 @@ enum { KEY, ALONE, CASE_ID, NUMBER, RECORD, CONTACTED, LATER, ACCRUED_LATER, DUE
     " CASE WHEN (c.due_day = " FIRST_DUE " AND NOT EXISTS (SELECT 1 " MOVES ")) OR " MOVER         \
     " IS NULL THEN c.due_day ELSE coalesce(" NOTED_DUE ", " MOVED_DUE ", " FIRST_DUE               \
     ", c.due_day) END"
-#define LAST_CONTACT                                                                               \
-    "(SELECT max(t.day) FROM contact t WHERE t.case_id = c.case_id AND t.outcome IS DISTINCT FROM" \
-    " 'bounced')"
 #define CHANGED_LATER                                                                              \
     "EXISTS (SELECT 1 FROM posting p WHERE p.case_id = c.case_id AND p.day > a.day)"
 
@@ -44,7 +43,18 @@ struct walk {
     const struct tl_receivables_query *query;
     tl_receivable_visit *visit;
     void *host;
+    int32_t shown_on; /* the day that lateness counts to */
 };
+
+int32_t tl_receivables_day(const struct tl_casebook *book)
+{
+    return book->closed_on + (book->closed_on != TL_DATE_NONE && book->closed_on < tl_today());
+}
+
+int32_t tl_days_late(int32_t due_on, int32_t day)
+{
+    return due_on != TL_DATE_NONE && day != TL_DATE_NONE && due_on < day ? day - due_on : 0;
+}
 
 static int32_t day_in(const struct tl_cell *cell)
 {
@@ -74,8 +84,7 @@ static bool see(const struct walk *walk, const struct tl_db_row *row)
                                                ? (const char *)tl_row_bytes(row, "number").ptr
                                                : NULL,
                                  .record = tl_row_bytes(row, "record"),
-                                 .due_on = day_in(&row->cell[DUE]),
-                                 .contacted_on = day_in(&row->cell[CONTACTED])};
+                                 .due_on = day_in(&row->cell[DUE])};
     const bool also = tl_json_get(walk->query->also, item.case_id) != NULL;
 
     if (row->cell[COUNTS].number == 0 && !also)
@@ -90,8 +99,8 @@ static bool see(const struct walk *walk, const struct tl_db_row *row)
         walk->query->has_day ? tl_receivable_unbilled(&item.c, day, row->cell[ACCRUED_LATER].number)
                              : tl_case_owed(&item.c, day) - tl_case_balance(&item.c);
     item.net_minor = tl_case_net(&item.c) - row->cell[LATER].number + item.unbilled_minor;
-    if (item.net_minor > 0 && item.due_on != TL_DATE_NONE && item.due_on < day)
-        item.days_past_due = day - item.due_on;
+    if (item.net_minor > 0)
+        item.days_past_due = tl_days_late(item.due_on, walk->shown_on);
     return (walk->query->nonzero && !also && item.net_minor == 0) || walk->visit(walk->host, &item);
 }
 
@@ -118,7 +127,7 @@ void tl_receivables_each(struct tl_casebook *book, const struct tl_receivables_q
 {
     const char *only = query->customer != NULL ? query->customer : query->case_id;
     const int32_t day = query->has_day ? query->day : 0;
-    struct walk walk = {book, query, visit, host};
+    struct walk walk = {book, query, visit, host, query->has_day ? day : tl_receivables_day(book)};
     char date[11];
     const struct tl_cell cells[] = {tl_book_date_cell(date, day), tl_cell_int(day),
                                     tl_cell_text(only)};
@@ -131,10 +140,10 @@ void tl_receivables_each(struct tl_casebook *book, const struct tl_receivables_q
         tl_text_set(&where, ALL_CASES "c.record IS NOT NULL");
     TL_TEXT(sql,
             "SELECT " CUSTOMER ", CASE WHEN n.customer IS NULL THEN 1 ELSE 0 END, c.case_id,"
-            " n.number, c.record, %s, %s, CASE WHEN %s%s THEN 1 ELSE 0 END FROM (SELECT"
+            " n.number, c.record, %s, CASE WHEN %s%s THEN 1 ELSE 0 END FROM (SELECT"
             " CAST(? AS TEXT) AS date, CAST(? AS BIGINT) AS day) a CROSS JOIN %s ORDER BY %s,"
             " c.opened_on, n.number, c.case_id",
-            query->contacts ? LAST_CONTACT : "NULL", query->has_day ? ON_A_DAY : "0, 0, c.due_day",
+            query->has_day ? ON_A_DAY : "0, 0, c.due_day",
             query->also != NULL ? TL_RECEIVABLE_OURS " AND " : "",
             query->also != NULL ? counts : "1 = 1", where,
             query->by_currency ? "c.currency, 1, 2" : "1, 2, c.currency");
@@ -179,7 +188,7 @@ int64_t tl_receivable_written_off(struct tl_casebook *book, const char *case_id)
     return minor;
 }
 
-/* ---- sums ---- */
+/* ---- how a debt stands ---- */
 
 int64_t tl_receivable_disputed(const struct tl_receivable *item)
 {
@@ -192,35 +201,6 @@ int64_t tl_receivable_disputed(const struct tl_receivable *item)
     while (tl_list_next(&disputes, &tl_open_dispute_record, &dispute))
         sum += dispute.disputed_minor != 0 ? dispute.disputed_minor : item->net_minor;
     return sum < item->net_minor ? sum : item->net_minor;
-}
-
-int64_t tl_receivable_past_due(const struct tl_receivable *item)
-{
-    int64_t past = item->net_minor - item->c.advance_minor - tl_receivable_disputed(item);
-
-    return item->days_past_due > 0 && past > 0 && !tl_case_ended(&item->c) ? past : 0;
-}
-
-void tl_receivable_add(struct tl_receivable_sums *sums, const struct tl_receivable *item)
-{
-    int64_t past_due = tl_receivable_past_due(item);
-
-    sums->currency = item->c.currency;
-    sums->open += item->net_minor > 0;
-    if (item->net_minor > 0)
-        sums->owed_minor += item->net_minor;
-    else
-        sums->credit_minor -= item->net_minor;
-    sums->disputed_minor += tl_receivable_disputed(item);
-    sums->past_due_minor += past_due;
-    if (past_due > 0 && item->days_past_due > sums->days_past_due)
-        sums->days_past_due = item->days_past_due;
-}
-
-int64_t tl_receivable_demand(const struct tl_receivable_sums *sums)
-{
-    return sums->past_due_minor > sums->credit_minor ? sums->past_due_minor - sums->credit_minor
-                                                     : 0;
 }
 
 uint32_t tl_receivable_holds(const struct tl_case *c)

@@ -27,23 +27,28 @@ struct tl_receivable {
     int64_t unbilled_minor; /* in it: interest that no posting up to the day has */
     int32_t due_on;
     int32_t days_past_due;
-    int32_t contacted_on; /* the last attempt, notice or inbound contact, if asked for */
 };
 
 struct tl_receivables_query {
     const char *customer; /* only this customer number's cases; optional */
     const char *case_id;  /* only this case; optional */
     /* Balances at the end of `day`, by the dates that entries carry.  Otherwise they have all that
-     * is recorded, and days and interest count up to the last closed day. */
+     * is recorded and interest through the last closed day, and days count to tl_receivables_day.
+     */
     bool has_day;
     int32_t day;
     bool nonzero;     /* only cases with a balance or credit */
-    bool contacts;    /* fill in contacted_on */
     bool by_currency; /* order by currency and then customer, and not the other way around */
     /* Optional, and only for all cases: an object whose keys are the ids of cases to show whatever
      * their balance.  One that is undone or has left the member has none. */
     const struct tl_json *also;
 };
+
+/* The day that current figures are shown for.  It is the first that is not closed, which is today
+ * wherever the daily routine runs. */
+int32_t tl_receivables_day(const struct tl_casebook *book);
+/* How late a debt with that due date is on that day.  It is 0 until the day after the due date. */
+int32_t tl_days_late(int32_t due_on, int32_t day);
 
 /* A customer's cases come oldest first.  False ends the walk. */
 typedef bool tl_receivable_visit(void *host, const struct tl_receivable *item);
@@ -58,25 +63,9 @@ int64_t tl_receivable_to_come(struct tl_casebook *book, const struct tl_receivab
 
 /* The part of the balance that open disputes name. */
 int64_t tl_receivable_disputed(const struct tl_receivable *item);
-/* The part that is past due and not disputed; 0 for a debt that has ended. */
-int64_t tl_receivable_past_due(const struct tl_receivable *item);
 
 /* What was written off of a case whose stage is "paid"; 0 if only a small rest was forgiven. */
 int64_t tl_receivable_written_off(struct tl_casebook *book, const char *case_id);
-
-/* One customer's cases in one currency.  Zero it, and add each. */
-struct tl_receivable_sums {
-    uint16_t currency;
-    int64_t open;         /* cases with a balance */
-    int64_t owed_minor;   /* their balances */
-    int64_t credit_minor; /* above zero */
-    int64_t disputed_minor;
-    int64_t past_due_minor; /* undisputed, before credit */
-    int32_t days_past_due;  /* of the oldest of that */
-};
-void tl_receivable_add(struct tl_receivable_sums *sums, const struct tl_receivable *item);
-/* What the customer may be asked for: past due and undisputed, less credit, and at least 0. */
-int64_t tl_receivable_demand(const struct tl_receivable_sums *sums);
 
 /* The case's holds, as bits of enum tl_hold, without those that only stand for a dispute.  Bit
  * TL_HOLDS is an unconfirmed report. */

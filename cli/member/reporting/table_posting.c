@@ -91,17 +91,23 @@ static void by_bucket(struct tl_casebook *book, const struct tl_book_leaf *leaf,
         posting->kind = bucket;
 }
 
+bool tl_is_deduction(const char *ref)
+{
+    return ref != NULL && strncmp(ref, TL_DEDUCTION_PREFIX, strlen(TL_DEDUCTION_PREFIX)) == 0;
+}
+
 static void by_adjustment(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                           struct tl_posting *posting)
 {
     const bool waiver = says(leaf, "reason", "waiver");
+    const bool deduction = tl_is_deduction(tl_cell_chars(&leaf->ref));
 
     (void)book;
     if (posting->amount_minor >= 0 || says(leaf, "reason", "court"))
         return;
     if (waiver && says(leaf, "note", TL_WRITE_OFF_NOTE) && says(leaf, "bucket", "principal"))
         posting->kind = "write_off";
-    else if (waiver || says(leaf, "reason", "goodwill"))
+    else if (waiver || (says(leaf, "reason", "goodwill") && !deduction))
         posting->ref = TL_POSTING_FORGIVEN;
     if (waiver)
         return;

@@ -78,6 +78,7 @@ static void work_out(struct tl_payer_debts *payer)
         if (credit->netted_minor < 0)
             left = cover(payer, credit, left, true);
         left = cover(payer, credit, left, false);
+        credit->position.applied_minor = credit->position.credit_minor - left;
         if (!credit->only_listed)
             continue;
         /* What the books have yet to apply may be meant for the invoices that it covers. */
@@ -101,8 +102,7 @@ static const struct tl_payer_debt *find(const struct tl_payer_debts *payer, cons
     return payer != NULL ? TL_FIND(payer->item, payer->count, tl_id_order, id) : NULL;
 }
 
-/* It makes all->payer the case's.  NULL: the case has no amounts. */
-static const struct tl_payer_debt *debt_of(struct tl_positions *all, const struct tl_id *id)
+const struct tl_payer_debt *tl_position_debt(struct tl_positions *all, const struct tl_id *id)
 {
     const struct tl_payer_debt *debt = find(all->payer, id);
 
@@ -116,7 +116,7 @@ static const struct tl_payer_debt *debt_of(struct tl_positions *all, const struc
 
 struct tl_position tl_position_of(struct tl_positions *all, const struct tl_id *case_id)
 {
-    const struct tl_payer_debt *debt = debt_of(all, case_id);
+    const struct tl_payer_debt *debt = tl_position_debt(all, case_id);
 
     return debt != NULL ? debt->position : (struct tl_position){.owed_minor = 0};
 }
@@ -137,7 +137,7 @@ int64_t tl_position_covered_on(const struct tl_positions *all, const struct tl_i
 
 struct tl_payer_position tl_position_of_payer(struct tl_positions *all, const struct tl_id *case_id)
 {
-    const struct tl_payer_debt *asked = debt_of(all, case_id);
+    const struct tl_payer_debt *asked = tl_position_debt(all, case_id);
     struct tl_payer_position sum = {.open = 0};
 
     for (size_t i = 0; asked != NULL && i < all->payer->count; i++) {
@@ -179,7 +179,7 @@ static void take_on_way(void *sums, const struct tl_on_way_item *item)
 /* A payer can have thousands of debts, while little money is on its way at any time. */
 struct tl_position_lag tl_position_lag_of(struct tl_positions *all, const struct tl_id *case_id)
 {
-    (void)debt_of(all, case_id);
+    (void)tl_position_debt(all, case_id);
     if (all->payer->on_way == NULL) {
         all->payer->on_way = tl_json_object();
         tl_on_way_each(all->records, NULL, TL_ON_WAY_SURE,
@@ -191,7 +191,7 @@ struct tl_position_lag tl_position_lag_of(struct tl_positions *all, const struct
 }
 
 /* Few cases have credit, and `credit_minor > 0` has an index. */
-struct tl_json *tl_positions_covered(struct tl_positions *all)
+static struct tl_json *offsets_of(struct tl_positions *all, bool with_credit)
 {
     struct tl_json *covered = tl_json_object();
 
@@ -202,16 +202,28 @@ struct tl_json *tl_positions_covered(struct tl_positions *all)
                  NULL, 0) {
         struct tl_id id;
 
-        if (!tl_cell_to_case(&id, &row->cell[0]) || debt_of(all, &id) == NULL)
+        if (!tl_cell_to_case(&id, &row->cell[0]) || tl_position_debt(all, &id) == NULL)
             continue;
         for (size_t i = 0; i < all->payer->count; i++) {
             const struct tl_payer_debt *debt = &all->payer->item[i];
 
             if (debt->position.covered_minor > 0)
                 tl_json_set_int(covered, TL_ID_TEXT(&debt->case_id), debt->position.covered_minor);
+            else if (with_credit && debt->position.applied_minor > 0)
+                tl_json_set_int(covered, TL_ID_TEXT(&debt->case_id), -debt->position.applied_minor);
         }
     }
     return covered;
+}
+
+struct tl_json *tl_positions_covered(struct tl_positions *all)
+{
+    return offsets_of(all, false);
+}
+
+struct tl_json *tl_positions_offsets(struct tl_positions *all)
+{
+    return offsets_of(all, true);
 }
 
 void tl_positions_free(struct tl_positions *all)

@@ -31,8 +31,9 @@ struct tl_position {
     int64_t owed_minor;
     int64_t covered_minor; /* of that, by the payer's credit */
     int64_t credit_minor;  /* that lies on this case */
-    /* Of that.  The rest may be money for an open or written-off debt, or lies on an invoice whose
-     * change waits. */
+    int64_t applied_minor; /* of that, what covers the payer's debts */
+    /* Of that credit.  The rest may be money for an open or written-off debt, or lies on an invoice
+     * whose change waits. */
     int64_t refundable_minor;
     /* What lists have taken off since its plan or settlement began, and neither an entry nor the
      * plan's installments account for.  Of one that broke, it goes up to the next list. */
@@ -67,6 +68,8 @@ struct tl_payer_position tl_position_of_payer(struct tl_positions *all,
 
 /* The caller gets an object with `covered_minor` under the id of each debt that has any. */
 struct tl_json *tl_positions_covered(struct tl_positions *all);
+/* The same, where a case whose credit covers them has its `applied_minor` below zero. */
+struct tl_json *tl_positions_offsets(struct tl_positions *all);
 
 /* Also for a debt that has left the member, whose last copy of the case does not show its end. */
 bool tl_debt_was_written_off(struct tl_casebook *book, const struct tl_id *case_id);

@@ -30,8 +30,8 @@ void tl_carried_plan(const struct tl_carried_holds *carrying);
 /* ---- payer_debts.c ----
  * Reads the cases of one payer that owe, hold credit, or were written off.
  *
- * Only position.c and memo_credit.c use it.  Failures stay in the handles of the two databases.
- * One thread. */
+ * Only position.c, payer_figures.c and memo_credit.c use it.  Failures stay in the handles of the
+ * two databases. One thread. */
 
 /* The parts of a balance, in the order in which credit covers them.  The last is what the customer
  * disputes, or what the books may no longer ask of that customer. */
@@ -81,5 +81,9 @@ bool tl_payer_debts_span(const struct tl_payer_debts *payer, struct tl_casebook 
                          const struct tl_id *case_id);
 /* Accepts NULL. */
 void tl_payer_debts_free(struct tl_payer_debts *payer);
+
+/* position.c: makes all->payer the case's, with its debts in the order of their ids, and lends the
+ * case.  NULL: the case has no amounts. */
+const struct tl_payer_debt *tl_position_debt(struct tl_positions *all, const struct tl_id *id);
 
 #endif

@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "gate/deductions.h"
+#include "reporting/posting.h"
 #include "result/emit.h"
 
 /* ---- finding ---- */
@@ -153,7 +154,8 @@ static const char *const answer_words[] = {[TL_DEDUCTION_CREDIT] = "credit",
                                            [TL_DEDUCTION_COLLECT] = "collect"};
 const struct tl_names tl_deduction_answer_words = {answer_words, TL_COUNT(answer_words)};
 
-/* Its reference makes a repeat harmless, should the hold outlive the entry. */
+/* Its reference makes a repeat harmless, should the hold outlive the entry.  A credit lowers the
+ * sale and is no loss, and returned goods is the ledger's reason for that. */
 static enum tl_status record(struct tl_workspace *ws, const struct tl_deduction_request *request,
                              const struct tl_json *row, struct tl_why *why)
 {
@@ -164,11 +166,13 @@ static enum tl_status record(struct tl_workspace *ws, const struct tl_deduction_
                                      .ref = ref,
                                      .not_personal = true};
 
-    TL_FORMAT(ref, "deduction-%s", tl_json_get_str(row, "entry"));
+    TL_FORMAT(ref, TL_DEDUCTION_PREFIX "%s", tl_json_get_str(row, "entry"));
     if (request->answer == TL_DEDUCTION_CREDIT)
         return tl_give_credit(ws,
-                              &(struct tl_credit_request){
-                                  .target = target, .amount = amount, .listed = request->listed},
+                              &(struct tl_credit_request){.target = target,
+                                                          .amount = amount,
+                                                          .reason = TL_ADJUST_RETURNED_GOODS,
+                                                          .listed = request->listed},
                               TL_UNSEEN, why);
     if (request->answer == TL_DEDUCTION_DISPUTE)
         return tl_dispute(ws,

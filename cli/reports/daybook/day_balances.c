@@ -57,9 +57,7 @@ static struct tl_receivable shifted(const struct day_balance_shift *s,
     item.net_minor += tl_json_get_int(s->by_case, item.case_id);
     item.net_minor -= s->interest_is_stored ? item.unbilled_minor : 0;
     item.due_on = (int32_t)tl_json_get_int_or(terms, "due_on", item.due_on);
-    item.days_past_due = item.net_minor > 0 && item.due_on != TL_DATE_NONE && item.due_on < day
-                             ? day - item.due_on
-                             : 0;
+    item.days_past_due = item.net_minor > 0 ? tl_days_late(item.due_on, day) : 0;
     if (tl_json_get(terms, "alone") == NULL)
         return item;
     item.alone = tl_json_get_bool(terms, "alone");

@@ -156,19 +156,31 @@ static void show_difference(const struct walk *w, struct tl_daybook_line line,
     }
 }
 
+/* A closed month keeps a credited deduction as forgiven, if that is how it stored it. */
+static struct stored *stored_like(const struct walk *w, const struct tl_daybook_line *line)
+{
+    struct stored now = stored_of(line, 0);
+    struct stored *was = TL_FIND(w->stored, w->count, by_posting, &now);
+    struct tl_daybook_line forgiven = *line;
+
+    if (was != NULL)
+        return was;
+    forgiven.posting = "forgiven";
+    now = stored_of(&forgiven, 0);
+    return TL_FIND(w->stored, w->count, by_posting, &now);
+}
+
 static void take_posting(void *host, const struct tl_daybook_line *line, int32_t seen_on)
 {
     struct walk *w = host;
     struct tl_daybook_line late = *line;
-    struct stored now;
     struct stored *was;
 
     if (line->dated > w->daybook->closed_through) {
         show(w, line);
         return;
     }
-    now = stored_of(line, 0);
-    was = TL_FIND(w->stored, w->count, by_posting, &now);
+    was = stored_like(w, line);
     if (was != NULL) {
         was->found = true;
         show_difference(w, late, was, seen_on);
@@ -186,6 +198,13 @@ static void take_gone(void *host, const struct tl_daybook_line *line, int64_t pl
     struct tl_daybook_line late = *line;
 
     (void)place;
+    /* A query for money alone does not read the credit note that such a deduction is now. */
+    if (w->query->money && strcmp(line->posting, "forgiven") == 0 &&
+        tl_db_number(w->daybook->book->db,
+                     "SELECT 1 FROM posting WHERE leaf = ? AND ref IS NULL AND kind IN"
+                     " ('credit_note', 'correction')",
+                     TL_VALUES(line->leaf), 0) != 0)
+        return;
     late.change = TL_DAYBOOK_AMOUNT;
     late.amount_minor = -w->gone->amount_minor;
     late.fee_minor = -w->gone->fee_minor;

@@ -3,16 +3,19 @@
 
 #include "private.h"
 
+#include "reporting/former.h"
 #include "reporting/posting.h"
 
 #include "tl/stored_values.h"
 
 #define OURS "c.party <> 0 AND g.member IN (c.owner, c.holder)"
-/* A key with the audit right sees all cases, so it needs a sign that one was the member's. */
+/* A key with the audit right sees all cases, so it needs a sign that one was the member's.  A host
+ * keeps its part in a client's account that was paid off, and money can still come for that. */
+#define STILL_HOSTED "(c.party <> 0 AND " TL_BOOK_IS_GUEST("c.owner") ")"
 #define WAS_OURS                                                                                   \
-    "c.party + c.unplaced = 0 OR y.received_by = g.member"                                         \
-    " OR EXISTS (SELECT 1 FROM placement p WHERE p.case_id"                                        \
-    " = c.case_id AND p.agency = g.member AND (p.ended_leaf IS NULL OR p.ended_leaf >= t.leaf))"
+    "c.party + c.unplaced = 0 OR y.received_by = g.member OR EXISTS (SELECT 1 FROM placement p"    \
+    " WHERE p.case_id = c.case_id AND p.agency = g.member AND (p.ended_leaf IS NULL OR"            \
+    " p.ended_leaf >= t.leaf OR " STILL_HOSTED "))"
 #define KIND_OF                                                                                    \
     "CASE WHEN t.ref = '" TL_POSTING_FORGIVEN "' AND t.kind NOT IN " TL_POSTINGS_OF_MONEY          \
     " THEN 'forgiven' ELSE t.kind END"

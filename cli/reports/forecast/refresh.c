@@ -43,6 +43,26 @@ bool tl_forecast_is_stale(struct tl_records *records, int64_t patience_s)
            last.labels != tl_labels_last(records);
 }
 
+/* An invoice that is undone loses its postings and gets no new one.  A refresh that found no open
+ * debt has stored no leaf, so any posting counts then. */
+bool tl_forecast_money_moved(struct tl_records *records, struct tl_casebook *book)
+{
+    const int32_t day = tl_forecast_inputs_read(records).day;
+    struct tl_forecasts stored = {0};
+    int64_t leaf;
+
+    if (day == TL_DATE_NONE)
+        return false;
+    tl_forecasts_load(records, day, day, &stored);
+    leaf = stored.count > 0 ? stored.at[0].leaf : -1;
+    tl_mem_free(stored.at);
+    return tl_db_number(
+               book->db,
+               "SELECT 1 WHERE EXISTS (SELECT 1 FROM posting WHERE leaf > ? AND kind <>"
+               " 'recovery') OR EXISTS (SELECT 1 FROM leaf WHERE leaf > ? AND type = 'UNDO')",
+               TL_VALUES(leaf, leaf), 0) != 0;
+}
+
 /* ---- the model ---- */
 
 struct tl_learn_model *tl_forecast_model(struct tl_records *records, int64_t *past_revision)
@@ -245,14 +265,21 @@ enum tl_status tl_forecast_refresh(struct tl_workspace *ws, bool train, struct t
     return status;
 }
 
-enum tl_status tl_forecast_preview(struct tl_workspace *ws, struct tl_forecasts *out,
+enum tl_status tl_forecast_current(struct tl_workspace *ws, struct tl_forecasts *out,
                                    struct tl_why *why)
 {
     struct refresh r = {.today = *out};
     enum tl_status status = begin(&r, ws, why);
 
-    if (status == TL_OK)
+    if (status != TL_OK)
+        return status;
+    if (tl_forecast_is_stale(r.history.records, 0) ||
+        tl_forecast_money_moved(r.history.records, r.history.book)) {
         status = compute(&r, false, false, why);
+    } else {
+        tl_forecasts_load(r.history.records, r.history.today, r.history.today, &r.today);
+        status = tl_databases_status(r.history.book, r.history.records->db, why);
+    }
     *out = r.today;
     finish(&r);
     return status;

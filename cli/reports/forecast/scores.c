@@ -7,6 +7,7 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 #include "workspace/parties.h"
+#include "workspace/position.h"
 
 static const struct tl_column score_columns[] = {
     TL_COLUMN("case", "account", CASE, .rank = 1),
@@ -57,7 +58,8 @@ struct score_lister {
     struct tl_sink *sink;
     struct tl_why *why;
     enum tl_status status;
-    bool one; /* case or customer */
+    struct tl_positions positions; /* without a book unless money has moved since the predictions */
+    bool one;                      /* case or customer */
     struct tl_id case_id;
 };
 
@@ -69,22 +71,37 @@ static struct tl_json *row_of(const struct score_lister *l, const struct tl_id *
     return row;
 }
 
+/* What is still to come of the amount that a prediction was made for. */
+static int64_t left_of(struct score_lister *l, const struct tl_prediction *prediction)
+{
+    struct tl_position now;
+
+    if (l->positions.book == NULL)
+        return prediction->owed_minor;
+    now = tl_position_of(&l->positions, &prediction->case_id);
+    return tl_lesser(prediction->owed_minor, now.owed_minor - now.covered_minor);
+}
+
 static bool send_score(struct score_lister *l, const struct tl_prediction *prediction)
 {
-    struct tl_json *row = row_of(l, &prediction->case_id);
+    const int64_t owed_minor = left_of(l, prediction);
+    struct tl_json *row;
     char reasons[TL_PREDICTION_REASONS * (TL_PREDICTION_REASON_TEXT + 2u) + 32u] = "";
 
+    if (owed_minor <= 0 && prediction->owed_minor > 0)
+        return true;
+    row = row_of(l, &prediction->case_id);
     for (size_t i = 0; i < TL_PREDICTION_REASONS && prediction->reason[i][0] != '\0'; i++)
         TL_FORMAT_MORE(reasons, sizeof reasons, "%s%s", i > 0 ? "; " : "", prediction->reason[i]);
-    TL_SET(
-        row, TL_INT("currency", prediction->currency), TL_INT("owed_minor", prediction->owed_minor),
-        TL_DAY("expected_on", prediction->expected_on),
-        TL_DAY("earliest_on", prediction->earliest_on), TL_DAY("latest_on", prediction->latest_on),
-        TL_BOOL("unlikely", prediction->expected_on == TL_DATE_NONE),
-        TL_INT("risk_bp", 10 * (int64_t)prediction->risk_permille),
-        TL_INT("unpaid_bp", 10 * (int64_t)prediction->unpaid_permille), TL_STR("reasons", reasons),
-        TL_DAY("predicted_on", prediction->made_on),
-        TL_TREE("model", tl_json_hex(tl_bytes(prediction->model.b, TL_HASH_BYTES))));
+    TL_SET(row, TL_INT("currency", prediction->currency), TL_INT("owed_minor", owed_minor),
+           TL_DAY("expected_on", prediction->expected_on),
+           TL_DAY("earliest_on", prediction->earliest_on),
+           TL_DAY("latest_on", prediction->latest_on),
+           TL_BOOL("unlikely", prediction->expected_on == TL_DATE_NONE),
+           TL_INT("risk_bp", 10 * (int64_t)prediction->risk_permille),
+           TL_INT("unpaid_bp", 10 * (int64_t)prediction->unpaid_permille),
+           TL_STR("reasons", reasons), TL_DAY("predicted_on", prediction->made_on),
+           TL_TREE("model", tl_json_hex(tl_bytes(prediction->model.b, TL_HASH_BYTES))));
     l->status = tl_emit_row(l->sink, 0, row, l->why);
     return l->status == TL_OK;
 }
@@ -175,6 +192,7 @@ static void begin(struct score_lister *l, struct tl_workspace *ws,
 
 static enum tl_status end(struct score_lister *l)
 {
+    tl_positions_free(&l->positions);
     if (l->status == TL_OK)
         l->status = tl_databases_status(l->book, l->records->db, l->why);
     return l->status == TL_OK ? tl_emit_end(l->sink, l->why) : l->status;
@@ -191,6 +209,8 @@ enum tl_status tl_forecast_scores(struct tl_workspace *ws,
     begin(&l, ws, subject, &tl_forecast_scores_shape);
     if (l.status != TL_OK)
         return l.status;
+    if (tl_forecast_money_moved(l.records, l.book))
+        l.positions = (struct tl_positions){.records = l.records, .book = l.book};
     if (subject->customer != NULL)
         customer = tl_customer_id_of_case(l.records, &l.case_id);
     if (subject->case_name != NULL) {

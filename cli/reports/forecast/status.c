@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "result/emit.h"
+#include "workspace/inside.h"
 
 #include <math.h>
 
@@ -42,6 +43,7 @@ static const struct tl_column reason_columns[] = {TL_COLUMN("text", "why", PROSE
 static const struct tl_column total_columns[] = {
     TL_COLUMN("currency", "currency", CURRENCY, .rank = 1),
     TL_COLUMN("debts", "debts", NUMBER),
+    TL_COLUMN("renewed", "made just now, as money has moved", FLAG, .in = TL_IN_JSON),
     TL_COLUMN("open_minor", "open", MONEY, .rank = 5),
     TL_COLUMN("expected_minor", "expected", MONEY, .rank = 2),
     TL_COLUMN("low_minor", "low", MONEY, .rank = 3),
@@ -203,25 +205,44 @@ static struct tl_json *past_of(const struct tl_forecast *forecast)
 }
 
 /* Past forecasts are shown newest first and a week apart, so that no payment counts twice. */
-static void add_forecasts(struct tl_records *records, int32_t day,
-                          struct tl_json *const section[SECTIONS])
+static void add_past(struct tl_records *records, int32_t day, struct tl_json *rows)
 {
     struct tl_forecasts all = {0};
     int32_t shown = day;
 
     tl_forecasts_load(records, day - 7 * PAST_WEEKS, day, &all);
-    for (size_t i = 0; i < all.count; i++)
-        if (all.at[i].made_on == day)
-            tl_json_add(section[TOTALS], total_of(&all.at[i]));
     for (size_t i = all.count; i-- > 0;) {
         const struct tl_forecast *one = &all.at[i];
 
         if (one->ended_weeks == 0 || (one->made_on != shown && one->made_on > shown - 7))
             continue;
         shown = one->made_on;
-        tl_json_add(section[PAST], past_of(one));
+        tl_json_add(rows, past_of(one));
     }
     tl_mem_free(all.at);
+}
+
+/* The totals of the last refresh, or with `renews` those of now if money has moved since. */
+static enum tl_status add_totals(struct tl_workspace *ws, int32_t day, bool renews,
+                                 struct tl_json *rows, struct tl_why *why)
+{
+    struct tl_forecasts all = {0};
+    struct tl_casebook *book;
+    enum tl_status status = renews ? tl_workspace_book(ws, &book, why) : TL_OK;
+    const bool moved = renews && status == TL_OK && tl_forecast_money_moved(&ws->records, book);
+
+    if (moved)
+        status = tl_forecast_current(ws, &all, why);
+    else
+        tl_forecasts_load(&ws->records, day, day, &all);
+    for (size_t i = 0; i < all.count; i++) {
+        struct tl_json *row = total_of(&all.at[i]);
+
+        tl_json_set_flag(row, "renewed", moved);
+        tl_json_add(rows, row);
+    }
+    tl_mem_free(all.at);
+    return status;
 }
 
 /* ---- the whole ---- */
@@ -240,14 +261,15 @@ static struct tl_json *change_of(const struct tl_past_change *change)
     return row;
 }
 
-static enum tl_status show(struct tl_records *records, const struct tl_past_change *change,
-                           struct tl_sink *sink, struct tl_why *why)
+static enum tl_status show(struct tl_workspace *ws, struct tl_records *records,
+                           const struct tl_past_change *change, struct tl_sink *sink,
+                           struct tl_why *why)
 {
     const struct tl_forecast_inputs inputs = tl_forecast_inputs_read(records);
     struct tl_json *const section[SECTIONS] = {tl_json_object(), change_of(change),
                                                tl_json_array(),  tl_json_array(),
                                                tl_json_array(),  tl_json_array()};
-    enum tl_status status;
+    enum tl_status status = TL_OK;
 
     add_model(records, section);
     if (inputs.day != TL_DATE_NONE) {
@@ -255,9 +277,11 @@ static enum tl_status show(struct tl_records *records, const struct tl_past_chan
         tl_json_set_nonzero(section[SUMMARY], "estimated", inputs.estimated);
         tl_json_set_nonzero(section[SUMMARY], "excluded", inputs.excluded);
         tl_json_set_str(section[SUMMARY], "predicted_on", TL_DATE(inputs.day));
-        add_forecasts(records, inputs.day, section);
+        add_past(records, inputs.day, section[PAST]);
+        status = add_totals(ws, inputs.day, change == NULL || !change->made, section[TOTALS], why);
     }
-    status = tl_db_status(records->db, why);
+    if (status == TL_OK)
+        status = tl_db_status(records->db, why);
     if (status == TL_OK)
         return tl_emit(sink, &tl_forecast_shape, section, why);
     for (size_t i = 0; i < SECTIONS; i++)
@@ -275,7 +299,7 @@ enum tl_status tl_forecast_learn(struct tl_workspace *ws, enum tl_forecast_work 
 
     if (status == TL_OK)
         status = tl_forecast_records(ws, &records, why);
-    return status == TL_OK ? show(records, change, sink, why) : status;
+    return status == TL_OK ? show(ws, records, change, sink, why) : status;
 }
 
 /* ---- the models that are kept ---- */

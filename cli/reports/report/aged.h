@@ -21,7 +21,7 @@
 struct tl_aged_shape {
     struct tl_shape shape;
     struct tl_bands bands;
-    struct tl_column column[TL_BANDS_MAX + 16u];
+    struct tl_column column[TL_BANDS_MAX + 20u];
     char key[TL_BANDS_MAX + 1u][40];
     char title[TL_BANDS_MAX + 1u][24];
 };

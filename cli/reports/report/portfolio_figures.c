@@ -92,7 +92,7 @@ const char *const tl_figure_prelude[] = {asked, ours, paid, placed, NULL};
 
 /* ---- by age, and from one age to another ---- */
 
-/* The bands of the aging report, numbered from the best to the worst. */
+/* The bands of the delinquency report, numbered from the best to the worst. */
 #define BAND(days) \
     "CASE WHEN coalesce(" days ", 0) < 1 THEN 0 WHEN " days " >= 180 THEN 7 ELSE 1 + (" days ") / 30 END"
 #define BAND_NAME \
@@ -223,7 +223,7 @@ static const struct tl_report_figure by_strategy = {
 /* Only placements that are old enough count toward a rate after so many days. */
 #define BASE(days)   IF("l.age >= " #days, "coalesce(l.placed_minor, 0)") " AS base_" #days "_minor"
 #define WITHIN(days) \
-    IF("l.age >= " #days " AND p.paid_day - l.placed_day <= " #days, "p.amount_minor") \
+    IF("l.age >= " #days " AND p.paid_day - l.placed_day <= " #days, TL_RECOVERED("p")) \
     " AS within_" #days "_minor"
 #define AFTER_COLUMNS(days, IN) \
     TL_COLUMN("base_" #days "_minor", "placed " #days " days ago or more", MONEY, .in = TL_IN_DATA), \
@@ -253,7 +253,7 @@ static const struct tl_report_figure by_placement = {
                " FROM placed l" PLACED_IN_PERIOD,
                {"placements", "placed_minor", "base_30_minor", "base_60_minor", "base_90_minor",
                 "base_120_minor", "base_150_minor", "base_180_minor"}},
-              {IN_MONTH " p.amount_minor AS recovered_minor," WITHIN(30) "," WITHIN(60) ","
+              {IN_MONTH " " TL_RECOVERED("p") " AS recovered_minor," WITHIN(30) "," WITHIN(60) ","
                WITHIN(90) "," WITHIN(120) "," WITHIN(150) "," WITHIN(180)
                PAYMENTS_OF_PLACED PLACED_IN_PERIOD " AND p.paid_day <= l.until_day",
                {"recovered_minor", "within_30_minor", "within_60_minor", "within_90_minor",
@@ -277,7 +277,7 @@ static const struct tl_report_figure by_placement = {
       " FROM placed l WHERE " test, \
       {"cases", "owed_minor", "worked", "worked_minor", "base_90_minor"}}, \
      {"SELECT l.case_id, l.currency, " grp " AS grp, 0 AS place," \
-      IF("p.paid_day BETWEEN l.since_day AND l.until_day", "p.amount_minor") " AS recovered_minor," \
+      IF("p.paid_day BETWEEN l.since_day AND l.until_day", TL_RECOVERED("p")) " AS recovered_minor," \
       WITHIN(90) PAYMENTS_OF_PLACED " WHERE " test, \
       {"recovered_minor", "within_90_minor"}}}
 

@@ -30,6 +30,12 @@ TL_MUST_USE enum tl_status tl_stood_copy(struct tl_casebook *stood, struct tl_ca
                                          int32_t day, bool sees_all, int64_t *accruing,
                                          struct tl_why *why);
 
+/* What the row `p` of the table `payment` paid of its debt.  An overpayment is the debtor's credit,
+ * so it is recovered only when it pays a later charge. */
+#define TL_RECOVERED(p)                                                                            \
+    "CASE WHEN " p ".earlier_minor = 0 THEN " p ".principal_minor + " p ".interest_minor + " p     \
+    ".fee_minor + " p ".cost_minor + " p ".tax_minor ELSE 0 END"
+
 /* collected.c: the report `collected`, which follows the closing of months. */
 
 /* As tl_report_ask, for the member's own reporting database. */

@@ -6,6 +6,7 @@
 
 static const struct tl_report *const reports[TL_REPORT_KINDS] = {
     [TL_REPORT_AGING] = &tl_report_aging,
+    [TL_REPORT_DELINQUENCY] = &tl_report_delinquency,
     [TL_REPORT_ROLL_RATES] = &tl_report_roll_rates,
     [TL_REPORT_CURE] = &tl_report_cure,
     [TL_REPORT_VINTAGE] = &tl_report_vintage,
@@ -49,7 +50,7 @@ static const struct tl_report_query *question_of(enum tl_report_kind report, enu
         return reports[report]->questions;
     if (report == TL_REPORT_AGING)
         return by == TL_REPORT_BY_CUSTOMER || by == TL_REPORT_BY_INVOICE
-                   ? &tl_report_aged[by - TL_REPORT_BY_CUSTOMER]
+                   ? &reports[report]->questions[1 + by - TL_REPORT_BY_CUSTOMER]
                    : NULL;
     if ((info->takes & TL_REPORT_TAKES_BY) == 0 || (unsigned)by > TL_REPORT_BY_SEGMENT)
         return NULL;

@@ -31,6 +31,7 @@ struct tl_report {
     enum tl_status (*run)(const struct tl_report_job *job);
 };
 extern const struct tl_report tl_report_aging;
+extern const struct tl_report tl_report_delinquency;
 extern const struct tl_report tl_report_roll_rates;
 extern const struct tl_report tl_report_cure;
 extern const struct tl_report tl_report_vintage;
@@ -94,10 +95,7 @@ void tl_report_warn_if_later(const struct tl_report_job *job, uint64_t named, ui
  * the job's workspace. */
 TL_MUST_USE enum tl_status tl_report_ask(const struct tl_report_job *job, struct tl_casebook *book);
 
-/* report_month_end.c: aging by customer, by invoice, or in the request's bands. */
-extern const struct tl_report_query tl_report_aged[2];
-TL_MUST_USE enum tl_status tl_report_run_aged(const struct tl_report_job *job);
-/* tl_report_receivables updates the member's database, and refuses any other source. */
+/* source.c: tl_report_receivables updates the member's database, and refuses any other source. */
 TL_MUST_USE enum tl_status tl_report_receivables(const struct tl_report_job *job,
                                                  struct tl_casebook **book);
 
@@ -109,6 +107,6 @@ void tl_report_set_amount(struct tl_json *row, const char *key, int64_t minor, u
         TL_COLUMN(KEY, TITLE, TEXT, .in = TL_IN_DATA)
 
 /* report_days.c */
-TL_MUST_USE enum tl_status tl_report_run_aging(const struct tl_report_job *job);
+TL_MUST_USE enum tl_status tl_report_run_delinquency(const struct tl_report_job *job);
 
 #endif

@@ -1,6 +1,6 @@
 /* Agencies side by side: what each was given, what it did, what it recovered, and its violations.
  */
-#include "report.h"
+#include "private.h"
 
 static const struct tl_column columns[] = {
     TL_COLUMN("agency", "agency", MEMBER, .rank = 1),
@@ -46,11 +46,13 @@ static const struct tl_column columns[] = {
     "SELECT t.party, t.case_id, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0 FROM promise t" \
     " CROSS JOIN asked a WHERE t.kind = 'promise' AND " IN_PERIOD("t.made_on") \
     " AND " AGENCY("t.party")
+/* One receipt counts once, however many of a customer's debts it paid. */
 #define PAYMENTS \
-    "SELECT t.agency, t.case_id, 0, 0, 0, 0, 0, 0, 0, 0," \
-    " CASE WHEN t.amount_minor < 0 THEN -1 ELSE 1 END, t.amount_minor, 0, 0" \
-    " FROM payment t CROSS JOIN asked a" \
-    " WHERE t.agency IS NOT NULL AND t.amount_minor <> 0 AND " IN_PERIOD("t.paid_on")
+    "SELECT t.agency, min(t.case_id), 0, 0, 0, 0, 0, 0, 0, 0, " ONE_IF("sum(t.amount_minor) > 0") "," \
+    " sum(" TL_RECOVERED("t") "), 0, 0 FROM payment t JOIN case_now o ON o.case_id = t.case_id" \
+    " LEFT JOIN name n ON n.case_id = t.case_id CROSS JOIN asked a" \
+    " WHERE t.agency IS NOT NULL AND t.earlier_minor = 0 AND " IN_PERIOD("t.paid_on") \
+    " GROUP BY t.agency, o.owner, o.currency, coalesce(n.customer, t.case_id), t.receipt"
 #define DISPUTES \
     "SELECT p.agency, t.case_id, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0 FROM dispute t" \
     " JOIN placement p ON p.case_id = t.case_id AND t.leaf > p.leaf" \

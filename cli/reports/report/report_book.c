@@ -4,7 +4,7 @@
 
 #define DAYS (TL_REPORT_TAKES_SINCE | TL_REPORT_TAKES_UNTIL | TL_REPORT_TAKES_BOOK)
 
-static const struct tl_column aging_columns[] = {
+static const struct tl_column delinquency_columns[] = {
     TL_COLUMN("currency", "currency", CURRENCY),
     TL_COLUMN("band", "days past due", WORD, .rank = 1),
     TL_COLUMN("cases", "cases", NUMBER),
@@ -14,13 +14,14 @@ static const struct tl_column aging_columns[] = {
     TL_COLUMN("charged_off_minor", "charged-off balance", MONEY),
     TL_COLUMN_END};
 
-static const struct tl_shape aging_shape = TL_REPORT_SHAPE("aging", "Aging", aging_columns);
-static const struct tl_report_query aging = {"SELECT * FROM ageing", &aging_shape};
-const struct tl_report tl_report_aging = {
-    {"aging", "balances by days past due",
-     TL_REPORT_TAKES_UNTIL | TL_REPORT_TAKES_BOOK | TL_REPORT_TAKES_BY | TL_REPORT_TAKES_BANDS},
-    &aging,
-    tl_report_run_aging};
+static const struct tl_shape delinquency_shape =
+    TL_REPORT_SHAPE("delinquency", "Delinquency", delinquency_columns);
+static const struct tl_report_query delinquency = {"SELECT * FROM ageing", &delinquency_shape};
+const struct tl_report tl_report_delinquency = {
+    {"delinquency", "open debts in the bands of roll rates and credit reports",
+     TL_REPORT_TAKES_UNTIL | TL_REPORT_TAKES_BOOK},
+    &delinquency,
+    tl_report_run_delinquency};
 
 static const struct tl_column collected_columns[] = {
     TL_COLUMN("month", "month", TEXT, .rank = 1),

@@ -7,9 +7,9 @@
 #include "records/experiments.h"
 #include "records/money_at_risk.h"
 #include "records/predictions.h"
-#include "reporting/receivables.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
+#include "workspace/payer_figures.h"
 
 #define DAYS_MAX    180
 #define BROKEN_MAX  4
@@ -43,7 +43,7 @@ struct conduct {
 struct call {
     char *customer;
     bool alone; /* a case without a customer number */
-    struct tl_receivable_sums sums;
+    struct tl_payer_figures sums;
     struct conduct conduct;
     int64_t score;
     int64_t at_risk_minor; /* 0 without predictions */
@@ -57,7 +57,9 @@ struct calls {
     bool alone;
     struct conduct conduct;
     uint32_t member;
-    struct tl_records *records; /* NULL: nothing is predicted */
+    struct tl_casebook *book;
+    struct tl_records *own;     /* NULL: the report works without them too */
+    struct tl_records *records; /* the same, or NULL if nothing is predicted */
     int64_t held;               /* customers left out */
     int64_t promised;
 };
@@ -68,7 +70,7 @@ static int64_t score_of(const struct call *call, int32_t closed_on)
     bool recent = conduct->contacted_on != TL_DATE_NONE &&
                   closed_on + 1 - conduct->contacted_on < RECENT_DAYS;
 
-    return tl_lesser(tl_receivable_demand(&call->sums), AMOUNT_MAX) *
+    return tl_lesser(call->sums.past_due_minor, AMOUNT_MAX) *
            (30 + tl_lesser(call->sums.days_past_due, DAYS_MAX)) *
            (2 + tl_lesser(conduct->broken, BROKEN_MAX)) / (recent ? 240 : 60);
 }
@@ -82,9 +84,9 @@ static void end_customer(struct calls *calls)
     for (size_t i = calls->first; i < calls->count; i++) {
         struct call call = calls->call[i];
 
-        due = due || tl_receivable_demand(&call.sums) > 0;
+        due = due || call.sums.past_due_minor > 0;
         call.conduct = conduct;
-        if (tl_receivable_demand(&call.sums) > 0 && !conduct.held && !conduct.promised)
+        if (call.sums.past_due_minor > 0 && !conduct.held && !conduct.promised)
             calls->call[kept++] = call;
         else
             tl_mem_free(call.customer);
@@ -95,28 +97,31 @@ static void end_customer(struct calls *calls)
     calls->conduct = (struct conduct){.contacted_on = TL_DATE_NONE};
 }
 
-static void add_conduct(struct conduct *conduct, const struct tl_receivable *item)
+static void add_conduct(struct calls *calls, const struct tl_receivable *item)
 {
+    struct conduct *conduct = &calls->conduct;
+    const int32_t contacted_on = tl_last_contact(calls->book, calls->own, item->case_id);
     const int64_t broken = (int64_t)item->c.promises_broken + item->c.deals_broken;
 
     conduct->held = conduct->held || tl_receivable_holds(&item->c) != 0;
     conduct->promised = conduct->promised || tl_receivable_promised(&item->c);
     conduct->broken = broken > conduct->broken ? broken : conduct->broken;
-    if (item->contacted_on != TL_DATE_NONE &&
-        (conduct->contacted_on == TL_DATE_NONE || item->contacted_on > conduct->contacted_on))
-        conduct->contacted_on = item->contacted_on;
+    if (contacted_on != TL_DATE_NONE &&
+        (conduct->contacted_on == TL_DATE_NONE || contacted_on > conduct->contacted_on))
+        conduct->contacted_on = contacted_on;
 }
 
-static void add_debt(const struct calls *calls, struct call *call, const struct tl_receivable *item)
+static void add_debt(const struct calls *calls, struct call *call, const struct tl_receivable *item,
+                     const struct tl_payer_figures *figures)
 {
-    const int64_t past_due = tl_receivable_past_due(item);
-
-    tl_receivable_add(&call->sums, item);
-    if (calls->records != NULL && past_due > 0)
-        call->at_risk_minor += tl_money_at_risk(calls->records, &item->c.id, past_due);
+    tl_figures_add(&call->sums, figures);
+    if (calls->records != NULL && figures->past_due_minor > 0)
+        call->at_risk_minor +=
+            tl_money_at_risk(calls->records, &item->c.id, figures->past_due_minor);
 }
 
-static bool see(void *host, const struct tl_receivable *item)
+static bool see(void *host, const struct tl_receivable *item,
+                const struct tl_payer_figures *figures)
 {
     struct calls *calls = host;
 
@@ -131,9 +136,9 @@ static bool see(void *host, const struct tl_receivable *item)
                                 .alone = item->alone,
                                 .sums.currency = item->c.currency});
     calls->alone = item->alone;
-    add_conduct(&calls->conduct, item);
+    add_conduct(calls, item);
     if (item->c.holder == calls->member || item->net_minor < 0) /* an agency calls about its own */
-        add_debt(calls, &calls->call[calls->count - 1u], item);
+        add_debt(calls, &calls->call[calls->count - 1u], item, figures);
     return true;
 }
 
@@ -151,7 +156,7 @@ static void weigh(struct tl_casebook *book, struct call *call)
     if (broken > call->conduct.broken)
         call->conduct.broken = broken;
     call->score = score_of(call, book->closed_on);
-    call->at_risk_minor = tl_lesser(call->at_risk_minor, tl_receivable_demand(&call->sums));
+    call->at_risk_minor = tl_lesser(call->at_risk_minor, call->sums.past_due_minor);
 }
 
 TL_ORDER(by_rank, struct call, TL_ASC(sums.currency), TL_DESC(at_risk_minor), TL_DESC(score),
@@ -196,7 +201,7 @@ static enum tl_status send(const struct tl_report_job *job, const struct calls *
         tl_json_set_int(row, "rank", rank);
         tl_json_set_str(row, "customer", call->customer);
         tl_json_set_int(row, "currency", call->sums.currency);
-        tl_json_set_int(row, "past_due_minor", tl_receivable_demand(&call->sums));
+        tl_json_set_int(row, "past_due_minor", call->sums.past_due_minor);
         if (calls->records != NULL)
             tl_json_set_int(row, "at_risk_minor", call->at_risk_minor);
         if (effect.measured)
@@ -210,14 +215,6 @@ static enum tl_status send(const struct tl_report_job *job, const struct calls *
     return status == TL_OK ? tl_emit_end(job->sink, job->why) : status;
 }
 
-/* The report works without the records too. */
-static struct tl_records *predictions_of(struct tl_workspace *ws)
-{
-    struct tl_records *records = tl_workspace_own_records(ws);
-
-    return records != NULL && tl_predictions_day(records) != TL_DATE_NONE ? records : NULL;
-}
-
 static enum tl_status run(const struct tl_report_job *job)
 {
     struct calls calls = {.conduct.contacted_on = TL_DATE_NONE};
@@ -228,15 +225,18 @@ static enum tl_status run(const struct tl_report_job *job)
         status = tl_client_place(book->client, &calls.member, job->why);
     if (status != TL_OK)
         return status;
-    calls.records = predictions_of(job->ws);
-    tl_receivables_each(book, &(struct tl_receivables_query){.contacts = true}, see, &calls);
+    calls.book = book;
+    calls.own = tl_workspace_own_records(job->ws);
+    if (calls.own != NULL && tl_predictions_day(calls.own) != TL_DATE_NONE)
+        calls.records = calls.own;
+    tl_figures_each(book, calls.own, &(struct tl_receivables_query){0}, see, &calls);
     end_customer(&calls);
     for (size_t i = 0; i < calls.count; i++)
         weigh(book, &calls.call[i]);
     TL_SORT(calls.call, calls.count, by_rank);
     status = tl_casebook_status(book, job->why);
-    if (status == TL_OK && calls.records != NULL)
-        status = tl_db_status(calls.records->db, job->why);
+    if (status == TL_OK && calls.own != NULL)
+        status = tl_db_status(calls.own->db, job->why);
     if (status == TL_OK)
         status = send(job, &calls);
     if (status == TL_OK)

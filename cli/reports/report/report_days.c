@@ -1,4 +1,4 @@
-/* Reports on past days: aging as of one day, and roll rates and cure between two. */
+/* Reports on past days: delinquency as of one day, and roll rates and cure between two. */
 #include "private.h"
 
 #include "base/tell.h"
@@ -13,11 +13,11 @@ static enum tl_status gather(const struct tl_report_job *job, struct tl_shadow_h
     return status == TL_OK ? tl_shadow_gather(history, &past, job->why) : status;
 }
 
-/* ---- aging ---- */
+/* ---- delinquency ---- */
 
-/* The view of today's aging reads case_now, so the day's cases go there. */
-static enum tl_status send_aging(const struct tl_report_job *job, struct tl_casebook *stood,
-                                 int32_t day)
+/* The view of today's delinquency reads case_now, so the day's cases go there. */
+static enum tl_status send_delinquency(const struct tl_report_job *job, struct tl_casebook *stood,
+                                       int32_t day)
 {
     enum tl_status status;
 
@@ -46,7 +46,8 @@ static enum tl_status closed_day(const struct tl_report_job *job, int32_t day, i
                         date[1]);
 }
 
-static enum tl_status aging_by_replay(const struct tl_report_job *job, struct tl_casebook *stood)
+static enum tl_status delinquency_by_replay(const struct tl_report_job *job,
+                                            struct tl_casebook *stood)
 {
     int32_t day = job->request->until;
     struct tl_shadow_history history;
@@ -59,7 +60,7 @@ static enum tl_status aging_by_replay(const struct tl_report_job *job, struct tl
     if (status == TL_OK)
         status = tl_stood_replay(stood, &history, &day, 1, job->why);
     tl_shadow_history_free(&history);
-    return status == TL_OK ? send_aging(job, stood, day) : status;
+    return status == TL_OK ? send_delinquency(job, stood, day) : status;
 }
 
 /* This report is as the ledger knew the day. */
@@ -76,13 +77,13 @@ static void warn_of_backdated(const struct tl_report_job *job, struct tl_caseboo
     if (cases > 0)
         tl_warn(tl_workspace_listener(job->ws), NULL,
                 "%" PRId64 " %s entries that were recorded after that day but dated on or before "
-                "it; only the aging by customer or by invoice includes them",
+                "it; only the aging report includes them",
                 cases, cases == 1 ? "case has" : "cases have");
 }
 
 /* The database is quick, but only a replay has the interest that accrued between a case's changes.
  */
-static enum tl_status aging_on_day(const struct tl_report_job *job, struct tl_casebook *stood)
+static enum tl_status delinquency_on_day(const struct tl_report_job *job, struct tl_casebook *stood)
 {
     const struct tl_report_request *request = job->request;
     struct tl_casebook *book = NULL;
@@ -93,7 +94,7 @@ static enum tl_status aging_on_day(const struct tl_report_job *job, struct tl_ca
     if (status != TL_OK)
         return status;
     if (book == NULL)
-        return aging_by_replay(job, stood);
+        return delinquency_by_replay(job, stood);
     status = closed_day(job, request->until, book->closed_on);
     if (status == TL_OK)
         status = tl_report_may_read_all(job, &all);
@@ -105,27 +106,25 @@ static enum tl_status aging_on_day(const struct tl_report_job *job, struct tl_ca
         return status;
     warn_of_backdated(job, book);
     if (accruing > 0 && all && !request->book)
-        return aging_by_replay(job, stood);
+        return delinquency_by_replay(job, stood);
     if (accruing > 0)
         tl_warn(tl_workspace_listener(job->ws), NULL,
                 "%" PRId64 " %s interest only up to the last change before that day; the exact "
                 "amount needs the whole ledger and a key with the audit right",
                 accruing, accruing == 1 ? "balance includes" : "balances include");
-    return send_aging(job, stood, request->until);
+    return send_delinquency(job, stood, request->until);
 }
 
-enum tl_status tl_report_run_aging(const struct tl_report_job *job)
+enum tl_status tl_report_run_delinquency(const struct tl_report_job *job)
 {
     struct tl_casebook stood;
     enum tl_status status;
 
-    if (job->request->by != TL_REPORT_BY_DEFAULT || job->request->bands.count != 0)
-        return tl_report_run_aged(job);
     if (!job->request->has_until)
         return tl_report_from_book(job);
     status = tl_stood_open(&stood, job->ws->config.temp_dir, job->why);
     if (status == TL_OK)
-        status = aging_on_day(job, &stood);
+        status = delinquency_on_day(job, &stood);
     tl_casebook_close(&stood);
     return status;
 }

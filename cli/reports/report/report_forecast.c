@@ -62,7 +62,7 @@ static enum tl_status send(const struct tl_report_job *job, const struct tl_fore
     return status == TL_OK ? tl_emit_end(job->sink, job->why) : status;
 }
 
-/* Without dates it is today's, also where no routine has stored that. */
+/* Without dates it is as of now, also where no routine has stored that. */
 static enum tl_status load(const struct tl_report_job *job, struct tl_forecasts *all)
 {
     const struct tl_report_request *request = job->request;
@@ -75,8 +75,8 @@ static enum tl_status load(const struct tl_report_job *job, struct tl_forecasts 
         status = tl_forecast_records(job->ws, &records, job->why);
     if (status != TL_OK)
         return status;
-    if (!request->has_since && !request->has_until && tl_forecast_is_stale(records, 0))
-        return tl_forecast_preview(job->ws, all, job->why);
+    if (!request->has_since && !request->has_until)
+        return tl_forecast_current(job->ws, all, job->why);
     tl_forecasts_load(records, request->has_since ? request->since : until, until, all);
     return tl_db_status(records->db, job->why);
 }

@@ -191,3 +191,14 @@ enum tl_status tl_report_instead(const struct tl_report_job *job, enum tl_status
         tl_shorten_more(text, TL_WHY_MAX, "; for your own cases, the closest are %s", closest);
     return status;
 }
+
+enum tl_status tl_report_receivables(const struct tl_report_job *job, struct tl_casebook **book)
+{
+    enum tl_status status = tl_report_no_memory(job);
+
+    if (status == TL_OK && (tl_report_is_of_past(job) || job->ws->config.ledger != NULL))
+        status = tl_why_field(job->why, TL_ERR_USAGE, "source",
+                              "this report reads your own cases and customer numbers, and not an "
+                              "export or a past block");
+    return status == TL_OK ? tl_workspace_book(job->ws, book, job->why) : status;
+}

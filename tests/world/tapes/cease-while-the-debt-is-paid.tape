@@ -1,6 +1,5 @@
 # a cease comes while the debt is paid, and a returned check brings a new validation notice
 setup seed=310022 salt=310022 role=agency consumers=1 people=24 days=17 week=51 route=uploads portal=1 debits=1 eager=1 unlicensed=WI calls=1 early=8 late=15 weekly_cap=2
-expect forecast-too-high
 day 0 05:00 p1 arrives name=83 age=46 state=MA email=none
 day 0 05:00 p1 is-billed debt=1 minor=120000 days=-418 product=medical
 day 1 12:00 p1 overpays debt=1 minor=15000

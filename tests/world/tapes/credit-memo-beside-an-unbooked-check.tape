@@ -2,7 +2,6 @@
 setup seed=320151 salt=320151 people=24 days=23 week=7 route=connection receipts=typed fee=flat debits=1 delay=3 calls=1 early=9 late=17 weekly_cap=2 statement_day=23 collectors=1
 expect cash-too-high
 expect cash-too-low
-expect forecast-too-high
 day 0 05:00 p11 arrives name=40 state=MA parent=2 email=parents
 day 0 05:00 p23 arrives name=354 state=OH
 day 0 05:00 p11 is-billed debt=13 minor=48602 days=-52

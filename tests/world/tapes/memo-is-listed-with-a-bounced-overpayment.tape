@@ -1,6 +1,5 @@
 # a credit memo and an overpayment are in one list, and the payment bounces
 setup seed=191097 salt=191097 people=24 days=30 week=39 route=lists receipts=typed fee=monthly partner=1 itemized=1 debits=1 early=8 late=15 weekly_cap=1
-expect forecast-too-high
 day 0 05:00 p2 arrives name=19
 day 0 05:00 p3 arrives name=80 state=CT
 day 0 05:00 p4 arrives state=OH parent=2 email=parents

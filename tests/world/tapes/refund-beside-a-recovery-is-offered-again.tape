@@ -1,6 +1,5 @@
 # the books take the refund from a recovery, and list the credit again
 setup seed=104106 salt=104106 people=30 days=33 week=22 route=connection receipts=typed fee=flat portal=1 debits=1 delay=3 calls=1 early=9 late=16 weekly_cap=1
-expect forecast-too-high
 day 0 05:00 p19 arrives name=65 state=NY
 day 0 05:00 p25 arrives name=20 state=CA parent=11
 day 0 05:00 p3 is-billed debt=2 minor=90000 days=27

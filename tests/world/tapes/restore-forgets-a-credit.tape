@@ -1,6 +1,5 @@
 # a later payment is entered first, and leaves no room for the credit
 setup seed=191186 salt=191186 role=agency consumers=1 people=24 days=22 week=29 route=uploads receipts=typed portal=1 debits=1 unlicensed=WI delay=2 early=8 late=17 weekly_cap=2
-expect forecast-too-high
 day 0 05:00 p11 arrives name=257 age=63 state=NY
 day 0 05:00 p11 is-billed debt=18 minor=10000 days=-447 older=1101 client=1 product=card
 day 0 05:00 p11 is-billed debt=19 minor=246406 days=-2046 product=medical

@@ -1,6 +1,5 @@
 # a check is spread over invoices, listed as credit, and then returned
 setup seed=105142 salt=105142 role=lender consumers=1 people=28 days=32 week=20 route=lists weekly=1 partner=1 itemized=1 debits=1 calls=1 early=8 late=16 weekly_cap=3
-expect forecast-too-high
 day 0 05:00 p28 arrives name=50 age=75 state=CA email=none
 day 0 05:00 p28 is-billed debt=43 minor=285570 days=-32 product=medical
 day 0 05:00 p28 is-billed debt=44 minor=470000 days=-12 product=card

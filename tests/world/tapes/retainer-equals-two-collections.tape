@@ -2,7 +2,6 @@
 setup seed=320056 salt=320056 role=lender consumers=1 people=24 days=30 week=3 route=lists weekly=1 partner=1 portal=1 debits=1 delay=1 calls=1 early=9 late=17 weekly_cap=2
 expect cash-too-high
 expect cash-too-low
-expect forecast-too-high
 day 0 05:00 p4 arrives name=300 age=73
 day 0 05:00 p24 arrives name=320 age=53 state=CT email=none
 day 0 05:00 p4 is-billed debt=10 minor=376476 days=-31 other=24 product=card

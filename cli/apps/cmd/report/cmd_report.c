@@ -12,7 +12,7 @@ static const struct tl_opt options[] = {
      "portfolio: see below"},
     TL_OPT_BANDS,
     {"since", "DATE", "the first day to count; roll-rates and cure: the start"},
-    {"until", "DATE", "the last day to count; aging: as of the end of this day"},
+    {"until", "DATE", "the last day to count; aging and delinquency: as of the end of this day"},
     {"within", "DAYS", "timers: due within this many days (default: 30)"},
     {"for", "SYSTEM", "payments: write the CSV file that quickbooks or xero imports"},
     {"currency", "CODE", "with --for: the file's currency, if the period has several"},
@@ -109,13 +109,14 @@ const struct tl_cmd tl_report_commands[] = {
      .summary = "print a portfolio report, as of now or of any block",
      .more =
          "NAME is one of\n"
-         "  aging            balances by days past due, also --by customer\n"
+         "  aging            balances by days past due, also --by customer or invoice\n"
+         "  delinquency      open debts in the bands of roll rates and credit reports\n"
          "  collected        money collected by month and by who received it\n"
          "  payments         each payment, return, refund, fee and write-off\n"
          "  roll-forward     from each month's opening balance to its closing aging\n"
          "  forecast         cash expected in 13 weeks; with dates, earlier forecasts\n"
          "  dso              days sales outstanding\n"
-         "  roll-rates       how cases moved between aging buckets\n"
+         "  roll-rates       how cases moved between the bands of delinquency\n"
          "  cure             past-due cases that became current or were paid\n"
          "  vintage          agency recoveries by placement month\n"
          "  agencies         activity, recoveries and violations of each agency\n"
@@ -132,7 +133,7 @@ const struct tl_cmd tl_report_commands[] = {
          "  remittances      monthly amounts due, remitted and invoiced\n"
          "  held             policy steps that a compliance rule blocks\n"
          "  call-first       whom to call first, and why\n"
-         "The last five take no dates, and aging takes no --since.\n\n"
+         "The last five take no dates, and aging and delinquency take no --since.\n\n"
          "Most reports read your own cases from your reporting database (tally book).  With\n"
          "--ledger, they read all cases of an export.  With --height, the command replays the "
          "whole\n"

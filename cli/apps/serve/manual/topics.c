@@ -108,6 +108,7 @@ const struct tl_help_topic tl_help_topics[] = {
 
     {"/portfolio/campaigns*", "/help/guides/campaigns"},
     {"/portfolio/forecast*", "/help/staff/forecast"},
+    {"/portfolio/aging*", "/help/staff/portfolio#see-the-aging"},
     {"/portfolio/cases*", "/help/staff/portfolio#see-the-cases-behind-a-figure"},
     {"/portfolio*", "/help/staff/portfolio"},
     {"/compliance/erasures", "/help/staff/customers#erase-a-customer"},

@@ -5,30 +5,33 @@
 #include "tl/customers.h"
 #include "tl/offers.h"
 
+#include "base/today.h"
+#include "reporting/receivables.h"
 #include "web/words.h"
 
 static struct tl_json *balances_of(const struct tl_json *customer)
 {
-    const struct tl_json *rows = tl_json_get(customer, "balances");
-    struct tl_json *closed_on = tl_say_date(tl_json_get(customer, "closed_on"));
     struct tl_json *items = tl_json_array();
 
-    TL_EACH_ITEM (row, rows) {
-        const int64_t days = tl_json_get_int(row, "days_past_due");
+    TL_EACH_ITEM (row, tl_json_get(customer, "balances")) {
         struct tl_json *item = TL_OBJECT(TL_TREE("net", tl_say_row_amount(row, "net_minor")));
+        int32_t due_on;
 
         tl_json_set(item, "open",
                     tl_say_count(tl_json_get_int(row, "open"), "open case", "open cases"));
         tl_json_set(item, "past_due", tl_say_row_amount(row, "past_due_minor"));
-        if (days > 0 && closed_on != NULL)
+        if (tl_date_parse(tl_bytes_str(tl_json_get_str(row, "oldest_due_on")), &due_on))
             tl_json_set(item, "oldest",
-                        tl_say("%" PRId64 " day%s, as of %s", days, days == 1 ? "" : "s",
-                               tl_json_chars(closed_on)));
+                        tl_say_count(tl_days_late(due_on, tl_today()), "day", "days"));
         tl_json_set(item, "disputed", tl_say_row_amount(row, "disputed_minor"));
-        tl_json_set(item, "credit", tl_say_row_amount(row, "credit_minor"));
+        tl_json_set(item, "credit", tl_say_row_amount(row, "credit_left_minor"));
+        if (tl_json_get_int(row, "owed_minor") > tl_json_get_int(row, "net_owed_minor"))
+            tl_json_set(item, "covered",
+                        tl_say_money(tl_json_get_int(row, "owed_minor") -
+                                         tl_json_get_int(row, "net_owed_minor"),
+                                     tl_json_get_int(row, "currency")));
         tl_json_add(items, item);
     }
-    tl_json_free(closed_on);
     return items;
 }
 

@@ -58,7 +58,10 @@ static void add_rows(struct tl_page *page, const struct tl_json *result)
         struct tl_json *sum =
             TL_OBJECT(TL_TREE("overdue", tl_say_row_amount(total, "past_due_minor")));
 
-        tl_json_set(sum, "balance", tl_say_row_amount(total, "net_minor"));
+        tl_json_set(sum, "owed", tl_say_row_amount(total, "net_owed_minor"));
+        if (tl_json_get_int(total, "credit_left_minor") > 0)
+            TL_SET(sum, TL_TREE("credit", tl_say_row_amount(total, "credit_left_minor")),
+                   TL_TREE("balance", tl_say_row_amount(total, "net_minor")));
         tl_json_add(sums, sum);
     }
     TL_SET(page->data, TL_TREE("rows", items), TL_TREE("sums", sums),

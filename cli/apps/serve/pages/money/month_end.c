@@ -1,7 +1,9 @@
-/* The page Month end: a period's payments and roll-forward, their files, and closing a month. */
+/* The page Month end: a period's payments, roll-forward and aging, their files, and closing a
+ * month. */
 #include "money.h"
 
 #include "base/today.h"
+#include "pages/portfolio/aging.h"
 #include "result/currency_codes.h"
 #include "web/words.h"
 
@@ -64,11 +66,16 @@ static enum tl_status count(struct tl_workspace *ws, const struct tl_json *args,
                    (int32_t)tl_json_get_int(args, "until"));
     struct month_end_lister l = {.sink = {.row = take_row}, .rows = tl_json_array()};
     struct tl_sink *tree = tl_sink_tree();
+    struct tl_sink *aging = tl_sink_tree();
     enum tl_status status = tl_report(ws, &request, &l.sink, why);
 
     request.report = TL_REPORT_ROLL_FORWARD;
     if (status == TL_OK)
         status = tl_report(ws, &request, tree, why);
+    request.report = TL_REPORT_AGING;
+    request.has_since = false;
+    if (status == TL_OK)
+        status = tl_report(ws, &request, aging, why);
     if (status == TL_OK) {
         *out = tl_json_object();
         tl_json_set(*out, "rows", tl_json_keep(l.rows));
@@ -76,9 +83,11 @@ static enum tl_status count(struct tl_workspace *ws, const struct tl_json *args,
         tl_json_set(*out, "quickbooks", tl_payments_files(&l.lines, TL_ACCOUNTING_QUICKBOOKS));
         tl_json_set(*out, "xero", tl_payments_files(&l.lines, TL_ACCOUNTING_XERO));
         tl_json_set(*out, "months", tl_json_keep(tl_sink_tree_value(tree)));
+        tl_json_set(*out, "aging", tl_json_keep(tl_sink_tree_value(aging)));
     }
     tl_json_free(l.rows);
     tl_sink_free(tree);
+    tl_sink_free(aging);
     return status;
 }
 
@@ -219,6 +228,7 @@ static void figures_set(struct tl_page *page, const struct period *p, const stru
 {
     static const struct tl_figures_kind kind = {"month-end", count};
     struct tl_json *args = TL_OBJECT(TL_INT("since", p->since), TL_INT("until", p->until));
+    struct tl_json *agings = tl_json_array();
     const struct tl_json *found;
 
     tl_json_share(args, months, "closed_through"); /* so that kept figures end with a close */
@@ -227,6 +237,9 @@ static void figures_set(struct tl_page *page, const struct period *p, const stru
     rows_set(page, found);
     TL_EACH_ITEM (month, tl_json_get(found, "months"))
         month_add(page, month);
+    TL_EACH_ITEM (row, tl_json_get(found, "aging"))
+        tl_json_add(agings, tl_aging_card(row, p->until_text));
+    tl_json_set(page->data, "agings", agings);
     /* Connected books have these payments, and an import would double them. */
     if (tl_json_get_bool(page->data, "connected"))
         return;

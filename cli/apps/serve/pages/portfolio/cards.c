@@ -1,15 +1,17 @@
 /* The cards with charts on the Portfolio page. */
 #include "portfolio.h"
 
+#include "aging.h"
+
 #include "base/currency.h"
 #include "charts/chart.h"
 #include "web/words.h"
 
 #include <stdckdint.h>
 
-#define PERIODS_MAX 12u
-#define BAND_PIXELS 42u /* the chart is as tall as the list of bands beside it */
-#define RANKED_MAX  5u  /* the table has all */
+#define PERIODS_MAX  12u
+#define CHART_PIXELS 270u /* the chart is as tall as the aging beside it */
+#define RANKED_MAX   5u   /* the table has all */
 
 /* Lends a text until `texts` is freed.  NULL gives NULL. */
 static const char *hold(struct tl_json *texts, struct tl_json *take)
@@ -72,7 +74,7 @@ static struct tl_chart_point point_of(const struct tl_shown *shown, const struct
         .href = tl_json_get_chars(cell, "link")};
 }
 
-static struct tl_json *collected_chart(const struct tl_shown *shown, size_t bands)
+static struct tl_json *collected_chart(const struct tl_shown *shown)
 {
     static const char *const keys[] = {"by_agencies_minor", "with_staff_minor",
                                        "without_staff_minor"};
@@ -82,7 +84,7 @@ static struct tl_json *collected_chart(const struct tl_shown *shown, size_t band
     struct tl_json *texts = tl_json_array();
     struct tl_chart chart = {.unit = tl_portfolio_unit(shown->currency),
                              .point = point,
-                             .height = (uint32_t)bands * BAND_PIXELS,
+                             .height = CHART_PIXELS,
                              .points = shown->count < PERIODS_MAX ? shown->count : PERIODS_MAX};
     struct tl_json *tree;
 
@@ -125,8 +127,7 @@ struct tl_json *tl_card_collected(const struct tl_counts *counts)
     if (fits && unexplained != 0 && tl_counts_last(counts, "creditor") == NULL)
         tl_json_set(card, "unexplained", tl_say_money(unexplained, counts->currency));
     if (shown.total != NULL)
-        tl_json_set(card, "chart",
-                    collected_chart(&shown, tl_counts_figure(counts, TL_REPORT_BY_AGE).count));
+        tl_json_set(card, "chart", collected_chart(&shown));
     return card;
 }
 
@@ -134,23 +135,10 @@ struct tl_json *tl_card_collected(const struct tl_counts *counts)
 
 struct tl_json *tl_card_owed(const struct tl_counts *counts)
 {
-    const struct tl_shown shown = tl_counts_figure(counts, TL_REPORT_BY_AGE);
-    const int64_t whole = tl_json_get_int(shown.total, "owed_minor");
-    struct tl_json *card = card_of(&shown);
-    struct tl_json *bars = tl_json_array();
+    const struct tl_json *row = tl_counts_last(counts, "aging");
 
-    for (size_t i = 0; i < shown.count; i++) {
-        const struct tl_json *row = tl_shown_row(&shown, i);
-        const struct tl_chart_part part = {
-            tl_json_get_int(row, "owed_minor"),
-            tl_json_get_int(row, "past_due_minor") != 0 ? TL_CHART_BLUE : TL_CHART_GRAY};
-        struct tl_json *bar = bar_of(&shown, row, "owed_minor", tl_chart_meter(&part, 1, whole));
-
-        tl_json_set(bar, "share", tl_say_rate(tl_json_get_int(row, "share_bp")));
-        tl_json_add(bars, bar);
-    }
-    tl_json_set(card, "bars", bars);
-    return card;
+    return TL_OBJECT(TL_BOOL("counted", true),
+                     TL_TREE("aging", row != NULL ? tl_aging_card(row, NULL) : NULL));
 }
 
 struct tl_json *tl_card_moves(const struct tl_counts *counts)

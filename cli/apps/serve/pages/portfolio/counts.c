@@ -67,7 +67,7 @@ static enum tl_status count_now(struct tl_workspace *ws, const struct tl_json *a
     struct counter c = {.ws = ws, .out = tl_json_object(), .why = why};
 
     (void)args;
-    add_figure(&c, TL_REPORT_BY_AGE);
+    add_report(&c, "aging", TL_REPORT_AGING, TL_REPORT_BY_DEFAULT);
     add_figure(&c, TL_REPORT_BY_MOVE);
     add_figure(&c, TL_REPORT_BY_PLACEMENT);
     add_report(&c, "dso", TL_REPORT_DSO, TL_REPORT_BY_DEFAULT);

@@ -142,10 +142,13 @@ static enum tl_status set_cash(const struct view *v, struct tl_why *why)
 {
     struct tl_json *cash = amounts_of(v, v->total, has_range(v->total));
     struct tl_sink *sink = tl_page_sink(v->page);
-    int32_t day = 0;
+    int32_t day = tl_today();
     enum tl_status status = TL_OK;
 
-    if (tl_date_parse(tl_bytes_str(tl_json_get_str(v->learned, "predicted_on")), &day))
+    if (tl_json_get_bool(v->total, "renewed"))
+        status = tl_report(v->page->ws, &(struct tl_report_request){.report = TL_REPORT_FORECAST},
+                           sink, why);
+    else if (tl_date_parse(tl_bytes_str(tl_json_get_str(v->learned, "predicted_on")), &day))
         status = stored_weeks(v->page, day, day, sink, why);
     set_weeks(v, tl_sink_tree_value(sink));
     TL_SET(cash, TL_TREE("open", money(v, v->total, "open_minor")),
@@ -264,6 +267,13 @@ static void show(struct tl_page *page)
         tl_page_show(page, "portfolio/forecast", "Cash forecast");
 }
 
+/* After a payment, the forecast is made again from all debts. */
+static void show_or_defer(struct tl_page *page)
+{
+    if (!tl_page_is_large(page) || !tl_page_defer(page))
+        show(page);
+}
+
 static void send_weeks(struct tl_page *page)
 {
     struct tl_why why = {0};
@@ -330,7 +340,7 @@ static void forget(struct tl_page *page)
 }
 
 const struct tl_page_route tl_forecast_routes[] = {
-    {"GET", HERE, show, TL_CAN_VIEW, 0},
+    {"GET", HERE, show_or_defer, TL_CAN_VIEW, 0},
     {"GET", HERE "/weeks.csv", send_weeks, TL_CAN_VIEW, 0},
     {"GET", HERE "/scores.csv", send_scores, TL_CAN_VIEW | TL_CAN_PERSONAL, 0},
     {"GET", HERE "/models.json", send_models, TL_CAN_VIEW, 0},

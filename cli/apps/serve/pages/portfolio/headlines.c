@@ -1,6 +1,8 @@
 /* The four figures at the top of the Portfolio page. */
 #include "portfolio.h"
 
+#include "aging.h"
+
 #include "base/currency.h"
 #include "charts/chart.h"
 #include "web/words.h"
@@ -79,13 +81,16 @@ static void set_change(struct tl_json *item, int64_t now, int64_t before)
 
 static struct tl_json *owed(const struct tl_counts *counts)
 {
-    const struct tl_shown shown = tl_counts_figure(counts, TL_REPORT_BY_AGE);
-    const int64_t late = tl_json_get_int(shown.total, "past_due_minor");
-    struct tl_json *item = amount("Owed", &shown, "owed_minor");
+    const struct tl_json *row = tl_counts_last(counts, "aging");
+    const int64_t all = tl_json_get_int(row, "net_owed_minor");
+    const int64_t late = tl_json_get_int(row, "past_due_minor");
+    struct tl_json *item =
+        headline("Owed", tl_portfolio_cell("", true, say_briefly(all, counts->currency),
+                                           tl_aging_link(counts->currency, NULL, NULL)));
 
-    set_note(item, tl_say_count(tl_json_get_int(shown.total, "cases"), "open case", "open cases"),
-             ", ", say_briefly(late, shown.currency), " past due");
-    set_meter(item, late, tl_json_get_int(shown.total, "owed_minor"), TL_CHART_BLUE);
+    set_note(item, tl_say_count(tl_json_get_int(row, "open"), "open case", "open cases"), ", ",
+             say_briefly(late, counts->currency), " past due");
+    set_meter(item, late, all, TL_CHART_BLUE);
     return item;
 }
 
@@ -141,12 +146,9 @@ static struct tl_json *promises(const struct tl_counts *counts)
     return item;
 }
 
-static struct tl_json *days_of_sales(const struct tl_json *dso, int64_t currency, unsigned can)
+static struct tl_json *days_of_sales(const struct tl_json *dso, int64_t currency)
 {
-    struct tl_json *link = (can & TL_CAN_PERSONAL) == 0
-                               ? NULL
-                               : TL_LINK("/portfolio/invoices.csv", "until",
-                                         tl_json_get_chars(dso, "until"), "amounts", "decimal");
+    struct tl_json *link = tl_aging_link(currency, tl_json_get_chars(dso, "until"), NULL);
     struct tl_json *item = headline(
         "Days sales outstanding",
         tl_portfolio_cell("", true, tl_say_count(tl_json_get_int(dso, "dso_days"), "day", "days"),
@@ -158,7 +160,7 @@ static struct tl_json *days_of_sales(const struct tl_json *dso, int64_t currency
 }
 
 /* An agency has its creditors' invoices, but no sales. */
-struct tl_json *tl_card_headlines(const struct tl_counts *counts, unsigned can)
+struct tl_json *tl_card_headlines(const struct tl_counts *counts)
 {
     const struct tl_json *dso = tl_counts_last(counts, "dso");
     const bool sells =
@@ -168,6 +170,6 @@ struct tl_json *tl_card_headlines(const struct tl_counts *counts, unsigned can)
     tl_json_add(all, owed(counts));
     tl_json_add(all, collected(counts));
     tl_json_add(all, without_staff(counts));
-    tl_json_add(all, sells ? days_of_sales(dso, counts->currency, can) : promises(counts));
+    tl_json_add(all, sells ? days_of_sales(dso, counts->currency) : promises(counts));
     return all;
 }

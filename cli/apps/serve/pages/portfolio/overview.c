@@ -1,6 +1,8 @@
 /* The Portfolio page, its CSV files and the area's routes. */
 #include "portfolio.h"
 
+#include "aging.h"
+
 #include "base/currency.h"
 #include "pages/areas.h"
 #include "result/emit.h"
@@ -43,8 +45,9 @@ static void set_switch(struct tl_page *page, const char *name, struct tl_json *c
 /* For each currency: 0 if no figure has it, and otherwise more for more open cases. */
 static void weigh(const struct tl_counts *counts, int64_t weight[CURRENCIES])
 {
-    static const char *const figures[] = {"strategy", "move",      "placement", "agency",
-                                          "creditor", "collector", "collected", "before"};
+    static const char *const figures[] = {"strategy",  "move",     "placement",
+                                          "agency",    "creditor", "collector",
+                                          "collected", "before",   "aging"};
 
     for (size_t f = 0; f < TL_COUNT(figures); f++) {
         const struct tl_json *rows = tl_counts_rows(counts, figures[f]);
@@ -109,7 +112,7 @@ static void set_cards(struct tl_page *page, const struct tl_counts *counts)
     struct tl_json *recovery = tl_card_recovery(counts);
     struct tl_json *ranking = tl_card_ranking(counts);
 
-    TL_SET(page->data, TL_TREE("headlines", tl_card_headlines(counts, page->can)),
+    TL_SET(page->data, TL_TREE("headlines", tl_card_headlines(counts)),
            TL_TREE("collected", tl_card_collected(counts)), TL_TREE("owed", tl_card_owed(counts)),
            TL_TREE("funnel", tl_card_funnel(counts)), TL_TREE("moves", tl_card_moves(counts)));
     tl_json_set(page->data, "campaigns", tl_card_campaigns(page, CAMPAIGNS));
@@ -165,25 +168,6 @@ static void send_figures(struct tl_page *page)
         (void)tl_page_fail(page, status, &why);
 }
 
-/* The receivables behind the days sales outstanding. */
-static void send_invoices(struct tl_page *page)
-{
-    const char *until = tl_page_value(page, "until");
-    struct tl_report_request request = {
-        .report = TL_REPORT_AGING, .by = TL_REPORT_BY_INVOICE, .has_until = true};
-    struct tl_why why = {0};
-    enum tl_status status;
-
-    if (until == NULL || !tl_date_parse(tl_bytes_str(until), &request.until)) {
-        (void)tl_page_refuse(page, 404, "This link does not name a figure of the portfolio.");
-        return;
-    }
-    tl_page_saw(page, NULL);
-    status = tl_report(page->ws, &request, tl_page_csv(page, "open-invoices.csv"), &why);
-    if (status != TL_OK)
-        (void)tl_page_fail(page, status, &why);
-}
-
 const struct tl_page_route tl_portfolio_routes[] = {
     {"GET", "/portfolio", show_overview, TL_CAN_VIEW, 0},
     {"GET", "/portfolio/figures.csv", send_figures, TL_CAN_VIEW, 0},
@@ -193,5 +177,6 @@ const struct tl_page_route tl_portfolio_routes[] = {
     {"POST", "/portfolio/campaigns/stop", tl_campaigns_stop, TL_CAN_MANAGE, TL_PAGE_LONG},
     {"GET", "/portfolio/cases", tl_portfolio_show_cases, TL_CAN_VIEW, 0},
     {"GET", "/portfolio/cases.csv", tl_portfolio_send_cases, TL_CAN_VIEW | TL_CAN_PERSONAL, 0},
-    {"GET", "/portfolio/invoices.csv", send_invoices, TL_CAN_VIEW | TL_CAN_PERSONAL, 0},
+    {"GET", "/portfolio/aging", tl_aging_show, TL_CAN_VIEW, 0},
+    {"GET", "/portfolio/aging.csv", tl_aging_send, TL_CAN_VIEW | TL_CAN_PERSONAL, 0},
     {.method = NULL}};

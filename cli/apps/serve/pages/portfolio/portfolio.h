@@ -85,7 +85,7 @@ const struct tl_json *tl_counts_last(const struct tl_counts *counts, const char 
 
 /* ---- the cards of the overview, for the caller; NULL: there is no such card ---- */
 
-struct tl_json *tl_card_headlines(const struct tl_counts *counts, unsigned can);
+struct tl_json *tl_card_headlines(const struct tl_counts *counts);
 struct tl_json *tl_card_collected(const struct tl_counts *counts);
 struct tl_json *tl_card_owed(const struct tl_counts *counts);
 struct tl_json *tl_card_moves(const struct tl_counts *counts);

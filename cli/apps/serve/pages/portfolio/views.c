@@ -18,13 +18,11 @@
     {SHOWN("collected_minor", "Collected"), SHOWN("without_staff_minor", "Without staff"), \
      SHOWN("with_staff_minor", "With staff"), SHOWN("by_agencies_minor", "By agencies"), RESOLVED}
 #define PARTNER \
-    {SHOWN("cases", "Open cases"), SHOWN("owed_minor", "Owed"), SHOWN("worked_minor", "Balance worked"), \
+    {SHOWN("cases", "Open cases"), SHOWN("owed_minor", "Open balances"), SHOWN("worked_minor", "Balance worked"), \
      SHOWN("recovered_minor", "Recovered"), RATE("recovery_bp", "Recovery", "recovered_minor"), \
      SHOWN("base_90_minor", "Placed 90+ days ago"), AFTER(90, "First 90 days")}
 
 static const struct tl_view views[] = {
-    {TL_REPORT_BY_AGE, "Owed, by days past due", "Days past due",
-     {SHOWN("cases", "Open cases"), SHOWN("owed_minor", "Owed")}},
     {TL_REPORT_BY_WEEK, "Collected each week", "Week of", OVER_TIME},
     {TL_REPORT_BY_MONTH, "Collected each month", "Month", OVER_TIME},
     {TL_REPORT_BY_MOVE, "Roll rates", "30 days ago",
@@ -42,7 +40,7 @@ static const struct tl_view views[] = {
       SHOWN("kept", "Kept"), SHOWN("broken", "Broken"), RATE("kept_bp", "Share kept", "kept"),
       SHOWN("collected_minor", "Collected")}},
     {TL_REPORT_BY_STRATEGY, "Strategies", "Strategy",
-     {SHOWN("cases", "Open cases"), SHOWN("owed_minor", "Owed"), SHOWN("collected_minor", "Collected"),
+     {SHOWN("cases", "Open cases"), SHOWN("owed_minor", "Open balances"), SHOWN("collected_minor", "Collected"),
       RATE("collected_bp", "Rate", "collected_minor"), RESOLVED}}};
 /* clang-format on */
 
@@ -94,7 +92,7 @@ struct tl_json *tl_view_row_name(const struct tl_view *view, struct tl_page *pag
     if (strcmp(value, TL_PORTFOLIO_UNKNOWN) == 0)
         return tl_say(view->by == TL_REPORT_BY_COLLECTOR ? "Author not known"
                                                          : "Accounts you no longer have");
-    if (view->by == TL_REPORT_BY_AGE || view->by == TL_REPORT_BY_MOVE)
+    if (view->by == TL_REPORT_BY_MOVE)
         return band_name(value);
     if (view->by == TL_REPORT_BY_STRATEGY && version != NULL)
         return tl_say("%.*s, version %s", (int)(version - value), value, version + 1);
@@ -147,15 +145,13 @@ static struct tl_json *link_of(const struct tl_shown *shown, const struct tl_jso
 {
     const enum tl_report_by by = shown->view->by;
     const bool whole = row == shown->total || by == TL_REPORT_BY_WEEK || by == TL_REPORT_BY_MONTH;
-    const bool dated = by != TL_REPORT_BY_AGE;
     char currency[24];
 
     TL_FORMAT(currency, "%03" PRId64, tl_json_get_int(row, "currency"));
     return TL_LINK("/portfolio/cases", "figure", tl_name_of(&tl_report_by_words, by), "column",
                    column, "row", whole ? NULL : first_value(shown, row), "since",
-                   dated ? tl_json_get_chars(row, "since") : NULL, "until",
-                   dated ? tl_json_get_chars(row, "until") : NULL, "currency", currency, "period",
-                   shown->period);
+                   tl_json_get_chars(row, "since"), "until", tl_json_get_chars(row, "until"),
+                   "currency", currency, "period", shown->period);
 }
 
 static struct tl_json *words_of(const struct tl_shown *shown, const struct tl_json *row,

@@ -71,7 +71,7 @@ static void fill_need(struct tl_page *page, struct tl_json *to, const struct tl_
                 tl_say_count(tl_json_get_int(whole, "open"), "open invoice",
                              tl_page_is_alone(page) ? "open invoices" : "open cases"));
     tl_json_set(to, "owed",
-                tl_say_amount(tl_json_get(whole, "net_minor"), tl_json_get(whole, "currency")));
+                tl_say_amount(tl_json_get(whole, "owed_minor"), tl_json_get(whole, "currency")));
     tl_json_set_bool(to, "past_due", false);
     tl_json_free(who);
 }
@@ -190,15 +190,18 @@ static bool add_needs(struct tl_page *page, const struct tl_json *survey, int64_
 {
     struct tl_why why = {0};
     struct tl_json *needs;
-    int64_t total;
+    int64_t rows;
+    int64_t more;
 
     if (!tl_page_is_ok(page, tl_today_needs(page->ws, survey, NEEDS_SHOWN, &needs, &why), &why))
         return false;
-    total = tl_json_get_int(needs, "total");
+    /* A row counts once, although it can stand for several of a customer's items. */
+    rows = (int64_t)tl_json_count(tl_json_get(needs, "rows"));
+    more = tl_json_get_int(needs, "total") - tl_json_get_int(needs, "shown");
     TL_SET(
         page->data, TL_TREE("needs", tl_desk_rows(page, tl_json_get(needs, "rows"), fill_need)),
-        TL_TREE("waiting", tl_desk_count(total + tasks, "item needs", "items need")),
-        TL_TREE("more", tl_desk_count(total - tl_json_get_int(needs, "shown"), "more", "more")),
+        TL_TREE("waiting", tl_desk_count(tasks + rows + more, "item needs", "items need")),
+        TL_TREE("more", tl_desk_count(more, "more", "more")),
         TL_TREE("replies", tl_desk_count(tl_json_get_int(needs, "replies"), "reply", "replies")));
     tl_json_free(needs);
     return true;

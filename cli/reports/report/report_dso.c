@@ -1,178 +1,12 @@
-/* Month-end reports on the member's receivables (reporting/receivables.h): aging by customer or
- * invoice, and days sales outstanding. */
-#include "aged.h"
+/* The report of days sales outstanding. */
 #include "report.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "daybook/day_balances.h"
-#include "reporting/known_balance.h"
+#include "reporting/receivables.h"
 #include "reporting/table.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
-
-enum tl_status tl_report_receivables(const struct tl_report_job *job, struct tl_casebook **book)
-{
-    enum tl_status status = tl_report_no_memory(job);
-
-    if (status == TL_OK && (tl_report_is_of_past(job) || job->ws->config.ledger != NULL))
-        status = tl_why_field(job->why, TL_ERR_USAGE, "source",
-                              "this report reads your own cases and customer numbers, and not an "
-                              "export or a past block");
-    return status == TL_OK ? tl_workspace_book(job->ws, book, job->why) : status;
-}
-
-static void say_day(const struct tl_report_job *job, const struct tl_casebook *book, int32_t day)
-{
-    tl_inform(tl_workspace_listener(job->ws), NULL, "as of the end of %s%s", TL_DATE(day),
-              day > book->closed_on ? ", which is not closed yet" : "");
-}
-
-/* ---- aging ---- */
-
-#define CURRENCY_COLUMN TL_COLUMN("currency", "currency", CURRENCY)
-#define CUSTOMER_COLUMN(RANK)                                                                      \
-    TL_COLUMN("customer", "customer", TEXT, .rank = (RANK), .personal = true)
-#define TOTAL_COLUMN TL_COLUMN("total", "total", FLAG, .in = TL_IN_DATA)
-
-static const struct tl_column currency_columns[] = {CURRENCY_COLUMN, TL_AGED_COLUMNS,
-                                                    TL_COLUMN_END};
-static const struct tl_column customer_columns[] = {CUSTOMER_COLUMN(1), CURRENCY_COLUMN,
-                                                    TL_AGED_COLUMNS, TOTAL_COLUMN, TL_COLUMN_END};
-static const struct tl_column invoice_columns[] = {
-    CUSTOMER_COLUMN(2),
-    TL_COLUMN("number", "invoice", TEXT, .rank = 1, .personal = true),
-    TL_COLUMN("case", "case", CASE, .in = TL_IN_DATA),
-    TL_COLUMN("opened_on", "date", DATE, .in = TL_IN_DATA),
-    TL_COLUMN("due_on", "due on", DATE),
-    TL_COLUMN("days_past_due", "days past due", NUMBER, .in = TL_IN_DATA),
-    CURRENCY_COLUMN,
-    TL_AGED_COLUMNS,
-    TOTAL_COLUMN,
-    TL_COLUMN_END};
-
-static const struct tl_shape aged_shapes[] = {
-    TL_REPORT_SHAPE("aging.customer", "Aging by customer", customer_columns),
-    TL_REPORT_SHAPE("aging.invoice", "Aging by invoice", invoice_columns),
-    TL_REPORT_SHAPE("aging.currency", "Aging", currency_columns)};
-const struct tl_report_query tl_report_aged[] = {{NULL, &aged_shapes[0]}, {NULL, &aged_shapes[1]}};
-
-struct aging {
-    const struct tl_report_job *job;
-    struct tl_aged_shape shape;
-    enum tl_status status;
-    char *customer; /* whose sums are open; NULL before the first case */
-    bool alone;
-    uint16_t currency;
-    struct tl_aged of_customer;
-    struct tl_aged total;
-    struct tl_casebook *book;
-    size_t unknown; /* debts whose balance on that day nobody told */
-};
-
-static void send(struct aging *a, struct tl_json *row, const struct tl_aged *aged, bool total)
-{
-    tl_json_set_int(row, "currency", a->currency);
-    tl_aged_set(row, &a->shape, aged);
-    if (a->job->request->by != TL_REPORT_BY_DEFAULT) {
-        tl_json_set_str(row, "customer", total ? "Total" : a->customer);
-        tl_json_set_bool(row, "total", total);
-    }
-    if (a->status == TL_OK)
-        a->status = tl_emit_row(a->job->sink, 0, row, a->job->why);
-    else
-        tl_json_free(row);
-}
-
-static void end_customer(struct aging *a, bool and_currency)
-{
-    if (a->customer == NULL)
-        return;
-    if (a->job->request->by == TL_REPORT_BY_CUSTOMER)
-        send(a, tl_json_object(), &a->of_customer, false);
-    if (and_currency) {
-        send(a, tl_json_object(), &a->total, true);
-        a->total = (struct tl_aged){0};
-    }
-    a->of_customer = (struct tl_aged){0};
-    tl_mem_free(a->customer);
-    a->customer = NULL;
-}
-
-/* A debt is known from its arrival at the latest, which saves a query for most. */
-static bool is_unknown(const struct aging *a, const struct tl_case *c)
-{
-    const struct tl_report_request *request = a->job->request;
-
-    return request->has_until && (c->came_on == TL_DATE_NONE || request->until < c->came_on) &&
-           request->until < tl_known_balance(a->book, c, false).from_on;
-}
-
-static bool age(void *host, const struct tl_receivable *item)
-{
-    struct aging *a = host;
-    struct tl_aged one = {0};
-
-    if (a->customer == NULL || a->currency != item->c.currency || a->alone != item->alone ||
-        strcmp(a->customer, item->customer) != 0) {
-        end_customer(a, a->currency != item->c.currency);
-        a->customer = tl_mem_copy(item->customer, strlen(item->customer));
-        a->alone = item->alone;
-        a->currency = item->c.currency;
-    }
-    a->unknown += is_unknown(a, &item->c);
-    tl_aged_add(&a->of_customer, &a->shape.bands, item);
-    tl_aged_add(&a->total, &a->shape.bands, item);
-    if (a->job->request->by == TL_REPORT_BY_INVOICE) {
-        tl_aged_add(&one, &a->shape.bands, item);
-        send(a, tl_aged_item(item), &one, false);
-    }
-    return a->status == TL_OK;
-}
-
-enum tl_status tl_report_run_aged(const struct tl_report_job *job)
-{
-    const struct tl_report_request *request = job->request;
-    const struct tl_receivables_query query = {
-        .has_day = request->has_until, .day = request->until, .nonzero = true, .by_currency = true};
-    struct aging a = {.job = job};
-    struct tl_casebook *book;
-    struct tl_daybook daybook;
-    enum tl_status status = tl_aged_shape(
-        &a.shape, request->by == TL_REPORT_BY_DEFAULT ? &aged_shapes[2] : job->question->shape, 0,
-        &request->bands, job->why);
-
-    if (status == TL_OK)
-        status = tl_report_receivables(job, &book);
-    if (status == TL_OK && request->has_until)
-        status = tl_daybook_open_on(&daybook, job->ws, book, job->why);
-    if (status == TL_OK)
-        status = tl_emit_begin(job->sink, &a.shape.shape, job->why);
-    if (status != TL_OK)
-        return status;
-    a.book = book;
-    if (request->has_until)
-        tl_daybook_receivables(&daybook, &query, age, &a);
-    else
-        tl_receivables_each(book, &query, age, &a);
-    if (a.status == TL_OK)
-        a.status = request->has_until ? tl_daybook_status(&daybook, job->why)
-                                      : tl_casebook_status(book, job->why);
-    end_customer(&a, true);
-    status = a.status == TL_OK ? tl_emit_end(job->sink, job->why) : a.status;
-    if (status == TL_OK && a.unknown > 0)
-        tl_warn(
-            tl_client_listener(book->client), NULL,
-            "debts that were first listed after that day may have had another balance then: %zu",
-            a.unknown);
-    if (status == TL_OK && request->has_until)
-        say_day(job, book, request->until);
-    else if (status == TL_OK)
-        tl_report_as_of_book(job, book);
-    return status;
-}
-
-/* ---- days sales outstanding ---- */
 
 #define DSO_DAYS   90
 #define CURRENCIES 1000u
@@ -181,7 +15,7 @@ static const struct tl_column dso_columns[] = {
     TL_COLUMN("since", "from", DATE),
     TL_COLUMN("until", "through", DATE),
     TL_COLUMN("days", "days", NUMBER, .in = TL_IN_DATA),
-    CURRENCY_COLUMN,
+    TL_COLUMN("currency", "currency", CURRENCY),
     TL_COLUMN("sales_minor", "sales", MONEY, .rank = 3),
     TL_COLUMN("receivables_minor", "receivables", MONEY, .rank = 2),
     TL_COLUMN("current_minor", "current", MONEY, .in = TL_IN_DATA),
