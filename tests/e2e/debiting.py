@@ -107,13 +107,13 @@ class Office:
         return self.tally("bank", "debit", "--out", self.outbox, *more, **options)
 
     def collect(self, day, expected, waiting=None):
-        """Moves to the day, and checks what its new files hold: {number: amount}.  Returns the debits by number."""
+        """Moves to the day, and checks what its new files hold: {number: amount of its debit}.  Returns the debits by number."""
         self.go(day)
         before = set(self.outbox.glob("debits-*"))
         result = self.debit()
         in_files = {entry.id: entry for path in set(self.outbox.glob("debits-*")) - before for entry in read_order(path)}
         new = {row["number"]: in_files[row["id"]] for row in result["debits"] if row["id"] in in_files}
-        expect({number: entry.minor for number, entry in new.items()} == expected and len(new) == len(in_files),
+        expect({number: entry.minor for number, entry in new.items()} == expected and {entry.id for entry in new.values()} == set(in_files),
                f"on {self.today} the files should have {expected}: {result}")
         for number, reason in (waiting or {}).items():
             expect(any(row["number"] == number and reason in row["reason"] for row in result["waiting"]),

@@ -106,9 +106,10 @@ def first_month(o):
     o.go("06-18")
     same(len(o.debit("--dry-run")["debits"]), 4, "a dry run")
     unrecorded_files(o)
-    new = o.collect("06-18", {"A": 10000, "B1": 10000, "B2": 3000, "LOAN": 10000}, waiting={"HOLD": "disputed", "STAY": ""})
+    new = o.collect("06-18", {"A": 10000, "B1": 13000, "B2": 13000, "LOAN": 10000}, waiting={"HOLD": "disputed", "STAY": ""})
     same(new["A"][:3] + new["A"][7:] + (new["A"].name,), ("37", ROUTING, account_of("A"), "WEB", "LOAN", "06-20", "Zoe Laska"), "A")
     same((new["B1"].kind, new["LOAN"].kind, new["LOAN"].code), ("CCD", "TEL", "27"), "the other types")
+    same(new["B1"].id, new["B2"].id, "one debit for the plan of two invoices")
     o.collect("06-18", {})
     file, = o.debit()["files"]
     copy, = o.tally("bank", "debit", "--file", file["file"], "--out", "copies", says=("copy",))["files"]
@@ -124,7 +125,7 @@ def later_months(o):
     """PAID owes less than the authorized amount, and gets its notice late.  One file never reaches the bank."""
     o.tally("debit", "setup", "ach", "--offset-account", "5550001")
     same(o.notices("07-14"), {"PAID": ("40.00", "07-24"), "E": ("100.00", "07-24")}, "late notices")
-    due = {"A": 10000, "B1": 10000, "B2": 3000, "LOAN": 10000}
+    due = {"A": 10000, "B1": 13000, "B2": 13000, "LOAN": 10000}
     o.collect("07-18", due)
     o.collect("07-22", {"E": 10000})
     o.owed(A=5000, B1=0)
@@ -218,7 +219,7 @@ def collect_plans(o):
 
 def debits(build, rng):
     with office(build) as o:
-        same(sum(len(read_order(path)) for path in collect_plans(o)), 16, "the debits in all files")
+        same(sum(len(read_order(path)) for path in collect_plans(o)), 13, "the debits in all files")
         check_secrecy(o)
         last_debit_returns(o)
         for part in sized((), (other_terms, restore, erase)):

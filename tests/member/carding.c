@@ -97,9 +97,10 @@ void follow_cards(void)
 }
 
 /* The card's name begins with the debt's number. */
-void authorize_card(const char *name, uint8_t debtor)
+static void save(const char *name, uint8_t debtor, bool alone)
 {
-    struct tl_autopay_request request = {.payee = "Acme", .language = "en", .anew = true};
+    struct tl_autopay_request request = {
+        .payee = "Acme", .language = "en", .anew = true, .alone = alone};
     const struct tl_card_visit visit = {
         format("%-2s%zu", name, ++cards.saved), NULL, debtor, "en", "/back", "/quit"};
     struct tl_card_page page;
@@ -114,6 +115,28 @@ void authorize_card(const char *name, uint8_t debtor)
     request.agreed = digest;
     expect(tl_autopay_start(member_workspace(), &processor, &visit, &request, &page, &why) == TL_OK,
            "%s", why.text);
+}
+
+void authorize_card(const char *name, uint8_t debtor)
+{
+    save(name, debtor, false);
+}
+
+void authorize_card_alone(const char *name)
+{
+    save(name, 0, true);
+}
+
+void stop_on_portal(const char *name)
+{
+    struct tl_autopay_stopped stopped;
+    struct tl_why why = {0};
+    struct tl_id id;
+
+    assert_true(tl_unhex(id.b, TL_ID_BYTES, text(find(tally("query"), "number", name), "id")));
+    expect(tl_autopay_stop(member_workspace(), &id, today(), &stopped, &why) == TL_OK, "%s",
+           why.text);
+    assert_true(stopped.was_on && stopped.recorded);
 }
 
 void carding_start(void)

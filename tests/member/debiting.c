@@ -85,6 +85,12 @@ void plan(const char *name, int installments, const char *first, const char *opt
           options);
 }
 
+void plan_each(const char *rows, int installments, const char *first)
+{
+    EACH (row, table(rows, "number rest"))
+        plan(text(row, "number"), installments, first, "");
+}
+
 void authorize(const char *name, const char *options)
 {
     const char *account = ROUTING " 7700";
@@ -108,8 +114,10 @@ const struct tl_json *collect(const char *day, const char *expected)
             read_debit_file(text(path, ""), in_files);
     for (size_t i = 0; i < count(in_files); i++) {
         struct tl_json *debit = tl_json_keep(tl_json_at(in_files, i));
-        const char *name = text(find(at(last_run, "debits"), "id", text(debit, "id")), "number");
+        const char *name = sorted(where(at(last_run, "debits"), "id", text(debit, "id")), "number");
 
+        while (strstr(name, "; ") != NULL)
+            name = replace(name, "; ", "+");
         tl_json_set_str(debit, "number", name);
         tl_json_set(by_number, name, debit);
     }

@@ -30,11 +30,14 @@ struct debt_kind {
  * "Payer NUMBER Müller". */
 void debts(const char *rows, struct debt_kind kind);
 void plan(const char *name, int installments, const char *first, const char *options);
+/* A plan of its own for each debt in rows of "NUMBER ...". */
+void plan_each(const char *rows, int installments, const char *first);
 /* For an account whose number comes from the name. */
 void authorize(const char *name, const char *options);
 
 /* Moves to the day and runs `bank debit`.  Its new files must hold exactly the rows of
- * "NUMBER CENTS".  Gives their debits, as an object by number. */
+ * "NUMBER CENTS".  Gives their debits, as an object by number.  One for several debts has a
+ * number like A+B. */
 const struct tl_json *collect(const char *day, const char *expected);
 /* Why the last collect() left a debt waiting. */
 const char *why_waiting(const char *name);

@@ -16,7 +16,7 @@ static const struct tl_json *first_debits(void)
     debts("NSF 20000; SHUT 20200; DENY 20400; WRNG 20600; DIED 20800; ODD 21000; MOVE 21200; "
           "LATE 21400; BANK 21600",
           (struct debt_kind){.customer = "ALL"});
-    plan("ALL", 2, "06-10", "");
+    plan_each(INSTALLMENTS, 2, "06-10");
     authorize("ALL", "");
     sent = collect("06-09", INSTALLMENTS);
     on("06-10");
@@ -127,7 +127,7 @@ static void sepa(void)
 
     tally("debit setup sepa " SEPA " --notice-days 2");
     debts(amounts, (struct debt_kind){.in_euros = true, .customer = "EURO"});
-    plan("EURO", 1, "08-15", "");
+    plan_each(amounts, 1, "08-15");
     type_in(IBAN);
     tally("debit authorize EURO --mandate M-7 --type b2b");
     same(list(table(notices("08-11"), "number rest"), "number"), "E1; E2; E3");
@@ -297,10 +297,9 @@ static void one_entry_returns_several_debits(void **state)
     debiting_start(NULL);
     debts("A1 5000 Ann Archer; A2 6100 Ann Archer", (struct debt_kind){.customer = "ANN"});
     debts("B 7300; C 8700; D 9900", (struct debt_kind){0});
-    EACH (row, table("ANN; B; C; D", "name")) {
-        plan(text(row, "name"), 1, "06-10", "");
+    plan_each(amounts, 1, "06-10");
+    EACH (row, table("ANN; B; C; D", "name"))
         authorize(text(row, "name"), "");
-    }
     sent = collect("06-09", amounts);
     on("06-12");
     bank_file(statement(today(), "-11100 ACH RETURN ANN ARCHER; -17200 ACH RETURN"));

@@ -290,7 +290,7 @@ static void rejected_batch(void)
 
     tally("debit setup sepa " SEPA " --notice-days 2");
     debts("E1 10000; E2 20000", (struct debt_kind){.in_euros = true, .customer = "EURO"});
-    plan("EURO", 1, "06-13", "");
+    plan_each("E1 10000; E2 20000", 1, "06-13");
     type_in(IBAN);
     tally("debit authorize EURO --mandate M-1");
     notices("06-10");

@@ -614,8 +614,8 @@ static void one_notice_says_what_the_cards_of_a_plan_take(void **state)
 {
     (void)state;
     start_shared_plan("A 40000 Kim Lee; B 50000 Kim Lee; C 60000 Kim Lee");
-    authorize_card("B", 0);
-    authorize_card("C", 0);
+    authorize_card_alone("B");
+    authorize_card_alone("C");
     run_days("06-17");
     has(words(only(sent_on_plan("plan_notice"))), "is $500.00", "take $366.6", "in parts",
         "pay the rest");
@@ -628,7 +628,7 @@ static void a_plans_declined_charges_have_one_notice(void **state)
     (void)state;
     start_shared_plan("A 40000 Kim Lee; B 50000 Kim Lee; C 60000 Kim Lee");
     EACH (row, table("A; B; C", "number"))
-        authorize_card(text(row, "number"), 0);
+        authorize_card_alone(text(row, "number"));
     run_days("06-15");
     has(words(only(sent_on_plan("plan_notice"))), "take $500.00", "do not need to send");
     decline_cards();
@@ -636,6 +636,54 @@ static void a_plans_declined_charges_have_one_notice(void **state)
     same_number(count(sent_on_plan("plan_notice")), 2);
     has(words(only(where(sent_on_plan("plan_notice"), "day", "2070-06-16"))), "$500.00",
         "was declined");
+}
+
+static void a_plans_card_has_one_copy_one_notice_and_one_decline(void **state)
+{
+    (void)state;
+    start_shared_plan("A 40000 Kim Lee; B 50000 Kim Lee; C 60000 Kim Lee");
+    authorize_card("B", 0);
+    run_days("06-15");
+    has(words(only(sent_on_plan("authorization"))), "the plan that includes", "than 500.00");
+    has(words(only(sent_on_plan("plan_notice"))), "take $500.00", "do not need to send");
+    lacks(words(only(sent_on_plan("plan_notice"))), "in parts");
+    decline_cards();
+    run_days("06-18");
+    has(words(only(where(sent_on_plan("plan_notice"), "day", "2070-06-16"))), "$500.00",
+        "was declined");
+    same_number(count(sent_on_plan("plan_notice")), 2);
+}
+
+static void a_plans_debit_has_one_copy_one_notice_and_one_return(void **state)
+{
+    const struct tl_json *debit;
+
+    (void)state;
+    start_shared_plan("A 40000 Kim Lee; B 50000 Kim Lee; C 60000 Kim Lee");
+    authorize("C", "");
+    run_days("06-12");
+    has(words(only(sent_on_plan("authorization"))), "the plan that includes", "than $500.00");
+    has(words(only(sent_on_plan("plan_notice"))), "take $500.00", "do not need to send");
+    lacks(words(only(sent_on_plan("plan_notice"))), "in parts");
+    debit = tl_json_get(collect("06-13", "A+B+C 50000"), "A+B+C");
+    on("06-17");
+    bank_file(returns(ANSWER(debit, "R01")));
+    run_days("06-19");
+    has(words(only(sent_on_plan("payment_failed"))), "$500.00", "the plan that includes");
+}
+
+static void a_collector_announces_a_plans_charge_once(void **state)
+{
+    (void)state;
+    start(COLLECTOR);
+    debts("A 40000 Kim Lee; B 20000 Kim Lee", (struct debt_kind){.customer = "K"});
+    run_days("06-04");
+    tally("plan K --installments 2 --first 2070-06-20 --grace 5");
+    authorize_card("B", 0);
+    run_days("06-21");
+    none(sent("B", "charge_notice"));
+    has(words(only(sent("A", "charge_notice"))), "$300.00 on June 20", "the plan that includes");
+    same(list(card_charges(), "day minor"), "2070-06-20 30000");
 }
 
 int main(void)
@@ -655,6 +703,9 @@ int main(void)
         MEMBER_TEST(two_people_with_one_customer_number_hear_only_of_their_own_debt),
         MEMBER_TEST(one_notice_says_what_the_cards_of_a_plan_take),
         MEMBER_TEST(a_plans_declined_charges_have_one_notice),
+        MEMBER_TEST(a_plans_card_has_one_copy_one_notice_and_one_decline),
+        MEMBER_TEST(a_plans_debit_has_one_copy_one_notice_and_one_return),
+        MEMBER_TEST(a_collector_announces_a_plans_charge_once),
         MEMBER_TEST(no_charge_or_debit_comes_without_its_notice)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -143,5 +143,7 @@ int64_t tl_authorization_most(const struct tl_authorization *given, const struct
     if (!f->autopay || !given->ours || given->plan_ended || given->stopped ||
         (returned && !given->by_card))
         return 0;
+    if (given->by_card && given->other_debts > 0) /* any of its debts may take the whole charge */
+        return given->whole_minor;
     return f->autopay_varies ? INT64_MAX : f->autopay_minor;
 }

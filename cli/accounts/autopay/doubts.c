@@ -20,7 +20,7 @@
     " AND s.case_id <> '' AND (s.named <> 0 OR (e.kind = ? AND" NO_DEBITS "))"
 /* The inbox keeps only a few candidates. */
 #define BY_AMOUNT                                                                                  \
-    "SELECT t.case_id FROM bank_entry e JOIN debit t ON t.amount_minor IN (-e.amount_minor,"       \
+    "SELECT t.case_id FROM bank_entry e JOIN debit t ON t.whole_minor IN (-e.amount_minor,"        \
     " e.original_minor) AND t.settle_on BETWEEN e.booked_on - ? AND e.booked_on" WAITS             \
     " AND e.kind = ? AND t.state = " SQL_DEBIT_SENT                                                \
     " AND e.currency = CASE t.scheme WHEN 0 THEN 840 ELSE 978 END"                                 \

@@ -64,7 +64,8 @@ static void take_debit(struct failure_search *f, const struct tl_db_row *row)
     f->at_s = on * DAY_S - INT64_C(60) * tl_local_offset_min(on * DAY_S);
     f->failed = (struct tl_failed_payment){.reason = reason_of(tl_row_bytes(row, "code")),
                                            .on = on,
-                                           .amount_minor = tl_row_int(row, "amount_minor")};
+                                           .amount_minor = tl_row_int(row, "amount_minor"),
+                                           .whole_minor = tl_row_int(row, "whole_minor")};
     TL_ROW_COPY(f->failed.id, row, "id");
 }
 
@@ -99,12 +100,14 @@ struct tl_failed_payment tl_failed_payment_of(struct tl_db *records, struct tl_c
     const struct tl_cell debt = tl_cell_text(TL_ID_TEXT(case_id));
     struct failure_search f = {.at_s = 0};
 
-    TL_FIRST_ROW (row, records,
-                  "SELECT c.id, f.reason, f.at_s, f.back_minor, s.amount_minor, c.debtor,"
-                  " c.automatic, c.made_s FROM card_share s JOIN card_checkout c ON c.id ="
-                  " s.checkout JOIN card_failure f ON f.checkout = c.id WHERE s.case_id = ? AND"
-                  " f.at_s >= ? ORDER BY f.at_s DESC, c.made_s DESC, c.id LIMIT 1",
-                  TL_VALUES(debt, since_s())) {
+    TL_FIRST_ROW (
+        row, records,
+        "SELECT c.id, f.reason, f.at_s, f.back_minor, s.amount_minor, c.debtor,"
+        " c.automatic, c.made_s, (SELECT CAST(sum(w.amount_minor) AS BIGINT) FROM card_share w"
+        " WHERE w.checkout = c.id) AS whole_minor FROM card_share s JOIN card_checkout c ON c.id ="
+        " s.checkout JOIN card_failure f ON f.checkout = c.id WHERE s.case_id = ? AND"
+        " f.at_s >= ? ORDER BY f.at_s DESC, c.made_s DESC, c.id LIMIT 1",
+        TL_VALUES(debt, since_s())) {
         const int64_t amount = tl_row_int(row, "back_minor");
 
         f.at_s = tl_row_int(row, "at_s");
@@ -117,11 +120,14 @@ struct tl_failed_payment tl_failed_payment_of(struct tl_db *records, struct tl_c
             .debtor = (uint8_t)tl_row_int(row, "debtor"),
             .charge = tl_row_int(row, "automatic") != 0 && amount == 0,
             .made_s = tl_row_int(row, "made_s")};
+        f.failed.whole_minor =
+            f.failed.charge ? tl_row_int(row, "whole_minor") : f.failed.amount_minor;
         TL_ROW_COPY(f.failed.id, row, "id");
     }
     if (tl_debits_in_use(records))
         TL_FIRST_ROW (row, records,
-                      "SELECT id, code, returned_on, amount_minor FROM debit WHERE case_id = ? AND"
+                      "SELECT id, code, returned_on, amount_minor, whole_minor FROM debit WHERE "
+                      "case_id = ? AND"
                       " state = " SQL_DEBIT_RETURNED
                       " AND returned_on >= ? ORDER BY returned_on DESC, serial DESC LIMIT 1",
                       TL_VALUES(debt, tl_today() - KEPT_DAYS))

@@ -32,6 +32,7 @@ struct tl_failed_payment {
     char id[24]; /* of the checkout or the debit */
     int32_t on;
     int64_t amount_minor; /* the debt's part */
+    int64_t whole_minor;  /* of a debit or an automatic charge; otherwise the same */
     uint8_t debtor;       /* who paid */
     bool charge;          /* an automatic charge to a card that was never paid */
     int64_t made_s;       /* of a checkout */

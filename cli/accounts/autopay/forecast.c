@@ -22,28 +22,49 @@
 #define RETRY_WAIT_DAYS 5   /* after the return */
 #define RETRY_DAYS      180 /* Nacha: from the settlement of the first try */
 
+/* One debt. */
 struct forecaster {
     struct tl_debit_session *d;
-    const struct tl_next_debit_visitor *visitor;
-    struct tl_originator originator[TL_SCHEMES];
     struct tl_facets facets;
-    struct tl_json *in_doubt;
-    /* Of one case: */
     struct tl_authorization authority;
     struct tl_debit_case debt;
     const struct tl_policy *policy;
     const struct tl_originator *o;
     struct tl_debits rows;
     struct tl_installments parts;
+    struct tl_installments whole; /* of its plan, if that has other debts */
+    size_t next;                  /* among `parts` */
     struct tl_position position;
     const char *stop;   /* why it has no debits at all */
     int32_t first_day;  /* the settlement day of today's file */
     int32_t free_on;    /* the first day for the next debit */
     int32_t noticed_on; /* notices up to this day have been used */
     int32_t used_on;
+    int64_t owed_minor;    /* with what its installments so far will bill */
     int64_t pending_minor; /* of debits that the balance does not show yet */
     int64_t waiting_minor; /* of receipts in the bank inbox */
+    struct tl_debit last;  /* the latest debit, made or foreseen */
+    /* Of the debit at hand, in which it has no part if the amount is 0: */
+    struct tl_next_debit coming;
+    int32_t until_on;
+    bool announced; /* or it needs no notice */
 };
+
+/* The debts of one plan that may be debited. */
+struct plan_forecaster {
+    struct tl_debit_session *d;
+    const struct tl_next_debit_visitor *visitor;
+    const struct tl_id *only;
+    struct tl_originator originator[TL_SCHEMES];
+    struct tl_json *in_doubt;
+    struct forecaster *share;
+    size_t count;
+    const char *wait;      /* why none of them is debited for now */
+    int64_t outside_minor; /* on its way to the plan's other debts */
+};
+
+#define EACH_SHARE(f, p) for (struct forecaster *f = (p)->share; f < (p)->share + (p)->count; f++)
+#define EACH_PART(f, p)  EACH_SHARE(f, p) if (f->coming.debit.amount_minor > 0)
 
 static int32_t later(int64_t a, int64_t b)
 {
@@ -76,14 +97,14 @@ static uint32_t figure(const struct forecaster *f, enum tl_law rule, uint32_t at
 }
 
 /* The SEPA rulebook's pre-notification; 12 CFR 1005.10(d); 15 USC 1692f(2). */
-static struct term term_of(const struct forecaster *f, int64_t amount, int32_t day)
+static struct term term_of(const struct forecaster *f, bool varies, int32_t day)
 {
     const struct tl_case *c = &f->debt.c;
     struct term term = {0};
 
     if (f->o->scheme == TL_SCHEME_SEPA)
         term.days = (int32_t)tl_originator_number(f->o->notice_days);
-    if (tl_law_binds(TL_LAW_US_05, c, f->d->roles) && tl_law_debit_varies(&f->facets.f, amount))
+    if (tl_law_binds(TL_LAW_US_05, c, f->d->roles) && varies)
         term.days = later(term.days, figure(f, TL_LAW_US_05, 0, 10));
     if (tl_law_binds(TL_LAW_RF_17, c, f->d->roles) &&
         day - f->authority.on > (int32_t)figure(f, TL_LAW_RF_17, 0, 5)) {
@@ -138,22 +159,50 @@ static bool is_notice_due(const struct forecaster *f, const struct term *term, i
 
 /* ---- one debit ---- */
 
-static void tell(const struct forecaster *f, struct tl_next_debit *coming)
+/* One request authorized both, so they are debited as one. */
+static bool is_joined(const struct forecaster *f, const struct forecaster *other)
 {
-    coming->debit.case_id = f->debt.c.id;
-    coming->debit.scheme = f->o->scheme;
-    coming->debit.authority = f->authority.leaf;
-    coming->earlier = f->rows.count;
-    coming->used_on = f->used_on;
-    f->visitor->visit(f->visitor->host, &f->debt, coming);
+    return f == other ||
+           (f->authority.other_debts > 0 && strcmp(f->authority.ref, other->authority.ref) == 0);
 }
 
-static void refuse(const struct forecaster *f, struct tl_debit debit, const char *reason)
+static void tell(const struct plan_forecaster *p, const struct forecaster *f,
+                 struct tl_next_debit coming)
+{
+    coming.earlier = f->rows.count;
+    coming.used_on = f->used_on;
+    if (p->only == NULL || memcmp(p->only->b, f->debt.c.id.b, TL_ID_BYTES) == 0)
+        p->visitor->visit(p->visitor->host, &f->debt, &coming);
+}
+
+static struct tl_debit debit_of(const struct forecaster *f, int64_t due_on, int64_t minor)
+{
+    return (struct tl_debit){.case_id = f->debt.c.id,
+                             .scheme = f->o->scheme,
+                             .authority = f->authority.leaf,
+                             .due_on = due_on,
+                             .amount_minor = minor,
+                             .whole_minor = minor};
+}
+
+static void refuse(const struct plan_forecaster *p, const struct forecaster *f,
+                   struct tl_debit debit, const char *reason)
 {
     debit.settle_on = TL_DATE_NONE;
-    if (debit.due_on <= f->first_day)
-        tell(f, &(struct tl_next_debit){
-                    .state = TL_NEXT_DEBIT_WAITS, .reason = reason, .debit = debit});
+    if (debit.due_on <= f->first_day && debit.amount_minor > 0)
+        tell(p, f,
+             (struct tl_next_debit){.state = TL_NEXT_DEBIT_WAITS,
+                                    .reason = reason,
+                                    .debit = debit,
+                                    .part = &debit,
+                                    .parts = 1});
+}
+
+/* A debit goes whole or not at all. */
+static void refuse_all(const struct plan_forecaster *p, const char *reason)
+{
+    EACH_PART(f, p)
+    refuse(p, f, f->coming.debit, f->stop != NULL ? f->stop : reason);
 }
 
 /* Later debits are judged as if this one stood. */
@@ -169,6 +218,7 @@ static void follow(struct forecaster *f, const struct tl_debit *debit)
     f->free_on = later(f->free_on,
                        tl_scheme_days_after(f->o->scheme, (int32_t)debit->settle_on, APART_DAYS));
     f->noticed_on = later(f->noticed_on, debit->notice_on);
+    f->last = *debit;
 }
 
 /* The last debit of an installment that the bank executed or may execute. */
@@ -180,28 +230,58 @@ static const struct tl_debit *last_try(const struct forecaster *f, int64_t due_o
     return NULL;
 }
 
-/* What is unpaid of the installments up to that one.  Debits of later ones do not pay it. */
-static int64_t missing_of(const struct forecaster *f, int64_t due_on)
+/* What the balance will show of the installments up to that one.  Debits of later ones do not pay
+ * them. */
+static int64_t unsettled_of(const struct forecaster *f, int64_t due_on)
 {
-    int64_t missing = 0;
+    int64_t minor = f->pending_minor;
 
     for (size_t i = 0; i < f->parts.count; i++) {
-        const struct tl_installment *part = &f->parts.item[i];
-        const struct tl_debit *last = last_try(f, part->due_on);
+        const struct tl_debit *last = last_try(f, f->parts.item[i].due_on);
 
-        if (part->due_on <= due_on)
-            missing = part->missing_minor;
-        else if (last != NULL && last->state == TL_DEBIT_SENT)
-            missing += last->amount_minor;
+        if (f->parts.item[i].due_on > due_on && last != NULL && last->state == TL_DEBIT_SENT)
+            minor -= last->amount_minor;
     }
-    return missing - f->pending_minor;
+    return minor;
+}
+
+/* The last one that is due by that day; without one, all zero. */
+static struct tl_installment installment_by(const struct tl_installments *list, int64_t day)
+{
+    struct tl_installment found = {.amount_minor = 0};
+
+    for (size_t i = 0; i < list->count && list->item[i].due_on <= day; i++)
+        found = list->item[i];
+    return found;
+}
+
+/* What is unpaid of the installments up to that one. */
+static int64_t missing_of(const struct forecaster *f, int64_t due_on)
+{
+    return installment_by(&f->parts, due_on).missing_minor - unsettled_of(f, due_on);
+}
+
+/* The same of the whole plan of `f`, on whichever of its debts the money came. */
+static int64_t plan_missing_of(const struct plan_forecaster *p, const struct forecaster *f,
+                               int64_t due_on)
+{
+    int64_t missing;
+
+    if (f->whole.count == 0)
+        return INT64_MAX;
+    missing = installment_by(&f->whole, due_on).missing_minor - p->outside_minor;
+    EACH_SHARE(other, p)
+    missing -= unsettled_of(other, due_on);
+    return missing;
 }
 
 /* Why money that the ledger does not count as paid may leave less than the debit to pay; or NULL.
  */
 static const char *doubt_of(const struct forecaster *f, const struct tl_debit *debit)
 {
-    const int64_t missing = missing_of(f, debit->due_on);
+    const int64_t own = missing_of(f, debit->due_on); /* less, if it makes up for another debt */
+    const int64_t missing =
+        f->whole.count > 0 && own < debit->amount_minor ? debit->amount_minor : own;
     const enum tl_taking_doubt doubt = tl_position_doubts(
         &f->position, (struct tl_taking_plan){debit->amount_minor, missing, f->pending_minor});
     int64_t owed = tl_case_net(&f->debt.c) - f->pending_minor;
@@ -230,34 +310,112 @@ static bool is_delayed(const struct forecaster *f, const struct tl_next_debit *c
            debit->settle_on > tl_scheme_day_from(f->o->scheme, (int32_t)debit->due_on);
 }
 
-static void schedule(struct forecaster *f, struct tl_debit debit, int32_t from_on, int32_t until_on)
+/* The contract compares each debt's part with the one before, and the debtor compares the whole. */
+static bool varies(const struct plan_forecaster *p, const struct forecaster *f)
 {
-    const int32_t day =
-        tl_scheme_day_from(f->o->scheme, later(from_on, later(f->first_day, f->free_on)));
-    const struct term term = term_of(f, debit.amount_minor, day);
-    const char *doubt = doubt_of(f, &debit);
-    struct tl_next_debit coming = {.state = TL_NEXT_DEBIT_LATER, .debit = debit};
+    int64_t whole = 0;
+    int64_t before = 0;
 
-    coming.debit.settle_on = day;
-    coming.debit.notice_on = TL_DATE_NONE;
-    if ((term.days > 0 || term.most > 0) && !use_notice(f, &term, from_on, &coming.debit)) {
-        if (is_notice_due(f, &term, coming.debit.settle_on))
-            coming.state = TL_NEXT_DEBIT_NOTICE;
-    } else if (coming.debit.settle_on == f->first_day && f->pending_minor == 0) {
-        coming.state = TL_NEXT_DEBIT_READY;
+    EACH_PART(other, p)
+    {
+        if (!is_joined(f, other))
+            continue;
+        if (tl_law_debit_varies(&other->facets.f, other->coming.debit.amount_minor))
+            return true;
+        whole += other->coming.debit.amount_minor;
+        before += other->last.due_on == f->last.due_on ? other->last.amount_minor : 0;
     }
-    if (f->stop != NULL || coming.debit.settle_on > until_on) {
-        refuse(f, debit, f->stop != NULL ? f->stop : "it is too late to debit this installment");
+    if (f->authority.other_debts == 0 || f->coming.debit.retry > 0)
+        return false;
+    if (f->last.authority == f->authority.leaf &&
+        whole != (before > f->last.whole_minor ? before : f->last.whole_minor))
+        return true;
+    return whole != f->authority.whole_minor;
+}
+
+/* Finds the first day from `day` on that each part's notice allows, and gives the latest. */
+static int32_t await_notices(const struct plan_forecaster *p, int32_t from_on, int32_t day)
+{
+    int32_t latest = day;
+
+    EACH_PART(f, p)
+    {
+        const struct term term = term_of(f, varies(p, f), day);
+        struct tl_debit *debit = &f->coming.debit;
+
+        debit->settle_on = day;
+        debit->notice_on = TL_DATE_NONE;
+        f->announced = (term.days == 0 && term.most == 0) || use_notice(f, &term, from_on, debit);
+        f->coming.state = !f->announced && is_notice_due(f, &term, debit->settle_on)
+                              ? TL_NEXT_DEBIT_NOTICE
+                              : TL_NEXT_DEBIT_LATER;
+        latest = later(latest, debit->settle_on);
+    }
+    return latest;
+}
+
+static void tell_parts(const struct plan_forecaster *p)
+{
+    struct tl_debit *part = tl_mem_new(p->count, sizeof *part);
+
+    EACH_PART(f, p)
+    {
+        struct tl_next_debit coming = f->coming;
+
+        coming.part = part;
+        coming.debit.whole_minor = 0;
+        EACH_PART(other, p)
+        {
+            if (!is_joined(f, other) || other->coming.state != coming.state)
+                continue;
+            part[coming.parts++] = other->coming.debit;
+            coming.debit.whole_minor += other->coming.debit.amount_minor;
+        }
+        coming.delayed = is_delayed(f, &coming);
+        f->coming.debit.whole_minor = coming.debit.whole_minor;
+        tell(p, f, coming);
+    }
+    tl_mem_free(part);
+}
+
+/* Gives the parts one day, and one state unless only some lack their notice. */
+static void schedule(const struct plan_forecaster *p, int32_t from_on)
+{
+    const char *reason = NULL;
+    const char *doubt = NULL;
+    int32_t day = from_on;
+    int32_t settle_on;
+    bool ready = true;
+    size_t parts = 0;
+
+    EACH_PART(f, p)
+    {
+        day = tl_scheme_day_from(f->o->scheme, later(day, later(f->first_day, f->free_on)));
+        parts++;
+    }
+    settle_on = await_notices(p, from_on, day);
+    if (parts > 1 && settle_on > day) /* one part's wait may outlast another's notice */
+        settle_on = await_notices(p, from_on, settle_on);
+    EACH_PART(f, p)
+    {
+        f->coming.debit.settle_on = settle_on;
+        ready = ready && f->announced && settle_on == f->first_day && f->pending_minor == 0;
+        doubt = doubt != NULL ? doubt : doubt_of(f, &f->coming.debit);
+        if (settle_on > f->until_on)
+            reason = "it is too late to debit this installment";
+    }
+    if (reason != NULL || doubt != NULL) {
+        refuse_all(p, reason != NULL ? reason : doubt);
         return;
     }
-    if (doubt != NULL) {
-        refuse(f, debit, doubt);
-        return;
+    EACH_PART(f, p)
+    f->coming.state = ready ? TL_NEXT_DEBIT_READY : f->coming.state;
+    tell_parts(p);
+    EACH_PART(f, p)
+    {
+        assume(f, &f->coming.debit);
+        follow(f, &f->coming.debit);
     }
-    coming.delayed = is_delayed(f, &coming);
-    tell(f, &coming);
-    assume(f, &coming.debit);
-    follow(f, &coming.debit);
 }
 
 /* ---- retries ---- */
@@ -280,14 +438,13 @@ static int32_t first_try_on(const struct forecaster *f, const struct tl_debit *d
     return (int32_t)first->settle_on;
 }
 
-/* After its plan has ended, any other payment since may have been meant for the installment. */
-static bool is_still_missing(const struct forecaster *f, const struct tl_debit *debit)
+/* What the debt lacks of a debit that did not stand.  After its plan has ended, any other payment
+ * since may have been meant for the installment. */
+static int64_t still_missing(const struct forecaster *f, const struct tl_debit *debit)
 {
     int64_t missing = 0;
     int64_t others = 0; /* later returns, whose own codes decide whether they are tried again */
 
-    if (tl_case_net(&f->debt.c) - f->pending_minor < debit->amount_minor)
-        return false;
     for (size_t i = 0; i < f->parts.count; i++) {
         const struct tl_installment *part = &f->parts.item[i];
         const struct tl_debit *last = last_try(f, part->due_on);
@@ -298,12 +455,19 @@ static bool is_still_missing(const struct forecaster *f, const struct tl_debit *
             others += last->amount_minor;
     }
     if (f->parts.count > 0)
-        return missing - others - f->pending_minor >= debit->amount_minor;
+        return missing - others - f->pending_minor;
     return tl_db_number(
                f->d->book->db,
                "SELECT count(*) FROM leaf WHERE case_id = ? AND date >= ? AND void = 0 AND type IN"
                " ('PAYMENT', 'PAYMENT_SHARE') AND coalesce(ref, '') NOT LIKE 'TD___________'",
-               TL_VALUES(TL_ID_TEXT(&f->debt.c.id), TL_DATE(first_try_on(f, debit))), 0) == 0;
+               TL_VALUES(TL_ID_TEXT(&f->debt.c.id), TL_DATE(first_try_on(f, debit))), 0) == 0
+               ? debit->amount_minor
+               : 0;
+}
+
+static bool has_room(const struct forecaster *f, const struct tl_debit *debit)
+{
+    return tl_case_net(&f->debt.c) - f->pending_minor >= debit->amount_minor;
 }
 
 /* It is an installment of the running plan, and no later one is to be tried again. */
@@ -319,38 +483,71 @@ static bool is_last_returned(const struct forecaster *f, int64_t due_on)
 }
 
 /* Nacha allows a retry only for the same amount. */
-static void tell_rest(const struct forecaster *f, struct tl_debit debit)
+static void tell_rest(const struct plan_forecaster *p, const struct forecaster *f,
+                      const struct tl_debit *old)
 {
-    const int64_t rest =
-        tl_lesser(missing_of(f, debit.due_on), tl_case_net(&f->debt.c) - f->pending_minor);
+    struct tl_debit debit = f->coming.debit;
+    int64_t missing = 0;
+    int64_t owed = 0;
 
-    if (rest <= 0 || rest >= debit.amount_minor || !is_last_returned(f, debit.due_on))
-        return;
-    debit.amount_minor = rest;
-    refuse(f, debit, "it was returned and then paid in part; ask the debtor for the rest");
+    EACH_PART(one, p)
+    {
+        missing += missing_of(one, old->due_on);
+        owed += tl_case_net(&one->debt.c) - one->pending_minor;
+    }
+    debit.amount_minor = tl_lesser(tl_lesser(missing, owed), plan_missing_of(p, f, old->due_on));
+    if (debit.amount_minor < old->whole_minor && is_last_returned(f, old->due_on))
+        refuse(p, f, debit, "it was returned and then paid in part; ask the debtor for the rest");
 }
 
-static void retry(struct forecaster *f, const struct tl_debit *old)
+/* The debt's part of that debit, if it came back and nothing has replaced it. */
+static const struct tl_debit *returned_part(const struct forecaster *f, const struct tl_debit *old)
 {
-    const struct tl_debit debit = {
-        .due_on = old->due_on, .retry = old->retry + 1, .amount_minor = old->amount_minor};
+    const struct tl_debit *own = last_try(f, old->due_on);
 
-    if (old->state != TL_DEBIT_RETURNED || old->authority != f->authority.leaf ||
-        last_try(f, old->due_on) != old || f->d->today > first_try_on(f, old) + RETRY_DAYS)
+    return own != NULL && strcmp(own->id, old->id) == 0 && own->state == TL_DEBIT_RETURNED &&
+                   own->authority == f->authority.leaf
+               ? own
+               : NULL;
+}
+
+/* The first of a debit's debts tries it again for all. */
+static void retry(const struct plan_forecaster *p, const struct forecaster *f,
+                  const struct tl_debit *old)
+{
+    const char *stop = NULL;
+    int64_t missing = 0;
+    int64_t whole = 0;
+
+    if (returned_part(f, old) != old || p->d->today > first_try_on(f, old) + RETRY_DAYS)
         return;
-    if (!is_still_missing(f, old)) {
-        tell_rest(f, debit);
-        return;
+    EACH_SHARE(one, p)
+    {
+        const struct tl_debit *own = returned_part(one, old);
+
+        one->coming = (struct tl_next_debit){.parts = 0};
+        if (own == NULL)
+            continue;
+        if (one < f)
+            return;
+        one->coming.debit = debit_of(one, own->due_on, own->amount_minor);
+        one->coming.debit.retry = own->retry + 1;
+        one->until_on = first_try_on(one, own) + RETRY_DAYS;
+        whole += has_room(one, own) ? own->amount_minor : 0;
+        missing += still_missing(one, own);
+        stop = stop != NULL ? stop : one->stop;
     }
-    if (f->stop != NULL)
-        refuse(f, debit, f->stop);
+    missing = tl_lesser(missing, plan_missing_of(p, f, later(old->due_on, p->d->today)));
+    if (whole != old->whole_minor || missing < whole)
+        tell_rest(p, f, old);
+    else if (stop != NULL)
+        refuse_all(p, stop);
     else if (tl_return_class(tl_bytes_str(old->code)) != TL_RETURN_FUNDS)
-        refuse(f, debit, "it was returned, and no return code allows another try");
-    else if (debit.retry > tl_originator_number(f->o->retries))
-        refuse(f, debit, "it was returned, and has no tries left");
+        refuse_all(p, "it was returned, and no return code allows another try");
+    else if (old->retry >= tl_originator_number(f->o->retries))
+        refuse_all(p, "it was returned, and has no tries left");
     else
-        schedule(f, debit, (int32_t)old->returned_on + RETRY_WAIT_DAYS,
-                 first_try_on(f, old) + RETRY_DAYS);
+        schedule(p, (int32_t)old->returned_on + RETRY_WAIT_DAYS);
 }
 
 /* ---- installments ---- */
@@ -366,62 +563,125 @@ static bool is_open(const struct forecaster *f, int64_t due_on)
             (last->state == TL_DEBIT_RETURNED && last->authority != f->authority.leaf));
 }
 
-static void first_try(struct forecaster *f, int64_t due_on, int64_t amount)
+/* Divides one debit among the debts.  It takes no more than the installment, and no more than these
+ * debts or the whole plan lack.  A debt that is stopped stays out, and the others go on. */
+static void first_try(const struct plan_forecaster *p, int32_t due_on, struct tl_taking_part *part)
 {
-    const struct tl_facet *terms = &f->facets.f;
-    const struct tl_debit debit = {
-        .due_on = due_on,
-        .amount_minor = terms->autopay_varies ? amount : tl_lesser(amount, terms->autopay_minor)};
+    int64_t installment = 0;
+    int64_t missing = 0;
+    int64_t most = INT64_MAX;
+    bool shared = false;
 
-    if (debit.amount_minor <= 0)
-        return;
-    if (debit.amount_minor > tl_scheme_most(f->o->scheme))
-        refuse(f, debit, "the amount is more than one debit can be");
-    else
-        schedule(f, debit, (int32_t)due_on,
-                 later(due_on, f->authority.on) + LATE_DAYS +
-                     (int32_t)tl_originator_number(f->o->notice_days));
+    EACH_SHARE(f, p)
+    {
+        struct tl_taking_part *own = &part[f - p->share];
+
+        if (!f->facets.f.autopay_varies)
+            own->most_minor = tl_lesser(own->most_minor, f->facets.f.autopay_minor);
+        if (f->stop != NULL) {
+            const int64_t lack = tl_lesser(own->lack_minor, plan_missing_of(p, f, due_on));
+
+            refuse(
+                p, f,
+                debit_of(f, due_on, tl_lesser(tl_lesser(own->usual_minor, lack), own->most_minor)),
+                f->stop);
+        }
+        if (f->stop != NULL || own->most_minor <= 0) {
+            *own = (struct tl_taking_part){.minor = 0};
+            continue;
+        }
+        installment += own->usual_minor;
+        missing += own->lack_minor;
+        if (f->whole.count > 0) {
+            shared = true;
+            most = tl_lesser(plan_missing_of(p, f, due_on),
+                             installment_by(&f->whole, due_on).amount_minor);
+        }
+    }
+    most = tl_taking_divide(part, p->count, tl_lesser(shared ? most : installment, missing));
+    EACH_SHARE(f, p)
+    {
+        f->coming = (struct tl_next_debit){.debit = debit_of(f, due_on, part[f - p->share].minor)};
+        f->until_on = later(due_on, f->authority.on) + LATE_DAYS +
+                      (int32_t)tl_originator_number(f->o->notice_days);
+    }
+    if (most > tl_scheme_most(p->share->o->scheme))
+        refuse_all(p, "the amount is more than one debit can be");
+    else if (most > 0)
+        schedule(p, due_on);
 }
 
-static void installments(struct forecaster *f)
+static int32_t next_due_on(const struct plan_forecaster *p)
 {
-    int64_t owed = tl_case_net(&f->debt.c) + tl_case_pending(&f->debt.c, f->d->today);
+    int32_t due_on = TL_DATE_MAX;
 
-    for (size_t i = 0; i < f->parts.count && f->parts.item[i].due_on <= f->d->today + AHEAD_DAYS;
-         i++) {
-        const struct tl_installment *part = &f->parts.item[i];
+    EACH_SHARE(f, p)
+    if (f->next < f->parts.count)
+        due_on = tl_earlier(due_on, f->parts.item[f->next].due_on);
+    return due_on;
+}
 
-        owed += part->unbilled_minor;
-        if (!is_open(f, part->due_on))
-            continue;
-        first_try(f, part->due_on,
-                  tl_lesser(part->amount_minor,
-                            tl_lesser(missing_of(f, part->due_on), owed - f->pending_minor)));
+static void installments(const struct plan_forecaster *p, struct tl_taking_part *part)
+{
+    for (int32_t due_on = next_due_on(p); due_on <= p->d->today + AHEAD_DAYS;
+         due_on = next_due_on(p)) {
+        memset(part, 0, p->count * sizeof *part);
+        EACH_SHARE(f, p)
+        {
+            const struct tl_installment *own;
+
+            if (f->next == f->parts.count || f->parts.item[f->next].due_on != due_on)
+                continue;
+            own = &f->parts.item[f->next++];
+            f->owed_minor += own->unbilled_minor;
+            if (is_open(f, due_on))
+                part[f - p->share] =
+                    (struct tl_taking_part){.lack_minor = missing_of(f, due_on),
+                                            .usual_minor = own->amount_minor,
+                                            .most_minor = f->owed_minor - f->pending_minor};
+        }
+        first_try(p, due_on, part);
     }
+}
+
+/* Its last debit for that day, canceled or not, once it has no installments. */
+static const struct tl_debit *leftover_of(const struct forecaster *f, int64_t due_on)
+{
+    for (size_t i = f->rows.count; i-- > 0 && f->parts.count == 0;)
+        if (f->rows.item[i].due_on == due_on)
+            return &f->rows.item[i];
+    return NULL;
 }
 
 /* A reversal does not bring back the plan that its payment completed, so only the records still
- * know that installment. */
-static void leftovers(struct forecaster *f)
+ * know that installment.  The first of its debts takes it up for all. */
+static void leftover(const struct plan_forecaster *p, const struct forecaster *f,
+                     const struct tl_debit *old, struct tl_taking_part *part)
 {
-    for (size_t i = 0; i < f->rows.count; i++) {
-        const struct tl_debit *old = &f->rows.item[i];
-        size_t next = i + 1u;
+    if (leftover_of(f, old->due_on) != old)
+        return;
+    memset(part, 0, p->count * sizeof *part);
+    EACH_SHARE(one, p)
+    {
+        const struct tl_debit *own = leftover_of(one, old->due_on);
 
-        while (next < f->rows.count && f->rows.item[next].due_on != old->due_on)
-            next++;
-        if (next == f->rows.count && is_open(f, old->due_on) && is_still_missing(f, old))
-            first_try(f, old->due_on, old->amount_minor);
+        if (own != NULL && one < f)
+            return;
+        if (own != NULL && is_open(one, own->due_on) && has_room(one, own) &&
+            still_missing(one, own) > 0)
+            part[one - p->share] =
+                (struct tl_taking_part){own->amount_minor, own->amount_minor, own->amount_minor, 0};
     }
+    first_try(p, (int32_t)old->due_on, part);
 }
 
-static void tell_broken(const struct forecaster *f)
+static void tell_broken(const struct plan_forecaster *p, const struct forecaster *f)
 {
     const struct tl_case *c = &f->debt.c;
 
     if (f->parts.count == 0 && c->broken_deal != TL_DEAL_NONE &&
         c->broken_deal_on > f->d->today - LATE_DAYS)
-        refuse(f, (struct tl_debit){.due_on = c->broken_deal_on, .amount_minor = tl_case_net(c)},
+        refuse(p, f, debit_of(f, c->broken_deal_on, tl_case_net(c)),
                "its plan is broken, so it has no further installments");
 }
 
@@ -451,13 +711,13 @@ static const char *stop_of(const struct forecaster *f)
 }
 
 /* The reporting database may be older than a colleague's last run. */
-static void take_rows(struct forecaster *f)
+static void take_rows(struct plan_forecaster *p, struct forecaster *f)
 {
     for (size_t i = 0; i < f->rows.count; i++) {
         const struct tl_debit *debit = &f->rows.item[i];
 
         if (debit->state != TL_DEBIT_SENT && debit->synced != debit->version)
-            f->stop = "a reversal is not on the ledger yet";
+            f->stop = p->wait = "a reversal is not on the ledger yet";
         if (debit->state == TL_DEBIT_CANCELED)
             continue;
         follow(f, debit);
@@ -470,49 +730,120 @@ static void take_rows(struct forecaster *f)
     }
 }
 
-static void forecast_case(struct forecaster *f)
+/* What may be meant for any of a plan's debts makes all of them wait. */
+static const char *wait_of(const struct plan_forecaster *p, const struct tl_id *case_id)
+{
+    if (tl_db_number(p->d->db,
+                     "SELECT count(*) FROM card_stop WHERE done = 0 AND whole = 1 AND"
+                     " case_id = ?",
+                     TL_VALUES(TL_ID_TEXT(case_id)), 0) > 0)
+        return "the debtor has stopped automatic payments, and the ledger does not show that yet";
+    if (tl_json_get(p->in_doubt, TL_ID_TEXT(case_id)) != NULL)
+        return "a return that may be this debtor's waits in the bank inbox";
+    if (tl_on_way_minor(p->d->records, case_id, TL_ON_WAY_CARDS & ~TL_ON_WAY(PAGE)) > 0)
+        return "a payment on the portal is on its way";
+    if (tl_on_way_minor(p->d->records, case_id, TL_ON_WAY(BOOKS)) > 0)
+        return "a payment in the books is on its way";
+    return NULL;
+}
+
+/* False: the member debits nothing for this debt. */
+static bool read_share(struct plan_forecaster *p, struct forecaster *f)
 {
     const struct tl_case *c = &f->debt.c;
-    char hex[TL_ID_TEXT_BYTES];
-    const struct tl_cell id = tl_cell_case(hex, &c->id);
-    struct tl_positions positions = {.records = f->d->records, .book = f->d->book};
+    struct tl_debit_session *d = p->d;
+    struct tl_positions positions = {.records = d->records, .book = d->book};
     enum tl_scheme scheme;
 
     tl_facets_read(&f->facets, c->facets);
-    if (!f->facets.f.autopay || tl_case_ended(c) || c->holder != f->d->self ||
-        !tl_scheme_of(&scheme, c->currency) || !f->originator[scheme].set)
-        return;
-    if (!tl_book_policy_known(f->d->book, &c->policy))
-        f->d->status = tl_book_policies_read(f->d->book, f->d->why);
-    f->policy = f->d->status == TL_OK ? tl_book_policy(f->d->book, &c->policy) : NULL;
+    if (!f->facets.f.autopay || tl_case_ended(c) || c->holder != d->self ||
+        !tl_scheme_of(&scheme, c->currency) || !p->originator[scheme].set)
+        return false;
+    f->authority = tl_authorization_of(d->book, &c->id);
+    if (f->authority.leaf == 0 || f->authority.by_card)
+        return false;
+    if (!tl_book_policy_known(d->book, &c->policy))
+        d->status = tl_book_policies_read(d->book, d->why);
+    f->policy = d->status == TL_OK ? tl_book_policy(d->book, &c->policy) : NULL;
     if (f->policy == NULL)
-        return;
-    f->o = &f->originator[scheme];
-    f->first_day = tl_scheme_days_after(scheme, tl_scheme_day_from(scheme, f->d->today),
+        return false;
+    f->d = d;
+    f->o = &p->originator[scheme];
+    f->first_day = tl_scheme_days_after(scheme, tl_scheme_day_from(scheme, d->today),
                                         tl_originator_number(f->o->lead_days));
     f->free_on = f->noticed_on = f->used_on = TL_DATE_NONE;
-    f->pending_minor = 0;
     f->stop = f->authority.ours ? stop_of(f) : "the debtor authorized another member";
-    if (f->stop == NULL && tl_json_get(f->in_doubt, hex) != NULL)
-        f->stop = "a return that may be this debtor's waits in the bank inbox";
-    if (f->stop == NULL &&
-        tl_on_way_minor(f->d->records, &c->id, TL_ON_WAY_CARDS & ~TL_ON_WAY(PAGE)) > 0)
-        f->stop = "a payment on the portal is on its way";
-    if (f->stop == NULL && tl_on_way_minor(f->d->records, &c->id, TL_ON_WAY(BOOKS)) > 0)
-        f->stop = "a payment in the books is on its way";
-    f->waiting_minor = tl_on_way_minor(f->d->records, &c->id, TL_ON_WAY(RECEIPT));
-    f->rows = tl_debits_where(f->d, "case_id = ?", &id, 1);
-    f->parts = tl_installments_of(f->d->book, c);
+    f->owed_minor = tl_case_net(c) + tl_case_pending(c, d->today);
+    f->waiting_minor = tl_on_way_minor(d->records, &c->id, TL_ON_WAY(RECEIPT));
+    f->rows = tl_debits_where(d, "case_id = ?", TL_VALUES(TL_ID_TEXT(&c->id)));
+    f->parts = tl_installments_of(d->book, c);
     f->position = tl_position_of(&positions, &c->id);
     tl_positions_free(&positions);
-    take_rows(f);
-    for (size_t i = 0; tl_debiting_ok(f->d) && i < f->rows.count; i++)
-        retry(f, &f->rows.item[i]);
-    if (tl_debiting_ok(f->d))
-        (f->parts.count > 0 ? installments : leftovers)(f);
-    tell_broken(f);
-    tl_mem_free(f->rows.item);
-    tl_mem_free(f->parts.item);
+    take_rows(p, f);
+    return true;
+}
+
+static void read_whole(struct forecaster *f)
+{
+    const struct tl_shared_agreement all = tl_shared_agreement_of(f->d->book, &f->debt.c);
+
+    if (all.count > 1)
+        f->whole = tl_installments_shared(f->d->book, &f->debt.c, &all);
+    tl_mem_free(all.share);
+}
+
+static void read_plan(struct plan_forecaster *p, const struct tl_plan_debts *debts)
+{
+    p->share = tl_mem_new(debts->count, sizeof *p->share);
+    p->count = 0;
+    p->wait = NULL;
+    p->outside_minor = 0;
+    for (size_t i = 0; i < debts->count && tl_debiting_ok(p->d); i++) {
+        struct forecaster *f = &p->share[p->count];
+
+        if (tl_debit_case_load(&f->debt, p->d, &debts->id[i]) && read_share(p, f)) {
+            p->count++;
+            continue;
+        }
+        tl_debit_case_free(&f->debt);
+        if (debts->count > 1)
+            p->outside_minor += tl_on_way_minor(p->d->records, &debts->id[i], TL_ON_WAY_SURE);
+    }
+    for (size_t i = 0; i < debts->count && p->count > 0 && p->wait == NULL; i++)
+        p->wait = wait_of(p, &debts->id[i]);
+    EACH_SHARE(f, p)
+    {
+        f->stop = f->stop != NULL ? f->stop : p->wait;
+        if (debts->count > 1 && f->debt.c.deal == TL_DEAL_PLAN)
+            read_whole(f);
+    }
+}
+
+static void forecast_plan(struct plan_forecaster *p, const struct tl_plan_debts *debts)
+{
+    struct tl_taking_part *part = tl_mem_new(debts->count, sizeof *part);
+
+    read_plan(p, debts);
+    EACH_SHARE(f, p)
+    for (size_t i = 0; tl_debiting_ok(p->d) && i < f->rows.count; i++)
+        retry(p, f, &f->rows.item[i]);
+    if (tl_debiting_ok(p->d))
+        installments(p, part);
+    EACH_SHARE(f, p)
+    {
+        for (size_t i = 0; tl_debiting_ok(p->d) && i < f->rows.count; i++)
+            leftover(p, f, &f->rows.item[i], part);
+        tell_broken(p, f);
+    }
+    EACH_SHARE(f, p)
+    {
+        tl_debit_case_free(&f->debt);
+        tl_mem_free(f->rows.item);
+        tl_mem_free(f->parts.item);
+        tl_mem_free(f->whole.item);
+    }
+    tl_mem_free(p->share);
+    tl_mem_free(part);
 }
 
 /* ---- all cases ---- */
@@ -538,30 +869,32 @@ static struct tl_plan_debts authorized_debts(struct tl_casebook *book, const str
 void tl_debits_forecast_of(struct tl_debit_session *d, const struct tl_id *only,
                            struct tl_json **in_doubt, const struct tl_next_debit_visitor *visitor)
 {
+    struct plan_forecaster p = {.d = d, .visitor = visitor, .only = only};
     struct tl_plan_debts all;
-    struct forecaster *f;
+    struct tl_json *done;
 
     if (!tl_debiting_ok(d) || !tl_debits_in_use(d->db))
         return;
-    f = tl_mem_new(1, sizeof *f);
-    f->d = d;
-    f->visitor = visitor;
     for (uint32_t scheme = 0; scheme < TL_SCHEMES; scheme++)
-        tl_originator_load(&f->originator[scheme], d->db, (enum tl_scheme)scheme);
+        tl_originator_load(&p.originator[scheme], d->db, (enum tl_scheme)scheme);
     all = authorized_debts(d->book, only);
     if (all.count > 0 && *in_doubt == NULL)
         *in_doubt = tl_debits_in_doubt(d);
-    f->in_doubt = *in_doubt;
+    p.in_doubt = *in_doubt;
+    done = tl_json_object();
     for (size_t i = 0; i < all.count && tl_debiting_ok(d); i++) {
-        f->authority = tl_authorization_of(d->book, &all.id[i]);
-        if (f->authority.by_card)
+        struct tl_plan_debts debts;
+
+        if (tl_json_get(done, TL_ID_TEXT(&all.id[i])) != NULL)
             continue;
-        if (tl_debit_case_load(&f->debt, d, &f->authority.case_id))
-            forecast_case(f);
-        tl_debit_case_free(&f->debt);
+        debts = tl_autopay_debts_of(d->book, &all.id[i]);
+        for (size_t k = 0; k < debts.count && debts.count > 1; k++)
+            tl_json_set_bool(done, TL_ID_TEXT(&debts.id[k]), true);
+        forecast_plan(&p, &debts);
+        tl_mem_free(debts.id);
     }
+    tl_json_free(done);
     tl_mem_free(all.id);
-    tl_mem_free(f);
 }
 
 void tl_debits_forecast(struct tl_debit_session *d, const struct tl_next_debit_visitor *visitor)

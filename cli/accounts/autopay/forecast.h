@@ -1,5 +1,7 @@
 /* forecast.h -- the next debits of every case that authorized this member, and what each waits for.
  *
+ * A plan for several debts has one debit for each installment.  The visitor gets each debt's part.
+ *
  * The export of letters and the writer of files ask the same question here, so a notice names the
  * amount and day that the debit will have.  It asks for no permission, and reads the vault only
  * where one of several debtors is bankrupt or has died. */
@@ -23,7 +25,11 @@ struct tl_next_debit {
     struct tl_debit debit; /* case, scheme, authority, due_on, retry, amount and days */
     size_t earlier;        /* how many debits the case had in the records */
     bool delayed;          /* past its due date, by its notice */
-    int32_t used_on;       /* the settlement day of the last of them, or TL_DATE_NONE */
+    /* The parts that make one debit with this one, itself included; they have the same state.
+     * debit.whole_minor is their sum. */
+    const struct tl_debit *part;
+    size_t parts;
+    int32_t used_on; /* the settlement day of the last of them, or TL_DATE_NONE */
 };
 
 /* The arguments live until the visitor returns.  Failures stay in `d`. */

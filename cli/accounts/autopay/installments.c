@@ -6,6 +6,7 @@
 
 #include "tl/allocation.h"
 #include "tl/arrangement.h"
+#include "tl/basics.h"
 #include "tl/deadlines.h"
 #include "tl/menu.h"
 
@@ -162,4 +163,25 @@ struct tl_installments tl_installments_shared(struct tl_casebook *book, const st
         list.item[i].missing_minor = due - tl_shared_met(all);
     }
     return list;
+}
+
+int64_t tl_taking_divide(struct tl_taking_part *part, size_t count, int64_t minor)
+{
+    enum { OWN_SHARE, USUAL_SHARE, OWN_ARREARS, ANY, TURNS };
+    int64_t given = 0;
+
+    for (size_t i = 0; i < count; i++)
+        part[i].minor = 0;
+    for (int turn = OWN_SHARE; turn < TURNS; turn++) {
+        for (struct tl_taking_part *one = part; one < part + count; one++) {
+            const int64_t goal[TURNS] = {tl_lesser(one->lack_minor, one->usual_minor),
+                                         one->usual_minor, one->lack_minor, one->most_minor};
+            const int64_t more =
+                tl_lesser(tl_lesser(goal[turn], one->most_minor) - one->minor, minor - given);
+
+            one->minor += more > 0 ? more : 0;
+            given += more > 0 ? more : 0;
+        }
+    }
+    return given;
 }

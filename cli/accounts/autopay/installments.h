@@ -29,4 +29,15 @@ struct tl_installments tl_installments_of(struct tl_casebook *book, const struct
 struct tl_installments tl_installments_shared(struct tl_casebook *book, const struct tl_case *c,
                                               const struct tl_shared_agreement *all);
 
+/* One debt's part in an automatic payment. */
+struct tl_taking_part {
+    int64_t lack_minor;  /* of its own installments so far */
+    int64_t usual_minor; /* its share of the installment */
+    int64_t most_minor;  /* that it owes, and that may be taken for it */
+    int64_t minor;       /* the result */
+};
+/* Divides at most `minor`, and gives how much.  A debt that was paid ahead still takes its usual
+ * share while the plan lacks that much, because the others may not be allowed more than theirs. */
+int64_t tl_taking_divide(struct tl_taking_part *part, size_t count, int64_t minor);
+
 #endif

@@ -25,7 +25,8 @@
 
 struct overtaken_intake {
     char id[TL_DEBIT_ID];
-    int64_t minor;
+    int64_t minor;       /* the debt's part */
+    int64_t whole_minor; /* of the debit or charge */
     int64_t left_s;
     int32_t on; /* when the money is taken */
     int32_t due_on;
@@ -59,6 +60,7 @@ static struct overtaken_intake *add(struct takings *all, const struct tl_db_row 
 
     one = TL_APPENDED(all->item, all->count, all->cap);
     *one = (struct overtaken_intake){.minor = tl_row_int(row, "amount_minor"),
+                                     .whole_minor = tl_row_int(row, "whole_minor"),
                                      .posted = row->cell[2].number != 0};
     TL_ROW_COPY(one->id, row, "id");
     return one;
@@ -85,7 +87,7 @@ static struct takings takings_of(struct tl_debit_session *d, const struct tl_id 
         TL_FEW_ROWS (
             row, d->db,
             "SELECT s.id, s.amount_minor, CASE WHEN s.synced = s.version THEN s.posted ELSE 0"
-            " END, f.made_on, f.minute, s.settle_on, s.due_on, s.scheme" DEBITS
+            " END, f.made_on, f.minute, s.settle_on, s.due_on, s.scheme, s.whole_minor" DEBITS
             " AND s.case_id = ? ORDER BY s.serial",
             cells, 2) {
             struct overtaken_intake *one = add(&all, row);
@@ -98,11 +100,11 @@ static struct takings takings_of(struct tl_debit_session *d, const struct tl_id 
             one->currency = tl_scheme_currency(
                 tl_row_int(row, "scheme") == TL_SCHEME_ACH ? TL_SCHEME_ACH : TL_SCHEME_SEPA);
         }
-    TL_FEW_ROWS (
-        row, d->db,
-        "SELECT c.id, s.amount_minor, c.posted_minor, c.made_s, c.currency, c.debtor" CHARGES
-        " AND s.case_id = ? ORDER BY c.made_s",
-        cells, 2)
+    TL_FEW_ROWS (row, d->db,
+                 "SELECT c.id, s.amount_minor, c.posted_minor, c.made_s, c.currency, c.debtor, "
+                 "(SELECT CAST(sum(w.amount_minor) AS BIGINT) FROM card_share w WHERE w.checkout = "
+                 "c.id) AS whole_minor" CHARGES " AND s.case_id = ? ORDER BY c.made_s",
+                 cells, 2)
         take_charge(&all, row);
     return all;
 }
@@ -254,7 +256,7 @@ static void describe(char out[TL_WHY_MAX], const struct overtaken_judgment *j, c
     char money[TL_MONEY_TEXT];
     char day[11];
 
-    (void)tl_money_text(money, t->minor, t->currency, TL_MONEY_FULL);
+    (void)tl_money_text(money, t->whole_minor, t->currency, TL_MONEY_FULL);
     tl_date_text(day, t->on);
     if (t->by_card)
         tl_shorten(out, TL_WHY_MAX,

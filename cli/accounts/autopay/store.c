@@ -128,7 +128,8 @@ bool tl_debit_on_ledger(const struct tl_debit_session *d, const struct tl_case *
     X(retry)                                                                                       \
     X(amount_minor)                                                                                \
     X(settle_on)                                                                                   \
-    X(notice_on) X(serial) X(state) X(returned_on) X(posted) X(version) X(synced) X(former)
+    X(notice_on)                                                                                   \
+    X(serial) X(state) X(returned_on) X(posted) X(version) X(synced) X(former) X(whole_minor)
 #define NAME(column)        ", " #column
 #define MARK(column)        ", ?"
 #define TEXT_CELL(column)   , tl_cell_text(debit->column)
@@ -149,7 +150,7 @@ struct tl_debits tl_debits_where(struct tl_debit_session *d, const char *conditi
     struct tl_debits list = {0};
     TL_TEXT(sql,
             "SELECT %s, written FROM debit JOIN debit_file ON name = file WHERE %s"
-            " ORDER BY serial",
+            " ORDER BY serial, case_id",
             columns, condition);
 
     if (d->status == TL_OK)
@@ -169,6 +170,25 @@ struct tl_debits tl_debits_where(struct tl_debit_session *d, const char *conditi
         }
     if (!tl_debiting_ok(d))
         list.count = 0;
+    return list;
+}
+
+struct tl_debits tl_whole_debits_where(struct tl_debit_session *d, const char *condition,
+                                       const struct tl_cell *cells, size_t count)
+{
+    struct tl_debits list = tl_debits_where(d, condition, cells, count);
+    size_t kept = 0;
+
+    for (size_t i = 0; i < list.count; i++) {
+        struct tl_debit part = list.item[i];
+
+        part.amount_minor = part.whole_minor;
+        if (kept == 0 || strcmp(list.item[kept - 1u].id, part.id) != 0)
+            list.item[kept++] = part;
+        else if (part.state == TL_DEBIT_SENT && list.item[kept - 1u].state != TL_DEBIT_SENT)
+            list.item[kept - 1u] = part;
+    }
+    list.count = kept;
     return list;
 }
 

@@ -1,7 +1,8 @@
 /* store.h -- the debits and their files in the member's records, and one operation on them.
  *
  * The tables hold case ids, amounts and days, like the ledger, so an erasure has nothing to remove.
- * A debit's id is also the name and reference of its payment on the ledger.
+ * A debit's id is also the name and reference of its payment on the ledger.  One debit may pay
+ * several debts of a plan.  It then has a row for each, with the same id and serial (ADR 194).
  *
  * The first failure of an operation stays in `status`, and later calls do nothing. */
 #ifndef TL_AUTOPAY_STORE_H
@@ -37,10 +38,11 @@ struct tl_debit {
     char charged[TL_DEBIT_LINE]; /* the statement's line that took it back */
     struct tl_id case_id;
     int64_t scheme;
-    int64_t authority; /* the leaf of its authorization */
-    int64_t due_on;    /* of its installment */
-    int64_t retry;     /* 0: the first try */
-    int64_t amount_minor;
+    int64_t authority;    /* the leaf of its authorization */
+    int64_t due_on;       /* of its installment */
+    int64_t retry;        /* 0: the first try */
+    int64_t amount_minor; /* this debt's part */
+    int64_t whole_minor;  /* what the bank takes */
     int64_t settle_on;
     int64_t notice_on; /* the day that its notice named, or TL_DATE_NONE */
     int64_t serial;    /* the member's count of entries; it ends a NACHA trace number */
@@ -102,6 +104,10 @@ bool tl_debit_on_ledger(const struct tl_debit_session *d, const struct tl_case *
 /* Those that meet an SQL condition on the table debit, in the order in which they were made. */
 struct tl_debits tl_debits_where(struct tl_debit_session *d, const char *condition,
                                  const struct tl_cell *cells, size_t count);
+/* The same with one item for each debit, as the bank knows it: amount_minor is the whole, and the
+ * case is one of its debts.  It stands as long as any part does. */
+struct tl_debits tl_whole_debits_where(struct tl_debit_session *d, const char *condition,
+                                       const struct tl_cell *cells, size_t count);
 void tl_debit_insert(struct tl_debit_session *d, const struct tl_debit *debit);
 void tl_debit_new_id(char out[TL_DEBIT_ID], const char *prefix);
 void tl_debit_set_day(struct tl_json *row, const char *key, int64_t day);

@@ -1,7 +1,7 @@
 /* The running plan or settlement with every date and amount, and what is due next. */
 #include "offers.h"
 
-#include "autopay/forecast.h"
+#include "autopay/authorization.h"
 #include "autopay/installments.h"
 #include "base/mem.h"
 #include "reporting/table.h"

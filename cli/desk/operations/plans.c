@@ -14,7 +14,7 @@ const struct tl_operation tl_op_plan_end = {
 const struct tl_operation tl_op_autopay_stop = {
     TL_ACTION("stop_automatic_payments", tl_debit_revoke,
               TL_PARAMS(TL_TARGET_PARAMS, TL_ENTRY_PARAMS)),
-    .summary = "Stop automatic payments by debit or card"};
+    .unit = TL_UNIT_AGREEMENT, .summary = "Stop automatic payments by debit or card"};
 
 static const struct tl_param change_params[] = {
     TL_CASE_PARAM,
@@ -91,7 +91,7 @@ static enum tl_status authorize(struct tl_workspace *ws, const struct tl_argumen
 
 const struct tl_operation tl_op_debit_authorize = {
     TL_CHANGE("authorize_debits", authorize, authorize_params, &tl_action_shape, TL_MAY_VAULT),
-    .summary = "Record that a debtor authorizes debits of installments"};
+    .unit = TL_UNIT_AGREEMENT, .summary = "Record that a debtor authorizes debits of installments"};
 
 static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)

@@ -126,6 +126,7 @@ struct tl_autopay {
     int64_t next_minor; /* the next installment that is not paid; 0: there is none */
     int32_t next_on;
     int64_t most_minor;         /* of one charge: as authorized, or as an authorization would be */
+    bool whole;                 /* the amounts are those of a plan for several debts */
     bool too_low;               /* an installment is now above what was authorized */
     uint8_t cardholder;         /* the debtor whose card it is */
     char text[TL_AUTOPAY_TEXT]; /* what the debtor authorized, or would; or "" */
@@ -137,6 +138,8 @@ struct tl_autopay_request {
     const char *language; /* "en" or "es" */
     const char *agreed;   /* for tl_autopay_start: the digest of the text that the debtor saw */
     bool anew; /* for tl_autopay_show: the terms of a new one, even if a card is in use */
+    /* The visitor may pay only this debt.  Otherwise one authorization covers its whole plan. */
+    bool alone;
 };
 TL_MUST_USE enum tl_status tl_autopay_show(struct tl_workspace *ws,
                                            const struct tl_autopay_request *request,
@@ -156,8 +159,9 @@ struct tl_autopay_stopped {
     uint64_t leaf;  /* of the revocation; 0: none */
     bool in_flight; /* a charge or debit had left already, and may still arrive */
 };
-/* tl_autopay_stop ends a debt's automatic payments of both kinds.  After TL_OK no card is charged,
- * even if the node is down.  `key` is the same for each repeat, which gets the same answer. */
+/* tl_autopay_stop ends the automatic payments of a debt and its plan, of both kinds.  After TL_OK
+ * no card is charged, even if the node is down.  `key` is the same for each repeat, which gets the
+ * same answer. */
 TL_MUST_USE enum tl_status tl_autopay_stop(struct tl_workspace *ws, const struct tl_id *case_id,
                                            const char *key, struct tl_autopay_stopped *out,
                                            struct tl_why *why);

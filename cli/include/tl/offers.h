@@ -116,8 +116,8 @@ struct tl_arranged {
  * is 0.  TL_ERR_NOT_FOUND as above. */
 TL_MUST_USE enum tl_status tl_arranged_of(struct tl_workspace *ws, const struct tl_id *case_id,
                                           struct tl_arranged *arranged, struct tl_why *why);
-/* Where a plan covers several debts, that is the debt's share, which is what its card or debit
- * takes.  This gives the whole plan, as people agreed it.  `shares` gets an array to free, also on
+/* Where a plan covers several debts, that is the debt's share.
+ * This gives the whole plan, as people agreed it.  `shares` gets an array to free, also on
  * failure: the plan's open debts, each with case, number, owed_minor, and its part of next_minor.
  * It is empty if the arrangement is the debt's own. */
 TL_MUST_USE enum tl_status tl_arranged_whole_of(struct tl_workspace *ws,

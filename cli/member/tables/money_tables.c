@@ -177,7 +177,8 @@ const struct tl_records_part tl_money_parts[] = {
          FIGURES("closed_interest"), FIGURES("closed_unexplained"),
          {"closed_terms", .erase = "UPDATE closed_terms SET sealed = NULL WHERE case_id = ?",
           .untold = "it is a copy of the customer number, for a closed month"})},
-    /* debit_file.digest: of its bytes, so that a second copy is the same or is not written.
+    /* debit: a row for each debt that a debit pays; those of one debit have one id.
+     * debit_file.digest: of its bytes, so that a second copy is the same or is not written.
      * debit_doubt: an entry of the bank register may be the return of that debit. */
     {"debits",
      STEPS("CREATE TABLE debit_originator (scheme TEXT PRIMARY KEY, settings TEXT NOT NULL);"
@@ -199,6 +200,22 @@ const struct tl_records_part tl_money_parts[] = {
            "CREATE INDEX debit_of_file ON debit (file);"
            "CREATE INDEX debit_of_day ON debit (settle_on);"
            "CREATE INDEX debit_of_amount ON debit (amount_minor, settle_on);"
+           "CREATE INDEX debit_serial ON debit (serial);",
+           "CREATE TABLE debit_new (case_id TEXT NOT NULL, id TEXT NOT NULL, file TEXT NOT NULL,"
+           " batch TEXT NOT NULL, type TEXT NOT NULL, code TEXT NOT NULL, credit TEXT NOT NULL,"
+           " charged TEXT NOT NULL, scheme INTEGER NOT NULL, authority INTEGER NOT NULL,"
+           " due_on INTEGER NOT NULL, retry INTEGER NOT NULL, amount_minor INTEGER NOT NULL,"
+           " settle_on INTEGER NOT NULL, notice_on INTEGER NOT NULL, serial INTEGER NOT NULL,"
+           " state INTEGER NOT NULL, returned_on INTEGER NOT NULL, posted INTEGER NOT NULL,"
+           " version INTEGER NOT NULL, synced INTEGER NOT NULL, former INTEGER NOT NULL,"
+           " whole_minor INTEGER NOT NULL, PRIMARY KEY (id, case_id));"
+           "INSERT INTO debit_new SELECT d.*, d.amount_minor FROM debit d;"
+           "DROP TABLE debit;"
+           "ALTER TABLE debit_new RENAME TO debit;"
+           "CREATE INDEX debit_of_case ON debit (case_id);"
+           "CREATE INDEX debit_of_file ON debit (file);"
+           "CREATE INDEX debit_of_day ON debit (settle_on);"
+           "CREATE INDEX debit_of_amount ON debit (whole_minor, settle_on);"
            "CREATE INDEX debit_serial ON debit (serial);"),
      TABLES(NO_DEBTOR("debit_originator"), NO_DEBTOR("debit_file"), FIGURES("debit"),
             FIGURES("debit_doubt"))},
@@ -276,7 +293,17 @@ const struct tl_records_part tl_money_parts[] = {
          "INTEGER"
          " NOT NULL, ending INTEGER NOT NULL);"
          "CREATE INDEX card_checkout_unpaid ON card_checkout (state, made_s) WHERE state < 2;",
-         "ALTER TABLE card_stop ADD COLUMN whole INTEGER NOT NULL DEFAULT 0;"),
+         "ALTER TABLE card_stop ADD COLUMN whole INTEGER NOT NULL DEFAULT 0;",
+         "CREATE TABLE card_mandate_new (id TEXT NOT NULL, case_id TEXT NOT NULL, message TEXT NOT"
+         " NULL, debtor INTEGER NOT NULL, live INTEGER NOT NULL, most_minor INTEGER NOT NULL,"
+         " currency INTEGER NOT NULL, first_on INTEGER NOT NULL, broken INTEGER NOT NULL, words"
+         " TEXT NOT NULL, made_s INTEGER NOT NULL, state INTEGER NOT NULL DEFAULT 0, again_s"
+         " INTEGER NOT NULL DEFAULT 0, deed TEXT NOT NULL DEFAULT '', place INTEGER NOT NULL"
+         " DEFAULT 0, PRIMARY KEY (id, case_id));"
+         "INSERT INTO card_mandate_new SELECT m.*, 0 FROM card_mandate m;"
+         "DROP TABLE card_mandate;"
+         "ALTER TABLE card_mandate_new RENAME TO card_mandate;"
+         "CREATE INDEX card_mandate_case ON card_mandate (case_id);"),
      TABLES(FIGURES("card_checkout"), FIGURES("card_share"), FIGURES("card_fact"),
             FIGURES("card_entry"), FIGURES("card_refund"), NO_DEBTOR("card_poll"),
             FIGURES("card_mandate"), FIGURES("card_stop"), FIGURES("card_basis"),

@@ -28,20 +28,28 @@ static struct tl_json *payment_of(const struct tl_installment *part)
                      TL_BOOL("paid", part->missing_minor <= 0));
 }
 
-/* A missed payment that moved to the end has no amount on its own day. */
-static void set_payments(struct tl_json *facts, struct tl_casebook *book, const struct tl_case *c,
-                         bool whole)
+static struct tl_installments installments_of(struct tl_casebook *book, const struct tl_case *c,
+                                              bool whole)
 {
     const struct tl_shared_agreement all =
         whole ? tl_shared_agreement_of(book, c) : (struct tl_shared_agreement){.share = NULL};
     const struct tl_installments parts = tl_installments_shared(book, c, &all);
+
+    tl_mem_free(all.share);
+    return parts;
+}
+
+/* A missed payment that moved to the end has no amount on its own day. */
+static void set_payments(struct tl_json *facts, struct tl_casebook *book, const struct tl_case *c,
+                         bool whole)
+{
+    const struct tl_installments parts = installments_of(book, c, whole);
     struct tl_json *payments = tl_json_array();
 
     for (size_t i = 0; i < parts.count; i++)
         if (parts.item[i].amount_minor != 0)
             tl_json_add(payments, payment_of(&parts.item[i]));
     tl_mem_free(parts.item);
-    tl_mem_free(all.share);
     tl_json_set(facts, "payments", payments);
     if (c->deal == TL_DEAL_PLAN || c->deal_step == TL_STEP_LISTED)
         tl_json_set_int(facts, "grace_days", c->deal_grace_days);
@@ -49,9 +57,9 @@ static void set_payments(struct tl_json *facts, struct tl_casebook *book, const 
 
 /* The debits that were read out on the phone. */
 static void set_spoken(struct tl_json *facts, struct tl_casebook *book, const struct tl_case *c,
-                       int32_t first_on)
+                       int32_t first_on, bool whole)
 {
-    const struct tl_installments parts = tl_installments_of(book, c);
+    const struct tl_installments parts = installments_of(book, c, whole);
     struct tl_json *payments = tl_json_array();
 
     for (size_t i = 0; i < parts.count; i++)
@@ -61,7 +69,8 @@ static void set_spoken(struct tl_json *facts, struct tl_casebook *book, const st
     tl_json_set(facts, "payments", payments);
 }
 
-static void set_debits(struct tl_json *facts, struct tl_outgoing *o, const struct tl_case *c)
+static void set_debits(struct tl_json *facts, struct tl_outgoing *o, const struct tl_case *c,
+                       bool whole)
 {
     struct tl_facets *facets = tl_mem_new(1, sizeof *facets);
     struct tl_debit_account account;
@@ -74,7 +83,7 @@ static void set_debits(struct tl_json *facts, struct tl_outgoing *o, const struc
             tl_json_set_str(facts, "bank_account",
                             account.number + strlen(account.number) - SHOWN_DIGITS);
         if (strcmp(account.type, "TEL") == 0)
-            set_spoken(facts, o->book, c, facets->f.autopay_from_on);
+            set_spoken(facts, o->book, c, facets->f.autopay_from_on, whole);
     }
     tl_mem_free(facets);
     tl_wipe(&account, sizeof account);
@@ -96,7 +105,7 @@ static void set_terms(struct tl_json *facts, struct tl_outgoing *o, const struct
 
     if (tl_debit_case_load(&debt, &d, &due->case_id)) {
         if (due->writing == TL_WRITING_DEBITS)
-            set_debits(facts, o, &debt.c);
+            set_debits(facts, o, &debt.c, due->other_debts > 0);
         else
             set_payments(facts, o->book, &debt.c, due->other_debts > 0);
     }

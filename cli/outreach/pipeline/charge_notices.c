@@ -25,6 +25,7 @@ struct notice_judgment {
     struct tl_debit_session *d;
     const struct tl_case *c;
     const struct tl_policy *policy;
+    struct tl_id told; /* the debt that has the notices */
     uint8_t debtor;
     uint32_t least; /* business days between a notice and its charge */
     uint32_t most;
@@ -48,7 +49,7 @@ static uint32_t figure(const struct notice_judgment *j, uint32_t at, uint32_t fe
 
 static int32_t sent_on(const struct notice_judgment *j, const struct tl_hash *step)
 {
-    const struct tl_due key = {.case_id = j->c->id, .step = *step};
+    const struct tl_due key = {.case_id = j->told, .step = *step};
 
     return tl_given_sent_on(&(struct tl_given){.db = j->d->db}, &key);
 }
@@ -98,7 +99,11 @@ static struct tl_noticed_charge judge(const struct notice_judgment *j, int32_t d
 static void add_installments(struct tl_noticed_charges *all, struct notice_judgment *j,
                              int32_t after_on, int64_t most_minor)
 {
-    const struct tl_installments parts = tl_installments_of(j->d->book, j->c);
+    const struct tl_shared_agreement shared = all->other_debts > 0
+                                                  ? tl_shared_agreement_of(j->d->book, j->c)
+                                                  : (struct tl_shared_agreement){.share = NULL};
+    const struct tl_installments parts = tl_installments_shared(j->d->book, j->c, &shared);
+    const struct tl_installments own = tl_installments_of(j->d->book, j->c);
 
     j->least = figure(j, 1, 3);
     j->most = figure(j, 2, 10);
@@ -110,10 +115,13 @@ static void add_installments(struct tl_noticed_charges *all, struct notice_judgm
         TL_APPEND(all->item, all->count, all->cap,
                   judge(j, part->due_on,
                         part->amount_minor < most_minor ? part->amount_minor : most_minor));
+        all->item[all->count - 1u].own_minor = tl_lesser(own.item[i].amount_minor, most_minor);
         if (all->item[all->count - 1u].state == TL_CHARGE_EARLY)
             break;
     }
     tl_mem_free(parts.item);
+    tl_mem_free(own.item);
+    tl_mem_free(shared.share);
 }
 
 static void read_case(struct tl_noticed_charges *all, struct tl_debit_session *d,
@@ -128,6 +136,9 @@ static void read_case(struct tl_noticed_charges *all, struct tl_debit_session *d
     most_minor = given.by_card ? tl_authorization_most(&given, &facets->f) : 0;
     all->debtor = j.debtor;
     all->authority = given.leaf;
+    all->other_debts = given.other_debts;
+    j.told = given.other_debts > 0 ? given.first : c->id;
+    all->untold = memcmp(j.told.b, c->id.b, TL_ID_BYTES) != 0;
     all->held = c->holds != 0 || c->disputes.count > 0;
     tl_mem_free(facets);
     if (most_minor == 0)
@@ -206,7 +217,7 @@ static void add_notices(void *host, const struct tl_id *case_id,
 {
     struct tl_outgoing *o = host;
 
-    for (size_t i = 0; i < charges->count; i++) {
+    for (size_t i = 0; i < charges->count && !charges->untold; i++) {
         const struct tl_noticed_charge *charge = &charges->item[i];
         struct tl_due *due = charge->state == TL_CHARGE_UNANNOUNCED
                                  ? tl_due_add_debtor(&o->due, o->book, case_id, charges->debtor)
@@ -220,6 +231,7 @@ static void add_notices(void *host, const struct tl_id *case_id,
         due->step = charge->step;
         due->step_on = charge->due_on - NOTICE_DAYS;
         due->asked_minor = charge->minor;
+        due->other_debts = charges->other_debts;
         due->due_on = charge->due_on;
         due->debit_on = charge->from_on;
         due->late = false;
@@ -245,8 +257,8 @@ static void add_late(void *host, const struct tl_id *case_id,
         const struct tl_noticed_charge *charge = &charges->item[i];
 
         if (charge->state != TL_CHARGE_LAPSED && charge->from_on > charge->due_on)
-            tl_late_payments_add(host,
-                                 (struct tl_late_payment){*case_id, charge->due_on, charge->minor});
+            tl_late_payments_add(
+                host, (struct tl_late_payment){*case_id, charge->due_on, charge->own_minor});
     }
 }
 

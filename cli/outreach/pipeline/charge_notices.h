@@ -24,6 +24,7 @@ struct tl_noticed_charge {
     enum tl_charge_state state;
     int32_t due_on;
     int64_t minor;       /* the most that it takes */
+    int64_t own_minor;   /* this debt's usual part of that */
     int32_t from_on;     /* without a notice: if that went out today */
     int32_t until_on;    /* only with a notice */
     struct tl_hash step; /* of the notice */
@@ -33,9 +34,11 @@ struct tl_noticed_charges {
     struct tl_noticed_charge *item; /* tl_mem_free */
     size_t count;
     size_t cap;
-    uint8_t debtor;    /* the cardholder */
-    int64_t authority; /* the leaf of the authorization */
-    bool held;         /* by a hold or a dispute, so nothing is announced or charged */
+    uint8_t debtor;       /* the cardholder */
+    int64_t authority;    /* the leaf of the authorization */
+    uint32_t other_debts; /* that the same charges pay */
+    bool untold;          /* another of them has the notices */
+    bool held;            /* by a hold or a dispute, so nothing is announced or charged */
 };
 
 /* The debt's unpaid installments that need a notice, as of d->today. */

@@ -76,6 +76,8 @@ static void keep_steps(struct tl_outgoing *o, const struct tl_outgoing_row *row,
         }
         if (due.kind == TL_DUE_DEMAND && !due.debit && !tl_outgoing_is_alone(about))
             deduct_credit(&positions, &due);
+        for (size_t k = 0; due.debit && i == 0 && k < row->names; k++) /* leaves its own part */
+            due.asked_minor -= row->named[k].asked_minor;
         tl_given_put(&o->given, &due, o->request.way, reference, row->pay_by);
         tl_given_mark(&o->given, &due, reference, &row->said, &address);
         if (i >= row->count)

@@ -99,16 +99,20 @@ static bool is_payoff(enum tl_writing writing)
     return writing == TL_WRITING_PAID || writing == TL_WRITING_SETTLED;
 }
 
+static bool is_authorization(enum tl_writing writing)
+{
+    return writing == TL_WRITING_DEBITS || writing == TL_WRITING_CARD;
+}
+
 static struct tl_hash step_of(const struct subject *s, uint8_t debtor)
 {
-    const bool of_payer = s->writing == TL_WRITING_DEBITS || s->writing == TL_WRITING_CARD;
     struct tl_hasher hasher;
     struct tl_hash step;
 
     tl_hasher_domain(&hasher, s->other_debts > 0 ? "whole plan confirmation" : "confirmation");
     tl_hasher_u64(&hasher, s->writing);
     tl_hasher_u64(&hasher, s->event.nth);
-    tl_hasher_u64(&hasher, of_payer ? 0 : debtor);
+    tl_hasher_u64(&hasher, is_authorization(s->writing) ? 0 : debtor);
     tl_hasher_done(&hasher, &step);
     return step;
 }
@@ -173,10 +177,18 @@ static struct subject arrangement_of(const struct confirmation_search *f)
     return (struct subject){e.changes ? TL_WRITING_CHANGE : TL_WRITING_PLAN, e, e.on, 0, 0};
 }
 
+static struct subject authorization_of(const struct confirmation_search *f, enum tl_writing writing)
+{
+    const struct event e = last_of(f, EVENTS("type = 'AUTOPAY_AUTHORISE'"));
+
+    return (struct subject){writing, e, e.on, f->facets->f.autopay_minor, 0};
+}
+
 /* Whether any of the debts has had the confirmation of that day's terms: its own, or the whole's.
  */
 static bool was_confirmed(const struct confirmation_search *f,
-                          const struct tl_shared_agreement *all, int32_t on, bool as_one)
+                          const struct tl_shared_agreement *all, const struct subject *of,
+                          bool as_one)
 {
     struct confirmation_search share = *f;
 
@@ -185,10 +197,11 @@ static bool was_confirmed(const struct confirmation_search *f,
         struct subject s;
 
         share.id = tl_cell_case(share.hex, &key.case_id);
-        s = arrangement_of(&share);
+        s = is_authorization(of->writing) ? authorization_of(&share, of->writing)
+                                          : arrangement_of(&share);
         s.other_debts = as_one;
         key.step = step_of(&s, 0);
-        if (s.event.on == on && tl_given_was_sent(&f->o->given, &key))
+        if (s.event.on == of->event.on && tl_given_was_sent(&f->o->given, &key))
             return true;
     }
     return false;
@@ -198,9 +211,9 @@ static bool was_confirmed(const struct confirmation_search *f,
 static bool join_plan(const struct confirmation_search *f, const struct tl_shared_agreement *all,
                       struct subject *s)
 {
-    if (all->count < 2 || was_confirmed(f, all, s->event.on, false))
+    if (all->count < 2 || was_confirmed(f, all, s, false))
         return true;
-    if (was_confirmed(f, all, s->event.on, true))
+    if (was_confirmed(f, all, s, true))
         return false;
     if (tl_one_plan_telling(f->o, all) != TL_TELL_AS_ONE)
         return true;
@@ -234,12 +247,25 @@ static void find_arrangement(const struct confirmation_search *f)
 static void find_authorization(const struct confirmation_search *f)
 {
     const struct tl_authorization given = tl_authorization_of(f->o->book, &f->c->id);
-    const struct event e = last_of(f, EVENTS("type = 'AUTOPAY_AUTHORISE'"));
-    const struct subject s = {given.by_card ? TL_WRITING_CARD : TL_WRITING_DEBITS, e, e.on,
-                              f->facets->f.autopay_minor, 0};
+    struct subject s = authorization_of(f, given.by_card ? TL_WRITING_CARD : TL_WRITING_DEBITS);
+    struct tl_shared_agreement all = {.share = NULL};
+    size_t kept = 0;
+    bool told;
 
-    if (!e.is_ours || tl_authorization_most(&given, &f->facets->f) == 0)
+    if (!s.event.is_ours || tl_authorization_most(&given, &f->facets->f) == 0)
         return;
+    if (given.other_debts > 0)
+        all = tl_shared_agreement_of(f->o->book, f->c);
+    for (size_t i = 0; i < all.count; i++)
+        if (tl_authorization_covers(f->o->book, &given, &all.share[i].case_id))
+            all.share[kept++] = all.share[i];
+    all.count = kept;
+    told = join_plan(f, &all, &s);
+    tl_mem_free(all.share);
+    if (!told)
+        return;
+    if (s.other_debts > 0)
+        s.minor = given.whole_minor;
     if (!given.by_card)
         add(f, &s, 0);
     else if (tl_db_number(f->d.db,

@@ -582,6 +582,8 @@ static enum tl_status gather_beside(struct tl_outgoing *o, struct tl_outgoing_ro
                         &tl_outgoing_to(o, row->place[i].step)->person);
     if (!tl_outgoing_is_alone(beside->first))
         status = name_others(o, beside, row, why);
+    else if (beside->first->debit && beside->first->other_debts > 0)
+        status = tl_outgoing_name_debit_parts(o, row, why);
     if (status == TL_OK && beside->positions->payer != NULL)
         status = tl_db_status(o->book->db, why);
     tl_row_index_free(&index);
@@ -684,7 +686,8 @@ enum tl_status tl_outgoing_fill(struct tl_outgoing *o, struct tl_outgoing_row *o
             status = gather_beside(o, out, &beside, why);
         }
         tl_positions_free(&positions);
-        skipped = status == TL_OK && skip_covered(o, out, &beside);
+        skipped =
+            status == TL_OK && (o->step[out->place[0].step].out || skip_covered(o, out, &beside));
         tl_mem_free(beside.credit.part);
         if (status == TL_OK && !skipped)
             tl_outgoing_check_minimum(o, out, beside.asked_minor - beside.covered_minor, &skipped);

@@ -16,6 +16,7 @@
 #include "reporting/table.h"
 #include "workspace/position.h"
 
+#include "tl/basics.h"
 #include "tl/deadlines.h"
 #include "tl/facets.h"
 #include "tl/menu.h"
@@ -54,6 +55,9 @@ struct notice_run {
     struct notice missed;
     struct notice coming;
     int64_t noticed_minor; /* of `coming`: charges that have notices of their own */
+    /* Of a plan for several debts: */
+    int64_t most_minor; /* that its automatic payments can take of `coming` */
+    bool partly;        /* a debt is left to the debtor, so the others take only their own shares */
 };
 
 /* The debtor must not be told to send nothing, unless the payment will be taken. */
@@ -300,21 +304,33 @@ static struct notice_run running_of(const struct notice_search *f, const struct 
 
 /* ---- an agreement on several debts ---- */
 
-/* Each debt is charged or debited by itself, whatever was paid on the others. */
-static void join_takings(struct notice_run *whole, const struct notice_run *own)
+/* One authorization takes one payment for all its debts. */
+static void join_coming(struct notice_run *whole, const struct notice_run *own,
+                        const struct notice_search *one, const struct tl_case *c)
 {
-    if (own->coming.automatic_minor > 0) {
-        whole->coming.news = TL_PLAN_COMING;
-        whole->coming.on = own->coming.on;
-        whole->coming.automatic_minor += own->coming.automatic_minor;
+    const struct tl_authorization given = tl_authorization_of(one->o->book, &c->id);
+    const int64_t most = tl_authorization_most(&given, &one->facets->f);
+    const bool joint = given.other_debts > 0;
+
+    whole->partly = whole->partly || most == 0 || (given.by_card && !joint) || c->holds != 0 ||
+                    c->disputes.count > 0;
+    whole->most_minor += tl_lesser(most, owed_of(one, c));
+    whole->coming.automatic_minor += own->coming.automatic_minor;
+    whole->noticed_minor += own->noticed_minor;
+    if (joint ? most > 0 && memcmp(given.first.b, c->id.b, TL_ID_BYTES) == 0
+              : own->coming.automatic_minor > 0)
         whole->coming.takings++;
-        whole->noticed_minor += own->noticed_minor;
-    }
-    if (whole->coming.minor < whole->coming.automatic_minor)
-        whole->coming.minor = whole->coming.automatic_minor;
+}
+
+static void join_missed(struct notice_run *whole, const struct notice_run *own,
+                        const struct tl_failed_payment *failed)
+{
     if (own->missed.news != TL_PLAN_DECLINED) {
         if (whole->missed.failure == TL_FAILURE_NONE && own->missed.on == whole->missed.on)
             whole->missed.failure = own->missed.failure;
+    } else if (failed->whole_minor > failed->amount_minor) { /* one charge for several debts */
+        whole->missed = own->missed;
+        whole->missed.minor = failed->whole_minor;
     } else if (whole->missed.news == TL_PLAN_DECLINED) {
         whole->missed.minor += own->missed.minor;
     } else {
@@ -336,7 +352,8 @@ static void join_share(struct notice_run *whole, const struct notice_search *f,
         tl_facets_read(one.facets, debt.c.facets);
         one.failed = tl_failed_payment_of(f->o->records->db, f->o->book, case_id);
         own = running_of(&one, &debt.c);
-        join_takings(whole, &own);
+        join_coming(whole, &own, &one, &debt.c);
+        join_missed(whole, &own, &one.failed);
         if (whole->missed.news == TL_PLAN_MISSED && tl_late_is_awaited(&debt.c, whole->missed.on))
             whole->missed.news = TL_PLAN_NO_NEWS;
     }
@@ -351,6 +368,8 @@ static struct notice_run whole_running_of(const struct notice_search *all, const
     for (size_t i = 0; i < all->shared.count && all->shared.automatic; i++)
         if (all->shared.share[i].open)
             join_share(&whole, all, &all->shared.share[i].case_id);
+    whole.coming.automatic_minor = tl_lesser(
+        whole.coming.minor, whole.partly ? whole.coming.automatic_minor : whole.most_minor);
     if (whole.noticed_minor >= whole.coming.minor)
         whole.coming.news = TL_PLAN_NO_NEWS;
     return whole;
@@ -381,6 +400,26 @@ static bool tell(const struct notice_search *all, const struct tl_case *c, struc
 
 /* ---- one debt ---- */
 
+/* A debit for several debts comes back as one, and its first debt tells of that. */
+static bool tell_failed(const struct notice_search *f, const struct notice_search *all,
+                        const struct tl_case *c)
+{
+    const struct notice own = failed_notice(f, c);
+    const struct tl_agreement_share *first = all->shared.share;
+    struct notice whole = own;
+
+    if (own.news == TL_PLAN_NO_NEWS || all->shared.count == 0 ||
+        f->failed.whole_minor == f->failed.amount_minor)
+        return add(f, c, own, 0);
+    while (!first->open && first + 1 < all->shared.share + all->shared.count)
+        first++;
+    if (strcmp(tl_failed_payment_of(f->o->records->db, f->o->book, &first->case_id).id,
+               f->failed.id) != 0)
+        return add(f, c, own, 0);
+    whole.minor = f->failed.whole_minor;
+    return tell(all, c, whole, own);
+}
+
 /* A miss goes before the next payment, which then waits for another pass. */
 static void add_running(const struct notice_search *f, const struct notice_search *all,
                         const struct tl_case *c)
@@ -392,7 +431,7 @@ static void add_running(const struct notice_search *f, const struct notice_searc
     /* The notice of a failure may wait for staff, and that of an automatic payment must not. */
     if (failed.news != TL_PLAN_NO_NEWS &&
         ((whole.coming.automatic_minor > 0 && tell(all, c, whole.coming, own.coming)) ||
-         add(f, c, failed, 0)))
+         tell_failed(f, all, c)))
         return;
     if (!tell(all, c, whole.missed, own.missed))
         (void)tell(all, c, whole.coming, own.coming);
@@ -433,8 +472,7 @@ static void add_all(const struct notice_search *f, const struct tl_case *c, int3
         ended_on = supposed_end(&all, c);
     if ((c->deal == TL_DEAL_PLAN || c->deal == TL_DEAL_SETTLEMENT) && ended_on == TL_DATE_NONE)
         add_running(f, &all, c);
-    else if (!add(f, c, failed_notice(f, c), 0) && ended_on != TL_DATE_NONE &&
-             on_way_of(&all, c) == 0)
+    else if (!tell_failed(f, &all, c) && ended_on != TL_DATE_NONE && on_way_of(&all, c) == 0)
         (void)tell(&all, c, notice_of(f, c, TL_PLAN_ENDED, ended_on, owed_of(&all, c)),
                    notice_of(f, c, TL_PLAN_ENDED, ended_on, owed_of(f, c)));
     tl_mem_free(all.shared.share);

@@ -59,6 +59,11 @@ enum tl_plan_telling {
 enum tl_plan_telling tl_one_plan_telling(struct tl_outgoing *o,
                                          const struct tl_shared_agreement *all);
 /* Whether that step has gone out under any of the debts. */
+/* debit_notices.c: the notice of a debit for several debts is recorded on each, with its part.
+ * This adds the others to row->named, or skips the step if the debit is no longer as told. */
+TL_MUST_USE enum tl_status tl_outgoing_name_debit_parts(struct tl_outgoing *o,
+                                                        struct tl_outgoing_row *row,
+                                                        struct tl_why *why);
 bool tl_one_plan_was_sent(struct tl_outgoing *o, const struct tl_shared_agreement *all,
                           const struct tl_hash *step);
 

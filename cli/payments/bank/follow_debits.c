@@ -57,15 +57,16 @@ enum tl_status tl_bank_session_follow_returns(struct tl_bank_session *b, struct 
     return a.d.status;
 }
 
-static void give_share(struct tl_bank_session *b, struct tl_bank_item *item,
-                       const struct tl_debit *debit)
+static void give_shares(struct tl_bank_session *b, struct tl_bank_item *item,
+                        const struct tl_debits *parts)
 {
-    item->chosen = tl_choice_new(&b->all, 1, item->chosen.reason, true);
-    item->chosen.share[item->chosen.count++] =
-        (struct tl_share){.id = debit->case_id,
-                          .debt = tl_bank_debt_find(&b->all.debts, &debit->case_id),
-                          .minor = debit->amount_minor,
-                          .payment = tl_texts_keep(&b->all.debts.pool, tl_bytes_str(debit->id))};
+    item->chosen = tl_choice_new(&b->all, parts->count, item->chosen.reason, true);
+    for (const struct tl_debit *debit = parts->item; debit < parts->item + parts->count; debit++)
+        item->chosen.share[item->chosen.count++] = (struct tl_share){
+            .id = debit->case_id,
+            .debt = tl_bank_debt_find(&b->all.debts, &debit->case_id),
+            .minor = debit->amount_minor,
+            .payment = tl_texts_keep(&b->all.debts.pool, tl_bytes_str(debit->id))};
 }
 
 bool tl_bank_session_release_debits(struct tl_bank_session *b, struct tl_bank_item *item,
@@ -80,10 +81,11 @@ bool tl_bank_session_release_debits(struct tl_bank_session *b, struct tl_bank_it
         return false;
     tl_debiting_join(&d, b->ws, b->book, why);
     list = tl_debits_where(&d, "charged = ? AND state = " SQL_DEBIT_RETURNED, &id, 1);
-    reversed = list.count == 1 && list.item->posted &&
+    reversed = list.count > 0 && strcmp(list.item->id, list.item[list.count - 1u].id) == 0 &&
+               list.item->posted &&
                tl_debit_returned_only_by(list.item, &item->line, item->chosen.reason);
     if (reversed)
-        give_share(b, item, list.item);
+        give_shares(b, item, &list);
     tl_mem_free(list.item);
     tl_db_put(b->records->db, "UPDATE debit SET charged = '' WHERE charged = ?", &id, 1);
     tl_db_put(b->records->db, "UPDATE debit SET credit = '' WHERE credit = ?", &id, 1);

@@ -1,12 +1,14 @@
 /* Charges a saved card for the installment that is due.
  *
- * The checkout's id follows from the debt, the due date and the number of the try, and is the
+ * The checkout's id follows from the first debt, the due date and the number of the try, and is the
  * idempotency key.  It is stored before the request, so each try is made at most once, by whichever
  * card.  Only a new authorization or a changed plan gets a new try, once the last has its result;
  * and a try that failed through no fault of the debtor's.
  */
 #include "private.h"
 
+#include "autopay/authorization.h"
+#include "autopay/installments.h"
 #include "autopay/overtaken.h"
 #include "base/currency.h"
 #include "base/mem.h"
@@ -38,6 +40,7 @@
  * noticed. */
 struct charge {
     const struct tl_mandate *m;
+    struct tl_plan_debts all; /* of the plan, whether or not this card pays them */
     int64_t charges;
     int64_t unposted;
     int64_t in_inbox;
@@ -46,10 +49,26 @@ struct charge {
     bool held;     /* by the gate */
     bool outdated; /* the debt has changed since `from_leaf`, where this look began */
     uint64_t from_leaf;
-    struct tl_autopay_debt *debt;
+    struct charged_debt {
+        struct tl_autopay_debt *debt;
+        int64_t unposted;
+        struct tl_position position;
+    } share[TL_CARD_DEBTS_MAX]; /* those that may be charged now */
+    size_t shares;
+    struct tl_arranged *plan;                      /* the whole */
+    struct tl_taking_part part[TL_CARD_DEBTS_MAX]; /* of each, in the charge at hand */
+    int64_t terms_leaf;
     struct tl_noticed_charges noticed;
-    struct tl_position position;
 };
+
+static int64_t on_way(struct tl_card_session *k, const struct charge *ch, uint32_t kinds)
+{
+    int64_t sum = 0;
+
+    for (size_t i = 0; i < ch->all.count; i++)
+        sum += tl_on_way_minor(&k->ws->records, &ch->all.id[i], kinds);
+    return sum;
+}
 
 static int64_t day_begun(int64_t at_s, uint16_t currency)
 {
@@ -73,13 +92,17 @@ static const struct tl_arranged_payment *due_of(const struct tl_mandate *m,
     return NULL;
 }
 
-static int64_t charges_of(struct tl_card_session *k, const struct tl_mandate *m)
+static int64_t charges_of(struct tl_card_session *k, const struct charge *ch)
 {
-    return tl_db_number(
-        k->db,
-        "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout"
-        " WHERE s.case_id = ? AND c.automatic = 1",
-        TL_VALUES(TL_ID_TEXT(&m->case_id)), 0);
+    int64_t count = 0;
+
+    for (size_t i = 0; i < ch->all.count; i++)
+        count += tl_db_number(
+            k->db,
+            "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout"
+            " WHERE s.case_id = ? AND c.automatic = 1",
+            TL_VALUES(TL_ID_TEXT(&ch->all.id[i])), 0);
+    return count;
 }
 
 /* It has its result, and was made under another authorization or other terms. */
@@ -90,8 +113,7 @@ static bool is_past(struct tl_card_session *k, const struct charge *ch, const ch
                "SELECT count(*) FROM card_checkout c JOIN card_basis b ON b.id = c.id WHERE"
                " c.id = ? AND c.due = c.done AND c.state IN (?, ?) AND (b.mandate <> ? OR"
                " b.terms_leaf <> ?)",
-               TL_VALUES(id, TL_COURSE_FAILED, TL_COURSE_PAID, ch->m->id, ch->debt->terms_leaf),
-               0) > 0;
+               TL_VALUES(id, TL_COURSE_FAILED, TL_COURSE_PAID, ch->m->id, ch->terms_leaf), 0) > 0;
 }
 
 /* Card networks limit retries, so after their faults the wait doubles with each try. */
@@ -123,24 +145,36 @@ static void find_try(struct tl_card_session *k, const struct charge *ch, int32_t
 }
 
 /* A stop or a page that was stored before this transaction wins. */
-static void intend(struct tl_card_session *k, struct charge *ch, const char *id, int64_t amount)
+static void intend(struct tl_card_session *k, struct charge *ch, const char *id)
 {
     const struct tl_mandate *m = ch->m;
     struct tl_checkout checkout = {.debtor = m->debtor, .automatic = true, .live = m->live};
+    bool active = true;
 
     (void)memcpy(checkout.id, id, TL_CARD_ID);
     (void)memcpy(checkout.message, m->message, sizeof checkout.message);
     checkout.course.currency = m->currency;
-    checkout.course.share[checkout.course.shares++] =
-        (struct tl_course_share){.case_id = m->case_id, .amount_minor = amount};
     tl_db_begin(k->db);
-    ch->waits = ch->had_page || tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY(PAGE)) > 0;
-    if (!ch->waits && charges_of(k, m) == ch->charges &&
-        tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY_SURE) <= ch->unposted &&
-        tl_db_number(k->db, "SELECT state FROM card_mandate WHERE id = ?", TL_VALUES(m->id), -1) ==
-            TL_MANDATE_ACTIVE) {
+    for (size_t i = 0; i < ch->shares; i++) {
+        const struct tl_id *debt = &ch->share[i].debt->case_id;
+
+        if (ch->part[i].minor > 0)
+            checkout.course.share[checkout.course.shares++] =
+                (struct tl_course_share){.case_id = *debt, .amount_minor = ch->part[i].minor};
+        active = active &&
+                 tl_db_number(k->db, "SELECT state FROM card_mandate WHERE id = ? AND case_id = ?",
+                              TL_VALUES(m->id, TL_ID_TEXT(debt)), -1) == TL_MANDATE_ACTIVE;
+    }
+    for (size_t i = 0; i < ch->all.count && active; i++) /* it has yet to reach this card */
+        active = tl_db_number(k->db,
+                              "SELECT count(*) FROM card_stop WHERE case_id = ? AND whole = 1 AND"
+                              " done = 0 AND made_s >= ?",
+                              TL_VALUES(TL_ID_TEXT(&ch->all.id[i]), m->made_s), 0) == 0;
+    ch->waits = ch->had_page || on_way(k, ch, TL_ON_WAY(PAGE)) > 0;
+    if (!ch->waits && active && charges_of(k, ch) == ch->charges &&
+        on_way(k, ch, TL_ON_WAY_SURE) <= ch->unposted) {
         tl_checkout_insert(k, &checkout);
-        tl_basis_insert(k, id, m->id, ch->debt->terms_leaf);
+        tl_basis_insert(k, id, m->id, ch->terms_leaf);
     }
     tl_card_session_commit(k);
 }
@@ -158,7 +192,7 @@ static enum tl_failure send_charge(struct tl_card_session *k, const struct tl_ma
     status = k->processor->kind->charge(
         k->processor,
         &(struct tl_card_order){.id = checkout->id,
-                                .amount_minor = checkout->course.share[0].amount_minor,
+                                .amount_minor = tl_course_asked_minor(&checkout->course),
                                 .currency = m->currency,
                                 .customer = m->customer,
                                 .card = m->card,
@@ -191,12 +225,12 @@ static bool is_to_send(struct tl_card_session *k, const struct tl_mandate *m,
                        const struct tl_checkout *checkout, int64_t amount)
 {
     return checkout->course.state == TL_COURSE_OPEN &&
-           checkout->course.share[0].amount_minor <= amount &&
+           tl_course_asked_minor(&checkout->course) <= amount &&
            k->now_s < checkout->made_s + TL_CARD_REPEAT_S &&
            tl_db_number(k->db,
                         "SELECT count(*) FROM card_checkout c, card_mandate m WHERE c.id = ? AND"
                         " c.answered = 0 AND m.id = ? AND m.state = " SQL_MANDATE_ACTIVE,
-                        TL_VALUES(checkout->id, m->id), 0) == 1;
+                        TL_VALUES(checkout->id, m->id), 0) > 0;
 }
 
 /* Restored records lack the later charges and payments, and the processor forgets an idempotency
@@ -215,14 +249,49 @@ static bool may_be_lost(struct tl_card_session *k, const struct tl_mandate *m, c
                         TL_VALUES(id), 0) > 0;
 }
 
-static enum tl_taking_doubt doubt_of(const struct charge *ch,
-                                     const struct tl_arranged_payment *part, int64_t amount)
+/* Divides the charge for an installment among the debts, and gives its amount.  It is no more than
+ * the whole plan lacks, on whichever debt money came.  `*open` ignores what is on its way. */
+static int64_t divide(struct charge *ch, const struct tl_arranged_payment *part, int64_t *open)
 {
-    struct tl_taking_plan taking = {.amount_minor = amount, .coming_minor = ch->unposted};
+    const size_t nth = (size_t)(part - ch->plan->payment);
+    int64_t lack = 0;
+    int64_t unposted = 0;
 
-    for (const struct tl_arranged_payment *one = ch->debt->plan.payment; one <= part; one++)
-        taking.missing_minor += one->open_minor;
-    return tl_position_doubts(&ch->position, taking);
+    for (size_t i = 0; i < ch->shares; i++) {
+        const struct charged_debt *share = &ch->share[i];
+        const struct tl_arranged *own = &share->debt->plan;
+        int64_t missing = 0;
+
+        for (size_t at = 0; at <= nth && at < own->count; at++)
+            missing += own->payment[at].open_minor;
+        ch->part[i] = (struct tl_taking_part){.lack_minor = missing - share->unposted,
+                                              .usual_minor = own->payment[nth].amount_minor,
+                                              .most_minor = own->owed_minor - share->unposted};
+        lack +=
+            tl_lesser(ch->m->shares > 1 ? missing : own->payment[nth].open_minor, own->owed_minor);
+        unposted += share->unposted;
+    }
+    *open = tl_lesser(part->open_minor, lack);
+    return tl_taking_divide(
+        ch->part, ch->shares,
+        tl_lesser(tl_lesser(part->open_minor - ch->unposted, lack - unposted), ch->m->most_minor));
+}
+
+static enum tl_taking_doubt doubt_of(const struct charge *ch)
+{
+    enum tl_taking_doubt doubt = TL_TAKING_IS_OWED;
+
+    for (size_t i = 0; i < ch->shares && doubt == TL_TAKING_IS_OWED; i++) {
+        const struct tl_taking_part *part = &ch->part[i];
+        const int64_t unposted = ch->share[i].unposted;
+        const int64_t lack = part->lack_minor > part->minor ? part->lack_minor : part->minor;
+
+        if (part->minor > 0)
+            doubt =
+                tl_position_doubts(&ch->share[i].position,
+                                   (struct tl_taking_plan){part->minor, lack + unposted, unposted});
+    }
+    return doubt;
 }
 
 static const char covered[] = "is not charged, because the customer's credit leaves less to pay. "
@@ -267,8 +336,8 @@ static void tell_once(struct tl_card_session *k, const struct tl_mandate *m, con
 /* A receipt may be another debt's, so it never makes a charge smaller. */
 static bool may_be_received(const struct charge *ch, int64_t amount)
 {
-    return ch->in_inbox > 0 && (ch->in_inbox >= amount ||
-                                amount > ch->debt->plan.owed_minor - ch->unposted - ch->in_inbox);
+    return ch->in_inbox > 0 &&
+           (ch->in_inbox >= amount || amount > ch->plan->owed_minor - ch->unposted - ch->in_inbox);
 }
 
 /* Our wait must not count against the debtor, and a plan may break as soon as the day is closed. */
@@ -289,8 +358,7 @@ static void tell_held(struct tl_card_session *k, const struct tl_mandate *m, int
 static const struct tl_clearance *clear(struct tl_card_session *k, struct charge *ch,
                                         int32_t due_on)
 {
-    const struct tl_id *debt = &ch->m->case_id;
-    const struct tl_clearance *clearance;
+    const struct tl_clearance *clearance = NULL;
     struct tl_gate_verdict verdict;
     struct tl_casebook *book;
     struct tl_gate gate;
@@ -301,9 +369,10 @@ static const struct tl_clearance *clear(struct tl_card_session *k, struct charge
     if (!tl_cards_are_current(k))
         (void)tl_gate_raise(&gate, TL_CAUSE_PAYMENTS_MISSING, "cards",
                             "the card processor has not been read since the restore");
-    if (!tl_gate_check(&gate, TL_GATE_TAKE, debt, &verdict))
+    if (!tl_gate_check(&gate, TL_GATE_TAKE, &ch->share[0].debt->case_id, &verdict))
         (void)tl_gate_prove(&gate);
-    clearance = verdict.causes == 0 ? tl_gate_clear(&gate, TL_GATE_TAKE, debt, &verdict) : NULL;
+    for (size_t i = 0; i < ch->shares && (i > 0 ? clearance != NULL : verdict.causes == 0); i++)
+        clearance = tl_gate_clear(&gate, TL_GATE_TAKE, &ch->share[i].debt->case_id, &verdict);
     ch->held = clearance == NULL;
     if (ch->held) {
         tell_held(k, ch->m, due_on, verdict.text);
@@ -311,7 +380,8 @@ static const struct tl_clearance *clear(struct tl_card_session *k, struct charge
     }
     k->status = tl_workspace_book(k->ws, &book, k->why);
     if (k->status == TL_OK) {
-        ch->outdated = tl_debt_has_news(book, debt, ch->from_leaf);
+        for (size_t i = 0; i < ch->all.count && !ch->outdated; i++)
+            ch->outdated = tl_debt_has_news(book, &ch->all.id[i], ch->from_leaf);
         k->status = tl_casebook_status(book, k->why);
     }
     return k->status == TL_OK && !ch->outdated ? clearance : NULL;
@@ -369,15 +439,14 @@ static void charge_part(struct tl_card_session *k, struct charge *ch,
         tell_once(k, m, "notice", part->due_on, unannounced);
     if (awaits_notice(notice, today))
         return;
-    open = tl_lesser(part->open_minor, ch->debt->plan.owed_minor);
-    amount = tl_lesser(open - ch->unposted, m->most_minor);
+    amount = divide(ch, part, &open);
     in_time = notice != NULL ? notice->state == TL_CHARGE_ANNOUNCED
                              : part->due_on + TL_MANDATE_LATE_DAYS >= today;
     find_try(k, ch, part->due_on, id);
     first = !tl_checkout_load(k, id, &checkout);
     if (first && tl_card_session_ok(k) && amount >= TL_CARD_LEAST_MINOR &&
         !may_be_received(ch, amount)) {
-        const enum tl_taking_doubt doubt = doubt_of(ch, part, amount);
+        const enum tl_taking_doubt doubt = doubt_of(ch);
 
         if (may_be_lost(k, m, id, part->due_on))
             tell_uncharged(k, m, id, part->due_on, in_doubt);
@@ -389,7 +458,7 @@ static void charge_part(struct tl_card_session *k, struct charge *ch,
         else
             clearance = clear(k, ch, part->due_on);
         if (clearance != NULL && is_shipped(k, ch, id, part->due_on))
-            intend(k, ch, id, amount);
+            intend(k, ch, id);
         (void)tl_checkout_load(k, id, &checkout);
     }
     if (in_time && checkout.id[0] != '\0' && tl_card_session_ok(k) &&
@@ -403,24 +472,25 @@ static void charge_part(struct tl_card_session *k, struct charge *ch,
 static void charge(struct tl_card_session *k, struct charge *ch)
 {
     const int64_t today = day_begun(k->now_s, ch->m->currency);
-    const struct tl_arranged_payment *latest = due_of(ch->m, &ch->debt->plan, today);
+    const struct tl_arranged_payment *latest = due_of(ch->m, ch->plan, today);
     struct tl_debit_session d;
 
     if (latest == NULL)
         return;
     tl_debiting_open(&d, k->ws, k->why);
     tl_debiting_book(&d);
-    ch->noticed = tl_noticed_charges_of(&d, &ch->m->case_id);
+    ch->noticed = tl_noticed_charges_of(&d, &ch->share[0].debt->case_id);
     if (tl_debiting_ok(&d)) {
         struct tl_positions positions = {.records = d.records, .book = d.book};
 
-        ch->position = tl_position_of(&positions, &ch->m->case_id);
+        for (size_t i = 0; i < ch->shares; i++)
+            ch->share[i].position = tl_position_of(&positions, &ch->share[i].debt->case_id);
         tl_positions_free(&positions);
     }
     k->status = tl_debiting_ok(&d) ? TL_OK : d.status;
-    for (const struct tl_arranged_payment *part = ch->debt->plan.payment;
+    for (const struct tl_arranged_payment *part = ch->plan->payment;
          part <= latest && !ch->outdated && tl_card_session_ok(k) &&
-         charges_of(k, ch->m) == ch->charges;
+         charges_of(k, ch) == ch->charges;
          part++) {
         const struct tl_noticed_charge *notice = tl_noticed_charge_on(&ch->noticed, part->due_on);
 
@@ -438,11 +508,11 @@ static void tell_broken(struct tl_card_session *k, const struct tl_mandate *m,
     struct tl_failed_payment failed = {.reason = TL_FAILURE_NONE};
     struct tl_action_session a;
 
-    if (!debt->ours || debt->broken == m->broken)
+    if (!debt->ours || debt->broken == tl_mandate_share_of(m, &debt->case_id)->broken)
         return;
     tl_card_debts_open(k, &a);
     if (a.status == TL_OK)
-        failed = tl_failed_payment_of(k->db, a.book, &m->case_id);
+        failed = tl_failed_payment_of(k->db, a.book, &debt->case_id);
     tl_card_debts_close(k, &a);
     if (tl_card_session_ok(k) && tl_failure_is_ours(failed.reason))
         tl_card_ask(k, (struct tl_card_payer){m->case_id, m->debtor, m->message}, m->id,
@@ -460,58 +530,102 @@ static void end(struct tl_card_session *k, const struct tl_mandate *m,
     tell_broken(k, m, debt);
     if (!tl_card_session_ok(k))
         return;
-    tl_card_session_id(k, stop, "ended", tl_bytes_str(m->id));
+    TL_TEXT(key, "ended %s", m->id);
+    tl_card_session_id(k, stop, key, tl_bytes(debt->case_id.b, TL_ID_BYTES));
     tl_db_begin(k->db);
     tl_db_put(k->db, "INSERT INTO card_stop VALUES (?, ?, ?, 1, 0, 0) ON CONFLICT DO NOTHING",
-              TL_VALUES(stop, TL_ID_TEXT(&m->case_id), k->now_s));
+              TL_VALUES(stop, TL_ID_TEXT(&debt->case_id), k->now_s));
     tl_db_put(k->db,
               "UPDATE card_mandate SET state = " SQL_MANDATE_STOPPED
-              " WHERE id = ? AND state < " SQL_MANDATE_STOPPED,
-              TL_VALUES(m->id));
+              " WHERE id = ? AND case_id = ? AND state < " SQL_MANDATE_STOPPED,
+              TL_VALUES(m->id, TL_ID_TEXT(&debt->case_id)));
     tl_card_session_commit(k);
 }
 
-/* Of the result, only the flags last. */
-static struct charge look(struct tl_card_session *k, const struct tl_mandate *m)
+/* Adds the debt to the charge, or ends the authorization for it, or leaves it out while it is held.
+ */
+static void look_at(struct tl_card_session *k, struct charge *ch, const struct tl_id *case_id)
 {
-    struct charge ch = {.m = m, .from_leaf = k->ws->book.db != NULL ? k->ws->book.next : 0};
+    const struct tl_mandate *m = ch->m;
+    const int64_t unposted = tl_on_way_minor(&k->ws->records, case_id, TL_ON_WAY_SURE);
+    struct tl_autopay_debt *debt = tl_autopay_debt_new(k, case_id);
+
+    if (!debt->authorized || strcmp(debt->mandate, m->id) != 0) { /* revoked or replaced */
+        (void)tl_card_session_write(k,
+                                    "UPDATE card_mandate SET state = " SQL_MANDATE_STOPPED
+                                    " WHERE id = ? AND case_id = ?",
+                                    TL_VALUES(m->id, TL_ID_TEXT(case_id)));
+    } else if (!debt->ours || tl_mandate_is_outlived(m, debt)) {
+        /* A plan may have broken before the ledger knew of a payment, which then restores it. */
+        if (!debt->ours || debt->plan.count > 0 || ch->unposted == 0)
+            end(k, m, debt);
+    } else if (!debt->held) {
+        ch->share[ch->shares++] = (struct charged_debt){.debt = debt, .unposted = unposted};
+        return;
+    }
+    tl_mem_free(debt);
+}
+
+/* Of the result, only the flags last. */
+static struct charge look(struct tl_card_session *k, const struct tl_mandate *m,
+                          const struct tl_plan_debts *all)
+{
+    struct charge ch = {
+        .m = m, .all = *all, .from_leaf = k->ws->book.db != NULL ? k->ws->book.next : 0};
     bool live = false;
 
-    k->status = k->processor->kind->is_live(k->processor, &live, k->why);
-    ch.charges = charges_of(k, m);
-    ch.had_page = tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY(PAGE)) > 0;
-    ch.unposted = tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY_SURE);
-    ch.in_inbox = tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY(RECEIPT));
-    ch.debt = tl_autopay_debt_new(k, &m->case_id);
-    if (!ch.debt->authorized || strcmp(ch.debt->mandate, m->id) != 0) { /* revoked or replaced */
-        (void)tl_card_session_write(
-            k, "UPDATE card_mandate SET state = " SQL_MANDATE_STOPPED " WHERE id = ?",
-            TL_VALUES(m->id));
-    } else if (!ch.debt->ours || tl_mandate_is_outlived(m, ch.debt)) {
-        /* A plan may have broken before the ledger knew of a payment, which then restores it. */
-        if (!ch.debt->ours || ch.debt->plan.count > 0 || ch.unposted == 0)
-            end(k, m, ch.debt);
-    } else if (!ch.debt->held && live == m->live && tl_card_session_ok(k)) {
-        charge(k, &ch);
+    if (tl_card_session_ok(k))
+        k->status = k->processor->kind->is_live(k->processor, &live, k->why);
+    ch.charges = charges_of(k, &ch);
+    ch.had_page = on_way(k, &ch, TL_ON_WAY(PAGE)) > 0;
+    ch.unposted = on_way(k, &ch, TL_ON_WAY_SURE);
+    ch.in_inbox = on_way(k, &ch, TL_ON_WAY(RECEIPT));
+    for (size_t i = 0; i < m->shares; i++)
+        if (m->share[i].state == TL_MANDATE_ACTIVE)
+            look_at(k, &ch, &m->share[i].case_id);
+    if (ch.shares > 0 && live == m->live) {
+        /* Only the plan of one debt can change and keep its authorization. */
+        ch.terms_leaf = m->shares > 1 ? m->terms_leaf : ch.share[0].debt->terms_leaf;
+        ch.plan = tl_autopay_whole_new(k, &ch.share[0].debt->case_id, NULL);
+        if (tl_card_session_ok(k))
+            charge(k, &ch);
+        tl_mem_free(ch.plan);
     }
-    tl_mem_free(ch.debt);
+    for (size_t i = 0; i < ch.shares; i++)
+        tl_mem_free(ch.share[i].debt);
     return ch;
+}
+
+static bool expire_pages(struct tl_card_session *k, const struct tl_plan_debts *all)
+{
+    bool expired = true;
+
+    for (size_t i = 0; i < all->count; i++)
+        expired = tl_pages_expire(k, &all->id[i]) && expired;
+    return expired;
 }
 
 void tl_mandate_charge(struct tl_card_session *k, const char *id)
 {
+    struct tl_plan_debts all = {.id = NULL};
+    struct tl_action_session a;
     struct tl_mandate m;
     struct charge ch;
 
     if (!tl_mandate_load(k, id, &m) || m.state != TL_MANDATE_ACTIVE)
         return;
-    ch = look(k, &m);
+    tl_card_debts_open(k, &a);
+    for (size_t i = 0; i < m.shares && a.status == TL_OK && all.count == 0; i++)
+        if (m.share[i].state == TL_MANDATE_ACTIVE)
+            all = tl_autopay_debts_of(a.book, &m.share[i].case_id);
+    tl_card_debts_close(k, &a);
+    ch = look(k, &m, &all);
     for (unsigned looks = 1;
-         looks < LOOKS_MAX && (ch.outdated || (ch.waits && tl_pages_expire(k, &m.case_id)));
-         looks++)
-        ch = look(k, &m);
-    if (tl_card_session_ok(k))
-        tl_late_charges_tell(k->ws, &m.case_id);
+         looks < LOOKS_MAX && (ch.outdated || (ch.waits && expire_pages(k, &all))); looks++)
+        ch = look(k, &m, &all);
+    tl_mem_free(all.id);
+    for (size_t i = 0; i < m.shares && tl_card_session_ok(k); i++)
+        tl_late_charges_tell(k->ws, &m.share[i].case_id);
     (void)tl_card_session_write(
         k, "UPDATE card_mandate SET again_s = ? WHERE id = ?",
         TL_VALUES(k->now_s + (ch.waits || ch.held || ch.outdated ? SOON_S : LOOK_S), id));

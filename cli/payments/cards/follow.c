@@ -85,7 +85,7 @@ enum tl_status tl_cards_follow(struct tl_workspace *ws, const struct tl_processo
     each(&c,
          "SELECT m.id FROM card_mandate m JOIN card_fact f ON f.ours = m.id WHERE m.state "
          "= " SQL_MANDATE_ASKED " "
-         "AND" ANY_TIME " ORDER BY m.made_s",
+         "AND" ANY_TIME " GROUP BY m.id ORDER BY min(m.made_s)",
          tl_mandate_activate);
     c.k.status = tl_started_payments_tell(ws, TL_ON_WAY_PENDING, &c.why);
     go_on(&c);
@@ -96,18 +96,19 @@ enum tl_status tl_cards_follow(struct tl_workspace *ws, const struct tl_processo
          tl_refund_send);
     each(&c,
          "SELECT id FROM card_mandate WHERE state = " SQL_MANDATE_ACTIVE " AND" TIME_HAS_COME
-         " ORDER BY again_s",
+         " GROUP BY id ORDER BY min(again_s)",
          tl_mandate_charge);
     /* One shipment serves all charges that wait for it.  Those look again within a minute. */
     if (tl_shipping_is_awaited(ws) && tl_shipping_now(ws))
         each(&c,
              "SELECT id FROM card_mandate WHERE state = " SQL_MANDATE_ACTIVE
-             " AND again_s - 60 <= ? ORDER BY again_s",
+             " AND again_s - 60 <= ? GROUP BY id ORDER BY min(again_s)",
              tl_mandate_charge);
     each(&c,
          "SELECT m.id FROM card_mandate m JOIN card_fact f ON f.ours = m.id WHERE m.state "
          "= " SQL_MANDATE_STOPPED " "
-         "AND" ANY_TIME,
+         "AND NOT EXISTS (SELECT 1 FROM card_mandate o WHERE o.id = m.id AND o.state "
+         "< " SQL_MANDATE_STOPPED ") AND" ANY_TIME " GROUP BY m.id",
          tl_mandate_forget);
     return c.first;
 }

@@ -293,6 +293,9 @@ void tl_checkout_show(struct tl_card_session *k, const char *id, struct tl_sink 
  * A card is charged only while the records say that its authorization is active, and the ledger's
  * latest authorization of the debt is this one and stands.  Either can stop it alone.
  *
+ * The table card_mandate has a row for each debt of an authorization, with its own state.  One
+ * charge pays those that are active (ADR 194).
+ *
  * The table card_basis has, for an authorization and for each automatic charge, the authorization
  * and the debt's `terms_leaf` when it was made.  Older ones have no row. */
 
@@ -307,20 +310,28 @@ enum tl_mandate_state {
     TL_MANDATE_FORGOTTEN = 3 /* and the processor has dropped the card */
 };
 
+struct tl_mandate_share {
+    struct tl_id case_id;
+    int64_t most_minor; /* its usual part of a charge */
+    uint32_t broken;    /* the debt's broken plans then: it does not cover a plan after another */
+    enum tl_mandate_state state;
+};
+
 struct tl_mandate {
     char id[TL_CARD_ID];
-    struct tl_id case_id;
+    struct tl_id case_id; /* of the first share; notes and the ids of charges go by it */
+    struct tl_mandate_share share[TL_CARD_DEBTS_MAX];
+    size_t shares;
     char message[TL_CARD_ID];
     uint8_t debtor;
     bool live;
     int64_t most_minor;
     uint16_t currency;
     int32_t first_on;
-    uint32_t broken;    /* the debt's broken plans then: it does not cover a plan after another */
-    int64_t terms_leaf; /* the debt's when the debtor agreed; 0: not known */
+    int64_t terms_leaf; /* the latest of its debts' when the debtor agreed; 0: not known */
     char words[TL_AUTOPAY_TEXT];
     int64_t made_s;
-    enum tl_mandate_state state;
+    enum tl_mandate_state state; /* the lowest of its shares' */
     char deed[TL_CARD_DEED];
     char customer[TL_CARD_NAME]; /* "": the card is not saved */
     char card[TL_CARD_NAME];
@@ -329,6 +340,7 @@ struct tl_mandate {
 
 /* A debt, as far as automatic payments depend on it. */
 struct tl_autopay_debt {
+    struct tl_id case_id;
     bool ours;                /* the member collects it */
     bool held;                /* by a hold or a dispute */
     bool authorized;          /* on the ledger */
@@ -346,8 +358,15 @@ struct tl_autopay_debt {
 bool tl_mandate_load(struct tl_card_session *k, const char *id, struct tl_mandate *out);
 /* The caller frees it with tl_mem_free.  It is all zero for a debt that the member cannot read. */
 struct tl_autopay_debt *tl_autopay_debt_new(struct tl_card_session *k, const struct tl_id *case_id);
+/* NULL: the authorization was never for that debt. */
+const struct tl_mandate_share *tl_mandate_share_of(const struct tl_mandate *m,
+                                                   const struct tl_id *case_id);
 /* The arrangement for which the debtor gave the authorization is over. */
 bool tl_mandate_is_outlived(const struct tl_mandate *m, const struct tl_autopay_debt *debt);
+/* The whole plan of a debt that `ours` is true of, to free with tl_mem_free.  `shares` gets the
+ * caller the rows of tl_arranged_whole_of, unless it is NULL. */
+struct tl_arranged *tl_autopay_whole_new(struct tl_card_session *k, const struct tl_id *case_id,
+                                         struct tl_json **shares);
 /* In a transaction. */
 void tl_basis_insert(struct tl_card_session *k, const char *id, const char *mandate,
                      int64_t terms_leaf);

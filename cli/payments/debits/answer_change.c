@@ -2,7 +2,8 @@
 #include "answers.h"
 #include "autopay/account.h"
 
-#include "autopay/forecast.h"
+#include "autopay/authorization.h"
+#include "base/mem.h"
 
 #include "tl/file.h"
 
@@ -64,15 +65,22 @@ struct tl_debit_answer tl_answer_change(struct tl_debit_answers *a, const struct
 {
     struct tl_debit_answer answer =
         TL_DOUBT("the notice of change is about an earlier authorization");
-    struct tl_debit_case debt;
+    struct tl_debits parts;
     struct tl_debit debit;
 
     if (!tl_answer_debit(&debit, a, line))
         return TL_NO_ANSWER;
     tl_answer_proves(a, &debit);
-    if (tl_debit_case_load(&debt, &a->d, &debit.case_id) &&
-        tl_authorization_of(a->d.book, &debit.case_id).leaf == debit.authority)
-        answer = change(a, &debt.c, line);
-    tl_debit_case_free(&debt);
+    parts = tl_debits_where(&a->d, "id = ?", TL_VALUES(debit.id));
+    for (size_t i = 0; i < parts.count && tl_debiting_ok(&a->d); i++) {
+        const struct tl_debit *part = &parts.item[i];
+        struct tl_debit_case debt;
+
+        if (tl_debit_case_load(&debt, &a->d, &part->case_id) &&
+            tl_authorization_of(a->d.book, &part->case_id).leaf == part->authority)
+            answer = change(a, &debt.c, line);
+        tl_debit_case_free(&debt);
+    }
+    tl_mem_free(parts.item);
     return answer;
 }

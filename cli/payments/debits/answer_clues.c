@@ -4,6 +4,7 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "records/labels.h"
 
 #include "tl/file.h"
 
@@ -157,7 +158,17 @@ bool tl_answer_names(struct tl_debit_answers *a, const struct tl_bank_line *line
 
 enum tl_answer_tie tl_answer_tie(const struct tl_debit_answers *a, const struct tl_debit *debit)
 {
-    return a->tie != NULL ? a->tie(a->host, &debit->case_id) : TL_TIE_NONE;
+    enum tl_answer_tie tie;
+    struct tl_id id;
+
+    if (a->tie == NULL)
+        return TL_TIE_NONE;
+    tie = a->tie(a->host, &debit->case_id);
+    if (tie == TL_TIE_OTHER_INVOICE) /* that may be another of the debit's own */
+        TL_FEW_ROWS (row, a->d.db, "SELECT case_id FROM debit WHERE id = ?", TL_VALUES(debit->id))
+            if (tl_cell_to_case(&id, &row->cell[0]) && a->tie(a->host, &id) == TL_TIE_ITS)
+                tie = TL_TIE_ITS;
+    return tie;
 }
 
 static bool take_last(struct tl_debit *out, struct tl_debits list)
@@ -179,8 +190,8 @@ static bool by_trace(struct tl_debit *out, struct tl_debit_answers *a,
         strncmp(trace, a->originator[TL_SCHEME_ACH].routing, 8) != 0)
         return false;
     serial = tl_cell_int(strtoll(trace + 8, NULL, 10));
-    return take_last(out,
-                     tl_debits_where(&a->d, "scheme = 0 AND serial % 10000000 = ?", &serial, 1)) &&
+    return take_last(out, tl_whole_debits_where(&a->d, "scheme = 0 AND serial % 10000000 = ?",
+                                                &serial, 1)) &&
            (line->amount_minor == 0 || line->amount_minor == -out->amount_minor) &&
            (line->payer[0] == '\0' ? line->amount_minor != 0 : tl_answer_names(a, line, out));
 }
@@ -194,7 +205,7 @@ bool tl_answer_debit(struct tl_debit *out, struct tl_debit_answers *a,
     if (!tl_answer_id(id, line, "TD"))
         return by_trace(out, a, line);
     cell = tl_cell_text(id);
-    return take_last(out, tl_debits_where(&a->d, "id = ?", &cell, 1));
+    return take_last(out, tl_whole_debits_where(&a->d, "id = ?", &cell, 1));
 }
 
 void tl_answer_proves(struct tl_debit_answers *a, const struct tl_debit *debit)

@@ -146,7 +146,7 @@ static bool was_taken_for_another(struct tl_debit_answers *a, const struct tl_de
     return debit->state == TL_DEBIT_SENT &&
            tl_db_number(a->d.db,
                         "SELECT count(*) FROM debit own JOIN debit t ON t.case_id = own.case_id AND"
-                        " t.amount_minor = own.amount_minor AND t.settle_on > own.settle_on JOIN"
+                        " t.whole_minor = own.whole_minor AND t.settle_on > own.settle_on JOIN"
                         " debit_doubt q ON q.entry = t.charged AND q.debit = t.id WHERE own.id = ?"
                         " AND t.state = " SQL_DEBIT_RETURNED
                         " AND t.code = '' AND t.returned_on BETWEEN ? AND ?",
@@ -235,9 +235,9 @@ static bool is_certain(const struct tl_debit_answers *a, const struct tl_bank_li
 static struct tl_debit_answer by_name(struct tl_debit_answers *a, const struct tl_bank_line *line,
                                       const char *entry, enum tl_scheme scheme)
 {
-    struct tl_debits list = tl_debits_where(
+    struct tl_debits list = tl_whole_debits_where(
         &a->d,
-        "amount_minor = ? AND settle_on BETWEEN ? AND ? AND scheme = ? AND state "
+        "whole_minor = ? AND settle_on BETWEEN ? AND ? AND scheme = ? AND state "
         "<> " SQL_DEBIT_CANCELED,
         TL_VALUES(line->original_minor != 0 ? line->original_minor : -line->amount_minor,
                   line->booked_on - RETURN_DAYS, line->booked_on + 1, scheme));
@@ -279,7 +279,7 @@ static int64_t sum_of(const struct tl_debits *list, int64_t day)
 static struct tl_debit_answer by_lump(struct tl_debit_answers *a, const struct tl_bank_line *line,
                                       const char *entry, enum tl_scheme scheme)
 {
-    struct tl_debits list = tl_debits_where(
+    struct tl_debits list = tl_whole_debits_where(
         &a->d,
         "settle_on >= ? AND scheme = ? AND state = " SQL_DEBIT_RETURNED " AND charged"
         " = '' AND returned_on BETWEEN ? AND ?",
@@ -363,7 +363,7 @@ struct tl_debit_answer tl_answer_rejection(struct tl_debit_answers *a,
 
     if (line->our_ref[0] != '\0')
         return tl_answer_debit(&debit, a, line) ? reject(a, &debit, line, true) : TL_NO_ANSWER;
-    list = tl_debits_where(&a->d, "(batch = ? OR file = ?)", TL_VALUES(name, name));
+    list = tl_whole_debits_where(&a->d, "(batch = ? OR file = ?)", TL_VALUES(name, name));
     for (size_t i = 0; i < list.count && answer.kind != TL_ANSWER_DOUBT; i++)
         if (line->doubt[0] == '\0')
             answer = reject(a, &list.item[i], line, false);

@@ -64,19 +64,23 @@ void tl_answering_end(struct tl_debit_answers *a)
 static void confirm(struct tl_debit_answers *a, const struct tl_debit *debit, const char *entry,
                     bool deposit)
 {
+    const struct tl_debits parts = tl_debits_where(&a->d, "id = ?", TL_VALUES(debit->id));
+
     tl_answer_proves(a, debit);
     tl_db_put(a->d.db, "UPDATE debit SET credit = ? WHERE id = ? AND credit = ''",
               TL_VALUES(entry, debit->id));
-    tl_sighting_put(a->d.db, &(struct tl_sighting){
-                                 .route = TL_ROUTE_BANK,
-                                 .id = entry,
-                                 .case_id = debit->case_id,
-                                 .payment = debit->id,
-                                 .day = (int32_t)debit->settle_on,
-                                 .currency = tl_scheme_currency((enum tl_scheme)debit->scheme),
-                                 .gross_minor = debit->amount_minor,
-                                 .deposit = deposit ? entry : NULL,
-                                 .linked = true});
+    for (size_t i = 0; i < parts.count; i++)
+        tl_sighting_put(a->d.db, &(struct tl_sighting){
+                                     .route = TL_ROUTE_BANK,
+                                     .id = entry,
+                                     .case_id = parts.item[i].case_id,
+                                     .payment = debit->id,
+                                     .day = (int32_t)debit->settle_on,
+                                     .currency = tl_scheme_currency((enum tl_scheme)debit->scheme),
+                                     .gross_minor = parts.item[i].amount_minor,
+                                     .deposit = deposit ? entry : NULL,
+                                     .linked = true});
+    tl_mem_free(parts.item);
 }
 
 /* ---- what the line says ---- */
@@ -88,9 +92,9 @@ static struct tl_debits debits_of(struct tl_debit_answers *a, const struct tl_lu
                                     name};
 
     if (lump->name[0] == '\0')
-        return tl_debits_where(&a->d, "settle_on = ? AND scheme = ?", cells, 2);
-    return tl_debits_where(&a->d, "settle_on = ? AND scheme = ? AND (batch = ? OR file = ?)", cells,
-                           4);
+        return tl_whole_debits_where(&a->d, "settle_on = ? AND scheme = ?", cells, 2);
+    return tl_whole_debits_where(&a->d, "settle_on = ? AND scheme = ? AND (batch = ? OR file = ?)",
+                                 cells, 4);
 }
 
 static bool is_collection(const struct tl_debit_answers *a, const struct tl_bank_line *line,
@@ -174,8 +178,8 @@ static void add_debit(struct answer_query *q, const struct tl_debit *debit, enum
 static void add_payers_debits(struct answer_query *q, enum tl_scheme scheme)
 {
     const struct tl_bank_line *line = q->line;
-    struct tl_debits list = tl_debits_where(
-        &q->a->d, "amount_minor = ? AND settle_on BETWEEN ? AND ? AND scheme = ? AND credit = ''",
+    struct tl_debits list = tl_whole_debits_where(
+        &q->a->d, "whole_minor = ? AND settle_on BETWEEN ? AND ? AND scheme = ? AND credit = ''",
         TL_VALUES(line->amount_minor, line->booked_on - TL_LAG_DAYS, line->booked_on + TL_LAG_DAYS,
                   scheme));
 

@@ -8,7 +8,6 @@
 #include "base/card_numbers.h"
 #include "base/mem.h"
 #include "base/tell.h"
-#include "records/labels.h"
 #include "tables/stored_numbers.h"
 
 #include "tl/debits.h"
@@ -27,7 +26,10 @@ struct authorization {
     struct tl_originator originator;
     int64_t amount;
     int32_t first_on;
+    struct tl_debit_account *accounts; /* of each debt: as stored, and as authorized */
 };
+
+__extension__ typedef __int128 product;
 
 static struct tl_facet facet_of(const struct tl_case *c)
 {
@@ -37,22 +39,31 @@ static struct tl_facet facet_of(const struct tl_case *c)
     return tl_list_next(&list, &tl_facet_record, &f) ? f : (struct tl_facet){.autopay = false};
 }
 
-/* Adds the other debts of the named invoice's plan. */
-static void add_plan_debts(struct tl_action_session *a)
+static bool is_among(const struct tl_plan_debts *plan, const struct tl_id *id)
 {
-    struct tl_plan_debts all;
-    struct tl_id named;
+    for (size_t i = 0; i < plan->count; i++)
+        if (memcmp(plan->id[i].b, id->b, TL_ID_BYTES) == 0)
+            return true;
+    return false;
+}
 
-    if (a->status != TL_OK || a->whole)
-        return;
-    named = a->debt[0].c.id;
-    all = tl_autopay_debts_of(a->book, &named);
-    for (size_t i = 0; i < all.count; i++)
-        if (memcmp(all.id[i].b, named.b, TL_ID_BYTES) != 0)
-            tl_act_load(a, "c.case_id = ?", TL_ID_TEXT(&all.id[i]));
-    tl_mem_free(all.id);
-    if (a->status == TL_OK)
-        a->status = tl_casebook_status(a->book, a->why);
+/* A debt that has gone on to a settlement has automatic payments of its own. */
+static bool is_paid_together(struct tl_action_session *a, const struct tl_act_debt *debt)
+{
+    const struct tl_plan_debts plan = tl_autopay_debts_of(a->book, &a->named);
+    const bool together = is_among(&plan, &debt->c.id);
+
+    tl_mem_free(plan.id);
+    return together;
+}
+
+static void begin(struct tl_action_session *a, struct tl_workspace *ws,
+                  const struct tl_target *target, struct tl_why *why)
+{
+    tl_act_begin(a, ws, target, TL_TARGET_EITHER, why);
+    tl_act_widen(a, TL_UNIT_AGREEMENT);
+    if (a->status == TL_OK && !a->whole && a->debts > 1)
+        tl_act_keep(a, is_paid_together);
 }
 
 /* Warns of the debits that settle from a day on.  Returns the first of their days, or TL_DATE_MAX.
@@ -73,7 +84,7 @@ static int32_t warn_sent(struct tl_action_session *a, const struct tl_act_debt *
                 "debit %s of '%s' is already in a file, and takes %s on %s unless your bank "
                 "deletes it first",
                 list.item[i].id, debt->number,
-                TL_MONEY(list.item[i].amount_minor, debt->c.currency, TL_MONEY_FULL),
+                TL_MONEY(list.item[i].whole_minor, debt->c.currency, TL_MONEY_FULL),
                 TL_DATE((int32_t)list.item[i].settle_on));
     first_on = list.count > 0 ? (int32_t)list.item[0].settle_on : TL_DATE_MAX;
     tl_mem_free(list.item);
@@ -151,33 +162,72 @@ static void note_former(struct authorization *z, const struct tl_act_debt *debt)
     z->a.status = z->d.status;
 }
 
-/* Returns whether the vault had something else.  It changes before the ledger does, so that no
- * authorization is ever for the old account. */
-static bool store_account(struct authorization *z, const struct tl_act_debt *debt)
+/* The plan's other debts get the named one's account.  One customer number can stand for several
+ * consumers, and none of them signs for another. */
+static void share_account(struct authorization *z, size_t named)
+{
+    const struct tl_debit_account *given = &z->accounts[2u * named + 1u];
+
+    for (size_t i = 0; i < z->a.debts; i++) {
+        struct tl_act_debt *debt = &z->a.debt[i];
+
+        if (i == named || debt->share == 0)
+            continue;
+        if (debt->c.debt_class != TL_DEBT_CONSUMER ||
+            strcasecmp(z->accounts[2u * i].debtor, given->debtor) == 0) {
+            z->accounts[2u * i + 1u] = *given;
+            continue;
+        }
+        debt->share = 0;
+        tl_warn(tl_workspace_listener(z->a.ws), NULL,
+                "'%s' is in the same plan under another name, so it needs its own authorization",
+                debt->number);
+    }
+}
+
+static void read_accounts(struct authorization *z)
 {
     struct tl_action_session *a = &z->a;
-    struct tl_debit_account account[2];
-    const char *fault;
-    bool changed;
+    const size_t named = a->whole || a->status != TL_OK ? SIZE_MAX : tl_act_named(a);
 
-    a->status = tl_debit_account_read(&account[0], a->ws->client, &debt->c, a->why);
-    account[1] = account[0];
-    take_request(&account[1], z);
-    changed = !is_same(&account[0], &account[1]);
-    fault = tl_debit_account_fault(&account[1], z->scheme);
+    z->accounts = tl_mem_new(2u * a->debts + 1u, sizeof *z->accounts);
+    for (size_t i = 0; i < a->debts && a->status == TL_OK; i++) {
+        struct tl_debit_account *account = &z->accounts[2u * i];
+
+        if (a->debt[i].share == 0 && named != i)
+            continue;
+        a->status = tl_debit_account_read(&account[0], a->ws->client, &a->debt[i].c, a->why);
+        account[1] = account[0];
+        take_request(&account[1], z);
+    }
+    if (a->status == TL_OK && named != SIZE_MAX)
+        share_account(z, named);
+}
+
+static void check_account(struct authorization *z, size_t at)
+{
+    const struct tl_debit_account *account = &z->accounts[2u * at + 1u];
+    const char *fault = tl_debit_account_fault(account, z->scheme);
+
     if (fault != NULL)
-        tl_act_fail(a, TL_ERR_USAGE, "account", "%s", fault);
-    if (a->status == TL_OK && strcmp(account[1].type, "CCD") == 0 &&
-        debt->c.debt_class == TL_DEBT_CONSUMER)
-        tl_act_fail(a, TL_ERR_USAGE, "type", "'%s' is a consumer's debt, and ccd is for businesses",
-                    debt->number);
-    if (a->status == TL_OK && changed)
-        a->status = tl_debit_account_write(a->ws, &debt->c.id, &account[1], a->why);
+        tl_act_fail(&z->a, TL_ERR_USAGE, "account", "%s", fault);
+    if (strcmp(account->type, "CCD") == 0 && z->a.debt[at].c.debt_class == TL_DEBT_CONSUMER)
+        tl_act_fail(&z->a, TL_ERR_USAGE, "type",
+                    "'%s' is a consumer's debt, and ccd is for businesses", z->a.debt[at].number);
+}
+
+/* The vault changes before the ledger does, so that no authorization is ever for the old account.
+ */
+static void store_account(struct authorization *z, size_t at)
+{
+    const struct tl_debit_account *account = &z->accounts[2u * at];
+    struct tl_action_session *a = &z->a;
+
+    if (!is_same(&account[0], &account[1]))
+        a->status = tl_debit_account_write(a->ws, &a->debt[at].c.id, &account[1], a->why);
     if (a->status == TL_OK && (strcmp(account[0].number, account[1].number) != 0 ||
                                strcmp(account[0].routing, account[1].routing) != 0))
-        note_former(z, debt);
-    tl_wipe(account, sizeof account);
-    return changed;
+        note_former(z, &a->debt[at]);
 }
 
 /* ---- authorizing ---- */
@@ -201,16 +251,33 @@ static int64_t next_amount(const struct authorization *z, const struct tl_case *
                         TL_VALUES(TL_ID_TEXT(&c->id), z->first_on), 0);
 }
 
-static bool holds_already(struct authorization *z, const struct tl_case *c,
-                          const struct tl_body_autopay *body)
+static bool holds_already(struct authorization *z, size_t at)
 {
-    const struct tl_facet f = facet_of(c);
-    const struct tl_authorization last = tl_authorization_of(z->d.book, &c->id);
+    const struct tl_act_debt *debt = &z->a.debt[at];
+    const struct tl_facet f = facet_of(&debt->c);
+    const struct tl_authorization last = tl_authorization_of(z->d.book, &debt->c.id);
 
-    return f.autopay && !f.debits_stopped && f.bounces <= 2 &&
-           f.autopay_minor == body->amount_minor && f.autopay_varies == body->varies &&
-           (!z->request->first_on.given || f.autopay_from_on == body->first_on) && last.ours &&
-           !last.by_card && !last.plan_ended && !last.stopped;
+    return f.autopay && !f.debits_stopped && f.bounces <= 2 && f.autopay_minor == debt->share &&
+           f.autopay_varies == z->request->varies &&
+           (!z->request->first_on.given || f.autopay_from_on == z->first_on) && last.ours &&
+           !last.by_card && !last.plan_ended && !last.stopped &&
+           is_same(&z->accounts[2u * at], &z->accounts[2u * at + 1u]);
+}
+
+/* The debts of a plan are authorized anew together, because one reference makes them one. */
+static bool is_repeat(struct authorization *z, size_t at)
+{
+    const struct tl_id *id = &z->a.debt[at].c.id;
+    const struct tl_plan_debts plan = tl_autopay_debts_of(z->d.book, id);
+    const struct tl_authorization last = tl_authorization_of(z->d.book, id);
+    bool holds = true;
+
+    for (size_t i = 0; i < z->a.debts && holds; i++)
+        if (z->a.debt[i].share > 0 && is_among(&plan, &z->a.debt[i].c.id))
+            holds = holds_already(z, i) &&
+                    tl_authorization_covers(z->d.book, &last, &z->a.debt[i].c.id);
+    tl_mem_free(plan.id);
+    return holds;
 }
 
 static void warn_of_grace(const struct authorization *z, const struct tl_act_debt *debt)
@@ -271,11 +338,10 @@ static void check_revoked(struct authorization *z, const struct tl_act_debt *deb
 static void authorize(struct authorization *z, size_t at)
 {
     const struct tl_act_debt *debt = &z->a.debt[at];
-    const struct tl_body_autopay body = {.amount_minor = z->amount != 0 ? z->amount : debt->share,
-                                         .first_on = z->first_on,
-                                         .varies = z->request->varies};
-    const bool changed = store_account(z, debt);
+    const struct tl_body_autopay body = {
+        .amount_minor = debt->share, .first_on = z->first_on, .varies = z->request->varies};
 
+    store_account(z, at);
     if (z->a.status == TL_OK)
         warn_of_grace(z, debt);
     tl_act_add(&z->a,
@@ -283,7 +349,7 @@ static void authorize(struct authorization *z, size_t at)
                                     .type = TL_ENTRY_AUTOPAY_AUTHORISE,
                                     .what = "authorization",
                                     .amount_minor = body.amount_minor},
-               !changed && holds_already(z, &debt->c, &body) ? NULL : &body);
+               is_repeat(z, at) ? NULL : &body);
 }
 
 static void check_scheme(struct authorization *z)
@@ -341,9 +407,40 @@ static void choose_debts(struct authorization *z)
     }
     if (count == 0)
         tl_act_fail(a, TL_ERR_REFUSED, "plan", "'%s' has no installment to debit", a->target->name);
-    if (count > 1 && z->amount != 0)
-        tl_act_fail(a, TL_ERR_USAGE, "amount",
-                    "each of the %zu debts has its own debits; name one, or no amount", count);
+}
+
+/* An amount is that of the plan's one debit, so the debts divide it as they do an installment. */
+static void divide_amount(struct authorization *z)
+{
+    struct tl_action_session *a = &z->a;
+    struct tl_act_debt *first = a->debt;
+    struct tl_plan_debts plan;
+    int64_t installment = 0;
+    int64_t left = z->amount;
+
+    if (a->status != TL_OK || z->amount == 0)
+        return;
+    for (size_t i = a->debts; i-- > 0;) {
+        installment += a->debt[i].share;
+        first = a->debt[i].share > 0 ? &a->debt[i] : first;
+    }
+    plan = tl_autopay_debts_of(a->book, &first->c.id);
+    for (struct tl_act_debt *debt = first + 1; debt < a->debt + a->debts; debt++) {
+        if (debt->share == 0 || installment == 0)
+            continue;
+        if (!is_among(&plan, &debt->c.id))
+            tl_act_fail(a, TL_ERR_USAGE, "amount",
+                        "'%s' and '%s' have separate debits; name one, or no amount", first->number,
+                        debt->number);
+        debt->share = (int64_t)((product)z->amount * debt->share / installment);
+        left -= debt->share;
+    }
+    first->share = left;
+    if (plan.count > 1 && z->amount < installment && !z->request->varies && a->status == TL_OK)
+        tl_warn(tl_workspace_listener(a->ws), NULL,
+                "the amount is for all debts of the plan, whose next installment is %s",
+                TL_MONEY(installment, a->currency, TL_MONEY_FULL));
+    tl_mem_free(plan.id);
 }
 
 enum tl_status tl_debit_authorize(struct tl_workspace *ws,
@@ -360,7 +457,7 @@ enum tl_status tl_debit_authorize(struct tl_workspace *ws,
     tl_debits_settle(&z.d, &settled);
     if (z.d.status != TL_OK)
         return z.d.status;
-    tl_act_begin(a, ws, &request->target, TL_TARGET_EITHER, why);
+    begin(a, ws, &request->target, why);
     if (a->status == TL_OK)
         tl_debiting_join(&z.d, ws, a->book, why);
     z.amount = tl_act_amount(a, &request->amount, false);
@@ -370,16 +467,22 @@ enum tl_status tl_debit_authorize(struct tl_workspace *ws,
     if (a->status == TL_OK)
         choose_debts(&z);
     check_oral(&z);
+    read_accounts(&z);
+    divide_amount(&z);
     for (size_t i = 0; i < a->debts && a->status == TL_OK; i++)
         if (a->debt[i].share > 0) {
             check_sent(&z, &a->debt[i]);
             tl_act_check_collectible(a, &a->debt[i]);
             check_revoked(&z, &a->debt[i]);
+            check_account(&z, i);
         }
     tl_act_name(a, "autopay", z.amount);
     for (size_t i = 0; i < a->debts && a->status == TL_OK; i++)
         if (a->debt[i].share > 0)
             authorize(&z, i);
+    if (a->steps > 1)
+        tl_act_try(a);
+    tl_mem_free_wiped(z.accounts, (2u * a->debts + 1u) * sizeof *z.accounts);
     return tl_settled_tell(ws, &settled, tl_act_end(a, sink));
 }
 
@@ -390,8 +493,7 @@ enum tl_status tl_debit_revoke(struct tl_workspace *ws, const struct tl_target *
 {
     struct tl_action_session a;
 
-    tl_act_begin(&a, ws, target, TL_TARGET_EITHER, why);
-    add_plan_debts(&a);
+    begin(&a, ws, target, why);
     tl_act_name(&a, "revoke", 0);
     for (size_t i = 0; i < a.debts && a.status == TL_OK; i++) {
         const struct tl_facet f = facet_of(&a.debt[i].c);

@@ -66,8 +66,6 @@ enum { DEBITS, FILES, WAITING, SECTIONS };
 struct debit_collector {
     struct tl_order order;
     size_t cap;
-    size_t *earlier; /* of each item: tl_next_debit.earlier */
-    size_t earlier_cap;
     int64_t sum_minor;
 };
 
@@ -172,7 +170,10 @@ static void gather(struct collecting *c, const struct tl_case *debt,
                    const struct tl_next_debit *coming)
 {
     struct debit_collector *g = &c->of[coming->debit.scheme];
-    struct tl_order_item item = {.debit = coming->debit};
+    struct tl_order_item item = {.debit = coming->debit,
+                                 .first = coming->part[0].case_id,
+                                 .planned_minor = coming->debit.whole_minor,
+                                 .earlier = coming->earlier};
     const char *fault;
 
     c->d.status = tl_debit_account_read(&item.account, c->d.ws->client, debt, c->d.why);
@@ -182,8 +183,6 @@ static void gather(struct collecting *c, const struct tl_case *debt,
         wait(c, &item.debit, fault);
     } else {
         g->order.item = tl_mem_grow(g->order.item, &g->cap, g->order.count + 1u, sizeof item);
-        TL_MAKE_ROOM(g->earlier, g->order.count, g->earlier_cap);
-        g->earlier[g->order.count] = coming->earlier;
         g->order.item[g->order.count++] = item;
         g->sum_minor += item.debit.amount_minor;
     }
@@ -197,7 +196,8 @@ static void visit(void *host, const struct tl_debit_case *debt, const struct tl_
 
     if (c->d.status != TL_OK || coming->state == TL_NEXT_DEBIT_LATER)
         return;
-    c->notices += coming->state == TL_NEXT_DEBIT_NOTICE;
+    c->notices += coming->state == TL_NEXT_DEBIT_NOTICE &&
+                  memcmp(coming->part[0].case_id.b, debt->c.id.b, TL_ID_BYTES) == 0;
     if (coming->state != TL_NEXT_DEBIT_READY) {
         wait(c, &coming->debit,
              coming->state == TL_NEXT_DEBIT_NOTICE ? "its notice is not sent yet" : coming->reason);
@@ -247,7 +247,6 @@ static void forget(struct debit_collector *g, size_t at)
 {
     g->order.count--;
     g->order.item[at] = g->order.item[g->order.count];
-    g->earlier[at] = g->earlier[g->order.count];
     tl_wipe(&g->order.item[g->order.count], sizeof *g->order.item);
 }
 
@@ -353,11 +352,31 @@ static void drop_taken(struct collecting *c, struct debit_collector *g)
     for (size_t i = 0; i < g->order.count; i++) {
         if (tl_db_number(c->d.db, "SELECT count(*) FROM debit WHERE case_id = ?",
                          TL_VALUES(TL_ID_TEXT(&g->order.item[i].debit.case_id)),
-                         -1) == (int64_t)g->earlier[i])
+                         -1) == (int64_t)g->order.item[i].earlier)
             g->order.item[kept++] = g->order.item[i];
     }
     tl_wipe(g->order.item + kept, (g->order.count - kept) * sizeof *g->order.item);
     g->order.count = kept;
+}
+
+/* A debit goes whole or not at all, so that it has the amount that the debtor expects. */
+static void drop_incomplete(struct collecting *c, struct debit_collector *g)
+{
+    struct tl_json *sums = tl_json_object();
+
+    for (const struct tl_order_item *item = g->order.item; item < g->order.item + g->order.count;
+         item++)
+        tl_json_set_int(sums, TL_ID_TEXT(&item->first),
+                        tl_json_get_int(sums, TL_ID_TEXT(&item->first)) + item->debit.amount_minor);
+    for (size_t i = g->order.count; i-- > 0;) {
+        const struct tl_order_item *item = &g->order.item[i];
+
+        if (tl_json_get_int(sums, TL_ID_TEXT(&item->first)) != item->planned_minor) {
+            (void)wait(c, &item->debit, "another debt of its plan waits");
+            forget(g, i);
+        }
+    }
+    tl_json_free(sums);
 }
 
 static void make_file(struct collecting *c, struct debit_collector *g)
@@ -365,12 +384,15 @@ static void make_file(struct collecting *c, struct debit_collector *g)
     if (g->order.count == 0 || !tl_debiting_ok(&c->d))
         return;
     if (c->request->dry_run) {
+        drop_incomplete(c, g);
+        tl_order_join(&g->order);
         for (size_t i = 0; i < g->order.count; i++)
             tl_json_add(c->section[DEBITS], tl_debit_row(&c->d, &g->order.item[i].debit));
         return;
     }
     tl_db_begin(c->d.db);
     drop_taken(c, g);
+    drop_incomplete(c, g);
     if (g->order.count > 0)
         tl_debit_file_store(&c->d, &g->order, c->folder);
     tl_debiting_commit(&c->d);
@@ -533,13 +555,15 @@ static void show_file(struct collecting *c, const struct tl_debit_file *file)
     struct tl_debits debits = tl_debits_where(&c->d, "file = ?", TL_VALUES(file->order.id));
     struct tl_json *row = tl_json_object();
     int64_t sum = 0;
+    int64_t count = 0;
 
     for (size_t i = 0; i < debits.count; i++) {
+        count += i == 0 || strcmp(debits.item[i].id, debits.item[i - 1u].id) != 0;
         tl_json_add(c->section[DEBITS], tl_debit_row(&c->d, &debits.item[i]));
         sum += debits.item[i].amount_minor;
     }
-    TL_SET(row, TL_STR("file", file->order.id), TL_STR("path", file->path),
-           TL_INT("debits", (int64_t)debits.count), TL_INT("amount_minor", sum),
+    TL_SET(row, TL_STR("file", file->order.id), TL_STR("path", file->path), TL_INT("debits", count),
+           TL_INT("amount_minor", sum),
            TL_INT("currency", tl_scheme_currency(file->order.originator.scheme)),
            TL_BOOL("new", tl_json_get(c->fresh, file->order.id) != NULL));
     tl_json_add(c->section[FILES], row);
@@ -675,7 +699,6 @@ enum tl_status tl_debit_collect(struct tl_workspace *ws,
             tl_json_free(c.section[i]);
     for (uint32_t i = 0; i < TL_SCHEMES; i++) {
         tl_order_free(&c.of[i].order);
-        tl_mem_free(c.of[i].earlier);
     }
     tl_json_free(c.fresh);
     tl_json_free(c.stored);

@@ -46,7 +46,7 @@ enum tl_status tl_debit_file_describe(struct tl_workspace *ws, const char *name,
 
     if (d.status == TL_OK) {
         const struct tl_order *order = &list.item->order;
-        struct tl_debits debits = tl_debits_where(&d, "file = ?", TL_VALUES(order->id));
+        struct tl_debits debits = tl_whole_debits_where(&d, "file = ?", TL_VALUES(order->id));
 
         *out = (struct tl_debit_file_facts){order->made_on, (int64_t)debits.count, 0,
                                             order->originator.scheme == TL_SCHEME_ACH ? DOLLARS

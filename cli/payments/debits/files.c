@@ -25,11 +25,20 @@ static struct tl_buf bytes_of(const struct tl_order *order)
 {
     const size_t cap = (order->count + 1u) * TL_ORDER_ITEM_BYTES;
     struct tl_buf out = tl_buf(tl_mem_new(cap, 1), cap);
+    struct tl_order whole = *order;
 
+    whole.item = tl_mem_new(order->count + 1u, sizeof *whole.item);
+    whole.count = 0;
+    for (const struct tl_order_item *item = order->item; item < order->item + order->count; item++)
+        if (item == order->item || strcmp(item->debit.id, item[-1].debit.id) != 0) {
+            whole.item[whole.count] = *item;
+            whole.item[whole.count++].debit.amount_minor = item->debit.whole_minor;
+        }
     if (order->originator.scheme == TL_SCHEME_ACH)
-        tl_order_nacha(&out, order);
+        tl_order_nacha(&out, &whole);
     else
-        tl_order_pain008(&out, order);
+        tl_order_pain008(&out, &whole);
+    tl_order_free(&whole);
     TL_CHECK(!out.full);
     return out;
 }
@@ -127,7 +136,35 @@ void tl_debit_files_find(struct tl_debit_session *d)
 
 TL_ORDER(by_batch, struct tl_debit, TL_ASC(settle_on), TL_COMPARE(a->retry > 0, b->retry > 0),
          TL_ASC(type));
-TL_ORDER(in_order, struct tl_order_item, by_batch(&a->debit, &b->debit), TL_ASC(debit.case_id));
+TL_ORDER(in_order, struct tl_order_item, by_batch(&a->debit, &b->debit), TL_ASC(first),
+         TL_ASC(debit.case_id));
+
+/* A business's jobs have several names for one account. */
+static bool is_one_debit(const struct tl_order_item *a, const struct tl_order_item *b)
+{
+    const struct tl_debit_account *x = &a->account;
+    const struct tl_debit_account *y = &b->account;
+
+    return memcmp(a->first.b, b->first.b, TL_ID_BYTES) == 0 &&
+           by_batch(&a->debit, &b->debit) == 0 && strcmp(x->number, y->number) == 0 &&
+           strcmp(x->routing, y->routing) == 0 && strcmp(x->kind, y->kind) == 0 &&
+           strcmp(x->mandate, y->mandate) == 0 &&
+           (strcmp(x->holder, y->holder) == 0 || strcmp(x->type, "CCD") == 0 ||
+            strcmp(x->type, "B2B") == 0);
+}
+
+void tl_order_join(struct tl_order *order)
+{
+    TL_SORT(order->item, order->count, in_order);
+    for (size_t from = 0, to = 0; from < order->count; from = to) {
+        int64_t whole = 0;
+
+        for (; to < order->count && is_one_debit(&order->item[from], &order->item[to]); to++)
+            whole += order->item[to].debit.amount_minor;
+        for (size_t i = from; i < to; i++)
+            order->item[i].debit.whole_minor = whole;
+    }
+}
 
 /* Trace numbers must rise within a batch, so a file does not span the point where they wrap. */
 static void number_items(struct tl_debit_session *d, struct tl_order *order)
@@ -137,16 +174,20 @@ static void number_items(struct tl_debit_session *d, struct tl_order *order)
 
     if (serial % TL_TRACE_SERIALS + 2 * (int64_t)order->count + 2 >= TL_TRACE_SERIALS)
         serial += TL_TRACE_SERIALS - serial % TL_TRACE_SERIALS;
-    TL_SORT(order->item, order->count, in_order);
+    tl_order_join(order);
     for (size_t i = 0; i < order->count; i++) {
         struct tl_debit *debit = &order->item[i].debit;
         const bool first = i == 0 || by_batch(debit, &order->item[i - 1u].debit) != 0;
+        const bool joined = i > 0 && is_one_debit(&order->item[i - 1u], &order->item[i]);
 
         batches += first;
-        serial += first ? 2 : 1;
+        serial += first ? 2 : !joined;
         debit->serial = serial;
         debit->returned_on = TL_DATE_NONE;
-        tl_debit_new_id(debit->id, "TD");
+        if (joined)
+            (void)memcpy(debit->id, order->item[i - 1u].debit.id, sizeof debit->id);
+        else
+            tl_debit_new_id(debit->id, "TD");
         (void)memcpy(debit->file, order->id, sizeof debit->file);
         TL_FORMAT(debit->batch, "%.13s-%u", order->id, batches % 100u);
     }

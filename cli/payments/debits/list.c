@@ -27,6 +27,7 @@ const struct tl_column tl_debit_columns[] = {
     TL_COLUMN("type", "type", WORD, .in = TL_IN_DATA),
     TL_COLUMN("batch", "batch", TEXT, .in = TL_IN_DATA),
     TL_COLUMN("file", "file", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("whole_minor", "of a debit of", MONEY, .rank = 2, .sparse = true),
     TL_COLUMN_END};
 static const struct tl_column rate_columns[] = {TL_COLUMN("kind", "ACH returns in 60 days", WORD),
                                                 TL_COLUMN("returns", "returns", NUMBER),
@@ -81,6 +82,8 @@ struct tl_json *tl_debit_row(struct tl_debit_session *d, const struct tl_debit *
         if (texts[i][1][0] != '\0')
             tl_json_set_str(row, texts[i][0], texts[i][1]);
     tl_debit_set_day(row, "settle_on", debit->settle_on);
+    if (debit->whole_minor != debit->amount_minor)
+        tl_json_set_int(row, "whole_minor", debit->whole_minor);
     tl_json_set_int(row, "try", debit->retry + 1);
     if (debit->state == TL_DEBIT_RETURNED)
         tl_debit_set_day(row, "returned_on", debit->returned_on);
@@ -126,9 +129,9 @@ static void add_rates(struct tl_json *rows, struct tl_debit_session *d)
     static const char *const names[RATES] = {"unauthorized", "administrative", "overall"};
     static const int64_t limit_bp[RATES] = {50, 300, 1500};
     const struct tl_cell since = tl_cell_int(d->today - RATE_DAYS);
-    struct tl_debits list =
-        tl_debits_where(d, "scheme = 0 AND written = 1 AND (settle_on > ? OR returned_on > ?)",
-                        TL_VALUES(since, since));
+    struct tl_debits list = tl_whole_debits_where(
+        d, "scheme = 0 AND written = 1 AND (settle_on > ? OR returned_on > ?)",
+        TL_VALUES(since, since));
     int64_t returns[RATES] = {0};
     int64_t debits = 0;
 

@@ -20,10 +20,16 @@
 struct tl_order_item {
     struct tl_debit debit;
     struct tl_debit_account account;
-    const struct tl_clearance *clearance; /* of a new debit */ /* without a fault */
+    /* Of a new debit: */
+    const struct tl_clearance *clearance;
+    struct tl_id first;    /* of the debts that it pays */
+    int64_t planned_minor; /* for all of them */
+    size_t earlier;        /* tl_next_debit.earlier */
 };
 
-/* The items of a batch stand together, and have the same day, type and "retry or not".  One serial
+/* An item is one debt's part of a debit.  The two writers get one for each whole debit.
+ *
+ * The items of a batch stand together, and have the same day, type and "retry or not".  One serial
  * after each batch is left free for its offsetting credit. */
 struct tl_order {
     char id[TL_DEBIT_ID];
@@ -70,6 +76,9 @@ void tl_debit_files_find(struct tl_debit_session *d);
 void tl_debit_file_path(char out[TL_PATH_MAX], struct tl_debit_session *d, const char *folder,
                         const struct tl_order *order);
 
+/* tl_order_join sorts new items, and makes those one debit that belong together and have one
+ * account: it sets their whole_minor.  tl_debit_file_store calls it too. */
+void tl_order_join(struct tl_order *order);
 /* tl_debit_file_store is step 1, in the caller's transaction.  It sorts and numbers the items, each
  * of which needs its clearance. */
 void tl_debit_file_store(struct tl_debit_session *d, struct tl_order *order, const char *folder);

@@ -140,8 +140,12 @@ enum tl_status tl_debit_script(struct tl_workspace *ws, const struct tl_target *
         check_debt(&a, &a.debt[0].c);
     if (a.status == TL_OK)
         tl_act_check_collectible(&a, &a.debt[0]);
-    if (a.status == TL_OK)
-        list = tl_installments_of(a.book, &a.debt[0].c);
+    if (a.status == TL_OK) {
+        const struct tl_shared_agreement all = tl_shared_agreement_of(a.book, &a.debt[0].c);
+
+        list = tl_installments_shared(a.book, &a.debt[0].c, &all);
+        tl_mem_free(all.share);
+    }
     while (first < list.count && list.item[first].due_on < a.on)
         first++;
     if (first == list.count)

@@ -29,6 +29,7 @@ struct debit_settler {
     const struct tl_debit *debit;
     const struct tl_case *c; /* NULL: the member no longer sees the case */
     size_t at;
+    bool is_first; /* among the debts that this debit pays */
 };
 
 static bool send(struct debit_settler *s, uint16_t type, int64_t on, const void *body)
@@ -69,7 +70,7 @@ bool tl_debit_code_is_past(const struct tl_debit *debit, const char *code)
 /* The payment cannot take the list's day: the contract judges a debit by its date. */
 static void note_posted(struct debit_settler *s)
 {
-    s->posted++;
+    s->posted += s->is_first;
     if (s->c != NULL && s->debit->state == TL_DEBIT_SENT && tl_debit_listed_early(s->c, s->debit))
         tl_warn(tl_workspace_listener(s->d->ws), NULL,
                 "a list may have shown debit %s before it settled; if so, the balance is too low "
@@ -118,7 +119,7 @@ static void send_entries(struct debit_settler *s)
         note_posted(s);
     }
     if (debit->posted && debit->state != TL_DEBIT_SENT)
-        s->reversed += send(s, TL_ENTRY_PAYMENT_REVERSAL, back_on, &reversal);
+        s->reversed += send(s, TL_ENTRY_PAYMENT_REVERSAL, back_on, &reversal) && s->is_first;
     if (returned && code.len > 0 && !tl_debit_code_is_past(debit, debit->code))
         (void)send(s, TL_ENTRY_RETURN_CODE, back_on,
                    &(struct tl_body_return_code){.payment = name, .code = code});
@@ -143,8 +144,10 @@ static void note_reversed_by_hand(struct debit_settler *s)
     if (s->debit->state == TL_DEBIT_SENT &&
         tl_debit_on_ledger(s->d, s->c, TL_ENTRY_PAYMENT_REVERSAL, s->debit))
         tl_db_put(s->d->db,
-                  "UPDATE debit SET state = ?, returned_on = ? WHERE id = ? AND state = ?",
-                  TL_VALUES(TL_DEBIT_RETURNED, reversed_on(s), s->debit->id, TL_DEBIT_SENT));
+                  "UPDATE debit SET state = ?, returned_on = ? WHERE id = ? AND case_id = ? AND "
+                  "state = ?",
+                  TL_VALUES(TL_DEBIT_RETURNED, reversed_on(s), s->debit->id,
+                            TL_ID_TEXT(&s->debit->case_id), TL_DEBIT_SENT));
 }
 
 static void send_all(struct debit_settler *s, const struct tl_debits *list)
@@ -153,6 +156,7 @@ static void send_all(struct debit_settler *s, const struct tl_debits *list)
         struct tl_debit_case debt;
 
         s->debit = &list->item[s->at];
+        s->is_first = s->at == 0 || strcmp(s->debit->id, s->debit[-1].id) != 0;
         s->c = tl_debit_case_load(&debt, s->d, &s->debit->case_id) ? &debt.c : NULL;
         if (s->c != NULL)
             note_reversed_by_hand(s);
@@ -204,8 +208,8 @@ static void note_synced(struct tl_debit_session *d, const struct tl_debits *list
     tl_db_begin(d->db);
     for (const struct tl_debit *debit = list->item; debit < list->item + list->count; debit++)
         if (debit->synced != debit->version)
-            tl_db_put(d->db, "UPDATE debit SET synced = ? WHERE id = ?",
-                      TL_VALUES(debit->version, debit->id));
+            tl_db_put(d->db, "UPDATE debit SET synced = ? WHERE id = ? AND case_id = ?",
+                      TL_VALUES(debit->version, debit->id, TL_ID_TEXT(&debit->case_id)));
     tl_debiting_commit(d);
 }
 

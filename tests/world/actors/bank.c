@@ -1,6 +1,8 @@
 /* The bank: writes statements and carries out debits.  Also the clerk who works its inbox. */
 #include "actors.h"
 
+#include "workspace/inside.h"
+
 #include "debit_files.h"
 
 #include <stdlib.h>
@@ -34,6 +36,21 @@ static void print_line(FILE *file, int day, const char *words, int minor)
         (void)fprintf(file, "%s,%s,%s\n", date_text(day), words, money_text(minor));
 }
 
+/* The bank knows a debit for several invoices as one, by its first part. */
+static const struct transaction *bank_item_of(const struct transaction *t)
+{
+    return t->kind == DEBIT ? &world->transaction[t->charge] : t;
+}
+
+static int bank_minor_of(const struct transaction *item)
+{
+    int minor = 0;
+
+    EACH_TRANSACTION_OF (t, item->person)
+        minor += bank_item_of(t) == item ? t->minor : 0;
+    return minor;
+}
+
 static void print_transaction(FILE *file, const struct transaction *t, int day)
 {
     if (t->kind == CHECK && t->day == day && !is_in_lockbox(t))
@@ -44,7 +61,7 @@ static void print_transaction(FILE *file, const struct transaction *t, int day)
         print_line(file, day,
                    format("%s %d %s", t->kind == CHECK ? "RETURNED CHECK" : "ACH RETURN",
                           check_number(t), name_of(t->person)),
-                   -t->minor);
+                   -bank_minor_of(t));
     if (world->setup.itemized && is_on(t->remitted, day))
         print_line(file, day,
                    format("AGENCY REMIT %s %s", name_of(t->person), debt_number(t->debt)),
@@ -154,28 +171,8 @@ void bank_resolve_failed_file(void)
 
 /* ---- debits and card charges ---- */
 
-/* A plan for several invoices has a debit for each, and the bookkeeper looks up which. */
-static int debited_invoice(int person, int minor, int day)
+static struct transaction *add_share(enum money kind, int person, int debt, int minor, int day)
 {
-    const struct plan *plan = &world->person[person].plan;
-
-    if (!plan->whole)
-        return plan->debt;
-    EACH (row, at(tally("debit list"), "debits")) {
-        const int debt = debt_named(tl_json_get_str(row, "number"));
-        bool is_new = world->debt[debt].person == person && number(row, "amount_minor") == minor;
-
-        EACH_TRANSACTION_OF (t, person)
-            is_new = is_new && !(t->kind == DEBIT && t->debt == debt && t->day == day);
-        if (is_new)
-            return debt;
-    }
-    return plan->debt;
-}
-
-static void add_taking(enum money kind, int person, int minor, int day)
-{
-    const int debt = debited_invoice(person, minor, day);
     struct transaction *t;
 
     judge_taking(kind == CARD ? BY_CARD : BY_DEBIT, person, debt, minor, day);
@@ -183,6 +180,35 @@ static void add_taking(enum money kind, int person, int minor, int day)
     t->automatic = t->with_fees = true;
     t->book_day += day - t->day;
     t->day = day;
+    return t;
+}
+
+/* One debit or charge pays all invoices of a plan.  The office chooses how it is divided, so the
+ * truth looks that up, and has a transaction for each part. */
+static void add_taking(enum money kind, int person, int minor, int day, const char *id, int charge)
+{
+    const struct plan *plan = &world->person[person].plan;
+    struct tl_json *shares = kept(tl_json_array());
+    struct tl_records *records;
+
+    if (plan->whole) {
+        assert_int_equal(tl_workspace_records(member_workspace(), &records, NULL), TL_OK);
+        TL_FEW_ROWS (row, records->db,
+                     "SELECT case_id, amount_minor FROM debit WHERE id = ? UNION ALL SELECT"
+                     " case_id, amount_minor FROM card_share WHERE checkout = ? ORDER BY 2, 1",
+                     TL_VALUES(id, id))
+            tl_json_add(shares, TL_OBJECT(TL_STR("case", tl_cell_chars(&row->cell[0])),
+                                          TL_INT("minor", row->cell[1].number)));
+    }
+    if (count(shares) == 0)
+        add_share(kind, person, plan->debt, minor, day)->charge = charge;
+    else
+        assert_int_equal(sum(shares, "minor"), minor);
+    EACH (share, shares) {
+        const int debt = debt_named(text(tally("case show %s", text(share, "case")), "number"));
+
+        add_share(kind, person, debt, (int)number(share, "minor"), day)->charge = charge;
+    }
 }
 
 static void read_debits(const char *path)
@@ -197,7 +223,8 @@ static void read_debits(const char *path)
 
             while (strcmp(date_text(day) + 5, text(debit, "day")) != 0)
                 assert_true(day++ < this_day() + 30);
-            add_taking(DEBIT, p, (int)number(debit, "minor"), day);
+            add_taking(DEBIT, p, (int)number(debit, "minor"), day, text(debit, "id"),
+                       world->transactions + 1);
         }
     assert_int_equal(unlink(path), 0);
 }
@@ -210,10 +237,9 @@ void bank_read_takings(void)
     for (; actors->charges_read < actors->cards.charges; actors->charges_read++) {
         const struct card_charge *charge = &actors->cards.charge[actors->charges_read];
 
-        if (charge->off_session && !charge->declined) {
-            add_taking(CARD, charge->cardholder, (int)charge->amount_minor, this_day());
-            world->transaction[world->transactions].charge = actors->charges_read;
-        }
+        if (charge->off_session && !charge->declined)
+            add_taking(CARD, charge->cardholder, (int)charge->amount_minor, this_day(),
+                       charge->reference, actors->charges_read);
     }
 }
 
@@ -236,7 +262,8 @@ static bool is_deposit_of(const struct tl_json *entry, const struct transaction 
 static bool waits_in(const struct tl_json *inbox, const struct transaction *t, bool returned)
 {
     EACH (entry, inbox)
-        if ((transaction_named(text(entry, "text")) == t || is_deposit_of(entry, t)) &&
+        if ((transaction_named(text(entry, "text")) == bank_item_of(t) ||
+             is_deposit_of(entry, t)) &&
             returned == (strstr(text(entry, "text"), "RETURN") != NULL))
             return true;
     return false;

@@ -229,6 +229,13 @@ static void charge_back(const struct transaction *payment)
         }
 }
 
+static void return_debit(const struct transaction *part)
+{
+    EACH_TRANSACTION_OF (t, part->person)
+        if (t->kind == DEBIT && t->charge == part->charge)
+            t->returned.since = world->now;
+}
+
 /* A check or a debit bounces, or a card is charged back. */
 static bool bounces(const struct event *e)
 {
@@ -239,6 +246,8 @@ static bool bounces(const struct event *e)
         if (!can_return(t))
             continue;
         t->returned.since = world->person[e->person].last_money = world->now;
+        if (t->kind == DEBIT)
+            return_debit(t);
         note_late_debts();
         if (t->kind == CARD)
             charge_back(t);
@@ -480,8 +489,7 @@ static bool pays_installment(const struct event *e)
 static bool saves_card(const struct event *e)
 {
     struct plan *plan = &world->person[e->person].plan;
-    /* The portal saves a card for one invoice only. */
-    struct portal_visit *visit = plan->whole ? NULL : visit_portal(e->person, true);
+    struct portal_visit *visit = visit_portal(e->person, true);
 
     if (visit == NULL || portal_start_autopay(visit, format("%s", debt_number(plan->debt)),
                                               e->person) != PORTAL_ACCEPTED)

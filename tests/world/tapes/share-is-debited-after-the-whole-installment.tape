@@ -1,6 +1,5 @@
 # A check pays a whole installment of a plan for two invoices, and names one of them.
 setup seed=3 salt=3 people=1 days=9 route=commands receipts=typed debits=1 early=9 late=15 weekly_cap=3
-expect share-taken-again
 day 0 05:00 p1 arrives name=70
 day 0 05:00 p1 is-billed debt=1 minor=80000 days=-6
 day 0 05:00 p1 is-billed debt=2 minor=40000 days=-6

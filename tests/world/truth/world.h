@@ -279,7 +279,7 @@ struct transaction {
 
     int banked, return_banked; /* a sound bank file had it */
     int posted, return_posted; /* and it did not wait in the inbox */
-    int charge;                /* the card processor's */
+    int charge;                /* the card processor's; of a debit, its first transaction */
     int remitted;
 };
 

@@ -180,8 +180,8 @@ const struct tl_cmd tl_debit_setup_commands[] = {
      .summary = "record that a debtor authorizes debits of installments",
      .more = "The command asks for the bank account, or reads it from standard input: a routing "
              "number and an account number, or an IBAN. It keeps the account only in the vault. "
-             "AMOUNT is that of one debit; the default is the next installment. --date is the day "
-             "on which the debtor signed.",
+             "It covers the whole plan of the invoice. AMOUNT is that of one debit; the default is "
+             "the next installment. --date is the day on which the debtor signed.",
      .example = "tally debit authorize INV-1001\n"
                 "tally debit authorize INV-2001 --mandate M-2001 < iban.txt",
      .options = authorize_options,

@@ -1,6 +1,8 @@
 /* Starts and stops automatic payments, and words the receipts of this area. */
 #include "paying.h"
 
+#include "base/mem.h"
+#include "pages/plans/whole.h"
 #include "web/words.h"
 
 static struct tl_json *paragraphs_of(const char *text)
@@ -30,8 +32,13 @@ static struct tl_autopay_request request_of(struct tl_page *page)
                                          .phone = tl_portal_settings(page)->phone,
                                          .language = TL_IN(page, "en", "es"),
                                          .agreed = tl_page_value(page, "terms")};
+    struct tl_whole_plan *plan = tl_mem_new(1, sizeof *plan);
 
     (void)tl_paying_is_own(page, tl_page_value(page, "debt"), &request.case_id);
+    request.alone =
+        tl_whole_plan_read(plan, page, tl_portal_debt(page), &(struct tl_why){0}) != TL_OK ||
+        plan->debts == 0;
+    tl_mem_free(plan);
     return request;
 }
 
@@ -53,6 +60,7 @@ static void show_as(struct tl_page *page, bool anew)
     if (!request.anew) /* else the debtor is mending it */
         tl_json_set(page->data, "failed", tl_portal_failure_words(page, tl_portal_debt(page)));
     tl_json_set_str(page->data, "terms", digest);
+    tl_json_set_bool(page->data, "whole", now.whole);
     tl_json_set(page->data, "authorization", paragraphs_of(now.text));
     tl_json_set_bool(page->data, "by_card", now.state == TL_AUTOPAY_BY_CARD);
     tl_json_set_bool(page->data, "by_bank", now.state == TL_AUTOPAY_BY_BANK);
