@@ -8,13 +8,13 @@ set(more access api_rights api_rivals auditor auditor_guide bureau_pages default
     phone_line portal_budget portal_cards portal_rights portal_whole_plan portfolio_page released released_links
     response reviews risk rotate run_files sale send_faults shipping whatsapp)
 # `make core`, and CI when the core has changed:
-set(core censor chaos damaged fines flip follow fork governance health history joined liars lostledger minority moves
-    newkeys policydiff powercuts pruned publishers rejoin removed replay rules_alone rules_by_plan skeleton strangers tripwire
+set(core censor chaos damaged fines flip follow fork governance history joined liars lostledger minority moves newkeys
+    policydiff powercuts pruned publishers rejoin removed replay rules_alone rules_by_plan skeleton strangers tripwire
     many_payments scrub_limits snapshots twofaced unmounted upgrade vaultkeys versions)
 # Only `make long`, in its parts features-N:
 set(features abandoned api_limits assistant_answers assistant_collector assistant_guesses bank_crash better_hour
     book_bulk bookkill books_growth bureau_disputes card_payouts case_story censorepochs consent_histories crm day_end debit_crash
-    demo_loop destination dropped_relay everyday failed_payments followepochs growth guest_walls hold_gaps hosts images
+    demo_loop destination dropped_relay everyday failed_payments followepochs growth guest_walls health hold_gaps hosts images
     joint_debtor large_ledger later_debts letter_facts limits list_crash lost_listed lost_people meant_debts
     figures_agree message_links metro2 metro2_vault metro2_words money_on_way month_end_page newcomer next_steps oauth one_person
     opinions options owner owner_pages ownreports pages_every_setting pages_help pages_oauth pages_successor pages_words

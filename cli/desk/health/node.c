@@ -18,7 +18,7 @@ static uint64_t counter_of(const struct tl_node_health *node, const char *name)
 
 /* An export, or a node that has yet to restart after an upgrade, reports no finding.  Connections
  * and heights are then all there is to go by. */
-static void estimate(struct tl_node_health *node)
+static void estimate(struct tl_node_health *node, const struct tl_epoch *epoch)
 {
     const struct tl_node_status *status = &node->status;
     const uint64_t slack = status->final_age_ms < 1000u ? LEVEL_BLOCKS : 0;
@@ -32,6 +32,9 @@ static void estimate(struct tl_node_health *node)
         node->member[m].state = !peer.up                               ? TL_VOTER_DOWN
                                 : peer.height + slack < status->height ? TL_VOTER_CATCHING_UP
                                                                        : TL_VOTER_UNCONFIRMED;
+        if ((tl_epoch_silent(epoch) >> m & 1u) != 0)
+            node->member[m].state =
+                (epoch->removed >> m & 1u) != 0 ? TL_VOTER_REMOVED : TL_VOTER_SUSPENDED;
         level += node->member[m].state == TL_VOTER_UNCONFIRMED;
     }
     if (node->cause == TL_TROUBLE_NONE && level > node->quorum)
@@ -81,7 +84,7 @@ enum tl_status tl_node_health_ask(struct tl_workspace *ws, struct tl_node_health
     node->quorum = tl_names(ws->client)->quorum;
     node->damage = counter_of(node, TL_COUNTER_DAMAGE);
     if (tl_counter_of(node->status.counters, TL_COUNTER_TROUBLE, UINT64_MAX) == UINT64_MAX)
-        estimate(node);
+        estimate(node, tl_names_epoch(ws->client));
     else
         read_finding(node);
     return TL_OK;
