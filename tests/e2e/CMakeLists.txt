@@ -67,7 +67,7 @@ tl_e2e(COST 4 TESTS demo fines policydiff outcome understood openitems begin own
 tl_e2e(COST 60 LABELS long part-servers TESTS postgres bank_postgres webhooks_postgres send_postgres staff_postgres
        machines_postgres machines_month payment_races_postgres)
 # These start from releases before the last, whose programs take minutes to build.
-tl_e2e(COST 60 LABELS long part-upgrades TESTS feedpast payments_released rules_released)
+tl_e2e(COST 60 LABELS long part-upgrades TESTS feedpast health_released payments_released rules_released)
 
 # A file test_NAME.py is the test NAME, and needs no line above.
 file(GLOB found CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} test_*.py)
