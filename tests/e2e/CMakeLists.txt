@@ -72,7 +72,7 @@ tl_e2e(COST 60 LABELS long part-upgrades TESTS feedpast health_released payments
 # A file test_NAME.py is the test NAME, and needs no line above.
 file(GLOB found CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} test_*.py)
 list(TRANSFORM found REPLACE "^test_(.*)\\.py$" "\\1")
-list(REMOVE_ITEM found bank_postgres webhooks_postgres send_postgres staff_postgres machines_postgres machines_month options growth lost_people
+list(REMOVE_ITEM found health_released bank_postgres webhooks_postgres send_postgres staff_postgres machines_postgres machines_month options growth lost_people
     payments_released rules_released payment_races_postgres)
 # These run only at the large size.  agency_day, furnisher, month_end, and the tests of the bank and the routine cover their features.
 list(REMOVE_ITEM found half_year quarter portal_half_year bank_quarter run_quarter)

@@ -4,6 +4,7 @@ import json
 import os
 import pathlib
 import random
+import shutil
 import signal
 import subprocess
 
@@ -171,6 +172,20 @@ def stalls(watch: Watch, machines: list[Machine]) -> None:
         machine.set()
 
 
+def hangs(watch: Watch, machine: Machine) -> None:
+    """It has lost its ledger, and its loop waits for the disk while it catches up. Its connections stay open and answered."""
+    expect(all(watch.records(PATIENCE) for _ in range(20)), "the ledger does not grow")  # too many blocks to fetch one by one
+    watch.consortium.stop()
+    shutil.rmtree(os.path.join(watch.node.dir, "data"))
+    watch.consortium.start(watch.node.member)
+    machine.slow_syncs(600_000)
+    watch.consortium.start("agency-a", "agency-b")
+    watch.blames("hanging")
+    watch.agree("no_answer")
+    machine.slow_syncs(0)
+    watch.node.kill()
+
+
 def rejoins(watch: Watch) -> None:
     """It needs the answers of three members, and gets two."""
     watch.consortium["bureau"].kill()
@@ -242,8 +257,9 @@ def health(build: str, rng: random.Random) -> None:
         with Served(node) as server:
             watch = Watch(node, server.start())
             for trouble, *more in ((all_well,), (members_down,), (a_member_freezes,), (node_down,), (disk_full, machines[0]),
-                                   (disk_hangs, machines[0]), (rejoins,), (repairs,), (diverges,), (one_clock_jumps, machines[2]),
-                                   (stalls, machines[1:3]), (clocks_jump, machines), (damage_alarm, rng)):
+                                   (disk_hangs, machines[0]), (hangs, machines[0]), (rejoins,), (repairs,), (diverges,),
+                                   (one_clock_jumps, machines[2]), (stalls, machines[1:3]), (clocks_jump, machines),
+                                   (damage_alarm, rng)):
                 trouble(watch, *more)
                 watch.is_whole()
             leaves(watch)

@@ -48,8 +48,9 @@ static void node_check(struct tl_doctor *doctor, const struct tl_json *node)
                       tl_doctor_lacks(doctor, "tls.crt")
                           ? "run 'tally doctor' on the node's machine"
                           : tl_doctor_start_remedy(doctor, TL_UNIT_NODE, command),
-                      tl_json_has_str(node, "state", "slow") ? "it does not answer in time"
-                                                             : "it is down, or refuses this key");
+                      tl_json_has_str(node, "state", "slow")
+                          ? "it does not answer in time (no_answer)"
+                          : "it is down, or refuses this key");
     else
         tl_doctor_add(doctor, TL_DOCTOR_FAILED, tl_json_get_str(node, "remedy"),
                       "it cannot record entries (%s)%s%s", tl_json_get_str(node, "health"),
