@@ -61,3 +61,17 @@ def health_released(build: str, _: random.Random) -> None:
         wait_until(lambda: records(first, "restored") or may_stop(first), PATIENCE, "the restored member to vote")
         first.stop()
         records(other, "without the first")
+
+        # Three members upgrade, and adopt rules at which the fourth stops.
+        consortium.start(first.member)
+        for node in (restored, consortium["agency-b"]):
+            node.stop()
+            node.tally_path, node.program = first.tally_path, first.program
+            consortium.start(node.member)
+        wait_until(lambda: records(first, "three upgraded") or may_stop(first), PATIENCE, "all four to vote")
+        plan_id = first.ask("members", "propose", rules=upgrade.EARLIER.rules + 1, force=True)["plan"]
+        for node in (restored, consortium["agency-b"]):
+            node.run("members", "approve", plan_id, force=True)
+        wait_until(lambda: not other.running() and state_of(other.member, first) == "outdated", PATIENCE, "the cause to be named")
+        same(may_stop(first), False, "--can-stop beside a member that does not support the rules")
+        records(first, "under the new rules")
