@@ -246,6 +246,17 @@ static bool has_own_hold(const struct tl_action_session *a, const struct tl_act_
     return (tl_customer_holds(a->records, key) & bit) != 0;
 }
 
+static void warn_of_other_holds(const struct tl_action_session *a, const struct tl_act_debt *debt,
+                                enum tl_hold kind)
+{
+    const struct tl_case *c = &debt->c;
+
+    for (uint32_t i = 0; !tl_case_ended(c) && i < TL_HOLDS; i++)
+        if ((c->holds >> i & 1u) != 0 && (i != kind || (c->fact_holds >> i & 1u) != 0))
+            tl_warn(tl_workspace_listener(a->ws), NULL, "'%s' still has the hold %s", debt->number,
+                    tl_name_of(&tl_hold_names, i));
+}
+
 /* `resumes`: a customer's own hold ends, which leaves the invoices' own holds. */
 static void hold_debts(struct tl_action_session *a, bool release, enum tl_hold kind, bool resumes)
 {
@@ -266,10 +277,8 @@ static void hold_debts(struct tl_action_session *a, bool release, enum tl_hold k
         }
         if (!a->whole || !tl_case_ended(c) || (release && changes))
             tl_act_add(a, step, changes ? &(struct tl_body_hold){.hold = (uint8_t)kind} : NULL);
-        for (uint32_t i = 0; release && !tl_case_ended(c) && i < TL_HOLDS; i++)
-            if ((c->holds >> i & 1u) != 0 && (i != kind || (c->fact_holds >> i & 1u) != 0))
-                tl_warn(tl_workspace_listener(a->ws), NULL, "'%s' still has the hold %s",
-                        a->debt[step.debt].number, tl_name_of(&tl_hold_names, i));
+        if (release)
+            warn_of_other_holds(a, &a->debt[step.debt], kind);
     }
 }
 

@@ -110,7 +110,8 @@ static enum tl_status reverse(struct tl_workspace *ws, const struct tl_arguments
 const struct tl_operation tl_op_pay_reverse = {
     TL_ACTION("reverse_payment", reverse, reverse_params), .unit = TL_UNIT_RECEIPT,
     .summary = "Reverse a payment that bounced or was entered in error",
-    .about = "`payment`, `amount_minor` and `paid_on` choose the payment. They must leave one."};
+    .about = "`payment`, `amount_minor` and `paid_on` choose the payment. They must leave one. It "
+             "is reversed on all of its invoices."};
 
 static const char *credit_reason(size_t index)
 {

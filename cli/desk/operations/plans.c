@@ -10,7 +10,7 @@ const struct tl_operation tl_op_plan_show = {
 const struct tl_operation tl_op_plan_end = {
     TL_ACTION("end_plan", tl_plan_end, TL_PARAMS(TL_CASE_PARAM, TL_ENTRY_PARAMS)),
     .unit = TL_UNIT_AGREEMENT, .summary = "End a running plan",
-    .about = "Collection goes on, and the plan does not count as broken."};
+    .about = "It ends for all of its invoices, and does not count as broken. Collection goes on."};
 const struct tl_operation tl_op_autopay_stop = {
     TL_ACTION("stop_automatic_payments", tl_debit_revoke,
               TL_PARAMS(TL_TARGET_PARAMS, TL_ENTRY_PARAMS)),
@@ -42,7 +42,8 @@ static enum tl_status change(struct tl_workspace *ws, const struct tl_arguments 
 const struct tl_operation tl_op_plan_change = {
     TL_ACTION("change_plan", change, change_params), .unit = TL_UNIT_AGREEMENT,
     .summary = "Replace a running plan with another",
-    .about = "A plan for one debt is held to the policy's menu."};
+    .about = "It covers all of the plan's invoices. A plan for one debt is checked against the "
+             "policy's menu."};
 
 static enum tl_status move(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
@@ -57,7 +58,8 @@ const struct tl_operation tl_op_plan_move = {
               TL_PARAMS(TL_CASE_PARAM,
                         TL_PARAM("due_on", "the payment's new day", DAY, .required = true),
                         TL_ENTRY_PARAMS)),
-    .unit = TL_UNIT_AGREEMENT, .summary = "Move a plan's next payment to a later day"};
+    .unit = TL_UNIT_AGREEMENT, .summary = "Move a plan's next payment to a later day",
+    .about = "It moves on all of the plan's invoices."};
 
 static const struct tl_param authorize_params[] = {
     TL_TARGET_PARAMS,

@@ -97,12 +97,14 @@ static enum tl_status hold(struct tl_workspace *ws, const struct tl_arguments *i
     return tl_hold(ws, &request, sink, why);
 }
 
-const struct tl_operation tl_op_hold = {TL_ACTION("place_hold", hold, hold_params),
-                                        .unit = TL_UNIT_CUSTOMER,
-                                        .summary = "Stop collection of an invoice or a customer"};
-const struct tl_operation tl_op_hold_release = {TL_ACTION("release_hold", hold, hold_params),
-                                                .unit = TL_UNIT_CUSTOMER,
-                                                .summary = "Release a hold"};
+const struct tl_operation tl_op_hold = {
+    TL_ACTION("place_hold", hold, hold_params), .unit = TL_UNIT_CUSTOMER,
+    .summary = "Stop collection of an invoice or a customer",
+    .about = "A customer's hold also covers later invoices, and the jobs at its address."};
+const struct tl_operation tl_op_hold_release = {
+    TL_ACTION("release_hold", hold, hold_params), .unit = TL_UNIT_CUSTOMER,
+    .summary = "Release a hold",
+    .about = "The end of a customer's hold leaves those that were set on single invoices or jobs."};
 
 /* ---- the consumer ---- */
 
