@@ -4,7 +4,7 @@
 tl_room(tl_host
     SOURCES
             address.c api_records.c api_request.c authors.c program.c clock.c clock_mark.c config.c file.c file_stream.c read_around.c keyfile.c logline.c
-            member_rotate.c memberdir.c memberfile.c outbound.c packing.c pages.c records_place.c records_witness.c shared_library.c successor.c text_lines.c tls_pin.c tlscert.c vault_box.c watchers.c why.c yaml.c yaml_get.c
+            member_rotate.c memberdir.c memberfile.c outbound.c packing.c pages.c records_place.c records_witness.c rotation_move.c shared_library.c successor.c text_lines.c tls_pin.c tlscert.c vault_box.c watchers.c why.c yaml.c yaml_get.c
             store/rocksdb_library.c store/store_ahead.c store/store_behind.c store/store_buckets.c store/store_cache.c store/store_gathered.c
             store/store_land.c store/store_open.c store/store_overflow.c store/store_pairs.c store/store_rocksdb.c store/store_seen.c store/store_spill.c
             store/store_scrub.c store/store_tail.c store/store_tree.c

@@ -1,5 +1,4 @@
-/* Makes new keys beside those in use, for the next epoch to name, and moves signing keys into
- * place (memberdir.h, rotation.h). */
+/* Makes new keys beside those in use, for the next epoch to name (memberdir.h, rotation.h). */
 #include "tl/config.h"
 #include "tl/keyfile.h"
 #include "tl/memberdir.h"
@@ -40,11 +39,6 @@ static enum tl_status too_long(const char *path, struct tl_why *why)
     return tl_why_set(why, TL_ERR_LIMIT, "path \"%s\" is too long", path);
 }
 
-static bool with_ending(char out[TL_PATH_MAX], const char *path, const char *ending)
-{
-    return snprintf(out, TL_PATH_MAX, "%s%s", path, ending) < (int)TL_PATH_MAX;
-}
-
 /* A key's public half is written last.  So no plan can name a secret that lacks it. */
 static enum tl_status drop_half_made(const struct rotation *r, const char *secret, const char *pub,
                                      struct tl_why *why)
@@ -62,7 +56,7 @@ static enum tl_status make_key(struct rotation *r, const char *file, enum tl_key
 
     if (snprintf(path, sizeof path, "%s/%s.next.key", r->config.keys.text, file) >=
             (int)sizeof path ||
-        !with_ending(pub_path, path, ".pub"))
+        snprintf(pub_path, sizeof pub_path, "%s.pub", path) >= (int)sizeof pub_path)
         return too_long(r->config.keys.text, why);
     status = drop_half_made(r, path, pub_path, why);
     if (status == TL_OK && r->resumes && tl_file_exists(path)) {
@@ -192,8 +186,6 @@ enum tl_status tl_rotation_make(const struct tl_rotation_plan *plan, struct tl_w
     return status;
 }
 
-/* ---- signing keys into place ---- */
-
 bool tl_rotation_key_path(char out[TL_PATH_MAX], const char *keys, struct tl_bytes name)
 {
     char word[TL_MEMBER_ID_MAX + 1];
@@ -201,53 +193,4 @@ bool tl_rotation_key_path(char out[TL_PATH_MAX], const char *keys, struct tl_byt
     (void)snprintf(word, sizeof word, "%.*s", (int)name.len, (const char *)name.ptr);
     return (tl_memberdir_seat_path(out, keys, word) && tl_file_exists(out)) ||
            snprintf(out, TL_PATH_MAX, "%s/author-%s.key", keys, word) < (int)TL_PATH_MAX;
-}
-
-/* The secret moves last, because the successor's file is what says that work is left. */
-static enum tl_status move_author(const char *path, const char *next, struct tl_why *why)
-{
-    struct tl_file_bytes former = {NULL, 0};
-    char old[TL_PATH_MAX];
-    char pub[TL_PATH_MAX];
-    char next_pub[TL_PATH_MAX];
-    enum tl_status status;
-
-    if (!with_ending(old, path, ".old") || !with_ending(pub, path, ".pub") ||
-        !with_ending(next_pub, next, ".pub"))
-        return too_long(path, why);
-    status = tl_file_read(path, TL_MEMBERFILE_BYTES_MAX, &former, why);
-    if (status == TL_OK)
-        status = tl_file_write(old, tl_bytes(former.text, former.len), TL_FILE_SECRET, why);
-    else if (status == TL_ERR_NOT_FOUND)
-        status = TL_OK;
-    tl_file_bytes_free(&former);
-    if (status == TL_OK && tl_file_exists(next_pub))
-        status = tl_file_rename(next_pub, pub, why);
-    return status == TL_OK ? tl_file_rename(next, path, why) : status;
-}
-
-enum tl_status tl_rotation_move_authors(const char *keys, const struct tl_member *member,
-                                        struct tl_why *why)
-{
-    struct tl_list listed = member->keys;
-    struct tl_member_key key;
-    char path[TL_PATH_MAX];
-    char next[TL_PATH_MAX];
-    enum tl_status status = TL_OK;
-
-    if (!tl_path_join(path, sizeof path, keys, TL_ROTATION_FILE) || !tl_file_exists(path))
-        return TL_OK;
-    while (status == TL_OK && tl_list_next(&listed, &tl_member_key_record, &key)) {
-        struct tl_keyfile successor;
-
-        if (!tl_rotation_key_path(path, keys, key.name) || !tl_memberdir_successor(next, path))
-            return too_long(keys, why);
-        if (!tl_file_exists(next))
-            continue;
-        status = tl_keyfile_load(&successor, next, TL_KEY_AUTHOR, why);
-        tl_keyfile_wipe(&successor);
-        if (status == TL_OK && memcmp(successor.pub.b, key.key.b, sizeof key.key.b) == 0)
-            status = move_author(path, next, why);
-    }
-    return status;
 }
