@@ -9,7 +9,7 @@ set(more access api_rights api_rivals auditor auditor_guide bureau_pages default
     response reviews risk rotate run_files sale send_faults shipping whatsapp)
 # `make core`, and CI when the core has changed:
 set(core censor chaos damaged fines flip follow fork governance history joined liars lostledger minority moves newkeys
-    policydiff powercuts pruned publishers rejoin removed replay rules_alone rules_by_plan skeleton strangers tripwire
+    policydiff powercuts pruned publishers rejoin removed replay rolling rules_alone rules_by_plan skeleton strangers tripwire
     many_payments scrub_limits snapshots twofaced unmounted upgrade vaultkeys versions)
 # Only `make long`, in its parts features-N:
 set(features abandoned api_limits assistant_answers assistant_collector assistant_guesses bank_crash better_hour
@@ -131,10 +131,12 @@ tl_e2e(LARGE COST 60 TESTS sale demo demo_story tour life fines policydiff reimp
        quarter list_crash debit_crash send_crash debits bank_quarter run_quarter webhooks bank_crash shared_envelopes api_entries
        portal_cards rules_alone send_batches rules_by_plan guest_follow payment_races)
 tl_e2e(LARGE COST 60 LABELS part-api-schema TESTS api_schema)
+tl_e2e(LARGE COST 60 LABELS part-rolling TESTS rolling)
 tl_e2e(LARGE COST 60 LABELS part-half-year TESTS half_year)
 # Two half years, each with other debtors.
 tl_e2e(LARGE COST 60 LABELS part-portal-half-year-1 part-portal-half-year-2 TESTS portal_half_year)
-set_tests_properties(e2e_api_schema_large e2e_half_year_large e2e_portal_half_year_large PROPERTIES TIMEOUT 5400)
+set_tests_properties(e2e_api_schema_large e2e_half_year_large e2e_portal_half_year_large e2e_rolling_large
+    PROPERTIES TIMEOUT 5400)
 
 # It links the library alone, so it can include only the public headers.
 add_executable(library_user library_user.c)

@@ -9,7 +9,7 @@
 #   MINUTES=N of chaos in all (default 30)
 set -u
 
-PARTS='more core upgrades features-1 features-2 asan tsan fuzz
+PARTS='more core upgrades rolling features-1 features-2 asan tsan fuzz
 walks servers api-schema large-1 large-2 large-3 half-year portal-half-year-1 portal-half-year-2
 histories stories any-order-1 any-order-2 properties-1 properties-2 every-byte sim-1 sim-2 sim-3 world chaos-1 chaos-2
 world-tapes-1 world-tapes-2 world-tapes-3 releases-1 releases-2 releases-3 releases-4 tidy-1 tidy-2 tidy-3 tidy-4'
