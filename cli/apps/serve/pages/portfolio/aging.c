@@ -99,9 +99,20 @@ static bool read_request(struct tl_page *page, struct aging_page *a)
     return true;
 }
 
+/* An invoice is in one band, so its row has one amount. */
 static bool shows_amount(const struct aging_page *a, size_t i)
 {
-    return a->band == NULL || strcmp(a->band, amounts[i].key) == 0;
+    if (a->band != NULL)
+        return strcmp(a->band, amounts[i].key) == 0;
+    return a->request.by == TL_REPORT_BY_CUSTOMER || i == BALANCE;
+}
+
+static struct tl_json *band_of(const struct tl_json *row)
+{
+    for (size_t i = 0; i < BALANCE && !tl_json_get_bool(row, "total"); i++)
+        if (tl_json_get_int(row, amounts[i].key) != 0)
+            return tl_json_str(amounts[i].label);
+    return NULL;
 }
 
 static bool shows_customer_apart(const struct aging_page *a)
@@ -126,7 +137,7 @@ static struct tl_json *head_of(const struct aging_page *a, const struct tl_json 
         return tl_portfolio_cell("", false, tl_json_str("Total"), NULL);
     if (a->request.by == TL_REPORT_BY_CUSTOMER)
         return customer_cell(row);
-    return tl_portfolio_cell("", false, tl_json_str(tl_json_get_str(row, "number")),
+    return tl_portfolio_cell("", false, tl_page_account(tl_json_get_str(row, "number")),
                              tl_say("/cases/%s", tl_json_get_str(row, "case")));
 }
 
@@ -137,9 +148,11 @@ static struct tl_json *row_of(const struct aging_page *a, const struct tl_json *
 
     if (shows_customer_apart(a))
         tl_json_add(cells, customer_cell(row));
-    if (a->request.by == TL_REPORT_BY_INVOICE)
+    if (a->request.by == TL_REPORT_BY_INVOICE) {
         tl_json_add(cells,
                     tl_portfolio_cell("Due", false, tl_say_date(tl_json_get(row, "due_on")), NULL));
+        tl_json_add(cells, tl_portfolio_cell("Band", false, band_of(row), NULL));
+    }
     for (size_t i = 0; i < TL_COUNT(amounts); i++) {
         const bool blank = tl_json_get_int(row, amounts[i].key) == 0 && i != BALANCE;
 
@@ -180,8 +193,10 @@ static struct tl_json *table_of(const struct aging_page *a)
                 tl_portfolio_cell(by_invoice ? "Invoice" : "Customer", false, NULL, NULL));
     if (shows_customer_apart(a))
         tl_json_add(headings, tl_portfolio_cell("Customer", false, NULL, NULL));
-    if (by_invoice)
+    if (by_invoice) {
         tl_json_add(headings, tl_portfolio_cell("Due", false, NULL, NULL));
+        tl_json_add(headings, tl_portfolio_cell("Band", false, NULL, NULL));
+    }
     for (size_t i = 0; i < TL_COUNT(amounts); i++)
         if (shows_amount(a, i))
             tl_json_add(headings, tl_portfolio_cell(amounts[i].label, true, NULL, NULL));
