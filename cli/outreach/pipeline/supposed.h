@@ -52,7 +52,8 @@ int64_t tl_supposed_times(const struct tl_casebook *book, const struct tl_id *ca
 
 /* This loops over the real journal, and then over the planned one. */
 #define TL_EACH_JOURNAL(past, records, book)                                                       \
-    for (struct tl_records *past = (records); past != NULL; past = tl_journal_after(past, book))
+    for (struct tl_records * (past) = (records); (past) != NULL;                                   \
+         (past) = tl_journal_after(past, book))
 struct tl_records *tl_journal_after(const struct tl_records *past, const struct tl_casebook *book);
 /* The greatest answer that a query gives in those journals, or 0. */
 int64_t tl_journals_most(struct tl_records *records, const struct tl_casebook *book,

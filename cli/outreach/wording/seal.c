@@ -108,7 +108,9 @@ bool tl_wording_seal(struct tl_hash *out, const struct tl_wording *wording,
 
     if (tl_json_get(facts, "statement") != NULL)
         tl_json_set(steady, "statement", steady_facts(tl_json_get(facts, "statement")));
-    written = tl_compose(wording, steady, &ways, &composed, &(struct tl_why){0}) == TL_OK;
+    /* If the wording refuses a stand-in, the seal holds for one day, which is better than never. */
+    written = tl_compose(wording, steady, &ways, &composed, &(struct tl_why){0}) == TL_OK ||
+              tl_compose(wording, facts, &ways, &composed, &(struct tl_why){0}) == TL_OK;
     if (written) {
         struct tl_json *all = TL_OBJECT(TL_SHARED("channel", facts), TL_SHARED("files", facts),
                                         TL_TREE("page", tl_json_keep(composed.page)));
