@@ -3,6 +3,8 @@
 #include "carding.h"
 #include "debiting.h"
 
+#include "dry_run/rules.h"
+#include "office_settings/changes.h"
 #include "pipeline/state_debt.h"
 #include "records/restores.h"
 #include "workspace/find_case.h"
@@ -317,6 +319,39 @@ static void a_charge_and_a_debit_wait_for_a_late_notice_and_break_no_plan(void *
     owed("C 15000; D 15000");
     same(history("C", "PLAN_BROKEN"), "");
     same(history("D", "PLAN_BROKEN"), "");
+}
+
+static void the_outbox_has_the_notices_of_coming_charges_and_debits(void **state)
+{
+    const struct tl_send_rules rules = {.reminders = {TL_WAY_EMAIL},
+                                        .reminder_count = 1,
+                                        .letters = true,
+                                        .from_min = 9 * 60,
+                                        .to_min = 19 * 60,
+                                        .weekdays = 0x1f};
+    const struct tl_json *shown;
+
+    (void)state;
+    start(COLLECTOR);
+    open_debts("C; D");
+    tl_settings_copy_keep(&member_workspace()->records, TL_COPY_SENDING,
+                          kept(TL_OBJECT(TL_TREE("sender", TL_OBJECT(TL_STR("name", "Acme"))),
+                                         TL_TREE("rules", tl_send_rules_copy(&rules)))));
+    tally("plan C --installments 2 --first 2070-06-20 --grace 0");
+    tally("plan D --installments 2 --first 2070-06-20 --grace 0");
+    authorize("D", "");
+    authorize_card("C", 0);
+    run_days("06-05");
+    shown = having(tally("outbox"), "step", "_notice");
+    has(list(shown, "number step"), "C charge_notice", "D debit_notice");
+    EACH (row, shown)
+        none(sent(text(row, "number"), text(row, "step")));
+    for (int day = 6; day <= 12; day++) {
+        run_day(format("06-%02d", day));
+        EACH (row, shown)
+            same_number(count(sent(text(row, "number"), text(row, "step"))),
+                        strcmp(text(row, "on"), today()) <= 0);
+    }
 }
 
 static void staff_stop_a_card_even_after_its_notice(void **state)
@@ -695,6 +730,7 @@ int main(void)
         MEMBER_TEST(a_payoff_is_confirmed_once_the_money_has_cleared),
         MEMBER_TEST(a_creditor_confirms_only_arrangements_and_a_restore_repeats_nothing),
         MEMBER_TEST(a_charge_and_a_debit_wait_for_a_late_notice_and_break_no_plan),
+        MEMBER_TEST(the_outbox_has_the_notices_of_coming_charges_and_debits),
         MEMBER_TEST(staff_stop_a_card_even_after_its_notice),
         MEMBER_TEST(a_collector_agrees_on_nothing_under_a_dispute_or_an_unknown_limit),
         MEMBER_TEST(new_york_wants_a_disputed_charge_off_substantiated),
