@@ -151,6 +151,32 @@ struct tl_installments tl_installments_of(struct tl_casebook *book, const struct
     return list;
 }
 
+bool tl_installments_outlast_payoff(struct tl_casebook *book, const struct tl_case *c)
+{
+    struct tl_installments list;
+    struct tl_case planned;
+    bool kept = false;
+
+    if (c->deal != TL_DEAL_NONE || c->broken_deal != TL_DEAL_NONE ||
+        c->deal_done >= c->deal_parts || tl_case_ended(c) ||
+        tl_db_number(book->db,
+                     "SELECT CASE WHEN kind = 'plan' AND outcome = 'kept' THEN 1 ELSE 0 END FROM"
+                     " promise WHERE case_id = ? AND kind <> 'promise' ORDER BY leaf DESC LIMIT 1",
+                     TL_VALUES(TL_ID_TEXT(&c->id)), 0) == 0)
+        return false;
+    planned = *c;
+    planned.deal = TL_DEAL_PLAN;
+    list = tl_installments_of(book, &planned);
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.item[i].missing_minor <= 0)
+            continue;
+        kept = (int64_t)list.item[i].due_on + c->deal_grace_days > book->closed_on;
+        break;
+    }
+    tl_mem_free(list.item);
+    return kept;
+}
+
 struct tl_installments tl_installments_shared(struct tl_casebook *book, const struct tl_case *c,
                                               const struct tl_shared_agreement *all)
 {

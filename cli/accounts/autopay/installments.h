@@ -25,6 +25,9 @@ struct tl_installments {
 
 /* A running plan or settlement goes before a schedule.  Failures stay in book->db. */
 struct tl_installments tl_installments_of(struct tl_casebook *book, const struct tl_case *c);
+/* A payment paid the debt off under a plan, and came back.  The ledger has no plan now, but the
+ * debtor has kept the one that was agreed, and its last installment is not late yet. */
+bool tl_installments_outlast_payoff(struct tl_casebook *book, const struct tl_case *c);
 /* Those of the whole plan that `c` has a share of; its own if `all` has fewer than two shares. */
 struct tl_installments tl_installments_shared(struct tl_casebook *book, const struct tl_case *c,
                                               const struct tl_shared_agreement *all);

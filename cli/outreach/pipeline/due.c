@@ -377,7 +377,8 @@ static bool take_case(struct due_loader *l, struct tl_due *due, const struct tl_
     due->late_fee = c.fees > 0;
     due->demanded = c.demanded_on != TL_DATE_NONE && c.demanded_on >= c.due_on;
     due->disputed = c.disputes.count > 0;
-    due->agreed = c.deal == TL_DEAL_PLAN || c.deal == TL_DEAL_SETTLEMENT;
+    due->agreed = c.deal == TL_DEAL_PLAN || c.deal == TL_DEAL_SETTLEMENT ||
+                  tl_installments_outlast_payoff(l->book, &c);
     due->credit_minor = tl_case_net(&c) < 0 && !c.undone ? -tl_case_net(&c) : 0;
     due->owner = c.owner;
     tl_facets_read(l->facets, c.facets);

@@ -6,6 +6,8 @@
 #include "private.h"
 #include "state_words.h"
 
+#include "autopay/installments.h"
+#include "autopay/store.h"
 #include "base/mem.h"
 #include "people/joint.h"
 
@@ -62,6 +64,20 @@ bool tl_outgoing_is_held(struct tl_outgoing *o, const struct tl_due *due,
                                                                &due->case_id, verdict);
 }
 
+static bool keeps_former_plan(const struct tl_outgoing *o, const struct tl_due *due)
+{
+    struct tl_debit_session d = {.book = o->book};
+    struct tl_debit_case debt;
+    bool keeps;
+
+    if (!due->agreed || tl_outgoing_is_alone(due))
+        return false;
+    keeps = tl_debit_case_load(&debt, &d, &due->case_id) &&
+            tl_installments_outlast_payoff(o->book, &debt.c);
+    tl_debit_case_free(&debt);
+    return keeps;
+}
+
 /* Why a step is skipped without asking for permission; or NULL. */
 static const char *needless(struct tl_outgoing *o, const struct tl_due *due)
 {
@@ -69,6 +85,8 @@ static const char *needless(struct tl_outgoing *o, const struct tl_due *due)
         return due->disputed ? "the debt is disputed" : "nothing is past due";
     if (due->kind == TL_DUE_SETTLEMENT_OFFER && (due->disputed || due->agreed))
         return due->disputed ? "the debt is disputed" : "the debt has a plan or settlement";
+    if (keeps_former_plan(o, due))
+        return "the payment that completed its plan came back; agree on the plan again";
     if (o->request.way == TL_WAY_TEXTS ? !due->takes_texts
                                        : o->request.way == TL_WAY_VOICE && !due->takes_voice)
         return "no consent is on record";
