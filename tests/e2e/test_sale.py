@@ -234,6 +234,20 @@ def money_goes_back(o: Office) -> None:
     expect(told() == ["145.00", ""], f"the buyer cannot say that its balance is right: {told()}")
 
 
+def paid_to_both(o: Office) -> None:
+    """Two equal payments of one day both count, unless the buyer has used the seller's reference."""
+    o.north.run("pay", "A-2", "40.00", ref="own")
+    o.north.run("pay", "A-2", "15.00", ref="c4")
+    before = int(o.north.ask("case", "show", "A-2")["owed_minor"])
+    o.acme.run("pay", "A-2", "40.00", ref="c3")
+    o.acme.run("pay", "A-2", "15.00", ref="c4")
+    o.all.agree()
+    said = o.north.run("work", "--for", "letters", "--csv", check=False).stderr
+    expect(o.north.ask("case", "show", "A-2")["owed_minor"] == before - 4000, "a payment to the seller is taken for the buyer's own")
+    expect("recorded an equal one" in said, f"the buyer is not warned: {said}")
+    o.sale(o.acme, "forward")
+
+
 def by_raw_entries(o: Office) -> None:
     case = o.acme.ask("case", "show", "KEPT")["case"]
     o.post(o.acme, "DEBT_SALE", "KEPT", buyer="north")
@@ -297,6 +311,7 @@ def sale(build: str, rng: random.Random) -> None:
         lists(o)
         paid_to_the_seller(o)
         money_goes_back(o)
+        paid_to_both(o)
         by_raw_entries(o)
         resell(o)
         for node in consortium.nodes:

@@ -233,11 +233,37 @@ static void move_numbers(struct tl_sale_session *s)
 /* Of each payment since the sale: its entry, its amount, what is left after reversals, its day. */
 #define PAID_SINCE                                                                                 \
     "SELECT entry, max(amount_minor) AS amount_minor, CAST(sum(amount_minor) AS INTEGER) AS"       \
-    " left_minor, min(paid_day) AS day FROM payment WHERE case_id = ? AND entry > (SELECT"         \
+    " left_minor, min(paid_day) AS day, min(payment) AS name"                                      \
+    " FROM payment WHERE case_id = ? AND entry > (SELECT"                                          \
     " max(leaf) FROM leaf WHERE case_id = ? AND void = 0 AND type IN ('DEBT_SALE_ACCEPT',"         \
     " 'DEBT_BUYBACK_ACCEPT')) GROUP BY entry ORDER BY entry"
 
-/* A payment that the buyer has already entered by hand is not entered again. */
+/* Only the seller's name for a payment shows that the buyer has entered it by hand.  A debtor may
+ * well pay both of them the same amount on one day, so that is only worth a warning. */
+static bool is_entered_by_hand(struct tl_sale_session *s, const struct tl_sale_debt *debt,
+                               const struct tl_db_row *paid)
+{
+    bool equal = false;
+
+    TL_FEW_ROWS (row, s->book->db,
+                 "SELECT min(payment) AS name FROM payment WHERE case_id = ? AND paid_day = ? AND"
+                 " coalesce(payment, '') NOT LIKE '" PAID_SELLER "%' GROUP BY entry HAVING"
+                 " sum(amount_minor) = ?",
+                 TL_VALUES(TL_ID_TEXT(&debt->bought), tl_row_int(paid, "day"),
+                           tl_row_int(paid, "amount_minor"))) {
+        if (tl_row_bytes(row, "name").len > 0 &&
+            tl_bytes_eq(tl_row_bytes(row, "name"), tl_row_bytes(paid, "name")))
+            return true;
+        equal = true;
+    }
+    if (equal)
+        tl_warn(tl_workspace_listener(s->ws), NULL,
+                "case %s is credited with a payment to its seller of %s, and you have recorded an "
+                "equal one; if that is the same payment, reverse yours as an error",
+                TL_ID_TEXT(&debt->bought), TL_DATE((int32_t)tl_row_int(paid, "day")));
+    return false;
+}
+
 static void credit_one(struct tl_sale_session *s, struct tl_sale_debt *debt,
                        const struct tl_case *sold)
 {
@@ -262,11 +288,7 @@ static void credit_one(struct tl_sale_session *s, struct tl_sale_debt *debt,
                          &(struct tl_body_reversal){.payment = entry.ext_ref,
                                                     .reason = TL_REVERSAL_BOUNCED});
         } else if (entered == 0 && tl_row_int(row, "left_minor") > 0 &&
-                   tl_db_number(s->book->db,
-                                "SELECT 1 FROM payment WHERE case_id = ? AND paid_day = ? AND"
-                                " amount_minor = ? AND coalesce(payment, '') NOT LIKE '" PAID_SELLER
-                                "%'",
-                                TL_VALUES(buyer, day, amount_minor), 0) == 0) {
+                   !is_entered_by_hand(s, debt, row)) {
             entry.type = TL_ENTRY_PAYMENT;
             entry.value_date = on;
             tl_sale_plan(s, debt, entry,
