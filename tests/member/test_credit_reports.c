@@ -208,7 +208,7 @@ static void a_report_without_a_notice_gets_one_afterwards(void **state)
     same(text(tally("case show P-1"), "violations"), "0");
 }
 
-static void the_owner_records_it_by_hand_once_the_debt_is_placed(void **state)
+static void the_owner_sends_it_even_after_the_debt_is_placed(void **state)
 {
     int day;
 
@@ -221,9 +221,12 @@ static void the_owner_records_it_by_hand_once_the_debt_is_placed(void **state)
     export("", "--record");
     tally("placement offer P-1 agency");
     same(text(tally("case show P-1"), "holder"), "agency");
-    morning(day + 1, 10);
     only(tally("work --kind negative_notice"));
-    tally("submit NOTICE --case P-1 --date %s --set kind=negative --set channel=letter", today());
+    morning(day + 1, 17);
+    has(letters(), "We have told a credit bureau");
+    morning(day + 2, 17);
+    assert_int_equal(times(letters(), "We have told a credit bureau"), 1);
+    lacks(letters(), "debt collector");
     none(tally("work --kind negative_notice"));
     same(text(tally("case show P-1"), "violations"), "0");
 }
@@ -262,7 +265,7 @@ int main(void)
         MEMBER_TEST(an_import_keeps_it_too),
         MEMBER_TEST(a_surname_is_never_guessed),
         MEMBER_TEST(the_notice_goes_out_once_and_first),
-        MEMBER_TEST(the_owner_records_it_by_hand_once_the_debt_is_placed),
+        MEMBER_TEST(the_owner_sends_it_even_after_the_debt_is_placed),
         MEMBER_TEST(nobody_is_asked_to_send_it_to_a_victim_of_identity_theft),
         MEMBER_TEST(a_disputed_card_gets_no_warning_until_the_dispute_ends),
         MEMBER_TEST(a_report_without_a_notice_gets_one_afterwards)};

@@ -1,5 +1,5 @@
 /* Reads from the book what is due, and a case's record for what stands on a letter. */
-#include "due.h"
+#include "private.h"
 
 #include "step_holds.h"
 #include "supposed.h"
@@ -42,6 +42,7 @@ struct due_loader {
     uint32_t kinds;
     int32_t closed_on;
     uint8_t debtor; /* to address, if the case has that one; 0: as the step decides */
+    bool as_owner;  /* the owner writes, also about a placed debt */
     bool credits;   /* only cases that hold some */
     bool capped;    /* only those with contacts that a state's limit counts */
     bool beside;    /* only those without an agreement, that the consumer has been told of */
@@ -356,6 +357,8 @@ static bool take_case(struct due_loader *l, struct tl_due *due, const struct tl_
     if (tl_case_decode(&c, row->cell[6].bytes) != TL_OK)
         return false;
     steps = tl_supposed_case(l->book, &c);
+    if (l->as_owner)
+        c.holder = c.owner;
     l->ended = l->listed ? steps.ended : 0;
     due->reminders_ahead = (uint8_t)steps.reminders;
     due->ahead = l->ahead;
@@ -668,17 +671,29 @@ struct tl_due *tl_due_add_case(struct tl_due_list *list, struct tl_casebook *boo
     return tl_due_add_debtor(list, book, id, 0);
 }
 
-struct tl_due *tl_due_add_debtor(struct tl_due_list *list, struct tl_casebook *book,
-                                 const struct tl_id *id, uint8_t debtor)
+static struct tl_due *add_one(struct due_loader loader, const struct tl_id *id)
 {
+    struct tl_due_list *list = loader.list;
     const size_t at = list->count;
 
-    load(&(struct due_loader){.list = list, .book = book, .debtor = debtor},
+    load(&loader,
          "SELECT 0 AS leaf, NULL AS kind, NULL AS rule, n.number, n.customer, c.case_id,"
          " c.record, 0 AS came_back FROM case_now c LEFT JOIN name n ON n.case_id ="
          " c.case_id WHERE c.case_id = ?",
          TL_ID_TEXT(id), NULL);
     return list->count > at ? tl_due_edit(list, at) : NULL;
+}
+
+struct tl_due *tl_due_add_debtor(struct tl_due_list *list, struct tl_casebook *book,
+                                 const struct tl_id *id, uint8_t debtor)
+{
+    return add_one((struct due_loader){.list = list, .book = book, .debtor = debtor}, id);
+}
+
+struct tl_due *tl_due_add_as_owner(struct tl_due_list *list, struct tl_casebook *book,
+                                   const struct tl_id *id)
+{
+    return add_one((struct due_loader){.list = list, .book = book, .as_owner = true}, id);
 }
 
 void tl_due_free(struct tl_due_list *list)

@@ -64,6 +64,9 @@ enum tl_plan_telling tl_one_plan_telling(struct tl_outgoing *o,
 TL_MUST_USE enum tl_status tl_outgoing_name_debit_parts(struct tl_outgoing *o,
                                                         struct tl_outgoing_row *row,
                                                         struct tl_why *why);
+/* due.c: tl_due_add_case for a letter that the owner writes in its own name, whoever collects. */
+struct tl_due *tl_due_add_as_owner(struct tl_due_list *list, struct tl_casebook *book,
+                                   const struct tl_id *id);
 bool tl_one_plan_was_sent(struct tl_outgoing *o, const struct tl_shared_agreement *all,
                           const struct tl_hash *step);
 

@@ -1,5 +1,5 @@
 /* Turns the notices of a negative credit report into letters (15 USC 1681s-2(a)(7)). */
-#include "outgoing.h"
+#include "private.h"
 
 #include "base/mem.h"
 #include "records/labels.h"
@@ -7,11 +7,12 @@
 
 #include "tl/law.h"
 
-/* "negative_notice": it has been reported.  "report_notice": it may be. */
+/* "negative_notice": it has been reported.  "report_notice": it may be.  The first is the
+ * owner's duty, also while an agency has the debt. */
 #define WAITING                                                                                    \
     "SELECT d.kind, d.leaf, c.record FROM deadline d JOIN case_now c ON c.case_id = d.case_id"     \
     " CROSS JOIN progress p WHERE d.kind IN ('negative_notice', ?) AND d.member = p.member AND"    \
-    " c.holder = p.member AND c.party <> 0"
+    " (c.holder = p.member OR d.kind = 'negative_notice') AND c.party <> 0"
 
 struct notice_waits {
     struct tl_id case_id;
@@ -69,7 +70,8 @@ static bool may_be_reported(const struct notice_search *f, const struct tl_case 
 
 static void add(struct tl_outgoing *o, const struct notice_waits *one)
 {
-    struct tl_due *due = tl_due_add_case(&o->due, o->book, &one->case_id);
+    struct tl_due *due =
+        (one->reported ? tl_due_add_as_owner : tl_due_add_case)(&o->due, o->book, &one->case_id);
     struct tl_hasher hasher;
 
     if (due == NULL)
