@@ -1,9 +1,10 @@
 /* `policy try` and `policy check` as people use them: what they print, find and refuse. */
 #include "placing.h"
 
-#define CARDS  TL_TEST_EXAMPLES "/scenarios/cards.yaml"
-#define HEAD   "policy: p\nversion: 1\ntitle: t\n"
-#define LAWFUL HEAD "law: us-consumer\n"
+#define CARDS   TL_TEST_EXAMPLES "/scenarios/cards.yaml"
+#define HEAD    "policy: p\nversion: 1\ntitle: t\n"
+#define LAWFUL  HEAD "law: us-consumer\n"
+#define NO_LOSS "duty_without_rule charge_off false"
 /* clang-format off */
 #define RULE(...) "- {citation: c, " #__VA_ARGS__ "}\n"
 #define LATE      RULE(id: late, stages: [current], when: {since: due_on, days: 1}, do: {set_stage: overdue})
@@ -154,6 +155,7 @@ static void a_rule_that_cannot_fire_is_found(void **state)
         {RULE(id: x, stages: [paid], when: facts, do: charge_off), "does nothing in its stages"},
         {RULE(id: x, when: {since: due_on, days: 60}, do: offer_placement), "has no agency"},
         {RULE(id: w, when: {since: due_on, days: 60}, do: {offer_placement: {agencies: [agency]}})
+         RULE(id: v, when: {since: placed_on, days: 1}, do: {action_due: notice})
          RULE(id: x, when: {since: recalled_on, days: 1}, do: {offer_placement: {agencies: [agency]}}), "already had the debt"}};
     static const char *const alive[] = {
         RULE(id: x, when: facts, if: ["balance > 100", "balance < 102", "paid >= 50% of charged"], do: alert),
@@ -172,7 +174,7 @@ static void a_rule_that_cannot_fire_is_found(void **state)
     for (size_t i = 0; i < sizeof alive / sizeof alive[0]; i++)
         same(faults_of(0, format(LAWFUL "rules:\n" LATE LOSS "%s", alive[i])), "");
     same(faults_of(0, LAWFUL "rules:\n" RULE(id: x, when: {since: due_on, days: 9}, if: ["days_past_due > 30"], do: alert)),
-         "rule_never_fires x false");
+         "rule_never_fires x false; " NO_LOSS);
 }
 
 static void a_second_tier_that_no_debt_reaches_is_found(void **state)
@@ -190,12 +192,24 @@ static void a_second_tier_that_no_debt_reaches_is_found(void **state)
     has(output(), "add a rule with recall_placement");
 }
 
+static void a_missing_charge_off_or_validation_notice_is_found(void **state)
+{
+    const char *cards = replace(replace(read_file(CARDS), "north", "agency"), "[south]", "[agency], again: true");
+
+    (void)state;
+    member_start((struct member_plan){.with_agency = true});
+    same(faults_of(0, replace(cards, "action_due: notice", "action_due: review")), "duty_without_rule validation_notice false");
+    has(faults_of(0, replace(cards, "do: charge_off", "do: alert")), NO_LOSS);
+    has(output(), "180 days");
+    lacks(faults_of(0, HEAD "law: us-commercial\nrules:\n" LATE), "duty_without_rule");
+}
+
 static void a_stage_without_a_way_on_is_found(void **state)
 {
     (void)state;
     member_start((struct member_plan){0});
-    same(faults_of(0, LAWFUL "rules:\n" LATE), "stage_never_left overdue false");
-    same(faults_of(0, LAWFUL "rules:\n" LATE RULE(id: x, when: {since: due_on, days: 5, every: 9}, times: 9, do: {action_due: call})), "");
+    same(faults_of(0, LAWFUL "rules:\n" LATE), "stage_never_left overdue false; " NO_LOSS);
+    same(faults_of(0, LAWFUL "rules:\n" LATE RULE(id: x, when: {since: due_on, days: 5, every: 9}, times: 9, do: {action_due: call})), NO_LOSS);
     same(faults_of(8, LAWFUL "rules:\n" LATE RULE(id: x, stages: [internal], when: {since: due_on, days: 90}, do: charge_off)),
          "rule_never_fires x true; stage_never_left overdue true");
 }
@@ -278,6 +292,7 @@ int main(void)
         MEMBER_TEST(a_wrong_line_is_refused),
         MEMBER_TEST(a_rule_that_cannot_fire_is_found),
         MEMBER_TEST(a_second_tier_that_no_debt_reaches_is_found),
+        MEMBER_TEST(a_missing_charge_off_or_validation_notice_is_found),
         MEMBER_TEST(a_stage_without_a_way_on_is_found),
         MEMBER_TEST(acts_that_the_rows_deny_are_found_and_shown_in_the_status),
         MEMBER_TEST(a_schedule_has_no_faults_that_its_writer_cannot_mend),

@@ -1,5 +1,6 @@
 /* Finds the acts that a policy asks for, and that its own compliance rows deny wherever the debt
- * is. The contract's judge says so, about a new debt of the kind that the policy is meant for. */
+ * is. The contract's judge says so, about a new debt of the kind that the policy is meant for.
+ * Also finds the duties that those rows set, and that no rule performs. */
 #include "faults.h"
 #include "rehearsal.h"
 
@@ -128,6 +129,40 @@ static void check_act(struct tl_fault_search *search, struct bench *b, const str
                  remedy);
 }
 
+/* A rule that cannot fire has a row of its own, so any rule counts here. */
+static void check_duties(struct tl_fault_search *search, struct bench *b)
+{
+    const struct tl_policy *policy = search->policy;
+    bool charges_off = false;
+    bool validates = false;
+    bool places = false;
+    int64_t days;
+
+    for (uint32_t i = 0; i < policy->rule_count; i++) {
+        const struct tl_rule *rule = &policy->rule[i];
+
+        charges_off = charges_off || rule->action == TL_ACTION_CHARGE_OFF;
+        places = places || (rule->action == TL_ACTION_OFFER_PLACEMENT && search->stages[i] != 0);
+        validates =
+            validates || (rule->action == TL_ACTION_ACTION_DUE && rule->kind == TL_DUE_NOTICE &&
+                          (rule->from_stages & tl_stage_bit(TL_STAGE_PLACED)) != 0);
+    }
+    if (b->c.debt_class != TL_DEBT_CONSUMER)
+        return;
+    b->c.jurisdiction = tl_bytes_str(b->sample->scenario->place);
+    days = tl_law_number(&b->policy, &b->c, TL_LAW_US_01, 0, b->sample->today);
+    if (!charges_off && days > 0)
+        tl_fault_add(search, TL_FAULT_DUTY, false, "charge_off",
+                     "no rule charges a debt off, and US-01 gives a lender %" PRId64
+                     " days; add a rule with 'do: charge_off'",
+                     days);
+    if (places && !validates &&
+        tl_law_number(&b->policy, &b->c, TL_LAW_RF_24, 0, b->sample->today) > 0)
+        tl_fault_add(search, TL_FAULT_DUTY, false, "validation_notice",
+                     "debts are placed, but no rule asks the agency for the validation notice of "
+                     "RF-24; add one with 'since: placed_on' and 'do: {action_due: notice}'");
+}
+
 void tl_find_denied_acts(struct tl_fault_search *search)
 {
     const struct tl_scenario_source source = {
@@ -151,6 +186,8 @@ void tl_find_denied_acts(struct tl_fault_search *search)
         b->facets.fixes = tl_law_fixes(source.rules);
         for (size_t i = 0; i < TL_COUNT(acts); i++)
             check_act(search, b, &acts[i]);
+        if (search->advises)
+            check_duties(search, b);
     } else {
         tl_fault_add(search, TL_FAULT_LAW, false, "all", "the compliance rows were not tried: %s",
                      why.text);

@@ -15,7 +15,8 @@ void tl_fault_add(struct tl_fault_search *search, enum tl_fault_kind kind, bool 
     static const char *const kinds[] = {[TL_FAULT_RULE] = "rule_never_fires",
                                         [TL_FAULT_STAGE] = "stage_never_left",
                                         [TL_FAULT_LAW] = "act_always_denied",
-                                        [TL_FAULT_AGENCY] = "agency_not_member"};
+                                        [TL_FAULT_AGENCY] = "agency_not_member",
+                                        [TL_FAULT_DUTY] = "duty_without_rule"};
     va_list arguments;
 
     va_start(arguments, format);

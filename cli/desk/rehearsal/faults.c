@@ -54,6 +54,7 @@ struct tl_json *tl_policy_faults(const struct tl_policy *policy, struct tl_works
     const bool has_ledger = ws != NULL && ws->client != NULL;
     struct tl_fault_search search = {.policy = policy,
                                      .rows = tl_json_array(),
+                                     .advises = true,
                                      .has_guests = has_ledger && has_guests(policy, ws)};
 
     tl_find_dead_rules(&search);

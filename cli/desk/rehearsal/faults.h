@@ -24,11 +24,12 @@ struct tl_json *tl_policy_denials(const struct tl_policy *policy);
 struct tl_fault_search {
     const struct tl_policy *policy;
     struct tl_json *rows;
+    bool advises;    /* it looks for more than denied acts */
     bool has_guests; /* that take a share of the placements */
     /* For each rule, the stages in which it can act; 0: it never can. */
     uint32_t stages[TL_RULES_MAX];
 };
-enum tl_fault_kind { TL_FAULT_RULE, TL_FAULT_STAGE, TL_FAULT_LAW, TL_FAULT_AGENCY };
+enum tl_fault_kind { TL_FAULT_RULE, TL_FAULT_STAGE, TL_FAULT_LAW, TL_FAULT_AGENCY, TL_FAULT_DUTY };
 /* `subject` is the rule, stage, act or agency. */
 TL_PRINTF(5, 6)
 void tl_fault_add(struct tl_fault_search *search, enum tl_fault_kind kind, bool certain,
