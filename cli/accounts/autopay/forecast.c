@@ -1,15 +1,10 @@
 /* Decides which installment is debited when, for how much, and after which notice. */
-#include "forecast.h"
+#include "forecaster.h"
 
-#include "account.h"
 #include "doubts.h"
-#include "installments.h"
 
 #include "base/mem.h"
 #include "records/labels.h"
-#include "records/on_way.h"
-#include "reporting/policies.h"
-#include "workspace/position.h"
 
 #include "tl/law.h"
 #include "tl/return_codes.h"
@@ -22,49 +17,9 @@
 #define RETRY_WAIT_DAYS 5   /* after the return */
 #define RETRY_DAYS      180 /* Nacha: from the settlement of the first try */
 
-/* One debt. */
-struct forecaster {
-    struct tl_debit_session *d;
-    struct tl_facets facets;
-    struct tl_authorization authority;
-    struct tl_debit_case debt;
-    const struct tl_policy *policy;
-    const struct tl_originator *o;
-    struct tl_debits rows;
-    struct tl_installments parts;
-    struct tl_installments whole; /* of its plan, if that has other debts */
-    size_t next;                  /* among `parts` */
-    struct tl_position position;
-    const char *stop;   /* why it has no debits at all */
-    int32_t first_day;  /* the settlement day of today's file */
-    int32_t free_on;    /* the first day for the next debit */
-    int32_t noticed_on; /* notices up to this day have been used */
-    int32_t used_on;
-    int64_t owed_minor;    /* with what its installments so far will bill */
-    int64_t pending_minor; /* of debits that the balance does not show yet */
-    int64_t waiting_minor; /* of receipts in the bank inbox */
-    struct tl_debit last;  /* the latest debit, made or foreseen */
-    /* Of the debit at hand, in which it has no part if the amount is 0: */
-    struct tl_next_debit coming;
-    int32_t until_on;
-    bool announced; /* or it needs no notice */
-};
-
-/* The debts of one plan that may be debited. */
-struct plan_forecaster {
-    struct tl_debit_session *d;
-    const struct tl_next_debit_visitor *visitor;
-    const struct tl_id *only;
-    struct tl_originator originator[TL_SCHEMES];
-    struct tl_json *in_doubt;
-    struct forecaster *share;
-    size_t count;
-    const char *wait;      /* why none of them is debited for now */
-    int64_t outside_minor; /* on its way to the plan's other debts */
-};
-
-#define EACH_SHARE(f, p) for (struct forecaster *f = (p)->share; f < (p)->share + (p)->count; f++)
-#define EACH_PART(f, p)  EACH_SHARE(f, p) if (f->coming.debit.amount_minor > 0)
+#define TL_EACH_PART(f, p)                                                                         \
+    TL_EACH_SHARE (f, p)                                                                           \
+        if ((f)->coming.debit.amount_minor > 0)
 
 static int32_t later(int64_t a, int64_t b)
 {
@@ -201,8 +156,8 @@ static void refuse(const struct plan_forecaster *p, const struct forecaster *f,
 /* A debit goes whole or not at all. */
 static void refuse_all(const struct plan_forecaster *p, const char *reason)
 {
-    EACH_PART(f, p)
-    refuse(p, f, f->coming.debit, f->stop != NULL ? f->stop : reason);
+    TL_EACH_PART (f, p)
+        refuse(p, f, f->coming.debit, f->stop != NULL ? f->stop : reason);
 }
 
 /* Later debits are judged as if this one stood. */
@@ -270,8 +225,8 @@ static int64_t plan_missing_of(const struct plan_forecaster *p, const struct for
     if (f->whole.count == 0)
         return INT64_MAX;
     missing = installment_by(&f->whole, due_on).missing_minor - p->outside_minor;
-    EACH_SHARE(other, p)
-    missing -= unsettled_of(other, due_on);
+    TL_EACH_SHARE (other, p)
+        missing -= unsettled_of(other, due_on);
     return missing;
 }
 
@@ -316,8 +271,7 @@ static bool varies(const struct plan_forecaster *p, const struct forecaster *f)
     int64_t whole = 0;
     int64_t before = 0;
 
-    EACH_PART(other, p)
-    {
+    TL_EACH_PART (other, p) {
         if (!is_joined(f, other))
             continue;
         if (tl_law_debit_varies(&other->facets.f, other->coming.debit.amount_minor))
@@ -338,8 +292,7 @@ static int32_t await_notices(const struct plan_forecaster *p, int32_t from_on, i
 {
     int32_t latest = day;
 
-    EACH_PART(f, p)
-    {
+    TL_EACH_PART (f, p) {
         const struct term term = term_of(f, varies(p, f), day);
         struct tl_debit *debit = &f->coming.debit;
 
@@ -358,14 +311,12 @@ static void tell_parts(const struct plan_forecaster *p)
 {
     struct tl_debit *part = tl_mem_new(p->count, sizeof *part);
 
-    EACH_PART(f, p)
-    {
+    TL_EACH_PART (f, p) {
         struct tl_next_debit coming = f->coming;
 
         coming.part = part;
         coming.debit.whole_minor = 0;
-        EACH_PART(other, p)
-        {
+        TL_EACH_PART (other, p) {
             if (!is_joined(f, other) || other->coming.state != coming.state)
                 continue;
             part[coming.parts++] = other->coming.debit;
@@ -388,16 +339,14 @@ static void schedule(const struct plan_forecaster *p, int32_t from_on)
     bool ready = true;
     size_t parts = 0;
 
-    EACH_PART(f, p)
-    {
+    TL_EACH_PART (f, p) {
         day = tl_scheme_day_from(f->o->scheme, later(day, later(f->first_day, f->free_on)));
         parts++;
     }
     settle_on = await_notices(p, from_on, day);
     if (parts > 1 && settle_on > day) /* one part's wait may outlast another's notice */
         settle_on = await_notices(p, from_on, settle_on);
-    EACH_PART(f, p)
-    {
+    TL_EACH_PART (f, p) {
         f->coming.debit.settle_on = settle_on;
         ready = ready && f->announced && settle_on == f->first_day && f->pending_minor == 0;
         doubt = doubt != NULL ? doubt : doubt_of(f, &f->coming.debit);
@@ -408,11 +357,10 @@ static void schedule(const struct plan_forecaster *p, int32_t from_on)
         refuse_all(p, reason != NULL ? reason : doubt);
         return;
     }
-    EACH_PART(f, p)
-    f->coming.state = ready ? TL_NEXT_DEBIT_READY : f->coming.state;
+    TL_EACH_PART (f, p)
+        f->coming.state = ready ? TL_NEXT_DEBIT_READY : f->coming.state;
     tell_parts(p);
-    EACH_PART(f, p)
-    {
+    TL_EACH_PART (f, p) {
         assume(f, &f->coming.debit);
         follow(f, &f->coming.debit);
     }
@@ -490,8 +438,7 @@ static void tell_rest(const struct plan_forecaster *p, const struct forecaster *
     int64_t missing = 0;
     int64_t owed = 0;
 
-    EACH_PART(one, p)
-    {
+    TL_EACH_PART (one, p) {
         missing += missing_of(one, old->due_on);
         owed += tl_case_net(&one->debt.c) - one->pending_minor;
     }
@@ -521,8 +468,7 @@ static void retry(const struct plan_forecaster *p, const struct forecaster *f,
 
     if (returned_part(f, old) != old || p->d->today > first_try_on(f, old) + RETRY_DAYS)
         return;
-    EACH_SHARE(one, p)
-    {
+    TL_EACH_SHARE (one, p) {
         const struct tl_debit *own = returned_part(one, old);
 
         one->coming = (struct tl_next_debit){.parts = 0};
@@ -572,8 +518,7 @@ static void first_try(const struct plan_forecaster *p, int32_t due_on, struct tl
     int64_t most = INT64_MAX;
     bool shared = false;
 
-    EACH_SHARE(f, p)
-    {
+    TL_EACH_SHARE (f, p) {
         struct tl_taking_part *own = &part[f - p->share];
 
         if (!f->facets.f.autopay_varies)
@@ -599,8 +544,7 @@ static void first_try(const struct plan_forecaster *p, int32_t due_on, struct tl
         }
     }
     most = tl_taking_divide(part, p->count, tl_lesser(shared ? most : installment, missing));
-    EACH_SHARE(f, p)
-    {
+    TL_EACH_SHARE (f, p) {
         f->coming = (struct tl_next_debit){.debit = debit_of(f, due_on, part[f - p->share].minor)};
         f->until_on = later(due_on, f->authority.on) + LATE_DAYS +
                       (int32_t)tl_originator_number(f->o->notice_days);
@@ -615,9 +559,9 @@ static int32_t next_due_on(const struct plan_forecaster *p)
 {
     int32_t due_on = TL_DATE_MAX;
 
-    EACH_SHARE(f, p)
-    if (f->next < f->parts.count)
-        due_on = tl_earlier(due_on, f->parts.item[f->next].due_on);
+    TL_EACH_SHARE (f, p)
+        if (f->next < f->parts.count)
+            due_on = tl_earlier(due_on, f->parts.item[f->next].due_on);
     return due_on;
 }
 
@@ -626,19 +570,18 @@ static void installments(const struct plan_forecaster *p, struct tl_taking_part 
     for (int32_t due_on = next_due_on(p); due_on <= p->d->today + AHEAD_DAYS;
          due_on = next_due_on(p)) {
         memset(part, 0, p->count * sizeof *part);
-        EACH_SHARE(f, p)
-        {
+        TL_EACH_SHARE (f, p) {
             const struct tl_installment *own;
 
             if (f->next == f->parts.count || f->parts.item[f->next].due_on != due_on)
                 continue;
             own = &f->parts.item[f->next++];
-            f->owed_minor += own->unbilled_minor;
+            f->billed_minor += own->unbilled_minor;
             if (is_open(f, due_on))
                 part[f - p->share] =
                     (struct tl_taking_part){.lack_minor = missing_of(f, due_on),
                                             .usual_minor = own->amount_minor,
-                                            .most_minor = f->owed_minor - f->pending_minor};
+                                            .most_minor = f->billed_minor - f->pending_minor};
         }
         first_try(p, due_on, part);
     }
@@ -661,8 +604,7 @@ static void leftover(const struct plan_forecaster *p, const struct forecaster *f
     if (leftover_of(f, old->due_on) != old)
         return;
     memset(part, 0, p->count * sizeof *part);
-    EACH_SHARE(one, p)
-    {
+    TL_EACH_SHARE (one, p) {
         const struct tl_debit *own = leftover_of(one, old->due_on);
 
         if (own != NULL && one < f)
@@ -685,30 +627,7 @@ static void tell_broken(const struct plan_forecaster *p, const struct forecaster
                "its plan is broken, so it has no further installments");
 }
 
-/* ---- a case ---- */
-
-/* The permission check knows only the rules that the policy has rows for. */
-static const char *stop_of(const struct forecaster *f)
-{
-    struct tl_case held = f->debt.c;
-
-    held.unconfirmed = false; /* another owner's report stops no debit */
-    if (f->facets.f.debits_stopped)
-        return "a return stopped the debits until they are authorized again";
-    if (f->facets.f.bounces > 2 && f->facets.f.debited_on == TL_DATE_NONE)
-        return "three debits in a row were returned, so they must be authorized again";
-    if (f->authority.plan_ended)
-        return "its plan was ended, so the debits must be authorized again";
-    if (f->authority.stopped)
-        return "they were stopped on another debt of its plan, and must be authorized again";
-    if (f->debt.c.disputes.count > 0)
-        return "the debt is disputed";
-    if (tl_policy_blocked(f->policy, &held, TL_CLASS_CONTACT))
-        return "the debt is on hold";
-    if (tl_account_holds(f->d->ws->client, &f->debt.c, &f->facets) != 0)
-        return "the account's holder is bankrupt or has died";
-    return NULL;
-}
+/* ---- a plan ---- */
 
 /* The reporting database may be older than a colleague's last run. */
 static void take_rows(struct plan_forecaster *p, struct forecaster *f)
@@ -730,113 +649,26 @@ static void take_rows(struct plan_forecaster *p, struct forecaster *f)
     }
 }
 
-/* What may be meant for any of a plan's debts makes all of them wait. */
-static const char *wait_of(const struct plan_forecaster *p, const struct tl_id *case_id)
-{
-    if (tl_db_number(p->d->db,
-                     "SELECT count(*) FROM card_stop WHERE done = 0 AND whole = 1 AND"
-                     " case_id = ?",
-                     TL_VALUES(TL_ID_TEXT(case_id)), 0) > 0)
-        return "the debtor has stopped automatic payments, and the ledger does not show that yet";
-    if (tl_json_get(p->in_doubt, TL_ID_TEXT(case_id)) != NULL)
-        return "a return that may be this debtor's waits in the bank inbox";
-    if (tl_on_way_minor(p->d->records, case_id, TL_ON_WAY_CARDS & ~TL_ON_WAY(PAGE)) > 0)
-        return "a payment on the portal is on its way";
-    if (tl_on_way_minor(p->d->records, case_id, TL_ON_WAY(BOOKS)) > 0)
-        return "a payment in the books is on its way";
-    return NULL;
-}
-
-/* False: the member debits nothing for this debt. */
-static bool read_share(struct plan_forecaster *p, struct forecaster *f)
-{
-    const struct tl_case *c = &f->debt.c;
-    struct tl_debit_session *d = p->d;
-    struct tl_positions positions = {.records = d->records, .book = d->book};
-    enum tl_scheme scheme;
-
-    tl_facets_read(&f->facets, c->facets);
-    if (!f->facets.f.autopay || tl_case_ended(c) || c->holder != d->self ||
-        !tl_scheme_of(&scheme, c->currency) || !p->originator[scheme].set)
-        return false;
-    f->authority = tl_authorization_of(d->book, &c->id);
-    if (f->authority.leaf == 0 || f->authority.by_card)
-        return false;
-    if (!tl_book_policy_known(d->book, &c->policy))
-        d->status = tl_book_policies_read(d->book, d->why);
-    f->policy = d->status == TL_OK ? tl_book_policy(d->book, &c->policy) : NULL;
-    if (f->policy == NULL)
-        return false;
-    f->d = d;
-    f->o = &p->originator[scheme];
-    f->first_day = tl_scheme_days_after(scheme, tl_scheme_day_from(scheme, d->today),
-                                        tl_originator_number(f->o->lead_days));
-    f->free_on = f->noticed_on = f->used_on = TL_DATE_NONE;
-    f->stop = f->authority.ours ? stop_of(f) : "the debtor authorized another member";
-    f->owed_minor = tl_case_net(c) + tl_case_pending(c, d->today);
-    f->waiting_minor = tl_on_way_minor(d->records, &c->id, TL_ON_WAY(RECEIPT));
-    f->rows = tl_debits_where(d, "case_id = ?", TL_VALUES(TL_ID_TEXT(&c->id)));
-    f->parts = tl_installments_of(d->book, c);
-    f->position = tl_position_of(&positions, &c->id);
-    tl_positions_free(&positions);
-    take_rows(p, f);
-    return true;
-}
-
-static void read_whole(struct forecaster *f)
-{
-    const struct tl_shared_agreement all = tl_shared_agreement_of(f->d->book, &f->debt.c);
-
-    if (all.count > 1)
-        f->whole = tl_installments_shared(f->d->book, &f->debt.c, &all);
-    tl_mem_free(all.share);
-}
-
-static void read_plan(struct plan_forecaster *p, const struct tl_plan_debts *debts)
-{
-    p->share = tl_mem_new(debts->count, sizeof *p->share);
-    p->count = 0;
-    p->wait = NULL;
-    p->outside_minor = 0;
-    for (size_t i = 0; i < debts->count && tl_debiting_ok(p->d); i++) {
-        struct forecaster *f = &p->share[p->count];
-
-        if (tl_debit_case_load(&f->debt, p->d, &debts->id[i]) && read_share(p, f)) {
-            p->count++;
-            continue;
-        }
-        tl_debit_case_free(&f->debt);
-        if (debts->count > 1)
-            p->outside_minor += tl_on_way_minor(p->d->records, &debts->id[i], TL_ON_WAY_SURE);
-    }
-    for (size_t i = 0; i < debts->count && p->count > 0 && p->wait == NULL; i++)
-        p->wait = wait_of(p, &debts->id[i]);
-    EACH_SHARE(f, p)
-    {
-        f->stop = f->stop != NULL ? f->stop : p->wait;
-        if (debts->count > 1 && f->debt.c.deal == TL_DEAL_PLAN)
-            read_whole(f);
-    }
-}
-
 static void forecast_plan(struct plan_forecaster *p, const struct tl_plan_debts *debts)
 {
     struct tl_taking_part *part = tl_mem_new(debts->count, sizeof *part);
 
-    read_plan(p, debts);
-    EACH_SHARE(f, p)
-    for (size_t i = 0; tl_debiting_ok(p->d) && i < f->rows.count; i++)
-        retry(p, f, &f->rows.item[i]);
+    tl_forecaster_read(p, debts);
+    TL_EACH_SHARE (f, p)
+        take_rows(p, f);
+    TL_EACH_SHARE (f, p)
+        f->stop = f->stop != NULL ? f->stop : p->wait;
+    TL_EACH_SHARE (f, p)
+        for (size_t i = 0; tl_debiting_ok(p->d) && i < f->rows.count; i++)
+            retry(p, f, &f->rows.item[i]);
     if (tl_debiting_ok(p->d))
         installments(p, part);
-    EACH_SHARE(f, p)
-    {
+    TL_EACH_SHARE (f, p) {
         for (size_t i = 0; tl_debiting_ok(p->d) && i < f->rows.count; i++)
             leftover(p, f, &f->rows.item[i], part);
         tell_broken(p, f);
     }
-    EACH_SHARE(f, p)
-    {
+    TL_EACH_SHARE (f, p) {
         tl_debit_case_free(&f->debt);
         tl_mem_free(f->rows.item);
         tl_mem_free(f->parts.item);

@@ -103,6 +103,11 @@ enum tl_course_outcome tl_card_entry_post(struct tl_action_session *a, struct tl
     return outcome;
 }
 
+static bool is_wanted(const struct tl_card_entries *all, size_t at)
+{
+    return all->wanted == NULL || all->wanted[at];
+}
+
 bool tl_card_entries_post(struct tl_action_session *a, struct tl_act_step step,
                           const struct tl_card_entries *all, uint64_t *leaf)
 {
@@ -115,7 +120,7 @@ bool tl_card_entries_post(struct tl_action_session *a, struct tl_act_step step,
         (void)tl_card_debt(a, &all->debt[i]);
     for (size_t i = 0; i < all->count && a->status == TL_OK; i++) {
         step.debt = place_of(a, &all->debt[i]);
-        if (step.debt != SIZE_MAX && (all->wanted == NULL || all->wanted[i]) &&
+        if (step.debt != SIZE_MAX && is_wanted(all, i) &&
             tl_card_entry_find(a, &all->debt[i], step.type, step.ref, &at) == TL_OUTCOME_INTENDED)
             tl_act_add(a, step, all->body != NULL ? &all->body[i] : &none);
     }
@@ -126,7 +131,7 @@ bool tl_card_entries_post(struct tl_action_session *a, struct tl_act_step step,
             tl_card_entry_find(a, &all->debt[i], step.type, step.ref, &at);
 
         *leaf = *leaf != 0 ? *leaf : at;
-        if (all->wanted != NULL && !all->wanted[i])
+        if (!is_wanted(all, i))
             continue;
         if (outcome == TL_OUTCOME_DENIED || place_of(a, &all->debt[i]) == SIZE_MAX)
             stands = false;
