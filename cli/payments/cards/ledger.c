@@ -87,22 +87,6 @@ enum tl_course_outcome tl_card_entry_find(struct tl_action_session *a, const str
     return outcome;
 }
 
-enum tl_course_outcome tl_card_entry_post(struct tl_action_session *a, struct tl_act_step step,
-                                          const void *body, uint64_t *leaf)
-{
-    const struct tl_id *id = &a->debt[step.debt].c.id;
-    enum tl_course_outcome outcome = tl_card_entry_find(a, id, step.type, step.ref, leaf);
-
-    if (outcome != TL_OUTCOME_INTENDED)
-        return outcome;
-    tl_act_add(a, step, body);
-    tl_act_send(a);
-    outcome = tl_card_entry_find(a, id, step.type, step.ref, leaf);
-    if (outcome == TL_OUTCOME_INTENDED)
-        tl_act_fail(a, TL_ERR_TIMEOUT, NULL, "the ledger does not show '%s' yet", step.ref);
-    return outcome;
-}
-
 static bool is_wanted(const struct tl_card_entries *all, size_t at)
 {
     return all->wanted == NULL || all->wanted[at];

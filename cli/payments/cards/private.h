@@ -188,9 +188,6 @@ void tl_card_debts_close(struct tl_card_session *k, struct tl_action_session *a)
 /* What became of the member's entry with this reference; TL_OUTCOME_INTENDED if it is not there. */
 enum tl_course_outcome tl_card_entry_find(struct tl_action_session *a, const struct tl_id *id,
                                           uint16_t type, const char *ref, uint64_t *leaf);
-/* Sends one entry without a body or with it, unless it is there, and gives its outcome. */
-enum tl_course_outcome tl_card_entry_post(struct tl_action_session *a, struct tl_act_step step,
-                                          const void *body, uint64_t *leaf);
 /* An entry of one type and reference for each of several debts. */
 struct tl_card_entries {
     const struct tl_id *debt;
