@@ -935,8 +935,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Record that a debtor authorizes debits of installments.
 
 	The command asks for the bank account, or reads it from standard input: a routing number and an account
-	number, or an IBAN. It keeps the account only in the vault. AMOUNT is that of one debit; the default is the
-	next installment. --date is the day on which the debtor signed.
+	number, or an IBAN. It keeps the account only in the vault. It covers the whole plan of the invoice. AMOUNT is
+	that of one debit; the default is the next installment. --date is the day on which the debtor signed.
 
 *tally debit script* CASE
 	Print the words for an authorization by phone.
