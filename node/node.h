@@ -683,8 +683,6 @@ TL_MUST_USE enum tl_status tl_rejoin_open(struct tl_node *node, const struct tl_
 void tl_rejoin_asked(struct tl_node *node, uint32_t to, struct tl_bytes body);
 void tl_rejoin_heard(struct tl_node *node, uint32_t from, struct tl_bytes body);
 void tl_rejoin_tick(struct tl_node *node, uint64_t now_ms);
-/* Whether a rejoin has begun, and the member cannot vote yet. */
-bool tl_rejoin_under_way(const struct tl_node *node);
 /* How many other voters must answer before this member votes again, and how many have. */
 uint32_t tl_rejoin_answers_needed(const struct tl_node *node);
 uint32_t tl_rejoin_answers(const struct tl_node *node);

@@ -203,7 +203,7 @@ struct copy {
     size_t at;       /* of them taken */
     uint64_t offset; /* in the file, of the next record */
     bool ended;      /* the last record was not whole, or there was none */
-    bool failed;     /* the disk did not answer */
+    int error;       /* errno of a read that failed; 0: none did */
 };
 
 /* What lies at the next place: a whole record, or the end, or damage. */
@@ -219,12 +219,12 @@ static bool copy_fill(struct copy *c)
         if (got < 0 && errno == EINTR)
             continue;
         if (got < 0)
-            c->failed = true;
+            c->error = errno;
         if (got <= 0)
             break;
         c->have += (size_t)got;
     }
-    return c->have >= REC && !c->failed;
+    return c->have >= REC && c->error == 0;
 }
 
 static const uint8_t *copy_next(struct copy *c, struct journal_record *record, struct tl_hash *own)
@@ -274,7 +274,7 @@ static bool copy_tail_is_clean(struct copy *c, struct tl_bytes missed)
         else if (at >= missed.len || memcmp(bytes, missed.ptr + at, len) != 0)
             return false;
     }
-    return !c->failed;
+    return c->error == 0;
 }
 
 struct replay {
@@ -536,11 +536,10 @@ static enum tl_status replay_both(struct journal *journal, struct replay *r)
 
     /* A read that failed says nothing about what the copy holds, so it calls for no rejoin. */
     for (size_t i = 0; i < 2; i++) {
-        if (r->copy[i]->failed)
-            return tl_why_set(r->why, TL_ERR_IO,
-                              "cannot read the signer journal in \"%s\"; check its disk, and start "
-                              "the node again",
-                              r->copy[i]->dir);
+        errno = r->copy[i]->error;
+        if (errno != 0)
+            return tl_why_errno(r->why, TL_ERR_IO, "cannot read the journal in \"%s\"",
+                                r->copy[i]->dir);
     }
     if (status != TL_OK)
         return status;

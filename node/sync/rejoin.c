@@ -524,11 +524,6 @@ void tl_rejoin_heard(struct tl_node *node, uint32_t from, struct tl_bytes body)
 
 /* ---- voting again ---- */
 
-bool tl_rejoin_under_way(const struct tl_node *node)
-{
-    return node->rejoining.due || node->rejoining.fenced;
-}
-
 /* Operators stop the next member when they read `rejoined`, so this one must be able to take its
  * place.  A suspended member has no views to wait for: its next vote is in another epoch. */
 static void end_when_ready(struct tl_node *node)

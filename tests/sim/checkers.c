@@ -664,7 +664,7 @@ bool check_all_equal(struct sim *sim)
 
         if (!host_is_honest(host) || !follows_in_the_end(host))
             continue;
-        if (host->node == NULL || tl_rejoin_under_way(host->node) ||
+        if (host->node == NULL || host->node->rejoining.due || host->node->rejoining.fenced ||
             host->node->damage.only_repairs ||
             (host == sim->rotting && host->disk.overwritten != 0) || !knows_who_votes(host))
             return false;
