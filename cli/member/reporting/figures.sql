@@ -128,7 +128,7 @@ SELECT l.leaf, l.case_id, l.agency, l.placed_on, c.currency, l.placed_minor,
   JOIN case_now c ON c.case_id = l.case_id
   LEFT JOIN (SELECT placement, paid_day,
                     principal_minor + interest_minor + fee_minor + cost_minor + tax_minor AS paid_minor
-               FROM payment WHERE earlier_minor = 0) p ON p.placement = l.leaf
+               FROM payment) p ON p.placement = l.leaf
  GROUP BY l.leaf, l.case_id, l.agency, l.placed_on, c.currency, l.placed_minor, l.ended_leaf;
 
 CREATE VIEW vintage AS
