@@ -18,7 +18,8 @@ from consortium import Consortium, expect, wait_until
 
 REBUILT = "the reporting database was rebuilt"
 LATER_VIEWS = ("collected", "cases", "productivity_by_strategy", "productivity_by_segment", "productivity_by_agency",
-               "productivity", "done", "collection_time", "payment_time", "work_today", "recoveries", "timers", "trial_balance")
+               "productivity", "done", "collection_time", "payment_time", "work_today", "recoveries", "timers", "trial_balance",
+               "vintage", "placement_recovery")
 LATER_COLUMNS = (("case_now", "due_day"), ("case_now", "credit_minor"), ("case_now", "unexplained_minor"),
                  ("case_now", "undone"), ("case_now", "unplaced"),
                  ("payment", "received_by"), ("payment", "earlier_minor"), ("payment", "receipt"), ("violation", "kind"),
