@@ -24,6 +24,7 @@
  *                 snapshot_fetch.c  another's snapshot for us, after being away for long
  *                 rejoin.c     coming back without the signer's journal
  *                 level.c      whether anybody is ahead of us
+ *                 standing.c   which members can vote (standing.h)
  *   agree/        disk_written.c  a group of writes is on disk: what waited for it
  *                 agree.c      consensus core: events in, effects carried out in order
  *                 propose.c    mempool -> block
@@ -48,18 +49,17 @@
  *                 clock_guard.c  whether the machine's clock can be believed
  *                 notes_past.c notes on leaves that an older program executed
  *   net/          addresses.c  where members have moved (addresses.h)
- *                 standing.c   which members can vote (standing.h)
  *                 answer.c     answers to clients */
 #ifndef TL_NODE_NODE_H
 #define TL_NODE_NODE_H
 
 #include "api/access.h"
 #include "net/addresses.h"
-#include "net/standing.h"
 #include "net/wire.h"
 #include "state/clock_guard.h"
 #include "state/damage.h"
 #include "state/disk_room.h"
+#include "sync/standing.h"
 #include "tl/api_socket.h"
 #include "tl/authors.h"
 #include "tl/bft.h"

@@ -138,7 +138,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Show a node's height, health and what it is waiting for.
 
 *tally members*
-	List the members, whether each can vote, and how many may stop.
+	List the members, their states, and how many may stop.
 
 *tally members propose* [--add MEMBER] [--replace MEMBER] [--remove ID] [options]
 	Propose a change of members, keys, limits or rules.

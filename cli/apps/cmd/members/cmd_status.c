@@ -424,7 +424,7 @@ const struct tl_cmd tl_status_commands[] = {
      .act = run_status},
     {.name = "members",
      .usage = "",
-     .summary = "list the members, whether each can vote, and how many may stop",
+     .summary = "list the members, their states, and how many may stop",
      .options = TL_OPTIONS(TL_OPT_TO),
      .act = run_members},
     TL_CMD_END};
