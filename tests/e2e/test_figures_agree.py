@@ -39,6 +39,7 @@ def fill(acme):
 def commands(node, api):
     aging, = node.ask("report", "aging")
     same({key: aging[key] for key in FIGURES}, FIGURES, "the aging's figures")
+    same(aging["owed_minor"], sum(row["owed_minor"] for row in node.ask("report", "delinquency")), "the open balances")
     same(api.rows("/v1/reports/aging"), [aging], "the API's aging")
     customers = node.ask("customer", "list")
     same({key: sum(row[key] for row in customers) for key in FIGURES}, FIGURES, "the list of customers")

@@ -24,6 +24,7 @@
 static const struct tl_column currency_columns[] = {
     CURRENCY_COLUMN,
     TL_AGED_COLUMNS,
+    TL_COLUMN("owed_minor", "open balances", MONEY, .in = TL_IN_DATA),
     TL_COLUMN("as_of", "as of", DATE, .in = TL_IN_DATA),
     TL_COLUMN("open", "open", NUMBER, .in = TL_IN_DATA),
     TL_COLUMN("past_due_minor", "past due", MONEY, .in = TL_IN_DATA),
@@ -72,7 +73,8 @@ struct aging {
     uint16_t currency;
     struct tl_aged total;
     struct tl_payer_figures figures;
-    size_t unknown; /* debts whose balance on that day nobody told */
+    int64_t given_up_minor; /* in the bands, of debts that have ended by now */
+    size_t unknown;         /* debts whose balance on that day nobody told */
 };
 
 /* ---- names ---- */
@@ -134,11 +136,14 @@ static void end_currency(struct aging *a)
     struct tl_json *row = tl_json_object();
 
     if (request->by == TL_REPORT_BY_DEFAULT)
-        tl_json_set_day(row, "as_of", a->day);
+        TL_SET(
+            row, TL_DAY("as_of", a->day),
+            TL_INT("owed_minor", a->total.net_minor - a->total.credit_minor - a->given_up_minor));
     if (request->by == TL_REPORT_BY_DEFAULT && !request->has_until)
         tl_figures_set(row, &a->figures);
     send(a, row, &a->total, true);
     a->total = (struct tl_aged){0};
+    a->given_up_minor = 0;
     a->figures = (struct tl_payer_figures){0};
 }
 
@@ -199,9 +204,11 @@ static bool age(void *host, const struct tl_receivable *item)
 static bool age_with_figures(void *host, const struct tl_receivable *item,
                              const struct tl_payer_figures *figures)
 {
-    const bool goes_on = age(host, item);
+    struct aging *a = host;
+    const bool goes_on = age(a, item);
 
-    tl_figures_add(&((struct aging *)host)->figures, figures);
+    tl_figures_add(&a->figures, figures);
+    a->given_up_minor += tl_case_ended(&item->c) ? figures->invoices_minor : 0;
     return goes_on;
 }
 
