@@ -50,7 +50,8 @@ struct plan_forecaster {
     int64_t outside_minor; /* on its way to the plan's other debts */
 };
 
-#define TL_EACH_SHARE(f, p) for (auto f = (p)->share; (f) < (p)->share + (p)->count; (f)++)
+#define TL_EACH_SHARE(f, p)                                                                        \
+    for (struct forecaster * (f) = (p)->share; (f) < (p)->share + (p)->count; (f)++)
 
 /* Fills in the shares, `wait` and `outside_minor`.  The caller frees the shares and their lists.
  * Failures stay in p->d. */
