@@ -3,6 +3,7 @@
 #include "receivables.h"
 #include "sending.h"
 
+#include "base/today.h"
 #include "post/waiting.h"
 #include "records/gate_holds.h"
 #include "workspace/inside.h"
@@ -128,6 +129,34 @@ static void a_changed_plan_asks_for_the_agreed_total(void **state)
     }
     same(balances(), "");
     same(of_each("A1; A2; A3", "deals_broken"), "0 0 0");
+}
+
+/* The portal takes the total from its form, so the total cannot tell a debtor from staff. */
+static void a_debtor_cannot_change_a_joint_plan_with_any_total(void **state)
+{
+    const char *id;
+    int64_t before;
+
+    (void)state;
+    start_plan(SCHEDULE("none"));
+    id = text(tally("plan show A1"), "invoices.0.case");
+    before = leaves();
+    EACH (row, table("0; 40000; 96100", "total")) {
+        const struct tl_offer_request offer = {
+            .target.name = id,
+            .change = true,
+            .amount.minor = 30000,
+            .step = TL_STEP_MONTH,
+            .first_on = {.given = true, .days = tl_today() + 300},
+            .total_minor = number(row, "total")};
+        struct tl_why why = {0};
+
+        assert_int_equal(
+            tl_agreement_record(member_workspace(), &(struct tl_agreement){.offer = &offer}, &why),
+            TL_ERR_REFUSED);
+        has(why.text, "only staff");
+    }
+    same_number(leaves(), before);
 }
 
 static void a_change_that_cannot_cover_all_changes_nothing(void **state)
@@ -395,6 +424,7 @@ int main(void)
         MEMBER_TEST(a_plan_ends_for_all_whichever_invoice_is_named),
         MEMBER_TEST(plans_of_two_customers_with_one_reference_stay_apart),
         MEMBER_TEST(a_changed_plan_asks_for_the_agreed_total),
+        MEMBER_TEST(a_debtor_cannot_change_a_joint_plan_with_any_total),
         MEMBER_TEST(a_change_that_cannot_cover_all_changes_nothing),
         MEMBER_TEST(a_change_that_is_not_final_holds_the_customer_until_it_is),
         MEMBER_TEST(a_broken_plan_is_one_row_until_it_is_answered),

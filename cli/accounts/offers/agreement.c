@@ -120,7 +120,7 @@ static enum tl_status record(struct tl_workspace *ws, const struct tl_clearance 
 
     tl_clearance_require(clearance, TL_GATE_AGREE);
     if (agreement->offer != NULL)
-        status = tl_offer_take(ws, agreement->offer, unseen, why);
+        status = tl_offer_take_as_debtor(ws, agreement->offer, unseen, why);
     else if (agreement->move != NULL)
         status = tl_plan_move(ws, agreement->move, unseen, why);
     else

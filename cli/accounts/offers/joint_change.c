@@ -89,12 +89,12 @@ static struct tl_offer terms_for(struct tl_action_session *a,
     struct tl_offer terms = tl_offer_of_request(request);
     int64_t parts;
 
-    /* A debtor has seen one invoice's share, and not the plan. */
-    if (request->total_minor != 0)
-        tl_act_fail(a, TL_ERR_REFUSED, "menu", "only staff can change a plan for several invoices");
     terms.total_minor = 0;
     for (size_t i = 0; i < a->debts; i++)
         terms.total_minor += tl_case_balance(&a->debt[i].c);
+    if (request->total_minor != 0 && request->total_minor != terms.total_minor)
+        tl_act_fail(a, TL_ERR_REFUSED, "menu", "the plan's invoices now add up to %s",
+                    TL_MONEY(terms.total_minor, a->currency, TL_MONEY_FULL));
     parts = (terms.total_minor + terms.part_minor - 1) / terms.part_minor;
     if (parts < 2 || parts > TL_DEAL_PARTS_MAX)
         tl_act_fail(a, TL_ERR_REFUSED, "amount", "a plan has 2 to %u installments, and %s is owed",

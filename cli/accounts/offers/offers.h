@@ -49,6 +49,10 @@ void tl_joint_plan_change(struct tl_offer_session *o, const struct tl_offer_requ
 
 /* ---- take.c ---- */
 
+/* tl_offer_take for a debtor's own choice, which cannot change a plan for several debts. */
+TL_MUST_USE enum tl_status tl_offer_take_as_debtor(struct tl_workspace *ws,
+                                                   const struct tl_offer_request *request,
+                                                   struct tl_sink *sink, struct tl_why *why);
 /* tl_promise_to_pay for a debtor's own promise, which must be within promise_until_on. */
 TL_MUST_USE enum tl_status tl_offer_promise(struct tl_workspace *ws,
                                             const struct tl_promise_to_pay_request *request,

@@ -173,8 +173,8 @@ static void warn_of_autopay(const struct tl_action_session *a)
     }
 }
 
-enum tl_status tl_offer_take(struct tl_workspace *ws, const struct tl_offer_request *request,
-                             struct tl_sink *sink, struct tl_why *why)
+static enum tl_status take_offer(struct tl_workspace *ws, const struct tl_offer_request *request,
+                                 bool by_staff, struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_act_step step = step_of(request);
     struct tl_offer_request read = *request; /* with its amounts in minor units */
@@ -190,6 +190,9 @@ enum tl_status tl_offer_take(struct tl_workspace *ws, const struct tl_offer_requ
         read.down.minor = tl_act_amount(&o.a, &request->down, true);
     if (request->change)
         tl_offer_session_widen(&o);
+    if (o.a.debts > 1 && !by_staff) /* no menu limits such a change */
+        tl_act_fail(&o.a, TL_ERR_REFUSED, "menu",
+                    "only staff can change a plan for several invoices");
     if (o.a.status == TL_OK && o.a.debts > 1) {
         tl_joint_plan_change(&o, &read);
         warn_of_autopay(&o.a);
@@ -197,6 +200,19 @@ enum tl_status tl_offer_take(struct tl_workspace *ws, const struct tl_offer_requ
         choose(&o, &read, step);
     }
     return finish(&o, sink);
+}
+
+enum tl_status tl_offer_take(struct tl_workspace *ws, const struct tl_offer_request *request,
+                             struct tl_sink *sink, struct tl_why *why)
+{
+    return take_offer(ws, request, true, sink, why);
+}
+
+enum tl_status tl_offer_take_as_debtor(struct tl_workspace *ws,
+                                       const struct tl_offer_request *request, struct tl_sink *sink,
+                                       struct tl_why *why)
+{
+    return take_offer(ws, request, false, sink, why);
 }
 
 /* ---- a running plan ---- */
