@@ -159,6 +159,18 @@ static void nobody_authorizes_debits_for_another_person(void **state)
     collect("06-09", "A 20000");
 }
 
+static void a_separate_authorization_never_pays_another_persons_share(void **state)
+{
+    (void)state;
+    debiting_start(NULL);
+    debts("A 80000 Kim Lee; B 40000 Pat Roe", (struct debt_kind){.customer = "K"});
+    plan("K", 4, "06-10", "--every week");
+    authorize("A", "100.00");
+    authorize("B", "--varies");
+    same(notices("06-03"), "");
+    collect("06-09", "A 10000; B 10000");
+}
+
 static void one_charge_takes_what_the_plan_lacks_until_either_debt_is_stopped(void **state)
 {
     (void)state;
@@ -217,6 +229,7 @@ int main(void)
         MEMBER_TEST(a_changed_plan_needs_new_consent),
         MEMBER_TEST(separate_authorizations_take_no_more_than_the_plan_and_stop_as_one),
         MEMBER_TEST(nobody_authorizes_debits_for_another_person),
+        MEMBER_TEST(a_separate_authorization_never_pays_another_persons_share),
         MEMBER_TEST(one_charge_takes_what_the_plan_lacks_until_either_debt_is_stopped),
         MEMBER_TEST(separate_cards_take_no_more_than_the_plan_and_stop_as_one),
         MEMBER_TEST(staff_stop_a_plans_card_and_a_change_ends_it)};
