@@ -27,6 +27,8 @@ struct authorization {
     int64_t amount;
     int32_t first_on;
     struct tl_debit_account *accounts; /* of each debt: as stored, and as authorized */
+    struct tl_plan_debts judged;       /* the last plan that is_repeat looked at */
+    bool repeats;                      /* and its answer */
 };
 
 __extension__ typedef __int128 product;
@@ -268,16 +270,19 @@ static bool holds_already(struct authorization *z, size_t at)
 static bool is_repeat(struct authorization *z, size_t at)
 {
     const struct tl_id *id = &z->a.debt[at].c.id;
-    const struct tl_plan_debts plan = tl_autopay_debts_of(z->d.book, id);
-    const struct tl_authorization last = tl_authorization_of(z->d.book, id);
-    bool holds = true;
+    struct tl_authorization last;
 
-    for (size_t i = 0; i < z->a.debts && holds; i++)
-        if (z->a.debt[i].share > 0 && is_among(&plan, &z->a.debt[i].c.id))
-            holds = holds_already(z, i) &&
-                    tl_authorization_covers(z->d.book, &last, &z->a.debt[i].c.id);
-    tl_mem_free(plan.id);
-    return holds;
+    if (is_among(&z->judged, id))
+        return z->repeats;
+    tl_mem_free(z->judged.id);
+    z->judged = tl_autopay_debts_of(z->d.book, id);
+    z->repeats = true;
+    last = tl_authorization_of(z->d.book, id);
+    for (size_t i = 0; i < z->a.debts && z->repeats; i++)
+        if (z->a.debt[i].share > 0 && is_among(&z->judged, &z->a.debt[i].c.id))
+            z->repeats = holds_already(z, i) &&
+                         tl_authorization_covers(z->d.book, &last, &z->a.debt[i].c.id);
+    return z->repeats;
 }
 
 static void warn_of_grace(const struct authorization *z, const struct tl_act_debt *debt)
@@ -482,6 +487,7 @@ enum tl_status tl_debit_authorize(struct tl_workspace *ws,
             authorize(&z, i);
     if (a->steps > 1)
         tl_act_try(a);
+    tl_mem_free(z.judged.id);
     tl_mem_free_wiped(z.accounts, (2u * a->debts + 1u) * sizeof *z.accounts);
     return tl_settled_tell(ws, &settled, tl_act_end(a, sink));
 }
