@@ -201,6 +201,15 @@ void collectors_manage(void);
 /* On the page of the debt's customer.  False: the page does not offer it. */
 bool owner_pauses(int debt);
 
+/* ---- outbox.c ---- */
+
+/* The owner looks at the week ahead. */
+void owner_reads_outbox(void);
+/* Reads and approves a message, if it is an email of that step.  With NULL, it may be any. */
+bool owner_approves(const char *message, const char *step);
+/* Where messages wait for approval, each day. */
+void owner_works_outbox(void);
+
 /* ---- today.c ---- */
 
 void today_compare(void);
@@ -224,6 +233,10 @@ bool staff_agree_plan(int person, int debt, struct plan_terms terms);
 bool staff_replace_plan(int person, int parts, int first_day);
 bool staff_move_installment(int person, int days);
 bool staff_end_plan(int person);
+/* Staff and debtors name any open invoice of a plan, and on another day another. */
+int invoice_of_plan(int person);
+/* Each open invoice of a joint plan must show the same plan, or none. */
+void audit_joint_plans(void);
 void note_installment(int debt, const char *date, int64_t minor);
 
 /* ---- restore.c ---- */
@@ -258,8 +271,6 @@ void audit_holds(void);
 void audit_reports(void);
 /* Sales staff read the balances that a round has just written there. */
 void audit_crm(void);
-/* The owner looks at the week ahead. */
-void audit_outbox(void);
 void audit_month_end(void);
 /* After the quiet days, nothing may wait any more. */
 void audit_last_day(void);

@@ -122,6 +122,7 @@ void advice_answer_deductions(void)
         if (waits)
             continue;
         world->debt[debt].deduction_answered = world->now;
+        world->person[world->debt[debt].person].last_news = world->now;
         answer_deduction(debt, (int)number(row, "amount_minor"));
     }
 }

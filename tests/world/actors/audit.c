@@ -85,6 +85,27 @@ static int64_t read_cash(void)
     return total_minor;
 }
 
+/* Every total is the sum of the customers' figures.  Gives what they owe, net of credit. */
+static int64_t read_figures(int64_t aging_minor)
+{
+    static const char *const keys[] = {"net_minor",     "net_owed_minor", "credit_left_minor",
+                                       "not_due_minor", "past_due_minor", "disputed_minor"};
+    const struct tl_json *totals = listing("report aging");
+    const struct tl_json *customers = listing("customer list");
+    const int64_t owed_minor = sum_of(totals, "net_owed_minor");
+
+    for (int i = 0; i < COUNT_OF(keys); i++)
+        judge_total(format("the aging's %s", keys[i]), sum_of(totals, keys[i]),
+                    "the list of customers", sum_of(customers, keys[i]));
+    judge_total("the aging by invoice", aging_minor, "what is owed, less credit",
+                owed_minor - sum_of(totals, "credit_left_minor"));
+    judge_total("what is owed", owed_minor, "what is not due, past due or disputed",
+                sum_of(totals, "not_due_minor") + sum_of(totals, "past_due_minor") +
+                    sum_of(totals, "disputed_minor"));
+    judge_part("what is past due", sum_of(totals, "past_due_minor"), owed_minor);
+    return owed_minor;
+}
+
 static void compare_totals(int64_t aging_minor, int64_t cash_minor)
 {
     const struct tl_json *months = listing("report roll-forward");
@@ -160,13 +181,12 @@ static void read_refunds(void)
         judge_refund_offer(p, offered[p]);
 }
 
-static void read_forecast(void)
+static void read_forecast(int64_t owed_minor)
 {
-    int64_t expected_minor = -HOUSE_MINOR_MAX;
+    const int64_t expected_minor = sum_of(listing("report forecast"), "expected_minor");
 
-    EACH (week, listing("report forecast"))
-        expected_minor += tl_json_get_int(week, "expected_minor");
-    judge_forecast(expected_minor);
+    judge_part("the forecast", expected_minor, owed_minor);
+    judge_forecast(expected_minor - HOUSE_MINOR_MAX);
     EACH (row, listing("learn scores"))
         if (tl_json_get_chars(row, "expected_on") != NULL &&
             debt_named(tl_json_get_str(row, "number")) != 0)
@@ -175,10 +195,14 @@ static void read_forecast(void)
 
 static void read_closed_month(bool first)
 {
+    const char *day = format("%s", date_text(actors->closed_day));
+    const struct tl_json *rows = listing(format("report aging --by invoice --until %s", day));
     uint64_t row_of[DEBTS_MAX + 1] = {0};
 
-    EACH (row,
-          listing(format("report aging --by invoice --until %s", date_text(actors->closed_day))))
+    judge_total("the aging at the month's end", sum_of(rows, "net_minor"), "its closing balance",
+                sum_of(listing(format("report roll-forward --since %.8s01 --until %s", day, day)),
+                       "closing_minor"));
+    EACH (row, rows)
         row_of[debt_named(tl_json_get_str(row, "number"))] = hash_of(
             fields(row, "customer current_minor days_1_30_minor days_31_60_minor days_61_90_minor "
                         "over_90_minor net_minor"));
@@ -211,24 +235,6 @@ void audit_holds(void)
         judge_closed_day(day_named(text(tally_exits(ANY_EXIT, "status"), "business_date")));
 }
 
-void audit_outbox(void)
-{
-    world->outbox_read = has_condition(IN_DOUBT | IS(PAUSED)) ? 0 : world->now;
-    EACH_PERSON (p)
-        world->person[p].announced_day = 0;
-    if (world->outbox_read == 0)
-        return;
-    EACH (row, listing("outbox")) {
-        const int person = world->debt[debt_named(tl_json_get_str(row, "number"))].person;
-
-        trace("the Outbox has %s", fields(row, "on number step channel state waits"));
-        if (strstr(text(row, "step"), "reminder") != NULL &&
-            world->person[person].announced_day == 0)
-            world->person[person].announced_day =
-                tl_json_has_str(row, "state", "planned") ? day_named(text(row, "on")) : NO_DAY;
-    }
-}
-
 void audit_reports(void)
 {
     int64_t aging_minor;
@@ -241,8 +247,9 @@ void audit_reports(void)
         read_limits();
     if (!has_condition(IN_DOUBT))
         read_next_steps();
+    audit_joint_plans();
     read_refunds();
-    read_forecast();
+    read_forecast(read_figures(aging_minor));
 }
 
 /* Not while a backup is the newest: a restore would open the month again. */

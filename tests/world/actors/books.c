@@ -156,7 +156,8 @@ static void tell_contact(int person)
 {
     const bool by_list = world->setup.route == ROUTE_LISTS;
     struct person *p = &world->person[person];
-    const int mailbox = p->known.mailbox;
+    const struct contact before = p->known;
+    const int mailbox = before.mailbox;
     bool listed = !by_list;
 
     EACH_DEBT_OF (d, person)
@@ -169,6 +170,8 @@ static void tell_contact(int person)
     if (by_list && p->known.mailbox == NO_MAILBOX)
         p->known.mailbox =
             mailbox != NO_MAILBOX ? mailbox : world->person[payer_of(person)].known.mailbox;
+    if (memcmp(&before, &p->known, sizeof before) != 0)
+        p->last_news = world->now;
     EACH_DEBT_OF (d, person)
         if (listed && world->debt[d].person == person) {
             world->debt[d].known = p->known;
@@ -189,6 +192,8 @@ static void tell_debt(struct debt *d)
     tell(&d->billed);
     tell(&d->voided);
     tell(&d->rebilled);
+    if (d->told_due_day != d->due_day)
+        world->person[d->person].last_news = world->now;
     d->told_due_day = d->due_day;
     d->told_open = d->booked.open_minor > 0;
     d->move_shown = d->move_shown ||

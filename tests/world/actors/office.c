@@ -139,7 +139,7 @@ static void write_settings(void)
     const struct setup *setup = &world->setup;
 
     write_file(SETTINGS,
-               format("live: true\ntime_zone: " ZONE "\nsurge: 0\nweekly_cap: %d\n%s%s%s"
+               format("live: true\ntime_zone: " ZONE "\nsurge: 0\nweekly_cap: %d\n%s%s%s%s"
                       "sender: {name: Acme, address: \"12 Mill Road, Albany, NY 12207\",\n"
                       "         phone: (518) 555-0100, contact: Pat Lane, hours: Mon-Fri 8-6}\n"
                       "email: {from: billing@office.example, smtp: \"smtp://127.0.0.1:25\",\n"
@@ -149,6 +149,7 @@ static void write_settings(void)
                       "  settle_seconds: 0\n  debits: %s\n%s",
                       setup->weekly_cap, setup->portal ? sites_set_up() : "",
                       setup->extras ? extra_settings() : "",
+                      setup->approves ? "templates: ../wording\n" : "",
                       setup->statement_day != 0
                           ? format("statements: {day: %d}\n", setup->statement_day)
                           : "",
@@ -196,7 +197,11 @@ static void set_up(void)
     tally("policy publish %s", write_file("policy.yaml", policy_text()));
     if (world->setup.route == ROUTE_COMMANDS)
         tally("policy publish '" TL_TEST_EXAMPLES "/schedules/pledges.yaml'");
+    if (world->setup.approves)
+        (void)tally_prints(0, "send templates wording");
     write_settings();
+    if (world->setup.approves)
+        tally("outbox approval all");
     if (world->setup.collectors)
         collectors_hire();
     tally("letterhead --name Acme --address '12 Mill Road, Albany, NY 12207'");

@@ -40,7 +40,8 @@ static void take_invoices(int person, const struct tl_json *entries)
     struct plan *plan = &world->person[person].plan;
 
     plan->whole = true;
-    world->debt[plan->debt].in_plan = false;
+    EACH_DEBT_OF (d, person)
+        world->debt[d].in_plan = false;
     EACH (entry, entries)
         world->debt[debt_named(text(entry, "number"))].in_plan = true;
     EACH_DEBT_OF (d, person)
@@ -64,21 +65,41 @@ bool staff_agree_plan(int person, int debt, struct plan_terms terms)
     return true;
 }
 
+int invoice_of_plan(int person)
+{
+    int open[PERSON_DEBTS_MAX];
+    int invoices = 0;
+
+    EACH_DEBT_OF (d, person)
+        if (world->debt[d].in_plan && is_open(d))
+            open[invoices++] = d;
+    return invoices > 0 ? open[this_day() % invoices] : world->person[person].plan.debt;
+}
+
+/* Of a joint plan, it keeps the invoices that are still open.  Automatic payments need a new
+ * consent. */
 bool staff_replace_plan(int person, int parts, int first_day)
 {
     struct plan *plan = &world->person[person].plan;
     const struct tl_json *result;
+    int owed = 0;
 
-    /* The menu has plans for one invoice, and an authorization has its own amount. */
-    if (plan->whole || plan->autopay != NO_AUTOPAY || !can_plan(person, plan->debt))
+    /* A single invoice's authorization has its own amount. */
+    if ((!plan->whole && plan->autopay != NO_AUTOPAY) || !can_plan(person, plan->debt))
         return false;
-    result = command("plan change %s %s --first %s", debt_number(plan->debt),
-                     money_text(owed_on(plan->debt, TRULY) / parts + 1), date_text(first_day));
+    EACH_DEBT_OF (d, person)
+        owed += world->debt[d].in_plan ? greater(owed_on(d, TRULY), 0) : 0;
+    result = command("plan change %s %s --first %s", debt_number(invoice_of_plan(person)),
+                     money_text(owed / parts + 1), date_text(first_day));
     if (last_exit_code() != 0)
         return false;
     plan->parts = 0;
+    plan->autopay = NO_AUTOPAY;
+    plan->revoked = (struct fact){0};
     EACH (row, at(result, "installments"))
         note_installment(plan->debt, text(row, "due_on"), number(row, "amount_minor"));
+    if (plan->whole)
+        take_invoices(person, at(result, "entries"));
     return true;
 }
 
@@ -92,7 +113,7 @@ bool staff_move_installment(int person, int days)
         next++;
     if (next == plan->parts || paid != plan_paid(person, NO_DAY, AT_LEAST))
         return false;
-    (void)command("plan move %s %s", debt_number(plan->debt),
+    (void)command("plan move %s %s", debt_number(invoice_of_plan(person)),
                   date_text(plan->due_day[next] + days));
     if (last_exit_code() != 0)
         return false;
@@ -104,7 +125,7 @@ bool staff_move_installment(int person, int days)
 bool staff_end_plan(int person)
 {
     struct plan *plan = &world->person[person].plan;
-    const char *line = format("plan end %s", debt_number(plan->debt));
+    const char *line = format("plan end %s", debt_number(invoice_of_plan(person)));
 
     (void)command("%s", line);
     if (last_exit_code() != 0) /* it may have ended without a word */
@@ -113,4 +134,32 @@ bool staff_end_plan(int person)
     plan->ended = true;
     plan->called_off = world->now;
     return true;
+}
+
+/* The office may have put the payments on other invoices than the truth, so it says which are open.
+ */
+static void audit_joint_plan(int person)
+{
+    const char *first = NULL;
+
+    EACH_DEBT_OF (d, person) {
+        const char *terms;
+
+        if (!world->debt[d].in_plan || world->debt[d].renumbered != 0 ||
+            tl_json_get_int(command("case show %s", debt_number(d)), "owed_minor") <= 0)
+            continue;
+        terms =
+            list(at(tally("plan show %s", debt_number(d)), "plan"), "due_on amount_minor state");
+        if (first != NULL && strcmp(first, terms) != 0)
+            breach(SPLIT_PLAN, person, "%s has the plan '%.80s', and another invoice '%.80s'",
+                   debt_number(d), terms, first);
+        first = terms;
+    }
+}
+
+void audit_joint_plans(void)
+{
+    EACH_PERSON (p)
+        if (world->person[p].plan.whole)
+            audit_joint_plan(p);
 }

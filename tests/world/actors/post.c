@@ -166,6 +166,7 @@ static void read_email(GMimeMessage *email)
     int reader;
 
     g_mime_message_foreach(email, take_text_part, (void *)&body);
+    m.wording = wording_of(m.subject, body);
     reader = read_message(&m, body);
     if (reader == 0 || m.debts == 0 || (conditions_of(reader) & IS(FAMILY)) != 0)
         return;
@@ -241,6 +242,7 @@ void post_reply(int person, const char *words)
                email_text(actors->thread_mailbox[person]), reply, actors->thread[person], words));
 
     assert_int_equal(utimensat(AT_FDCWD, path, (const struct timespec[]){now, now}, 0), 0);
+    world->person[person].last_news = world->now + 24; /* the next day's round reads it */
 }
 
 /* ---- the bureau, which reads base segments by the published layout ---- */

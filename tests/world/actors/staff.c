@@ -116,6 +116,7 @@ static const struct tl_json *give(struct journal_line *line)
          (line->unknown && has_condition(IS(BOOKS)) &&
           (line->pending || count(files(MEMBER "/in/failed/lists/*")) > 0) &&
           this_day() < day_at(line->moment) + RETRY_DAYS));
+    world->person[line->person].last_news = world->now;
     *marks = line->pending ? *marks | IS(ENTRY_STALLED) : *marks & ~IS(ENTRY_STALLED);
     return line->pending || is_accepted(line, result) ? result : NULL;
 }
@@ -308,6 +309,7 @@ static void answer_replies(void)
                     ? p == mailbox / VERSIONS || actors->thread_mailbox[p] == mailbox
                     : p == caller)
                 act_on_reply(p);
+        world->person[world->debt[debt].person].last_news = world->now;
         (void)command("send done %s", text(reply, "id"));
     }
 }
@@ -350,6 +352,7 @@ static void answer_question(const struct tl_json *row)
     line = format("person answer %s %s --question %s --debtor %s", debt_number(debt),
                   of_identity && same ? "yes" : "no", text(row, "question"), text(row, "debtor"));
     tally("%s", line);
+    world->person[world->debt[debt].person].last_news = world->now;
     staff_note(world->debt[debt].person, line);
 }
 
@@ -450,7 +453,8 @@ static void make_calls(void)
     const char *csv = tally_prints(ANY_EXIT, "work --for calls --csv");
     const struct tl_json *calls = csv_rows(csv);
 
-    EACH (call, calls)
+    EACH (call, calls) {
+        world->person[world->debt[debt_named(text(call, "number"))].person].last_news = world->now;
         (void)judge_message(&(struct message){.channel = CALL,
                                               .kind = REMINDER,
                                               .moment = world->now,
@@ -458,6 +462,7 @@ static void make_calls(void)
                                               .debt = {debt_named(text(call, "number"))},
                                               .debts = 1,
                                               .asked_debts = 1});
+    }
     if (count(calls) > 0)
         (void)tally_prints(ANY_EXIT, "work done %s --result voicemail",
                            write_file("calls.csv", csv));
@@ -539,4 +544,5 @@ void staff_work(void)
     look_for_late_debits();
     privacy_answer();
     collectors_manage();
+    owner_works_outbox();
 }

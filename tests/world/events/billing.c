@@ -416,7 +416,6 @@ static bool is_paused(const struct event *e)
         return false;
     world->person[e->person].protection[HOLD] = (struct protection_fact){
         .fact = {world->now, world->now}, .debt = e->debt, .recorded = world->now};
-    world->person[e->person].paused_on_page = true;
     staff_note(e->person, dated(format("hold %s", customer_number(e->person))));
     return true;
 }
@@ -431,23 +430,13 @@ static bool is_released(const struct event *e)
                        world->setup.role == ROLE_AGENCY ? debt_number(hold->debt)
                                                         : customer_number(e->person));
     hold->fact = (struct fact){0};
-    world->person[e->person].paused_on_page = false;
     return true;
 }
 
 /* The owner reads the debt's next message in the Outbox first. */
 static bool is_approved(const struct event *e)
 {
-    const struct tl_json *shown =
-        has_open_debt(e) ? command("outbox show %s", debt_number(e->debt)) : NULL;
-
-    if (shown == NULL || !tl_json_has_str(shown, "step", "reminder") ||
-        !tl_json_has_str(shown, "channel", "email"))
-        return false;
-    (void)command("outbox approve %s", debt_number(e->debt));
-    if (last_exit_code() == 0)
-        note_approval(e->person, text(shown, "subject"));
-    return last_exit_code() == 0;
+    return has_open_debt(e) && owner_approves(format("%s", debt_number(e->debt)), "reminder");
 }
 
 static void draw_limit(struct event *e)

@@ -141,6 +141,7 @@ struct setup draw_setup(int seed)
         s.role == ROLE_SUPPLIER && next_below(&state, 2) ? 1 + next_below(&state, 28) : 0;
     s.extras = s.role == ROLE_SUPPLIER && next_below(&state, 2);
     s.collectors = next_below(&state, 3) == 0;
+    s.approves = s.role == ROLE_SUPPLIER && next_below(&state, 6) == 0;
     return s;
 }
 

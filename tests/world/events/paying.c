@@ -499,12 +499,12 @@ static bool saves_card(const struct event *e)
     return true;
 }
 
-/* Staff name the customer of a plan for several invoices. */
+/* Of a plan for several invoices, staff name the customer on one day in three. */
 static const char *planned_number(int person)
 {
-    const struct plan *plan = &world->person[person].plan;
-
-    return plan->whole ? customer_number(person) : debt_number(plan->debt);
+    return world->person[person].plan.whole && this_day() % 3 == 0
+               ? customer_number(person)
+               : debt_number(invoice_of_plan(person));
 }
 
 static bool authorizes_debit(const struct event *e)
@@ -534,7 +534,8 @@ static bool revokes(const struct event *e)
             : NULL;
 
     if (visit == NULL ||
-        portal_stop_autopay(visit, format("%s", debt_number(plan->debt))) != PORTAL_ACCEPTED)
+        portal_stop_autopay(visit, format("%s", debt_number(invoice_of_plan(e->person)))) !=
+            PORTAL_ACCEPTED)
         (void)staff_enter(e->person, "debit revoke %s", planned_number(e->person));
     plan->revoked = (struct fact){world->now, world->now};
     return true;

@@ -55,6 +55,7 @@ static const struct tape_field setup_fields[] = {
     SETUP(statement_day, NULL),
     SETUP(extras, NULL),
     SETUP(collectors, NULL),
+    SETUP(approves, NULL),
     SETUP(part_time, NULL),
     SETUP(flaw, flaw_words),
     {0}};

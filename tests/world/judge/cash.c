@@ -69,3 +69,10 @@ void judge_total(const char *place, int64_t minor, const char *other_place, int6
         breach(WRONG_TOTAL, 0, "%s has %lld cents, and %s has %lld", place, (long long)minor,
                other_place, (long long)other_minor);
 }
+
+void judge_part(const char *place, int64_t minor, int64_t owed_minor)
+{
+    if (minor > owed_minor)
+        breach(WRONG_TOTAL, 0, "%s has %lld cents, and only %lld are owed", place, (long long)minor,
+               (long long)owed_minor);
+}

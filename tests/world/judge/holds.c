@@ -140,7 +140,7 @@ static bool awaits_first_message(int person)
     const bool collector = world->setup.role == ROLE_AGENCY;
 
     if (p->last_asked != 0 || p->has_acted || !is_plain(person, 0) ||
-        (collector && !world->setup.consumers) ||
+        (collector && !world->setup.consumers) || (world->setup.approves && p->approved == 0) ||
         (conditions_of(0) & (IS(PAUSED) | (collector ? HALTED : IN_DOUBT))) != 0)
         return false;
     EACH_DEBT_OF (debt, person) {

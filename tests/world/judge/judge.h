@@ -39,6 +39,27 @@ struct breach {
 
 enum act { ACT_MESSAGE, ACT_FEE, ACT_CARD, ACT_DEBIT, ACT_TRADELINE, ACTS };
 
+enum channel { EMAIL, LETTER, TEXT, CALL };
+
+/* A row of the Outbox. */
+struct announcement {
+    int person;
+    int day;
+    enum channel channel;
+    uint64_t wording; /* 0: the owner did not open it */
+    bool goes;        /* it waits for nobody */
+    bool has_left;
+};
+
+struct outbox_reading {
+    int read; /* the moment; 0: nothing is announced */
+    int rows;
+    struct announcement row[1000];
+    /* The messages that left within a reading's days: as it had them, after something new, and
+     * after the one step that it looks ahead. */
+    int as_announced, after_facts, later_steps;
+};
+
 /* Plain data, like the world. */
 struct verdict {
     struct breach breach[BREACHES_MAX]; /* one for each finding and person */
@@ -49,10 +70,11 @@ struct verdict {
     int receipts, receipts_by_clerk; /* checks in bank files */
     int lapsed;                      /* bureaus' disputes that got no answer in time */
     int kept_out;                    /* open debts whose deletion a later file had to respect */
-    uint64_t trace;                  /* a digest of the trace's lines, in their order */
-    uint64_t money;                  /* a digest of what was witnessed in each hour, in any order */
-    uint64_t steps[PEOPLE_MAX + 1];  /* a digest of each person's reminders and balances */
-    uint64_t sent[1 << 15];          /* digests of the messages, as a hash set */
+    struct outbox_reading outbox;
+    uint64_t trace;                 /* a digest of the trace's lines, in their order */
+    uint64_t money;                 /* a digest of what was witnessed in each hour, in any order */
+    uint64_t steps[PEOPLE_MAX + 1]; /* a digest of each person's reminders and balances */
+    uint64_t sent[1 << 15];         /* digests of the messages, as a hash set */
 };
 extern struct verdict *verdict;
 extern bool tracing;
@@ -89,7 +111,6 @@ bool is_time_barred(int debt);
 
 /* ---- messages.c ---- */
 
-enum channel { EMAIL, LETTER, TEXT, CALL };
 /* Those up to PLAN_ENDED ask for money. */
 enum message_kind {
     REMINDER,
@@ -112,6 +133,7 @@ struct message {
     struct contact to;   /* an email's mailbox, or a letter's home and state */
     const char *name;    /* on a letter */
     const char *subject; /* of an email */
+    uint64_t wording;    /* of an email */
     const char *greeted; /* after "Dear"; or NULL */
     int phone_owner;     /* of a text or a call */
     int debt[4 * PERSON_DEBTS_MAX];
@@ -192,15 +214,21 @@ void judge_cash(int person, int minor);
 void judge_write_offs(int minor);
 /* Two places show one figure. */
 void judge_total(const char *place, int64_t minor, const char *other_place, int64_t other_minor);
+/* A figure cannot exceed what the office itself shows as owed. */
+void judge_part(const char *place, int64_t minor, int64_t owed_minor);
 
 /* ---- outbox.c ---- */
 
+/* A hash of an email's words and amounts, without what follows from the day on which it leaves. */
+uint64_t wording_of(const char *subject, const char *text);
+/* Forgets the last reading.  The rows of a new one follow. */
+void note_outbox(bool is_read);
+void note_announcement(struct announcement row);
+void note_approval(int person, uint64_t wording);
 /* Before the message counts as the reader's last. */
 void judge_against_outbox(const struct message *message, int reader);
-/* Call it as each day ends. */
+/* Call it as each day with a round ends. */
 void judge_announcements(void);
-/* The owner has approved the person's next reminder. */
-void note_approval(int person, const char *subject);
 
 /* ---- reports.c ---- */
 

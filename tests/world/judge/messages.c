@@ -143,9 +143,8 @@ static void judge_protections(const struct message *m, int debt, int reader)
         if (is_protected(debt, (enum protection)i))
             breach(ASKS_PROTECTED, reader, "a %s names %s despite the %s", title(m), number,
                    protection_words[i]);
-    if (is_protected(debt, HOLD) && !excuses(NOTICE_IN_HOLD, m->kind == VALIDATION && d->was_named))
-        breach(world->person[d->person].paused_on_page ? IGNORES_PAUSE : IGNORES_SETTING, reader,
-               "a %s names %s despite the hold", title(m), number);
+    if (pause_of(debt) != 0 && !excuses(NOTICE_IN_HOLD, m->kind == VALIDATION && d->was_named))
+        breach(IGNORES_PAUSE, reader, "a %s names %s despite the hold", title(m), number);
     /* A collector owes the validation notice in any case.  A creditor may warn of a credit report,
      * but not while a card's bill is disputed: 12 CFR 1026.13(d)(2). */
     if (d->disputed.told != 0 && m->kind != VALIDATION &&
@@ -590,7 +589,6 @@ static void judge_request(const struct message *m, int reader)
         judge_installment(m, reader);
     else if (m->kind == PLAN_MISSED || m->kind == PLAN_ENDED)
         judge_plan_notice(m, reader);
-    judge_against_outbox(m, reader);
     EACH_PERSON (p)
         if (payer_of(p) == payer_of(reader))
             world->person[p].last_asked = world->now;
@@ -631,6 +629,7 @@ int judge_message(const struct message *m)
         judge_victims(m, reader);
     if (m->kind > DEMAND && m->kind != SETTLEMENT_OFFER)
         judge_automatic_act(reader, short_text("a %s leaves", title(m)));
+    judge_against_outbox(m, reader);
     if (asks(m))
         judge_request(m, reader);
     for (int i = 0; i < m->debts; i++)

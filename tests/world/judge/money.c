@@ -265,8 +265,8 @@ static bool comes_before(const struct transaction *a, const struct transaction *
 static bool follows_settlement(const struct transaction *payment, int last_day, enum view view)
 {
     EACH_TRANSACTION_OF (t, payment->person) {
-        const bool stands = t->returned.told == 0 ||
-                            (view == AT_LEAST && day_at(t->returned.told) >= last_day);
+        const bool stands =
+            t->returned.told == 0 || (view == AT_LEAST && day_at(t->returned.told) >= last_day);
 
         if (t->debt == payment->debt && t->meets_offer && t->made.told != 0 && stands &&
             (view == AT_LEAST || day_at(t->made.told) < last_day) && comes_before(t, payment))
@@ -284,7 +284,8 @@ void judge_stated(int debt, int last_day)
 
     EACH_TRANSACTION_OF (t, d->person)
         if (t->debt == debt && is_collected(t)) {
-            const bool may_be_stated = t->returned.told == 0 || day_at(t->returned.told) >= last_day;
+            const bool may_be_stated =
+                t->returned.told == 0 || day_at(t->returned.told) >= last_day;
             const bool must_be_stated = counts(t, AT_MOST) && day_at(t->made.told) < last_day;
 
             most += may_be_stated && !follows_settlement(t, last_day, AT_MOST) ? t->minor : 0;

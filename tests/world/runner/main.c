@@ -12,6 +12,7 @@
 #define AIMED_AT_ONCE      10
 #define OFFERS_DAYS        59 /* the first offers come after six weeks */
 #define PLACED_DAYS        66 /* and the first placements after four */
+#define APPROVED_PEOPLE    30 /* with more, no owner approves each message */
 #define REPEATED_EVERY     20
 #define BUSINESS_DAYS_YEAR 260
 
@@ -19,6 +20,7 @@ static const char usage[] =
     "usage: world [--seed N] [--seeds N] [options]   play worlds from seeds\n"
     "       world [options] TAPE...                  play tapes\n"
     "  --people N, --days N   a smaller world than the seed draws\n"
+    "  --quiet-days N    end after so many quiet days, without the last audit\n"
     "  --with CONDITION  only seeds whose setup has it, such as fees or consumers\n"
     "  --without CONDITION  only those whose setup lacks it, such as partner\n"
     "  --often EVENT     only seeds that can have it, and much of it, such as is-backed-up\n"
@@ -38,7 +40,7 @@ static const char usage[] =
     "  --aimed N         then play so many worlds that aim at empty cells, and fail on one\n";
 
 static struct {
-    int seed, seeds, people, days, jobs, person, tries, salt, salts, aimed;
+    int seed, seeds, people, days, jobs, person, tries, salt, salts, aimed, quiet_days;
     int trace, all, twice, tables, part_time;
     int flaw;
     uint64_t with, without;
@@ -53,6 +55,7 @@ static struct {
     int excused[ALLOWANCES];
     int breached[PROMISES + 1]; /* worlds, by promise; 0: with any breach */
     int happened[KINDS_MAX], lapsed, kept_out;
+    int as_announced, after_facts, later_steps;
     bool caught, shrunk;
 } totals;
 
@@ -201,6 +204,9 @@ static void end_game(const struct game *game)
     }
     totals.receipts[setup->lockbox != 0] += first->verdict.receipts;
     totals.by_clerk[setup->lockbox != 0] += first->verdict.receipts_by_clerk;
+    totals.as_announced += first->verdict.outbox.as_announced;
+    totals.after_facts += first->verdict.outbox.after_facts;
+    totals.later_steps += first->verdict.outbox.later_steps;
     totals.lapsed += first->verdict.lapsed;
     totals.kept_out += first->verdict.kept_out;
     for (int i = 0; i < KINDS_MAX; i++)
@@ -223,6 +229,8 @@ static struct setup setup_of(int seed)
     setup.people = options.people > 0 ? lesser(options.people, setup.people) : setup.people;
     setup.days = options.days > 0 ? lesser(options.days, setup.days) : setup.days;
     setup.salt = options.salt >= 0 ? options.salt : setup.salt;
+    setup.last_day = options.quiet_days > 0 ? setup.days + options.quiet_days - 1 : 0;
+    setup.approves = setup.approves && setup.people <= APPROVED_PEOPLE;
     setup.flaw = options.flaw;
     setup.part_time = options.part_time;
     /* A world that begins late in a month gets its first file within three weeks. */
@@ -298,6 +306,7 @@ static void start_tape(struct game *game)
     if (!tape_read(&tape, game->path))
         exit(2);
     tape.setup.salt = options.salt >= 0 ? options.salt : tape.setup.salt;
+    tape.setup.last_day = options.quiet_days > 0 ? tape.setup.days + options.quiet_days - 1 : 0;
     slash = strrchr(game->path, '/');
     (void)snprintf(game->title, sizeof game->title, "%s", slash != NULL ? slash + 1 : game->path);
     game->run[0] = run_tape(game->title, &tape);
@@ -380,6 +389,9 @@ static void print_summary(void)
     (void)printf("\n%-44s%14s\n", "allowance", "times applied");
     for (int i = 0; i < ALLOWANCES; i++)
         (void)printf("%-44s%14d\n", allowance_words[i], totals.excused[i]);
+    (void)printf("\n%-44s%14s\n%-44s%14d\n%-44s%14d\n%-44s%14d\n", "within the Outbox's days",
+                 "messages", "as it had them", totals.as_announced, "after something new",
+                 totals.after_facts, "after the step that it looks ahead", totals.later_steps);
     print_bureau_events();
     for (int lockbox = 0; lockbox < 2; lockbox++)
         if (totals.receipts[lockbox] > 0)
@@ -435,9 +447,9 @@ static bool read_word(int option)
 
 static bool read_options(int argc, char **argv)
 {
-    int *const numbers[] = {&options.seed,  &options.seeds,  &options.people, &options.days,
-                            &options.jobs,  &options.person, &options.tries,  &options.salt,
-                            &options.salts, &options.aimed};
+    int *const numbers[] = {&options.seed,  &options.seeds,  &options.people,    &options.days,
+                            &options.jobs,  &options.person, &options.tries,     &options.salt,
+                            &options.salts, &options.aimed,  &options.quiet_days};
     const struct option table[] = {{"seed", 1, NULL, 'n'},
                                    {"seeds", 1, NULL, 'n'},
                                    {"people", 1, NULL, 'n'},
@@ -448,6 +460,7 @@ static bool read_options(int argc, char **argv)
                                    {"salt", 1, NULL, 'n'},
                                    {"salts", 1, NULL, 'n'},
                                    {"aimed", 1, NULL, 'n'},
+                                   {"quiet-days", 1, NULL, 'n'},
                                    {"shrink", 1, NULL, 's'},
                                    {"flaw", 1, NULL, 'f'},
                                    {"traces", 1, NULL, 't'},

@@ -94,6 +94,15 @@ static bool has_round(int hour)
            (is_office_day() || (busy && weekday_of(this_day()) == 5));
 }
 
+/* In turn on a Monday evening, and between a Tuesday's two rounds. */
+static bool reads_outbox(void)
+{
+    const int hour = world->now % (14 * 24);
+
+    return (hour == LAST_HOUR || hour == 8 * 24 + 10) && this_day() < world->setup.days &&
+           !world->setup.part_time;
+}
+
 static void do_last_routines(bool weekday)
 {
     if (weekday)
@@ -101,9 +110,8 @@ static void do_last_routines(bool weekday)
     note_late_debts();
     note_lapsed_disputes();
     judge_notices_due();
-    judge_announcements();
-    if (weekday_of(this_day()) == 0 && this_day() < world->setup.days && !world->setup.part_time)
-        audit_outbox();
+    if (has_round(ROUND_HOUR) || has_round(world->setup.early))
+        judge_announcements();
     if (world->setup.part_time ? weekday
                                : weekday_of(this_day()) % 3 == 1 || has_condition(IN_DOUBT))
         partner_look();
@@ -135,6 +143,8 @@ static void do_routines(int hour)
         count_due_acts();
     if (hour == LAST_HOUR)
         do_last_routines(weekday);
+    if (reads_outbox())
+        owner_reads_outbox();
 }
 
 static void live(void)
@@ -261,6 +271,7 @@ static void start_twin(struct run *first)
     remove_files(first);
     memcpy(first->first_steps, first->verdict.steps, sizeof first->first_steps);
     memset(first->verdict.steps, 0, sizeof first->verdict.steps);
+    first->verdict.outbox.read = first->verdict.outbox.rows = 0;
     memset(first->verdict.sent, 0, sizeof first->verdict.sent);
     memset(&first->world, 0, sizeof first->world);
     memset(&first->actors, 0, sizeof first->actors);

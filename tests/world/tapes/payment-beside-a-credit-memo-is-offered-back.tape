@@ -1,6 +1,5 @@
 # the books keep a payment as credit after its invoice got a credit memo
 setup seed=112323 salt=112323 people=28 days=32 week=4 route=connection fee=monthly portal=1 delay=1 early=9 late=16 weekly_cap=3
-expect announced-in-vain
 day 0 05:00 p8 arrives name=11 state=CA
 day 0 05:00 p17 arrives state=CA parent=8 email=parents
 day 0 05:00 p8 is-billed debt=8 minor=82709 days=18

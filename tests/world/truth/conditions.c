@@ -183,6 +183,18 @@ bool is_protected(int debt, enum protection protection)
     return protection == HOLD || greater(d->billed.told, d->moved_in) < known->fact.told;
 }
 
+int pause_of(int debt)
+{
+    const struct debt *d = &world->debt[debt];
+    const int parents = world->person[payer_of(d->person)].protection[HOLD].fact.told;
+
+    if (is_protected(debt, HOLD))
+        return world->person[d->person].protection[HOLD].fact.told;
+    return payer_of(d->person) != d->person && d->billed_mailbox == NO_MAILBOX && !is_moving(debt)
+               ? parents
+               : 0;
+}
+
 bool is_surely_protected(int debt, enum protection protection)
 {
     const struct debt *d = &world->debt[debt];

@@ -194,11 +194,21 @@ static bool is_unpaid(int debt, enum view view)
             (is_moving(debt) && owed_by(d->former, ANY_CLIENT, AT_MOST) > 0));
 }
 
+/* The customer has been paused since before the office could charge the invoice a fee. */
+static bool is_spared(int debt)
+{
+    const struct debt *d = &world->debt[debt];
+    const int paused = pause_of(debt);
+
+    return paused > world->restored && d->former == 0 &&
+           (paused < d->billed.told || day_at(paused) < d->first_due_day + FEE_GRACE_DAYS);
+}
+
 int lawful_fees(int debt)
 {
     const struct debt *d = &world->debt[debt];
 
-    return d->was_late || is_unpaid(debt, AT_MOST) ? possible_fees(debt) : 0;
+    return (d->was_late || is_unpaid(debt, AT_MOST)) && !is_spared(debt) ? possible_fees(debt) : 0;
 }
 
 int fees_of(int person, int (*fees)(int debt))

@@ -52,7 +52,7 @@ struct setup {
     int salt; /* of the office's keys and ids */
     int people;
     int days;     /* with events; QUIET_DAYS follow */
-    int last_day; /* not 0: a shrinker's try ends there, because its breach came by then */
+    int last_day; /* not 0: the run ends there, as a shrinker's try does after its breach */
     int week;     /* of the year, in which day 0 lies */
     int role;
     int consumers;
@@ -76,6 +76,7 @@ struct setup {
     int extras;        /* WhatsApp, a CRM, and reminders that follow the response */
     int collectors;    /* a rule assigns accounts to two of them */
     int statement_day; /* of the month; 0: none */
+    int approves;      /* reminders, demands and statements wait for the owner */
     int part_time;     /* the office opens only on Mondays */
     int flaw;          /* that is switched on in the office */
 };
@@ -162,13 +163,13 @@ struct person {
     int message_waited, taking_waited; /* days on which it was due, and nothing held it */
     int reminded_day[7];               /* the latest first */
     int reminders;
-    int announced_day; /* for which the Outbox had a reminder when it was last read; 0: none */
-    int approved;      /* when the owner approved the next one */
-    char approved_subject[96];
-    int statement_month; /* the first day of that of the last statement, plus NO_DAY */
-    int limit_minor;     /* of credit; 0: none */
+    int last_news; /* when the office learned something else that can change its messages */
+    int approved;  /* when the owner approved the family's next reminder */
+    int approvals;
+    uint64_t approved_wording[8]; /* the latest ones */
+    int statement_month;          /* the first day of that of the last statement, plus NO_DAY */
+    int limit_minor;              /* of credit; 0: none */
     int limit_set;
-    bool paused_on_page; /* and not by a command */
     bool takes_whatsapp;
     int asked_for_data; /* and has no answer yet */
     int data_debt;      /* that the request named */
@@ -293,7 +294,6 @@ struct world {
     bool partner_left;      /* the members have removed it */
     int held_since[64];     /* the first round under each condition that still holds */
     int questions_answered; /* about who is who */
-    int outbox_read;
     int list_day;
     bool has_bank_file; /* an office that never had one expects none */
     int bank_day;       /* of the newest entry that the office has */
@@ -421,6 +421,9 @@ uint64_t conditions_of(int person);
 bool is_protected(int debt, enum protection protection);
 /* And staff have answered, if a thin file left a doubt about the person. */
 bool is_surely_protected(int debt, enum protection protection);
+/* When the office was told to pause the debt's customer, or the parent to which its messages go;
+ * or 0. */
+int pause_of(int debt);
 /* It is with the office, and truly owed. */
 bool is_open(int debt);
 /* Somebody else ran it up, as the office was told. */
