@@ -151,7 +151,7 @@ int own_debt_named(int person, const char *text)
     const int debt = debt_named(text);
     const int earlier = world->debt[debt].number_of;
 
-    return earlier != 0 && world->debt[earlier].person == person ? earlier : debt;
+    return earlier != 0 && head_of(world->debt[earlier].person) == head_of(person) ? earlier : debt;
 }
 
 const char *money_text(int minor)

@@ -365,7 +365,7 @@ int mailbox_named(const char *email);
 int person_with_phone(const char *phone);
 int person_with_number(const char *customer);
 int debt_named(const char *text); /* which begins with its number */
-/* The same, but the person's own if the number was used again. */
+/* The same, but that of the person's family if the number was used again. */
 int own_debt_named(int person, const char *text);
 struct transaction *transaction_named(const char *text); /* which has its check number */
 
