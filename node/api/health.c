@@ -71,7 +71,8 @@ static enum tl_trouble too_few_reachable(struct tl_node *node, struct tl_health_
         tl_net_peer(node->net, m, &peer);
         refusing += peer.refused >= REFUSED;
     }
-    say(out, "%u of %u needed members reachable", (unsigned)here, (unsigned)node->voters.quorum);
+    say(out, "a quorum (%u of %u needed members reachable)", (unsigned)here,
+        (unsigned)node->voters.quorum);
     if (refusing != 0)
         say(out,
             "; %u refuse this node's connections: they may have removed this member, or have "

@@ -104,7 +104,7 @@ def members_down(watch: Watch) -> None:
     watch.agree("healthy", "no node listens at its address")
     same(watch.exits("--can-stop"), 12, "--can-stop while one of four is down")
     watch.consortium["agency-b"].kill()
-    watch.agree("no_quorum", "2 of 3 needed members reachable")
+    watch.agree("no_quorum", "a quorum (2 of 3 needed members reachable)")
 
 
 def a_member_freezes(watch: Watch) -> None:

@@ -25,7 +25,7 @@ static enum tl_status ask(struct tl_workspace *ws, struct tl_node_view *view, st
     while (tl_list_next(&node.members, &tl_peer_record, &peer))
         view->lags = view->lags || (peer.up && peer.height > node.height);
     if (tl_counter_of(node.counters, TL_COUNTER_TROUBLE, node.waiting_for.len) != TL_TROUBLE_NONE)
-        return tl_why_set(why, TL_ERR_NO_QUORUM, "the ledger waits for %.*s",
+        return tl_why_set(why, TL_ERR_NO_QUORUM, "this member's node waits for %.*s",
                           (int)node.waiting_for.len, (const char *)node.waiting_for.ptr);
     return TL_OK;
 }

@@ -251,7 +251,8 @@ static void node_add(struct summary_writer *w)
 
     w->node_up = status != NULL;
     if (tl_json_get_str(status, "waiting_for")[0] != '\0') {
-        tl_run_append(text, "the ledger waits for %s", tl_json_get_str(status, "waiting_for"));
+        tl_run_append(text, "this member's node waits for %s",
+                      tl_json_get_str(status, "waiting_for"));
         add(w, FAILED, text, "/node");
     }
     if (!w->round->plan->close_days && tl_date_parse(tl_bytes_str(closed), &day) &&
