@@ -65,14 +65,22 @@ enum tl_status tl_yaml_need(const struct tl_yaml *doc, const struct tl_yaml_node
     return tl_yaml_fail(doc, map, TL_ERR_ENCODING, why, "key \"%s\" is missing here; add it", key);
 }
 
+/* Lists whole keys only, and says so if there is no room for all of them. */
 static void list_keys(const char *const keys[], char *out, size_t cap)
 {
+    static const char rest[] = " and others";
     size_t len = 0;
 
     out[0] = '\0';
-    for (size_t i = 0; keys[i] != NULL && len < cap; i++) {
+    for (size_t i = 0; keys[i] != NULL; i++) {
+        const size_t after = keys[i + 1] != NULL ? sizeof rest : 1u;
         const int wrote = snprintf(out + len, cap - len, "%s%s", i == 0 ? "" : ", ", keys[i]);
-        len += wrote < 0 ? 0 : (size_t)wrote;
+
+        if (wrote < 0 || len + (size_t)wrote + after > cap) {
+            (void)snprintf(out + len, cap - len, "%s", rest);
+            return;
+        }
+        len += (size_t)wrote;
     }
 }
 

@@ -173,6 +173,14 @@ static void missing_and_unknown_keys_are_named(void **state)
     assert_int_equal(parse(&doc, "port: 1\nhots: x\n", &why), TL_OK);
     assert_int_equal(tl_yaml_only(&doc, doc.root, keys, &why), TL_ERR_ENCODING);
     assert_string_equal(why.text, "f:2:1: key \"hots\" is not recognized here; known: port, host");
+
+    /* A list that does not fit ends after a whole key, and says that there are more. */
+    const char *many[TL_WHY_MAX] = {"port"};
+    for (size_t i = 1; i + 1 < TL_WHY_MAX; i++)
+        many[i] = "host";
+    assert_int_equal(tl_yaml_only(&doc, doc.root, many, &why), TL_ERR_ENCODING);
+    assert_non_null(strstr(why.text, ", host and others"));
+
     assert_int_equal(tl_yaml_need(&doc, doc.root, "host", &node, &why), TL_ERR_ENCODING);
     assert_string_equal(why.text, "f:1:1: key \"host\" is missing here; add it");
     assert_int_equal(tl_yaml_need(&doc, doc.root, "port", &node, &why), TL_OK);
