@@ -152,6 +152,7 @@ static void there_are_many_ways_to_ask(void **state)
         {"help exit-codes", 0, "\n  2    invalid arguments"},
         {"help --json", 0, "\"name\": \"case show\""},
         {"help nonsense", 2, "there is no command 'nonsense'"},
+        {"--context acme status", 2, "options go after the command"},
     };
     static struct said said;
 

@@ -43,6 +43,9 @@ static int no_command(int argc, char *const *argv)
         tl_help_group(argv[0]);
         return argc == 1 ? tl_status_exit(TL_ERR_USAGE) : 0;
     }
+    if (argv[0][0] == '-')
+        return tl_fail(TL_ERR_USAGE, "options go after the command: tally status --context acme",
+                       "there is no command '%s'", argv[0]);
     if (group)
         return tl_fail(TL_ERR_USAGE, "see: tally help all", "there is no command '%s %s'", argv[0],
                        argv[1]);
