@@ -3,6 +3,8 @@
 #include "carding.h"
 #include "debiting.h"
 
+#include "workspace/inside.h"
+
 /* $300 on each of four Tuesdays from June 10: $200 for A and $100 for B. */
 static void start_plan(const char *roles, const char *debt_class)
 {
@@ -171,6 +173,55 @@ static void a_separate_authorization_never_pays_another_persons_share(void **sta
     collect("06-09", "A 10000; B 10000");
 }
 
+static void a_share_that_was_paid_ahead_is_not_debited_for_anothers_arrears(void **state)
+{
+    (void)state;
+    debiting_start(NULL);
+    debts("A 80000 Kim Lee; B 40000 Pat Roe", (struct debt_kind){.customer = "K"});
+    plan("K", 4, "06-10", "--every week");
+    authorize("A", "");
+    authorize("B", "--first 2070-06-17");
+    collect("06-09", "A 20000");
+    collect("06-10", "");
+    tally("pay A 200.00 --method check --again");
+    collect("06-16", "B 10000");
+    collect("06-17", "");
+    collect("06-23", "A 20000; B 10000");
+}
+
+static void a_joint_debit_does_not_make_up_for_a_separate_authorization(void **state)
+{
+    (void)state;
+    debiting_start(NULL);
+    debts("A 80000 Kim Lee; B 40000 Kim Lee; C 40000 Pat Roe", (struct debt_kind){.customer = "K"});
+    plan("K", 4, "06-10", "--every week");
+    authorize("A", "");
+    authorize("C", "--first 2070-06-17");
+    debit_on("06-09", 30000);
+    collect("06-10", "");
+    tally("pay A 200.00 --method check --again");
+    tally("pay B 100.00 --method check --again");
+    same(notices("06-11"), "");
+    collect("06-16", "C 10000");
+}
+
+static void a_stop_holds_the_debits_before_the_ledger_has_it(void **state)
+{
+    struct tl_records *records;
+
+    (void)state;
+    start_plan(NULL, NULL);
+    authorize("A", "");
+    /* The portal leaves this row while the node is down. */
+    assert_int_equal(tl_workspace_records(member_workspace(), &records, NULL), TL_OK);
+    tl_db_put(records->db, "INSERT INTO card_stop VALUES ('pending', ?, ?, 0, 0, 1)",
+              TL_VALUES(text(find(tally("query"), "number", "B"), "id"), true_time_s()));
+    collect("06-09", "");
+    has(why_waiting("A"), "the ledger does not show that yet");
+    follow_cards();
+    collect("06-10", "");
+}
+
 static void one_charge_takes_what_the_plan_lacks_until_either_debt_is_stopped(void **state)
 {
     (void)state;
@@ -230,6 +281,9 @@ int main(void)
         MEMBER_TEST(separate_authorizations_take_no_more_than_the_plan_and_stop_as_one),
         MEMBER_TEST(nobody_authorizes_debits_for_another_person),
         MEMBER_TEST(a_separate_authorization_never_pays_another_persons_share),
+        MEMBER_TEST(a_share_that_was_paid_ahead_is_not_debited_for_anothers_arrears),
+        MEMBER_TEST(a_joint_debit_does_not_make_up_for_a_separate_authorization),
+        MEMBER_TEST(a_stop_holds_the_debits_before_the_ledger_has_it),
         MEMBER_TEST(one_charge_takes_what_the_plan_lacks_until_either_debt_is_stopped),
         MEMBER_TEST(separate_cards_take_no_more_than_the_plan_and_stop_as_one),
         MEMBER_TEST(staff_stop_a_plans_card_and_a_change_ends_it)};

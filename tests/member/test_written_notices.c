@@ -658,6 +658,17 @@ static void one_notice_says_what_the_cards_of_a_plan_take(void **state)
         format("$366.%02d", (int)(sum(card_charges(), "minor") - 36600)));
 }
 
+static void a_notice_counts_only_the_own_shares_of_separate_debits(void **state)
+{
+    (void)state;
+    start_shared_plan("A 30000 Kim Lee; B 60000 Kim Lee");
+    EACH (row, table("A 5000; B 30000", "number minor"))
+        tally("submit AUTOPAY_AUTHORISE --case %s --date %s --ref own-%s --set amount_minor=%s",
+              text(row, "number"), today(), text(row, "number"), text(row, "minor"));
+    run_days("06-13");
+    has(words(only(sent("A", "plan_notice"))), "is $300.00", "take $250.00", "pay the rest");
+}
+
 static void a_plans_declined_charges_have_one_notice(void **state)
 {
     (void)state;
@@ -738,6 +749,7 @@ int main(void)
         MEMBER_TEST(a_consumers_plan_is_confirmed_and_announced_as_one),
         MEMBER_TEST(two_people_with_one_customer_number_hear_only_of_their_own_debt),
         MEMBER_TEST(one_notice_says_what_the_cards_of_a_plan_take),
+        MEMBER_TEST(a_notice_counts_only_the_own_shares_of_separate_debits),
         MEMBER_TEST(a_plans_declined_charges_have_one_notice),
         MEMBER_TEST(a_plans_card_has_one_copy_one_notice_and_one_decline),
         MEMBER_TEST(a_plans_debit_has_one_copy_one_notice_and_one_return),

@@ -523,8 +523,12 @@ static void first_try(const struct plan_forecaster *p, int32_t due_on, struct tl
 
         if (!f->facets.f.autopay_varies)
             own->most_minor = tl_lesser(own->most_minor, f->facets.f.autopay_minor);
-        if (f->authority.other_debts == 0) /* its payer has agreed to its own share only */
-            own->most_minor = tl_lesser(own->most_minor, own->usual_minor);
+        /* A separate authorization pays only what its own share lacks, and no other pays that. */
+        if (f->authority.other_debts == 0) {
+            own->most_minor =
+                tl_lesser(own->most_minor, tl_lesser(own->usual_minor, own->lack_minor));
+            own->lack_minor = own->most_minor;
+        }
         if (f->stop != NULL) {
             const int64_t lack = tl_lesser(own->lack_minor, plan_missing_of(p, f, due_on));
 

@@ -57,7 +57,7 @@ struct notice_run {
     int64_t noticed_minor; /* of `coming`: charges that have notices of their own */
     /* Of a plan for several debts: */
     int64_t most_minor; /* that its automatic payments can take of `coming` */
-    bool partly;        /* a debt is left to the debtor, so the others take only their own shares */
+    bool partly; /* a debt is left out or paid separately, so each takes only its own share */
 };
 
 /* The debtor must not be told to send nothing, unless the payment will be taken. */
@@ -312,8 +312,7 @@ static void join_coming(struct notice_run *whole, const struct notice_run *own,
     const int64_t most = tl_authorization_most(&given, &one->facets->f);
     const bool joint = given.other_debts > 0;
 
-    whole->partly = whole->partly || most == 0 || (given.by_card && !joint) || c->holds != 0 ||
-                    c->disputes.count > 0;
+    whole->partly = whole->partly || most == 0 || !joint || c->holds != 0 || c->disputes.count > 0;
     whole->most_minor += tl_lesser(most, owed_of(one, c));
     whole->coming.automatic_minor += own->coming.automatic_minor;
     whole->noticed_minor += own->noticed_minor;
