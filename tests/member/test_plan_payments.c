@@ -239,6 +239,21 @@ static void one_charge_takes_what_the_plan_lacks_until_either_debt_is_stopped(vo
     same(list(card_charges(), "day minor"), "2070-06-10 30000; 2070-06-24 30000");
 }
 
+static void a_card_ends_on_a_paid_debt_and_goes_on_for_the_others(void **state)
+{
+    (void)state;
+    start_plan(NULL, NULL);
+    authorize_card("A", 0);
+    charge_on("06-03");
+    tally("pay B 400.00 --ref check-1");
+    charge_on("06-04");
+    (void)only(where(tally("case history B"), "type", "AUTOPAY_REVOKE"));
+    tally("pay reverse B --ref check-1 --reason bounced");
+    owed("A 80000; B 40000");
+    charge_on("06-10");
+    same(list(card_charges(), "day minor"), "2070-06-10 20000");
+}
+
 static void separate_cards_take_no_more_than_the_plan_and_stop_as_one(void **state)
 {
     (void)state;
@@ -285,6 +300,7 @@ int main(void)
         MEMBER_TEST(a_joint_debit_does_not_make_up_for_a_separate_authorization),
         MEMBER_TEST(a_stop_holds_the_debits_before_the_ledger_has_it),
         MEMBER_TEST(one_charge_takes_what_the_plan_lacks_until_either_debt_is_stopped),
+        MEMBER_TEST(a_card_ends_on_a_paid_debt_and_goes_on_for_the_others),
         MEMBER_TEST(separate_cards_take_no_more_than_the_plan_and_stop_as_one),
         MEMBER_TEST(staff_stop_a_plans_card_and_a_change_ends_it)};
 

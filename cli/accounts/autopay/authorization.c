@@ -77,7 +77,8 @@ static bool was_stopped_after(struct tl_casebook *book, const struct tl_case *c,
                book->db,
                "SELECT count(*) FROM leaf l WHERE l.case_id = ? AND l.leaf > ? AND l.void = 0 AND"
                " (l.type = 'RETURN_CODE' OR (l.type = 'PAYMENT_REVERSAL' AND l.body LIKE"
-               " '%unauthori%') OR (l.type = 'AUTOPAY_REVOKE' AND (? = 0 OR EXISTS (SELECT 1"
+               " '%unauthori%') OR (l.type = 'AUTOPAY_REVOKE' AND coalesce(l.ref, '') NOT LIKE"
+               " '" TL_SHARE_END_PREFIX "%' AND (? = 0 OR EXISTS (SELECT 1"
                " FROM leaf e WHERE e.case_id = l.case_id AND e.leaf > l.leaf AND e.type ="
                " 'STAGE_CHANGED'))))",
                TL_VALUES(TL_ID_TEXT(&c->id), leaf, tl_case_ended(c)), 0) > 0;

@@ -8,6 +8,9 @@
 
 #include "workspace/agreement.h"
 
+/* Begins the reference of a revocation that ends one debt's share of a card and stops no other. */
+#define TL_SHARE_END_PREFIX "share-end-"
+
 /* The latest authorization of a case, whether or not it still holds. */
 struct tl_authorization {
     struct tl_id case_id;

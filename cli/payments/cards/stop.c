@@ -34,14 +34,18 @@ static struct stop stop_load(struct tl_card_session *k, const char *id)
     return s;
 }
 
-/* It stands on the ledger, and is not a card that the debtor has authorized since. */
-static bool is_to_revoke(struct tl_card_session *k, const struct tl_id *case_id)
+/* It stands on the ledger, and is not a card that the debtor has authorized since.  `*goes_on`:
+ * that card still pays other debts. */
+static bool is_to_revoke(struct tl_card_session *k, const struct tl_id *case_id, bool *goes_on)
 {
     struct tl_autopay_debt *debt = tl_autopay_debt_new(k, case_id);
     struct tl_mandate m;
-    const bool revoke = debt->authorized &&
-                        !(tl_mandate_load(k, debt->mandate, &m) && m.state < TL_MANDATE_STOPPED);
+    const struct tl_mandate_share *share = debt->authorized && tl_mandate_load(k, debt->mandate, &m)
+                                               ? tl_mandate_share_of(&m, case_id)
+                                               : NULL;
+    const bool revoke = debt->authorized && (share == NULL || share->state >= TL_MANDATE_STOPPED);
 
+    *goes_on = share != NULL && m.state < TL_MANDATE_STOPPED;
     tl_mem_free(debt);
     return revoke;
 }
@@ -81,6 +85,7 @@ static void record(struct tl_card_session *k, const char *id, const struct stop 
     bool *revoke = tl_mem_new(all.count + 1u, sizeof *revoke);
     struct tl_act_step step = {.type = TL_ENTRY_AUTOPAY_REVOKE};
     struct tl_action_session a;
+    bool goes_on = false;
 
     for (size_t i = 0; i < all.count && !s->done; i++) {
         if (memcmp(all.id[i].b, s->case_id.b, TL_ID_BYTES) != 0)
@@ -89,9 +94,9 @@ static void record(struct tl_card_session *k, const char *id, const struct stop 
                 "UPDATE card_mandate SET state = " SQL_MANDATE_STOPPED
                 " WHERE case_id = ? AND made_s <= ? AND state < " SQL_MANDATE_STOPPED,
                 TL_VALUES(TL_ID_TEXT(&all.id[i]), s->made_s));
-        revoke[i] = is_to_revoke(k, &all.id[i]);
+        revoke[i] = is_to_revoke(k, &all.id[i], &goes_on);
     }
-    TL_FORMAT(step.ref, "stop-%s", id);
+    TL_FORMAT(step.ref, "%s%s", goes_on && !s->whole ? TL_SHARE_END_PREFIX : "stop-", id);
     tl_card_debts_open(k, &a);
     a.on = tl_card_day(s->made_s);
     (void)tl_card_entries_post(&a, step, &(struct tl_card_entries){all.id, all.count, revoke, NULL},
