@@ -29,6 +29,15 @@ static void charge_on(const char *day)
     }
 }
 
+static const char *notes(void)
+{
+    const char *all = "";
+
+    EACH (reply, tally("send replies"))
+        append(all, "%s", text(tally("send show %s", text(reply, "id")), ""));
+    return all;
+}
+
 /* As an import does, with a reference of its own. */
 static void authorize_alone(const char *name, int minor)
 {
@@ -254,6 +263,24 @@ static void a_card_ends_on_a_paid_debt_and_goes_on_for_the_others(void **state)
     same(list(card_charges(), "day minor"), "2070-06-10 20000");
 }
 
+static void staff_hear_of_a_debt_that_a_charge_left_out(void **state)
+{
+    (void)state;
+    start_plan(NULL, NULL);
+    authorize_card("A", 0);
+    charge_on("06-03");
+    tally("hold B");
+    charge_on("06-10");
+    same(notes(), "");
+    tally("hold release B");
+    charge_on("06-11");
+    has(notes(), "2070-06-10 was charged only in part");
+    charge_on("06-16");
+    charge_on("06-17");
+    same(list(card_charges(), "day minor"), "2070-06-10 20000; 2070-06-17 30000");
+    (void)only(tally("send replies"));
+}
+
 static void separate_cards_take_no_more_than_the_plan_and_stop_as_one(void **state)
 {
     (void)state;
@@ -301,6 +328,7 @@ int main(void)
         MEMBER_TEST(a_stop_holds_the_debits_before_the_ledger_has_it),
         MEMBER_TEST(one_charge_takes_what_the_plan_lacks_until_either_debt_is_stopped),
         MEMBER_TEST(a_card_ends_on_a_paid_debt_and_goes_on_for_the_others),
+        MEMBER_TEST(staff_hear_of_a_debt_that_a_charge_left_out),
         MEMBER_TEST(separate_cards_take_no_more_than_the_plan_and_stop_as_one),
         MEMBER_TEST(staff_stop_a_plans_card_and_a_change_ends_it)};
 

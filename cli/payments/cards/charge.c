@@ -301,6 +301,9 @@ static const char listed[] = "is not charged, because a list shows a decrease th
 /* A pause, a hold or an outage outlasted the days that the authorization allows. */
 static const char too_late[] = "was not charged to the card, and it is too late to charge it. Ask "
                                "the debtor to pay it, or move it";
+static const char left_out[] =
+    "was charged only in part, because a debt of the plan was held or had nothing due then. The "
+    "card is not charged twice, so ask the debtor to pay the rest, or move it";
 static const char not_tried[] = "could not be charged, through no fault of the debtor's. The "
                                 "portal tries again for up to three "
                                 "days. If the agreement would end first, move the installment";
@@ -422,6 +425,21 @@ static bool awaits_notice(const struct tl_noticed_charge *notice, int64_t today)
            (notice->state != TL_CHARGE_ANNOUNCED || today < notice->from_on);
 }
 
+/* The installment's charge was paid without a debt that now lacks its share. */
+static bool was_left_out(const struct charge *ch, const struct tl_course *made)
+{
+    for (size_t i = 0; i < ch->shares && made->state == TL_COURSE_PAID; i++) {
+        bool paid = false;
+
+        for (size_t at = 0; at < made->shares && !paid; at++)
+            paid =
+                memcmp(made->share[at].case_id.b, ch->share[i].debt->case_id.b, TL_ID_BYTES) == 0;
+        if (!paid && ch->part[i].minor > 0 && ch->part[i].lack_minor > 0)
+            return true;
+    }
+    return false;
+}
+
 static void charge_part(struct tl_card_session *k, struct charge *ch,
                         const struct tl_arranged_payment *part, int64_t today)
 {
@@ -444,6 +462,8 @@ static void charge_part(struct tl_card_session *k, struct charge *ch,
                              : part->due_on + TL_MANDATE_LATE_DAYS >= today;
     find_try(k, ch, part->due_on, id);
     first = !tl_checkout_load(k, id, &checkout);
+    if (!first && was_left_out(ch, &checkout.course) && !may_be_received(ch, amount))
+        tell_once(k, m, "rest", part->due_on, left_out);
     if (first && tl_card_session_ok(k) && amount >= TL_CARD_LEAST_MINOR &&
         !may_be_received(ch, amount)) {
         const enum tl_taking_doubt doubt = doubt_of(ch);
