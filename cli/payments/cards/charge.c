@@ -425,19 +425,23 @@ static bool awaits_notice(const struct tl_noticed_charge *notice, int64_t today)
            (notice->state != TL_CHARGE_ANNOUNCED || today < notice->from_on);
 }
 
-/* The installment's charge was paid without a debt that now lacks its share. */
-static bool was_left_out(const struct charge *ch, const struct tl_course *made)
+/* Tells staff if the installment's charge was paid without a debt that now lacks its share. */
+static void tell_left_out(struct tl_card_session *k, const struct charge *ch,
+                          const struct tl_course *made, int32_t due_on, int64_t amount)
 {
-    for (size_t i = 0; i < ch->shares && made->state == TL_COURSE_PAID; i++) {
+    if (made->state != TL_COURSE_PAID || may_be_received(ch, amount))
+        return;
+    for (size_t i = 0; i < ch->shares; i++) {
         bool paid = false;
 
         for (size_t at = 0; at < made->shares && !paid; at++)
             paid =
                 memcmp(made->share[at].case_id.b, ch->share[i].debt->case_id.b, TL_ID_BYTES) == 0;
-        if (!paid && ch->part[i].minor > 0 && ch->part[i].lack_minor > 0)
-            return true;
+        if (!paid && ch->part[i].minor > 0 && ch->part[i].lack_minor > 0) {
+            tell_once(k, ch->m, "rest", due_on, left_out);
+            return;
+        }
     }
-    return false;
 }
 
 static void charge_part(struct tl_card_session *k, struct charge *ch,
@@ -462,8 +466,7 @@ static void charge_part(struct tl_card_session *k, struct charge *ch,
                              : part->due_on + TL_MANDATE_LATE_DAYS >= today;
     find_try(k, ch, part->due_on, id);
     first = !tl_checkout_load(k, id, &checkout);
-    if (!first && was_left_out(ch, &checkout.course) && !may_be_received(ch, amount))
-        tell_once(k, m, "rest", part->due_on, left_out);
+    tell_left_out(k, ch, &checkout.course, part->due_on, amount);
     if (first && tl_card_session_ok(k) && amount >= TL_CARD_LEAST_MINOR &&
         !may_be_received(ch, amount)) {
         const enum tl_taking_doubt doubt = doubt_of(ch);
