@@ -732,6 +732,26 @@ static void a_collector_announces_a_plans_charge_once(void **state)
     same(list(card_charges(), "day minor"), "2070-06-20 30000");
 }
 
+static void a_released_debt_brings_no_second_notice_of_a_charge(void **state)
+{
+    (void)state;
+    start(COLLECTOR);
+    debts("A 40000 Kim Lee; B 20000 Kim Lee", (struct debt_kind){.customer = "K"});
+    run_day("06-04");
+    tally("plan K --installments 2 --first 2070-06-20 --grace 20");
+    authorize_card("B", 0);
+    run_day("06-05");
+    tally("hold A");
+    run_day("06-12");
+    run_day("06-20");
+    (void)only(sent("B", "charge_notice"));
+    tally("hold release A");
+    run_day("06-23");
+    none(sent("A", "charge_notice"));
+    same(list(card_charges(), "day minor"), "2070-06-20 10000");
+    has(text(tally("send show %s", text(only(tally("send replies")), "id")), ""), "only in part");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -754,6 +774,7 @@ int main(void)
         MEMBER_TEST(a_plans_card_has_one_copy_one_notice_and_one_decline),
         MEMBER_TEST(a_plans_debit_has_one_copy_one_notice_and_one_return),
         MEMBER_TEST(a_collector_announces_a_plans_charge_once),
+        MEMBER_TEST(a_released_debt_brings_no_second_notice_of_a_charge),
         MEMBER_TEST(no_charge_or_debit_comes_without_its_notice)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);

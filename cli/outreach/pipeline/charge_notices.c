@@ -25,7 +25,8 @@ struct notice_judgment {
     struct tl_debit_session *d;
     const struct tl_case *c;
     const struct tl_policy *policy;
-    struct tl_id told; /* the debt that has the notices */
+    const struct tl_authorization *given;
+    struct tl_plan_debts debts; /* of its plan, if one charge pays several */
     uint8_t debtor;
     uint32_t least; /* business days between a notice and its charge */
     uint32_t most;
@@ -47,11 +48,23 @@ static uint32_t figure(const struct notice_judgment *j, uint32_t at, uint32_t fe
     return number > 0 && number < FIGURE_MAX ? (uint32_t)number : federal;
 }
 
+/* The notice may be on any debt of the charge, because a hold changes which one stands for all. */
 static int32_t sent_on(const struct notice_judgment *j, const struct tl_hash *step)
 {
-    const struct tl_due key = {.case_id = j->told, .step = *step};
+    struct tl_given given = {.db = j->d->db};
+    struct tl_due key = {.case_id = j->c->id, .step = *step};
+    int32_t sent = j->debts.count == 0 ? tl_given_sent_on(&given, &key) : TL_DATE_NONE;
 
-    return tl_given_sent_on(&(struct tl_given){.db = j->d->db}, &key);
+    for (size_t i = 0; i < j->debts.count; i++) {
+        int32_t on;
+
+        key.case_id = j->debts.id[i];
+        on = tl_given_sent_on(&given, &key);
+        if (on != TL_DATE_NONE && (sent == TL_DATE_NONE || on > sent) &&
+            tl_authorization_covers(j->d->book, j->given, &key.case_id))
+            sent = on;
+    }
+    return sent;
 }
 
 /* Without the ledger's wait, a later notice would collect arrears, such as those of a pause. */
@@ -105,6 +118,8 @@ static void add_installments(struct tl_noticed_charges *all, struct notice_judgm
     const struct tl_installments parts = tl_installments_shared(j->d->book, j->c, &shared);
     const struct tl_installments own = tl_installments_of(j->d->book, j->c);
 
+    if (all->other_debts > 0)
+        j->debts = tl_autopay_debts_of(j->d->book, &j->c->id);
     j->least = figure(j, 1, 3);
     j->most = figure(j, 2, 10);
     for (size_t i = 0; i < parts.count; i++) {
@@ -122,6 +137,7 @@ static void add_installments(struct tl_noticed_charges *all, struct notice_judgm
     tl_mem_free(parts.item);
     tl_mem_free(own.item);
     tl_mem_free(shared.share);
+    tl_mem_free(j->debts.id);
 }
 
 static void read_case(struct tl_noticed_charges *all, struct tl_debit_session *d,
@@ -129,7 +145,8 @@ static void read_case(struct tl_noticed_charges *all, struct tl_debit_session *d
 {
     const struct tl_authorization given = tl_authorization_of(d->book, &c->id);
     struct tl_facets *facets = tl_mem_new(1, sizeof *facets);
-    struct notice_judgment j = {.d = d, .c = c, .debtor = tl_cardholder_of(d->db, &c->id)};
+    struct notice_judgment j = {
+        .d = d, .c = c, .given = &given, .debtor = tl_cardholder_of(d->db, &c->id)};
     int64_t most_minor;
 
     tl_facets_read(facets, c->facets);
@@ -137,8 +154,7 @@ static void read_case(struct tl_noticed_charges *all, struct tl_debit_session *d
     all->debtor = j.debtor;
     all->authority = given.leaf;
     all->other_debts = given.other_debts;
-    j.told = given.other_debts > 0 ? given.first : c->id;
-    all->untold = memcmp(j.told.b, c->id.b, TL_ID_BYTES) != 0;
+    all->untold = given.other_debts > 0 && memcmp(given.first.b, c->id.b, TL_ID_BYTES) != 0;
     all->held = c->holds != 0 || c->disputes.count > 0;
     tl_mem_free(facets);
     if (most_minor == 0)
