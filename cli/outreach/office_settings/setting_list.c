@@ -438,7 +438,7 @@ static const struct tl_setting_field bureaus[] = {
     {"run.metro2.day", TL_ENTER_NUMBER, "Day of the month", .preset = "1", RANGE(1, 28),
      .note = "The first file is made on the next such day.",
      .meaning = "the day of the month, 1 to 28"},
-    {"run.metro2.bureaus", TL_ENTER_TEXT, "Bureaus on your ledger that get it", .rare = true,
+    {"run.metro2.bureaus", TL_ENTER_TEXT, "Bureaus on your network that get it", .rare = true,
      .note = "Their names, with commas between them. Leave it empty for all.", .otherwise = "all",
      .meaning = "the bureaus on your ledger that get the file, with commas between them"},
     {"run.metro2.format", TL_ENTER_CHOICE, "Format", .preset = "lines", .rare = true,
