@@ -38,7 +38,7 @@ ON_OCCASION = """
 /portfolio/forecast/weeks.csv /portfolio/funnel.csv /requests /reviews /reviews/undone /search /settings/brand/sample
 /settings/connections/accounts /settings/connections/finish /settings/connections/return /settings/connections/show
 /settings/experiments/arms.csv /settings/guests/new-client /settings/members /settings/state-rules /settings/states
-/ledger/scores /sales /sales/debts.csv /setup/messages /sign-in /sign-in/provider /sign-in/provider/return"""
+/sales/debts.csv /setup/messages /sign-in /sign-in/provider /sign-in/provider/return"""
 
 
 @contextlib.contextmanager

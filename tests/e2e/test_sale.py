@@ -263,7 +263,8 @@ def resell(o: Office) -> None:
     """The buyer offers on its pages, and the next one accepts through the API."""
     before = o.north.ask("case", "show", "RICH")
     with serving.Server(o.north) as north, serving.Server(o.south) as south:
-        page = paging.sign_in(north).get("/sales").has("spring", "Bought")
+        page = paging.sign_in(north).get("/").follow("Money").follow("Sales of debts").has("spring", "Bought")
+        expect(any(link.startswith("/sales/debts.csv") for link in page.links), "no link leads to a sale's debts")
         form = {"buyer": "south", "file": ("numbers.txt", b"RICH\nNOBODY\n"), "sale": "autumn"}
         page.submit("Check the debts", **form).has("Nothing is offered yet", "NOBODY").submit("Offer the debts", **form).has("autumn: 1 debt")
         o.all.agree()

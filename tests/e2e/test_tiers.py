@@ -91,6 +91,6 @@ def tiers(build, rng):
         holder = ledger.ask(OWNER, "case", "show", new)["holder"]
         same(scores(ledger.ask(holder, "case", "why", new)["scores"]), {holder: wanted[holder]}, "what its agency is told")
         with Server(ledger[second]) as server:
-            sign_in(server, "compliance").get("/ledger/policies").follow("Agency scores").has(second, "50%").lacks(first)
+            sign_in(server, "compliance").get("/").follow("Ledger").follow("Policies").follow("Agency scores").has(second, "50%").lacks(first)
         refused = ledger.run(OWNER, "policy", "place", first, "--commission", "10", code=6)
         expect("change its file" in refused.stdout + refused.stderr, f"policy place says {refused}")
