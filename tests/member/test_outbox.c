@@ -291,6 +291,59 @@ static void an_approval_outlasts_interest_and_a_weekend_but_not_new_wording(void
     has(text(only(pass(0, "")), "text"), "It pains us");
 }
 
+static void an_approval_covers_who_gets_a_copy(void **state)
+{
+    (void)state;
+    start(NULL);
+    for (int n = 1; n <= 3; n++)
+        invoice(n);
+    load();
+    tally("outbox approval all");
+    tally("customer contact K1 --email lee@example.com");
+    same(text(tally("outbox approve INV-1"), "copies.0"), "lee@example.com");
+    tally("outbox approve INV-2");
+    tally("outbox approve INV-3");
+    tally("customer contact K2 --email kim@example.com");
+    tally("customer contact K3 --email boss@example.com --role escalation"); /* gets none yet */
+    same(sorted(pass(0, ""), "to"), "ap1; ap3; lee");
+    same(fields(tally("outbox show INV-2"), "state copies.0"), "approval kim@example.com");
+    tally("outbox approve INV-2");
+    same(sorted(pass(0, ""), "to"), "ap2; kim");
+}
+
+static void an_approval_covers_the_invoices_that_are_attached(void **state)
+{
+    struct tl_json *copy;
+
+    (void)state;
+    start(NULL);
+    for (int n = 1; n <= 4; n++)
+        invoice(n);
+    load();
+    tally("outbox approval all");
+    tally("invoice change INV-1 --pdf %s", write_file("a.pdf", "%PDF-1"));
+    tally("invoice change INV-2 --pdf a.pdf");
+    same(text(tally("outbox approve INV-1"), "files.0"), "INV-1.pdf");
+    for (int n = 2; n <= 4; n++)
+        tally("outbox approve INV-%d", n);
+    tally("invoice change INV-2 --pdf %s", write_file("b.pdf", "%PDF-2"));
+    tally("invoice change INV-3 --pdf b.pdf");
+    tally("vault attach INV-4 b.pdf --kind contract"); /* no email has that */
+    same(sorted(pass(0, ""), "to"), "ap1; ap4");
+    same(fields(tally("outbox show INV-3"), "state files.0"), "approval INV-3.pdf");
+    tally("outbox approve INV-2");
+    has(list(at(only(pass(0, "")), "files"), "name"), "INV-2.pdf");
+
+    tally("outbox approve INV-3");
+    settings("max_age: {list: 0}", "nothing");
+    copy = kept(tl_settings_copy(records(), TL_COPY_SENDING));
+    tl_json_set_str(copy, "attach", "nothing");
+    tl_settings_copy_keep(records(), TL_COPY_SENDING, copy);
+    none(pass(0, ""));
+    none(at(tally("outbox approve INV-3"), "files"));
+    none(at(only(pass(0, "")), "files"));
+}
+
 static void an_invoice_names_the_day_on_which_its_reminder_leaves(void **state)
 {
     struct tl_sink *sink = tl_sink_tree();
@@ -563,6 +616,8 @@ int main(void)
         MEMBER_TEST(what_leaves_is_what_was_shown_a_week_before),
         MEMBER_TEST(a_coming_reminder_leaves_as_it_was_approved),
         MEMBER_TEST(an_approval_outlasts_interest_and_a_weekend_but_not_new_wording),
+        MEMBER_TEST(an_approval_covers_who_gets_a_copy),
+        MEMBER_TEST(an_approval_covers_the_invoices_that_are_attached),
         MEMBER_TEST(an_invoice_names_the_day_on_which_its_reminder_leaves),
         MEMBER_TEST(words_for_one_day_do_not_go_out_much_later),
         MEMBER_TEST(the_step_after_a_skipped_one_comes_in_its_time),

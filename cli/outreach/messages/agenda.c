@@ -160,6 +160,8 @@ static void tell(struct agenda *a, const struct candidate *c, struct tl_agenda_i
     struct tl_pass *p = a->p;
     struct tl_json *facts = tl_row_facts(p, c->o, c->row);
 
+    if (c->judged.needs_approval || a->asked->only != NULL) /* a list needs it only for the seal */
+        tl_row_add_envelope(facts, p, c->o, c->row, &c->judged.draft);
     if (item.waits == NULL && leaves)
         item.waits = wait_within_day(a, c);
     item.on = p->day;

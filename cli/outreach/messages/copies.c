@@ -38,13 +38,14 @@ static bool is_at_last_reminder(struct tl_outgoing *o, const struct tl_due *due,
 }
 
 static bool is_escalated(struct tl_outgoing *o, const struct tl_outgoing_row *row,
-                         const struct tl_journal_row *message)
+                         const struct tl_json *facts)
 {
-    bool escalated = strcmp(message->step, "demand") == 0;
+    const int64_t level = tl_json_get_int(facts, "level");
+    bool escalated = tl_json_has_str(facts, "step", "demand");
 
-    for (size_t i = 0; i < row->tolds && !escalated && strcmp(message->step, "reminder") == 0; i++)
-        escalated =
-            !row->told[i].coming && is_at_last_reminder(o, &row->told[i].due, message->level);
+    for (size_t i = 0; i < row->tolds && !escalated && tl_json_has_str(facts, "step", "reminder");
+         i++)
+        escalated = !row->told[i].coming && is_at_last_reminder(o, &row->told[i].due, level);
     return escalated;
 }
 
@@ -73,17 +74,20 @@ static bool is_new_customer(const struct tl_outgoing *o, const struct tl_outgoin
     return true;
 }
 
-enum tl_status tl_copies_find(struct tl_outgoing *o, const struct tl_outgoing_row *row,
-                              const struct tl_journal_row *original, struct tl_contact_list *out,
-                              struct tl_why *why)
+enum tl_status tl_copies_find(const struct tl_pass *p, struct tl_outgoing *o,
+                              const struct tl_outgoing_row *row, const struct tl_json *facts,
+                              struct tl_contact_list *out, struct tl_why *why)
 {
     const size_t first = row->place[0].step;
     const bool escalated =
-        tl_outgoing_to(o, first)->person.more_contacts && is_escalated(o, row, original);
+        tl_outgoing_to(o, first)->person.more_contacts && is_escalated(o, row, facts);
     struct tl_contact_list other;
-    enum tl_status status = tl_outgoing_other_contacts(
-        o, tl_outgoing_due(o, first), &tl_outgoing_to(o, first)->person, escalated, out, why);
+    enum tl_status status = TL_OK;
 
+    out->count = 0;
+    if (p->own == NULL || p->own->reply[0] == '\0') /* an answer is for whoever asked */
+        status = tl_outgoing_other_contacts(o, tl_outgoing_due(o, first),
+                                            &tl_outgoing_to(o, first)->person, escalated, out, why);
     if (out->count == 0)
         return status;
     for (size_t i = 0; i < row->tolds; i++)

@@ -2,6 +2,7 @@
 #include "drafts.h"
 
 #include "asks.h"
+#include "envelope.h"
 #include "on_request.h"
 #include "thanks.h"
 #include "trial.h"
@@ -118,6 +119,20 @@ struct tl_json *tl_row_facts(const struct tl_pass *p, struct tl_outgoing *o,
     return facts;
 }
 
+void tl_row_add_envelope(struct tl_json *facts, const struct tl_pass *p, struct tl_outgoing *o,
+                         const struct tl_outgoing_row *row, const struct tl_stored_draft *draft)
+{
+    struct tl_json *dressed;
+
+    if (o->request.way != TL_WAY_EMAIL)
+        return;
+    dressed = tl_json_object();
+    tl_json_merge(dressed, facts);
+    tl_drafts_dress(draft, dressed);
+    tl_json_set(facts, "envelope", tl_envelope_of(p, o, row, dressed));
+    tl_json_free(dressed);
+}
+
 /* `about` has the address, and the amounts that the wording's seal replaces with stand-ins. */
 void tl_row_draft_seal(struct tl_row_draft *judged, const struct tl_records *records,
                        const struct tl_wording *wording, const struct tl_json *facts)
@@ -183,6 +198,7 @@ static bool approval_holds(struct tl_row_draft *judged, const struct tl_pass *p,
     if (tl_json_get_bool(draft->body, "automated")) /* the assistant's answers never wait */
         return true;
     facts = tl_row_facts(p, o, row);
+    tl_row_add_envelope(facts, p, o, row, draft);
     tl_row_draft_seal(judged, o->records, p->request->carrier.wording, facts);
     if (tl_json_get(draft->body, "seal") != NULL)
         holds = judged->seal[0] != '\0' && tl_json_has_str(draft->body, "seal", judged->seal);

@@ -45,6 +45,9 @@ void tl_row_draft_read(struct tl_row_draft *out, const struct tl_pass *p, struct
 /* The caller's facts of the row's message, without staff's words. */
 struct tl_json *tl_row_facts(const struct tl_pass *p, struct tl_outgoing *o,
                              const struct tl_outgoing_row *row);
+/* Adds "envelope" (envelope.h) to those of an email, for its seal and for the outbox. */
+void tl_row_add_envelope(struct tl_json *facts, const struct tl_pass *p, struct tl_outgoing *o,
+                         const struct tl_outgoing_row *row, const struct tl_stored_draft *draft);
 /* Sets `seal` for those facts with the draft's words.  It stays "" if they cannot be composed. */
 void tl_row_draft_seal(struct tl_row_draft *judged, const struct tl_records *records,
                        const struct tl_wording *wording, const struct tl_json *facts);

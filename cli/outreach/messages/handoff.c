@@ -273,8 +273,7 @@ static void keep_words(struct handing *h)
 enum tl_status tl_handing_prepare(struct handing *h, struct tl_why *why)
 {
     struct tl_pass *p = h->p;
-    const bool copies = p->request->mode == TL_SEND_LIVE && h->message.way == TL_WAY_EMAIL &&
-                        (p->own == NULL || p->own->reply[0] == '\0');
+    const bool copies = p->request->mode == TL_SEND_LIVE && h->message.way == TL_WAY_EMAIL;
     const enum tl_status status = h->out ? TL_OK : admit(h, why);
 
     if (status != TL_OK || h->out)
@@ -285,7 +284,7 @@ enum tl_status tl_handing_prepare(struct handing *h, struct tl_why *why)
     if (h->out || p->request->mode == TL_SEND_LIST)
         return TL_OK;
     keep_words(h);
-    return copies ? tl_copies_find(h->o, h->row, &h->message, &h->others, why) : TL_OK;
+    return copies ? tl_copies_find(p, h->o, h->row, h->facts, &h->others, why) : TL_OK;
 }
 
 /* ---- the last check ---- */

@@ -51,10 +51,12 @@ bool tl_by_person_is_served(const struct tl_json *served, const struct tl_told_d
  * of the original.  It claims no step, counts for no cap on contacts, and never goes on the ledger.
  */
 
-/* Before the original goes out: who gets a copy of it.  Wipe the list. */
-TL_MUST_USE enum tl_status tl_copies_find(struct tl_outgoing *o, const struct tl_outgoing_row *row,
-                                          const struct tl_journal_row *original,
-                                          struct tl_contact_list *out, struct tl_why *why);
+/* Before the original goes out: who gets a copy of it.  The facts have its draft.  Wipe the list.
+ */
+TL_MUST_USE enum tl_status tl_copies_find(const struct tl_pass *p, struct tl_outgoing *o,
+                                          const struct tl_outgoing_row *row,
+                                          const struct tl_json *facts, struct tl_contact_list *out,
+                                          struct tl_why *why);
 /* After the mail server has taken the original.  Each is tried once.  It changes "contact" in the
  * facts. */
 TL_MUST_USE enum tl_status tl_copies_send(struct tl_pass *p, const struct tl_outgoing_row *row,

@@ -29,6 +29,7 @@ const struct tl_shape tl_outbox_shape = {
 static const struct tl_column message_columns[] = {
     ROW_COLUMNS,
     TL_COLUMN("version", "version", TEXT),
+    TL_COLUMN("copies", "copies to", TREE, .personal = true),
     TL_COLUMN("subject", "subject", TEXT, .personal = true),
     TL_COLUMN("own_text", "your words", TEXT, .in = TL_IN_DATA, .personal = true),
     TL_COLUMN("html", "HTML", TEXT, .in = TL_IN_JSON, .personal = true),
@@ -104,13 +105,15 @@ static struct tl_json *decisions_of(const struct tl_outbox_item *item, bool has_
                                           : judged->draft.version > 0));
 }
 
-static struct tl_json *files_of(const struct tl_json *body)
+static struct tl_json *files_of(const struct tl_json *body, const struct tl_json *envelope)
 {
     const struct tl_json *names = tl_json_get(body, "files");
     struct tl_json *files = tl_json_array();
 
     TL_EACH_ITEM (name, names)
         tl_json_add(files, tl_json_keep(name));
+    TL_EACH_ITEM (pdf, tl_json_get(envelope, "pdfs"))
+        tl_json_add(files, tl_json_keep(tl_json_get(pdf, "name")));
     if (tl_json_get_bool(body, "statement"))
         tl_json_add(files, tl_json_str("statement.pdf"));
     return files;
@@ -121,6 +124,7 @@ enum tl_status tl_outbox_emit(struct tl_rehearsal *r, const struct tl_outbox_ite
                               struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_json *body = item->judged.draft.body;
+    const struct tl_json *envelope = tl_json_get(item->facts, "envelope");
     struct tl_json *sections[] = {tl_json_keep(item->row), tl_json_object()};
     struct tl_why cause = {0};
     const bool written = item->facts != NULL && tl_outbox_compose(r, item, &cause) == TL_OK;
@@ -134,7 +138,9 @@ enum tl_status tl_outbox_emit(struct tl_rehearsal *r, const struct tl_outbox_ite
                       written ? r->composed.subject : tl_json_get_chars(body, "subject"));
     tl_json_set_given(sections[0], "own_text", own_text);
     tl_json_set_given(sections[0], "html", written ? r->composed.html : NULL);
-    tl_json_set(sections[0], "files", files_of(body));
+    tl_json_set(sections[0], "files", files_of(body, envelope));
+    if (tl_json_count(tl_json_get(envelope, "copies")) > 0)
+        tl_json_share(sections[0], envelope, "copies");
     tl_json_set(sections[0], "can", decisions_of(item, own_text != NULL && !item->required));
     tl_json_set_given(sections[1], "text", written ? r->composed.text : own_text);
     return tl_emit(sink, &tl_outbox_message_shape, sections, why);

@@ -112,8 +112,9 @@ bool tl_wording_seal(struct tl_hash *out, const struct tl_wording *wording,
     written = tl_compose(wording, steady, &ways, &composed, &(struct tl_why){0}) == TL_OK ||
               tl_compose(wording, facts, &ways, &composed, &(struct tl_why){0}) == TL_OK;
     if (written) {
-        struct tl_json *all = TL_OBJECT(TL_SHARED("channel", facts), TL_SHARED("files", facts),
-                                        TL_TREE("page", tl_json_keep(composed.page)));
+        struct tl_json *all =
+            TL_OBJECT(TL_SHARED("channel", facts), TL_SHARED("files", facts),
+                      TL_SHARED("envelope", facts), TL_TREE("page", tl_json_keep(composed.page)));
 
         tl_json_set_given(all, "subject", composed.subject);
         tl_json_set_given(all, "text", composed.text);

@@ -9,9 +9,10 @@
 /* After so many days past due, "when you can" is too soft. */
 #define TL_LONG_DAYS 30
 
-/* Composes the message, and hashes its channel, subject, text, page and the names of its files.
- * Stand-ins take the place of its date, of the dates and counts that follow from that, of its
- * links, and of the amounts that earn interest.  False: it cannot be composed. */
+/* Composes the message, and hashes its channel, subject, text, page, the names of its files, and
+ * its envelope (messages/envelope.h).  Stand-ins take the place of its date, of the dates and
+ * counts that follow from that, of its links, and of the amounts that earn interest.  False: it
+ * cannot be composed. */
 TL_MUST_USE bool tl_wording_seal(struct tl_hash *out, const struct tl_wording *wording,
                                  const struct tl_json *facts);
 

@@ -5,20 +5,20 @@
 
 #include "base/mem.h"
 #include "base/short_number.h"
+#include "messages/envelope.h"
 #include "vault/invoice_fields.h"
 
 #include <strings.h>
 
-#define INVOICES_MAX       20u
 #define INVOICES_BYTES_MAX (10u << 20)
 #define LISTED_DEBTS_MAX   20u /* wording/compose.h */
 #define LINE_TEXT          1024u
 
 struct attacher {
-    struct tl_email_file file[INVOICES_MAX + 1u];
+    struct tl_email_file file[TL_EMAIL_INVOICES_MAX + 1u];
     size_t count;
-    struct tl_file_bytes invoice[INVOICES_MAX];
-    char name[INVOICES_MAX][80];
+    struct tl_file_bytes invoice[TL_EMAIL_INVOICES_MAX];
+    char name[TL_EMAIL_INVOICES_MAX][TL_PDF_NAME_TEXT];
     size_t invoices;
     size_t bytes;
     size_t own;  /* the first files are staff's own, and are freed with this */
@@ -49,14 +49,6 @@ static bool add_invoice(struct attacher *a, struct tl_office *office, const char
     return true;
 }
 
-static void name_pdf(char out[80], const char *number)
-{
-    TL_FORMAT_INTO(out, 80, "%.70s.pdf",
-                   number[0] != '\0' && strlen(number) <= 70 ? number : "invoice");
-    for (char *at = out; (at = strpbrk(at, "/\\:*?\"<>|")) != NULL;)
-        *at = '-';
-}
-
 /* The PDF that is kept with the invoice.  A reminder goes out without one that cannot be read. */
 static bool add_stored(struct attacher *a, struct tl_office *office, const struct tl_json *debt)
 {
@@ -78,7 +70,7 @@ static bool add_stored(struct attacher *a, struct tl_office *office, const struc
         tl_office_note(office, "an invoice's PDF could not be read, and was left out");
         return false;
     }
-    name_pdf(a->name[a->invoices], tl_json_get_str(debt, "number"));
+    tl_envelope_pdf_name(a->name[a->invoices], tl_json_get_str(debt, "number"));
     a->bytes += invoice->len;
     a->file[a->count++] = (struct tl_email_file){a->name[a->invoices++], "application/pdf",
                                                  tl_bytes(invoice->text, invoice->len)};
@@ -86,27 +78,26 @@ static bool add_stored(struct attacher *a, struct tl_office *office, const struc
 }
 
 /* Of NUMBER.pdf. */
-static void shorten_name(char name[80])
+static void shorten_name(char name[TL_PDF_NAME_TEXT])
 {
     char room[TL_SHORT_NUMBER_TEXT];
-    char number[80];
+    char number[TL_PDF_NAME_TEXT];
 
     TL_FORMAT(number, "%.*s", (int)(strlen(name) - strlen(".pdf")), name);
-    name_pdf(name, tl_short_number(room, number));
+    tl_envelope_pdf_name(name, tl_short_number(room, number));
 }
 
 /* False: an invoice is left out. */
 static bool add_invoices(struct attacher *a, struct tl_office *office, const struct tl_json *facts)
 {
     const struct tl_json *debts = tl_json_get(facts, "debts");
-    const bool asks = strstr(tl_json_get_str(facts, "step"), "reminder") != NULL ||
-                      tl_json_has_str(facts, "step", "demand");
+    const bool asks = tl_envelope_takes_pdfs(facts);
     const bool from_folder =
         office->settings.email.attach == TL_ATTACH_INVOICES && office->settings.invoices != NULL;
 
-    for (size_t i = 0; i < tl_json_count(debts) && a->invoices < INVOICES_MAX; i++)
+    for (size_t i = 0; i < tl_json_count(debts) && a->invoices < TL_EMAIL_INVOICES_MAX; i++)
         if (!(asks && add_stored(a, office, tl_json_at(debts, i))) && from_folder &&
-            i < INVOICES_MAX)
+            i < TL_EMAIL_INVOICES_MAX)
             (void)add_invoice(a, office, tl_json_get_chars(tl_json_at(debts, i), "number"));
     for (size_t i = 0; i < a->invoices && tl_json_get_bool(facts, "consumer"); i++)
         shorten_name(a->name[i]);
@@ -133,7 +124,7 @@ static enum tl_status attach_own(struct tl_office *office, const struct tl_json 
 {
     const struct tl_json *names = tl_json_get(facts, "files");
 
-    for (size_t i = 0; i < tl_json_count(names) && i < INVOICES_MAX; i++) {
+    for (size_t i = 0; i < tl_json_count(names) && i < TL_EMAIL_INVOICES_MAX; i++) {
         struct tl_email_file *file = &a->file[a->count];
         struct tl_why cause = {0};
         const enum tl_status status =

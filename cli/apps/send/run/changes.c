@@ -101,6 +101,9 @@ static struct tl_json *sending_copy(const struct tl_round *round)
 
     tl_json_set_given(copy, "from", email->from);
     tl_json_set_given(copy, "reply_to", email->reply_to);
+    if (email->attach != TL_ATTACH_STATEMENT)
+        tl_json_set_str(copy, "attach",
+                        email->attach == TL_ATTACH_NOTHING ? "nothing" : "invoices");
     if (email->login != NULL)
         login_copy(copy, email);
     else

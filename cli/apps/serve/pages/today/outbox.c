@@ -207,7 +207,7 @@ static void fill_message(struct tl_page *page, struct tl_json *to, const struct 
     bool fixed = true;
 
     fill_row(page, to, row);
-    tl_json_share(to, row, "to subject text own_text files reply");
+    tl_json_share(to, row, "to copies subject text own_text files reply");
     for (size_t i = 0; i < TL_COUNT(decisions); i++) {
         tl_json_set_bool(to, decisions[i][1], tl_json_get_bool(can, decisions[i][0]));
         fixed = fixed && !tl_json_get_bool(can, decisions[i][0]);
