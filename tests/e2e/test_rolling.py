@@ -6,6 +6,7 @@ the other three must make a new entry final.  So an answer that comes too early 
 import collections
 import os
 import shutil
+import subprocess
 import threading
 import time
 
@@ -39,7 +40,7 @@ class Load:
                 done = node.ask("submit", "AUDIT_ACCESS", "--set", f"who={text}", date="2000-01-01", timeout=HALTED_SECONDS)
                 self.longest = max(self.longest, time.monotonic() - began)
                 self.heights[node.member, text] = done["height"]
-        except Exception as error:  # pylint: disable=broad-except
+        except (AssertionError, subprocess.SubprocessError) as error:
             self.error = error
 
     def goes_on(self, since, when):
