@@ -122,6 +122,12 @@ static bool is_suable(const struct tl_json *s)
             tl_json_has_str(s, "stage", "charged_off"));
 }
 
+static bool is_held_by_staff(const struct tl_json *s, bool for_customer)
+{
+    return has_flag(s, "hold") ||
+           (for_customer && tl_json_count(tl_json_get(s, "customer_holds")) > 0);
+}
+
 static const char *unmet(enum need need, const struct tl_json *s, bool for_customer)
 {
     const bool open = !tl_json_get_bool(s, "ended");
@@ -162,9 +168,7 @@ static const char *unmet(enum need need, const struct tl_json *s, bool for_custo
         [NAMED] = {!has_flag(s, "erased"), "The personal data is erased."},
         [CALLED_BACK] = {has_flag(s, "callback"), "No callback is set."},
         [DISPUTED] = {has_flag(s, "dispute"), "No dispute is open."},
-        [ON_HOLD] = {has_flag(s, "hold") ||
-                         (for_customer && tl_json_count(tl_json_get(s, "customer_holds")) > 0),
-                     "This case is not on hold by staff."},
+        [ON_HOLD] = {is_held_by_staff(s, for_customer), "This case is not on hold by staff."},
         [COMPLAINED_OF] = {has_flag(s, "complaint"), "No complaint waits for an answer."},
         [SUABLE] = {is_suable(s), "A suit comes after the demand, and only once."},
         [SUIT_APPROVED] = {approved, "No suit waits to be filed."},

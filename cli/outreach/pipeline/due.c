@@ -372,10 +372,10 @@ static bool take_case(struct due_loader *l, struct tl_due *due, const struct tl_
     due->late = due->days_past_due > 0 ||
                 (c.due_on != TL_DATE_NONE && c.due_on <= l->closed_on && tl_case_past_due(&c) > 0);
     due->sums = tl_sums_of(&c, l->closed_on);
-    if (l->ahead && c.instalments > 0)
-        take_asked(due, &c, next_installment(l->book, &c));
-    else
-        take_asked(due, &c, due->leaf != 0 ? row->cell[9].number : 0);
+    const int64_t stated_minor = due->leaf != 0 ? row->cell[9].number : 0;
+
+    take_asked(due, &c,
+               l->ahead && c.instalments > 0 ? next_installment(l->book, &c) : stated_minor);
     due->fee_minor = c.fee_minor;
     due->late_fee = c.fees > 0;
     due->demanded = c.demanded_on != TL_DATE_NONE && c.demanded_on >= c.due_on;
