@@ -80,8 +80,14 @@ static void leave(struct tl_page *page, const struct tl_plain_form *form,
     const bool repeat = outcome != NULL && strcmp(outcome, "unchanged") == 0;
     /* The case has left the member, which cannot open it. */
     const bool left = form->operation == &tl_op_pay && tl_json_get(entry, "balance_minor") == NULL;
+    const char *invoice = form->operation == &tl_op_deduction_answer
+                              ? tl_json_get_chars(tl_json_at(result, 0), "number")
+                              : NULL;
 
-    tl_page_notice(page, "%s", repeat ? "this was already recorded" : form->done);
+    if (invoice != NULL && invoice[0] != '\0')
+        tl_page_notice(page, "%s  It concerns invoice %s", form->done, invoice);
+    else
+        tl_page_notice(page, "%s", repeat ? "this was already recorded" : form->done);
     if (id != NULL && !left)
         tl_page_go(page, "/cases/%s", id);
     else
