@@ -220,6 +220,34 @@ static void what_leaves_is_what_was_shown_a_week_before(void **state)
     assert_true(emails >= 10);
 }
 
+/* The first customer has paid only one invoice's share, and the second the whole installment on one
+ * invoice. */
+static void a_joint_plan_is_foreseen_to_end_or_go_on_as_a_whole(void **state)
+{
+    const struct tl_json *shown;
+
+    (void)state;
+    start(NULL);
+    for (int n = 1; n <= 4; n++)
+        invoice(n, .customer = n <= 2 ? 1 : 3, .amount = "400.00");
+    load();
+    tally("plan K1 --installments 4 --first 2070-06-04 --grace 0");
+    tally("plan K3 --installments 4 --first 2070-06-04 --grace 0");
+    tally("pay INV-1 100.00");
+    tally("pay INV-3 200.00");
+    pass(0, "");
+    morning(1, 10);
+    pass(0, "");
+    shown = where(tally("outbox"), "on", "2070-06-05");
+    same(list(shown, "to"), "ap1@example.com");
+    shown = tally("outbox show %s", text(only(shown), "id"));
+    has(text(shown, "text"), "ended on June 4", "$700.00");
+    morning(2, 10);
+    none(pass(0, ""));
+    morning(3, 10);
+    same(fields(only(pass(0, "")), "subject text"), fields(shown, "subject text"));
+}
+
 static void a_coming_reminder_leaves_as_it_was_approved(void **state)
 {
     const struct tl_json *shown;
@@ -614,6 +642,7 @@ int main(void)
         MEMBER_TEST(an_edit_goes_out_unless_an_amount_has_changed),
         MEMBER_TEST(a_message_goes_out_on_the_day_that_is_shown),
         MEMBER_TEST(what_leaves_is_what_was_shown_a_week_before),
+        MEMBER_TEST(a_joint_plan_is_foreseen_to_end_or_go_on_as_a_whole),
         MEMBER_TEST(a_coming_reminder_leaves_as_it_was_approved),
         MEMBER_TEST(an_approval_outlasts_interest_and_a_weekend_but_not_new_wording),
         MEMBER_TEST(an_approval_covers_who_gets_a_copy),

@@ -437,12 +437,14 @@ static void add_running(const struct notice_search *f, const struct notice_searc
 }
 
 /* The day on which the ledger will end the agreement, if that is before a supposed day and nobody
- * pays; otherwise TL_DATE_NONE. */
+ * pays; otherwise TL_DATE_NONE.  A share of a joint plan is judged as the whole, which the ledger
+ * is told only on the eve of the deadline. */
 static int32_t supposed_end(const struct notice_search *all, const struct tl_case *c)
 {
     struct tl_casebook *book = all->o->book;
     const struct tl_policy *policy;
     struct tl_installments list;
+    int64_t counted = c->covered_minor;
     bool missed;
 
     if (book->supposed == NULL || c->deal_next_on == TL_DATE_NONE ||
@@ -451,12 +453,14 @@ static int32_t supposed_end(const struct notice_search *all, const struct tl_cas
         automatic_most(all, c) > 0)
         return TL_DATE_NONE;
     policy = tl_book_policy_fetch(book, &c->policy);
+    if (policy == NULL || !tl_books_reach(policy, c, c->deal_next_on))
+        return TL_DATE_NONE;
+    if (c->deal == TL_DEAL_PLAN && policy->confirm_days > 0)
+        counted += tl_shared_difference(&all->shared, c, false);
     list = tl_installments_of(book, c);
-    missed = c->deal_done < list.count &&
-             list.item[c->deal_done].missing_minor > tl_deal_counted(c) - tl_deal_met(c);
+    missed = c->deal_done < list.count && list.item[c->deal_done].missing_minor > counted;
     tl_mem_free(list.item);
-    return missed && policy != NULL && tl_books_reach(policy, c, c->deal_next_on) ? c->deal_next_on
-                                                                                  : TL_DATE_NONE;
+    return missed ? c->deal_next_on : TL_DATE_NONE;
 }
 
 static void add_all(const struct notice_search *f, const struct tl_case *c, int32_t ended_on)
