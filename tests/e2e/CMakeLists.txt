@@ -92,7 +92,7 @@ set(with_dovecot real_imap dovecot_oauth)
 list(REMOVE_ITEM found ${with_dovecot})
 tl_e2e(COST 30 LABELS long dovecot part-servers TESTS ${with_dovecot})
 # These need Chromium, which `make browser` installs.
-set(with_browser browser portal_browser office_browser agency_browser guest_browser explorer_browser)
+set(with_browser browser portal_browser office_browser agency_browser guest_browser explorer_browser eight_weeks)
 list(REMOVE_ITEM found ${with_browser})
 tl_e2e(COST 60 LABELS long browser part-servers TESTS ${with_browser})
 # These need Tryton or BottleCRM servers, which `make connections` installs.
