@@ -98,7 +98,7 @@ static void a_stalled_ledger_sends_nothing_and_says_so(void **state)
     three_customers();
     member_stall(true);
     same(recipients(8), "");
-    has(text(pass_result(), "held"), "the ledger");
+    has(text(pass_result(), "held"), "node waits for a quorum");
     same(holds("cause urgent"), "ledger_not_current true");
     has(text(tally_exits(ANY_EXIT, "automation allow ledger_not_current --until %s", today()), ""),
         "nobody can override");
