@@ -49,7 +49,7 @@ static enum tl_status own_key_find(struct rotation_command *c, struct tl_workspa
     return status;
 }
 
-/* Another plan may take the epoch that ours was for, and then ours is proposed anew. */
+/* Proposes our plan again if another plan has taken the epoch that it was for. */
 static enum tl_status plan_keep_open(struct rotation_command *c, struct tl_why *why)
 {
     struct tl_json *row;

@@ -72,8 +72,8 @@ static void write_month(const struct tl_round *round, int32_t first_on, int32_t 
     tl_round_done(round, TL_JOB_STATEMENTS, first_on);
 }
 
-/* Whoever owes nothing or is paused by their day gets none, so they are written anew as the ledger
- * moves on. */
+/* Drafts the coming statements again whenever the ledger has changed, because a customer who has
+ * paid or is paused by then gets none. */
 static void show_coming(const struct tl_round *round, int32_t due_on)
 {
     const int64_t age_s = tl_now_s() - tl_sender_number(round->records, SHOWN);
