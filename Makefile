@@ -19,7 +19,7 @@ CTEST  = ctest --parallel $$(($(JOBS) + 3)) --output-on-failure --no-tests=error
 RELEASES = 7a17442 bba9788 d0711702 83a236f0 000bd73b9
 # A commit whose CI passed.  clang-tidy gets only the files changed since, and .ci/run runs the core's slow steps only if
 # the core has changed since.  Move it on once CI has passed such a change, or those steps run every time.
-CI_PASSED = 2cb5c31fc
+CI_PASSED = 04ee6d7d5
 
 .DEFAULT_GOAL := help
 .PHONY: help build install check ahead more core long long-parts test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage world chaos properties mutation bench coverage postgres dovecot api connections stripe browser demo demo-stop deb clean
