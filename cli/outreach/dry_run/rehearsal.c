@@ -32,7 +32,7 @@ enum tl_status tl_rehearsal_open(struct tl_rehearsal *r, struct tl_workspace *ws
         return tl_why_set(why, TL_ERR_REFUSED, "messages need the name of your business");
     r->rules.name = r->sender.name;
     texts = tl_settings_copy(records, TL_COPY_TEMPLATES);
-    status = tl_wording_open_texts(&r->wording, texts, &r->sender, why);
+    status = tl_wording_open_copy(&r->wording, texts, &r->sender, why);
     tl_json_free(texts);
     return status;
 }

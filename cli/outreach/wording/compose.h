@@ -25,6 +25,11 @@ TL_MUST_USE enum tl_status tl_wording_open_texts(struct tl_wording **out,
                                                  const struct tl_json *texts,
                                                  const struct tl_sender *sender,
                                                  struct tl_why *why);
+/* tl_wording_open_copy does not first try the templates with every sample, which takes longer than
+ * most previews.  It is for the copy of the templates that the sender uses and tries. */
+TL_MUST_USE enum tl_status tl_wording_open_copy(struct tl_wording **out,
+                                                const struct tl_json *texts,
+                                                const struct tl_sender *sender, struct tl_why *why);
 void tl_wording_close(struct tl_wording *wording);
 /* tl_wording_export writes the shipped templates into `folder` for editing, and creates it.  A file
  * that is there stays as it is, and counts in *kept. */

@@ -85,7 +85,7 @@ static enum tl_status check_sender(const struct tl_sender *sender, struct tl_why
 
 static enum tl_status open_from(struct tl_wording **out, const char *folder,
                                 const struct tl_json *texts, const struct tl_sender *sender,
-                                struct tl_why *why)
+                                bool tries, struct tl_why *why)
 {
     struct tl_wording *w = tl_mem_new(1, sizeof *w);
     struct tl_wording_files files = {0};
@@ -98,7 +98,7 @@ static enum tl_status open_from(struct tl_wording **out, const char *folder,
         status = tl_wording_files_take(&files, texts, why);
     if (status == TL_OK)
         status = load_all(w, &files, why);
-    if (status == TL_OK && files.count > 0) /* the tests try the shipped ones */
+    if (status == TL_OK && tries && files.count > 0) /* the tests try the shipped ones */
         status = try_samples(w, why);
     w->files = files;
     if (status == TL_OK)
@@ -111,13 +111,19 @@ static enum tl_status open_from(struct tl_wording **out, const char *folder,
 enum tl_status tl_wording_open(struct tl_wording **out, const char *folder,
                                const struct tl_sender *sender, struct tl_why *why)
 {
-    return open_from(out, folder, NULL, sender, why);
+    return open_from(out, folder, NULL, sender, true, why);
 }
 
 enum tl_status tl_wording_open_texts(struct tl_wording **out, const struct tl_json *texts,
                                      const struct tl_sender *sender, struct tl_why *why)
 {
-    return open_from(out, NULL, texts, sender, why);
+    return open_from(out, NULL, texts, sender, true, why);
+}
+
+enum tl_status tl_wording_open_copy(struct tl_wording **out, const struct tl_json *texts,
+                                    const struct tl_sender *sender, struct tl_why *why)
+{
+    return open_from(out, NULL, texts, sender, false, why);
 }
 
 void tl_wording_close(struct tl_wording *wording)
