@@ -181,6 +181,7 @@ tl_faulty_node(liar tl_snapshot_file_read)
 tl_faulty_node(forger tl_checkpoint_note)
 tl_faulty_node(repeat tl_chain_check tl_chain_build tl_out_vote)
 tl_faulty_node(twofaced tl_out_vote tl_rejoin_open)
+tl_faulty_node(unheard tl_net_send)
 
 # The stored office has fixed ports.
 set_tests_properties(e2e_migrations e2e_released e2e_released_links PROPERTIES RESOURCE_LOCK released_office)

@@ -8,9 +8,11 @@ import shutil
 import signal
 import subprocess
 
+import fork
 import governance
 import paging
-from consortium import Consortium, Node, expect, wait_until
+from consortium import ALONE, Consortium, Failure, Node, expect, free_ports, wait_until
+from faultnet import FaultNet
 from following import Served
 from machine import Machine
 from receivables import same
@@ -57,17 +59,20 @@ class Watch:
         expect(healthy or (cause in json.dumps(first) and first["remedy"]), f"doctor names no cause or remedy: {first}")
 
         page = self.viewer.get("/node").text
-        same("The ledger is working" in page, healthy, f"the Node page for {cause}: {page}")
+        same(("The ledger is working" if len(self.consortium.nodes) > 1 else "The system is working") in page, healthy, f"the Node page for {cause}: {page}")
         expect(healthy or cause.replace("_", " ") in page.lower(), f"the Node page does not name {cause}: {page}")
 
         same(self.records(PATIENCE if healthy else 3), healthy, f"whether an entry is recorded while the signals say {cause}")
         print(f"ok {cause}", flush=True)
 
     def sees(self, member: str, state: str, at: Node | None = None) -> dict:
-        def row() -> dict | None:
-            return next((row for row in (at or self.node).ask("members") if (row["id"], row["state"]) == (member, state)), None)
+        def row() -> dict:
+            return next(row for row in (at or self.node).ask("members") if row["id"] == member)
 
-        return wait_until(row, PATIENCE, f"{member} to be shown as {state}")
+        try:
+            return wait_until(lambda: (found := row())["state"] == state and found, PATIENCE, f"{member} to be shown as {state}")
+        except Failure as failure:
+            raise Failure(f"{failure}, and it is {row()}") from None
 
     def blames(self, state: str) -> None:
         """With the bureau down, another member's ledger stands because of this one, and says so."""
@@ -196,11 +201,50 @@ def rejoins(watch: Watch) -> None:
     watch.blames("rejoining")
 
 
+def catches_up(watch: Watch) -> None:
+    """It has missed blocks and does not get them, while the quorum needs its vote."""
+    node, consortium = watch.node, watch.consortium
+    node.stop()
+    expect(all(watch.records(PATIENCE, consortium["agency-a"]) for _ in range(5)), "the other three do not go on")
+    consortium["bureau"].kill()
+    node.program = os.path.join(consortium.build, "tests", "e2e", "tallyd_unheard")
+    consortium.start(node.member)
+    watch.agree("catching_up", "catching up with the other members")
+    wait_until(lambda: consortium["agency-a"].ask("status")["health"] == "too_few_voters", PATIENCE, "the wait to be too long")
+    watch.blames("catching_up")
+    node.stop()
+    node.program = consortium.tallyd
+
+
+def lacks_keys(watch: Watch) -> None:
+    """One of its keys is not the one that the ledger names. It cannot vote, but the other three record its entries."""
+    node, consortium = watch.node, watch.consortium
+    key = pathlib.Path(node.dir, "keys", "cosign.key")
+    own = key.read_bytes()
+    node.stop()
+    key.write_bytes(pathlib.Path(consortium["bureau"].dir, "keys", "cosign.key").read_bytes())
+    consortium.start(node.member)
+    watch.agree("healthy", "creditor lacks the keys")
+    same([n.ask("status")["can_stop"] for n in (node, consortium["agency-a"])], [True, False], "who may stop")
+    consortium["bureau"].kill()
+    watch.agree("too_few_voters", "creditor lacks the keys")
+    watch.blames("keys_missing")
+    node.stop()
+    key.write_bytes(own)
+
+
 def repairs(watch: Watch) -> None:
-    """It cannot open its ledger, and nobody is there yet to supply the blocks."""
+    """It cannot open its ledger. First it has no room for a second one, and then nobody is there yet to supply the blocks."""
+    data = pathlib.Path(watch.node.dir, "data")
     watch.consortium.stop()
-    for table in pathlib.Path(watch.node.dir, "data").glob("*.sst"):
+    for table in data.glob("*.sst"):
         table.write_bytes(bytes(table.stat().st_size))
+    with open(data / "ballast", "wb") as sparse:
+        sparse.truncate(shutil.disk_usage(data).total)
+    watch.node.start()
+    watch.agree("damaged", "free some disk space", check=11)
+    watch.node.kill()
+    (data / "ballast").unlink()
     watch.node.start()
     watch.agree("repairing", "is repairing it")
     watch.consortium.start(*OTHERS)
@@ -245,7 +289,60 @@ def leaves(watch: Watch) -> None:
     watch.sees(watch.node.member, "removed", at=first)
 
 
-def health(build: str, rng: random.Random) -> None:
+def one_is_cut_off(build: str) -> None:
+    """The bureau reaches only this member. When another stops, the votes still meet here, so the ledger goes on."""
+    with Consortium(build, seats=3) as consortium:
+        for node, port in zip(consortium.nodes, free_ports(len(consortium.nodes))):
+            fork.hide(node, port)
+        net = FaultNet(consortium, 0)
+        for other in ("agency-a", "agency-b"):
+            net.links["bureau", other].open = net.links[other, "bureau"].open = False
+        net.start()
+        consortium.start()
+        with Served(consortium["creditor"]) as server:
+            watch = Watch(consortium["creditor"], server.start())
+            watch.sees("bureau", "cut_off")
+            watch.agree("healthy", "bureau reaches too few")
+            same(watch.exits("--can-stop"), 12, "--can-stop beside a member that is cut off")
+            consortium["agency-b"].kill()
+            watch.agree("healthy")
+            net.heal()
+            watch.is_whole()
+        consortium.stop()
+        net.stop()
+
+
+def ledger_forks(build: str) -> None:
+    """Two members run twice, and each copy makes a quorum with one honest member. An honest one that sees both ledgers stops."""
+    with Consortium(build, seats=3) as consortium:
+        honest = consortium["creditor"], consortium["agency-a"]
+        copies = fork.copies_of(consortium, *(node.member for node in honest))
+        with fork.running(consortium, copies, 0) as net:
+            fork.write_on_both(*honest)
+            net.joined = True
+            fork.honest_stop(*honest, {"agency-b", "bureau"})
+            side = 0 if honest[0].status()["counters"]["stopped_voting"] else 1
+            with Served(honest[side]) as server:
+                watch = Watch(honest[side], server.start())
+                watch.agree("alarm", "an alarm stopped this member")
+                watch.sees(watch.node.member, "alarm", at=copies["bureau", side])
+
+
+def sole_voter_loses_blocks(build: str) -> None:
+    """Only a member alone can have this, since any other fetches the blocks."""
+    with Consortium(build, members=ALONE, seats=3) as consortium:
+        node = consortium["creditor"]
+        consortium.start()
+        with Served(node) as server:
+            watch = Watch(node, server.start())
+            watch.agree("healthy")
+            node.stop()
+            shutil.rmtree(os.path.join(node.dir, "data"))
+            consortium.start()
+            watch.agree("blocks_lost", "missing from its data folder")
+
+
+def four_members(build: str, rng: random.Random) -> None:
     with Consortium(build, seats=3) as consortium:
         node = consortium["creditor"]
         office = Node(consortium, "office", "", 0)  # only a folder, for the clock of the commands and the server
@@ -257,9 +354,17 @@ def health(build: str, rng: random.Random) -> None:
         with Served(node) as server:
             watch = Watch(node, server.start())
             for trouble, *more in ((all_well,), (members_down,), (a_member_freezes,), (node_down,), (disk_full, machines[0]),
-                                   (disk_hangs, machines[0]), (hangs, machines[0]), (rejoins,), (repairs,), (diverges,),
+                                   (disk_hangs, machines[0]), (hangs, machines[0]), (rejoins,), (catches_up,), (lacks_keys,),
+                                   (repairs,), (diverges,),
                                    (one_clock_jumps, machines[2]), (stalls, machines[1:3]), (clocks_jump, machines),
                                    (damage_alarm, rng)):
                 trouble(watch, *more)
                 watch.is_whole()
             leaves(watch)
+
+
+def health(build: str, rng: random.Random) -> None:
+    four_members(build, rng)
+    one_is_cut_off(build)
+    ledger_forks(build)
+    sole_voter_loses_blocks(build)
