@@ -160,7 +160,7 @@ def manager(person, _):
     expect(b"_minor" in person.download("CSV"), "the figures as CSV")
     # Which debts are paid by now depends on the agency that their random ids gave them.
     placed = re.search(r"OLD-\d+", person.go("/cases?stage=placed").text)[0]
-    person.search(placed).sees("Why is this case with ", "60 days", "Nobody picked the agency")
+    person.search(placed).sees("Why is this account with ", "60 days", "Nobody picked the agency")
     person.menu("Settings").open("Schedule").type("Reminders", "3, 10").press("Preview the effect").sees("Save this schedule")
     person.menu("Settings").open("Templates").open("First reminder in English").press("Preview")
     person.menu("Today").press("Pause sending").sees("paused").press("Resume sending").sees("Pause sending")
@@ -175,7 +175,7 @@ def compliance(person, n):
     person.open("Set a hold").press("Set hold").open("Release a hold")
     person.tab.locator("main input[type=radio]").first.check()
     person.press("Release hold")
-    expect(b"<html" in person.download("Dossier"), "the dossier")
+    expect(b"<html" in person.download("Evidence file"), "the dossier")
     person.menu("Compliance").sees("INV-1001").open("All open complaints").press("Mark as answered")
     person.menu("Compliance").open("Who read whose data").sees(f"Clerk {n}", f"Manager {n}").go("/node").sees("3 of 3")
     person.use("button", "Sign out", within="header").sees("Sign in")

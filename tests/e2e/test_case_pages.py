@@ -69,7 +69,7 @@ def searching(clerk, viewer, paths):
 def listing(ledger, clerk, viewer):
     for order, key in (("owed", "owed_minor"), ("days", "days_past_due")):
         page = viewer.get(f"/cases?sort={order}").lacks("Maya", "C-Maya")
-        numbers = [row.text for one in (page, page.follow("Next 50 cases")) for body in one.main.all("tbody") for row in body.all("th")]
+        numbers = [row.text for one in (page, page.follow("Next 50 accounts")) for body in one.main.all("tbody") for row in body.all("th")]
         wanted = sorted(ledger.ask("creditor", "query"), key=lambda row, k=key: (row[k], row["case"]), reverse=True)
         same(numbers, [row["number"] for row in wanted], f"the cases by {order}")
     rows = csv.DictReader(io.StringIO(clerk.get("/cases?past_due_min=70&past_due_max=90").follow("CSV").raw.decode("utf-8-sig")))
@@ -80,7 +80,7 @@ def listing(ledger, clerk, viewer):
         rows = csv.DictReader(io.StringIO(clerk.get(f"/cases.csv?past_due_min={least}&past_due_max={most}").raw.decode("utf-8-sig")))
         same([row["days_past_due"] for row in rows], [str(least)] * count, f"the cases from {least} to {most} days")
     clerk.get("/cases").lacks("Not due yet").has(f"{SCRIPT} Example", "$700.00")
-    clerk.get("/cases?stage=paid").has("No case matches")
+    clerk.get("/cases?stage=paid").has("No account matches")
     for query in ("stage=x", "placed_month=2026-13", "past_due_min=x", "after=1", "sort=x", "currency=x"):
         clerk.get(f"/cases?{query}", 422)
 
@@ -103,7 +103,7 @@ def money(ledger, clerk, paths):
     page = page.follow("Reverse a payment").has("$350.00 ($300.00 for this invoice, reference ")
     page.submit("Reverse payment", reason="bounced").has("$500.00", "Payment reversed", "Reason: bounced")
     page = clerk.get(paths["M2"] + "/credit").submit("Save credit", amount_minor="20").has("The balance is now $180.00")
-    page = page.follow("This customer has 2 cases")
+    page = page.follow("This customer has 2 accounts")
     same((page.figure("Balance"), owed(ledger, "M1") + owed(ledger, "M2")), ("$480.00", 48000), "the customer's balance")
     form = page.follow("Record a promise").has("that the amount covers", "as far as the amount goes")
     page = form.submit("Save promise", amount_minor="10", pay_by=today(8)).has("The amount does not reach")
@@ -161,7 +161,7 @@ def protecting(collector, manager, paths):
     manager.get(case + "/complaint-answer").submit("Save answer").lacks("Complaint: answer by")
     collector.get(case + "/report").submit("Save", fact="bankrupt").has("On hold: bankruptcy", "11 USC")
     collector.get(case + "/call").has("You may not call this customer now")
-    manager.get(case + "/place").has("may not be placed").lacks("Offer case")
+    manager.get(case + "/place").has("may not be placed").lacks("Offer account")
     manager.get(case + "/report-end").submit("Withdraw", fact="bankrupt", reason="error").lacks("On hold")
 
 
@@ -175,7 +175,7 @@ def papers(ledger, clerk, viewer, paths):
     page.follow("Change").submit("Save details", phone="512 555 0199").has("512 555 0199")
     same((found(clerk, "5125550199"), found(clerk, "512-555-0177")), (["Maya Ortéga-Muñoz"], []), "the hits after a change")
     ledger.run("creditor", "receipt", "verify", save(ledger, page.follow("Full record").follow("Proof of record").raw))
-    expect(b"<html" in viewer.get(paths["M1"]).lacks("Maya", "Calls back", "deal.html", "555").follow("Dossier").raw, "no dossier")
+    expect(b"<html" in viewer.get(paths["M1"]).lacks("Maya", "Calls back", "deal.html", "555").follow("Evidence file").raw, "no dossier")
     for part in ("note", "statement", "documents/1"):
         viewer.get(f"{paths['M1']}/{part}", 403)
     ledger.submit("creditor", "ACCOUNT_CLOSED", "M1")
@@ -197,29 +197,29 @@ def indexed(node, path):
 
 
 def placing(ledger, manager, paths):
-    manager.get(paths["A1"]).has(f"Why was this case offered to {AGENCY}?", "90 days after the due date, if the balance is at least $50.00")
-    manager.get(paths["E1"] + "/place").submit("Offer case").has("Staff chose to place it", "By Mo Manager")
+    manager.get(paths["A1"]).has(f"Why was this account offered to {AGENCY}?", "90 days after the due date, if the balance is at least $50.00")
+    manager.get(paths["E1"] + "/place").submit("Offer account").has("Staff chose to place it", "By Mo Manager")
     ledger.level("creditor", AGENCY)
     with Server(ledger[AGENCY]) as server:
         boss = sign_in(server, "manager")
         for path in (paths["M1"], paths["M1"] + "/note", paths["M1"] + "/dossier", paths["M1"].replace("cases", "customers")):
             same(boss.get(path, 404).text, boss.get("/cases/" + "0" * 32, 404).text, "the page of another member's case")
-        boss.get(paths["E1"]).has("A case on offer from", "when you accept")
-        boss.get(paths["E1"]).follow("Decline").submit("Decline case").has("The case is declined")
-        boss.get(paths["A1"]).follow("Accept").submit("Accept case").has(f"Why is this case with {AGENCY}?")
+        boss.get(paths["E1"]).has("An account on offer from", "when you accept")
+        boss.get(paths["E1"]).follow("Decline").submit("Decline account").has("The account is declined")
+        boss.get(paths["A1"]).follow("Accept").submit("Accept account").has(f"Why is this account with {AGENCY}?")
         wait_until(lambda: found(boss, "obrien"), 60, "the person to arrive")
         expect(indexed(ledger[AGENCY], paths["A1"]) > 0, "the person is not in the index")
         same(found(boss, "maya"), [], "the agency's hits for a case that it does not have")
         ledger.level(AGENCY, "creditor")
         month = ledger.ask("creditor", "case", "show", "A1")["placed_on"][:7]
         manager.get(f"/cases?agency={AGENCY}&placed_month={month}").has("O'Brien").lacks("Maya")
-        manager.get(f"/cases?agency={AGENCY}&placed_month=2020-01").has("No case matches")
+        manager.get(f"/cases?agency={AGENCY}&placed_month=2020-01").has("No account matches")
         boss.get(paths["A1"] + "/call").submit("Save call", result="stop_calling")
         boss.get(paths["A1"] + "/call").has("You may not call").submit("Save call", result="no_answer").has("broke a compliance rule")
-        boss.get(paths["A1"] + "/return").submit("Return case", reason="skip")
+        boss.get(paths["A1"] + "/return").submit("Return account", reason="skip")
         boss.get(paths["A1"]).has("This file is closed", "O'Brien").lacks("Record a payment")
         same((len(found(boss, "obrien")), indexed(ledger[AGENCY], paths["A1"])), (1, 0), "the closed file, and the index after custody ended")
-        boss.get("/search?q=obrien").has("No open case was found")
+        boss.get("/search?q=obrien").has("No open account was found")
 
 
 def messages(m):

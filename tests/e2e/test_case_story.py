@@ -44,7 +44,7 @@ def two_creditors(ledger, paths):
     with Server(ledger[FIRST]) as server:
         clerk = sign_in(server, "clerk")
         for path in (paths["A1"].replace("cases", "customers"), paths["A1"] + "/statement"):
-            page = clerk.get(path).has("Several creditors use this customer number").lacks("Z1", "2 cases")
+            page = clerk.get(path).has("Several creditors use this customer number").lacks("Z1", "2 accounts")
             same(page.figure("Owed"), "$700.00", "the debt of one creditor's customer 100")
 
 

@@ -141,7 +141,7 @@ def reads(ledger, server, officer):
                            ({"case": "B1", "reader": person}, {"number": "B1", "reader": SCRIPT}), ({"until": today(-2)}, {"time": ""})):
         found = table(officer, page.submit("Show", **choice).path + "&format=csv")
         same(sorted(map(str, found)), sorted(str(row) for row in rows if wanted.items() <= row.items()), f"reads with {choice}")
-    page.submit("Show", 422, case="NO-SUCH").has("No single case")
+    page.submit("Show", 422, case="NO-SUCH").has("No single account")
     same([row["reader"] for row in ledger.ask(AGENCY, "staff", "log", "--case", "B1")],
          [row["reader"] for row in rows if row["number"] == "B1"], "the command's log")
 

@@ -443,7 +443,7 @@ def forbidden_offer(desk, ledger):
     desk.client.post("/v1/holds", customer="C-Dee")
     for number in ("X-1", "X-2"):
         ledger.run("creditor", "submit", "PAYMENT_REVERSAL", "--case", number, "--date", today(), "--set", "payment=check")
-    desk.staff.get(f"/cases/{desk.case_id('X-1')}/place").has("lacks its customer's hold").lacks("Offer case")
+    desk.staff.get(f"/cases/{desk.case_id('X-1')}/place").has("lacks its customer's hold").lacks("Offer account")
     said = (desk.node.run("placement", "offer", "X-1", AGENCY).stderr,
             *desk.client.post("/v1/placements", case="X-2", step="offer", agency=AGENCY)["warnings"])
     expect(len(said) == 2 and all("may not be placed now" in one for one in said), f"the warnings: {said}")

@@ -65,7 +65,7 @@ def names(ledger, owner, case):
     ledger.run("creditor", "members", "name", "--member", "agency-b", "--name", "River Collections")
     for path in ("/portfolio", f"/cases/{case}?show=everything"):
         owner.get(path).has("North <Recovery>", "River Collections").lacks("agency-a", "agency-b")
-    owner.get(f"/cases/{case}?show=everything").has("Commission of $194.44 for North", "Why is this case with River Collections?")
+    owner.get(f"/cases/{case}?show=everything").has("Commission of $194.44 for North", "Why is this account with River Collections?")
     owner.get("/cases").has("River Collections")
     owner.get("/settings/members").submit("Save agency-b", name="").has("The name is removed")
     owner.get("/cases").has("agency-b")

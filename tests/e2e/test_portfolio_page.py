@@ -321,10 +321,10 @@ def check_lists(visitor, page, rng, at_most):
         links.setdefault((asked["figure"][0], asked["column"][0]), []).append(link)
     for link in [rng.choice(links[key]) for key in rng.sample(sorted(links), min(at_most, len(links)))]:
         listed = visitor.get(link.get("href"))
-        parts = listed.rows("Cases behind this figure")
+        parts = listed.rows("Accounts behind this figure")
         while any(one.text == "Next" for one in listed.main.all("a")):
             listed = listed.follow("Next")
-            parts += listed.rows("Cases behind this figure")
+            parts += listed.rows("Accounts behind this figure")
         same(sum(amount(row[-1]) for row in parts), amount(link.text), link.get("href"))
         same(list(next(listed.main.all("tfoot")).all("td"))[-1].text, link.text, "the list's total")
     return len(links)
@@ -360,7 +360,7 @@ def check_creditor(story, server):
     for path in ("/portfolio?period=ever", "/portfolio/figures.csv?figure=month", "/portfolio/cases", owed.replace("owed_minor", "1;--"),
                  owed.replace("since=", "since=soon")):
         manager.get(path, 404)
-    manager.get(owed + "&row=%27%3Cb%3E").has("No case adds to this figure")
+    manager.get(owed + "&row=%27%3Cb%3E").has("No account adds to this figure")
 
 
 def check_agency(story, server):
@@ -370,7 +370,7 @@ def check_agency(story, server):
     page = manager.get("/portfolio?period=year").has("By creditor", "Author not known", "left you may be missing").lacks(rival, "Which agency")
     same(sum(amount(row[1]) for row in page.rows("Collectors")), story.work["USD", server.node.member]["contacts"], "the agency's calls")
     check_lists(manager, page, story.rng, 6)
-    manager.get(f"/portfolio/cases?figure=agency&column=worked_minor&row={rival}&currency=840&since={FIRST}").has("No case adds")
+    manager.get(f"/portfolio/cases?figure=agency&column=worked_minor&row={rival}&currency=840&since={FIRST}").has("No account adds")
 
 
 def portfolio_page(build, rng):

@@ -33,8 +33,6 @@ extern const struct tl_page_route tl_case_routes[];
 extern const struct tl_page_route tl_closed_file_routes[];
 extern const struct tl_page_route tl_form_routes[];
 extern const struct tl_page_route tl_customer_list_routes[];
-/* The roll of tl/customer_roll.h, as tl_page_figures_shared lends it. */
-const struct tl_json *tl_page_roll(struct tl_page *page);
 /* An account number for people: a list's "credit-CM-7-9f3c01ab" is "Credit CM-7".  The caller's. */
 struct tl_json *tl_page_account(const char *number);
 /* The "stage" of a row, or "written_off" (tl_case_list_add_written_off).  NULL: it has none. */

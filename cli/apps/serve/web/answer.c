@@ -223,6 +223,16 @@ static char *with_root(char *html, const char *root)
     return tl_draft_take(&whole);
 }
 
+static enum tl_page_reader reader_of(const struct tl_json *layout)
+{
+    if (tl_json_get_bool(layout, "alone"))
+        return TL_FOR_BUSINESS;
+    if (tl_json_get(layout, "explorer") != NULL || tl_json_get_bool(layout, "bureau"))
+        return TL_AS_WRITTEN;
+    return tl_json_get(layout, "me") != NULL || tl_json_get_bool(layout, "guest") ? TL_FOR_PARTNER
+                                                                                  : TL_AS_WRITTEN;
+}
+
 static enum tl_status render(struct tl_page *page, const char *name, const char *title,
                              struct tl_why *why)
 {
@@ -233,9 +243,8 @@ static enum tl_status render(struct tl_page *page, const char *name, const char 
 
     tl_page_mark_lists(page->data);
     tl_json_set(page->data, "page", tl_visit_layout(page, title));
-    status =
-        tl_page_render(tl_page_template(visit->web->templates, name, visit->language), page->data,
-                       tl_json_get_bool(tl_json_get(page->data, "page"), "alone"), &html, why);
+    status = tl_page_render(tl_page_template(visit->web->templates, name, visit->language),
+                            page->data, reader_of(tl_json_get(page->data, "page")), &html, why);
     if (status != TL_OK)
         return status;
     if (root_of(page)[0] != '\0')

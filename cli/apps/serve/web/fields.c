@@ -1,6 +1,7 @@
 /* Shows the fields of a form, and checks that those that need an answer have one. */
 #include "fields.h"
 
+#include "picker.h"
 #include "words.h"
 
 /* A link may fill a field; after a POST, an empty field stays empty. */
@@ -84,8 +85,10 @@ static bool is_shown(struct tl_page *page, const struct tl_form *form,
 static struct tl_json *field_tree(struct tl_page *page, const struct tl_form *form,
                                   const struct tl_form_field *field, bool invalid)
 {
-    static const char *const looks[] = {"line",  "line",    "line", "line",  "line",   "line",
-                                        "lines", "is_file", "tick", "radio", "select", "radio"};
+    static const char *const looks[TL_INPUT_OFFERED + 1] = {
+        [TL_INPUT_HIDDEN] = "hidden", [TL_INPUT_LINES] = "lines", [TL_INPUT_FILE] = "is_file",
+        [TL_INPUT_TICK] = "tick",     [TL_INPUT_RADIO] = "radio", [TL_INPUT_SELECT] = "select",
+        [TL_INPUT_OFFERED] = "radio"};
     const char *value = value_of(page, form, field);
     struct tl_json *tree =
         TL_OBJECT(TL_STR("name", field->name), TL_STR("label", field->label),
@@ -94,7 +97,12 @@ static struct tl_json *field_tree(struct tl_page *page, const struct tl_form *fo
                                  : field->look == TL_INPUT_TIME ? "time"
                                                                 : "text"));
 
-    tl_json_set_bool(tree, looks[field->look], true);
+    tl_json_set_bool(tree, looks[field->look] != NULL ? looks[field->look] : "line", true);
+    if (field->look == TL_INPUT_CUSTOMER || field->look == TL_INPUT_PARTY)
+        tl_json_set(tree, "picker",
+                    TL_OBJECT(TL_TREE("names", tl_picker_names(page, field->look == TL_INPUT_PARTY
+                                                                         ? TL_PICK_PARTY
+                                                                         : TL_PICK_CUSTOMER))));
     TL_SET(tree, TL_BOOL("decimal", field->look == TL_INPUT_AMOUNT),
            TL_BOOL("short", (field->look >= TL_INPUT_SHORT && field->look <= TL_INPUT_TIME) ||
                                 field->look == TL_INPUT_SELECT),
@@ -130,9 +138,14 @@ enum tl_status tl_form_check(struct tl_page *page, const struct tl_form_field *f
     struct tl_upload upload;
 
     for (const struct tl_form_field *field = fields; field->name != NULL; field++)
-        if (field->required &&
-            (field->look == TL_INPUT_FILE ? !tl_page_upload(page, field->name, &upload)
-                                          : tl_page_value(page, field->name) == NULL))
+        if (field->required && field->look == TL_INPUT_HIDDEN &&
+            tl_page_value(page, field->name) == NULL)
+            return tl_why_set(why, TL_ERR_USAGE,
+                              "this form does not know what it is about.  Press Cancel, and open "
+                              "it with the button beside that item");
+        else if (field->required &&
+                 (field->look == TL_INPUT_FILE ? !tl_page_upload(page, field->name, &upload)
+                                               : tl_page_value(page, field->name) == NULL))
             return tl_why_field(why, TL_ERR_USAGE, field->name,
                                 field->look >= TL_INPUT_RADIO ? "“%s” needs an answer"
                                                               : "“%s” is needed",

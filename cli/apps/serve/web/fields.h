@@ -11,7 +11,10 @@
 #include "tl/operations.h"
 
 enum tl_input_look {
-    TL_INPUT_AUTO, /* as the parameter's kind suggests */
+    TL_INPUT_AUTO,     /* as the parameter's kind suggests */
+    TL_INPUT_HIDDEN,   /* an id that the link to the form gives, and that nobody reads or types */
+    TL_INPUT_CUSTOMER, /* a name or number, with a picker (picker.h) */
+    TL_INPUT_PARTY,    /* the same for a client, an agency or a law firm */
     TL_INPUT_TEXT,
     TL_INPUT_SHORT,
     TL_INPUT_AMOUNT,

@@ -13,7 +13,7 @@
 /* ---- words ---- */
 
 struct markup_renderer {
-    bool reworded;
+    enum tl_page_reader reader;
     struct tl_draft html;
     enum { IN_TEXT, IN_TAG, IN_LABEL } place; /* a label is an attribute that people read */
     bool in_code;
@@ -51,7 +51,7 @@ static void put_words(struct markup_renderer *r, const char *at, const char *end
         if (r->in_code)
             tl_draft_put(&r->html, at, len);
         else
-            tl_vocabulary_put(&r->html, tl_bytes(at, len), TL_WORDING_OURS);
+            tl_vocabulary_put(&r->html, tl_bytes(at, len), r->reader, TL_WORDING_OURS);
         at += len;
         if (at < end)
             put_sign(r, *at++);
@@ -63,7 +63,7 @@ static void end_value(struct markup_renderer *r)
     char *text = r->value.len > 0 ? tl_draft_take(&r->value) : NULL;
 
     if (text != NULL)
-        tl_vocabulary_put(&r->html, tl_bytes_str(text), TL_WORDING_MIXED);
+        tl_vocabulary_put(&r->html, tl_bytes_str(text), r->reader, TL_WORDING_MIXED);
     tl_mem_free(text);
 }
 
@@ -75,12 +75,13 @@ static void write_piece(void *host, struct tl_bytes piece, bool is_data)
     if (piece.len == 0)
         return;
     if (is_data) {
-        tl_draft_put(r->marked && r->reworded ? &r->value : &r->html, text, piece.len);
+        tl_draft_put(r->marked && r->reader != TL_AS_WRITTEN ? &r->value : &r->html, text,
+                     piece.len);
         return;
     }
     end_value(r);
     r->marked = text[piece.len - 1u] == '~';
-    if (r->reworded)
+    if (r->reader != TL_AS_WRITTEN)
         put_words(r, text, text + piece.len - r->marked);
     else
         tl_draft_put(&r->html, text, piece.len - r->marked);
@@ -162,9 +163,9 @@ static char *with_amounts_marked(const char *html)
 }
 
 enum tl_status tl_page_render(const struct tl_template *template, const struct tl_json *data,
-                              bool reworded, char **out, struct tl_why *why)
+                              enum tl_page_reader reader, char **out, struct tl_why *why)
 {
-    struct markup_renderer r = {.reworded = reworded};
+    struct markup_renderer r = {.reader = reader};
     const enum tl_status status =
         tl_template_stream(template, data, &(struct tl_template_writer){write_piece, &r}, why);
     char *html;

@@ -1,6 +1,7 @@
 /* Makes a form's fields from an operation's parameters, and runs the operation with what was typed.
  */
 #include "fields.h"
+#include "picker.h"
 #include "visit.h"
 #include "words.h"
 
@@ -118,6 +119,43 @@ static enum tl_status read_field(const struct tl_param *param, const char *value
     return status;
 }
 
+static enum tl_status read_name(struct tl_page *page, const struct tl_form_field *field,
+                                struct tl_json *args, struct tl_why *why)
+{
+    struct tl_json *meant = NULL;
+    enum tl_status status =
+        tl_picker_read(page, field->look == TL_INPUT_PARTY ? TL_PICK_PARTY : TL_PICK_CUSTOMER,
+                       tl_page_value(page, field->name), &meant, why);
+
+    if (status == TL_OK)
+        status = read_field(field->parameter, tl_json_chars(meant), args, why);
+    else
+        why->field = field->parameter->name;
+    tl_json_free(meant);
+    return status;
+}
+
+static enum tl_status read_fields(struct tl_page *page, const struct tl_form_field *fields,
+                                  struct tl_json *args, struct tl_why *why)
+{
+    enum tl_status status = tl_form_check(page, fields, why);
+
+    for (const struct tl_form_field *f = fields; status == TL_OK && f->name != NULL; f++) {
+        const char *typed = tl_page_value(page, f->name);
+        struct tl_upload file;
+
+        if (f->parameter == NULL)
+            continue;
+        if (f->parameter->is_file && tl_page_upload(page, f->name, &file))
+            tl_json_set(args, f->parameter->name, tl_json_base64(file.bytes));
+        else if (typed != NULL && (f->look == TL_INPUT_CUSTOMER || f->look == TL_INPUT_PARTY))
+            status = read_name(page, f, args, why);
+        else if (typed != NULL)
+            status = read_field(f->parameter, typed, args, why);
+    }
+    return status;
+}
+
 static enum tl_status check(const struct tl_form_field *fields, const struct tl_arguments *in,
                             struct tl_why *why)
 {
@@ -144,16 +182,8 @@ enum tl_status tl_form_run(struct tl_page *page, const struct tl_form_field *fie
         .candidates = tl_json_array(),
         .follow_ups = page->seat != NULL && tl_page_is_large(page) ? tl_json_array() : NULL,
         .doubts = tl_page_value(page, "sure") != NULL ? TL_DOUBTS_CONFIRMED : TL_DOUBTS_ASK};
-    enum tl_status status = tl_form_check(page, fields, why);
+    enum tl_status status = read_fields(page, fields, args, why);
 
-    for (const struct tl_form_field *f = fields; status == TL_OK && f->name != NULL; f++) {
-        struct tl_upload file;
-
-        if (f->parameter != NULL && f->parameter->is_file && tl_page_upload(page, f->name, &file))
-            tl_json_set(args, f->parameter->name, tl_json_base64(file.bytes));
-        else if (f->parameter != NULL && tl_page_value(page, f->name) != NULL)
-            status = read_field(f->parameter, tl_page_value(page, f->name), args, why);
-    }
     if (status == TL_OK)
         status = check(fields, &in, why);
     if (status == TL_OK)

@@ -72,12 +72,17 @@ void tl_figure_count_free(struct tl_figure_count *count);
 
 /* markup.c: a page's template and data become its HTML.  Any thread may call. */
 
-/* Like tl_template_render.  With `reworded`, the template's own text is in the words of
- * vocabulary.h, and so is each value that has a tilde before it: ~{{title}}.  Other values never
+enum tl_page_reader {
+    TL_AS_WRITTEN,   /* debtors, auditors and bureaus, whose pages are written in their words */
+    TL_FOR_BUSINESS, /* alone on its ledger */
+    TL_FOR_PARTNER   /* an agency, a creditor that works with one, or a guest */
+};
+/* Like tl_template_render.  The template's own text is in the reader's words
+ * (vocabulary.c), and so is each value that has a tilde before it: ~{{title}}.  Other values never
  * change.  Every amount gets an element that keeps it on one line. */
 TL_MUST_USE enum tl_status tl_page_render(const struct tl_template *template,
-                                          const struct tl_json *data, bool reworded, char **out,
-                                          struct tl_why *why);
+                                          const struct tl_json *data, enum tl_page_reader reader,
+                                          char **out, struct tl_why *why);
 
 /* ---- packed_json.c ----
  * A JSON tree as bytes that read back at the speed of copying.
@@ -103,7 +108,7 @@ struct tl_page_progress {
 struct tl_json *tl_say_progress(const struct tl_page_progress *progress);
 
 /* ---- vocabulary.c ----
- * The words that a business alone on its ledger reads in place of ours.
+ * The words that staff read in place of ours.
  * Any thread may call. */
 
 enum tl_wording {
@@ -113,6 +118,7 @@ enum tl_wording {
     TL_WORDING_MIXED
 };
 /* Adds HTML text without tags to `to`. */
-void tl_vocabulary_put(struct tl_draft *to, struct tl_bytes text, enum tl_wording wording);
+void tl_vocabulary_put(struct tl_draft *to, struct tl_bytes text, enum tl_page_reader reader,
+                       enum tl_wording wording);
 
 #endif

@@ -1,50 +1,53 @@
-/* Replaces our terms by those of a small business. */
+/* Replaces our terms by those of the page's reader. */
 #include "private.h"
 
 #include "base/ascii.h"
 
 #include "tl/basics.h"
 
-/* The first that fits is taken.  One without a replacement has another meaning, and stays. */
+/* The first that fits is taken.  Without a replacement it stays, as one with another meaning must.
+ * docs/reference/glossary.md lists these names for users. */
 static const struct term {
     const char *ours;
-    const char *theirs;
-} terms[] = {{"in case", NULL},
-             {"in any case", NULL},
-             {"in that case", NULL},
-             {"letter case", NULL},
-             {"upper case", NULL},
-             {"lower case", NULL},
-             {"court case", NULL},
-             {"a case", "an invoice"},
-             {"case or invoice", "invoice"},
-             {"case", "invoice"},
-             {"cases", "invoices"},
-             {"credit hold", NULL},
-             {"set a hold", "pause"},
-             {"set hold", "pause"},
-             {"release a hold", "resume"},
-             {"release hold", "resume"},
-             {"releases the hold", "resumes it"},
-             {"the hold is set", "collection is paused"},
-             {"the hold is released", "the pause has ended"},
-             {"put on hold", "pause"},
-             {"on hold", "paused"},
-             {"which hold", "which pause"},
-             {"another hold", "another pause"},
-             {"dossier", "full record"},
-             {"node", "system"},
-             {"general ledger", NULL},
-             {"on the ledger", "on record"},
-             {"on this ledger", "on record"},
-             {"ledger", "system"},
-             {"in the vault", "on file"},
-             {"policy of the consortium", "your policy"},
-             {"the consortium", "your business"},
-             {"your member", "your business"},
-             {"the member", "your business"},
-             {"this member", "your business"},
-             {"a member confirmed", "your business confirmed"}};
+    const char *business;
+    const char *partner;
+} terms[] = {{"in case", NULL, NULL},
+             {"in any case", NULL, NULL},
+             {"in that case", NULL, NULL},
+             {"letter case", NULL, NULL},
+             {"upper case", NULL, NULL},
+             {"lower case", NULL, NULL},
+             {"court case", NULL, NULL},
+             {"a case", "an invoice", "an account"},
+             {"case or invoice", "invoice", "account"},
+             {"case", "invoice", "account"},
+             {"cases", "invoices", "accounts"},
+             {"credit hold", NULL, NULL},
+             {"set a hold", "pause", NULL},
+             {"set hold", "pause", NULL},
+             {"release a hold", "resume", NULL},
+             {"release hold", "resume", NULL},
+             {"releases the hold", "resumes it", NULL},
+             {"the hold is set", "collection is paused", NULL},
+             {"the hold is released", "the pause has ended", NULL},
+             {"put on hold", "pause", NULL},
+             {"on hold", "paused", NULL},
+             {"which hold", "which pause", NULL},
+             {"another hold", "another pause", NULL},
+             {"a dossier", "an evidence file", "an evidence file"},
+             {"dossier", "evidence file", "evidence file"},
+             {"node", "system", NULL},
+             {"general ledger", NULL, NULL},
+             {"on the ledger", "on record", NULL},
+             {"on this ledger", "on record", NULL},
+             {"ledger", "system", NULL},
+             {"in the vault", "on file", "on file"},
+             {"policy of the consortium", "your policy", NULL},
+             {"the consortium", "your business", NULL},
+             {"your member", "your business", "your company"},
+             {"the member", "your business", NULL},
+             {"this member", "your business", NULL},
+             {"a member confirmed", "your business confirmed", NULL}};
 
 /* A blank outside the text. */
 static uint8_t char_at(struct tl_bytes text, size_t at)
@@ -112,7 +115,8 @@ static size_t quotation_at(struct tl_bytes text, size_t at)
     return 0;
 }
 
-void tl_vocabulary_put(struct tl_draft *to, struct tl_bytes text, enum tl_wording wording)
+void tl_vocabulary_put(struct tl_draft *to, struct tl_bytes text, enum tl_page_reader reader,
+                       enum tl_wording wording)
 {
     const bool mixed = wording == TL_WORDING_MIXED;
     size_t done = 0;
@@ -120,15 +124,18 @@ void tl_vocabulary_put(struct tl_draft *to, struct tl_bytes text, enum tl_wordin
     for (size_t at = 0, len; at < text.len; at += len) {
         const size_t quoted = mixed ? quotation_at(text, at) : 0;
         const struct term *term = quoted == 0 ? term_at(text, at) : NULL;
+        const char *theirs = term == NULL                ? NULL
+                             : reader == TL_FOR_BUSINESS ? term->business
+                                                         : term->partner;
         char first;
 
         len = term != NULL ? strlen(term->ours) : quoted != 0 ? quoted : 1u;
-        if (term == NULL || term->theirs == NULL || (mixed && is_in_name(text, at, at + len)))
+        if (theirs == NULL || (mixed && is_in_name(text, at, at + len)))
             continue;
-        first = (char)(tl_is_upper(text.ptr[at]) ? term->theirs[0] - 'a' + 'A' : term->theirs[0]);
+        first = (char)(tl_is_upper(text.ptr[at]) ? theirs[0] - 'a' + 'A' : theirs[0]);
         tl_draft_put(to, (const char *)text.ptr + done, at - done);
         tl_draft_put(to, &first, 1);
-        tl_draft_add(to, term->theirs + 1);
+        tl_draft_add(to, theirs + 1);
         done = at + len;
     }
     if (done < text.len)

@@ -442,7 +442,7 @@ static const struct tl_form_field ask_client_fields[] = {
                 "verification", "Documents that verify the debt")},
     {"amount_minor", "Amount", .note = "Of a settlement."},
     {"until", "Until", .note = "The day to pay a settlement by, or the last day to sue."},
-    {"firm", "The attorney", .note = "Of a suit: an outside firm's name, or a member's id."},
+    {"firm", "The attorney", .look = TL_INPUT_PARTY, .note = "Of a suit: the firm's name."},
     {"venue", "Venue of the suit", .look = TL_INPUT_SHORT, .rare = true},
     END};
 

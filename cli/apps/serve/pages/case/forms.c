@@ -6,6 +6,7 @@
 #include "result/currency_codes.h"
 #include "tl/attachments.h"
 #include "tl/permit.h"
+#include "web/confirm.h"
 #include "workspace/parties.h"
 
 static const struct tl_form_field *fields_of(struct tl_form_fields *room,
@@ -321,13 +322,6 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
 
 /* ---- saving ---- */
 
-static const struct tl_json *entry_that_is(const struct tl_json *result, const char *outcome)
-{
-    const struct tl_json *entries = tl_json_get(result, "entries");
-
-    return tl_json_find(entries, "outcome", outcome);
-}
-
 static bool is_partly_kept(const struct tl_json *erasure)
 {
     TL_EACH_ITEM (item, erasure)
@@ -349,49 +343,37 @@ static const char *bar_to_call(const struct tl_open_case *c, const struct tl_cas
     return tl_json_get_str(tl_json_at(tl_json_get(call, "reasons"), 0), "text");
 }
 
-/* The library has warned of each entry that was refused or flagged. */
-static void warn_of_barred_call(struct tl_page *page, const struct tl_case_form *form,
-                                const char *bar)
-{
-    const bool earlier = tl_page_value(page, "time") != NULL;
-
-    tl_page_warn(page,
-                 "%s  %s: %s  The ledger does not count this call as a violation, so tell "
-                 "the person who handles compliance%s",
-                 form->done, earlier ? "No call is allowed now" : "It was not allowed", bar,
-                 earlier ? " if that was so then" : "");
-}
-
 static void tell(const struct tl_open_case *c, const struct tl_case_form *form,
                  const struct tl_json *result, bool whole, const struct tl_json *covered)
 {
     struct tl_page *page = c->page;
     const char *bar = bar_to_call(c, form);
+    const bool earlier = tl_page_value(page, "time") != NULL;
     const struct tl_json *row = tl_json_at(tl_json_get(result, whole ? "customer" : "entries"), 0);
     struct tl_json *balance =
         form->group == TL_FORMS_MONEY &&
                 (!whole || tl_json_count(tl_json_get(result, "customer")) == 1)
             ? tl_say_amount(tl_json_get(row, "balance_minor"), tl_json_get(row, "currency"))
             : NULL;
+    struct tl_json *done = tl_say_result(page, form->done, result);
+    const bool kept = form->operation == &tl_op_erase && is_partly_kept(result);
+    const bool plain = !kept && tl_page_confirm(page, form->done, result);
 
-    if (entry_that_is(result, "denied") != NULL ||
-        (form->operation == &tl_op_erase && is_partly_kept(result)))
-        tl_page_warn(page, "only a part of this was recorded; see the history");
-    else if (entry_that_is(result, "violation") != NULL)
-        tl_page_warn(page, "%s  It broke a compliance rule, which is on record too", form->done);
-    else if (entry_that_is(result, "unchanged") != NULL &&
-             entry_that_is(result, "recorded") == NULL)
-        tl_page_notice(page, "this was already recorded, so nothing changed");
-    else if (bar != NULL)
-        warn_of_barred_call(page, form, bar);
-    else if (tl_json_get_int(covered, "count") > 1)
-        tl_page_notice(page, "%s  This covers %s, with %s owed in all", form->done,
+    if (kept)
+        tl_page_warn(page, "only a part of the data was erased; see the list below");
+    else if (plain && bar != NULL)
+        tl_page_warn(page,
+                     "%s: %s  The ledger does not count this call as a violation, so tell "
+                     "the person who handles compliance%s",
+                     earlier ? "No call is allowed now" : "It was not allowed", bar,
+                     earlier ? " if that was so then" : "");
+    else if (plain && tl_json_get_int(covered, "count") > 1)
+        tl_page_notice(page, "%s  This covers %s, with %s owed in all", tl_json_chars(done),
                        tl_json_get_str(covered, "numbers"), tl_json_get_str(covered, "owed"));
-    else if (balance != NULL)
-        tl_page_notice(page, "%s  The %sbalance is now %s", form->done, whole ? "customer's " : "",
-                       tl_json_chars(balance));
-    else
-        tl_page_notice(page, "%s", form->done);
+    else if (plain && balance != NULL)
+        tl_page_notice(page, "%s  The %sbalance is now %s", tl_json_chars(done),
+                       whole ? "customer's " : "", tl_json_chars(balance));
+    tl_json_free(done);
     tl_json_free(balance);
 }
 

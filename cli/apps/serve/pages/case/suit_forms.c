@@ -77,7 +77,7 @@ const struct tl_case_form tl_suit_forms[] = {
      .about = "The customer first gets a legal notice. After its deadline, the debt goes to your "
               "attorney. An agency that has the debt loses it.",
      STEP("approve", approve_fields, TL_CAN_MANAGE)},
-    {"suit-filed", "Suit filed", .about = "Keep the court's case number in a note.",
+    {"suit-filed", "Suit filed", .about = "Keep the docket number in a note.",
      STEP("filed", filed_fields, TL_CAN_MANAGE)},
     {"suit-served", "Suit served", .about = "The debtor has received the summons.",
      STEP("served", dated_fields, TL_CAN_MANAGE)},

@@ -3,6 +3,7 @@
 #define TL_SERVE_CUSTOMERS_H
 
 #include "pages/areas.h"
+#include "web/picker.h"
 #include "web/words.h"
 
 #include "tl/customer_roll.h"

@@ -38,20 +38,6 @@ static const struct choice orders[] = {{"", "Overdue", TL_ROLL_BY_OVERDUE, false
 
 /* ---- reading ---- */
 
-static enum tl_status count(struct tl_workspace *ws, const struct tl_json *args,
-                            struct tl_json **out, struct tl_why *why)
-{
-    (void)args;
-    return tl_roll_count(ws, out, why);
-}
-
-const struct tl_json *tl_page_roll(struct tl_page *page)
-{
-    static const struct tl_figures_kind kind = {.name = "customers", .count = count};
-
-    return tl_page_figures_shared(page, &kind);
-}
-
 /* -1: the value is none of them. */
 static int chosen(struct tl_page *page, const char *name, const struct choice *choice)
 {

@@ -13,8 +13,9 @@ static const struct tl_form_field invoice_fields[] = {
     {"po_number", "PO number", .look = TL_INPUT_SHORT},
     {"description", "What it was for", .note = "The customer sees this."},
     {"pdf", "The invoice as a PDF", .look = TL_INPUT_FILE},
-    {"customer", "Customer number", .look = TL_INPUT_SHORT,
-     .note = "For a known customer, leave the rest empty."},
+    {"customer", "Customer", .look = TL_INPUT_CUSTOMER,
+     .note = "Choose a known customer, and leave the rest empty. For a new one, enter its number, "
+             "if it has one."},
     {"name", .label = "Customer's name"},
     {"email", "Email", .look = TL_INPUT_SHORT},
     {"phone", "Phone", .look = TL_INPUT_SHORT},
@@ -34,8 +35,8 @@ static const struct tl_form_field payment_fields[] = {
     {.name = NULL}};
 
 static const struct tl_form_field link_fields[] = {
-    {"customer", "Customer to keep", .note = "Its number, or its name if you use no numbers."},
-    {"other", .label = "Its duplicate"},
+    {"customer", "Customer to keep", .look = TL_INPUT_CUSTOMER, .note = "Its name or number."},
+    {"other", "Its duplicate", .look = TL_INPUT_CUSTOMER},
     {.name = NULL}};
 
 static const struct tl_form_field unlink_fields[] = {
@@ -46,7 +47,8 @@ static const struct tl_form_field collector_rule_fields[] = {
     {"team", "Team", .note = "One login, or several with commas between them."},
     {"least_owed_minor", "Owes at least", .note = "Leave empty what does not matter."},
     {"least_days", .label = "Days past due, at least"},
-    {"client", "Client", .look = TL_INPUT_SHORT, .note = "The creditor's id, or a list's source."},
+    {"client", "Client", .look = TL_INPUT_PARTY,
+     .note = "A client's name, or the accounting system of your own debts."},
     {"language", "Language", TL_CHOICES("en", "English", "es", "Spanish")},
     {"least_risk", .label = "Risk in percent, at least"},
     {"currency", "Currency", .look = TL_INPUT_SHORT, .rare = true},
@@ -79,7 +81,7 @@ static const struct tl_form_field debit_cancel_fields[] = {{"id", .label = "Debi
                                                            {.name = NULL}};
 
 static const struct tl_form_field remittance_fields[] = {
-    {"with", "With", .look = TL_INPUT_SHORT, .note = "A member's id, a guest's name, or all."},
+    {"with", "With", .look = TL_INPUT_PARTY, .note = "The name of a client or an agency, or all."},
     {"month", "Month", .look = TL_INPUT_SHORT},
     {"bank_ref", "Bank reference", .look = TL_INPUT_SHORT,
      .note = "Optional. It can never be erased, so enter no name or bank account number."},
@@ -157,14 +159,14 @@ static const struct tl_form_field standing_fields[] = {
     {"end", .label = "No: we answer each offer by hand"}, {.name = NULL}};
 
 static const struct tl_form_field facts_fields[] = {{"client", "Client or source",
-                                                     .look = TL_INPUT_SHORT,
+                                                     .look = TL_INPUT_PARTY,
                                                      .note = "Leave it empty for your own debts."},
                                                     TL_FACTS_ANSWER_FIELDS,
                                                     {.name = NULL}};
 
 #define PARTY                                                                                      \
     {                                                                                              \
-        "party", "With", .required = true, .note = "A guest's name, or a member's id."             \
+        "party", "With", .required = true, .look = TL_INPUT_PARTY                                  \
     }
 #define POWER(NAME, LABEL, USUAL)                                                                  \
     {                                                                                              \
@@ -256,7 +258,8 @@ const struct tl_plain_form tl_plain_forms[] = {
      .operation = &tl_op_wrong_fees_waive, .without = "dry_run", .can = TL_CAN_BOOKKEEP},
     {"deduction", "Answer a deduction",
      .about = "A deduction stays owed. Its invoice gets no reminder and no fee until you answer.",
-     .button = "Save the answer", .done = "The deduction is answered.", .back = "/",
+     .button = "Save the answer",
+     .done = "The deduction is answered.[  It concerns invoice {number}.]", .back = "/",
      .operation = &tl_op_deduction_answer, .fields = deduction_fields, .can = TL_CAN_BOOKKEEP},
     {"unknown-tradelines", "Delete the tradelines that lack a fact",
      .about = "The Automation page counts and lists them. The next credit reporting file deletes "

@@ -2,6 +2,7 @@
 #include "forms.h"
 
 #include "pages/areas.h"
+#include "web/confirm.h"
 #include "web/operations.h"
 #include "web/words.h"
 
@@ -67,7 +68,6 @@ static void show(struct tl_page *page, const struct tl_plain_form *form,
     tl_page_show(page, "forms/form", form->title);
 }
 
-/* The library has warned of an entry that was refused or flagged. */
 static void leave(struct tl_page *page, const struct tl_plain_form *form,
                   const struct tl_json *result)
 {
@@ -75,19 +75,11 @@ static void leave(struct tl_page *page, const struct tl_plain_form *form,
         form->operation == &tl_op_complaint || form->operation == &tl_op_complaint_answer;
     const struct tl_json *entry =
         tl_json_at(complaint ? result : tl_json_get(result, "entries"), 0);
-    const char *outcome = tl_json_get_chars(entry, "outcome");
     const char *id = tl_json_get_chars(entry, "case");
-    const bool repeat = outcome != NULL && strcmp(outcome, "unchanged") == 0;
     /* The case has left the member, which cannot open it. */
     const bool left = form->operation == &tl_op_pay && tl_json_get(entry, "balance_minor") == NULL;
-    const char *invoice = form->operation == &tl_op_deduction_answer
-                              ? tl_json_get_chars(tl_json_at(result, 0), "number")
-                              : NULL;
 
-    if (invoice != NULL && invoice[0] != '\0')
-        tl_page_notice(page, "%s  It concerns invoice %s", form->done, invoice);
-    else
-        tl_page_notice(page, "%s", repeat ? "this was already recorded" : form->done);
+    (void)tl_page_confirm(page, form->done, result);
     if (id != NULL && !left)
         tl_page_go(page, "/cases/%s", id);
     else

@@ -1,6 +1,8 @@
 /* The first page: what needs a person, and three figures. */
 #include "today.h"
 
+#include "web/picker.h"
+
 #include "base/today.h"
 #include "doctor/doctor.h"
 #include "office_settings/rules.h"
