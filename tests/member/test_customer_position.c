@@ -192,6 +192,45 @@ static void only_money_makes_a_debt_paid(void **state)
         same(text(told(text(row, "number")), "state"), text(row, "state"));
 }
 
+/* A list drops a voided invoice just as it drops a paid one. */
+static void only_recorded_money_is_called_payment_in_full(void **state)
+{
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    books_list("A1 Alder 100 -9; B1 Birch 100 -9; C1 Cedar 100 -9; D1 Dogwood 100 -9", "");
+    go(days_after(FIRST_DAY, 1), 9);
+    books_list("A1 Alder 100 -9; B1 Birch 100 -9; C1 Cedar 100 -9; D1 Dogwood 70 -9", "");
+    go(days_after(FIRST_DAY, 2), 9);
+    EACH (row, table("B1 40; C1 100; D1 70", "number amount"))
+        tally("pay %s %s --not-in-list", text(row, "number"), text(row, "amount"));
+    go(days_after(FIRST_DAY, 3), 9);
+    books_list("X1 Other 5 0", "");
+    EACH (row, table("A1 1; B1 1; C1 0; D1 0", "number cleared"))
+        same_number(tl_json_get_bool(told(text(row, "number")), "cleared"), number(row, "cleared"));
+}
+
+static void start_with_fees(void)
+{
+    sending_start(NULL);
+    settings("max_age: {list: 0}\nletters: {folder: letters, format: csv, mailed: at-once}\n",
+             "nothing");
+    tally("policy publish %s", write_file("schedule.yaml", FEES));
+}
+
+static void a_fee_that_a_list_may_show_as_paid_is_not_waived_unasked(void **state)
+{
+    (void)state;
+    start_with_fees();
+    books_list("A1 Alder 200 0; B1 Birch 200 0; X1 Other 5 40", "");
+    morning(13, 11);
+    same(balances(), "A1 230; B1 230; X1 5");
+    morning(15, 11);
+    books_list("P1 Alder -30 14; X1 Other 5 40", "");
+    same(sorted(tally("customer list --all"), "customer net_minor"), "Alder 0; Birch 0; Other 500");
+    same(list(tally("fee waive-wrong --dry-run"), "number waived_minor"), "A1 3000");
+    same(list(where(tally("work tasks"), "what", "wrong_fee"), "page"), "/forms/wrong-fees");
+}
+
 static void a_recovery_is_no_credit(void **state)
 {
     const char *unapplied = "X1 Other 5 0; P1 Alder -470 5; P2 Birch -500 5; P3 Cedar -40 -20; "
@@ -220,14 +259,6 @@ static void a_recovery_is_no_credit(void **state)
     /* Nobody has recorded that payment, so it stays credit, but is not offered back. */
     assert_null(tl_json_get(told(credit_of("Dogwood")), "refundable_minor"));
     same_number(number(told(credit_of("Cedar")), "refundable_minor"), 4000);
-}
-
-static void start_with_fees(void)
-{
-    sending_start(NULL);
-    settings("max_age: {list: 0}\nletters: {folder: letters, format: csv, mailed: at-once}\n",
-             "nothing");
-    tally("policy publish %s", write_file("schedule.yaml", FEES));
 }
 
 static void a_paid_fee_is_no_credit(void **state)
@@ -346,6 +377,8 @@ int main(void)
         MEMBER_TEST(one_number_in_two_sources_is_two_customers),
         MEMBER_TEST(autopay_takes_nothing_that_credit_covers),
         MEMBER_TEST(only_money_makes_a_debt_paid),
+        MEMBER_TEST(only_recorded_money_is_called_payment_in_full),
+        MEMBER_TEST(a_fee_that_a_list_may_show_as_paid_is_not_waived_unasked),
         MEMBER_TEST(a_recovery_is_no_credit),
         MEMBER_TEST(a_paid_fee_is_no_credit),
         MEMBER_TEST(a_fee_alone_gets_no_demand),

@@ -26,6 +26,7 @@ struct review {
     int64_t right_minor;
     int64_t noted_minor; /* the most of its fees that credit notes for the invoice can have paid */
     bool has_notes;      /* that is worked out, which is done at the first fee */
+    bool by_list;        /* a list's decrease disproves a fee */
     int32_t first_on;    /* of its first fee */
     const char *reason;
 };
@@ -160,7 +161,21 @@ static void take_fee(struct review *r, const struct tl_db_row *row)
         r->reason = corrected > 0 ? "the invoice was corrected, credited or rightly disputed"
                     : covered > 0 ? "the customer's credit covered the invoice on the fee's day"
                                   : "the first list after the fee's day shows the invoice as paid";
+    r->by_list = r->by_list || (right < charged && listed > 0);
     r->right_minor += right;
+}
+
+/* Books that lack the fee list its payment as credit, beside the invoice's decrease. */
+static bool may_be_paid(const struct review *r)
+{
+    struct tl_positions now = {.records = r->all->records, .book = r->all->book};
+    const bool has_credit = r->by_list && tl_position_of_payer(&now, &r->c->id).credit_minor > 0;
+
+    tl_positions_free(&now);
+    return has_credit || sum_from(r,
+                                  SUM " WHERE p.case_id = ? AND p.day >= ? AND p.kind IN"
+                                      " ('payment', 'returned_payment')",
+                                  r->first_on) < 0;
 }
 
 struct tl_wrong_fee tl_wrong_fee_of(const struct tl_positions *all, const struct tl_case *c)
@@ -191,11 +206,6 @@ struct tl_wrong_fee tl_wrong_fee_of(const struct tl_positions *all, const struct
     wrong = tl_lesser(wrong, owed + paid - credited);
     if (wrong <= 0)
         return (struct tl_wrong_fee){.reason = NULL};
-    return (struct tl_wrong_fee){
-        owed, wrong - owed, owed <= tl_listing_sums(c).own_minor,
-        sum_from(
-            &r,
-            SUM " WHERE p.case_id = ? AND p.day >= ? AND p.kind IN ('payment', 'returned_payment')",
-            r.first_on) < 0,
-        r.reason};
+    return (struct tl_wrong_fee){owed, wrong - owed, owed <= tl_listing_sums(c).own_minor,
+                                 may_be_paid(&r), r.reason};
 }

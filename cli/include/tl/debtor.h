@@ -49,6 +49,7 @@ TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_deb
  *   state_words    what the state of the debtor requires on the pages: {en, es}
  *   state          open, paid, settled, closed, or moved: another member collects it, and the
  *                  object has nothing below this line
+ *   cleared        its state is paid, but only by the books, so it may have been voided
  *   being_checked  it is open or paid here, but the books' change to it waits or cannot be read
  *   owed_minor, owed_on, due_on, accrues (interest is being added)
  *   growth         bits of enum tl_growth; with fees_grow, or interest_grows by the policy

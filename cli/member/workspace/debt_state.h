@@ -6,7 +6,8 @@
 
 enum tl_debt_end {
     TL_DEBT_OPEN,
-    TL_DEBT_PAID, /* also a case that only ever held credit */
+    TL_DEBT_PAID,    /* by recorded money; also a case that only ever held credit */
+    TL_DEBT_CLEARED, /* by the books, which do not say whether it was paid, credited or voided */
     TL_DEBT_SETTLED,
     TL_DEBT_WRITTEN_OFF, /* wholly or in part; it still exists */
     TL_DEBT_CLOSED       /* in another way, such as a void or a credit for all of it */

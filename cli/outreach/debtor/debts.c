@@ -70,12 +70,23 @@ static const char *last_state_of(const struct debt_notice *t, const struct tl_ca
                                                                                   : state;
 }
 
+/* Of a debt that has left, only the postings tell that the books lowered it. */
+static bool is_cleared(const struct debt_notice *t, const struct tl_case *c, bool has_left)
+{
+    if (!has_left)
+        return tl_debt_end_of(c) == TL_DEBT_CLEARED;
+    return tl_db_number(t->book->db,
+                        "SELECT CAST(coalesce(sum(amount_minor), 0) AS BIGINT) FROM posting WHERE"
+                        " case_id = ? AND kind = 'unexplained'",
+                        TL_VALUES(TL_ID_TEXT(&c->id)), 0) < 0;
+}
+
 static const char *state_of(const struct debt_notice *t, const struct tl_case *c)
 {
     const enum tl_debt_end end = tl_debt_end_of(c);
 
-    if (end == TL_DEBT_PAID || end == TL_DEBT_SETTLED)
-        return end == TL_DEBT_PAID ? "paid" : "settled";
+    if (end == TL_DEBT_PAID || end == TL_DEBT_CLEARED || end == TL_DEBT_SETTLED)
+        return end == TL_DEBT_SETTLED ? "settled" : "paid";
     if (c->holder != t->self || c->stage == TL_STAGE_SOLD)
         return "moved";
     return end == TL_DEBT_OPEN ? "open" : "closed";
@@ -308,6 +319,7 @@ static struct tl_json *row_of(const struct debt_notice *t, const struct tl_case 
     if (due->consumer)
         set_state_words(t, row, due);
     tl_json_set_str(row, "state", state);
+    tl_json_set_flag(row, "cleared", strcmp(state, "paid") == 0 && is_cleared(t, c, has_left));
     tl_json_set_flag(row, "being_checked",
                      (strcmp(state, "paid") == 0 || strcmp(state, "open") == 0) &&
                          is_being_checked(t, c));

@@ -319,7 +319,8 @@ static void find_payoff(const struct confirmation_search *f)
     if (has_stage(f, e.leaf, "%\"to\":%\"settled\"%"))
         s.writing = TL_WRITING_SETTLED;
     else if (!has_stage(f, e.leaf, "%\"to\":%\"paid\"%") ||
-             tl_debt_was_written_off(f->o->book, &f->c->id))
+             tl_debt_was_written_off(f->o->book, &f->c->id) ||
+             tl_debt_end_of(f->c) == TL_DEBT_CLEARED)
         return;
     if (was_paid_off(f, &e) && is_expected(f, &s))
         add_for_all(f, &s);

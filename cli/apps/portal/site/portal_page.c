@@ -120,7 +120,7 @@ struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl
 
     tl_json_share(words, debt,
                   "creditor consumer collector accrues paused may_prompt disclosure disputed "
-                  "credit_only being_checked time_barred job fees_grow interest_grows");
+                  "credit_only cleared being_checked time_barred job fees_grow interest_grows");
     if (tl_json_get(debt, "unnamed") != NULL)
         tl_json_set_str(words, "creditor", TL_IN(page, "the creditor", "el acreedor"));
     if (tl_json_get(debt, "own") != NULL && tl_portal_settings(page)->name != NULL)
