@@ -269,6 +269,16 @@ static bool waits_in(const struct tl_json *inbox, const struct transaction *t, b
     return false;
 }
 
+/* Money that has come in may be theirs, which pauses their reminders until the entry is decided. */
+static void note_candidates(const struct tl_json *inbox)
+{
+    EACH (entry, inbox)
+        EACH_DEBT (d)
+            if (tl_json_get(entry, "candidates") != NULL &&
+                strstr(text(entry, "candidates"), debt_number(d)) != NULL)
+                world->person[world->debt[d].person].last_news = world->now + 24;
+}
+
 void bank_note_posted(void)
 {
     const struct tl_json *inbox = NULL;
@@ -290,6 +300,8 @@ void bank_note_posted(void)
             tell_money(t, &t->returned);
         }
     }
+    if (inbox != NULL)
+        note_candidates(inbox);
 }
 
 /* The clerk asks the payer, and so knows the truth.  Gives whether the office took an answer. */

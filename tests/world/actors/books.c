@@ -439,6 +439,10 @@ void books_resolve(void)
         (void)command("connect poll books --allow-protected --allow-closing");
     else
         allow_list();
+    /* What the waiting list said about a person reaches the ledger only now. */
+    EACH_PERSON (p)
+        if (day_at(world->person[p].last_money) >= day_at(actors->changes_wait_since))
+            world->person[p].last_news = world->now;
     world->marks &= ~IS(CHANGE_WAITS);
     actors->changes_wait_since = 0;
 }
