@@ -409,6 +409,22 @@ static bool keeps_steps(uint8_t from, uint8_t to)
            (from == TL_STAGE_CURRENT && to == TL_STAGE_PREDUE);
 }
 
+/* Does what lifecycle/confirmation.c does with a deadline that the books have not reached. */
+static bool begins_to_wait(struct forecast *f, uint32_t index, int32_t on)
+{
+    const struct tl_rule *rule = &f->policy->rule[index];
+    struct tl_rule_use *use = &f->use[index];
+
+    if (use->deadline_on != 0 || !tl_rule_is_deadline(rule) ||
+        tl_books_reach(f->policy, &f->c, on) || !tl_rule_guard_holds(rule, &f->c, on) ||
+        tl_step_needs_review(f->policy, rule, &f->c, on))
+        return false;
+    tl_rule_reviewed(rule, &f->c, use);
+    use->waits = true;
+    use->deadline_on = on;
+    return true;
+}
+
 /* Runs the timers of one day.  False: the debt goes to another holder, where the forecast ends. */
 static bool suppose_day(struct forecast *f, int32_t day, struct tl_steps_ahead *steps)
 {
@@ -423,10 +439,13 @@ static bool suppose_day(struct forecast *f, int32_t day, struct tl_steps_ahead *
     while (rounds-- > 0 &&
            (due = tl_step_first(f->policy, &f->c, f->use, &index)) != TL_DATE_NONE && due <= day) {
         const struct tl_rule *rule = &f->policy->rule[index];
+        const int32_t on = tl_step_day(f->policy, rule, &f->c, due, f->from_on);
         const uint16_t fires = f->use[index].fires;
         struct tl_next_step next = {.step = TL_NEXT_NONE};
 
-        review(f, index, tl_step_day(f->policy, rule, &f->c, due, f->from_on), &next);
+        if (begins_to_wait(f, index, on))
+            continue;
+        review(f, index, on, &next);
         steps->reminders += f->use[index].fires != fires && rule->action == TL_ACTION_ACTION_DUE &&
                             rule->kind == TL_DUE_REMINDER;
         if (next.step == TL_NEXT_PLACEMENT || next.step == TL_NEXT_RECALL)
@@ -440,6 +459,28 @@ static bool suppose_day(struct forecast *f, int32_t day, struct tl_steps_ahead *
     steps->ended |= asked;
     left = task | (keeps_steps(stage, f->c.stage) ? 0 : REMINDS | KIND(DEMAND));
     end_steps(steps, left & ~asked & ~(f->c.task_open ? 1u << f->c.task : 0));
+    return true;
+}
+
+/* Does what lifecycle/promises.c does at the end of that day.  False: no promise ends on it. */
+static bool ends_promise(struct forecast *f, int32_t day, struct tl_steps_ahead *steps)
+{
+    struct tl_case *c = &f->c;
+    const bool kept = tl_promise_counted(c) >= c->promise_minor;
+
+    if (c->promise_on == TL_DATE_NONE || day < later(c->promise_on, c->promise_wait_on) ||
+        c->started.count != 0 || c->aside != TL_ASIDE_NONE ||
+        (!kept && !tl_books_reach(f->policy, c, c->promise_on)))
+        return false;
+    c->promises_kept += kept;
+    c->promises_broken += !kept;
+    c->promise_on = TL_DATE_NONE;
+    c->broken_promise_on = kept ? TL_DATE_NONE : day;
+    f->from_on = later(f->from_on, day);
+    if (c->task_open && c->task != TL_DUE_NOTICE) { /* the promise had paused it */
+        steps->due_on[c->task] = c->task_on;
+        steps->rule[c->task] = c->task_rule;
+    }
     return true;
 }
 
@@ -459,6 +500,8 @@ struct tl_steps_ahead tl_case_ahead(const struct tl_policy *policy, struct tl_ca
         for (size_t i = 0; i < days->acts; i++)
             if (days->act[i].on == day)
                 suppose_act(&f, days->act[i], &steps);
+        if (day <= days->through_on && ends_promise(&f, day, &steps))
+            until = horizon(&f, day);
         if (day <= days->through_on && day < until && !suppose_day(&f, day, &steps))
             until = day;
     }

@@ -372,6 +372,98 @@ static void an_approval_covers_the_invoices_that_are_attached(void **state)
     none(at(only(pass(0, "")), "files"));
 }
 
+static void an_approval_covers_the_files_of_the_invoice_folder(void **state)
+{
+    struct tl_json *copy;
+
+    (void)state;
+    start(NULL);
+    for (int n = 1; n <= 3; n++)
+        invoice(n);
+    load();
+    write_file(MEMBER "/pdf/INV-1.pdf", "%PDF-1");
+    write_file(MEMBER "/pdf/INV-2.pdf", "%PDF-2");
+    settings("max_age: {list: 0}\ninvoices: pdf", "invoices");
+    copy = kept(tl_settings_copy(records(), TL_COPY_SENDING));
+    tl_json_set_str(copy, "attach", "invoices");
+    tl_settings_copy_keep(records(), TL_COPY_SENDING, copy);
+    tally("outbox approval all");
+    none(pass(0, ""));
+    same(text(tally("outbox approve INV-1"), "files.0"), "INV-1.pdf");
+    tally("outbox approve INV-2");
+    none(at(tally("outbox approve INV-3"), "files"));
+    assert_int_equal(rename(MEMBER "/pdf/INV-2.pdf", MEMBER "/pdf/INV-3.pdf"), 0);
+    same(sorted(pass(0, ""), "to"), "ap1");
+    same(fields(tally("outbox show INV-3"), "state files.0"), "approval INV-3.pdf");
+    same(text(tally("outbox show INV-2"), "state"), "approval");
+}
+
+static void send_statements_on(int day)
+{
+    struct tl_json *copy = kept(tl_settings_copy(records(), TL_COPY_SENDING));
+
+    tl_json_set_int(copy, "statement_day", day);
+    tl_settings_copy_keep(records(), TL_COPY_SENDING, copy);
+}
+
+static const struct tl_json *statements(void)
+{
+    return where(tally("outbox"), "step", "own_statement");
+}
+
+/* No pass runs between an act and the look at the outbox. */
+static void the_coming_statements_follow_each_act_at_once(void **state)
+{
+    const struct tl_json *shown;
+
+    (void)state;
+    start(NULL);
+    for (int n = 1; n <= 4; n++)
+        invoice(n, .due = "2070-12-01");
+    load();
+    tally("hold K1");
+    tally("outbox approval all");
+    send_statements_on(4);
+    same(sorted(statements(), "number on"), "INV-2 2070-06-04; INV-3 2070-06-04; INV-4 2070-06-04");
+    same_number(count_of("draft"), 0);
+    tally("hold release K1");
+    shown = tally("outbox approve %s", text(find(statements(), "number", "INV-1"), "id"));
+    tally("outbox skip %s", text(find(statements(), "number", "INV-2"), "id"));
+    tally("outbox approve %s", text(find(statements(), "number", "INV-3"), "id"));
+    none(pass(0, ""));
+    morning(2, 10);
+    tally("hold K3");
+    same(fields(only(pass(0, "")), "subject text"), fields(shown, "subject text"));
+    same(list(statements(), "number state"), "INV-4 approval");
+    tally("hold release K3");
+    tally("outbox approval none");
+    same(sorted(pass(0, ""), "to"), "ap4");
+    none(statements());
+}
+
+/* The second customer's invoice is not late yet, so today's words are not those that were seen. */
+static void an_early_reminder_needs_approval_again_only_for_other_words(void **state)
+{
+    const struct tl_json *shown;
+
+    (void)state;
+    start(NULL);
+    invoice(1);
+    load();
+    same_number(count(pass(0, "")), 1);
+    tally("outbox approval all");
+    morning(7, 10);
+    invoice(2, .due = "2070-06-09");
+    load();
+    tally("outbox approve INV-1");
+    shown = tally("outbox now INV-1");
+    same(fields(shown, "level state"), "2 now");
+    tally("outbox approve INV-2");
+    same(text(tally("outbox now INV-2"), "state"), "approval");
+    has(said(), "reads differently");
+    same(fields(only(pass(0, "")), "subject text"), fields(shown, "subject text"));
+}
+
 static void an_invoice_names_the_day_on_which_its_reminder_leaves(void **state)
 {
     struct tl_sink *sink = tl_sink_tree();
@@ -647,6 +739,9 @@ int main(void)
         MEMBER_TEST(an_approval_outlasts_interest_and_a_weekend_but_not_new_wording),
         MEMBER_TEST(an_approval_covers_who_gets_a_copy),
         MEMBER_TEST(an_approval_covers_the_invoices_that_are_attached),
+        MEMBER_TEST(an_approval_covers_the_files_of_the_invoice_folder),
+        MEMBER_TEST(the_coming_statements_follow_each_act_at_once),
+        MEMBER_TEST(an_early_reminder_needs_approval_again_only_for_other_words),
         MEMBER_TEST(an_invoice_names_the_day_on_which_its_reminder_leaves),
         MEMBER_TEST(words_for_one_day_do_not_go_out_much_later),
         MEMBER_TEST(the_step_after_a_skipped_one_comes_in_its_time),

@@ -116,7 +116,7 @@ enum tl_status tl_business_answer(struct tl_business_email *b, struct tl_why *wh
     }
     TL_FORMAT(ref, "assistant %.32s", b->h->reply.id);
     (void)memcpy(draft.reply, b->h->reply.id, sizeof draft.reply);
-    tl_outbox_new_id(&draft, b->h->records, ref);
+    tl_draft_name(&draft, b->h->records, ref);
     draft.body = tl_json_object();
     if (!tl_drafts_find(b->h->records, draft.id, &known))
         status = put_in_outbox(b, &draft, why);

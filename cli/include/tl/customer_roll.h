@@ -49,21 +49,6 @@ TL_MUST_USE enum tl_status tl_roll_list(struct tl_workspace *ws,
                                         const struct tl_roll_request *request, struct tl_sink *sink,
                                         struct tl_why *why);
 
-/* Puts a month's statements into the outbox, each once: for every business customer with a balance
- * and an email address, unless its schedule has no reminders.  Jobs with one address get one, and
- * none if any of them is on hold or has agreed on other terms.  `refusal` is the
- * first reason for which one could not go out.  TL_ERR_STALE: the program was asked to stop. */
-struct tl_statement_run {
-    const char *month; /* such as 2027-10 */
-    int32_t from_on;   /* their day, while it is still to come: they are only shown; else 0 */
-    bool (*stops)(void);
-    int64_t written;
-    int64_t refused;
-    struct tl_why refusal;
-};
-TL_MUST_USE enum tl_status tl_statements_write(struct tl_workspace *ws,
-                                               struct tl_statement_run *run, struct tl_why *why);
-
 /* The caller gets, also after a failure, {groups: [{name, customers}], staff: [{id, login, name}]},
  * to choose from. */
 TL_MUST_USE enum tl_status tl_roll_choices(struct tl_workspace *ws, struct tl_json **out,

@@ -74,20 +74,11 @@ struct tl_own_message {
     const struct tl_json *documents; /* of the customer: texts such as INV-1001:2; optional */
     bool statement;
     bool approve;
-    bool patient; /* it waits for the usual days and hours */
-    /* With `key`: the day to come on which it is meant to go.  The outbox shows it meanwhile, but
-     * it goes only once it is written again without this.  Such a repeat gives no result. */
-    int32_t from_on;
     const char *ref; /* a repeat with it and the same target adds nothing; optional */
-    const char *key; /* instead: the same, whatever the target */
 };
 TL_MUST_USE enum tl_status tl_outbox_write(struct tl_workspace *ws,
                                            const struct tl_own_message *message,
                                            struct tl_sink *sink, struct tl_why *why);
-/* Deletes the messages that still have a `from_on`.  With an array of `keys`, those stay, and so do
- * the ones that staff have skipped. */
-TL_MUST_USE enum tl_status tl_outbox_drop_ahead(struct tl_workspace *ws, const struct tl_json *keys,
-                                                struct tl_why *why);
 /* The caller's array of what `documents` can have for a case's customer: {document, name, number}.
  */
 TL_MUST_USE enum tl_status tl_outbox_documents(struct tl_workspace *ws, const char *case_id,

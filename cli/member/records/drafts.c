@@ -142,7 +142,8 @@ bool tl_drafts_keep(struct tl_records *records, struct tl_stored_draft *draft,
     tl_db_put(
         records->db,
         "INSERT INTO draft VALUES (?, ?, ?, ?, ?, ?, ?, '', '', 0, ?, ?, '') ON CONFLICT (id) DO"
-        " UPDATE SET kind = excluded.kind, version = excluded.version, changed_s ="
+        " UPDATE SET kind = excluded.kind, case_id = excluded.case_id, version = excluded.version, "
+        "changed_s ="
         " excluded.changed_s, now_on = excluded.now_on, message = '', waits = '', retry_s ="
         " 0, code = '', author = excluded.author, sealed = excluded.sealed",
         TL_VALUES(draft->id, draft->kind, TL_ID_TEXT(&draft->case_id), draft->reply,

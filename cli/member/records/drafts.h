@@ -40,14 +40,16 @@ struct tl_stored_draft {
      *   debtor, to, thread, references     of an answer
      *   automated                  a flag: the assistant wrote it
      *   standard                   thanks, statement or reminder: the usual wording serves
+     *   monthly                    a flag: it is one of the monthly statements
      *   payer, paid                of thanks (messages/thanks.h)
      *   statement                  a flag: the sender attaches one
      *   files                      the names of those in records/message_files.h */
     struct tl_json *body;
 };
 
-/* An own draft can be written before its day, so that staff see it in the outbox.  The sender
- * leaves it alone until it is written again on that day.  Until then, its row has this code. */
+/* Staff can decide about a monthly statement before its day (messages/monthly.h).  The sender
+ * leaves that draft alone until it stores the month's statements.  Until then, its row has this
+ * code. */
 #define TL_DRAFT_AHEAD "'ahead'"
 static inline bool tl_draft_is_ahead(const struct tl_stored_draft *draft)
 {

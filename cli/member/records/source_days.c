@@ -120,6 +120,27 @@ int32_t tl_source_known_through(struct tl_records *records, const char *source)
     return (int32_t)(bank_on != TL_DATE_NONE && bank_on < list_on ? bank_on : list_on);
 }
 
+int32_t tl_source_expected_through(struct tl_records *records, const char *source, int32_t day)
+{
+    const int32_t known_on = tl_source_known_through(records, source);
+    int64_t list_on;
+
+    if (known_on >= day - 1 || polled_through(records, source) != TL_DATE_NONE)
+        return tl_later(known_on, day - 1);
+    list_on = listed_through(records, source);
+    if (list_on < day - 1)
+        list_on = tl_greater(
+            list_on,
+            tl_db_number(
+                records->db,
+                "SELECT r.list_on + 7 - s.lag_days FROM run r JOIN list_source s ON s.source"
+                " = r.source WHERE r.source = ? AND r.kind = '" TL_RUN_RECONCILE
+                "' AND r.state = '" TL_RUN_RECORDED
+                "' AND r.list_on <= ? ORDER BY r.list_on DESC LIMIT 1",
+                TL_VALUES(source, day - 7), list_on));
+    return (int32_t)tl_lesser(list_on, day - 1);
+}
+
 int32_t tl_sources_known_through(struct tl_records *records)
 {
     int32_t earliest = tl_source_known_through(records, "");

@@ -24,6 +24,9 @@ struct tl_max_age tl_source_limit(struct tl_records *records, enum tl_source sou
  * connection's last poll, or else the earlier of its last list's day less the lag and the bank's
  * last day.  Files without a limit of age do not count.  TL_DATE_MAX: nothing does. */
 int32_t tl_source_known_through(struct tl_records *records, const char *source);
+/* What that will be on a day to come.  A connection and the bank are expected to keep up, and lists
+ * to come as they did a week earlier. */
+int32_t tl_source_expected_through(struct tl_records *records, const char *source, int32_t day);
 /* The earliest such day of any source. */
 int32_t tl_sources_known_through(struct tl_records *records);
 

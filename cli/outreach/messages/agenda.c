@@ -1,6 +1,7 @@
 /* Walks the sender's dry run over today and the days to come. */
 #include "agenda.h"
 
+#include "monthly.h"
 #include "private.h"
 #include "related.h"
 #include "thanks.h"
@@ -180,7 +181,8 @@ static void tell(struct agenda *a, const struct candidate *c, struct tl_agenda_i
 /* ---- the drafts that no step asks for ---- */
 
 #define OWN_DRAFTS(WHICH)                                                                          \
-    TL_DRAFT_SELECT "d.kind IN (" SQL_DRAFT_OWN ", " SQL_DRAFT_EARLY ") AND" TL_DRAFT_PENDING WHICH
+    TL_DRAFT_SELECT "d.kind IN (" SQL_DRAFT_OWN ", " SQL_DRAFT_EARLY                               \
+                    ") AND d.code <> " TL_DRAFT_AHEAD " AND" TL_DRAFT_PENDING WHICH
 
 TL_ORDER(by_age, struct tl_stored_draft, TL_ASC(changed_s), TL_ASC(id));
 
@@ -192,10 +194,9 @@ static void add_draft(struct agenda *a, const struct tl_stored_draft *draft)
     copy->body = tl_json_keep(draft->body);
 }
 
-static void read_payers_drafts(struct agenda *a)
+static void read_payers_drafts(struct agenda *a, const struct tl_json *cases)
 {
     const struct tl_stored_draft *given = a->asked->draft;
-    struct tl_json *cases = tl_related_cases(a->p->records, a->book, a->asked->only);
 
     TL_EACH_ITEM (id, cases) {
         struct tl_stored_drafts found = tl_drafts_read(
@@ -209,7 +210,6 @@ static void read_payers_drafts(struct agenda *a)
                 add_draft(a, &found.item[i]);
         tl_drafts_free(&found);
     }
-    tl_json_free(cases);
     if (given != NULL)
         add_draft(a, given);
     TL_SORT(a->drafts.item, a->drafts.count, by_age);
@@ -217,11 +217,18 @@ static void read_payers_drafts(struct agenda *a)
 
 static void read_drafts(struct agenda *a)
 {
-    if (a->asked->only != NULL)
-        read_payers_drafts(a);
+    const int32_t monthly_on = tl_monthly_day(a->p->records, a->today);
+    struct tl_json *cases =
+        a->asked->only != NULL ? tl_related_cases(a->p->records, a->book, a->asked->only) : NULL;
+
+    if (cases != NULL)
+        read_payers_drafts(a, cases);
     else
         a->drafts = tl_drafts_read(a->p->records, OWN_DRAFTS(" ORDER BY d.changed_s, d.id LIMIT ?"),
                                    TL_VALUES((int64_t)a->asked->people));
+    if (monthly_on != TL_DATE_NONE && monthly_on <= a->today + a->asked->days)
+        tl_monthly_add(&a->drafts, a->p, monthly_on, cases, a->asked->people);
+    tl_json_free(cases);
     a->draft_on = tl_mem_new(a->drafts.count + 1u, sizeof *a->draft_on);
     for (size_t i = 0; i < a->drafts.count; i++)
         a->draft_on[i] = (int32_t)tl_json_get_int(a->drafts.item[i].body, "from_on");
@@ -370,7 +377,7 @@ static const char *step_key(char out[KEY_TEXT], const struct tl_queued *step)
 
 /* Each try reads the vault, so a step that lacks an address is not tried on every day. */
 static void note_stay(struct tl_pass *p, const struct tl_queued *step, const struct tl_delay *wait,
-                      bool was_read)
+                      bool is_stuck)
 {
     struct agenda *a = agenda_of(p);
     char key[KEY_TEXT];
@@ -378,7 +385,7 @@ static void note_stay(struct tl_pass *p, const struct tl_queued *step, const str
     if (wait->retry_s > TL_DAY_END_S(p->day)) {
         tl_json_set_int(a->sleep, step_key(key, step), wait->retry_s / 86400);
         tl_json_set_str(a->waits, TL_ID_TEXT(&step->case_id), wait->reason);
-    } else if (wait->lasting && was_read) {
+    } else if (wait->lasting && is_stuck) {
         tl_json_set_int(a->sleep, step_key(key, step), NEVER);
     }
 }
@@ -471,6 +478,8 @@ static enum tl_status walk(struct agenda *a, struct tl_why *why)
             status = see_queue(a, why);
         if (status == TL_OK && !a->done && a->again)
             status = see_queue(a, why);
+        if (status == TL_OK && !a->done && !a->asked->only_drafts)
+            status = tl_denied_offers_skip(p, why);
     }
     return status;
 }

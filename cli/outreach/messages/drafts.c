@@ -3,6 +3,7 @@
 
 #include "asks.h"
 #include "envelope.h"
+#include "monthly.h"
 #include "on_request.h"
 #include "thanks.h"
 #include "trial.h"
@@ -25,6 +26,15 @@ bool tl_due_is_required(const struct tl_due *due)
 struct tl_step_name tl_step_of(const struct tl_due *due)
 {
     return (struct tl_step_name){due->case_id, due->kind, due->step_on};
+}
+
+void tl_draft_name(struct tl_stored_draft *draft, const struct tl_records *records, const char *ref)
+{
+    char hex[2u * 16 + 1u];
+
+    tl_random_hex(hex, 16);
+    /* The letter keeps it apart from the first digits of a case's id. */
+    TL_FORMAT(draft->id, "m%.19s", tl_alias_of(records, "draft", ref != NULL ? ref : hex).text);
 }
 
 /* The order of the debts does not count. */
@@ -244,6 +254,11 @@ struct tl_delay tl_verdict_delay(enum tl_draft_verdict verdict)
                                                 [TL_VERDICT_SKIPPED] = TL_DELAY_SKIPPED};
 
     return tl_delay_for(codes[verdict], 0, false);
+}
+
+bool tl_draft_is_automatic(const struct tl_stored_draft *draft)
+{
+    return tl_draft_is_thanks(draft) || tl_draft_is_monthly(draft);
 }
 
 const char *tl_draft_step(const struct tl_stored_draft *draft)

@@ -4,6 +4,7 @@
  *   planned.c       rows for messages that no due step asks for
  *   own_messages.c  sends those
  *   thanks.h        drafts that thank for payments
+ *   monthly.h       drafts of the monthly statements
  *   skips.c         records skipped steps
  *
  * Failures stay in the databases' handles, where no status is returned. */
@@ -59,11 +60,16 @@ struct tl_delay tl_verdict_delay(enum tl_draft_verdict verdict);
 /* The law or an agreement asks for such a message, so staff cannot change it. */
 bool tl_due_is_required(const struct tl_due *due);
 struct tl_step_name tl_step_of(const struct tl_due *due);
+/* Sets the id of a new draft.  It follows from `ref`, or is random if that is NULL. */
+void tl_draft_name(struct tl_stored_draft *draft, const struct tl_records *records,
+                   const char *ref);
 /* An own draft that has only staff's words, and none of the usual wording. */
 static inline bool tl_draft_is_written(const struct tl_stored_draft *draft)
 {
     return draft->kind == TL_DRAFT_OWN && tl_json_get(draft->body, "standard") == NULL;
 }
+/* Thanks or a monthly statement.  Nobody asked for it, so it is dropped if it cannot go out. */
+bool tl_draft_is_automatic(const struct tl_stored_draft *draft);
 /* The step of an own draft's message; NULL if that is the row's. */
 const char *tl_draft_step(const struct tl_stored_draft *draft);
 /* Adds staff's words and the names of their files to the facts. */

@@ -120,29 +120,10 @@ static int64_t last_level(struct tl_outgoing *o, const struct tl_due *due)
         TL_VALUES(TL_ID_TEXT(&due->case_id), due->due_on));
 }
 
-/* The number of the debt's latest reminder among its own steps, whether the ledger has asked for it
- * or is about to.  The debt is also named in the reminders of others. */
-static int64_t reminder_number(struct tl_outgoing *o, const struct tl_due *due)
-{
-    return due->reminders_ahead +
-           tl_db_number(
-               o->book->db,
-               "SELECT count(DISTINCT date) FROM action WHERE case_id = ? AND kind ="
-               " 'reminder' AND date > ?",
-               TL_VALUES(TL_ID_TEXT(&due->case_id),
-                         TL_DATE(due->due_on != TL_DATE_NONE ? due->due_on : due->opened_on)),
-               0);
-}
-
 /* Toward `wanted`, as far as the debt's own steps have come. */
-static int64_t level_raised(struct tl_outgoing *o, const struct tl_due *due, int64_t level,
-                            int64_t wanted)
+static int64_t level_raised(const struct tl_due *due, int64_t level, int64_t wanted)
 {
-    const int64_t own = wanted > level ? reminder_number(o, due) : 0;
-
-    if (own <= level)
-        return level;
-    return own < wanted ? own : wanted;
+    return tl_greater(level, tl_lesser(due->reminder_number, wanted));
 }
 
 /* Whoever has paid an invoice is not pressed for its late fee. */
@@ -171,9 +152,9 @@ static int64_t level_of(struct tl_outgoing *o, const struct tl_outgoing_row *row
             continue;
         if (reminders > 0 && earlier(o, due, "demand") > 0)
             return LEVELS;
-        level = level_raised(o, due, level, reminders + raise);
+        level = level_raised(due, level, reminders + raise);
         if (!raise)
-            level = level_raised(o, due, level, last_level(o, due));
+            level = level_raised(due, level, last_level(o, due));
     }
     return level < LEVELS ? level : LEVELS;
 }

@@ -1,6 +1,8 @@
-/* Sends the drafts that no due step asks for: staff's own, thanks and early reminders. */
+/* Sends the drafts that no due step asks for: staff's own, thanks, statements and early reminders.
+ */
 #include "drafts.h"
 
+#include "monthly.h"
 #include "thanks.h"
 
 #include "base/today.h"
@@ -11,22 +13,23 @@
 #define THANKS_LATER_S 3600
 
 static enum tl_status drop(struct tl_pass *p, const struct tl_stored_draft *draft,
-                           struct tl_why *why)
+                           const struct tl_own_row *own, struct tl_why *why)
 {
     tl_db_begin(p->records->db);
-    (void)tl_drafts_drop(p->records, draft);
+    if (tl_drafts_drop(p->records, draft) && tl_draft_is_monthly(draft) && !own->outdated)
+        tl_monthly_note_refusal(p->records, own->reason);
     return tl_records_commit(p->records->db, why);
 }
 
-/* Nobody needs to mend thanks that no hour of today allows. */
-static enum tl_status drop_thanks(struct tl_pass *p, const struct tl_stored_draft *draft,
-                                  struct tl_why *why)
+/* Nobody needs to mend thanks or a monthly statement that no hour of today allows. */
+static enum tl_status drop_if_blocked(struct tl_pass *p, const struct tl_stored_draft *draft,
+                                      struct tl_why *why)
 {
     struct tl_own_row own;
     enum tl_status status = tl_own_row_make(&own, p, draft, 0, why);
 
     if (status == TL_OK && own.reason[0] != '\0')
-        status = drop(p, draft, why);
+        status = drop(p, draft, &own, why);
     tl_own_row_free(&own);
     return status;
 }
@@ -40,11 +43,11 @@ static enum tl_status send_one(struct tl_pass *p, const struct tl_stored_draft *
     enum tl_status status = tl_own_row_make(&own, p, draft, tl_now_s(), why);
 
     if (status == TL_OK && own.outdated) {
-        status = drop(p, draft, why);
+        status = drop(p, draft, &own, why);
     } else if (status == TL_OK && own.reason[0] != '\0') {
         tl_own_message_waits(p, draft, (struct tl_delay){.reason = own.reason, .retry_s = later_s});
-        if (thanks)
-            status = drop_thanks(p, draft, why);
+        if (tl_draft_is_automatic(draft))
+            status = drop_if_blocked(p, draft, why);
     } else if (status == TL_OK) {
         const struct tl_outgoing_step *step = &own.o.step[own.row->place[0].step];
 
@@ -76,6 +79,8 @@ enum tl_status tl_own_messages_send(struct tl_pass *p, struct tl_why *why)
     if (p->request->mode != TL_SEND_LIVE)
         return TL_OK;
     status = tl_thanks_collect(p, why);
+    if (status == TL_OK)
+        status = tl_monthly_collect(p, why);
     /* A wait of over two days was set while the clock was ahead. */
     all = tl_drafts_read(p->records,
                          TL_DRAFT_SELECT "d.kind IN (" SQL_DRAFT_OWN ", " SQL_DRAFT_EARLY

@@ -20,7 +20,7 @@ struct tried {
     bool in_trial;     /* that is the present one */
     bool ended;        /* no further channel tries it */
     bool sent;
-    bool was_read; /* its person */
+    bool is_stuck; /* its person was read, and no state's limit may end by itself */
     bool failed;   /* by the present channel, for any of its debtors */
     struct tl_delay wait;
     char reason[TL_REASON_TEXT];
@@ -177,7 +177,8 @@ static void take_step(struct tried *t, const struct tl_outgoing *o, size_t i, in
 
     t->sent = t->sent || !step->out;
     t->failed = t->failed || step->out;
-    t->was_read = t->was_read || tl_outgoing_to(o, i)->permission.allowed;
+    t->is_stuck = t->is_stuck || (tl_outgoing_to(o, i)->permission.allowed &&
+                                  tl_outgoing_due(o, i)->cap.contacts == 0);
     if (!step->out)
         return;
     if (step->taken)
@@ -315,7 +316,7 @@ static void tell_skipped(const struct page *g)
         if (t->wait.reason != NULL && carrier->skip != NULL)
             carrier->skip(carrier->host, &t->step->case_id, t->reason);
         if (t->wait.reason != NULL && helper != NULL && helper->stays != NULL)
-            helper->stays(g->p, t->step, &t->wait, t->was_read);
+            helper->stays(g->p, t->step, &t->wait, t->is_stuck);
     }
 }
 

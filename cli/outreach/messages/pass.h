@@ -98,10 +98,10 @@ struct tl_send_helper {
                           struct tl_why *why);
     /* Optional, in a dry run: the queue need only have this debt's person.  Nothing is counted. */
     const struct tl_id *only;
-    /* Optional, in a dry run: hears why a step stays.  `was_read` is true if its person was read.
-     */
+    /* Optional, in a dry run: hears why a step stays.  With `is_stuck`, a lasting cause is in what
+     * the vault has of its person, so no later day changes it. */
     void (*stays)(struct tl_pass *p, const struct tl_queued *step, const struct tl_delay *wait,
-                  bool was_read);
+                  bool is_stuck);
 };
 
 /* queue.c.  Steps are ordered by person. */

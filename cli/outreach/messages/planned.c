@@ -9,6 +9,7 @@
 #include "pipeline/jobs.h"
 #include "pipeline/own_state.h"
 #include "pipeline/state_words.h"
+#include "reporting/receivables.h"
 #include "reporting/table.h"
 
 /* ---- steps that are not due ---- */
@@ -277,22 +278,30 @@ static bool was_reminded_today(struct tl_outgoing *o, const struct tl_due *due)
                TL_VALUES(TL_ID_TEXT(&due->case_id), o->day), 0) != 0;
 }
 
-/* It may have waited in the outbox for days. */
+static bool is_held(struct tl_casebook *book, const struct tl_id *case_id)
+{
+    TL_CASE_OF (c, book, TL_ID_TEXT(case_id))
+        return tl_receivable_holds(c) != 0;
+    return false;
+}
+
+/* A monthly statement asks for the whole balance, which a hold or an agreement puts off. */
 static void check_monthly(struct tl_own_row *own, const struct tl_due_list *open)
 {
+    bool put_off = false;
     size_t pledges = 0;
 
-    for (size_t i = 0; i < open->count; i++) {
-        own->outdated = own->outdated || open->item[i].agreed;
-        pledges += open->item[i].pledge;
+    for (const struct tl_due *due = open->item; due != NULL && due < open->item + open->count;
+         due++) {
+        put_off =
+            put_off || due->agreed || (due->holds != 0 && is_held(own->o.book, &due->case_id));
+        pledges += due->pledge;
     }
-    if (own->outdated)
-        refuse(own, "the customer has agreed on other terms since");
-    if (pledges > 0 && pledges == open->count) {
-        own->outdated = true;
+    own->outdated = put_off || pledges == open->count;
+    if (put_off)
+        refuse(own, "the customer is on hold, or has agreed on other terms");
+    else if (pledges > 0 && own->outdated)
         refuse(own, "only pledges are left");
-    }
-    own->outdated = own->outdated || own->o.due.count == 0;
 }
 
 /* A reminder or a statement, as if a step were due for each of the debts that it lists. */
@@ -347,7 +356,7 @@ static enum tl_status make_early(struct tl_own_row *own, const struct tl_stored_
 
     for (size_t i = 0; i < steps; i++)
         if (add_as_if(o, &step[i]) && step[i].kind == TL_DUE_REMINDER && step[i].on >= o->day)
-            o->due.item[o->due.count - 1u].reminders_ahead++;
+            o->due.item[o->due.count - 1u].reminder_number++;
     tl_mem_free(step);
     tl_outgoing_begin(o);
     status = tl_outgoing_make(o, why);

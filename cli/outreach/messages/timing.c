@@ -19,6 +19,7 @@
 #include "tl/reg_f.h"
 
 #define REPLY_HOUR_DAYS 5
+#define PASS_GAP_S      5400 /* between the passes of a sender that runs at least every hour */
 
 #define DEMAND_DAYS 14 /* without a figure in the policy */
 #define WEEK_DAYS   7
@@ -407,8 +408,10 @@ int64_t tl_timing_best(const struct tl_pass *p, const struct tl_due *due,
                   TL_VALUES(message->customer.text, TL_INBOUND_REPLY, TL_WAY_SCRUB), 0);
     const struct tl_moment replied = tl_due_moment(due, replied_s);
     const int64_t last_min = (int64_t)p->rules->to_min - 60;
-    /* The routine may never run at that hour, so the wait has an end. */
-    const bool awaits_reply_hour = replied_s != 0 && p->day - due->step_on <= REPLY_HOUR_DAYS;
+    /* The wait must not cost the message its day, so it needs a sender that runs all day.  Even
+     * that one may be switched off at that hour, so the wait has an end. */
+    const bool awaits_reply_hour = replied_s != 0 && p->day - due->step_on <= REPLY_HOUR_DAYS &&
+                                   now_s - tl_sender_number(p->records, "pass") <= PASS_GAP_S;
     const int64_t replied_min =
         awaits_reply_hour ? (int64_t)(tl_moment_minute(&replied) / 60) * 60 : 0;
     const int64_t chosen_min = tl_trial_minute(p, due);

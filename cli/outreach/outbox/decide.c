@@ -40,16 +40,6 @@ enum tl_status tl_outbox_set_words(struct tl_json *body, const char *subject, co
     return TL_OK;
 }
 
-void tl_outbox_new_id(struct tl_stored_draft *draft, const struct tl_records *records,
-                      const char *ref)
-{
-    char hex[2u * 16 + 1u];
-
-    tl_random_hex(hex, 16);
-    /* The letter keeps it apart from the first digits of a case's id. */
-    TL_FORMAT(draft->id, "m%.19s", tl_alias_of(records, "draft", ref != NULL ? ref : hex).text);
-}
-
 static void wake_steps(struct tl_records *records, const struct tl_outbox_item *item)
 {
     for (size_t i = 0; i < item->steps; i++)
@@ -106,7 +96,7 @@ static void begin_draft(struct outbox_decision *d)
 {
     if (d->draft->id[0] != '\0')
         return;
-    tl_outbox_new_id(d->draft, &d->ws->records, NULL);
+    tl_draft_name(d->draft, &d->ws->records, NULL);
     d->draft->case_id = d->item.step[0].case_id;
     d->draft->body = tl_json_object();
 }
@@ -139,7 +129,7 @@ static enum tl_status skip(struct outbox_decision *d, struct tl_why *why)
 
     if (d->draft->kind == TL_DRAFT_OWN && !tl_draft_is_ahead(d->draft))
         return drop(d, why);
-    if (d->draft->kind == TL_DRAFT_OWN) { /* it stays, or it would be written again */
+    if (d->draft->kind == TL_DRAFT_OWN) { /* it stays, or the agenda would make it again */
         tl_json_set_bool(d->draft->body, "skipped", true);
         return keep(d, why);
     }
@@ -198,6 +188,10 @@ static enum tl_status bring_forward(struct outbox_decision *d, struct tl_why *wh
     status = tl_outbox_own(d->ws, &d->r, d->draft, &early, why);
     tl_outbox_item_free(&d->item);
     d->item = early;
+    if (status == TL_OK && tl_json_get_bool(d->draft->body, "approved") &&
+        early.judged.verdict != TL_VERDICT_GOES)
+        tl_warn(tl_workspace_listener(d->ws), NULL,
+                "sent today, the reminder reads differently; read it, and approve it again");
     return status;
 }
 
@@ -214,8 +208,8 @@ static enum tl_status change(struct outbox_decision *d, struct tl_why *why)
                      act == TL_OUTBOX_APPROVE || d->asked->approve || d->item.judged.approved);
     if (act == TL_OUTBOX_EDIT)
         status = edit(d, why);
-    if (act == TL_OUTBOX_NOW || (d->draft->kind == TL_DRAFT_OWN && !tl_draft_is_thanks(d->draft) &&
-                                 !tl_draft_is_ahead(d->draft)))
+    if (act == TL_OUTBOX_NOW ||
+        (d->draft->kind == TL_DRAFT_OWN && !tl_draft_is_automatic(d->draft)))
         d->draft->now_on = d->today;
     if (act == TL_OUTBOX_NOW) {
         tl_json_set_int(d->draft->body, "from_on", 0);
@@ -336,7 +330,7 @@ static enum tl_status skip_next(struct tl_workspace *ws, struct tl_casebook *boo
             step.on = TL_DATE_NONE;
     if (step.on == TL_DATE_NONE)
         return tl_why_set(why, TL_ERR_REFUSED, "no reminder, demand, offer or call is next");
-    tl_outbox_new_id(&item.judged.draft, &ws->records, NULL);
+    tl_draft_name(&item.judged.draft, &ws->records, NULL);
     item.judged.draft.body = tl_json_object();
     tl_db_begin(ws->records.db);
     status = tl_outbox_commit(ws, tl_outbox_keep(ws, NULL, &item), why);
@@ -425,8 +419,7 @@ enum tl_status tl_outbox_standing(struct tl_workspace *ws, struct tl_outbox_stan
     out->may_wait = out->approval != TL_APPROVE_NONE ||
                     tl_db_number(records->db,
                                  "SELECT 1 FROM draft d WHERE d.kind <> " SQL_DRAFT_SKIP
-                                 " AND (d.code <> " TL_DRAFT_AHEAD
-                                 " OR d.version > 1) AND" TL_DRAFT_PENDING " LIMIT 1",
+                                 " AND" TL_DRAFT_PENDING " LIMIT 1",
                                  NULL, 0, 0) != 0;
     return tl_db_status(records->db, why);
 }

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "messages/agenda.h"
+#include "messages/monthly.h"
 #include "messages/on_request.h"
 #include "messages/thanks.h"
 #include "tables/stored_numbers.h"
@@ -146,14 +147,24 @@ static const char *step_id(char out[ID_TEXT], const struct tl_due *due)
     return out;
 }
 
-/* A message is named after its first step.  A debt's further ones of that kind get a number. */
+static const char *statement_id(char out[ID_TEXT], const struct tl_stored_draft *draft)
+{
+    TL_FORMAT_INTO(out, ID_TEXT, "%s-statement", TL_ID_TEXT(&draft->case_id));
+    return out;
+}
+
+/* A message is named after its first step.  A debt's further ones of that kind get a number.  A
+ * coming statement may have no stored draft, so its name leads to its debt too. */
 static void name_item(struct survey *s, const struct tl_agenda_item *from, char id[ID_TEXT])
 {
     char first[ID_TEXT];
     int64_t times;
 
     if (from->own != NULL) {
-        TL_FORMAT_INTO(id, ID_TEXT, "%s", from->own->id);
+        if (tl_draft_is_ahead(from->own))
+            (void)statement_id(id, from->own);
+        else
+            TL_FORMAT_INTO(id, ID_TEXT, "%s", from->own->id);
         return;
     }
     times =
@@ -174,6 +185,8 @@ static bool is_wanted(const struct survey *s, const struct tl_agenda_item *from,
 
     if (s->wanted != NULL && strcmp(s->wanted, id) == 0)
         return true;
+    if (s->wanted != NULL && from->own != NULL && tl_draft_is_monthly(from->own))
+        return strcmp(s->wanted, statement_id(of_step, from->own)) == 0;
     for (size_t i = 0; from->own == NULL && i < from->row->count; i++) {
         const struct tl_due *due = tl_outgoing_due(from->o, from->row->place[i].step);
 
@@ -266,7 +279,7 @@ static enum tl_status find_own(struct tl_workspace *ws, struct tl_rehearsal *r, 
     struct tl_stored_drafts all =
         tl_drafts_read(&ws->records,
                        TL_DRAFT_SELECT "d.id = ? AND d.kind IN (" SQL_DRAFT_OWN ", " SQL_DRAFT_EARLY
-                                       ") AND" TL_DRAFT_PENDING,
+                                       ") AND d.code <> " TL_DRAFT_AHEAD " AND" TL_DRAFT_PENDING,
                        TL_VALUES(id));
     const enum tl_status status =
         all.count > 0

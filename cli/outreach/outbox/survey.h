@@ -65,9 +65,6 @@ void tl_outbox_set_thread(struct tl_json *body, const struct tl_json *words);
 /* Checks them, and sets those that are not NULL in a draft's body. */
 TL_MUST_USE enum tl_status tl_outbox_set_words(struct tl_json *body, const char *subject,
                                                const char *text, struct tl_why *why);
-/* A random one without `ref`. */
-void tl_outbox_new_id(struct tl_stored_draft *draft, const struct tl_records *records,
-                      const char *ref);
 /* In a transaction, stores the item's draft as seen.  Staff's approval needs the `wording`.  False:
  * it was changed or sent meanwhile. */
 bool tl_outbox_keep(struct tl_workspace *ws, const struct tl_wording *wording,

@@ -276,19 +276,6 @@ static enum tl_status emit_written(const struct outbox_writer *w, struct tl_rehe
     return tl_outbox_emit(r, item, sink, why);
 }
 
-/* TL_ERR_REFUSED: it cannot go out. */
-static enum tl_status try_draft(struct tl_workspace *ws, struct tl_rehearsal *r,
-                                const struct tl_stored_draft *draft, struct tl_outbox_item *item,
-                                struct tl_why *why)
-{
-    const enum tl_status status = tl_outbox_own(ws, r, draft, item, why);
-
-    if (status == TL_OK && tl_json_has_str(item->row, "state", "blocked"))
-        return tl_why_set(why, TL_ERR_REFUSED, "the %s cannot go out: %s",
-                          tl_ways[tl_draft_way(draft)].word, tl_json_get_str(item->row, "waits"));
-    return status;
-}
-
 static enum tl_status write_message(struct outbox_writer *w, struct tl_sink *sink,
                                     struct tl_why *why)
 {
@@ -301,7 +288,6 @@ static enum tl_status write_message(struct outbox_writer *w, struct tl_sink *sin
                      w->asked->statement ||
                          tl_json_has_str(w->draft.body, "standard", "statement"));
     tl_json_set_bool(w->draft.body, "approved", w->asked->approve);
-    tl_json_set_nonzero(w->draft.body, "from_on", w->asked->from_on);
     if (status == TL_OK && way == TL_WAY_EMAIL && tl_json_get_str(r.copy, "from")[0] == '\0')
         status = tl_why_set(why, TL_ERR_REFUSED, "email is not set up yet");
     if (status == TL_OK && tl_json_has_str(w->draft.body, "standard", TL_STEP_PAY_LINK) &&
@@ -309,7 +295,10 @@ static enum tl_status write_message(struct outbox_writer *w, struct tl_sink *sin
         status = tl_why_set(why, TL_ERR_REFUSED,
                             "your sending settings have neither a portal nor a payment link");
     if (status == TL_OK)
-        status = try_draft(w->ws, &r, &w->draft, &item, why);
+        status = tl_outbox_own(w->ws, &r, &w->draft, &item, why);
+    if (status == TL_OK && tl_json_has_str(item.row, "state", "blocked"))
+        status = tl_why_set(why, TL_ERR_REFUSED, "the %s cannot go out: %s", tl_ways[way].word,
+                            tl_json_get_str(item.row, "waits"));
     if (status == TL_OK)
         status = tl_outbox_compose(&r, &item, why);
     if (status == TL_OK)
@@ -372,7 +361,7 @@ static void name_draft(struct outbox_writer *w, const struct tl_records *records
         tl_draft_print(&key, "%s %s", asked->ref,
                        asked->target.name != NULL ? asked->target.name : "");
     }
-    tl_outbox_new_id(&w->draft, records, asked->key != NULL ? asked->key : key.text);
+    tl_draft_name(&w->draft, records, key.text);
     tl_mem_free(key.text);
 }
 
@@ -405,41 +394,13 @@ static enum tl_status write_on_request(struct outbox_writer *w, struct tl_sink *
     return status == TL_OK ? write_message(w, sink, why) : status;
 }
 
-/* The draft was written before its day.  It keeps what staff have decided, and gets the day that is
- * asked for now, or else goes to the sender. */
-static enum tl_status write_again(struct outbox_writer *w, struct tl_stored_draft *known,
-                                  struct tl_why *why)
-{
-    struct tl_records *records = &w->ws->records;
-    struct tl_rehearsal r = {.copy = NULL};
-    struct tl_outbox_item item = {.row = NULL};
-    enum tl_status status = TL_OK;
-
-    if (w->asked->from_on == tl_json_get_int(known->body, "from_on"))
-        return TL_OK;
-    tl_json_set_int(known->body, "from_on", w->asked->from_on);
-    if (w->asked->from_on == 0 && tl_json_get_bool(known->body, "skipped"))
-        return tl_why_set(why, TL_ERR_REFUSED, "it was skipped in the outbox");
-    if (w->asked->from_on == 0)
-        status = tl_rehearsal_open(&r, w->ws, why);
-    if (w->asked->from_on == 0 && status == TL_OK)
-        status = try_draft(w->ws, &r, known, &item, why);
-    tl_outbox_item_free(&item);
-    tl_rehearsal_close(&r);
-    if (status != TL_OK)
-        return status;
-    tl_db_begin(records->db);
-    return tl_outbox_commit(w->ws, tl_drafts_keep(records, known, &w->ws->key.pub), why);
-}
-
 enum tl_status tl_outbox_write(struct tl_workspace *ws, const struct tl_own_message *message,
                                struct tl_sink *sink, struct tl_why *why)
 {
-    struct outbox_writer w = {.ws = ws,
-                              .asked = message,
-                              .draft = {.kind = TL_DRAFT_OWN,
-                                        .now_on = message->patient ? 0 : tl_today(),
-                                        .changed_s = tl_now_s()}};
+    struct outbox_writer w = {
+        .ws = ws,
+        .asked = message,
+        .draft = {.kind = TL_DRAFT_OWN, .now_on = tl_today(), .changed_s = tl_now_s()}};
     struct tl_stored_draft known;
     struct tl_records *records;
     enum tl_status status = tl_messages_open(ws, NULL, &records, why);
@@ -453,8 +414,6 @@ enum tl_status tl_outbox_write(struct tl_workspace *ws, const struct tl_own_mess
                                              : write_new(&w, sink, why);
     else if (known.message[0] != '\0')
         status = emit_state(known.id, tl_ways[tl_draft_way(&known)].word, "sent", sink, why);
-    else if (tl_draft_is_ahead(&known))
-        status = write_again(&w, &known, why);
     else
         status = tl_outbox_show(ws, known.id, sink, why);
     for (size_t i = 0; i < TL_OUTBOX_FILES_MAX; i++)
@@ -462,35 +421,6 @@ enum tl_status tl_outbox_write(struct tl_workspace *ws, const struct tl_own_mess
     tl_json_free(known.body);
     tl_json_free(w.draft.body);
     return status;
-}
-
-enum tl_status tl_outbox_drop_ahead(struct tl_workspace *ws, const struct tl_json *keys,
-                                    struct tl_why *why)
-{
-    struct tl_records *records;
-    struct tl_stored_drafts all;
-    struct tl_json *kept;
-    const enum tl_status status = tl_messages_open(ws, NULL, &records, why);
-    bool dropped = false;
-
-    if (status != TL_OK)
-        return status;
-    kept = tl_json_object();
-    TL_EACH_ITEM (key, keys) {
-        struct tl_stored_draft named;
-
-        tl_outbox_new_id(&named, records, tl_json_chars(key));
-        tl_json_set_bool(kept, named.id, true);
-    }
-    tl_db_begin(records->db);
-    all = tl_drafts_read(records, TL_DRAFT_SELECT "d.code = " TL_DRAFT_AHEAD, NULL, 0);
-    for (size_t i = 0; i < all.count; i++)
-        if (keys == NULL || !(tl_json_get_bool(kept, all.item[i].id) ||
-                              tl_json_get_bool(all.item[i].body, "skipped")))
-            dropped = tl_drafts_drop(records, &all.item[i]) || dropped;
-    tl_drafts_free(&all);
-    tl_json_free(kept);
-    return dropped ? tl_outbox_commit(ws, true, why) : tl_records_commit(records->db, why);
 }
 
 /* ---- documents ---- */

@@ -48,6 +48,7 @@ struct due_loader {
     bool beside;    /* only those without an agreement, that the consumer has been told of */
     bool listed;    /* the steps are the work list's, so a supposed day may have ended them */
     bool ahead;     /* the steps have yet to fall due */
+    bool promised;  /* the case at hand still is on the supposed day, which pauses its reminders */
     uint32_t ended; /* those kinds, of the case at hand */
     /* The party that has_role looked up last.  Nearly all debts of a list have one holder. */
     uint32_t party;
@@ -271,11 +272,11 @@ static void take_next_fee(struct tl_due *due, const struct tl_policy *policy,
         const struct tl_rule *rule = &policy->rule[i];
         const int32_t on = tl_late_fee_timer(policy, i, c);
 
-        if (on == TL_DATE_NONE || on < today)
+        if (on == TL_DATE_NONE)
             continue;
         if (c->due_on + rule->days < today && !tl_books_reach(policy, c, c->due_on + rule->days)) {
             due->waiting_fee_minor += fee_on(policy, rule, c, c->due_on + rule->days);
-        } else {
+        } else if (on >= today) {
             due->next_fee_on = on;
             due->next_fee_minor = fee_on(policy, rule, c, on);
         }
@@ -292,6 +293,7 @@ void tl_due_cover_fees(struct tl_due *due, struct tl_casebook *book, int64_t cov
 
             if (!tl_book_case_read(book, row, "record", &c))
                 break;
+            (void)tl_supposed_case(book, &c);
             c.covered_minor = covered_minor;
             policy = tl_book_policy_fetch(book, &c.policy);
             if (policy != NULL)
@@ -349,6 +351,27 @@ static int64_t next_installment(struct tl_casebook *book, const struct tl_case *
     return minor;
 }
 
+/* How many reminders the ledger has asked for since the debt is late. */
+static int64_t reminders_asked(const struct due_loader *l, const struct tl_case *c)
+{
+    const int32_t since = c->due_on != TL_DATE_NONE ? c->due_on : c->opened_on;
+
+    if (l->list->outlook == NULL || since > l->closed_on)
+        return 0;
+    return tl_db_number(l->book->db,
+                        "SELECT count(DISTINCT date) FROM action WHERE case_id = ? AND kind ="
+                        " 'reminder' AND date > ?",
+                        TL_VALUES(TL_ID_TEXT(&c->id), TL_DATE(since)), 0);
+}
+
+static bool is_paused_by_promise(struct tl_casebook *book, const struct tl_case *c)
+{
+    const struct tl_policy *policy =
+        c->promise_on != TL_DATE_NONE ? tl_book_policy_fetch(book, &c->policy) : NULL;
+
+    return policy != NULL && policy->waiting;
+}
+
 static bool take_case(struct due_loader *l, struct tl_due *due, const struct tl_db_row *row)
 {
     struct tl_steps_ahead steps;
@@ -359,8 +382,9 @@ static bool take_case(struct due_loader *l, struct tl_due *due, const struct tl_
     steps = tl_supposed_case(l->book, &c);
     if (l->as_owner)
         c.holder = c.owner;
+    l->promised = l->beside && tl_supposed_is_ahead(l->book) && is_paused_by_promise(l->book, &c);
     l->ended = l->listed ? steps.ended : 0;
-    due->reminders_ahead = (uint8_t)steps.reminders;
+    due->reminder_number = (uint16_t)(steps.reminders + reminders_asked(l, &c));
     due->ahead = l->ahead;
     due->case_id = c.id;
     due->agency = c.holder != c.owner;
@@ -472,7 +496,8 @@ static bool take_due(struct due_loader *l, const struct tl_db_row *row)
     }
     if (due.leaf != 0 && tl_date_parse(row->cell[8].bytes, &due.step_on))
         hash_step(&due.step, row);
-    if ((l->credits && due.credit_minor == 0) || (l->beside && (due.untold || due.agreed)) ||
+    if ((l->credits && due.credit_minor == 0) ||
+        (l->beside && (due.untold || due.agreed || l->promised)) ||
         (l->capped && due.cap.contacts == 0) || (l->ended >> due.kind & 1u) != 0)
         return true;
     due.demand_days = due.leaf != 0 ? (uint32_t)row->cell[10].number : 0;
@@ -558,7 +583,7 @@ void tl_due_load_kinds(struct tl_due_list *list, struct tl_casebook *book, enum 
     TL_TEXT(sql, STEPS, tl_book_work_of_case);
     load_all(&(struct due_loader){.list = list, .book = book, .kinds = kinds, .listed = true}, sql,
              TL_VALUES(tl_ways[way].in_book, cell, cell, cell, cell));
-    if (book->supposed != NULL && book->closed_on > book->supposed->closed_on)
+    if (tl_supposed_is_ahead(book))
         TL_CASE_OF (c, book, cell)
             load_ahead(
                 &(struct due_loader){.list = list, .book = book, .kinds = kinds, .ahead = true},
@@ -598,14 +623,16 @@ void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const cha
                    const struct tl_id *except)
 {
     load_all(&(struct due_loader){.list = list, .book = book, .beside = true},
-             OF_CUSTOMER " AND n.case_id <> ?"
-                         " AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0 AND"
-                         " (c.days_past_due > 0 OR c.due_on BETWEEN p.closed_on AND ?)"
-                         " AND NOT EXISTS (SELECT 1 FROM next_step x WHERE x.case_id ="
-                         " c.case_id AND (x.says_paid_until > p.closed_on OR x.waits_for ="
-                         " 'payment_on_way' OR (x.waiting <> 0 AND x.waits_for = 'promise'))) AND "
-                         "NOT " TL_BOOK_MONEY_ON_WAY("c.case_id") " ORDER BY n.number || ''",
-             TL_VALUES(customer, TL_ID_TEXT(except), TL_DATE(book->closed_on)));
+             OF_CUSTOMER
+             " AND n.case_id <> ?"
+             " AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0 AND"
+             " (c.days_past_due > 0 OR c.due_on BETWEEN p.closed_on AND ?)"
+             " AND NOT EXISTS (SELECT 1 FROM next_step x WHERE x.case_id ="
+             " c.case_id AND (x.says_paid_until > p.closed_on OR x.waits_for ="
+             " 'payment_on_way' OR (? = 0 AND x.waiting <> 0 AND x.waits_for = 'promise'))) AND "
+             "NOT " TL_BOOK_MONEY_ON_WAY("c.case_id") " ORDER BY n.number || ''",
+             TL_VALUES(customer, TL_ID_TEXT(except), TL_DATE(book->closed_on),
+                       tl_supposed_is_ahead(book)));
 }
 
 void tl_due_capped(struct tl_due_list *list, struct tl_casebook *book)

@@ -63,18 +63,20 @@ struct tl_due {
     struct tl_hash step; /* of its kind, rule and day: unlike the leaf, the same after a restore */
     int32_t step_on;     /* the day the step fell due */
     uint8_t kind;        /* enum tl_action_kind */
-    uint8_t reminders_ahead; /* the debt's own that are supposed due, and not on the ledger yet */
-    bool ahead;              /* the step is one that the ledger has yet to ask for */
-    bool correction;         /* a notice of another amount than the last letter named */
-    bool suit;               /* a notice that a suit was released */
-    bool campaign;           /* an offer of a reactivation campaign */
-    bool negative;           /* a notice that the debt may be reported to credit bureaus, */
-    bool reported;           /* or that it has been */
-    bool debit;              /* a notice that `asked_minor` will be debited on `debit_on` */
-    bool came_back;          /* the last letter or mail, and the vault was not written since */
-    bool agency;             /* the case is with an agency */
-    char *number;            /* the member's own, or the case's id */
-    char *customer;          /* NULL: not known */
+    /* The debt's own reminders that have fallen due since it is late; needs the outlook.  It is
+     * also named in the reminders of other debts, which do not count. */
+    uint16_t reminder_number;
+    bool ahead;      /* the step is one that the ledger has yet to ask for */
+    bool correction; /* a notice of another amount than the last letter named */
+    bool suit;       /* a notice that a suit was released */
+    bool campaign;   /* an offer of a reactivation campaign */
+    bool negative;   /* a notice that the debt may be reported to credit bureaus, */
+    bool reported;   /* or that it has been */
+    bool debit;      /* a notice that `asked_minor` will be debited on `debit_on` */
+    bool came_back;  /* the last letter or mail, and the vault was not written since */
+    bool agency;     /* the case is with an agency */
+    char *number;    /* the member's own, or the case's id */
+    char *customer;  /* NULL: not known */
     int64_t currency;
     int32_t opened_on;
     int32_t placed_on; /* with its present holder; or none */

@@ -17,7 +17,6 @@
 #include "workspace/position.h"
 
 #include "tl/basics.h"
-#include "tl/deadlines.h"
 #include "tl/facets.h"
 #include "tl/menu.h"
 
@@ -255,7 +254,9 @@ static int64_t uncovered_of(const struct notice_search *f, const struct tl_case 
 static bool is_known(const struct notice_search *f, const struct tl_case *c, int32_t day)
 {
     struct tl_positions positions = {.records = f->o->records, .book = f->o->book};
-    const bool known = tl_position_known_through(&positions, &c->id) >= day;
+    const bool known =
+        (tl_supposed_is_ahead(f->o->book) ? tl_supposed_known_through(f->o->book, &c->id, f->today)
+                                          : tl_position_known_through(&positions, &c->id)) >= day;
 
     tl_positions_free(&positions);
     return known;
@@ -436,6 +437,21 @@ static void add_running(const struct notice_search *f, const struct notice_searc
         (void)tell(all, c, whole.coming, own.coming);
 }
 
+/* The day on which the ledger will judge the next payment, which waits for the books (ADR 144).  It
+ * may be after the eve of the supposed day. */
+static int32_t judged_on(struct tl_casebook *book, const struct tl_policy *policy,
+                         const struct tl_case *c)
+{
+    const int32_t deadline_on =
+        c->deal_deadline_on != TL_DATE_NONE ? c->deal_deadline_on : c->deal_next_on;
+    int32_t day = c->deal_next_on;
+
+    while (day <= book->closed_on && day < deadline_on + policy->confirm_days &&
+           tl_supposed_known_through(book, &c->id, day + 1) < deadline_on)
+        day++;
+    return day;
+}
+
 /* The day on which the ledger will end the agreement, if that is before a supposed day and nobody
  * pays; otherwise TL_DATE_NONE.  A share of a joint plan is judged as the whole, which the ledger
  * is told only on the eve of the deadline. */
@@ -445,6 +461,7 @@ static int32_t supposed_end(const struct notice_search *all, const struct tl_cas
     const struct tl_policy *policy;
     struct tl_installments list;
     int64_t counted = c->covered_minor;
+    int32_t day;
     bool missed;
 
     if (book->supposed == NULL || c->deal_next_on == TL_DATE_NONE ||
@@ -453,14 +470,15 @@ static int32_t supposed_end(const struct notice_search *all, const struct tl_cas
         automatic_most(all, c) > 0)
         return TL_DATE_NONE;
     policy = tl_book_policy_fetch(book, &c->policy);
-    if (policy == NULL || !tl_books_reach(policy, c, c->deal_next_on))
+    day = policy != NULL ? judged_on(book, policy, c) : TL_DATE_MAX;
+    if (day > book->closed_on)
         return TL_DATE_NONE;
     if (c->deal == TL_DEAL_PLAN && policy->confirm_days > 0)
         counted += tl_shared_difference(&all->shared, c, false);
     list = tl_installments_of(book, c);
     missed = c->deal_done < list.count && list.item[c->deal_done].missing_minor > counted;
     tl_mem_free(list.item);
-    return missed ? c->deal_next_on : TL_DATE_NONE;
+    return missed ? day : TL_DATE_NONE;
 }
 
 static void add_all(const struct notice_search *f, const struct tl_case *c, int32_t ended_on)

@@ -5,6 +5,7 @@
 
 #include "client/entry_trial.h"
 #include "gate/own_holds.h"
+#include "reporting/policies.h"
 #include "reporting/table.h"
 
 /* A step of tl_due_as_if is an example, or a person's own choice. */
@@ -101,6 +102,28 @@ void tl_outgoing_check_minimum(struct tl_outgoing *o, const struct tl_outgoing_r
 
 /* ---- offers ---- */
 
+/* The node tries an offer on today's ledger.  The policy's gate for an agency's offers may be
+ * closed today, and open by the supposed day. */
+static bool awaits_gate(struct tl_outgoing *o, const struct tl_due *due, int32_t pay_by)
+{
+    if (o->book->supposed == NULL || !due->agency)
+        return false;
+    TL_CASE_OF (stored, o->book, TL_ID_TEXT(&due->case_id)) {
+        const struct tl_policy *policy = tl_book_policy_fetch(o->book, &stored->policy);
+        struct tl_case c = *stored;
+
+        c.deal_minor = due->offer_minor;
+        c.deal_due_on = pay_by;
+        if (policy == NULL || c.settle_percent != 0 ||
+            tl_policy_permit(policy, TL_ACTION_PERMIT_SETTLEMENT, &c,
+                             o->book->supposed->closed_on + 1) != NULL)
+            return false;
+        (void)tl_supposed_case(o->book, &c);
+        return tl_policy_permit(policy, TL_ACTION_PERMIT_SETTLEMENT, &c, o->day) != NULL;
+    }
+    return false;
+}
+
 enum tl_status tl_outgoing_check_offer(struct tl_outgoing *o, const struct tl_outgoing_row *row,
                                        int32_t pay_by, bool *skipped, struct tl_why *why)
 {
@@ -113,7 +136,7 @@ enum tl_status tl_outgoing_check_offer(struct tl_outgoing *o, const struct tl_ou
     char text[TL_HOLD_TEXT];
     enum tl_status status;
 
-    if (due->kind != TL_DUE_SETTLEMENT_OFFER || !is_scheduled(due) || due->ahead)
+    if (due->kind != TL_DUE_SETTLEMENT_OFFER || !is_scheduled(due) || awaits_gate(o, due, pay_by))
         return TL_OK;
     tl_letter_entry(&entry, &body, due, pay_by);
     status = tl_entry_try(o->client, entry, &body, denial, why);

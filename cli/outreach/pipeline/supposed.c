@@ -2,6 +2,8 @@
 #include "supposed.h"
 
 #include "base/mem.h"
+#include "records/labels.h"
+#include "records/source_days.h"
 #include "reporting/money_waits.h"
 #include "reporting/policies.h"
 #include "reporting/table.h"
@@ -10,10 +12,13 @@
 #define NO_ACT    UINT8_MAX
 
 void tl_supposed_begin(struct tl_supposed *supposed, struct tl_casebook *book,
-                       const struct tl_records *records)
+                       struct tl_records *records)
 {
-    *supposed = (struct tl_supposed){
-        .closed_on = book->closed_on, .deeds = tl_json_object(), .planned = *records};
+    *supposed = (struct tl_supposed){.closed_on = book->closed_on,
+                                     .deeds = tl_json_object(),
+                                     .records = records,
+                                     .known = tl_json_object(),
+                                     .planned = *records};
     supposed->planned.db = NULL;
     book->supposed = supposed;
 }
@@ -31,6 +36,7 @@ enum tl_status tl_supposed_end(struct tl_casebook *book, struct tl_why *why)
     book->closed_on = supposed->closed_on;
     book->supposed = NULL;
     tl_json_free(supposed->deeds);
+    tl_json_free(supposed->known);
     tl_wipe(supposed, sizeof *supposed);
     return status;
 }
@@ -166,11 +172,26 @@ int64_t tl_journals_most(struct tl_records *records, const struct tl_casebook *b
 
 /* ---- steps ---- */
 
+int32_t tl_supposed_known_through(struct tl_casebook *book, const struct tl_id *case_id,
+                                  int32_t day)
+{
+    struct tl_supposed *supposed = book->supposed;
+    TL_EMPTY_TEXT(source);
+
+    TL_LABEL_OF (label, supposed->records, case_id)
+        if (label->source.len > 0)
+            tl_text_set(&source, "%.*s", (int)label->source.len, (const char *)label->source.ptr);
+    TL_TEXT(key, "%d %s", (int)day, source);
+    if (tl_json_get(supposed->known, key) == NULL)
+        tl_json_set_int(supposed->known, key,
+                        tl_source_expected_through(supposed->records, source, day));
+    return (int32_t)tl_json_get_int(supposed->known, key);
+}
+
 struct tl_steps_ahead tl_supposed_case(struct tl_casebook *book, struct tl_case *c)
 {
     const struct tl_json *deeds = deeds_of(book->supposed, &c->id);
-    const bool moves =
-        book->supposed != NULL && (deeds != NULL || book->closed_on > book->supposed->closed_on);
+    const bool moves = deeds != NULL || tl_supposed_is_ahead(book);
     const struct tl_policy *policy = moves ? tl_book_policy_fetch(book, &c->policy) : NULL;
     struct tl_steps_ahead steps = {.ended = 0};
     struct tl_supposed_act *act;
@@ -181,6 +202,9 @@ struct tl_steps_ahead tl_supposed_case(struct tl_casebook *book, struct tl_case 
             steps.due_on[kind] = TL_DATE_NONE;
         return steps;
     }
+    /* The routine confirms that day to the ledger before it closes the eve (ADR 144). */
+    if (policy->confirm_days > 0 && tl_supposed_is_ahead(book))
+        c->confirmed_on = tl_supposed_known_through(book, &c->id, book->closed_on + 1);
     act = tl_mem_new(tl_json_count(deeds) + 1u, sizeof *act);
     TL_EACH_ITEM (deed, deeds)
         if (tl_json_get_int(deed, "act") != NO_ACT)
@@ -214,7 +238,8 @@ static void add_steps_of(struct new_steps *all, struct tl_casebook *book, struct
     const struct tl_steps_ahead steps = tl_supposed_case(book, &c);
 
     for (uint8_t kind = 0; kind <= TL_DUE_LAST; kind++)
-        if (steps.due_on[kind] != TL_DATE_NONE)
+        if (steps.due_on[kind] != TL_DATE_NONE &&
+            (c.promise_on == TL_DATE_NONE || kind == TL_DUE_NOTICE))
             TL_APPEND(all->step, all->count, all->cap,
                       (struct new_step){steps.due_on[kind], -tl_case_owed(&c, book->closed_on),
                                         c.id, kind});
@@ -240,12 +265,13 @@ static struct tl_json *cases_with_news(struct tl_casebook *book)
     return cases;
 }
 
-/* The work list has the same conditions.  What pauses a step today is supposed to last. */
+/* The work list has the same conditions.  What pauses a step today is supposed to last, except a
+ * promise. */
 #define IF_LISTED                                                                                  \
     "SELECT CAST(? AS TEXT) AS kind, n.customer, c.case_id, c.record FROM case_now c CROSS JOIN"   \
     " progress p LEFT JOIN name n ON n.case_id = c.case_id LEFT JOIN next_step x ON x.case_id ="   \
     " c.case_id WHERE c.case_id = ? AND c.ended = 0 AND c.holder = p.member AND (? <> 0 OR"        \
-    " (x.says_paid_until IS NULL AND c.promise_on IS NULL AND c.deal NOT IN ('plan',"              \
+    " (x.says_paid_until IS NULL AND c.deal NOT IN ('plan',"                                       \
     " 'settlement') AND NOT " TL_BOOK_MONEY_ON_WAY(                                                \
         "c.case_id") " AND NOT " TL_BOOK_MONEY_WAITS_FOR_ONE("c.case_id", "n.customer") "))"
 
@@ -256,7 +282,7 @@ void tl_supposed_steps(struct tl_casebook *book, const struct tl_json *cases,
     struct tl_json *ids;
     bool wanted = true;
 
-    if (book->supposed == NULL || book->closed_on == book->supposed->closed_on)
+    if (!tl_supposed_is_ahead(book))
         return;
     ids = cases != NULL ? tl_json_keep(cases) : cases_with_news(book);
     TL_EACH_ITEM (id, ids)

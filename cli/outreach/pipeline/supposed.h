@@ -2,7 +2,8 @@
  *
  * The reporting database and the records stay as they are.  While a supposition is set on the book,
  * its `closed_on` is the eve of the supposed day, each case is read as the contract's timers would
- * leave it, and the messages that are planned so far count as sent.  Nobody pays or replies.
+ * leave it, and the messages that are planned so far count as sent.  Nobody pays or replies, and
+ * the books keep their usual pace.
  *
  * Every function accepts a book without a supposition, and then adds nothing.  Failures stay in the
  * databases' handles.  One thread. */
@@ -17,14 +18,16 @@
 #include "tl/next_step.h"
 
 struct tl_supposed {
-    int32_t closed_on;         /* the ledger's own last closed day */
-    struct tl_json *deeds;     /* by case, an array of what is supposed done about it */
+    int32_t closed_on;     /* the ledger's own last closed day */
+    struct tl_json *deeds; /* by case, an array of what is supposed done about it */
+    struct tl_records *records;
+    struct tl_json *known;     /* by day and source, how far its books are expected to reach */
     struct tl_records planned; /* the journal's tables, with only the planned messages */
 };
 
 /* Nothing may write to the book between these two. */
 void tl_supposed_begin(struct tl_supposed *supposed, struct tl_casebook *book,
-                       const struct tl_records *records);
+                       struct tl_records *records);
 TL_MUST_USE enum tl_status tl_supposed_end(struct tl_casebook *book, struct tl_why *why);
 
 /* ---- what is supposed done ---- */
@@ -61,6 +64,15 @@ int64_t tl_journals_most(struct tl_records *records, const struct tl_casebook *b
 
 /* ---- what falls due ---- */
 
+/* Whether the supposed day is after the first open one. */
+static inline bool tl_supposed_is_ahead(const struct tl_casebook *book)
+{
+    return book->supposed != NULL && book->closed_on > book->supposed->closed_on;
+}
+/* The last day of which the books will have all of the debt's payments on `day`, which must be
+ * after the first open day.  It needs a supposition. */
+int32_t tl_supposed_known_through(struct tl_casebook *book, const struct tl_id *case_id,
+                                  int32_t day);
 /* Moves the case to the supposed day, and says what has become of its steps. */
 struct tl_steps_ahead tl_supposed_case(struct tl_casebook *book, struct tl_case *c);
 /* Shows the steps that have newly fallen due, the most urgent first, as rows of kind, customer,

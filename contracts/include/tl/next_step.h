@@ -101,8 +101,8 @@ struct tl_steps_ahead {
 };
 
 /* tl_case_ahead runs the same forecast through several days, supposing that nobody pays.  It gives
- * *c the stage, fees and task that it would have then.  It foresees no step past the end of a hold,
- * a promise or an agreement, or past a placement. */
+ * *c the stage, fees and task that it would have then.  It foresees no step past the end of a hold
+ * or an agreement, or past a placement.  A deadline after c->confirmed_on waits for the books. */
 struct tl_steps_ahead tl_case_ahead(const struct tl_policy *policy, struct tl_case *c,
                                     const struct tl_days_ahead *days);
 

@@ -20,13 +20,6 @@ static int person_in(const struct tl_json *row)
     return world->debt[debt_named(tl_json_get_str(row, "number"))].person;
 }
 
-/* The Outbox supposes a routine that runs all day, and most of our days have one round. */
-static bool goes_with_round(const struct tl_json *row)
-{
-    return tl_json_has_str(row, "state", "planned") &&
-           strstr(tl_json_get_str(row, "waits"), "the hour at which the person") == NULL;
-}
-
 /* The rows have no words, so the owner opens the emails. */
 void owner_reads_outbox(void)
 {
@@ -40,7 +33,7 @@ void owner_reads_outbox(void)
                                      .channel = tl_json_has_str(row, "channel", "email")    ? EMAIL
                                                 : tl_json_has_str(row, "channel", "letter") ? LETTER
                                                                                             : TEXT,
-                                     .goes = goes_with_round(row)};
+                                     .goes = tl_json_has_str(row, "state", "planned")};
 
         trace("the Outbox has %s", fields(row, "on number step channel total_minor state waits"));
         if (found.channel == EMAIL && opened++ < SHOWN_EACH_WEEK) {

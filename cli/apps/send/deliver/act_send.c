@@ -4,6 +4,7 @@
 #include "mail/domain_check.h"
 
 #include "gate/gate.h"
+#include "messages/envelope.h"
 #include "workspace/machines.h"
 #include "workspace/turns.h"
 
@@ -167,6 +168,10 @@ static enum tl_status pass(struct tl_office *office, struct tl_send_request *req
         read_first(office, request, &found);
         status = tl_office_batches_recover(office, why);
     }
+    if (status == TL_OK && !request->dry_run)
+        status = tl_envelope_note_folder(
+            office->ws, settings->email.attach == TL_ATTACH_INVOICES ? settings->invoices : NULL,
+            why);
     if (status == TL_OK)
         check_settings(office, request, &found);
     if (status == TL_OK)

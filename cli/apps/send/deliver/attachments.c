@@ -25,21 +25,14 @@ struct attacher {
     char *plain; /* the statement, if it is text */
 };
 
-/* An account number is the user's text, and must not lead out of the folder.  Each source and each
- * creditor has its own numbers, so a shared one may name another customer's file. */
 static bool add_invoice(struct attacher *a, struct tl_office *office, const char *number)
 {
     struct tl_file_bytes *invoice = &a->invoice[a->invoices];
     char *name = a->name[a->invoices];
     char path[TL_PATH_MAX];
 
-    if (number == NULL ||
-        snprintf(name, sizeof a->name[0], "%s.pdf", number) >= (int)sizeof a->name[0])
-        return false;
-    for (char *at = name; (at = strchr(at, '/')) != NULL;)
-        *at = '-';
-    if (!tl_path_join(path, sizeof path, office->settings.invoices, name) ||
-        !tl_office_number_is_unique(office, tl_bytes(name, strlen(number))) ||
+    if (!tl_envelope_folder_name(name, office->ws, number) ||
+        !tl_path_join(path, sizeof path, office->settings.invoices, name) ||
         tl_file_read(path, INVOICES_BYTES_MAX - a->bytes, invoice, NULL) != TL_OK)
         return false;
     a->invoices++;

@@ -3,7 +3,6 @@
 
 #include "base/mem.h"
 #include "call/owner.h"
-#include "records/labels.h"
 #include "records/wording.h"
 #include "setup/settings_text.h"
 #include "workspace/inside.h"
@@ -73,19 +72,4 @@ void tl_office_close(struct tl_office *office)
     tl_json_free(office->letterhead);
     tl_brand_free(&office->brand);
     tl_send_settings_close(&office->settings);
-}
-
-bool tl_office_number_is_unique(struct tl_office *office, struct tl_bytes stem)
-{
-    char number[TL_FILE_NUMBER_TEXT];
-    struct tl_records *records;
-    size_t count = 0;
-
-    if (tl_workspace_records(office->ws, &records, NULL) != TL_OK)
-        return false;
-    for (uint32_t turn = 0; tl_number_of_file(number, stem, turn); turn++)
-        TL_LABELS_NUMBERED (label, records, tl_bytes_str(number))
-            if (++count >= 2)
-                break;
-    return count < 2 && tl_db_status(records->db, NULL) == TL_OK;
 }

@@ -43,8 +43,6 @@ struct tl_office {
 TL_MUST_USE enum tl_status tl_office_open(struct tl_office *office, const struct tl_call *call,
                                           bool as_owner, struct tl_why *why);
 void tl_office_close(struct tl_office *office);
-/* False: a file of this name may be of several debts, or the records cannot tell. */
-bool tl_office_number_is_unique(struct tl_office *office, struct tl_bytes stem);
 
 /* carrier.c */
 struct tl_carrier tl_office_carrier(struct tl_office *office);

@@ -96,7 +96,8 @@ static struct tl_json *sending_copy(const struct tl_round *round)
     const struct tl_send_rules *rules = &settings->rules;
     struct tl_json *copy = TL_OBJECT(TL_TREE("sender", sender_copy(round)),
                                      TL_TREE("rules", tl_send_rules_copy(rules)),
-                                     TL_INT("per_day", email->limits.per_day));
+                                     TL_INT("per_day", email->limits.per_day),
+                                     TL_INT("statement_day", round->plan->statement_day));
     char hours[48];
 
     tl_json_set_given(copy, "from", email->from);

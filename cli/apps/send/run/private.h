@@ -30,7 +30,6 @@
 #define TL_JOB_REFER      "referrals"
 #define TL_JOB_BANDS      "bands"
 #define TL_JOB_TRIALS     "experiments"
-#define TL_JOB_STATEMENTS "statements"
 #define TL_JOB_COLLECTORS "collectors"
 #define TL_JOB_CRM        "crm"
 #define TL_JOB_REPORTING  "reporting"
@@ -45,8 +44,6 @@ struct tl_sent_kind {
 };
 extern const struct tl_sent_kind tl_sent_kinds[TL_SENT_KINDS];
 
-/* tl_job_statements puts the month's statements into the outbox, from their day on. */
-void tl_job_statements(const struct tl_round *round);
 void tl_job_collectors(const struct tl_round *round);
 void tl_job_crm(const struct tl_round *round);
 /* tl_job_books polls the connections that are due. */

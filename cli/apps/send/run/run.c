@@ -310,8 +310,6 @@ static void jobs_do(const struct tl_round *round, struct tl_learner *learner)
     list_dropped(round);
     holds_note(round);
     tl_job_removed_members(round);
-    if (matched && closed)
-        tl_job_statements(round);
     tl_job_send(round, matched ? NULL : UNMATCHED_HOLD);
     tl_job_alarm(round);
     if (matched && closed) {
