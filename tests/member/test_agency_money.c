@@ -49,6 +49,13 @@ static const char *shows(const char *rows)
     return balances();
 }
 
+/* Of one day's lists, only the last counts. */
+static const char *shows_next_day(const char *rows)
+{
+    go(days_after(today(), 1), 14);
+    return shows(rows);
+}
+
 /* It goes on from the next test, to save a start. */
 static void another_decrease_is_not_the_agencys(void)
 {
@@ -61,12 +68,13 @@ static void another_decrease_is_not_the_agencys(void)
     collects("H1", "300", 0);
     morning("2070-08-12");
     listed(format("%s; G1 C12 1550; H1 C13 600", rest), 0, ALLOWED);
-    has(said(), "decrease of 'H1'");
-    same(balances(), "B1 1100; F1 600; G1 1050; H1 600");
-    has(shows(format("%s; G1 C12 1500; H1 C13 600", rest)), "G1 1000");
+    has(said(), "300.00 USD that was paid on 'H1'");
+    same(balances(), "B1 1100; F1 500; G1 1050; H1 300");
+    has(shows_next_day(format("%s; G1 C12 1500; H1 C13 600", rest)), "G1 1000");
+    morning("2070-08-14");
     remits("2070-07");
-    has(shows("B1 C2 1100; F1 C11 600; G1 C12 1125; H1 C13 600"), "G1 1000");
-    has(shows("B1 C2 1100; F1 C11 600; G1 C12 1000; H1 C13 600"), "G1 1000");
+    has(shows_next_day("B1 C2 1100; F1 C11 600; G1 C12 1125; H1 C13 600"), "G1 1000");
+    has(shows_next_day("B1 C2 1100; F1 C11 600; G1 C12 1000; H1 C13 600"), "G1 1000");
 }
 
 static void lists_wait_for_the_remittance(void **state)
@@ -86,15 +94,16 @@ static void lists_wait_for_the_remittance(void **state)
     remits("2070-06");
     same(shows("A1 C1 1000; B1 C2 2000; D1 C3 400; E1 C4 800; F1 C11 600"), "B1 1500; F1 500");
 
-    /* The books have it net, or not applied.  They never get F1's. */
-    morning("2070-07-25");
+    /* The books have it net, or not applied.  They never get F1's, which stays paid. */
+    morning("2070-07-22");
     same(shows("A1 C1 250; B1 C2 1625; D1 C3 400; PMT1 C3 -300; E1 C4 800; F1 C11 600"),
-         "B1 1500; F1 600");
+         "B1 1500; F1 500");
+    go("2070-07-23", 14);
     listed("A1 C1 250; B1 C2 1325; E1 C4 800; F1 C11 600", 0, ALLOWED);
     has(said(), "250.00 USD on 'A1'");
-    same(balances(), "B1 1200; F1 600");
-    same(shows("B1 C2 1200; E1 C4 800; F1 C11 600"), "B1 1200; F1 600");
-    same(shows("B1 C2 1100; E1 C4 800; F1 C11 600"), "B1 1100; F1 600");
+    same(balances(), "B1 1200; F1 500");
+    same(shows_next_day("B1 C2 1200; E1 C4 800; F1 C11 600"), "B1 1200; F1 500");
+    same(shows_next_day("B1 C2 1100; E1 C4 800; F1 C11 600"), "B1 1100; F1 500");
     another_decrease_is_not_the_agencys();
 }
 

@@ -241,7 +241,6 @@ static void equal_amounts_before_the_third_list(void)
     has(output(), "--in-list");
     tally("%s --in-list", back);
     listed(equal_rows("40"), 40, "--yes --allow-closing");
-    has(said(), "lowers 'INV-3007'"); /* applied credit may hide a payment */
     tally("bank assign %s INV-3010 --in-list", text(find(waiting, "text", "SHOP C39"), "entry"));
     tally("bank assign %s INV-3015 --in-list", text(find(waiting, "text", "DEPOSIT 43"), "entry"));
     same_number(net("INV-3015"), 43000); /* a list has shown its return */

@@ -542,9 +542,10 @@ static void terms_are_remembered(void **state)
     polled();
     same(fields(case_of("INV-1"), "debt_class jurisdiction"), "public US-NY");
     tally("pay INV-1 40.00");
+    tally("credit INV-1 5.00 --reason returned_goods");
     days_pass(3);
     polled();
-    same(balances(), "INV-1 100");
+    same(balances(), "INV-1 60"); /* the lag ends a credit that the books lack, but no payment */
 }
 
 static void a_placement_reads_its_invoice_again(void **state)

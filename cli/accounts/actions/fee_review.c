@@ -13,6 +13,7 @@
 #include "gate/gate.h"
 #include "gate/own_holds.h"
 #include "gate/raised.h"
+#include "import/books_follow.h"
 #include "reporting/table.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
@@ -228,6 +229,7 @@ void tl_deadlines_follow(struct tl_workspace *ws)
 {
     struct tl_why why = {0};
 
+    tl_books_follow(ws);
     if (tl_workspace_connect(ws, &why) == TL_OK && tl_deadlines_are_followed(ws) &&
         (tl_unannounced_fees_hold(ws, &why) != TL_OK ||
          tl_deadlines_confirm(ws, TL_DATE_NONE, &why) != TL_OK ||

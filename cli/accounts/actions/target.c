@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "client/names.h"
+#include "import/books_follow.h"
 #include "records/billed_with.h"
 #include "records/labels.h"
 #include "records/links.h"
@@ -599,6 +600,8 @@ void tl_act_begin_unit(struct tl_action_session *a, struct tl_workspace *ws,
 enum tl_status tl_act_free(struct tl_action_session *a)
 {
     unlock(a);
+    if (a->money && a->steps > 0 && a->status == TL_OK)
+        tl_books_follow(a->ws);
     forget_debts(a);
     for (size_t i = 0; i < a->steps; i++) {
         tl_mem_free(a->step[i].bytes);

@@ -5,7 +5,7 @@
 
 #include "tl/listing.h"
 
-/* The entry is the one that the next list would bring (reconcile/overpaid.c).  Only lists would
+/* The entry is the one that the next list would bring (workspace/list_walk.c).  Only lists would
  * bring the credit back if it was for something else, so a memo that none has shown stays. */
 static void memo_use(struct tl_action_session *a, struct tl_act_debt *memo)
 {

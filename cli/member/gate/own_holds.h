@@ -12,11 +12,6 @@
 /* The subjects of entry_denied. */
 #define TL_DENIED_OFFER     "offer"
 #define TL_DENIED_AGREEMENT "agreement"
-/* Of position_question, this is followed by what TL_LAST_MONEY gave when the question arose. */
-#define TL_QUESTION_AGENCY "agency "
-#define TL_LAST_MONEY                                                                              \
-    "SELECT coalesce(max(leaf), 0) FROM leaf WHERE case_id = ? AND void = 0 AND type IN "          \
-    "('PAYMENT', 'ADJUSTMENT')"
 
 /* Whether the records differ from what was found.  A NULL text: the cause does not apply.  This one
  * only reads, so it may be in a transaction. */

@@ -103,6 +103,10 @@ static const char *const migrations[] = {
     " WHEN 'your words may be out of date, so it waits in the outbox' THEN 'words_old'"
     " ELSE '' END WHERE code = '';",
 
+    /* Up to 0.5.0, a list held a debt whose decrease it took for an agency's collection.  No list
+     * is read so any more, and none would end such a hold. */
+    "DELETE FROM gate_hold WHERE cause = 'position_question' AND subject LIKE 'agency %';",
+
     NULL};
 /* clang-format on */
 

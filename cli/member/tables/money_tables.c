@@ -352,12 +352,30 @@ const struct tl_records_part tl_money_parts[] = {
            " postal_hash INTEGER NOT NULL, own INTEGER NOT NULL, shared INTEGER NOT NULL,"
            " held INTEGER NOT NULL);"),
      TABLES(DELETED("list_billed"))},
-    /* What the last row had that the debtor has paid to an agency.  A row does not tell that any
-     * more, once it has changed for another reason. */
     {"list_agencies",
-     STEPS("CREATE TABLE list_agency (case_id TEXT PRIMARY KEY, commission_minor INTEGER NOT NULL,"
-           " held_minor INTEGER NOT NULL);"),
-     TABLES(FIGURES("list_agency"))},
+     STEPS(("CREATE TABLE list_agency (case_id TEXT PRIMARY KEY, commission_minor INTEGER NOT NULL,"
+            " held_minor INTEGER NOT NULL);"),
+           "DROP TABLE list_agency;"),
+     NULL},
+    /* workspace/payer_books.h describes these. */
+    {"list_rows",
+     STEPS("CREATE TABLE list_row (case_id TEXT NOT NULL, run INTEGER NOT NULL, leaf INTEGER NOT "
+           "NULL,"
+           " list_on INTEGER NOT NULL, open_minor INTEGER NOT NULL, explained INTEGER NOT NULL,"
+           " memo INTEGER NOT NULL, live INTEGER NOT NULL, settled_on INTEGER NOT NULL,"
+           " restores INTEGER NOT NULL,"
+           " PRIMARY KEY (case_id, run, leaf));"
+           "CREATE TABLE list_answer (case_id TEXT NOT NULL, day INTEGER NOT NULL,"
+           " amount_minor INTEGER NOT NULL, answer INTEGER NOT NULL, list_on INTEGER NOT NULL,"
+           " PRIMARY KEY (case_id, day, amount_minor, answer));"
+           "CREATE TABLE list_habit (source TEXT NOT NULL, kind INTEGER NOT NULL,"
+           " habit INTEGER NOT NULL, PRIMARY KEY (source, kind));"
+           "CREATE TABLE list_question (case_id TEXT NOT NULL, kind INTEGER NOT NULL,"
+           " source TEXT NOT NULL, amount_minor INTEGER NOT NULL, day INTEGER NOT NULL,"
+           " books_minor INTEGER NOT NULL, list_on INTEGER NOT NULL, since_on INTEGER NOT NULL,"
+           " PRIMARY KEY (case_id, kind));"),
+     TABLES(FIGURES("list_row"), FIGURES("list_answer"), NO_DEBTOR("list_habit"),
+            FIGURES("list_question"))},
     {"connections",
      STEPS("CREATE TABLE connection_slot (name TEXT NOT NULL, slot TEXT NOT NULL, sealed BLOB NOT "
            "NULL,"

@@ -1,4 +1,5 @@
 /* Reads a payer's cases, and who each belongs to. */
+#include "payer_books.h"
 #include "private.h"
 
 #include "base/among.h"
@@ -263,8 +264,8 @@ static struct customer customer_of(struct tl_casebook *book, const struct tl_id 
     return found;
 }
 
-static struct tl_json *customers_of(struct tl_records *records, struct tl_casebook *book,
-                                    const struct tl_id *case_id)
+struct tl_json *tl_payer_customers(struct tl_records *records, struct tl_casebook *book,
+                                   const struct tl_id *case_id)
 {
     const struct customer own = customer_of(book, case_id);
     struct tl_json *numbers =
@@ -296,7 +297,7 @@ struct tl_payer_debts *tl_payer_debts_read(const struct tl_positions *from,
     struct tl_payer_debts *payer = tl_mem_new(1, sizeof *payer);
     struct payer_debt_reader r = {.book = from->book, .payer = payer, .day = day};
 
-    payer->customers = customers_of(records, r.book, case_id);
+    payer->customers = tl_payer_customers(records, r.book, case_id);
     if (tl_json_count(payer->customers) == 0)
         TL_FEW_ROWS (row, r.book->db, ALONE WITH_AMOUNTS, TL_VALUES(TL_ID_TEXT(case_id)))
             take_case(&r, row);
@@ -339,6 +340,7 @@ void tl_payer_debts_free(struct tl_payer_debts *payer)
         return;
     tl_json_free(payer->customers);
     tl_json_free(payer->on_way);
+    tl_payer_books_free(payer->books);
     tl_mem_free(payer->item);
     tl_mem_free(payer);
 }

@@ -30,7 +30,7 @@ void tl_carried_plan(const struct tl_carried_holds *carrying);
 /* ---- payer_debts.c ----
  * Reads the cases of one payer that owe, hold credit, or were written off.
  *
- * Only position.c, payer_figures.c and memo_credit.c use it.  Failures stay in the handles of the
+ * Only this folder uses it.  Failures stay in the handles of the
  * two databases. One thread. */
 
 /* The parts of a balance, in the order in which credit covers them.  The last is what the customer
@@ -65,8 +65,9 @@ struct tl_payer_debts {
     struct tl_payer_debt *item;
     size_t count;
     size_t cap;
-    struct tl_json *customers; /* an array of their numbers */
-    struct tl_json *on_way;    /* amounts by case, which the first tl_position_lag_of reads */
+    struct tl_json *customers;    /* an array of their numbers */
+    struct tl_payer_books *books; /* which the first tl_bounds_of reads */
+    struct tl_json *on_way;       /* amounts by case, which the first tl_position_lag_of reads */
 };
 
 /* Credit on one of them counts for the other. */
@@ -76,6 +77,9 @@ bool tl_payer_debts_share(const struct tl_payer_debt *a, const struct tl_payer_d
  * day, they are as they stood at its end, by their postings. */
 struct tl_payer_debts *tl_payer_debts_read(const struct tl_positions *from,
                                            const struct tl_id *case_id, int32_t day);
+/* The caller gets an array of the customer numbers of the case's payer.  `records` may be NULL. */
+struct tl_json *tl_payer_customers(struct tl_records *records, struct tl_casebook *book,
+                                   const struct tl_id *case_id);
 /* Whether that case is the payer's, also if it is none of the items. */
 bool tl_payer_debts_span(const struct tl_payer_debts *payer, struct tl_casebook *book,
                          const struct tl_id *case_id);

@@ -73,16 +73,6 @@ static bool has_step(struct tl_casebook *book, const struct tl_id *debt, uint32_
     return found;
 }
 
-/* The next list asks again if what staff recorded leaves the doubt. */
-static bool is_answered(struct tl_casebook *book, const struct tl_debt_hold *hold)
-{
-    const size_t len = strlen(TL_QUESTION_AGENCY);
-
-    return strncmp(hold->subject, TL_QUESTION_AGENCY, len) == 0 &&
-           tl_db_number(book->db, TL_LAST_MONEY, TL_VALUES(TL_ID_TEXT(&hold->debt)), 0) !=
-               strtoll(hold->subject + len, NULL, 10);
-}
-
 /* An agreement has no step, and its debtor has given up on those terms after some days. */
 static bool applies(struct tl_records *records, struct tl_casebook *book, enum tl_cause cause,
                     const struct tl_debt_hold *hold)
@@ -94,8 +84,6 @@ static bool applies(struct tl_records *records, struct tl_casebook *book, enum t
     if (cause == TL_CAUSE_POSITION_DOUBT)
         return strcmp(hold->subject, TL_DOUBT_FEE) != 0 ||
                tl_fee_twin_of(book, &hold->debt).minor > 0;
-    if (cause == TL_CAUSE_POSITION_QUESTION)
-        return !is_answered(book, hold);
     if (cause == TL_CAUSE_BELOW_MINIMUM)
         return has_step(book, &hold->debt, TL_KINDS_ASKING);
     return strcmp(hold->subject, TL_DENIED_OFFER) == 0
@@ -126,8 +114,8 @@ static enum tl_status review(struct tl_workspace *ws, struct tl_records *records
 enum tl_status tl_step_holds_review(struct tl_workspace *ws, struct tl_why *why)
 {
     static const enum tl_cause causes[] = {TL_CAUSE_OFFER_NOT_HONORED, TL_CAUSE_ENTRY_DENIED,
-                                           TL_CAUSE_BELOW_MINIMUM,     TL_CAUSE_POSITION_DOUBT,
-                                           TL_CAUSE_POSITION_QUESTION, TL_CAUSE_DEDUCTION_OPEN};
+                                           TL_CAUSE_BELOW_MINIMUM, TL_CAUSE_POSITION_DOUBT,
+                                           TL_CAUSE_DEDUCTION_OPEN};
     struct tl_records *records;
     enum tl_status status = tl_workspace_records(ws, &records, why);
 

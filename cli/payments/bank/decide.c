@@ -4,6 +4,7 @@
 #include "base/today.h"
 #include "client/names.h"
 #include "client/rules_needed.h"
+#include "import/books_follow.h"
 #include "result/emit.h"
 
 #include <stdarg.h>
@@ -120,6 +121,7 @@ enum tl_status tl_deciding_end(struct tl_bank_decision_session *d, struct tl_sin
     if (status != TL_OK)
         return status;
     status = tl_settled_tell(b->ws, &b->debits, b->flagged > 0 ? TL_ERR_PARTIAL : TL_OK);
+    tl_books_follow(b->ws);
     if (!d->retry_later)
         tl_bank_retry(b->ws);
     return status;

@@ -270,7 +270,7 @@ static struct search search_of(struct tl_bank_items *all, const struct tl_bank_i
 }
 
 /* The books have no invoice for a debt that was written off, so they list its money as unapplied.
- * The next list takes that row for the recovery (reconcile/income.c). */
+ * The next list takes that row for the recovery (workspace/list_walk.c). */
 static bool is_listed_recovery(const struct search *s, const struct tl_choice *listed)
 {
     for (size_t i = 0; i < s->choice->count; i++)

@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
+#include "import/books_follow.h"
 #include "intake/encoding.h"
 #include "records/register.h"
 #include "result/result_hash.h"
@@ -407,6 +408,8 @@ enum tl_status tl_bank(struct tl_workspace *ws, const struct tl_bank_request *re
         status = verdict(&run);
     status = tl_settled_tell(ws, &run.b.debits, status);
     run_free(&run);
+    if (run.matched && !request->dry_run)
+        tl_books_follow(ws);
     return status;
 }
 
@@ -435,6 +438,8 @@ static void retry(struct tl_workspace *ws, bool anyway)
                   "entries of the bank inbox that are settled now: %zu", settled);
     (void)tl_settled_tell(ws, &run.b.debits, status);
     run_free(&run);
+    if (settled > 0)
+        tl_books_follow(ws);
 }
 
 void tl_bank_retry(struct tl_workspace *ws)

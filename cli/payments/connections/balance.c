@@ -5,7 +5,6 @@
 #include "private.h"
 
 #include "base/mem.h"
-#include "reconcile/live.h"
 #include "records/gate_holds.h"
 #include "records/labels.h"
 
@@ -48,6 +47,16 @@ struct side {
 
 /* ---- one case ---- */
 
+static bool has_hold(const struct balance_comparison *k, const struct tl_id *id,
+                     enum tl_cause cause)
+{
+    bool found = false;
+
+    TL_HOLDS_OF_DEBT (hold, k->connection->records, id)
+        found = found || hold->cause == cause;
+    return found;
+}
+
 static const char *reason_of(const struct balance_comparison *k, const struct side *books,
                              const struct tl_case *c)
 {
@@ -64,10 +73,14 @@ static const char *reason_of(const struct balance_comparison *k, const struct si
         return "it is overpaid, and the books have that as the customer's credit";
     if (tl_written_waits_since(k->connection, &c->id) != TL_DATE_NONE)
         return UNWRITTEN;
-    if (sums.listed_minor != books->minor &&
-        books->minor - sums.listed_minor ==
-            tl_agency_part_sum(tl_list_agency_part(k->connection->records, &c->id)))
+    if (sums.listed_minor < books->minor && c->placements != 0 && c->payments > 0 &&
+        !has_hold(k, &c->id, TL_CAUSE_CHANGE_WAITS))
         return LACK " an agency's commission or remittance";
+    if (sums.listed_minor > books->minor && books->minor < 0)
+        return "this credit stands on an overpaid invoice here, or is income";
+    if (sums.listed_minor < books->minor && c->payments > 0 &&
+        !has_hold(k, &c->id, TL_CAUSE_CHANGE_WAITS))
+        return LACK " a payment, credit or write-off";
     if (sums.listed_minor != books->minor)
         return "the change in the books waits for consent";
     if (sums.ahead_minor != 0)
@@ -104,16 +117,6 @@ static bool has_aside(const struct balance_comparison *k, const struct tl_cell *
     return has;
 }
 
-/* The mirror then has an old figure, or none, and the hold tells of it. */
-static bool is_unreadable(const struct balance_comparison *k, const struct tl_id *id)
-{
-    bool found = false;
-
-    TL_HOLDS_OF_DEBT (hold, k->connection->records, id)
-        found = found || hold->cause == TL_CAUSE_RECORD_UNREADABLE;
-    return found;
-}
-
 static void difference_put(const struct balance_comparison *k, const struct tl_cell key[2],
                            const struct side *books, const struct tl_poll_case *found)
 {
@@ -124,7 +127,9 @@ static void difference_put(const struct balance_comparison *k, const struct tl_c
     const char *reason = books->minor < 0 ? "this credit stands on an overpaid invoice here"
                                           : "the ledger has no case for it";
 
-    if (ours == books->minor || (found->record != NULL && is_unreadable(k, &c->id)))
+    /* The mirror has an old figure for a record that cannot be read, and the hold tells of it. */
+    if (ours == books->minor ||
+        (found->record != NULL && has_hold(k, &c->id, TL_CAUSE_RECORD_UNREADABLE)))
         return;
     if (books->dirty && !k->recorded)
         reason = "the change in the books is not recorded yet";

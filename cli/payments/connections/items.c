@@ -4,7 +4,6 @@
 #include "base/mem.h"
 #include "reconcile/plan.h"
 #include "records/labels.h"
-#include "workspace/same_payment.h"
 
 #define TEXT_MAX   200u
 #define LINES_MAX  500u
@@ -192,28 +191,6 @@ static void rows_add(struct item_lister *l)
 
 /* ---- what the books have ---- */
 
-struct item_view {
-    struct tl_listing listing;
-    bool seen[TL_MOVEMENTS_MAX + 1u];
-};
-
-/* False: no movement is left for it. */
-static bool see(struct item_view *s, int64_t minor, int32_t day, int32_t within)
-{
-    for (uint32_t i = 0; i < s->listing.movements; i++) {
-        const struct tl_movement *m = &s->listing.movement[i];
-
-        if (!s->seen[i] && m->loss == 0 && m->amount_minor == minor && abs(m->on - day) <= within)
-            return s->seen[i] = true;
-    }
-    return false;
-}
-
-static bool waits(void *host, const struct tl_case *c)
-{
-    return tl_written_waits_since(((struct tl_poll *)host)->connection, &c->id) != TL_DATE_NONE;
-}
-
 static bool lacks_payment(void *host, const struct tl_case *c, int32_t since_on)
 {
     const struct tl_poll *p = host;
@@ -229,83 +206,6 @@ static bool lacks_payment(void *host, const struct tl_case *c, int32_t since_on)
                              " WHERE case_id = ? AND payment = ?",
                              TL_VALUES(TL_ID_TEXT(&sighting->case_id), sighting->payment), 0) > 0;
     return found;
-}
-
-/* The last day up to which every movement is either older than the lag or the books' own. */
-static int32_t seen_until(const struct tl_poll *p, const struct item_view *s, int32_t lagged)
-{
-    int32_t until = lagged;
-
-    for (uint32_t i = 0; i < s->listing.movements && s->listing.movement[i].on <= p->today; i++) {
-        const int32_t on = s->listing.movement[i].on;
-
-        if (on > lagged && !s->seen[i])
-            return until < on ? until : on - 1;
-        until = on > until ? on : until;
-    }
-    return until;
-}
-
-static struct item_view view_of(const struct tl_poll *p, const struct tl_case *c)
-{
-    struct item_view s = {.seen = {false}};
-    uint32_t ours;
-
-    tl_listing_read(&s.listing, c);
-    /* The ledger may date a linked payment otherwise, and a reversal at any day.  The reversal of a
-     * linked payment has taken the place of its link. */
-    TL_SIGHTINGS_WHERE (sighting, p->mirror.records->db, "case_id = ? AND route || '' = 'books'",
-                        TL_VALUES(TL_ID_TEXT(&c->id))) {
-        const int64_t minor = sighting->gross_minor;
-
-        if (sighting->kind != TL_SIGHTED_REVERSAL)
-            (void)see(&s, -minor, sighting->day, sighting->linked ? TL_FAR_DAYS : 0);
-        else if (see(&s, minor, sighting->day, INT32_MAX) && sighting->linked)
-            (void)see(&s, -minor, sighting->day, INT32_MAX);
-    }
-    ours = tl_written_shown(p->connection, p->book, &c->id, &s.listing);
-    for (uint32_t i = 0; i < s.listing.movements; i++)
-        s.seen[i] = s.seen[i] || (ours >> i & 1u) != 0;
-    return s;
-}
-
-static int64_t unbooked_minor(void *host, const struct tl_case *c, int32_t since_on)
-{
-    const struct item_view s = view_of(host, c);
-    int64_t sum = 0;
-
-    for (uint32_t i = 0; i < s.listing.movements; i++) {
-        const struct tl_movement *m = &s.listing.movement[i];
-
-        sum -= !s.seen[i] && m->loss == 0 && m->amount_minor < 0 && m->on > since_on
-                   ? m->amount_minor
-                   : 0;
-    }
-    return sum;
-}
-
-/* Two changes in the books can cancel out, and the contract would then wait for the lag to believe
- * the row.  It is told the later day only then, since that also covers a payment that comes late.
- */
-static int32_t complete_on(void *host, const struct tl_case *c, int32_t on,
-                           struct tl_body_listed row)
-{
-    const struct tl_poll *p = host;
-    struct tl_body_listed sure = row;
-    struct item_view s;
-    int32_t waiting_on;
-
-    if (c->movements.count == 0)
-        return row.complete_on;
-    s = view_of(p, c);
-    sure.complete_on = seen_until(p, &s, row.complete_on);
-    waiting_on = tl_written_waits_since(p->connection, &c->id);
-    if (waiting_on != TL_DATE_NONE && waiting_on <= sure.complete_on)
-        sure.complete_on = waiting_on - 1;
-    if (sure.complete_on > row.complete_on &&
-        tl_listing_plan(c, on, sure).change_minor == tl_listing_plan(c, on, row).change_minor)
-        return row.complete_on;
-    return sure.complete_on;
 }
 
 /* ---- the whole ---- */
@@ -381,10 +281,7 @@ enum tl_status tl_poll_items_record(struct tl_poll *p, struct tl_why *why)
         .unreadable = unreadable,
         .connection = p->mirror.name,
         .partial = !p->whole,
-        .complete_on = complete_on,
-        .waits = waits,
         .lacks_payment = lacks_payment,
-        .unbooked_minor = unbooked_minor,
         .host = p};
     rows_add(&l);
     unlisted_add(&l);

@@ -4,6 +4,7 @@
 #include "autopay/started_payments.h"
 #include "base/tell.h"
 #include "base/today.h"
+#include "import/books_follow.h"
 #include "records/gate_holds.h"
 #include "records/labels.h"
 #include "records/outside_clock.h"
@@ -82,6 +83,10 @@ static enum tl_status rows_record(struct tl_poll *p, struct tl_why *why)
         status = book_open(p, why);
     if (status == TL_OK && deferred)
         status = tl_poll_cash_record(p, &deferred, why);
+    if (status == TL_OK)
+        tl_books_follow(p->connection->ws);
+    if (status == TL_OK)
+        status = book_open(p, why);
     if (status == TL_OK)
         status = tl_poll_terms_label(p, why);
     if (status == TL_OK)

@@ -209,9 +209,6 @@ bool tl_written_is_return(struct tl_connection *connection, const struct tl_book
  * our reversals. */
 int64_t tl_written_open(struct tl_connection *connection, const struct tl_id *case_id,
                         const struct tl_books_record *invoice);
-/* As bits, the movements of the case's listing that the books surely have from us. */
-uint32_t tl_written_shown(struct tl_connection *connection, struct tl_casebook *book,
-                          const struct tl_id *case_id, const struct tl_listing *listing);
 /* Writes what is due, after the poll has recorded what it read. */
 TL_MUST_USE enum tl_status tl_written_send(struct tl_connection *connection, struct tl_why *why);
 

@@ -176,39 +176,3 @@ int64_t tl_written_open(struct tl_connection *connection, const struct tl_id *ca
     tl_mem_free(rows.at);
     return open > 0 ? open : 0;
 }
-
-/* The bit of the first movement that a payment's row shows, among those not `shown` yet; or 0. */
-static uint32_t movement_of(const struct tl_listing *listing, uint32_t shown,
-                            const struct tl_db_row *row)
-{
-    for (uint32_t i = 0; i < listing->movements; i++) {
-        const struct tl_movement *m = &listing->movement[i];
-
-        if ((shown >> i & 1u) == 0 && m->loss == 0 &&
-            m->amount_minor == -tl_row_int(row, "amount_minor") &&
-            (m->amount_minor > 0 ? m->on >= tl_row_int(row, "paid_day")
-                                 : m->on == tl_row_int(row, "paid_day")))
-            return 1u << i;
-    }
-    return 0;
-}
-
-uint32_t tl_written_shown(struct tl_connection *connection, struct tl_casebook *book,
-                          const struct tl_id *case_id, const struct tl_listing *listing)
-{
-    const struct tl_mirror mirror = tl_outbox_mirror(connection);
-    struct tl_outbox_rows rows = {0};
-    uint32_t shown = 0;
-    const struct tl_cell id = tl_cell_text(TL_ID_TEXT(case_id));
-
-    tl_books_outbox_load(&mirror,
-                         "case_id = ? AND (pending + 0 = 0 OR cause IN (?, ?)) AND written = want",
-                         TL_VALUES(id, TL_WRITE_COPY, TL_WRITE_TWICE), &rows);
-    for (size_t i = 0; i < rows.count; i++)
-        TL_FEW_ROWS (row, book->db,
-                     "SELECT amount_minor, paid_day FROM payment WHERE " TL_OUTBOX_ENTRIES,
-                     TL_VALUES(id, rows.at[i].payment, rows.at[i].payment))
-            shown |= movement_of(listing, shown, row);
-    tl_mem_free(rows.at);
-    return shown;
-}

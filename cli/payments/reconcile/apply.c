@@ -93,7 +93,7 @@ static enum tl_status records_write(struct tl_reconcile *r, struct tl_why *why)
         tl_list_reassigned_keep(r, &labeling, &r->debt[i]);
     }
     tl_list_records_keep(r);
-    tl_list_agencies_keep(r);
+    tl_list_rows_keep(r);
     return tl_records_commit(r->records->db, why);
 }
 
@@ -173,7 +173,7 @@ static enum tl_status record(struct tl_reconcile *r, struct tl_batch *batch, str
     if (status == TL_OK)
         status = tl_list_reassigned_finish(r, why);
     if (status == TL_OK)
-        status = tl_list_agencies_ask(r, why);
+        status = tl_list_payers_settle(r, why);
     if (status == TL_OK)
         status = tl_list_fee_doubts_keep(r, why);
     if (status == TL_OK)

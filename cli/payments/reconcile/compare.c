@@ -1,16 +1,13 @@
 /* Works out what the list does to each debt, by the contract's own code (tl/listing.h). */
 #include "plan.h"
 
-#include "records/payers.h"
-
 #include "tl/loss.h"
 
 #define OUT_OF_RANGE "amount or date out of range"
 
 static struct tl_body_listed row_of(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
-    const int64_t open = (debt->item != NULL ? debt->item->open_minor : 0) + debt->kept_minor -
-                         tl_agency_part_sum(debt->difference.agency);
+    const int64_t open = debt->item != NULL ? debt->item->open_minor : 0;
 
     return (struct tl_body_listed){.open_minor = open,
                                    .due_on = debt->item != NULL && open > 0 ? debt->item->due_on
@@ -19,39 +16,29 @@ static struct tl_body_listed row_of(const struct tl_reconcile *r, const struct t
                                    .with_credits = r->terms.with_credits};
 }
 
-/* A loss stands until the lists show it, so the lag does not end for it.  For an agency's
- * collection, it begins with the remittance. */
-static struct tl_body_listed row_for(const struct tl_reconcile *r, const struct tl_list_debt *debt,
-                                     const struct tl_case *c)
+/* What a row does not show of a debt that moves was paid by the former customer. */
+static struct tl_listing_plan plan_of(const struct tl_reconcile *r, const struct tl_list_debt *debt,
+                                      const struct tl_case *c)
 {
     struct tl_body_listed row = row_of(r, debt);
-    const struct tl_unbooked unbooked = tl_loss_unbooked(c, row.open_minor);
-    const int32_t unremitted_on = tl_list_unremitted_since(r, c);
 
-    /* What the row does not show was paid by the former customer. */
-    if (tl_list_debt_moves(debt))
-        row.complete_on = r->run.list_on;
-    else if (r->live != NULL)
-        row.complete_on = r->live->complete_on(r->live->host, c, r->run.list_on, row);
-    if (unbooked.minor > 0 && unbooked.on <= row.complete_on)
-        row.complete_on = unbooked.on - 1;
-    if (unremitted_on != TL_DATE_NONE && unremitted_on <= row.complete_on &&
-        !tl_list_debt_moves(debt) &&
-        debt->difference.agency.held_minor != tl_list_unremitted_minor(r, c))
-        row.complete_on = unremitted_on - 1;
-    /* The excess is in that money, so the books cannot have its refund either. */
-    if (row.open_minor < 0 && tl_list_unremitted_minor(r, c) != 0)
-        row.complete_on = TL_DATE_NONE;
-    return row;
+    if (debt->estimate.decides)
+        return tl_books_aim(c, r->run.list_on, row, &debt->estimate.account);
+    row.complete_on = tl_list_debt_moves(debt) ? r->run.list_on : TL_DATE_NONE;
+    return tl_listing_plan(c, r->run.list_on, row);
 }
 
 static void as_new(const struct tl_reconcile *r, struct tl_list_debt *debt, uint32_t entries)
 {
+    const int64_t shift = debt->estimate.account.shift_minor;
+
     debt->difference = (struct tl_difference){.kind = TL_CHANGE_NEW,
                                               .body = row_of(r, debt),
-                                              .change_minor = debt->item->open_minor,
+                                              .change_minor = debt->item->open_minor + shift,
+                                              .own_minor = shift,
                                               .entries = entries};
     debt->difference.body.complete_on = TL_DATE_NONE;
+    debt->difference.body.open_minor += shift;
     if (!r->single && !tl_list_item_fits(debt->item))
         debt->difference = (struct tl_difference){
             .kind = TL_CHANGE_UNRECORDED, .note = OUT_OF_RANGE, .news = true};
@@ -105,7 +92,7 @@ static enum tl_change_kind kind_of(const struct tl_list_debt *debt,
 {
     if (plan->change_minor == 0)
         return plan->due_moves ? TL_CHANGE_DUE_DATE : TL_CHANGE_CAUGHT_UP;
-    if (debt->item != NULL || debt->kept_minor != 0)
+    if (debt->item != NULL || debt->estimate.account.shift_minor < 0)
         return plan->change_minor < 0 ? TL_CHANGE_LOWER : TL_CHANGE_HIGHER;
     if (debt->closed != NULL && debt->closed->reason == TL_SKIP_WRITTEN_OFF)
         return TL_CHANGE_WRITTEN_OFF;
@@ -118,9 +105,12 @@ static struct tl_difference difference_by(const struct tl_reconcile *r,
                                           const struct tl_listing_plan *plan)
 {
     struct tl_difference d = debt->difference;
+    const struct tl_reading_account *a = &debt->estimate.account;
+    const int64_t edit = debt->estimate.decides ? plan->after.listed_minor - a->books_minor : 0;
+    const int64_t named = debt->estimate.decides ? a->shift_minor + a->kept_minor : 0;
 
-    d.ahead_minor = plan->after.ahead_minor;
-    d.own_minor = plan->after.own_minor;
+    d.ahead_minor = plan->after.ahead_minor + edit - named;
+    d.own_minor = plan->after.own_minor + named;
     if (plan->what == TL_LISTING_TOO_OLD) {
         d.kind = TL_CHANGE_UNRECORDED;
         d.note = "list too old";
@@ -137,139 +127,10 @@ static struct tl_difference difference_by(const struct tl_reconcile *r,
     return d;
 }
 
-/* What a run of the same day has recorded counts too, so that a second attempt matches the same. */
-static void mark_recorded(struct tl_reconcile *r, struct tl_list_debt *debt,
-                          const struct tl_listing *listing)
-{
-    for (uint32_t i = 0; i < listing->rows; i++) {
-        const struct tl_list_row *row = &listing->row[i];
-
-        if (row->on != r->run.list_on ||
-            (row->unexplained_minor > 0 && !debt->is_credit && row->complete_on == TL_DATE_NONE))
-            continue;
-        tl_list_mark_add(
-            r, (struct tl_list_mark){TL_MARK_FALL, debt, .minor = -row->unexplained_minor});
-        tl_list_mark_add(
-            r, (struct tl_list_mark){TL_MARK_RISE, debt, .minor = row->unexplained_minor});
-    }
-}
-
-/* The movements up to the row's `complete_on` count as shown, but for what an agency still has. */
-static struct tl_difference shown_without(const struct tl_reconcile *r,
-                                          const struct tl_list_debt *debt, const struct tl_case *c,
-                                          struct tl_body_listed row, int64_t held_minor)
-{
-    struct tl_listing_plan plan;
-    struct tl_difference d;
-
-    row.open_minor -= held_minor;
-    plan = tl_listing_plan(c, r->run.list_on, row);
-    d = difference_by(r, debt, c, &plan);
-    d.agency.held_minor += held_minor;
-    d.agency_is_new = d.booked_beside_held = true;
-    return d;
-}
-
-/* `change`: what the row leaves unexplained if no movement has to be shown. */
-static void mark_ahead(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c,
-                       const struct tl_listing *listing, int64_t change)
-{
-    struct tl_list_mark mark = {TL_MARK_AHEAD, debt, .after_on = TL_DATE_NONE};
-    const int32_t lagged = row_for(r, debt, c).complete_on;
-    struct tl_body_listed row = row_of(r, debt);
-    const struct tl_unbooked unbooked = tl_loss_unbooked(c, row.open_minor);
-
-    row.with_credits = true; /* or a credit would stay on a case that is on no row */
-    for (uint32_t i = 0; i < listing->movements && listing->movement[i].on <= r->run.list_on; i++) {
-        struct tl_listing_plan plan;
-
-        mark.on = row.complete_on = listing->movement[i].on;
-        plan = tl_listing_plan(c, r->run.list_on, row);
-        if (plan.what != TL_LISTING_SEND || plan.change_minor <= change)
-            continue;
-        mark.minor = plan.change_minor - change;
-        mark.loss =
-            (unbooked.minor > 0 && mark.on >= unbooked.on) || tl_list_is_unremitted(r, c, mark.on);
-        change = plan.change_minor;
-        if (mark.on < lagged) {
-            row.complete_on = lagged;
-            plan = tl_listing_plan(c, r->run.list_on, row);
-        }
-        mark.shown = difference_by(r, debt, c, &plan);
-        mark.shown.reopens = plan.change_minor > change;
-        if (mark.held_minor > 0)
-            mark.beside_held = shown_without(r, debt, c, row, mark.held_minor);
-        tl_list_mark_add(r, mark);
-        mark.after_on = mark.on;
-        if (tl_list_is_unremitted(r, c, mark.on) && mark.held_minor + mark.minor <= row.open_minor)
-            mark.held_minor += mark.minor;
-    }
-}
-
-/* `change`: as above.  It marks the movements up to each day at once, and they are matched so. */
-static void mark_refunds(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c,
-                         const struct tl_listing *listing, int64_t change)
-{
-    struct tl_body_listed row = row_of(r, debt);
-
-    for (uint32_t i = 0; i < listing->movements && listing->movement[i].on <= r->run.list_on; i++) {
-        struct tl_listing_plan plan;
-
-        row.complete_on = listing->movement[i].on;
-        plan = tl_listing_plan(c, r->run.list_on, row);
-        if (plan.what == TL_LISTING_SEND && listing->movement[i].amount_minor > 0)
-            tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_REFUND, debt,
-                                                      .minor = change - plan.change_minor,
-                                                      .on = row.complete_on,
-                                                      .shown = difference_by(r, debt, c, &plan)});
-    }
-}
-
-static void mark(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
-{
-    struct tl_body_listed row = row_of(r, debt);
-    struct tl_listing_plan plan;
-    struct tl_listing listing;
-    struct tl_list_debt written = *debt;
-
-    row.complete_on = TL_DATE_NONE;
-    plan = tl_listing_plan(c, r->run.list_on, row);
-    tl_listing_read(&listing, c);
-    mark_recorded(r, debt, &listing);
-    tl_list_write_off_find(r, &written, c, &plan);
-    if (kind_of(debt, &plan) != TL_CHANGE_WRITTEN_OFF)
-        tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_FALL, debt,
-                                                  .minor = -plan.change_minor -
-                                                           written.difference.write_off_minor});
-    if (debt->difference.holds_credit)
-        tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_RISE, debt, .minor = plan.change_minor});
-    if (plan.what == TL_LISTING_SEND && listing.movements > 0)
-        tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_SHOWN, debt,
-                                                  .minor = plan.after.ahead_minor -
-                                                           tl_listing_sums(c).ahead_minor});
-    if (plan.after.ahead_minor < 0 && !tl_list_debt_moves(debt) &&
-        (r->live == NULL || !r->live->waits(r->live->host, c)))
-        mark_ahead(r, debt, c, &listing, plan.change_minor);
-    if (plan.after.ahead_minor > 0 && !tl_list_debt_moves(debt))
-        mark_refunds(r, debt, c, &listing, plan.change_minor);
-}
-
-/* Only the end of the lag makes the row lower the debt so far. */
-static bool forgets(const struct tl_case *c, int32_t on, const struct tl_listing_plan *plan)
-{
-    struct tl_body_listed row = plan->body;
-
-    row.complete_on = TL_DATE_NONE;
-    return plan->change_minor < 0 && plan->body.complete_on != TL_DATE_NONE &&
-           tl_listing_plan(c, on, row).change_minor > plan->change_minor;
-}
-
 /* The row itself may be the first to show the loss. */
 static int64_t unbooked_after(const struct tl_case *c, const struct tl_listing_plan *plan)
 {
-    const int64_t unbooked = tl_loss_unbooked(c, plan->body.open_minor).minor;
-
-    return unbooked < -plan->after.ahead_minor ? unbooked : -plan->after.ahead_minor;
+    return tl_lesser(tl_loss_unbooked(c, plan->body.open_minor).minor, -plan->after.ahead_minor);
 }
 
 /* The newest row fell by less than the payment that it is taken for, and is within the lag.  So the
@@ -292,24 +153,6 @@ static bool falls_short(const struct tl_case *c, const struct tl_listing_plan *p
            last->open_minor < (listing.rows > 1 ? last[-1].open_minor : listing.base_minor);
 }
 
-/* The newest row fell by more than a payment that it is taken for, and that connected books lack.
- */
-static bool falls_beyond(const struct tl_reconcile *r, const struct tl_case *c,
-                         const struct tl_listing_plan *plan, int32_t complete_on)
-{
-    struct tl_listing listing;
-    bool fell = plan->change_minor < 0;
-
-    if (r->live == NULL || c->movements.count == 0 || c->placements != 0 ||
-        plan->body.open_minor <= 0)
-        return false;
-    tl_listing_read(&listing, c);
-    if (plan->what != TL_LISTING_SEND)
-        fell = listing.rows > 0 && listing.row[listing.rows - 1u].unexplained_minor < 0;
-    return fell && r->live->unbooked_minor(r->live->host, c, complete_on) >
-                       tl_greater(-plan->after.ahead_minor, 0);
-}
-
 /* A list without credits that lacks the debt would be read as an overpayment that stands, though
  * its check has come back.  Such a row changes no amount, so it can wait for a list that says more.
  */
@@ -323,18 +166,10 @@ static bool keeps_returned_excess(const struct tl_case *c, const struct tl_listi
 static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
     struct tl_difference *d = &debt->difference;
-    const struct tl_body_listed row = row_for(r, debt, c);
-    struct tl_listing_plan plan;
+    const struct tl_body_listed row = row_of(r, debt);
+    const int64_t lapsed = debt->estimate.account.lapsed_minor;
+    struct tl_listing_plan plan = plan_of(r, debt, c);
 
-    /* A credit memo that was entered by hand after the list's day is still the list's row. */
-    if (debt->is_credit && debt->item != NULL && c->opened_on > r->run.list_on &&
-        strcmp(debt->number, debt->item->key) != 0)
-        d->later_by = c->opened_on - r->run.list_on;
-    else
-        d->later_by = tl_list_days_to_payment(r, c, row);
-    if (d->later_by == 0 && !follows_erased(debt, c))
-        mark(r, debt, c);
-    plan = tl_listing_plan(c, r->run.list_on + d->later_by, row);
     if (keeps_returned_excess(c, &plan))
         plan.what = TL_LISTING_SAME;
     *d = difference_by(r, debt, c, &plan);
@@ -343,15 +178,11 @@ static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const 
     d->leaves_money =
         tl_list_debt_moves(debt) && plan.change_minor > 0 && tl_listing_sums(c).ahead_minor < 0;
 
-    d->reopens =
-        plan.body.complete_on != TL_DATE_NONE && plan.change_minor > 0 && !tl_list_debt_moves(debt);
-    if (d->reopens)
-        d->note = "payment or credit on no list";
-    d->forgets = forgets(c, r->run.list_on + d->later_by, &plan);
-    if (d->forgets)
-        d->note = "refund or reversal on no list";
-    d->falls_short = falls_short(c, &plan, row_of(r, debt).complete_on) ||
-                     falls_beyond(r, c, &plan, row_of(r, debt).complete_on);
+    d->reopens = lapsed < 0 && plan.change_minor > 0;
+    d->forgets = lapsed > 0 && plan.change_minor < 0;
+    if (d->reopens || d->forgets)
+        d->note = d->reopens ? "credit on no list" : "charge on no list";
+    d->falls_short = r->live == NULL && falls_short(c, &plan, row.complete_on);
     d->lacks_return = r->live == NULL && row.open_minor == 0 && d->ahead_minor > 0 &&
                       d->net_minor + d->change_minor > 0 && plan.after.ahead_on <= r->run.list_on;
     d->awaits_return = r->live != NULL && c->movements.count > 0 &&
@@ -377,7 +208,7 @@ static const char *end_of(const struct tl_reconcile *r, const struct tl_case *c)
 /* The ledger's figure stands, and the row cannot change it. */
 static void as_unrecorded(struct tl_list_debt *debt, const char *note, bool news)
 {
-    debt->difference.own_minor = debt->difference.net_minor - debt->kept_minor;
+    debt->difference.own_minor = debt->difference.net_minor;
     if (debt->item == NULL)
         return;
     debt->difference.kind = TL_CHANGE_UNRECORDED;
@@ -399,8 +230,8 @@ static void by_case(struct tl_reconcile *r, struct tl_list_debt *debt, const str
     } else if (c->owner != r->self || !tl_listing_follows(c)) {
         as_unrecorded(debt, end_of(r, c),
                       tl_listing_plan(c, r->run.list_on, row_of(r, debt)).what == TL_LISTING_ENDED);
-        d->ended_credit = d->net_minor < 0 && debt->kept_minor == 0 && r->terms.with_credits &&
-                          c->stage_on <= row_of(r, debt).complete_on;
+        d->ended_credit = d->net_minor < 0 && debt->estimate.account.shift_minor == 0 &&
+                          r->terms.with_credits && c->stage_on <= row_of(r, debt).complete_on;
     } else if (debt->closed != NULL && debt->closed->reason == TL_SKIP_VOID &&
                tl_case_balance(c) > 0 && c->stage != TL_STAGE_UNCOLLECTIBLE) {
         d->kind = TL_CHANGE_VOID;
@@ -409,7 +240,6 @@ static void by_case(struct tl_reconcile *r, struct tl_list_debt *debt, const str
     } else if (tl_list_debt_is_newer(r, debt, c)) {
         d->kind = TL_CHANGE_NEWER;
     } else {
-        tl_list_agency_part_find(r, debt, c, row_of(r, debt));
         by_listing(r, debt, c);
     }
     if (d->kind >= TL_CHANGE_CAUGHT_UP)
@@ -421,30 +251,18 @@ static void by_case(struct tl_reconcile *r, struct tl_list_debt *debt, const str
 
 static void compare(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
-    if (debt->kept || !tl_list_debt_in_scope(r, debt))
+    if (!tl_list_debt_in_scope(r, debt))
         return;
     if (c->undone && debt->item != NULL) {
         as_new(r, debt, c->entries);
         return;
     }
-    debt->difference = (struct tl_difference){.kind = TL_CHANGE_NONE,
-                                              .booked_until = TL_DATE_NONE,
-                                              .net_minor = tl_case_net(c),
-                                              .entries = c->entries};
+    debt->difference = (struct tl_difference){
+        .kind = TL_CHANGE_NONE, .net_minor = tl_case_net(c), .entries = c->entries};
     debt->difference.holds_credit =
         debt->is_credit || (tl_case_net(c) < 0 && tl_listing_sums(c).listed_minor < 0);
     if (!r->single)
         by_case(r, debt, c);
-}
-
-/* A new credit is a decrease, and so is what a new invoice lacks of its original amount. */
-static void mark_new(struct tl_reconcile *r, struct tl_list_debt *debt)
-{
-    const struct tl_open_item *item = debt->item;
-    const int64_t from = item->open_minor > 0 ? item->original_minor : 0;
-
-    tl_list_mark_add(r,
-                     (struct tl_list_mark){TL_MARK_FALL, debt, .minor = from - item->open_minor});
 }
 
 enum tl_status tl_list_compare(struct tl_reconcile *r, struct tl_why *why)
@@ -452,16 +270,9 @@ enum tl_status tl_list_compare(struct tl_reconcile *r, struct tl_why *why)
     enum tl_status status;
 
     tl_list_currencies_find(r);
-    tl_json_free(r->payers);
-    r->payers = r->single ? NULL : tl_payers_load(r->records, NULL);
-    status = r->single ? TL_OK : tl_list_unremitted_find(r, why);
-    if (status == TL_OK)
-        status = tl_list_overpaid_match(r, why);
-    r->marks = 0;
+    status = r->single ? TL_OK : tl_list_estimates_find(r, why);
     for (size_t i = 0; i < r->debts; i++) {
-        if (r->debt[i].kept)
-            r->debt[i].difference = (struct tl_difference){.kind = TL_CHANGE_NONE};
-        else if (r->debt[i].item != NULL)
+        if (r->debt[i].item != NULL)
             as_new(r, &r->debt[i], 0);
         else
             r->debt[i].difference = (struct tl_difference){.kind = TL_CHANGE_OUTSIDE};
@@ -469,10 +280,6 @@ enum tl_status tl_list_compare(struct tl_reconcile *r, struct tl_why *why)
     r->book_next = r->book->next;
     if (status == TL_OK)
         status = tl_list_cases_each(r, compare, why);
-    for (size_t i = 0; i < r->debts; i++)
-        if (r->debt[i].difference.kind == TL_CHANGE_NEW)
-            mark_new(r, &r->debt[i]);
-    tl_list_marks_match(r);
     tl_list_reassigned_find(r);
     tl_list_questions_block(r);
     return status;

@@ -33,13 +33,6 @@ static struct tl_list_debt *debt_add(struct tl_reconcile *r, const struct tl_lab
     return debt;
 }
 
-int tl_list_debt_order(const struct tl_list_debt *a, const struct tl_list_debt *b)
-{
-    return TL_BY_KEYS(strcmp(a->item != NULL ? a->item->number : a->number,
-                             b->item != NULL ? b->item->number : b->number),
-                      TL_COMPARE_PLACES(a, b));
-}
-
 TL_ORDER(by_id, struct tl_list_debt, TL_ASC(id));
 
 static void debts_sort(struct tl_reconcile *r)
@@ -75,7 +68,6 @@ void tl_list_debts_free(struct tl_reconcile *r)
         tl_mem_free(r->debt[i].customer);
         tl_mem_free(r->debt[i].source);
         tl_mem_free(r->debt[i].fault);
-        tl_mem_free(r->debt[i].rest);
     }
     tl_mem_free(r->debt);
 }

@@ -49,7 +49,7 @@ static void add_on(struct entry_builder *m, int32_t on, uint16_t type, const voi
 
 static void add(struct entry_builder *m, uint16_t type, const void *body)
 {
-    add_on(m, m->r->run.list_on + m->r->debt[m->debt].difference.later_by, type, body);
+    add_on(m, m->r->run.list_on, type, body);
 }
 
 static int32_t first_of(int32_t a, int32_t b)
@@ -113,7 +113,7 @@ static void add_new(struct entry_builder *m, const struct tl_list_debt *debt)
             item->original_minor > item->open_minor ? item->original_minor : item->open_minor;
     }
     add_opening(m, debt, &body);
-    if (body.principal_minor != item->open_minor)
+    if (body.principal_minor != debt->difference.body.open_minor)
         add(m, TL_ENTRY_LISTED, &debt->difference.body);
     add_earlier_write_off(m, item, body.principal_minor - item->open_minor);
 }

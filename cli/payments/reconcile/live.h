@@ -24,15 +24,8 @@ struct tl_live_list {
     const char *connection;           /* its name */
     struct tl_hash hash; /* stands for the connection where a run has that of its file */
     bool partial;        /* it says nothing of the source's other cases */
-    /* Gives the row's complete_on; the row has the one that follows from the lag. */
-    int32_t (*complete_on)(void *host, const struct tl_case *c, int32_t on,
-                           struct tl_body_listed row);
-    /* A payment of the case has yet to be written, so the books have it on no other invoice. */
-    bool (*waits)(void *host, const struct tl_case *c);
     /* The books have lately removed a payment that another route recorded, and that stands. */
     bool (*lacks_payment)(void *host, const struct tl_case *c, int32_t since_on);
-    /* The sum of the payments after that day which the books do not state. */
-    int64_t (*unbooked_minor)(void *host, const struct tl_case *c, int32_t since_on);
     void *host;
 };
 
@@ -42,18 +35,5 @@ TL_MUST_USE enum tl_status tl_reconcile_plan_live(struct tl_workspace *ws,
                                                   const struct tl_reconcile_request *request,
                                                   const struct tl_live_list *live,
                                                   struct tl_reconcile **plan, struct tl_why *why);
-
-/* The part of a row that the debtor has paid to an agency, and that the contract is not told. */
-struct tl_agency_part {
-    int64_t commission_minor; /* which the agency has kept */
-    int64_t held_minor;       /* and has yet to remit; only where the contract would misread it */
-};
-static inline int64_t tl_agency_part_sum(struct tl_agency_part part)
-{
-    return part.commission_minor + part.held_minor;
-}
-/* That of the case's last row. */
-struct tl_records;
-struct tl_agency_part tl_list_agency_part(struct tl_records *records, const struct tl_id *case_id);
 
 #endif

@@ -76,31 +76,21 @@ void tl_list_write_off_find(const struct tl_reconcile *r, struct tl_list_debt *d
     d->only_write_off = !sends;
 }
 
-/* Another amount, or another invoice: only staff can tell whether it is the same reduction. */
-static void warn_of_other_fall(const struct tl_reconcile *r, struct tl_list_debt *debt)
+/* Only staff can tell whether a memo of another amount is the same reduction. */
+static void warn_of_memo(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
-    const struct tl_difference *d = &debt->difference;
-    const int64_t unshown = d->unbooked_minor - tl_lesser(d->own_minor, 0);
-    const struct tl_list_mark *mark = NULL;
-    char money[2][TL_MONEY_TEXT];
-    size_t count = 0;
+    const int64_t unshown =
+        debt->difference.unbooked_minor - tl_lesser(debt->difference.own_minor, 0);
+    const struct tl_list_debt *memo = debt->estimate.memo;
 
-    if (unshown > 0 && debt->item != NULL)
-        mark = tl_list_marks_of(r, debt, &count);
-    for (size_t i = 0; i < count && mark[i].side == TL_MARK_FALL; i++) {
-        const struct tl_open_item *item = mark[i].debt->item;
-        const bool memo = item != NULL && item->kind == TL_OPEN_CREDIT_MEMO;
-
-        if (mark[i].matched || mark[i].debt == debt || (!memo && mark[i].minor != unshown))
-            continue;
+    if (unshown > 0 && debt->item != NULL && memo != NULL &&
+        debt->estimate.account.shift_minor == 0)
         tl_warn(tl_workspace_listener(r->ws), NULL,
                 "%s was taken off '%s' here, and the list takes %s off on '%s'; if that is the "
                 "same credit, it counts twice until your books apply it to '%s'",
-                tl_money_text(money[0], unshown, debt->currency, TL_MONEY_FULL), debt->number,
-                tl_money_text(money[1], mark[i].minor, debt->currency, TL_MONEY_FULL),
-                item != NULL ? item->number : mark[i].debt->number, debt->number);
-        return;
-    }
+                TL_MONEY(unshown, debt->currency, TL_MONEY_FULL), debt->number,
+                TL_MONEY(-memo->item->open_minor, debt->currency, TL_MONEY_FULL),
+                memo->item->number, debt->number);
 }
 
 void tl_list_losses_warn(const struct tl_reconcile *r)
@@ -111,7 +101,7 @@ void tl_list_losses_warn(const struct tl_reconcile *r)
     for (size_t i = 0; i < r->debts; i++) {
         const struct tl_list_debt *debt = &r->debt[i];
 
-        warn_of_other_fall(r, &r->debt[i]);
+        warn_of_memo(r, debt);
         if (debt->difference.unbooked_minor > 0 && count++ < NAMED_MAX)
             tl_warn(listener, NULL,
                     "the list still has %s on '%s' that was forgiven or written off here; it is "

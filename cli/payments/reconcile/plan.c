@@ -218,24 +218,10 @@ static void warn_of_rows(const struct tl_reconcile *r)
             undated_line = r->debt[i].item->line;
         if (d->reopens && reopened++ == 0)
             first_reopened = r->debt[i].number;
-        if (d->in_doubt)
-            tl_warn(listener, NULL,
-                    "'%s' has a payment or credit that the list lacks, and the list lowers what "
-                    "'%s' owes by another amount; if that is the same money, it counts twice "
-                    "for up to %u days",
-                    r->debt[i].number, r->debt[i].customer, (unsigned)r->terms.lag_days);
-        if (d->may_hide)
-            tl_warn(listener, NULL,
-                    "the list lowers '%s' by the amount of its payment, and uses up as much of the "
-                    "customer's credit; if that credit was applied, the balance is too high until "
-                    "a list shows the payment",
-                    r->debt[i].number);
         if (d->forgets)
             tl_warn(listener, NULL,
-                    "'%s' has a refund, a returned payment or a charge that is on no list after %u "
-                    "days, so the list's amount counts again; enter it in the accounting system "
-                    "unless it is "
-                    "there with a payment that replaced it, and do not refund it twice",
+                    "'%s' has a charge that is on no list after %u days, so the list's amount "
+                    "counts again; enter the charge in the accounting system",
                     r->debt[i].number, (unsigned)r->terms.lag_days);
         if (d->ended_credit)
             tl_warn(listener, NULL,
@@ -255,7 +241,7 @@ static void warn_of_rows(const struct tl_reconcile *r)
                 undated, undated_line);
     if (reopened > 0)
         tl_warn(listener, "lag_days",
-                "items with a payment or credit that the lists still lack after %u days: %zu; the "
+                "items with a credit that the lists still lack after %u days: %zu; the "
                 "list makes them owed again; one is '%s'",
                 (unsigned)r->terms.lag_days, reopened, first_reopened);
 }
@@ -328,9 +314,7 @@ static enum tl_status compare_all(struct tl_reconcile *r, struct tl_why *why)
         return status;
     warn_of_rows(r);
     tl_list_losses_warn(r);
-    tl_list_income_warn(r);
-    tl_list_agencies_warn(r);
-    tl_list_receipts_warn(r);
+    tl_list_estimates_warn(r);
     tl_list_zip_codes_warn(r);
     tl_list_moves_warn(r);
     tl_list_records_warn(r);
@@ -411,10 +395,9 @@ void tl_reconcile_free(struct tl_reconcile *plan)
     tl_mem_free(plan->map);
     tl_mem_free(plan->customer);
     tl_texts_free(plan->texts);
-    tl_json_free(plan->payers);
-    tl_json_free(plan->unremitted);
-    tl_mem_free(plan->mark);
-    tl_mem_free(plan->credit);
+    tl_json_free(plan->doubted);
+    tl_json_free(plan->settled);
+    tl_mem_free(plan->answer);
     tl_mem_free(plan->recalled);
     tl_mem_free(plan);
 }

@@ -11,6 +11,7 @@
 #include "records/customer_keys.h"
 #include "records/customers.h"
 #include "workspace/inside.h"
+#include "workspace/payer_books.h"
 
 #include "tl/listing.h"
 #include "tl/reconcile.h"
@@ -36,8 +37,7 @@ enum tl_change_kind {
     TL_CHANGE_OUTSIDE /* the list does not speak for it */
 };
 
-/* What the list does to one debt: net + change - ahead - own + agency is the row, if it is
- * recorded. */
+/* What the list does to one debt: net + change - ahead - own is the row, if it is recorded. */
 struct tl_difference {
     enum tl_change_kind kind;
     const char *note;       /* static, or NULL */
@@ -50,34 +50,32 @@ struct tl_difference {
     int64_t write_off_minor; /* to record before the row; or 0 */
     int32_t write_off_on;
     int64_t unbooked_minor; /* of the row: it was forgiven or written off here */
-    struct tl_agency_part agency;
-    uint32_t entries; /* that the case has had */
-    int32_t later_by; /* days from the list's day to that of its entry */
-    /* The debt on which the list has this one's movements up to a day; or NULL and none. */
-    const struct tl_list_debt *booked_on;
-    int32_t booked_until;
-    bool booked_beside_held; /* but for what an agency has not remitted */
-    bool in_doubt;       /* the list lacks a movement, and has another decrease for the customer */
-    bool may_be_applied; /* a credit that fell, while the customer's other debts did too */
-    bool may_hide;       /* what is taken for its payment may be credit that the list has applied */
-    bool ended_credit;   /* credit on a debt that lists do not move, and that this one lacks */
-    bool stray_credit;   /* credit for no invoice, which the lists still lack after the lag */
-    bool holds_credit;   /* it never was a debt, or the last list had its overpayment */
-    bool agency_is_new;  /* the records have another part */
-    bool shows_unsent;   /* the row is taken to show money that an agency still has */
-    bool rests_on_unsent; /* or an earlier row was, so staff are asked */
-    bool awaits_return;   /* the books removed a payment, and their balance did not rise */
-    bool lacks_return;    /* it is paid there, although its payment has come back */
+    uint32_t entries;       /* that the case has had */
+    bool ended_credit;      /* credit on a debt that lists do not move, and that this one lacks */
+    bool stray_credit;      /* credit for no invoice, which the lists still lack after the lag */
+    bool holds_credit;      /* it never was a debt, or the last list had its overpayment */
+    bool awaits_return;     /* the books removed a payment, and their balance did not rise */
+    bool lacks_return;      /* it is paid there, although its payment has come back */
     bool falls_short; /* its decrease is taken for a payment of another amount, and may be a credit
                        */
     bool due_moves;
     bool only_write_off; /* an earlier list has recorded the row */
-    bool reopens;        /* a payment that no list has shown is owed again */
-    bool leaves_money;   /* likewise, because the debt moves to another customer */
-    bool forgets;        /* a refund or reversal that no list has shown no longer counts */
+    bool reopens;        /* a credit that no list has shown is owed again */
+    bool leaves_money;   /* a payment is, because the debt moves to another customer */
+    bool forgets;        /* a charge that no list has shown no longer counts */
     bool foreign;        /* the row may be about another debt */
     bool news;           /* of an unrecorded row: it differs from the list before */
     bool too_old;        /* the case has later lists only */
+};
+
+/* What the payer's rows and movements together say of one debt. */
+struct tl_list_estimate {
+    struct tl_reading_account account;
+    bool decides;     /* tl_payer_books_decide */
+    bool payer_falls; /* one of the payer's rows is below the ledger's balance */
+    const struct tl_list_debt *booked_on; /* which has one of its movements in this list; or NULL */
+    const struct tl_list_debt *memo;      /* a new credit memo of its payer; or NULL */
+    const struct tl_list_debt *payer;     /* by which its payer was read; or NULL */
 };
 
 /* In place of a name's hash, which is odd: the vault may still have the debt's former customer. */
@@ -135,58 +133,17 @@ struct tl_list_debt {
     bool unreadable; /* the books have it, and say nothing that can be used */
     bool ambiguous;  /* another case has its number */
     bool reassigned; /* its row has another customer */
-    bool kept;       /* its row is credit that stays on the debts that were overpaid or reduced */
-    /* Of such a debt: its part of that row, below zero.  Above zero on a credit memo that has a
-     * case, and stands for a void. */
-    int64_t kept_minor;
-    /* The part of an unapplied payment's row that is no credit (income.c).  `item` is then `rest`,
-     * an owned copy of the `stated` row without it. */
-    int64_t income_minor;
-    struct tl_open_item *rest;
-    const struct tl_open_item *stated;
+    bool is_stated;  /* the list gives it `row` */
+    bool is_busy;    /* the ledger differs from that, or is in doubt */
+    bool has_moves;  /* tl_case_has_moves */
+    struct tl_stated_row row;
+    struct tl_list_estimate estimate;
     struct tl_difference difference;
     bool released;
     char *fault;    /* the contract's reason for not taking its entry */
     bool denied;    /* a trial found that fault, so nothing of its row is sent or stored */
     bool flagged;   /* it took the entry, and found a violation */
     bool overtaken; /* the fault is that another list was first */
-};
-
-/* An amount that one side has and the other lacks (elsewhere.c). */
-struct tl_list_mark {
-    enum {
-        TL_MARK_FALL,  /* the list has an unexplained decrease, or more credit */
-        TL_MARK_RISE,  /* the list takes back credit, or a movement that was matched before */
-        TL_MARK_AHEAD, /* the list lacks the debt's movements of one day */
-        TL_MARK_SHOWN, /* the list is the first to show these movements; it is never matched */
-        TL_MARK_REFUND /* the list lacks what was paid out of the debt's credit */
-    } side;
-    struct tl_list_debt *debt;
-    int64_t minor; /* above zero */
-    int32_t on;
-    int32_t after_on;           /* the day of the debt's mark before this one; or none */
-    struct tl_difference shown; /* what becomes of the debt if the movements count as shown */
-    int64_t held_minor;         /* of the debt's earlier marks: what an agency has not remitted */
-    struct tl_difference beside_held; /* in place of `shown`, if those stay unmatched */
-    const char *customer;             /* or its parent */
-    uint32_t currency;
-    bool loss; /* or an agency has the money: only a credit row can stand for the movements */
-    bool matched;
-};
-
-/* A new credit row, or a debt that a list may show as one (overpaid.c). */
-struct tl_list_credit {
-    struct tl_list_debt *debt;
-    const char *customer;
-    const char *payer; /* the customer's parent, or else the customer */
-    uint32_t currency;
-    uint32_t amounts; /* that such a row could have; 0: this is a row */
-    int64_t minor[TL_MOVEMENTS_MAX + 1u];
-    int64_t net_minor;       /* of the debt, as it is now */
-    struct tl_movement paid; /* in place of amounts: a payment whose row has any excess */
-    bool reduction;          /* staff took it off, so only a credit memo shows it */
-    bool is_void;
-    bool taken;
 };
 
 /* A customer of the list. */
@@ -265,14 +222,12 @@ struct tl_reconcile {
     bool has_billed;                   /* some row or debt says whom it was billed to */
     size_t twins;                      /* new rows that another source has */
     const char *twin_source;
-    struct tl_json *payers;     /* records/payers.h */
-    struct tl_json *unremitted; /* agencies.c; or NULL */
-    struct tl_list_mark *mark;
-    size_t marks;
-    size_t mark_cap;
-    struct tl_list_credit *credit;
-    size_t credits;
-    size_t credit_cap;
+    int64_t restores;
+    struct tl_json *doubted;       /* tl_books_doubted_cases */
+    struct tl_json *settled;       /* for tl_books_settle */
+    struct tl_list_answer *answer; /* the movements whose ids this poll is the first to have */
+    size_t answers;
+    size_t answer_cap;
 
     struct {
         enum tl_reconcile_check check;
@@ -446,21 +401,15 @@ void tl_list_write_off_find(const struct tl_reconcile *r, struct tl_list_debt *d
                             const struct tl_case *c, const struct tl_listing_plan *plan);
 void tl_list_losses_warn(const struct tl_reconcile *r);
 
-/* agencies.c */
-TL_MUST_USE enum tl_status tl_list_unremitted_find(struct tl_reconcile *r, struct tl_why *why);
-/* An agency moved money for the case on that day, and the books may still lack its remittance. */
-bool tl_list_is_unremitted(const struct tl_reconcile *r, const struct tl_case *c, int32_t on);
-/* The sum over all such days. */
-int64_t tl_list_unremitted_minor(const struct tl_reconcile *r, const struct tl_case *c);
-/* The first such day that no list has shown; or none. */
-int32_t tl_list_unremitted_since(const struct tl_reconcile *r, const struct tl_case *c);
-/* It sets the agency's part in the debt's difference. */
-void tl_list_agency_part_find(const struct tl_reconcile *r, struct tl_list_debt *debt,
-                              const struct tl_case *c, struct tl_body_listed row);
-void tl_list_agencies_keep(const struct tl_reconcile *r);
-/* After the entries are sent, it stores and ends the questions about that money. */
-TL_MUST_USE enum tl_status tl_list_agencies_ask(const struct tl_reconcile *r, struct tl_why *why);
-void tl_list_agencies_warn(const struct tl_reconcile *r);
+/* estimates.c */
+/* It sets `row` and `estimate` of every debt. */
+TL_MUST_USE enum tl_status tl_list_estimates_find(struct tl_reconcile *r, struct tl_why *why);
+void tl_list_estimates_warn(const struct tl_reconcile *r);
+/* In the transaction that begins the run. */
+void tl_list_rows_keep(struct tl_reconcile *r);
+/* After the entries are sent, it stores the questions, and corrects the debts that were not loaded.
+ */
+TL_MUST_USE enum tl_status tl_list_payers_settle(struct tl_reconcile *r, struct tl_why *why);
 
 /* reassigned.c */
 /* The row gives a debt that exists to another customer. */
@@ -479,46 +428,16 @@ TL_MUST_USE enum tl_status tl_list_reassigned_finish(struct tl_reconcile *r, str
 /* scope.c */
 void tl_list_currencies_find(struct tl_reconcile *r);
 bool tl_list_debt_in_scope(const struct tl_reconcile *r, const struct tl_list_debt *debt);
-/* Breaks a tie between two of a run's debts by their numbers.  They are kept in the order of their
- * random ids, and no amount may depend on that. */
-int tl_list_debt_order(const struct tl_list_debt *a, const struct tl_list_debt *b);
 bool tl_list_debt_is_blocked(const struct tl_list_debt *debt);
 /* Its row is surely about this debt, and is not refused. */
 bool tl_list_debt_is_named(const struct tl_list_debt *debt);
 /* It came too late for the list. */
 bool tl_list_debt_is_newer(const struct tl_reconcile *r, const struct tl_list_debt *debt,
                            const struct tl_case *c);
-/* The list speaks for it, and shows no open amount. */
-bool tl_list_debt_is_gone(const struct tl_reconcile *r, const struct tl_list_debt *debt,
-                          const struct tl_case *c);
-/* A payment that is entered late often has the day of its entry, which may follow the list that
- * shows it.  The row takes that day, or the money would count again.  Gives the days until then. */
-int32_t tl_list_days_to_payment(const struct tl_reconcile *r, const struct tl_case *c,
-                                struct tl_body_listed row);
-
-/* income.c */
-/* It sets `income_minor` and `kept` of every debt.  Failures stay in the two databases. */
-void tl_list_income_find(struct tl_reconcile *r);
-void tl_list_income_warn(const struct tl_reconcile *r);
 
 /* fee_doubts.c */
 /* After the entries are sent.  It brings the reporting database up to date. */
 TL_MUST_USE enum tl_status tl_list_fee_doubts_keep(struct tl_reconcile *r, struct tl_why *why);
-
-/* overpaid.c */
-/* It sets `kept` and `kept_minor` of every debt. */
-TL_MUST_USE enum tl_status tl_list_overpaid_match(struct tl_reconcile *r, struct tl_why *why);
-
-/* elsewhere.c */
-/* It fills in the customer and currency, and ignores an amount that is not above zero. */
-void tl_list_mark_add(struct tl_reconcile *r, struct tl_list_mark mark);
-void tl_list_marks_match(struct tl_reconcile *r);
-/* After tl_list_marks_match: the marks of the debt's customer, decreases first. */
-const struct tl_list_mark *tl_list_marks_of(const struct tl_reconcile *r, struct tl_list_debt *debt,
-                                            size_t *count);
-
-/* receipts.c */
-void tl_list_receipts_warn(const struct tl_reconcile *r);
 
 /* entries.c */
 /* Adds the entries of the changes that are neither blocked nor denied.  An entry's line is its

@@ -37,7 +37,7 @@ void tl_list_reassigned_find(struct tl_reconcile *r)
         if (debt->item == NULL || debt->trusted || (r->single && d->kind != TL_CHANGE_NEW))
             continue;
         debt->reassigned = tl_list_debt_moves(debt);
-        if (d->kind == TL_CHANGE_NEW || d->kind == TL_CHANGE_UNRECORDED || debt->kept ||
+        if (d->kind == TL_CHANGE_NEW || d->kind == TL_CHANGE_UNRECORDED ||
             (!debt->reassigned && !has_other_source(debt)))
             continue;
         if (!d->foreign)

@@ -391,8 +391,7 @@ void tl_list_records_keep(struct tl_reconcile *r)
     for (size_t i = 0; i < r->debts && r->has_records; i++) {
         struct tl_list_customer *customer = tl_list_any_customer_of(r, &r->debt[i]);
 
-        if (customer != NULL && r->debt[i].item != NULL &&
-            (r->debt[i].kept || tl_list_debt_is_named(&r->debt[i])))
+        if (customer != NULL && r->debt[i].item != NULL && tl_list_debt_is_named(&r->debt[i]))
             customer->accepted = true;
         if (customer != NULL && tl_list_debt_is_named(&r->debt[i]) && r->debt[i].renamed)
             refile(r, &r->debt[i], customer);

@@ -205,7 +205,7 @@ static void row_block(struct tl_list_debt *debt, const char *protection)
 {
     struct tl_difference *d = &debt->difference;
 
-    if (d->kind == TL_CHANGE_UNRECORDED || debt->kept)
+    if (d->kind == TL_CHANGE_UNRECORDED)
         return;
     d->protection = protection;
     d->foreign = true;

@@ -40,15 +40,6 @@ bool tl_list_debt_is_newer(const struct tl_reconcile *r, const struct tl_list_de
     return c->opened_on > r->as_of && (!debt->listed || r->as_of < r->run.list_on);
 }
 
-bool tl_list_debt_is_gone(const struct tl_reconcile *r, const struct tl_list_debt *debt,
-                          const struct tl_case *c)
-{
-    return debt->item == NULL && tl_list_debt_in_scope(r, debt) && tl_listing_follows(c) &&
-           !tl_list_debt_is_newer(r, debt, c) &&
-           (debt->closed == NULL ||
-            (debt->closed->reason != TL_SKIP_VOID && debt->closed->reason != TL_SKIP_WRITTEN_OFF));
-}
-
 bool tl_list_debt_is_blocked(const struct tl_list_debt *debt)
 {
     return debt->difference.protection != NULL && !debt->released;
@@ -56,7 +47,6 @@ bool tl_list_debt_is_blocked(const struct tl_list_debt *debt)
 
 bool tl_list_debt_is_named(const struct tl_list_debt *debt)
 {
-    return debt->item != NULL && !debt->kept && !debt->denied &&
-           debt->difference.kind != TL_CHANGE_UNRECORDED &&
+    return debt->item != NULL && !debt->denied && debt->difference.kind != TL_CHANGE_UNRECORDED &&
            (!debt->difference.foreign || debt->released);
 }

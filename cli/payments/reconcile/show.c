@@ -210,17 +210,15 @@ static void set_note(struct tl_json *row, const struct tl_list_debt *debt)
         TL_SHORTEN(text, "denied or flagged: %s", debt->fault);
     else if (d->protection != NULL)
         TL_SHORTEN(text, "%s%s", debt->released ? "" : "blocked: ", d->protection);
-    else if (d->booked_on != NULL)
-        TL_SHORTEN(text, "booked on %s", number_of(d->booked_on));
+    else if (debt->estimate.booked_on != NULL)
+        TL_SHORTEN(text, "booked on %s", number_of(debt->estimate.booked_on));
     else if (d->note != NULL)
         TL_SHORTEN(text, "%s", d->note);
-    else if (debt->income_minor != 0)
-        TL_FORMAT(text, "less what is income");
-    else if (tl_agency_part_sum(d->agency) != 0)
+    else if (debt->estimate.account.kept_minor != 0)
         TL_FORMAT(text, "less what an agency has");
-    else if (debt->kept_minor > 0)
-        TL_FORMAT(text, "used up by a void");
-    else if (debt->kept_minor != 0)
+    else if (debt->estimate.account.shift_minor > 0)
+        TL_FORMAT(text, "less what is counted already");
+    else if (debt->estimate.account.shift_minor < 0)
         TL_COPY(text, debt->item != NULL ? "less its credit memo" : "overpaid; listed as credit");
     if (d->due_moves)
         tl_shorten_more(text, sizeof text, "%sdue %s", text[0] != '\0' ? ", " : "", day);
@@ -241,11 +239,10 @@ static struct tl_json *change_of(const struct tl_reconcile *r, const struct tl_l
 
     if (debt->difference.kind != TL_CHANGE_NEW)
         tl_json_set_int(row, "ledger_minor", debt->difference.net_minor);
-    tl_json_set_nonzero(row, "list_minor", debt->kept_minor);
     if (item != NULL)
         TL_SET(row, TL_STR("kind", tl_open_kind_word(item->kind)),
-               TL_INT("list_minor", item->open_minor + debt->kept_minor),
-               TL_DAY("due_on", item->due_on), TL_INT("line", (int64_t)item->line));
+               TL_INT("list_minor", item->open_minor), TL_DAY("due_on", item->due_on),
+               TL_INT("line", (int64_t)item->line));
     tl_json_set_int(row, "change_minor", debt->difference.change_minor);
     tl_json_set_int(row, "currency", currency_of(debt));
     tl_json_set_bool(row, "blocked", tl_list_debt_is_blocked(debt));
@@ -296,16 +293,15 @@ static void bridge_add(struct bridge *b, const struct tl_list_debt *debt)
 {
     const struct tl_difference *d = &debt->difference;
     const int64_t listed = debt->item != NULL ? debt->item->open_minor : 0;
-    const int64_t own = d->own_minor - tl_agency_part_sum(d->agency);
 
     step_add(b, LEDGER, d->net_minor, false);
-    step_add(b, LIST, listed - debt->income_minor, false);
+    step_add(b, LIST, listed, false);
     step_add(b, AHEAD, -d->ahead_minor, false);
-    step_add(b, OWN, -own - debt->income_minor, false);
+    step_add(b, OWN, -d->own_minor, false);
     if (d->kind == TL_CHANGE_NEWER)
         step_add(b, NEWER, -d->net_minor, false);
     else if (d->kind == TL_CHANGE_UNRECORDED)
-        step_add(b, d->kind, listed + debt->kept_minor - d->net_minor + d->ahead_minor + own, true);
+        step_add(b, d->kind, listed - d->net_minor + d->ahead_minor + d->own_minor, true);
     else if (tl_list_debt_is_blocked(debt))
         step_add(b, BLOCKED, d->change_minor, true);
     else if (d->kind != TL_CHANGE_NONE && d->kind != TL_CHANGE_REASSIGNED)

@@ -36,7 +36,7 @@ static void kind_count(struct kind *kind, const struct tl_list_debt *debt, bool 
 {
     kind->open += was;
     kind->gone += was && debt->difference.kind == TL_CHANGE_GONE && debt->closed == NULL &&
-                  !debt->difference.may_be_applied;
+                  !(debt->difference.holds_credit && debt->estimate.payer_falls);
     kind->listed += is;
 }
 

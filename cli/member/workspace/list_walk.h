@@ -1,0 +1,71 @@
+/* list_walk.h -- the state that list_walk.c builds from list to list, and that list_reading.c turns
+ * into bounds. */
+#ifndef TL_WORKSPACE_LIST_WALK_H
+#define TL_WORKSPACE_LIST_WALK_H
+
+#include "list_reading.h"
+
+/* The books and a bank may date one event this far apart. */
+#define TL_WALK_EARLY_DAYS 14
+
+struct tl_walk_account {
+    size_t first; /* its movements */
+    size_t end;
+    int64_t charges_minor; /* these two are what no list has shown yet */
+    int64_t recovered_minor;
+    int64_t assumed_minor; /* commission that the books are taken to have credited */
+    int32_t collected_on;  /* of the last collection that a list shows */
+};
+
+/* A change in a row that no movement explains. */
+struct tl_walk_change {
+    size_t account;
+    int32_t on;
+    int64_t minor;
+    bool excess; /* movements exceed an invoice that is gone */
+};
+
+/* Money that paid for what only the ledger has.  The books may list it as unapplied. */
+struct tl_walk_income {
+    size_t account;
+    int32_t on;
+    int64_t paid_minor;
+    int64_t left_minor; /* that no row has been found for */
+};
+
+struct tl_walk {
+    struct tl_reading *in;
+    int32_t on;
+    int64_t recorded; /* of the newest row that has changed in this list */
+    struct tl_walk_account *account;
+    int64_t *owed_before; /* by movement: its account's row before the list that showed it */
+    struct tl_walk_change *change;
+    size_t changes;
+    size_t change_cap;
+    size_t today; /* the first change of this list */
+    struct tl_walk_income *income;
+    size_t incomes;
+    size_t income_cap;
+    int64_t income_minor;  /* that the rows of credit have now */
+    size_t income_account; /* which the last of it paid */
+    int32_t income_on;
+};
+
+/* Goes through all lists.  Free the walk afterward. */
+void tl_walk_lists(struct tl_walk *w, struct tl_reading *reading);
+void tl_walk_free(struct tl_walk *w);
+
+/* The payment's return, or the return's payment; or NULL. */
+const struct tl_reading_move *tl_walk_twin(const struct tl_walk *w,
+                                           const struct tl_reading_move *m);
+/* How far the movement's own row has moved its way since, without explanation. */
+int64_t tl_walk_unexplained(const struct tl_walk *w, const struct tl_reading_move *m);
+/* The row is an unapplied payment, and is dated so that it may have that income. */
+bool tl_walk_may_hold(const struct tl_reading_account *row, const struct tl_walk_income *income);
+
+static inline bool tl_move_is_pending(const struct tl_reading_move *m)
+{
+    return m->shown_on == TL_READING_NEVER;
+}
+
+#endif
