@@ -113,7 +113,7 @@ def journey(k, email, first_on):
     k.keys.type("48")
     k.press("Review payment|Revisar el pago").press_twice("Continue to pay|Continuar y pagar").press("Pay|Pagar").has("$48.00", "$1,200.00")
     with k.tab.expect_download() as proof:
-        k.reach(k.tab.get_by_role("link", name=k.say("Save proof|Guardar prueba")).first)
+        k.reach(k.tab.get_by_role("link", name=k.say("Save receipt|Guardar comprobante")).first)
         k.keys.press("Enter")
     expect(re.fullmatch(r"record-\d+\.receipt", proof.value.suggested_filename), f"the proof is named {proof.value.suggested_filename}")
 

@@ -50,7 +50,7 @@ def dispute(portal, build):
     same(entries(node, "A-0418", "DISPUTE_OPENED"), [], "disputes before a valid one")
 
     sending = review.form("Send", file1=("../check.html", PDF), file3=("photo.png", PNG))
-    receipt = sending.send().has("We have your dispute", "A person takes it up by")
+    receipt = sending.send().has("We have your dispute", "We will start on it by")
     same(receipt.figure("Files stored"), "2", "files")
     portal.stop()
     portal.start(portal.port)

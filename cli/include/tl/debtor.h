@@ -51,7 +51,9 @@ TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_deb
  *                  object has nothing below this line
  *   cleared        its state is paid, but only by the books, so it may have been voided
  *   being_checked  it is open or paid here, but the books' change to it waits or cannot be read
- *   owed_minor, owed_on, due_on, accrues (interest is being added)
+ *   owed_minor, owed_on, opened_on, due_on, accrues (interest is being added)
+ *   figures        past_due_minor, not_due_minor and disputed_minor after the payer's credit, as
+ *                  every page and message has them (workspace/payer_figures.h)
  *   growth         bits of enum tl_growth; with fees_grow, or interest_grows by the policy
  *   past_due_minor only of a loan with installments to come; it can be 0
  *   covered_minor  what the payer's credit, on any of its cases, covers of `owed_minor`
@@ -63,6 +65,7 @@ TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_deb
  *                  credits_minor = owed_minor - credit_minor.  Payments are net of refunds.
  *                  These are absent if a paid debt has left the member, and the date also if the
  *                  balance of no reference date is known.
+ *   itemized_later those sums start after the debt was made
  *   opening_doubted   the ledger's first amount may be a later balance
  *   may_prompt     it is open, and payments and offers may be suggested
  *   quiet          if it is open and they may not, why: bankruptcy, death, identity_theft,
@@ -73,6 +76,8 @@ TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_deb
  *   disputed_minor, undisputed_minor   if the dispute is about a part of the balance
  *   paused         for hardship, or by staff
  *   deal           plan or settlement, while one runs
+ *   autopay        card or bank, for the payments that are due from autopay_from on; or lapsed,
+ *                  if it takes nothing until it is authorized again
  *   agreed_minor, agreed_by   its total and last day, if `quiet` is time_barred
  *   ended          plan or settlement, if none runs and the last one was broken
  *   dispute_by     the last day of the validation period, until it is over
@@ -123,6 +128,7 @@ struct tl_debtor_link {
     char recipient[33]; /* these two are keyed hashes; a migrated link has no recipient */
     char address[33];
     bool expired;           /* it can still opt out */
+    bool readdressed;       /* it expired because its address is no longer the recipient's */
     int64_t paused_until_s; /* 0: it takes answers */
 };
 /* tl_debtor_link_new stores a link, and reads the vault for its recipient and question. */
@@ -157,6 +163,10 @@ TL_MUST_USE enum tl_status tl_debtor_session(struct tl_workspace *ws, const char
 TL_MUST_USE enum tl_status tl_debtor_session_check(struct tl_workspace *ws, const char *session,
                                                    struct tl_debtor_visitor *who,
                                                    struct tl_why *why);
+/* A new address ends the sessions that a link to the old one began.  This keeps the session that
+ * gave it.  `kind` is that of the deed; one that gives no such address changes nothing. */
+TL_MUST_USE enum tl_status tl_debtor_session_gave(struct tl_workspace *ws, const char *session,
+                                                  const char *kind, struct tl_why *why);
 TL_MUST_USE enum tl_status tl_debtor_sign_out(struct tl_workspace *ws, const char *session,
                                               struct tl_why *why);
 

@@ -101,12 +101,15 @@ struct tl_debtor_request {
     size_t file_count;
 };
 
+/* The note for staff has this line if the request is on the ledger. */
+#define TL_REQUEST_IS_RECORDED "This request is recorded on the case."
+
 #define TL_REQUEST_LEAVES 32u
 struct tl_request_outcome {
     enum tl_request_result result;
     int32_t received_on;
     int32_t answer_by; /* when a person answers; TL_DATE_NONE: it is not in the queue */
-    int32_t until_on;  /* the last day of a pause, or TL_DATE_NONE */
+    int32_t until_on;  /* the last day of a pause, or for our answer; or TL_DATE_NONE */
     /* A dispute or a request for the original creditor came in time, so that the collector must
      * stop until it has answered: 12 CFR 1006.38(c), (d). */
     bool must_stop;

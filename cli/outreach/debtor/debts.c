@@ -2,6 +2,7 @@
 #include "left.h"
 #include "links.h"
 
+#include "autopay/authorization.h"
 #include "autopay/installments.h"
 #include "base/mem.h"
 #include "base/today.h"
@@ -16,7 +17,7 @@
 #include "records/wording.h"
 #include "reporting/known_balance.h"
 #include "workspace/creditor.h"
-#include "workspace/position.h"
+#include "workspace/payer_figures.h"
 
 #include "tl/case.h"
 
@@ -121,17 +122,22 @@ static const char *quiet_of(const struct tl_due *due, uint32_t holds, bool dispu
 }
 
 /* Unlike a notice, the page has every payment, and from the opening on a line for what raised the
- * balance.  Without a known date, its first line has none. */
+ * balance.  Without a known date, its first line has none.  It starts from a later date only for a
+ * consumer, whose notices do.  The day of the last payment would hide every payment, so it serves
+ * only once a validation notice has named it. */
 static void set_itemization(const struct debt_notice *t, struct tl_json *row,
                             const struct tl_case *c, const struct tl_due *due)
 {
     static const struct tl_stated_itemization doubt = {.part[TL_STATED_TYPE] = TL_OPENING_UNKNOWN};
     const struct tl_itemization found = tl_itemize(t->book, c, t->opening_doubted ? &doubt : NULL);
-    const bool known = found.state == TL_ITEMIZATION_KNOWN;
+    const bool told = found.by != TL_ITEMISED_PAYMENT || c->validation_until_on != TL_DATE_NONE;
+    const bool known =
+        found.state == TL_ITEMIZATION_KNOWN && (found.from_opening || (due->consumer && told));
     struct tl_sums sums = found.sums;
 
     if (known && !found.from_opening) {
         sums.paid_minor += due->credit_minor;
+        tl_json_set_bool(row, "itemized_later", true);
     } else {
         const int64_t rise = due->sums.owed_minor - due->credit_minor + c->paid_minor -
                              c->principal_charged_minor - due->sums.interest_minor -
@@ -152,6 +158,29 @@ static void set_itemization(const struct debt_notice *t, struct tl_json *row,
            TL_INT("paid_minor", sums.paid_minor), TL_INT("credits_minor", sums.credits_minor));
 }
 
+struct figures_reader {
+    struct tl_positions *positions;
+    struct tl_json *figures;
+};
+
+static bool take_figures(void *host, const struct tl_receivable *item)
+{
+    const struct figures_reader *reader = host;
+    const struct tl_payer_figures figures = tl_figures_of_case(reader->positions, item);
+
+    tl_figures_set(reader->figures, &figures);
+    return false;
+}
+
+static struct tl_json *figures_of(const struct debt_notice *t, const struct tl_case *c)
+{
+    struct figures_reader reader = {t->positions, tl_json_object()};
+
+    tl_receivables_each(t->book, &(struct tl_receivables_query){.case_id = TL_ID_TEXT(&c->id)},
+                        take_figures, &reader);
+    return reader.figures;
+}
+
 static void set_sums(const struct debt_notice *t, struct tl_json *row, const struct tl_case *c,
                      const struct tl_due *due)
 {
@@ -164,7 +193,8 @@ static void set_sums(const struct debt_notice *t, struct tl_json *row, const str
     tl_json_set_int(row, "owed_minor", due->sums.owed_minor);
     /* Interest is known only as far as the ledger's calendar has come. */
     TL_SET(row, TL_DAY("owed_on", accrues ? closed_on + 1 : tl_today()),
-           TL_DAY("due_on", c->due_on), TL_FLAG("accrues", accrues));
+           TL_DAY("due_on", c->due_on), TL_DAY("opened_on", c->opened_on),
+           TL_FLAG("accrues", accrues), TL_TREE("figures", figures_of(t, c)));
     tl_json_set_positive(row, "growth", due->growth);
     TL_SET(row, TL_FLAG("fees_grow", (due->growth & TL_GROWS_BY_FEES) != 0),
            TL_FLAG("interest_grows", !accrues && (due->growth & TL_GROWS_BY_INTEREST) != 0),
@@ -226,6 +256,22 @@ static void set_deal(struct tl_json *row, const struct tl_case *c)
         tl_json_set_str(row, "ended", c->broken_deal == TL_DEAL_PLAN ? "plan" : "settlement");
 }
 
+/* A card's authorization ends with its arrangement. */
+static void set_autopay(const struct debt_notice *t, struct tl_json *row, const struct tl_case *c,
+                        const struct tl_facet *facet)
+{
+    const struct tl_authorization given = tl_authorization_of(t->book, &c->id);
+
+    if (given.by_card && tl_json_get(row, "deal") == NULL)
+        return;
+    if (tl_authorization_most(&given, facet) == 0) {
+        tl_json_set_given(row, "autopay", given.ours && !given.stopped ? "lapsed" : NULL);
+        return;
+    }
+    tl_json_set_str(row, "autopay", given.by_card ? "card" : "bank");
+    tl_json_set_day(row, "autopay_from", facet->autopay_from_on);
+}
+
 /* The open offer that one payment accepts. */
 static void set_offer(struct tl_json *row, const struct tl_policy *policy, const struct tl_case *c)
 {
@@ -280,6 +326,8 @@ static void set_course(const struct debt_notice *t, struct tl_json *row, const s
     tl_json_set_flag(row, "paused",
                      (holds & (HOLD(HARDSHIP) | HOLD(MANUAL) | HOLD(DISASTER))) != 0);
     set_deal(row, c);
+    if (facets != NULL && facets->f.autopay)
+        set_autopay(t, row, c, &facets->f);
     if (quiet == NULL)
         set_offer(row, tl_outlook_of(t->list.outlook, c).policy, c);
     if (due->agreed && quiet != NULL && strcmp(quiet, "time_barred") == 0)

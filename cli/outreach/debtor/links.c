@@ -1,6 +1,7 @@
 /* Makes, stores and finds the secrets that lead to the portal. */
 #include "links.h"
 #include "addressee.h"
+#include "private.h"
 
 #include "base/ascii.h"
 #include "base/today.h"
@@ -130,6 +131,7 @@ bool tl_debtor_link_get(struct tl_records *records, const char *secret, struct t
         out->debtor = (uint8_t)(tl_row_int(row, "debtor") % TL_DEBTORS_MAX);
         out->way = (enum tl_way)tl_row_int(row, "way");
         out->expired = tl_row_int(row, "ends_s") <= now_s;
+        out->readdressed = tl_row_int(row, "ends_s") == TL_LINK_READDRESSED;
         out->paused_until_s = row->cell[6].number > now_s ? row->cell[6].number : 0;
         if (tl_unhex(out->case_id.b, TL_ID_BYTES, hex))
             out->question = (enum tl_debtor_question)tl_row_int(row, "question");

@@ -4,6 +4,9 @@
 
 #include "links.h"
 
+/* debtor_link.ends_s of a link whose address is no longer its recipient's. */
+#define TL_LINK_READDRESSED (-1)
+
 /* ---- known.c ----
  * The facts by which the portal knows a debtor, as aliases.
  *
@@ -70,6 +73,7 @@ void tl_tries_clear(struct tl_records *records, const struct tl_debtor_link *lin
 struct tl_admission {
     struct tl_debtor_link link;
     int64_t stamp;
+    bool gave_address; /* that replaced the link's, so the visitor stays until the session ends */
 };
 /* Outside a transaction, it finds the visitor's debts and the stamp. */
 TL_MUST_USE enum tl_status tl_debtor_admit(struct tl_workspace *ws, struct tl_admission *by,

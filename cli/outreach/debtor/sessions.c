@@ -137,7 +137,7 @@ static struct tl_json *tree_of(const struct tl_admission *by, const struct tl_de
         TL_STR("area", who->area),
         TL_TREE("debts", tl_json_hex(tl_bytes(who->debt, who->debts * sizeof *who->debt))),
         TL_TREE("doubted", tl_json_hex(tl_bytes(who->opening_doubted, who->debts))),
-        TL_BOOL("more", who->has_more));
+        TL_BOOL("more", who->has_more), TL_BOOL("gave_address", by->gave_address));
 }
 
 static bool read_tree(struct tl_debtor_visitor *who, const struct tl_json *tree)
@@ -170,7 +170,8 @@ static struct tl_admission admission_of(const struct tl_debtor_visitor *who,
         .link = {.case_id = who->case_id,
                  .debtor = who->debtor,
                  .way = (enum tl_way)((uint64_t)tl_json_get_int(tree, "way") % TL_ALL_WAYS)},
-        .stamp = tl_json_get_int(tree, "stamp")};
+        .stamp = tl_json_get_int(tree, "stamp"),
+        .gave_address = tl_json_get_bool(tree, "gave_address")};
 
     (void)memcpy(by.link.message, who->message, sizeof by.link.message);
     TL_COPY(by.link.recipient, tl_json_get_str(tree, "recipient"));
@@ -247,8 +248,8 @@ static enum tl_status follow(struct tl_workspace *ws, struct tl_debtor_link *lin
     if (status != TL_ERR_EXPIRED)
         return status;
     tl_db_begin(ws->records.db);
-    tl_db_put(ws->records.db, "UPDATE debtor_link SET ends_s = 0 WHERE id = ?",
-              TL_VALUES(link->id));
+    tl_db_put(ws->records.db, "UPDATE debtor_link SET ends_s = ? WHERE id = ?",
+              TL_VALUES(TL_LINK_READDRESSED, link->id));
     stored = tl_records_commit(ws->records.db, why);
     return stored != TL_OK ? stored : status;
 }
@@ -304,7 +305,6 @@ struct session_search {
     struct tl_debtor_visitor *who;
     struct tl_admission by;
     int64_t seen_s;
-    int64_t made_s;
     bool found;
 };
 
@@ -327,15 +327,13 @@ static enum tl_status find(struct session_search *f, struct tl_workspace *ws, co
     if (status != TL_OK)
         return status;
     f->id = id_of(f->records, session);
-    TL_FIRST_ROW (
-        row, f->records->db,
-        "SELECT seen_s, sealed, made_s FROM debtor_session WHERE id = ? AND made_s > ? AND "
-        "seen_s > ?",
-        TL_VALUES(f->id.text, now_s - TL_DEBTOR_SESSION_S, now_s - TL_DEBTOR_IDLE_S)) {
+    TL_FIRST_ROW (row, f->records->db,
+                  "SELECT seen_s, sealed FROM debtor_session WHERE id = ? AND made_s > ? AND "
+                  "seen_s > ?",
+                  TL_VALUES(f->id.text, now_s - TL_DEBTOR_SESSION_S, now_s - TL_DEBTOR_IDLE_S)) {
         struct tl_json *tree = tl_sealed_open(f->records, f->id.text, tl_row_cell(row, "sealed"));
 
         f->seen_s = tl_row_int(row, "seen_s");
-        f->made_s = tl_row_int(row, "made_s");
         f->found = read_tree(f->who, tree);
         for (uint32_t i = f->found ? f->who->debts : 0; i-- > 0;)
             if (tl_moved_since(f->records, f->id.text, &f->who->debt[i]))
@@ -359,22 +357,6 @@ enum tl_status tl_debtor_session(struct tl_workspace *ws, const char *session,
     return find(&(struct session_search){.who = out}, ws, session, why);
 }
 
-/* Who gave a new address during this visit stays until its end. */
-static bool gave_address(const struct session_search *f)
-{
-    static const char *const kinds[] = {[TL_AT_STREET] = "address",
-                                        [TL_AT_PHONE] = "phone",
-                                        [TL_AT_EMAIL] = "email",
-                                        [TL_AT_DEVICE] = ""};
-
-    return tl_db_number(
-               f->records->db,
-               "SELECT 1 FROM debtor_deed WHERE message = ? AND message <> '' AND kind = "
-               "? AND time_s >= ? LIMIT 1",
-               TL_VALUES(f->who->message, kinds[tl_ways[f->by.link.way].address], f->made_s),
-               0) != 0;
-}
-
 /* A session gains no debt this way, because its second fact was for those that it has. */
 static enum tl_status admit_again(struct session_search *f, struct tl_workspace *ws,
                                   struct tl_why *why)
@@ -385,7 +367,7 @@ static enum tl_status admit_again(struct session_search *f, struct tl_workspace 
     enum tl_status status;
 
     status = tl_link_follow(ws, &by.link, &known, why);
-    if (status == TL_ERR_EXPIRED && gave_address(f)) {
+    if (status == TL_ERR_EXPIRED && by.gave_address) {
         by.link.address[0] = by.link.message[0] = '\0';
         status = tl_link_follow(ws, &by.link, &known, why);
         (void)memcpy(by.link.message, f->who->message, sizeof by.link.message);
@@ -432,6 +414,24 @@ enum tl_status tl_debtor_session_check(struct tl_workspace *ws, const char *sess
         return status;
     status = tl_debtor_sign_out(ws, session, why);
     return status == TL_OK ? tl_why_set(why, TL_ERR_EXPIRED, "the session has ended") : status;
+}
+
+enum tl_status tl_debtor_session_gave(struct tl_workspace *ws, const char *session,
+                                      const char *kind, struct tl_why *why)
+{
+    static const char *const kinds[] = {[TL_AT_STREET] = "address",
+                                        [TL_AT_PHONE] = "phone",
+                                        [TL_AT_EMAIL] = "email",
+                                        [TL_AT_DEVICE] = ""};
+    struct session_search f = {.who = tl_mem_new(1, sizeof *f.who)};
+    enum tl_status status = find(&f, ws, session, why);
+
+    if (status == TL_OK && strcmp(kind, kinds[tl_ways[f.by.link.way].address]) == 0) {
+        f.by.gave_address = true;
+        status = store_again(&f, why);
+    }
+    tl_mem_free_wiped(f.who, sizeof *f.who);
+    return status;
 }
 
 enum tl_status tl_debtor_sign_out(struct tl_workspace *ws, const char *session, struct tl_why *why)

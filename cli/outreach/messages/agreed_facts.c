@@ -112,10 +112,23 @@ static void set_terms(struct tl_json *facts, struct tl_outgoing *o, const struct
     tl_debit_case_free(&debt);
 }
 
+static void set_grace(struct tl_json *facts, struct tl_outgoing *o, const struct tl_due *due)
+{
+    struct tl_debit_session d = {.book = o->book};
+    struct tl_debit_case debt;
+
+    if (tl_debit_case_load(&debt, &d, &due->case_id) && debt.c.deal == TL_DEAL_PLAN &&
+        debt.c.deal_grace_days > 1)
+        tl_json_set_int(facts, "grace_days", debt.c.deal_grace_days);
+    tl_debit_case_free(&debt);
+}
+
 void tl_agreed_facts(struct tl_json *facts, struct tl_outgoing *o, const struct tl_due *due)
 {
     const enum tl_writing writing = due->writing;
 
+    if (due->news == TL_PLAN_MISSED || due->news == TL_PLAN_DECLINED)
+        set_grace(facts, o, due);
     if (writing == TL_WRITING_NONE)
         return;
     tl_json_set_bool(facts, "settles",

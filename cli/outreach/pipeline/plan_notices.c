@@ -134,7 +134,7 @@ static struct notice notice_of(const struct notice_search *f, const struct tl_ca
     notice.failure = failure_of(f, notice);
     if (news == TL_PAYMENT_FAILED || (news == TL_PLAN_DECLINED && is_declined_again(f, c, on)))
         (void)memcpy(notice.failed, f->failed.id, sizeof notice.failed);
-    if (news == TL_PLAN_COMING && f->shared.count == 0) {
+    if (news == TL_PLAN_COMING && f->shared.count == 0 && on >= f->facets->f.autopay_from_on) {
         notice.automatic_minor = tl_within(automatic_most(f, c), minor);
         notice.takings = notice.automatic_minor > 0;
     }
@@ -310,7 +310,9 @@ static void join_coming(struct notice_run *whole, const struct notice_run *own,
                         const struct notice_search *one, const struct tl_case *c)
 {
     const struct tl_authorization given = tl_authorization_of(one->o->book, &c->id);
-    const int64_t most = tl_authorization_most(&given, &one->facets->f);
+    const int64_t most = whole->coming.on >= one->facets->f.autopay_from_on
+                             ? tl_authorization_most(&given, &one->facets->f)
+                             : 0;
     const bool joint = given.other_debts > 0;
 
     whole->partly = whole->partly || most == 0 || !joint || c->holds != 0 || c->disputes.count > 0;

@@ -83,8 +83,13 @@ static void complain(struct tl_request_run *r)
     const struct tl_complaint_request request = {
         .target = r->target,
         .from = r->request->kind == TL_REQUEST_PRIVACY ? TL_FROM_PRIVACY : TL_FROM_CONSUMER};
+    struct tl_sink *sink = tl_sink_tree();
 
-    a->status = tl_complaint(a->ws, &request, TL_UNSEEN, a->why);
+    a->status = tl_complaint(a->ws, &request, sink, a->why);
+    if (a->status == TL_OK)
+        (void)tl_date_parse(tl_bytes_str(tl_json_get_str(tl_sink_tree_value(sink), "deadline_on")),
+                            &r->out->until_on);
+    tl_sink_free(sink);
     if (a->status == TL_OK)
         a->status = tl_workspace_book(a->ws, &a->book, a->why);
 }

@@ -137,6 +137,8 @@ char *tl_request_staff_note(const struct tl_request_run *r, const char *task)
 
     if (r->out->files > 0)
         put(&t, "Files attached to the case: %u\n", (unsigned)r->out->files);
+    if (!r->referred && r->out->leaves > 0)
+        put(&t, TL_REQUEST_IS_RECORDED "\n");
     put_text(&t, "\n", r->note);
     put_text(&t, "\n", task);
     if (r->out->must_stop && !r->referred)

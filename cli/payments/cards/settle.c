@@ -385,8 +385,11 @@ static void keep_deed(struct tl_card_session *k, struct tl_checkout *checkout)
 {
     const struct tl_course *c = &checkout->course;
     struct tl_json *entries = tl_json_array();
-    struct tl_json *facts = tl_json_object();
+    struct tl_json *shares = tl_json_object();
+    struct tl_json *facts = TL_OBJECT(TL_TREE("shares", shares));
 
+    for (size_t i = 0; i < c->shares; i++)
+        tl_json_set_int(shares, TL_ID_TEXT(&c->share[i].case_id), c->share[i].amount_minor);
     for (const struct tl_course_entry *e = c->entry; e != NULL && e < c->entry + c->entries; e++) {
         if (e->cause != TL_CAUSE_PAYMENT || e->outcome == TL_OUTCOME_DENIED)
             continue;

@@ -188,10 +188,20 @@ struct tl_excuse tl_portal_excuse(struct tl_page *page, unsigned code)
          {{"That did not work", "We could not do this here. Go back and try again, or contact us."},
           {"No se pudo completar",
            "No pudimos hacerlo aquí. Regrese e inténtelo de nuevo, o comuníquese con nosotros."}}}};
+    static const struct tl_excuse uncharged[TL_PORTAL_LANGUAGES] = {
+        {"Your card was not charged",
+         "We could not open our payment processor's page. Go back and try again in a few minutes, "
+         "or contact us to pay in another way."},
+        {"No se hizo ningún cobro a su tarjeta",
+         "No pudimos abrir la página de nuestro procesador de pagos. Regrese e inténtelo de nuevo "
+         "en unos minutos, o comuníquese con nosotros para pagar de otra manera."}};
+    const struct tl_guest *guest = page->visit->guest;
     size_t at = 0;
 
+    if (guest != NULL && guest->uncharged)
+        return uncharged[page->visit->language];
     /* The request may have failed before the gate saw it. */
-    if (page->visit->guest == NULL)
+    if (guest == NULL)
         tl_portal_choose_language(page);
     while (excuses[at].code != 0 && excuses[at].code != code)
         at++;

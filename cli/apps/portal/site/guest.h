@@ -13,6 +13,7 @@ struct tl_guest {
     int64_t brand_mark;
     char language[3]; /* the debtor's, or that of the link's message */
     bool slow;
+    bool uncharged; /* the request failed on the way to the processor's page */
 };
 
 /* frame.c.  tl_portal_choose_language takes the first of: the query, the cookie, the debtor's own

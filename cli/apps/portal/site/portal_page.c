@@ -2,6 +2,7 @@
 #include "guest.h"
 
 #include "base/short_number.h"
+#include "base/today.h"
 #include "web/words.h"
 #include "wording/phrases.h"
 
@@ -95,6 +96,37 @@ static void set_word_flag(struct tl_json *words, const char *key, const char *wo
     tl_json_set(words, key, flags);
 }
 
+int64_t tl_portal_to_pay(const struct tl_json *debt)
+{
+    return tl_greater(
+        tl_json_get_int(debt, "payable_minor") - tl_json_get_int(debt, "covered_minor"), 0);
+}
+
+int64_t tl_portal_past_due(const struct tl_json *debt)
+{
+    return tl_json_get(debt, "payable_minor") != NULL && tl_json_get(debt, "deal") == NULL
+               ? tl_json_get_int(tl_json_get(debt, "figures"), "past_due_minor")
+               : 0;
+}
+
+bool tl_portal_pays_automatically(const struct tl_json *debt)
+{
+    return tl_json_has_str(debt, "autopay", "bank") || tl_json_has_str(debt, "autopay", "card");
+}
+
+/* An agreement or a loan's schedule has its own days, which replace the debt's due date. */
+static struct tl_json *due_words(const struct tl_page *page, const struct tl_json *debt)
+{
+    const char *due_on = tl_json_get_chars(debt, "due_on");
+
+    if (due_on == NULL || !tl_json_has_str(debt, "state", "open") ||
+        tl_json_get(debt, "deal") != NULL || tl_json_get(debt, "past_due_minor") != NULL)
+        return NULL;
+    return TL_OBJECT(TL_TREE("on", date_words(page, due_on)),
+                     TL_BOOL("passed", strcmp(due_on, TL_DATE(tl_today())) < 0),
+                     TL_BOOL("is_late", tl_portal_past_due(debt) > 0));
+}
+
 struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl_json *debt)
 {
     static const char *const amounts[][2] = {{"owed", "owed_minor"},
@@ -108,19 +140,22 @@ struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl
                                              {"raised", "raised_minor"},
                                              {"moved_credit", "moved_credit_minor"},
                                              {"payable", "payable_minor"},
+                                             {"covered", "covered_minor"},
                                              {"agreed_total", "agreed_minor"},
                                              {"offer", "offer_minor"},
                                              {"in_dispute", "disputed_minor"},
                                              {"undisputed", "undisputed_minor"}};
-    static const char *const dates[] = {"owed_on",    "due_on",    "itemized_on",
-                                        "dispute_by", "agreed_by", "offer_by"};
-    static const char *const flagged[] = {"state", "quiet", "deal", "ended"};
+    static const char *const dates[] = {"owed_on",     "opened_on",  "autopay_from", "due_on",
+                                        "itemized_on", "dispute_by", "agreed_by",    "offer_by"};
+    static const char *const flagged[] = {"state", "quiet", "deal", "ended", "autopay"};
     struct tl_json *words = TL_OBJECT(TL_TREE("id", tl_json_keep(tl_json_get(debt, "case"))),
                                       TL_TREE("number", number_words(page, debt)));
 
     tl_json_share(words, debt,
                   "creditor consumer collector accrues paused may_prompt disclosure disputed "
-                  "credit_only cleared being_checked time_barred job fees_grow interest_grows");
+                  "credit_only cleared being_checked time_barred job fees_grow interest_grows "
+                  "itemized_later opening_doubted");
+    tl_json_set(words, "due", due_words(page, debt));
     if (tl_json_get(debt, "unnamed") != NULL)
         tl_json_set_str(words, "creditor", TL_IN(page, "the creditor", "el acreedor"));
     if (tl_json_get(debt, "own") != NULL && tl_portal_settings(page)->name != NULL)
@@ -136,6 +171,10 @@ struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl
         tl_json_set(words, dates[i], tl_portal_date(page, tl_json_get(debt, dates[i])));
     for (size_t i = 0; i < TL_COUNT(flagged); i++)
         set_word_flag(words, flagged[i], tl_json_get_chars(debt, flagged[i]));
+    if (tl_portal_pays_automatically(debt))
+        tl_json_set(
+            words, "autopay",
+            TL_OBJECT(TL_BOOL("on", true), TL_BOOL(tl_json_get_str(debt, "autopay"), true)));
     return words;
 }
 

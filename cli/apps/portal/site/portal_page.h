@@ -35,6 +35,12 @@ const struct tl_json *tl_portal_debt(struct tl_page *page);
 /* The answer leaves only after a second, to slow guessing. */
 void tl_portal_slow(struct tl_page *page);
 
+/* These three take one of tl_portal_debts.  The amounts are after the debtor's credit.  Nothing is
+ * past due under an agreement, or while nobody may ask for the debt. */
+int64_t tl_portal_to_pay(const struct tl_json *debt);
+int64_t tl_portal_past_due(const struct tl_json *debt);
+bool tl_portal_pays_automatically(const struct tl_json *debt);
+
 /* ---- words, in the debtor's language.  Each gives the caller a value for a template ---- */
 
 bool tl_portal_is_spanish(const struct tl_page *page);

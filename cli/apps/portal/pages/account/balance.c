@@ -1,39 +1,83 @@
-/* Shows the debts, and how each balance adds up. */
+/* Shows the debts, how each balance adds up, and the statement. */
 #include "pages/portal_areas.h"
 
+#include "base/mem.h"
+#include "base/today.h"
 #include "pages/plans/whole.h"
 #include "vault/invoice_fields.h"
 #include "web/words.h"
 #include "workspace/inside.h"
 
 #include "tl/cards.h"
-
-#include <stdckdint.h>
+#include "tl/order.h"
 
 static bool is_open(const struct tl_json *debt)
 {
     return strcmp(tl_json_get_chars(debt, "state"), "open") == 0;
 }
 
-/* NULL: the open debts are in several currencies, or there are none. */
-static struct tl_json *total_of(const struct tl_json *debts)
+/* ---- totals ---- */
+
+enum part { PAST_DUE, NOT_DUE, AGREED, DISPUTED, RESTING, COVERED, TOTAL, PARTS };
+
+/* Divides an open debt's balance by its figures.  What nobody may ask for is resting. */
+static void add_parts(int64_t sum[PARTS], const struct tl_json *debt)
 {
-    int64_t total = 0;
-    int64_t currency = 0;
+    const struct tl_json *figures = tl_json_get(debt, "figures");
+    const int64_t undisputed =
+        tl_json_get_int(figures, "past_due_minor") + tl_json_get_int(figures, "not_due_minor");
+    const enum part rest = tl_json_get(debt, "deal") != NULL            ? AGREED
+                           : tl_json_get(debt, "payable_minor") == NULL ? RESTING
+                                                                        : NOT_DUE;
+
+    sum[PAST_DUE] += tl_portal_past_due(debt);
+    sum[rest] += undisputed - tl_portal_past_due(debt);
+    sum[DISPUTED] += tl_json_get_int(figures, "disputed_minor");
+    sum[COVERED] += tl_json_get_int(debt, "covered_minor");
+    sum[TOTAL] += tl_json_get_int(debt, "owed_minor");
+}
+
+static struct tl_json *totals_in(const struct tl_json *debts, int64_t currency)
+{
+    static const char *const keys[PARTS] = {"past_due", "not_due", "agreed", "disputed",
+                                            "resting",  "covered", "total"};
+    struct tl_json *words = tl_json_object();
+    int64_t sum[PARTS] = {0};
+    size_t parts = 0;
+
+    TL_EACH_ITEM (debt, debts)
+        if (is_open(debt) && tl_json_get_int(debt, "currency") == currency)
+            add_parts(sum, debt);
+    for (size_t i = 0; i < PARTS; i++) {
+        parts += sum[i] > 0 && i != TOTAL;
+        if (sum[i] > 0 || i == TOTAL)
+            tl_json_set(words, keys[i], tl_say_money(sum[i], currency));
+    }
+    tl_json_set_bool(words, "divided", parts > 1);
+    tl_json_set_bool(words, "partly_late", sum[PAST_DUE] > 0 && sum[PAST_DUE] < sum[TOTAL]);
+    return words;
+}
+
+/* The values of account/parts/totals.json, for each currency of the open debts. */
+static struct tl_json *totals_of(const struct tl_json *debts)
+{
+    struct tl_json *totals = tl_json_array();
+    struct tl_json *seen = tl_json_object();
 
     TL_EACH_ITEM (debt, debts) {
-        int64_t owed;
-        int64_t its;
+        const int64_t currency = tl_json_get_int(debt, "currency");
+        TL_TEXT(key, "%" PRId64, currency);
 
-        if (!is_open(debt) || !tl_json_number(tl_json_get(debt, "owed_minor"), &owed) ||
-            !tl_json_number(tl_json_get(debt, "currency"), &its))
+        if (!is_open(debt) || tl_json_get_bool(seen, key))
             continue;
-        if ((currency != 0 && its != currency) || ckd_add(&total, total, owed))
-            return NULL;
-        currency = its;
+        tl_json_set_bool(seen, key, true);
+        tl_json_add(totals, totals_in(debts, currency));
     }
-    return currency != 0 ? tl_say_money(total, currency) : NULL;
+    tl_json_free(seen);
+    return totals;
 }
+
+/* ---- the account ---- */
 
 /* With the payments that are on their way, and those that wait. */
 static struct tl_json *words_of(struct tl_page *page, const struct tl_json *debt)
@@ -44,8 +88,7 @@ static struct tl_json *words_of(struct tl_page *page, const struct tl_json *debt
     struct tl_id id;
 
     tl_json_set(words, "failed", tl_portal_failure_words(page, debt));
-    if (tl_portal_settings(page)->processor == NULL ||
-        !tl_unhex(id.b, TL_ID_BYTES, tl_json_get_chars(debt, "case")) ||
+    if (!tl_unhex(id.b, TL_ID_BYTES, tl_json_get_chars(debt, "case")) ||
         !tl_json_number(tl_json_get(debt, "currency"), &currency))
         return words;
     if (tl_money_on_way(page->ws, &id, &money, &(struct tl_why){0}) != TL_OK)
@@ -114,7 +157,7 @@ static void add_several(struct tl_page *page, const struct tl_json *debts)
     }
     (void)describe(page, open);
     tl_whole_plans_show(page);
-    TL_SET(page->data, TL_TREE("total", total_of(debts)),
+    TL_SET(page->data, TL_TREE("totals", totals_of(debts)),
            TL_BOOL("has_credits", tl_json_count(credits) > 0), TL_TREE("in_credit", credits),
            TL_TREE("open", open), TL_TREE("closed", closed));
     tl_json_set_bool(page->data, "has_more", tl_portal_visitor(page)->has_more);
@@ -133,12 +176,14 @@ static void show_account(struct tl_page *page)
     tl_page_show(page, "account/account", TL_IN(page, "Your account", "Su cuenta"));
 }
 
+/* ---- charges and payments ---- */
+
 static const char *posting_words(struct tl_page *page, const char *kind, bool lowers)
 {
     /* In each language: what raises the balance, and what lowers it. */
     static const char *const words[][5] = {
         {"invoice", "Original amount", "Credit", "Monto original", "Crédito"},
-        {"opening", "Amount on our records", "Credit", "Monto en nuestros registros", "Crédito"},
+        {"opening", "Starting balance", "Credit", "Saldo inicial", "Crédito"},
         {"payment", "Payment reversed", "Payment", "Pago anulado", "Pago"},
         {"refunded_payment", "Payment reversed", "Payment", "Pago anulado", "Pago"},
         {"returned_payment", "Returned payment", "Payment", "Pago devuelto", "Pago"},
@@ -209,7 +254,89 @@ static void show_debt(struct tl_page *page)
     tl_page_show(page, "account/account", TL_IN(page, "Your account", "Su cuenta"));
 }
 
+/* ---- the statement ---- */
+
+#define STATEMENT_DAYS 90
+
+/* Oldest first; a row without the date comes before all others. */
+TL_ORDER(by_day, struct tl_json *, strcmp(tl_json_get_str(*a, "day"), tl_json_get_str(*b, "day")),
+         TL_COMPARE(tl_json_get_int(*a, "place"), tl_json_get_int(*b, "place")));
+
+struct statement_rows {
+    struct tl_json **row;
+    size_t count;
+    size_t cap;
+};
+
+/* It takes over `row`. */
+static void add_row(struct statement_rows *rows, struct tl_json *row, const char *day)
+{
+    TL_SET(row, TL_STR("day", day), TL_INT("place", (int64_t)rows->count));
+    TL_APPEND(rows->row, rows->count, rows->cap, row);
+}
+
+/* It frees the list. */
+static struct tl_json *sorted_rows(struct statement_rows *rows)
+{
+    struct tl_json *sorted = tl_json_array();
+
+    TL_SORT(rows->row, rows->count, by_day);
+    for (size_t i = 0; i < rows->count; i++)
+        tl_json_add(sorted, rows->row[i]);
+    tl_mem_free(rows->row);
+    return sorted;
+}
+
+static enum tl_status add_activity(struct statement_rows *rows, struct tl_page *page,
+                                   const struct tl_json *debt, struct tl_why *why)
+{
+    const char *since = TL_DATE(tl_today() - STATEMENT_DAYS);
+    struct tl_json *lines = NULL;
+    const enum tl_status status = tl_debtor_postings(page->ws, debt, &lines, why);
+
+    TL_EACH_ITEM (line, lines) {
+        struct tl_json *row;
+
+        if (strcmp(tl_json_get_str(line, "date"), since) < 0)
+            continue;
+        row = line_words(page, line, tl_json_get(debt, "currency"));
+        tl_json_set(row, "on", tl_portal_debt_words(page, debt));
+        add_row(rows, row, tl_json_get_str(line, "date"));
+    }
+    tl_json_free(lines);
+    return status;
+}
+
+static void show_statement(struct tl_page *page)
+{
+    struct statement_rows open = {.count = 0};
+    struct statement_rows activity = {.count = 0};
+    enum tl_status status = TL_OK;
+    struct tl_why why = {0};
+    struct tl_json *items;
+
+    TL_EACH_ITEM (debt, tl_portal_debts(page)) {
+        if (is_open(debt) || tl_json_get(debt, "credit_minor") != NULL)
+            add_row(&open, tl_portal_debt_words(page, debt), tl_json_get_str(debt, "due_on"));
+        if (status == TL_OK)
+            status = add_activity(&activity, page, debt, &why);
+    }
+    items = sorted_rows(&open);
+    (void)describe(page, items);
+    tl_portal_credit_show(page);
+    TL_SET(page->data, TL_TREE("items", items), TL_TREE("lines", sorted_rows(&activity)),
+           TL_TREE("totals", totals_of(tl_portal_debts(page))),
+           TL_STR("name", tl_portal_visitor(page)->name),
+           TL_TREE("today", tl_portal_day(page, tl_today())),
+           TL_TREE("since", tl_portal_day(page, tl_today() - STATEMENT_DAYS)),
+           TL_BOOL("has_more", tl_portal_visitor(page)->has_more));
+    if (tl_page_is_ok(page, status, &why))
+        tl_page_show(page, "account/statement",
+                     TL_IN(page, "Your statement", "Su estado de cuenta"));
+}
+
 const struct tl_page_route tl_balance_routes[] = {
+    {"GET", "/statement", show_statement, 0, 0},
     {"GET", "/account", show_account, 0, 0},
     {"GET", "/debts/{debt}", show_debt, 0, 0},
     {"GET", "/debts/{debt}/history", show_history, 0, 0},

@@ -114,7 +114,7 @@ static void start(struct tl_page *page)
                             "Su cuenta cambió. Lea esta página de nuevo."));
         show_as(page, true);
     } else {
-        (void)tl_page_fail(page, status, &why);
+        tl_paying_fail(page, status, &why);
     }
 }
 
@@ -190,6 +190,19 @@ static void set_fact(struct tl_page *page, const struct tl_json *deed, const cha
 
 static void show_paid(struct tl_page *page, const struct tl_json *deed)
 {
+    struct tl_json *rows = tl_json_array();
+
+    TL_EACH_ITEM (debt, tl_portal_debts(page)) {
+        const struct tl_json *share = tl_json_get(tl_json_get(tl_json_get(deed, "facts"), "shares"),
+                                                  tl_json_get_str(debt, "case"));
+
+        if (share != NULL)
+            tl_json_add(
+                rows,
+                TL_OBJECT(TL_TREE("for", tl_portal_debt_words(page, debt)),
+                          TL_TREE("amount", tl_say_amount(share, tl_json_get(deed, "currency")))));
+    }
+    tl_json_set(page->data, "shares", rows);
     set_fact(page, deed, "automatic");
     set_fact(page, deed, "absorbed");
     set_fact(page, deed, "partly");

@@ -72,11 +72,15 @@ static bool find_settlements(struct choice *c)
     return tl_page_is_ok(c->page, status, &why);
 }
 
-/* What it takes to be done with a debt. */
+/* What it takes to be done with a debt, once the debtor's credit counts. */
 static int64_t all_of(const struct choice *c, size_t debt)
 {
-    return c->settles[debt] > 0 ? c->settles[debt]
-                                : tl_json_get_int(c->debt[debt], "payable_minor");
+    return c->settles[debt] > 0 ? c->settles[debt] : tl_portal_to_pay(c->debt[debt]);
+}
+
+static int64_t late_of(const struct choice *c, size_t debt)
+{
+    return tl_lesser(tl_portal_past_due(c->debt[debt]), all_of(c, debt));
 }
 
 /* False: the page shows the failure. */
@@ -204,6 +208,9 @@ static void show_one(struct choice *c)
         if (due_on != TL_DATE_NONE)
             tl_json_set(page->data, "next_on", tl_portal_day(page, due_on));
     }
+    tl_json_set_bool(page->data, "taken", tl_whole_plan_is_taken(page, c->debt[0], &c->plan));
+    if (tl_portal_to_pay(c->debt[0]) > 0)
+        tl_json_set(page->data, "all", tl_say_money(tl_portal_to_pay(c->debt[0]), c->currency));
     if (c->plan.debts > 1)
         tl_json_set(page->data, "whole", tl_whole_plan_words(page, &c->plan));
     tl_page_show(page, "cards/one", TL_IN(page, "Make a payment", "Hacer un pago"));
@@ -221,6 +228,8 @@ static void show_several(struct choice *c)
     struct tl_page *page = c->page;
     struct tl_json *rows = tl_json_array();
     int64_t total = 0;
+    int64_t late = 0;
+    size_t late_count = 0;
 
     for (size_t i = 0; i < c->debts; i++) {
         const char *typed = typed_for(c, c->debt[i]);
@@ -234,13 +243,17 @@ static void show_several(struct choice *c)
         }
         tl_json_add(rows, row);
         total += all_of(c, i);
+        late += late_of(c, i);
+        late_count += late_of(c, i) > 0;
     }
     tl_json_set(page->data, "rows", rows);
     tl_whole_plans_show(page);
     tl_json_set_bool(page->data, "long", c->debts > QUERY_DEBTS_MAX);
     tl_json_set_bool(page->data, "others", c->others);
-    if (c->debts <= TL_CARD_DEBTS_MAX)
+    if (c->debts <= TL_CARD_DEBTS_MAX && total > 0)
         tl_json_set(page->data, "total", tl_say_money(total, c->currency));
+    if (late > 0 && late < total && late_count <= TL_CARD_DEBTS_MAX)
+        tl_json_set(page->data, "late", tl_say_money(late, c->currency));
     tl_page_show(page, "cards/several", TL_IN(page, "Make a payment", "Hacer un pago"));
 }
 
@@ -279,7 +292,7 @@ static void add(struct choice *c, const struct tl_json *debt, int64_t minor)
                          "No escriba más que la parte no disputada.")
                  : TL_IN(c->page, "Enter no more than the balance.",
                          "No escriba más que el saldo."));
-    } else if (c->shares.count == TL_CARD_DEBTS_MAX) {
+    } else if (minor > 0 && c->shares.count == TL_CARD_DEBTS_MAX) {
         fail(c, NULL,
              TL_IN(c->page, "One payment can cover up to 32 accounts.",
                    "Un pago puede cubrir hasta 32 cuentas."));
@@ -316,7 +329,7 @@ static void read_one(struct choice *c, const char *pick)
     else if (typed != NULL)
         add_typed(c, c->debt[0], typed);
     else if (strcmp(pick, "all") == 0)
-        add(c, c->debt[0], tl_json_get_int(c->debt[0], "payable_minor"));
+        add(c, c->debt[0], tl_portal_to_pay(c->debt[0]));
     else if (strcmp(pick, "next") == 0)
         add(c, c->debt[0], next_of(c, &due_on));
 }
@@ -344,7 +357,7 @@ static void show_review(struct choice *c)
 
         tl_json_set(row, "amount", tl_say_money(minor, c->currency));
         for (size_t at = 0; at < c->debts; at++)
-            if (c->debt[at] == c->chosen[i] && minor > all_of(c, at))
+            if (c->debt[at] == c->chosen[i] && c->settles[at] > 0 && minor > c->settles[at])
                 tl_json_set(row, "settles", tl_say_money(c->settles[at], c->currency));
         tl_json_set(row, "share", tl_say("%s:%" PRId64, hex_of(c->chosen[i]), minor));
         tl_json_add(rows, row);
@@ -388,6 +401,8 @@ static void check(struct tl_page *page)
     for (size_t i = 0; c.debts > 1 && !c.for_plan && i < c.debts; i++) {
         if (strcmp(pick, "all") == 0)
             add(&c, c.debt[i], all_of(&c, i));
+        else if (strcmp(pick, "late") == 0)
+            add(&c, c.debt[i], late_of(&c, i));
         else if (typed_for(&c, c.debt[i]) != NULL)
             add_typed(&c, c.debt[i], typed_for(&c, c.debt[i]));
     }
@@ -557,7 +572,7 @@ static void confirm(struct tl_page *page)
                 "Es posible que su último pago se haya realizado. Revise su saldo en 15 minutos."));
         show_form(&c);
     } else {
-        (void)tl_page_fail(page, status, &why);
+        tl_paying_fail(page, status, &why);
     }
 }
 

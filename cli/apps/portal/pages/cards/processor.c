@@ -5,6 +5,7 @@
 #include "base/moment.h"
 #include "base/today.h"
 #include "call/say.h"
+#include "site/guest.h"
 #include "web/words.h"
 
 /* For so long the address to which a payer returns shows the receipt without a session. */
@@ -37,6 +38,12 @@ void tl_paying_go(struct tl_page *page, const struct tl_card_page *hosted)
         tl_page_leave(page, hosted->url);
     else
         tl_page_go(page, "/pay/back/%s", hosted->id);
+}
+
+void tl_paying_fail(struct tl_page *page, enum tl_status status, const struct tl_why *why)
+{
+    ((struct tl_guest *)page->visit->guest)->uncharged = true;
+    (void)tl_page_fail(page, status, why);
 }
 
 /* ---- and back ---- */

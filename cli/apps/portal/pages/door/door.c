@@ -79,6 +79,7 @@ static void show_question(struct tl_page *page, const struct tl_debtor_link *lin
     tl_json_set_bool(page->data, "by_letter", link->way == TL_WAY_LETTERS);
     tl_json_set_bool(page->data, "by_message", link->message[0] != '\0');
     if (link->expired || link->paused_until_s != 0) {
+        tl_json_set_bool(page->data, "readdressed", link->readdressed);
         if (!link->expired)
             tl_json_set(page->data, "wait", time_left(page, link->paused_until_s));
         tl_page_show(page, "door/closed",

@@ -45,6 +45,30 @@ enum tl_status tl_whole_plan_read(struct tl_whole_plan *plan, struct tl_page *pa
     return status;
 }
 
+static bool is_automatic(struct tl_page *page, const struct tl_json *debt, int32_t due_on)
+{
+    struct tl_json *failed = tl_portal_failure_words(page, debt);
+    const bool is = failed == NULL && tl_portal_pays_automatically(debt) &&
+                    !tl_json_get_bool(debt, "paused") &&
+                    strcmp(tl_json_get_str(debt, "autopay_from"), TL_DATE(due_on)) <= 0;
+
+    tl_json_free(failed);
+    return is;
+}
+
+bool tl_whole_plan_is_taken(struct tl_page *page, const struct tl_json *debt,
+                            const struct tl_whole_plan *plan)
+{
+    const struct tl_arranged *next = &plan->arranged;
+    bool taken = next->next_minor > 0 && next->next_on >= next->today &&
+                 is_automatic(page, debt, next->next_on) &&
+                 (plan->debts > 1 || next->next_minor <= next->autopay_minor);
+
+    for (size_t i = 0; taken && i < plan->debts; i++)
+        taken = is_automatic(page, plan->debt[i], next->next_on);
+    return taken;
+}
+
 struct tl_json *tl_whole_plan_words(struct tl_page *page, const struct tl_whole_plan *plan)
 {
     const struct tl_arranged *whole = &plan->arranged;
@@ -59,6 +83,7 @@ struct tl_json *tl_whole_plan_words(struct tl_page *page, const struct tl_whole_
         tl_json_add(covers, tl_portal_debt_words(page, plan->debt[i]));
     TL_SET(words, TL_TREE("accounts", covers),
            TL_STR("first", tl_json_get_str(plan->debt[0], "case")),
+           TL_BOOL("taken", tl_whole_plan_is_taken(page, plan->debt[0], plan)),
            TL_TREE("balance", tl_say_money(whole->owed_minor, whole->currency)));
     if (whole->next_minor > 0) {
         tl_json_set(words, "payment", tl_say_money(whole->next_minor, whole->currency));

@@ -18,6 +18,9 @@ struct tl_whole_plan {
 /* `debt` is one of tl_portal_debts. */
 TL_MUST_USE enum tl_status tl_whole_plan_read(struct tl_whole_plan *plan, struct tl_page *page,
                                               const struct tl_json *debt, struct tl_why *why);
+/* Whether automatic payments will take the next payment of the plan that was read for `debt`. */
+bool tl_whole_plan_is_taken(struct tl_page *page, const struct tl_json *debt,
+                            const struct tl_whole_plan *plan);
 /* The values of plans/parts/whole.json, to free; NULL if `debts` is 0. */
 struct tl_json *tl_whole_plan_words(struct tl_page *page, const struct tl_whole_plan *plan);
 /* Gives the template "plans" for plans/parts/next. */

@@ -37,6 +37,7 @@ static struct tl_json *deed_words(struct tl_page *page, const struct tl_json *de
     (void)tl_json_number(tl_json_get(deed, "time_s"), &time_s);
     tl_json_set(words, "id", tl_json_keep(tl_json_get(deed, "id")));
     tl_json_set_str(words, "title", title_of(page, kind));
+    tl_json_set_bool(words, "is_payment", tl_json_has_str(deed, "kind", "payment"));
     tl_json_set(words, "date",
                 tl_portal_day(page, tl_moment_of(time_s, tl_local_offset_min(time_s)).date));
     if (tl_json_number(tl_json_get(deed, "amount_minor"), &amount) && amount != 0)
@@ -73,13 +74,27 @@ void tl_show_receipts(struct tl_page *page, const struct tl_deed_kind *const *ki
     tl_json_free(deeds);
 }
 
+/* A deed has a signed file for each of its entries.  They are numbered only if there are several.
+ */
+static struct tl_json *file_words(const struct tl_json *records)
+{
+    struct tl_json *files = tl_json_array();
+
+    TL_EACH_ITEM (record, records)
+        tl_json_add(files, TL_OBJECT(TL_TREE("record", tl_json_keep(record)),
+                                     TL_INT("part", tl_json_count(records) > 1
+                                                        ? (int64_t)tl_json_count(files) + 1
+                                                        : 0)));
+    return files;
+}
+
 static void confirm(struct tl_page *page, const struct tl_json *deed,
                     const struct tl_deed_kind *kind)
 {
     const struct tl_json *debts = tl_portal_debts(page);
     struct tl_json *receipt = deed_words(page, deed, kind);
 
-    TL_SET(receipt, TL_SHARED("records", deed),
+    TL_SET(receipt, TL_TREE("records", file_words(tl_json_get(deed, "records"))),
            TL_BOOL("proven", tl_json_count(tl_json_get(deed, "records")) > 0),
            TL_TREE("number", tl_say("%.8s", tl_json_get_chars(deed, "id"))));
     tl_json_set(page->data, "receipt", receipt);
@@ -152,7 +167,15 @@ static void give_genesis(struct tl_page *page)
                      tl_page_file(page, FILE_TYPE, "genesis.tally"));
 }
 
+static void show_checking(struct tl_page *page)
+{
+    tl_page_show(
+        page, "receipts/checking",
+        TL_IN(page, "How a saved receipt is checked", "Cómo se verifica un comprobante guardado"));
+}
+
 const struct tl_page_route tl_receipt_file_routes[] = {
+    {"GET", "/checking", show_checking, 0, 0},
     {"GET", "/receipts/{id}/{record}", give_receipt, 0, 0},
     {"GET", "/genesis.tally", give_genesis, 0, 0},
     {.method = NULL}};

@@ -66,7 +66,7 @@ void tl_rights_view_review(struct tl_page *page, const struct tl_json *typed, ui
 struct tl_json *tl_rights_forecast(const struct tl_rights_form *form,
                                    const struct tl_request_standing *now);
 void tl_rights_set_outcome(struct tl_json *facts, const struct tl_request_outcome *outcome,
-                           size_t files_sent);
+                           const struct tl_debtor_request *request);
 void tl_rights_view_facts(struct tl_page *page, const struct tl_json *facts);
 
 /* The caller's object of the present hours and days, as if they had been typed. */

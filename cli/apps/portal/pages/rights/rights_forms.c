@@ -14,7 +14,7 @@
 static const struct tl_rights_form forms[] = {
     {"dispute", "dispute", {"Dispute this debt", "Disputar esta deuda"},
      "*reason amount words", TL_REQUEST_DISPUTE, true, true},
-    {"evidence", "dispute/evidence", {"Add evidence", "Agregar pruebas"},
+    {"evidence", "dispute/evidence", {"Add to your dispute", "Agregar algo a su disputa"},
      "words", TL_REQUEST_EVIDENCE, true, true},
     {"creditor", "creditor", {"Ask for the original creditor", "Pedir el acreedor original"},
      "*sure", TL_REQUEST_CREDITOR, true, false},

@@ -3,6 +3,7 @@
 
 #include "base/among.h"
 #include "base/mem.h"
+#include "debtor/links.h"
 #include "pages/portal_areas.h"
 #include "web/words.h"
 
@@ -160,6 +161,30 @@ static const char *read_files(struct step *s)
 
 /* ---- pages ---- */
 
+/* Shows where we write and call now.  Somebody to whom one invoice was billed does not get the
+ * customer's own details.  The forms work without them, so a failure leaves them out. */
+static void show_on_file(struct tl_page *page)
+{
+    const struct tl_debtor_visitor *who = tl_portal_visitor(page);
+    struct tl_work_person person;
+
+    if (tl_debtor_person(page->ws, &who->case_id, who->debtor, &person, &(struct tl_why){0}) ==
+        TL_OK) {
+        const bool customer = tl_hash_eq(&person.billed, &(struct tl_hash){{0}});
+        struct tl_json *words = tl_json_object();
+
+        if (person.street[0] != '\0' && (customer || person.billed_postal))
+            tl_json_set(words, "postal",
+                        tl_say("%s%s%s, %s %s %s", person.street,
+                               person.street2[0] != '\0' ? ", " : "", person.street2, person.city,
+                               person.state, person.postcode));
+        tl_json_set_filled(words, "email", customer || person.billed_email ? person.email : NULL);
+        tl_json_set_filled(words, "phone", customer ? person.phone : NULL);
+        tl_json_set(page->data, "on_file", words);
+    }
+    tl_wipe(&person, sizeof person);
+}
+
 static void show(struct step *s, const char *template)
 {
     struct tl_page *page = s->page;
@@ -184,6 +209,8 @@ static void show_form(struct step *s)
     set_wording(s, (kind == TL_REQUEST_TEXTS && s->now.texts) ||
                        (kind == TL_REQUEST_ESIGN && s->now.esign));
     tl_rights_view_choices(s->page, s->typed);
+    if (strncmp(s->path, "/contact/", 9) == 0)
+        show_on_file(s->page);
     show(s, "rights/form");
 }
 
@@ -220,7 +247,7 @@ static void confirm(struct step *s, const struct tl_request_outcome *outcome)
 
     for (size_t i = 0; i < outcome->leaves; i++)
         tl_json_add(records, TL_OBJECT(TL_INT("leaf", (int64_t)outcome->leaf[i])));
-    tl_rights_set_outcome(s->facts, outcome, q->file_count);
+    tl_rights_set_outcome(s->facts, outcome, q);
     tl_json_set(s->facts, "typed", tl_json_keep(s->typed));
     tl_portal_done(s->page, (struct tl_deed){.kind = s->form->word,
                                              .ref = q->ref,
@@ -237,8 +264,10 @@ static void send_request(struct step *s)
 {
     struct tl_request_outcome outcome;
     struct tl_why why = {0};
-    const enum tl_status status = tl_request_make(s->page->ws, &s->reading.request, &outcome, &why);
+    enum tl_status status = tl_request_make(s->page->ws, &s->reading.request, &outcome, &why);
 
+    if (status == TL_OK)
+        status = tl_debtor_session_gave(s->page->ws, tl_page_session(s->page), s->form->word, &why);
     if (status == TL_OK) {
         confirm(s, &outcome);
     } else if (status == TL_ERR_FULL && why.field != NULL && !s->down) {
@@ -315,7 +344,7 @@ static void handle(struct tl_page *page)
 static void show_tell(struct tl_page *page)
 {
     tl_page_show(page, "rights/tell",
-                 TL_IN(page, "Tell us something important", "Díganos algo importante"));
+                 TL_IN(page, "Tell us about your situation", "Cuéntenos su situación"));
 }
 
 static void show_contact(struct tl_page *page)
@@ -323,9 +352,11 @@ static void show_contact(struct tl_page *page)
     struct tl_request_standing now;
     struct tl_id id;
 
-    if (find_standing(page, NULL, &id, &now))
-        tl_page_show(page, "rights/contact",
-                     TL_IN(page, "Change or stop contact", "Cambiar o detener el contacto"));
+    if (!find_standing(page, NULL, &id, &now))
+        return;
+    show_on_file(page);
+    tl_page_show(page, "rights/contact",
+                 TL_IN(page, "Change or stop contact", "Cambiar o detener el contacto"));
 }
 
 bool tl_rights_catch_up(struct tl_workspace *ws)
@@ -355,7 +386,7 @@ const struct tl_page_route tl_rights_routes[] = {
 
 const struct tl_deed_kind tl_rights_deeds[] = {
     {"dispute", {"We have your dispute", "Recibimos su disputa"}, show_deed},
-    {"evidence", {"We have your evidence", "Recibimos sus pruebas"}, show_deed},
+    {"evidence", {"We added this to your dispute", "Lo agregamos a su disputa"}, show_deed},
     {"creditor", {"You asked for the original creditor", "Pidió el acreedor original"}, show_deed},
     {"pause", {"You asked for a pause", "Pidió una pausa"}, show_deed},
     {"lawyer", {"You told us about your lawyer", "Nos avisó que tiene abogado"}, show_deed},

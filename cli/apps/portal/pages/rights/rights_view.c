@@ -172,19 +172,22 @@ struct tl_json *tl_rights_forecast(const struct tl_rights_form *form,
 }
 
 void tl_rights_set_outcome(struct tl_json *facts, const struct tl_request_outcome *outcome,
-                           size_t files_sent)
+                           const struct tl_debtor_request *request)
 {
     TL_SET(facts, TL_BOOL("stops", outcome->must_stop),
            TL_BOOL("waits", outcome->result == TL_REQUEST_WAITS),
            TL_BOOL("referred", outcome->result == TL_REQUEST_REFERRED),
-           TL_BOOL("files_lost", outcome->files < files_sent), TL_INT("files", outcome->files),
-           TL_DAY("received", outcome->received_on), TL_DAY("answer_by", outcome->answer_by),
-           TL_DAY("paused_until", outcome->until_on));
+           TL_BOOL("files_lost", outcome->files < request->file_count),
+           TL_INT("files", outcome->files), TL_DAY("received", outcome->received_on),
+           TL_DAY("answer_by", outcome->answer_by),
+           TL_DAY(request->kind == TL_REQUEST_PAUSE ? "paused_until" : "answer_due",
+                  outcome->until_on));
 }
 
 void tl_rights_view_facts(struct tl_page *page, const struct tl_json *facts)
 {
-    static const char *const dates[] = {"late", "received", "answer_by", "paused_until"};
+    static const char *const dates[] = {"late", "received", "answer_by", "answer_due",
+                                        "paused_until"};
 
     tl_json_share(page->data, facts,
                   "stops consumer pause_days waits referred files_lost files wording part");

@@ -83,7 +83,8 @@ static void show_to(struct tl_page *page, const struct holder *h, bool wrong)
     else
         tl_page_show(page, "stop/stop",
                      is.stopped ? TL_IN(page, "You have opted out", "Se dio de baja")
-                                : TL_IN(page, "Stop messages", "No recibir mensajes"));
+                                : TL_IN(page, "Stop messages to this address",
+                                        "No recibir mensajes en esta dirección"));
 }
 
 static void show_stop(struct tl_page *page)

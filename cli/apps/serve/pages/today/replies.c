@@ -2,6 +2,7 @@
 #include "today.h"
 
 #include "tl/assistant.h"
+#include "tl/requests.h"
 
 void tl_desk_replies(struct tl_page *page)
 {
@@ -87,6 +88,8 @@ static void fill_reply(struct tl_page *page, struct tl_json *to, const struct tl
            TL_BOOL("scrub", tl_json_has_str(row, "channel", "scrub")),
            TL_BOOL("card", tl_json_has_str(row, "about", "card payment")));
     tl_desk_deadline(to, row, about.safety);
+    tl_json_set_bool(to, "recorded",
+                     strstr(tl_json_get_str(row, "note"), TL_REQUEST_IS_RECORDED) != NULL);
     tl_json_set_bool(to, "by_email", takes_email(row));
     tl_json_set(to, "files", files_of(tl_json_get(row, "files")));
     tl_json_share(to, row, "note draft_answer did can_undo");
