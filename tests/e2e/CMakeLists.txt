@@ -5,7 +5,8 @@
 # `make more`, and every run of CI:
 set(more access api_rights api_rivals auditor auditor_guide bureau_pages default_backups demo_story everyday_pages forecast_pages founders
     guests joining migrations operations pages_customers pages_guards pages_money pages_settings pages_setup payment_races
-    phone_line portal_budget portal_cards portal_rights portal_whole_plan portfolio_page released released_links
+    phone_line portal_budget portal_cards portal_debits portal_rights portal_statement portal_whole_plan
+    portfolio_page released released_links
     response reviews risk rotate run_files sale send_faults shipping whatsapp)
 # `make core`, and CI when the core has changed:
 set(core censor chaos damaged fines flip follow fork governance history joined liars lostledger minority moves newkeys

@@ -183,7 +183,7 @@ def read_nacha(data):
     padding = lines[lines.index(control) + 1:]
     expect(len(padding) < 10 and set("".join(padding)) <= {"9"}, "wrong padding")
     expect([e.trace for e in entries] == sorted({e.trace for e in entries}), "the trace numbers do not rise")
-    return [entry for entry in entries if entry.code[1] == "7"]
+    return [entry for entry in entries if entry.code[1] in "78"]
 
 
 def read_pain(data):

@@ -1,5 +1,6 @@
 /* Stops collection and lets it go on: disputes and holds. */
 #include "booked.h"
+#include "dispute_answers.h"
 
 #include "base/tell.h"
 #include "people/consumer_facts.h"
@@ -161,8 +162,10 @@ static int64_t uphold(struct tl_body_resolution *body, const struct tl_open_disp
     return body->corrected_minor;
 }
 
-enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_end_request *request,
-                              struct tl_sink *sink, struct tl_why *why)
+enum tl_status tl_dispute_answer(struct tl_workspace *ws,
+                                 const struct tl_dispute_end_request *request,
+                                 const struct tl_dispute_reply *reply, struct tl_sink *sink,
+                                 struct tl_why *why)
 {
     static const char *const words[] = {"dispute rejected", "dispute withdrawn", "dispute upheld"};
     const bool upheld = request->outcome == TL_ENDS_UPHELD;
@@ -207,7 +210,17 @@ enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_e
     if (a.steps == 0)
         tl_act_fail(&a, TL_ERR_NOT_FOUND, NULL, "'%s' has no such open dispute",
                     tl_act_target_name(&a));
+    if (request->outcome != TL_ENDS_WITHDRAWN)
+        tl_act_keep_reply(&a, reply);
+    else if (reply->explanation != NULL)
+        tl_act_fail(&a, TL_ERR_USAGE, "explanation", "a withdrawn dispute gets no answer");
     return tl_act_end(&a, sink);
+}
+
+enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_end_request *request,
+                              struct tl_sink *sink, struct tl_why *why)
+{
+    return tl_dispute_answer(ws, request, &(struct tl_dispute_reply){.told = true}, sink, why);
 }
 
 /* ---- holds ---- */

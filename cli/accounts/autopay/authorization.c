@@ -55,6 +55,7 @@ static struct tl_authorization latest_of(struct tl_casebook *book, const struct 
         TL_ROW_COPY(one.ref, row, "ref");
         one.ours = tl_row_int(row, "ours") != 0;
         one.by_card = strncmp(one.ref, TL_CARD_PREFIX, strlen(TL_CARD_PREFIX)) == 0;
+        one.online = strncmp(one.ref, TL_ONLINE_PREFIX, strlen(TL_ONLINE_PREFIX)) == 0;
         one.plan_ended = tl_row_int(row, "ends") != 0;
     }
     return one;

@@ -11,6 +11,10 @@
 /* Begins the reference of a revocation that ends one debt's share of a card and stops no other. */
 #define TL_SHARE_END_PREFIX "share-end-"
 
+/* Begins the reference of an authorization that the debtor gave on the portal for a bank account.
+ */
+#define TL_ONLINE_PREFIX "online-"
+
 /* The latest authorization of a case, whether or not it still holds. */
 struct tl_authorization {
     struct tl_id case_id;
@@ -21,6 +25,7 @@ struct tl_authorization {
     bool plan_ended; /* a person has ended a plan since, or agreed on one for several debts */
     bool stopped;    /* on another debt of its plan, by a revocation or a return */
     bool by_card;    /* it is for a saved card, so no bank account is debited */
+    bool online;     /* nobody has checked its bank account, so a prenote goes first */
     /* Of an authorization for several debts; otherwise all zero: */
     uint32_t other_debts;
     int64_t whole_minor; /* of one debit or charge */

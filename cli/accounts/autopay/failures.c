@@ -128,7 +128,7 @@ struct tl_failed_payment tl_failed_payment_of(struct tl_db *records, struct tl_c
         TL_FIRST_ROW (row, records,
                       "SELECT id, code, returned_on, amount_minor, whole_minor FROM debit WHERE "
                       "case_id = ? AND"
-                      " state = " SQL_DEBIT_RETURNED
+                      " amount_minor > 0 AND state = " SQL_DEBIT_RETURNED
                       " AND returned_on >= ? ORDER BY returned_on DESC, serial DESC LIMIT 1",
                       TL_VALUES(debt, tl_today() - KEPT_DAYS))
             take_debit(&f, row);

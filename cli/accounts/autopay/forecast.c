@@ -14,6 +14,7 @@
 #define MAILING_DAYS    5   /* a notice is due this much before its last day */
 #define SLIP_DAYS       7   /* tl_law_announces */
 #define APART_DAYS      3u  /* banking days between two debits: time for a return */
+#define PRENOTE_DAYS    3u  /* banking days, in which the debtor's bank can refuse one */
 #define RETRY_WAIT_DAYS 5   /* after the return */
 #define RETRY_DAYS      180 /* Nacha: from the settlement of the first try */
 
@@ -124,7 +125,7 @@ static bool is_joined(const struct forecaster *f, const struct forecaster *other
 static void tell(const struct plan_forecaster *p, const struct forecaster *f,
                  struct tl_next_debit coming)
 {
-    coming.earlier = f->rows.count;
+    coming.earlier = f->rows.count + f->prenotes;
     coming.used_on = f->used_on;
     if (p->only == NULL || memcmp(p->only->b, f->debt.c.id.b, TL_ID_BYTES) == 0)
         p->visitor->visit(p->visitor->host, &f->debt, &coming);
@@ -633,6 +634,35 @@ static void tell_broken(const struct plan_forecaster *p, const struct forecaster
                "its plan is broken, so it has no further installments");
 }
 
+/* ---- prenotes ---- */
+
+int32_t tl_debit_checked_on(const struct tl_originator *o, int32_t prenote_on)
+{
+    return tl_scheme_days_after(o->scheme, prenote_on,
+                                PRENOTE_DAYS + tl_originator_number(o->lead_days));
+}
+
+/* The debts of one authorization have one account, and so one prenote. */
+static void tell_prenotes(const struct plan_forecaster *p)
+{
+    TL_EACH_SHARE (f, p) {
+        struct tl_debit prenote = debit_of(f, TL_DATE_NONE, 0);
+        struct tl_debit first;
+
+        if (!f->unchecked || f->stop != NULL)
+            continue;
+        prenote.settle_on = f->first_day;
+        prenote.notice_on = TL_DATE_NONE;
+        prenote.posted = 1;
+        first = prenote;
+        if (f->authority.other_debts > 0)
+            first.case_id = f->authority.first;
+        tell(p, f,
+             (struct tl_next_debit){
+                 .state = TL_NEXT_DEBIT_PRENOTE, .debit = prenote, .part = &first, .parts = 1});
+    }
+}
+
 /* ---- a plan ---- */
 
 /* The reporting database may be older than a colleague's last run. */
@@ -664,6 +694,8 @@ static void forecast_plan(struct plan_forecaster *p, const struct tl_plan_debts 
         take_rows(p, f);
     TL_EACH_SHARE (f, p)
         f->stop = f->stop != NULL ? f->stop : p->wait;
+    if (tl_debiting_ok(p->d))
+        tell_prenotes(p);
     TL_EACH_SHARE (f, p)
         for (size_t i = 0; tl_debiting_ok(p->d) && i < f->rows.count; i++)
             retry(p, f, &f->rows.item[i]);

@@ -16,7 +16,8 @@ enum tl_next_debit_state {
     TL_NEXT_DEBIT_READY,  /* for today's file; at most one of each case */
     TL_NEXT_DEBIT_LATER,  /* nothing is to be done yet */
     TL_NEXT_DEBIT_NOTICE, /* its notice is to be sent now */
-    TL_NEXT_DEBIT_WAITS   /* it is due, and `reason` says why it cannot go */
+    TL_NEXT_DEBIT_WAITS,  /* it is due, and `reason` says why it cannot go */
+    TL_NEXT_DEBIT_PRENOTE /* for today's file; it takes no money */
 };
 
 struct tl_next_debit {
@@ -43,6 +44,9 @@ void tl_debits_forecast(struct tl_debit_session *d, const struct tl_next_debit_v
 void tl_debits_forecast_of(struct tl_debit_session *d, const struct tl_id *only,
                            struct tl_json **in_doubt, const struct tl_next_debit_visitor *visitor);
 
+/* The first day on which a debit may settle after a prenote that settles on that day.  Nacha's
+ * rules let its file leave on the third banking day after. */
+int32_t tl_debit_checked_on(const struct tl_originator *o, int32_t prenote_on);
 /* The day of the second try, if an installment's debit comes back for insufficient funds. */
 int32_t tl_debit_retry_on(const struct tl_originator *o, int32_t due_on);
 

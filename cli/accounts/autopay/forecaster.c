@@ -49,6 +49,31 @@ static const char *wait_of(const struct plan_forecaster *p, const struct tl_id *
     return NULL;
 }
 
+/* Takes the prenotes out of the rows.  Any entry that stands has shown that the account exists. */
+static void read_prenotes(struct forecaster *f)
+{
+    size_t kept = 0;
+
+    f->unchecked = f->authority.online && f->o->scheme == TL_SCHEME_ACH;
+    for (size_t i = 0; i < f->rows.count; i++) {
+        const struct tl_debit debit = f->rows.item[i];
+        const bool stands = debit.state == TL_DEBIT_SENT && !debit.former;
+
+        f->unchecked = f->unchecked && !stands;
+        if (debit.amount_minor > 0)
+            f->rows.item[kept++] = debit;
+        else if (stands)
+            f->free_on = tl_debit_checked_on(f->o, (int32_t)debit.settle_on);
+        else if (debit.state == TL_DEBIT_RETURNED && debit.authority == f->authority.leaf &&
+                 f->stop == NULL)
+            f->stop = "the debtor's bank refused the account, so it must be authorized again";
+    }
+    f->prenotes = f->rows.count - kept;
+    f->rows.count = kept;
+    if (f->unchecked)
+        f->free_on = tl_debit_checked_on(f->o, f->first_day);
+}
+
 /* False: the member debits nothing for this debt. */
 static bool read_share(struct plan_forecaster *p, struct forecaster *f)
 {
@@ -78,6 +103,7 @@ static bool read_share(struct plan_forecaster *p, struct forecaster *f)
     f->billed_minor = tl_case_net(c) + tl_case_pending(c, d->today);
     f->waiting_minor = tl_on_way_minor(d->records, &c->id, TL_ON_WAY(RECEIPT));
     f->rows = tl_debits_where(d, "case_id = ?", TL_VALUES(TL_ID_TEXT(&c->id)));
+    read_prenotes(f);
     f->parts = tl_installments_of(d->book, c);
     f->position = tl_position_of(&positions, &c->id);
     tl_positions_free(&positions);

@@ -17,7 +17,9 @@ struct forecaster {
     struct tl_debit_case debt;
     const struct tl_policy *policy;
     const struct tl_originator *o;
-    struct tl_debits rows;
+    struct tl_debits rows; /* without prenotes */
+    size_t prenotes;
+    bool unchecked; /* its account needs a prenote */
     struct tl_installments parts;
     struct tl_installments whole; /* of its plan, if that has other debts */
     size_t next;                  /* among `parts` */

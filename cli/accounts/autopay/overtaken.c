@@ -46,7 +46,7 @@ struct takings {
 
 #define DEBITS                                                                                     \
     " FROM debit s JOIN debit_file f ON f.name = s.file WHERE s.state = " SQL_DEBIT_SENT           \
-    " AND s.settle_on >= ?"
+    " AND s.amount_minor > 0 AND s.settle_on >= ?"
 /* Those that did not fail, and have not gone back (cards/course.c). */
 #define CHARGES                                                                                    \
     " FROM card_share s JOIN card_checkout c ON c.id = s.checkout WHERE c.automatic = 1 AND"       \

@@ -4,6 +4,9 @@
  * A debit's id is also the name and reference of its payment on the ledger.  One debit may pay
  * several debts of a plan.  It then has a row for each, with the same id and serial (ADR 194).
  *
+ * A prenote, which only asks the debtor's bank whether the account exists, is a debit of nothing
+ * and without a due date.  It counts as posted from the start, so that nothing waits for it.
+ *
  * The first failure of an operation stays in `status`, and later calls do nothing. */
 #ifndef TL_AUTOPAY_STORE_H
 #define TL_AUTOPAY_STORE_H

@@ -132,6 +132,10 @@ static void take_deal(struct tl_offer_session *o, struct tl_arranged *out,
     if (all->count > 1)
         take_sums(out, all);
     take_payments(out, &list, c);
+    for (uint32_t i = 0; all->count > 1 && i < out->count; i++)
+        for (size_t k = 0; all->deferred[i] && k < all->count; k++)
+            out->payment[i].amount_minor =
+                (k > 0 ? out->payment[i].amount_minor : 0) + all->share[k].part_minor;
     tl_mem_free(list.item);
     find_pauses(out, o->a.book, c);
     find_next(out);

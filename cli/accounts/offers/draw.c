@@ -1,9 +1,6 @@
 /* Draws up offers within the limits that the contract will check. */
 #include "offers.h"
 
-/* Card processors refuse smaller amounts. */
-#define LAST_LEAST_MINOR 100
-
 struct tl_offer tl_offer_plan(struct tl_plan_terms terms)
 {
     const int64_t parts = tl_plan_terms_parts(&terms);
@@ -112,10 +109,10 @@ static struct tl_offer closest_to(struct tl_plan_terms wish, int64_t least)
         wish.part_minor = down != 0 ? rest : (rest + 1) / 2;
     wish.part_minor = wish.part_minor > least ? wish.part_minor : least;
     offer = tl_offer_plan(wish);
-    if (offer.last_minor >= LAST_LEAST_MINOR)
+    if (offer.last_minor >= TL_LAST_LEAST_MINOR)
         return offer;
     parts = offer.parts - (down != 0);
-    wish.part_minor = parts > 2 ? (rest - 1) / (parts - 1) + 1 : rest - LAST_LEAST_MINOR;
+    wish.part_minor = parts > 2 ? (rest - 1) / (parts - 1) + 1 : rest - TL_LAST_LEAST_MINOR;
     return wish.part_minor >= least ? tl_offer_plan(wish) : offer;
 }
 

@@ -9,6 +9,9 @@
 
 /* ---- draw.c: no I/O ---- */
 
+/* Of a plan's last installment.  Card processors refuse smaller amounts. */
+#define TL_LAST_LEAST_MINOR 100
+
 void tl_offers_draw(struct tl_offers *offers, const struct tl_outlook_case *law,
                     const struct tl_case *c, int32_t today);
 /* The terms of a request whose amounts are minor units; `parts` and `last_minor` are not set. */

@@ -1,6 +1,8 @@
 /* Describes disputes, holds, facts about a consumer, complaints and placements. */
 #include "input.h"
 
+#include "actions/dispute_answers.h"
+
 #include "tl/agency.h"
 #include "tl/connections.h"
 #include "tl/consumer.h"
@@ -44,6 +46,8 @@ static const struct tl_param resolve_params[] = {
     TL_AMOUNT_PARAM("what an upheld dispute takes off; default: what was disputed", false),
     TL_CURRENCY_PARAM,
     DISPUTE_PARAM,
+    TL_PARAM("explanation", "why, in words that the customer reads in the answer", TEXT),
+    TL_PARAM("told", "you have answered the customer yourself, so no message goes out", FLAG),
     TL_ENTRY_PARAMS,
     TL_PARAM_END};
 
@@ -55,7 +59,10 @@ static enum tl_status resolve(struct tl_workspace *ws, const struct tl_arguments
                                                    .amount = tl_in_amount(in),
                                                    .dispute = tl_in_text(in, "dispute")};
 
-    return tl_dispute_end(ws, &request, sink, why);
+    return tl_dispute_answer(
+        ws, &request,
+        &(struct tl_dispute_reply){tl_in_text(in, "explanation"), tl_in_flag(in, "told")}, sink,
+        why);
 }
 
 const struct tl_operation tl_op_dispute_resolve = {

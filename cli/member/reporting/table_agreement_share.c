@@ -1,6 +1,8 @@
 /* Table agreement_share: the entry with which each debt joined a plan or a promise (ADR 193). */
 #include "schema.h"
 
+#define TOGETHER "together-" /* TL_TOGETHER_PREFIX */
+
 static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     static const char *const plans[] = {"PLAN_ACCEPT", "PLAN_CHOSEN", "PLAN_CUSTOM", "PLAN_CHANGE",
@@ -13,8 +15,11 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
     plan = tl_book_is(leaf->type, plans);
     if (!plan && !tl_book_type_is(leaf, "PROMISE_TO_PAY"))
         return;
-    /* A choice from the menu is for one debt, whatever its reference. */
-    if (leaf->ref.bytes.len > 0 && (!plan || tl_book_type_is(leaf, "PLAN_ACCEPT")))
+    /* A choice from the menu is for one debt, unless its reference says otherwise. */
+    if (leaf->ref.bytes.len > 0 &&
+        (!plan || tl_book_type_is(leaf, "PLAN_ACCEPT") ||
+         (tl_book_type_is(leaf, "PLAN_CHOSEN") && leaf->ref.bytes.len > strlen(TOGETHER) &&
+          memcmp(leaf->ref.bytes.ptr, TOGETHER, strlen(TOGETHER)) == 0)))
         TL_FORMAT(name, "%s:%.*s", plan ? "plan" : "promise", (int)leaf->ref.bytes.len,
                   (const char *)leaf->ref.bytes.ptr);
     else

@@ -160,6 +160,15 @@ const struct tl_records_part tl_debtor_parts[] = {
             {"debtor_deed", .erase = "UPDATE debtor_deed SET sealed = NULL WHERE case_id = ?",
              .told = TL_TOLD("act on the portal", "id", "time_s",
                              "debtor_deed WHERE case_id = ? AND debtor = #")})},
+    /* actions/dispute_answers.h.  `id` is the case and the reference of the entry that ended it. */
+    {"dispute_answers",
+     STEPS("CREATE TABLE dispute_answer (id TEXT PRIMARY KEY, case_id TEXT NOT NULL, day INTEGER"
+           " NOT NULL, sends INTEGER NOT NULL, sealed BLOB);"
+           "CREATE INDEX dispute_answer_case ON dispute_answer (case_id);"
+           "CREATE INDEX dispute_answer_day ON dispute_answer (day);"),
+     TABLES({"dispute_answer", DELETE_FROM("dispute_answer"),
+             .told = TL_TOLD("answer to a dispute", "id", "day * 86400",
+                             "dispute_answer WHERE case_id = ? AND # >= 0")})},
     /* `content` is a keyed hash; `result` is an enum tl_request_result; `leaves` has 8 bytes for
      * each.
      */

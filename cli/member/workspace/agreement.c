@@ -7,6 +7,7 @@
 
 #include "tl/deadlines.h"
 #include "tl/facets.h"
+#include "tl/menu.h"
 
 #define NAMED_MAX 5u
 
@@ -30,7 +31,19 @@ struct agreement_reader {
 
 static bool has_plan(const struct tl_case *c)
 {
-    return (c->deal == TL_DEAL_PLAN || c->broken_deal == TL_DEAL_PLAN) && c->deal_total_minor == 0;
+    return c->deal == TL_DEAL_PLAN || c->broken_deal == TL_DEAL_PLAN;
+}
+
+/* How many installments were agreed.  Each one that moved to the end has added another since. */
+static uint32_t agreed_parts(const struct tl_case *c)
+{
+    struct tl_list shifts = c->deal_shifts;
+    struct tl_deal_shift shift;
+    uint32_t parts = c->deal_parts;
+
+    while (tl_list_next(&shifts, &tl_deal_shift_record, &shift))
+        parts -= shift.due_on == TL_DATE_NONE;
+    return parts;
 }
 
 static bool is_automatic(const struct tl_case *c)
@@ -51,7 +64,7 @@ static bool plan_share(const struct agreement_reader *r, const struct tl_case *c
     out->total_minor = tl_deal_met(c) + tl_case_balance(c);
     out->met_minor = tl_deal_met(c) + c->covered_minor;
     return c->deal_leaf == (uint64_t)leaf && c->deal_due_on == r->asked->deal_due_on &&
-           c->deal_parts == r->asked->deal_parts && (out->open || c->stage == TL_STAGE_PAID);
+           agreed_parts(c) == agreed_parts(r->asked) && (out->open || c->stage == TL_STAGE_PAID);
 }
 
 static bool promise_share(const struct agreement_reader *r, const struct tl_case *c, int64_t leaf,
@@ -118,6 +131,10 @@ struct tl_shared_agreement tl_shared_agreement_of(struct tl_casebook *book, cons
                      TL_VALUES((int64_t)(promised ? c->promise_leaf : c->deal_leaf)))
             if (!take_share(&r, row))
                 break;
+    if (!promised && c->deal_total_minor != 0 && r.all.count == 1)
+        r.all = (struct tl_shared_agreement){.share = r.all.share, .parts = r.all.parts};
+    for (uint32_t i = 0; !promised && r.all.count > 1 && i < c->deal_parts; i++)
+        r.all.deferred[i] = tl_plan_deferred(c, i);
     offset_rises(&r);
     tl_mem_free(r.listed);
     return r.all;
@@ -148,7 +165,7 @@ struct tl_plan_debts tl_plan_debts_of(struct tl_casebook *book, const struct tl_
         if (!tl_book_case_read(book, row, "record", &share))
             break;
         if (is_collected_with(&share, c) && share.deal_due_on == c->deal_due_on &&
-            share.deal_parts == c->deal_parts)
+            agreed_parts(&share) == agreed_parts(c))
             TL_APPEND(all.id, all.count, all.cap, share.id);
     }
     if (all.count == 0) /* it has no customer number */
@@ -159,8 +176,10 @@ struct tl_plan_debts tl_plan_debts_of(struct tl_casebook *book, const struct tl_
 static int64_t due_of(const struct tl_shared_agreement *all, const struct tl_agreement_share *share,
                       uint32_t number)
 {
-    const int64_t sum = share->part_minor * number;
+    int64_t sum = 0;
 
+    for (uint32_t i = 0; i < number && i < all->parts; i++)
+        sum += all->deferred[i] ? 0 : share->part_minor;
     return number < all->parts && sum < share->total_minor ? sum : share->total_minor;
 }
 

@@ -10,6 +10,9 @@
 #include "tl/case.h"
 #include "tl/json.h"
 
+/* Begins the reference of the choices from the menu that are one plan for several debts. */
+#define TL_TOGETHER_PREFIX "together-"
+
 struct tl_agreement_share {
     struct tl_id case_id;
     int64_t part_minor; /* of each installment but the last */
@@ -25,6 +28,8 @@ struct tl_shared_agreement {
     size_t count;                     /* below 2: the debt's agreement is its own */
     size_t cap;
     uint32_t parts;
+    /* The installments that were missed and moved to the end, as in a plan from the menu. */
+    bool deferred[TL_DEAL_PARTS_MAX];
     bool automatic; /* a share is paid by card or debit */
 };
 

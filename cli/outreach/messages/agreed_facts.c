@@ -1,6 +1,7 @@
 /* Adds the terms that a confirmation or the notice of a charge states. */
 #include "pass.h"
 
+#include "actions/dispute_answers.h"
 #include "autopay/account.h"
 #include "autopay/installments.h"
 #include "autopay/store.h"
@@ -17,7 +18,8 @@ const char *tl_writing_step(enum tl_writing writing)
         [TL_WRITING_PLAN] = "agreement",       [TL_WRITING_CHANGE] = "agreement",
         [TL_WRITING_SETTLEMENT] = "agreement", [TL_WRITING_DEBITS] = "authorization",
         [TL_WRITING_CARD] = "authorization",   [TL_WRITING_PAID] = "paid_in_full",
-        [TL_WRITING_SETTLED] = "paid_in_full", [TL_WRITING_CHARGE] = "charge_notice"};
+        [TL_WRITING_SETTLED] = "paid_in_full", [TL_WRITING_CHARGE] = "charge_notice",
+        [TL_WRITING_ANSWER] = "dispute_answer"};
 
     return steps[writing];
 }
@@ -123,6 +125,16 @@ static void set_grace(struct tl_json *facts, struct tl_outgoing *o, const struct
     tl_debit_case_free(&debt);
 }
 
+static void set_answer(struct tl_json *facts, struct tl_outgoing *o, const struct tl_due *due)
+{
+    struct tl_json *answers = tl_dispute_answers(o->book, o->records, &due->case_id, due->due_on);
+
+    TL_EACH_ITEM (answer, answers)
+        if (tl_json_get_int(answer, "leaf") == (int64_t)due->leaf)
+            tl_json_set(facts, "answer", tl_json_keep(answer));
+    tl_json_free(answers);
+}
+
 void tl_agreed_facts(struct tl_json *facts, struct tl_outgoing *o, const struct tl_due *due)
 {
     const enum tl_writing writing = due->writing;
@@ -134,7 +146,9 @@ void tl_agreed_facts(struct tl_json *facts, struct tl_outgoing *o, const struct 
     tl_json_set_bool(facts, "settles",
                      writing == TL_WRITING_SETTLEMENT || writing == TL_WRITING_SETTLED);
     tl_json_set_bool(facts, "changed", writing == TL_WRITING_CHANGE);
-    if (writing == TL_WRITING_CHARGE) {
+    if (writing == TL_WRITING_ANSWER) {
+        set_answer(facts, o, due);
+    } else if (writing == TL_WRITING_CHARGE) {
         tl_json_set_day(facts, "pay_by", due->debit_on);
     } else if (writing == TL_WRITING_PAID || writing == TL_WRITING_SETTLED) {
         tl_json_set_day(facts, "paid_on", due->due_on);

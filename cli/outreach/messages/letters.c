@@ -252,7 +252,7 @@ static const char *news_of(struct tl_records *records, struct tl_casebook *book,
 {
     const bool notice = strstr(letter->step, "notice") != NULL ||
                         strstr("validation validation_copy correction balance verification "
-                               "agreement authorization paid_in_full",
+                               "agreement authorization paid_in_full dispute_answer",
                                letter->step) != NULL;
     struct letter_comparison c = {.records = records, .book = book, .letter = letter};
 

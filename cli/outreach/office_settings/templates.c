@@ -37,6 +37,7 @@ static const struct listed {
     {"authorization", "Copy of an authorization", WRITTEN, TL_FORM_AUTHORIZATION, CONSUMER},
     {"paid_in_full", "Confirmation of a payoff", WRITTEN, TL_FORM_PAID, CONSUMER},
     {"charge_notice", "Notice of a card charge", WRITTEN, TL_FORM_CHARGE, COLLECTOR},
+    {"dispute_answer", "Answer to a dispute", WRITTEN, TL_FORM_DISPUTE, ANY},
     {"thanks", "Thanks for a payment", WRITTEN, TL_FORM_THANKS, ANY},
     {"pay_link", "Pay link", WRITTEN, TL_FORM_PAY_LINK, ANY},
     {"text_pay_link", "Pay link by text", SHORT, TL_FORM_TEXT_PAY_LINK, ANY},

@@ -1,9 +1,11 @@
-/* Finds what a consumer has agreed to or paid off, and has yet to get in writing.
+/* Finds what a consumer has agreed to or paid off, and has yet to get in writing; and likewise the
+ * answer to any debtor's dispute.
  *
  * Each follows from the ledger, so the route by which it was agreed does not matter. */
 
 #include "private.h"
 
+#include "actions/dispute_answers.h"
 #include "autopay/forecast.h"
 #include "autopay/installments.h"
 #include "base/mem.h"
@@ -30,6 +32,7 @@ struct confirmation_search {
     struct tl_facets *facets;
     int32_t since_on;
     int32_t restored_on; /* TL_DATE_NONE: never */
+    bool answers;        /* it looks for those, and not for confirmations */
     const struct tl_case *c;
     struct tl_cell id; /* of that case */
     char hex[TL_ID_TEXT_BYTES];
@@ -326,6 +329,27 @@ static void find_payoff(const struct confirmation_search *f)
         add_for_all(f, &s);
 }
 
+/* An answer's step is named by its reference, which a restore of the ledger leaves as it is. */
+static void find_answers(const struct confirmation_search *f)
+{
+    struct tl_json *answers = tl_dispute_answers(f->o->book, f->o->records, &f->c->id,
+                                                 f->o->book->closed_on + 1 - FRESH_DAYS);
+
+    TL_EACH_ITEM (answer, answers) {
+        struct subject s = {TL_WRITING_ANSWER, {.leaf = tl_json_get_int(answer, "leaf")}, 0, 0, 0};
+        struct tl_hash name;
+
+        if (!tl_json_get_bool(answer, "sends") ||
+            !tl_date_parse(tl_bytes_str(tl_json_get_str(answer, "answered_on")), &s.event.on))
+            continue;
+        tl_hash_plain(&name, tl_bytes_str(tl_json_get_str(answer, "ref")));
+        s.event.nth = tl_get_u64be(name.b);
+        s.ready_on = s.event.on;
+        add_for_all(f, &s);
+    }
+    tl_json_free(answers);
+}
+
 /* record, case_id, whether the member collects it */
 static bool take_case(struct confirmation_search *f, const struct tl_db_row *row)
 {
@@ -334,18 +358,22 @@ static bool take_case(struct confirmation_search *f, const struct tl_db_row *row
     if (!tl_book_case_read(f->o->book, row, "record", &c))
         return false;
     /* A confirmation would tell a victim of identity theft that the debt was theirs. */
-    if (c.debt_class != TL_DEBT_CONSUMER || (c.holds >> TL_HOLD_IDTHEFT_BLOCK & 1u) != 0)
+    if ((c.debt_class != TL_DEBT_CONSUMER && !f->answers) ||
+        (c.holds >> TL_HOLD_IDTHEFT_BLOCK & 1u) != 0)
         return true;
     f->c = &c;
     f->id = tl_cell_case(f->hex, &c.id);
     tl_facets_read(f->facets, c.facets);
-    if (tl_row_int(row, "collects") == 0)
+    if (f->answers) {
+        find_answers(f);
+    } else if (tl_row_int(row, "collects") == 0) {
         find_payoff(f);
-    if (tl_row_int(row, "collects") != 0 &&
-        (c.deal == TL_DEAL_PLAN || c.deal == TL_DEAL_SETTLEMENT))
-        find_arrangement(f);
-    if (tl_row_int(row, "collects") != 0 && f->facets->f.autopay)
-        find_authorization(f);
+    } else {
+        if (c.deal == TL_DEAL_PLAN || c.deal == TL_DEAL_SETTLEMENT)
+            find_arrangement(f);
+        if (f->facets->f.autopay)
+            find_authorization(f);
+    }
     f->c = NULL;
     return true;
 }
@@ -374,6 +402,24 @@ static void find_all(struct confirmation_search *f)
             break;
 }
 
+/* The ledger lets only a debt's owner and its holder write to the debtor. */
+static void find_all_answers(struct confirmation_search *f, const struct tl_id *only)
+{
+    const struct tl_cell cells[] = {tl_cell_int(f->o->book->closed_on + 1 - FRESH_DAYS),
+                                    tl_cell_text(only != NULL ? TL_ID_TEXT(only) : NULL)};
+
+    f->answers = true;
+    TL_FEW_ROWS (answer, f->o->records->db,
+                 only != NULL ? "SELECT DISTINCT case_id FROM dispute_answer WHERE sends = 1 AND"
+                                " day >= ? AND case_id = ?"
+                              : "SELECT DISTINCT case_id FROM dispute_answer WHERE sends = 1 AND"
+                                " day >= ? ORDER BY case_id",
+                 cells, only != NULL ? 2 : 1)
+        TL_FIRST_ROW (row, f->o->book->db, CASES "(?) AND c.party <> 0",
+                      tl_row_cell(answer, "case_id"), 1)
+            (void)take_case(f, row);
+}
+
 enum tl_status tl_outgoing_confirmations(struct tl_outgoing *o, const struct tl_id *only,
                                          struct tl_why *why)
 {
@@ -397,6 +443,7 @@ enum tl_status tl_outgoing_confirmations(struct tl_outgoing *o, const struct tl_
                 break;
     } else
         find_all(&f);
+    find_all_answers(&f, only);
     tl_mem_free(f.facets);
     (void)tl_debiting_ok(&f.d);
     return f.d.status;

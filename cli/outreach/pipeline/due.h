@@ -40,7 +40,7 @@ enum tl_plan_news {
     TL_PAYMENT_FAILED /* with or without a plan */
 };
 
-/* A notice that goes by email where that may be used, and else by letter.  All but the last confirm
+/* A notice that goes by email where that may be used, and else by letter.  All but a charge confirm
  * what happened on `due_on`.  Step hashes have these numbers. */
 enum tl_writing {
     TL_WRITING_NONE,
@@ -51,7 +51,8 @@ enum tl_writing {
     TL_WRITING_CARD,   /* likewise */
     TL_WRITING_PAID,
     TL_WRITING_SETTLED,
-    TL_WRITING_CHARGE /* `asked_minor` will be charged to a card on `debit_on` */
+    TL_WRITING_CHARGE, /* `asked_minor` will be charged to a card on `debit_on` */
+    TL_WRITING_ANSWER  /* to a dispute, which `leaf` ended */
 };
 
 #define TL_PLACES_MAX 8u

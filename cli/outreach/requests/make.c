@@ -10,6 +10,7 @@
 #include "messages/asks.h"
 #include "messages/journal.h"
 #include "records/links.h"
+#include "reporting/table.h"
 #include "workspace/inside.h"
 
 #include "tl/agency.h"
@@ -87,8 +88,8 @@ static void complain(struct tl_request_run *r)
 
     a->status = tl_complaint(a->ws, &request, sink, a->why);
     if (a->status == TL_OK)
-        (void)tl_date_parse(tl_bytes_str(tl_json_get_str(tl_sink_tree_value(sink), "deadline_on")),
-                            &r->out->until_on);
+        r->out->until_on = tl_book_date(
+            tl_book_word(tl_json_at(tl_sink_tree_value(sink), 0), "deadline_on"), TL_DATE_NONE);
     tl_sink_free(sink);
     if (a->status == TL_OK)
         a->status = tl_workspace_book(a->ws, &a->book, a->why);

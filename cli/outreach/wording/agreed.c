@@ -56,6 +56,22 @@ static void set_authorization(struct tl_json *view, const struct tl_occasion *o)
            TL_TREE("bank_account", tl_typed_line(tl_fact_text(o->facts, "bank_account"))));
 }
 
+static void set_answer(struct tl_json *view, const struct tl_occasion *o)
+{
+    static const char *const amounts[][2] = {{"dispute_amount", "disputed_minor"},
+                                             {"dispute_taken", "taken_minor"},
+                                             {"dispute_stands", "stands_minor"}};
+    const struct tl_json *answer = tl_json_get(o->facts, "answer");
+
+    for (size_t i = 0; i < TL_COUNT(amounts); i++)
+        if (tl_json_get_int(answer, amounts[i][1]) > 0)
+            tl_json_set(view, amounts[i][0], money(o, tl_json_get_int(answer, amounts[i][1])));
+    TL_SET(view, TL_BOOL("dispute_rejected", tl_json_get_bool(answer, "rejected")),
+           TL_BOOL("dispute_upheld", tl_json_get_bool(answer, "upheld")),
+           TL_BOOL("dispute_canceled", tl_json_get_bool(answer, "canceled")),
+           TL_TREE("explanation", tl_typed_line(tl_fact_text(answer, "explanation"))));
+}
+
 enum tl_status tl_agreed_view(struct tl_json *view, const struct tl_occasion *o, struct tl_why *why)
 {
     static const char *const flags[] = {"settles", "changed", "varies"};
@@ -65,6 +81,7 @@ enum tl_status tl_agreed_view(struct tl_json *view, const struct tl_occasion *o,
     if (tl_json_get_int(o->facts, "grace_days") > 0)
         tl_json_set_int(view, "grace_days", tl_json_get_int(o->facts, "grace_days"));
     set_authorization(view, o);
+    set_answer(view, o);
     if (!set_payments(view, o) ||
         (o->form == TL_FORM_AGREEMENT && tl_json_count(tl_json_get(view, "payments")) == 0))
         return tl_why_set(why, TL_ERR_USAGE, "the message's facts lack the agreed payments");
@@ -82,6 +99,12 @@ void tl_agreed_sample(struct tl_json *facts, enum tl_form form, bool full)
         tl_json_set_str(facts, "agreed_on", "2026-02-27");
     if (form == TL_FORM_AGREEMENT || form == TL_FORM_PAID)
         tl_json_set_bool(facts, "settles", full);
+    if (form == TL_FORM_DISPUTE)
+        tl_json_set(facts, "answer",
+                    full ? TL_OBJECT(TL_BOOL("upheld", true), TL_INT("disputed_minor", 20000),
+                                     TL_INT("taken_minor", 12000), TL_INT("stands_minor", 8000),
+                                     TL_STR("explanation", "Three of the five boxes were missing."))
+                         : TL_OBJECT(TL_BOOL("rejected", true)));
     if (form == TL_FORM_PAID)
         tl_json_set_str(facts, "paid_on", "2026-02-16");
     if (form == TL_FORM_AGREEMENT) {

@@ -46,6 +46,7 @@ const struct tl_form_kind tl_forms[] = {
     [TL_FORM_PAID] = {"paid_in_full", "paid_in_full", .media = WRITTEN, .alone = true},
     [TL_FORM_CHARGE] = {"charge_notice", "charge_notice", "amount", WRITTEN, .deadline = true,
                         .alone = true},
+    [TL_FORM_DISPUTE] = {"dispute_answer", "dispute_answer", .media = WRITTEN, .alone = true},
     [TL_FORM_NEGATIVE] = {"negative_notice", "negative_notice", "owed", .media = LETTER},
     [TL_FORM_PUSH] = {"push", "reminder", .media = 1u << TL_BY_PUSH, .discreet = true},
     [TL_FORM_STATEMENT] = {"statement", .amount = "total"},

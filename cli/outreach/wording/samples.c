@@ -39,7 +39,8 @@ static bool is_sensible(const struct tl_sample *s)
         return false;
     if (s->barred && (!s->consumer || s->language != TL_ENGLISH || s->form == TL_FORM_LEGAL))
         return false;
-    if (kind->alone && (!s->consumer || (s->barred && s->form == TL_FORM_PAID)))
+    if (kind->alone && s->form != TL_FORM_DISPUTE &&
+        (!s->consumer || (s->barred && s->form == TL_FORM_PAID)))
         return false;
     if (s->form == TL_FORM_PLEDGE || s->form == TL_FORM_TEXT_PLEDGE)
         return !s->third_party && !s->barred;

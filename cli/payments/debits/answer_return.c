@@ -329,6 +329,17 @@ struct tl_debit_answer tl_answer_return(struct tl_debit_answers *a, const struct
                : answer;
 }
 
+struct tl_debit_answer tl_answer_prenote(struct tl_debit_answers *a,
+                                         const struct tl_bank_line *line)
+{
+    struct tl_debit debit;
+
+    if (!tl_answer_debit(&debit, a, line) || debit.amount_minor != 0)
+        return TL_NO_ANSWER;
+    tl_debit_returned_by(a, &debit, line, NULL);
+    return TL_TAKEN("the debtor's bank refuses the account, so it is not debited");
+}
+
 /* ---- rejections ---- */
 
 static struct tl_debit_answer reject(struct tl_debit_answers *a, const struct tl_debit *debit,

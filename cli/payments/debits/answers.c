@@ -325,6 +325,8 @@ struct tl_debit_answer tl_debits_answer(struct tl_debit_answers *a, const struct
         return tl_answer_change(a, line);
     if (line->kind == TL_LINE_REJECTED)
         return tl_answer_rejection(a, line);
+    if (line->amount_minor == 0 && line->kind == TL_LINE_RETURN)
+        return tl_answer_prenote(a, line);
     if (line->amount_minor < 0)
         return tl_answer_return(a, line, entry);
     return line->amount_minor > 0 && entry != NULL ? credit(a, line, entry) : TL_NO_ANSWER;

@@ -79,6 +79,8 @@ void tl_answer_proves(struct tl_debit_answers *a, const struct tl_debit *debit);
 
 struct tl_debit_answer tl_answer_return(struct tl_debit_answers *a, const struct tl_bank_line *line,
                                         const char *entry);
+struct tl_debit_answer tl_answer_prenote(struct tl_debit_answers *a,
+                                         const struct tl_bank_line *line);
 struct tl_debit_answer tl_answer_rejection(struct tl_debit_answers *a,
                                            const struct tl_bank_line *line);
 struct tl_debit_answer tl_answer_change(struct tl_debit_answers *a,

@@ -41,6 +41,12 @@ static struct tl_facet facet_of(const struct tl_case *c)
     return tl_list_next(&list, &tl_facet_record, &f) ? f : (struct tl_facet){.autopay = false};
 }
 
+static bool is_online(const struct tl_debit_authorize_request *request)
+{
+    return request->target.ref != NULL &&
+           strncmp(request->target.ref, TL_ONLINE_PREFIX, strlen(TL_ONLINE_PREFIX)) == 0;
+}
+
 static bool is_among(const struct tl_plan_debts *plan, const struct tl_id *id)
 {
     for (size_t i = 0; i < plan->count; i++)
@@ -79,8 +85,9 @@ static int32_t warn_sent(struct tl_action_session *a, const struct tl_act_debt *
 
     tl_debiting_join(&d, a->ws, a->book, a->why);
     if (tl_debits_in_use(d.db))
-        list = tl_debits_where(&d, "case_id = ? AND state = ? AND settle_on >= ?",
-                               TL_VALUES(TL_ID_TEXT(&debt->c.id), TL_DEBIT_SENT, from_on));
+        list =
+            tl_debits_where(&d, "case_id = ? AND state = ? AND settle_on >= ? AND amount_minor > 0",
+                            TL_VALUES(TL_ID_TEXT(&debt->c.id), TL_DEBIT_SENT, from_on));
     for (size_t i = 0; i < list.count; i++)
         tl_warn(tl_workspace_listener(a->ws), "sent",
                 "debit %s of '%s' is already in a file, and takes %s on %s unless your bank "
@@ -200,6 +207,8 @@ static void read_accounts(struct authorization *z)
             continue;
         a->status = tl_debit_account_read(&account[0], a->ws->client, &a->debt[i].c, a->why);
         account[1] = account[0];
+        if (tl_authorization_of(a->book, &a->debt[i].c.id).online) /* this one may be written */
+            TL_FORMAT(account[1].type, "PPD");
         take_request(&account[1], z);
     }
     if (a->status == TL_OK && named != SIZE_MAX)
@@ -459,7 +468,8 @@ enum tl_status tl_debit_authorize(struct tl_workspace *ws,
     /* What has settled belongs under the authorization that it was made with. */
     tl_debiting_open(&z.d, ws, why);
     tl_debiting_book(&z.d);
-    tl_debits_settle(&z.d, &settled);
+    if (!is_online(request)) /* the portal may not post them, and has waited for them instead */
+        tl_debits_settle(&z.d, &settled);
     if (z.d.status != TL_OK)
         return z.d.status;
     begin(a, ws, &request->target, why);

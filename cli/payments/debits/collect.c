@@ -196,6 +196,11 @@ static void visit(void *host, const struct tl_debit_case *debt, const struct tl_
 
     if (c->d.status != TL_OK || coming->state == TL_NEXT_DEBIT_LATER)
         return;
+    if (coming->state == TL_NEXT_DEBIT_PRENOTE) {
+        if (!tl_gate_check(&c->gate, TL_GATE_TAKE, &debt->c.id, &verdict))
+            gather(c, &debt->c, coming);
+        return;
+    }
     c->notices += coming->state == TL_NEXT_DEBIT_NOTICE &&
                   memcmp(coming->part[0].case_id.b, debt->c.id.b, TL_ID_BYTES) == 0;
     if (coming->state != TL_NEXT_DEBIT_READY) {

@@ -49,6 +49,8 @@ static const char *state_of(const struct tl_debit *debit)
         return debit->state == TL_DEBIT_RETURNED ? "returned" : "canceled";
     if (!debit->written)
         return "unwritten";
+    if (debit->amount_minor == 0)
+        return "prenote";
     if (!debit->posted || debit->synced != debit->version)
         return "sent";
     return debit->credit[0] != '\0' ? "confirmed" : "posted";
@@ -130,7 +132,7 @@ static void add_rates(struct tl_json *rows, struct tl_debit_session *d)
     static const int64_t limit_bp[RATES] = {50, 300, 1500};
     const struct tl_cell since = tl_cell_int(d->today - RATE_DAYS);
     struct tl_debits list = tl_whole_debits_where(
-        d, "scheme = 0 AND written = 1 AND (settle_on > ? OR returned_on > ?)",
+        d, "scheme = 0 AND written = 1 AND amount_minor > 0 AND (settle_on > ? OR returned_on > ?)",
         TL_VALUES(since, since));
     int64_t returns[RATES] = {0};
     int64_t debits = 0;

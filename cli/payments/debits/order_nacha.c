@@ -71,6 +71,14 @@ struct batch {
     int64_t credits_minor;
 };
 
+/* The transaction code of a debit, or of its prenote. */
+static const char *code_of(const struct tl_order_item *item)
+{
+    static const char *const codes[2][2] = {{"27", "28"}, {"37", "38"}};
+
+    return codes[strcmp(item->account.kind, "SAVINGS") == 0][item->debit.amount_minor == 0];
+}
+
 static void put_entries(const struct writer *w, const struct batch *b, struct controls *batch)
 {
     const struct tl_order *order = w->order;
@@ -79,10 +87,9 @@ static void put_entries(const struct writer *w, const struct batch *b, struct co
     const char *payment_type = strcmp(b->type, "WEB") == 0 ? "R" : ""; /* recurring */
 
     for (const struct tl_order_item *item = order->item + b->from;
-         item < order->item + b->to && b->debits_minor > 0; item++)
+         item < order->item + b->to && (b->debits_minor > 0 || b->credits_minor == 0); item++)
         put_entry(w->out, o,
-                  &(struct entry){strcmp(item->account.kind, "SAVINGS") == 0 ? "37" : "27",
-                                  item->account.routing, item->account.number,
+                  &(struct entry){code_of(item), item->account.routing, item->account.number,
                                   item->debit.amount_minor, item->debit.id, item->account.holder,
                                   payment_type, item->debit.serial},
                   batch);

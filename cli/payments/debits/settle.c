@@ -101,12 +101,12 @@ static void warn_of_twin(struct debit_settler *s)
 static void send_entries(struct debit_settler *s)
 {
     const struct tl_debit *debit = s->debit;
-    const struct tl_bytes name = debit->posted ? tl_bytes_str(debit->id) : TL_BYTES_NONE;
+    const bool paid = debit->posted && debit->amount_minor > 0;
+    const struct tl_bytes name = paid ? tl_bytes_str(debit->id) : TL_BYTES_NONE;
     const struct tl_bytes code = tl_bytes_str(debit->code);
     const bool returned = debit->state == TL_DEBIT_RETURNED;
-    const int64_t back_on = debit->posted && debit->settle_on > debit->returned_on
-                                ? debit->settle_on
-                                : debit->returned_on;
+    const int64_t back_on =
+        paid && debit->settle_on > debit->returned_on ? debit->settle_on : debit->returned_on;
     const struct tl_body_payment payment = {
         .payment = name, .amount_minor = debit->amount_minor, .method = TL_PAY_DIRECT_DEBIT};
     const struct tl_body_reversal reversal = {
@@ -114,11 +114,11 @@ static void send_entries(struct debit_settler *s)
         .reason =
             (uint8_t)(returned ? tl_return_reason(tl_return_class(code)) : TL_REVERSAL_ERROR)};
 
-    if (debit->posted && send(s, TL_ENTRY_PAYMENT, debit->settle_on, &payment)) {
+    if (paid && send(s, TL_ENTRY_PAYMENT, debit->settle_on, &payment)) {
         warn_of_twin(s);
         note_posted(s);
     }
-    if (debit->posted && debit->state != TL_DEBIT_SENT)
+    if (paid && debit->state != TL_DEBIT_SENT)
         s->reversed += send(s, TL_ENTRY_PAYMENT_REVERSAL, back_on, &reversal) && s->is_first;
     if (returned && code.len > 0 && !tl_debit_code_is_past(debit, debit->code))
         (void)send(s, TL_ENTRY_RETURN_CODE, back_on,

@@ -28,6 +28,7 @@ static const struct {
                {"The correct balance is", CONFIRMATION, NULL},
                {"in full on", PAID_IN_FULL, NULL},
                {"This confirms the", CONFIRMATION, NULL},
+               {"We have looked into your dispute", CONFIRMATION, NULL},
                {"ou authorized", CONFIRMATION, NULL},
                {"Thank you. We received", CONFIRMATION, NULL},
                {"did not go through", CONFIRMATION, NULL},

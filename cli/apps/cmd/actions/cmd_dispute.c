@@ -57,7 +57,9 @@ const struct tl_cmd tl_dispute_commands[] = {
      .usage = "NUMBER rejected|withdrawn|upheld [AMOUNT]",
      .summary = "end a dispute",
      .more = "An upheld dispute takes AMOUNT off the invoice, or else what was disputed. If all of "
-             "it was disputed, that cancels the invoice.",
+             "it was disputed, that cancels the invoice. The sender then tells the customer the "
+             "outcome, "
+             "with your --explanation.",
      .example = "tally dispute resolve INV-1001 upheld 150.00",
      .hints = tl_target_hints,
      .operation = &tl_op_dispute_resolve,

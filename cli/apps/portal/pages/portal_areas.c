@@ -39,7 +39,7 @@ static const struct tl_page_route *const areas[] = {
     tl_door_routes, tl_brand_routes, tl_balance_routes, receipt_routes, tl_receipt_file_routes,
 
     /* plans */
-    tl_plan_routes,
+    tl_plan_routes, tl_together_routes,
 
     /* cards */
     tl_pay_routes, tl_processor_routes, tl_autopay_routes,

@@ -15,6 +15,7 @@ extern const struct tl_page_route tl_receipt_file_routes[];
 
 /* plans */
 extern const struct tl_page_route tl_plan_routes[];
+extern const struct tl_page_route tl_together_routes[];
 extern const struct tl_deed_kind tl_plan_deeds[];
 
 /* cards */

@@ -1,6 +1,7 @@
 /* Shows the debts, how each balance adds up, and the statement. */
 #include "pages/portal_areas.h"
 
+#include "actions/dispute_answers.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "pages/plans/whole.h"
@@ -79,7 +80,34 @@ static struct tl_json *totals_of(const struct tl_json *debts)
 
 /* ---- the account ---- */
 
-/* With the payments that are on their way, and those that wait. */
+#define ANSWER_DAYS 90
+
+/* The recent answers to the debt's disputes, as account/parts/answers.html needs them. */
+static struct tl_json *answer_words(struct tl_page *page, const struct tl_json *debt,
+                                    const struct tl_id *id)
+{
+    static const char *const amounts[][2] = {
+        {"asked", "disputed_minor"}, {"taken", "taken_minor"}, {"stands", "stands_minor"}};
+    struct tl_json *answers =
+        tl_dispute_answers(&page->ws->book, &page->ws->records, id, tl_today() - ANSWER_DAYS);
+    struct tl_json *rows = tl_json_array();
+
+    TL_EACH_ITEM (answer, answers) {
+        struct tl_json *row = TL_OBJECT(
+            TL_TREE("answered_on", tl_portal_date(page, tl_json_get(answer, "answered_on"))));
+
+        tl_json_share(row, answer, "rejected upheld canceled explanation");
+        for (size_t i = 0; i < TL_COUNT(amounts); i++)
+            tl_json_set(
+                row, amounts[i][0],
+                tl_say_amount(tl_json_get(answer, amounts[i][1]), tl_json_get(debt, "currency")));
+        tl_json_add(rows, row);
+    }
+    tl_json_free(answers);
+    return rows;
+}
+
+/* With the payments that are on their way, those that wait, and the answers to disputes. */
 static struct tl_json *words_of(struct tl_page *page, const struct tl_json *debt)
 {
     struct tl_json *words = tl_portal_debt_words(page, debt);
@@ -91,6 +119,10 @@ static struct tl_json *words_of(struct tl_page *page, const struct tl_json *debt
     if (!tl_unhex(id.b, TL_ID_BYTES, tl_json_get_chars(debt, "case")) ||
         !tl_json_number(tl_json_get(debt, "currency"), &currency))
         return words;
+    if (!tl_json_has_str(debt, "state", "moved")) {
+        tl_json_set(words, "answers", answer_words(page, debt, &id));
+        tl_json_set_bool(words, "answered", tl_json_count(tl_json_get(words, "answers")) > 0);
+    }
     if (tl_money_on_way(page->ws, &id, &money, &(struct tl_why){0}) != TL_OK)
         return words;
     if (money.coming_minor > 0)
@@ -157,6 +189,7 @@ static void add_several(struct tl_page *page, const struct tl_json *debts)
     }
     (void)describe(page, open);
     tl_whole_plans_show(page);
+    tl_plan_together_offer(page);
     TL_SET(page->data, TL_TREE("totals", totals_of(debts)),
            TL_BOOL("has_credits", tl_json_count(credits) > 0), TL_TREE("in_credit", credits),
            TL_TREE("open", open), TL_TREE("closed", closed));

@@ -2,8 +2,14 @@
 #include "paying.h"
 
 #include "base/mem.h"
+#include "debits/online.h"
 #include "pages/plans/whole.h"
 #include "web/words.h"
+
+#include "autopay/scheme.h"
+
+#define ACCOUNT_TEXT 40u
+#define SHOWN_DIGITS 4u /* of an account number, which has at least as many */
 
 static struct tl_json *paragraphs_of(const char *text)
 {
@@ -42,19 +48,42 @@ static struct tl_autopay_request request_of(struct tl_page *page)
     return request;
 }
 
+/* Tells the template whether a bank account can be debited.  False: it has answered. */
+static bool read_bank_terms(struct tl_page *page, struct tl_online_terms *terms)
+{
+    static const char *const states[] = {[TL_ONLINE_NONE] = "none",
+                                         [TL_ONLINE_BY_STAFF] = "by_staff",
+                                         [TL_ONLINE_UNDER_WAY] = "under_way",
+                                         [TL_ONLINE_TOO_SOON] = "too_soon",
+                                         [TL_ONLINE_OPEN] = "open"};
+    const struct tl_autopay_request request = request_of(page);
+    enum tl_status status = TL_OK;
+    struct tl_why why = {0};
+
+    terms->state = TL_ONLINE_NONE;
+    if (tl_json_get_bool(tl_portal_debt(page), "may_prompt") &&
+        !tl_json_get_bool(tl_portal_debt(page), "paused"))
+        status = tl_online_terms(page->ws, &request, tl_portal_visitor(page)->name, terms, &why);
+    tl_json_set(page->data, "bank", TL_OBJECT(TL_BOOL(states[terms->state], true)));
+    return tl_page_is_ok(page, status, &why);
+}
+
 static void show_as(struct tl_page *page, bool anew)
 {
     struct tl_autopay_request request = request_of(page);
     struct tl_why why = {0};
     struct tl_autopay now;
     char digest[TL_CARD_ID];
+    struct tl_online_terms bank;
     enum tl_status status;
     bool starts;
 
     request.anew = anew && may_start(page);
     status = tl_autopay_show(page->ws, &request, &now, &why);
-    if (!tl_page_is_ok(page, status, &why))
+    if (!tl_page_is_ok(page, status, &why) || !read_bank_terms(page, &bank))
         return;
+    if (tl_json_has_str(tl_portal_debt(page), "autopay", "lapsed"))
+        now.state = now.state == TL_AUTOPAY_BY_BANK ? TL_AUTOPAY_OFF : now.state;
     starts = now.possible && may_start(page) && (request.anew || now.state == TL_AUTOPAY_OFF);
     tl_autopay_digest(digest, now.text);
     if (!request.anew) /* else the debtor is mending it */
@@ -118,6 +147,109 @@ static void start(struct tl_page *page)
     }
 }
 
+/* ---- starting, from a bank account ---- */
+
+static void show_bank(struct tl_page *page)
+{
+    const struct tl_json *debt = tl_portal_debt(page);
+    struct tl_online_terms terms;
+    char digest[TL_CARD_ID];
+
+    if (!read_bank_terms(page, &terms))
+        return;
+    if (terms.state != TL_ONLINE_OPEN) {
+        tl_page_go(page, "/debts/%s/autopay", tl_page_value(page, "debt"));
+        return;
+    }
+    tl_autopay_digest(digest, terms.text);
+    TL_SET(page->data, TL_STR("terms", digest), TL_TREE("authorization", paragraphs_of(terms.text)),
+           TL_BOOL("whole", !request_of(page).alone),
+           TL_BOOL("savings", strcmp(tl_page_exact(page, "kind"), "savings") == 0),
+           TL_TREE("next", tl_say_money(terms.first_minor, tl_json_get_int(debt, "currency"))),
+           TL_TREE("next_on", tl_portal_day(page, terms.first_on)));
+    if (terms.earlier_minor > 0)
+        tl_json_set(page->data, "earlier",
+                    tl_say_money(terms.earlier_minor, tl_json_get_int(debt, "currency")));
+    tl_page_show(page, "cards/bank",
+                 TL_IN(page, "Pay from your bank account", "Pagar desde su cuenta bancaria"));
+}
+
+/* False: the page has an error.  `number` gets the account's number without blanks and dashes. */
+static bool read_account(struct tl_page *page, const struct tl_online_account *account,
+                         char number[ACCOUNT_TEXT])
+{
+    /* The field, and the sentence in both languages. */
+    static const char *const errors[][3] = {
+        {"routing", "Check the routing number. It has nine digits.",
+         "Revise el número de ruta. Tiene nueve dígitos."},
+        {"number", "Check the account number. It is not the number on your card.",
+         "Revise el número de cuenta. No es el número de su tarjeta."},
+        {"again", "The two account numbers differ.", "Los dos números de cuenta son distintos."},
+        {"agree", "To go on, check the box to give your authorization.",
+         "Para continuar, marque la casilla para dar su autorización."}};
+    const char *fault = tl_online_account_fault(account);
+    char again[ACCOUNT_TEXT];
+
+    if (fault == NULL &&
+        (!tl_scheme_number(number, ACCOUNT_TEXT, tl_bytes_str(account->number)) ||
+         !tl_scheme_number(again, sizeof again, tl_bytes_str(tl_page_exact(page, "again"))) ||
+         strcmp(number, again) != 0))
+        fault = "again";
+    if (fault == NULL && tl_page_value(page, "agree") == NULL)
+        fault = "agree";
+    for (size_t i = 0; fault != NULL && i < TL_COUNT(errors); i++)
+        if (strcmp(errors[i][0], fault) == 0)
+            tl_page_error(page, fault, "%s", TL_IN(page, errors[i][1], errors[i][2]));
+    tl_wipe(again, sizeof again);
+    return fault == NULL;
+}
+
+static void start_bank(struct tl_page *page)
+{
+    const struct tl_autopay_request request = request_of(page);
+    const struct tl_online_account account = {
+        tl_portal_visitor(page)->name, tl_page_exact(page, "routing"),
+        tl_page_exact(page, "number"), strcmp(tl_page_exact(page, "kind"), "savings") == 0};
+    struct tl_sink *sink = tl_sink_tree();
+    enum tl_status status = TL_ERR_REFUSED;
+    struct tl_online_terms terms;
+    char number[ACCOUNT_TEXT];
+    struct tl_why why = {0};
+    const bool valid = read_account(page, &account, number);
+
+    if (valid && tl_json_get_bool(tl_portal_debt(page), "may_prompt"))
+        status = tl_online_authorize(page->ws, &request, &account, tl_page_ref(page), &terms, sink,
+                                     &why);
+    if (status == TL_OK) {
+        struct tl_json *facts =
+            TL_OBJECT(TL_STR("authorization", terms.text), TL_BOOL("savings", account.savings),
+                      TL_STR("routing", account.routing), TL_BOOL("whole", !request.alone),
+                      TL_STR("account_end", number + strlen(number) - SHOWN_DIGITS));
+
+        tl_portal_done(page, (struct tl_deed){.kind = "autopay",
+                                              .result = tl_sink_tree_value(sink),
+                                              .facts = facts});
+        tl_json_free(facts);
+    } else if (tl_status_fault(status) == TL_FAULT_ENV && !tl_agreement_is_held(status, &why)) {
+        (void)tl_page_fail(page, status, &why);
+    } else {
+        if (valid)
+            tl_page_error(page, NULL, "%s",
+                          status == TL_ERR_STALE
+                              ? TL_IN(page,
+                                      "Your account has changed. Please read this page again.",
+                                      "Su cuenta cambió. Lea esta página de nuevo.")
+                              : TL_IN(page,
+                                      "We cannot set this up here right now, so nothing will be "
+                                      "debited under it. Please talk to a person.",
+                                      "Ahora no podemos configurarlo aquí, así que no se hará "
+                                      "ningún débito con esto. Hable con una persona."));
+        show_bank(page);
+    }
+    tl_wipe(number, sizeof number);
+    tl_sink_free(sink);
+}
+
 /* ---- stopping, which needs no node ---- */
 
 static bool find_own(struct tl_page *page, struct tl_id *id)
@@ -177,6 +309,8 @@ static void stop(struct tl_page *page)
 const struct tl_page_route tl_autopay_routes[] = {
     {"GET", "/debts/{debt}/autopay", show, 0, 0},
     {"POST", "/debts/{debt}/autopay", start, 0, 0},
+    {"GET", "/debts/{debt}/autopay/bank", show_bank, 0, 0},
+    {"POST", "/debts/{debt}/autopay/bank", start_bank, 0, 0},
     {"GET", "/debts/{debt}/autopay/stop", review_stop, 0, TL_PAGE_NO_BOOK},
     {"POST", "/debts/{debt}/autopay/stop", stop, 0, TL_PAGE_NO_BOOK},
     {.method = NULL}};
@@ -216,6 +350,7 @@ static void show_started(struct tl_page *page, const struct tl_json *deed)
 
     if (text != NULL)
         tl_json_set(page->data, "authorization", paragraphs_of(text));
+    tl_json_share(page->data, tl_json_get(deed, "facts"), "routing account_end savings whole");
     tl_json_set_bool(page->data, "kept", text != NULL);
     tl_page_show(
         page, "cards/started",

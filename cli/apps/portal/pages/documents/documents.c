@@ -31,6 +31,7 @@ static const char *title_of(const struct tl_page *page, const char *word)
         {"authorization", "Your automatic payments", "Sus pagos automáticos"},
         {"paid_in_full", "Confirmation of payment in full", "Confirmación del pago total"},
         {"charge_notice", "Notice of a charge", "Aviso de cobro"},
+        {"dispute_answer", "Our answer to your dispute", "Nuestra respuesta a su disputa"},
         {"thanks", "Thanks for your payment", "Agradecimiento por su pago"},
         {"own_statement", "Statement", "Estado de cuenta"},
         {"plan_notice", "About your payment agreement", "Sobre su acuerdo de pago"},

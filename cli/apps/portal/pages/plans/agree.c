@@ -1,6 +1,8 @@
 /* Words an offer, records the agreement, and confirms it. */
 #include "plan_pages.h"
 
+#include "base/among.h"
+
 static struct tl_json *payment_words(struct tl_page *page, const struct tl_offer *offer,
                                      uint16_t currency)
 {
@@ -122,8 +124,14 @@ static struct tl_offer offer_of(const struct tl_json *deed)
 
 void tl_plan_page_agreed(struct tl_page *page, const struct tl_json *deed)
 {
+    const struct tl_json *covers = tl_json_get(tl_json_get(deed, "facts"), "covers");
+    struct tl_json *accounts = tl_json_array();
     int64_t currency = 0;
 
+    TL_EACH_ITEM (debt, tl_portal_debts(page))
+        if (tl_json_holds(covers, tl_json_get_str(debt, "case")))
+            tl_json_add(accounts, TL_OBJECT(TL_TREE("account", tl_portal_debt_words(page, debt))));
+    TL_SET(page->data, TL_TREE("accounts", accounts), TL_BOOL("whole", covers != NULL));
     if (tl_plan_page_fact(deed, "total_minor") > 0 &&
         tl_json_number(tl_json_get(deed, "currency"), &currency)) {
         const struct tl_offer offer = offer_of(deed);

@@ -123,6 +123,7 @@ static void show_menu(struct tl_page *page, const struct tl_offers *offers)
         tl_json_add(list, words);
     }
     set_common(page, offers);
+    tl_plan_together_offer(page);
     tl_json_set(page->data, "offers", list);
     tl_json_set_bool(page->data, "own", own);
     tl_page_show(page, "plans/menu",

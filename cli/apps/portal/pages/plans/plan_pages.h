@@ -15,7 +15,7 @@
 bool tl_plan_page_offers(struct tl_page *page, struct tl_offers *offers);
 bool tl_plan_page_arranged(struct tl_page *page, struct tl_arranged *arranged);
 bool tl_plan_page_whole(struct tl_page *page, struct tl_whole_plan *plan);
-/* Redirects to the debt's plan, as for a form that the debt has outdated. */
+/* Redirects to the debt's plan, or to that for several, as for a form that is outdated. */
 void tl_plan_page_restart(struct tl_page *page);
 /* The debt, with the form's reference. */
 struct tl_target tl_plan_page_target(struct tl_page *page);
@@ -24,6 +24,12 @@ bool tl_plan_page_try(struct tl_page *page, const struct tl_agreement *agreement
 /* False: nothing is recorded, and it has answered.  Staff get an agreement that is held. */
 bool tl_plan_page_record(struct tl_page *page, const struct tl_agreement *agreement,
                          uint16_t currency);
+
+/* True: the status is a failure, and it has answered. */
+bool tl_plan_page_has_failed(struct tl_page *page, enum tl_status status, const struct tl_why *why);
+/* Gives staff an agreement that is held, and tells the debtor so. */
+void tl_plan_page_refer(struct tl_page *page, const struct tl_agreement *agreement,
+                        uint16_t currency, const struct tl_id *debt);
 
 struct tl_days {
     int32_t from_on;

@@ -117,6 +117,7 @@ static void show_move(struct tl_page *page)
     days = (struct tl_days){plan->move_from_on, plan->move_until_on};
     set_next(page, plan);
     tl_plan_page_days(page, days);
+    tl_json_set_bool(page->data, "whole", whole.debts > 1);
     tl_json_set(page->data, "terms", tl_plan_page_terms(0, 0, plan->moves_left - 1u));
     if (tl_page_value(page, "review") != NULL && tl_plan_page_date_in(page, days, &day)) {
         const struct tl_plan_move_request request = {{.name = tl_page_value(page, "debt")},

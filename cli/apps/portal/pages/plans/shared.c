@@ -56,7 +56,10 @@ bool tl_plan_page_whole(struct tl_page *page, struct tl_whole_plan *plan)
 
 void tl_plan_page_restart(struct tl_page *page)
 {
-    tl_page_go(page, "/debts/%s/plan", tl_page_value(page, "debt"));
+    if (tl_page_value(page, "debt") != NULL)
+        tl_page_go(page, "/debts/%s/plan", tl_page_value(page, "debt"));
+    else
+        tl_page_go(page, "/plan");
 }
 
 struct tl_target tl_plan_page_target(struct tl_page *page)
@@ -65,7 +68,7 @@ struct tl_target tl_plan_page_target(struct tl_page *page)
         .name = tl_page_value(page, "debt"), .ref = tl_page_ref(page), .not_personal = true};
 }
 
-static bool has_failed(struct tl_page *page, enum tl_status status, const struct tl_why *why)
+bool tl_plan_page_has_failed(struct tl_page *page, enum tl_status status, const struct tl_why *why)
 {
     if (status == TL_ERR_REFUSED || status == TL_ERR_USAGE) {
         tl_page_warn(page, "%s",
@@ -99,7 +102,8 @@ bool tl_plan_page_try(struct tl_page *page, const struct tl_agreement *agreement
 }
 
 /* For staff, so in English. */
-static struct tl_json *wish_words(const struct tl_agreement *agreement, uint16_t currency)
+static struct tl_json *wish_words(const struct tl_agreement *agreement, uint16_t currency,
+                                  bool several)
 {
     const struct tl_offer_request *offer = agreement->offer;
     char money[TL_MONEY_TEXT];
@@ -123,25 +127,27 @@ static struct tl_json *wish_words(const struct tl_agreement *agreement, uint16_t
                   : offer->step == TL_STEP_WEEK  ? "every week"
                   : offer->step == TL_STEP_MONTH ? "every month"
                                                  : "every two weeks",
-                  day, offer->down.minor != 0 ? ", with a down payment" : "");
+                  day,
+                  several                  ? ", for several debts together"
+                  : offer->down.minor != 0 ? ", with a down payment"
+                                           : "");
 }
 
-static void leave_to_staff(struct tl_page *page, const struct tl_agreement *agreement,
-                           uint16_t currency)
+void tl_plan_page_refer(struct tl_page *page, const struct tl_agreement *agreement,
+                        uint16_t currency, const struct tl_id *debt)
 {
     const struct tl_debtor_visitor *who = tl_portal_visitor(page);
-    struct tl_json *words = wish_words(agreement, currency);
+    struct tl_json *words = wish_words(agreement, currency, tl_page_value(page, "debt") == NULL);
     struct tl_debtor_request request = {.kind = TL_REQUEST_PERSON,
+                                        .case_id = *debt,
                                         .debtor = who->debtor,
                                         .ref = tl_page_ref(page),
                                         .message = who->message[0] != '\0' ? who->message : NULL,
                                         .words = tl_json_chars(words)};
     struct tl_request_outcome outcome;
     struct tl_why why = {0};
-    enum tl_status status = TL_ERR_NOT_FOUND;
+    const enum tl_status status = tl_request_make(page->ws, &request, &outcome, &why);
 
-    if (tl_unhex(request.case_id.b, TL_ID_BYTES, tl_page_value(page, "debt")))
-        status = tl_request_make(page->ws, &request, &outcome, &why);
     tl_json_free(words);
     if (!tl_page_is_ok(page, status, &why))
         return;
@@ -151,7 +157,7 @@ static void leave_to_staff(struct tl_page *page, const struct tl_agreement *agre
                        "your request to our staff, who will get in touch.",
                        "Ahora no podemos hacerlo, así que todavía no hay un acuerdo. Pasamos su "
                        "solicitud a nuestro personal, que se comunicará con usted."));
-    tl_page_go(page, "/debts/%s", tl_page_value(page, "debt"));
+    tl_page_go(page, "/debts/%s", TL_ID_TEXT(debt));
 }
 
 /* A form can be forged, and staff get only terms that the ledger would take. */
@@ -160,11 +166,12 @@ bool tl_plan_page_record(struct tl_page *page, const struct tl_agreement *agreem
 {
     struct tl_why why = {0};
     const enum tl_status status = tl_agreement_record(page->ws, agreement, &why);
+    struct tl_id id;
 
     if (!tl_agreement_is_held(status, &why))
-        return !has_failed(page, status, &why);
-    if (tl_plan_page_try(page, agreement))
-        leave_to_staff(page, agreement, currency);
+        return !tl_plan_page_has_failed(page, status, &why);
+    if (tl_plan_page_try(page, agreement) && may_prompt(page, &id))
+        tl_plan_page_refer(page, agreement, currency, &id);
     return false;
 }
 

@@ -23,6 +23,8 @@ bool tl_whole_plan_is_taken(struct tl_page *page, const struct tl_json *debt,
                             const struct tl_whole_plan *plan);
 /* The values of plans/parts/whole.json, to free; NULL if `debts` is 0. */
 struct tl_json *tl_whole_plan_words(struct tl_page *page, const struct tl_whole_plan *plan);
+/* together.c: sets "may_join" if one plan could cover several debts, the page's own among them. */
+void tl_plan_together_offer(struct tl_page *page);
 /* Gives the template "plans" for plans/parts/next. */
 void tl_whole_plans_show(struct tl_page *page);
 

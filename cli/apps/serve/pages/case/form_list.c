@@ -321,6 +321,9 @@ static const struct tl_form_field dispute_end_fields[] = {
                 "Upheld: the customer is right", "withdrawn", "The customer withdrew it")},
     {"amount_minor", "Amount to take off",
      .note = "Only if it is upheld. Leave it empty for all that was disputed."},
+    {"explanation", "Why?", .look = TL_INPUT_LINES,
+     .note = "The customer reads this in our answer, which goes out by email or letter."},
+    {"told", "I have answered the customer myself, so send nothing", .look = TL_INPUT_TICK},
     RARE_DATE("Ended on"),
     END};
 
