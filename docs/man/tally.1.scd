@@ -731,7 +731,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	End a dispute.
 
 	An upheld dispute takes AMOUNT off the invoice, or else what was disputed. If all of it was disputed, that
-	cancels the invoice.
+	cancels the invoice. The sender then tells the customer the outcome, with your --explanation.
 
 *tally dispute creditor* NUMBER
 	Record a written request for the original creditor.

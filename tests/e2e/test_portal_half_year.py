@@ -62,7 +62,7 @@ class HalfYear:
                 ledger.run(member, "send", "done", row["ref"])
             elif kind == "dispute_answer":
                 expect(row.get("deadline_on", self.today) >= self.today, f"listed after its deadline: {row}")
-                ledger.enter(member, "dispute", *(("resolve", number, "rejected") if member == CREDITOR else ("verify", number)))
+                ledger.enter(member, "dispute", *(("resolve", number, "rejected", "--told") if member == CREDITOR else ("verify", number)))
                 self.disputed.discard(number)
             elif kind == "bureau_dispute":
                 ledger.enter(member, "metro2", "acdv", "answer", number, "--control", row["ref"], "--outcome", "verified")

@@ -65,7 +65,7 @@ def dispute(portal, build):
 
 
 def evidence(node, maya):
-    review = maya.get(maya.debt + "/dispute").follow("add evidence").submit("Review")
+    review = maya.get(maya.debt + "/dispute").follow("add to your dispute").submit("Review")
     review.submit("Send", 422).has("Add a file")
     for turn in range(4):
         send(maya, maya.debt + "/dispute/evidence", {f"file{n}": ("a.pdf", PDF + bytes([turn, n])) for n in range(1, 5)})

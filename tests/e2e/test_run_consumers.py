@@ -307,7 +307,7 @@ class Run:
                 self.seen["reply"] += 1
             elif row["kind"] == "dispute_answer" and self.rng.random() < sized(1, 0.2):
                 # Only a collector owes verification (12 CFR 1006.38); the creditor decides a dispute made to it.
-                answer = ("verify", row["number"]) if person.disputed_at == AGENCY else ("resolve", row["number"], "rejected")
+                answer = ("verify", row["number"]) if person.disputed_at == AGENCY else ("resolve", row["number"], "rejected", "--told")
                 ledger.enter(member, "dispute", *answer)
                 person.disputed.clear()
                 self.seen[f"answer to a dispute at {person.disputed_at}"] += 1

@@ -353,7 +353,7 @@ class Quarter:
             for reply in self.m.ask("send", "replies"):
                 self.deal_with(reply)
         for number in [number for number, day in self.disputes.items() if day + 10 * DAY <= self.today]:
-            self.m.tally("dispute", "resolve", number, "rejected", code=0 if min(self.amounts[number]) else None)
+            self.m.tally("dispute", "resolve", number, "rejected", "--told", code=0 if min(self.amounts[number]) else None)
             del self.disputes[number]
 
     def deal_with(self, reply):

@@ -379,7 +379,7 @@ static void the_first_reminder_after_a_dispute_names_its_end(void **state)
     load();
     tally("dispute INV-1 --reason goods");
     morning(1, 11);
-    tally("dispute resolve INV-1 rejected");
+    tally("dispute resolve INV-1 rejected --told");
     has(email_on(2), "Your dispute was closed on June 3, 2070");
     lacks(email_on(14), "dispute was closed");
 }

@@ -14,7 +14,6 @@
 #define MAILING_DAYS    5   /* a notice is due this much before its last day */
 #define SLIP_DAYS       7   /* tl_law_announces */
 #define APART_DAYS      3u  /* banking days between two debits: time for a return */
-#define PRENOTE_DAYS    3u  /* banking days, in which the debtor's bank can refuse one */
 #define RETRY_WAIT_DAYS 5   /* after the return */
 #define RETRY_DAYS      180 /* Nacha: from the settlement of the first try */
 
@@ -635,12 +634,6 @@ static void tell_broken(const struct plan_forecaster *p, const struct forecaster
 }
 
 /* ---- prenotes ---- */
-
-int32_t tl_debit_checked_on(const struct tl_originator *o, int32_t prenote_on)
-{
-    return tl_scheme_days_after(o->scheme, prenote_on,
-                                PRENOTE_DAYS + tl_originator_number(o->lead_days));
-}
 
 /* The debts of one authorization have one account, and so one prenote. */
 static void tell_prenotes(const struct plan_forecaster *p)

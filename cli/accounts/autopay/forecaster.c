@@ -9,6 +9,8 @@
 
 #include "tl/law.h"
 
+#define PRENOTE_DAYS 3u /* banking days, in which the debtor's bank can refuse one */
+
 /* The permission check knows only the rules that the policy has rows for. */
 static const char *stop_of(const struct forecaster *f)
 {
@@ -47,6 +49,12 @@ static const char *wait_of(const struct plan_forecaster *p, const struct tl_id *
     if (tl_on_way_minor(p->d->records, case_id, TL_ON_WAY(BOOKS)) > 0)
         return "a payment in the books is on its way";
     return NULL;
+}
+
+int32_t tl_debit_checked_on(const struct tl_originator *o, int32_t prenote_on)
+{
+    return tl_scheme_days_after(o->scheme, prenote_on,
+                                PRENOTE_DAYS + tl_originator_number(o->lead_days));
 }
 
 /* Takes the prenotes out of the rows.  Any entry that stands has shown that the account exists. */

@@ -18,6 +18,8 @@ struct plan_drawer {
     struct tl_offer_session o;
     struct share share[TL_TOGETHER_MAX];
     size_t shares;
+    int64_t
+        total_minor; /* of the plan; the contract wants the whole balances, whatever the credit */
     struct tl_offers *offers;
 };
 
@@ -60,7 +62,7 @@ static void add_share(struct plan_drawer *d, size_t debt)
     else if (!has_same_terms(&all->terms, &own.terms) ||
              !is_same_customer(d->o.a.book, &d->o.a.debt[d->share[0].debt].c, c))
         return;
-    all->owed_minor += own.owed_minor;
+    d->total_minor += own.owed_minor;
     all->first_until_on = tl_earlier(all->first_until_on, own.first_until_on);
     d->share[d->shares++] =
         (struct share){debt, own.owed_minor, own.least_minor[tl_menu_step(&own.terms)]};
@@ -86,7 +88,7 @@ static int64_t installment_of(const struct plan_drawer *d, uint32_t parts)
             return 0;
         sum += part_of(&d->share[i], parts);
     }
-    return d->offers->owed_minor - sum * (parts - 1u) >= TL_LAST_LEAST_MINOR ? sum : 0;
+    return d->total_minor - sum * (parts - 1u) >= TL_LAST_LEAST_MINOR ? sum : 0;
 }
 
 static bool is_listed(const struct tl_menu *menu, uint32_t parts)
@@ -102,6 +104,7 @@ static void list_plans(const struct plan_drawer *d)
 {
     struct tl_offers *all = d->offers;
 
+    all->owed_minor = d->total_minor;
     for (uint32_t parts = TL_MENU_PARTS_MAX; parts >= 2 && all->count < TL_COUNT(all->offer);
          parts--) {
         const int64_t part = installment_of(d, parts);

@@ -265,7 +265,9 @@ static void set_autopay(const struct debt_notice *t, struct tl_json *row, const 
     if (given.by_card && tl_json_get(row, "deal") == NULL)
         return;
     if (tl_authorization_most(&given, facet) == 0) {
-        tl_json_set_given(row, "autopay", given.ours && !given.stopped ? "lapsed" : NULL);
+        /* A stop on another debt of the plan was the debtor's own, unless a return made it. */
+        if (given.ours && (facet->debits_stopped || !given.stopped))
+            tl_json_set_str(row, "autopay", "lapsed");
         return;
     }
     tl_json_set_str(row, "autopay", given.by_card ? "card" : "bank");

@@ -35,6 +35,7 @@ static void set_text(struct tl_online_terms *terms, const struct schedule *s,
     char day[TL_COUNT(days)][TL_DATE_WORDS] = {""};
     char first[TL_MONEY_TEXT];
     char most[TL_MONEY_TEXT];
+    struct tl_hash hash;
 
     for (size_t i = 0; i < TL_COUNT(days); i++)
         (void)tl_date_words(day[i], TL_DATE(days[i]), spanish ? TL_SPANISH : TL_ENGLISH, false);
@@ -73,6 +74,8 @@ static void set_text(struct tl_online_terms *terms, const struct schedule *s,
               "my plan in another way.",
         day[0], signer, request->payee, (unsigned)s->debits, first, day[1], day[2], most, by_phone,
         phone);
+    tl_hash_plain(&hash, tl_bytes_str(terms->text));
+    tl_hex(terms->digest, tl_bytes(hash.b, TL_HASH_BYTES));
 }
 
 /* The payments from that day on are debited. */
@@ -190,15 +193,13 @@ enum tl_status tl_online_authorize(struct tl_workspace *ws,
 {
     enum tl_status status = tl_online_terms(ws, request, account->signer, terms, why);
     char routing[12] = "";
-    char digest[TL_CARD_ID];
 
     if (status != TL_OK)
         return status;
     if (terms->state != TL_ONLINE_OPEN || tl_online_account_fault(account) != NULL ||
         !tl_scheme_number(routing, sizeof routing, tl_bytes_str(account->routing)))
         return tl_why_set(why, TL_ERR_REFUSED, "that cannot be authorized online");
-    tl_autopay_digest(digest, terms->text);
-    if (request->agreed == NULL || strcmp(digest, request->agreed) != 0)
+    if (request->agreed == NULL || strcmp(terms->digest, request->agreed) != 0)
         return tl_why_field(why, TL_ERR_STALE, "agreed",
                             "the terms have changed since they were shown");
     status = tl_agreement_may(ws, &request->case_id, why);

@@ -21,6 +21,7 @@ struct tl_online_terms {
     int64_t first_minor;
     int64_t earlier_minor; /* that is due before first_on, so the debtor must send it */
     char text[TL_AUTOPAY_TEXT];
+    char digest[2u * TL_HASH_BYTES + 1u]; /* of the text, for request->agreed */
 };
 
 /* `signer` is the debtor's name.  The terms cover the debt's whole plan. */

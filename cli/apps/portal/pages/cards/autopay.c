@@ -153,7 +153,6 @@ static void show_bank(struct tl_page *page)
 {
     const struct tl_json *debt = tl_portal_debt(page);
     struct tl_online_terms terms;
-    char digest[TL_CARD_ID];
 
     if (!read_bank_terms(page, &terms))
         return;
@@ -161,8 +160,8 @@ static void show_bank(struct tl_page *page)
         tl_page_go(page, "/debts/%s/autopay", tl_page_value(page, "debt"));
         return;
     }
-    tl_autopay_digest(digest, terms.text);
-    TL_SET(page->data, TL_STR("terms", digest), TL_TREE("authorization", paragraphs_of(terms.text)),
+    TL_SET(page->data, TL_STR("terms", terms.digest),
+           TL_TREE("authorization", paragraphs_of(terms.text)),
            TL_BOOL("whole", !request_of(page).alone),
            TL_BOOL("savings", strcmp(tl_page_exact(page, "kind"), "savings") == 0),
            TL_TREE("next", tl_say_money(terms.first_minor, tl_json_get_int(debt, "currency"))),

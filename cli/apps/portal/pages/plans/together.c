@@ -145,7 +145,8 @@ static struct tl_offer offer_of(struct tl_page *page)
 {
     uint8_t step = TL_STEP_MONTH;
 
-    (void)tl_name_find(&tl_step_names, tl_bytes_str(tl_page_exact(page, "every")), &step);
+    if (!tl_name_find(&tl_step_names, tl_bytes_str(tl_page_exact(page, "every")), &step))
+        step = TL_STEP_MONTH + 1; /* the library refuses it */
     return (struct tl_offer){.step = (enum tl_step)step,
                              .parts = (uint32_t)tl_page_number(page, "plan", 0),
                              .part_minor = tl_page_number(page, "part", 0),
