@@ -9,6 +9,7 @@
 #include "balance/balance.h"
 #include "balance/restate.h"
 #include "engine.h"
+#include "run/mandate_terms.h"
 #include "timeline.h"
 
 #define UNCHECKED                                                                                  \
@@ -57,8 +58,11 @@ struct earnings_before tl_earnings_begin(const struct work *w)
 /* The day on which custody ends depends on which entries came first, and on how far days are
  * closed, so commission goes by days of its own.  A recall counts from its date, but a backdated
  * one takes nothing from what the agency has collected by now.  A payoff may still come back, and
- * whoever replaces it may pay the agency again. */
-void tl_earnings_note_days(const struct run *r, struct work *w, const struct tl_entry *e,
+ * whoever replaces it may pay the agency again.
+ *
+ * A mandate may resume the placement after such a return.  It does not if the replacement was
+ * recorded first, so the agency then earns as if it had: until that replacement, or a recall. */
+void tl_earnings_note_days(struct run *r, struct work *w, const struct tl_entry *e,
                            const struct earnings_before *before)
 {
     struct tl_case *c = &w->c;
@@ -79,8 +83,12 @@ void tl_earnings_note_days(const struct run *r, struct work *w, const struct tl_
         return;
     } else if (ends_custody(e->type) && before->agent_stays && !c->agent_stays) {
         c->collects_until_on = known_on;
+        if (tl_mandate_of_case(r, c).refunds)
+            c->earns_until_on = later(dated_on, c->placed_on);
     } else if (e->type == TL_ENTRY_PAYMENT_REVERSAL && before->ended) {
         c->earns_until_on = later(c->earns_until_on, dated_on);
+        if (c->agent_stays && tl_mandate_of_case(r, c).refunds)
+            c->earns_until_on = later(c->earns_until_on, c->paid_on);
     }
 }
 

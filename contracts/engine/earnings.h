@@ -21,7 +21,7 @@ void tl_earnings_end(struct run *r, struct work *w, const struct tl_entry *e,
                      const union tl_body *b, const struct earnings_before *before);
 
 /* Notes until which day the last placement earns, if the entry has changed that. */
-void tl_earnings_note_days(const struct run *r, struct work *w, const struct tl_entry *e,
+void tl_earnings_note_days(struct run *r, struct work *w, const struct tl_entry *e,
                            const struct earnings_before *before);
 /* Puts the rows in the order that decides commissions, and returns whether they need a rerun. */
 bool tl_earnings_order(const struct run *r, const struct work *w, const struct tl_entry *e,

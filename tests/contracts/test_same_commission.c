@@ -355,7 +355,20 @@ static void play(const struct history *h, uint64_t *seed, bool days_open)
         send_shuffled(no, h, seed);
 }
 
-/* After a payoff has come back, the agency that had left earns only on what it receives itself. */
+/* It lets the placement go on when a payoff comes back. */
+static void mandate_agree(void)
+{
+    struct tl_body_mandate terms = {
+        .member = tl_bytes_str("agency-a"), .active = true, .settle_percent = 100, .refunds = true};
+
+    rig_send(&rig, CITY, TL_ENTRY_MANDATE, 0, START, NULL, &terms);
+    terms.member = tl_bytes_str("city");
+    terms.collects = true;
+    rig_send(&rig, NORTH, TL_ENTRY_MANDATE, 0, START, NULL, &terms);
+}
+
+/* Without a mandate, a payoff that comes back leaves the debt with its owner.  The agency then
+ * earns only on what it receives itself. */
 static bool custody_decides(const struct history *h)
 {
     int64_t open = PRINCIPAL;
@@ -380,15 +393,18 @@ static void commission_is_the_same_in_any_order(void **state)
     for (uint64_t n = first_seed; n < first_seed + histories; n++) {
         const struct tl_commission_terms *terms = &all_terms[n % 3u];
         const bool same_days = n % 2u == 0;
+        const bool resumes = n % 4u < 2u;
         uint64_t seed = n * 0x9E3779B97F4A7C15u;
         int64_t total = 0;
         struct history h;
 
         begin(terms, TL_RULES_NEWEST);
+        if (resumes)
+            mandate_agree();
         history_init(&h, &seed, same_days);
         play(&h, &seed, false);
         for (uint32_t no = 0; no <= ORDERS; no++) {
-            if (no != 0 || !custody_decides(&h))
+            if (no != 0 || resumes || !custody_decides(&h))
                 same(earned(no), same_days ? earned(ORDERS) : naive_commission(&h, terms), &h, n);
             total += earned(no);
         }
@@ -489,6 +505,35 @@ static void a_recall_counts_from_its_date(void **state)
     }
 }
 
+/* The owner records the debtor's second payment before the agency records the bounce. */
+static void a_replacement_earns_before_its_bounce_is_known(void **state)
+{
+    const struct fact bounce = {TL_ENTRY_PAYMENT_REVERSAL, START + 8, 0, NORTH, 0};
+    const struct fact direct = {TL_ENTRY_PAYMENT, START + 11, PRINCIPAL, CITY, 0};
+
+    (void)state;
+    for (int resumes = 0; resumes <= 1; resumes++) {
+        begin(&all_terms[0], TL_RULES_NEWEST);
+        if (resumes)
+            mandate_agree();
+        debt_open(1);
+        debt_open(2);
+        rig_day(&rig, paid_in_full.on - 1);
+        send(1, &paid_in_full, 0);
+        send(2, &paid_in_full, 0);
+        rig_day(&rig, bounce.on - 1);
+        send(1, &bounce, 1);
+        rig_day(&rig, direct.on - 1);
+        send(1, &direct, 2);
+        send(2, &direct, 2);
+        rig_day(&rig, direct.on + 1);
+        send(2, &bounce, 1);
+        assert_int_equal(earned(1), resumes ? 27500 : 0);
+        assert_int_equal(earned(2), earned(1));
+        end();
+    }
+}
+
 static void costs_move_to_the_payment_that_stands(void **state)
 {
     struct tl_commission_terms terms = all_terms[0];
@@ -532,6 +577,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(an_undone_list_gives_the_commission_back),
         cmocka_unit_test(a_credit_after_the_payment_takes_no_commission),
         cmocka_unit_test(a_recall_counts_from_its_date),
+        cmocka_unit_test(a_replacement_earns_before_its_bounce_is_known),
         cmocka_unit_test(costs_move_to_the_payment_that_stands),
         cmocka_unit_test(what_the_case_cannot_repeat_raises_an_alert),
         cmocka_unit_test(commission_is_the_same_in_any_order),
