@@ -174,7 +174,7 @@ def papers(ledger, clerk, viewer, paths):
     page.follow("Change").submit("Save details", 422, email="maya").has("Enter one email address")
     page.follow("Change").submit("Save details", phone="512 555 0199").has("512 555 0199")
     same((found(clerk, "5125550199"), found(clerk, "512-555-0177")), (["Maya Ortéga-Muñoz"], []), "the hits after a change")
-    ledger.run("creditor", "receipt", "verify", save(ledger, page.follow("Full record").follow("Proof of record").raw))
+    ledger.run("creditor", "receipt", "verify", save(ledger, page.follow("Full record").follow("Save the receipt").raw))
     expect(b"<html" in viewer.get(paths["M1"]).lacks("Maya", "Calls back", "deal.html", "555").follow("Evidence file").raw, "no dossier")
     for part in ("note", "statement", "documents/1"):
         viewer.get(f"{paths['M1']}/{part}", 403)

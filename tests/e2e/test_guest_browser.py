@@ -68,9 +68,9 @@ def agree(chromium, m, tab):
     press(tab, "Sign in")
     chromium.check(tab, "guest-overview")
     follow(tab, "Check the statement")
-    follow(tab, "Agree on the statement")
-    press(tab, "Agree")
-    tab.get_by_text("Your agreement is recorded").wait_for()
+    tab.get_by_role("link", name="We have").click()
+    tab.get_by_role("button", name="We have").click()
+    tab.get_by_text("the month is settled").wait_for()
     chromium.check(tab, "guest-statement")
 
 

@@ -40,10 +40,11 @@ def verifies(m, page):
 
 
 def invitation(m, server, staff):
-    form = staff.get("/settings/guests").has("no guests yet").follow("Invite a client").has("every voting member")
+    form = staff.get("/settings/guests").has("invited nobody yet").follow("Invite a client").has("every voting member")
     form.submit("Invite and show the link", 422, name="Alder Dental", commission="lots").has("percent from 0 to 100")
-    first = secret_on(form.submit("Invite and show the link", name="Alder Dental", commission="20", settle_percent="80").has("Invited"))
-    refused(m.node, "already have a guest named", "invite", "alder  dental", "creditor", "--commission", "5")
+    first = secret_on(form.submit("Invite and show the link", name="Alder Dental", commission="20", settle_percent="80", sues="no",
+                                  clearing_days="0").has("Invited"))
+    refused(m.node, "already have a client or agency named", "invite", "alder  dental", "creditor", "--commission", "5")
     refused(m.node, "only an owner of debts", "invite", "Other", "agency", "--commission", "5")
     refused(m.node, "no share", "invite", "Other", "creditor", "--commission", "5", "--share", "1")
     refused(m.node, "no guest of that name", "link", "Nobody")
@@ -53,6 +54,7 @@ def invitation(m, server, staff):
 
     alder = Guest(server, link)
     alder.invitation.has("20%", "For 80% of the balance", "can act in your name", "Every voting member of its ledger sees all debts")
+    alder.invitation.has("Reports debtors to credit bureaus No", "Lowers a balance that is wrong Yes", "to an attorney No")
     typed = {"name": "Pat Admin", "login": "pat", "password": PASSWORD, "password_again": PASSWORD}
     alder.invitation.submit("Accept and sign in", 422, **typed).has("Check the box")
     m.node.run("guest", "terms", "Alder Dental", "--commission", "25")
@@ -64,7 +66,10 @@ def invitation(m, server, staff):
     alder.invitation.submit("Accept and sign in", 422, accept="on", **typed | {"password": "short", "password_again": "short"})
     m.records("UPDATE guest SET state = 0, accepted_s = 0, offer = ?", before)
     alder.accept()
-    same(len(m.entries("GUEST")), 1, "GUEST entries after a crash")
+    same((len(m.entries("GUEST")), len(m.entries("MANDATE"))), (1, 2), "entries after a crash")
+    [terms] = m.node.ask("mandate")["mandates"]
+    same([terms[key] for key in ("state", "settle_percent", "corrects", "refunds", "reports", "sues")],
+         ["agreed", 80, True, True, False, False], "the mandate that the invitation began")
     alder.get(path_of(link), 404)
     return alder
 
@@ -102,18 +107,36 @@ def client_works(m, staff, alder):
     host = staff.server.client("host")
     [route] = [path for path, methods in host.get("/v1/openapi.json")["paths"].items() if methods.get("post", {}).get("operationId") == "ask_client"]
     host.post(route, case=ids["A-1"], kind="settlement", amount_minor=20000, until="2026-09-30")
-    alder.get("/guest/").follow("200.00").submit("Decline").has("Your answer is recorded").lacks("Approve")
+    alder.get("/guest/").follow("200.00").submit("Decline").has("Your answer is recorded", "Declined").lacks("Approve")
+    staff.get(f"/cases/{ids['A-1']}").has("Declined: a settlement for $200.00")
+    staff.get("/").has("Declined: a settlement for $200.00", "paid $100.00 directly to Alder Dental").follow("Read").submit("Seen").lacks("Declined")
     alder.account("A-2").follow("Recall the account").submit("Recall account").has("Recalled", "Place the account again")
+    staff.get("/").has("was recalled by Alder Dental")
     return api
 
 
 def new_terms(m, staff, alder):
     terms = staff.get("/settings/guests").follow("Alder Dental").follow("Terms")
     terms.has("25%").follow("Propose terms").submit("Propose these terms", commission="22.5")
-    staff.get(terms.path).has("25%", "22.5%", "Proposed")
+    staff.get(terms.path).has("22.5% Changed Until now: 25%", "Proposed")
     same((len(m.entries("GUEST")), m.node.ask("guest", "list")[0]["commission_bp"]), (1, 2500), "before the guest accepts new terms")
     alder.get("/guest/").follow("Read them").has("22.5%", "25%").submit("Accept these terms").lacks("25%")
     same((len(m.entries("GUEST")), m.node.ask("guest", "list")[0]["commission_bp"]), (2, 2250), "afterward")
+
+
+def without_a_mandate(m, staff, birch):
+    """Its invitation gave no power.  A payoff bounces, and a proposal changes only what was typed."""
+    birch.invitation.has("Reports debtors to credit bureaus Yes")
+    birch.accept().place(("B-1", "Ed Elm", "300.00"))
+    case = birch.token().get("/v1/guest/accounts/B-1")["case"]
+    staff.get(f"/cases/{case}").lacks("Correct the balance")
+    m.node.run("pay", case, "300.00", "--ref", "CHK-7")
+    birch.account("B-1").lacks("Reverse a payment")
+    staff.get(f"/cases/{case}").follow("Reverse").submit("Reverse the payment", reason="bounced").has("$300.00 is reversed")
+    birch.get("/guest/").has("is owed, but not in collection")
+    staff.get("/forms/mandate").submit("Propose these terms", party="Birch Supply", corrects="yes")
+    terms = birch.get("/guest/settings").has("Yes Changed Until now: No")
+    same(terms.text.count("Until now"), 1, "the terms that the proposal changes")
 
 
 def erasure(m, guest, api):
@@ -163,10 +186,13 @@ def an_agency_hosts(build):
         Guest(server, m.node.ask("guest", "link", "Late")["link"]).accept()
         statement = alder.sign_in().follow("Check the statement")
         verifies(m, statement.follow("Download the proof"))
-        statement.follow("Agree on the statement").submit("Agree").has("Settled")
+        statement.follow("We have received $275.00").has("only once the money is in your bank").submit("We have received $275.00").has("Settled")
         # 25% of 500.00: the new terms are for later placements.
         statements_agree(m, alder, api, (40000, 10000, 12500, 27500))
         restore(m, server, alder, api)
+
+        staff = sign_in(server, "manager")
+        without_a_mandate(m, staff, invited(server, "Birch Supply", "creditor", "20", "--settle-percent", "70"))
 
         same(m.node.ask("guest", "end", "Alder Dental", "--days", "10")["recalled"], 1, "returned accounts")
         alder.account("A-1").has("Returned")
@@ -186,15 +212,17 @@ def twice_at_once(m, server):
 
 def agency_works(m, north):
     north.get("/guest/").follow("Enter a license").submit("Save license", state="Texas", number="TX-77", **{"from": "2026-01-01"}) \
-        .has("US-TX", "TX-77")
+        .has("Texas", "TX-77")
     for number, name, amount in (("D-1", "Ada Works", "9000.00"), ("D-2", "Bo Tools", "500.00"), ("D-3", "Cy Mills", "300.00")):
         m.invoice(number, name, amount)
         m.node.run("placement", "offer", number, north.id)
     work = north.get("/guest/").follow("Export your work").raw
     expect(work.count(b"512-555-0142") == 3, f"the export: {work}")
     north.account("D-1").follow("Record a contact").submit("Save contact", result="talked").has("The contact is recorded")
-    north.account("D-1").follow("Record a payment").submit("Save payment", amount_minor="1,200", ref="1001").has("$7,800.00")
-    north.account("D-1").follow("Record a settlement").submit("Save settlement", amount_minor="100", pay_by="2026-06-30").has("owner is asked")
+    north.account("D-1").follow("Record a payment").submit("Save payment", amount_minor="1,200", ref="1001") \
+        .has("The payment of $1,200.00 is recorded", "now $7,800.00")
+    north.account("D-1").follow("Record a settlement").submit("Save settlement", 422, amount_minor="100", pay_by="2026-06-30") \
+        .has("floor for settlements").submit("Save settlement", amount_minor="1000").has("creditor is asked")
     api = north.token()
     file = base64.b64encode(f"Account,Date,Amount,Check No\nD-2,{FIRST_DAY},50.00,1002\n".encode()).decode()
     same(api.post("/v1/guest/payment-files", name="paid.csv", file=file)["recorded"], 1, "uploaded payments")
@@ -210,11 +238,11 @@ def leaving(m, server, north, api):
     waiting = host.post("/v1/guests", name="South Law", kind="law_firm", commission="30")
     same(host.post(f"/v1/guests/{waiting['guest']}/end")["state"], "ended", "a withdrawn invitation")
     Visitor(server).get(path_of(waiting["link"]), 404)
-    staff.get("/settings/guests").follow("North Recovery").follow("End").submit("End the guest", days="5").has("Placements ended now: 1")
+    staff.get("/settings/guests").follow("North Recovery").follow("End").submit("End the engagement", days="5").has("Placements ended now: 1")
     refused(m.node, "its terms stay", "terms", "North Recovery", "--commission", "1")
     same(m.node.ask("case", "show", "D-1").get("holder"), "acme", "the holder after the end")
     north.get("/guest/").has("has ended your engagement").follow("your last statement").follow("Jun 2026") \
-        .follow("Agree on the statement").submit("Agree").follow("Record payment of your invoice").submit("Save payment", invoice_paid="250.00")
+        .follow("We have sent $1,250.00").submit("We have sent $1,250.00").follow("Record payment of your invoice").submit("Save payment", invoice_paid="250.00")
     statements_agree(m, north, api, (125000, 0, 25000, 125000))
     verifies(m, north.get("/guest/settings").follow("Download your file"))
 
@@ -224,7 +252,7 @@ def leaving(m, server, north, api):
     wait_until(lambda: "Ended" in staff.get(f"/settings/guests/{north.id}").text, 60, "the guest's end")
     north.sign_in(422)
     expect('"active":false' in m.entries("GUEST")[-1], "the ledger does not know of the end")
-    verifies(m, staff.get(f"/settings/guests/{north.id}").follow("Download the guest"))
+    verifies(m, staff.get(f"/settings/guests/{north.id}").follow("Download its file"))
     refused(m.node, "has ended", "link", north.id)
     Client(server, None).get("/v1/guest/summary", 401)
 

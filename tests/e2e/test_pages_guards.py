@@ -37,7 +37,7 @@ MAY_POST = (
     (r"/sending/resume|/automation/start|/forms/dismiss|/forms/facts|/forms/unknown-tradelines|/compliance|/forms/complaint-answer|/cases/.*/(time-limit|release|dispute-end|verification|complaint-answer|report-end|unstop)$", "compliance manager admin"),
     (r"/replies/.*/undo|/people-questions", "clerk compliance manager admin"),
     (r"/sending/pause|/automation/stop|/replies/.*/stop|/forms/stop|.*/(autopay-stop|letter|dispute|creditor-request|hold|complaint|report|note|document)$", STAFF),
-    (r"/customers/|/next|/lists|/scrub|/sending|/replies|.*/(ask-client|itemization|consent|consent-end|number|call|callback|callback-cancel|pay-link|phone-debits|payment|promise|plan|plan-move|plan-change|plan-end|debits|hours|settlement|address|code)$", "clerk collector manager admin"))
+    (r"/requests/seen|/customers/|/next|/lists|/scrub|/sending|/replies|.*/(ask-client|itemization|consent|consent-end|number|call|callback|callback-cancel|pay-link|phone-debits|payment|promise|plan|plan-move|plan-change|plan-end|debits|hours|settlement|address|code)$", "clerk collector manager admin"))
 
 
 def place(ledger):
@@ -134,13 +134,12 @@ def forms(node, people, case):
 
 
 def remittance(ledger, server, admin):
-    page = admin.get("/money").follow("Remittances").submit("Show", month="2026-03").has("$77.77")
-    form = page.follow("Record the remittance")
-    form.submit("Save remittance", 422).has("not over")
+    page = admin.get("/money").follow("Remittances").submit("Show", month="2026-03").has("$77.77").lacks("Record the remittance")
+    admin.get("/forms/remittance?with=creditor&month=2026-03").submit("Save remittance", 422).has("not over")
     admin.get("/money/remittances?month=soon", 422)
     expect(b"RIVAL-1" in page.follow("CSV of the payments").raw, "the CSV lacks the payment")
     ledger.morning("2026-04-01")
-    admin.get(form.path).submit("Save remittance", bank_ref="W-1").has("It is recorded", "Settled")
+    admin.get(page.path).follow("Record the remittance").submit("Save remittance", bank_ref="W-1").has("It is recorded", "Settled")
     api = server.client()
     api.post("/v1/remittances", **{"with": "creditor", "month": "2026-03"})
     same([row["state"] for row in api.get("/v1/remittances")["statements"]], ["settled"], "the API's statements")

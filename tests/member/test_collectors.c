@@ -120,7 +120,7 @@ static void a_person_stays_with_one_collector(void **state)
     tally("collectors remove 3");
     same(in_charge(1), "ana");
     refused("collectors rule ana,nobody", "'nobody'");
-    refused("collectors rule ana --client nobody", "no debt has that creditor");
+    refused("collectors rule ana --client nobody", "no client, creditor or source");
     refused("collectors away ana --until 2001-01-01", "today or later");
     refused("collectors remove 3", "no rule");
 }

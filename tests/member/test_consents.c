@@ -55,6 +55,32 @@ static void a_files_consent_is_for_the_number_as_of_its_row(void **state)
     same(consents(), "");
 }
 
+static const char *numbers(void)
+{
+    return list(tally("person addresses A1 --purpose test"), "address main status");
+}
+
+static void a_wrong_number_stays_wrong_and_a_new_one_is_called(void **state)
+{
+    (void)state;
+    member_start((struct member_plan){.policy = ERASABLE_POLICY});
+    import("a open " FIRST);
+    tally("person report A1 wrong-number");
+    same(numbers(), FIRST " true wrong_person");
+    has(text(tally("work tasks"), ""), "needs a new phone number");
+    tally("person address A1 " SECOND);
+    same(numbers(), SECOND " true good; " FIRST " false wrong_person");
+    lacks(text(tally("work tasks"), ""), "needs a new phone number");
+
+    /* A file's new number is not the wrong one either, but staff confirm it before any call. */
+    tally("person report A1 wrong-number");
+    import("b changes 512-555-0103");
+    has(numbers(), "512-555-0103 true good");
+    has(text(tally("work tasks"), ""), "needs a new phone number");
+    tally("person address A1 512-555-0103");
+    lacks(text(tally("work tasks"), ""), "needs a new phone number");
+}
+
 static enum tl_status submit(void *client, struct tl_bytes entry, struct tl_why *why)
 {
     return tl_submit_one(client, entry, &(struct tl_submitted_counts){0}, why);
@@ -143,6 +169,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(a_files_consent_is_for_the_number_as_of_its_row),
+        MEMBER_TEST(a_wrong_number_stays_wrong_and_a_new_one_is_called),
         MEMBER_TEST(an_earlier_releases_consent_holds_until_the_number_may_have_changed),
         MEMBER_TEST(each_number_keeps_its_own_consent_until_it_is_erased)};
 

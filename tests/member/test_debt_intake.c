@@ -543,6 +543,8 @@ static void a_dentist_gives_three_answers_once(void **state)
          format("delinquency %d 0; itemization %d %d; kind %d 0", n, n, n, n));
     none(as_guest(guest_add((struct guest_plan){rival, TL_GUEST_CREDITOR, "Birch", 2500, 0}),
                   &tl_op_guest_fact_gaps, "", NULL));
+    has(text(tally("facts answer --client 'Alder Dental' --due-is-first no"), "gaps"),
+        "The answer about the due date does not give it");
     same(fields(tally("facts answer --client 'Alder Dental' --kind medical --due-is-first yes "
                       "--balance-date service"),
                 "answered gaps"),

@@ -249,7 +249,10 @@ static void a_consumer_file_keeps_what_a_notice_needs(void **state)
     same(accounts(alder, "number"), "");
     result = uploads(alder, &tl_op_guest_place, "", file);
     lacks(text(result, "columns"), "not used");
-    has(text(result, "problems.0.text"), "has not entered its license or the rules for US-NY-NY");
+    has(text(result, "problems.0.text"), "has not entered its license or the rules for New York");
+    has(text(does(alder, &tl_op_guest_account, "'case': '72'"), "obstacle"), "license", "New York");
+    lacks(text(asks(alder, &tl_op_guest_summary), "needs"), "Place it");
+    has(text(tally("work tasks"), ""), "Alder Dental cannot place 1 account, because", "New York");
     same(text(does(alder, &tl_op_guest_account, "'case': '72'"), "jurisdiction"), "US-NY");
     has(text(tally("vault get %s --purpose test", id_in(alder, "71")), ""), "Apt 4", "1985-03-27",
         "1120", "charge_off", "2070-04-30");
@@ -319,6 +322,8 @@ static void a_client_answers_its_agency(void **state)
     same(text(does(alder, &tl_op_guest_document, "'case': 'A-1', 'document': 1"), "file"),
          "signed contract");
 
+    has(text(tally_exits(ANY_EXIT, "placement ask A-1 suit --until %s --firm Lane", by), ""),
+        "a mandate that allows suits");
     does(alder, &tl_op_guest_answer, "'request': '%s', 'answer': 'approve'",
          asked(one, format("suit --until %s --venue US-TX", by)));
     does(alder, &tl_op_guest_answer, "'request': '%s', 'answer': 'approve'",
@@ -329,16 +334,64 @@ static void a_client_answers_its_agency(void **state)
     same(accounts(alder, "number state collected_minor"), "A-1 settled 60000; A-2 open 0");
 
     has(text(tally_exits(ANY_EXIT, "placement ask A-2 suit --until %s", by), ""),
-        "not allow a suit");
+        "no suit can be approved now: the policy allows no suit");
     has(text(tally_exits(2, "placement ask A-2 verification --venue US-TX"), ""), "only a suit");
     has(text(tally_exits(2, "placement ask A-2 settlement --amount 90 --until %s", by), ""),
         "less than is owed");
     request = asked("A-2", format("settlement --amount 10 --until %s", by));
+    same(list(at(tally("placement requests --all --case A-2"), "requests"), "state"), "open");
     does(alder, &tl_op_guest_recall, "'case': 'A-2'");
     none(at(asks(alder, &tl_op_guest_summary), "needs"));
     has(text(tries(alder, &tl_op_guest_answer, "'request': '%s', 'answer': 'approve'", request),
              "error"),
         "lapsed");
+}
+
+static void a_request_is_checked_as_its_approval_will_be(void **state)
+{
+    (void)state;
+    start_agency();
+    succeeded(places(alder, HEAD ROW("A-1", "Ada Works", "1000.00")));
+    asked("A-1", format("settlement --amount 500 --until %s", days_after(today(), 1)));
+    go(days_after(today(), 2), 9);
+    has(list(at(tally("placement requests"), "requests"), "text"), "Lapsed without an answer");
+    tally("hold A-1 --kind regulator");
+    has(text(tally_exits(ANY_EXIT, "placement ask A-1 settlement --amount 500 --until %s",
+                         days_after(today(), 9)),
+             ""),
+        "regulator");
+    none(where(at(asks(alder, &tl_op_guest_requests), "requests"), "kind", "settlement"));
+}
+
+static void a_row_with_a_known_number_keeps_the_debtor(void **state)
+{
+    (void)state;
+    start_agency();
+    succeeded(places(alder, HEAD ROW("A-1", "Ada Works", "1000.00")));
+    has(text(places(alder, HEAD
+                    "A-1,Zed Yards,9 Oak Road,Dallas,TX,75201,214-555-0177,,2070-03-01,80.00\n"),
+             "problems.0.text"),
+        "left out");
+    lacks(text(does(alder, &tl_op_guest_account, "'case': 'A-1'"), ""), "Zed", "Oak", "0177");
+}
+
+static void both_sides_are_asked_about_one_check(void **state)
+{
+    (void)state;
+    start_agency();
+    succeeded(places(alder, HEAD ROW("A-1", "Ada Works", "1000.00")));
+    tally("pay A-1 50.00 --method check --ref 1041");
+    does(alder, &tl_op_guest_pay, "'case': 'A-1', 'amount_minor': 7000, 'ref': '1042'");
+    go(days_after(today(), 2), 9);
+    same(text(tries(alder, &tl_op_guest_pay, "'case': 'A-1', 'amount_minor': 5000, 'ref': 'X'"),
+              "field"),
+         "again");
+    has(text(tally_exits(ANY_EXIT, "pay A-1 70.00 --method check --ref Y"), ""),
+        "nothing was recorded");
+    has(text(tally_exits(ANY_EXIT, "pay A-1 70.00"), ""), "nothing was recorded");
+    same(accounts(alder, "collected_minor"), "12000");
+    does(alder, &tl_op_guest_pay, "'case': 'A-1', 'amount_minor': 5000, 'again': true");
+    same(accounts(alder, "collected_minor"), "17000");
 }
 
 /* For each operation that names an account, a rival's gets the answer of a missing one. */
@@ -384,7 +437,8 @@ static void two_clients_agree_on_their_months(void **state)
     does(alder, &tl_op_guest_pay, "'case': 'A-1', 'amount_minor': 10000");
     same(text(tries(alder, &tl_op_guest_pay, "'case': 'A-1', 'amount_minor': 10000"), "field"),
          "again");
-    does(alder, &tl_op_guest_pay, "'case': 'A-1', 'amount_minor': 40000, 'ref': 'check-7'");
+    does(alder, &tl_op_guest_pay,
+         "'case': 'A-1', 'amount_minor': 40000, 'ref': 'check-7', 'again': true");
     has(text(tries(alder, &tl_op_guest_pay_reverse,
                    "'case': 'A-1', 'reason': 'error', 'payment': 'host-1'"),
              "error"),
@@ -768,6 +822,9 @@ int main(void)
         MEMBER_TEST(a_consumer_file_keeps_what_a_notice_needs),
         MEMBER_TEST(a_long_file_is_placed_in_parts),
         MEMBER_TEST(a_client_answers_its_agency),
+        MEMBER_TEST(a_request_is_checked_as_its_approval_will_be),
+        MEMBER_TEST(a_row_with_a_known_number_keeps_the_debtor),
+        MEMBER_TEST(both_sides_are_asked_about_one_check),
         MEMBER_TEST(two_clients_agree_on_their_months),
         MEMBER_TEST(each_month_proves_its_own_commission),
         MEMBER_TEST(a_guest_gets_only_its_statements_in_each_currency),

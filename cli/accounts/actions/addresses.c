@@ -38,6 +38,7 @@ struct debtor {
     uint8_t number;
     char main[2][ADDRESS_TEXT];
     bool from_portal[2];
+    bool reported; /* the ledger stops calls, because a number was wrong; only for a change */
 };
 
 static bool is_email(const char *address)
@@ -226,7 +227,8 @@ static void complete_row(struct tl_json *row, const struct debtor *d,
 
     if (status == TL_STATUS_GOOD && stop == TL_STOP_DEAD)
         status = TL_STATUS_BOUNCED;
-    if (status == TL_STATUS_GOOD && q.main && !email && facts->d.wrong_number)
+    if (status == TL_STATUS_GOOD && q.main && !email && facts->d.wrong_number &&
+        !tl_main_number_is_new(&q))
         status = TL_STATUS_WRONG_PERSON;
     TL_SET(row, TL_INT("debtor", d->number), TL_BOOL("main", q.main),
            TL_STR("status", tl_name_of(&tl_address_status_names, status)),
@@ -341,8 +343,10 @@ static void begin(struct address_change *c, struct tl_workspace *ws,
             tl_act_fail(a, TL_ERR_USAGE, "debtor", "'%s' has no joint debtor %u", a->debt[i].number,
                         (unsigned)who->debtor);
         c->debtor[i] = (struct debtor){.a = a, .c = &a->debt[i].c, .number = (uint8_t)who->debtor};
-        if (a->status == TL_OK && is_meant(c, i))
+        if (a->status == TL_OK && is_meant(c, i)) {
             take_main(&c->debtor[i], fields_of(a, i, "update"));
+            c->debtor[i].reported = c->facets->debtor[who->debtor].d.wrong_number;
+        }
         meant += is_meant(c, i);
     }
     if (meant == 0)
@@ -411,13 +415,26 @@ static bool disowns(const struct tl_address_request *request)
            (request->status == TL_STATUS_WRONG_PERSON || request->status == TL_STATUS_REASSIGNED);
 }
 
+static bool is_usable(const struct tl_address_request *request)
+{
+    return !disowns(request) && !(request->has_status && request->status == TL_STATUS_BOUNCED);
+}
+
+/* The ledger's report is about the number that was the main one then.  It ends with another. */
+static bool replaces_wrong_number(const struct debtor *d, const struct tl_address_request *request)
+{
+    const struct tl_consent_query q = query_of(d, request->address);
+
+    return d->reported && !is_email(request->address) && is_usable(request) &&
+           (request->has_status || tl_address_status_bar(&q) == NULL) &&
+           (q.main ? tl_main_number_is_new(&q) : request->main || !tl_main_number_is_new(&q));
+}
+
 static bool becomes_main(const struct debtor *d, const struct tl_address_request *request)
 {
-    const bool usable =
-        !disowns(request) && !(request->has_status && request->status == TL_STATUS_BOUNCED);
-
     return !query_of(d, request->address).main &&
-           (request->main || (usable && d->main[is_email(request->address)][0] == '\0'));
+           (request->main || replaces_wrong_number(d, request) ||
+            (is_usable(request) && d->main[is_email(request->address)][0] == '\0'));
 }
 
 static void add_address_entry(struct address_change *c, size_t debt, uint8_t channel, uint8_t basis)
@@ -437,13 +454,26 @@ static void plan_address(struct address_change *c, size_t debt,
     const struct tl_consent_query q = query_of(d, request->address);
     const bool email = is_email(request->address);
 
-    tl_facets_read(c->facets, d->c->facets);
     if (q.main && disowns(request) && tl_address_status_of(q.records, &q.key) != request->status)
         add_address_entry(c, debt, email ? TL_CHANNEL_EMAIL : TL_CHANNEL_SMS, TL_ADDRESS_WRONG);
-    if (!email && c->facets->debtor[d->number].d.wrong_number && becomes_main(d, request))
-        tl_warn(tl_workspace_listener(c->a.ws), NULL,
-                "calls about '%s' resume once you withdraw the report of a wrong number",
-                c->a.debt[debt].number);
+    if (replaces_wrong_number(d, request))
+        tl_act_add(&c->a, (struct tl_act_step){.debt = debt, .type = TL_ENTRY_PROTECTION_ENDED},
+                   &(struct tl_body_protection_end){.debtor = d->number,
+                                                    .protection = TL_PROTECTION_WRONG_NUMBER,
+                                                    .reason = TL_GROUND_DISPROVED});
+}
+
+/* The records must know which number was wrong before the ledger lets calls go on. */
+static void mark_wrong_number(const struct debtor *d, const struct tl_address_request *request)
+{
+    const struct tl_consent_query q = query_of(d, d->main[0]);
+
+    if (d->main[0][0] == '\0' || !replaces_wrong_number(d, request) || tl_main_number_is_new(&q))
+        return;
+    keep(&q, main_words(d, false), false);
+    tl_address_status_set(q.records, &q.key, TL_STATUS_WRONG_PERSON);
+    end_consent(&q, TL_USE_TEXTS);
+    end_consent(&q, TL_USE_VOICE);
 }
 
 static void store_address(const struct debtor *d, const struct tl_address_request *request)
@@ -517,6 +547,13 @@ enum tl_status tl_address_record(struct tl_workspace *ws, const struct tl_addres
         else
             main = main && query_of(&c.debtor[i], request->address).main;
         cases++;
+    }
+    if (c.a.status == TL_OK) {
+        tl_db_begin(c.a.records->db);
+        for (size_t i = 0; i < c.a.debts; i++)
+            if (is_meant(&c, i))
+                mark_wrong_number(&c.debtor[i], request);
+        commit(&c.a);
     }
     tl_act_send(&c.a);
     if (c.a.status == TL_OK) {

@@ -1,13 +1,27 @@
 /* Gives credit, applies it to invoices, and refunds it. */
 #include "act.h"
 
+#include "correction.h"
+
 #include "base/mem.h"
 #include "base/tell.h"
+#include "client/entry_trial.h"
 #include "records/labels.h"
 #include "reporting/posting.h"
 #include "reporting/table.h"
 #include "workspace/find_case.h"
 #include "workspace/taken_credit.h"
+
+bool tl_may_correct(struct tl_workspace *ws, const struct tl_case *c)
+{
+    const struct tl_entry entry = {
+        .type = TL_ENTRY_ADJUSTMENT, .case_id = c->id, .value_date = ws->book.closed_on + 1};
+    const union tl_body body = {.adjustment = {.reason = TL_ADJUST_ERROR, .amount_minor = -1}};
+    char denial[TL_FAULT_WHY_BYTES];
+
+    return tl_entry_try(ws->client, entry, &body, denial, &(struct tl_why){0}) == TL_OK &&
+           denial[0] == '\0';
+}
 
 /* ---- a case for credit that belongs to no invoice ---- */
 

@@ -52,7 +52,7 @@ static void pay_late(struct tl_action_session *a, const struct tl_pay_request *r
 
     if (request->listed == TL_PAY_LISTED_YES)
         tl_act_fail(a, TL_ERR_USAGE, "listed",
-                    "the debt has left your member, and so have its lists");
+                    "the debt is no longer with you, and neither are its lists");
     tl_act_name(a, "pay", amount + (int64_t)earlier.count * (TL_AMOUNT_MAX + 1));
     tl_mem_free(earlier.item);
     a->debt[0].share = amount;

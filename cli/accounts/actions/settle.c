@@ -12,14 +12,21 @@ static bool is_denied(const struct tl_action_session *a)
 }
 
 /* The contract's reason has no date. */
+static void add_first_day(char *reason, size_t cap, const struct tl_case *c)
+{
+    if (tl_contract_says(reason, TL_SAYS_OFFER_TOO_SHORT))
+        tl_shorten_more(reason, cap, "; choose %s or later, and the customer may pay sooner",
+                        TL_DATE(c->validation_until_on));
+}
+
 static void name_first_day(struct tl_act_step *step, const struct tl_case *c)
 {
-    if (!tl_contract_says(step->reason, TL_SAYS_OFFER_TOO_SHORT))
-        return;
-    TL_TEXT(text, "%s; choose %s or later, and the customer may pay sooner", step->reason,
-            TL_DATE(c->validation_until_on));
+    char text[TL_WHY_MAX];
+
+    TL_SHORTEN(text, "%s", step->reason != NULL ? step->reason : "");
+    add_first_day(text, sizeof text, c);
     tl_mem_free(step->reason);
-    step->reason = tl_mem_copy(text, strlen(text));
+    step->reason = tl_text_copy(text);
 }
 
 /* Alone, so that a denied offer does not leave an older one accepted. */
@@ -73,5 +80,24 @@ enum tl_status tl_settle(struct tl_workspace *ws, const struct tl_settle_request
         tl_act_send(&a);
     }
     tl_act_report(&a, sink);
+    return tl_act_free(&a);
+}
+
+enum tl_status tl_settle_try(struct tl_workspace *ws, const struct tl_settle_request *request,
+                             struct tl_why *why)
+{
+    const int32_t pay_by = request->pay_by.days;
+    struct tl_action_session a;
+
+    tl_act_begin(&a, ws, &request->target, TL_TARGET_INVOICE, why);
+    if (a.status != TL_OK)
+        return tl_act_free(&a);
+    tl_act_name(&a, "settle", request->amount.minor);
+    tl_act_check_collectible(&a, &a.debt[0]);
+    tl_act_add(&a, (struct tl_act_step){.type = TL_ENTRY_SETTLEMENT_OFFER},
+               &(struct tl_body_settlement){request->amount.minor, pay_by, pay_by});
+    tl_act_try(&a);
+    if (a.status == TL_ERR_REFUSED)
+        add_first_day(why->text, sizeof why->text, &a.debt[0].c);
     return tl_act_free(&a);
 }

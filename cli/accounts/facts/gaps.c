@@ -3,6 +3,7 @@
 
 #include "following.h"
 
+#include "records/debt_facts.h"
 #include "result/emit.h"
 #include "workspace/parties.h"
 
@@ -21,6 +22,7 @@ const struct tl_column tl_fact_gap_columns[] = {
     TL_COLUMN("reports_wait", "reports wait", NUMBER, .rank = 4),
     TL_COLUMN("deadline_on", "deadline", DATE, .sparse = true),
     TL_COLUMN("text", "what is missing", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("remedy", "what is missing, and what to do", TEXT, .in = TL_IN_JSON),
     TL_COLUMN_END};
 const struct tl_shape tl_fact_gaps_shape = {
     "facts",
@@ -43,6 +45,39 @@ struct gap_lister {
     bool each;
 };
 
+/* An answer for all of a client's debts may not be enough, and the question must then say why. */
+static const char *remedy_of(enum tl_blocker fact, const struct tl_fact_answers *known)
+{
+    static const char *const remedies[TL_BLOCKERS] = {
+        [TL_BLOCKER_MINOR] = "No answer changes that. Correct the birth date if it is wrong",
+        [TL_BLOCKER_WAS_MINOR] = "Say that you have checked that each such debt is valid",
+        [TL_BLOCKER_STATUS] = "Record what is true, and say that you have checked each status",
+        [TL_BLOCKER_KIND] = "Say what kind of debts they are",
+        [TL_BLOCKER_DELINQUENCY] = "Say whether the due date is the first one that was missed",
+        [TL_BLOCKER_INCURRED] = "Upload the file again with that date, or give it for one account",
+        [TL_BLOCKER_CREDITOR] = "Name it under More options",
+        [TL_BLOCKER_IDENTITY] = "Upload the file again with a column for one of them",
+        [TL_BLOCKER_ITEMIZATION] = "Say which date in the file the balance is from",
+        [TL_BLOCKER_TIME_LIMIT] = "The agency must adopt the state's rules, or set the time limit"};
+
+    if (fact == TL_BLOCKER_DELINQUENCY && known->due_is_first != TL_STATED_NEITHER)
+        return "The answer about the due date does not give it. Upload the file again with a "
+               "column "
+               "for the first delinquency, or give it for one account under More options";
+    if (fact == TL_BLOCKER_ITEMIZATION && known->has_balance_date)
+        return "The file lacks the date that the answer names. Choose another, or upload the file "
+               "again with that date";
+    return remedies[fact];
+}
+
+static void set_words(struct tl_json *row, enum tl_blocker fact, struct tl_fact_answers known)
+{
+    const char *sentence = tl_blocker_sentence(fact);
+    TL_TEXT(remedy, "%c%s. %s.", sentence[0] - 'a' + 'A', sentence + 1, remedy_of(fact, &known));
+
+    TL_SET(row, TL_STR("text", sentence), TL_STR("remedy", remedy));
+}
+
 static void take_row(const struct gap_lister *l, const struct tl_db_row *from)
 {
     struct tl_json *row = tl_json_object();
@@ -57,7 +92,7 @@ static void take_row(const struct gap_lister *l, const struct tl_db_row *from)
     tl_json_set(row, "fact", tl_json_text(from->cell[FACT].bytes));
     for (enum tl_blocker fact = 0; fact < TL_BLOCKERS; fact++)
         if (tl_json_has_str(row, "fact", tl_blocker_code(fact)))
-            tl_json_set_str(row, "text", tl_blocker_sentence(fact));
+            set_words(row, fact, tl_fact_answers_of(&l->ws->records, client));
     TL_SET(row, TL_INT("debts", from->cell[DEBTS].number),
            TL_INT("currency", from->cell[CURRENCY].number),
            TL_INT("owed_minor", from->cell[OWED].number),

@@ -296,6 +296,31 @@ struct tl_address_consent tl_address_consent(const struct tl_consent_query *quer
 
 /* ---- what blocks a contact ---- */
 
+bool tl_main_number_is_new(const struct tl_consent_query *query)
+{
+    struct history h = history_of(query, TL_USE_VOICE);
+    struct event report = {.leaf = 0};
+    struct tl_address_mark mark;
+    bool replaced = false;
+
+    TL_FEW_ROWS (row, query->book->db,
+                 "SELECT leaf, body FROM leaf WHERE case_id = ? AND void = 0 AND type ="
+                 " 'WRONG_NUMBER' ORDER BY leaf",
+                 TL_VALUES(TL_ID_TEXT(&query->key.case_id))) {
+        struct tl_json *body =
+            tl_book_body(query->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
+
+        if (tl_json_get_int(body, "debtor") == query->key.debtor)
+            report.leaf = (uint64_t)tl_row_int(row, "leaf");
+        tl_json_free(body);
+    }
+    for (const struct event *e = h.event; report.leaf != 0 && e < h.event + h.count; e++)
+        replaced = replaced || (e->leaf > report.leaf && tl_address_mark_read(&mark, e->ref) &&
+                                parts(&h, &report, e));
+    tl_mem_free(h.event);
+    return replaced;
+}
+
 const char *tl_address_status_bar(const struct tl_consent_query *query)
 {
     switch (tl_address_status_of(query->records, &query->key)) {

@@ -48,4 +48,8 @@ const char *tl_address_consent_bar(const struct tl_consent_query *query, enum tl
  * or NULL.  New York City requires one of them. */
 const char *tl_address_writing_bar(const struct tl_consent_query *query, enum tl_use use);
 
+/* The debtor's main number is surely another than when it was last reported as wrong.  The query's
+ * address does not count. */
+bool tl_main_number_is_new(const struct tl_consent_query *query);
+
 #endif

@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "pipeline/callback.h"
+#include "workspace/parties.h"
 
 #include "tl/staff.h"
 
@@ -61,16 +62,16 @@ static enum tl_status take_team(struct tl_workspace *ws, const char *logins, str
 }
 
 /* A misspelled client would make a rule that never fits. */
-static enum tl_status check_client(struct tl_crew *r, const char *client, struct tl_why *why)
+static enum tl_status check_client(struct tl_workspace *ws, struct tl_crew *r, const char *client,
+                                   struct tl_why *why)
 {
-    if (client == NULL ||
+    if (client == NULL || tl_guest_with_id(ws, client, &(struct tl_guest_row){0}) ||
         tl_db_number(r->book->db,
                      "SELECT 1 WHERE EXISTS (SELECT 1 FROM name WHERE source = ?) OR EXISTS (SELECT"
                      " 1 FROM case_now WHERE owner = ? AND party <> 0)",
                      TL_VALUES(client, client), 0) != 0)
         return TL_OK;
-    return tl_why_field(why, TL_ERR_USAGE, "client",
-                        "no debt has that creditor or source; give the member's id");
+    return tl_why_field(why, TL_ERR_USAGE, "client", "no client, creditor or source has that name");
 }
 
 static enum tl_status take_amount(const struct tl_collector_rule_request *request,
@@ -110,9 +111,11 @@ static enum tl_status store_rule(struct tl_crew *r, const struct tl_collector_ru
 }
 
 enum tl_status tl_collector_rule_add(struct tl_workspace *ws,
-                                     const struct tl_collector_rule_request *request,
+                                     const struct tl_collector_rule_request *typed,
                                      struct tl_sink *sink, struct tl_why *why)
 {
+    struct tl_collector_rule_request request = *typed;
+    struct tl_named_party client;
     struct tl_json *team = tl_json_array();
     struct tl_collector_rule rule = {.size = 0};
     struct tl_crew r;
@@ -122,13 +125,16 @@ enum tl_status tl_collector_rule_add(struct tl_workspace *ws,
         status = tl_why_set(why, TL_ERR_LIMIT, "there can be at most %u rules; remove one first",
                             TL_COLLECTOR_RULES_MAX);
     if (status == TL_OK)
-        status = take_team(ws, request->team, team, why);
+        status = take_team(ws, request.team, team, why);
     if (status == TL_OK)
-        status = take_amount(request, &rule, why);
+        status = take_amount(&request, &rule, why);
+    if (status == TL_OK && request.client != NULL &&
+        tl_party_named(ws, tl_bytes_str(request.client), &client))
+        request.client = client.id;
     if (status == TL_OK)
-        status = check_client(&r, request->client, why);
+        status = check_client(ws, &r, request.client, why);
     if (status == TL_OK)
-        status = store_rule(&r, request, &rule, team, why);
+        status = store_rule(&r, &request, &rule, team, why);
     tl_crew_free(&r);
     tl_json_free(team);
     return status == TL_OK ? tl_collectors_assign(ws, sink, why) : status;

@@ -1,13 +1,16 @@
 /* One account of a guest, with its progress in plain words. */
 #include "private.h"
 
+#include "actions/correction.h"
 #include "result/emit.h"
 #include "timeline/line.h"
 
 enum { ACCOUNT, DEBTOR, PROGRESS, PAYMENTS, REQUESTS, SECTIONS };
 
-static const struct tl_column account_columns[] = {TL_GUEST_ACCOUNT_COLUMNS,
-                                                   TL_GUEST_STANDING_COLUMNS, TL_COLUMN_END};
+static const struct tl_column account_columns[] = {
+    TL_GUEST_ACCOUNT_COLUMNS, TL_GUEST_STANDING_COLUMNS,
+    TL_COLUMN("obstacle", "why it cannot be placed", TEXT),
+    TL_COLUMN("may_correct", "you may lower the balance", FLAG, .in = TL_IN_JSON), TL_COLUMN_END};
 static const struct tl_column debtor_columns[] = {
     TL_COLUMN("field", "field", WORD), TL_COLUMN("value", "value", TEXT, .personal = true),
     TL_COLUMN_END};
@@ -19,6 +22,7 @@ static const struct tl_column payment_columns[] = {
     TL_COLUMN("amount_minor", "amount", MONEY, .rank = 1),
     TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
     TL_COLUMN("paid_to", "paid to", WORD, .rank = 2),
+    TL_COLUMN("to_agency", "paid to the agency", FLAG, .in = TL_IN_JSON),
     TL_COLUMN("method", "method", WORD),
     TL_COLUMN("payment", "reference", TEXT),
     TL_COLUMN_END};
@@ -45,17 +49,19 @@ static const struct tl_shape shape = {
 struct account_notice {
     uint16_t currency;
     struct tl_json *rows;
+    bool client;
 };
 
 /* The host's sentences for these name a party. */
-static const char *own_sentence(const char *type)
+static const char *own_sentence(const char *type, bool client)
 {
     if (strcmp(type, "PLACEMENT_ACCEPTED") == 0)
         return "Placed for collection with a balance of {balance_minor}";
     if (strcmp(type, "PLACEMENT_RECALLED") == 0)
         return "The placement ended[ with a balance of {balance_minor}]";
     if (strcmp(type, "OVERRULE") == 0)
-        return "The owner undid one of your entries";
+        return client ? "You undid an entry of the agency"
+                      : "The creditor undid one of your entries";
     return strcmp(type, "PAYMENT_SHARE") == 0 ? "Payment received" : NULL;
 }
 
@@ -63,7 +69,7 @@ static bool tell(void *host, const struct tl_guest_record *record)
 {
     const struct account_notice *t = host;
     const struct tl_sentence *sentence = tl_sentence_of(record->type, record->body);
-    const char *own = own_sentence(record->type);
+    const char *own = own_sentence(record->type, t->client);
     const struct tl_json *values = record->figures ? record->body : NULL;
     struct tl_line line = {.currency = t->currency};
     struct tl_json *row;
@@ -88,7 +94,7 @@ static bool tell(void *host, const struct tl_guest_record *record)
 static struct tl_json *progress_of(const struct tl_guest_view *v,
                                    const struct tl_guest_account *account)
 {
-    struct account_notice t = {account->currency, tl_json_array()};
+    struct account_notice t = {account->currency, tl_json_array(), v->client};
     struct tl_json *newest_first = tl_json_array();
 
     tl_guest_records_each(v, account->id, &(struct tl_guest_record_visitor){tell, &t});
@@ -135,6 +141,9 @@ static enum tl_status show(struct tl_workspace *ws, const struct tl_arguments *i
         status = tl_guest_requests_of(&v, account.id, true, &take[REQUESTS]);
     if (status == TL_OK) {
         tl_guest_standing_add(&v, &account);
+        tl_json_set(account.row, "obstacle", tl_guest_offer_obstacle(&v, account.row));
+        tl_json_set_bool(account.row, "may_correct",
+                         account.held && (v.client || tl_may_correct(ws, &account.c)));
         take[ACCOUNT] = tl_json_keep(account.row);
         take[PROGRESS] = progress_of(&v, &account);
         take[PAYMENTS] = tl_guest_payments_of(&v, &account);

@@ -2,7 +2,10 @@
 #include "private.h"
 
 #include "actions/act.h"
+#include "base/today.h"
+#include "client/entry_trial.h"
 #include "facts/follow.h"
+#include "wording/state_areas.h"
 #include "workspace/customer_holds.h"
 
 /* In one envelope.  Many more would cause more records than a block takes. */
@@ -17,17 +20,67 @@ struct offer {
     bool more;
 };
 
+static bool lacks_license(const char *rule, const char *reason)
+{
+    return strcmp(rule, LICENSE_RULE) == 0 || strstr(reason, LICENSE_RULE) != NULL;
+}
+
 void tl_guest_offer_problem(char text[TL_WHY_MAX], const char *verb, const char *rule,
                             const char *reason, struct tl_bytes place)
 {
-    if (strcmp(rule, LICENSE_RULE) == 0 || strstr(reason, LICENSE_RULE) != NULL)
-        tl_shorten(text, TL_WHY_MAX,
-                   "the account %s recorded, but your agency has not entered its license or "
-                   "the rules for %.*s; tell it, and then send the file again",
-                   verb, (int)place.len, place.len > 0 ? (const char *)place.ptr : "");
+    char name[TL_AREA_NAME_TEXT];
+    TL_TEXT(area, "%.*s", (int)place.len, place.len > 0 ? (const char *)place.ptr : "");
+
+    if (lacks_license(rule, reason))
+        tl_shorten(
+            text, TL_WHY_MAX,
+            "the account %s recorded, but your agency has not entered its license or "
+            "the rules for %s; it sees that, and you can place the account once it has",
+            verb, place.len > 0 ? tl_area_name(name, area) : "its state");
     else
         tl_shorten(text, TL_WHY_MAX, "the account %s recorded, but cannot be placed now: %s", verb,
                    reason);
+}
+
+/* Leaves `denial` empty if the client's offer would be taken, or the node does not answer. */
+static void offer_try(struct tl_workspace *ws, uint32_t client, const char *account,
+                      char denial[TL_FAULT_WHY_BYTES])
+{
+    const uint32_t acting = tl_workspace_guest(ws);
+    const union tl_body body = {.offer = {tl_bytes_str(ws->key.member), TL_BYTES_NONE}};
+    struct tl_entry entry = {.type = TL_ENTRY_PLACEMENT_OFFER, .value_date = tl_today()};
+
+    tl_workspace_act_for(ws, client);
+    if (!tl_unhex(entry.case_id.b, TL_ID_BYTES, account) ||
+        tl_entry_try(ws->client, entry, &body, denial, &(struct tl_why){0}) != TL_OK)
+        denial[0] = '\0';
+    tl_workspace_act_for(ws, acting);
+}
+
+bool tl_client_account_lacks_license(struct tl_workspace *ws, const char *client,
+                                     const char *account)
+{
+    char denial[TL_FAULT_WHY_BYTES] = "";
+    uint32_t guest;
+
+    if (tl_guest_find(tl_bytes_str(client), &guest))
+        offer_try(ws, guest, account, denial);
+    return lacks_license("", denial);
+}
+
+struct tl_json *tl_guest_offer_obstacle(const struct tl_guest_view *v, const struct tl_json *row)
+{
+    char denial[TL_FAULT_WHY_BYTES] = "";
+    char text[TL_WHY_MAX] = "";
+
+    if (v->client && tl_guest_is_among(tl_json_get_str(row, "state"), "waiting recalled returned"))
+        offer_try(v->ws, v->guest, tl_json_get_str(row, "case"), denial);
+    if (denial[0] == '\0')
+        return NULL;
+    tl_guest_offer_problem(text, "is", "", denial,
+                           tl_bytes_str(tl_json_get_str(row, "jurisdiction")));
+    text[0] = 'T';
+    return tl_json_str(text);
 }
 
 static void add_problem(const struct offer *o, const struct tl_act_debt *debt,

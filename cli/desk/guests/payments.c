@@ -1,7 +1,7 @@
 /* The payments that a guest received, and their reversals.
  *
- * The host's checks for a double compare a payment with those of every party.  Money that came to
- * a guest came to nobody else, so here it is compared only with the guest's own. */
+ * The host's checks for a double compare a payment with those of every party, and would tell of
+ * rivals.  So here it is compared only with the payments that the guest can see. */
 #include "private.h"
 
 #include "base/money_text.h"
@@ -34,6 +34,7 @@ struct tl_json *tl_guest_payments_of(const struct tl_guest_view *v,
         struct tl_json *row = tl_json_keep(item);
 
         tl_guest_ref_unmark(v, row, "payment");
+        tl_json_set_bool(row, "to_agency", tl_json_has_str(row, "paid_to", "you") != v->client);
         tl_json_free(row);
     }
     return rows;
@@ -109,8 +110,51 @@ static const struct tl_param pay_params[] = {
     TL_AMOUNT_PARAM("what you received", true),
     TL_PARAM("method", "how it was paid; default: other", WORD, .words = &tl_pay_method_names),
     TL_ENTRY_PARAMS,
-    TL_PARAM("again", "it is a second payment with the same day and amount", FLAG),
+    TL_PARAM("again",
+             "it is a second payment, although one of this amount is recorded around that day",
+             FLAG),
     TL_PARAM_END};
+
+#define PASSED_ON_DAYS 10
+
+/* The day of a payment of that amount that the other side has recorded around `on`, and that
+ * stands; or none.  A debtor's check is often passed on, or told of, some days later. */
+static int32_t other_sides_twin(const struct tl_json *payments, int64_t minor, int32_t on)
+{
+    int32_t day = TL_DATE_NONE;
+    int64_t standing = 0;
+
+    TL_EACH_ITEM (row, payments) {
+        const int64_t amount = tl_json_get_int(row, "amount_minor");
+        const int32_t paid_on = tl_json_get_day(row, "paid_on");
+
+        if (tl_json_has_str(row, "paid_to", "you") || (amount != minor && amount != -minor) ||
+            paid_on < on - PASSED_ON_DAYS || paid_on > on + PASSED_ON_DAYS)
+            continue;
+        standing += amount;
+        day = amount > 0 ? paid_on : day;
+    }
+    return standing > 0 ? day : TL_DATE_NONE;
+}
+
+static enum tl_status check_other_side(const struct tl_guest_view *v,
+                                       const struct tl_guest_account *account,
+                                       const struct tl_pay_request *request)
+{
+    const struct tl_day on = request->target.on;
+    struct tl_json *payments = tl_guest_payments_of(v, account);
+    const int32_t day =
+        other_sides_twin(payments, request->amount.minor, on.given ? on.days : tl_today());
+
+    tl_json_free(payments);
+    if (day == TL_DATE_NONE)
+        return tl_casebook_status(v->book, v->why);
+    return tl_why_field(
+        v->why, TL_ERR_CONFLICT, "again",
+        "the %s has recorded a payment of %s on %s; if this is a second one, say so",
+        v->client ? "agency" : "creditor",
+        TL_MONEY(request->amount.minor, account->currency, TL_MONEY_FULL), TL_DATE(day));
+}
 
 enum tl_status tl_guest_payment_check_double(const struct tl_guest_view *v,
                                              const struct tl_guest_account *account,
@@ -199,6 +243,8 @@ static enum tl_status pay(struct tl_workspace *ws, const struct tl_arguments *in
         status = tl_guest_amount(&v, &account, in, &request.amount.minor);
     if (status == TL_OK)
         status = tl_guest_payment_check_double(&v, &account, &request, &repeat);
+    if (status == TL_OK && !repeat && !request.again)
+        status = check_other_side(&v, &account, &request);
     if (status == TL_OK && !repeat)
         status = doubt_excess(&v, &account, &request, warnings);
     if (status == TL_OK)

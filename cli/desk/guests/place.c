@@ -227,8 +227,7 @@ static void add_fault(struct placement *p, const struct tl_json *fault, size_t l
         TL_SHORTEN(text, "the row is left out: %s", why);
         p->left_out += add_problem(p, line, "", text);
     } else if (state[0] == '\0' || strcmp(state, "waiting") == 0) {
-        tl_guest_offer_problem(text, "will be", tl_json_get_str(fault, "rule"), why,
-                               tl_bytes_str("its state"));
+        tl_guest_offer_problem(text, "will be", tl_json_get_str(fault, "rule"), why, TL_BYTES_NONE);
         p->left_out += add_problem(p, line, "", text);
     }
 }
@@ -390,7 +389,7 @@ static void ask(struct placement *p, const struct tl_facts_answer *given)
                                      "that may be too old for a lawsuit waits for the answer");
     if (given->balance_date == NULL && !known.has_balance_date &&
         !tl_suggest_itemization(&p->suggest).any)
-        tl_guest_warn(p->u.warnings, "since which date in the file has each balance not changed? A "
+        tl_guest_warn(p->u.warnings, "which date in the file is each balance from? A "
                                      "validation notice may wait for the answer");
 }
 

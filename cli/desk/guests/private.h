@@ -47,7 +47,7 @@ struct tl_guest_view tl_guest_view_of(struct tl_workspace *ws, uint32_t guest, s
         TL_COLUMN("held", "in collection", FLAG, .in = TL_IN_JSON),                                \
         TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),                             \
         TL_COLUMN("placed_on", "placed", DATE), TL_COLUMN("placed_minor", "placed for", MONEY),    \
-        TL_COLUMN("collected_minor", "collected", MONEY, .rank = 5),                               \
+        TL_COLUMN("collected_minor", "paid in all", MONEY, .rank = 5),                             \
         TL_COLUMN("balance_minor", "balance", MONEY, .rank = 2),                                   \
         TL_COLUMN("ended_on", "ended", DATE, .sparse = true)
 
@@ -188,6 +188,9 @@ TL_MUST_USE enum tl_status tl_guest_payment_reverse(const struct tl_guest_view *
  * others. */
 TL_MUST_USE enum tl_status tl_guest_offer(const struct tl_guest_view *v, const char *account,
                                           struct tl_json *problems, int64_t *placed);
+/* The caller gets why a client's account cannot be placed now, as a sentence without its period.
+ * NULL: it can, or it is not one that waits for that. */
+struct tl_json *tl_guest_offer_obstacle(const struct tl_guest_view *v, const struct tl_json *row);
 /* Words the denied offer of an account in `place`, which "is" or "will be" recorded. */
 void tl_guest_offer_problem(char text[TL_WHY_MAX], const char *verb, const char *rule,
                             const char *reason, struct tl_bytes place);
@@ -259,7 +262,7 @@ struct tl_court_duty tl_guest_court_duty(const struct tl_guest_view *v,
 /* tl_guest_standing_add sets these in the account's row, if the guest has the case. */
 #define TL_GUEST_STANDING_COLUMNS                                                                  \
     TL_COLUMN("due_on", "due since", DATE), TL_COLUMN("principal_minor", "principal", MONEY),      \
-        TL_COLUMN("jurisdiction", "jurisdiction", TEXT),                                           \
+        TL_COLUMN("jurisdiction", "under the law of", TEXT),                                       \
         TL_COLUMN("restrictions", "restrictions", TEXT),                                           \
         TL_COLUMN("arrangement", "arrangement", TEXT), TL_COLUMN("suit", "suit", WORD),            \
         TL_COLUMN("suit_next", "next in the suit", TEXT),                                          \
@@ -370,6 +373,9 @@ extern const struct tl_names tl_asking_kind_words;
         TL_COLUMN("venue", "venue", TEXT, .sparse = true),                                         \
         TL_COLUMN("firm", "attorney", TEXT, .sparse = true), TL_COLUMN("asked_on", "asked", DATE), \
         TL_COLUMN("answered_on", "answered", DATE, .sparse = true),                                \
+        TL_COLUMN("held", "the account is in collection", FLAG, .in = TL_IN_JSON),                 \
+        TL_COLUMN("may_approve", "can be approved now", FLAG, .in = TL_IN_JSON),                   \
+        TL_COLUMN("may_decline", "can be declined", FLAG, .in = TL_IN_JSON),                       \
         TL_COLUMN("text", "in words", TEXT, .in = TL_IN_DATA)
 
 /* The caller's row for a stored request (records/guest_requests.h).  Its state is open, approved,

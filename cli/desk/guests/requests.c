@@ -4,6 +4,8 @@
 #include "base/among.h"
 #include "base/date_read.h"
 #include "base/today.h"
+#include "client/entry_trial.h"
+#include "client/findings.h"
 #include "db/db_json.h"
 #include "reporting/policies.h"
 #include "timeline/line.h"
@@ -30,10 +32,13 @@ static const char *state_of(const struct tl_json *stored, const struct tl_guest_
 
     if (tl_json_get(stored, "approved") != NULL)
         return tl_json_get_int(stored, "approved") != 0 ? "approved" : "declined";
-    return account->held && account->placement == tl_json_get_int(stored, "placement") &&
-                   (!until.given || until.days >= tl_today())
-               ? "open"
-               : "lapsed";
+    if (!account->held || account->placement != tl_json_get_int(stored, "placement"))
+        return "lapsed";
+    /* A validation notice that went out since can make a settlement's day too early. */
+    if (tl_json_has_str(stored, "kind", "settlement") &&
+        until.days < account->c.validation_until_on)
+        return "lapsed";
+    return !until.given || until.days >= tl_today() ? "open" : "lapsed";
 }
 
 static void set_words(struct tl_json *row)
@@ -47,7 +52,7 @@ static void set_words(struct tl_json *row)
     else if (strcmp(state, "open") == 0)
         tl_line_add(&line, verification ? "Documents are needed" : "Approval is needed");
     else
-        tl_line_add(&line, state);
+        tl_line_add(&line, strcmp(state, "lapsed") == 0 ? "Lapsed without an answer" : state);
     tl_line_fill(&line,
                  verification                           ? ": verification of the debt"
                  : tl_json_has_str(row, "kind", "suit") ? ": a suit, to be filed by {until_on}"
@@ -85,6 +90,21 @@ enum tl_status tl_asking_account(const struct tl_guest_view *v, const char *name
     return status;
 }
 
+static const char *owner_of(const struct tl_guest_view *v)
+{
+    return v->client ? v->name.id : v->host;
+}
+
+static bool has_documents(const struct tl_guest_view *v, const struct tl_json *row)
+{
+    return tl_db_number(v->book->db,
+                        "SELECT CAST(coalesce(sum(CASE type WHEN 'DOCUMENT_ATTACHED' THEN 1 WHEN"
+                        " 'DOCUMENT_WITHDRAWN' THEN -1 ELSE 0 END), 0) AS INTEGER) FROM leaf WHERE "
+                        "case_id = ? AND"
+                        " author = ? AND void = 0",
+                        TL_VALUES(tl_json_get_str(row, "case"), owner_of(v)), 0) > 0;
+}
+
 enum tl_status tl_asking_row(const struct tl_guest_view *v, const struct tl_json *stored,
                              struct tl_json **out)
 {
@@ -101,6 +121,11 @@ enum tl_status tl_asking_row(const struct tl_guest_view *v, const struct tl_json
                   "request case kind amount_minor until_on venue firm asked_on answered_on");
     tl_json_share(*out, account.row, "number currency");
     tl_json_set_str(*out, "state", state_of(stored, &account));
+    if (tl_json_has_str(*out, "state", "open"))
+        TL_SET(*out, TL_BOOL("may_decline", true),
+               TL_BOOL("may_approve",
+                       !tl_json_has_str(*out, "kind", "verification") || has_documents(v, *out)));
+    tl_json_set_bool(*out, "held", account.held);
     set_words(*out);
     tl_guest_account_free(&account);
     return status;
@@ -180,9 +205,73 @@ static bool is_approved(const struct tl_case *c)
     return c->legal >= TL_LEGAL_RELEASED && c->legal <= TL_LEGAL_JUDGED;
 }
 
-/* The owner could do nothing about a denial of its approval. */
+/* The next checks are those of the approval, since the owner could do nothing about its denial.
+ * They act for the owner where that is this member or its client, and give back whom for before. */
+static uint32_t act_for_owner(const struct tl_guest_view *v)
+{
+    const uint32_t acting = tl_workspace_guest(v->ws);
+
+    tl_workspace_act_for(v->ws, v->client ? v->guest : 0);
+    return acting;
+}
+
+/* Between members, the trial is the collector's, whose lack of authority is why it asks. */
+static enum tl_status check_settlement(const struct tl_guest_view *v,
+                                       const struct tl_guest_request *request, struct tl_day until)
+{
+    const struct tl_settle_request settlement = {.target = {.name = request->case_id,
+                                                            .kind = TL_TARGET_INVOICE,
+                                                            .doubts = TL_DOUBTS_CONFIRMED},
+                                                 .amount.minor = request->amount_minor,
+                                                 .pay_by = until};
+    const uint32_t acting = act_for_owner(v);
+    const enum tl_status status = tl_settle_try(v->ws, &settlement, v->why);
+
+    tl_workspace_act_for(v->ws, acting);
+    if (status != TL_ERR_REFUSED || !(tl_contract_says(v->why->text, TL_SAYS_OFFER_NEEDS_OWNER) ||
+                                      tl_contract_says(v->why->text, TL_SAYS_OFFER_HAS_NO_GATE)))
+        return status;
+    *v->why = (struct tl_why){0};
+    return TL_OK;
+}
+
+static enum tl_status refuse_suit(const struct tl_guest_view *v,
+                                  const struct tl_guest_account *account)
+{
+    struct tl_sink *suit = tl_sink_tree();
+    enum tl_status status = tl_suit_show(
+        v->ws, &(struct tl_target){.name = account->id, .kind = TL_TARGET_INVOICE}, suit, v->why);
+    const char *missing = tl_json_get_chars(tl_sink_tree_value(suit), "next_step");
+
+    if (status == TL_OK)
+        status =
+            tl_why_field(v->why, TL_ERR_REFUSED, "kind", "no suit can be approved now: %s",
+                         missing != NULL ? missing : "the account's policy does not allow one");
+    tl_sink_free(suit);
+    return status;
+}
+
+/* The contract looks at the mandate first, and then for the approval that is yet to come. */
+static enum tl_status check_attorney(const struct tl_guest_view *v,
+                                     const struct tl_guest_account *account, const char *firm)
+{
+    const struct tl_entry entry = {
+        .type = TL_ENTRY_FORWARDED, .case_id = account->c.id, .value_date = tl_today()};
+    const union tl_body body = {.forwarded = tl_forwarding_to(v->ws, firm)};
+    const uint32_t acting = act_for_owner(v);
+    char denial[TL_FAULT_WHY_BYTES];
+    const enum tl_status status = tl_entry_try(v->ws->client, entry, &body, denial, v->why);
+
+    tl_workspace_act_for(v->ws, acting);
+    if (status == TL_OK && denial[0] != '\0' && !tl_contract_says(denial, TL_SAYS_NO_SUIT_APPROVED))
+        return tl_why_field(v->why, TL_ERR_REFUSED, "firm",
+                            "the client could not approve this attorney: %s", denial);
+    return status;
+}
+
 static enum tl_status check_suit(const struct tl_guest_view *v,
-                                 const struct tl_guest_account *account, int32_t until)
+                                 const struct tl_guest_account *account, const char *firm,
+                                 int32_t until)
 {
     const struct tl_policy *policy = tl_book_policy_fetch(v->book, &account->c.policy);
     struct tl_case asked = account->c;
@@ -190,9 +279,9 @@ static enum tl_status check_suit(const struct tl_guest_view *v,
     asked.sue_until_on = until;
     if (policy != NULL && !is_approved(&asked) &&
         tl_policy_permit(policy, TL_ACTION_PERMIT_SUIT, &asked, v->book->closed_on + 1) == NULL)
-        return tl_why_field(v->why, TL_ERR_REFUSED, "kind",
-                            "the account's policy does not allow a suit now");
-    return tl_casebook_status(v->book, v->why);
+        return refuse_suit(v, account);
+    return v->client && firm[0] != '\0' ? check_attorney(v, account, firm)
+                                        : tl_casebook_status(v->book, v->why);
 }
 
 /* The id follows from the account and its earlier requests, so it tells of nobody else's. */
@@ -272,8 +361,10 @@ enum tl_status tl_asking_make(const struct tl_guest_view *v, const struct tl_gue
         status = check_asking(v, kind, in, until);
     if (status == TL_OK && kind == TL_ASKS_SETTLEMENT)
         status = amount_read(v, account, in, &request.amount_minor);
+    if (status == TL_OK && kind == TL_ASKS_SETTLEMENT)
+        status = check_settlement(v, &request, tl_in_day(in, until));
     if (status == TL_OK && kind == TL_ASKS_SUIT)
-        status = check_suit(v, account, tl_in_day(in, until).days);
+        status = check_suit(v, account, request.firm, tl_in_day(in, until).days);
     if (tl_in(in, "venue") != NULL)
         request.venue = tl_in_text(in, "venue");
     else if (kind == TL_ASKS_SUIT && place.len > 0)
@@ -285,22 +376,12 @@ enum tl_status tl_asking_make(const struct tl_guest_view *v, const struct tl_gue
 
 /* ---- answering ---- */
 
-static const char *owner_of(const struct tl_guest_view *v)
-{
-    return v->client ? v->name.id : v->host;
-}
-
 static enum tl_status check_documents(const struct tl_guest_view *v, const struct tl_json *row)
 {
-    const int64_t count = tl_db_number(
-        v->book->db,
-        "SELECT CAST(coalesce(sum(CASE type WHEN 'DOCUMENT_ATTACHED' THEN 1 WHEN"
-        " 'DOCUMENT_WITHDRAWN' THEN -1 ELSE 0 END), 0) AS INTEGER) FROM leaf WHERE case_id = ? AND"
-        " author = ? AND void = 0",
-        TL_VALUES(tl_json_get_str(row, "case"), owner_of(v)), 0);
+    const bool any = has_documents(v, row);
     const enum tl_status status = tl_casebook_status(v->book, v->why);
 
-    if (status == TL_OK && count <= 0)
+    if (status == TL_OK && !any)
         return tl_why_field(v->why, TL_ERR_REFUSED, "answer",
                             "add a document that verifies the debt first, such as a statement or "
                             "the contract");
@@ -395,8 +476,9 @@ enum tl_status tl_asking_answer(const struct tl_guest_view *v, const struct tl_j
     if (strcmp(state, approve ? "approved" : "declined") == 0)
         return TL_OK;
     if (strcmp(state, "lapsed") == 0)
-        return tl_why_field(v->why, TL_ERR_REFUSED, "request",
-                            "it has lapsed: its day has passed, or the placement has ended");
+        return tl_why_field(
+            v->why, TL_ERR_REFUSED, "request",
+            "it has lapsed: its day has passed or is too early now, or the placement has ended");
     if (strcmp(state, "open") != 0)
         return tl_why_field(v->why, TL_ERR_CONFLICT, "answer", "it was %s already", state);
     if (approve)

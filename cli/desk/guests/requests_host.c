@@ -9,7 +9,7 @@
 
 static const struct tl_column columns[] = {
     TL_REQUEST_COLUMNS, TL_COLUMN("guest", "guest's id", TEXT, .in = TL_IN_DATA),
-    TL_COLUMN("guest_name", "guest", TEXT, .rank = 2),
+    TL_COLUMN("guest_name", "with", TEXT, .rank = 2),
     TL_COLUMN("asked_by_you", "asked by you", FLAG, .in = TL_IN_DATA), TL_COLUMN_END};
 static const struct tl_shape shape = {
     "client.requests",
@@ -64,9 +64,19 @@ static struct tl_guest_view view_of(struct tl_workspace *ws, const struct tl_jso
     return tl_guest_view_of(ws, (uint32_t)tl_json_get_int(stored, "guest"), why);
 }
 
-/* With `id`, only that request. */
-static enum tl_status send_rows(struct tl_workspace *ws, const char *id, bool all,
-                                struct tl_sink *sink, struct tl_why *why)
+/* An own request is news once it is answered, or has lapsed while the account is still here. */
+static bool is_news(const struct tl_json *row)
+{
+    const bool open = tl_json_has_str(row, "state", "open");
+
+    if (!tl_json_get_bool(row, "asked_by_you"))
+        return open;
+    return !open && (tl_json_get_bool(row, "held") || !tl_json_has_str(row, "state", "lapsed"));
+}
+
+/* With `value`, only the requests that have it under `key`.  Without `all`, only the news. */
+static enum tl_status send_rows(struct tl_workspace *ws, const char *key, const char *value,
+                                bool all, struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_json *stored = stored_rows(ws, why);
     struct tl_json *rows = tl_json_array();
@@ -75,16 +85,14 @@ static enum tl_status send_rows(struct tl_workspace *ws, const char *id, bool al
     for (size_t i = 0; status == TL_OK && i < tl_json_count(stored); i++) {
         const struct tl_json *one = tl_json_at(stored, i);
         const struct tl_guest_view v = view_of(ws, one, why);
-        const bool answered = tl_json_get(one, "approved") != NULL;
-        const bool news =
-            is_own(&v, one) ? answered && tl_json_get(one, "seen") == NULL : !answered;
+        const bool done = tl_json_get(one, is_own(&v, one) ? "seen" : "approved") != NULL;
         struct tl_json *row;
 
-        if (id != NULL ? !tl_json_has_str(one, "request", id) : !all && !news)
+        if ((value != NULL && !tl_json_has_str(one, key, value)) || (done && !all))
             continue;
         status = tl_asking_row(&v, one, &row);
         add_other_side(&v, one, row);
-        if (all || !tl_json_has_str(row, "state", "lapsed"))
+        if (all || is_news(row))
             tl_json_add(rows, tl_json_keep(row));
         tl_json_free(row);
     }
@@ -98,14 +106,22 @@ static enum tl_status send_rows(struct tl_workspace *ws, const char *id, bool al
 static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
                            struct tl_sink *sink, struct tl_why *why)
 {
-    const enum tl_status status = open_host(ws, why);
+    const struct tl_case_name name = tl_in_case(in);
+    struct tl_id id = {{0}};
+    enum tl_status status = open_host(ws, why);
 
-    return status == TL_OK ? send_rows(ws, NULL, tl_in_flag(in, "all"), sink, why) : status;
+    if (status == TL_OK && name.name != NULL)
+        status = tl_workspace_case(ws, &name, &id, why);
+    return status == TL_OK ? send_rows(ws, "case", name.name != NULL ? TL_ID_TEXT(&id) : NULL,
+                                       tl_in_flag(in, "all"), sink, why)
+                           : status;
 }
 
 const struct tl_operation tl_op_client_requests = {
     TL_LOOKUP("list_guest_requests", list,
-              TL_PARAMS(TL_PARAM("all", "also those that wait for a client, or are done", FLAG)),
+              TL_PARAMS(TL_PARAM("all", "also those that wait for a client, or are done", FLAG),
+                        TL_PARAM("case", "only those of this account number or id", TEXT,
+                                 .max = TL_NAME_MAX, .field = "name")),
               &shape),
     .summary = "List your agencies' requests and your clients' answers"};
 
@@ -155,7 +171,7 @@ static enum tl_status ask(struct tl_workspace *ws, const struct tl_arguments *in
     if (status == TL_OK)
         status = tl_asking_make(&v, &account, tl_in_word(in, "kind"), in, "until", &row);
     if (status == TL_OK)
-        status = send_rows(ws, tl_json_get_str(row, "request"), true, sink, why);
+        status = send_rows(ws, "request", tl_json_get_str(row, "request"), true, sink, why);
     tl_guest_account_free(&account);
     tl_json_free(row);
     return status;
@@ -193,12 +209,13 @@ static enum tl_status answer_one(struct tl_workspace *ws, const struct tl_json *
         return tl_why_field(why, TL_ERR_USAGE, "answer", "%s",
                             own ? "only the client can approve or decline this"
                                 : "approve or decline your agency's request");
-    if (own)
-        return tl_json_get(stored, "approved") != NULL
-                   ? tl_guest_answer_seen(&ws->records, tl_json_get_str(stored, "request"), why)
-                   : tl_why_field(why, TL_ERR_REFUSED, "answer", "the client has not answered yet");
     status = tl_asking_row(&v, stored, &row);
-    if (status == TL_OK)
+    if (status == TL_OK && own)
+        status =
+            tl_json_has_str(row, "state", "open")
+                ? tl_why_field(why, TL_ERR_REFUSED, "answer", "the client has not answered yet")
+                : tl_guest_answer_seen(&ws->records, tl_json_get_str(stored, "request"), why);
+    else if (status == TL_OK)
         status = tl_asking_answer(&v, row, word == APPROVE);
     tl_json_free(row);
     return status;
@@ -220,7 +237,7 @@ static enum tl_status answer(struct tl_workspace *ws, const struct tl_arguments 
                      ? answer_one(ws, tl_asking_among(stored, id), tl_in_word(in, "answer"), why)
                      : tl_why_field(why, TL_ERR_NOT_FOUND, "request", "there is no such request");
     tl_json_free(stored);
-    return status == TL_OK ? send_rows(ws, id, true, sink, why) : status;
+    return status == TL_OK ? send_rows(ws, "request", id, true, sink, why) : status;
 }
 
 static const struct tl_param answer_params[] = {

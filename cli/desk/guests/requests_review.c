@@ -17,6 +17,8 @@ static struct tl_json *request_of(const struct tl_json *review)
     tl_json_set_str(row, "request", id);
     tl_json_share(row, review, "case number");
     TL_SET(row, TL_STR("kind", TL_ASKS_REVIEW), TL_STR("state", "open"),
+           TL_BOOL("may_approve", true),
+           TL_BOOL("may_decline", tl_json_get_bool(review, "undoable")),
            TL_STR("asked_on", tl_json_get_str(review, "date")));
     tl_line_add(&line, "Check what your agency recorded: ");
     tl_line_add(&line, tl_json_get_str(review, "what"));

@@ -100,8 +100,9 @@ enum tl_status tl_guest_run(struct tl_workspace *ws, const struct tl_arguments *
     if (status == TL_OK)
         return status;
     if (!ready || !is_about_request(status))
-        hide(why, hidden, "your host's server could not finish this; try again, or tell your host");
+        hide(why, hidden,
+             "the server could not finish this; try again, or tell whoever invited you");
     else if (names_another_guest(why->text, guest))
-        hide(why, hidden, "this cannot be done as it is; ask your host");
+        hide(why, hidden, "this cannot be done as it is; ask whoever invited you");
     return !ready && is_about_request(status) ? TL_ERR_IO : status;
 }

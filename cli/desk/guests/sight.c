@@ -8,6 +8,7 @@
 #include "timeline/line.h"
 
 #include "tl/case_timeline.h"
+#include "tl/deadlines.h"
 #include "tl/vault_record.h"
 
 /* ---- records ---- */
@@ -327,7 +328,7 @@ static void add_arrangement(const struct tl_guest_view *v, const struct tl_guest
         tl_line_money(&line, c->deal_minor);
         tl_line_add(&line, c->deal == TL_DEAL_PLAN ? " from " : " by ");
         tl_line_day(&line, c->deal_down_minor != 0 ? c->deal_then_on : c->deal_due_on);
-    } else if (c->promise_on != TL_DATE_NONE &&
+    } else if (c->promise_on != TL_DATE_NONE && tl_promise_counted(c) < c->promise_minor &&
                (v->client || c->promise_leaf > (uint64_t)account->placement)) {
         tl_line_add(&line, "promised ");
         tl_line_money(&line, c->promise_minor);

@@ -8,7 +8,7 @@
 
 #define STATEMENT_KEYS                                                                             \
     "currency mode payments collected_minor direct_minor commission_minor costs_minor "            \
-    "remitted_minor invoice_minor open_minor state received"
+    "remitted_minor invoice_minor open_minor state received clears_on"
 #define PAYMENT_KEYS                                                                               \
     "month currency mode date case number kind collected_minor direct_minor commission_minor "     \
     "costs_minor leaf rate_bp trust_minor"
@@ -27,6 +27,7 @@ static const struct tl_column statement_columns[] = {
     TL_COLUMN("open_minor", "unpaid", MONEY),
     TL_COLUMN("state", "status", WORD, .rank = 3),
     TL_COLUMN("received", "receipt confirmed", FLAG),
+    TL_COLUMN("clears_on", "waits for a check or debit until", DATE, .sparse = true),
     TL_COLUMN("to_agree", "waits for you", FLAG, .in = TL_IN_JSON),
     TL_COLUMN_END};
 
@@ -71,7 +72,7 @@ static struct tl_json *statement_row(const struct tl_guest_view *v, const struct
     struct tl_json *row = TL_OBJECT(TL_STR("month", month));
 
     tl_json_share(row, from, STATEMENT_KEYS);
-    tl_json_set_bool(row, "to_agree", waits);
+    tl_json_set_bool(row, "to_agree", waits && tl_json_get(from, "clears_on") == NULL);
     return row;
 }
 
@@ -220,5 +221,6 @@ const struct tl_operation tl_op_guest_statement_export = {
     .summary = "Export the payments of a month's statement"};
 const struct tl_operation tl_op_guest_statement_agree = {
     TL_CHANGE("guest_agree_statement", send_month, agree_params, &month_shape, 0),
-    .summary = "Agree on a month: its remittance was sent or received",
-    .about = "The first of the two sides to record it settles the month."};
+    .summary = "Record that a month's remittance was sent or received",
+    .about = "The first of the two sides to record it settles the month, and the money leaves the "
+             "trust register."};

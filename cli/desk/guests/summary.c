@@ -19,7 +19,7 @@ static const struct tl_column total_columns[] = {
     TL_COLUMN("accounts", "accounts", NUMBER),
     TL_COLUMN("open_accounts", "in collection", NUMBER, .rank = 3),
     TL_COLUMN("placed_minor", "placed", MONEY),
-    TL_COLUMN("collected_minor", "collected", MONEY, .rank = 1),
+    TL_COLUMN("collected_minor", "paid in all", MONEY, .rank = 1),
     TL_COLUMN("balance_minor", "still to collect", MONEY, .rank = 2),
     TL_COLUMN_END};
 static const struct tl_column need_columns[] = {
@@ -86,8 +86,8 @@ static enum tl_status add_months(const struct tl_guest_view *v, struct tl_json *
         last = tl_json_get_str(row, "month");
         tl_line_add(&line, "Check the statement for ");
         tl_line_add(&line, last);
-        tl_line_add(&line,
-                    v->client ? ", and confirm the remittance" : ", and record your remittance");
+        tl_line_add(&line, v->client ? ", and record its remittance once the money has arrived"
+                                     : ", and record your remittance");
         add_need(needs, "statement", line.text, row);
     }
     tl_json_free(rows);
@@ -107,11 +107,17 @@ static bool take_news(void *host, struct tl_json *row)
     const bool recalled = !n->v->client && tl_json_has_str(row, "state", "recalled") &&
                           is_recent(n->v, tl_json_get_str(row, "ended_on"));
 
-    if ((waiting || recalled) && n->count++ < NEWS_MAX)
-        add_need(n->needs, waiting ? "waiting" : "recalled",
-                 waiting ? "This account is owed, but not in collection. Place it"
-                         : "This account was recalled. Stop work on it",
-                 row);
+    struct tl_json *obstacle;
+
+    if (!(waiting || recalled) || n->count++ >= NEWS_MAX)
+        return true;
+    obstacle = tl_guest_offer_obstacle(n->v, row);
+    add_need(n->needs, waiting ? "waiting" : "recalled",
+             obstacle != NULL ? tl_json_chars(obstacle)
+             : waiting        ? "This account is owed, but not in collection. Place it"
+                              : "This account was recalled. Stop work on it",
+             row);
+    tl_json_free(obstacle);
     return true;
 }
 
@@ -177,11 +183,11 @@ static enum tl_status add_gaps(const struct tl_guest_view *v, struct tl_json *ne
 
     TL_EACH_ITEM (gap, gaps) {
         const long long debts = tl_json_get_int(gap, "debts");
-        TL_TEXT(text, "%lld %s for an answer (%s): %s.", debts,
+        TL_TEXT(text, "%lld %s for an answer (%s). %s", debts,
                 debts == 1 ? "account waits" : "accounts wait",
                 TL_MONEY(tl_json_get_int(gap, "owed_minor"), tl_json_get_int(gap, "currency"),
                          TL_MONEY_FULL),
-                tl_json_get_str(gap, "text"));
+                tl_json_get_str(gap, "remedy"));
 
         add_need(needs, "facts", text, gap);
     }
@@ -199,7 +205,8 @@ static enum tl_status add_restore(const struct tl_guest_view *v, struct tl_json 
         status == TL_OK ? tl_restores_after(records, since_s) : (struct tl_restore_point){0};
     char period[TL_RESTORE_PERIOD_TEXT];
     TL_TEXT(text,
-            "Your host restored a backup. Accounts, payments and answers that you sent %s may "
+            "This server was restored from a backup. Accounts, payments and answers that you sent "
+            "%s may "
             "be lost: check them, and send what is missing again.",
             tl_restores_period(period, point));
 

@@ -22,8 +22,8 @@ static const struct tl_column columns[] = {
     TL_COLUMN("ends_at", "access ends", TIME),
     TL_COLUMN_END};
 static const struct tl_column terms_columns[] = {TL_HOSTED_TERMS_COLUMNS, TL_COLUMN_END};
-static const struct tl_column offer_columns[] = {TL_COLUMN("offer", "offer", NUMBER),
-                                                 TL_HOSTED_TERMS_COLUMNS, TL_COLUMN_END};
+static const struct tl_column offer_columns[] = {
+    TL_COLUMN("offer", "offer", NUMBER), TL_HOSTED_TERMS_COLUMNS, TL_POWER_COLUMNS, TL_COLUMN_END};
 static const struct tl_shape shape = {
     "guest.terms",
     "Your terms",
@@ -83,6 +83,8 @@ static enum tl_status show(struct tl_workspace *ws, const struct tl_arguments *i
         parts[2] = tl_json_object();
         tl_json_set_int(parts[2], "offer", row.offer);
         tl_hosted_terms_json(parts[2], row.number, &row.offered);
+        if (row.state == TL_GUEST_INVITED)
+            tl_invited_powers_json(parts[2], ws, &row);
     }
     return tl_emit(sink, &shape, parts, why);
 }

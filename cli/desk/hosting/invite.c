@@ -92,8 +92,8 @@ static enum tl_status keep_name_apart(struct tl_records *records, struct tl_gues
     if (!tl_guest_row_named(records, row->name, &other) || other.number == row->number ||
         other.state == TL_GUEST_ENDED)
         return TL_OK;
-    return tl_why_field(why, TL_ERR_CONFLICT, "name", "you already have a guest named '%s'",
-                        other.name);
+    return tl_why_field(why, TL_ERR_CONFLICT, "name",
+                        "you already have a client or agency named '%s'", other.name);
 }
 
 /* ---- links ---- */
@@ -251,6 +251,8 @@ static enum tl_status invite(struct tl_workspace *ws, const struct tl_arguments 
         status = check_policy(ws, in, row.number, why);
     if (status == TL_OK)
         status = tl_hosted_terms_read(in, row.number, &row.terms, why);
+    if (status == TL_OK)
+        status = tl_invited_powers_keep(ws, in, row.number, why);
     row.offered = row.terms;
     if (status == TL_OK && row.terms.share != 0)
         tl_placements_warn(ws);
@@ -262,6 +264,7 @@ static const struct tl_param invite_params[] = {
              .max = TL_GUEST_NAME_TEXT - 1),
     TL_PARAM("kind", "what the guest is", WORD, .required = true, .words = &tl_guest_kind_names),
     TL_HOSTED_TERMS_PARAMS(true),
+    TL_POWER_PARAMS,
     CONTACT_PARAM,
     POLICY_PARAM,
     URL_PARAM,
@@ -271,7 +274,8 @@ const struct tl_operation tl_op_host_invite = {
     TL_CHANGE("invite_guest", invite, invite_params, &tl_hosted_shape, TL_MAY_VAULT),
     .summary = "Invite a client, an agency or a law firm as your guest",
     .about = "The result has a link that works once, and is shown only this once. Nothing reaches "
-             "the ledger until the guest accepts. Every voting member sees all debts, including "
+             "the ledger until the guest accepts. With any of a mandate's powers, that begins a "
+             "mandate. Every voting member sees all debts, including "
              "guests' debts."};
 
 /* ---- changing ---- */

@@ -21,22 +21,6 @@ struct mandate *tl_mandate_with(struct mandates *all, const char *other, bool co
     return one;
 }
 
-static struct tl_body_mandate entry_of(const struct tl_json *body)
-{
-    return (struct tl_body_mandate){
-        .collects = tl_json_get_bool(body, "collects"),
-        .active = tl_json_get_bool(body, "active"),
-        .settle_percent = (uint8_t)tl_json_get_int(body, "settle_percent"),
-        .corrects = tl_json_get_bool(body, "corrects"),
-        .refunds = tl_json_get_bool(body, "refunds"),
-        .reports = tl_json_get_bool(body, "reports"),
-        .sues = tl_json_get_bool(body, "sues"),
-        .legal_commission_bp = (uint16_t)tl_json_get_int(body, "legal_commission_bp"),
-        .attorney_fee_bp = (uint16_t)tl_json_get_int(body, "attorney_fee_bp"),
-        .cost_limit_minor = tl_json_get_int(body, "cost_limit_minor"),
-        .clearing_days = (uint8_t)tl_json_get_int(body, "clearing_days")};
-}
-
 static void follow(struct mandate *one, const struct tl_body_mandate *entry, int64_t leaf)
 {
     struct tl_mandate_history history = {one->proposed, {one->agreed}, 1};
@@ -68,7 +52,7 @@ enum tl_status tl_mandates_read(struct mandates *all, struct tl_workspace *ws, s
                  NULL, 0) {
         struct tl_json *body =
             tl_book_body(all->book, tl_row_cell(row, "body"), tl_row_int(row, "leaf"));
-        const struct tl_body_mandate entry = entry_of(body);
+        const struct tl_body_mandate entry = tl_powers_of_json(body);
         char author[TL_MEMBER_ID_MAX + 1u];
 
         TL_ROW_COPY(author, row, "author");
@@ -88,10 +72,9 @@ enum tl_status tl_mandates_read(struct mandates *all, struct tl_workspace *ws, s
 
 struct version tl_version_agreed(const struct mandate *one, const struct tl_guest_row_terms *prices)
 {
-    const struct tl_mandate_terms without = {.active = one->guest.state != TL_GUEST_INVITED,
-                                             .settle_percent = prices->settle_percent,
-                                             .reports = true};
+    struct tl_mandate_terms without = tl_powers_without_mandate(prices->settle_percent);
 
+    without.active = one->guest.state != TL_GUEST_INVITED;
     return (struct version){one->agreed.active ? one->agreed : without, prices, false, 0};
 }
 

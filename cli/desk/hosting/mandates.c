@@ -4,7 +4,6 @@
 
 #include "base/currency.h"
 #include "base/mem.h"
-#include "cases/itemization.h"
 #include "client/names.h"
 #include "result/emit.h"
 #include "timeline/line.h"
@@ -23,14 +22,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("tail_days", "tail days", NUMBER, .in = TL_IN_DATA),
     TL_COLUMN("share", "share", NUMBER, .in = TL_IN_DATA),
     TL_COLUMN("settle_percent", "settles at %", NUMBER, .in = TL_IN_DATA),
-    TL_COLUMN("corrects", "corrects", FLAG, .in = TL_IN_DATA),
-    TL_COLUMN("refunds", "refunds", FLAG, .in = TL_IN_DATA),
-    TL_COLUMN("reports", "reports", FLAG, .in = TL_IN_DATA),
-    TL_COLUMN("sues", "sues", FLAG, .in = TL_IN_DATA),
-    TL_COLUMN("legal_commission_bp", "legal commission", RATE, .in = TL_IN_DATA),
-    TL_COLUMN("attorney_fee_bp", "attorney's fee", RATE, .in = TL_IN_DATA),
-    TL_COLUMN("cost_limit_minor", "cost limit", NUMBER, .in = TL_IN_DATA),
-    TL_COLUMN("clearing_days", "clearing days", NUMBER, .in = TL_IN_DATA),
+    TL_POWER_COLUMNS,
     TL_COLUMN("text", "terms", TEXT, .rank = 3),
     TL_COLUMN_END};
 static const struct tl_shape shape = {
@@ -83,12 +75,6 @@ static void set_words(struct tl_json *row, const struct tl_mandate_terms *t)
     tl_line_set(&line, row, "text");
 }
 
-#define SET_U8(name)            tl_json_set_int(row, #name, terms->name);
-#define SET_U16(name)           SET_U8(name)
-#define SET_I64(name)           SET_U8(name)
-#define SET_BOOL(name)          tl_json_set(row, #name, tl_json_bool(terms->name));
-#define SET(T, kind, name, ...) SET_##kind(name)
-
 static void row_add(struct tl_json *rows, const struct mandates *all, const struct mandate *one,
                     struct version version)
 {
@@ -110,7 +96,7 @@ static void row_add(struct tl_json *rows, const struct mandates *all, const stru
     tl_json_set_nonzero(row, "proposal", version.proposal);
     if (one->guest.number != 0)
         tl_hosted_terms_json(row, one->guest.number, version.prices);
-    TL_MANDATE_TERM_FIELDS(SET, 0)
+    tl_powers_json(row, terms);
     set_words(row, terms);
     tl_json_add(rows, row);
 }
@@ -154,12 +140,13 @@ static enum tl_status other_find(struct tl_workspace *ws, const struct tl_argume
     if (status != TL_OK)
         return status;
     if (guest == 0 && typed == NULL)
-        return tl_why_field(why, TL_ERR_USAGE, "party", "name a member, or one of your guests");
+        return tl_why_field(why, TL_ERR_USAGE, "party", "name a client, an agency or a member");
     if (guest == 0 && !tl_party_find(tl_names(ws->client), tl_bytes_str(typed), &party))
         party = tl_guest_row_named(records, typed, &row) ? row.number : UINT32_MAX;
     return party != UINT32_MAX && tl_party_name(tl_names(ws->client), party, other)
                ? TL_OK
-               : tl_why_field(why, TL_ERR_NOT_FOUND, "party", "no member or guest has that name");
+               : tl_why_field(why, TL_ERR_NOT_FOUND, "party",
+                              "no client, agency or member has that name");
 }
 
 static enum tl_status list(struct tl_workspace *ws, const struct tl_arguments *in,
@@ -232,38 +219,6 @@ static enum tl_status named(struct mandates *all, const struct tl_arguments *in,
     return TL_OK;
 }
 
-static const char *const answer_words[] = {"no", "yes"};
-static const struct tl_names answers = {answer_words, 2};
-
-static void flag_read(const struct tl_arguments *in, const char *name, bool *flag)
-{
-    if (tl_in(in, name) != NULL)
-        *flag = tl_in_word(in, name) != 0;
-}
-
-static enum tl_status terms_read(const struct tl_arguments *in, struct tl_mandate_terms *terms,
-                                 struct tl_why *why)
-{
-    const char *limit = tl_in_text(in, "cost_limit");
-    enum tl_status status =
-        tl_hosted_percent_read(in, "legal_commission", &terms->legal_commission_bp, why);
-
-    if (status == TL_OK)
-        status = tl_hosted_percent_read(in, "attorney_fee", &terms->attorney_fee_bp, why);
-    if (status == TL_OK && limit != NULL &&
-        !tl_stated_amount(limit, TL_USD, &terms->cost_limit_minor))
-        status = tl_why_field(why, TL_ERR_USAGE, "cost_limit", "give an amount like 500.00");
-    if (tl_in(in, "settle_percent") != NULL)
-        terms->settle_percent = (uint8_t)tl_in_number(in, "settle_percent");
-    if (tl_in(in, "clearing_days") != NULL)
-        terms->clearing_days = (uint8_t)tl_in_number(in, "clearing_days");
-    flag_read(in, "corrects", &terms->corrects);
-    flag_read(in, "refunds", &terms->refunds);
-    flag_read(in, "reports", &terms->reports);
-    flag_read(in, "sues", &terms->sues);
-    return status;
-}
-
 static size_t count_given(const struct tl_arguments *in, const char *const *names)
 {
     size_t count = 0;
@@ -274,9 +229,6 @@ static size_t count_given(const struct tl_arguments *in, const char *const *name
 }
 
 static const char *const price_names[] = {"commission", "remit", "tail_days", "share", NULL};
-static const char *const power_names[] = {"corrects",   "refunds",          "reports",
-                                          "sues",       "legal_commission", "attorney_fee",
-                                          "cost_limit", "clearing_days",    NULL};
 
 /* `settles`: the limit for settlements goes with them, as it does without a mandate. */
 static enum tl_status prices_offer(struct tl_workspace *ws, const struct mandate *one,
@@ -288,7 +240,7 @@ static enum tl_status prices_offer(struct tl_workspace *ws, const struct mandate
     if (one->guest.number == 0 || tl_workspace_guest(ws) != 0)
         return tl_why_field(why, TL_ERR_USAGE, "commission", "%s",
                             one->guest.number == 0
-                                ? "between members, the owner's policy sets the commission"
+                                ? "between members, the creditor's policy sets the commission"
                                 : "only your host can offer another commission");
     args = TL_OBJECT(TL_STR("guest", one->other));
     for (const char *const *name = price_names; *name != NULL; name++)
@@ -305,12 +257,7 @@ static enum tl_status prices_offer(struct tl_workspace *ws, const struct mandate
 static enum tl_status propose(struct tl_workspace *ws, const struct tl_arguments *in,
                               struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_mandate_terms terms = {.active = true,
-                                     .settle_percent = 100,
-                                     .corrects = true,
-                                     .refunds = true,
-                                     .sues = true,
-                                     .clearing_days = 10};
+    struct tl_mandate_terms terms;
     struct mandate *one = NULL;
     struct mandates all;
     enum tl_status status = tl_mandates_read(&all, ws, why);
@@ -319,10 +266,12 @@ static enum tl_status propose(struct tl_workspace *ws, const struct tl_arguments
         status = named(&all, in, &one, why);
     if (one == NULL)
         return finish(&all, status);
-    terms = one->agreed.active ? one->agreed : terms;
-    status = terms_read(in, &terms, why);
+    terms = one->agreed.active       ? one->agreed
+            : tl_in_flag(in, "keep") ? tl_powers_without_mandate(one->guest.terms.settle_percent)
+                                     : tl_powers_at_first(one->guest.terms.settle_percent);
+    status = tl_powers_read(in, &terms, why);
     if (status == TL_OK && count_given(in, price_names) > 0) {
-        const bool alone = count_given(in, power_names) == 0 &&
+        const bool alone = !tl_powers_are_given(in) &&
                            (!one->agreed.active || tl_in(in, "settle_percent") == NULL);
 
         status = prices_offer(ws, one, in, alone, why);
@@ -335,27 +284,17 @@ static enum tl_status propose(struct tl_workspace *ws, const struct tl_arguments
 #define PARTY_PARAMS                                                                               \
     PARTY_PARAM, TL_PARAM("role", "yours, if either of you could collect for the other", WORD,     \
                           .words = &roles)
-#define POWER(NAME, ABOUT) TL_PARAM(NAME, ABOUT, WORD, .words = &answers)
 
 static const struct tl_param propose_params[] = {
-    PARTY_PARAMS,
-    TL_HOSTED_TERMS_PARAMS(false),
-    POWER("corrects", "it may lower a wrong balance; at first yes"),
-    POWER("refunds", "it may refund, and resume after a bounce; at first yes"),
-    POWER("reports", "it may report to credit bureaus; at first no"),
-    POWER("sues", "it may forward a suit that the owner approves; at first yes"),
-    TL_PARAM("legal_commission", "its percent in a suit; at first its usual rate", TEXT, .max = 12),
-    TL_PARAM("attorney_fee", "the attorney's percent; at first 0", TEXT, .max = 12),
-    TL_PARAM("cost_limit", "the costs that it may advance on one debt; at first 0", TEXT,
-             .max = 24),
-    TL_PARAM("clearing_days", "until a check or debit has cleared; at first 10", NUMBER,
-             .max = TL_CLEARING_DAYS_MAX),
+    PARTY_PARAMS, TL_HOSTED_TERMS_PARAMS(false), TL_POWER_PARAMS,
+    TL_PARAM("keep", "in a first mandate too, what you omit stays as it is without one", FLAG),
     TL_PARAM_END};
 
 const struct tl_operation tl_op_mandate_propose = {
     TL_CHANGE("propose_mandate", propose, propose_params, &shape, 0),
     .summary = "Propose what a collector may do for an owner",
-    .about = "What you omit stays as it is agreed. Nothing changes until the other side accepts."};
+    .about = "What you omit stays as it is agreed, but a first mandate has the powers that are "
+             "named as first. Nothing changes until the other side accepts."};
 
 static bool waits_as(struct version version, int64_t proposal)
 {

@@ -137,6 +137,8 @@ static enum tl_status publish(struct tl_workspace *ws, const struct tl_guest_row
         wanted.terms.share = 0;
     if (wanted.active != last.active || !tl_hosted_terms_equal(&wanted.terms, &last.terms))
         status = post_guest(ws, &wanted, why);
+    if (status == TL_OK && row->state == TL_GUEST_ACTIVE && row->accepted_s == 0)
+        status = tl_invited_powers_agree(ws, row, why);
     if (status != TL_OK || tl_is_client(row->number) || !wanted.active)
         return status;
     return set_standing(ws, row->number, row->state == TL_GUEST_ACTIVE, why);

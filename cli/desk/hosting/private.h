@@ -72,6 +72,56 @@ void tl_hosted_terms_json(struct tl_json *to, uint32_t guest,
 /* A new value for a row's `offer`. */
 int64_t tl_hosted_offer_new(void);
 
+/* ---- powers.c ---- */
+
+extern const struct tl_names tl_power_answers;
+#define TL_POWER_PARAM(NAME, ABOUT) TL_PARAM(NAME, ABOUT, WORD, .words = &tl_power_answers)
+#define TL_POWER_PARAMS                                                                            \
+    TL_POWER_PARAM("corrects", "it may lower a wrong balance; at first yes"),                      \
+        TL_POWER_PARAM("refunds", "it may refund, and resume after a bounce; at first yes"),       \
+        TL_POWER_PARAM("reports", "it may report to credit bureaus; at first no"),                 \
+        TL_POWER_PARAM("sues", "it may forward a suit that the owner approves; at first yes"),     \
+        TL_PARAM("legal_commission", "its percent in a suit; at first its usual rate", TEXT,       \
+                 .max = 12),                                                                       \
+        TL_PARAM("attorney_fee", "the attorney's percent; at first 0", TEXT, .max = 12),           \
+        TL_PARAM("cost_limit", "the costs that it may advance on one debt; at first 0", TEXT,      \
+                 .max = 24),                                                                       \
+        TL_PARAM("clearing_days", "until a check or debit has cleared; at first 10", NUMBER,       \
+                 .max = TL_CLEARING_DAYS_MAX)
+#define TL_POWER_COLUMNS                                                                           \
+    TL_COLUMN("corrects", "corrects", FLAG, .in = TL_IN_DATA),                                     \
+        TL_COLUMN("refunds", "refunds", FLAG, .in = TL_IN_DATA),                                   \
+        TL_COLUMN("reports", "reports", FLAG, .in = TL_IN_DATA),                                   \
+        TL_COLUMN("sues", "sues", FLAG, .in = TL_IN_DATA),                                         \
+        TL_COLUMN("legal_commission_bp", "legal commission", RATE, .in = TL_IN_DATA),              \
+        TL_COLUMN("attorney_fee_bp", "attorney's fee", RATE, .in = TL_IN_DATA),                    \
+        TL_COLUMN("cost_limit_minor", "cost limit", NUMBER, .in = TL_IN_DATA),                     \
+        TL_COLUMN("clearing_days", "clearing days", NUMBER, .in = TL_IN_DATA)
+
+/* A new mandate's powers, and those of a collector without one.  `settle_percent` is the guest's
+ * agreed limit, or 0 between members. */
+struct tl_mandate_terms tl_powers_at_first(uint8_t settle_percent);
+struct tl_mandate_terms tl_powers_without_mandate(uint8_t settle_percent);
+bool tl_powers_are_given(const struct tl_arguments *in);
+/* Changes those of *terms that the arguments give. */
+TL_MUST_USE enum tl_status tl_powers_read(const struct tl_arguments *in,
+                                          struct tl_mandate_terms *terms, struct tl_why *why);
+void tl_powers_json(struct tl_json *to, const struct tl_mandate_terms *terms);
+/* Reads such JSON, or the body of a MANDATE entry without its member. */
+struct tl_body_mandate tl_powers_of_json(const struct tl_json *body);
+
+/* An invitation that gives a power begins a mandate when it is accepted.  The records must be open.
+ * tl_invited_powers_json sets the powers that the guest's acceptance will bring, also without one.
+ * tl_invited_powers_agree needs a workspace that acts for the host, and a repeat adds nothing. */
+TL_MUST_USE enum tl_status tl_invited_powers_keep(struct tl_workspace *ws,
+                                                  const struct tl_arguments *in, uint32_t guest,
+                                                  struct tl_why *why);
+void tl_invited_powers_json(struct tl_json *to, struct tl_workspace *ws,
+                            const struct tl_guest_row *row);
+TL_MUST_USE enum tl_status tl_invited_powers_agree(struct tl_workspace *ws,
+                                                   const struct tl_guest_row *row,
+                                                   struct tl_why *why);
+
 /* ---- accept.c ---- */
 
 /* The guest accepts the row's offer.  The ledger comes first: the offer stays open until the entry

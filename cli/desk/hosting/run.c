@@ -42,7 +42,7 @@ static enum tl_status admit(struct tl_workspace *ws, const struct tl_arguments *
         return tl_why_set(why, TL_ERR_DENIED, "your access has ended");
     if (row.state == TL_GUEST_LEAVING &&
         (in->operation == &tl_op_guest_place || in->operation == &tl_op_guest_place_again))
-        return tl_why_set(why, TL_ERR_CONFLICT, "your host takes no more accounts from you");
+        return tl_why_set(why, TL_ERR_CONFLICT, "the agency takes no more accounts from you");
     return TL_OK;
 }
 
@@ -70,5 +70,5 @@ enum tl_status tl_hosting_run(struct tl_workspace *ws, const struct tl_arguments
         return status;
     *hidden = *why;
     *why = (struct tl_why){0};
-    return tl_why_set(why, status, "your host's server cannot do this now; try again later");
+    return tl_why_set(why, status, "the server cannot do this now; try again later");
 }

@@ -38,6 +38,7 @@ enum need {
     PLACED_OUT,
     OFFERED_IN,
     PLACED_IN,
+    CORRECTABLE,
     HELD,
     UNPAUSED,
     LENDABLE,
@@ -50,7 +51,7 @@ static const struct {
     const struct tl_operation *operation;
     enum need needs[4];
     const char *variant;
-} rows[] = {{&tl_op_credit, {OPEN, PLACED_IN}, "correct"},
+} rows[] = {{&tl_op_credit, {OPEN, PLACED_IN, CORRECTABLE}, "correct"},
             {&tl_op_placement, {OPEN, OWNED, UNPLACED, AGENCY_KNOWN}, "offer"},
             {&tl_op_placement, {OFFERED_IN}, "accept"},
             {&tl_op_placement, {OFFERED_IN}, "reject"},
@@ -183,6 +184,8 @@ static const char *unmet(enum need need, const struct tl_json *s, bool for_custo
         [PLACED_OUT] = {placed || offered, "No agency has this case."},
         [OFFERED_IN] = {offered && !owned, "This case is not on offer to you."},
         [PLACED_IN] = {placed && !owned, "This case is not placed with you."},
+        [CORRECTABLE] = {tl_json_get_bool(s, "may_correct"),
+                         "Your terms with the client do not let you lower a balance."},
         [LENDABLE] = {tl_json_get_bool(s, "consumer") && !arranged && !tl_json_get_bool(s, "loan"),
                       "This is only for a consumer's debt without installments."},
         [UNPAUSED] = {!has_flag(s, "hold"), "This case is on hold."},

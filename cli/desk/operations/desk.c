@@ -4,6 +4,7 @@
 #include "tl/calls.h"
 #include "tl/debits.h"
 #include "tl/outbox.h"
+#include "tl/today.h"
 
 /* ---- callbacks ---- */
 
@@ -48,8 +49,13 @@ const struct tl_operation tl_op_callback_cancel = {
 static enum tl_status list_queue(struct tl_workspace *ws, const struct tl_arguments *in,
                                  struct tl_sink *sink, struct tl_why *why)
 {
-    return tl_call_queue(ws, &(struct tl_call_queue_request){.staff = tl_in_text(in, "staff")},
-                         sink, why);
+    struct tl_json *survey = NULL;
+    enum tl_status status = tl_today_survey(ws, &survey, why);
+
+    if (status == TL_OK)
+        status = tl_next_queue(ws, survey, tl_in_text(in, "staff"), sink, why);
+    tl_json_free(survey);
+    return status;
 }
 
 const struct tl_operation tl_op_call_queue = {

@@ -13,7 +13,6 @@
 #include "records/customers.h"
 #include "records/register.h"
 
-#include "tl/guest_work.h"
 #include "tl/messages.h"
 #include "tl/operations.h"
 #include "tl/overpayments.h"
@@ -192,22 +191,6 @@ static void add_reviews(struct tl_tasks *t)
                   "entries of yours were undone by the debts' owners");
 }
 
-static void add_requests(struct tl_tasks *t)
-{
-    struct tl_json *args = tl_json_object();
-    struct tl_sink *sink = tl_sink_tree();
-
-    t->status = tl_op_client_requests.run(
-        t->ws, &(struct tl_arguments){.operation = &tl_op_client_requests, .args = args}, sink,
-        t->why);
-    tl_task_count(t, (struct tl_task){"requests", "/requests", "Answer", .can = TL_CAN_MANAGE},
-                  (int64_t)tl_json_count(tl_json_get(tl_sink_tree_value(sink), "requests")),
-                  "request or answer from a partner waits",
-                  "requests or answers from partners wait");
-    tl_sink_free(sink);
-    tl_json_free(args);
-}
-
 /* A failure hides them: the list is more urgent. */
 static void add_licenses(struct tl_tasks *t)
 {
@@ -247,9 +230,9 @@ static void add_facts(struct tl_tasks *t)
         tl_url_add_value(&page, tl_json_get_str(gap, "client"));
         tl_task_add(t,
                     &(struct tl_task){"facts", page.text, "Answer", TL_CAN_DECIDE,
-                                      tl_json_get_str(gap, "text"), .mark = debts,
+                                      tl_json_get_str(gap, "remedy"), .mark = debts,
                                       .urgent = tl_json_get(gap, "deadline_on") != NULL},
-                    "%s: %" PRId64 " %s for a fact (%s), and so do %s",
+                    "%s: %" PRId64 " %s for an answer (%s), and so do %s",
                     tl_json_get_str(gap, "client_name"), debts,
                     debts == 1 ? "debt waits" : "debts wait", MONEY_OF(gap, "owed_minor"),
                     tl_json_get_int(gap, "messages_wait") > 0 ? "messages" : "credit reports");
@@ -374,9 +357,10 @@ static void add_limits(struct tl_tasks *t, const struct tl_json *roll)
 void tl_tasks_of_ledger(struct tl_tasks *t, const struct tl_json *roll)
 {
     static void (*const sources[])(struct tl_tasks * t) = {
-        add_work,     add_money,     add_approvals,     tl_tasks_of_sales, add_reviews,
-        add_requests, add_customers, tl_tasks_of_plans, add_facts,         add_licenses,
-        add_blocked,  add_letters,   add_days};
+        add_work,    add_money,           add_approvals, tl_tasks_of_sales,
+        add_reviews, tl_tasks_of_clients, add_customers, tl_tasks_of_plans,
+        add_facts,   add_licenses,        add_blocked,   add_letters,
+        add_days};
 
     for (size_t i = 0; i < TL_COUNT(sources) && t->status == TL_OK; i++)
         sources[i](t);

@@ -16,7 +16,7 @@
 #define COLLECTS    (TL_CAN_PERSONAL | TL_CAN_COLLECT)
 
 /* Who may open the page at which something is mended. */
-static unsigned can_for(const char *page)
+unsigned tl_task_page_needs(const char *page)
 {
     static const struct {
         const char *start;
@@ -58,7 +58,7 @@ static void add_holds(struct tl_tasks *t)
                         &(struct tl_task){.what = needs_person(row) ? cause->code : "hold",
                                           .page = page,
                                           .button = "Resolve",
-                                          .can = can_for(page),
+                                          .can = tl_task_page_needs(page),
                                           .mark = tl_json_get_int(row, "since_s"),
                                           .urgent = tl_json_get_bool(row, "urgent"),
                                           .news = !needs_person(row),
@@ -83,7 +83,7 @@ static void add_stops(struct tl_tasks *t)
                         &(struct tl_task){.what = tl_json_get_str(stop, "key"),
                                           .page = page,
                                           .button = tl_json_get_str(stop, "action"),
-                                          .can = can_for(page)},
+                                          .can = tl_task_page_needs(page)},
                         "%s", tl_json_get_str(stop, "text"));
     }
     tl_json_free(stops);
@@ -105,7 +105,7 @@ static void add_problems(struct tl_tasks *t)
                         &(struct tl_task){.what = job,
                                           .page = strcmp(page, "/") != 0 ? page : "/node",
                                           .button = "Resolve",
-                                          .can = can_for(page),
+                                          .can = tl_task_page_needs(page),
                                           .failed = failed,
                                           .mark = (int64_t)tl_json_count(rows)},
                         "%s", tl_json_get_str(row, "text"));
@@ -203,7 +203,7 @@ static void add_wait(struct tl_tasks *t, const struct tl_db_row *row)
     } while (*codes != '\0');
     task.detail = tl_json_get_chars(lifted, "remedy");
     task.page = tl_json_get(lifted, "page") != NULL ? tl_json_get_str(lifted, "page") : "/sending";
-    task.can = tl_json_get(lifted, "page") != NULL ? can_for(task.page) : COLLECTS;
+    task.can = tl_json_get(lifted, "page") != NULL ? tl_task_page_needs(task.page) : COLLECTS;
     if (person)
         tl_task_add(t, &task, "%" PRId64 " %s not sent: %s.", steps,
                     steps == 1 ? "step was" : "steps were",

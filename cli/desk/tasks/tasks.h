@@ -45,6 +45,8 @@ void tl_task_count(struct tl_tasks *t, struct tl_task task, int64_t count, const
 void tl_tasks_of_machine(struct tl_tasks *t);
 /* sale_tasks.c: offers of debts, and what is left to do after a sale. */
 void tl_tasks_of_sales(struct tl_tasks *t);
+/* client_tasks.c: requests and answers, recalls, direct payments, wrong numbers and licenses. */
+void tl_tasks_of_clients(struct tl_tasks *t);
 /* plan_tasks.c: broken plans, and the plans and pauses that an earlier release left half done. */
 void tl_tasks_of_plans(struct tl_tasks *t);
 /* ledger_tasks.c: money, decisions and customers. */

@@ -15,7 +15,8 @@
 
 #include "tl/reg_f.h"
 
-#define WEEK 7
+#define WEEK   7
+#define CLOCKS "where the person may be it is " /* show/finding_words.c */
 
 struct channel_query {
     struct tl_timeline *t;
@@ -65,14 +66,19 @@ static void add_rule(const struct channel_query *a, struct tl_json *reasons,
     struct tl_json *row;
     uint8_t law;
 
-    if (rule->why != TL_BROKEN)
+    if (a->law != NULL && rule->why == TL_BROKEN)
+        tl_case_law_words(found, a->law, rule->rule, TL_BROKEN, entry, body);
+    if (strncmp(found, CLOCKS, strlen(CLOCKS)) == 0) {
+        TL_SHORTEN(line.text,
+                   "This is outside the hours for contact. The customer's clock shows %s",
+                   found + strlen(CLOCKS));
+        found[0] = '\0';
+    } else if (rule->why != TL_BROKEN)
         tl_line_add(&line, "The legal limit for the customer's state is missing or not reviewed");
     else if (tl_law_find(rule->rule, &law))
         add_cause(a, &line, law);
     else
         TL_SHORTEN(line.text, "%.*s", (int)rule->says.len, (const char *)rule->says.ptr);
-    if (a->law != NULL && rule->why == TL_BROKEN)
-        tl_case_law_words(found, a->law, rule->rule, TL_BROKEN, entry, body);
     if (found[0] != '\0' && strchr(found, '=') == NULL) { /* else it is a hint for a command */
         tl_line_add(&line, ": ");
         tl_line_add(&line, found);

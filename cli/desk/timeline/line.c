@@ -28,7 +28,7 @@ const char *tl_stage_title(const char *stage)
                                             {"demand", "Demand"},
                                             {"resolution", "Resolution"},
                                             {"internal", "In-house collection"},
-                                            {"placed", "With an agency"},
+                                            {"placed", "Placed for collection"},
                                             {"legal", "Legal action"},
                                             {"charged_off", "Charged off"},
                                             {"reactivated", "Reactivated"},
@@ -155,7 +155,7 @@ static void add_text(struct tl_line *line, const char *key, const char *text)
         tl_line_add(line, tl_stage_title(text));
     else if (strcmp(key, "hold") == 0)
         tl_line_add(line, tl_hold_title(text));
-    else if (strstr(" agency buyer member why note payment court ", key) != NULL)
+    else if (strstr(" agency buyer member why note payment court firm counsel ", key) != NULL)
         tl_line_add(line, text);
     else
         tl_line_word(line, text);

@@ -30,6 +30,11 @@ void tl_line_rule(struct tl_line *line, const struct tl_rule *rule);
 /* tl_line_waiting says what holds up the steps of a policy, if anything does.  Accepts NULL. */
 void tl_line_waiting(struct tl_line *line, const struct tl_policy *policy);
 
+/* findings.c: tl_line_finding says what the contract has found, without its codes.  tl_line_law
+ * says why a rule of law (enum tl_law) stands in the way. */
+void tl_line_finding(struct tl_line *line, const char *why);
+void tl_line_law(struct tl_line *line, uint8_t law);
+
 /* sentences.c */
 enum tl_topic {
     TL_TOPIC_MESSAGE,

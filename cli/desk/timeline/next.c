@@ -10,10 +10,12 @@
 #include "reporting/money_waits.h"
 #include "reporting/receivables.h"
 #include "reporting/waiting_reports.h"
+#include "reporting/wrong_number.h"
 #include "workspace/agreement.h"
 
 #include "reporting/table.h"
 
+#include "tl/deadlines.h"
 #include "tl/facets.h"
 #include "tl/law.h"
 #include "tl/outbox.h"
@@ -131,6 +133,13 @@ static void say_wait(const struct tl_timeline *t, struct tl_line *line, const st
 {
     const char *wait = tl_json_get_str(next, "waits_for");
 
+    if (strcmp(wait, "promise") == 0 && t->c.promise_on != TL_DATE_NONE &&
+        tl_promise_counted(&t->c) >= t->c.promise_minor) {
+        tl_line_fill(line, "The promise is paid.[ Collection rests through {until_on}.]", next);
+        return;
+    }
+    if (strcmp(wait, "with_agency") == 0 && t->c.holder == t->self)
+        return;
     if (strcmp(wait, "deadline") != 0 || t->c.demand_until_on == TL_DATE_NONE ||
         t->c.demand_until_on >= t->c.rest_until_on) {
         tl_line_fill(line, pattern_of(waits, wait, NULL), next);
@@ -302,12 +311,19 @@ static void flag_terms(struct step_flags *f, struct tl_casebook *book, const str
     const bool offered = c->deal == TL_DEAL_PLAN_OFFERED || c->deal == TL_DEAL_SETTLEMENT_OFFERED;
 
     if (c->promise_on != TL_DATE_NONE) {
-        tl_line_add(&f->line, "Promised ");
+        /* The contract judges it only on its day. */
+        const bool is_paid =
+            (all->count <= 1 || shared_plan) && tl_promise_counted(c) >= c->promise_minor;
+
+        tl_line_add(&f->line, is_paid ? "Paid as promised: " : "Promised ");
         if (all->count > 1 && !shared_plan)
             say_shared(&f->line, book, all);
         else
             tl_line_money(&f->line, c->promise_minor);
-        flag_dated(f, "promise", " by ", c->promise_on);
+        if (is_paid)
+            flag(f, "promise", NULL);
+        else
+            flag_dated(f, "promise", " by ", c->promise_on);
     }
     if (c->deal == TL_DEAL_NONE)
         return;
@@ -434,6 +450,10 @@ struct tl_json *tl_standing_flags(struct tl_timeline *t)
     if (tl_case_ended(&t->c))
         return f.rows;
     flag_deals(&f, t);
+    if (tl_has_wrong_number(&t->c)) {
+        tl_line_add(&f.line, "Needs a new phone number");
+        flag(&f, "wrong_number", NULL);
+    }
     flag_callback(&f, t);
     flag_autopay(&f, &t->c);
     if (t->c.validation_until_on != TL_DATE_NONE && t->c.validation_until_on > t->book->closed_on)

@@ -1,6 +1,7 @@
 /* How one case stands: its figures, its person, and why it is with an agency. */
 #include "private.h"
 
+#include "actions/correction.h"
 #include "base/today.h"
 #include "client/requests.h"
 #include "customer/columns.h"
@@ -10,6 +11,7 @@
 #include "records/payers.h"
 #include "result/emit.h"
 #include "show/show.h"
+#include "workspace/creditor.h"
 #include "workspace/customer_pause.h"
 #include "workspace/parties.h"
 #include "workspace/payer_figures.h"
@@ -63,6 +65,7 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("payments", "payments that stand", TREE),
     TL_COLUMN("disputes", "open disputes", TREE),
     TL_COLUMN("agencies", "the ledger's agencies", TREE),
+    TL_COLUMN("may_correct", "your mandate lets you lower the balance", FLAG),
     TL_COLUMN("guest_agencies", "a guest agency can get it", FLAG),
     TL_COLUMN_END};
 static const struct tl_column person_columns[] = {
@@ -120,6 +123,9 @@ static void set_parties(const struct tl_timeline *t, struct tl_json *row)
         tl_json_set(row, "agency", tl_show_member(names, t->c.agency));
     tl_json_set_bool(row, "owned", t->c.owner == t->self);
     tl_json_set_bool(row, "held", t->c.holder == t->self);
+    tl_json_set_flag(row, "may_correct",
+                     t->c.holder == t->self && t->c.owner != t->self &&
+                         tl_may_correct(t->ws, &t->c));
     for (uint32_t i = 0; i < TL_MEMBERS_MAX; i++)
         if (i != t->self && tl_genesis_member(names, i, &member) &&
             (member.roles & (TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM)) != 0)
@@ -344,11 +350,17 @@ static void add_script(struct tl_timeline *t, struct tl_json *row,
                                    ? NULL
                                    : tl_due_add_case(&list, t->book, &t->c.id);
 
-    if (due != NULL)
-        tl_json_set(row, "script",
-                    tl_call_script(t->records, &(struct tl_call_context){
-                                                   t->book, t->ws->key.member, due, person,
-                                                   tl_json_get_chars(row, "creditor")}));
+    if (due != NULL) {
+        struct tl_json *own = t->c.owner == t->self ? tl_own_name(t->ws) : NULL;
+        struct tl_json *creditor = tl_creditor_name(t->ws, &t->c.id, t->c.owner, own);
+
+        tl_json_set(
+            row, "script",
+            tl_call_script(t->records, &(struct tl_call_context){t->book, t->ws->key.member, due,
+                                                                 person, tl_json_chars(creditor)}));
+        tl_json_free(creditor);
+        tl_json_free(own);
+    }
     tl_due_free(&list);
 }
 

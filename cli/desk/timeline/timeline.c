@@ -124,7 +124,7 @@ const char *tl_timeline_member(const struct tl_timeline *t, const char *id)
 
 static void name_members(const struct tl_timeline *t, struct tl_json *body)
 {
-    static const char *const keys[] = {"agency", "buyer", "member"};
+    static const char *const keys[] = {"agency", "buyer", "member", "counsel"};
 
     for (size_t i = 0; i < TL_COUNT(keys); i++)
         if (tl_json_get_str(body, keys[i])[0] != '\0')
@@ -218,6 +218,10 @@ struct tl_json *tl_event_of(const struct tl_timeline *t, const struct tl_db_row 
     name_undone(event, body);
     sentence = tl_sentence_of(tl_json_get_str(event, "type"), body);
     name_members(t, body);
+    if (tl_json_get(body, "why") != NULL) {
+        tl_line_finding(&line, tl_json_get_str(body, "why"));
+        tl_line_set(&line, body, "why");
+    }
     hide_author(t, event);
     *topic = sentence != NULL ? sentence->topic : TL_TOPIC_OTHER;
     tl_json_set_str(event, "topic", topics[*topic]);
@@ -281,8 +285,8 @@ static void set_citation(struct tl_json *event, const char *citation)
     struct tl_line line = {.currency = 0};
 
     if (source != NULL && strncmp(citation, caveat, strlen(caveat)) == 0)
-        TL_SHORTEN(line.text, "%s (nobody has reviewed the state's limits for %.*s)", source + 2,
-                   (int)(source - citation - (ptrdiff_t)strlen(caveat)), citation + strlen(caveat));
+        TL_SHORTEN(line.text, "%s (your counsel has not reviewed the state's rules yet)",
+                   source + 2);
     else if (strncmp(citation, own, strlen(own)) == 0)
         TL_SHORTEN(line.text, "Collection policy: %s", citation + strlen(own));
     else
@@ -299,8 +303,7 @@ static void explain_decision(struct tl_timeline *t, struct tl_json *event)
     if (tl_law_find(tl_bytes_str(tl_json_get_str(event, "rule")), &law)) {
         struct tl_line line = {.currency = 0};
 
-        tl_line_add(&line, "The rule: ");
-        tl_line_add(&line, tl_law_rule((enum tl_law)law)->says);
+        tl_line_law(&line, law);
         tl_line_add(&line, ".");
         tl_line_set(&line, event, "reason");
         return;

@@ -11,9 +11,13 @@
 #include "pipeline/callback.h"
 #include "workspace/inside.h"
 
+#include "tl/calls.h"
+
 #define CHECKS_MAX  200u /* in one request */
 #define LONG_SEARCH 25u  /* from this many checks on, the next search does not repeat them */
 #define PASSED_S    900
+
+static const char *const calls[] = {TL_BROKEN_PROMISE, "call", "campaign"}; /* as they are served */
 
 /* Of one call.  The numbers are stored. */
 enum verdict { DONE, EXPORTED, BLOCKED, OUTSIDE_HOURS, WITH_OTHER, SKIPPED, SERVED };
@@ -287,7 +291,6 @@ static void look_through(struct search *s, const struct tl_json *kind, bool own)
 
 static enum tl_status search(struct search *s, const struct tl_json *kinds)
 {
-    static const char *const calls[] = {TL_BROKEN_PROMISE, "call", "campaign"};
     struct tl_db *db = s->o.records->db;
 
     TL_EACH_ROW (row, db, "SELECT case_id, cause FROM call_passed", NULL, 0) {
@@ -359,6 +362,27 @@ enum tl_status tl_next_take(struct tl_workspace *ws, const struct tl_next_reques
     tl_json_free(s.own);
     tl_json_free(s.passed);
     return tl_why_wrap(why, status, "cannot find the next account");
+}
+
+enum tl_status tl_next_queue(struct tl_workspace *ws, const struct tl_json *survey,
+                             const char *staff, struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_json *order = tl_json_array();
+    enum tl_status status;
+
+    for (size_t i = 0; i < TL_COUNT(calls); i++) {
+        const struct tl_json *kind = tl_json_find(tl_json_get(survey, "kinds"), "kind", calls[i]);
+
+        for (uint64_t at = 0; at < tl_items_count(kind); at++) {
+            const struct tl_today_item item = tl_items_at(kind, at);
+
+            tl_json_add(order, tl_json_str(TL_ID_TEXT(&item.case_id)));
+        }
+    }
+    status = tl_call_queue(ws, &(struct tl_call_queue_request){.staff = staff, .order = order},
+                           sink, why);
+    tl_json_free(order);
+    return status;
 }
 
 enum tl_status tl_next_claimed(struct tl_workspace *ws, const char *collector,

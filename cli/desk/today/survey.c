@@ -408,6 +408,7 @@ static enum tl_status fill(struct tl_workspace *ws, struct tl_json *survey, stru
     add_obstacles(survey, book);
     add_work(survey, book, records);
     tl_survey_sending(survey, book, records);
+    tl_survey_clients(survey, book);
     status = tl_db_status(records->db, why);
     if (status == TL_OK)
         status = add_figures(ws, book, survey, why);

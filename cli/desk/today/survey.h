@@ -36,6 +36,11 @@ struct tl_today_item tl_items_at(const struct tl_json *object, uint64_t at);
 /* Shares the row of an array of sums that is for this currency, and adds it first if it is new. */
 struct tl_json *tl_survey_sum(struct tl_json *sums, int64_t currency);
 
+/* clients.c: adds "recalled", "paid_directly" and "wrong_numbers", each with its "count" and first
+ * "rows"; and "unplaced", the sums of the clients' debts that are not placed, by client and state.
+ */
+void tl_survey_clients(struct tl_json *survey, struct tl_casebook *book);
+
 /* sending.c: adds what the sender did and plans, and what is blocked. */
 void tl_survey_sending(struct tl_json *survey, struct tl_casebook *book,
                        struct tl_records *records);

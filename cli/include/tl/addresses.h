@@ -29,7 +29,8 @@ TL_MUST_USE enum tl_status tl_addresses(struct tl_workspace *ws, const struct tl
 
 /* Adds an address, which has no consent, or changes one.  A status counts for all of the customer's
  * debts.  Nothing goes to an address that is a wrong person's, bounced or reassigned, and the first
- * and the last end its consents.  A repeat changes nothing. */
+ * and the last end its consents.  After a report of a wrong number, a new number becomes the main
+ * one, the old one is marked as a wrong person's, and calls go on.  A repeat changes nothing. */
 struct tl_address_request {
     struct tl_consumer_target who;
     const char *address; /* however it is written */

@@ -49,6 +49,11 @@ struct tl_settle_request {
 TL_MUST_USE enum tl_status tl_settle(struct tl_workspace *ws,
                                      const struct tl_settle_request *request, struct tl_sink *sink,
                                      struct tl_why *why);
+/* Records nothing.  TL_ERR_REFUSED: tl_settle would be denied that amount, which must be in minor
+ * units, and that day. */
+TL_MUST_USE enum tl_status tl_settle_try(struct tl_workspace *ws,
+                                         const struct tl_settle_request *request,
+                                         struct tl_why *why);
 
 /* ---- disputes under 12 CFR 1006.38 ---- */
 

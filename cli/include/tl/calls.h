@@ -63,8 +63,9 @@ TL_MUST_USE enum tl_status tl_callback_cancel(struct tl_workspace *ws,
  * The calls that are due for the customers in that person's charge follow. */
 #define TL_CALL_QUEUE_ROWS 1000u /* the first so many */
 struct tl_call_queue_request {
-    const char *staff;  /* a login; NULL: whose key this is */
-    bool due_callbacks; /* only those */
+    const char *staff;           /* a login; NULL: whose key this is */
+    bool due_callbacks;          /* only those */
+    const struct tl_json *order; /* the ids of the cases with a due call, as they are served */
 };
 extern const struct tl_shape tl_call_queue_shape;
 TL_MUST_USE enum tl_status tl_call_queue(struct tl_workspace *ws,

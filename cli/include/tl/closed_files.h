@@ -31,7 +31,7 @@ struct tl_closed_file_request {
     uint32_t document;   /* only for tl_closed_file_write: from 1; 0 is the file itself */
 };
 /* The file's head; "placements"; "person", whose earlier values are marked; the agency's own
- * "documents"; "complaints"; and "events" as in tl_story_shape. */
+ * "documents"; "complaints"; "events" as in tl_story_shape; and its own "payments" that stand. */
 extern const struct tl_shape tl_closed_file_shape;
 TL_MUST_USE enum tl_status tl_closed_file(struct tl_workspace *ws,
                                           const struct tl_closed_file_request *request,

@@ -120,4 +120,9 @@ extern const struct tl_operation tl_op_client_requests;
 /* request, answer (approve, decline, or seen for a client's answer). */
 extern const struct tl_operation tl_op_client_request_answer;
 
+/* Whether the client with that id cannot place that account, because its host has no license or no
+ * rules for the account's state.  It asks the node, and is false without an answer. */
+bool tl_client_account_lacks_license(struct tl_workspace *ws, const char *client,
+                                     const char *account);
+
 #endif

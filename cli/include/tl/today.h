@@ -153,6 +153,10 @@ TL_MUST_USE enum tl_status tl_next_claimed(struct tl_workspace *ws, const char *
                                            struct tl_next_account *out, struct tl_why *why);
 TL_MUST_USE enum tl_status tl_next_release(struct tl_workspace *ws, const char *collector,
                                            struct tl_why *why);
+/* tl_call_queue (tl/calls.h) in the order in which tl_next_take serves it. */
+TL_MUST_USE enum tl_status tl_next_queue(struct tl_workspace *ws, const struct tl_json *survey,
+                                         const char *staff, struct tl_sink *sink,
+                                         struct tl_why *why);
 
 /* ---- approvals ---- */
 
@@ -179,5 +183,8 @@ TL_MUST_USE enum tl_status tl_approvals_of(struct tl_workspace *ws, const struct
 TL_MUST_USE enum tl_status tl_approval_answer(struct tl_workspace *ws,
                                               const struct tl_approval_request *request,
                                               struct tl_why *why);
+
+/* The TL_CAN_ bits that a person needs for the page on which a hold or a cause is mended. */
+unsigned tl_task_page_needs(const char *page);
 
 #endif

@@ -112,4 +112,9 @@ struct tl_records;
 TL_MUST_USE enum tl_status tl_tradelines_clean(struct tl_records *records, const char *folder,
                                                struct tl_why *why);
 
+/* Gives each row with a "case" the "name" and "account" of that furnisher's newest record, if the
+ * member has one.  The security log gets the reading. */
+TL_MUST_USE enum tl_status tl_tradelines_name(struct tl_workspace *ws, const struct tl_json *rows,
+                                              const char *furnisher, struct tl_why *why);
+
 #endif

@@ -52,8 +52,9 @@ static struct tl_court_duty of_approved(const struct tl_case *c, const struct tl
 {
     const int32_t near_on = before(c->sue_until_on, FILING_LEAD_DAYS);
 
-    if (at_agency)
-        return (struct tl_court_duty){"court.recall", c->released_on, c->sue_until_on};
+    if (at_agency) /* an attorney that it was forwarded to writes to the debtor itself */
+        return (struct tl_court_duty){c->forwarded ? "court.file" : "court.recall", c->released_on,
+                                      c->sue_until_on};
     if (f->legal_notice_until_on == TL_DATE_NONE) /* the notice has a row of its own */
         return (struct tl_court_duty){"court.limit", near_on, c->sue_until_on};
     return (struct tl_court_duty){c->holder == c->owner ? "court.refer" : "court.file",

@@ -203,7 +203,8 @@ static void take_sighting(const struct payment_loader *l, const struct tl_sighti
 {
     struct tl_paid_part *part = part_of(l->out, s);
 
-    if (part == NULL)
+    /* A guest records its payments through this office too, but no route of ours has seen them. */
+    if (part == NULL || (part->known.kind == TL_KNOWN_MEMBER && !s->linked))
         return;
     part->known.routes |= 1u << s->route;
     if (!s->linked)

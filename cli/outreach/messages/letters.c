@@ -210,11 +210,14 @@ struct letter_comparison {
 
 static bool compare_debt(struct letter_comparison *c, const struct tl_db_row *row)
 {
-    static const char *const words[] = {
-        "a debt has ended or left your member",   "a debt is disputed",
-        "there is a promise, plan or settlement", "the customer says that a debt is paid",
-        "a payment waits in the bank inbox",      "a debt is disputed",
-        "a debt is no longer past due",           "the customer refuses letters"};
+    static const char *const words[] = {"a debt has ended, or is no longer with you",
+                                        "a debt is disputed",
+                                        "there is a promise, plan or settlement",
+                                        "the customer says that a debt is paid",
+                                        "a payment waits in the bank inbox",
+                                        "a debt is disputed",
+                                        "a debt is no longer past due",
+                                        "the customer refuses letters"};
     const struct standing now =
         standing_of(c->records, c->book, c->letter, tl_row_cell(row, "case_id"));
     const uint64_t marks = now.marks & ~(uint64_t)tl_row_int(row, "marks");

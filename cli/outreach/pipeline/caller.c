@@ -7,6 +7,8 @@
 #include "base/moment.h"
 #include "base/today.h"
 #include "records/customers.h"
+#include "reporting/table.h"
+#include "reporting/wrong_number.h"
 #include "result/emit.h"
 
 #include "tl/calls.h"
@@ -136,6 +138,10 @@ static void add_call(struct caller_lister *l, const char *hex)
     if (tl_json_count(l->rows) >= TL_CALL_QUEUE_ROWS || tl_json_get(l->listed, hex) != NULL ||
         !tl_unhex(id.b, TL_ID_BYTES, hex))
         return;
+    tl_json_set_int(l->listed, hex, 1);
+    TL_CASE_OF (c, l->book, hex)
+        if (tl_has_wrong_number(c))
+            return;
     tl_due_load_case(&list, l->book, TL_WAY_CALLS, UINT32_MAX, &id);
     if (list.count > 0)
         tl_json_add(l->rows, row_of(&list.item[0], "call", true));
@@ -165,7 +171,10 @@ enum tl_status tl_call_queue(struct tl_workspace *ws, const struct tl_call_queue
     for (size_t i = 0; i < callbacks.count && i < TL_CALL_QUEUE_ROWS; i++)
         add_callback(&l, &callbacks.item[i]);
     cases = tl_caller_cases(records, request->due_callbacks ? 0 : staff);
-    TL_EACH_MEMBER (member, cases)
+    TL_EACH_ITEM (id, request->order)
+        if (tl_json_get(cases, tl_json_chars(id)) != NULL)
+            add_call(&l, tl_json_chars(id));
+    TL_EACH_MEMBER (member, cases) /* those that fell due since the order was made */
         add_call(&l, member.key);
     status = tl_db_status(records->db, why);
     if (status == TL_OK)

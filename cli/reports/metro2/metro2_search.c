@@ -328,6 +328,36 @@ static enum tl_status search_log(const struct tl_metro2_office *office,
     return tl_metro2_log(office, "tradelines_searched", subject, why);
 }
 
+enum tl_status tl_tradelines_name(struct tl_workspace *ws, const struct tl_json *rows,
+                                  const char *furnisher, struct tl_why *why)
+{
+    struct tl_metro2_office office;
+    struct tl_metro2_parsed *parsed;
+    struct tl_tradeline_name name;
+    TL_TEXT(subject, "the names of");
+    const enum tl_status status = tl_metro2_catch_up(&office, ws, why);
+
+    if (status != TL_OK || tl_json_count(rows) == 0 || !TL_FITS(name.furnisher, "%s", furnisher))
+        return status;
+    parsed = tl_mem_new(1, sizeof *parsed);
+    TL_EACH_ITEM (each, rows) {
+        struct tl_json *row = tl_json_keep(each);
+
+        if (tl_unhex(name.case_id.b, TL_ID_BYTES, tl_json_get_str(row, "case")))
+            TL_NEWEST_RECORD (stored, office.records, &name.case_id, name.furnisher)
+                if (tl_metro2_parse(parsed, tl_bytes(stored->bytes, stored->len), TL_METRO2_BASE)) {
+                    struct tl_json *found = row_of(&name, stored->cycle, &parsed->record, NULL);
+
+                    tl_json_share(row, found, "name account");
+                    tl_text_add(&subject, " %s", tl_json_get_str(found, "tradeline"));
+                    tl_json_free(found);
+                }
+        tl_json_free(row);
+    }
+    tl_mem_free_wiped(parsed, sizeof *parsed);
+    return tl_metro2_log(&office, "tradelines_searched", subject, why);
+}
+
 enum tl_status tl_tradeline_search(struct tl_workspace *ws,
                                    const struct tl_tradeline_search *request, struct tl_sink *sink,
                                    struct tl_why *why)

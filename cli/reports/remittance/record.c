@@ -29,6 +29,40 @@ static struct tl_bytes bank_ref(const struct tl_month_end *m)
     return tl_bytes_str(m->request->bank_ref != NULL ? m->request->bank_ref : "");
 }
 
+static enum tl_status keep_last_to_clear(void *last, const struct tl_statement_line *line)
+{
+    if (line->clears_on > ((struct tl_statement_line *)last)->clears_on)
+        *(struct tl_statement_line *)last = *line;
+    return TL_OK;
+}
+
+/* The contract denies the remittance too, but names no payment. */
+static enum tl_status refuse_uncleared(const struct tl_month_end *m, const struct tl_month *at)
+{
+    struct tl_statement_line last = {.clears_on = 0};
+    struct tl_casebook *book = NULL;
+    struct tl_json *row;
+    enum tl_status status =
+        tl_month_lines(m->client, at, &(struct tl_line_visitor){keep_last_to_clear, &last}, m->why);
+
+    if (status == TL_OK)
+        status = tl_workspace_book_if_any(m->ws, &book, &(struct tl_why){0}, m->why);
+    if (status != TL_OK)
+        return status;
+    row = TL_OBJECT(TL_STR("case", TL_ID_TEXT(&last.case_id)));
+    if (book != NULL)
+        tl_casebook_own(book, row);
+    status =
+        tl_why_set(m->why, TL_ERR_REFUSED,
+                   "the check or debit of %s on account %s has not cleared yet; record the "
+                   "remittance after %s",
+                   TL_MONEY(last.amount_minor + last.trust_minor, at->currency, TL_MONEY_FULL),
+                   tl_json_get_str(row, tl_json_get(row, "number") != NULL ? "number" : "case"),
+                   TL_DATE(at->sums.clears_on));
+    tl_json_free(row);
+    return status;
+}
+
 static enum tl_status remit(const struct tl_month_end *m, const struct tl_month *at)
 {
     const bool agency = at->receiver == m->self;
@@ -44,6 +78,8 @@ static enum tl_status remit(const struct tl_month_end *m, const struct tl_month 
             tl_inform(tl_workspace_listener(m->ws), NULL, "the remittance is already recorded");
         return TL_OK;
     }
+    if (at->sums.clears_on > m->balances.point.closed_on)
+        return refuse_uncleared(m, at);
     tl_balances_member(&m->balances, agency ? at->owner : at->receiver, other);
     b = (struct tl_body_remittance){.creditor = tl_bytes_str(other),
                                     .currency = at->currency,

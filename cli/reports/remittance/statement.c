@@ -29,6 +29,7 @@ static const struct tl_column statement_columns[] = {
     TL_COLUMN("open_minor", "unpaid", MONEY, .rank = 7),
     TL_COLUMN("state", "status", WORD, .rank = 4),
     TL_COLUMN("received", "receipt confirmed", FLAG),
+    TL_COLUMN("clears_on", "clears", DATE, .sparse = true, .in = TL_IN_JSON),
     GUEST_COLUMN,
     TL_COLUMN_END};
 

@@ -66,9 +66,12 @@ enum tl_status tl_month_row(const struct tl_balances *balances, const struct tl_
     struct tl_remittance_due due;
     const enum tl_status status = tl_month_due(month, &due, why);
 
-    if (status == TL_OK)
-        *row = row_of(balances, month, due);
-    return status;
+    if (status != TL_OK)
+        return status;
+    *row = row_of(balances, month, due);
+    if (!month->sums.settled && month->sums.clears_on > balances->point.closed_on)
+        tl_json_set_day(*row, "clears_on", month->sums.clears_on);
+    return TL_OK;
 }
 
 static enum tl_status send_months(const struct tl_report_job *job,

@@ -31,7 +31,7 @@ def paid(office):
     admin.open("Felicia Able").sees("call after lunch", "felicia@example.com", "Payment of $600.00", "Kept until")
     admin.open("Record a complaint").choose("The CFPB").press("Save complaint").sees("Answer by").check("file-closed")
     expect(admin.download("reply.txt") == b"Her letter", "the agency's own document")
-    expect(admin.download("Proof of record"), "a proof")
+    expect(admin.download("Save the receipt"), "a proof")
     text = admin.download("Download the file").decode()
     expect(all(word in text for word in ("call after lunch", "Elm Street", "reply.txt", "cfpb")), text)
     admin.open("Record the answer").press("Save answer").sees("Answered on")

@@ -171,15 +171,14 @@ static void tell(const struct tl_round *round, int64_t month, const struct count
                       tl_metro2_path(path, round, "", month, TL_METRO2_EARLIER));
     tl_run_append(text,
                   "send the credit reporting file of %04d-%02d to the bureaus.  Download it under "
-                  "Compliance, Credit reporting, or copy '%s': %" PRId64 " tradeline%s",
-                  (int)(month / 12), (int)(month % 12) + 1,
-                  tl_metro2_path(path, round, "", month, ""), counts->written,
+                  "Compliance, Credit reporting: %" PRId64 " tradeline%s",
+                  (int)(month / 12), (int)(month % 12) + 1, counts->written,
                   tl_run_plural(counts->written));
     if (counts->left_out > 0)
         tl_run_append(text, "; accounts left out: %" PRId64, counts->left_out);
     if (counts->left_out > 0 || child->warnings[0] != '\0')
-        tl_run_append(text, "; read the .notes.txt beside it");
-    tl_run_append_word(command, path);
+        tl_run_append(text, "; read the notes on its page");
+    tl_run_append_word(command, tl_metro2_path(path, round, "", month, ""));
     tl_round_tell(round, (struct tl_routine_event){.key = command,
                                                    .job = TL_JOB_METRO2,
                                                    .topic = TL_ROUTINE_TO_REVIEW,

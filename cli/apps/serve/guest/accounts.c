@@ -63,14 +63,29 @@ static void export_accounts(struct tl_page *page)
 
 /* ---- one account ---- */
 
+/* Reversals are below zero. */
+static bool has_own_payment(const struct tl_json *account)
+{
+    int64_t minor = 0;
+
+    TL_EACH_ITEM (payment, tl_json_get(account, "payments"))
+        if (tl_json_has_str(payment, "paid_to", "you"))
+            minor += tl_json_get_int(payment, "amount_minor");
+    return minor > 0;
+}
+
 static bool fits(const struct tl_guest_form *form, const struct tl_json *account)
 {
+    if (form->when == TL_GUEST_IF_BACK && tl_json_get(account, "obstacle") != NULL)
+        return false;
     if (form->when == TL_GUEST_IF_BACK)
         return tl_json_has_str(account, "state", "waiting") ||
                tl_json_has_str(account, "state", "recalled") ||
                tl_json_has_str(account, "state", "returned");
     if (form->operation == &tl_op_guest_pay_reverse)
-        return tl_json_count(tl_json_get(account, "payments")) > 0;
+        return has_own_payment(account);
+    if (form->operation == &tl_op_guest_correct)
+        return tl_json_get_bool(account, "may_correct");
     return form->when == TL_GUEST_ALWAYS || tl_json_get_bool(account, "held");
 }
 
@@ -108,13 +123,17 @@ static struct tl_json *requests_of(const struct tl_page *page, const struct tl_j
     struct tl_json *requests = tl_json_array();
 
     TL_EACH_ITEM (row, rows) {
-        if (!tl_json_has_str(row, "state", "open"))
-            continue;
-        tl_json_add(requests,
-                    TL_OBJECT(TL_STR("request", tl_json_get_str(row, "request")),
-                              TL_TREE("text", tl_say_sentence(tl_json_get_str(row, "text"))),
-                              TL_BOOL("answers", tl_guest_is_client(page) &&
-                                                     (page->can & TL_CAN_MANAGE) != 0)));
+        const bool open = tl_json_has_str(row, "state", "open");
+        struct tl_json *request = TL_OBJECT(
+            TL_TREE("text", tl_say_sentence(tl_json_get_str(row, "text"))), TL_BOOL("open", open),
+            TL_BOOL("answers",
+                    open && tl_guest_is_client(page) && (page->can & TL_CAN_MANAGE) != 0),
+            TL_STR("yes", tl_json_has_str(row, "kind", "verification") ? "Send the documents"
+                          : tl_json_get_bool(row, "may_decline")       ? "Approve"
+                                                                       : "Seen"));
+
+        tl_json_share(request, row, "request may_approve may_decline");
+        tl_json_add(requests, request);
     }
     return requests;
 }
@@ -142,6 +161,7 @@ static void show_account(struct tl_page *page)
         TL_STR("number", tl_json_get_str(account, "number")),
         TL_STR("debtor_name", tl_json_get_str(account, "name")),
         TL_TREE("status", tl_guest_facts(shape->section, account, "state")),
+        TL_TREE("obstacle", tl_json_keep(tl_json_get(account, "obstacle"))),
         TL_STR("restrictions", tl_json_get_str(account, "restrictions")),
         TL_TREE("figures", tl_guest_facts(shape->section, account,
                                           "balance_minor collected_minor placed_minor placed_on")),

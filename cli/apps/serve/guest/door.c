@@ -27,7 +27,7 @@ static bool add_terms(struct tl_page *page)
     if (others > 0)
         tl_json_set(page->data, "others", tl_say_count(others, "other member", "other members"));
     TL_SET(page->data, TL_TREE("ends", tl_say_date(tl_json_get(guest, "ends_at"))),
-           TL_TREE("offered", tl_say_terms(offered)),
+           TL_TREE("offered", tl_say_terms(offered, NULL)),
            TL_TREE("offer", tl_say("%lld", (long long)tl_json_get_int(offered, "offer"))));
     return true;
 }

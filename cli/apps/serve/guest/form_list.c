@@ -96,41 +96,47 @@ static const struct tl_form_field return_fields[] = {
 
 const struct tl_guest_form tl_guest_account_forms[] = {
     {"payment", "Record a payment", "Record only money that reached you.", "Save payment",
-     "The payment is recorded", &tl_op_guest_pay, payment_fields, TL_CAN_COLLECT, TL_GUEST_ALWAYS},
+     "The payment[ of {entries.amount_minor}] is recorded.[ The balance is now "
+     "{entries.balance_minor}.]",
+     &tl_op_guest_pay, payment_fields, TL_CAN_COLLECT, .when = TL_GUEST_ALWAYS},
     {"suit", "Record a step of the suit", "Fill in only what belongs to the step.", "Save step",
-     "The step is recorded", &tl_op_guest_suit_record, suit_fields, TL_CAN_COLLECT,
-     TL_GUEST_IF_HELD},
-    {"contact", "Record a contact", NULL, "Save contact", "The contact is recorded",
-     &tl_op_guest_contact, contact_fields, TL_CAN_COLLECT, TL_GUEST_IF_HELD},
-    {"document", "Add a document", NULL, "Add document", "The document is added",
-     &tl_op_guest_document_add, document_fields, TL_CAN_COLLECT, TL_GUEST_IF_HELD},
-    {"promise", "Record a promise", NULL, "Save promise", "The promise is recorded",
-     &tl_op_guest_promise, promise_fields, TL_CAN_COLLECT, TL_GUEST_IF_HELD},
-    {"settlement", "Record a settlement", "Below your authority, this asks the owner instead.",
-     "Save settlement", "The settlement is recorded", &tl_op_guest_settle, promise_fields,
-     TL_CAN_COLLECT, TL_GUEST_IF_HELD},
+     "The step is recorded.", &tl_op_guest_suit_record, suit_fields, TL_CAN_COLLECT,
+     .when = TL_GUEST_IF_HELD},
+    {"contact", "Record a contact", NULL, "Save contact", "The contact is recorded.",
+     &tl_op_guest_contact, contact_fields, TL_CAN_COLLECT, .when = TL_GUEST_IF_HELD},
+    {"document", "Add a document", NULL, "Add document", "The document is added.",
+     &tl_op_guest_document_add, document_fields, TL_CAN_COLLECT, .when = TL_GUEST_IF_HELD},
+    {"promise", "Record a promise", NULL, "Save promise",
+     "The promise[ of {entries.amount_minor}] is recorded[, to be paid by {entries.due_on}].",
+     &tl_op_guest_promise, promise_fields, TL_CAN_COLLECT, .when = TL_GUEST_IF_HELD},
+    {"settlement", "Record a settlement", "Below your authority, this asks the creditor instead.",
+     "Save settlement",
+     "The settlement[ of {entries.amount_minor}] is recorded[, to be paid by {entries.due_on}].",
+     &tl_op_guest_settle, promise_fields, TL_CAN_COLLECT, .when = TL_GUEST_IF_HELD},
     {"dispute", "Record a dispute", "Collection stops until the debt is verified.", "Save dispute",
-     "The dispute is recorded", &tl_op_guest_dispute, dispute_fields, TL_CAN_COLLECT,
-     TL_GUEST_IF_HELD},
+     "The dispute is recorded.", &tl_op_guest_dispute, dispute_fields, TL_CAN_COLLECT,
+     .when = TL_GUEST_IF_HELD},
     {"report", "Report an opt-out, bankruptcy or death", NULL, "Save report",
-     "The report is recorded", &tl_op_guest_protection, fact_fields, TL_CAN_COLLECT,
-     TL_GUEST_IF_HELD},
-    {"request", "Ask the owner", NULL, "Send request", "The owner is asked", &tl_op_guest_ask,
-     ask_fields, TL_CAN_COLLECT, TL_GUEST_IF_HELD},
+     "The report is recorded.", &tl_op_guest_protection, fact_fields, TL_CAN_COLLECT,
+     .when = TL_GUEST_IF_HELD},
+    {"request", "Ask the creditor", NULL, "Send request", "The creditor is asked.",
+     &tl_op_guest_ask, ask_fields, TL_CAN_COLLECT, .when = TL_GUEST_IF_HELD},
     {"reversal", "Reverse a payment", "Only a payment that you recorded.", "Reverse payment",
-     "The payment is reversed", &tl_op_guest_pay_reverse, reversal_fields, TL_CAN_COLLECT,
-     TL_GUEST_ALWAYS},
-    {"correction", "Correct the balance", NULL, "Save correction", "The balance is corrected",
-     &tl_op_guest_correct, correction_fields, TL_CAN_COLLECT, TL_GUEST_IF_HELD},
+     "The payment[ of {entries.amount_minor}] is reversed.[ The balance is now "
+     "{entries.balance_minor}.]",
+     &tl_op_guest_pay_reverse, reversal_fields, TL_CAN_COLLECT, .when = TL_GUEST_ALWAYS},
+    {"correction", "Correct the balance", NULL, "Save correction",
+     "The balance is corrected.[ It is now {entries.balance_minor}.]", &tl_op_guest_correct,
+     correction_fields, TL_CAN_COLLECT, .when = TL_GUEST_IF_HELD},
     {"recall", "Recall the account", "Collection stops at once.", "Recall account",
-     "The account is recalled", &tl_op_guest_recall, recall_fields, TL_CAN_MANAGE,
-     TL_GUEST_IF_HELD},
+     "The account is recalled.", &tl_op_guest_recall, recall_fields, TL_CAN_MANAGE,
+     .when = TL_GUEST_IF_HELD},
     {"return", "Return the account", "You then no longer see the debtor’s details.",
-     "Return account", "The account is returned", &tl_op_guest_return, return_fields, TL_CAN_MANAGE,
-     TL_GUEST_IF_HELD},
-    {"place", "Place the account again", "Your host collects it on your present terms.",
-     "Place account", "The account is placed", &tl_op_guest_place_again, NULL, TL_CAN_COLLECT,
-     TL_GUEST_IF_BACK},
+     "Return account", "The account is returned.", &tl_op_guest_return, return_fields,
+     TL_CAN_MANAGE, .when = TL_GUEST_IF_HELD},
+    {"place", "Place the account again", "The agency collects it on your present terms.",
+     "Place account", "The account is placed.", &tl_op_guest_place_again, NULL, TL_CAN_COLLECT,
+     .when = TL_GUEST_IF_BACK},
     {.path = NULL}};
 
 static const struct tl_form_field license_fields[] = {
@@ -143,26 +149,25 @@ const struct tl_guest_form tl_guest_license_form = {"license",
                                                     "Enter or renew a license",
                                                     "It replaces your license for that state.",
                                                     "Save license",
-                                                    "The license is saved",
+                                                    "The license is saved.",
                                                     &tl_op_guest_license_set,
                                                     license_fields,
                                                     TL_CAN_MANAGE,
-                                                    TL_GUEST_ALWAYS};
+                                                    .when = TL_GUEST_ALWAYS};
 
 static const struct tl_form_field agree_fields[] = {
     {"bank_ref", "The transfer’s reference", .look = TL_INPUT_SHORT,
      .note = "Optional. It goes on the ledger, so leave names out."},
     END};
-const struct tl_guest_form tl_guest_agree_form = {
-    "agree",
-    "Agree on the statement",
-    "You confirm its figures, and that the remittance was made in full.",
-    "Agree",
-    "Your agreement is recorded",
-    &tl_op_guest_statement_agree,
-    agree_fields,
-    TL_CAN_MANAGE,
-    TL_GUEST_ALWAYS};
+/* Its words name the amount, and depend on the side: see money.c. */
+const struct tl_guest_form tl_guest_remittance_form = {
+    .path = "remittance",
+    .done =
+        "The remittance[ of {statements.remitted_minor}] is recorded, and the month is settled.",
+    .operation = &tl_op_guest_statement_agree,
+    .fields = agree_fields,
+    .can = TL_CAN_MANAGE,
+    .without = "invoice_paid"};
 
 static const struct tl_form_field invoice_fields[] = {
     {"invoice_paid", "Received so far, in all", .look = TL_INPUT_AMOUNT, .required = true}, END};
@@ -170,22 +175,23 @@ const struct tl_guest_form tl_guest_invoice_form = {"invoice",
                                                     "Record payment of your invoice",
                                                     NULL,
                                                     "Save payment",
-                                                    "The payment is recorded",
+                                                    "The payment is recorded.",
                                                     &tl_op_guest_statement_agree,
                                                     invoice_fields,
                                                     TL_CAN_MANAGE,
-                                                    TL_GUEST_ALWAYS};
+                                                    .when = TL_GUEST_ALWAYS,
+                                                    .without = "bank_ref"};
 
 static const struct tl_form_field facts_fields[] = {TL_FACTS_ANSWER_FIELDS, END};
 const struct tl_guest_form tl_guest_facts_form = {"facts",
                                                   "Answer for missing facts",
                                                   (TL_FACTS_FORM_ABOUT),
                                                   "Save answers",
-                                                  "The answers are recorded",
+                                                  "Your answers are saved.",
                                                   &tl_op_guest_facts_answer,
                                                   facts_fields,
                                                   TL_CAN_COLLECT,
-                                                  TL_GUEST_ALWAYS};
+                                                  .when = TL_GUEST_ALWAYS};
 
 #define UPLOAD_FIELDS                                                                              \
     {"file", "CSV file or workbook", .look = TL_INPUT_FILE},                                       \
@@ -212,7 +218,7 @@ const struct tl_guest_form tl_guest_place_form = {
     &tl_op_guest_place,
     place_fields,
     TL_CAN_COLLECT,
-    TL_GUEST_ALWAYS};
+    .when = TL_GUEST_ALWAYS};
 static const struct tl_form_field payments_fields[] = {UPLOAD_FIELDS, END};
 const struct tl_guest_form tl_guest_payments_form = {
     "upload",
@@ -224,4 +230,4 @@ const struct tl_guest_form tl_guest_payments_form = {
     &tl_op_guest_payments,
     payments_fields,
     TL_CAN_COLLECT,
-    TL_GUEST_ALWAYS};
+    .when = TL_GUEST_ALWAYS};

@@ -1,6 +1,8 @@
 /* Shows and saves any form of a guest's. */
 #include "guest.h"
 
+#include "pages/forms/fact_fields.h"
+#include "web/confirm.h"
 #include "web/visit.h"
 
 #include "tl/hosting.h"
@@ -17,11 +19,10 @@ bool tl_guest_may_use(const struct tl_page *page, const struct tl_guest_form *fo
 const struct tl_form_field *tl_guest_fields(struct tl_form_fields *room,
                                             const struct tl_guest_form *form)
 {
-    return tl_form_fields(room, form->operation, form->fields,
-                          form == &tl_guest_agree_form     ? NOT_TYPED " invoice_paid"
-                          : form == &tl_guest_invoice_form ? NOT_TYPED " bank_ref"
-                          : form == &tl_guest_facts_form   ? "name"
-                                                           : NOT_TYPED);
+    TL_TEXT(without, "%s %s", form == &tl_guest_facts_form ? "name" : NOT_TYPED,
+            form->without != NULL ? form->without : "");
+
+    return tl_form_fields(room, form->operation, form->fields, without);
 }
 
 /* A verdict has its reason in the result. */
@@ -51,6 +52,7 @@ const struct tl_json *tl_guest_save(struct tl_page *page, const struct tl_guest_
     result = tl_sink_tree_value(sink);
     TL_EACH_ITEM (warning, tl_json_get(result, "warnings"))
         tl_page_warn(page, "%s", tl_json_get_str(warning, "text"));
+    tl_page_warn_of_gaps(page, result);
     if (status == TL_ERR_REFUSED && result != NULL)
         tl_page_error(page, NULL, "this had no effect: %s", reason_in(result));
     else if (status != TL_OK)
@@ -64,16 +66,13 @@ static void tell(struct tl_page *page, const struct tl_guest_form *form,
 {
     const struct tl_json *entry = tl_json_at(tl_json_get(result, "entries"), 0);
 
-    if (tl_json_has_str(entry, "outcome", "violation"))
-        tl_page_warn(page, "%s, but it broke a compliance rule: %s", form->done, reason_in(result));
-    else if (tl_json_has_str(entry, "outcome", "asked"))
+    if (tl_json_has_str(entry, "outcome", "asked"))
         tl_page_notice(page,
-                       "the owner is asked, and nothing is agreed yet.  The overview will show "
+                       "the creditor is asked, and nothing is agreed yet.  The overview will show "
                        "the answer");
-    else
-        tl_page_notice(page, "%s",
-                       tl_json_has_str(entry, "outcome", "unchanged") ? "this was already recorded"
-                                                                      : form->done);
+    else if (!tl_page_confirm(page, form->done, result) &&
+             tl_json_has_str(entry, "outcome", "violation"))
+        tl_page_warn(page, "%s", reason_in(result));
 }
 
 void tl_guest_use_form(struct tl_page *page, const struct tl_guest_form *form, const char *crumb,
@@ -85,7 +84,7 @@ void tl_guest_use_form(struct tl_page *page, const struct tl_guest_form *form, c
     struct tl_why why = {0};
 
     if (!tl_guest_may_use(page, form)) {
-        (void)tl_page_refuse(page, 403, "this is not open to your role or your kind of guest");
+        (void)tl_page_refuse(page, 403, "this is not open to your role or your kind of business");
         return;
     }
     if (tl_page_is_post(page))

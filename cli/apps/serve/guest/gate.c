@@ -93,8 +93,8 @@ static bool may_come_in(struct tl_page *page)
     if (status == TL_ERR_NOT_FOUND)
         return tl_visit_ask_to_sign_in(page);
     if (status == TL_ERR_EXPIRED)
-        return tl_page_refuse(page, 403,
-                              "your access has ended.  Your host can still give you your file");
+        return tl_page_refuse(
+            page, 403, "your access has ended.  Whoever invited you can still give you your file");
     return status == TL_OK ? tl_visit_has_role(page) : refuse_records(page, &why);
 }
 

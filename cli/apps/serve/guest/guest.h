@@ -51,11 +51,12 @@ struct tl_guest_form {
     const struct tl_form_field *fields;
     unsigned can; /* TL_CAN_ bits */
     enum { TL_GUEST_ALWAYS, TL_GUEST_IF_HELD, TL_GUEST_IF_BACK } when;
+    const char *without; /* further parameters that get no field; optional */
 };
 /* Of an account, at /accounts/{case}/PATH. */
 extern const struct tl_guest_form tl_guest_account_forms[];
-extern const struct tl_guest_form tl_guest_license_form, tl_guest_agree_form, tl_guest_invoice_form,
-    tl_guest_place_form, tl_guest_facts_form, tl_guest_payments_form;
+extern const struct tl_guest_form tl_guest_license_form, tl_guest_remittance_form,
+    tl_guest_invoice_form, tl_guest_place_form, tl_guest_facts_form, tl_guest_payments_form;
 bool tl_guest_may_use(const struct tl_page *page, const struct tl_guest_form *form);
 /* Shows the form, or saves it and goes to `back`. */
 void tl_guest_use_form(struct tl_page *page, const struct tl_guest_form *form, const char *crumb,

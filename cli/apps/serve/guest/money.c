@@ -1,6 +1,7 @@
 /* A guest's uploads and statements. */
 #include "guest.h"
 
+#include "pages/guests/terms.h"
 #include "web/words.h"
 
 #include "tl/guest_work.h"
@@ -63,8 +64,29 @@ static void show_statements(struct tl_page *page)
         return;
     tl_json_set(page->data, "table",
                 tl_guest_table(page, tl_op_guest_statements.shape, "statements", list,
-                               "month state collected_minor commission_minor remitted_minor"));
+                               "month state collected_minor direct_minor commission_minor "
+                               "costs_minor remitted_minor"));
     tl_page_show(page, "guest/statements", "Statements");
+}
+
+/* The caller gets the words of the button that settles the month, or NULL if none waits.  They name
+ * the money, because the ledger takes it out of the agency's trust account. */
+static struct tl_json *settling_words(const struct tl_page *page, const struct tl_json *rows)
+{
+    TL_EMPTY_TEXT(amounts);
+    bool waits = false;
+
+    TL_EACH_ITEM (row, rows) {
+        struct tl_json *amount = tl_say_row_amount(row, "remitted_minor");
+
+        waits = waits || tl_json_get_bool(row, "to_agree");
+        if (tl_json_get_bool(row, "to_agree") && tl_json_get_int(row, "remitted_minor") != 0)
+            tl_text_add(&amounts, "%s%s", amounts[0] != '\0' ? " and " : "", tl_json_chars(amount));
+        tl_json_free(amount);
+    }
+    if (amounts[0] == '\0')
+        return waits ? tl_json_str("Settle the month without a remittance") : NULL;
+    return tl_say(tl_guest_is_client(page) ? "We have received %s" : "We have sent %s", amounts);
 }
 
 static void show_statement(struct tl_page *page)
@@ -78,19 +100,20 @@ static void show_statement(struct tl_page *page)
         return;
     sums = tl_json_array();
     TL_EACH_ITEM (row, rows) {
-        tl_json_add(
-            sums,
-            TL_OBJECT(TL_TREE(
-                "facts", tl_guest_facts(shape->section, row,
-                                        "state mode collected_minor direct_minor commission_minor "
-                                        "costs_minor remitted_minor invoice_minor open_minor"))));
-        tl_json_set_flag(page->data, "to_agree", tl_json_get_bool(row, "to_agree"));
+        struct tl_json *facts =
+            tl_guest_facts(shape->section, row,
+                           "state collected_minor direct_minor commission_minor "
+                           "costs_minor remitted_minor invoice_minor open_minor clears_on");
+
+        tl_json_add(sums,
+                    TL_OBJECT(TL_TREE("facts", facts),
+                              TL_STR("remits", tl_remit_words(tl_json_get_str(row, "mode")))));
         tl_json_set_flag(page->data, "invoiced",
                          tl_json_get_int(row, "open_minor") != 0 && !tl_guest_is_client(page));
     }
     tl_json_set_str(page->data, "month", tl_page_exact(page, "month"));
     tl_json_set(page->data, "called", tl_say_date(tl_json_get(page->data, "month")));
-    tl_json_set(page->data, "sums", sums);
+    TL_SET(page->data, TL_TREE("sums", sums), TL_TREE("settle", settling_words(page, rows)));
     tl_json_set(page->data, "table",
                 tl_guest_table(page, shape, "payments", month,
                                "case name date kind collected_minor direct_minor rate_bp "
@@ -100,20 +123,33 @@ static void show_statement(struct tl_page *page)
 
 static void use_month_form(struct tl_page *page, const struct tl_guest_form *form)
 {
-    if (tl_guest_look_up(page, &tl_op_guest_statement, "month") == NULL)
-        return;
     TL_TEXT(back, "/statements/%s", tl_page_exact(page, "month"));
-    tl_guest_use_form(page, form, tl_page_exact(page, "month"), back);
+
+    tl_guest_use_form(page, form, "The statement", back);
 }
 
-static void agree(struct tl_page *page)
+static void record_remittance(struct tl_page *page)
 {
-    use_month_form(page, &tl_guest_agree_form);
+    const struct tl_json *month = tl_guest_look_up(page, &tl_op_guest_statement, "month");
+    struct tl_json *words = settling_words(page, tl_json_get(month, "statements"));
+    struct tl_guest_form form = tl_guest_remittance_form;
+
+    form.title = "Record the remittance";
+    form.button = words != NULL ? tl_json_chars(words) : form.title;
+    form.about = tl_guest_is_client(page)
+                     ? "Do this only once the money is in your bank account. It settles the month: "
+                       "the agency then no longer holds this money for you. It cannot be undone."
+                     : "Do this only once you have sent the money. It settles the month, and "
+                       "cannot be undone.";
+    if (month != NULL)
+        use_month_form(page, &form);
+    tl_json_free(words);
 }
 
 static void record_invoice(struct tl_page *page)
 {
-    use_month_form(page, &tl_guest_invoice_form);
+    if (tl_guest_look_up(page, &tl_op_guest_statement, "month") != NULL)
+        use_month_form(page, &tl_guest_invoice_form);
 }
 
 static void give(struct tl_page *page, const struct tl_operation *operation, const char *ending)
@@ -140,8 +176,8 @@ const struct tl_page_route tl_guest_money_routes[] = {
     {"GET", "/statements/{month}", show_statement, 0, TL_PAGE_LONG},
     {"GET", "/statements/{month}/payments", give_payments, 0, 0},
     {"GET", "/statements/{month}/evidence", give_evidence, 0, 0},
-    {"GET", "/statements/{month}/agree", agree, TL_CAN_MANAGE, 0},
-    {"POST", "/statements/{month}/agree", agree, TL_CAN_MANAGE, 0},
+    {"GET", "/statements/{month}/agree", record_remittance, TL_CAN_MANAGE, 0},
+    {"POST", "/statements/{month}/agree", record_remittance, TL_CAN_MANAGE, 0},
     {"GET", "/statements/{month}/invoice", record_invoice, TL_CAN_MANAGE, 0},
     {"POST", "/statements/{month}/invoice", record_invoice, TL_CAN_MANAGE, 0},
     {.method = NULL}};

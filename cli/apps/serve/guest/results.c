@@ -3,6 +3,7 @@
 
 #include "web/visit.h"
 #include "web/words.h"
+#include "wording/state_areas.h"
 
 #include "tl/check.h"
 
@@ -48,6 +49,11 @@ static struct tl_json *words_of(const struct tl_section *section, const struct t
         return tl_say_amount(value, tl_json_get(row, "currency"));
     if (column->kind == TL_COLUMN_DATE || strcmp(column->key, "month") == 0)
         return tl_say_date(value);
+    if (strcmp(column->key, "jurisdiction") == 0 ||
+        (strcmp(column->key, "state") == 0 && column->kind == TL_COLUMN_TEXT))
+        return tl_json_str(tl_area_name((char[TL_AREA_NAME_TEXT]){0}, tl_json_chars(value)));
+    if (strcmp(column->key, "paid_to") == 0 && !tl_json_has_str(row, "paid_to", "you"))
+        return tl_json_str(tl_json_get_bool(row, "to_agency") ? "The agency" : "The creditor");
     if (column->kind == TL_COLUMN_WORD)
         return tl_say_label(tl_json_chars(value));
     return tl_json_str(tl_cell_words(room, section, column, row));

@@ -80,7 +80,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/overpayments*", "/help/guides/payments#refund-an-overpayment"},
     {"/sales*", "/help/guides/sales"},
     {"/reviews*", "/help/guides/other-parties"},
-    {"/requests", "/help/guides/other-parties"},
+    {"/requests*", "/help/guides/other-parties"},
     {"/forms/invoice", "/help/guides/single-invoice"},
     {"/forms/card-*", "/help/guides/cards#refund-a-payment"},
     {"/forms/debit-cancel", "/help/guides/debits#when-something-goes-wrong"},

@@ -2,6 +2,8 @@
  */
 #include "private.h"
 
+#include "tl/tradelines.h"
+
 static enum tl_status count_files(struct tl_workspace *ws, const struct tl_json *,
                                   struct tl_json **out, struct tl_why *why)
 {
@@ -102,6 +104,7 @@ void tl_credit_file_page(struct tl_page *page)
     const struct tl_json *lines;
     struct tl_json *args;
     struct tl_json *rows;
+    struct tl_why why = {0};
 
     if (!tl_credit_side_open(&side, page))
         return;
@@ -119,6 +122,11 @@ void tl_credit_file_page(struct tl_page *page)
     TL_SET(args, TL_INT("first", (int64_t)tl_page_offset(page)), TL_INT("limit", TL_PAGE_ROWS + 1));
     lines = tl_page_ask(page, &tl_op_bureau_file_tradelines, args);
     if (lines == NULL)
+        return;
+    if ((page->can & TL_CAN_PERSONAL) != 0 &&
+        !tl_page_is_ok(page,
+                       tl_tradelines_name(page->ws, lines, tl_page_exact(page, "furnisher"), &why),
+                       &why))
         return;
     rows = tl_json_array();
     for (size_t i = 0; i < tl_json_count(lines) && i < TL_PAGE_ROWS; i++)

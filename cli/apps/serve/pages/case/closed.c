@@ -118,6 +118,15 @@ static void word_complaint(struct tl_json *item, const struct tl_json *row, cons
                                      tl_json_get_str(row, "ref"))));
 }
 
+static void word_payment(struct tl_json *item, const struct tl_json *row, const char *id)
+{
+    TL_SET(item, TL_TREE("day", tl_say_date(tl_json_get(row, "paid_on"))),
+           TL_TREE("amount", tl_say_row_amount(row, "amount_minor")),
+           TL_TREE("reverse", TL_LINK("/forms/reversal", "case", id, "payment",
+                                      tl_json_get_str(row, "payment"), "paid_on",
+                                      tl_json_get_str(row, "paid_on"))));
+}
+
 /* The template gets KEY.rows, unless the section is empty. */
 static void add_section(struct tl_page *page, const struct tl_json *file, const char *key,
                         void (*word)(struct tl_json *, const struct tl_json *, const char *))
@@ -186,6 +195,7 @@ void tl_closed_file_page(struct tl_page *page)
         tl_json_set(page->data, "head", head_of(page, file));
         tl_json_share_given(page->data, file, "case");
         add_section(page, file, "placements", word_placement);
+        add_section(page, file, "payments", word_payment);
         add_section(page, file, "person", word_field);
         add_section(page, file, "documents", word_document);
         add_section(page, file, "complaints", word_complaint);

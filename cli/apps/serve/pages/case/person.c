@@ -1,9 +1,11 @@
 /* Saves a person's contact details, and a document. */
 #include "case.h"
 
+#include "base/among.h"
 #include "base/email_address.h"
 #include "client/person_zones.h"
 
+#include "tl/addresses.h"
 #include "tl/attachments.h"
 #include "tl/consumer.h"
 #include "tl/customer_records.h"
@@ -75,6 +77,23 @@ static enum tl_status check_email(const struct tl_named_value *changes, size_t c
     return TL_OK;
 }
 
+/* Through the list of numbers, which keeps the wrong one marked and lets calls go on. */
+static enum tl_status replace_wrong_number(const struct tl_open_case *c, struct tl_why *why)
+{
+    const char *phone = typed(c->page, "phone");
+    const struct tl_address_request request = {
+        .who.target = {.name = c->id, .kind = TL_TARGET_INVOICE}, .address = phone, .main = true};
+    enum tl_status status;
+
+    if (phone[0] == '\0' || tl_json_has_str(tl_json_get(c->standing, "person"), "phone", phone) ||
+        tl_json_find(tl_json_get(c->standing, "flags"), "kind", "wrong_number") == NULL)
+        return TL_OK;
+    status = tl_address_record(c->page->ws, &request, TL_UNSEEN, why);
+    if (status == TL_ERR_USAGE)
+        why->field = "phone";
+    return status;
+}
+
 /* The move comes last, because it takes its time zones from the stored address and phone number. */
 enum tl_status tl_case_save_person(const struct tl_open_case *c, struct tl_why *why)
 {
@@ -93,6 +112,8 @@ enum tl_status tl_case_save_person(const struct tl_open_case *c, struct tl_why *
         return tl_why_field(why, TL_ERR_USAGE, "state", "a move needs a US state, like NY");
     if (request.field_count == 0 && !moved)
         return tl_why_set(why, TL_ERR_USAGE, "you have not changed anything");
+    if (status == TL_OK)
+        status = replace_wrong_number(c, why);
     if (status == TL_OK && request.field_count > 0)
         status = put(c, &request, why);
     return status == TL_OK && moved ? move(c, whole, why) : status;

@@ -4,7 +4,10 @@
 #include "base/moment.h"
 #include "vault/invoice_fields.h"
 
+#include "web/operations.h"
+
 #include "tl/attachments.h"
+#include "tl/guest_work.h"
 
 static void add_figure(struct tl_json *figures, const char *label, struct tl_json *value,
                        const char *before, const struct tl_json *date)
@@ -147,6 +150,23 @@ static void add_documents(const struct tl_open_case *c)
     tl_json_set(c->page->data, "documents", items);
 }
 
+/* False: it has answered. */
+static bool add_requests(const struct tl_open_case *c)
+{
+    const struct tl_json *result = tl_page_ask(
+        c->page, &tl_op_client_requests, TL_OBJECT(TL_STR("case", c->id), TL_BOOL("all", true)));
+    struct tl_json *items = tl_json_array();
+
+    TL_EACH_ITEM (row, tl_json_get(result, "requests"))
+        tl_json_add(items,
+                    TL_OBJECT(TL_SHARED("text", row),
+                              TL_BOOL("waits", tl_json_has_str(row, "state", "open")),
+                              TL_TREE("asked", tl_say_date(tl_json_get(row, "asked_on"))),
+                              TL_TREE("answered", tl_say_date(tl_json_get(row, "answered_on")))));
+    tl_json_set(c->page->data, "requests", items);
+    return result != NULL;
+}
+
 void tl_case_page(struct tl_page *page)
 {
     struct tl_json *data = page->data;
@@ -175,6 +195,8 @@ void tl_case_page(struct tl_page *page)
         tl_case_addresses(&c);
     }
     tl_case_offer_forms(&c, NULL);
+    if (tl_json_has_str(c.standing, "placement", "placed") && !add_requests(&c))
+        return;
     if (tl_case_history(&c, c.path, false))
         tl_page_show(page, "case/case", "Case");
 }

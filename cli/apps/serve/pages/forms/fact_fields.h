@@ -12,7 +12,7 @@
                 "other", "Other")},                                                                \
     {"due_is_first", "Is the due date the first one that was missed?", .look = TL_INPUT_SELECT,    \
      TL_CHOICES("", "No new answer", "yes", "Yes", "no", "No, or not always")},                    \
-    {"balance_date", "Since when has each balance not changed?", .look = TL_INPUT_SELECT,          \
+    {"balance_date", "Which date in the file is each balance from?", .look = TL_INPUT_SELECT,          \
      TL_CHOICES("", "No new answer", "service", "The date of service, or of the invoice",          \
                 "statement", "The last statement", "payment", "The last payment",                  \
                 "charge_off", "The charge-off")}
@@ -31,6 +31,9 @@
 
 #define TL_FACTS_FORM_ABOUT                                                                        \
     "An answer reaches the debts that lack that fact, and the first three are remembered. If the " \
-    "debts differ, load their file again with a column for the fact."
+    "debts differ, upload their file again with a column for the fact."
+
+/* Warns of each question that the answers in `result` have left open, and says why. */
+void tl_page_warn_of_gaps(struct tl_page *page, const struct tl_json *result);
 
 #endif

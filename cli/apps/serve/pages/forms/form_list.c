@@ -34,6 +34,17 @@ static const struct tl_form_field payment_fields[] = {
     TL_FORM_SAME_AS,
     {.name = NULL}};
 
+static const struct tl_form_field reversal_fields[] = {
+    {"case", "Account", .look = TL_INPUT_HIDDEN, .required = true},
+    {"payment", "Payment", .look = TL_INPUT_HIDDEN},
+    {"paid_on", "Paid on", .look = TL_INPUT_HIDDEN},
+    {"reason", "Reason",
+     TL_CHOICES("bounced", "It bounced", "chargeback", "It was charged back", "unauthorized",
+                "The customer did not authorize it", "error", "It was entered in error")},
+    {"date", "Reversed on", .note = "Leave it empty for today."},
+    {"again", "A second payment came back", .asked_by = " again "},
+    {.name = NULL}};
+
 static const struct tl_form_field link_fields[] = {
     {"customer", "Customer to keep", .look = TL_INPUT_CUSTOMER, .note = "Its name or number."},
     {"other", "Its duplicate", .look = TL_INPUT_CUSTOMER},
@@ -168,29 +179,30 @@ static const struct tl_form_field facts_fields[] = {{"client", "Client or source
     {                                                                                              \
         "party", "With", .required = true, .look = TL_INPUT_PARTY                                  \
     }
-#define POWER(NAME, LABEL, USUAL)                                                                  \
+#define POWER(NAME, LABEL)                                                                         \
     {                                                                                              \
         NAME, LABEL, .look = TL_INPUT_SELECT,                                                      \
-                     TL_CHOICES("", ("As agreed; at first " USUAL), "yes", "Yes", "no", "No")      \
+                     TL_CHOICES("", "No change", "yes", "Yes", "no", "No")                         \
     }
 
 static const struct tl_form_field mandate_fields[] = {
     PARTY,
-    {"commission", "A guest’s commission, in percent", .look = TL_INPUT_SHORT,
+    {"commission", "Commission, in percent", .look = TL_INPUT_SHORT,
      .note = "It applies to later placements. Between members, the policy sets it."},
-    {"settle_percent", "Least settlement without approval, in percent", .note = "At first 100."},
-    POWER("corrects", "May the collector lower a wrong balance?", "yes"),
-    POWER("refunds", "May it refund, and resume after a bounce?", "yes"),
-    POWER("reports", "May it report to credit bureaus?", "no"),
-    POWER("sues", "May it forward a suit that the owner approves?", "yes"),
+    {"settle_percent", .label = "Least settlement without approval, in percent"},
+    POWER("reports", "May the agency report debtors to credit bureaus?"),
+    POWER("corrects", "May it lower a balance that is wrong?"),
+    POWER("refunds", "May it refund without a review, and resume after a bounce?"),
+    POWER("sues", "May it give an approved suit to an attorney?"),
     {"legal_commission", "Its commission in a suit, in percent", .look = TL_INPUT_SHORT},
     {"attorney_fee", "The attorney's fee, in percent", .look = TL_INPUT_SHORT},
     {"cost_limit", "Costs that it may advance on one debt", .look = TL_INPUT_AMOUNT},
     {"remit", "Remittance", .look = TL_INPUT_SELECT, .rare = true,
-     TL_CHOICES("", "As agreed", "net", "Net", "gross", "Gross", "combined", "Combined")},
+     TL_CHOICES("", "No change", "net", "Net", "gross", "Gross", "combined", "Combined")},
     {"tail_days", "Days of commission after a placement ends", .rare = true},
-    {"share", "A guest agency’s share of placements", .rare = true},
-    {"clearing_days", "Days until a check has cleared", .rare = true, .note = "At first 10."},
+    {"share", "An agency’s share of placements", .rare = true},
+    {"clearing_days", "Days until a check has cleared", .rare = true},
+    {"keep", "Keep what I leave empty", .look = TL_INPUT_HIDDEN, .preset = "true"},
     {.name = NULL}};
 static const struct tl_form_field party_fields[] = {PARTY, {.name = NULL}};
 static const struct tl_form_field proposal_fields[] = {
@@ -210,6 +222,14 @@ const struct tl_plain_form tl_plain_forms[] = {
      .button = "Save payment", .done = "The payment is recorded.", .back = "/money",
      .operation = &tl_op_pay, .fields = payment_fields, .without = "customer currency",
      .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
+    {"reversal", "Reverse a payment",
+     .about = "The amount is owed again, and leaves your statement. If your terms let you resume "
+              "after a bounce, a paid account comes back to you. Otherwise the client is asked to "
+              "place it again.",
+     .button = "Reverse the payment",
+     .done = "The payment[ of {entries.amount_minor}] is reversed.", .back = "/files",
+     .operation = &tl_op_pay_reverse, .fields = reversal_fields,
+     .without = "customer currency amount_minor", .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
     {"invoice", "Record an invoice",
      .about = "The customer's details apply to all of the customer's open cases.",
      .button = "Save invoice", .done = "The invoice is recorded.", .back = "/cases",

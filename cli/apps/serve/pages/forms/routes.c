@@ -1,6 +1,7 @@
 /* Shows and saves any form that belongs to no case. */
 #include "forms.h"
 
+#include "fact_fields.h"
 #include "pages/areas.h"
 #include "web/confirm.h"
 #include "web/operations.h"
@@ -68,6 +69,13 @@ static void show(struct tl_page *page, const struct tl_plain_form *form,
     tl_page_show(page, "forms/form", form->title);
 }
 
+void tl_page_warn_of_gaps(struct tl_page *page, const struct tl_json *result)
+{
+    TL_EACH_ITEM (gap, tl_json_get(result, "gaps"))
+        if (tl_json_get_int(gap, "messages_wait") + tl_json_get_int(gap, "reports_wait") > 0)
+            tl_page_warn(page, "a question is still open.  %s", tl_json_get_str(gap, "remedy"));
+}
+
 static void leave(struct tl_page *page, const struct tl_plain_form *form,
                   const struct tl_json *result)
 {
@@ -80,6 +88,7 @@ static void leave(struct tl_page *page, const struct tl_plain_form *form,
     const bool left = form->operation == &tl_op_pay && tl_json_get(entry, "balance_minor") == NULL;
 
     (void)tl_page_confirm(page, form->done, result);
+    tl_page_warn_of_gaps(page, result);
     if (id != NULL && !left)
         tl_page_go(page, "/cases/%s", id);
     else

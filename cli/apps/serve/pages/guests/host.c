@@ -13,15 +13,32 @@
 
 #define PATH "/settings/guests"
 
+#define POWER(NAME, LABEL, PRESET)                                                                 \
+    {                                                                                              \
+        NAME, LABEL, .look = TL_INPUT_SELECT, .preset = (PRESET),                                  \
+                     TL_CHOICES("yes", "Yes", "no", "No")                                          \
+    }
 #define TERMS_FIELDS                                                                               \
     {"commission", "Commission, in percent", .look = TL_INPUT_SHORT, .required = true},            \
         {"settle_percent", "Least settlement without approval, in percent", .preset = "100",       \
-         .note = "With 100, the collector must ask before every settlement."},                     \
+         .note = "With 100, the agency must ask before every settlement."},                        \
         {"share", "Share of placements",                                                           \
          .note =                                                                                   \
              "An agency’s weight when your policy places accounts. With 0, you place by hand."},   \
+        POWER("reports", "May the agency report debtors to credit bureaus?", "no"),                \
+        POWER("corrects", "May it lower a balance that is wrong?", "yes"),                         \
+        POWER("refunds", "May it refund without a review, and resume after a bounce?", "yes"),     \
+        POWER("sues", "May it give an approved suit to an attorney?", "yes"),                      \
+        {"legal_commission", "Commission in a suit, in percent", .look = TL_INPUT_SHORT,           \
+         .rare = true},                                                                            \
+        {"attorney_fee", "The attorney’s fee, in percent", .look = TL_INPUT_SHORT, .rare = true},  \
+        {"cost_limit", "Costs that it may advance on one account", .look = TL_INPUT_AMOUNT,        \
+         .rare = true},                                                                            \
+        {"clearing_days", "Days until a check has cleared", .preset = "10", .rare = true},         \
         {"remit", "Remittance", .rare = true, .preset = "net",                                     \
-         TL_CHOICES("net", "Net", "gross", "Gross", "combined", "Combined")},                      \
+         TL_CHOICES("net", "Net: the agency keeps its commission", "gross",                        \
+                    "Gross: it invoices all commission", "combined",                               \
+                    "Combined: it invoices only that on direct payments")},                        \
         {"tail_days", "Days of commission after a placement ends", .rare = true},                  \
     {                                                                                              \
         "contact", "Contact", .rare = true, .note = "For your own notes. No email is sent."        \
@@ -36,7 +53,7 @@ static const struct tl_form_field client_fields[] = {
     {.name = NULL}};
 static const struct tl_form_field agency_fields[] = {
     {"name", .label = "Business name"},
-    {"kind", "The guest is", .preset = "agency",
+    {"kind", "It is", .preset = "agency",
      TL_CHOICES("agency", "A collection agency", "law_firm", "A law firm")},
     TERMS_FIELDS,
     {.name = NULL}};
@@ -46,8 +63,7 @@ static const struct tl_form_field change_fields[] = {
     {"policy", "Policy for its debts", .note = "The name of one that you published."},
     {.name = NULL}};
 static const struct tl_form_field link_fields[] = {
-    {"login", "The user’s login", .note = "Leave it empty for the guest’s first admin."},
-    {.name = NULL}};
+    {"login", "The user’s login", .note = "Leave it empty for its first admin."}, {.name = NULL}};
 static const struct tl_form_field end_fields[] = {
     {"days", "Days in which it can still sign in", .preset = "60"}, {.name = NULL}};
 
@@ -85,7 +101,7 @@ static struct tl_json *item_of(const struct tl_json *row)
         if (tl_json_has_str(row, "state", tags[i].state))
             tl_staff_row_tag(item, tl_json_str(tags[i].text), tags[i].tone);
     TL_SET(item, TL_TREE("kind", tl_say_label(tl_json_get_str(row, "kind"))),
-           TL_TREE("terms", tl_say_terms(row)),
+           TL_TREE("commission", tl_say_exact_rate(tl_json_get_int(row, "commission_bp"))),
            TL_TREE("ends", tl_say_date(tl_json_get(row, "ends_at"))));
     return item;
 }
@@ -124,7 +140,7 @@ static void show_list(struct tl_page *page)
            TL_BOOL("finds", search != NULL || offset > 0 || tl_json_count(rows) > 10),
            TL_TREE("guests", items));
     tl_json_set_bool(page->data, "clients", hosts_clients(page));
-    tl_page_show(page, "guests/list", "Guests");
+    tl_page_show(page, "guests/list", "Clients and agencies");
 }
 
 /* ---- one guest ---- */
@@ -155,7 +171,7 @@ static void show_guest(struct tl_page *page)
            TL_BOOL("admitted", !tl_json_has_str(row, "state", "ended")),
            TL_BOOL("staying", tl_json_get(row, "ends_at") == NULL),
            TL_STR("organization", tl_json_get_str(row, "guest") + strlen("guest_")));
-    tl_page_show(page, "guests/one", "Guest");
+    tl_page_show(page, "guests/one", "Client or agency");
 }
 
 /* ---- forms ---- */
@@ -229,8 +245,8 @@ static void use_form(struct tl_page *page, const struct host_form *form, const s
 }
 
 #define INVITE_ABOUT                                                                               \
-    "You get a link to pass on. The guest sees only its own accounts, but every voting member of " \
-    "the ledger sees all debts, including guests’ debts."
+    "You get a link to pass on, which shows these terms. Whoever accepts them sees only their "    \
+    "own accounts, but every voting member of the ledger sees all debts."
 
 static void invite_client(struct tl_page *page)
 {
@@ -282,11 +298,11 @@ static void link_again(struct tl_page *page)
 static void end(struct tl_page *page)
 {
     static const struct host_form form = {
-        "End this guest",
+        "End the engagement",
         "Its placements are recalled or returned at once, and an invitation is withdrawn. For some "
-        "days the guest can still report late payments, agree on its last statement and download "
+        "days it can still report late payments, settle its last statement and download "
         "its file. This cannot be undone.",
-        "End the guest", &tl_op_host_end, end_fields};
+        "End the engagement", &tl_op_host_end, end_fields};
 
     use_guest_form(page, &form);
 }

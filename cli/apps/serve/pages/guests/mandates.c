@@ -7,6 +7,16 @@
 
 #include "tl/hosting.h"
 
+static const struct tl_json *agreed_with(const struct tl_json *rows, const struct tl_json *proposal)
+{
+    TL_EACH_ITEM (row, rows)
+        if (tl_json_has_str(row, "state", "agreed") &&
+            tl_json_has_str(row, "party", tl_json_get_str(proposal, "party")) &&
+            tl_json_get_bool(row, "collects") == tl_json_get_bool(proposal, "collects"))
+            return row;
+    return NULL;
+}
+
 struct tl_json *tl_say_mandates(const struct tl_json *result, const char *action)
 {
     const struct tl_json *rows = tl_json_get(result, "mandates");
@@ -26,8 +36,7 @@ struct tl_json *tl_say_mandates(const struct tl_json *result, const char *action
                                  : "info");
         tl_json_set_bool(item, "waits", waits);
         tl_json_set_str(item, "action", action);
-        if (tl_json_get(item, "commission_bp") != NULL)
-            tl_json_set(item, "terms", tl_say_terms(row));
+        tl_json_set(item, "terms", tl_say_terms(row, agreed_with(rows, row)));
         tl_json_add(items, item);
     }
     return items;
@@ -37,7 +46,7 @@ static void show(struct tl_page *page)
 {
     const struct tl_json *result =
         tl_page_ask(page, &tl_op_mandates, tl_page_args(page, &tl_op_mandates, "party"));
-    const char *party = tl_page_value(page, "party");
+    const char *party = tl_page_member(page, tl_page_value(page, "party"));
 
     if (result == NULL)
         return;

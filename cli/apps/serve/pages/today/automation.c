@@ -7,11 +7,12 @@ static void fill_hold(struct tl_page *page, struct tl_json *to, const struct tl_
 {
     const bool quiet = tl_hold_cause(row)->quiet || tl_json_get(row, "overridden_until") != NULL;
 
-    (void)page;
+    if ((tl_task_page_needs(tl_json_get_str(row, "page")) & ~page->can) == 0)
+        tl_json_set_str(to, "mend", tl_json_get_str(row, "page"));
     tl_json_set(to, "text", tl_say_sentence(tl_json_get_str(row, "text")));
     tl_json_set(to, "remedy", tl_say_sentence(tl_json_get_str(row, "remedy")));
     tl_json_share(to, row, "holds cause");
-    TL_SET(to, TL_STR("mend", tl_json_get_str(row, "page")),
+    TL_SET(to,
            TL_STR("tone", tl_json_get_bool(row, "urgent") ? "bad"
                           : quiet                         ? ""
                                                           : "warn"),

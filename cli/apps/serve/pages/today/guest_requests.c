@@ -1,14 +1,16 @@
 /* The requests of guest agencies that wait for the host, and the answers of its clients. */
 #include "today.h"
 
+#include "pages/areas.h"
+
 #include "tl/guest_work.h"
 
 #define SHOWN TL_PAGE_ROWS
 
 static void fill(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
-    (void)page;
-    tl_json_share(to, row, "request guest_name text asked_by_you");
+    tl_json_share(to, row, "request text asked_by_you may_approve");
+    tl_json_set_str(to, "other", tl_page_member(page, tl_json_get_str(row, "guest")));
 }
 
 static void set_oldest(struct tl_page *page, const struct tl_json *all)
@@ -35,4 +37,18 @@ void tl_desk_requests(struct tl_page *page)
         set_oldest(page, all);
     if (result != NULL)
         tl_desk_show(page, "requests", "requests", "Requests and answers");
+}
+
+/* Whoever may ask may also note the answer. */
+void tl_desk_request_seen(struct tl_page *page)
+{
+    struct tl_json *args = tl_page_args(page, &tl_op_client_request_answer, "request");
+
+    tl_json_set_str(args, "answer", "seen");
+    if (tl_page_change(page, &tl_op_client_request_answer, args) == NULL) {
+        tl_desk_requests(page);
+        return;
+    }
+    tl_page_notice(page, "the answer has left Today, and stays on the account's page");
+    tl_page_go(page, "/");
 }

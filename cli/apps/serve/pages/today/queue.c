@@ -47,10 +47,15 @@ void tl_desk_add_callbacks(struct tl_page *page, struct tl_json *tasks)
 
 void tl_desk_queue(struct tl_page *page)
 {
-    const struct tl_json *all = tl_page_ask(page, &tl_op_call_queue, NULL);
+    struct tl_sink *sink = tl_page_sink(page);
+    struct tl_why why = {0};
+    const struct tl_json *all;
 
-    if (all == NULL || !tl_desk_add_claim(page))
+    if (!tl_page_is_ok(page, tl_next_queue(page->ws, tl_desk_survey(page), NULL, sink, &why),
+                       &why) ||
+        !tl_desk_add_claim(page))
         return;
+    all = tl_sink_tree_value(sink);
     tl_json_set(page->data, "rows", tl_desk_rows(page, tl_page_slice(page, all), fill_call));
     tl_page_pager(page,
                   &(struct tl_page_list){.path = "/queue", .total = (int64_t)tl_json_count(all)});

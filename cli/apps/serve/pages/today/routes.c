@@ -28,6 +28,7 @@ const struct tl_page_route tl_today_routes[] = {
     {"POST", "/replies/{id}/undo", tl_desk_reply_undo, TL_CAN_PERSONAL | TL_CAN_CORRECT, 0},
     {"POST", "/replies/{id}/stop", tl_desk_reply_stop, TL_CAN_PERSONAL | TL_CAN_PROTECT, 0},
     {"GET", "/requests", tl_desk_requests, TL_CAN_VIEW, 0},
+    {"POST", "/requests/seen", tl_desk_request_seen, COLLECTS, 0},
     {"GET", "/reviews", tl_desk_reviews, TL_CAN_VIEW, 0},
     {"GET", "/reviews/undone", tl_desk_reviews_undone, TL_CAN_VIEW, 0},
     {"POST", "/reviews", tl_desk_review_answer, TL_CAN_MANAGE, 0},

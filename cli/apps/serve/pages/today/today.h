@@ -96,6 +96,7 @@ void tl_desk_reply_accept(struct tl_page *page);
 void tl_desk_reply_undo(struct tl_page *page);
 void tl_desk_reply_stop(struct tl_page *page);
 void tl_desk_requests(struct tl_page *page);
+void tl_desk_request_seen(struct tl_page *page);
 void tl_desk_reviews(struct tl_page *page);
 void tl_desk_reviews_undone(struct tl_page *page);
 void tl_desk_review_answer(struct tl_page *page);
