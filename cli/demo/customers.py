@@ -37,6 +37,7 @@ class Habit(enum.Enum):
     SHORT = "pays $50 too little, and the rest when reminded"
     DISPUTES = "disputes the invoice by reply"
     ASKS = "asks a question by reply, and pays"
+    PROMISES = "promises by reply, confirms what the assistant understood, and pays"
     STOPS = "replies STOP, and pays after a letter"
     BOUNCES = "has a dead address, and pays after a letter"
     NO_EMAIL = "has no email, and pays after a letter"
@@ -45,10 +46,12 @@ class Habit(enum.Enum):
 
 # The first of these get the oldest invoices, so that their stories have time to unfold.
 SPECIAL = (Habit.SILENT, Habit.DISPUTES, Habit.SHORT, Habit.STOPS, Habit.BOUNCES, Habit.NO_EMAIL, Habit.ASKS)
-USUAL = (Habit.FIRST, Habit.SECOND) * 4 + (Habit.THIRD, Habit.FIRST, Habit.SECOND, Habit.SILENT)
+USUAL = (Habit.PROMISES, Habit.SECOND) + (Habit.FIRST, Habit.SECOND) * 3 + (Habit.THIRD, Habit.FIRST, Habit.SECOND, Habit.SILENT)
 PAYS_AT = {Habit.FIRST: 1, Habit.SECOND: 2, Habit.THIRD: 3, Habit.SHORT: 1, Habit.ASKS: 1}
 REPLIES = {Habit.DISPUTES: "We dispute this invoice. Half of the order never arrived.", Habit.STOPS: "STOP",
-           Habit.ASKS: "We will pay this week. Could you send us your W-9?"}
+           Habit.ASKS: "We will pay this week. Could you send us your W-9?",
+           Habit.PROMISES: "Sorry, this slipped past us. We will pay in 10 days."}
+CONFIRMATION = "Yes, that is right."
 
 
 @dataclasses.dataclass
@@ -137,13 +140,17 @@ class Town:
 
     def read_email(self, message: email.message.EmailMessage, now: datetime.datetime) -> None:
         customer = next(c for c in self.customers if c.address == message["Delivered-To"])
-        if "This is an automated answer" in text_of(message):  # it asks for nothing
+        if "This is an automated answer" in text_of(message):  # it asks for no payment
+            if "reply YES" in " ".join(text_of(message).split()):
+                self.replies.add(reply(message, CONFIRMATION, now))
             return
         customer.messages += 1
         if customer.habit is Habit.BOUNCES:
             self.replies.add(bounce(message, customer.address, now))
         if customer.habit in REPLIES and customer.messages == 1:
             self.replies.add(reply(message, REPLIES[customer.habit], now))
+        if customer.habit is Habit.PROMISES:
+            self.pay(customer, text_of(message), now.date() + 7 * DAY)
         if customer.habit in PAYS_AT and customer.messages >= PAYS_AT[customer.habit]:
             day = now.date() + self.rng.randint(1, 3) * DAY
             if self.portal is None or not self.pays_online(self.portal, customer, text_of(message), now.date()):

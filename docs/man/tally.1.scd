@@ -1415,9 +1415,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Reads the column 'text' of a CSV file or workbook, and prints CSV with a row for each message. It is
 	'handed\_over' to a person unless all of it is routine, or it is a bare STOP. 'acts' has the intents on which
 	the assistant would protect the writer without asking anyone. 'invoices', 'amount', 'date' and 'email' are
-	what it understood. With --balance, rows with the same 'talk' are one conversation under the menu of
-	us-consumer: 'reply' is the assistant's move, and 'agreed' the agreement so far. The command needs no node,
-	and sends and records nothing.
+	what it understood. If 'reply' is read\_back, the writer must confirm that. With --balance, rows with the same
+	'talk' are one conversation under the menu of us-consumer: 'reply' is the assistant's move, and 'agreed' the
+	agreement so far. The command needs no node, and sends and records nothing.
 
 ## THE DEBTOR'S PAGE
 

@@ -108,6 +108,8 @@ static void routine_replies_have_their_invoices_and_days(void **state)
         {"Gone till the 22nd!", "out_of_office - - -"},
         {"I am out of the office for a family reunion. Please call Lee.", "out_of_office - - -"},
         {"I was on vacation. We will pay on May 19.", "promise 19 19 19"},
+        {"Our treasurer only signs on alternate weeks. We will pay on May 19.", "promise 19 19 19"},
+        {"When is 7102 due?", "due_date - - -"},
         {"Got it, thanks!\n\nLee Park\nElm Bakery\nOpen daily, come and see us", "thanks - - -"}};
 
     (void)state;
@@ -165,6 +167,10 @@ static void whatever_may_be_more_needs_a_person(void **state)
                                        "Now let us be.",
                                        "Get me your manager.",
                                        "The barn burned down Sunday.",
+                                       "We paid Morgan last week.",
+                                       "We sent the check to our broker on Monday.",
+                                       "We will pay on Friday for what arrived.",
+                                       "We will pay on Friday, but the paint is peeling.",
                                        "We will pay invoice 6950 on Friday."};
     static const char *const around[] = {"%s", "We will pay on Friday. %s", "%s Send a statement."};
 

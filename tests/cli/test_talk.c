@@ -189,7 +189,7 @@ static bool take_turn(struct history *h)
         held ? NULL
              : &(struct tl_talk_debt){
                    &menu, menu.closed == TL_MENU_OPEN ? menu.first_until_on : TL_DATE_NONE, NULL,
-                   h->discreet, false});
+                   h->discreet, false, false});
     if (reply.move == TL_MOVE_AGREE || reply.move == TL_MOVE_SIGN_IN) {
         assert_true(yes && turn.saw_last && !held && !h->stopped);
         assert_true(tl_terms_equal(&reply.terms, &h->read_back) &&

@@ -19,11 +19,11 @@ def disputes(m, *numbers):
 def the_portal_asks(m, portal):
     page = m.visit(portal, 1).get("/ask").submit("Send", message=GUESS).has(QUESTION).lacks("written dispute", "Add details")
     same((disputes(m, 1), m.queue()[1]["suggested"]), ([0], "dispute"), "what a guess does")
-    other = m.visit(portal, 2, "es").get("/ask").submit("Enviar", message=GUESS).has("¿Quería disputar esta deuda?")
-    other.submit("Sí", 422, reply=m.queue()[1]["id"]).has("ya no está abierta")
-    other.visitor.get("/ask").submit("No").lacks("¿Quería disputar")
+    other = m.visit(portal, 2, "es").get("/ask").submit("Enviar", message=GUESS).has(QUESTION)
+    other.submit("Yes", 422, reply=m.queue()[1]["id"]).has("ya no está abierta")
+    other.visitor.get("/ask").submit("Enviar", message="No").has("Usted dijo que no").lacks(QUESTION)
     page.submit("Yes").has("written dispute, received on June 2, 2070").lacks(QUESTION)
-    same((disputes(m, 1, 2), sorted(m.queue())), ([1, 0], [1, 2]), "disputes, and who reaches a person")
+    same((disputes(m, 1, 2), sorted(row["number"] for row in m.ask("send", "replies"))), ([1, 0], ["INV-1", "INV-2"]), "disputes, and who reaches a person")
     has(m.tally("send", "show", m.queue()[2]["id"]), "The debtor said no")
 
 

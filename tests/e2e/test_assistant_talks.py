@@ -148,12 +148,20 @@ def one_of_two_debts(m):
     same([len(m.entries(number, "PROMISE_TO_PAY")) for number in (11, 1011)], [0, 1], "the promises")
 
 
+def a_promise_for_two_debts(m):
+    asked = m.emails(m.first[20], "We will pay both invoices on June 20")
+    has(text_of(asked), "you will pay us $1,000.00 by June 20", "reply YES")
+    same(m.entries(20, "PROMISE_TO_PAY"), [], "promises before the yes")
+    has(text_of(m.emails(asked, "yes")), "We noted that you will pay by June 20")
+    same(([len(m.entries(number, "PROMISE_TO_PAY")) for number in (20, 1020)], {20, 1020} & set(m.queue())), ([1, 1], set()), "after the yes")
+
+
 def settlements(m, portal):
     page = portal.sign_in("INV-12").get("/ask").submit("Send", message="would you take 300 to settle?").has("nearest")
     page.submit("No").has("passed your proposal", "$300.00").submit("Send", message="ok thanks").has("passed your proposal")
     same({row["suggested"] for row in m.ask("send", "replies") if row.get("number") == "INV-12"}, {"settle"}, "the suggestions")
     page = portal.sign_in("INV-13").get("/ask").submit("Send", message="I can settle for 700 by June 20").submit("Yes").has("agreed and recorded")
-    page.submit("Send", message="actually I changed my mind").has("take this back")
+    page.submit("Send", message="actually I changed my mind").has("not canceled yet")
     m.later()
     m.later()
     same([one.parsed["Subject"] for one in m.send() if one.recipients == ["ap13@example.com"]], [], "confirmations of a withdrawn settlement")
@@ -183,7 +191,7 @@ def on_the_portal(m, portal):
     same([len(m.entries(7, kind)) for kind in ("PLAN_CHOSEN", "PLAN_CHANGE")], [1, 1], "the plan and its change")
     maya.get("/receipts").follow("Payment plan").has("$80.00")
     expect(7 not in m.queue(), "the conversation needs a person")
-    page.submit("Send", message="wait, cancel that").has("take this back")
+    page.submit("Send", message="wait, cancel that").has("not canceled yet")
     m.later()
     m.later()
     m.send()
@@ -197,7 +205,15 @@ def on_the_portal(m, portal):
     page.visitor.get("/pause").has("nonprofit credit counselor")
 
     page = m.visit(portal, 9).get("/ask").submit("Send", message="50 a week from June 9").has("Which one is this for")
-    page.submit("Send", message="INV-1009").submit("Yes")
+    page = page.submit("Send", message="Both").has("One plan can cover several accounts", "Choose one plan for all")
+    page = page.submit("Send", message="INV-1009").submit("Yes")
+    page = m.visit(portal, 19).get("/ask").submit("Send", message="When is this bill due?").has("INV-19 was due on May 25, 2070")
+    page = page.submit("Send", message="Send me a statement").has("See your statement").lacks("dispute this and ask")
+    page = page.submit("Send", message="can I do 60 a month").submit("Send", message="what's the lowest you can take?")
+    page = page.has("A plan can start at $37.50").submit("Send", message="June 20").has("$60.00 every month", "Reply YES")
+    asked = page.text.count("On which date")
+    page = page.submit("Send", message="yes but can I skip August?").has("A person will read")
+    same((page.text.count("On which date"), m.entries(19, "PLAN_CHOSEN"), 19 in m.queue()), (asked, [], True), "what a condition causes")
     same([len(m.entries(number, "PLAN_CHOSEN")) for number in (9, 1009)], [0, 1], "the plans of a customer with two debts")
 
 
@@ -217,7 +233,8 @@ def assistant_talks(build, rng):
         m.minute, m.provider = 5, provider
         provider.now = lambda: m.now.timestamp()
         m.set(PORTAL, "reminders: [text, email]", provider.settings())
-        m.load([invoice(n, n, "900.00") for n in (*range(1, 12), 14, 15, 16, 17, 18)] + [invoice(1009, 9, "900.00"), invoice(1011, 11, "240.00")]
+        m.load([invoice(n, n, "900.00") for n in (*range(1, 12), 14, 15, 16, 17, 18, 19, 20)] + [invoice(1009, 9, "900.00"), invoice(1011, 11, "240.00")]
+               + [invoice(1020, 20, "100.00")]
                + [invoice(n, n, "900.00", **{"Invoice Date": "2070-01-02", "Due Date": "2070-02-01"}) for n in (12, 13)])
         for number in TEXTING:
             m.tally("submit", "CONSENT", "--case", f"INV-{number}", "--date", m.now.date(), "--set", "scope=sms")
@@ -227,6 +244,7 @@ def assistant_talks(build, rng):
         by_email(m)
         changes_of_mind(m)
         one_of_two_debts(m)
+        a_promise_for_two_debts(m)
         terms = what_is_no_offer(m)
         with portaling.Portal(m.node) as portal:
             automatic_payments(m, portal)

@@ -37,7 +37,10 @@ def own_count(home):
     answers = [email.message_from_bytes(path.read_bytes(), policy=email.policy.default)
                for path in home.glob("maildir/replies/new/*")]
     wrote = {a["From"].addresses[0].addr_spec for a in answers if not a.is_multipart() and a.get_content().strip() != "STOP"}
-    expect((len(answers), len(wrote)) == (4, 2), "the routine did not record two replies, a STOP and a bounce")
+    confirmed = {a["From"].addresses[0].addr_spec for a in answers if not a.is_multipart() and a.get_content().startswith("Yes")}
+    wrote -= confirmed
+    expect(confirmed and (len(answers) - 2 * len(confirmed), len(wrote)) == (4, 2),
+           "the routine did not record two replies, a STOP, a bounce, and promises with their yes")
     paid = []
     for _, row in sorted(invoices.items()):
         money[row["Customer"].upper()] -= decimal.Decimal(row["Balance"])

@@ -42,7 +42,7 @@ def each_dispute_has_a_receipt(m, portal):
     visitor = m.visit(portal, 5)
     visitor.get("/ask").submit("Send", message="I dispute this")
     same(visitor.get("/receipts").text.count("Your dispute, by message"), 2, "the receipts for two debts")
-    visitor.get("/ask").submit("Send", message="I sent a check yesterday").lacks("for 7 days")
+    visitor.get("/ask").submit("Send", message="I sent a check yesterday").lacks("sent us a payment")
 
 
 def promises_that_the_portal_would_not_take(m, portal):
@@ -111,6 +111,9 @@ def a_payment_that_never_came(m, portal):
     for day in (1, 10):
         m.morning(day, 11)
         m.write(6, "I sent a check yesterday")
+        for answer in m.send():
+            if "you have sent us a payment" in " ".join(text_of(answer).split()):
+                m.reply(answer, "yes")
         m.send()
     same((len(m.entries(6, "RECORD")), 6 in m.queue()), (1, True), "the pauses, and whether a person is asked")
 

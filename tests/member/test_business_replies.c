@@ -41,6 +41,14 @@ static const char *answer_in(const struct tl_json *sent, int customer)
     return text(only(where(sent, "to", format("ap%d", customer))), "text");
 }
 
+/* Each of these customers, given as digits, says yes to the answer that it got. */
+static const struct tl_json *after_yes(const struct tl_json *sent, const char *customers)
+{
+    for (; *customers != '\0'; customers++)
+        reply(only(where(sent, "to", format("ap%c", *customers))), "Yes", NULL);
+    return pass(0, "");
+}
+
 static const char *waiting(void)
 {
     return sorted(tally("send replies"), "customer");
@@ -83,22 +91,57 @@ static void a_promise_has_its_invoices_and_days(void **state)
     writes(2, "We will pay it soon.");
     writes(3, "We will pay on Friday if our client pays.");
     sent = pass(0, "");
-    has(answer_in(sent, 1), "automated", "INV-5017, INV-5019 by June 6", "INV-5018 by June 29");
+    has(answer_in(sent, 1), "automated", "$236.00 for INV-5017, INV-5019 by June 6",
+        "$118.00 for INV-5018 by June 29", "reply YES");
     has(answer_in(sent, 2), "On which day");
-    same(waiting(), "K3");
+    same(waiting(), "K1; K2; K3");
+    assert_int_equal(entries(5017, "PROMISE_TO_PAY"), 0);
 
     morning(0, 11);
-    reply(only(where(sent, "to", "ap1")), "5018 will be paid June 29.", NULL);
+    reply(only(where(sent, "to", "ap1")), "Hi Pat,\n\nYes, that's right.\n\nThanks,\nLee", NULL);
     reply(only(where(sent, "to", "ap2")), "Thursday", NULL);
-    has(answer_in(pass(0, ""), 2), "INV-2 by June 5");
+    sent = pass(0, "");
+    has(answer_in(sent, 1), "We noted", "INV-5018 by June 29");
+    has(answer_in(sent, 2), "INV-2 by June 5");
+    same(waiting(), "K2; K3");
+    reply(only(where(sent, "to", "ap2")), "Yes, we will pay on Thursday.", NULL);
+    (void)pass(0, "");
     same(format("%zu %zu %zu %zu", entries(5017, "PROMISE_TO_PAY"), entries(5018, "PROMISE_TO_PAY"),
                 entries(2, "PROMISE_TO_PAY"), entries(3, "PROMISE_TO_PAY")),
          "1 1 1 0");
+    same(waiting(), "K3");
 
     morning(0, 12);
     writes(2, "We will pay on June 20.");
     (void)pass(0, "");
     has(shown(2), "it has another promise", "Please confirm the amount");
+}
+
+static void only_the_writers_yes_to_what_still_holds_records_it(void **)
+{
+    const struct tl_json *sent;
+    const struct tl_json *again;
+
+    start(7);
+    for (int n = 2; n <= 7; n++)
+        writes(n, "We will pay on Friday.");
+    sent = pass(0, "");
+    has(shown(2), "asked the customer to confirm", "Record a promise to pay INV-2 by");
+    tally("dispute INV-4 --written");
+    tally("send done %s", id_of(6));
+    tally("send accept %s", id_of(7));
+    morning(0, 11);
+    reply(only(where(sent, "to", "ap2")), "No", NULL);
+    reply(only(where(sent, "to", "ap3")), "Yes", "stranger@example.net");
+    reply(only(where(sent, "to", "ap5")), "No, on June 12.", NULL);
+    again = after_yes(sent, "467");
+    has(shown(2), "misunderstood");
+    has(shown(4), "disputed or on hold");
+    has(answer_in(again, 5), "INV-5 by June 12");
+    same(waiting(), "K2; K3; K3; K4; K5");
+    (void)after_yes(sent, "5");
+    for (int n = 2; n <= 7; n++)
+        assert_int_equal(entries(n, "PROMISE_TO_PAY"), n >= 6);
 }
 
 static void a_payment_is_looked_for_before_anyone_is_asked(void **state)
@@ -120,7 +163,9 @@ static void a_payment_is_looked_for_before_anyone_is_asked(void **state)
     writes(6, "We paid this yesterday.");
     sent = pass(0, "");
     same(format("%zu %zu", entries(5019, "PAYMENT"), count(tally("bank inbox"))), "0 1");
-    has(answer_in(sent, 3), "has not reached us yet");
+    has(answer_in(sent, 3), "You have sent us $203.50 for INV-3");
+    assert_int_equal(entries(3, "RECORD"), 0);
+    has(answer_in(after_yes(sent, "3"), 3), "has not reached us yet");
     assert_int_equal(entries(3, "RECORD"), 1);
     same(waiting(), "K1; K4; K6");
     has(shown(1), "may be this payment");
@@ -164,17 +209,18 @@ static void documents_go_only_to_known_contacts(void **state)
     same(list(at(only(where(sent, "to", "ap1")), "files"), "name"), "INV-5018.pdf; W-9.pdf");
     has(answer_in(sent, 1), "PO number of INV-5018 is K-77");
     same(list(at(only(where(sent, "to", "ap2")), "files"), "name"), "statement.pdf");
-    has(answer_in(sent, 5), "4500-77");
     assert_int_equal(count(where(sent, "to", "clerk")), 0);
-    same(waiting(), "K3; K4");
+    same(waiting(), "K3; K4; K5");
+    has(shown(5), "You have no PO number for INV-5");
     has(shown(3), "no PDF of INV-3", "We will send you the documents");
     has(shown(4), "clerk@example.com is not one");
 }
 
-static void a_new_address_needs_a_click_unless_it_is_the_customers_own(void **state)
+static void a_new_address_needs_a_yes_and_a_strange_one_needs_staff(void **state)
 {
     static const char moved[] = "Please use %s from now on.";
     const char *vouched = format(VOUCHED, "example.com");
+    const struct tl_json *sent;
 
     (void)state;
     start(5);
@@ -186,7 +232,10 @@ static void a_new_address_needs_a_click_unless_it_is_the_customers_own(void **st
         format("Authentication-Results: mx; dkim=fail (dmarc=pass header.from=example.com)\n%s",
                vouched),
         format(moved, "bills5@example.com"));
-    (void)pass(0, "");
+    sent = pass(0, "");
+    has(answer_in(sent, 2), "should go to bills2@example.com");
+    same(contacts(2), "ap2@example.com to");
+    has(answer_in(after_yes(sent, "2"), 2), "our emails go to bills2@example.com");
     same(contacts(2), "bills2@example.com to; ap2@example.com escalation");
     same(waiting(), "K3; K4; K5");
     same(contacts(3), "ap3@example.com to");
@@ -219,10 +268,11 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(a_promise_has_its_invoices_and_days),
+        MEMBER_TEST(only_the_writers_yes_to_what_still_holds_records_it),
         MEMBER_TEST(a_payment_is_looked_for_before_anyone_is_asked),
         MEMBER_TEST(what_is_not_explained_reaches_a_person),
         MEMBER_TEST(documents_go_only_to_known_contacts),
-        MEMBER_TEST(a_new_address_needs_a_click_unless_it_is_the_customers_own),
+        MEMBER_TEST(a_new_address_needs_a_yes_and_a_strange_one_needs_staff),
         MEMBER_TEST(reminders_wait_for_checking_and_absence)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -39,6 +39,12 @@ static bool is_held(int n)
     return number(tally("case show INV-%d", n), "holds") != 0;
 }
 
+static void says_yes(int customer)
+{
+    reply(last_of(where(all_emails(), "to", format("ap%d", customer))), "Yes", NULL);
+    (void)pass(0, "");
+}
+
 static const char *emails_on(int day)
 {
     const char *all = "";
@@ -64,6 +70,7 @@ static void plain_words_act_on_the_invoice_that_was_meant(void **state)
                 entries(2, "DISPUTE_OPENED")),
          "0 1 0");
     same(fields(waiting(2), "assistant suggested"), "- -");
+    says_yes(3);
     assert_int_equal(entries(3, "PROMISE_TO_PAY"), 1);
     assert_non_null(
         strstr(text(last_of(where(all_emails(), "to", "ap3")), "text"), "INV-3 by June 16"));
@@ -112,6 +119,7 @@ static void a_broken_promise_says_why_reminders_wait(void **state)
     start(2);
     writes(2, "We will pay on Friday.", NULL);
     (void)pass(0, "");
+    says_yes(2);
     (void)emails_on(14); /* that list has reached Friday */
     (void)emails_on(15);
     (void)emails_on(16);
@@ -149,7 +157,7 @@ static void a_day_that_nobody_promised_is_no_promise(void **state)
                    text(find(first, "to", "ap2"), "id")));
     writes(3, "Thanks, got it!\n\nOn Monday", NULL);
     writes(4, "Friday", NULL);
-    lacks(text(pass(0, ""), ""), "will pay by");
+    lacks(text(pass(0, ""), ""), "will pay");
     same(sorted(tally("send replies"), "customer"), "K3; K4");
     for (int n = 2; n <= 4; n++)
         assert_int_equal(entries(n, "PROMISE_TO_PAY"), 0);
@@ -270,7 +278,7 @@ static void a_request_for_time_is_no_promise(void **state)
     sent = pass(0, "");
     for (int n = 2; n <= 5; n++) {
         has(answer_to(sent, n), "A person will read");
-        lacks(answer_to(sent, n), "plan to pay", "will pay");
+        lacks(answer_to(sent, n), "We understood", "will pay");
         same(text(waiting(n), "about"), "asks for time");
         assert_int_equal(entries(n, "PROMISE_TO_PAY"), 0);
     }

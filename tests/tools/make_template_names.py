@@ -27,7 +27,7 @@ GROUPS = {
     "ANSWER": ("The full answer", "Only `answer` has these. Several conditions can be set together."),
     "ANSWER_DEBT": ("A debt in an answer", "These names are inside `debts`."),
     "BUSINESS_ANSWER": ("An answer to a business", "`answer_business` has only these."),
-    "INVOICES": ("Some invoices", "These names are inside `promises` and `orders`."),
+    "INVOICES": ("Some invoices", "These names are inside `will_pay`, `has_paid`, `due`, `promises` and `orders`."),
     "DRAFT": ("A draft for staff", "`answer_draft` has only these. Each is about the reply."),
     "OFFER": ("An offer", "These names are inside `offers`."),
     "TALK": ("A conversation", "Only `answer_talk` has these. A collector's emails and texts have only the writer's own figures."),

@@ -54,29 +54,15 @@ static enum tl_status choose_intents(const struct tl_reply_analysis *h, const ch
     return TL_OK;
 }
 
-static void plan_promises(struct tl_json *notes)
-{
-    const struct tl_json *promises = tl_json_get(notes, TL_NOTE_PROMISES);
-    struct tl_json *did = tl_json_get(notes, "did") != NULL
-                              ? tl_json_keep(tl_json_get(notes, "did"))
-                              : tl_json_array();
-
-    TL_EACH_ITEM (promise, promises)
-        tl_json_add(did, tl_json_keep(promise));
-    tl_json_set(notes, "did", did);
-    tl_json_set(notes, TL_NOTE_PROMISES, NULL);
-}
-
 static enum tl_status perform(struct tl_reply_analysis *h, uint32_t intents, struct tl_why *why)
 {
     struct tl_json *notes = h->reply.ask.notes;
     struct tl_json *answer = NULL;
     struct tl_why cause = {0};
-    enum tl_status status = tl_acts_plan(h, intents & ~TL_INTENTS_OF(PROMISE), why);
+    enum tl_status status = tl_acts_plan(h, intents, why);
     enum tl_status done;
 
-    if ((intents & TL_INTENTS_OF(PROMISE)) != 0)
-        plan_promises(notes);
+    tl_prepared_plan(notes, intents, TL_DATE_NONE);
     if (status == TL_OK)
         status = tl_analysis_keep(h, NULL, why);
     if (status != TL_OK)

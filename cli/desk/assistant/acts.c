@@ -151,18 +151,6 @@ static void add_stop(struct act_planner *p, const char *act)
                       : TL_ACT_PLANNED);
 }
 
-/* Another pause would also put off the call that is due if the first payment never comes. */
-static bool awaits_payment(const struct act_planner *p)
-{
-    TL_EACH_ITEM (item, p->h->meant)
-        if (tl_db_number(
-                p->book->db,
-                "SELECT 1 FROM next_step WHERE case_id = ? AND says_paid_until IS NOT NULL",
-                TL_VALUES(tl_json_get_str(item, "case")), 0) != 0)
-            return true;
-    return false;
-}
-
 /* A request for proof can be only for the name of the original creditor. */
 static bool asks_for_creditor(const struct tl_reply_analysis *h, uint32_t intents)
 {
@@ -196,25 +184,9 @@ bool tl_act_follows(const struct tl_reply_analysis *h, const struct tl_json *act
     return hex[0] == '\0' && (intents & (BIT(WRONG_PERSON) | BIT(STOP))) != 0;
 }
 
-static void add_promises(struct act_planner *p)
-{
-    const struct tl_reply_analysis *h = p->h;
-    const int64_t cents = tl_json_count(h->meant) == 1 ? tl_promised_cents(h) : 0;
-
-    TL_EACH_ITEM (debt, h->meant) {
-        struct tl_json *act = add_for(p, TL_DID_PROMISE, debt);
-
-        if (act == NULL)
-            continue;
-        tl_json_set_str(act, "day", TL_DATE(tl_promised_on(h)));
-        tl_json_set_int(act, "amount_minor", cents > 0 ? cents : tl_debtor_debt_promisable(debt));
-    }
-}
-
 static void add_requests(struct act_planner *p, uint32_t intents)
 {
     const struct tl_reply_analysis *h = p->h;
-    const bool form = tl_json_get(h->reply.ask.notes, "topic") != NULL;
 
     if ((intents & (BIT(WRONG_PERSON) | BIT(STOP))) != 0)
         add_stop(p, (intents & BIT(WRONG_PERSON)) != 0 ? TL_DID_CLOSE : TL_DID_OPT_OUT);
@@ -224,11 +196,6 @@ static void add_requests(struct act_planner *p, uint32_t intents)
         add_for_each(p, TL_DID_DISPUTE, h->disputed);
     if (asks_for_creditor(h, intents))
         add_for_each(p, TL_DID_CREDITOR, h->disputed);
-    if ((intents & BIT(PAYMENT_SENT)) != 0 && !form && tl_answer_is_routine(h) &&
-        !awaits_payment(p))
-        add_for_each(p, TL_DID_SAYS_PAID, h->meant);
-    if ((intents & BIT(PROMISE)) != 0 && tl_answer_is_routine(h) && tl_promise_is_plain(h))
-        add_promises(p);
 }
 
 enum tl_status tl_acts_plan(struct tl_reply_analysis *h, uint32_t intents, struct tl_why *why)
@@ -411,6 +378,16 @@ static enum tl_status stop_autopay(struct act_step *d, struct tl_why *why)
     return status;
 }
 
+/* What the writer confirmed counts from the yes. */
+static struct tl_day day_of(const struct act_step *d)
+{
+    struct tl_day day = {.given = true};
+
+    if (!tl_date_parse(tl_bytes_str(tl_json_get_str(d->act, "on")), &day.days))
+        day.days = tl_received_on(d->h);
+    return day;
+}
+
 static enum tl_status says_paid(const struct act_step *d, struct tl_why *why)
 {
     char ref[TL_EXT_REF_MAX + 1u];
@@ -420,7 +397,7 @@ static enum tl_status says_paid(const struct act_step *d, struct tl_why *why)
         d->h->ws,
         &(struct tl_post_request){.type = "RECORD",
                                   .case_name.name = tl_json_get_str(d->act, "case"),
-                                  .when.date = {.given = true, .days = tl_received_on(d->h)},
+                                  .when.date = day_of(d),
                                   .ref = ref,
                                   .not_personal = true,
                                   .fields = &(struct tl_named_value){"act", TL_SAYS_PAID_ACT},
@@ -431,13 +408,13 @@ static enum tl_status says_paid(const struct act_step *d, struct tl_why *why)
 static enum tl_status promise(const struct act_step *d, struct tl_why *why)
 {
     char ref[TL_EXT_REF_MAX + 1u];
-    struct tl_promise_to_pay_request request = {
-        .target = {.name = tl_json_get_str(d->act, "case"),
-                   .kind = TL_TARGET_INVOICE,
-                   .on = {.given = true, .days = tl_received_on(d->h)},
-                   .ref = ref,
-                   .not_personal = true},
-        .amount.minor = tl_json_get_int(d->act, "amount_minor")};
+    struct tl_promise_to_pay_request request = {.target = {.name = tl_json_get_str(d->act, "case"),
+                                                           .kind = TL_TARGET_INVOICE,
+                                                           .on = day_of(d),
+                                                           .ref = ref,
+                                                           .not_personal = true},
+                                                .amount.minor =
+                                                    tl_json_get_int(d->act, "amount_minor")};
 
     TL_FORMAT(ref, "in-%.24s-promise", d->h->reply.id);
     request.pay_by.given =

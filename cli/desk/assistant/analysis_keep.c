@@ -1,6 +1,26 @@
 /* Stores what the assistant has made of a reply so far. */
 #include "private.h"
 
+#include <stdarg.h>
+
+void tl_tell_staff(struct tl_reply_analysis *h, const char *format, ...)
+{
+    struct tl_json *told = tl_json_keep(tl_json_get(h->reply.ask.notes, TL_NOTE_TOLD));
+    char text[500];
+    bool known = false;
+    va_list values;
+
+    va_start(values, format);
+    tl_shorten_list(text, sizeof text, format, values);
+    va_end(values);
+    told = told != NULL ? told : tl_json_array();
+    TL_EACH_ITEM (item, told)
+        known |= strcmp(tl_json_chars(item), text) == 0;
+    if (!known)
+        tl_json_add(told, tl_json_str(text));
+    tl_json_set(h->reply.ask.notes, TL_NOTE_TOLD, told);
+}
+
 static void raise_alarm(struct tl_reply_analysis *h)
 {
     if (!TL_SAID(h, SELF_HARM) || tl_json_get_bool(h->reply.ask.notes, "alarm"))
@@ -28,6 +48,7 @@ enum tl_status tl_analysis_keep(struct tl_reply_analysis *h, const struct tl_jso
     if (h->superseded[0] != '\0')
         tl_talk_supersede(h->records, h->superseded);
     h->superseded[0] = '\0';
+    tl_read_back_store(h);
     tl_ask_row_keep(h->records, &h->reply.ask);
     if (h->closes || tl_json_get_bool(h->reply.ask.notes, TL_NOTE_COURTESY))
         tl_reply_close(h->records, h->reply.id);

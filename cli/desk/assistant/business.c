@@ -1,4 +1,4 @@
-/* Takes a business's email through its steps. */
+/* Takes a business's message through its steps. */
 #include "private.h"
 
 #include "base/draft.h"
@@ -7,13 +7,15 @@
 #include "intents/cues.h"
 #include "intents/layout.h"
 #include "intents/own_text.h"
-#include "messages/drafts.h"
 
 #include "tl/basics.h"
 
 #define RECALL_S      (30 * TL_DAY_S)
 #define ANSWERS_A_DAY 3 /* so that two programs cannot keep writing to each other */
-#define CHECKING_DAYS 7
+#define PAUSE_DAYS    7 /* while they check, or are away and do not say how long */
+/* A flag in the notes: it answers our question.  That question may be closed when it is read again.
+ */
+#define NOTE_FOLLOWS "follows"
 
 /* ---- what it answers ---- */
 
@@ -21,20 +23,6 @@ static bool reminds(const struct tl_journal_row *message)
 {
     return strstr(message->step, "reminder") != NULL || strcmp(message->step, "demand") == 0 ||
            strcmp(message->step, "own_statement") == 0;
-}
-
-static bool is_our_answer(struct tl_records *records, const struct tl_journal_row *message)
-{
-    struct tl_stored_drafts drafts;
-    bool ours;
-
-    if (strcmp(message->step, TL_STEP_OWN_ANSWER) != 0)
-        return strcmp(message->step, TL_STEP_ANSWER) == 0 ||
-               strcmp(message->step, TL_STEP_COPY) == 0;
-    drafts = tl_drafts_read(records, TL_DRAFT_SELECT "d.message = ?", TL_VALUES(message->id));
-    ours = drafts.count > 0 && tl_json_get_bool(drafts.item[0].body, "automated");
-    tl_drafts_free(&drafts);
-    return ours;
 }
 
 /* An answer of ours is recorded on one debt, but the thread is about all that the reminder named.
@@ -64,9 +52,11 @@ static void list_debts(struct tl_business_email *b)
             .owed_cents = tl_json_get_int(debt, "currency") == TL_DOLLARS
                               ? tl_json_get_int(debt, open ? "owed_minor" : "paid_minor")
                               : 0,
-            .asked = tl_db_number(h->records->db,
-                                  "SELECT 1 FROM message_case WHERE case_id = ? AND message = ?",
-                                  cells, 2, 0) != 0};
+            .asked = h->page ? open
+                             : tl_db_number(
+                                   h->records->db,
+                                   "SELECT 1 FROM message_case WHERE case_id = ? AND message = ?",
+                                   cells, 2, 0) != 0};
         tl_json_add(b->debts, tl_json_keep(debt));
     }
 }
@@ -148,57 +138,90 @@ static void read_words(struct tl_business_email *b, const struct tl_reply_reader
     struct tl_business_tables *tables = tl_business_tables_new();
     const char *text = tl_json_get_str(h->reply.words, "text");
     const bool new_topic = tl_json_get_bool(h->reply.words, "new_topic");
-    char words[TL_INTENTS_WORDS];
 
+    tl_json_set_flag(h->reply.ask.notes, NOTE_FOLLOWS, h->asked.id[0] != '\0');
     tl_business_read(
-        &b->said, &(struct tl_business_request){
-                      .tables = tables,
-                      .recognizer = reader->recognizer,
-                      .intents = &h->reply.intents,
-                      .ruling = &h->ruling,
-                      .subject = new_topic ? tl_json_get_chars(h->reply.words, "subject") : NULL,
-                      .text = text,
-                      .quotes_known = quotes_are_known(past, text),
-                      .unprompted = new_topic ||
-                                    !(reminds(&h->origin) || is_our_answer(h->records, &h->origin)),
-                      .follows_answer = strcmp(h->origin.step, TL_STEP_OWN_ANSWER) == 0,
-                      .debts = {b->debt, tl_json_count(b->debts)},
-                      .today = b->today});
+        &b->said,
+        &(struct tl_business_request){
+            .tables = tables,
+            .recognizer = reader->recognizer,
+            .intents = &h->reply.intents,
+            .ruling = &h->ruling,
+            .subject = new_topic ? tl_json_get_chars(h->reply.words, "subject") : NULL,
+            .text = text,
+            .quotes_known = quotes_are_known(past, text),
+            .unprompted = !h->page && (new_topic || !(reminds(&h->origin) ||
+                                                      tl_is_our_answer(h->records, &h->origin))),
+            .follows_answer = tl_json_get_bool(h->reply.ask.notes, NOTE_FOLLOWS),
+            .debts = {b->debt, tl_json_count(b->debts)},
+            .today = b->today});
     tl_business_tables_free(tables);
-    tl_json_set_str(h->reply.ask.notes, TL_NOTE_TOPICS,
-                    tl_business_topics_words(words, b->said.topics));
-    tl_json_set_bool(h->reply.ask.notes, TL_NOTE_ROUTINE, b->said.plain);
 }
 
 /* Each "we are checking" would otherwise buy another week. */
 static void pause_reminders(struct tl_business_email *b, const struct history *past)
 {
-    const uint32_t others = b->said.topics & ~(TL_ABOUT(ABSENCE) | TL_ABOUT(CONTACT));
-    const bool checks = others == TL_ABOUT(CHECKING) || tl_json_get(b->view, "asks_day") != NULL;
-    const bool away = b->said.away_until_on != TL_DATE_NONE && b->said.address[0] == '\0';
-    int32_t until = checks ? b->today + CHECKING_DAYS : b->today;
+    const uint32_t topics = b->said.topics;
+    const bool checks = (topics & ~(TL_ABOUT(ABSENCE) | TL_ABOUT(CONTACT))) == TL_ABOUT(CHECKING);
+    const bool away = (topics & (TL_ABOUT(ABSENCE) | TL_ABOUT(CONTACT))) == TL_ABOUT(ABSENCE);
+    const int32_t back_on = away ? b->said.away_until_on : TL_DATE_NONE;
+    int32_t until = b->today + PAUSE_DAYS;
 
     if (checks && past->paused)
-        TL_BUSINESS_STUCK(b, "The customer has put you off before, so reminders were not paused.");
-    if (b->stuck || (!checks && !away))
+        TL_LEAVE_TO_STAFF(b->h,
+                          "The customer has put you off before, so reminders were not paused.");
+    if (b->h->for_person || b->h->page || (!checks && !away))
         return;
-    until = away && b->said.away_until_on > until ? b->said.away_until_on : until;
-    tl_business_tell(b->h, "The assistant paused reminders through %s.",
-                     TL_DATE(tl_ask_pause(b->h->reply.ask.notes, b->today, until, !checks)));
+    until = back_on != TL_DATE_NONE && (!checks || back_on > until) ? back_on : until;
+    tl_tell_staff(b->h, "The assistant paused reminders through %s.",
+                  TL_DATE(tl_ask_pause(b->h->reply.ask.notes, b->today, until, !checks)));
 }
 
+static enum tl_status do_confirmed(struct tl_business_email *b, struct tl_why *why)
+{
+    struct tl_reply_analysis *h = b->h;
+    enum tl_status status;
+
+    tl_db_reset(h->records->db);
+    status = tl_analysis_keep(h, NULL, why);
+    if (status == TL_OK)
+        status = tl_acts_do(h, why);
+    TL_EACH_ITEM (item, tl_json_get(h->reply.ask.notes, "did"))
+        h->for_person |= tl_json_has_str(item, "state", TL_ACT_FAILED);
+    if (status == TL_OK && tl_prepared_intents(h->reply.ask.notes) != 0)
+        status = tl_business_accept_contact(h, why);
+    if (status == TL_OK && b->said.address[0] != '\0')
+        status = tl_business_contacts_read(h, &b->contacts, why);
+    if (!tl_business_is_refused(status))
+        return status;
+    *why = (struct tl_why){0};
+    TL_LEAVE_TO_STAFF(h, "The assistant could not add %s to the contacts.", b->said.address);
+    return TL_OK;
+}
+
+/* Documents for a new address wait for the yes.  All others go with the question. */
 static enum tl_status act(struct tl_business_email *b, const struct history *past,
                           struct tl_why *why)
 {
-    enum tl_status status = tl_business_pay(b, why);
+    struct tl_reply_analysis *h = b->h;
+    enum tl_status status = h->confirmed ? do_confirmed(b, why) : TL_OK;
+    const bool confirm = !h->confirmed && tl_prepared_intents(h->reply.ask.notes) != 0;
+    const bool asks_day = tl_json_get(b->view, "asks_day") != NULL;
 
-    if (status == TL_OK)
-        status = tl_business_contact(b, true, why);
-    if (status == TL_OK)
+    /* A yes would then confirm only a part. */
+    h->for_person |= confirm && asks_day;
+    b->asks = confirm || asks_day;
+    tl_json_set_flag(b->view, "confirm", confirm);
+    if (status == TL_OK &&
+        (h->confirmed ? b->said.address[0] != '\0' : tl_json_get(b->view, "wants_address") == NULL))
         status = tl_business_papers(b, why);
     if (status == TL_OK)
         pause_reminders(b, past);
-    return status == TL_OK && !b->stuck ? tl_business_answer(b, why) : status;
+    if (status == TL_OK && !h->for_person)
+        status = tl_business_answer(b, why);
+    if (status == TL_OK && !h->for_person && b->asks)
+        tl_read_back_ask(h);
+    return status;
 }
 
 /* The sooner the bank hears of a diverted payment, the better the chance of a recall. */
@@ -206,8 +229,7 @@ static void warn_of_diversion(struct tl_reply_analysis *h)
 {
     struct tl_ask_row *ask = &h->reply.ask;
 
-    tl_business_tell(h,
-                     "The customer speaks of other bank details. If yours have not changed, call "
+    tl_tell_staff(h, "The customer speaks of other bank details. If yours have not changed, call "
                      "the customer now: someone may have diverted the payment.");
     h->diverted = true;
     if (h->in_danger)
@@ -223,64 +245,100 @@ static bool is_trusted(const struct tl_business_email *b)
                                            tl_business_is_colleague(b, b->writer)));
 }
 
-static enum tl_status handle(struct tl_business_email *b, const struct tl_reply_reader *reader,
+/* They would close anything else unread.  The chat also has offers, and answers small talk. */
+static bool usual_answers_serve(const struct tl_business_email *b)
+{
+    const uint32_t topics = TL_ABOUT(QUESTION) | TL_ABOUT(PLAN) | TL_ABOUT(THANKS);
+
+    return !b->said.plain && !b->said.diverted && (b->said.topics & ~topics) == 0 &&
+           (b->h->reply.intents.found & (b->h->page ? TL_INTENTS_PREPARING : ~TL_INTENTS_ASKING)) ==
+               0;
+}
+
+static enum tl_status handle(struct tl_business_email *b, const struct history *past,
                              struct tl_why *why)
 {
     struct tl_reply_analysis *h = b->h;
-    struct history past = {.b = b};
+    const bool is_busy =
+        past->with_person || (past->answers_today >= ANSWERS_A_DAY && !h->confirmed);
+    char words[TL_INTENTS_WORDS];
     enum tl_status status = TL_OK;
-    bool acts;
 
-    list_debts(b);
-    recall_all(&past);
-    read_words(b, reader, &past);
+    TL_SET(h->reply.ask.notes,
+           TL_STR(TL_NOTE_TOPICS, tl_business_topics_words(words, b->said.topics)),
+           TL_BOOL(TL_NOTE_ROUTINE, b->said.plain));
     if (b->said.diverted)
         warn_of_diversion(h);
-    if (b->said.plain || b->said.address[0] != '\0')
+    if (b->said.address[0] != '\0' || (b->said.plain && !h->page))
         status = tl_business_contacts_read(h, &b->contacts, why);
-    acts = b->said.plain && !b->said.general && is_trusted(b) && !past.with_person &&
-           !h->in_danger && past.answers_today < ANSWERS_A_DAY;
+    h->for_person = !b->said.plain || !is_trusted(b) || h->in_danger || (is_busy && !h->page);
     if (status == TL_OK)
-        status = acts ? act(b, &past, why) : tl_business_contact(b, false, why);
-    if (!acts)
-        tl_business_suggest_promises(b);
-    h->settled = status == TL_OK && acts && !b->stuck;
-    /* The usual answers serve only general questions, and would close the rest unread. */
-    h->for_person = !b->said.general && (b->said.plain || b->said.diverted ||
-                                         (h->reply.intents.found & ~TL_INTENTS_ASKING) != 0);
-    tl_mem_free(past.words.text);
+        status = tl_business_pay(b, why);
+    if (status != TL_OK)
+        return status;
+    tl_business_contact(b);
+    tl_prepared_keep(h);
+    if (!h->for_person)
+        status = act(b, past, why);
+    h->settled = status == TL_OK && !h->for_person;
+    h->for_person = h->business && !usual_answers_serve(b);
     return status;
+}
+
+/* During a consumer's conversation, "when is it due?" is about the terms. */
+static bool is_ours(const struct tl_business_email *b)
+{
+    const uint32_t questions = TL_ABOUT(STATEMENT) | TL_ABOUT(DUE);
+    enum tl_talk_stage stage;
+
+    if (b->h->page && b->said.topics == TL_ABOUT(THANKS))
+        return false;
+    if (b->h->business || !b->said.plain || (b->said.topics & ~questions) != 0)
+        return b->h->business && !b->said.general;
+    stage = tl_talk_recall(b->h).last.state.stage;
+    return b->said.topics == TL_ABOUT(STATEMENT) || stage == TL_TALK_IDLE;
 }
 
 bool tl_business_may_write(const struct tl_reply_analysis *h)
 {
+    if (h->page)
+        return h->known && tl_json_get(h->reply.ask.notes, "topic") == NULL;
     return h->reply.way == TL_WAY_EMAIL && h->reply.ask.has_case && h->origin.id[0] != '\0';
 }
 
 enum tl_status tl_business_hear(struct tl_reply_analysis *h, const struct tl_reply_reader *reader,
                                 struct tl_why *why)
 {
+    const char *language = h->reply.intents.language;
+    struct history past = {.b = NULL};
     struct tl_business_email *b;
     enum tl_status status;
 
-    if (!tl_business_may_write(h) || !h->business || h->off || reader->pass == NULL)
+    if (!tl_business_may_write(h) || h->off || (!h->page && (!h->business || reader->pass == NULL)))
         return TL_OK;
-    b = tl_mem_new(1, sizeof *b);
+    /* The page has a collector's disclosure only in its own language. */
+    if (h->question != NULL && (language[0] == '\0' || !h->business))
+        language = h->question->language;
+    past.b = b = tl_mem_new(1, sizeof *b);
     b->h = h;
     b->pass = reader->pass;
     b->today = tl_received_on(h);
     b->debts = tl_json_array();
     b->to = b->writer = tl_json_get_str(h->reply.words, "address");
-    b->verified = tl_json_get_bool(h->reply.words, "verified");
+    b->verified = h->page || tl_json_get_bool(h->reply.words, "verified");
     b->view = tl_json_object();
-    b->language = strcmp(h->reply.intents.language, "es") == 0 ? TL_SPANISH : TL_ENGLISH;
+    b->language = strcmp(language, "es") == 0 ? TL_SPANISH : TL_ENGLISH;
     b->file_names = tl_json_array();
-    status = handle(b, reader, why);
-    tl_json_set(h->reply.ask.notes, TL_NOTE_SETTLED, h->settled ? tl_json_bool(true) : NULL);
+    list_debts(b);
+    recall_all(&past);
+    read_words(b, reader, &past);
+    status = is_ours(b) ? handle(b, &past, why) : TL_OK;
+    tl_json_set_flag(h->reply.ask.notes, TL_NOTE_SETTLED, h->settled);
     if (h->settled)
         tl_note_intents(h->reply.ask.notes, TL_NOTE_DISMISSED, h->reply.intents.guessed);
     for (size_t i = 0; i < tl_json_count(b->file_names); i++)
         tl_mem_free((void *)b->file[i].ptr);
+    tl_mem_free(past.words.text);
     tl_json_free(b->file_names);
     tl_json_free(b->view);
     tl_json_free(b->contacts);

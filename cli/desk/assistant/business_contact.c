@@ -1,4 +1,4 @@
-/* Adds the address that a business names to its contacts, or leaves that to one click. */
+/* Adds the address that a business names to its contacts, once the writer or staff confirm it. */
 #include "private.h"
 
 #include "base/email_address.h"
@@ -25,6 +25,7 @@ enum tl_status tl_business_contacts_read(struct tl_reply_analysis *h, struct tl_
 
     tl_db_reset(h->records->db);
     status = tl_customer_record_show(h->ws, &customer, "email", sink, why);
+    tl_json_free(*out);
     *out = status == TL_OK ? tl_json_keep(tl_json_get(tl_sink_tree_value(sink), "contacts")) : NULL;
     tl_sink_free(sink);
     if (!tl_business_is_refused(status))
@@ -66,10 +67,7 @@ static enum tl_status change(struct tl_reply_analysis *h, struct tl_contact_chan
 
     request.customer = customer_of(h, hex);
     status = tl_customer_contact(h->ws, &request, TL_UNSEEN, why);
-    if (status != TL_OK)
-        return status;
-    tl_json_free(*contacts);
-    return tl_business_contacts_read(h, contacts, why);
+    return status == TL_OK ? tl_business_contacts_read(h, contacts, why) : status;
 }
 
 /* The former main contact stays for escalation, so that nothing is lost if the request was wrong.
@@ -92,10 +90,10 @@ static enum tl_status add(struct tl_reply_analysis *h, const char *address, bool
         status = change(h, (struct tl_contact_change){.contact = 1, .role = "escalation"}, contacts,
                         why);
     if (status == TL_OK)
-        tl_business_tell(h,
-                         replaces ? "The assistant made %s the customer's main contact."
-                                  : "The assistant added %s to the customer's contacts.",
-                         address);
+        tl_tell_staff(h,
+                      replaces ? "The assistant made %s the customer's main contact."
+                               : "The assistant added %s to the customer's contacts.",
+                      address);
     return status;
 }
 
@@ -108,19 +106,10 @@ enum tl_status tl_business_accept_contact(struct tl_reply_analysis *h, struct tl
     if (status == TL_OK)
         status = add(h, tl_json_get_str(asked, "address"), tl_json_get_bool(asked, "replaces"),
                      &contacts, why);
+    if (status == TL_OK)
+        tl_json_set(h->reply.ask.notes, TL_NOTE_CONTACT, tl_json_null());
     tl_json_free(contacts);
     return status;
-}
-
-static void suggest(struct tl_business_email *b, const char *cause)
-{
-    struct tl_json *asked = TL_OBJECT(TL_STR("address", b->said.address),
-                                      TL_BOOL("replaces", b->said.address_replaces));
-
-    tl_json_set(b->h->reply.ask.notes, TL_NOTE_CONTACT, asked);
-    b->stuck = true;
-    if (cause != NULL)
-        tl_business_tell(b->h, "The new address needs your approval, because %s.", cause);
 }
 
 static const char *doubt_of(const struct tl_business_email *b)
@@ -136,29 +125,25 @@ static const char *doubt_of(const struct tl_business_email *b)
                : NULL;
 }
 
-enum tl_status tl_business_contact(struct tl_business_email *b, bool trusted, struct tl_why *why)
+void tl_business_contact(struct tl_business_email *b)
 {
+    struct tl_reply_analysis *h = b->h;
     const char *address = b->said.address;
     const struct tl_json *known = contact_with(b->contacts, address);
-    enum tl_status status;
+    const bool is_new =
+        known == NULL || (b->said.address_replaces && tl_json_get_int(known, "contact") != 1);
 
     if (!tl_email_is_address(address)) {
-        b->stuck |= address[0] != '\0';
-        return TL_OK;
+        h->for_person |= address[0] != '\0';
+        return;
     }
-    if (known != NULL && (!b->said.address_replaces || tl_json_get_int(known, "contact") == 1))
-        return TL_OK;
-    if (!trusted || doubt_of(b) != NULL) {
-        if (trusted || b->said.plain || b->verified || b->h->known)
-            suggest(b, doubt_of(b));
-        return TL_OK;
-    }
-    status = add(b->h, address, b->said.address_replaces, &b->contacts, why);
-    tl_json_set_str(b->view, "new_address", address);
+    tl_json_set_str(b->view, is_new && !h->confirmed ? "wants_address" : "new_address", address);
     tl_json_set_bool(b->view, "replaces", b->said.address_replaces);
-    if (!tl_business_is_refused(status))
-        return status;
-    *why = (struct tl_why){0};
-    TL_BUSINESS_STUCK(b, "The assistant could not add %s to the customer's contacts.", address);
-    return TL_OK;
+    if (!is_new || !(b->said.plain || b->verified || h->known))
+        return;
+    tl_json_set(
+        h->reply.ask.notes, TL_NOTE_CONTACT,
+        TL_OBJECT(TL_STR("address", address), TL_BOOL("replaces", b->said.address_replaces)));
+    if (doubt_of(b) != NULL)
+        TL_LEAVE_TO_STAFF(h, "The new address needs your approval, because %s.", doubt_of(b));
 }

@@ -1,28 +1,9 @@
-/* Collects what the steps of private.h tell staff and the customer. */
+/* Collects what the steps of private.h tell the customer. */
 #include "private.h"
 
 #include "base/draft.h"
 #include "base/mem.h"
-
-#include <stdarg.h>
-
-void tl_business_tell(struct tl_reply_analysis *h, const char *format, ...)
-{
-    struct tl_json *told = tl_json_keep(tl_json_get(h->reply.ask.notes, TL_NOTE_TOLD));
-    char text[500];
-    bool known = false;
-    va_list values;
-
-    va_start(values, format);
-    tl_shorten_list(text, sizeof text, format, values);
-    va_end(values);
-    told = told != NULL ? told : tl_json_array();
-    TL_EACH_ITEM (item, told)
-        known |= strcmp(tl_json_chars(item), text) == 0;
-    if (!known)
-        tl_json_add(told, tl_json_str(text));
-    tl_json_set(h->reply.ask.notes, TL_NOTE_TOLD, told);
-}
+#include "base/money_text.h"
 
 /* INV-9 comes before INV-10. */
 TL_POINTER_ORDER(by_number, char, TL_COMPARE(strlen(a), strlen(b)), strcmp(a, b));
@@ -48,13 +29,30 @@ struct tl_json *tl_business_numbers(const struct tl_business_email *b,
     return numbers;
 }
 
-void tl_business_list(struct tl_business_email *b, const char *list, struct tl_json *take)
+struct tl_json *tl_business_list(struct tl_business_email *b, const char *list,
+                                 const struct tl_invoice_set *set, int32_t day)
 {
     struct tl_json *items = tl_json_keep(tl_json_get(b->view, list));
+    struct tl_json *item = TL_OBJECT(TL_TREE("invoices", tl_business_numbers(b, set)));
+    char words[TL_DATE_WORDS];
+    int64_t currency = 0;
+    int64_t minor = 0;
 
+    for (size_t i = tl_json_count(b->debts); i-- > 0;) {
+        if (!set->has[i])
+            continue;
+        currency = tl_json_get_int(tl_json_at(b->debts, i), "currency");
+        minor += tl_json_get_int(tl_json_at(b->debts, i), "owed_minor");
+    }
+    TL_TEXT(amount, "%s%s", currency == TL_DOLLARS ? "$" : "",
+            TL_MONEY(minor, currency, currency == TL_DOLLARS ? TL_MONEY_GROUPED : TL_MONEY_FULL));
+    tl_json_set_str(item, "amount", amount);
+    if (day != TL_DATE_NONE && tl_date_words(words, TL_DATE(day), b->language, false))
+        tl_json_set_str(item, "day", words);
     items = items != NULL ? items : tl_json_array();
-    tl_json_add(items, take);
+    tl_json_add(items, item);
     tl_json_set(b->view, list, items);
+    return item;
 }
 
 bool tl_business_is_refused(enum tl_status status)

@@ -1,4 +1,4 @@
-/* Gathers the documents that a business asks for, and tells or records PO numbers. */
+/* Gathers the documents that a business asks for, and tells due dates and PO numbers. */
 #include "private.h"
 
 #include "base/mem.h"
@@ -16,7 +16,7 @@ static void attach(struct tl_business_email *b, const char *name, struct tl_byte
     for (size_t i = 0; i < tl_json_count(b->file_names); i++)
         bytes += b->file[i].len;
     if (tl_json_count(b->file_names) == TL_OUTBOX_FILES_MAX || bytes > TL_OUTBOX_BYTES_MAX) {
-        TL_BUSINESS_STUCK(b, "The documents are too many or too large for one email.");
+        TL_LEAVE_TO_STAFF(b->h, "The documents are too many or too large for one email.");
         tl_mem_free((void *)take.ptr);
         return;
     }
@@ -61,53 +61,48 @@ static enum tl_status attach_invoice(struct tl_business_email *b, size_t i, stru
     if (found.ptr != NULL || from_settings(b, b->debt[i].number, &found))
         attach(b, b->debt[i].number, found);
     else
-        TL_BUSINESS_STUCK(b, "The assistant has no PDF of %s to send.", b->debt[i].number);
+        TL_LEAVE_TO_STAFF(b->h, "The assistant has no PDF of %s to send.", b->debt[i].number);
     return TL_OK;
 }
 
-static enum tl_status record_po(struct tl_business_email *b, size_t i, struct tl_why *why)
-{
-    const enum tl_status status =
-        tl_invoice_change(b->h->ws,
-                          &(struct tl_invoice_change_request){
-                              .case_name.name = tl_json_get_str(tl_json_at(b->debts, i), "case"),
-                              .po_number = b->said.po_number},
-                          TL_UNSEEN, why);
-
-    if (status == TL_OK)
-        tl_business_tell(b->h, "The assistant recorded the PO number %s for %s.", b->said.po_number,
-                         b->debt[i].number);
-    return status;
-}
-
-/* The number that we have is told, and one that we lack is taken from the customer. */
-static enum tl_status settle_po(struct tl_business_email *b, size_t i, struct tl_why *why)
+static enum tl_status tell_po(struct tl_business_email *b, size_t i, struct tl_why *why)
 {
     const char *given = b->said.po_number;
     struct tl_json *rows = tl_json_array();
-    struct tl_json *item =
-        TL_OBJECT(TL_STR("case", tl_json_get_str(tl_json_at(b->debts, i), "case")));
+    struct tl_json *item = TL_OBJECT(TL_SHARED("case", tl_json_at(b->debts, i)));
+    struct tl_invoice_set one = {{false}};
     const char *ours;
     enum tl_status status;
 
     tl_json_add(rows, item);
     status = tl_invoice_fields_read(b->h->ws->client, rows, "email", why);
     ours = tl_json_get_str(item, "po_number");
-    if (status == TL_OK && ours[0] == '\0' && given[0] != '\0')
-        status = record_po(b, i, why);
-    else if (status == TL_OK && ours[0] == '\0')
-        TL_BUSINESS_STUCK(b, "You have no PO number for %s.", b->debt[i].number);
-    else if (status == TL_OK && given[0] != '\0' && strstr(ours, given) == NULL)
-        TL_BUSINESS_STUCK(b, "You have another PO number for %s.", b->debt[i].number);
-    tl_json_set_str(item, "invoices", b->debt[i].number);
-    tl_json_set_str(item, "po", ours[0] != '\0' ? ours : given);
-    tl_business_list(b, "orders", tl_json_keep(item));
+    if (ours[0] == '\0' || strstr(ours, given) == NULL)
+        TL_LEAVE_TO_STAFF(b->h, "You have %s PO number for %s.", ours[0] == '\0' ? "no" : "another",
+                          b->debt[i].number);
+    one.has[i] = true;
+    tl_json_set_str(tl_business_list(b, "orders", &one, TL_DATE_NONE), "po", ours);
     tl_json_free(rows);
     if (!tl_business_is_refused(status))
         return status;
     *why = (struct tl_why){0};
-    TL_BUSINESS_STUCK(b, "The PO number of %s was not recorded.", b->debt[i].number);
     return TL_OK;
+}
+
+/* A plan or a loan has other days, and a protected debt must not be called due. */
+static void tell_due(struct tl_business_email *b, size_t i)
+{
+    const struct tl_json *debt = tl_json_at(b->debts, i);
+    struct tl_invoice_set one = {{false}};
+    int32_t day;
+
+    one.has[i] = true;
+    if (tl_json_get_bool(debt, "may_prompt") && tl_json_get(debt, "deal") == NULL &&
+        tl_json_get(debt, "past_due_minor") == NULL &&
+        tl_date_parse(tl_bytes_str(tl_json_get_str(debt, "due_on")), &day))
+        tl_json_set_bool(tl_business_list(b, "due", &one, day), "late", day < b->today);
+    else
+        b->h->for_person = true;
 }
 
 enum tl_status tl_business_papers(struct tl_business_email *b, struct tl_why *why)
@@ -116,29 +111,34 @@ enum tl_status tl_business_papers(struct tl_business_email *b, struct tl_why *wh
     enum tl_status status = TL_OK;
     struct tl_bytes w9;
 
-    if ((topics & DOCUMENTS) == 0)
+    for (size_t i = 0; i < tl_json_count(b->debts); i++)
+        if (b->said.due.has[i])
+            tell_due(b, i);
+    tl_json_set_flag(b->view, "statement", (topics & TL_ABOUT(STATEMENT)) != 0);
+    /* The chat has no attachments, but the portal has a page for the statement. */
+    b->h->for_person |= b->h->page && (topics & DOCUMENTS & ~TL_ABOUT(STATEMENT)) != 0;
+    if ((topics & DOCUMENTS) == 0 || b->h->page)
         return TL_OK;
     if (b->said.address[0] != '\0')
         b->to = b->said.address;
     if (!tl_business_is_contact(b, b->to)) {
-        TL_BUSINESS_STUCK(b, "Documents go only to the customer's contacts, and %s is not one.",
+        TL_LEAVE_TO_STAFF(b->h, "Documents go only to the customer's contacts, and %s is not one.",
                           TL_BRIEF(200, b->to));
         return TL_OK;
     }
     for (size_t i = 0; i < tl_json_count(b->debts) && status == TL_OK; i++) {
         if (b->said.lacking_po.has[i])
-            status = settle_po(b, i, why);
-        if (b->said.copies.has[i] && status == TL_OK && !b->stuck)
+            status = tell_po(b, i, why);
+        if (b->said.copies.has[i] && status == TL_OK && !b->h->for_person)
             status = attach_invoice(b, i, why);
     }
     if (b->said.wants_reissue)
-        TL_BUSINESS_STUCK(b, "The customer wants the invoice issued again, with the PO number.");
+        TL_LEAVE_TO_STAFF(b->h, "The customer wants the invoice issued again, with the PO number.");
     if ((topics & TL_ABOUT(W9)) != 0 && from_settings(b, NULL, &w9))
         attach(b, "W-9", w9);
     else if ((topics & TL_ABOUT(W9)) != 0)
-        TL_BUSINESS_STUCK(b, "Your sending settings have no W-9 that the assistant can read.");
+        TL_LEAVE_TO_STAFF(b->h, "Your sending settings have no W-9 that the assistant can read.");
     TL_SET(b->view, TL_TREE("copies", tl_business_numbers(b, &b->said.copies)),
-           TL_BOOL("w9", (topics & TL_ABOUT(W9)) != 0),
-           TL_BOOL("statement", (topics & TL_ABOUT(STATEMENT)) != 0));
+           TL_BOOL("w9", (topics & TL_ABOUT(W9)) != 0));
     return status;
 }

@@ -25,15 +25,8 @@ static bool any_debt(const struct tl_json *debts, const char *key)
     return false;
 }
 
-static bool may_prompt(const struct tl_json *debts)
-{
-    TL_EACH_ITEM (debt, debts)
-        if (!tl_json_get_bool(debt, "may_prompt"))
-            return false;
-    return !any_debt(debts, "paused");
-}
-
-bool tl_answer_is_routine(const struct tl_reply_analysis *h)
+/* Whether a routine answer would do, as far as the message and the debts tell. */
+static bool is_routine(const struct tl_reply_analysis *h)
 {
     const struct tl_intents *intents = &h->reply.intents;
     const size_t debts = tl_json_count(h->about);
@@ -50,7 +43,7 @@ bool tl_answer_is_routine(const struct tl_reply_analysis *h)
     if (TL_HAS(intents, UPDATE_CONTACT) &&
         strpbrk(tl_json_get_str(h->reply.words, "text"), "0123456789@") != NULL)
         return false;
-    return may_prompt(h->about) ||
+    return tl_debts_may_prompt(h->about) ||
            (h->page && (intents->found & (PROMPTING | BIT(PAYMENT_SENT))) == 0);
 }
 
@@ -68,7 +61,7 @@ bool tl_reply_is_courtesy(const struct tl_reply_analysis *h)
     if (h->talk.quiet || is_overtaken(h))
         return true;
     return h->known && !h->page && h->reply.intents.found == BIT(OTHER) && h->ruling.acts == 0 &&
-           tl_answer_is_routine(h) && !tl_heard_words(h, "?") &&
+           is_routine(h) && !tl_heard_words(h, "?") &&
            tl_heard_cue(h, "thank|thx |ty |ok |okay |got it |noted |received |cheers |gracias ");
 }
 
@@ -84,8 +77,7 @@ static bool is_other_business(const struct tl_reply_analysis *h)
 
 /* ---- links ---- */
 
-static struct tl_json *add_link(const struct tl_reply_analysis *h, struct tl_json *answer,
-                                const char *to)
+static void add_link(const struct tl_reply_analysis *h, struct tl_json *answer, const char *to)
 {
     struct tl_json *links = tl_json_keep(tl_json_get(answer, "links"));
     struct tl_json *link = TL_OBJECT(TL_STR("to", to));
@@ -94,7 +86,6 @@ static struct tl_json *add_link(const struct tl_reply_analysis *h, struct tl_jso
         tl_json_set_str(link, "case", tl_json_get_str(tl_json_at(h->about, 0), "case"));
     tl_json_add(links, link);
     tl_json_free(links);
-    return link;
 }
 
 static void add_links(const struct tl_reply_analysis *h, struct tl_json *answer, uint32_t found)
@@ -119,23 +110,40 @@ static void add_links(const struct tl_reply_analysis *h, struct tl_json *answer,
 
     for (size_t i = 0; i < TL_COUNT(links); i++)
         if ((found & links[i].intents) != 0)
-            (void)add_link(h, answer, links[i].to);
+            add_link(h, answer, links[i].to);
 }
 
 /* ---- routine answers ---- */
 
+/* A collector's email or text repeats only the writer's own figure. */
 static void read_back(const struct tl_reply_analysis *h, struct tl_json *answer)
 {
-    struct tl_json *both[] = {add_link(h, answer, "promise"), answer};
-    const int64_t cents = tl_promised_cents(h);
+    const bool has_figure =
+        h->page || h->reply.intents.amount_cents != 0 || !any_debt(h->debts, "collector");
+    int64_t minor = 0;
 
-    for (size_t i = 0; i < 2; i++) {
-        if (cents > 0) {
-            tl_json_set_int(both[i], "amount_minor", cents);
-            tl_json_set_int(both[i], "currency", TL_DOLLARS);
-        }
-        tl_json_set_day(both[i], "day", tl_promised_on(h));
+    TL_EACH_ITEM (act, h->prepared) {
+        minor += tl_json_get_int(act, "amount_minor");
+        tl_json_share(answer, act, "day currency");
     }
+    tl_json_set_positive(answer, "amount_minor", has_figure ? minor : 0);
+    tl_json_set_flag(answer, "confirm", true);
+}
+
+/* False: after the yes, nothing could be recorded. */
+static bool tell_recorded(const struct tl_reply_analysis *h, struct tl_json *answer)
+{
+    const struct tl_json *notes = h->reply.ask.notes;
+    const bool promised = tl_acts_hold(notes, TL_DID_PROMISE);
+    const bool paid = tl_acts_hold(notes, TL_DID_SAYS_PAID);
+
+    if (!(promised || paid) || promised != TL_HAS(&h->reply.intents, PROMISE) ||
+        paid != TL_HAS(&h->reply.intents, PAYMENT_SENT))
+        return false;
+    TL_EACH_ITEM (act, tl_json_get(notes, "did"))
+        tl_json_set_filled(answer, "promised_on", tl_json_get_str(act, "day"));
+    tl_json_set_flag(answer, "payment_sent", paid);
+    return true;
 }
 
 static struct tl_json *offer_of(const struct tl_offer *offer)
@@ -207,11 +215,10 @@ static bool makes_offer(const struct tl_reply_analysis *h)
             strpbrk(h->own, "0123456789") != NULL || tl_heard_cue(h, "half|rest |mitad|resto "));
 }
 
-/* The writer of an email or text may never open the portal, to confirm a promise or find terms. */
+/* The writer of an email or text may never open the portal to find terms. */
 static bool stays_with_staff(const struct tl_reply_analysis *h)
 {
-    return (!h->page && TL_HAS(&h->reply.intents, PROMISE)) || makes_offer(h) ||
-           (asks_for_terms(h) && !any_debt(h->debts, "consumer"));
+    return makes_offer(h) || (asks_for_terms(h) && !any_debt(h->debts, "consumer"));
 }
 
 /* False: the member has given nothing that tells how to pay.  An answer names no debt, so it cannot
@@ -240,7 +247,7 @@ static bool asks_about_one_way(const struct tl_reply_analysis *h)
     return asks;
 }
 
-static bool answer_routine(const struct tl_reply_analysis *h, struct tl_json *answer)
+static bool set_parts(const struct tl_reply_analysis *h, struct tl_json *answer)
 {
     static const struct {
         uint32_t intents;
@@ -250,36 +257,40 @@ static bool answer_routine(const struct tl_reply_analysis *h, struct tl_json *an
                  {BIT(PAY), "pay"},
                  {BIT(PLAN) | BIT(SETTLE), "plan"},
                  {BIT(PROMISE), "promise"},
-                 {BIT(PAYMENT_SENT), "payment_sent"},
+                 {BIT(PAYMENT_SENT), "says_paid"},
                  {BIT(UPDATE_CONTACT), "update_contact"},
                  {BIT(LANGUAGE), "language"},
                  {BIT(HELP) | BIT(OTHER), "help"}};
     const struct tl_intents *intents = &h->reply.intents;
+    const bool prepares = (intents->found & TL_INTENTS_PREPARING) != 0;
     bool arranged;
 
-    if (!h->for_person && tl_acts_hold(h->reply.ask.notes, TL_DID_PROMISE)) {
-        tl_json_set_day(answer, "promised_on", tl_promised_on(h));
-        return true;
-    }
-    if (!tl_answer_is_routine(h) || (makes_offer(h) && !any_debt(h->debts, "consumer")) ||
-        (TL_HAS(intents, PAYMENT_SENT) && !tl_acts_hold(h->reply.ask.notes, TL_DID_SAYS_PAID)) ||
-        (TL_HAS(intents, PROMISE) && !tl_promise_is_taken(h)) ||
+    if (!is_routine(h) || (makes_offer(h) && !any_debt(h->debts, "consumer")) ||
+        (prepares && tl_json_count(h->prepared) == 0) ||
         (TL_HAS(intents, PAY) && !set_ways_to_pay(h, answer)) || !set_debts(h, answer))
         return false;
     for (size_t i = 0; i < TL_COUNT(parts); i++)
         tl_json_set_flag(answer, parts[i].part, (intents->found & parts[i].intents) != 0);
-    if (TL_HAS(intents, PROMISE))
+    if (prepares)
         read_back(h, answer);
     /* "When is my next payment?" is a question about the balance too. */
     arranged = TL_HAS(intents, BALANCE) && any_debt(h->debts, "deal");
     tl_json_set_flag(answer, "arranged", arranged);
     if (arranged)
-        (void)add_link(h, answer, "arranged");
+        add_link(h, answer, "arranged");
     add_links(h, answer, intents->found);
+    return true;
+}
+
+static bool answer_routine(const struct tl_reply_analysis *h, struct tl_json *answer)
+{
+    if (h->confirmed ? h->for_person || !tell_recorded(h, answer) : !set_parts(h, answer))
+        return false;
     if (asks_about_one_way(h))
         tl_json_set_day(answer, "answer_by", h->reply.ask.due_on);
     else
-        tl_json_set_flag(answer, "closes", !stays_with_staff(h));
+        tl_json_set_flag(answer, "closes",
+                         !stays_with_staff(h) && !tl_json_get_bool(answer, "confirm"));
     return true;
 }
 

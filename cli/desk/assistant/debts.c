@@ -6,6 +6,7 @@
 #include "base/moment.h"
 #include "base/today.h"
 #include "intents/cues.h"
+#include "messages/drafts.h"
 #include "workspace/inside.h"
 
 #include "tl/file.h"
@@ -21,6 +22,20 @@ void tl_heard_origin(struct tl_records *records, const struct tl_stored_reply *r
                           reply->way == TL_WAY_PORTAL ? tl_json_get_str(reply->ask.notes, "message")
                                                       : reply->message,
                           out);
+}
+
+bool tl_is_our_answer(struct tl_records *records, const struct tl_journal_row *message)
+{
+    struct tl_stored_drafts drafts;
+    bool ours;
+
+    if (strcmp(message->step, TL_STEP_OWN_ANSWER) != 0)
+        return strcmp(message->step, TL_STEP_ANSWER) == 0 ||
+               strcmp(message->step, TL_STEP_COPY) == 0;
+    drafts = tl_drafts_read(records, TL_DRAFT_SELECT "d.message = ?", TL_VALUES(message->id));
+    ours = drafts.count > 0 && tl_json_get_bool(drafts.item[0].body, "automated");
+    tl_drafts_free(&drafts);
+    return ours;
 }
 
 int32_t tl_received_on(const struct tl_reply_analysis *h)
@@ -64,6 +79,7 @@ void tl_analysis_begin(struct tl_reply_analysis *h)
     h->about = tl_json_array();
     h->disputed = tl_json_array();
     h->meant = tl_json_array();
+    h->prepared = tl_json_array();
 }
 
 void tl_analysis_fini(struct tl_reply_analysis *h)
@@ -75,6 +91,9 @@ void tl_analysis_fini(struct tl_reply_analysis *h)
     tl_json_free(h->about);
     tl_json_free(h->disputed);
     tl_json_free(h->meant);
+    tl_json_free(h->prepared);
+    tl_json_free(h->asked.notes);
+    tl_json_free(h->answer);
     tl_wipe(&h->who, sizeof h->who);
 }
 
@@ -207,4 +226,12 @@ enum tl_status tl_analysis_debts(struct tl_reply_analysis *h, const struct tl_re
 bool tl_debts_have(const struct tl_json *debts, const char *case_hex)
 {
     return tl_json_find(debts, "case", case_hex) != NULL;
+}
+
+bool tl_debts_may_prompt(const struct tl_json *debts)
+{
+    TL_EACH_ITEM (debt, debts)
+        if (!tl_json_get_bool(debt, "may_prompt") || tl_json_get_bool(debt, "paused"))
+            return false;
+    return true;
 }

@@ -1,10 +1,111 @@
 /* Takes a question on the portal, and gives the conversation there. */
 #include "private.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/moves.h"
 #include "result/emit.h"
+
+/* ---- the debtor's yes or no ---- */
+
+#define NOTE_SAID_YES "said_yes" /* the debtor's last answer to a question about the reply */
+
+static bool is_askers(const struct tl_stored_reply *reply, const struct tl_debtor_visitor *who)
+{
+    for (uint32_t i = 0; i < who->debts; i++)
+        if (memcmp(&who->debt[i], &reply->ask.case_id, sizeof who->debt[i]) == 0)
+            return reply->way == TL_WAY_PORTAL && reply->ask.debtor == who->debtor;
+    return false;
+}
+
+/* A reply that is unread again gets its acts from the sender if the node is down now. */
+static void note_verdict(struct tl_stored_reply *reply, uint32_t intent, bool yes)
+{
+    const char *key = yes ? TL_NOTE_CONFIRMED : TL_NOTE_DECLINED;
+
+    if (intent == TL_INTENTS_OF(IDENTITY_THEFT))
+        intent |= TL_INTENTS_OF(DISPUTE);
+    tl_note_intents(reply->ask.notes, key, tl_noted_intents(reply->ask.notes, key) | intent);
+    tl_json_set_bool(reply->ask.notes, NOTE_SAID_YES, yes);
+    reply->ask.unread |= yes;
+}
+
+/* Notes a pressed button, or else the question's text if that is only a yes or no.  False: the
+ * reply has no such open question.  A typed yes to the terms of a conversation is not for this. */
+static bool take_verdict(struct tl_stored_reply *reply, const struct tl_question *question,
+                         const struct tl_confirmation *button)
+{
+    struct tl_json *notes = reply->ask.notes;
+    const enum tl_intent asked = reply->done_s == 0 ? tl_intent_to_ask(notes) : TL_INTENT_COUNT;
+    struct tl_talk_memory talk;
+    enum tl_talk_verdict typed;
+
+    if (button != NULL) {
+        if (asked == TL_INTENT_COUNT || strcmp(button->intent, tl_intent_names[asked].word) != 0)
+            return false;
+        note_verdict(reply, TL_INTENT_BIT(asked), button->yes);
+        return true;
+    }
+    typed = tl_read_back_verdict(notes, question->text, tl_today());
+    if (typed == TL_TALK_NEITHER ||
+        (tl_talk_memory_read(&talk, notes) && talk.reply.move != TL_MOVE_NONE))
+        return false;
+    if (asked != TL_INTENT_COUNT) {
+        note_verdict(reply, TL_INTENT_BIT(asked), typed == TL_TALK_YES);
+    } else if (reply->done_s == 0 && tl_read_back_is_open(notes)) {
+        tl_read_back_note(&reply->ask, typed == TL_TALK_YES);
+        tl_json_set_bool(notes, NOTE_SAID_YES, typed == TL_TALK_YES);
+    }
+    /* A double click finds its answer given. */
+    return tl_json_get(notes, NOTE_SAID_YES) != NULL &&
+           tl_json_get_bool(notes, NOTE_SAID_YES) == (typed == TL_TALK_YES);
+}
+
+static bool has_staffs_answer(struct tl_records *records, const char *id)
+{
+    struct tl_json *answers = tl_answer_rows(records, id);
+    const bool found = tl_json_find(answers, "by", "staff") != NULL;
+
+    tl_json_free(answers);
+    return found;
+}
+
+/* TL_ERR_NOT_FOUND: nothing was taken. */
+static enum tl_status answer_question(struct tl_workspace *ws, const struct tl_question *question,
+                                      const struct tl_confirmation *button, struct tl_why *why)
+{
+    struct tl_reply_reader reader = {.records = NULL};
+    struct tl_stored_reply reply;
+    struct tl_given given;
+    enum tl_status status = tl_messages_open(ws, &given, &reader.records, why);
+    bool taken;
+
+    if (status != TL_OK)
+        return status;
+    tl_given_begin(&given);
+    taken = tl_stored_reply_find(&reply, &reader, button != NULL ? button->id : question->after) &&
+            is_askers(&reply, question->who) && !has_staffs_answer(reader.records, reply.id) &&
+            take_verdict(&reply, question, button);
+    if (taken)
+        tl_ask_row_keep(reader.records, &reply.ask);
+    status = tl_given_end(&given, why);
+    if (status == TL_OK && !taken)
+        status = tl_why_set(why, TL_ERR_NOT_FOUND, "that question is no longer open");
+    if (status == TL_OK && reply.ask.unread)
+        status = tl_hear(ws, &reader, reply.id, question, why);
+    tl_stored_reply_fini(&reply);
+    tl_recognizer_free(reader.recognizer);
+    return status;
+}
+
+enum tl_status tl_assistant_confirm(struct tl_workspace *ws, const struct tl_question *question,
+                                    const struct tl_confirmation *verdict, struct tl_why *why)
+{
+    return answer_question(ws, question, verdict, why);
+}
+
+/* ---- a question ---- */
 
 static enum tl_status check(const struct tl_question *q, struct tl_why *why)
 {
@@ -34,8 +135,13 @@ enum tl_status tl_assistant_ask(struct tl_workspace *ws, const struct tl_questio
     struct tl_ask_row row = {.id = ""};
     enum tl_status status = check(question, why);
 
-    if (status == TL_OK)
-        status = tl_messages_open(ws, NULL, &reader.records, why);
+    if (status != TL_OK)
+        return status;
+    status = question->after != NULL ? answer_question(ws, question, NULL, why) : TL_ERR_NOT_FOUND;
+    if (status != TL_ERR_NOT_FOUND)
+        return status;
+    *why = (struct tl_why){0};
+    status = tl_messages_open(ws, NULL, &reader.records, why);
     if (status != TL_OK)
         return status;
     if (has_asked_enough(reader.records, question->who))
@@ -56,59 +162,6 @@ enum tl_status tl_assistant_ask(struct tl_workspace *ws, const struct tl_questio
     return status;
 }
 
-/* ---- the debtor's yes or no ---- */
-
-static bool is_askers(const struct tl_stored_reply *reply, const struct tl_debtor_visitor *who)
-{
-    for (uint32_t i = 0; i < who->debts; i++)
-        if (memcmp(&who->debt[i], &reply->ask.case_id, sizeof who->debt[i]) == 0)
-            return reply->way == TL_WAY_PORTAL && reply->ask.debtor == who->debtor;
-    return false;
-}
-
-/* A reply that is unread again gets its acts from the sender if the node is down now. */
-static void note_verdict(struct tl_stored_reply *reply, uint32_t intent, bool yes)
-{
-    const char *key = yes ? TL_NOTE_CONFIRMED : TL_NOTE_DECLINED;
-
-    if (intent == TL_INTENTS_OF(IDENTITY_THEFT))
-        intent |= TL_INTENTS_OF(DISPUTE);
-    tl_note_intents(reply->ask.notes, key, tl_noted_intents(reply->ask.notes, key) | intent);
-    reply->ask.unread |= yes;
-}
-
-enum tl_status tl_assistant_confirm(struct tl_workspace *ws, const struct tl_question *question,
-                                    const struct tl_confirmation *verdict, struct tl_why *why)
-{
-    struct tl_reply_reader reader = {.records = NULL};
-    struct tl_stored_reply reply;
-    struct tl_given given;
-    enum tl_status status = tl_messages_open(ws, &given, &reader.records, why);
-    enum tl_intent asked;
-    bool open;
-
-    if (status != TL_OK)
-        return status;
-    tl_given_begin(&given);
-    open = tl_stored_reply_find(&reply, &reader, verdict->id) && is_askers(&reply, question->who) &&
-           reply.done_s == 0;
-    asked = tl_intent_to_ask(reply.ask.notes);
-    open = open && asked != TL_INTENT_COUNT &&
-           strcmp(verdict->intent, tl_intent_names[asked].word) == 0;
-    if (open) {
-        note_verdict(&reply, TL_INTENT_BIT(asked), verdict->yes);
-        tl_ask_row_keep(reader.records, &reply.ask);
-    }
-    status = tl_given_end(&given, why);
-    if (status == TL_OK && !open)
-        status = tl_why_set(why, TL_ERR_NOT_FOUND, "that question is no longer open");
-    if (status == TL_OK && verdict->yes)
-        status = tl_hear(ws, &reader, reply.id, question, why);
-    tl_stored_reply_fini(&reply);
-    tl_recognizer_free(reader.recognizer);
-    return status;
-}
-
 /* ---- the conversation ---- */
 
 struct request {
@@ -116,6 +169,8 @@ struct request {
     int64_t time_ms;
     struct tl_json *turn;
     enum tl_intent asks;
+    bool reads_back;
+    bool declined;
 };
 
 struct page_collector {
@@ -146,6 +201,10 @@ static void take_request(struct page_collector *g, const struct tl_db_row *row)
         tl_json_set_str(one.turn, "answer_by", TL_DATE(ask.due_on));
     one.asks = tl_row_cell(row, "handled_s")->kind != TL_CELL_INT ? tl_intent_to_ask(ask.notes)
                                                                   : TL_INTENT_COUNT;
+    one.reads_back = tl_json_get(one.turn, "answer_by") != NULL && tl_read_back_is_open(ask.notes);
+    one.declined = tl_json_get(one.turn, "answer_by") != NULL && one.asks == TL_INTENT_COUNT &&
+                   !tl_json_get_bool(ask.notes, NOTE_SAID_YES) &&
+                   tl_json_get(ask.notes, NOTE_SAID_YES) != NULL;
     TL_APPEND(g->item, g->count, g->cap, one);
     tl_json_free(ask.notes);
     tl_json_free(words);
@@ -162,14 +221,16 @@ static void add_turns(struct tl_json *turns, struct tl_records *records, const s
         tl_json_add(turns, tl_json_keep(r->turn));
     for (size_t i = 0; i < tl_json_count(answers); i++) {
         const struct tl_json *answer = tl_json_at(answers, i);
-        struct tl_json *turn =
-            TL_OBJECT(TL_STR("by", tl_json_get_str(answer, "by")),
-                      TL_INT("time_s", tl_json_get_int(answer, "time_s")),
-                      TL_STR("text", tl_json_get_str(answer, "words")),
-                      TL_TREE("language", tl_json_keep(tl_json_get(answer, "in"))),
-                      TL_SHARED("links", answer),
-                      TL_FLAG("confirms", tl_json_get_bool(answer, "read_back") ||
-                                              tl_json_get_bool(answer, "offer")));
+        struct tl_json *turn = TL_OBJECT(
+            TL_STR("by", tl_json_get_str(answer, "by")),
+            TL_INT("time_s", tl_json_get_int(answer, "time_s")),
+            TL_STR("text", tl_json_get_str(answer, "words")),
+            TL_TREE("language", tl_json_keep(tl_json_get(answer, "in"))),
+            TL_SHARED("links", answer),
+            TL_FLAG("confirms", tl_json_get_bool(answer, "read_back") ||
+                                    tl_json_get_bool(answer, "offer") ||
+                                    (tl_json_get_bool(answer, "confirm") && r->reads_back)),
+            TL_FLAG("declined", r->declined && i + 1u == tl_json_count(answers)));
 
         if (tl_json_get_int(answer, "rank") == TL_RANK_SAFETY)
             tl_json_set_bool(turn, "safety", true);

@@ -72,6 +72,7 @@ struct tl_debt_choice {
     const struct tl_json *debt; /* among h->about, or NULL */
     bool described;             /* as in "the big one"; without `debt`, it is unclear which */
     bool only;                  /* the reply has nothing but that description */
+    bool all;                   /* it answers "which one?" with "both" */
 };
 /* `current` is the debt under discussion, or NULL.  `asked`: the reply answers "which one?". */
 struct tl_debt_choice tl_talk_choice(const struct tl_reply_analysis *h,
@@ -107,13 +108,15 @@ void tl_talk_answer(const struct tl_reply_analysis *h, struct tl_json *answer);
  * One reply while the assistant reads it (tl/assistant.h).  The parts, in
  * order:
  *
+ *   read_back.c a yes or no to what the assistant understood of an earlier reply
  *   debts.c     who wrote, about which debts, and what the rule (intents/ruling.h) makes of it
- *   talk_turn.h a consumer's conversation about paying
+ *   talk_turn.c a consumer's conversation about paying
+ *   prepared.c  the acts that wait for a yes
  *   acts.c      what protects the writer
  *   choice.c    what the answer says, and whether a person is needed
  *   deliver.c   the answer by email or text
  *
- * business.h takes the place of the last three for a routine email of a business.
+ * business.c takes the place of the last three for a routine message of a business.
  *
  * page.c and sender.c bring the replies.  For staff, accept.c acts on a suggestion, and undo.c
  * takes acts back.
@@ -126,6 +129,7 @@ void tl_talk_answer(const struct tl_reply_analysis *h, struct tl_json *answer);
 /* Not as a guess.  Only this may show in an answer. */
 #define TL_SAID(h, intent)   (((h)->ruling.said & TL_INTENTS_OF(intent)) != 0)
 #define TL_INTENTS_DISPUTING (TL_INTENTS_OF(DISPUTE) | TL_INTENTS_OF(PROOF))
+#define TL_INTENTS_PREPARING (TL_INTENTS_OF(PROMISE) | TL_INTENTS_OF(PAYMENT_SENT))
 #define TL_DOLLARS           840
 
 /* In a reply's notes: when its acts were planned. */
@@ -169,16 +173,20 @@ struct tl_reply_analysis {
     struct tl_talk_memory talk; /* zeros unless it is a turn of a conversation */
     char superseded[33];        /* the turn before it, until that is dealt with; or "" */
     bool paid_since;            /* all debts are paid, its own on the reply's day or later */
+    struct tl_json *prepared;   /* the acts that this reading would have the writer confirm */
+    bool confirmed;             /* the writer has said yes to an earlier reading */
+    bool for_person;            /* no routine answer may close it */
     /* What came before from this customer. */
+    struct tl_ask_row asked;      /* the reply whose read-back it answers; or its id is "" */
     enum tl_answer_rank answered; /* the highest of the last day, by email or text */
     bool again;                   /* the last answer did not help, or a person is on it */
     bool diverted;                /* a payment may have gone to someone else's account */
     bool in_danger;               /* a safety concern still waits */
-    /* Of a business's email. */
-    bool business;   /* all its debts are a business's */
-    bool settled;    /* it needs no person, and none of the usual answers */
-    bool closes;     /* and no answer at all */
-    bool for_person; /* no routine answer may close it */
+    /* Of a business's message. */
+    bool business;          /* all its debts are a business's */
+    bool settled;           /* it needs none of the usual answers, and after any yes no person */
+    bool closes;            /* and no answer at all */
+    struct tl_json *answer; /* for the portal, or NULL */
 };
 
 /* debts.c.  Call tl_analysis_begin once `reply` is read; tl_analysis_fini does not need it.  After
@@ -189,6 +197,9 @@ TL_MUST_USE enum tl_status tl_analysis_debts(struct tl_reply_analysis *h,
                                              const struct tl_reply_reader *reader,
                                              struct tl_why *why);
 bool tl_debts_have(const struct tl_json *debts, const char *case_hex);
+bool tl_debts_may_prompt(const struct tl_json *debts);
+/* Whether the assistant wrote that message. */
+bool tl_is_our_answer(struct tl_records *records, const struct tl_journal_row *message);
 /* Our message that a reply answers, or that led to the portal. */
 void tl_heard_origin(struct tl_records *records, const struct tl_stored_reply *reply,
                      struct tl_journal_row *out);
@@ -198,7 +209,10 @@ bool tl_heard_words(const struct tl_reply_analysis *h, const char *letters);
 /* The same of a cue (intents/cues.h). */
 bool tl_heard_cue(const struct tl_reply_analysis *h, const char *cue);
 
-/* analysis_keep.c.  Stores the notes, and the answer unless it is NULL. */
+/* analysis_keep.c.  tl_tell_staff notes a sentence for them, once. */
+void tl_tell_staff(struct tl_reply_analysis *h, const char *format, ...) TL_PRINTF(2, 3);
+#define TL_LEAVE_TO_STAFF(h, ...) ((h)->for_person = true, tl_tell_staff(h, __VA_ARGS__))
+/* Stores the notes, and the answer unless it is NULL. */
 TL_MUST_USE enum tl_status tl_analysis_keep(struct tl_reply_analysis *h,
                                             const struct tl_json *answer, struct tl_why *why);
 /* tl_hear reads a stored reply to its end.  `question` is NULL in the sender.  A
@@ -228,18 +242,37 @@ struct tl_json *tl_answer_choose(struct tl_reply_analysis *h);
 /* Whether it needs neither an answer nor a person: it only thanks or agrees, or it asks about
  * paying what has been paid since. */
 bool tl_reply_is_courtesy(const struct tl_reply_analysis *h);
-/* Whether a routine answer would do, as far as the message and the debts tell. */
-bool tl_answer_is_routine(const struct tl_reply_analysis *h);
 
-/* promise.c.  The day is TL_DATE_NONE and the amount 0 if they are not clear. */
-int32_t tl_promised_on(const struct tl_reply_analysis *h);
-int64_t tl_promised_cents(const struct tl_reply_analysis *h);
+/* prepared.c.  The first three add to h->prepared, or else leave the reply to staff.  A promise
+ * without a day is only checked, and `minor` 0 is the whole balance.  tl_prepare_understood does
+ * that and tl_prepared_keep for what the recognizer found. */
+TL_MUST_USE enum tl_status tl_prepare_promise(struct tl_reply_analysis *h,
+                                              const struct tl_json *debt, int32_t day,
+                                              int64_t minor, struct tl_why *why);
+void tl_prepare_payment(struct tl_reply_analysis *h, struct tl_casebook *book,
+                        const struct tl_json *debt);
+TL_MUST_USE enum tl_status tl_prepare_understood(struct tl_reply_analysis *h, struct tl_why *why);
+/* Puts h->prepared into the notes: as planned acts after a yes to them, and otherwise for staff. */
+void tl_prepared_keep(struct tl_reply_analysis *h);
+/* Plans the prepared acts of these intents.  They count from `on`; TL_DATE_NONE: from the reply. */
+void tl_prepared_plan(struct tl_json *notes, uint32_t intents, int32_t on);
+/* That act for the debt's case in a list of acts, or NULL. */
+const struct tl_json *tl_act_among(const struct tl_json *acts, const char *act,
+                                   const struct tl_json *debt);
 /* Whether it asks for leave to pay later, which the recognizer labels as a promise. */
 bool tl_reply_asks_for_time(const struct tl_reply_analysis *h);
-/* Whether the policy takes it for each debt that is meant; and whether it is also to be recorded.
- */
-bool tl_promise_is_taken(const struct tl_reply_analysis *h);
-bool tl_promise_is_plain(const struct tl_reply_analysis *h);
+
+/* read_back.c.  tl_read_back_hear sets h->asked.  True: the reply is only a yes or no to that. */
+bool tl_read_back_hear(struct tl_reply_analysis *h);
+/* Notes that the answer asks the writer.  It replaces an earlier reply that this one corrects. */
+void tl_read_back_ask(struct tl_reply_analysis *h);
+/* In a transaction, stores what those two have changed of h->asked. */
+void tl_read_back_store(struct tl_reply_analysis *h);
+/* These take the notes or the row of the reply that was read back. */
+bool tl_read_back_is_open(const struct tl_json *notes);
+enum tl_talk_verdict tl_read_back_verdict(const struct tl_json *notes, const char *text,
+                                          int32_t today);
+void tl_read_back_note(struct tl_ask_row *asked, bool yes);
 
 /* business.c and business_contact.c.  tl_business_hear follows tl_analysis_debts, and does nothing
  * for any other reply.  tl_business_may_write says beforehand whether it might. */
@@ -254,29 +287,30 @@ TL_MUST_USE enum tl_status tl_business_accept_contact(struct tl_reply_analysis *
 TL_MUST_USE enum tl_status tl_answers_send(struct tl_pass *p, struct tl_why *why);
 
 /* ---- business.c ----
- * A business's email while the assistant deals with it.
+ * A business's email or chat message while the assistant deals with it.  In the chat, it also
+ * answers a consumer who asks for a statement or a due date.
  *
  *   business.c          who wrote, what it says, and the order of the steps
- *   business_notes.c    what the steps tell staff and the customer
+ *   business_notes.c    what the steps tell the customer
  *   business_money.c    promises, and payments that the customer reports
- *   business_papers.c   invoices, the W-9 and PO numbers
+ *   business_papers.c   invoices, their due dates, the W-9 and PO numbers
  *   business_contact.c  a new address
- *   business_answer.c   the answer, as a draft in the outbox
+ *   business_answer.c   the answer, for the chat or as a draft in the outbox
  *
  * After a failure the reply is read again, so each step can be repeated.  A step that cannot be
  * taken tells staff why, and leaves the reply to them. */
 
 struct tl_business_email {
     struct tl_reply_analysis *h;
-    struct tl_pass *pass;
-    int32_t today; /* on which it came */
+    struct tl_pass *pass; /* not used for the chat */
+    int32_t today;        /* on which it came */
     struct tl_json *debts;
     struct tl_open_debt debt[TL_MENTIONS_DEBTS_MAX]; /* the same, for the reader */
     struct tl_business_reply said;
     struct tl_json *contacts; /* the customer's */
     const char *writer;
-    bool verified; /* it answers our email, and our server vouches for the writer's domain */
-    bool stuck;    /* a person must finish it */
+    bool verified; /* the writer has signed in, or our server vouches for the writer's domain */
+    bool asks;     /* the answer has a question, so the reply stays with staff meanwhile */
     /* The answer. */
     struct tl_json *view; /* BUSINESS_ANSWER of names.def; empty: it needs none */
     enum tl_language language;
@@ -285,32 +319,28 @@ struct tl_business_email {
     struct tl_bytes file[TL_OUTBOX_FILES_MAX];
 };
 
-/* business_notes.c.  Notes a sentence for staff, once. */
-void tl_business_tell(struct tl_reply_analysis *h, const char *format, ...) TL_PRINTF(2, 3);
-/* Leaves the reply to staff, with that sentence. */
-#define TL_BUSINESS_STUCK(b, ...) ((b)->stuck = true, tl_business_tell((b)->h, __VA_ARGS__))
-/* "INV-1, INV-2" as a new text; NULL if the set is empty. */
+/* business_notes.c.  "INV-1, INV-2" as a new text; NULL if the set is empty. */
 struct tl_json *tl_business_numbers(const struct tl_business_email *b,
                                     const struct tl_invoice_set *set);
-/* Adds an item to a list of the view. */
-void tl_business_list(struct tl_business_email *b, const char *list, struct tl_json *take);
+/* Adds the invoices, with their balance and the day, to a list of the view, and lends the item.
+ * Their currency is that of the first. */
+struct tl_json *tl_business_list(struct tl_business_email *b, const char *list,
+                                 const struct tl_invoice_set *set, int32_t day);
 /* Whether a failure is of this request alone, so that trying again would not help. */
 bool tl_business_is_refused(enum tl_status status);
 
+/* Prepares the acts, and adds to the view. */
 TL_MUST_USE enum tl_status tl_business_pay(struct tl_business_email *b, struct tl_why *why);
-/* For a reply that waits for staff. */
-void tl_business_suggest_promises(struct tl_business_email *b);
 TL_MUST_USE enum tl_status tl_business_papers(struct tl_business_email *b, struct tl_why *why);
 
-/* business_contact.c */
+/* business_contact.c.  tl_business_contacts_read replaces *out, which begins as NULL. */
 TL_MUST_USE enum tl_status tl_business_contacts_read(struct tl_reply_analysis *h,
                                                      struct tl_json **out, struct tl_why *why);
 bool tl_business_is_contact(const struct tl_business_email *b, const char *address);
 /* It is in the domain of one of the contacts, and that is not a public provider's. */
 bool tl_business_is_colleague(const struct tl_business_email *b, const char *address);
-/* Adds the address if the writer may ask for that, and otherwise suggests it to staff. */
-TL_MUST_USE enum tl_status tl_business_contact(struct tl_business_email *b, bool trusted,
-                                               struct tl_why *why);
+/* Prepares the new address, and adds it to the view.  Some addresses only staff can accept. */
+void tl_business_contact(struct tl_business_email *b);
 
 TL_MUST_USE enum tl_status tl_business_answer(struct tl_business_email *b, struct tl_why *why);
 

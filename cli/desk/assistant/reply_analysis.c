@@ -21,7 +21,8 @@
 static void recall_answers(struct tl_reply_analysis *h, const struct tl_stored_reply *earlier)
 {
     struct tl_json *answers = tl_answer_rows(h->records, earlier->id);
-    const struct tl_json *answer = tl_json_at(answers, 0);
+    const bool confirmed = tl_json_has_str(earlier->ask.notes, TL_NOTE_READ_BACK, TL_READ_BACK_YES);
+    const struct tl_json *answer = tl_json_at(answers, confirmed ? 1 : 0);
     const int64_t rank = tl_json_get_int(answer, "rank");
     const int64_t last_s = answer != NULL ? tl_json_get_int(answer, "time_s") : earlier->time_s;
     const int64_t ended_s = earlier->done_s > last_s ? earlier->done_s : last_s;
@@ -149,8 +150,12 @@ static enum tl_status protect(struct tl_reply_analysis *h, const struct tl_reply
     const bool matters =
         h->known || tl_business_may_write(h) ||
         (h->reply.ask.has_case && (h->reply.intents.found & TL_INTENTS_ACTING) != 0);
-    enum tl_status status = matters ? tl_analysis_debts(h, reader, why) : TL_OK;
+    enum tl_status status;
 
+    h->settled = tl_read_back_hear(h);
+    if (h->settled)
+        return TL_OK;
+    status = matters ? tl_analysis_debts(h, reader, why) : TL_OK;
     if (status == TL_OK)
         status = tl_business_hear(h, reader, why);
     if (status != TL_OK || h->settled)
@@ -161,12 +166,13 @@ static enum tl_status protect(struct tl_reply_analysis *h, const struct tl_reply
     if (h->off || (!h->known && own_acts(h) == 0))
         return TL_OK;
     status = h->known ? tl_talk_hear(h, why) : TL_OK;
+    if (status == TL_OK && h->known)
+        status = tl_prepare_understood(h, why);
     /* What protects the writer must not depend on a menu. */
     if (status != TL_OK && h->ruling.acts == 0)
         return status;
     *why = (struct tl_why){0};
-    status =
-        tl_acts_plan(h, own_acts(h) | (h->known ? h->ruling.said & ~TL_INTENTS_PROTECTED : 0), why);
+    status = tl_acts_plan(h, own_acts(h), why);
     if (status == TL_OK)
         status = tl_analysis_keep(h, NULL, why);
     return status == TL_OK ? tl_acts_do(h, why) : status;
@@ -225,18 +231,19 @@ static enum tl_status answer_now(struct tl_reply_analysis *h, struct tl_why *why
 {
     const bool listens = h->known && !h->settled && (!h->page || h->question != NULL);
     struct tl_json *answer = listens    ? tl_answer_choose(h)
-                             : h->known ? NULL
+                             : h->known ? tl_json_keep(h->settled ? h->answer : NULL)
                                         : answer_to_unknown_number(h);
     enum tl_status status = TL_OK;
 
     /* Without its words, the question still waits for a person, which the page says. */
-    if (answer != NULL && h->page && h->question != NULL &&
-        word_for_page(h, answer, why) != TL_OK) {
+    if (answer != NULL && listens && h->page && word_for_page(h, answer, why) != TL_OK) {
         tl_warn(tl_workspace_listener(h->ws), NULL, "the assistant cannot answer: %s", why->text);
         *why = (struct tl_why){0};
         tl_json_free(answer);
         answer = NULL;
     }
+    if (listens && tl_json_get_bool(answer, "confirm"))
+        tl_read_back_ask(h);
     tl_json_set_flag(h->reply.ask.notes, TL_NOTE_COURTESY, !h->settled && tl_reply_is_courtesy(h));
     tl_db_reset(h->records->db);
     status = tl_analysis_keep(h, answer, why);
@@ -254,11 +261,16 @@ static enum tl_status hear(struct tl_reply_analysis *h, struct tl_reply_reader *
 
     tl_analysis_begin(h);
     h->off = tl_sender_number(h->records, TL_ASSISTANT_OFF) != 0;
-    h->occasion = tl_noted_intents(ask->notes, TL_NOTE_CONFIRMED);
+    h->confirmed = tl_json_has_str(ask->notes, TL_NOTE_READ_BACK, TL_READ_BACK_YES);
+    h->occasion =
+        tl_noted_intents(ask->notes, TL_NOTE_CONFIRMED) | (h->confirmed ? TL_INTENTS_PREPARING : 0);
     ask->unread = true;
     set_deadline(h);
     if (h->known)
         recall_earlier(h, reader);
+    /* We asked for the yes, so it is no sign that the last answer did not help. */
+    h->again &= !h->confirmed;
+    h->answered = h->confirmed && h->answered == TL_RANK_ROUTINE ? TL_RANK_NONE : h->answered;
     protected = protect(h, reader, &cause);
     ask->unread = protected != TL_OK || tl_acts_remain(h);
     /* An email can wait for the node, so that its answer tells what was done. */
@@ -270,8 +282,10 @@ static enum tl_status hear(struct tl_reply_analysis *h, struct tl_reply_reader *
     return protected;
 }
 
-enum tl_status tl_hear(struct tl_workspace *ws, struct tl_reply_reader *reader, const char *id,
-                       const struct tl_question *question, struct tl_why *why)
+/* `id` becomes that of the earlier reply that this one confirms, or "". */
+static enum tl_status hear_stored(struct tl_workspace *ws, struct tl_reply_reader *reader,
+                                  char id[33], const struct tl_question *question,
+                                  struct tl_why *why)
 {
     struct tl_reply_analysis h = {.ws = ws, .records = reader->records, .question = question};
     const bool found = tl_stored_reply_find(&h.reply, reader, id);
@@ -280,6 +294,19 @@ enum tl_status tl_hear(struct tl_workspace *ws, struct tl_reply_reader *reader, 
     if (status == TL_OK && found && h.reply.words != NULL && h.reply.done_s == 0 &&
         (h.reply.ask.id[0] == '\0' || h.reply.ask.unread))
         status = hear(&h, reader, why);
+    TL_FORMAT_INTO(id, sizeof h.asked.id, "%s", h.asked.unread && !h.page ? h.asked.id : "");
     tl_analysis_fini(&h);
     return status;
+}
+
+enum tl_status tl_hear(struct tl_workspace *ws, struct tl_reply_reader *reader, const char *id,
+                       const struct tl_question *question, struct tl_why *why)
+{
+    char next[33];
+    enum tl_status status;
+
+    TL_COPY(next, id);
+    status = hear_stored(ws, reader, next, question, why);
+    return status == TL_OK && next[0] != '\0' ? hear_stored(ws, reader, next, question, why)
+                                              : status;
 }

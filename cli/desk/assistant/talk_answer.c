@@ -142,17 +142,23 @@ static void set_agreed(const struct talk_answer *a)
 static void set_limits(const struct talk_answer *a)
 {
     const enum tl_move move = a->talk->reply.move;
+    const bool asks_amount =
+        move == TL_MOVE_ASK_AMOUNT && a->talk->state.wish.kind != TL_TERMS_PROMISE;
+    const bool asks_least = (a->talk->reply.questions & TL_ASKS_LEAST) != 0;
     struct tl_offer least;
 
     if (a->talk->discreet || a->menu.owed_minor == 0 || a->menu.closed != TL_MENU_OPEN)
         return;
     if (move == TL_MOVE_ASK_DAY)
         set_day(a->facts, "until", a->menu.first_until_on);
-    if (move != TL_MOVE_ASK_AMOUNT || a->talk->state.wish.kind == TL_TERMS_PROMISE)
+    if (tl_offers_own(&a->menu, 0, TL_STEP_MONTH, &least) && (asks_amount || asks_least))
+        tl_json_set_positive(a->facts, "least_minor", least.part_minor);
+    for (uint32_t i = 0; i < a->menu.count && asks_least; i++)
+        if (a->menu.offer[i].settles)
+            tl_json_set_positive(a->facts, "settle_minor", a->menu.offer[i].total_minor);
+    if (!asks_amount)
         return;
     tl_json_set_positive(a->facts, "owed_minor", a->menu.owed_minor);
-    if (tl_offers_own(&a->menu, 0, TL_STEP_MONTH, &least))
-        tl_json_set_positive(a->facts, "least_minor", least.part_minor);
     (void)add_link(a, "plan");
     (void)add_link(a, "budget");
 }
@@ -222,7 +228,11 @@ static void set_answers(const struct talk_answer *a)
            TL_FLAG("balance", (questions & TL_ASKS_BALANCE) != 0),
            TL_FLAG("cost", (questions & TL_ASKS_COST) != 0),
            TL_FLAG("writing", (questions & TL_ASKS_WRITING) != 0),
-           TL_FLAG("miss", (questions & TL_ASKS_MISS) != 0));
+           TL_FLAG("miss", (questions & TL_ASKS_MISS) != 0),
+           TL_FLAG("lowest", (questions & TL_ASKS_LEAST) != 0),
+           TL_FLAG("several", (questions & TL_ASKS_SEVERAL) != 0));
+    if ((questions & TL_ASKS_SEVERAL) != 0)
+        tl_json_set_flag(add_link(a, "one_plan"), "leads", true);
     if ((questions & TL_ASKS_BALANCE) != 0 && !a->talk->discreet)
         tl_json_set_positive(a->facts, "owed_minor", a->menu.owed_minor);
     if (tl_json_get(a->facts, "owed_minor") != NULL)
@@ -245,11 +255,11 @@ bool tl_talk_answers(const struct tl_reply_analysis *h)
            (move != TL_MOVE_AGREE || tl_acts_hold(h->reply.ask.notes, TL_DID_AGREE));
 }
 
-/* The writer of an email or text may never confirm a promise, and staff would not learn of it. */
+/* The writer may never confirm a promise, and staff would not learn of it. */
 static void set_course(const struct talk_answer *a)
 {
     const struct tl_talk_reply *reply = &a->talk->reply;
-    const bool unconfirmed = !a->h->page && reply->terms.kind == TL_TERMS_PROMISE &&
+    const bool unconfirmed = reply->terms.kind == TL_TERMS_PROMISE &&
                              (reply->move == TL_MOVE_READ_BACK || reply->move == TL_MOVE_OFFER);
 
     if (reply->needs_person)

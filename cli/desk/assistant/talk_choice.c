@@ -167,6 +167,9 @@ static struct tl_debt_choice choose(const struct talk_choice *c)
             choice.debt = choice.described ? NULL : by_description(c, at);
             choice.described = true;
         }
+    for (size_t at = 0; at < c->atoms.count && c->asked && !choice.described; at++)
+        choice.all |= tl_atom_is(&c->atoms, at, "both|all|everything|ambas|ambos|todas|todos") ||
+                      tl_atoms_take(&c->atoms, &(size_t){at}, "las|los <amount>");
     choice.only = choice.debt != NULL && words == 1;
     return choice;
 }

@@ -174,8 +174,13 @@ void tl_talk_supersede(struct tl_records *records, const char *id)
     const struct tl_alias answer = tl_alias_of(records, "answer", id);
     struct tl_json *answers = tl_answer_rows(records, id);
     struct tl_json *facts = tl_json_keep(tl_json_at(answers, 0));
+    struct tl_ask_row ask = {.notes = NULL};
 
     if (tl_json_get_bool(facts, "passing")) {
+        if (tl_ask_row_read(records, id, &ask) && tl_proposal_intent(ask.notes) != 0) {
+            tl_json_set(ask.notes, TL_NOTE_PROPOSAL, tl_json_null());
+            tl_ask_row_keep(records, &ask);
+        }
         if (tl_db_number(records->db, "SELECT to_send FROM ask_answer WHERE id = ?",
                          TL_VALUES(answer.text), 0) != 0) {
             tl_json_set_str(facts, "delivery", "It was not sent: the customer has written again.");
@@ -184,6 +189,7 @@ void tl_talk_supersede(struct tl_records *records, const char *id)
         if (tl_json_get(facts, "answer_by") == NULL)
             tl_reply_close(records, id);
     }
+    tl_json_free(ask.notes);
     tl_json_free(facts);
     tl_json_free(answers);
 }

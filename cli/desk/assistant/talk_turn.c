@@ -110,6 +110,17 @@ static bool is_replacement(const struct turn *t, const struct tl_terms *before)
                                                      : before->kind != TL_TERMS_NONE;
 }
 
+/* Staff can accept the writer's own promise if no yes comes. */
+static bool awaits_promise(const struct turn *t)
+{
+    const struct tl_talk_reply *reply = &t->now->reply;
+    const struct tl_wish *wish = &t->now->state.wish;
+
+    return reply->move == TL_MOVE_READ_BACK && reply->terms.kind == TL_TERMS_PROMISE &&
+           wish->on == reply->terms.on &&
+           (!wish->typed || wish->amount_minor == reply->terms.amount_minor);
+}
+
 static void plan_acts(const struct turn *t, const struct tl_terms *before)
 {
     struct tl_talk_reply *reply = &t->now->reply;
@@ -125,7 +136,7 @@ static void plan_acts(const struct turn *t, const struct tl_terms *before)
     }
     if (reply->move == TL_MOVE_WITHDRAW)
         plan_act(t, can_end(t, terms) ? TL_DID_PLAN_END : TL_DID_WITHDRAWAL, terms, false);
-    if (reply->move == TL_MOVE_PROPOSE) {
+    if (reply->move == TL_MOVE_PROPOSE || (before->kind == TL_TERMS_NONE && awaits_promise(t))) {
         struct tl_json *proposal = tl_terms_json(terms);
 
         tl_json_set_str(proposal, "case", t->now->debt);
@@ -200,7 +211,8 @@ static void take_step(struct turn *t)
                                       .promise_until_on = promise_limit(t),
                                       .number = tl_json_get_chars(t->debt, "number"),
                                       .discreet = now->discreet,
-                                      .one_is_meant = t->choice.described};
+                                      .one_is_meant = t->choice.described,
+                                      .all_are_meant = t->choice.all};
 
     now->reply = tl_talk_step(&now->state,
                               &(struct tl_talk_turn){.text = t->choice.only ? debt.number : h->own,

@@ -28,8 +28,9 @@ struct tl_question {
 };
 /* tl_assistant_ask stores the question, acts on it, and stores the answer.  After TL_OK the
  * question is answered or waits for a person, even if the node is down; the sender then makes up
- * for the acts.  TL_ERR_USAGE: the text is empty or too long.  TL_ERR_FULL: there were too many
- * today. */
+ * for the acts.  A bare yes or no to the assistant's question about the turn `after` answers that
+ * question, and is not stored.  TL_ERR_USAGE: the text is empty or too long.  TL_ERR_FULL: there
+ * were too many today. */
 TL_MUST_USE enum tl_status tl_assistant_ask(struct tl_workspace *ws,
                                             const struct tl_question *question, struct tl_why *why);
 
@@ -57,11 +58,13 @@ TL_MUST_USE enum tl_status tl_assistant_confirm(struct tl_workspace *ws,
  *   asks, id    the intent that the assistant guessed, for tl_assistant_confirm
  *   turn        names a debtor's message
  *   confirms    the assistant waits for a yes or no
+ *   declined    the debtor said no, so a person will read the request
  *   answer_by   of a debtor's request that still waits for a person
  *
- * `to` is one of pay, plan, arranged, promise (with amount_minor, currency and day, if they were
- * named), balance, dispute, pause, contact, lawyer, bankruptcy, death, identity_theft, military and
- * complain; or budget, autopay, own_plan (also with every and turn) and settlement (with day). */
+ * `to` is one of pay, plan, one_plan, statement, arranged, promise (with amount_minor, currency and
+ * day, if they were named), balance, dispute, pause, contact, lawyer, bankruptcy, death,
+ * identity_theft, military and complain; or budget, autopay, own_plan (also with every and turn)
+ * and settlement (with day). */
 TL_MUST_USE enum tl_status tl_conversation(struct tl_workspace *ws,
                                            const struct tl_debtor_visitor *who, uint32_t most,
                                            struct tl_json **out, struct tl_why *why);

@@ -1,4 +1,4 @@
-/* Finds the topics of a business's reply, and decides whether all of it is routine. */
+/* Finds the topics of a business's reply, and decides whether it is routine (ADR 204). */
 #include "business_clauses.h"
 
 #include "cues.h"
@@ -13,13 +13,12 @@
 #define M(name)   TL_MARKED(name)
 #define BIT(name) TL_INTENTS_OF(name)
 #define PAYING    (M(PROMISE) | M(PAID) | M(DATED) | M(ARRIVAL))
-#define DOCUMENTS (M(COPY) | M(STATEMENT) | M(W9) | M(PO))
+#define DOCUMENTS (M(COPY) | M(STATEMENT) | M(W9) | M(PO) | M(DUE))
 #define CONTACTS  (M(MOVED) | M(ADDRESS) | M(ALSO))
 #define ROUTINE                                                                                    \
     (PAYING | DOCUMENTS | CONTACTS | M(LACKS) | M(AWAY) | M(MEANWHILE) | M(CHECKING) | M(HABIT) |  \
      M(BLOCKED) | M(ABOUT) | M(PLEASE_SEND))
-#define NAMES_MAX          2u /* words in a clause */
-#define REASON_LOOSE_MAX   4u
+#define LOOSE_MAX          2u /* words in a clause, beside its topic */
 #define AWAY_LOOSE_MAX     3u
 #define QUESTION_LOOSE_MAX 1u
 #define NAME_WORDS_MAX     4u
@@ -30,8 +29,8 @@
 #define LEGAL_MAILBOXES "trustee|receiver|legal|counsel|attorney|lawyer|bankruptcy|liquidat"
 
 static const char *const topic_words[TL_ABOUT_COUNT] = {
-    "copy", "needs_po",    "paid",          "plan",     "promise",  "statement",
-    "w9",   "new_contact", "out_of_office", "question", "checking", "thanks"};
+    "copy",        "needs_po",      "paid",     "plan",     "promise", "statement", "w9",
+    "new_contact", "out_of_office", "question", "checking", "thanks",  "due_date"};
 
 const char *tl_business_topics_words(char room[TL_INTENTS_WORDS], uint32_t topics)
 {
@@ -58,12 +57,6 @@ struct business_judgment {
     struct tl_clauses *clauses;
     uint64_t marks; /* of all clauses */
     bool doubt;
-    struct tl_invoice_set remarked; /* named in a remark */
-    bool has_day;                   /* any clause names one */
-    size_t uneasy;                  /* remarks with such words */
-    bool pointed;                   /* a remark may be about the invoices */
-    bool odd;                       /* a remark has a strange word, or speaks of money */
-    int32_t remarked_on;            /* the latest day ahead in a remark */
 };
 
 /* ---- the writer's own words ---- */
@@ -192,15 +185,34 @@ static bool has(const struct business_judgment *j, uint64_t marks)
     return (j->marks & marks) != 0;
 }
 
-static void take_address(struct business_judgment *j, const struct tl_reply_clause *c)
+static uint64_t marks_of(const struct business_judgment *j, size_t sentence)
 {
-    struct tl_business_reply *out = j->out;
+    uint64_t marks = 0;
 
-    j->doubt |= c->addresses > 1 || c->address[0] == '\0' ||
-                (out->address[0] != '\0' && strcmp(out->address, c->address) != 0);
-    (void)memcpy(out->address, c->address, sizeof out->address);
-    out->address_replaces =
-        (c->marks & M(ALSO)) == 0 && (has(j, M(MOVED)) || !has(j, DOCUMENTS | M(CHECKING)));
+    for (size_t i = 0; i < j->clauses->count; i++)
+        if (sentence == SIZE_MAX || j->clauses->item[i].sentence == sentence)
+            marks |= j->clauses->item[i].marks;
+    return marks;
+}
+
+/* Marks what no one phrase says: "The link has expired.  Can you attach it?" */
+static void infer_topics(const struct business_judgment *j, struct tl_reply_clause *c)
+{
+    const uint64_t sentence = marks_of(j, c->sentence);
+    const bool requests = (c->marks & M(FETCH)) != 0 && (c->marks & (M(ASKS) | M(QUESTION))) != 0;
+
+    if ((c->marks & (M(LISTED) | M(LACKS))) != 0 && (c->marks & PAYING) == 0)
+        c->marks |= M(COPY);
+    if (requests && (c->marks & (ROUTINE | M(MONEY)) & ~M(PLEASE_SEND)) == 0)
+        c->marks |=
+            (c->marks & M(PAPER)) != 0 || (has(j, M(PAPER)) && !has(j, DOCUMENTS | CONTACTS))
+                ? M(COPY)
+                : M(PLEASE_SEND);
+    if (c->addresses > 0 && (c->marks & CONTACTS) == 0 && (sentence & M(DIRECTS)) != 0)
+        c->marks |= M(ADDRESS);
+    if (c->days == 1 && (c->marks & (ROUTINE | M(EMPTY))) == 0 && has(j, M(ABSENT)) &&
+        !has(j, M(MONEY) | PAYING))
+        c->marks |= M(AWAY);
 }
 
 /* An address for the time of an absence, or in a signature, is no new contact. */
@@ -208,19 +220,18 @@ static void find_address(struct business_judgment *j)
 {
     struct tl_business_reply *out = j->out;
 
-    if (has(j, M(AWAY)) && !has(j, M(MOVED)))
-        return;
-    for (size_t i = 0; i < j->clauses->count; i++) {
+    for (size_t i = 0; i < j->clauses->count && (has(j, M(MOVED)) || !has(j, M(AWAY))); i++) {
         const struct tl_reply_clause *c = &j->clauses->item[i];
         const bool in_passing = (c->marks & M(BARE)) != 0 && (c->marks & CONTACTS) == 0;
 
-        if (c->addresses > 0 && (c->marks & M(FORMER)) != 0) {
-            j->doubt = true;
-            continue;
-        }
         if (c->addresses == 0 || (in_passing && (out->address[0] != '\0' || !has(j, M(MOVED)))))
             continue;
-        take_address(j, c);
+        j->doubt |= c->addresses > 1 || (c->marks & M(FORMER)) != 0 ||
+                    ((c->marks & M(MEANWHILE)) != 0 && !has(j, M(MOVED))) ||
+                    (out->address[0] != '\0' && strcmp(out->address, c->address) != 0);
+        (void)memcpy(out->address, c->address, sizeof out->address);
+        out->address_replaces =
+            (c->marks & M(ALSO)) == 0 && (has(j, M(MOVED)) || !has(j, DOCUMENTS | M(CHECKING)));
     }
     if (out->address[0] != '\0' || (has(j, M(MOVED)) && !has(j, PAYING | M(CHECKING))))
         out->topics |= TL_ABOUT(CONTACT);
@@ -229,50 +240,43 @@ static void find_address(struct business_judgment *j)
                  tl_text_begins(tl_bytes_str(out->address), LEGAL_MAILBOXES) > 0);
 }
 
-static void find_po(struct business_judgment *j)
-{
-    struct tl_business_reply *out = j->out;
-
-    for (size_t i = 0; i < j->clauses->count; i++) {
-        const char *number = j->clauses->item[i].po_number;
-
-        j->doubt |=
-            number[0] != '\0' && out->po_number[0] != '\0' && strcmp(number, out->po_number) != 0;
-        if (number[0] != '\0')
-            (void)memcpy(out->po_number, number, sizeof out->po_number);
-    }
-    out->wants_reissue = has(j, M(REISSUE));
-}
-
 static void find_topics(struct business_judgment *j, const char *own)
 {
     static const struct {
         uint64_t marks;
         uint32_t topic;
-    } plain[] = {{M(COPY) | M(LACKS), TL_ABOUT(COPY)}, {M(PO), TL_ABOUT(PO)},
-                 {M(STATEMENT), TL_ABOUT(STATEMENT)},  {M(W9), TL_ABOUT(W9)},
-                 {M(AWAY), TL_ABOUT(ABSENCE)},         {M(PLAN), TL_ABOUT(PLAN)},
-                 {M(CHECKING), TL_ABOUT(CHECKING)}};
+    } plain[] = {{M(COPY), TL_ABOUT(COPY)},           {M(PO), TL_ABOUT(PO)},
+                 {M(STATEMENT), TL_ABOUT(STATEMENT)}, {M(W9), TL_ABOUT(W9)},
+                 {M(AWAY), TL_ABOUT(ABSENCE)},        {M(PLAN), TL_ABOUT(PLAN)},
+                 {M(CHECKING), TL_ABOUT(CHECKING)},   {M(DUE), TL_ABOUT(DUE)}};
+    struct tl_business_reply *out = j->out;
 
+    j->marks = marks_of(j, SIZE_MAX);
+    for (size_t i = 0; i < j->clauses->count; i++) {
+        const struct tl_reply_clause *c = &j->clauses->item[i];
+
+        infer_topics(j, &j->clauses->item[i]);
+        if (c->po_number[0] != '\0')
+            (void)memcpy(out->po_number, c->po_number, sizeof out->po_number);
+    }
+    j->marks = marks_of(j, SIZE_MAX);
     for (size_t i = 0; i < TL_COUNT(plain); i++)
-        j->out->topics |= has(j, plain[i].marks) ? plain[i].topic : 0;
+        out->topics |= has(j, plain[i].marks) ? plain[i].topic : 0;
     find_address(j);
-    if (has(j, M(PO)))
-        find_po(j);
+    out->wants_reissue = has(j, M(PO)) && has(j, M(REISSUE));
     if (has(j, M(AWAY)))
-        j->out->away_until_on = tl_absence_end(own, j->request->today);
+        out->away_until_on = tl_absence_end(own, j->request->today);
 }
 
-/* ---- doubts ---- */
+/* ---- what always needs a person ---- */
 
 /* "We will pay once we have the W-9" promises nothing yet, and is no refusal either. */
 static void drop_conditional(struct business_judgment *j, struct tl_reply_clause *c)
 {
-    if ((c->marks & (M(PROMISE) | M(DATED) | M(ARRIVAL))) == 0 ||
-        (tl_clauses_marks(j->clauses, c->sentence) & M(CONDITION)) == 0)
+    if ((c->marks & PAYING & ~M(PAID)) == 0 || (marks_of(j, c->sentence) & M(CONDITION)) == 0 ||
+        (c->days > 0 && (marks_of(j, c->sentence) & M(IF)) == 0))
         return;
-    j->doubt |= !has(j, DOCUMENTS | M(MOVED)) || c->days > 0 ||
-                (tl_clauses_marks(j->clauses, c->sentence) & M(IF)) != 0;
+    j->doubt |= !has(j, DOCUMENTS | M(MOVED)) || (marks_of(j, c->sentence) & M(IF)) != 0;
     j->out->topics |= TL_ABOUT(PROMISE);
     c->marks = (c->marks & ~PAYING) | M(ABOUT);
 }
@@ -281,298 +285,168 @@ static bool is_question(const struct business_judgment *j, const struct tl_reply
 {
     const uint64_t asked_for = DOCUMENTS | M(PLEASE_SEND) | CONTACTS;
 
+    if ((c->marks & M(DUE)) != 0)
+        return false;
     /* Many leave out the question mark. */
     if ((c->marks & (M(QUESTION) | M(EMPTY))) != M(QUESTION))
         return (c->marks & (M(WH) | M(STATEMENT))) == M(WH) &&
                (c->marks & (PAYING | M(MONEY))) != 0;
     return (c->marks & (PAYING | M(WH))) != 0 || (c->marks & (M(MONEY) | DOCUMENTS)) == M(MONEY) ||
-           (tl_clauses_marks(j->clauses, c->sentence) & asked_for) == 0;
+           (marks_of(j, c->sentence) & asked_for) == 0;
 }
 
-/* A negation is harmless where it is about the writer's own office, and in words that we know. */
-static bool is_negated(const struct business_judgment *j, const struct tl_reply_clause *c)
+static bool is_remark(const struct tl_reply_clause *c)
 {
-    /* One who does not pay may be giving the reason. */
-    const size_t strange_max = has(j, PAYING | CONTACTS | M(AWAY)) ? 1 : 0;
-
-    return (c->marks & (M(WARY) | M(PO) | M(W9) | M(STATEMENT))) == M(WARY) &&
-           ((c->marks & (PAYING | DOCUMENTS | CONTACTS | M(POINTED) | M(MONEY) | M(PAPER) |
-                         M(ASKS) | M(PLEASE_SEND))) != 0 ||
-            c->amounts > 0 || ((c->marks & ROUTINE) == 0 && c->strange > strange_max));
+    return (c->marks & (ROUTINE | M(EMPTY) | M(BARE))) == 0;
 }
 
-/* Without a day, a reason beside a promise may be a refusal in other words. */
-static bool is_hedged(const struct business_judgment *j, const struct tl_reply_clause *c)
+/* To name a document is not to ask for it, and "check with Dana" is not the writer's checking. */
+static bool only_seems_routine(const struct business_judgment *j, const struct tl_reply_clause *c)
 {
-    if ((c->marks & (M(PAID) | M(PROMISE))) == M(PAID) ||
-        ((c->marks & PAYING) == M(ARRIVAL) && has(j, M(PAID)) && !has(j, M(PROMISE))))
-        return false;
-    return (tl_clauses_marks(j->clauses, c->sentence) & M(HEDGE)) != 0 ||
-           (!j->has_day && !has(j, M(PAID)) && (c->strange > 2 || has(j, M(UNEASY))));
-}
-
-/* An amount that only says which invoice is meant. */
-static bool is_price(const struct business_judgment *j, const struct tl_reply_clause *c)
-{
-    for (size_t i = 0; i < j->request->debts.count; i++)
-        if (c->named.has[i] && j->request->debts.item[i].owed_cents == c->cents[0])
-            return c->amounts == 1 && !has(j, PAYING);
-    return false;
-}
-
-/* One who asks for an invoice, and tells of the work, may doubt it. */
-static bool doubts_copy(const struct business_judgment *j, const struct tl_reply_clause *c)
-{
-    const uint64_t denial = M(WARY) | M(PAST);
-
-    return has(j, M(COPY)) && (c->marks & ROUTINE) == 0 &&
-           ((c->marks & denial) == denial || ((c->marks & M(UNEASY)) != 0 && c->strange > 0));
-}
-
-static bool is_doubtful(const struct business_judgment *j, const struct tl_reply_clause *c)
-{
-    const bool named = tl_invoice_set_count(&c->named) > 0;
-
-    if ((c->marks & (M(GRAVE) | M(TROUBLE) | M(PLAN))) != 0 || is_negated(j, c) ||
-        doubts_copy(j, c))
+    if ((c->marks & (M(NOT_THEIRS) | PAYING)) == M(NOT_THEIRS) &&
+        ((c->marks & (M(CHECKING) | DOCUMENTS)) == M(CHECKING) ||
+         (c->marks & (M(COPY) | M(PAPER))) == M(COPY)))
         return true;
-    if ((c->marks & M(UNEASY)) != 0 &&
-        ((c->marks & M(WARY)) != 0 || (named && (c->marks & ROUTINE) == 0)))
+    if ((c->marks & (M(BLOCKED) | M(PLEASE_SEND))) != 0 && !has(j, DOCUMENTS | CONTACTS | M(AWAY)))
         return true;
-    if ((c->marks & PAYING) != 0)
-        return is_hedged(j, c);
-    if ((c->marks & (M(UNREAD) | M(MONEY))) == (M(UNREAD) | M(MONEY)))
-        return true;
-    /* Beside a payment, any amount may be the one that is paid. */
-    return c->amounts > 0 && (c->marks & (M(COPY) | M(LACKS) | M(BARE) | M(ABOUT))) == 0 &&
-           ((c->marks & (M(POINTED) | M(UNEASY) | M(MONEY))) != 0 || has(j, PAYING)) &&
-           !is_price(j, c);
+    return (c->marks & (M(COPY) | M(STATEMENT) | M(W9))) != 0 &&
+           !has(j, M(LACKS) | M(PLEASE_SEND)) &&
+           (marks_of(j, c->sentence) & (M(ASKS) | M(QUESTION))) == 0;
 }
 
-#define OWN_TOPICS (PAYING | CONTACTS | DOCUMENTS | M(CHECKING))
-
-/* Some topics mean nothing together, or without another. */
-static bool topics_fit(const struct business_judgment *j, const struct tl_reply_clause *c)
+/* A note of absence names whom to call, and about what.  It does not tell of what went wrong. */
+static bool is_troubled(const struct business_judgment *j, const struct tl_reply_clause *c)
 {
-    if ((c->marks & (OWN_TOPICS | M(NOT_THEIRS))) == (M(CHECKING) | M(NOT_THEIRS)))
+    const uint64_t deniable = PAYING | M(COPY) | CONTACTS | M(POINTED) | M(MONEY) | M(PAPER) |
+                              M(ASKS) | M(PLEASE_SEND) | M(UNEASY);
+
+    if (j->out->topics == TL_ABOUT(ABSENCE) && !has(j, PAYING | M(GRAVE) | M(POINTED)) &&
+        ((c->marks & (M(AWAY) | M(MEANWHILE))) != 0 || (c->marks & (M(PAST) | M(WARY))) == 0))
         return false;
-    /* A copy that names no invoice may be of anything, and for anybody. */
-    if ((c->marks & (M(COPY) | M(PAPER))) == M(COPY) && !has(j, M(PAPER)) &&
-        (c->loose + c->names > 0 || (c->marks & (M(NOT_THEIRS) | M(PAST) | M(IF))) != 0))
-        return false;
-    if ((c->marks & (M(PROMISE) | M(COPY))) == (M(PROMISE) | M(COPY)) ||
-        ((c->marks & M(CHECKING)) != 0 && c->amounts > 0 && !is_price(j, c)))
-        return false;
-    if (((c->marks & M(REISSUE)) != 0 && !has(j, M(PO))) ||
-        ((c->marks & M(MEANWHILE)) != 0 && !has(j, M(AWAY) | CONTACTS)))
-        return false;
-    /* To name a document is not to ask for it. */
-    if ((c->marks & (M(COPY) | M(STATEMENT) | M(W9))) != 0 && !has(j, M(LACKS) | M(PLEASE_SEND)) &&
-        (tl_clauses_marks(j->clauses, c->sentence) & (M(ASKS) | M(QUESTION))) == 0)
-        return false;
-    /* "You should have it" needs something else to say what. */
-    return (j->marks & PAYING) != M(ARRIVAL) || j->has_day || has(j, M(MONEY));
+    if ((c->marks & (M(WARY) | M(PO) | M(W9) | M(STATEMENT))) == M(WARY) &&
+        (c->marks & deniable) != 0)
+        return true;
+    if (is_remark(c) &&
+        ((c->marks & (M(TOUCHY) | M(OTHERS))) != 0 ||
+         (c->amounts > 0 && (has(j, PAYING) || tl_invoice_set_count(&c->named) == 0))))
+        return true;
+    return (c->marks & (M(GRAVE) | M(TROUBLE) | M(PLAN))) != 0 || only_seems_routine(j, c);
 }
 
-/* The absence of a warning word is no understanding: each clause needs a topic or a reason, and
- * nearly all of its words must belong to that. */
+/* ---- how much may go unexplained ---- */
+
+/* Whether a remark may be the reason why an invoice is left out, or why a copy is wanted. */
+static bool is_pointed(const struct tl_reply_clause *c)
+{
+    return is_remark(c) && ((c->marks & (M(WARY) | M(UNEASY))) != 0 || c->strange > 1 ||
+                            ((c->marks & M(POINTED)) != 0 && c->loose > 0));
+}
+
+/* Without a yes from the writer, nothing would show that a word was misread. */
 static bool is_explained(const struct business_judgment *j, const struct tl_reply_clause *c)
 {
+    if ((c->marks & (M(EMPTY) | M(MEANWHILE))) != 0)
+        return true;
     /* The rest of such a clause says where or why the writer is away. */
-    if ((c->marks & (M(AWAY) | M(MONEY) | M(POINTED) | M(PAST) | M(ASKS) | OWN_TOPICS)) == M(AWAY))
-        return c->loose <= AWAY_LOOSE_MAX;
-    if (!topics_fit(j, c) || (c->names > NAMES_MAX && (c->marks & (M(EMPTY) | M(BARE))) == 0))
-        return false;
-    if ((c->marks & PAYING) != 0 || c->addresses > 0)
-        return c->strange == 0 && (c->addresses > 0 || c->names <= 1) &&
-               c->loose <= (c->addresses > 0 || (c->marks & M(MONEY)) != 0 ? 1u : 0u);
-    if ((c->marks & OWN_TOPICS) == 0 &&
-        (tl_clauses_marks(j->clauses, c->sentence) & M(REASON)) != 0)
-        return c->loose <= REASON_LOOSE_MAX && c->strange <= 1;
-    /* "Check", "statement" and "received" are everyday words, and so allow no loose one. */
-    if ((c->marks & M(AWAY)) == 0 && (c->marks & (M(CHECKING) | M(STATEMENT) | M(ABOUT))) != 0)
-        return c->loose + c->strange == 0;
-    if ((c->marks & ROUTINE) != 0)
-        return c->loose <= 2 && c->strange <= 1;
-    return c->loose <= ((c->marks & M(SMALL_TALK)) != 0 ? 1u : 0u);
+    if ((c->marks & M(AWAY)) != 0 || (has(j, M(AWAY)) && is_remark(c)))
+        return (c->marks & (M(MONEY) | M(POINTED) | M(ASKS) | M(IF))) == 0 &&
+               c->loose <= AWAY_LOOSE_MAX;
+    if (!has(j, ROUTINE & ~(M(ABOUT) | M(HABIT) | M(MEANWHILE))))
+        return (c->marks & (M(THANKS) | M(ASKS))) == M(THANKS) && c->loose + c->days == 0;
+    if ((c->marks & ROUTINE) == 0)
+        return !is_pointed(c) && (has(j, DOCUMENTS) ? c->strange <= 1
+                                                    : (c->marks & (M(ASKS) | M(MONEY))) == 0 &&
+                                                          c->loose <= LOOSE_MAX);
+    /* "Check" is an everyday word, and a copy that names no invoice may be of anything. */
+    if ((c->marks & M(CHECKING)) != 0 || ((c->marks & M(COPY)) != 0 && !has(j, M(PAPER))))
+        return c->loose <= 1 && c->strange + c->amounts == 0 && c->names <= 1 &&
+               (c->marks & M(IF)) == 0;
+    return (c->loose <= LOOSE_MAX || (marks_of(j, c->sentence) & M(REASON)) != 0) &&
+           c->strange <= 1 && (c->amounts == 0 || (c->marks & (M(COPY) | M(PO) | M(DUE))) != 0);
 }
 
-/* A remark is a clause without a topic. */
-static void note_remark(struct business_judgment *j, const struct tl_reply_clause *c)
+/* An excuse is about the writer's own office.  A complaint is about our goods or us, in words that
+ * no table has, or follows the payment with a "but". */
+static bool may_complain(const struct business_judgment *j, const struct tl_reply_clause *c,
+                         bool after_paying)
 {
-    if ((c->marks & (ROUTINE | M(EMPTY) | M(BARE))) != 0)
-        return;
-    for (size_t i = 0; i < TL_MENTIONS_DEBTS_MAX; i++)
-        j->remarked.has[i] |= c->named.has[i];
-    j->pointed |= (c->marks & (M(WARY) | M(UNEASY))) != 0 || c->strange > 1 ||
-                  ((c->marks & M(POINTED)) != 0 && tl_invoice_set_count(&c->named) == 0);
-    j->odd |= c->strange > 0 || (c->marks & M(MONEY)) != 0;
-    j->uneasy += (c->marks & M(UNEASY)) != 0;
-    j->doubt |= (c->marks & (M(OTHERS) | M(TOUCHY))) != 0;
-    /* "I will ask Jo, who is in on Friday" promises nothing. */
-    if (!has(j, PAYING) && ((c->marks & (M(FUTURE) | M(IT) | M(MONEY) | M(POINTED))) == 0 ||
-                            (c->marks & (M(BUSY) | M(MONEY))) == M(BUSY)))
-        return;
-    if (c->days > 0 && c->on > j->request->today && c->on > j->remarked_on &&
-        c->on <= j->request->today + TL_BUSINESS_PROMISE_DAYS && (c->marks & M(PAST)) == 0)
-        j->remarked_on = c->on;
+    if ((c->marks & PAYING) != 0)
+        return c->strange > 0 || ((c->marks & M(UNEASY)) != 0 && c->loose > 0);
+    if ((c->marks & M(EMPTY)) != 0 || (c->loose <= 1 && c->strange == 0 && !is_pointed(c)))
+        return false;
+    if (after_paying && ((c->marks & M(CONTRAST)) != 0 || is_pointed(c)))
+        return true;
+    return (c->marks & ROUTINE) == 0 && (c->strange > 0 || is_pointed(c)) &&
+           (c->marks & M(SELF)) == 0 && (marks_of(j, c->sentence) & M(REASON)) == 0;
 }
 
-/* Where some invoices are to be paid and others are not, any remark may be the reason.  So may a
- * remark about one invoice, unless the writer goes on to ask for it or to pay it alone. */
-static bool leaves_some_out(const struct business_judgment *j)
+/* Whether the clause may say why an invoice is neither paid nor asked for. */
+static bool excuses_rest(const struct business_judgment *j, const struct tl_reply_clause *c)
 {
     const struct tl_business_reply *out = j->out;
-    const struct tl_open_debts debts = j->request->debts;
-    const bool pays = (out->topics & (TL_ABOUT(PAID) | TL_ABOUT(PROMISE))) != 0;
-    bool all = debts.count > 1;
+    const bool pays = tl_invoice_set_count(&out->paid) + tl_invoice_set_count(&out->promised) > 0;
+    const bool explains = c->loose > 1 || c->strange > 0 || is_pointed(c) ||
+                          (c->marks & (M(SOME) | M(OTHERS) | M(CHECKING))) != 0;
 
-    for (size_t i = 0; i < debts.count; i++)
-        all &= out->paid.has[i] || out->promised.has[i] || !debts.item[i].asked;
-    for (size_t i = 0; i < debts.count; i++) {
+    if (pays ? (c->marks & (PAYING | DOCUMENTS | CONTACTS | M(EMPTY))) != 0 : !is_remark(c))
+        return false;
+    for (size_t i = 0; i < j->request->debts.count; i++) {
         const bool paid = out->paid.has[i] || out->promised.has[i];
 
         if (out->copies.has[i] || out->lacking_po.has[i])
             continue;
-        if (j->remarked.has[i] ? all || !paid : pays && !paid && j->pointed && debts.item[i].asked)
+        if (c->named.has[i] ? !paid || is_pointed(c)
+                            : pays && !paid && j->request->debts.item[i].asked && explains)
             return true;
     }
     return false;
 }
 
-/* A later day in a remark may be the one that is promised. */
-static bool has_stray_day(const struct business_judgment *j)
+/* Beside a payment or a new contact, the answer asks whether that was all. */
+static bool says_more(const struct business_judgment *j)
 {
-    if (j->remarked_on == TL_DATE_NONE || (j->out->topics & TL_ABOUT(ABSENCE)) != 0)
-        return false;
-    for (size_t i = 0; i < j->request->debts.count; i++)
-        if (j->out->promised.has[i] && j->out->promised_on[i] >= j->remarked_on)
-            return false;
-    return true;
-}
+    const struct tl_business_reply *out = j->out;
+    const bool pays = tl_invoice_set_count(&out->paid) + tl_invoice_set_count(&out->promised) > 0;
+    bool after_paying = false;
 
-/* "Checking" and "away" have the widest phrases, and so may hide a payment or a request. */
-static bool hides_more(const struct business_judgment *j)
-{
-    const uint64_t request = M(PAPER) | M(ASKS) | M(FETCH);
-    const uint64_t deed = M(FUTURE) | M(IT);
+    for (size_t at = 0; at < j->clauses->count; at++) {
+        const struct tl_reply_clause *c = &j->clauses->item[at];
 
-    if ((j->out->topics & ~(TL_ABOUT(CHECKING) | TL_ABOUT(ABSENCE))) != 0)
-        return false;
-    for (size_t i = 0; i < j->clauses->count; i++) {
-        const struct tl_reply_clause *c = &j->clauses->item[i];
-
-        if ((c->marks & (M(HABIT) | M(MEANWHILE) | M(AWAY) | M(EMPTY))) != 0)
-            continue;
-        if (c->days > 0 && (has(j, M(AWAY)) ? c->marks & M(MONEY) : j->marks & M(MONEY)) != 0)
+        if (excuses_rest(j, c) ||
+            (pays                      ? may_complain(j, c, after_paying)
+             : out->address[0] != '\0' ? is_pointed(c) && (c->marks & M(SELF)) == 0
+                                       : !is_explained(j, c)))
             return true;
-        if (has(j, M(AWAY)) ? (c->marks & (deed | ROUTINE)) == deed
-                            : (c->marks & request) == request)
-            return true;
+        after_paying |= (c->marks & PAYING) != 0;
     }
     return false;
-}
-
-/* A note of absence names whom to call, and about what.  It does not tell of what went wrong. */
-static bool is_only_away(const struct business_judgment *j)
-{
-    for (size_t i = 0; i < j->clauses->count; i++) {
-        const uint64_t marks = j->clauses->item[i].marks;
-
-        if ((marks & (M(TROUBLE) | M(AWAY) | M(MEANWHILE))) == M(TROUBLE) &&
-            (marks & (M(PAST) | M(WARY))) != 0)
-            return false;
-    }
-    return j->out->topics == TL_ABOUT(ABSENCE) && !has(j, PAYING | M(GRAVE) | M(POINTED));
-}
-
-static bool is_courteous(const struct tl_reply_clause *c)
-{
-    if ((c->marks & (M(EMPTY) | M(BARE) | M(ABOUT))) != 0)
-        return c->days + c->windows == 0 || (c->marks & M(EMPTY)) != 0;
-    return (c->marks & (M(WARY) | M(POINTED) | M(UNEASY) | M(MONEY) | M(QUESTION))) == 0 &&
-           ((c->marks & M(THANKS)) != 0 ||
-            (c->marks & (M(PAST) | M(FUTURE) | M(IT) | M(ASKS))) == 0) &&
-           c->days + c->windows + c->amounts == 0 && c->strange <= 1;
-}
-
-static void find_doubts(struct business_judgment *j)
-{
-    const bool only_thanks = !has(j, ROUTINE & ~(M(ABOUT) | M(HABIT) | M(MEANWHILE)));
-    bool doubt = false;
-
-    for (size_t i = 0; i < j->clauses->count; i++)
-        j->has_day |= j->clauses->item[i].days > 0;
-    for (size_t i = 0; i < j->clauses->count; i++) {
-        struct tl_reply_clause *c = &j->clauses->item[i];
-
-        drop_conditional(j, c);
-        note_remark(j, c);
-        j->out->topics |= is_question(j, c) ? TL_ABOUT(QUESTION) : 0;
-        j->doubt |= !is_explained(j, c) && !((c->marks & M(MEANWHILE)) != 0 && has(j, M(AWAY)));
-        doubt |= is_doubtful(j, c) || (only_thanks && !is_courteous(c));
-    }
-    if (only_thanks && has(j, M(THANKS)) && !doubt && j->out->topics == 0)
-        j->out->topics = TL_ABOUT(THANKS);
-    j->doubt |=
-        (doubt || (j->uneasy > 1 && has(j, PAYING | DOCUMENTS | M(POINTED)))) && !is_only_away(j);
-    j->doubt |= has(j, M(BLOCKED) | M(PLEASE_SEND)) && !has(j, DOCUMENTS | M(LACKS) | CONTACTS) &&
-                !(has(j, M(MEANWHILE)) && is_only_away(j));
-}
-
-/* Without a request, "we never got it" may be said of the goods. */
-static bool lacks_something_else(const struct business_judgment *j, const char *folded)
-{
-    return has(j, M(LACKS)) && !has(j, DOCUMENTS | M(PLEASE_SEND)) &&
-           !tl_cue_found(folded, "invoice|factura|attachment|pdf|system");
-}
-
-/* What the recognizer finds by mistake where no remark tells of anything. */
-static uint32_t harmless_if_bland(const struct business_judgment *j,
-                                  const struct tl_intents *intents)
-{
-    uint32_t harmless = 0;
-
-    if (j->odd || has(j, M(WARY)))
-        return 0;
-    /* "I thought these were handled.  Let me look." */
-    if (j->out->topics == TL_ABOUT(CHECKING) && !has(j, M(UNEASY)))
-        harmless |= intents->guessed & BIT(DISPUTE);
-    if (j->pointed)
-        return harmless;
-    /* "It will be paid in full on Friday" */
-    if (has(j, M(PROMISE)) && has(j, M(ALL)) && j->has_day && !has(j, M(PAST)))
-        harmless |= BIT(DISPUTE);
-    return harmless | (intents->guessed & BIT(STOP_AUTOPAY));
 }
 
 /* The recognizer knows more ways to say what is protected.  But it learned from consumers, for whom
- * "paid already" and "never got it" are disputes. */
+ * "paid already" and "never got it" are disputes, so its guesses count only beside a remark. */
 static bool is_protected(const struct business_judgment *j, const char *own)
 {
     const uint32_t topics = j->out->topics;
-    const bool pays = (topics & (TL_ABOUT(PAID) | TL_ABOUT(PROMISE))) != 0;
     const struct tl_intents intents = tl_intents_read(j->request->recognizer, NULL, own);
-    uint32_t harmless = BIT(PROOF) | BIT(MILITARY) | BIT(HUMAN) | (intents.guessed & BIT(HARDSHIP));
+    uint32_t harmless = BIT(PROOF) | BIT(MILITARY) | BIT(HUMAN) | BIT(HARDSHIP);
+    uint32_t acts = j->request->ruling->acts;
+    bool pointed = false;
+    size_t loose = 0;
 
-    if (!j->pointed)
-        harmless |=
-            intents.guessed & (BIT(COMPLAINT) | BIT(WRONG_PERSON) | BIT(CONTACT_LIMIT) |
-                               BIT(ATTORNEY) | (!j->odd || pays ? BIT(DISPUTE) | BIT(REFUSE) : 0));
-    if (!j->pointed && (pays || has(j, CONTACTS | M(AWAY) | M(LACKS))))
-        harmless |= intents.guessed & (BIT(STOP) | BIT(CEASE));
-    /* A clerk who is "behind" with the paperwork is in no hardship. */
-    if (!j->pointed && !j->odd && has(j, DOCUMENTS | PAYING))
-        harmless |= BIT(HARDSHIP);
-    harmless |= harmless_if_bland(j, &intents);
-    if ((topics & (TL_ABOUT(PAID) | TL_ABOUT(COPY))) != 0 && !(j->pointed && j->odd))
+    for (size_t i = 0; i < j->clauses->count; i++) {
+        pointed |= is_pointed(&j->clauses->item[i]);
+        loose += j->clauses->item[i].loose;
+    }
+    /* A consumer who asks for the statement, and for nothing more, demands no proof. */
+    if (topics == TL_ABOUT(STATEMENT) && loose == 0)
+        acts &= ~BIT(PROOF);
+    if (!pointed)
+        harmless |= intents.guessed & ~(BIT(BANKRUPTCY) | BIT(IDENTITY_THEFT) | BIT(PRIVACY));
+    if (!pointed && (topics & (TL_ABOUT(PAID) | TL_ABOUT(PROMISE) | TL_ABOUT(COPY))) != 0)
         harmless |= BIT(DISPUTE);
     if ((topics & (TL_ABOUT(CONTACT) | TL_ABOUT(ABSENCE))) != 0)
-        harmless |= BIT(WRONG_PERSON) | BIT(CONTACT_LIMIT) | BIT(HARDSHIP);
-    /* A clerk who is "no longer with us" has a successor. */
-    if ((topics & TL_ABOUT(CONTACT)) != 0 && has(j, M(MOVED)))
-        harmless |= intents.guessed & BIT(DEATH);
-    return j->request->ruling->acts != 0 || (j->request->intents->found & BIT(SELF_HARM)) != 0 ||
+        harmless |= BIT(WRONG_PERSON) | BIT(CONTACT_LIMIT);
+    return acts != 0 || (j->request->intents->found & BIT(SELF_HARM)) != 0 ||
            (intents.found & TL_INTENTS_PROTECTED & ~harmless) != 0;
 }
 
@@ -591,34 +465,48 @@ static bool is_general(const struct business_judgment *j, const char *folded)
            ((intents->found & BIT(PAY)) == 0 || !tl_names_way_to_pay(folded, true));
 }
 
+/* "No, on the 12th" corrects what we read back. */
+static const char *after_no(const char *own)
+{
+    return own + tl_text_begins(tl_bytes_str(own), "no,|no.|no -");
+}
+
 void tl_business_read(struct tl_business_reply *out, const struct tl_business_request *request)
 {
-    struct business_judgment j = {.request = request, .out = out, .remarked_on = TL_DATE_NONE};
+    struct business_judgment j = {.request = request, .out = out};
     bool has_file;
     char *own = own_words(&j, &has_file);
-    char *folded = tl_cues_fold(tl_bytes_str(own));
+    const char *words = request->follows_answer ? after_no(own) : own;
+    char *folded = tl_cues_fold(tl_bytes_str(words));
 
     *out = (struct tl_business_reply){.paid_on = TL_DATE_NONE, .away_until_on = TL_DATE_NONE};
-    j.clauses = tl_clauses_read(request->tables, own, request->debts, request->today);
-    /* "We will send it on Thursday" may then be about an order. */
-    j.doubt |= request->unprompted &&
-               !tl_cue_found(folded, "inv|bill|pay|paid|statement|w 9|w9|factura|pag|cuenta");
-    if (!request->unprompted)
-        tl_clauses_infer(j.clauses, request->today, request->follows_answer);
-    j.marks = tl_clauses_marks(j.clauses, TL_EVERY_SENTENCE);
-    find_topics(&j, own);
-    find_doubts(&j);
-    j.doubt |= !tl_business_terms(out, j.clauses, request->debts, request->today);
-    /* Of an attachment, only a remittance advice can wait for the bank to confirm it. */
-    j.doubt |= has_file && ((out->topics & TL_ABOUT(PAID)) == 0 ||
-                            !tl_cue_found(folded, "remittance|confirmation|slip|comprobante"));
-    out->plain = !j.doubt && !j.clauses->cut && out->topics != 0 &&
-                 (out->topics & (TL_ABOUT(PLAN) | TL_ABOUT(QUESTION))) == 0 &&
-                 !leaves_some_out(&j) && !has_stray_day(&j) && !hides_more(&j) &&
-                 !lacks_something_else(&j, folded) && !is_protected(&j, own);
-    out->diverted = has(&j, M(DIVERTED));
-    out->plain &= !out->diverted;
+    j.clauses = tl_clauses_read(request->tables, words, request->debts, request->today);
+    find_topics(&j, words);
+    for (struct tl_reply_clause *c = j.clauses->item; c < j.clauses->item + j.clauses->count; c++) {
+        drop_conditional(&j, c);
+        out->topics |= is_question(&j, c) ? TL_ABOUT(QUESTION) : 0;
+    }
     out->general = is_general(&j, folded);
+    for (size_t i = 0; i < j.clauses->count; i++)
+        j.doubt |= is_troubled(&j, &j.clauses->item[i]);
+    out->terms_clear = tl_business_terms(out, j.clauses, request);
+    j.doubt |= says_more(&j);
+    if (out->topics == 0 && has(&j, M(THANKS)) && !j.doubt)
+        out->topics = TL_ABOUT(THANKS);
+    /* If we did not ask, "we will send it on Thursday" may be about an order.  Without a request,
+     * "we never got it" may be said of the goods.  Of an attachment, only a remittance advice can
+     * wait for the bank to confirm it. */
+    j.doubt |= (request->unprompted &&
+                !tl_cue_found(folded, "inv|bill|pay|paid|statement|w 9|w9|factura|pag|cuenta")) ||
+               (has(&j, M(LACKS)) && !has(&j, M(ASKS) | M(QUESTION) | M(PLEASE_SEND) | M(PAPER)) &&
+                !tl_cue_found(folded, "system|send")) ||
+               (has_file && ((out->topics & TL_ABOUT(PAID)) == 0 ||
+                             !tl_cue_found(folded, "remittance|confirmation|slip|comprobante")));
+    out->diverted = has(&j, M(DIVERTED));
+    out->plain = !j.doubt && out->terms_clear && !j.clauses->cut && out->topics != 0 &&
+                 !out->diverted && (out->topics & (TL_ABOUT(PLAN) | TL_ABOUT(QUESTION))) == 0 &&
+                 !is_protected(&j, words);
+    out->general &= (out->topics & ~TL_ABOUT(QUESTION)) == 0;
     out->topics |= out->general ? TL_ABOUT(QUESTION) : 0;
     tl_mem_free(j.clauses);
     tl_mem_free(folded);

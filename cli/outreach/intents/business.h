@@ -22,6 +22,7 @@ enum tl_business_topic {
     TL_ABOUT_QUESTION,
     TL_ABOUT_CHECKING,
     TL_ABOUT_THANKS,
+    TL_ABOUT_DUE,
     TL_ABOUT_COUNT
 };
 #define TL_ABOUT(name) (UINT32_C(1) << TL_ABOUT_##name)
@@ -46,12 +47,13 @@ struct tl_invoice_set {
 
 struct tl_business_reply {
     uint32_t topics;
-    /* All of it is routine, and what follows is clear.  Otherwise all else is a guess. */
+    /* It needs no person, once the writer has confirmed any promise, payment or address. */
     bool plain;
     /* It only asks what any debtor may ask, such as the balance, and the usual answer serves. */
     bool general;
-    bool diverted; /* it speaks of other bank details */
-    struct tl_invoice_set paid, promised, copies, lacking_po;
+    bool diverted;    /* it speaks of other bank details */
+    bool terms_clear; /* the invoices, days and payee are clear, whatever else it says */
+    struct tl_invoice_set paid, promised, copies, lacking_po, due;
     int32_t promised_on[TL_MENTIONS_DEBTS_MAX]; /* of those promised; TL_DATE_NONE: no day */
     bool names_amount;                          /* of its promise or payment, which is then full */
     int32_t paid_on;                            /* or TL_DATE_NONE */

@@ -33,9 +33,8 @@ static const enum reach reaches[TL_CLAUSE_SMALL_TALK] = {
 /* Besides the topics and excuses, these explain the words that they match. */
 #define EXPLAINING                                                                                 \
     (TL_MARKED(ABOUT) | TL_MARKED(ADDRESS) | TL_MARKED(ALSO) | TL_MARKED(REISSUE) |                \
-     TL_MARKED(PLEASE_SEND) | TL_MARKED(ALL) | TL_MARKED(OTHERS) | TL_MARKED(LARGEST) |            \
-     TL_MARKED(SMALLEST) | TL_MARKED(SAME_DAY) | TL_MARKED(LISTED) | TL_MARKED(FETCH) |            \
-     TL_MARKED(REASON) | TL_MARKED(GLUE))
+     TL_MARKED(PLEASE_SEND) | TL_MARKED(ALL) | TL_MARKED(OTHERS) | TL_MARKED(LISTED) |             \
+     TL_MARKED(FETCH) | TL_MARKED(REASON) | TL_MARKED(GLUE))
 
 static void read_table(struct tl_grammar *grammar, const struct tl_grammar_table *table)
 {
@@ -497,6 +496,7 @@ static void find_phrases(const struct clause_cutter *c, uint64_t names, struct t
     uint64_t left = said;
     uint64_t loose = said & ~names & ~thanks;
     uint64_t bare;
+    uint64_t aims;
 
     for (unsigned mark = 0; mark < TL_CLAUSE_SMALL_TALK; mark++) {
         const uint64_t words =
@@ -509,6 +509,11 @@ static void find_phrases(const struct clause_cutter *c, uint64_t names, struct t
     (void)find(c, TL_CLAUSE_WARY, unexcused, out);
     (void)find(c, TL_CLAUSE_CONDITION, unexcused, out);
     bare = find(c, TL_CLAUSE_BARE, said, out);
+    /* What follows "paid", "to" or "for" must be us, the invoices, a day or a way to pay. */
+    aims = find(c, TL_CLAUSE_AIMS, said, out);
+    if (((aims << 1) & ~aims & (left | names) & c->window.words &
+         ~find(c, TL_CLAUSE_PAYEE, all, out) & (said | names)) != 0)
+        out->marks |= TL_MARKED(ELSEWHERE);
     out->loose = (size_t)__builtin_popcountll(loose & ~bare);
     out->names = (size_t)__builtin_popcountll(names & said);
     if ((said & ~names & ~bare) != 0)
@@ -517,23 +522,11 @@ static void find_phrases(const struct clause_cutter *c, uint64_t names, struct t
         out->marks |= TL_MARKED(EMPTY);
 }
 
-/* "We squared up on Monday" looks back, whatever the verb means. */
-static bool has_past_verb(const struct clause_cutter *c, size_t from, size_t to)
-{
-    for (size_t at = from; at + 1u < to; at++) {
-        const char *verb = c->atoms.item[at + 1u].word;
-        const size_t len = strlen(verb);
-
-        if (is(c, at, "i|we|he|she|they") && len > 4 && strcmp(verb + len - 2u, "ed") == 0 &&
-            verb[len - 3u] != 'e')
-            return true;
-    }
-    return false;
-}
-
 static void add_clause(struct clause_cutter *c, size_t from, size_t to)
 {
-    struct tl_reply_clause clause = {.sentence = c->sentence};
+    const bool contrasts = is(c, from - 1u, "but|however|though|although|pero");
+    struct tl_reply_clause clause = {.marks = contrasts ? TL_MARKED(CONTRAST) : 0,
+                                     .sentence = c->sentence};
     struct tl_lexemes lexemes = {.item = NULL};
     char text[WORDS_TEXT];
     struct tl_buf words = tl_buf(text, sizeof text);
@@ -549,7 +542,6 @@ static void add_clause(struct clause_cutter *c, size_t from, size_t to)
     } else if (lexemes.count > 0) {
         tl_window_load(&c->window, &lexemes, 0, lexemes.count);
         find_phrases(c, find_names(c, from, to, &clause), &clause);
-        clause.marks |= has_past_verb(c, from, to) ? TL_MARKED(PAST) : 0;
         c->out->item[c->out->count++] = clause;
     }
     tl_mem_free(lexemes.item);

@@ -9,16 +9,17 @@
 /* clang-format off */
 #define TL_CLAUSE_MARKS(EXCUSE, TOPIC, ANY) \
     EXCUSE(HABIT, habit) EXCUSE(MEANWHILE, meanwhile) EXCUSE(AWAY, away) EXCUSE(MOVED, moved) \
-    EXCUSE(BLOCKED, blocked) EXCUSE(LACKS, lacks) TOPIC(STATEMENT, statement) TOPIC(W9, w9) \
+    EXCUSE(BLOCKED, blocked) EXCUSE(LACKS, lacks) TOPIC(DUE, due) \
+    TOPIC(STATEMENT, statement) TOPIC(W9, w9) \
     TOPIC(PO, po) TOPIC(COPY, copy) TOPIC(PROMISE, promise) TOPIC(PAID, paid) \
     TOPIC(DATED, dated) TOPIC(ARRIVAL, arrival) TOPIC(CHECKING, checking) ANY(ABOUT, about) \
     ANY(ADDRESS, address) ANY(ALSO, also_address) ANY(REISSUE, reissue) \
-    ANY(PLEASE_SEND, please_send) ANY(ASKS, asks) ANY(HEDGE, hedge) ANY(ALL, all) \
-    ANY(BOTH, both) ANY(OTHERS, others) ANY(IT, it) ANY(SOME, some) ANY(LONG_AGO, long_ago) \
+    ANY(PLEASE_SEND, please_send) ANY(ASKS, asks) ANY(ALL, all) \
+    ANY(BOTH, both) ANY(OTHERS, others) ANY(SOME, some) ANY(LONG_AGO, long_ago) \
     ANY(PLAN, plan) ANY(GRAVE, grave) ANY(TROUBLE, trouble) ANY(UNEASY, uneasy) ANY(IF, if) \
     ANY(WH, open_question) ANY(POINTED, pointed) ANY(MONEY, money_word) ANY(PAST, past) \
-    ANY(FUTURE, future) ANY(PAPER, paper) ANY(FETCH, fetch) ANY(BUSY, busy) ANY(ABSENT, absent) \
-    ANY(LARGEST, largest) ANY(SMALLEST, smallest) ANY(SAME_DAY, same_day) \
+    ANY(FUTURE, future) ANY(PAPER, paper) ANY(FETCH, fetch) ANY(ABSENT, absent) \
+    ANY(AIMS, aims) ANY(PAYEE, payee) ANY(SELF, self) \
     ANY(LISTED, listed) ANY(DIRECTS, directs) ANY(TOUCHY, touchy) \
     ANY(DIVERTED, diverted) ANY(FORMER, former) ANY(NOT_THEIRS, not_theirs) \
     ANY(REASON, reason) ANY(GLUE, glue)
@@ -33,6 +34,8 @@ enum tl_clause_mark {
     TL_CLAUSE_CLASSES,
     TL_CLAUSE_QUESTION = TL_CLAUSE_CLASSES, /* its sentence ends with a question mark */
     TL_CLAUSE_EMPTY,                        /* it has nothing but small talk and names */
+    TL_CLAUSE_CONTRAST, /* it follows "but" */
+    TL_CLAUSE_ELSEWHERE,                    /* it may pay somebody else, or for something else */
     TL_CLAUSE_UNREAD                        /* it is too long, or has a value with two readings */
 };
 #define TL_MARKED(name) (UINT64_C(1) << TL_CLAUSE_##name)
@@ -74,13 +77,8 @@ struct tl_clauses {
 struct tl_clauses *tl_clauses_read(const struct tl_business_tables *tables, const char *text,
                                    struct tl_open_debts debts, int32_t today);
 
-/* business_gist.c.  tl_clauses_infer marks the topics that no phrase names. */
-void tl_clauses_infer(struct tl_clauses *clauses, int32_t today, bool day_asked);
-#define TL_EVERY_SENTENCE SIZE_MAX
-uint64_t tl_clauses_marks(const struct tl_clauses *clauses, size_t sentence);
-
 /* business_terms.c: fills in the invoices, days and amounts.  False: they are not clear. */
 bool tl_business_terms(struct tl_business_reply *out, struct tl_clauses *clauses,
-                       struct tl_open_debts debts, int32_t today);
+                       const struct tl_business_request *request);
 
 #endif

@@ -1,13 +1,14 @@
-/* Works out which invoices a business has paid, will pay or asks for, and on which days. */
+/* Works out which invoices a business has paid, will pay or asks for, and on which days.  It takes
+ * the likeliest reading, because the writer confirms what would be recorded. */
 #include "business_clauses.h"
 
 #include "tl/entry.h"
 
 #define M(name)     TL_MARKED(name)
-#define ASKING      (M(COPY) | M(LACKS))
-#define HOSTS       (M(PROMISE) | M(PAID) | ASKING | M(PO))
+#define PAYS        (M(PROMISE) | M(PAID))
+#define HOSTS       (PAYS | M(COPY) | M(PO) | M(DUE))
 #define TOPICS      (HOSTS | M(STATEMENT) | M(W9) | M(AWAY) | M(MOVED) | M(CHECKING) | M(ARRIVAL))
-#define CHOOSING    (M(ALL) | M(BOTH) | M(OTHERS) | M(SOME) | M(UNREAD) | M(LONG_AGO))
+#define CHOOSING    (M(ALL) | M(BOTH) | M(OTHERS) | M(SOME) | M(UNREAD) | M(ELSEWHERE))
 #define SUBSETS_MAX 12u /* invoices among which an amount is searched */
 #define RECENT_DAYS 120
 
@@ -18,8 +19,6 @@ struct terms {
     int32_t today;
     bool unclear;
 };
-
-/* ---- sets ---- */
 
 size_t tl_invoice_set_count(const struct tl_invoice_set *set)
 {
@@ -35,20 +34,124 @@ static bool names(const struct tl_reply_clause *c)
     return tl_invoice_set_count(&c->named) > 0;
 }
 
+static bool chooses(const struct tl_reply_clause *c)
+{
+    return names(c) || (c->marks & M(OTHERS)) != 0;
+}
+
 static void unite(struct tl_invoice_set *into, const struct tl_invoice_set *more)
 {
     for (size_t i = 0; i < TL_MENTIONS_DEBTS_MAX; i++)
         into->has[i] |= more->has[i];
 }
 
-static struct tl_invoice_set asked_except(const struct terms *t, const struct tl_invoice_set *but)
-{
-    struct tl_invoice_set set = {{false}};
+/* ---- one clause for each promise, and one for each other topic ---- */
 
-    for (size_t i = 0; i < t->debts.count; i++)
-        set.has[i] = t->debts.item[i].asked && (but == NULL || !but->has[i]);
-    return set;
+/* The nearest clause in a direction that has one of the marks; or NULL. */
+static struct tl_reply_clause *nearest(const struct terms *t, size_t at, bool ahead, uint64_t marks)
+{
+    for (at += ahead ? 1u : SIZE_MAX; at < t->count; at += ahead ? 1u : SIZE_MAX)
+        if ((t->item[at].marks & marks) != 0)
+            return &t->item[at];
+    return NULL;
 }
+
+static bool is_ahead(const struct terms *t, const struct tl_reply_clause *c)
+{
+    return c->days > 0 && c->on >= t->today && c->on <= t->today + RECENT_DAYS;
+}
+
+static bool is_behind(const struct terms *t, const struct tl_reply_clause *c)
+{
+    return c->days > 0 && c->past_on <= t->today && c->past_on >= t->today - RECENT_DAYS;
+}
+
+/* Decides whether a clause about paying looks ahead or back. */
+static void set_tense(const struct terms *t, struct tl_reply_clause *c, bool day_asked)
+{
+    const bool paid = nearest(t, SIZE_MAX, true, M(PAID)) != NULL;
+    const bool told = paid || nearest(t, SIZE_MAX, true, M(PROMISE) | M(DATED)) != NULL;
+    const uint64_t own = c->marks & (TOPICS | M(DATED) | M(EMPTY));
+
+    if ((own & PAYS) == M(PAID) && is_ahead(t, c) && !is_behind(t, c))
+        c->marks ^= PAYS;
+    if ((own & (PAYS | M(DATED))) == M(DATED)) {
+        const bool back =
+            (c->days > 0 && !is_ahead(t, c)) || (paid && !chooses(c) && is_behind(t, c));
+
+        /* "Our check run was yesterday" says that nothing was paid. */
+        c->marks |=
+            (back ? M(PAID) : M(PROMISE)) |
+            ((c->marks & (M(PAST) | M(FUTURE))) == M(PAST) && is_behind(t, c) ? M(UNREAD) : 0);
+    }
+    /* "You should have it by Friday" also follows a payment that was sent. */
+    if (own == M(ARRIVAL) && (!told || chooses(c)))
+        c->marks |= M(PROMISE);
+    /* A day is no promise by itself, unless we asked for one, or it goes on with a list. */
+    if (own == 0 && is_ahead(t, c) && (c->marks & M(PAST)) == 0 && c->loose == 0 &&
+        (told ? (c->marks & M(OTHERS)) != 0 ||
+                    (names(c) && (!paid || (c->marks & M(FUTURE)) != 0 || !is_behind(t, c)))
+              : day_asked))
+        c->marks |= M(PROMISE);
+}
+
+static void take_days(struct tl_reply_clause *host, const struct tl_reply_clause *part)
+{
+    if (part->days > 0 && (host->days == 0 || host->on != part->on)) {
+        host->days += part->days;
+        host->on = part->on;
+        host->past_on = part->past_on;
+    }
+    host->windows += part->windows;
+    if (part->windows > 0)
+        host->window_until_on = part->window_until_on;
+}
+
+/* The part then says nothing of its own. */
+static void join(struct terms *t, struct tl_reply_clause *host, struct tl_reply_clause *part)
+{
+    unite(&host->named, &part->named);
+    take_days(host, part);
+    t->unclear |= host->amounts + part->amounts > TL_CLAUSE_VALUES;
+    for (size_t i = 0; i < part->amounts && host->amounts < TL_CLAUSE_VALUES; i++)
+        host->cents[host->amounts++] = part->cents[i];
+    host->marks |= part->marks & CHOOSING;
+    *part = (struct tl_reply_clause){.marks = M(EMPTY), .sentence = part->sentence};
+}
+
+/* Bare numbers and days go to a topic of their sentence, or else to the one before them. */
+static void join_bare(struct terms *t, size_t at)
+{
+    struct tl_reply_clause *c = &t->item[at];
+    struct tl_reply_clause *before = nearest(t, at, false, TOPICS);
+    struct tl_reply_clause *after = nearest(t, at, true, TOPICS);
+    const bool ahead =
+        before == NULL || (after != NULL && after->sentence == c->sentence &&
+                           (chooses(c) ? !names(after) : before->sentence != c->sentence));
+    struct tl_reply_clause *host = ahead ? after : before;
+
+    if (host != NULL && (host->marks & HOSTS) != 0)
+        join(t, host, c);
+}
+
+/* A promise stays apart from the one before it if it has invoices of its own. */
+static void join_repeat(struct terms *t, size_t at)
+{
+    struct tl_reply_clause *c = &t->item[at];
+    struct tl_reply_clause *before = nearest(t, at, false, c->marks & HOSTS);
+    const bool apart = (c->marks & M(PROMISE)) != 0 && (chooses(c) || c->amounts * c->days > 0);
+
+    /* "5002 is open, will pay on Friday" */
+    if (at > 0 && !chooses(c) && (c->marks & (M(ALL) | M(BOTH))) == 0 &&
+        c[-1].sentence == c->sentence && (c[-1].marks & TOPICS) == 0)
+        c->named = c[-1].named;
+    if (before != NULL && (c->marks & HOSTS & ~before->marks) == 0 &&
+        !((apart || (names(c) && (c->marks & M(PROMISE)) != 0)) &&
+          (names(before) || before->days * c->days > 0)))
+        join(t, before, c);
+}
+
+/* ---- invoices ---- */
 
 static int64_t total_of(const struct terms *t, const struct tl_invoice_set *set)
 {
@@ -59,10 +162,23 @@ static int64_t total_of(const struct terms *t, const struct tl_invoice_set *set)
     return sum;
 }
 
+/* Those that we asked for, except the ones that clauses with these marks name. */
+static struct tl_invoice_set asked_except(const struct terms *t, uint64_t marks)
+{
+    struct tl_invoice_set set = {{false}};
+
+    for (size_t at = 0; at < t->count; at++)
+        if ((t->item[at].marks & marks) != 0)
+            unite(&set, &t->item[at].named);
+    for (size_t i = 0; i < t->debts.count; i++)
+        set.has[i] = t->debts.item[i].asked && !set.has[i];
+    return set;
+}
+
 /* Adds the invoices that come to the amount.  False: none or several sets do. */
 static bool add_by_amount(const struct terms *t, int64_t cents, struct tl_invoice_set *into)
 {
-    struct tl_invoice_set found = asked_except(t, NULL);
+    struct tl_invoice_set found = asked_except(t, 0);
     const bool few = t->debts.count <= SUBSETS_MAX;
     const uint32_t end = few ? UINT32_C(1) << t->debts.count : (uint32_t)t->debts.count + 1u;
     const bool whole = total_of(t, &found) == cents;
@@ -81,342 +197,68 @@ static bool add_by_amount(const struct terms *t, int64_t cents, struct tl_invoic
     return fits == 1;
 }
 
-/* ---- joining clauses ---- */
-
-static void take_days(struct tl_reply_clause *host, const struct tl_reply_clause *part)
-{
-    if (part->days > 0 && (host->days == 0 || (host->on != part->on))) {
-        host->days += part->days;
-        host->on = part->on;
-        host->past_on = part->past_on;
-    }
-    host->windows += part->windows;
-    if (part->windows > 0)
-        host->window_until_on = part->window_until_on;
-}
-
-/* The part then says nothing of its own. */
-static void join(struct terms *t, struct tl_reply_clause *host, struct tl_reply_clause *part)
-{
-    unite(&host->named, &part->named);
-    take_days(host, part);
-    for (size_t i = 0; i < part->amounts; i++) {
-        t->unclear |= host->amounts == TL_CLAUSE_VALUES;
-        if (host->amounts < TL_CLAUSE_VALUES)
-            host->cents[host->amounts++] = part->cents[i];
-    }
-    host->marks |= part->marks & CHOOSING;
-    *part = (struct tl_reply_clause){.marks = M(EMPTY), .sentence = part->sentence};
-}
-
-/* The nearest clause in a direction that has one of the marks; or NULL. */
-static struct tl_reply_clause *nearest(const struct terms *t, size_t at, bool ahead, uint64_t marks)
-{
-    for (at += ahead ? 1u : SIZE_MAX; at < t->count; at += ahead ? 1u : SIZE_MAX)
-        if ((t->item[at].marks & marks) != 0)
-            return &t->item[at];
-    return NULL;
-}
-
-static bool is_beside(const struct tl_reply_clause *c, const struct tl_reply_clause *other)
-{
-    return other != NULL && other->sentence == c->sentence;
-}
-
-/* "5001 on Friday, 5002 on the 15th" has two promises.  "Sent 5001 already.  The rest on Friday"
- * has one. */
-static bool promises_more(const struct terms *t, const struct tl_reply_clause *before,
-                          const struct tl_reply_clause *c)
-{
-    if ((before->marks & M(PROMISE)) != 0)
-        return before->days > 0;
-    /* After "5001 was paid on Monday", only a day that cannot have passed is a promise. */
-    return (before->marks & M(PAID)) != 0 && (c->marks & M(OTHERS)) != 0 && c->days == 1 &&
-           c->on >= t->today &&
-           (before->days + before->windows == 0 || c->past_on > t->today ||
-            c->past_on < t->today - RECENT_DAYS);
-}
-
-static void place_bare(struct terms *t, size_t at)
-{
-    struct tl_reply_clause *c = &t->item[at];
-    struct tl_reply_clause *before = nearest(t, at, false, TOPICS);
-    struct tl_reply_clause *after = nearest(t, at, true, TOPICS);
-    const bool chooses = names(c) || (c->marks & M(OTHERS)) != 0;
-    struct tl_reply_clause *host = before != NULL ? before : after;
-
-    if (chooses && c->days + c->windows > 0 && before != NULL && promises_more(t, before, c)) {
-        c->marks |= M(PROMISE);
-        return;
-    }
-    t->unclear |= (c->marks & M(OTHERS)) != 0 && c->days + c->windows > 0;
-    /* Between two rows of a list, the number may belong to either. */
-    t->unclear |= names(c) && before != NULL && names(before) && !is_beside(c, before) &&
-                  after != NULL && !names(after) && !is_beside(c, after) &&
-                  (after->marks & (M(PAID) | M(PROMISE))) != 0;
-    if (is_beside(c, after) && (chooses ? !names(after) : !is_beside(c, before)))
-        host = after;
-    if (host != NULL && (host->marks & HOSTS) != 0)
-        join(t, host, c);
-}
-
-static void place_dated(const struct terms *t, struct tl_reply_clause *c)
-{
-    const bool ahead = c->on >= t->today && c->on - t->today <= RECENT_DAYS;
-    const bool others_paid = nearest(t, SIZE_MAX, true, M(PAID)) != NULL;
-
-    if ((c->marks & M(DATED)) == 0 || (c->marks & (M(PROMISE) | M(PAID))) != 0)
-        return;
-    if (c->days == 0)
-        c->marks |= c->windows > 0 && c->window_until_on < t->today ? M(PAID) : M(PROMISE);
-    else if (!ahead || (others_paid && !names(c) && (c->marks & M(OTHERS)) == 0 &&
-                        c->past_on <= t->today && t->today - c->past_on <= RECENT_DAYS))
-        c->marks |= M(PAID);
-    else
-        c->marks |= M(PROMISE);
-}
-
-/* "You should have it by Friday" follows a payment as well as a promise. */
-static void place_arrival(const struct terms *t, struct tl_reply_clause *c)
-{
-    bool told = false;
-
-    if ((c->marks & M(ARRIVAL)) == 0 || (c->marks & HOSTS) != 0)
-        return;
-    for (size_t i = 0; i < t->count; i++)
-        told |= (t->item[i].marks & M(PAID)) != 0 ||
-                ((t->item[i].marks & M(PROMISE)) != 0 && t->item[i].days > 0);
-    if (!told || names(c) || (c->marks & M(OTHERS)) != 0)
-        c->marks |= M(PROMISE);
-}
-
-/* All clauses with the marks become one, which it gives; or NULL. */
-static struct tl_reply_clause *gather(struct terms *t, uint64_t marks)
-{
-    struct tl_reply_clause *first = nearest(t, SIZE_MAX, true, marks);
-
-    for (size_t i = 0; i < t->count && first != NULL; i++) {
-        struct tl_reply_clause *c = &t->item[i];
-
-        if (c == first || (c->marks & marks) == 0)
-            continue;
-        if ((c->marks & HOSTS & ~marks) == 0)
-            join(t, first, c);
-        else
-            unite(&first->named, &c->named);
-    }
-    return first;
-}
-
-/* ---- invoices ---- */
-
-static bool has_amount(const struct tl_reply_clause *c, int64_t cents)
-{
-    for (size_t i = 0; i < c->amounts; i++)
-        if (c->cents[i] == cents)
-            return true;
-    return false;
-}
-
-/* Any other amount is a short payment, or a plan. */
+/* The amounts must be the total, or the parts that make it.  Anything else is a short payment. */
 static bool is_in_full(const struct terms *t, const struct tl_reply_clause *c)
 {
     const int64_t total = total_of(t, &c->named);
-    bool each = true;
+    int64_t parts = 0;
 
-    for (size_t k = 0; k < c->amounts; k++) {
-        bool known = c->cents[k] == total;
-
-        for (size_t i = 0; i < t->debts.count; i++)
-            known |= c->named.has[i] && t->debts.item[i].owed_cents == c->cents[k];
-        if (!known)
-            return false;
-    }
-    for (size_t i = 0; i < t->debts.count; i++)
-        each &= !c->named.has[i] || has_amount(c, t->debts.item[i].owed_cents);
-    return c->amounts == 0 || each || has_amount(c, total);
+    for (size_t k = 0; k < c->amounts; k++)
+        parts += c->cents[k] != total ? c->cents[k] : 0;
+    return parts == 0 || parts == total;
 }
 
-static void name_by_amounts(struct terms *t, struct tl_reply_clause *c)
+/* A clause without numbers means those that were named last, or else all that are not paid. */
+static struct tl_invoice_set meant_by(struct terms *t, const struct tl_reply_clause *c)
 {
-    const bool named = names(c);
-
-    for (size_t k = 0; k < c->amounts && !named; k++)
-        t->unclear |= !add_by_amount(t, c->cents[k], &c->named);
-}
-
-static struct tl_invoice_set named_elsewhere(const struct terms *t, uint64_t marks)
-{
-    struct tl_invoice_set set = {{false}};
-
-    for (size_t i = 0; i < t->count; i++)
-        if ((t->item[i].marks & marks) != 0)
-            unite(&set, &t->item[i].named);
-    return set;
-}
-
-/* "The big one", if only one is that. */
-static void name_by_size(const struct terms *t, struct tl_reply_clause *c)
-{
-    const int64_t sign = (c->marks & M(LARGEST)) != 0 ? 1 : -1;
-    int64_t best = INT64_MIN;
-    size_t place = 0;
-    size_t ties = 0;
-
-    if (names(c) || ((c->marks & M(LARGEST)) != 0) == ((c->marks & M(SMALLEST)) != 0))
-        return;
-    for (size_t i = 0; i < t->debts.count; i++) {
-        const int64_t size = sign * t->debts.item[i].owed_cents;
-
-        if (!t->debts.item[i].asked || size < best)
-            continue;
-        ties = size == best ? ties + 1u : 1u;
-        best = size;
-        place = i;
-    }
-    c->named.has[place] = ties == 1 && best != 0;
-}
-
-/* A clause without numbers means those that were named last, or else all. */
-static struct tl_invoice_set implied_by(struct terms *t, const struct tl_reply_clause *c)
-{
-    const struct tl_invoice_set others = named_elsewhere(t, UINT64_MAX);
-    const struct tl_invoice_set paid = named_elsewhere(t, M(PAID));
+    struct tl_invoice_set set = c->named;
     const struct tl_reply_clause *last = c;
 
-    t->unclear |= (c->marks & M(SOME)) != 0;
-    if ((c->marks & M(OTHERS)) != 0) {
-        t->unclear |= tl_invoice_set_count(&others) == 0;
-        return asked_except(t, &others);
-    }
+    for (size_t k = 0; k < c->amounts && !names(c); k++)
+        t->unclear |= !add_by_amount(t, c->cents[k], &set);
+    if (tl_invoice_set_count(&set) > 0)
+        return set;
     while (last > t->item && !names(last))
         last--;
-    if ((c->marks & M(ALL)) != 0 || !names(last))
-        return asked_except(t, (c->marks & M(PROMISE)) != 0 ? &paid : NULL);
-    t->unclear |= (last->marks & HOSTS) != 0 && (c->marks & (M(PROMISE) | M(PAID))) != 0 &&
-                  ((c->marks & M(IT)) == 0 || (last->marks & (M(PAID) | M(PROMISE))) != 0);
-    return last->named;
-}
-
-static void settle_invoices(struct terms *t)
-{
-    struct tl_invoice_set implied[TL_REPLY_CLAUSES_MAX];
-
-    for (size_t i = 0; i < t->count; i++)
-        if ((t->item[i].marks & HOSTS) != 0)
-            name_by_amounts(t, &t->item[i]);
-    for (size_t i = 0; i < t->count; i++)
-        implied[i] = (t->item[i].marks & HOSTS) == 0 || names(&t->item[i])
-                         ? t->item[i].named
-                         : implied_by(t, &t->item[i]);
-    for (size_t i = 0; i < t->count; i++) {
-        struct tl_reply_clause *c = &t->item[i];
-
-        c->named = implied[i];
-        if ((c->marks & HOSTS) == 0)
-            continue;
-        t->unclear |= !names(c) || !is_in_full(t, c) || (c->marks & M(UNREAD)) != 0 ||
-                      ((c->marks & M(BOTH)) != 0 && tl_invoice_set_count(&c->named) != 2);
+    t->unclear |= (c->marks & M(SOME)) != 0;
+    if ((c->marks & M(OTHERS)) != 0) {
+        t->unclear |= !names(last);
+        return asked_except(t, UINT64_MAX);
     }
+    if ((c->marks & M(ALL)) != 0 || !names(last))
+        return asked_except(t, (c->marks & M(PROMISE)) != 0 ? M(PAID) : 0);
+    return last->named;
 }
 
 /* ---- days ---- */
 
-static bool is_loose_day(const struct terms *t, const struct tl_reply_clause *c)
+/* "Jo signs on the 9th, and the check goes out then."  For "next week", the answer asks the day. */
+static int32_t day_promised(struct terms *t, size_t at)
 {
-    return c->days > 0 && c->on >= t->today && (c->marks & (TOPICS | M(EMPTY))) == 0;
-}
+    struct tl_reply_clause *c = &t->item[at];
 
-/* "She signs on the 9th.  The check goes out that day." */
-static void repeat_day(const struct terms *t, struct tl_reply_clause *promise)
-{
-    const struct tl_reply_clause *c = promise;
+    for (size_t i = 0; i < t->count && c->days + c->windows == 0; i++) {
+        const struct tl_reply_clause *other = &t->item[(at + t->count - i) % t->count];
 
-    while (c > t->item && c->days + c->windows == 0)
-        c--;
-    if (c != promise && c->days == 1 && (c->marks & (M(PAID) | M(UNREAD))) == 0)
-        take_days(promise, c);
-}
-
-/* "We cut checks on Thursdays, so these go out then." */
-static void borrow_day(struct terms *t, struct tl_reply_clause *promise)
-{
-    for (size_t i = 0; i < t->count; i++) {
-        const struct tl_reply_clause *c = &t->item[i];
-
-        if (c == promise || !(is_loose_day(t, c) || ((c->marks & M(AWAY)) != 0 && c->days > 0)))
-            continue;
-        t->unclear |= promise->windows > 0 || (c->marks & M(AWAY)) != 0 ||
-                      !(is_beside(promise, c) || (c->marks & (M(HABIT) | M(BARE))) != 0);
-        take_days(promise, c);
+        if (is_ahead(t, other) && (other->marks & (HOSTS | M(PAST))) == 0)
+            take_days(c, other);
     }
+    t->unclear |= c->days > 1 || (c->days == 1 && c->on < t->today) ||
+                  (c->days == 1 ? c->on : c->window_until_on) > t->today + TL_BUSINESS_PROMISE_DAYS;
+    return c->days == 1 ? c->on : TL_DATE_NONE;
 }
 
-/* "5002 is open, will pay on Friday": each row of such a list has its own promise. */
-static void name_by_row(struct tl_reply_clause *c, const struct tl_reply_clause *before)
+static void take_promise(struct terms *t, size_t at, struct tl_business_reply *out)
 {
-    if ((c->marks & (HOSTS | M(ALL) | M(BOTH) | M(OTHERS) | M(SOME))) == M(PROMISE) && !names(c) &&
-        c->amounts == 0 && is_beside(c, before) && (before->marks & TOPICS) == 0)
-        c->named = before->named;
-}
+    const int32_t day = day_promised(t, at);
 
-/* Two promises are one if they do not differ in their invoices or days. */
-static void join_promises(struct terms *t)
-{
-    struct tl_reply_clause *last = NULL;
-
-    for (size_t i = 0; i < t->count; i++) {
-        struct tl_reply_clause *c = &t->item[i];
-        /* An amount without a day is the total of the promise before it, or else is unclear. */
-        const bool chooses =
-            names(c) || (c->amounts > 0 && c->days + c->windows > 0) || (c->marks & M(OTHERS)) != 0;
-
-        if ((c->marks & M(PROMISE)) == 0)
+    out->topics |= TL_ABOUT(PROMISE);
+    for (size_t i = 0; i < t->debts.count; i++) {
+        if (!t->item[at].named.has[i])
             continue;
-        if (last == NULL || (c->marks & HOSTS) != M(PROMISE) ||
-            (chooses && (names(last) || (last->days > 0 && c->days > 0))))
-            last = c;
-        else
-            join(t, last, c);
-    }
-}
-
-/* For "next week", its last business day. */
-static int32_t day_promised(struct terms *t, struct tl_reply_clause *c)
-{
-    int32_t day;
-
-    if (c->days + c->windows == 0 && (c->marks & M(SAME_DAY)) != 0)
-        repeat_day(t, c);
-    if (c->days == 0)
-        borrow_day(t, c);
-    if (c->days + c->windows == 0)
-        return TL_DATE_NONE;
-    day = c->days > 0 ? c->on : c->window_until_on;
-    t->unclear |= c->days != 1 || c->windows > 0 || day < t->today ||
-                  day > t->today + TL_BUSINESS_PROMISE_DAYS;
-    return day;
-}
-
-static void take_promises(struct terms *t, struct tl_business_reply *out)
-{
-    for (size_t at = 0; at < t->count; at++) {
-        struct tl_reply_clause *c = &t->item[at];
-        int32_t day;
-
-        if ((c->marks & M(PROMISE)) == 0)
-            continue;
-        day = day_promised(t, c);
-        out->topics |= TL_ABOUT(PROMISE);
-        out->names_amount |= c->amounts > 0;
-        t->unclear |= (c->marks & M(PAID)) != 0;
-        for (size_t i = 0; i < t->debts.count; i++) {
-            if (!c->named.has[i])
-                continue;
-            t->unclear |= out->paid.has[i] || (out->promised.has[i] && out->promised_on[i] != day);
-            out->promised.has[i] = true;
-            out->promised_on[i] = day;
-        }
+        t->unclear |= out->promised.has[i] && out->promised_on[i] != day;
+        out->promised.has[i] = true;
+        out->promised_on[i] = day;
     }
 }
 
@@ -426,48 +268,56 @@ static void take_payment(struct terms *t, const struct tl_reply_clause *c,
     const int32_t oldest = t->today - TL_BUSINESS_TRANSIT_DAYS;
 
     out->topics |= TL_ABOUT(PAID);
-    out->paid = c->named;
-    out->names_amount |= c->amounts > 0;
+    unite(&out->paid, &c->named);
     out->paid_on = c->days == 1 ? c->past_on : TL_DATE_NONE;
     out->paid_long_ago = (c->days > 0 && c->past_on < oldest) ||
                          (c->windows > 0 && c->window_until_on > t->today + RECENT_DAYS) ||
                          (c->windows > 0 && c->window_until_on < oldest) ||
                          nearest(t, SIZE_MAX, true, M(LONG_AGO)) != NULL;
-    /* "Paid on 3/10" may be a payment that is only scheduled. */
-    t->unclear |= c->days > 0 && (c->past_on > t->today ||
-                                  (c->past_on < t->today - RECENT_DAYS && c->on >= t->today));
+}
+
+static void take(struct terms *t, size_t at, struct tl_business_reply *out)
+{
+    const struct tl_reply_clause *c = &t->item[at];
+
+    t->unclear |= !names(c) || !is_in_full(t, c) || (c->marks & M(UNREAD)) != 0 ||
+                  ((c->marks & PAYS) != 0 && (c->marks & M(ELSEWHERE)) != 0) ||
+                  ((c->marks & M(BOTH)) != 0 && tl_invoice_set_count(&c->named) != 2);
+    out->names_amount |= (c->marks & PAYS) != 0 && c->amounts > 0;
+    if ((c->marks & M(PROMISE)) != 0)
+        take_promise(t, at, out);
+    if ((c->marks & M(PAID)) != 0)
+        take_payment(t, c, out);
+    if ((c->marks & M(COPY)) != 0)
+        unite(&out->copies, &c->named);
+    if ((c->marks & M(PO)) != 0)
+        unite(&out->lacking_po, &c->named);
+    if ((c->marks & M(DUE)) != 0)
+        unite(&out->due, &c->named);
 }
 
 bool tl_business_terms(struct tl_business_reply *out, struct tl_clauses *clauses,
-                       struct tl_open_debts debts, int32_t today)
+                       const struct tl_business_request *request)
 {
-    struct terms t = {clauses->item, clauses->count, debts, today, false};
-    const struct tl_reply_clause *paid;
-    const struct tl_reply_clause *copy;
-    const struct tl_reply_clause *po;
+    struct terms t = {clauses->item, clauses->count, request->debts, request->today, false};
+    struct tl_invoice_set meant[TL_REPLY_CLAUSES_MAX];
 
-    for (size_t i = 0; i < t.count; i++) {
-        name_by_size(&t, &t.item[i]);
-        place_dated(&t, &t.item[i]);
-    }
     for (size_t i = 0; i < t.count; i++)
-        place_arrival(&t, &t.item[i]);
+        set_tense(&t, &t.item[i], request->follows_answer);
     for (size_t i = 0; i < t.count; i++)
         if ((t.item[i].marks & (TOPICS | M(BARE) | M(EMPTY))) == M(BARE))
-            place_bare(&t, i);
-    for (size_t i = 1; i < t.count; i++)
-        name_by_row(&t.item[i], &t.item[i - 1u]);
-    join_promises(&t);
-    paid = gather(&t, M(PAID));
-    copy = gather(&t, ASKING);
-    po = gather(&t, M(PO));
-    settle_invoices(&t);
-    if (paid != NULL)
-        take_payment(&t, paid, out);
-    take_promises(&t, out);
-    if (copy != NULL)
-        out->copies = copy->named;
-    if (po != NULL)
-        out->lacking_po = po->named;
+            join_bare(&t, i);
+    for (size_t i = 0; i < t.count; i++)
+        if ((t.item[i].marks & HOSTS) != 0)
+            join_repeat(&t, i);
+    for (size_t i = 0; i < t.count; i++)
+        meant[i] = (t.item[i].marks & HOSTS) != 0 ? meant_by(&t, &t.item[i]) : t.item[i].named;
+    for (size_t i = 0; i < t.count; i++) {
+        t.item[i].named = meant[i];
+        if ((t.item[i].marks & HOSTS) != 0)
+            take(&t, i, out);
+    }
+    for (size_t i = 0; i < t.debts.count; i++)
+        t.unclear |= out->paid.has[i] && out->promised.has[i];
     return !t.unclear;
 }

@@ -423,9 +423,16 @@ static unsigned questions_of(const struct step *s)
                                     TL_CUE(Q_COST),    TL_CUE(Q_HOW),     TL_CUE(Q_WRITING),
                                     TL_CUE(Q_MISS)};
     unsigned questions = 0;
+    bool asks_what = false;
 
     for (unsigned i = 0; i < TL_COUNT(cues); i++)
         questions |= ((s->u.cues | s->u.negated) & cues[i]) != 0 ? 1u << i : 0;
+    for (size_t at = 0; at < s->u.atoms.count; at++) {
+        asks_what |= tl_atom_is(&s->u.atoms, at, "what|whats|cual|cuanto");
+        if (asks_what &&
+            (s->u.cue[at] == TL_CUE_LEAST || tl_atom_is(&s->u.atoms, at, "lowest|least|menos")))
+            questions |= TL_ASKS_LEAST;
+    }
     if (s->turn->intents->understood && questions == 0)
         questions = (s->turn->intents->found == BIT(BALANCE) ? TL_ASKS_BALANCE : 0) |
                     (s->turn->intents->found == BIT(WHO) ? TL_ASKS_PURPOSE : 0);
@@ -513,14 +520,35 @@ static bool restates(const struct step *s, enum tl_talk_stage stage)
            !has(s, TL_CUE(DEFER) | TL_CUE(NO)) && (stage != TL_TALK_READ_BACK || s->u.covered);
 }
 
-/* A promise that opens a conversation, and singles out no debt, is for all of them. */
+/* A promise that opens a conversation, and singles out no debt, is for all of them.  The portal has
+ * a page for one plan that covers several. */
 static void ask_account(struct step *s, enum tl_talk_stage before)
 {
-    if (declines(s) || (s->talk->wish.kind == TL_TERMS_PROMISE && before == TL_TALK_IDLE &&
-                        !s->debt->one_is_meant))
+    const enum tl_terms_kind kind = s->talk->wish.kind;
+
+    if (s->debt->all_are_meant && (kind == TL_TERMS_PROMISE || kind == TL_TERMS_SETTLEMENT)) {
+        hand_over(s);
+    } else if (s->debt->all_are_meant) {
+        s->reply.questions |= TL_ASKS_SEVERAL;
+        move(s, TL_MOVE_TELL, TL_TALK_OPEN);
+    } else if (declines(s) ||
+               (kind == TL_TERMS_PROMISE && before == TL_TALK_IDLE && !s->debt->one_is_meant)) {
         *s->talk = (struct tl_talk){.stage = TL_TALK_IDLE};
-    else
+    } else {
         move(s, TL_MOVE_ASK_ACCOUNT, TL_TALK_OPEN);
+    }
+}
+
+/* A question in words that we do not know changes no terms, whatever month or week it names.  Nor
+ * does a "yes, but" that moves nothing.  Our next question would pass it over. */
+static bool has_reservation(const struct step *s, enum tl_talk_stage stage)
+{
+    const uint64_t moves =
+        TL_CUE(START) | TL_CUE(LATER) | TL_CUE(EARLIER) | TL_CUE(UNTIL) | TL_CUE(MORE);
+    const bool objects = has(s, ASSENTING) && has(s, TL_CUE(BUT));
+
+    return stage != TL_TALK_IDLE && s->changes && !s->news.offers &&
+           (s->reply.needs_person ? s->u.asks || objects : objects && !has(s, moves));
 }
 
 static void negotiate(struct step *s)
@@ -541,6 +569,10 @@ static void negotiate(struct step *s)
         return;
     }
     talk->with_person = has_condition(s);
+    if (!talk->with_person && has_reservation(s, before.stage)) {
+        hand_over(s);
+        return;
+    }
     /* "Forget the plan" wishes for no plan. */
     if (!s->news.values && before.stage != TL_TALK_IDLE &&
         (declines(s) || has(s, TL_CUE(DEFER)) || s->reply.questions != 0 ||
@@ -621,6 +653,40 @@ bool tl_talk_says_yes(const char *text)
     yes = u.assent != TL_ASSENT_NONE && u.negated == 0;
     tl_utterance_fini(&u);
     return yes && tl_talk_only_agrees(text);
+}
+
+static bool repeats(const struct tl_utterance *u, size_t at, const struct tl_talk_subject *subject)
+{
+    const struct tl_atom *atom = &u->atoms.item[at];
+    const uint64_t cues = ASSENTING | TL_CUE(THANKS) | TL_CUE(FILLER) | TL_CUE(AND) |
+                          (subject->promised ? TL_CUE(WILL) | TL_CUE(PAY) | TL_CUE(ALL) : 0) |
+                          (subject->paid ? TL_CUE(PAST) : 0);
+
+    if (atom->kind == TL_ATOM_DAY)
+        return subject->promised && atom->on == subject->on;
+    if (atom->kind == TL_ATOM_AMOUNT)
+        return subject->promised && atom->cents == subject->minor;
+    return atom->kind <= TL_ATOM_BREAK &&
+           ((cues >> u->cue[at] & 1u) != 0 ||
+            (subject->paid && tl_atom_is(&u->atoms, at, "was|were|check|ya|pagamos")) ||
+            (subject->promised && tl_atom_is(&u->atoms, at, "paid")));
+}
+
+enum tl_talk_verdict tl_talk_verdict_on(const char *text, int32_t today,
+                                        const struct tl_talk_subject *subject)
+{
+    struct tl_utterance u;
+    bool yes;
+    bool no;
+
+    tl_utterance_read(&u, text, today, NULL);
+    yes = !u.asks && (u.cues & (TL_CUE(YES) | TL_CUE(ACCEPT))) != 0;
+    for (size_t at = 0; at < u.atoms.count; at++)
+        yes &= repeats(&u, at, subject);
+    no = u.covered && !u.asks && !u.has_values && u.negated == 0 &&
+         (u.cues & ~(TL_CUE(THANKS) | TL_CUE(FILLER))) == TL_CUE(NO);
+    tl_utterance_fini(&u);
+    return no ? TL_TALK_NO : yes || tl_talk_says_yes(text) ? TL_TALK_YES : TL_TALK_NEITHER;
 }
 
 int32_t tl_talk_day(const char *text, int32_t today)

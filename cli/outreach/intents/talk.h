@@ -80,6 +80,7 @@ struct tl_talk_debt {
     const char *number;           /* optional; it is not read as an amount */
     bool discreet;                /* the writer must sign in to see the debt's figures, or agree */
     bool one_is_meant;            /* without `menu`: a promise is not for all of them */
+    bool all_are_meant;           /* without `menu`: that is the answer to "which one?" */
 };
 
 struct tl_talk_turn {
@@ -119,7 +120,9 @@ enum {
     TL_ASKS_COST = 8,    /* of a plan */
     TL_ASKS_HOW = 16,    /* to pay */
     TL_ASKS_WRITING = 32,
-    TL_ASKS_MISS = 64
+    TL_ASKS_MISS = 64,
+    TL_ASKS_LEAST = 128,  /* that we would take */
+    TL_ASKS_SEVERAL = 256 /* for one plan for all debts */
 };
 
 /* "That is the wrong number, I said 80" is about our terms. */
@@ -145,6 +148,16 @@ struct tl_talk_reply tl_talk_step(struct tl_talk *talk, const struct tl_talk_tur
 bool tl_talk_only_agrees(const char *text);
 /* Whether it is a yes of any strength, and nothing else. */
 bool tl_talk_says_yes(const char *text);
+/* What a text answers to a question of ours.  A yes may repeat the subject, as in "Yes, we will pay
+ * on Friday", but anything more or different makes it neither. */
+struct tl_talk_subject {
+    bool paid, promised;
+    int32_t on;    /* of the promise */
+    int64_t minor; /* likewise */
+};
+enum tl_talk_verdict { TL_TALK_NEITHER, TL_TALK_YES, TL_TALK_NO };
+enum tl_talk_verdict tl_talk_verdict_on(const char *text, int32_t today,
+                                        const struct tl_talk_subject *subject);
 /* The one day that an answer to "when?" names, without an amount; or TL_DATE_NONE. */
 int32_t tl_talk_day(const char *text, int32_t today);
 

@@ -62,7 +62,7 @@ bool tl_business_try(struct tl_json *row, const struct tl_business_request *requ
     const struct tl_intents *intents = request->intents;
     struct tl_business_reply reply;
     const struct tl_invoice_set *sets[] = {&reply.copies, &reply.lacking_po, &reply.paid,
-                                           &reply.promised};
+                                           &reply.promised, &reply.due};
     static const struct tl_open_debt any = {.number = "", .asked = true};
     struct tl_business_request asked = *request;
     bool handled;
@@ -70,9 +70,7 @@ bool tl_business_try(struct tl_json *row, const struct tl_business_request *requ
     if (asked.debts.count == 0)
         asked.debts = (struct tl_open_debts){&any, 1};
     tl_business_read(&reply, &asked);
-    handled = reply.plain && !reply.paid_long_ago &&
-              ((reply.topics & TL_ABOUT(PO)) == 0 ||
-               (reply.po_number[0] != '\0' && !reply.wants_reissue));
+    handled = reply.plain && !reply.paid_long_ago && (reply.topics & TL_ABOUT(PO)) == 0;
     set_intents(row, &reply, intents->found);
     tl_json_set_bool(row, "handed_over",
                      !handled && !reply.general &&
@@ -80,6 +78,9 @@ bool tl_business_try(struct tl_json *row, const struct tl_business_request *requ
     tl_json_set_filled(row, "email", reply.address);
     if (!reply.plain)
         return false;
+    if (handled && (reply.address[0] != '\0' ||
+                    tl_invoice_set_count(&reply.paid) + tl_invoice_set_count(&reply.promised) > 0))
+        tl_json_set_str(row, "reply", "read_back");
     set_values(row, &reply, request->debts);
     for (size_t i = 0; i < TL_COUNT(sets); i++) {
         *invoices = *sets[i];

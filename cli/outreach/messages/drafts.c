@@ -328,6 +328,6 @@ void tl_drafts_note_sent(struct tl_records *records, const struct tl_stored_draf
         return;
     tl_db_put(records->db, "UPDATE draft SET message = ?, waits = '', code = '' WHERE id = ?",
               TL_VALUES(message, draft->id));
-    if (draft->reply[0] != '\0')
+    if (draft->reply[0] != '\0' && !tl_json_get_bool(draft->body, "asks"))
         tl_reply_close(records, draft->reply);
 }

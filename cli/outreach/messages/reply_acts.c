@@ -173,8 +173,17 @@ static void add_cause(struct tl_json *list, const struct tl_json *notes, const c
 
 struct tl_json *tl_acts_told(const struct tl_json *notes)
 {
+    static const char *const read_backs[][2] = {
+        {TL_READ_BACK_ASKED, "The assistant asked the customer to confirm what it understood. The "
+                             "customer's answer may still settle this without you."},
+        {TL_READ_BACK_YES, "The customer confirmed what the assistant understood."},
+        {TL_READ_BACK_NO, "The customer says that the assistant misunderstood this."},
+        {TL_READ_BACK_CORRECTED, "A later reply of the customer's took the place of this one."}};
     struct tl_json *list = tl_json_array();
 
+    for (size_t i = 0; i < TL_COUNT(read_backs); i++)
+        if (tl_json_has_str(notes, TL_NOTE_READ_BACK, read_backs[i][0]))
+            tl_json_add(list, tl_json_str(read_backs[i][1]));
     add_cause(list, notes, TL_NOTE_CONFIRMED, "The debtor confirmed on the portal");
     add_cause(list, notes, TL_NOTE_ACCEPTED, "Your staff confirmed");
     if (tl_json_get_bool(notes, TL_NOTE_GRANTED))

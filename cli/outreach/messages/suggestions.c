@@ -1,6 +1,8 @@
 /* Reads and writes the assistant's suggestions, and puts them into words for staff. */
 #include "suggestions.h"
 
+#include "reply_acts.h"
+
 #include "base/draft.h"
 #include "base/mem.h"
 #include "base/money_text.h"
@@ -20,17 +22,29 @@ void tl_note_intents(struct tl_json *notes, const char *key, uint32_t intents)
         tl_json_set_str(notes, key, tl_intents_words(words, intents));
 }
 
+uint32_t tl_prepared_intent(const struct tl_json *act)
+{
+    return tl_json_has_str(act, "act", TL_DID_PROMISE) ? TL_INTENTS_OF(PROMISE)
+                                                       : TL_INTENTS_OF(PAYMENT_SENT);
+}
+
+uint32_t tl_prepared_intents(const struct tl_json *notes)
+{
+    uint32_t intents =
+        tl_json_is_null(tl_json_get(notes, TL_NOTE_CONTACT)) ? 0 : TL_INTENTS_OF(UPDATE_CONTACT);
+
+    TL_EACH_ITEM (act, tl_json_get(notes, TL_NOTE_PREPARED))
+        intents |= tl_prepared_intent(act);
+    return intents;
+}
+
 uint32_t tl_suggested_intents(const struct tl_json *notes)
 {
     const uint32_t disputing = TL_INTENTS_OF(DISPUTE) | TL_INTENTS_OF(PROOF);
     const uint32_t settled =
         tl_noted_intents(notes, TL_NOTE_ACCEPTED) | tl_noted_intents(notes, TL_NOTE_CONFIRMED);
-    const uint32_t contact =
-        tl_json_get(notes, TL_NOTE_CONTACT) != NULL ? TL_INTENTS_OF(UPDATE_CONTACT) : 0;
-    const uint32_t promise =
-        tl_json_get(notes, TL_NOTE_PROMISES) != NULL ? TL_INTENTS_OF(PROMISE) : 0;
 
-    return (tl_noted_intents(notes, TL_NOTE_SUGGESTED) | contact | promise) & ~settled &
+    return (tl_noted_intents(notes, TL_NOTE_SUGGESTED) | tl_prepared_intents(notes)) & ~settled &
            ~((settled & disputing) != 0 ? disputing : 0);
 }
 
@@ -68,19 +82,21 @@ static struct tl_json *contact_act_of(const struct tl_json *asked)
     return tl_json_str(text);
 }
 
-static struct tl_json *promises_act_of(const struct tl_json *acts)
+static struct tl_json *prepared_act_of(const struct tl_json *notes, unsigned intent)
 {
+    const char *lead = intent == TL_INTENT_PROMISE ? "Record a promise to pay "
+                                                   : "Wait 7 days for the payment of ";
     struct tl_draft text = {0};
-    struct tl_json *act;
+    struct tl_json *words;
 
-    for (size_t i = 0; i < tl_json_count(acts); i++) {
-        tl_draft_print(&text, "%s%s by %s", i == 0 ? "Record a promise to pay " : ", and ",
-                       tl_json_get_str(tl_json_at(acts, i), "number"),
-                       tl_json_get_str(tl_json_at(acts, i), "day"));
-    }
-    act = tl_json_str(text.text);
+    TL_EACH_ITEM (act, tl_json_get(notes, TL_NOTE_PREPARED))
+        if (tl_prepared_intent(act) == TL_INTENT_BIT(intent))
+            tl_draft_print(&text, "%s%s%s%s", text.len == 0 ? lead : ", and ",
+                           tl_json_get_str(act, "number"),
+                           intent == TL_INTENT_PROMISE ? " by " : "", tl_json_get_str(act, "day"));
+    words = tl_json_str(text.text);
     tl_mem_free(text.text);
-    return act;
+    return words;
 }
 
 uint32_t tl_proposal_intent(const struct tl_json *notes)
@@ -122,7 +138,10 @@ static struct tl_json *proposal_of(const struct tl_json *notes)
 struct tl_json *tl_suggestions(const struct tl_json *notes)
 {
     const uint32_t suggested = tl_suggested_intents(notes);
-    const uint32_t declined = tl_noted_intents(notes, TL_NOTE_DECLINED);
+    const uint32_t declined =
+        tl_noted_intents(notes, TL_NOTE_DECLINED) |
+        (tl_json_has_str(notes, TL_NOTE_READ_BACK, TL_READ_BACK_NO) ? tl_prepared_intents(notes)
+                                                                    : 0);
     struct tl_json *list = tl_json_array();
 
     for (unsigned intent = 0; intent < TL_INTENT_COUNT; intent++) {
@@ -135,8 +154,8 @@ struct tl_json *tl_suggestions(const struct tl_json *notes)
                         TL_STR("act", act_of(intent)));
         if (intent == TL_INTENT_UPDATE_CONTACT)
             tl_json_set(one, "act", contact_act_of(tl_json_get(notes, TL_NOTE_CONTACT)));
-        if (intent == TL_INTENT_PROMISE)
-            tl_json_set(one, "act", promises_act_of(tl_json_get(notes, TL_NOTE_PROMISES)));
+        if (intent == TL_INTENT_PROMISE || intent == TL_INTENT_PAYMENT_SENT)
+            tl_json_set(one, "act", prepared_act_of(notes, intent));
         tl_json_set_bool(one, "declined", (declined & TL_INTENT_BIT(intent)) != 0);
         if (intent == TL_INTENT_DISPUTE || intent == TL_INTENT_PROOF)
             tl_json_set(one, "invoices", tl_json_keep(tl_json_get(notes, TL_NOTE_INVOICES)));

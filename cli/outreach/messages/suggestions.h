@@ -20,14 +20,23 @@ void tl_note_intents(struct tl_json *notes, const char *key, uint32_t intents);
 #define TL_NOTE_TIME "asks_time" /* a flag: what reads as a promise asks for time */
 /* The open debts that a suggested dispute can be about: a list of {case, number, likely}. */
 #define TL_NOTE_INVOICES "invoices"
-/* Of a business's email. */
+/* Of a business's message. */
 #define TL_NOTE_TOPICS  "topics"  /* as from tl_business_topics_words */
 #define TL_NOTE_ROUTINE "routine" /* a flag: it says nothing else */
-#define TL_NOTE_SETTLED "settled" /* a flag: it needs no person */
+#define TL_NOTE_SETTLED "settled" /* a flag: it needs no person, or only a yes */
 #define TL_NOTE_TOLD    "told"    /* a list of sentences for staff */
-#define TL_NOTE_CONTACT "contact" /* {address, replaces}, which staff may accept */
 
-#define TL_NOTE_PROMISES "promises" /* acts as in reply_acts.h, which staff may accept */
+/* What waits for the writer's yes, or for staff to accept it. */
+#define TL_NOTE_CONTACT "contact" /* {address, replaces} */
+#define TL_NOTE_PREPARED                                                                           \
+    "promises" /* acts as in reply_acts.h: promises, and payments that were sent */
+uint32_t tl_prepared_intent(const struct tl_json *act);
+uint32_t tl_prepared_intents(const struct tl_json *notes); /* of both */
+#define TL_NOTE_READ_BACK      "read_back"                 /* one of these: */
+#define TL_READ_BACK_ASKED     "asked"
+#define TL_READ_BACK_YES       "yes"
+#define TL_READ_BACK_NO        "no"
+#define TL_READ_BACK_CORRECTED "corrected" /* a later reply has taken its place */
 
 /* Terms outside the menu: `case`, and the members of struct tl_terms (intents/talk.h). */
 #define TL_NOTE_PROPOSAL "proposal"

@@ -16,27 +16,13 @@ static const char *const form_names[FORMS] = {"answer",        "answer_safety", 
 static const char *const channels[] = {"email", "text", "page"};
 #define CHANNELS TL_COUNT(channels)
 /* Flags that the view takes from the facts as they are. */
-static const char *const parts[] = {"consumer",
-                                    "collector",
-                                    "third_party",
-                                    "who",
-                                    "balance",
-                                    "pay",
-                                    "plan",
-                                    "promise",
-                                    "payment_sent",
-                                    "arranged",
-                                    "update_contact",
-                                    "language",
-                                    "help",
-                                    "disputed",
-                                    "creditor_asked",
-                                    "held",
-                                    "stopped",
-                                    "autopay_stopped",
-                                    "autopay_in_flight",
-                                    "hardship",
-                                    "contact_limit"};
+static const char *const parts[] = {
+    "consumer",          "collector", "third_party",  "who",
+    "balance",           "pay",       "plan",         "promise",
+    "says_paid",         "confirm",   "payment_sent", "arranged",
+    "update_contact",    "language",  "help",         "disputed",
+    "creditor_asked",    "held",      "stopped",      "autopay_stopped",
+    "autopay_in_flight", "hardship",  "contact_limit"};
 #define PARTS TL_COUNT(parts)
 static const char *const periods[] = {"settles", "weekly", "biweekly", "monthly"};
 static const char *const automated[TL_LANGUAGES] = {"This is an automated answer.",
@@ -164,7 +150,8 @@ static const char *const talk_parts[] = {
     "propose",     "drop",        "withdraw",    "stands",     "changed",     "replaces",
     "ended",       "plan",        "promise",     "settles",    "weekly",      "biweekly",
     "monthly",     "autopay",     "hardship",    "pay",        "balance",     "purpose",
-    "history",     "cost",        "writing",     "miss",       "semimonthly", "down_payment"};
+    "history",     "cost",        "writing",     "miss",       "semimonthly", "down_payment",
+    "lowest",      "several"};
 #define TALK_PARTS TL_COUNT(talk_parts)
 
 static struct tl_json *talk_debt_view(const struct answer_filler *f, const struct tl_json *debt)
@@ -204,6 +191,7 @@ static void set_talk(const struct answer_filler *f)
            TL_TREE("last", money_of(facts, "last_minor", facts)),
            TL_TREE("owed", money_of(facts, "owed_minor", facts)),
            TL_TREE("covered", money_of(facts, "covered_minor", facts)),
+           TL_TREE("settle", money_of(facts, "settle_minor", facts)),
            TL_TREE("least", money_of(facts, "least_minor", facts)), TL_SHARED("parts", facts),
            TL_TREE("day", day_of(f, facts, "day")),
            TL_TREE("down", money_of(facts, "down_minor", facts)),
@@ -398,7 +386,7 @@ static struct tl_json *sample(enum form form, size_t language, const char *chann
         " \"payments\": [{\"day\": \"2026-02-02\", \"amount_minor\": 2500}]}], \"parts\": 33,"
         " \"down_minor\": 9000, \"then\": \"2026-04-06\", \"early_day\": 1, \"late_day\": 15,"
         " \"last_minor\": 450, \"owed_minor\": 128450, \"covered_minor\": 1000,"
-        " \"least_minor\": 2500, \"until\": \"2026-04-01\"}";
+        " \"least_minor\": 2500, \"settle_minor\": 96000, \"until\": \"2026-04-01\"}";
     struct tl_json *facts = full ? tl_json_try(tl_bytes_str(text)) : tl_json_object();
 
     TL_CHECK(facts != NULL);

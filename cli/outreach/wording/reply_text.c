@@ -40,7 +40,9 @@ enum tl_status tl_reply_text(struct tl_wording_files *files, enum tl_reply_form 
                              enum tl_language language, const struct tl_json *view, char **out,
                              struct tl_why *why)
 {
-    const char *automated = form == TL_REPLY_TO_BUSINESS ? tl_answer_automated(language) : "";
+    const char *automated = form == TL_REPLY_TO_BUSINESS && !tl_json_get_bool(view, "page")
+                                ? tl_answer_automated(language)
+                                : "";
     struct tl_json *whole = tl_json_object();
     struct tl_template_source source;
     char *text = NULL;

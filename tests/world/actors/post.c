@@ -155,6 +155,28 @@ static void take_text_part(GMimeObject *parent, GMimeObject *part, void *body)
     }
 }
 
+static void write_back(int person, int mailbox, const char *thread, const char *words)
+{
+    const struct timespec now = {.tv_sec = time(NULL)};
+    const int reply = ++actors->replies;
+    const char *path =
+        write_file(format("mailbox/new/%06d.world", reply),
+                   format("From: %s\nTo: billing@office.example\nSubject: Re: your message\n"
+                          "Message-ID: <%d@mail.example>\nIn-Reply-To: <%s>\n\n%s\n",
+                          email_text(mailbox), reply, thread, words));
+
+    assert_int_equal(utimensat(AT_FDCWD, path, (const struct timespec[]){now, now}, 0), 0);
+    world->person[person].last_news = world->now + 24; /* the next day's round reads it */
+}
+
+/* Most say yes to what the assistant reads back.  Some say no, and some never answer.  That goes by
+ * the person, so that a tape plays the same whatever was drawn before. */
+static void confirm_or_not(int person, int mailbox, const char *thread)
+{
+    if (person % 5 != 4)
+        write_back(person, mailbox, thread, person % 10 == 2 ? "No" : "Yes");
+}
+
 static void read_email(GMimeMessage *email)
 {
     const char *to = g_mime_object_get_header((GMimeObject *)email, "Delivered-To");
@@ -169,7 +191,11 @@ static void read_email(GMimeMessage *email)
     g_mime_message_foreach(email, take_text_part, (void *)&body);
     m.wording = wording_of(m.subject, body);
     reader = read_message(&m, body);
-    if (reader == 0 || m.debts == 0 || (conditions_of(reader) & IS(FAMILY)) != 0)
+    if (reader == 0 || (conditions_of(reader) & IS(FAMILY)) != 0)
+        return;
+    if (m.kind == ANSWER && strstr(on_one_line(body), "eply YES") != NULL)
+        confirm_or_not(reader, m.to.mailbox, g_mime_message_get_message_id(email));
+    if (m.debts == 0)
         return;
     (void)snprintf(actors->thread[reader], sizeof actors->thread[0], "%s",
                    g_mime_message_get_message_id(email));
@@ -234,16 +260,7 @@ void post_deliver(void)
 
 void post_reply(int person, const char *words)
 {
-    const struct timespec now = {.tv_sec = time(NULL)};
-    const int reply = ++actors->replies;
-    const char *path = write_file(
-        format("mailbox/new/%06d.world", reply),
-        format("From: %s\nTo: billing@office.example\nSubject: Re: your message\n"
-               "Message-ID: <%d@mail.example>\nIn-Reply-To: <%s>\n\n%s\n",
-               email_text(actors->thread_mailbox[person]), reply, actors->thread[person], words));
-
-    assert_int_equal(utimensat(AT_FDCWD, path, (const struct timespec[]){now, now}, 0), 0);
-    world->person[person].last_news = world->now + 24; /* the next day's round reads it */
+    write_back(person, actors->thread_mailbox[person], actors->thread[person], words);
 }
 
 /* ---- the bureau, which reads base segments by the published layout ---- */

@@ -310,6 +310,8 @@ static void answer_replies(void)
                     : p == caller)
                 act_on_reply(p);
         world->person[world->debt[debt].person].last_news = world->now;
+        if (tl_json_has_str(reply, "suggested", "promise") && debt % 2 == 0)
+            (void)command("send accept %s", text(reply, "id"));
         (void)command("send done %s", text(reply, "id"));
     }
 }

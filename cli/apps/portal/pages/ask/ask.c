@@ -20,6 +20,8 @@ static const struct next {
 } nexts[] = {
     {"pay", "/pay?debt=", "", true, {"Make a payment", "Hacer un pago"}},
     {"plan", "/debts/", "/plan", true, {"Choose an offer", "Elegir una opción"}},
+    {"one_plan", "/plan", NULL, true, {"Choose one plan for all", "Elegir un solo plan"}},
+    {"statement", "/statement", NULL, false, {"See your statement", "Ver su estado de cuenta"}},
     {"arranged", "/debts/", "/plan", true, {"See your payments", "Ver sus pagos"}},
     {"promise", "/debts/", "/promise", true, {"Confirm your promise", "Confirmar su promesa"}},
     {"own_plan", "/debts/", "/plan/own", true, {"Review your plan", "Revisar su plan"}},
@@ -113,7 +115,7 @@ void tl_ask_go_on(struct tl_page *page, const struct tl_debtor_link *link)
     tl_json_free(step);
 }
 
-static struct tl_json *buttons_of(struct tl_page *page, const struct tl_json *links,
+static struct tl_json *buttons_of(bool spanish, const struct tl_json *links,
                                   const struct tl_json *debts)
 {
     struct tl_json *buttons = tl_json_array();
@@ -123,9 +125,8 @@ static struct tl_json *buttons_of(struct tl_page *page, const struct tl_json *li
             if (strcmp(next->to, tl_json_get_str(link, "to")) != 0 ||
                 (next->prompts && !may_prompt(debts, tl_json_get_str(link, "case"))))
                 continue;
-            tl_json_add(buttons,
-                        TL_OBJECT(TL_TREE("path", path_of(next, link)),
-                                  TL_STR("words", next->words[tl_portal_is_spanish(page)])));
+            tl_json_add(buttons, TL_OBJECT(TL_TREE("path", path_of(next, link)),
+                                           TL_STR("words", next->words[spanish])));
         }
     }
     return buttons;
@@ -169,19 +170,26 @@ static const struct {
      {"Do you want us to stop messages to the address or number where you got this link?",
       "¿Quiere que dejemos de escribir a la dirección o al número donde recibió este enlace?"}}};
 
-static struct tl_json *question_of(struct tl_page *page, const struct tl_json *turn)
+static struct tl_json *question_of(bool spanish, const struct tl_json *turn)
 {
     for (size_t i = 0; i < TL_COUNT(questions); i++) {
         if (!tl_json_has_str(turn, "asks", questions[i].intent))
             continue;
         return TL_OBJECT(TL_STR("id", tl_json_get_str(turn, "id")),
                          TL_STR("intent", questions[i].intent),
-                         TL_STR("words", questions[i].words[tl_portal_is_spanish(page)]));
+                         TL_STR("words", questions[i].words[spanish]));
     }
     return NULL;
 }
 
 /* ---- the conversation ---- */
+
+/* An answer's question and buttons are in its language, which is the writer's. */
+static bool is_spanish(const struct tl_page *page, const struct tl_json *turn)
+{
+    return tl_json_get(turn, "language") != NULL ? tl_json_has_str(turn, "language", "es")
+                                                 : tl_portal_is_spanish(page);
+}
 
 static struct tl_json *turn_of(struct tl_page *page, const struct tl_json *from)
 {
@@ -195,7 +203,9 @@ static struct tl_json *turn_of(struct tl_page *page, const struct tl_json *from)
     TL_SET(turn, TL_BYTES("text", tl_bytes(text, len)), TL_SHARED("language", from),
            TL_BOOL("safety", tl_json_get_bool(from, "safety")),
            TL_TREE("answer_by", tl_portal_date(page, tl_json_get(from, "answer_by"))));
-    tl_json_set(turn, "question", question_of(page, from));
+    TL_SET(turn, TL_TREE("question", question_of(is_spanish(page, from), from)),
+           TL_STR("yes", is_spanish(page, from) ? "Sí" : "Yes"),
+           TL_BOOL("declined", tl_json_get_bool(from, "declined")));
     return turn;
 }
 
@@ -214,11 +224,12 @@ static void set_turns(struct tl_page *page, const struct tl_json *said, const st
 
         tl_json_set_bool(turn, "latest", i == latest);
         /* The assistant's answer gives the day itself, or must not speak of one. */
-        TL_SET(turn, TL_BOOL("waits", strcmp(tl_json_get_str(next, "by"), "assistant") != 0),
-               TL_TREE("buttons",
-                       buttons_of(page, next == NULL ? tl_json_get(from, "links") : NULL, debts)),
-               TL_BOOL("confirms", next == NULL && tl_json_get_bool(from, "confirms") &&
-                                       tl_json_get(from, "asks") == NULL));
+        TL_SET(
+            turn, TL_BOOL("waits", strcmp(tl_json_get_str(next, "by"), "assistant") != 0),
+            TL_TREE("buttons", buttons_of(is_spanish(page, from),
+                                          next == NULL ? tl_json_get(from, "links") : NULL, debts)),
+            TL_BOOL("confirms", next == NULL && tl_json_get_bool(from, "confirms") &&
+                                    tl_json_get(from, "asks") == NULL));
         tl_json_add(turns, turn);
     }
     TL_SET(page->data,
