@@ -9,7 +9,7 @@ DEBTS = [(number, f"K{number[0]}", f"Pat {name}", 45, "400.00") for number, name
 
 def authorize(s, number):
     visitor = s.portal.sign_in(number)
-    form = visitor.get(visitor.debt + "/autopay").has("I authorize Hollis Furniture", "never more than 100.00 USD")
+    form = visitor.get(visitor.debt + "/autopay").has("I authorize Hollis Furniture", "never more than $100.00")
     form.submit("Continue", 422).has("check the box")
     form.submit("Continue", 422, agree="yes", terms="other").has("has changed")
     url = hosted(form, "Continue", agree="yes")

@@ -75,6 +75,9 @@ def portal_debits(build, rng):
         nora = s.portal.sign_in("N-1")
         page = nora.get(nora.debt + "/plan").has("What the plan covers", "Missed, and moved to the end")
         same(cents(page.rows("Every payment")), [30000] * 4, "the plan after a miss")
+        s.processor.faults = ["down"] * 10
+        nora.get("/account").follow("Pay $300.00").submit("Continue to pay", 503).has("Your card was not charged").lacks("our records")
+        s.processor.faults = []
         s.processor.pay(hosted(nora.get("/account").follow("Pay $300.00"), "Continue to pay"))
         same([s.net("N-1"), s.net("N-2")], [20000, 40000], "the balances after one card payment")
         nora.get("/receipts").follow("$300.00").has("What it was for", "$100.00", "$200.00")

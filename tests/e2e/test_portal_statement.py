@@ -51,7 +51,7 @@ def answers(acme, portal, clerk):
     staff_read(acme, "is recorded on the case")
     acme.tally("dispute", "resolve", "INV-1", "upheld", "120.00", "--explanation", WHY)
     clerk.get(clerk.debt).has("You disputed $200.00", "about $120.00", "the other $80.00 is correct", WHY)
-    same(len(acme.send("--dry-run")), 0, "emails of a dry run")
+    same([row["to"] for row in acme.ask("outbox") if row["step"] == "dispute_answer"], ["ap1@example.com"], "answers in the Outbox")
     answer, = acme.send()
     words = re.sub(r"\s+", " ", text_of(answer))
     expect(all(part in words for part in ("$200.00", "about $120.00", "other $80.00", WHY, "$1,080.00")), words)

@@ -5,12 +5,23 @@
 
 static_assert(TL_MANDATE_LATE_DAYS == 3, "the text says three days");
 
+/* As the pages write an amount. */
+static const char *money_words(char out[TL_MONEY_TEXT + 1u], int64_t minor, uint16_t currency)
+{
+    out[0] = '$';
+    (void)tl_money_text(out + (currency == TL_USD), minor, currency,
+                        currency == TL_USD ? TL_MONEY_GROUPED : TL_MONEY_FULL);
+    return out;
+}
+
 void tl_autopay_words(struct tl_autopay *terms, const struct tl_autopay_request *request)
 {
     const bool spanish = strcmp(request->language, "es") == 0;
     const char *phone = request->phone != NULL ? request->phone : "";
     const char *by_phone = phone[0] == '\0' ? "" : spanish ? " o llamando al " : " or by calling ";
     char day[TL_DATE_WORDS] = "";
+    char first[TL_MONEY_TEXT + 1u];
+    char most[TL_MONEY_TEXT + 1u];
 
     (void)tl_date_words(day, TL_DATE(terms->next_on), spanish ? TL_SPANISH : TL_ENGLISH, false);
     TL_FORMAT(
@@ -38,6 +49,6 @@ void tl_autopay_words(struct tl_autopay *terms, const struct tl_autopay_request 
               "can pay my plan in another way. I can stop the charges at any time on this "
               "website%s%.60s. I can also tell my bank to stop a charge, at least three business "
               "days before it.",
-        request->payee, TL_MONEY(terms->next_minor, terms->currency, TL_MONEY_FULL), day,
-        TL_MONEY(terms->most_minor, terms->currency, TL_MONEY_FULL), by_phone, phone);
+        request->payee, money_words(first, terms->next_minor, terms->currency), day,
+        money_words(most, terms->most_minor, terms->currency), by_phone, phone);
 }

@@ -136,6 +136,7 @@ void tl_plan_page_agreed(struct tl_page *page, const struct tl_json *deed)
         tl_json_number(tl_json_get(deed, "currency"), &currency)) {
         const struct tl_offer offer = offer_of(deed);
 
+        tl_plan_page_offer_autopay(page, currency);
         tl_json_set(page->data, "offer",
                     tl_plan_page_offer(page, &offer, (uint16_t)currency, true));
         tl_json_set(page->data, "terms",

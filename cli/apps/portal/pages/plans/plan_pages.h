@@ -43,6 +43,8 @@ struct tl_day tl_plan_page_date(struct tl_page *page, const char *field);
 bool tl_plan_page_date_in(struct tl_page *page, struct tl_days days, int32_t *day);
 /* The value "amount"; false sets an error. */
 bool tl_plan_page_amount(struct tl_page *page, uint16_t currency, int64_t *minor);
+/* Sets "may_automate" if the member charges cards or debits accounts in that currency. */
+void tl_plan_page_offer_autopay(struct tl_page *page, int64_t currency);
 /* For the caller: 2027-03-09. */
 struct tl_json *tl_plan_page_iso(int32_t day);
 /* A number among a deed's facts; 0 if it is missing. */

@@ -40,6 +40,7 @@ static void show_running(struct tl_page *page, const struct tl_whole_plan *whole
     const bool settles = plan->kind == TL_ARRANGED_SETTLEMENT;
 
     set_next(page, plan);
+    tl_plan_page_offer_autopay(page, plan->currency);
     tl_json_set_bool(page->data, "settles", settles);
     tl_json_set_bool(page->data, "taken",
                      tl_whole_plan_is_taken(page, tl_portal_debt(page), whole));

@@ -1,9 +1,12 @@
 /* Reads the debt and the fields that all pages about plans have. */
 #include "plan_pages.h"
 
+#include "autopay/originator.h"
 #include "base/date_read.h"
 #include "base/money_text.h"
+#include "workspace/inside.h"
 
+#include "tl/cards.h"
 #include "tl/entry.h"
 #include "tl/requests.h"
 
@@ -173,6 +176,18 @@ bool tl_plan_page_record(struct tl_page *page, const struct tl_agreement *agreem
     if (tl_plan_page_try(page, agreement) && may_prompt(page, &id))
         tl_plan_page_refer(page, agreement, currency, &id);
     return false;
+}
+
+void tl_plan_page_offer_autopay(struct tl_page *page, int64_t currency)
+{
+    struct tl_originator bank = {.set = false};
+    enum tl_scheme scheme;
+
+    if (tl_scheme_of(&scheme, currency))
+        tl_originator_load(&bank, page->ws->records.db, scheme);
+    tl_json_set_bool(page->data, "may_automate",
+                     bank.set || (tl_portal_settings(page)->processor != NULL &&
+                                  tl_card_takes((uint16_t)currency)));
 }
 
 struct tl_json *tl_plan_page_iso(int32_t day)
