@@ -28,7 +28,7 @@ def shows_what_is_due(acme, portal):
     same(clerk.get("/debts/" + portal.case("INV-2")).figure("Payments"), "− $450.50", "the payments of a paid invoice")
     statement = clerk.get("/account").follow("See your statement")
     same([row[1] for row in statement.rows("Open")], ["$1,200.00", "$300.00"], "the open invoices")
-    same([row[1] for row in statement.rows("Charges and payments")][-2:], ["−$50.50", "−$400.00"], "the latest payments")
+    same([row[1] for row in statement.rows("Payments and other changes")][-2:], ["−$50.50", "−$400.00"], "the latest payments")
     clerk.get("/statement?lang=es").has("Vence el 25 de julio de 2070", "Aún no vence")
     clerk.get("/contact?lang=en").has("1 Elm Street", "ap1@example.com")
     return clerk
@@ -49,6 +49,8 @@ def answers(acme, portal, clerk):
     same(clerk.get("/account").figure("In dispute"), "$200.00", "the disputed part")
     send(clerk, "/my-data", words="Send me a copy").has("We will answer by")
     staff_read(acme, "is recorded on the case")
+    acme.set("max_age: {list: 0, bank: 0}", "run:\n")
+    acme.round()  # from which the Outbox has its settings
     acme.tally("dispute", "resolve", "INV-1", "upheld", "120.00", "--explanation", WHY)
     clerk.get(clerk.debt).has("You disputed $200.00", "about $120.00", "the other $80.00 is correct", WHY)
     same([row["to"] for row in acme.ask("outbox") if row["step"] == "dispute_answer"], ["ap1@example.com"], "answers in the Outbox")
