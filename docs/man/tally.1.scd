@@ -1299,6 +1299,17 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	It ends the hold fact\_waits, for entries that the ledger denied or that have waited for a day. First enter the
 	fact again, if it is true.
 
+*tally questions*
+	List where your books disagree with the payments.
+
+	Nobody is asked to pay an invoice while its question is open. See docs/concepts/position.md.
+
+*tally answer* NUMBER yes|no [--kind KIND]
+	Answer a question about your books.
+
+	For a payment, yes means that the books have it, so the invoice is owed as they say. No means that it is not
+	entered yet. You can say so before the question is asked, which ends the hold books\_doubt.
+
 ## THE OUTBOX
 
 *tally outbox*

@@ -41,7 +41,7 @@ APART = {"audit sample"}
 OF_A_MEMBER = """law states, license list, wording list, facts, bank inbox, bank list, deduction list, note list, plan show,
     person export, person waiting, person addresses, scrub list, person questions, review, placement requests, mandate,
     engagements, suit, campaign list, debit script, card list, overpaid, work next, work tasks, work blocked, work queue,
-    collectors, work approvals, brand, send waiting, automation, outbox, outbox show, send replies, guest list, customer list,
+    collectors, work approvals, brand, send waiting, automation, questions, outbox, outbox show, send replies, guest list, customer list,
     customer record, connect list, connect show, schedule list, days-off, learn show, learn scores, learn habits, learn models,
     experiment list, experiment plan, experiment arms, month, trust, file list, file show, file export,
     metro2 files, metro2 tradelines, metro2 rejections, metro2 search, metro2 tradeline, metro2 furnishers, metro2 proof,

@@ -178,6 +178,8 @@ class Offers:
         refused = {self.operation(step) for step in steps if step.refused} | {"list_notes", "list_waiting_reports", "confirm_report", "reject_report"}
         recorded |= {"person questions", "person answer"}  # they need two debtors who are alike: member/test_identity.c
         refused |= {"list_person_questions", "answer_person_question"}
+        recorded |= {"questions", "answer"}  # they need lists that lag: member/test_certain_acts.c
+        refused |= {"list_books_questions", "answer_books_question"}
         recorded |= {"person addresses"}  # it only reads: test_consent_histories.py
         refused |= {"list_addresses"}
         recorded |= {"engage", "engagements"}  # they have no form: test_parties.py

@@ -3,6 +3,8 @@
 
 #include "receivables.h"
 
+#include "tl/debtor.h"
+
 #define HEAD                                                                                       \
     "Type,Number,Customer,Email,Date,Due Date,Open Balance,Currency,Street,City,State,ZIP\n"
 
@@ -34,4 +36,21 @@ const char *flat(const struct tl_json *email)
     while (strstr(words, "  ") != NULL)
         words = replace(words, "  ", " ");
     return words;
+}
+
+const struct tl_json *debtor_sees(const char *number)
+{
+    struct tl_debtor_visitor who = {.debts = 1};
+    struct tl_why why = {0};
+    struct tl_json *debts;
+
+    assert_true(
+        tl_unhex(who.debt[0].b, TL_ID_BYTES, text(find(tally("query"), "number", number), "id")));
+    assert_int_equal(tl_debtor_debts(member_workspace(), &who, &debts, &why), TL_OK);
+    return only(kept(debts));
+}
+
+const char *credit_of(const char *customer)
+{
+    return text(only(at(tally("customer show %s", customer), "credits")), "number");
 }

@@ -9,5 +9,9 @@
 void books_list(const char *rows, const char *options);
 /* An email's text on one line. */
 const char *flat(const struct tl_json *email);
+/* What the portal, the phone line and the assistant are told of a debt. */
+const struct tl_json *debtor_sees(const char *number);
+/* The number of the customer's only case with credit. */
+const char *credit_of(const char *customer);
 
 #endif

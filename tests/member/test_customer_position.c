@@ -8,8 +8,6 @@
 
 #include "workspace/inside.h"
 
-#include "tl/debtor.h"
-
 #define FEES                                                                                       \
     "schedule: us-commercial\nversion: 7\ndebts: commercial\nminimum_balance: 5.00\n"              \
     "handoff: none\nremind_before_due: none\nreminders: [5]\ncall: none\ndemand: 18\n"             \
@@ -25,24 +23,6 @@ static const char *covered(const char *customer)
             append(all, "%s%s %s", all[0] != '\0' ? "; " : "", text(row, "number"),
                    dollars(number(row, "covered_minor")));
     return all;
-}
-
-/* What the portal, the phone line and the assistant are told of a debt. */
-static const struct tl_json *told(const char *number)
-{
-    struct tl_debtor_visitor who = {.debts = 1};
-    struct tl_why why = {0};
-    struct tl_json *debts;
-
-    assert_true(
-        tl_unhex(who.debt[0].b, TL_ID_BYTES, text(find(tally("query"), "number", number), "id")));
-    assert_int_equal(tl_debtor_debts(member_workspace(), &who, &debts, &why), TL_OK);
-    return only(kept(debts));
-}
-
-static const char *credit_of(const char *customer)
-{
-    return text(only(at(tally("customer show %s", customer), "credits")), "number");
 }
 
 static void all_readers_count_the_same_credit(void **state)
@@ -61,7 +41,7 @@ static void all_readers_count_the_same_credit(void **state)
     same(covered("Cedar:North"), "C1 100");
     same(covered("Cedar:South"), "C2 30");
     same(covered("Dogwood"), "D2 60");
-    same_number(number(told("A2"), "covered_minor"), 20000);
+    same_number(number(debtor_sees("A2"), "covered_minor"), 20000);
 
     morning(1, 11);
     sent = pass(0, "");
@@ -142,7 +122,7 @@ static void one_number_in_two_sources_is_two_customers(void **state)
                    "--yes --source east");
     reconcile_file(0, format("%sCredit Memo,M1,7,Fir Inc,%s,,-80\n", head, ago(5)), 0,
                    "--yes --source west");
-    assert_null(tl_json_get(told("E1"), "covered_minor"));
+    assert_null(tl_json_get(debtor_sees("E1"), "covered_minor"));
 }
 
 static void autopay_takes_nothing_that_credit_covers(void **state)
@@ -171,7 +151,7 @@ static void autopay_takes_nothing_that_credit_covers(void **state)
     follow_cards();
     same(sorted(card_charges(), "number minor"), "D 10000");
     has(text(tally("send show %s", text(find(tally("send replies"), "number", "C"), "id")), ""),
-        "Apply or refund that credit");
+        "apply or refund that credit");
 }
 
 static void only_money_makes_a_debt_paid(void **state)
@@ -189,7 +169,7 @@ static void only_money_makes_a_debt_paid(void **state)
     tally("write-off E1");
     tally("pay E1 100");
     EACH (row, table("A1 closed; B1 closed; C1 closed; D1 paid; E1 paid", "number state"))
-        same(text(told(text(row, "number")), "state"), text(row, "state"));
+        same(text(debtor_sees(text(row, "number")), "state"), text(row, "state"));
 }
 
 /* A list drops a voided invoice just as it drops a paid one. */
@@ -206,7 +186,8 @@ static void only_recorded_money_is_called_payment_in_full(void **state)
     go(days_after(FIRST_DAY, 3), 9);
     books_list("X1 Other 5 0", "");
     EACH (row, table("A1 1; B1 1; C1 0; D1 0", "number cleared"))
-        same_number(tl_json_get_bool(told(text(row, "number")), "cleared"), number(row, "cleared"));
+        same_number(tl_json_get_bool(debtor_sees(text(row, "number")), "cleared"),
+                    number(row, "cleared"));
 }
 
 static void start_with_fees(void)
@@ -254,11 +235,14 @@ static void a_recovery_is_no_credit(void **state)
         has(said(), "book it as income");
         same(sorted(tally("customer list --all"), "customer net_minor"),
              "Alder 0; Birch -3000; Cedar -4000; Dogwood -47000; Other 500");
-        same(list(tally("overpaid"), "number amount_minor"), "B1 3000");
+        none(tally("overpaid")); /* until the bookkeeper's habit is known */
     }
-    /* Nobody has recorded that payment, so it stays credit, but is not offered back. */
-    assert_null(tl_json_get(told(credit_of("Dogwood")), "refundable_minor"));
-    same_number(number(told(credit_of("Cedar")), "refundable_minor"), 4000);
+    tally("answer B1 no");
+    same(list(tally("overpaid"), "number amount_minor"), "B1 3000");
+    /* Credit that only a list shows is not offered back, because it may be such a payment. */
+    assert_null(tl_json_get(debtor_sees(credit_of("Dogwood")), "refundable_minor"));
+    assert_null(tl_json_get(debtor_sees(credit_of("Cedar")), "refundable_minor"));
+    same_number(number(debtor_sees("B1"), "refundable_minor"), 3000);
 }
 
 static void a_paid_fee_is_no_credit(void **state)

@@ -60,6 +60,8 @@ BY_HAND = {
     "reject_report": ("", "/approvals/{id}"),
     "list_person_questions": ("", "/people-questions"),
     "answer_person_question": ("", "/people-questions"),
+    "list_books_questions": ("", "/questions"),
+    "answer_books_question": ("", "/questions"),
     "export_work": ("work", "/lists"),
     "record_result": ("work done", "/lists"),
     "get_ledger": ("status", "/ledger"),

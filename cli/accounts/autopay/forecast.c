@@ -237,8 +237,6 @@ static const char *doubt_of(const struct forecaster *f, const struct tl_debit *d
     const int64_t own = missing_of(f, debit->due_on); /* less, if it makes up for another debt */
     const int64_t missing =
         f->whole.count > 0 && own < debit->amount_minor ? debit->amount_minor : own;
-    const enum tl_taking_doubt doubt = tl_position_doubts(
-        &f->position, (struct tl_taking_plan){debit->amount_minor, missing, f->pending_minor});
     int64_t owed = tl_case_net(&f->debt.c) - f->pending_minor;
 
     if (f->debt.c.deal == TL_DEAL_SETTLEMENT)
@@ -248,11 +246,8 @@ static const char *doubt_of(const struct forecaster *f, const struct tl_debit *d
     if (f->waiting_minor > 0 && debit->retry > 0 &&
         f->waiting_minor > missing - debit->amount_minor)
         return "a receipt that may replace the returned debit waits in the bank inbox";
-    if (doubt == TL_TAKING_MAY_BE_LISTED)
-        return "a list shows a decrease that may be its payment; record that payment or credit";
-    return doubt == TL_TAKING_IS_COVERED
-               ? "the customer's credit leaves less to pay; apply or refund that credit"
-               : NULL;
+    return tl_taking_doubt(&f->room,
+                           (struct tl_taking_plan){debit->amount_minor, missing, f->pending_minor});
 }
 
 /* Arrears that were authorized after their day are not late through a notice. */
@@ -671,7 +666,7 @@ static void take_rows(struct plan_forecaster *p, struct forecaster *f)
         follow(f, debit);
         f->used_on = (int32_t)debit->settle_on;
         if (debit->state == TL_DEBIT_SENT && tl_debit_listed_early(&f->debt.c, debit))
-            f->position.listed_minor -= debit->amount_minor;
+            f->room.position.listed_minor -= debit->amount_minor;
         if (debit->state == TL_DEBIT_SENT &&
             !tl_debit_on_ledger(f->d, &f->debt.c, TL_ENTRY_PAYMENT, debit))
             assume(f, debit);

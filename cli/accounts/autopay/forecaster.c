@@ -113,7 +113,7 @@ static bool read_share(struct plan_forecaster *p, struct forecaster *f)
     f->rows = tl_debits_where(d, "case_id = ?", TL_VALUES(TL_ID_TEXT(&c->id)));
     read_prenotes(f);
     f->parts = tl_installments_of(d->book, c);
-    f->position = tl_position_of(&positions, &c->id);
+    f->room = tl_taking_room_of(&positions, &c->id);
     tl_positions_free(&positions);
     return true;
 }

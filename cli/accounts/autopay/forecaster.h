@@ -5,7 +5,7 @@
 #include "forecast.h"
 #include "installments.h"
 
-#include "workspace/position.h"
+#include "workspace/certain.h"
 
 #include "tl/facets.h"
 
@@ -23,7 +23,7 @@ struct forecaster {
     struct tl_installments parts;
     struct tl_installments whole; /* of its plan, if that has other debts */
     size_t next;                  /* among `parts` */
-    struct tl_position position;
+    struct tl_taking_room room;
     const char *stop;   /* why it has no debits at all */
     int32_t first_day;  /* the settlement day of today's file */
     int32_t free_on;    /* the first day for the next debit */

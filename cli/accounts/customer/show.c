@@ -8,14 +8,18 @@
 #include "result/emit.h"
 #include "show/next_words.h"
 #include "workspace/agreement.h"
+#include "workspace/bounds.h"
 #include "workspace/inside.h"
-#include "workspace/position.h"
 
 static const struct tl_column head[] = {
     TL_ADDRESS_COLUMNS, TL_COLUMN("closed_on", "last closed day", DATE), TL_COLUMN_END};
 static const struct tl_column balances[] = {
-    TL_SUMS_COLUMNS, TL_FIGURES_COLUMNS,
-    TL_COLUMN("oldest_due_on", "past due since", DATE, .in = TL_IN_DATA), TL_COLUMN_END};
+    TL_SUMS_COLUMNS,
+    TL_FIGURES_COLUMNS,
+    TL_COLUMN("least_minor", "at least", MONEY, .rank = 5, .sparse = true),
+    TL_COLUMN("most_minor", "at most", MONEY, .rank = 5, .sparse = true),
+    TL_COLUMN("oldest_due_on", "past due since", DATE, .in = TL_IN_DATA),
+    TL_COLUMN_END};
 static const struct tl_column invoices[] = {
     TL_ITEM_COLUMNS,
     TL_COLUMN("amount_minor", "amount", MONEY),
@@ -251,6 +255,17 @@ static struct tl_json *contact_rows(struct tl_casebook *book, const struct tl_cu
         cells, customer->case_id != NULL ? 1 : 2);
 }
 
+/* A job's balance may be wrong by as much as its payer's.  A certain balance gets no bounds. */
+static void set_bounds(struct tl_json *row, struct tl_positions *positions, const struct tl_id *id,
+                       int64_t balance_minor)
+{
+    const struct tl_bounds payer = tl_bounds_of(positions, id).payer;
+
+    if (payer.least_minor < payer.most_minor)
+        TL_SET(row, TL_INT("least_minor", balance_minor + payer.least_minor - payer.likely_minor),
+               TL_INT("most_minor", balance_minor + payer.most_minor - payer.likely_minor));
+}
+
 /* The items come by currency. */
 static void add_balances(struct tl_json *rows, struct tl_positions *positions,
                          const struct tl_customer *customer)
@@ -266,6 +281,7 @@ static void add_balances(struct tl_json *rows, struct tl_positions *positions,
             continue;
         row = tl_json_object();
         tl_customer_set_sums(row, &sums);
+        set_bounds(row, positions, &customer->item[i].c.id, sums.balance_minor);
         tl_json_set_day(row, "oldest_due_on", sums.days_past_due > 0 ? sums.due_on : TL_DATE_NONE);
         tl_json_add(rows, row);
         sums = (struct tl_payer_figures){.open = 0};

@@ -161,6 +161,34 @@ static void add_money(struct tl_tasks *t)
     tl_sink_free(sink);
 }
 
+static void add_questions(struct tl_tasks *t)
+{
+    struct tl_task task = {"books_question", "/questions", "Answer", .can = TL_CAN_BOOKKEEP};
+    struct tl_sink *sink = tl_sink_tree();
+    const struct tl_json *rows;
+
+    t->status = tl_op_books_questions.run_alone(t->ws, sink, t->why);
+    rows = tl_sink_tree_value(sink);
+    task.mark = (int64_t)tl_json_count(rows);
+    for (size_t i = 0; i < tl_json_count(rows) && i < CUSTOMERS_MAX; i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+
+        task.case_id = tl_json_get_str(row, "case");
+        task.number = tl_json_get_chars(row, "number");
+        task.detail = tl_json_get_str(row, "asks");
+        if (tl_json_has_str(row, "kind", "payment"))
+            tl_task_add(t, &task, "paid %s, and your books have %s open",
+                        MONEY_OF(row, "amount_minor"), MONEY_OF(row, "books_minor"));
+        else
+            tl_task_add(t, &task, "owes %s here, and %s in your books",
+                        MONEY_OF(row, "balance_minor"), MONEY_OF(row, "books_minor"));
+    }
+    tl_task_count(t, (struct tl_task){"more_books_questions", task.page, "Answer", .can = task.can},
+                  task.mark - (int64_t)CUSTOMERS_MAX, "more question about your books waits",
+                  "more questions about your books wait");
+    tl_sink_free(sink);
+}
+
 static void add_approvals(struct tl_tasks *t)
 {
     struct tl_json *list = NULL;
@@ -357,10 +385,9 @@ static void add_limits(struct tl_tasks *t, const struct tl_json *roll)
 void tl_tasks_of_ledger(struct tl_tasks *t, const struct tl_json *roll)
 {
     static void (*const sources[])(struct tl_tasks * t) = {
-        add_work,    add_money,           add_approvals, tl_tasks_of_sales,
-        add_reviews, tl_tasks_of_clients, add_customers, tl_tasks_of_plans,
-        add_facts,   add_licenses,        add_blocked,   add_letters,
-        add_days};
+        add_work,     add_money,           add_questions, add_approvals,     tl_tasks_of_sales,
+        add_reviews,  tl_tasks_of_clients, add_customers, tl_tasks_of_plans, add_facts,
+        add_licenses, add_blocked,         add_letters,   add_days};
 
     for (size_t i = 0; i < TL_COUNT(sources) && t->status == TL_OK; i++)
         sources[i](t);

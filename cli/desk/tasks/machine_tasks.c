@@ -43,7 +43,7 @@ static bool needs_person(const struct tl_json *hold)
             tl_json_get(hold, "overridden_until") == NULL);
 }
 
-/* The sender's status tells of a channel. */
+/* The sender's status tells of a channel, and each question about the books has its own row. */
 static void add_holds(struct tl_tasks *t)
 {
     struct tl_json *rows;
@@ -53,7 +53,7 @@ static void add_holds(struct tl_tasks *t)
         const struct tl_cause_row *cause = tl_hold_cause(row);
         const char *page = tl_json_get_str(row, "page");
 
-        if (cause->scope != TL_SCOPE_CHANNEL && !cause->quiet)
+        if (cause->scope != TL_SCOPE_CHANNEL && !cause->quiet && strcmp(page, "/questions") != 0)
             tl_task_add(t,
                         &(struct tl_task){.what = needs_person(row) ? cause->code : "hold",
                                           .page = page,

@@ -50,7 +50,7 @@ TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_deb
  *   state          open, paid, settled, closed, or moved: another member collects it, and the
  *                  object has nothing below this line
  *   cleared        its state is paid, but only by the books, so it may have been voided
- *   being_checked  it is open or paid here, but the books' change to it waits or cannot be read
+ *   being_checked  the books disagree about it, or their change to it waits or cannot be read
  *   owed_minor, owed_on, opened_on, due_on, accrues (interest is being added)
  *   figures        past_due_minor, not_due_minor and disputed_minor after the payer's credit, as
  *                  every page and message has them (workspace/payer_figures.h)
@@ -58,7 +58,7 @@ TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_deb
  *   past_due_minor only of a loan with installments to come; it can be 0
  *   covered_minor  what the payer's credit, on any of its cases, covers of `owed_minor`
  *   credit_minor   what the member owes the debtor on it
- *   refundable_minor     of that, what may be offered back
+ *   refundable_minor     of that, what is certain, and not needed for the payer's other debts
  *   moved_credit_minor   and on the case to which a list moved its overpayment
  *   credit_only    it never was a debt: a credit memo, or money for no invoice
  *   itemized_on, itemized_minor + interest_minor + fees_minor + raised_minor - paid_minor -

@@ -105,9 +105,12 @@ static enum tl_status questions_keep(struct books_follower *f, const struct tl_j
         b = tl_payer_books_read(f->records, f->book, &id, NULL);
         tl_books_questions_keep(b, f->doubted);
         if (tl_payer_books_find(b, &id) == TL_READING_NOWHERE &&
-            tl_json_get(f->doubted, member.key) != NULL)
+            tl_json_get(f->doubted, member.key) != NULL) {
             tl_db_put(f->records->db, "DELETE FROM list_question WHERE case_id = ?",
                       TL_VALUES(member.key));
+            tl_stored_hold_end(f->records, TL_CAUSE_BOOKS_QUESTION, &id, NULL);
+            tl_stored_hold_end(f->records, TL_CAUSE_BOOKS_DOUBT, &id, NULL);
+        }
         if (gaps != NULL && tl_json_get_int(cases, member.key) != 0 && has_gap(b))
             tl_json_set_int(gaps, member.key, 1);
         for (size_t i = 0; i < (b->reading.accounts > 0 ? b->reading.accounts : b->count); i++)

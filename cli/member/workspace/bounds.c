@@ -1,12 +1,14 @@
 /* Gives a debt's bounds, and keeps the questions about the books. */
 #include "bounds.h"
 
+#include "certain.h"
 #include "payer_books.h"
 #include "private.h"
 
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/labels.h"
+#include "reporting/table.h"
 
 /* In place of a question's kind: the debt's bounds differ, so each list has to read it again. */
 #define DOUBT TL_ASKS
@@ -146,6 +148,11 @@ void tl_books_questions_keep(const struct tl_payer_books *books, struct tl_json 
         for (enum tl_books_ask kind = 0; kind < TL_ASKS; kind++)
             question_keep(books, i, kind, asked_minor(books, i, kind), a->ask[kind].on);
         question_keep(books, i, DOUBT, doubt, a->doubt_on);
+        TL_CASE_OF (c, books->book, id)
+            tl_certain_holds_keep(books->records, c,
+                                  &(struct tl_debt_bounds){.debt = bounds,
+                                                           .doubt_on = day_or_none(a->doubt_on),
+                                                           .asked = is_asked(books, i)});
     }
 }
 

@@ -103,9 +103,6 @@ static bool is_paid_by_books(struct tl_casebook *book, const struct tl_case *c)
 static struct tl_payer_debt debt_of(struct tl_casebook *book, const struct tl_case *c)
 {
     struct tl_payer_debt debt = {.case_id = c->id,
-                                 .recovered_minor = c->written_back_minor,
-                                 .paid_on = c->paid_on,
-                                 .last_leaf = c->last_leaf,
                                  .opened_leaf = c->opened_leaf,
                                  .owner = c->owner,
                                  .currency = c->currency,
@@ -113,7 +110,7 @@ static struct tl_payer_debt debt_of(struct tl_casebook *book, const struct tl_ca
 
     if (tl_case_net(c) < 0 && c->stage != TL_STAGE_SOLD) { /* that money is the buyer's */
         debt.position.credit_minor = debt.position.refundable_minor = -tl_case_net(c);
-        debt.only_listed =
+        debt.position.only_listed =
             c->principal_charged_minor == 0 &&
             (c->paid_minor == 0 ? c->unexplained_minor < 0 : is_paid_by_books(book, c));
     } else if (!tl_case_ended(c)) {

@@ -1,7 +1,10 @@
 /* Divides each balance into what is past due, disputed, not due or covered, and adds those up. */
 #include "payer_figures.h"
 
+#include "certain.h"
 #include "private.h"
+
+#include "records/gate_holds.h"
 
 /* ---- one case ---- */
 
@@ -16,7 +19,8 @@ static int64_t cover_part(int64_t *part_minor, int64_t credit_minor)
 
 /* `offset_minor` is the credit that covers a debt, or below zero what a credit has covered.  It
  * goes to the parts of a balance in the order of enum tl_owed_part. */
-static struct tl_payer_figures figures_of(const struct tl_receivable *item, int64_t offset_minor)
+static struct tl_payer_figures figures_of(const struct tl_receivable *item, int64_t offset_minor,
+                                          int64_t pending_minor)
 {
     struct tl_payer_figures f = {.currency = item->c.currency, .balance_minor = item->net_minor};
     int64_t undisputed_minor;
@@ -38,6 +42,7 @@ static struct tl_payer_figures figures_of(const struct tl_receivable *item, int6
     offset_minor = cover_part(&f.not_due_minor, offset_minor);
     (void)cover_part(&f.disputed_minor, offset_minor);
     f.owed_minor = f.past_due_minor + f.not_due_minor + f.disputed_minor;
+    f.pending_minor = tl_lesser(pending_minor, f.owed_minor);
     if (f.past_due_minor > 0) {
         f.due_on = item->due_on;
         f.days_past_due = item->days_past_due;
@@ -52,7 +57,8 @@ struct tl_payer_figures tl_figures_of_case(struct tl_positions *all,
 
     if (item->net_minor != 0)
         position = tl_position_of(all, &item->c.id);
-    return figures_of(item, position.covered_minor - position.applied_minor);
+    return figures_of(item, position.covered_minor - position.applied_minor,
+                      tl_pending_of(all, &item->c.id));
 }
 
 /* ---- sums ---- */
@@ -68,6 +74,7 @@ void tl_figures_add(struct tl_payer_figures *sum, const struct tl_payer_figures 
     sum->past_due_minor += more->past_due_minor;
     sum->disputed_minor += more->disputed_minor;
     sum->not_due_minor += more->not_due_minor;
+    sum->pending_minor += more->pending_minor;
     if (more->days_past_due > sum->days_past_due) {
         sum->due_on = more->due_on;
         sum->days_past_due = more->days_past_due;
@@ -82,6 +89,7 @@ int32_t tl_figures_days_late(const struct tl_payer_figures *figures, int32_t day
 }
 
 struct payer_adder {
+    struct tl_positions *all;
     const struct tl_payer_debts *payer;
     const struct tl_payer_debt *asked;
     struct tl_payer_figures sum;
@@ -95,7 +103,8 @@ static bool add_if_shared(void *host, const struct tl_receivable *item)
 
     if (debt != NULL && tl_payer_debts_share(a->asked, debt)) {
         const struct tl_payer_figures one =
-            figures_of(item, debt->position.covered_minor - debt->position.applied_minor);
+            figures_of(item, debt->position.covered_minor - debt->position.applied_minor,
+                       tl_pending_of(a->all, &item->c.id));
 
         tl_figures_add(&a->sum, &one);
     }
@@ -104,7 +113,7 @@ static bool add_if_shared(void *host, const struct tl_receivable *item)
 
 struct tl_payer_figures tl_figures(struct tl_positions *all, const struct tl_id *case_id)
 {
-    struct payer_adder a = {.asked = tl_position_debt(all, case_id)};
+    struct payer_adder a = {.all = all, .asked = tl_position_debt(all, case_id)};
     struct tl_receivables_query query = {.nonzero = true};
 
     if (a.asked == NULL)
@@ -125,6 +134,7 @@ struct tl_payer_figures tl_figures(struct tl_positions *all, const struct tl_id 
 
 struct figures_walk {
     struct tl_json *offsets;
+    struct tl_json *pending;
     tl_figures_visit *visit;
     void *host;
 };
@@ -133,7 +143,8 @@ static bool show_figures(void *host, const struct tl_receivable *item)
 {
     const struct figures_walk *walk = host;
     const struct tl_payer_figures figures =
-        figures_of(item, tl_json_get_int(walk->offsets, item->case_id));
+        figures_of(item, tl_json_get_int(walk->offsets, item->case_id),
+                   tl_json_get_int(walk->pending, item->case_id));
 
     return walk->visit(walk->host, item, &figures);
 }
@@ -142,11 +153,16 @@ void tl_figures_each(struct tl_casebook *book, struct tl_records *records,
                      const struct tl_receivables_query *query, tl_figures_visit *visit, void *host)
 {
     struct tl_positions positions = {.records = records, .book = book};
-    struct figures_walk walk = {tl_positions_offsets(&positions), visit, host};
+    struct figures_walk walk = {tl_positions_offsets(&positions), tl_json_object(), visit, host};
 
+    if (records != NULL && records->db != NULL)
+        TL_HOLDS_OF_CAUSE (hold, records, TL_CAUSE_BOOKS_DOUBT)
+            tl_json_set_int(walk.pending, TL_ID_TEXT(hold->debt),
+                            tl_pending_of(&positions, hold->debt));
     tl_positions_free(&positions);
     tl_receivables_each(book, query, show_figures, &walk);
     tl_json_free(walk.offsets);
+    tl_json_free(walk.pending);
 }
 
 void tl_figures_set(struct tl_json *row, const struct tl_payer_figures *figures)
@@ -157,6 +173,7 @@ void tl_figures_set(struct tl_json *row, const struct tl_payer_figures *figures)
            TL_INT("disputed_minor", figures->disputed_minor),
            TL_INT("net_owed_minor", figures->owed_minor),
            TL_INT("not_due_minor", figures->not_due_minor),
+           TL_INT("pending_minor", figures->pending_minor),
            TL_INT("credit_left_minor", figures->credit_minor));
 }
 

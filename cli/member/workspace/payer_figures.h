@@ -25,6 +25,7 @@ struct tl_payer_figures {
     int64_t past_due_minor;
     int64_t disputed_minor;
     int64_t not_due_minor; /* with the balances that were given up as uncollectible */
+    int64_t pending_minor; /* of `owed_minor`, what may be paid already, and is not asked for */
     /* Of the oldest debt in `past_due_minor`, if that is above zero.  Otherwise they are 0. */
     int32_t due_on;
     int32_t days_past_due;
@@ -54,6 +55,7 @@ void tl_figures_set(struct tl_json *row, const struct tl_payer_figures *figures)
 #define TL_FIGURES_COLUMNS                                                                         \
     TL_COLUMN("net_owed_minor", "owed after credit", MONEY, .in = TL_IN_DATA),                     \
         TL_COLUMN("not_due_minor", "not due", MONEY, .in = TL_IN_DATA),                            \
+        TL_COLUMN("pending_minor", "may be paid", MONEY, .in = TL_IN_DATA),                        \
         TL_COLUMN("credit_left_minor", "credit left", MONEY, .in = TL_IN_DATA)
 
 /* The day of the latest contact about the debt, or of the latest message that names it and did not

@@ -47,23 +47,6 @@ static void withhold_recoveries(struct tl_payer_debts *payer, struct tl_payer_de
     }
 }
 
-/* A recovery that was recorded after its row stays that row's credit until the next list. */
-static void withhold_recovered(struct tl_payer_debts *payer, struct tl_payer_debt *credit)
-{
-    for (size_t i = 0; i < payer->count; i++) {
-        struct tl_payer_debt *debt = &payer->item[i];
-        const int64_t share =
-            debt->recovered_minor > 0 && tl_payer_debts_share(credit, debt) &&
-                    debt->last_leaf > credit->last_leaf &&
-                    abs(debt->paid_on - credit->on) <= TL_LAG_DAYS
-                ? tl_lesser(credit->position.refundable_minor, debt->recovered_minor)
-                : 0;
-
-        debt->recovered_minor -= share;
-        credit->position.refundable_minor -= share;
-    }
-}
-
 /* It leaves the debts in the order of their ids. */
 static void work_out(struct tl_payer_debts *payer)
 {
@@ -79,12 +62,11 @@ static void work_out(struct tl_payer_debts *payer)
             left = cover(payer, credit, left, true);
         left = cover(payer, credit, left, false);
         credit->position.applied_minor = credit->position.credit_minor - left;
-        if (!credit->only_listed)
+        if (!credit->position.only_listed)
             continue;
         /* What the books have yet to apply may be meant for the invoices that it covers. */
         credit->position.refundable_minor = left;
         withhold_recoveries(payer, credit);
-        withhold_recovered(payer, credit);
     }
     for (size_t i = 0; i < payer->count; i++) {
         struct tl_position *position = &payer->item[i].position;
@@ -240,18 +222,4 @@ bool tl_debt_was_written_off(struct tl_casebook *book, const struct tl_id *case_
                         "SELECT CAST(coalesce(sum(amount_minor), 0) AS BIGINT) FROM posting WHERE"
                         " case_id = ? AND kind IN ('write_off', 'recovery')",
                         TL_VALUES(TL_ID_TEXT(case_id)), 0) < 0;
-}
-
-/* ---- automatic payments ---- */
-
-/* Payments go to the oldest installment, so one decrease holds no more of them than it can pay. */
-enum tl_taking_doubt tl_position_doubts(const struct tl_position *position,
-                                        struct tl_taking_plan taking)
-{
-    const int64_t left = position->owed_minor - position->covered_minor - taking.coming_minor;
-
-    if (position->listed_minor > 0 && position->listed_minor >= taking.missing_minor)
-        return TL_TAKING_MAY_BE_LISTED;
-    return position->covered_minor > 0 && taking.amount_minor > left ? TL_TAKING_IS_COVERED
-                                                                     : TL_TAKING_IS_OWED;
 }

@@ -38,7 +38,8 @@ struct tl_position {
     /* What lists have taken off since its plan or settlement began, and neither an entry nor the
      * plan's installments account for.  Of one that broke, it goes up to the next list. */
     int64_t listed_minor;
-    bool only_fees; /* what is left for a business to pay is no more than its late fees */
+    bool only_listed; /* its credit is one that only lists or the books show */
+    bool only_fees;   /* what is left for a business to pay is no more than its late fees */
 };
 struct tl_position tl_position_of(struct tl_positions *all, const struct tl_id *case_id);
 
@@ -73,20 +74,5 @@ struct tl_json *tl_positions_offsets(struct tl_positions *all);
 
 /* Also for a debt that has left the member, whose last copy of the case does not show its end. */
 bool tl_debt_was_written_off(struct tl_casebook *book, const struct tl_id *case_id);
-
-/* ---- automatic payments ---- */
-
-struct tl_taking_plan {
-    int64_t amount_minor;
-    int64_t missing_minor; /* of its installment, and of all before that */
-    int64_t coming_minor;  /* of earlier payments, which the balance does not show yet */
-};
-enum tl_taking_doubt {
-    TL_TAKING_IS_OWED,
-    TL_TAKING_MAY_BE_LISTED, /* a decrease in a list may be its payment */
-    TL_TAKING_IS_COVERED     /* credit leaves less than that to pay */
-};
-enum tl_taking_doubt tl_position_doubts(const struct tl_position *position,
-                                        struct tl_taking_plan taking);
 
 #endif

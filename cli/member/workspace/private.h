@@ -45,17 +45,13 @@ struct tl_payer_debt {
     int64_t netted_minor; /* that receipts left off it for a credit memo; below zero on the memo */
     int64_t fees_minor;   /* the late fees in a business's balance */
     int64_t written_off_minor; /* that money can still recover */
-    int64_t recovered_minor;   /* that money has */
-    int32_t paid_on;           /* last; or none */
-    uint64_t last_leaf;
     uint64_t opened_leaf;
     uint32_t owner;
     uint16_t currency;
     /* The due date; of credit, its own date; of a write-off, that day. */
     int32_t on;
-    bool elsewhere;   /* another member collects it */
-    bool only_listed; /* it is credit that only lists or the books show */
-    bool apart;       /* its personal data are not the customer's */
+    bool elsewhere; /* another member collects it */
+    bool apart;     /* its personal data are not the customer's */
     /* Hashes of its customer's record, if the payer has several records; else 0. */
     uint64_t number;
     uint64_t name;

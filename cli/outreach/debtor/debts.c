@@ -16,6 +16,7 @@
 #include "records/gate_holds.h"
 #include "records/wording.h"
 #include "reporting/known_balance.h"
+#include "workspace/certain.h"
 #include "workspace/creditor.h"
 #include "workspace/payer_figures.h"
 
@@ -187,7 +188,7 @@ static void set_sums(const struct debt_notice *t, struct tl_json *row, const str
     const int32_t closed_on = t->book->closed_on;
     const bool accrues = tl_case_owed(c, closed_on + 366) != due->sums.owed_minor;
     const struct tl_position position = tl_position_of(t->positions, &c->id);
-    struct tl_id holder;
+    struct tl_id holder = c->id;
     const int64_t moved = tl_due_listed_credit(t->book, c, &holder);
 
     tl_json_set_int(row, "owed_minor", due->sums.owed_minor);
@@ -204,8 +205,11 @@ static void set_sums(const struct debt_notice *t, struct tl_json *row, const str
                         tl_undisputed(c, tl_greater(due->sums.owed_minor - c->advance_minor, 0)));
     tl_json_set_positive(row, "covered_minor", position.covered_minor);
     tl_json_set_positive(row, "credit_minor", position.credit_minor);
-    tl_json_set_positive(row, "refundable_minor", position.refundable_minor);
-    tl_json_set_positive(row, "moved_credit_minor", moved);
+    if (!position.only_listed)
+        tl_json_set_positive(row, "refundable_minor",
+                             tl_credit_offered(t->positions, &c->id, position.refundable_minor));
+    tl_json_set_positive(row, "moved_credit_minor",
+                         tl_credit_offered(t->positions, &holder, moved));
     set_itemization(t, row, c, due);
 }
 
@@ -347,7 +351,7 @@ static bool is_being_checked(const struct debt_notice *t, const struct tl_case *
 
     TL_HOLDS_OF_DEBT (hold, t->records, &c->id)
         held = held || hold->cause == TL_CAUSE_CHANGE_WAITS ||
-               hold->cause == TL_CAUSE_RECORD_UNREADABLE;
+               hold->cause == TL_CAUSE_RECORD_UNREADABLE || hold->cause == TL_CAUSE_BOOKS_QUESTION;
     return held;
 }
 
@@ -370,9 +374,7 @@ static struct tl_json *row_of(const struct debt_notice *t, const struct tl_case 
         set_state_words(t, row, due);
     tl_json_set_str(row, "state", state);
     tl_json_set_flag(row, "cleared", strcmp(state, "paid") == 0 && is_cleared(t, c, has_left));
-    tl_json_set_flag(row, "being_checked",
-                     (strcmp(state, "paid") == 0 || strcmp(state, "open") == 0) &&
-                         is_being_checked(t, c));
+    tl_json_set_flag(row, "being_checked", strcmp(state, "moved") != 0 && is_being_checked(t, c));
     if (strcmp(state, "moved") == 0)
         return row;
     if (has_left) {

@@ -19,7 +19,7 @@
 #include "records/on_way.h"
 #include "records/restores.h"
 #include "tables/stored_numbers.h"
-#include "workspace/position.h"
+#include "workspace/certain.h"
 
 #define LOOK_S        3600
 #define DOUBLINGS_MAX 5u
@@ -52,7 +52,7 @@ struct charge {
     struct charged_debt {
         struct tl_autopay_debt *debt;
         int64_t unposted;
-        struct tl_position position;
+        struct tl_taking_room room;
     } share[TL_CARD_DEBTS_MAX]; /* those that may be charged now */
     size_t shares;
     struct tl_arranged *plan;                      /* the whole */
@@ -277,27 +277,23 @@ static int64_t divide(struct charge *ch, const struct tl_arranged_payment *part,
         tl_lesser(tl_lesser(part->open_minor - ch->unposted, lack - unposted), ch->m->most_minor));
 }
 
-static enum tl_taking_doubt doubt_of(const struct charge *ch)
+static const char *doubt_of(const struct charge *ch)
 {
-    enum tl_taking_doubt doubt = TL_TAKING_IS_OWED;
+    const char *doubt = NULL;
 
-    for (size_t i = 0; i < ch->shares && doubt == TL_TAKING_IS_OWED; i++) {
+    for (size_t i = 0; i < ch->shares && doubt == NULL; i++) {
         const struct tl_taking_part *part = &ch->part[i];
         const int64_t unposted = ch->share[i].unposted;
         const int64_t lack = part->lack_minor > part->minor ? part->lack_minor : part->minor;
 
         if (part->minor > 0)
             doubt =
-                tl_position_doubts(&ch->share[i].position,
-                                   (struct tl_taking_plan){part->minor, lack + unposted, unposted});
+                tl_taking_doubt(&ch->share[i].room,
+                                (struct tl_taking_plan){part->minor, lack + unposted, unposted});
     }
     return doubt;
 }
 
-static const char covered[] = "is not charged, because the customer's credit leaves less to pay. "
-                              "Apply or refund that credit";
-static const char listed[] = "is not charged, because a list shows a decrease that may be its "
-                             "payment. Record that payment or credit";
 /* A pause, a hold or an outage outlasted the days that the authorization allows. */
 static const char too_late[] = "was not charged to the card, and it is too late to charge it. Ask "
                                "the debtor to pay it, or move it";
@@ -469,13 +465,13 @@ static void charge_part(struct tl_card_session *k, struct charge *ch,
     tell_left_out(k, ch, &checkout.course, part->due_on, amount);
     if (first && tl_card_session_ok(k) && amount >= TL_CARD_LEAST_MINOR &&
         !may_be_received(ch, amount)) {
-        const enum tl_taking_doubt doubt = doubt_of(ch);
+        const char *doubt = doubt_of(ch);
+        TL_TEXT(doubted, "is not charged, because %s", doubt != NULL ? doubt : "");
 
         if (may_be_lost(k, m, id, part->due_on))
             tell_uncharged(k, m, id, part->due_on, in_doubt);
-        else if (doubt != TL_TAKING_IS_OWED)
-            tell_uncharged(k, m, id, part->due_on,
-                           doubt == TL_TAKING_IS_COVERED ? covered : listed);
+        else if (doubt != NULL)
+            tell_uncharged(k, m, id, part->due_on, doubted);
         else if (!in_time)
             tell_uncharged(k, m, id, part->due_on, too_late);
         else
@@ -507,7 +503,7 @@ static void charge(struct tl_card_session *k, struct charge *ch)
         struct tl_positions positions = {.records = d.records, .book = d.book};
 
         for (size_t i = 0; i < ch->shares; i++)
-            ch->share[i].position = tl_position_of(&positions, &ch->share[i].debt->case_id);
+            ch->share[i].room = tl_taking_room_of(&positions, &ch->share[i].debt->case_id);
         tl_positions_free(&positions);
     }
     k->status = tl_debiting_ok(&d) ? TL_OK : d.status;

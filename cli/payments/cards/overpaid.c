@@ -5,7 +5,7 @@
 #include "records/labels.h"
 #include "reporting/former.h"
 #include "result/emit.h"
-#include "workspace/position.h"
+#include "workspace/certain.h"
 
 static const struct tl_column columns[] = {
     TL_COLUMN("case", "debt", CASE, .rank = 1),
@@ -54,12 +54,11 @@ struct overpaid_search {
 /* Of its credit, what may be money for another debt. */
 static int64_t withheld_of(struct tl_positions *positions, const struct tl_cell *debt)
 {
-    struct tl_position position = {.credit_minor = 0};
     struct tl_id id;
 
-    if (tl_cell_to_case(&id, debt))
-        position = tl_position_of(positions, &id);
-    return position.credit_minor - position.refundable_minor;
+    return tl_cell_to_case(&id, debt)
+               ? tl_position_of(positions, &id).credit_minor - tl_credit_refundable(positions, &id)
+               : 0;
 }
 
 /* An agency that no longer holds the debt can give back only what it has in trust. */

@@ -1,4 +1,4 @@
-/* The commands of the gate: its holds, its switch and its overrides. */
+/* The commands of the gate: its holds, its switch, its overrides and its questions. */
 #include "commands.h"
 
 #include "call/operation.h"
@@ -57,4 +57,21 @@ const struct tl_cmd tl_automation_commands[] = {
      .options = node_only,
      .operation = &tl_op_fact_dismiss,
      .words = "case"},
+    {.name = "questions",
+     .usage = "",
+     .summary = "list where your books disagree with the payments",
+     .more = "Nobody is asked to pay an invoice while its question is open.  See "
+             "docs/concepts/position.md.",
+     .example = "tally questions",
+     .operation = &tl_op_books_questions},
+    {.name = "answer",
+     .usage = "NUMBER yes|no [--kind KIND]",
+     .summary = "answer a question about your books",
+     .more =
+         "For a payment, yes means that the books have it, so the invoice is owed as they say.  "
+         "No means that it is not entered yet.  You can say so before the question is asked, "
+         "which ends the hold books_doubt.",
+     .example = "tally answer INV-1042 no",
+     .operation = &tl_op_books_answer,
+     .words = "case answer"},
     TL_CMD_END};

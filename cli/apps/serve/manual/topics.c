@@ -25,6 +25,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/sending/messages/*", "/help/staff/today#settle-an-unclear-message"},
     {"/sending/blocked/*", "/help/guides/sending#who-gets-what-and-when"},
     {"/automation*", "/help/guides/holds"},
+    {"/questions*", "/help/guides/invoices#answer-a-question-about-your-books"},
     {"/people-questions*", "/help/guides/identity#answer-a-question"},
     {"/sending*", "/help/staff/today#pause-sending"},
     {"/setup*", "/help/start/creditor#send-your-first-reminders"},

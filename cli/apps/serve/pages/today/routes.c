@@ -34,6 +34,8 @@ const struct tl_page_route tl_today_routes[] = {
     {"POST", "/reviews", tl_desk_review_answer, TL_CAN_MANAGE, 0},
     {"GET", "/people-questions", tl_desk_people_questions, TL_CAN_PERSONAL, 0},
     {"POST", "/people-questions", tl_desk_people_answer, TL_CAN_PERSONAL | TL_CAN_CORRECT, 0},
+    {"GET", "/questions", tl_desk_questions, TL_CAN_VIEW, 0},
+    {"POST", "/questions", tl_desk_question_answer, TL_CAN_BOOKKEEP, 0},
     {"GET", "/overpayments", tl_desk_overpayments, TL_CAN_VIEW, 0},
     {"POST", "/overpayments/refund", tl_desk_overpayment_refund, TL_CAN_BOOKKEEP, 0},
     {"GET", "/approvals", tl_desk_approvals, TL_CAN_VIEW, 0},

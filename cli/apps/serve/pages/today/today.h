@@ -102,6 +102,8 @@ void tl_desk_reviews_undone(struct tl_page *page);
 void tl_desk_review_answer(struct tl_page *page);
 void tl_desk_people_questions(struct tl_page *page);
 void tl_desk_people_answer(struct tl_page *page);
+void tl_desk_questions(struct tl_page *page);
+void tl_desk_question_answer(struct tl_page *page);
 void tl_desk_overpayments(struct tl_page *page);
 void tl_desk_overpayment_refund(struct tl_page *page);
 void tl_desk_approvals(struct tl_page *page);
