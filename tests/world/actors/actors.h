@@ -12,7 +12,7 @@
 #include "portal_visit.h"
 #include "text_provider.h"
 
-#define TODAY_NEEDS   7
+#define TODAY_NEEDS   8
 #define JOURNAL_LINES 256
 #define EXIT_CRASHED  42
 #define LICENSE       "license set %s --number 77-%s --no-expiry"
@@ -209,6 +209,12 @@ void owner_reads_outbox(void);
 bool owner_approves(const char *message, const char *step);
 /* Where messages wait for approval, each day. */
 void owner_works_outbox(void);
+
+/* ---- questions.c ---- */
+
+void questions_answer(void);
+/* Of each customer with an open question, or with a payment that the last list may lack. */
+void questions_read_bounds(void);
 
 /* ---- today.c ---- */
 

@@ -277,6 +277,7 @@ void audit_last_day(void)
         breach(WAIT_NEVER_ENDS, 0, "the routine still says: %s", text(problem, ""));
     EACH (entry, listing("bank inbox"))
         breach(WAIT_NEVER_ENDS, 0, "the inbox still has '%s'", text(entry, "text"));
+    judge_question_rate();
     audit_reports();
 }
 

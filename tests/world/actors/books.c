@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 #define WRITE_BACK_DAYS 5 /* the bookkeeper leaves these to the office, and then enters it */
-#define LAG_DAYS        7 /* within which the office expects a list to show a payment */
 
 /* ---- keeping the books ---- */
 

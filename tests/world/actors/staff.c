@@ -519,6 +519,7 @@ void staff_work(void)
     bank_resolve_failed_file();
     books_resolve();
     bank_work_inbox();
+    questions_answer();
     if (world->setup.role == ROLE_SUPPLIER && has_condition(IS(BANK_FILES)))
         advice_answer_deductions();
     if (world->setup.partner) {

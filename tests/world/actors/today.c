@@ -10,6 +10,7 @@ static const struct need {
                         {"bank inbox", {"receipts"}},
                         {"overpaid", {"overpaid"}},
                         {"person questions", {"person_in_doubt", "person_question"}},
+                        {"questions", {"books_question"}},
                         {"work approvals", {"approvals"}},
                         {NULL, {"dispute_answer"}}};
 

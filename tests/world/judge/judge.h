@@ -68,8 +68,11 @@ struct verdict {
     int due[CONDITIONS][ACTS];       /* how often an act fell due under a condition */
     int judged[ACTS];                /* and how many the office carried out */
     int receipts, receipts_by_clerk; /* checks in bank files */
-    int lapsed;                      /* bureaus' disputes that got no answer in time */
-    int kept_out;                    /* open debts whose deletion a later file had to respect */
+    int payments, questions;         /* where the office has books; questions about them */
+    int plain_questions;             /* of those, the ones that no late bookkeeper caused */
+    bool habit_asked[2];
+    int lapsed;   /* bureaus' disputes that got no answer in time */
+    int kept_out; /* open debts whose deletion a later file had to respect */
     struct outbox_reading outbox;
     uint64_t trace;                 /* a digest of the trace's lines, in their order */
     uint64_t money;                 /* a digest of what was witnessed in each hour, in any order */
@@ -180,6 +183,13 @@ int in_trust_for(int person);
 /* An agency's lists lack the debts that have left it. */
 bool may_have_left(int debt);
 /* A person's net balance in the aging or the CRM. */
+/* By the truth alone: the last list may or may not have one of the payer's payments, returns or
+ * refunds. */
+bool has_open_window(int person);
+void judge_bounds(int person, int least_minor, int most_minor);
+/* `habit`: its kind, if it is about the bookkeeper and not about one payment; or NULL. */
+void judge_books_question(int person, const char *habit);
+void judge_question_rate(void);
 void judge_balance(int person, int minor);
 void judge_whatsapp(int person, int minor);
 /* Whether the office shows the customer as above its credit limit. */

@@ -2,7 +2,9 @@
 #include "judge.h"
 
 #include <stdlib.h>
+#include <string.h>
 
+#define QUESTIONS_PERCENT 5 /* of payments */
 #define WRITE_BACK_ROUNDS 2 /* one to post a payment, and one to write it */
 
 void judge_taking(enum autopay how, int person, int debt, int minor, int day)
@@ -116,6 +118,67 @@ void judge_limit(int person, bool over)
         breach(WRONG_LIMIT_FLAG, person, "it owes %s to %s, and shows as %s its limit of %s",
                money_text(least), money_text(most), over ? "above" : "within",
                money_text(p->limit_minor));
+}
+
+static bool is_in_window(int day)
+{
+    const int list_day = world->setup.route == ROUTE_LISTS ? world->list_day : this_day();
+
+    return day <= list_day + 1 && list_day < day + LAG_DAYS;
+}
+
+/* A connection has an id for all money but an agency's.  A check that only the books tell of is in
+ * no doubt, because the office has nothing else. */
+bool has_open_window(int person)
+{
+    EACH_TRANSACTION (t) {
+        if (head_of(t->person) != head_of(person) || t->kind == CREDIT_MEMO ||
+            (t->kind == CHECK && world->setup.receipts == RECEIPTS_BOOKS_ONLY &&
+             !world->debt[t->debt].recovered))
+            continue;
+        if (t->kind == PAID_TO_AGENCY
+                ? t->remitted != 0 && is_in_window(day_at(t->remitted))
+                : world->setup.route == ROUTE_LISTS &&
+                      (is_in_window(t->day) ||
+                       (t->returned.since != 0 && is_in_window(day_at(t->returned.since)))))
+            return true;
+    }
+    return false;
+}
+
+void judge_bounds(int person, int least_minor, int most_minor)
+{
+    const int least = least_shown(person);
+    const int most = owed_by(person, ANY_CLIENT, AT_MOST) + fees_of(person, lawful_fees);
+
+    if ((least_minor > most || most_minor < least) && !excuses(BLOCKED_ROW, is_blocked()))
+        breach(OUTSIDE_BOUNDS, person, "the office has %s to %s, where %s to %s is owed",
+               money_text(least_minor), money_text(most_minor), money_text(least),
+               money_text(most));
+}
+
+void judge_books_question(int person, const char *habit)
+{
+    bool *asked = &verdict->habit_asked[habit != NULL && strcmp(habit, "income") == 0];
+
+    verdict->questions++;
+    if (habit == NULL) {
+        verdict->plain_questions += (world->person[person].marks & IS(BOOKED_LATE)) == 0;
+        return;
+    }
+    if (*asked && world->restored == 0)
+        breach(TOO_MANY_QUESTIONS, 0, "the habit '%s' is asked again", habit);
+    *asked = true;
+}
+
+void judge_question_rate(void)
+{
+    EACH_TRANSACTION (t)
+        verdict->payments +=
+            t->kind != CREDIT_MEMO && t->kind != REFUND && (conditions_of(0) & IS(BOOKS)) != 0;
+    if (verdict->plain_questions > (verdict->payments * QUESTIONS_PERCENT + 99) / 100)
+        breach(TOO_MANY_QUESTIONS, 0, "%d payments raise %d questions, with the books on time",
+               verdict->payments, verdict->plain_questions);
 }
 
 void judge_balance(int person, int minor)

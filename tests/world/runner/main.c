@@ -52,6 +52,7 @@ static struct {
     int passed, failed;
     int64_t business_days, processor_ms;
     int receipts[2], by_clerk[2]; /* without a lockbox, and with one */
+    int payments, questions, plain_questions;
     int excused[ALLOWANCES];
     int breached[PROMISES + 1]; /* worlds, by promise; 0: with any breach */
     int happened[KINDS_MAX], lapsed, kept_out;
@@ -207,6 +208,9 @@ static void end_game(const struct game *game)
     totals.as_announced += first->verdict.outbox.as_announced;
     totals.after_facts += first->verdict.outbox.after_facts;
     totals.later_steps += first->verdict.outbox.later_steps;
+    totals.payments += first->verdict.payments;
+    totals.questions += first->verdict.questions;
+    totals.plain_questions += first->verdict.plain_questions;
     totals.lapsed += first->verdict.lapsed;
     totals.kept_out += first->verdict.kept_out;
     for (int i = 0; i < KINDS_MAX; i++)
@@ -398,6 +402,10 @@ static void print_summary(void)
             (void)printf("\n%d of %d checks %s a lockbox posted with no person\n",
                          totals.receipts[lockbox] - totals.by_clerk[lockbox],
                          totals.receipts[lockbox], lockbox ? "with" : "without");
+    if (totals.payments > 0)
+        (void)printf("\n%d payments raised %d questions about the books, %d of them about payments"
+                     " that were booked in time\n",
+                     totals.payments, totals.questions, totals.plain_questions);
     if (totals.processor_ms > 0)
         (void)printf("\n%.2f business years a minute on two processors\n",
                      (double)totals.business_days / BUSINESS_DAYS_YEAR /

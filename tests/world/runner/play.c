@@ -116,6 +116,8 @@ static void do_last_routines(bool weekday)
                                : weekday_of(this_day()) % 3 == 1 || has_condition(IN_DOUBT))
         partner_look();
     if (weekday)
+        questions_read_bounds();
+    if (weekday)
         audit_month_end();
     if (weekday && weekday_of(this_day()) == 4)
         audit_reports();

@@ -42,6 +42,7 @@ enum fee { FEE_NONE, FEE_FLAT, FEE_MONTHLY };
 #define COMMISSION_PERCENT 25
 #define ATTORNEY_PERCENT   10
 #define SUIT_COSTS_MINOR   8500
+#define LAG_DAYS           7 /* within which the office expects a list to show a payment */
 #define LIST_MAX_AGE       10
 #define BANK_MAX_AGE       5
 #define REPORTING_DAY      10
