@@ -123,6 +123,8 @@ void audit_crm(void)
 {
     if (excuses(HALTED_OFFICE, world->setup.extras && has_condition(HALTED | IS(PAUSED))))
         return;
+    if (world->setup.extras)
+        questions_read_bounds();
     EACH_PERSON (p)
         if (p < CRM_ACCOUNTS && actors->crm.account[p].written &&
             (conditions_of(p) & IS(FAMILY)) == 0) {

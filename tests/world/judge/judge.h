@@ -60,6 +60,12 @@ struct outbox_reading {
     int as_announced, after_facts, later_steps;
 };
 
+/* The least and the most that the office says a person can owe. */
+struct shown_bounds {
+    int read; /* the moment */
+    int least_minor, most_minor;
+};
+
 /* Plain data, like the world. */
 struct verdict {
     struct breach breach[BREACHES_MAX]; /* one for each finding and person */
@@ -71,8 +77,10 @@ struct verdict {
     int payments, questions;         /* where the office has books; questions about them */
     int plain_questions;             /* of those, the ones that no late bookkeeper caused */
     bool habit_asked[2];
-    int lapsed;   /* bureaus' disputes that got no answer in time */
-    int kept_out; /* open debts whose deletion a later file had to respect */
+    struct shown_bounds bounds[PEOPLE_MAX + 1];
+    int estimates; /* wrong balances that passed, because their bounds were right */
+    int lapsed;    /* bureaus' disputes that got no answer in time */
+    int kept_out;  /* open debts whose deletion a later file had to respect */
     struct outbox_reading outbox;
     uint64_t trace;                 /* a digest of the trace's lines, in their order */
     uint64_t money;                 /* a digest of what was witnessed in each hour, in any order */

@@ -52,7 +52,7 @@ static struct {
     int passed, failed;
     int64_t business_days, processor_ms;
     int receipts[2], by_clerk[2]; /* without a lockbox, and with one */
-    int payments, questions, plain_questions;
+    int payments, questions, plain_questions, estimates;
     int excused[ALLOWANCES];
     int breached[PROMISES + 1]; /* worlds, by promise; 0: with any breach */
     int happened[KINDS_MAX], lapsed, kept_out;
@@ -211,6 +211,7 @@ static void end_game(const struct game *game)
     totals.payments += first->verdict.payments;
     totals.questions += first->verdict.questions;
     totals.plain_questions += first->verdict.plain_questions;
+    totals.estimates += first->verdict.estimates;
     totals.lapsed += first->verdict.lapsed;
     totals.kept_out += first->verdict.kept_out;
     for (int i = 0; i < KINDS_MAX; i++)
@@ -406,6 +407,8 @@ static void print_summary(void)
         (void)printf("\n%d payments raised %d questions about the books, %d of them about payments"
                      " that were booked in time\n",
                      totals.payments, totals.questions, totals.plain_questions);
+    (void)printf("\n%d balances were wrong, but within right bounds while a doubt was open\n",
+                 totals.estimates);
     if (totals.processor_ms > 0)
         (void)printf("\n%.2f business years a minute on two processors\n",
                      (double)totals.business_days / BUSINESS_DAYS_YEAR /
