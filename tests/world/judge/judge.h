@@ -64,6 +64,7 @@ struct outbox_reading {
 struct shown_bounds {
     int read; /* the moment */
     int least_minor, most_minor;
+    int excess_minor; /* by which an estimate that passed then is above the truth */
 };
 
 /* Plain data, like the world. */

@@ -151,7 +151,7 @@ void judge_bounds(int person, int least_minor, int most_minor)
     const int least = least_shown(person);
     const int most = owed_by(person, ANY_CLIENT, AT_MOST) + fees_of(person, lawful_fees);
 
-    verdict->bounds[person] = (struct shown_bounds){world->now, least_minor, most_minor};
+    verdict->bounds[person] = (struct shown_bounds){world->now, least_minor, most_minor, 0};
     if ((least_minor > most || most_minor < least) && !excuses(BLOCKED_ROW, is_blocked()))
         breach(OUTSIDE_BOUNDS, person, "the office has %s to %s, where %s to %s is owed",
                money_text(least_minor), money_text(most_minor), money_text(least),
@@ -185,14 +185,15 @@ void judge_question_rate(void)
 /* While a window or a question is open, two histories can give the office the same files.  Its
  * figure is then an estimate, which must lie within bounds that judge_bounds has just checked.  By
  * the last audit, every such doubt must have ended. */
-static bool is_estimate(int person, int minor)
+static bool is_estimate(int person, int minor, int lawful)
 {
-    const struct shown_bounds *bounds = &verdict->bounds[person];
+    struct shown_bounds *bounds = &verdict->bounds[person];
     const bool is_within = bounds->read == world->now && minor >= bounds->least_minor &&
                            minor <= bounds->most_minor &&
                            this_day() < world->setup.days + QUIET_DAYS - 1;
 
     verdict->estimates += is_within;
+    bounds->excess_minor = is_within ? greater(minor - lawful, 0) : 0;
     return is_within;
 }
 
@@ -214,7 +215,7 @@ void judge_balance(int person, int minor)
     if (minor >= least && minor <= lawful)
         (void)(excuses(IN_TRUST, minor > lawful - in_trust_for(person)) ||
                excuses(UNTOLD, minor < truly || minor > truly + fees));
-    else if (excuses(BLOCKED_ROW, is_blocked()) || is_estimate(person, minor))
+    else if (excuses(BLOCKED_ROW, is_blocked()) || is_estimate(person, minor, lawful))
         return;
     else if (minor > lawful)
         breach(finding, person, "the aging has %s, where at most %s is owed", money_text(minor),

@@ -205,9 +205,14 @@ void judge_question(int person, int debt, int other)
 
 /* ---- totals ---- */
 
+/* The forecast is built on the estimate. */
 static int most_to_come(int person)
 {
-    return greater(owed_by(person, ANY_CLIENT, AT_MOST) + fees_of(person, possible_fees), 0);
+    const struct shown_bounds *bounds = &verdict->bounds[person];
+
+    return greater(owed_by(person, ANY_CLIENT, AT_MOST) + fees_of(person, possible_fees) +
+                       (bounds->read == world->now ? bounds->excess_minor : 0),
+                   0);
 }
 
 void judge_forecast(int64_t expected_minor)
