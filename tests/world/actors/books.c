@@ -87,6 +87,20 @@ static void misapply(struct transaction *t)
         }
 }
 
+static bool enters_receipts(void)
+{
+    return this_day() >= actors->receipts_pile_until &&
+           (!world->setup.late_books || this_day() % 14 == 0);
+}
+
+/* The truth cannot follow a check that leaves a plan or goes to another job. */
+static bool is_misread(const struct transaction *t)
+{
+    return world->setup.careless && t->kind == CHECK && t->debt != 0 && check_number(t) % 3 == 0 &&
+           !t->advised && !world->debt[t->debt].recovered &&
+           (conditions_of(t->person) & (IS(PLAN) | IS(FAMILY))) == 0;
+}
+
 static void book_transaction(struct transaction *t)
 {
     const int extra_days = is_left_to_office(t) ? WRITE_BACK_DAYS : 0;
@@ -95,8 +109,8 @@ static void book_transaction(struct transaction *t)
         this_day() >= (t->kind == PAID_TO_AGENCY ? day_at(t->remitted) : t->day) + LAG_DAYS)
         world->person[t->person].marks |= IS(BOOKED_LATE);
     if (t->booked == 0 && this_day() >= greater(t->book_day, t->day + extra_days) &&
-        this_day() >= actors->receipts_pile_until) {
-        if (t->misapplied)
+        enters_receipts()) {
+        if (t->misapplied || is_misread(t))
             misapply(t);
         if (is_left_to_office(t) && !has_waiting_change(t->debt))
             judge_unwritten(t);

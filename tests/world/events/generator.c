@@ -142,6 +142,10 @@ struct setup draw_setup(int seed)
     s.extras = s.role == ROLE_SUPPLIER && next_below(&state, 2);
     s.collectors = next_below(&state, 3) == 0;
     s.approves = s.role == ROLE_SUPPLIER && next_below(&state, 6) == 0;
+    if (s.route == ROUTE_LISTS || s.route == ROUTE_CONNECTION) {
+        s.late_books = next_below(&state, 6) == 0;
+        s.careless = next_below(&state, 6) == 0;
+    }
     return s;
 }
 

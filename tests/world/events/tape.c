@@ -56,6 +56,8 @@ static const struct tape_field setup_fields[] = {
     SETUP(extras, NULL),
     SETUP(collectors, NULL),
     SETUP(approves, NULL),
+    SETUP(late_books, NULL),
+    SETUP(careless, NULL),
     SETUP(part_time, NULL),
     SETUP(flaw, flaw_words),
     {0}};

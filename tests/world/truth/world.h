@@ -78,6 +78,8 @@ struct setup {
     int collectors;    /* a rule assigns accounts to two of them */
     int statement_day; /* of the month; 0: none */
     int approves;      /* reminders, demands and statements wait for the owner */
+    int late_books;    /* the bookkeeper enters receipts only on every second Monday */
+    int careless;      /* and puts every third check on another invoice */
     int part_time;     /* the office opens only on Mondays */
     int flaw;          /* that is switched on in the office */
 };
