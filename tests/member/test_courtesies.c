@@ -166,7 +166,7 @@ static void a_reminder_mentions_a_returned_check(void **state)
     }
     tally("pay INV-4 60.00 --ref P5");
     sent = pass(0, "");
-    has(text(find(sent, "to", "ap1"), "text"), "The check that we received on May 30, 2070 was");
+    has(text(find(sent, "to", "ap1"), "text"), "The check that we received on May 30, 2070 was", "$60.00");
     has(text(find(sent, "to", "ap2"), "text"), "devolvió el pago");
     lacks(text(find(sent, "to", "ap3"), "text"), "returned");
     lacks(text(find(sent, "to", "ap4"), "text"), "returned");

@@ -30,6 +30,7 @@ static const struct {
              {"days_past_due", "Days late at this step", OWN_PLACE},
              {"item", "The invoice or account", OWN_PLACE},
              {"returned", "Day of the returned payment", OWN_PLACE},
+             {"returned_amount", "Amount of the returned payment", OWN_PLACE},
              {"unseen_on", "Day of the open installment", OWN_PLACE},
              {"unseen", "Open part of that installment", OWN_PLACE},
              {"dispute_closed_on", "Day on which the dispute ended", OWN_PLACE},

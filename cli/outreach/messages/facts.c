@@ -369,14 +369,20 @@ struct returned {
     int64_t leaf;
     int32_t paid_on;
     bool check;
+    int64_t minor; /* on the message's debts, of all payments of that day */
 };
 
-/* leaf, paid_day, method */
+/* leaf, paid_day, method, amount_minor */
 static void take_returned(struct returned *newest, const struct tl_db_row *row)
 {
+    const int32_t paid_on = (int32_t)tl_row_int(row, "paid_day");
+
     if (tl_row_int(row, "leaf") > newest->leaf)
-        *newest = (struct returned){tl_row_int(row, "leaf"), (int32_t)tl_row_int(row, "paid_day"),
-                                    tl_bytes_eq(row->cell[2].bytes, tl_bytes_str("check"))};
+        *newest = (struct returned){tl_row_int(row, "leaf"), paid_on,
+                                    tl_bytes_eq(row->cell[2].bytes, tl_bytes_str("check")),
+                                    paid_on == newest->paid_on ? newest->minor : 0};
+    if (paid_on == newest->paid_on)
+        newest->minor -= tl_row_int(row, "amount_minor");
 }
 
 /* Only a message that asks for the debt recalls its judgment. */
@@ -400,7 +406,37 @@ static void set_judgment(struct tl_json *facts, const struct tl_outgoing_row *ro
     tl_json_set_bool(facts, "partly_judged", partly);
 }
 
-/* The customer may believe that the debt is paid, until a later payment shows otherwise. */
+#define REMINDED_AFTER(COLUMN)                                                                     \
+    "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND m.id = c.message "  \
+    "AND m." COLUMN " > ? AND m.step IN ('reminder', 'demand') AND" TL_COUNTS " LIMIT 1"
+
+/* Messages that are only planned count too. */
+static bool was_reminded_after(struct tl_outgoing *o, const struct tl_id *case_id, int64_t day)
+{
+    return tl_journals_most(o->records, o->book, REMINDED_AFTER("day"),
+                            TL_VALUES(TL_ID_TEXT(case_id), day)) != 0;
+}
+
+/* The moment is known to the minute.  A planned message has no time, and comes after all that is
+ * recorded. */
+static bool was_reminded_since(struct tl_outgoing *o, const struct tl_id *case_id,
+                               struct tl_bytes recorded)
+{
+    struct tl_moment moment;
+
+    if (tl_moment_read(recorded, &moment) != TL_OK)
+        return false;
+    TL_EACH_JOURNAL (past, o->records, o->book)
+        if (tl_db_number(
+                past->db, past == o->records ? REMINDED_AFTER("time_s") : REMINDED_AFTER("day"),
+                TL_VALUES(TL_ID_TEXT(case_id), past == o->records ? moment.time_s + 60 : 0),
+                0) != 0)
+            return true;
+    return false;
+}
+
+/* The customer may believe that the debt is paid, until a later payment shows otherwise or a
+ * reminder has said so.  A return can be dated back, so the minute of its recording counts. */
 static void set_returned(struct tl_json *facts, struct tl_outgoing *o,
                          const struct tl_outgoing_row *row)
 {
@@ -409,13 +445,18 @@ static void set_returned(struct tl_json *facts, struct tl_outgoing *o,
     for (size_t i = 0; i < row->tolds && !tl_outgoing_is_alone(&row->told[0].due); i++)
         TL_FEW_ROWS (
             found, o->book->db,
-            "SELECT r.leaf, r.paid_day, coalesce(r.method, '') FROM payment r JOIN posting b"
-            " ON b.leaf = r.leaf AND b.kind = 'returned_payment' WHERE r.case_id = ? AND"
-            " r.amount_minor < 0 AND b.day >= ? AND NOT EXISTS (SELECT 1 FROM payment l WHERE"
-            " l.case_id = r.case_id AND l.leaf > r.leaf AND l.amount_minor > 0)",
-            TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id), o->day - NEWS_DAYS))
-            take_returned(&newest, found);
+            "SELECT r.leaf, r.paid_day, coalesce(r.method, ''), r.amount_minor, l.recorded FROM "
+            "payment r JOIN leaf l ON l.leaf = r.leaf WHERE r.case_id = ? AND"
+            " r.amount_minor < 0 AND EXISTS (SELECT 1 FROM posting b WHERE b.leaf = r.leaf AND "
+            "b.kind = 'returned_payment' AND b.day >= ?) AND NOT EXISTS (SELECT 1 FROM payment n "
+            "WHERE"
+            " n.case_id = r.case_id AND n.leaf > r.leaf AND n.amount_minor > 0)",
+            TL_VALUES(TL_ID_TEXT(&row->told[i].due.case_id), o->day - NEWS_DAYS)) {
+            if (!was_reminded_since(o, &row->told[i].due.case_id, tl_row_bytes(found, "recorded")))
+                take_returned(&newest, found);
+        }
     tl_json_set_day(facts, "returned", newest.paid_on);
+    tl_json_set_nonzero(facts, "returned_minor", newest.minor);
     tl_json_set_flag(facts, "returned_check", newest.check);
 }
 
@@ -435,13 +476,7 @@ static void set_dispute(struct tl_json *facts, struct tl_outgoing *o,
                                " bureau = 0",
                                TL_VALUES(TL_ID_TEXT(&due->case_id)), 0);
 
-        if (on > closed_on && on >= o->day - NEWS_DAYS &&
-            tl_journals_most(
-                o->records, o->book,
-                "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
-                " m.id = c.message AND m.day > ? AND m.step IN ('reminder', 'demand') AND" TL_COUNTS
-                " LIMIT 1",
-                TL_VALUES(TL_ID_TEXT(&due->case_id), on)) == 0)
+        if (on > closed_on && on >= o->day - NEWS_DAYS && !was_reminded_after(o, &due->case_id, on))
             closed_on = (int32_t)on;
     }
     tl_json_set_day(facts, "dispute_closed_on", closed_on);

@@ -54,6 +54,8 @@ static void add_open_item(struct tl_outgoing *o, const struct tl_id *case_id)
     if (!add_as_if(o, &(struct tl_step_name){*case_id, TL_DUE_REMINDER, o->day}) &&
         o->due.count > at && o->due.item[at].agreed && !o->due.item[at].disputed)
         o->due.item[at].asked_minor = o->due.item[at].sums.owed_minor;
+    if (o->due.count > at) /* an early reminder's debt would stay out of the total */
+        o->due.item[at].kind = TL_DUE_REMINDER;
 }
 
 /* ---- a draft's own row ---- */

@@ -180,7 +180,8 @@ struct tl_json *tl_sample_facts(const struct tl_sample *s)
     if (s->full)
         tl_json_set_str(facts, "customer", "C-2291");
     if (s->full && s->form == TL_FORM_REMINDER_2)
-        TL_SET(facts, TL_STR("returned", "2026-02-17"), TL_STR("dispute_closed_on", "2026-02-18"));
+        TL_SET(facts, TL_STR("returned", "2026-02-17"), TL_INT("returned_minor", 6000),
+               TL_STR("dispute_closed_on", "2026-02-18"));
     if (s->full && s->third_party && s->form == TL_FORM_REMINDER_3)
         tl_json_set_str(facts, "judged_on", "2026-02-20");
     if (s->form == TL_FORM_THANKS)

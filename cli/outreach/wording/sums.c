@@ -426,6 +426,7 @@ enum tl_status tl_sums_view(struct tl_json *view, const struct tl_occasion *o, s
     tl_json_set(view, "installment", money(&s, o->facts, "installment_minor"));
     tl_json_share(view, o->facts, "installments");
     tl_json_set(view, "automatic", money(&s, o->facts, "automatic_minor"));
+    tl_json_set(view, "returned_amount", money(&s, o->facts, "returned_minor"));
     tl_json_set(view, "unseen", money(&s, o->facts, "unseen_minor"));
     set_total(&s);
     set_creditors(&s);
