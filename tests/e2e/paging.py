@@ -242,16 +242,17 @@ def kind_of(path):
     return re.sub(r"[0-9a-f]{12,}|\d+|US(-[A-Z]{2})+|(?<==)[^&]*", "*", path)
 
 
-def crawl(visitor, *starts, each=2, first="/", within="/"):
-    """Every page and download that links lead to, but only `each` of a kind.  It follows no link into the manual."""
+def crawl(visitor, *starts, each=2, first="/", within="/", without=r"$^", kind=kind_of):
+    """Every page and download that links lead to, but only `each` of a kind.  It follows no link into the manual,
+    and none that begins with the pattern `without`."""
     waiting, seen, kinds = [first, *starts], set(), collections.Counter()
     while waiting:
         path = waiting.pop(0)
-        if path in seen or (kinds[kind_of(path)] >= each and path not in starts):
+        if path in seen or (kinds[kind(path)] >= each and path not in starts):
             continue
         seen.add(path)
-        kinds[kind_of(path)] += 1
+        kinds[kind(path)] += 1
         page = visitor.get(path, None)
         yield page
-        waiting += [link for link in page.links if link.startswith(within) and not link.startswith("/help")]
+        waiting += [link for link in page.links if link.startswith(within) and not re.match(f"/help|{without}", link)]
         waiting += [frame.get("src") for frame in page.root.all("iframe") if frame.get("src")]

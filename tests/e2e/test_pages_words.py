@@ -1,6 +1,5 @@
-"""A business alone on its ledger reads of invoices, never of cases, nodes or consumer law; its own text stays as it wrote it."""
+"""A business's own text stays as it wrote it, and its sidebar tells a slow node from one that is down.  walk_business reads the rest."""
 import glob
-import re
 import signal
 
 import paging
@@ -9,30 +8,7 @@ from consortium import COMMAND_SECONDS, expect, wait_until
 from sending import invoice, sender
 from test_pages_today import served
 
-OURS = re.compile(r"(?i:\b(?<!in )(?<!in that )(?<!staff )(?<!general )(?<!demand or an )(?<!collection )"
-                  r"(cases?|nodes?|dossiers?|members?|ledgers?|consortium|agenc(y|ies)|vault)\b)"
-                  r"|\bCFR\b|U\.S\.C|FDCPA|Regulation F|~")
-PARTNERS = ("/settings/joining", "/settings/guests/new-", "/forms/mandate")  # these pages are about no longer being alone
-AUDITORS = "/ledger"  # the explorer keeps the ledger's own words
 NAME, NOTE = "Case Tractors of Ledger Road", "One case of wine for the agency was broken."
-
-
-def read(page):
-    """All that people see or hear, but for commands and the markup of messages."""
-    labels = [one.get(name, "") for one in page.root.all() for name in ("aria-label", "placeholder", "data-label")]
-    text = " ".join([page.root.text, *labels])
-    for own in (NAME, NOTE, *sorted((code.text for code in page.root.all("code", "textarea")), key=len, reverse=True)):
-        text = text.replace(own, "")
-    return text
-
-
-def foreign(pages):
-    found = {}
-    for page in pages:
-        expect(page.status < 500, f"{page.path} gets {page.status}: {page.text}")
-        text = "" if page.path.startswith((*PARTNERS, AUDITORS)) else read(page)
-        found.update({text[max(0, hit.start() - 50):hit.end() + 30]: page.path for hit in OURS.finditer(text)})
-    return [f"{path}: {text}" for text, path in found.items()]
 
 
 def fill(m):
@@ -94,17 +70,13 @@ def under_faketime(build):
 def pages_words(build, _rng):
     under_faketime(build)
     with sender(build) as m:
-        with served(m) as server:
-            faults = foreign(paging.crawl(paging.sign_in(server), each=1))
         fill(m)
         with served(m) as server:
             admin = paging.sign_in(server)
             cases = [admin.get(f"/search?q=INV-{n}") for n in range(1, 7)]
-            noted = cases[0].submit("Save note", text=NOTE).has(NOTE, NAME, "Full record")
+            cases[0].submit("Save note", text=NOTE).has(NOTE, NAME, "Full record")
             cases[0].follow("Record a payment").submit("Save payment", 422, amount_minor="a case").has("a case")
-            refused = [admin.get(cases[3].path + "/hold"), admin.post(cases[0].path + "/payment", 422), admin.get("/nowhere", 404)]
-            faults += foreign([noted, *refused, *paging.crawl(admin, *(page.path for page in cases), "/search?q=Works", each=1)])
-            expect(not faults, "\n".join(faults))
+            admin.get(cases[3].path + "/hold").has("This invoice is closed")
             expect([one.text for one in cases[2].main.all("bdi")].count("$1,234,567.89") >= 2, "amounts are not kept on one line")
             written_off(admin)
             sidebar(m, admin)
