@@ -157,7 +157,7 @@ def collector(person, n):
 def manager(person, _):
     """Compares the agencies, finds why one has a case, tries another schedule, and pauses sending."""
     person.menu("Reports").sees("Which agency recovers more", "North Recovery", "River Collections")
-    expect(b"_minor" in person.download("CSV"), "the figures as CSV")
+    expect(b"Currency" in person.download("CSV"), "the figures as CSV")
     # Which debts are paid by now depends on the agency that their random ids gave them.
     placed = re.search(r"OLD-\d+", person.go("/cases?stage=placed").text)[0]
     person.search(placed).sees("Why is this account with ", "60 days", "Nobody picked the agency")

@@ -74,8 +74,8 @@ def listing(ledger, clerk, viewer):
         same(numbers, [row["number"] for row in wanted], f"the cases by {order}")
     rows = csv.DictReader(io.StringIO(clerk.get("/cases?past_due_min=70&past_due_max=90").follow("CSV").raw.decode("utf-8-sig")))
     rows = list(rows)
-    same(sorted(row["number"] for row in rows), ["E1", "M1", "M2", "S1"], "the cases from 70 to 90 days")
-    expect(all(row["currency"] == "USD" and row["owed"][-3] == "." for row in rows), f"amounts as a spreadsheet shows them: {rows}")
+    same(sorted(row["Account"] for row in rows), ["E1", "M1", "M2", "S1"], "the cases from 70 to 90 days")
+    expect(all(row["Currency"] == "USD" and row["Owed"][-3] == "." for row in rows), f"amounts as a spreadsheet shows them: {rows}")
     for least, most, count in ((87, 87, 4), (88, 150, 0), (58, 86, 17), (1, 55, 0), (0, 1, 0)):
         rows = csv.DictReader(io.StringIO(clerk.get(f"/cases.csv?past_due_min={least}&past_due_max={most}").raw.decode("utf-8-sig")))
         same([row["days_past_due"] for row in rows], [str(least)] * count, f"the cases from {least} to {most} days")
@@ -118,10 +118,10 @@ def money(ledger, clerk, paths):
 def slips(ledger, clerk, paths):
     """The form asks once about a payment that looks like a slip."""
     form = clerk.get(paths["F40"] + "/payment")
-    form.submit("Save payment", 422, amount_minor="3000").has("3,000.00 USD is more than the 30.00 USD that is owed")
+    form.submit("Save payment", 422, amount_minor="3000").has("$3,000.00 is more than the $30.00 that is owed")
     form.submit("Save payment", 422, amount_minor="1", date=today(-900)).has("is before the invoice date")
     form.submit("Save payment", amount_minor="1", date=today(-20)).lacks("Restatement", "naware")
-    asked = form.submit("Save payment", 422, amount_minor="10", date=today(-20)).has("A payment of 1.00 USD", "is already recorded")
+    asked = form.submit("Save payment", 422, amount_minor="10", date=today(-20)).has("A payment of $1.00", "is already recorded")
     form.submit("Save payment", 422, amount_minor="1", date=today(-21)).has("is already recorded")
     same(owed(ledger, "F40"), 2900, "the balance while the form asks")
     asked.submit("Save payment", sure="true").has("The balance is now $19.00")

@@ -51,10 +51,15 @@ def commands(node, api):
     same([(row["payments"], row["collected_minor"]) for row in node.ask("report", "collected")], [(1, 5000)], "one check")
 
 
+def by_key(page, link):
+    """The link's file, with the keys of the API as its headings."""
+    return page.visitor.get(page.find("a", link).get("href").replace("amounts=plain", "amounts=decimal"))
+
+
 def pages(clerk, viewer):
     clerk.get("/").has("$815.00", "1 payment").lacks("3 payments")
     page = clerk.get("/customers").has("$815.00 overdue, of $965.00 owed; $50.00 of credit leaves a balance of $915.00")
-    rows = table_of(page.follow("Download CSV"))
+    rows = table_of(by_key(page, "Download CSV"))
     same({key: cents(rows, key) for key in FIGURES}, FIGURES, "the customers' file")
     page = page.follow("Alder").has("the oldest by 30 days", "after $100.00 for open invoices")
     same([page.figure(label) for label in ("Past due", "Credit left")], ["$500.00", "$0.00"], "a customer's page")
@@ -64,7 +69,7 @@ def pages(clerk, viewer):
     page.follow("$615.00").has("A1", "E3", "Alder", "$615.00").lacks("B1", "E1")
     page = clerk.get(f"/money/month-end?until={today()}")
     same(bands_of(page), BANDS, "Month end")
-    rows = table_of(page.follow("Aging"))
+    rows = table_of(by_key(page, "Aging"))
     same([(row["name"], row["net"]) for row in rows if row["customer"] in ("K1", "Total")], [("Alder", "500.00"), ("", "915.00")], "its file")
     page = page.follow("By customer").has("Dogwood", "$915.00")
     page.submit("Show", until=today(-1), by="invoice").has("E1", "Elm", "$1,275.00").lacks("M1")

@@ -370,7 +370,7 @@ def take(desk, step, names_by_way, settle):
     for way, names in names_by_way.items():
         answer = answers[way] = getattr(desk, way)(step, names)
         settle(step)
-        says = " ".join(answer.says.lower().split())
+        says = re.sub(r"\$([\d,]+\.\d\d)", r"\1 usd", " ".join(answer.says.lower().split()))  # as a page writes dollars
         expect(answer.recorded != bool(step.refused) and (wanted in says if wanted else not says), f"{step.line}, by the {way}: {answer}")
         expect(not re.search("[0-9a-f]{32}", says), f"{step.line}, by the {way}, names a debt by its id: {answer}")
         if step.member and answer.result:  # an agency learns the customer's number a moment after it accepts

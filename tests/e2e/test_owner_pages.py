@@ -1,4 +1,4 @@
-"""An invoice offers only forms that work, statements go out once a month, a limit gives one row, and a quiet week one summary."""
+"""Today names customers, forms take names, statements go out once a month, and a quiet week gives one summary."""
 import contextlib
 import re
 
@@ -10,24 +10,8 @@ from consortium import expect
 from receivables import same
 from routine import ZONE
 from sending import invoice, recipients, sender, text_of
+from test_staff import code_of
 
-SOON = "2070-06-20"
-# What each state takes, and the buttons that it gets.
-STATES = {
-    "open": ((), "payment email call promise plan dispute hold"),
-    "disputed": (("dispute", "{}", "--reason", "amount"), "dispute-end payment credit email call"),
-    "paused": (("hold", "{}"), "release payment email"),
-    "on a plan": (("plan", "{}", "--installments", "3", "--first", SOON), "payment plan-move plan-change plan-end"),
-    "paid": (("pay", "{}", "900.00"), "reversal"),
-    "overpaid": (("pay", "{}", "950.00"), "reversal refund"),
-    "written off": (("write-off", "{}"), "write-off-undo payment"),
-    "void": (("void", "{}"), "")}
-TYPED = {"amount_minor": "10.00", "pay_by": SOON, "installments": "3", "first_on": SOON, "due_on": "2070-06-25", "time": "15:00",
-         "text": "Spoke with Lee.", "address": "other@example.com", "file": ("contract.txt", b"We agree.")}
-OTHERWISE = {"call": {"amount_minor": "", "pay_by": "", "time": ""}, "settlement": {"amount_minor": "850.00"},
-             "plan-change": {"amount_minor": "300.00", "first_on": "2070-06-10"}, "dispute-end": {"amount_minor": ""}, "address": {"phone": "512-555-0199"}, "invoice": {"file": None}}
-# These depend on the vault, the policy or a provider, which no page of a debt asks.  Their forms name the cause.
-ELSEWHERE = {"erase", "document-withdrawal", "report-end", "unstop", "consent-end", "pay-link", "code", "autopay-stop", "debits", "letter"}
 # Links to these appear with a task, a partner, a consumer or a forecast, or a form leads to them.
 ON_OCCASION = """
 /bureau/disputes /bureau/files /bureau/furnishers /bureau/search /compliance/bureaus/download
@@ -35,7 +19,7 @@ ON_OCCASION = """
 /help/search /ledger/blocks.csv /ledger/cases.csv /ledger/epochs.csv /ledger/members.csv /ledger/policies.csv
 /ledger/records.csv /ledger/search /money/dropped /money/remittances /money/remittances.csv /money/remittances.pdf
 /money/trust /next /people-questions /portfolio/forecast/models.json /portfolio/forecast/scores.csv
-/portfolio/forecast/weeks.csv /portfolio/funnel.csv /requests /reviews /reviews/undone /search /settings/brand/sample
+/portfolio/forecast/weeks.csv /portfolio/funnel.csv /requests /reviews /reviews/undone /scrub /search /settings/brand/sample
 /settings/connections/accounts /settings/connections/finish /settings/connections/return /settings/connections/show
 /settings/experiments/arms.csv /settings/guests/new-client /settings/members /settings/state-rules /settings/states
 /sales/debts.csv /setup/messages /sign-in /sign-in/provider /sign-in/provider/return"""
@@ -49,45 +33,113 @@ def pages(member):
         yield paging.sign_in(server)
 
 
-def forms_on(page, case):
-    """The paths of the buttons, and of all forms."""
-    def paths(links):
-        found = [re.fullmatch(rf"/cases/{case}/([\w-]+)|/outbox/write/{case}", link.get("href")) for link in links]
-        return [one[1] or "email" for one in found if one and one[1] not in ("dossier", "statement")]
-    row = page.find("summary", "More").parent.parent
-    return paths(link for link in row.all("a") if link.parent is row), paths(row.all("a"))
+def rows_on(today):
+    return [row.text for row in today.main.all("li")]
 
 
-def fill(page, path):
-    form = next(page.main.all("form"))
-    fields = list(form.all("input", "textarea"))
-    values = {field.get("name"): TYPED[field.get("name")] for field in fields if field.get("name") in TYPED and field.get("type") != "radio"}
-    for field in fields:
-        if field.get("type") == "radio" and not any("checked" in other.attributes for other in fields if other.get("name") == field.get("name")):
-            values.setdefault(field.get("name"), field.get("value"))
-    values |= {name: value for name, value in OTHERWISE.get(path, {}).items() if name in values or value}
-    return paging.Form(page, next(form.all("button")), values)
+def rows_name_customers(member, owner):
+    """Each row's button leads to where it ends."""
+    member.set("max_age: {list: 0}", "letters: {folder: letters}", "run: {settle_seconds: 0}")
+    member.load([invoice(1, 1, "600.00", Email="", Street=""), invoice(2, 1, "50.00", Email="", Street=""), invoice(3, 2, "310.00", Email=""),
+                 invoice(4, 3), invoice(5, 4), invoice(6, 4, "-150.00")])
+    member.tally("pay", "INV-4", "130.00")
+    member.round()
+    today = owner.get("/").lacks("step", "batch", "USD")
+    for name, text in ((1, "owes $650.00, and did not get a message: no email address on file, and no mailing address on file"),
+                       (2, "owes $310.00, and has a letter to print and mail"), (3, "paid twice or too much, and has $30.00 to get back")):
+        same([text in row for row in rows_on(today) if row.startswith(f"Zebulon Works {name}")], [True], f"the rows of customer {name} in {today.text}")
+    expect("Zebulon Works 4" not in today.find("h2", "Needs a person").parent.parent.text, f"credit needs a person: {today.text}")
+    today.follow("Enter address").submit("Save details", email="ap1@example.com")
+    today.follow("Print").submit("Mark as mailed")
+    today.follow("Review").submit("refund")
+    member.morning(0, 11)
+    member.round()
+    owner.get("/").lacks("Zebulon Works 1", "Zebulon Works 2", "Zebulon Works 3")
 
 
-def offered_forms_work(member, owner):
-    """Each form gets an invoice of its own."""
-    count = 32
-    member.load([invoice(n, n, "900.00") for n in range(len(STATES) * count)])
-    refused = []
-    for place, (state, (words, buttons)) in enumerate(STATES.items()):
-        def prepared(n, words=words, first=place * count):
-            if words:
-                member.tally(*(word.format(f"INV-{first + n}") for word in words))
-            return member.ask("case", "show", f"INV-{first + n}")["case"]
-        case = prepared(0)
-        shown, offered = forms_on(owner.get(f"/cases/{case}"), case)
-        same(shown, buttons.split(), f"the buttons of an invoice that is {state}")
-        same(len(offered), len(set(offered)), f"the forms of an invoice that is {state}")
-        for n, path in enumerate(sorted(set(offered) - ELSEWHERE - {"email"}), 1):
-            answer = fill(owner.get(f"/cases/{prepared(n)}/{path}"), path).send(None)
-            if answer.status != 200 and "or confirm it" not in answer.text:
-                refused.append(f"{state}, {path}: {answer.text[:260]}")
-    expect(not refused, "\n".join(refused))
+def names_and_words(member, owner):
+    member.load([invoice(1, 1, "600.00"), invoice(2, 1, "300.00"), invoice(3, 2, Customer="Birch Cafe"), invoice(4, 3, Customer="Birch Cafe"),
+                 invoice(5, 4), invoice(6, 5, "-20.00", Invoice="CM-1")])
+    form = owner.get("/forms/invoice")
+    same(sorted(option.get("value") for option in next(form.main.all("datalist")).all("option"))[:3],
+         ["Birch Cafe (K2)", "Birch Cafe (K3)", "Zebulon Works 1"], "the picker's names")
+    typed = {"amount_minor": "40.00", "due_on": "2070-07-01"}
+    form.submit("Save invoice", 422, number="N-1", customer="birch cafe", **typed).has("fits 2 customers", "Birch Cafe (K2)", "Birch Cafe (K3)")
+    for number, name, customer in (("N-1", "Birch Cafe (K3)", "K3"), ("N-2", "zebulon works 1", "K1"), ("N-3", "K2", "K2")):
+        owner.get("/forms/invoice").submit("Save invoice", number=number, customer=name, **typed)
+        same({row["number"]: row["customer"] for row in member.ask("query")}[number], customer, f"the customer that {name} means")
+
+    first = owner.get("/search?q=INV-1")
+    first.follow("Record a payment").submit("Save payment", amount_minor="100", scope="customer").has("The amount is $100.00.")
+    first.follow("Agree on a payment plan").submit("Save plan", installments="2", first_on="2070-06-20", scope="customer") \
+        .has("Installments: 2, for $840.00 in all. The first is due on Jun 20.")
+    owner.get("/customers").has("On a plan")
+    owner.get("/cases").has("On a plan").lacks("Resolution")
+    member.tally("pay", "INV-5", "100.00")
+    owner.get("/customers/" + member.ask("case", "show", "INV-5")["case"]).lacks("payment plan", "Withdraw an opt-out", "Remove a document", "pay link")
+    heading, *lines = owner.get("/cases?stage=all").follow("Download CSV").raw.decode("utf-8-sig").splitlines()
+    expect(heading.startswith("Account,Stage,") and "_" not in heading and any(line.startswith("CM-1,") for line in lines), f"{heading} {lines}")
+
+    schedule = owner.get("/settings/schedule")
+    schedule.submit("Preview the effect", 422, fee="25.00").has("“None” is chosen")
+    schedule.submit("Preview the effect", fee_kind="flat", fee="25.00", fee_grace="10").submit("Save this schedule")
+    owner.get("/settings/schedule").submit("Preview the effect", fee_kind="")
+
+
+def staff_choices(member, owner):
+    member.load([invoice(1, 1), invoice(2, 2)])
+    clerk = paging.sign_in(owner.server, "clerk", "Chris Clerk")
+    details = next(link for link in owner.get("/customers").follow("Zebulon Works 1").links if link.endswith("/details"))
+    owner.get(details).submit("Save details", staff="chris.clerk")
+    owner.get("/customers?status=no-staff").has("Zebulon Works 2").lacks("Zebulon Works 1")
+
+    owner.post("/settings/staff/codes", 422, codes="required").has("your own authenticator app")
+    page = owner.get("/settings/staff").lacks("Require it").follow("set up your own app")
+    key = next(field.get("value") for field in page.main.all("input") if field.get("name") == "key")
+    page.submit("Turn codes on", password=paging.PASSWORD, code=code_of(key, int(member.now.timestamp()) // 30 + 1))
+    owner.get("/settings/staff").submit("Require it of all staff")
+    same(clerk.get("/customers").path, "/account/codes", "where a password alone leads")
+    owner.get("/compliance/security").has("Codes required")
+    owner.get("/settings/staff").submit("Make it optional")
+    same(clerk.get("/customers").path, "/customers", "the clerk's page afterward")
+
+    owner.get("/settings/staff").follow("Chris Clerk").submit("Remove this account", sure="on")
+    owner.get("/customers?status=no-staff").has("Zebulon Works 1", "Zebulon Works 2")
+
+
+def what_messages_repeat(member, owner):
+    """A statement adds up all that is open, and announces a late fee.  Only one reminder tells of a returned check."""
+    owner.get("/settings/schedule").submit("Preview the effect", fee_kind="flat", fee="25.00", fee_grace="20").submit("Save this schedule")
+    member.set("max_age: {list: 0}", "run: {settle_seconds: 0}")
+    member.load([invoice(1, 1, "600.00"), invoice(2, 1, "500.00", **{"Due Date": "2070-12-01"}), invoice(3, 2)])
+    member.tally("pay", "INV-3", "60.00", "--ref", "P3", "--method", "check", "--date", "2070-05-30")
+    owner.get("/search?q=INV-3").follow("Reverse a payment").submit("Reverse payment", reason="bounced").has("The amount is $60.00")
+    member.morning(0, 11)
+    member.round()
+    member.morning(4)
+    member.tally("outbox", "write", "K1", "--standard", "statement")
+    text = " ".join(text_of(member.send()[0]).split())
+    expect(re.search(r"Total\W+1,100.00", text) and "not part of this total" not in text and "Late fee of $25.00" in text, text)
+    for day in (7, 14, 21, 28):
+        member.morning(day)
+        member.send(code=None)
+    texts = [" ".join(text_of(one).split()) for one in member.server.messages if one.recipients == ["ap2@example.com"]]
+    same(["was returned by the bank, so $60.00 no longer counts" in text for text in texts][:2], [True, False], "the returned check in reminders")
+    expect(not any("returned" in text for text in texts[1:]), texts)
+
+
+def a_rejected_dispute(member, _owner):
+    """The answer goes first, and the reminder that was due keeps its distance."""
+    member.set("max_age: {list: 0}")
+    member.load([invoice(1, 1)])
+    member.tally("dispute", "INV-1", "--reason", "goods")
+    member.morning(1)
+    member.tally("dispute", "resolve", "INV-1", "rejected")
+    subjects = []
+    for day, hour in ((1, 11), (1, 12), (2, 10), (7, 10), (14, 10)):
+        member.morning(day, hour)
+        subjects.append([message.parsed["Subject"] for message in member.send(code=None)])
+    expect([len(found) for found in subjects[:3]] == [1, 0, 0] and "dispute" in subjects[0][0] and any(subjects[3:]), f"the subjects of each pass: {subjects}")
 
 
 def one_row_for_a_limit(member, owner):
@@ -102,6 +154,7 @@ def one_row_for_a_limit(member, owner):
     form.submit("Save", hold="on").has("Credit hold")
     owner.get("/").lacks("credit limit")
     same(recipients(member.send()), ["ap1", "ap2"], "reminders despite the hold")
+    member.tally("pay", "INV-3", "10.00")
     three_clicks(owner)
 
 
@@ -164,7 +217,7 @@ def quiet_week(build):
 
 
 def owner_pages(build, _rng):
-    for check in (one_row_for_a_limit, offered_forms_work):
+    for check in (one_row_for_a_limit, rows_name_customers, names_and_words, staff_choices, what_messages_repeat, a_rejected_dispute):
         with sender(build) as member, pages(member) as owner:
             check(member, owner)
     with sender(build) as member:

@@ -50,8 +50,8 @@ def listing(m, admin, viewer):
     page.follow("Birch Tools").has("$1,300.00")
 
     rows = table_of(page.follow("Download CSV"))
-    same((len(rows), rows[3]["name"]), (55, "'" + FORMULA), "the file")
-    same({row["customer"]: int(row["past_due"].replace(".", "") or 0) for row in rows if row["currency"] == "USD"},
+    same((len(rows), rows[3]["Name"]), (55, "'" + FORMULA), "the file")
+    same({row["Customer"]: int(row["Past due"].replace(".", "") or 0) for row in rows if row["Currency"] == "USD"},
          {row["customer"]: row["past_due_minor"] for row in m.ask("customer", "list")}, "overdue amounts beside the command's")
     viewer.get("/customers").has("Customer of INV-1").lacks("Birch", "K1", "No email", "Continue")
     expect(b"Birch" not in viewer.get("/customers.csv").raw, "a viewer's file has names")

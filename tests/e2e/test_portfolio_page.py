@@ -345,7 +345,7 @@ def check_creditor(story, server):
              f"${best['recovered_minor'] / 100:,.2f} of ${best['worked_minor'] / 100:,.2f}")
     expect(check_lists(manager, page, story.rng, 24) >= 20, "few figures lead to their cases")
     check_lists(manager, page.follow("JPY").has("in JPY").lacks("$").follow("Year").has("each month", "in JPY"), story.rng, 3)
-    same([int(row["recovered"].replace(".", "")) for row in table(viewer, page.find("a", "CSV of “Agencies”").get("href"))],
+    same([int(row["recovered"].replace(".", "")) for row in table(viewer, page.find("a", "CSV of “Agencies”").get("href").replace("plain", "decimal"))],
          [row["recovered_minor"] for row in report(story.node, "agency")], "the figure's CSV")
 
     aged = manager.get(next(page.find("dt", "Owed").parent.all("a")).get("href")).has("<script>")

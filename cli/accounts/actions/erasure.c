@@ -2,6 +2,7 @@
 #include "tl/erasure.h"
 
 #include "act.h"
+#include "erasure.h"
 
 #include "base/tell.h"
 #include "client/findings.h"
@@ -35,15 +36,21 @@ static const char *plainly(const char *denial)
     return denial;
 }
 
-/* TL_DATE_NONE: time alone will not allow it. */
-static int32_t earliest_on(struct tl_casebook *book, const struct tl_case *c)
+/* A retention period lasts years, so it looks a month apart, and then goes back by days. */
+int32_t tl_erasure_earliest_on(struct tl_casebook *book, const struct tl_case *c, bool ahead)
 {
     const struct tl_policy *policy = tl_book_policy_fetch(book, &c->policy);
+    const int32_t today = book->closed_on + 1;
 
-    for (int32_t day = book->closed_on + 1;
-         policy != NULL && day < book->closed_on + RETENTION_DAYS_MAX; day++)
-        if (tl_policy_permit(policy, TL_ACTION_PERMIT_ERASURE, c, day) != NULL)
-            return day;
+    for (int32_t day = today; policy != NULL && day <= today + (ahead ? RETENTION_DAYS_MAX : 0);
+         day += 30) {
+        if (tl_policy_permit(policy, TL_ACTION_PERMIT_ERASURE, c, day) == NULL)
+            continue;
+        while (day > today &&
+               tl_policy_permit(policy, TL_ACTION_PERMIT_ERASURE, c, day - 1) != NULL)
+            day--;
+        return day;
+    }
     return TL_DATE_NONE;
 }
 
@@ -60,7 +67,7 @@ enum tl_status tl_erasure_refuse(struct tl_workspace *ws, const struct tl_id *id
         return TL_ERR_REFUSED;
     if (tl_workspace_book(ws, &book, &(struct tl_why){0}) == TL_OK)
         TL_CASE_OF (c, book, TL_ID_TEXT(id))
-            on = earliest_on(book, c);
+            on = tl_erasure_earliest_on(book, c, true);
     return tl_why_set(why, TL_ERR_REFUSED, "%s%s%s. " RIGHTS, cause.text,
                       on != TL_DATE_NONE ? "; it is possible from " : "",
                       on != TL_DATE_NONE ? TL_DATE(on) : "");
@@ -95,7 +102,7 @@ static const char *ask(struct tl_action_session *a, const struct tl_act_debt *de
     tl_json_set_bool(row, "erased", erased);
     if (!erased)
         TL_SET(row, TL_STR("reason", plainly(cause.text)),
-               TL_DAY("earliest_on", earliest_on(a->book, &debt->c)));
+               TL_DAY("earliest_on", tl_erasure_earliest_on(a->book, &debt->c, true)));
     tl_json_add(rows, row);
     return tl_json_get_chars(row, "reason");
 }

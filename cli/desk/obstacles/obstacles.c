@@ -7,10 +7,21 @@
 enum need {
     NOTHING,
     /* These say nothing about the customer's other debts. */
-    OPEN,
-    WITHOUT_DEAL,
+    OPEN_OR_LATER, /* for a customer it also covers debts that are yet to come */
+    COLLECTIBLE,
     FIRST_OF_CUSTOMER,
-    OWNED = FIRST_OF_CUSTOMER,
+    OPEN = FIRST_OF_CUSTOMER,
+    WITHOUT_DEAL,
+    OWNED,
+    DOCUMENTED,
+    RECALL_ANNOUNCED,
+    UNCONTESTED,
+    DEBITS_SET_UP,
+    REPORTED,
+    STOPPED,
+    ERASABLE,
+    LINK_CAN_GO,
+    LETTER_CAN_GO,
     IN_CREDIT,
     CONSUMERS,
     PAID_ON,
@@ -55,7 +66,7 @@ static const struct {
             {&tl_op_placement, {OPEN, OWNED, UNPLACED, AGENCY_KNOWN}, "offer"},
             {&tl_op_placement, {OFFERED_IN}, "accept"},
             {&tl_op_placement, {OFFERED_IN}, "reject"},
-            {&tl_op_placement, {OPEN, PLACED_IN}, "keep"},
+            {&tl_op_placement, {OPEN, PLACED_IN, RECALL_ANNOUNCED}, "keep"},
             {&tl_op_placement, {PLACED_IN}, "return"},
             {&tl_op_suit_record, {OPEN, BEFORE_JUDGMENT, CONSUMERS}, "military"},
             {&tl_op_suit_record, {OPEN, BEFORE_JUDGMENT, CONSUMERS}, "residence"},
@@ -70,18 +81,22 @@ static const struct {
             {&tl_op_suit_record, {OPEN, JUDGED}, "renewed"},
             {&tl_op_suit_record, {JUDGED}, "satisfied"},
             {&tl_op_suit_record, {IN_COURT}, "dismissed"},
-            {&tl_op_promise, {OPEN}, NULL},
+            {&tl_op_promise, {OPEN, COLLECTIBLE}, NULL},
             {&tl_op_callback, {OPEN, UNPAUSED}, NULL},
             {&tl_op_callback_cancel, {CALLED_BACK}, NULL},
-            {&tl_op_pay_link, {OPEN}, NULL},
-            {&tl_op_plan, {OPEN, WITHOUT_DEAL}, NULL},
+            {&tl_op_pay_link, {OPEN, LINK_CAN_GO}, NULL},
+            {&tl_op_letter, {LETTER_CAN_GO}, NULL},
+            {&tl_op_document_withdraw, {DOCUMENTED, UNCONTESTED}, NULL},
+            {&tl_op_consumer_undo, {REPORTED}, NULL},
+            {&tl_op_address_lift, {STOPPED}, NULL},
+            {&tl_op_plan, {OPEN, WITHOUT_DEAL, COLLECTIBLE}, NULL},
             {&tl_op_plan_move, {ON_PLAN}, NULL},
             {&tl_op_plan_change, {ON_PLAN}, NULL},
             {&tl_op_plan_end, {ON_PLAN}, NULL},
-            {&tl_op_debit_authorize, {ARRANGED}, NULL},
-            {&tl_op_debit_phone, {ARRANGED, CONSUMERS}, NULL},
+            {&tl_op_debit_authorize, {ARRANGED, DEBITS_SET_UP, COLLECTIBLE}, NULL},
+            {&tl_op_debit_phone, {ARRANGED, CONSUMERS, DEBITS_SET_UP, COLLECTIBLE}, NULL},
             {&tl_op_autopay_stop, {AUTOMATIC}, NULL},
-            {&tl_op_settle, {OPEN, WITHOUT_DEAL}, NULL},
+            {&tl_op_settle, {OPEN, WITHOUT_DEAL, COLLECTIBLE}, NULL},
             {&tl_op_pay_reverse, {PAID_ON}, NULL},
             {&tl_op_credit, {OPEN, OWNED}, NULL},
             {&tl_op_credit_apply, {CREDIT_APPLIES}, NULL},
@@ -98,16 +113,19 @@ static const struct {
             {&tl_op_dispute_verify, {DISPUTED, CONSUMERS}, NULL},
             {&tl_op_itemization, {OPEN, CONSUMERS}, NULL},
             {&tl_op_time_limit, {OPEN, CONSUMERS}, NULL},
-            {&tl_op_hold, {OPEN}, NULL},
+            {&tl_op_hold, {OPEN_OR_LATER}, NULL},
             {&tl_op_hold_release, {ON_HOLD}, NULL},
-            {&tl_op_consent_record, {OPEN}, NULL},
-            {&tl_op_address_record, {OPEN}, NULL},
+            {&tl_op_consent_record, {OPEN_OR_LATER}, NULL},
+            {&tl_op_address_record, {OPEN_OR_LATER}, NULL},
             {&tl_op_consumer_hours, {OPEN, CONSUMERS}, NULL},
             {&tl_op_complaint_answer, {COMPLAINED_OF}, NULL},
             {&tl_op_step_skip, {OPEN, HELD, STEP_COMING}, NULL},
             {&tl_op_placement, {OWNED, PLACED_OUT}, NULL},
             {&tl_op_client_ask, {OPEN, PLACED_IN}, NULL},
-            {&tl_op_erase, {OWNED, NAMED}, NULL}};
+            {&tl_op_erase, {OWNED, NAMED, ERASABLE, UNCONTESTED}, NULL}};
+
+static const char *const skippable[] = {"reminder", "predue_reminder", "demand", "settlement_offer",
+                                        "call",     "campaign"};
 
 static bool has_flag(const struct tl_json *s, const char *kind)
 {
@@ -129,6 +147,42 @@ static bool is_held_by_staff(const struct tl_json *s, bool for_customer)
            (for_customer && tl_json_count(tl_json_get(s, "customer_holds")) > 0);
 }
 
+struct state {
+    bool holds;
+    const char *otherwise; /* NULL: another table has this need */
+};
+
+/* The needs that depend on what is on file, on the policy, or on the office's settings. */
+static const char *unmet_means(enum need need, const struct tl_json *s)
+{
+    const struct state states[NEEDS] = {
+        [DOCUMENTED] = {tl_json_get_bool(s, "documents"), "This case has no document."},
+        [UNCONTESTED] = {!tl_json_get_bool(s, "legal_hold"),
+                         "A hold or a dispute keeps the records. End that first."},
+        [DEBITS_SET_UP] = {tl_json_get_bool(s, "debits"),
+                           "Bank debits are not set up. An admin does that under Settings."},
+        [REPORTED] = {tl_json_count(tl_json_get(s, "reported")) > 0,
+                      "This customer has no opt-out or report."},
+        [STOPPED] = {tl_json_get_bool(s, "stopped"),
+                     "This customer's address is not on the stop list."},
+        [ERASABLE] = {tl_json_get_bool(s, "erasable"),
+                      "Your policy keeps the data until the debt is closed and its retention "
+                      "period is over."},
+        [LINK_CAN_GO] = {tl_json_count(tl_json_get(s, "link_ways")) > 0,
+                         "A pay link needs a portal or a payment link in your settings, and a debt "
+                         "that you may ask for."},
+        [LETTER_CAN_GO] =
+            {tl_json_count(tl_json_get(s, "letters")) > 0,
+             "No letter can go out. Letters must be set up, the customer needs a mailing address, "
+             "and a disputed debt needs a document that verifies it."},
+        [RECALL_ANNOUNCED] = {tl_json_get_bool(s, "recall_announced"), "No recall is announced."},
+        [COLLECTIBLE] = {!tl_json_get_bool(s, "uncollectible_now"),
+                         "No money may be asked for now. Answer the dispute first, or for an old "
+                         "debt, set the time limit to sue."}};
+
+    return states[need].holds ? NULL : states[need].otherwise;
+}
+
 static const char *unmet(enum need need, const struct tl_json *s, bool for_customer)
 {
     const bool open = !tl_json_get_bool(s, "ended");
@@ -140,16 +194,16 @@ static const char *unmet(enum need need, const struct tl_json *s, bool for_custo
     const bool judged = tl_json_has_str(s, "suit", "judged");
     const bool arranged = has_flag(s, "plan") || has_flag(s, "settlement");
     const int64_t net_minor = tl_json_get_int(s, "net_minor");
-    const struct {
-        bool holds;
-        const char *otherwise;
-    } states[NEEDS] = {
+    const struct state states[NEEDS] = {
         [NOTHING] = {true, NULL},
-        [OPEN] = {open, "This case is closed."},
+        [OPEN_OR_LATER] = {open, "This case is closed."},
+        [OPEN] = {for_customer ? tl_json_get_bool(s, "customer_open") : open,
+                  "This case is closed."},
         [IN_CREDIT] = {for_customer ? tl_json_get_bool(s, "customer_credit") : net_minor < 0,
                        "This case has no credit."},
-        [WITHOUT_DEAL] = {!tl_json_has_str(s, "deal", "plan") &&
-                              !tl_json_has_str(s, "deal", "settlement"),
+        [WITHOUT_DEAL] = {for_customer ? tl_json_get_bool(s, "customer_free")
+                                       : !tl_json_has_str(s, "deal", "plan") &&
+                                             !tl_json_has_str(s, "deal", "settlement"),
                           "A payment plan or settlement is running."},
         [OWNED] = {owned, "Only the creditor can do this."},
         [CONSUMERS] = {tl_json_get_bool(s, "consumer"), "This is only for a consumer's debt."},
@@ -165,7 +219,8 @@ static const char *unmet(enum need need, const struct tl_json *s, bool for_custo
         [VOIDABLE] = {open || tl_json_has_str(s, "stage", "paid"), "This case is closed."},
         [ON_PLAN] = {has_flag(s, "plan"), "No payment plan is running."},
         [ARRANGED] = {arranged, "No payment plan or settlement is running."},
-        [AUTOMATIC] = {arranged || has_flag(s, "autopay"), "Automatic payments are off."},
+        [AUTOMATIC] = {tl_json_get_bool(s, "customer_autopay") || has_flag(s, "autopay"),
+                       "Automatic payments are off."},
         [NAMED] = {!has_flag(s, "erased"), "The personal data is erased."},
         [CALLED_BACK] = {has_flag(s, "callback"), "No callback is set."},
         [DISPUTED] = {has_flag(s, "dispute"), "No dispute is open."},
@@ -188,12 +243,15 @@ static const char *unmet(enum need need, const struct tl_json *s, bool for_custo
                          "Your terms with the client do not let you lower a balance."},
         [LENDABLE] = {tl_json_get_bool(s, "consumer") && !arranged && !tl_json_get_bool(s, "loan"),
                       "This is only for a consumer's debt without installments."},
-        [UNPAUSED] = {!has_flag(s, "hold"), "This case is on hold."},
-        [STEP_COMING] = {tl_json_get(s, "next_step") != NULL && !arranged && !has_flag(s, "hold") &&
-                             !tl_json_has_str(s, "next_step", "dispute_answer"),
+        [UNPAUSED] = {!has_flag(s, "hold") && !tl_json_get_bool(s, "calls_held"),
+                      "This case is on hold."},
+        [STEP_COMING] = {TL_IS_AMONG(tl_json_get_str(s, "next_step"), skippable) && !arranged &&
+                             !has_flag(s, "hold"),
                          "No reminder, demand, offer or call is next."},
         [HELD] = {tl_json_get_bool(s, "held"), "An agency has this case."}};
 
+    if (states[need].otherwise == NULL)
+        return unmet_means(need, s);
     return states[need].holds ? NULL : states[need].otherwise;
 }
 

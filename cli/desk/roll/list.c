@@ -39,6 +39,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("credit_hold", "credit hold", FLAG),
     TL_COLUMN("paused", "on hold as a customer", FLAG),
     TL_COLUMN("held_invoices", "invoices on hold", NUMBER),
+    TL_COLUMN("on_plan", "on a plan", FLAG, .in = TL_IN_JSON),
     TL_COLUMN("plan_broken", "plan broken", FLAG),
     TL_COLUMN("disputed_minor", "disputed amount", MONEY, .in = TL_IN_DATA),
     TL_FIGURES_COLUMNS,
@@ -255,6 +256,21 @@ static void add_pause(const struct roll_lister *l, struct tl_json *row,
     tl_json_set_int(row, "held_invoices", held > 0 ? held : 1); /* it may have no customer number */
 }
 
+static bool has_plan(const struct roll_lister *l, const struct tl_roll_line *line)
+{
+    bool has = false;
+    struct tl_case c;
+
+    TL_FEW_ROWS (
+        found, l->book->db,
+        "SELECT c.case_id, c.record FROM name a CROSS JOIN name b CROSS JOIN case_now c WHERE "
+        "a.case_id = ? AND"
+        " b.customer = a.customer AND c.case_id = b.case_id AND c.party <> 0 AND c.ended = 0",
+        TL_VALUES(TL_ID_TEXT(&line->case_id)))
+        has = has || (tl_book_case_read(l->book, found, "record", &c) && c.deal == TL_DEAL_PLAN);
+    return has;
+}
+
 static void add_record(const struct roll_lister *l, struct tl_json *row,
                        const struct tl_customer_id *id)
 {
@@ -294,6 +310,8 @@ static struct tl_json *row_of(const struct roll_lister *l, size_t at)
         add_debt(l, row, &line);
     if ((line.flags & TL_ROLL_HELD) != 0)
         add_pause(l, row, &line);
+    if ((line.flags & TL_ROLL_AGREED) != 0)
+        tl_json_set_flag(row, "on_plan", has_plan(l, &line));
     if ((line.flags & TL_ROLL_PLAN_BROKEN) != 0)
         tl_json_set_bool(row, "plan_broken", true);
     for (size_t i = 0; i < TL_COUNT(flags); i++)

@@ -154,10 +154,19 @@ static void add_money(struct tl_tasks *t)
                                       "Reminders to likely payers wait.", .mark = waiting.entries},
                     "bank entries that wait in the inbox: %" PRId64, waiting.entries);
     t->status = tl_overpayments(
-        t->ws, &(struct tl_overpayments_request){.count = 1, .total = &overpaid}, sink, t->why);
-    tl_task_count(t,
-                  (struct tl_task){"overpaid", "/overpayments", "Review", .can = TL_CAN_BOOKKEEP},
-                  overpaid, "debt was paid twice or too much", "debts were paid twice or too much");
+        t->ws, &(struct tl_overpayments_request){.count = CUSTOMERS_MAX, .total = &overpaid}, sink,
+        t->why);
+    TL_EACH_ITEM (row, t->status == TL_OK ? tl_sink_tree_value(sink) : NULL)
+        tl_task_add(t,
+                    &(struct tl_task){"overpaid", "/overpayments", "Review", TL_CAN_BOOKKEEP,
+                                      .case_id = tl_json_get_str(row, "case"),
+                                      .number = tl_json_get_chars(row, "number"), .mark = overpaid},
+                    "paid twice or too much, and has %s to get back",
+                    MONEY_OF(row, "amount_minor"));
+    tl_task_count(
+        t, (struct tl_task){"more_overpaid", "/overpayments", "Review", .can = TL_CAN_BOOKKEEP},
+        overpaid - (int64_t)CUSTOMERS_MAX, "more debt was paid twice or too much",
+        "more debts were paid twice or too much");
     tl_sink_free(sink);
 }
 

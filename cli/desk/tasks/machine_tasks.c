@@ -12,8 +12,7 @@
 #include "tl/messages.h"
 #include "tl/settings.h"
 
-#define REASONS_MAX 64
-#define COLLECTS    (TL_CAN_PERSONAL | TL_CAN_COLLECT)
+#define COLLECTS (TL_CAN_PERSONAL | TL_CAN_COLLECT)
 
 /* Who may open the page at which something is mended. */
 unsigned tl_task_page_needs(const char *page)
@@ -43,6 +42,15 @@ static bool needs_person(const struct tl_json *hold)
             tl_json_get(hold, "overridden_until") == NULL);
 }
 
+/* The last row has the hold as one line, for a terminal.  A page words its parts by itself. */
+static void attach_hold(struct tl_tasks *t, const struct tl_json *hold)
+{
+    struct tl_json *row = tl_json_keep(tl_json_at(t->rows, tl_json_count(t->rows) - 1u));
+
+    tl_json_set(row, "hold", tl_json_keep(hold));
+    tl_json_free(row);
+}
+
 /* The sender's status tells of a channel, and each question about the books has its own row. */
 static void add_holds(struct tl_tasks *t)
 {
@@ -52,6 +60,7 @@ static void add_holds(struct tl_tasks *t)
     TL_EACH_ITEM (row, rows) {
         const struct tl_cause_row *cause = tl_hold_cause(row);
         const char *page = tl_json_get_str(row, "page");
+        const size_t before = tl_json_count(t->rows);
 
         if (cause->scope != TL_SCOPE_CHANNEL && !cause->quiet && strcmp(page, "/questions") != 0)
             tl_task_add(t,
@@ -64,6 +73,8 @@ static void add_holds(struct tl_tasks *t)
                                           .news = !needs_person(row),
                                           .summed = cause == &tl_causes[TL_CAUSE_ALL_STOPPED]},
                         "%s", tl_json_get_str(row, "line"));
+        if (tl_json_count(t->rows) > before)
+            attach_hold(t, row);
     }
     t->messages_held = tl_holds_stop_messages(rows);
     tl_json_free(rows);
@@ -131,7 +142,7 @@ static void add_pulse(struct tl_tasks *t)
             &(struct tl_task){"clock_jump", "/node", .can = TL_CAN_VIEW, .news = true,
                               .detail = "If the machine was not off that long, stop everything and "
                                         "have your operator check its clock."},
-            "the clock moved on by %" PRId64 " days between two rounds of the routine",
+            "the clock moved on by %" PRId64 " days since the daily routine last ran",
             tl_clock_jump_days(t->records));
 }
 
@@ -171,44 +182,13 @@ static void add_topic(struct tl_tasks *t, const struct tl_json *row)
 {
     const char *topic = tl_json_get_str(row, "topic");
     struct tl_task task = {topic, "/sending", "Open", .can = COLLECTS};
-    TL_EMPTY_TEXT(batch);
 
     for (size_t i = 0; i < TL_COUNT(topics); i++)
         if (strcmp(topics[i].what, topic) == 0)
             task = topics[i];
-    if (tl_json_get(row, "batch") != NULL) {
-        tl_text_set(&batch, "/sending/letters/%s", tl_json_get_str(row, "batch"));
-        task.page = batch;
-    }
     task.mark = tl_json_get_int(row, "count");
     if (!t->messages_held || (strcmp(topic, "held") != 0 && strcmp(topic, "stopped") != 0))
         tl_task_add(t, &task, "%s", tl_json_get_str(row, "text"));
-}
-
-/* A step that no channel can take has a code for each. */
-static void add_wait(struct tl_tasks *t, const struct tl_db_row *row)
-{
-    const char *codes = tl_cell_chars(tl_row_cell(row, "code"));
-    struct tl_json *lifted = tl_json_object();
-    const int64_t steps = tl_row_int(row, "steps");
-    struct tl_task task = {.what = "not_sent", .button = "Resolve", .mark = steps};
-    bool person = false;
-
-    do {
-        const struct tl_reason code = tl_reason_read(&codes);
-
-        if (tl_reason_needs_person(&code) && tl_json_get(lifted, "remedy") == NULL)
-            tl_cause_add_remedy(lifted, &code);
-        person = person || tl_reason_needs_person(&code);
-    } while (*codes != '\0');
-    task.detail = tl_json_get_chars(lifted, "remedy");
-    task.page = tl_json_get(lifted, "page") != NULL ? tl_json_get_str(lifted, "page") : "/sending";
-    task.can = tl_json_get(lifted, "page") != NULL ? tl_task_page_needs(task.page) : COLLECTS;
-    if (person)
-        tl_task_add(t, &task, "%" PRId64 " %s not sent: %s.", steps,
-                    steps == 1 ? "step was" : "steps were",
-                    tl_cell_chars(tl_row_cell(row, "reason")));
-    tl_json_free(lifted);
 }
 
 static void add_sender(struct tl_tasks *t)
@@ -217,27 +197,20 @@ static void add_sender(struct tl_tasks *t)
 
     t->status = tl_send_status(t->ws, sink, t->why);
     TL_EACH_ITEM (row, t->status == TL_OK ? tl_sink_tree_value(sink) : NULL)
-        if (tl_json_get_bool(row, "needs_person") && !tl_json_has_str(row, "topic", "skipped"))
+        if (tl_json_get_bool(row, "needs_person") && !tl_json_has_str(row, "topic", "skipped") &&
+            tl_json_get(row, "batch") == NULL)
             add_topic(t, row);
     tl_sink_free(sink);
-    TL_FEW_ROWS (
-        row, t->records->db,
-        "SELECT reason, code, count(*) AS steps FROM message_wait w WHERE lasting <> 0 AND (code "
-        "<> ? OR"
-        " NOT EXISTS (SELECT 1 FROM message_case c JOIN message m ON m.id = c.message WHERE"
-        " c.case_id = w.case_id AND m.state <> m.recorded)) GROUP BY reason, code ORDER BY 3 DESC, "
-        "1 LIMIT ?",
-        TL_VALUES(tl_reasons[TL_DELAY_GONE_OUT].code, REASONS_MAX))
-        add_wait(t, row);
-    tl_task_count(t,
-                  (struct tl_task){"approval", "/outbox?only=waiting", "Open the outbox",
-                                   TL_CAN_MANAGE, .summed = true},
-                  tl_db_number(t->records->db,
-                               "SELECT count(*) FROM message_wait WHERE code IN (?, ?)",
-                               TL_VALUES(tl_reasons[TL_DELAY_UNAPPROVED].code,
-                                         tl_reasons[TL_DELAY_WORDS_OLD].code),
-                               0),
-                  "step waits for approval in the outbox", "steps wait for approval in the outbox");
+    tl_tasks_of_messages(t);
+    tl_task_count(
+        t,
+        (struct tl_task){"approval", "/outbox?only=waiting", "Open the outbox", TL_CAN_MANAGE,
+                         .summed = true},
+        tl_db_number(
+            t->records->db, "SELECT count(*) FROM message_wait WHERE code IN (?, ?)",
+            TL_VALUES(tl_reasons[TL_DELAY_UNAPPROVED].code, tl_reasons[TL_DELAY_WORDS_OLD].code),
+            0),
+        "message waits for approval in the outbox", "messages wait for approval in the outbox");
 }
 
 void tl_tasks_of_machine(struct tl_tasks *t)

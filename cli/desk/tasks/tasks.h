@@ -43,6 +43,8 @@ void tl_task_count(struct tl_tasks *t, struct tl_task task, int64_t count, const
 
 /* machine_tasks.c: the routine, the gate and the sender.  They need no node. */
 void tl_tasks_of_machine(struct tl_tasks *t);
+/* message_tasks.c: letters to print, and messages that did not go out. */
+void tl_tasks_of_messages(struct tl_tasks *t);
 /* sale_tasks.c: offers of debts, and what is left to do after a sale. */
 void tl_tasks_of_sales(struct tl_tasks *t);
 /* client_tasks.c: requests and answers, recalls, direct payments, wrong numbers and licenses. */

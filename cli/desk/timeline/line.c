@@ -20,13 +20,17 @@ static const char *look_up(const char *const table[][2], const char *word)
 /* A title says nothing of the due date: a new or held case can be late in any stage. */
 const char *tl_stage_title(const char *stage)
 {
-    static const char *const titles[][2] = {{"current", "Not in collection yet"},
+    static const char *const titles[][2] = {{"current", "No reminder yet"},
                                             {"predue", "Early reminder"},
                                             {"overdue", "Past due"},
                                             {"reminding", "Reminders"},
                                             {"contact", "Calls"},
                                             {"demand", "Demand"},
-                                            {"resolution", "Resolution"},
+                                            {"resolution", "Disputed or agreed"},
+                                            {"disputed", "Disputed"},
+                                            {"on_plan", "On a plan"},
+                                            {"settling", "Settlement agreed"},
+                                            {"promised", "Promised"},
                                             {"internal", "In-house collection"},
                                             {"placed", "Placed for collection"},
                                             {"legal", "Legal action"},

@@ -123,6 +123,11 @@ TL_MUST_USE enum tl_status tl_standing_channels(struct tl_timeline *t,
                                                 struct tl_json *row, struct tl_json *channels,
                                                 struct tl_why *why);
 
+/* ---- means.c ---- */
+
+void tl_standing_means(struct tl_timeline *t, const struct tl_work_person *person,
+                       const struct tl_json *channels, struct tl_json *row);
+
 /* ---- closed_parts.c ----
  * What belongs to a closed file.  The caller frees each JSON result.
  *

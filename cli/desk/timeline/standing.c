@@ -67,6 +67,23 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("agencies", "the ledger's agencies", TREE),
     TL_COLUMN("may_correct", "your mandate lets you lower the balance", FLAG),
     TL_COLUMN("guest_agencies", "a guest agency can get it", FLAG),
+    TL_COLUMN("customer_open", "the customer has an open debt", FLAG),
+    TL_COLUMN("customer_free", "  without a plan or settlement", FLAG),
+    TL_COLUMN("customer_autopay", "  with automatic payments", FLAG),
+    TL_COLUMN("debits", "bank debits are set up", FLAG),
+    TL_COLUMN("uncollectible_now", "no money may be asked for now", FLAG),
+    TL_COLUMN("calls_held", "a hold forbids calls", FLAG),
+    TL_COLUMN("recall_announced", "its recall is announced", FLAG),
+    TL_COLUMN("unverified", "its dispute waits for a verification", FLAG),
+    TL_COLUMN("reported", "opt-outs and protections of the customer", TREE),
+    TL_COLUMN("documents", "it has a document", FLAG),
+    TL_COLUMN("stopped", "an address is on the stop list", FLAG),
+    TL_COLUMN("legal_hold", "a hold or dispute keeps its records", FLAG),
+    TL_COLUMN("erasable", "its personal data may be erased", FLAG),
+    TL_COLUMN("erasable_on", "  from", DATE),
+    TL_COLUMN("emails", "the office can send email", FLAG),
+    TL_COLUMN("link_ways", "how a pay link can go", TREE),
+    TL_COLUMN("letters", "letters that can go", TREE),
     TL_COLUMN_END};
 static const struct tl_column person_columns[] = {
     PERSONAL("name", "name"),           PERSONAL("phone", "phone"),
@@ -404,6 +421,8 @@ static enum tl_status add_person(struct tl_timeline *t, const struct tl_standing
         add_script(t, take[CASE], &p);
     if (status == TL_OK && !request->brief && !tl_case_ended(&t->c) && t->c.holder == t->self)
         status = tl_standing_channels(t, &p, take[CASE], take[CHANNELS], why);
+    if (status == TL_OK)
+        tl_standing_means(t, &p, take[CHANNELS], take[CASE]);
     tl_wipe(&p, sizeof p);
     return status;
 }

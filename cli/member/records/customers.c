@@ -257,7 +257,10 @@ const void *tl_customer_records_open(struct tl_records *records, struct tl_custo
               filter->staff > 0 ? " AND staff <> 0" : "",
               filter->without_debts ? " AND id IN (SELECT id FROM customer_lone)" : "",
               filter->group != NULL ? " AND group_name = ?" : "",
-              filter->staff != 0 ? " AND staff = ?" : "",
+              filter->staff > 0 ? " AND staff = ?"
+              : filter->staff < 0
+                  ? " AND (staff = ? OR staff IN (SELECT id FROM staff WHERE removed_s <> 0))"
+                  : "",
               filter->parent != NULL ? " AND parent <> '' AND parent = ?" : "",
               filter->without_debts
                   ? " AND NOT EXISTS (SELECT 1 FROM customer_debt d WHERE d.customer = r.id)"

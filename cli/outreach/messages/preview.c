@@ -1,4 +1,6 @@
 /* Makes the facts of any message about a debt, whether or not it is due. */
+#include "preview.h"
+
 #include "pass.h"
 
 #include "autopay/failures.h"
@@ -25,6 +27,14 @@ static const struct step steps[] = {{"reminder", TL_DUE_REMINDER},
                                     {"call", TL_DUE_CALL},
                                     {"plan_notice", TL_DUE_REMINDER},
                                     {"payment_failed", TL_DUE_REMINDER}};
+
+bool tl_preview_has_step(const char *name)
+{
+    for (size_t i = 0; i < TL_COUNT(steps); i++)
+        if (strcmp(steps[i].name, name) == 0)
+            return true;
+    return false;
+}
 
 static enum tl_status find_step(const struct tl_preview_request *request, const struct step **out,
                                 struct tl_why *why)

@@ -599,7 +599,7 @@ static bool skip_covered(struct tl_outgoing *o, const struct tl_outgoing_row *ro
     for (size_t i = 0; i < row->count; i++) {
         if (!tl_row_credit_covers(&beside->credit, tl_outgoing_due(o, row->place[i].step)))
             continue;
-        tl_outgoing_skip(o, row->place[i].step, "the customer's credit covers what is due");
+        tl_outgoing_skip(o, row->place[i].step, TL_CREDIT_COVERS);
         skipped = true;
     }
     return skipped;

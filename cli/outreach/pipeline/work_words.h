@@ -11,4 +11,7 @@ void tl_work_count_text(char out[64], int64_t count, const char *kind);
  * spreadsheet would calculate.  What does not begin with + stays. */
 void tl_work_phone(char out[80], const char *phone);
 
+/* Why a step is left out.  Today offers to apply the credit. */
+#define TL_CREDIT_COVERS "the customer's credit covers what is due"
+
 #endif

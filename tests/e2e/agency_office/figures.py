@@ -26,7 +26,7 @@ def steps(office):
     case = admin.go(f"/search?q={CARD}").tab.url
     admin.go(f"{case.split('?')[0]}/itemization").tab.get_by_label("Charge-off").check()
     admin.type("That date", charged_off).type("Balance on that date", "3,400.00").press("Save itemization")
-    admin.sees("but 3,150.00 USD is owed").check("figures-itemization").type("Payments since then", "250").press("Save itemization")
+    admin.sees("but $3,150.00 is owed").check("figures-itemization").type("Payments since then", "250").press("Save itemization")
 
     sent = office.round()
     expect("$3,400.00" in letter(sent, "Cleo") and "2014" not in letter(sent, "Cleo"), letter(sent, "Cleo"))

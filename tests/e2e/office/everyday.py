@@ -16,8 +16,7 @@ def steps(office):
     clerk.visitor.get("/forms/stop").submit("Stop messages", address="ap61@example.com")
     admin.go("/search?q=INV-6101").open("Allow messages again").press("Allow messages").sees("messages again")
 
-    admin.open("Erase personal data").sees("This destroys the name").choose("no longer need").choose("cannot be undone")
-    admin.press("Erase for good").sees("Nothing was erased", "retention period").check("everyday-erase")
+    admin.visitor.get("/search?q=INV-6101").has("Your policy lets you erase it from").lacks("Erase personal data")
     admin.go("/compliance").open("Erasures").sees("Not complete yet")
 
     added = clerk.visitor.get("/customers/new").submit("Add customer", name="Kestrel Farm")

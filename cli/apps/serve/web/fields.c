@@ -4,6 +4,8 @@
 #include "picker.h"
 #include "words.h"
 
+#include "base/among.h"
+
 /* A link may fill a field; after a POST, an empty field stays empty. */
 static const char *value_of(struct tl_page *page, const struct tl_form *form,
                             const struct tl_form_field *field)
@@ -37,6 +39,7 @@ static void add_words(struct tl_json *choices, const struct tl_param *param, con
     }
 }
 
+/* A field with choices of its own shows those whose values are offered, if any list is. */
 static struct tl_json *choices_of(const struct tl_form *form, const struct tl_form_field *field,
                                   const char *chosen)
 {
@@ -44,7 +47,8 @@ static struct tl_json *choices_of(const struct tl_form *form, const struct tl_fo
     struct tl_json *choices = tl_json_array();
 
     for (const char *const *at = field->choices; at != NULL && *at != NULL; at += 2)
-        add_choice(choices, at[0], at[1], chosen);
+        if (offered == NULL || tl_json_holds(offered, at[0]))
+            add_choice(choices, at[0], at[1], tl_json_count(offered) == 1 ? at[0] : chosen);
     if (field->choices == NULL && field->look != TL_INPUT_OFFERED && field->parameter != NULL &&
         field->parameter->kind == TL_PARAM_WORD)
         add_words(choices, field->parameter, chosen);
@@ -106,7 +110,9 @@ static struct tl_json *field_tree(struct tl_page *page, const struct tl_form *fo
     TL_SET(tree, TL_BOOL("decimal", field->look == TL_INPUT_AMOUNT),
            TL_BOOL("short", (field->look >= TL_INPUT_SHORT && field->look <= TL_INPUT_TIME) ||
                                 field->look == TL_INPUT_SELECT),
-           TL_BOOL("required", field->required), TL_BOOL("invalid", invalid),
+           TL_BOOL("required",
+                   field->required || (field->look == TL_INPUT_OFFERED && value[0] == '\0')),
+           TL_BOOL("invalid", invalid),
            TL_TREE("choices", strcmp(field->name, "same_as") == 0
                                   ? candidates_of(page, value)
                                   : choices_of(form, field, value)));

@@ -151,7 +151,7 @@ FILE *tl_page_file(struct tl_page *page, const char *type, const char *name);
 /* After a download: the next page shows the notice and warnings. */
 void tl_page_tell_later(struct tl_page *page);
 /* Like tl_page_file, for a result as CSV; it lends the sink.  Amounts are in minor units, unless
- * the address has amounts=decimal. */
+ * the address has amounts=decimal, or amounts=plain, which also gives plain headings and names. */
 struct tl_sink *tl_page_csv(struct tl_page *page, const char *name);
 /* Like tl_page_file, for HTML with its own styles that we did not write with the page templates,
  * such as a statement.  The browser shows it, also in a frame, but in a sandbox without an origin.

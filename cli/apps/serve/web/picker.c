@@ -179,7 +179,8 @@ static void add_parties(struct tl_page *page, const struct tl_json *parties, str
                                                 : tl_json_get(row, "member")));
     }
     TL_GUESTS (guest, &page->ws->records)
-        if (tl_guest_row_admits(guest) && tl_json_count(names) < NAMES_MAX)
+        if ((guest->state == TL_GUEST_ACTIVE || guest->state == TL_GUEST_LEAVING) &&
+            tl_json_count(names) < NAMES_MAX)
             tl_json_add(names, tl_json_str(guest->name));
 }
 

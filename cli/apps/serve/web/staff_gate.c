@@ -3,7 +3,9 @@
 
 #include "base/mem.h"
 #include "call/say.h"
+#include "staff/codes_required.h"
 #include "workspace/bureau_work.h"
+#include "workspace/inside.h"
 #include "workspace/witness.h"
 
 #include "tl/security.h"
@@ -26,6 +28,10 @@ static enum tl_status find_person(struct tl_page *page, struct tl_why *why)
     if (status != TL_OK)
         return status;
     status = tl_session_find(lease->ws, visit->session, &page->me, why);
+    if (status == TL_OK) {
+        visit->codes_required = tl_staff_codes_are_required(&lease->ws->records);
+        status = tl_db_status(lease->ws->records.db, why);
+    }
     tl_pool_give_back(lease);
     if (status != TL_OK && status != TL_ERR_NOT_FOUND)
         tl_warning("cannot check a session: %s", why->text);
@@ -58,7 +64,8 @@ static bool is_open(const struct tl_page_route *route)
 
 bool tl_page_requires_codes(const struct tl_page *page)
 {
-    return page->visit->web->config.settings->second_factor && !page->me.by_provider;
+    return (page->visit->web->config.settings->second_factor || page->visit->codes_required) &&
+           !page->me.by_provider;
 }
 
 static bool ask_for_codes(struct tl_page *page)

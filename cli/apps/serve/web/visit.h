@@ -80,6 +80,7 @@ struct tl_visit {
     const struct tl_page_route *route;
     char session[TL_SESSION_TEXT];
     bool signed_in;
+    bool codes_required; /* of all staff, by an admin */
     bool secure;       /* the browser uses HTTPS, though this request has no Origin that says so */
     unsigned language; /* of the templates, from 0 */
     const struct tl_json *node; /* its state, once it was asked for; in `lent` */

@@ -115,6 +115,29 @@ static size_t quotation_at(struct tl_bytes text, size_t at)
     return 0;
 }
 
+/* The length of the figure in "1,248.00 USD", which the library writes for a terminal; or 0. */
+static size_t dollars_at(struct tl_bytes text, size_t at)
+{
+    size_t end = at;
+
+    if (!tl_is_digit(text.ptr[at]) || tl_is_alnum(char_at(text, at - 1u)) ||
+        tl_is_one_of(char_at(text, at - 1u), "$,."))
+        return 0;
+    while (end - at < 30u &&
+           (tl_is_digit(char_at(text, end)) || tl_is_one_of(char_at(text, end), ",.")))
+        end++;
+    return has_at(text, end, " USD") && !tl_is_alnum(char_at(text, end + 4u)) ? end - at : 0;
+}
+
+/* "US-TX" reads "TX", unless it is an example of what to type. */
+static bool is_state_code(struct tl_bytes text, size_t at)
+{
+    return has_at(text, at, "US-") && !is_joint(char_at(text, at - 1u), char_at(text, at - 2u)) &&
+           tl_is_upper(char_at(text, at + 3u)) && tl_is_upper(char_at(text, at + 4u)) &&
+           !is_joint(char_at(text, at + 5u), char_at(text, at + 6u)) &&
+           (at < 7u || !has_at(text, at - 7u, "uch as "));
+}
+
 void tl_vocabulary_put(struct tl_draft *to, struct tl_bytes text, enum tl_page_reader reader,
                        enum tl_wording wording)
 {
@@ -127,8 +150,22 @@ void tl_vocabulary_put(struct tl_draft *to, struct tl_bytes text, enum tl_page_r
         const char *theirs = term == NULL                ? NULL
                              : reader == TL_FOR_BUSINESS ? term->business
                                                          : term->partner;
+        const size_t dollars = quoted == 0 ? dollars_at(text, at) : 0;
         char first;
 
+        if (quoted == 0 && is_state_code(text, at)) {
+            tl_draft_put(to, (const char *)text.ptr + done, at - done);
+            len = strlen("US-");
+            done = at + len;
+            continue;
+        }
+        if (dollars != 0) {
+            tl_draft_put(to, (const char *)text.ptr + done, at - done);
+            tl_draft_print(to, "$%.*s", (int)dollars, (const char *)text.ptr + at);
+            len = dollars + strlen(" USD");
+            done = at + len;
+            continue;
+        }
         len = term != NULL ? strlen(term->ours) : quoted != 0 ? quoted : 1u;
         if (theirs == NULL || (mixed && is_in_name(text, at, at + len)))
             continue;

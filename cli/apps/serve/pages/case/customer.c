@@ -5,6 +5,7 @@
 #include "tl/customers.h"
 #include "tl/offers.h"
 
+#include "base/among.h"
 #include "base/today.h"
 #include "reporting/receivables.h"
 #include "web/words.h"
@@ -39,7 +40,9 @@ static struct tl_json *tags_of(const struct tl_json *invoice, const struct tl_js
 {
     struct tl_json *tags = tl_json_array();
 
-    tl_json_add(tags, tl_stage_tag(tl_page_stage(invoice)));
+    if (!tl_json_has_str(invoice, "stage", "resolution") ||
+        tl_json_find(arrangements, "case", tl_json_get_str(invoice, "case")) == NULL)
+        tl_json_add(tags, tl_stage_tag(tl_page_stage(invoice)));
     TL_EACH_ITEM (arrangement, arrangements) {
         const char *kind = tl_json_get_str(arrangement, "kind");
 

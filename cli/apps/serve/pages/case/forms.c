@@ -185,9 +185,8 @@ static void offer_documents(const struct tl_open_case *c, struct tl_json *offere
             offer(offered, "document", number,
                   tl_say("%s (document %s)", tl_json_get_str(row, "name"), number));
     }
-    if (tl_json_get(offered, "document") == NULL)
-        tl_json_set(c->page->data, "obstacle",
-                    tl_say_sentence(status == TL_OK ? "this case has no document" : why.text));
+    if (status != TL_OK)
+        tl_json_set(c->page->data, "obstacle", tl_say_sentence(why.text));
 }
 
 static struct tl_json *whole_scope(const struct tl_case_form *form, int64_t cases)
@@ -201,6 +200,23 @@ static struct tl_json *whole_scope(const struct tl_case_form *form, int64_t case
                            : "All of this customer's open cases");
 }
 
+/* Of the choices that a field has by itself, only those that will work are shown. */
+static void narrow_choices(struct tl_json *offered, const struct tl_case_form *form,
+                           const struct tl_json *s)
+{
+    tl_json_set(offered, "by", tl_json_keep(tl_json_get(s, "link_ways")));
+    tl_json_set(offered, "letter", tl_json_keep(tl_json_get(s, "letters")));
+    if (form->operation == &tl_op_dispute_resolve && tl_json_get_bool(s, "unverified")) {
+        struct tl_json *outcomes = tl_json_array(); /* only a verification rejects this dispute */
+
+        tl_json_add(outcomes, tl_json_str("upheld"));
+        tl_json_add(outcomes, tl_json_str("withdrawn"));
+        tl_json_set(offered, "outcome", outcomes);
+    }
+    if (form->operation == &tl_op_consumer_undo)
+        tl_json_set(offered, "fact", tl_json_keep(tl_json_get(s, "reported")));
+}
+
 static struct tl_json *offered_for(const struct tl_open_case *c, const struct tl_case_form *form)
 {
     const struct tl_json *s = c->standing;
@@ -209,6 +225,7 @@ static struct tl_json *offered_for(const struct tl_open_case *c, const struct tl
     struct tl_json *number = tl_case_number(s);
 
     offer_rows(c->page, offered, s);
+    narrow_choices(offered, form, s);
     if (places(form) && c->page->ws->records.db != NULL)
         TL_GUESTS_IN (guest, &c->page->ws->records, TL_GUEST_ACTIVE) {
             struct tl_party_name name;
@@ -444,6 +461,19 @@ static enum tl_status operate(const struct tl_open_case *c, const struct tl_case
     return status;
 }
 
+/* A form names its case by the id, which the library then repeats. */
+static void name_case(const struct tl_open_case *c, struct tl_why *why)
+{
+    const struct tl_why was = *why;
+    const char *at = strstr(was.text, c->id);
+    struct tl_json *number = tl_case_number(c->standing);
+
+    if (at != NULL)
+        TL_SHORTEN(why->text, "%.*s%s%s", (int)(at - was.text), was.text, tl_json_chars(number),
+                   at + strlen(c->id));
+    tl_json_free(number);
+}
+
 static void save(const struct tl_open_case *c, const struct tl_case_form *form)
 {
     struct tl_why why = {0};
@@ -454,6 +484,7 @@ static void save(const struct tl_open_case *c, const struct tl_case_form *form)
     if (status == TL_OK && form->run != NULL)
         status = form->run(c, &why);
     if (status != TL_OK) {
+        name_case(c, &why);
         tl_page_error_of(c->page, status, &why);
         show(c, form, why.field);
         return;
@@ -490,7 +521,10 @@ void tl_case_form(struct tl_page *page, const char *path)
         (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
     } else if (tl_page_allows(page, form->can) &&
                tl_case_open(&c, page,
-                            form->operation == &tl_op_call ? TL_CASE_WHOLE : TL_CASE_BRIEF)) {
+                            form->operation == &tl_op_call || form->operation == &tl_op_pay_link ||
+                                    form->operation == &tl_op_letter
+                                ? TL_CASE_WHOLE
+                                : TL_CASE_BRIEF)) {
         const bool open = fits(&c, form);
 
         if (post && !open)

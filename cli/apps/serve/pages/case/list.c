@@ -1,5 +1,5 @@
 /* The list of cases, and the search. */
-#include "case.h"
+#include "private.h"
 
 #include "workspace/retention.h"
 
@@ -142,7 +142,7 @@ static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
         tl_json_set(item, "link", tl_say("/customers/%s", tl_json_get_str(row, "record")));
     }
     if (tl_json_get_str(row, "stage")[0] != '\0')
-        tl_json_set(item, "stage", tl_stage_tag(tl_page_stage(row)));
+        tl_json_set(item, "stage", tl_case_stage_tag(page, row));
     TL_SET(item, TL_TREE("days", days > 0 ? tl_say_count(days, "day", "days") : NULL),
            TL_TREE("owed",
                    tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency"))),
@@ -178,7 +178,7 @@ void tl_cases_page(struct tl_page *page)
     if (status == TL_OK || status == TL_ERR_USAGE) {
         add_controls(page);
         add_items(page, rows);
-        tl_json_set(page->data, "csv", link_to(page, "/cases.csv?amounts=decimal", "", NULL));
+        tl_json_set(page->data, "csv", link_to(page, "/cases.csv?amounts=plain", "", NULL));
         if (tl_json_get(result, "next") != NULL)
             tl_json_set(page->data, "next",
                         link_to(page, "/cases", "", tl_json_get_str(result, "next")));

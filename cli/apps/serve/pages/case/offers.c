@@ -12,7 +12,7 @@ static const struct {
                {"ended", {"reversal", "refund"}},
                {"elsewhere", {"recall", "payment"}},
                {"dispute", {"dispute-end", "payment", "credit", "email", "call", "report"}},
-               {"hold", {"release", "payment", "email", "report"}},
+               {"hold", {"release", "payment", "report"}},
                {"plan", {"payment", "plan-move", "plan-change", "plan-end", "report"}},
                {"consumer", {"payment", "call", "promise", "plan", "dispute", "hold", "report"}},
                {NULL, {"payment", "email", "call", "promise", "plan", "dispute", "hold"}}};
@@ -160,10 +160,15 @@ void tl_case_offer_forms(const struct tl_open_case *c, const char *scope)
                     TL_OBJECT(TL_STR("title", form->title),
                               TL_TREE("link", tl_json_keep(tl_json_get(links, form->path)))));
     }
-    if ((c->page->can & TL_CAN_COLLECT) != 0 && !state_is("erased", c->standing, false))
+    if ((c->page->can & TL_CAN_COLLECT) != 0 && tl_json_get_bool(c->standing, "emails") &&
+        !state_is("erased", c->standing, false))
         tl_json_set(offers, "email",
                     TL_OBJECT(TL_STR("title", "Write an email"),
                               TL_TREE("link", tl_say("/outbox/write/%s", c->id))));
+    if ((c->page->can & TL_CAN_ADMIN) != 0 && tl_json_get(offers, "erase") == NULL &&
+        !tl_json_get_bool(c->standing, "erasable"))
+        tl_json_set(c->page->data, "kept_until",
+                    tl_say_date(tl_json_get(c->standing, "erasable_on")));
     tl_json_set(c->page->data, "actions", buttons_of(offers, c->standing, scope != NULL));
     TL_SET(c->page->data,
            TL_TREE("groups", groups_of(offers, tl_json_get(c->page->data, "actions"))),

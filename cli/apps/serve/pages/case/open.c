@@ -1,10 +1,12 @@
 /* Reads the case that a path names, and words the head of its pages. */
-#include "case.h"
+#include "private.h"
 
 #include "base/among.h"
 #include "base/card_numbers.h"
 #include "base/filed_number.h"
 #include "base/short_number.h"
+#include "reporting/table.h"
+#include "workspace/inside.h"
 
 const char *tl_case_purpose(const struct tl_page *page, const char *purpose)
 {
@@ -60,12 +62,30 @@ struct tl_json *tl_stage_tag(const char *stage)
                                                                                      : "plain"));
 }
 
+struct tl_json *tl_case_stage_tag(struct tl_page *page, const struct tl_json *row)
+{
+    const char *stage = tl_page_stage(row);
+    struct tl_casebook *book;
+
+    if ((tl_json_has_str(row, "stage", "resolution") || tl_json_has_str(row, "stage", "current")) &&
+        tl_workspace_book(page->ws, &book, &(struct tl_why){0}) == TL_OK)
+        TL_CASE_OF (c, book, tl_json_get_str(row, "case"))
+            stage = c->disputes.count > 0           ? "disputed"
+                    : c->deal == TL_DEAL_PLAN       ? "on_plan"
+                    : c->deal == TL_DEAL_SETTLEMENT ? "settling"
+                    : c->promise_on != TL_DATE_NONE ? "promised"
+                                                    : stage;
+    return tl_stage_tag(stage);
+}
+
 static struct tl_json *tags_of(const struct tl_json *standing)
 {
     const struct tl_json *flags = tl_json_get(standing, "flags");
     struct tl_json *tags = tl_json_array();
 
-    tl_json_add(tags, tl_stage_tag(tl_page_stage(standing)));
+    if (!tl_json_has_str(standing, "stage", "resolution") ||
+        tl_json_count(flags) == 0) /* a flag says it better */
+        tl_json_add(tags, tl_stage_tag(tl_page_stage(standing)));
     TL_EACH_ITEM (flag, flags) {
         const char *kind = tl_json_get_str(flag, "kind");
         struct tl_json *tag = tl_json_object();

@@ -22,7 +22,7 @@ static const struct choice states[] = {
     {"", "Any", 0, false},
     {"hold", "On hold", TL_ROLL_HELD, false},
     {"disputed", "Disputed", TL_ROLL_DISPUTED, false},
-    {"promised", "Promised to pay", TL_ROLL_PROMISED, false},
+    {"promised", "Promised, or on a plan", TL_ROLL_PROMISED, false},
     {"broken-plan", "Broken plan", TL_ROLL_PLAN_BROKEN, false},
     {"over-limit", "Over the credit limit", TL_ROLL_OVER_LIMIT, false},
     {"credit-hold", "On credit hold", TL_ROLL_CREDIT_HOLD, false},

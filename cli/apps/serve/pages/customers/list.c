@@ -6,10 +6,10 @@
 static struct tl_json *tags_of(const struct tl_json *row)
 {
     static const char *const flags[][3] = {
-        {"paused", "On hold", "bad"},        {"plan_broken", "Broken plan", "warn"},
-        {"disputed", "Disputed", "bad"},     {"promised", "Promised", "good"},
-        {"over_limit", "Over limit", "bad"}, {"credit_hold", "Credit hold", "warn"},
-        {"no_email", "No email", "warn"}};
+        {"paused", "On hold", "bad"},           {"plan_broken", "Broken plan", "warn"},
+        {"disputed", "Disputed", "bad"},        {"on_plan", "On a plan", "good"},
+        {"promised", "Promised", "good"},       {"over_limit", "Over limit", "bad"},
+        {"credit_hold", "Credit hold", "warn"}, {"no_email", "No email", "warn"}};
     const int64_t held = tl_json_get_int(row, "held_invoices");
     struct tl_json *tags = tl_json_array();
 
@@ -18,7 +18,8 @@ static struct tl_json *tags_of(const struct tl_json *row)
                     TL_OBJECT(TL_TREE("text", tl_say_count(held, "case on hold", "cases on hold")),
                               TL_STR("tone", "warn")));
     for (size_t i = 0; i < TL_COUNT(flags); i++) {
-        if (!tl_json_get_bool(row, flags[i][0]))
+        if (!tl_json_get_bool(row, flags[i][0]) ||
+            (strcmp(flags[i][0], "promised") == 0 && tl_json_get_bool(row, "on_plan")))
             continue;
         tl_json_add(tags, TL_OBJECT(TL_STR("text", flags[i][1]), TL_STR("tone", flags[i][2])));
     }
@@ -68,7 +69,7 @@ static void add_rows(struct tl_page *page, const struct tl_json *result)
            TL_TREE("matches", tl_say_count(matches, "customer", "customers")),
            TL_BOOL("several", matches > 1 && matches <= (int64_t)TL_MANY_MAX));
     tl_json_set(page->data, "csv",
-                tl_page_link_keeping(page, "/customers.csv?amounts=decimal", TL_CUSTOMER_FILTERS,
+                tl_page_link_keeping(page, "/customers.csv?amounts=plain", TL_CUSTOMER_FILTERS,
                                      NULL, NULL));
     tl_page_pager(page, &(struct tl_page_list){
                             .path = "/customers", .keeps = TL_CUSTOMER_FILTERS, .total = matches});

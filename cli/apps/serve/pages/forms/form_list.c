@@ -26,7 +26,7 @@ static const struct tl_form_field invoice_fields[] = {
     {.name = NULL}};
 
 static const struct tl_form_field payment_fields[] = {
-    {"case", "Account number", .look = TL_INPUT_SHORT},
+    {"case", "Account number", .look = TL_INPUT_SHORT, .required = true},
     {"amount_minor", .label = "Amount"},
     {"method", .label = "Paid by"},
     {"date", "Date", .note = "Leave it empty for today."},
@@ -219,7 +219,8 @@ const struct tl_plain_form tl_plain_forms[] = {
      .operation = &tl_op_placement_standing, .fields = standing_fields, .can = TL_CAN_MANAGE},
     {"payment", "Record a payment",
      .about = "This also works for an account that was recalled or returned.",
-     .button = "Save payment", .done = "The payment is recorded.", .back = "/money",
+     .button = "Save payment",
+     .done = "The payment is recorded.[  The amount is {entries.amount_minor}.]", .back = "/money",
      .operation = &tl_op_pay, .fields = payment_fields, .without = "customer currency",
      .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
     {"reversal", "Reverse a payment",

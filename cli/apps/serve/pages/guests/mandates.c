@@ -4,6 +4,7 @@
 #include "pages/areas.h"
 #include "pages/staff/rows.h"
 #include "web/operations.h"
+#include "web/picker.h"
 
 #include "tl/hosting.h"
 
@@ -48,11 +49,16 @@ static void show(struct tl_page *page)
         tl_page_ask(page, &tl_op_mandates, tl_page_args(page, &tl_op_mandates, "party"));
     const char *party = tl_page_member(page, tl_page_value(page, "party"));
 
+    struct tl_json *partners;
+
     if (result == NULL)
         return;
-    TL_SET(page->data, TL_TREE("mandates", tl_say_mandates(result, "/forms/mandate-accept")),
+    partners = tl_picker_names(page, TL_PICK_PARTY);
+    TL_SET(page->data, TL_BOOL("has_partners", tl_json_count(partners) > 0),
+           TL_TREE("mandates", tl_say_mandates(result, "/forms/mandate-accept")),
            TL_TREE("propose", TL_LINK("/forms/mandate", "party", party)),
            TL_TREE("end", TL_LINK("/forms/mandate-end", "party", party)));
+    tl_json_free(partners);
     tl_page_show(page, "guests/mandates", "Terms");
 }
 

@@ -4,7 +4,9 @@
 #include "pages/today/today.h"
 #include "web/words.h"
 
+#include "messages/preview.h"
 #include "tl/case_names.h"
+
 #include "tl/dry_run.h"
 #include "tl/settings.h"
 
@@ -122,8 +124,10 @@ static void message_add(struct tl_page *page, const struct tl_json *row)
 
     tl_json_share(item, row, "case number");
     TL_SET(item,
-           TL_TREE("link", TL_LINK(path, "by", tl_json_get_str(row, "channel"), "step",
-                                   tl_json_get_str(row, "step"))),
+           TL_TREE("link", tl_preview_has_step(tl_json_get_str(row, "step"))
+                               ? TL_LINK(path, "by", tl_json_get_str(row, "channel"), "step",
+                                         tl_json_get_str(row, "step"))
+                               : tl_json_str("/outbox")),
            TL_STR("channel", tl_money_wording(channels, tl_json_get_str(row, "channel"))),
            TL_STR("what", tl_money_wording(steps_words, tl_json_get_str(row, "step"))),
            TL_BOOL("formal", strstr(tl_json_get_str(row, "step"), "reminder") == NULL),

@@ -222,8 +222,8 @@ void tl_aging_show(struct tl_page *page)
                TL_TREE("all", a.band != NULL ? tl_page_link_keeping(page, HERE, "until by currency",
                                                                     NULL, NULL)
                                              : NULL),
-               TL_TREE("download", tl_page_link_keeping(page, HERE ".csv?amounts=decimal",
-                                                        "until by", NULL, NULL)));
+               TL_TREE("download", tl_page_link_keeping(page, HERE ".csv?amounts=plain", "until by",
+                                                        NULL, NULL)));
         tl_page_pager(page, &(struct tl_page_list){
                                 .path = HERE, .keeps = FILTERS, .total = (int64_t)a.count});
         tl_page_show(page, "portfolio/aging", "Aging");

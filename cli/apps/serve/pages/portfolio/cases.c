@@ -100,7 +100,7 @@ static struct tl_json *link_to(const struct list *l, const char *path, size_t fr
                    "row", l->request.row, "since", tl_page_value(page, "since"), "until",
                    tl_page_value(page, "until"), "currency", tl_page_value(page, "currency"),
                    "period", tl_page_value(page, "period"), "from", from != 0 ? number : NULL,
-                   "amounts", strstr(path, ".csv") != NULL ? "decimal" : NULL);
+                   "amounts", strstr(path, ".csv") != NULL ? "plain" : NULL);
 }
 
 static struct tl_json *part_of(const struct list *l, const struct tl_json *row)

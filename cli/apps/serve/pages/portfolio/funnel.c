@@ -74,7 +74,7 @@ static struct tl_json *table_of(const struct tl_json *all, const char *period)
         tl_json_add(headings, tl_portfolio_cell(figures[i].heading, true, NULL, NULL));
     tl_json_set(sums, "rows", rows_of(all, count, count + 1u));
     TL_SET(table, TL_STR("caption", tl_funnel_shape.title),
-           TL_TREE("csv", TL_LINK("/portfolio/funnel.csv", "period", period, "amounts", "decimal")),
+           TL_TREE("csv", TL_LINK("/portfolio/funnel.csv", "period", period, "amounts", "plain")),
            TL_TREE("headings", headings), TL_TREE("rows", rows_of(all, 0, count)),
            TL_TREE("sums", sums));
     return table;
@@ -121,7 +121,7 @@ void tl_portfolio_send_funnel(struct tl_page *page)
 
     if (!tl_counts_get(page, &counts)) {
         if (counts.period != NULL)
-            tl_page_show(page, "portfolio/overview", "Portfolio");
+            tl_page_show(page, "portfolio/overview", "Reports");
         return;
     }
     rows = tl_json_keep(tl_counts_rows(&counts, "funnel"));

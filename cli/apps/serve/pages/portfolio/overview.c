@@ -122,7 +122,8 @@ static void set_cards(struct tl_page *page, const struct tl_counts *counts)
     set_table(page, "agencies", counts, TL_REPORT_BY_AGENCY);
     set_table(page, "creditors", counts, TL_REPORT_BY_CREDITOR);
     set_table(page, "collectors", counts, TL_REPORT_BY_COLLECTOR);
-    set_table(page, "strategies", counts, TL_REPORT_BY_STRATEGY);
+    if (!tl_page_is_alone(page)) /* it compares the versions of policies */
+        set_table(page, "strategies", counts, TL_REPORT_BY_STRATEGY);
 }
 
 static void show_overview(struct tl_page *page)
@@ -138,7 +139,7 @@ static void show_overview(struct tl_page *page)
     } else if (counted) {
         tl_json_set_bool(page->data, "empty", true);
     }
-    tl_page_show(page, "portfolio/overview", "Portfolio");
+    tl_page_show(page, "portfolio/overview", "Reports");
 }
 
 /* The rows that the page shows, so that the file has the same figures. */
@@ -153,7 +154,7 @@ static void send_figures(struct tl_page *page)
 
     if (!tl_counts_get(page, &counts)) {
         if (counts.period != NULL)
-            tl_page_show(page, "portfolio/overview", "Portfolio");
+            tl_page_show(page, "portfolio/overview", "Reports");
         return;
     }
     rows = view != NULL ? tl_json_keep(tl_counts_rows(&counts, name)) : NULL;

@@ -224,7 +224,7 @@ struct tl_json *tl_shown_table(const struct tl_shown *shown)
         if (is_shown(shown, c))
             tl_json_add(headings, tl_portfolio_cell(c->label, true, NULL, NULL));
     TL_SET(table, TL_STR("caption", shown->view->title),
-           TL_TREE("csv", TL_LINK("/portfolio/figures.csv", "amounts", "decimal", "figure",
+           TL_TREE("csv", TL_LINK("/portfolio/figures.csv", "amounts", "plain", "figure",
                                   tl_name_of(&tl_report_by_words, shown->view->by), "period",
                                   shown->period)),
            TL_TREE("headings", headings), TL_TREE("rows", rows_of(shown, 0, shown->count)));

@@ -127,6 +127,7 @@ static void form_set(struct tl_page *page, const struct tl_json *schedule, bool 
     tl_json_set_bool(form, "payers", tl_json_has_str(form, "campaign", "paid_before"));
     tl_json_set_bool(form, "spares", tl_json_has_str(form, "spare_reliable", "yes"));
     tl_json_set_bool(form, "no_campaign", tl_json_has_str(form, "campaign", "none"));
+    tl_json_set_str(form, "fee_was", tl_json_get_str(tl_json_get(schedule, "values"), "fee"));
     tl_json_set_bool(form, "flat", tl_json_has_str(form, "fee_kind", "flat"));
     tl_json_set_bool(form, "monthly", tl_json_has_str(form, "fee_kind", "monthly"));
     tl_json_set(form, "consumer",
@@ -338,6 +339,13 @@ void tl_schedule_post(struct tl_page *page)
 
     if (!adds && tl_page_value(page, "like") != NULL) { /* or it would change the standard one */
         tl_page_error(page, "new_name", "give the new schedule a name");
+        show(page, true);
+    } else if (tl_page_value(page, "fee_kind") == NULL && tl_page_value(page, "fee") != NULL &&
+               strcmp(tl_page_exact(page, "fee"), tl_page_exact(page, "fee_was")) != 0 &&
+               tl_page_value(page, "save") == NULL && tl_page_value(page, "back") == NULL) {
+        tl_page_error(page, "fee_kind",
+                      "you entered a fee, but “None” is chosen.  Choose a flat or a monthly fee, "
+                      "or empty the amount");
         show(page, true);
     } else if (tl_page_value(page, "back") == NULL && tl_page_value(page, "save") == NULL) {
         preview(page);

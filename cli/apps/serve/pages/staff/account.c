@@ -96,7 +96,7 @@ static void turn_codes_on(struct tl_page *page)
 static void turn_codes_off(struct tl_page *page)
 {
     if (tl_page_requires_codes(page)) {
-        (void)tl_page_refuse(page, 403, "your operator requires codes of everybody");
+        (void)tl_page_refuse(page, 403, "codes are required of everybody here");
         return;
     }
     /* Both forms of the page have a field named password. */

@@ -103,7 +103,7 @@ static void tag_days(struct tl_json *row, int64_t days)
                                          : "plain");
 }
 
-static struct tl_json *worded(const struct tl_json *row)
+static struct tl_json *worded(struct tl_page *page, const struct tl_json *row)
 {
     static const char *const dates[] = {"date", "deadline_on", "received_on"};
     struct tl_json *out = tl_staff_row_copy(row);
@@ -112,6 +112,7 @@ static struct tl_json *worded(const struct tl_json *row)
         tl_json_set(out, dates[i], tl_say_date(tl_json_get(row, dates[i])));
     if (tl_json_get(row, "case") != NULL)
         tl_json_set(out, "number", tl_case_number(row));
+    tl_json_set_given(out, "member", tl_page_member(page, tl_json_get_chars(row, "member")));
     if (tl_json_get(row, "days_left") != NULL)
         tag_days(out, tl_json_get_int(row, "days_left"));
     if (tl_json_get(row, "violations") != NULL)
@@ -127,7 +128,7 @@ static struct tl_json *worded(const struct tl_json *row)
 }
 
 /* NULL while the rows are not known. */
-static struct tl_json *list_of(const struct tl_json *rows, size_t most)
+static struct tl_json *list_of(struct tl_page *page, const struct tl_json *rows, size_t most)
 {
     struct tl_json *list;
     struct tl_json *shown;
@@ -137,7 +138,7 @@ static struct tl_json *list_of(const struct tl_json *rows, size_t most)
     list = tl_json_object();
     shown = tl_json_array();
     for (size_t i = 0; i < tl_json_count(rows) && i < most; i++)
-        tl_json_add(shown, worded(tl_json_at(rows, i)));
+        tl_json_add(shown, worded(page, tl_json_at(rows, i)));
     tl_json_set_bool(list, "has_rows", tl_json_count(rows) > 0);
     tl_json_set(list, "rows", shown);
     return list;
@@ -164,12 +165,12 @@ static void show_overview(struct tl_page *page)
             total = TL_OBJECT(TL_TREE("text", tl_say_number(number)), TL_BOOL("any", number > 0));
             tl_json_set(out, member.key, total);
         }
-        tl_json_set(out, "rules", list_of(tl_json_get(totals, "rules"), TL_PAGE_ROWS));
+        tl_json_set(out, "rules", list_of(page, tl_json_get(totals, "rules"), TL_PAGE_ROWS));
         tl_json_set(page->data, "totals", out);
     }
     for (size_t i = 0; i < TL_COUNT(lists); i++)
         tl_json_set(page->data, lists[i],
-                    list_of(tl_page_figures(page, &figures, args_of(lists[i], FEW)), FEW));
+                    list_of(page, tl_page_figures(page, &figures, args_of(lists[i], FEW)), FEW));
     tl_page_show(page, "staff/compliance", "Compliance");
 }
 
@@ -246,7 +247,7 @@ static void show_list(struct tl_page *page, const char *list, const char *templa
         return;
     }
     rows = args != NULL ? tl_page_figures(page, &figures, args) : NULL;
-    tl_json_set(page->data, "list", list_of(rows, TL_PAGE_ROWS));
+    tl_json_set(page->data, "list", list_of(page, rows, TL_PAGE_ROWS));
     add_links(page, list, rows);
     tl_page_show(page, template, title);
 }

@@ -1,7 +1,9 @@
 /* The staff's accounts, for an admin. */
 #include "pages/areas.h"
 #include "rows.h"
+#include "staff/codes_required.h"
 #include "web/words.h"
+#include "workspace/inside.h"
 
 #include "workspace/bureau_work.h"
 
@@ -113,6 +115,10 @@ static void show_people(struct tl_page *page)
         status = tl_staff_free_seats(page->ws, &seats, &why);
     TL_SET(page->data, TL_TREE("people", lists[0]), TL_TREE("former", lists[1]));
     tl_json_set(page->data, "roles", roles_of(page, tl_page_value(page, "role")));
+    if (page->ws->guest == 0 && status == TL_OK)
+        tl_json_set(page->data, "codes",
+                    TL_OBJECT(TL_BOOL("required", tl_staff_codes_are_required(&page->ws->records)),
+                              TL_BOOL("has_own", page->me.has_codes || page->me.by_provider)));
     if (seats > 0)
         tl_json_set(page->data, "room", tl_say_count(seats, "more person", "more people"));
     if (tl_page_is_ok(page, status, &why))
@@ -240,9 +246,29 @@ static void remove_person(struct tl_page *page)
     }
 }
 
+static void require_codes(struct tl_page *page)
+{
+    const bool required = strcmp(tl_page_exact(page, "codes"), "required") == 0;
+    struct tl_why why = {0};
+    const enum tl_status status =
+        page->ws->guest != 0 ? tl_why_set(&why, TL_ERR_DENIED, "only your agency can require that")
+        : required && !page->me.has_codes && !page->me.by_provider
+            ? tl_why_set(&why, TL_ERR_USAGE,
+                         "first set up your own authenticator app, under Your account")
+            : tl_staff_codes_require(page->ws, required, &why);
+
+    if (!tl_page_done(page, status, &why,
+                      required
+                          ? "From now on, staff without an authenticator app reach only its setup."
+                          : "This page no longer requires an authenticator app.",
+                      PATH))
+        show_people(page);
+}
+
 const struct tl_page_route tl_people_routes[] = {
     {"GET", PATH, show_people, TL_CAN_ADMIN, 0},
     {"POST", PATH, add_person, TL_CAN_ADMIN, 0},
+    {"POST", PATH "/codes", require_codes, TL_CAN_ADMIN, 0},
     {"GET", PATH "/{seat}", show_person, TL_CAN_ADMIN, 0},
     {"POST", PATH "/{seat}/role", set_role, TL_CAN_ADMIN, 0},
     {"POST", PATH "/{seat}/link", new_link, TL_CAN_ADMIN, 0},

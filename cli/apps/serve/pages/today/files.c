@@ -37,7 +37,8 @@ void tl_desk_files(struct tl_page *page)
 
     if (survey != NULL)
         add_exports(page, survey);
-    tl_desk_show(page, "work", "files", "Lists and results");
+    tl_json_set_bool(page->data, "consumer_law", tl_page_shows_consumer_law(page));
+    tl_desk_show(page, "lists", "files", "Exports");
 }
 
 /* ---- a list ---- */

@@ -21,7 +21,15 @@ struct tl_json *tl_desk_count(int64_t number, const char *one, const char *many)
 
 struct tl_json *tl_desk_cause(const char *text)
 {
-    static const char *const words[][2] = {{"no address ", "no mailing address "},
+    return tl_desk_cause_within(text, true);
+}
+
+struct tl_json *tl_desk_cause_within(const char *text, bool begins)
+{
+    static const char *const words[][2] = {{"email: no email ", "no email "},
+                                           {"; letter: no mailing ", ", and no mailing "},
+                                           {"; letter: no address ", ", and no mailing address "},
+                                           {"no address ", "no mailing address "},
                                            {"in the vault", "on file"},
                                            {"the vault: ", ""},
                                            {"the ledger: ", ""},
@@ -46,7 +54,7 @@ struct tl_json *tl_desk_cause(const char *text)
         text += strlen(words[i][0]);
     }
     plain[len] = '\0';
-    if (plain[0] >= 'a' && plain[0] <= 'z')
+    if (begins && plain[0] >= 'a' && plain[0] <= 'z')
         plain[0] = (char)(plain[0] - 'a' + 'A');
     return len > 0 ? tl_json_str(plain) : NULL;
 }

@@ -117,6 +117,29 @@ static void add_collected(struct tl_page *page, const struct tl_json *survey)
 
 /* ---- tasks ---- */
 
+/* What a hold is about, what waits, and what to do, in place of its line for a terminal. */
+static void describe_hold(struct tl_page *page, struct tl_json *to, const struct tl_json *hold,
+                          bool named)
+{
+    const int64_t debts = tl_json_get_int(hold, "debts");
+    struct tl_json *owed = tl_say_row_amount(hold, "owed_minor");
+    struct tl_json *count = tl_say_count(debts, tl_page_is_alone(page) ? "invoice" : "account",
+                                         tl_page_is_alone(page) ? "invoices" : "accounts");
+    struct tl_json *remedy = tl_say_sentence(tl_json_get_str(hold, "remedy"));
+
+    tl_json_set(to, "text",
+                named ? tl_say("owes %s: %s.", tl_json_chars(owed), tl_json_get_str(hold, "text"))
+                      : tl_say_sentence(tl_json_get_str(hold, "text")));
+    TL_TEXT(scope, " for %s with %s owed", tl_json_chars(count),
+            owed != NULL ? tl_json_chars(owed) : "");
+    tl_json_set(to, "detail",
+                tl_say("%s Until then this holds %s%s.", tl_json_chars(remedy),
+                       tl_json_get_str(hold, "holds"), owed != NULL && !named ? scope : ""));
+    tl_json_free(owed);
+    tl_json_free(count);
+    tl_json_free(remedy);
+}
+
 static void fill_task(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     const bool named = tl_json_get(row, "case") != NULL;
@@ -127,13 +150,26 @@ static void fill_task(struct tl_page *page, struct tl_json *to, const struct tl_
 
     tl_json_share(to, row, "button");
     TL_SET(to, TL_BOOL("named", named), TL_STR("link", tl_json_get_str(row, "page")),
-           TL_TREE("text", named   ? tl_json_str(text)
-                           : cause ? tl_desk_cause(text)
+           TL_TREE("text", cause   ? tl_desk_cause_within(text, !named)
+                           : named ? tl_json_str(text)
                                    : tl_say_sentence(text)),
            TL_BOOL("urgent", tl_json_get_bool(row, "urgent") || tl_json_get_bool(row, "failed")));
     if (tl_json_get(row, "detail") != NULL)
         tl_json_set(to, "detail", tl_say_sentence(tl_json_get_str(row, "detail")));
+    if (tl_json_get(row, "hold") != NULL)
+        describe_hold(page, to, tl_json_get(row, "hold"), named);
     tl_desk_describe_dropped(page, to, row);
+}
+
+/* The caller gets the row.  That of a hold on one debt then names its customer. */
+static struct tl_json *with_its_debt(const struct tl_json *task)
+{
+    const struct tl_json *hold = tl_json_get(task, "hold");
+    struct tl_json *row = tl_json_keep(task);
+
+    if (tl_json_get_int(hold, "debts") == 1 && tl_json_get(hold, "currency") != NULL)
+        tl_json_share_given(row, hold, "case");
+    return row;
 }
 
 /* Only an admin can act on these.  The page is more urgent than they are, so a failure hides them.
@@ -173,7 +209,7 @@ static int64_t add_tasks(struct tl_page *page, const struct tl_json *survey,
                 holds++;
             else if (!tl_json_get_bool(row, "summed") &&
                      ((unsigned)tl_json_get_int(row, "can") & ~page->can) == 0)
-                tl_json_add(lists[tl_json_get_bool(row, "news")], tl_json_keep(row));
+                tl_json_add(lists[tl_json_get_bool(row, "news")], with_its_debt(row));
         add_admins_tasks(page, lists[0]);
         count = (int64_t)tl_json_count(lists[0]);
         TL_SET(

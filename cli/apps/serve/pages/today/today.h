@@ -17,6 +17,8 @@ void tl_desk_date(struct tl_json *to, const struct tl_json *from, const char *ke
 struct tl_json *tl_desk_count(int64_t number, const char *one, const char *many);
 /* A cause that the library gives, without rule numbers and in the staff's words. */
 struct tl_json *tl_desk_cause(const char *text);
+/* The same with a capital only if it `begins` a sentence. */
+struct tl_json *tl_desk_cause_within(const char *text, bool begins);
 
 const struct tl_json *tl_desk_survey(struct tl_page *page);
 /* Marks the tab, and shows today/NAME. */
