@@ -16,12 +16,15 @@ def follow(tab, text):
     tab.locator("main").get_by_role("link", name=text).first.click()
 
 
-def join(chromium, server, invite, name):
+def join(chromium, server, invite, name, more=()):
     staff = chromium.tab(server.url, NARROW, visitor=sign_in(server, "manager"))
     staff.goto("/settings/guests")
     follow(staff, invite)
     staff.get_by_label("Business name").fill(name)
     staff.get_by_label("Commission, in percent").fill("25")
+    staff.locator("main summary").click()
+    for label, text in more:
+        staff.get_by_label(label).fill(text)
     chromium.check(staff, "guest-invite")
     press(staff, "Invite and show the link")
     tab = chromium.tab(server.url, NARROW)
@@ -90,8 +93,7 @@ def agree_on_mandate(chromium, staff, client):
     staff.goto("/settings/guests")
     for text in ("Alder Dental", "Terms", "Propose terms"):
         follow(staff, text)
-    staff.get_by_label("The attorney's fee, in percent").fill("15")
-    staff.get_by_label("Costs that it may advance on one debt").fill("500")
+    staff.get_by_label("Least settlement without approval").fill("80")
     chromium.check(staff, "mandate-proposal")
     press(staff, "Propose these terms")
     chromium.check(staff, "mandate-terms")
@@ -99,6 +101,7 @@ def agree_on_mandate(chromium, staff, client):
     follow(client, "Read them")
     chromium.check(client, "mandate-offer")
     press(client, "Accept these terms")
+    client.get_by_text("counts from tomorrow").wait_for()
 
 
 def forward_suit(chromium, staff, client):
@@ -138,7 +141,7 @@ def close_month(chromium, staff):
 
 def work_under_mandate(chromium, m, server):
     """The agency takes on a client, corrects, refunds, forwards a suit and closes the month, all on the pages."""
-    client = join(chromium, server, "Invite a client", "Alder Dental")
+    client = join(chromium, server, "Invite a client", "Alder Dental", (("The attorney’s fee", "15"), ("Costs that it may advance", "500")))
     manager = sign_in(server, "manager", "Max Agent")
     staff = chromium.tab(server.url, NARROW, visitor=manager)
     agree_on_mandate(chromium, staff, client)

@@ -524,6 +524,20 @@ static void check_request(struct address_change *c, const struct tl_address_requ
         tl_act_fail(&c->a, TL_ERR_USAGE, "status", "only a phone number can be reassigned");
 }
 
+/* Writes the records of each debtor who is meant, in one transaction. */
+static void write_each(struct address_change *c,
+                       void (*write_one)(const struct debtor *, const struct tl_address_request *),
+                       const struct tl_address_request *request)
+{
+    if (c->a.status != TL_OK)
+        return;
+    tl_db_begin(c->a.records->db);
+    for (size_t i = 0; i < c->a.debts; i++)
+        if (is_meant(c, i))
+            write_one(&c->debtor[i], request);
+    commit(&c->a);
+}
+
 enum tl_status tl_address_record(struct tl_workspace *ws, const struct tl_address_request *request,
                                  struct tl_sink *sink, struct tl_why *why)
 {
@@ -548,21 +562,9 @@ enum tl_status tl_address_record(struct tl_workspace *ws, const struct tl_addres
             main = main && query_of(&c.debtor[i], request->address).main;
         cases++;
     }
-    if (c.a.status == TL_OK) {
-        tl_db_begin(c.a.records->db);
-        for (size_t i = 0; i < c.a.debts; i++)
-            if (is_meant(&c, i))
-                mark_wrong_number(&c.debtor[i], request);
-        commit(&c.a);
-    }
+    write_each(&c, mark_wrong_number, request);
     tl_act_send(&c.a);
-    if (c.a.status == TL_OK) {
-        tl_db_begin(c.a.records->db);
-        for (size_t i = 0; i < c.a.debts; i++)
-            if (is_meant(&c, i))
-                store_address(&c.debtor[i], request);
-        commit(&c.a);
-    }
+    write_each(&c, store_address, request);
     forget(&c);
     status = tl_act_free(&c.a);
     if (status == TL_OK)

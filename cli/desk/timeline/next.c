@@ -303,6 +303,24 @@ static void say_shared(struct tl_line *line, struct tl_casebook *book,
     tl_json_free(numbers);
 }
 
+/* `shared` is NULL if the promise is for this debt alone.  The contract judges a promise only on
+ * its day, so one that is paid early is still on the case. */
+static void flag_promise(struct step_flags *f, struct tl_casebook *book, const struct tl_case *c,
+                         const struct tl_shared_agreement *shared)
+{
+    const bool is_paid = shared == NULL && tl_promise_counted(c) >= c->promise_minor;
+
+    tl_line_add(&f->line, is_paid ? "Paid as promised: " : "Promised ");
+    if (shared != NULL)
+        say_shared(&f->line, book, shared);
+    else
+        tl_line_money(&f->line, c->promise_minor);
+    if (is_paid)
+        flag(f, "promise", NULL);
+    else
+        flag_dated(f, "promise", " by ", c->promise_on);
+}
+
 static void flag_terms(struct step_flags *f, struct tl_casebook *book, const struct tl_case *c,
                        const struct tl_shared_agreement *all)
 {
@@ -310,21 +328,8 @@ static void flag_terms(struct step_flags *f, struct tl_casebook *book, const str
     const bool plan = c->deal == TL_DEAL_PLAN || c->deal == TL_DEAL_PLAN_OFFERED;
     const bool offered = c->deal == TL_DEAL_PLAN_OFFERED || c->deal == TL_DEAL_SETTLEMENT_OFFERED;
 
-    if (c->promise_on != TL_DATE_NONE) {
-        /* The contract judges it only on its day. */
-        const bool is_paid =
-            (all->count <= 1 || shared_plan) && tl_promise_counted(c) >= c->promise_minor;
-
-        tl_line_add(&f->line, is_paid ? "Paid as promised: " : "Promised ");
-        if (all->count > 1 && !shared_plan)
-            say_shared(&f->line, book, all);
-        else
-            tl_line_money(&f->line, c->promise_minor);
-        if (is_paid)
-            flag(f, "promise", NULL);
-        else
-            flag_dated(f, "promise", " by ", c->promise_on);
-    }
+    if (c->promise_on != TL_DATE_NONE)
+        flag_promise(f, book, c, all->count > 1 && !shared_plan ? all : NULL);
     if (c->deal == TL_DEAL_NONE)
         return;
     tl_line_add(&f->line, plan ? "Payment plan " : "Settlement ");

@@ -170,7 +170,7 @@ static void accept_terms(struct tl_page *page)
         show_terms(page);
         return;
     }
-    tl_page_notice(page, "The terms are accepted");
+    tl_page_notice(page, "The terms are accepted.  A change to agreed terms counts from tomorrow");
     tl_page_go(page, "/settings");
 }
 

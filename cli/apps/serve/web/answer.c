@@ -128,7 +128,7 @@ static const char *cause_of(const struct tl_page *page, enum tl_status status,
 {
     if (root_of(page)[0] != '\0' && status != TL_ERR_FULL && status != TL_ERR_NOT_FOUND &&
         (tl_status_fault(status) == TL_FAULT_ENV || status == TL_ERR_CORRUPT))
-        return "the server cannot do this now.  Try again later, or tell your host";
+        return "the server cannot do this now.  Try again later, or tell whoever invited you";
     return why->text[0] != '\0' ? why->text : tl_status_text(status);
 }
 
