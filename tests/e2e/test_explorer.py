@@ -144,7 +144,7 @@ def trails(ledger, auditor):
     violations.submit("Show", 422, since="2026-04-01", until="2026-03-01").has("before the first")
     rows = table(violations.submit("Show", member="agency-a").follow("Download all as CSV"))
     same({(row["type"], row["member"], row["case"]) for row in rows}, {("VIOLATION", "agency-a", own)}, "the violations' file")
-    auditor.get(f"/ledger/records/{rows[-1]['leaf']}").has("Why it was decided", "The rule:", "Source:", "Called and spoke")
+    auditor.get(f"/ledger/records/{rows[-1]['leaf']}").has("Why it was decided", "outside the hours for contact", "Source:", "Called and spoke")
     auditor.get("/ledger/membership").has("Epoch 1, from block", "321")
 
     placed = auditor.get("/ledger/cases").submit("Show", agency="agency-a")
