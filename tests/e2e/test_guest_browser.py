@@ -62,7 +62,7 @@ def pay(chromium, tab, number):
     chromium.check(tab, f"guest-account-{number}")
 
 
-def agree(chromium, m, tab):
+def agree(chromium, m, tab, button):
     """The browser remembers the organization code."""
     m.go(NEXT_MONTH)
     tab.goto("/guest/")
@@ -71,9 +71,9 @@ def agree(chromium, m, tab):
     press(tab, "Sign in")
     chromium.check(tab, "guest-overview")
     follow(tab, "Check the statement")
-    tab.get_by_role("link", name="We have").click()
-    tab.get_by_role("button", name="We have").click()
-    tab.get_by_text("the month is settled").wait_for()
+    tab.get_by_role("link", name=button).click()
+    tab.get_by_role("button", name=button).click()
+    tab.get_by_text("month is settled").wait_for()
     chromium.check(tab, "guest-statement")
 
 
@@ -169,14 +169,14 @@ def guest_browser(build, _):
             pay(chromium, tab, "A-1")
             follow(tab, "Recall the account")
             press(tab, "Recall account")
-            agree(chromium, m, tab)
+            agree(chromium, m, tab, "Settle the month without a remittance")
         with Host(build, "creditor,servicer") as m, Server(m.node) as server:
             tab = join(chromium, server, "Invite a collector", "North Recovery")
             m.invoice("D-1", "Ada Works", "9000.00")
             m.node.run("placement", "offer", "D-1", m.node.ask("guest", "list")[0]["guest"])
             pay(chromium, tab, "D-1")
             m.node.run("placement", "recall", "D-1")
-            agree(chromium, m, tab)
+            agree(chromium, m, tab, "We have sent")
             tab.set_viewport_size({"width": WIDE, "height": 800})
             tab.goto("/guest/settings")
             chromium.check(tab, "guest-terms")

@@ -69,6 +69,8 @@ static void show_statements(struct tl_page *page)
     tl_page_show(page, "guest/statements", "Statements");
 }
 
+#define NO_REMITTANCE "Settle the month without a remittance"
+
 /* The caller gets the words of the button that settles the month, or NULL if none waits.  They name
  * the money, because the ledger takes it out of the agency's trust account. */
 static struct tl_json *settling_words(const struct tl_page *page, const struct tl_json *rows)
@@ -85,7 +87,7 @@ static struct tl_json *settling_words(const struct tl_page *page, const struct t
         tl_json_free(amount);
     }
     if (amounts[0] == '\0')
-        return waits ? tl_json_str("Settle the month without a remittance") : NULL;
+        return waits ? tl_json_str(NO_REMITTANCE) : NULL;
     return tl_say(tl_guest_is_client(page) ? "We have received %s" : "We have sent %s", amounts);
 }
 
@@ -141,6 +143,11 @@ static void record_remittance(struct tl_page *page)
                        "the agency then no longer holds this money for you. It cannot be undone."
                      : "Do this only once you have sent the money. It settles the month, and "
                        "cannot be undone.";
+    if (strcmp(form.button, NO_REMITTANCE) == 0) {
+        form.title = "Settle the month";
+        form.about = "The agency has no money to send for this month. This cannot be undone.";
+        form.done = "The month is settled.";
+    }
     if (month != NULL)
         use_month_form(page, &form);
     tl_json_free(words);
