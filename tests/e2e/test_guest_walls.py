@@ -176,7 +176,7 @@ def agencies(build):
             m.invoice(number, name, "9000.00")
             m.node.run("placement", "offer", number, first.id)
         api.post("/v1/guest/payments", case="D-2", amount_minor=1000, ref="881")
-        south.account("ZEBRA-9").follow("Record a step of the suit").submit("Save step", 422, step="served").has("no suit is approved")
+        south.get(south.account("ZEBRA-9").lacks("Record a step of the suit").path + "/suit").submit("Save step", 422, step="served").has("no suit is approved")
         rival.post("/v1/guest/requests", case="ZEBRA-9", kind="suit", until="2026-12-31")
         m.node.run("placement", "answer", m.node.ask("placement", "requests")["requests"][0]["request"], "approve")
         south.account("ZEBRA-9").follow("Record a step of the suit").submit("Save step").has("Have the suit served", "Its deadline")

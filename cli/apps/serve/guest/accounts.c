@@ -84,6 +84,8 @@ static bool fits(const struct tl_guest_form *form, const struct tl_json *account
                tl_json_has_str(account, "state", "returned");
     if (form->operation == &tl_op_guest_pay_reverse)
         return has_own_payment(account);
+    if (form->operation == &tl_op_guest_suit_record && tl_json_get(account, "suit") == NULL)
+        return false;
     if (form->operation == &tl_op_guest_correct)
         return tl_json_get_bool(account, "may_correct");
     return form->when == TL_GUEST_ALWAYS || tl_json_get_bool(account, "held");
