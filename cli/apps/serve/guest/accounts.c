@@ -140,6 +140,42 @@ static struct tl_json *requests_of(const struct tl_page *page, const struct tl_j
     return requests;
 }
 
+/* A form makes up a reference where none is typed.  The reader needs that only to say which of two
+ * equal payments to reverse. */
+static bool shows_reference(const struct tl_json *payments, const struct tl_json *row)
+{
+    static const char made_up[] = "page-";
+
+    TL_EACH_ITEM (other, payments)
+        if (other != row &&
+            tl_json_get_int(other, "amount_minor") == tl_json_get_int(row, "amount_minor") &&
+            tl_json_has_str(other, "paid_on", tl_json_get_str(row, "paid_on")))
+            return true;
+    return strncmp(tl_json_get_str(row, "payment"), made_up, strlen(made_up)) != 0;
+}
+
+static struct tl_json *payments_table(struct tl_page *page, const struct tl_json *account)
+{
+    const struct tl_json *payments = tl_json_get(account, "payments");
+    struct tl_json *rows = tl_json_array();
+    struct tl_json *shown;
+    struct tl_json *table;
+
+    TL_EACH_ITEM (payment, payments) {
+        struct tl_json *row = tl_json_object();
+
+        tl_json_share(row, payment, "date paid_to to_agency amount_minor currency");
+        if (shows_reference(payments, payment))
+            tl_json_share(row, payment, "payment");
+        tl_json_add(rows, row);
+    }
+    shown = TL_OBJECT(TL_TREE("payments", rows));
+    table = tl_guest_table(page, tl_op_guest_account.shape, "payments", shown,
+                           "date paid_to payment amount_minor");
+    tl_json_free(shown);
+    return table;
+}
+
 /* An agency has the documents only while it holds the account.  NULL: it has answered. */
 static const struct tl_json *documents_of(struct tl_page *page, const struct tl_json *account)
 {
@@ -173,9 +209,7 @@ static void show_account(struct tl_page *page)
         TL_TREE("debtor", pairs_of(tl_json_get(account, "debtor"), "field", "value")),
         TL_TREE("progress", pairs_of(tl_json_get(account, "progress"), "date", "text")),
         TL_TREE("requests", requests_of(page, tl_json_get(account, "requests"))));
-    tl_json_set(
-        data, "payments",
-        tl_guest_table(page, shape, "payments", account, "date paid_to payment amount_minor"));
+    tl_json_set(data, "payments", payments_table(page, account));
     tl_json_set(data, "documents", tl_json_keep(tl_json_get(documents, "documents")));
     add_actions(page, account);
     tl_page_show(page, "guest/account", "Account");
