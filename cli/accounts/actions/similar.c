@@ -5,7 +5,9 @@
 #include "base/fnv.h"
 #include "base/mem.h"
 #include "base/near.h"
+#include "client/asks.h"
 #include "people/person.h"
+#include "reporting/table.h"
 #include "result/emit.h"
 
 #include "tl/file.h"
@@ -99,33 +101,63 @@ static void hash_place(struct tl_hash *out, const struct tl_work_person *person)
     tl_wipe(room, sizeof room);
 }
 
-static bool take(struct search *s, const struct tl_db_row *row)
+static void describe(struct someone *one, const struct tl_personal *data)
 {
-    struct tl_work_person person;
-    struct someone one = {.trait_at = 0};
-    struct tl_why cause = {0};
-    struct tl_id id;
-    enum tl_status status = TL_ERR_CORRUPT;
+    struct tl_work_person person = {.identity.born_on = TL_DATE_NONE};
 
-    if (tl_unhex(id.b, sizeof id.b, (const char *)tl_row_bytes(row, "one").ptr))
-        status = tl_work_person_read(&person, s->a->ws->client, &id, "customer-similar", &cause);
+    tl_work_person_take(&person, data);
+    one->name = tl_mem_copy(person.name, strlen(person.name));
+    one->words = plain_words(person.name);
+    hash_words(&one->trait[NAME], one->words);
+    if (strpbrk(person.street, "0123456789") != NULL)
+        hash_place(&one->trait[ADDRESS], &person);
+    if (strchr(person.email, '@') != NULL)
+        tl_work_person_address(&one->trait[EMAIL], &person, true);
+    one->trait[NUMBER] = person.identity.number;
+    tl_wipe(&person, sizeof person);
+}
+
+/* Reads the people of the last customers, one for each question.  A customer of whom the vault has
+ * nothing is dropped. */
+static void read_page(struct search *s, struct tl_asks *asks)
+{
+    const size_t first = s->count - asks->count;
+    struct tl_why cause = {0};
+    enum tl_status status = tl_asks_send(asks, s->a->ws->client, &cause);
+
+    s->count = first;
+    for (size_t i = 0; i < asks->count; i++) {
+        struct someone one = s->one[first + i];
+        struct tl_personal data;
+
+        if (status == TL_OK || status == TL_ERR_NOT_FOUND)
+            status = tl_asks_take(asks, i, &tl_personal_record, &data, &cause);
+        if (status == TL_OK) {
+            describe(&one, &data);
+            s->one[s->count++] = one;
+        } else {
+            tl_mem_free(one.customer);
+        }
+    }
     if (status != TL_OK && status != TL_ERR_NOT_FOUND)
         tl_act_fail(s->a, status, NULL, "cannot read a customer's name: %s", cause.text);
-    if (status != TL_OK)
-        return s->a->status == TL_OK;
-    one.customer = tl_mem_copy((const char *)tl_row_bytes(row, "known_as").ptr,
-                               tl_row_bytes(row, "known_as").len);
-    one.name = tl_mem_copy(person.name, strlen(person.name));
-    one.words = plain_words(person.name);
-    hash_words(&one.trait[NAME], one.words);
-    if (strpbrk(person.street, "0123456789") != NULL)
-        hash_place(&one.trait[ADDRESS], &person);
-    if (strchr(person.email, '@') != NULL)
-        tl_work_person_address(&one.trait[EMAIL], &person, true);
-    one.trait[NUMBER] = person.identity.number;
-    tl_wipe(&person, sizeof person);
-    TL_APPEND(s->one, s->count, s->cap, one);
-    return true;
+    tl_asks_clear(asks);
+}
+
+static bool take(struct search *s, struct tl_asks *asks, const struct tl_db_row *row)
+{
+    const struct tl_bytes known_as = tl_row_bytes(row, "known_as");
+    struct tl_vault_query query = {.purpose = tl_bytes_str("customer-similar")};
+
+    if (!tl_unhex(query.case_id.b, TL_ID_BYTES, (const char *)tl_row_bytes(row, "one").ptr)) {
+        tl_book_damaged(s->a->book, "case", tl_row_bytes(row, "one"));
+        return false;
+    }
+    *TL_APPENDED(s->one, s->count, s->cap) =
+        (struct someone){.customer = tl_mem_copy((const char *)known_as.ptr, known_as.len)};
+    if (tl_asks_add(asks, &tl_vault_query_record, &query) + 1u == TL_ASKS_PAGE)
+        read_page(s, asks);
+    return s->a->status == TL_OK;
 }
 
 TL_ORDER(by_trait, struct someone, TL_COMPARE(a->trait[a->trait_at], b->trait[b->trait_at]),
@@ -271,6 +303,7 @@ enum tl_status tl_customer_similar(struct tl_workspace *ws, struct tl_sink *sink
     const struct tl_target nobody = {.name = NULL};
     struct tl_action_session a;
     struct search s = {.a = &a};
+    struct tl_asks asks = {.method = TL_METHOD_VAULT_GET};
     struct tl_cell member;
 
     tl_act_open(&a, ws, &nobody, why);
@@ -283,8 +316,10 @@ enum tl_status tl_customer_similar(struct tl_workspace *ws, struct tl_sink *sink
                     TL_SIMILAR_CUSTOMERS_MAX);
     else
         TL_EACH_ROW (row, a.book->db, CUSTOMERS, &member, 1)
-            if (!take(&s, row))
+            if (!take(&s, &asks, row))
                 break;
+    if (asks.count > 0)
+        read_page(&s, &asks);
     if (a.status == TL_OK)
         a.status = tl_casebook_status(a.book, why);
     if (a.status == TL_OK)

@@ -4,11 +4,25 @@
 
 #include "tl/tradeline.h"
 
+#include "base/mem.h"
 #include "base/tell.h"
+#include "client/asks.h"
 #include "client/names.h"
 #include "client/requests.h"
 #include "reporting/casebook.h"
 #include "reporting/table.h"
+
+#define HISTORY_PAGE 512u
+#define NOT_ASKED    SIZE_MAX
+
+/* A case that the export wants.  The node is asked about a page of them at once. */
+struct paged_case {
+    struct tl_metro2_case one;
+    struct tl_case c;
+    char *record;     /* which both borrow from */
+    size_t history;   /* the numbers of its questions */
+    size_t permit[2]; /* for the first open day, and for the day before it */
+};
 
 struct account_reader {
     struct tl_metro2_export *export;
@@ -17,7 +31,12 @@ struct account_reader {
     struct tl_progress progress;
     uint64_t done;
     bool pruned;
+    struct paged_case *page;
+    size_t paged;
+    struct tl_asks histories;
+    struct tl_asks permits;
     /* of the case at hand */
+    const struct paged_case *at;
     struct tl_metro2_case one;
     int32_t offered_on;
     int64_t offered_minor;
@@ -27,20 +46,36 @@ struct account_reader {
 
 /* ---- the node ---------------------------------------------------------- */
 
-static enum tl_status ask(void *host, const struct tl_entry *entry, const struct tl_body_act *plan,
-                          struct tl_metro2_verdict *verdict)
+static enum tl_status add_permit(struct account_reader *r, const struct tl_metro2_case *one,
+                                 int32_t on, size_t *number)
 {
-    const struct account_reader *r = host;
+    const struct tl_metro2_question question = tl_metro2_question(one, on);
     uint8_t room[512];
     struct tl_buf out = tl_buf(room, sizeof room);
+
+    if (!tl_entry_encode(&out, &question.entry, &question.plan))
+        return tl_why_set(r->export->why, TL_ERR_RANGE, "a payment's date is out of range");
+    *number = tl_asks_add(&r->permits, &tl_permit_query_record,
+                          &(struct tl_permit_query){.entry = tl_buf_bytes(&out)});
+    return TL_OK;
+}
+
+/* Only a case that was paid on a later day needs a question that its page did not ask. */
+static enum tl_status ask(void *host, const struct tl_metro2_case *one, int32_t on,
+                          struct tl_metro2_verdict *verdict)
+{
+    struct account_reader *r = host;
+    const int32_t back = r->export->point.closed_on + 1 - on;
+    size_t number = back == 0 || back == 1 ? r->at->permit[back] : NOT_ASKED;
     struct tl_permit_reply reply;
     struct tl_broken_rule rule;
-    enum tl_status status;
+    enum tl_status status = number == NOT_ASKED ? add_permit(r, one, on, &number) : TL_OK;
 
-    if (!tl_entry_encode(&out, entry, plan))
-        return tl_why_set(r->export->why, TL_ERR_RANGE, "a payment's date is out of range");
-    status = tl_ask_permit(r->book->client, &(struct tl_permit_query){.entry = tl_buf_bytes(&out)},
-                           &reply, r->export->why);
+    if (status != TL_OK)
+        return status;
+    status = tl_asks_send(&r->permits, r->book->client, r->export->why);
+    if (status == TL_OK)
+        status = tl_asks_take(&r->permits, number, &tl_permit_reply_record, &reply, r->export->why);
     if (status != TL_OK)
         return tl_why_wrap(r->export->why, status, "cannot check the compliance rules");
     while (!reply.allowed && tl_list_next(&reply.rules, &tl_broken_rule_record, &rule))
@@ -61,17 +96,20 @@ static enum tl_status add_leaf(struct account_reader *r, uint64_t index, struct 
 /* Up to the case's last leaf in the database: the node may be further. */
 static enum tl_status add_history(struct account_reader *r, const struct tl_case *c)
 {
-    struct tl_history_query query = {.case_id = c->id, .from = c->last_leaf, .limit = 512};
-    struct tl_leaf_page page = {.more = true};
-    enum tl_status status = TL_OK;
+    struct tl_leaf_page page;
+    struct tl_leaf_item item;
+    enum tl_status status =
+        tl_asks_take(&r->histories, r->at->history, &tl_leaf_page_record, &page, r->export->why);
 
-    while (status == TL_OK && page.more) {
-        struct tl_leaf_item item;
+    while (status == TL_OK) {
+        const struct tl_history_query next = {
+            .case_id = c->id, .from = page.next, .limit = HISTORY_PAGE};
 
-        status = tl_ask_history(r->book->client, &query, &page, r->export->why);
         while (status == TL_OK && tl_list_next(&page.leaves, &tl_leaf_item_record, &item))
             status = add_leaf(r, item.index, item.leaf);
-        query.from = page.next;
+        if (status != TL_OK || !page.more)
+            break;
+        status = tl_ask_history(r->book->client, &next, &page, r->export->why);
     }
     return status;
 }
@@ -102,23 +140,24 @@ static bool add_fed(struct account_reader *r, const struct tl_db_row *row)
             " 'IDTHEFT_RESCIND', 'PROTECTION_ENDED', 'ACDV_RESPONSE', 'ACDV_ANSWER', 'ALERT') "    \
             "ORDER BY leaf"
 
-static void add_leaves(struct account_reader *r, const struct tl_cell *id)
+static void add_leaves(struct account_reader *r)
 {
+    const char *id = TL_ID_TEXT(&r->at->one.id);
     const size_t first = r->export->leaves;
 
-    if (r->one.c == NULL) {
-        TL_EACH_ROW (row, r->book->db, "SELECT leaf " OF_TRADELINE, id, 1)
+    if (r->at->one.c == NULL) {
+        TL_EACH_ROW (row, r->book->db, "SELECT leaf " OF_TRADELINE, TL_VALUES(id))
             if (!add_fed(r, row))
                 break;
         return;
     }
-    r->status = add_history(r, r->one.c);
+    r->status = add_history(r, &r->at->c);
     if (r->status == TL_ERR_PRUNED) {
         r->export->leaves = first;
         r->status = TL_OK;
         r->pruned = true;
         *r->export->why = (struct tl_why){0};
-        TL_EACH_ROW (row, r->book->db, "SELECT leaf " OF_CASE, id, 1)
+        TL_EACH_ROW (row, r->book->db, "SELECT leaf " OF_CASE, TL_VALUES(id))
             if (!add_fed(r, row))
                 break;
     }
@@ -206,26 +245,77 @@ static bool id_read(struct tl_id *id, struct tl_bytes text)
     return tl_unhex(id->b, sizeof id->b, hex);
 }
 
+/* The second day matters only to a case that the first allows. */
+static enum tl_status ask_about_page(struct account_reader *r)
+{
+    const int32_t closed_on = r->export->point.closed_on;
+    enum tl_status status = tl_asks_send(&r->histories, r->book->client, r->export->why);
+
+    for (size_t i = 0; status == TL_OK && i < r->paged; i++)
+        if (r->page[i].one.c != NULL)
+            status = add_permit(r, &r->page[i].one, closed_on + 1, &r->page[i].permit[0]);
+    if (status == TL_OK)
+        status = tl_asks_send(&r->permits, r->book->client, r->export->why);
+    for (size_t i = 0; status == TL_OK && i < r->paged; i++) {
+        struct paged_case *at = &r->page[i];
+        struct tl_permit_reply reply;
+
+        if (at->one.c != NULL &&
+            tl_asks_take(&r->permits, at->permit[0], &tl_permit_reply_record, &reply, NULL) ==
+                TL_OK &&
+            (reply.allowed || r->export->profile->all))
+            status = add_permit(r, &at->one, closed_on, &at->permit[1]);
+    }
+    return status;
+}
+
+static void offer_page(struct account_reader *r)
+{
+    if (r->status == TL_OK)
+        r->status = ask_about_page(r);
+    for (size_t i = 0; i < r->paged; i++) {
+        r->at = &r->page[i];
+        if (r->status == TL_OK)
+            add_leaves(r);
+        if (r->status == TL_OK)
+            r->status = tl_metro2_offer(r->export, &r->at->one, &(struct tl_metro2_judge){ask, r});
+        tl_mem_free(r->page[i].record);
+    }
+    r->paged = 0;
+    tl_asks_clear(&r->histories);
+    tl_asks_clear(&r->permits);
+}
+
 static bool see_case(struct account_reader *r, const struct tl_db_row *row)
 {
     const struct tl_cell *id = tl_row_cell(row, "case_id");
+    const struct tl_bytes stored = tl_row_bytes(row, "record");
     const bool party = tl_row_int(row, "party") != 0;
-    struct tl_case c;
+    struct paged_case *next = &r->page[r->paged];
 
     tl_progress_step(&r->progress, ++r->done);
-    r->one = (struct tl_metro2_case){.c = party ? &c : NULL, .record = tl_row_bytes(row, "record")};
+    next->record = tl_mem_copy((const char *)stored.ptr, stored.len);
+    next->permit[0] = next->permit[1] = NOT_ASKED;
+    r->one = (struct tl_metro2_case){.c = party ? &next->c : NULL,
+                                     .record = tl_bytes(next->record, stored.len)};
     if (!id_read(&r->one.id, id->bytes) ||
-        (party && tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK))
+        (party && tl_case_decode(&next->c, r->one.record) != TL_OK))
         tl_book_damaged(r->book, "case", id->bytes);
     else if (!party && tl_metro2_is_agency(r->export))
         read_former(r, id);
     r->status = tl_casebook_status(r->book, r->export->why);
-    if (r->status == TL_OK && tl_metro2_wants(r->export, &r->one)) {
-        add_leaves(r, id);
-        if (r->status == TL_OK)
-            r->status = tl_metro2_offer(r->export, &r->one, &(struct tl_metro2_judge){ask, r});
+    if (r->status != TL_OK || !tl_metro2_wants(r->export, &r->one)) {
+        tl_mem_free(next->record);
+        return r->status == TL_OK;
     }
-    r->one.c = NULL;
+    next->one = r->one;
+    if (party)
+        next->history = tl_asks_add(&r->histories, &tl_history_query_record,
+                                    &(struct tl_history_query){.case_id = next->c.id,
+                                                               .from = next->c.last_leaf,
+                                                               .limit = HISTORY_PAGE});
+    if (++r->paged == TL_ASKS_PAGE)
+        offer_page(r);
     return r->status == TL_OK;
 }
 
@@ -247,11 +337,15 @@ static enum tl_status find_point(struct account_reader *r)
 enum tl_status tl_metro2_from_book(struct tl_metro2_export *export, struct tl_casebook *book)
 {
     const struct tl_listener *listener = tl_client_listener(book->client);
-    struct account_reader r = {.export = export, .book = book};
+    struct account_reader r = {.export = export,
+                               .book = book,
+                               .histories.method = TL_METHOD_HISTORY,
+                               .permits.method = TL_METHOD_PERMIT};
 
     r.status = find_point(&r);
     if (r.status != TL_OK)
         return r.status;
+    r.page = tl_mem_new(TL_ASKS_PAGE, sizeof *r.page);
     tl_progress_start(
         &r.progress, listener, "reading cases",
         (uint64_t)tl_db_number(book->db, "SELECT count(*) FROM case_now", NULL, 0, 0));
@@ -259,6 +353,8 @@ enum tl_status tl_metro2_from_book(struct tl_metro2_export *export, struct tl_ca
                  NULL, 0)
         if (!see_case(&r, row))
             break;
+    offer_page(&r);
+    tl_mem_free(r.page);
     tl_progress_end(&r.progress);
     if (r.pruned)
         tl_warn(listener, NULL, "the node has pruned old records, so the sources file lacks them");

@@ -35,11 +35,13 @@ static bool choose(void *host, const struct tl_case *c)
     return true;
 }
 
-static enum tl_status ask(void *host, const struct tl_entry *entry, const struct tl_body_act *plan,
+static enum tl_status ask(void *host, const struct tl_metro2_case *one, int32_t on,
                           struct tl_metro2_verdict *verdict)
 {
     const struct account_replay *r = host;
-    const struct tl_permit_plan asked = {.entry = entry, .plan = plan, .member = r->export->member};
+    const struct tl_metro2_question question = tl_metro2_question(one, on);
+    const struct tl_permit_plan asked = {
+        .entry = &question.entry, .plan = &question.plan, .member = r->export->member};
     struct tl_judgment judgment;
     struct tl_act act;
     enum tl_status status = tl_contract_permit(r->contract, r->state, &asked, &act, &judgment);

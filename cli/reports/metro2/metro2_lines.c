@@ -429,17 +429,20 @@ static bool is_waived(const struct metro2_line_builder *m, const struct tl_metro
             theft_of(m->c) == NULL);
 }
 
+struct tl_metro2_question tl_metro2_question(const struct tl_metro2_case *one, int32_t on)
+{
+    return (struct tl_metro2_question){
+        {.type = TL_ENTRY_PERMIT_REQUEST, .case_id = one->id, .value_date = on},
+        {.act = TL_ACT_FURNISH, .marks = one->c->disputes.count > 0 ? TL_MARK_DISPUTED : 0}};
+}
+
 static enum tl_status ask(const struct metro2_line_builder *m, const struct tl_metro2_judge *judge,
                           int32_t on, struct tl_metro2_verdict *verdict)
 {
-    const struct tl_entry entry = {
-        .type = TL_ENTRY_PERMIT_REQUEST, .case_id = m->one->id, .value_date = on};
-    const struct tl_body_act plan = {.act = TL_ACT_FURNISH,
-                                     .marks = m->c->disputes.count > 0 ? TL_MARK_DISPUTED : 0};
     enum tl_status status;
 
     *verdict = (struct tl_metro2_verdict){.denied = false};
-    status = judge->ask(judge->host, &entry, &plan, verdict);
+    status = judge->ask(judge->host, m->one, on, verdict);
     verdict->waived = is_waived(m, verdict);
     verdict->denied &= !verdict->waived;
     return status;

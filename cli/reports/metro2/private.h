@@ -40,12 +40,6 @@ struct tl_metro2_verdict {
 void tl_metro2_verdict_add(struct tl_metro2_verdict *verdict, struct tl_bytes rule,
                            enum tl_broken why, struct tl_bytes says);
 
-struct tl_metro2_judge {
-    enum tl_status (*ask)(void *host, const struct tl_entry *entry, const struct tl_body_act *plan,
-                          struct tl_metro2_verdict *verdict);
-    void *host;
-};
-
 struct tl_metro2_case {
     struct tl_id id;
     const struct tl_case *c; /* NULL: the reporter is no longer a party */
@@ -56,6 +50,19 @@ struct tl_metro2_case {
     bool fraud;
     int32_t placed_on;
     int64_t placed_minor;
+};
+
+/* A request to the compliance rules: may this case be reported on that day? */
+struct tl_metro2_question {
+    struct tl_entry entry;
+    struct tl_body_act plan;
+};
+struct tl_metro2_question tl_metro2_question(const struct tl_metro2_case *one, int32_t on);
+
+struct tl_metro2_judge {
+    enum tl_status (*ask)(void *host, const struct tl_metro2_case *one, int32_t on,
+                          struct tl_metro2_verdict *verdict);
+    void *host;
 };
 
 /* tl_metro2_is_agency: the profile is of a collector that does not own its debts. */
