@@ -119,7 +119,8 @@ def days(creditor, since="2024-08-31", until="2024-09-30"):
 def accounts(creditor, agency):
     """A clerk without the right to audit has in the book what the audited ledger says of his member's accounts."""
     key = privacy.clerk(agency)
-    audited = creditor.ask("report", "trial-balance")
+    audited = creditor.ask("report", "trial-balance", memory=64)
+    expect(creditor.ask("report", "trial-balance") == audited, "the node's totals differ from a replay's")
     own = [row for row in audited if row["member"] == agency.member]
     expect(own and len({row["member"] for row in audited}) > 2, f"the accounts are one member's: {audited}")
     said = agency.ask("report", "trial-balance", book=path_of(agency, key), key=key)

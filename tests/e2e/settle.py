@@ -36,13 +36,15 @@ def import_debts(consortium):
 
 
 def months(consortium):
-    return consortium["creditor"].ask("report", "remittances")
+    replayed = consortium["creditor"].ask("report", "remittances", memory=64)
+    expect(consortium["creditor"].ask("report", "remittances") == replayed, "the node's statements differ from a replay's")
+    return replayed
 
 
 def between(consortium):
     """What members owe each other by the books, per account."""
     sums = dict.fromkeys(BETWEEN, 0)
-    for row in consortium["creditor"].ask("report", "trial-balance"):
+    for row in consortium["creditor"].ask("report", "trial-balance", memory=64):
         if row["account"] in sums:
             sums[row["account"]] += row["debit_minor"] - row["credit_minor"]
     return sums

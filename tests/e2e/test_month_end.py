@@ -125,7 +125,7 @@ def record(consortium, creditor, north, south):
         row = south.ask("remittance", "--invoice-paid", total)["statements"][0]
         expect(row["open_minor"] == left, f"after {total}: {row}")
     consortium.agree()
-    for row in consortium["creditor"].ask("report", "trial-balance"):
+    for row in consortium["creditor"].ask("report", "trial-balance", memory=64):
         if row["account"] in ("trust", "due_from", "payable", "agency_due"):
             expect(row["debit_minor"] == row["credit_minor"], f"left between members: {row}")
 

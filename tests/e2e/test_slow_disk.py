@@ -28,7 +28,7 @@ def slow_disk(build, rng):
             return node.ask("report", "trial-balance", "--ledger", export)
 
         paid = 0
-        for n, replay in enumerate((lambda: node.ask("report", "trial-balance"), exported)):
+        for n, replay in enumerate((lambda: node.ask("report", "trial-balance", memory=64), exported)):
             amount = rng.randint(1, 99)
             submit(node, "PAYMENT", "INV-0", str(TODAY), f"amount_minor={amount}", "method=check", ref=f"p{n}")
             paid += amount

@@ -73,6 +73,9 @@ TL_MUST_USE enum tl_status tl_report_check(const struct tl_report_job *job);
 bool tl_report_is_of_past(const struct tl_report_job *job);
 /* The key has the audit right, or the request needs none. */
 TL_MUST_USE enum tl_status tl_report_may_read_all(const struct tl_report_job *job, bool *all);
+/* tl_report_replays says whether a report that the node could answer was asked to replay the
+ * ledger instead: of an export, up to a block, or within a memory limit. */
+TL_MUST_USE enum tl_status tl_report_replays(const struct tl_report_job *job, bool *replays);
 /* Warns an agency, in a report of money received, if an account has left it. */
 void tl_report_warn_of_gone(const struct tl_report_job *job, struct tl_casebook *book);
 /* tl_report_own_book updates the member's database.  *book is NULL if there cannot be one. */

@@ -97,15 +97,13 @@ static enum tl_status read_months(const struct tl_report_job *job, struct tl_bal
 {
     struct tl_past_source past;
     struct tl_client *client;
-    bool all = false;
-    enum tl_status status = tl_report_may_read_all(job, &all);
+    bool replays;
+    enum tl_status status = tl_report_replays(job, &replays);
 
-    if (status == TL_OK && all) {
+    if (status == TL_OK && replays) {
         status = tl_workspace_past(job->ws, &job->request->source, &past, job->why);
         return status == TL_OK ? tl_balances_read(balances, &past, job->why) : status;
     }
-    if (status == TL_OK)
-        status = tl_report_no_memory(job);
     if (status == TL_OK)
         status = tl_workspace_client(job->ws, &client, job->why);
     return status == TL_OK ? tl_balances_ask_months(balances, client, job->why) : status;

@@ -48,6 +48,16 @@ enum tl_status tl_report_may_read_all(const struct tl_report_job *job, bool *all
     return TL_OK;
 }
 
+enum tl_status tl_report_replays(const struct tl_report_job *job, bool *replays)
+{
+    enum tl_status status = TL_OK;
+
+    *replays = tl_report_is_of_past(job) || job->ws->config.ledger != NULL;
+    if (!*replays && !job->request->book && job->request->source.memory_mib != 0)
+        status = tl_report_may_read_all(job, replays);
+    return status == TL_OK && !*replays ? tl_report_no_memory(job) : status;
+}
+
 enum tl_status tl_report_own_book(const struct tl_report_job *job, struct tl_casebook **book)
 {
     struct tl_why absent = {0};

@@ -3,6 +3,7 @@
 #include "report.h"
 
 #include "base/decimal.h"
+#include "client/requests.h"
 #include "result/emit.h"
 #include "show/show.h"
 #include "workspace/inside.h"
@@ -155,19 +156,35 @@ static enum tl_status from_book(const struct tl_report_job *job)
     return TL_OK;
 }
 
+/* The node lists only so many accounts.  A key that may read the whole ledger gets the others by
+ * replaying it. */
 static enum tl_status run(const struct tl_report_job *job)
 {
-    bool all = false;
-    enum tl_status status = job->request->book ? TL_OK : tl_report_may_read_all(job, &all);
+    struct tl_why listed = {0};
+    struct tl_node_status node;
+    struct tl_client *client;
+    bool replays;
+    enum tl_status status = tl_report_replays(job, &replays);
 
-    if (status == TL_OK && all)
-        return from_ledger(job);
-    if (status == TL_OK)
-        status = tl_report_no_memory(job);
     if (status != TL_OK)
         return status;
-    return job->request->book ? from_book(job)
-                              : from_node(job->ws, &report_shape, job->sink, job->why);
+    if (replays)
+        return from_ledger(job);
+    if (job->request->book)
+        return from_book(job);
+    status = tl_workspace_client(job->ws, &client, job->why);
+    if (status == TL_OK)
+        status = tl_ask_status(client, &node, job->why);
+    if (status != TL_OK)
+        return status;
+    status = from_node(job->ws, &report_shape, job->sink, &listed);
+    if (status == TL_OK)
+        tl_report_as_of(job, node.height, node.business_date);
+    else if (status == TL_ERR_PARTIAL && tl_report_may_read_all(job, &replays) == TL_OK && replays)
+        return from_ledger(job);
+    else if (job->why != NULL)
+        *job->why = listed;
+    return status;
 }
 
 static const struct tl_report_query question = {"SELECT * FROM trial_balance", &report_shape};
