@@ -168,6 +168,7 @@ static void whatever_may_be_more_needs_a_person(void **state)
                                        "Get me your manager.",
                                        "The barn burned down Sunday.",
                                        "We paid Morgan last week.",
+                                       "We wired it to the account overseas.",
                                        "We sent the check to our broker on Monday.",
                                        "We will pay on Friday for what arrived.",
                                        "We will pay on Friday, but the paint is peeling.",

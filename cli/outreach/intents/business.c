@@ -303,7 +303,7 @@ static bool is_remark(const struct tl_reply_clause *c)
 /* To name a document is not to ask for it, and "check with Dana" is not the writer's checking. */
 static bool only_seems_routine(const struct business_judgment *j, const struct tl_reply_clause *c)
 {
-    if ((c->marks & (M(NOT_THEIRS) | PAYING)) == M(NOT_THEIRS) &&
+    if ((c->marks & (M(NOT_THEIRS) | PAYING)) == M(NOT_THEIRS) && !has(j, M(PAID)) &&
         ((c->marks & (M(CHECKING) | DOCUMENTS)) == M(CHECKING) ||
          (c->marks & (M(COPY) | M(PAPER))) == M(COPY)))
         return true;
@@ -342,17 +342,24 @@ static bool is_pointed(const struct tl_reply_clause *c)
                             ((c->marks & M(POINTED)) != 0 && c->loose > 0));
 }
 
+static bool is_courteous(const struct tl_reply_clause *c)
+{
+    return c->loose + c->days == 0 && (c->marks & (M(ASKS) | M(MONEY) | M(WARY))) == 0 &&
+           ((c->marks & M(THANKS)) != 0 || (c->marks & (M(POINTED) | M(PAST) | M(FUTURE))) == 0);
+}
+
 /* Without a yes from the writer, nothing would show that a word was misread. */
 static bool is_explained(const struct business_judgment *j, const struct tl_reply_clause *c)
 {
-    if ((c->marks & (M(EMPTY) | M(MEANWHILE))) != 0)
+    if ((c->marks & M(EMPTY)) != 0 ||
+        (has(j, M(AWAY)) && (marks_of(j, c->sentence) & M(MEANWHILE)) != 0))
         return true;
     /* The rest of such a clause says where or why the writer is away. */
     if ((c->marks & M(AWAY)) != 0 || (has(j, M(AWAY)) && is_remark(c)))
         return (c->marks & (M(MONEY) | M(POINTED) | M(ASKS) | M(IF))) == 0 &&
                c->loose <= AWAY_LOOSE_MAX;
     if (!has(j, ROUTINE & ~(M(ABOUT) | M(HABIT) | M(MEANWHILE))))
-        return (c->marks & (M(THANKS) | M(ASKS))) == M(THANKS) && c->loose + c->days == 0;
+        return is_courteous(c);
     if ((c->marks & ROUTINE) == 0)
         return !is_pointed(c) && (has(j, DOCUMENTS) ? c->strange <= 1
                                                     : (c->marks & (M(ASKS) | M(MONEY))) == 0 &&
@@ -376,7 +383,8 @@ static bool may_complain(const struct business_judgment *j, const struct tl_repl
         return false;
     if (after_paying && ((c->marks & M(CONTRAST)) != 0 || is_pointed(c)))
         return true;
-    return (c->marks & ROUTINE) == 0 && (c->strange > 0 || is_pointed(c)) &&
+    return (c->marks & ROUTINE) == 0 &&
+           ((c->strange > 0 && has(j, PAYING & ~M(PAID))) || is_pointed(c)) &&
            (c->marks & M(SELF)) == 0 && (marks_of(j, c->sentence) & M(REASON)) == 0;
 }
 

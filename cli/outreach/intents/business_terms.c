@@ -66,6 +66,13 @@ static bool is_behind(const struct terms *t, const struct tl_reply_clause *c)
     return c->days > 0 && c->past_on <= t->today && c->past_on >= t->today - RECENT_DAYS;
 }
 
+/* After "5001 was paid on Monday", only a day that cannot have passed is a promise. */
+static bool continues_list(const struct terms *t, const struct tl_reply_clause *c, bool paid)
+{
+    return (c->marks & M(OTHERS)) != 0 ||
+           (names(c) && (!paid || (c->marks & M(FUTURE)) != 0 || !is_behind(t, c)));
+}
+
 /* Decides whether a clause about paying looks ahead or back. */
 static void set_tense(const struct terms *t, struct tl_reply_clause *c, bool day_asked)
 {
@@ -89,9 +96,7 @@ static void set_tense(const struct terms *t, struct tl_reply_clause *c, bool day
         c->marks |= M(PROMISE);
     /* A day is no promise by itself, unless we asked for one, or it goes on with a list. */
     if (own == 0 && is_ahead(t, c) && (c->marks & M(PAST)) == 0 && c->loose == 0 &&
-        (told ? (c->marks & M(OTHERS)) != 0 ||
-                    (names(c) && (!paid || (c->marks & M(FUTURE)) != 0 || !is_behind(t, c)))
-              : day_asked))
+        (told ? continues_list(t, c, paid) : day_asked))
         c->marks |= M(PROMISE);
 }
 

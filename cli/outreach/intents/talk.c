@@ -594,6 +594,16 @@ static void negotiate(struct step *s)
     }
 }
 
+/* Whether it asks something that only the conversation can tell. */
+static bool has_answer(const struct step *s)
+{
+    if ((s->reply.questions & TL_ASKS_LEAST) != 0 && s->debt != NULL && s->debt->menu != NULL &&
+        !s->debt->menu->change)
+        return true;
+    return (s->reply.questions & (TL_ASKS_PURPOSE | TL_ASKS_HISTORY)) != 0 &&
+           has(s, TL_CUE(Q_PURPOSE) | TL_CUE(Q_HISTORY));
+}
+
 struct tl_talk_reply tl_talk_step(struct tl_talk *talk, const struct tl_talk_turn *turn,
                                   const struct tl_talk_debt *debt)
 {
@@ -615,9 +625,7 @@ struct tl_talk_reply tl_talk_step(struct tl_talk *talk, const struct tl_talk_tur
     else if ((talk->stage != TL_TALK_IDLE && talk->stage != TL_TALK_DONE) ||
              (debt != NULL && (intents->found & ARRANGING) != 0))
         hand_over(&s);
-    if (s.reply.move == TL_MOVE_NONE &&
-        (s.reply.questions & (TL_ASKS_PURPOSE | TL_ASKS_HISTORY)) != 0 && !s.reply.needs_person &&
-        has(&s, TL_CUE(Q_PURPOSE) | TL_CUE(Q_HISTORY)))
+    if (s.reply.move == TL_MOVE_NONE && !s.reply.needs_person && has_answer(&s))
         s.reply.move = TL_MOVE_TELL;
     talk->stalls = !s.changes && s.reply.questions == 0 && s.reply.move >= TL_MOVE_ASK_ACCOUNT &&
                            s.reply.move <= TL_MOVE_ASK_CHANGE
