@@ -273,7 +273,7 @@ static void the_fee_of_a_missed_move_waits_until_it_is_written_off(void **state)
         morning(day, 11);
         books_list(rest, "");
         same(fees(), "A1 1500");
-        same(sorted(tally("automation --each"), "cause"), "change_waits");
+        same(sorted(tally("automation --each"), "cause"), "books_doubt; change_waits");
     }
     tally("write-off A1 --not-in-list");
     morning(16, 11);
