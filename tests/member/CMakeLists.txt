@@ -42,6 +42,11 @@ add_test(NAME debt_intake_large COMMAND member_tests test_debt_intake)
 set_tests_properties(debt_intake_large PROPERTIES TIMEOUT 1800 LABELS long
     ENVIRONMENT "TALLY_SOURCE=${CMAKE_SOURCE_DIR};TALLY_CONTEXT=;TALLY_FULL_SIZE=1")
 
+# Every history of two invoices and three more events.  `make check` goes up to two.
+add_test(NAME list_reading_whole COMMAND member_tests test_list_reading)
+set_tests_properties(list_reading_whole PROPERTIES TIMEOUT 3600 LABELS long
+    ENVIRONMENT "TALLY_SOURCE=${CMAKE_SOURCE_DIR};TALLY_CONTEXT=;TALLY_FULL_SIZE=1")
+
 add_test(NAME departures_large COMMAND member_tests test_departures)
 set_tests_properties(departures_large PROPERTIES TIMEOUT 900 LABELS long
     ENVIRONMENT "TALLY_SOURCE=${CMAKE_SOURCE_DIR};TALLY_CONTEXT=;TALLY_FULL_SIZE=1")

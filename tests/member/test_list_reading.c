@@ -307,7 +307,7 @@ static void judge(struct state *s)
     const struct tl_reading *r = &s->reading;
     unsigned told = s->recorded;
     bool whole = true;
-    bool unknown_item = false;
+    bool unreported = false;
     int64_t likely = 0;
     int64_t owed;
 
@@ -318,10 +318,12 @@ static void judge(struct state *s)
         told |= (unsigned)(h.booked_on[i] <= r->list_on) << i;
         whole = whole && (recorded || h.event[i].kind == MEMO) &&
                 r->list_on >= tl_greater(first_day(i) + LAG, h.booked_on[i]);
-        unknown_item |= !recorded && h.event[i].kind >= RECOVERY && (told >> i & 1u) != 0;
+        unreported |= !recorded && (told >> i & 1u) != 0 &&
+                      (h.event[i].kind == COLLECTION ||
+                       (h.event[i].kind == WRITE_OFF && has(RECOVERY, h.event[i].invoice)));
     }
-    /* An agency reports before it remits, and position.c withholds what may be a recovery. */
-    if (unknown_item || looks_like_commission(s, told))
+    /* An agency reports before it remits, and only a write-off that we know can be recovered. */
+    if (unreported || looks_like_commission(s, told))
         return;
     for (int k = 0; k < ACCOUNTS; k++)
         likely += s->account[k].figure_minor;

@@ -80,7 +80,7 @@ static int64_t account_bound(const struct tl_walk *w, size_t place)
             raise_by(r, a, llabs(m->minor));
         else if (m->in_doubt && (pending || !is_undone(w, m)))
             lower(r, a, llabs(m->minor), m->on);
-        owed = m->in_doubt && !pending ? tl_greater(owed, w->owed_before[i]) : owed;
+        owed = m->in_doubt && !pending ? tl_greater(owed, w->move[i].owed_minor) : owed;
     }
     a->figure_minor += lacked;
     if (walked->assumed_minor + a->kept_minor < 0 && r->commission == TL_HABIT_UNKNOWN) {

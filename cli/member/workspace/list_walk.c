@@ -69,7 +69,7 @@ static int64_t show(struct tl_walk *w, struct tl_reading_move *m, int64_t owed_b
 {
     m->shown_on = w->on;
     m->missing = false;
-    w->owed_before[m - w->in->move] = owed_before;
+    w->move[m - w->in->move].owed_minor = owed_before;
     w->in->account[m->account].kept_minor += m->commission_minor;
     if (m->commission_minor != 0)
         w->account[m->account].collected_on = m->on;
@@ -256,6 +256,18 @@ static bool is_early(const struct tl_walk *w, const struct tl_reading_move *m, i
     return is_gone(&w->in->account[m->account]) && (m->on > w->on || rest == m->minor);
 }
 
+/* Its own row has changed too, so that may be the better place for it. */
+static void stray_recall(struct tl_walk *w, struct tl_reading_move *m)
+{
+    struct tl_walk_move *walked = &w->move[m - w->in->move];
+
+    if (walked->strayed_to == 0)
+        return;
+    change_add(w, walked->strayed_to - 1u, m->minor, false);
+    walked->strayed_to = 0;
+    m->shown_on = TL_READING_NEVER;
+}
+
 static void row_read(struct tl_walk *w, const struct tl_reading_row *row)
 {
     struct tl_reading_account *a = &w->in->account[row->account];
@@ -273,6 +285,8 @@ static void row_read(struct tl_walk *w, const struct tl_reading_row *row)
     a->books_minor = row->open_minor;
     w->recorded = tl_greater(w->recorded, row->recorded);
     for (struct tl_reading_move *m = first; m < end; m++)
+        stray_recall(w, m);
+    for (struct tl_reading_move *m = first; m < end; m++)
         if (is_forced(w, m)) {
             f.change_minor -= show(w, m, before);
             a->special = true;
@@ -289,7 +303,7 @@ static void row_read(struct tl_walk *w, const struct tl_reading_row *row)
     for (struct tl_reading_move *m = first; m < end; m++)
         if (is_early(w, m, rest)) {
             rest += show_apart(w, m, true);
-            w->owed_before[m - w->in->move] = before;
+            w->move[m - w->in->move].owed_minor = before;
         }
     rest = absorb(w, row->account, rest, paid);
     if (a->is_credit && a->shift_minor > 0)
@@ -435,6 +449,7 @@ static void match(struct tl_walk *w, struct tl_reading_move *m, size_t from, boo
     const bool keeps = a->keeps || is_gone(a) || m->kind == TL_MOVE_REDUCTION;
     int64_t left = m->minor - (gross ? 0 : m->commission_minor);
     int64_t rest = show_apart(w, m, gross);
+    const bool plain = rest == -m->minor && w->account[m->account].recovered_minor == 0;
 
     if (is_gone(a) && !a->ended && rest > 0 && w->in->account[w->change[from].account].is_credit) {
         change_add(w, m->account, absorb(w, m->account, rest, m), true);
@@ -446,6 +461,8 @@ static void match(struct tl_walk *w, struct tl_reading_move *m, size_t from, boo
         const int64_t part = may_match(w, m, c) ? part_of(left, c->minor) : 0;
         const int64_t kept = keeps && part < 0 ? borrow(w, c, -part) : 0;
 
+        if (part == m->minor && !w->in->account[c->account].is_credit && c->account != m->account && plain)
+            w->move[m - w->in->move].strayed_to = c->account + 1u;
         c->minor -= part + kept;
         left -= part;
         rest -= kept;
@@ -616,6 +633,8 @@ static void windows_end(struct tl_walk *w)
             m->kind == TL_MOVE_ENTRY ||
             (m->kind == TL_MOVE_LOSS && w->in->account[m->account].books_minor <= 0);
 
+        if (m->until_on <= w->on)
+            w->move[m - w->in->move].strayed_to = 0;
         if (!tl_move_is_pending(m) || m->on > w->on)
             continue;
         if (is_forced(w, m) || (cash && is_invisible(w, m)) || (lapses && m->until_on <= w->on))
@@ -684,7 +703,7 @@ void tl_walk_lists(struct tl_walk *w, struct tl_reading *reading)
     *w = (struct tl_walk){.in = reading,
                           .on = INT32_MIN,
                           .account = tl_mem_new(reading->accounts + 1u, sizeof *w->account),
-                          .owed_before = tl_mem_new(reading->moves + 1u, sizeof *w->owed_before)};
+                          .move = tl_mem_new(reading->moves + 1u, sizeof *w->move)};
     w->change = tl_mem_grow(NULL, &w->change_cap, 1, sizeof *w->change);
     for (struct tl_reading_account *a = reading->account; a < reading->account + reading->accounts;
          a++)
@@ -725,7 +744,7 @@ void tl_walk_lists(struct tl_walk *w, struct tl_reading *reading)
 void tl_walk_free(struct tl_walk *w)
 {
     tl_mem_free(w->account);
-    tl_mem_free(w->owed_before);
+    tl_mem_free(w->move);
     tl_mem_free(w->change);
     tl_mem_free(w->income);
 }

@@ -17,6 +17,12 @@ struct tl_walk_account {
     int32_t collected_on;  /* of the last collection that a list shows */
 };
 
+struct tl_walk_move {
+    int64_t owed_minor; /* its account's row before the list that showed it */
+    /* Within its window, it was taken for this other invoice's change, counted from 1; or 0. */
+    size_t strayed_to;
+};
+
 /* A change in a row that no movement explains. */
 struct tl_walk_change {
     size_t account;
@@ -38,7 +44,7 @@ struct tl_walk {
     int32_t on;
     int64_t recorded; /* of the newest row that has changed in this list */
     struct tl_walk_account *account;
-    int64_t *owed_before; /* by movement: its account's row before the list that showed it */
+    struct tl_walk_move *move;
     struct tl_walk_change *change;
     size_t changes;
     size_t change_cap;
