@@ -160,6 +160,8 @@ static int64_t commission_shown(const struct row_fitter *f, int64_t rest, int64_
 {
     const struct tl_reading_account *a = &f->w->in->account[f->account];
 
+    if (f->change_minor < 0 && is_gone(a) && f->w->in->commission != TL_HABIT_NO)
+        return a->kept_minor + fresh;
     if (f->change_minor < 0 && (is_gone(a) || rest == a->kept_minor + fresh))
         return part_of(rest, a->kept_minor + fresh);
     return rest != 0 && f->w->in->commission != TL_HABIT_NO ? fresh : 0;
@@ -461,7 +463,8 @@ static void match(struct tl_walk *w, struct tl_reading_move *m, size_t from, boo
         const int64_t part = may_match(w, m, c) ? part_of(left, c->minor) : 0;
         const int64_t kept = keeps && part < 0 ? borrow(w, c, -part) : 0;
 
-        if (part == m->minor && !w->in->account[c->account].is_credit && c->account != m->account && plain)
+        if (part == m->minor && !w->in->account[c->account].is_credit && c->account != m->account &&
+            plain)
             w->move[m - w->in->move].strayed_to = c->account + 1u;
         c->minor -= part + kept;
         left -= part;

@@ -8,12 +8,9 @@
 #include "base/today.h"
 #include "client/names.h"
 #include "import/import.h"
-#include "records/gate_holds.h"
-#include "records/list_holds.h"
 #include "reporting/table.h"
 
 #include "tl/contract.h"
-#include "tl/listing.h"
 
 #define BATCH    1024u
 #define CODE_MAX 4u
@@ -153,46 +150,6 @@ static bool is_intended(const struct tl_bank_item *item)
     return item->state == TL_ITEM_POSTING || item->state == TL_ITEM_UNDOING;
 }
 
-/* ---- returns that load after a list of their day or later ---- */
-
-/* That list could not hold the debt, because it knew of no return.  Connected books have each
- * payment, and so need no hold. */
-static void hold_if_listed_as_paid(struct tl_bank_session *b, const struct tl_id *id, int32_t on)
-{
-    const int64_t run = tl_db_number(
-        b->records->db,
-        "SELECT coalesce(max(r.number), 0) FROM run r JOIN label l ON l.source = r.source WHERE"
-        " l.case_id = ? AND r.kind = '" TL_RUN_RECONCILE "' AND r.state = '" TL_RUN_RECORDED "' AND"
-        " r.list_on >= ? AND NOT EXISTS (SELECT 1 FROM books_mirror m WHERE m.case_id = l.case_id)",
-        TL_VALUES(TL_ID_TEXT(id), on), 0);
-    char subject[32];
-
-    TL_FORMAT(subject, TL_RUN_SUBJECT "%" PRId64, run);
-    if (run != 0)
-        TL_CASE_OF (c, b->book, TL_ID_TEXT(id))
-            if (tl_listing_sums(c).listed_on != TL_DATE_NONE &&
-                tl_listing_sums(c).listed_minor <= 0)
-                tl_stored_hold_put(b->records,
-                                   &(struct tl_stored_hold){TL_CAUSE_CHANGE_WAITS, id, subject,
-                                                            TL_LIST_LACKS_RETURN, 0});
-}
-
-/* Before the reversals leave, so that no message can come between. */
-static enum tl_status hold_late_returns(struct tl_bank_session *b, struct tl_why *why)
-{
-    tl_db_begin(b->records->db);
-    for (size_t i = 0; i < b->all.count; i++) {
-        const struct tl_bank_item *item = b->all.item[i];
-
-        if (item->state != TL_ITEM_POSTING || item->line.amount_minor >= 0 ||
-            tl_item_is_refund(item))
-            continue;
-        for (size_t k = 0; k < item->chosen.count; k++)
-            hold_if_listed_as_paid(b, &item->chosen.share[k].id, item->line.booked_on);
-    }
-    return tl_records_commit(b->records->db, why);
-}
-
 /* ---- afterward ---- */
 
 static void to_inbox(struct tl_bank_item *item, const char *reason)
@@ -270,8 +227,6 @@ enum tl_status tl_bank_session_post(struct tl_bank_session *b, struct tl_why *wh
     }
     if (!s.fits)
         status = tl_why_set(why, TL_ERR_RANGE, "an amount or a date is out of range");
-    if (status == TL_OK && s.batch.count > 0)
-        status = hold_late_returns(b, why);
     if (status == TL_OK && s.batch.count > 0)
         status = tl_import_run(&result, &s.batch, &plan, why);
     if (status == TL_OK && s.batch.count > 0) {

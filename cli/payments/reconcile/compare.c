@@ -133,26 +133,6 @@ static int64_t unbooked_after(const struct tl_case *c, const struct tl_listing_p
     return tl_lesser(tl_loss_unbooked(c, plan->body.open_minor).minor, -plan->after.ahead_minor);
 }
 
-/* The newest row fell by less than the payment that it is taken for, and is within the lag.  So the
- * decrease may as well be a credit, with the payment still to come. */
-static bool falls_short(const struct tl_case *c, const struct tl_listing_plan *plan,
-                        int32_t complete_on)
-{
-    struct tl_listing listing;
-    const struct tl_list_row *last;
-
-    tl_listing_read(&listing, c);
-    if (plan->what == TL_LISTING_SEND)
-        return plan->change_minor > 0 && plan->body.complete_on == TL_DATE_NONE &&
-               plan->body.open_minor > 0 && plan->body.open_minor < tl_listing_sums(c).listed_minor;
-    if (listing.rows == 0)
-        return false;
-    last = &listing.row[listing.rows - 1u];
-    return last->unexplained_minor > 0 && last->complete_on == TL_DATE_NONE &&
-           last->on > complete_on && last->open_minor > 0 &&
-           last->open_minor < (listing.rows > 1 ? last[-1].open_minor : listing.base_minor);
-}
-
 /* A list without credits that lacks the debt would be read as an overpayment that stands, though
  * its check has come back.  Such a row changes no amount, so it can wait for a list that says more.
  */
@@ -182,9 +162,6 @@ static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const 
     d->forgets = lapsed > 0 && plan.change_minor < 0;
     if (d->reopens || d->forgets)
         d->note = d->reopens ? "credit on no list" : "charge on no list";
-    d->falls_short = r->live == NULL && falls_short(c, &plan, row.complete_on);
-    d->lacks_return = r->live == NULL && row.open_minor == 0 && d->ahead_minor > 0 &&
-                      d->net_minor + d->change_minor > 0 && plan.after.ahead_on <= r->run.list_on;
     d->awaits_return = r->live != NULL && c->movements.count > 0 &&
                        c->unexplained_minor + plan.change_minor <= 0 &&
                        r->live->lacks_payment(r->live->host, c, row_of(r, debt).complete_on);

@@ -55,9 +55,6 @@ struct tl_difference {
     bool stray_credit;      /* credit for no invoice, which the lists still lack after the lag */
     bool holds_credit;      /* it never was a debt, or the last list had its overpayment */
     bool awaits_return;     /* the books removed a payment, and their balance did not rise */
-    bool lacks_return;      /* it is paid there, although its payment has come back */
-    bool falls_short; /* its decrease is taken for a payment of another amount, and may be a credit
-                       */
     bool due_moves;
     bool only_write_off; /* an earlier list has recorded the row */
     bool reopens;        /* a credit that no list has shown is owed again */

@@ -6,8 +6,9 @@
 
 #include "base/mem.h"
 #include "records/connection_holds.h"
-#include "records/list_holds.h"
 #include "records/moves.h"
+
+#define RUN_SUBJECT "run "
 
 /* A higher amount or an earlier due date leaves us asking for too little, which harms nobody. */
 static const char *change_of(const struct tl_list_debt *debt)
@@ -59,14 +60,7 @@ static bool wait_of(const struct tl_list_debt *debt, char text[TL_HOLD_TEXT])
         TL_FORMAT_INTO(text, TL_HOLD_TEXT,
                        "the books have removed a payment without raising the balance, and its "
                        "return is not recorded yet");
-    else if (d->falls_short)
-        TL_FORMAT_INTO(
-            text, TL_HOLD_TEXT,
-            "the list or the books fell by another amount than a recent payment, so that may be a "
-            "credit, with the payment still to be booked");
-    else if (d->lacks_return)
-        TL_FORMAT_INTO(text, TL_HOLD_TEXT, TL_LIST_LACKS_RETURN);
-    return change != NULL || d->awaits_return || d->falls_short || d->lacks_return;
+    return change != NULL || d->awaits_return;
 }
 
 static bool says_nothing(const struct tl_reconcile *r, const struct tl_list_debt *debt)
@@ -92,11 +86,11 @@ struct wait_search {
 
 static bool is_ours(const struct wait_search *f, const char *subject)
 {
-    if (strncmp(subject, TL_RUN_SUBJECT, strlen(TL_RUN_SUBJECT)) != 0)
+    if (strncmp(subject, RUN_SUBJECT, strlen(RUN_SUBJECT)) != 0)
         return strcmp(subject, f->subject) == 0;
     return tl_db_number(
                f->r->records->db, "SELECT 1 FROM run WHERE number = ? AND source = ?",
-               TL_VALUES(strtoll(subject + strlen(TL_RUN_SUBJECT), NULL, 10), f->r->run.source),
+               TL_VALUES(strtoll(subject + strlen(RUN_SUBJECT), NULL, 10), f->r->run.source),
                0) != 0;
 }
 
@@ -142,7 +136,7 @@ static void holds_follow(const struct wait_search *f)
 
 static const char *run_subject(char out[TL_CONNECTION_SUBJECT], int64_t run)
 {
-    TL_FORMAT_INTO(out, TL_CONNECTION_SUBJECT, TL_RUN_SUBJECT "%" PRId64, run);
+    TL_FORMAT_INTO(out, TL_CONNECTION_SUBJECT, RUN_SUBJECT "%" PRId64, run);
     return out;
 }
 

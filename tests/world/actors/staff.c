@@ -370,61 +370,6 @@ static void answer_questions(void)
     world->questions_answered = world->now;
 }
 
-static bool equals_collection(const struct transaction *credit)
-{
-    EACH_TRANSACTION_OF (t, credit->person)
-        if (t->kind == PAID_TO_AGENCY && t->debt == credit->debt && t->minor == credit->minor)
-            return true;
-    return false;
-}
-
-static void enter_credit(const struct transaction *t)
-{
-    const char *line = format("credit %s %s --reason returned_goods --ref CM-%d --not-in-list",
-                              debt_number(t->debt), money_text(t->minor), check_number(t));
-
-    (void)command("%s --date %s", line, date_text(t->day));
-    (void)staff_enter(t->person, "%s --date %s", line,
-                      date_text(strstr(output(), "a later date") != NULL ? this_day() : t->day));
-}
-
-/* The books have it, so they say that the list does.  They follow one message, and then give up. */
-static void enter_check(const struct transaction *t)
-{
-    const char *line =
-        format("pay %s %s --method check --ref CHK-%d --date %s", debt_number(t->debt),
-               money_text(t->minor), check_number(t), date_text(t->day));
-    const char *answer = "--in-list";
-
-    (void)command("%s %s", line, answer);
-    if (strstr(output(), "from an agency") != NULL)
-        answer = "--in-list --again";
-    else if (strstr(output(), "did not show this payment") != NULL)
-        answer = "--not-in-list";
-    (void)staff_enter(t->person, "%s %s", line, answer);
-}
-
-/* They look the decrease up in the books, and enter what it was. */
-static void answer_agency_doubts(const struct tl_json *holds)
-{
-    EACH (hold, where(holds, "cause", "position_question")) {
-        int debt;
-
-        if (strstr(text(hold, "text"), "an agency has collected") == NULL)
-            continue;
-        debt = debt_named(text(tally("case show %s", text(hold, "case")), "number"));
-        EACH_TRANSACTION_OF (t, world->debt[debt].person) {
-            if (t->debt != debt || t->listed == 0)
-                continue;
-            if (t->kind == CREDIT_MEMO && equals_collection(t))
-                enter_credit(t);
-            if (t->kind == CHECK && world->setup.receipts == RECEIPTS_BOOKS_ONLY &&
-                t->returned.since == 0)
-                enter_check(t);
-        }
-    }
-}
-
 /* The office has left a payment from a stall to them.  As the manual says, they enter what the debt
  * lacks, and dismiss the stored entry. */
 static void answer_stored_payments(const struct tl_json *holds)
@@ -522,12 +467,8 @@ void staff_work(void)
     questions_answer();
     if (world->setup.role == ROLE_SUPPLIER && has_condition(IS(BANK_FILES)))
         advice_answer_deductions();
-    if (world->setup.partner) {
-        const struct tl_json *holds = listing("automation --each");
-
-        answer_agency_doubts(holds);
-        answer_stored_payments(holds);
-    }
+    if (world->setup.partner)
+        answer_stored_payments(listing("automation --each"));
     status = listing("send status");
     if (count(where(status, "topic", "replies")) > 0)
         answer_replies();
