@@ -291,13 +291,15 @@ static int64_t hidden_credit(const struct state *s, unsigned told)
     return hidden;
 }
 
-/* Books that credit only the remittance enter the commission by a memo that ends the invoice, so
- * any stranger that ends it is taken for that. */
+/* Books that credit only the remittance enter the commission by a memo that ends the invoice.  So
+ * a stranger that ends one of the invoices may be taken for that, which ADR 198 accepts. */
 static bool looks_like_commission(const struct state *s, unsigned told)
 {
-    for (int k = 0; k < INVOICES; k++)
-        if (s->habits && !h.gross && has(COLLECTION, k) && has_stranger(k, told, s->recorded) &&
-            h.row[s->reading.list_on][k] == 0)
+    if (!s->habits || h.gross || (!has(COLLECTION, 0) && !has(COLLECTION, 1)))
+        return false;
+    for (size_t i = 0; i < s->reading.rows; i++)
+        if (s->row[i].account < INVOICES && s->row[i].open_minor == 0 &&
+            has_stranger((int)s->row[i].account, told, s->recorded))
             return true;
     return false;
 }

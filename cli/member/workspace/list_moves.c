@@ -96,7 +96,8 @@ static int32_t remitted_on(const struct move_loader *l, const struct tl_db_row *
     return TL_READING_NEVER;
 }
 
-/* The books learn of a collection from its remittance. */
+/* The books learn of a collection from its remittance.  One that is recorded after a day's close
+ * has the next day's date. */
 static void as_collection(const struct move_loader *l, const struct tl_db_row *row,
                           struct tl_reading_move *m)
 {
@@ -105,7 +106,7 @@ static void as_collection(const struct move_loader *l, const struct tl_db_row *r
         tl_commission_of_payment(l->books->book, tl_row_int(row, "leaf")), llabs(m->minor));
 
     m->early_on = m->on;
-    m->from_on = (int32_t)tl_greater(sent_on, m->on);
+    m->from_on = sent_on != TL_READING_NEVER ? (int32_t)tl_greater(sent_on - 1, m->on) : sent_on;
     m->until_on = sent_on != TL_READING_NEVER ? sent_on + l->books->list.lag_days : sent_on;
     if (l->books->reading.commission != TL_HABIT_YES)
         m->commission_minor = m->minor < 0 ? -commission : commission;

@@ -88,7 +88,6 @@ static int64_t account_bound(const struct tl_walk *w, size_t place)
             lower(r, a, -walked->assumed_minor, walked->collected_on);
         raise_by(r, a, -tl_lesser(a->kept_minor, 0));
         ask(a, TL_ASK_COMMISSION, walked->assumed_minor + a->kept_minor, walked->collected_on);
-        owed = tl_greater(owed, a->billed_minor);
     }
     return tl_greater(
         a->down_minor - tl_greater(owed + tl_lesser(lacked, 0), tl_greater(a->figure_minor, 0)), 0);

@@ -127,6 +127,7 @@ struct row_fit {
     int64_t commission_minor; /* that the row shows as credited */
     int64_t own_minor;
     int64_t misfit;
+    int needless; /* movements that cancel out, and a commission against the habit */
     bool unlikely;
     bool pooled; /* the excess is in this list's new credit */
     bool exact;  /* and is all of one row */
@@ -182,9 +183,12 @@ static struct row_fit fit_of(const struct row_fitter *f, uint32_t set)
         rest -= shown ? f->minor[i] - f->commission_minor[i] : 0;
         fresh += shown ? f->commission_minor[i] : 0;
         fit.members += shown;
+        for (size_t k = 0; k < i && shown; k++)
+            fit.needless += (set >> k & 1u) != 0 && f->minor[k] == -f->minor[i];
         payment_left = payment_left || (!shown && f->minor[i] < 0);
     }
     fit.commission_minor = commission_shown(f, rest, fresh);
+    fit.needless += fit.commission_minor != 0 && f->w->in->commission == TL_HABIT_NO;
     rest -= fit.commission_minor;
     fit.own_minor = part_of(rest, a->recovered_minor + a->charges_minor);
     rest -= fit.own_minor;
@@ -206,6 +210,8 @@ static bool fits_better(const struct row_fit *a, const struct row_fit *b)
         return a->exact;
     if (a->pooled != b->pooled)
         return a->members < b->members || (b->pooled && a->members == b->members);
+    if (a->needless != b->needless)
+        return a->needless < b->needless;
     if (llabs(a->own_minor) != llabs(b->own_minor))
         return llabs(a->own_minor) < llabs(b->own_minor);
     return a->members != b->members ? a->members > b->members : a->set < b->set;
