@@ -60,6 +60,7 @@ static int64_t account_bound(const struct tl_walk *w, size_t place)
     const struct tl_walk_account *walked = &w->account[place];
     int64_t owed = 0;
     int64_t lacked = 0;
+    int64_t spill = 0;
 
     a->figure_minor = a->books_minor + a->shift_minor + a->kept_minor + walked->recovered_minor;
     for (struct tl_reading_move *m = r->move + walked->first; m < r->move + walked->end; m++) {
@@ -87,10 +88,12 @@ static int64_t account_bound(const struct tl_walk *w, size_t place)
         if (walked->assumed_minor < 0)
             lower(r, a, -walked->assumed_minor, walked->collected_on);
         raise_by(r, a, -tl_lesser(a->kept_minor, 0));
+        spill = tl_greater(-walked->assumed_minor - tl_greater(a->figure_minor, 0), 0);
         ask(a, TL_ASK_COMMISSION, walked->assumed_minor + a->kept_minor, walked->collected_on);
     }
-    return tl_greater(
-        a->down_minor - tl_greater(owed + tl_lesser(lacked, 0), tl_greater(a->figure_minor, 0)), 0);
+    return tl_greater(a->down_minor -
+                          tl_greater(owed + tl_lesser(lacked, 0), tl_greater(a->figure_minor, 0)),
+                      spill);
 }
 
 /* Until the bookkeeper's habit is known, a row that is taken for income may be the customer's
