@@ -192,6 +192,19 @@ static void move_add(struct state *s, int i)
         s->move[s->reading.moves++] = m;
 }
 
+static void rows_add(struct state *s)
+{
+    struct tl_reading *r = &s->reading;
+
+    for (int day = 1; day < DAYS; day++) {
+        for (int k = 0; k < ACCOUNTS && (s->lists >> day & 1u) != 0; k++)
+            if (h.row[day][k] != h.row[r->list_on][k])
+                s->row[r->rows++] =
+                    (struct tl_reading_row){(size_t)k, day, h.row[day][k], .recorded = 0};
+        r->list_on = (s->lists >> day & 1u) != 0 ? day : r->list_on;
+    }
+}
+
 static void work_out(struct state *s)
 {
     struct tl_reading *r = &s->reading;
@@ -203,13 +216,7 @@ static void work_out(struct state *s)
         s->account[k] = (struct tl_reading_account){
             k < INVOICES ? BILLED : 0, k - INVOICES + 1, .is_credit = k >= INVOICES,
             .is_memo = k >= INVOICES && h.event[k - INVOICES].kind == MEMO};
-    for (int day = 1; day < DAYS; day++) {
-        for (int k = 0; k < ACCOUNTS && (s->lists >> day & 1u) != 0; k++)
-            if (h.row[day][k] != h.row[r->list_on][k])
-                s->row[r->rows++] =
-                    (struct tl_reading_row){(size_t)k, day, h.row[day][k], .recorded = 0};
-        r->list_on = (s->lists >> day & 1u) != 0 ? day : r->list_on;
-    }
+    rows_add(s);
     for (int invoice = 0; invoice < INVOICES; invoice++)
         for (int i = 0; i < h.events; i++)
             if ((s->recorded >> i & 1u) != 0 && h.event[i].invoice == invoice)
@@ -367,6 +374,7 @@ static void try_arrivals(void)
 }
 
 /* A single check may also be entered long after the lag. */
+/* NOLINTNEXTLINE(misc-no-recursion): once for each event */
 static void try_bookings(int i)
 {
     h.late = h.events == 1 && h.event[0].kind == CHECK;
@@ -379,6 +387,7 @@ static void try_bookings(int i)
 }
 
 /* The two invoices are alike, so the first event is on the first. */
+/* NOLINTNEXTLINE(misc-no-recursion): once for each event */
 static void try_histories(int more)
 {
     for (int gross = 0; gross <= (has(COLLECTION, 0) || has(COLLECTION, 1)); gross++) {

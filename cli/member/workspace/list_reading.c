@@ -52,6 +52,39 @@ static bool is_undone(const struct tl_walk *w, const struct tl_reading_move *m)
     return twin != NULL && twin->in_doubt;
 }
 
+static void move_bound(const struct tl_walk *w, const struct tl_reading_move *m)
+{
+    struct tl_reading *r = w->in;
+    struct tl_reading_account *a = &r->account[m->account];
+    const bool pending = tl_move_is_pending(m);
+
+    a->special = a->special || m->commission_minor != 0 || m->lacks_id ||
+                 (m->from_on != m->on && m->on <= r->list_on);
+    if (m->missing && !m->patient)
+        ask(a, m->minor < 0 ? TL_ASK_PAYMENT : TL_ASK_RETURN, m->minor, m->on);
+    if (m->in_doubt && pending == (m->minor < 0))
+        raise_by(r, a, llabs(m->minor));
+    else if (m->in_doubt && (pending || !is_undone(w, m)))
+        lower(r, a, llabs(m->minor), m->on);
+}
+
+/* Until the bookkeeper's habit is known, the books may have credited a commission or not.  Gives
+ * how much of that doubt exceeds the invoice. */
+static int64_t commission_bound(const struct tl_walk *w, size_t place)
+{
+    struct tl_reading *r = w->in;
+    struct tl_reading_account *a = &r->account[place];
+    const struct tl_walk_account *walked = &w->account[place];
+
+    if (walked->assumed_minor + a->kept_minor >= 0 || r->commission != TL_HABIT_UNKNOWN)
+        return 0;
+    if (walked->assumed_minor < 0)
+        lower(r, a, -walked->assumed_minor, walked->collected_on);
+    raise_by(r, a, -tl_lesser(a->kept_minor, 0));
+    ask(a, TL_ASK_COMMISSION, walked->assumed_minor + a->kept_minor, walked->collected_on);
+    return tl_greater(-walked->assumed_minor - tl_greater(a->figure_minor, 0), 0);
+}
+
 /* Gives the doubtful money that exceeds what the account owed, and so may cover other invoices. */
 static int64_t account_bound(const struct tl_walk *w, size_t place)
 {
@@ -60,7 +93,7 @@ static int64_t account_bound(const struct tl_walk *w, size_t place)
     const struct tl_walk_account *walked = &w->account[place];
     int64_t owed = 0;
     int64_t lacked = 0;
-    int64_t spill = 0;
+    int64_t spill;
 
     a->figure_minor = a->books_minor + a->shift_minor + a->kept_minor + walked->recovered_minor;
     for (struct tl_reading_move *m = r->move + walked->first; m < r->move + walked->end; m++) {
@@ -73,24 +106,11 @@ static int64_t account_bound(const struct tl_walk *w, size_t place)
 
         if (pending && m->kind != TL_MOVE_REDUCTION && m->kind != TL_MOVE_CHARGE)
             lacked += m->minor;
-        a->special = a->special || m->commission_minor != 0 || m->lacks_id ||
-                     (m->from_on != m->on && m->on <= r->list_on);
-        if (m->missing && !m->patient)
-            ask(a, m->minor < 0 ? TL_ASK_PAYMENT : TL_ASK_RETURN, m->minor, m->on);
-        if (m->in_doubt && pending == (m->minor < 0))
-            raise_by(r, a, llabs(m->minor));
-        else if (m->in_doubt && (pending || !is_undone(w, m)))
-            lower(r, a, llabs(m->minor), m->on);
+        move_bound(w, m);
         owed = m->in_doubt && !pending ? tl_greater(owed, w->move[i].owed_minor) : owed;
     }
     a->figure_minor += lacked;
-    if (walked->assumed_minor + a->kept_minor < 0 && r->commission == TL_HABIT_UNKNOWN) {
-        if (walked->assumed_minor < 0)
-            lower(r, a, -walked->assumed_minor, walked->collected_on);
-        raise_by(r, a, -tl_lesser(a->kept_minor, 0));
-        spill = tl_greater(-walked->assumed_minor - tl_greater(a->figure_minor, 0), 0);
-        ask(a, TL_ASK_COMMISSION, walked->assumed_minor + a->kept_minor, walked->collected_on);
-    }
+    spill = commission_bound(w, place);
     return tl_greater(a->down_minor -
                           tl_greater(owed + tl_lesser(lacked, 0), tl_greater(a->figure_minor, 0)),
                       spill);

@@ -276,6 +276,12 @@ static void stray_recall(struct tl_walk *w, struct tl_reading_move *m)
     m->shown_on = TL_READING_NEVER;
 }
 
+static const struct tl_reading_move *payment_or(const struct tl_reading_move *m,
+                                                const struct tl_reading_move *other)
+{
+    return m->kind == TL_MOVE_CASH && m->minor < 0 ? m : other;
+}
+
 static void row_read(struct tl_walk *w, const struct tl_reading_row *row)
 {
     struct tl_reading_account *a = &w->in->account[row->account];
@@ -298,14 +304,14 @@ static void row_read(struct tl_walk *w, const struct tl_reading_row *row)
         if (is_forced(w, m)) {
             f.change_minor -= show(w, m, before);
             a->special = true;
-            paid = m->kind == TL_MOVE_CASH && m->minor < 0 ? m : paid;
+            paid = payment_or(m, paid);
         }
     fit = best_fit(&f);
     rest = f.change_minor - fit.commission_minor;
     for (struct tl_reading_move *m = first; m < end; m++)
         if (is_choice(w, m) && (fit.set >> choice_of(&f, place++) & 1u) != 0) {
             rest -= show(w, m, before);
-            paid = m->kind == TL_MOVE_CASH && m->minor < 0 ? m : paid;
+            paid = payment_or(m, paid);
         }
     commission_credit(w, row->account, fit.commission_minor);
     for (struct tl_reading_move *m = first; m < end; m++)
@@ -450,6 +456,15 @@ static bool may_match(const struct tl_walk *w, const struct tl_reading_move *m,
            (may_stray(m) || w->in->account[c->account].is_credit);
 }
 
+/* With `whole`, the movement is all of that row's change and nothing else rests on it. */
+static void stray_note(struct tl_walk *w, const struct tl_reading_move *m, size_t to, bool whole)
+{
+    if (whole && !w->in->account[to].is_credit)
+        w->move[m - w->in->move].strayed_to = to + 1u;
+    if (w->on == w->in->list_on)
+        w->in->account[m->account].booked_on = to;
+}
+
 /* Uses up the list's changes from `from` on for one movement. */
 static void match(struct tl_walk *w, struct tl_reading_move *m, size_t from, bool gross)
 {
@@ -469,16 +484,13 @@ static void match(struct tl_walk *w, struct tl_reading_move *m, size_t from, boo
         const int64_t part = may_match(w, m, c) ? part_of(left, c->minor) : 0;
         const int64_t kept = keeps && part < 0 ? borrow(w, c, -part) : 0;
 
-        if (part == m->minor && !w->in->account[c->account].is_credit && c->account != m->account &&
-            plain)
-            w->move[m - w->in->move].strayed_to = c->account + 1u;
         c->minor -= part + kept;
         left -= part;
         rest -= kept;
         a->shift_minor -= kept;
         a->moved = a->moved || (part != -kept && a->books_minor == 0);
-        if (part != 0 && c->account != m->account && w->on == w->in->list_on)
-            a->booked_on = c->account;
+        if (part != 0 && c->account != m->account)
+            stray_note(w, m, c->account, plain && part == m->minor);
     }
     (void)absorb(w, m->account, rest, w->account[m->account].recovered_minor > 0 ? m : NULL);
 }
@@ -512,9 +524,10 @@ static void selection_match(struct tl_walk *w, struct selection s)
 
     for (const struct tl_reading_move *m = w->in->move + from; m < w->in->move + end; m++)
         if (is_selected(w, s, m)) {
-            gross += m->minor - (w->in->commission == TL_HABIT_NO ? m->commission_minor : 0);
+            gross += m->minor;
             net += m->minor - m->commission_minor;
         }
+    gross = w->in->commission == TL_HABIT_NO ? net : gross;
     for (size_t i = w->changes; i-- > w->today;)
         if (may_match(w, s.like, &w->change[i])) {
             found = w->change[i].minor == gross || w->change[i].minor == net ? i : found;

@@ -307,20 +307,20 @@ struct tl_listing_plan tl_books_aim(const struct tl_case *c, int32_t on, struct 
                                     const struct tl_reading_account *estimate)
 {
     const int64_t stated = row.open_minor + estimate->shift_minor + estimate->kept_minor;
+    int64_t caught_up = estimate->figure_minor;
     struct tl_listing_plan plan = {.what = TL_LISTING_SAME};
     struct tl_listing listing;
 
     tl_listing_read(&listing, c);
+    for (uint32_t i = 0; i < listing.movements; i++)
+        caught_up -= listing.movement[i].on > on ? listing.movement[i].amount_minor : 0;
     row.with_credits = row.with_credits || estimate->moved;
     for (int edited = 0; edited <= 1; edited++)
         for (uint32_t sure = 0; sure <= listing.movements; sure++) {
             row.complete_on = sure > 0 ? listing.movement[sure - 1u].on : TL_DATE_NONE;
             if (row.complete_on > on)
                 break;
-            row.open_minor = edited ? estimate->figure_minor : stated;
-            for (uint32_t i = 0; i < listing.movements && edited; i++)
-                row.open_minor -=
-                    listing.movement[i].on > on ? listing.movement[i].amount_minor : 0;
+            row.open_minor = edited ? caught_up : stated;
             plan = tl_listing_plan(c, on, row);
             if (plan.what > TL_LISTING_SEND || miss_of(&plan, estimate) == 0)
                 return plan;

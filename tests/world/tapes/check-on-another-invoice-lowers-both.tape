@@ -1,6 +1,5 @@
 # The office puts a check on one invoice and the books on another, beside an agency's collections.
 setup seed=2133 salt=2133 people=20 days=19 week=13 route=lists weekly=1 fee=monthly partner=1 itemized=1 portal=1 debits=1 delay=1 early=8 late=15 weekly_cap=1
-expect balance-too-low
 day 0 05:00 p6 arrives name=99 state=OH
 day 0 05:00 p6 is-billed debt=11 minor=90000 days=-208
 day 2 14:00 p6 is-billed debt=36 minor=99291 days=25
