@@ -144,6 +144,14 @@ static void only_the_writers_yes_to_what_still_holds_records_it(void **)
         assert_int_equal(entries(n, "PROMISE_TO_PAY"), n >= 6);
 }
 
+static void what_credit_covers_is_not_promised(void **)
+{
+    start(1);
+    tally("pay INV-5017 147.00");
+    writes(1, "We will pay 5018 and 5019 on Friday.");
+    has(answer_in(pass(0, ""), 1), "$207.00 for INV-5018, INV-5019");
+}
+
 static void a_payment_is_looked_for_before_anyone_is_asked(void **state)
 {
     const struct tl_json *sent;
@@ -269,6 +277,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(a_promise_has_its_invoices_and_days),
         MEMBER_TEST(only_the_writers_yes_to_what_still_holds_records_it),
+        MEMBER_TEST(what_credit_covers_is_not_promised),
         MEMBER_TEST(a_payment_is_looked_for_before_anyone_is_asked),
         MEMBER_TEST(what_is_not_explained_reaches_a_person),
         MEMBER_TEST(documents_go_only_to_known_contacts),

@@ -42,7 +42,8 @@ struct tl_json *tl_business_list(struct tl_business_email *b, const char *list,
         if (!set->has[i])
             continue;
         currency = tl_json_get_int(tl_json_at(b->debts, i), "currency");
-        minor += tl_json_get_int(tl_json_at(b->debts, i), "owed_minor");
+        minor += tl_json_get_int(tl_json_at(b->debts, i), "owed_minor") -
+                 tl_json_get_int(tl_json_at(b->debts, i), "covered_minor");
     }
     TL_TEXT(amount, "%s%s", currency == TL_DOLLARS ? "$" : "",
             TL_MONEY(minor, currency, currency == TL_DOLLARS ? TL_MONEY_GROUPED : TL_MONEY_FULL));

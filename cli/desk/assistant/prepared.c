@@ -25,6 +25,19 @@ static bool was_planned(const struct tl_reply_analysis *h, const char *act,
     return tl_act_among(tl_json_get(h->reply.ask.notes, "did"), act, debt) != NULL;
 }
 
+/* Nobody is asked to confirm a payment of what their credit covers. */
+static int64_t left_to_pay(const struct tl_json *debt)
+{
+    return tl_json_get_int(debt, "owed_minor") - tl_json_get_int(debt, "covered_minor");
+}
+
+static bool is_covered(struct tl_reply_analysis *h, const struct tl_json *debt)
+{
+    if (left_to_pay(debt) <= 0)
+        TL_LEAVE_TO_STAFF(h, "The customer's credit covers %s.", tl_json_get_str(debt, "number"));
+    return left_to_pay(debt) <= 0;
+}
+
 /* Lends the new act. */
 static struct tl_json *prepare(struct tl_reply_analysis *h, const char *act,
                                const struct tl_json *debt)
@@ -63,14 +76,14 @@ enum tl_status tl_prepare_promise(struct tl_reply_analysis *h, const struct tl_j
     enum tl_status status;
     bool is_new;
 
-    if (was_planned(h, TL_DID_PROMISE, debt))
+    if (was_planned(h, TL_DID_PROMISE, debt) || is_covered(h, debt))
         return TL_OK;
     now = tl_mem_new(1, sizeof *now);
     status = tl_arranged_of(h->ws, &id, now, why);
     obstacle = minor == 0 && tl_json_get(debt, "past_due_minor") != NULL
                    ? "it is a loan, so the amount is unclear"
                    : obstacle_to(h, now, day);
-    minor = minor != 0 ? minor : tl_json_get_int(debt, "owed_minor");
+    minor = minor != 0 ? minor : left_to_pay(debt);
     is_new = status == TL_OK &&
              (day == TL_DATE_NONE || now->promise_on != day || now->promise_minor < minor);
     if (is_new && obstacle != NULL)
@@ -89,7 +102,7 @@ enum tl_status tl_prepare_promise(struct tl_reply_analysis *h, const struct tl_j
 void tl_prepare_payment(struct tl_reply_analysis *h, struct tl_casebook *book,
                         const struct tl_json *debt)
 {
-    if (was_planned(h, TL_DID_SAYS_PAID, debt))
+    if (was_planned(h, TL_DID_SAYS_PAID, debt) || is_covered(h, debt))
         return;
     if (tl_db_number(book->db,
                      "SELECT 1 FROM next_step WHERE case_id = ? AND says_paid_until IS NOT NULL",
@@ -187,7 +200,7 @@ static enum tl_status prepare_promises(struct tl_reply_analysis *h, struct tl_wh
     int64_t owed = 0;
 
     TL_EACH_ITEM (debt, h->meant) {
-        owed += tl_json_get_int(debt, "owed_minor");
+        owed += left_to_pay(debt);
         clear &= tl_json_get_int(debt, "currency") == currency;
     }
     clear &= cents == 0 || cents == owed || (single && cents < owed);
