@@ -425,6 +425,18 @@ static bool begins_to_wait(struct forecast *f, uint32_t index, int32_t on)
     return true;
 }
 
+/* A fee that has waited for the books is judged by its own day. */
+static int32_t judged_on(struct forecast *f, uint32_t index, int32_t on)
+{
+    const int32_t deadline_on = f->use[index].deadline_on;
+
+    f->use[index].deadline_on = 0;
+    return deadline_on != 0 && f->policy->rule[index].action == TL_ACTION_ASSESS_FEE &&
+                   tl_books_reach(f->policy, &f->c, deadline_on)
+               ? deadline_on
+               : on;
+}
+
 /* Runs the timers of one day.  False: the debt goes to another holder, where the forecast ends. */
 static bool suppose_day(struct forecast *f, int32_t day, struct tl_steps_ahead *steps)
 {
@@ -445,7 +457,7 @@ static bool suppose_day(struct forecast *f, int32_t day, struct tl_steps_ahead *
 
         if (begins_to_wait(f, index, on))
             continue;
-        review(f, index, on, &next);
+        review(f, index, judged_on(f, index, on), &next);
         steps->reminders += f->use[index].fires != fires && rule->action == TL_ACTION_ACTION_DUE &&
                             rule->kind == TL_DUE_REMINDER;
         if (next.step == TL_NEXT_PLACEMENT || next.step == TL_NEXT_RECALL)

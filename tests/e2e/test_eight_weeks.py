@@ -384,4 +384,4 @@ def eight_weeks(build, _):
             follow(business, mail)
         left = +business.outbox.steps
         print(f"{len(mail.messages)} emails, each as the Outbox showed it: {dict(left)}")
-        expect({"reminder", "demand", "plan_notice", "statement"} <= set(left), f"the eight weeks lack a kind of email: {dict(left)}")
+        expect({"predue_reminder", "reminder", "plan_notice", "own_statement"} <= set(left), f"the eight weeks lack a kind of email: {dict(left)}")

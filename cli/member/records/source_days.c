@@ -123,6 +123,7 @@ int32_t tl_source_known_through(struct tl_records *records, const char *source)
 int32_t tl_source_expected_through(struct tl_records *records, const char *source, int32_t day)
 {
     const int32_t known_on = tl_source_known_through(records, source);
+    const int64_t week_ago_s = (int64_t)(day - 6) * TL_DAY_S; /* the end of that day */
     int64_t list_on;
 
     if (known_on >= day - 1 || polled_through(records, source) != TL_DATE_NONE)
@@ -136,8 +137,8 @@ int32_t tl_source_expected_through(struct tl_records *records, const char *sourc
                 "SELECT r.list_on + 7 - s.lag_days FROM run r JOIN list_source s ON s.source"
                 " = r.source WHERE r.source = ? AND r.kind = '" TL_RUN_RECONCILE
                 "' AND r.state = '" TL_RUN_RECORDED
-                "' AND r.list_on <= ? ORDER BY r.list_on DESC LIMIT 1",
-                TL_VALUES(source, day - 7), list_on));
+                "' AND r.began_s < ? ORDER BY r.list_on DESC LIMIT 1",
+                TL_VALUES(source, week_ago_s - tl_local_offset_min(week_ago_s) * 60), list_on));
     return (int32_t)tl_lesser(list_on, day - 1);
 }
 

@@ -84,7 +84,7 @@ static bool may_be_reported(const struct notice_search *f, const struct tl_case 
 /* ---- debts that become eligible before a supposed day ---- */
 
 /* Whether the ledger tries the rule by that day: by its timer, or again after the law held it back.
- * Either try waits for the books. */
+ * Either try waits for the books, and a timer that had to wait for its stage counts from that. */
 static bool is_tried(const struct tl_outlook_case *law, uint32_t index, const struct tl_case *c,
                      int32_t day)
 {
@@ -92,7 +92,7 @@ static bool is_tried(const struct tl_outlook_case *law, uint32_t index, const st
     const int32_t timer_on = tl_rule_due(law->policy, index, c);
 
     if (timer_on != TL_DATE_NONE)
-        return timer_on <= day && tl_books_reach(law->policy, c, timer_on);
+        return timer_on <= day && tl_books_reach(law->policy, c, tl_later(timer_on, c->stage_on));
     for (uint32_t i = 0; i < law->facets->f.held.count; i++) {
         const struct tl_held_back *held = &law->facets->held[i];
 
