@@ -25,7 +25,8 @@ SELECT currency,
  GROUP BY currency, band
  ORDER BY currency, min(days_past_due);
 
--- What came in, by the month it was paid in and by who had the case.
+-- What came in, by the month it was paid in and by who had the case.  Of an account that went back
+-- to a hosted client, this view and the others count all that was recorded before it went back.
 CREATE VIEW recoveries AS
 SELECT substr(p.paid_on, 1, 7) AS month,
        coalesce(p.agency, c.owner) AS collected_by,
@@ -33,7 +34,10 @@ SELECT substr(p.paid_on, 1, 7) AS month,
        CAST(sum(CASE WHEN p.amount_minor < 0 THEN -1 ELSE 1 END) AS BIGINT) AS payments,
        CAST(sum(p.amount_minor) AS BIGINT) AS amount_minor
   FROM payment p JOIN case_now c ON c.case_id = p.case_id
- WHERE p.amount_minor <> 0 AND (c.unplaced = 0 OR p.agency IS NOT NULL OR p.received_by <> c.owner)
+ WHERE p.amount_minor <> 0
+   AND (c.unplaced = 0 OR p.agency IS NOT NULL OR p.received_by <> c.owner
+        OR p.leaf <= (SELECT max(h.ended_leaf) FROM placement h
+                       WHERE h.case_id = c.case_id AND h.agency = (SELECT member FROM progress)))
  GROUP BY substr(p.paid_on, 1, 7), coalesce(p.agency, c.owner), c.currency
  ORDER BY month, collected_by, currency;
 
@@ -58,19 +62,20 @@ SELECT substr(m.date, 1, 7) AS month,
            AS unexplained_increase_minor
   FROM (SELECT case_id, paid_on AS date, received_by AS member,
                CASE WHEN amount_minor < 0 THEN -1 ELSE 1 END AS payments,
-               amount_minor AS collected, 0 AS reversed, 0 AS refunded, 0 AS unexplained, agency
+               amount_minor AS collected, 0 AS reversed, 0 AS refunded, 0 AS unexplained, agency,
+               leaf
           FROM payment WHERE amount_minor <> 0
         UNION ALL
-        SELECT p.case_id, p.paid_on, p.received_by, 0, 0, r.amount_minor, 0, 0, p.agency
+        SELECT p.case_id, p.paid_on, p.received_by, 0, 0, r.amount_minor, 0, 0, p.agency, p.leaf
           FROM posting r JOIN payment p ON p.leaf = r.leaf
          WHERE r.kind = 'returned_payment' AND p.amount_minor <> 0
         UNION ALL
-        SELECT r.case_id, r.date, l.author, 0, 0, 0, r.amount_minor, 0, NULL
+        SELECT r.case_id, r.date, l.author, 0, 0, 0, r.amount_minor, 0, NULL, r.leaf
           FROM posting r JOIN leaf l ON l.leaf = r.leaf
          WHERE r.kind = 'refund' AND r.amount_minor <> 0
         UNION ALL
         SELECT min(u.case_id), u.date, u.owner, 0, 0, 0, 0,
-               sum(CASE WHEN net > 0 THEN net ELSE net - brought END), NULL
+               sum(CASE WHEN net > 0 THEN net ELSE net - brought END), NULL, NULL
           FROM (SELECT r.case_id, r.date, o.owner, o.currency, sum(r.amount_minor) AS net,
                        max(CASE WHEN o.charged_minor <> 0 THEN 1 ELSE 0 END) AS debt,
                        sum(CASE WHEN r.amount_minor < 0 AND EXISTS (
@@ -109,7 +114,9 @@ SELECT substr(m.date, 1, 7) AS month,
   JOIN case_now c ON c.case_id = m.case_id
  CROSS JOIN asked a
  WHERE m.date BETWEEN a.since AND a.until
-   AND (c.unplaced = 0 OR m.agency IS NOT NULL OR m.member <> c.owner)
+   AND (c.unplaced = 0 OR m.agency IS NOT NULL OR m.member <> c.owner
+        OR m.leaf <= (SELECT max(h.ended_leaf) FROM placement h
+                       WHERE h.case_id = c.case_id AND h.agency = (SELECT member FROM progress)))
  GROUP BY 1, 2, 3
  ORDER BY 1, 2, 3;
 
@@ -169,7 +176,9 @@ SELECT p.leaf, p.case_id, p.date, c.debt_class, c.product, c.currency, p.amount_
             THEN 1 ELSE 0 END AS first_payment
   FROM payment p JOIN case_now c ON c.case_id = p.case_id CROSS JOIN asked a
  WHERE p.amount_minor <> 0 AND p.paid_on BETWEEN a.since AND a.until
-   AND (c.unplaced = 0 OR p.agency IS NOT NULL OR p.received_by <> c.owner);
+   AND (c.unplaced = 0 OR p.agency IS NOT NULL OR p.received_by <> c.owner
+        OR p.leaf <= (SELECT max(h.ended_leaf) FROM placement h
+                       WHERE h.case_id = c.case_id AND h.agency = (SELECT member FROM progress)));
 
 -- Averages in whole days, cut down.
 CREATE VIEW collection_time AS

@@ -135,7 +135,8 @@ static void add_shares(struct collector *c)
                  SHARES("payment p JOIN case_now c ON c.case_id = p.case_id LEFT JOIN name n ON"
                         " n.case_id = p.case_id WHERE p.amount_minor <> 0 AND p.paid_day BETWEEN ?"
                         " AND ? AND (c.unplaced = 0 OR p.agency IS NOT NULL OR p.received_by <>"
-                        " c.owner)"),
+                        " c.owner OR p.leaf <= (SELECT max(h.ended_leaf) FROM placement h WHERE"
+                        " h.case_id = c.case_id AND h.agency = (SELECT member FROM progress)))"),
                  TL_VALUES(c->period.since, c->period.until)) {
         const char *member = tl_cell_chars(tl_row_cell(found, "member"));
 
