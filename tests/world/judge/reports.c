@@ -236,6 +236,7 @@ void judge_expectation(int debt)
     EACH_PERSON (p)
         to_come += head_of(p) == head_of(person) ? most_to_come(p) : 0;
     if (to_come == 0 && world->setup.role != ROLE_AGENCY &&
+        !excuses(UNTOLD, world->debt[debt].former != 0 && world->debt[debt].rebilled.told == 0) &&
         !excuses(BLOCKED_ROW, (conditions_of(0) & IS(CHANGE_WAITS)) != 0))
         breach(FORECAST_TOO_HIGH, person,
                "the forecast expects money for %s, though nothing is owed", debt_number(debt));
