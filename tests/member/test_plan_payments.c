@@ -2,6 +2,7 @@
  * stop, whichever of its debts is named. */
 #include "carding.h"
 #include "debiting.h"
+#include "transport.h"
 
 #include "workspace/inside.h"
 
@@ -214,21 +215,59 @@ static void a_joint_debit_does_not_make_up_for_a_separate_authorization(void **s
     collect("06-16", "C 10000");
 }
 
-static void a_stop_holds_the_debits_before_the_ledger_has_it(void **state)
-{
+static struct {
     struct tl_records *records;
+    const char *debt;
+    int done;
+} stop;
 
-    (void)state;
+/* The portal leaves this row before it asks the node. */
+static void keep_stop(void)
+{
+    tl_db_put(stop.records->db, "INSERT INTO card_stop VALUES ('stop', ?, ?, 0, ?, 1)",
+              TL_VALUES(stop.debt, true_time_s(), stop.done));
+}
+
+static void start_stoppable_plan(void)
+{
     start_plan(NULL, NULL);
     authorize("A", "");
-    /* The portal leaves this row while the node is down. */
-    assert_int_equal(tl_workspace_records(member_workspace(), &records, NULL), TL_OK);
-    tl_db_put(records->db, "INSERT INTO card_stop VALUES ('pending', ?, ?, 0, 0, 1)",
-              TL_VALUES(text(find(tally("query"), "number", "B"), "id"), true_time_s()));
+    assert_int_equal(tl_workspace_records(member_workspace(), &stop.records, NULL), TL_OK);
+    stop.debt = text(find(tally("query"), "number", "B"), "id");
+    stop.done = 0;
+}
+
+static void a_stop_holds_the_debits_before_the_ledger_has_it(void **state)
+{
+    (void)state;
+    start_stoppable_plan();
+    keep_stop();
     collect("06-09", "");
     has(why_waiting("A"), "the ledger does not show that yet");
     follow_cards();
     collect("06-10", "");
+}
+
+/* A stop that is done may have reached the ledger after the run last read it. */
+static void a_stop_during_a_run_holds_its_file(void **state)
+{
+    (void)state;
+    start_stoppable_plan();
+    for (stop.done = 0; stop.done < 2; stop.done++) {
+        transport_before_permit(keep_stop);
+        collect("06-09", "");
+        has(why_waiting("A"), "has just stopped");
+        tl_db_script(stop.records->db, "DELETE FROM card_stop");
+    }
+    debit_on("06-09", 30000);
+
+    /* A file that is stored, but not written yet, waits as well. */
+    assert_int_equal(remove(text(only(files("outbox/debits-*")), "")), 0);
+    tl_db_script(stop.records->db, "UPDATE debit_file SET written = 0");
+    stop.done = 0;
+    keep_stop();
+    collect("06-09", "");
+    has(said(), "is not finished", "cancel the file");
 }
 
 static void one_charge_takes_what_the_plan_lacks_until_either_debt_is_stopped(void **state)
@@ -326,6 +365,7 @@ int main(void)
         MEMBER_TEST(a_share_that_was_paid_ahead_is_not_debited_for_anothers_arrears),
         MEMBER_TEST(a_joint_debit_does_not_make_up_for_a_separate_authorization),
         MEMBER_TEST(a_stop_holds_the_debits_before_the_ledger_has_it),
+        MEMBER_TEST(a_stop_during_a_run_holds_its_file),
         MEMBER_TEST(one_charge_takes_what_the_plan_lacks_until_either_debt_is_stopped),
         MEMBER_TEST(a_card_ends_on_a_paid_debt_and_goes_on_for_the_others),
         MEMBER_TEST(staff_hear_of_a_debt_that_a_charge_left_out),

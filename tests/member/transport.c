@@ -187,13 +187,24 @@ REPLACE(void, tl_api_answer,
 
 static const struct tl_sig unsigned_request = {"a request from this process"};
 static thread_local bool sealing_request;
+static thread_local void (*before_permit)(void);
+
+void transport_before_permit(void (*function)(void))
+{
+    before_permit = function;
+}
 
 REPLACE(enum tl_status, tl_request_seal,
         (struct tl_buf * frame, struct tl_buf *scratch, const struct tl_request *request,
          const struct tl_seckey *key))
 {
+    void (*const function)(void) = request->method == TL_METHOD_PERMIT ? before_permit : NULL;
     enum tl_status status;
 
+    if (function != NULL) {
+        before_permit = NULL;
+        function();
+    }
     submitting = request->method == TL_METHOD_SUBMIT;
     sealing_request = true;
     status = __real_tl_request_seal(frame, scratch, request, key);

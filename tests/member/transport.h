@@ -14,5 +14,8 @@ void transport_stall(bool stalled);
 /* Ends a stall, and forgets the time that it skipped: a node that is opened with that time, and
  * runs on a thread without it, would wait so long. */
 void transport_reset(void);
+/* Calls the function once, just before the next request for a permission, as another program might
+ * act at that moment. */
+void transport_before_permit(void (*function)(void));
 
 #endif

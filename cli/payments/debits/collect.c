@@ -15,6 +15,7 @@
 #include "gate/restore_steps.h"
 #include "gate/shipping.h"
 #include "post/waiting.h"
+#include "records/labels.h"
 #include "records/restores.h"
 #include "result/emit.h"
 #include "tables/stored_numbers.h"
@@ -77,10 +78,11 @@ struct collecting {
     int32_t doubt_until_on;
     struct debit_collector of[TL_SCHEMES];
     struct tl_json *section[SECTIONS];
-    struct tl_json *fresh;      /* the ids of the files that this run wrote */
-    struct tl_json *stored;     /* the ids of its files that must be shipped first */
-    enum tl_cause file_cause;   /* that held a file last; TL_CAUSES: none did */
-    struct tl_json *unfinished; /* the waiting debits of earlier files */
+    struct tl_json *fresh;       /* the ids of the files that this run wrote */
+    struct tl_json *stored;      /* the ids of its files that must be shipped first */
+    enum tl_cause file_cause;    /* that held a file last; TL_CAUSES: none did */
+    struct tl_json *known_stops; /* the ids of those that the ledger had when it was last read */
+    struct tl_json *unfinished;  /* the waiting debits of earlier files */
     struct tl_settled settled;
     size_t notices;
     size_t doubts;
@@ -214,6 +216,37 @@ static void visit(void *host, const struct tl_debit_case *debt, const struct tl_
     } else if (is_permitted(c, &coming->debit) && has_no_page(c, &coming->debit)) {
         gather(c, &debt->c, coming);
     }
+}
+
+/* ---- stops that arrive during the run ---- */
+
+/* Call it before the ledger is read. */
+static void note_known_stops(struct collecting *c)
+{
+    tl_json_free(c->known_stops);
+    c->known_stops = tl_json_object();
+    TL_EACH_ROW (row, c->d.db, "SELECT id FROM card_stop WHERE whole = 1 AND done = 1", NULL, 0)
+        tl_json_set_bool(c->known_stops, tl_cell_chars(tl_row_cell(row, "id")), true);
+}
+
+/* The caller gets the debts of every plan with a stop that this reading of the ledger may lack. */
+static struct tl_json *newly_stopped(struct collecting *c)
+{
+    struct tl_json *stopped = tl_json_object();
+
+    TL_EACH_ROW (row, c->d.db, "SELECT id, case_id FROM card_stop WHERE whole = 1", NULL, 0) {
+        struct tl_plan_debts all;
+        struct tl_id id;
+
+        if (tl_json_get(c->known_stops, tl_cell_chars(tl_row_cell(row, "id"))) != NULL ||
+            !tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
+            continue;
+        all = tl_autopay_debts_of(c->d.book, &id);
+        for (size_t i = 0; i < all.count; i++)
+            tl_json_set_bool(stopped, TL_ID_TEXT(&all.id[i]), true);
+        tl_mem_free(all.id);
+    }
+    return stopped;
 }
 
 /* ---- the gate ---- */
@@ -364,6 +397,21 @@ static void drop_taken(struct collecting *c, struct debit_collector *g)
     g->order.count = kept;
 }
 
+/* A stop is stored in the same database as the file.  So either this transaction sees the stop, or
+ * the debtor is told that a debit has already left. */
+static void drop_stopped(struct collecting *c, struct debit_collector *g)
+{
+    struct tl_json *stopped = newly_stopped(c);
+
+    for (size_t i = g->order.count; i-- > 0;)
+        if (tl_json_get(stopped, TL_ID_TEXT(&g->order.item[i].debit.case_id)) != NULL) {
+            (void)wait(c, &g->order.item[i].debit,
+                       "the debtor has just stopped automatic payments");
+            forget(g, i);
+        }
+    tl_json_free(stopped);
+}
+
 /* A debit goes whole or not at all, so that it has the amount that the debtor expects. */
 static void drop_incomplete(struct collecting *c, struct debit_collector *g)
 {
@@ -397,6 +445,7 @@ static void make_file(struct collecting *c, struct debit_collector *g)
     }
     tl_db_begin(c->d.db);
     drop_taken(c, g);
+    drop_stopped(c, g);
     drop_incomplete(c, g);
     if (g->order.count > 0)
         tl_debit_file_store(&c->d, &g->order, c->folder);
@@ -435,6 +484,7 @@ static void make_files(struct collecting *c)
     for (unsigned looks = 0; looks < LOOKS_MAX && tl_debiting_ok(&c->d); looks++) {
         const uint64_t from_leaf = c->d.book->next;
 
+        note_known_stops(c);
         gather_anew(c);
         if (!clear_all(c, from_leaf))
             break;
@@ -476,13 +526,17 @@ static const struct tl_clearance *clear_file(struct collecting *c, const struct 
     const struct tl_clearance *clearance = NULL;
     struct tl_gate_verdict verdict = {.first = TL_CAUSES, .text = "it has no debits"};
     struct debit_finish f = {.overtaken = false};
+    struct tl_json *stopped;
 
+    note_known_stops(c);
     for (size_t i = 0; i < debits.count && (i > 0 ? clearance != NULL : is_proven(c)); i++)
         clearance = tl_gate_clear(&c->gate, TL_GATE_TAKE, &debits.item[i].case_id, &verdict);
     if (tl_debiting_ok(&c->d))
         tl_debiting_book(&c->d);
+    stopped = tl_debiting_ok(&c->d) ? newly_stopped(c) : NULL;
     for (size_t i = 0; i < debits.count && !f.overtaken && tl_debiting_ok(&c->d); i++) {
         f.debit = &debits.item[i];
+        f.overtaken = tl_json_get(stopped, TL_ID_TEXT(&f.debit->case_id)) != NULL;
         tl_overtaken_each(&c->d, &f.debit->case_id,
                           &(struct tl_overtaken_visitor){take_overtaken, &f});
     }
@@ -495,6 +549,7 @@ static const struct tl_clearance *clear_file(struct collecting *c, const struct 
     else if (clearance == NULL)
         (void)tl_why_field(why, TL_ERR_PARTIAL, "held", "file %s is not finished yet: %s",
                            file->order.id, verdict.text);
+    tl_json_free(stopped);
     tl_mem_free(debits.item);
     c->file_cause = f.overtaken ? TL_CAUSES : verdict.first;
     return !f.overtaken && tl_debiting_ok(&c->d) ? clearance : NULL;
@@ -708,6 +763,7 @@ enum tl_status tl_debit_collect(struct tl_workspace *ws,
     tl_json_free(c.fresh);
     tl_json_free(c.stored);
     tl_json_free(c.unfinished);
+    tl_json_free(c.known_stops);
     free(c.folder);
     return tl_settled_tell(ws, &c.settled, c.d.status);
 }
