@@ -447,6 +447,12 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally bank list* [--since DATE] [--until DATE] [options]
 	List receipts and returns, and where each went.
 
+*tally advice list* [options]
+	List the remittance advice that is stored.
+
+*tally advice remove* ID [options]
+	Remove advice that no receipt has used.
+
 *tally deduction list* [options]
 	List what payers have taken off their invoices.
 
@@ -502,6 +508,11 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	stays credit until you use \`tally customer apply\` or \`tally customer refund\`.
 	You need not enter a credit memo that the next list will bring. If you do, give its number with --ref; it
 	counts once.
+
+*tally credit undo* NUMBER [--credit REF]
+	Undo a credit, a credit memo or a credited deduction.
+
+	The amount is owed again, unless a list has shown the decrease.
 
 *tally void* INVOICE [--keep-payments]
 	Void an invoice that was issued in error.
@@ -995,6 +1006,11 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Record that a customer's credit was paid out.
 
 	Without an amount, all credit is refunded. The command records the refund; it moves no money.
+
+*tally customer refund-undo* NUMBER [--refund REF]
+	Undo a refund that was recorded by mistake.
+
+	The customer has the credit again. For a refund that a bank file has, use \`tally bank undo\`.
 
 *tally overpaid* [--all]
 	List the debts that were paid twice or too much.

@@ -25,6 +25,7 @@ LEFT_OUT = {
     r"|POST /(setup/live|outbox/(approval|thanks)|money/debit-files/sent)":
         "it stores a setting, and waits for the routine to take it",
     r"POST /settings/experiments/(stop|adopt)|GET /settings/experiments/arms": "it needs an experiment, which would change the other pages",
+    r"POST /money/advice/remove": "it needs advice without a receipt, which would change the inbox",
     r"POST (/guest)?/(sign-|account/|welcome/|settings/staff/)|POST /settings/guests/.*/end|POST /l/": "it changes one account or its session",
 }
 # Downloads that have a row for each debt, payment or read, and the frame that draws a planned message once more.

@@ -38,7 +38,7 @@ LINES = (
 # This works only on an export, and has its own test.
 APART = {"audit sample"}
 # Operations that only read, but are about the user's own member.  A new one belongs here, or declares `.reads`.
-OF_A_MEMBER = """law states, license list, wording list, facts, bank inbox, bank list, deduction list, note list, plan show,
+OF_A_MEMBER = """law states, license list, wording list, facts, bank inbox, bank list, advice list, deduction list, note list, plan show,
     person export, person waiting, person addresses, scrub list, person questions, review, placement requests, mandate,
     engagements, suit, campaign list, debit script, card list, overpaid, work next, work tasks, work blocked, work queue,
     collectors, work approvals, brand, send waiting, automation, questions, outbox, outbox show, send replies, guest list, customer list,

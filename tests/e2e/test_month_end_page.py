@@ -35,7 +35,14 @@ def month_end_page(build, _):
         same(page.follow("Xero, USD").raw.decode().splitlines(), xero, "the page's file")
         same([row["net"] for row in csv.DictReader(io.StringIO(page.follow("Payments").raw.decode()))], ["120.50"], "the page's payments")
         expect(b"379.50" in page.follow("Roll-forward").raw, "the page's roll-forward")
-        page = page.submit("and earlier months").has("no longer changes").lacks("Reopen")
+        page.has("Payment by check", "Entered by hand").lacks("Close it without them")
+        bank = acme.home / "bank.csv"
+        bank.write_text(f"Date,Description,Amount\n{last},DEPOSIT,77.00\n")
+        node.run("bank", str(bank))
+        page = page.submit("and earlier months", 422).has("still open", "still wait in the inbox")
+        same(node.ask("month"), {"may_close": str(last), "unmatched_since": str(last)}, "the months, with a deposit in the inbox")
+        page = page.submit("and earlier months", anyway="yes").has("is closed", "no longer changes").lacks("Reopen")
+        node.run("bank", "aside", node.ask("bank", "inbox")[0]["entry"])
         same(client.get("/v1/months")["closed_through"], str(last), "the closed months")
 
         node.run("pay", "INV-1", "9.00", date=str(first), ref="CHK-2")
@@ -49,5 +56,8 @@ def month_end_page(build, _):
         same(node.ask("month"), {"may_close": str(last)}, "after reopening")
 
         for day, amount in ((first, "80.00"), (last, "30.00")):
-            reconcile(node, f"Invoice,L-1,Birch,{first},{last},{amount}\n", (TODAY - day).days, "--yes", "--source", "books")
+            lines = f"Invoice,L-1,Birch,{first},{last},{amount}\nCredit Memo,CM-1,Birch,{first},{first},-12.00\n"
+            reconcile(node, lines, (TODAY - day).days, "--yes", "--source", "books")
         page.visitor.get("/money/month-end").has("Only in your lists", "$50.00", "waits in the inbox").lacks("Unexplained")
+        rolled, = node.ask("report", "roll-forward", **days)
+        same((rolled["credits_minor"], rolled["unexplained_minor"]), (-1200, -5000), "a list's credit memo")

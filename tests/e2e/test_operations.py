@@ -58,6 +58,9 @@ def story():
         Step("customer apply {K} {A}", k | {"invoices": ["{A}"]}, refused="is not an open invoice"),
         Step("customer apply {K} {C} {B} --amount 50", k | {"invoices": ["{C}", "{B}"], "amount_minor": 5000}),
         Step("customer refund {A} 20000", a | {"amount_minor": 2000000}, refused="has a credit of only 9,850.00 USD"),
+        Step("customer refund-undo {K}", k, refused="has no refund to undo"),
+        Step("customer refund {K} 4", k | {"amount_minor": 400}),
+        Step("customer refund-undo {K}", k),
         Step("customer refund {K}", k),
         Step(f"pay {{B}} 10 --method cash --date {today(-61)} --ref CHK-2",
              b | {"amount_minor": 1000, "method": "cash", "date": today(-61), "ref": "CHK-2"},
@@ -69,6 +72,9 @@ def story():
         Step("pay reverse {B} --ref CHK-3 --reason bounced", b | {"payment": "CHK-3", "reason": "bounced"}),
         Step(f"credit {{B}} 5 --date {soon}", b | {"amount_minor": 500, "date": soon}, refused="in the future"),
         Step("credit {B} '5 USD' --reason insurance", b | {"amount_minor": 500, "reason": "insurance"}, fields={"amount_minor": "5 USD"}),
+        Step("credit {B} 3 --ref CM-3", b | {"amount_minor": 300, "ref": "CM-3"}),
+        Step("credit undo {B} --credit none", b | {"credit": "none"}, refused="has no credit with that reference"),
+        Step("credit undo {B}", b),
         Step("write-off {B} 9000", b | {"amount_minor": 900000}, refused="is owed on"),
         Step("write-off {B} 7 --ref WO-1", b | {"amount_minor": 700, "ref": "WO-1"}),
         Step("write-off undo {B} --write-off none", b | {"write_off": "none"}, refused="has no write-off"),
@@ -208,8 +214,8 @@ class Offers:
         refused |= {"list_schedules", "add_schedule", "assign_schedule", "list_days_off", "set_days_off", "waive_fee"}
         recorded |= {"fee waive-wrong"}  # tests/member/test_books_reach.c
         refused |= {"waive_wrong_fees"}
-        recorded |= {"deduction list", "deduction answer"}  # they need a receipt: member/test_remittances.c and office/advice.py
-        refused |= {"list_deductions", "answer_deduction"}
+        recorded |= {"deduction list", "deduction answer", "advice list", "advice remove"}  # they need a bank's files: member/test_remittances.c
+        refused |= {"list_deductions", "answer_deduction", "list_advice", "remove_advice"}
         recorded |= {"metro2 delete-unknown"}  # tests/member/test_tradeline_facts.c
         refused |= {"delete_unknown_tradelines"}
         # They need the routine and many customers: tests/member/test_experiments.c and test_better_hour.py

@@ -33,7 +33,7 @@ MAY_POST = (
     (r"/outbox|/cases/.*/skip$", "clerk collector manager admin"),
     (r"/replies/.*/accept|/customers$", STAFF),
     (r"/settings|/collectors|/forms/(collector-|request-answer|standing|override|restore|mandate)|/setup|/money/(month-end/reopen|dropped/.*/replace)|/approvals|/reviews|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
-    (r"/money|/questions|/portfolio/forecast/|/forms/(invoice|link|unlink|card-|debit-cancel|remittance|wrong-fees|deduction)|.*/(invoice|credit|correct|reversal|apply|refund|due-date|loan|void|write-off|write-off-undo|waive-fee)$", "clerk manager admin"),
+    (r"/money|/questions|/portfolio/forecast/|/forms/(invoice|link|unlink|card-|debit-cancel|remittance|wrong-fees|deduction)|.*/(invoice|credit|correct|reversal|apply|refund|due-date|loan|void|write-off|write-off-undo|credit-undo|refund-undo|waive-fee)$", "clerk manager admin"),
     (r"/sending/resume|/automation/start|/forms/dismiss|/forms/facts|/forms/unknown-tradelines|/compliance|/forms/complaint-answer|/cases/.*/(time-limit|release|dispute-end|verification|complaint-answer|report-end|unstop)$", "compliance manager admin"),
     (r"/replies/.*/undo|/people-questions", "clerk compliance manager admin"),
     (r"/sending/pause|/automation/stop|/replies/.*/stop|/forms/stop|.*/(autopay-stop|letter|dispute|creditor-request|hold|complaint|report|note|document)$", STAFF),

@@ -1,6 +1,8 @@
 """A clerk uploads lists and bank files, works the inbox and undoes a load; only what was shown is recorded."""
 import concurrent.futures
+import csv
 import datetime
+import io
 import os
 
 import paging
@@ -98,7 +100,7 @@ def questions(server, clerk):
     old.send(422).has("out of date")
     ended(page.submit("Record this list")).has("Your list is recorded")
     expect(owed(server.node) == listed(BOOKS) | {"E-1": 10000, "E-2": 750}, "the second system's list is not recorded")
-    page = ended(clerk.get("/money/loads").has("east.csv").lacks("Exports").submit("Preview undo of load 2")).has("Check the undo")
+    page = ended(clerk.get("/money/loads").has("east.csv").lacks("Exports").submit("Preview undo of upload 2")).has("Check the undo")
     expect(len(page.rows("What would change")) == 2 and "E-1" in owed(server.node), "the preview is wrong, or undid the load")
     ended(page.submit("Undo this load")).has("The load is undone")
     expect(owed(server.node) == listed(BOOKS), "the undo left something")
@@ -209,7 +211,7 @@ def credit_rows(server, clerk):
     record(-1, [*rest, ("W1", "Fir", 340), ("W2", "Gum", -28.2)]).has("Already recorded")
     expect(figures() == (resolved + 2, unexplained + 1000 + 7000), f"{figures()} after {resolved}, {unexplained}")
     run = max(row["run"] for row in node.ask("import", "list"))
-    page = ended(clerk.get("/money/loads").submit(f"Preview undo of load {run}"))
+    page = ended(clerk.get("/money/loads").submit(f"Preview undo of upload {run}"))
     page.has("W3 Ivy Leaves the balance as it is", "W4 Ivy Reopens")
 
 
@@ -243,6 +245,54 @@ def fees_rates_and_deposits(server, clerk):
     expect(left == {"F7003": 31640, "F7004": 48189, "F7005": 26667}, left)
 
 
+def a_customers_money(server, clerk, home):
+    """By the customer's name and on its page, although it has several invoices."""
+    node, day = server.node, serving.today()
+
+    def load(name, text, *more):
+        path = home / name
+        path.write_text(text)
+        node.run("bank", *more, str(path))
+
+    for number in ("INV-8001", "INV-8002", "INV-8003"):
+        node.run("invoice", number, "100", customer="K8", name="Larch Mill", date=serving.today(-9), due=day)
+    load("three.csv", "Date,Description,Amount\n" + "".join(f"{day},COUNTER {n},{n}.00\n" for n in (11, 12, 13)))
+    at = {row["text"]: f"/money/entries/{row['entry']}" for row in node.ask("bank", "inbox")}
+    expect(b'value="Larch Mill"' in clerk.get(at["COUNTER 11"]).raw, "the form has no picker")
+    for n, typed in ((11, "larch mill"), (12, "8002"), (13, "inv-8003")):
+        clerk.get(at[f"COUNTER {n}"]).submit("Post the receipt", to1=typed).has("is posted")
+    expect([owed(node)[f"INV-800{n}"] for n in (1, 2, 3)] == [8900, 8800, 8700], owed(node))
+
+    page = clerk.get("/money/entries").submit("Show", find="larch").has("3 entries", "Matched by Clerk").lacks("BIRCH")
+    expect(page.figure("Posted") == "$36.00", page.text)
+    rows = list(csv.DictReader(io.StringIO(page.follow("Download CSV").raw.decode())))
+    expect(sorted((row["amount"], row["customer"], row["invoices"]) for row in rows) ==
+           [(f"1{n}.00", "Larch Mill", f"INV-800{n}") for n in (1, 2, 3)], rows)
+    page.submit("Show", until=serving.today(-1)).has("Nothing on these days matches")
+    clerk.get("/money/entries?since=soon", 422)
+
+    node.run("pay", "INV-8002", "20", ref="CHK-8", date=serving.today(-2))
+    node.run("pay", "INV-8003", "30", ref="CHK-8", date=serving.today(-1))
+    page = clerk.get("/customers").follow("Larch Mill").lacks("Undo a credit", "Undo a refund")
+    page = page.follow("Reverse a payment").submit("Reverse payment", 422, payment="CHK-8", reason="bounced")
+    page = page.submit("Reverse payment", paid_on=serving.today(-2)).has("is reversed", "amount is $20.00", "balance is now $234.00")
+    page = page.follow("Give a credit").submit("Save credit", amount_minor="25", ref="CM-8").has("amount is $25.00", "is now $209.00")
+    expect(not node.ask("report", "forgiven"), "a credit memo counts as a loss")
+    page = page.follow("Record a refund").submit("Save refund").has("amount is $25.00").lacks("Undo a credit")
+    page = page.follow("Undo a refund").has("$25.00 on", "CM-8").submit("Undo refund").has("The refund of $25.00 is undone", "$209.00")
+    page.follow("Undo a credit").submit("Undo credit").has("The credit of $25.00 is undone", "$234.00")
+
+    advice = "Payer,Invoice,Amount Paid,Invoice Amount,Reason\nLarch Mill,INV-8001,{},89.00,Short by a pallet\n"
+    load("wrong.csv", advice.format("70.00"), "--advice")
+    page = clerk.get("/money/entries").follow("See remittance advice").has("INV-8001: $70.00, after a deduction of $19.00")
+    page.submit("Remove").has("The advice of $70.00 is removed", "There is no advice")
+    load("advice.csv", advice.format("80.00"), "--advice")
+    load("paid.csv", f"Date,Description,Amount\n{day},LARCH MILL,80.00\n")
+    page = clerk.get("/money/advice").lacks("Remove").follow("See the receipt").follow("INV-8001")
+    page = page.has("A deduction of $9.00 waits").follow("Answer the deduction").has("Larch Mill", "Short by a pallet")
+    page.submit("Save the answer", answer="credit").has("The deduction of $9.00 is answered")
+
+
 def pages_money(build, _):
     with serving.Creditor(build, "--policy", "us-commercial", "--sender", "Acme Supply") as acme, serving.Server(acme.node) as server:
         acme.node.run("day", "close", "--catch-up")
@@ -255,3 +305,4 @@ def pages_money(build, _):
         credit_rows(server, clerk)
         shown_by_a_list(server, clerk)
         fees_rates_and_deposits(server, clerk)
+        a_customers_money(server, clerk, acme.home)

@@ -468,6 +468,57 @@ static void a_deduction_waits_for_its_answer(void **state)
     none(tally("automation"));
 }
 
+static void a_debit_memo_and_saps_deductions_wait_with_their_reasons(void **state)
+{
+    (void)state;
+    office_start("A-101 Alder 500 -2; A-102 Alder 1000 -1; A-103 Alder 400 0; B-101 Birch 700 0; "
+                 "B-102 Birch 300 0; C-101 Cedar 1000 0");
+    advice("Payer,Invoice,Amount Paid\nAlder,A-101,500.00\nAlder,A-102,1000.00\n"
+           "Alder,A-103,400.00\nAlder,DM-77 shortage,-80.00\n");
+    advice("Payer: Birch\nDocument,Your document,Deductions,Gross amount,Reason\n"
+           "5100000001,B-101,14.00,700.00,Two crates broken\n5100000002,B-102,0.00,300.00,\n"
+           "Sum total,,14.00,\"1,000.00\",\n");
+    bank("0 1820 ALDER; 0 986 BIRCH; 0 950 CEDAR RMR*IV*C-101**950~ADX*-50*04~");
+    none(inbox());
+    same(balances(), "A-103 80; B-101 14; C-101 50");
+    same(sorted(tally("deduction list"), "number amount_minor name reason"),
+         "A-103 8000 Alder DM-77 shortage; B-101 1400 Birch Two crates broken; "
+         "C-101 5000 Cedar not accepted: damaged");
+
+    tally("deduction answer A-103 credit");
+    same(deductions(), "B-101 1400; C-101 5000");
+    same(fields(only(at(tally("credit undo Alder"), "entries")),
+                "number amount_minor balance_minor"),
+         "A-103 8000 8000");
+    same(deductions(), "A-103 8000; B-101 1400; C-101 5000");
+    same_number(number(only(tally("deduction answer A-103 credit")), "amount_minor"), 8000);
+    same(balances(), "B-101 14; C-101 50");
+}
+
+static void advice_is_removed_until_a_receipt_has_used_it(void **state)
+{
+    const char *id;
+
+    (void)state;
+    start();
+    advice(sample_advice);
+    id = text(only(tally("advice list")), "id");
+    tally_exits(ANY_EXIT, "advice remove %.3s", id);
+    has(output(), "no advice has the id");
+    same_number(number(only(tally("advice remove %s", id)), "amount_minor"), 204975);
+    none(tally("advice list"));
+    bank(RECEIPT);
+    same(balances(), UNPAID);
+
+    advice(sample_advice);
+    same(balances(), AS_MEANT);
+    tally_exits(ANY_EXIT, "advice remove %s", id);
+    has(output(), "undo that receipt first");
+    tally("bank undo %s", text(only(tally("advice list")), "entry"));
+    tally("advice remove %s", id);
+    none(tally("advice list"));
+}
+
 static void a_credit_memo_covers_the_invoice_that_it_was_taken_off(void **state)
 {
     (void)state;
@@ -574,6 +625,8 @@ int main(void)
         MEMBER_TEST(an_erasure_reaches_advice),
         MEMBER_TEST(the_public_samples_give_their_totals),
         MEMBER_TEST(a_deduction_waits_for_its_answer),
+        MEMBER_TEST(a_debit_memo_and_saps_deductions_wait_with_their_reasons),
+        MEMBER_TEST(advice_is_removed_until_a_receipt_has_used_it),
         MEMBER_TEST(a_credit_memo_covers_the_invoice_that_it_was_taken_off),
         MEMBER_TEST(advice_comes_by_email),
         MEMBER_TEST(mailed_advice_that_is_refused_reaches_staff_with_its_cause),

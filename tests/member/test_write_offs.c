@@ -155,12 +155,69 @@ static void a_payment_for_a_disputed_invoice_recovers_nothing(void **state)
     stands(100, 30, 0);
 }
 
+static void a_receipt_for_a_written_off_invoice_is_called_a_recovery(void **state)
+{
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    books("INV-1001 Alder 100 0 open; INV-11001 Birch 50 0 open; X-7 Birch 5 0 open; Y-7 Birch 5 0 "
+          "open",
+          60);
+    tally("write-off INV-1001");
+    bank("3 130 DEPOSIT");
+    has(text(tally_exits(2, "bank assign %s 7", waiting_entry("DEPOSIT")), "error.text"),
+        "'X-7' or 'Y-7'");
+    (void)tally_prints(0, "bank assign %s 1001", waiting_entry("DEPOSIT"));
+    has(said(), "100.00 USD counts as a recovery, and the rest becomes");
+    lacks(said(), "is closed");
+    stands(100, 100, 0);
+}
+
+static void credits_and_refunds_are_undone(void **state)
+{
+    const char *before;
+
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    listed("A1 C1 100; A2 C1 200", 60, "--yes");
+    before = balances();
+    tally("credit A1 30 --reason goodwill --ref one");
+    tally("credit C1 75 --reason returned_goods --ref CM-17");
+    tally("credit undo C1 --credit one");
+    tally("credit undo C1");
+    same(balances(), before);
+    stands(0, 0, 0);
+    has(text(tally_exits(6, "credit undo C1"), "error.text"), "no credit to undo");
+    tally("credit C1 57 --reason returned_goods --ref CM-17");
+    same(balances(), "A1 100; A2 200; CM-17 -57");
+    tally("customer apply C1");
+    has(text(tally_exits(6, "credit undo CM-17"), "error.text"), "applied or refunded");
+
+    tally("pay A1 53 --date %s", ago(9));
+    tally("pay A2 220 --date %s", ago(5));
+    has(text(tally_exits(2, "customer refund C1 --date %s", ago(6)), "error.text"), ago(5));
+    tally("customer refund C1 --date %s", ago(5));
+    same(balances(), "");
+    same(sorted(at(tally("customer refund-undo A1"), "entries"), "number amount_minor"),
+         "A1 1000; A2 2000");
+    same(balances(), "A1 -10; A2 -20");
+    same_number(sum(tally("report collected"), "refunded_minor"), 0);
+
+    tally("customer refund A2 --date %s", ago(2));
+    bank("1 -20 REFUND ALDER CAFE A2");
+    has(text(tally_exits(6, "customer refund-undo A2"), "error.text"),
+        "a bank file has this refund");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        MEMBER_TEST(a_list_writes_off), MEMBER_TEST(lists_explain_reopen_and_are_undone),
-        MEMBER_TEST(a_loss_stands_until_it_is_booked), MEMBER_TEST(interest_goes_with_the_invoice),
-        MEMBER_TEST(a_payment_for_a_disputed_invoice_recovers_nothing)};
+        MEMBER_TEST(a_list_writes_off),
+        MEMBER_TEST(lists_explain_reopen_and_are_undone),
+        MEMBER_TEST(a_loss_stands_until_it_is_booked),
+        MEMBER_TEST(interest_goes_with_the_invoice),
+        MEMBER_TEST(a_payment_for_a_disputed_invoice_recovers_nothing),
+        MEMBER_TEST(a_receipt_for_a_written_off_invoice_is_called_a_recovery),
+        MEMBER_TEST(credits_and_refunds_are_undone)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

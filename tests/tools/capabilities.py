@@ -84,6 +84,8 @@ BY_HAND = {
     "get_dossier_data": ("case dossier", ""),
     "get_dossier_evidence": ("case dossier", ""),
     "list_bank_inbox": ("", "/money/inbox"),
+    "list_advice": ("", "/money/advice"),
+    "remove_advice": ("", "/money/advice"),
     "list_deductions": ("", "/forms/deduction"),
     "list_bank_entries": ("", "/money/entries"),
     "assign_bank_entry": ("", "/money/entries/{entry}"),

@@ -106,20 +106,28 @@ size_t tl_act_credit_case(struct tl_action_session *a, const char *number)
     return a->debts - 1u;
 }
 
+/* Its reference no longer stands, or the request would have been a repeat. */
+static bool is_undone_memo(const struct tl_act_debt *debt, const char *ref)
+{
+    return debt->c.principal_charged_minor == 0 && tl_case_net(&debt->c) == 0 &&
+           debt->c.list_rows.count == 0 && strcmp(debt->number, ref) == 0;
+}
+
 /* Gives all of a credit that no list has shown to the invoice, or to a new case. */
 static void place_credit(struct tl_action_session *a, const struct tl_act_step *step,
                          enum tl_pay_listed listed)
 {
-    const char *ref = a->target->ref;
+    const char *ref = a->target->automatic_ref ? NULL : a->target->ref;
     size_t debt = 0;
 
-    for (size_t i = 0; a->whole && i < a->debts; i++)
-        if (tl_act_is_numbered(&a->debt[i], ref))
-            tl_act_fail(a, TL_ERR_CONFLICT, "ref", "the customer already has an item '%s'", ref);
+    while (a->whole && debt < a->debts && !tl_act_is_numbered(&a->debt[debt], ref))
+        debt++;
+    if (a->whole && debt < a->debts && !is_undone_memo(&a->debt[debt], ref))
+        tl_act_fail(a, TL_ERR_CONFLICT, "ref", "the customer already has an item '%s'", ref);
     if (a->status != TL_OK)
         return;
     if (a->whole)
-        debt = tl_act_credit_case(a, ref);
+        debt = debt < a->debts ? debt : tl_act_credit_case(a, ref);
     else
         tl_act_doubt_excess(a, step->amount_minor);
     if (!a->whole && a->debt[0].c.written_off_minor > 0 &&
@@ -239,6 +247,21 @@ static int64_t begin_use(struct tl_action_session *a, const struct tl_credit_use
     return step.amount_minor != 0 ? step.amount_minor : credit;
 }
 
+/* Money cannot have gone back before it came. */
+static void check_refund_day(struct tl_action_session *a, const struct tl_act_step *step)
+{
+    const struct tl_act_debt *debt = &a->debt[step->debt];
+
+    TL_FIRST_ROW (later, a->book->db,
+                  "SELECT CAST(sum(amount_minor) AS BIGINT) AS minor, max(paid_on) AS paid_on FROM"
+                  " payment WHERE case_id = ? AND paid_day > ?",
+                  TL_VALUES(TL_ID_TEXT(&debt->c.id), a->on))
+        if (credit_left(debt) - tl_row_int(later, "minor") < step->amount_minor)
+            tl_act_fail(a, TL_ERR_USAGE, "on",
+                        "a refund cannot be dated before the payment of %s, which left the credit",
+                        tl_cell_chars(tl_row_cell(later, "paid_on")));
+}
+
 enum tl_status tl_refund_credit(struct tl_workspace *ws,
                                 const struct tl_credit_use_request *request, struct tl_sink *sink,
                                 struct tl_why *why)
@@ -264,8 +287,10 @@ enum tl_status tl_refund_credit(struct tl_workspace *ws,
             step.amount_minor > a.debt[step.debt].c.unapplied_minor)
             tl_act_fail(&a, TL_ERR_REFUSED, NULL,
                         "the creditor gave this credit, so only the creditor can refund it");
-        if (step.amount_minor > 0)
-            tl_act_add(&a, step, &(struct tl_body_refund){step.amount_minor});
+        if (step.amount_minor == 0)
+            continue;
+        check_refund_day(&a, &step);
+        tl_act_add(&a, step, &(struct tl_body_refund){step.amount_minor});
     }
     tl_act_send(&a);
     tl_act_note_went_back(&a, step.type);

@@ -25,6 +25,9 @@ enum need {
     IN_CREDIT,
     CONSUMERS,
     PAID_ON,
+    CREDITED,
+    REFUNDED,
+    DEDUCTED,
     CREDIT_APPLIES,
     FEE_OWED,
     OWED_OR_UNEXPLAINED,
@@ -101,6 +104,9 @@ static const struct {
             {&tl_op_credit, {OPEN, OWNED}, NULL},
             {&tl_op_credit_apply, {CREDIT_APPLIES}, NULL},
             {&tl_op_refund, {IN_CREDIT}, NULL},
+            {&tl_op_credit_undo, {CREDITED}, NULL},
+            {&tl_op_refund_undo, {REFUNDED}, NULL},
+            {&tl_op_deduction_answer, {DEDUCTED}, NULL},
             {&tl_op_due_date, {OPEN, OWNED}, NULL},
             {&tl_op_loan, {OPEN, OWNED, LENDABLE, UNPLACED}, NULL},
             {&tl_op_fee_waive, {OWNED, FEE_OWED}, NULL},
@@ -183,6 +189,15 @@ static const char *unmet_means(enum need need, const struct tl_json *s)
     return states[need].holds ? NULL : states[need].otherwise;
 }
 
+static bool can_undo(const struct tl_json *s, const char *kind, bool for_customer)
+{
+    TL_EACH_ITEM (one, tl_json_get(s, "undoable"))
+        if (tl_json_has_str(one, "kind", kind) &&
+            (for_customer || tl_json_has_str(one, "case", tl_json_get_str(s, "case"))))
+            return true;
+    return false;
+}
+
 static const char *unmet(enum need need, const struct tl_json *s, bool for_customer)
 {
     const bool open = !tl_json_get_bool(s, "ended");
@@ -207,7 +222,12 @@ static const char *unmet(enum need need, const struct tl_json *s, bool for_custo
                           "A payment plan or settlement is running."},
         [OWNED] = {owned, "Only the creditor can do this."},
         [CONSUMERS] = {tl_json_get_bool(s, "consumer"), "This is only for a consumer's debt."},
-        [PAID_ON] = {tl_json_count(tl_json_get(s, "payments")) > 0, "This case has no payment."},
+        [PAID_ON] = {tl_json_count(
+                         tl_json_get(s, for_customer ? "customer_payments" : "payments")) > 0,
+                     "This case has no payment."},
+        [CREDITED] = {can_undo(s, "credit", for_customer), "No credit can be undone here."},
+        [REFUNDED] = {can_undo(s, "refund", for_customer), "No refund can be undone here."},
+        [DEDUCTED] = {has_flag(s, "deduction"), "No deduction waits."},
         [CREDIT_APPLIES] = {tl_json_get_bool(s, "customer_credit") &&
                                 tl_json_get_bool(s, "customer_owes"),
                             "The customer has no credit, or owes nothing."},

@@ -113,8 +113,22 @@ const struct tl_operation tl_op_bank_undo = {
     DECISION("undo_bank_entry", tl_bank_undo, undo_params),
     .summary = "Reverse what a bank entry posted, and put it into the inbox"};
 
+const struct tl_operation tl_op_advice = {
+    TL_LOOKUP("list_advice", tl_advice_list, TL_PARAMS(TL_PURPOSE_PARAM(true)), &tl_advice_shape),
+    .summary = "List the remittance advice that is stored, newest first"};
+
+static const struct tl_param advice_params[] = {
+    TL_PARAM("advice", "its id, or the first six or more characters", TEXT, .required = true,
+             .max = 64),
+    TL_PURPOSE_PARAM(false), TL_PARAM_END};
+
+const struct tl_operation tl_op_advice_remove = {
+    TL_CHANGE("remove_advice", tl_advice_remove, advice_params, &tl_advice_shape, 0),
+    .summary = "Remove remittance advice that no receipt has used"};
+
 const struct tl_operation tl_op_deductions = {
-    TL_LOOKUP("list_deductions", tl_deductions, tl_no_params, &tl_deductions_shape),
+    TL_LOOKUP("list_deductions", tl_deductions, TL_PARAMS(TL_PURPOSE_PARAM(false)),
+              &tl_deductions_shape),
     .summary = "List the deductions that wait for an answer"};
 
 static const struct tl_param deduction_params[] = {

@@ -1,6 +1,8 @@
 /* Describes payments, credit and terms. */
 #include "input.h"
 
+#include "actions/undoable.h"
+
 #include "base/today.h"
 
 #include "tl/agency.h"
@@ -195,6 +197,30 @@ static enum tl_status refund(struct tl_workspace *ws, const struct tl_arguments 
 
 const struct tl_operation tl_op_refund = {TL_ACTION("record_refund", refund, refund_params),
                                           .summary = "Record that credit was paid out"};
+
+#define UNDO_PARAMS(NAME)                                                                          \
+    TL_PARAMS(TL_TARGET_PARAMS, TL_CURRENCY_PARAM,                                                 \
+              TL_PARAM(NAME, "its reference, or # and its record's number; default: the last one", \
+                       TEXT, .max = TL_EXT_REF_MAX))
+
+static enum tl_status money_undo(struct tl_workspace *ws, const struct tl_arguments *in,
+                                 struct tl_sink *sink, struct tl_why *why)
+{
+    const bool of_refund = in->operation == &tl_op_refund_undo;
+    const struct tl_money_undo request = {tl_in_target(in), of_refund,
+                                          tl_in_text(in, of_refund ? "refund" : "credit")};
+
+    return tl_money_undo(ws, &request, sink, why);
+}
+
+const struct tl_operation tl_op_credit_undo = {
+    TL_ACTION("undo_credit", money_undo, UNDO_PARAMS("credit")),
+    .summary = "Undo a credit, a credit memo or a credited deduction",
+    .about = "A deduction then waits for an answer again."};
+const struct tl_operation tl_op_refund_undo = {
+    TL_ACTION("undo_refund", money_undo, UNDO_PARAMS("refund")),
+    .summary = "Undo a refund that was recorded by mistake",
+    .about = "It is undone on all of the invoices whose credit it took."};
 
 static const struct tl_param write_off_params[] = {
     TL_CASE_PARAM,

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "base/words.h"
+#include "import/runs.h"
 #include "people/contacts.h"
 #include "records/customers.h"
 #include "records/links.h"
@@ -22,6 +23,8 @@ struct entry {
 };
 
 struct counter {
+    struct tl_casebook *book;
+    bool any_undone;
     struct tl_records *records;
     bool any_holds;
     struct entry *entry;
@@ -195,6 +198,23 @@ static void describe(struct entry *entry, const struct tl_customer_record *recor
         entry->line.flags |= TL_ROLL_NO_EMAIL;
 }
 
+/* Only an upload that was undone has named the customer. */
+static bool was_a_mistake(const struct counter *c, const struct tl_customer_record *record)
+{
+    bool undone = false;
+
+    if (!c->any_undone || tl_json_get_int(record->about, "by_hand") != 0)
+        return false;
+    TL_EACH_ROW (row, c->records->db, "SELECT case_id FROM customer_debt WHERE customer = ?",
+                 TL_VALUES(record->id.text)) {
+        undone = tl_db_number(c->book->db, "SELECT undone FROM case_now WHERE case_id = ?",
+                              row->cell, 1, 0) != 0;
+        if (!undone)
+            break;
+    }
+    return undone;
+}
+
 static void take_record(struct counter *c, const struct tl_customer_record *record)
 {
     const char *number = tl_json_get_chars(record->about, "number");
@@ -209,7 +229,7 @@ static void take_record(struct counter *c, const struct tl_customer_record *reco
     at = first = TL_FIRST_FROM(c->entry, c->owing, by_id, &(struct entry){.line.id = id});
     for (; at < c->owing && memcmp(c->entry[at].line.id.b, id.b, TL_ID_BYTES) == 0; at++)
         describe(&c->entry[at], record);
-    if (at > first || number == NULL)
+    if (at > first || number == NULL || was_a_mistake(c, record))
         return;
     linked = tl_link_of(c->records, tl_bytes_str(number), NULL);
     tl_mem_free(linked);
@@ -323,6 +343,9 @@ enum tl_status tl_roll_count(struct tl_workspace *ws, struct tl_json **out, stru
         status = tl_workspace_records(ws, &c.records, why);
     if (status != TL_OK)
         return status;
+    c.book = book;
+    c.any_undone = tl_db_number(c.records->db, "SELECT 1 FROM run WHERE state IN (?, ?) LIMIT 1",
+                                TL_VALUES(TL_RUN_UNDONE, TL_RUN_PARTLY_UNDONE), 0) != 0;
     c.any_holds = tl_customer_holds_any(c.records);
     tl_figures_each(book, c.records, &(struct tl_receivables_query){.nonzero = true}, take_debt,
                     &c);

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/moment.h"
 #include "db/db_json.h"
+#include "gate/deductions.h"
 #include "records/callbacks.h"
 #include "records/complaints.h"
 #include "records/on_way.h"
@@ -429,6 +430,24 @@ static void flag_autopay(struct step_flags *f, const struct tl_case *c)
     flag(f, "autopay", NULL);
 }
 
+static void flag_deduction(struct step_flags *f, const struct tl_timeline *t)
+{
+    struct tl_debt_hold deduction = {.debt = t->c.id};
+    int64_t minor = 0;
+
+    TL_HOLDS_OF_DEBT (hold, t->records, &t->c.id)
+        if (hold->cause == TL_CAUSE_DEDUCTION_OPEN)
+            TL_COPY(deduction.subject, hold->subject);
+    if (deduction.subject[0] != '\0')
+        minor = tl_deduction_left(t->records, t->book, &deduction);
+    if (minor == 0)
+        return;
+    tl_line_add(&f->line, "A deduction of ");
+    tl_line_money(&f->line, minor);
+    tl_line_add(&f->line, " waits for your answer");
+    flag(f, "deduction", NULL);
+}
+
 struct tl_json *tl_standing_flags(struct tl_timeline *t)
 {
     struct step_flags f = {.rows = tl_json_array(), .line.currency = t->c.currency};
@@ -459,6 +478,7 @@ struct tl_json *tl_standing_flags(struct tl_timeline *t)
         tl_line_add(&f.line, "Needs a new phone number");
         flag(&f, "wrong_number", NULL);
     }
+    flag_deduction(&f, t);
     flag_callback(&f, t);
     flag_autopay(&f, &t->c);
     if (t->c.validation_until_on != TL_DATE_NONE && t->c.validation_until_on > t->book->closed_on)

@@ -2,6 +2,8 @@
 #include "private.h"
 
 #include "actions/correction.h"
+#include "actions/undoable.h"
+#include "base/mem.h"
 #include "base/today.h"
 #include "client/requests.h"
 #include "customer/columns.h"
@@ -17,6 +19,8 @@
 #include "workspace/payer_figures.h"
 
 #include "tl/file.h"
+
+#define PAYMENTS_SHOWN 50u
 
 #define PERSONAL(KEY, TITLE) TL_COLUMN(KEY, TITLE, TEXT, .personal = true)
 static const struct tl_column case_columns[] = {
@@ -63,6 +67,8 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("placed", "why an agency has it", TREE),
     TL_COLUMN("script", "what to say in a call", TREE),
     TL_COLUMN("payments", "payments that stand", TREE),
+    TL_COLUMN("customer_payments", "the customer's payments that stand", TREE),
+    TL_COLUMN("undoable", "the customer's credits and refunds that can be undone", TREE),
     TL_COLUMN("disputes", "open disputes", TREE),
     TL_COLUMN("agencies", "the ledger's agencies", TREE),
     TL_COLUMN("may_correct", "your mandate lets you lower the balance", FLAG),
@@ -155,34 +161,88 @@ static void set_parties(const struct tl_timeline *t, struct tl_json *row)
             tl_json_set(row, "creditor", tl_json_text(label->creditor));
 }
 
-/* Adds `whole_minor` to each payment: what stands of its receipt on all of the payer's debts. */
-static void add_receipts(const struct tl_timeline *t, const struct tl_json *payments)
+struct receipt {
+    const char *key; /* it begins with the day */
+    const struct tl_json *row;
+};
+TL_ORDER(newest_first, struct receipt, TL_DESC(key));
+
+/* The caller gets the newest of the receipts that stand. */
+static struct tl_json *newest_of(const struct tl_json *receipts)
+{
+    struct tl_json *rows = tl_json_array();
+    struct receipt *all = NULL;
+    size_t count = 0;
+    size_t cap = 0;
+
+    TL_EACH_MEMBER (one, receipts)
+        if (tl_json_get_int(one.value, "amount_minor") > 0 && one.key[0] != '#')
+            TL_APPEND(all, count, cap, (struct receipt){one.key, one.value});
+    TL_SORT(all, count, newest_first);
+    for (size_t i = 0; i < count && i < PAYMENTS_SHOWN; i++)
+        tl_json_add(rows, tl_json_keep(all[i].row));
+    tl_mem_free(all);
+    return rows;
+}
+
+static void add_share(struct tl_json *receipts, const struct tl_db_row *share)
+{
+    const char *key = tl_cell_chars(tl_row_cell(share, "receipt"));
+    struct tl_json *receipt = tl_json_keep(tl_json_get(receipts, key));
+
+    if (receipt == NULL)
+        receipt = TL_OBJECT(TL_BYTES("date", tl_row_bytes(share, "paid_on")));
+    if (tl_row_int(share, "amount_minor") > 0)
+        tl_json_set(receipt, "payment", tl_json_text(tl_row_bytes(share, "payment")));
+    tl_json_raise(receipt, "amount_minor", tl_row_int(share, "amount_minor"));
+    tl_json_set(receipts, key, receipt);
+}
+
+/* Adds `whole_minor` to each payment: what stands of its receipt on all of the payer's debts.  The
+ * caller gets the payer's receipts. */
+static struct tl_json *add_receipts(const struct tl_timeline *t, const struct tl_json *payments)
 {
     struct tl_json *payers = tl_payers_load(t->records, &t->c.id);
     struct tl_json *customers = tl_payer_others(payers, t->customer);
     struct tl_json *sums = tl_json_object();
+    struct tl_json *newest;
 
     tl_json_add(customers, tl_json_str(t->customer));
     TL_EACH_ITEM (customer, customers)
         TL_FEW_ROWS (
             row, t->book->db,
-            "SELECT p.receipt, p.amount_minor FROM case_now own CROSS JOIN name n CROSS JOIN"
+            "SELECT p.receipt, p.payment, p.paid_on, p.amount_minor FROM case_now own CROSS JOIN "
+            "name n CROSS JOIN"
             " case_now c CROSS JOIN payment p WHERE own.case_id = ? AND n.customer = ? AND"
             " c.case_id = n.case_id AND c.owner = own.owner AND c.currency = own.currency AND"
             " p.case_id = c.case_id",
             TL_VALUES(t->hex, tl_json_chars(customer)))
-            tl_json_raise(sums, tl_cell_chars(tl_row_cell(row, "receipt")),
-                          tl_row_int(row, "amount_minor"));
+            add_share(sums, row);
     TL_EACH_ITEM (each, payments) {
         struct tl_json *payment = tl_json_keep(each);
 
         tl_json_set_int(payment, "whole_minor",
-                        tl_json_get_int(sums, tl_json_get_str(payment, "receipt")));
+                        tl_json_get_int(tl_json_get(sums, tl_json_get_str(payment, "receipt")),
+                                        "amount_minor"));
         tl_json_free(payment);
     }
+    newest = newest_of(sums);
     tl_json_free(sums);
     tl_json_free(customers);
     tl_json_free(payers);
+    return newest;
+}
+
+static void set_undoable(const struct tl_timeline *t, struct tl_json *row)
+{
+    struct tl_json *all = tl_undoable_of(t->book, t->records, &t->c.id, t->self);
+    struct tl_json *possible = tl_json_array();
+
+    TL_EACH_ITEM (one, all)
+        if (tl_json_get(one, "obstacle") == NULL)
+            tl_json_add(possible, tl_json_keep(one));
+    tl_json_set(row, "undoable", possible);
+    tl_json_free(all);
 }
 
 /* The holds that are stored for the whole customer, or for the parent whose address it shares. */
@@ -234,8 +294,9 @@ static void set_money(const struct tl_timeline *t, struct tl_json *row)
     if (t->c.unexplained_minor != 0)
         tl_json_set_int(row, "unexplained_minor", t->c.unexplained_minor);
     set_customer_money(t, row);
-    if (t->customer != NULL && tl_json_count(payments) > 0)
-        add_receipts(t, payments);
+    if (t->customer != NULL)
+        tl_json_set(row, "customer_payments", add_receipts(t, payments));
+    set_undoable(t, row);
     tl_json_set_day(row, "closed_on", t->book->closed_on);
     tl_json_set_day(row, "due_on", t->c.due_on);
     if (!tl_case_ended(&t->c) &&

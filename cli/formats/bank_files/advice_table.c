@@ -12,10 +12,18 @@
 struct advice_reader {
     struct tl_bank_table *t;
     enum tl_heading_kind kind;
+    bool gross; /* the cell of what is paid has the amount before its deduction */
     size_t of[TL_ADVICE_CELLS];
     const char *title[TL_ADVICE_CELLS];
     struct tl_bank_row *row; /* of each entry */
 };
+
+/* SAP's advice has no column of what is paid, but the gross amount and its deductions. */
+static bool is_gross(const struct tl_headings *h)
+{
+    return !tl_headings_has(h, TL_ADVICE_PAID) && tl_headings_has(h, TL_ADVICE_BILLED) &&
+           tl_headings_has(h, TL_ADVICE_DEDUCTED);
+}
 
 size_t tl_advice_columns_named(struct tl_bank_reading *r, const struct tl_csv_row *row)
 {
@@ -29,8 +37,10 @@ size_t tl_advice_columns_named(struct tl_bank_reading *r, const struct tl_csv_ro
         return 2;
     for (enum tl_advice_role c = 0; c <= TL_ADVICE_DEDUCTED; c++)
         named += tl_headings_has(&h, c);
-    return tl_headings_has(&h, TL_ADVICE_INVOICE) && tl_headings_has(&h, TL_ADVICE_PAID) ? named
-                                                                                         : 0;
+    return tl_headings_has(&h, TL_ADVICE_INVOICE) &&
+                   (tl_headings_has(&h, TL_ADVICE_PAID) || is_gross(&h))
+               ? named
+               : 0;
 }
 
 /* ---- columns and titles ---- */
@@ -71,6 +81,9 @@ static void columns_find(struct advice_reader *a, const struct tl_headings *h)
             tl_bank_among(tl_bank_column_words(t, a->of[c]), "date|reference|ref"))
             a->of[c] = TL_NO_COLUMN;
     }
+    a->gross = is_gross(h);
+    if (a->gross)
+        a->of[TL_ADVICE_PAID] = a->of[TL_ADVICE_BILLED];
     if (a->of[TL_ADVICE_TOTAL] == a->of[TL_ADVICE_PAID])
         a->of[TL_ADVICE_TOTAL] = TL_NO_COLUMN;
     if (a->of[TL_ADVICE_REFERENCE] == a->of[TL_ADVICE_INVOICE])
@@ -114,7 +127,7 @@ static bool is_total(const struct advice_reader *a, const struct tl_bank_row *ro
     for (size_t c = 0; c < row->count; c++)
         if (tl_bank_among(tl_bank_cell_words(a->t, row->cell[c]),
                           "total|totals|subtotal|grand total|total paid|total payment|payment "
-                          "total|total amount|check total|net total|check amount|sum"))
+                          "total|total amount|check total|net total|check amount|sum|sum total"))
             return true;
     return false;
 }
@@ -229,22 +242,31 @@ static void total_check(struct tl_bank_table *t, const struct tl_bank_entry *e, 
 
 /* ---- a payer's advice ---- */
 
+static int64_t paid_of(const struct advice_reader *a, const struct tl_bank_entry *e)
+{
+    const int64_t minor = amount_of(a->t, e, TL_ADVICE_PAID);
+    const int64_t deducted = a->gross ? tl_bank_abs(amount_of(a->t, e, TL_ADVICE_DEDUCTED)) : 0;
+
+    return minor < 0 ? minor + deducted : minor - deducted;
+}
+
 /* A total is of the rows since the last one, or of all.  One with an unknown label is known by its
  * sum, but a row such as "Freight" may equal a single line by chance. */
-static void totals_drop(struct tl_bank_table *t)
+static void totals_drop(const struct advice_reader *a)
 {
+    struct tl_bank_table *t = a->t;
     int64_t all = 0;
     int64_t since = 0;
     size_t kept = 0;
 
     for (const struct tl_bank_entry *e = t->entry; e < t->entry + t->entries; e++) {
-        const int64_t minor = amount_of(t, e, TL_ADVICE_PAID);
+        const int64_t minor = paid_of(a, e);
         const char *label = e->row->cell[TL_ADVICE_INVOICE];
         const bool known = e->standing == TL_ROW_INTERNAL;
 
         if (known || (!has_digit(label) && minor != 0 && (minor == since || minor == all))) {
             if (!known && label[0] != '\0' && kept > 0 &&
-                minor == amount_of(t, &t->entry[kept - 1u], TL_ADVICE_PAID)) {
+                minor == paid_of(a, &t->entry[kept - 1u])) {
                 t->r->at = e->row->line;
                 tl_bank_refuse(t->r, "the row may be a total or a line of its own; label it Total, "
                                      "or give it a number");
@@ -302,14 +324,17 @@ static void marks_check(struct tl_bank_table *t, const struct tl_bank_entry *e)
         tl_bank_refuse(t->r, "%s, and otherwise remove it", doubt);
 }
 
-static void payment_add(struct tl_bank_table *t, const struct tl_bank_entry *first, size_t count)
+static void payment_add(const struct advice_reader *a, const struct tl_bank_entry *first,
+                        size_t count)
 {
+    struct tl_bank_table *t = a->t;
     struct tl_bank_line advice = line_of(t, first);
 
     for (const struct tl_bank_entry *e = first; e < first + count; e++) {
         struct tl_stated line = {.number = tl_bytes_str(e->row->cell[TL_ADVICE_INVOICE]),
                                  .has_amount = true,
-                                 .paid_minor = amount_of(t, e, TL_ADVICE_PAID)};
+                                 .paid_minor = paid_of(a, e),
+                                 .reason = tl_bytes_str(e->row->cell[TL_ADVICE_REASON])};
 
         marks_check(t, e);
         line.deducted_minor = e->row->cell[TL_ADVICE_BILLED][0] != '\0'
@@ -325,16 +350,18 @@ static void payment_add(struct tl_bank_table *t, const struct tl_bank_entry *fir
     tl_bank_advice_add(t->r, advice);
 }
 
-static void payments_add(struct tl_bank_table *t)
+static void payments_add(const struct advice_reader *a)
 {
-    totals_drop(t);
+    struct tl_bank_table *t = a->t;
+
+    totals_drop(a);
     TL_SORT(t->entry, t->entries, in_order);
     payers_join(t);
     TL_SORT(t->entry, t->entries, in_order);
     for (size_t from = 0, to = 1; from < t->entries && t->r->status == TL_OK; from = to++) {
         while (to < t->entries && by_payment(&t->entry[from], &t->entry[to]) == 0)
             to++;
-        payment_add(t, &t->entry[from], to - from);
+        payment_add(a, &t->entry[from], to - from);
     }
 }
 
@@ -387,12 +414,12 @@ static void parts_add(struct tl_bank_table *t)
 static bool may_be_advice(struct tl_bank_table *t, const struct tl_headings *h)
 {
     if (t->header == NULL || !tl_headings_has(h, TL_ADVICE_SURELY_INVOICE) ||
-        !tl_headings_has(h, TL_ADVICE_PAID) ||
+        !(tl_headings_has(h, TL_ADVICE_PAID) || is_gross(h)) ||
         (!tl_headings_has(h, TL_ADVICE_SURELY_PAID) && tl_headings_has(h, TL_ADVICE_STILL_OPEN)))
         return false;
     for (size_t c = 0; c < t->header->count; c++)
         t->r->file->heading = t->r->file->heading * 31u + tl_digest_of(t->header->cell[c], "").high;
-    t->r->file->reads_as_advice = tl_headings_has(h, TL_ADVICE_SURELY_PAID);
+    t->r->file->reads_as_advice = tl_headings_has(h, TL_ADVICE_SURELY_PAID) || is_gross(h);
     return true;
 }
 
@@ -421,7 +448,7 @@ bool tl_advice_table_read(struct tl_bank_table *t)
         (!payout && a.of[TL_ADVICE_INVOICE] == TL_NO_COLUMN)) {
         tl_bank_refuse(
             r, "advice needs a column of invoices and one of what is paid on each; head them "
-               "Invoice and Amount Paid");
+               "Invoice and Amount Paid, or give Gross Amount and Deductions");
         return true;
     }
     a.row = tl_mem_new(t->rows + 1u, sizeof *a.row);
@@ -430,7 +457,7 @@ bool tl_advice_table_read(struct tl_bank_table *t)
     if (r->status == TL_OK && payout)
         parts_add(t);
     else if (r->status == TL_OK)
-        payments_add(t);
+        payments_add(&a);
     tl_mem_free(a.row);
     return true;
 }

@@ -73,6 +73,14 @@ static int64_t deducted_of(const struct tl_bytes element[ELEMENTS], struct tl_by
     return tl_bank_abs(minor);
 }
 
+static struct tl_bytes reason_of(struct tl_bytes loop)
+{
+    struct tl_bytes adjustment[ELEMENTS];
+
+    elements_of(tl_bank_from(loop, segment_at(loop, "ADX")), adjustment);
+    return adjustment[1];
+}
+
 bool tl_stated_next(struct tl_bytes *rest, uint32_t currency, struct tl_stated *out)
 {
     while ((*rest = tl_bank_from(*rest, segment_at(*rest, "RMR"))).len > 0) {
@@ -87,6 +95,7 @@ bool tl_stated_next(struct tl_bytes *rest, uint32_t currency, struct tl_stated *
         *out = (struct tl_stated){.number = element[NUMBER],
                                   .memo = tl_bank_begins(element[KIND], "CM"),
                                   .partial = tl_bank_begins(element[ACTION], "PP")};
+        out->reason = reason_of(loop);
         out->has_amount = amount_of(element[PAID], currency, &out->paid_minor);
         out->deducted_minor = deducted_of(element, loop, currency, out->paid_minor);
         return true;
@@ -123,6 +132,10 @@ void tl_stated_put(struct tl_bank_reading *r, struct tl_stated line, uint32_t cu
     tl_stated_glue(r, line.number, "**");
     tl_stated_glue(r, tl_bytes_str(paid), "*");
     tl_stated_glue(r, tl_bytes_str(billed), "\\");
+    if (line.reason.len > 0 && (line.deducted_minor != 0 || line.paid_minor < 0)) {
+        tl_stated_glue(r, TL_BYTES_NONE, "ADX**");
+        tl_stated_glue(r, line.reason, "\\");
+    }
 }
 
 const char *tl_stated_end(struct tl_bank_reading *r)

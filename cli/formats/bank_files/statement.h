@@ -109,6 +109,7 @@ struct tl_stated {
     bool partial; /* the payer calls it a part, and so deducts nothing */
     int64_t paid_minor;
     int64_t deducted_minor;
+    struct tl_bytes reason; /* for the deduction, in the payer's words or as X12's code; or empty */
 };
 /* Takes the next line off `rest`, which may be any text of a bank's.  False: there is none. */
 bool tl_stated_next(struct tl_bytes *rest, uint32_t currency, struct tl_stated *out);

@@ -362,7 +362,7 @@ static const struct tl_heading_rule bank_extras[TL_BANK_EXTRAS] = {
     "invoice number|invoice no|invoice num|invoice nr|invoice|invoices|inv no|inv number|"         \
     "inv|invoice id|invoice ref|invoice reference|invoice paid|vendor invoice number|"             \
     "vendor invoice|supplier invoice number|supplier invoice|your invoice|"                        \
-    "your invoice number|bill number|bill no"
+    "your invoice number|your document|bill number|bill no"
 #define PAID_NAMES                                                                                 \
     "amount paid|paid amount|amt paid|paid amt|net paid|net amount paid|net payment|"              \
     "amount applied|applied amount|amount remitted|remitted amount|this payment|paid|"             \
@@ -391,7 +391,9 @@ static const struct tl_heading_rule advice[TL_ADVICE_ROLES] = {
                   "gross amt|gross|original amount|amount due"},
     [TL_ADVICE_DEDUCTED] =
         {.names = "discount|disc|disc amt|discount taken|discount amount|deduction|deductions|"
-                  "deduction amount"},
+                  "deduction amount|cash discount"},
+    [TL_ADVICE_REASON] = {.names = "deduction reason|reason|reason code|adjustment reason|"
+                                   "comment|comments|remarks|note|notes"},
     [TL_ADVICE_SURELY_INVOICE] = {.names = INVOICE_NAMES},
     [TL_ADVICE_SURELY_PAID] = {.names = PAID_NAMES},
     [TL_ADVICE_STILL_OPEN] = {.names = "due date|open balance|amount due|balance due|open amount"}};

@@ -78,6 +78,7 @@ enum tl_advice_role {
     TL_ADVICE_PAID,
     TL_ADVICE_BILLED,
     TL_ADVICE_DEDUCTED,
+    TL_ADVICE_REASON, /* of the deduction */
     TL_ADVICE_PAYOUT,
     TL_ADVICE_FEE,
     TL_ADVICE_NET,

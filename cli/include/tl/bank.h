@@ -66,7 +66,10 @@ TL_MUST_USE enum tl_status tl_bank_inbox(struct tl_workspace *ws, struct tl_sink
                                          struct tl_why *why);
 
 struct tl_bank_page_request {
-    bool decided;      /* what has left the inbox, newest first; else the inbox, oldest first */
+    bool decided;  /* what has left the inbox, newest first; else the inbox, oldest first */
+    int32_t since; /* with `decided`: the booking days */
+    int32_t until;
+    const char *find; /* with `decided`: in the bank's texts, names, invoices or amount; optional */
     const char *entry; /* instead, only this one, as the decisions below name it */
     uint64_t offset;
     uint32_t limit;
@@ -74,7 +77,9 @@ struct tl_bank_page_request {
 /* tl_bank_page gives the caller {entries, more, waiting, oldest_waiting}, in a time that does not
  * grow with the debts.  An entry is a row of tl_bank_inbox_shape with its whole `id`.  A share also
  * has the customer's `name`, and a candidate has a `stamp` and an `effect`: post, known (the ledger
- * has that payment), reverse, or none.  TL_ERR_NOT_FOUND: the entry does not exist. */
+ * has that payment), reverse, or none.  With `decided` it reads all entries of the days, and adds
+ * their `count` and `totals`: for each currency, `posted_minor`, `back_minor`, `recorded_minor` and
+ * `aside_minor`.  TL_ERR_NOT_FOUND: the entry does not exist. */
 TL_MUST_USE enum tl_status tl_bank_page(struct tl_workspace *ws,
                                         const struct tl_bank_page_request *request,
                                         struct tl_json **out, struct tl_why *why);
@@ -150,6 +155,17 @@ struct tl_bank_rule_request {
 TL_MUST_USE enum tl_status tl_bank_rule(struct tl_workspace *ws,
                                         const struct tl_bank_rule_request *request,
                                         struct tl_sink *sink, struct tl_why *why);
+
+/* ---- advice ---- */
+
+/* The stored advice, newest first. */
+extern const struct tl_shape tl_advice_shape;
+TL_MUST_USE enum tl_status tl_advice_list(struct tl_workspace *ws, struct tl_sink *sink,
+                                          struct tl_why *why);
+/* `id` is the beginning of one, at least six characters.  It gives the advice as it was.
+ * TL_ERR_CONFLICT: a receipt was posted by it. */
+TL_MUST_USE enum tl_status tl_advice_remove(struct tl_workspace *ws, const char *id,
+                                            struct tl_sink *sink, struct tl_why *why);
 
 /* ---- deductions ---- */
 

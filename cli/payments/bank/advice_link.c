@@ -178,7 +178,7 @@ static bool contradicts(const struct linker *l, const struct tl_advice *advice,
 {
     const struct tl_bank_debts *d = &l->b->all.debts;
     const struct tl_mention *end = l->ours.mention + l->ours.mentions;
-    int64_t credit = 0;
+    int64_t credit = l->ours.claimed_minor;
     bool differs = false;
 
     for (const struct tl_mention *m = l->ours.mention; m < end; m++)

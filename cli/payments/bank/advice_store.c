@@ -7,6 +7,7 @@
 #include "base/spool.h"
 #include "base/today.h"
 #include "intake/encoding.h"
+#include "records/gate_holds.h"
 #include "result/emit.h"
 
 #include "tl/messages.h"
@@ -231,26 +232,50 @@ enum tl_status tl_bank_advice_mailed(struct tl_workspace *ws,
 
 /* ---- rows ---- */
 
-const struct tl_column tl_advice_columns[] = {
-    TL_COLUMN("payer", "advice from", TEXT, .rank = 1, .personal = true),
-    TL_COLUMN("date", "date", DATE, .rank = 4),
-    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
-    TL_COLUMN("amount_minor", "amount", MONEY, .rank = 2),
-    TL_COLUMN("reference", "reference", TEXT, .rank = 5, .personal = true),
-    TL_COLUMN("deposit", "deposit", TEXT, .in = TL_IN_DATA),
-    TL_COLUMN("text", "text", TEXT, .in = TL_IN_DATA, .personal = true),
-    TL_COLUMN("lines", "lines", TREE, .in = TL_IN_JSON, .personal = true),
-    TL_COLUMN("entry", "bank entry", TEXT, .rank = 3),
-    TL_COLUMN_END};
+#define ADVICE_COLUMNS                                                                             \
+    TL_COLUMN("payer", "advice from", TEXT, .rank = 1, .personal = true),                          \
+        TL_COLUMN("date", "date", DATE, .rank = 4),                                                \
+        TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),                             \
+        TL_COLUMN("amount_minor", "amount", MONEY, .rank = 2),                                     \
+        TL_COLUMN("reference", "reference", TEXT, .rank = 5, .personal = true),                    \
+        TL_COLUMN("deposit", "deposit", TEXT, .in = TL_IN_DATA),                                   \
+        TL_COLUMN("text", "text", TEXT, .in = TL_IN_DATA, .personal = true),                       \
+        TL_COLUMN("lines", "lines", TREE, .in = TL_IN_JSON, .personal = true),                     \
+        TL_COLUMN("entry", "bank entry", TEXT, .rank = 3)
+
+const struct tl_column tl_advice_columns[] = {ADVICE_COLUMNS, TL_COLUMN_END};
+static const struct tl_column stored_columns[] = {TL_COLUMN("id", "id", TEXT, .rank = 1),
+                                                  ADVICE_COLUMNS, TL_COLUMN_END};
+const struct tl_shape tl_advice_shape = {
+    "bank.advice",
+    "Remittance advice",
+    {{.list = true, .empty = "There is no advice.", .columns = stored_columns}}};
+
+/* X12 gives a code of its element 426.  The rare ones stay as they are. */
+static struct tl_json *reason_of(struct tl_bytes reason)
+{
+    static const char *const codes[][2] = {
+        {"01", "pricing error"},         {"03", "extension error"},
+        {"04", "not accepted: damaged"}, {"05", "not accepted: quality"},
+        {"06", "quantity contested"},    {"07", "incorrect product"},
+        {"11", "returned: damaged"},     {"12", "returned: quality"},
+        {"59", "not received"},          {"L2", "discount"}};
+
+    for (size_t i = 0; i < TL_COUNT(codes); i++)
+        if (tl_bytes_eq(reason, tl_bytes_str(codes[i][0])))
+            return tl_json_str(codes[i][1]);
+    return reason.len > 0 ? tl_json_text(reason) : NULL;
+}
 
 static struct tl_json *lines_of(const struct tl_bank_line *advice)
 {
-    struct tl_bytes rest = tl_bytes_str(advice->stated);
+    struct tl_bytes rest = tl_clues_lines(advice);
     struct tl_json *lines = tl_json_array();
     struct tl_stated stated;
 
     while (tl_stated_next(&rest, advice->currency, &stated)) {
-        struct tl_json *line = TL_OBJECT(TL_BYTES("number", stated.number));
+        struct tl_json *line = TL_OBJECT(TL_BYTES("number", stated.number),
+                                         TL_TREE("reason", reason_of(stated.reason)));
 
         if (stated.has_amount)
             TL_SET(line, TL_INT("amount_minor", stated.paid_minor),
@@ -275,4 +300,90 @@ struct tl_json *tl_advice_row(const struct tl_bank_session *b, const struct tl_b
     if (advice->booked_on != TL_DATE_NONE)
         tl_json_set_str(row, "date", TL_DATE(advice->booked_on));
     return row;
+}
+
+struct tl_json *tl_advice_lines_of(struct tl_bank_session *b, const struct tl_bank_item *item)
+{
+    struct tl_advice advice = {.line = item->line};
+
+    TL_FIRST_ROW (row, b->records->db,
+                  "SELECT * FROM bank_advice WHERE entry = ? ORDER BY mailed, id LIMIT 1",
+                  TL_VALUES(item->id))
+        take(b, &advice, row);
+    return lines_of(&advice.line);
+}
+
+/* ---- listing and removing ---- */
+
+static struct tl_json *stored_row(struct tl_bank_session *b, const struct tl_db_row *found)
+{
+    struct tl_advice advice;
+    struct tl_json *row;
+
+    take(b, &advice, found);
+    row = tl_advice_row(b, &advice.line, NULL);
+    TL_SET(row, TL_BYTES("id", tl_bytes(advice.id, TL_ITEM_SHOWN)),
+           TL_BYTES("entry", tl_bytes(advice.entry, advice.entry[0] != '\0' ? TL_ITEM_SHOWN : 0)));
+    return row;
+}
+
+enum tl_status tl_advice_list(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_bank_session b;
+    struct tl_json *rows = tl_json_array();
+    enum tl_status status = tl_bank_session_connect(&b, ws, why);
+
+    if (status == TL_OK) {
+        TL_EACH_ROW (found, b.records->db,
+                     "SELECT * FROM bank_advice ORDER BY day DESC, deposit, batch, place, id", NULL,
+                     0)
+            tl_json_add(rows, stored_row(&b, found));
+        status = tl_db_status(b.records->db, why);
+    }
+    tl_bank_session_free(&b);
+    return tl_emit_if_ok(status, sink, &tl_advice_shape, &rows, why);
+}
+
+/* In a transaction.  `rows` gets the advice. */
+static enum tl_status drop(struct tl_bank_session *b, const char *begun, struct tl_json *rows,
+                           struct tl_why *why)
+{
+    struct tl_db *db = b->records->db;
+    char id[TL_ITEM_ID + 1u];
+    TL_TEXT(end, "%sg", begun);
+
+    TL_FEW_ROWS (found, db, "SELECT * FROM bank_advice WHERE id >= ? AND id < ? LIMIT 2",
+                 TL_VALUES(begun, end)) {
+        TL_ROW_COPY(id, found, "id");
+        tl_json_add(rows, stored_row(b, found));
+    }
+    if (tl_db_status(db, why) != TL_OK)
+        return tl_db_status(db, why);
+    if (tl_json_count(rows) != 1 || strlen(begun) < 6)
+        return tl_why_field(why, TL_ERR_NOT_FOUND, "advice", "no advice has the id '%s'",
+                            TL_BRIEF(40, begun));
+    if (!tl_json_has_str(tl_json_at(rows, 0), "entry", ""))
+        return tl_why_set(why, TL_ERR_CONFLICT,
+                          "this advice belongs to a receipt; undo that receipt first");
+    tl_db_put(db, "DELETE FROM bank_advice WHERE id = ?", TL_VALUES(id));
+    tl_db_put(db, "DELETE FROM bank_advice_case WHERE advice = ?", TL_VALUES(id));
+    tl_stored_holds_end(b->records, TL_CAUSE_ADVICE_DIFFERS, id);
+    return tl_records_commit(db, why);
+}
+
+enum tl_status tl_advice_remove(struct tl_workspace *ws, const char *id, struct tl_sink *sink,
+                                struct tl_why *why)
+{
+    struct tl_bank_session b;
+    struct tl_json *rows = tl_json_array();
+    enum tl_status status = tl_bank_session_connect(&b, ws, why);
+
+    if (status == TL_OK) {
+        tl_db_begin(b.records->db);
+        status = drop(&b, id, rows, why);
+    }
+    tl_bank_session_free(&b);
+    if (status == TL_OK)
+        tl_bank_retry(ws);
+    return tl_emit_if_ok(status, sink, &tl_advice_shape, &rows, why);
 }

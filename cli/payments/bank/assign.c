@@ -5,6 +5,8 @@
 #include "base/mem.h"
 #include "base/tell.h"
 
+#define DIGITS "0123456789"
+
 struct target {
     struct tl_id *id; /* the invoice's, or all of the customer's */
     size_t count;
@@ -26,16 +28,59 @@ struct assignment {
 
 /* ---- targets ---- */
 
+/* People leave out an invoice's prefix, and type its letters in any case.  The caller gets the id
+ * of the one invoice that the text can mean; NULL if it is some number as it stands, or fits none.
+ */
+static char *invoice_like(struct assignment *a, const char *typed)
+{
+    struct tl_db *book = a->d.b.book->db;
+    const size_t len = strlen(typed);
+    TL_SCOPED char *first = NULL;
+    char *id = NULL;
+
+    if (tl_db_number(book,
+                     "SELECT 1 FROM name WHERE number = ? UNION ALL SELECT 1 FROM name WHERE"
+                     " customer = ? UNION ALL SELECT 1 FROM name WHERE case_id = ? LIMIT 1",
+                     TL_VALUES(typed, typed, typed), 0) != 0)
+        return NULL;
+    TL_EACH_ROW (row, book,
+                 "SELECT n.case_id, n.number FROM name n CROSS JOIN case_now c WHERE"
+                 " lower(substr(n.number, length(n.number) + 1 - ?)) = lower(CAST(? AS TEXT)) AND"
+                 " c.case_id = n.case_id AND c.party <> 0 AND c.undone = 0 AND c.charged_minor <> 0"
+                 " ORDER BY n.number",
+                 TL_VALUES((int64_t)len, typed)) {
+        const char *number = tl_cell_chars(tl_row_cell(row, "number"));
+        const size_t prefix = strlen(number) - len;
+
+        if (prefix > 0 && (strspn(typed, DIGITS) != len || strcspn(number, DIGITS) != prefix))
+            continue;
+        if (id != NULL) {
+            tl_deciding_fail(&a->d, TL_ERR_USAGE, "targets",
+                             "'%s' may be '%s' or '%s'; enter the whole number",
+                             TL_BRIEF(60, typed), first, number);
+            break;
+        }
+        first = tl_text_copy(number);
+        id = tl_cell_dup(tl_row_cell(row, "case_id"));
+    }
+    return id;
+}
+
 static void target_find(struct assignment *a, const struct tl_bank_target *typed,
                         struct target *out)
 {
-    const struct tl_target target = {.name = typed->name,
-                                     .currency = tl_terms_currency(&a->d, a->request, typed)};
+    TL_SCOPED char *like = NULL;
+    struct tl_target target = {.name = typed->name,
+                               .currency = tl_terms_currency(&a->d, a->request, typed)};
     struct tl_action_session act;
 
     if (tl_deciding_find(&a->d, typed->name, &out->entry) == 1)
         return;
     out->entry.id[0] = '\0';
+    like = a->d.status == TL_OK ? invoice_like(a, typed->name) : NULL;
+    if (a->d.status != TL_OK)
+        return;
+    target.name = like != NULL ? like : typed->name;
     tl_act_open(&act, a->d.b.ws, &target, a->d.why);
     act.former = true;
     if (a->request->target_count == 1)
@@ -383,9 +428,27 @@ static void warn_of_lists(const struct assignment *a, const struct tl_choice *ch
                     "a list has lowered '%s' since the booking day; if that was not this payment, "
                     "the balance is too high until a list shows it",
                     debt->number);
-        else if (!in_list && debt->listed && !debt->is_credit && tl_fit_whole(debt, on) == 0)
+        else if (!in_list && debt->listed && !debt->is_credit && tl_fit_whole(debt, on) == 0 &&
+                 debt->lost_minor == 0)
             tl_warn(listener, NULL, "'%s' is closed, so the money becomes the customer's credit",
                     debt->number);
+    }
+}
+
+static void tell_of_recoveries(const struct assignment *a, const struct tl_choice *choice)
+{
+    for (const struct tl_share *share = choice->share; share < choice->share + choice->count;
+         share++) {
+        const struct tl_bank_debt *debt = &a->d.b.all.debts.debt[share->debt];
+        const int32_t on = a->d.item->line.booked_on;
+        const int64_t excess = share->minor - tl_fit_whole(debt, on) - tl_bank_debt_fall(debt, on);
+
+        if (excess > 0 && debt->lost_minor > 0)
+            tl_inform(tl_workspace_listener(a->d.b.ws), NULL,
+                      "'%s' was written off, so %s counts as a recovery%s", debt->number,
+                      TL_MONEY(tl_lesser(excess, debt->lost_minor), debt->currency, TL_MONEY_FULL),
+                      excess > debt->lost_minor ? ", and the rest becomes the customer's credit"
+                                                : "");
     }
 }
 
@@ -498,6 +561,7 @@ static void assign_credit(struct assignment *a)
         return;
     warn_of_lists(a, &choice);
     warn_of_other_falls(a, &choice);
+    tell_of_recoveries(a, &choice);
     if (known.count > 0) {
         struct tl_bank_assign_request request = *a->request;
 

@@ -550,7 +550,8 @@ static void lines_read(struct tl_clues *clues, const struct tl_bank_debts *d,
             (void)number_at(&s, 1);
         clues->stated += stated.has_amount;
         if (clues->mentions == before) {
-            clues->strangers = true;
+            clues->claimed_minor -= tl_lesser(stated.paid_minor, 0);
+            clues->strangers = clues->strangers || stated.paid_minor >= 0;
             continue;
         }
         clues->strong = mention->strong = true;
@@ -759,6 +760,7 @@ void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,
     struct scan s = {.clues = clues, .d = d, .t = &t};
 
     clues->mentions = clues->payers = clues->stated = 0;
+    clues->claimed_minor = 0;
     clues->from_agency = false;
     clues->named = clues->crowded = clues->strong = clues->own_money = clues->refund = false;
     clues->strangers = clues->too_long = clues->cut_name = false;
@@ -766,7 +768,8 @@ void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,
     lines_read(clues, d, line, &t);
     tl_clues_text(&t, line);
     clues->too_long = clues->too_long || (t.cut && clues->stated == 0);
-    clues->strangers = clues->strangers || clues->too_long;
+    clues->strangers =
+        clues->strangers || clues->too_long || (clues->claimed_minor > 0 && !clues->strong);
     clues->nameless = line->payer_account[0] == '\0' && line->stated[0] == '\0';
     for (size_t at = 0; at < t.count; at++) {
         clues->own_money = clues->own_money || says_own_money(&t, at);

@@ -31,17 +31,18 @@ struct tl_clues {
     size_t mentions;
     struct tl_payer payer[TL_CLUE_PAYERS];
     size_t payers;
-    size_t stated;    /* amounts */
-    bool own_money;   /* it reads like interest, a loan or a transfer between own accounts */
-    bool nameless;    /* it has only the words that banks have for any deposit */
-    bool refund;      /* it has "refund" or a word like it */
-    bool named;       /* a customer's own name, not only a confirmed payer */
-    bool cut_name;    /* the text has only the beginning of that name */
-    bool crowded;     /* more customers have the name than `payer` holds */
-    bool strong;      /* it has a strong mention */
-    bool strangers;   /* it names an invoice that the member does not have, or is too long */
-    bool too_long;    /* only the beginning of its text was read */
-    bool from_agency; /* the matching sets it afterward */
+    size_t stated;         /* amounts */
+    int64_t claimed_minor; /* what lines take off under the payer's own numbers, as a debit memo */
+    bool own_money;        /* it reads like interest, a loan or a transfer between own accounts */
+    bool nameless;         /* it has only the words that banks have for any deposit */
+    bool refund;           /* it has "refund" or a word like it */
+    bool named;            /* a customer's own name, not only a confirmed payer */
+    bool cut_name;         /* the text has only the beginning of that name */
+    bool crowded;          /* more customers have the name than `payer` holds */
+    bool strong;           /* it has a strong mention */
+    bool strangers;        /* it names an invoice that the member does not have, or is too long */
+    bool too_long;         /* only the beginning of its text was read */
+    bool from_agency;      /* the matching sets it afterward */
 };
 
 void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,

@@ -1,4 +1,5 @@
 /* Finds what payers have deducted from invoices, lists it, and takes a person's answer. */
+#include "advice.h"
 #include "private.h"
 
 #include "actions/act.h"
@@ -54,6 +55,7 @@ void tl_deductions_find(struct tl_bank_session *b, const struct tl_bank_item *it
     const struct tl_bank_debts *d = &b->all.debts;
     const struct tl_choice *chosen = &item->chosen;
     const uint32_t first = chosen->count > 0 ? chosen->share[0].debt : TL_NO_DEBT;
+    const struct tl_choice memos = {.share = chosen->netted, .count = chosen->nets};
     bool may = tl_clues_has_lines(tl_item_line(item));
     struct tl_clues *clues;
 
@@ -70,9 +72,14 @@ void tl_deductions_find(struct tl_bank_session *b, const struct tl_bank_item *it
         const uint32_t debt = (uint32_t)(tl_bank_party_debt(d, d->debt[first].party, i) - d->debt);
         const int64_t stated = stated_on(clues, debt);
         const int64_t cash = tl_choice_share(chosen, debt);
+        const int64_t by_memos = tl_choice_share(&memos, debt);
+        const int64_t claimed = stated > cash + by_memos
+                                    ? tl_lesser(stated - cash - by_memos, clues->claimed_minor)
+                                    : 0;
 
-        if (stated == cash || (stated > cash && (cash > 0 || chosen->nets > 0)))
-            note(b, item, debt, rest_of(d, debt) - (stated - cash));
+        clues->claimed_minor -= claimed;
+        if (stated == cash || (stated > cash && (cash > 0 || chosen->nets > 0 || claimed > 0)))
+            note(b, item, debt, rest_of(d, debt) - (stated - cash - claimed));
     }
     tl_mem_free(clues);
 }
@@ -87,11 +94,61 @@ static const struct tl_column columns[] = {
     TL_COLUMN("amount_minor", "deducted", MONEY),
     TL_COLUMN("entry", "bank entry", TEXT),
     TL_COLUMN("days", "days", NUMBER),
+    TL_COLUMN("name", "name", TEXT, .in = TL_IN_DATA, .personal = true),
+    TL_COLUMN("reason", "the payer's reason", TEXT, .personal = true, .sparse = true),
     TL_COLUMN_END};
 const struct tl_shape tl_deductions_shape = {
     "deductions",
     "Deductions",
     {{.list = true, .empty = "No deduction waits.", .columns = columns}}};
+
+/* The reason on the invoice's own line, or else the lines that take something off the whole. */
+static struct tl_json *reason_in(const struct tl_json *lines, const char *number)
+{
+    struct tl_tokens invoice;
+    struct tl_tokens named;
+    TL_EMPTY_TEXT(claims);
+
+    tl_tokens_read(&invoice, number);
+    TL_EACH_ITEM (line, lines) {
+        const char *reason = tl_json_get_str(line, "reason");
+
+        tl_tokens_read(&named, tl_json_get_str(line, "number"));
+        if (tl_json_get_int(line, "amount_minor") < 0)
+            tl_text_add(&claims, "%s%s%s%s", claims[0] != '\0' ? "; " : "",
+                        tl_json_get_str(line, "number"), reason[0] != '\0' ? ": " : "", reason);
+        else if (reason[0] != '\0' &&
+                 (tl_tokens_have(&invoice, &named) || tl_tokens_have(&named, &invoice)))
+            return tl_json_str(reason);
+    }
+    return tl_json_str(claims);
+}
+
+/* Adds the customer's name and the payer's reason, which the receipt and its advice have. */
+static enum tl_status describe(struct tl_workspace *ws, const struct tl_debt_hold *hold,
+                               struct tl_json *row, struct tl_why *why)
+{
+    struct tl_bank_session b;
+    enum tl_status status = tl_bank_session_connect(&b, ws, why);
+    TL_TEXT(entry, "%.*s", (int)strcspn(hold->subject, " "), hold->subject);
+
+    if (status == TL_OK) {
+        tl_bank_session_load_where(&b, " WHERE e.id = ?", TL_VALUES(entry));
+        tl_bank_session_load_named(&b);
+    }
+    if (b.all.count > 0 && b.all.debts.count > 0) {
+        const uint32_t own = tl_bank_debt_find(&b.all.debts, &hold->debt);
+        struct tl_json *lines = tl_advice_lines_of(&b, b.all.item[0]);
+
+        TL_SET(row, TL_STR("name", b.all.debts.debt[own != TL_NO_DEBT ? own : 0].name),
+               TL_TREE("reason", reason_in(lines, tl_json_get_str(row, "number"))));
+        tl_json_free(lines);
+    }
+    if (status == TL_OK)
+        status = tl_bank_session_status(&b, why);
+    tl_bank_session_free(&b);
+    return status;
+}
 
 /* NULL: nothing is left of it. */
 static struct tl_json *row_of(struct tl_workspace *ws, const struct tl_debt_hold *hold)
@@ -128,16 +185,18 @@ static enum tl_status rows_add(struct tl_workspace *ws, const struct tl_id *debt
     if (status != TL_OK)
         return status;
     holds = tl_debt_holds_of(records, TL_CAUSE_DEDUCTION_OPEN);
-    for (size_t i = 0; i < holds.count; i++) {
+    for (size_t i = 0; i < holds.count && status == TL_OK; i++) {
         struct tl_json *row = debt == NULL || tl_id_order(debt, &holds.item[i].debt) == 0
                                   ? row_of(ws, &holds.item[i])
                                   : NULL;
 
+        if (row != NULL && debt == NULL)
+            status = describe(ws, &holds.item[i], row, why);
         if (row != NULL)
             tl_json_add(rows, row);
     }
     tl_mem_free(holds.item);
-    return tl_databases_status(book, records->db, why);
+    return status == TL_OK ? tl_databases_status(book, records->db, why) : status;
 }
 
 enum tl_status tl_deductions(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)

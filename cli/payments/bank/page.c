@@ -1,9 +1,13 @@
 /* Gives one page of the register, and reads only the debts that its entries name. */
+#define _GNU_SOURCE /* strcasestr */
 #include "private.h"
 
 #include "base/mem.h"
+#include "base/money_text.h"
 #include "records/labels.h"
 #include "records/register.h"
+
+#include <string.h>
 
 struct ids {
     char (*id)[TL_ITEM_ID + 1u];
@@ -22,10 +26,8 @@ static void ids_find(struct tl_bank_session *b, const struct tl_bank_page_reques
                      struct ids *ids)
 {
     TL_FEW_ROWS (row, b->records->db,
-                 request->decided ? "SELECT id FROM bank_entry WHERE state <> 'waiting' ORDER BY"
-                                    " booked_on DESC, id LIMIT ? OFFSET ?"
-                                  : "SELECT id FROM bank_entry WHERE state = 'waiting' ORDER BY"
-                                    " booked_on, id LIMIT ? OFFSET ?",
+                 "SELECT id FROM bank_entry WHERE state = 'waiting' ORDER BY booked_on, id LIMIT ?"
+                 " OFFSET ?",
                  TL_VALUES((int64_t)request->limit + 1, (int64_t)request->offset))
         take_id(ids, row);
 }
@@ -86,14 +88,83 @@ static struct tl_json *rows_read(struct tl_bank_session *b, const struct ids *id
 
 static struct tl_json *page_of(struct tl_bank_session *b, const struct ids *ids, size_t limit)
 {
-    const struct tl_register_waiting waiting = tl_register_waiting(b->records);
-    struct tl_json *page =
-        TL_OBJECT(TL_TREE("entries", rows_read(b, ids, ids->count < limit ? ids->count : limit)),
-                  TL_BOOL("more", ids->count > limit), TL_INT("waiting", waiting.entries));
+    return TL_OBJECT(TL_TREE("entries", rows_read(b, ids, ids->count < limit ? ids->count : limit)),
+                     TL_BOOL("more", ids->count > limit));
+}
 
-    if (waiting.entries > 0)
-        tl_json_set_str(page, "oldest_waiting", TL_DATE(waiting.oldest_on));
-    return page;
+/* ---- what has left the inbox ---- */
+
+static bool is_found(const struct tl_bank_session *b, const struct tl_bank_item *item,
+                     const char *words)
+{
+    const struct tl_bank_line *line = &item->line;
+    const int64_t minor = llabs(line->amount_minor);
+    bool found =
+        strcasestr(line->payer, words) != NULL || strcasestr(line->text, words) != NULL ||
+        strcasestr(line->reference, words) != NULL || strcasestr(line->check, words) != NULL ||
+        strstr(TL_MONEY(minor, line->currency, TL_MONEY_GROUPED), words + (words[0] == '$')) !=
+            NULL ||
+        strstr(TL_MONEY(minor, line->currency, TL_MONEY_PLAIN), words + (words[0] == '$')) != NULL;
+
+    for (size_t i = 0; i < item->chosen.count && !found; i++) {
+        const struct tl_bank_debt *debt =
+            &b->all.debts.debt[tl_bank_debt_find(&b->all.debts, &item->chosen.share[i].id)];
+
+        found = strcasestr(debt->number, words) != NULL ||
+                strcasestr(debt->customer, words) != NULL || strcasestr(debt->name, words) != NULL;
+    }
+    return found;
+}
+
+/* The payments of a divided deposit are entries of their own. */
+static void total_add(struct tl_json *totals, const struct tl_bank_item *item)
+{
+    const int64_t minor = item->line.amount_minor;
+    struct tl_json *total = NULL;
+
+    if (strcmp(item->chosen.reason, tl_item_divided) == 0)
+        return;
+    TL_EACH_ITEM (each, totals)
+        if (tl_json_get_int(each, "currency") == item->line.currency)
+            total = tl_json_keep(each);
+    if (total == NULL) {
+        total = TL_OBJECT(TL_INT("currency", item->line.currency), TL_INT("posted_minor", 0));
+        tl_json_add(totals, tl_json_keep(total));
+    }
+    tl_json_raise(total,
+                  item->state == TL_ITEM_ASIDE      ? "aside_minor"
+                  : minor < 0                       ? "back_minor"
+                  : item->state == TL_ITEM_RECORDED ? "recorded_minor"
+                                                    : "posted_minor",
+                  minor);
+    tl_json_free(total);
+}
+
+TL_POINTER_ORDER(newest_first, struct tl_bank_item, TL_DESC(line.booked_on), TL_ASC(id));
+
+static struct tl_json *decided_of(struct tl_bank_session *b,
+                                  const struct tl_bank_page_request *request)
+{
+    struct tl_json *rows = tl_json_array();
+    struct tl_json *totals = tl_json_array();
+    uint64_t count = 0;
+
+    tl_bank_session_load_where(b, " WHERE e.booked_on BETWEEN ? AND ? AND e.state <> 'waiting'",
+                               TL_VALUES(request->since, request->until));
+    tl_bank_session_load_named(b);
+    TL_SORT(b->all.item, b->all.count, newest_first);
+    for (size_t i = 0; i < b->all.count; i++) {
+        const struct tl_bank_item *item = b->all.item[i];
+
+        if (request->find != NULL && !is_found(b, item, request->find))
+            continue;
+        total_add(totals, item);
+        if (count++ >= request->offset && tl_json_count(rows) < request->limit)
+            tl_json_add(rows, row_of(b, item));
+    }
+    return TL_OBJECT(TL_TREE("entries", rows), TL_TREE("totals", totals),
+                     TL_INT("count", (int64_t)count),
+                     TL_BOOL("more", count > request->offset + request->limit));
 }
 
 enum tl_status tl_bank_page(struct tl_workspace *ws, const struct tl_bank_page_request *request,
@@ -109,10 +180,16 @@ enum tl_status tl_bank_page(struct tl_workspace *ws, const struct tl_bank_page_r
         d.status = tl_bank_session_connect(&d.b, ws, why);
     if (d.status == TL_OK && request->entry != NULL)
         take_id(&ids, &(struct tl_db_row){.cell = (struct tl_cell[]){tl_cell_text(d.key.id)}});
-    else if (d.status == TL_OK)
+    else if (d.status == TL_OK && !request->decided)
         ids_find(&d.b, request, &ids);
     if (d.status == TL_OK) {
-        page = page_of(&d.b, &ids, request->entry != NULL ? 1u : request->limit);
+        const struct tl_register_waiting waiting = tl_register_waiting(d.b.records);
+
+        page = request->decided ? decided_of(&d.b, request)
+                                : page_of(&d.b, &ids, request->entry != NULL ? 1u : request->limit);
+        tl_json_set_int(page, "waiting", waiting.entries);
+        if (waiting.entries > 0)
+            tl_json_set_str(page, "oldest_waiting", TL_DATE(waiting.oldest_on));
         d.status = tl_bank_session_status(&d.b, why);
     }
     tl_bank_session_free(&d.b);

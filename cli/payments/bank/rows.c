@@ -301,10 +301,12 @@ struct tl_json *tl_bank_session_inbox_row(const struct tl_bank_session *b,
     struct tl_draft t = {.len = 0};
     char money[TL_MONEY_TEXT];
 
-    tl_draft_print(&t, "%.*s  %s  %s  (%lld day%s ago)\n", TL_ITEM_SHOWN, item->id,
+    TL_TEXT(ago, "%lld day%s ago", (long long)age, age == 1 ? "" : "s");
+
+    tl_draft_print(&t, "%.*s  %s  %s  (%s)\n", TL_ITEM_SHOWN, item->id,
                    tl_json_get_chars(row, "date"),
                    tl_money_text(money, line->amount_minor, line->currency, TL_MONEY_FULL),
-                   (long long)age, age == 1 ? "" : "s");
+                   age == 0 ? "today" : ago);
     put_line(&t, "", strstr(line->text, line->payer) == NULL ? line->payer : "");
     put_line(&t, "", line->text);
     put_line(&t, "", strstr(line->text, line->reference) == NULL ? line->reference : "");

@@ -47,6 +47,19 @@ static const struct tl_bank_debt *debt_of(const struct tl_fit *fit,
     return NULL;
 }
 
+/* A payer's own debit memo names no invoice, so the last ones stay short by it. */
+static void claim(struct tl_choice *cash, int64_t minor)
+{
+    while (minor > 0 && cash->count > 0) {
+        struct tl_share *last = &cash->share[cash->count - 1u];
+        const int64_t part = tl_lesser(last->minor, minor);
+
+        minor -= part;
+        last->minor -= part;
+        cash->count -= last->minor == 0;
+    }
+}
+
 const char *tl_stated_choice(struct tl_fit fit, const struct tl_clues *clues, bool confirmed,
                              struct tl_choice *out)
 {
@@ -70,13 +83,14 @@ const char *tl_stated_choice(struct tl_fit fit, const struct tl_clues *clues, bo
         confirmed = confirmed || billed == tl_fit_billed(debt, fit.on) ||
                     billed == tl_fit_whole(debt, fit.on);
     }
-    if (tl_choice_sum(out) + tl_choice_sum(&netted) != fit.minor) {
+    if (tl_choice_sum(out) + tl_choice_sum(&netted) - clues->claimed_minor != fit.minor) {
         fit.reason = "invoice number";
         *out = tl_fit_spread(&fit, fit.debt[0]);
         return "the amounts that it states do not add up to it";
     }
     doubt = excess_in(&fit, out) != NULL ? excess_in(&fit, out) : excess_in(&fit, &netted);
     net(fit.all, out, netted);
+    claim(out, clues->claimed_minor);
     if (doubt == NULL && lines < fit.count)
         return "it names an invoice for which it states no amount";
     return doubt != NULL || confirmed ? doubt : tl_number_unconfirmed;

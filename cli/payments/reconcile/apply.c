@@ -135,8 +135,8 @@ static enum tl_status verdict(const struct tl_reconcile *r)
             reason = r->debt[i].fault;
     }
     if (blocked > 0)
-        tl_warn(listener, "allow_protected", "changes to protected debts that were blocked: %zu",
-                blocked);
+        tl_warn(listener, "allow_protected",
+                "disputed or otherwise protected invoices left unchanged: %zu", blocked);
     if (unrecorded > 0)
         tl_warn(listener, NULL,
                 "rows that cannot be recorded: %zu; the note on each says why, also in a dry run "

@@ -14,6 +14,7 @@
 #include "result/emit.h"
 #include "workspace/find_case.h"
 
+#include "tl/bank.h"
 #include "tl/check.h"
 
 #define BATCH 1024u
@@ -349,9 +350,10 @@ enum tl_status tl_undo_apply(struct tl_undo *plan, struct tl_why *why)
         return status;
     plan->applied = true;
     *why = (struct tl_why){0};
+    tl_bank_retry(plan->ws); /* the inbox's suggestions may rest on the list */
     staying = plan->steps - tl_undo_count(plan);
     tl_inform(tl_workspace_listener(plan->ws), NULL,
-              "reversed %" PRIu64 " entries; names and addresses stay in the vault",
+              "reversed %" PRIu64 " entries; names and addresses stay on file",
               tl_undo_count(plan));
     if (staying == 0)
         return TL_OK;
@@ -376,7 +378,7 @@ static void set_effect(struct tl_json *row, const struct tl_undo_step *step)
     else if (step->type == TL_ENTRY_LISTED)
         TL_FORMAT(text, "drops the list's balance of %s", money);
     else if (step->type == TL_ENTRY_AGREEMENT)
-        TL_FORMAT(text, "withdraws the case of %s", money);
+        TL_FORMAT(text, "removes the invoice of %s", money);
     else
         TL_FORMAT(text, "reverses %s", money);
     tl_json_set_str(row, "effect", step->reason == NULL ? text : "");

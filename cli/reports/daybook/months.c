@@ -12,9 +12,10 @@
 #include "tl/entry.h"
 #include "tl/months.h"
 
-static const struct tl_column columns[] = {TL_COLUMN("closed_through", "closed through", DATE),
-                                           TL_COLUMN("may_close", "may be closed through", DATE),
-                                           TL_COLUMN_END};
+static const struct tl_column columns[] = {
+    TL_COLUMN("closed_through", "closed through", DATE),
+    TL_COLUMN("may_close", "may be closed through", DATE),
+    TL_COLUMN("unmatched_since", "bank entries wait since", DATE, .sparse = true), TL_COLUMN_END};
 const struct tl_shape tl_months_shape = {"months", "Closed months", {{.columns = columns}}};
 
 static void set_date(struct tl_json *row, const char *key, int32_t day)
@@ -24,6 +25,16 @@ static void set_date(struct tl_json *row, const char *key, int32_t day)
     tl_json_set_str(row, key, TL_DATE(day));
 }
 
+/* The booking day of the oldest entry of an open month that is in the bank inbox; or TL_DATE_NONE.
+ */
+static int32_t unmatched_since(const struct tl_daybook *daybook)
+{
+    return (int32_t)tl_db_number(daybook->records->db,
+                                 "SELECT booked_on FROM bank_entry WHERE state = 'waiting' AND"
+                                 " booked_on > ? ORDER BY booked_on LIMIT 1",
+                                 TL_VALUES(daybook->closed_through), TL_DATE_NONE);
+}
+
 static enum tl_status send(const struct tl_daybook *daybook, struct tl_sink *sink,
                            struct tl_why *why)
 {
@@ -31,6 +42,7 @@ static enum tl_status send(const struct tl_daybook *daybook, struct tl_sink *sin
     struct tl_json *row = tl_json_object();
 
     set_date(row, "closed_through", daybook->closed_through);
+    set_date(row, "unmatched_since", unmatched_since(daybook));
     if (closed_on >= TL_DATE_MIN && closed_on < TL_DATE_MAX &&
         tl_month_first(closed_on + 1) - 1 > daybook->closed_through)
         set_date(row, "may_close", tl_month_first(closed_on + 1) - 1);
@@ -123,6 +135,7 @@ enum tl_status tl_month_close(struct tl_workspace *ws, const char *month, struct
 {
     struct tl_daybook daybook;
     int32_t first;
+    int32_t unmatched_on;
     enum tl_status status = month_read(month, &first, why);
 
     if (status == TL_OK)
@@ -133,6 +146,12 @@ enum tl_status tl_month_close(struct tl_workspace *ws, const char *month, struct
     if (status != TL_OK)
         return status;
     begin(&daybook);
+    unmatched_on = unmatched_since(&daybook);
+    if (unmatched_on != TL_DATE_NONE && unmatched_on <= tl_month_last(first))
+        tl_warn(tl_workspace_listener(ws), NULL,
+                "bank entries from %s on still wait in the inbox; once matched, they count in a "
+                "later month, unless you reopen this one",
+                TL_DATE(unmatched_on));
     if (tl_month_last(first) > daybook.closed_through)
         close_through(&daybook, tl_month_last(first));
     return end(&daybook, sink, why);

@@ -13,7 +13,8 @@
  * keeps its part in a client's account that was paid off, and money can still come for that. */
 #define STILL_HOSTED "(c.party <> 0 AND " TL_BOOK_IS_GUEST("c.owner") ")"
 #define WAS_OURS                                                                                   \
-    "c.party + c.unplaced = 0 OR y.received_by = g.member OR EXISTS (SELECT 1 FROM placement p"    \
+    "c.party + c.unplaced = 0 OR y.received_by = g.member OR (c.unplaced <> 0 AND y.agency ="      \
+    " g.member) OR EXISTS (SELECT 1 FROM placement p"                                              \
     " WHERE p.case_id = c.case_id AND p.agency = g.member AND (p.ended_leaf IS NULL OR"            \
     " p.ended_leaf >= t.leaf OR " STILL_HOSTED "))"
 #define KIND_OF                                                                                    \
@@ -28,18 +29,39 @@
     " posting r JOIN leaf h ON h.leaf = r.leaf WHERE r.case_id = t.case_id AND r.day = t.day AND"  \
     " r.kind IN ('refunded_payment', 'returned_payment') AND r.leaf < t.leaf AND h.height ="       \
     " l.height AND substr(r.ref, 1, 25) = substr(t.ref, 1, 25) ORDER BY r.leaf DESC LIMIT 1) END"
+/* A list that brings a credit memo has explained it.  The sum keeps a correction of that day with
+ * what it corrects. */
+#define IS_MEMO                                                                                    \
+    "CASE WHEN t.kind = 'unexplained' AND c.charged_minor = 0 AND EXISTS (SELECT 1 FROM name n"    \
+    " WHERE n.case_id = t.case_id AND substr(n.number, 1, 8) <> 'payment-') AND (SELECT"           \
+    " sum(u.amount_minor) FROM posting u WHERE u.case_id = t.case_id AND u.day = t.day AND u.kind" \
+    " = t.kind) <= 0 THEN 1 ELSE 0 END"
 #define POSTINGS(WHICH)                                                                            \
     "SELECT t.leaf, " KIND_OF ", t.day, t.case_id, c.currency, t.amount_minor, CASE WHEN " OURS    \
     " THEN 1 ELSE 0 END, CASE WHEN y.earlier_minor <> 0 OR l.height IS NULL THEN 1 ELSE 0 END,"    \
     " coalesce(nullif(t.ref, '" TL_POSTING_FORGIVEN                                                \
-    "'), l.ref), y.method, coalesce(y.received_by, l.author), " REST_OF                            \
+    "'), l.ref), y.method, coalesce(y.received_by, l.author), " REST_OF ", " IS_MEMO               \
     " FROM posting t CROSS JOIN progress g JOIN case_now c ON c.case_id = t.case_id"               \
     " LEFT JOIN payment y ON y.leaf = t.leaf"                                                      \
     " LEFT JOIN leaf l ON l.leaf = CASE WHEN " OF_MONEY " THEN t.leaf END"                         \
     " WHERE (t.day <= ? OR t.day BETWEEN ? AND ?) AND t.amount_minor <> 0" WHICH                   \
     " AND coalesce(c.undone, 0) = 0 AND ((" OURS ") OR " WAS_OURS ")"
 
-enum { LEAF, KIND, DAY, CASE_ID, CURRENCY, AMOUNT, IS_OURS, BEFORE, REF, METHOD, MEMBER, REST };
+enum {
+    LEAF,
+    KIND,
+    DAY,
+    CASE_ID,
+    CURRENCY,
+    AMOUNT,
+    IS_OURS,
+    BEFORE,
+    REF,
+    METHOD,
+    MEMBER,
+    REST,
+    MEMO
+};
 
 /* A posting that is not here is of the kind OTHER. */
 static const struct meaning {
@@ -126,6 +148,8 @@ static void take(const struct posting_reader *r, const struct tl_db_row *row)
     int32_t seen_on = TL_DATE_NONE;
 
     classify(&line);
+    if (row->cell[MEMO].number != 0)
+        line.kind = TL_DAYBOOK_CREDIT;
     if (row->cell[REST].kind == TL_CELL_TEXT)
         line.kind = strcmp(text_of(&row->cell[REST]), "refunded_payment") == 0 ? TL_DAYBOOK_REFUND
                                                                                : TL_DAYBOOK_RETURN;

@@ -41,6 +41,14 @@ const struct tl_cmd tl_pay_commands[] = {
      .operation = &tl_op_credit,
      .words = "case amount_minor",
      TL_BINDINGS(NOT_IN_LIST)},
+    {.name = "credit undo",
+     .usage = "NUMBER [--credit REF]",
+     .summary = "undo a credit, a credit memo or a credited deduction",
+     .more = "The amount is owed again, unless a list has shown the decrease.",
+     .example = "tally credit undo INV-1001 --credit CM-17",
+     .hints = tl_target_hints,
+     .operation = &tl_op_credit_undo,
+     .words = "case"},
     TL_CMD_END};
 
 const struct tl_cmd tl_write_off_commands[] = {
@@ -83,4 +91,13 @@ const struct tl_cmd tl_customer_apply_commands[] = {
      .hints = tl_target_hints,
      .operation = &tl_op_refund,
      .words = "case amount_minor"},
+    {.name = "customer refund-undo",
+     .usage = "NUMBER [--refund REF]",
+     .summary = "undo a refund that was recorded by mistake",
+     .more = "The customer has the credit again. For a refund that a bank file has, use `tally "
+             "bank undo`.",
+     .example = "tally customer refund-undo C-204 --refund CHK-9001",
+     .hints = tl_target_hints,
+     .operation = &tl_op_refund_undo,
+     .words = "case"},
     TL_CMD_END};

@@ -90,7 +90,8 @@ static struct tl_json *say_value(struct tl_page *page, char mark, const struct t
         return NULL;
     if (mark == '@')
         return say_party(page, tl_json_chars(value));
-    return ends_in(key, "_on") || ends_in(key, "date") || ends_in(key, "until")
+    return ends_in(key, "_on") || ends_in(key, "date") || ends_in(key, "until") ||
+                   ends_in(key, "through")
                ? tl_say_date(value)
                : tl_json_keep(value);
 }

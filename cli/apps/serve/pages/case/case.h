@@ -72,6 +72,7 @@ struct tl_case_form {
     enum tl_form_group group;
     unsigned can; /* TL_CAN_ bits */
     bool whole;   /* it is for all of a customer's cases, unless the person chooses one */
+    bool chooses; /* on a customer's page, it offers the entries of all of the customer's cases */
 };
 extern const struct tl_case_form tl_case_forms[];
 extern const struct tl_case_form tl_suit_forms[];

@@ -236,18 +236,29 @@ static const struct tl_form_field reversal_fields[] = {
     {"reason", "Reason",
      TL_CHOICES("bounced", "It bounced", "chargeback", "It was charged back", "unauthorized",
                 "The customer did not authorize it", "error", "It was entered in error")},
+    {"paid_on", "Day of that payment", .asked_by = " payment paid_on "},
     RARE_DATE("Reversed on"),
     {"again", "A second payment came back", .asked_by = " again "},
     END};
 
 static const struct tl_form_field credit_fields[] = {
     {"amount_minor", .label = "Amount"},
-    {"reason", "Reason", .preset = "goodwill",
-     TL_CHOICES("goodwill", "Goodwill", "returned_goods", "Returned goods", "insurance",
-                "Insurance paid")},
+    {"reason", "Reason", .preset = "returned_goods", .look = TL_INPUT_RADIO,
+     TL_CHOICES("returned_goods", "A return, an allowance or a lower price: it lowers sales",
+                "goodwill", "Goodwill: it counts as a loss", "insurance", "Insurance paid")},
+    {"ref", "Credit memo number", .look = TL_INPUT_SHORT,
+     .note = "Optional. With it, the memo counts once when a list brings it too. Enter no name."},
+    {"not_personal", "This number holds no personal data", .asked_by = " not_personal "},
+    SCOPE,
     IN_LIST,
     RARE_DATE("Given on"),
     END};
+
+static const struct tl_form_field credit_undo_fields[] = {
+    {"credit", "Which credit", .look = TL_INPUT_OFFERED, .required = true}, END};
+
+static const struct tl_form_field refund_undo_fields[] = {
+    {"refund", "Which refund", .look = TL_INPUT_OFFERED, .required = true}, END};
 
 static const struct tl_form_field correction_fields[] = {
     {"amount_minor", .label = "The balance is too high by"},
@@ -548,13 +559,19 @@ const struct tl_case_form tl_case_forms[] = {
      .about = "A payment that covered several of the customer's cases is reversed on all of them.",
      .button = "Reverse payment",
      .done = "The payment is reversed.[  The amount is {entries.amount_minor}.]",
-     .fields = reversal_fields, .operation = &tl_op_pay_reverse, .without = "amount_minor paid_on",
-     .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP},
+     .fields = reversal_fields, .operation = &tl_op_pay_reverse, .without = "amount_minor",
+     .chooses = true, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP},
     {"credit", "Give a credit", .about = "It lowers the balance without a payment.",
      .button = "Save credit",
      .done = "The credit is recorded.[  The amount is {entries.amount_minor}.]",
      .fields = credit_fields, .operation = &tl_op_credit, .group = TL_FORMS_MONEY,
      .can = TL_CAN_BOOKKEEP},
+    {"credit-undo", "Undo a credit",
+     .about = "For a credit or a credited deduction that was a mistake. The amount is owed again, "
+              "unless an uploaded list has shown the credit.",
+     .button = "Undo credit", .done = "The credit[ of {entries.amount_minor}] is undone.",
+     .fields = credit_undo_fields, .operation = &tl_op_credit_undo, .chooses = true,
+     .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP},
     {"correct", "Correct the balance",
      .about = "Your mandate must allow it. The creditor reviews it, and can undo it.",
      .button = "Save correction",
@@ -571,6 +588,12 @@ const struct tl_case_form tl_case_forms[] = {
      .done = "The refund is recorded.[  The amount is {entries.amount_minor}.]",
      .fields = refund_fields, .operation = &tl_op_refund, .group = TL_FORMS_MONEY,
      .can = TL_CAN_BOOKKEEP},
+    {"refund-undo", "Undo a refund",
+     .about = "For a refund that was recorded by mistake. The customer has the credit again. This "
+              "moves no money.",
+     .button = "Undo refund", .done = "The refund[ of {entries.amount_minor}] is undone.",
+     .fields = refund_undo_fields, .operation = &tl_op_refund_undo, .chooses = true,
+     .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP},
     {"due-date", "Change the due date",
      .about =
          "If the new date is not past, reminders start over from it. Fees that were charged stay.",

@@ -52,6 +52,8 @@ static bool is_for_customer(const struct tl_open_case *c, const struct tl_case_f
     if ((form->operation == &tl_op_consent_record || form->operation == &tl_op_address_record) &&
         debtor != NULL && strcmp(debtor, "0") != 0)
         return false;
+    if (form->chooses)
+        return is_from_customer(c) && tl_case_form_tells_apart(form, c->standing);
     return has_scope(c, form) &&
            (scope != NULL ? strcmp(scope, "customer") == 0 : begins_with_customer(c, form));
 }
@@ -142,9 +144,36 @@ static struct tl_json *say_payment(const struct tl_json *payment, int64_t curren
     return said;
 }
 
-static void offer_rows(struct tl_page *page, struct tl_json *offered, const struct tl_json *s)
+static const struct tl_json *payments_of(const struct tl_open_case *c,
+                                         const struct tl_case_form *form)
 {
-    const struct tl_json *payments = tl_json_get(s, "payments");
+    return tl_json_get(c->standing, is_for_customer(c, form) ? "customer_payments" : "payments");
+}
+
+/* The field has the name of the entries' kind. */
+static void offer_undoable(const struct tl_open_case *c, struct tl_json *offered, bool whole)
+{
+    TL_EACH_ITEM (one, tl_json_get(c->standing, "undoable")) {
+        if (!whole && !tl_json_has_str(one, "case", c->id))
+            continue;
+        struct tl_json *amount = tl_say_money(tl_json_get_int(one, "amount_minor"),
+                                              tl_json_get_int(c->standing, "currency"));
+        struct tl_json *day = tl_say_date(tl_json_get(one, "date"));
+        struct tl_json *number = tl_case_number(one);
+        TL_TEXT(value, "#%" PRId64, tl_json_get_int(one, "leaf"));
+
+        offer(offered, tl_json_get_str(one, "kind"), value,
+              tl_say("%s on %s (%s)", tl_json_chars(amount), tl_json_chars(day),
+                     tl_json_chars(number)));
+        tl_json_free(amount);
+        tl_json_free(day);
+        tl_json_free(number);
+    }
+}
+
+static void offer_rows(struct tl_page *page, struct tl_json *offered, const struct tl_json *s,
+                       const struct tl_json *payments)
+{
     const struct tl_json *disputes = tl_json_get(s, "disputes");
     const struct tl_json *agencies = tl_json_get(s, "agencies");
     const struct tl_json *flags = tl_json_get(s, "flags");
@@ -193,6 +222,8 @@ static struct tl_json *whole_scope(const struct tl_case_form *form, int64_t case
 {
     if (form->operation == &tl_op_erase)
         return tl_say("All %" PRId64 " of this customer's cases", cases);
+    if (form->operation == &tl_op_credit)
+        return tl_json_str("The customer, as a credit memo that covers its oldest invoices");
     if (form->operation == &tl_op_hold)
         return tl_json_str("All of this customer's open cases, and those that come later");
     return tl_json_str(form->operation == &tl_op_promise
@@ -224,7 +255,8 @@ static struct tl_json *offered_for(const struct tl_open_case *c, const struct tl
     struct tl_json *offered = tl_json_object();
     struct tl_json *number = tl_case_number(s);
 
-    offer_rows(c->page, offered, s);
+    offer_rows(c->page, offered, s, payments_of(c, form));
+    offer_undoable(c, offered, is_for_customer(c, form));
     narrow_choices(offered, form, s);
     if (places(form) && c->page->ws->records.db != NULL)
         TL_GUESTS_IN (guest, &c->page->ws->records, TL_GUEST_ACTIVE) {
@@ -394,15 +426,21 @@ static void tell(const struct tl_open_case *c, const struct tl_case_form *form,
     tl_json_free(balance);
 }
 
-/* Several of a customer's payments can have one reference. */
-static void set_paid_on(const struct tl_open_case *c, struct tl_json *args)
+/* Several of a customer's payments can have one reference.  If the form offers several such, the
+ * operation asks for the day. */
+static void set_paid_on(const struct tl_open_case *c, const struct tl_case_form *form,
+                        struct tl_json *args)
 {
-    const struct tl_json *payments = tl_json_get(c->standing, "payments");
-    const char *chosen = tl_page_value(c->page, "payment");
+    const char *day = NULL;
+    size_t fitting = 0;
 
-    for (size_t i = 0; chosen != NULL && i < tl_json_count(payments); i++)
-        if (strcmp(tl_json_get_str(tl_json_at(payments, i), "payment"), chosen) == 0)
-            tl_json_set_str(args, "paid_on", tl_json_get_str(tl_json_at(payments, i), "date"));
+    TL_EACH_ITEM (payment, payments_of(c, form))
+        if (tl_json_has_str(payment, "payment", tl_page_exact(c->page, "payment"))) {
+            day = tl_json_get_str(payment, "date");
+            fitting++;
+        }
+    if (fitting == 1)
+        tl_json_set_str(args, "paid_on", day);
 }
 
 static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_case_form *form,
@@ -416,7 +454,7 @@ static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_c
     if (form->operation == &tl_op_pay_link || form->operation == &tl_op_letter)
         tl_case_add_message_args(c->page, args);
     if (form->operation == &tl_op_pay_reverse)
-        set_paid_on(c, args);
+        set_paid_on(c, form, args);
     if (form->operation == &tl_op_consent_record) {
         tl_json_set_str(args, "by", c->page->me.name);
         tl_json_set_bool(args, "withdrawn", strcmp(form->path, "consent-end") == 0);
@@ -502,8 +540,9 @@ static void save(const struct tl_open_case *c, const struct tl_case_form *form)
 
 static bool fits(const struct tl_open_case *c, const struct tl_case_form *form)
 {
+    const bool whole = is_for_customer(c, form);
     const char *obstacle =
-        is_for_customer(c, form) ? NULL : tl_case_form_obstacle(form, c->standing, false);
+        whole && !form->chooses ? NULL : tl_case_form_obstacle(form, c->standing, whole);
 
     tl_json_set_given(c->page->data, "obstacle", obstacle);
     return obstacle == NULL && (!places(form) || may_place(c));

@@ -12,6 +12,7 @@ static const struct {
                {"ended", {"reversal", "refund"}},
                {"elsewhere", {"recall", "payment"}},
                {"dispute", {"dispute-end", "payment", "credit", "email", "call", "report"}},
+               {"deduction", {"deduction", "payment", "email", "call"}},
                {"hold", {"release", "payment", "report"}},
                {"plan", {"payment", "plan-move", "plan-change", "plan-end", "report"}},
                {"consumer", {"payment", "call", "promise", "plan", "dispute", "hold", "report"}},
@@ -58,8 +59,8 @@ static bool is_offered(const struct tl_open_case *c, const struct tl_case_form *
         return false;
     if (!whole || op == &tl_op_erase || op == &tl_op_address_lift)
         return tl_case_form_obstacle(form, c->standing, false) == NULL;
-    return (tl_case_form_takes_scope(form) || op == &tl_op_note || op == &tl_op_call ||
-            op == &tl_op_credit_apply || form->run == tl_case_save_person) &&
+    return (tl_case_form_takes_scope(form) || form->chooses || op == &tl_op_note ||
+            op == &tl_op_call || op == &tl_op_credit_apply || form->run == tl_case_save_person) &&
            tl_case_form_obstacle(form, c->standing, true) == NULL;
 }
 
@@ -169,6 +170,12 @@ void tl_case_offer_forms(const struct tl_open_case *c, const char *scope)
         !tl_json_get_bool(c->standing, "erasable"))
         tl_json_set(c->page->data, "kept_until",
                     tl_say_date(tl_json_get(c->standing, "erasable_on")));
+    if (scope == NULL && (c->page->can & TL_CAN_BOOKKEEP) != 0 &&
+        tl_operation_obstacle(&tl_op_deduction_answer, "", c->standing, false) == NULL)
+        tl_json_set(offers, "deduction",
+                    TL_OBJECT(TL_STR("title", "Answer the deduction"),
+                              TL_TREE("link", TL_LINK("/forms/deduction", "case",
+                                                      tl_json_get_chars(c->standing, "number")))));
     tl_json_set(c->page->data, "actions", buttons_of(offers, c->standing, scope != NULL));
     TL_SET(c->page->data,
            TL_TREE("groups", groups_of(offers, tl_json_get(c->page->data, "actions"))),

@@ -280,8 +280,9 @@ const struct tl_plain_form tl_plain_forms[] = {
     {"deduction", "Answer a deduction",
      .about = "A deduction stays owed. Its invoice gets no reminder and no fee until you answer.",
      .button = "Save the answer",
-     .done = "The deduction is answered.[  It concerns invoice {number}.]", .back = "/",
-     .operation = &tl_op_deduction_answer, .fields = deduction_fields, .can = TL_CAN_BOOKKEEP},
+     .done = "The deduction[ of {amount_minor}] is answered.[  It concerns invoice {number}.]",
+     .back = "/", .operation = &tl_op_deduction_answer, .fields = deduction_fields,
+     .can = TL_CAN_BOOKKEEP},
     {"unknown-tradelines", "Delete the tradelines that lack a fact",
      .about = "The Automation page counts and lists them. The next credit reporting file deletes "
               "each whose fact is still unknown then. The debts are still owed.",

@@ -36,7 +36,9 @@ static bool list_wrong_fees(struct tl_page *page)
 
 static bool list_deductions(struct tl_page *page)
 {
-    const struct tl_json *rows = tl_page_ask(page, &tl_op_deductions, NULL);
+    const struct tl_json *rows = tl_page_ask(
+        page, &tl_op_deductions,
+        (page->can & TL_CAN_PERSONAL) != 0 ? TL_OBJECT(TL_STR(TL_PURPOSE, "page")) : NULL);
     struct tl_json *shown;
 
     if (rows == NULL)
@@ -45,7 +47,13 @@ static bool list_deductions(struct tl_page *page)
     TL_EACH_ITEM (row, rows) {
         struct tl_json *one = TL_OBJECT(TL_TREE("amount", tl_say_row_amount(row, "amount_minor")));
 
-        tl_json_share(one, row, "case number customer entry");
+        tl_page_saw(page, tl_json_get_str(row, "case"));
+        tl_json_share(one, row, "case number entry");
+        TL_SET(one,
+               TL_FILLED("customer", tl_json_get_str(row, tl_json_get_str(row, "name")[0] != '\0'
+                                                              ? "name"
+                                                              : "customer")),
+               TL_FILLED("reason", tl_json_get_str(row, "reason")));
         tl_json_add(shown, one);
     }
     TL_SET(page->data, TL_BOOL("no_deductions", tl_json_count(shown) == 0),

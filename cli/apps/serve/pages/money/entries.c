@@ -1,11 +1,13 @@
-/* The bank inbox, the entries that have left it, and a person's decisions about one. */
+/* The bank inbox, one entry, and a person's decisions about one. */
 #include "money.h"
 
 #include "result/currency_codes.h"
+#include "web/picker.h"
 #include "web/visit.h"
 #include "web/words.h"
 
 #include "tl/bank.h"
+#include "tl/staff.h"
 
 #define TARGETS        4u
 #define REFERENCE_MOST 16u
@@ -53,6 +55,47 @@ static void shares_set(struct tl_page *page, struct tl_json *to, const struct tl
         tl_json_set(to, "more_shares", tl_say_number((int64_t)(count - most)));
 }
 
+/* To a bookkeeper, "the ledger" means their own books. */
+static struct tl_json *say_reason(const char *reason)
+{
+    static const char *const words[][2] = {
+        {"the ledger has this payment already", "this payment is already recorded here"},
+        {"the ledger has this refund already", "this refund is already recorded here"},
+        {"the ledger has this money already", "this money is already recorded here"},
+        {"the ledger has it already", "already recorded here"},
+        {"that the ledger has already", "already recorded here"},
+        {"the ledger has it", "it is already recorded here"},
+        {"on the ledger", "recorded here"},
+        {"the ledger", "Tallystick"}};
+
+    for (size_t i = 0; i < TL_COUNT(words); i++) {
+        const char *at = strstr(reason, words[i][0]);
+
+        if (at == NULL)
+            continue;
+        TL_TEXT(text, "%.*s%s%s", (int)(at - reason), reason, words[i][1],
+                at + strlen(words[i][0]));
+        return tl_say_label(text);
+    }
+    return tl_say_label(reason);
+}
+
+/* It names who has decided, where that was a member of the staff. */
+static struct tl_json *say_outcome(struct tl_page *page, const struct tl_json *row)
+{
+    static const char choice[] = "a person's choice";
+    const char *reason = tl_json_get_str(row, "reason");
+    char name[TL_STAFF_NAME_TEXT];
+    struct tl_pubkey key;
+
+    if (strncmp(reason, choice, strlen(choice)) != 0)
+        return say_reason(reason);
+    if (!tl_unhex(key.b, sizeof key.b, tl_json_get_str(row, "decided_by")) ||
+        tl_staff_of_key(page->ws, &key, name, &(struct tl_why){0}) != TL_OK)
+        TL_COPY(name, "hand");
+    return tl_say("Matched by %s%s", name, reason + strlen(choice));
+}
+
 static void candidates_set(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     static const char *const verbs[] = {
@@ -65,7 +108,7 @@ static void candidates_set(struct tl_page *page, struct tl_json *to, const struc
 
         tl_json_set_int(item, "place", (int64_t)i + 1);
         tl_json_share(item, candidate, "stamp");
-        tl_json_set(item, "basis", tl_say_label(tl_json_get_str(candidate, "reason")));
+        tl_json_set(item, "basis", say_reason(tl_json_get_str(candidate, "reason")));
         tl_json_set_str(item, "verb",
                         tl_money_wording(verbs, tl_json_get_str(candidate, "effect")));
         shares_set(page, item, candidate, row);
@@ -108,54 +151,45 @@ void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_js
                                                                   : "info"),
            TL_BOOL("waits", strcmp(state, "waiting") == 0),
            TL_BOOL("posted", strcmp(state, "posted") == 0),
-           TL_TREE("reason", tl_say_label(tl_json_get_str(row, "reason"))));
+           TL_TREE("reason", say_outcome(page, row)));
     shares_set(page, to, row, row);
     if (strcmp(state, "waiting") == 0)
         candidates_set(page, to, row);
 }
 
-bool tl_money_entries(struct tl_page *page, bool decided, uint32_t limit, bool *more)
+void tl_money_entries_set(struct tl_page *page, const struct tl_json *found)
 {
-    const struct tl_bank_page_request request = {
-        .decided = decided, .offset = tl_page_offset(page), .limit = limit};
-    struct tl_json *found = NULL;
-    struct tl_why why = {0};
-    const enum tl_status status = tl_bank_page(page->ws, &request, &found, &why);
-    const struct tl_json *rows = tl_json_get(found, "entries");
-
-    if (status != TL_OK)
-        return tl_page_fail(page, status, &why);
-    TL_EACH_ITEM (row, rows)
+    TL_EACH_ITEM (row, tl_json_get(found, "entries"))
         tl_money_entry(page, tl_money_add(page->data, "entries"), row);
     if (tl_json_get_int(found, "waiting") > 0)
         tl_json_set(page->data, "waiting", tl_say_number(tl_json_get_int(found, "waiting")));
+}
+
+bool tl_money_inbox_set(struct tl_page *page, uint32_t limit, bool *more)
+{
+    const struct tl_bank_page_request request = {.offset = tl_page_offset(page), .limit = limit};
+    struct tl_json *found = NULL;
+    struct tl_why why = {0};
+    const enum tl_status status = tl_bank_page(page->ws, &request, &found, &why);
+
+    if (status != TL_OK)
+        return tl_page_fail(page, status, &why);
+    tl_money_entries_set(page, found);
     tl_json_set_int(page->data, "page_number", (int64_t)(request.offset / TL_PAGE_ROWS) + 1);
     *more = tl_json_get_bool(found, "more");
     tl_json_free(found);
     return true;
 }
 
-static void list_show(struct tl_page *page, bool decided)
+void tl_money_inbox(struct tl_page *page)
 {
     bool more = false;
 
-    if (!tl_money_entries(page, decided, TL_PAGE_ROWS, &more))
+    if (!tl_money_inbox_set(page, TL_PAGE_ROWS, &more))
         return;
-    tl_page_pager(page, &(struct tl_page_list){.path = decided ? "/money/entries" : "/money/inbox",
-                                               .more = more});
-    tl_json_set_bool(page->data, decided ? "at_entries" : "at_inbox", true);
-    tl_page_show(page, decided ? "money/entries" : "money/inbox",
-                 decided ? "Receipts and returns" : "Unmatched receipts");
-}
-
-void tl_money_inbox(struct tl_page *page)
-{
-    list_show(page, false);
-}
-
-void tl_money_decided(struct tl_page *page)
-{
-    list_show(page, true);
+    tl_page_pager(page, &(struct tl_page_list){.path = "/money/inbox", .more = more});
+    tl_json_set_bool(page->data, "at_inbox", true);
+    tl_page_show(page, "money/inbox", "Unmatched receipts");
 }
 
 void tl_money_entry_page(struct tl_page *page)
@@ -174,6 +208,8 @@ void tl_money_entry_page(struct tl_page *page)
     tl_json_set(page->data, "seen",
                 tl_say("%s %s", tl_json_get_str(row, "state"), tl_json_get_str(row, "invoices")));
     tl_json_set_int(page->data, "page_number", 1);
+    if (tl_json_has_str(row, "state", "waiting"))
+        tl_picker_offer(page, TL_PICK_CUSTOMER);
     tl_json_free(found);
     tl_page_show(page, "money/entry", "Bank entry");
 }
@@ -288,6 +324,9 @@ void tl_money_assign(struct tl_page *page)
     static const char *const names[TARGETS][2] = {
         {"to1", "amount1"}, {"to2", "amount2"}, {"to3", "amount3"}, {"to4", "amount4"}};
     struct tl_bank_target target[TARGETS];
+    struct tl_json *number[TARGETS] = {NULL};
+    enum tl_status status = TL_OK;
+    struct tl_why why = {0};
     struct tl_bank_assign_request request = {.entry = tl_page_exact(page, "entry"),
                                              .targets = target,
                                              .fee = {.text = tl_page_value(page, "fee")},
@@ -300,21 +339,27 @@ void tl_money_assign(struct tl_page *page)
                                              .listed = listed_of(page),
                                              .payer = tl_page_value(page, "words")};
 
-    for (size_t i = 0; i < TARGETS; i++) {
-        const struct tl_bank_target typed = {.name = tl_page_value(page, names[i][0]),
-                                             .amount = tl_page_value(page, names[i][1])};
+    for (size_t i = 0; i < TARGETS && status == TL_OK; i++) {
+        const char *typed = tl_page_value(page, names[i][0]);
+        const char *amount = tl_page_value(page, names[i][1]);
 
-        if (typed.name == NULL && typed.amount != NULL) {
-            refuse_field(page, names[i][0], "an amount has no invoice or customer beside it");
-            return;
-        }
-        if (typed.name != NULL)
-            target[request.target_count++] = typed;
+        if (typed == NULL && amount != NULL)
+            status =
+                tl_why_set(&why, TL_ERR_USAGE, "an amount has no invoice or customer beside it");
+        else if (typed != NULL)
+            status = tl_picker_read(page, TL_PICK_CUSTOMER, typed, &number[i], &why);
+        if (status != TL_OK)
+            refuse_field(page, names[i][0], why.text);
+        else if (typed != NULL)
+            target[request.target_count++] =
+                (struct tl_bank_target){.name = tl_json_chars(number[i]), .amount = amount};
     }
-    if (request.target_count == 0 && request.same_as == NULL)
+    if (status == TL_OK && request.target_count == 0 && request.same_as == NULL)
         refuse_field(page, "to1", "enter an invoice number or a customer");
-    else
+    else if (status == TL_OK)
         assign(page, &request);
+    for (size_t i = 0; i < TARGETS; i++)
+        tl_json_free(number[i]);
 }
 
 void tl_money_aside(struct tl_page *page)

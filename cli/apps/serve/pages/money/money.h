@@ -12,6 +12,8 @@ struct tl_json *tl_money_add(struct tl_json *holder, const char *list);
 /* `words` has a library's word and ours in turn, and ends with NULL.  Gives ours, or else `word`.
  */
 const char *tl_money_wording(const char *const *words, const char *word);
+/* Reads a date of the request.  Without one, *day stays.  False: it is no date. */
+bool tl_money_day_read(struct tl_page *page, const char *name, int32_t *day);
 
 /* The person's name for tl/uploads.h. */
 struct tl_money_owner {
@@ -23,10 +25,11 @@ struct tl_money_owner tl_money_owner(const struct tl_page *page);
 
 /* A row of tl_bank_page, as the templates take it.  It notes whose data that shows. */
 void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_json *row);
-/* Sets "entries" and "waiting".  False: it has answered. */
-bool tl_money_entries(struct tl_page *page, bool decided, uint32_t limit, bool *more);
+/* Sets "entries" and "waiting" from a result of tl_bank_page. */
+void tl_money_entries_set(struct tl_page *page, const struct tl_json *found);
+/* The same for the inbox.  False: it has answered. */
+bool tl_money_inbox_set(struct tl_page *page, uint32_t limit, bool *more);
 void tl_money_inbox(struct tl_page *page);
-void tl_money_decided(struct tl_page *page);
 void tl_money_cards(struct tl_page *page);
 void tl_money_debits(struct tl_page *page);
 void tl_sales_page(struct tl_page *page);
@@ -43,6 +46,13 @@ void tl_money_match(struct tl_page *page);
 void tl_money_assign(struct tl_page *page);
 void tl_money_aside(struct tl_page *page);
 void tl_money_entry_undo(struct tl_page *page);
+
+/* ---- receipts.c ---- */
+
+void tl_money_receipts(struct tl_page *page);
+void tl_money_receipts_file(struct tl_page *page);
+void tl_money_advice(struct tl_page *page);
+void tl_money_advice_remove(struct tl_page *page);
 
 /* ---- client_statement.c, trust.c ---- */
 

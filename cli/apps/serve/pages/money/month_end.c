@@ -3,8 +3,10 @@
 #include "money.h"
 
 #include "base/today.h"
+#include "pages/areas.h"
 #include "pages/portfolio/aging.h"
 #include "result/currency_codes.h"
+#include "web/confirm.h"
 #include "web/words.h"
 
 #include "tl/case_names.h"
@@ -93,13 +95,6 @@ static enum tl_status count(struct tl_workspace *ws, const struct tl_json *args,
 
 /* ---- the page ---- */
 
-static bool day_read(struct tl_page *page, const char *name, int32_t *day)
-{
-    const char *text = tl_page_value(page, name);
-
-    return text == NULL || tl_date_parse(tl_bytes_str(text), day);
-}
-
 static int32_t first_of_month(int32_t day)
 {
     char text[11];
@@ -115,9 +110,9 @@ static bool period_read(struct tl_page *page, struct period *p)
     bool read;
 
     p->until = first_of_month(tl_today()) - 1;
-    read = day_read(page, "until", &p->until);
+    read = tl_money_day_read(page, "until", &p->until);
     p->since = first_of_month(p->until);
-    if (!read || !day_read(page, "since", &p->since) || p->since > p->until)
+    if (!read || !tl_money_day_read(page, "since", &p->since) || p->since > p->until)
         return tl_page_refuse(page, 422, "Give two dates like 2026-03-31, the earlier one first.");
     tl_date_text(p->since_text, p->since);
     tl_date_text(p->until_text, p->until);
@@ -131,12 +126,33 @@ static void set_unless_zero(struct tl_json *to, const char *name, const struct t
         tl_json_set(to, name, tl_say_row_amount(row, key));
 }
 
+/* The report has the routes' words with blanks between them. */
+static struct tl_json *say_routes(const char *routes)
+{
+    static const char *const words[][2] = {
+        {"bank", "from the bank file"}, {"staff", "entered by hand"},
+        {"api", "sent by a program"},   {"debit", "an automatic debit"},
+        {"card", "paid online"},        {"import", "from an imported file"},
+        {"books", "from your books"},   {"agency", "paid to an agency"}};
+    TL_EMPTY_TEXT(text);
+
+    for (size_t i = 0; i < TL_COUNT(words); i++)
+        if (strstr(routes, words[i][0]) != NULL)
+            tl_text_add(&text, "%s%s", text[0] != '\0' ? ", and " : "", words[i][1]);
+    return text[0] != '\0' ? tl_say_label(text) : NULL;
+}
+
 static void row_add(struct tl_page *page, const struct tl_json *row)
 {
+    static const char *const methods[] = {"direct_debit", "direct debit", NULL};
     struct tl_json *item = tl_money_add(page->data, "rows");
 
     tl_page_saw(page, tl_json_get_str(row, "case"));
-    tl_json_share(item, row, "invoice case method routes");
+    tl_json_share(item, row, "case");
+    tl_json_set(item, "invoice", tl_page_account(tl_json_get_str(row, "invoice")));
+    if (tl_json_get_str(row, "method")[0] != '\0' && !tl_json_has_str(row, "method", "other"))
+        tl_json_set_str(item, "method", tl_money_wording(methods, tl_json_get_str(row, "method")));
+    tl_json_set(item, "routes", say_routes(tl_json_get_str(row, "routes")));
     tl_json_set(item, "day", tl_say_date(tl_json_get(row, "day")));
     if (!tl_json_has_str(row, "dated", tl_json_get_str(row, "day")))
         tl_json_set(item, "dated", tl_say_date(tl_json_get(row, "dated")));
@@ -207,6 +223,15 @@ static void files_add(struct tl_page *page, const struct period *p, const struct
     }
 }
 
+/* A bank entry of the month in which the period ends, or of an earlier open one, is in the inbox.
+ */
+static bool has_unmatched(const struct period *p, const struct tl_json *months)
+{
+    const char *since = tl_json_get_chars(months, "unmatched_since");
+
+    return since != NULL && strncmp(since, p->until_text, strlen("2026-03")) <= 0;
+}
+
 /* It offers to close or reopen the month in which the period ends. */
 static void state_set(struct tl_page *page, const struct period *p, const struct tl_json *months)
 {
@@ -220,6 +245,8 @@ static void state_set(struct tl_page *page, const struct period *p, const struct
            TL_BOOL("may_reopen", closed && (page->can & TL_CAN_MANAGE) != 0),
            TL_BOOL("may_close",
                    !closed && strcmp(p->until_text, tl_json_get_str(months, "may_close")) <= 0));
+    if (has_unmatched(p, months))
+        tl_json_set(page->data, "unmatched", tl_say_date(tl_json_get(months, "unmatched_since")));
     tl_json_set_bool(page->data, "connected", tl_money_is_connected(page));
     tl_json_set_bool(page->data, "at_month_end", true);
 }
@@ -253,7 +280,7 @@ void tl_month_end_page(struct tl_page *page)
     struct period p;
     bool ignored = false;
 
-    if (!period_read(page, &p) || !tl_money_entries(page, false, 0, &ignored))
+    if (!period_read(page, &p) || !tl_money_inbox_set(page, 0, &ignored))
         return;
     months = tl_page_ask(page, &tl_op_months, NULL);
     if (months == NULL)
@@ -314,23 +341,39 @@ void tl_month_end_file(struct tl_page *page)
 
 /* ---- closing ---- */
 
-static void change(struct tl_page *page, const struct tl_operation *operation, const char *done)
+static void change(struct tl_page *page, const struct period *p,
+                   const struct tl_operation *operation, const char *done)
 {
-    struct period p;
+    const struct tl_json *months =
+        tl_page_ask(page, operation, tl_page_args(page, operation, "month"));
 
-    if (!period_read(page, &p) ||
-        tl_page_ask(page, operation, tl_page_args(page, operation, "month")) == NULL)
+    if (months == NULL)
         return;
-    tl_page_notice(page, "%s", done);
-    tl_page_go(page, PATH "?since=%s&until=%s", p.since_text, p.until_text);
+    (void)tl_page_confirm(page, done, months);
+    tl_page_go(page, PATH "?since=%s&until=%s", p->since_text, p->until_text);
 }
 
 void tl_month_end_close(struct tl_page *page)
 {
-    change(page, &tl_op_month_close, "the month is closed");
+    const struct tl_json *months;
+    struct period p;
+
+    if (!period_read(page, &p) || (months = tl_page_ask(page, &tl_op_months, NULL)) == NULL)
+        return;
+    if (has_unmatched(&p, months) && tl_page_value(page, "anyway") == NULL) {
+        tl_page_error(page, "anyway",
+                      "the month is still open, because a bank entry waits in the inbox");
+        tl_month_end_page(page);
+        return;
+    }
+    change(page, &p, &tl_op_month_close, "[Everything through {closed_through} is closed.]");
 }
 
 void tl_month_end_reopen(struct tl_page *page)
 {
-    change(page, &tl_op_month_reopen, "the month is open again");
+    struct period p;
+
+    if (period_read(page, &p))
+        change(page, &p, &tl_op_month_reopen,
+               "The month is open again.[  Everything through {closed_through} stays closed.]");
 }

@@ -1,4 +1,4 @@
-/* The first page of Money, and the past loads. */
+/* The first page of Money, and the history of uploads. */
 #include "money.h"
 
 #include "records/books_reading.h"
@@ -57,10 +57,10 @@ static void pending_set(struct tl_page *page)
 
         tl_json_share(item, upload, "id");
         TL_SET(item,
-               TL_TREE("name",
-                       tl_json_has_str(upload, "kind", "undo")
-                           ? tl_say("Undo of load %lld", (long long)tl_json_get_int(upload, "run"))
-                           : tl_json_str(tl_json_get_str(upload, "file"))),
+               TL_TREE("name", tl_json_has_str(upload, "kind", "undo")
+                                   ? tl_say("Undo of upload %lld",
+                                            (long long)tl_json_get_int(upload, "run"))
+                                   : tl_json_str(tl_json_get_str(upload, "file"))),
                TL_TREE("began", tl_say_time(tl_json_get_int(upload, "began_s"))),
                TL_STR("state", tl_money_wording(states, tl_json_get_str(upload, "state"))));
     }
@@ -96,8 +96,7 @@ void tl_money_overview(struct tl_page *page)
 
     if (!tl_page_is_ok(page, status, &why))
         return;
-    if (!loads_set(page, FIRST_LOADS, &more) ||
-        !tl_money_entries(page, false, FIRST_ENTRIES, &more))
+    if (!loads_set(page, FIRST_LOADS, &more) || !tl_money_inbox_set(page, FIRST_ENTRIES, &more))
         return;
     pending_set(page);
     dropped_set(page);
@@ -111,11 +110,11 @@ void tl_money_loads(struct tl_page *page)
     bool more = false;
     bool ignored = false;
 
-    if (!tl_money_entries(page, false, 0, &ignored) || !loads_set(page, TL_PAGE_ROWS, &more))
+    if (!tl_money_inbox_set(page, 0, &ignored) || !loads_set(page, TL_PAGE_ROWS, &more))
         return;
     tl_page_pager(page, &(struct tl_page_list){.path = "/money/loads", .more = more});
     tl_json_set_bool(page->data, "at_loads", true);
-    tl_page_show(page, "money/loads", "Past loads");
+    tl_page_show(page, "money/loads", "Upload history");
 }
 
 void tl_money_release(struct tl_page *page)

@@ -1,6 +1,8 @@
 /* Reads the library's rows, and builds the lists of templates. */
 #include "money.h"
 
+#include "tl/entry.h"
+
 struct tl_json *tl_money_add(struct tl_json *holder, const char *list)
 {
     struct tl_json *items = tl_json_keep(tl_json_get(holder, list));
@@ -26,4 +28,11 @@ struct tl_money_owner tl_money_owner(const struct tl_page *page)
 
     TL_FORMAT(owner.text, "%lld", (long long)page->me.id);
     return owner;
+}
+
+bool tl_money_day_read(struct tl_page *page, const char *name, int32_t *day)
+{
+    const char *text = tl_page_value(page, name);
+
+    return text == NULL || tl_date_parse(tl_bytes_str(text), day);
 }
