@@ -68,6 +68,76 @@ static void all_readers_count_the_same_credit(void **state)
                     18001, 71000);
 }
 
+static void start_with_fees(void)
+{
+    sending_start(NULL);
+    settings("max_age: {list: 0}\nletters: {folder: letters, format: csv, mailed: at-once}\n",
+             "nothing");
+    tally("policy publish %s", write_file("schedule.yaml", FEES));
+}
+
+/* What every report says of a customer, without its name, and with its fees taken out. */
+static const char *figures_of(const char *customer, int64_t fees_minor)
+{
+    const struct tl_json *listed = find(tally("customer list"), "customer", customer);
+    const struct tl_json *aged = find(tally("report aging --by customer"), "customer", customer);
+    const struct tl_json *shown = only(at(tally("customer show %s", customer), "balances"));
+    const char *all = "";
+
+    EACH (row, table("net_minor; net_owed_minor; past_due_minor", "key"))
+        append(all, "%" PRId64 " %" PRId64 " ", number(listed, text(row, "key")) - fees_minor,
+               number(shown, text(row, "key")) - fees_minor);
+    append(all, "%s %" PRId64,
+           fields(listed, "credit_left_minor disputed_minor not_due_minor days_past_due"),
+           number(aged, "net_minor") - fees_minor);
+    TL_EACH_MEMBER (column, aged)
+        if (fees_minor == 0 && strstr(column.key, "_minor") != NULL)
+            append(all, " %s", text(column.value, ""));
+    return all;
+}
+
+/* Alder has one invoice, and Birch the same amount in three. */
+static void splitting_an_invoice_changes_no_figure_but_its_fees(void **state)
+{
+    const struct tl_json *sent;
+
+    (void)state;
+    start_with_fees();
+    books_list("A1 Alder 900 -3; M1 Alder -50 -3; "
+               "B1 Birch 100 -3; B2 Birch 299.99 -3; B3 Birch 500.01 -3; M2 Birch -50 -3",
+               "");
+    same(figures_of("Alder", 0), figures_of("Birch", 0));
+    tally("pay Alder 120 --ref CHK-1 --not-in-list");
+    tally("pay Birch 120 --ref CHK-2 --not-in-list");
+    tally("pay Alder 10 --ref CHK-3 --not-in-list");
+    tally("pay Birch 10 --ref CHK-4 --not-in-list");
+    tally("dispute A1 80 --reason amount");
+    tally("dispute B3 80 --reason amount");
+    same(figures_of("Alder", 0), figures_of("Birch", 0));
+    same(list(tally("report collected"), "payments collected_minor"), "4 26000");
+    tally("dispute resolve A1 rejected");
+    tally("dispute resolve B3 rejected");
+    tally("pay reverse Alder --ref CHK-1 --reason error");
+    tally("pay reverse Birch --ref CHK-2 --reason error");
+    same(list(tally("report collected"), "payments collected_minor"), "2 2000");
+
+    morning(3, 11);
+    sent = pass(0, "");
+    same(sorted(sent, "to"), "A; B");
+    EACH (email, sent)
+        has(flat(email), "$840.00");
+    same(figures_of("Alder", 0), figures_of("Birch", 0));
+    same(list(tally("report call-first"), "past_due_minor"), "84000; 84000");
+
+    morning(14, 11);
+    books_list("A1 Alder 890 -3; M1 Alder -50 -3; "
+               "B1 Birch 100 -3; B2 Birch 289.99 -3; B3 Birch 500.01 -3; M2 Birch -50 -3",
+               "");
+    morning(15, 11);
+    has(balances(), "A1 920; B1 130; B2 319.99; B3 530.01");
+    same(figures_of("Alder", 3000), figures_of("Birch", 9000));
+}
+
 /* Goodwill under a deduction's reference is how such a credit was once recorded. */
 static void a_closed_month_keeps_a_deduction_as_it_stored_it(void **state)
 {
@@ -188,14 +258,6 @@ static void only_recorded_money_is_called_payment_in_full(void **state)
     EACH (row, table("A1 1; B1 1; C1 0; D1 0", "number cleared"))
         same_number(tl_json_get_bool(debtor_sees(text(row, "number")), "cleared"),
                     number(row, "cleared"));
-}
-
-static void start_with_fees(void)
-{
-    sending_start(NULL);
-    settings("max_age: {list: 0}\nletters: {folder: letters, format: csv, mailed: at-once}\n",
-             "nothing");
-    tally("policy publish %s", write_file("schedule.yaml", FEES));
 }
 
 static void a_fee_that_a_list_may_show_as_paid_is_not_waived_unasked(void **state)
@@ -356,6 +418,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(all_readers_count_the_same_credit),
+        MEMBER_TEST(splitting_an_invoice_changes_no_figure_but_its_fees),
         MEMBER_TEST(a_closed_month_keeps_a_deduction_as_it_stored_it),
         MEMBER_TEST(a_job_shares_no_credit_with_a_namesake_of_its_parent),
         MEMBER_TEST(one_number_in_two_sources_is_two_customers),

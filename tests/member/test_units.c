@@ -280,6 +280,28 @@ static void a_call_that_falls_due_joins_that_row(void **state)
     lacks(needs(), "broken_plan");
 }
 
+static void a_calls_row_asks_for_what_the_email_did(void **state)
+{
+    const char *rows = "A1 Alder 600 -9; M1 Alder -100 -3";
+    const char *emailed_on = NULL;
+
+    (void)state;
+    sending_start(SCHEDULE("14"));
+    books_list(rows, "");
+    for (int day = 1; count(where(tally("work"), "kind", "call")) == 0; day++) {
+        expect(day < 30, "no call fell due");
+        morning(day, 11);
+        EACH (email, pass(ANY_EXIT, "")) {
+            has(flat(email), "$500.00");
+            emailed_on = today();
+        }
+    }
+    has(needs(), "1: ", " 50000");
+    assert_non_null(emailed_on);
+    same(list(tally("report call-first"), "past_due_minor contacted_on"),
+         format("50000 %s", emailed_on));
+}
+
 /* ---- a customer ---- */
 
 static void start_family(void)
@@ -317,6 +339,38 @@ static void a_pause_covers_the_jobs_at_the_address_and_later_ones(void **state)
     tally("hold K6");
     tally("hold release K1");
     same(held("INV-1; INV-2; INV-5; INV-6"), format("0 0 0 %s", on));
+}
+
+static void a_pause_follows_a_jobs_address(void **state)
+{
+    const char *on = format("%u", 1u << TL_HOLD_MANUAL);
+    const char *jobs = "INV-2; INV-5; INV-3; INV-6";
+
+    (void)state;
+    start_family();
+    invoice(5, .customer = 2, .name = "Acme:Yard", .email = "ap1@example.com");
+    invoice(6, .customer = 3, .name = "Acme:Mill", .email = "ap3@example.com",
+            .street = "3 Mill Road");
+    load();
+    tally("hold INV-5");
+    tally("hold K1");
+    tally("hold INV-6");
+    same(held(jobs), format("%s %s 0 %s", on, on, on));
+    tally("vault put INV-2 --add --field email=yard@example.com");
+    tally("customer change K3 --email ap1@example.com");
+    same(held(jobs), format("0 %s %s %s", on, on, on));
+    same(sorted(where(roll(), "paused", "true"), "customer"), "K1; K3");
+    same(sorted(pass(0, ""), "to"), "ap4; yard");
+
+    /* A job goes along when its parent moves, and leaves the pause with its parent. */
+    tally("customer change K1 --email new@example.com");
+    tally("customer change K2 --email new@example.com");
+    same(held(jobs), format("%s %s %s %s", on, on, on, on));
+    tally("customer change K2 --parent ''");
+    same(held(jobs), format("0 %s %s %s", on, on, on));
+    tally("hold release K1");
+    same(held(jobs), format("0 %s 0 %s", on, on));
+    same(held("INV-1"), "0");
 }
 
 static void a_pause_on_a_job_holds_no_other_customer(void **state)
@@ -367,6 +421,28 @@ static void a_reversal_covers_the_receipt_whichever_invoice_is_named(void **stat
               text(row, "reason"));
         same(balances(), "INV-1 100; INV-2 100; INV-3 100; INV-4 100");
     }
+}
+
+/* ---- a list ---- */
+
+static void an_undone_list_leaves_the_inbox_and_the_customers(void **state)
+{
+    const char *right = "A1 C1 400; A2 C1 300; B1 C2 500";
+
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    listed(right, 20, "--yes");
+    listed("A1 C1 150; A2 C1 300; B1 C2 500; Z1 C3 70", 6, "--yes");
+    bank("4 250 ALDER CAFE A1");
+    has(text(only(inbox()), "candidates"), "list");
+    same(sorted(roll(), "customer"), "C1; C2; C3");
+    tally("import undo 2 --yes");
+    none(inbox());
+    same(list(tally("report payments --until %s", today()), "day invoice"),
+         format("%s A1", ago(4)));
+    same(sorted(roll(), "customer"), "C1; C2");
+    listed("A1 C1 150; A2 C1 300; B1 C2 500; Z1 C3 70", 1, "--yes");
+    same(sorted(roll(), "customer"), "C1; C2; C3");
 }
 
 /* ---- the upgrade ---- */
@@ -429,10 +505,13 @@ int main(void)
         MEMBER_TEST(a_change_that_is_not_final_holds_the_customer_until_it_is),
         MEMBER_TEST(a_broken_plan_is_one_row_until_it_is_answered),
         MEMBER_TEST(a_call_that_falls_due_joins_that_row),
+        MEMBER_TEST(a_calls_row_asks_for_what_the_email_did),
         MEMBER_TEST(a_pause_covers_the_jobs_at_the_address_and_later_ones),
+        MEMBER_TEST(a_pause_follows_a_jobs_address),
         MEMBER_TEST(a_pause_on_a_job_holds_no_other_customer),
         MEMBER_TEST(resuming_leaves_an_invoices_own_hold),
         MEMBER_TEST(a_reversal_covers_the_receipt_whichever_invoice_is_named),
+        MEMBER_TEST(an_undone_list_leaves_the_inbox_and_the_customers),
         MEMBER_TEST(an_upgrade_fills_the_keys_and_lists_what_is_half_done),
     };
 

@@ -6,9 +6,11 @@
 #include "people/consumer_facts.h"
 #include "records/billed_with.h"
 #include "records/links.h"
+#include "records/payers.h"
 #include "reporting/substantiation.h"
 #include "reporting/table.h"
 #include "workspace/customer_holds.h"
+#include "workspace/customer_pause.h"
 
 /* ---- disputes ---- */
 
@@ -225,19 +227,25 @@ enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_e
 
 /* ---- holds ---- */
 
-/* A debt has one bit for each kind of hold, whoever set it.  So the records note which invoices
- * have a hold of their own while their customer is on hold, under a key that no customer can have.
- */
-#define OWN_HOLDS_KEY(key, debt) TL_TEXT(key, "\n%s", TL_ID_TEXT(&(debt)->c.id))
-
 static void note_own_hold(struct tl_action_session *a, const struct tl_act_debt *debt, uint32_t bit,
                           bool own)
 {
-    OWN_HOLDS_KEY(key, debt);
-    const uint32_t noted = a->status == TL_OK ? tl_customer_holds(a->records, key) : 0;
+    if (a->status == TL_OK)
+        a->status = tl_hold_note_put(a->records, (struct tl_hold_note){.own_of = &debt->c.id}, bit,
+                                     own ? bit : 0, a->why);
+}
 
-    if (a->status == TL_OK && ((noted & bit) != 0) != own)
-        a->status = tl_customer_holds_set(a->records, key, noted ^ bit, a->why);
+/* Where the debt is that of a job of the named customer. */
+static void note_inherited(struct tl_action_session *a, const struct tl_act_debt *debt,
+                           uint32_t bit)
+{
+    TL_FIRST_ROW (row, a->book->db, "SELECT customer FROM name WHERE case_id = ? AND customer <> ?",
+                  TL_VALUES(TL_ID_TEXT(&debt->c.id), a->customer))
+        if (a->status == TL_OK)
+            a->status = tl_hold_note_put(
+                a->records,
+                (struct tl_hold_note){.inherited_by = tl_cell_chars(tl_row_cell(row, "customer"))},
+                bit, bit, a->why);
 }
 
 /* The debt is that of a job of the named customer, and the job is on hold itself. */
@@ -254,9 +262,7 @@ static bool is_of_held_job(const struct tl_action_session *a, const struct tl_ac
 static bool has_own_hold(const struct tl_action_session *a, const struct tl_act_debt *debt,
                          uint32_t bit)
 {
-    OWN_HOLDS_KEY(key, debt);
-
-    return (tl_customer_holds(a->records, key) & bit) != 0;
+    return (tl_hold_note_get(a->records, (struct tl_hold_note){.own_of = &debt->c.id}) & bit) != 0;
 }
 
 static void warn_of_other_holds(const struct tl_action_session *a, const struct tl_act_debt *debt,
@@ -364,6 +370,8 @@ static void store_hold(struct tl_action_session *a, bool release, uint32_t bit, 
     if (a->status != TL_OK || !a->whole)
         return;
     a->status = tl_held_customer_set(a->records, held_customer(a), bit, !release, a->why);
+    for (size_t i = 0; i < a->debts && !release; i++)
+        note_inherited(a, &a->debt[i], bit);
     if (a->status != TL_OK || release)
         return;
     tl_inform(tl_workspace_listener(a->ws), NULL, "the hold also covers later invoices");
@@ -381,6 +389,7 @@ enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *re
     struct tl_id id;
     uint32_t held = 0;
     uint32_t inherited = 0;
+    bool whole;
 
     if ((unsigned)kind >= TL_HOLDS)
         return tl_why_field(why, TL_ERR_USAGE, "kind", "the kind of hold is not known");
@@ -408,12 +417,15 @@ enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *re
     tl_act_check_once(&a, TL_ENTRY_HOLD_RELEASE);
     if (a.status == TL_OK && !(a.whole && is_overtaken(&a, request->release, kind)))
         store_hold(&a, request->release, 1u << kind, ((held | inherited) >> kind & 1u) != 0);
-    if (a.status != TL_OK || a.whole || !request->release || (held & TL_CARRIES_REPORTS) == 0)
+    if (a.status != TL_OK || !request->release ||
+        (a.whole ? !tl_jobs_exist(a.records) : (held & TL_CARRIES_REPORTS) == 0))
         return tl_act_end(&a, sink);
-    /* Later debts may have the hold only because this one had it. */
+    /* Later debts may have the hold only because this one had it.  A customer's jobs may have it
+     * from an address that they no longer share. */
     id = a.debt[0].c.id;
+    whole = a.whole;
     status = tl_act_end(&a, sink);
     if (status == TL_OK)
-        tl_customer_holds_extend_to(ws, &id);
+        tl_customer_holds_extend_to(ws, whole ? NULL : &id);
     return status;
 }

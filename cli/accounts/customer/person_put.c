@@ -3,7 +3,9 @@
 
 #include "base/tell.h"
 #include "client/requests.h"
+#include "records/payers.h"
 #include "result/emit.h"
+#include "workspace/customer_holds.h"
 #include "workspace/find_case.h"
 #include "workspace/follow.h"
 
@@ -107,6 +109,8 @@ static enum tl_status pass_on(struct person_writer *p, struct tl_why *why)
     if (status == TL_OK && put > 0)
         tl_inform(tl_workspace_listener(p->w.ws), NULL,
                   "other open cases of the customer that have these details now: %" PRIu64, put);
+    if (status == TL_OK && tl_jobs_exist(p->w.records)) /* a parent's pause follows the address */
+        tl_customer_holds_extend(p->w.ws);
     return status;
 }
 

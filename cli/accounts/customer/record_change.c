@@ -461,7 +461,8 @@ enum tl_status tl_customer_change(struct tl_workspace *ws, const struct tl_custo
     }
     if (c.status == TL_OK && (change->group != NULL || change->parent != NULL))
         tl_schedules_catch_up(ws);
-    if (c.status == TL_OK && tl_jobs_exist(&ws->records)) /* it may share a parent's hold now */
+    /* It may have entered or left a parent's pause. */
+    if (c.status == TL_OK && (change->parent != NULL || tl_jobs_exist(&ws->records)))
         tl_customer_holds_extend(ws);
     return finish(&c, moved, several, sink);
 }

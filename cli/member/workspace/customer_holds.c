@@ -79,6 +79,31 @@ uint32_t tl_customer_pause_of(struct tl_records *records, struct tl_casebook *bo
     return holds & ((1u << TL_HOLDS) - 1u);
 }
 
+/* tl_mem_free.  No customer can have such a key. */
+static char *key_of_note(struct tl_hold_note note)
+{
+    return note.own_of != NULL ? tl_text_print("\n%s", TL_ID_TEXT(note.own_of))
+                               : tl_text_print("\n\n%s", note.inherited_by);
+}
+
+uint32_t tl_hold_note_get(struct tl_records *records, struct tl_hold_note note)
+{
+    TL_SCOPED char *key = key_of_note(note);
+
+    return tl_customer_holds(records, key);
+}
+
+enum tl_status tl_hold_note_put(struct tl_records *records, struct tl_hold_note note, uint32_t mask,
+                                uint32_t holds, struct tl_why *why)
+{
+    TL_SCOPED char *key = key_of_note(note);
+    const uint32_t noted = tl_customer_holds(records, key);
+
+    if (((noted ^ holds) & mask) == 0)
+        return tl_db_status(records->db, why);
+    return tl_customer_holds_set(records, key, (noted & ~mask) | (holds & mask), why);
+}
+
 /* The holds of the parent whose address this customer of the member's own shares. */
 static uint32_t parents_holds(struct tl_records *records, const struct tl_carried_holds *k)
 {
@@ -108,6 +133,8 @@ struct hold_extension {
     struct tl_casebook *book;
     const struct tl_id *of; /* only this case's customer; NULL: all */
     size_t carried;         /* of the items */
+    size_t released;        /* of the items */
+    struct tl_json *left;   /* for each job that has left a pause, the holds that it has lost */
     struct hold_gaps *item;
     size_t count;
     size_t cap;
@@ -184,18 +211,73 @@ static void plan_each(struct hold_planner p)
     }
 }
 
+static void note(struct hold_extension *e, struct tl_hold_note whose, uint32_t mask, uint32_t holds)
+{
+    struct tl_why why = {0};
+    const enum tl_status status = tl_hold_note_put(e->records, whose, mask, holds, &why);
+
+    if (status != TL_OK)
+        tl_db_fail(e->records->db, status, "%s", why.text);
+}
+
+static void release(struct hold_extension *e, const struct tl_id *id, uint32_t holds)
+{
+    for (uint8_t hold = 0; hold < TL_HOLDS; hold++) {
+        if ((holds >> hold & 1u) == 0)
+            continue;
+        add(e,
+            &(struct tl_entry){
+                .type = TL_ENTRY_HOLD_RELEASE, .case_id = *id, .value_date = tl_today()},
+            &(struct tl_body_hold){.hold = hold});
+        e->released++;
+    }
+}
+
+/* A job enters or leaves its parent's pause when either's address changes, or its parent does.  Its
+ * invoices keep their own holds both ways.  k->holds are the job's own. */
+static void follow_parent(struct hold_extension *e, const struct tl_carried_holds *k,
+                          uint32_t inherited)
+{
+    const struct tl_hold_note job = {.inherited_by = k->customer};
+    const uint32_t before = tl_hold_note_get(e->records, job);
+
+    if (before == inherited)
+        return;
+    TL_FEW_ROWS (row, e->book->db,
+                 "SELECT c.record FROM name n JOIN case_now c ON c.case_id = n.case_id WHERE"
+                 " n.customer = ? AND c.party <> 0 AND c.ended = 0 AND c.owner = ?",
+                 TL_VALUES(k->customer, k->member)) {
+        struct tl_case c;
+        const struct tl_hold_note own = {.own_of = &c.id};
+
+        if (tl_case_decode(&c, tl_row_bytes(row, "record")) != TL_OK) {
+            tl_db_fail(e->book->db, TL_ERR_CORRUPT, "a case in the reporting database is damaged");
+            return;
+        }
+        note(e, own, inherited & ~before & ~k->holds, c.manual_holds);
+        release(e, &c.id,
+                c.manual_holds & before & ~inherited & ~k->holds &
+                    ~tl_hold_note_get(e->records, own));
+    }
+    note(e, job, inherited, inherited);
+    tl_json_set_int(e->left, k->customer, before & ~inherited);
+}
+
 static void take_customer(struct hold_extension *e, const struct tl_db_row *row)
 {
     const char *customer = (const char *)row->cell[0].bytes.ptr;
-    const size_t before = e->count;
     struct tl_carried_holds k = {.book = e->book,
                                  .member = e->ws->key.member,
                                  .customer = customer,
                                  .holds = tl_customer_holds(e->records, customer),
                                  .add = add,
                                  .host = e};
+    const uint32_t inherited = parents_holds(e->records, &k);
+    size_t before;
 
-    k.holds |= parents_holds(e->records, &k);
+    follow_parent(e, &k, inherited);
+    before = e->count;
+    k.holds |= inherited;
     if ((k.holds & TL_CARRIES_ANY) != 0)
         plan_each((struct hold_planner){&k, e->records, tl_carried_plan});
     e->carried += e->count - before;
@@ -252,12 +334,18 @@ static enum tl_status extend(struct hold_extension *e, struct tl_why *why)
         return status;
     customers_each(e);
     status = tl_databases_status(e->book, e->records->db, why);
-    return status == TL_OK && e->count > 0 ? send_holds(e, why) : status;
+    if (status == TL_OK && e->count > 0)
+        status = send_holds(e, why);
+    TL_EACH_MEMBER (job, e->left) /* only now, so that the next call finishes after a failure */
+        if (status == TL_OK)
+            status = tl_hold_note_put(e->records, (struct tl_hold_note){.inherited_by = job.key},
+                                      (uint32_t)tl_json_get_int(e->left, job.key), 0, why);
+    return status;
 }
 
 void tl_customer_holds_extend_to(struct tl_workspace *ws, const struct tl_id *id)
 {
-    struct hold_extension e = {.ws = ws, .of = id};
+    struct hold_extension e = {.ws = ws, .of = id, .left = tl_json_object()};
     struct tl_why why = {0};
     const bool done = extend(&e, &why) == TL_OK;
 
@@ -268,9 +356,15 @@ void tl_customer_holds_extend_to(struct tl_workspace *ws, const struct tl_id *id
         tl_inform(tl_workspace_listener(ws), NULL,
                   "protections set or released to match the customer's other debts: %zu",
                   e.carried);
-    if (done && e.count > e.carried)
+    if (done && e.count > e.carried + e.released)
         tl_inform(tl_workspace_listener(ws), NULL,
-                  "holds set because the debt's customer is on hold: %zu", e.count - e.carried);
+                  "holds set because the debt's customer is on hold: %zu",
+                  e.count - e.carried - e.released);
+    if (done && e.released > 0)
+        tl_inform(tl_workspace_listener(ws), NULL,
+                  "holds released because a parent's pause no longer covers the job: %zu",
+                  e.released);
+    tl_json_free(e.left);
     tl_mem_free(e.item);
 }
 
