@@ -111,12 +111,8 @@ static void splitting_an_invoice_changes_no_figure_but_its_fees(void **state)
     tally("pay Birch 120 --ref CHK-2 --not-in-list");
     tally("pay Alder 10 --ref CHK-3 --not-in-list");
     tally("pay Birch 10 --ref CHK-4 --not-in-list");
-    tally("dispute A1 80 --reason amount");
-    tally("dispute B3 80 --reason amount");
     same(figures_of("Alder", 0), figures_of("Birch", 0));
     same(list(tally("report collected"), "payments collected_minor"), "4 26000");
-    tally("dispute resolve A1 rejected");
-    tally("dispute resolve B3 rejected");
     tally("pay reverse Alder --ref CHK-1 --reason error");
     tally("pay reverse Birch --ref CHK-2 --reason error");
     same(list(tally("report collected"), "payments collected_minor"), "2 2000");
@@ -135,6 +131,9 @@ static void splitting_an_invoice_changes_no_figure_but_its_fees(void **state)
                "");
     morning(15, 11);
     has(balances(), "A1 920; B1 130; B2 319.99; B3 530.01");
+    same(figures_of("Alder", 3000), figures_of("Birch", 9000));
+    tally("dispute A1 80 --reason amount");
+    tally("dispute B3 80 --reason amount");
     same(figures_of("Alder", 3000), figures_of("Birch", 9000));
 }
 

@@ -162,14 +162,18 @@ static void a_receipt_for_a_written_off_invoice_is_called_a_recovery(void **stat
     books("INV-1001 Alder 100 0 open; INV-11001 Birch 50 0 open; X-7 Birch 5 0 open; Y-7 Birch 5 0 "
           "open",
           60);
-    tally("write-off INV-1001");
-    bank("3 130 DEPOSIT");
+    tally("write-off INV-1001 --date %s", ago(5));
+    tally("write-off INV-11001");
+    bank("3 130 DEPOSIT; 3 20 COUNTER");
     has(text(tally_exits(2, "bank assign %s 7", waiting_entry("DEPOSIT")), "error.text"),
         "'X-7' or 'Y-7'");
     (void)tally_prints(0, "bank assign %s 1001", waiting_entry("DEPOSIT"));
     has(said(), "100.00 USD counts as a recovery, and the rest becomes");
     lacks(said(), "is closed");
-    stands(100, 100, 0);
+    stands(150, 100, 0);
+    (void)tally_prints(0, "bank assign %s inv-11001", waiting_entry("COUNTER"));
+    has(said(), "20.00 USD comes off the loss");
+    stands(130, 100, 0);
 }
 
 static void credits_and_refunds_are_undone(void **state)

@@ -4,6 +4,7 @@
 #include "actions/booked.h"
 #include "base/mem.h"
 #include "base/tell.h"
+#include "reporting/posting.h"
 
 #define DIGITS "0123456789"
 
@@ -443,12 +444,18 @@ static void tell_of_recoveries(const struct assignment *a, const struct tl_choic
         const int32_t on = a->d.item->line.booked_on;
         const int64_t excess = share->minor - tl_fit_whole(debt, on) - tl_bank_debt_fall(debt, on);
 
-        if (excess > 0 && debt->lost_minor > 0)
-            tl_inform(tl_workspace_listener(a->d.b.ws), NULL,
-                      "'%s' was written off, so %s counts as a recovery%s", debt->number,
-                      TL_MONEY(tl_lesser(excess, debt->lost_minor), debt->currency, TL_MONEY_FULL),
-                      excess > debt->lost_minor ? ", and the rest becomes the customer's credit"
-                                                : "");
+        if (excess <= 0 || debt->lost_minor == 0)
+            continue;
+        const bool earlier =
+            tl_db_number(a->d.b.book->db,
+                         "SELECT max(day) FROM posting WHERE case_id = ? AND " TL_POSTING_IS_LOSS,
+                         TL_VALUES(TL_ID_TEXT(&debt->id)), on) > on;
+
+        tl_inform(tl_workspace_listener(a->d.b.ws), NULL, "'%s' was written off%s, so %s %s%s",
+                  debt->number, earlier ? " after this money came" : "",
+                  TL_MONEY(tl_lesser(excess, debt->lost_minor), debt->currency, TL_MONEY_FULL),
+                  earlier ? "comes off the loss" : "counts as a recovery",
+                  excess > debt->lost_minor ? ", and the rest becomes the customer's credit" : "");
     }
 }
 
