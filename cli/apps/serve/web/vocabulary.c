@@ -138,43 +138,47 @@ static bool is_state_code(struct tl_bytes text, size_t at)
            (at < 7u || !has_at(text, at - 7u, "uch as "));
 }
 
+/* Adds the term that begins here in the reader's words, and returns its length in the text. */
+static size_t put_term(struct tl_draft *to, struct tl_bytes text, size_t at,
+                       enum tl_page_reader reader, bool mixed)
+{
+    const struct term *term = term_at(text, at);
+    const size_t len = term != NULL ? strlen(term->ours) : 1u;
+    const char *theirs = NULL;
+    char first;
+
+    if (term != NULL)
+        theirs = reader == TL_FOR_BUSINESS ? term->business : term->partner;
+    if (theirs == NULL || (mixed && is_in_name(text, at, at + len))) {
+        tl_draft_put(to, (const char *)text.ptr + at, len);
+        return len;
+    }
+    first = (char)(tl_is_upper(text.ptr[at]) ? theirs[0] - 'a' + 'A' : theirs[0]);
+    tl_draft_put(to, &first, 1);
+    tl_draft_add(to, theirs + 1);
+    return len;
+}
+
 void tl_vocabulary_put(struct tl_draft *to, struct tl_bytes text, enum tl_page_reader reader,
                        enum tl_wording wording)
 {
     const bool mixed = wording == TL_WORDING_MIXED;
-    size_t done = 0;
 
-    for (size_t at = 0, len; at < text.len; at += len) {
+    for (size_t at = 0; at < text.len;) {
+        const char *here = (const char *)text.ptr + at;
         const size_t quoted = mixed ? quotation_at(text, at) : 0;
-        const struct term *term = quoted == 0 ? term_at(text, at) : NULL;
-        const char *theirs = term == NULL                ? NULL
-                             : reader == TL_FOR_BUSINESS ? term->business
-                                                         : term->partner;
-        const size_t dollars = quoted == 0 ? dollars_at(text, at) : 0;
-        char first;
+        const size_t dollars = dollars_at(text, at);
 
-        if (quoted == 0 && is_state_code(text, at)) {
-            tl_draft_put(to, (const char *)text.ptr + done, at - done);
-            len = strlen("US-");
-            done = at + len;
-            continue;
+        if (quoted != 0) {
+            tl_draft_put(to, here, quoted);
+            at += quoted;
+        } else if (dollars != 0) {
+            tl_draft_print(to, "$%.*s", (int)dollars, here);
+            at += dollars + strlen(" USD");
+        } else if (is_state_code(text, at)) {
+            at += strlen("US-");
+        } else {
+            at += put_term(to, text, at, reader, mixed);
         }
-        if (dollars != 0) {
-            tl_draft_put(to, (const char *)text.ptr + done, at - done);
-            tl_draft_print(to, "$%.*s", (int)dollars, (const char *)text.ptr + at);
-            len = dollars + strlen(" USD");
-            done = at + len;
-            continue;
-        }
-        len = term != NULL ? strlen(term->ours) : quoted != 0 ? quoted : 1u;
-        if (theirs == NULL || (mixed && is_in_name(text, at, at + len)))
-            continue;
-        first = (char)(tl_is_upper(text.ptr[at]) ? theirs[0] - 'a' + 'A' : theirs[0]);
-        tl_draft_put(to, (const char *)text.ptr + done, at - done);
-        tl_draft_put(to, &first, 1);
-        tl_draft_add(to, theirs + 1);
-        done = at + len;
     }
-    if (done < text.len)
-        tl_draft_put(to, (const char *)text.ptr + done, text.len - done);
 }
