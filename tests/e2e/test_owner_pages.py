@@ -41,7 +41,8 @@ def rows_name_customers(member, owner):
     """Each row's button leads to where it ends."""
     member.set("max_age: {list: 0}", "letters: {folder: letters}", "run: {settle_seconds: 0}")
     member.load([invoice(1, 1, "600.00", Email="", Street=""), invoice(2, 1, "50.00", Email="", Street=""), invoice(3, 2, "310.00", Email=""),
-                 invoice(4, 3), invoice(5, 4), invoice(6, 4, "-150.00")])
+                 invoice(5, 4), invoice(6, 4, "-150.00")])
+    member.tally("invoice", "INV-4", "100.00", "--due", "2070-07-01", "--customer", "K3", "--name", "Zebulon Works 3", "--state", "TX")
     member.tally("pay", "INV-4", "130.00")
     member.round()
     today = owner.get("/").lacks("step", "batch", "USD")

@@ -10,7 +10,7 @@ from test_pages_today import served
 from test_walk_business import HISTORY
 from walking import PLAIN_FORMS, ROLES, Walk
 
-HEAD = "Account Number,First Name,Last Name,Address,City,State,ZIP,Phone,Email,Date of Birth,Due Date,Balance Due,Last Statement Date,Last Statement Balance\n"
+HEAD = "Account Number,Customer Number,First Name,Last Name,Address,City,State,ZIP,Phone,Email,Date of Birth,Due Date,Balance Due,Last Statement Date,Last Statement Balance\n"
 TOWNS = {"TX": "Austin,TX,78701,512", "OH": "Dayton,OH,45402,937"}
 POOL = 60  # accounts that are past their validation period, for forms that change an account's state
 # The forms that bring an account into each state.
@@ -22,7 +22,7 @@ STATES = {"open": {},
 
 
 def accounts(numbers, state="TX"):
-    rows = (f"A-{n},Ann,Quill{chr(97 + n % 26)}{chr(97 + n // 26)},{n} Elm Street,{TOWNS[state]}-555-{1000 + n},ann{n}@example.com,1985-03-27,"
+    rows = (f"A-{n},C{n},Ann,Quill{chr(97 + n % 26)}{chr(97 + n // 26)},{n} Elm Street,{TOWNS[state]}-555-{1000 + n},ann{n}@example.com,1985-03-27,"
             "2070-03-15,900.00,2070-03-15,900.00\n" for n in numbers)
     return "accounts.csv", (HEAD + "".join(rows)).encode()
 
@@ -45,8 +45,6 @@ def scene(m, server):
     m.tally("placement", "ask", "A-3", "settlement", "--amount", "400", "--until", "2070-08-30")
     m.tally("dispute", "A-4", "--reason", "amount")
     m.tally("complaint", "A-4")
-    for n in (1, 2):  # the agency's own fees
-        m.tally("invoice", f"FEE-{n}", "80.00", "--due", "2070-08-30", "--customer", f"K{n}", "--name", f"Kestrel {n}", "--state", "TX")
     alder.sign_in()
     alder.get("/guest/upload").submit("Place the accounts", file=accounts(range(100, 108)))
     return alder
@@ -66,7 +64,7 @@ def walk_agency(build, _rng):
                 "history": ("paid.csv", HISTORY), "case": "A-2", "party": "Birch Gym", "commission": "20", "hours": "06:00-07:30",
             }, {
                 "/settlement": {"amount_minor": "850.00", "pay_by": "2070-08-30"}, "/plan-change": {"amount_minor": "300.00", "first_on": "2070-07-25"},
-                "/itemization": {"balance_minor": "900.00", "itemized_on": "2070-03-15"}, "/suit-residence": {"state": "TX"}, "/states/.*/row": {"id": lambda: f"tx-{next(numbers)}"}, "/forms/invoice": {"name": "Kestrel Farm"}, "/forms/link": {"customer": "K1", "other": "K2"}, "/forms/unlink": {"other": "K2"}, "/plan-move": {"due_on": "2070-07-25"}, "/address": {"phone": "512-555-0199"},
+                "/itemization": {"balance_minor": "900.00", "itemized_on": "2070-03-15"}, "/suit-residence": {"state": "TX"}, "/states/.*/row": {"id": lambda: f"tx-{next(numbers)}"}, "/forms/link": {"customer": "Ann Quillxd", "other": "Ann Quillyd"}, "/forms/unlink": {"other": "C102"}, "/plan-move": {"due_on": "2070-07-25"}, "/address": {"phone": "512-555-0199"},
                 "/ask-client": {"kind": "settlement", "amount_minor": "400.00", "until": "2070-08-30"},
                 "/settings/tokens$": {"name": "billing"}, "/collector-rule": {"team": "lee.collector"}, "/campaigns": {"percent": "60"},
                 "/experiments/new": {"value": "15"}, "/forms/payment": {"case": "A-2"}, "/customers/.*/credit": {"limit_minor": "9000"},

@@ -198,15 +198,39 @@ static bool can_undo(const struct tl_json *s, const char *kind, bool for_custome
     return false;
 }
 
-static const char *unmet(enum need need, const struct tl_json *s, bool for_customer)
+/* The needs that depend on who has the debt, and on its suit. */
+static const char *unmet_custody(enum need need, const struct tl_json *s)
 {
-    const bool open = !tl_json_get_bool(s, "ended");
     const bool owned = tl_json_get_bool(s, "owned");
     const bool placed = tl_json_has_str(s, "placement", "placed");
     const bool offered = tl_json_has_str(s, "placement", "offered");
     const bool approved = tl_json_has_str(s, "suit", "released");
     const bool sued = tl_json_has_str(s, "suit", "filed");
     const bool judged = tl_json_has_str(s, "suit", "judged");
+    const struct state states[NEEDS] = {
+        [SUABLE] = {is_suable(s), "A suit comes after the demand, and only once."},
+        [SUIT_APPROVED] = {approved, "No suit waits to be filed."},
+        [BEFORE_JUDGMENT] = {is_suable(s) || sued || approved, "No suit is near."},
+        [SUED] = {sued, "No suit waits for its judgment."},
+        [JUDGED] = {judged, "This case has no judgment."},
+        [IN_COURT] = {sued || judged || (placed && approved), "No suit is filed."},
+        [UNPLACED] = {!placed && !offered, "An agency has this case, or an offer of it."},
+        [AGENCY_KNOWN] = {tl_json_count(tl_json_get(s, "agencies")) > 0 ||
+                              tl_json_get_bool(s, "guest_agencies"),
+                          "No agency is a member of this ledger."},
+        [PLACED_OUT] = {placed || offered, "No agency has this case."},
+        [OFFERED_IN] = {offered && !owned, "This case is not on offer to you."},
+        [PLACED_IN] = {placed && !owned, "This case is not placed with you."}};
+
+    if (states[need].otherwise == NULL)
+        return unmet_means(need, s);
+    return states[need].holds ? NULL : states[need].otherwise;
+}
+
+static const char *unmet(enum need need, const struct tl_json *s, bool for_customer)
+{
+    const bool open = !tl_json_get_bool(s, "ended");
+    const bool owned = tl_json_get_bool(s, "owned");
     const bool arranged = has_flag(s, "plan") || has_flag(s, "settlement");
     const int64_t net_minor = tl_json_get_int(s, "net_minor");
     const struct state states[NEEDS] = {
@@ -246,19 +270,6 @@ static const char *unmet(enum need need, const struct tl_json *s, bool for_custo
         [DISPUTED] = {has_flag(s, "dispute"), "No dispute is open."},
         [ON_HOLD] = {is_held_by_staff(s, for_customer), "This case is not on hold by staff."},
         [COMPLAINED_OF] = {has_flag(s, "complaint"), "No complaint waits for an answer."},
-        [SUABLE] = {is_suable(s), "A suit comes after the demand, and only once."},
-        [SUIT_APPROVED] = {approved, "No suit waits to be filed."},
-        [BEFORE_JUDGMENT] = {is_suable(s) || sued || approved, "No suit is near."},
-        [SUED] = {sued, "No suit waits for its judgment."},
-        [JUDGED] = {judged, "This case has no judgment."},
-        [IN_COURT] = {sued || judged || (placed && approved), "No suit is filed."},
-        [UNPLACED] = {!placed && !offered, "An agency has this case, or an offer of it."},
-        [AGENCY_KNOWN] = {tl_json_count(tl_json_get(s, "agencies")) > 0 ||
-                              tl_json_get_bool(s, "guest_agencies"),
-                          "No agency is a member of this ledger."},
-        [PLACED_OUT] = {placed || offered, "No agency has this case."},
-        [OFFERED_IN] = {offered && !owned, "This case is not on offer to you."},
-        [PLACED_IN] = {placed && !owned, "This case is not placed with you."},
         [CORRECTABLE] = {tl_json_get_bool(s, "may_correct"),
                          "Your terms with the client do not let you lower a balance."},
         [LENDABLE] = {tl_json_get_bool(s, "consumer") && !arranged && !tl_json_get_bool(s, "loan"),
@@ -271,7 +282,7 @@ static const char *unmet(enum need need, const struct tl_json *s, bool for_custo
         [HELD] = {tl_json_get_bool(s, "held"), "An agency has this case."}};
 
     if (states[need].otherwise == NULL)
-        return unmet_means(need, s);
+        return unmet_custody(need, s);
     return states[need].holds ? NULL : states[need].otherwise;
 }
 

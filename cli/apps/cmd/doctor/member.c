@@ -160,8 +160,7 @@ static bool shipping_fails(struct tl_doctor *doctor, struct tl_records *records)
 static void backup_check(struct tl_doctor *doctor, struct tl_workspace *ws,
                          const struct tl_json *node, bool has_records)
 {
-    static const char remedy[] =
-        "the routine makes one every night; see Settings, Backups, or docs/operate/backup.md";
+    static const char remedy[] = "the routine makes one every night; see Settings, Backups";
     static const char anew[] =
         "make a new backup under Settings, Backups, or with: tally backup make";
     struct tl_backup_risk risk = {NULL, NULL};
