@@ -25,8 +25,8 @@ UNSENT = re.compile(r"""/sign-out | /account/ | /settings/staff/.*/(remove|role)
 # Pages for auditors, which keep the ledger's own words.
 AUDITORS = re.compile(r"/ledger|show=everything")
 # Faults that are known, as patterns of the lines that a walk prints.
-EXCUSED = (r"offers: /settings/experiments/new: .*Each arm needs",  # only its preview can count the customers that a trial would affect
-           r"«Past loads»", r"words: /money/uploads/")
+# Only the preview of an experiment can count the customers that it would affect.
+EXCUSED = (r"offers: /settings/experiments/new: .*Each arm needs",)
 
 # These forms do not depend on how an open debt stands, so they are sent only for a plain debt and for closed ones.
 PLAIN_FORMS = {"note", "document", "invoice", "address", "number", "consent", "consent-end", "code", "complaint", "hours", "itemization"}

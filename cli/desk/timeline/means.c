@@ -183,7 +183,8 @@ void tl_standing_means(struct tl_timeline *t, const struct tl_work_person *perso
     TL_SET(
         row, TL_FLAG("documents", has_documents(t)), TL_FLAG("debits", takes_debits(t)),
         TL_FLAG("legal_hold", policy != NULL && tl_policy_blocked(policy, &t->c, TL_CLASS_ERASE)),
-        TL_FLAG("stopped", is_stopped(t, person->email, TL_WAY_EMAIL) ||
+        TL_FLAG("stopped", person->more_contacts /* one of which may be */ ||
+                               is_stopped(t, person->email, TL_WAY_EMAIL) ||
                                is_stopped(t, person->phone, TL_WAY_TEXTS)),
         TL_FLAG("erasable", erasable_on == t->book->closed_on + 1),
         TL_DAY("erasable_on", erasable_on));
