@@ -17,12 +17,15 @@ static void check_reply(struct tl_action_session *a, const struct tl_dispute_rep
         tl_act_fail(a, TL_ERR_USAGE, "explanation", TL_NO_CARD_NUMBERS);
 }
 
-void tl_act_keep_reply(struct tl_action_session *a, const struct tl_dispute_reply *reply)
+void tl_act_keep_reply(struct tl_action_session *a, const struct tl_dispute_reply *reply,
+                       bool withdrawn)
 {
     struct tl_json *words;
 
     check_reply(a, reply);
-    if (a->status != TL_OK)
+    if (withdrawn && reply->explanation != NULL)
+        tl_act_fail(a, TL_ERR_USAGE, "explanation", "a withdrawn dispute gets no answer");
+    if (withdrawn || a->status != TL_OK)
         return;
     words = tl_json_object();
     tl_json_set_filled(words, "explanation", reply->explanation);

@@ -19,8 +19,9 @@ TL_MUST_USE enum tl_status tl_dispute_answer(struct tl_workspace *ws,
                                              const struct tl_dispute_reply *reply,
                                              struct tl_sink *sink, struct tl_why *why);
 
-/* Stores the reply for each step that is about to be sent. */
-void tl_act_keep_reply(struct tl_action_session *a, const struct tl_dispute_reply *reply);
+/* Stores the reply for each step that is about to be sent.  A withdrawn dispute has none. */
+void tl_act_keep_reply(struct tl_action_session *a, const struct tl_dispute_reply *reply,
+                       bool withdrawn);
 
 /* Gives the caller an array of the debt's disputes that were upheld or rejected on that day or
  * later, oldest first.  Failures stay in the two databases.  A key without a value is absent.

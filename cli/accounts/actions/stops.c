@@ -212,10 +212,7 @@ enum tl_status tl_dispute_answer(struct tl_workspace *ws,
     if (a.steps == 0)
         tl_act_fail(&a, TL_ERR_NOT_FOUND, NULL, "'%s' has no such open dispute",
                     tl_act_target_name(&a));
-    if (request->outcome != TL_ENDS_WITHDRAWN)
-        tl_act_keep_reply(&a, reply);
-    else if (reply->explanation != NULL)
-        tl_act_fail(&a, TL_ERR_USAGE, "explanation", "a withdrawn dispute gets no answer");
+    tl_act_keep_reply(&a, reply, request->outcome == TL_ENDS_WITHDRAWN);
     return tl_act_end(&a, sink);
 }
 

@@ -186,7 +186,7 @@ const char *tl_online_account_fault(const struct tl_online_account *account)
 
 enum tl_status tl_online_authorize(struct tl_workspace *ws,
                                    const struct tl_autopay_request *request,
-                                   const struct tl_online_account *account, const char *key,
+                                   const struct tl_online_account *account,
                                    struct tl_online_terms *terms, struct tl_sink *sink,
                                    struct tl_why *why)
 {
@@ -204,7 +204,7 @@ enum tl_status tl_online_authorize(struct tl_workspace *ws,
     status = tl_agreement_may(ws, &request->case_id, why);
     if (status != TL_OK)
         return status;
-    TL_TEXT(ref, TL_ONLINE_PREFIX "%.48s", key);
+    TL_TEXT(ref, TL_ONLINE_PREFIX "%.48s", account->key);
     TL_TEXT(typed, "%s %s", routing, account->number);
 
     return tl_debit_authorize(

@@ -35,6 +35,7 @@ struct tl_online_account {
     const char *routing;
     const char *number;
     bool savings;
+    const char *key; /* of the form that gave it */
 };
 /* NULL: a bank could have it.  Otherwise the member at fault: "routing" or "number". */
 const char *tl_online_account_fault(const struct tl_online_account *account);
@@ -45,7 +46,7 @@ const char *tl_online_account_fault(const struct tl_online_account *account);
 TL_MUST_USE enum tl_status tl_online_authorize(struct tl_workspace *ws,
                                                const struct tl_autopay_request *request,
                                                const struct tl_online_account *account,
-                                               const char *key, struct tl_online_terms *terms,
-                                               struct tl_sink *sink, struct tl_why *why);
+                                               struct tl_online_terms *terms, struct tl_sink *sink,
+                                               struct tl_why *why);
 
 #endif

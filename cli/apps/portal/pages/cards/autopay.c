@@ -208,7 +208,8 @@ static void start_bank(struct tl_page *page)
     const struct tl_autopay_request request = request_of(page);
     const struct tl_online_account account = {
         tl_portal_visitor(page)->name, tl_page_exact(page, "routing"),
-        tl_page_exact(page, "number"), strcmp(tl_page_exact(page, "kind"), "savings") == 0};
+        tl_page_exact(page, "number"), strcmp(tl_page_exact(page, "kind"), "savings") == 0,
+        tl_page_ref(page)};
     struct tl_sink *sink = tl_sink_tree();
     enum tl_status status = TL_ERR_REFUSED;
     struct tl_online_terms terms;
@@ -217,8 +218,7 @@ static void start_bank(struct tl_page *page)
     const bool valid = read_account(page, &account, number);
 
     if (valid && tl_json_get_bool(tl_portal_debt(page), "may_prompt"))
-        status = tl_online_authorize(page->ws, &request, &account, tl_page_ref(page), &terms, sink,
-                                     &why);
+        status = tl_online_authorize(page->ws, &request, &account, &terms, sink, &why);
     if (status == TL_OK) {
         struct tl_json *facts =
             TL_OBJECT(TL_STR("authorization", terms.text), TL_BOOL("savings", account.savings),
