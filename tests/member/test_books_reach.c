@@ -415,6 +415,8 @@ static void a_memo_for_the_whole_invoice_undoes_its_fee(void **state)
     morning(16, 11);
     books_list(format("%s; %s", rest, credit), "");
     same(fees(), "B1 780; C1 780");
+    same_number(number(find(tally("customer list --all"), "customer", "Dogwood"), "net_minor"),
+                52000);
 }
 
 static void staff_hear_of_every_wrong_fee_that_may_be_paid(void **state)

@@ -245,6 +245,7 @@ static void posting_take(const struct move_loader *l, const struct tl_db_row *ro
 
     if (m.kind == TL_MOVE_LOSS && l->c->principal_charged_minor == 0)
         m.kind = TL_MOVE_ENTRY;
+    m.applied = strcmp(text_of(row, "kind"), "credit_applied") == 0;
     m.name = m.kind == TL_MOVE_CASH ? name_of(text_of(row, "ref")) : 0;
     if (merge(l, &m))
         return;

@@ -96,6 +96,7 @@ struct tl_reading_move {
     int32_t early_on;
     int64_t recorded;
     bool typed;
+    bool applied;  /* it is one side of credit that staff have applied to an invoice */
     bool certain;  /* ids tell whether the books have it */
     bool lacks_id; /* and they have not given its id */
     bool new_id;   /* this poll is the first to have its id */

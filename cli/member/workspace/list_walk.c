@@ -452,6 +452,9 @@ static bool may_stray(const struct tl_reading_move *m)
 static bool may_match(const struct tl_walk *w, const struct tl_reading_move *m,
                       const struct tl_walk_change *c)
 {
+    /* Applied credit leaves a row of credit and lowers an invoice.  It is never the new credit. */
+    if (m->applied && w->in->account[c->account].is_credit != (m->minor > 0))
+        return false;
     return c->minor != 0 && (c->minor < 0) == (m->minor < 0) &&
            (may_stray(m) || w->in->account[c->account].is_credit);
 }
