@@ -181,6 +181,8 @@ static void move_add(struct state *s, int i)
                                 .shown_by = TL_READING_NEVER,
                                 .early_on = TL_READING_NEVER};
 
+    while (m.until_on < s->reading.list_on && (s->lists >> m.until_on & 1u) == 0)
+        m.until_on++;
     if (e->kind == COLLECTION && !(s->habits && h.gross))
         m.commission_minor = -COMMISSION;
     s->account[e->invoice].keeps |= back || e->kind == COLLECTION;

@@ -218,7 +218,8 @@ static bool is_meant(const struct tl_reading_account *a, const struct tl_reading
 {
     if (a->ask[kind].minor == 0)
         return kind == TL_ASK_PAYMENT && m->in_doubt;
-    return m->missing && !m->patient && (m->minor < 0) == (kind == TL_ASK_PAYMENT);
+    return m->missing && !m->patient && m->on == a->ask[kind].on &&
+           (m->minor < 0) == (kind == TL_ASK_PAYMENT);
 }
 
 /* Adds the cases that the answer may change.  False: nothing of that kind is in doubt. */

@@ -6,6 +6,7 @@
 #include "base/among.h"
 #include "base/mem.h"
 #include "records/books_outbox.h"
+#include "records/run_states.h"
 #include "reporting/commissions.h"
 #include "reporting/posting.h"
 #include "reporting/receipt_key.h"
@@ -189,6 +190,18 @@ static void as_connected(const struct move_loader *l, const char *name, struct t
     }
 }
 
+/* The day of the source's first list from that day on, or else the day itself. */
+static int32_t first_list_from(const struct tl_payer_books *b, int32_t on)
+{
+    if (on >= b->list.list_on)
+        return on;
+    return (int32_t)tl_db_number(
+        b->records->db,
+        "SELECT list_on FROM run WHERE kind = 'reconcile' AND source = ? AND"
+        " list_on >= ? AND " TL_RUN_STANDS " ORDER BY list_on LIMIT 1",
+        TL_VALUES(b->source, on), b->list.list_on);
+}
+
 static void window_set(const struct move_loader *l, const struct tl_db_row *row,
                        struct tl_reading_move *m)
 {
@@ -199,6 +212,11 @@ static void window_set(const struct move_loader *l, const struct tl_db_row *row,
     else if (m->minor < 0 && m->kind <= TL_MOVE_ENTRY)
         allow_early(l, row, m);
     as_connected(l, text_of(row, "ref"), m);
+    if (m->kind == TL_MOVE_CASH)
+        m->until_on = first_list_from(l->books, m->until_on);
+    /* Applied credit leaves the payer's total as it is, so only the invoice's side is in doubt. */
+    m->certain =
+        m->certain || (m->minor > 0 && strcmp(text_of(row, "kind"), "credit_applied") == 0);
     for (const struct tl_case_row *r = l->rows->item; r < l->rows->item + l->rows->count; r++)
         if (m->on <= r->settled_on && r->next_leaf > tl_row_int(row, "leaf") &&
             r->on < m->shown_by && m->kind <= TL_MOVE_LOSS &&

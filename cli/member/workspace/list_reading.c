@@ -57,11 +57,14 @@ static void move_bound(const struct tl_walk *w, const struct tl_reading_move *m)
     struct tl_reading *r = w->in;
     struct tl_reading_account *a = &r->account[m->account];
     const bool pending = tl_move_is_pending(m);
+    const enum tl_books_ask kind = m->minor < 0 ? TL_ASK_PAYMENT : TL_ASK_RETURN;
 
     a->special = a->special || m->commission_minor != 0 || m->lacks_id ||
                  (m->from_on != m->on && m->on <= r->list_on);
-    if (m->missing && !m->patient)
-        ask(a, m->minor < 0 ? TL_ASK_PAYMENT : TL_ASK_RETURN, m->minor, m->on);
+    /* The books may have one day's money and lack the next one's, so each day is asked by itself.
+     */
+    if (m->missing && !m->patient && (a->ask[kind].minor == 0 || a->ask[kind].on == m->on))
+        ask(a, kind, m->minor, m->on);
     if (m->in_doubt && pending == (m->minor < 0))
         raise_by(r, a, llabs(m->minor));
     else if (m->in_doubt && (pending || !is_undone(w, m)))

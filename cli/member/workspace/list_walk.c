@@ -449,6 +449,7 @@ static bool may_stray(const struct tl_reading_move *m)
     return m->kind < TL_MOVE_LOSS && m->commission_minor == 0;
 }
 
+/* Once a list has lacked cash after its window, only staff can say that another row has it. */
 static bool may_match(const struct tl_walk *w, const struct tl_reading_move *m,
                       const struct tl_walk_change *c)
 {
@@ -456,6 +457,8 @@ static bool may_match(const struct tl_walk *w, const struct tl_reading_move *m,
     if (m->applied && w->in->account[c->account].is_credit != (m->minor > 0))
         return false;
     return c->minor != 0 && (c->minor < 0) == (m->minor < 0) &&
+           (m->kind != TL_MOVE_CASH || m->until_on >= w->on || m->patient ||
+            c->account == m->account) &&
            (may_stray(m) || w->in->account[c->account].is_credit);
 }
 
@@ -638,16 +641,12 @@ static void cash_expire(struct tl_walk *w, struct tl_reading_move *m)
     w->in->account[m->account].special = true;
 }
 
-/* The row has fallen by just what an agency has yet to remit, so the remittance may have come
+/* The row has fallen by as much as an agency has yet to remit, so the remittance may have come
  * without being recorded. */
 static bool looks_remitted(const struct tl_walk *w, const struct tl_reading_move *m)
 {
-    for (size_t i = w->today; i < w->changes && m->early_on == m->on && m->from_on > w->on; i++)
-        if (w->change[i].account == m->account &&
-            (w->change[i].minor == m->minor ||
-             w->change[i].minor == m->minor - m->commission_minor))
-            return true;
-    return false;
+    return m->early_on == m->on && m->from_on > w->on && m->minor < 0 &&
+           tl_walk_unexplained(w, m) <= m->minor - m->commission_minor;
 }
 
 static void windows_end(struct tl_walk *w)
@@ -666,8 +665,8 @@ static void windows_end(struct tl_walk *w)
             lapse(w, m);
         else if (cash && m->until_on <= w->on)
             cash_expire(w, m);
-        else if (looks_remitted(w, m))
-            m->missing = true;
+        else
+            m->missing = looks_remitted(w, m);
     }
 }
 

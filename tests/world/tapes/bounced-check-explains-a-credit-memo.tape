@@ -1,6 +1,5 @@
 # a payment that no list had is taken for part of a credit memo's decrease, and has bounced
 setup seed=230026 salt=230026 role=lender consumers=1 people=25 days=9 week=30 route=lists portal=1 debits=1 delay=2 calls=1 early=9 late=17 weekly_cap=1
-expect balance-too-high
 day 0 05:00 p1 arrives name=87 age=66 state=MA
 day 0 05:00 p1 is-billed debt=1 minor=150293 days=-2581 product=medical
 day 1 14:00 p1 pays-part debt=1 minor=15029

@@ -1,6 +1,5 @@
 # one weekly list has a credit memo, a card payment, its chargeback and a larger check
 setup seed=240021 salt=240021 people=25 days=12 week=10 route=lists weekly=1 receipts=books-only portal=1 debits=1 delay=3 calls=1 early=9 late=17 weekly_cap=1 statement_day=21
-expect balance-too-high
 day 0 05:00 p1 arrives name=20
 day 0 05:00 p1 is-billed debt=1 minor=470000 days=30
 day 0 05:00 p8 arrives name=109 state=MD

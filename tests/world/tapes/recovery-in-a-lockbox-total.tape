@@ -1,6 +1,5 @@
 # a lockbox's total equals a list's decreases, of which one is a recovery's row
 setup seed=310239 salt=310239 people=24 days=12 week=22 route=lists lockbox=1 fee=flat portal=1 debits=1 calls=1 early=8 late=16 weekly_cap=1 statement_day=16 extras=1
-expect balance-too-low
 day 0 05:00 p3 arrives name=22 state=OH email=none
 day 0 05:00 p11 arrives parent=10
 day 0 05:00 p14 arrives name=293 state=CA

@@ -1,6 +1,5 @@
-# Staff type a check that the books show beside an agency's collection, and the office refuses it.
+# The books have a check and an agency's remittance, which the office refuses to record because a collection has not cleared.
 setup seed=2119 salt=2119 role=lender consumers=1 people=20 days=18 week=46 route=lists receipts=books-only partner=1 itemized=1 delay=3 calls=1 early=8 late=16 weekly_cap=3
-expect refused
 day 0 05:00 p9 arrives name=268 age=43 state=WI
 day 0 05:00 p9 is-billed debt=9 minor=369 days=-20 product=card
 day 0 05:00 p9 is-billed debt=10 minor=328485 days=-2396 older=273 other=13 product=card
