@@ -245,14 +245,18 @@ static bool is_trusted(const struct tl_business_email *b)
                                            tl_business_is_colleague(b, b->writer)));
 }
 
-/* They would close anything else unread.  The chat also has offers, and answers small talk. */
+/* They would close anything but a question unread.  "How do I pay?" has the words of a promise, but
+ * no day.  The chat also has offers, and answers small talk. */
 static bool usual_answers_serve(const struct tl_business_email *b)
 {
-    const uint32_t topics = TL_ABOUT(QUESTION) | TL_ABOUT(PLAN) | TL_ABOUT(THANKS);
+    const uint32_t topics = b->said.topics;
+    const uint32_t others = b->h->page ? TL_INTENTS_PREPARING : ~TL_INTENTS_ASKING;
 
-    return !b->said.plain && !b->said.diverted && (b->said.topics & ~topics) == 0 &&
-           (b->h->reply.intents.found & (b->h->page ? TL_INTENTS_PREPARING : ~TL_INTENTS_ASKING)) ==
-               0;
+    for (size_t i = 0; i < tl_json_count(b->debts); i++)
+        if (b->said.promised.has[i] && b->said.promised_on[i] != TL_DATE_NONE)
+            return false;
+    return !b->said.plain && !b->said.diverted && (b->h->reply.intents.found & others) == 0 &&
+           ((topics & TL_ABOUT(QUESTION)) != 0 || (topics & ~TL_ABOUT(PLAN)) == 0);
 }
 
 static enum tl_status handle(struct tl_business_email *b, const struct history *past,
