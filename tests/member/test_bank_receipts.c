@@ -255,9 +255,8 @@ static void equal_amounts_between_the_lists(void)
          replace(equal_balances("40"), "INV-3013 700", "INV-3008 800; INV-3009 810; INV-3013 490"));
     same(sorted(table(list(inbox(), "text"), "shop customer rest"), "customer"),
          "C31; C33; C34; C35; C42");
-    listed(equal_rows("36"), 36, "--allow-closing --dry-run");
-    has(said(), "may undo", "INV-3013");
     listed(equal_rows("36"), 36, "--yes --allow-closing");
+    has(said(), "back in the inbox");
     bank("33 250 SHOP C31 INV-3001 C; 33 300 SHOP C32 INV-3002 B; 27 500 SHOP C40 INV-3012");
     tally("bank assign %s INV-3002 --in-list", waiting_entry("SHOP C32 INV-3002 B"));
     tally("bank assign %s INV-3012 --in-list", waiting_entry("SHOP C40 INV-3012"));

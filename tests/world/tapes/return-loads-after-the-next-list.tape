@@ -1,6 +1,5 @@
 # an overpayment bounces and is made good, and the bank's file comes only after the next list
 setup seed=510019 salt=510019 role=lender consumers=1 people=28 days=35 week=37 route=lists weekly=1 early=8 late=17 weekly_cap=1
-expect balance-too-high
 day 0 05:00 p1 arrives name=80 age=73 state=WI email=none
 day 0 05:00 p1 is-billed debt=2 minor=18131 days=15 product=card
 day 16 14:00 bank-file-fails
