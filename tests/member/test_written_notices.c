@@ -690,7 +690,7 @@ static void a_plans_card_has_one_copy_one_notice_and_one_decline(void **state)
     start_shared_plan("A 40000 Kim Lee; B 50000 Kim Lee; C 60000 Kim Lee");
     authorize_card("B", 0);
     run_days("06-15");
-    has(words(only(sent_on_plan("authorization"))), "the plan that includes", "than 500.00");
+    has(words(only(sent_on_plan("authorization"))), "the plan that includes", "than $500.00");
     has(words(only(sent_on_plan("plan_notice"))), "take $500.00", "do not need to send");
     lacks(words(only(sent_on_plan("plan_notice"))), "in parts");
     decline_cards();
