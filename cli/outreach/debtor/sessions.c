@@ -276,7 +276,7 @@ enum tl_status tl_debtor_sign_in(struct tl_workspace *ws, const struct tl_debtor
                                  char session[TL_DEBTOR_SESSION], struct tl_why *why)
 {
     struct tl_debtor_visitor who;
-    struct tl_admission by;
+    struct tl_admission by = {.gave_address = false};
     struct tl_known_identity known;
     struct tl_id first;
     enum tl_status status = tl_debtor_link_find(ws, answer->secret, &by.link, why);
