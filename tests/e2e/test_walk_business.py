@@ -17,7 +17,7 @@ STATES = {
     "paused": ({"hold": {"kind": "manual"}}, "release payment"),
     "on a plan": ({"plan": {"installments": "3", "first_on": "2070-06-20"}}, "payment plan-move plan-change plan-end"),
     "opted out": ({"report": {"fact": "stop-calling"}}, "payment email call promise plan dispute hold"),
-    "paid": ({"payment": {"amount_minor": "900.00"}}, "reversal"),
+    "paid": ({"payment": {"amount_minor": "900.00", "scope": "case", "sure": "true", "again": "true"}}, "reversal"),
     "overpaid": ({"payment": {"amount_minor": "950.00", "sure": "true"}}, "reversal refund"),
     "written off": ({"write-off": {}}, "write-off-undo payment"),
     "void": ({"void": {}}, "")}
@@ -68,9 +68,10 @@ def walk_business(build, _rng):
             walk.site(admin, "a new owner", apart="")
             scene(m)
 
-            def fresh(state):
-                n = next(numbers)
-                path = admin.post("/forms/invoice", number=f"INV-{n}", amount_minor="900.00", date="2070-04-20", due_on="2070-05-25",
+            def fresh(state, n=None):
+                """A new invoice in that state, of a new customer or of customer `n`."""
+                n = n or next(numbers)
+                path = admin.post("/forms/invoice", number=f"INV-{next(numbers)}", amount_minor="900.00", date="2070-04-20", due_on="2070-05-25",
                                   customer=f"K{n}", name=f"Zebulon Works {n}", email=f"ap{n}@example.com", phone="512-555-0150",
                                   street=f"{n} Elm Street", city="Austin", state="TX", zip="78701").path
                 for form, values in STATES[state][0].items():
@@ -88,7 +89,13 @@ def walk_business(build, _rng):
                 wanted = {"open": lambda _: False, "opted out": lambda name: name == "report-end"}.get(
                     state, lambda name, shown=shown: name not in PLAIN_FORMS or "payment" not in shown)
                 walk.debt(admin, f"an invoice that is {state}", paths.__next__, wanted)
+
+            def customer(state):
+                n = next(numbers)
+                fresh("paid", n)
+                return fresh(state, n).replace("/cases/", "/customers/")
+
+            admin.get(customer("open")).has("Record a promise", "Write an email", "Agree on a payment plan", "Record a dispute")
             for state in ("open", "paid"):
-                walk.debt(admin, f"a customer whose invoice is {state}", lambda state=state: fresh(state).replace("/cases/", "/customers/"),
-                          lambda name: name not in PLAIN_FORMS)
+                walk.debt(admin, f"a customer whose last invoice is {state}", lambda state=state: customer(state), lambda name: name not in PLAIN_FORMS)
     walk.end(500, 150)

@@ -158,15 +158,16 @@ static void a_reminder_mentions_a_returned_check(void **state)
     for (int n = 1; n <= 4; n++)
         invoice(n, .language = n == 2 ? "es" : NULL);
     load();
+    morning(1, 11); /* a list from before the payments leaves no doubt about them */
     for (int n = 1; n <= 4; n++) {
-        tally("pay INV-%d 60.00 --ref P%d --date 2070-05-30 --method %s", n, n,
-              n == 2 ? "transfer" : "check");
+        tally("pay INV-%d 60.00 --ref P%d --method %s", n, n, n == 2 ? "transfer" : "check");
         perform(&tl_op_pay_reverse, "{'case': 'INV-%d', 'payment': 'P%d', 'reason': '%s'}", n, n,
                 n == 3 ? "error" : "bounced");
     }
     tally("pay INV-4 60.00 --ref P5");
     sent = pass(0, "");
-    has(text(find(sent, "to", "ap1"), "text"), "The check that we received on May 30, 2070 was", "$60.00");
+    has(text(find(sent, "to", "ap1"), "text"), "The check that we received on June 3, 2070 was",
+        "$60.00");
     has(text(find(sent, "to", "ap2"), "text"), "devolvió el pago");
     lacks(text(find(sent, "to", "ap3"), "text"), "returned");
     lacks(text(find(sent, "to", "ap4"), "text"), "returned");

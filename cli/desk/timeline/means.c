@@ -91,6 +91,13 @@ static bool is_stopped(struct tl_timeline *t, const char *address, enum tl_way w
     return address[0] != '\0' && tl_address_stopped(t->records, &alias, way) != TL_STOP_NONE;
 }
 
+/* The standing does not read the other contacts, so any of them may be. */
+static bool may_be_stopped(struct tl_timeline *t, const struct tl_work_person *person)
+{
+    return person->more_contacts || is_stopped(t, person->email, TL_WAY_EMAIL) ||
+           is_stopped(t, person->phone, TL_WAY_TEXTS);
+}
+
 /* Something forbids the channel that a few hours or days do not end. */
 static bool is_barred(const struct tl_json *channels, enum tl_way way)
 {
@@ -139,13 +146,14 @@ static void set_messages(struct tl_timeline *t, struct tl_json *row,
     const struct tl_due *due = tl_due_add_case(&list, t->book, &t->c.id);
     struct tl_send_rules rules = {.letters = false};
     const bool sends = tl_send_rules_take(&rules, tl_json_get(copy, "rules")) && due != NULL;
-    const bool emails = sends && !tl_json_has_str(copy, "from", "") && person->email[0] != '\0' &&
-                        !is_stopped(t, person->email, TL_WAY_EMAIL) &&
+    const bool emails = sends && !tl_json_has_str(copy, "from", "") &&
+                        (person == NULL || (person->email[0] != '\0' &&
+                                            !is_stopped(t, person->email, TL_WAY_EMAIL))) &&
                         !is_barred(channels, TL_WAY_EMAIL);
     const bool asks = sends && !due->untold && !due->disputed;
     const bool links =
         asks && (rules.links ? !due->barred : tl_sender_of_copy(copy).pay_url != NULL);
-    const bool letters = sends && rules.letters && person->street[0] != '\0' &&
+    const bool letters = sends && rules.letters && (person == NULL || person->street[0] != '\0') &&
                          (!is_barred(channels, TL_WAY_LETTERS) ||
                           (due->disputed && tl_receivable_holds(&t->c) == 0));
     struct tl_json *ways = tl_json_array();
@@ -170,7 +178,6 @@ void tl_standing_means(struct tl_timeline *t, const struct tl_work_person *perso
 {
     const struct tl_policy *policy = tl_outlook_of(t->outlook, &t->c).policy;
     const int32_t erasable_on = tl_erasure_earliest_on(t->book, &t->c, tl_case_ended(&t->c));
-
     const struct tl_json *calls = tl_json_find(channels, "channel", tl_ways[TL_WAY_CALLS].word);
 
     set_customer(t, row);
@@ -183,9 +190,7 @@ void tl_standing_means(struct tl_timeline *t, const struct tl_work_person *perso
     TL_SET(
         row, TL_FLAG("documents", has_documents(t)), TL_FLAG("debits", takes_debits(t)),
         TL_FLAG("legal_hold", policy != NULL && tl_policy_blocked(policy, &t->c, TL_CLASS_ERASE)),
-        TL_FLAG("stopped", person->more_contacts /* one of which may be */ ||
-                               is_stopped(t, person->email, TL_WAY_EMAIL) ||
-                               is_stopped(t, person->phone, TL_WAY_TEXTS)),
+        TL_FLAG("stopped", person != NULL && may_be_stopped(t, person)),
         TL_FLAG("erasable", erasable_on == t->book->closed_on + 1),
         TL_DAY("erasable_on", erasable_on));
     set_messages(t, row, person, channels);

@@ -125,6 +125,7 @@ TL_MUST_USE enum tl_status tl_standing_channels(struct tl_timeline *t,
 
 /* ---- means.c ---- */
 
+/* Without `person` it supposes that the addresses are on file, and that none is stopped. */
 void tl_standing_means(struct tl_timeline *t, const struct tl_work_person *person,
                        const struct tl_json *channels, struct tl_json *row);
 

@@ -502,7 +502,9 @@ enum tl_status tl_case_standing(struct tl_workspace *ws, const struct tl_standin
             add_sums(&t, take[SUMS]);
         if (request->purpose != NULL)
             status = add_person(&t, request, take, why);
-        else if (!request->brief)
+        else
+            tl_standing_means(&t, NULL, NULL, take[CASE]);
+        if (request->purpose == NULL && !request->brief)
             add_script(&t, take[CASE], NULL);
     }
     status = tl_timeline_close(&t, status, why);
