@@ -50,7 +50,7 @@ static void take_debt(struct customer_facts *all, const struct tl_case *c)
 }
 
 /* A customer may have thousands of debts.  The open ones come first, and a few tell enough. */
-void tl_standing_customer(struct tl_timeline *t, struct tl_json *row)
+static void set_customer(struct tl_timeline *t, struct tl_json *row)
 {
     struct customer_facts *all = tl_mem_new(1, sizeof *all);
     struct tl_case c;
@@ -180,6 +180,7 @@ void tl_standing_means(struct tl_timeline *t, const struct tl_work_person *perso
     const int32_t erasable_on = tl_erasure_earliest_on(t->book, &t->c, tl_case_ended(&t->c));
     const struct tl_json *calls = tl_json_find(channels, "channel", tl_ways[TL_WAY_CALLS].word);
 
+    set_customer(t, row);
     TL_SET(
         row, TL_FLAG("uncollectible_now", !tl_case_ended(&t->c) && !is_collectible(t)),
         TL_FLAG("calls_held", tl_json_find(tl_json_get(calls, "reasons"), "rule", "HO-01") != NULL),

@@ -128,8 +128,6 @@ TL_MUST_USE enum tl_status tl_standing_channels(struct tl_timeline *t,
 /* Without `person` it supposes that the addresses are on file, and that none is stopped. */
 void tl_standing_means(struct tl_timeline *t, const struct tl_work_person *person,
                        const struct tl_json *channels, struct tl_json *row);
-/* Adds what holds for any of the customer's debts.  It needs no personal data. */
-void tl_standing_customer(struct tl_timeline *t, struct tl_json *row);
 
 /* ---- closed_parts.c ----
  * What belongs to a closed file.  The caller frees each JSON result.

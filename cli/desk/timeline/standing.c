@@ -384,7 +384,6 @@ static struct tl_json *case_row(struct tl_timeline *t, const struct tl_standing_
                            " case_id = ? AND open <> 0 ORDER BY leaf"));
     set_parties(t, row);
     set_customer_holds(t, row);
-    tl_standing_customer(t, row);
     set_money(t, row);
     tl_standing_next(
         t, row, personal && !request->brief && tl_json_get_int(row, "cases") <= OUTBOX_CASES_MAX);
