@@ -9,7 +9,7 @@ from test_send_guards import ERASABLE, REMINDER
 
 SAMPLES = {"block": "1", "policy": "us-commercial",
            "case": "INV-1", "customer": "K1", "entry": "abcdef", "reply": "abcdef", "report": "aging", "record": "1", "message": "INV-1", "file": "1",
-           "document": "1", "payment": "abcdef", "guest": "Alder",
+           "document": "1", "advice": "1", "payment": "abcdef", "guest": "Alder",
            "dispute": "1", "month": "2025-01", "furnisher": "creditor", "tradeline": "INV-1"}
 
 

@@ -42,7 +42,8 @@ def choose(portal, maya, build):
     portal.stop()
     portal.start(portal.port)
     same(form.send().path, receipt.path, "the same form after a restart")
-    expect({f"/pay?debt={maya.debt[7:]}", maya.debt + "/autopay"} <= set(receipt.links), receipt.links)
+    expect(f"/pay?debt={maya.debt[7:]}" in receipt.links, receipt.links)
+    expect(maya.debt + "/autopay" not in receipt.links, "automatic payments are offered, though the member takes no cards or debits")
     same(len(portaling.verified(receipt, build, portal.node.consortium.home)), 1, "the proofs")
     same(maya.get(review.path).path, maya.debt + "/plan", "where Back leads")
     same(entries(portal.node, "A-0418"),
