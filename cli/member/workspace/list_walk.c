@@ -127,7 +127,7 @@ struct row_fit {
     int64_t commission_minor; /* that the row shows as credited */
     int64_t own_minor;
     int64_t misfit;
-    int needless; /* movements that cancel out, and a commission against the habit */
+    int needless; /* movements that cancel out or had a place, and an unusual commission */
     bool unlikely;
     bool pooled; /* the excess is in this list's new credit */
     bool exact;  /* and is all of one row */
@@ -140,7 +140,9 @@ struct row_fitter {
     size_t choices;
     int64_t minor[CHOICES_MAX];
     int64_t commission_minor[CHOICES_MAX];
-    size_t surplus; /* of the oldest movements, which share the first choice */
+    bool recalled[CHOICES_MAX];
+    bool due[CHOICES_MAX]; /* its window has ended */
+    size_t surplus;        /* of the oldest movements, which share the first choice */
 };
 
 static void fit_pool(const struct tl_walk *w, struct row_fit *fit, int64_t excess)
@@ -183,7 +185,8 @@ static struct row_fit fit_of(const struct row_fitter *f, uint32_t set)
         rest -= shown ? f->minor[i] - f->commission_minor[i] : 0;
         fresh += shown ? f->commission_minor[i] : 0;
         fit.members += shown;
-        for (size_t k = 0; k < i && shown; k++)
+        fit.needless += shown && f->recalled[i];
+        for (size_t k = 0; k < i && shown && !f->due[i]; k++)
             fit.needless += (set >> k & 1u) != 0 && f->minor[k] == -f->minor[i];
         payment_left = payment_left || (!shown && f->minor[i] < 0);
     }
@@ -242,6 +245,8 @@ static struct row_fit best_fit(struct row_fitter *f)
     count = 0;
     for (size_t i = a->first; i < a->end; i++)
         if (is_choice(f->w, &move[i])) {
+            f->due[choice_of(f, count)] = move[i].until_on <= f->w->on;
+            f->recalled[choice_of(f, count)] = f->w->move[i].recalled;
             f->minor[choice_of(f, count)] += move[i].minor;
             f->commission_minor[choice_of(f, count++)] += move[i].commission_minor;
         }
@@ -273,6 +278,7 @@ static void stray_recall(struct tl_walk *w, struct tl_reading_move *m)
         return;
     change_add(w, walked->strayed_to - 1u, m->minor, false);
     walked->strayed_to = 0;
+    walked->recalled = true;
     m->shown_on = TL_READING_NEVER;
 }
 
@@ -467,7 +473,7 @@ static void stray_note(struct tl_walk *w, const struct tl_reading_move *m, size_
 {
     if (whole && !w->in->account[to].is_credit)
         w->move[m - w->in->move].strayed_to = to + 1u;
-    if (w->on == w->in->list_on)
+    if (w->on == w->in->list_on && !w->move[m - w->in->move].recalled)
         w->in->account[m->account].booked_on = to;
 }
 
@@ -623,15 +629,31 @@ static void lapse(struct tl_walk *w, struct tl_reading_move *m)
         change_add(w, m->account, rest, true);
 }
 
-/* A list never overrules cash.  A payment that came back needs no list, since the two cancel out.
- */
+/* Cash of the opposite amount that no list has shown either; or NULL.  The two leave the row as it
+ * is, like a payment and its return, or a return and the check that replaces it. */
+static struct tl_reading_move *opposite_of(const struct tl_walk *w, const struct tl_reading_move *m)
+{
+    struct tl_reading_move *found = NULL;
+
+    for (size_t i = w->account[m->account].first; i < w->account[m->account].end; i++) {
+        struct tl_reading_move *other = &w->in->move[i];
+
+        if (other->kind == TL_MOVE_CASH && tl_move_is_pending(other) && other->minor == -m->minor &&
+            (other->name == m->name || (found == NULL && other->from_on <= w->on)))
+            found = other;
+    }
+    return found;
+}
+
+/* A list never overrules cash. */
 static void cash_expire(struct tl_walk *w, struct tl_reading_move *m)
 {
-    const struct tl_reading_move *twin = tl_walk_twin(w, m);
+    struct tl_reading_move *opposite = opposite_of(w, m);
 
-    if (twin != NULL && tl_move_is_pending(twin)) {
-        if (twin->until_on <= w->on)
-            m->shown_on = w->in->move[twin - w->in->move].shown_on = w->on;
+    if (opposite != NULL) {
+        m->missing = opposite->missing = false;
+        if (opposite->until_on <= w->on)
+            m->shown_on = opposite->shown_on = w->on;
     } else if (m->from_on <= w->on && !m->lacks_id &&
                llabs(tl_walk_unexplained(w, m)) >= llabs(m->minor - m->commission_minor)) {
         lapse(w, m);
@@ -661,7 +683,8 @@ static void windows_end(struct tl_walk *w)
             w->move[m - w->in->move].strayed_to = 0;
         if (!tl_move_is_pending(m) || m->on > w->on)
             continue;
-        if (is_forced(w, m) || (cash && is_invisible(w, m)) || (lapses && m->until_on <= w->on))
+        if (is_forced(w, m) || (cash && is_invisible(w, m) && opposite_of(w, m) == NULL) ||
+            (lapses && m->until_on <= w->on))
             lapse(w, m);
         else if (cash && m->until_on <= w->on)
             cash_expire(w, m);

@@ -21,6 +21,7 @@ struct tl_walk_move {
     int64_t owed_minor; /* its account's row before the list that showed it */
     /* Within its window, it was taken for this other invoice's change, counted from 1; or 0. */
     size_t strayed_to;
+    bool recalled; /* from there, so it goes back if its own row does not need it */
 };
 
 /* A change in a row that no movement explains. */
