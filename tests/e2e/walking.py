@@ -31,6 +31,12 @@ EXCUSED = (r"offers: /settings/experiments/new: .*Each arm needs",)
 # These forms do not depend on how an open debt stands, so they are sent only for a plain debt and for closed ones.
 PLAIN_FORMS = {"note", "document", "invoice", "address", "number", "consent", "consent-end", "code", "complaint", "hours", "itemization"}
 
+
+def kind_of(path):
+    """The pages of all templates are of one kind too, and so are those of all batches of letters and all receipts."""
+    return paging.kind_of(re.sub(r"(/templates|/letters)/(e[ns]/)?[\w-]+|(/receipts)/.*", lambda found: f"{found[1] or found[3]}/*", path))
+
+
 # ---- words ----
 
 
