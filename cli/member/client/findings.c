@@ -86,7 +86,8 @@ bool tl_contract_says(const char *text, enum tl_contract_sentence sentence)
         [TL_SAYS_DAY_NOT_OVER] = TL_DAY_NOT_OVER_SAYS,
         [TL_SAYS_TOO_MANY_DISPUTES] = "too many open disputes to follow each one",
         [TL_SAYS_OFFER_TOO_SHORT] = "an offer must not expire within the validation period",
-        [TL_SAYS_OFFER_NEEDS_OWNER] = "the offer is below the holder's authority to settle",
+        [TL_SAYS_OFFER_NEEDS_OWNER] =
+            "the offer is below the holder's authority to settle, so the owner must make it",
         [TL_SAYS_OFFER_HAS_NO_GATE] = "no gate of the policy lets the holder offer this",
         [TL_SAYS_NO_SUIT_APPROVED] = "the owner has not approved a suit",
         [TL_SAYS_NO_PROTECTION] = "no such protection is on record",
