@@ -64,8 +64,8 @@ def walk_agency(build, _rng):
                 "history": ("paid.csv", HISTORY), "case": "A-2", "party": "Birch Gym", "commission": "20", "hours": "06:00-07:30",
             }, {
                 "/settlement": {"amount_minor": "850.00", "pay_by": "2070-08-30"}, "/plan-change": {"amount_minor": "300.00", "first_on": "2070-07-25"},
-                "/itemization": {"balance_minor": "900.00", "itemized_on": "2070-03-15"}, "/suit-residence": {"state": "TX"}, "/states/.*/row": {"id": lambda: f"tx-{next(numbers)}"}, "/forms/link": {"customer": "Ann Quillxd", "other": "Ann Quillyd"}, "/forms/unlink": {"other": "C102"}, "/plan-move": {"due_on": "2070-07-25"}, "/address": {"phone": "512-555-0199"},
-                "/ask-client": {"kind": "settlement", "amount_minor": "400.00", "until": "2070-08-30"},
+                "/itemization": {"type": "statement", "balance_minor": "900.00", "itemized_on": "2070-03-15"}, "/suit-residence": {"state": "TX"}, "/states/.*/row": {"id": lambda: f"tx-{next(numbers)}", "text": "You may call our office.", "source": "Tex. Fin. Code 392"}, "/dispute-end": {"outcome": "upheld"}, "/forms/link": {"customer": "Ann Quillxd", "other": "Ann Quillyd"}, "/forms/unlink": {"other": "C102"}, "/plan-move": {"due_on": "2070-07-25"}, "/address": {"phone": "512-555-0199"},
+                "/ask-client$": {"kind": "verification"}, "/ask-client": {"kind": "settlement", "amount_minor": "400.00", "until": "2070-08-30"},
                 "/settings/tokens$": {"name": "billing"}, "/collector-rule": {"team": "lee.collector"}, "/campaigns": {"percent": "60"},
                 "/experiments/new": {"value": "15"}, "/forms/payment": {"case": "A-2"}, "/customers/.*/credit": {"limit_minor": "9000"},
                 "/contact$": {"email": lambda: f"lee{next(numbers)}@example.com"}, "/customers/new": {"name": lambda: f"Kestrel Farm {next(numbers)}"},

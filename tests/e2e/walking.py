@@ -103,7 +103,7 @@ def buttons(page):
 
 class Walk:
     """`typed` has valid input by a field's name, which is used where a field is required and empty.  `typed_for` has more by a
-    pattern of the form's name, which is used wherever the form has such a field.  A value may be a function of no arguments.
+    pattern of the form's name, which is used wherever the form has such a field and offers such a choice.  A value may be a function of no arguments.
     `foreign` has a pattern of more words that this reader must not meet, and one of the paths where they are in place."""
 
     def __init__(self, today, typed, typed_for, foreign=(r"$^", "")):
@@ -159,8 +159,10 @@ class Walk:
         values |= {key: boxes[0] for key in names & {"customer", "rights", "document"} if boxes}
         if "letter" in names and (values.get("letter") or given.get("letter")) != "verification":
             values.pop("document", None)
+        radios = {key: {field.get("value") for field in fields if field.get("name") == key}
+                  for key in {field.get("name") for field in fields if field.get("type") == "radio"}}
         for pattern, more in self.typed_for.items():
-            if re.search(pattern, name):
+            if re.search(pattern, name) and all(value in radios[key] for key, value in more.items() if key in radios):
                 values |= {key: value for key, value in more.items() if key in names}
         return {key: value() if callable(value) else value for key, value in values.items()}
 

@@ -11,7 +11,7 @@
 
 void tl_line_law(struct tl_line *line, uint8_t law)
 {
-    const char *cause = tl_permission_cause(law);
+    const char *cause = law == TL_LAW_HO_01 ? "a hold forbids it" : tl_permission_cause(law);
 
     tl_line_add(line, cause != NULL ? "" : "the rule is: ");
     tl_line_add(line, cause != NULL ? cause : tl_law_rule((enum tl_law)law)->says);

@@ -8,6 +8,7 @@
 #include "reporting/table.h"
 #include "workspace/parties.h"
 
+#include "tl/case_names.h"
 #include "tl/customer_roll.h"
 #include "tl/member_names.h"
 
@@ -40,6 +41,21 @@ static bool is_same(const char *one, const char *other)
 
 /* ---- customers ---- */
 
+/* A customer whose debts the server has yet to read has no record, and so its name is in a vault.
+ */
+static void add_missing_names(struct tl_page *page, const struct tl_json *rows)
+{
+    struct tl_json *nameless = tl_json_array();
+
+    TL_EACH_ITEM (row, rows)
+        if (tl_json_get(row, "name") == NULL && tl_json_get(row, "case") != NULL)
+            tl_json_add(nameless, tl_json_keep(row));
+    if (tl_json_count(nameless) > 0 &&
+        tl_case_names_add(page->ws, nameless, "case-list", &(struct tl_why){0}) != TL_OK)
+        tl_page_warn(page, "some names are missing, because the node does not answer");
+    tl_json_free(nameless);
+}
+
 /* Lends the rows of those whose record has all words of `text`, or without it, of those who owe
  * the most.  A picker is only an aid, so a failure gives none. */
 static const struct tl_json *customers(struct tl_page *page, const char *text)
@@ -55,6 +71,7 @@ static const struct tl_json *customers(struct tl_page *page, const char *text)
         tl_roll_list(page->ws, &request, sink, &(struct tl_why){0}) != TL_OK)
         return NULL;
     tl_page_saw(page, NULL);
+    add_missing_names(page, tl_json_get(tl_sink_tree_value(sink), "customers"));
     return tl_json_get(tl_sink_tree_value(sink), "customers");
 }
 
@@ -103,22 +120,28 @@ static void add_customers(struct tl_page *page, struct tl_json *parties, struct 
                                                     : tl_json_keep(tl_json_get(row, "name")));
 }
 
-/* The name without what full_name has added, which a record lacks. */
-static struct tl_json *to_search_for(const char *typed)
+/* The caller gets the rows that may fit: those whose record has the name, without what full_name
+ * has added to it, and those that the picker lists. */
+static struct tl_json *candidates(struct tl_page *page, const char *typed)
 {
     const char *added = strstr(typed, " (");
+    TL_TEXT(name, "%.*s", (int)(added != NULL ? (size_t)(added - typed) : strlen(typed)), typed);
+    const struct tl_json *lists[] = {customers(page, name),
+                                     tl_page_is_large(page) ? NULL : customers(page, NULL)};
+    struct tl_json *rows = tl_json_array();
 
-    return added != NULL ? tl_json_text(tl_bytes(typed, (size_t)(added - typed)))
-                         : tl_json_str(typed);
+    for (size_t i = 0; i < TL_COUNT(lists); i++)
+        TL_EACH_ITEM (row, lists[i])
+            tl_json_add(rows, tl_json_keep(row));
+    return rows;
 }
 
 static enum tl_status read_customer(struct tl_page *page, struct tl_json *parties,
                                     const char *typed, struct tl_json **out, struct tl_why *why)
 {
-    struct tl_json *words = to_search_for(typed);
     struct tl_json *numbers = tl_json_array();
     struct tl_json *full = tl_json_array();
-    const struct tl_json *rows = customers(page, tl_json_chars(words));
+    struct tl_json *rows = candidates(page, typed);
     enum tl_status status = TL_OK;
     bool named = false;
 
@@ -144,7 +167,7 @@ static enum tl_status read_customer(struct tl_page *page, struct tl_json *partie
                        TL_BRIEF(80, tl_json_chars(tl_json_at(full, tl_json_count(full) - 1u))));
     else if (named)
         *out = tl_json_keep(tl_json_at(numbers, 0));
-    tl_json_free(words);
+    tl_json_free(rows);
     tl_json_free(numbers);
     tl_json_free(full);
     return status;

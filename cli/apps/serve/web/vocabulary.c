@@ -22,6 +22,7 @@ static const struct term {
              {"case or invoice", "invoice", "account"},
              {"case", "invoice", "account"},
              {"cases", "invoices", "accounts"},
+             {"a deal", "a plan or settlement", "a plan or settlement"},
              {"credit hold", NULL, NULL},
              {"set a hold", "pause", NULL},
              {"set hold", "pause", NULL},

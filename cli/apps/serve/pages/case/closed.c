@@ -127,6 +127,19 @@ static void word_payment(struct tl_json *item, const struct tl_json *row, const 
                                       tl_json_get_str(row, "paid_on"))));
 }
 
+/* The personal data of a client's debt has the client's id for the creditor's name. */
+static void name_creditor(struct tl_page *page, const struct tl_json *file)
+{
+    TL_EACH_ITEM (field, tl_json_get(file, "person")) {
+        struct tl_json *row = tl_json_keep(field);
+
+        if (strncmp(tl_json_get_str(row, "field"), "creditor", strlen("creditor")) == 0)
+            tl_json_set(row, "value",
+                        tl_json_str(tl_page_member(page, tl_json_get_str(row, "value"))));
+        tl_json_free(row);
+    }
+}
+
 /* The template gets KEY.rows, unless the section is empty. */
 static void add_section(struct tl_page *page, const struct tl_json *file, const char *key,
                         void (*word)(struct tl_json *, const struct tl_json *, const char *))
@@ -196,6 +209,7 @@ void tl_closed_file_page(struct tl_page *page)
         tl_json_share_given(page->data, file, "case");
         add_section(page, file, "placements", word_placement);
         add_section(page, file, "payments", word_payment);
+        name_creditor(page, file);
         add_section(page, file, "person", word_field);
         add_section(page, file, "documents", word_document);
         add_section(page, file, "complaints", word_complaint);

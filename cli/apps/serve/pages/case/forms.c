@@ -244,6 +244,14 @@ static void narrow_choices(struct tl_json *offered, const struct tl_case_form *f
         tl_json_add(outcomes, tl_json_str("withdrawn"));
         tl_json_set(offered, "outcome", outcomes);
     }
+    if (form->operation == &tl_op_client_ask &&
+        tl_operation_obstacle(&tl_op_settle, "", s, false) != NULL) {
+        struct tl_json *kinds = tl_json_array();
+
+        tl_json_add(kinds, tl_json_str("verification"));
+        tl_json_add(kinds, tl_json_str("suit"));
+        tl_json_set(offered, "kind", kinds);
+    }
     if (form->operation == &tl_op_consumer_undo)
         tl_json_set(offered, "fact", tl_json_keep(tl_json_get(s, "reported")));
 }
