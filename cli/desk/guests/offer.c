@@ -32,11 +32,10 @@ void tl_guest_offer_problem(char text[TL_WHY_MAX], const char *verb, const char 
     TL_TEXT(area, "%.*s", (int)place.len, place.len > 0 ? (const char *)place.ptr : "");
 
     if (lacks_license(rule, reason))
-        tl_shorten(
-            text, TL_WHY_MAX,
-            "the account %s recorded, but your agency has not entered its license or "
-            "the rules for %s; it sees that, and you can place the account once it has",
-            verb, place.len > 0 ? tl_area_name(name, area) : "its state");
+        tl_shorten(text, TL_WHY_MAX,
+                   "the account %s recorded, but your agency has not entered its license or "
+                   "the rules for %s; it sees that, and you can place the account once it has",
+                   verb, place.len > 0 ? tl_area_name(name, area) : "its state");
     else
         tl_shorten(text, TL_WHY_MAX, "the account %s recorded, but cannot be placed now: %s", verb,
                    reason);

@@ -34,7 +34,7 @@ enum tl_clause_mark {
     TL_CLAUSE_CLASSES,
     TL_CLAUSE_QUESTION = TL_CLAUSE_CLASSES, /* its sentence ends with a question mark */
     TL_CLAUSE_EMPTY,                        /* it has nothing but small talk and names */
-    TL_CLAUSE_CONTRAST, /* it follows "but" */
+    TL_CLAUSE_CONTRAST,                     /* it follows "but" */
     TL_CLAUSE_ELSEWHERE,                    /* it may pay somebody else, or for something else */
     TL_CLAUSE_UNREAD                        /* it is too long, or has a value with two readings */
 };

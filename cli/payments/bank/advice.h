@@ -37,6 +37,8 @@ extern const struct tl_column tl_advice_columns[];
 /* The caller owns the row.  `id` is NULL without a register. */
 struct tl_json *tl_advice_row(const struct tl_bank_session *b, const struct tl_bank_line *advice,
                               const char *id);
+/* The same for a row of the table bank_advice. */
+struct tl_json *tl_advice_stored_row(struct tl_bank_session *b, const struct tl_db_row *found);
 /* The caller gets the "lines" of the entry's advice, or else those in the bank's own text. */
 struct tl_json *tl_advice_lines_of(struct tl_bank_session *b, const struct tl_bank_item *item);
 
