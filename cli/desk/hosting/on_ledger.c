@@ -1,6 +1,7 @@
 /* Reads what the ledger has of a guest, and writes what it lacks. */
 #include "private.h"
 
+#include "base/mem.h"
 #include "base/today.h"
 #include "post/checked.h"
 #include "reporting/table.h"
@@ -123,6 +124,47 @@ static enum tl_status set_standing(struct tl_workspace *ws, uint32_t guest, bool
     return status;
 }
 
+/* The host proposes, and the guest accepts by stating the same. */
+static enum tl_status both_state(struct tl_workspace *ws, const struct tl_guest_row *row,
+                                 struct tl_body_mandate body, struct tl_why *why)
+{
+    struct tl_party_name name;
+    struct mandates all;
+    enum tl_status status = tl_mandates_read(&all, ws, why);
+    bool agreed;
+
+    tl_guest_name(row->number, &name);
+    body.active = true;
+    body.settle_percent = row->terms.settle_percent;
+    body.member = tl_bytes_str(name.id);
+    body.collects = tl_is_client(row->number);
+    agreed = status == TL_OK && tl_mandate_with(&all, name.id, body.collects)->agreed.active;
+    tl_mem_free(all.item);
+    if (status != TL_OK || agreed)
+        return status;
+    status = tl_hosted_post(ws, TL_ENTRY_MANDATE, &body, why);
+    body.member = tl_bytes_str(ws->key.member);
+    body.collects = !body.collects;
+    tl_workspace_act_for(ws, row->number);
+    if (status == TL_OK)
+        status = tl_hosted_post(ws, TL_ENTRY_MANDATE, &body, why);
+    tl_workspace_act_for(ws, 0);
+    return status;
+}
+
+/* Begins the mandate of an accepted invitation.  A repeat adds nothing. */
+static enum tl_status agree_on_powers(struct tl_workspace *ws, const struct tl_guest_row *row,
+                                      struct tl_why *why)
+{
+    struct tl_json *powers = tl_invited_powers(ws, row->number);
+    enum tl_status status = tl_db_status(ws->records.db, why);
+
+    if (status == TL_OK && powers != NULL)
+        status = both_state(ws, row, tl_powers_of_json(powers), why);
+    tl_json_free(powers);
+    return status;
+}
+
 static enum tl_status publish(struct tl_workspace *ws, const struct tl_guest_row *row,
                               struct tl_why *why)
 {
@@ -138,7 +180,7 @@ static enum tl_status publish(struct tl_workspace *ws, const struct tl_guest_row
     if (wanted.active != last.active || !tl_hosted_terms_equal(&wanted.terms, &last.terms))
         status = post_guest(ws, &wanted, why);
     if (status == TL_OK && row->state == TL_GUEST_ACTIVE && row->accepted_s == 0)
-        status = tl_invited_powers_agree(ws, row, why);
+        status = agree_on_powers(ws, row, why);
     if (status != TL_OK || tl_is_client(row->number) || !wanted.active)
         return status;
     return set_standing(ws, row->number, row->state == TL_GUEST_ACTIVE, why);

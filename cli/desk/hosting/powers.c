@@ -2,7 +2,6 @@
 #include "private.h"
 
 #include "base/currency.h"
-#include "base/mem.h"
 #include "cases/itemization.h"
 #include "records/states.h"
 
@@ -112,8 +111,7 @@ static enum tl_status invited_put(struct tl_workspace *ws, uint32_t guest,
     return tl_state_item_put(&ws->records, &(struct tl_state_item){INVITED, name.id, powers}, why);
 }
 
-/* The caller gets them.  NULL: the invitation begins no mandate. */
-static struct tl_json *invited_get(struct tl_workspace *ws, uint32_t guest)
+struct tl_json *tl_invited_powers(struct tl_workspace *ws, uint32_t guest)
 {
     struct tl_party_name name;
     struct tl_json *items;
@@ -146,51 +144,11 @@ void tl_invited_powers_json(struct tl_json *to, struct tl_workspace *ws,
                             const struct tl_guest_row *row)
 {
     const struct tl_mandate_terms without = tl_powers_without_mandate(0);
-    struct tl_json *powers = invited_get(ws, row->number);
+    struct tl_json *powers = tl_invited_powers(ws, row->number);
 
     tl_powers_json(to, &without);
     TL_EACH_MEMBER (member, powers)
         tl_json_share(to, powers, member.key);
     tl_json_set_int(to, "settle_percent", row->offered.settle_percent);
     tl_json_free(powers);
-}
-
-/* The host proposes, and the guest accepts by stating the same. */
-static enum tl_status both_state(struct tl_workspace *ws, const struct tl_guest_row *row,
-                                 struct tl_body_mandate body, struct tl_why *why)
-{
-    struct tl_party_name name;
-    struct mandates all;
-    enum tl_status status = tl_mandates_read(&all, ws, why);
-    bool agreed;
-
-    tl_guest_name(row->number, &name);
-    body.active = true;
-    body.settle_percent = row->terms.settle_percent;
-    body.member = tl_bytes_str(name.id);
-    body.collects = tl_is_client(row->number);
-    agreed = status == TL_OK && tl_mandate_with(&all, name.id, body.collects)->agreed.active;
-    tl_mem_free(all.item);
-    if (status != TL_OK || agreed)
-        return status;
-    status = tl_hosted_post(ws, TL_ENTRY_MANDATE, &body, why);
-    body.member = tl_bytes_str(ws->key.member);
-    body.collects = !body.collects;
-    tl_workspace_act_for(ws, row->number);
-    if (status == TL_OK)
-        status = tl_hosted_post(ws, TL_ENTRY_MANDATE, &body, why);
-    tl_workspace_act_for(ws, 0);
-    return status;
-}
-
-enum tl_status tl_invited_powers_agree(struct tl_workspace *ws, const struct tl_guest_row *row,
-                                       struct tl_why *why)
-{
-    struct tl_json *powers = invited_get(ws, row->number);
-    enum tl_status status = tl_db_status(ws->records.db, why);
-
-    if (status == TL_OK && powers != NULL)
-        status = both_state(ws, row, tl_powers_of_json(powers), why);
-    tl_json_free(powers);
-    return status;
 }

@@ -112,15 +112,13 @@ struct tl_body_mandate tl_powers_of_json(const struct tl_json *body);
 
 /* An invitation that gives a power begins a mandate when it is accepted.  The records must be open.
  * tl_invited_powers_json sets the powers that the guest's acceptance will bring, also without one.
- * tl_invited_powers_agree needs a workspace that acts for the host, and a repeat adds nothing. */
+ * tl_invited_powers gives the caller those that were kept, or NULL if it begins no mandate. */
 TL_MUST_USE enum tl_status tl_invited_powers_keep(struct tl_workspace *ws,
                                                   const struct tl_arguments *in, uint32_t guest,
                                                   struct tl_why *why);
 void tl_invited_powers_json(struct tl_json *to, struct tl_workspace *ws,
                             const struct tl_guest_row *row);
-TL_MUST_USE enum tl_status tl_invited_powers_agree(struct tl_workspace *ws,
-                                                   const struct tl_guest_row *row,
-                                                   struct tl_why *why);
+struct tl_json *tl_invited_powers(struct tl_workspace *ws, uint32_t guest);
 
 /* ---- accept.c ---- */
 
