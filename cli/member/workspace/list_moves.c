@@ -34,6 +34,12 @@ struct move_loader {
     size_t first; /* of the case's movements */
 };
 
+bool tl_case_has_moves(const struct tl_case *c)
+{
+    return c->payments > 0 || c->movements.count > 0 || c->list_base_on != TL_DATE_NONE ||
+           c->paid_minor > 0 || c->disputes_upheld > 0 || !tl_listing_follows(c);
+}
+
 static const char *text_of(const struct tl_db_row *row, const char *column)
 {
     return tl_cell_chars(tl_row_cell(row, column));

@@ -22,12 +22,6 @@ struct books_loader {
     size_t stated_cap;
 };
 
-bool tl_case_has_moves(const struct tl_case *c)
-{
-    return c->payments > 0 || c->movements.count > 0 || c->list_base_on != TL_DATE_NONE ||
-           c->paid_minor > 0 || c->disputes_upheld > 0 || !tl_listing_follows(c);
-}
-
 /* ---- the newest list ---- */
 
 static enum tl_habit habit_of(const struct tl_payer_books *b, enum tl_books_ask kind)

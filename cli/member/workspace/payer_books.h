@@ -96,6 +96,11 @@ bool tl_payer_books_decide(const struct tl_payer_books *books, size_t place);
 /* By how much the ledger's balance of that case has to change. */
 int64_t tl_payer_books_gap(const struct tl_payer_books *books, size_t place);
 
+/* bounds.c: the money in that question about the case, unless staff have dismissed it; or 0. */
+int64_t tl_books_asked_minor(const struct tl_payer_books *books, size_t place,
+                             enum tl_books_ask kind);
+bool tl_books_is_asked(const struct tl_payer_books *books, size_t place);
+
 /* Gives the plan for the LISTED entry that brings the case to the estimate.  `row` is as stated. */
 struct tl_listing_plan tl_books_aim(const struct tl_case *c, int32_t on, struct tl_body_listed row,
                                     const struct tl_reading_account *estimate);

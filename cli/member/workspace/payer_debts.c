@@ -1,5 +1,4 @@
 /* Reads a payer's cases, and who each belongs to. */
-#include "payer_books.h"
 #include "private.h"
 
 #include "base/among.h"
@@ -337,7 +336,6 @@ void tl_payer_debts_free(struct tl_payer_debts *payer)
         return;
     tl_json_free(payer->customers);
     tl_json_free(payer->on_way);
-    tl_payer_books_free(payer->books);
     tl_mem_free(payer->item);
     tl_mem_free(payer);
 }

@@ -1,5 +1,6 @@
 /* Sets a payer's credit against its debts, the oldest first. */
 
+#include "payer_books.h"
 #include "private.h"
 #include "same_payment.h"
 
@@ -84,13 +85,20 @@ static const struct tl_payer_debt *find(const struct tl_payer_debts *payer, cons
     return payer != NULL ? TL_FIND(payer->item, payer->count, tl_id_order, id) : NULL;
 }
 
+static void payer_forget(struct tl_positions *all)
+{
+    if (all->payer != NULL)
+        tl_payer_books_free(all->payer->books);
+    tl_payer_debts_free(all->payer);
+}
+
 const struct tl_payer_debt *tl_position_debt(struct tl_positions *all, const struct tl_id *id)
 {
     const struct tl_payer_debt *debt = find(all->payer, id);
 
     if (debt != NULL || (all->payer != NULL && tl_payer_debts_span(all->payer, all->book, id)))
         return debt;
-    tl_payer_debts_free(all->payer);
+    payer_forget(all);
     all->payer = tl_payer_debts_read(all, id, TL_DATE_NONE);
     work_out(all->payer);
     return find(all->payer, id);
@@ -210,7 +218,7 @@ struct tl_json *tl_positions_offsets(struct tl_positions *all)
 
 void tl_positions_free(struct tl_positions *all)
 {
-    tl_payer_debts_free(all->payer);
+    payer_forget(all);
     tl_json_free(all->known);
     all->payer = NULL;
     all->known = NULL;

@@ -53,17 +53,6 @@ static bool follows_erased(const struct tl_list_debt *debt, const struct tl_case
            item->issued_on != c->opened_on && item->due_on != debt->due_on;
 }
 
-static bool day_fits(int32_t day)
-{
-    return day == TL_DATE_NONE || (day >= TL_DATE_MIN && day <= TL_DATE_MAX);
-}
-
-bool tl_list_item_fits(const struct tl_open_item *item)
-{
-    return day_fits(item->issued_on) && day_fits(item->due_on) &&
-           llabs(item->open_minor) <= TL_AMOUNT_MAX && llabs(item->original_minor) <= TL_AMOUNT_MAX;
-}
-
 /* The owner switched them on, knowing that the lists lack them. */
 static bool has_only_late_fees(const struct tl_reconcile *r, const struct tl_case *c)
 {

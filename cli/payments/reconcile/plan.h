@@ -389,8 +389,6 @@ TL_MUST_USE enum tl_status tl_list_lost_find(struct tl_reconcile *r, struct tl_w
 
 /* compare.c */
 TL_MUST_USE enum tl_status tl_list_compare(struct tl_reconcile *r, struct tl_why *why);
-/* The ledger can store its dates and amounts. */
-bool tl_list_item_fits(const struct tl_open_item *item);
 
 /* losses.c */
 /* It makes the debt's difference a write-off, if its row says so. */
@@ -425,6 +423,8 @@ TL_MUST_USE enum tl_status tl_list_reassigned_finish(struct tl_reconcile *r, str
 /* scope.c */
 void tl_list_currencies_find(struct tl_reconcile *r);
 bool tl_list_debt_in_scope(const struct tl_reconcile *r, const struct tl_list_debt *debt);
+/* The ledger can store its dates and amounts. */
+bool tl_list_item_fits(const struct tl_open_item *item);
 bool tl_list_debt_is_blocked(const struct tl_list_debt *debt);
 /* Its row is surely about this debt, and is not refused. */
 bool tl_list_debt_is_named(const struct tl_list_debt *debt);

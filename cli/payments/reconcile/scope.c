@@ -40,6 +40,17 @@ bool tl_list_debt_is_newer(const struct tl_reconcile *r, const struct tl_list_de
     return c->opened_on > r->as_of && (!debt->listed || r->as_of < r->run.list_on);
 }
 
+static bool day_fits(int32_t day)
+{
+    return day == TL_DATE_NONE || (day >= TL_DATE_MIN && day <= TL_DATE_MAX);
+}
+
+bool tl_list_item_fits(const struct tl_open_item *item)
+{
+    return day_fits(item->issued_on) && day_fits(item->due_on) &&
+           llabs(item->open_minor) <= TL_AMOUNT_MAX && llabs(item->original_minor) <= TL_AMOUNT_MAX;
+}
+
 bool tl_list_debt_is_blocked(const struct tl_list_debt *debt)
 {
     return debt->difference.protection != NULL && !debt->released;
