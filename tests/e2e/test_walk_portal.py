@@ -9,7 +9,8 @@ from walking import Walk, buttons, kind_of
 
 TYPED = {"words": "Please look into this.", "message": "What do I owe?", "email": "new@example.com", "phone": "512-555-0177", "street": "9 Oak Street",
          "city": "Austin", "state": "TX", "postcode": "78701", "amount": "50.00", "lawyer": "Lee Law", "reach": "lee@example.com"}
-TYPED_FOR = {"/contact/channels": {"stop_call": "yes"}, "/budget": {"income": "3000", "home": "1200", "food": "500"}, "/promise": {"date": today(7)}}
+TYPED_FOR = {"/contact/channels": {"stop_call": "yes"}, "/budget": {"income": "3000", "home": "1200", "food": "500"}, "/promise": {"date": today(7)},
+             "/plan/": {"date": today(8), "first": today(8)}, "/evidence": {"words": "Here is more."}}
 STATES = {"open": (), "on a plan": ("plan", "{}", "--installments", "3", "--first", today(5)), "disputed": ("dispute", "{}", "--reason", "amount"),
           "paid": ("pay", "{}", "900.00")}
 PEOPLE = 24  # of each kind, because many forms change what a debtor is offered
