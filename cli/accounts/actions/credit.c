@@ -109,7 +109,7 @@ size_t tl_act_credit_case(struct tl_action_session *a, const char *number)
 /* Its reference no longer stands, or the request would have been a repeat. */
 static bool is_undone_memo(const struct tl_act_debt *debt, const char *ref)
 {
-    return debt->c.principal_charged_minor == 0 && tl_case_net(&debt->c) == 0 &&
+    return ref != NULL && debt->c.principal_charged_minor == 0 && tl_case_net(&debt->c) == 0 &&
            debt->c.list_rows.count == 0 && strcmp(debt->number, ref) == 0;
 }
 

@@ -377,6 +377,17 @@ static void store_hold(struct tl_action_session *a, bool release, uint32_t bit, 
                 "it does not cover the jobs with an address of their own: %s", a->apart);
 }
 
+/* A hold is released where it was set: on the customer, or on the one that a job belongs to. */
+static void check_release(struct tl_action_session *a, bool on_customer, bool on_parent)
+{
+    if (on_parent && !(a->whole && on_customer))
+        tl_act_fail(a, TL_ERR_REFUSED, NULL,
+                    "the hold is on the customer that this job belongs to; release that customer");
+    if (!a->whole && on_customer)
+        tl_act_fail(a, TL_ERR_REFUSED, NULL,
+                    "the hold is on all of the customer's debts; release the customer");
+}
+
 enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *request,
                        struct tl_sink *sink, struct tl_why *why)
 {
@@ -397,12 +408,8 @@ enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *re
         held = tl_held_customer_holds(a.records, held_customer(&a));
         inherited = holds_from_parent(&a);
     }
-    if (request->release && (inherited >> kind & 1u) != 0 && !(a.whole && (held >> kind & 1u) != 0))
-        tl_act_fail(&a, TL_ERR_REFUSED, NULL,
-                    "the hold is on the customer that this job belongs to; release that customer");
-    if (!a.whole && request->release && (held >> kind & 1u) != 0)
-        tl_act_fail(&a, TL_ERR_REFUSED, NULL,
-                    "the hold is on all of the customer's debts; release the customer");
+    if (request->release)
+        check_release(&a, (held >> kind & 1u) != 0, (inherited >> kind & 1u) != 0);
     tl_act_name(&a, request->release ? "release" : "hold", kind);
     if (!request->release)
         tl_act_doubt_closed(&a);
