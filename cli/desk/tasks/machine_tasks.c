@@ -14,23 +14,6 @@
 
 #define COLLECTS (TL_CAN_PERSONAL | TL_CAN_COLLECT)
 
-/* Who may open the page at which something is mended. */
-unsigned tl_task_page_needs(const char *page)
-{
-    static const struct {
-        const char *start;
-        unsigned can;
-    } pages[] = {{"/settings/state", TL_CAN_DECIDE}, {"/settings/backups", TL_CAN_ADMIN},
-                 {"/settings/cards", TL_CAN_ADMIN},  {"/settings", TL_CAN_MANAGE},
-                 {"/money", TL_CAN_BOOKKEEP},        {"/compliance/bureaus", TL_CAN_OVERSEE},
-                 {"/forms/facts", TL_CAN_DECIDE}};
-
-    for (size_t i = 0; i < TL_COUNT(pages); i++)
-        if (strncmp(page, pages[i].start, strlen(pages[i].start)) == 0)
-            return pages[i].can;
-    return TL_CAN_VIEW;
-}
-
 /* ---- the gate ---- */
 
 /* A hold of single debts ends by itself as a rule, and needs a person once it is past its patience.

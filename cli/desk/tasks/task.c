@@ -1,4 +1,4 @@
-/* Adds one row to the list. */
+/* Adds one row to the list, and says who may act on it. */
 #include "tasks.h"
 
 #include <stdarg.h>
@@ -30,4 +30,21 @@ void tl_task_count(struct tl_tasks *t, struct tl_task task, int64_t count, const
         task.mark = count;
     if (count > 0)
         tl_task_add(t, &task, "%" PRId64 " %s", count, count == 1 ? one : many);
+}
+
+/* Who may open the page at which something is mended. */
+unsigned tl_task_page_needs(const char *page)
+{
+    static const struct {
+        const char *start;
+        unsigned can;
+    } pages[] = {{"/settings/state", TL_CAN_DECIDE}, {"/settings/backups", TL_CAN_ADMIN},
+                 {"/settings/cards", TL_CAN_ADMIN},  {"/settings", TL_CAN_MANAGE},
+                 {"/money", TL_CAN_BOOKKEEP},        {"/compliance/bureaus", TL_CAN_OVERSEE},
+                 {"/forms/facts", TL_CAN_DECIDE}};
+
+    for (size_t i = 0; i < TL_COUNT(pages); i++)
+        if (strncmp(page, pages[i].start, strlen(pages[i].start)) == 0)
+            return pages[i].can;
+    return TL_CAN_VIEW;
 }
