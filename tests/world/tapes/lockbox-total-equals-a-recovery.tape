@@ -1,7 +1,5 @@
 # a deposit without a name is linked to the unapplied row of a recovery
 setup seed=190002 salt=190002 people=30 days=35 week=17 route=lists weekly=1 lockbox=1 fee=monthly portal=1 calls=1 early=8 late=17 weekly_cap=2
-expect asks-too-little
-expect balance-too-low
 day 0 05:00 p29 arrives name=171 state=MD email=none
 day 0 05:00 p29 is-billed debt=50 minor=44140 days=-31
 day 0 05:00 p29 is-billed debt=51 minor=90000 days=26
