@@ -111,6 +111,16 @@ static bool is_barred(const struct tl_json *channels, enum tl_way way)
     return false;
 }
 
+/* Without the person nothing is known of consent, which only a business need not give. */
+static bool takes_email(struct tl_timeline *t, const struct tl_work_person *person,
+                        const struct tl_json *channels)
+{
+    if (person == NULL)
+        return t->c.debt_class != TL_DEBT_CONSUMER && tl_receivable_holds(&t->c) == 0;
+    return person->email[0] != '\0' && !is_stopped(t, person->email, TL_WAY_EMAIL) &&
+           !is_barred(channels, TL_WAY_EMAIL);
+}
+
 static bool takes_debits(struct tl_timeline *t)
 {
     struct tl_originator originator = {.set = false};
@@ -146,10 +156,8 @@ static void set_messages(struct tl_timeline *t, struct tl_json *row,
     const struct tl_due *due = tl_due_add_case(&list, t->book, &t->c.id);
     struct tl_send_rules rules = {.letters = false};
     const bool sends = tl_send_rules_take(&rules, tl_json_get(copy, "rules")) && due != NULL;
-    const bool emails = sends && !tl_json_has_str(copy, "from", "") &&
-                        (person == NULL || (person->email[0] != '\0' &&
-                                            !is_stopped(t, person->email, TL_WAY_EMAIL))) &&
-                        !is_barred(channels, TL_WAY_EMAIL);
+    const bool emails =
+        sends && !tl_json_has_str(copy, "from", "") && takes_email(t, person, channels);
     const bool asks = sends && !due->untold && !due->disputed;
     const bool links =
         asks && (rules.links ? !due->barred : tl_sender_of_copy(copy).pay_url != NULL);
