@@ -43,7 +43,8 @@ void tl_books_questions_keep(const struct tl_payer_books *books, struct tl_json 
             continue;
         tl_json_set_int(doubted, id, 1);
         for (enum tl_books_ask kind = 0; kind < TL_ASKS; kind++)
-            question_keep(books, i, kind, tl_books_asked_minor(books, i, kind), a->ask[kind].on);
+            question_keep(books, i, (int)kind, tl_books_asked_minor(books, i, kind),
+                          a->ask[kind].on);
         question_keep(books, i, DOUBT, doubt, a->doubt_on);
         TL_CASE_OF (c, books->book, id)
             tl_certain_holds_keep(

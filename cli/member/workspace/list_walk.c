@@ -510,7 +510,7 @@ static void match(struct tl_walk *w, struct tl_reading_move *m, size_t from, boo
 /* Some of the open movements that have one sign. */
 struct selection {
     const struct tl_reading_move *like;
-    enum { ALONE, SAME_DAY, UP_TO_DAY } which;
+    enum selected { ALONE, SAME_DAY, UP_TO_DAY } which;
 };
 
 static bool is_selected(const struct tl_walk *w, struct selection s,
@@ -561,7 +561,7 @@ static void moves_match(struct tl_walk *w, bool rises)
 
     for (size_t i = w->today; i < w->changes; i++)
         any = any || (rises ? w->change[i].minor > 0 : w->change[i].minor < 0);
-    for (int which = ALONE; which <= UP_TO_DAY && any; which++)
+    for (enum selected which = ALONE; which <= UP_TO_DAY && any; which++)
         for (const struct tl_reading_move *m = w->in->move; m < w->in->move + w->in->moves; m++)
             if ((is_open(w, m) ||
                  (m->typed && may_be_early(w, m) && is_gone(&w->in->account[m->account]))) &&

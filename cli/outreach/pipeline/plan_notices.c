@@ -473,7 +473,7 @@ static int32_t supposed_end(const struct notice_search *all, const struct tl_cas
         return TL_DATE_NONE;
     policy = tl_book_policy_fetch(book, &c->policy);
     day = policy != NULL ? judged_on(book, policy, c) : TL_DATE_MAX;
-    if (day > book->closed_on)
+    if (policy == NULL || day > book->closed_on)
         return TL_DATE_NONE;
     if (c->deal == TL_DEAL_PLAN && policy->confirm_days > 0)
         counted += tl_shared_difference(&all->shared, c, false);

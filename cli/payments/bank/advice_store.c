@@ -112,7 +112,8 @@ static void take(struct tl_bank_session *b, struct tl_advice *advice, const stru
                                          .fee_minor = tl_row_int(row, "fee_minor"),
                                          .method = (enum tl_pay_method)tl_row_int(row, "method"),
                                          .detail = (uint32_t)tl_row_int(row, "batch")};
-    tl_bank_session_unseal_line(b, advice->id, tl_row_cell(row, "sealed"), &advice->line);
+    tl_bank_session_unseal_line(b, tl_cell_chars(tl_row_cell(row, "id")),
+                                tl_row_cell(row, "sealed"), &advice->line);
     advice->line.batch_ref = tl_texts_keep(pool, tl_row_bytes(row, "deposit"));
     advice->mailed = tl_row_int(row, "mailed") != 0;
     advice->entry = tl_texts_keep(pool, tl_row_bytes(row, "entry"));
