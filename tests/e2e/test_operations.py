@@ -72,7 +72,7 @@ def story():
         Step("pay reverse {B} --ref CHK-3 --reason bounced", b | {"payment": "CHK-3", "reason": "bounced"}),
         Step(f"credit {{B}} 5 --date {soon}", b | {"amount_minor": 500, "date": soon}, refused="in the future"),
         Step("credit {B} '5 USD' --reason insurance", b | {"amount_minor": 500, "reason": "insurance"}, fields={"amount_minor": "5 USD"}),
-        Step("credit {B} 3 --ref CM-3", b | {"amount_minor": 300, "ref": "CM-3"}),
+        Step("credit {B} 3 --ref CM-3", b | {"amount_minor": 300, "ref": "CM-3"}, fields={"reason": "goodwill"}),
         Step("credit undo {B} --credit none", b | {"credit": "none"}, refused="has no credit with that reference"),
         Step("credit undo {B} --credit CM-3", b | {"credit": "CM-3"}),
         Step("write-off {B} 9000", b | {"amount_minor": 900000}, refused="is owed on"),
@@ -125,10 +125,11 @@ def story():
         Step("person hours {B} early", b | {"hours": "early"}, refused="06:00-07:30"),
         Step("person hours {B} 06:00-07:30", b | {"hours": "06:00-07:30"}, warned="does not cover 1 other open debt"),
         Step("person report {K} bankrupt --chapter 8", k | {"fact": "bankrupt", "chapter": 8}, refused="the chapter is 7, 9"),
-        Step("person undo {K} cease error", k | {"fact": "cease", "reason": "error"}, refused="is not on record"),
         Step("person report {B} cease", b | {"fact": "cease"}, warned="does not cover 1 other open debt"),
+        Step("person undo {K} bankrupt error", k | {"fact": "bankrupt", "reason": "error"}, refused="is not on record"),
         Step("person undo {B} cease ended", b | {"fact": "cease", "reason": "ended"}),
-        Step("credit {C} 9000", c | {"amount_minor": 900000}, doubted="9,000.00 USD is more than the 850.00 USD that is owed"),
+        Step("credit {C} 9000", c | {"amount_minor": 900000}, doubted="9,000.00 USD is more than the 850.00 USD that is owed",
+             fields={"reason": "goodwill"}),
         Step("facts answer --case {B} --kind rent", b | {"kind": "rent"}),
         Step(f"facts answer --case {{B}} --incurred-on {soon}", b | {"incurred_on": soon}, refused="in the future"),
         Step(f"time-limit {{B}} {past}", b | {"until": past}),
@@ -406,7 +407,7 @@ def twins(desk):
     """A form and an Idempotency-Key bring a new reference each time, which must not hide that an entry equals an earlier one."""
     names = {"A": "T-1", "K": "T"}
     desk.api(invoice("{A}", 10000), names)
-    for step in (Step("credit {A} 5", {"case": "{A}", "amount_minor": 500}),
+    for step in (Step("credit {A} 5", {"case": "{A}", "amount_minor": 500}, fields={"reason": "goodwill"}),
                  Step("dispute {A} --reason goods", {"case": "{A}", "reason": "goods"}),
                  Step("complaint {A}", {"case": "{A}"})):
         desk.command(step, names)

@@ -338,7 +338,7 @@ def check_creditor(story, server):
     manager, viewer = paging.sign_in(server, "manager"), paging.sign_in(server, "viewer")
     page = manager.get("/portfolio").has("in USD", "Which agency recovers more?", "gentle, version 1", PEOPLE[1])
     dollars = [debt for debt in story.debts if debt.currency == "USD" and debt.owed]
-    page.has(f"{len(dollars)} open cases").lacks("left you may be missing")
+    page.has(f"{len(dollars)} open accounts").lacks("left you may be missing")
     rows = [row for row in report(story.node, "agency") if row["currency"] == "USD" and not row["total"]]
     best, second = sorted(rows, key=lambda row: -row["recovery_bp"])
     page.has(f"this period, {best['agency']} recovered the largest share" if best["recovery_bp"] // 10 > second["recovery_bp"] // 10 else "No agency is ahead",
