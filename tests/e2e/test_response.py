@@ -41,6 +41,8 @@ def response(build, _):
 
         configure("email, text")
         emails, texts = len(server.messages), len(twilio.texts)
+        acme.morning(11, 9)  # only a sender that runs every hour waits for a person's own hour
+        acme.send()
         acme.morning(11)
         acme.send()
         got = {message.recipients[0]: " ".join(text_of(message).split()) for message in server.messages[emails:]}
