@@ -98,6 +98,7 @@ bool client_approves_suit(int debt)
     if (world->setup.consumers) {
         (void)command("suit record %s military --result not_on_duty", number);
         (void)command("suit record %s residence --state %s", number, state_words[d->known.state]);
+        world->person[d->person].last_news = world->now; /* also if no suit follows */
     }
     asked = command("placement ask %s suit --until %s --firm 'Lane Law'", number,
                     date_text(this_day() + 60));
