@@ -33,6 +33,7 @@ class Step:
     form: str = ""  # the end of its path, if the operation has several
     fields: dict = dataclasses.field(default_factory=dict)  # what the form takes otherwise; None: nothing
     member: str = ""
+    unoffered: str = ""  # what the page says in place of its form, for a refusal that it foresees
 
 
 def invoice(name, amount, **expected):
@@ -140,15 +141,15 @@ def story():
 
 
 def placement_story():
-    def step(line, word, form, member="", refused="", **args):
-        return Step(f"placement {line}", {"case": "{A}", "step": word, **args}, refused, form=form, member=member,
+    def step(line, word, form, member="", refused="", unoffered="", **args):
+        return Step(f"placement {line}", {"case": "{A}", "step": word, **args}, refused, form=form, member=member, unoffered=unoffered,
                     fields={} if form == "recall" else {"step": None})
 
     offer = step(f"offer {{A}} {AGENCY}", "offer", "place", agency=AGENCY)
     accept = step("accept {A}", "accept", "accept", AGENCY)
     return [step(f"offer {{A}} {AGENCY} --terms none", "offer", "place", refused="no commission terms", agency=AGENCY, terms="none"),
             offer, step("reject {A}", "reject", "decline", AGENCY), offer, step("recall {A}", "recall", "recall"), offer, accept,
-            step("keep {A}", "keep", "keep", AGENCY, refused="whose recall was announced"),
+            step("keep {A}", "keep", "keep", AGENCY, refused="whose recall was announced", unoffered="No recall is announced"),
             step("recall {A} --announce", "announce_recall", "recall"), step("keep {A}", "keep", "keep", AGENCY),
             step("return {A} skip", "return", "return", AGENCY, reason="skip")]
 
@@ -375,6 +376,10 @@ def take(desk, step, names_by_way, settle):
     answers = {}
     wanted = (step.refused or step.warned or step.doubted).lower()
     for way, names in names_by_way.items():
+        if way == "page" and step.unoffered:
+            page = desk.open_form(step, names)[0].has(step.unoffered)
+            expect(not list(page.main.all("form")), f"{step.line}: the page has a form that would be refused")
+            continue
         answer = answers[way] = getattr(desk, way)(step, names)
         settle(step)
         says = re.sub(r"\$([\d,]+\.\d\d)", r"\1 usd", " ".join(answer.says.lower().split()))  # as a page writes dollars
