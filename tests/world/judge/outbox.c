@@ -79,7 +79,8 @@ void note_announcement(struct announcement row)
         verdict->outbox.row[verdict->outbox.rows++] = row;
 }
 
-/* The row of the message among those of its family: one with its words, or else the earliest. */
+/* The row of the message among those of its family: one with its words, or else the earliest that
+ * was to go. */
 static struct announcement *row_of(const struct message *m, int person)
 {
     struct announcement *found = NULL;
@@ -89,7 +90,8 @@ static struct announcement *row_of(const struct message *m, int person)
 
         if (row->has_left || row->channel != m->channel || head_of(row->person) != head_of(person))
             continue;
-        if (found == NULL || found->wording != m->wording || row->wording == m->wording)
+        if (found == NULL || row->wording == m->wording ||
+            (found->wording != m->wording && (row->goes || !found->goes)))
             found = row;
     }
     return found;
