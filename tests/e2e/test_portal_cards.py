@@ -238,21 +238,21 @@ def keeps_refunds_that_a_list_lacks(s):
 
 
 def refunds_credit_that_a_list_moved(s):
-    """Ida overpaid 250.00, which the list has in one row with 10.00 of other credit."""
+    """Ida overpaid 250.00, which the list has in one row with 10.00 of other credit.  The 250.00 stays on her debt."""
+    waiting = notes(s)
     first, second = pays_twice(s, "I-1", "250")
     s.go(s.day + 1)
     lists(s, I1="0.00", MEMO="-260.00")
-    s.owes("I-1", 0)
+    s.owes("I-1", -25000)
+    same(net_of(s, "C9"), 9999 - 26000, "Ida's balance")
     ida = s.portal.sign_in("I-1")
-    ida.get(ida.debt).has("have a credit of $250.00", "Fees + $0.00", "moved elsewhere + $250.00", "Payments − $500.00")
+    ida.get(ida.debt).has("Your credit now − $250.00", "Fees + $0.00", "Payments − $500.00").lacks("moved elsewhere")
     ida.get("/account").has("credit of $260.00", "It covers what you owe", "credit on your account").lacks("Make a payment")
     ida.get("/pay").has("credit of $260.00")
-    expect("refund it tomorrow" in s.node.run("card", "refund", second, check=False).stderr, "the refusal does not name the cause")
-    s.go(s.day + 1)
-    waiting = notes(s)
     expect("only 250.00 USD" in s.node.run("card", "refund", second, "250.01", check=False).stderr, "more than the credit is refunded")
     refunds(s, "I-1", second, "100")
     same(net_of(s, "C9"), 9999 - 16000, "Ida's balance")
+    s.go(s.day + 1)
     refunds(s, "I-1", second)
     for name in (first, second):
         expect("only 0.00 USD" in s.node.run("card", "refund", name, check=False).stderr, "the credit is refunded twice")
@@ -260,6 +260,10 @@ def refunds_credit_that_a_list_moved(s):
     s.owes("I-1", 0)
     same((net_of(s, "C9"), notes(s)), (9999 - 1000, waiting), "Ida's balance, and the notes")
     ida = s.portal.sign_in("I-1")
+    ida.get(ida.debt).has("We are checking this")  # the list should have had the first refund
+    lists(s, MEMO="-160.00")
+    s.owes("I-1", 0)
+    same(net_of(s, "C9"), 9999 - 1000, "Ida's balance once the list has the first refund")
     ida.get(ida.debt).has("Paid in full", "Payments − $250.00").lacks("You paid more")
     ida.get(ida.debt + "/history").has("Refund to you")
 
@@ -271,17 +275,17 @@ def takes_refunds_of_moved_credit(s):
         s.owes("J-1", debt)
         same(net_of(s, "C10"), net, "Jo's balance")
 
-    visitor, p = s.portal.sign_in("J-1"), s.processor
+    visitor, p, waiting = s.portal.sign_in("J-1"), s.processor, notes(s)
     first, second = [p.pay(url, faster=True) for url in [page_for(visitor, "200") for _ in range(2)]]
     s.go(s.day + 1)
     lists(s, J1="0.00", JO="-210.00")
     s.go(s.day + 1)
-    waiting = notes(s)
+    jo(-20000, -21000)
     p.refund(second, 8000)
-    s.owes("J-1", 8000)
-    jo(0, -13000)
+    s.owes("J-1", -12000)
+    jo(-12000, -13000)
     p.refund(second, 12000)
-    s.owes("J-1", 12000)
+    s.owes("J-1", 0)
     jo(0, -1000)
     same(notes(s), waiting, "the notes")
     p.refund(first, 5000)  # this paid the debt, and the other credit is not the processor's

@@ -19,14 +19,17 @@
 /* The part of `minor` that `room` can take: nothing if their signs differ. */
 static int64_t part_of(int64_t minor, int64_t room)
 {
-    if ((minor < 0) != (room < 0))
-        return 0;
-    return llabs(minor) < llabs(room) ? minor : room;
+    return (minor < 0) != (room < 0) ? 0 : llabs(minor) < llabs(room) ? minor : room;
 }
 
 static bool is_gone(const struct tl_reading_account *a)
 {
     return !a->is_credit && a->books_minor == 0;
+}
+
+static bool is_payment(const struct tl_reading_move *m)
+{
+    return m->kind == TL_MOVE_CASH && m->minor < 0;
 }
 
 static bool is_open(const struct tl_walk *w, const struct tl_reading_move *m)
@@ -113,10 +116,8 @@ static int64_t show_apart(struct tl_walk *w, struct tl_reading_move *m, bool gro
         rest -= m->commission_minor;
     }
     a->special = true;
-    if (rest >= 0)
-        return rest;
-    a->shift_minor -= credit;
-    return rest - credit;
+    a->shift_minor -= rest < 0 ? credit : 0;
+    return rest < 0 ? rest - credit : rest;
 }
 
 /* ---- one row and its own movements ---- */
@@ -128,6 +129,8 @@ struct row_fit {
     int64_t own_minor;
     int64_t misfit;
     int needless; /* movements that cancel out or had a place, and an unusual commission */
+    int late; /* payments that it leaves out, though this list is the first that should have them */
+    int early; /* refunds and returns that it takes before their windows have ended */
     bool unlikely;
     bool pooled; /* the excess is in this list's new credit */
     bool exact;  /* and is all of one row */
@@ -141,8 +144,9 @@ struct row_fitter {
     int64_t minor[CHOICES_MAX];
     int64_t commission_minor[CHOICES_MAX];
     bool recalled[CHOICES_MAX];
-    bool due[CHOICES_MAX]; /* its window has ended */
-    size_t surplus;        /* of the oldest movements, which share the first choice */
+    bool due[CHOICES_MAX];  /* its window has ended */
+    bool ends[CHOICES_MAX]; /* it is a payment whose window ends with this list */
+    size_t surplus;         /* of the oldest movements, which share the first choice */
 };
 
 static void fit_pool(const struct tl_walk *w, struct row_fit *fit, int64_t excess)
@@ -188,6 +192,8 @@ static struct row_fit fit_of(const struct row_fitter *f, uint32_t set)
         fit.needless += shown && f->recalled[i];
         for (size_t k = 0; k < i && shown && !f->due[i]; k++)
             fit.needless += (set >> k & 1u) != 0 && f->minor[k] == -f->minor[i];
+        fit.late += !shown && f->ends[i];
+        fit.early += shown && !f->due[i] && f->minor[i] > 0;
         payment_left = payment_left || (!shown && f->minor[i] < 0);
     }
     fit.commission_minor = commission_shown(f, rest, fresh);
@@ -202,7 +208,7 @@ static struct row_fit fit_of(const struct row_fitter *f, uint32_t set)
     return fit;
 }
 
-/* New credit more likely is an excess whose refund the list lacks, than one more payment. */
+/* New credit likely holds an excess whose refund the list lacks, and payments only once due. */
 static bool fits_better(const struct row_fit *a, const struct row_fit *b)
 {
     if (a->unlikely != b->unlikely)
@@ -211,6 +217,10 @@ static bool fits_better(const struct row_fit *a, const struct row_fit *b)
         return a->misfit < b->misfit;
     if (a->exact != b->exact)
         return a->exact;
+    if ((a->pooled || b->pooled) && a->late != b->late)
+        return a->late < b->late;
+    if (a->pooled && b->pooled && a->early != b->early)
+        return a->early < b->early;
     if (a->pooled != b->pooled)
         return a->members < b->members || (b->pooled && a->members == b->members);
     if (a->needless != b->needless)
@@ -246,6 +256,7 @@ static struct row_fit best_fit(struct row_fitter *f)
     for (size_t i = a->first; i < a->end; i++)
         if (is_choice(f->w, &move[i])) {
             f->due[choice_of(f, count)] = move[i].until_on <= f->w->on;
+            f->ends[choice_of(f, count)] = is_payment(&move[i]) && move[i].until_on == f->w->on;
             f->recalled[choice_of(f, count)] = f->w->move[i].recalled;
             f->minor[choice_of(f, count)] += move[i].minor;
             f->commission_minor[choice_of(f, count++)] += move[i].commission_minor;
@@ -264,9 +275,8 @@ static bool is_early(const struct tl_walk *w, const struct tl_reading_move *m, i
 {
     if (!may_be_early(w, m) || rest >= 0)
         return false;
-    if (m->typed && rest % m->minor == 0)
-        return true;
-    return is_gone(&w->in->account[m->account]) && (m->on > w->on || rest == m->minor);
+    return (m->typed && rest % m->minor == 0) ||
+           (is_gone(&w->in->account[m->account]) && (m->on > w->on || rest == m->minor));
 }
 
 /* Its own row has changed too, so that may be the better place for it. */
@@ -280,12 +290,6 @@ static void stray_recall(struct tl_walk *w, struct tl_reading_move *m)
     walked->strayed_to = 0;
     walked->recalled = true;
     m->shown_on = TL_READING_NEVER;
-}
-
-static const struct tl_reading_move *payment_or(const struct tl_reading_move *m,
-                                                const struct tl_reading_move *other)
-{
-    return m->kind == TL_MOVE_CASH && m->minor < 0 ? m : other;
 }
 
 static void row_read(struct tl_walk *w, const struct tl_reading_row *row)
@@ -310,14 +314,14 @@ static void row_read(struct tl_walk *w, const struct tl_reading_row *row)
         if (is_forced(w, m)) {
             f.change_minor -= show(w, m, before);
             a->special = true;
-            paid = payment_or(m, paid);
+            paid = is_payment(m) ? m : paid;
         }
     fit = best_fit(&f);
     rest = f.change_minor - fit.commission_minor;
     for (struct tl_reading_move *m = first; m < end; m++)
         if (is_choice(w, m) && (fit.set >> choice_of(&f, place++) & 1u) != 0) {
             rest -= show(w, m, before);
-            paid = payment_or(m, paid);
+            paid = is_payment(m) ? m : paid;
         }
     commission_credit(w, row->account, fit.commission_minor);
     for (struct tl_reading_move *m = first; m < end; m++)
@@ -614,8 +618,7 @@ static bool is_invisible(const struct tl_walk *w, const struct tl_reading_move *
 
 static void lapse(struct tl_walk *w, struct tl_reading_move *m)
 {
-    const bool paid = m->kind == TL_MOVE_CASH && m->minor < 0;
-    int64_t rest = absorb(w, m->account, show_apart(w, m, false), paid ? m : NULL);
+    int64_t rest = absorb(w, m->account, show_apart(w, m, false), is_payment(m) ? m : NULL);
 
     for (size_t i = 0; i < w->changes; i++) {
         const int64_t part = may_be(&w->change[i], m) ? part_of(-rest, w->change[i].minor) : 0;
@@ -729,8 +732,7 @@ static void list_read(struct tl_walk *w, size_t from, size_t to)
     pool_balance(w);
 }
 
-/* Books may cancel an invoice by a memo, and leave both open.  The memo may be older than our void.
- */
+/* Books may cancel an invoice by a memo, and leave both open.  The memo may predate our void. */
 static void void_find(struct tl_reading *r, struct tl_reading_account *a)
 {
     for (struct tl_reading_account *memo = r->account; memo < r->account + r->accounts; memo++) {
