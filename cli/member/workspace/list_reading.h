@@ -69,7 +69,7 @@ struct tl_reading_row {
     int32_t on;
     int64_t open_minor;
     int64_t recorded; /* when, on any scale that the movements share */
-    bool explained; /* the list says that it fell by a write-off or a void */
+    bool explained;   /* the list says that it fell by a write-off or a void */
 };
 
 enum tl_move_kind {

@@ -6,7 +6,7 @@
 
 #define TL_NEWCOMER_READS                                                                          \
     "It can read the amounts, dates, rates and stages of all debts on the ledger, past ones too, " \
-    "and those of every member's guests. It gets personal data only for debts that it works on. "  \
+    "and those of every member's clients. It gets personal data only for debts that it works on. " \
     "A copy that it has cannot be revoked."
 
 /* The caller's array with a row for each admission (admissions.h, or its copy) and each candidate:
