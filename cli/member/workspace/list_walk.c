@@ -203,7 +203,7 @@ static struct row_fit fit_of(const struct row_fitter *f, uint32_t set)
     rest -= fit.own_minor;
     if (gone && rest > 0)
         fit_pool(f->w, &fit, rest);
-    fit.misfit = fit.pooled ? 0 : rest > 0 ? rest * RISE_WEIGHT : -rest;
+    fit.misfit = fit.pooled ? 0 : tl_greater(rest * RISE_WEIGHT, -rest);
     fit.unlikely = gone && rest < 0 && payment_left;
     return fit;
 }
@@ -300,9 +300,7 @@ static void row_read(struct tl_walk *w, const struct tl_reading_row *row)
     const int64_t before = a->books_minor;
     struct row_fitter f = {w, row->account, .change_minor = row->open_minor - before};
     const struct tl_reading_move *paid = NULL;
-    struct row_fit fit;
     size_t place = 0;
-    int64_t rest;
 
     if (f.change_minor == 0)
         return;
@@ -310,19 +308,21 @@ static void row_read(struct tl_walk *w, const struct tl_reading_row *row)
     w->recorded = tl_greater(w->recorded, row->recorded);
     for (struct tl_reading_move *m = first; m < end; m++)
         stray_recall(w, m);
-    for (struct tl_reading_move *m = first; m < end; m++)
-        if (is_forced(w, m)) {
-            f.change_minor -= show(w, m, before);
-            a->special = true;
-            paid = is_payment(m) ? m : paid;
-        }
-    fit = best_fit(&f);
-    rest = f.change_minor - fit.commission_minor;
-    for (struct tl_reading_move *m = first; m < end; m++)
-        if (is_choice(w, m) && (fit.set >> choice_of(&f, place++) & 1u) != 0) {
-            rest -= show(w, m, before);
-            paid = is_payment(m) ? m : paid;
-        }
+    for (struct tl_reading_move *m = first; m < end; m++) {
+        if (!is_forced(w, m))
+            continue;
+        f.change_minor -= show(w, m, before);
+        a->special = true;
+        paid = is_payment(m) ? m : paid;
+    }
+    const struct row_fit fit = best_fit(&f);
+    int64_t rest = f.change_minor - fit.commission_minor;
+    for (struct tl_reading_move *m = first; m < end; m++) {
+        if (!is_choice(w, m) || (fit.set >> choice_of(&f, place++) & 1u) == 0)
+            continue;
+        rest -= show(w, m, before);
+        paid = is_payment(m) ? m : paid;
+    }
     commission_credit(w, row->account, fit.commission_minor);
     for (struct tl_reading_move *m = first; m < end; m++)
         if (is_early(w, m, rest)) {
