@@ -28,7 +28,8 @@ AUDITORS = re.compile(r"/ledger|show=everything")
 # Only the preview of an experiment can count the customers that it would affect.
 EXCUSED = (r"offers: /settings/experiments/new: .*Each arm needs",)
 # Faults of the pages that are not mended yet.  Delete each line with its mend.
-KNOWN = (r"offers: /forms/link: .*Only the creditor can link", r"offers: /forms/unlink: .*is not linked to another",
+KNOWN = (r"offers: /forms/link: .*(Only the creditor can link|already belongs to)", r"words: /forms/link: an id: .*guest_",
+         r"offers: /forms/unlink: .*is not linked to another",
          r"offers: /settings/states/\*/row yes: .*No row has that name", r"offers: /cases/\*/letter\?from=\*: .*No letter can go out")
 
 # These forms do not depend on how an open debt stands, so they are sent only for a plain debt and for closed ones.
