@@ -332,6 +332,7 @@ static void begin(struct tl_node *node)
     moved = neighbours_changed(node);
     if (moved) {
         part(node);
+        tl_addresses_close(node);
         tl_net_close(node->net);
         node->net = NULL;
     }

@@ -349,6 +349,7 @@ void tl_node_close(struct tl_node *node)
     tl_vaults_stop(node);
     let_answer_leave(node);
     tl_api_socket_close(node->api);
+    tl_addresses_close(node);
     tl_net_close(node->net);
     tl_workers_free(node->pool);
     tl_workers_free(node->disk);

@@ -260,6 +260,18 @@ static void pass_on(struct tl_node *node, uint32_t to)
     node->addresses.of[to].owed = 0;
 }
 
+static void note_route(struct tl_node *node, uint32_t m, const struct tl_net_peer *peer)
+{
+    struct tl_addresses *all = &node->addresses;
+
+    if (strcmp(peer->address, all->route[m].in_use) == 0)
+        return;
+    put(all->route[m].in_use, tl_bytes_str(peer->address));
+    all->unsaved = true;
+    log_address(node, "member-moved", m,
+                peer->address[0] != '\0' ? peer->address : all->of[m].named);
+}
+
 static void look_after(struct tl_node *node, uint32_t m)
 {
     struct tl_addresses *all = &node->addresses;
@@ -269,12 +281,7 @@ static void look_after(struct tl_node *node, uint32_t m)
         tl_net_try(node->net, m, all->route[m].to_try);
     tl_net_peer(node->net, m, &peer);
     all->unheard = all->unheard || peer.fault == TL_LINK_NO_CALL;
-    if (strcmp(peer.address, all->route[m].in_use) != 0) {
-        put(all->route[m].in_use, tl_bytes_str(peer.address));
-        all->unsaved = true;
-        log_address(node, "member-moved", m,
-                    peer.address[0] != '\0' ? peer.address : all->of[m].named);
-    }
+    note_route(node, m, &peer);
     if (peer.out && tl_net_knows(node->net, m, tl_message_level(TL_MSG_ADDRESS)))
         pass_on(node, m);
 }
@@ -298,5 +305,18 @@ void tl_addresses_tick(struct tl_node *node, uint64_t now_ms)
     }
     all->rerouted = 0;
     if (all->unsaved)
+        save(node);
+}
+
+void tl_addresses_close(struct tl_node *node)
+{
+    struct tl_net_peer peer;
+
+    for (uint32_t m = 0; node->net != NULL && m < members_of(node); m++) {
+        tl_net_peer(node->net, m, &peer);
+        if (m != node->self)
+            note_route(node, m, &peer);
+    }
+    if (node->addresses.unsaved)
         save(node);
 }

@@ -38,5 +38,7 @@ void tl_addresses_open(struct tl_node *node);
 void tl_addresses_met(struct tl_node *node, uint32_t member);
 void tl_addresses_heard(struct tl_node *node, uint32_t from, struct tl_bytes body);
 void tl_addresses_tick(struct tl_node *node, uint64_t now_ms);
+/* tl_addresses_close saves what the network has learned since the last tick, before it closes. */
+void tl_addresses_close(struct tl_node *node);
 
 #endif

@@ -175,6 +175,12 @@ static void the_address_in_use_lasts_until_a_plan_names_another(void **)
     tick();
     restart();
     assert_string_equal(node->addresses.route[MOVER].in_use, "five.example:1");
+    /* A stop that comes before the next tick loses nothing. */
+    (void)snprintf(peers[THIRD].address, sizeof peers[THIRD].address, "six.example:1");
+    node->net = (struct tl_net *)peers;
+    tl_addresses_close(node);
+    restart();
+    assert_string_equal(node->addresses.route[THIRD].in_use, "six.example:1");
     /* Its signature no longer holds, as after a change of keys. */
     node->chain_id.b[0] ^= 1;
     tl_addresses_open(node);
