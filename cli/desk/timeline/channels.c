@@ -68,7 +68,7 @@ static void add_rule(const struct channel_query *a, struct tl_json *reasons,
 
     if (a->law != NULL && rule->why == TL_BROKEN)
         tl_case_law_words(found, a->law, rule->rule, TL_BROKEN, entry, body);
-    if (strncmp(found, CLOCKS, strlen(CLOCKS)) == 0) {
+    if (found[0] != '\0' && strncmp(found, CLOCKS, strlen(CLOCKS)) == 0) {
         TL_SHORTEN(line.text,
                    "This is outside the hours for contact. The customer's clock shows %s",
                    found + strlen(CLOCKS));
