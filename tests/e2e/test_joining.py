@@ -149,7 +149,7 @@ def second_by_pages(ledger, admin):
     process.kill()
     ends(ledger.tool(*join_words(other, code), check=False), 5, DEAD)
     ends(ledger.tool(*join_words(north, code, "--wait", "1"), check=False), 12, fingerprint, "commission of 25%", "run the same command")
-    page = shown(admin, "north asks to join").has(fingerprint, "all debts", "guests", "2 of 2 members", "share of 3", address)
+    page = shown(admin, "north asks to join").has(fingerprint, "all debts", "every member's clients", "2 of 2 members", "share of 3", address)
     admin.get("/").has("north asks to join")
     page.submit("Approve north", 422).has("ompare the fingerprint")
     admin.post("/settings/joining", 422, step="approve", member="north", fingerprint="0" * 24, compared="yes")
@@ -179,7 +179,7 @@ def third_by_commands(ledger, north, port):
     expect("nobody with that name" in acme.run("members", "admit", "south", "0" * 24, check=False).stderr, "a wrong fingerprint passed")
     acme.run("members", "admit", "south", fingerprint.upper(), "--no-wait")
     wait_until(lambda: row_of(north, "south"), 30, "the request to reach north")
-    ends(north.run("members", "joining"), 0, fingerprint, "3 of 3", "guests")
+    ends(north.run("members", "joining"), 0, fingerprint, "3 of 3", "clients")
     with Server(north) as server:
         paging.sign_in(server).get("/").follow("Review the request").has(fingerprint, "Approved by acme", "3 of 3").lacks("30%")
     same(voters(acme), ("acme, north", 2), "the ledger with one of two approvals")

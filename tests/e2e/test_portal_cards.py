@@ -5,7 +5,7 @@ import json
 
 import portaling
 from carding import hosted, shop, signature
-from consortium import expect, sized, wait_until
+from consortium import expect, sized, tail, wait_until
 from one_member import ends
 from paging import sign_in
 from receivables import same
@@ -137,8 +137,11 @@ def refunds_a_second_payment(s):
     expect(not any("refunding_minor" in row for row in s.cards()["payments"]), "the refund is still on its way")
     expect([refund["amount"] for refund in p.all("refund")] == [3000], f"the refunds are {p.all('refund')}")
     s.owes("C-1", -5000)
-    p.refund(second)
-    wait_until(lambda: s.net("C-1") == 0, 60, "the second refund")
+    with held_back(p) as events:
+        p.refund(second)
+    wait_until(lambda: p.send(events[0]) == 200, 60, "the portal to take the event, which a processor repeats until then")
+    s.chores("C-1")
+    expect(s.net("C-1") == 0, f"the second refund leaves {s.net('C-1')}: {s.cards()} {tail(s.portal.log, 10)}")
     expect(len(s.entries("C-1", "REFUND_PAID")) == 2 and not notes(s), "a refund of credit is a reversal")
 
 
