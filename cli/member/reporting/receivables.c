@@ -7,7 +7,7 @@
 
 #define CUSTOMER "coalesce(n.customer, n.number, c.case_id)"
 
-enum { KEY, ALONE, CASE_ID, NUMBER, RECORD, LATER, ACCRUED_LATER, DUE, COUNTS };
+enum { KEY, ALONE, CASE_ID, NUMBER, RECORD, LATER, ACCRUED_LATER, DUE, COUNTS, OURS };
 
 /* The due date on a day is today's, unless an entry dated later may have moved it.  Then it is the
  * last one noted before that entry, if that note has just the new due dates given up to the day.
@@ -89,6 +89,9 @@ static bool see(const struct walk *walk, const struct tl_db_row *row)
 
     if (row->cell[COUNTS].number == 0 && !also)
         return true;
+    if (walk->query->with_credit != NULL && row->cell[OURS].number == 0 &&
+        tl_json_get(walk->query->with_credit, item.case_id) == NULL)
+        return true;
     if (tl_case_decode(&item.c, item.record) != TL_OK) {
         tl_book_damaged(walk->book, "case", tl_row_bytes(row, "case_id"));
         return false;
@@ -110,8 +113,11 @@ static const char *cases_of(const struct tl_receivables_query *query)
 {
     if (query->customer != NULL)
         return "name n CROSS JOIN case_now c WHERE c.case_id = n.case_id AND n.customer = ? AND";
-    return query->case_id != NULL ? ALL_CASES "c.case_id = ? AND"
-                                  : ALL_CASES TL_RECEIVABLE_OURS " AND";
+    if (query->case_id != NULL)
+        return ALL_CASES "c.case_id = ? AND";
+    return query->with_credit != NULL ? ALL_CASES "(" TL_RECEIVABLE_OURS
+                                                  " OR c.credit_minor > 0) AND"
+                                      : ALL_CASES TL_RECEIVABLE_OURS " AND";
 }
 
 static const char *nonzero_of(const struct tl_receivables_query *query)
@@ -140,7 +146,8 @@ void tl_receivables_each(struct tl_casebook *book, const struct tl_receivables_q
         tl_text_set(&where, ALL_CASES "c.record IS NOT NULL");
     TL_TEXT(sql,
             "SELECT " CUSTOMER ", CASE WHEN n.customer IS NULL THEN 1 ELSE 0 END, c.case_id,"
-            " n.number, c.record, %s, CASE WHEN %s%s THEN 1 ELSE 0 END FROM (SELECT"
+            " n.number, c.record, %s, CASE WHEN %s%s THEN 1 ELSE 0 END,"
+            " CASE WHEN " TL_RECEIVABLE_OURS " THEN 1 ELSE 0 END FROM (SELECT"
             " CAST(? AS TEXT) AS date, CAST(? AS BIGINT) AS day) a CROSS JOIN %s ORDER BY %s,"
             " c.opened_on, n.number, c.case_id",
             query->has_day ? ON_A_DAY : "0, 0, c.due_day",

@@ -42,6 +42,9 @@ struct tl_receivables_query {
     /* Optional, and only for all cases: an object whose keys are the ids of cases to show whatever
      * their balance.  One that is undone or has left the member has none. */
     const struct tl_json *also;
+    /* Optional, and only for all cases: an object whose keys are the ids of cases whose credit
+     * counts even if they have left the member. */
+    const struct tl_json *with_credit;
 };
 
 /* The day that current figures are shown for.  It is the first that is not closed, which is today

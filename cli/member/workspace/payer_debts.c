@@ -8,6 +8,7 @@
 #include "records/payers.h"
 #include "records/sightings.h"
 #include "reporting/posting.h"
+#include "reporting/receivables.h"
 #include "reporting/table.h"
 
 #include "tl/basics.h"
@@ -144,7 +145,7 @@ static struct tl_payer_debt debt_on(struct tl_casebook *book, const struct tl_ca
     return debt;
 }
 
-/* record, case_id, whether another member holds it */
+/* record, case_id, whether another member holds it, and whether the member lacks it too */
 static void take_case(struct payer_debt_reader *r, const struct tl_db_row *row)
 {
     struct tl_payer_debts *payer = r->payer;
@@ -159,6 +160,7 @@ static void take_case(struct payer_debt_reader *r, const struct tl_db_row *row)
     *debt =
         r->day == TL_DATE_NONE ? debt_of(r->book, &c) : debt_on(r->book, &c, &row->cell[1], r->day);
     debt->elsewhere = r->day == TL_DATE_NONE && row->cell[2].number != 0;
+    debt->foreign = r->day == TL_DATE_NONE && row->cell[3].number != 0;
     r->has_credit = r->has_credit || debt->position.credit_minor > 0;
 }
 
@@ -277,7 +279,8 @@ struct tl_json *tl_payer_customers(struct tl_records *records, struct tl_caseboo
 
 #define CASES(FROM)                                                                                \
     "SELECT c.record, c.case_id, CASE WHEN c.holder = (SELECT member FROM progress) THEN 0 ELSE 1" \
-    " END FROM " FROM " AND c.party <> 0 AND c.undone = 0"
+    " END, CASE WHEN " TL_RECEIVABLE_OURS " THEN 0 ELSE 1 END FROM " FROM                          \
+    " AND c.party <> 0 AND c.undone = 0"
 #define WITH_AMOUNTS                                                                               \
     " AND (c.owed_minor > 0 OR c.credit_minor > 0 OR EXISTS (SELECT 1 FROM posting p WHERE"        \
     " p.case_id = c.case_id AND p.kind = 'write_off'))"

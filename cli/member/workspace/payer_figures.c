@@ -154,13 +154,17 @@ void tl_figures_each(struct tl_casebook *book, struct tl_records *records,
 {
     struct tl_positions positions = {.records = records, .book = book};
     struct figures_walk walk = {tl_positions_offsets(&positions), tl_json_object(), visit, host};
+    struct tl_receivables_query cases = *query;
 
+    /* An overpayment ends an agency's placement.  While that credit lowers what is owed on another
+     * account, it needs a row, or the totals would not add up. */
+    cases.with_credit = tl_json_pair_first(walk.offsets).key != NULL ? walk.offsets : NULL;
     if (records != NULL && records->db != NULL)
         TL_HOLDS_OF_CAUSE (hold, records, TL_CAUSE_BOOKS_DOUBT)
             tl_json_set_int(walk.pending, TL_ID_TEXT(hold->debt),
                             tl_pending_of(&positions, hold->debt));
     tl_positions_free(&positions);
-    tl_receivables_each(book, query, show_figures, &walk);
+    tl_receivables_each(book, &cases, show_figures, &walk);
     tl_json_free(walk.offsets);
     tl_json_free(walk.pending);
 }

@@ -48,11 +48,25 @@ static void withhold_recoveries(struct tl_payer_debts *payer, struct tl_payer_de
     }
 }
 
+/* A debt that has gone back to its creditor is in none of the member's totals, so it takes no
+ * credit from the accounts that are. */
+static void leave_out_foreign(struct tl_payer_debts *payer)
+{
+    bool any_own = false;
+
+    for (size_t i = 0; i < payer->count; i++)
+        any_own = any_own || !payer->item[i].foreign;
+    for (size_t i = 0; any_own && i < payer->count; i++)
+        if (payer->item[i].foreign)
+            (void)memset(payer->item[i].uncovered_minor, 0, sizeof payer->item[i].uncovered_minor);
+}
+
 /* It leaves the debts in the order of their ids. */
 static void work_out(struct tl_payer_debts *payer)
 {
     if (payer->count == 0)
         return;
+    leave_out_foreign(payer);
     TL_SORT(payer->item, payer->count, by_age);
     for (size_t i = 0; i < payer->count; i++) {
         struct tl_payer_debt *credit = &payer->item[i];

@@ -51,6 +51,7 @@ struct tl_payer_debt {
     /* The due date; of credit, its own date; of a write-off, that day. */
     int32_t on;
     bool elsewhere; /* another member collects it */
+    bool foreign;   /* the member neither owns nor holds it */
     bool apart;     /* its personal data are not the customer's */
     /* Hashes of its customer's record, if the payer has several records; else 0. */
     uint64_t number;
