@@ -12,6 +12,8 @@ size_t tl_shape_sections(const struct tl_shape *shape)
 {
     size_t count = 0;
 
+    /* The compiler accepts a shape that fills the place of the end mark. */
+    TL_CHECK(shape->section[TL_SHAPE_SECTIONS_MAX].columns == NULL);
     while (shape->section[count].columns != NULL)
         count++;
     return count;

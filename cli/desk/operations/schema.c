@@ -180,7 +180,8 @@ struct tl_json *tl_shape_schema(const struct tl_shape *shape)
 {
     struct tl_json *properties = tl_json_object();
 
-    for (const struct tl_section *s = shape->section; s->columns != NULL; s++) {
+    for (const struct tl_section *s = shape->section; s < shape->section + tl_shape_sections(shape);
+         s++) {
         if (!tl_section_in(s, TL_IN_JSON))
             continue;
         if (s->key == NULL && s->list) {

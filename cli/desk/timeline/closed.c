@@ -47,23 +47,18 @@ static const struct tl_column complaint_columns[] = {
     TL_COLUMN("ref", "reference", TEXT),        TL_COLUMN("from", "from", WORD),
     TL_COLUMN("received_on", "received", DATE), TL_COLUMN("deadline_on", "deadline", DATE),
     TL_COLUMN("answered_on", "answered", DATE), TL_COLUMN_END};
-static const struct tl_column payment_columns[] = {
-    TL_COLUMN("paid_on", "paid on", DATE), TL_COLUMN("amount_minor", "amount", MONEY),
-    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
-    TL_COLUMN("payment", "reference", TEXT), TL_COLUMN_END};
+static const struct tl_column file_columns[] = {
+    HEAD_COLUMNS, TL_COLUMN("payments", "your payments that stand", TREE, .in = TL_IN_JSON),
+    TL_COLUMN_END};
 const struct tl_shape tl_closed_file_shape = {
     "file.show",
     "A closed file",
-    {{.columns = head_columns},
+    {{.columns = file_columns},
      {.key = "placements", .title = "Placements", .list = true, .columns = placement_columns},
      {.key = "person", .title = "Person", .list = true, .columns = person_columns},
      {.key = "documents", .title = "Documents", .list = true, .columns = document_columns},
      {.key = "complaints", .title = "Complaints", .list = true, .columns = complaint_columns},
-     {.key = "events", .title = "History", .list = true, .columns = tl_story_columns},
-     {.key = "payments",
-      .title = "Your payments that stand",
-      .list = true,
-      .columns = payment_columns}}};
+     {.key = "events", .title = "History", .list = true, .columns = tl_story_columns}}};
 
 /* ---- sections ---- */
 
@@ -205,7 +200,7 @@ enum tl_status tl_closed_file(struct tl_workspace *ws, const struct tl_closed_fi
                               struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_story_request story = {.purpose = request->purpose};
-    struct tl_json *take[7] = {NULL};
+    struct tl_json *take[6] = {NULL};
     struct tl_timeline t;
     bool more;
     enum tl_status status = tl_timeline_open_as(&t, ws, &request->name, TL_TIMELINE_CLOSED, why);
@@ -222,7 +217,7 @@ enum tl_status tl_closed_file(struct tl_workspace *ws, const struct tl_closed_fi
         take[3] = request->purpose != NULL ? documents_of(&t) : tl_json_array();
         take[4] = complaints_of(&t);
         take[5] = tl_json_array();
-        take[6] = payments_of(&t);
+        tl_json_set(take[0], "payments", payments_of(&t));
         status = tl_story_events(&t, &story, take[5], &more, why);
     }
     status = tl_timeline_close(&t, status, why);
