@@ -213,7 +213,6 @@ static void a_paid_invoice_that_is_billed_again_brings_no_offer_of_a_refund(void
                                              : "P1 Alder -6069 1");
         EACH (debt, tally("query")) {
             assert_null(tl_json_get(debtor_sees(text(debt, "number")), "refundable_minor"));
-            assert_null(tl_json_get(debtor_sees(text(debt, "number")), "moved_credit_minor"));
         }
         none(tally("overpaid"));
     }

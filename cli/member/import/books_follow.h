@@ -6,17 +6,14 @@
 #ifndef TL_IMPORT_BOOKS_FOLLOW_H
 #define TL_IMPORT_BOOKS_FOLLOW_H
 
+#include "entries_follow.h"
+
 #include "workspace/bounds.h"
-#include "workspace/inside.h"
 
 /* Reads the books again for the payers of these cases, which are the members of an object, and
  * stores their questions.  It corrects the balances of those whose value is not 0. */
 TL_MUST_USE enum tl_status tl_books_settle(struct tl_workspace *ws, const struct tl_json *cases,
                                            struct tl_why *why);
-
-/* The same for each payer whose money has moved since the last call.  A failure is a warning, and
- * the next call tries again. */
-void tl_books_follow(struct tl_workspace *ws);
 
 /* Records an answer about a debt, and corrects the balances by it.  TL_ASK_PAYMENT also settles a
  * doubt that is no question yet.  TL_ERR_NOT_FOUND: nothing of that kind is in doubt. */

@@ -188,8 +188,6 @@ static void set_sums(const struct debt_notice *t, struct tl_json *row, const str
     const int32_t closed_on = t->book->closed_on;
     const bool accrues = tl_case_owed(c, closed_on + 366) != due->sums.owed_minor;
     const struct tl_position position = tl_position_of(t->positions, &c->id);
-    struct tl_id holder = c->id;
-    const int64_t moved = tl_due_listed_credit(t->book, c, &holder);
 
     tl_json_set_int(row, "owed_minor", due->sums.owed_minor);
     /* Interest is known only as far as the ledger's calendar has come. */
@@ -208,8 +206,6 @@ static void set_sums(const struct debt_notice *t, struct tl_json *row, const str
     if (!position.only_listed)
         tl_json_set_positive(row, "refundable_minor",
                              tl_credit_offered(t->positions, &c->id, position.refundable_minor));
-    tl_json_set_positive(row, "moved_credit_minor",
-                         tl_credit_offered(t->positions, &holder, moved));
     set_itemization(t, row, c, due);
 }
 

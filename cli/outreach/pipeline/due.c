@@ -43,7 +43,6 @@ struct due_loader {
     int32_t closed_on;
     uint8_t debtor; /* to address, if the case has that one; 0: as the step decides */
     bool as_owner;  /* the owner writes, also about a placed debt */
-    bool credits;   /* only cases that hold some */
     bool capped;    /* only those with contacts that a state's limit counts */
     bool beside;    /* only those without an agreement, that the consumer has been told of */
     bool listed;    /* the steps are the work list's, so a supposed day may have ended them */
@@ -496,8 +495,7 @@ static bool take_due(struct due_loader *l, const struct tl_db_row *row)
     }
     if (due.leaf != 0 && tl_date_parse(row->cell[8].bytes, &due.step_on))
         hash_step(&due.step, row);
-    if ((l->credits && due.credit_minor == 0) ||
-        (l->beside && (due.untold || due.agreed || l->promised)) ||
+    if ((l->beside && (due.untold || due.agreed || l->promised)) ||
         (l->capped && due.cap.contacts == 0) || (l->ended >> due.kind & 1u) != 0)
         return true;
     due.demand_days = due.leaf != 0 ? (uint32_t)row->cell[10].number : 0;
@@ -643,40 +641,6 @@ void tl_due_capped(struct tl_due_list *list, struct tl_casebook *book)
          " c.case_id WHERE c.party <> 0 AND c.case_id IN (SELECT case_id FROM answer"
          " WHERE date > ?)",
          TL_DATE(book->closed_on - (int32_t)TL_CAP_DAYS_MAX), NULL);
-}
-
-/* Adds the customer's cases that hold credit. */
-static void add_credits(struct tl_due_list *list, struct tl_casebook *book, const char *customer)
-{
-    load(&(struct due_loader){.list = list, .book = book, .credits = true},
-         OF_CUSTOMER " AND c.owed_minor <= 0 ORDER BY n.place", customer, NULL);
-}
-
-int64_t tl_due_listed_credit(struct tl_casebook *book, const struct tl_case *c, struct tl_id *id)
-{
-    struct tl_due_list list = {.outlook = NULL};
-    const int64_t raised =
-        c->unexplained_minor < c->adjusted_minor ? c->unexplained_minor : c->adjusted_minor;
-    const int64_t most = tl_case_balance(c) == 0 ? raised - c->credit_minor : 0;
-    int64_t credit = 0;
-
-    if (most <= 0)
-        return 0;
-    (void)tl_due_add_case(&list, book, &c->id);
-    if (list.count > 0 && list.item[0].customer != NULL)
-        add_credits(&list, book, list.item[0].customer);
-    for (size_t i = 1; i < list.count; i++) {
-        const struct tl_due *other = &list.item[i];
-        const int64_t part = other->credit_minor < most ? other->credit_minor : most;
-
-        if (tl_filed_number(tl_bytes_str(other->number)).kind == NULL || other->owner != c->owner ||
-            other->currency != c->currency || part <= credit)
-            continue;
-        credit = part;
-        *id = other->case_id;
-    }
-    tl_due_free(&list);
-    return credit;
 }
 
 /* CROSS JOIN fixes the order for SQLite, which would read each case first. */

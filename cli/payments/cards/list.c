@@ -74,7 +74,7 @@ static void set_debts(struct tl_json *row, struct tl_action_session *a,
         tl_json_set_str(row, "number", a->debt[first].number);
     for (size_t i = 0; i < c->shares; i++) {
         asked += c->share[i].amount_minor;
-        credit += tl_checkout_credit(c, i) + tl_checkout_moved(a, c, i, &(struct tl_id){{0}});
+        credit += tl_checkout_credit(c, i);
     }
     tl_json_set_int(row, "debts", (int64_t)c->shares);
     tl_json_set_int(row, "amount_minor", c->paid_minor > 0 ? c->paid_minor : asked);

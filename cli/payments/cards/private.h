@@ -53,9 +53,8 @@ struct tl_course_share {
     const char *held; /* why it may take no money; or NULL */
     bool for_dispute; /* and that reason will pass */
     int64_t credit_minor;
-    int64_t covered_minor; /* owed again after a refund, until the routine brings its credit back */
     int64_t spare_minor;  /* credit that the portal cannot refund; it pays what a reversal leaves */
-    bool paid;            /* nothing is owed, beyond what is covered */
+    bool paid;            /* nothing is owed */
     bool listed;          /* lists of open items follow it */
     bool left;            /* it has left the member, which knows only what its own entries did */
     int64_t reowed_minor; /* of such a debt: what refunds made owed again */
@@ -218,13 +217,6 @@ void tl_checkout_adopt_refund(struct tl_card_session *k, struct tl_action_sessio
                               struct tl_checkout *checkout);
 /* How much of a share is credit on its debt; after tl_checkout_look. */
 int64_t tl_checkout_credit(const struct tl_course *c, size_t share);
-/* The credit of a share that a list moved to the case `*holder`; after tl_checkout_look. */
-int64_t tl_checkout_moved(struct tl_action_session *a, const struct tl_course *c, size_t share,
-                          struct tl_id *holder);
-/* What a refund has made the share's debt owe again, as far as a list had moved that money as
- * credit to the case `*holder`. */
-int64_t tl_checkout_covered(struct tl_action_session *a, const struct tl_course *c, size_t share,
-                            struct tl_id *holder);
 struct tl_card_payer {
     struct tl_id case_id;
     uint8_t debtor;
@@ -267,14 +259,6 @@ void tl_checkout_rebuild(struct tl_card_session *k, const struct tl_card_fact *f
 /* False from a restore until a poll has read what the processor did meanwhile. */
 bool tl_cards_are_current(struct tl_card_session *k);
 void tl_cards_poll(struct tl_card_session *k);
-
-/* ---- moved.c ---- */
-
-/* tl_checkout_bring_back moves so much credit from the cases of a list's rows back to the debts
- * that were overpaid, if they have that much; 0: all.  Gives what they had.  Not for the portal's
- * key. */
-int64_t tl_checkout_bring_back(struct tl_card_session *k, struct tl_checkout *checkout,
-                               int64_t minor);
 
 /* ---- refund.c ---- */
 

@@ -127,8 +127,6 @@ enum tl_status tl_card_refund(struct tl_workspace *ws, const char *id,
     room = refundable(&k, &checkout, amount, &minor);
     if (tl_card_session_ok(&k))
         check_no_rival(&k, checkout.id);
-    if (tl_card_session_ok(&k) && (minor == 0 || minor > room))
-        room += tl_checkout_bring_back(&k, &checkout, minor != 0 ? minor - room : 0);
     if (tl_card_session_ok(&k) && (room == 0 || minor > room))
         k.status = tl_why_field(why, TL_ERR_REFUSED, "credit",
                                 "only %s of this payment is credit or waits",

@@ -5,7 +5,6 @@
 #include "private.h"
 
 #include "debtor/left.h"
-#include "pipeline/due.h"
 #include "workspace/recorded_first.h"
 
 #include "tl/debtor.h"
@@ -75,9 +74,7 @@ void tl_checkout_look(struct tl_action_session *a, struct tl_checkout *checkout)
         share->spare_minor =
             share->left ? tl_left_credit(a->book, &share->case_id) : a->debt[at].c.credit_minor;
         share->reowed_minor = share->left ? reowed_of(a, c, (size_t)(share - c->share)) : 0;
-        share->covered_minor =
-            tl_checkout_covered(a, c, (size_t)(share - c->share), &(struct tl_id){{0}});
-        share->paid = !share->left && tl_case_balance(&a->debt[at].c) == share->covered_minor;
+        share->paid = !share->left && tl_case_balance(&a->debt[at].c) == 0;
         share->listed = a->debt[at].c.list_rows.count > 0;
         tl_card_effects(a, &a->debt[at], c, (size_t)(share - c->share));
     }
@@ -89,41 +86,6 @@ int64_t tl_checkout_credit(const struct tl_course *c, size_t share)
     const int64_t posted = tl_course_posted(c, share);
 
     return posted < credit ? posted : credit;
-}
-
-int64_t tl_checkout_moved(struct tl_action_session *a, const struct tl_course *c, size_t share,
-                          struct tl_id *holder)
-{
-    const size_t at = tl_card_debt(a, &c->share[share].case_id);
-    const int64_t most = tl_course_posted(c, share) - tl_checkout_credit(c, share);
-    int64_t moved;
-
-    if (at == SIZE_MAX || most <= 0 || a->debt[at].c.owner != a->self)
-        return 0;
-    moved = tl_due_listed_credit(a->book, &a->debt[at].c, holder);
-    return moved < most ? moved : most;
-}
-
-int64_t tl_checkout_covered(struct tl_action_session *a, const struct tl_course *c, size_t share,
-                            struct tl_id *holder)
-{
-    const size_t at = tl_card_debt(a, &c->share[share].case_id);
-    struct tl_case before_refund;
-    int64_t reversed = 0;
-    int64_t owed;
-
-    for (const struct tl_course_entry *e = c->entry; e != NULL && e < c->entry + c->entries; e++)
-        if (e->share == share && e->cause == TL_CAUSE_REFUND && e->type != TL_ENTRY_REFUND_PAID)
-            reversed += e->type == TL_ENTRY_PAYMENT ? -e->amount_minor : e->amount_minor;
-    if (reversed <= 0 || at == SIZE_MAX || a->debt[at].hidden || a->debt[at].c.owner != a->self)
-        return 0;
-    before_refund = a->debt[at].c;
-    owed = tl_case_balance(&before_refund);
-    if (owed <= 0)
-        return 0;
-    /* A list moves only the credit of a debt that is paid. */
-    before_refund.principal_minor -= tl_lesser(owed, reversed);
-    return tl_lesser(owed, tl_due_listed_credit(a->book, &before_refund, holder));
 }
 
 /* ---- entries ---- */
@@ -275,10 +237,8 @@ static int64_t owed_again(const struct tl_course *c)
     int64_t elsewhere = 0;
     bool owed = false;
 
-    for (size_t i = 0; i < c->shares; i++) {
+    for (size_t i = 0; i < c->shares; i++)
         elsewhere += c->share[i].reowed_minor;
-        sum -= c->share[i].covered_minor;
-    }
     for (const struct tl_course_entry *e = c->entry; e != NULL && e < c->entry + c->entries; e++) {
         if (e->cause != TL_CAUSE_REFUND || e->type == TL_ENTRY_REFUND_PAID ||
             c->share[e->share].left)

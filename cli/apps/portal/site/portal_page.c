@@ -138,7 +138,6 @@ struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl
                                              {"paid", "paid_minor"},
                                              {"credits", "credits_minor"},
                                              {"raised", "raised_minor"},
-                                             {"moved_credit", "moved_credit_minor"},
                                              {"payable", "payable_minor"},
                                              {"covered", "covered_minor"},
                                              {"agreed_total", "agreed_minor"},

@@ -13,9 +13,9 @@
 #include "base/sibling.h"
 #include "base/tree.h"
 #include "call/owner.h"
-#include "cards/refunded_credit.h"
 #include "drop_folder/drop_folder.h"
 #include "gate/sources.h"
+#include "import/entries_follow.h"
 #include "intake/encoding.h"
 #include "members/rotation.h"
 #include "members/routine_status.h"
@@ -282,20 +282,6 @@ static void helper_jobs_do(const struct tl_round *round)
     tl_erasure_files_follow(round->ws, round->config);
 }
 
-/* Before the day closes, or the debt could get a late fee and a reminder. */
-static void refunds_follow(const struct tl_round *round)
-{
-    static const char job[] = "card refunds";
-    struct tl_why why = {0};
-
-    if (tl_db_status(round->records->db, NULL) != TL_OK)
-        return;
-    if (tl_refunded_credit_apply(round->ws, &why) == TL_OK)
-        tl_round_drop(round, job);
-    else
-        tl_round_fail(round, job, NULL, "cannot take refunded credit off a customer: %s", why.text);
-}
-
 static void jobs_do(const struct tl_round *round, struct tl_learner *learner)
 {
     bool closed = false;
@@ -304,7 +290,9 @@ static void jobs_do(const struct tl_round *round, struct tl_learner *learner)
     tl_job_alarm(round); /* one from the portal must not wait for the other jobs */
     (void)tl_waiting_entries_resend(round->ws, &(struct tl_why){0}); /* or their holds stand */
     tl_job_report_notices(round);
-    refunds_follow(round);
+    /* The portal's key cannot correct a list's figure, and the day must not close before that. */
+    if (tl_db_status(round->records->db, NULL) == TL_OK)
+        tl_books_follow(round->ws);
     tl_job_books(round);
     matched = catch_up(round, &closed);
     list_dropped(round);
