@@ -126,6 +126,7 @@ static void book(int64_t row[ACCOUNTS], int64_t applied[EVENTS], int i)
             row[k] += part;
             minor -= part;
         }
+        *open += minor; /* a commission that the books lack */
     } else {
         applied[i] = tl_lesser(minor, *open);
         *open -= applied[i];
@@ -283,7 +284,7 @@ static bool has_stranger(int invoice, unsigned told, unsigned recorded)
 }
 
 /* Credit that no list has yet, because a stranger and a payment both covered one invoice.  A
- * reminder for another invoice does not wait for it, or a steady payer would never get one. */
+ * reminder for another invoice cannot wait for it, as the last test shows. */
 static int64_t hidden_credit(const struct state *s, unsigned told)
 {
     int64_t hidden = 0;
@@ -297,20 +298,18 @@ static int64_t hidden_credit(const struct state *s, unsigned told)
                 owed -= h.event[i].minor;
         hidden -= has_stranger(k, told, s->recorded) ? tl_lesser(owed, 0) : 0;
     }
-    return hidden;
+    return tl_lesser(hidden, s->reading.down_minor);
 }
 
-/* Books that credit only the remittance enter the commission by a memo that ends the invoice.  So
- * a stranger that ends one of the invoices may be taken for that, which ADR 198 accepts. */
-static bool looks_like_commission(const struct state *s, unsigned told)
+/* Books that credit only the remittance enter the commission by a memo that ends the invoice.  A
+ * stranger that ends it gives the same row, so the customer may lack that much credit. */
+static int64_t mistaken_commission(const struct state *s, unsigned told)
 {
-    if (!s->habits || h.gross || (!has(COLLECTION, 0) && !has(COLLECTION, 1)))
-        return false;
-    for (size_t i = 0; i < s->reading.rows; i++)
+    for (size_t i = 0; i < s->reading.rows && s->habits && !h.gross; i++)
         if (s->row[i].account < INVOICES && s->row[i].open_minor == 0 &&
             has_stranger((int)s->row[i].account, told, s->recorded))
-            return true;
-    return false;
+            return COMMISSION * (has(COLLECTION, 0) + has(COLLECTION, 1));
+    return 0;
 }
 
 static void judge(struct state *s)
@@ -321,6 +320,7 @@ static void judge(struct state *s)
     bool unreported = false;
     int64_t likely = 0;
     int64_t owed;
+    int64_t slack;
 
     work_out(s);
     for (int i = 0; i < h.events; i++) {
@@ -334,17 +334,18 @@ static void judge(struct state *s)
                        (h.event[i].kind == WRITE_OFF && has(RECOVERY, h.event[i].invoice)));
     }
     /* An agency reports before it remits, and only a write-off that we know can be recovered. */
-    if (unreported || looks_like_commission(s, told))
+    if (unreported)
         return;
     for (int k = 0; k < ACCOUNTS; k++)
         likely += s->account[k].figure_minor;
     owed = owed_on(0, told) + owed_on(1, told);
-    demand(likely - r->down_minor <= owed, "less is owed than the least", s);
+    slack = mistaken_commission(s, told);
+    demand(likely - r->down_minor <= owed + slack, "less is owed than the least", s);
     demand(likely + r->up_minor >= owed, "more is owed than the most, so a refund may be false", s);
-    demand(asked_for(s) <= tl_greater(owed, 0) + hidden_credit(s, told),
+    demand(asked_for(s) <= tl_greater(owed + slack, 0) + hidden_credit(s, told),
            "a reminder asks for too much", s);
     if (whole && s->habits && r->down_minor + r->up_minor == 0)
-        demand(likely == owed, "it is wrong although all has arrived", s);
+        demand(likely >= owed && likely <= owed + slack, "it is wrong although all has arrived", s);
     for (size_t i = 0; i < r->moves && whole && s->habits; i++)
         demand(!s->move[i].in_doubt || s->move[i].missing || s->move[i].kind == TL_MOVE_LOSS,
                "a doubt stays without a question", s);
