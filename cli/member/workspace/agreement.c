@@ -281,8 +281,6 @@ int64_t tl_shared_difference(const struct tl_shared_agreement *all, const struct
             continue;
         if (all_lack <= 0)
             return lack > 0 ? lack : 0;
-        if (all->automatic) /* that must not end for another debt's share */
-            return 0;
         if (waits) /* the contract judges a payment at once, and would keep this share alone */
             return lack - all_lack;
         return lack > 0 ? 0 : lack - 1;
