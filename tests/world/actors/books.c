@@ -134,6 +134,8 @@ static void book_invoice(struct debt *d)
     if (b->person == d->person && b->due_day == d->due_day && b->voided == voided &&
         b->written_off == written_off && b->unreadable == unreadable)
         return;
+    if (b->unreadable && !unreadable)
+        world->person[d->person].last_news = world->now;
     if (b->person == 0)
         b->open_minor = d->minor;
     if (written_off && !b->written_off)
@@ -362,6 +364,8 @@ void books_deliver(void)
     if (setup->route == ROUTE_LISTS) {
         if (this_day() < actors->books_away_until || (setup->weekly && weekday_of(this_day()) != 0))
             return;
+        if (world->list_day + 1 < actors->books_away_until) /* the first one after an absence */
+            world->person[0].last_event = world->now;
         drop_list();
     }
     if (setup->route == ROUTE_COMMANDS)

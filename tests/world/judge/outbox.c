@@ -165,9 +165,10 @@ static void judge_approved(const struct message *m, int person)
 
 void judge_against_outbox(const struct message *m, int reader)
 {
-    /* A joint debtor's copy has its row under the debt. */
-    const int person = m->debts > 0 && world->debt[m->debt[0]].joint == reader
-                           ? world->debt[m->debt[0]].person
+    /* A row stands under its debt, also for a joint debtor or for the one who was billed first. */
+    const struct debt *first = m->debts > 0 ? &world->debt[m->debt[0]] : NULL;
+    const int person = first != NULL && (first->joint == reader || first->former == reader)
+                           ? first->person
                            : reader;
 
     if (m->kind == ANSWER || m->channel == CALL)
