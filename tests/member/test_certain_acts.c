@@ -112,6 +112,27 @@ static void a_habit_is_asked_once_and_a_recovery_is_no_credit(void **state)
     same_number(collected(), 70000);
 }
 
+static void an_unapplied_payment_that_equals_a_write_off_is_asked_about(void **state)
+{
+    const char *both = "P1 Alder -900 3; P2 Birch -800 3";
+
+    (void)state;
+    start();
+    list_on(0, "A1 Alder 900 -9; B1 Birch 800 -9");
+    tally("write-off A1");
+    tally("write-off B1");
+    list_on(2, "");
+    list_on(4, both);
+    same(questions(), "A1 recovery 90000 0 0; B1 recovery 80000 0 0");
+    tally("answer A1 yes");
+    tally("answer B1 no");
+    same_number(collected(), 90000);
+    tally("answer A1 no --kind income");
+    list_on(20, both);
+    same(questions(), "");
+    same(sorted(tally("report aging --by invoice"), "net_minor"), "-79500; -80000; 500");
+}
+
 /* ---- reminders ---- */
 
 /* Either the list has the check, or it has a credit memo and the check is still to be booked. */
@@ -234,6 +255,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(a_payment_that_the_books_lack_ends_in_a_question),
         MEMBER_TEST(a_settlement_whose_check_only_the_books_take_back_is_asked_about),
+        MEMBER_TEST(an_unapplied_payment_that_equals_a_write_off_is_asked_about),
         MEMBER_TEST(a_habit_is_asked_once_and_a_recovery_is_no_credit),
         MEMBER_TEST(an_invoice_that_may_be_paid_waits_until_the_window_ends),
         MEMBER_TEST(a_doubt_of_two_weeks_becomes_a_question),

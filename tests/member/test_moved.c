@@ -372,35 +372,37 @@ static void a_reply_to_an_old_message_is_the_first_customers(void **state)
     same_number(count(tally("send replies")), 1);
 }
 
-static void the_first_customers_payment_does_not_go_along(void **state)
+static void a_payment_that_named_only_the_first_customer_stays_with_it(void **state)
 {
     (void)state;
     start(BEFORE, "commercial");
     morning(1, 10);
-    tally("pay A1 100.00");
+    tally("pay K-ann 150.00 --ref CHK-7");
     morning(2, 10);
-    move("A1 ben 100; A2 ann 100; B1 ben 300");
-    has(said(), "former customer's");
-    same(balances(), "A1 100; A2 100; B1 300");
+    move(AFTER);
+    same(balances(), "A1 100; A2 50; B1 300");
+    same(list(tally("report payments"), "invoice gross_minor"), "A2 15000");
+    tally("pay reverse K-ann --ref CHK-7 --reason bounced");
+    same(balances(), "A1 100; A2 200; B1 300");
 }
 
-static void a_payment_during_the_wait_may_be_the_second_customers(void **state)
+static void a_payment_that_named_the_invoice_goes_along_until_staff_answer(void **state)
 {
     (void)state;
     start(BEFORE, "commercial");
     morning(1, 10);
-    load_as(8, "A1 ben 100; A2 ben 200; B1 ben 300", "");
-    morning(2, 10);
     tally("pay A1 100.00");
     tally("pay A2 50.00");
+    morning(2, 10);
     move("A1 ben 100; A2 ben 200; B1 ben 300");
-    same(sorted(tally("automation --each"), "owed_minor"), "10000; 20000");
+    has(said(), "former customer's");
+    same(balances(), "A2 150; B1 300");
     morning(3, 10);
     load_as(0, "A2 ben 200; B1 ben 300", "");
-    same(sorted(tally("automation --each"), "owed_minor"), "20000");
     morning(40, 10);
     load_as(0, "A2 ben 200; B1 ben 300", "");
-    lacks(text(tally("automation --each"), ""), "change_waits");
+    same(list(tally("questions"), "number kind amount_minor"), "A2 payment 5000");
+    tally("answer A2 yes");
     same(balances(), "A2 200; B1 300");
 }
 
@@ -474,8 +476,8 @@ int main(void)
         MEMBER_TEST(the_second_customers_protections_apply),
         MEMBER_TEST(a_namesake_is_another_customer),
         MEMBER_TEST(a_reply_to_an_old_message_is_the_first_customers),
-        MEMBER_TEST(the_first_customers_payment_does_not_go_along),
-        MEMBER_TEST(a_payment_during_the_wait_may_be_the_second_customers),
+        MEMBER_TEST(a_payment_that_named_only_the_first_customer_stays_with_it),
+        MEMBER_TEST(a_payment_that_named_the_invoice_goes_along_until_staff_answer),
         MEMBER_TEST(the_first_customers_pdf_goes),
         MEMBER_TEST(a_debit_authorization_ends),
         MEMBER_TEST(a_placed_invoice_is_recalled),

@@ -284,7 +284,12 @@ static void a_copy_counts_once(void **state)
         }
         none(where(tally("overpaid"), "customer", format("Customer %d", i)));
         same(list(waiting(), "books_minor"), ours_first ? "8000" : "4000");
-        answer(ours_first ? "copy" : "twin", copy ? "same" : "write");
+        same(list(tally("questions"), "number kind amount_minor"), format("%s copy 4000", a));
+        if (i % 3 == 0)
+            answer(ours_first ? "copy" : "twin", copy ? "same" : "write");
+        else
+            tally("answer %s %s", a, copy ? "yes" : "no");
+        none(tally("questions"));
         if (copy && ours_first) {
             same(list(waiting(), "waits_for"), "twice");
             same_number(collected(), total);

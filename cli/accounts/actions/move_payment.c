@@ -18,7 +18,7 @@ struct payment_move {
     int64_t *had; /* by each debt */
     struct tl_sighting row[TL_ROUTES];
     size_t rows;
-    bool aside; /* it makes room for another payment */
+    const char *where; /* it goes, for the message */
 };
 
 static size_t place_of(const struct tl_action_session *a, const struct tl_id *id)
@@ -247,9 +247,7 @@ static void move(struct payment_move *m)
     if (a->status != TL_OK)
         return;
     tl_inform(tl_workspace_listener(a->ws), NULL, "the payment '%s' has moved %s, as '%s'", m->name,
-              m->aside ? "on, because another one names its invoice"
-                       : "to the invoices that are named now",
-              a->ref);
+              m->where, a->ref);
     tl_customer_holds_extend(a->ws); /* a paid invoice may be open again */
 }
 
@@ -274,7 +272,7 @@ void tl_move_payment(struct tl_workspace *ws, const struct tl_id *case_id, const
                      const struct tl_id *invoice, size_t invoices)
 {
     static const struct tl_target target = {.name = ""};
-    struct payment_move m = {.name = payment};
+    struct payment_move m = {.name = payment, .where = "to the invoices that are named now"};
     struct tl_why why = {0};
 
     tl_act_open(&m.a, ws, &target, &why);
@@ -294,11 +292,11 @@ void tl_move_payment(struct tl_workspace *ws, const struct tl_id *case_id, const
 
 /* ---- making room ---- */
 
-/* It keeps what its invoices still need, and the rest goes to the oldest undisputed ones. */
-static bool divide_again(struct payment_move *m, const struct tl_id *case_id)
+/* It keeps what its invoices still need, and the rest goes to the oldest undisputed ones.
+ * Gives what they cannot take. */
+static int64_t divide_again(struct payment_move *m, size_t at, bool leaves)
 {
     struct tl_action_session *a = &m->a;
-    const size_t at = place_of(a, case_id);
     struct tl_id *invoice = tl_mem_new(a->debts, sizeof *invoice);
     size_t count = 0;
     int64_t left;
@@ -307,20 +305,20 @@ static bool divide_again(struct payment_move *m, const struct tl_id *case_id)
         for (size_t i = 0; i < a->debts; i++) {
             const struct tl_case *c = &a->debt[i].c;
 
-            if ((m->had[i] > 0) == had && c->owner == a->debt[at].c.owner &&
+            if ((m->had[i] > 0) == had && !(leaves && i == at) && c->owner == a->debt[at].c.owner &&
                 (had || (tl_act_owes(&a->debt[i]) && c->disputes.count == 0)))
                 invoice[count++] = c->id;
         }
     left = divide(m, invoice, count);
     tl_mem_free(invoice);
-    return left == 0 && a->debt[at].share < m->had[at];
+    return left;
 }
 
 void tl_move_payment_aside(struct tl_workspace *ws, const struct tl_id *case_id)
 {
     static const struct tl_target target = {.name = ""};
     char name[TL_ACT_REF] = "";
-    struct payment_move m = {.name = name, .aside = true};
+    struct payment_move m = {.name = name, .where = "on, because another one names its invoice"};
     struct tl_why why = {0};
 
     TL_FIRST_ROW (
@@ -334,7 +332,60 @@ void tl_move_payment_aside(struct tl_workspace *ws, const struct tl_id *case_id)
     if (name[0] == '\0')
         return;
     tl_act_open(&m.a, ws, &target, &why);
-    if (load(&m, case_id) && divide_again(&m, case_id) && obstacle_of(&m) == NULL)
-        move(&m);
+    if (load(&m, case_id)) {
+        const size_t at = place_of(&m.a, case_id);
+
+        if (divide_again(&m, at, false) == 0 && m.a.debt[at].share < m.had[at] &&
+            obstacle_of(&m) == NULL)
+            move(&m);
+    }
     finish(&m);
+}
+
+/* ---- an invoice that goes to another customer ---- */
+
+/* What no invoice needs becomes credit on the newest debt.  False: the payment has to stay. */
+static bool divide_off(struct payment_move *m, size_t at, int64_t open_minor)
+{
+    struct tl_action_session *a = &m->a;
+    const struct tl_case *from = &a->debt[at].c;
+    const int64_t left = divide_again(m, at, true);
+
+    if (m->had[at] > open_minor - from->principal_charged_minor + from->paid_minor)
+        return false;
+    for (size_t i = a->debts; i-- > 0;) {
+        const struct tl_case *c = &a->debt[i].c;
+
+        if (i == at || c->owner != from->owner || c->currency != from->currency ||
+            c->written_off_minor > 0 || !tl_listing_follows(c))
+            continue;
+        a->debt[i].share += left;
+        return true;
+    }
+    return false;
+}
+
+void tl_move_payments_off(struct tl_workspace *ws, const struct tl_id *case_id, int64_t open_minor)
+{
+    static const struct tl_target target = {.name = ""};
+    struct tl_json *names = tl_json_array();
+
+    TL_FEW_ROWS (row, ws->records.db,
+                 "SELECT payment FROM sighting WHERE case_id = ? AND kind = 'payment' GROUP BY"
+                 " payment HAVING max(CASE WHEN route = 'books' THEN 0 ELSE named END) = 0 AND"
+                 " min(CASE WHEN route IN ('staff', 'api', 'bank') THEN linked ELSE 1 END) = 0"
+                 " ORDER BY max(day) DESC, payment",
+                 TL_VALUES(TL_ID_TEXT(case_id)))
+        tl_json_add(names, tl_json_text(tl_row_bytes(row, "payment")));
+    TL_EACH_ITEM (name, names) {
+        struct payment_move m = {.name = tl_json_chars(name),
+                                 .where = "to its payer's other debts, because its invoice leaves"};
+        struct tl_why why = {0};
+
+        tl_act_open(&m.a, ws, &target, &why);
+        if (load(&m, case_id) && divide_off(&m, place_of(&m.a, case_id), open_minor))
+            move(&m);
+        finish(&m);
+    }
+    tl_json_free(names);
 }

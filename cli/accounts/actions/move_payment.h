@@ -15,6 +15,10 @@ void tl_move_payment(struct tl_workspace *ws, const struct tl_id *case_id, const
  * customer, that one moves on to the customer's other invoices, under the same terms. */
 void tl_move_payment_aside(struct tl_workspace *ws, const struct tl_id *case_id);
 
+/* Before this invoice goes to another customer.  Payments that named only its customer move to that
+ * customer's other debts, as far as the invoice's row of `open_minor` lacks them. */
+void tl_move_payments_off(struct tl_workspace *ws, const struct tl_id *case_id, int64_t open_minor);
+
 /* Follows the old name in that of a payment that was moved. */
 #define TL_MOVED_SUFFIX "-moved"
 

@@ -10,13 +10,15 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
+#include "tl/actions.h"
+#include "tl/connections.h"
 #include "tl/listing.h"
 
-static const char *const kind_words[TL_ASKS] = {[TL_ASK_PAYMENT] = "payment",
-                                                [TL_ASK_RETURN] = "return",
-                                                [TL_ASK_ENDED] = "ended",
-                                                [TL_ASK_COMMISSION] = "commission",
-                                                [TL_ASK_INCOME] = "income"};
+static const char *const kind_words[TL_ASKS] = {
+    [TL_ASK_PAYMENT] = "payment", [TL_ASK_RETURN] = "return",
+    [TL_ASK_ENDED] = "ended",     [TL_ASK_COMMISSION] = "commission",
+    [TL_ASK_INCOME] = "income",   [TL_ASK_RECOVERY] = "recovery",
+    [TL_ASK_COPY] = "copy"};
 static const struct tl_names kinds = {kind_words, TL_ASKS};
 
 static const struct wording {
@@ -39,12 +41,13 @@ static const struct wording {
                            "Yes, with all of it", "No, with what it sends us"},
     [TL_ASK_INCOME] = {"Paid on a write-off or late fee",
                        "Does your bookkeeper enter such a payment as income?", "Yes, as income",
-                       "No, it stays unapplied"}};
-
-static bool is_habit(enum tl_books_ask kind)
-{
-    return kind == TL_ASK_COMMISSION || kind == TL_ASK_INCOME;
-}
+                       "No, it stays unapplied"},
+    [TL_ASK_RECOVERY] = {"Unapplied in your books",
+                         "This invoice was written off. Is the unapplied payment meant for it?",
+                         "Yes, it pays this invoice", "No, it is the customer's credit"},
+    [TL_ASK_COPY] = {"Paid by card or debit",
+                     "Your books have an equal payment from this customer. Is it the same money?",
+                     "Yes, it is the same", "No, the customer paid both"}};
 
 /* ---- the list ---- */
 
@@ -79,7 +82,7 @@ static void add_row(struct tl_json *rows, struct tl_casebook *book,
         TL_STR("case", TL_ID_TEXT(&q->case_id)), TL_STR("kind", kind_words[q->kind]),
         TL_STR("about", words->about), TL_INT("amount_minor", q->minor), TL_DAY("date", q->on),
         TL_INT("books_minor", q->books_minor), TL_DAY("list_on", q->list_on),
-        TL_DAY("since_on", q->since_on), TL_BOOL("habit", is_habit(q->kind)),
+        TL_DAY("since_on", q->since_on), TL_BOOL("habit", tl_ask_is_habit(q->kind)),
         TL_STR("asks", words->asks), TL_STR("yes", words->yes), TL_STR("no", words->no));
 
     TL_CASE_OF (c, book, TL_ID_TEXT(&q->case_id))
@@ -145,6 +148,8 @@ const struct tl_operation tl_op_books_questions = {
 
 /* ---- the answer ---- */
 
+#define NOT_OPEN "that question about the books is not open"
+
 static const char *const answer_words[] = {"no", "yes"};
 static const struct tl_names answers = {answer_words, TL_COUNT(answer_words)};
 static const struct tl_param answer_params[] = {
@@ -163,6 +168,51 @@ static enum tl_status only_kind(struct tl_records *records, const struct tl_id *
     return open.count > 1 ? tl_why_field(why, TL_ERR_USAGE, "kind",
                                          "this debt has several questions; say which one you mean")
                           : tl_db_status(records->db, why);
+}
+
+/* The outbox takes this answer, because it also decides whether our payment is written. */
+static enum tl_status copy_answer(struct tl_workspace *ws, struct tl_records *records,
+                                  const struct tl_id *debt, bool same, struct tl_why *why)
+{
+    TL_EMPTY_TEXT(name);
+    TL_EMPTY_TEXT(mark);
+
+    TL_FIRST_ROW (row, records->db, TL_BOOKS_COPY_OF_CASE, TL_VALUES(TL_ID_TEXT(debt))) {
+        tl_text_set(&name, "%s", tl_cell_chars(tl_row_cell(row, "name")));
+        tl_text_set(&mark, "%s", tl_cell_chars(tl_row_cell(row, "stem")));
+    }
+    return mark[0] == '\0' ? tl_why_set(why, TL_ERR_NOT_FOUND, NOT_OPEN)
+                           : tl_connect_write_answer(
+                                 ws, &(struct tl_write_answer){name, mark, same}, TL_UNSEEN, why);
+}
+
+/* Records the payment on the invoice.  Connected books have brought it already, so there it moves.
+ */
+static enum tl_status recovery_record(struct tl_workspace *ws, struct tl_records *records,
+                                      const struct tl_id *debt, struct tl_why *why)
+{
+    const struct tl_books_questions open = tl_books_questions_of(records, debt);
+    struct tl_pay_request request = {.target = {TL_ID_TEXT(debt), .doubts = TL_DOUBTS_CONFIRMED},
+                                     .method = TL_PAY_OTHER,
+                                     .listed = TL_PAY_LISTED_YES,
+                                     .candidates = tl_json_array()};
+    enum tl_status status;
+
+    for (size_t i = 0; i < open.count; i++)
+        if (open.item[i].kind == TL_ASK_RECOVERY) {
+            request.amount.minor = open.item[i].minor;
+            request.target.on = (struct tl_day){.given = true, .days = open.item[i].on};
+        }
+    status = request.amount.minor != 0 ? tl_pay(ws, &request, TL_UNSEEN, why)
+                                       : tl_why_set(why, TL_ERR_NOT_FOUND, NOT_OPEN);
+    if (status == TL_ERR_CONFLICT && tl_json_count(request.candidates) == 1) {
+        request.same_as = tl_json_get_str(tl_json_at(request.candidates, 0), "same_as");
+        status = tl_pay(ws, &request, TL_UNSEEN, why);
+    }
+    tl_json_free(request.candidates);
+    tl_mem_free(open.item);
+    tl_books_follow(ws);
+    return status;
 }
 
 static enum tl_status answer(struct tl_workspace *ws, const struct tl_arguments *in,
@@ -185,7 +235,13 @@ static enum tl_status answer(struct tl_workspace *ws, const struct tl_arguments 
         return tl_why_field(why, TL_ERR_REFUSED, "answer",
                             "reverse the payment that came back instead; that opens the debt again "
                             "and ends this question");
-    return tl_op_done(tl_books_answer(ws, &debt, kind, yes, why), sink, why);
+    if (kind == TL_ASK_COPY)
+        status = copy_answer(ws, records, &debt, yes, why);
+    else if (kind == TL_ASK_RECOVERY && yes)
+        status = recovery_record(ws, records, &debt, why);
+    else
+        status = tl_books_answer(ws, &debt, kind, yes, why);
+    return tl_op_done(status, sink, why);
 }
 
 const struct tl_operation tl_op_books_answer = {

@@ -232,7 +232,7 @@ static bool answer_keep(const struct tl_payer_books *b, size_t place, enum tl_bo
                                     TL_BOOKS_DISMISSED, r->list_on};
     bool found = a->ask[kind].minor != 0;
 
-    if (kind >= TL_ASK_COMMISSION) {
+    if (tl_ask_is_habit(kind)) {
         tl_db_put(b->records->db,
                   "INSERT INTO list_habit VALUES (?, ?, ?) ON CONFLICT (source, kind) DO UPDATE SET"
                   " habit = excluded.habit",
@@ -243,11 +243,14 @@ static bool answer_keep(const struct tl_payer_books *b, size_t place, enum tl_bo
             tl_json_set_int(cases, tl_cell_chars(&row->cell[0]), 1);
         return true;
     }
-    if (kind == TL_ASK_ENDED && found)
-        tl_list_answer_keep(b->records, &answer);
+    if (kind > TL_ASK_RETURN) {
+        if (found)
+            tl_list_answer_keep(b->records, &answer);
+        return found;
+    }
     answer.says = yes ? TL_BOOKS_HAVE : TL_BOOKS_LACK;
     /* A debt without a doubt of its own is held by one of the payer's other debts. */
-    for (int others = 0; others <= 1 && kind != TL_ASK_ENDED && (others == 0 || !found); others++)
+    for (int others = 0; others <= 1 && (others == 0 || !found); others++)
         for (const struct tl_reading_move *m = r->move; m < r->move + r->moves; m++) {
             if ((m->account != place) != others || !is_meant(a, m, kind))
                 continue;

@@ -10,8 +10,6 @@
 
 /* The references of a move's entries begin so. */
 #define TL_MOVE_REF "moved/"
-/* The subject of a hold: a payment came during the move, and the books have yet to say whose. */
-#define TL_MOVE_MONEY "money of a move"
 /* The text of a hold: the move is known, but not yet allowed. */
 #define TL_MOVE_WAITS                                                                              \
     "the list or the books have another customer, and the change waits for consent"

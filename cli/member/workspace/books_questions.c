@@ -89,7 +89,7 @@ struct tl_books_questions tl_books_questions_of(struct tl_records *records,
         if (tl_json_get(habits, habit) != NULL ||
             !tl_cell_to_case(&one.case_id, tl_row_cell(row, "case_id")))
             continue;
-        if (one.kind >= TL_ASK_COMMISSION)
+        if (tl_ask_is_habit(one.kind))
             tl_json_set_int(habits, habit, 1);
         TL_APPEND(all.item, all.count, all.cap, one);
     }

@@ -16,7 +16,7 @@ int64_t tl_books_asked_minor(const struct tl_payer_books *books, size_t place,
 {
     const struct tl_reading_account *a = &books->reading.account[place];
 
-    if (kind == TL_ASK_ENDED && a->ask[kind].minor != 0 &&
+    if ((kind == TL_ASK_ENDED || kind == TL_ASK_RECOVERY) && a->ask[kind].minor != 0 &&
         tl_db_number(books->records->db,
                      "SELECT 1 FROM list_answer WHERE case_id = ? AND day = ? AND amount_minor = ?"
                      " AND answer = ?",

@@ -22,6 +22,11 @@ struct tl_debt_bounds {
 };
 struct tl_debt_bounds tl_bounds_of(struct tl_positions *all, const struct tl_id *case_id);
 
+/* Selects the oldest row of a case's outbox (records/books_outbox.h) that TL_ASK_COPY is about. */
+#define TL_BOOKS_COPY_OF_CASE                                                                      \
+    "SELECT o.* FROM books_outbox o JOIN books_marked k ON k.name = o.name AND k.stem = o.stem"    \
+    " WHERE o.case_id = ? AND k.turn = -2 AND k.id NOT LIKE 'charge %' ORDER BY o.day, o.stem"
+
 /* An open question, as the last list or payment left it. */
 struct tl_books_question {
     struct tl_id case_id;

@@ -1,6 +1,7 @@
 /* Gives each of a case's postings the window in which its books enter it. */
 #include "list_moves.h"
 
+#include "bounds.h"
 #include "same_payment.h"
 
 #include "base/among.h"
@@ -225,8 +226,7 @@ static void window_set(const struct move_loader *l, const struct tl_db_row *row,
         m->certain || (m->minor > 0 && strcmp(text_of(row, "kind"), "credit_applied") == 0);
     for (const struct tl_case_row *r = l->rows->item; r < l->rows->item + l->rows->count; r++)
         if (m->on <= r->settled_on && r->next_leaf > tl_row_int(row, "leaf") &&
-            r->on < m->shown_by && m->kind <= TL_MOVE_LOSS &&
-            (!collected || r->settled_on >= r->on))
+            r->on < m->shown_by && m->kind <= TL_MOVE_LOSS && !collected)
             m->shown_by = r->on;
 }
 
@@ -296,6 +296,22 @@ static void answer_take(struct tl_reading_move *m, const struct tl_db_row *row)
     }
 }
 
+/* What other routes and the outbox say of the case's payments. */
+static void payments_weigh(const struct move_loader *l, struct tl_reading_account *account)
+{
+    struct tl_db *db = l->books->records->db;
+
+    account->is_placed =
+        account->is_credit &&
+        tl_db_number(db,
+                     "SELECT 1 FROM sighting WHERE case_id = ? AND route || '' <> 'books' LIMIT 1",
+                     TL_VALUES(TL_ID_TEXT(&l->c->id)), 0) != 0;
+    TL_FIRST_ROW (row, db, TL_BOOKS_COPY_OF_CASE, TL_VALUES(TL_ID_TEXT(&l->c->id))) {
+        account->copy_minor = tl_row_int(row, "most");
+        account->copy_on = (int32_t)tl_row_int(row, "day");
+    }
+}
+
 void tl_list_moves_load(struct tl_payer_books *books, const struct tl_case *c,
                         const struct tl_case_rows *rows, struct tl_reading_account *account)
 {
@@ -314,6 +330,8 @@ void tl_list_moves_load(struct tl_payer_books *books, const struct tl_case *c,
         else
             posting_take(&l, row);
     }
+    if (r->moves > l.first)
+        payments_weigh(&l, account);
     for (size_t i = l.first; i < r->moves; i++)
         account->keeps = account->keeps || r->move[i].commission_minor != 0 ||
                          (r->move[i].kind == TL_MOVE_CASH && r->move[i].minor > 0);

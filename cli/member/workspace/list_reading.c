@@ -113,6 +113,10 @@ static int64_t account_bound(const struct tl_walk *w, size_t place)
         owed = m->in_doubt && !pending ? tl_greater(owed, w->move[i].owed_minor) : owed;
     }
     a->figure_minor += lacked;
+    if (a->copy_minor != 0) {
+        lower(r, a, a->copy_minor, a->copy_on);
+        ask(a, TL_ASK_COPY, a->copy_minor, a->copy_on);
+    }
     spill = commission_bound(w, place);
     return tl_greater(a->down_minor -
                           tl_greater(owed + tl_lesser(lacked, 0), tl_greater(a->figure_minor, 0)),
@@ -147,7 +151,8 @@ static int64_t income_bound(const struct tl_walk *w)
     return w->income_minor;
 }
 
-/* The books have no invoice for a write-off, so they list its recovery as credit before we know. */
+/* The books have no invoice for a write-off, so they list its recovery as credit before we know.
+ * Staff are asked about a row that has just its amount, unless another route has placed that. */
 static void recovery_bound(const struct tl_walk *w, size_t place)
 {
     struct tl_reading *r = w->in;
@@ -165,6 +170,9 @@ static void recovery_bound(const struct tl_walk *w, size_t place)
                                  ? tl_within(-row->books_minor - row->shift_minor, lost)
                                  : 0;
 
+        if (part > 0 && !row->is_placed && row->figure_minor == -part &&
+            (part == lost || part == r->account[place].billed_minor))
+            ask(&r->account[place], TL_ASK_RECOVERY, part, row->opened_on);
         raise_by(r, row, part);
         lost -= part;
     }
@@ -183,6 +191,21 @@ static void ended_bound(const struct tl_walk *w)
     }
 }
 
+/* Books may cancel an invoice by a memo, and leave both open.  The memo may predate our void. */
+static void void_find(struct tl_reading *r, struct tl_reading_account *a)
+{
+    for (struct tl_reading_account *memo = r->account; memo < r->account + r->accounts; memo++) {
+        const int64_t credit = memo->books_minor + memo->shift_minor;
+
+        if (a->shift_minor == 0 && memo->is_memo &&
+            (credit == -a->books_minor || credit == a->left_minor - a->books_minor)) {
+            a->shift_minor = credit;
+            memo->shift_minor -= credit;
+            memo->special = true;
+        }
+    }
+}
+
 void tl_reading_work_out(struct tl_reading *reading)
 {
     struct tl_walk w;
@@ -193,6 +216,9 @@ void tl_reading_work_out(struct tl_reading *reading)
     reading->down_minor = reading->up_minor = 0;
     reading->doubt_on = TL_READING_NEVER;
     tl_walk_lists(&w, reading);
+    for (size_t i = 0; i < reading->accounts; i++)
+        if (reading->account[i].voided && reading->account[i].books_minor > 0)
+            void_find(reading, &reading->account[i]);
     for (size_t i = 0; i < reading->accounts; i++)
         spilled += spill[i] = account_bound(&w, i);
     for (size_t i = 0; i < reading->accounts; i++)

@@ -29,8 +29,16 @@ enum tl_books_ask {
     TL_ASK_ENDED,      /* the books have raised a debt that has ended here; any answer ends it */
     TL_ASK_COMMISSION, /* a habit; yes: an invoice is credited with all that an agency collected */
     TL_ASK_INCOME,     /* a habit; yes: a recovery or a late fee of ours is booked as income */
+    TL_ASK_RECOVERY,   /* an unapplied payment equals a write-off; yes: it pays that debt */
+    TL_ASK_COPY,       /* connected books have a payment that equals one of ours; yes: it is ours */
     TL_ASKS
 };
+
+static inline bool tl_ask_is_habit(enum tl_books_ask kind)
+{
+    return kind == TL_ASK_COMMISSION || kind == TL_ASK_INCOME;
+}
+
 enum tl_habit { TL_HABIT_UNKNOWN, TL_HABIT_YES, TL_HABIT_NO };
 
 /* An invoice, or a row of credit.  Set the first group of fields, and zero the rest. */
@@ -43,6 +51,9 @@ struct tl_reading_account {
     bool keeps; /* what the books leave unapplied stays on it, and not on that row */
     bool voided;
     int64_t left_minor; /* the credit that the void has left on it */
+    int64_t copy_minor; /* of a payment in the books that is left out, since it may be a copy */
+    int32_t copy_on;
+    bool is_placed; /* staff or the bank have put a payment on this credit */
 
     int64_t books_minor;  /* its last row */
     int64_t figure_minor; /* the estimate, without the ledger's own charges and reductions */

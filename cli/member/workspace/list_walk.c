@@ -732,21 +732,6 @@ static void list_read(struct tl_walk *w, size_t from, size_t to)
     pool_balance(w);
 }
 
-/* Books may cancel an invoice by a memo, and leave both open.  The memo may predate our void. */
-static void void_find(struct tl_reading *r, struct tl_reading_account *a)
-{
-    for (struct tl_reading_account *memo = r->account; memo < r->account + r->accounts; memo++) {
-        const int64_t credit = memo->books_minor + memo->shift_minor;
-
-        if (a->shift_minor == 0 && memo->is_memo &&
-            (credit == -a->books_minor || credit == a->left_minor - a->books_minor)) {
-            a->shift_minor = credit;
-            memo->shift_minor -= credit;
-            memo->special = true;
-        }
-    }
-}
-
 void tl_walk_lists(struct tl_walk *w, struct tl_reading *reading)
 {
     *w = (struct tl_walk){.in = reading,
@@ -764,6 +749,9 @@ void tl_walk_lists(struct tl_walk *w, struct tl_reading *reading)
                                          a->keeps,
                                          a->voided,
                                          a->left_minor,
+                                         a->copy_minor,
+                                         a->copy_on,
+                                         a->is_placed,
                                          .books_minor = a->billed_minor,
                                          .doubt_on = TL_READING_NEVER,
                                          .booked_on = TL_READING_NOWHERE};
@@ -785,9 +773,6 @@ void tl_walk_lists(struct tl_walk *w, struct tl_reading *reading)
         w->on = reading->list_on;
         list_read(w, 0, 0);
     }
-    for (size_t i = 0; i < reading->accounts; i++)
-        if (reading->account[i].voided && reading->account[i].books_minor > 0)
-            void_find(reading, &reading->account[i]);
 }
 
 void tl_walk_free(struct tl_walk *w)

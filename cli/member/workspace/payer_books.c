@@ -114,9 +114,7 @@ static void rows_load(struct books_loader *l, const struct tl_id *id, struct tl_
     a->is_memo = a->is_memo || stated->is_memo;
     row_add(l,
             (struct tl_case_row){b->list.list_on, (int64_t)b->book->next,
-                                 anew || stated->settled_on >= b->list.list_on ? stated->settled_on
-                                                                               : TL_DATE_NONE,
-                                 b->list.live},
+                                 anew ? stated->settled_on : TL_DATE_NONE, b->list.live},
             stated->open_minor, stated->explained);
 }
 
@@ -329,12 +327,11 @@ struct tl_listing_plan tl_books_aim(const struct tl_case *c, int32_t on, struct 
 void tl_stated_row_keep(struct tl_records *records, const struct tl_stated_list *list,
                         uint64_t next_leaf, const struct tl_stated_row *row)
 {
-    const bool moves = row->settled_on >= list->list_on;
     int32_t settled_on = row->settled_on;
 
     TL_FIRST_ROW (last, records->db, ROWS_OF_CASE "l.list_on DESC, l.leaf DESC, l.run DESC LIMIT 1",
                   TL_VALUES(TL_ID_TEXT(&row->case_id))) {
-        if (moves || tl_row_int(last, "restores") != list->restores)
+        if (tl_row_int(last, "restores") != list->restores)
             break;
         if (tl_row_int(last, "open_minor") == row->open_minor &&
             (tl_row_int(last, "live") != 0) == list->live)

@@ -39,9 +39,8 @@ struct tl_stated_row {
     int64_t open_minor;
     bool explained; /* as in struct tl_reading_row */
     bool is_memo;
-    /* Movements up to this day that the ledger has already are shown.  The list's own day is for a
-     * debt that goes to another customer.  An earlier one counts only in the case's first row, and
-     * in its first after a restore, which may have lost rows. */
+    /* Movements up to this day that the ledger has already are shown.  That counts only in the
+     * case's first row, and in its first after a restore, which may have lost rows. */
     int32_t settled_on;
     /* Of a row that has no case yet. */
     bool is_new;

@@ -136,7 +136,11 @@ static void parts_find(struct payment *y, size_t place)
 
         want(y, tl_poll_invoice(y->k->p, share.invoice_id), share.amount_minor);
     }
-    want(y, place, -tl_mirror_open(record));
+    /* What was unapplied and has been refunded since has come in all the same. */
+    if (y->row->bound && record->state == TL_BOOKS_POSTED)
+        want(y, place, tl_greater(record->total_minor - y->minor, record->open_minor));
+    else
+        want(y, place, -tl_mirror_open(record));
     TL_SIGHTINGS_WHERE (sighting, y->k->db, "route = 'books' AND id = ?", TL_VALUES(y->stem)) {
         if (sighting->linked)
             y->linked = y->linked || sighting->kind == TL_SIGHTED_PAYMENT;

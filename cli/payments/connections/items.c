@@ -122,6 +122,12 @@ static const char *key_of(struct tl_poll *p, const struct tl_mirror_row *row, co
                           number[0] != '\0' ? number : TL_DATE(row->record.dated_on), hex);
 }
 
+static bool keeps_customer(struct tl_poll *p, const struct tl_mirror_row *row)
+{
+    return tl_poll_survivor(p, tl_json_get_str(row->notes, "customer")) ==
+           tl_poll_survivor(p, row->record.customer_id);
+}
+
 static void item_add(struct item_lister *l, const struct tl_mirror_row *row, int64_t open_minor)
 {
     static const enum tl_open_kind kinds[] = {[TL_BOOKS_INVOICE] = TL_OPEN_INVOICE,
@@ -148,8 +154,7 @@ static void item_add(struct item_lister *l, const struct tl_mirror_row *row, int
         .po_number = invoice ? tl_poll_text(p, record->po_number, TL_PO_NUMBER_MAX) : "",
         .description = invoice ? tl_poll_text(p, record->description, TL_DESCRIPTION_MAX) : ""};
     l->item[at].case_id = row->case_id;
-    l->item[at].same_customer = tl_poll_survivor(p, tl_json_get_str(row->notes, "customer")) ==
-                                tl_poll_survivor(p, record->customer_id);
+    l->item[at].same_customer = keeps_customer(p, row);
 }
 
 /* A draft may be posted again, which a void would rule out. */
@@ -171,18 +176,36 @@ static void closed_add(struct item_lister *l, const struct tl_mirror_row *row)
     l->closed[at] = (struct tl_live_row){row->case_id, true};
 }
 
+/* A paid invoice is still an item if its case has to open, or to move with its payments. */
+static bool is_item_though_paid(struct tl_poll *p, size_t place)
+{
+    const struct tl_mirror_row *row = &p->items.rows.at[place];
+
+    if (row->record.kind == TL_BOOKS_INVOICE && row->record.state == TL_BOOKS_POSTED &&
+        !row->erased && !keeps_customer(p, row))
+        return true;
+    return p->items.extra[place].paid && !tl_poll_has_case(p, row);
+}
+
 static void rows_add(struct item_lister *l)
 {
-    const struct tl_poll *p = l->p;
+    struct tl_poll *p = l->p;
 
     for (size_t i = 0; i < p->items.rows.count; i++) {
         const struct tl_mirror_row *row = &p->items.rows.at[i];
+        struct tl_books_record record = row->record;
         int64_t open_minor;
 
-        if (!row->bound || tl_poll_is_unreadable(p, &row->record))
+        if (!row->bound)
             continue;
-        open_minor = tl_written_open(p->connection, &row->case_id, &row->record);
-        if (open_minor != 0 || (p->items.extra[i].paid && !tl_poll_has_case(p, row)))
+        /* An invoice that cannot be read is as it was last, but for the money on it. */
+        if (tl_poll_is_unreadable(p, &record)) {
+            if (record.kind != TL_BOOKS_INVOICE || record.state != TL_BOOKS_POSTED)
+                continue;
+            record.open_minor += tl_poll_rest_of(p, &record) - tl_json_get_int(row->notes, "rest");
+        }
+        open_minor = tl_written_open(p->connection, &row->case_id, &record);
+        if (open_minor != 0 || is_item_though_paid(p, i))
             item_add(l, row, open_minor);
         else
             closed_add(l, row);

@@ -42,7 +42,8 @@ static void notes_finish(struct tl_poll *p)
 {
     for (size_t i = 0; i < p->items.rows.count; i++) {
         struct tl_mirror_row *row = &p->items.rows.at[i];
-        const bool invoice = row->dirty && row->record.kind == TL_BOOKS_INVOICE;
+        const bool invoice = row->dirty && row->record.kind == TL_BOOKS_INVOICE &&
+                             !tl_poll_is_unreadable(p, &row->record);
         const int64_t rest = invoice ? tl_poll_rest_of(p, &row->record) : 0;
 
         if (invoice && rest != tl_json_get_int(row->notes, "rest")) {
@@ -299,6 +300,24 @@ static enum tl_status run(struct tl_poll *p, struct tl_why *why)
     if (by_vendor && status == TL_ERR_REFUSED)
         why->field = "sign_in";
     return status != TL_OK ? status : kept;
+}
+
+/* The rows stay dirty, so the next poll makes up for a failure. */
+enum tl_status tl_poll_answer_follow(struct tl_connection *connection, struct tl_why *why)
+{
+    struct tl_poll p = {.connection = connection,
+                        .request = &(struct tl_poll_request){.name = connection->name},
+                        .mirror = {connection->records, connection->name},
+                        .keys = tl_json_object()};
+    enum tl_status status = begin(&p, why);
+
+    if (status == TL_OK && !p.first && !p.restored &&
+        tl_json_get_int(p.reading, "tried_on") == p.today &&
+        tl_json_has_str(p.reading, "problem", ""))
+        status = rows_record_locked(&p, why);
+    tl_poll_scope_free(&p);
+    tl_json_free(p.reading);
+    return status;
 }
 
 static struct tl_json *row_of(const struct tl_poll *p)

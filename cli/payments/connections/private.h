@@ -75,7 +75,11 @@ struct tl_poll {
     } count;
 };
 
-/* poll.c.  *row is the caller's also after a failure.  `again` is as above. */
+/* poll.c.  Records the rows that an answer has changed, if today's last poll went well.  The caller
+ * has the lock of polls. */
+TL_MUST_USE enum tl_status tl_poll_answer_follow(struct tl_connection *connection,
+                                                 struct tl_why *why);
+/* *row is the caller's also after a failure.  `again` is as above. */
 TL_MUST_USE enum tl_status tl_poll_one(struct tl_connection *connection,
                                        const struct tl_poll_request *request,
                                        const struct tl_json *again, struct tl_json **row,

@@ -2,6 +2,7 @@
 #include "private.h"
 
 #include "base/mem.h"
+#include "base/tell.h"
 #include "result/emit.h"
 #include "workspace/locks.h"
 
@@ -276,10 +277,14 @@ static bool answer_fits(const struct tl_outbox_row *row, bool same)
                       row->cause != TL_WRITE_LOCKED_RETURN;
 }
 
-static enum tl_status answer_take(const struct tl_mirror *mirror,
+static enum tl_status answer_take(struct tl_connection *connection,
                                   const struct tl_write_answer *answer, struct tl_why *why)
 {
+    const struct tl_mirror *mirror = &(struct tl_mirror){connection->records, connection->name};
+    struct tl_why following = {0};
     struct tl_outbox_row row;
+    enum tl_status status;
+    bool of_twin;
     TL_TEXT(stem, "%s", answer->mark);
 
     if (!tl_books_outbox_get(mirror, stem, &row) || row.pending == 0)
@@ -290,14 +295,19 @@ static enum tl_status answer_take(const struct tl_mirror *mirror,
         return tl_why_field(why, TL_ERR_CONFLICT, "answer", "that answer does not fit: %s; %s",
                             tl_write_words[row.cause].cause, tl_write_words[row.cause].remedy);
     tl_db_begin(mirror->records->db);
-    if (!twin_answer(mirror, &row, answer->same)) {
+    of_twin = twin_answer(mirror, &row, answer->same);
+    if (!of_twin) {
         if (answer->same)
             same_take(mirror, &row);
         else
             write_take(&row);
     }
     tl_books_outbox_put(mirror, &row);
-    return tl_records_commit(mirror->records->db, why);
+    status = tl_records_commit(mirror->records->db, why);
+    if (status == TL_OK && of_twin && tl_poll_answer_follow(connection, &following) != TL_OK)
+        tl_warn(tl_workspace_listener(connection->ws), NULL,
+                "the balance follows your answer only with the next poll: %s", following.text);
+    return status;
 }
 
 enum tl_status tl_connect_write_answer(struct tl_workspace *ws,
@@ -310,8 +320,7 @@ enum tl_status tl_connect_write_answer(struct tl_workspace *ws,
     enum tl_status status = begin(connection, ws, answer->name, &fd, why);
 
     if (status == TL_OK)
-        status =
-            answer_take(&(struct tl_mirror){connection->records, connection->name}, answer, why);
+        status = answer_take(connection, answer, why);
     if (status == TL_OK) {
         tl_written_waiting(connection, rows);
         status = tl_db_status(connection->records->db, why);

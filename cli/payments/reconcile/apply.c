@@ -2,6 +2,7 @@
  * repeated, so after a crash the next plan has what is left. */
 #include "plan.h"
 
+#include "actions/move_payment.h"
 #include "bank/bank_session.h"
 #include "base/tell.h"
 #include "facts/follow.h"
@@ -110,6 +111,19 @@ static enum tl_status refresh(struct tl_reconcile *r, struct tl_why *why)
     return status == TL_OK && (moved || r->released) ? tl_list_rows_try(r, why) : status;
 }
 
+/* A customer's own money stays with it when one of its invoices goes to another customer. */
+static enum tl_status payments_leave(struct tl_reconcile *r, struct tl_why *why)
+{
+    bool any = false;
+
+    for (const struct tl_list_debt *debt = r->debt; debt < r->debt + r->debts; debt++)
+        if (debt->reassigned && debt->has_moves && tl_list_debt_is_named(debt)) {
+            tl_move_payments_off(r->ws, &debt->id, debt->item->open_minor);
+            any = true;
+        }
+    return any ? refresh(r, why) : TL_OK;
+}
+
 static enum tl_status check_expected(const struct tl_reconcile *r, struct tl_why *why)
 {
     struct tl_result_hash hash;
@@ -201,6 +215,8 @@ enum tl_status tl_reconcile_apply(struct tl_reconcile *plan, struct tl_why *why)
         status = refresh(plan, why);
     if (status == TL_OK)
         status = check_expected(plan, why);
+    if (status == TL_OK)
+        status = payments_leave(plan, why);
     if (status == TL_OK)
         status = tl_list_entries_make(plan, &batch, why);
     if (status == TL_OK)

@@ -16,7 +16,6 @@ static struct tl_body_listed row_of(const struct tl_reconcile *r, const struct t
                                    .with_credits = r->terms.with_credits};
 }
 
-/* What a row does not show of a debt that moves was paid by the former customer. */
 static struct tl_listing_plan plan_of(const struct tl_reconcile *r, const struct tl_list_debt *debt,
                                       const struct tl_case *c)
 {
@@ -24,7 +23,7 @@ static struct tl_listing_plan plan_of(const struct tl_reconcile *r, const struct
 
     if (debt->estimate.decides)
         return tl_books_aim(c, r->run.list_on, row, &debt->estimate.account);
-    row.complete_on = tl_list_debt_moves(debt) ? r->run.list_on : TL_DATE_NONE;
+    row.complete_on = TL_DATE_NONE;
     return tl_listing_plan(c, r->run.list_on, row);
 }
 
@@ -144,8 +143,7 @@ static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const 
     *d = difference_by(r, debt, c, &plan);
     tl_list_write_off_find(r, debt, c, &plan);
     d->unbooked_minor = unbooked_after(c, &plan);
-    d->leaves_money =
-        tl_list_debt_moves(debt) && plan.change_minor > 0 && tl_listing_sums(c).ahead_minor < 0;
+    d->takes_money = tl_list_debt_moves(debt) && d->ahead_minor < 0;
 
     d->reopens = lapsed < 0 && plan.change_minor > 0;
     d->forgets = lapsed > 0 && plan.change_minor < 0;

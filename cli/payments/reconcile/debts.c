@@ -137,7 +137,6 @@ static void take_facts(struct tl_reconcile *r, struct tl_list_debt *debt, const 
     debt->days = tl_list_days_of(c);
     if (debt->bought) /* its case opened with the sale, and not with the invoice */
         debt->days.issued_on = TL_DATE_NONE;
-    debt->paid_on = c->paid_on;
     debt->due_on = c->list_begun ? c->list_due_on : c->due_on;
     if (c->jurisdiction.len > 0)
         (void)memcpy(debt->jurisdiction, c->jurisdiction.ptr, c->jurisdiction.len);
@@ -477,7 +476,7 @@ static void match_live(const struct debt_matcher *m)
                                         : NULL;
 
         if (debt != NULL)
-            debt->unreadable = true;
+            debt->unreadable = debt->item == NULL && debt->closed == NULL;
     }
 }
 

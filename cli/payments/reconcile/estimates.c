@@ -44,24 +44,21 @@ static void state_new(struct tl_list_debt *debt)
         debt->row.billed_minor = tl_greater(item->original_minor, item->open_minor);
 }
 
-/* A debt that goes to another customer leaves its payments behind. */
 static void state_case(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
     const struct tl_listing_sums sums = tl_listing_sums(c);
+    const bool doubted = tl_json_get(r->doubted, TL_ID_TEXT(&debt->id)) != NULL;
 
     if (c->undone)
         return;
     debt->is_stated = states(r, debt, c);
     debt->row.is_new = false;
     debt->row.settled_on = r->run.list_on - 1;
-    if (tl_list_debt_moves(debt))
-        debt->row.settled_on = r->run.list_on;
-    else if (sums.ahead_on != TL_DATE_NONE && sums.ahead_on <= r->run.list_on)
+    if (sums.ahead_on != TL_DATE_NONE && sums.ahead_on <= r->run.list_on)
         debt->row.settled_on = sums.ahead_on - 1;
-    debt->has_moves = tl_case_has_moves(c);
+    debt->has_moves = tl_case_has_moves(c) || doubted;
     debt->is_busy = sums.listed_minor != debt->row.open_minor || sums.ahead_on != TL_DATE_NONE ||
-                    sums.own_minor < 0 || tl_json_get(r->doubted, TL_ID_TEXT(&debt->id)) != NULL ||
-                    r->live != NULL;
+                    sums.own_minor < 0 || doubted || r->live != NULL;
 }
 
 /* ---- payer by payer ---- */
@@ -222,6 +219,10 @@ void tl_list_rows_keep(struct tl_reconcile *r)
             tl_stated_row_keep(r->records, &list, r->book_next, &debt->row);
         else if (debt->estimate.payer != NULL) /* a correction would record it all the same */
             tl_json_set_int(r->settled, TL_ID_TEXT(&debt->estimate.payer->id), 0);
+    /* A debt that moves can be read with its new customer's only afterward. */
+    for (const struct tl_list_debt *debt = r->debt; debt < r->debt + r->debts; debt++)
+        if (debt->has_moves && tl_list_debt_moves(debt) && is_recorded(debt))
+            tl_json_set_int(r->settled, TL_ID_TEXT(&debt->id), 1);
     for (size_t i = 0; i < r->answers; i++)
         if (is_recorded(tl_list_debt_find(r, &r->answer[i].case_id)))
             tl_list_answer_keep(r->records, &r->answer[i]);

@@ -58,7 +58,7 @@ struct tl_difference {
     bool due_moves;
     bool only_write_off; /* an earlier list has recorded the row */
     bool reopens;        /* a credit that no list has shown is owed again */
-    bool leaves_money;   /* a payment is, because the debt moves to another customer */
+    bool takes_money;    /* the debt moves to another customer with a payment that its row lacks */
     bool forgets;        /* a charge that no list has shown no longer counts */
     bool foreign;        /* the row may be about another debt */
     bool news;           /* of an unrecorded row: it differs from the list before */
@@ -119,7 +119,6 @@ struct tl_list_debt {
     bool consumer;
     struct tl_row_days days;
     int32_t due_on;
-    int32_t paid_on; /* last; or none */
     char jurisdiction[TL_JURISDICTION_TEXT];
 
     const struct tl_open_item *item;     /* its row, or NULL */

@@ -6,9 +6,7 @@
 #include "plan.h"
 
 #include "actions/new_debtor.h"
-#include "base/mem.h"
 #include "base/tell.h"
-#include "base/today.h"
 #include "records/gate_holds.h"
 #include "records/labels.h"
 #include "records/links.h"
@@ -57,11 +55,12 @@ void tl_list_reassigned_warn(const struct tl_reconcile *r)
         if (r->debt[i].reassigned && r->debt[i].difference.foreign && count++ == 0)
             first = r->debt[i].number;
     for (size_t i = 0; i < r->debts; i++)
-        if (r->debt[i].difference.leaves_money)
+        if (r->debt[i].difference.takes_money)
             tl_warn(tl_workspace_listener(r->ws), NULL,
-                    "'%s' has a payment or credit that its row lacks, which counts as the former "
-                    "customer's and does not go along; enter it in the accounting system for "
-                    "whoever made it",
+                    "'%s' has a payment or credit that its row lacks, and that goes along if it "
+                    "named this invoice; "
+                    "if it is the former customer's, enter it for that customer in your books, and "
+                    "answer that they have it",
                     r->debt[i].number);
     if (count > 0)
         tl_warn(tl_workspace_listener(r->ws), NULL,
@@ -75,32 +74,6 @@ static bool is_moving(const struct tl_list_debt *debt)
 {
     return debt->exists && !debt->erased && debt->stored.name == TL_NAME_FORMER &&
            tl_list_debt_is_named(debt);
-}
-
-static int32_t day_of(const struct tl_stored_hold *hold)
-{
-    return tl_moment_of(hold->since_s, tl_local_offset_min(hold->since_s)).date;
-}
-
-/* Holds the debt if a payment came while its move awaited approval.  The new customer may have made
- * that payment, and must not be asked for it again. */
-static void hold_if_paid_meanwhile(const struct tl_reconcile *r, const struct tl_list_debt *debt)
-{
-    int32_t paid_on = debt->paid_on;
-    bool began_before = false;
-
-    if (debt->difference.leaves_money)
-        TL_HOLDS_OF_DEBT (hold, r->records, &debt->id)
-            began_before =
-                began_before || (hold->cause == TL_CAUSE_CHANGE_WAITS && day_of(hold) <= paid_on);
-    if (began_before)
-        tl_stored_hold_put(r->records,
-                           &(struct tl_stored_hold){
-                               .cause = TL_CAUSE_CHANGE_WAITS,
-                               .debt = &debt->id,
-                               .subject = TL_MOVE_MONEY,
-                               .text = "a payment came while the debt moved to another customer, "
-                                       "and the list or the books have yet to show whose it is"});
 }
 
 /* The label changes before the vault does, so the records must say what is left after a crash. */
@@ -123,7 +96,6 @@ void tl_list_reassigned_keep(struct tl_reconcile *r, struct tl_label_writer *lab
               " WHERE case_id = ?",
               TL_VALUES(TL_NAME_FORMER, id));
     tl_move_keep(r->records, &debt->id);
-    hold_if_paid_meanwhile(r, debt);
     if (is_moving(debt) && !r->single)
         tl_stored_hold_put(
             r->records,
@@ -163,25 +135,8 @@ enum tl_status tl_list_reassigned_send(struct tl_reconcile *r, struct tl_why *wh
 
 enum tl_status tl_list_reassigned_finish(struct tl_reconcile *r, struct tl_why *why)
 {
-    bool *settled = tl_mem_new(r->debts + 1u, sizeof *settled); /* by the debts' places */
-
-    /* The hold can end if the listed balance fell, the debt closed, or `lag_days` have passed. */
-    TL_HOLDS_OF_CAUSE (hold, r->records, TL_CAUSE_CHANGE_WAITS) {
-        const struct tl_list_debt *debt =
-            hold->debt != NULL && strcmp(hold->subject, TL_MOVE_MONEY) == 0
-                ? tl_list_debt_find(r, hold->debt)
-                : NULL;
-
-        if (debt != NULL && debt->source == NULL && !debt->reassigned && !debt->unreadable)
-            settled[debt - r->debt] = debt->difference.change_minor < 0 || !debt->open ||
-                                      day_of(hold) < r->as_of - (int32_t)r->terms.lag_days;
-    }
-    for (size_t i = 0; i < r->debts; i++) {
+    for (size_t i = 0; i < r->debts; i++)
         if (is_moving(&r->debt[i]))
             tl_stored_hold_end(r->records, TL_CAUSE_CHANGE_WAITS, &r->debt[i].id, MOVE);
-        if (settled[i])
-            tl_stored_hold_end(r->records, TL_CAUSE_CHANGE_WAITS, &r->debt[i].id, TL_MOVE_MONEY);
-    }
-    tl_mem_free(settled);
     return tl_db_status(r->records->db, why);
 }

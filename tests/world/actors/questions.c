@@ -1,6 +1,8 @@
 /* The bookkeeper answers the questions about the books, and the owner reads what is in doubt. */
 #include "actors.h"
 
+#include <stdlib.h>
+
 #define PATIENCE_DAYS 14
 
 static int person_asked_about(const struct tl_json *question)
@@ -34,11 +36,26 @@ static bool books_have(int person, int day, bool went_back)
     return found;
 }
 
+/* The invoice had a check after its write-off, or a card payment or debit that was entered by hand.
+ */
+static bool has_payment(int debt, int day, bool by_hand)
+{
+    EACH_TRANSACTION_OF (t, world->debt[debt].person)
+        if (t->debt == debt && abs(t->day - day) <= 1 && t->booked != 0 &&
+            (by_hand ? (t->kind == CARD || t->kind == DEBIT) && t->mark[0] == '\0'
+                     : t->kind == CHECK))
+            return true;
+    return false;
+}
+
 /* This bookkeeper credits all that an agency has collected, and leaves recoveries unapplied. */
 static bool true_answer(const struct tl_json *question)
 {
     const char *kind = text(question, "kind");
 
+    if (strcmp(kind, "recovery") == 0 || strcmp(kind, "copy") == 0)
+        return has_payment(debt_named(text(question, "number")), day_named(text(question, "date")),
+                           strcmp(kind, "copy") == 0);
     if (strcmp(kind, "payment") != 0 && strcmp(kind, "return") != 0)
         return strcmp(kind, "income") != 0;
     return books_have(person_asked_about(question), day_named(text(question, "date")),

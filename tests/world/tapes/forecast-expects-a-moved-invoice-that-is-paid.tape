@@ -1,6 +1,5 @@
 # An invoice's new customer pays it while the move waits for consent.
 setup seed=1 salt=1 people=2 days=12 week=10 route=connection receipts=typed delay=1 early=8 late=16 weekly_cap=2
-expect balance-too-high
 day 0 05:00 p1 arrives name=13 state=OH
 day 0 05:00 p2 arrives name=206 state=MD
 day 0 05:00 p1 is-billed debt=2 minor=10000 days=21
