@@ -13,4 +13,4 @@ connection, start no program, and read no file outside _/usr/lib_. *tally doctor
 
 # SEE ALSO
 
-*tally*(1), and _operate/parser.md_ in the manual.
+*tally*(1), and _reference/services.md_ in the manual.

@@ -48,4 +48,4 @@ _records/_
 
 *tally*(1), *tallyd*(8), *tally-serve*(8)
 
-_/usr/share/doc/tallystick/docs/operate/portal.md_, _/usr/share/tallystick/examples/nginx/tallystick-portal.conf_
+_/usr/share/doc/tallystick/docs/reference/services.md_, _/usr/share/tallystick/examples/nginx/tallystick-portal.conf_

@@ -51,5 +51,5 @@ _records/_
 
 *tally*(1), *tallyd*(8)
 
-_/usr/share/doc/tallystick/docs/integrate/api.md_, _/usr/share/doc/tallystick/docs/operate/server.md_,
+_/usr/share/doc/tallystick/docs/integrate/api.md_, _/usr/share/doc/tallystick/docs/reference/services.md_,
 _/usr/share/tallystick/examples/nginx/tallystick.conf_

@@ -171,7 +171,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Use it only when too few voters remain to decide. It begins a successor ledger from the last final block, with
 	every debt, vault, link and record. The successor has a new genesis file, which says who is missing, and every
 	verifier shows the break. Stop the node first. One remaining member makes the draft, and each other one signs
-	it. See docs/operate/successor.md.
+	it. See docs/reference/consortium.md.
 
 *tally rules adopt* [--shipped-policy none|new|all] [--yes | --dry-run]
 	Adopt this release's rules, if you are the only member.
@@ -1453,7 +1453,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Debtors see their balance, pay, choose a plan, dispute and stop messages there. It signs with the key
 	author-portal.key, and runs until it gets SIGINT or SIGTERM. It speaks plain HTTP, so put it behind a proxy
-	with: tally https. See docs/operate/portal.md.
+	with: tally https. See docs/reference/services.md.
 
 *tally portal setup* URL
 	Set up the portal, and link messages to it.
@@ -1595,7 +1595,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Run it daily on your own machine. It downloads what is new about your accounts, verifies it against the last
 	checkpoint that you saw, and keeps it in DIR. If the history was rewritten or restored, or a record is
-	missing, it lists your lost records and exits with status 21. See docs/operate/follow-host.md.
+	missing, it lists your lost records and exits with status 21. See docs/reference/outside-checks.md.
 
 ## CUSTOMERS
 
@@ -2272,7 +2272,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	BACKUPS is where \`tally backup make\` puts this member's backups; each new one there begins a new series of
 	changes. With DIR alone, it ships to the same place as last time. The routine runs this command if its
-	settings have run.backup.ship. See docs/operate/shipping.md.
+	settings have run.backup.ship. See docs/reference/backups.md.
 
 *tally restore* FOLDER|BACKUP [DIR] --secret FILE [--alone]
 	Bring a member back from its backup.

@@ -291,7 +291,7 @@ static void conservative_matches_the_town(void **state)
 }
 
 /* Rule B with the hold: everything it would hand over beyond what the town did
- * is a debt partly paid; see docs/concepts/ledger.md. */
+ * is a debt partly paid; see docs/reference/contract.md. */
 static void strict_hands_over_more(void **state)
 {
     struct log *log = open_log();

@@ -20,7 +20,7 @@ COUNT = os.path.join(HERE, "..", "tools", "fines_matrix.py")
 SAMPLE = "data/road-traffic-fines/road_fines_events_sample10k.csv.gz"
 SALT = b"road-traffic-fines-demo"  # of the mapping under docs/examples
 LAST_PENALTY = "2012-05-30"
-# The one hand-off of strict that the town's own totals do not give: see docs/concepts/ledger.md.
+# The one hand-off of strict that the town's own totals do not give: see docs/reference/contract.md.
 BY_TABLE_ONLY = {"S117982": "the town asked 285.00 and was paid it, its table says 286.50"}
 # Fines of the same amounts as two odd ones in the small sample, with the usual penalty, which must be the majority there, too.
 USUAL = ("C17436", "C17727", "C10607", "C14575")

@@ -127,7 +127,7 @@ def ledger_of(office):
 
 
 def open_to_clerks(member):
-    """The commands of docs/operate/databases.md."""
+    """The commands of docs/reference/databases.md."""
     subprocess.run(f"chgrp {CLERKS} . && chmod 2710 . && mkdir -p records && chgrp -R {CLERKS} records && "
                    "chmod -R g+rwX records && chmod g+s records", shell=True, cwd=member, check=True)
 

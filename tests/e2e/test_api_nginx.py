@@ -77,8 +77,8 @@ class Proxy:
 
 def add_key(node):
     """By the manual's command."""
-    expect("server.md" in node.run("token", "add", "early", check=False).stderr, "a token without a key")
-    lines = (DOCS / "operate/server.md").read_text().split("`author-serve.key`\n")[1].split("```")[1].strip().splitlines()
+    expect("services.md" in node.run("token", "add", "early", check=False).stderr, "a token without a key")
+    lines = (DOCS / "reference/services.md").read_text().split("`author-serve.key`\n")[1].split("```")[1].strip().splitlines()
     node.run(*(node.dir if word == "DIR" else word for word in lines[0].split()[1:]))
     wait_until(lambda: node.run("token", "add", "first", check=False).returncode == 0, 60, "the key to be in force")
 

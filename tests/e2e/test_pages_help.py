@@ -56,7 +56,7 @@ def whole_manual(viewer):
     for file in (file for pattern in ("start/*.md", "staff/*.md", "guides/*.md", "reference/glossary.md", "reference/recipients.md")
                  for file in (ROOT / "docs").glob(pattern)):
         expect(file.read_text().split("\n")[0].removeprefix("# ") in titles, f"no link leads to {file}")
-    manual["/help/staff/users"].has("Remove this account", "(see docs/operate/server.md)")
+    manual["/help/staff/users"].has("Remove this account", "(see docs/reference/services.md)")
     for path in ("/help/staff/nothing", "/help/operate/server", "/help/staff/today.md"):
         viewer.get(path, 404).has("The manual has no such page")
     return manual

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Known-wrong variants and the pitfalls of others, held to each other and to docs/reference/simulator-flaws.md.
+"""Known-wrong variants and the pitfalls of others, held to each other and to docs/internals/simulator-flaws.md.
 
 Usage: flaws_table.py [--write TEST_FLAWS [SEEDS]]
 
@@ -14,7 +14,7 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-DOCS = ROOT / "docs/reference/simulator-flaws.md"
+DOCS = ROOT / "docs/internals/simulator-flaws.md"
 BEGIN, END = "<!-- variants -->\n", "<!-- end of variants -->\n"
 
 
@@ -54,11 +54,11 @@ def faults():
     for name, what, seen in variants():
         row = re.search(rf"^\| {re.escape(what)} \| {re.escape(seen or '-')} \| (\d+) \| (\d+) of \d+ \|", text, re.M)
         if row is None:
-            yield f"{name} has no row in docs/reference/simulator-flaws.md: run flaws_table.py --write"
+            yield f"{name} has no row in docs/internals/simulator-flaws.md: run flaws_table.py --write"
         elif (int(row[2]) == 0) != (name == "NONE"):
-            yield f"{name}: docs/reference/simulator-flaws.md says that {row[2]} seeds caught it"
+            yield f"{name}: docs/internals/simulator-flaws.md says that {row[2]} seeds caught it"
     if pitfall_table(known) not in text:
-        yield "the pitfalls in docs/reference/simulator-flaws.md differ from pitfalls.txt: run flaws_table.py --write"
+        yield "the pitfalls in docs/internals/simulator-flaws.md differ from pitfalls.txt: run flaws_table.py --write"
 
 
 def write(program, seeds):

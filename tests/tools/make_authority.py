@@ -21,15 +21,12 @@ PARTIES = {
     "keeper": "has had the personal data",
 }
 
-
 def word(cell: str) -> str:
     return cell.lower().replace("_", " ")
-
 
 def conditions(root: pathlib.Path) -> dict[str, str]:
     text = re.sub(r'"\s+"', "", generated_page.source(root / "contracts/case/authority.c"))
     return dict(re.findall(r'case TL_MAY_(\w+):\s*return "([^"]+)";', text))
-
 
 def roles(root: pathlib.Path) -> dict[str, str]:
     """The roles that may write each type of entry about a debt."""
@@ -44,11 +41,9 @@ def roles(root: pathlib.Path) -> dict[str, str]:
     return {name: "any" if "ALL" in expand(mask) else ", ".join(role.lower() for role in sorted(expand(mask), key=order.index))
             for name, mask in re.findall(r'(?:FACT|ACT)\(\w+,\s*"(\w+)",\s*\w+,([^,]+),', text)}
 
-
 def who(cells: list[str]) -> str:
     return ", ".join(party if cell == "YES" else f"{party} ({word(cell)})"
                      for party, cell in zip(PARTIES, cells, strict=True) if cell != "NO")
-
 
 def page(root: pathlib.Path) -> list[str]:
     header = generated_page.source(root / "contracts/include/tl/authority.h")
@@ -59,9 +54,9 @@ def page(root: pathlib.Path) -> list[str]:
     needs = roles(root)
     return [
         "# Who may record what",
-        ("Since rules 16, an entry about a debt takes effect only if its author has one of the listed relations to that debt.\n"
+        ("An entry about a debt takes effect only if its author has one of the listed relations to that debt.\n"
          "The author also needs one of the listed roles, and a key with the right `submit`. Any member with those can open a new case by an AGREEMENT.\n"
-         "[Who can change a debt](../concepts/parties.md) has a summary."),
+         "[Who can change a debt](contract.md#who-can-change-a-debt) has a summary."),
         "## Relations",
         generated_page.table(("relation", "the author"), PARTIES.items()),
         "## Conditions",
@@ -70,7 +65,6 @@ def page(root: pathlib.Path) -> list[str]:
         generated_page.table(("type", "who may record it", "with one of these roles"),
                              ((row[0], who(row[1:]), needs[row[0]]) for row in rows)),
     ]
-
 
 if __name__ == "__main__":
     sys.exit(generated_page.main("docs/reference/authority.md", page))

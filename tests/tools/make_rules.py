@@ -52,19 +52,16 @@ COLUMNS = ("code", "id", "cite", "says", "modes", "acts", "who", "classes", "are
 WORDS = {"A(": "", ")": "", "HOLD_": "hold", " | ": ", ", "EVERY_ACT": "any", "EVERY_DEBT": "any", "ANYBODY": "anybody",
          "SUE": "suit", "SELL": "sale", "PLACE": "placement"}
 
-
 def rules(root):
     text = (root / "contracts/include/tl/law_rules.def").read_text()
     for body in re.findall(r"^X\((.*?)\)\n(?=X\(|\n|/\*)", text, re.M | re.S):
         parts = [p.strip() for p in re.findall(r'(?:"(?:[^"])*"|[^,"])+', body)]
         yield dict(zip(COLUMNS, [p.strip('"') for p in parts]))
 
-
 def plain(words):
     for word, by in WORDS.items():
         words = words.replace(word, by)
     return words.lower() if words != "0" else "none of its own"
-
 
 def scenarios(root):
     """Each scenario of law_cases.txt: rule, title, whether it breaks and whether it has an edge."""
@@ -82,7 +79,6 @@ def scenarios(root):
         if word in ("lawful", "clean", "kept", "stops") or (word == "force" and line.endswith("no")):
             kinds.add("edge")
 
-
 def shipped(root):
     """Which policies have a reviewed row of a rule."""
     rows = {}
@@ -98,14 +94,12 @@ def shipped(root):
                     rows[rule].append(mark)
     return rows
 
-
 def missing_tests(root, names):
     for name in names:
         file, _, function = name.partition(":")
         path = root / "tests/contracts" / file
         if not path.exists() or (function and function not in path.read_text()):
             yield name
-
 
 def page(root):
     """The text of the page, and what is wrong."""
@@ -117,7 +111,7 @@ def page(root):
            "reads, the policy rows that set its limits ([policy](policy.md#figures-of-the-law)), and its tests.", "",
            "| kind | |", "|---|---|",
            "| deny | the act is not permitted, and is a violation if done anyway |",
-           "| flag | as deny; before rules 15 the act was a violation, but permission was given |",
+           "| flag | as deny |",
            "| asked | `permit` denies the act; the rule is not checked again when the act is recorded |",
            "| term | something is due by a deadline; missing it is a violation |",
            "| hold | a fact sets a hold |",
@@ -153,7 +147,6 @@ def page(root):
         out.append(f"| {number} | {trap} | {'; '.join(named + names)} |")
     return "\n".join(out) + "\n", faults
 
-
 def main():
     check = sys.argv[1] == "--check"
     root = pathlib.Path(sys.argv[-1])
@@ -166,7 +159,6 @@ def main():
     for fault in faults:
         print(fault)
     return 1 if faults else 0
-
 
 if __name__ == "__main__":
     sys.exit(main())

@@ -18,8 +18,8 @@ FILES = {
     "send.yaml": ("", """\
 This file configures [sending](../guides/sending.md) and [the routine](../guides/routine.md). It needs no restart; check edits
 with `tally run --check`."""),
-    "serve.yaml": ("serve.yaml:", "Restart [the server](../operate/server.md) after an edit."),
-    "portal.yaml": ("portal.yaml:", "The routine passes edits on to [the portal](../operate/portal.md); `listen` needs a restart."),
+    "serve.yaml": ("serve.yaml:", "Restart [the server](services.md#the-server) after an edit."),
+    "portal.yaml": ("portal.yaml:", "The routine passes edits on to [the portal](services.md#the-portal); `listen` needs a restart."),
 }
 
 SECTIONS = {
@@ -38,9 +38,9 @@ SECTIONS = {
     "run.metro2": "With this section, the routine writes monthly [Metro 2 files](metro2.md).",
     "run.metro2.sftp": "A server that gets each file. `sftp2` and `sftp3` have the same keys.",
     "run.backup": "The routine makes daily [backups](../operate/backup.md), also without this section.",
-    "run.backup.ship": "With this section, the routine [ships backups and changes](../operate/shipping.md).",
+    "run.backup.ship": "With this section, the routine [ships backups and changes](../operate/backup.md#ship-the-backups-off-the-machine).",
     "run.backup.ship.sftp": "A server that gets them.",
-    "serve.yaml:single_sign_on": "[An identity provider](../operate/sign-in.md) for the staff.",
+    "serve.yaml:single_sign_on": "[An identity provider](services.md#set-up-single-sign-on) for the staff.",
     "assistant": "[The assistant](../guides/assistant.md) answers with links, so it needs `portal`.",
     "serve.yaml:limits": "Limits on clients.",
     "serve.yaml:webhooks": "A list of up to 16 [webhooks](../integrate/events.md), each with these keys.",

@@ -9,7 +9,7 @@
 
 static const char remedy[] =
     ", so nothing goes out; put the latest ones back, or run `tally records "
-    "recover` on the node's machine; see docs/operate/lost-records.md";
+    "recover` on the node's machine; see docs/operate/restore.md";
 
 size_t tl_records_loss_len(const struct tl_why *why)
 {

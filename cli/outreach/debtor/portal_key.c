@@ -7,7 +7,7 @@
 #include "tl/memberdir.h"
 
 #define KEY_FILE "author-" TL_MEMBERDIR_PORTAL_KEY ".key"
-#define SEE      "; see \"Add the key\" in docs/operate/portal.md"
+#define SEE      "; see \"Add the key\" in docs/reference/services.md"
 
 static enum tl_status check(struct tl_workspace *ws, const struct tl_pubkey *key,
                             struct tl_why *why)

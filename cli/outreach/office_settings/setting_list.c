@@ -566,7 +566,7 @@ const struct tl_setting_field tl_settings_without_form[] = {
     {"run.imports", TL_ENTER_TEXT,
      .meaning = "up to 32 pairs `NAME: mapping.yaml`, in loading order"},
     {"run.witnesses", TL_ENTER_TEXT,
-     .meaning = "up to 8 pairs `URL: VERIFIER-KEY` of [witnesses](../operate/audits.md#add-a-witness) "
+     .meaning = "up to 8 pairs `URL: VERIFIER-KEY` of [witnesses](outside-checks.md#add-a-witness) "
                 "that cosign each day's checkpoint"},
     {"run.metro2.profile", TL_ENTER_TEXT,
      .meaning = "the furnisher's profile; otherwise `kind` and your details make one"},

@@ -657,7 +657,7 @@ static enum tl_status write_changes(struct backup_builder *m, struct tl_why *why
         tl_backup_records_lost(&m->records, m->config.dir))
         status = tl_why_set(why, TL_ERR_CORRUPT,
                             "the member's records are missing, in whole or in part; see "
-                            "docs/operate/lost-records.md");
+                            "docs/operate/restore.md");
     if (status == TL_OK)
         status = add(m, "genesis.tally", m->config.genesis.text, why);
     if (status == TL_OK)

@@ -120,8 +120,9 @@ static void add_path(struct setting_addition *a, const char *path, unsigned dept
     if (!is_new(a, path))
         return;
     if (is_portals_alone(a, path)) {
-        tl_note("the backup lacks '%s', which this user cannot read; see docs/operate/portal.md",
-                path);
+        tl_note(
+            "the backup lacks '%s', which this user cannot read; see docs/reference/services.md",
+            path);
         return;
     }
     real = realpath(path, NULL);

@@ -44,7 +44,7 @@ static enum tl_status find(struct record_move *m, struct tl_why *why)
                           "node's machine");
     if (place->server[0] != '\0' && strcmp(place->server, m->url) != 0)
         return tl_why_set(why, TL_ERR_CONFLICT,
-                          "they are on a server already; see docs/operate/machines.md");
+                          "they are on a server already; see docs/reference/databases.md");
     if (m->url[strcspn(m->url, "\"\\\n")] != '\0')
         return tl_why_set(why, TL_ERR_USAGE, "the address has a quote, backslash or line break");
     status = tl_path_whole(folder, place->folder, why);

@@ -89,7 +89,7 @@ static void tell(const struct recovery *r, bool done)
         return;
     tl_note("enter the opt-outs that you know of, then run `tally send start`; debits that a lost "
             "file may have, card charges that were due, and webhooks wait as after a restore; see "
-            "docs/operate/lost-records.md");
+            "docs/operate/restore.md");
     if (r->recovery.aside[0] != '\0')
         tl_note("no erasure reaches '%s', so delete it soon", r->recovery.aside);
 }

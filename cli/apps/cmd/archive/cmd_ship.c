@@ -201,7 +201,7 @@ static enum tl_status look(struct shipper *s, struct tl_why *why)
         return status;
     return tl_why_set(why, TL_ERR_CONFLICT,
                       "\"%s\" is later work of this member, so this machine is behind; restore "
-                      "what was shipped: docs/operate/shipping.md",
+                      "what was shipped: docs/reference/backups.md",
                       s->shipped.later);
 }
 
@@ -544,7 +544,7 @@ const struct tl_cmd tl_backup_ship_commands[] = {
      .more = "BACKUPS is where `tally backup make` puts this member's backups; each new one there "
              "begins a new series of changes.  With DIR alone, it ships to the same place as last "
              "time.  The routine runs this command if its settings have "
-             "run.backup.ship.  See docs/operate/shipping.md.",
+             "run.backup.ship.  See docs/reference/backups.md.",
      .example = "tally backup ship bank /var/backups/bank /mnt/offsite --for backup.key.pub",
      .options = options,
      TL_TAKES(0, 3, ""),

@@ -29,7 +29,7 @@ static const struct tl_hint hints[] = {
                  "undo the payment's entry, and assign what stays with --rest-aside")},
     {"payer", "to remember one, undo the entry and assign it with --payer 'WORDS'"},
     {"rate", "for a debt in another currency, add --rate, or give its amount: INV-1001=542.10USD"},
-    {"records", "run it on the node's machine, or see docs/operate/databases.md"},
+    {"records", "run it on the node's machine, or see docs/reference/databases.md"},
     {"rest_aside", "name another invoice, or add --rest-aside"},
     {"return", "name its payments with --same-as REF,REF, or their entry from: tally bank list"},
     {"rule", "see: tally bank ignore"},

@@ -12,7 +12,7 @@ static const struct tl_hint shared[] = {
     {"bureau_work", "for your commands, see: tally metro2 --help"},
     {"cache_dir", "set HOME or XDG_CACHE_HOME to a folder with free space"},
     {"context", "see: tally context list"},
-    {"context_closed", "have the node's administrator open it to you: docs/operate/databases.md"},
+    {"context_closed", "have the node's administrator open it to you: docs/reference/databases.md"},
     {"context_owner", "only root can use this machine's member: put sudo before the command"},
     {"data_dir", "set HOME or XDG_DATA_HOME"},
     {"encoding",
@@ -27,7 +27,7 @@ static const struct tl_hint shared[] = {
     {"node", "give --node ADDRESS or set TALLY_NODE, or save it with: tally context add"},
     {"personal_data", "personal data belongs in the vault: tally vault put"},
     {"sheet", "--sheet NAME chooses the sheet of a workbook"},
-    {"records", "to share them, see docs/operate/databases.md"},
+    {"records", "to share them, see docs/reference/databases.md"},
     {"temp_dir", "set TMPDIR to a folder with free space"},
     {NULL, NULL}};
 

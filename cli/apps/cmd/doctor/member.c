@@ -225,8 +225,8 @@ static bool records_check(struct tl_doctor *doctor, struct tl_workspace *ws)
         tl_doctor_add(doctor, TL_DOCTOR_UNCHECKED, as_root, "%s", why.text);
     else
         tl_doctor_add(doctor, TL_DOCTOR_FAILED,
-                      "check their disk or their database server: docs/operate/databases.md", "%s",
-                      why.text);
+                      "check their disk or their database server: docs/reference/databases.md",
+                      "%s", why.text);
     return status == TL_OK;
 }
 
@@ -266,7 +266,7 @@ static void routine_check(struct tl_doctor *doctor, struct tl_workspace *ws)
                       "it has never run, so no message goes out and no backup is made by itself");
     tl_doctor_mark_on_today(doctor);
     if (tl_machines_copy_differs(ws, &why))
-        tl_doctor_add(doctor, TL_DOCTOR_FAILED, "see docs/operate/machines.md",
+        tl_doctor_add(doctor, TL_DOCTOR_FAILED, "see docs/reference/databases.md",
                       "this machine sends nothing: %s", why.text);
     problems_add(doctor, tl_json_get(row, "routine_problems"));
     doctor->check = "webhooks";

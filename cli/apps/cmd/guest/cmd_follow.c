@@ -423,7 +423,7 @@ const struct tl_cmd tl_guest_follow_commands[] = {
          "Run it daily on your own machine. It downloads what is new about your accounts, "
          "verifies it against the last checkpoint that you saw, and keeps it in DIR. If the "
          "history was rewritten or restored, or a record is missing, it lists your lost records "
-         "and exits with status 21. See docs/operate/follow-host.md.",
+         "and exits with status 21. See docs/reference/outside-checks.md.",
      .example = "tally guest follow evidence --url https://host.example --token-file token\n"
                 "tally guest follow evidence",
      .options = options,

@@ -1,4 +1,4 @@
-/* follower.h -- what a guest has seen of its host's ledger (docs/operate/follow-host.md).
+/* follower.h -- what a guest has seen of its host's ledger (docs/reference/outside-checks.md).
  *
  *   DIR/genesis.tally   the ledger, as the first file had it
  *   DIR/position.json   the host's address, the last checkpoint, and each open case's chain

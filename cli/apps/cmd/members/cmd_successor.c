@@ -130,7 +130,7 @@ const struct tl_cmd tl_successor_commands[] = {
              "the last final block, with every debt, vault, link and record. The successor has a "
              "new genesis file, which says who is missing, and every verifier shows the break. "
              "Stop the node first. One remaining member makes the draft, and each other one signs "
-             "it. See docs/operate/successor.md.",
+             "it. See docs/reference/consortium.md.",
      .example = "tally successor acme --missing north --yes\n"
                 "tally successor scores --sign successor.draft --yes",
      .options = options,

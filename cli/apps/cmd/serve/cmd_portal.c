@@ -24,7 +24,7 @@ const struct tl_cmd tl_portal_commands[] = {
      .more = "Debtors see their balance, pay, choose a plan, dispute and stop messages there. It "
              "signs with the key author-portal.key, and runs until it gets SIGINT or SIGTERM. It "
              "speaks plain HTTP, so put it behind a proxy with: tally https. See "
-             "docs/operate/portal.md.",
+             "docs/reference/services.md.",
      .example = "tally portal",
      .options = portal_options,
      .program = PROGRAM},

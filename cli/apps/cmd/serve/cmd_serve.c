@@ -6,7 +6,8 @@
 #include "tl/tokens.h"
 
 static const struct tl_hint hints[] = {
-    {"api_key", "add the server's key as docs/operate/server.md shows: tally staff seats --add 12"},
+    {"api_key",
+     "add the server's key as docs/reference/services.md shows: tally staff seats --add 12"},
     {"name", "see: tally token list"},
     {"taken", "choose another name, or first run: tally token revoke NAME"},
     {NULL, NULL}};

@@ -6,7 +6,7 @@
 static const struct tl_hint hints[] = {
     {"event", "tally feed --json shows each record's `event`"},
     {"name", "see: tally webhook list"},
-    {"records", "run it on the node's machine, or see docs/operate/databases.md"},
+    {"records", "run it on the node's machine, or see docs/reference/databases.md"},
     {"stopped", "to go on, run: tally webhook replay NAME"},
     {NULL, NULL}};
 

@@ -133,7 +133,7 @@ static bool admit(const char *path, const char *member, const struct tl_owner *o
     if (!allowed || (dir == nullptr && (errno == ELOOP || errno == ENOTDIR))) {
         tl_warning("'%s' is left as it is, because it is a system folder, or its path has a link "
                    "or unusual characters; name another in " TL_ROUTINE_SETTINGS
-                   ", or let the routine write there, as docs/operate/shipping.md shows",
+                   ", or let the routine write there, as docs/operate/backup.md shows",
                    path[0] != '\0' ? path : "/");
         return false;
     }

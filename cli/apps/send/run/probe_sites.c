@@ -146,7 +146,7 @@ static void site_check(struct tl_doctor *doctor, enum tl_site_kind kind)
     doctor->check = k->check;
     if (tl_doctor_lacks(doctor, k->file)) {
         tl_doctor_add(doctor, TL_DOCTOR_UNUSED,
-                      kind == TL_SITE_PORTAL ? k->setup : "see docs/operate/server.md",
+                      kind == TL_SITE_PORTAL ? k->setup : "see docs/reference/services.md",
                       "it is not set up in this directory");
         return;
     }

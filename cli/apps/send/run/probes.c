@@ -160,7 +160,7 @@ static void parser_check(struct tl_doctor *doctor)
                       "outside files are read by programs that hold the keys");
     else if (found.opens_file || found.opens_socket)
         tl_doctor_add(doctor, TL_DOCTOR_WARNING,
-                      "use a kernel with Landlock and seccomp: docs/operate/parser.md",
+                      "use a kernel with Landlock and seccomp: docs/reference/services.md",
                       "outside files are read, but their parser could open %s",
                       !found.opens_socket ? "the member's files"
                       : found.opens_file  ? "the member's files and connections"
