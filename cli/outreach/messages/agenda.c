@@ -11,6 +11,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "pipeline/supposed.h"
+#include "pipeline/work_words.h"
 #include "tables/stored_numbers.h"
 #include "workspace/inside.h"
 
@@ -375,6 +376,13 @@ static const char *step_key(char out[KEY_TEXT], const struct tl_queued *step)
     return out;
 }
 
+/* These reasons end by themselves once another of the payer's invoices falls due. */
+static bool is_for_its_amount(const struct tl_delay *wait)
+{
+    return strstr(wait->reason, TL_CREDIT_COVERS) != NULL ||
+           strstr(wait->reason, tl_causes[TL_CAUSE_BELOW_MINIMUM].sentence) != NULL;
+}
+
 /* Each try reads the vault, so a step that lacks an address is not tried on every day. */
 static void note_stay(struct tl_pass *p, const struct tl_queued *step, const struct tl_delay *wait,
                       bool is_stuck)
@@ -385,7 +393,7 @@ static void note_stay(struct tl_pass *p, const struct tl_queued *step, const str
     if (wait->retry_s > TL_DAY_END_S(p->day)) {
         tl_json_set_int(a->sleep, step_key(key, step), wait->retry_s / 86400);
         tl_json_set_str(a->waits, TL_ID_TEXT(&step->case_id), wait->reason);
-    } else if (wait->lasting && is_stuck) {
+    } else if (wait->lasting && is_stuck && !is_for_its_amount(wait)) {
         tl_json_set_int(a->sleep, step_key(key, step), NEVER);
     }
 }
