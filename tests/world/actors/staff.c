@@ -309,7 +309,10 @@ static void answer_replies(void)
                     ? p == mailbox / VERSIONS || actors->thread_mailbox[p] == mailbox
                     : p == caller)
                 act_on_reply(p);
-        world->person[world->debt[debt].person].last_news = world->now;
+        EACH_PERSON (p) /* the reply has paused everybody at that address */
+            if (p == world->debt[debt].person ||
+                (mailbox != NO_MAILBOX && world->person[p].known.mailbox == mailbox))
+                world->person[p].last_news = world->now;
         if (tl_json_has_str(reply, "suggested", "promise") && debt % 2 == 0)
             (void)command("send accept %s", text(reply, "id"));
         (void)command("send done %s", text(reply, "id"));
