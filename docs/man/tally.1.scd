@@ -335,7 +335,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally facts* [--client CLIENT] [--each]
 	List the facts that consumer debts lack.
 
-	docs/guides/debt-facts.md says what each fact holds back.
+	docs/reference/debt-facts.md says what each fact holds back.
 
 *tally facts answer* [--client CLIENT | --case CASE] [options]
 	Answer for the missing facts of many debts, or of one.
@@ -418,7 +418,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	command posts each receipt whose invoice is certain, reverses returned payments, and keeps the rest in an
 	inbox, which every run tries again. Files may overlap: nothing posts twice. See docs/guides/bank-files.md.
 	A lockbox file, an X12 820, a NACHA file of credits and Stripe's payout report are advice: they post nothing
-	until the bank's entry is there. See docs/guides/remittances.md.
+	until the bank's entry is there. See docs/reference/matching.md.
 	If a file cannot be read, nothing is recorded. Status 8 means that a file was held, or that the contract
 	denied or flagged an entry.
 
@@ -1253,7 +1253,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Sign in to Microsoft 365 or Google for sending and reading.
 
 	It prints a link to open in a browser. If the browser is on another machine, paste the address that it ends
-	on. See docs/guides/microsoft-google.md.
+	on. See docs/guides/email.md.
 
 *tally send templates* FOLDER
 	Write the shipped templates into a folder, for editing.

@@ -155,7 +155,7 @@ static void everyday_questions_find_their_section(void **state)
     static const char *const best[][2] = {
         {"bounced check", "/help/guides/payments#record-a-bounced-check"},
         {"mailbox", "/help/guides/email#connect-a-mailbox"},
-        {"upload invoices", "/help/staff/money"},
+        {"upload invoices", "/help/guides/invoices"},
         {"remove a user", "/help/staff/users#remove-a-person"},
         {"how do I pause sending?", "/help/staff/today#pause-sending"},
         {"reset password", "/help/staff/users#sign-in"}};

@@ -25,7 +25,7 @@ EVERY_KIND = {"D00003", "D00009", "D00012", "D00019", "D00022", "D00028", "D0003
               "D00085", "D00091", "D00098", "D00131", "D00139", "D00188", "D00213", "D00228", "D00352", "D00392", "D00432",
               "D01216", "D01291"}
 DISCHARGED = "D01390"  # reported in January and February, and discharged in March
-# The portfolio's events after which a creditor deletes a tradeline, and with which status: see docs/guides/credit-reporting.md.
+# The portfolio's events after which a creditor deletes a tradeline, and with which status: see docs/reference/credit-reports.md.
 DELETING = {"discharged": b"DA", "cancelled": b"DA", "idtheft": b"DF"}
 
 

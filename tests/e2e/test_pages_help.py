@@ -68,7 +68,7 @@ def help_links(admin, manual):
     for path, link in links.items():
         check_link(manual, found[path], link)
     expect(len(links) > 20, f"too few pages: {list(links)}")
-    same((links["/node"], links["/nowhere"]), ("/help/staff/compliance#check-the-node", "/help"), "two Help links")
+    same((links["/node"], links["/nowhere"]), ("/help/staff/settings#check-the-node", "/help"), "two Help links")
 
 
 def search(viewer, manual):
@@ -97,4 +97,4 @@ def pages_help(build, _):
         help_links(sign_in(server), manual)
         search(viewer, manual)
         acme.node.stop()
-        viewer.get("/help/staff/compliance").has("Check the node")
+        viewer.get("/help/staff/settings").has("Check the node")

@@ -29,11 +29,11 @@ SECTIONS = {
         "number that you set applies at once."),
     "email": "Your [mail server and mailbox](../guides/email.md).",
     "letters": "[Printed letters](../guides/printing.md).",
-    "statements": "[Monthly statements](../staff/customers.md#send-monthly-statements).",
+    "statements": "[Monthly statements](staff-pages.md#statements).",
     "provider": "Your provider of [texts and calls](../guides/texts.md).",
-    "whatsapp": "Your provider of [WhatsApp reminders](../guides/whatsapp.md).",
-    "crm": "Your [CRM](../guides/crm.md).",
-    "push": "Your provider of [push notifications](../guides/push.md).",
+    "whatsapp": "Your provider of [WhatsApp reminders](messages.md#whatsapp).",
+    "crm": "Your [CRM](connectors.md#crm).",
+    "push": "Your provider of [push notifications](messages.md#push-notifications).",
     "run": "[The routine](../guides/routine.md). Hours are 0 to 23, in `time_zone`.",
     "run.metro2": "With this section, the routine writes monthly [Metro 2 files](metro2.md).",
     "run.metro2.sftp": "A server that gets each file. `sftp2` and `sftp3` have the same keys.",
@@ -46,7 +46,7 @@ SECTIONS = {
     "serve.yaml:webhooks": "A list of up to 16 [webhooks](../integrate/events.md), each with these keys.",
     "portal.yaml:limits": "Limits on clients, with the keys of [serve.yaml](#limits).",
     "portal.yaml:cards": "Your processor of [card payments](../guides/cards.md). Its key and secrets are read at each use.",
-    "portal.yaml:calls": "[Calls that come in](../guides/phone-line.md). They need `url`.",
+    "portal.yaml:calls": "[Calls that come in](../guides/texts.md#answer-calls-that-come-in). They need `url`.",
 }
 LIST = "cli/outreach/office_settings/setting_list.c"
 # These rows are not settings of the three files, or repeat those of run.metro2.sftp.

@@ -50,7 +50,7 @@ def page(root: pathlib.Path) -> list[str]:
     if unknown := [row["id"] for row in rows if row["basis"] not in BASES]:
         raise Fault(f"{', '.join(unknown)} must have the basis statute or summary")
     parts = ["# State wording",
-             ("These rows are [built in](../examples/law/wording/states.yaml), and [you can change them](../guides/state-wording.md). No "
+             ("These rows are [built in](../examples/law/wording/states.yaml), and [you can change them](../guides/state-rules.md). No "
              "lawyer has reviewed them. Most other states were not searched, so their absence means nothing.")]
     for basis, heading in BASES.items():
         parts += [f"## {heading}", table(("row", "when", "binds", "source", "read", "remarks"), (cells(row) for row in rows if row["basis"] == basis))]

@@ -92,7 +92,7 @@ TL_MUST_USE enum tl_status tl_canvas_end(struct tl_canvas *canvas, struct tl_why
 /* ---- sheet.c ----
  * The measures of a sheet and of its envelope, in points from the top left corner.
  *
- * docs/guides/printing.md gives the envelopes.  The results are static. */
+ * docs/reference/messages.md gives the envelopes.  The results are static. */
 
 struct tl_area {
     double x, y, width, height;
@@ -219,7 +219,7 @@ TL_MUST_USE bool tl_light_pdf_write(struct tl_light_pdf *pdf, const struct tl_la
                                     const char *title, struct tl_bytes *out);
 
 /* ---- vendor.c ----
- * The rows of a letter vendor's CSV file.  docs/guides/printing.md lists the columns.
+ * The rows of a letter vendor's CSV file.  docs/reference/messages.md lists the columns.
  */
 
 const struct tl_shape *tl_vendor_shape(bool links);

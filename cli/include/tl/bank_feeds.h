@@ -1,4 +1,4 @@
-/* tl/bank_feeds.h -- connects a member to its bank (docs/guides/bank-feeds.md).
+/* tl/bank_feeds.h -- connects a member to its bank (docs/reference/connectors.md).
  *
  * A feed is a connection that tl_connect_poll reads into the routine's folder of bank files.
  * Connecting again under its name changes it; what is NULL stays as it was.  The result's `ready`

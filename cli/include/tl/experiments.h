@@ -1,4 +1,4 @@
-/* tl/experiments.h -- tries one change on a share of customers (docs/staff/experiments.md).
+/* tl/experiments.h -- tries one change on a share of customers (docs/staff/reports.md).
  *
  * The ledger fixes the plan and the arms (tl/experiment.h), and the member's records keep the rest.
  * Experiments need the daily routine.  A guest has none.

@@ -1,6 +1,6 @@
 /* interchange.h -- fixed records of other systems, field by field.
  *
- * Files of Latitude AIM and YGC become rows a mapping can read (docs/guides/imports.md):
+ * Files of Latitude AIM and YGC become rows a mapping can read (docs/reference/lists.md):
  * one table says where each field stands (interchange.def).  Nothing is guessed: a
  * line that is no record, a day that is none, a number with other than digits is
  * refused with its line.  Pure but for the caller's memory. */

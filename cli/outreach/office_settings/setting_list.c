@@ -82,7 +82,7 @@ static const struct tl_setting_field limits[] = {
      .meaning = "messages in a day"},
     {"follow_response", TL_ENTER_FLAG, "Follow each customer’s response", .preset = "false",
      .note = "Use the channel and hour that last got one, and thank those who paid or wrote.",
-     .meaning = "whether [a person's response](../staff/experiments.md#follow-the-response) decides "
+     .meaning = "whether [a person's response](predictions.md#follow-the-response) decides "
                 "a reminder's channel, hour and wording"},
     {"reminders", TL_ENTER_CHOICE, "How reminders go out", .list = true,
      .note = "Each takes the first way that reaches the customer.",
@@ -493,7 +493,7 @@ const struct tl_setting_field tl_settings_without_form[] = {
     {"templates", TL_ENTER_TEXT,
      .meaning = "the folder of your [templates](../guides/templates.md)"},
     {"email.login", TL_ENTER_TEXT, .otherwise = "`password`",
-     .meaning = "`microsoft` or `google` [signs in by OAuth](../guides/microsoft-google.md), in the "
+     .meaning = "`microsoft` or `google` [signs in by OAuth](../guides/email.md), in the "
                 "place of password files; it presets the users, the limits and, without "
                 "`email.smtp`, both servers"},
     {"email.client_id", TL_ENTER_TEXT,

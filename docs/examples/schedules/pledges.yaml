@@ -1,4 +1,4 @@
-# A schedule for promised gifts: docs/guides/pledges-and-loans.md.  Days count from the pledged date.
+# A schedule for promised gifts: docs/reference/staff-pages.md.  Days count from the pledged date.
 schedule: pledges
 version: 1
 debts: commercial        # no rule for consumers' debts applies to a gift

@@ -21,7 +21,7 @@ static const struct tl_hint hints[] = {
     {"gap", "download the missing days, and run tally bank on them"},
     {"inbox", "see: tally bank inbox"},
     {"kind", "give --advice with a payer's remittance advice, and only with that"},
-    {"layout", "see docs/guides/remittances.md"},
+    {"layout", "see docs/reference/matching.md"},
     {"listed", "name the invoice or customer with --in-list if it was, or else with --not-in-list"},
     {"new_account", "if customers pay into that account, add --accept this once"},
     {"no_payment", "correct the balance with your next list, then run: tally bank aside ENTRY"},
@@ -106,7 +106,7 @@ const struct tl_cmd tl_bank_commands[] = {
          "again.  Files may overlap: nothing posts twice.  See docs/guides/bank-files.md.\n\n"
          "A lockbox file, an X12 820, a NACHA file of credits and Stripe's payout report are "
          "advice:\n"
-         "they post nothing until the bank's entry is there.  See docs/guides/remittances.md.\n\n"
+         "they post nothing until the bank's entry is there.  See docs/reference/matching.md.\n\n"
          "If a file cannot be read, nothing is recorded.  Status 8 means that a file was held,\n"
          "or that the contract denied or flagged an entry.",
      .example = "tally bank statement.xml\ntally bank --advice remittance.xlsx",

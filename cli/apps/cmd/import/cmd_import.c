@@ -32,13 +32,13 @@ static const struct tl_opt options[] = {
 
 static const struct tl_hint hints[] = {
     {"map", "give --map FILE; 'tally import FILE --suggest-map' drafts one; see "
-            "docs/guides/imports.md"},
+            "docs/guides/invoices.md"},
     {"map_file", "check the mapping that --map names; see docs/reference/mapping.md"},
     {"open_items", "'tally reconcile FILE' reads such lists whole; see docs/guides/invoices.md"},
     {"bank_file", "'tally bank FILE' reads it without a mapping; see docs/guides/bank-files.md"},
     {"other_debtor", "give a new debt a new number; correct a person with: tally vault put --add"},
     {"payments_file",
-     "to record payments, write a mapping with PAYMENT; see docs/guides/imports.md"},
+     "to record payments, write a mapping with PAYMENT; see docs/reference/lists.md"},
     {"take_over", "check the date of --take-over"},
     {"currency", "give --currency a code such as USD or EUR"},
     {"out", "name another file: a mapping is never overwritten, because its salt would be lost"},

@@ -40,7 +40,7 @@ static const struct tl_hint hints[] = {
     {"allow_totals", "export the list again; if its rows are right, add --allow-totals"},
     {"allow_duplicates", "check --source; if they are other invoices, add --allow-duplicates"},
     {"allow_protected", "review the rows marked 'blocked'; to record them, add --allow-protected"},
-    {"answers", "see docs/guides/invoices.md for what --answer KEY=VALUE takes"},
+    {"answers", "see docs/reference/lists.md for what --answer KEY=VALUE takes"},
     {"as_of", "give the list's day with --as-of DATE"},
     {"currency", "give --currency a code such as USD or EUR"},
     {"customers", "give the addresses with --customers FILE"},

@@ -73,7 +73,7 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     if (status != TL_OK)
         return status;
     if (request.profile == NULL || (request.side == NULL && !request.vault))
-        return tl_failed(why, TL_ERR_USAGE, "see docs/guides/credit-reporting.md", "missing: --%s",
+        return tl_failed(why, TL_ERR_USAGE, "see docs/reference/credit-reports.md", "missing: --%s",
                          request.profile == NULL ? "profile" : "vault or --side");
     while ((word = tl_opt_nth(args, "only", request.only_count)) != NULL)
         TL_APPEND(only, request.only_count, cap, word);

@@ -70,7 +70,7 @@ const struct tl_cmd tl_send_commands[] = {
      .usage = "",
      .summary = "sign in to Microsoft 365 or Google for sending and reading",
      .more = "It prints a link to open in a browser.  If the browser is on another machine, paste "
-             "the address that it ends on.  See docs/guides/microsoft-google.md.",
+             "the address that it ends on.  See docs/guides/email.md.",
      .example = "tally send login",
      .options = TL_OPTIONS(TL_OPT_SETTINGS),
      .hints = hints,

@@ -1,4 +1,4 @@
-# BottleCRM's accounts.  Name this file under `crm` in the settings, as docs/guides/crm.md shows.
+# BottleCRM's accounts.  Name this file under `crm` in the settings, as docs/reference/connectors.md shows.
 login: bearer
 
 errors:

@@ -1,5 +1,5 @@
 # Expo's API for push notifications, which passes them on to Apple and Google.  Name this file under
-# `push` in the settings, as docs/guides/push.md shows.
+# `push` in the settings, as docs/reference/messages.md shows.
 login: bearer
 
 errors:

@@ -1,4 +1,4 @@
-# HubSpot's companies.  Name this file under `crm` in the settings, as docs/guides/crm.md shows.
+# HubSpot's companies.  Name this file under `crm` in the settings, as docs/reference/connectors.md shows.
 login: bearer
 
 errors:

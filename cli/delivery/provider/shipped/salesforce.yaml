@@ -1,4 +1,4 @@
-# Salesforce's accounts.  Name this file under `crm` in the settings, as docs/guides/crm.md shows.
+# Salesforce's accounts.  Name this file under `crm` in the settings, as docs/reference/connectors.md shows.
 login: client_credentials
 token_url: /services/oauth2/token
 

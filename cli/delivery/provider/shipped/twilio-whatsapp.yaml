@@ -1,4 +1,4 @@
-# Twilio's API for WhatsApp.  Name this file under `whatsapp` in the settings, as docs/guides/whatsapp.md shows.
+# Twilio's API for WhatsApp.  Name this file under `whatsapp` in the settings, as docs/reference/messages.md shows.
 login: basic
 
 errors:

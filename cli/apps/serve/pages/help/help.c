@@ -7,7 +7,7 @@
 static const struct {
     const char *title;
     const char *link;
-} tabs[] = {{"Pages", "/help"},
+} tabs[] = {{"Every day", "/help"},
             {"Get started", "/help/start"},
             {"Guides", "/help/guides"},
             {"Glossary", "/help/reference/glossary"}};

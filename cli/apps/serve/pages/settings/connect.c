@@ -69,17 +69,18 @@ static const struct vendor {
     const char *secret_note; /* NULL: it is required */
     const char *help;
 } vendors[] = {{"quickbooks", "QuickBooks Online", "With an app that you register at Intuit",
-                &tl_op_connect, app_fields, "Client secret", NULL, "quickbooks"},
+                &tl_op_connect, app_fields, "Client secret", NULL, "connections#quickbooks-online"},
                {"xero", "Xero", "With an app that you register at Xero", &tl_op_connect, app_fields,
-                "Client secret", "Only if your app has one.", "xero"},
+                "Client secret", "Only if your app has one.", "connections#xero"},
                {"stripe", "Stripe Billing", "With a restricted key", &tl_op_connect, key_fields,
-                "Restricted key", NULL, "stripe"},
+                "Restricted key", NULL, "connections#stripe-billing"},
                {"tryton", "Tryton", "With a user of your own server", &tl_op_connect, server_fields,
-                "Password", NULL, "connections"},
+                "Password", NULL, "connections#tryton"},
                {"sftp", "SFTP", "Files from your bank’s server", &tl_op_connect_sftp, sftp_fields,
-                "Password", "Only if the bank takes no key.", "bank-feeds"},
+                "Password", "Only if the bank takes no key.", "bank-files#fetch-from-your-bank"},
                {"simplefin", "SimpleFIN", "Transactions from many US banks",
-                &tl_op_connect_simplefin, simplefin_fields, "Setup token", NULL, "bank-feeds"}};
+                &tl_op_connect_simplefin, simplefin_fields, "Setup token", NULL,
+                "bank-files#fetch-from-your-bank"}};
 #define VENDORS TL_COUNT(vendors)
 
 static bool is_bank(const struct vendor *vendor)
