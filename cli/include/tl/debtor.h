@@ -59,7 +59,6 @@ TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_deb
  *   covered_minor  what the payer's credit, on any of its cases, covers of `owed_minor`
  *   credit_minor   what the member owes the debtor on it
  *   refundable_minor     of that, what is certain, and not needed for the payer's other debts
- *   moved_credit_minor   and on the case to which a list moved its overpayment
  *   credit_only    it never was a debt: a credit memo, or money for no invoice
  *   itemized_on, itemized_minor + interest_minor + fees_minor + raised_minor - paid_minor -
  *                  credits_minor = owed_minor - credit_minor.  Payments are net of refunds.

@@ -216,9 +216,6 @@ void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const cha
                    const struct tl_id *except);
 /* tl_due_capped adds the cases, paid or not, that had a contact lately under a state's limit. */
 void tl_due_capped(struct tl_due_list *list, struct tl_casebook *book);
-/* A list can move a debt's overpayment to the case of a credit row, `*id`.
- * tl_due_listed_credit gives how much of it is still there. */
-int64_t tl_due_listed_credit(struct tl_casebook *book, const struct tl_case *c, struct tl_id *id);
 /* tl_due_returned adds the customer's cases, paid or not, about which a letter or email came back.
  */
 void tl_due_returned(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
