@@ -109,6 +109,7 @@ static void take_own(void *host, const struct tl_stored_hold *hold)
     const struct gate_query *a = host;
 
     if ((tl_causes[hold->cause].acts & a->acts) != 0 &&
+        (a->gate->waived >> hold->cause & 1u) == 0 &&
         !tl_gate_is_overridden(a->gate, hold->cause, a->debt))
         hold_by(a->verdict, hold->cause, hold->text);
 }

@@ -38,6 +38,7 @@ struct tl_gate {
     struct tl_records *records;
     bool has_debt_holds; /* when it was opened */
     bool proven;
+    uint64_t waived; /* causes, as bits */
     size_t count;
     struct tl_gate_hold hold[TL_GATE_HOLDS_MAX]; /* the member's and its sources' */
 };

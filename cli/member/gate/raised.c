@@ -44,6 +44,7 @@ struct tl_gate_hold *tl_gate_raise(struct tl_gate *gate, enum tl_cause cause, co
 
 void tl_gate_waive(struct tl_gate *gate, enum tl_cause cause)
 {
+    gate->waived |= UINT64_C(1) << cause;
     for (size_t i = 0; i < gate->count; i++)
         gate->hold[i].overridden = gate->hold[i].overridden || gate->hold[i].cause == cause;
 }

@@ -28,9 +28,10 @@ struct agenda {
     struct tl_casebook *book;
     int32_t today;
     struct tl_stored_drafts drafts;
-    int32_t *draft_on;     /* the day on which to try each of those next */
-    struct tl_json *sleep; /* the same of steps that had to wait, by step_key */
-    struct tl_json *waits; /* why, by case or draft */
+    int32_t *draft_on;       /* the day on which to try each of those next */
+    struct tl_json *sleep;   /* the same of steps that had to wait, by step_key */
+    struct tl_json *waits;   /* why, by case or draft */
+    struct tl_json *doubted; /* by case, the day since which its step waits for a later list */
     size_t planned;
     bool again; /* the day has steps that were not tried yet */
     bool done;
@@ -166,7 +167,7 @@ static void tell(struct agenda *a, const struct candidate *c, struct tl_agenda_i
         tl_row_add_envelope(facts, p, c->o, c->row, &c->judged.draft);
     if (item.waits == NULL && leaves)
         item.waits = wait_within_day(a, c);
-    item.on = p->day;
+    item.on = item.on != 0 ? item.on : p->day;
     item.own = p->own;
     item.o = c->o;
     item.row = c->row;
@@ -324,16 +325,21 @@ static void see_skipped(struct agenda *a, const struct candidate *c)
 static void see_steps(struct agenda *a, const struct candidate *c)
 {
     char hex[TL_ID_TEXT_BYTES];
+    int32_t doubted_on;
     int32_t on;
     const char *wait = wait_of(a->p, c, &on);
 
-    if (wait != NULL && on != NEVER) {
+    TL_COPY(hex, TL_ID_TEXT(&c->due->case_id));
+    doubted_on = a->p->gate.waived != 0 ? (int32_t)tl_json_get_int(a->doubted, hex) : 0;
+    if (doubted_on != 0) {
+        wait = tl_causes[TL_CAUSE_BOOKS_DOUBT].sentence;
+    } else if (wait != NULL && on != NEVER) {
         delay_row(c->o, c->row, (struct tl_delay){.reason = wait, .retry_s = TL_DAY_END_S(on)});
         return;
     }
-    TL_COPY(hex, TL_ID_TEXT(&c->due->case_id));
     tell(a, c,
-         (struct tl_agenda_item){.waits = wait != NULL ? wait : tl_json_get_chars(a->waits, hex),
+         (struct tl_agenda_item){.on = doubted_on,
+                                 .waits = wait != NULL ? wait : tl_json_get_chars(a->waits, hex),
                                  .paused = wait != NULL},
          wait == NULL);
     for (size_t i = 0; i < c->row->count; i++) {
@@ -390,7 +396,11 @@ static void note_stay(struct tl_pass *p, const struct tl_queued *step, const str
     struct agenda *a = agenda_of(p);
     char key[KEY_TEXT];
 
-    if (wait->retry_s > TL_DAY_END_S(p->day)) {
+    if (wait->code.is == TL_DELAY_HELD && p->gate.waived == 0 &&
+        strcmp(wait->code.about, tl_causes[TL_CAUSE_BOOKS_DOUBT].code) == 0) {
+        tl_json_set_int(a->doubted, TL_ID_TEXT(&step->case_id), p->day);
+        tl_json_set_int(a->sleep, step_key(key, step), a->today + a->asked->days + 1);
+    } else if (wait->retry_s > TL_DAY_END_S(p->day)) {
         tl_json_set_int(a->sleep, step_key(key, step), wait->retry_s / 86400);
         tl_json_set_str(a->waits, TL_ID_TEXT(&step->case_id), wait->reason);
     } else if (wait->lasting && is_stuck && !is_for_its_amount(wait)) {
@@ -479,6 +489,10 @@ static enum tl_status walk(struct agenda *a, struct tl_why *why)
          day = day_after(a, day)) {
         a->book->closed_on = day - 1;
         p->day = day;
+        /* A later list ends such a doubt without anybody's act, so its messages must be in sight.
+         * They come last, and without a day. */
+        if (day > a->today + a->asked->days)
+            tl_gate_waive(&p->gate, TL_CAUSE_BOOKS_DOUBT);
         p->today = day == a->today && tl_queue_only(p) == NULL ? tl_guards_sent_today(p) : 0;
         status = see_drafts(a, why);
         a->again = false;
@@ -496,8 +510,11 @@ enum tl_status tl_agenda(struct tl_workspace *ws, const struct tl_agenda_request
                          struct tl_why *why)
 {
     struct tl_pass *p = tl_mem_new(1, sizeof *p);
-    struct agenda a = {
-        .asked = request, .p = p, .sleep = tl_json_object(), .waits = tl_json_object()};
+    struct agenda a = {.asked = request,
+                       .p = p,
+                       .sleep = tl_json_object(),
+                       .waits = tl_json_object(),
+                       .doubted = tl_json_object()};
     const struct tl_send_helper helper = {
         .row = see_row, .only = request->only, .stays = note_stay};
     const struct tl_send_request dry_run = {.mode = TL_SEND_LIST,
@@ -533,5 +550,6 @@ enum tl_status tl_agenda(struct tl_workspace *ws, const struct tl_agenda_request
     tl_mem_free(a.draft_on);
     tl_json_free(a.sleep);
     tl_json_free(a.waits);
+    tl_json_free(a.doubted);
     return status;
 }

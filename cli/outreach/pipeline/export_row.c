@@ -203,6 +203,26 @@ struct row_namer {
     size_t step;
 };
 
+/* Another debt can have other hours, as with a joint debtor in another time zone.  The message then
+ * waits for them, so that it has the debts that the Outbox showed. */
+static enum tl_status await_hours(struct tl_outgoing *o, size_t step, const struct tl_due *other,
+                                  struct tl_why *why)
+{
+    struct tl_permission day;
+    enum tl_status status;
+    int64_t from_s;
+
+    if (!o->automatic || !tl_outgoing_when(o).timed || other->places == 0)
+        return TL_OK;
+    status = tl_permission_ask(&day, o->client, other, o->request.way, o->day, why);
+    if (status != TL_OK || !day.allowed)
+        return status;
+    from_s = (int64_t)o->day * TL_DAY_S + (int64_t)(day.from_min - day.offset_min) * 60;
+    if (from_s > o->now_s)
+        tl_outgoing_defer(o, step, "this hour is not permitted", from_s);
+    return TL_OK;
+}
+
 /* Names a debt to a person if it may be: it is his, and he may be told of it by that way; calls
  * keep to its hours. */
 static enum tl_status try_name(struct tl_outgoing *o, const struct tl_reached *reached,
@@ -219,7 +239,7 @@ static enum tl_status try_name(struct tl_outgoing *o, const struct tl_reached *r
 
     *may = false;
     if (!permission->allowed)
-        return TL_OK;
+        return await_hours(o, step, reached->debt[place].due, why);
     status = tl_reached_person(reached, o, place, &person, why);
     if (status == TL_OK)
         status = tl_outgoing_choose_contact(o, reached->debt[place].due, &person, why);
