@@ -120,30 +120,30 @@ int32_t tl_source_known_through(struct tl_records *records, const char *source)
     return (int32_t)(bank_on != TL_DATE_NONE && bank_on < list_on ? bank_on : list_on);
 }
 
-/* How far the lists reach on that day if they come as they did a week earlier. */
-static int64_t usual_through(struct tl_records *records, const char *source, int32_t day)
+/* How far the lists reach at that time if they come as they did a week earlier. */
+static int64_t usual_through(struct tl_records *records, const char *source, int64_t time_s)
 {
-    const int64_t week_ago_s = (int64_t)(day - 6) * TL_DAY_S; /* the end of that day */
-
     return tl_db_number(
         records->db,
         "SELECT r.list_on + 7 - s.lag_days FROM run r JOIN list_source s ON s.source"
         " = r.source WHERE r.source = ? AND r.kind = '" TL_RUN_RECONCILE
         "' AND r.state = '" TL_RUN_RECORDED "' AND r.began_s < ? ORDER BY r.list_on DESC LIMIT 1",
-        TL_VALUES(source, week_ago_s - tl_local_offset_min(week_ago_s) * 60), TL_DATE_NONE);
+        TL_VALUES(source, time_s - 7 * TL_DAY_S), TL_DATE_NONE);
 }
 
 int32_t tl_source_expected_through(struct tl_records *records, const char *source, int32_t day)
 {
     const int32_t known_on = tl_source_known_through(records, source);
+    const int64_t end_s = (int64_t)(day + 1) * TL_DAY_S;
     int64_t list_on;
 
     if (known_on >= day - 1 || polled_through(records, source) != TL_DATE_NONE)
         return tl_later(known_on, day - 1);
     list_on = listed_through(records, source);
     /* Once a list has failed to come, nobody can tell when the next one will. */
-    if (list_on < day - 1 && usual_through(records, source, tl_today() - 1) <= list_on)
-        list_on = tl_greater(list_on, usual_through(records, source, day));
+    if (list_on < day - 1 && usual_through(records, source, tl_now_s()) <= list_on)
+        list_on = tl_greater(
+            list_on, usual_through(records, source, end_s - tl_local_offset_min(end_s) * 60));
     return (int32_t)tl_lesser(list_on, day - 1);
 }
 
