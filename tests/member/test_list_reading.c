@@ -418,9 +418,44 @@ static void the_bounds_hold_in_every_history(void **state)
     assert_true(h.reminded > h.states / 100u);
 }
 
+/* Gives the state once the check of day 1 is recorded and the list of day 2 has come. */
+static void tell(struct state *s, int events, int check_booked_on)
+{
+    h.events = events;
+    h.event[0] = (struct event){CHECK, .minor = BILLED};
+    h.event[1] = (struct event){MEMO, .minor = BILLED};
+    h.booked_on[0] = check_booked_on;
+    h.booked_on[1] = 2;
+    assert_true(keep_books());
+    *s = (struct state){.lists = 1u << 2, .recorded = 1};
+    work_out(s);
+}
+
+/* One customer paid the first invoice and forgot the second.  The other has a memo for the first,
+ * and paid it too.  No function can remind the one without reminding the other. */
+static void a_steady_payer_has_the_files_of_one_with_hidden_credit(void **state)
+{
+    struct state steady;
+    struct state credited;
+
+    (void)state;
+    tell(&steady, 1, 1);
+    assert_int_equal(owed_on(0, ~0u) + owed_on(1, ~0u), BILLED);
+    tell(&credited, 2, 1 + LAG);
+    assert_int_equal(owed_on(0, ~0u) + owed_on(1, ~0u), 0);
+    assert_int_equal(steady.reading.rows, credited.reading.rows);
+    for (size_t i = 0; i < steady.reading.rows; i++)
+        assert_true(steady.row[i].account == credited.row[i].account &&
+                    steady.row[i].open_minor == credited.row[i].open_minor);
+    assert_int_equal(asked_for(&steady), BILLED);
+    assert_int_equal(credited.reading.down_minor, BILLED); /* so no charge or debit takes it */
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(the_bounds_hold_in_every_history)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_bounds_hold_in_every_history),
+        cmocka_unit_test(a_steady_payer_has_the_files_of_one_with_hidden_credit)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
