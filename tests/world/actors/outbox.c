@@ -78,6 +78,8 @@ void owner_works_outbox(void)
         return;
     EACH (row, listing("outbox"))
         if (tl_json_has_str(row, "state", "approval") || tl_json_has_str(row, "state", "changed")) {
+            trace("the owner is asked for %s",
+                  fields(row, "on number step total_minor state waits"));
             if (!owner_approves(text(row, "id"), NULL))
                 breach(REFUSED, person_in(row), "a message cannot be approved: %.150s", output());
             world->person[person_in(row)].last_news = world->now;
