@@ -363,12 +363,13 @@ static void refile(struct tl_reconcile *r, struct tl_list_debt *debt,
         tl_customer_record_erase_unused(r->records, &was);
 }
 
-/* A customer whose rows are all refused stays as it is. */
-static void keep_customer(struct tl_reconcile *r, struct tl_list_customer *customer)
+/* A customer whose rows are all refused stays as it is.  With `again`, it is looked at although its
+ * row has not changed. */
+static void keep_customer(struct tl_reconcile *r, struct tl_list_customer *customer, bool again)
 {
     struct tl_customer_draft d;
 
-    if ((!customer->stores && customer->former.text[0] == '\0') ||
+    if ((!customer->stores && !again && customer->former.text[0] == '\0') ||
         tl_list_customer_waits(r, customer) || (!customer->unlisted && !customer->accepted))
         return;
     tl_draft_open(&d, r->records, &customer->id);
@@ -388,6 +389,8 @@ static bool is_job(const struct tl_list_customer *customer)
 
 void tl_list_records_keep(struct tl_reconcile *r)
 {
+    bool may_have_new_parent = false;
+
     for (size_t i = 0; i < r->debts && r->has_records; i++) {
         struct tl_list_customer *customer = tl_list_any_customer_of(r, &r->debt[i]);
 
@@ -397,12 +400,15 @@ void tl_list_records_keep(struct tl_reconcile *r)
             refile(r, &r->debt[i], customer);
     }
     /* Jobs come last, or one would take the first of two namesakes for its parent. */
-    for (size_t i = 0; i < all_customers(r); i++)
-        if (!is_job(&r->customer[i]))
-            keep_customer(r, &r->customer[i]);
+    for (size_t i = 0; i < all_customers(r); i++) {
+        if (is_job(&r->customer[i]))
+            continue;
+        may_have_new_parent = may_have_new_parent || r->customer[i].stores;
+        keep_customer(r, &r->customer[i], false);
+    }
     for (size_t i = 0; i < all_customers(r); i++)
         if (is_job(&r->customer[i]))
-            keep_customer(r, &r->customer[i]);
+            keep_customer(r, &r->customer[i], may_have_new_parent);
 }
 
 /* ---- copying ---- */
