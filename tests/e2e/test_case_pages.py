@@ -204,6 +204,7 @@ def placing(ledger, manager, paths):
         boss = sign_in(server, "manager")
         for path in (paths["M1"], paths["M1"] + "/note", paths["M1"] + "/dossier", paths["M1"].replace("cases", "customers")):
             same(boss.get(path, 404).text, boss.get("/cases/" + "0" * 32, 404).text, "the page of another member's case")
+        boss.get("/").has("and the debt is offered to you for collection").lacks("for approval")
         boss.get(paths["E1"]).has("An account on offer from", "when you accept")
         boss.get(paths["E1"]).follow("Decline").submit("Decline account").has("The account is declined")
         boss.get(paths["A1"]).follow("Accept").submit("Accept account").has(f"Why is this account with {AGENCY}?")

@@ -147,6 +147,8 @@ def bank(server, clerk):
     ended(page.submit("Record this file")).has("Your bank file is recorded")
 
     inbox = {row["text"]: row for row in node.ask("bank", "inbox")}
+    today = clerk.get("/").has("wait in the inbox: 52")
+    expect(sum("reached the bank account" in row.text for row in today.main.all("li")) == 8, f"the oldest entries lack their rows: {today.text}")
     pages = [clerk.get("/money/inbox").has("52 waiting"), clerk.get("/money/inbox?page=2")]
     links = [link.split("/")[-1][:8] for page in pages for link in page.links if link.startswith("/money/entries/")]
     expect(sorted(links) == sorted(row["entry"] for row in inbox.values()), "the pages are not the inbox")

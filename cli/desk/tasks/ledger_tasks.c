@@ -18,6 +18,7 @@
 #include "tl/overpayments.h"
 #include "tl/reviews.h"
 #include "tl/states.h"
+#include "tl/worklist.h"
 
 #define CUSTOMERS_MAX 8u /* rows of one kind */
 #define COLLECTS      (TL_CAN_PERSONAL | TL_CAN_COLLECT)
@@ -142,17 +143,51 @@ static void add_days(struct tl_tasks *t)
 
 /* ---- money and decisions ---- */
 
-static void add_money(struct tl_tasks *t)
+/* An entry waits because its payer is not certain, so the row names the likeliest one, if any. */
+static void add_receipt(struct tl_tasks *t, const struct tl_db_row *entry, int64_t mark)
 {
-    const struct tl_register_waiting waiting = tl_register_waiting(t->records);
+    const int64_t minor = tl_row_int(entry, "amount_minor");
+    const char *likely = tl_cell_chars(tl_row_cell(entry, "likely"));
+    const char *money =
+        TL_MONEY(llabs(minor), (uint32_t)tl_row_int(entry, "currency"), TL_MONEY_FULL);
+    const struct tl_task task = {
+        "receipt",   "/money/inbox", "Match", BOOKS, .case_id = likely[0] != '\0' ? likely : NULL,
+        .mark = mark};
+
+    if (task.case_id == NULL)
+        tl_task_add(t, &task, "%s %s the bank account, and the customer is not known", money,
+                    minor < 0 ? "left" : "reached");
+    else if (minor < 0)
+        tl_task_add(t, &task, "may be the customer for whom %s left the bank account", money);
+    else
+        tl_task_add(t, &task, "may have sent the %s that reached the bank account", money);
+}
+
+/* The oldest entries get rows of their own, so Today shows the count only if there are more. */
+static void add_inbox(struct tl_tasks *t)
+{
+    const int64_t waiting = tl_register_waiting(t->records).entries;
+
+    if (waiting == 0)
+        return;
+    tl_task_add(t,
+                &(struct tl_task){"receipts", "/money/inbox", "Match", BOOKS,
+                                  "Reminders to likely payers wait.", .mark = waiting,
+                                  .summed = waiting <= (int64_t)CUSTOMERS_MAX},
+                "bank entries that wait in the inbox: %" PRId64, waiting);
+    TL_FEW_ROWS (entry, t->records->db,
+                 "SELECT e.amount_minor, e.currency, coalesce((SELECT s.case_id FROM bank_share s"
+                 " WHERE s.entry = e.id ORDER BY s.choice, s.place LIMIT 1), '') AS likely FROM"
+                 " bank_entry e WHERE e.state = 'waiting' ORDER BY e.booked_on, e.id LIMIT ?",
+                 TL_VALUES((int64_t)CUSTOMERS_MAX))
+        add_receipt(t, entry, waiting);
+}
+
+static void add_overpaid(struct tl_tasks *t)
+{
     struct tl_sink *sink = tl_sink_tree();
     int64_t overpaid = 0;
 
-    if (waiting.entries > 0)
-        tl_task_add(t,
-                    &(struct tl_task){"receipts", "/money/inbox", "Match", BOOKS,
-                                      "Reminders to likely payers wait.", .mark = waiting.entries},
-                    "bank entries that wait in the inbox: %" PRId64, waiting.entries);
     t->status = tl_overpayments(
         t->ws, &(struct tl_overpayments_request){.count = CUSTOMERS_MAX, .total = &overpaid}, sink,
         t->why);
@@ -198,13 +233,43 @@ static void add_questions(struct tl_tasks *t)
     tl_sink_free(sink);
 }
 
+/* A customer's offer to settle gets no row here, because it has one among the day's work. */
+static void add_approval(struct tl_tasks *t, const struct tl_json *row)
+{
+    static const char *const texts[][2] = {
+        {TL_WAITS_SUIT, "a suit waits for your approval"},
+        {TL_WAITS_PLACEMENT, "the debt is offered to you for collection"},
+        {TL_WAITS_RECALL, "the creditor has announced a recall"},
+        {TL_WAITS_REPORT, "a report about this person waits for your check"},
+        {TL_WAITS_SALE, "the debt is offered to you for sale"},
+        {TL_WAITS_BUYBACK, "the buyer asks you to take the debt back"}};
+    TL_TEXT(page, "/approvals/%s", tl_json_get_str(row, "case"));
+
+    for (size_t i = 0; i < TL_COUNT(texts); i++)
+        if (tl_json_has_str(row, "what", texts[i][0]))
+            tl_task_add(t,
+                        &(struct tl_task){"approval", page, "Review", TL_CAN_MANAGE,
+                                          .case_id = tl_json_get_str(row, "case"),
+                                          .number = tl_json_get_chars(row, "number")},
+                        "owes %s, and %s", MONEY_OF(row, "owed_minor"), texts[i][1]);
+}
+
+/* Today shows the count only if some have no row of their own. */
 static void add_approvals(struct tl_tasks *t)
 {
     struct tl_json *list = NULL;
+    int64_t named = 0;
 
     t->status = tl_today_approvals(
         t->ws, &(struct tl_today_part){.survey = t->survey, .count = CUSTOMERS_MAX}, &list, t->why);
-    tl_task_count(t, (struct tl_task){"approvals", "/approvals", "Review", .can = TL_CAN_MANAGE},
+    TL_EACH_ITEM (row, tl_json_get(list, "rows"))
+        if (tl_json_get(row, "case") != NULL) {
+            add_approval(t, row);
+            named++;
+        }
+    tl_task_count(t,
+                  (struct tl_task){"approvals", "/approvals", "Review", TL_CAN_MANAGE,
+                                   .summed = named >= tl_json_get_int(list, "total")},
                   tl_json_get_int(list, "total"),
                   "offer, suit, report or proposal waits for approval",
                   "offers, suits, reports or proposals wait for approval");
@@ -394,9 +459,9 @@ static void add_limits(struct tl_tasks *t, const struct tl_json *roll)
 void tl_tasks_of_ledger(struct tl_tasks *t, const struct tl_json *roll)
 {
     static void (*const sources[])(struct tl_tasks * t) = {
-        add_work,     add_money,           add_questions, add_approvals,     tl_tasks_of_sales,
-        add_reviews,  tl_tasks_of_clients, add_customers, tl_tasks_of_plans, add_facts,
-        add_licenses, add_blocked,         add_letters,   add_days};
+        add_work,          add_inbox,    add_overpaid,        add_questions, add_approvals,
+        tl_tasks_of_sales, add_reviews,  tl_tasks_of_clients, add_customers, tl_tasks_of_plans,
+        add_facts,         add_licenses, add_blocked,         add_letters,   add_days};
 
     for (size_t i = 0; i < TL_COUNT(sources) && t->status == TL_OK; i++)
         sources[i](t);

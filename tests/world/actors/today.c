@@ -38,6 +38,8 @@ static void look_for_broken_plans(const struct tl_json *tasks)
         EACH (task, tasks)
             is_shown = is_shown || starts_with(text(task, "what"), "more_") ||
                        (tl_json_get_chars(task, "case") != NULL &&
+                        !tl_json_has_str(task, "what", "receipt") &&
+                        !tl_json_has_str(task, "what", "approval") &&
                         world->debt[debt_named(tl_json_get_str(
                                         tally("case show %s", text(task, "case")), "number"))]
                                 .person == p);

@@ -166,14 +166,13 @@ static void tell(const struct tl_round *round, int64_t month, const struct count
     char text[TL_ROUTINE_TEXT] = "";
     char command[TL_ROUTINE_TEXT] = "tally metro2 check";
 
-    if (tl_file_exists(tl_metro2_path(path, round, WORK, month, TL_METRO2_EARLIER)))
-        tl_run_append(text, "first send the files in '%s', by number; then ",
-                      tl_metro2_path(path, round, "", month, TL_METRO2_EARLIER));
     tl_run_append(text,
                   "send the credit reporting file of %04d-%02d to the bureaus.  Download it under "
                   "Compliance, Credit reporting: %" PRId64 " tradeline%s",
                   (int)(month / 12), (int)(month % 12) + 1, counts->written,
                   tl_run_plural(counts->written));
+    if (tl_file_exists(tl_metro2_path(path, round, WORK, month, TL_METRO2_EARLIER)))
+        tl_run_append(text, "; it has several parts, so send all of them in their order");
     if (counts->left_out > 0)
         tl_run_append(text, "; accounts left out: %" PRId64, counts->left_out);
     if (counts->left_out > 0 || child->warnings[0] != '\0')
