@@ -22,14 +22,19 @@ void tl_changes_report(struct tl_json *answer, const struct tl_batch *batch,
                                     TL_STR("what", change->what),
                                     TL_BOOL("other_debtor", change->other_debtor)));
         others += change->other_debtor;
-        if (i < SAID_MAX && change->known != TL_BATCH_WITHHELD)
-            tl_warn(listener, NULL,
-                    "line %u: %s is not recorded, its reference or payment id is known: %s",
-                    (unsigned)change->line, about, change->what);
+        if (i >= SAID_MAX || change->known == TL_BATCH_WITHHELD)
+            continue;
+        /* Pages show only the warning, and a terminal also gets the ledger's own terms. */
+        tl_warn(listener, NULL,
+                "line %u is not recorded, because its number or reference is already on record "
+                "with other details",
+                (unsigned)change->line);
+        tl_inform(listener, NULL, "line %u, %s: %s", (unsigned)change->line, about, change->what);
     }
-    if (batch->changes > SAID_MAX)
-        tl_warn(listener, NULL, "and %zu more, listed under \"differences\" in the JSON result",
-                batch->changes - SAID_MAX);
+    if (batch->changes > SAID_MAX) {
+        tl_warn(listener, NULL, "and %zu more", batch->changes - SAID_MAX);
+        tl_inform(listener, NULL, "the JSON result lists all under \"differences\"");
+    }
     if (others > 0)
         tl_warn(
             listener, "other_debtor",
