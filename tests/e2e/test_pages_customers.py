@@ -94,6 +94,23 @@ def today(m, server):
     same(names(page.follow("from 2 customers")), ["Birch Tools", SCRIPT], "the customers behind the total")
 
 
+def duplicates(clerk):
+    form = clerk.get("/customers").follow("Join duplicates").lacks("Separate")
+    form.submit("Join customers", customer="Zebulon Works 100", other="zebulon works 101").has("are joined")
+    form = clerk.get(form.path).follow("Separate customers")
+    same([label.text for label in form.main.all("label")], ["Zebulon Works 101 (K101)"], "the customers that can be separated")
+    form.submit("Separate customers").has("separate again")
+    clerk.get(form.path).has("No customers are joined").lacks("Separate customers")
+
+
+def a_second_contact_is_stopped(admin):
+    customer = admin.get("/customers?find=Works+102").follow("Zebulon Works 102")
+    admin.get(f"{customer.path}/contact").submit("Save", name="Lou", email="lou@example.com")
+    admin.get("/search?q=INV-102").lacks("Allow messages again")
+    admin.get("/forms/stop").submit("Stop messages", address="lou@example.com")
+    admin.get("/search?q=INV-102").follow("Allow messages again").submit("Allow messages").has("can get messages again").lacks("Allow messages again")
+
+
 def pages_customers(build, _rng):
     with sender(build) as m:
         with served(m) as server:
@@ -104,3 +121,5 @@ def pages_customers(build, _rng):
             listing(m, admin, paging.sign_in(server, "viewer"))
             actions(m, admin, clerk)
             today(m, server)
+            duplicates(paging.sign_in(server, "clerk"))
+            a_second_contact_is_stopped(paging.sign_in(server))

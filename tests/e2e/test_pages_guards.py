@@ -139,7 +139,7 @@ def remittance(ledger, server, admin):
     admin.get("/money/remittances?month=soon", 422)
     expect(b"RIVAL-1" in page.follow("CSV of the payments").raw, "the CSV lacks the payment")
     ledger.morning("2026-04-01")
-    admin.get(page.path).follow("Record the remittance").submit("Save remittance", bank_ref="W-1").has("It is recorded", "Settled")
+    admin.get(page.path).follow("Record the remittance").submit("Save remittance", bank_ref="W-1").has("It is recorded. The month's remittance is $", "Settled")
     api = server.client()
     api.post("/v1/remittances", **{"with": "creditor", "month": "2026-03"})
     same([row["state"] for row in api.get("/v1/remittances")["statements"]], ["settled"], "the API's statements")

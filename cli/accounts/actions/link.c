@@ -45,8 +45,6 @@ static void check_one_person(struct tl_action_session *a)
 
         if (status != TL_OK && status != TL_ERR_NOT_FOUND)
             tl_act_fail(a, status, NULL, "cannot check that they are one person: %s", cause.text);
-        if (a->debt[i].c.owner != a->self)
-            tl_act_fail(a, TL_ERR_REFUSED, NULL, "only the creditor can link its customers");
         if (tl_hash_eq(&number, &none))
             number = person.identity.number;
         if (!tl_hash_eq(&person.identity.number, &none) &&
@@ -56,6 +54,13 @@ static void check_one_person(struct tl_action_session *a)
                         "linked");
         tl_wipe(&person, sizeof person);
     }
+}
+
+static void check_owned(struct tl_action_session *a, const struct tl_action_session *of)
+{
+    for (size_t i = 0; i < of->debts; i++)
+        if (of->debt[i].c.owner != a->self)
+            tl_act_fail(a, TL_ERR_REFUSED, NULL, "only the creditor can link its customers");
 }
 
 static void link_set(struct tl_action_session *a, struct tl_link_change link)
@@ -81,6 +86,7 @@ static void join(struct tl_action_session *a, const struct tl_action_session *b,
         report(a, b->target->name, "unchanged", sink);
         return;
     }
+    check_owned(a, b);
     if (b->customer != NULL && (!b->whole || strcmp(b->customer, b->target->name) != 0))
         tl_act_fail(a, TL_ERR_CONFLICT, NULL, "'%s' already belongs to customer '%s'",
                     b->target->name, b->customer);
@@ -90,6 +96,7 @@ static void join(struct tl_action_session *a, const struct tl_action_session *b,
         tl_act_load(a, "c.case_id = ?", hex);
     else
         tl_act_fail(a, TL_ERR_USAGE, NULL, "a case needs an account number to be linked");
+    check_owned(a, a);
     check_one_person(a);
     if (a->status == TL_OK && holds != 0)
         a->status = tl_customer_holds_set(

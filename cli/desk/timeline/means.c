@@ -12,6 +12,7 @@
 #include "office_settings/changes.h"
 #include "office_settings/sender_copy.h"
 #include "people/consumer_facts.h"
+#include "people/contacts.h"
 #include "pipeline/ways.h"
 #include "records/messages.h"
 #include "reporting/receivables.h"
@@ -91,11 +92,27 @@ static bool is_stopped(struct tl_timeline *t, const char *address, enum tl_way w
     return address[0] != '\0' && tl_address_stopped(t->records, &alias, way) != TL_STOP_NONE;
 }
 
-/* The standing does not read the other contacts, so any of them may be. */
-static bool may_be_stopped(struct tl_timeline *t, const struct tl_work_person *person)
+struct tl_json *tl_standing_stopped(struct tl_timeline *t, const struct tl_work_person *person,
+                                    const struct tl_personal *data)
 {
-    return person->more_contacts || is_stopped(t, person->email, TL_WAY_EMAIL) ||
-           is_stopped(t, person->phone, TL_WAY_TEXTS);
+    struct tl_contact_list *all = tl_mem_new(1, sizeof *all);
+    struct tl_list fields = data->fields;
+    struct tl_json *stopped = NULL;
+    struct tl_personal_field field;
+
+    tl_contacts_add_cell(all, person->email);
+    while (tl_list_next(&fields, &tl_personal_field_record, &field))
+        if (tl_bytes_eq(field.name, tl_bytes_str(TL_FIELD_CONTACTS)))
+            tl_contacts_add_field(all, field.value);
+    for (size_t i = 0; i < all->count && stopped == NULL; i++)
+        if (is_stopped(t, all->at[i].email, TL_WAY_EMAIL))
+            stopped = tl_json_str(all->at[i].email);
+    if (stopped == NULL && is_stopped(t, person->phone, TL_WAY_TEXTS))
+        stopped = tl_json_str(person->phone);
+    tl_wipe(&field, sizeof field);
+    tl_wipe(all, sizeof *all);
+    tl_mem_free(all);
+    return stopped;
 }
 
 /* Something forbids the channel that a few hours or days do not end. */
@@ -161,7 +178,7 @@ static void set_messages(struct tl_timeline *t, struct tl_json *row,
     const bool asks = sends && !due->untold && !due->disputed;
     const bool links =
         asks && (rules.links ? !due->barred : tl_sender_of_copy(copy).pay_url != NULL);
-    const bool letters = sends && rules.letters && (person == NULL || person->street[0] != '\0') &&
+    const bool letters = sends && rules.letters && channels != NULL && person->street[0] != '\0' &&
                          (!is_barred(channels, TL_WAY_LETTERS) ||
                           (due->disputed && tl_receivable_holds(&t->c) == 0));
     struct tl_json *ways = tl_json_array();
@@ -198,7 +215,6 @@ void tl_standing_means(struct tl_timeline *t, const struct tl_work_person *perso
     TL_SET(
         row, TL_FLAG("documents", has_documents(t)), TL_FLAG("debits", takes_debits(t)),
         TL_FLAG("legal_hold", policy != NULL && tl_policy_blocked(policy, &t->c, TL_CLASS_ERASE)),
-        TL_FLAG("stopped", person != NULL && may_be_stopped(t, person)),
         TL_FLAG("erasable", erasable_on == t->book->closed_on + 1),
         TL_DAY("erasable_on", erasable_on));
     set_messages(t, row, person, channels);

@@ -125,7 +125,11 @@ TL_MUST_USE enum tl_status tl_standing_channels(struct tl_timeline *t,
 
 /* ---- means.c ---- */
 
-/* Without `person` it supposes that the addresses are on file, and that none is stopped. */
+/* The caller gets one of the person's addresses that is on the stop list, or NULL. */
+struct tl_json *tl_standing_stopped(struct tl_timeline *t, const struct tl_work_person *person,
+                                    const struct tl_personal *data);
+/* Without `person` it supposes that a business has an email address, which is not stopped.  Without
+ * `channels`, which need the person, it offers no letter. */
 void tl_standing_means(struct tl_timeline *t, const struct tl_work_person *person,
                        const struct tl_json *channels, struct tl_json *row);
 

@@ -91,13 +91,19 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("link_ways", "how a pay link can go", TREE),
     TL_COLUMN("letters", "letters that can go", TREE),
     TL_COLUMN_END};
-static const struct tl_column person_columns[] = {
-    PERSONAL("name", "name"),           PERSONAL("phone", "phone"),
-    PERSONAL("email", "email"),         PERSONAL("street", "street"),
-    PERSONAL("street2", "unit"),        PERSONAL("city", "city"),
-    PERSONAL("state", "state"),         PERSONAL("zip", "ZIP code"),
-    PERSONAL("po_number", "PO number"), PERSONAL("description", "description"),
-    PERSONAL("billed_to", "billed to"), TL_COLUMN_END};
+static const struct tl_column person_columns[] = {PERSONAL("name", "name"),
+                                                  PERSONAL("phone", "phone"),
+                                                  PERSONAL("email", "email"),
+                                                  PERSONAL("street", "street"),
+                                                  PERSONAL("street2", "unit"),
+                                                  PERSONAL("city", "city"),
+                                                  PERSONAL("state", "state"),
+                                                  PERSONAL("zip", "ZIP code"),
+                                                  PERSONAL("po_number", "PO number"),
+                                                  PERSONAL("description", "description"),
+                                                  PERSONAL("billed_to", "billed to"),
+                                                  PERSONAL("stopped_address", "on the stop list"),
+                                                  TL_COLUMN_END};
 static const struct tl_column flag_columns[] = {TL_COLUMN("kind", "kind", WORD),
                                                 TL_COLUMN("key", "which", WORD),
                                                 TL_COLUMN("text", "what", TEXT), TL_COLUMN_END};
@@ -478,12 +484,15 @@ static enum tl_status add_person(struct tl_timeline *t, const struct tl_standing
     if (found)
         tl_work_debtor_take(&p, &data, 0);
     set_billed(take[PERSON], &p);
+    if (found)
+        tl_json_set(take[PERSON], "stopped_address", tl_standing_stopped(t, &p, &data));
+    TL_SET(take[CASE], TL_FLAG("stopped", tl_json_get(take[PERSON], "stopped_address") != NULL));
     if (status == TL_OK && !request->brief)
         add_script(t, take[CASE], &p);
     if (status == TL_OK && !request->brief && !tl_case_ended(&t->c) && t->c.holder == t->self)
         status = tl_standing_channels(t, &p, take[CASE], take[CHANNELS], why);
     if (status == TL_OK)
-        tl_standing_means(t, &p, take[CHANNELS], take[CASE]);
+        tl_standing_means(t, &p, request->brief ? NULL : take[CHANNELS], take[CASE]);
     tl_wipe(&p, sizeof p);
     return status;
 }

@@ -3,6 +3,8 @@
 
 #include "base/mem.h"
 
+#include "tl/json.h"
+
 #define MARK_BYTES 16u
 #define CHAIN_MAX  64u
 
@@ -58,6 +60,35 @@ char *tl_link_of(struct tl_records *records, struct tl_bytes customer, const str
         last = found;
     }
     return last;
+}
+
+/* A link has a row for each case of both customers, so the duplicate's own have its mark. */
+struct tl_json *tl_links_list(struct tl_records *records)
+{
+    struct tl_json *rows = tl_json_array();
+    struct tl_json *seen = tl_json_object();
+    struct tl_hash mark;
+    struct tl_id id;
+
+    TL_EACH_ROW (row, records->db, "SELECT case_id, mark FROM customer_link", NULL, 0) {
+        if (!tl_cell_to_case(&id, tl_row_cell(row, "case_id")))
+            continue;
+        TL_LABEL_OF (label, records, &id) {
+            struct tl_json *other = label->customer.len > 0 ? tl_json_text(label->customer)
+                                                            : tl_json_str(TL_ID_TEXT(&id));
+
+            if (!label->erased && tl_json_get(seen, tl_json_chars(other)) == NULL &&
+                tl_bytes_eq(mark_of(&mark, records, label->customer, &id).bytes,
+                            tl_row_bytes(row, "mark"))) {
+                tl_json_set_bool(seen, tl_json_chars(other), true);
+                tl_json_add(rows, TL_OBJECT(TL_STR("case", TL_ID_TEXT(&id)),
+                                            TL_TREE("other", tl_json_keep(other))));
+            }
+            tl_json_free(other);
+        }
+    }
+    tl_json_free(seen);
+    return rows;
 }
 
 enum tl_status tl_link_set(struct tl_records *records, const struct tl_link_change *link,

@@ -13,6 +13,10 @@ bool tl_links_any(struct tl_records *records);
 /* tl_link_of gives the number that a customer is filed under (tl_mem_free), or NULL if it has no
  * link.  A case without a customer number is known by `id`, which may otherwise be NULL. */
 char *tl_link_of(struct tl_records *records, struct tl_bytes customer, const struct tl_id *id);
+/* The caller gets a row for each customer that is filed under another.  It has one of its cases as
+ * "case", and as "other" its number, or without one that case's id. */
+struct tl_json;
+struct tl_json *tl_links_list(struct tl_records *records);
 
 struct tl_link_change {
     struct tl_bytes customer; /* as for tl_link_of */

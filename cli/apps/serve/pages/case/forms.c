@@ -348,11 +348,11 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
     struct tl_form_fields room;
 
     for (const struct tl_form_field *f = form->fields;
-         (form->run != NULL || form->operation == &tl_op_invoice_change ||
-          form->operation == &tl_op_address_lift) &&
-         f->name != NULL;
-         f++)
+         (form->run != NULL || form->operation == &tl_op_invoice_change) && f->name != NULL; f++)
         tl_json_share_given(presets, tl_json_get(c->standing, "person"), f->name);
+    if (form->operation == &tl_op_address_lift)
+        tl_json_set_given(presets, "email",
+                          tl_json_get_chars(tl_json_get(c->standing, "person"), "stopped_address"));
     tl_json_set_str(presets, "scope",
                     form->whole || begins_with_customer(c, form) ? "customer" : "case");
     add_covered(c, form);

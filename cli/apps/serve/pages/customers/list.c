@@ -53,8 +53,11 @@ static void add_rows(struct tl_page *page, const struct tl_json *result)
     struct tl_json *items = tl_json_array();
     struct tl_json *sums = tl_json_array();
 
-    TL_EACH_ITEM (row, rows)
+    TL_EACH_ITEM (row, rows) {
         tl_json_add(items, item_of(page, row));
+        if (tl_json_get(row, "creditor") == NULL && tl_json_get(row, "case") != NULL)
+            tl_json_set_bool(page->data, "joins", true); /* only a creditor can join customers */
+    }
     TL_EACH_ITEM (total, totals) {
         struct tl_json *sum =
             TL_OBJECT(TL_TREE("overdue", tl_say_row_amount(total, "past_due_minor")));

@@ -51,8 +51,7 @@ static const struct tl_form_field link_fields[] = {
     {.name = NULL}};
 
 static const struct tl_form_field unlink_fields[] = {
-    {"other", "The duplicate", .note = "Its number, or its name if you use no numbers."},
-    {.name = NULL}};
+    {"other", "The duplicate", .look = TL_INPUT_OFFERED}, {.name = NULL}};
 
 static const struct tl_form_field collector_rule_fields[] = {
     {"team", "Team", .note = "One login, or several with commas between them."},
@@ -240,7 +239,7 @@ const struct tl_plain_form tl_plain_forms[] = {
      .about = "For one customer that you have twice. The duplicate's invoices, also later ones, "
               "appear under the customer that you keep.",
      .button = "Join customers", .done = "The customers are joined.", .back = "/customers",
-     .operation = &tl_op_customer_link, .fields = link_fields, .opposite = "unlink",
+     .operation = &tl_op_customer_link, .fields = link_fields,
      .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
     {"unlink", "Separate joined customers",
      .about = "Payments and credit that crossed between the two stay where they are.",
@@ -326,9 +325,11 @@ const struct tl_plain_form tl_plain_forms[] = {
     {"remittance", "Record a remittance",
      .about = "The agency has sent the month's money, or the creditor has received it. This "
               "settles the month, and moves no money.",
-     .button = "Save remittance", .done = "It is recorded.", .back = "/money/remittances",
-     .operation = &tl_op_remittance_record, .fields = remittance_fields,
-     .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
+     .button = "Save remittance",
+     .done = "It is recorded.[ The month's remittance is {statements.remitted_minor}.]"
+             "[ Unpaid on the agency's invoice: {statements.open_minor}.]",
+     .back = "/money/remittances", .operation = &tl_op_remittance_record,
+     .fields = remittance_fields, .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
     {"mandate", "Propose terms",
      .about = "What you leave empty stays as it is agreed. A change counts from the day after "
               "the other side accepts it.",

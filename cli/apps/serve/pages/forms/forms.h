@@ -15,7 +15,6 @@ struct tl_plain_form {
     const struct tl_operation *operation;
     const struct tl_form_field *fields; /* the wording */
     const char *without;                /* parameters that get no field */
-    const char *opposite;               /* the path of the form that takes it back; optional */
     unsigned can;                       /* TL_CAN_ bits */
 };
 extern const struct tl_plain_form tl_plain_forms[];

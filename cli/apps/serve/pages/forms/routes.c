@@ -3,11 +3,14 @@
 
 #include "fact_fields.h"
 #include "pages/areas.h"
+#include "records/links.h"
 #include "web/confirm.h"
 #include "web/operations.h"
 #include "web/words.h"
+#include "workspace/inside.h"
 
 #include "tl/bank.h"
+#include "tl/case_names.h"
 #include "tl/write_off.h"
 
 /* Staff approve a list, so they must see it.  False: the page has failed. */
@@ -29,7 +32,8 @@ static bool list_wrong_fees(struct tl_page *page)
         tl_json_free(minor);
         tl_json_add(fees, fee);
     }
-    tl_json_set_bool(page->data, "no_fees", tl_json_count(fees) == 0);
+    if (tl_json_count(fees) == 0)
+        tl_json_set_str(page->data, "nothing", "No late fee is wrong.");
     tl_json_set(page->data, "fees", fees);
     return rows != NULL;
 }
@@ -61,9 +65,45 @@ static bool list_deductions(struct tl_page *page)
     return true;
 }
 
+/* The caller gets the choices of the form that separates customers. */
+static struct tl_json *offer_duplicates(struct tl_page *page, struct tl_records *records)
+{
+    struct tl_json *rows = tl_links_list(records);
+    struct tl_json *choices = tl_json_array();
+
+    if (tl_case_names_add(page->ws, rows, "case-list", &(struct tl_why){0}) != TL_OK)
+        tl_page_warn(page, "names are missing, because the node does not answer");
+    TL_EACH_ITEM (row, rows) {
+        const char *name = tl_json_get_str(row, "name");
+        const char *other = tl_json_get_str(row, "other");
+        const bool numbered = !tl_json_has_str(row, "case", other) && strcmp(name, other) != 0;
+
+        tl_page_saw(page, tl_json_get_str(row, "case"));
+        tl_json_add(choices, TL_OBJECT(TL_STR("value", other),
+                                       TL_TREE("label", name[0] == '\0' ? tl_json_str(other)
+                                                        : numbered ? tl_say("%s (%s)", name, other)
+                                                                   : tl_json_str(name))));
+    }
+    if (tl_json_count(rows) == 0)
+        tl_json_set_str(page->data, "nothing", "No customers are joined.");
+    tl_json_free(rows);
+    return TL_OBJECT(TL_TREE("other", choices));
+}
+
 static void show(struct tl_page *page, const struct tl_plain_form *form,
                  const struct tl_form_field *fields, const char *invalid)
 {
+    struct tl_json *offered = NULL;
+    struct tl_records *records = NULL;
+    struct tl_why why = {0};
+
+    if ((form->operation == &tl_op_customer_link || form->operation == &tl_op_customer_unlink) &&
+        !tl_page_is_ok(page, tl_workspace_records(page->ws, &records, &why), &why))
+        return;
+    if (form->operation == &tl_op_customer_link)
+        tl_json_set_bool(page->data, "joined", tl_links_any(records));
+    if (form->operation == &tl_op_customer_unlink)
+        offered = offer_duplicates(page, records);
     if ((form->operation == &tl_op_wrong_fees_waive && !list_wrong_fees(page)) ||
         (form->operation == &tl_op_deduction_answer && !list_deductions(page)))
         return;
@@ -71,9 +111,9 @@ static void show(struct tl_page *page, const struct tl_plain_form *form,
            TL_STR("about", form->about != NULL ? form->about : ""), TL_STR("button", form->button),
            TL_STR("path", form->path), TL_BOOL("upload", form->operation == &tl_op_invoice),
            TL_STR("back", form->back));
-    tl_json_set_given(page->data, "opposite", form->opposite);
     tl_json_set(page->data, "form",
-                tl_form_tree(page, &(struct tl_form){.fields = fields, .invalid = invalid}));
+                tl_form_tree(page, &(struct tl_form){fields, offered, .invalid = invalid}));
+    tl_json_free(offered);
     tl_page_show(page, "forms/form", form->title);
 }
 

@@ -1,7 +1,9 @@
 /* A state's rows of wording, and the form that adds or corrects one. */
 #include "private.h"
 
+#include "records/states.h"
 #include "web/fields.h"
+#include "workspace/inside.h"
 
 #include "tl/states.h"
 
@@ -128,6 +130,16 @@ void tl_emptied_set(struct tl_page *page, const struct tl_form_field *fields, st
             tl_json_set_str(args, fields->name, "");
 }
 
+/* The member has added or corrected the row. */
+static bool is_changed(struct tl_page *page, const char *id)
+{
+    struct tl_json *own = tl_state_items(&page->ws->records, TL_STATE_ROWS, id);
+    const bool changed = tl_json_get(own, id) != NULL;
+
+    tl_json_free(own);
+    return changed;
+}
+
 static void show(struct tl_page *page, const char *invalid)
 {
     struct tl_json *rows = rows_of(page);
@@ -141,6 +153,8 @@ static void show(struct tl_page *page, const char *invalid)
             row = item;
     tl_json_set_str(page->data, "area", tl_page_exact(page, "area"));
     tl_json_set_bool(page->data, "known", row != NULL);
+    if (row != NULL && is_changed(page, tl_json_get_str(row, "id")))
+        tl_json_set_str(page->data, "changed", tl_json_get_str(row, "id"));
     tl_json_set(page->data, "form",
                 tl_form_tree(page, &(struct tl_form){ROW_FIELDS(&room), .presets = row,
                                                      .invalid = invalid}));
@@ -164,8 +178,10 @@ void tl_state_row_post(struct tl_page *page)
 
     tl_emptied_set(page, fields, args);
     status = tl_form_run(page, fields, &tl_op_state_row_set, args, TL_UNSEEN, &why);
-    if (!tl_page_done(page, status, &why, "The wording is saved.", "/settings/states/%s",
-                      tl_page_exact(page, "area")))
+    if (!tl_page_done(page, status, &why,
+                      tl_json_get_bool(args, "standard") ? "Your changes are discarded."
+                                                         : "The wording is saved.",
+                      "/settings/states/%s", tl_page_exact(page, "area")))
         show(page, why.field);
     tl_json_free(args);
 }
