@@ -13,7 +13,7 @@ set(core censor chaos damaged fines flip follow fork governance history joined l
     policydiff powercuts pruned publishers rejoin removed replay rolling rules_alone rules_by_plan skeleton strangers tripwire
     many_payments scrub_limits snapshots twofaced unmounted upgrade vaultkeys versions)
 # Only `make long`, in its parts features-N:
-set(features walk_agency abandoned api_limits assistant_answers assistant_collector assistant_guesses bank_crash better_hour
+set(features abandoned api_limits assistant_answers assistant_collector assistant_guesses bank_crash better_hour
     book_bulk bookkill books_growth bureau_disputes card_payouts case_story censorepochs consent_histories crm day_end debit_crash
     demo_loop destination dropped_relay everyday failed_payments followepochs growth guest_walls health hold_gaps hosts images
     joint_debtor large_ledger later_debts letter_facts limits list_crash lost_listed lost_people meant_debts

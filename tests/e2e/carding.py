@@ -83,10 +83,11 @@ class Shop:
 
 
 @contextlib.contextmanager
-def shop(build, debts):
+def shop(build, debts, created=lambda lender: lender):
+    """`created` gives the context in which the lender exists."""
     lender = portaling.Lender(build)
     one = Shop(lender)
-    with lender, Processor(lender.home) as one.processor:
+    with created(lender), Processor(lender.home) as one.processor:
         lender.load(debts)
         one.processor.now = lambda: time.time() + one.ahead
         with portaling.Portal(lender.node, one.processor.settings()) as one.portal:

@@ -269,6 +269,25 @@ EXPORTED int clock_gettime(clockid_t which, struct timespec *now)
     return result;
 }
 
+/* With TALLY_ENTROPY=N, a command that makes keys or ids makes the same ones in every run. */
+EXPORTED int getentropy(void *out, size_t len)
+{
+    static _Atomic uint64_t drawn;
+    const char *seed = getenv("TALLY_ENTROPY");
+    FIND_REAL(getentropy);
+
+    if (seed == NULL)
+        return real(out, len);
+    for (size_t i = 0; i < len; i++) {
+        uint64_t mixed = (strtoull(seed, NULL, 10) << 32 | ++drawn) * UINT64_C(0x9e3779b97f4a7c15);
+
+        mixed = (mixed ^ mixed >> 30) * UINT64_C(0xbf58476d1ce4e5b9);
+        mixed = (mixed ^ mixed >> 27) * UINT64_C(0x94d049bb133111eb);
+        ((uint8_t *)out)[i] = (uint8_t)(mixed >> 56);
+    }
+    return 0;
+}
+
 /* RocksDB takes its deadlines from here.  Unshifted, they would look long past, and it would spin.
  */
 EXPORTED int gettimeofday(struct timeval *restrict out, void *restrict zone)

@@ -8,7 +8,7 @@ from sending import Sender, logo_png
 from small import EXAMPLES
 from test_pages_today import served
 from test_walk_business import HISTORY
-from walking import PLAIN_FORMS, ROLES, Walk
+from walking import PLAIN_FORMS, ROLES, Walk, created, same_ids
 
 HEAD = "Account Number,Customer Number,First Name,Last Name,Address,City,State,ZIP,Phone,Email,Date of Birth,Due Date,Balance Due,Last Statement Date,Last Statement Balance\n"
 TOWNS = {"TX": "Austin,TX,78701,512", "OH": "Dayton,OH,45402,937"}
@@ -27,11 +27,17 @@ def accounts(numbers, state="TX"):
     return "accounts.csv", (HEAD + "".join(rows)).encode()
 
 
+def client(m, server, nth, name):
+    with same_ids(m, nth):
+        guest = invited(server, name, "creditor", "25", "--settle-percent", "80")
+    return guest.accept()
+
+
 def scene(m, server):
     """Two clients.  Their accounts are new or have had their notice; one is in a state without a license, and a month has closed."""
     m.tally("law", "propose", f"{EXAMPLES}/law/us-tx.yaml", "--accept-unreviewed")
     m.tally("submit", "LICENCE", "--date", m.now.date(), "--set", "member=acme", "--set", "area=US-TX", "--set", "from_on=2020-01-01")
-    alder, birch = (invited(server, name, "creditor", "25", "--settle-percent", "80").accept() for name in ("Alder Dental", "Birch Gym"))
+    alder, birch = client(m, server, 1, "Alder Dental"), client(m, server, 2, "Birch Gym")
     alder.get("/guest/upload").submit("Place the accounts", file=accounts(range(1, POOL)))
     birch.get("/guest/upload").submit("Place the accounts", None, file=accounts([200], "OH"))
     birch.get("/guest/upload").submit("Place the accounts", file=accounts([201]))
@@ -52,7 +58,7 @@ def scene(m, server):
 
 def walk_agency(build, _rng):
     numbers, old, new = itertools.count(300), iter(range(5, POOL)), iter(range(100, 108))
-    with MailServer(None) as mail, Sender(build, mail, ("--policy", "us-consumer-third-party", "--roles", "agency")) as m:
+    with MailServer(None) as mail, created(Sender(build, mail, ("--policy", "us-consumer-third-party", "--roles", "agency"))) as m:
         m.morning(0)
         m.set("max_age: {list: 0, bank: 0}", "surge: 0", "letters: {folder: letters, mailed: at-once}", "run: {settle_seconds: 0}")
         with served(m) as server:
@@ -64,7 +70,9 @@ def walk_agency(build, _rng):
                 "history": ("paid.csv", HISTORY), "case": "A-2", "party": "Birch Gym", "commission": "20", "hours": "06:00-07:30",
             }, {
                 "/settlement": {"amount_minor": "850.00", "pay_by": "2070-08-30"}, "/plan-change": {"amount_minor": "300.00", "first_on": "2070-07-25"},
-                "/itemization": {"type": "statement", "balance_minor": "900.00", "itemized_on": "2070-03-15"}, "/suit-residence": {"state": "TX"}, "/states/.*/row": {"id": lambda: f"tx-{next(numbers)}", "text": "You may call our office.", "source": "Tex. Fin. Code 392"}, "/dispute-end": {"outcome": "upheld"}, "/forms/link": {"customer": "Ann Quillxd", "other": "Ann Quillyd"}, "/forms/unlink": {"other": "C102"}, "/plan-move": {"due_on": "2070-07-25"}, "/address": {"phone": "512-555-0199"},
+                "/itemization": {"type": "statement", "balance_minor": "900.00", "itemized_on": "2070-03-15"}, "/suit-residence": {"state": "TX"},
+                "/states/.*/row$": {"id": lambda: f"tx-{next(numbers)}", "text": "You may call our office.", "source": "Tex. Fin. Code 392"},
+                "/dispute-end": {"outcome": "upheld"}, "/plan-move": {"due_on": "2070-07-25"}, "/address": {"phone": "512-555-0199"},
                 "/ask-client$": {"kind": "verification"}, "/ask-client": {"kind": "settlement", "amount_minor": "400.00", "until": "2070-08-30"},
                 "/settings/tokens$": {"name": "billing"}, "/collector-rule": {"team": "lee.collector"}, "/campaigns": {"percent": "60"},
                 "/experiments/new": {"value": "15"}, "/forms/payment": {"case": "A-2"}, "/customers/.*/credit": {"limit_minor": "9000"},

@@ -2,10 +2,11 @@
 import itertools
 
 import paging
+from mailserver import MailServer
 from receivables import same
-from sending import invoice, logo_png, sender
+from sending import Sender, invoice, logo_png
 from test_pages_today import served
-from walking import PLAIN_FORMS, ROLES, Walk
+from walking import PLAIN_FORMS, ROLES, Walk, created
 
 # A business alone on its ledger also reads nothing of members, nodes or consumer law, except where it takes on a partner.
 ALONE = (r"(?i:\b(?<!staff )(?<!general )(nodes?|members?|ledgers?|consortium)\b)|\bCFR\b|U\.S\.C|FDCPA|Regulation F|~",
@@ -48,7 +49,8 @@ def buttons_on(page):
 
 def walk_business(build, _rng):
     numbers = itertools.count(100)
-    with sender(build) as m:
+    with MailServer(None) as mail, created(Sender(build, mail, ("--policy", "us-commercial"))) as m:
+        m.morning(0)
         walk = Walk(m.now.date(), {
             "amount_minor": "10.00", "installments": "3", "time": "15:00", "address": "other@example.com", "to": "me@example.com",
             "pdfs": ("INV-7.pdf", PDF), "list": lambda: ("list.csv", (m.home / "list.csv").read_bytes()),
@@ -59,7 +61,7 @@ def walk_business(build, _rng):
             "/plan-move": {"due_on": "2070-06-25"}, "/address": {"phone": "512-555-0199"}, "/invoice$": {"description": "Oak boards"},
             "/forms/invoice": {"customer": "Zebulon Works 7"}, "/forms/link": {"customer": "Zebulon Works 9", "other": "Zebulon Works 8"},
             "/settings/tokens$": {"name": "billing"}, "/collector-rule": {"team": "lee.collector"}, "/campaigns": {"percent": "60"},
-            "/experiments/new": {"value": "15"}, "/forms/unlink": {"other": "K8"}, "/forms/payment": {"case": "INV-7"}, "/customers/.*/credit": {"limit_minor": "9000"},
+            "/experiments/new": {"value": "15"}, "/forms/payment": {"case": "INV-7"}, "/customers/.*/credit": {"limit_minor": "9000"},
             "/contact$": {"email": lambda: f"lee{next(numbers)}@example.com"}, "/customers/new": {"name": lambda: f"Kestrel Farm {next(numbers)}"},
         }, ALONE)
         with served(m) as server:

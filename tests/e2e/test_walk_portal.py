@@ -5,7 +5,7 @@ import carding
 import paging
 import portaling
 from serving import Creditor, today
-from walking import Walk, buttons, kind_of
+from walking import Walk, buttons, created, kind_of
 
 TYPED = {"words": "Please look into this.", "message": "What do I owe?", "email": "new@example.com", "phone": "512-555-0177", "street": "9 Oak Street",
          "city": "Austin", "state": "TX", "postcode": "78701", "amount": "50.00", "lawyer": "Lee Law", "reach": "lee@example.com"}
@@ -67,9 +67,11 @@ def walk_portal(build, _rng):
     walk = Walk(datetime.date.fromisoformat(today()), TYPED, TYPED_FOR)
     debts = [(f"{kind}-{n}", f"C{n}", f"Maya Able{chr(97 + n % 26)}{chr(97 + n // 26)}", late, amount)
              for n in range(PEOPLE) for kind, late, amount in (("A", 70, "900.00"), ("B", 40, "300.10"))]
-    with carding.shop(build, debts) as shop:
+    with carding.shop(build, debts, created) as shop:
         walk_all(walk, shop.portal, "a consumer")
-    with Creditor(build) as business:
+    business = Creditor(build)
+    carding.Shop(business)  # for its clock
+    with created(business):
         business.load([(f"{kind}-{n}", f"K{n}", late, amount) for n in range(PEOPLE) for kind, late, amount in (("A", 40, "900.00"), ("B", -10, "300.10"))])
         with portaling.Portal(business.node) as portal:
             walk_all(walk, portal, "a business")

@@ -4,7 +4,11 @@ Offers: each link that a page offers opens, and each form that it offers takes v
 Words: no page shows an id, a rule's code without its sentence, an entry's type, a field's name, a path, or a word that the
 glossary has retired.  The tests walk_business, walk_agency and walk_portal give it their sites.  TALLY_WALK_LOG=1 prints
 each form that is sent, with its answer.
+
+Lists order equal rows by their ids, and a walk opens the first page of each kind.  So the sites get the same ids in every run,
+and their clocks stand at a fixed hour.  TALLY_WALK_IDS=N gives them other ids, which leads the walk to other pages.
 """
+import contextlib
 import datetime
 import os
 import pathlib
@@ -27,13 +31,26 @@ AUDITORS = re.compile(r"/ledger|show=everything")
 # Faults that are known, as patterns of the lines that a walk prints.
 # Only the preview of an experiment can count the customers that it would affect.
 EXCUSED = (r"offers: /settings/experiments/new: .*Each arm needs",)
-# Faults of the pages that are not mended yet.  Delete each line with its mend.
-KNOWN = (r"offers: /forms/link: .*(Only the creditor can link|already belongs to)", r"words: /forms/link: an id: .*guest_",
-         r"offers: /forms/unlink: .*is not linked to another",
-         r"offers: /settings/states/\*/row yes: .*No row has that name", r"offers: /cases/\*/letter\?from=\*: .*No letter can go out")
 
 # These forms do not depend on how an open debt stands, so they are sent only for a plain debt and for closed ones.
 PLAIN_FORMS = {"note", "document", "invoice", "address", "number", "consent", "consent-end", "code", "complaint", "hours", "itemization"}
+
+
+@contextlib.contextmanager
+def same_ids(member, nth=0):
+    """The keys and ids that the member's commands make meanwhile depend only on `nth`.  It needs the library of faults.c."""
+    member.environment["TALLY_ENTROPY"] = str(100 * int(os.environ.get("TALLY_WALK_IDS", "0")) + nth)
+    yield
+    del member.environment["TALLY_ENTROPY"]
+
+
+@contextlib.contextmanager
+def created(member):
+    """Enters the member's context.  The ids of its debts and customers follow from the keys that it gets here."""
+    with contextlib.ExitStack() as stack:
+        with same_ids(member):
+            stack.enter_context(member)
+        yield member
 
 
 def kind_of(path):
@@ -238,6 +255,6 @@ class Walk:
 
     def end(self, least_pages, least_forms):
         print(f"{self.pages} pages were read, and {self.forms} forms were sent")
-        faults = sorted(line for line in self.faults.values() if not any(re.search(pattern, line) for pattern in EXCUSED + KNOWN))
+        faults = sorted(line for line in self.faults.values() if not any(re.search(pattern, line) for pattern in EXCUSED))
         expect(not faults, f"{len(faults)} faults:\n" + "\n".join(faults))
         expect(self.pages >= least_pages and self.forms >= least_forms, "the walk was too short to show anything")
