@@ -162,6 +162,7 @@ static bool may_part(const struct event *e)
 static bool partner_is_removed(const struct event *e)
 {
     (void)e;
+    world->person[0].last_event = world->now; /* its debts come back, and a round runs meanwhile */
     partner_remove();
     return true;
 }
