@@ -18,7 +18,7 @@ set(features abandoned api_limits assistant_answers assistant_collector assistan
     demo_loop destination dropped_relay everyday failed_payments followepochs growth guest_walls health hold_gaps hosts images
     joint_debtor large_ledger later_debts letter_facts limits list_crash lost_listed lost_people meant_debts
     figures_agree message_links metro2 metro2_vault metro2_words money_on_way month_end_page newcomer next_steps oauth one_person
-    opinions options owner owner_pages ownreports pages_every_setting pages_help pages_oauth pages_successor pages_words
+    office_tutorials opinions options owner owner_pages ownreports pages_every_setting pages_help pages_oauth pages_successor pages_words
     paid_twice plan_notices portal_autopay portal_card_charges portal_card_returns portal_contact portal_links
     portal_reach portal_recall portal_user portal_validation portfolio procedures pruned_backup prunekill push
     records_long_file reimport remittances repeated report_figures report_options restore_machine restored_links
