@@ -192,8 +192,9 @@ static int number_to_reuse(int person)
 
         if (head_of(d->person) != head_of(person) && d->number_of == 0 && d->renumbered == 0 &&
             d->former == 0 && d->closed_row == 0 && d->written_off.since == 0 && !d->told_open &&
-            owed_on(debt, AT_MOST) == 0 && owed_on(debt, AT_LEAST) == 0 && !d->in_plan &&
-            lawful_fees(debt) == 0 && d->issued_day < this_day() &&
+            d->billed.told != 0 && d->booked.open_minor == 0 && owed_on(debt, AT_MOST) == 0 &&
+            owed_on(debt, AT_LEAST) == 0 && !d->in_plan && lawful_fees(debt) == 0 &&
+            d->issued_day < this_day() &&
             this_day() > day_at(world->person[d->person].last_money) + REUSED_AFTER_DAYS)
             return debt;
     }

@@ -293,7 +293,10 @@ static bool is_refunded(const struct event *e)
                                                       : customer_number(e->person),
                      money_text(excess)) == NULL)
         return false;
-    t = add_transaction(REFUND, e->person, world->setup.role == ROLE_AGENCY ? debt : 0, -excess);
+    /* Without books, an invoice owes its refunded excess again if the payment comes back. */
+    t = add_transaction(REFUND, e->person,
+                        !has_condition(IS(BOOKS)) && owed_on(debt, AT_MOST) <= -excess ? debt : 0,
+                        -excess);
     t->book_day = this_day() + 1;
     tell_money(t, &t->made);
     return true;
