@@ -244,5 +244,8 @@ void tl_reading_work_out(struct tl_reading *reading)
         a->doubt_on = reading->doubt_on;
     }
     tl_mem_free(spill);
-    tl_walk_free(&w);
+    tl_mem_free(w.account);
+    tl_mem_free(w.move);
+    tl_mem_free(w.change);
+    tl_mem_free(w.income);
 }

@@ -48,16 +48,6 @@ static bool is_forced(const struct tl_walk *w, const struct tl_reading_move *m)
     return tl_move_is_pending(m) && m->kind < TL_MOVE_CHARGE && m->shown_by <= w->on;
 }
 
-const struct tl_reading_move *tl_walk_twin(const struct tl_walk *w, const struct tl_reading_move *m)
-{
-    const struct tl_walk_account *a = &w->account[m->account];
-
-    for (size_t i = a->first; i < a->end && m->name != 0; i++)
-        if (w->in->move[i].name == m->name && w->in->move[i].minor == -m->minor)
-            return &w->in->move[i];
-    return NULL;
-}
-
 static void change_add(struct tl_walk *w, size_t account, int64_t minor, bool excess)
 {
     if (minor != 0)
@@ -98,7 +88,7 @@ static int64_t absorb(struct tl_walk *w, size_t account, int64_t rest,
     a->charges_minor -= charges;
     if (paid != NULL && recovered + charges > 0)
         TL_APPEND(w->income, w->incomes, w->income_cap,
-                  (struct tl_walk_income){account, paid->on, -paid->minor, recovered + charges});
+                  (struct tl_walk_income){account, paid->on, -paid->minor, recovered + charges, 0});
     return rest - recovered - charges;
 }
 
@@ -362,7 +352,7 @@ bool tl_walk_may_hold(const struct tl_reading_account *row, const struct tl_walk
 /* A row that has the income's amount and date is tried first, and one with either of them next. */
 static void income_find(struct tl_walk *w, struct tl_walk_income *income, int signs)
 {
-    for (size_t i = 0; i < w->changes && income->left_minor > 0; i++) {
+    for (size_t i = 0; i < w->changes && income->left_minor + income->guessed_minor > 0; i++) {
         struct tl_walk_change *c = &w->change[i];
         const struct tl_reading_account *row = &w->in->account[c->account];
         const bool equal = c->minor == -income->left_minor || c->minor == -income->paid_minor;
@@ -371,8 +361,14 @@ static void income_find(struct tl_walk *w, struct tl_walk_income *income, int si
 
         if (!tl_walk_may_hold(row, income) || equal + near < signs)
             continue;
+        if (near && c->minor == -income->paid_minor) { /* this row is better than a guess */
+            w->income_minor -= tl_lesser(income->guessed_minor, w->income_minor);
+            income->left_minor += income->guessed_minor;
+            income->guessed_minor = 0;
+        }
         part = borrow(w, c, income->left_minor);
         income->left_minor -= part;
+        income->guessed_minor += equal ? 0 : part;
         w->income_minor += part;
         w->income_account = part > 0 ? income->account : w->income_account;
         w->income_on = part > 0 ? income->on : w->income_on;
@@ -424,6 +420,29 @@ static int64_t refunds_show(struct tl_walk *w, int64_t lack)
     return used;
 }
 
+/* The books may take a refund off the row that has the income, which stays income all the same.
+ * Other credit makes up for it, or else the refund's invoice.  Gives how much of `lack` that is. */
+static int64_t income_restore(struct tl_walk *w, int64_t lack)
+{
+    struct tl_reading_account *refunded = NULL;
+    int64_t left;
+
+    for (size_t i = w->today; i < w->changes; i++)
+        if (w->in->account[w->change[i].account].is_credit)
+            lack -= tl_greater(w->change[i].minor, 0);
+    for (const struct tl_reading_move *m = w->in->move; m < w->in->move + w->in->moves; m++)
+        if (m->kind == TL_MOVE_CASH && m->minor > 0 && m->shown_on == w->on &&
+            tl_walk_twin(w, m) == NULL && (refunded == NULL || refunded->is_credit))
+            refunded = &w->in->account[m->account];
+    if (refunded == NULL || lack <= 0)
+        return 0;
+    left = lack;
+    for (size_t i = 0; i < w->in->accounts; i++)
+        left -= borrow(w, &(struct tl_walk_change){i, .minor = -left}, left);
+    refunded->shift_minor += refunded->is_credit ? 0 : left;
+    return refunded->is_credit ? lack - left : lack;
+}
+
 /* The rows of credit give just what the other accounts and the income take.  Where the books have
  * used credit up, an invoice that fell has had its own applied.  Else it was paid out or applied to
  * another, unless it was just the income. */
@@ -448,7 +467,7 @@ static void pool_balance(struct tl_walk *w)
         account[i].shift_minor += part;
         lack -= part;
     }
-    w->income_minor -= lack;
+    w->income_minor -= lack - income_restore(w, lack);
 }
 
 /* ---- movements that the books have on another row ---- */
@@ -773,12 +792,4 @@ void tl_walk_lists(struct tl_walk *w, struct tl_reading *reading)
         w->on = reading->list_on;
         list_read(w, 0, 0);
     }
-}
-
-void tl_walk_free(struct tl_walk *w)
-{
-    tl_mem_free(w->account);
-    tl_mem_free(w->move);
-    tl_mem_free(w->change);
-    tl_mem_free(w->income);
 }

@@ -37,7 +37,8 @@ struct tl_walk_income {
     size_t account;
     int32_t on;
     int64_t paid_minor;
-    int64_t left_minor; /* that no row has been found for */
+    int64_t left_minor;    /* that no row has been found for */
+    int64_t guessed_minor; /* that was taken from rows of another amount */
 };
 
 struct tl_walk {
@@ -58,13 +59,21 @@ struct tl_walk {
     int32_t income_on;
 };
 
-/* Goes through all lists.  Free the walk afterward. */
+/* Goes through all lists.  Free the four arrays of the walk afterward. */
 void tl_walk_lists(struct tl_walk *w, struct tl_reading *reading);
-void tl_walk_free(struct tl_walk *w);
 
 /* The payment's return, or the return's payment; or NULL. */
-const struct tl_reading_move *tl_walk_twin(const struct tl_walk *w,
-                                           const struct tl_reading_move *m);
+static inline const struct tl_reading_move *tl_walk_twin(const struct tl_walk *w,
+                                                         const struct tl_reading_move *m)
+{
+    const struct tl_walk_account *a = &w->account[m->account];
+
+    for (size_t i = a->first; i < a->end && m->name != 0; i++)
+        if (w->in->move[i].name == m->name && w->in->move[i].minor == -m->minor)
+            return &w->in->move[i];
+    return NULL;
+}
+
 /* How far the movement's own row has moved its way since, without explanation. */
 int64_t tl_walk_unexplained(const struct tl_walk *w, const struct tl_reading_move *m);
 /* The row is an unapplied payment, and is dated so that it may have that income. */

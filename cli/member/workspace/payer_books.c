@@ -222,6 +222,27 @@ static void accounts_load(struct tl_payer_books *b)
     tl_mem_free(ranked);
 }
 
+/* Until the lists have rows for credit, the contract keeps an overpayment apart from the rows.  If
+ * that payment has come back, the estimate must make up for what was kept. */
+static void returned_excess_drop(struct tl_payer_books *b, size_t place)
+{
+    const struct tl_reading *r = &b->reading;
+    const int64_t own = b->item[place].net_minor - b->item[place].ledger_minor;
+    int64_t returned = 0;
+
+    if (own >= 0 || !r->with_credits)
+        return;
+    for (const struct tl_reading_move *m = r->move; m < r->move + r->moves; m++) {
+        if (m->account == place && m->kind >= TL_MOVE_REDUCTION && m->minor < 0)
+            return;
+        returned += m->account == place && m->name != 0 ? tl_greater(m->minor, 0) : 0;
+    }
+    r->account[place].figure_minor +=
+        returned > r->account[place].billed_minor
+            ? tl_lesser(-own, returned - r->account[place].billed_minor)
+            : 0;
+}
+
 struct tl_payer_books *tl_payer_books_read(struct tl_records *records, struct tl_casebook *book,
                                            const struct tl_id *case_id,
                                            const struct tl_stated_list *list)
@@ -248,6 +269,8 @@ struct tl_payer_books *tl_payer_books_read(struct tl_records *records, struct tl
                              .income = habit_of(b, TL_ASK_INCOME)};
     accounts_load(b);
     tl_reading_work_out(r);
+    for (size_t i = 0; i < r->accounts; i++)
+        returned_excess_drop(b, i);
     return b;
 }
 

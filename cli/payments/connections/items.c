@@ -249,7 +249,7 @@ static enum tl_status plan_apply(struct tl_poll *p, struct tl_reconcile *plan, s
     status = tl_records_commit(p->mirror.records->db, why);
     if (status == TL_OK)
         status = tl_reconcile_apply(plan, why);
-    p->count.entries = (int64_t)plan->entries;
+    p->count.entries += (int64_t)plan->entries;
     p->count.blocked = (int64_t)counts.blocked;
     p->partly = p->partly || status == TL_ERR_PARTIAL;
     return status == TL_ERR_PARTIAL ? TL_OK : status;
@@ -306,6 +306,8 @@ enum tl_status tl_poll_items_record(struct tl_poll *p, struct tl_why *why)
         .partial = !p->whole,
         .lacks_payment = lacks_payment,
         .host = p};
+    for (size_t i = 0; i < p->parties.rows.count; i++)
+        p->parties.extra[i].place = 0;
     rows_add(&l);
     unlisted_add(&l);
     status = tl_db_status(p->mirror.records->db, why);

@@ -62,6 +62,7 @@ static void notes_finish(struct tl_poll *p)
 static enum tl_status rows_record(struct tl_poll *p, struct tl_why *why)
 {
     bool deferred = false;
+    int64_t linked;
     enum tl_status status = book_open(p, why);
 
     if (status != TL_OK)
@@ -82,8 +83,12 @@ static enum tl_status rows_record(struct tl_poll *p, struct tl_why *why)
         status = tl_poll_items_record(p, why);
     if (status == TL_OK)
         status = book_open(p, why);
+    linked = p->count.linked;
     if (status == TL_OK && deferred)
         status = tl_poll_cash_record(p, &deferred, why);
+    /* A link makes no entry, but it changes what the rows show. */
+    if (status == TL_OK && p->count.linked > linked)
+        status = tl_poll_items_record(p, why);
     if (status == TL_OK)
         tl_books_follow(p->connection->ws);
     if (status == TL_OK)

@@ -1,6 +1,5 @@
 # The books get a credit memo on the day on which the agency collects the rest, which is a cent more.
 setup seed=3003 salt=3003 people=54 days=71 week=6 route=connection receipts=books-only partner=1 debits=1 delay=1 early=8 late=17 weekly_cap=3
-expect balance-too-high
 day 0 05:00 p54 arrives name=297
 day 0 05:00 p54 is-billed debt=87 minor=319767 days=-161
 day 0 05:00 p54 is-billed debt=88 minor=10000 days=19 email=buyers

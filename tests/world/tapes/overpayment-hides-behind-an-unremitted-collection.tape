@@ -1,6 +1,5 @@
 # the books' row is lower than what the agency holds, so the excess shows only with the remittance
 setup seed=3003 salt=3003 people=80 days=38 week=6 route=connection receipts=books-only partner=1 debits=1 delay=1 early=8 late=17 weekly_cap=3 statement_day=12 extras=1 collectors=1
-expect cash-too-low
 day 0 05:00 p72 arrives state=MA parent=11 email=parents
 day 0 05:00 p72 is-billed debt=112 minor=50000 days=-11
 day 0 05:00 p72 is-billed debt=113 minor=25000 days=-50

@@ -1,7 +1,5 @@
 # An invoice is paid by its new customer before the move is allowed. The former one is not asked for its late fee.
 setup seed=510297 salt=510297 people=28 days=35 week=50 route=connection lockbox=1 fee=monthly portal=1 debits=1 delay=1 early=9 late=15 weekly_cap=3
-expect cash-too-high
-expect cash-too-low
 day 0 05:00 p5 arrives name=19 state=MA
 day 0 05:00 p20 arrives name=317 state=WI
 day 0 05:00 p20 is-billed debt=20 minor=124112 days=18

@@ -1,6 +1,5 @@
 # connected books leave a typed payment unapplied, and the agency holds an equal amount
 setup seed=420018 salt=420018 people=24 days=35 week=24 route=connection receipts=typed fee=flat partner=1 itemized=1 delay=1 calls=1 early=9 late=16 weekly_cap=1 statement_day=24 extras=1 collectors=1
-expect balance-too-low
 day 0 05:00 p6 arrives name=384 state=CT
 day 0 05:00 p6 is-billed debt=7 minor=365616 days=-39
 day 0 05:00 p6 is-billed debt=8 minor=10000 days=16

@@ -1,6 +1,5 @@
 # an older row of credit has the amount of the recovery
 setup seed=230013 salt=230013 people=25 days=32 week=40 route=lists weekly=1 receipts=books-only fee=monthly partner=1 portal=1 debits=1 delay=3 calls=1 early=9 late=17 weekly_cap=2 collectors=1
-expect balance-too-high
 day 0 05:00 p3 arrives name=196 state=OH
 day 0 05:00 p7 arrives name=40 state=MD
 day 0 05:00 p11 arrives name=284 state=MA

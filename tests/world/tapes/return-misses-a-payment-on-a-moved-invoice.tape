@@ -1,6 +1,5 @@
 # a customer's bounced check is not found once its invoice belongs to another customer
 setup seed=131065 salt=131065 role=lender consumers=1 people=28 days=10 week=6 route=lists weekly=1 receipts=typed partner=1 itemized=1 portal=1 debits=1 early=9 late=15 weekly_cap=1
-expect balance-too-high
 day 0 05:00 p4 arrives name=399 age=52 state=OH home=2 email=homes
 day 0 05:00 p22 arrives name=7 age=32 state=CT email=none
 day 0 05:00 p4 is-billed debt=6 minor=90000 days=17 product=medical

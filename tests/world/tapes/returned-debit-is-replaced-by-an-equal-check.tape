@@ -1,6 +1,5 @@
 # Staff say that the check is no copy of the debit, so it stays in the books.
 setup seed=82032 salt=82032 people=28 days=28 week=40 route=connection fee=flat portal=1 debits=1 delay=1 calls=1 early=9 late=15 weekly_cap=2
-expect balance-too-high
 day 0 05:00 p20 arrives name=52 state=CA
 day 0 05:00 p20 is-billed debt=33 minor=10000 days=-59
 day 0 05:00 p20 is-billed debt=34 minor=470000 days=6

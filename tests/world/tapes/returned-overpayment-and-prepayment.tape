@@ -1,6 +1,5 @@
 # An overpayment bounces, and a list without credits lacks the invoice. Its excess does not stay as credit.
 setup seed=510291 salt=510291 people=36 days=28 week=35 route=lists weekly=1 fee=monthly portal=1 debits=1 delay=2 calls=1 early=9 late=17 weekly_cap=2 extras=1 collectors=1
-expect balance-too-high
 day 0 05:00 p26 arrives name=277
 day 0 05:00 p26 is-billed debt=40 minor=315021 days=-24
 day 0 05:00 p26 is-billed debt=41 minor=175461 days=-22

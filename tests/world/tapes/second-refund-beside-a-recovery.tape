@@ -1,8 +1,5 @@
 # Credit that an earlier list took as refunded stays spent after a later payment and a second refund.
 setup seed=3006 salt=3006 people=80 days=98 week=39 route=lists weekly=1 fee=monthly portal=1 delay=1 early=8 late=17 weekly_cap=3
-expect asks-too-much
-expect balance-too-high
-expect balance-too-high
 day 0 05:00 p13 arrives name=199 state=WI
 day 0 05:00 p40 arrives name=246 state=MD
 day 0 05:00 p46 arrives name=212 state=NY

@@ -1,6 +1,5 @@
 # a payment bounces while the books' invoice cannot be read
 setup seed=191199 salt=191199 people=24 days=26 week=27 route=connection partner=1 itemized=1 portal=1 debits=1 delay=1 calls=1 early=9 late=15 weekly_cap=3
-expect balance-too-low
 day 0 05:00 p1 arrives name=60 state=CT
 day 0 05:00 p10 arrives name=40 state=WI parent=1
 day 0 05:00 p19 arrives name=358 state=MA
