@@ -175,23 +175,25 @@ static void offer_code(struct tl_page *page, struct tl_json *layout)
     tl_json_set(layout, "typed", typed);
 }
 
-static struct tl_json *menu_of(const struct tl_page *page)
+/* A phone's bottom bar has room for four entries beside "More", under which the rest is folded. */
+static struct tl_json *menu_of(const struct tl_page *page, bool folded)
 {
     static const struct {
         const char *title;
         const char *link;
         const char *icon;
         unsigned needs;
-    } menu[] = {{"Overview", "/", "inbox", 0},
-                {"Accounts", "/accounts", "folder", 0},
-                {"Upload", "/upload", "upload", TL_CAN_COLLECT},
-                {"Statements", "/statements", "bank", 0},
-                {"Settings", "/settings", "sliders", 0}};
+        bool folded;
+    } menu[] = {{"Overview", "/", "inbox", 0, false},
+                {"Accounts", "/accounts", "folder", 0, false},
+                {"Upload", "/upload", "upload", TL_CAN_COLLECT, false},
+                {"Statements", "/statements", "bank", 0, false},
+                {"Settings", "/settings", "sliders", 0, true}};
     const char *first = tl_json_chars(tl_json_at(page->visit->target.path, 0));
     struct tl_json *items = tl_json_array();
 
     for (size_t i = 0; i < TL_COUNT(menu); i++) {
-        if ((menu[i].needs & ~page->can) != 0)
+        if ((menu[i].needs & ~page->can) != 0 || menu[i].folded != folded)
             continue;
         tl_json_add(items, TL_OBJECT(TL_STR("title", menu[i].title), TL_STR("link", menu[i].link),
                                      TL_STR("icon", menu[i].icon),
@@ -214,7 +216,7 @@ static void lay_out(struct tl_page *page, struct tl_json *layout)
     me = TL_OBJECT(TL_STR("name", page->me.name),
                    TL_TREE("role", tl_say_label(tl_staff_role_words.at[page->me.role])));
     tl_json_set_str(me, "member", row_of(page)->name);
-    tl_json_set(me, "menu", menu_of(page));
+    TL_SET(me, TL_TREE("menu", menu_of(page, false)), TL_TREE("foot", menu_of(page, true)));
     tl_json_set(layout, "me", me);
 }
 
