@@ -3,7 +3,7 @@ import subprocess
 
 from browsing import NARROW, WIDE, Chromium
 from consortium import expect
-from guesting import NEXT_MONTH, Host, accounts, path_of
+from guesting import Host, accounts, path_of
 from paging import PASSWORD, sign_in
 from serving import Server
 
@@ -64,7 +64,7 @@ def pay(chromium, tab, number):
 
 def agree(chromium, m, tab, button):
     """The browser remembers the organization code."""
-    m.go(NEXT_MONTH)
+    m.go("2026-07-08")  # a check of June 25 has cleared
     tab.goto("/guest/")
     tab.get_by_label("Email or login").fill("pat")
     tab.get_by_label("Password").fill(PASSWORD)
