@@ -372,6 +372,53 @@ static void staff_stop_a_card_even_after_its_notice(void **state)
     same(list(card_charges(), "number minor"), "C2 15000");
 }
 
+#define CONFIRMED_LETTERS "letters: {folder: letters, format: csv, mailed: confirm}"
+
+/* Takes the outdated letters out of every batch that waits. */
+static const char *pulled(void)
+{
+    const char *all = "";
+
+    EACH (batch, where(tally("send status"), "topic", "letters"))
+        append(all, "%s", sorted(tally("send pull %s", text(batch, "batch")), "number reason"));
+    return all;
+}
+
+static void a_waiting_letter_announces_no_payment_that_was_stopped(void **state)
+{
+    (void)state;
+    start(COLLECTOR);
+    open_debts("C; D; KEPT");
+    EACH (row, table("C; D; KEPT", "name"))
+        plan(text(row, "name"), 2, "06-16", "");
+    authorize_card("C", 0);
+    authorize("D", "");
+    authorize("KEPT", "");
+    run_day("06-02");
+    set_sending(CONFIRMED_LETTERS, "sent");
+    run_day("06-10");
+    same(pulled(), "");
+    on_closed("06-11");
+    (void)perform(&tl_op_autopay_stop, "{'case': 'C'}");
+    tally("debit revoke D");
+    same(pulled(), "C the automatic payment was stopped or has changed; "
+                   "D the automatic payment was stopped or has changed");
+}
+
+static void a_waiting_letter_confirms_no_plan_that_has_ended(void **state)
+{
+    (void)state;
+    start(COLLECTOR);
+    open_debts("E; KEPT");
+    run_day("06-03");
+    plan("E", 2, "06-16", "");
+    plan("KEPT", 2, "06-16", "");
+    set_sending(CONFIRMED_LETTERS, "sent");
+    run_day("06-04");
+    tally("plan end E");
+    same(pulled(), "E the plan or settlement has ended");
+}
+
 /* ---- random histories ---- */
 
 static uint64_t seed;
@@ -763,6 +810,8 @@ int main(void)
         MEMBER_TEST(a_charge_and_a_debit_wait_for_a_late_notice_and_break_no_plan),
         MEMBER_TEST(the_outbox_has_the_notices_of_coming_charges_and_debits),
         MEMBER_TEST(staff_stop_a_card_even_after_its_notice),
+        MEMBER_TEST(a_waiting_letter_announces_no_payment_that_was_stopped),
+        MEMBER_TEST(a_waiting_letter_confirms_no_plan_that_has_ended),
         MEMBER_TEST(a_collector_agrees_on_nothing_under_a_dispute_or_an_unknown_limit),
         MEMBER_TEST(new_york_wants_a_disputed_charge_off_substantiated),
         MEMBER_TEST(a_phone_authorization_is_copied_and_its_stop_names_the_debit),

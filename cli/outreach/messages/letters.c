@@ -10,6 +10,7 @@
 #include "office_settings/own_clock.h"
 #include "office_settings/schedule_form.h"
 #include "people/first_party.h"
+#include "pipeline/exported_step.h"
 #include "reporting/money_waits.h"
 #include "reporting/policies.h"
 #include "reporting/table.h"
@@ -48,6 +49,7 @@ struct standing {
     struct tl_casebook *book;
     int64_t owed_minor;
     uint8_t debtor;
+    bool agreed;        /* a plan or settlement runs */
     int64_t paid_minor; /* and credited */
     uint64_t marks;
     uint64_t waivers;
@@ -66,6 +68,7 @@ static void take_standing(struct standing *s, const struct tl_db_row *row)
     }
     s->owed_minor = tl_case_owed(&c, s->book->closed_on);
     s->paid_minor = c.paid_minor;
+    s->agreed = c.deal == TL_DEAL_PLAN || c.deal == TL_DEAL_SETTLEMENT;
     s->marks = c.holds | (uint32_t)c.unconfirmed << TL_HOLDS;
     facets = tl_mem_new(1, sizeof *facets);
     tl_facets_read(facets, c.facets);
@@ -228,6 +231,9 @@ static bool compare_debt(struct letter_comparison *c, const struct tl_db_row *ro
     for (uint32_t mark = MARK_GONE; mark < MARKS_END && c->news == NULL; mark++)
         if ((marks >> mark & 1u) != 0)
             c->news = words[mark - MARK_GONE];
+    if (c->news == NULL && strcmp(c->letter->step, "agreement") == 0 &&
+        ((uint64_t)tl_row_int(row, "marks") >> MARK_ARRANGED & 1u) != 0 && !now.agreed)
+        c->news = "the plan or settlement has ended";
     if (c->news == NULL && marks != 0)
         c->news = "a debt has a new hold";
     if (c->news == NULL &&
@@ -270,6 +276,30 @@ static const char *news_of(struct tl_records *records, struct tl_casebook *book,
     return c.news == NULL && is_too_old(letter, tl_today()) ? TL_TOO_OLD : c.news;
 }
 
+/* The notice of a debit or a card charge is right only while that payment still waits for it.  A
+ * stop, a new plan, or news about another debt of the plan changes what will be taken. */
+static enum tl_status check_announced(struct tl_workspace *ws, struct tl_records *records,
+                                      struct tl_casebook *book, const struct tl_journal_row *letter,
+                                      const char **news, struct tl_why *why)
+{
+    const bool debit = strcmp(letter->step, "debit_notice") == 0;
+    struct tl_outgoing o = {.ws = ws, .book = book};
+    enum tl_status status;
+    bool awaited = false;
+
+    if (!debit && strcmp(letter->step, "charge_notice") != 0)
+        return TL_OK;
+    status = debit ? tl_outgoing_debit_notices(&o, &letter->case_id, why)
+                   : tl_outgoing_charge_notices(&o, &letter->case_id, why);
+    for (size_t i = 0; i < o.due.count && !awaited; i++)
+        awaited = tl_given_is_for(records, letter->reference, &o.due.item[i]);
+    if (!awaited)
+        *news = "the automatic payment was stopped or has changed";
+    tl_due_free(&o.due);
+    tl_json_free(o.in_doubt);
+    return status;
+}
+
 static void mark(struct tl_records *records, const struct tl_journal_row *letter, const char *news)
 {
     TL_EMPTY_TEXT(detail);
@@ -293,6 +323,8 @@ enum tl_status tl_letters_review(struct tl_workspace *ws, struct tl_records *rec
         const char *news = news_of(records, book, &rows.item[i]);
 
         status = tl_db_status(book->db, why);
+        if (status == TL_OK && news == NULL)
+            status = check_announced(ws, records, book, &rows.item[i], &news, why);
         if (status == TL_OK)
             mark(records, &rows.item[i], news);
     }

@@ -1,6 +1,8 @@
 /* Tracks exported steps in the member's records. */
 #include "exported.h"
 
+#include "exported_step.h"
+
 #include "supposed.h"
 
 #include "base/today.h"
@@ -125,6 +127,13 @@ bool tl_given_same(struct tl_given *given, const struct tl_due *due, const struc
 }
 
 /* ---- what earlier exports did ---- */
+
+bool tl_given_is_for(struct tl_records *records, const char *reference, const struct tl_due *due)
+{
+    return tl_db_number(records->db,
+                        "SELECT count(*) FROM given_claim WHERE reference = ? AND step = ?",
+                        TL_VALUES(reference, step_of(due)), 0) > 0;
+}
 
 bool tl_given_was_sent(struct tl_given *given, const struct tl_due *due)
 {
