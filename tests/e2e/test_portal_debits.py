@@ -10,7 +10,8 @@ from test_portal_rights import same
 
 DEBTS = (("B-1", "C2", "Luis Baker", 70, "400.00"), ("B-2", "C2", "Luis Baker", 60, "500.10"), ("B-3", "C2", "Luis Baker", 50, "60.00"),
          ("M-1", "C3", "Maya Able", 45, "300.00"), ("M-2", "C3", "Maya Able", 45, "600.00"),
-         ("N-1", "C4", "Nora Cole", 45, "300.00"), ("N-2", "C4", "Nora Cole", 45, "600.00"))
+         ("N-1", "C4", "Nora Cole", 45, "300.00"), ("N-2", "C4", "Nora Cole", 45, "600.00"),
+         ("P-1", "C5", "Pia Dunn", 45, "300.00"), ("P-2", "C5", "Pia Dunn", 45, "600.00"), ("P-3", "C5", "Pia Dunn", 45, "150.00"))
 ACCOUNT = {"routing": debiting.ROUTING, "number": "7700-6620", "again": "77006620", "agree": "yes"}
 
 
@@ -20,7 +21,7 @@ def join(s, visitor, numbers, first):
     form = menu.submit("Review this plan", plan="3", date=str(s.date(first))).form("Agree to this plan")
     done = form.send().has("Your plan is set up", "not a charge")
     same(form.send().path, done.path, "the receipt of a double click")
-    same([len(s.entries(number, "PLAN_CHOSEN")) for number in numbers], [1, 1], "the shares")
+    same([len(s.entries(number, "PLAN_CHOSEN")) for number in numbers], [1] * len(numbers), "the shares")
     return done
 
 
@@ -41,6 +42,19 @@ def run(s, day):
     s.node.run("day", "close", "--catch-up")
     files = s.node.ask("bank", "debit", out=str(s.lender.home / "outbox"))["files"]
     return [entry for file in files if file["new"] for entry in debiting.read_nacha(pathlib.Path(file["path"]).read_bytes())]
+
+
+def disputes_one_debt(s):
+    """The pages name the debit of the other two debts, and then a check on the disputed one lowers it."""
+    pia = s.portal.sign_in("P-1")
+    authorize(join(s, pia, ("P-1", "P-2", "P-3"), 32))
+    s.node.run("dispute", "P-3", reason="amount")
+    pia.get("/account").has("Your plan's next payment", "$300.00 We will take it automatically", "disputed or on hold")
+    same(pia.get("/account").text.count("Paid automatically"), 2, "the debts that are debited")
+    pia.get(pia.debt + "/plan").has("$300.00 We will take it automatically").lacks("Change your plan")
+    pia.get(pia.debt + "/autopay").has("Your next payment is $300.00", "To use another bank account")
+    s.node.run("pay", "P-3", "120.00")
+    pia.get(pia.debt + "/plan").has("$230.00 We will take it automatically")
 
 
 def portal_debits(build, rng):
@@ -85,4 +99,5 @@ def portal_debits(build, rng):
         luis = s.portal.sign_in("B-2")
         luis.get(luis.debt + "/autopay").follow("Stop automatic payments").submit("Stop automatic payments")
         same([len(s.entries(number, "AUTOPAY_REVOKE")) for number in ("B-1", "B-2")], [1, 1], "the revocations")
+        disputes_one_debt(s)
         same(s.node.ask("report", "violations"), [], "violations")

@@ -42,10 +42,12 @@ def pays_as_one(s, luis):
     luis.get("/account").follow("Pay $500.00").has("1001", "1002", "1003", "Continue to pay $500.00")
 
 
-def hides_a_disputed_debt(s, luis):
+def leaves_out_a_disputed_debt(s, luis):
+    """The first debt was paid ahead, which still counts."""
     s.node.run("dispute", "B-1003", reason="amount")
-    luis.get(luis.debt + "/plan").lacks("What the plan covers", "Move your next")
-    luis.get("/account").lacks("Your plan's next payment")
+    page = luis.get(luis.debt + "/plan").has("1001", "1002", "disputed or on hold").lacks("1003", "Move your next", "Change your plan")
+    same(cents(page.rows("Every payment"))[1], 30000, "the installment of the other two debts")
+    luis.get("/account").has("disputed or on hold").follow("Pay $233.34").has("1001", "1002", "Continue to pay $233.34").lacks("1003")
 
 
 def portal_whole_plan(build, _):
@@ -55,4 +57,4 @@ def portal_whole_plan(build, _):
         reads_as_one(s, luis)
         moves_as_one(s, luis)
         pays_as_one(s, luis)
-        hides_a_disputed_debt(s, luis)
+        leaves_out_a_disputed_debt(s, luis)

@@ -3,6 +3,7 @@
 
 #include "autopay/authorization.h"
 #include "autopay/installments.h"
+#include "base/among.h"
 #include "base/mem.h"
 #include "reporting/table.h"
 
@@ -190,7 +191,36 @@ void tl_arranged_read(struct tl_offer_session *o, struct tl_arranged *arranged)
     read_shares(o, arranged, &(struct tl_shared_agreement){.share = NULL});
 }
 
-struct tl_json *tl_arranged_read_whole(struct tl_offer_session *o, struct tl_arranged *arranged)
+/* Reduces the whole plan in `arranged` and `all` to the other debts.  No installment lacks more
+ * than that of the whole plan does, because a payment on a debt that is left out still counts. */
+static void leave_out(struct tl_offer_session *o, struct tl_arranged *arranged,
+                      struct tl_shared_agreement *all, const struct tl_json *left_out)
+{
+    int64_t lacks[TL_DEAL_PARTS_MAX] = {0};
+    size_t kept = 0;
+
+    for (uint32_t i = 0; i < arranged->count; i++)
+        lacks[i] = arranged->payment[i].open_minor;
+    for (size_t i = 0; i < all->count; i++)
+        if (!tl_json_holds(left_out, TL_ID_TEXT(&all->share[i].case_id)))
+            all->share[kept++] = all->share[i];
+    all->count = kept;
+    read_shares(o, arranged, all);
+    for (uint32_t i = 0; i < arranged->count; i++) {
+        struct tl_arranged_payment *payment = &arranged->payment[i];
+
+        payment->open_minor = tl_lesser(payment->open_minor, lacks[i]);
+        if (payment->open_minor == 0 && payment->state != TL_PAYMENT_DEFERRED)
+            payment->state = TL_PAYMENT_PAID;
+    }
+    arranged->next = arranged->moves_left = 0;
+    arranged->next_minor = 0;
+    arranged->next_on = arranged->move_from_on = arranged->move_until_on = TL_DATE_NONE;
+    find_next(arranged);
+}
+
+static struct tl_json *read_plan(struct tl_offer_session *o, struct tl_arranged *arranged,
+                                 const struct tl_json *left_out)
 {
     struct tl_shared_agreement all = {.share = NULL};
     struct tl_json *rows = tl_json_array();
@@ -199,6 +229,8 @@ struct tl_json *tl_arranged_read_whole(struct tl_offer_session *o, struct tl_arr
     if (o->c->deal == TL_DEAL_PLAN)
         all = tl_shared_agreement_of(o->a.book, o->c);
     read_shares(o, arranged, &all);
+    if (tl_json_count(left_out) > 0)
+        leave_out(o, arranged, &all, left_out);
     next = tl_shared_spread(&all, arranged->next_minor);
     for (size_t i = 0; i < all.count && all.count > 1; i++) {
         const struct tl_agreement_share *share = &all.share[i];
@@ -219,15 +251,27 @@ struct tl_json *tl_arranged_read_whole(struct tl_offer_session *o, struct tl_arr
     return rows;
 }
 
+struct tl_json *tl_arranged_read_whole(struct tl_offer_session *o, struct tl_arranged *arranged)
+{
+    return read_plan(o, arranged, NULL);
+}
+
+enum tl_status tl_arranged_rest_of(struct tl_workspace *ws, const struct tl_id *case_id,
+                                   const struct tl_json *left_out, struct tl_arranged *arranged,
+                                   struct tl_json **shares, struct tl_why *why)
+{
+    struct tl_offer_session o;
+
+    *shares = tl_offer_session_by_id(&o, ws, case_id, why) ? read_plan(&o, arranged, left_out)
+                                                           : tl_json_array();
+    return tl_offer_session_free(&o);
+}
+
 enum tl_status tl_arranged_whole_of(struct tl_workspace *ws, const struct tl_id *case_id,
                                     struct tl_arranged *arranged, struct tl_json **shares,
                                     struct tl_why *why)
 {
-    struct tl_offer_session o;
-
-    *shares = tl_offer_session_by_id(&o, ws, case_id, why) ? tl_arranged_read_whole(&o, arranged)
-                                                           : tl_json_array();
-    return tl_offer_session_free(&o);
+    return tl_arranged_rest_of(ws, case_id, NULL, arranged, shares, why);
 }
 
 enum tl_status tl_arranged_of(struct tl_workspace *ws, const struct tl_id *case_id,

@@ -124,6 +124,13 @@ TL_MUST_USE enum tl_status tl_arranged_whole_of(struct tl_workspace *ws,
                                                 const struct tl_id *case_id,
                                                 struct tl_arranged *arranged,
                                                 struct tl_json **shares, struct tl_why *why);
+/* The same without the debts whose ids are in the array `left_out`, which must not have the debt
+ * itself.  That is what automatic payments take while those debts are disputed or held.  Such a
+ * part of a plan cannot be moved or changed. */
+TL_MUST_USE enum tl_status tl_arranged_rest_of(struct tl_workspace *ws, const struct tl_id *case_id,
+                                               const struct tl_json *left_out,
+                                               struct tl_arranged *arranged,
+                                               struct tl_json **shares, struct tl_why *why);
 
 /* ---- choosing and changing ----
  *

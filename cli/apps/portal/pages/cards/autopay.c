@@ -43,7 +43,7 @@ static struct tl_autopay_request request_of(struct tl_page *page)
     (void)tl_paying_is_own(page, tl_page_value(page, "debt"), &request.case_id);
     request.alone =
         tl_whole_plan_read(plan, page, tl_portal_debt(page), &(struct tl_why){0}) != TL_OK ||
-        plan->debts == 0;
+        plan->debts == 0 || plan->partial;
     tl_mem_free(plan);
     return request;
 }
@@ -66,6 +66,21 @@ static bool read_bank_terms(struct tl_page *page, struct tl_online_terms *terms)
         status = tl_online_terms(page->ws, &request, tl_portal_visitor(page)->name, terms, &why);
     tl_json_set(page->data, "bank", TL_OBJECT(TL_BOOL(states[terms->state], true)));
     return tl_page_is_ok(page, status, &why);
+}
+
+/* While a debt of the plan rests, the payments of all the others go on as one. */
+static void show_rest_of_plan(struct tl_page *page)
+{
+    const struct tl_json *debt = tl_portal_debt(page);
+    struct tl_whole_plan *plan = tl_mem_new(1, sizeof *plan);
+
+    if (tl_whole_plan_read(plan, page, debt, &(struct tl_why){0}) == TL_OK && plan->partial &&
+        tl_whole_plan_is_taken(page, debt, plan))
+        TL_SET(page->data, TL_BOOL("whole", plan->debts > 1),
+               TL_BOOL("has_resting", plan->has_resting),
+               TL_TREE("next", tl_say_money(plan->arranged.next_minor, plan->arranged.currency)),
+               TL_TREE("next_on", tl_portal_day(page, plan->arranged.next_on)));
+    tl_mem_free(plan);
 }
 
 static void show_as(struct tl_page *page, bool anew)
@@ -107,6 +122,8 @@ static void show_as(struct tl_page *page, bool anew)
     }
     if (starts)
         tl_page_allow_form(page, tl_processor_pages(tl_portal_settings(page)->processor));
+    else
+        show_rest_of_plan(page);
     tl_page_show(page, starts ? "cards/authorize" : "cards/autopay",
                  TL_IN(page, "Automatic payments", "Pagos automáticos"));
 }

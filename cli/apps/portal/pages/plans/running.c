@@ -44,6 +44,7 @@ static void show_running(struct tl_page *page, const struct tl_whole_plan *whole
     tl_json_set_bool(page->data, "settles", settles);
     tl_json_set_bool(page->data, "taken",
                      tl_whole_plan_is_taken(page, tl_portal_debt(page), whole));
+    tl_json_set_bool(page->data, "has_resting", whole->has_resting);
     tl_json_set_bool(page->data, "excused", plan->excused);
     TL_SET(page->data, TL_TREE("payments", payment_words(page, plan)),
            TL_TREE("paid_so_far", tl_say_money(plan->paid_minor, plan->currency)),

@@ -1,47 +1,59 @@
 /* Reads and words a plan that covers several debts. */
 #include "whole.h"
 
+#include "base/among.h"
 #include "base/mem.h"
 #include "web/words.h"
 
-/* NULL: it is not the visitor's, or nobody may ask for its payment. */
-static const struct tl_json *payable_debt(struct tl_page *page, const char *hex)
+/* Takes the shares that the visitor may be asked to pay, and gives the caller the others' ids. */
+static struct tl_json *take_shares(struct tl_whole_plan *plan, struct tl_page *page,
+                                   const struct tl_json *shares)
 {
-    const struct tl_json *all = tl_portal_debts(page);
+    struct tl_json *left_out = tl_json_array();
 
-    TL_EACH_ITEM (debt, all)
-        if (tl_json_has_str(debt, "case", hex))
-            return tl_json_get_bool(debt, "may_prompt") ? debt : NULL;
-    return NULL;
+    plan->debts = 0;
+    TL_EACH_ITEM (share, shares) {
+        const char *hex = tl_json_get_str(share, "case");
+        const struct tl_json *debt = tl_json_find(tl_portal_debts(page), "case", hex);
+
+        if (tl_json_get_bool(debt, "may_prompt") && plan->debts < TL_DEBTOR_DEBTS_MAX) {
+            plan->debt[plan->debts] = debt;
+            plan->next_minor[plan->debts++] = tl_json_get_int(share, "next_minor");
+        } else {
+            tl_json_add(left_out, tl_json_str(hex));
+            plan->has_resting = plan->has_resting || debt != NULL;
+        }
+    }
+    return left_out;
 }
 
 enum tl_status tl_whole_plan_read(struct tl_whole_plan *plan, struct tl_page *page,
                                   const struct tl_json *debt, struct tl_why *why)
 {
+    struct tl_json *left_out;
     struct tl_json *shares;
     enum tl_status status;
     struct tl_id id;
 
     plan->debts = 0;
+    plan->partial = plan->has_resting = false;
     if (!tl_unhex(id.b, TL_ID_BYTES, tl_json_get_str(debt, "case")))
         return tl_why_set(why, TL_ERR_NOT_FOUND, "there is no such debt");
     status = tl_arranged_whole_of(page->ws, &id, &plan->arranged, &shares, why);
-    for (; plan->debts < tl_json_count(shares) && plan->debts < TL_DEBTOR_DEBTS_MAX;
-         plan->debts++) {
-        const struct tl_json *share = tl_json_at(shares, plan->debts);
-
-        plan->debt[plan->debts] = payable_debt(page, tl_json_get_str(share, "case"));
-        plan->next_minor[plan->debts] = tl_json_get_int(share, "next_minor");
-        if (plan->debt[plan->debts] == NULL)
-            break;
-    }
-    if (status == TL_OK && plan->debts < tl_json_count(shares)) {
+    left_out = take_shares(plan, page, shares);
+    tl_json_free(shares);
+    plan->partial = status == TL_OK && tl_json_count(left_out) > 0;
+    if (plan->partial && tl_json_holds(left_out, tl_json_get_str(debt, "case"))) {
         plan->debts = 0;
         status = tl_arranged_of(page->ws, &id, &plan->arranged, why);
         /* A move would change the other debts too. */
         plan->arranged.move_from_on = plan->arranged.move_until_on = TL_DATE_NONE;
+    } else if (plan->partial) {
+        status = tl_arranged_rest_of(page->ws, &id, left_out, &plan->arranged, &shares, why);
+        tl_json_free(take_shares(plan, page, shares));
+        tl_json_free(shares);
     }
-    tl_json_free(shares);
+    tl_json_free(left_out);
     return status;
 }
 
@@ -84,6 +96,7 @@ struct tl_json *tl_whole_plan_words(struct tl_page *page, const struct tl_whole_
     TL_SET(words, TL_TREE("accounts", covers),
            TL_STR("first", tl_json_get_str(plan->debt[0], "case")),
            TL_BOOL("taken", tl_whole_plan_is_taken(page, plan->debt[0], plan)),
+           TL_BOOL("has_resting", plan->has_resting),
            TL_TREE("balance", tl_say_money(whole->owed_minor, whole->currency)));
     if (whole->next_minor > 0) {
         tl_json_set(words, "payment", tl_say_money(whole->next_minor, whole->currency));

@@ -8,9 +8,9 @@
 
 struct tl_whole_plan {
     struct tl_arranged arranged;
-    /* 0: `arranged` is the debt's own, or only its share, because the plan has a debt that this
-     * visitor cannot see or be asked to pay. */
-    size_t debts;
+    bool partial;     /* it leaves out debts that this visitor cannot see or be asked to pay */
+    bool has_resting; /* the visitor sees one of those */
+    size_t debts;     /* 0: `arranged` is about this debt alone */
     const struct tl_json *debt[TL_DEBTOR_DEBTS_MAX]; /* the page's */
     int64_t next_minor[TL_DEBTOR_DEBTS_MAX];         /* each one's part of the next payment */
 };
