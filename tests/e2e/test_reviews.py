@@ -65,7 +65,7 @@ def agency_is_told(ledger, server):
     sign_in(server, "manager", "second").get("/").follow("undone by the debt").has("not-received")
     for member in (OWNER, AGENCY):
         same(sum(row["collected_minor"] for row in ledger.ask(member, "report", "collected")), 10600, f"money collected, says {member}")
-    expect("was reversed" in ledger.run(AGENCY, "pay", "R-1001", "10.00", "--ref", "CHK-1", code=None).stderr, "an undone payment again")
+    expect("was reversed; to record the payment again" in ledger.run(AGENCY, "pay", "R-1001", "10.00", "--ref", "CHK-1", code=None).stderr, "an undone payment again")
 
 
 def false_discharge(ledger):

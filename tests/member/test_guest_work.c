@@ -5,11 +5,13 @@
 #include "sending.h"
 
 #include "base/mem.h"
+#include "records/wording.h"
 #include "report/balances.h"
 #include "workspace/inside.h"
 
 #include "tl/base64.h"
 #include "tl/guest_work.h"
+#include "tl/hosting.h"
 
 #include <stdlib.h>
 
@@ -257,6 +259,15 @@ static void a_consumer_file_keeps_what_a_notice_needs(void **state)
     has(text(tally("vault get %s --purpose test", id_in(alder, "71")), ""), "Apt 4", "1985-03-27",
         "1120", "charge_off", "2070-04-30");
     lacks(text(tally("vault get %s --purpose test", id_in(alder, "72")), ""), "charge_off");
+
+    /* Here the state has its table, and only the license is missing. */
+    tally("law adopt US-CO --accept-unreviewed");
+    uploads(alder, &tl_op_guest_place, "",
+            "Acct #,Patient Name,Address 1,City,ST,Zip,Due Date,Balance Due\n"
+            "73,Cy Oak,3 Elm St,Denver,CO,80202,2070-01-01,50.00\n");
+    has(text(does(alder, &tl_op_guest_account, "'case': '73'"), "obstacle"), "its license",
+        "Colorado");
+    has(text(tally("work tasks"), ""), "Colorado");
 }
 
 /* More than go into one envelope. */
@@ -280,6 +291,16 @@ static void a_long_file_is_placed_in_parts(void **state)
 static const char *asked(const char *id, const char *more)
 {
     return text(tally("placement ask %s %s", id, more), "requests.0.request");
+}
+
+/* The account was settled for 600.00 of its 1,000.00. */
+static void bounces_and_is_overpaid(const char *one)
+{
+    tally("pay reverse %s --reason bounced", one);
+    has(text(does(alder, &tl_op_guest_account, "'case': 'A-1'"), "requests"),
+        "Approved, but no longer in force");
+    tally("pay %s 1010.00 --ref 77", one);
+    same(accounts(alder, "number state collected_minor"), "A-1 paid 100000; A-2 recalled 0");
 }
 
 static void a_client_answers_its_agency(void **state)
@@ -330,8 +351,12 @@ static void a_client_answers_its_agency(void **state)
          asked(one, format("settlement --amount 600 --until %s", by)));
     has(fields(does(alder, &tl_op_guest_account, "'case': 'A-1'"), "suit arrangement"),
         "released Settlement for $600.00");
+    lacks(text(does(alder, &tl_op_guest_account, "'case': 'A-1'"), "requests"), "no longer");
     tally("pay %s 600.00", one);
     same(accounts(alder, "number state collected_minor"), "A-1 settled 60000; A-2 open 0");
+    same(fields(only(where(tally("report portfolio --by strategy"), "strategy", "Total")),
+                "resolved resolved_without_staff"),
+         "1 0");
 
     has(text(tally_exits(ANY_EXIT, "placement ask A-2 suit --until %s", by), ""),
         "no suit can be approved now: the policy allows no suit");
@@ -345,6 +370,7 @@ static void a_client_answers_its_agency(void **state)
     has(text(tries(alder, &tl_op_guest_answer, "'request': '%s', 'answer': 'approve'", request),
              "error"),
         "lapsed");
+    bounces_and_is_overpaid(one);
 }
 
 static void a_request_is_checked_as_its_approval_will_be(void **state)
@@ -373,6 +399,18 @@ static void a_row_with_a_known_number_keeps_the_debtor(void **state)
              "problems.0.text"),
         "left out");
     lacks(text(does(alder, &tl_op_guest_account, "'case': 'A-1'"), ""), "Zed", "Oak", "0177");
+}
+
+static void a_client_learns_whom_to_call(void **state)
+{
+    (void)state;
+    start_agency();
+    assert_int_equal(tl_wording_keep(&member_workspace()->records,
+                                     parse("{\"phone\": \"(518) 555-0100\"}"), NULL),
+                     TL_OK);
+    act_for(alder);
+    same(text(perform(&tl_op_guest_terms, "{}"), "host_phone"), "(518) 555-0100");
+    act_for(0);
 }
 
 static void both_sides_are_asked_about_one_check(void **state)
@@ -480,6 +518,34 @@ static void two_clients_agree_on_their_months(void **state)
 
 /* The return of a check that has not cleared is on June's statement, and its correction on July's.
  */
+static void a_gross_client_gets_the_whole_check_once_it_clears(void **state)
+{
+    const char *proposal;
+
+    (void)state;
+    start_agency();
+    proposal =
+        text(tally("mandate propose %s --clearing-days 10", id_of(alder)), "mandates.1.proposal");
+    act_for(alder);
+    perform(&tl_op_mandate_accept, "{'proposal': %s}", proposal);
+    act_for(0);
+    tally("submit GUEST --date %s --set guest=%u --set active=true --set commission_bp=2500 --set "
+          "mode=gross --set settle_percent=80",
+          today(), alder);
+    go("2070-06-28", 9);
+    tally("day close --until 2070-06-27");
+    succeeded(places(alder, HEAD ROW("A-1", "Ada Works", "1000.00")));
+    tally("pay A-1 400.00 --method check --ref 1041");
+    go("2070-07-10", 9);
+    tally("day close --until 2070-07-09");
+    same(list(at(tally("trust --month 2070-06"), "owed"), "what amount_minor"),
+         "To remit once it has cleared 40000");
+    does(alder, &tl_op_guest_statement_agree, JUNE);
+    has(list(at(asks(alder, &tl_op_guest_summary), "needs"), "text"), "invoice has $100.00 unpaid");
+    tally("remittance --month 2070-06 --with %s --invoice-paid 100.00", id_of(alder));
+    none(at(asks(alder, &tl_op_guest_summary), "needs"));
+}
+
 static void each_month_proves_its_own_commission(void **state)
 {
     static const char keys[] = "kind collected_minor commission_minor";
@@ -824,8 +890,10 @@ int main(void)
         MEMBER_TEST(a_client_answers_its_agency),
         MEMBER_TEST(a_request_is_checked_as_its_approval_will_be),
         MEMBER_TEST(a_row_with_a_known_number_keeps_the_debtor),
+        MEMBER_TEST(a_client_learns_whom_to_call),
         MEMBER_TEST(both_sides_are_asked_about_one_check),
         MEMBER_TEST(two_clients_agree_on_their_months),
+        MEMBER_TEST(a_gross_client_gets_the_whole_check_once_it_clears),
         MEMBER_TEST(each_month_proves_its_own_commission),
         MEMBER_TEST(a_guest_gets_only_its_statements_in_each_currency),
         MEMBER_TEST(a_changed_file_or_history_shows),

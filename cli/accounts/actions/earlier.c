@@ -149,9 +149,12 @@ static void check_repeat(struct tl_action_session *a, const struct tl_act_entrie
 
     if ((amount != 0 && amount != sum) || (a->target->on.given && a->on != one->on) ||
         one->reversed)
-        tl_act_fail(a, TL_ERR_CONFLICT, "ref", "reference '%s' is already recorded, for %s on %s%s",
-                    one->name, tl_act_money(money, a, sum), TL_DATE(one->on),
-                    one->reversed ? ", and was reversed" : "");
+        tl_act_fail(
+            a, TL_ERR_CONFLICT, "ref", "reference '%s' is already recorded, for %s on %s%s",
+            one->name, tl_act_money(money, a, sum), TL_DATE(one->on),
+            one->reversed
+                ? ", and was reversed; to record the payment again, add a letter to its reference"
+                : "");
     a->on = one->on;
 }
 

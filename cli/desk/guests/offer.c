@@ -8,6 +8,8 @@
 #include "wording/state_areas.h"
 #include "workspace/customer_holds.h"
 
+#include "tl/law.h"
+
 /* In one envelope.  Many more would cause more records than a block takes. */
 #define ACCOUNTS_AT_ONCE "200"
 #define LICENSE_RULE     "US-11"
@@ -20,9 +22,11 @@ struct offer {
     bool more;
 };
 
+/* A trial's reason has the rule's code if the state has no table, and otherwise its sentence. */
 static bool lacks_license(const char *rule, const char *reason)
 {
-    return strcmp(rule, LICENSE_RULE) == 0 || strstr(reason, LICENSE_RULE) != NULL;
+    return strcmp(rule, LICENSE_RULE) == 0 || strstr(reason, LICENSE_RULE) != NULL ||
+           strstr(reason, tl_law_rule(TL_LAW_US_11)->says) != NULL;
 }
 
 void tl_guest_offer_problem(char text[TL_WHY_MAX], const char *verb, const char *rule,

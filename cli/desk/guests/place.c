@@ -389,7 +389,7 @@ static void ask(struct placement *p, const struct tl_facts_answer *given)
                                      "that may be too old for a lawsuit waits for the answer");
     if (given->balance_date == NULL && !known.has_balance_date &&
         !tl_suggest_itemization(&p->suggest).any)
-        tl_guest_warn(p->u.warnings, "which date in the file is each balance from? A "
+        tl_guest_warn(p->u.warnings, "since which date has each balance not changed? A "
                                      "validation notice may wait for the answer");
 }
 

@@ -41,13 +41,27 @@ static const char *state_of(const struct tl_json *stored, const struct tl_guest_
     return !until.given || until.days >= tl_today() ? "open" : "lapsed";
 }
 
-static void set_words(struct tl_json *row)
+/* An approved settlement can lapse or be replaced.  An agency learns nothing of what happens after
+ * its placement. */
+static bool is_over(const struct tl_guest_view *v, const struct tl_json *row,
+                    const struct tl_guest_account *account)
+{
+    return tl_json_has_str(row, "kind", "settlement") &&
+           tl_json_has_str(row, "state", "approved") && account->has_case &&
+           (account->held || v->client) && account->c.stage != TL_STAGE_SETTLED &&
+           (account->c.deal != TL_DEAL_SETTLEMENT ||
+            account->c.deal_minor != tl_json_get_int(row, "amount_minor"));
+}
+
+static void set_words(struct tl_json *row, bool over)
 {
     const char *state = tl_json_get_str(row, "state");
     const bool verification = tl_json_has_str(row, "kind", "verification");
     struct tl_line line = {.currency = tl_json_get_int(row, "currency")};
 
-    if (verification && strcmp(state, "approved") == 0)
+    if (over)
+        tl_line_add(&line, "Approved, but no longer in force");
+    else if (verification && strcmp(state, "approved") == 0)
         tl_line_add(&line, "Documents were added");
     else if (strcmp(state, "open") == 0)
         tl_line_add(&line, verification ? "Documents are needed" : "Approval is needed");
@@ -126,7 +140,7 @@ enum tl_status tl_asking_row(const struct tl_guest_view *v, const struct tl_json
                TL_BOOL("may_approve",
                        !tl_json_has_str(*out, "kind", "verification") || has_documents(v, *out)));
     tl_json_set_bool(*out, "held", account.held);
-    set_words(*out);
+    set_words(*out, is_over(v, *out, &account));
     tl_guest_account_free(&account);
     return status;
 }

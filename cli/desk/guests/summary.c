@@ -72,6 +72,18 @@ static enum tl_status add_requests(const struct tl_guest_view *v, struct tl_json
     return status;
 }
 
+static void add_invoice(struct tl_json *needs, const struct tl_json *statement)
+{
+    struct tl_line line = {.currency = tl_json_get_int(statement, "currency")};
+
+    if (tl_json_get_int(statement, "open_minor") <= 0 ||
+        tl_json_has_str(statement, "state", "running"))
+        return;
+    tl_line_fill(&line, "Your agency's invoice has {open_minor} unpaid for ", statement);
+    tl_line_add(&line, tl_json_get_str(statement, "month"));
+    add_need(needs, "statement", line.text, statement);
+}
+
 static enum tl_status add_months(const struct tl_guest_view *v, struct tl_json *needs)
 {
     struct tl_json *rows;
@@ -81,6 +93,8 @@ static enum tl_status add_months(const struct tl_guest_view *v, struct tl_json *
     TL_EACH_ITEM (row, rows) {
         struct tl_line line = {.currency = 0};
 
+        if (v->client && !tl_json_get_bool(row, "to_agree"))
+            add_invoice(needs, row);
         if (!tl_json_get_bool(row, "to_agree") || tl_json_has_str(row, "month", last))
             continue;
         last = tl_json_get_str(row, "month");

@@ -15,10 +15,15 @@
 #define PLACEMENT_COLUMNS                                                                          \
     "c.case_id AS \"case\", n.number, c.currency, p.placed_on, p.placed_minor, p.ended_on,"
 
+/* Like the statements and the host's reports, this leaves out what a debtor has overpaid. */
+#define SUM_PAID                                                                                   \
+    "SELECT CAST(coalesce(sum(y.principal_minor + y.interest_minor + y.fee_minor + y.cost_minor"   \
+    " + y.tax_minor), 0) AS BIGINT) FROM payment y WHERE y.case_id = c.case_id AND"                \
+    " y.earlier_minor = 0"
+
 /* An account waits until it is placed, and again if the payment that ended it goes back. */
 #define OF_CLIENT                                                                                  \
-    "SELECT " PLACEMENT_COLUMNS " c.owed_minor AS balance_minor, (SELECT CAST(coalesce("           \
-    "sum(y.amount_minor), 0) AS BIGINT) FROM payment y WHERE y.case_id = c.case_id) AS"            \
+    "SELECT " PLACEMENT_COLUMNS " c.owed_minor AS balance_minor, (" SUM_PAID ") AS"                \
     " collected_minor, CASE WHEN c.stage IN ('paid', 'settled') THEN c.stage WHEN c.ended <> 0"    \
     " THEN 'closed' WHEN p.leaf IS NULL OR p.ended_by = 'engine.recall_ended' THEN 'waiting'"      \
     " WHEN p.ended_leaf IS NULL THEN 'open' " LEFT_HOW                                             \
@@ -30,8 +35,7 @@
  * state is that of the placement's end, unless money on its statement was reversed since. */
 #define OF_AGENCY                                                                                  \
     "SELECT " PLACEMENT_COLUMNS " CASE WHEN p.ended_leaf IS NULL THEN c.owed_minor END AS"         \
-    " balance_minor, (SELECT CAST(coalesce(sum(y.amount_minor), 0) AS BIGINT) FROM payment y"      \
-    " WHERE y.case_id = c.case_id AND (y.received_by = p.agency OR (y.agency = p.agency AND"       \
+    " balance_minor, (" SUM_PAID " AND (y.received_by = p.agency OR (y.agency = p.agency AND"      \
     " substr(y.received_by, 1, 6) <> 'guest_'))) AS collected_minor, CASE WHEN p.ended_leaf IS"    \
     " NULL THEN 'open' WHEN p.ended_by = 'engine.recall_ended' THEN coalesce((SELECT CASE WHEN"    \
     " s.stage IN ('paid', 'settled') AND NOT EXISTS (SELECT 1 FROM payment y WHERE y.case_id ="    \

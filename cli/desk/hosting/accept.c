@@ -6,6 +6,7 @@
 #include "base/today.h"
 #include "client/names.h"
 #include "office_settings/placements.h"
+#include "records/wording.h"
 #include "result/emit.h"
 #include "tokens/tables.h"
 
@@ -17,6 +18,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("organization", "organization code", NUMBER),
     TL_COLUMN("kind", "kind", WORD),
     TL_COLUMN("host", "host", TEXT),
+    TL_COLUMN("host_phone", "host's phone", TEXT),
     TL_COLUMN("state", "state", WORD),
     TL_COLUMN("other_members", "other members of the ledger", NUMBER),
     TL_COLUMN("ends_at", "access ends", TIME),
@@ -35,6 +37,7 @@ static struct tl_json *record_of(struct tl_workspace *ws, const struct tl_guest_
 {
     static const char *const states[] = {"invited", "active", "leaving", "ended"};
     struct tl_json *record = tl_json_object();
+    struct tl_json *wording = tl_wording_read(&ws->records);
     struct tl_member member;
     uint32_t members = 0;
 
@@ -44,7 +47,9 @@ static struct tl_json *record_of(struct tl_workspace *ws, const struct tl_guest_
            TL_STR("kind", tl_guest_kind_names.at[tl_guest_kind_of(row->number)]),
            TL_TREE("host", tl_hosting_host_name(ws)), TL_STR("state", states[row->state]),
            TL_INT("other_members", (int64_t)members - 1));
+    tl_json_set(record, "host_phone", tl_json_keep(tl_json_get(wording, "phone")));
     tl_token_set_time(record, "ends_at", row->ends_s);
+    tl_json_free(wording);
     return record;
 }
 

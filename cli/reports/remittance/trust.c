@@ -158,8 +158,11 @@ static enum tl_status take_line(void *host, const struct tl_statement_line *line
     struct sums *s = host;
     struct tl_trust *t = s->t;
 
+    /* Under gross terms, the agency keeps nothing of a payment. */
     if (line->clears_on > t->last)
-        s->uncleared += line->amount_minor - line->commission_minor - line->costs_minor;
+        s->uncleared += s->month->mode == TL_REMIT_GROSS
+                            ? line->amount_minor
+                            : line->amount_minor - line->commission_minor - line->costs_minor;
     if (line->direct || line->kind > TL_LINE_REFUND)
         return TL_OK;
     s->listed += line->amount_minor;

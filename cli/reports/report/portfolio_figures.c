@@ -29,7 +29,7 @@ static const char asked[] =
 
 /* The member's payments in the period.  Others collect for an owner too, such as a processor. */
 static const char ours[] =
-    ", ours AS NOT MATERIALIZED (SELECT p.*, c.currency, c.strategy, a.me, a.since_day,"
+    ", ours AS NOT MATERIALIZED (SELECT p.*, c.currency, c.strategy, c.owner, a.me, a.since_day,"
     " CASE WHEN c.party <> 0 THEN c.stage ELSE " LAST_DAY("stage", "") " END AS stage"
     " FROM a CROSS JOIN payment p JOIN case_now c ON c.case_id = p.case_id"
     " WHERE p.amount_minor <> 0 AND " IN_PERIOD("p.paid_day")
@@ -38,11 +38,13 @@ static const char ours[] =
     " AND " IN_OUR_TIME("p.entry") " AND " OWNED_ONCE ")))";
 
 #define NOT_BY_PORTAL " AND NOT EXISTS (SELECT 1 FROM self_service s WHERE s.leaf = t.leaf)"
-/* Dates decide, and not the order of recording: a reversal then counts where its payment did. */
+/* Dates decide, and not the order of recording: a reversal then counts where its payment did.  A
+ * settlement that an agency has asked for is recorded by the owner who approves it. */
 #define TOOK_STAFF \
     "EXISTS (SELECT 1 FROM contact t WHERE t.case_id = p.case_id AND t.author = p.me AND t.day <=" \
     " p.paid_day AND (" TL_BOOK_BY_A_PERSON " OR t.kind = 'legal notice')" NOT_BY_PORTAL ")" \
-    " OR EXISTS (SELECT 1 FROM promise t WHERE t.case_id = p.case_id AND t.party = p.me AND" \
+    " OR EXISTS (SELECT 1 FROM promise t WHERE t.case_id = p.case_id AND (t.party = p.me OR" \
+    " (t.leaf > p.placement AND t.party = p.owner)) AND" \
     " CASE WHEN t.kind = 'promise' THEN t.made_on ELSE t.accepted_on END <= p.paid_on" \
     NOT_BY_PORTAL ")" \
     " OR EXISTS (SELECT 1 FROM dispute t WHERE t.case_id = p.case_id AND t.opened_day <=" \

@@ -21,6 +21,7 @@ static bool add_terms(struct tl_page *page)
         return false;
     tl_json_set_str(page->data, "business", tl_json_get_str(guest, "name"));
     tl_json_set_str(page->data, "host", tl_json_get_str(guest, "host"));
+    tl_json_share(page->data, guest, "host_phone");
     tl_json_set_bool(page->data, "client", tl_guest_is_client(page));
     tl_json_set(page->data, "organization",
                 tl_say("%lld", (long long)tl_json_get_int(guest, "organization")));

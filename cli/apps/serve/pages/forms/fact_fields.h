@@ -12,7 +12,7 @@
                 "other", "Other")},                                                                \
     {"due_is_first", "Is the due date the first one that was missed?", .look = TL_INPUT_SELECT,    \
      TL_CHOICES("", "No new answer", "yes", "Yes", "no", "No, or not always")},                    \
-    {"balance_date", "Which date in the file is each balance from?", .look = TL_INPUT_SELECT,          \
+    {"balance_date", "Since which date has each balance not changed?", .look = TL_INPUT_SELECT,          \
      TL_CHOICES("", "No new answer", "service", "The date of service, or of the invoice",          \
                 "statement", "The last statement", "payment", "The last payment",                  \
                 "charge_off", "The charge-off")}

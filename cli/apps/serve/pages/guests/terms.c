@@ -12,7 +12,7 @@ struct tl_json *tl_say_exact_rate(int64_t rate)
                             : tl_say("%d.%02d%%", (int)(rate / 100), (int)(rate % 100));
 }
 
-enum form { RATE, LEAST, WEIGHT, REMIT, DAYS, POWER, LEGAL_RATE, AMOUNT };
+enum form { RATE, LEAST, WEIGHT, REMIT, TAIL, DAYS, POWER, LEGAL_RATE, AMOUNT };
 
 static const struct term {
     const char *key;
@@ -23,7 +23,7 @@ static const struct term {
              {"settle_percent", "Settles without approval", LEAST, false},
              {"share", "Share of placements", WEIGHT, false},
              {"remit", "Remittance", REMIT, false},
-             {"tail_days", "Commission after a placement ends", DAYS, false},
+             {"tail_days", "Commission after a placement ends", TAIL, false},
              {"reports", "Reports debtors to credit bureaus", POWER, false},
              {"corrects", "Lowers a balance that is wrong", POWER, false},
              {"refunds", "Refunds without a review, and resumes after a bounce", POWER, false},
@@ -58,6 +58,9 @@ static struct tl_json *value_of(const struct term *term, const struct tl_json *r
                           : tl_json_str("None: each account is placed by hand");
     case REMIT:
         return tl_json_str(tl_remit_words(tl_json_get_str(row, term->key)));
+    case TAIL:
+        return number > 0 ? tl_say_count(number, "day", "days")
+                          : tl_json_str("Only on what is paid by the end of that day");
     case DAYS:
         return number > 0 ? tl_say_count(number, "day", "days") : tl_json_str("None");
     case POWER:
