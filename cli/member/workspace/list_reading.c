@@ -31,6 +31,12 @@ static void raise_by(struct tl_reading *r, struct tl_reading_account *a, int64_t
     a->up_minor += minor;
 }
 
+/* Connected books need not ever have a payment that has come back. */
+static bool awaits_id(const struct tl_walk *w, const struct tl_reading_move *m)
+{
+    return m->lacks_id && tl_walk_twin(w, m) == NULL;
+}
+
 static bool is_in_doubt(const struct tl_walk *w, const struct tl_reading_move *m)
 {
     const int32_t list_on = w->in->list_on;
@@ -38,7 +44,7 @@ static bool is_in_doubt(const struct tl_walk *w, const struct tl_reading_move *m
     if (m->kind >= TL_MOVE_REDUCTION || m->shown_by <= list_on)
         return false;
     if (!tl_move_is_pending(m))
-        return (m->lacks_id && !m->patient) || (!m->certain && m->until_on > list_on);
+        return (awaits_id(w, m) && !m->patient) || (!m->certain && m->until_on > list_on);
     if (m->missing && !m->patient)
         return true;
     return (!m->certain && m->from_on <= list_on) || tl_walk_unexplained(w, m) != 0;
@@ -101,7 +107,7 @@ static int64_t account_bound(const struct tl_walk *w, size_t place)
     a->figure_minor = a->books_minor + a->shift_minor + a->kept_minor + walked->recovered_minor;
     for (struct tl_reading_move *m = r->move + walked->first; m < r->move + walked->end; m++) {
         m->in_doubt = is_in_doubt(w, m);
-        m->missing = m->missing || (m->in_doubt && m->lacks_id && m->until_on <= r->list_on);
+        m->missing = m->missing || (m->in_doubt && awaits_id(w, m) && m->until_on <= r->list_on);
     }
     for (size_t i = walked->first; i < walked->end; i++) {
         const struct tl_reading_move *m = &r->move[i];
