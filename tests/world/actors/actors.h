@@ -231,6 +231,10 @@ struct plan_terms {
 
 /* Both sides know the same balance. */
 bool can_plan(int person, int debt);
+/* The person's open debts, or 0 if one plan for them would not be a plain one. */
+int debts_to_join(int person);
+/* The plan whose installments were noted covers all of them. */
+void note_joint_plan(int person);
 /* A business with several plain invoices can agree on one plan for all. */
 bool can_plan_whole(int person);
 /* False: the policy asks for more, which is no fault. */

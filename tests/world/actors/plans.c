@@ -24,7 +24,7 @@ bool can_plan(int person, int debt)
            world->debt[debt].former == 0;
 }
 
-bool can_plan_whole(int person)
+int debts_to_join(int person)
 {
     const uint64_t odd =
         IS(FAMILY) | IS(VAGUE) | IS(CREDIT) | IS(PLACED) | IS(REBILLED) | IS(ODD_RECORD);
@@ -32,7 +32,23 @@ bool can_plan_whole(int person)
 
     EACH_DEBT_OF (d, person)
         invoices += is_open(d);
-    return world->setup.role == ROLE_SUPPLIER && invoices > 1 && (conditions_of(person) & odd) == 0;
+    return (conditions_of(person) & odd) == 0 ? invoices : 0;
+}
+
+bool can_plan_whole(int person)
+{
+    return world->setup.role == ROLE_SUPPLIER && debts_to_join(person) > 1;
+}
+
+void note_joint_plan(int person)
+{
+    struct plan *plan = &world->person[person].plan;
+
+    plan->whole = true;
+    EACH_DEBT_OF (d, person) {
+        world->debt[d].in_plan = is_open(d);
+        plan->debt = is_open(d) ? d : plan->debt;
+    }
 }
 
 static void take_invoices(int person, const struct tl_json *entries)

@@ -432,17 +432,23 @@ static void draw_choice(struct event *e)
     e->parts = draw_below(12);
 }
 
+/* With `other`, which only a tape gives, it is one plan for all of the person's debts. */
 static bool chooses_plan(const struct event *e)
 {
+    const int debts = e->other != 0 ? debts_to_join(e->person) : 0;
     struct portal_visit *visit = visit_portal(e->person, true);
     struct portal_terms terms = {0};
 
-    if (visit == NULL || portal_agree_plan(visit, format("%s", debt_number(e->debt)),
-                                           (unsigned)e->parts, &terms) != PORTAL_ACCEPTED)
+    if (visit == NULL ||
+        (debts > 1 ? portal_agree_joint_plan(visit, debts, (unsigned)e->parts, &terms)
+                   : portal_agree_plan(visit, format("%s", debt_number(e->debt)),
+                                       (unsigned)e->parts, &terms)) != PORTAL_ACCEPTED)
         return false;
     judge_automatic_act(e->person, "the portal agrees to a plan");
     for (int i = 0; i < terms.installments; i++)
         note_installment(e->debt, terms.installment[i].date, terms.installment[i].amount_minor);
+    if (debts > 1)
+        note_joint_plan(e->person);
     return true;
 }
 
@@ -510,16 +516,28 @@ static const char *planned_number(int person)
                : debt_number(invoice_of_plan(person));
 }
 
+/* Staff take it by phone.  A tape can have the debtor give it on the portal. */
 static bool authorizes_debit(const struct event *e)
 {
     struct plan *plan = &world->person[e->person].plan;
+    bool first_is_left = false;
 
-    type_in(format("123456780 %s\n", account_of(e->person)));
-    (void)command("debit authorize %s", planned_number(e->person));
-    if (last_exit_code() != 0) /* the plan may have ended without a word */
-        return false;
+    if (e->way == ON_PORTAL) {
+        struct portal_visit *visit = visit_portal(e->person, true);
+
+        if (visit == NULL ||
+            portal_authorize_debits(visit, format("%s", debt_number(invoice_of_plan(e->person))),
+                                    format("%s", account_of(e->person)),
+                                    &first_is_left) != PORTAL_ACCEPTED)
+            return false;
+    } else {
+        type_in(format("123456780 %s\n", account_of(e->person)));
+        (void)command("debit authorize %s", planned_number(e->person));
+        if (last_exit_code() != 0) /* the plan may have ended without a word */
+            return false;
+    }
     plan->autopay = BY_DEBIT;
-    plan->authorized_day = this_day();
+    plan->authorized_day = first_is_left ? greater(this_day(), plan->due_day[0]) : this_day();
     return true;
 }
 

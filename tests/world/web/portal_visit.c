@@ -299,13 +299,23 @@ static const struct page *custom_review(const struct page *menu, int64_t owed_mi
     return page_ok(review) && strstr(page_html(review), "Agree to this") != NULL ? review : NULL;
 }
 
+static enum portal_result agree(struct portal_visit *visit, const struct page *review,
+                                struct portal_terms *terms)
+{
+    const struct page *sent;
+
+    read_terms(review, terms);
+    sent = page_submit(review, "Agree to this", NULL);
+    return ended(visit, or_stay(sent, review),
+                 page_ok(sent) && strstr(sent->url, "/receipts/") != NULL);
+}
+
 enum portal_result portal_agree_plan(struct portal_visit *visit, const char *number,
                                      unsigned choice, struct portal_terms *terms)
 {
     const struct page *debt = debt_page(visit, number);
     const struct page *menu = page_follow(debt, "Choose a plan");
     const struct page *review;
-    const struct page *sent;
     const char *offer;
 
     if (menu == NULL)
@@ -319,10 +329,24 @@ enum portal_result portal_agree_plan(struct portal_visit *visit, const char *num
     if (review == NULL)
         review = page_submit(menu, "Review this plan",
                              TYPED("plan", offer, "date", first_payment_day(menu)));
-    read_terms(review, terms);
-    sent = page_submit(review, "Agree to this", NULL);
-    return ended(visit, or_stay(sent, review),
-                 page_ok(sent) && strstr(sent->url, "/receipts/") != NULL);
+    return agree(visit, review, terms);
+}
+
+enum portal_result portal_agree_joint_plan(struct portal_visit *visit, int debts, unsigned choice,
+                                           struct portal_terms *terms)
+{
+    const struct page *account = browser_get(&visit->browser, PORTAL_URL "/account");
+    const struct page *menu = or_stay(page_follow(account, "One plan for several"), account);
+    const char *offer = offer_on(menu, choice);
+    const struct page *review;
+
+    if (offer == NULL)
+        return not_offered(visit, menu);
+    review = page_submit(menu, "Review this plan",
+                         TYPED("plan", offer, "date", first_payment_day(menu)));
+    if (count(html_pieces(page_html(review), "name=\"with\"", ">")) != (size_t)debts)
+        return not_offered(visit, review);
+    return agree(visit, review, terms);
 }
 
 static const struct page *autopay_page(struct portal_visit *visit, const char *number)
@@ -340,6 +364,21 @@ enum portal_result portal_start_autopay(struct portal_visit *visit, const char *
     const struct page *sent = page_submit(form, "Continue to enter my card", TYPED("agree", "yes"));
 
     return sent != NULL ? enter_card(visit, sent, cardholder) : not_offered(visit, form);
+}
+
+enum portal_result portal_authorize_debits(struct portal_visit *visit, const char *number,
+                                           const char *account, bool *first_is_left)
+{
+    const struct page *page = autopay_page(visit, number);
+    const struct page *form = or_stay(page_follow(page, "Use a bank account"), page);
+    const struct page *sent = page_submit(
+        form, "Authorize these debits",
+        TYPED("routing", "123456780", "number", account, "again", account, "agree", "yes"));
+
+    if (sent == NULL)
+        return not_offered(visit, form);
+    *first_is_left = strstr(page_text(form), "is due before we can check") != NULL;
+    return ended(visit, sent, page_ok(sent));
 }
 
 enum portal_result portal_stop_autopay(struct portal_visit *visit, const char *number)

@@ -44,7 +44,7 @@ struct portal_visit {
     int debts;
 };
 
-/* What the page promised before the debtor agreed.  A plan covers one debt. */
+/* What the page promised before the debtor agreed. */
 struct portal_terms {
     struct {
         char date[11]; /* YYYY-MM-DD */
@@ -68,10 +68,17 @@ enum portal_result portal_pay(struct portal_visit *visit, const char *number, in
 /* Agrees to the menu's plan number `choice`, modulo their count, starting in a week if it may. */
 enum portal_result portal_agree_plan(struct portal_visit *visit, const char *number,
                                      unsigned choice, struct portal_terms *terms);
-/* Saves a card for the debt's plan or settlement.  This and the next go straight to the debt's page
- * of automatic payments, as from a bookmark. */
+/* The same for one plan for several debts.  NOT_OFFERED: it would not cover `debts` of them. */
+enum portal_result portal_agree_joint_plan(struct portal_visit *visit, int debts, unsigned choice,
+                                           struct portal_terms *terms);
+/* Saves a card for the debt's plan or settlement.  This and the next two go straight to the debt's
+ * page of automatic payments, as from a bookmark. */
 enum portal_result portal_start_autopay(struct portal_visit *visit, const char *number,
                                         int cardholder);
+/* Authorizes debits from the account.  *first_is_left: the page said that the first payment is due
+ * before the bank can check the account, so the debtor must send it. */
+enum portal_result portal_authorize_debits(struct portal_visit *visit, const char *number,
+                                           const char *account, bool *first_is_left);
 /* Revokes the card or the bank debits. */
 enum portal_result portal_stop_autopay(struct portal_visit *visit, const char *number);
 #endif

@@ -17,8 +17,7 @@
  *
  * - Plans and settlements come from the policy's `menu`, and autopay needs a plan.
  * - A text needs the person's recorded consent, and a policy step that sends one.
- * - The portal cannot authorize a bank debit.  Staff do: `tally debit setup`, and the guide
- *   docs/guides/debits.md.  The portal can revoke one. */
+ * - Bank debits need `tally debit setup`. */
 const char *sites_set_up(void);
 
 /* Starting includes one round of chores.  Stop it before a restore.  Without a running portal,
