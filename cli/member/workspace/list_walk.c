@@ -482,6 +482,9 @@ static bool may_stray(const struct tl_reading_move *m)
 static bool may_match(const struct tl_walk *w, const struct tl_reading_move *m,
                       const struct tl_walk_change *c)
 {
+    /* Without its id, connected books have never had a payment that came back. */
+    if (m->lacks_id && tl_walk_twin(w, m) != NULL)
+        return false;
     /* Applied credit leaves a row of credit and lowers an invoice.  It is never the new credit. */
     if (m->applied && w->in->account[c->account].is_credit != (m->minor > 0))
         return false;
