@@ -16,22 +16,6 @@
 #define NEAR_DAYS   3  /* between a row's date and its payment's */
 #define FAR_DAYS    45 /* the same, if the amounts are equal */
 
-/* The part of `minor` that `room` can take: nothing if their signs differ. */
-static int64_t part_of(int64_t minor, int64_t room)
-{
-    return (minor < 0) != (room < 0) ? 0 : llabs(minor) < llabs(room) ? minor : room;
-}
-
-static bool is_gone(const struct tl_reading_account *a)
-{
-    return !a->is_credit && a->books_minor == 0;
-}
-
-static bool is_payment(const struct tl_reading_move *m)
-{
-    return m->kind == TL_MOVE_CASH && m->minor < 0;
-}
-
 static bool is_open(const struct tl_walk *w, const struct tl_reading_move *m)
 {
     return tl_move_is_pending(m) && m->kind < TL_MOVE_CHARGE && m->from_on <= w->on;
@@ -394,6 +378,14 @@ static void pool_fill(struct tl_walk *w)
 {
     for (size_t i = w->today; i < w->changes; i++)
         excess_find(w, &w->change[i], true);
+    /* A refund on a debt that has ended was paid from credit, which the books may list only now. */
+    for (const struct tl_reading_move *m = w->in->move; m < w->in->move + w->in->moves; m++) {
+        const struct tl_reading_account *a = &w->in->account[m->account];
+
+        if (a->ended && is_gone(a) && a->shift_minor == 0 && is_open(w, m) &&
+            m->kind == TL_MOVE_CASH && m->name == 0)
+            excess_find(w, &(struct tl_walk_change){m->account, w->on, m->minor, true}, true);
+    }
     for (int signs = 2; signs >= (w->in->income == TL_HABIT_YES ? 2 : 1); signs--)
         for (size_t i = 0; i < w->incomes; i++)
             income_find(w, &w->income[i], signs);

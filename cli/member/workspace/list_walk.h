@@ -5,6 +5,8 @@
 
 #include "list_reading.h"
 
+#include <stdlib.h>
+
 /* The books and a bank may date one event this far apart. */
 #define TL_WALK_EARLY_DAYS 14
 
@@ -82,6 +84,22 @@ bool tl_walk_may_hold(const struct tl_reading_account *row, const struct tl_walk
 static inline bool tl_move_is_pending(const struct tl_reading_move *m)
 {
     return m->shown_on == TL_READING_NEVER;
+}
+
+/* The part of `minor` that `room` can take: nothing if their signs differ. */
+static inline int64_t part_of(int64_t minor, int64_t room)
+{
+    return (minor < 0) != (room < 0) ? 0 : llabs(minor) < llabs(room) ? minor : room;
+}
+
+static inline bool is_gone(const struct tl_reading_account *a)
+{
+    return !a->is_credit && a->books_minor == 0;
+}
+
+static inline bool is_payment(const struct tl_reading_move *m)
+{
+    return m->kind == TL_MOVE_CASH && m->minor < 0;
 }
 
 #endif
