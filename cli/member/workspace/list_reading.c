@@ -50,12 +50,13 @@ static bool is_in_doubt(const struct tl_walk *w, const struct tl_reading_move *m
     return (!m->certain && m->from_on <= list_on) || tl_walk_unexplained(w, m) != 0;
 }
 
-/* Books that lack a payment lack its return too, so only the return's doubt counts then. */
-static bool is_undone(const struct tl_walk *w, const struct tl_reading_move *m)
+/* Books that lack a payment lack its return too.  So a payment that they seem to have counts only
+ * by its return's doubt.  And if they seem to lack both, having both would change nothing. */
+static bool cancels_out(const struct tl_walk *w, const struct tl_reading_move *m)
 {
-    const struct tl_reading_move *twin = m->minor < 0 ? tl_walk_twin(w, m) : NULL;
+    const struct tl_reading_move *twin = tl_walk_twin(w, m);
 
-    return twin != NULL && twin->in_doubt;
+    return twin != NULL && (m->minor < 0 ? twin->in_doubt : tl_move_is_pending(twin));
 }
 
 static void move_bound(const struct tl_walk *w, const struct tl_reading_move *m)
@@ -73,7 +74,7 @@ static void move_bound(const struct tl_walk *w, const struct tl_reading_move *m)
         ask(a, kind, m->minor, m->on);
     if (m->in_doubt && pending == (m->minor < 0))
         raise_by(r, a, llabs(m->minor));
-    else if (m->in_doubt && (pending || !is_undone(w, m)))
+    else if (m->in_doubt && !cancels_out(w, m))
         lower(r, a, llabs(m->minor), m->on);
 }
 
