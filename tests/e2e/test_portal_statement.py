@@ -14,12 +14,18 @@ WHY = "Three of the <five> boxes were missing."
 
 
 def shows_what_is_due(acme, portal):
+    acme.settings.write_text(acme.settings.read_text().replace(
+        "contact: Pat Lane", 'contact: Pat Lane, pay: "ACH to <First Bank>", pay_url: "https://pay.example.com/?r={reference}"'))
     reminder, = acme.send()
     expect("$1,650.50" in text_of(reminder), text_of(reminder))
     clerk = portal.sign_in("INV-1")
     account = clerk.get("/account").has("Past due since May 25, 2070", "Due on July 25, 2070")
     same([account.figure(label) for label in ("Past due", "Not due yet", "Your open balances together")],
          ["$1,650.50", "$300.00", "$1,950.50"], "the totals")
+    reference = acme.ask("case", "statement", "INV-2")["payment_reference"]
+    page = clerk.get("/pay?debt=" + portal.case("INV-2")).has("ACH to <First Bank>", reference).lacks("cannot take")
+    same(page.find("a", "Pay online").get("href"), "https://pay.example.com/?r=" + reference.replace(" ", ""), "the link for paying")
+    clerk.get("/pay").has("ACH to <First Bank>", "Pay online").lacks("Include the reference")
     acme.tally("pay", "INV-2", "50.50")
     page = clerk.get("/debts/" + portal.case("INV-2")).has("Past due since May 25, 2070")
     same([page.figure(label) for label in ("Invoice amount, April 20, 2070", "Payments", "Balance now")],

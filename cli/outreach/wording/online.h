@@ -1,4 +1,4 @@
-/* online.h -- how a message leads to the portal. */
+/* online.h -- how a message leads to the portal, or to a page for paying. */
 #ifndef TL_WORDING_ONLINE_H
 #define TL_WORDING_ONLINE_H
 
@@ -21,5 +21,8 @@ bool tl_online_is_in(const struct tl_json *blocks, const struct tl_portal_ways *
 /* tl_online_insert puts more blocks before a response form, or before the small print at the end.
  */
 void tl_online_insert(struct tl_markup *markup, const struct tl_json *more);
+
+/* The member's own link for paying, with the reference in place of {reference}; to free. */
+struct tl_json *tl_pay_url(const char *form, const char *reference);
 
 #endif

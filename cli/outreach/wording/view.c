@@ -77,7 +77,7 @@ static void add_encoded(struct tl_draft *url, const char *text)
             tl_url_add_value(url, (const char[]){*text, '\0'});
 }
 
-static struct tl_json *pay_url(const char *form, const char *reference)
+struct tl_json *tl_pay_url(const char *form, const char *reference)
 {
     static const char blank[] = "{reference}";
     struct tl_draft url = {0};
@@ -185,7 +185,7 @@ static void set_texts(struct tl_json *view, const struct tl_occasion *o)
     if (reference == NULL)
         reference = tl_json_keep(tl_json_get(view, "number"));
     if (o->sender->pay_url != NULL)
-        tl_json_set(view, "pay_url", pay_url(o->sender->pay_url, tl_json_chars(reference)));
+        tl_json_set(view, "pay_url", tl_pay_url(o->sender->pay_url, tl_json_chars(reference)));
     else if (!tl_occasion_has_link(o))
         tl_json_set(view, "pay_url", tl_typed_line(tl_fact_text(o->facts, "invoice_link")));
     tl_json_set(view, "reference", reference);

@@ -6,8 +6,11 @@
 
 #include "base/decimal.h"
 #include "base/mem.h"
+#include "base/pay_reference.h"
 #include "pages/plans/whole.h"
+#include "site/guest.h"
 #include "web/words.h"
+#include "wording/online.h"
 
 #include "tl/offers.h"
 
@@ -107,13 +110,37 @@ static bool is_meant(const struct choice *c, const struct tl_json *named,
     return named == NULL || debt == named;
 }
 
+/* The member's own ways to pay, as its reminders state them.  A payment with the reference of the
+ * oldest debt goes on to the others. */
+static void add_own_ways(struct tl_page *page, const struct tl_json *oldest, bool is_only)
+{
+    const struct tl_guest *guest = page->visit->guest;
+    const struct tl_json *letterhead = guest->letterhead;
+    const char *url = tl_json_get_str(letterhead, "pay_url");
+    const struct tl_id id = id_of(oldest);
+    char reference[TL_PAY_REFERENCE_TEXT];
+
+    (void)tl_pay_reference(reference, &id);
+    TL_SET(page->data, TL_FILLED("pay", tl_json_get_str(letterhead, "pay")),
+           TL_FILLED("reference", is_only ? reference : ""));
+    if (tl_begins_with(url, "https://"))
+        tl_json_set(page->data, "pay_url", tl_pay_url(url, reference));
+}
+
+static const struct tl_json *older_of(const struct tl_json *a, const struct tl_json *b)
+{
+    return a != NULL && strcmp(tl_json_get_str(a, "due_on"), tl_json_get_str(b, "due_on")) <= 0 ? a
+                                                                                                : b;
+}
+
 /* False: nothing can be paid here, and the page says so. */
 static bool begin(struct choice *c, struct tl_page *page)
 {
     const struct tl_json *all = tl_portal_debts(page);
     const struct tl_json *named = tl_portal_debt(page);
+    const struct tl_json *oldest = NULL;
     struct tl_json *apart;
-    bool asked = false;
+    size_t asked = 0;
 
     *c = (struct choice){.page = page};
     if (!find_plan(c, named))
@@ -130,7 +157,8 @@ static bool begin(struct choice *c, struct tl_page *page)
             tl_json_add(apart, tl_portal_debt_words(page, debt));
             continue;
         }
-        asked = true;
+        asked++;
+        oldest = older_of(oldest, debt);
         if (!tl_card_takes((uint16_t)currency) || (c->debts > 0 && currency != c->currency)) {
             c->others = true;
             continue;
@@ -141,10 +169,12 @@ static bool begin(struct choice *c, struct tl_page *page)
     tl_json_set(page->data, "apart", apart);
     if (c->debts > 0 && tl_portal_settings(page)->processor != NULL)
         return find_settlements(c);
-    tl_json_set_bool(page->data, "asked", asked);
+    tl_json_set_bool(page->data, "asked", asked > 0);
+    if (asked > 0)
+        add_own_ways(page, oldest, asked == 1);
     tl_page_show(page, "cards/elsewhere",
-                 asked ? TL_IN(page, "How to pay", "Cómo pagar")
-                       : TL_IN(page, "Nothing to pay here", "No hay nada que pagar aquí"));
+                 asked > 0 ? TL_IN(page, "How to pay", "Cómo pagar")
+                           : TL_IN(page, "Nothing to pay here", "No hay nada que pagar aquí"));
     return false;
 }
 
