@@ -1320,11 +1320,12 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Nobody is asked to pay an invoice while its question is open. See docs/concepts/position.md.
 
-*tally answer* NUMBER yes|no [--kind KIND]
+*tally answer* NUMBER yes|no|undo [--kind KIND]
 	Answer a question about your books.
 
 	For a payment, yes means that the books have it, so the invoice is owed as they say. No means that it is not
-	entered yet. You can say so before the question is asked, which ends the hold books\_doubt.
+	entered yet. You can say so before the question is asked, which ends the hold books\_doubt. Undo takes such an
+	answer back, until a later list changes the invoice.
 
 ## THE OUTBOX
 

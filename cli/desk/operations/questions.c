@@ -150,10 +150,12 @@ const struct tl_operation tl_op_books_questions = {
 
 #define NOT_OPEN "that question about the books is not open"
 
-static const char *const answer_words[] = {"no", "yes"};
+static const char *const answer_words[] = {"no", "yes", "undo"};
 static const struct tl_names answers = {answer_words, TL_COUNT(answer_words)};
 static const struct tl_param answer_params[] = {
-    TL_CASE_PARAM, TL_PARAM("answer", "yes or no", WORD, .words = &answers, .required = true),
+    TL_CASE_PARAM,
+    TL_PARAM("answer", "yes or no, or undo for an answer about a payment or return", WORD,
+             .words = &answers, .required = true),
     TL_PARAM("kind", "which question, if the debt has several", WORD, .words = &kinds),
     TL_PARAM_END};
 
@@ -225,6 +227,8 @@ static enum tl_status answer(struct tl_workspace *ws, const struct tl_arguments 
     struct tl_id debt;
     enum tl_status status = tl_workspace_case(ws, &name, &debt, why);
 
+    if (status == TL_OK && tl_in_word(in, "answer") == 2)
+        return tl_op_done(tl_books_answer_undo(ws, &debt, why), sink, why);
     if (status == TL_OK)
         status = tl_workspace_records(ws, &records, why);
     if (status == TL_OK && tl_in(in, "kind") == NULL)

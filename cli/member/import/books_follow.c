@@ -4,8 +4,10 @@
 #include "import.h"
 
 #include "base/tell.h"
+#include "base/today.h"
 #include "records/gate_holds.h"
 #include "reporting/table.h"
+#include "result/emit.h"
 #include "workspace/follow.h"
 #include "workspace/locks.h"
 #include "workspace/payer_books.h"
@@ -288,5 +290,82 @@ enum tl_status tl_books_answer(struct tl_workspace *ws, const struct tl_id *case
     tl_json_free(cases);
     if (status == TL_OK && !found)
         return tl_why_set(why, TL_ERR_NOT_FOUND, "that question about the books is not open");
+    return status;
+}
+
+/* ---- taking an answer back ---- */
+
+#define ANSWERS_SHOWN 20u
+#define ANSWER_DAYS   60
+#define BY_A_PERSON   " FROM list_answer WHERE answer IN (?, ?) AND list_on >= ?"
+
+static struct tl_json *answer_row(struct tl_casebook *book, const struct tl_case *c,
+                                  const struct tl_db_row *answer)
+{
+    const int64_t minor = tl_row_int(answer, "amount_minor");
+    struct tl_json *row =
+        TL_OBJECT(TL_STR("case", TL_ID_TEXT(&c->id)), TL_INT("currency", c->currency),
+                  TL_BOOL("payment", minor < 0), TL_INT("amount_minor", minor < 0 ? -minor : minor),
+                  TL_DAY("date", (int32_t)tl_row_int(answer, "day")),
+                  TL_BOOL("yes", tl_row_int(answer, "answer") == TL_BOOKS_HAVE),
+                  TL_INT("balance_minor", tl_case_net(c)));
+
+    TL_FIRST_ROW (name, book->db, "SELECT number FROM name WHERE case_id = ?",
+                  TL_VALUES(TL_ID_TEXT(&c->id)))
+        tl_json_set_given(row, "number", tl_cell_chars(&name->cell[0]));
+    return row;
+}
+
+enum tl_status tl_books_answers(struct tl_workspace *ws, struct tl_json **rows, struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_casebook *book;
+    const enum tl_status status = tl_workspace_databases(ws, &records, &book, why);
+
+    *rows = tl_json_array();
+    if (status != TL_OK)
+        return status;
+    TL_EACH_ROW (row, records->db, "SELECT *" BY_A_PERSON " ORDER BY list_on DESC, case_id, day",
+                 TL_VALUES(TL_BOOKS_LACK, TL_BOOKS_HAVE, tl_today() - ANSWER_DAYS)) {
+        const char *id = tl_cell_chars(tl_row_cell(row, "case_id"));
+
+        if (tl_json_count(*rows) == ANSWERS_SHOWN)
+            break;
+        TL_CASE_OF (c, book, id)
+            if (tl_listing_sums(c).listed_on <= tl_row_int(row, "list_on"))
+                tl_json_add(*rows, answer_row(book, c, row));
+    }
+    return tl_databases_status(book, records->db, why);
+}
+
+enum tl_status tl_books_answer_undo(struct tl_workspace *ws, const struct tl_id *case_id,
+                                    struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_casebook *book;
+    struct tl_json *cases;
+    int32_t listed_on = TL_DATE_MAX;
+    int64_t answers;
+    enum tl_status status = tl_workspace_databases(ws, &records, &book, why);
+
+    if (status != TL_OK)
+        return status;
+    TL_CASE_OF (c, book, TL_ID_TEXT(case_id))
+        listed_on = tl_listing_sums(c).listed_on;
+    tl_db_begin(records->db);
+    answers =
+        tl_db_number(records->db, "SELECT count(*)" BY_A_PERSON " AND case_id = ?",
+                     TL_VALUES(TL_BOOKS_LACK, TL_BOOKS_HAVE, listed_on, TL_ID_TEXT(case_id)), 0);
+    tl_db_put(records->db, "DELETE" BY_A_PERSON " AND case_id = ?",
+              TL_VALUES(TL_BOOKS_LACK, TL_BOOKS_HAVE, listed_on, TL_ID_TEXT(case_id)));
+    status = tl_records_commit(records->db, why);
+    cases = TL_OBJECT(TL_INT(TL_ID_TEXT(case_id), 1));
+    if (status == TL_OK)
+        status = tl_books_settle(ws, cases, why);
+    tl_json_free(cases);
+    if (status == TL_OK && answers == 0)
+        return tl_why_set(
+            why, TL_ERR_NOT_FOUND,
+            "no answer about a payment or return was given since a list last changed this debt");
     return status;
 }

@@ -20,4 +20,13 @@ TL_MUST_USE enum tl_status tl_books_settle(struct tl_workspace *ws, const struct
 TL_MUST_USE enum tl_status tl_books_answer(struct tl_workspace *ws, const struct tl_id *case_id,
                                            enum tl_books_ask kind, bool yes, struct tl_why *why);
 
+/* The caller gets the newest answers about payments and returns that no later list has overtaken,
+ * as rows with case, number, currency, payment (or else a return), amount_minor, date, yes and
+ * balance_minor.  It gets an array also after a failure. */
+TL_MUST_USE enum tl_status tl_books_answers(struct tl_workspace *ws, struct tl_json **rows,
+                                            struct tl_why *why);
+/* Takes back those about one debt, and corrects the balances.  TL_ERR_NOT_FOUND: it has none. */
+TL_MUST_USE enum tl_status tl_books_answer_undo(struct tl_workspace *ws,
+                                                const struct tl_id *case_id, struct tl_why *why);
+
 #endif

@@ -65,12 +65,13 @@ const struct tl_cmd tl_automation_commands[] = {
      .example = "tally questions",
      .operation = &tl_op_books_questions},
     {.name = "answer",
-     .usage = "NUMBER yes|no [--kind KIND]",
+     .usage = "NUMBER yes|no|undo [--kind KIND]",
      .summary = "answer a question about your books",
      .more =
          "For a payment, yes means that the books have it, so the invoice is owed as they say.  "
          "No means that it is not entered yet.  You can say so before the question is asked, "
-         "which ends the hold books_doubt.",
+         "which ends the hold books_doubt.  Undo takes such an answer back, until a later list "
+         "changes the invoice.",
      .example = "tally answer INV-1042 no",
      .operation = &tl_op_books_answer,
      .words = "case answer"},
