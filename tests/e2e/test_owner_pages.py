@@ -17,7 +17,8 @@ ON_OCCASION = """
 /bureau/disputes /bureau/files /bureau/furnishers /bureau/search /compliance/bureaus/download
 /compliance/bureaus/file /compliance/complaints /compliance/deadlines /compliance/violations /files /help
 /help/search /ledger/blocks.csv /ledger/cases.csv /ledger/epochs.csv /ledger/members.csv /ledger/policies.csv
-/ledger/records.csv /ledger/search /money/dropped /money/remittances /money/remittances.csv /money/remittances.pdf
+/ledger/records.csv /ledger/search /money/dropped /money/entries.csv
+/money/remittances /money/remittances.csv /money/remittances.pdf
 /money/trust /next /people-questions /portfolio/forecast/models.json /portfolio/forecast/scores.csv
 /portfolio/forecast/weeks.csv /portfolio/funnel.csv /requests /reviews /reviews/undone /scrub /search /settings/brand/sample
 /settings/connections/accounts /settings/connections/finish /settings/connections/return /settings/connections/show
@@ -71,7 +72,7 @@ def names_and_words(member, owner):
         same({row["number"]: row["customer"] for row in member.ask("query")}[number], customer, f"the customer that {name} means")
 
     first = owner.get("/search?q=INV-1")
-    first.follow("Record a payment").submit("Save payment", amount_minor="100", scope="customer").has("The amount is $100.00.")
+    first.follow("Record a payment").submit("Save payment", amount_minor="100", scope="customer").has("The amount is $100.00. It went to INV-1.")
     first.follow("Agree on a payment plan").submit("Save plan", installments="2", first_on="2070-06-20", scope="customer") \
         .has("Installments: 2, for $840.00 in all. The first is due on Jun 20.")
     owner.get("/customers").has("On a plan")
@@ -127,6 +128,50 @@ def what_messages_repeat(member, owner):
     texts = [" ".join(text_of(one).split()) for one in member.server.messages if one.recipients == ["ap2@example.com"]]
     same(["was returned by the bank, so $60.00 no longer counts" in text for text in texts][:2], [True, False], "the returned check in reminders")
     expect(not any("returned" in text for text in texts[1:]), texts)
+
+
+def pages_keep_up(member, owner):
+    """On the day of an upload, and after a month was closed, the pages say what is so now."""
+    old = {"Invoice Date": "2070-02-01", "Due Date": "2070-03-01"}
+    rows = [invoice(1, 1, "600.00", **old), invoice(2, 2, "200.00", **old), invoice(3, 2, "300.00", **old), invoice(4, 3, "400.00", **old)]
+
+    def on_day(day):
+        member.morning(day)
+        return paging.sign_in(owner.server, name=f"Owner {day}")
+
+    member.set("run: {settle_seconds: 0}")
+    member.load(rows)
+    owner = on_day(14)
+    member.send(code=8)
+    owner.get("/sending").has("Live, but held")
+    member.tally("pay", "INV-4", "150.00", "--date", "2070-06-13")
+    member.load([*rows[:3], invoice(4, 3, "250.00", **old), invoice(5, 4, **old)])
+    owner.get("/sending").has("Live: messages go").lacks("Messages are held", "Live, but held")
+    member.tally("outbox", "approval", "all")
+    member.round()
+    owner.get("/search?q=INV-5").has("No reminder yet", "Next: send a reminder", "once it is approved")
+    member.tally("outbox", "approval", "none")
+    member.send(code=None)
+    page = owner.get("/search?q=INV-5").lacks("No reminder yet")
+    page.has("Next: send a demand letter", "It waits, because the demand follows 10 days after the first reminder")
+    owner.get("/search?q=INV-4").has("Next: send a reminder", "The email waits: the last list may lack a recent payment")
+    same(member.ask("customer", "statement", "K1")["until"], str(member.now.date()), "the date of a statement without an entry today")
+
+    member.tally("pay", "INV-2", "250.00", "--ref", "71")
+    customer = owner.get("/customers").follow("Zebulon Works 2")
+    customer.follow("Record a refund").has("$50.00 of credit").lacks("$300.00", "Paid")
+    customer.follow("Reverse a payment").submit("Reverse payment", reason="error")
+    member.tally("dispute", "INV-3", "100.00", "--reason", "goods")
+    owner.get("/search?q=INV-3").follow("End a dispute").submit("End dispute", outcome="upheld").has("The balance is now $200.00")
+    owner.get("/outbox").has("Answer to a dispute").lacks("$0.00")
+
+    member.morning(28)  # Monday, June 30
+    member.tally("pay", "INV-1", "600.00", "--ref", "72", "--date", "2070-06-27")
+    owner = on_day(29)
+    member.tally("month", "close", "2070-06")
+    member.tally("pay", "reverse", "INV-1", "--reason", "bounced")
+    member.tally("pay", "INV-5", "40.00")
+    same(owner.get("/").has("1 payment since Monday").figure("Collected this week"), "$40.00", "the week in which a closed month's check bounced")
 
 
 def a_rejected_dispute(member, _owner):
@@ -218,7 +263,8 @@ def quiet_week(build):
 
 
 def owner_pages(build, _rng):
-    for check in (one_row_for_a_limit, rows_name_customers, names_and_words, staff_choices, what_messages_repeat, a_rejected_dispute):
+    for check in (one_row_for_a_limit, rows_name_customers, names_and_words, staff_choices, what_messages_repeat, a_rejected_dispute,
+                  pages_keep_up):
         with sender(build) as member, pages(member) as owner:
             check(member, owner)
     with sender(build) as member:

@@ -154,7 +154,7 @@ def bank(server, clerk):
     expect(sorted(links) == sorted(row["entry"] for row in inbox.values()), "the pages are not the inbox")
     match = next(page for page in pages if "BIRCH" in page.text).form("with 1005")
     clerk.post(match.action, 422, candidate="1", stamp="0" * 16).has("suggestion has changed")
-    match.send().has("The receipt of $250.00 is posted")
+    match.send().has("The receipt of $250.00 is posted to 100")
     match.send()
     expect("1005" not in owed(node) and owed(node)["1004"] == 25000, "the match is not the one that was clicked")
 

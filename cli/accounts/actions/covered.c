@@ -43,6 +43,23 @@ static void describe(struct tl_json *out, const struct tl_action_session *a, con
     tl_mem_free(named.share);
 }
 
+static void add_credit(struct tl_json *out, const struct tl_action_session *a, const char *currency)
+{
+    int64_t credit_minor = 0;
+    uint16_t found = 0;
+
+    for (size_t i = 0; currency != NULL && i < a->debts; i++) {
+        const struct tl_case *c = &a->debt[i].c;
+
+        if (tl_case_net(c) < 0 && strcmp(currency, TL_CURRENCY(c->currency)) == 0) {
+            credit_minor -= tl_case_net(c);
+            found = c->currency;
+        }
+    }
+    if (credit_minor > 0)
+        tl_json_set_str(out, "credit", TL_MONEY(credit_minor, found, TL_MONEY_FULL));
+}
+
 enum tl_status tl_unit_describe(struct tl_workspace *ws, const struct tl_target *target,
                                 enum tl_unit unit, struct tl_json **out, struct tl_why *why)
 {
@@ -60,6 +77,7 @@ enum tl_status tl_unit_describe(struct tl_workspace *ws, const struct tl_target 
                      (target->currency == NULL ||
                       strcmp(target->currency, TL_CURRENCY(a.debt[i].c.currency)) == 0);
     describe(*out, &a, covered);
+    add_credit(*out, &a, target->currency);
     tl_json_set_filled(*out, "apart", a.apart);
     tl_mem_free(covered);
     a.status = tl_casebook_status(a.book, why);

@@ -10,6 +10,7 @@ struct tl_action_session;
  *
  *   count, numbers   the invoices on which something is owed, such as "A1, A2 and A3"
  *   owed             what is owed on them, with an amount for each currency
+ *   credit           the credit in the target's currency; absent without any
  *   apart            the numbers of a parent's jobs that are left out; absent without any */
 TL_MUST_USE enum tl_status tl_unit_describe(struct tl_workspace *ws, const struct tl_target *target,
                                             enum tl_unit unit, struct tl_json **out,

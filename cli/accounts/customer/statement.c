@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/pay_reference.h"
 #include "base/tell.h"
+#include "base/today.h"
 #include "report/aged.h"
 #include "reporting/posting.h"
 #include "result/emit.h"
@@ -273,12 +274,21 @@ static void add_all(struct statement *s)
     tl_customer_free(&end);
 }
 
+/* A balance has interest through the last closed day, so a statement with interest ends there. */
+static int32_t usual_end(const struct statement *s)
+{
+    for (size_t i = 0; i < s->customer->count; i++)
+        if (s->customer->item[i].c.segments.count > 0)
+            return s->book->closed_on;
+    return s->book->closed_on + (s->book->closed_on + 1 == tl_today());
+}
+
 static void choose_days(struct statement *s, const struct tl_customer_statement_request *request)
 {
     const struct tl_cell cells[] = {key_of(s->customer), tl_cell_text(s->customer->creditor),
                                     tl_cell_text(s->customer->keeper)};
 
-    s->since = s->until = s->book->closed_on;
+    s->since = s->until = usual_end(s);
     TL_FIRST_ROW (row, s->book->db,
                   s->customer->case_id != NULL ? SPAN(OF_CASE) : SPAN(OF_CUSTOMER), cells, 3) {
         if (row->cell[0].kind != TL_CELL_INT)

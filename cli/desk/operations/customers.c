@@ -47,8 +47,9 @@ const struct tl_operation tl_op_customer = {
 
 static const struct tl_param statement_params[] = {
     TL_CUSTOMER_PARAM, TL_PARAM("since", "default: the customer's first posting", DAY),
-    TL_PARAM("until", "default: the last closed day or posting", DAY), TL_PURPOSE_PARAM(false),
-    TL_PARAM_END};
+    TL_PARAM("until", "default: today; with interest or open days, the last closed day or posting",
+             DAY),
+    TL_PURPOSE_PARAM(false), TL_PARAM_END};
 
 static enum tl_status statement(struct tl_workspace *ws, const struct tl_arguments *in,
                                 struct tl_sink *sink, struct tl_why *why)

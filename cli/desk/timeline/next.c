@@ -5,6 +5,7 @@
 #include "base/moment.h"
 #include "db/db_json.h"
 #include "gate/deductions.h"
+#include "pipeline/reasons.h"
 #include "records/callbacks.h"
 #include "records/complaints.h"
 #include "records/on_way.h"
@@ -202,6 +203,24 @@ static bool say_leaving(struct tl_timeline *t, struct tl_line *line, const char 
     return true;
 }
 
+/* A business gets a reminder before its demand.  The sender's last pass says how far that is. */
+enum demand_turn { DEMAND_GOES, REMINDER_FIRST, DEMAND_FOLLOWS };
+
+static enum demand_turn demand_turn_of(const struct tl_timeline *t)
+{
+    bool has_reminder = false;
+    bool follows = false;
+
+    TL_FEW_ROWS (row, t->records->db, "SELECT kind, code FROM message_wait WHERE case_id = ?",
+                 TL_VALUES(t->hex)) {
+        const char *codes = tl_cell_chars(tl_row_cell(row, "code"));
+
+        has_reminder |= tl_row_int(row, "kind") == TL_DUE_REMINDER;
+        follows |= tl_reason_read(&codes).is == TL_DELAY_DEMAND_FOLLOWS;
+    }
+    return !follows ? DEMAND_GOES : has_reminder ? REMINDER_FIRST : DEMAND_FOLLOWS;
+}
+
 void tl_standing_next(struct tl_timeline *t, struct tl_json *row, bool asks_outbox)
 {
     struct tl_json *rows = tl_db_json_rows(t->book->db, next_sql, TL_VALUES(t->hex));
@@ -211,8 +230,13 @@ void tl_standing_next(struct tl_timeline *t, struct tl_json *row, bool asks_outb
     const bool disputed = dispute_comes_first(t, next);
     const char *coming = disputed ? "dispute_answer" : coming_step(t, next);
     const char *step = now != NULL ? tl_json_get_str(now, "kind") : coming;
+    const enum demand_turn turn =
+        now != NULL && strcmp(step, "demand") == 0 ? demand_turn_of(t) : DEMAND_GOES;
     struct tl_line line = {.currency = t->c.currency};
+    bool leaves;
 
+    if (turn == REMINDER_FIRST)
+        step = "reminder";
     if (step[0] != '\0') {
         tl_json_set_str(row, "next_step", step);
         tl_json_set_bool(row, "next_is_due", now != NULL);
@@ -230,8 +254,13 @@ void tl_standing_next(struct tl_timeline *t, struct tl_json *row, bool asks_outb
                          ? "[ The deadline is {deadline_on}.]"
                          : "[ Due since {due_on}.][ The deadline is {deadline_on}.]",
                      now);
-    if (!(asks_outbox && say_leaving(t, &line, step)) && now == NULL && step[0] != '\0' &&
-        !disputed)
+    leaves = asks_outbox && say_leaving(t, &line, step);
+    if (!leaves && turn == DEMAND_FOLLOWS) {
+        tl_line_add(&line, " It waits, because ");
+        tl_line_add(&line, tl_reasons[TL_DELAY_DEMAND_FOLLOWS].sentence);
+        tl_line_add(&line, ".");
+    }
+    if (!leaves && now == NULL && step[0] != '\0' && !disputed)
         say_step(t, &line, next);
     if (step[0] != '\0' && !disputed && t->c.placement == TL_PLACEMENT_NONE &&
         t->c.stage >= TL_STAGE_REMINDING && t->c.stage <= TL_STAGE_INTERNAL)

@@ -10,6 +10,7 @@
 #include "messages/journal.h"
 #include "pipeline/work_words.h"
 #include "records/money_at_risk.h"
+#include "report/as_dated.h"
 #include "result/emit.h"
 #include "workspace/bureau_work.h"
 #include "workspace/inside.h"
@@ -75,7 +76,7 @@ static enum tl_status add_figures(struct tl_workspace *ws, struct tl_casebook *b
     /* The report's standing caveats belong to its own page: nobody can act on them here. */
     ws->config.listener.message = NULL;
     if (status == TL_OK)
-        status = tl_report(ws, &request, &s.sink, why);
+        status = tl_report_as_dated(ws, &request, &s.sink, why);
     ws->config.listener = listener;
     tl_json_set(survey, "collected", s.collected);
     return status;

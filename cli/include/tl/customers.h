@@ -46,7 +46,7 @@ TL_MUST_USE enum tl_status tl_customer_show(struct tl_workspace *ws,
 struct tl_customer_statement_request {
     struct tl_customer_name customer;
     struct tl_day since; /* default: the customer's first posting */
-    struct tl_day until; /* default: the last closed day, or the last posting if that is later */
+    struct tl_day until; /* default: today, or else the last closed day or posting */
     struct tl_bands bands;
     const char *sender; /* the letterhead, one or more lines; default: the member's id */
     struct tl_customer_reader reader;

@@ -249,11 +249,11 @@ static bool is_empty(const struct tl_json *row)
 static enum tl_status send(struct collector *c)
 {
     const struct tl_report_job *job = c->job;
-    const bool closed = tl_daybook_has_closed(&c->daybook);
+    const bool closed = !job->as_dated && tl_daybook_has_closed(&c->daybook);
     enum tl_status status;
 
     add_shares(c);
-    if (c->period.since <= c->daybook.closed_through)
+    if (closed && c->period.since <= c->daybook.closed_through)
         tl_postings_each(&c->daybook, &(struct tl_daybook_query){TL_DATE_MIN, TL_DATE_MAX, true},
                          take_out, c);
     if (closed) {

@@ -120,7 +120,7 @@ enum tl_status tl_portfolio_cases(struct tl_workspace *ws,
 {
     const struct tl_report_figure *figure = tl_figure_by(request->report.by);
     const struct tl_report_job job = {
-        ws, &request->report, figure != NULL ? &figure->question : NULL, sink, why, NULL};
+        ws, &request->report, figure != NULL ? &figure->question : NULL, sink, why, NULL, false};
     const struct tl_figure_facts *facts =
         figure != NULL ? facts_with(figure, request->column) : NULL;
     struct case_lister l = {.request = request, .job = &job};

@@ -2,6 +2,8 @@
 
 #include "private.h"
 
+#include "as_dated.h"
+
 #include "tl/entry.h"
 
 static const struct tl_report *const reports[TL_REPORT_KINDS] = {
@@ -170,12 +172,24 @@ enum tl_status tl_report_check(const struct tl_report_job *job)
     return status == TL_OK ? check_values(job) : status;
 }
 
+static enum tl_status run(struct tl_report_job job)
+{
+    enum tl_status status;
+
+    job.question = question_of(job.request->report, job.request->by);
+    status = tl_report_check(&job);
+    return status == TL_OK ? reports[job.request->report]->run(&job) : status;
+}
+
 enum tl_status tl_report(struct tl_workspace *ws, const struct tl_report_request *request,
                          struct tl_sink *sink, struct tl_why *why)
 {
-    const struct tl_report_job job = {ws,   request, question_of(request->report, request->by),
-                                      sink, why,     NULL};
-    const enum tl_status status = tl_report_check(&job);
+    return run((struct tl_report_job){.ws = ws, .request = request, .sink = sink, .why = why});
+}
 
-    return status == TL_OK ? reports[request->report]->run(&job) : status;
+enum tl_status tl_report_as_dated(struct tl_workspace *ws, const struct tl_report_request *request,
+                                  struct tl_sink *sink, struct tl_why *why)
+{
+    return run((struct tl_report_job){
+        .ws = ws, .request = request, .sink = sink, .why = why, .as_dated = true});
 }

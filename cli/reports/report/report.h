@@ -23,6 +23,7 @@ struct tl_report_job {
     struct tl_sink *sink;
     struct tl_why *why;
     const struct tl_json *rivals; /* rows with "agency": their figures are left out; or NULL */
+    bool as_dated;                /* see as_dated.h */
 };
 
 struct tl_report {

@@ -36,13 +36,14 @@ static struct tl_json *balances_of(const struct tl_json *customer)
     return items;
 }
 
-static struct tl_json *tags_of(const struct tl_json *invoice, const struct tl_json *arrangements)
+static struct tl_json *tags_of(struct tl_page *page, const struct tl_json *invoice,
+                               const struct tl_json *arrangements)
 {
     struct tl_json *tags = tl_json_array();
 
     if (!tl_json_has_str(invoice, "stage", "resolution") ||
         tl_json_find(arrangements, "case", tl_json_get_str(invoice, "case")) == NULL)
-        tl_json_add(tags, tl_stage_tag(tl_page_stage(invoice)));
+        tl_json_add(tags, tl_case_stage_tag(page, invoice, false));
     TL_EACH_ITEM (arrangement, arrangements) {
         const char *kind = tl_json_get_str(arrangement, "kind");
 
@@ -67,7 +68,7 @@ static struct tl_json *invoice_of(struct tl_page *page, const struct tl_json *ro
 
     if (tl_json_get_int(row, "net_minor") > 0)
         tl_json_set(item, "prediction", tl_case_prediction(page, tl_json_get_str(row, "case")));
-    tl_json_set(item, "tags", tags_of(row, arrangements));
+    tl_json_set(item, "tags", tags_of(page, row, arrangements));
     return item;
 }
 

@@ -3,10 +3,12 @@
 
 #include "actions/covered.h"
 #include "base/among.h"
+#include "base/mem.h"
 #include "result/currency_codes.h"
 #include "tl/attachments.h"
 #include "tl/permit.h"
 #include "web/confirm.h"
+#include "workspace/agreement.h"
 #include "workspace/parties.h"
 
 static const struct tl_form_field *fields_of(struct tl_form_fields *room,
@@ -90,9 +92,16 @@ static void add_covered(const struct tl_open_case *c, const struct tl_case_form 
     if (form->operation == NULL || (!customer && form->operation->unit != TL_UNIT_AGREEMENT))
         return;
     covered = covered_by(c, form, customer);
-    if (tl_json_get_int(covered, "count") > 0)
+    if (customer && tl_json_get(covered, "credit") != NULL &&
+        (form->operation == &tl_op_refund || form->operation == &tl_op_credit_apply))
+        tl_json_share(c->page->data, covered, "credit");
+    else if (tl_json_get_int(covered, "count") > 0)
         tl_json_set(c->page->data, "covers",
                     TL_OBJECT(TL_SHARED("owed", covered), TL_SHARED("numbers", covered)));
+    /* The case in the address is only one of the customer's, so its balance and tags mislead. */
+    tl_json_set_bool(c->page->data, "for_customer", customer && covered != NULL);
+    tl_json_set_bool(c->page->data, "no_tags",
+                     customer && form->operation->unit != TL_UNIT_AGREEMENT);
     if (form->operation == &tl_op_hold)
         tl_json_share_given(c->page->data, covered, "apart");
     tl_json_free(covered);
@@ -224,6 +233,8 @@ static struct tl_json *whole_scope(const struct tl_case_form *form, int64_t case
         return tl_say("All %" PRId64 " of this customer's cases", cases);
     if (form->operation == &tl_op_credit)
         return tl_json_str("The customer, as a credit memo that covers its oldest invoices");
+    if (form->operation == &tl_op_refund)
+        return tl_json_str("All of this customer's credit");
     if (form->operation == &tl_op_hold)
         return tl_json_str("All of this customer's open cases, and those that come later");
     return tl_json_str(form->operation == &tl_op_promise
@@ -400,19 +411,52 @@ static const char *bar_to_call(const struct tl_open_case *c, const struct tl_cas
     return tl_json_get_str(tl_json_at(tl_json_get(call, "reasons"), 0), "text");
 }
 
+/* A customer's payment is divided for them, so the confirmation says where it went. */
+static struct tl_json *say_paid(struct tl_page *page, const struct tl_json *result)
+{
+    struct tl_shared_agreement paid = {.share = NULL};
+    struct tl_json *said = NULL;
+    struct tl_casebook *book;
+
+    TL_EACH_ITEM (entry, tl_json_get(result, "entries")) {
+        struct tl_agreement_share share = {.case_id = {{0}}};
+
+        if (tl_json_has_str(entry, "what", "payment") &&
+            tl_unhex(share.case_id.b, TL_ID_BYTES, tl_json_get_str(entry, "case")))
+            TL_APPEND(paid.share, paid.count, paid.cap, share);
+    }
+    if (paid.count > 0 && tl_workspace_book(page->ws, &book, &(struct tl_why){0}) == TL_OK) {
+        struct tl_json *numbers = tl_shared_numbers(book, &paid);
+
+        said = tl_say("  It went to %s.", tl_json_chars(numbers));
+        tl_json_free(numbers);
+    }
+    tl_mem_free(paid.share);
+    return said != NULL ? said : tl_json_str("");
+}
+
+/* NULL if the form cannot change a balance, or the customer has several. */
+static struct tl_json *say_balance(const struct tl_case_form *form, const struct tl_json *result,
+                                   bool whole)
+{
+    const struct tl_json *rows = tl_json_get(result, whole ? "customer" : "entries");
+    const struct tl_json *row = tl_json_at(rows, 0);
+
+    if ((form->group != TL_FORMS_MONEY && form->operation != &tl_op_dispute_resolve) ||
+        (whole && tl_json_count(rows) != 1))
+        return NULL;
+    return tl_say_amount(tl_json_get(row, "balance_minor"), tl_json_get(row, "currency"));
+}
+
 static void tell(const struct tl_open_case *c, const struct tl_case_form *form,
                  const struct tl_json *result, bool whole, const struct tl_json *covered)
 {
     struct tl_page *page = c->page;
     const char *bar = bar_to_call(c, form);
     const bool earlier = tl_page_value(page, "time") != NULL;
-    const struct tl_json *row = tl_json_at(tl_json_get(result, whole ? "customer" : "entries"), 0);
-    struct tl_json *balance =
-        form->group == TL_FORMS_MONEY &&
-                (!whole || tl_json_count(tl_json_get(result, "customer")) == 1)
-            ? tl_say_amount(tl_json_get(row, "balance_minor"), tl_json_get(row, "currency"))
-            : NULL;
+    struct tl_json *balance = say_balance(form, result, whole);
     struct tl_json *done = tl_say_result(page, form->done, result);
+    struct tl_json *paid = say_paid(page, whole && form->operation == &tl_op_pay ? result : NULL);
     const bool kept = form->operation == &tl_op_erase && is_partly_kept(result);
     const bool plain = !kept && tl_page_confirm(page, form->done, result);
 
@@ -428,9 +472,10 @@ static void tell(const struct tl_open_case *c, const struct tl_case_form *form,
         tl_page_notice(page, "%s  This covers %s, with %s owed in all", tl_json_chars(done),
                        tl_json_get_str(covered, "numbers"), tl_json_get_str(covered, "owed"));
     else if (plain && balance != NULL)
-        tl_page_notice(page, "%s  The %sbalance is now %s", tl_json_chars(done),
-                       whole ? "customer's " : "", tl_json_chars(balance));
+        tl_page_notice(page, "%s%s  The %sbalance is now %s", tl_json_chars(done),
+                       tl_json_chars(paid), whole ? "customer's " : "", tl_json_chars(balance));
     tl_json_free(done);
+    tl_json_free(paid);
     tl_json_free(balance);
 }
 

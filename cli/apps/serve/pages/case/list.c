@@ -142,7 +142,7 @@ static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
         tl_json_set(item, "link", tl_say("/customers/%s", tl_json_get_str(row, "record")));
     }
     if (tl_json_get_str(row, "stage")[0] != '\0')
-        tl_json_set(item, "stage", tl_case_stage_tag(page, row));
+        tl_json_set(item, "stage", tl_case_stage_tag(page, row, true));
     TL_SET(item, TL_TREE("days", days > 0 ? tl_say_count(days, "day", "days") : NULL),
            TL_TREE("owed",
                    tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency"))),

@@ -62,7 +62,23 @@ struct tl_json *tl_stage_tag(const char *stage)
                                                                                      : "plain"));
 }
 
-struct tl_json *tl_case_stage_tag(struct tl_page *page, const struct tl_json *row)
+/* The stage moves when the day closes, so a new case can have had a reminder in its first one. */
+static const char *stage_now(const struct tl_case *c, const char *stage)
+{
+    return c->stage == TL_STAGE_CURRENT && c->reminder_done_on != TL_DATE_NONE ? "reminding"
+                                                                               : stage;
+}
+
+static const char *arranged_stage(const struct tl_case *c, const char *stage)
+{
+    return c->disputes.count > 0           ? "disputed"
+           : c->deal == TL_DEAL_PLAN       ? "on_plan"
+           : c->deal == TL_DEAL_SETTLEMENT ? "settling"
+           : c->promise_on != TL_DATE_NONE ? "promised"
+                                           : stage;
+}
+
+struct tl_json *tl_case_stage_tag(struct tl_page *page, const struct tl_json *row, bool alone)
 {
     const char *stage = tl_page_stage(row);
     struct tl_casebook *book;
@@ -70,22 +86,18 @@ struct tl_json *tl_case_stage_tag(struct tl_page *page, const struct tl_json *ro
     if ((tl_json_has_str(row, "stage", "resolution") || tl_json_has_str(row, "stage", "current")) &&
         tl_workspace_book(page->ws, &book, &(struct tl_why){0}) == TL_OK)
         TL_CASE_OF (c, book, tl_json_get_str(row, "case"))
-            stage = c->disputes.count > 0           ? "disputed"
-                    : c->deal == TL_DEAL_PLAN       ? "on_plan"
-                    : c->deal == TL_DEAL_SETTLEMENT ? "settling"
-                    : c->promise_on != TL_DATE_NONE ? "promised"
-                                                    : stage;
+            stage = alone ? arranged_stage(c, stage_now(c, stage)) : stage_now(c, stage);
     return tl_stage_tag(stage);
 }
 
-static struct tl_json *tags_of(const struct tl_json *standing)
+static struct tl_json *tags_of(struct tl_page *page, const struct tl_json *standing)
 {
     const struct tl_json *flags = tl_json_get(standing, "flags");
     struct tl_json *tags = tl_json_array();
 
     if (!tl_json_has_str(standing, "stage", "resolution") ||
         tl_json_count(flags) == 0) /* a flag says it better */
-        tl_json_add(tags, tl_stage_tag(tl_page_stage(standing)));
+        tl_json_add(tags, tl_case_stage_tag(page, standing, false));
     TL_EACH_ITEM (flag, flags) {
         const char *kind = tl_json_get_str(flag, "kind");
         struct tl_json *tag = tl_json_object();
@@ -122,7 +134,7 @@ static struct tl_json *head_of(const struct tl_open_case *c)
            TL_BOOL("cites", !alone || tl_json_get_bool(s, "consumer")), TL_STR("path", c->path));
     TL_SET(head, TL_TREE("link", TL_LINK(c->path, "from", c->from)),
            TL_BOOL("serving", c->from != NULL && strcmp(c->from, "next") == 0),
-           TL_TREE("tags", tags_of(s)),
+           TL_TREE("tags", tags_of(c->page, s)),
            TL_TREE("owed", tl_say_amount(tl_json_get(s, "net_minor"), tl_json_get(s, "currency"))),
            TL_BOOL("offered", !tl_json_get_bool(s, "owned") &&
                                   strcmp(tl_json_get_str(s, "placement"), "offered") == 0));

@@ -2,6 +2,8 @@
 #include "private.h"
 
 #include "records/predictions.h"
+#include "reporting/receivables.h"
+#include "reporting/table.h"
 #include "web/words.h"
 #include "workspace/inside.h"
 
@@ -21,6 +23,22 @@ static void set_day(struct tl_json *to, const char *key, int32_t day)
         tl_json_set(to, key, tl_say_day(day));
 }
 
+/* A prediction knows nothing of what was agreed after it was made. */
+static bool is_overtaken(struct tl_page *page, const char *id, int32_t made_on)
+{
+    struct tl_casebook *book;
+
+    if (tl_workspace_book(page->ws, &book, &(struct tl_why){0}) != TL_OK)
+        return false;
+    TL_CASE_OF (c, book, id)
+        return tl_receivable_promised(c) &&
+               tl_db_number(
+                   book->db, "SELECT count(*) FROM leaf WHERE leaf IN (?, ?) AND date >= ?",
+                   TL_VALUES((int64_t)c->deal_leaf, (int64_t)c->promise_leaf, TL_DATE(made_on)),
+                   0) > 0;
+    return false;
+}
+
 struct tl_json *tl_case_prediction(struct tl_page *page, const char *id)
 {
     struct tl_id case_id;
@@ -29,7 +47,8 @@ struct tl_json *tl_case_prediction(struct tl_page *page, const char *id)
     struct tl_json *card;
     struct tl_json *reasons;
 
-    if (records == NULL || !tl_prediction_of(records, &case_id, &prediction))
+    if (records == NULL || !tl_prediction_of(records, &case_id, &prediction) ||
+        is_overtaken(page, id, prediction.made_on))
         return NULL;
     card = tl_json_object();
     reasons = tl_json_array();

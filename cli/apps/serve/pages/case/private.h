@@ -26,9 +26,8 @@ struct tl_json *tl_case_prediction(struct tl_page *page, const char *id);
 /* For case/parts/habit: how the case's customer pays. */
 struct tl_json *tl_case_habit(struct tl_page *page, const char *id);
 
-/* open.c: like tl_stage_tag for a row with a case, but it prefers a dispute or an agreement to a
- * stage that says less.
- */
-struct tl_json *tl_case_stage_tag(struct tl_page *page, const struct tl_json *row);
+/* open.c: like tl_stage_tag for a row with a case.  A tag that stands `alone` prefers a dispute or
+ * an agreement to a stage that says less. */
+struct tl_json *tl_case_stage_tag(struct tl_page *page, const struct tl_json *row, bool alone);
 
 #endif

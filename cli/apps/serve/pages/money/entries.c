@@ -239,9 +239,12 @@ static void tell(struct tl_page *page, const struct tl_json *row)
     const int64_t minor = tl_json_get_int(row, "amount_minor");
     struct tl_json *size = tl_json_int(minor < 0 ? -minor : minor);
     struct tl_json *amount = tl_say_amount(size, tl_json_get(row, "currency"));
+    const char *invoices =
+        tl_json_has_str(row, "state", "posted") ? tl_json_get_str(row, "invoices") : "";
 
-    tl_page_notice(page, "the %s of %s %s", minor < 0 ? "return" : "receipt", tl_json_chars(amount),
-                   tl_money_wording(endings, tl_json_get_str(row, "state")));
+    tl_page_notice(page, "the %s of %s %s%s%s", minor < 0 ? "return or refund" : "receipt",
+                   tl_json_chars(amount), tl_money_wording(endings, tl_json_get_str(row, "state")),
+                   invoices[0] != '\0' ? " to " : "", TL_BRIEF(120, invoices));
     tl_json_free(size);
     tl_json_free(amount);
 }

@@ -32,19 +32,21 @@ static bool add_holds(struct tl_page *page, bool all)
     struct tl_why why = {0};
     struct tl_json *rows;
     const bool went_well = tl_page_is_ok(page, tl_holds_read(page->ws, &rows, &why), &why);
+    bool gate_holds = false;
 
     TL_EACH_ITEM (row, rows) {
         struct tl_json *hold;
 
         if (tl_hold_cause(row) == &tl_causes[TL_CAUSE_ALL_STOPPED])
             tl_json_set(page->data, "all_stopped", tl_say_time(tl_json_get_int(row, "since_s")));
+        gate_holds = gate_holds || tl_hold_cause(row)->scope <= TL_SCOPE_SOURCE;
         if (!all)
             continue;
         hold = tl_json_object();
         fill_hold(page, hold, row);
         tl_json_add(shown, hold);
     }
-    TL_SET(page->data, TL_TREE("holds", shown),
+    TL_SET(page->data, TL_TREE("holds", shown), TL_BOOL("gate_holds", gate_holds),
            TL_BOOL("gate_holds_messages", tl_holds_stop_messages(rows)));
     tl_json_free(rows);
     return went_well;

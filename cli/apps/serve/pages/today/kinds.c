@@ -35,7 +35,6 @@ static const struct tl_desk_kind kinds[] = {
     {"agreement", "Confirmation", "Confirmations", "", ""},
     {"authorization", "Copy of authorization", "Copies of authorizations", "", ""},
     {"paid_in_full", "Paid in full", "Paid in full", "", ""},
-    {"dispute_answer", "Answer to a dispute", "Answers to disputes", "", ""},
     {"charge_notice", "Charge notice", "Charge notices", "", ""},
     {"thanks", "Thanks", "Thanks", "", ""},
     {"reminder", "Reminder", "Reminders", "", "Send a reminder."},

@@ -37,6 +37,8 @@ static struct tl_json *title_of(const struct tl_json *row)
 
     if (strcmp(step, "reminder") == 0)
         return tl_json_str(levels[(uint64_t)tl_json_get_int(row, "level") % 4u]);
+    if (strcmp(step, "dispute_answer") == 0) /* as work, it is the dispute itself */
+        return tl_json_str("Answer to a dispute");
     return kind->kind[0] != '\0' ? tl_json_str(kind->one) : tl_say_label(step);
 }
 
@@ -55,8 +57,9 @@ static void fill_row(struct tl_page *page, struct tl_json *to, const struct tl_j
     tl_json_share(to, row, "id version edited");
     TL_SET(to, TL_TREE("what", title_of(row)),
            TL_TREE("channel", tl_say_label(tl_json_get_str(row, "channel"))),
-           TL_TREE("total",
-                   tl_say_amount(tl_json_get(row, "total_minor"), tl_json_get(row, "currency"))),
+           TL_TREE("total", tl_json_get_int(row, "total_minor") != 0
+                                ? tl_say_row_amount(row, "total_minor")
+                                : NULL),
            TL_TREE("others", tl_desk_count(tl_json_get_int(row, "debts") - 1, "more", "more")),
            TL_STR("label", state->state == NULL && tl_json_get_bool(row, "approved")
                                ? "Approved"

@@ -1,6 +1,8 @@
 /* What goes out today, what is blocked, and the state of the sender. */
 #include "today.h"
 
+#include "pipeline/ways.h"
+
 static void add_faults(struct tl_json *sender, const struct tl_json *texts)
 {
     struct tl_json *faults = tl_json_array();
@@ -11,6 +13,22 @@ static void add_faults(struct tl_json *sender, const struct tl_json *texts)
     tl_json_set_bool(sender, "has_fault", tl_json_count(texts) > 0);
 }
 
+/* The sender's last pass named the gate's cause first, and then each closed channel, as in "email:
+ * ...".  The first may have ended since, as when a new list was uploaded. */
+static const char *still_held(struct tl_page *page, const char *held)
+{
+    if (tl_json_get_bool(page->data, "gate_holds"))
+        return held;
+    while (held != NULL) {
+        for (uint32_t way = 0; way < TL_ALL_WAYS; way++)
+            if (tl_begins_with(held, tl_ways[way].word) && held[strlen(tl_ways[way].word)] == ':')
+                return held;
+        held = strstr(held, "; ");
+        held = held != NULL ? held + 2 : NULL;
+    }
+    return "";
+}
+
 bool tl_desk_add_sender(struct tl_page *page)
 {
     struct tl_why why = {0};
@@ -19,7 +37,8 @@ bool tl_desk_add_sender(struct tl_page *page)
     struct tl_json *batches;
     const char *mode;
 
-    if (!tl_page_is_ok(page, tl_send_state(page->ws, &state, &why), &why))
+    if (!tl_desk_add_holds(page) ||
+        !tl_page_is_ok(page, tl_send_state(page->ws, &state, &why), &why))
         return false;
     sender = tl_json_object();
     batches = tl_json_array();
@@ -28,7 +47,8 @@ bool tl_desk_add_sender(struct tl_page *page)
     tl_desk_date(sender, state, "pass_at");
     tl_desk_date(sender, state, "paused_at");
     if (tl_json_get(state, "paused_at") == NULL && strcmp(mode, "list") != 0)
-        tl_json_set(sender, "held", tl_desk_cause(tl_json_get_str(state, "held")));
+        tl_json_set(sender, "held",
+                    tl_desk_cause(still_held(page, tl_json_get_str(state, "held"))));
     add_faults(sender, tl_json_get(state, "faults"));
     tl_json_set(sender, "unclear",
                 tl_desk_count(tl_json_get_int(state, "unclear"), "message", "messages"));
@@ -47,7 +67,7 @@ bool tl_desk_add_sender(struct tl_page *page)
     tl_json_set(page->data, "sender", sender);
     tl_json_set(page->data, "batches", batches);
     tl_json_free(state);
-    return tl_desk_add_holds(page);
+    return true;
 }
 
 static struct tl_json *owed_of(const struct tl_json *sums)
