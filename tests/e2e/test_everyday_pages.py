@@ -137,7 +137,7 @@ def duplicates(clerk, api):
     form.submit("Join customers", 422, customer="D1", other="nobody")
     clerk.get(form.path).submit("Join customers", customer="D1", other="D2").has("are joined")
     same(len(api.get("/v1/customers/D1")["invoices"]), 2, "the joined customer's invoices")
-    form.follow("Take back").submit("Separate customers", other="D2")
+    clerk.get(form.path).follow("Separate customers").submit("Separate customers", other="D2")
     same(len(api.get("/v1/customers/D1")["invoices"]), 1, "the invoices afterward")
     api.post("/v1/customer-links", customer="D1", other="D2")
     api.post("/v1/customer-link-removals", other="D2")
