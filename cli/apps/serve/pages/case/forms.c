@@ -415,24 +415,34 @@ static const char *bar_to_call(const struct tl_open_case *c, const struct tl_cas
 static struct tl_json *say_paid(struct tl_page *page, const struct tl_json *result)
 {
     struct tl_shared_agreement paid = {.share = NULL};
-    struct tl_json *said = NULL;
     struct tl_casebook *book;
+    struct tl_json *numbers;
+    struct tl_json *said;
+    bool has_credit = false;
 
+    if (tl_workspace_book(page->ws, &book, &(struct tl_why){0}) != TL_OK)
+        return tl_json_str("");
     TL_EACH_ITEM (entry, tl_json_get(result, "entries")) {
+        const char *id = tl_json_get_str(entry, "case");
         struct tl_agreement_share share = {.case_id = {{0}}};
 
-        if (tl_json_has_str(entry, "what", "payment") &&
-            tl_unhex(share.case_id.b, TL_ID_BYTES, tl_json_get_str(entry, "case")))
+        if (!tl_json_has_str(entry, "what", "payment") ||
+            !tl_unhex(share.case_id.b, TL_ID_BYTES, id))
+            continue;
+        if (tl_db_number(book->db, "SELECT charged_minor FROM case_now WHERE case_id = ?",
+                         TL_VALUES(id), 1) == 0)
+            has_credit = true;
+        else
             TL_APPEND(paid.share, paid.count, paid.cap, share);
     }
-    if (paid.count > 0 && tl_workspace_book(page->ws, &book, &(struct tl_why){0}) == TL_OK) {
-        struct tl_json *numbers = tl_shared_numbers(book, &paid);
-
-        said = tl_say("  It went to %s.", tl_json_chars(numbers));
-        tl_json_free(numbers);
-    }
+    if (paid.count == 0)
+        return tl_json_str(has_credit ? "  It is kept as credit." : "");
+    numbers = tl_shared_numbers(book, &paid);
+    said = tl_say("  It went to %s%s.", tl_json_chars(numbers),
+                  has_credit ? ", and the rest is credit" : "");
+    tl_json_free(numbers);
     tl_mem_free(paid.share);
-    return said != NULL ? said : tl_json_str("");
+    return said;
 }
 
 /* NULL if the form cannot change a balance, or the customer has several. */

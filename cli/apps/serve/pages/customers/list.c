@@ -2,6 +2,7 @@
 #include "customers.h"
 
 #include "web/words.h"
+#include "workspace/inside.h"
 
 static struct tl_json *tags_of(const struct tl_json *row)
 {
@@ -45,6 +46,19 @@ static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
     return item;
 }
 
+/* The ledger decides, because a newly placed customer's record does not name its creditor yet. */
+static bool is_own(struct tl_page *page, const struct tl_json *row)
+{
+    struct tl_casebook *book;
+
+    return tl_json_get(row, "creditor") == NULL && tl_json_get(row, "case") != NULL &&
+           tl_workspace_book(page->ws, &book, &(struct tl_why){0}) == TL_OK &&
+           tl_db_number(
+               book->db,
+               "SELECT 1 FROM case_now WHERE case_id = ? AND owner = (SELECT member FROM progress)",
+               TL_VALUES(tl_json_get_str(row, "case")), 0) != 0;
+}
+
 static void add_rows(struct tl_page *page, const struct tl_json *result)
 {
     const struct tl_json *rows = tl_json_get(result, "customers");
@@ -55,7 +69,7 @@ static void add_rows(struct tl_page *page, const struct tl_json *result)
 
     TL_EACH_ITEM (row, rows) {
         tl_json_add(items, item_of(page, row));
-        if (tl_json_get(row, "creditor") == NULL && tl_json_get(row, "case") != NULL)
+        if (!tl_json_get_bool(page->data, "joins") && is_own(page, row))
             tl_json_set_bool(page->data, "joins", true); /* only a creditor can join customers */
     }
     TL_EACH_ITEM (total, totals) {
