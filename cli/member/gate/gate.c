@@ -43,9 +43,7 @@ enum tl_status tl_gate_open(struct tl_gate *gate, struct tl_workspace *ws,
     struct tl_why cause = {0};
     enum tl_status status;
 
-    gate->ws = ws;
-    gate->count = 0;
-    gate->has_debt_holds = gate->proven = false;
+    *gate = (struct tl_gate){.ws = ws};
     status = tl_workspace_records(ws, &gate->records, why);
     if (status != TL_OK)
         return status;
