@@ -166,8 +166,8 @@ static void judge_approved(const struct message *m, int person)
 void judge_against_outbox(const struct message *m, int reader)
 {
     /* A row stands under its debt, also for a joint debtor or for the one who was billed first. */
-    const struct debt *first = m->debts > 0 ? &world->debt[m->debt[0]] : NULL;
-    const int person = first != NULL && (first->joint == reader || first->former == reader)
+    const struct debt *first = &world->debt[m->debts > 0 ? m->debt[0] : 0];
+    const int person = m->debts > 0 && (first->joint == reader || first->former == reader)
                            ? first->person
                            : reader;
 
