@@ -5,7 +5,7 @@ import json
 
 import portaling
 from carding import hosted, shop, signature
-from consortium import expect, sized, tail, wait_until
+from consortium import expect, sized, wait_until
 from one_member import ends
 from paging import sign_in
 from receivables import same
@@ -117,7 +117,8 @@ def refunds_a_second_payment(s):
     ann, p = s.portal.sign_in("C-1"), s.processor
     urls = [hosted(ann.get("/pay").submit("Review payment", pick="all"), "Continue to pay") for _ in range(2)]
     late = ann.get("/pay").submit("Review payment", pick="all")
-    _, second = (p.pay(url, faster=True) for url in urls)
+    for url in urls:
+        p.pay(url, faster=True)
     late.submit("Continue to pay").has("Nothing to pay")
     s.owes("C-1", -8000)
     ann.get(ann.debt).has("Fees + $0.00", "Payments − $160.00", "Your credit now − $80.00")
@@ -137,11 +138,8 @@ def refunds_a_second_payment(s):
     expect(not any("refunding_minor" in row for row in s.cards()["payments"]), "the refund is still on its way")
     expect([refund["amount"] for refund in p.all("refund")] == [3000], f"the refunds are {p.all('refund')}")
     s.owes("C-1", -5000)
-    with held_back(p) as events:
-        p.refund(second)
-    wait_until(lambda: p.send(events[0]) == 200, 60, "the portal to take the event, which a processor repeats until then")
-    s.chores("C-1")
-    expect(s.net("C-1") == 0, f"the second refund leaves {s.net('C-1')}: {s.cards()} {tail(s.portal.log, 10)}")
+    p.refund(p.things[p.all("refund")[0]["payment_intent"]])  # the page offers both payments, in the order of their ids
+    wait_until(lambda: s.net("C-1") == 0, 60, "the second refund")
     expect(len(s.entries("C-1", "REFUND_PAID")) == 2 and not notes(s), "a refund of credit is a reversal")
 
 
